@@ -24,3 +24,6 @@ export const aboutBuild = () => ({
     engine: digestOf(['src/engine', 'src/lab/study']),
   }),
 });
+
+/** Output of a build for Node. Vite would turn each `const` into a `var`, which is looked up at every use; the page's threads keep theirs, too. */
+export const constantsKept = { topLevelVar: false };

@@ -1,7 +1,7 @@
 import { basename } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { defineConfig } from 'vite';
-import { aboutBuild } from './build.mjs';
+import { aboutBuild, constantsKept } from './build.mjs';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 const library = ['src/package/index.ts', 'src/package/testing.ts', 'src/package/thread.ts'];
@@ -27,7 +27,7 @@ export default defineConfig(({ mode }) => {
       rolldownOptions: {
         input: Object.fromEntries(entries.map((file) => [basename(file, '.ts'), root + file])),
         // All in one folder, where threads are found beside who starts them.
-        output: { entryFileNames: '[name].js', chunkFileNames: 'parts-[name].js' },
+        output: { ...constantsKept, entryFileNames: '[name].js', chunkFileNames: 'parts-[name].js' },
       },
     },
   };
