@@ -38,3 +38,6 @@ export function scale(y: number, k: number): number {
   if (k > 0) return y * powerOfTwo(k - 10) * 1024;
   return y * powerOfTwo(k + 100) * powerOfTwo(-100);
 }
+
+/** The place, 0 to 31, of the lowest bit that is set in a word other than 0. */
+export const lowestBit = (word: number): number => 31 - Math.clz32(word & ~(word - 1));

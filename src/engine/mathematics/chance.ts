@@ -3,7 +3,7 @@ import * as counts from './distributions/counts.ts';
 import * as selection from './distributions/selection.ts';
 import { refuse, type Source } from './distributions/source.ts';
 import { zipf } from './distributions/zipf.ts';
-import { nextBits, nextUniform, seedStreams, WORDS_PER_STREAM } from './sfc32.ts';
+import { nextBelowEach, nextBits, nextUniform, seedStreams, WORDS_PER_STREAM } from './sfc32.ts';
 
 const TWO_32 = 4294967296;
 const INVERSE_TWO_32 = 1 / TWO_32;
@@ -39,11 +39,13 @@ export class Chance implements Source {
   /** Selects stream i and returns this, so that `chance.at(agent).below(k)` reads well. */
   at(i: number): this {
     const offset = i * WORDS_PER_STREAM;
-    if (!(offset >= 0 && offset < this.words.length)) {
-      refuse('at', 'i', i, `an integer from 0 to ${this.words.length / WORDS_PER_STREAM - 1}`);
-    }
+    if (!(offset >= 0 && offset < this.words.length)) this.refuseStream(i);
     this.offset = offset;
     return this;
+  }
+
+  private refuseStream(i: number): never {
+    refuse('at', 'i', i, `an integer from 0 to ${this.words.length / WORDS_PER_STREAM - 1}`);
   }
 
   /** 32 random bits, as an integer in [0, 2^32). */
@@ -83,22 +85,10 @@ export class Chance implements Source {
   belowEach(streams: Int32Array, count: number, bound: number, into: Int32Array): void {
     if (!(bound >= 1 && bound <= FAST_BOUND))
       refuse('belowEach', 'bound', bound, `an integer from 1 to ${FAST_BOUND}`);
-    const { words } = this;
     for (let i = 0; i < count; i++) {
-      const product = (nextBits(words, (streams[i] as number) * WORDS_PER_STREAM) >>> 0) * bound;
-      // Every draw that could be uneven has its remainder below the bound: redone by the careful way.
-      into[i] =
-        product >>> 0 < bound
-          ? this.redrawn(streams[i] as number, product, bound)
-          : (product * INVERSE_TWO_32) | 0;
+      i = nextBelowEach(this.words, streams, i, count, bound, into);
+      if (i < count) into[i] = this.at(streams[i]).below(bound);
     }
-  }
-
-  private redrawn(stream: number, first: number, bound: number): number {
-    const uneven = TWO_32 % bound;
-    let product = first;
-    while (product >>> 0 < uneven) product = this.at(stream).uint32() * bound;
-    return (product * INVERSE_TWO_32) | 0;
   }
 
   private belowLarge(bound: number): number {

@@ -44,22 +44,60 @@ export function nextUniform(words: Int32Array, offset: number): number {
 }
 
 /**
+ * One step of each of the streams listed from `first` to before `end`, scaled into [0, bound) for a bound up to 2^21. Stops before a draw
+ * that might be uneven, and answers its place, or `end`: a loop that never calls takes half the time.
+ */
+export function nextBelowEach(
+  words: Int32Array,
+  streams: Int32Array,
+  first: number,
+  end: number,
+  bound: number,
+  into: Int32Array,
+): number {
+  const scale = bound / TWO_32;
+  for (let i = first; i < end; i++) {
+    const offset = streams[i] << 2;
+    const b = words[offset | 1];
+    const c = words[offset | 2];
+    const counter = words[offset | 3];
+    const bits = (words[offset] + b + counter) | 0;
+    if (Math.imul(bits, bound) >>> 0 < bound >>> 0) return i;
+    words[offset] = b ^ (b >>> 9);
+    words[offset | 1] = (c + (c << 3)) | 0;
+    words[offset | 2] = (((c << 21) | (c >>> 11)) + bits) | 0;
+    words[offset | 3] = (counter + 1) | 0;
+    into[i] = (bits >>> 0) * scale;
+  }
+  return end;
+}
+
+/**
  * Fills `words` with the starts of independent streams, one for every four words. Streams of one seed and
  * label differ in their first word, which is a bijection of the index, and all start at counter 1, which
  * moves by one a draw: so no two of them can overlap within 2^32 draws. Other seeds and labels give other
  * keys of 96 bits.
  */
 export function seedStreams(words: Int32Array, seed: number, label: string): void {
-  const keyA = keyOf(0x9e3779b9, seed, label);
-  const keyB = keyOf(0x243f6a88, seed, label);
-  const keyC = keyOf(0xb7e15162, seed, label);
-  for (let offset = 0; offset < words.length; offset += WORDS_PER_STREAM) {
-    const index = offset / WORDS_PER_STREAM;
-    words[offset] = mix(keyA + Math.imul(index, 0x9e3779b1));
-    words[offset + 1] = mix(keyB ^ mix(index + 0x85ebca6b));
-    words[offset + 2] = mix(keyC + mix(index ^ keyB));
-    words[offset + 3] = 1;
-    for (let round = 0; round < WARM_UP_ROUNDS; round++) nextBits(words, offset);
+  const keyA = keyOf(0x9e3779b9, seed, label) | 0;
+  const keyB = keyOf(0x243f6a88, seed, label) | 0;
+  const keyC = keyOf(0xb7e15162, seed, label) | 0;
+  for (let index = 0; index * WORDS_PER_STREAM < words.length; index++) {
+    const offset = index * WORDS_PER_STREAM;
+    let a = mix((keyA + Math.imul(index, 0x9e3779b1)) | 0) | 0;
+    let b = mix(keyB ^ mix((index + 0x85ebca6b) | 0)) | 0;
+    let c = mix((keyC + mix(index ^ keyB)) | 0) | 0;
+    // The steps of `nextBits`, the state kept in registers: a million agents take eight million of them.
+    for (let counter = 1; counter <= WARM_UP_ROUNDS; counter++) {
+      const bits = (a + b + counter) | 0;
+      a = b ^ (b >>> 9);
+      b = (c + (c << 3)) | 0;
+      c = (((c << 21) | (c >>> 11)) + bits) | 0;
+    }
+    words[offset] = a;
+    words[offset + 1] = b;
+    words[offset + 2] = c;
+    words[offset + 3] = WARM_UP_ROUNDS + 1;
   }
 }
 
@@ -80,8 +118,8 @@ function absorb(key: number, word: number): number {
  * The finalizer of MurmurHash3 (A. Appleby): a bijection of 32 bits in which every input bit turns half of
  * the output.
  */
-function mix(word: number): number {
+const mix = (word: number): number => {
   let mixed = Math.imul(word ^ (word >>> 16), 0x85ebca6b);
   mixed = Math.imul(mixed ^ (mixed >>> 13), 0xc2b2ae35);
   return mixed ^ (mixed >>> 16);
-}
+};

@@ -4,15 +4,13 @@ import { defineProtocol } from '../contract/protocol.ts';
 import { degree, neighbour } from '../contract/graph.ts';
 import { contactLoss, mode, periodSeconds, timing } from './epidemicTiming.ts';
 import { beginExchange, type Exchange, exchangeSteps, failedContacts } from './exchange.ts';
+import { learnMany, NEWS, pushAll } from './pushes.ts';
 import { type Bits, HEADER_BYTES, knowsAnything } from './knowledge.ts';
 import { bytesOf, isEmpty, learnSet, sendSet, type Words, wordsOf, wordsWithout } from './knowledgeSets.ts';
 
-const NEWS = 0;
 const ASK = 1;
 const REPLY = 2;
 const EXCHANGE = 3;
-/** Pushes that are drawn and sent together. */
-const PUSHES_AT_ONCE = 4096;
 
 const params = {
   mode,
@@ -61,7 +59,7 @@ export const gossip = defineProtocol<typeof params, Exchange>({
   round(state, host, values) {
     if (values.mode !== 'push') state.fresh.fill(0);
     if (values.mode === 'push' && state.known.words === 1 && values.contactLoss === 0)
-      pushAll(state, host, values);
+      pushAll(state, host, values.fanout);
     else
       for (let agent = 0; agent < host.n; agent++) if (host.alive[agent]) contact(state, host, values, agent);
   },
@@ -86,74 +84,18 @@ export const gossip = defineProtocol<typeof params, Exchange>({
 
   receiveMany(state, host, values, to, from, value, kind, count) {
     const { known } = state;
-    const { bits } = known;
     if (kind === ASK || kind === EXCHANGE || known.words !== 1) {
       for (let i = 0; i < count; i++)
         gossip.receive?.(state, host, values, to[i], from[i], kind, value[i], undefined);
       return;
     }
-    const marks = marksOf(state, values);
-    let idle = 0;
-    for (let i = 0; i < count; i++) {
-      // Most messages of a rumour's end tell nothing new: one look settles them.
-      if ((value[i] & ~bits[to[i]]) === 0) idle += 1;
-      else if (learnSet(known, host, to[i], from[i], value[i], undefined, marks) === 0) idle += 1;
-    }
-    if (idle > 0) host.redundant(idle);
+    host.redundant(count - learnMany(known, host, to, from, value, count, marksOf(state, values)));
   },
 });
 
 /** Where to note what is new in this round, or null where nobody asks. */
 const marksOf = ({ fresh }: Exchange, values: Values): Bits | null =>
   values.timing === 'rounds' && values.mode !== 'push' ? fresh : null;
-
-/** A round of pushes of one word, where every contact succeeds: what a million agents do, by the thousand. */
-function pushAll(state: Exchange, host: Host, values: Values): void {
-  const { graph, alive, n } = host;
-  const { bits } = state.known;
-  const { fanout } = values;
-  const room = Math.min(PUSHES_AT_ONCE, n * fanout);
-  const from = new Int32Array(room);
-  const to = new Int32Array(room);
-  let count = 0;
-  let word = 0;
-  for (let agent = 0; agent < n; agent++) {
-    // Most agents of an item's first rounds know nothing.
-    while (agent < n && bits[agent] === 0) agent += 1;
-    if (agent === n) break;
-    const mine = bits[agent];
-    if (alive[agent] === 0 || degree(graph, agent) === 0) continue;
-    if (mine !== word || count + fanout > room) {
-      pushMany(state, host, word, from, to, count);
-      count = 0;
-      word = mine;
-    }
-    for (let i = 0; i < fanout; i++) from[count++] = agent;
-  }
-  pushMany(state, host, word, from, to, count);
-}
-
-/** Pushes a word from each of `from` to a random neighbour. */
-function pushMany(
-  state: Exchange,
-  host: Host,
-  word: number,
-  from: Int32Array,
-  to: Int32Array,
-  count: number,
-): void {
-  if (count === 0) return;
-  const { graph, chance } = host;
-  if (graph.complete) {
-    chance.belowEach(from, count, host.n - 1, to);
-    // One more where to ≥ from: nobody tells himself. Written so that the processor has nothing to guess.
-    for (let i = 0; i < count; i++) to[i] += (from[i] - to[i] - 1) >>> 31;
-  } else
-    for (let i = 0; i < count; i++)
-      to[i] = neighbour(graph, from[i], chance.at(from[i]).below(degree(graph, from[i])));
-  state.contacts += count;
-  host.sendMany(from, to, count, NEWS, word, bytesOf(host, word, undefined));
-}
 
 function contact(state: Exchange, host: Host, values: Values, agent: number): void {
   const { known } = state;

@@ -1,3 +1,4 @@
+import { lowestBit } from '../mathematics/bits.ts';
 import type { Host } from '../contract/host.ts';
 import { type Bits, HEADER_BYTES, type Knowledge } from './knowledge.ts';
 
@@ -41,12 +42,13 @@ export function sendSet(
 
 /** Bytes of a message that carries the items of a set, header included. */
 export function bytesOf(host: Host, value: number, words: Words): number {
+  const sizes = host.items.bytes;
   let bytes = HEADER_BYTES;
   const count = words === undefined ? 1 : words.length;
   for (let w = 0; w < count; w++) {
-    let rest = wordOf(value, words, w);
+    let rest = wordOf(value, words, w) | 0;
     while (rest !== 0) {
-      bytes += host.items.bytes[(w << 5) + 31 - Math.clz32(rest & -rest)];
+      bytes += sizes[(w << 5) | lowestBit(rest)];
       rest &= rest - 1;
     }
   }

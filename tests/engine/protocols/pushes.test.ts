@@ -1,0 +1,39 @@
+import { expect, it } from 'vitest';
+import type { Protocol } from '../../../src/engine/contract/protocol.ts';
+import type { Scenario } from '../../../src/engine/contract/scenario.ts';
+import { openWorld } from '../../../src/engine/open.ts';
+import { gossip } from '../../../src/engine/protocols/gossip.ts';
+import { fingerprint } from '../../helpers/worlds.ts';
+
+const asShipped = gossip as unknown as Protocol;
+/** Each agent makes its contacts by itself, as when its own clock wakes it, and each message is received alone. */
+const oneByOne: Protocol = {
+  ...asShipped,
+  receiveMany: undefined,
+  round(state, host, values) {
+    for (let agent = 0; agent < host.n; agent++)
+      if (host.alive[agent]) asShipped.wake?.(state, host, values, agent, 0, 0);
+  },
+};
+
+it.each<[string, Partial<Scenario>]>([
+  ['one fact', {}],
+  ['a fan-out of three', { protocol: { id: 'gossip', mode: 'push', fanout: 3 } }],
+  ['all 32 bits of a word', { environment: { id: 'facts', meanSeconds: 0.4, memory: 32 } }],
+  [
+    'some without a neighbour',
+    { topology: { id: 'gnp', meanDegree: 3 }, environment: { id: 'facts', witnesses: 0.5 } },
+  ],
+  ['one alone', { agents: 1 }],
+])('pushes by the thousand go as they do one by one: %s', (_name, change) => {
+  const scenario: Scenario = {
+    ...{ version: 1, seed: 2, agents: 5003, topology: { id: 'complete' }, network: { id: 'constant' } },
+    ...{ protocol: { id: 'gossip', mode: 'push' }, environment: { id: 'facts', limit: 1 }, ...change },
+  };
+  const [fast, plain] = [asShipped, oneByOne].map((protocol) => {
+    const world = openWorld(scenario, [{ time: 9.5, do: 'crash', agent: 0 }], { digest: true, protocol });
+    world.advance(20);
+    return [fingerprint(world), world.wire.save(), world.redundant];
+  });
+  expect(fast).toEqual(plain);
+});
