@@ -1,16 +1,16 @@
 import { FREE, PAYLOAD } from './events.ts';
 import { longer } from './longer.ts';
 
-/** A content is a record of 32 bytes: two numbers, then four whole ones. These are the places of its fields. */
-export const FIRST = 0;
-export const VALUE = 1;
+/** A content is a record of 32 bytes: a number, then whole ones. These are the places of its fields. */
+export const VALUE = 0;
+export const HIGH = 3;
 export const META = 4;
 export const BYTES = 5;
 const USES = 6;
 const NEXT = 7;
-/** Numbers of a record, and the same in whole ones. */
-export const NUMBERS = 4;
-export const WHOLES = 8;
+/** Numbers of a record, and the same in whole ones, as powers of two: a shift need not be checked for overflow. */
+export const NUMBERS = 2;
+export const WHOLES = 3;
 /** Contents of each type of event among which a like one is looked for. */
 const LATELY = 64;
 
@@ -32,42 +32,52 @@ export class Contents {
     this.lengthen();
   }
 
-  /** The number of a content, to be given back by `drop`. Sequence numbers are counted from `first` on, which has the priority of the event. */
-  protected say(first: number, meta: number, value: number, bytes: number, payload: unknown): number {
+  /** The number of a content, to be given back by `drop`. `high` is what the event's order has above its lowest 32 bits. */
+  protected say(high: number, meta: number, value: number, bytes: number, payload: unknown): number {
     const { said, saidWholes } = this;
     // It equals 0 and has other bits: such a content is never shared.
     const isMinusZero = Object.is(value, -0);
     const at = (meta & 7) * LATELY + (((meta >> 3) ^ (meta >> 7) ^ value) & (LATELY - 1));
     const like = this.lately[at];
     if (
-      saidWholes[like * WHOLES + META] === meta &&
-      said[like * NUMBERS + VALUE] === value &&
+      saidWholes[(like << WHOLES) | META] === meta &&
+      said[(like << NUMBERS) | VALUE] === value &&
       !isMinusZero &&
-      saidWholes[like * WHOLES + BYTES] === bytes &&
-      said[like * NUMBERS + FIRST] === first &&
+      saidWholes[(like << WHOLES) | BYTES] === bytes &&
+      saidWholes[(like << WHOLES) | HIGH] === high &&
       (payload === undefined || this.payloads[like] === payload)
     ) {
-      saidWholes[like * WHOLES + USES] += 1;
+      this.sayAgain(like);
       return like;
     }
-    const content = this.freeContent();
-    this.said[content * NUMBERS + FIRST] = first;
-    this.said[content * NUMBERS + VALUE] = value;
-    this.saidWholes[content * WHOLES + META] = meta;
-    this.saidWholes[content * WHOLES + BYTES] = bytes;
-    this.saidWholes[content * WHOLES + USES] = 1;
-    if (payload !== undefined) this.attach(content, payload);
+    const content = this.sayAnew(high, meta, value, bytes, payload);
     this.lately[at] = isMinusZero ? 0 : content;
+    return content;
+  }
+
+  /** One more event says this. */
+  protected sayAgain(content: number): void {
+    this.saidWholes[(content << WHOLES) | USES] += 1;
+  }
+
+  private sayAnew(high: number, meta: number, value: number, bytes: number, payload: unknown): number {
+    const content = this.freeContent();
+    this.saidWholes[(content << WHOLES) | HIGH] = high;
+    this.said[(content << NUMBERS) | VALUE] = value;
+    this.saidWholes[(content << WHOLES) | META] = meta;
+    this.saidWholes[(content << WHOLES) | BYTES] = bytes;
+    this.saidWholes[(content << WHOLES) | USES] = 1;
+    if (payload !== undefined) this.attach(content, payload);
     return content;
   }
 
   private freeContent(): number {
     const content = this.unused;
     if (content !== 0) {
-      this.unused = this.saidWholes[content * WHOLES + NEXT];
+      this.unused = this.saidWholes[(content << WHOLES) | NEXT];
       return content;
     }
-    if (this.contents * WHOLES === this.saidWholes.length) this.lengthen();
+    if (this.contents << WHOLES === this.saidWholes.length) this.lengthen();
     return this.contents++;
   }
 
@@ -78,10 +88,12 @@ export class Contents {
 
   /** An event that said this is gone. */
   protected drop(content: number): void {
+    if (--this.saidWholes[(content << WHOLES) | USES] === 0) this.forget(content);
+  }
+
+  private forget(content: number): void {
     const { saidWholes } = this;
-    const at = content * WHOLES;
-    saidWholes[at + USES] -= 1;
-    if (saidWholes[at + USES] > 0) return;
+    const at = content << WHOLES;
     if (saidWholes[at + META] & PAYLOAD) this.payloads[content] = null;
     saidWholes[at + META] = FREE;
     saidWholes[at + NEXT] = this.unused;
@@ -96,12 +108,12 @@ export class Contents {
 
   protected saveContents(): SavedContents {
     const { unused, contents, payloads } = this;
-    return { unused, said: this.saidWholes.slice(0, contents * WHOLES), payloads: payloads.slice() };
+    return { unused, said: this.saidWholes.slice(0, contents << WHOLES), payloads: payloads.slice() };
   }
 
   protected loadContents({ unused, said, payloads }: SavedContents): void {
     this.unused = unused;
-    this.contents = said.length / WHOLES;
+    this.contents = said.length >> WHOLES;
     while (this.saidWholes.length < said.length) this.lengthen();
     this.saidWholes.set(said);
     this.payloads = payloads.slice();

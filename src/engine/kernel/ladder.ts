@@ -25,7 +25,7 @@ const SAMPLE = 64;
  * Goh & Thng 2005, "Ladder queue"): so an event costs the same however many there are, and memory is read in its order.
  */
 export class Ladder extends Lists {
-  private readonly near = new Near(this);
+  private near = new Near(this);
   /** Events here, and how many more or fewer ask for buckets of another width. */
   private waiting = 0;
   private most = FEW;
@@ -46,22 +46,19 @@ export class Ladder extends Lists {
   /** Adds an event; answers its slot, which holds until the next is added. */
   protected put(
     time: number,
-    order: number,
-    meta: number,
+    sentAt: number,
+    low: number,
     to: number,
     from: number,
-    value: number,
-    sentAt: number,
-    bytes: number,
-    payload: unknown,
+    content: number,
   ): number {
     if (this.waiting >= this.most) this.deal();
     this.waiting += 1;
     const place = (time - this.start) * this.inverseWidth;
     const list = this.listAt(place);
     const slot = this.claim(list);
-    this.write(slot, time, order, meta, to, from, value, sentAt, bytes, payload);
-    if (list === NEAR) this.near.add(slot, time, place - this.cursor);
+    this.write(slot, time, sentAt, low, to, from, content);
+    if (list === NEAR) this.near.add(slot, place - this.cursor);
     return slot;
   }
 
@@ -93,14 +90,16 @@ export class Ladder extends Lists {
       this.near.begin();
       if (steps > this.bucketCount || this.waiting < this.fewest) this.deal();
       else if (this.cursor + 1 > this.laterPlace) this.sift();
-      const bucket = BUCKETS + (this.cursor & (this.bucketCount - 1));
-      for (let slot = this.detach(bucket); slot >= 0; slot = this.after(slot)) {
-        const time = this.time(slot);
-        this.near.add(slot, time, (time - this.start) * this.inverseWidth - this.cursor);
-      }
+      this.bringNear(BUCKETS + (this.cursor & (this.bucketCount - 1)));
       const first = this.near.first();
       if (first >= 0) return first;
     }
+  }
+
+  private bringNear(bucket: number): void {
+    const { near, start, inverseWidth, cursor } = this;
+    for (let slot = this.detach(bucket); slot >= 0; slot = this.after(slot))
+      near.add(slot, (this.time(slot) - start) * inverseWidth - cursor);
   }
 
   /** Makes buckets fit for the number of events and lists all anew. */
@@ -149,7 +148,7 @@ export class Ladder extends Lists {
       const place = (time - this.start) * this.inverseWidth;
       const list = this.listAt(place);
       const moved = this.move(slot, list);
-      if (list === NEAR) this.near.add(moved, time, place - this.cursor);
+      if (list === NEAR) this.near.add(moved, place - this.cursor);
       slot = next;
     }
   }
@@ -161,7 +160,7 @@ export class Ladder extends Lists {
   /** Takes the place of all events but commands, which belong to the run's list. */
   protected loadEvents(saved: SavedRecords): void {
     this.empty();
-    this.near.clear();
+    this.near = new Near(this);
     this.loadRecords(saved, COMMAND, () => this.claim(LATER));
     this.waiting = this.size;
     this.deal();

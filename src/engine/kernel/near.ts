@@ -1,123 +1,130 @@
+import { lowestBit } from '../mathematics/bits.ts';
+import { Heap } from './heap.ts';
 import { longer } from './longer.ts';
 import type { Records } from './records.ts';
 
-/** Cells of a bucket: more than it has events, so that most need no heap. */
-const CELLS = 512;
+/** Cells of a bucket for each of its events, so that most stand alone in theirs; and at most, so that they stay near the processor. */
+const CELLS_AN_EVENT = 8;
+const CELLS_AT_MOST = 32_768;
+/** Cells that one word of `groups` stands for. */
+const GROUP = 1024;
 
-/** The events of the bucket at hand: dealt out to cells by their time, and only those of the cell at hand in a heap. */
+const none = new Int32Array(0);
+
+/**
+ * The events of the bucket at hand, dealt out to cells by their time. Only those that share the cell at hand are compared with each other, in
+ * a heap: a processor guesses half of such comparisons wrong, and each wrong guess costs as much as all the rest.
+ */
 export class Near {
-  private readonly records: Records;
-  /** Events in cells, as they came: their slots, and the one before each in its cell, -1 if there is none. */
-  private slots = new Int32Array(64);
-  private before = new Int32Array(64);
-  private dealt = 0;
+  private readonly heap: Heap;
+  /** The event that has the cell at hand to itself, or -1; the heap is then empty. */
+  private alone = -1;
+  /** Events in cells, as they came, two numbers each: the slot, and the place here of the one before in its cell. Place 0 is none. */
+  private dealt = new Int32Array(16);
+  private end = 2;
+  /** Those from here on have only been told their cell, which stands in the place of the one before. */
+  private linked = 2;
   /** How many of them wait for their cell's turn. */
   private waiting = 0;
-  /** By cell: the last event that came. */
-  private readonly cells = new Int32Array(CELLS).fill(-1);
+  /** By cell: the place of the last event that came. */
+  private cells = none;
+  /** A bit for each cell that holds anything, and one for each word of those: empty cells are never looked at. */
+  private taken = none;
+  private groups = none;
+  private cellCount = 0;
   private cursor = 0;
-  private heap = new Int32Array(64);
-  private times = new Float64Array(64);
-  private size = 0;
 
   constructor(records: Records) {
-    this.records = records;
+    this.heap = new Heap(records);
   }
 
-  /** Begins a bucket; the one before is done. */
+  /** Begins a bucket, which will hold about as many events as the one before. That one is done. */
   begin(): void {
-    this.cursor = this.dealt = 0;
+    this.cellCount = Math.min(CELLS_AT_MOST, GROUP + (this.end >> 1) * CELLS_AN_EVENT);
+    this.cursor = -1;
+    this.end = this.linked = 2;
+    if (this.cellCount <= this.cells.length) return;
+    const groups = Math.ceil(this.cellCount / GROUP);
+    this.groups = new Int32Array(groups);
+    this.taken = new Int32Array(groups * 32);
+    this.cells = new Int32Array(groups * GROUP);
   }
 
-  /** Forgets all events. */
-  clear(): void {
-    this.cells.fill(-1);
-    this.size = this.waiting = 0;
-    this.begin();
-  }
-
-  /** Adds an event that is due at `share`, from 0 to 1, of the bucket's time; below that it is overdue. */
-  add(slot: number, time: number, share: number): void {
-    const cell = Math.floor(share * CELLS);
-    if (!(cell > this.cursor)) {
-      this.push(slot, time);
+  /** Adds an event that is due at `share`, below 1, of the bucket's time; below 0 it is overdue. */
+  add(slot: number, share: number): void {
+    const cell = share > 0 ? (share * this.cellCount) | 0 : 0;
+    if (cell <= this.cursor) {
+      this.compare(slot);
       return;
     }
-    if (this.dealt === this.slots.length) {
-      this.slots = longer(this.slots, new Int32Array(this.dealt * 2));
-      this.before = longer(this.before, new Int32Array(this.dealt * 2));
-    }
-    this.slots[this.dealt] = slot;
-    this.before[this.dealt] = this.cells[cell];
-    this.cells[cell] = this.dealt++;
+    if (this.end === this.dealt.length) this.dealt = longer(this.dealt, new Int32Array(this.end * 2));
+    const { dealt, end } = this;
+    dealt[end] = slot;
+    dealt[end + 1] = cell;
+    this.end = end + 2;
     this.waiting += 1;
+  }
+
+  /** Puts events into their cells, all that have come at one go: so that none waits for the record of another to come from memory. */
+  private link(): void {
+    const { cells, taken, groups, dealt, end } = this;
+    for (let at = this.linked; at < end; at += 2) {
+      const cell = dealt[at + 1];
+      const before = cells[cell];
+      const bits = taken[cell >> 5];
+      const words = groups[cell >> 10];
+      dealt[at + 1] = before;
+      cells[cell] = at;
+      taken[cell >> 5] = bits | (1 << cell);
+      groups[cell >> 10] = words | (1 << (cell >> 5));
+    }
+    this.linked = end;
+  }
+
+  private compare(slot: number): void {
+    if (this.alone >= 0) this.heap.push(this.alone);
+    this.alone = -1;
+    this.heap.push(slot);
   }
 
   /** The slot of the next event, or -1. */
   first(): number {
-    while (this.size === 0) {
-      if (this.waiting === 0) return -1;
-      this.cursor += 1;
-      for (let at = this.cells[this.cursor]; at >= 0; at = this.before[at]) {
-        this.push(this.slots[at], this.records.time(this.slots[at]));
-        this.waiting -= 1;
-      }
-      this.cells[this.cursor] = -1;
-    }
-    return this.heap[0];
+    if (this.alone >= 0) return this.alone;
+    if (this.heap.size > 0) return this.heap.first();
+    return this.waiting === 0 ? -1 : this.nextCell();
   }
 
-  private push(slot: number, time: number): void {
-    if (this.size === this.heap.length) {
-      this.heap = longer(this.heap, new Int32Array(this.size * 2));
-      this.times = longer(this.times, new Float64Array(this.size * 2));
-    }
-    const { heap, times } = this;
-    let at = this.size++;
-    while (at > 0) {
-      const parent = (at - 1) >> 2;
-      const above = times[parent];
-      if (above < time || (above === time && this.isBefore(heap[parent], slot))) break;
-      heap[at] = heap[parent];
-      times[at] = above;
-      at = parent;
-    }
-    heap[at] = slot;
-    times[at] = time;
+  private nextCell(): number {
+    if (this.linked < this.end) this.link();
+    const { cells, taken, groups, dealt } = this;
+    let group = (this.cursor + 1) >> 10;
+    while (groups[group] === 0) group += 1;
+    const words = groups[group];
+    const word = (group << 5) | lowestBit(words);
+    const bits = taken[word];
+    const cell = (word << 5) | lowestBit(bits);
+    const rest = bits ^ (1 << cell);
+    taken[word] = rest;
+    // Only 0 has 32 leading zeros: the bit of a word goes with its last cell.
+    groups[group] = words ^ ((Math.clz32(rest) >> 5) << word);
+    const last = cells[cell];
+    cells[cell] = 0;
+    this.cursor = cell;
+    if (dealt[last + 1] !== 0) return this.firstOfSeveral(last);
+    this.waiting -= 1;
+    this.alone = dealt[last];
+    return this.alone;
+  }
+
+  private firstOfSeveral(last: number): number {
+    for (let at = last; at !== 0; at = this.dealt[at + 1]) this.heap.push(this.dealt[at]);
+    this.waiting -= this.heap.size;
+    return this.heap.first();
   }
 
   /** Takes the event out that `first` has answered. */
   pop(): void {
-    const { heap, times } = this;
-    const size = --this.size;
-    if (size === 0) return;
-    const last = heap[size];
-    const time = times[size];
-    let at = 0;
-    for (;;) {
-      const child = at * 4 + 1;
-      if (child >= size) break;
-      const end = child + 4 < size ? child + 4 : size;
-      let least = child;
-      let leastTime = times[child];
-      for (let other = child + 1; other < end; other++) {
-        const otherTime = times[other];
-        if (otherTime < leastTime || (otherTime === leastTime && this.isBefore(heap[other], heap[least]))) {
-          least = other;
-          leastTime = otherTime;
-        }
-      }
-      if (time < leastTime || (time === leastTime && this.isBefore(last, heap[least]))) break;
-      heap[at] = heap[least];
-      times[at] = leastTime;
-      at = least;
-    }
-    heap[at] = last;
-    times[at] = time;
-  }
-
-  /** Which of two events at one moment comes first. */
-  private isBefore(a: number, b: number): boolean {
-    return this.records.order(a) < this.records.order(b);
+    if (this.alone >= 0) this.alone = -1;
+    else this.heap.pop();
   }
 }

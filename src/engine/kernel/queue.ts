@@ -1,7 +1,7 @@
 import { Convoys } from './convoy.ts';
-import { CONVOY, type Lane } from './events.ts';
+import { CONVOY, type Lane, MESSAGE } from './events.ts';
 import { Ladder, LANE } from './ladder.ts';
-import type { SavedRecords } from './records.ts';
+import { highOf, type SavedRecords } from './records.ts';
 
 /** Events at one moment act in this order: messages, timers, rounds, samples, commands. */
 const PRIORITY = [1, 1, 2, 3, 5, 4, 1];
@@ -38,11 +38,42 @@ export class EventQueue extends Ladder implements Lane {
     bytes = 0,
     payload?: unknown,
   ): number {
-    if (!(time < Infinity)) throw new RangeError(`queue: an event at time ${time}; expected a finite time`);
+    if (!(time < Infinity)) refuse(time);
     const order = PRIORITY[type] * PRIORITY_UNIT + this.sequence++;
-    return ascending && this.ascends(time)
-      ? this.add(time, order, meta | type, to, from, value, sentAt, bytes, payload)
-      : this.put(time, order, meta | type, to, from, value, sentAt, bytes, payload);
+    if (ascending && this.ascends(time))
+      return this.add(time, order, meta | type, to, from, value, sentAt, bytes, payload);
+    return this.put(
+      time,
+      sentAt,
+      order | 0,
+      to,
+      from,
+      this.say(highOf(order), meta | type, value, bytes, payload),
+    );
+  }
+
+  /** The same as `push` for each of `count` messages that differ only in when and where they arrive. */
+  pushAlike(
+    times: Float64Array,
+    to: Int32Array,
+    count: number,
+    meta: number,
+    from: number,
+    value: number,
+    sentAt: number,
+    bytes: number,
+    payload: unknown,
+  ): void {
+    let content = 0;
+    for (let i = 0; i < count; i++) {
+      if (!(times[i] < Infinity)) refuse(times[i]);
+      const order = PRIORITY[MESSAGE] * PRIORITY_UNIT + this.sequence++;
+      // Where the low bits begin anew the high ones, which stand in the content, are others.
+      if (i === 0 || (order | 0) === 0)
+        content = this.say(highOf(order), meta | MESSAGE, value, bytes, payload);
+      else this.sayAgain(content);
+      this.put(times[i], sentAt, order | 0, to[i], from, content);
+    }
   }
 
   /** Whether an event of that time may stand at the end of the lane. */
@@ -63,7 +94,7 @@ export class EventQueue extends Ladder implements Lane {
     payload?: unknown,
   ): number {
     const slot = this.claim(LANE);
-    this.write(slot, time, order, meta, to, from, value, sentAt, bytes, payload);
+    this.write(slot, time, sentAt, order | 0, to, from, this.say(highOf(order), meta, value, bytes, payload));
     if (this.laneHead < 0) this.laneHead = slot;
     this.laneTime = time;
     return slot;
@@ -121,6 +152,10 @@ export class EventQueue extends Ladder implements Lane {
     this.loadEvents(saved);
     this.sequence = saved.sequence;
   }
+}
+
+function refuse(time: number): never {
+  throw new RangeError(`queue: an event at time ${time}; expected a finite time`);
 }
 
 export interface SavedQueue extends SavedRecords {

@@ -1,4 +1,4 @@
-import { BYTES, Contents, FIRST, META, NUMBERS, type SavedContents, VALUE, WHOLES } from './contents.ts';
+import { BYTES, Contents, HIGH, META, NUMBERS, type SavedContents, VALUE, WHOLES } from './contents.ts';
 import { PAYLOAD } from './events.ts';
 import { longer } from './longer.ts';
 
@@ -9,6 +9,10 @@ const ORDER = 4;
 const TO = 5;
 const FROM = 6;
 const CONTENT = 7;
+const TWO_32 = 4_294_967_296;
+
+/** What an order has above its lowest 32 bits. */
+export const highOf = (order: number): number => (order / TWO_32) | 0;
 
 /** The fields of pending events, by slot. */
 export class Records extends Contents {
@@ -16,94 +20,91 @@ export class Records extends Contents {
   private wholes = new Int32Array(0);
 
   time(slot: number): number {
-    return this.numbers[slot * NUMBERS + TIME];
+    return this.numbers[(slot << NUMBERS) | TIME];
   }
   sentAt(slot: number): number {
-    return this.numbers[slot * NUMBERS + SENT_AT];
+    return this.numbers[(slot << NUMBERS) | SENT_AT];
   }
   to(slot: number): number {
-    return this.wholes[slot * WHOLES + TO];
+    return this.wholes[(slot << WHOLES) | TO];
   }
   from(slot: number): number {
-    return this.wholes[slot * WHOLES + FROM];
+    return this.wholes[(slot << WHOLES) | FROM];
   }
   private content(slot: number): number {
-    return this.wholes[slot * WHOLES + CONTENT];
+    return this.wholes[(slot << WHOLES) | CONTENT];
   }
   /** priority × 2⁴⁸ + sequence number; its lowest 32 bits stand in the record. */
   order(slot: number): number {
-    return this.said[this.content(slot) * NUMBERS + FIRST] + (this.wholes[slot * WHOLES + ORDER] >>> 0);
+    return (
+      this.saidWholes[(this.content(slot) << WHOLES) | HIGH] * TWO_32 +
+      (this.wholes[(slot << WHOLES) | ORDER] >>> 0)
+    );
   }
   value(slot: number): number {
-    return this.said[this.wholes[slot * WHOLES + CONTENT] * NUMBERS + VALUE];
+    return this.said[(this.content(slot) << NUMBERS) | VALUE];
   }
   /** type | module << 3 | kind << 7 | (has payload) << 30. */
   meta(slot: number): number {
-    return this.saidWholes[this.wholes[slot * WHOLES + CONTENT] * WHOLES + META];
+    return this.saidWholes[(this.content(slot) << WHOLES) | META];
   }
   bytes(slot: number): number {
-    return this.saidWholes[this.content(slot) * WHOLES + BYTES];
+    return this.saidWholes[(this.content(slot) << WHOLES) | BYTES];
   }
   payload(slot: number): unknown {
     return this.meta(slot) & PAYLOAD ? this.payloads[this.content(slot)] : undefined;
   }
   isFree(slot: number): boolean {
-    return this.wholes[slot * WHOLES + CONTENT] === 0;
+    return this.wholes[(slot << WHOLES) | CONTENT] === 0;
   }
 
-  /** Writes an event into a free slot. */
+  /** Writes an event into a free slot; `low` is the lowest 32 bits of its order. */
   protected write(
     slot: number,
     time: number,
-    order: number,
-    meta: number,
+    sentAt: number,
+    low: number,
     to: number,
     from: number,
-    value: number,
-    sentAt: number,
-    bytes: number,
-    payload: unknown,
+    content: number,
   ): void {
-    const low = order >>> 0;
-    const content = this.say(order - low, meta, value, bytes, payload);
     const { numbers, wholes } = this;
-    numbers[slot * NUMBERS + TIME] = time;
-    numbers[slot * NUMBERS + SENT_AT] = sentAt;
-    wholes[slot * WHOLES + ORDER] = low;
-    wholes[slot * WHOLES + TO] = to;
-    wholes[slot * WHOLES + FROM] = from;
-    wholes[slot * WHOLES + CONTENT] = content;
+    numbers[(slot << NUMBERS) | TIME] = time;
+    numbers[(slot << NUMBERS) | SENT_AT] = sentAt;
+    wholes[(slot << WHOLES) | ORDER] = low;
+    wholes[(slot << WHOLES) | TO] = to;
+    wholes[(slot << WHOLES) | FROM] = from;
+    wholes[(slot << WHOLES) | CONTENT] = content;
   }
 
   /** Gives an event another order or kind. */
   alter(slot: number, order: number, meta: number): void {
     const before = this.content(slot);
-    const [time, to, from, value] = [this.time(slot), this.to(slot), this.from(slot), this.value(slot)];
-    const [sentAt, bytes, payload] = [this.sentAt(slot), this.bytes(slot), this.payload(slot)];
-    this.write(slot, time, order, meta, to, from, value, sentAt, bytes, payload);
+    const content = this.say(highOf(order), meta, this.value(slot), this.bytes(slot), this.payload(slot));
+    this.write(slot, this.time(slot), this.sentAt(slot), order | 0, this.to(slot), this.from(slot), content);
     this.drop(before);
   }
 
   /** Empties a slot. */
   protected clear(slot: number): void {
     this.drop(this.content(slot));
-    this.wholes[slot * WHOLES + CONTENT] = 0;
+    this.wholes[(slot << WHOLES) | CONTENT] = 0;
   }
 
   /** Moves an event to a free slot. */
   protected carry(from: number, to: number): void {
     copy(this.wholes, from, this.wholes, to);
-    this.wholes[from * WHOLES + CONTENT] = 0;
+    this.wholes[(from << WHOLES) | CONTENT] = 0;
   }
 
   protected makeRoom(slots: number): void {
-    this.numbers = longer(this.numbers, new Float64Array(slots * NUMBERS));
+    this.numbers = longer(this.numbers, new Float64Array(slots << NUMBERS));
     this.wholes = new Int32Array(this.numbers.buffer);
   }
 
   /** Copies the events below slot `top`. */
   protected saveRecords(top: number, size: number): SavedRecords {
-    const wholes = new Int32Array(size * WHOLES);
+    const wholes = new Int32Array(size << WHOLES);
     let count = 0;
     for (let slot = 0; slot < top; slot++) if (!this.isFree(slot)) copy(this.wholes, slot, wholes, count++);
     return { wholes, contents: this.saveContents() };
@@ -112,9 +113,9 @@ export class Records extends Contents {
   /** Writes those saved into slots that `claim` gives, but for events of one type. All others have been forgotten. */
   protected loadRecords({ wholes, contents }: SavedRecords, without: number, claim: () => number): void {
     this.loadContents(contents);
-    for (let i = 0; i * WHOLES < wholes.length; i++) {
-      const content = wholes[i * WHOLES + CONTENT];
-      if ((this.saidWholes[content * WHOLES + META] & 7) === without) {
+    for (let i = 0; i << WHOLES < wholes.length; i++) {
+      const content = wholes[(i << WHOLES) | CONTENT];
+      if ((this.saidWholes[(content << WHOLES) | META] & 7) === without) {
         this.drop(content);
         continue;
       }
@@ -130,7 +131,8 @@ export class Records extends Contents {
 
 /** As whole numbers: read as a number, two of them may be none, and some browsers have only one way to write that. */
 function copy(source: Int32Array, from: number, target: Int32Array, to: number): void {
-  for (let field = 0; field < WHOLES; field++) target[to * WHOLES + field] = source[from * WHOLES + field];
+  for (let field = 0; field < 1 << WHOLES; field++)
+    target[(to << WHOLES) | field] = source[(from << WHOLES) | field];
 }
 
 export interface SavedRecords {

@@ -159,3 +159,12 @@ test('events at one moment keep their order where sequence numbers outgrow 32 bi
   for (let i = 0; i < 6; i++) queue.push(TIMER, 1, 0, 0, 0, i, false);
   expect(drain(queue).map(([, value]) => value)).toEqual([0, 1, 2, 3, 4, 5]);
 });
+
+test('so do messages that are queued together', () => {
+  const queue = new EventQueue();
+  queue.sequence = 2 ** 32 - 3;
+  queue.push(MESSAGE, 1, 0, 0, 0, 1, false);
+  queue.pushAlike(new Float64Array(4).fill(1), new Int32Array(4), 4, 0, 0, 2, 0, 0, undefined);
+  queue.push(MESSAGE, 1, 0, 0, 0, 3, false);
+  expect(drain(queue).map(([, value]) => value)).toEqual([1, 2, 2, 2, 2, 3]);
+});
