@@ -35,6 +35,8 @@ export interface Host {
    * sending; `bytes` its size on the wire. The link must exist (or the graph be complete): use `route` otherwise.
    */
   send(from: number, to: number, kind: number, value: number, payload?: unknown, bytes?: number): void;
+  /** The same as `send` to each neighbour in turn but one (-1: to all). */
+  sendAround(from: number, but: number, kind: number, value: number, payload?: unknown, bytes?: number): void;
   /** `count` messages alike but for their ends, from from[i] to to[i]: the same as `send` for each in order, in less time. */
   sendMany(
     from: Int32Array,

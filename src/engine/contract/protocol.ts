@@ -11,9 +11,7 @@ import type { Params, ValuesOf } from './params.ts';
  *       id: 'shout', label: 'Shout', summary: 'Whoever has news tells all neighbours.', source: '…', params: {},
  *       messages: [{ id: 'news', label: 'News', glyph: 'payload' }],
  *       init: () => null,
- *       share(_state, host, _values, agent, slot) {
- *         for (let k = 0; k < degree(host.graph, agent); k++) host.send(agent, neighbour(host.graph, agent, k), 0, slot);
- *       },
+ *       share: (_state, host, _values, agent, slot) => host.sendAround(agent, -1, 0, slot),
  *       receive: (_state, host, _values, to, from, _kind, slot) => host.learned(to, slot, from),
  *     });
  *

@@ -10,23 +10,13 @@ export const hostFor = (world: Running, { layers }: Parts, layer: Layer): LayerH
 
 /** The host of a layer in a world where remedies carry letters: what it sends goes to the next of them, and from the last to the network. */
 class CarriedHost extends LayerHost {
+  protected override readonly isDirect = false;
   /** Found at the first message, when all layers are there; null: the network. */
   private carrier: Layer | null | undefined;
 
   override send(from: number, to: number, kind: number, value: number, payload?: unknown, bytes = 0): void {
     if (!this.hand(from, to, kind, value, payload, bytes, false))
       super.send(from, to, kind, value, payload, bytes);
-  }
-
-  override sendMany(
-    from: Int32Array,
-    to: Int32Array,
-    count: number,
-    kind: number,
-    value: number,
-    bytes = 0,
-  ): void {
-    for (let i = 0; i < count; i++) this.send(from[i], to[i], kind, value, undefined, bytes);
   }
 
   override route(from: number, to: number, kind: number, value: number, payload?: unknown, bytes = 0): void {

@@ -9,9 +9,11 @@ export const eventsFor = (steps: number): number => Math.floor(steps / 10_000);
  */
 export function countSent(ground: Ground, count: number): void {
   ground.handled += count;
-  const { n, now, options } = ground;
-  if (ground.handled > ground.refusedFrom)
-    throw new RangeError(
-      `agents: ${n} send too much at one moment, ${now} s: more than ${options.atOnceAtMost} messages, each counted on every link; expected fewer agents`,
-    );
+  if (ground.handled > ground.refusedFrom) refuse(ground);
+}
+
+function refuse({ n, now, options }: Ground): never {
+  throw new RangeError(
+    `agents: ${n} send too much at one moment, ${now} s: more than ${options.atOnceAtMost} messages, each counted on every link; expected fewer agents`,
+  );
 }

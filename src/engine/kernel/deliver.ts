@@ -1,4 +1,5 @@
-import { MESSAGE } from './events.ts';
+import { MESSAGE, PAYLOAD } from './events.ts';
+import type { Layer } from './layer.ts';
 import type { Running } from './running.ts';
 
 /** Messages delivered at one go at most, so that a slice of time stays short. */
@@ -8,29 +9,20 @@ const MESSAGES_AT_MOST = 4096;
  * A message has come to its end. Its layer gets it, unless it was lost, or bits of it have flipped: then it cannot be read, and only a layer
  * that knows how to deal with that is told.
  */
-export function deliverMessage(world: Running, slot: number): void {
-  const { queue, wire, noise } = world;
-  const meta = queue.meta(slot);
+export function deliverMessage(world: Running, slot: number, meta: number): void {
+  const { queue, wire } = world;
   const to = queue.to(slot);
   const from = queue.from(slot);
   const value = queue.value(slot);
+  const payload = meta & PAYLOAD ? queue.payload(slot) : undefined;
   const kind = (meta >> 7) & 0xffff;
   const layer = world.layers[(meta >> 3) & 15];
-  let arrives = (meta & 7) === MESSAGE && wire.arrives(from, to);
-  for (const { module, state, host, values } of world.heeding)
-    arrives &&= module.letsArrive?.(state, host, values, from, to) ?? true;
-  let flipped: Int32Array | null = null;
-  if (noise.isThere && arrives) {
-    const bytes = queue.bytes(slot);
-    const flips = noise.flips(from, bytes);
-    if (flips > 0 && layer.module.garbled) flipped = noise.places(from, bytes, flips);
-    if (flips > 0 && flipped === null) arrives = false;
-    world.handled += flips;
-  }
+  let arrives: Fate = (meta & 7) === MESSAGE && wire.arrives(from, to);
+  if (arrives && (world.having.heeding.length > 0 || world.noise.isThere))
+    arrives = fateOf(world, slot, layer);
   world.onArrival?.(slot, !arrives);
   world.count(meta, to, from, value);
   world.sentAt = queue.sentAt(slot);
-  const payload = queue.payload(slot);
   queue.release(slot);
   if (!arrives) {
     wire.dropped += 1;
@@ -38,10 +30,26 @@ export function deliverMessage(world: Running, slot: number): void {
   }
   wire.delivered += 1;
   const { module, state, host, values } = layer;
-  if (world.heeding.length > 0) host.hears(to, from);
-  if (flipped !== null) module.garbled?.(state, host, values, to, from, kind, payload, flipped);
+  if (world.having.heeding.length > 0) host.hears(to, from);
+  if (arrives !== true) module.garbled?.(state, host, values, to, from, kind, payload, arrives);
   else module.receive?.(state, host, values, to, from, kind, value, payload);
   if (world.options.checks) layer.check();
+}
+
+/** Whether a message arrives; or the places of the flipped bits that it arrives with. */
+type Fate = boolean | Int32Array;
+
+/** What faults, remedies and noise make of a message that has come over its link. */
+function fateOf(world: Running, slot: number, layer: Layer): Fate {
+  const { queue, noise } = world;
+  const from = queue.from(slot);
+  for (const { module, state, host, values } of world.having.heeding)
+    if (module.letsArrive?.(state, host, values, from, queue.to(slot)) === false) return false;
+  const bytes = queue.bytes(slot);
+  const flips = noise.flips(from, bytes);
+  if (flips === 0) return true;
+  world.handled += flips;
+  return (layer.module.garbled && noise.places(from, bytes, flips)) ?? false;
 }
 
 /**
@@ -54,7 +62,7 @@ export function deliverConvoy(world: Running, slot: number, atMost: number): boo
   const layer = world.layers[(convoy.meta >> 3) & 15];
   const { module } = layer;
   if (!module.receiveMany || module.check || world.onArrival !== null) return false;
-  if (world.links.touched || world.noise.isThere || world.heeding.length > 0) return false;
+  if (world.links.touched || world.noise.isThere || world.having.heeding.length > 0) return false;
   const { head } = convoy;
   const count = Math.min(atMost, MESSAGES_AT_MOST, convoy.count - head);
   const to = convoy.to.subarray(head, head + count);

@@ -12,6 +12,10 @@ export const FREE = 7;
 /** Marks in `meta` an event that has a payload. */
 export const PAYLOAD = 1 << 30;
 
+/** What `meta` says of a message beside its type. */
+export const metaOf = (layer: number, kind: number, payload: unknown): number =>
+  (layer << 3) | (kind << 7) | (payload === undefined ? 0 : PAYLOAD);
+
 /** The queue as far as convoys must know it: see EventQueue. */
 export interface Lane {
   sequence: number;

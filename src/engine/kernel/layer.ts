@@ -83,10 +83,7 @@ export class Layer {
 
   arm(agent: number, timer: number, delaySeconds: number, value: number): void {
     const { ground } = this;
-    if (!(delaySeconds >= 0))
-      throw new RangeError(
-        `${this.module.id}: timer "${this.module.timers?.[timer]}" set to ${delaySeconds} s; expected 0 or more`,
-      );
+    if (!(delaySeconds >= 0)) this.refuse(timer, delaySeconds);
     const delay = agent >= 0 && ground.ownSkew !== null ? delaySeconds * ground.ownSkew[agent] : delaySeconds;
     const slot = ground.queue.push(
       TIMER,
@@ -101,6 +98,11 @@ export class Layer {
     if (at >= this.armed.length)
       this.armed = longer(this.armed, new Float64Array((ground.n + 1) * this.timers));
     this.armed[at] = ground.queue.order(slot);
+  }
+
+  private refuse(timer: number, delaySeconds: number): never {
+    const { id, timers } = this.module;
+    throw new RangeError(`${id}: timer "${timers?.[timer]}" set to ${delaySeconds} s; expected 0 or more`);
   }
 
   private placeOf(agent: number, timer: number): number {

@@ -2,11 +2,13 @@ import type { Letter } from '../contract/letter.ts';
 import type { Links } from '../contract/links.ts';
 import type { Traits } from '../contract/traits.ts';
 import type { Answer, Task } from '../contract/task.ts';
-import type { Graph } from '../contract/graph.ts';
+import { degree, type Graph, neighbour } from '../contract/graph.ts';
 import type { Chance } from '../contract/chance.ts';
 import type { Host } from '../contract/host.ts';
 import type { Items } from '../contract/items.ts';
 import { eventsFor } from './countSent.ts';
+import { metaOf } from './events.ts';
+import { sendAround } from './sendAround.ts';
 import type { Layer } from './layer.ts';
 import type { Play } from '../contract/play.ts';
 import { hearersAbove, takerBelow } from './between.ts';
@@ -16,17 +18,15 @@ import { trainingOf } from './trainingOf.ts';
 import type { WorkLog } from '../contract/work.ts';
 import type { Running } from './running.ts';
 
-/** Steps of remedies that work asks for. */
-type Asked = 'execute' | 'lasts' | 'patience';
-
 /** The host of one layer: see Host. */
 export class LayerHost implements Host {
   readonly n: number;
   readonly graph: Graph;
   protected readonly layer: Layer;
   protected readonly world: Running;
+  /** Whether messages go straight to the network, so that many may go at once. */
+  protected readonly isDirect: boolean = true;
   private game: Play | null | undefined;
-  private readonly remedies: Partial<Record<Asked, readonly Layer[]>> = {};
   private data: Training | null | undefined = undefined;
 
   constructor(world: Running, layer: Layer) {
@@ -76,20 +76,23 @@ export class LayerHost implements Host {
   send(from: number, to: number, kind: number, value: number, payload?: unknown, bytes = 0): void {
     this.world.wire.send(this.layer.index, from, to, kind, value, payload, bytes, 1);
   }
+  sendAround(from: number, but: number, kind: number, value: number, payload?: unknown, bytes = 0): void {
+    if (this.isDirect && this.world.wire.onlyDraws) {
+      sendAround(this.world, metaOf(this.layer.index, kind, payload), from, but, value, payload, bytes);
+      return;
+    }
+    for (let k = 0; k < degree(this.graph, from); k++) {
+      const to = neighbour(this.graph, from, k);
+      if (to !== but) this.send(from, to, kind, value, payload, bytes);
+    }
+  }
   sendMany(from: Int32Array, to: Int32Array, count: number, kind: number, value: number, bytes = 0): void {
-    this.world.wire.sendMany(this.layer.index, from, to, count, kind, value, bytes);
+    if (this.isDirect) this.world.wire.sendMany(this.layer.index, from, to, count, kind, value, bytes);
+    else for (let i = 0; i < count; i++) this.send(from[i], to[i], kind, value, undefined, bytes);
   }
   route(from: number, to: number, kind: number, value: number, payload?: unknown, bytes = 0): void {
-    this.world.wire.send(
-      this.layer.index,
-      from,
-      to,
-      kind,
-      value,
-      payload,
-      bytes,
-      this.world.links.distance(from, to),
-    );
+    const { wire, links } = this.world;
+    wire.send(this.layer.index, from, to, kind, value, payload, bytes, links.distance(from, to));
   }
   deliver(letter: Letter): void {
     const { world } = this;
@@ -113,12 +116,13 @@ export class LayerHost implements Host {
   }
 
   learned(agent: number, slot: number, from: number): void {
-    this.world.items.reached[slot] += 1;
-    this.world.options.log?.heard(agent, slot, from);
-    const { layers } = this.world;
-    for (let i = 0; i < layers.length; i++) {
-      const { module, state, host, values } = layers[i];
-      if (module.learned !== undefined) module.learned(state, host, values, agent, slot, from);
+    const { world } = this;
+    world.items.reached[slot] += 1;
+    world.options.log?.heard(agent, slot, from);
+    const { learned } = world.having;
+    for (let i = 0; i < learned.length; i++) {
+      const { module, state, host, values } = learned[i];
+      module.learned?.(state, host, values, agent, slot, from);
     }
   }
   committed(agent: number, index: number, command: unknown): void {
@@ -152,7 +156,7 @@ export class LayerHost implements Host {
       module.answered?.(state, host, values, answer);
   }
   execute(agent: number, once: () => number): number {
-    return this.having('execute').reduceRight<() => number>(
+    return this.world.having.execute.reduceRight<() => number>(
       (inner, { module, state, host, values }) =>
         () =>
           module.execute?.(state, host, values, agent, inner) ?? inner(),
@@ -161,33 +165,28 @@ export class LayerHost implements Host {
   }
   get timesAtMost(): number {
     let times = 1;
-    for (const { module, values } of this.having('execute')) times *= module.timesAtMost?.(values) ?? 1;
+    for (const { module, values } of this.world.having.execute) times *= module.timesAtMost?.(values) ?? 1;
     return times;
   }
   lasts(agent: number, serial: number, step: number, since: number, seconds: number): number {
     let length = seconds;
-    for (const { module, state, host, values } of this.having('lasts'))
+    for (const { module, state, host, values } of this.world.having.lasts)
       length = module.lasts?.(state, host, values, agent, serial, step, since, length) ?? length;
     return length;
   }
   patience(agent: number, other: number, seconds: number): number {
     let patience = seconds;
-    for (const { module, state, host, values } of this.having('patience'))
+    for (const { module, state, host, values } of this.world.having.patience)
       patience = module.patience?.(state, host, values, agent, other, patience) ?? patience;
     return patience;
   }
   waited(agent: number, other: number, seconds: number, hasHeard: boolean): void {
-    for (const { module, state, host, values } of this.having('patience'))
+    for (const { module, state, host, values } of this.world.having.patience)
       module.waited?.(state, host, values, agent, other, seconds, hasHeard);
   }
   hears(agent: number, from: number): void {
-    for (const { module, state, host, values } of this.world.heeding)
+    for (const { module, state, host, values } of this.world.having.heeding)
       module.heard?.(state, host, values, agent, from);
-  }
-  /** Remedies with a step, looked for once: most worlds have none. */
-  private having(step: Asked): readonly Layer[] {
-    this.remedies[step] ??= this.world.layers.filter(({ module }) => module[step] !== undefined);
-    return this.remedies[step];
   }
   get training(): Training | null {
     if (this.data === undefined) this.data = trainingOf(this.world.layers);

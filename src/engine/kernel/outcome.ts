@@ -5,8 +5,7 @@ import type { World } from './world.ts';
 /** How the run stands: a broken promise first, then what the upper layers say, then the lower. */
 export function verdictOf(world: World): Verdict {
   if (world.verdict) return world.verdict;
-  for (let i = world.layers.length - 1; i >= 0; i--) {
-    const { module, state, host, values } = world.layers[i];
+  for (const { module, state, host, values } of world.having.verdict) {
     const verdict = module.verdict?.(state, host, values);
     if (verdict) return { ...verdict, time: world.now };
   }

@@ -4,6 +4,7 @@ import type { Traits } from '../contract/traits.ts';
 import type { Value } from '../contract/params.ts';
 import type { WorkLog } from '../contract/work.ts';
 import type { Ground } from './ground.ts';
+import type { Having } from './having.ts';
 import type { ItemTable } from './itemTable.ts';
 import type { Layer } from './layer.ts';
 import type { Noise } from './noise.ts';
@@ -35,8 +36,7 @@ export interface Running extends Ground {
   readonly scenario: Scenario;
   readonly options: Required<WorldOptions>;
   readonly layers: readonly Layer[];
-  /** Those that are told of all that agents say. */
-  readonly heeding: readonly Layer[];
+  readonly having: Having;
   readonly wire: Wire;
   readonly noise: Noise;
   readonly items: ItemTable;

@@ -3,14 +3,11 @@ import type { Common, Network } from '../contract/network.ts';
 import type { Choice } from '../contract/scenario.ts';
 import { Chance } from '../mathematics/chance.ts';
 import { SILENT } from '../contract/host.ts';
-import { LOST, MESSAGE, PAYLOAD } from './events.ts';
+import { LOST, MESSAGE, metaOf } from './events.ts';
 import { serialOf } from './serial.ts';
 import { countSent } from './countSent.ts';
 import { delayOver, drawn, isLost } from './delay.ts';
 import type { Ground } from './ground.ts';
-
-/** Share of its way that a lost message goes before it is gone. */
-const LOST_SHARE = 1;
 
 /**
  * Sends and counts messages: decides delay, loss, duplication and queueing. Always sent + duplicated = delivered + dropped + in flight.
@@ -84,7 +81,12 @@ export class Wire {
       (values.between === 1 || !this.ground.graph.groups);
   }
 
-  private get chance(): Chance {
+  /** Whether each message takes a delay of its own, and nothing else befalls it. */
+  get onlyDraws(): boolean {
+    return this.plain && !this.network.constant && !this.ground.links.touched;
+  }
+
+  get chance(): Chance {
     this.bank ??= new Chance(this.ground.seed, 'network', this.ground.n);
     return this.bank;
   }
@@ -106,17 +108,31 @@ export class Wire {
     this.sent += 1;
     this.sentBy[from] += 1;
     this.bytes += bytes;
-    const meta = (layer << 3) | (kind << 7) | (payload === undefined ? 0 : PAYLOAD);
-    if (this.plain && hops === 1 && !ground.links.touched) {
-      const { constant = false } = network;
-      if (constant && payload === undefined) {
-        queue.convoys.send(ground.now + this.delay, ground.now, meta, to, from, value, bytes);
-        return;
-      }
+    const meta = metaOf(layer, kind, payload);
+    const { now } = ground;
+    const { constant = false } = network;
+    if (!this.plain || hops !== 1 || ground.links.touched)
+      this.sendAtRisk(meta, from, to, value, payload, bytes, hops);
+    else if (constant && payload === undefined)
+      queue.convoys.send(now + this.delay, now, meta, to, from, value, bytes);
+    else {
       const seconds = constant ? this.delay : drawn(ground, network, values, this.chance.at(from), from, to);
-      queue.push(MESSAGE, ground.now + seconds, meta, to, from, value, constant, ground.now, bytes, payload);
-      return;
+      queue.push(MESSAGE, now + seconds, meta, to, from, value, constant, now, bytes, payload);
     }
+  }
+
+  /** The long way, on which anything may befall a message. */
+  private sendAtRisk(
+    meta: number,
+    from: number,
+    to: number,
+    value: number,
+    payload: unknown,
+    bytes: number,
+    hops: number,
+  ): void {
+    const { ground, network, values } = this;
+    const { queue, now } = ground;
     const chance = this.chance.at(from);
     const lost =
       hops === 0 ||
@@ -130,20 +146,14 @@ export class Wire {
       this.busyUntil[from] = departure;
     }
     const arrival = departure + delayOver(ground, network, values, chance, from, to, hops);
-    const slot = this.put(lost, arrival, meta, to, from, value, payload, bytes);
+    // Not quite `arrival`: it is rounded twice, and runs that were shared rest on that last bit.
+    const end = lost ? now + (arrival - now) : arrival;
+    const slot = queue.push(lost ? LOST : MESSAGE, end, meta, to, from, value, false, now, bytes, payload);
     if (departure > ground.now) this.leftAt?.set(queue.order(slot), departure - bytes / values.bandwidth);
     if (values.duplication > 0 && !lost && chance.uniform() < values.duplication) {
       this.duplicated += 1;
-      this.put(
-        false,
-        departure + delayOver(ground, network, values, chance, from, to, hops),
-        meta,
-        to,
-        from,
-        value,
-        payload,
-        bytes,
-      );
+      const again = departure + delayOver(ground, network, values, chance, from, to, hops);
+      queue.push(MESSAGE, again, meta, to, from, value, false, now, bytes, payload);
     }
   }
 
@@ -164,30 +174,15 @@ export class Wire {
     }
     countSent(ground, count);
     this.sent += count;
-    for (let i = 0; i < count; i++) this.sentBy[from[i]] += 1;
+    tally(this.sentBy, from, count);
     this.bytes += bytes * count;
-    const meta = (layer << 3) | (kind << 7);
+    const meta = metaOf(layer, kind, undefined);
     ground.queue.convoys.sendMany(ground.now + this.delay, ground.now, meta, to, from, count, value, bytes);
   }
 
   /** Seconds until an agent's uplink is free. */
   backlogSeconds(agent: number): number {
     return this.busyUntil === null ? 0 : Math.max(0, this.busyUntil[agent] - this.ground.now);
-  }
-
-  private put(
-    lost: boolean,
-    time: number,
-    meta: number,
-    to: number,
-    from: number,
-    value: number,
-    payload: unknown,
-    bytes: number,
-  ): number {
-    const { queue, now } = this.ground;
-    const at = lost ? now + (time - now) * LOST_SHARE : time;
-    return queue.push(lost ? LOST : MESSAGE, at, meta, to, from, value, false, now, bytes, payload);
   }
 
   /** Whether a message that reaches its end finds somebody there over a link that still stands. */
@@ -235,6 +230,10 @@ export class Wire {
     this.busyUntil = saved.busyUntil?.slice() ?? null;
     this.refresh();
   }
+}
+
+function tally(counts: Uint32Array, agents: Int32Array, count: number): void {
+  for (let i = 0; i < count; i++) counts[agents[i]] += 1;
 }
 
 export interface SavedWire {

@@ -9,6 +9,7 @@ import type { Command } from '../contract/command.ts';
 import { act, cannot } from './deeds.ts';
 import { Digest } from './digest.ts';
 import type { Note, Verdict } from '../contract/frame.ts';
+import { type Having, having } from './having.ts';
 import { ItemTable } from './itemTable.ts';
 import { Layer } from './layer.ts';
 import { deliverConvoy, deliverMessage } from './deliver.ts';
@@ -37,7 +38,7 @@ export class World implements Running {
   readonly noise: Noise;
   readonly items: ItemTable;
   readonly layers: Layer[] = [];
-  readonly heeding: readonly Layer[];
+  readonly having: Having;
   readonly digest = new Digest();
   readonly warnings: string[] = [];
   /** Simulated seconds. */
@@ -82,7 +83,7 @@ export class World implements Running {
     this.noise = new Noise(this.seed, this.n);
     this.wire = new Wire(this, network, scenario.network, log !== null);
     for (const placed of layers) this.addLayer(placed);
-    this.heeding = this.layers.filter(({ module, values }) => module.heedsMessages?.(values));
+    this.having = having(this.layers);
     const slots = Math.max(1, ...this.layers.map((layer) => layer.slotsWanted()));
     this.items = new ItemTable(
       slots,
@@ -152,14 +153,18 @@ export class World implements Running {
         return true;
       }
       if (this.handled >= last) return false;
-      if ((queue.meta(slot) & 7) === CONVOY) {
+      const meta = queue.meta(slot);
+      const type = meta & 7;
+      if (type === CONVOY) {
         if (!deliverConvoy(this, slot, last - this.handled)) queue.unpack(1);
         else if (stop?.()) return true;
         continue;
       }
       queue.take(slot);
       this.now = queue.time(slot);
-      this.handle(slot);
+      this.handled += type === ROUND || type === SAMPLE ? this.n : 1;
+      if (type === MESSAGE || type === LOST) deliverMessage(this, slot, meta);
+      else this.handle(slot, meta);
       if (stop?.()) return true;
     }
     return false;
@@ -171,15 +176,9 @@ export class World implements Running {
     return slot < 0 ? Infinity : this.queue.time(slot);
   }
 
-  private handle(slot: number): void {
+  private handle(slot: number, meta: number): void {
     const { queue } = this;
-    const meta = queue.meta(slot);
     const type = meta & 7;
-    this.handled += type === ROUND || type === SAMPLE ? this.n : 1;
-    if (type === MESSAGE || type === LOST) {
-      deliverMessage(this, slot);
-      return;
-    }
     const to = queue.to(slot);
     const from = queue.from(slot);
     const value = queue.value(slot);

@@ -1,7 +1,7 @@
 import { number } from '../contract/params.ts';
 import type { Host } from '../contract/host.ts';
 import { log } from '../mathematics/index.ts';
-import { degree, neighbour } from '../contract/graph.ts';
+import { degree } from '../contract/graph.ts';
 import { guard } from './playing/guard.ts';
 import { learner } from './playing/learner.ts';
 import { opposite, tellsFalsely } from './playing/lies.ts';
@@ -181,8 +181,7 @@ export const coopUcb = learner<typeof params, CoopMemory>({
         ...counts,
         ...(tellsFalsely(host, agent) ? opposite(sums) : sums),
       ]);
-      for (let i = 0; i < degree(host.graph, agent); i++)
-        host.send(agent, neighbour(host.graph, agent, i), 0, 0, told, told.length * 8);
+      host.sendAround(agent, -1, 0, 0, told, told.length * 8);
     }
   },
   receive(memory, { host, time }, to, from, payload) {

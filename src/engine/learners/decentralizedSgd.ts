@@ -1,7 +1,7 @@
 import { number, type ValuesOf } from '../contract/params.ts';
 import type { Host } from '../contract/host.ts';
 import { defineLearner } from '../contract/learner.ts';
-import { degree, neighbour } from '../contract/graph.ts';
+import { degree } from '../contract/graph.ts';
 import {
   dropsOut,
   guard,
@@ -90,8 +90,7 @@ export const decentralizedSgd = defineLearner<typeof params, State>({
       const bytes = bytesOf(state, values);
       const number = whole ? round : state.published[agent];
       state.bytes += count * bytes;
-      for (let k = 0; k < count; k++)
-        host.send(agent, neighbour(host.graph, agent, k), whole ? MODEL : DIFFERENCE, number, model, bytes);
+      host.sendAround(agent, -1, whole ? MODEL : DIFFERENCE, number, model, bytes);
     }
   },
 

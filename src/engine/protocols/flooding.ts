@@ -1,5 +1,4 @@
 import { defineProtocol } from '../contract/protocol.ts';
-import { degree, neighbour } from '../contract/graph.ts';
 import { forget, haveHeard, hears, ignorance, remember, wipe } from './knowledge.ts';
 
 const NEWS = 0;
@@ -19,18 +18,12 @@ export const flooding = defineProtocol({
   share(known, host, _values, agent, slot) {
     remember(known, agent, slot);
     host.learned(agent, slot, -1);
-    const count = degree(host.graph, agent);
-    for (let k = 0; k < count; k++)
-      host.send(agent, neighbour(host.graph, agent, k), NEWS, slot, undefined, host.items.bytes[slot]);
+    host.sendAround(agent, -1, NEWS, slot, undefined, host.items.bytes[slot]);
   },
 
   receive(known, host, _values, to, from, _kind, slot) {
     if (!hears(known, host, to, from, slot)) return;
-    const count = degree(host.graph, to);
-    for (let k = 0; k < count; k++) {
-      const next = neighbour(host.graph, to, k);
-      if (next !== from) host.send(to, next, NEWS, slot, undefined, host.items.bytes[slot]);
-    }
+    host.sendAround(to, from, NEWS, slot, undefined, host.items.bytes[slot]);
   },
 
   restart(known, host, _values, agent, wiped) {

@@ -101,8 +101,7 @@ export const phiAccrual = defineProtocol<typeof params, Monitors>({
     host.after(agent, BEAT, Math.max(0.001, wait));
     const riders = ridersOf(state.known, agent);
     const bytes = bytesWith(host, riders, 0);
-    const links = degree(host.graph, agent);
-    for (let k = 0; k < links; k++) host.send(agent, neighbour(host.graph, agent, k), 0, 0, riders, bytes);
+    host.sendAround(agent, -1, 0, 0, riders, bytes);
   },
 
   receive(state, host, values, to, from, _kind, _value, payload) {

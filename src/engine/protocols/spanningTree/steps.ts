@@ -1,5 +1,4 @@
 import type { Host } from '../../contract/host.ts';
-import { degree, neighbour } from '../../contract/graph.ts';
 import { HEADER_BYTES, knows, remember } from '../knowledge.ts';
 import { isEmpty, sendSet, type Words, wordOf } from '../knowledgeSets.ts';
 import type { Values } from './parameters.ts';
@@ -34,12 +33,7 @@ export function listen(host: Host, values: Values, agent: number): void {
 }
 
 export function greet({ root, wave }: State, host: Host, agent: number, except: number): void {
-  const count = degree(host.graph, agent);
-  for (let k = 0; k < count; k++) {
-    const to = neighbour(host.graph, agent, k);
-    if (to !== except)
-      host.send(agent, to, HELLO, wave[agent] * ROOTS + root[agent], undefined, HEADER_BYTES);
-  }
+  host.sendAround(agent, except, HELLO, wave[agent] * ROOTS + root[agent], undefined, HEADER_BYTES);
 }
 
 export function hearHello(
