@@ -14,7 +14,10 @@ export interface Step {
   evidence: number;
 }
 
-/** A piece of work that arrives and is to be answered: immutable once offered. */
+/**
+ * A piece of work that arrives and is to be answered: immutable once offered. Freeze it, so that snapshots share it, but not its lists: engines
+ * read a frozen list by a slow way, which took a sixth of a team's run.
+ */
 export interface Task {
   serial: number;
   /** Simulated seconds. */

@@ -160,7 +160,7 @@ function offer(state: State, host: Host, values: Values): boolean {
         arrivedAt: host.now,
         deadline: Infinity,
         value: 1,
-        steps: Object.freeze(steps),
+        steps,
       }),
     )
   )
@@ -169,4 +169,4 @@ function offer(state: State, host: Host, values: Values): boolean {
   return false;
 }
 
-const NOTHING: readonly number[] = Object.freeze([]);
+const NOTHING: readonly number[] = [];

@@ -167,7 +167,7 @@ function come(state: State, host: Host, values: Values): void {
   const { id, amount, settlesAt } = alert;
   const skill = id % host.traits.skills;
   const step: Step = Object.freeze({
-    needs: Object.freeze([]),
+    needs: [],
     skill,
     difficulty: 0.3,
     work: values.reviewSeconds,
@@ -182,7 +182,7 @@ function come(state: State, host: Host, values: Values): void {
         arrivedAt: host.now,
         deadline: settlesAt,
         value: amount,
-        steps: Object.freeze([step]),
+        steps: [step],
       }),
     )
   )

@@ -137,7 +137,7 @@ export const jobShop = defineEnvironment<typeof params, Floor>({
 /** Offers a job as a task to an architecture, if there is one: a chain of steps, each with its machine as the skill it asks for. */
 function offer(floor: Floor, host: Host, values: Values, job: number): boolean {
   const steps = floor.shop.jobs[job].map(({ machine, duration }, place): Step => {
-    const needs = Object.freeze(place === 0 ? [] : [place - 1]);
+    const needs = place === 0 ? [] : [place - 1];
     const work = Math.max(1e-6, duration * values.unitSeconds);
     return Object.freeze({ needs, skill: machine, difficulty: 0, work, tools: 0, evidence: 0 });
   });
@@ -147,7 +147,7 @@ function offer(floor: Floor, host: Host, values: Values, job: number): boolean {
       arrivedAt: host.now,
       deadline: Infinity,
       value: 1,
-      steps: Object.freeze(steps),
+      steps,
     }),
   );
 }

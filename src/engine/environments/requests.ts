@@ -170,17 +170,17 @@ function arrive(state: RequestState, host: Host, values: Values): void {
   state.open.delete(serial);
 }
 
-const NOTHING: readonly number[] = Object.freeze([]);
+const NOTHING: readonly number[] = [];
 
 function drawSteps(host: Host, values: Values): readonly Step[] {
   const means = values.services[0] ?? NOTHING;
   const steps: Step[] = [];
   for (let service = 0; service < means.length; service++) {
-    const needs = values.shape === 'parallel' || service === 0 ? NOTHING : Object.freeze([service - 1]);
+    const needs = values.shape === 'parallel' || service === 0 ? NOTHING : [service - 1];
     const work = drawWork(host, values, means[service]);
     steps.push(Object.freeze({ needs, skill: service, difficulty: 0, work, tools: 0, evidence: 0 }));
   }
-  return Object.freeze(steps);
+  return steps;
 }
 
 /** Seconds of work about a mean. */

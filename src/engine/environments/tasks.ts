@@ -131,7 +131,7 @@ function offer(state: State, host: Host, values: Values): void {
     arrivedAt: host.now,
     deadline: values.deadlineSeconds > 0 ? host.now + values.deadlineSeconds : Infinity,
     value: drawValue(host, values, serial),
-    steps: Object.freeze(drawSteps(host, values, serial)),
+    steps: drawSteps(host, values, serial),
   });
   // Each step may need any before it.
   host.worked(task.steps.length * task.steps.length);

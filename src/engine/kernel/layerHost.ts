@@ -156,7 +156,9 @@ export class LayerHost implements Host {
       module.answered?.(state, host, values, answer);
   }
   execute(agent: number, once: () => number): number {
-    return this.world.having.execute.reduceRight<() => number>(
+    const { execute } = this.world.having;
+    if (execute.length === 0) return once();
+    return execute.reduceRight<() => number>(
       (inner, { module, state, host, values }) =>
         () =>
           module.execute?.(state, host, values, agent, inner) ?? inner(),

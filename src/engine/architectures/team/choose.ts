@@ -44,16 +44,36 @@ export function workerFor(
   promised: ReadonlySet<number>,
 ): number {
   const { host, work, values } = team;
+  if (values.giving === 'turn') return soonest(team, members, promised);
   const there = members.filter((agent) => host.alive[agent] && !promised.has(agent));
-  const wait = (agent: number) =>
-    (work.away[agent] ? work.until[agent] - host.now : 0) + joiningSeconds(team, agent);
   const free = there.filter((agent) => !work.away[agent]);
-  const first = () => greatest(there, (agent) => -wait(agent));
-  if (values.giving === 'turn' || free.length === 0) return first();
+  if (free.length === 0) return soonest(team, members, promised);
   const { skill } = work.task.steps[step];
   if (values.giving === 'skill') return greatest(free, (agent) => ableIn(host.traits, agent, skill));
   if (values.giving === 'learned') return greatest(free, (agent) => drawn(team.record, host, skill, agent));
-  return greatest(there, (agent) => chanceAt(team, agent, step) / (1 + wait(agent) / values.turnSeconds));
+  return greatest(
+    there,
+    (agent) => chanceAt(team, agent, step) / (1 + waitFor(team, agent) / values.turnSeconds),
+  );
+}
+
+/** Seconds until an agent could begin a step. */
+const waitFor = (team: Team, agent: number): number =>
+  (team.work.away[agent] ? team.work.until[agent] - team.host.now : 0) + joiningSeconds(team, agent);
+
+/** The first of those who can begin soonest. It makes no list, for it is asked for every step in the line after every report. */
+function soonest(team: Team, members: readonly number[], promised: ReadonlySet<number>): number {
+  const { alive } = team.host;
+  let best = -1;
+  let least = Infinity;
+  for (const agent of members) {
+    const wait = waitFor(team, agent);
+    if (wait < least && alive[agent] && !promised.has(agent)) {
+      best = agent;
+      least = wait;
+    }
+  }
+  return best;
 }
 
 /** The first agent of the greatest worth. */

@@ -89,16 +89,18 @@ export function led<V extends LedValues>(ranks: Ranks<V>): Design<V> {
       const step = line[i];
       const worker = workerFor(team, party, step, promised);
       if (worker < 0) break;
+      if (work.away[worker]) {
+        // It is worth waiting for.
+        promised.add(worker);
+        i += 1;
+        continue;
+      }
       const first = joiningTokens(team, worker) + tryTokens(team, worker, step);
       const tokens = first + biddingTokens(team, party);
       const word = wordSeconds(team, worker);
       const seconds =
         joiningSeconds(team, worker) + secondsOf(team, worker, work.task.steps[step].work) + word;
-      if (work.away[worker]) {
-        // It is worth waiting for.
-        promised.add(worker);
-        i += 1;
-      } else if (
+      if (
         tries[step] === 0 || !values.tests
           ? affords(team, party, tokens, seconds)
           : affordsMore(team, party, step, tokens + reportTokens(team, 1), seconds, first)

@@ -116,7 +116,7 @@ export function abandon(state: State, host: Host, values: Values, agent: number)
 /** Under an architecture an item to review is a task of one step, worth the harm it may do. */
 function offer(state: State, host: Host, values: Values, place: number): boolean {
   const step: Step = Object.freeze({
-    needs: Object.freeze([]),
+    needs: [],
     skill: state.serial[place] % host.traits.skills,
     difficulty: 0.3,
     work: values.reviewSeconds,
@@ -133,7 +133,7 @@ function offer(state: State, host: Host, values: Values, place: number): boolean
       arrivedAt: host.now,
       deadline,
       value,
-      steps: Object.freeze([step]),
+      steps: [step],
     }),
   );
 }

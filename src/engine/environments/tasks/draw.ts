@@ -17,7 +17,7 @@ export function drawSteps(host: Host, values: Values, serial: number): readonly 
   const needs = shapes[values.shape](values, chance);
   return needs.map((before) =>
     Object.freeze({
-      needs: Object.freeze(before),
+      needs: before,
       skill: chance.below(host.traits.skills),
       difficulty,
       work: values.workLaw === 'equal' ? values.work : chance.exponential(values.work),

@@ -70,13 +70,13 @@ function drawLevel(host: Host, { shares }: Values): number {
 function offer(host: Host, values: Values, { id, level, field }: Patient): boolean {
   const work = (ofLevel(values.minutes, level) * 60) / values.readers / values.secondsATurn;
   const step: Step = Object.freeze({
-    needs: Object.freeze([]),
+    needs: [],
     skill: field,
     difficulty: 0.5,
     work,
     tools: 0,
     evidence: 1,
   });
-  const steps = Object.freeze(new Array<Step>(values.readers).fill(step));
+  const steps = new Array<Step>(values.readers).fill(step);
   return host.offer(Object.freeze({ serial: id, arrivedAt: host.now, deadline: Infinity, value: 1, steps }));
 }

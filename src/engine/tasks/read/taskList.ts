@@ -115,7 +115,7 @@ export function inOrder(steps: readonly Step[], where: string): Step[] {
   return order.map((k) =>
     Object.freeze({
       ...steps[k],
-      needs: Object.freeze(steps[k].needs.map((need) => place[need]).sort((a, b) => a - b)),
+      needs: steps[k].needs.map((need) => place[need]).sort((a, b) => a - b),
     }),
   );
 }

@@ -6,8 +6,8 @@ export const mixed: Shape = ({ steps, parallelShare }) => {
   const apart = Math.round(parallelShare * (steps - 1));
   const needs: number[][] = [];
   for (let i = 0; i < apart; i++) needs.push([]);
+  const last = [...needs.keys()];
   for (let i = apart; i < steps - 1; i++) needs.push(i === apart ? [] : [i - 1]);
-  const last = Array.from({ length: apart }, (_, i) => i);
   if (apart < steps - 1) last.push(steps - 2);
   needs.push(last);
   return needs;
