@@ -2,7 +2,7 @@
  * One row of the benchmark a process, so that no row warms or spoils another: `node kernel.js ROW` prints its figures as JSON.
  * Ours and theirs take turns in the same process, do the same work, and count what they did.
  */
-import { curve, map } from './rows/curve.ts';
+import { curve, map, team } from './rows/curve.ts';
 import { eventQueue } from './rows/event-queue.ts';
 import { floodAgainstLoop, floodAgainstSimjs } from './rows/flood.ts';
 import { gossipAgainstAgentscript, gossipAgainstLoop } from './rows/gossip.ts';
@@ -13,6 +13,8 @@ import { rewind } from './rows/rewind.ts';
 export interface Turn {
   operations: number;
   milliseconds: number;
+  /** What it worked on, kept until its next turn: with the last object of a kind, engines drop the code that they have compiled for it. */
+  kept?: unknown;
 }
 
 export interface Figures {
@@ -35,9 +37,11 @@ export function contest(
   turns: number,
 ): { ours: number; theirs: number } {
   const best = { ours: Infinity, theirs: Infinity };
+  const last: Record<string, Turn> = {};
   for (let turn = 0; turn < turns; turn++) {
     for (const [name, play] of [['ours', ours] as const, ['theirs', theirs] as const]) {
-      const { operations, milliseconds } = play();
+      last[name] = play();
+      const { operations, milliseconds } = last[name];
       best[name] = Math.min(best[name], (milliseconds * 1e6) / operations);
     }
   }
@@ -46,15 +50,18 @@ export function contest(
 
 export const rows: Record<string, () => Figures | Promise<Figures>> = {
   queue: eventQueue,
-  'gossip-100k': () => gossipAgainstLoop(100_000, 5),
-  'gossip-1m': () => gossipAgainstLoop(1_000_000, 3),
+  'gossip-100k': () => gossipAgainstLoop(100_000, 15),
+  'gossip-1m': () => gossipAgainstLoop(1_000_000, 5),
   'gossip-agentscript': gossipAgainstAgentscript,
   flood: floodAgainstLoop,
   'flood-simjs': floodAgainstSimjs,
   memory,
-  'curve-shape': () => curve('shape'),
-  curve: () => curve('all'),
-  map,
+  team,
+  'curve-shape': () => curve('shape', 1),
+  curve: () => curve('all', 1),
+  'curve-both': () => curve('all', 2),
+  map: () => map(1),
+  'map-both': () => map(2),
   rewind,
 };
 

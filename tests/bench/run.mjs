@@ -19,6 +19,12 @@ if (!existsSync(`${here}node_modules/flatqueue`)) {
   if (status !== 0) process.exit(1);
 }
 await build({ configFile: `${here}vite.config.ts`, logLevel: 'warn' });
+// By itself, so that each has the engine in one script, as the page's threads have.
+await build({
+  configFile: `${here}vite.config.ts`,
+  logLevel: 'warn',
+  build: { ssr: `${here}../../src/package/thread.ts`, emptyOutDir: false },
+});
 const program = fileURLToPath(new URL('../output/bench/kernel.js', import.meta.url));
 
 /** @param {string[]} options */
@@ -43,7 +49,13 @@ for (const name of node([])) {
     const { name: work, against, ours, theirs, before, unit, good, reach } = node([name]);
     const limit = theirs === null;
     const figures = limit
-      ? [`${ours.toFixed(0)} ${unit}`, before ? `${before} before` : '', '', `≤ ${good}`, `≤ ${reach}`]
+      ? [
+          `${ours.toFixed(ours < 10 ? 1 : 0)} ${unit}`,
+          before ? `${before} before` : '',
+          '',
+          `≤ ${good}`,
+          `≤ ${reach}`,
+        ]
       : [`${ours.toFixed(1)} ${unit}`, theirs.toFixed(1), `${(theirs / ours).toFixed(2)}×`, good, reach];
     console.log(`| ${[work, against, ...figures].join(' | ')} |`);
   } catch (error) {

@@ -1,9 +1,12 @@
+import { verdictOf } from '../../../src/engine/kernel/outcome.ts';
+import { openWorld } from '../../../src/engine/open.ts';
 import { ask } from '../../../src/lab/study/ask.ts';
-import { Thread } from '../../../src/lab/study/thread.ts';
+import { type Runner, Thread } from '../../../src/lab/study/thread.ts';
+import { openThreads } from '../../../src/package/threads.ts';
 import { howMany } from '../../../src/questions/howMany.ts';
 import type { Setting } from '../../../src/questions/question.ts';
 import { lineOf } from '../../../src/questions/words/lines.ts';
-import { settingOf } from '../../../src/questions/world.ts';
+import { patched, settingOf, worldOf } from '../../../src/questions/world.ts';
 import { hastyStudyOf, rowsOf, withPoint } from '../../../src/store/answers.ts';
 import type { Figures } from '../kernel.ts';
 
@@ -21,12 +24,13 @@ function spent(): number {
 }
 
 /** Measures a curve as the page does. Answers the milliseconds until the line in hand has its shape, and until all stands. */
-async function measured(setting: Setting): Promise<{ shape: number; all: number }> {
-  const start = spent();
-  const took = () => spent() - start;
+async function measured(setting: Setting, runners: Runner[]): Promise<{ shape: number; all: number }> {
+  const clock = runners.length === 1 ? spent : () => performance.now();
+  const start = clock();
+  const took = () => clock() - start;
   let points: Parameters<typeof lineOf>[1] = [];
   let shape = 0;
-  await ask(hastyStudyOf(howMany, setting), [new Thread()], {
+  await ask(hastyStudyOf(howMany, setting), runners, {
     inHand: () => setting,
     onPoint({ at = 1, ...point }) {
       points = withPoint(points, { ...point, at });
@@ -36,26 +40,59 @@ async function measured(setting: Setting): Promise<{ shape: number; all: number 
   return { shape, all: took() };
 }
 
-const row = (name: string, ours: number, before: string, good: string, reach: string): Figures => ({
-  ...{ name: `${name} of the first question after a turned dial, one thread`, against: 'limit' },
-  ...{ ours, theirs: Number.NaN, before, unit: 'ms', good, reach },
+const row = (name: string, ours: number, before: number, good: number, reach: number): Figures => ({
+  ...{ name, against: 'limit', ours, theirs: Number.NaN, unit: 'ms' },
+  ...{ before: `${before} ms`, good: String(good), reach: String(reach) },
 });
 
-/** What somebody waits for who has turned a dial: its thread has measured another world before. */
-export async function curve(what: 'shape' | 'all'): Promise<Figures> {
-  await measured(turnedTo(0.4));
-  const turns = [0.41, 0.42, 0.43];
-  let least = Infinity;
-  for (const spread of turns) least = Math.min(least, (await measured(turnedTo(spread)))[what]);
-  return what === 'shape'
-    ? row('first shape', least, '360 ms', '500', '250')
-    : row('curve', least, '4700 ms', '2000', '1000');
+const nameOf = (what: string, threads: 1 | 2): string =>
+  `${what} of the first question after a turned dial, ${threads === 1 ? 'one thread' : 'two threads, by the clock'}`;
+
+/** What somebody waits for who has turned a dial: the threads have measured another world before. */
+async function timesOf(settings: readonly Setting[], threads: 1 | 2) {
+  const opened = threads === 1 ? null : openThreads(threads);
+  const runners = opened?.runners ?? [new Thread()];
+  const times = [];
+  for (const setting of [turnedTo(0.4), ...settings]) times.push(await measured(setting, runners));
+  await opened?.close();
+  return times.slice(1);
 }
 
-export async function map(): Promise<Figures> {
-  await measured(turnedTo(0.4));
-  let sum = 0;
-  for (const place of rowsOf(howMany, turnedTo(0.41), howMany.dials.length - 1))
-    sum += (await measured(place)).all;
-  return row('map', sum, '23400 ms', '10000', '5000');
+export async function curve(what: 'shape' | 'all', threads: 1 | 2): Promise<Figures> {
+  const times = await timesOf([0.41, 0.42, 0.43].map(turnedTo), threads);
+  const least = Math.min(...times.map((time) => time[what]));
+  return what === 'shape'
+    ? row(nameOf('first shape', threads), least, 360, 500, 250)
+    : row(nameOf('curve', threads), least, threads === 1 ? 4700 : 6000, 2000, 1000);
+}
+
+export async function map(threads: 1 | 2): Promise<Figures> {
+  const times = await timesOf(rowsOf(howMany, turnedTo(0.41), howMany.dials.length - 1), threads);
+  const sum = times.reduce((sum, { all }) => sum + all, 0);
+  return row(nameOf('map', threads), sum, threads === 1 ? 23_400 : 27_000, 10_000, 5000);
+}
+
+/** What curves are made of: a run from its scenario to its verdict, of the design that takes longest. */
+export function team(): Figures {
+  const seeds = 500;
+  const cost = ({ id: side }: { id: string }): number => {
+    const scenario = patched(worldOf(howMany, { ...settingOf(howMany), at: 6, side }), {
+      'environment.limit': 20,
+    });
+    const start = spent();
+    for (let seed = 1; seed <= seeds; seed++) {
+      const world = openWorld({ ...scenario, seed });
+      world.advance(3600, Infinity, () => verdictOf(world).state !== 'running');
+    }
+    return (spent() - start) / seeds;
+  };
+  // Once for engines to compile it.
+  howMany.sides.forEach(cost);
+  return row(
+    'a team of six on 20 tasks, the slowest design',
+    Math.max(...howMany.sides.map(cost)),
+    13,
+    5,
+    2.5,
+  );
 }

@@ -21,7 +21,7 @@ function ours(): Turn {
     queue.release(slot);
     queue.push(TIMER, time - Math.log(1 - random()), 0, agent, agent, 0, false);
   }
-  return { operations: HOLDS, milliseconds: performance.now() - start };
+  return { operations: HOLDS, milliseconds: performance.now() - start, kept: queue };
 }
 
 function flatqueue(): Turn {
@@ -34,7 +34,7 @@ function flatqueue(): Turn {
     const agent = queue.pop() as number;
     queue.push(agent, time - Math.log(1 - random()));
   }
-  return { operations: HOLDS, milliseconds: performance.now() - start };
+  return { operations: HOLDS, milliseconds: performance.now() - start, kept: queue };
 }
 
 export const eventQueue = (): Figures => ({

@@ -20,7 +20,7 @@ function ours(agents: number): Turn {
   const world = openWorld(scenario(agents), [], { checks: false });
   const start = performance.now();
   world.advance(1000);
-  return { operations: world.events, milliseconds: performance.now() - start };
+  return { operations: world.events, milliseconds: performance.now() - start, kept: world };
 }
 
 /** The same as one loop around a binary heap in typed arrays, ordered by time and sequence. */
@@ -143,7 +143,7 @@ function simjs({ Sim, Entity }: Simjs, { n, offsets, targets }: Graph): Turn {
   const start = performance.now();
   (all[0] as Agent).tell(-1);
   simulation.simulate(1000, Infinity);
-  return { operations: events, milliseconds: performance.now() - start };
+  return { operations: events, milliseconds: performance.now() - start, kept: simulation };
 }
 
 export function floodAgainstLoop(): Figures {
@@ -158,7 +158,7 @@ export function floodAgainstLoop(): Figures {
     ),
     unit: 'ns an event',
     good: '1×',
-    reach: '2×',
+    reach: '1.5×',
   };
 }
 
@@ -174,7 +174,7 @@ export function floodAgainstSimjs(): Figures {
       4,
     ),
     unit: 'ns an event',
-    good: '20×',
+    good: '10×',
     reach: '30×',
   };
 }

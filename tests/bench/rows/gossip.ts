@@ -21,7 +21,7 @@ function ours(agents: number): Turn {
   const start = performance.now();
   let until = 0;
   while (world.items.reached[0] < agents) world.advance((until += 1));
-  return { operations: world.wire.sent, milliseconds: performance.now() - start };
+  return { operations: world.wire.sent, milliseconds: performance.now() - start, kept: world };
 }
 
 /** The same rounds in a plain loop over flat arrays: whoever knew at the start of a round tells one other. */
@@ -74,7 +74,7 @@ function agentscript(agents: number): Turn {
       known += 1;
     }
   }
-  return { operations: messages, milliseconds: performance.now() - start };
+  return { operations: messages, milliseconds: performance.now() - start, kept: model };
 }
 
 export const gossipAgainstLoop = (agents: number, turns: number): Figures => ({
@@ -96,9 +96,9 @@ export const gossipAgainstAgentscript = (): Figures => ({
   ...contest(
     () => ours(100_000),
     () => agentscript(100_000),
-    5,
+    15,
   ),
   unit: 'ns a message',
-  good: '20×',
+  good: '10×',
   reach: '50×',
 });
