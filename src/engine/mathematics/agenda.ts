@@ -13,17 +13,15 @@ export const earliest = ({ times }: Agenda): number => (times.length === 0 ? Inf
 
 /** Enters a key at a moment; true if it is now the earliest. */
 export function enter(agenda: Agenda, time: number, key: number): boolean {
-  const { times, orders, keys } = agenda;
-  let at = times.length;
-  times.push(time);
-  orders.push(agenda.entered++);
-  keys.push(key);
-  while (at > 0) {
-    const above = (at - 1) >> 1;
-    if (!before(agenda, at, above)) break;
-    swap(agenda, at, above);
-    at = above;
+  let at = agenda.times.length;
+  // It is the last to be entered: of equal moments it passes none.
+  while (at > 0 && time < agenda.times[(at - 1) >> 1]) {
+    move(agenda, (at - 1) >> 1, at);
+    at = (at - 1) >> 1;
   }
+  agenda.times[at] = time;
+  agenda.orders[at] = agenda.entered++;
+  agenda.keys[at] = key;
   return at === 0;
 }
 
@@ -33,26 +31,27 @@ export function takeEarliest(agenda: Agenda): number {
   if (times.length === 0) return -1;
   const key = keys[0];
   const last = times.length - 1;
-  swap(agenda, 0, last);
+  // The gap sinks until the last entry fits there.
+  let at = 0;
+  for (let below = 1; below < last; below = 2 * at + 1) {
+    if (below + 1 < last && before(agenda, below + 1, below)) below += 1;
+    if (!before(agenda, below, last)) break;
+    move(agenda, below, at);
+    at = below;
+  }
+  move(agenda, last, at);
   times.pop();
   orders.pop();
   keys.pop();
-  for (let at = 0; ; ) {
-    let least = at;
-    for (const below of [2 * at + 1, 2 * at + 2])
-      if (below < last && before(agenda, below, least)) least = below;
-    if (least === at) return key;
-    swap(agenda, at, least);
-    at = least;
-  }
+  return key;
 }
 
 function before({ times, orders }: Agenda, a: number, b: number): boolean {
   return times[a] < times[b] || (times[a] === times[b] && orders[a] < orders[b]);
 }
 
-function swap({ times, orders, keys }: Agenda, a: number, b: number): void {
-  [times[a], times[b]] = [times[b], times[a]];
-  [orders[a], orders[b]] = [orders[b], orders[a]];
-  [keys[a], keys[b]] = [keys[b], keys[a]];
+function move({ times, orders, keys }: Agenda, from: number, to: number): void {
+  times[to] = times[from];
+  orders[to] = orders[from];
+  keys[to] = keys[from];
 }

@@ -139,7 +139,7 @@ describe('lies', () => {
         (_, slot) => world.items.live[slot] && world.items.origin[slot] === agent,
       );
       const latest = agent === liar ? own.map((x) => -x) : own;
-      expect(told).toContainEqual({ table: latest });
+      expect(told).toContainEqual({ table: Float64Array.from(latest) });
     }
   });
 });

@@ -21,9 +21,10 @@ export function guard(
 }
 
 /** The number of a table that is furthest from 0, or one that is none. */
-export function widest(numbers: Iterable<number>): number {
+export function widest(numbers: ArrayLike<number>): number {
   let most = 0;
-  for (const x of numbers) {
+  for (let i = 0; i < numbers.length; i++) {
+    const x = numbers[i];
     if (Number.isNaN(x)) return x;
     if (Math.abs(x) > Math.abs(most)) most = x;
   }

@@ -1,5 +1,5 @@
 import type { Host } from '../../contract/host.ts';
-import { opposite, tellsFalsely } from './lies.ts';
+import { tellsFalsely } from './lies.ts';
 import type { Sight } from './sensation.ts';
 import type { Step } from './spec.ts';
 
@@ -16,7 +16,7 @@ const ROUNDS_REMEMBERED = 4;
 /** What is told: steps one after another, a table, numbers that the learner itself reads, or a sight. Frozen, and shared by all. */
 export type Telling =
   | Readonly<{ steps: readonly number[] }>
-  | Readonly<{ table: readonly number[] }>
+  | Readonly<{ table: Readonly<Float64Array> }>
   | Readonly<{ numbers: readonly number[] }>
   | Sight;
 
@@ -36,11 +36,7 @@ export const isFull = (journal: Journal, agent: number, step: Step): boolean =>
 /** Tells steps; a liar turns their rewards round. */
 export function tellSteps(host: Host, agent: number, steps: number[]): void {
   if (tellsFalsely(host, agent)) for (let at = REWARD; at < steps.length; at += WIDTH) steps[at] = -steps[at];
-  const slot = host.items.create(
-    agent,
-    Object.freeze({ steps: Object.freeze(steps) }),
-    (steps.length / WIDTH) * BYTES_PER_STEP,
-  );
+  const slot = host.items.create(agent, Object.freeze({ steps }), (steps.length / WIDTH) * BYTES_PER_STEP);
   host.share(agent, slot);
 }
 
@@ -54,20 +50,20 @@ export const asNumbers = (step: Step): number[] => [
 
 /** Tells an agent's part of a table of all agents, each `width` long; a liar tells the opposite. */
 export function tellTable(host: Host, agent: number, table: Float64Array, width: number): void {
-  const own = Array.from(table.subarray(agent * width, (agent + 1) * width));
-  const told = Object.freeze(tellsFalsely(host, agent) ? opposite(own) : own);
+  const own = table.slice(agent * width, (agent + 1) * width);
+  const told = tellsFalsely(host, agent) ? own.map((x) => -x) : own;
   host.share(agent, host.items.create(agent, Object.freeze({ table: told }), width * 8));
 }
 
 /** Tells numbers that the learner itself will read; nothing where there are none. */
 export function tellNumbers(host: Host, agent: number, numbers: readonly number[]): void {
   if (numbers.length === 0) return;
-  const body = Object.freeze({ numbers: Object.freeze(numbers) });
+  const body = Object.freeze({ numbers });
   host.share(agent, host.items.create(agent, body, numbers.length * 8));
 }
 
 /** Averages an agent's part of a table with one that it heard; does nothing where the widths differ. */
-export function mix(table: Float64Array, agent: number, heard: readonly number[]): void {
+export function mix(table: Float64Array, agent: number, heard: ArrayLike<number>): void {
   const width = heard.length;
   const first = agent * width;
   if (first + width > table.length) return;
