@@ -2,13 +2,13 @@ import type { Letter } from '../contract/letter.ts';
 import type { Links } from '../contract/links.ts';
 import type { Traits } from '../contract/traits.ts';
 import type { Answer, Task } from '../contract/task.ts';
-import { degree, type Graph, neighbour } from '../contract/graph.ts';
+import type { Graph } from '../contract/graph.ts';
 import type { Chance } from '../contract/chance.ts';
 import type { Host } from '../contract/host.ts';
 import type { Items } from '../contract/items.ts';
 import { eventsFor } from './countSent.ts';
 import { metaOf } from './events.ts';
-import { sendAround } from './sendAround.ts';
+import { sendAround, sendToEach } from './sendAround.ts';
 import type { Layer } from './layer.ts';
 import type { Play } from '../contract/play.ts';
 import { hearersAbove, takerBelow } from './between.ts';
@@ -77,14 +77,9 @@ export class LayerHost implements Host {
     this.world.wire.send(this.layer.index, from, to, kind, value, payload, bytes, 1);
   }
   sendAround(from: number, but: number, kind: number, value: number, payload?: unknown, bytes = 0): void {
-    if (this.isDirect && this.world.wire.onlyDraws) {
+    if (this.isDirect && this.world.wire.onlyDraws)
       sendAround(this.world, metaOf(this.layer.index, kind, payload), from, but, value, payload, bytes);
-      return;
-    }
-    for (let k = 0; k < degree(this.graph, from); k++) {
-      const to = neighbour(this.graph, from, k);
-      if (to !== but) this.send(from, to, kind, value, payload, bytes);
-    }
+    else sendToEach(this, from, but, kind, value, payload, bytes);
   }
   sendMany(from: Int32Array, to: Int32Array, count: number, kind: number, value: number, bytes = 0): void {
     if (this.isDirect) this.world.wire.sendMany(this.layer.index, from, to, count, kind, value, bytes);
