@@ -22,7 +22,7 @@ export class Contents {
   protected said = new Float64Array(0);
   protected saidWholes = new Int32Array(0);
   /** Few contents have one: the list is as long as the last that does. */
-  protected payloads: unknown[] = [];
+  protected readonly payloads: unknown[] = [];
   /** Contents written lately, by type and some of their bits: timers, which are many, are not forgotten over messages. */
   private readonly lately = new Int32Array(8 * LATELY);
   private unused = 0;
@@ -116,7 +116,8 @@ export class Contents {
     this.contents = said.length >> WHOLES;
     while (this.saidWholes.length < said.length) this.lengthen();
     this.saidWholes.set(said);
-    this.payloads = payloads.slice();
+    this.payloads.length = 0;
+    for (const payload of payloads) this.payloads.push(payload);
     this.lately.fill(0);
   }
 }

@@ -4,13 +4,13 @@ import type { Items } from '../contract/items.ts';
 /** The items of a world: see Items. `onRetire` tells the modules to forget a slot before it is used again. */
 export class ItemTable implements Items {
   readonly capacity: number;
-  live: Uint8Array;
-  serial: Float64Array;
-  origin: Int32Array;
-  bornAt: Float64Array;
-  reached: Int32Array;
-  bytes: Float64Array;
-  bodies: unknown[];
+  readonly live: Uint8Array;
+  readonly serial: Float64Array;
+  readonly origin: Int32Array;
+  readonly bornAt: Float64Array;
+  readonly reached: Int32Array;
+  readonly bytes: Float64Array;
+  readonly bodies: unknown[];
   private created = 0;
   private readonly now: () => number;
   private readonly onRetire: (slot: number) => void;
@@ -55,12 +55,19 @@ export class ItemTable implements Items {
     this.bodies[slot] = null;
   }
 
-  save(): Record<string, unknown> {
+  save(): SavedItems {
     const { created, live, serial, origin, bornAt, reached, bytes, bodies } = this;
-    return clone({ created, live, serial, origin, bornAt, reached, bytes, bodies: bodies.slice() });
+    return clone({ created, live, serial, origin, bornAt, reached, bytes, bodies });
   }
 
-  load(saved: Record<string, unknown>): void {
-    Object.assign(this, clone(saved));
+  /** Into the lists that are there: engines drop all code that was compiled for a list when another takes its place. */
+  load(saved: SavedItems): void {
+    this.created = saved.created;
+    for (const name of COLUMNS) this[name].set(saved[name]);
+    Object.assign(this.bodies, clone(saved.bodies));
   }
 }
+
+const COLUMNS = ['live', 'serial', 'origin', 'bornAt', 'reached', 'bytes'] as const;
+
+export type SavedItems = Pick<ItemTable, (typeof COLUMNS)[number] | 'bodies'> & { created: number };

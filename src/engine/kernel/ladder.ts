@@ -25,7 +25,7 @@ const SAMPLE = 64;
  * Goh & Thng 2005, "Ladder queue"): so an event costs the same however many there are, and memory is read in its order.
  */
 export class Ladder extends Lists {
-  private near = new Near(this);
+  private readonly near = new Near(this);
   /** Events here, and how many more or fewer ask for buckets of another width. */
   private waiting = 0;
   private most = FEW;
@@ -160,7 +160,7 @@ export class Ladder extends Lists {
   /** Takes the place of all events but commands, which belong to the run's list. */
   protected loadEvents(saved: SavedRecords): void {
     this.empty();
-    this.near = new Near(this);
+    this.near.clear();
     this.loadRecords(saved, COMMAND, () => this.claim(LATER));
     this.waiting = this.size;
     this.deal();

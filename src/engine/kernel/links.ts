@@ -7,7 +7,7 @@ import { adjacent, degree, type Graph, neighbour } from '../contract/graph.ts';
 export class Links {
   readonly graph: Graph;
   /** Factor on the delay by from × n + to; 0 is cut. */
-  factors = new Map<number, number>();
+  readonly factors = new Map<number, number>();
   /** Side of each agent, or null: messages between sides are blocked. */
   sides: Int32Array | null = null;
   /** Where given, only messages from side a to side b with oneWay.has(a × 65536 + b) are blocked. */
@@ -94,7 +94,8 @@ export class Links {
   }
 
   load(saved: Record<string, unknown>): void {
-    this.factors = new Map(saved.factors as Map<number, number>);
+    this.factors.clear();
+    for (const [link, factor] of saved.factors as Map<number, number>) this.factors.set(link, factor);
     this.partition(
       (saved.sides as Int32Array | null)?.slice() ?? null,
       saved.oneWay ? new Set(saved.oneWay as Set<number>) : null,

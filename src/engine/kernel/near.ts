@@ -50,6 +50,13 @@ export class Near {
     this.cells = new Int32Array(groups * GROUP);
   }
 
+  /** Forgets all events. */
+  clear(): void {
+    for (const list of [this.cells, this.taken, this.groups]) list.fill(0);
+    this.heap.size = this.waiting = 0;
+    this.alone = -1;
+  }
+
   /** Adds an event that is due at `share`, below 1, of the bucket's time; below 0 it is overdue. */
   add(slot: number, share: number): void {
     const cell = share > 0 ? (share * this.cellCount) | 0 : 0;

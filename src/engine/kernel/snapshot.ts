@@ -2,6 +2,7 @@ import { clone } from './clone.ts';
 import type { Command } from '../contract/command.ts';
 import type { Verdict } from '../contract/frame.ts';
 import type { Traits } from '../contract/traits.ts';
+import type { SavedItems } from './itemTable.ts';
 import type { SavedLayer } from './layer.ts';
 import type { SavedNoise } from './noise.ts';
 import type { SavedQueue } from './queue.ts';
@@ -27,7 +28,7 @@ export interface Snapshot {
   wire: SavedWire;
   noise: SavedNoise;
   links: Record<string, unknown>;
-  items: Record<string, unknown>;
+  items: SavedItems;
   layers: SavedLayer[];
 }
 

@@ -10,8 +10,11 @@ const STOPS = 250;
 const ROOM = 256e6;
 const JUMPS = 40;
 
-/** Milliseconds until a world of 10⁴ agents stands at any moment of an hour of 10⁷ events: the longest of many jumps. */
-export function rewind(): Figures {
+/**
+ * Milliseconds until a world of 10⁴ agents stands at any moment of an hour of 10⁷ events: the longest of many jumps. The very first of a program
+ * has engines compile the kernel anew, so those that follow `untimed` others are a row of their own.
+ */
+export function rewind(untimed: number): Figures {
   const world = openWorld(
     {
       version: 1,
@@ -36,15 +39,15 @@ export function rewind(): Figures {
   const events = world.events;
   const random = xorshift(1);
   let longest = 0;
-  for (let jump = 0; jump < JUMPS; jump++) {
+  for (let jump = -untimed; jump < JUMPS; jump++) {
     const moment = random() * HOUR;
     const start = performance.now();
     load(world, stops[Math.floor((moment * STOPS) / HOUR)]);
     world.advance(moment);
-    longest = Math.max(longest, performance.now() - start);
+    if (jump >= 0) longest = Math.max(longest, performance.now() - start);
   }
   return {
-    name: `rewinding anywhere in an hour of ${(events / 1e6).toFixed(0)} million events, 10⁴ agents`,
+    name: `rewinding anywhere in an hour of ${(events / 1e6).toFixed(0)} million events, 10⁴ agents, ${untimed > 0 ? `after ${untimed} jumps` : 'from the first jump on'}`,
     against: 'limit',
     ours: longest,
     theirs: Number.NaN,
