@@ -168,3 +168,16 @@ test('so do messages that are queued together', () => {
   queue.push(MESSAGE, 1, 0, 0, 0, 3, false);
   expect(drain(queue).map(([, value]) => value)).toEqual([1, 2, 2, 2, 2, 3]);
 });
+
+test('an event that was looked at and left waits behind one that comes earlier', () => {
+  const queue = new EventQueue();
+  for (let i = 1; i <= 200; i++) queue.push(TIMER, i, 0, 0, 0, 0, false);
+  expect(queue.time(queue.peek())).toBe(1);
+  queue.push(COMMAND, 0, 0, 0, 0, 0, false);
+  const times = [0, 1, 2].map(() => {
+    const slot = queue.peek();
+    queue.take(slot);
+    return queue.time(slot);
+  });
+  expect(times).toEqual([0, 1, 2]);
+});
