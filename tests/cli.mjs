@@ -13,7 +13,9 @@ const DAY = 24 * 3600 * 1000;
 /** The folder with a command and the library, built of these very sources. */
 export async function built(command = 'murmuration', builds = ownBuilds) {
   const rooms = [
-    ...['engine', 'lab', 'questions', 'store', 'logs', 'package', 'cli'].map((room) => `src/${room}`),
+    ...['engine', 'lab', 'questions', 'store', 'logs', 'worker', 'package', 'cli'].map(
+      (room) => `src/${room}`,
+    ),
     ...(command === 'murmuration' ? [] : ['tests/commands', 'tests/evidence', 'tests/swarm', 'tests/fuzz']),
   ];
   const folder = join(builds, `${command}-${digestOf(rooms)}`);

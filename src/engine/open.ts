@@ -5,6 +5,7 @@ import type { Protocol } from './contract/protocol.ts';
 import type { Recording } from './contract/recording.ts';
 import { several } from './contract/scenario.ts';
 import type { Topology } from './contract/topology.ts';
+import { atOnce } from './contract/pausing.ts';
 import type { Part, Parts, Placed } from './kernel/parts.ts';
 import { Recorder } from './kernel/recorder.ts';
 import type { WorldOptions } from './kernel/running.ts';
@@ -62,6 +63,5 @@ export const AT_ONCE_AT_MOST = 1_000_000;
 
 /** Records a run until it ends by itself; given `seconds`, no longer than that. */
 export function record(scenario: unknown, commands: readonly Command[] = [], seconds?: number): Recording {
-  const recorder = new Recorder(partsOf(scenario), commands);
-  return recorder.take(recorder.advance(seconds, HANDLED_AT_MOST));
+  return atOnce(new Recorder(partsOf(scenario), commands).record(seconds, HANDLED_AT_MOST));
 }

@@ -1,8 +1,8 @@
 import type { Command } from '../engine/contract/command.ts';
-import { HANDLED_AT_MOST } from '../engine/open.ts';
+import { atOnce } from '../engine/contract/pausing.ts';
 import { completeScenario } from '../engine/scenario/parse.ts';
 import { measuresOf } from '../lab/study/measures.ts';
-import { Running } from '../lab/study/running.ts';
+import { running } from '../lab/study/running.ts';
 import { opened } from './opened.ts';
 
 export interface RunOptions {
@@ -27,7 +27,7 @@ export function run(scenario: unknown, options: RunOptions = {}): Outcome {
   const { scenario: written, commands } = opened(scenario);
   const { seed = Number(written.seed), seconds } = options;
   const measure = [...measuresOf(completeScenario({ ...written, seed })).keys()];
-  const running = new Running(
+  const work = running(
     {
       ...{ scenario: written, commands: [...commands, ...(options.commands ?? [])], measure },
       ...{ vary: {}, designs: { run: {} }, seeds: 1 },
@@ -35,7 +35,6 @@ export function run(scenario: unknown, options: RunOptions = {}): Outcome {
     },
     { run: 0, seed, design: 'run', values: {} },
   );
-  running.advance(HANDLED_AT_MOST);
-  const { ended, measures } = running.row();
+  const { ended, measures } = atOnce(work);
   return { seed, ended, measures };
 }

@@ -3,6 +3,7 @@ import type { FamilyDescription } from '../engine/contract/description.ts';
 import type { Recording } from '../engine/contract/recording.ts';
 import type { Scenario } from '../engine/contract/scenario.ts';
 import type { Problem } from '../engine/scenario/parse.ts';
+import { SLICE_MS } from '../lab/study/slices.ts';
 import type { ByPath } from '../lab/study/study.ts';
 import { type Wrapped, endIfStuck, wrapThread, twice } from './wrapped.ts';
 import type { RunThread } from './runThread.ts';
@@ -31,9 +32,6 @@ export interface Runs {
   /** What everything that can be chosen says of itself. */
   describe(): Promise<readonly FamilyDescription[]>;
 }
-
-/** Long enough that asking costs nothing, short enough that nobody waits for what was given up. */
-const SLICE_MS = 50;
 
 let runs = 0;
 

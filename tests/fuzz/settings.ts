@@ -3,6 +3,7 @@ import type { Param, Value } from '../../src/engine/contract/params.ts';
 import { Recorder } from '../../src/engine/kernel/recorder.ts';
 import { partsOf } from '../../src/engine/open.ts';
 import { endsOf, type Family } from '../../src/lab/contract/scenarios.ts';
+import { atOnce } from '../../src/engine/contract/pausing.ts';
 import { isInWords, type Kind, thrown } from './kind.ts';
 import { Random } from './random.ts';
 
@@ -45,7 +46,6 @@ export function anySetting(random: Random): Record<string, unknown> {
 
 /** What a run may do: enough for the long way round, and little enough for ten thousand of them. */
 const HANDLED = 2000;
-const SLICE = 500;
 /** What one event may bring it to, as in the page, where it is more: beyond that the world is refused in words. */
 const AT_ONCE_AT_MOST = 200_000;
 
@@ -55,10 +55,7 @@ export const settings: Kind = {
   attack(seed) {
     const setting = anySetting(new Random(seed));
     try {
-      const recorder = new Recorder(partsOf(setting), [], AT_ONCE_AT_MOST);
-      const { world } = recorder;
-      while (world.handled < HANDLED && !recorder.advance(undefined, SLICE));
-      recorder.take(true);
+      atOnce(new Recorder(partsOf(setting), [], AT_ONCE_AT_MOST).record(undefined, HANDLED));
       return null;
     } catch (error) {
       if (error instanceof RangeError && isInWords(error.message)) return null;

@@ -1,10 +1,6 @@
-import { HANDLED_AT_MOST } from '../../src/engine/open.ts';
+import { atOnce } from '../../src/engine/contract/pausing.ts';
 import type { Row, Run, Study } from '../../src/lab/study/study.ts';
-import { Running } from '../../src/lab/study/running.ts';
+import { running } from '../../src/lab/study/running.ts';
 
 /** A run from its beginning to its end. */
-export function rowOf(study: Study, run: Run): Row {
-  const running = new Running(study, run);
-  running.advance(HANDLED_AT_MOST);
-  return running.row();
-}
+export const rowOf = (study: Study, run: Run): Row => atOnce(running(study, run));

@@ -5,21 +5,25 @@ import type { Host } from './host.ts';
 import type { Metric } from './metric.ts';
 import type { Params, ValuesOf } from './params.ts';
 import type { Scenario } from './scenario.ts';
+import type { Pausing } from './pausing.ts';
 
 /**
  * One layer of a running world, as pure steps: state and event in, effects out through the host. State is plain
  * data (numbers, strings, booleans, null, plain objects, arrays, Maps, Sets, typed arrays): a snapshot is a clone of it. A
  * handler must not keep a reference to a part of the state elsewhere. Frozen objects are taken as immutable and shared.
  *
+ * A step that can take more than a few milliseconds with a thousand agents is written as a generator (`*init`, `*begin`, `*wake`, `*round`) that
+ * yields now and then: see pausing.ts.
+ *
  * These are the steps that every family has. What a family has beside them stands in its own file: protocol.ts, environment.ts,
  * architecture.ts, learner.ts, population.ts, fault.ts, remedy.ts.
  */
 export interface Steps<S, V> {
   /** State before time 0. `values` are read again at every call: live parameters arrive in the same object. */
-  init(host: Host, values: V): S;
+  init(host: Host, values: V): S | Pausing<S>;
   /** Once for each agent at time 0 in order of their numbers, and never again (see `restart`). */
   start?(state: S, host: Host, values: V, agent: number): void;
-  /** Once at time 0, after all agents have started. Where that costs much, a generator (`*begin`): whoever waits can be answered at every `yield`, which tells how much was done beside messages. */
+  /** Once at time 0, after all agents have started. As a generator it tells at every `yield` how much was done beside messages. */
   begin?(state: S, host: Host, values: V): void | Generator<number, void>;
   /** A message of this module's, sent by `host.send` or `host.route`, has come. */
   receive?(
@@ -47,9 +51,9 @@ export interface Steps<S, V> {
     count: number,
   ): void;
   /** A timer set by `host.after` has run out. */
-  wake?(state: S, host: Host, values: V, agent: number, timer: number, value: number): void;
+  wake?(state: S, host: Host, values: V, agent: number, timer: number, value: number): void | Pausing;
   /** Called at (round - 1) × period, round = 1, 2, …, after everything else due at that moment. */
-  round?(state: S, host: Host, values: V, round: number): void;
+  round?(state: S, host: Host, values: V, round: number): void | Pausing;
   /** Length of a round in seconds; 0 or absent: no rounds. */
   roundSeconds?(values: V): number;
   /** The agent loses what a crash loses. */

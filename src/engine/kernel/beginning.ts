@@ -1,4 +1,5 @@
 import type { Command } from '../contract/command.ts';
+import { atOnce, type Pausing, resultOf } from '../contract/pausing.ts';
 import { SAMPLE } from './events.ts';
 import type { Running } from './running.ts';
 
@@ -7,28 +8,49 @@ interface Unbegun extends Running {
   addCommand(command: Command): void;
 }
 
-/** Time 0 of a world, where a thousand agents may each tell a thousand: gone through in slices, as all that follows. */
+/** What comes before the first event: every part builds its state, and then a thousand agents may each tell a thousand. */
 export class Beginning {
+  isOver = false;
+  /** Until this is through no layer has a state. Only who wants to look before the agents begin need ask for it. */
+  readonly building: Pausing;
   private readonly world: Unbegun;
-  /** Tells at each pause what was done since, beside messages; null once all have begun. */
-  private steps: Generator<number, void> | null;
+  /** Tells at each pause what was done since, beside messages. */
+  private readonly steps: Generator<number, void>;
 
   constructor(world: Unbegun, commands: readonly Command[]) {
     this.world = world;
+    this.building = statesOf(world);
     this.steps = stepsOf(world, commands);
   }
 
   /** Goes on for about so much, as `handled` counts. True once all have begun. */
   goOn(atMost = Infinity): boolean {
+    return this.isOver || atOnce(this.goingOn(atMost));
+  }
+
+  /** The same with pauses. */
+  *goingOn(atMost: number): Pausing<boolean> {
+    yield* this.building;
     let last = this.world.handled + atMost;
-    while (this.steps !== null) {
+    while (!this.isOver) {
       if (this.world.handled >= last) return false;
       const { done, value } = this.steps.next();
-      if (done) this.steps = null;
+      if (done) this.isOver = true;
       else last -= value;
+      yield;
     }
     return true;
   }
+}
+
+function* statesOf({ layers }: Unbegun): Pausing {
+  // Populations first: what agents are like is known to every other layer from its start.
+  const order = [...layers].sort((a, b) => Number(b.path === 'population') - Number(a.path === 'population'));
+  for (const layer of order) {
+    yield;
+    layer.state = yield* resultOf(layer.module.init(layer.host, layer.values));
+  }
+  yield;
 }
 
 function* stepsOf(world: Unbegun, commands: readonly Command[]): Generator<number, void> {

@@ -1,6 +1,7 @@
 import { longer } from './longer.ts';
 import type { Host } from '../contract/host.ts';
 import type { Value } from '../contract/params.ts';
+import { followedBy, isPausing, type Pausing } from '../contract/pausing.ts';
 import { Chance } from '../mathematics/chance.ts';
 import { clone } from './clone.ts';
 import { ROUND, TIMER } from './events.ts';
@@ -55,9 +56,13 @@ export class Layer {
     return this.module.roundSeconds?.(this.values) ?? 0;
   }
 
-  round(round: number): void {
-    const { module, state, host, values, ground } = this;
-    module.round?.(state, host, values, round);
+  round(round: number): void | Pausing {
+    const rest = this.module.round?.(this.state, this.host, this.values, round);
+    return isPausing(rest) ? followedBy(rest, () => this.endRound(round)) : this.endRound(round);
+  }
+
+  private endRound(round: number): void {
+    const { ground } = this;
     // Added up and not multiplied, so that a message whose delay equals the period arrives exactly before the next round.
     ground.queue.push(ROUND, ground.now + this.period(), this.index << 3, 0, 0, round + 1, false);
   }

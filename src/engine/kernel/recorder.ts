@@ -6,12 +6,16 @@ import type { Recording } from '../contract/recording.ts';
 import type { Parts } from './parts.ts';
 import { actionsIn, kindOffsets, type Shown, shownIn } from './shown.ts';
 import { serialOf } from './serial.ts';
+import { stride } from './stride.ts';
 import type { WorkLog } from '../contract/work.ts';
+import type { Pausing } from '../contract/pausing.ts';
 import { World } from './world.ts';
 
 /** Looks at metrics and channels kept at most: when there are more, every other one goes and the next come half as often. */
 const LOOKS_AT_MOST = 512;
 const SECONDS_AT_MOST = 3600;
+/** What a single event may bring is counted from the end of a stride of so much. */
+const STRIDE = 250;
 
 /** Runs a world and writes everything down that a picture may want. */
 export class Recorder implements WorkLog {
@@ -31,7 +35,6 @@ export class Recorder implements WorkLog {
   private readonly turns = new Table('agent', 'behaviour', 'at');
   private readonly ups = new Table('agent', 'up', 'at');
   private readonly places = new Table('agent', 'cell', 'at');
-  private readonly board: Board | null;
   private readonly states = new Table('channel', 'agent', 'value', 'at');
   private readonly measured: readonly Measured[];
   private readonly agentsShow: readonly Shown[];
@@ -46,8 +49,6 @@ export class Recorder implements WorkLog {
     const { world } = this;
     this.measured = measuredIn(world);
     this.agentsShow = shownIn(world);
-    const walked = world.layer('environment');
-    this.board = walked?.module.board?.(walked.state, walked.host, walked.values) ?? null;
     const offsets = kindOffsets(world);
     world.onSample = () => this.look();
     const { leftAt } = world.wire;
@@ -70,8 +71,7 @@ export class Recorder implements WorkLog {
   }
 
   private get now(): number {
-    // A world writes down what is done at its start while it is still being built.
-    return this.world?.now ?? 0;
+    return this.world.now;
   }
 
   /** Which of several things it is that a liar tells at one moment, by their contents; 0 for the honest. */
@@ -151,21 +151,31 @@ export class Recorder implements WorkLog {
   }
 
   /**
-   * Goes on until the run ends by itself or nothing is left to happen, an hour at most, `eventsAtMost` events at a time. True when there. Given
+   * Goes on until the run ends by itself or nothing is left to happen, an hour at most, and no more than `atMost` as `handled` counts. Given
    * `seconds`, no longer than that; and who has stalled or is overwhelmed by then may still come round.
    */
-  advance(seconds: number | undefined, eventsAtMost: number): boolean {
+  *record(seconds: number | undefined, atMost: number, isLate?: () => boolean): Pausing<Recording> {
     const { world } = this;
+    yield* world.beginning.building;
+    const walked = world.layer('environment');
+    const board = walked?.module.board?.(walked.state, walked.host, walked.values) ?? null;
     const ended = (): boolean => {
       const { state } = verdictOf(world);
       // The next look at the metrics is always due.
       if (seconds === undefined) return state !== 'running' || world.queue.size <= 1;
       return !['running', 'stalled', 'diverged'].includes(state);
     };
-    return world.advance(seconds ?? SECONDS_AT_MOST, eventsAtMost, ended) || world.verdict !== null;
+    let isThere = false;
+    while (!isThere && world.handled < atMost) {
+      const more = Math.min(STRIDE, atMost - world.handled);
+      isThere =
+        (yield* stride(world, seconds ?? SECONDS_AT_MOST, more, ended, isLate)) || world.verdict !== null;
+    }
+    yield;
+    return yield* this.take(isThere, board);
   }
 
-  take(complete: boolean): Recording {
+  private *take(complete: boolean, board: Board | null): Pausing<Recording> {
     const { world } = this;
     this.look();
     const { names } = world.graph;
@@ -182,20 +192,20 @@ export class Recorder implements WorkLog {
       needs: this.needs,
       kinds: this.kinds,
       pieceAt: Float64Array.from(this.pieceAt),
-      deeds: this.deeds.take(),
-      handedIn: this.handed.take(),
-      leads: this.leaders.take(),
-      messages: this.messages.take(),
+      deeds: yield* this.deeds.taking(),
+      handedIn: yield* this.handed.taking(),
+      leads: yield* this.leaders.taking(),
+      messages: yield* this.messages.taking(),
       messageKinds: world.layers.flatMap(({ module }) => module.messages ?? []),
       actions: actionsIn(world),
-      heard: this.news.take(),
-      committed: this.commits.take(),
-      turned: this.turns.take(),
-      alive: this.ups.take(),
-      board: this.board,
-      places: this.places.take(),
+      heard: yield* this.news.taking(),
+      committed: yield* this.commits.taking(),
+      turned: yield* this.turns.taking(),
+      alive: yield* this.ups.taking(),
+      board,
+      places: yield* this.places.taking(),
       channels: this.agentsShow.map(({ info }) => info),
-      states: this.states.take(),
+      states: yield* this.states.taking(),
       metrics: this.measured.map(({ info }) => info),
       series: { times: Float64Array.from(this.looks, ({ at }) => at), values },
     };

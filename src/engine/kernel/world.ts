@@ -10,6 +10,7 @@ import { act, cannot } from './deeds.ts';
 import { Digest } from './digest.ts';
 import type { Note, Verdict } from '../contract/frame.ts';
 import { type Having, having } from './having.ts';
+import { atOnce, followedBy, isPausing, type Pausing } from '../contract/pausing.ts';
 import { ItemTable } from './itemTable.ts';
 import { Layer } from './layer.ts';
 import { deliverConvoy, deliverMessage } from './deliver.ts';
@@ -64,6 +65,8 @@ export class World implements Running {
   onSample: ((time: number) => void) | null = null;
   /** Called when a message ends, where arrivals are wanted. */
   onArrival: ((slot: number, lost: boolean) => void) | null = null;
+  /** Takes the rest of an event that pauses, and sees it through before anything else happens. */
+  onPause: (rest: Pausing) => void = atOnce;
   readonly options: Required<WorldOptions>;
   readonly beginning: Beginning;
 
@@ -92,11 +95,6 @@ export class World implements Running {
         for (const layer of this.layers) layer.module.retired?.(layer.state, layer.host, layer.values, slot);
       },
     );
-    // Populations first: what agents are like is known to every other layer from its start.
-    const order = [...this.layers].sort(
-      (a, b) => Number(b.path === 'population') - Number(a.path === 'population'),
-    );
-    for (const layer of order) layer.state = layer.module.init(layer.host, layer.values);
     this.beginning = new Beginning(this, commands);
   }
 
@@ -195,15 +193,17 @@ export class World implements Running {
       return;
     }
     const layer = this.layers[(meta >> 3) & 15];
+    let rest: void | Pausing = undefined;
     if (type === TIMER) {
       if (!layer.fires((meta >> 7) & 0xffff, to, order)) return;
       this.count(meta, to, from, value);
-      layer.module.wake?.(layer.state, layer.host, layer.values, to, (meta >> 7) & 0xffff, value);
+      rest = layer.module.wake?.(layer.state, layer.host, layer.values, to, (meta >> 7) & 0xffff, value);
     } else if (type === ROUND) {
       this.count(meta, to, from, value);
-      layer.round(value);
+      rest = layer.round(value);
     }
-    if (this.options.checks) layer.check();
+    if (isPausing(rest)) this.onPause(this.options.checks ? followedBy(rest, layer.check.bind(layer)) : rest);
+    else if (this.options.checks) layer.check();
   }
 
   count(meta: number, to: number, from: number, value: number): void {

@@ -1,5 +1,6 @@
 import { type InHand, Progress, runOf } from './order.ts';
 import type { Point } from './point.ts';
+import { SLICE_MS } from './slices.ts';
 import type { Row, Study } from './study.ts';
 import type { Runner } from './thread.ts';
 
@@ -15,9 +16,6 @@ export interface Asking {
   /** The answer of before, to go on from. */
   known?: Progress;
 }
-
-/** Long enough that asking costs nothing, short enough that a turned dial need not wait. */
-const SLICE_MS = 50;
 
 let studies = 0;
 

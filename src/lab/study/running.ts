@@ -1,6 +1,8 @@
+import type { Pausing } from '../../engine/contract/pausing.ts';
 import { verdictOf } from '../../engine/kernel/outcome.ts';
 import { HANDLED_AT_MOST, partsOf } from '../../engine/open.ts';
 import type { Parts } from '../../engine/kernel/parts.ts';
+import { stride } from '../../engine/kernel/stride.ts';
 import { World } from '../../engine/kernel/world.ts';
 import { Watch } from './level.ts';
 import { readMeasures } from './measures.ts';
@@ -9,6 +11,8 @@ import { namesFor, type Row, type Run, type Study } from './study.ts';
 
 /** Simulated seconds of a run that does not end by itself. */
 const SECONDS_AT_MOST = 3600;
+/** Messages that arrive together are judged after so many at most. Counted and not timed, for the row depends on it. */
+const STRIDE = 1000;
 
 const known = new WeakMap<Study, Map<string, Parts>>();
 
@@ -22,49 +26,36 @@ function partsFor(study: Study, { design, values }: Run): Parts {
   return found;
 }
 
-/** One run of a study, done in slices. */
-export class Running {
-  private readonly world: World;
-  private readonly study: Study;
-  private readonly run: Run;
-  private readonly watch: Watch | null;
-
-  constructor(study: Study, run: Run) {
-    this.study = study;
-    this.run = run;
-    const parts = partsFor(study, run);
-    this.world = new World({ ...parts, scenario: { ...parts.scenario, seed: run.seed } }, study.commands);
-    this.watch = study.reach ? new Watch(this.world, study.reach) : null;
-  }
-
-  /** Handles at most so much more. True when the run has ended. */
-  advance(events: number): boolean {
-    const { world, watch } = this;
-    const { seconds } = this.study;
-    const last = Math.min(world.handled + events, HANDLED_AT_MOST);
-    const end = seconds ?? SECONDS_AT_MOST;
-    const isSettled = () => seconds === undefined && verdictOf(world).state !== 'running';
-    for (;;) {
-      const until = Math.min(end, watch?.next ?? end);
-      const there = world.advance(until, last - world.handled, isSettled);
-      if (world.verdict !== null || world.handled >= HANDLED_AT_MOST) return true;
-      if (!there) return false;
+/** One run of a study, from building its world to its tidy row. */
+export function* running(study: Study, run: Run, isLate?: () => boolean): Pausing<Row> {
+  const parts = partsFor(study, run);
+  const world = new World({ ...parts, scenario: { ...parts.scenario, seed: run.seed } }, study.commands);
+  yield* world.beginning.building;
+  const watch = study.reach ? new Watch(world, study.reach) : null;
+  const end = study.seconds ?? SECONDS_AT_MOST;
+  const isSettled = () => study.seconds === undefined && verdictOf(world).state !== 'running';
+  const further = () => Math.min(world.handled + STRIDE, HANDLED_AT_MOST);
+  for (let last = further(); ; ) {
+    const until = Math.min(end, watch?.next ?? end);
+    const isThere = yield* stride(world, until, last - world.handled, isSettled, isLate);
+    yield;
+    if (world.verdict !== null || world.handled >= HANDLED_AT_MOST) break;
+    if (isThere) {
       if (world.now >= until) watch?.look();
-      if (world.now >= end || watch?.isReached || isSettled()) return true;
-    }
+      if (world.now >= end || watch?.isReached || isSettled()) break;
+    } else last = further();
   }
+  return rowOf(study, run, world, watch?.isReached ?? false);
+}
 
-  /** The run's tidy row, once it has ended. */
-  row(): Row {
-    const { world, run, study } = this;
-    const { state } = verdictOf(world);
-    const names = namesFor(study, run.design);
-    const read = readMeasures(world, names);
-    const bound = world.handled >= HANDLED_AT_MOST ? 'events' : 'time';
-    return {
-      ...run,
-      ended: this.watch?.isReached ? 'reached' : state === 'running' ? bound : state,
-      measures: Object.fromEntries(study.measure.map((name, i) => [name, read[names[i]]])),
-    };
-  }
+function rowOf(study: Study, run: Run, world: World, isReached: boolean): Row {
+  const { state } = verdictOf(world);
+  const names = namesFor(study, run.design);
+  const read = readMeasures(world, names);
+  const bound = world.handled >= HANDLED_AT_MOST ? 'events' : 'time';
+  return {
+    ...run,
+    ended: isReached ? 'reached' : state === 'running' ? bound : state,
+    measures: Object.fromEntries(study.measure.map((name, i) => [name, read[names[i]]])),
+  };
 }

@@ -1,5 +1,7 @@
+import type { Pausing } from '../../engine/contract/pausing.ts';
 import { plan } from './plan.ts';
-import { Running } from './running.ts';
+import { running } from './running.ts';
+import { Slices } from './slices.ts';
 import type { Plan, Row, Run, Study } from './study.ts';
 
 /** What a study asks of a thread, wherever that runs. Studies are told apart by a number that the asker chooses. */
@@ -12,17 +14,15 @@ export interface Runner {
   close(id: number): Promise<void>;
 }
 
-/** What is handled between two looks at the clock. */
-const SLICE = 1000;
-
 interface Open {
   study: Study;
-  inHand: { run: number; running: Running } | null;
+  inHand: { run: number; work: Pausing<Row> } | null;
 }
 
 /** A thread's whole work. It never answers late, however long a run is. */
 export class Thread implements Runner {
   private readonly studies = new Map<number, Open>();
+  private readonly slices = new Slices();
 
   async open(id: number, study: Study): Promise<Plan> {
     const planned = plan(study);
@@ -33,15 +33,16 @@ export class Thread implements Runner {
   async work(id: number, runs: readonly Run[], milliseconds: number): Promise<Row[]> {
     const open = this.studies.get(id);
     if (!open) throw new RangeError(`study ${id} is not open`);
-    const until = performance.now() + milliseconds;
+    const { slices } = this;
+    slices.begin(milliseconds);
     const rows: Row[] = [];
     for (const run of runs) {
-      if (open.inHand?.run !== run.run) open.inHand = { run: run.run, running: new Running(open.study, run) };
-      const { running } = open.inHand;
-      while (!running.advance(SLICE)) if (performance.now() > until) return rows;
-      rows.push(running.row());
+      const work = open.inHand?.run === run.run ? open.inHand.work : running(open.study, run, slices.isLate);
       open.inHand = null;
-      if (performance.now() > until) break;
+      const row = slices.goOn(work);
+      if (row) rows.push(row);
+      else open.inHand = { run: run.run, work };
+      if (!row || slices.isLate()) break;
     }
     return rows;
   }

@@ -5,6 +5,7 @@ import { measures, verdictOf } from '../../../src/engine/kernel/outcome.ts';
 import { Recorder } from '../../../src/engine/kernel/recorder.ts';
 import { record, openWorld, partsOf } from '../../../src/engine/open.ts';
 import { RIGHT, UNDERSTANDING, WORKING } from '../../../src/engine/contract/work.ts';
+import { atOnce } from '../../../src/engine/contract/pausing.ts';
 
 /** All that do tasks in turns, a new one too. The others of the catalog serve requests, which cost no tokens. */
 const designs = [...architectures.values()].filter(({ params }) => 'budget' in params).map(({ id }) => id);
@@ -135,10 +136,9 @@ describe('the rules of team work', () => {
   it.each(designs)('%s: a recording tells all tokens and all results, and changes nothing', (id) => {
     const bell = { environment: { deadlineSeconds: 8 } };
     const recorder = new Recorder(partsOf(scenario(id, bell)));
-    const complete = recorder.advance(1e6, 1e6);
+    const { deeds, handedIn, needs } = atOnce(recorder.record(1e6, 1e6));
     const plain = run(id, bell);
     expect(measures(recorder.world)).toEqual(plain);
-    const { deeds, handedIn, needs } = recorder.take(complete);
     const tokens = deeds.tokens.reduce((sum, one) => sum + one, 0);
     expect(tokens / 20).toBeCloseTo(plain['environment.tokens'], 6);
     expect([needs.length, handedIn.count]).toEqual([240, 240]);

@@ -2,6 +2,7 @@ import { describe, expect, it, test } from 'vitest';
 import { verdictOf } from '../../../src/engine/kernel/outcome.ts';
 import { Recorder } from '../../../src/engine/kernel/recorder.ts';
 import { openWorld, partsOf, record } from '../../../src/engine/open.ts';
+import { atOnce } from '../../../src/engine/contract/pausing.ts';
 
 const gossip = {
   version: 1,
@@ -75,9 +76,10 @@ describe('a run can be stopped', () => {
     const all = { ...gossip, agents: 1000, topology: { id: 'complete' }, protocol: { id: 'broadcast' } };
     const scenario = { ...all, environment: { id: 'facts', own: 1, memory: 1024 } };
     const recorder = new Recorder(partsOf(scenario));
+    const work = recorder.record(0.001, Infinity, () => true);
     let most = 0;
     for (let before = 0; recorder.world.now === 0; before = recorder.world.handled) {
-      recorder.advance(0.001, 250);
+      work.next();
       most = Math.max(most, recorder.world.handled - before);
     }
     expect(recorder.world.wire.sent).toBe(999_000);
@@ -86,7 +88,7 @@ describe('a run can be stopped', () => {
 
   it('or is refused in words, where all comes in one piece', () => {
     const crowd = { ...gossip, agents: 300, topology: { id: 'ring' }, protocol: { id: 'bracha-agreement' } };
-    expect(() => new Recorder(partsOf(crowd), [], 10_000).advance(1, 250)).toThrow(
+    expect(() => atOnce(new Recorder(partsOf(crowd), [], 10_000).record(1, 250))).toThrow(
       'agents: 300 send too much at one moment, 0 s: more than 10000 messages, each counted on every link; expected fewer agents',
     );
   });

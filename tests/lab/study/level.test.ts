@@ -1,8 +1,9 @@
 import { expect, test } from 'vitest';
-import { Running } from '../../../src/lab/study/running.ts';
+import { running } from '../../../src/lab/study/running.ts';
 import { rowOf } from '../../helpers/rowOf.ts';
 import { plan } from '../../../src/lab/study/plan.ts';
 import type { Study } from '../../../src/lab/study/study.ts';
+import { atOnce } from '../../../src/engine/contract/pausing.ts';
 
 const bandit: Study = {
   scenario: {
@@ -33,11 +34,9 @@ test('a run ends at the first look from which the mean of the latest five has re
   expect(meanAt(took - 1)).toBeLessThan(90);
 });
 
-test('it goes alike in slices of a few events', () => {
+test('it goes alike with a pause after every event', () => {
   const study: Study = { ...bandit, seconds: 400, reach: { measure: 'optimal', atLeast: 70, every: 0.7 } };
-  const sliced = new Running(study, run);
-  while (!sliced.advance(3));
-  expect(sliced.row()).toEqual(rowOf(study, run));
+  expect(atOnce(running(study, run, () => true))).toEqual(rowOf(study, run));
 });
 
 test('what nobody has measured yet is no low level', () => {
