@@ -19,9 +19,10 @@ const params = {
 
 /** An agent's managers who are there. */
 function present({ host, values, work }: Team<LedValues & { levels: number }>, agent: number): number[] {
-  const there = willing(host, work.task);
+  // Asked for every worker: the list of all is made only where some are not welcome.
+  const there = work.task.without?.length ? willing(host, work.task) : null;
   return managersOf(agent, fanOut(host.n, values.levels)).filter(
-    (one) => there.includes(one) && one !== work.lead,
+    (one) => (there?.includes(one) ?? host.alive[one] === 1) && one !== work.lead,
   );
 }
 

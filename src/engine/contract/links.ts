@@ -6,4 +6,6 @@ export interface Links {
   partition(sides: Int32Array | null, oneWay?: Set<number> | null): void;
   /** Links on a shortest path of live links, 0 if there is none. */
   distance(from: number, to: number): number;
+  /** Whether there is a way from one to another and back. Cheap for many others of the same one. */
+  joins(one: number, other: number): boolean;
 }

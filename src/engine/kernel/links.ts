@@ -13,7 +13,7 @@ export class Links {
   /** Where given, only messages from side a to side b with oneWay.has(a × 65536 + b) are blocked. */
   oneWay: Set<number> | null = null;
   touched = false;
-  /** Hops from a source to all, forgotten when a link changes. */
+  /** Hops from a source to all, and under -1 - source from all to it; forgotten when a link changes. */
   private hops = new Map<number, Uint16Array>();
 
   constructor(graph: Graph) {
@@ -60,24 +60,36 @@ export class Links {
   distance(from: number, to: number): number {
     if (!this.touched && adjacent(this.graph, from, to)) return 1;
     if (this.graph.complete) return this.blocked(from, to) ? 0 : 1;
-    let row = this.hops.get(from);
-    if (row === undefined) {
-      row = this.search(from);
-      this.hops.set(from, row);
-    }
-    return row[to];
+    return this.hopsOf(from, false)[to];
   }
 
-  private search(from: number): Uint16Array {
+  /** Whether there is a way from one to another and back. */
+  joins(one: number, other: number): boolean {
+    if (this.graph.complete) return !this.blocked(one, other) && !this.blocked(other, one);
+    return this.hopsOf(one, false)[other] > 0 && this.hopsOf(one, true)[other] > 0;
+  }
+
+  private hopsOf(agent: number, isBack: boolean): Uint16Array {
+    const key = isBack ? -1 - agent : agent;
+    let row = this.hops.get(key);
+    if (row === undefined) {
+      row = this.search(agent, isBack);
+      this.hops.set(key, row);
+    }
+    return row;
+  }
+
+  private search(from: number, isBack: boolean): Uint16Array {
     const { graph } = this;
     const row = new Uint16Array(graph.n);
     const queue = [from];
-    for (let head = 0; head < queue.length; head++) {
+    for (let head = 0; head < queue.length && queue.length < graph.n; head++) {
       const agent = queue[head];
       const count = degree(graph, agent);
       for (let k = 0; k < count; k++) {
         const next = neighbour(graph, agent, k);
-        if (next === from || row[next] !== 0 || this.blocked(agent, next)) continue;
+        if (next === from || row[next] !== 0) continue;
+        if (isBack ? this.blocked(next, agent) : this.blocked(agent, next)) continue;
         row[next] = row[agent] + 1;
         queue.push(next);
       }

@@ -1,14 +1,12 @@
 import { type Channel, perAgent } from '../../contract/channel.ts';
 import type { Metric } from '../../contract/metric.ts';
 import type { Host } from '../../contract/host.ts';
-import { agentOf, type Floor } from './floor.ts';
+import { type Floor } from './floor.ts';
 import type { Values } from './params.ts';
 
-/** The machines of an agent, by their numbers. */
+/** The machines of an agent, by their numbers: they are dealt out in turn. */
 const machinesOf = ({ shop }: Floor, host: Host, agent: number): number[] =>
-  Array.from({ length: shop.machines }, (_, machine) => machine).filter(
-    (machine) => agentOf(host, machine) === agent,
-  );
+  Array.from({ length: Math.ceil((shop.machines - agent) / host.n) }, (_, nth) => agent + nth * host.n);
 
 export const shopChannels: readonly Channel<Floor, Values>[] = [
   {

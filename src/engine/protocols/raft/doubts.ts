@@ -62,12 +62,14 @@ export function noMajority({ servers }: State, host: Host, values: Values): stri
   if (2 * alive.length <= voters.length)
     return `${alive.length} of ${voters.length} servers are alive, which is no majority`;
   let most = 0;
+  const counted = new Set<number>();
   for (const voter of alive) {
-    let reached = 0;
-    for (const other of alive)
-      if (other === voter || (host.links.distance(voter, other) > 0 && host.links.distance(other, voter) > 0))
-        reached += 1;
-    most = Math.max(most, reached);
+    if (counted.has(voter)) continue;
+    const reached = alive.filter((other) => other === voter || host.links.joins(voter, other));
+    most = Math.max(most, reached.length);
+    if (2 * most > voters.length) break;
+    // Where messages are passed on, all who reach one another reach the same.
+    if (!host.graph.complete) for (const other of reached) counted.add(other);
   }
   if (2 * most <= voters.length)
     return `no server reaches more than ${most} of ${voters.length}, which is no majority`;

@@ -6,6 +6,8 @@ import { EdgeList } from './edges.ts';
 const PATIENCE = 64;
 /** Fresh starts before giving up; in practice the first or second succeeds. */
 const STARTS = 100;
+/** Up to so many agents a table of all pairs is kept, 4 MB: to look through long rows takes most of the time. */
+const TABLE_UP_TO = 2000;
 
 /**
  * The edges of a random regular graph: each agent has `degree` points, and points of agents not yet joined are paired
@@ -42,15 +44,19 @@ class Rows {
   readonly degree: number;
   readonly used: Int32Array;
   readonly slots: Int32Array;
+  /** Whether b is in the row of a, at a × n + b. */
+  private readonly table: Uint8Array | null;
 
   constructor(n: number, degree: number) {
     this.n = n;
     this.degree = degree;
     this.used = new Int32Array(n);
     this.slots = new Int32Array(n * degree);
+    this.table = n <= TABLE_UP_TO ? new Uint8Array(n * n) : null;
   }
 
   joined(a: number, b: number): boolean {
+    if (this.table) return this.table[a * this.n + b] === 1;
     const first = a * this.degree;
     for (let k = first; k < first + this.used[a]; k++) if (this.slots[k] === b) return true;
     return false;
@@ -61,12 +67,20 @@ class Rows {
   }
 
   join(a: number, b: number): void {
+    this.add(a, b);
+    this.add(b, a);
+  }
+
+  add(a: number, b: number): void {
     this.slots[a * this.degree + this.used[a]++] = b;
-    this.slots[b * this.degree + this.used[b]++] = a;
+    if (this.table) this.table[a * this.n + b] = 1;
   }
 
   replace(a: number, old: number, by: number): void {
     this.slots[this.slots.indexOf(old, a * this.degree)] = by;
+    if (!this.table) return;
+    this.table[a * this.n + old] = 0;
+    this.table[a * this.n + by] = 1;
   }
 
   edges(): EdgeList {
@@ -116,8 +130,8 @@ function giveWay(rows: Rows, a: number, b: number, chance: Chance): boolean {
     if (!rows.suitable(a, x) || !rows.suitable(b, y)) continue;
     rows.replace(x, y, a);
     rows.replace(y, x, b);
-    slots[a * degree + rows.used[a]++] = x;
-    slots[b * degree + rows.used[b]++] = y;
+    rows.add(a, x);
+    rows.add(b, y);
     return true;
   }
   return false;
