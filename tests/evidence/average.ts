@@ -7,6 +7,7 @@ import { linear } from './linearRounds.ts';
 import { stateOf } from './stateOf.ts';
 import { meanOf, replicate } from './summary.ts';
 import type { Case, Effort, Outcome, Translator } from './types.ts';
+import { atOnce } from '../../src/engine/contract/pausing.ts';
 
 type Keys = Record<string, unknown>;
 /** Aggregation by averaging: push-sum, pairs, weighted rounds, and the spectra that foretell them. */
@@ -128,7 +129,7 @@ function pairwise({ scenario, metric }: Case, { reps, seed }: Effort): Outcome |
   }
   if (!/decay factor per tick of E\[x/.test(metric)) return null;
   const ticks = graph.n;
-  const first = fiedlerVector(graph);
+  const first = atOnce(fiedlerVector(graph));
   const along = (one: number): number => {
     const world = openWorld({ ...ours, seed: one }, [], { checks: false });
     world.advance((ticks + 0.5) * TICK_SECONDS);

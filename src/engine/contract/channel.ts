@@ -1,5 +1,6 @@
 import type { ChannelInfo } from './frame.ts';
 import type { Host } from './host.ts';
+import type { Pausing } from './pausing.ts';
 
 /**
  * What a part shows its agents by, read from its own state and nothing else: one number an agent.
@@ -7,7 +8,7 @@ import type { Host } from './host.ts';
  *     { id: 'term', label: 'Term', read: ({ servers }) => servers.map(({ term }) => term) }
  */
 export interface Channel<S = unknown, V = unknown> extends ChannelInfo {
-  read(state: S, host: Host, values: V): ArrayLike<number>;
+  read(state: S, host: Host, values: V): ArrayLike<number> | Pausing<ArrayLike<number>>;
 }
 
 /** One number an agent, in the order of the agents. */

@@ -1,5 +1,6 @@
 import type { MetricInfo, Verdict } from './frame.ts';
 import type { Host } from './host.ts';
+import type { Pausing } from './pausing.ts';
 
 /**
  * What a part measures: its words, and how it is read from the part's own state at any moment. Reading changes nothing. NaN where there is
@@ -8,7 +9,7 @@ import type { Host } from './host.ts';
  *     { id: 'elections', label: 'Candidacies', unit: '', help: 'How often …', read: ({ elections }) => elections }
  */
 export interface Metric<S = unknown, V = unknown> extends MetricInfo {
-  read(state: S, host: Host, values: V): number;
+  read(state: S, host: Host, values: V): number | Pausing<number>;
 }
 
 /** A metric's name in a world: the path of its layer, or "world", and its id: "environment.stepsRight". */

@@ -12,8 +12,8 @@ import type { Pausing } from './pausing.ts';
  * data (numbers, strings, booleans, null, plain objects, arrays, Maps, Sets, typed arrays): a snapshot is a clone of it. A
  * handler must not keep a reference to a part of the state elsewhere. Frozen objects are taken as immutable and shared.
  *
- * A step that can take more than a few milliseconds with a thousand agents is written as a generator (`*init`, `*begin`, `*wake`, `*round`) that
- * yields now and then: see pausing.ts.
+ * A step that can take more than a few milliseconds with a thousand agents is written as a generator (`*init`, `*begin`, `*wake`, `*round`, the
+ * `*read` of a metric or channel) that yields now and then: see pausing.ts.
  *
  * These are the steps that every family has. What a family has beside them stands in its own file: protocol.ts, environment.ts,
  * architecture.ts, learner.ts, population.ts, fault.ts, remedy.ts.
@@ -23,8 +23,8 @@ export interface Steps<S, V> {
   init(host: Host, values: V): S | Pausing<S>;
   /** Once for each agent at time 0 in order of their numbers, and never again (see `restart`). */
   start?(state: S, host: Host, values: V, agent: number): void;
-  /** Once at time 0, after all agents have started. As a generator it tells at every `yield` how much was done beside messages. */
-  begin?(state: S, host: Host, values: V): void | Generator<number, void>;
+  /** Once at time 0, after all agents have started. A number that it yields tells how much was done beside messages: there a bound may end the run. */
+  begin?(state: S, host: Host, values: V): void | Pausing;
   /** A message of this module's, sent by `host.send` or `host.route`, has come. */
   receive?(
     state: S,

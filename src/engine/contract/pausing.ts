@@ -4,6 +4,24 @@
  */
 export type Pausing<T = void> = Generator<unknown, T, void>;
 
+/** In a loop of cheap turns, counted from 0: `if (isPauseDue(row, 1024)) yield;`. Few agents never pause, and pay nothing for it. */
+export const isPauseDue = (turn: number, every = 16): boolean => turn % every === every - 1;
+
+/** Numbers that are filled between two pauses: it is fresh memory that takes the time. */
+const FILLED = 100_000;
+
+/** `array.fill(value)` where there may be millions. */
+export function* filled<A extends Float64Array | Int32Array | Uint8Array>(
+  array: A,
+  value: number,
+): Pausing<A> {
+  for (let at = 0; at < array.length; at += FILLED) {
+    array.fill(value, at, at + FILLED);
+    yield;
+  }
+  return array;
+}
+
 /** Tells work that is yet to be done from a result, which is plain data. */
 export const isPausing = <T>(work: T | Pausing<T>): work is Pausing<T> =>
   typeof (work as Partial<Pausing<T>> | null | undefined)?.next === 'function';
@@ -19,7 +37,8 @@ export function* followedBy(work: Pausing, last: () => void): Pausing {
 }
 
 /** The result at once, where nobody waits. */
-export function atOnce<T>(work: Pausing<T>): T {
+export function atOnce<T>(work: T | Pausing<T>): T {
+  if (!isPausing(work)) return work;
   for (;;) {
     const step = work.next();
     if (step.done) return step.value;

@@ -23,8 +23,8 @@ export const dataset = defineEnvironment<typeof params, State>({
     'Label skew by Dirichlet: Hsu, Qi & Brown, Measuring the effects of non-identical data distribution, 2019; kinds of drift: Gama et al., A survey on concept drift adaptation, ACM Computing Surveys 46(4), 2014.',
   params,
 
-  init(host, values) {
-    const data = collect(host, values);
+  *init(host, values) {
+    const data = yield* collect(host, values);
     const shape = shapeOf(data, values);
     const { body } = fittedOf(values.model, data.classes);
     const start = new Float64Array(body.size(shape));

@@ -1,6 +1,7 @@
 import { integer, number, type ValuesOf } from '../contract/params.ts';
 import type { Host } from '../contract/host.ts';
 import { defineEnvironment } from '../contract/environment.ts';
+import type { Pausing } from '../contract/pausing.ts';
 
 const ARRIVAL = 0;
 
@@ -170,19 +171,19 @@ export const facts = defineEnvironment<typeof params, State>({
     if (values.own > 0) {
       const count = Math.max(1, Math.round(values.own * host.n));
       for (const agent of host.dice.sample(host.n, count)) {
-        appear(state, host, values, agent);
+        yield* appear(state, host, values, agent);
         yield 1;
       }
       return;
     }
-    appear(state, host, values, Math.min(values.origin, host.n - 1));
+    yield* appear(state, host, values, Math.min(values.origin, host.n - 1));
     if (values.limit !== 1) host.after(-1, ARRIVAL, host.dice.exponential(values.meanSeconds));
   },
 
-  wake(state, host, values) {
+  *wake(state, host, values) {
     if (values.limit > 0 && state.arrived >= values.limit) return;
     const agent = values.skew > 0 ? host.dice.zipf(host.n, values.skew) - 1 : host.dice.below(host.n);
-    if (host.alive[agent]) appear(state, host, values, agent);
+    if (host.alive[agent]) yield* appear(state, host, values, agent);
     host.after(-1, ARRIVAL, host.dice.exponential(values.meanSeconds));
   },
 
@@ -216,7 +217,7 @@ export const facts = defineEnvironment<typeof params, State>({
   },
 });
 
-function appear(state: State, host: Host, values: ValuesOf<typeof params>, agent: number): void {
+function* appear(state: State, host: Host, values: ValuesOf<typeof params>, agent: number): Pausing {
   state.arrived += 1;
   const slot = host.items.create(agent, null, values.bytes);
   state.newest = slot;
@@ -227,5 +228,8 @@ function appear(state: State, host: Host, values: ValuesOf<typeof params>, agent
   // Rounded, so that the share is exact where it comes out even; the first is one of them.
   const others = Math.min(host.n - 1, Math.round(values.witnesses * host.n) - 1);
   if (others < 1) return;
-  for (const k of host.dice.sample(host.n - 1, others)) host.share(k < agent ? k : k + 1, slot);
+  for (const k of host.dice.sample(host.n - 1, others)) {
+    host.share(k < agent ? k : k + 1, slot);
+    yield;
+  }
 }

@@ -1,6 +1,7 @@
 import type { Host } from '../contract/host.ts';
 import { defineEnvironment } from '../contract/environment.ts';
 import type { Step, Task } from '../contract/task.ts';
+import { isPauseDue } from '../contract/pausing.ts';
 import { earliest, emptyAgenda, enter, takeEarliest } from '../mathematics/agenda.ts';
 import { requestMetrics, type RequestState, windowSeconds } from './requests/measures.ts';
 import { params, rateOf, type Values } from './requests/params.ts';
@@ -43,9 +44,12 @@ export const requests = defineEnvironment<typeof params, RequestState>({
     longestSeconds: 0,
   }),
 
-  begin(state, host, values) {
+  *begin(state, host, values) {
     if (values.arrivals === 'closed')
-      for (let user = 0; user < values.users; user++) think(state, host, values);
+      for (let user = 0; user < values.users; user++) {
+        think(state, host, values);
+        if (isPauseDue(user)) yield;
+      }
     else host.after(-1, ARRIVAL, pause(host, values));
     if (values.spikeFactor !== 1) host.after(-1, SPIKE, values.spikeStartSeconds);
   },

@@ -37,12 +37,14 @@ export const cascade = defineFault<typeof params, { usual: Float64Array }>({
   params,
   timers: ['shift'],
   // Where all are joined directly, nobody carries anything for others.
-  init: ({ graph, alive }) => ({ usual: graph.complete ? new Float64Array(0) : loads(graph, alive) }),
+  *init({ graph, alive }) {
+    return { usual: graph.complete ? new Float64Array(0) : yield* loads(graph, alive) };
+  },
   crash: ({ usual }, host, { shiftSeconds }) => {
     if (usual.length > 0) host.after(-1, SHIFT, shiftSeconds);
   },
-  wake({ usual }, host, { spare }) {
-    const now = loads(host.graph, host.alive);
+  *wake({ usual }, host, { spare }) {
+    const now = yield* loads(host.graph, host.alive);
     // A hair's breadth of room, for sums of shares that come out a little uneven.
     const falls = (agent: number): boolean => now[agent] > usual[agent] * (1 + spare) * (1 + 1e-9);
     for (const agent of [...now.keys()].filter(falls)) {

@@ -14,8 +14,8 @@ export class Beginning {
   /** Until this is through no layer has a state. Only who wants to look before the agents begin need ask for it. */
   readonly building: Pausing;
   private readonly world: Unbegun;
-  /** Tells at each pause what was done since, beside messages. */
-  private readonly steps: Generator<number, void>;
+  /** Where it yields a number, that is what was done since beside messages, and a stride may end. */
+  private readonly steps: Pausing;
 
   constructor(world: Unbegun, commands: readonly Command[]) {
     this.world = world;
@@ -34,9 +34,10 @@ export class Beginning {
     let last = this.world.handled + atMost;
     while (!this.isOver) {
       if (this.world.handled >= last) return false;
-      const { done, value } = this.steps.next();
-      if (done) this.isOver = true;
-      else last -= value;
+      let step = this.steps.next();
+      for (; !step.done && step.value === undefined; step = this.steps.next()) yield;
+      if (step.done) this.isOver = true;
+      else last -= Number(step.value);
       yield;
     }
     return true;
@@ -53,7 +54,7 @@ function* statesOf({ layers }: Unbegun): Pausing {
   yield;
 }
 
-function* stepsOf(world: Unbegun, commands: readonly Command[]): Generator<number, void> {
+function* stepsOf(world: Unbegun, commands: readonly Command[]): Pausing {
   for (const layer of world.layers) yield* layer.begin();
   for (const command of commands) world.addCommand(command);
   if (world.options.samples) world.queue.push(SAMPLE, 0, 0, 0, 0, 0, false);

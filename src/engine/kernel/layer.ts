@@ -41,7 +41,7 @@ export class Layer {
   }
 
   /** All that happens at time 0, agent by agent. */
-  *begin(): Generator<number, void> {
+  *begin(): Pausing {
     const { module, state, host, values, ground } = this;
     if (module.start)
       for (let agent = 0; agent < ground.n; agent++) {

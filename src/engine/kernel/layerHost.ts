@@ -16,6 +16,7 @@ import { playOf } from './playOf.ts';
 import type { Training } from '../contract/training.ts';
 import { trainingOf } from './trainingOf.ts';
 import type { WorkLog } from '../contract/work.ts';
+import { atOnce } from '../contract/pausing.ts';
 import type { Running } from './running.ts';
 
 /** The host of one layer: see Host. */
@@ -201,7 +202,7 @@ export class LayerHost implements Host {
     for (const { module, state, host, values } of this.world.layers)
       for (const { categories = [], read } of module.channels ?? []) {
         if (!categories.includes(role)) continue;
-        const shown = read(state, host, values);
+        const shown = atOnce(read(state, host, values));
         return Array.from({ length: this.n }, (_, agent) => agent).filter(
           (agent) => categories[shown[agent]] === role,
         );

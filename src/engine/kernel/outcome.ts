@@ -1,5 +1,6 @@
 import type { MetricInfo, Verdict } from '../contract/frame.ts';
 import type { FullName } from '../contract/metric.ts';
+import { atOnce, type Pausing } from '../contract/pausing.ts';
 import type { World } from './world.ts';
 
 /** How the run stands: a broken promise first, then what the upper layers say, then the lower. */
@@ -16,7 +17,7 @@ export function verdictOf(world: World): Verdict {
 export interface Measured {
   /** By its full name. */
   info: MetricInfo;
-  read(): number;
+  read(): number | Pausing<number>;
 }
 
 /** All that a world measures: each layer's metrics by its path, "environment.stepsRight", then those that every world has, "world.sent". */
@@ -41,4 +42,4 @@ export function measuredIn(world: World): Measured[] {
 
 /** The value of every metric now, by its full name. */
 export const measures = (world: World): Record<FullName, number> =>
-  Object.fromEntries(measuredIn(world).map(({ info, read }) => [info.id, read()]));
+  Object.fromEntries(measuredIn(world).map(({ info, read }) => [info.id, atOnce(read())]));

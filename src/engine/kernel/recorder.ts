@@ -8,7 +8,7 @@ import { actionsIn, kindOffsets, type Shown, shownIn } from './shown.ts';
 import { serialOf } from './serial.ts';
 import { stride } from './stride.ts';
 import type { WorkLog } from '../contract/work.ts';
-import type { Pausing } from '../contract/pausing.ts';
+import { type Pausing, resultOf } from '../contract/pausing.ts';
 import { World } from './world.ts';
 
 /** Looks at metrics and channels kept at most: when there are more, every other one goes and the next come half as often. */
@@ -131,16 +131,24 @@ export class Recorder implements WorkLog {
     this.ups.add(agent, up ? 1 : 0, this.now);
   }
 
-  private look(): void {
+  private *look(): Pausing {
     this.samples += 1;
     if (this.samples % this.stride !== 0) return;
     const { world } = this;
-    this.looks.push({ at: world.now, row: this.measured.map(({ read }) => read()) });
+    const row: number[] = [];
+    for (const { read } of this.measured) {
+      row.push(yield* resultOf(read()));
+      yield;
+    }
+    this.looks.push({ at: world.now, row });
     if (this.looks.length > LOOKS_AT_MOST) {
       this.looks = this.looks.filter((_, i) => i % 2 === 0);
       this.stride *= 2;
     }
-    this.agentsShow.forEach(({ read }, channel) => this.keep(channel, read()));
+    for (const [channel, { read }] of this.agentsShow.entries()) {
+      this.keep(channel, yield* read());
+      yield;
+    }
   }
 
   private keep(channel: number, now: Float32Array): void {
@@ -177,7 +185,7 @@ export class Recorder implements WorkLog {
 
   private *take(complete: boolean, board: Board | null): Pausing<Recording> {
     const { world } = this;
-    this.look();
+    yield* this.look();
     const { names } = world.graph;
     const values = new Float64Array(this.looks.length * this.measured.length);
     this.looks.forEach(({ row }, i) => values.set(row, i * this.measured.length));

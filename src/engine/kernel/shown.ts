@@ -1,11 +1,12 @@
 import { learnerDeeds } from '../contract/command.ts';
 import type { ChannelInfo } from '../contract/frame.ts';
+import { type Pausing, resultOf } from '../contract/pausing.ts';
 import type { World } from './world.ts';
 
 /** A channel of a world that stands in hand. */
 export interface Shown {
   info: ChannelInfo;
-  read(): Float32Array;
+  read(): Pausing<Float32Array>;
 }
 
 /** Channels of all layers, protocol first. Where two layers show the same, each is told by its owner's name, and the later one has an id of its own. */
@@ -20,7 +21,9 @@ export function shownIn({ layers }: World): Shown[] {
       ids.add(id);
       return {
         info: { ...info, id, label: isShared ? `${info.label} (${layer.module.label})` : info.label },
-        read: () => new Float32Array(channel.read(layer.state, layer.host, layer.values)),
+        *read() {
+          return new Float32Array(yield* resultOf(channel.read(layer.state, layer.host, layer.values)));
+        },
       };
     }),
   );

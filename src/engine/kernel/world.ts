@@ -62,7 +62,7 @@ export class World implements Running {
   commands: Command[] = [];
   acted = 0;
   /** Called with each sample's moment, where metrics are wanted. */
-  onSample: ((time: number) => void) | null = null;
+  onSample: ((time: number) => Pausing) | null = null;
   /** Called when a message ends, where arrivals are wanted. */
   onArrival: ((slot: number, lost: boolean) => void) | null = null;
   /** Takes the rest of an event that pauses, and sees it through before anything else happens. */
@@ -183,8 +183,8 @@ export class World implements Running {
     const order = queue.order(slot);
     queue.release(slot);
     if (type === SAMPLE) {
-      this.onSample?.(this.now);
       queue.push(SAMPLE, this.now + sampleSeconds(this.layers, this.wire.meanSeconds), 0, 0, 0, 0, false);
+      if (this.onSample) this.onPause(this.onSample(this.now));
       return;
     }
     if (type === COMMAND) {

@@ -2,6 +2,7 @@ import { number } from '../contract/params.ts';
 import type { Host } from '../contract/host.ts';
 import { log } from '../mathematics/index.ts';
 import { degree } from '../contract/graph.ts';
+import { isPauseDue } from '../contract/pausing.ts';
 import { guard } from './playing/guard.ts';
 import { learner } from './playing/learner.ts';
 import { opposite, tellsFalsely } from './playing/lies.ts';
@@ -146,9 +147,12 @@ export const coopUcb = learner<typeof params, CoopMemory>({
       bonus: new Float64Array(actions),
     };
   },
-  prepare(memory, { host, values }) {
+  *prepare(memory, { host, values }) {
     const weight = values.mixing / largestDegree(host);
-    for (let agent = 0; agent < host.n; agent++) if (memory.told[agent] > 0) mixIn(memory, agent, weight);
+    for (let agent = 0; agent < host.n; agent++) {
+      if (memory.told[agent] > 0) mixIn(memory, agent, weight);
+      if (isPauseDue(agent)) yield;
+    }
   },
   choose(memory, situation, agent, state) {
     const row = rowAt(memory, agent, state);
@@ -170,10 +174,11 @@ export const coopUcb = learner<typeof params, CoopMemory>({
     memory.seen[agent * memory.states + state] += 1;
     return memory.sum[at];
   },
-  speak(memory, { host, actions, values }) {
+  *speak(memory, { host, actions, values }) {
     if (values.mixing === 0) return;
     const width = memory.states * memory.actions;
     for (let agent = 0; agent < host.n; agent++) {
+      yield;
       if (actions[agent] < 0 || !host.alive[agent]) continue;
       const counts = Array.from(memory.count.subarray(agent * width, (agent + 1) * width));
       const sums = Array.from(memory.sum.subarray(agent * width, (agent + 1) * width));

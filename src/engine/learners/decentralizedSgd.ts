@@ -2,6 +2,7 @@ import { number, type ValuesOf } from '../contract/params.ts';
 import type { Host } from '../contract/host.ts';
 import { defineLearner } from '../contract/learner.ts';
 import { degree } from '../contract/graph.ts';
+import type { Pausing } from '../contract/pausing.ts';
 import {
   dropsOut,
   guard,
@@ -74,11 +75,11 @@ export const decentralizedSgd = defineLearner<typeof params, State>({
   }),
   roundSeconds: ({ periodSeconds }) => periodSeconds,
 
-  round(state, host, values, round) {
+  *round(state, host, values, round) {
     if (!host.training) return;
     // The first round only tells: what was heard in a round is merged at the beginning of the next.
     if (round > 1) {
-      step(state, host, values);
+      yield* step(state, host, values);
       state.rounds += 1;
     }
     for (let agent = 0; agent < host.n; agent++) {
@@ -91,6 +92,7 @@ export const decentralizedSgd = defineLearner<typeof params, State>({
       const number = whole ? round : state.published[agent];
       state.bytes += count * bytes;
       host.sendAround(agent, -1, whole ? MODEL : DIFFERENCE, number, model, bytes);
+      yield;
     }
   },
 
@@ -119,7 +121,7 @@ export const decentralizedSgd = defineLearner<typeof params, State>({
 });
 
 /** x ← W x − η ∇f(x), all agents at once; the weight of a neighbour that was not heard stays with the agent itself. */
-function step(state: State, host: Host, values: Values): void {
+function* step(state: State, host: Host, values: Values): Pausing {
   const { models, dimension } = state;
   const next = models.slice();
   for (let agent = 0; agent < host.n; agent++) {
@@ -140,6 +142,7 @@ function step(state: State, host: Host, values: Values): void {
       }
     } else mergeInto(values, [own, ...heard.map(({ model }) => model)], into);
     if (host.now >= state.busyUntil[agent]) descendOnce(state, host, values, agent, own, into);
+    yield;
   }
   models.set(next);
   for (let agent = 0; agent < host.n; agent++) guard(host, 'Decentralized SGD', state, agent);

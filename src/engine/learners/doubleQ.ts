@@ -3,6 +3,7 @@ import { discountFor } from './playing/own.ts';
 import { playingParams, shares } from './playing/params.ts';
 import { firstBest } from './playing/pick.ts';
 import { rowOf, stepAt, type Table, tableOf, tableParams, tables, tabular } from './tabular/table.ts';
+import { filled } from '../contract/pausing.ts';
 
 const params = { ...tableParams, tables, ...playingParams, shares: shares('experience', 'episode') };
 
@@ -22,9 +23,10 @@ export const doubleQ = learner<typeof params, Memory>({
   source: 'van Hasselt, NIPS 2010; Sutton & Barto 2018, section 6.7.',
   quantity: 'Q',
   params,
-  memory(situation) {
-    const table = tableOf(situation);
-    return { ...table, first: table.q.slice(), second: table.q.slice() };
+  *memory(situation) {
+    const table = yield* tableOf(situation);
+    const another = () => filled(new Float64Array(table.q.length), situation.values.firstValue);
+    return { ...table, first: yield* another(), second: yield* another() };
   },
   prepare: tabular.prepare,
   choose: tabular.choose,

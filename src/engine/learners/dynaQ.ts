@@ -1,4 +1,5 @@
 import { integer, number } from '../contract/params.ts';
+import { filled } from '../contract/pausing.ts';
 import { learner } from './playing/learner.ts';
 import { discountFor } from './playing/own.ts';
 import { playingParams, shares } from './playing/params.ts';
@@ -52,12 +53,12 @@ export const dynaQ = learner<typeof params, Memory>({
   source: 'Sutton 1990; Sutton & Barto 2018, sections 8.2 and 8.3 (Dyna-Q+).',
   quantity: 'Q',
   params,
-  memory(situation) {
-    const table = tableOf(situation);
+  *memory(situation) {
+    const table = yield* tableOf(situation);
     const size = table.q.length;
     return {
       ...table,
-      leads: new Int32Array(size).fill(UNKNOWN),
+      leads: yield* filled(new Int32Array(size), UNKNOWN),
       pays: new Float64Array(size),
       triedAt: new Float64Array(size),
       known: Array.from({ length: situation.host.n }, () => []),

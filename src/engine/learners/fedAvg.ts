@@ -1,6 +1,7 @@
 import { number, type ValuesOf } from '../contract/params.ts';
 import type { Host } from '../contract/host.ts';
 import { defineLearner } from '../contract/learner.ts';
+import { atOnce } from '../contract/pausing.ts';
 import { type Clients, type Manner, privateClientParams, SERVER, startClients } from './federated/clients.ts';
 import { servedSteps } from './federated/served.ts';
 import { clientChannels, clientMetrics, clientWarnings } from './federated/clientsShow.ts';
@@ -36,7 +37,9 @@ function mannerOf(state: Clients, host: Host, values: Values): Manner {
       const pull = (model: Float64Array, gradient: Float64Array) => {
         for (let d = 0; d < model.length; d++) gradient[d] += proximal * (model[d] - start[d]);
       };
-      descend(state, host, client, own, values.localSteps, values.rate, proximal > 0 ? pull : undefined);
+      atOnce(
+        descend(state, host, client, own, values.localSteps, values.rate, proximal > 0 ? pull : undefined),
+      );
       return { model: released(state, host, values, client, start, own), extra: null };
     },
   };

@@ -1,6 +1,7 @@
 import type { ValuesOf } from '../contract/params.ts';
 import type { Host } from '../contract/host.ts';
 import { defineLearner } from '../contract/learner.ts';
+import type { Pausing } from '../contract/pausing.ts';
 import {
   descend,
   dropsOut,
@@ -54,12 +55,12 @@ export const gossipLearning = defineLearner<typeof params, State>({
   init: (host) => ({ ...startModels(host), inbox: Array.from({ length: host.n }, () => []) }),
   roundSeconds: ({ periodSeconds }) => periodSeconds,
 
-  round(state, host, values) {
+  *round(state, host, values) {
     if (!host.training) return;
     state.rounds += 1;
     for (let agent = 0; agent < host.n; agent++) {
       if (!host.alive[agent] || host.now < state.busyUntil[agent]) continue;
-      learn(state, host, values, agent);
+      yield* learn(state, host, values, agent);
       guard(host, 'Gossip learning', state, agent);
       if (dropsOut(host, values, agent)) continue;
       const bytes = bytesOf(state, values);
@@ -83,14 +84,14 @@ export const gossipLearning = defineLearner<typeof params, State>({
 });
 
 /** Merge with what was heard, then learn; with privacy all that the own data changed is shortened and made noisy. */
-function learn(state: State, host: Host, values: Values, agent: number): void {
+function* learn(state: State, host: Host, values: Values, agent: number): Pausing {
   const own = modelOf(state, agent);
   const heard = state.inbox[agent];
   state.inbox[agent] = [];
   if (state.frozen[agent]) return;
   if (heard.length > 0) mergeInto(values, [own.slice(), ...heard.map((body) => filled(body, own))], own);
   const before = own.slice();
-  descend(state, host, agent, own, values.localSteps, values.rate);
+  yield* descend(state, host, agent, own, values.localSteps, values.rate);
   state.busyUntil[agent] = host.now + secondsFor(host, values, agent, values.localSteps);
   if (values.privacy === 'none') return;
   const change = own.map((weight, d) => weight - before[d]);

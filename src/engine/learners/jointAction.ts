@@ -5,6 +5,7 @@ import type { Situation } from './playing/spec.ts';
 import { forgetRows, rowAt } from './playing/tallies.ts';
 import { chancesFrom, explorationParams, explore, levelAt } from './tabular/exploration.ts';
 import { levelFor, tableParams } from './tabular/table.ts';
+import { filled } from '../contract/pausing.ts';
 
 const { alpha, gamma, firstValue } = tableParams;
 const params = { alpha, gamma, firstValue, ...explorationParams, ...playingParams };
@@ -50,14 +51,14 @@ export const jointAction = learner<typeof params, JointMemory>({
   source: 'Claus & Boutilier, AAAI 1998, section 3.',
   quantity: 'Q',
   params,
-  memory({ play, host, values }) {
+  *memory({ play, host, values }) {
     const states = play.stateCount();
     const actions = play.actionCount();
     return {
       states,
       actions,
-      q: new Float64Array(host.n * states * actions * actions).fill(values.firstValue),
-      counts: new Float64Array(host.n * states * actions).fill(1),
+      q: yield* filled(new Float64Array(host.n * states * actions * actions), values.firstValue),
+      counts: yield* filled(new Float64Array(host.n * states * actions), 1),
       level: levelAt(values, 0),
       expected: new Float64Array(actions),
       chances: new Float64Array(actions),

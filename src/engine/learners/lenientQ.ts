@@ -1,4 +1,5 @@
 import { choice, number, type ValuesOf } from '../contract/params.ts';
+import { filled } from '../contract/pausing.ts';
 import { exp } from '../mathematics/index.ts';
 import { learner } from './playing/learner.ts';
 import { discountFor } from './playing/own.ts';
@@ -137,13 +138,13 @@ export const lenientQ = learner<typeof params, Memory>({
     'Wei & Luke, Lenient learning in independent-learner stochastic cooperative games, JMLR 17(84), 2016, section 4: LMRL2, first values without bound; the idea is Panait, Sullivan & Luke’s, AAMAS 2006.',
   params,
   quantity: 'Q',
-  memory(situation) {
-    const table = tableOf(situation);
+  *memory(situation) {
+    const table = yield* tableOf(situation);
     const { warmth, untried } = situation.values;
     return {
       ...table,
-      heat: new Float64Array(table.q.length).fill(warmth),
-      tried: new Uint8Array(table.q.length).fill(Number(untried === 'value')),
+      heat: yield* filled(new Float64Array(table.q.length), warmth),
+      tried: yield* filled(new Uint8Array(table.q.length), Number(untried === 'value')),
     };
   },
   prepare: tabular.prepare,

@@ -111,7 +111,7 @@ export const linUcb = learner<typeof params, Memory>({
     'Li, Chu, Langford & Schapire, WWW 2010, algorithm 1; Agrawal & Goyal, ICML 2013 (linear Thompson sampling).',
   quantity: 'the estimate',
   params,
-  memory({ play, host }) {
+  *memory({ play, host }) {
     const actions = play.actionCount();
     const seen = seenBy(play);
     const features = featureCount(seen);
@@ -127,7 +127,10 @@ export const linUcb = learner<typeof params, Memory>({
       doubt: new Float64Array(actions),
       turned: new Float64Array(features),
     };
-    for (let agent = 0; agent < host.n; agent++) begin(memory, agent);
+    for (let agent = 0; agent < host.n; agent++) {
+      begin(memory, agent);
+      yield;
+    }
     return memory;
   },
   choose(memory, situation, agent, state) {

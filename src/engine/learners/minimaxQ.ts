@@ -1,4 +1,5 @@
 import { number } from '../contract/params.ts';
+import { filled } from '../contract/pausing.ts';
 import { solveZeroSum } from './games/zeroSum.ts';
 import { learner } from './playing/learner.ts';
 import { discountFor } from './playing/own.ts';
@@ -72,7 +73,7 @@ export const minimaxQ = learner<typeof params, Memory>({
   source: 'Littman, Markov games as a framework for multi-agent reinforcement learning, ICML 1994, figure 1.',
   quantity: 'Q',
   params,
-  memory(situation) {
+  *memory(situation) {
     const { play, host, values } = situation;
     const states = play.stateCount();
     const actions = play.actionCount();
@@ -83,9 +84,9 @@ export const minimaxQ = learner<typeof params, Memory>({
       states,
       actions,
       others,
-      q: new Float64Array(host.n * states * actions * others).fill(values.firstValue),
-      policy: new Float64Array(host.n * states * actions).fill(1 / actions),
-      value: new Float64Array(host.n * states).fill(values.firstValue),
+      q: yield* filled(new Float64Array(host.n * states * actions * others), values.firstValue),
+      policy: yield* filled(new Float64Array(host.n * states * actions), 1 / actions),
+      value: yield* filled(new Float64Array(host.n * states), values.firstValue),
       pace,
       chances: new Float64Array(actions),
     };

@@ -46,11 +46,11 @@ export const nStepSarsa = learner<typeof params, Memory>({
   source: 'Sutton & Barto 2018, section 7.2.',
   quantity: 'Q',
   params,
-  memory(situation) {
+  *memory(situation) {
     const { host, values } = situation;
     const room = host.n * values.stepsBack;
     return {
-      ...tableOf(situation),
+      ...(yield* tableOf(situation)),
       planned: new Int32Array(host.n).fill(-1),
       places: new Int32Array(room),
       rewards: new Float64Array(room),

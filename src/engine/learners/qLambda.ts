@@ -38,8 +38,8 @@ export const qLambda = learner<typeof params, Memory>({
   source: 'Watkins 1989; Sutton & Barto 2018, section 12.10 (replacing traces).',
   quantity: 'Q',
   params,
-  memory(situation) {
-    const table = tableOf(situation);
+  *memory(situation) {
+    const table = yield* tableOf(situation);
     return {
       ...table,
       traces: new Float64Array(table.q.length),

@@ -1,5 +1,6 @@
 import { integer } from '../contract/params.ts';
 import type { Play } from '../contract/play.ts';
+import type { Pausing } from '../contract/pausing.ts';
 import { discountFor } from './playing/own.ts';
 import { learner } from './playing/learner.ts';
 import { playingParams } from './playing/params.ts';
@@ -49,11 +50,11 @@ export interface MixedMemory extends Table {
 const featureOf = (memory: MixedMemory, place: number, state: number): number =>
   place * memory.states + state;
 
-function memoryOf(
+function* memoryOf(
   situation: Situation<Parameters<typeof tableOf>[0]['values'] & { width: number }>,
-): MixedMemory {
+): Pausing<MixedMemory> {
   const { play, host, values } = situation;
-  const table = tableOf(situation);
+  const table = yield* tableOf(situation);
   const places = teamSize(play, host.n);
   const teams = teamsThere(play, host.n);
   const size = teams.length * places * table.states * blockOf(places, values.width);
@@ -61,7 +62,9 @@ function memoryOf(
     throw new RangeError(
       `agents: mixing networks of ${size} numbers for ${host.n} agents with ${table.states} states; expected at most ${NUMBERS_AT_MOST}`,
     );
-  const mixers = teams.map(() => mixerOf(places, values.width, places * table.states, host.dice));
+  const mixers: Mixer[] = [];
+  while (mixers.length < teams.length)
+    mixers.push(yield* mixerOf(places, values.width, places * table.states, host.dice));
   return {
     ...table,
     mixers,

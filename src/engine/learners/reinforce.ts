@@ -118,7 +118,7 @@ export const reinforce = learner<typeof params, Memory>({
   source: 'Williams, Machine Learning 8, 1992; Sutton & Barto 2018, sections 13.3 and 13.4 (with baseline).',
   quantity: 'the preference',
   params,
-  memory({ play, host, values }) {
+  *memory({ play, host, values }) {
     const actions = play.actionCount();
     const features = featureCount(play);
     const memory: Memory = {
@@ -131,7 +131,10 @@ export const reinforce = learner<typeof params, Memory>({
       preference: new Float64Array(actions),
       chances: new Float64Array(actions),
     };
-    for (let agent = 0; agent < host.n; agent++) begin(memory, values.lean, agent);
+    for (let agent = 0; agent < host.n; agent++) {
+      begin(memory, values.lean, agent);
+      yield;
+    }
     return memory;
   },
   choose(memory, situation, agent, state) {

@@ -1,5 +1,6 @@
 import { choice, integer } from '../contract/params.ts';
 import type { Play } from '../contract/play.ts';
+import { isPauseDue } from '../contract/pausing.ts';
 import { learner } from './playing/learner.ts';
 import { firstMix, playingParams } from './playing/params.ts';
 import { drawn } from './playing/pick.ts';
@@ -61,7 +62,7 @@ export const replicator = learner<typeof params, Memory>({
     }
     return { actions, mix, first: mix.slice(), chances: new Float64Array(actions) };
   },
-  prepare(memory, { play, host, values, time, frozen }) {
+  *prepare(memory, { play, host, values, time, frozen }) {
     if (time === 0) return;
     const step = values.roundSeconds / values.substeps;
     for (let agent = 0; agent < host.n; agent++) {
@@ -69,6 +70,7 @@ export const replicator = learner<typeof params, Memory>({
       // A pair moves together, once.
       if (partner >= agent)
         for (let part = 0; part < values.substeps; part++) move(memory, play, agent, partner, step, frozen);
+      if (isPauseDue(agent)) yield;
     }
   },
   choose(memory, { host }, agent) {

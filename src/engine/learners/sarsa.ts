@@ -20,7 +20,9 @@ export const sarsa = learner<typeof params, Memory>({
   source: 'Rummery & Niranjan 1994; Sutton & Barto 2018, section 6.4.',
   quantity: 'Q',
   params,
-  memory: (situation) => ({ ...tableOf(situation), planned: new Int32Array(situation.host.n).fill(-1) }),
+  *memory(situation) {
+    return { ...(yield* tableOf(situation)), planned: new Int32Array(situation.host.n).fill(-1) };
+  },
   prepare: tabular.prepare,
   choose(memory, situation, agent, state) {
     const planned = memory.planned[agent];

@@ -1,6 +1,7 @@
 import { number, type ValuesOf } from '../contract/params.ts';
 import type { Host } from '../contract/host.ts';
 import { defineLearner } from '../contract/learner.ts';
+import { atOnce } from '../contract/pausing.ts';
 import {
   clientParams,
   type Clients,
@@ -74,9 +75,11 @@ function learn(state: State, host: Host, values: Values, client: number, order: 
   const start = Float64Array.from(order.model);
   const model = client === SERVER ? start.slice() : modelOf(state, client);
   model.set(start);
-  descend(state, host, client, model, values.localSteps, values.rate, (_model, gradient) => {
-    for (let d = 0; d < gradient.length; d++) gradient[d] += control[d] - own[d];
-  });
+  atOnce(
+    descend(state, host, client, model, values.localSteps, values.rate, (_model, gradient) => {
+      for (let d = 0; d < gradient.length; d++) gradient[d] += control[d] - own[d];
+    }),
+  );
   const length = values.localSteps * values.rate * host.traits.stepSize[client];
   const change = new Float64Array(model.length);
   for (let d = 0; d < model.length; d++)

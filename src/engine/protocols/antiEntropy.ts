@@ -1,6 +1,7 @@
 import { defineProtocol } from '../contract/protocol.ts';
 import type { Host } from '../contract/host.ts';
 import type { ValuesOf } from '../contract/params.ts';
+import { isPauseDue } from '../contract/pausing.ts';
 import { contactLoss, mode, partnerOf, periodSeconds, timing } from './epidemicTiming.ts';
 import { beginExchange, type Exchange, exchangeSteps, failedContacts } from './exchange.ts';
 import { type Bits, HEADER_BYTES } from './knowledge.ts';
@@ -52,9 +53,12 @@ export const antiEntropy = defineProtocol<typeof params, State>({
   ...exchangeSteps<State, Values>(compare),
   init: (host) => ({ ...beginExchange(host), repaired: 0 }),
 
-  round(state, host, values) {
+  *round(state, host, values) {
     state.fresh.fill(0);
-    for (let agent = 0; agent < host.n; agent++) if (host.alive[agent]) compare(state, host, values, agent);
+    for (let agent = 0; agent < host.n; agent++) {
+      if (host.alive[agent]) compare(state, host, values, agent);
+      if (isPauseDue(agent)) yield;
+    }
   },
 
   receive(state, host, values, to, from, kind, value, payload) {

@@ -1,6 +1,7 @@
 import { number } from '../contract/params.ts';
 import type { Host } from '../contract/host.ts';
 import { defineProtocol } from '../contract/protocol.ts';
+import { isPauseDue } from '../contract/pausing.ts';
 import { bytesWith, ridersOf, take, takeIn } from './averaging/riders.ts';
 import {
   beginSuspicion,
@@ -105,15 +106,17 @@ export const heartbeat = defineProtocol<typeof params, State>({
   share: ({ known }, host, _values, agent, slot) => take(known, host, agent, slot),
   retired: ({ known }, _host, _values, slot) => forget(known, slot),
 
-  wake(state, host, values, agent, timer) {
+  *wake(state, host, values, agent, timer) {
     if (timer === EXPIRE) expire(state, host, values.timeoutSeconds, agent);
     else {
       host.after(agent, BEAT, values.periodSeconds);
       state.beats += 1;
       const riders = ridersOf(state.known, agent);
       const bytes = bytesWith(host, riders, 0);
-      for (let other = 0; other < host.n; other++)
+      for (let other = 0; other < host.n; other++) {
         if (other !== agent) host.route(agent, other, 0, 0, riders, bytes);
+        if (isPauseDue(other)) yield;
+      }
     }
   },
 

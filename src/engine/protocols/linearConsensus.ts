@@ -82,8 +82,8 @@ export const linearConsensus = defineProtocol<typeof params, State>({
 
   ...roundSteps,
 
-  init(host, values) {
-    const x = initialValues(host, values);
+  *init(host, values) {
+    const x = yield* initialValues(host, values);
     const truth = truthOf(x);
     return { ...roundsOf(host, x), truth, largestDegree: maximumDegree(host.graph), sum: truth.sum };
   },
@@ -92,8 +92,8 @@ export const linearConsensus = defineProtocol<typeof params, State>({
     hear(state, host, to, from, value, linkWeight(state, host, values, to, from), payload);
   },
 
-  round(state, host, values, round) {
-    turn(state, host, values.stubborn, round, (_agent, mean) => mean);
+  *round(state, host, values, round) {
+    yield* turn(state, host, values.stubborn, round, (_agent, mean) => mean);
     if (!state.complete || values.stubborn > 0 || Number.isNaN(state.sum)) state.sum = sumOf(state.x);
   },
 

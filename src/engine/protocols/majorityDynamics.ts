@@ -1,5 +1,6 @@
 import { integer, toggle } from '../contract/params.ts';
 import { defineProtocol } from '../contract/protocol.ts';
+import { isPauseDue } from '../contract/pausing.ts';
 import { opinionNames, pollMessages, pollParams } from './polling/parameters.ts';
 import { ask, comeBack, type Poll, pollMetrics, pollOf, pollSteps, receive, settle } from './polling/poll.ts';
 
@@ -42,12 +43,14 @@ export const majorityDynamics = defineProtocol<typeof params, Poll>({
   init: (host, values) => pollOf(host, values.share),
   restart: (state, host, _values, agent, wiped) => comeBack(state, host, agent, wiped),
 
-  round(state, host, values) {
+  *round(state, host, values) {
     // Answers that have not come by now are not waited for.
     for (let agent = 0; agent < host.n; agent++) if (state.awaited[agent] > 0) settle(state, host, agent);
     state.shown.set(state.opinion);
-    for (let agent = 0; agent < host.n; agent++)
+    for (let agent = 0; agent < host.n; agent++) {
       if (host.alive[agent]) ask(state, host, agent, values.samples, values.itself);
+      if (isPauseDue(agent)) yield;
+    }
   },
 
   receive: (state, host, _values, to, from, kind, value, payload) =>

@@ -39,8 +39,8 @@ export const pairwiseAveraging = defineProtocol<typeof params, State>({
 
   ...steps,
 
-  init(host, values) {
-    const x = initialValues(host, values);
+  *init(host, values) {
+    const x = yield* initialValues(host, values);
     return { ...pairsOf(host, x, rule.worth), truth: truthOf(x) };
   },
 

@@ -1,5 +1,6 @@
 import { defineProtocol } from '../contract/protocol.ts';
 import { degree, neighbour } from '../contract/graph.ts';
+import { isPauseDue } from '../contract/pausing.ts';
 import { bytesWith, ridersOf, take, takeIn } from './averaging/riders.ts';
 import { dueAt, EXPIRE, expire, linkOf, type Monitors, phiNow, ring } from './detection/monitors.ts';
 import { params } from './detection/phiParameters.ts';
@@ -38,9 +39,10 @@ export const phiAccrual = defineProtocol<typeof params, Monitors>({
     {
       id: 'phi',
       label: 'Largest φ of its monitors',
-      read(state, host, values) {
+      *read(state, host, values) {
         const highest = new Float32Array(host.n);
         for (let agent = 0; agent < host.n; agent++) {
+          if (isPauseDue(agent)) yield;
           if (!host.alive[agent]) continue;
           for (let k = 0; k < degree(host.graph, agent); k++) {
             const other = neighbour(host.graph, agent, k);

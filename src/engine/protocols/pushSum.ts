@@ -2,6 +2,7 @@ import { choice, type ValuesOf } from '../contract/params.ts';
 import type { Host } from '../contract/host.ts';
 import { defineProtocol } from '../contract/protocol.ts';
 import { degree, neighbour } from '../contract/graph.ts';
+import { isPauseDue } from '../contract/pausing.ts';
 import { claim, someoneLies } from './averaging/claims.ts';
 import { initialParams, initialValues } from './averaging/initial.ts';
 import { bytesWith, ridersOf, take, takeIn } from './averaging/riders.ts';
@@ -95,8 +96,8 @@ export const pushSum = defineProtocol<typeof params, State>({
   paceSeconds: (values) => values.periodSeconds,
   roundSeconds: roundOf,
 
-  init(host, values) {
-    const first = initialValues(host, values);
+  *init(host, values) {
+    const first = yield* initialValues(host, values);
     return {
       s: first.slice(),
       w: new Float64Array(host.n).fill(1),
@@ -125,8 +126,11 @@ export const pushSum = defineProtocol<typeof params, State>({
   share: ({ known }, host, _values, agent, slot) => take(known, host, agent, slot),
   retired: ({ known }, _host, _values, slot) => forget(known, slot),
 
-  round(state, host, values) {
-    for (let agent = 0; agent < host.n; agent++) if (host.alive[agent]) pass(state, host, values, agent);
+  *round(state, host, values) {
+    for (let agent = 0; agent < host.n; agent++) {
+      if (host.alive[agent]) pass(state, host, values, agent);
+      if (isPauseDue(agent)) yield;
+    }
   },
 
   wake(state, host, values, agent) {

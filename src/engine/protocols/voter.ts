@@ -1,6 +1,7 @@
 import { choice, type ValuesOf } from '../contract/params.ts';
 import type { Host } from '../contract/host.ts';
 import { defineProtocol } from '../contract/protocol.ts';
+import { isPauseDue } from '../contract/pausing.ts';
 import { windClock } from './epidemicTiming.ts';
 import { pollMessages, pollParams, opinionNames } from './polling/parameters.ts';
 import { ask, comeBack, type Poll, pollMetrics, pollOf, pollSteps, receive } from './polling/poll.ts';
@@ -61,9 +62,12 @@ export const voter = defineProtocol<typeof params, Poll>({
     tick(host, values);
   },
 
-  round(state, host) {
+  *round(state, host) {
     state.shown.set(state.opinion);
-    for (let agent = 0; agent < host.n; agent++) if (host.alive[agent]) ask(state, host, agent, 1, false);
+    for (let agent = 0; agent < host.n; agent++) {
+      if (host.alive[agent]) ask(state, host, agent, 1, false);
+      if (isPauseDue(agent)) yield;
+    }
   },
 
   receive(state, host, values, to, from, kind, value, payload) {

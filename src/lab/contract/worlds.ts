@@ -7,6 +7,7 @@ import { load, save, type Snapshot } from '../../engine/kernel/snapshot.ts';
 import { shownIn } from '../../engine/kernel/shown.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import type { Scenario } from '../../engine/contract/scenario.ts';
+import { atOnce } from '../../engine/contract/pausing.ts';
 
 /** As a world counts what it has handled: a message when it is sent and when it arrives. */
 export const EVENTS_AT_MOST = 6000;
@@ -58,8 +59,8 @@ export function countInFlight(world: World): number {
 
 /** Reads all that a page shows, and answers the numbers among it: what agents show, and what is measured. */
 export function look(world: World): { shown: number[]; measured: number[] } {
-  const shown = shownIn(world).flatMap(({ read }) => [...read()]);
-  const measured = measuredIn(world).map(({ read }) => read());
+  const shown = shownIn(world).flatMap(({ read }) => [...atOnce(read())]);
+  const measured = measuredIn(world).map(({ read }) => atOnce(read()));
   for (const { module, state, host, values } of world.layers) module.verdict?.(state, host, values);
   return { shown, measured };
 }

@@ -1,5 +1,6 @@
 import type { World } from '../../engine/kernel/world.ts';
 import { readMeasures } from './measures.ts';
+import { atOnce } from '../../engine/contract/pausing.ts';
 
 /** A level that a measure is to reach: the run ends there, so that "world.seconds" and "world.bytes" are what it took. */
 export interface Level {
@@ -48,6 +49,6 @@ export class Watch {
 
   private read(): number {
     const { measure } = this.level;
-    return readMeasures(this.world, [measure])[measure];
+    return atOnce(readMeasures(this.world, [measure]))[measure];
   }
 }

@@ -5,6 +5,7 @@ import { measuredIn } from '../../engine/kernel/outcome.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import { metrics } from '../../engine/metrics/index.ts';
 import { type Choice, type Scenario, several, single } from '../../engine/contract/scenario.ts';
+import { type Pausing, resultOf } from '../../engine/contract/pausing.ts';
 
 /** A measure as words and numbers need it. */
 export type Measure = Pick<MetricInfo, 'label' | 'unit' | 'help'>;
@@ -39,10 +40,13 @@ export const isMeasured = (name: string, all: readonly string[]): boolean =>
   all.some((one) => one === name || one.endsWith(`.${name}`));
 
 /** The wanted measures of a world as it stands, by the names by which they are asked for; NaN where it has none, or that has nothing to say yet. */
-export function readMeasures(world: World, wanted: readonly string[]): Record<string, number> {
+export function* readMeasures(world: World, wanted: readonly string[]): Pausing<Record<string, number>> {
   const all = new Map(measuredIn(world).map(({ info, read }) => [info.id, read]));
   const names = [...all.keys()];
-  const read = (name: string): number =>
-    isMeasured(name, names) ? (all.get(fullName(name, names))?.() ?? Number.NaN) : Number.NaN;
-  return Object.fromEntries(wanted.map((name) => [name, read(name)]));
+  const found: Record<string, number> = {};
+  for (const name of wanted) {
+    const read = isMeasured(name, names) ? all.get(fullName(name, names)) : undefined;
+    found[name] = read ? yield* resultOf(read()) : Number.NaN;
+  }
+  return found;
 }

@@ -45,13 +45,13 @@ export function* running(study: Study, run: Run, isLate?: () => boolean): Pausin
       if (world.now >= end || watch?.isReached || isSettled()) break;
     } else last = further();
   }
-  return rowOf(study, run, world, watch?.isReached ?? false);
+  return yield* rowOf(study, run, world, watch?.isReached ?? false);
 }
 
-function rowOf(study: Study, run: Run, world: World, isReached: boolean): Row {
+function* rowOf(study: Study, run: Run, world: World, isReached: boolean): Pausing<Row> {
   const { state } = verdictOf(world);
   const names = namesFor(study, run.design);
-  const read = readMeasures(world, names);
+  const read = yield* readMeasures(world, names);
   const bound = world.handled >= HANDLED_AT_MOST ? 'events' : 'time';
   return {
     ...run,

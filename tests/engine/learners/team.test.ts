@@ -10,6 +10,7 @@ import { additiveProjection } from '../../evidence/theory/additiveValues.ts';
 import { worldOf } from '../../helpers/worlds.ts';
 import type { World } from '../../../src/engine/kernel/world.ts';
 import type { Scenario } from '../../../src/engine/contract/scenario.ts';
+import { atOnce } from '../../../src/engine/contract/pausing.ts';
 
 const played = (environment: object, learner: object, agents: number, seconds: number): World => {
   const world = worldOf({
@@ -29,7 +30,7 @@ const memoryOf = (world: World): unknown => (stateOf(world, 'learner') as Playin
 
 describe('the mixing network', () => {
   const chance = new Chance(5, 'mixer');
-  const mixer = mixerOf(3, 4, 6, chance);
+  const mixer = atOnce(mixerOf(3, 4, 6, chance));
   // Weights on both sides of 0, and units on both sides of the bend.
   for (const numbers of [mixer.entries, mixer.readout])
     for (let i = 0; i < numbers.length; i++) numbers[i] += chance.normal(0, 0.6);
@@ -78,7 +79,7 @@ describe('the mixing network', () => {
 
   it('has a last bias that bends where a unit of its hypernetwork falls silent', () => {
     const bias = (height: number): number => {
-      const one = mixerOf(1, 1, 1, new Chance(1, 'bias'));
+      const one = atOnce(mixerOf(1, 1, 1, new Chance(1, 'bias')));
       one.entries.set([0, 0, 0, height]);
       one.readout.set([2, 0.5]);
       return mix(one, [0], Float64Array.of(0), passOf(one));

@@ -2,6 +2,7 @@ import { shownIn } from '../../../src/engine/kernel/shown.ts';
 import { openWorld } from '../../../src/engine/open.ts';
 import type { World } from '../../../src/engine/kernel/world.ts';
 import type { Choice } from '../../../src/engine/contract/scenario.ts';
+import { atOnce } from '../../../src/engine/contract/pausing.ts';
 
 /** A world in which one fact appears at agent 0, unless said otherwise. */
 export function worldWith(
@@ -40,5 +41,5 @@ export const stateOf = (world: World): unknown => world.layer('protocol')?.state
 /** What a channel of the protocol shows an agent as: "removed". */
 export function shownAs(world: World, agent: number, id: string): string | undefined {
   const shown = shownIn(world).find(({ info }) => info.id === id);
-  return shown?.info.categories?.[shown.read()[agent]];
+  return shown?.info.categories?.[atOnce(shown.read())[agent]];
 }

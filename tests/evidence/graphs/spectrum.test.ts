@@ -2,6 +2,7 @@ import fc from 'fast-check';
 import { EigenvalueDecomposition, Matrix } from 'ml-matrix';
 import { describe, expect, it } from 'vitest';
 import type { Graph } from '../../../src/engine/contract/graph.ts';
+import { atOnce } from '../../../src/engine/contract/pausing.ts';
 import { lanczos } from '../../../src/engine/mathematics/graphs/lanczos.ts';
 import { adjacencyOperator, dense } from './operator.ts';
 import {
@@ -87,8 +88,8 @@ describe('Lanczos', () => {
     for (const id of ['watts-strogatz', 'barabasi-albert', 'grid', 'tree', 'star', 'hypercube', 'ring']) {
       const graph = graphOf(id, 64, id === 'watts-strogatz' ? { rewired: 0.3 } : {});
       const values = symmetricEigenvalues(dense(laplacianOperator(graph)), graph.n);
-      const low = lanczos(laplacianOperator(graph), { withoutConstant: true, end: 'smallest' });
-      const high = lanczos(laplacianOperator(graph), { withoutConstant: true, end: 'largest' });
+      const low = atOnce(lanczos(laplacianOperator(graph), { withoutConstant: true, end: 'smallest' }));
+      const high = atOnce(lanczos(laplacianOperator(graph), { withoutConstant: true, end: 'largest' }));
       expect(Math.abs(low.value - values[1]), id).toBeLessThan(1e-11);
       expect(Math.abs(high.value - values[graph.n - 1]), id).toBeLessThan(1e-11);
       expect(low.converged && high.converged).toBe(true);
@@ -132,7 +133,7 @@ describe('algebraic connectivity', () => {
       ['path', 300],
     ] as const) {
       const graph = graphOf(id, n);
-      const vector = fiedlerVector(graph);
+      const vector = atOnce(fiedlerVector(graph));
       const image = new Float64Array(n);
       laplacianOperator(graph).multiply(vector, image);
       const { value } = algebraicConnectivity(graph);
@@ -141,7 +142,9 @@ describe('algebraic connectivity', () => {
       expect(Math.abs(vector.reduce((sum, entry) => sum + entry, 0))).toBeLessThan(1e-9);
       expect(vector.reduce((sum, entry) => sum + entry * entry, 0)).toBeCloseTo(1, 9);
     }
-    expect(fiedlerVector(graphOf('complete', 3))).toEqual(Float64Array.of(Math.SQRT1_2, -Math.SQRT1_2, 0));
+    expect(atOnce(fiedlerVector(graphOf('complete', 3)))).toEqual(
+      Float64Array.of(Math.SQRT1_2, -Math.SQRT1_2, 0),
+    );
   });
 });
 

@@ -1,4 +1,5 @@
 import { edgeCount, type Graph } from '../../../src/engine/contract/graph.ts';
+import { atOnce } from '../../../src/engine/contract/pausing.ts';
 import { components } from '../../../src/engine/mathematics/graphs/components.ts';
 import { type Estimate, exactly } from './estimate.ts';
 import { type LanczosOptions, lanczos } from '../../../src/engine/mathematics/graphs/lanczos.ts';
@@ -95,7 +96,9 @@ function estimated(
   options: LanczosOptions,
   outer: number,
 ): Estimate {
-  const { value, residual, rounding, converged } = lanczos(operator, { ...options, steps: stepsFor(graph) });
+  const { value, residual, rounding, converged } = atOnce(
+    lanczos(operator, { ...options, steps: stepsFor(graph) }),
+  );
   const inner = options.end === 'smallest' ? value + rounding : value - rounding;
   const width = residual + rounding;
   if (options.end === 'smallest') {

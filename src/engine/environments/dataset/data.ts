@@ -1,7 +1,8 @@
 import type { Chance } from '../../contract/chance.ts';
 import type { Host } from '../../contract/host.ts';
 import { expectRoom } from '../../contract/room.ts';
-import { generators, type Pool } from './generators.ts';
+import { isPauseDue, type Pausing } from '../../contract/pausing.ts';
+import { generators, type Pool, ROWS_AT_ONCE } from './generators.ts';
 import type { DatasetValues } from './params.ts';
 import { kindsOf, partsOf, spread } from './partition.ts';
 import { readTable } from './readTable.ts';
@@ -26,18 +27,18 @@ export interface Data {
 const HELD_OUT = 400;
 
 /** Draws or reads the samples and deals them out. Throws a RangeError that names the parameter which does not fit. */
-export function collect(host: Host, values: DatasetValues): Data {
+export function* collect(host: Host, values: DatasetValues): Pausing<Data> {
   const { dice, n } = host;
-  const pool = values.source === 'table' ? fromTable(values) : drawn(n, values, dice);
+  const pool = values.source === 'table' ? fromTable(values) : yield* drawn(n, values, dice);
   const { rows, features, classes } = pool;
   const held =
     values.source === 'table' ? Math.min(rows - 1, Math.max(1, Math.round(values.heldOut * rows))) : HELD_OUT;
   const shuffled = values.source === 'table' ? dice.permutation(rows) : inOrder(rows);
   const learned = shuffled.subarray(held);
-  const y = taken(pool.y, learned);
+  const y = yield* taken(pool.y, learned);
   const alpha = values.split === 'labels' ? values.alpha : Infinity;
-  const kinds = kindsOf(y, y.length, classes);
-  const { order, first: dealt } = spread(
+  const kinds = yield* kindsOf(y, y.length, classes);
+  const { order, first: dealt } = yield* spread(
     kinds,
     partsOf(classes),
     { agents: n, alpha, unevenness: values.unevenness },
@@ -45,7 +46,10 @@ export function collect(host: Host, values: DatasetValues): Data {
   );
   const first = values.split === 'one' ? dealt.map((_, agent) => (agent === 0 ? 0 : order.length)) : dealt;
   const places = new Int32Array(rows);
-  for (let i = 0; i < order.length; i++) places[i] = learned[order[i]];
+  for (let i = 0; i < order.length; i++) {
+    places[i] = learned[order[i]];
+    if (isPauseDue(i, ROWS_AT_ONCE)) yield;
+  }
   places.set(shuffled.subarray(0, held), rows - held);
   const data = {
     features,
@@ -53,15 +57,20 @@ export function collect(host: Host, values: DatasetValues): Data {
     names: Object.freeze(pool.names.slice()),
     columns: Object.freeze(pool.columns.slice()),
     x: new Float64Array(rows * features),
-    y: taken(pool.y, places),
+    y: yield* taken(pool.y, places),
     first,
     samples: rows,
     directions: directionsOf(Math.max(1, classes), features, dice),
   };
-  for (let i = 0; i < rows; i++)
+  for (let i = 0; i < rows; i++) {
     for (let f = 0; f < features; f++) data.x[i * features + f] = pool.x[places[i] * features + f];
+    if (isPauseDue(i, ROWS_AT_ONCE)) yield;
+  }
   if (values.source === 'table') {
-    for (let f = 0; f < features; f++) standardise(data.x, f, features, first[n]);
+    for (let f = 0; f < features; f++) {
+      standardise(data.x, f, features, first[n]);
+      yield;
+    }
     if (classes === 0) standardise(data.y, 0, 1, first[n]);
   }
   return Object.freeze(data);
@@ -75,18 +84,21 @@ function inOrder(count: number): Int32Array {
 }
 
 /** The values in some rows. */
-function taken(values: Float64Array, rows: Int32Array): Float64Array {
+function* taken(values: Float64Array, rows: Int32Array): Pausing<Float64Array> {
   const some = new Float64Array(rows.length);
-  for (let i = 0; i < rows.length; i++) some[i] = values[rows[i]];
+  for (let i = 0; i < rows.length; i++) {
+    some[i] = values[rows[i]];
+    if (isPauseDue(i, ROWS_AT_ONCE)) yield;
+  }
   return some;
 }
 
-function drawn(n: number, values: DatasetValues, dice: Chance): Pool {
+function* drawn(n: number, values: DatasetValues, dice: Chance): Pausing<Pool> {
   const { source, samples, features } = values;
   const rows = n * samples + HELD_OUT;
   const width = source === 'clouds' || source === 'line' ? features : 2;
   expectRoom('environment.samples', rows * width);
-  return source === 'table' ? fromTable(values) : generators[source]({ ...values, rows }, dice);
+  return source === 'table' ? fromTable(values) : yield* generators[source]({ ...values, rows }, dice);
 }
 
 function fromTable({ table, task }: DatasetValues): Pool {

@@ -1,4 +1,5 @@
 import type { Chance } from '../../contract/chance.ts';
+import { isPauseDue, type Pausing } from '../../contract/pausing.ts';
 import { cos, sin } from '../../mathematics/index.ts';
 
 /** Samples before they are given out: rows of features, what is to be foretold, and for classes which. */
@@ -22,6 +23,9 @@ export interface Wanted {
   noise: number;
 }
 
+/** Samples between two pauses. */
+export const ROWS_AT_ONCE = 256;
+
 const PI = Math.PI;
 const blank = (rows: number, features: number, classes: number): Pool => ({
   rows,
@@ -34,10 +38,11 @@ const blank = (rows: number, features: number, classes: number): Pool => ({
 });
 
 /** Normal clouds about centres that are themselves normal, `distance` times as wide as a cloud. */
-function clouds({ rows, classes, features, distance }: Wanted, dice: Chance): Pool {
+function* clouds({ rows, classes, features, distance }: Wanted, dice: Chance): Pausing<Pool> {
   const pool = blank(rows, features, classes);
   const centres = Float64Array.from({ length: classes * features }, () => distance * dice.normal(0, 1));
   for (let row = 0; row < rows; row++) {
+    if (isPauseDue(row, ROWS_AT_ONCE)) yield;
     const label = dice.below(classes);
     pool.y[row] = label;
     for (let f = 0; f < features; f++)
@@ -47,9 +52,10 @@ function clouds({ rows, classes, features, distance }: Wanted, dice: Chance): Po
 }
 
 /** Two half circles that reach into one another; no line parts them. */
-function moons({ rows, noise }: Wanted, dice: Chance): Pool {
+function* moons({ rows, noise }: Wanted, dice: Chance): Pausing<Pool> {
   const pool = blank(rows, 2, 2);
   for (let row = 0; row < rows; row++) {
+    if (isPauseDue(row, ROWS_AT_ONCE)) yield;
     const label = dice.below(2);
     const angle = PI * dice.uniform();
     pool.y[row] = label;
@@ -60,9 +66,10 @@ function moons({ rows, noise }: Wanted, dice: Chance): Pool {
 }
 
 /** A ring a class about one centre, of radius 0.5, 1.5, 2.5 …; no line parts them. */
-function rings({ rows, classes, noise }: Wanted, dice: Chance): Pool {
+function* rings({ rows, classes, noise }: Wanted, dice: Chance): Pausing<Pool> {
   const pool = blank(rows, 2, classes);
   for (let row = 0; row < rows; row++) {
+    if (isPauseDue(row, ROWS_AT_ONCE)) yield;
     const label = dice.below(classes);
     const angle = 2 * PI * dice.uniform();
     const radius = label + 0.5;
@@ -74,10 +81,11 @@ function rings({ rows, classes, noise }: Wanted, dice: Chance): Pool {
 }
 
 /** y = w·x + b + noise with normal features and true weights. */
-function line({ rows, features, noise }: Wanted, dice: Chance): Pool {
+function* line({ rows, features, noise }: Wanted, dice: Chance): Pausing<Pool> {
   const pool = blank(rows, features, 0);
   const truth = Float64Array.from({ length: features + 1 }, () => dice.normal(0, 1));
   for (let row = 0; row < rows; row++) {
+    if (isPauseDue(row, ROWS_AT_ONCE)) yield;
     let sum = truth[features];
     for (let f = 0; f < features; f++) {
       const x = dice.normal(0, 1);
@@ -90,9 +98,10 @@ function line({ rows, features, noise }: Wanted, dice: Chance): Pool {
 }
 
 /** y = sin 2x + noise on -2 … 2, which no line follows. */
-function wave({ rows, noise }: Wanted, dice: Chance): Pool {
+function* wave({ rows, noise }: Wanted, dice: Chance): Pausing<Pool> {
   const pool = blank(rows, 1, 0);
   for (let row = 0; row < rows; row++) {
+    if (isPauseDue(row, ROWS_AT_ONCE)) yield;
     const x = 4 * dice.uniform() - 2;
     pool.x[row] = x;
     pool.y[row] = sin(2 * x) + noise * dice.normal(0, 1);

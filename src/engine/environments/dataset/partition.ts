@@ -1,4 +1,7 @@
 import type { Chance } from '../../contract/chance.ts';
+import { isPauseDue, type Pausing } from '../../contract/pausing.ts';
+import { ranked } from './ranked.ts';
+import { ROWS_AT_ONCE } from './generators.ts';
 import { exp } from '../../mathematics/index.ts';
 
 /** Parts that a foretold number's range is cut into, so that it can be spread unevenly as classes can. */
@@ -13,14 +16,18 @@ export interface Spreading {
 }
 
 /** What rows are told apart by when they are spread unevenly: their class, or which fifth of the range their number lies in. */
-export function kindsOf(y: Float64Array, rows: number, classes: number): Int32Array {
+export function* kindsOf(y: Float64Array, rows: number, classes: number): Pausing<Int32Array> {
   if (classes > 0) return new Int32Array(y.subarray(0, rows));
-  const sorted = y.slice(0, rows).sort();
-  const cuts = Array.from(
-    { length: PARTS_OF_A_RANGE - 1 },
-    (_, i) => sorted[Math.floor(((i + 1) * rows) / PARTS_OF_A_RANGE)],
-  );
-  return Int32Array.from({ length: rows }, (_, row) => cuts.filter((cut) => y[row] >= cut).length);
+  const kinds = new Int32Array(rows);
+  const numbers = y.slice(0, rows);
+  for (let part = 1; part < PARTS_OF_A_RANGE; part++) {
+    const cut = yield* ranked(numbers, Math.floor((part * rows) / PARTS_OF_A_RANGE));
+    for (let row = 0; row < rows; row++) {
+      if (y[row] >= cut) kinds[row] += 1;
+      if (isPauseDue(row, ROWS_AT_ONCE)) yield;
+    }
+  }
+  return kinds;
 }
 
 /** How many of `rows` each agent holds: shares by largest remainders, one each at least where there are enough. */
@@ -46,26 +53,34 @@ export function quotas(rows: number, { agents, unevenness }: Spreading, dice: Ch
  * a Dirichlet distribution and takes rows without replacement; of a kind that has run out it takes what is left (Hsu, Qi & Brown,
  * Measuring the effects of non-identical data distribution, 2019).
  */
-export function spread(
+export function* spread(
   kinds: Int32Array,
   count: number,
   spreading: Spreading,
   dice: Chance,
-): { order: Int32Array; first: Int32Array } {
+): Pausing<{ order: Int32Array; first: Int32Array }> {
   const { agents, alpha } = spreading;
   const rows = kinds.length;
   const amounts = quotas(rows, spreading, dice);
   const first = new Int32Array(agents + 1);
   for (let agent = 0; agent < agents; agent++) first[agent + 1] = first[agent] + amounts[agent];
+  yield;
   const shuffled = dice.permutation(rows);
+  yield;
   if (alpha === Infinity) return { order: shuffled, first };
   const pools: number[][] = Array.from({ length: count }, () => []);
-  for (const row of shuffled) pools[kinds[row]].push(row);
+  for (let i = 0; i < rows; i++) {
+    pools[kinds[shuffled[i]]].push(shuffled[i]);
+    if (isPauseDue(i, ROWS_AT_ONCE)) yield;
+  }
   const order = new Int32Array(rows);
   const weights = new Float64Array(count);
   for (let agent = 0; agent < agents; agent++) {
     const mix = dice.dirichlet(new Array(count).fill(alpha));
-    for (let at = first[agent]; at < first[agent + 1]; at++) order[at] = take(pools, mix, dice, weights);
+    for (let at = first[agent]; at < first[agent + 1]; at++) {
+      order[at] = take(pools, mix, dice, weights);
+      if (isPauseDue(at, ROWS_AT_ONCE)) yield;
+    }
   }
   return { order, first };
 }

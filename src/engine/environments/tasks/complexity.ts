@@ -1,4 +1,5 @@
 import type { Host } from '../../contract/host.ts';
+import type { Pausing } from '../../contract/pausing.ts';
 import { type Complexity, complexityOf, meanComplexity } from '../../tasks/complexity.ts';
 import { drawSteps, type Values } from './draw.ts';
 import type { State } from './state.ts';
@@ -9,13 +10,15 @@ const SAMPLED = 32;
 const known = new WeakMap<State, Complexity>();
 
 /** How complex the tasks of a world are. Taken when it is first read, for most studies never ask. */
-export function complexityIn(state: State, host: Host, values: Values): Complexity {
+export function* complexityIn(state: State, host: Host, values: Values): Pausing<Complexity> {
   const before = known.get(state);
   if (before) return before;
   const { mean } = state.abilities;
-  const all = Array.from({ length: SAMPLED }, (_, serial) =>
-    complexityOf(drawSteps(host, values, serial), (skill) => mean[skill] ?? 0),
-  );
+  const all: Complexity[] = [];
+  for (let serial = 0; serial < SAMPLED; serial++) {
+    all.push(complexityOf(drawSteps(host, values, serial), (skill) => mean[skill] ?? 0));
+    yield;
+  }
   const now = meanComplexity(all);
   known.set(state, now);
   return now;

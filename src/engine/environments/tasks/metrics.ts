@@ -111,21 +111,27 @@ export const metrics: readonly Metric<State, Values>[] = [
     short: 'Complexity',
     unit: '',
     help: 'Mean of depth, coupling and uncertainty, each from 0 to 1, over the first 32 tasks: the same through a run. Dimensions after Wood 1986.',
-    read: (state, host, values) => complexityIn(state, host, values).whole,
+    *read(state, host, values) {
+      return (yield* complexityIn(state, host, values)).whole;
+    },
   },
   {
     id: 'complexity-depth',
     label: 'Complexity: depth',
     unit: '',
     help: '(m − 1)/(steps − 1) with m steps on the longest chain: 0 is all apart, 1 one chain (serial indicator, Vanhoucke et al. 2008).',
-    read: (state, host, values) => complexityIn(state, host, values).depth,
+    *read(state, host, values) {
+      return (yield* complexityIn(state, host, values)).depth;
+    },
   },
   {
     id: 'complexity-coupling',
     label: 'Complexity: coupling',
     unit: '',
     help: 'Share of all pairs of steps of which one must wait for the other, directly or not (order strength, Mastor 1970).',
-    read: (state, host, values) => complexityIn(state, host, values).coupling,
+    *read(state, host, values) {
+      return (yield* complexityIn(state, host, values)).coupling;
+    },
   },
   {
     id: 'complexity-uncertainty',
@@ -133,6 +139,8 @@ export const metrics: readonly Metric<State, Values>[] = [
     short: 'Uncertainty',
     unit: 'bit',
     help: 'Mean entropy of a step’s success by an agent of mean skill.',
-    read: (state, host, values) => complexityIn(state, host, values).uncertainty,
+    *read(state, host, values) {
+      return (yield* complexityIn(state, host, values)).uncertainty;
+    },
   },
 ];

@@ -1,5 +1,6 @@
 import type { LearnerDeed } from '../../contract/command.ts';
 import { EQUIVOCATING, type Host, LYING } from '../../contract/host.ts';
+import type { Pausing } from '../../contract/pausing.ts';
 import { rules } from '../merging/index.ts';
 import type { BasicValues, HardshipValues } from './params.ts';
 
@@ -64,7 +65,7 @@ export function handleModels(state: Models, host: Host, deed: LearnerDeed, agent
 }
 
 /** `steps` steps of gradient descent by one agent on its own data, in place; each is as long as the rate times the agent's own step size. */
-export function descend(
+export function* descend(
   state: Models,
   host: Host,
   agent: number,
@@ -72,7 +73,7 @@ export function descend(
   steps: number,
   rate: number,
   correct?: Correction,
-): void {
+): Pausing {
   if (state.frozen[agent]) return;
   const gradient = new Float64Array(model.length);
   const length = rate * host.traits.stepSize[agent];
@@ -80,6 +81,7 @@ export function descend(
     host.training?.gradient(agent, model, gradient);
     correct?.(model, gradient);
     for (let d = 0; d < model.length; d++) model[d] -= length * gradient[d];
+    yield;
   }
 }
 

@@ -10,10 +10,15 @@ export const learningChannels: readonly Channel<Models>[] = [
   {
     id: 'loss',
     label: 'Own loss',
-    read: (state, host) =>
-      perAgent(host, (agent) =>
-        host.n <= EVALUATED * 5 ? (host.training?.loss(agent, modelOf(state, agent)) ?? 0) : 0,
-      ),
+    *read(state, { n, training }) {
+      const losses = new Float32Array(n);
+      if (!training || n > EVALUATED * 5) return losses;
+      for (let agent = 0; agent < n; agent++) {
+        losses[agent] = training.loss(agent, modelOf(state, agent));
+        yield;
+      }
+      return losses;
+    },
   },
   {
     id: 'apart',
@@ -42,13 +47,14 @@ export const learningMetrics = <V extends object>(
     help: 'Mean over agents of the loss of the agent’s model on its own data.',
     better: 'less',
     primary: true,
-    read(state, host) {
+    *read(state, host) {
       const stride = Math.max(1, Math.ceil(host.n / EVALUATED));
       let loss = 0;
       let count = 0;
       for (let agent = 0; agent < host.n; agent += stride) {
         loss += host.training?.loss(agent, modelOf(state, agent)) ?? 0;
         count += 1;
+        yield;
       }
       return loss / count;
     },
@@ -89,13 +95,14 @@ export const learningMetrics = <V extends object>(
     unit: '%',
     better: 'more',
     help: 'Mean over agents of the share of held-out samples that the agent’s own model gets right.',
-    read(state, { n, training }) {
+    *read(state, { n, training }) {
       const stride = Math.max(1, Math.ceil(n / EVALUATED));
       let right = 0;
       let count = 0;
       for (let agent = 0; agent < n; agent += stride) {
         right += training?.accuracy(modelOf(state, agent)) || 0;
         count += 1;
+        yield;
       }
       return (100 * right) / count;
     },

@@ -1,4 +1,5 @@
 import type { Host } from '../../contract/host.ts';
+import { atOnce } from '../../contract/pausing.ts';
 import { descend, dropsOut, guard, modelOf } from '../federated/common.ts';
 import { released } from '../federated/release.ts';
 import type { ServerValues } from './params.ts';
@@ -13,7 +14,7 @@ export function finishWork(state: State, host: Host, values: ServerValues, agent
   if (dropsOut(host, values, agent)) return;
   const base = baseOf(state, agent);
   const model = base.slice();
-  descend(state, host, agent, model, values.localSteps, values.rate);
+  atOnce(descend(state, host, agent, model, values.localSteps, values.rate));
   if (agent !== SERVER) {
     modelOf(state, agent).set(model);
     guard(host, 'Parameter server', state, agent);

@@ -1,6 +1,7 @@
 import type { Params, ValuesOf } from '../../contract/params.ts';
 import type { Host } from '../../contract/host.ts';
 import { defineLearner, type Learner } from '../../contract/learner.ts';
+import { atOnce, isPauseDue, isPausing, type Pausing, resultOf } from '../../contract/pausing.ts';
 import { beforeStart, type Playing } from './state.ts';
 import { feltRewards } from './felt.ts';
 import type { PlayingParams } from './params.ts';
@@ -34,7 +35,7 @@ export function learner<P extends PlayingParams & Params, M>(spec: Spec<P, M>): 
           began: state.began,
         };
 
-  const improveAll = (state: Playing<M>, memory: M, situation: Situation<V>): void => {
+  function* improveAll(state: Playing<M>, memory: M, situation: Situation<V>): Pausing {
     const { host, values, play, time } = situation;
     const { actions, rewards, done, sensed, earned, moves, taken, frozen, told } = state;
     const { shares } = common(values);
@@ -43,6 +44,7 @@ export function learner<P extends PlayingParams & Params, M>(spec: Spec<P, M>): 
     const actionCount = play.actionCount();
     const step: Step = { state: 0, action: 0, reward: 0, next: 0, done: false };
     for (let agent = 0; agent < host.n; agent++) {
+      if (isPauseDue(agent)) yield;
       const action = actions[agent];
       if (action < 0) continue;
       step.state = sensed[agent];
@@ -63,7 +65,7 @@ export function learner<P extends PlayingParams & Params, M>(spec: Spec<P, M>): 
     spec.together?.(memory, situation, joint, (agent, written) =>
       guardStep(spec, situation, agent, { state: sensed[agent], action: actions[agent] }, written),
     );
-  };
+  }
 
   const policyOf = (state: Playing<M>, host: Host, values: V): Policy | null => {
     const situation = situate(state, host, values);
@@ -93,10 +95,10 @@ export function learner<P extends PlayingParams & Params, M>(spec: Spec<P, M>): 
     paceSeconds: (values) => common(values).roundSeconds * 4,
     slots: (values, n) => (common(values).shares === 'nothing' ? 1 : slotsFor(n)),
 
-    init(host, values) {
+    *init(host, values) {
       const state = beforeStart<M>(host, common(values).shares, spec.messages !== undefined);
       const situation = situate(state, host, values);
-      if (situation !== null) state.memory = spec.memory(situation);
+      if (situation !== null) state.memory = yield* resultOf(spec.memory(situation));
       return state;
     },
 
@@ -114,21 +116,23 @@ export function learner<P extends PlayingParams & Params, M>(spec: Spec<P, M>): 
         host.note('caution', caution, undefined, 'bad');
     },
 
-    round(state, host, values) {
+    *round(state, host, values) {
       const situation = situate(state, host, values);
       const { memory } = state;
       const { rounds } = common(values);
       if (situation === null || memory === null || (rounds > 0 && state.time >= rounds)) return;
-      spec.prepare?.(memory, situation);
+      const preparing = spec.prepare?.(memory, situation);
+      if (isPausing(preparing)) yield* preparing;
       for (let agent = 0; agent < host.n; agent++) {
+        if (isPauseDue(agent)) yield;
         const sensed = host.alive[agent] ? senseAided(state.told, situation.play, agent, state.time) : -1;
         state.sensed[agent] = sensed;
         state.actions[agent] = sensed < 0 ? -1 : spec.choose(memory, situation, agent, sensed);
       }
       situation.play.perform(state.actions, state.rewards, state.done);
-      improveAll(state, memory, situation);
-      tellAll({ spec, state, memory }, situation);
-      spec.speak?.(memory, situation);
+      yield* improveAll(state, memory, situation);
+      if (common(values).shares !== 'nothing') yield* tellAll({ spec, state, memory }, situation);
+      if (spec.speak) yield* resultOf(spec.speak(memory, situation));
       state.time += 1;
     },
 
@@ -166,7 +170,7 @@ export function learner<P extends PlayingParams & Params, M>(spec: Spec<P, M>): 
       if (deed !== 'forget') return;
       if (common(values).tables === 'common') {
         // The one table is everybody's: it begins again for all.
-        state.memory = spec.memory(situation);
+        state.memory = atOnce(spec.memory(situation));
         state.began.fill(state.time);
       } else forgetOne(state, state.memory, situation, agent);
     },

@@ -4,6 +4,7 @@ import type { Host } from '../../contract/host.ts';
 import type { MessageKind } from '../../contract/frame.ts';
 import type { Learner } from '../../contract/learner.ts';
 import type { Play } from '../../contract/play.ts';
+import type { Pausing } from '../../contract/pausing.ts';
 import type { PlayingParams } from './params.ts';
 
 /** What an agent went through in one step: in `state` it took `action`, earned `reward` and came to `next`. */
@@ -56,9 +57,9 @@ export interface Spec<P extends PlayingParams & Params, M> extends Entry<P> {
   /** Word for what grows in its tables, for messages about divergence: "Q", "weight". */
   quantity: string;
   /** Memory at the start. */
-  memory(situation: Situation<ValuesOf<P>>): M;
+  memory(situation: Situation<ValuesOf<P>>): M | Pausing<M>;
   /** Once before everyone chooses in a step: schedules. */
-  prepare?(memory: M, situation: Situation<ValuesOf<P>>): void;
+  prepare?(memory: M, situation: Situation<ValuesOf<P>>): void | Pausing;
   /** The action of an agent in a state; without exploration where the situation says so. */
   choose(memory: M, situation: Situation<ValuesOf<P>>, agent: number, state: number): number;
   /** Learns from the agent's own step; answers the number written, so that a divergence is caught where it happens. Absent: see `together`. */
@@ -66,7 +67,7 @@ export interface Spec<P extends PlayingParams & Params, M> extends Entry<P> {
   /** Learns from the joint step of all, once everyone's is known: what is trained in one place and acted on apart. */
   together?(memory: M, situation: Situation<ValuesOf<P>>, joint: JointStep, write: Write): void;
   /** After each joint step, for what is sent to neighbours beside the protocol (`host.send`); see `receive`. */
-  speak?(memory: M, situation: Situation<ValuesOf<P>>): void;
+  speak?(memory: M, situation: Situation<ValuesOf<P>>): void | Pausing;
   messages?: readonly MessageKind[];
   receive?(memory: M, situation: Situation<ValuesOf<P>>, to: number, from: number, payload: unknown): void;
   /** What is told where policies are shared and a table is not: numbers for `hear`; false ones from a liar. None: []. */

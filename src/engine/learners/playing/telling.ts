@@ -1,4 +1,5 @@
 import type { Params, ValuesOf } from '../../contract/params.ts';
+import type { Pausing } from '../../contract/pausing.ts';
 import { guard, widest } from './guard.ts';
 import { tellsFalsely } from './lies.ts';
 import type { PlayingParams, PlayingValues } from './params.ts';
@@ -31,13 +32,12 @@ export function noteStep(state: Playing<unknown>, shares: string, agent: number,
 }
 
 /** After a joint step: everyone tells what is due, over whatever protocol carries it. Liars tell the opposite of rewards and values. */
-export function tellAll<P extends PlayingParams & Params, M>(
+export function* tellAll<P extends PlayingParams & Params, M>(
   { spec, state, memory }: Any<P, M>,
   situation: Situation<ValuesOf<P>>,
-): void {
+): Pausing {
   const { host, values, play, time } = situation;
   const { shares, shareEvery = 1 } = sharingOf(values);
-  if (shares === 'nothing') return;
   const { journal, actions, done } = state;
   const width = play.stateCount() * play.actionCount();
   const due = shares === 'policy' && (time + 1) % shareEvery === 0;
@@ -53,6 +53,7 @@ export function tellAll<P extends PlayingParams & Params, M>(
       tellSteps(host, agent, journal[agent]);
       journal[agent] = [];
     }
+    yield;
   }
 }
 

@@ -1,4 +1,5 @@
 import { choice, number, type ValuesOf } from '../../contract/params.ts';
+import { filled, type Pausing } from '../../contract/pausing.ts';
 import type { Situation } from '../playing/spec.ts';
 import { rowAt } from '../playing/tallies.ts';
 import { countsVisits, setPace, shareAfter, stepParams } from './steps.ts';
@@ -67,12 +68,12 @@ export interface Table {
   chances: Float64Array;
 }
 
-export function tableOf(situation: Situation<TableValues & { tables?: string }>): Table {
+export function* tableOf(situation: Situation<TableValues & { tables?: string }>): Pausing<Table> {
   const { play, host, values, time } = situation;
   const states = play.stateCount();
   const actions = play.actionCount();
   const common = values.tables === 'common';
-  const q = new Float64Array((common ? 1 : host.n) * states * actions).fill(values.firstValue);
+  const q = yield* filled(new Float64Array((common ? 1 : host.n) * states * actions), values.firstValue);
   const visits = new Float64Array(countsVisits(values) ? q.length : 0);
   const pace = new Float64Array(host.n);
   setPace(pace, situation);

@@ -1,4 +1,5 @@
 import type { Chance } from '../../contract/chance.ts';
+import type { Pausing } from '../../contract/pausing.ts';
 import { exp } from '../../mathematics/index.ts';
 
 /**
@@ -39,15 +40,17 @@ export interface Slopes {
 export const blockOf = (places: number, width: number): number => (places + 3) * width;
 
 /** Weights begin near those of a plain sum, a little apart from each other so that units can come to differ; the last bias begins at 0. */
-export function mixerOf(places: number, width: number, features: number, chance: Chance): Mixer {
+export function* mixerOf(places: number, width: number, features: number, chance: Chance): Pausing<Mixer> {
   const block = blockOf(places, width);
   const entries = new Float64Array(features * block);
   const usual = 1 / (Math.sqrt(width) * places);
-  for (let feature = 0; feature < features; feature++)
+  for (let feature = 0; feature < features; feature++) {
     for (let i = 0; i < block; i++) {
       const isBias = i >= places * width && i < (places + 1) * width;
       if (!isBias) entries[feature * block + i] = usual * (0.5 + chance.uniform());
     }
+    yield;
+  }
   return { places, width, block, entries, readout: new Float64Array(width + 1) };
 }
 

@@ -1,5 +1,6 @@
 import type { SymmetricOperator } from './operator.ts';
 import { extremeValue, type RitzValue, ritzVector } from './ritz.ts';
+import type { Pausing } from '../../contract/pausing.ts';
 
 /** How Lanczos is asked to work. */
 export interface LanczosOptions {
@@ -26,7 +27,7 @@ export interface LanczosResult extends RitzValue {
  * vectors whatever the number of steps; the extreme values stay true, though copies of them appear (Paige 1972; Cullum &
  * Willoughby, Lanczos Algorithms (1985), chapter 4). Deterministic: the start vector is a fixed scramble.
  */
-export function lanczos(operator: SymmetricOperator, options: LanczosOptions): LanczosResult {
+export function* lanczos(operator: SymmetricOperator, options: LanczosOptions): Pausing<LanczosResult> {
   const { n } = operator;
   const limit = options.steps ?? Math.max(200, 20 * n);
   const diagonal: number[] = [];
@@ -36,7 +37,7 @@ export function lanczos(operator: SymmetricOperator, options: LanczosOptions): L
   let converged = false;
   let nextCheck = 2;
   let norm = 0;
-  iterate(operator, options.withoutConstant, (alpha, beta) => {
+  yield* iterate(operator, options.withoutConstant, (alpha, beta) => {
     diagonal.push(alpha);
     beside.push(beta);
     norm = Math.max(norm, Math.abs(alpha) + beta);
@@ -48,16 +49,16 @@ export function lanczos(operator: SymmetricOperator, options: LanczosOptions): L
     converged = exhausted || found.residual <= Math.max(relative * Math.abs(found.value), 1e-13 * norm);
     return !converged && steps < limit;
   });
-  const vector = options.vector ? vectorOf(operator, options, diagonal, beside, found.value) : null;
+  const vector = options.vector ? yield* vectorOf(operator, options, diagonal, beside, found.value) : null;
   return { ...found, converged, rounding: 1e-15 * norm, vector };
 }
 
 /** The three-term recurrence; stops when `visit`, told the new row of the tridiagonal matrix, returns false. */
-function iterate(
+function* iterate(
   operator: SymmetricOperator,
   withoutConstant: boolean,
   visit: (alpha: number, beta: number, vector: Float64Array) => boolean,
-): void {
+): Pausing {
   const { n } = operator;
   let previous: Float64Array = new Float64Array(n);
   let current: Float64Array = scramble(n);
@@ -80,21 +81,22 @@ function iterate(
     previous = current;
     current = next;
     next = spare;
+    yield;
   }
 }
 
 /** The eigenvector: the recurrence once more, its vectors summed with the weights of the small matrix's eigenvector. */
-function vectorOf(
+function* vectorOf(
   operator: SymmetricOperator,
   options: LanczosOptions,
   diagonal: readonly number[],
   beside: readonly number[],
   value: number,
-): Float64Array {
+): Pausing<Float64Array> {
   const weights = ritzVector(diagonal, beside, value, options.end);
   const sum = new Float64Array(operator.n);
   let step = 0;
-  iterate(operator, options.withoutConstant, (_alpha, _beta, vector) => {
+  yield* iterate(operator, options.withoutConstant, (_alpha, _beta, vector) => {
     const weight = weights[step++];
     for (let i = 0; i < sum.length; i++) sum[i] += weight * vector[i];
     return step < weights.length;

@@ -1,4 +1,5 @@
 import type { Graph } from '../../contract/graph.ts';
+import type { Pausing } from '../../contract/pausing.ts';
 
 /** Steps of search spent at most: agents from which paths begin × links. */
 const BUDGET = 5e6;
@@ -8,7 +9,7 @@ const BUDGET = 5e6;
  * those at the ends carry it too. Only the living take part. Brandes, A faster algorithm for betweenness centrality, 2001. In large graphs only
  * every k-th agent sends, always the same ones. The graph must have rows, that is not be the implicit complete one.
  */
-export function loads({ n, offsets, targets }: Graph, alive: Uint8Array): Float64Array {
+export function* loads({ n, offsets, targets }: Graph, alive: Uint8Array): Pausing<Float64Array> {
   const load = new Float64Array(n);
   const distance = new Int32Array(n);
   const paths = new Float64Array(n);
@@ -47,6 +48,7 @@ export function loads({ n, offsets, targets }: Graph, alive: Uint8Array): Float6
       }
     }
     load[source] += reached - 1;
+    yield;
   }
   return load;
 }

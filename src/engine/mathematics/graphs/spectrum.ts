@@ -1,4 +1,5 @@
 import { edgeCount, type Graph } from '../../contract/graph.ts';
+import type { Pausing } from '../../contract/pausing.ts';
 import { type LanczosOptions, lanczos } from './lanczos.ts';
 import { laplacianOperator } from './operator.ts';
 
@@ -6,7 +7,7 @@ import { laplacianOperator } from './operator.ts';
 const WORK_LIMIT = 1e9;
 
 /** A unit eigenvector of λ₂ whose entries sum to 0 (the Fiedler vector); of a complete or edgeless graph the first such difference. */
-export function fiedlerVector(graph: Graph): Float64Array {
+export function* fiedlerVector(graph: Graph): Pausing<Float64Array> {
   const { n } = graph;
   if (n === 1) return new Float64Array(1);
   if (graph.complete || edgeCount(graph) === 0) {
@@ -21,7 +22,7 @@ export function fiedlerVector(graph: Graph): Float64Array {
     steps: stepsFor(graph),
     vector: true,
   };
-  return lanczos(laplacianOperator(graph), options).vector ?? new Float64Array(n);
+  return (yield* lanczos(laplacianOperator(graph), options)).vector ?? new Float64Array(n);
 }
 
 /** Steps of Lanczos until the work limit is met. */

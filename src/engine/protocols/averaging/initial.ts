@@ -1,5 +1,6 @@
 import { choice, number, table, type ValuesOf } from '../../contract/params.ts';
 import type { Host } from '../../contract/host.ts';
+import type { Pausing } from '../../contract/pausing.ts';
 import { fiedlerVector } from '../../mathematics/graphs/spectrum.ts';
 
 /** Where the values that agents average come from: parameters shared by all protocols that average. */
@@ -58,9 +59,9 @@ export const initialParams = {
 };
 
 /** The values of all agents before the first message. */
-export function initialValues(host: Host, values: ValuesOf<typeof initialParams>): Float64Array {
+export function* initialValues(host: Host, values: ValuesOf<typeof initialParams>): Pausing<Float64Array> {
   const { low, high } = values;
-  if (values.initial === 'slowest') return fiedlerVector(host.graph);
+  if (values.initial === 'slowest') return yield* fiedlerVector(host.graph);
   const x = new Float64Array(host.n);
   const given = values.given[0] ?? [0];
   for (let agent = 0; agent < host.n; agent++) {

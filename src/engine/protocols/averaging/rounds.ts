@@ -2,6 +2,7 @@ import type { Metric } from '../../contract/metric.ts';
 import { integer, number } from '../../contract/params.ts';
 import type { Host } from '../../contract/host.ts';
 import { degree, neighbour } from '../../contract/graph.ts';
+import type { Pausing } from '../../contract/pausing.ts';
 import { forget, ignorance, type Knowledge, wipe } from '../knowledge.ts';
 import type { Words } from '../knowledgeSets.ts';
 import { claim } from './claims.ts';
@@ -100,13 +101,13 @@ export const roundMetrics: readonly Metric<Rounds>[] = [
  * Ends the last round and begins the next: everyone takes the mean of what it has heard by the links' weights, the weight of those it
  * has not heard returning to itself, and tells all neighbours. `settle` makes of an agent's mean its new value.
  */
-export function turn(
+export function* turn(
   state: Rounds,
   host: Host,
   stubborn: number,
   round: number,
   settle: (agent: number, mean: number) => number,
-): void {
+): Pausing {
   const { x, heard, weight } = state;
   state.moved = 0;
   for (let agent = 0; agent < host.n; agent++) {
@@ -127,7 +128,10 @@ export function turn(
   state.round = round;
   state.sent = 0;
   state.received = 0;
-  for (let agent = 0; agent < host.n; agent++) if (host.alive[agent]) tell(state, host, agent);
+  for (let agent = 0; agent < host.n; agent++) {
+    if (host.alive[agent]) tell(state, host, agent);
+    yield;
+  }
 }
 
 function tell(state: Rounds, host: Host, agent: number): void {

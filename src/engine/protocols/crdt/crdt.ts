@@ -1,5 +1,6 @@
 import type { Host } from '../../contract/host.ts';
 import { defineProtocol } from '../../contract/protocol.ts';
+import { isPauseDue } from '../../contract/pausing.ts';
 import { roundOf, windClock } from '../epidemicTiming.ts';
 import { forget, ignorance, remember, wipe } from '../knowledge.ts';
 import { countOf, covers, noCounts, raised } from './merge.ts';
@@ -43,8 +44,8 @@ export const crdt = defineProtocol<typeof params, State>({
       id: 'role',
       label: 'Copy',
       categories: ['behind', 'complete'],
-      read({ replicas }, host, values) {
-        const { clock } = joined(replicas, host, types[values.kind]);
+      *read({ replicas }, host, values) {
+        const { clock } = yield* joined(replicas, host, types[values.kind]);
         return replicas.map((replica) => (covers(replica.clock, clock) ? 1 : 0));
       },
     },
@@ -63,9 +64,9 @@ export const crdt = defineProtocol<typeof params, State>({
       help: 'Share of agents whose value differs from that of all copies merged.',
       better: 'less',
       primary: true,
-      read({ replicas }, host, values) {
+      *read({ replicas }, host, values) {
         const type = types[values.kind];
-        const whole = type.show(joined(replicas, host, type).data);
+        const whole = type.show((yield* joined(replicas, host, type)).data);
         const read = valuesRead(replicas, host, type);
         return read.length === 0 ? 0 : (100 * read.filter((value) => value !== whole).length) / read.length;
       },
@@ -137,8 +138,11 @@ export const crdt = defineProtocol<typeof params, State>({
     host.committed(agent, state.applied[agent]++, command);
   },
 
-  round(state, host, values) {
-    for (let agent = 0; agent < host.n; agent++) if (host.alive[agent]) contact(state, host, values, agent);
+  *round(state, host, values) {
+    for (let agent = 0; agent < host.n; agent++) {
+      if (host.alive[agent]) contact(state, host, values, agent);
+      if (isPauseDue(agent)) yield;
+    }
   },
 
   wake(state, host, values, agent) {

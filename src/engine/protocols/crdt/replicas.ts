@@ -1,4 +1,5 @@
 import type { Host } from '../../contract/host.ts';
+import type { Pausing } from '../../contract/pausing.ts';
 import { partnerOf } from '../epidemicTiming.ts';
 import { HEADER_BYTES, type Knowledge, knows, remember } from '../knowledge.ts';
 import { type Counts, countOf, covers, larger, noCounts, raised } from './merge.ts';
@@ -103,7 +104,11 @@ function applyNew(state: State, host: Host, agent: number, before: Counts, after
 }
 
 /** All running copies merged: what everyone will read if nothing more is written. */
-export function joined(replicas: readonly Replica[], host: Host, type: ReplicatedType<unknown>): Replica {
+export function* joined(
+  replicas: readonly Replica[],
+  host: Host,
+  type: ReplicatedType<unknown>,
+): Pausing<Replica> {
   let whole: Replica = { data: type.empty, clock: noCounts };
   let last: Replica | null = null;
   for (let agent = 0; agent < host.n; agent++) {
@@ -111,6 +116,7 @@ export function joined(replicas: readonly Replica[], host: Host, type: Replicate
     if (!host.alive[agent] || replica === last) continue;
     last = replica;
     whole = { data: type.merge(whole.data, replica.data), clock: larger(whole.clock, replica.clock) };
+    yield;
   }
   return whole;
 }

@@ -76,7 +76,7 @@ export const reedFrost = defineProtocol<typeof params, State>({
     infect(state, host, agent, slot, -1);
   },
 
-  round(state, host, values) {
+  *round(state, host, values) {
     for (let agent = 0; agent < host.n; agent++) {
       if (state.role[agent] !== INFECTIVE || !host.alive[agent]) continue;
       const count = degree(host.graph, agent);
@@ -84,6 +84,7 @@ export const reedFrost = defineProtocol<typeof params, State>({
         if (host.chance.at(agent).flip(values.chance))
           transmit(host, agent, neighbour(host.graph, agent, k), state.carries[agent]);
       recover(state, agent, REMOVED);
+      yield;
     }
   },
 

@@ -1,5 +1,6 @@
 import { EQUIVOCATING, type Host, LYING } from '../../contract/host.ts';
 import { defineProtocol, type Protocol } from '../../contract/protocol.ts';
+import { isPauseDue, type Pausing } from '../../contract/pausing.ts';
 import { ORDER, type Path, pathOf, relayedBy } from './paths.ts';
 import { shown } from './show.ts';
 import { params, type Values, RETREAT, ATTACK, type State, levelsOf } from './state.ts';
@@ -10,8 +11,9 @@ function told(host: Host, agent: number, to: number, value: number): number {
   return host.byzantine[agent] === EQUIVOCATING ? to % 2 : value;
 }
 
-function relay(state: State, host: Host, from: number, path: Path, value: number): void {
+function* relay(state: State, host: Host, from: number, path: Path, value: number): Pausing {
   for (let to = 1; to < host.n; to++) {
+    if (isPauseDue(to)) yield;
     if (to === from || path.relays.includes(to)) continue;
     state.sent += 1;
     host.route(
@@ -92,13 +94,13 @@ export const oralMessagesModule: Protocol<typeof params, State> = defineProtocol
     broken: null,
   }),
 
-  round(state, host, values, round) {
+  *round(state, host, values, round) {
     if (state.done) return;
     const { n } = host;
     const m = levelsOf(n, values);
     state.round = round;
     if (round === 1) {
-      if (host.alive[0]) relay(state, host, 0, ORDER, values.order === 'attack' ? ATTACK : RETREAT);
+      if (host.alive[0]) yield* relay(state, host, 0, ORDER, values.order === 'attack' ? ATTACK : RETREAT);
       return;
     }
     if (round > m + 1) {
@@ -108,8 +110,10 @@ export const oralMessagesModule: Protocol<typeof params, State> = defineProtocol
     for (let agent = 1; agent < n; agent++) {
       if (!host.alive[agent]) continue;
       for (const [code, value] of state.heard[agent]) {
+        yield;
         const path = pathOf(n, code);
-        if (path.relays.length === round - 2) relay(state, host, agent, relayedBy(n, path, agent), value);
+        if (path.relays.length === round - 2)
+          yield* relay(state, host, agent, relayedBy(n, path, agent), value);
       }
     }
   },

@@ -1,5 +1,6 @@
 import { perAgent } from '../../contract/channel.ts';
 import { defineProtocol } from '../../contract/protocol.ts';
+import { isPauseDue } from '../../contract/pausing.ts';
 import { roundOf, windClock } from '../epidemicTiming.ts';
 import { forget, knows, newestSlot, wipe } from '../knowledge.ts';
 import { params } from './parameters.ts';
@@ -117,10 +118,12 @@ export const rumour = defineProtocol<typeof params, State>({
     if (!knows(state.known, agent, slot)) infect(state, host, agent, slot, -1);
   },
 
-  round(state, host, values) {
+  *round(state, host, values) {
     endRound(state, host, values);
-    for (let agent = 0; agent < host.n; agent++)
+    for (let agent = 0; agent < host.n; agent++) {
       if (host.alive[agent]) contactAll(state, host, values, agent);
+      if (isPauseDue(agent)) yield;
+    }
   },
 
   wake(state, host, values, agent) {

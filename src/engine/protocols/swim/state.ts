@@ -1,4 +1,5 @@
 import type { Host } from '../../contract/host.ts';
+import { isPauseDue, type Pausing } from '../../contract/pausing.ts';
 import { BreadthFirst } from '../../mathematics/graphs/breadth-first.ts';
 import type { Values } from './parameters.ts';
 
@@ -101,7 +102,7 @@ export interface Counts {
   known: [number, number];
 }
 
-export function swimState(host: Host, values: Values): Swim {
+export function* swimState(host: Host, values: Values): Pausing<Swim> {
   const { n } = host;
   if (n > MEMBERS_AT_MOST)
     throw new RangeError(
@@ -113,6 +114,7 @@ export function swimState(host: Host, values: Values): Swim {
     const row = order.subarray(agent * (n - 1), (agent + 1) * (n - 1));
     for (let k = 0; k < n - 1; k++) row[k] = k < agent ? k : k + 1;
     if (values.selection === 'round-robin') host.chance.at(agent).shuffle(row);
+    if (isPauseDue(agent)) yield;
   }
   return {
     status: new Uint8Array(n * n),

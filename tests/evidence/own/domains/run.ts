@@ -1,6 +1,7 @@
 import { openWorld } from '../../../../src/engine/open.ts';
 import type { Layer } from '../../../../src/engine/kernel/layer.ts';
 import type { Scenario } from '../../../../src/engine/contract/scenario.ts';
+import { atOnce } from '../../../../src/engine/contract/pausing.ts';
 
 /** The least delay that a network has, where hops are to cost nothing. */
 const HOP_SECONDS = 0.0001;
@@ -33,5 +34,5 @@ export function environmentAfter(scenario: Scenario, seconds: number, stop?: () 
 export function metricOf({ module, state, host, values }: Layer, id: string): number {
   const metric = module.metrics?.find((one) => one.id === id);
   if (!metric) throw new RangeError(`${module.id} measures no ${id}`);
-  return metric.read(state, host, values);
+  return atOnce(metric.read(state, host, values));
 }
