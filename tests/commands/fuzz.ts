@@ -3,21 +3,27 @@ import { createInterface } from 'node:readline';
 import { parseArgs } from 'node:util';
 import { Worker } from 'node:worker_threads';
 import { kinds } from '../fuzz/index.ts';
-import type { Kind } from '../fuzz/kind.ts';
+import { type Kind, thrown, type Timed, type Wait } from '../fuzz/kind.ts';
+import { waits } from '../fuzz/waits.ts';
+
+const all = { ...kinds, ...waits };
+const ANSWER_AT_MOST_MS = 50;
 
 const HELP = `Attacks what reads and runs: every case is a number, and the same number is the same case.
-  --kind NAME       ${Object.entries(kinds)
+  --kind NAME       ${Object.entries(all)
     .map(([name, { says }]) => `${name}: ${says}`)
     .join('\n                    ')}
   --cases N         of each kind (default 1000)
   --from N          first case (default 0)
-Exits 1 if one throws without words, or hangs.`;
+  --slices N        of a run at most, where answers are timed
+Exits 1 if one throws without words or hangs, or a thread takes more than ${ANSWER_AT_MOST_MS} ms to answer.`;
 
 const { values } = parseArgs({
   options: {
     kind: { type: 'string' },
     cases: { type: 'string', default: '1000' },
     from: { type: 'string', default: '0' },
+    slices: { type: 'string' },
     /** The process that does the work; the one that was called watches it. */
     works: { type: 'boolean', default: false },
     help: { type: 'boolean' },
@@ -30,21 +36,22 @@ const HANGS_SECONDS = 10;
 const OFTEN = 500;
 
 const first = Number(values.from);
-const end = first + Number(values.cases);
+const endOf = (name: string): number =>
+  Math.max(first, Math.min(first + Number(values.cases), waits[name]?.cases ?? Infinity));
 
-/** Ends this process from a thread of its own if one case takes too much of the processor. */
-function endIfHung(): (seed: number) => void {
+/** Ends this process from a thread of its own if one case, or one answer, takes too much of the processor. */
+function endIfHung(): () => void {
   const now = new Int32Array(new SharedArrayBuffer(4)).fill(-1);
   const watcher = `
     const { now, seconds } = require('node:worker_threads').workerData;
-    let [seed, since] = [-1, 0];
+    let [begun, since] = [-1, 0];
     setInterval(() => {
       const { user } = process.cpuUsage();
-      if (now[0] !== seed) [seed, since] = [now[0], user];
+      if (now[0] !== begun) [begun, since] = [now[0], user];
       else if (user - since > 1e6 * seconds) process.kill(process.pid, 'SIGKILL');
     }, 500);`;
   new Worker(watcher, { eval: true, workerData: { now, seconds: HANGS_SECONDS } }).unref();
-  return (seed) => void (now[0] = seed);
+  return () => void (now[0] += 1);
 }
 
 function faultOf({ attack, atMostMs = Infinity }: Kind, seed: number): string | null {
@@ -60,13 +67,37 @@ function faultOf({ attack, atMostMs = Infinity }: Kind, seed: number): string | 
   return `takes ${Math.round(least)} ms of the processor; expected at most ${atMostMs}`;
 }
 
+async function latenessOf({ ask }: Wait, seed: number, begin: () => void): Promise<string | null> {
+  let least = { what: '', ms: Infinity };
+  for (let time = 0; time < 3; time++) {
+    let longest = { what: '', ms: 0 };
+    const timed: Timed = async (what, request) => {
+      begin();
+      const [before, began] = [process.cpuUsage(), performance.now()];
+      try {
+        return await request();
+      } finally {
+        // The clock counts other programs too, the processor's time other threads.
+        const { user, system } = process.cpuUsage(before);
+        const ms = Math.min((user + system) / 1000, performance.now() - began);
+        if (ms > longest.ms) longest = { what, ms };
+      }
+    };
+    await ask(seed, timed, values.slices === undefined ? undefined : Number(values.slices));
+    if (longest.ms <= ANSWER_AT_MOST_MS) return null;
+    if (longest.ms < least.ms) least = longest;
+  }
+  return `${least.what} takes ${Math.ceil(least.ms)} ms; expected at most ${ANSWER_AT_MOST_MS}`;
+}
+
 /** Works through cases and says where it is before each. */
-function work(name: string): void {
+async function work(name: string): Promise<void> {
   const begin = endIfHung();
-  for (let seed = first; seed < end; seed++) {
-    begin(seed);
+  for (let seed = first; seed < endOf(name); seed++) {
+    begin();
     console.log(`at ${seed}`);
-    const fault = faultOf(kinds[name], seed);
+    const fault =
+      name in waits ? await latenessOf(waits[name], seed, begin).catch(thrown) : faultOf(kinds[name], seed);
     if (fault !== null) console.log(JSON.stringify({ seed, fault }));
   }
 }
@@ -77,7 +108,8 @@ function runFrom(
   from: number,
   tell: (seed: number, fault: string) => void,
 ): Promise<number | null> {
-  const own = ['--works', '--kind', name, '--from', String(from), '--cases', String(end - from)];
+  const own = ['--works', '--kind', name, '--from', String(from), '--cases', String(endOf(name) - from)];
+  if (values.slices !== undefined) own.push('--slices', values.slices);
   const child = spawn(process.execPath, [process.argv[1], ...own], { stdio: ['ignore', 'pipe', 'inherit'] });
   let at = from;
   createInterface(child.stdout).on('line', (line) => {
@@ -95,6 +127,7 @@ function runFrom(
 }
 
 async function attack(name: string): Promise<number> {
+  const end = endOf(name);
   let faults = 0;
   const tell = (seed: number, fault: string): void => {
     faults += 1;
@@ -110,13 +143,13 @@ async function attack(name: string): Promise<number> {
 }
 
 if (values.help) console.log(HELP);
-else if (values.kind !== undefined && !(values.kind in kinds)) {
-  console.error(`--kind ${values.kind}; expected one of ${Object.keys(kinds).join(', ')}`);
+else if (values.kind !== undefined && !(values.kind in all)) {
+  console.error(`--kind ${values.kind}; expected one of ${Object.keys(all).join(', ')}`);
   process.exitCode = 2;
-} else if (values.works) work(values.kind ?? '');
+} else if (values.works) await work(values.kind ?? '');
 else {
   let faults = 0;
-  for (const name of values.kind === undefined ? Object.keys(kinds) : [values.kind])
+  for (const name of values.kind === undefined ? Object.keys(all) : [values.kind])
     faults += await attack(name);
   process.exitCode = faults > 0 ? 1 : 0;
 }

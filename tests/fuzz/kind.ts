@@ -8,6 +8,18 @@ export interface Kind {
   attack(seed: number): string | null;
 }
 
+/** Makes one request of a thread, and takes its time. */
+export type Timed = <T>(what: string, request: () => T | Promise<T>) => Promise<T>;
+
+/** One way to keep the threads busy. */
+export interface Wait {
+  says: string;
+  /** Where there are only so many. */
+  cases?: number;
+  /** `slices`: of one run at most, in place of its own choice. */
+  ask(seed: number, timed: Timed, slices?: number): Promise<void>;
+}
+
 /** What somebody threw, as it stands in a report. */
 export const thrown = (error: unknown): string =>
   error instanceof Error
