@@ -129,7 +129,7 @@ export const primaryBackup = defineProtocol<typeof params, State>({
     else host.route(agent, view % host.n, REQUEST, 0, asked, asked.bytes);
   },
 
-  wake(state, host, values, agent, timer) {
+  *wake(state, host, values, agent, timer) {
     const replica = state.replicas[agent];
     if (timer === WATCH) {
       replica.view += turnOf(replica, agent, host.n);
@@ -137,7 +137,7 @@ export const primaryBackup = defineProtocol<typeof params, State>({
     } else if (replica.lead !== null) {
       host.after(agent, BEATS, values.beatSeconds);
       answer(state, host, values, agent);
-      tell(state, host, agent, BEAT, BARE_BYTES);
+      yield* tell(state, host, agent, BEAT, BARE_BYTES);
     }
   },
 

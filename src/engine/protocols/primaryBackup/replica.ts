@@ -1,4 +1,5 @@
 import type { Host } from '../../contract/host.ts';
+import { atOnce, isPauseDue, type Pausing } from '../../contract/pausing.ts';
 import { type History, historyAt, record } from '../order/history.ts';
 import { type Asked, keyOf, markApplied, wasApplied } from '../order/sessions.ts';
 import {
@@ -68,7 +69,7 @@ export function take(state: State, host: Host, values: Values, agent: number, as
   replica.held = state.history.length - 1;
   replica.lead.open.add(key);
   answer(state, host, values, agent);
-  tell(state, host, agent, UPDATE, BARE_BYTES + asked.bytes);
+  atOnce(tell(state, host, agent, UPDATE, BARE_BYTES + asked.bytes));
 }
 
 /** The primary answers all that every backup has which it has heard within the timeout; or, if it does not wait, all that it has itself. */
@@ -111,11 +112,13 @@ export function apply(state: State, host: Host, agent: number, upTo: number): Wr
 }
 
 /** The primary tells all others what it holds. What they have missed comes along, and its bytes are not counted. */
-export function tell({ replicas }: State, host: Host, agent: number, kind: number, bytes: number): void {
+export function* tell({ replicas }: State, host: Host, agent: number, kind: number, bytes: number): Pausing {
   const { view, held, answered } = replicas[agent];
   const word: Word = Object.freeze({ view, answered });
-  for (let other = 0; other < host.n; other++)
+  for (let other = 0; other < host.n; other++) {
     if (other !== agent) host.route(agent, other, kind, held, word, bytes);
+    if (isPauseDue(other)) yield;
+  }
 }
 
 /** Writes up to `to` that a copy up to `from` lacks, oldest first. A write has a higher number than all before it. */
