@@ -1,0 +1,48 @@
+import { expect, it, vi } from 'vitest';
+import { Table } from '../../../src/engine/contract/columns.ts';
+import { atOnce } from '../../../src/engine/contract/pausing.ts';
+import { ranked } from '../../../src/engine/environments/dataset/ranked.ts';
+import { Links } from '../../../src/engine/kernel/links.ts';
+import { verdictOf } from '../../../src/engine/kernel/outcome.ts';
+import { stride } from '../../../src/engine/kernel/stride.ts';
+import { openWorld } from '../../../src/engine/open.ts';
+
+const ringOf = (id: string, more = {}) => ({
+  ...{ version: 1, seed: 1, agents: 100, topology: { id: 'ring' }, network: { id: 'constant' } },
+  ...{ protocol: { id }, environment: { id: 'facts' }, ...more },
+});
+
+it('a round that pauses is checked and judged when it is whole, as one that does not', () => {
+  const [plain, paused] = [0, 1].map(() => openWorld(ringOf('linear-consensus'), [], { digest: true }));
+  const checks = vi.spyOn(paused.layers[0], 'check');
+  plain.advance(10, Infinity, () => plain.wire.sent > 0);
+  atOnce(stride(paused, 10, Infinity, () => paused.wire.sent > 0));
+  expect(paused.digest.toString()).toBe(plain.digest.toString());
+  expect(checks).toHaveBeenCalledTimes(1);
+});
+
+it('a long table is handed over block by block, with all its rows in order', () => {
+  const table = new Table('row');
+  for (let row = 0; row < 2_000_000; row++) table.add(row);
+  expect([...table.taking()].length).toBeGreaterThan(30);
+  const { row } = table.take();
+  expect([row.length, row.every((value, i) => value === i)]).toEqual([2_000_000, true]);
+});
+
+it('a number is found by its rank without sorting, among equal ones too', () => {
+  const numbers = Float64Array.from({ length: 200 }, (_, i) => (i * i * 31) % 47);
+  expect(numbers.map((_, place) => atOnce(ranked(numbers.slice(), place)))).toEqual(numbers.toSorted());
+});
+
+it('Raft tells why it stalls without a search from every server', () => {
+  const world = openWorld(ringOf('raft'));
+  // The second half can reach the first, and gets no answer.
+  world.links.partition(
+    Int32Array.from({ length: 100 }, (_, agent) => Number(agent >= 50)),
+    new Set([1]),
+  );
+  world.now = 1000;
+  const looks = vi.spyOn(Links.prototype, 'blocked');
+  expect(verdictOf(world).text).toContain('no server reaches more than 50 of 100');
+  expect(looks.mock.calls.length).toBeLessThan(1000);
+});

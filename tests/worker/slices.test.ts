@@ -1,0 +1,91 @@
+import { afterEach, expect, it, vi } from 'vitest';
+import { Wire } from '../../src/engine/kernel/wire.ts';
+import { World } from '../../src/engine/kernel/world.ts';
+import { Chance } from '../../src/engine/mathematics/chance.ts';
+import { record } from '../../src/engine/open.ts';
+import { Thread } from '../../src/lab/study/thread.ts';
+import { runThread } from '../../src/worker/runThread.ts';
+import { rowOf } from '../helpers/rowOf.ts';
+
+/** A slice that is over before it begins: the thread takes every pause, and what it does between two can be counted. */
+const NO_TIME = -1;
+const SECONDS = 4;
+
+const plain = {
+  ...{ version: 1, seed: 1, agents: 40, topology: { id: 'complete' }, network: { id: 'exponential' } },
+  ...{ protocol: { id: 'flooding' }, environment: { id: 'facts', limit: 1 } },
+};
+const samples = { ...plain, environment: { id: 'dataset', source: 'line', samples: 200, features: 1 } };
+const rounds = { ...plain, protocol: { id: 'linear-consensus' } };
+const beats = { ...plain, protocol: { id: 'heartbeat' } };
+const witnesses = {
+  ...plain,
+  environment: { id: 'facts', limit: 1, witnesses: 1 },
+  protocol: { id: 'broadcast' },
+};
+const learners = { ...samples, agents: 4, learner: { id: 'gossip-learning' } };
+
+const run = { run: 0, seed: 1, design: 'one', values: {} };
+const studyOf = (scenario: object) => ({
+  ...{ scenario, vary: {}, designs: { one: {} }, seeds: 1, seconds: SECONDS },
+  measure: ['world.sent', 'world.delivered'],
+});
+
+function watched(scenario: object, answered = (): void => undefined) {
+  runThread.open(1, scenario, {}, [], SECONDS);
+  for (;;) {
+    answered();
+    const found = runThread.advance(1, NO_TIME);
+    if (typeof found !== 'number') return found;
+  }
+}
+
+async function measured(scenario: object, answered = (): void => undefined) {
+  const thread = new Thread();
+  await thread.open(1, studyOf(scenario));
+  for (;;) {
+    answered();
+    const [row] = await thread.work(1, [run], NO_TIME);
+    if (row) return row;
+  }
+}
+
+afterEach(() => void vi.restoreAllMocks());
+
+const sends = () => vi.spyOn(Wire.prototype, 'send');
+
+it.each([
+  ['a few samples of a world that is built', samples, () => vi.spyOn(Chance.prototype, 'normal'), 520],
+  ['what one agent says in a round', rounds, sends, 39],
+  ['a part of what one says to all', beats, sends, 16],
+  ['what one witness says at the beginning', witnesses, sends, 2 * 39],
+  ['one event', plain, () => vi.spyOn(World.prototype, 'count'), 1],
+])('both threads can answer after %s', async (_, scenario, spyOn, atMost) => {
+  const spy = spyOn();
+  for (const ask of [watched, measured]) {
+    let [most, all] = [0, 0];
+    const answered = (): void => {
+      most = Math.max(most, spy.mock.calls.length);
+      all += spy.mock.calls.length;
+      spy.mockClear();
+    };
+    await ask(scenario, answered);
+    answered();
+    expect(all).toBeGreaterThan(10 * atMost);
+    expect(most).toBeLessThanOrEqual(atMost);
+  }
+});
+
+it.each(Object.entries({ rounds, beats, learners }))(
+  '%s go alike with all pauses and with none',
+  async (_, scenario) => {
+    expect(watched(scenario)).toEqual(record(scenario, [], SECONDS));
+    expect(await measured(scenario)).toEqual(rowOf(studyOf(scenario), run));
+  },
+);
+
+it('what is too much is told with its size before anything runs, and let go', () => {
+  const environment = { id: 'dataset', samples: 2000, features: 64 };
+  expect(() => watched({ ...plain, environment })).toThrow('it takes 6 million numbers');
+  expect(() => runThread.advance(1, NO_TIME)).toThrow('run 1 is not open');
+});
