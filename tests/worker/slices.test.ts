@@ -59,7 +59,7 @@ it.each([
   ['what one agent says in a round', rounds, sends, 39],
   ['a part of what one says to all', beats, sends, 16],
   ['what one witness says at the beginning', witnesses, sends, 2 * 39],
-  ['one event', plain, () => vi.spyOn(World.prototype, 'count'), 1],
+  ['a few events', plain, () => vi.spyOn(World.prototype, 'count'), 8],
 ])('both threads can answer after %s', async (_, scenario, spyOn, atMost) => {
   const spy = spyOn();
   for (const ask of [watched, measured]) {

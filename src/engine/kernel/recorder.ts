@@ -8,7 +8,7 @@ import { actionsIn, kindOffsets, type Shown, shownIn } from './shown.ts';
 import { serialOf } from './serial.ts';
 import { stride } from './stride.ts';
 import type { WorkLog } from '../contract/work.ts';
-import { type Pausing, resultOf } from '../contract/pausing.ts';
+import { isPauseDue, isPausing, type Pausing } from '../contract/pausing.ts';
 import { World } from './world.ts';
 
 /** Looks at metrics and channels kept at most: when there are more, every other one goes and the next come half as often. */
@@ -137,8 +137,9 @@ export class Recorder implements WorkLog {
     const { world } = this;
     const row: number[] = [];
     for (const { read } of this.measured) {
-      row.push(yield* resultOf(read()));
-      yield;
+      const value = read();
+      row.push(isPausing(value) ? yield* value : value);
+      if (isPauseDue(row.length)) yield;
     }
     this.looks.push({ at: world.now, row });
     if (this.looks.length > LOOKS_AT_MOST) {

@@ -34,7 +34,7 @@ test('a run ends at the first look from which the mean of the latest five has re
   expect(meanAt(took - 1)).toBeLessThan(90);
 });
 
-test('it goes alike with a pause after every event', () => {
+test('it goes alike in slices of a few events', () => {
   const study: Study = { ...bandit, seconds: 400, reach: { measure: 'optimal', atLeast: 70, every: 0.7 } };
   expect(atOnce(running(study, run, () => true))).toEqual(rowOf(study, run));
 });
