@@ -1,7 +1,7 @@
 import { integer, number, type ValuesOf } from '../contract/params.ts';
 import type { Host } from '../contract/host.ts';
 import { defineEnvironment } from '../contract/environment.ts';
-import type { Pausing } from '../contract/pausing.ts';
+import { atOnce, type Pausing } from '../contract/pausing.ts';
 
 const ARRIVAL = 0;
 
@@ -187,7 +187,7 @@ export const facts = defineEnvironment<typeof params, State>({
     host.after(-1, ARRIVAL, host.dice.exponential(values.meanSeconds));
   },
 
-  inject: appear,
+  inject: (state, host, values, agent) => atOnce(appear(state, host, values, agent)),
 
   learned(state, host, _values, agent, slot, from) {
     const { items, now } = host;

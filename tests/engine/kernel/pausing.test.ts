@@ -6,6 +6,7 @@ import { Links } from '../../../src/engine/kernel/links.ts';
 import { verdictOf } from '../../../src/engine/kernel/outcome.ts';
 import { stride } from '../../../src/engine/kernel/stride.ts';
 import { openWorld } from '../../../src/engine/open.ts';
+import { everyEntry } from '../../helpers/scenarios.ts';
 
 const ringOf = (id: string, more = {}) => ({
   ...{ version: 1, seed: 1, agents: 100, topology: { id: 'ring' }, network: { id: 'constant' } },
@@ -45,4 +46,11 @@ it('Raft tells why it stalls without a search from every server', () => {
   const looks = vi.spyOn(Links.prototype, 'blocked');
   expect(verdictOf(world).text).toContain('no server reaches more than 50 of 100');
   expect(looks.mock.calls.length).toBeLessThan(1000);
+});
+
+it('no part has a generator for a step that cannot pause: types allow it, and it would do nothing', () => {
+  const pausing = everyEntry.flatMap(({ entry }) =>
+    Object.entries(entry).filter(([, step]) => step instanceof stride.constructor),
+  );
+  expect(new Set(pausing.map(([name]) => name))).toEqual(new Set(['init', 'begin', 'wake', 'round']));
 });
