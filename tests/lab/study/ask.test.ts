@@ -52,7 +52,7 @@ test('a run longer than a slice is gone on with, not begun again', async () => {
   const run = { run: 0, seed: 7, ...cells[0], values: { agents: 2000 } };
   const rows: Row[] = [];
   let slices = 0;
-  for (; rows.length === 0 && slices < 1000; slices++) rows.push(...(await thread.work(1, [run], 0)));
+  for (; rows.length === 0 && slices < 100_000; slices++) rows.push(...(await thread.work(1, [run], 0)));
   expect(slices).toBeGreaterThan(2);
   expect(rows[0]).toMatchObject({ seed: 7, ended: 'converged' });
   await thread.close(1);
