@@ -1,6 +1,5 @@
 import { choice, integer } from '../contract/params.ts';
 import type { Play } from '../contract/play.ts';
-import { isPauseDue } from '../contract/pausing.ts';
 import { learner } from './playing/learner.ts';
 import { firstMix, playingParams } from './playing/params.ts';
 import { drawn } from './playing/pick.ts';
@@ -69,8 +68,10 @@ export const replicator = learner<typeof params, Memory>({
       const partner = values.population === 'one' ? agent : (play.partner?.(agent) ?? -1);
       // A pair moves together, once.
       if (partner >= agent)
-        for (let part = 0; part < values.substeps; part++) move(memory, play, agent, partner, step, frozen);
-      if (isPauseDue(agent)) yield;
+        for (let part = 0; part < values.substeps; part++) {
+          move(memory, play, agent, partner, step, frozen);
+          yield;
+        }
     }
   },
   choose(memory, { host }, agent) {
