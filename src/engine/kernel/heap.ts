@@ -17,6 +17,13 @@ export class Heap {
     return this.heap[0];
   }
 
+  /** Takes all out, in no order. The list holds until the next is added. */
+  takeAll(): Int32Array {
+    const all = this.heap.subarray(0, this.size);
+    this.size = 0;
+    return all;
+  }
+
   push(slot: number): void {
     const time = this.records.time(slot);
     if (this.size === this.heap.length) {

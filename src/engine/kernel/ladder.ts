@@ -104,10 +104,7 @@ export class Ladder extends Lists {
 
   /** Makes buckets fit for the number of events and lists all anew. */
   private deal(): void {
-    for (let slot = this.near.first(); slot >= 0; slot = this.near.first()) {
-      this.near.pop();
-      this.move(slot, LATER);
-    }
+    this.near.takeAll((slot) => this.move(slot, LATER));
     for (let bucket = 0; bucket < this.bucketCount; bucket++) this.join(BUCKETS + bucket, LATER);
     const { waiting } = this;
     const isMany = waiting >= FEW;
@@ -159,8 +156,8 @@ export class Ladder extends Lists {
 
   /** Takes the place of all events but commands, which belong to the run's list. */
   protected loadEvents(saved: SavedRecords): void {
+    this.near.takeAll(() => undefined);
     this.empty();
-    this.near.clear();
     this.loadRecords(saved, COMMAND, () => this.claim(LATER));
     this.waiting = this.size;
     this.deal();

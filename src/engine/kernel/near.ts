@@ -50,11 +50,13 @@ export class Near {
     this.cells = new Int32Array(groups * GROUP);
   }
 
-  /** Forgets all events. */
-  clear(): void {
-    for (const list of [this.cells, this.taken, this.groups]) list.fill(0);
-    this.heap.size = this.waiting = 0;
-    this.alone = -1;
+  /** Takes all events out, in no order: there may be a hundred thousand in one cell. */
+  takeAll(each: (slot: number) => void): void {
+    while (this.first() >= 0) {
+      if (this.alone >= 0) each(this.alone);
+      else for (const slot of this.heap.takeAll()) each(slot);
+      this.alone = -1;
+    }
   }
 
   /** Adds an event that is due at `share`, below 1, of the bucket's time; below 0 it is overdue. */
