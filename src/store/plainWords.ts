@@ -19,7 +19,7 @@ export function inPlainWords(message: string, catalog: Catalog, world: Scenario)
   const lines = message.split('\n').map((line) => {
     const nameOf = (path: string): string =>
       names.get(path) ?? names.get(path.replace(/(\.\d)?\.id$/, '')) ?? path;
-    const plain = line.replace(PLACE, '').replace(/^agents(?=:)|[a-z]+(\.\w+)+/gi, nameOf);
+    const plain = line.replace(PLACE, '').replace(/^agents(?=:)|(?<![a-z])[a-z]+(\.\w+)+/gi, nameOf);
     const known = plain.replace(/: (\S+)(?= has no such)/, (_, id: string) => `: “${labels.get(id) ?? id}”`);
     return known.replace(/[^.!?]$/, '$&.');
   });

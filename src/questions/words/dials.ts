@@ -35,7 +35,7 @@ export function readValue(param: Param, text: string): Value {
   const bare = text.trim();
   const end = [unit, short].find((one) => one !== '' && bare.endsWith(one)) ?? '';
   const [, digits, power = ''] =
-    /^([^kMG]*?)\s*([kMG]?)$/.exec(bare.slice(0, bare.length - end.length).trim()) ?? [];
+    /^([^kMG]*[^kMG\s])\s*([kMG]?)$/.exec(bare.slice(0, bare.length - end.length).trim()) ?? [];
   if (!digits) return Number.NaN;
   // "1,000" has a thousand in it, "0,5" a half; whatever else is no number is none.
   const plain = /^-?\d{1,3}(,\d{3})+(\.\d+)?$/.test(digits)

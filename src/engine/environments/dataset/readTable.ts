@@ -19,7 +19,7 @@ export interface Table {
 export const CLASSES_AT_MOST = 50;
 const COLUMNS_AT_MOST = 1000;
 const CELLS_AT_MOST = 20_000_000;
-const NUMBER = /^[+-]?(?:\d+\.?\d*|\.\d+)(?:e[+-]?\d+)?$/i;
+const NUMBER = /^[+-]?(?:\d+(?:\.\d*)?|\.\d+)(?:e[+-]?\d+)?$/i;
 
 let last: { text: string; read: Table | string } | null = null;
 
