@@ -3,6 +3,8 @@ import { type Catalog, partsOf } from './dials.ts';
 
 /** Where a study found something wrong; a person knows nothing of that. */
 const PLACE = /^(designs\.[^:]*|vary|scenario): /;
+/** A study's list of all that could be measured is for programs: on the page nobody chooses among them. */
+const UNMEASURED = /^measure: \S+; no layer measures it/;
 
 /**
  * What the engine has refused, as a person knows it: "environment.steps: 99; expected …" becomes "Steps: 99; expected …". Fields that no
@@ -17,6 +19,8 @@ export function inPlainWords(message: string, catalog: Catalog, world: Scenario)
     for (const [key, param] of Object.entries(part.params)) names.set(`${path}.${key}`, param.label);
   }
   const lines = message.split('\n').map((line) => {
+    if (UNMEASURED.test(line))
+      return 'This world does not measure what the question asks, so it has no curve.';
     const nameOf = (path: string): string =>
       names.get(path) ?? names.get(path.replace(/(\.\d)?\.id$/, '')) ?? path;
     const plain = line.replace(PLACE, '').replace(/^agents(?=:)|(?<![a-z])[a-z]+(\.\w+)+/gi, nameOf);

@@ -17,3 +17,10 @@ it('keeps the name of what nobody has, for so it stands in the link', () => {
     'environment.nope: “Tasks for a team” has no such parameter; expected one of steps.',
   );
 });
+
+it('says that a changed world has no curve, and lists no names of measures', () => {
+  const message = 'measure: environment.allKnow; no layer measures it; expected one of learner.loss';
+  expect(inPlainWords(message, describe(), howMany.world)).toBe(
+    'This world does not measure what the question asks, so it has no curve.',
+  );
+});
