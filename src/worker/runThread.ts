@@ -12,7 +12,7 @@ import { patched } from '../lab/study/patched.ts';
 import { Slices } from '../lab/study/slices.ts';
 import type { ByPath } from '../lab/study/study.ts';
 
-/** The thread of the runs that are watched. It never answers late, however long a run is. */
+/** The thread of the runs that are watched. It answers slice by slice, however long a run is. */
 export interface RunThread {
   /** Answers as soon as the engine is loaded. */
   greet(): void;

@@ -19,7 +19,7 @@ interface Open {
   inHand: { run: number; work: Pausing<Row> } | null;
 }
 
-/** A thread's whole work. It never answers late, however long a run is. */
+/** A thread's whole work. It answers slice by slice, however long a run is. */
 export class Thread implements Runner {
   private readonly studies = new Map<number, Open>();
   private readonly slices = new Slices();
