@@ -8,6 +8,7 @@ import { Doors } from './Doors.tsx';
 import { Figure } from './Figure.tsx';
 import { Guess } from './Guess.tsx';
 import { Keys } from './Keys.tsx';
+import { KeepFocus } from './KeepFocus.tsx';
 import { Later, later } from './Later.tsx';
 import { Quiet } from './Quiet.tsx';
 import { Second } from './Second.tsx';
@@ -15,7 +16,6 @@ import { type Space, planIn, spaceUnder } from './space.ts';
 import { Timeline } from './Timeline.tsx';
 import { Words } from './Words.tsx';
 
-const KeepFocus = later(() => import('./KeepFocus.tsx').then(({ KeepFocus }) => KeepFocus));
 const Change = later(() => import('./Change.tsx').then(({ Change }) => Change));
 const Meaning = later(() => import('./Meaning.tsx').then(({ Meaning }) => Meaning));
 const Numbers = later(() => import('./Numbers.tsx').then(({ Numbers }) => Numbers));
@@ -94,9 +94,7 @@ export function App() {
         )}
       </main>
       <Keys />
-      <Later>
-        <KeepFocus />
-      </Later>
+      <KeepFocus />
       {!isWall && door !== 'change' && <Quiet />}
     </div>
   );
