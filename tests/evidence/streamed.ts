@@ -1,3 +1,4 @@
+import { atOnce } from '../../src/engine/contract/pausing.ts';
 import type { Letter } from '../../src/engine/contract/letter.ts';
 import { defineProtocol } from '../../src/engine/contract/protocol.ts';
 import { defineRemedy } from '../../src/engine/contract/remedy.ts';
@@ -37,7 +38,9 @@ function streaming(scenario: object, count: number, bytes: number, more: readonl
   const layers = parts.layers.map((one) =>
     one.path === 'protocol' ? { ...one, part: stream(count, bytes) as unknown as Part } : one,
   );
-  return new World({ ...parts, layers: [...layers, ...more] }, [], { checks: false });
+  const world = new World({ ...parts, layers: [...layers, ...more] }, [], { checks: false });
+  atOnce(world.beginning.building);
+  return world;
 }
 
 /** Bytes of a message that takes a second to send. */
