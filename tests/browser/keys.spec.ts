@@ -20,6 +20,8 @@ test('no shortcut acts behind what is open', async ({ lab, page }) => {
   await page.keyboard.press('Escape');
 
   await lab.button('disturb').press('Enter');
+  // Its choices come with the run; before that, Tab leaves it.
+  await expect(page.locator('.drop .choices')).toBeVisible();
   await page.keyboard.press('Tab');
   await page.keyboard.type('3qc');
   await page.keyboard.press('ArrowRight');
