@@ -13,7 +13,7 @@ const none = new Int32Array(0);
 
 /**
  * The events of the bucket at hand, dealt out to cells by their time. Only those that share the cell at hand are compared with each other, in
- * a heap: a processor guesses half of such comparisons wrong, and each wrong guess costs as much as all the rest.
+ * a heap: a processor guesses half of such comparisons wrong, and waits after each wrong guess.
  */
 export class Near {
   private readonly heap: Heap;

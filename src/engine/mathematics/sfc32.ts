@@ -45,7 +45,7 @@ export function nextUniform(words: Int32Array, offset: number): number {
 
 /**
  * One step of each of the streams listed from `first` to before `end`, scaled into [0, bound) for a bound up to 2^21. Stops before a draw
- * that might be uneven, and answers its place, or `end`: a loop that never calls takes half the time.
+ * that might be uneven, and answers its place, or `end`: so the loop itself calls nothing.
  */
 export function nextBelowEach(
   words: Int32Array,
