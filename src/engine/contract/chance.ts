@@ -11,11 +11,13 @@ export interface Chance {
   uniform(): number;
   /** Integer in [0, bound), each equally likely, for an integer bound from 1 to 2^53. */
   below(bound: number): number;
-  /** The same as `at(streams[i]).below(bound)` for each i below `count` in turn, in half the time; bound at most 2^21. */
-  belowEach(streams: Int32Array, count: number, bound: number, into: Int32Array): void;
+  /** For each of `count` streams in turn the number of another: what it draws `below` the number of others, one more from its own on. At most 2^21 others. */
+  otherEach(streams: Int32Array, count: number, into: Int32Array): void;
   /** True with chance p. */
   flip(p: number): boolean;
   exponential(mean: number): number;
+  /** The same as `exponential`, `count` times in turn. */
+  exponentials(mean: number, count: number, into: Float64Array): void;
   normal(mean: number, standardDeviation: number): number;
   /** e to a normal of mean mu and standard deviation sigma. */
   logNormal(mu: number, sigma: number): number;

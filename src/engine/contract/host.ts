@@ -22,6 +22,8 @@ export interface Host {
   readonly now: number;
   /** 1 for a running agent, 0 for a crashed one. */
   readonly alive: Uint8Array;
+  /** How many are crashed. */
+  readonly down: number;
   /** One stream an agent for this module's own draws: `host.chance.at(agent).below(6)`. */
   readonly chance: Chance;
   /** One stream for draws of the whole module (rounds, arrivals), apart from the agents'. */
@@ -64,6 +66,8 @@ export interface Host {
 
   /** Protocol → above: `agent` has the item in `slot`, which it first heard from `from` (-1: its own). Call once an item and agent. */
   learned(agent: number, slot: number, from: number): void;
+  /** The same for `count` agents that have heard from others; null where somebody must be told of each in its turn. */
+  readonly learnedMany: ((agents: Int32Array, count: number, slot: number) => void) | null;
   /** Protocol → above: `agent` has committed `command` at place `index` (from 0) of the one order. */
   committed(agent: number, index: number, command: unknown): void;
 

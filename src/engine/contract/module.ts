@@ -37,7 +37,7 @@ export interface Steps<S, V> {
     payload: unknown,
   ): void;
   /**
-   * Optional and only for speed: receives `count` messages of one kind and moment, none with a payload, whose senders all sent them at
+   * Optional and only for speed: receives `count` messages of one kind, value and moment, none with a payload, whose senders all sent them at
    * host.sentAt, exactly as `receive` would one after the other. Agents that are down have been sorted out.
    */
   receiveMany?(
@@ -46,7 +46,7 @@ export interface Steps<S, V> {
     values: V,
     to: Int32Array,
     from: Int32Array,
-    value: Float64Array,
+    value: number,
     kind: number,
     count: number,
   ): void;
@@ -63,6 +63,8 @@ export interface Steps<S, V> {
 
   /** An agent has heard of the item in a slot of host.items, from another or (-1) by itself. */
   learned?(state: S, host: Host, values: V, agent: number, slot: number, from: number): void;
+  /** Optional and only for speed, where `learned` changes nothing but the state and notes: `count` agents have heard from others, and `reached` counts them all already. */
+  learnedMany?(state: S, host: Host, values: V, agents: Int32Array, count: number, slot: number): void;
   /** The item in a slot has been retired: forget it everywhere. */
   retired?(state: S, host: Host, values: V, slot: number): void;
   /** An agent has committed a command at place `index` of the one order. */

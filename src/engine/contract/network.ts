@@ -6,6 +6,8 @@ import type { Chance } from './chance.ts';
 export interface Network<P extends Params = Params> extends Entry<P> {
   /** Delay of one hop in seconds, >= 0. `distance` is the length of the link in the unit square's side, or one half where that is not asked for. */
   draw(values: ValuesOf<P>, chance: Chance, distance: number): number;
+  /** Optional and only for speed, where distance does not matter: the same as `draw`, `count` times in turn. */
+  drawMany?(values: ValuesOf<P>, chance: Chance, count: number, into: Float64Array): void;
   /** Mean delay of one hop in seconds, for protocols that must know the bound they run under. */
   mean(values: ValuesOf<P>): number;
   /** True if every message takes the same time, so that arrivals come in the order of sending. */

@@ -1,3 +1,4 @@
+import { tally } from '../mathematics/tally.ts';
 import { integer, number, type ValuesOf } from '../contract/params.ts';
 import type { Host } from '../contract/host.ts';
 import { defineEnvironment } from '../contract/environment.ts';
@@ -198,16 +199,21 @@ export const facts = defineEnvironment<typeof params, State>({
       state.delaySum += age;
       state.delays += 1;
     }
-    if (items.reached[slot] === host.n) {
-      state.completed += 1;
-      state.lastCompletionSeconds = age;
-      host.note(
-        'known to all',
-        `Fact ${items.serial[slot] + 1} is known to all after ${age.toFixed(2)} s.`,
-        agent,
-        'good',
-      );
-    }
+    if (items.reached[slot] === host.n) complete(state, host, agent, slot);
+  },
+
+  learnedMany(state, host, _values, agents, count, slot) {
+    const { items, now } = host;
+    const { heardAt } = state;
+    tally(state.learned, agents, count);
+    if (slot === state.newest) for (let i = 0; i < count; i++) heardAt[agents[i]] = now;
+    const age = now - items.bornAt[slot];
+    // Added one by one: a product would round otherwise.
+    let sum = state.delaySum;
+    for (let i = 0; i < count; i++) sum += age;
+    state.delaySum = sum;
+    state.delays += count;
+    if (items.reached[slot] === host.n) complete(state, host, agents[count - 1], slot);
   },
 
   verdict(state, host, values) {
@@ -216,6 +222,14 @@ export const facts = defineEnvironment<typeof params, State>({
     return { state: 'converged', text: `All ${host.n} agents know all ${state.arrived} facts.` };
   },
 });
+
+function complete(state: State, host: Host, last: number, slot: number): void {
+  const age = host.now - host.items.bornAt[slot];
+  state.completed += 1;
+  state.lastCompletionSeconds = age;
+  const text = `Fact ${host.items.serial[slot] + 1} is known to all after ${age.toFixed(2)} s.`;
+  host.note('known to all', text, last, 'good');
+}
 
 function* appear(state: State, host: Host, values: ValuesOf<typeof params>, agent: number): Pausing {
   state.arrived += 1;

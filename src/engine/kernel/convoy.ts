@@ -133,7 +133,7 @@ export class Convoys {
     this.streak = follows ? this.streak + 1 : 1;
     this.open = null;
     if (this.streak > STREAK && queue.ascends(time)) {
-      const number = this.idle.pop() ?? this.all.push(empty()) - 1;
+      const number = this.idle.pop() ?? this.all.push(empty(full?.count === MOST ? MOST : LEAST)) - 1;
       const convoy = this.all[number];
       convoy.time = time;
       convoy.sentAt = sentAt;
@@ -212,9 +212,9 @@ export class Convoys {
   }
 }
 
-const empty = (): Convoy => ({
+const empty = (room: number): Convoy => ({
   ...{ time: 0, sentAt: 0, meta: 0, next: 0, head: 0, count: 0 },
-  ...{ to: new Int32Array(LEAST), from: new Int32Array(LEAST) },
+  ...{ to: new Int32Array(room), from: new Int32Array(room) },
   ...{ value: 0, values: null, bytes: 0, sizes: null },
 });
 

@@ -67,37 +67,26 @@ export function deliverConvoy(world: Running, slot: number, atMost: number): boo
   const count = Math.min(atMost, MESSAGES_AT_MOST, convoy.count - head);
   const to = convoy.to.subarray(head, head + count);
   const from = convoy.from.subarray(head, head + count);
-  const value = convoy.values?.subarray(head, head + count) ?? alikeValues(convoy.value);
+  const each = convoy.values?.subarray(head, head + count) ?? null;
   world.now = convoy.time;
   world.sentAt = convoy.sentAt;
   const isOver = queue.convoys.advance(slot, count);
   world.events += count;
   world.handled += count;
   if (world.options.digest)
-    for (let i = 0; i < count; i++) world.digestEvent(convoy.meta | MESSAGE, to[i], from[i], value[i]);
-  const kept = world.outages.down > 0 ? sortOutCrashed(world.alive, to, from, value, count) : count;
+    for (let i = 0; i < count; i++)
+      world.digestEvent(convoy.meta | MESSAGE, to[i], from[i], each?.[i] ?? convoy.value);
+  const kept = world.outages.down > 0 ? sortOutCrashed(world.alive, to, from, each, count) : count;
   wire.delivered += kept;
   wire.dropped += count - kept;
-  module.receiveMany(
-    layer.state,
-    layer.host,
-    layer.values,
-    to,
-    from,
-    value,
-    (convoy.meta >> 7) & 0xffff,
-    kept,
-  );
+  const { state, host, values } = layer;
+  const kind = (convoy.meta >> 7) & 0xffff;
+  if (each === null) module.receiveMany(state, host, values, to, from, convoy.value, kind, kept);
+  else
+    for (let i = 0; i < kept; i++)
+      module.receive?.(state, host, values, to[i], from[i], kind, each[i], undefined);
   if (isOver) queue.convoys.recycle(convoy);
   return true;
-}
-
-const alike = new Float64Array(MESSAGES_AT_MOST);
-
-/** A list of like values, which holds until the next call. */
-function alikeValues(value: number): Float64Array {
-  if (!Object.is(alike[0], value)) alike.fill(value);
-  return alike;
 }
 
 /** Moves messages to running agents to the front; answers how many. */
@@ -105,7 +94,7 @@ function sortOutCrashed(
   alive: Uint8Array,
   to: Int32Array,
   from: Int32Array,
-  value: Float64Array,
+  value: Float64Array | null,
   count: number,
 ): number {
   let kept = 0;
@@ -113,7 +102,7 @@ function sortOutCrashed(
     if (alive[to[i]] === 0) continue;
     to[kept] = to[i];
     from[kept] = from[i];
-    value[kept] = value[i];
+    if (value !== null) value[kept] = value[i];
     kept += 1;
   }
   return kept;

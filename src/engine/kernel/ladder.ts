@@ -1,3 +1,4 @@
+import { keyOf, keys, ROOM, slots } from './byShare.ts';
 import { COMMAND } from './events.ts';
 import { Lists } from './lists.ts';
 import { Near } from './near.ts';
@@ -10,13 +11,14 @@ export const LANE = 2;
 const BUCKETS = 3;
 /** So few events need no buckets. */
 const FEW = 64;
-/** Events that a bucket should hold, and the least number of buckets. */
-const BUCKET_EVENTS = 256;
+/** Events that a bucket should hold, at first and at least, and the least number of buckets. */
+const WIDE = 1024;
+const NARROW = 64;
 const LEAST_BUCKETS = 8;
 /** All buckets together reach so many times as far as half of the events. */
-const REACH = 4;
+const REACH = 8;
 /** For so many times more or fewer events, buckets of another width are made. */
-const OUTGROWN = 16;
+const OUTGROWN = 32;
 /** Times that are looked at to tell how far events reach. */
 const SAMPLE = 64;
 
@@ -30,6 +32,9 @@ export class Ladder extends Lists {
   private waiting = 0;
   private most = FEW;
   private fewest = 0;
+  /** Events that a bucket should hold; and how many missed the sorting of theirs, beyond one for every four that did not. */
+  private bucketEvents = WIDE;
+  private latecomers = 0;
   /** Buckets are used in a circle. Places in time are counted in buckets from `start` on: one bucket is 1 / inverseWidth seconds. */
   private bucketCount = LEAST_BUCKETS;
   private start = 0;
@@ -58,8 +63,16 @@ export class Ladder extends Lists {
     const list = this.listAt(place);
     const slot = this.claim(list);
     this.write(slot, time, sentAt, low, to, from, content);
-    if (list === NEAR) this.near.add(slot, place - this.cursor);
+    if (list === NEAR) this.comeLate(slot);
     return slot;
+  }
+
+  /** Such events go through a heap. Once that has cost as much as narrower buckets would, the next event makes them. */
+  private comeLate(slot: number): void {
+    this.near.add(slot);
+    if (this.fewest === 0 || this.bucketEvents === NARROW || ++this.latecomers < this.waiting) return;
+    this.bucketEvents /= 4;
+    this.latecomers = this.most = 0;
   }
 
   /** The slot of the first event, or -1. */
@@ -86,10 +99,9 @@ export class Ladder extends Lists {
   /** Brings the next bucket that holds anything near; answers the slot of its first event. */
   private nextBucket(): number {
     for (let steps = 0; ; steps++) {
-      this.cursor += 1;
-      this.near.begin();
       if (steps > this.bucketCount || this.waiting < this.fewest) this.deal();
-      else if (this.cursor + 1 > this.laterPlace) this.sift();
+      else if (this.cursor + 2 > this.laterPlace) this.sift();
+      this.cursor += 1;
       this.bringNear(BUCKETS + (this.cursor & (this.bucketCount - 1)));
       const first = this.near.first();
       if (first >= 0) return first;
@@ -98,8 +110,16 @@ export class Ladder extends Lists {
 
   private bringNear(bucket: number): void {
     const { near, start, inverseWidth, cursor } = this;
-    for (let slot = this.detach(bucket); slot >= 0; slot = this.after(slot))
-      near.add(slot, (this.time(slot) - start) * inverseWidth - cursor);
+    let count = 0;
+    let slot = this.detach(bucket);
+    for (; slot >= 0 && count < ROOM; slot = this.after(slot)) {
+      slots[count] = slot;
+      keys[count] = keyOf((this.time(slot) - start) * inverseWidth - cursor, count);
+      count += 1;
+    }
+    near.begin(count);
+    this.latecomers = Math.max(0, this.latecomers - (count >> 2));
+    for (; slot >= 0; slot = this.after(slot)) this.comeLate(slot);
   }
 
   /** Makes buckets fit for the number of events and lists all anew. */
@@ -112,12 +132,11 @@ export class Ladder extends Lists {
     // Rounded up, which bounds the same: a fraction among whole numbers costs engines their compiled code.
     this.fewest = isMany ? Math.ceil(waiting / OUTGROWN) : 0;
     this.bucketCount = LEAST_BUCKETS;
-    while (this.bucketCount * BUCKET_EVENTS < (waiting * REACH) / 2) this.bucketCount *= 2;
+    while (this.bucketCount * this.bucketEvents < (waiting * REACH) / 2) this.bucketCount *= 2;
     this.makeLists(BUCKETS + this.bucketCount);
     const seconds = this.survey();
     this.inverseWidth = isMany ? this.bucketCount / REACH / seconds : 0;
-    this.cursor = 0;
-    this.near.begin();
+    this.cursor = -1;
     this.sift();
   }
 
@@ -145,7 +164,7 @@ export class Ladder extends Lists {
       const place = (time - this.start) * this.inverseWidth;
       const list = this.listAt(place);
       const moved = this.move(slot, list);
-      if (list === NEAR) this.near.add(moved, place - this.cursor);
+      if (list === NEAR) this.near.add(moved);
       slot = next;
     }
   }

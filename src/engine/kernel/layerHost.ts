@@ -1,3 +1,4 @@
+import { learned, learnedMany } from './learned.ts';
 import type { Letter } from '../contract/letter.ts';
 import type { Links } from '../contract/links.ts';
 import type { Traits } from '../contract/traits.ts';
@@ -48,6 +49,9 @@ export class LayerHost implements Host {
   }
   get alive(): Uint8Array {
     return this.world.alive;
+  }
+  get down(): number {
+    return this.world.outages.down;
   }
   get byzantine(): Uint8Array {
     return this.world.byzantine;
@@ -112,14 +116,10 @@ export class LayerHost implements Host {
   }
 
   learned(agent: number, slot: number, from: number): void {
-    const { world } = this;
-    world.items.reached[slot] += 1;
-    world.options.log?.heard(agent, slot, from);
-    const { learned } = world.having;
-    for (let i = 0; i < learned.length; i++) {
-      const { module, state, host, values } = learned[i];
-      module.learned?.(state, host, values, agent, slot, from);
-    }
+    learned(this.world, agent, slot, from);
+  }
+  get learnedMany(): Host['learnedMany'] {
+    return learnedMany(this.world);
   }
   committed(agent: number, index: number, command: unknown): void {
     this.world.options.log?.committed(agent, index, command);

@@ -52,9 +52,9 @@ export class EventQueue extends Ladder implements Lane {
     );
   }
 
-  /** The same as `push` for each of `count` messages that differ only in when and where they arrive. */
+  /** The same as `push` for each of `count` messages that differ only in their delay and receiver. */
   pushAlike(
-    times: Float64Array,
+    delays: Float64Array,
     to: Int32Array,
     count: number,
     meta: number,
@@ -66,13 +66,14 @@ export class EventQueue extends Ladder implements Lane {
   ): void {
     let content = 0;
     for (let i = 0; i < count; i++) {
-      if (!(times[i] < Infinity)) refuse(times[i]);
+      const time = sentAt + delays[i];
+      if (!(time < Infinity)) refuse(time);
       const order = PRIORITY[MESSAGE] * PRIORITY_UNIT + this.sequence++;
       // Where the low bits begin anew the high ones, which stand in the content, are others.
       if (i === 0 || (order | 0) === 0)
         content = this.say(highOf(order), meta | MESSAGE, value, bytes, payload);
       else this.sayAgain(content);
-      this.put(times[i], sentAt, order | 0, to[i], from, content);
+      this.put(time, sentAt, order | 0, to[i], from, content);
     }
   }
 
@@ -133,12 +134,6 @@ export class EventQueue extends Ladder implements Lane {
     this.size -= 1;
     if (slot === this.laneHead) this.laneHead = this.behind(LANE, slot);
     else this.pop();
-  }
-
-  private before(a: number, b: number): boolean {
-    const ta = this.time(a);
-    const tb = this.time(b);
-    return ta < tb || (ta === tb && this.order(a) < this.order(b));
   }
 
   save(): SavedQueue {

@@ -58,6 +58,13 @@ export class Records extends Contents {
     return this.wholes[(slot << WHOLES) | CONTENT] === 0;
   }
 
+  /** Whether one event acts before another. */
+  before(a: number, b: number): boolean {
+    const ta = this.time(a);
+    const tb = this.time(b);
+    return ta < tb || (ta === tb && this.order(a) < this.order(b));
+  }
+
   /** Writes an event into a free slot; `low` is the lowest 32 bits of its order. */
   protected write(
     slot: number,

@@ -1,3 +1,4 @@
+import { tally } from '../mathematics/tally.ts';
 import type { Value } from '../contract/params.ts';
 import type { Common, Network } from '../contract/network.ts';
 import type { Choice } from '../contract/scenario.ts';
@@ -230,10 +231,6 @@ export class Wire {
     this.busyUntil = saved.busyUntil?.slice() ?? null;
     this.refresh();
   }
-}
-
-function tally(counts: Uint32Array, agents: Int32Array, count: number): void {
-  for (let i = 0; i < count; i++) counts[agents[i]] += 1;
 }
 
 export interface SavedWire {

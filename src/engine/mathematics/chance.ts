@@ -3,7 +3,7 @@ import * as counts from './distributions/counts.ts';
 import * as selection from './distributions/selection.ts';
 import { refuse, type Source } from './distributions/source.ts';
 import { zipf } from './distributions/zipf.ts';
-import { nextBelowEach, nextBits, nextUniform, seedStreams, WORDS_PER_STREAM } from './sfc32.ts';
+import { nextBits, nextOthers, nextUniform, seedStreams, WORDS_PER_STREAM } from './sfc32.ts';
 
 const TWO_32 = 4294967296;
 const INVERSE_TWO_32 = 1 / TWO_32;
@@ -78,16 +78,18 @@ export class Chance implements Source {
     return this.belowLarge(bound);
   }
 
-  /**
-   * One integer in [0, bound) from each of `count` streams, bound at most 2^21: the same as `at(streams[i]).below(bound)` for each i in
-   * turn, in half the time.
-   */
-  belowEach(streams: Int32Array, count: number, bound: number, into: Int32Array): void {
-    if (!(bound >= 1 && bound <= FAST_BOUND))
-      refuse('belowEach', 'bound', bound, `an integer from 1 to ${FAST_BOUND}`);
+  /** For each of `count` streams in turn the number of another: what it draws `below` the number of others, one more from its own on. */
+  otherEach(streams: Int32Array, count: number, into: Int32Array): void {
+    const others = this.words.length / WORDS_PER_STREAM - 1;
+    if (!(others >= 1 && others <= FAST_BOUND))
+      refuse('otherEach', 'others', others, `an integer from 1 to ${FAST_BOUND}`);
     for (let i = 0; i < count; i++) {
-      i = nextBelowEach(this.words, streams, i, count, bound, into);
-      if (i < count) into[i] = this.at(streams[i]).below(bound);
+      const drawn = nextOthers(this.words, streams.subarray(i, count));
+      into.set(drawn, i);
+      i += drawn.length;
+      if (i === count) return;
+      const other = this.at(streams[i]).below(others);
+      into[i] = other < streams[i] ? other : other + 1;
     }
   }
 
@@ -115,6 +117,11 @@ export class Chance implements Source {
   /** Exponential with the given mean. */
   exponential(mean: number): number {
     return continuous.exponential(this, mean);
+  }
+
+  /** The same, `count` times in turn. */
+  exponentials(mean: number, count: number, into: Float64Array): void {
+    continuous.exponentials(this, mean, count, into);
   }
 
   /** Normal with the given mean and standard deviation. */

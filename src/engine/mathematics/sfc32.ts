@@ -43,33 +43,35 @@ export function nextUniform(words: Int32Array, offset: number): number {
   return ((first >>> 5) * 67108864 + (second >>> 6)) * INVERSE_TWO_53;
 }
 
+/** Room to work in. Engines know where a constant list lies; one that is handed in they look up at every turn of a loop. */
+const listed = new Int32Array(2048);
+
 /**
- * One step of each of the streams listed from `first` to before `end`, scaled into [0, bound) for a bound up to 2^21. Stops before a draw
- * that might be uneven, and answers its place, or `end`: so the loop itself calls nothing.
+ * One step of each of the streams listed, made the number of another stream. Stops where its room ends, or before a draw that might be uneven:
+ * so the loop itself calls nothing. The answer holds until the next call.
  */
-export function nextBelowEach(
-  words: Int32Array,
-  streams: Int32Array,
-  first: number,
-  end: number,
-  bound: number,
-  into: Int32Array,
-): number {
-  const scale = bound / TWO_32;
-  for (let i = first; i < end; i++) {
-    const offset = streams[i] << 2;
+export function nextOthers(words: Int32Array, streams: Int32Array): Int32Array {
+  const count = Math.min(streams.length, listed.length) | 0;
+  listed.set(streams.subarray(0, count));
+  const others = (words.length >> 2) - 1;
+  const scale = others / TWO_32;
+  let i = 0;
+  for (; i < count; i++) {
+    const stream = listed[i];
+    const offset = stream << 2;
     const b = words[offset | 1];
     const c = words[offset | 2];
     const counter = words[offset | 3];
     const bits = (words[offset] + b + counter) | 0;
-    if (Math.imul(bits, bound) >>> 0 < bound >>> 0) return i;
+    if (Math.imul(bits, others) >>> 0 < others >>> 0) break;
     words[offset] = b ^ (b >>> 9);
     words[offset | 1] = (c + (c << 3)) | 0;
     words[offset | 2] = (((c << 21) | (c >>> 11)) + bits) | 0;
     words[offset | 3] = (counter + 1) | 0;
-    into[i] = (bits >>> 0) * scale;
+    const other = ((bits >>> 0) * scale) | 0;
+    listed[i] = other + ((stream - other - 1) >>> 31);
   }
-  return end;
+  return listed.subarray(0, i);
 }
 
 /**

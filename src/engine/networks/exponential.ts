@@ -11,5 +11,6 @@ export const exponential: Network<typeof params> = {
   source: 'The memoryless delay of asynchronous analyses; Boyd et al., IEEE Trans. IT 52(6), 2006.',
   params,
   draw: (values, chance) => chance.exponential(values.meanSeconds),
+  drawMany: (values, chance, count, into) => chance.exponentials(values.meanSeconds, count, into),
   mean: (values) => values.meanSeconds,
 };

@@ -4,7 +4,8 @@ import { defineProtocol } from '../contract/protocol.ts';
 import { degree, neighbour } from '../contract/graph.ts';
 import { contactLoss, mode, periodSeconds, timing } from './epidemicTiming.ts';
 import { beginExchange, type Exchange, exchangeSteps, failedContacts } from './exchange.ts';
-import { learnMany, NEWS, pushAll } from './pushes.ts';
+import { learnMany } from './learnMany.ts';
+import { NEWS, pushAll } from './pushes.ts';
 import { type Bits, HEADER_BYTES, knowsAnything } from './knowledge.ts';
 import { bytesOf, isEmpty, learnSet, sendSet, type Words, wordsOf, wordsWithout } from './knowledgeSets.ts';
 
@@ -86,10 +87,10 @@ export const gossip = defineProtocol<typeof params, Exchange>({
     const { known } = state;
     if (kind === ASK || kind === EXCHANGE || known.words !== 1) {
       for (let i = 0; i < count; i++)
-        gossip.receive?.(state, host, values, to[i], from[i], kind, value[i], undefined);
+        gossip.receive?.(state, host, values, to[i], from[i], kind, value, undefined);
       return;
     }
-    host.redundant(count - learnMany(known, host, to, from, value, count, marksOf(state, values)));
+    host.redundant(count - learnMany(known, host, to, from, value | 0, count, marksOf(state, values)));
   },
 });
 

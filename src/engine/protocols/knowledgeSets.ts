@@ -76,7 +76,7 @@ export function learnSet(
     while (news !== 0) {
       const bit = news & -news;
       news ^= bit;
-      const slot = (w << 5) + 31 - Math.clz32(bit);
+      const slot = (w << 5) | lowestBit(bit);
       if (items.live[slot] === 0 || items.bornAt[slot] > host.sentAt) continue;
       learned += 1;
       bits[at] |= bit;

@@ -93,12 +93,16 @@ it('a message in a convoy can be dropped by hand', () => {
 });
 
 it('draws from many streams at once are those of each stream', () => {
-  const bound = 1_500_000;
-  const many = new Chance(3, 'many', 500);
-  const single = new Chance(3, 'many', 500);
-  const streams = Int32Array.from({ length: 4000 }, (_, i) => (i * 7) % 500);
-  const into = new Int32Array(4000);
-  many.belowEach(streams, 4000, bound, into);
-  expect([...into]).toEqual([...streams].map((stream) => single.at(stream).below(bound)));
-  expect(many.words).toEqual(single.words);
+  // So many that one draw in about 3,000 is uneven, and made again.
+  const others = 2_000_000;
+  const [many, single] = [0, 1].map(() => new Chance(5, 'streams', others + 1));
+  const streams = Int32Array.from({ length: 40_000 }, (_, i) => (i % 500) * 4000);
+  const into = new Int32Array(streams.length);
+  many.otherEach(streams, streams.length, into);
+  const expected = streams.map((stream) => {
+    const other = single.at(stream).below(others);
+    return other < stream ? other : other + 1;
+  });
+  expect(into).toEqual(expected);
+  expect(many.words.every((word, i) => word === single.words[i])).toBe(true);
 });

@@ -91,6 +91,16 @@ test.each([
   expect(out).toEqual(out.toSorted(([a, first], [b, second]) => a - b || first - second));
 });
 
+test('a crowd too large and too close to be sorted at one go keeps its order', () => {
+  const chance = new Chance(1, 'crowd');
+  const queue = new EventQueue();
+  for (let i = 0; i < 23_000; i++)
+    queue.push(TIMER, i < 3000 ? 100 * chance.uniform() : 50 + 1e-3 * chance.uniform(), 0, 0, 0, i, false);
+  const out = drain(queue);
+  expect(new Set(out.map(([, value]) => value)).size).toBe(23_000);
+  expect(out).toEqual(out.toSorted(([a], [b]) => a - b));
+});
+
 test('a queue written down and read back gives the same order', () => {
   const queue = new EventQueue();
   for (let i = 0; i < 5000; i++) queue.push(MESSAGE, (i * 7919) % 1000, 0, i, 0, i, i % 3 === 0);

@@ -24,6 +24,11 @@ it.each<[string, Partial<Scenario>]>([
     'some without a neighbour',
     { topology: { id: 'gnp', meanDegree: 3 }, environment: { id: 'facts', witnesses: 0.5 } },
   ],
+  [
+    'facts forgotten on their way',
+    { environment: { id: 'facts', meanSeconds: 2, memory: 1, witnesses: 0.3 } },
+  ],
+  ['a fact that all know before the crash', { protocol: { id: 'gossip', mode: 'push', fanout: 8 } }],
   ['one alone', { agents: 1 }],
 ])('pushes by the thousand go as they do one by one: %s', (_name, change) => {
   const scenario: Scenario = {
@@ -33,7 +38,13 @@ it.each<[string, Partial<Scenario>]>([
   const [fast, plain] = [asShipped, oneByOne].map((protocol) => {
     const world = openWorld(scenario, [{ time: 9.5, do: 'crash', agent: 0 }], { digest: true, protocol });
     world.advance(20);
-    return [fingerprint(world), world.wire.save(), world.redundant];
+    return [
+      fingerprint(world),
+      world.wire.save(),
+      world.redundant,
+      world.notes,
+      world.layer('environment')?.state,
+    ];
   });
   expect(fast).toEqual(plain);
 });

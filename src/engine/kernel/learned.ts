@@ -1,0 +1,24 @@
+import type { Host } from '../contract/host.ts';
+import type { Running } from './running.ts';
+
+/** Tells all layers that an agent has an item. */
+export function learned(world: Running, agent: number, slot: number, from: number): void {
+  world.items.reached[slot] += 1;
+  world.options.log?.heard(agent, slot, from);
+  const layers = world.having.learned;
+  for (let i = 0; i < layers.length; i++) {
+    const { module, state, host, values } = layers[i];
+    module.learned?.(state, host, values, agent, slot, from);
+  }
+}
+
+/** The same for many at once, where nobody watches and all who listen only count. */
+export function learnedMany(world: Running): Host['learnedMany'] {
+  const layers = world.having.learned;
+  if (world.options.log !== null || !layers.every(({ module }) => module.learnedMany)) return null;
+  return (agents, count, slot) => {
+    world.items.reached[slot] += count;
+    for (const { module, state, host, values } of layers)
+      module.learnedMany?.(state, host, values, agents, count, slot);
+  };
+}
