@@ -62,8 +62,8 @@ export const rows: Record<string, () => Figures | Promise<Figures>> = {
   'curve-both': () => curve('all', 2),
   map: () => map(1),
   'map-both': () => map(2),
-  rewind: () => rewind(0),
-  'rewind-warm': () => rewind(10),
+  rewind: () => rewind(true),
+  'rewind-unprepared': () => rewind(false),
 };
 
 const row = process.argv[2];

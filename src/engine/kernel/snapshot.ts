@@ -57,7 +57,7 @@ export function save(world: World): Snapshot {
 
 /**
  * Writes a snapshot back into a world of the same scenario. `commands` may differ from the snapshot's own in those not yet carried out.
- * Notes not yet taken are dropped.
+ * Notes not yet taken are dropped. Who means to rewind does this once at time 0: engines compile the kernel anew after the first time.
  */
 export function load(
   world: World,

@@ -12,9 +12,9 @@ const JUMPS = 40;
 
 /**
  * Milliseconds until a world of 10⁴ agents stands at any moment of an hour of 10⁷ events: the longest of many jumps. The very first of a program
- * has engines compile the kernel anew, so those that follow `untimed` others are a row of their own.
+ * has engines compile the kernel anew, unless the first snapshot was written back at once, as `load` advises: each is a row.
  */
-export function rewind(untimed: number): Figures {
+export function rewind(isPrepared: boolean): Figures {
   const world = openWorld(
     {
       version: 1,
@@ -29,6 +29,7 @@ export function rewind(untimed: number): Figures {
     { checks: false },
   );
   world.advance(0);
+  if (isPrepared) load(world, save(world));
   const stops: Snapshot[] = [];
   for (let stop = 1; stop <= STOPS; stop++) {
     stops.push(save(world));
@@ -39,15 +40,15 @@ export function rewind(untimed: number): Figures {
   const events = world.events;
   const random = xorshift(1);
   let longest = 0;
-  for (let jump = -untimed; jump < JUMPS; jump++) {
+  for (let jump = 0; jump < JUMPS; jump++) {
     const moment = random() * HOUR;
     const start = performance.now();
     load(world, stops[Math.floor((moment * STOPS) / HOUR)]);
     world.advance(moment);
-    if (jump >= 0) longest = Math.max(longest, performance.now() - start);
+    longest = Math.max(longest, performance.now() - start);
   }
   return {
-    name: `rewinding anywhere in an hour of ${(events / 1e6).toFixed(0)} million events, 10⁴ agents, ${untimed > 0 ? `after ${untimed} jumps` : 'from the first jump on'}`,
+    name: `rewinding anywhere in an hour of ${(events / 1e6).toFixed(0)} million events, 10⁴ agents, from the first jump on, ${isPrepared ? 'written back once at time 0' : 'unprepared'}`,
     against: 'limit',
     ours: longest,
     theirs: Number.NaN,
