@@ -1,3 +1,4 @@
+import { drop } from './serial.ts';
 import { checkValue, show } from '../contract/values.ts';
 import { adjacent } from '../contract/graph.ts';
 import type { Command, LearnerDeed } from '../contract/command.ts';
@@ -149,7 +150,7 @@ export function act(world: Running, command: Command): void {
       place(world, command.cell ?? 0, String(command.value));
       break;
     case 'drop':
-      world.wire.drop(command.message ?? -1);
+      drop(world.queue, command.message ?? -1);
       world.note('drop', 'A message was dropped.', undefined, 'command');
       break;
   }

@@ -231,6 +231,7 @@ export class LayerHost implements Host {
     this.world.restart(agent, wiped);
   }
   misbehave(agent: number, behaviour: number): void {
+    atOnce(this.world.wire.flushing());
     this.world.byzantine[agent] = behaviour;
     this.world.options.log?.turned(agent, behaviour);
     this.world.wire.refresh();

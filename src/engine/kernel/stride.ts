@@ -1,3 +1,4 @@
+import { LINKS_AT_ONCE } from './outbox.ts';
 import { atOnce, type Pausing } from '../contract/pausing.ts';
 import type { World } from './world.ts';
 
@@ -17,26 +18,42 @@ export function* stride(
 ): Pausing<boolean> {
   const last = world.handled + atMost;
   world.refusedFrom = last + world.options.atOnceAtMost;
-  if (!world.beginning.isOver && !(yield* world.beginning.goingOn(atMost))) return false;
+  if (!world.beginning.isOver && !(yield* seenThrough(world, world.beginning.goingOn(atMost)))) return false;
+  const { outbox } = world.wire;
   let askedAt = world.handled;
   for (;;) {
     const paused: { within?: Pausing; after?: boolean } = {};
     world.onPause = (rest) => {
       paused.within = rest;
     };
+    outbox.holdsFrom = world.handled + LINKS_AT_ONCE;
     const isThere = world.advance(until, last - world.handled, () => {
       // Half an event is not to be judged.
-      if (paused.within || stop()) return true;
+      if (paused.within || outbox.held.length > 0 || stop()) return true;
       if (!isLate || world.handled < askedAt + UNASKED) return false;
       askedAt = world.handled;
       paused.after = isLate();
       return paused.after;
     });
     world.onPause = atOnce;
-    if (paused.within) {
-      yield* paused.within;
+    outbox.holdsFrom = Infinity;
+    if (paused.within || outbox.held.length > 0) {
+      yield* paused.within ? seenThrough(world, paused.within) : world.wire.flushing();
       if (stop()) return true;
     } else if (!paused.after) return isThere;
+    yield;
+  }
+}
+
+/** Work that pauses, and after each step of it what that has left in the outbox. */
+function* seenThrough<T>(world: World, work: Pausing<T>): Pausing<T> {
+  const { outbox } = world.wire;
+  for (;;) {
+    outbox.holdsFrom = world.handled + LINKS_AT_ONCE;
+    const step = work.next();
+    outbox.holdsFrom = Infinity;
+    if (outbox.held.length > 0) yield* world.wire.flushing();
+    if (step.done) return step.value;
     yield;
   }
 }

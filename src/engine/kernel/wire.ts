@@ -5,7 +5,8 @@ import type { Choice } from '../contract/scenario.ts';
 import { Chance } from '../mathematics/chance.ts';
 import { SILENT } from '../contract/host.ts';
 import { LOST, MESSAGE, metaOf } from './events.ts';
-import { serialOf } from './serial.ts';
+import { Outbox, type Posted } from './outbox.ts';
+import { atOnce, type Pausing } from '../contract/pausing.ts';
 import { countSent } from './countSent.ts';
 import { delayOver, drawn, isLost } from './delay.ts';
 import type { Ground } from './ground.ts';
@@ -24,6 +25,7 @@ export class Wire {
   bytes = 0;
   /** Messages that each agent has sent. */
   readonly sentBy: Uint32Array;
+  readonly outbox: Outbox;
   /** When messages that waited for their sender's uplink left, by order; null where nobody watches. */
   leftAt: Map<number, number> | null = null;
   /** True while a message takes what the network draws for it and nothing else befalls it: the path that a million agents take. */
@@ -37,6 +39,7 @@ export class Wire {
   constructor(ground: Ground, network: Network, choice: Choice, isWatched: boolean) {
     this.ground = ground;
     this.sentBy = new Uint32Array(ground.n);
+    this.outbox = new Outbox(ground.queue);
     this.network = network;
     if (isWatched) this.leftAt = new Map();
     this.values = { ...choice } as unknown as Record<string, Value> & Common;
@@ -63,6 +66,7 @@ export class Wire {
   }
 
   set(key: string, value: Value): void {
+    atOnce(this.flushing());
     (this.values as Record<string, Value>)[key] = value;
     this.refresh();
   }
@@ -132,20 +136,38 @@ export class Wire {
     bytes: number,
     hops: number,
   ): void {
-    const { ground, network, values } = this;
-    const { queue, now } = ground;
-    const chance = this.chance.at(from);
-    const lost =
-      hops === 0 ||
-      (ground.links.touched && hops === 1 && ground.links.blocked(from, to)) ||
-      (values.loss > 0 && isLost(values.loss, chance, hops)) ||
-      (this.liars && ground.byzantine[from] === SILENT);
+    const { ground, values, outbox } = this;
+    const isCut = hops === 0 || (ground.links.touched && hops === 1 && ground.links.blocked(from, to));
     let departure = ground.now;
     if (values.bandwidth > 0) {
       this.busyUntil ??= new Float64Array(ground.n);
       departure = Math.max(ground.now, this.busyUntil[from]) + bytes / values.bandwidth;
       this.busyUntil[from] = departure;
     }
+    const { sequence } = ground.queue;
+    const message = { meta, from, to, value, payload, bytes, hops, isCut, departure, sequence };
+    if (outbox.held.length === 0 && (hops <= 1 || ground.handled <= outbox.holdsFrom))
+      return this.dispatch(message);
+    outbox.held.push(message);
+    // No message may overtake it on a short cut.
+    this.plain = false;
+  }
+
+  /** Queues what waits in the outbox. Must be through before values or liars change. */
+  *flushing(): Pausing {
+    if (this.outbox.held.length === 0) return;
+    yield* this.outbox.emptying((message) => this.dispatch(message));
+    this.refresh();
+  }
+
+  private dispatch({ meta, from, to, value, payload, bytes, hops, isCut, departure }: Posted): void {
+    const { ground, network, values } = this;
+    const { queue, now } = ground;
+    const chance = this.chance.at(from);
+    const lost =
+      isCut ||
+      (values.loss > 0 && isLost(values.loss, chance, hops)) ||
+      (this.liars && ground.byzantine[from] === SILENT);
     const arrival = departure + delayOver(ground, network, values, chance, from, to, hops);
     // Not quite `arrival`: it is rounded twice, and runs that were shared rest on that last bit.
     const end = lost ? now + (arrival - now) : arrival;
@@ -191,24 +213,6 @@ export class Wire {
     const { alive, outages, links } = this.ground;
     if (outages.down > 0 && alive[to] === 0) return false;
     return !links.touched || !links.blocked(from, to);
-  }
-
-  /** The hand's drop: turns a message in flight into a lost one. False if it is gone. */
-  drop(id: number): boolean {
-    const { queue } = this.ground;
-    const slot = this.find(id);
-    if (slot < 0) return false;
-    queue.alter(slot, queue.order(slot), (queue.meta(slot) & ~7) | LOST);
-    return true;
-  }
-
-  /** Slot of a message in flight by its serial number, or -1. */
-  find(id: number): number {
-    const { queue } = this.ground;
-    queue.unpack();
-    for (let slot = 0; slot < queue.top; slot++)
-      if ((queue.meta(slot) & 7) === MESSAGE && serialOf(queue, slot) === id) return slot;
-    return -1;
   }
 
   save(): SavedWire {

@@ -84,9 +84,6 @@ it('a message in a convoy can be dropped by hand', () => {
   const world = worldOf(crowd({ id: 'gossip', mode: 'pull' }));
   world.advance(0.1);
   expect(world.queue.convoys.size).toBeGreaterThan(0);
-  const slot = world.wire.find(1200);
-  expect(world.queue.convoys.size).toBe(0);
-  expect(slot).toBeGreaterThanOrEqual(0);
   world.addCommand({ time: 0.1, do: 'drop', message: 1200 });
   world.advance(0.9);
   expect(world.wire.dropped).toBe(1);
