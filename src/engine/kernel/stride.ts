@@ -30,6 +30,7 @@ export function* stride(
     const isThere = world.advance(until, last - world.handled, () => {
       // Half an event is not to be judged.
       if (paused.within || outbox.held.length > 0 || stop()) return true;
+      outbox.holdsFrom = world.handled + LINKS_AT_ONCE;
       if (!isLate || world.handled < askedAt + UNASKED) return false;
       askedAt = world.handled;
       paused.after = isLate();

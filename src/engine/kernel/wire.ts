@@ -138,17 +138,18 @@ export class Wire {
   ): void {
     const { ground, values, outbox } = this;
     const isCut = hops === 0 || (ground.links.touched && hops === 1 && ground.links.blocked(from, to));
+    const leaving = values.bandwidth > 0 ? bytes / values.bandwidth : 0;
     let departure = ground.now;
     if (values.bandwidth > 0) {
       this.busyUntil ??= new Float64Array(ground.n);
-      departure = Math.max(ground.now, this.busyUntil[from]) + bytes / values.bandwidth;
+      departure = Math.max(ground.now, this.busyUntil[from]) + leaving;
       this.busyUntil[from] = departure;
     }
     const { sequence } = ground.queue;
-    const message = { meta, from, to, value, payload, bytes, hops, isCut, departure, sequence };
-    if (outbox.held.length === 0 && (hops <= 1 || ground.handled <= outbox.holdsFrom))
-      return this.dispatch(message);
-    outbox.held.push(message);
+    const message = { meta, from, to, value, payload, bytes, hops, isCut, departure, leaving, sequence };
+    const isTooMuch = ground.handled > outbox.holdsFrom && (hops > 1 || payload !== undefined);
+    if (outbox.held.length === 0 && !isTooMuch) return this.dispatch(message);
+    outbox.hold(message);
     // No message may overtake it on a short cut.
     this.plain = false;
   }

@@ -11,16 +11,17 @@ export const emptyAgenda = (): Agenda => ({ times: [], orders: [], keys: [], ent
 /** Moment of the earliest entry in simulated seconds, or Infinity. */
 export const earliest = ({ times }: Agenda): number => (times.length === 0 ? Infinity : times[0]);
 
-/** Enters a key at a moment; true if it is now the earliest. */
-export function enter(agenda: Agenda, time: number, key: number): boolean {
-  let at = agenda.times.length;
-  // It is the last to be entered: of equal moments it passes none.
-  while (at > 0 && time < agenda.times[(at - 1) >> 1]) {
-    move(agenda, (at - 1) >> 1, at);
-    at = (at - 1) >> 1;
+/** Enters a key at a moment; true if it is now the earliest. An `order` is one that was set aside by raising `entered`. */
+export function enter(agenda: Agenda, time: number, key: number, order = agenda.entered++): boolean {
+  const { times, orders } = agenda;
+  let at = times.length;
+  for (let above = (at - 1) >> 1; at > 0; above = (at - 1) >> 1) {
+    if (!(time < times[above] || (time === times[above] && order < orders[above]))) break;
+    move(agenda, above, at);
+    at = above;
   }
-  agenda.times[at] = time;
-  agenda.orders[at] = agenda.entered++;
+  times[at] = time;
+  orders[at] = order;
   agenda.keys[at] = key;
   return at === 0;
 }

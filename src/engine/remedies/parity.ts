@@ -71,12 +71,22 @@ interface Piece {
   readonly bytes: number;
 }
 
+/** The parts of a letter that are to go later. Only the next stands among the alarms: one agent may send a thousand letters of 128 at once. */
+interface Train {
+  /** Null once its sender has crashed. */
+  piece: Piece | null;
+  next: number;
+  count: number;
+  since: number;
+  gapSeconds: number;
+}
+
 interface State {
   sent: number;
   /** What has come of each letter, by its number. */
   came: Map<number, { to: number; parts: number[] }>;
-  /** Parts that are to go later, by key. */
-  later: Map<number, { piece: Piece; part: number }>;
+  /** By the order of the first among the alarms; those of the others follow it. */
+  later: Map<number, Train>;
   alarms: Agenda;
   arrived: number;
   mended: number;
@@ -132,22 +142,24 @@ export const parity = defineRemedy<typeof params, State>({
   carry(state, host, { parts, spares, headerBytes, gapSeconds }, letter) {
     const bytes = Math.ceil(letter.bytes / parts) + headerBytes;
     const piece: Piece = Object.freeze({ number: state.sent++, needed: parts, letter, bytes });
-    for (let part = 0; part < parts + spares; part++) {
-      const seconds = part * gapSeconds;
-      if (seconds === 0) {
-        post(state, host, piece, part);
-        continue;
-      }
-      const key = state.alarms.entered;
-      state.later.set(key, { piece, part });
-      if (enter(state.alarms, host.now + seconds, key)) host.after(-1, ALARM, seconds);
-    }
+    const count = parts + spares;
+    for (let part = 0; part < (gapSeconds === 0 ? count : 1); part++) post(state, host, piece, part);
+    if (gapSeconds === 0) return;
+    const key = state.alarms.entered;
+    state.alarms.entered += count - 1;
+    state.later.set(key, { piece, next: 1, count, since: host.now, gapSeconds });
+    if (enter(state.alarms, host.now + gapSeconds, key, key)) host.after(-1, ALARM, gapSeconds);
   },
   wake(state, host) {
-    const key = takeDue(state.alarms, host, ALARM);
-    const one = state.later.get(key);
-    state.later.delete(key);
-    if (one !== undefined) post(state, host, one.piece, one.part);
+    const { alarms, later } = state;
+    const [key] = alarms.keys;
+    const train = later.get(key);
+    if (train === undefined) return;
+    const part = train.next++;
+    if (train.next < train.count) enter(alarms, train.since + train.next * train.gapSeconds, key, key + part);
+    else later.delete(key);
+    takeDue(alarms, host, ALARM);
+    if (train.piece !== null) post(state, host, train.piece, part);
   },
   receive(state, host, { code }, to, _from, _kind, part, payload) {
     const { number, needed, letter } = payload as Piece;
@@ -165,7 +177,7 @@ export const parity = defineRemedy<typeof params, State>({
 
   crash({ came, later }, _host, _values, agent) {
     for (const [number, { to }] of came) if (to === agent) came.delete(number);
-    for (const [key, { piece }] of later) if (piece.letter.from === agent) later.delete(key);
+    for (const train of later.values()) if (train.piece?.letter.from === agent) train.piece = null;
   },
 
   warnings(_host, _values, scenario) {

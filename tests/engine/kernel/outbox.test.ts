@@ -36,6 +36,11 @@ const rough = { id: 'exponential', loss: 0.001, duplication: 0.3, bandwidth: 100
 it.each<[string, object, (host: Host) => void]>([
   ['sets a timer by its backlog', rough, (host) => host.after(0, 1, host.backlogSeconds(0))],
   ['tells a neighbour', { id: 'exponential' }, (host) => host.sendAround(0, -1, 0, 0)],
+  [
+    'sends a letter in parts',
+    rough,
+    (host) => [0, 1, 2, 4, 0, 1].forEach((part) => host.route(0, 9, 0, part, 'letter', 33)),
+  ],
   ['changes the network', rough, (host) => host.setNetwork('loss', 0.5)],
   ['falls silent', rough, (host) => host.misbehave(0, SILENT)],
 ])('long ways drawn with pauses go as without, if the sender meanwhile %s', (_name, network, halfway) => {
