@@ -3,13 +3,14 @@ import type { Command } from './contract/command.ts';
 import type { Network } from './contract/network.ts';
 import type { Protocol } from './contract/protocol.ts';
 import type { Recording } from './contract/recording.ts';
-import { several } from './contract/scenario.ts';
+import { type Scenario, several } from './contract/scenario.ts';
 import type { Topology } from './contract/topology.ts';
-import { atOnce } from './contract/pausing.ts';
+import { atOnce, type Pausing, resultOf } from './contract/pausing.ts';
 import type { Part, Parts, Placed } from './kernel/parts.ts';
 import { Recorder } from './kernel/recorder.ts';
 import type { WorldOptions } from './kernel/running.ts';
 import { World } from './kernel/world.ts';
+import { Chance } from './mathematics/chance.ts';
 import { metrics } from './metrics/index.ts';
 import { completeScenario } from './scenario/parse.ts';
 
@@ -17,8 +18,12 @@ import { completeScenario } from './scenario/parse.ts';
 const LAYERS = ['protocol', 'environment', 'architecture', 'learner', 'population'] as const;
 
 /** The parts that a scenario names. Throws a RangeError that lists all that is wrong with it. */
-export function partsOf(written: unknown): Parts {
-  const scenario = completeScenario(written);
+export const partsOf = (written: unknown): Parts => atOnce(assembling(completeScenario(written)));
+
+/** The same with pauses, of a scenario that is complete: its graph may have millions of links. */
+export function* assembling(scenario: Scenario): Pausing<Parts> {
+  const topology = catalog.topology.get(scenario.topology.id) as Topology;
+  const chance = new Chance(scenario.seed, 'topology');
   const layers: Placed[] = [];
   for (const name of LAYERS) {
     const choice = scenario[name];
@@ -29,7 +34,7 @@ export function partsOf(written: unknown): Parts {
       layers.push({ path: `${name}.${i}`, part: catalog[name].get(choice.id) as Part, choice });
   return {
     scenario,
-    topology: catalog.topology.get(scenario.topology.id) as Topology,
+    graph: yield* resultOf(topology.build(scenario.agents, scenario.topology, chance)),
     network: catalog.network.get(scenario.network.id) as Network,
     layers,
     metrics,

@@ -5,9 +5,8 @@ import type { Recording } from '../engine/contract/recording.ts';
 import type { Pausing } from '../engine/contract/pausing.ts';
 import { describe } from '../engine/describe.ts';
 import { Recorder } from '../engine/kernel/recorder.ts';
-import type { World } from '../engine/kernel/world.ts';
-import { AT_ONCE_AT_MOST, HANDLED_AT_MOST, partsOf } from '../engine/open.ts';
-import { parseScenario, type Problem } from '../engine/scenario/parse.ts';
+import { assembling, AT_ONCE_AT_MOST, HANDLED_AT_MOST } from '../engine/open.ts';
+import { completeScenario, parseScenario, type Problem } from '../engine/scenario/parse.ts';
 import { patched } from '../lab/study/patched.ts';
 import { Slices } from '../lab/study/slices.ts';
 import type { ByPath } from '../lab/study/study.ts';
@@ -19,16 +18,22 @@ export interface RunThread {
   describe(): FamilyDescription[];
   /** What is wrong with a scenario; nothing if it can run. */
   problems(scenario: unknown, patch: ByPath): Problem[];
-  /** Begins a run, told apart by a number that the asker chooses. Rejects in words if it cannot be. */
+  /** Begins a run, told apart by a number that the asker chooses. */
   open(id: number, scenario: unknown, patch: ByPath, commands: readonly Command[], seconds?: number): void;
-  /** Goes on for about so long. Answers the recording once the run is through; before that how far it has come, 0 while it is built, up to 1. Rejects in words if it is too much. */
+  /** Goes on for about so long. Answers the recording once the run is through; before that how far it has come, 0 while it is built, up to 1. Rejects in words if it cannot be, or is too much. */
   advance(id: number, milliseconds: number): Recording | number;
   /** Gives a run up. */
   close(id: number): void;
 }
 
+interface Open {
+  work: Pausing<Recording>;
+  /** How far it has come, once it is built. */
+  share?: () => number;
+}
+
 const slices = new Slices();
-const runs = new Map<number, { world: World; work: Pausing<Recording>; seconds: number }>();
+const runs = new Map<number, Open>();
 
 /** The buffers of all columns: handed over and not copied. */
 const buffersOf = (value: unknown): ArrayBuffer[] => {
@@ -50,21 +55,26 @@ export const runThread: RunThread = {
     return parsed.ok ? [] : parsed.problems;
   },
   open(id, scenario, patch, commands, seconds) {
-    const recorder = new Recorder(partsOf(patched(scenario, patch)), commands, AT_ONCE_AT_MOST);
-    const work = recorder.record(seconds, HANDLED_AT_MOST, slices.isLate);
-    runs.set(id, { world: recorder.world, work, seconds: seconds ?? Infinity });
+    const run: Open = { work: recording() };
+    runs.set(id, run);
+    function* recording(): Pausing<Recording> {
+      const parts = yield* assembling(completeScenario(patched(scenario, patch)));
+      const recorder = new Recorder(parts, commands, AT_ONCE_AT_MOST);
+      const { world } = recorder;
+      run.share = () => Math.max(world.now / (seconds ?? Infinity), world.handled / HANDLED_AT_MOST);
+      return handOver(yield* recorder.record(seconds, HANDLED_AT_MOST, slices.isLate));
+    }
   },
   advance(id, milliseconds) {
     const run = runs.get(id);
     if (!run) throw new RangeError(`run ${id} is not open`);
-    const { world, work, seconds } = run;
     // Kept only if it goes on: one that is refused half way may hold a million messages.
     runs.delete(id);
     slices.begin(milliseconds);
-    const recording = slices.goOn(work);
-    if (recording) return handOver(recording);
+    const found = slices.goOn(run.work);
+    if (found) return found;
     runs.set(id, run);
-    return Math.min(1, Math.max(world.now / seconds, world.handled / HANDLED_AT_MOST));
+    return Math.min(1, run.share?.() ?? 0);
   },
   close: (id) => void runs.delete(id),
 };

@@ -13,6 +13,7 @@ import { maximumDegreeWeights } from './graphs/weights.ts';
 import { build } from './graphs.ts';
 import { meanOf, numberIn, replicate } from './summary.ts';
 import type { Case, Outcome, Translator } from './types.ts';
+import { atOnce } from '../../src/engine/contract/pausing.ts';
 
 type Scenario = Record<string, unknown>;
 const numbers = (value: unknown): number[] => (Array.isArray(value) ? value.map(Number) : [Number(value)]);
@@ -178,10 +179,12 @@ function spectralGap(name: string, n: number): Outcome {
   const next = (i: number) => (i < half ? (i + 1) % half : half + ((i + 1 - half) % (n - half)));
   const graph =
     name === 'disconnected'
-      ? fromEdges(
-          n,
-          Int32Array.from({ length: n }, (_, i) => i),
-          Int32Array.from({ length: n }, (_, i) => next(i)),
+      ? atOnce(
+          fromEdges(
+            n,
+            Int32Array.from({ length: n }, (_, i) => i),
+            Int32Array.from({ length: n }, (_, i) => next(i)),
+          ),
         )
       : build({ agents: n, topology: { id: name } } as Parameters<typeof build>[0], 1);
   return { value: 1 - secondLargestModulus(maximumDegreeWeights(graph)).value, reps: 1 };

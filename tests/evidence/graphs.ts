@@ -5,6 +5,7 @@ import type { Choice } from '../../src/engine/contract/scenario.ts';
 import type { Graph } from '../../src/engine/contract/graph.ts';
 import type { Topology } from '../../src/engine/contract/topology.ts';
 import { numberIn } from './summary.ts';
+import { atOnce } from '../../src/engine/contract/pausing.ts';
 
 /** A graph as scenarios of cases tell it, in ours. */
 export interface Told {
@@ -87,10 +88,8 @@ export function build({ agents, topology }: Told, seed: number): Graph {
     environment: { id: 'facts', limit: 1 },
   });
   const entry = catalog.topology.get(topology.id) as Topology;
-  return entry.build(
-    entry.size?.(agents, full.topology) ?? agents,
-    full.topology,
-    new Chance(seed, 'topology'),
+  return atOnce(
+    entry.build(entry.size?.(agents, full.topology) ?? agents, full.topology, new Chance(seed, 'topology')),
   );
 }
 

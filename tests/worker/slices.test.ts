@@ -16,6 +16,12 @@ const plain = {
   ...{ protocol: { id: 'flooding' }, environment: { id: 'facts', limit: 1 } },
 };
 const samples = { ...plain, environment: { id: 'dataset', source: 'line', samples: 200, features: 1 } };
+const regular = {
+  ...plain,
+  agents: 500,
+  topology: { id: 'random-regular', degree: 200 },
+  protocol: { id: 'gossip' },
+};
 const rounds = { ...plain, protocol: { id: 'linear-consensus' } };
 const beats = { ...plain, protocol: { id: 'heartbeat' } };
 const witnesses = {
@@ -56,6 +62,7 @@ const sends = () => vi.spyOn(Wire.prototype, 'send');
 
 it.each([
   ['a few samples of a world that is built', samples, () => vi.spyOn(Chance.prototype, 'normal'), 520],
+  ['a part of the draws of a graph', regular, () => vi.spyOn(Chance.prototype, 'below'), 8200],
   ['what one agent says in a round', rounds, sends, 39],
   ['a part of what one says to all', beats, sends, 16],
   ['what one witness says at the beginning', witnesses, sends, 2 * 39],

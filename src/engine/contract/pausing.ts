@@ -7,6 +7,14 @@ export type Pausing<T = void> = Generator<unknown, T, void>;
 /** In a loop of cheap turns, counted from 0: `if (isPauseDue(row, 1024)) yield;`. Few agents never pause, and pay nothing for it. */
 export const isPauseDue = (turn: number, every = 16): boolean => turn % every === every - 1;
 
+/** A loop of very cheap turns, `every` of them between two pauses. Within a generator it would itself be slower. */
+export function* inPieces(count: number, every: number, turns: (from: number, to: number) => void): Pausing {
+  for (let from = 0; from < count; from += every) {
+    if (from > 0) yield;
+    turns(from, Math.min(count, from + every));
+  }
+}
+
 /** Numbers that are filled between two pauses: it is fresh memory that takes the time. */
 const FILLED = 100_000;
 

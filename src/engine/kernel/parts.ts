@@ -1,6 +1,7 @@
 import type { Architecture } from '../contract/architecture.ts';
 import type { Environment } from '../contract/environment.ts';
 import type { Fault } from '../contract/fault.ts';
+import type { Graph } from '../contract/graph.ts';
 import type { Learner } from '../contract/learner.ts';
 import type { WorldMetric } from '../contract/metric.ts';
 import type { Network } from '../contract/network.ts';
@@ -8,7 +9,6 @@ import type { Population } from '../contract/population.ts';
 import type { Protocol } from '../contract/protocol.ts';
 import type { Remedy } from '../contract/remedy.ts';
 import type { Choice, Scenario } from '../contract/scenario.ts';
-import type { Topology } from '../contract/topology.ts';
 
 /** A module of any family: the kernel asks each for the steps it has, and never which it is. */
 export type Part = Protocol & Environment & Architecture & Learner & Population & Fault & Remedy;
@@ -25,7 +25,7 @@ export interface Placed {
 export interface Parts {
   /** With all defaults written out. */
   scenario: Scenario;
-  topology: Topology;
+  graph: Graph;
   network: Network;
   /** The protocol first, then in the order in which layers act. */
   layers: readonly Placed[];

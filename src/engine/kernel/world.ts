@@ -4,7 +4,6 @@ import { alike, type Traits } from '../contract/traits.ts';
 import { Beginning } from './beginning.ts';
 import type { Scenario } from '../contract/scenario.ts';
 import type { Graph } from '../contract/graph.ts';
-import { Chance } from '../mathematics/chance.ts';
 import type { Command } from '../contract/command.ts';
 import { act, cannot } from './deeds.ts';
 import { Digest } from './digest.ts';
@@ -41,7 +40,6 @@ export class World implements Running {
   readonly layers: Layer[] = [];
   readonly having: Having;
   readonly digest = new Digest();
-  readonly warnings: string[] = [];
   /** Simulated seconds. */
   now = 0;
   /** Events handled since the start, stale timers and samples not counted. */
@@ -72,14 +70,13 @@ export class World implements Running {
 
   constructor(parts: Parts, commands: readonly Command[] = [], options: WorldOptions = {}) {
     const { samples = false, digest = false, checks = true, log = null, atOnceAtMost = Infinity } = options;
-    const { scenario, topology, network, layers } = parts;
+    const { scenario, graph, network, layers } = parts;
     this.options = { samples, digest, checks, log, atOnceAtMost };
     this.parts = parts;
     this.scenario = scenario;
     this.seed = scenario.seed;
-    this.graph = topology.build(scenario.agents, scenario.topology, new Chance(this.seed, 'topology'));
+    this.graph = graph;
     this.n = this.graph.n;
-    this.warnings.push(...(this.graph.warnings ?? []));
     this.alive = new Uint8Array(this.n).fill(1);
     this.byzantine = new Uint8Array(this.n);
     this.links = new Links(this.graph);
@@ -98,6 +95,14 @@ export class World implements Running {
     this.beginning = new Beginning(this, commands);
   }
 
+  /** Found when they are asked for: some search the whole graph, and no run needs them. */
+  get warnings(): string[] {
+    const said = this.layers.flatMap(
+      ({ module, host, values }) => module.warnings?.(host, values, this.scenario) ?? [],
+    );
+    return [...(this.graph.warnings ?? []), ...said];
+  }
+
   get traits(): Traits {
     this.ownTraits ??= alike(this.n);
     return this.ownTraits;
@@ -111,7 +116,6 @@ export class World implements Running {
   private addLayer(placed: Placed): void {
     const layer = new Layer(this, this.layers.length, placed, (made) => hostFor(this, this.parts, made));
     this.layers.push(layer);
-    this.warnings.push(...(placed.part.warnings?.(layer.host, placed.choice, this.scenario) ?? []));
   }
 
   /**

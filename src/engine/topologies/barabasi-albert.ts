@@ -1,6 +1,7 @@
 import { integer } from '../contract/params.ts';
 import { EdgeList, refuseTooManyEdges, requireAgents } from './build/edges.ts';
 import type { Topology } from '../contract/topology.ts';
+import { isPauseDue } from '../contract/pausing.ts';
 
 const params = {
   links: integer({
@@ -22,7 +23,7 @@ export const barabasiAlbert: Topology<typeof params> = {
   source:
     'Barabási & Albert, Science 286 (1999) 509; Batagelj & Brandes, Phys. Rev. E 71 (2005) 036113, algorithm 5.',
   params,
-  build: (n, values, chance) => {
+  *build(n, values, chance) {
     requireAgents(n);
     const m = values.links;
     const clique = Math.min(n, m + 1);
@@ -42,6 +43,7 @@ export const barabasiAlbert: Topology<typeof params> = {
     }
     const chosenBy = new Int32Array(n).fill(-1);
     for (let newcomer = clique; newcomer < n; newcomer++) {
+      if (isPauseDue(newcomer, 256)) yield;
       // All m draws see the degrees before the newcomer came.
       const before = filled;
       for (let link = 0; link < m; link++) {
@@ -51,6 +53,6 @@ export const barabasiAlbert: Topology<typeof params> = {
         join(newcomer, to);
       }
     }
-    return edges.graph(n);
+    return yield* edges.graph(n);
   },
 };

@@ -8,6 +8,7 @@ import type { GivenGraph } from './read/given-graph.ts';
 import { karateClub } from './read/karate-club.ts';
 import { readNodeLink } from './read/node-link.ts';
 import type { Topology } from '../contract/topology.ts';
+import type { Pausing } from '../contract/pausing.ts';
 
 /** As many as a scenario may have. */
 const MOST_AGENTS = 1_000_000;
@@ -68,11 +69,11 @@ function faultOf(source: string): string | null {
 
 const messageOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));
 
-function built(read: GivenGraph, asked: number): Graph {
+function* built(read: GivenGraph, asked: number): Pausing<Graph> {
   const n = read.names.length;
   const sources = Int32Array.from(read.sources);
   const targets = Int32Array.from(read.targets);
-  const graph = fromEdges(n, sources, targets);
+  const graph = yield* fromEdges(n, sources, targets);
   let loops = 0;
   for (let e = 0; e < sources.length; e++) if (sources[e] === targets[e]) loops++;
   const repeats = sources.length - loops - edgeCount(graph);
@@ -84,5 +85,5 @@ function built(read: GivenGraph, asked: number): Graph {
   graph.names = read.names;
   if (read.positions) graph.positions = fitUnitSquare(Float32Array.from(read.positions));
   if (read.groups) graph.groups = Int32Array.from(read.groups);
-  return withWarnings(graph, said);
+  return yield* withWarnings(graph, said);
 }

@@ -5,6 +5,7 @@ import { visitRandomPairs } from './build/random-pairs.ts';
 import { withWarnings } from './build/warnings.ts';
 import { complete } from './complete.ts';
 import type { Topology } from '../contract/topology.ts';
+import { resultOf } from '../contract/pausing.ts';
 
 const params = {
   by: by('probability', 'Link probability', 'The p of G(n, p).'),
@@ -27,12 +28,12 @@ export const gnp: Topology<typeof params> = {
   source:
     'Gilbert, Annals of Mathematical Statistics 30 (1959) 1141; Batagelj & Brandes, Phys. Rev. E 71 (2005) 036113.',
   params,
-  build: (n, values, chance) => {
+  *build(n, values, chance) {
     requireAgents(n);
     const byDegree = values.by === 'mean-degree';
     const p = byDegree ? Math.min(1, values.meanDegree / Math.max(1, n - 1)) : values.probability;
     const said = byDegree ? degreeWarnings(n, values.meanDegree) : [];
-    if (p >= 1) return withWarnings(complete.build(n, {}, chance), said);
+    if (p >= 1) return yield* withWarnings(yield* resultOf(complete.build(n, {}, chance)), said);
     const expected = (p * n * (n - 1)) / 2;
     // Six standard deviations of head room: the draw itself is not cut off.
     refuseTooManyEdges(
@@ -40,7 +41,7 @@ export const gnp: Topology<typeof params> = {
       expected + 6 * Math.sqrt(expected),
     );
     const edges = new EdgeList(expected + 6 * Math.sqrt(expected) + 16);
-    visitRandomPairs(
+    yield* visitRandomPairs(
       n,
       p,
       chance,
@@ -48,6 +49,6 @@ export const gnp: Topology<typeof params> = {
       (row) => row,
       (a, b) => edges.push(a, b),
     );
-    return withWarnings(edges.graph(n), said);
+    return yield* withWarnings(yield* edges.graph(n), said);
   },
 };

@@ -14,10 +14,10 @@ export const grid: Topology<typeof params> = {
   words: 'lattice city streets',
   source: 'Kleinberg, Nature 406 (2000) 845, the lattice without long-range links.',
   params,
-  build: (n, values) => {
+  *build(n, values) {
     requireAgents(n);
     const columns = Math.min(n, values.columns || Math.ceil(Math.sqrt(n)));
-    const graph = lattice(n, columns, values.neighbourhood, false);
+    const graph = yield* lattice(n, columns, values.neighbourhood, false);
     graph.positions = inCells(n, columns);
     return graph;
   },

@@ -16,7 +16,7 @@ export const hypercube: Topology<typeof params> = {
   source: 'Harary, Hayes & Wu, Computers & Mathematics with Applications 15 (1988) 277.',
   params,
   size: (n) => 1 << dimensionOf(n),
-  build: (n) => {
+  *build(n) {
     requireAgents(n);
     const dimension = dimensionOf(n);
     const size = 1 << dimension;
@@ -24,10 +24,10 @@ export const hypercube: Topology<typeof params> = {
     for (let i = 0; i < size; i++) {
       for (let bit = 1; bit < size; bit *= 2) if ((i & bit) === 0) edges.push(i, i | bit);
     }
-    const graph = edges.graph(size);
+    const graph = yield* edges.graph(size);
     graph.positions = nestedSquares(size, dimension);
     const said = `A hypercube of dimension ${dimension} has ${agents(size)}, not ${n}.`;
-    return withWarnings(graph, size === n ? [] : [said]);
+    return yield* withWarnings(graph, size === n ? [] : [said]);
   },
 };
 

@@ -11,9 +11,9 @@ export const path: Topology<typeof params> = {
   summary: 'Agents stand in a line and pass things along it, as in a pipeline; the worst case for distance.',
   source: 'Bollobás, Modern Graph Theory (1998), section I.1.',
   params,
-  build: (n) => {
+  *build(n) {
     const edges = new EdgeList(n - 1);
     for (let i = 1; i < n; i++) edges.push(i - 1, i);
-    return { ...edges.graph(n), positions: inCells(n, n) };
+    return { ...(yield* edges.graph(n)), positions: inCells(n, n) };
   },
 };

@@ -4,6 +4,7 @@ import { EdgeList, refuseTooManyEdges, requireAgents } from './build/edges.ts';
 import { withWarnings } from './build/warnings.ts';
 import type { Graph } from '../contract/graph.ts';
 import type { Topology } from '../contract/topology.ts';
+import { isPauseDue, type Pausing } from '../contract/pausing.ts';
 
 const params = {
   by: by('radius', 'Radius', 'How far an agent reaches, as a share of the side of the square.'),
@@ -27,7 +28,7 @@ export const randomGeometric: Topology<typeof params> = {
   words: 'wireless wifi robots drones',
   source: 'Gilbert, J. SIAM 9 (1961) 533; Penrose, Random Geometric Graphs (2003).',
   params,
-  build: (n, values, chance) => {
+  *build(n, values, chance) {
     requireAgents(n);
     const byDegree = values.by === 'mean-degree';
     const said = byDegree ? degreeWarnings(n, values.meanDegree) : [];
@@ -36,9 +37,9 @@ export const randomGeometric: Topology<typeof params> = {
     refuseTooManyEdges(`topology.${byDegree ? 'meanDegree' : 'radius'}`, expected);
     const positions = new Float32Array(2 * n);
     for (let i = 0; i < positions.length; i++) positions[i] = chance.uniform();
-    const graph = near(n, positions, radius, expected);
+    const graph = yield* near(n, positions, radius, expected);
     graph.positions = positions;
-    return withWarnings(graph, said);
+    return yield* withWarnings(graph, said);
   },
 };
 
@@ -59,7 +60,7 @@ function radiusOf(share: number): number {
 }
 
 /** Joins agents within the radius: sorted into cells as wide as it, so that only neighbouring cells are searched. */
-function near(n: number, positions: Float32Array, radius: number, expected: number): Graph {
+function* near(n: number, positions: Float32Array, radius: number, expected: number): Pausing<Graph> {
   const side = Math.max(1, Math.min(Math.floor(1 / Math.max(radius, 1e-9)), Math.ceil(Math.sqrt(n))));
   const cellOf = (coordinate: number) => Math.min(side - 1, Math.floor(coordinate * side));
   const firsts = new Int32Array(side * side + 1);
@@ -74,6 +75,7 @@ function near(n: number, positions: Float32Array, radius: number, expected: numb
   for (let i = 0; i < n; i++) members[cursor[cells[i]]++] = i;
   const edges = new EdgeList(expected * 1.1 + 64);
   for (let a = 0; a < n; a++) {
+    if (isPauseDue(a, 64)) yield;
     const column = cells[a] % side;
     const row = (cells[a] - column) / side;
     for (let y = Math.max(0, row - 1); y <= Math.min(side - 1, row + 1); y++) {
@@ -89,5 +91,5 @@ function near(n: number, positions: Float32Array, radius: number, expected: numb
       }
     }
   }
-  return edges.graph(n);
+  return yield* edges.graph(n);
 }

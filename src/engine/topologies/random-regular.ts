@@ -23,22 +23,22 @@ export const randomRegular: Topology<typeof params> = {
   source: 'Steger & Wormald, Combinatorics, Probability and Computing 8 (1999) 377.',
   params,
   size: (n, values) => evenSize(n, values.degree),
-  build: (n, values, chance) => {
+  *build(n, values, chance) {
     requireAgents(n);
     const size = evenSize(n, values.degree);
     const degree = Math.min(values.degree, size - 1);
     refuseTooManyEdges('topology.degree', (size * degree) / 2);
     // Pairing fails often in dense graphs; there the graph of the missing links is drawn instead.
     const sparse = degree * 2 <= size - 1;
-    const graph = sparse
-      ? pairPoints(size, degree, chance).graph(size)
-      : complement(pairPoints(size, size - 1 - degree, chance).graph(size));
+    const edges = yield* pairPoints(size, sparse ? degree : size - 1 - degree, chance);
+    const drawn = yield* edges.graph(size);
+    const graph = sparse ? drawn : yield* complement(drawn);
     const said: string[] = [];
     if (size !== n)
       said.push(`${agents(n)} of degree ${degree} have an odd number of ends; one agent was added.`);
     if (degree < values.degree)
       said.push(`With ${agents(size)} the degree is at most ${degree}, not ${values.degree}.`);
-    return withWarnings(graph, said);
+    return yield* withWarnings(graph, said);
   },
 };
 

@@ -12,9 +12,9 @@ export const ring: Topology<typeof params> = {
   summary: 'Agents stand in a circle and talk to those next to them, so news takes long to come round.',
   source: 'Watts & Strogatz, Nature 393 (1998) 440, the regular ring of figure 1.',
   params,
-  build: (n, values) => {
-    const graph = ringEdges(n, reachOf(n, values.eachSide)).graph(n);
+  *build(n, values) {
+    const graph = yield* ringEdges(n, reachOf(n, values.eachSide)).graph(n);
     graph.positions = onCircle(n);
-    return withWarnings(graph, reachWarnings(n, values.eachSide));
+    return yield* withWarnings(graph, reachWarnings(n, values.eachSide));
   },
 };

@@ -13,11 +13,11 @@ export const star: Topology<typeof params> = {
   source:
     'Baran, On distributed communications networks, IEEE Trans. Communications Systems 12 (1964), figure 1a.',
   params,
-  build: (n) => {
+  *build(n) {
     const edges = new EdgeList(n - 1);
     for (let i = 1; i < n; i++) edges.push(0, i);
     const groups = new Int32Array(n).fill(1);
     groups[0] = 0;
-    return { ...edges.graph(n), positions: onCircle(n, 1), groups };
+    return { ...(yield* edges.graph(n)), positions: onCircle(n, 1), groups };
   },
 };

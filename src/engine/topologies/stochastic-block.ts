@@ -39,7 +39,7 @@ export const stochasticBlock: Topology<typeof params> = {
   words: 'villages communities social network',
   source: 'Holland, Laskey & Leinhardt, Social Networks 5 (1983) 109; equal blocks, two probabilities.',
   params,
-  build: (n, values, chance) => {
+  *build(n, values, chance) {
     requireAgents(n);
     const count = Math.min(values.clusters, n);
     const groups = Int32Array.from({ length: n }, (_, i) => Math.floor((i * count) / n));
@@ -54,12 +54,12 @@ export const stochasticBlock: Topology<typeof params> = {
     const edges = new EdgeList(expected + 6 * Math.sqrt(expected) + 16);
     const start = (row: number) => first[groups[row]];
     const visit = (a: number, b: number) => edges.push(a, b);
-    visitRandomPairs(n, inside, chance, start, (row) => row, visit);
-    visitRandomPairs(n, outside, chance, () => 0, start, visit);
-    const graph = edges.graph(n);
+    yield* visitRandomPairs(n, inside, chance, start, (row) => row, visit);
+    yield* visitRandomPairs(n, outside, chance, () => 0, start, visit);
+    const graph = yield* edges.graph(n);
     graph.groups = groups;
     graph.positions = inDiscs(groups, count);
-    return withWarnings(graph, said(n, values, count, inside, outside));
+    return yield* withWarnings(graph, said(n, values, count, inside, outside));
   },
 };
 

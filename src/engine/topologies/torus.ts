@@ -20,14 +20,14 @@ export const torus: Topology<typeof params> = {
     const { rows, columns } = rectangle(n, values);
     return rows * columns;
   },
-  build: (n, values) => {
+  *build(n, values) {
     requireAgents(n);
     const { rows, columns } = rectangle(n, values);
     const size = rows * columns;
-    const graph = lattice(size, columns, values.neighbourhood, true);
+    const graph = yield* lattice(size, columns, values.neighbourhood, true);
     graph.positions = inCells(size, columns);
     const adjusted = size === n ? [] : [`A torus of ${rows} by ${columns} has ${agents(size)}, not ${n}.`];
-    return withWarnings(graph, adjusted);
+    return yield* withWarnings(graph, adjusted);
   },
 };
 

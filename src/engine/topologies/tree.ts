@@ -21,9 +21,9 @@ export const tree: Topology<typeof params> = {
     'Each agent has one above it and several under it; no link is spare, so each one cut splits the whole.',
   source: 'Knuth, The Art of Computer Programming 1, section 2.3.4.5 (complete t-ary trees).',
   params,
-  build: (n, values) => {
+  *build(n, values) {
     requireAgents(n);
     const built = levels(n, values.children);
-    return placeLevels(built.edges.graph(n), built, values.children);
+    return placeLevels(yield* built.edges.graph(n), built, values.children);
   },
 };

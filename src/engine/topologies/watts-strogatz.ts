@@ -1,10 +1,11 @@
 import { number } from '../contract/params.ts';
 import { EdgeSet } from './build/edge-set.ts';
-import { requireAgents } from './build/edges.ts';
+import { EDGES_AT_ONCE, requireAgents } from './build/edges.ts';
 import { eachSide, reachOf, reachWarnings, ringEdges } from './build/neighbours.ts';
 import { onCircle } from './build/places.ts';
 import { withWarnings } from './build/warnings.ts';
 import type { Topology } from '../contract/topology.ts';
+import { isPauseDue } from '../contract/pausing.ts';
 
 const params = {
   eachSide: eachSide(3),
@@ -27,18 +28,20 @@ export const wattsStrogatz: Topology<typeof params> = {
   words: 'friends village six degrees',
   source: 'Watts & Strogatz, Nature 393 (1998) 440, figure 1; their k is twice the neighbours each side.',
   params,
-  build: (n, values, chance) => {
+  *build(n, values, chance) {
     requireAgents(n);
     const edges = ringEdges(n, reachOf(n, values.eachSide));
     const taken = new EdgeSet(edges.length);
     const degrees = new Int32Array(n);
     for (let e = 0; e < edges.length; e++) {
+      if (isPauseDue(e, EDGES_AT_ONCE)) yield;
       taken.add(edges.sources[e], edges.targets[e]);
       degrees[edges.sources[e]]++;
       degrees[edges.targets[e]]++;
     }
     // Lap by lap around the ring, the nearest neighbours first; one end stays, duplicates are forbidden.
     for (let e = 0; e < edges.length; e++) {
+      if (isPauseDue(e, EDGES_AT_ONCE)) yield;
       const agent = edges.sources[e];
       if (chance.uniform() >= values.rewired || degrees[agent] >= n - 1) continue;
       let to = chance.below(n);
@@ -49,8 +52,8 @@ export const wattsStrogatz: Topology<typeof params> = {
       degrees[to]++;
       edges.targets[e] = to;
     }
-    const graph = edges.graph(n);
+    const graph = yield* edges.graph(n);
     graph.positions = onCircle(n);
-    return withWarnings(graph, reachWarnings(n, values.eachSide));
+    return yield* withWarnings(graph, reachWarnings(n, values.eachSide));
   },
 };

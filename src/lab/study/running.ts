@@ -1,7 +1,8 @@
 import type { Pausing } from '../../engine/contract/pausing.ts';
 import { verdictOf } from '../../engine/kernel/outcome.ts';
-import { HANDLED_AT_MOST, partsOf } from '../../engine/open.ts';
-import type { Parts } from '../../engine/kernel/parts.ts';
+import { assembling, HANDLED_AT_MOST } from '../../engine/open.ts';
+import type { Scenario } from '../../engine/contract/scenario.ts';
+import { completeScenario } from '../../engine/scenario/parse.ts';
 import { stride } from '../../engine/kernel/stride.ts';
 import { World } from '../../engine/kernel/world.ts';
 import { Watch } from './level.ts';
@@ -14,22 +15,22 @@ const SECONDS_AT_MOST = 3600;
 /** Messages that arrive together are judged after so many at most. Counted and not timed, for the row depends on it. */
 const STRIDE = 1000;
 
-const known = new WeakMap<Study, Map<string, Parts>>();
+const known = new WeakMap<Study, Map<string, Scenario>>();
 
 /** What the worlds of a cell are made of: read once, and not for every seed. */
-function partsFor(study: Study, { design, values }: Run): Parts {
-  const parts = known.get(study) ?? new Map<string, Parts>();
-  known.set(study, parts);
+function scenarioFor(study: Study, { design, values }: Run): Scenario {
+  const scenarios = known.get(study) ?? new Map<string, Scenario>();
+  known.set(study, scenarios);
   const key = JSON.stringify([design, values]);
-  const found = parts.get(key) ?? partsOf(scenarioOf(study, { design, values }));
-  parts.set(key, found);
+  const found = scenarios.get(key) ?? completeScenario(scenarioOf(study, { design, values }));
+  scenarios.set(key, found);
   return found;
 }
 
 /** One run of a study, from building its world to its tidy row. */
 export function* running(study: Study, run: Run, isLate?: () => boolean): Pausing<Row> {
-  const parts = partsFor(study, run);
-  const world = new World({ ...parts, scenario: { ...parts.scenario, seed: run.seed } }, study.commands);
+  const scenario = { ...scenarioFor(study, run), seed: run.seed };
+  const world = new World(yield* assembling(scenario), study.commands);
   yield* world.beginning.building;
   const watch = study.reach ? new Watch(world, study.reach) : null;
   const end = study.seconds ?? SECONDS_AT_MOST;

@@ -4,12 +4,12 @@ import { degree, neighbour } from '../../../src/engine/contract/graph.ts';
 import type { Network } from '../../../src/engine/contract/network.ts';
 import { defaultsOf } from '../../../src/engine/contract/params.ts';
 import { defineProtocol } from '../../../src/engine/contract/protocol.ts';
-import type { Topology } from '../../../src/engine/contract/topology.ts';
 import type { Part } from '../../../src/engine/kernel/parts.ts';
 import { measures } from '../../../src/engine/kernel/outcome.ts';
 import { World } from '../../../src/engine/kernel/world.ts';
 import { constant } from '../../../src/engine/networks/constant.ts';
 import { ring } from '../../../src/engine/topologies/ring.ts';
+import { graphOf } from '../topologies/helpers.ts';
 
 /** Agent 0 tells its neighbours; whoever hears it for the first time tells its own. */
 const rumour = defineProtocol({
@@ -50,7 +50,7 @@ function worldOf(...layers: readonly [path: string, part: object][]): World {
   const topology = { id: 'ring', ...defaultsOf(ring.params) };
   return new World({
     scenario: { version: 1, seed: 1, agents: 6, topology, network, protocol: choice, environment: choice },
-    topology: ring as unknown as Topology,
+    graph: graphOf('ring', 6),
     network: constant as unknown as Network,
     layers: layers.map(([path, part]) => ({ path, part: part as Part, choice })),
     metrics: [],

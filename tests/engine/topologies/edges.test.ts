@@ -4,12 +4,13 @@ import { EdgeList, fromEdges } from '../../../src/engine/topologies/build/edges.
 import { EdgeSet } from '../../../src/engine/topologies/build/edge-set.ts';
 import { adjacent, edgeCount } from '../../../src/engine/contract/graph.ts';
 import { row } from './helpers.ts';
+import { atOnce } from '../../../src/engine/contract/pausing.ts';
 
 const pairs = fc.array(fc.tuple(fc.nat(9), fc.nat(9)), { maxLength: 60 });
 
 describe('fromEdges', () => {
   it('makes sorted rows, drops loops and counts a repeated edge once', () => {
-    const graph = fromEdges(4, Int32Array.of(3, 0, 1, 2, 3), Int32Array.of(0, 3, 3, 2, 2));
+    const graph = atOnce(fromEdges(4, Int32Array.of(3, 0, 1, 2, 3), Int32Array.of(0, 3, 3, 2, 2)));
     expect([0, 1, 2, 3].map((agent) => row(graph, agent))).toEqual([[3], [3], [3], [0, 1, 2]]);
     expect(edgeCount(graph)).toBe(3);
   });
@@ -19,7 +20,7 @@ describe('fromEdges', () => {
       fc.property(pairs, (given) => {
         const edges = new EdgeList(1);
         for (const [a, b] of given) edges.push(a, b);
-        const graph = edges.graph(10);
+        const graph = atOnce(edges.graph(10));
         for (let a = 0; a < 10; a++) {
           for (let b = 0; b < 10; b++) {
             const joined = a !== b && given.some(([x, y]) => (x === a && y === b) || (x === b && y === a));
@@ -31,12 +32,14 @@ describe('fromEdges', () => {
   });
 
   it('refuses an edge to nobody and a graph of nobody', () => {
-    expect(() => fromEdges(2, Int32Array.of(0), Int32Array.of(2))).toThrow(
+    expect(() => atOnce(fromEdges(2, Int32Array.of(0), Int32Array.of(2)))).toThrow(
       /edge 0 joins 0 and 2, expected agents/,
     );
-    expect(() => fromEdges(2, Int32Array.of(0), Int32Array.of(-1))).toThrow(/expected agents/);
-    expect(() => fromEdges(0, Int32Array.of(), Int32Array.of())).toThrow(/agents: came 0/);
-    expect(() => fromEdges(2, Int32Array.of(0, 1), Int32Array.of(1))).toThrow(/2 sources and 1 targets/);
+    expect(() => atOnce(fromEdges(2, Int32Array.of(0), Int32Array.of(-1)))).toThrow(/expected agents/);
+    expect(() => atOnce(fromEdges(0, Int32Array.of(), Int32Array.of()))).toThrow(/agents: came 0/);
+    expect(() => atOnce(fromEdges(2, Int32Array.of(0, 1), Int32Array.of(1)))).toThrow(
+      /2 sources and 1 targets/,
+    );
   });
 });
 

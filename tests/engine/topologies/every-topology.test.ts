@@ -7,6 +7,7 @@ import { topologies } from '../../../src/engine/topologies/index.ts';
 import { components } from '../../../src/engine/mathematics/graphs/components.ts';
 import type { Topology } from '../../../src/engine/contract/topology.ts';
 import { graphOf, topology } from './helpers.ts';
+import { atOnce } from '../../../src/engine/contract/pausing.ts';
 
 /** Any value that a parameter allows. */
 function valueOf(param: Param): fc.Arbitrary<Value> {
@@ -64,7 +65,7 @@ describe.each([...topologies.keys()])('%s', (id) => {
   it('is a simple graph of the size it says, whatever is asked', () => {
     fc.assert(
       fc.property(setting, ({ n, seed, values }) => {
-        const graph = entry.build(n, values, new Chance(seed, 'topology'));
+        const graph = atOnce(entry.build(n, values, new Chance(seed, 'topology')));
         expect(graph.n).toBe(entry.size ? entry.size(n, values) : n);
         expectSimple(graph);
         expectDressed(graph);
@@ -88,8 +89,8 @@ describe.each([...topologies.keys()])('%s', (id) => {
   it('is the same for the same chance', () => {
     fc.assert(
       fc.property(setting, ({ n, seed, values }) => {
-        const one = entry.build(n, values, new Chance(seed, 'topology'));
-        const other = entry.build(n, values, new Chance(seed, 'topology'));
+        const one = atOnce(entry.build(n, values, new Chance(seed, 'topology')));
+        const other = atOnce(entry.build(n, values, new Chance(seed, 'topology')));
         expect(other).toEqual(one);
       }),
       { numRuns: 20 },

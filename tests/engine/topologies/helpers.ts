@@ -4,6 +4,7 @@ import { Chance } from '../../../src/engine/mathematics/chance.ts';
 import type { Graph } from '../../../src/engine/contract/graph.ts';
 import { topologies } from '../../../src/engine/topologies/index.ts';
 import type { Topology } from '../../../src/engine/contract/topology.ts';
+import { atOnce } from '../../../src/engine/contract/pausing.ts';
 
 /** A topology by its id. */
 export function topology(id: string): Topology {
@@ -15,7 +16,7 @@ export function topology(id: string): Topology {
 /** A graph of n agents, parameters not given at their defaults. */
 export function graphOf(id: string, n: number, values: Record<string, Value> = {}, seed = 1): Graph {
   const entry = topology(id);
-  return entry.build(n, { ...defaultsOf(entry.params), ...values }, new Chance(seed, 'test'));
+  return atOnce(entry.build(n, { ...defaultsOf(entry.params), ...values }, new Chance(seed, 'test')));
 }
 
 /** The neighbours of an agent, as a plain list. */

@@ -6,6 +6,7 @@ import { fromEdges } from '../../../src/engine/topologies/build/edges.ts';
 import { components } from '../../../src/engine/mathematics/graphs/components.ts';
 import { criticalShare, foretoldCriticalShare, percolation, removalOrder, removeAgents } from './removal.ts';
 import { graphOf, row } from '../../engine/topologies/helpers.ts';
+import { atOnce } from '../../../src/engine/contract/pausing.ts';
 
 /** Sizes of the components after the first `removed` agents of an order have gone, by cutting them out. */
 function sizesAfter(graph: Graph, order: Int32Array, removed: number): number[] {
@@ -21,7 +22,9 @@ function sizesAfter(graph: Graph, order: Int32Array, removed: number): number[] 
       targets.push(kept.indexOf(other));
     }
   }
-  return [...components(fromEdges(kept.length, Int32Array.from(sources), Int32Array.from(targets))).sizes];
+  return [
+    ...components(atOnce(fromEdges(kept.length, Int32Array.from(sources), Int32Array.from(targets)))).sizes,
+  ];
 }
 
 describe('losing agents', () => {

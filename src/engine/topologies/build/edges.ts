@@ -1,32 +1,42 @@
 import type { Graph } from '../../contract/graph.ts';
+import { inPieces, type Pausing } from '../../contract/pausing.ts';
 
 /** Most edges a graph may have: beyond it the arrays alone would take half a gigabyte. */
 export const EDGE_LIMIT = 33_554_432;
+/** Between two pauses. */
+export const EDGES_AT_ONCE = 4096;
 
 /**
  * The simple undirected graph of n agents with the given edges: loops are dropped, an edge given twice counts once, and
  * rows come out sorted. Two counting sorts, O(n + edges). Throws where an end is not an agent.
  */
-export function fromEdges(n: number, sources: Int32Array, targets: Int32Array): Graph {
+export function* fromEdges(n: number, sources: Int32Array, targets: Int32Array): Pausing<Graph> {
   requireAgents(n);
-  const offsets = rowOffsets(n, sources, targets);
+  const offsets = yield* rowOffsets(n, sources, targets);
   const scattered = new Int32Array(offsets[n]);
   const cursor = offsets.slice(0, n);
-  for (let e = 0; e < sources.length; e++) {
-    const a = sources[e];
-    const b = targets[e];
-    if (a === b) continue;
-    scattered[cursor[a]++] = b;
-    scattered[cursor[b]++] = a;
-  }
+  yield* inPieces(sources.length, EDGES_AT_ONCE, (from, to) => {
+    for (let e = from; e < to; e++) {
+      const a = sources[e];
+      const b = targets[e];
+      if (a === b) continue;
+      scattered[cursor[a]++] = b;
+      scattered[cursor[b]++] = a;
+    }
+  });
   // The transpose of a symmetric relation is itself; reading rows in order of agents writes every row in order.
   cursor.set(offsets.subarray(0, n));
   const sorted = new Int32Array(scattered.length);
-  for (let agent = 0; agent < n; agent++) {
-    for (let k = offsets[agent]; k < offsets[agent + 1]; k++) sorted[cursor[scattered[k]]++] = agent;
-  }
-  return { n, offsets, targets: withoutRepeats(offsets, sorted), complete: false };
+  yield* inPieces(n, rowsAtOnce(n, sorted), (from, to) => {
+    for (let agent = from; agent < to; agent++) {
+      for (let k = offsets[agent]; k < offsets[agent + 1]; k++) sorted[cursor[scattered[k]]++] = agent;
+    }
+  });
+  return { n, offsets, targets: yield* withoutRepeats(offsets, sorted), complete: false };
 }
+
+const rowsAtOnce = (n: number, ends: Int32Array): number =>
+  Math.ceil((EDGES_AT_ONCE * n) / (n + ends.length));
 
 /** Edges gathered one by one before their graph is built. */
 export class EdgeList {
@@ -48,7 +58,7 @@ export class EdgeList {
   }
 
   /** The graph of n agents with these edges (see fromEdges). */
-  graph(n: number): Graph {
+  graph(n: number): Pausing<Graph> {
     return fromEdges(n, this.sources.subarray(0, this.length), this.targets.subarray(0, this.length));
   }
 
@@ -78,7 +88,7 @@ export function refuseTooManyEdges(field: string, edges: number): void {
   );
 }
 
-function rowOffsets(n: number, sources: Int32Array, targets: Int32Array): Int32Array {
+function* rowOffsets(n: number, sources: Int32Array, targets: Int32Array): Pausing<Int32Array> {
   if (sources.length !== targets.length) {
     throw new RangeError(
       `fromEdges: ${sources.length} sources and ${targets.length} targets, expected as many`,
@@ -86,34 +96,39 @@ function rowOffsets(n: number, sources: Int32Array, targets: Int32Array): Int32A
   }
   refuseTooManyEdges('agents', sources.length);
   const offsets = new Int32Array(n + 1);
-  for (let e = 0; e < sources.length; e++) {
-    const a = sources[e];
-    const b = targets[e];
-    if (a >>> 0 >= n || b >>> 0 >= n) {
-      throw new RangeError(`fromEdges: edge ${e} joins ${a} and ${b}, expected agents from 0 to ${n - 1}`);
+  yield* inPieces(sources.length, EDGES_AT_ONCE, (from, to) => {
+    for (let e = from; e < to; e++) {
+      const a = sources[e];
+      const b = targets[e];
+      if (a >>> 0 >= n || b >>> 0 >= n) {
+        throw new RangeError(`fromEdges: edge ${e} joins ${a} and ${b}, expected agents from 0 to ${n - 1}`);
+      }
+      if (a === b) continue;
+      offsets[a + 1]++;
+      offsets[b + 1]++;
     }
-    if (a === b) continue;
-    offsets[a + 1]++;
-    offsets[b + 1]++;
-  }
+  });
   for (let agent = 0; agent < n; agent++) offsets[agent + 1] += offsets[agent];
   return offsets;
 }
 
 /** Drops repeats from sorted rows, moving `offsets` with them. */
-function withoutRepeats(offsets: Int32Array, sorted: Int32Array): Int32Array {
+function* withoutRepeats(offsets: Int32Array, sorted: Int32Array): Pausing<Int32Array> {
   let write = 0;
   let read = 0;
-  for (let agent = 0; agent + 1 < offsets.length; agent++) {
-    const end = offsets[agent + 1];
-    let previous = -1;
-    offsets[agent] = write;
-    for (; read < end; read++) {
-      const target = sorted[read];
-      if (target !== previous) sorted[write++] = target;
-      previous = target;
+  const n = offsets.length - 1;
+  yield* inPieces(n, rowsAtOnce(n, sorted), (from, to) => {
+    for (let agent = from; agent < to; agent++) {
+      const end = offsets[agent + 1];
+      let previous = -1;
+      offsets[agent] = write;
+      for (; read < end; read++) {
+        const target = sorted[read];
+        if (target !== previous) sorted[write++] = target;
+        previous = target;
+      }
     }
-  }
-  offsets[offsets.length - 1] = write;
+  });
+  offsets[n] = write;
   return write === sorted.length ? sorted : sorted.slice(0, write);
 }

@@ -1,6 +1,7 @@
 import { choice, integer } from '../../contract/params.ts';
 import type { Graph } from '../../contract/graph.ts';
 import { EdgeList } from './edges.ts';
+import type { Pausing } from '../../contract/pausing.ts';
 
 /** The parameters of the topologies drawn on squared paper. */
 export const latticeParams = {
@@ -31,7 +32,12 @@ const STEPS = [
 ];
 
 /** n agents row by row, joined to their neighbours on paper; `wrapped` joins right to left and bottom to top. */
-export function lattice(n: number, columns: number, neighbourhood: string, wrapped: boolean): Graph {
+export function* lattice(
+  n: number,
+  columns: number,
+  neighbourhood: string,
+  wrapped: boolean,
+): Pausing<Graph> {
   const steps = neighbourhood === 'moore' ? STEPS : STEPS.slice(0, 2);
   const rows = Math.ceil(n / columns);
   const edges = new EdgeList(n * steps.length);
@@ -45,5 +51,5 @@ export function lattice(n: number, columns: number, neighbourhood: string, wrapp
       if (toX >= 0 && toX < columns && to < n) edges.push(i, to);
     }
   }
-  return edges.graph(n);
+  return yield* edges.graph(n);
 }

@@ -1,6 +1,7 @@
 import type { Chance } from '../../contract/chance.ts';
 import type { Graph } from '../../contract/graph.ts';
-import { EdgeList } from './edges.ts';
+import { EdgeList, EDGES_AT_ONCE } from './edges.ts';
+import { isPauseDue, type Pausing } from '../../contract/pausing.ts';
 
 /** Draws of unsuitable pairs in a row before the pairing is taken to be stuck. */
 const PATIENCE = 64;
@@ -14,10 +15,10 @@ const TABLE_UP_TO = 2000;
  * at random (Steger & Wormald 1999, algorithm 2). Where only unsuitable points are left, a drawn edge gives way: the
  * last two points join its ends instead. n × degree must be even and degree at most (n - 1) / 2.
  */
-export function pairPoints(n: number, degree: number, chance: Chance): EdgeList {
+export function* pairPoints(n: number, degree: number, chance: Chance): Pausing<EdgeList> {
   for (let start = 0; start < STARTS; start++) {
     const rows = new Rows(n, degree);
-    if (paired(rows, chance)) return rows.edges();
+    if (yield* paired(rows, chance)) return rows.edges();
   }
   throw new RangeError(
     `topology.degree: came ${degree}, for which no graph on ${n} agents was found; expected another degree`,
@@ -25,7 +26,7 @@ export function pairPoints(n: number, degree: number, chance: Chance): EdgeList 
 }
 
 /** All pairs that are not edges: O(n²), meant for graphs with most pairs joined. */
-export function complement(graph: Graph): Graph {
+export function* complement(graph: Graph): Pausing<Graph> {
   const { n, offsets, targets } = graph;
   const edges = new EdgeList((n * (n - 1)) / 2 - targets.length / 2);
   for (let a = 0; a < n; a++) {
@@ -35,7 +36,7 @@ export function complement(graph: Graph): Graph {
       if (k >= offsets[a + 1] || targets[k] !== b) edges.push(a, b);
     }
   }
-  return edges.graph(n);
+  return yield* edges.graph(n);
 }
 
 /** Neighbours found so far, a row of `degree` slots an agent. */
@@ -95,13 +96,14 @@ class Rows {
 }
 
 /** Pairs all points; false if stuck beyond repair. */
-function paired(rows: Rows, chance: Chance): boolean {
+function* paired(rows: Rows, chance: Chance): Pausing<boolean> {
   const { n, degree } = rows;
   const points = new Int32Array(n * degree);
   for (let point = 0; point < points.length; point++) points[point] = Math.floor(point / degree);
   let left = points.length;
   let misses = 0;
-  while (left > 0) {
+  for (let draw = 0; left > 0; draw++) {
+    if (isPauseDue(draw, EDGES_AT_ONCE)) yield;
     const i = chance.below(left);
     const j = chance.below(left);
     const a = points[i];

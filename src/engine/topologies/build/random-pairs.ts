@@ -1,19 +1,20 @@
 import type { Chance } from '../../contract/chance.ts';
 import { log, log1p } from '../../mathematics/index.ts';
+import { isPauseDue, type Pausing } from '../../contract/pausing.ts';
 
 /**
  * Visits each of a family of pairs with probability p, independently, in time proportional to the pairs visited: the
  * gaps between visited pairs are geometric (Batagelj & Brandes, Physical Review E 71 (2005) 036113, algorithm 1). The
  * pairs are (row, column) with start(row) <= column < end(row), for rows 0 to n - 1.
  */
-export function visitRandomPairs(
+export function* visitRandomPairs(
   n: number,
   p: number,
   chance: Chance,
   start: (row: number) => number,
   end: (row: number) => number,
   visit: (row: number, column: number) => void,
-): void {
+): Pausing {
   if (!(p > 0)) return;
   const scale = p < 1 ? 1 / log1p(-p) : 0;
   const gap = () => (scale === 0 ? 0 : Math.floor(log(1 - chance.uniform()) * scale));
@@ -25,6 +26,7 @@ export function visitRandomPairs(
       visit(row, column);
       column += 1 + gap();
     } else {
+      if (isPauseDue(row)) yield;
       row++;
       if (row < n) column = start(row) + (column - last);
     }

@@ -1,10 +1,11 @@
 import type { Graph } from '../../contract/graph.ts';
-import { components } from '../../mathematics/graphs/components.ts';
+import { findingComponents } from '../../mathematics/graphs/components.ts';
+import type { Pausing } from '../../contract/pausing.ts';
 
 /** The graph with plain sentences for the person: those given, and one if not everyone can reach everyone. */
-export function withWarnings(graph: Graph, said: readonly string[] = []): Graph {
+export function* withWarnings(graph: Graph, said: readonly string[] = []): Pausing<Graph> {
   const warnings = [...said];
-  const { count, sizes } = components(graph);
+  const { count, sizes } = yield* findingComponents(graph);
   if (count > 1) {
     let largest = 0;
     let alone = 0;
