@@ -6,7 +6,7 @@ import type { Pausing } from '../engine/contract/pausing.ts';
 import { describe } from '../engine/describe.ts';
 import { Recorder } from '../engine/kernel/recorder.ts';
 import { assembling, AT_ONCE_AT_MOST, HANDLED_AT_MOST } from '../engine/open.ts';
-import { completeScenario, parseScenario, type Problem } from '../engine/scenario/parse.ts';
+import { completing, parsing, type Problem } from '../engine/scenario/parse.ts';
 import { patched } from '../lab/study/patched.ts';
 import { Slices } from '../lab/study/slices.ts';
 import type { ByPath } from '../lab/study/study.ts';
@@ -16,18 +16,18 @@ export interface RunThread {
   /** Answers as soon as the engine is loaded. */
   greet(): void;
   describe(): FamilyDescription[];
-  /** What is wrong with a scenario; nothing if it can run. */
-  problems(scenario: unknown, patch: ByPath): Problem[];
+  /** Begins to look for what is wrong with a scenario. It goes on like a run, and ends in a list of problems: none if it can run. */
+  examine(id: number, scenario: unknown, patch: ByPath): void;
   /** Begins a run, told apart by a number that the asker chooses. */
   open(id: number, scenario: unknown, patch: ByPath, commands: readonly Command[], seconds?: number): void;
   /** Goes on for about so long. Answers the recording once the run is through; before that how far it has come, 0 while it is built, up to 1. Rejects in words if it cannot be, or is too much. */
-  advance(id: number, milliseconds: number): Recording | number;
+  advance(id: number, milliseconds: number): Recording | Problem[] | number;
   /** Gives a run up. */
   close(id: number): void;
 }
 
 interface Open {
-  work: Pausing<Recording>;
+  work: Pausing<Recording | Problem[]>;
   /** How far it has come, once it is built. */
   share?: () => number;
 }
@@ -47,18 +47,20 @@ function handOver(run: Recording): Recording {
   return transfer(run, buffersOf([...columns, run.committed, run.turned, run.places]));
 }
 
+function* problemsOf(scenario: unknown): Pausing<Problem[]> {
+  const parsed = yield* parsing(scenario);
+  return parsed.ok ? [] : parsed.problems;
+}
+
 export const runThread: RunThread = {
   greet: () => undefined,
   describe,
-  problems(scenario, patch) {
-    const parsed = parseScenario(patched(scenario, patch));
-    return parsed.ok ? [] : parsed.problems;
-  },
+  examine: (id, scenario, patch) => void runs.set(id, { work: problemsOf(patched(scenario, patch)) }),
   open(id, scenario, patch, commands, seconds) {
     const run: Open = { work: recording() };
     runs.set(id, run);
     function* recording(): Pausing<Recording> {
-      const parts = yield* assembling(completeScenario(patched(scenario, patch)));
+      const parts = yield* assembling(yield* completing(patched(scenario, patch)));
       const recorder = new Recorder(parts, commands, AT_ONCE_AT_MOST);
       const { world } = recorder;
       run.share = () => Math.max(world.now / (seconds ?? Infinity), world.handled / HANDLED_AT_MOST);

@@ -28,7 +28,7 @@ export interface Runs {
     watching?: Watching,
   ): Promise<Recording>;
   /** What keeps a scenario with other values at some paths from running. */
-  problems(scenario: Scenario, patch: ByPath): Promise<readonly Problem[]>;
+  problems(scenario: Scenario, patch: ByPath, watching?: Watching): Promise<readonly Problem[]>;
   /** What everything that can be chosen says of itself. */
   describe(): Promise<readonly FamilyDescription[]>;
 }
@@ -42,37 +42,40 @@ export function openRuns(start: () => Worker): Runs {
     if (wrapped === null || wrapped.isOver) wrapped = wrapThread<RunThread>(start());
     return wrapped;
   };
+  /** Has the thread begin something, and go on with it slice by slice. */
+  const through = <R>(
+    begin: (thread: Wrapped<RunThread>['thread'], id: number) => Promise<void>,
+    { signal, onProgress }: Watching = {},
+  ): Promise<R> => {
+    const run = async (): Promise<R> => {
+      const { thread, answer, end } = present();
+      const id = ++runs;
+      const work = async (): Promise<R> => {
+        await answer(thread.greet());
+        onProgress?.(0);
+        await answer(begin(thread, id));
+        for (;;) {
+          if (signal?.aborted) {
+            await answer(thread.close(id));
+            throw signal.reason;
+          }
+          const found = await answer<unknown>(thread.advance(id, SLICE_MS));
+          if (typeof found !== 'number') return found as R;
+          onProgress?.(found);
+        }
+      };
+      const working = work();
+      if (signal) endIfStuck(working, signal, end);
+      return working;
+    };
+    return twice(run, signal);
+  };
   return {
     wake: () => void present(),
-    async record(scenario, patch = {}, commands = [], seconds, { signal, onProgress } = {}) {
-      const run = async (): Promise<Recording> => {
-        const { thread, answer, end } = present();
-        const id = ++runs;
-        const work = async (): Promise<Recording> => {
-          await answer(thread.greet());
-          onProgress?.(0);
-          await answer(thread.open(id, scenario, patch, commands, seconds));
-          for (;;) {
-            if (signal?.aborted) {
-              await answer(thread.close(id));
-              throw signal.reason;
-            }
-            const found = await answer<Recording | number>(thread.advance(id, SLICE_MS));
-            if (typeof found !== 'number') return found;
-            onProgress?.(found);
-          }
-        };
-        const working = work();
-        if (signal) endIfStuck(working, signal, end);
-        return working;
-      };
-      return twice(run, signal);
-    },
-    problems: (scenario, patch) =>
-      twice(() => {
-        const { thread, answer } = present();
-        return answer(thread.problems(scenario, patch));
-      }),
+    record: (scenario, patch = {}, commands = [], seconds, watching) =>
+      through((thread, id) => thread.open(id, scenario, patch, commands, seconds), watching),
+    problems: (scenario, patch, watching) =>
+      through((thread, id) => thread.examine(id, scenario, patch), watching),
     describe: () =>
       twice(() => {
         const { thread, answer } = present();

@@ -57,7 +57,9 @@ export function openStudies(start: () => Worker, cores = navigator.hardwareConcu
       };
       const working = twice(work, signal);
       endIfStuck(working, signal, close);
-      await working;
+      await working.catch((error: unknown) => {
+        if (error !== signal.reason) throw error;
+      });
       return !signal.aborted;
     },
   };

@@ -1,8 +1,16 @@
 import { SLICE_MS } from '../../src/lab/study/slices.ts';
-import type { ByPath, Study } from '../../src/lab/study/study.ts';
+import type { ByPath, Plan, Study } from '../../src/lab/study/study.ts';
 import { Thread } from '../../src/lab/study/thread.ts';
 import { runThread } from '../../src/worker/runThread.ts';
 import type { Timed } from './kind.ts';
+
+/** Asks what is wrong with a scenario, as the page does when it opens a link or a file. */
+export async function examine(timed: Timed, scenario: unknown, patch: ByPath): Promise<void> {
+  await timed('asking for problems', () => runThread.examine(0, scenario, patch));
+  let found: unknown = 0;
+  while (typeof found === 'number')
+    found = await timed('looking for problems', () => runThread.advance(0, SLICE_MS));
+}
 
 /** Asks the thread of the watched runs as the page does: until the world is built, and then for so many slices at most. */
 export async function watch(
@@ -33,8 +41,10 @@ export async function measure(
   seed: number,
 ): Promise<void> {
   const thread = new Thread();
-  const { cells } = await timed('planning a study', () => thread.open(0, study));
-  const runs = cells
+  await timed('opening a study', () => thread.open(0, study));
+  let plan: Plan | null = null;
+  while (plan === null) plan = await timed('planning a study', () => thread.plan(0, SLICE_MS));
+  const runs = plan.cells
     .filter((cell) => cell.design === design)
     .slice(-1)
     .map((cell) => ({ ...cell, run: 0, seed }));

@@ -32,10 +32,11 @@ const rooms: Record<string, { may: string[]; typesOnly?: string[]; packages: str
 };
 
 /** The floors of the engine, and those that each may import from. Parts know the contract and never the kernel that runs them. */
-const part = ['contract', 'mathematics'];
+const part = ['contract', 'mathematics', 'reading'];
 const floors: Record<string, string[]> = {
   contract: [],
   mathematics: ['contract'],
+  reading: ['contract'],
   kernel: ['contract', 'mathematics'],
   tasks: part,
   topologies: part,

@@ -1,3 +1,5 @@
+import type { Pausing } from './pausing.ts';
+
 /**
  * Parameters as data beside the code that reads them: one declaration serves the slider, the share
  * link, the file, the command line, validation and the documentation.
@@ -47,7 +49,7 @@ export interface TextParam extends Common {
   maxLength: number;
   placeholder?: string;
   /** Returns what is wrong in words that say what was expected, or null if the text will do. */
-  check?: (text: string) => string | null;
+  check?: (text: string) => string | null | Pausing<string | null>;
 }
 
 /** A rectangular table of numbers, e.g. a payoff matrix; a vector is a table of one row. */

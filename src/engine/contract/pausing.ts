@@ -30,6 +30,15 @@ export function* filled<A extends Float64Array | Int32Array | Uint8Array>(
   return array;
 }
 
+/** Fills an array with the first numbers of another, where there may be millions. */
+export function* copied<A extends Float64Array | Int32Array>(
+  numbers: Float64Array | Int32Array,
+  into: A,
+): Pausing<A> {
+  yield* inPieces(into.length, FILLED, (from, to) => into.set(numbers.subarray(from, to), from));
+  return into;
+}
+
 /** Tells work that is yet to be done from a result, which is plain data. */
 export const isPausing = <T>(work: T | Pausing<T>): work is Pausing<T> =>
   typeof (work as Partial<Pausing<T>> | null | undefined)?.next === 'function';

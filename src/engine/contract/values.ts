@@ -1,4 +1,5 @@
-import type { Param, Params, Value } from './params.ts';
+import type { Param, Params, TextParam, Value } from './params.ts';
+import { atOnce, type Pausing, resultOf } from './pausing.ts';
 
 /** What is wrong with a value for a parameter, naming where, what came and what was expected; or null. */
 export function checkValue(param: Param, value: unknown, path: string): string | null {
@@ -16,16 +17,20 @@ export function checkValue(param: Param, value: unknown, path: string): string |
         : `${path}: ${show(value)}; expected one of ${param.options.map((option) => option.value).join(', ')}`;
     case 'toggle':
       return typeof value === 'boolean' ? null : `${path}: ${show(value)}; expected true or false`;
-    case 'text': {
-      if (typeof value !== 'string') return `${path}: ${show(value)}; expected text`;
-      if (value.length > param.maxLength)
-        return `${path}: ${value.length} characters; expected at most ${param.maxLength}`;
-      const problem = param.check?.(value) ?? null;
-      return problem === null ? null : `${path}: ${problem}`;
-    }
+    case 'text':
+      return atOnce(checkText(param, value, path));
     case 'table':
       return checkTable(param, value, path);
   }
+}
+
+/** The same of a text, with pauses: it may have megabytes. */
+export function* checkText(param: TextParam, value: unknown, path: string): Pausing<string | null> {
+  if (typeof value !== 'string') return `${path}: ${show(value)}; expected text`;
+  if (value.length > param.maxLength)
+    return `${path}: ${value.length} characters; expected at most ${param.maxLength}`;
+  const problem = yield* resultOf(param.check?.(value) ?? null);
+  return problem === null ? null : `${path}: ${problem}`;
 }
 
 function checkTable(param: Extract<Param, { kind: 'table' }>, value: unknown, path: string): string | null {

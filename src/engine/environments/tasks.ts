@@ -27,26 +27,31 @@ export const tasks = defineEnvironment<typeof params, State>({
   timers: ['arrival'],
   metrics,
 
-  init: (host, values) => ({
-    offered: 0,
-    owed: 0,
-    refused: 0,
-    answered: 0,
-    right: 0,
-    late: 0,
-    unnoticed: 0,
-    partialSum: 0,
-    turns: 0,
-    tokens: 0,
-    secondsSum: 0,
-    open: new Map(),
-    value: 0,
-    valueAnswered: 0,
-    abilities: abilitiesOf(host),
-    hopeless: 0,
-    hopelessBecause: '',
-    unfit: values.shape === 'given' ? unfit(givenTasks(values.given), abilitiesOf(host)) : '',
-  }),
+  *init(host, values) {
+    return {
+      offered: 0,
+      owed: 0,
+      refused: 0,
+      answered: 0,
+      right: 0,
+      late: 0,
+      unnoticed: 0,
+      partialSum: 0,
+      turns: 0,
+      tokens: 0,
+      secondsSum: 0,
+      open: new Map(),
+      value: 0,
+      valueAnswered: 0,
+      abilities: abilitiesOf(host),
+      hopeless: 0,
+      hopelessBecause: '',
+      unfit:
+        values.shape === 'given'
+          ? yield* unfit(yield* givenTasks.read(values.given, values), abilitiesOf(host))
+          : '',
+    };
+  },
 
   *begin(state, host, values) {
     if (state.unfit !== '') {

@@ -7,6 +7,7 @@ import { conclude } from './triage/diagnosis.ts';
 import { params } from './triage/params.ts';
 import { emptyState, type State } from './triage/state.ts';
 import { triageMetrics } from './triage/show.ts';
+import { givenCases } from './triage/cases.ts';
 
 /** Patients come by acuity, get worse while they wait, and are diagnosed by one or more clinicians. */
 export const triage = defineEnvironment<typeof params, State>({
@@ -35,7 +36,10 @@ export const triage = defineEnvironment<typeof params, State>({
   ],
   metrics: triageMetrics,
 
-  init: (host) => emptyState(host.n),
+  *init(host, values) {
+    if (values.cases.trim() !== '') yield* givenCases.read(values.cases, values);
+    return emptyState(host.n);
+  },
   begin: (_state, host, values) => nextArrival(host, values),
 
   wake(state, host, values, agent, timer) {

@@ -3,7 +3,8 @@ import { migrate } from './migrate.ts';
 import { type Choice, type Scenario, several, type SeveralFamily, single } from '../contract/scenario.ts';
 import type { Entry } from '../contract/entry.ts';
 import type { Params } from '../contract/params.ts';
-import { checkValue, fill, show } from '../contract/values.ts';
+import { checkText, checkValue, fill, show } from '../contract/values.ts';
+import { atOnce, type Pausing } from '../contract/pausing.ts';
 
 export interface Problem {
   /** Where, as a path such as "protocol.fanout". */
@@ -24,7 +25,10 @@ const SEVERAL_AT_MOST = 11;
  * Reads a scenario from JSON already parsed. Strict: an unknown key, entry or parameter, a value out of range and a missing family are
  * problems; absent parameters take their defaults. Never throws.
  */
-export function parseScenario(written: unknown): Parsed {
+export const parseScenario = (written: unknown): Parsed => atOnce(parsing(written));
+
+/** The same with pauses. */
+export function* parsing(written: unknown): Pausing<Parsed> {
   const json = migrate(written);
   const problems: Problem[] = [];
   const blame = (path: string, message: string) => problems.push({ path, message });
@@ -48,15 +52,19 @@ export function parseScenario(written: unknown): Parsed {
       if (required.has(name)) blame(name, `${name}: nothing; expected an object with an id`);
       continue;
     }
-    scenario[name] = parseChoice(name, name, given[name], blame);
+    scenario[name] = yield* parseChoice(name, name, given[name], blame);
   }
   for (const name of several) {
     const list = given[name];
     if (list === undefined) continue;
     if (!Array.isArray(list) || list.length > 10)
       blame(name, `${name}: ${show(list)}; expected a list of at most 10`);
-    // A place in a list may have been left out.
-    else scenario[name] = Array.from(list, (choice, i) => parseChoice(name, `${name}.${i}`, choice, blame));
+    else {
+      const choices = [];
+      for (const [i, choice] of list.entries())
+        choices.push(yield* parseChoice(name, `${name}.${i}`, choice, blame));
+      scenario[name] = choices;
+    }
   }
   const count = (name: SeveralFamily) => (scenario[name] as unknown[] | undefined)?.length ?? 0;
   if (count('faults') + count('remedies') > SEVERAL_AT_MOST)
@@ -69,12 +77,12 @@ export function parseScenario(written: unknown): Parsed {
     : { ok: true, scenario: scenario as unknown as Scenario };
 }
 
-function parseChoice(
+function* parseChoice(
   name: keyof typeof catalog,
   path: string,
   given: unknown,
   blame: (path: string, message: string) => void,
-): Choice | null {
+): Pausing<Choice | null> {
   if (typeof given !== 'object' || given === null || Array.isArray(given)) {
     blame(path, `${path}: ${show(given)}; expected an object with an id`);
     return null;
@@ -94,8 +102,9 @@ function parseChoice(
       );
       continue;
     }
-    const problem = checkValue(entry.params[key], value, `${path}.${key}`);
-    if (problem !== null) blame(`${path}.${key}`, problem);
+    const [param, at] = [entry.params[key], `${path}.${key}`];
+    const problem = param.kind === 'text' ? yield* checkText(param, value, at) : checkValue(param, value, at);
+    if (problem !== null) blame(at, problem);
   }
   return { id: entry.id, ...fill(entry.params, rest) };
 }
@@ -111,8 +120,11 @@ function renamed(params: Params, written: Readonly<Record<string, unknown>>): Re
 }
 
 /** The scenario with every default written out; throws a RangeError with all problems if there are any. */
-export function completeScenario(json: unknown): Scenario {
-  const parsed = parseScenario(json);
+export const completeScenario = (json: unknown): Scenario => atOnce(completing(json));
+
+/** The same with pauses. */
+export function* completing(json: unknown): Pausing<Scenario> {
+  const parsed = yield* parsing(json);
   if (parsed.ok) return parsed.scenario;
   throw new RangeError(parsed.problems.map((problem) => problem.message).join('\n'));
 }

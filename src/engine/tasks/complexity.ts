@@ -1,6 +1,7 @@
 import { log2 } from '../mathematics/index.ts';
 import { chanceOf } from './success.ts';
 import type { Step } from '../contract/task.ts';
+import { isPauseDue, type Pausing } from '../contract/pausing.ts';
 
 /** How complex tasks are, each part and the whole from 0 to 1. */
 export interface Complexity {
@@ -15,16 +16,19 @@ export interface Complexity {
 }
 
 /** Complexity of a task of these steps. `able`: mean skill by kind. */
-export function complexityOf(steps: readonly Step[], able: (skill: number) => number): Complexity {
+export function* complexityOf(steps: readonly Step[], able: (skill: number) => number): Pausing<Complexity> {
   const n = steps.length;
   const level = new Int32Array(n);
-  const before = steps.map(() => new Uint8Array(n));
+  const before: Uint8Array[] = [];
   let longest = 1;
   let ordered = 0;
   let open = 0;
-  steps.forEach((step, i) => {
+  for (const [i, step] of steps.entries()) {
+    if (isPauseDue(i, 32)) yield;
+    before.push(new Uint8Array(i));
     level[i] = 1;
-    for (const need of step.needs) {
+    for (const [k, need] of step.needs.entries()) {
+      if (isPauseDue(k, 32)) yield;
       level[i] = Math.max(level[i], level[need] + 1);
       before[i][need] = 1;
       for (let j = 0; j < need; j++) if (before[need][j]) before[i][j] = 1;
@@ -32,7 +36,7 @@ export function complexityOf(steps: readonly Step[], able: (skill: number) => nu
     longest = Math.max(longest, level[i]);
     for (let j = 0; j < i; j++) ordered += before[i][j];
     open += entropy(chanceOf(step, able(step.skill), 0)) / n;
-  });
+  }
   const depth = n < 2 ? 0 : (longest - 1) / (n - 1);
   const coupling = n < 2 ? 0 : (2 * ordered) / (n * (n - 1));
   return { depth, coupling, uncertainty: open, whole: (depth + coupling + open) / 3 };

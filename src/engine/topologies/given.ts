@@ -1,5 +1,5 @@
 import { text } from '../contract/params.ts';
-import { fromEdges } from './build/edges.ts';
+import { EDGES_AT_ONCE } from './build/edges.ts';
 import { fitUnitSquare } from './build/places.ts';
 import { agents, withWarnings } from './build/warnings.ts';
 import { edgeCount, type Graph } from '../contract/graph.ts';
@@ -8,10 +8,13 @@ import type { GivenGraph } from './read/given-graph.ts';
 import { karateClub } from './read/karate-club.ts';
 import { readNodeLink } from './read/node-link.ts';
 import type { Topology } from '../contract/topology.ts';
-import type { Pausing } from '../contract/pausing.ts';
+import { atOnce, inPieces, type Pausing } from '../contract/pausing.ts';
+import { Reader } from '../reading/reader.ts';
 
 /** As many as a scenario may have. */
 const MOST_AGENTS = 1_000_000;
+
+const graphs = new Reader(readGraph);
 
 const params = {
   graph: text({
@@ -20,7 +23,7 @@ const params = {
     default: karateClub,
     maxLength: 20_000_000,
     placeholder: '1 2\n2 3\n3 1',
-    check: faultOf,
+    check: (source) => graphs.check(source),
   }),
 };
 
@@ -34,14 +37,14 @@ export const given: Topology<typeof params> = {
   source:
     'Zachary, Journal of Anthropological Research 33 (1977) 452, for the example; node-link JSON as in NetworkX.',
   params,
-  size: (_n, values) => accepted(values.graph).names.length,
-  build: (n, values) => built(accepted(values.graph), n),
+  size: (_n, values) => atOnce(accepted(values.graph)).names.length,
+  build: (n, values) => built(values.graph, n),
 };
 
 /** Reads an edge list or node-link JSON; throws an error that says where, what came and what was expected. */
-export function readGraph(source: string): GivenGraph {
+export function* readGraph(source: string): Pausing<GivenGraph> {
   const json = /^[\uFEFF\s]*[{[]/.test(source);
-  const graph = json ? readNodeLink(source.replace(/^\uFEFF/, '')) : readEdgeList(source);
+  const graph = json ? yield* readNodeLink(source.replace(/^\uFEFF/, '')) : yield* readEdgeList(source);
   if (graph.names.length > MOST_AGENTS) {
     throw new Error(`${graph.names.length} agents came, expected at most ${MOST_AGENTS}`);
   }
@@ -49,41 +52,29 @@ export function readGraph(source: string): GivenGraph {
 }
 
 /** The graph in a text; throws an error that names the field too. */
-function accepted(source: string): GivenGraph {
-  try {
-    return readGraph(source);
-  } catch (error) {
-    throw new RangeError(`topology.graph: ${messageOf(error)}`, { cause: error });
-  }
+function* accepted(source: string): Pausing<GivenGraph> {
+  const fault = yield* graphs.check(source);
+  if (fault !== null) throw new RangeError(`topology.graph: ${fault}`);
+  return yield* graphs.read(source);
 }
 
-/** What is wrong with a text, in one sentence without a stop, or null. */
-function faultOf(source: string): string | null {
-  try {
-    readGraph(source);
-    return null;
-  } catch (error) {
-    return messageOf(error);
-  }
-}
-
-const messageOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));
-
-function* built(read: GivenGraph, asked: number): Pausing<Graph> {
+function* built(source: string, asked: number): Pausing<Graph> {
+  const read = yield* accepted(source);
   const n = read.names.length;
-  const sources = Int32Array.from(read.sources);
-  const targets = Int32Array.from(read.targets);
-  const graph = yield* fromEdges(n, sources, targets);
+  const { sources, targets, length } = read.edges;
+  const graph = yield* read.edges.graph(n);
   let loops = 0;
-  for (let e = 0; e < sources.length; e++) if (sources[e] === targets[e]) loops++;
-  const repeats = sources.length - loops - edgeCount(graph);
+  yield* inPieces(length, EDGES_AT_ONCE, (from, to) => {
+    for (let e = from; e < to; e++) if (sources[e] === targets[e]) loops++;
+  });
+  const repeats = length - loops - edgeCount(graph);
   const said = [...read.warnings];
   if (n !== asked) said.push(`The given graph has ${agents(n)}, not ${asked}.`);
   if (loops > 0) said.push(`${loops} ${loops === 1 ? 'link' : 'links'} from an agent to itself left out.`);
   if (repeats > 0)
     said.push(`${repeats} ${repeats === 1 ? 'link' : 'links'} given more than once counted once.`);
   graph.names = read.names;
-  if (read.positions) graph.positions = fitUnitSquare(Float32Array.from(read.positions));
-  if (read.groups) graph.groups = Int32Array.from(read.groups);
+  if (read.positions) graph.positions = fitUnitSquare(new Float32Array(read.positions));
+  if (read.groups) graph.groups = new Int32Array(read.groups);
   return yield* withWarnings(graph, said);
 }

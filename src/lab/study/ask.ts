@@ -21,22 +21,34 @@ let studies = 0;
 
 /**
  * Asks a study of some threads. Ends when all is measured or the signal is given. Rejects with words if the study cannot be run, and with what
- * `onRows` throws.
+ * `onRows` throws; with the signal's reason if that comes while a long plan is made.
  */
 export async function ask(study: Study, runners: readonly Runner[], asking: Asking = {}): Promise<Progress> {
   const { inHand = () => ({}), onPoint, onRows, signal, known } = asking;
   const id = ++studies;
-  const opened = runners.map((runner) => runner.open(id, study));
+  const opened = runners.map((runner, i) => runner.open(id, study).then(() => i));
   // Who has only just started need not be waited for; what one cannot open the others cannot either.
   for (const one of opened) one.catch(noop);
-  const plan = await Promise.race(opened);
-  const progress = known ?? new Progress(study, plan);
+  const close = () => Promise.all(runners.map((runner) => runner.close(id)));
+  const first = runners[await Promise.race(opened)];
+  let planned = known?.plan ?? null;
+  try {
+    while (planned === null) {
+      planned = await first.plan(id, SLICE_MS);
+      if (planned === null) signal?.throwIfAborted();
+    }
+  } catch (error) {
+    await close();
+    throw error;
+  }
+  const { cells } = planned;
+  const progress = known ?? new Progress(study, planned);
   const firstSeed = Number((study.scenario as { seed?: number }).seed);
   const tell = (cell: number): void => {
     const point = progress.pointOf(cell);
     if (point && !signal?.aborted) onPoint?.(point);
   };
-  if (known) plan.cells.forEach((_, cell) => tell(cell));
+  if (known) cells.forEach((_, cell) => tell(cell));
 
   let failed = false;
   const atWork = new Set<Promise<unknown>>();
@@ -52,7 +64,7 @@ export async function ask(study: Study, runners: readonly Runner[], asking: Aski
         await Promise.race(atWork);
         continue;
       }
-      const runs = task.seeds.map((nth) => runOf(plan.cells, task.cell, nth, firstSeed));
+      const runs = task.seeds.map((nth) => runOf(cells, task.cell, nth, firstSeed));
       const began = performance.now();
       const work = runner.work(id, runs, SLICE_MS);
       const settled = work.then(noop, noop);
@@ -75,7 +87,7 @@ export async function ask(study: Study, runners: readonly Runner[], asking: Aski
   try {
     await Promise.all(runners.map(workOn));
   } finally {
-    await Promise.all(runners.map((runner) => runner.close(id)));
+    await close();
   }
   return progress;
 }

@@ -6,13 +6,16 @@ type Json = Record<string, unknown>;
 
 const isObject = (value: unknown): value is Json => typeof value === 'object' && value !== null;
 
+/** Only what lies on the way to a change is copied: beside it there may be megabytes of text. */
+const copyOf = (json: Json): Json => (Array.isArray(json) ? (json.slice() as unknown as Json) : { ...json });
+
 /**
  * A copy of a scenario's JSON with values at their paths. An entry that takes another's place keeps the parameters that both have, so that
  * rivals share prices and budgets. Whether the result can run is for the parser to say.
  */
 export function patched(scenario: unknown, values: ByPath): Json {
   if (!isObject(scenario)) throw new RangeError(`scenario: ${show(scenario)}; expected an object`);
-  const copy = structuredClone(scenario);
+  const copy = copyOf(scenario);
   // Entries first: their parameters are set on the new ones.
   const paths = Object.keys(values).sort((a, b) => Number(b.endsWith('.id')) - Number(a.endsWith('.id')));
   for (const path of paths) {
@@ -21,7 +24,8 @@ export function patched(scenario: unknown, values: ByPath): Json {
     let at = copy;
     for (const [i, key] of keys.entries()) {
       // A place in a list that is not there yet: "faults.0.id".
-      if (!Object.hasOwn(at, key) || !isObject(at[key])) at[key] = /^\d+$/.test(keys[i + 1]) ? [] : {};
+      const there = Object.hasOwn(at, key) ? at[key] : undefined;
+      at[key] = isObject(there) ? copyOf(there) : /^\d+$/.test(keys[i + 1]) ? [] : {};
       at = at[key] as Json;
     }
     if (last === 'id' && at.id !== values[path]) dropForeign(at, keys[0], values[path]);

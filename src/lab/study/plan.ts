@@ -1,10 +1,11 @@
 import type { Value } from '../../engine/contract/params.ts';
 import { show } from '../../engine/contract/values.ts';
-import { parseScenario } from '../../engine/scenario/parse.ts';
+import { parsing } from '../../engine/scenario/parse.ts';
 import type { Scenario } from '../../engine/contract/scenario.ts';
 import { fullName, isMeasured, measuresOf } from './measures.ts';
 import { patched, valueAt } from './patched.ts';
 import { type ByPath, type Cell, namesFor, type Plan, type Study } from './study.ts';
+import { atOnce, type Pausing } from '../../engine/contract/pausing.ts';
 
 /** More cells than this are no study but a slip of the hand. */
 const CELLS_AT_MOST = 100_000;
@@ -14,7 +15,10 @@ const SEEDS_AT_MOST = 1_000_000;
  * Every design at every point, in the order of the varied values (the first path changes fastest). Throws a RangeError before anything
  * runs if a path, a value, a design or a measure is not what it should be.
  */
-export function plan(study: Study): Plan {
+export const plan = (study: Study): Plan => atOnce(planning(study));
+
+/** The same with pauses. */
+export function* planning(study: Study): Pausing<Plan> {
   checkShape(study);
   const cells = new Map<string, Cell>();
   const had = new Set<string>();
@@ -23,12 +27,13 @@ export function plan(study: Study): Plan {
   let shares = study.measure;
   for (const point of pointsOf(study))
     for (const [design, patch] of Object.entries(study.designs)) {
-      const values = heldBy(study, point, design, patch);
+      yield;
+      const values = yield* heldBy(study, point, design, patch);
       for (const path of Object.keys(values)) had.add(path);
       const cell = { design, values };
       const key = JSON.stringify(cell);
       if (cells.has(key)) continue;
-      const scenario = checked(study, design, { ...values, ...patch });
+      const scenario = yield* checked(study, design, { ...values, ...patch });
       const all = measuresOf(scenario);
       const names = [...all.keys()];
       if (study.reach) fullName(study.reach.measure, names);
@@ -46,7 +51,8 @@ export function plan(study: Study): Plan {
     }
   for (const [name, all] of missing) if (!measured.has(name)) fullName(name, all);
   for (const path of Object.keys(study.vary))
-    if (!had.has(path)) throw new RangeError(`vary.${path}: no design has it; ${expectedAt(study, path)}`);
+    if (!had.has(path))
+      throw new RangeError(`vary.${path}: no design has it; ${yield* expectedAt(study, path)}`);
   return { cells: [...cells.values()], shares };
 }
 
@@ -113,9 +119,9 @@ function pointsOf({ vary, points: others = [] }: Study): ByPath[] {
 }
 
 /** A point as a design sees it: with its own values where it sets them, without the paths that it does not have. */
-function heldBy(study: Study, point: ByPath, design: string, patch: ByPath): ByPath {
+function* heldBy(study: Study, point: ByPath, design: string, patch: ByPath): Pausing<ByPath> {
   const entries = Object.fromEntries(Object.entries(point).filter(([path]) => path.endsWith('.id')));
-  const scenario = checked(study, design, { ...entries, ...patch });
+  const scenario = yield* checked(study, design, { ...entries, ...patch });
   return Object.fromEntries(
     Object.entries(point)
       .filter(([path]) => valueAt(scenario, path) !== undefined)
@@ -124,8 +130,8 @@ function heldBy(study: Study, point: ByPath, design: string, patch: ByPath): ByP
 }
 
 /** The complete scenario, or a RangeError that says which part of the study is to blame. */
-function checked(study: Study, design: string, values: ByPath): Scenario {
-  const parsed = parseScenario(patched(study.scenario, values));
+function* checked(study: Study, design: string, values: ByPath): Pausing<Scenario> {
+  const parsed = yield* parsing(patched(study.scenario, values));
   if (parsed.ok) return parsed.scenario;
   const words = parsed.problems.map(({ path, message }) => {
     const meant = (one: string): boolean => one === path || one.startsWith(`${path}.`);
@@ -135,9 +141,9 @@ function checked(study: Study, design: string, values: ByPath): Scenario {
   throw new RangeError(words.join('\n'));
 }
 
-function expectedAt({ scenario, designs }: Study, path: string): string {
+function* expectedAt({ scenario, designs }: Study, path: string): Pausing<string> {
   const [patch] = Object.values(designs);
-  const parsed = parseScenario(patched(scenario, patch));
+  const parsed = yield* parsing(patched(scenario, patch));
   const complete = parsed.ok ? parsed.scenario : {};
   const owner = path.slice(0, Math.max(0, path.lastIndexOf('.')));
   const there = owner === '' ? undefined : valueAt(complete, owner);

@@ -2,7 +2,7 @@ import type { Pausing } from '../../engine/contract/pausing.ts';
 import { verdictOf } from '../../engine/kernel/outcome.ts';
 import { assembling, HANDLED_AT_MOST } from '../../engine/open.ts';
 import type { Scenario } from '../../engine/contract/scenario.ts';
-import { completeScenario } from '../../engine/scenario/parse.ts';
+import { completing } from '../../engine/scenario/parse.ts';
 import { stride } from '../../engine/kernel/stride.ts';
 import { World } from '../../engine/kernel/world.ts';
 import { Watch } from './level.ts';
@@ -18,18 +18,18 @@ const STRIDE = 1000;
 const known = new WeakMap<Study, Map<string, Scenario>>();
 
 /** What the worlds of a cell are made of: read once, and not for every seed. */
-function scenarioFor(study: Study, { design, values }: Run): Scenario {
+function* scenarioFor(study: Study, { design, values }: Run): Pausing<Scenario> {
   const scenarios = known.get(study) ?? new Map<string, Scenario>();
   known.set(study, scenarios);
   const key = JSON.stringify([design, values]);
-  const found = scenarios.get(key) ?? completeScenario(scenarioOf(study, { design, values }));
+  const found = scenarios.get(key) ?? (yield* completing(scenarioOf(study, { design, values })));
   scenarios.set(key, found);
   return found;
 }
 
 /** One run of a study, from building its world to its tidy row. */
 export function* running(study: Study, run: Run, isLate?: () => boolean): Pausing<Row> {
-  const scenario = { ...scenarioFor(study, run), seed: run.seed };
+  const scenario = { ...(yield* scenarioFor(study, run)), seed: run.seed };
   const world = new World(yield* assembling(scenario), study.commands);
   yield* world.beginning.building;
   const watch = study.reach ? new Watch(world, study.reach) : null;

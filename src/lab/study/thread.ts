@@ -1,13 +1,14 @@
 import type { Pausing } from '../../engine/contract/pausing.ts';
-import { plan } from './plan.ts';
+import { planning } from './plan.ts';
 import { running } from './running.ts';
 import { Slices } from './slices.ts';
 import type { Plan, Row, Run, Study } from './study.ts';
 
 /** What a study asks of a thread, wherever that runs. Studies are told apart by a number that the asker chooses. */
 export interface Runner {
-  /** Checks a study and answers its plan; rejects with words that name the field. */
-  open(id: number, study: Study): Promise<Plan>;
+  open(id: number, study: Study): Promise<void>;
+  /** Checks it for about so long. Answers its plan, or null if it has to go on; rejects with words that name the field. */
+  plan(id: number, milliseconds: number): Promise<Plan | null>;
   /** Works through runs for about so long. Answers the rows that are ready, in their order; a run in hand is gone on with at the next call. */
   work(id: number, runs: readonly Run[], milliseconds: number): Promise<Row[]>;
   /** The study is over, or given up: what was in hand is let go. */
@@ -16,6 +17,7 @@ export interface Runner {
 
 interface Open {
   study: Study;
+  planning: Pausing<Plan>;
   inHand: { run: number; work: Pausing<Row> } | null;
 }
 
@@ -24,15 +26,17 @@ export class Thread implements Runner {
   private readonly studies = new Map<number, Open>();
   private readonly slices = new Slices();
 
-  async open(id: number, study: Study): Promise<Plan> {
-    const planned = plan(study);
-    this.studies.set(id, { study, inHand: null });
-    return planned;
+  async open(id: number, study: Study): Promise<void> {
+    this.studies.set(id, { study, planning: planning(study), inHand: null });
+  }
+
+  async plan(id: number, milliseconds: number): Promise<Plan | null> {
+    this.slices.begin(milliseconds);
+    return this.slices.goOn(this.opened(id).planning);
   }
 
   async work(id: number, runs: readonly Run[], milliseconds: number): Promise<Row[]> {
-    const open = this.studies.get(id);
-    if (!open) throw new RangeError(`study ${id} is not open`);
+    const open = this.opened(id);
     const { slices } = this;
     slices.begin(milliseconds);
     const rows: Row[] = [];
@@ -49,5 +53,11 @@ export class Thread implements Runner {
 
   async close(id: number): Promise<void> {
     this.studies.delete(id);
+  }
+
+  private opened(id: number): Open {
+    const open = this.studies.get(id);
+    if (!open) throw new RangeError(`study ${id} is not open`);
+    return open;
   }
 }

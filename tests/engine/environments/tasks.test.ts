@@ -7,6 +7,7 @@ import { shapes } from '../../../src/engine/tasks/shapes/index.ts';
 import { buildersOf, criticalPath } from '../../evidence/theory/taskGraph.ts';
 import type { Step } from '../../../src/engine/contract/task.ts';
 import { ended, world } from '../../helpers/teams.ts';
+import { atOnce } from '../../../src/engine/contract/pausing.ts';
 
 /** What a run of one agent measures under one dial of the tasks. */
 const under = (environment: object, extra: object = {}) =>
@@ -109,7 +110,8 @@ describe('complexity', () => {
     tools: 1,
     evidence: 1,
   });
-  const of = (needs: readonly (readonly number[])[]): Complexity => complexityOf(needs.map(step), () => 0.5);
+  const of = (needs: readonly (readonly number[])[]): Complexity =>
+    atOnce(complexityOf(needs.map(step), () => 0.5));
 
   it('runs from steps apart to one chain', () => {
     expect(of([[], [], [], []])).toMatchObject({ depth: 0, coupling: 0 });

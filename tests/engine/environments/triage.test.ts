@@ -2,9 +2,10 @@ import { measures } from '../../../src/engine/kernel/outcome.ts';
 import { openWorld } from '../../../src/engine/open.ts';
 import { describe, expect, it } from 'vitest';
 import { priorityWaits } from '../../evidence/theory/priorityWaits.ts';
-import { casesFault, logOdds, readCases } from '../../../src/engine/environments/triage/cases.ts';
+import { givenCases, logOdds } from '../../../src/engine/environments/triage/cases.ts';
 import type { State } from '../../../src/engine/environments/triage/state.ts';
 import type { Scenario } from '../../../src/engine/contract/scenario.ts';
+import { atOnce } from '../../../src/engine/contract/pausing.ts';
 
 type Values = Scenario['environment'];
 
@@ -118,7 +119,7 @@ describe('real patients', () => {
   ].join('\n');
 
   it('are told apart by the feature that tells, not by the other', () => {
-    const cases = readCases(text);
+    const cases = atOnce(givenCases.read(text));
     const [sick] = cases.sick;
     expect(cases.sick).toHaveLength(4);
     expect(logOdds(cases, 0, 0, 2) > 0).toBe(sick === 1);
@@ -135,7 +136,7 @@ describe('real patients', () => {
     ['a word for a number', text.replace('9,1,0', '9,one,0'), /line 2: field 2: one; expected a number/],
     ['no head', '', /line 1/],
   ])('are refused from %s with line and field', (_name, broken, message) => {
-    expect(casesFault(broken)).toMatch(message);
+    expect(atOnce(givenCases.check(broken))).toMatch(message);
   });
 });
 

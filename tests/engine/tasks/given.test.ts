@@ -3,13 +3,14 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { verdictOf } from '../../../src/engine/kernel/outcome.ts';
 import { parseScenario } from '../../../src/engine/scenario/parse.ts';
-import { readTaskList } from '../../../src/engine/tasks/read/taskList.ts';
+import { readTaskList, type WrittenTask } from '../../../src/engine/tasks/read/taskList.ts';
+import { atOnce } from '../../../src/engine/contract/pausing.ts';
 
 const list = (...steps: unknown[]) => JSON.stringify({ tasks: [{ name: 'soup', steps }] });
 
 describe('tasks written in a file', () => {
   it('are put in an order in which each step comes after what it needs', () => {
-    const [{ steps }] = readTaskList(list({ needs: [2] }, {}, { needs: [1], work: 3 }));
+    const [{ steps }] = atOnce(readTaskList(list({ needs: [2] }, {}, { needs: [1], work: 3 })));
     expect(steps.map(({ needs, work }) => [...needs, work])).toEqual([[1], [0, 3], [1, 1]]);
   });
   it.each([
@@ -23,7 +24,7 @@ describe('tasks written in a file', () => {
     ['{"tasks": []}', '0 tasks; expected 1'],
     ['{"tasks": [{"steps": []}]}', 'tasks[0].steps: 0 steps; expected 1'],
   ])('%s is refused with its place', (text, message) => {
-    expect(() => readTaskList(text)).toThrow(message);
+    expect(() => atOnce(readTaskList(text))).toThrow(message);
   });
   it('are read or refused in words, whatever the steps need', () => {
     const step = fc.record({
@@ -32,9 +33,9 @@ describe('tasks written in a file', () => {
     });
     fc.assert(
       fc.property(fc.array(step, { maxLength: 6 }), (steps) => {
-        let tasks: ReturnType<typeof readTaskList> = [];
+        let tasks: WrittenTask[] = [];
         try {
-          tasks = readTaskList(list(...steps));
+          tasks = atOnce(readTaskList(list(...steps)));
         } catch (error) {
           expect(error).toBeInstanceOf(RangeError);
         }

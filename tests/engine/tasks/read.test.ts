@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { Chance } from '../../../src/engine/mathematics/chance.ts';
 import { type DispatchRule, dispatchShop, shopBound } from '../../../src/engine/tasks/jobShop.ts';
 import { type JobShop, readJobShop } from '../../../src/engine/tasks/read/jobShop.ts';
+import { atOnce } from '../../../src/engine/contract/pausing.ts';
 
 const small = ['# two jobs that cross', '2 2', '0 3  1 2', '1 4  0 1', ''].join('\n');
 const rules: DispatchRule[] = ['first', 'shortest', 'most-work-left'];
@@ -16,7 +17,7 @@ function randomShop(chance: Chance): JobShop {
 
 describe('a job shop', () => {
   it('is read with its comments, and done in its known optimum', () => {
-    const shop = readJobShop(small);
+    const shop = atOnce(readJobShop(small));
     expect(shop.jobs[1][0]).toEqual({ machine: 1, duration: 4 });
     // Machine 1 is busy until 4 with the second job and then takes the first job's last operation.
     expect(shopBound(shop)).toBe(6);
@@ -51,6 +52,6 @@ describe('a job shop', () => {
     ['1 2\n0 3 5 2', 'line 2: machine of operation 2: 5'],
     ['1 2\n0 -3 1 2', 'line 2: duration of operation 1: -3'],
   ])('that is broken is refused by line and field', (text, words) => {
-    expect(() => readJobShop(text)).toThrow(words);
+    expect(() => atOnce(readJobShop(text))).toThrow(words);
   });
 });

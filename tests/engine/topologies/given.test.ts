@@ -2,13 +2,13 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { edgeCount } from '../../../src/engine/contract/graph.ts';
 import { readGraph } from '../../../src/engine/topologies/given.ts';
-import { jsonFault } from '../../../src/engine/topologies/read/json-fault.ts';
 import { edgesOf, graphOf, topology } from './helpers.ts';
+import { atOnce } from '../../../src/engine/contract/pausing.ts';
 
 const given = (text: string) => graphOf('given', 3, { graph: text });
 const check = (text: string): string | null => {
   const param = topology('given').params.graph;
-  return param.kind === 'text' ? (param.check?.(text) ?? null) : 'not a text';
+  return param.kind === 'text' ? atOnce(param.check?.(text) ?? null) : 'not a text';
 };
 
 describe('an edge list', () => {
@@ -22,6 +22,9 @@ describe('an edge list', () => {
   it('puts whole numbers in their order and keeps other names as they come', () => {
     expect(given('10 9\n9 2').names).toEqual(['2', '9', '10']);
     expect(edgesOf(given('10 9\n9 2'))).toEqual(['0-1', '1-2']);
+    expect(given('999999999999999 1024\n07 1023\n7 1048576').names?.join(' ')).toBe(
+      '07 7 1023 1024 1048576 999999999999999',
+    );
     expect(given('b a\na 1').names).toEqual(['b', 'a', '1']);
   });
 
@@ -106,36 +109,6 @@ describe('node-link JSON', () => {
   });
 });
 
-describe('jsonFault', () => {
-  const parses = (text: string): boolean => {
-    try {
-      JSON.parse(text);
-      return true;
-    } catch {
-      return false;
-    }
-  };
-
-  it('finds a fault exactly where JSON.parse does', () => {
-    const noise = fc.tuple(
-      fc.json(),
-      fc.nat(40),
-      fc.constantFrom('', '"', ',', '}', ']', '\\', '1', ' ', 'e', '\n'),
-    );
-    fc.assert(
-      fc.property(noise, ([json, place, scrap]) => {
-        const spoilt = json.slice(0, place) + scrap + json.slice(place + 1);
-        expect(jsonFault(spoilt) === null).toBe(parses(spoilt));
-      }),
-      { numRuns: 2000 },
-    );
-  });
-
-  it('accepts all JSON', () => {
-    fc.assert(fc.property(fc.json(), (json) => jsonFault(json) === null));
-  });
-});
-
 describe('the example', () => {
   it("is Zachary's karate club", () => {
     const graph = given(readDefault());
@@ -146,7 +119,7 @@ describe('the example', () => {
     fc.assert(
       fc.property(fc.string({ maxLength: 80, unit: 'binary' }), (text) => {
         const fault = check(text);
-        if (fault === null) expect(readGraph(text).names.length).toBeGreaterThan(0);
+        if (fault === null) expect(atOnce(readGraph(text)).names.length).toBeGreaterThan(0);
         else expect(fault).toMatch(/came.*expected/s);
       }),
       { numRuns: 500 },

@@ -48,7 +48,8 @@ test('the answer is the same to the last bit whoever works on it, and after a st
 
 test('a run longer than a slice is gone on with, not begun again', async () => {
   const thread = new Thread();
-  const { cells } = await thread.open(1, { ...gossip, seeds: 1 });
+  await thread.open(1, { ...gossip, seeds: 1 });
+  const { cells } = plan(gossip);
   const run = { run: 0, seed: 7, ...cells[0], values: { agents: 2000 } };
   const rows: Row[] = [];
   let slices = 0;

@@ -1,11 +1,12 @@
 import type { Chance } from '../../contract/chance.ts';
 import type { Host } from '../../contract/host.ts';
 import { expectRoom } from '../../contract/room.ts';
-import { isPauseDue, type Pausing } from '../../contract/pausing.ts';
+import { copied, inPieces, isPauseDue, type Pausing } from '../../contract/pausing.ts';
 import { generators, type Pool, ROWS_AT_ONCE } from './generators.ts';
 import type { DatasetValues } from './params.ts';
 import { kindsOf, partsOf, spread } from './partition.ts';
-import { readTable } from './readTable.ts';
+import { givenTables } from './readTable.ts';
+import { permuting } from '../../mathematics/distributions/selection.ts';
 
 /** Samples of a run: never changed and frozen, so that snapshots share them. */
 export interface Data {
@@ -25,15 +26,16 @@ export interface Data {
 
 /** Synthetic samples that nobody learns from. */
 const HELD_OUT = 400;
+const NUMBERS_AT_ONCE = 16_384;
 
 /** Draws or reads the samples and deals them out. Throws a RangeError that names the parameter which does not fit. */
 export function* collect(host: Host, values: DatasetValues): Pausing<Data> {
   const { dice, n } = host;
-  const pool = values.source === 'table' ? fromTable(values) : yield* drawn(n, values, dice);
+  const pool = values.source === 'table' ? yield* fromTable(values) : yield* drawn(n, values, dice);
   const { rows, features, classes } = pool;
   const held =
     values.source === 'table' ? Math.min(rows - 1, Math.max(1, Math.round(values.heldOut * rows))) : HELD_OUT;
-  const shuffled = values.source === 'table' ? dice.permutation(rows) : inOrder(rows);
+  const shuffled = values.source === 'table' ? yield* permuting(dice, rows) : inOrder(rows);
   const learned = shuffled.subarray(held);
   const y = yield* taken(pool.y, learned);
   const alpha = values.split === 'labels' ? values.alpha : Infinity;
@@ -68,10 +70,10 @@ export function* collect(host: Host, values: DatasetValues): Pausing<Data> {
   }
   if (values.source === 'table') {
     for (let f = 0; f < features; f++) {
-      standardise(data.x, f, features, first[n]);
+      yield* standardise(data.x, f, features, first[n]);
       yield;
     }
-    if (classes === 0) standardise(data.y, 0, 1, first[n]);
+    if (classes === 0) yield* standardise(data.y, 0, 1, first[n]);
   }
   return Object.freeze(data);
 }
@@ -98,12 +100,11 @@ function* drawn(n: number, values: DatasetValues, dice: Chance): Pausing<Pool> {
   const rows = n * samples + HELD_OUT;
   const width = source === 'clouds' || source === 'line' ? features : 2;
   expectRoom('environment.samples', rows * width);
-  return source === 'table' ? fromTable(values) : yield* generators[source]({ ...values, rows }, dice);
+  return source === 'table' ? yield* fromTable(values) : yield* generators[source]({ ...values, rows }, dice);
 }
 
-function fromTable({ table, task }: DatasetValues): Pool {
-  const read = readTable(table);
-  if (typeof read === 'string') throw new RangeError(`environment.table: ${read}`);
+function* fromTable({ table, task }: DatasetValues): Pausing<Pool> {
+  const read = yield* givenTables.read(table);
   const { rows, x, columns, numbers, labels, classes, wordAt } = read;
   const features = columns.length;
   if (task === 'numbers') {
@@ -123,23 +124,29 @@ function fromTable({ table, task }: DatasetValues): Pool {
     features,
     classes: classes.length,
     x,
-    y: Float64Array.from(labels),
+    y: yield* copied(labels, new Float64Array(rows)),
     names: classes,
     columns,
   };
 }
 
 /** Shifts and scales a column so that the first `count` samples have mean 0 and deviation 1; a constant column becomes 0. */
-function standardise(into: Float64Array, column: number, width: number, count: number): void {
+function* standardise(into: Float64Array, column: number, width: number, count: number): Pausing {
   let mean = 0;
-  for (let i = 0; i < count; i++) mean += into[i * width + column] / count;
+  yield* inPieces(count, NUMBERS_AT_ONCE, (from, to) => {
+    for (let i = from; i < to; i++) mean += into[i * width + column] / count;
+  });
   let squares = 0;
-  for (let i = 0; i < count; i++) {
-    const off = into[i * width + column] - mean;
-    squares += (off * off) / count;
-  }
+  yield* inPieces(count, NUMBERS_AT_ONCE, (from, to) => {
+    for (let i = from; i < to; i++) {
+      const off = into[i * width + column] - mean;
+      squares += (off * off) / count;
+    }
+  });
   const deviation = Math.sqrt(squares) || 1;
-  for (let at = column; at < into.length; at += width) into[at] = (into[at] - mean) / deviation;
+  yield* inPieces(into.length, NUMBERS_AT_ONCE * width, (from, to) => {
+    for (let at = from + column; at < to; at += width) into[at] = (into[at] - mean) / deviation;
+  });
 }
 
 function directionsOf(kinds: number, features: number, dice: Chance): Float64Array {

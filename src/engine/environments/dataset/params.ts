@@ -1,7 +1,7 @@
 import { choice, integer, number, text, type ValuesOf } from '../../contract/params.ts';
 import { exampleTable } from './example.ts';
 import { modelOptions } from './models.ts';
-import { CLASSES_AT_MOST, readTable } from './readTable.ts';
+import { CLASSES_AT_MOST, givenTables } from './readTable.ts';
 
 const MADE = ['clouds', 'moons', 'rings', 'line', 'wave'] as const;
 
@@ -30,10 +30,7 @@ export const params = {
     default: exampleTable,
     maxLength: 24_000_000,
     placeholder: 'length,width,plant',
-    check: (given) => {
-      const read = readTable(given);
-      return typeof read === 'string' ? read : null;
-    },
+    check: (given) => givenTables.check(given),
     when: { key: 'source', is: ['table'] },
   }),
   task: choice({

@@ -1,8 +1,9 @@
 import type { Chance } from '../../contract/chance.ts';
-import { isPauseDue, type Pausing } from '../../contract/pausing.ts';
+import { copied, isPauseDue, type Pausing } from '../../contract/pausing.ts';
 import { ranked } from './ranked.ts';
 import { ROWS_AT_ONCE } from './generators.ts';
 import { exp } from '../../mathematics/index.ts';
+import { permuting } from '../../mathematics/distributions/selection.ts';
 
 /** Parts that a foretold number's range is cut into, so that it can be spread unevenly as classes can. */
 const PARTS_OF_A_RANGE = 5;
@@ -17,9 +18,9 @@ export interface Spreading {
 
 /** What rows are told apart by when they are spread unevenly: their class, or which fifth of the range their number lies in. */
 export function* kindsOf(y: Float64Array, rows: number, classes: number): Pausing<Int32Array> {
-  if (classes > 0) return new Int32Array(y.subarray(0, rows));
+  if (classes > 0) return yield* copied(y, new Int32Array(rows));
   const kinds = new Int32Array(rows);
-  const numbers = y.slice(0, rows);
+  const numbers = yield* copied(y, new Float64Array(rows));
   for (let part = 1; part < PARTS_OF_A_RANGE; part++) {
     const cut = yield* ranked(numbers, Math.floor((part * rows) / PARTS_OF_A_RANGE));
     for (let row = 0; row < rows; row++) {
@@ -65,12 +66,15 @@ export function* spread(
   const first = new Int32Array(agents + 1);
   for (let agent = 0; agent < agents; agent++) first[agent + 1] = first[agent] + amounts[agent];
   yield;
-  const shuffled = dice.permutation(rows);
+  const shuffled = yield* permuting(dice, rows);
   yield;
   if (alpha === Infinity) return { order: shuffled, first };
-  const pools: number[][] = Array.from({ length: count }, () => []);
+  const pools = { sizes: new Int32Array(count), top: new Int32Array(count), below: new Int32Array(rows) };
   for (let i = 0; i < rows; i++) {
-    pools[kinds[shuffled[i]]].push(shuffled[i]);
+    const row = shuffled[i];
+    pools.below[row] = pools.top[kinds[row]];
+    pools.top[kinds[row]] = row;
+    pools.sizes[kinds[row]] += 1;
     if (isPauseDue(i, ROWS_AT_ONCE)) yield;
   }
   const order = new Int32Array(rows);
@@ -85,15 +89,25 @@ export function* spread(
   return { order, first };
 }
 
+/** A pile of rows for each kind, each row naming the one below it: a list of millions is copied at once when it grows. */
+interface Pools {
+  sizes: Int32Array;
+  top: Int32Array;
+  below: Int32Array;
+}
+
 /** A row of a kind drawn from the mix among those that are left; by what is left where the mix has run out. `weights`: room for one a kind. */
-function take(pools: number[][], mix: Float64Array, dice: Chance, weights: Float64Array): number {
+function take({ sizes, top, below }: Pools, mix: Float64Array, dice: Chance, weights: Float64Array): number {
   let any = false;
   for (let kind = 0; kind < weights.length; kind++) {
-    weights[kind] = pools[kind].length > 0 ? mix[kind] : 0;
+    weights[kind] = sizes[kind] > 0 ? mix[kind] : 0;
     any ||= weights[kind] > 0;
   }
-  const kind = dice.categorical(any ? weights : pools.map((pool) => pool.length));
-  return pools[kind].pop() ?? 0;
+  const kind = dice.categorical(any ? weights : sizes);
+  const row = top[kind];
+  top[kind] = below[row];
+  sizes[kind] -= 1;
+  return row;
 }
 
 export const partsOf = (classes: number): number => (classes > 0 ? classes : PARTS_OF_A_RANGE);

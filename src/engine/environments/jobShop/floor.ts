@@ -1,9 +1,10 @@
 import type { Host } from '../../contract/host.ts';
 import { shopBound } from '../../tasks/jobShop.ts';
-import { type JobShop, type Operation, readJobShop } from '../../tasks/read/jobShop.ts';
+import { type JobShop, type Operation, givenShops } from '../../tasks/read/jobShop.ts';
 import { type Agenda, emptyAgenda } from '../../mathematics/agenda.ts';
 import { FT06_OPTIMUM, ft06, randomShop } from './instances.ts';
 import type { Values } from './params.ts';
+import { atOnce } from '../../contract/pausing.ts';
 
 /** A shop at work. Times in simulated seconds. Machine m is run by agent m modulo the number of agents. */
 export interface Floor {
@@ -52,7 +53,7 @@ function known({ instance, shop, jobs, machines, draw }: Values) {
   if (kept?.key === key) return kept;
   const made =
     shop === 'file'
-      ? Object.freeze(readJobShop(instance))
+      ? Object.freeze(atOnce(givenShops.read(instance)))
       : shop === 'ft06'
         ? ft06
         : randomShop(jobs, machines, draw);

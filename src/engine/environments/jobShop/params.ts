@@ -1,5 +1,5 @@
 import { choice, integer, number, text, type ValuesOf } from '../../contract/params.ts';
-import { readJobShop } from '../../tasks/read/jobShop.ts';
+import { givenShops } from '../../tasks/read/jobShop.ts';
 
 export const params = {
   shop: choice({
@@ -42,14 +42,7 @@ export const params = {
     default: '2 2\n0 3 1 2\n1 4 0 1\n',
     maxLength: 200_000,
     placeholder: '2 2\n0 3 1 2\n1 4 0 1',
-    check: (words) => {
-      try {
-        readJobShop(words);
-        return null;
-      } catch (error) {
-        return error instanceof RangeError ? error.message : String(error);
-      }
-    },
+    check: (words) => givenShops.check(words),
     when: { key: 'shop', is: ['file'] },
   }),
   optimum: number({

@@ -16,7 +16,7 @@ export function* complexityIn(state: State, host: Host, values: Values): Pausing
   const { mean } = state.abilities;
   const all: Complexity[] = [];
   for (let serial = 0; serial < SAMPLED; serial++) {
-    all.push(complexityOf(drawSteps(host, values, serial), (skill) => mean[skill] ?? 0));
+    all.push(yield* complexityOf(drawSteps(host, values, serial), (skill) => mean[skill] ?? 0));
     yield;
   }
   const now = meanComplexity(all);

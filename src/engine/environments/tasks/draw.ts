@@ -5,6 +5,7 @@ import { givenTasks } from '../../tasks/given.ts';
 import { shapes } from '../../tasks/shapes/index.ts';
 import type { Step } from '../../contract/task.ts';
 import type { params } from './params.ts';
+import { atOnce } from '../../contract/pausing.ts';
 
 export type Values = ValuesOf<typeof params>;
 
@@ -28,8 +29,8 @@ export function drawSteps(host: Host, values: Values, serial: number): readonly 
 }
 
 /** The file's tasks in turn, and again from the first. */
-function givenSteps({ given }: Values, serial: number): readonly Step[] {
-  const list = givenTasks(given);
+function givenSteps(values: Values, serial: number): readonly Step[] {
+  const list = atOnce(givenTasks.read(values.given, values));
   return list[serial % list.length].steps;
 }
 

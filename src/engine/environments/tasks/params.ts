@@ -1,5 +1,5 @@
 import { choice, integer, number, text } from '../../contract/params.ts';
-import { exampleTasks, faultOfTasks } from '../../tasks/given.ts';
+import { exampleTasks, givenTasks } from '../../tasks/given.ts';
 
 export const params = {
   shape: choice({
@@ -30,7 +30,7 @@ export const params = {
     default: exampleTasks,
     maxLength: 20_000_000,
     placeholder: '{"tasks": [{"steps": [{}, {"needs": [0]}]}]}',
-    check: faultOfTasks,
+    check: (given) => givenTasks.check(given),
     when: { key: 'shape', is: ['given'] },
   }),
   parallelShare: number({

@@ -1,7 +1,7 @@
 import type { Host } from '../../contract/host.ts';
 import type { Step } from '../../contract/task.ts';
 import { ARRIVAL, ofLevel, serve, wait } from './care.ts';
-import { readCases } from './cases.ts';
+import { casesOf } from './cases.ts';
 import type { Values } from './params.ts';
 import { LEVELS, type Patient, type State } from './state.ts';
 
@@ -24,7 +24,7 @@ export function nextArrival(host: Host, values: Values): void {
 /** A patient comes: to the architecture if there is one, else to the line. */
 export function arrive(state: State, host: Host, values: Values): void {
   const level = drawLevel(host, values);
-  const real = values.cases.trim() === '' ? null : readCases(values.cases);
+  const real = values.cases.trim() === '' ? null : casesOf(values);
   const row = real === null ? -1 : host.dice.below(real.sick.length);
   const patient: Patient = {
     id: state.came++,

@@ -1,4 +1,7 @@
 import { log } from '../../mathematics/index.ts';
+import { atOnce, isPauseDue, type Pausing } from '../../contract/pausing.ts';
+import { eachLine } from '../../reading/lines.ts';
+import { Reader } from '../../reading/reader.ts';
 
 /** Real patients, read from a table. Class 0 is sick. */
 export interface Cases {
@@ -14,29 +17,19 @@ export interface Cases {
   variances: readonly [Float64Array, Float64Array];
 }
 
-/** Reading a file again for every patient would be slow: the last one is kept, which its text alone makes. */
-let kept: { text: string; cases: Cases } | null = null;
+const NUMBERS_AT_ONCE = 4096;
+
+export const givenCases = new Reader(read);
+
+/** The real patients of a world, which has read them when it was built. */
+export const casesOf = (values: { cases: string }): Cases => atOnce(givenCases.read(values.cases, values));
 
 /** The patients of a text. Throws a RangeError that names line and field, and what was expected. */
-export function readCases(text: string): Cases {
-  if (kept?.text === text) return kept.cases;
-  const cases = read(text);
-  kept = { text, cases };
-  return cases;
-}
-
-/** What is wrong with a text, or null. */
-export function casesFault(text: string): string | null {
-  try {
-    readCases(text);
-    return null;
-  } catch (error) {
-    return error instanceof RangeError ? error.message : String(error);
-  }
-}
-
-function read(text: string): Cases {
-  const lines = text.split(/\r?\n/).filter((line) => line.trim() !== '');
+function* read(text: string): Pausing<Cases> {
+  const lines: string[] = [];
+  yield* eachLine(text, /\r?\n/, (line) => {
+    if (line.trim() !== '') lines.push(line);
+  });
   const head = (lines[0] ?? '').split(',').map((word) => word.trim());
   if (head.length !== 4)
     throw new RangeError(
@@ -48,8 +41,12 @@ function read(text: string): Cases {
     throw new RangeError(
       `patients: line ${lines.length}: ${lines.length - 1} patients in the file; expected ${count} (is it cut off?)`,
     );
-  const all: { values: number[]; sick: boolean }[] = [];
+  const teachers: number[][] = [[], []];
+  const seen = [0, 0];
+  const rows: number[] = [];
+  const sick: number[] = [];
   for (let i = 1; i < lines.length; i++) {
+    if (isPauseDue(i, Math.ceil(NUMBERS_AT_ONCE / features))) yield;
     const fields = lines[i].split(',');
     if (fields.length !== features + 1)
       throw new RangeError(
@@ -66,46 +63,41 @@ function read(text: string): Cases {
     const label = values.pop();
     if (label !== 0 && label !== 1)
       throw new RangeError(`patients: line ${i + 1}: class: ${label}; expected 0 or 1`);
-    all.push({ values, sick: label === 0 });
+    // Every second patient of each class teaches, the others come.
+    const teaches = seen[label]++ % 2 === 0;
+    for (const value of values) (teaches ? teachers[label] : rows).push(value);
+    if (!teaches) sick.push(1 - label);
   }
-  return teach(all, features, [head[2], head[3]]);
-}
-
-/** Every second patient of each class teaches, the others come: Gaussian naive Bayes, a mean and a variance a feature and class. */
-function teach(
-  all: readonly { values: number[]; sick: boolean }[],
-  features: number,
-  names: [string, string],
-): Cases {
-  const seen = [0, 0];
-  const teachers: { values: number[]; sick: boolean }[] = [];
-  const others: { values: number[]; sick: boolean }[] = [];
-  for (const one of all) (seen[one.sick ? 0 : 1]++ % 2 === 0 ? teachers : others).push(one);
-  const classes = [teachers.filter(({ sick }) => sick), teachers.filter(({ sick }) => !sick)] as const;
-  if (others.length === 0 || classes[0].length < 2 || classes[1].length < 2)
+  if (seen[0] < 3 || seen[1] < 3)
     throw new RangeError(`patients: ${seen[0]} sick and ${seen[1]} well; expected at least three of each`);
-  const mean = (group: typeof teachers, at: number) =>
-    group.reduce((sum, { values }) => sum + values[at], 0) / group.length;
-  const means = classes.map((group) => Float64Array.from({ length: features }, (_, at) => mean(group, at)));
-  const variances = classes.map((group, which) =>
-    Float64Array.from({ length: features }, (_, at) => {
-      const middle = means[which][at];
-      const sum = group.reduce(
-        (total, { values }) => total + (values[at] - middle) * (values[at] - middle),
-        0,
-      );
-      return Math.max(1e-12, sum / group.length);
-    }),
-  );
+  const [ofSick, ofWell] = [yield* taught(teachers[0], features), yield* taught(teachers[1], features)];
   return {
     features,
-    names,
-    rows: Float64Array.from(others.flatMap(({ values }) => values)),
-    sick: Uint8Array.from(others, ({ sick }) => (sick ? 1 : 0)),
-    prior: log(classes[0].length / classes[1].length),
-    means: [means[0], means[1]],
-    variances: [variances[0], variances[1]],
+    names: [head[2], head[3]],
+    rows: new Float64Array(rows),
+    sick: new Uint8Array(sick),
+    prior: log(teachers[0].length / teachers[1].length),
+    means: [ofSick.means, ofWell.means],
+    variances: [ofSick.variances, ofWell.variances],
   };
+}
+
+/** Gaussian naive Bayes: a mean and a variance for each feature of the rows of one class. */
+function* taught(
+  rows: readonly number[],
+  features: number,
+): Pausing<{ means: Float64Array; variances: Float64Array }> {
+  const count = rows.length / features;
+  const [means, variances] = [new Float64Array(features), new Float64Array(features)];
+  for (let f = 0; f < features; f++) {
+    for (let at = f; at < rows.length; at += features) means[f] += rows[at];
+    means[f] /= count;
+    for (let at = f; at < rows.length; at += features)
+      variances[f] += (rows[at] - means[f]) * (rows[at] - means[f]);
+    variances[f] = Math.max(1e-12, variances[f] / count);
+    yield;
+  }
+  return { means, variances };
 }
 
 /** Log-odds that the features first, first + stride … of a row speak for the disease, taken as independent in each class. */

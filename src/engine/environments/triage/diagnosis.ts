@@ -1,6 +1,6 @@
 import type { Host } from '../../contract/host.ts';
 import { log } from '../../mathematics/index.ts';
-import { logOdds, readCases } from './cases.ts';
+import { logOdds, casesOf } from './cases.ts';
 import type { Values } from './params.ts';
 import type { Patient } from './state.ts';
 
@@ -10,8 +10,8 @@ const NORM = 0.5;
 const odds = (p: number): number => log(p / (1 - p));
 
 /** Log-odds of the disease before anything is seen. */
-export const priorOf = ({ cases, prevalence }: Values): number =>
-  cases.trim() === '' ? odds(prevalence) : readCases(cases).prior;
+export const priorOf = (values: Values): number =>
+  values.cases.trim() === '' ? odds(values.prevalence) : casesOf(values).prior;
 
 /**
  * What an agent finds in a patient, as log-odds for the disease. Made-up patients: a normal finding at ±d′/2, of which d′ grows with the
@@ -20,7 +20,7 @@ export const priorOf = ({ cases, prevalence }: Values): number =>
  */
 export function finding(host: Host, values: Values, patient: Patient, agent: number): number {
   if (patient.row >= 0)
-    return logOdds(readCases(values.cases), patient.row, agent % values.features, values.features);
+    return logOdds(casesOf(values), patient.row, agent % values.features, values.features);
   const { skill, skills } = host.traits;
   const d = (values.separation * Math.max(0, skill[agent * skills + patient.field])) / NORM;
   return d * host.chance.at(agent).normal(patient.sick ? d / 2 : -d / 2, 1);

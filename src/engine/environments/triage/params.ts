@@ -1,5 +1,5 @@
 import { choice, integer, number, table, text, type ValuesOf } from '../../contract/params.ts';
-import { casesFault } from './cases.ts';
+import { givenCases } from './cases.ts';
 
 export const params = {
   perHour: number({
@@ -132,7 +132,7 @@ export const params = {
     default: '',
     maxLength: 2_000_000,
     placeholder: '4,2,malignant,benign\n1.2,3.4,0\n…',
-    check: (words) => (words.trim() === '' ? null : casesFault(words)),
+    check: (words) => (words.trim() === '' ? null : givenCases.check(words)),
   }),
   features: integer({
     label: 'Shares of the features',

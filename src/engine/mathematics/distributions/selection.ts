@@ -1,4 +1,5 @@
 import { isNotNegative, NOT_NEGATIVE, refuse, type Source } from './source.ts';
+import { inPieces, type Pausing } from '../../contract/pausing.ts';
 
 const LARGEST_LENGTH = 2147483647;
 /** Up to it, looking through what is already chosen beats a table of it. */
@@ -47,12 +48,23 @@ export function shuffle<A extends { readonly length: number; [i: number]: unknow
 export function permutation(source: Source, n: number): Int32Array {
   requireLength('permutation', 'n', n, LARGEST_LENGTH);
   const order = new Int32Array(n);
-  for (let i = 1; i < n; i++) {
+  mixIn(source, order, 0, n);
+  return order;
+}
+
+/** The same with pauses, where there may be millions. */
+export function* permuting(source: Pick<Source, 'below'>, n: number): Pausing<Int32Array> {
+  const order = new Int32Array(n);
+  yield* inPieces(n, 4096, (from, to) => mixIn(source, order, from, to));
+  return order;
+}
+
+function mixIn(source: Pick<Source, 'below'>, order: Int32Array, from: number, to: number): void {
+  for (let i = Math.max(1, from); i < to; i++) {
     const j = source.below(i + 1);
     order[i] = order[j] as number;
     order[j] = i;
   }
-  return order;
 }
 
 /**

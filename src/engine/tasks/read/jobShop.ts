@@ -1,3 +1,7 @@
+import type { Pausing } from '../../contract/pausing.ts';
+import { eachLine } from '../../reading/lines.ts';
+import { Reader } from '../../reading/reader.ts';
+
 /** One operation: which machine, for how long. */
 export interface Operation {
   machine: number;
@@ -14,11 +18,12 @@ export interface JobShop {
  * Reads a job shop in the standard text form: lines of # are comments; then the numbers of jobs and machines; then one line a job, pairs
  * of machine (from 0) and duration. Throws a RangeError that names line and field, and what was expected.
  */
-export function readJobShop(text: string): JobShop {
-  const lines = text
-    .split(/\r?\n/)
-    .map((words, i) => ({ words: words.trim(), line: i + 1 }))
-    .filter(({ words }) => words !== '' && !words.startsWith('#'));
+export function* readJobShop(text: string): Pausing<JobShop> {
+  const lines: { words: string; line: number }[] = [];
+  yield* eachLine(text, /\n/, (written, line) => {
+    const words = written.trim();
+    if (words !== '' && !words.startsWith('#')) lines.push({ words, line });
+  });
   if (lines.length === 0)
     throw new RangeError('job shop: line 1: nothing; expected the numbers of jobs and machines');
   const [head, ...rest] = lines;
@@ -33,8 +38,15 @@ export function readJobShop(text: string): JobShop {
       `job shop: line ${last}: ${rest.length} jobs in the file; expected ${count} (is it cut off?)`,
     );
   }
-  return { machines, jobs: rest.map(({ words, line }) => readJob(words.split(/\s+/), line, machines)) };
+  const jobs: Operation[][] = [];
+  for (const { words, line } of rest) {
+    jobs.push(readJob(words.split(/\s+/), line, machines));
+    yield;
+  }
+  return { machines, jobs };
 }
+
+export const givenShops = new Reader(readJobShop);
 
 function readJob(fields: readonly string[], line: number, machines: number): Operation[] {
   if (fields.length !== 2 * machines)

@@ -1,5 +1,7 @@
 import { show } from '../../contract/values.ts';
 import type { Step } from '../../contract/task.ts';
+import { isPauseDue, type Pausing } from '../../contract/pausing.ts';
+import { readJson } from '../../reading/json.ts';
 
 /** A task as it stands in a file. */
 export interface WrittenTask {
@@ -27,10 +29,10 @@ const bounds: Record<keyof typeof usual, readonly [number, number]> = {
  * (numbers of steps, in any order), `skill`, `difficulty`, `work` (turns), `tools` and `evidence`. Steps are put in an order in which each
  * comes after all that it needs. Throws a RangeError that names task, step and field, what came and what was expected.
  */
-export function readTaskList(text: string): WrittenTask[] {
+export function* readTaskList(text: string): Pausing<WrittenTask[]> {
   let json: unknown;
   try {
-    json = JSON.parse(text);
+    json = yield* readJson(text);
   } catch (error) {
     throw new RangeError(`tasks: no JSON: ${error instanceof Error ? error.message : 'unreadable'}`);
   }
@@ -39,10 +41,15 @@ export function readTaskList(text: string): WrittenTask[] {
     throw new RangeError('tasks: absent; expected {"tasks": [{"steps": [{"needs": []}, …]}, …]}');
   if (list.length === 0 || list.length > TASKS_AT_MOST)
     throw new RangeError(`tasks: ${list.length} tasks; expected 1 to ${TASKS_AT_MOST}`);
-  return list.map((written: unknown, i) => readTask(written, `tasks[${i}]`, i));
+  const tasks: WrittenTask[] = [];
+  for (const [i, written] of list.entries()) {
+    tasks.push(yield* readTask(written, `tasks[${i}]`, i));
+    yield;
+  }
+  return tasks;
 }
 
-function readTask(written: unknown, where: string, i: number): WrittenTask {
+function* readTask(written: unknown, where: string, i: number): Pausing<WrittenTask> {
   if (typeof written !== 'object' || written === null)
     throw new RangeError(`${where}: ${show(written)}; expected an object`);
   const { name = `task ${i}`, steps } = written as Record<string, unknown>;
@@ -51,13 +58,12 @@ function readTask(written: unknown, where: string, i: number): WrittenTask {
     throw new RangeError(
       `${where}.steps: ${Array.isArray(steps) ? `${steps.length} steps` : show(steps)}; expected 1 to ${STEPS_AT_MOST}`,
     );
-  return {
-    name,
-    steps: inOrder(
-      steps.map((step: unknown, k) => readStep(step, `${where}.steps[${k}]`, steps.length)),
-      where,
-    ),
-  };
+  const read: Step[] = [];
+  for (const [k, step] of steps.entries()) {
+    read.push(readStep(step, `${where}.steps[${k}]`, steps.length));
+    if (isPauseDue(k)) yield;
+  }
+  return { name, steps: yield* inOrder(read, where) };
 }
 
 function readStep(written: unknown, where: string, count: number): Step {
@@ -91,16 +97,18 @@ function readStep(written: unknown, where: string, count: number): Step {
 }
 
 /** The steps, each after those that it needs, otherwise as they were; numbers in `needs` follow. Refuses a cycle and names it. */
-export function inOrder(steps: readonly Step[], where: string): Step[] {
+export function* inOrder(steps: readonly Step[], where: string): Pausing<Step[]> {
   const place = new Int32Array(steps.length).fill(-1);
   const missing = steps.map(({ needs }) => needs.length);
   const followers: number[][] = steps.map(() => []);
-  steps.forEach(({ needs }, k) => {
+  for (const [k, { needs }] of steps.entries()) {
     for (const need of needs) followers[need].push(k);
-  });
+    if (isPauseDue(k)) yield;
+  }
   const ready = steps.flatMap((_, k) => (missing[k] === 0 ? [k] : []));
   const order: number[] = [];
   for (let k = ready.shift(); k !== undefined; k = ready.shift()) {
+    if (isPauseDue(order.length)) yield;
     place[k] = order.length;
     order.push(k);
     for (const next of followers[k]) {
@@ -112,12 +120,13 @@ export function inOrder(steps: readonly Step[], where: string): Step[] {
     throw new RangeError(
       `${where}.steps: ${cycleIn(steps, place)} need each other; expected steps without a cycle`,
     );
-  return order.map((k) =>
-    Object.freeze({
-      ...steps[k],
-      needs: steps[k].needs.map((need) => place[need]).sort((a, b) => a - b),
-    }),
-  );
+  const ordered: Step[] = [];
+  for (const k of order) {
+    const needs = steps[k].needs.map((need) => place[need]).sort((a, b) => a - b);
+    ordered.push(Object.freeze({ ...steps[k], needs }));
+    if (isPauseDue(place[k])) yield;
+  }
+  return ordered;
 }
 
 /** One cycle among the steps that have no place, in words. */

@@ -1,6 +1,11 @@
 import { type GivenGraph, Names, quoted } from './given-graph.ts';
+import type { Pausing } from '../../contract/pausing.ts';
+import { eachLine } from '../../reading/lines.ts';
+import { EdgeList } from '../build/edges.ts';
+import { inOrder } from './in-order.ts';
 
 const ARROWS = new Set(['--', '->', '<->', '<-', '—', '–', '-']);
+const WORD = /[^\s,;]+/g;
 const EXPECTED = 'expected two names such as "1 2" (a third column may be a weight)';
 
 /**
@@ -8,39 +13,41 @@ const EXPECTED = 'expected two names such as "1 2" (a third column may be a weig
  * `//` begin a comment; one name alone is an agent without links. Names that are all whole numbers are put in their
  * order, others stay in order of appearance. Throws an error that names the line.
  */
-export function readEdgeList(text: string): GivenGraph {
+export function* readEdgeList(text: string): Pausing<GivenGraph> {
   const names = new Names();
-  const sources: number[] = [];
-  const targets: number[] = [];
+  // Room for as many as there can be: to grow is to copy millions at once.
+  const edges = new EdgeList(text.length / 4);
   let weighted = 0;
   let seen = false;
-  const lines = text.split(/\r\n|\r|\n/);
-  for (let i = 0; i < lines.length; i++) {
-    const words = wordsOf(lines[i]);
-    if (words.length === 0) continue;
+  yield* eachLine(text, /\r\n?|\n/, (line, number) => {
+    const words = wordsOf(line);
+    if (words.length === 0) return;
     const heading = !seen && isHeading(words);
     seen = true;
-    if (heading) continue;
+    if (heading) return;
     if (words.length > 3 || (words.length === 3 && !Number.isFinite(Number(words[2])))) {
-      throw new Error(`line ${i + 1}: came ${quoted(lines[i].trim())}, ${EXPECTED}`);
+      throw new Error(`line ${number}: came ${quoted(line.trim())}, ${EXPECTED}`);
     }
     const source = names.of(words[0]);
-    if (words.length === 1) continue;
-    sources.push(source);
-    targets.push(names.of(words[1]));
+    if (words.length === 1) return;
+    edges.push(source, names.of(words[1]));
     if (words.length === 3) weighted++;
-  }
+  });
   if (names.list.length === 0) throw new Error(`line 1: no edge came, ${EXPECTED}`);
   const warnings =
     weighted > 0 ? [`The third column of ${weighted} lines was taken as a weight and left out.`] : [];
-  return inOrder({ names: names.list, sources, targets, positions: null, groups: null, warnings });
+  return yield* inOrder({ names: names.list, edges, positions: null, groups: null, warnings });
 }
 
 /** The words of a line without its comment, arrows and the attributes in braces that some programs write behind. */
 function wordsOf(line: string): string[] {
   const words: string[] = [];
-  for (const word of line.replace(/^\uFEFF/, '').split(/[\s,;]+/)) {
-    if (word === '' || ARROWS.has(word)) continue;
+  WORD.lastIndex = 0;
+  // Four are too many already, and a file may be one line.
+  while (words.length < 4) {
+    const word = WORD.exec(line)?.[0];
+    if (word === undefined) break;
+    if (ARROWS.has(word)) continue;
     if (word.startsWith('#') || word.startsWith('%') || word.startsWith('//') || word.startsWith('{')) break;
     words.push(word);
   }
@@ -50,19 +57,4 @@ function wordsOf(line: string): string[] {
 /** The first line of a table whose columns have names. */
 function isHeading(words: readonly string[]): boolean {
   return words.length >= 2 && /^(source|from)$/i.test(words[0]) && /^(target|to)$/i.test(words[1]);
-}
-
-/** Agents renumbered by the whole numbers that name them, if all names are such. */
-function inOrder(graph: GivenGraph): GivenGraph {
-  const { names } = graph;
-  if (!names.every((name) => /^\d{1,15}$/.test(name))) return graph;
-  const order = names.map((_, i) => i).toSorted((a, b) => Number(names[a]) - Number(names[b]) || a - b);
-  const place = new Int32Array(names.length);
-  for (let i = 0; i < order.length; i++) place[order[i]] = i;
-  return {
-    ...graph,
-    names: order.map((i) => names[i]),
-    sources: graph.sources.map((i) => place[i]),
-    targets: graph.targets.map((i) => place[i]),
-  };
 }

@@ -1,5 +1,10 @@
 import { type GivenGraph, Names, quoted } from './given-graph.ts';
-import { jsonFault } from './json-fault.ts';
+import { isPauseDue, type Pausing } from '../../contract/pausing.ts';
+import { EdgeList } from '../build/edges.ts';
+import { readJson } from '../../reading/json.ts';
+
+/** Nodes or links between two pauses. */
+const AT_ONCE = 1024;
 
 type Members = Record<string, unknown>;
 
@@ -8,48 +13,36 @@ type Members = Record<string, unknown>;
  * `edges`) with `source` and `target`, which are ids, or places in `nodes` where nodes have no ids. `x`, `y` and `group`
  * are used where every node has them. Throws an error that names the line, or the place inside the text.
  */
-export function readNodeLink(text: string): GivenGraph {
-  const top = parsed(text);
+export function* readNodeLink(text: string): Pausing<GivenGraph> {
+  const top = yield* readJson(text);
+  if (!isMembers(top)) throw new Error(`line 1: came ${shown(top)}, expected an object with nodes and links`);
   const nodes = top.nodes;
   const linksKey = Array.isArray(top.links) ? 'links' : 'edges';
   const links = top[linksKey];
   if (!Array.isArray(nodes)) throw new Error(`nodes: came ${shown(nodes)}, expected a list of nodes`);
   if (!Array.isArray(links)) throw new Error(`links: came ${shown(top.links)}, expected a list of links`);
   if (nodes.length === 0) throw new Error('nodes: came an empty list, expected at least one node');
-  const { names, byPlace } = namesOf(nodes);
-  const sources: number[] = [];
-  const targets: number[] = [];
+  const { names, byPlace } = yield* namesOf(nodes);
+  const edges = new EdgeList(links.length);
   for (let i = 0; i < links.length; i++) {
+    if (isPauseDue(i, AT_ONCE)) yield;
     const link: unknown = links[i];
     const where = `${linksKey}[${i}]`;
     if (!isMembers(link))
       throw new Error(`${where}: came ${shown(link)}, expected an object with source and target`);
-    sources.push(endOf(link.source, `${where}.source`, names, byPlace));
-    targets.push(endOf(link.target, `${where}.target`, names, byPlace));
+    edges.push(
+      endOf(link.source, `${where}.source`, names, byPlace),
+      endOf(link.target, `${where}.target`, names, byPlace),
+    );
   }
   const warnings = top.directed === true ? ['The graph is directed; its links are taken both ways.'] : [];
   return {
     names: names.list,
-    sources,
-    targets,
-    positions: placesOf(nodes),
-    groups: groupsOf(nodes),
+    edges,
+    positions: yield* placesOf(nodes),
+    groups: yield* groupsOf(nodes),
     warnings,
   };
-}
-
-function parsed(text: string): Members {
-  let value: unknown;
-  try {
-    value = JSON.parse(text);
-  } catch {
-    const fault = jsonFault(text);
-    if (!fault) throw new Error('line 1: came JSON nested too deeply to read, expected nodes and links');
-    throw new Error(`line ${fault.line}: came ${fault.came}, expected ${fault.expected}`);
-  }
-  if (!isMembers(value))
-    throw new Error(`line 1: came ${shown(value)}, expected an object with nodes and links`);
-  return value;
 }
 
 const isMembers = (value: unknown): value is Members =>
@@ -63,10 +56,11 @@ function shown(value: unknown): string {
   return typeof value === 'string' ? quoted(value) : JSON.stringify(value);
 }
 
-function namesOf(nodes: readonly unknown[]): { names: Names; byPlace: boolean } {
+function* namesOf(nodes: readonly unknown[]): Pausing<{ names: Names; byPlace: boolean }> {
   const names = new Names();
   let withId = 0;
   for (let i = 0; i < nodes.length; i++) {
+    if (isPauseDue(i, AT_ONCE)) yield;
     const node = nodes[i];
     const id = isMembers(node) ? (node.id ?? node.key) : node;
     const name = isMembers(node) ? (id ?? node.name ?? i) : id;
@@ -98,9 +92,10 @@ function memberOf(node: unknown, name: string): unknown {
   return node[name] ?? (isMembers(node.attributes) ? node.attributes[name] : undefined);
 }
 
-function placesOf(nodes: readonly unknown[]): number[] | null {
+function* placesOf(nodes: readonly unknown[]): Pausing<number[] | null> {
   const places: number[] = [];
-  for (const node of nodes) {
+  for (const [i, node] of nodes.entries()) {
+    if (isPauseDue(i, AT_ONCE)) yield;
     const x = memberOf(node, 'x');
     const y = memberOf(node, 'y');
     if (typeof x !== 'number' || typeof y !== 'number') return null;
@@ -109,10 +104,11 @@ function placesOf(nodes: readonly unknown[]): number[] | null {
   return places;
 }
 
-function groupsOf(nodes: readonly unknown[]): number[] | null {
+function* groupsOf(nodes: readonly unknown[]): Pausing<number[] | null> {
   const names = new Names();
   const groups: number[] = [];
-  for (const node of nodes) {
+  for (const [i, node] of nodes.entries()) {
+    if (isPauseDue(i, AT_ONCE)) yield;
     const group = memberOf(node, 'group');
     if (typeof group !== 'string' && typeof group !== 'number') return null;
     groups.push(names.of(String(group)));

@@ -1,10 +1,13 @@
 import { openWorld } from '../../../../src/engine/open.ts';
 import { describe, expect, it, test } from 'vitest';
 import { exampleTable } from '../../../../src/engine/environments/dataset/example.ts';
-import { readTable } from '../../../../src/engine/environments/dataset/readTable.ts';
+import { givenTables } from '../../../../src/engine/environments/dataset/readTable.ts';
 import type { World } from '../../../../src/engine/kernel/world.ts';
 import { tries } from '../../../helpers/sample.ts';
 import { measures } from '../../../../src/engine/kernel/outcome.ts';
+import { atOnce } from '../../../../src/engine/contract/pausing.ts';
+
+const readTable = (text: string) => atOnce(givenTables.check(text)) ?? atOnce(givenTables.read(text));
 
 const learn = (environment: object): World =>
   openWorld({
