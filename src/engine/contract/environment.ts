@@ -3,6 +3,7 @@ import type { Host } from './host.ts';
 import type { Module } from './module.ts';
 import type { Params, ValuesOf } from './params.ts';
 import type { Answer } from './task.ts';
+import type { Pausing } from './pausing.ts';
 
 /**
  * What there is to do, and how it is scored. An environment sets work in one of four ways:
@@ -65,11 +66,23 @@ export interface PlaySteps<S, V> {
 export interface TrainingSteps<S, V> {
   dimension?(state: S, host: Host, values: V): number;
   beginModel?(state: S, host: Host, values: V, into: Float64Array): void;
-  gradient?(state: S, host: Host, values: V, agent: number, model: Float64Array, into: Float64Array): void;
+  gradient?(
+    state: S,
+    host: Host,
+    values: V,
+    agent: number,
+    model: Float64Array,
+    into: Float64Array,
+  ): void | Pausing;
   loss?(state: S, host: Host, values: V, agent: number, model: Float64Array): number;
   weight?(state: S, host: Host, values: V, agent: number): number;
   accuracy?(state: S, host: Host, values: V, model: Float64Array): number;
   /** Absent: kinds. */
   foretellsNumbers?(state: S, host: Host, values: V): boolean;
-  optimum?(state: S, host: Host, values: V, evenly: boolean): Float64Array | null;
+  optimum?(
+    state: S,
+    host: Host,
+    values: V,
+    evenly: boolean,
+  ): Float64Array | null | Pausing<Float64Array | null>;
 }

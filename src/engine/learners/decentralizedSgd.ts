@@ -141,7 +141,7 @@ function* step(state: State, host: Host, values: Values): Pausing {
         for (let d = 0; d < dimension; d++) into[d] += weight * (model[d] - base[d]);
       }
     } else mergeInto(values, [own, ...heard.map(({ model }) => model)], into);
-    if (host.now >= state.busyUntil[agent]) descendOnce(state, host, values, agent, own, into);
+    if (host.now >= state.busyUntil[agent]) yield* descendOnce(state, host, values, agent, own, into);
     yield;
   }
   models.set(next);
@@ -149,16 +149,16 @@ function* step(state: State, host: Host, values: Values): Pausing {
 }
 
 /** Adds one step against the gradient at `own` to `into`, made private where that is asked for. */
-function descendOnce(
+function* descendOnce(
   state: State,
   host: Host,
   values: Values,
   agent: number,
   own: Float64Array,
   into: Float64Array,
-): void {
+): Pausing {
   const gradient = new Float64Array(own.length);
-  host.training?.gradient(agent, own, gradient);
+  yield* host.training?.findingGradient(agent, own, gradient) ?? [];
   state.busyUntil[agent] = host.now + secondsFor(host, values, agent, 1);
   const length = values.rate * host.traits.stepSize[agent];
   if (values.privacy === 'none') {

@@ -1,7 +1,6 @@
 import { number, type ValuesOf } from '../contract/params.ts';
 import type { Host } from '../contract/host.ts';
 import { defineLearner } from '../contract/learner.ts';
-import { atOnce } from '../contract/pausing.ts';
 import { type Clients, type Manner, privateClientParams, SERVER, startClients } from './federated/clients.ts';
 import { servedSteps } from './federated/served.ts';
 import { clientChannels, clientMetrics, clientWarnings } from './federated/clientsShow.ts';
@@ -29,7 +28,7 @@ function mannerOf(state: Clients, host: Host, values: Values): Manner {
     name: 'FedAvg',
     extras: 0,
     orderExtra: () => null,
-    learn(client, order) {
+    *learn(client, order) {
       const start = Float64Array.from(order.model);
       const own = client === SERVER ? start.slice() : modelOf(state, client);
       own.set(start);
@@ -37,8 +36,14 @@ function mannerOf(state: Clients, host: Host, values: Values): Manner {
       const pull = (model: Float64Array, gradient: Float64Array) => {
         for (let d = 0; d < model.length; d++) gradient[d] += proximal * (model[d] - start[d]);
       };
-      atOnce(
-        descend(state, host, client, own, values.localSteps, values.rate, proximal > 0 ? pull : undefined),
+      yield* descend(
+        state,
+        host,
+        client,
+        own,
+        values.localSteps,
+        values.rate,
+        proximal > 0 ? pull : undefined,
       );
       return { model: released(state, host, values, client, start, own), extra: null };
     },

@@ -83,8 +83,8 @@ export const parameterServer = defineLearner<typeof params, State>({
     else if (kind === PUSH) push(state, host, values, from, payload as Push);
     else if (kind === PULL) serve(state, host, from);
   },
-  wake(state, host, values, agent, timer) {
-    if (timer === DONE) finishWork(state, host, values, agent);
+  *wake(state, host, values, agent, timer) {
+    if (timer === DONE) yield* finishWork(state, host, values, agent);
     else if (timer === WAITED) pull(state, host, values, agent);
     else deadline(state, host, values, false);
   },

@@ -19,7 +19,7 @@ import {
   type Slopes,
   slopesOf,
 } from './team/mixer.ts';
-import { eachTeam, placeOf, teamCount, teamReward, teamSize } from './team/teams.ts';
+import { placeOf, teamCount, teamReward, teamSize, teamsOf } from './team/teams.ts';
 
 /** Numbers that the mixing networks may have: 400 MB. */
 const NUMBERS_AT_MOST = 5e7;
@@ -79,16 +79,16 @@ const teamsThere = (play: Play, n: number): number[] =>
   Array.from({ length: teamCount(play, n) }, (_, i) => i);
 
 /** The joint value that a memory gives to what members of a team do in states (the best they can where `action` is null). */
-export function jointValue(
+export function* jointValue(
   memory: MixedMemory,
   play: Play,
   team: number,
   members: readonly number[],
   state: ArrayLike<number>,
   action: ArrayLike<number> | null,
-): number {
+): Pausing<number> {
   const features = fill(memory, play, team, members, state, action);
-  return mix(memory.mixers[team], features, memory.mixed, memory.pass);
+  return yield* mix(memory.mixers[team], features, memory.mixed, memory.pass);
 }
 
 function fill(
@@ -120,19 +120,19 @@ export const qmix = learner<typeof params, MixedMemory>({
     'Rashid et al., QMIX, ICML 2018, section 4, with tables for the agents’ values and normalized gradient steps instead of RMSprop.',
   params,
   memory: memoryOf,
-  together(memory, situation, { state, action, reward, next, done }, write) {
+  *together(memory, situation, { state, action, reward, next, done }, write) {
     const { play, values, frozen } = situation;
-    eachTeam(play, { action }, frozen, (members, team) => {
+    for (const { members, team } of teamsOf(play, { action }, frozen)) {
       let target = teamReward(members, reward);
       const going = members.filter((agent) => !done[agent] && next[agent] >= 0);
       if (going.length > 0) {
         let discount = 0;
         for (const agent of going) discount += discountFor(situation, agent, values.gamma) / going.length;
-        target += discount * jointValue(memory, play, team, going, next, null);
+        target += discount * (yield* jointValue(memory, play, team, going, next, null));
       }
       const { mixed, slopes, pass } = memory;
       const features = fill(memory, play, team, members, state, action);
-      const error = target - mix(memory.mixers[team], features, mixed, pass);
+      const error = target - (yield* mix(memory.mixers[team], features, mixed, pass));
       const square = gradient(memory.mixers[team], features, mixed, pass, slopes);
       // A normalized step: to first order the joint value moves by the step size's share of its error, however steep the mixer is.
       const step = error / square;
@@ -142,8 +142,8 @@ export const qmix = learner<typeof params, MixedMemory>({
         memory.q[at] += stepAt(memory, values, at, agent) * step * slopes.values[placeOf(play, team, agent)];
         write(agent, memory.q[at]);
       }
-      shift(memory.mixers[team], features, slopes, values.alpha * step);
+      yield* shift(memory.mixers[team], features, slopes, values.alpha * step);
       write(members[0], pass.value);
-    });
+    }
   },
 });

@@ -1,7 +1,6 @@
 import { number, type ValuesOf } from '../contract/params.ts';
 import type { Host } from '../contract/host.ts';
 import { defineLearner } from '../contract/learner.ts';
-import { atOnce } from '../contract/pausing.ts';
 import {
   clientParams,
   type Clients,
@@ -67,7 +66,7 @@ function mannerOf(state: State, host: Host, values: Values): Manner {
   };
 }
 
-function learn(state: State, host: Host, values: Values, client: number, order: Order) {
+function* learn(state: State, host: Host, values: Values, client: number, order: Order) {
   const [counted = -1, ...control] = order.extra ?? [];
   const own = rowOf(state, state.own, client);
   const proposed = rowOf(state, state.proposed, client);
@@ -75,11 +74,9 @@ function learn(state: State, host: Host, values: Values, client: number, order: 
   const start = Float64Array.from(order.model);
   const model = client === SERVER ? start.slice() : modelOf(state, client);
   model.set(start);
-  atOnce(
-    descend(state, host, client, model, values.localSteps, values.rate, (_model, gradient) => {
-      for (let d = 0; d < gradient.length; d++) gradient[d] += control[d] - own[d];
-    }),
-  );
+  yield* descend(state, host, client, model, values.localSteps, values.rate, (_model, gradient) => {
+    for (let d = 0; d < gradient.length; d++) gradient[d] += control[d] - own[d];
+  });
   const length = values.localSteps * values.rate * host.traits.stepSize[client];
   const change = new Float64Array(model.length);
   for (let d = 0; d < model.length; d++)

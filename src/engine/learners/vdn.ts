@@ -3,7 +3,7 @@ import { learner } from './playing/learner.ts';
 import { playingParams, shareEvery, shares } from './playing/params.ts';
 import { largest } from './playing/pick.ts';
 import { rowOf, stepAt, type Table, tableOf, tableParams, tables, tabular } from './tabular/table.ts';
-import { eachTeam, teamReward } from './team/teams.ts';
+import { teamsOf, teamReward } from './team/teams.ts';
 
 const params = { ...tableParams, tables, ...playingParams, shares: shares('policy'), shareEvery };
 
@@ -21,7 +21,7 @@ export const vdn = learner<typeof params, Table>({
   memory: tableOf,
   together(table, situation, { state, action, reward, next, done }, write) {
     const { play, values, frozen } = situation;
-    eachTeam(play, { action }, frozen, (members) => {
+    for (const { members } of teamsOf(play, { action }, frozen)) {
       let sum = 0;
       let target = teamReward(members, reward);
       for (const agent of members) {
@@ -37,7 +37,7 @@ export const vdn = learner<typeof params, Table>({
         table.q[at] += stepAt(table, values, at, agent) * error;
         write(agent, table.q[at]);
       }
-    });
+    }
   },
   table: ({ q }) => q,
 });

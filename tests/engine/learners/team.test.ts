@@ -40,17 +40,17 @@ describe('the mixing network', () => {
   it('rises in every member’s value', () => {
     const pass = passOf(mixer);
     for (let place = 0; place < 3; place++) {
-      const before = mix(mixer, features, q, pass);
+      const before = atOnce(mix(mixer, features, q, pass));
       const more = q.slice();
       more[place] += 0.5;
-      expect(mix(mixer, features, more, pass)).toBeGreaterThanOrEqual(before);
+      expect(atOnce(mix(mixer, features, more, pass))).toBeGreaterThanOrEqual(before);
     }
   });
 
   it('has the gradient that finite differences have', () => {
     const pass = passOf(mixer);
     const slopes = slopesOf(mixer);
-    mix(mixer, features, q, pass);
+    atOnce(mix(mixer, features, q, pass));
     const square = gradient(mixer, features, q, pass, slopes);
     const h = 1e-6;
     /** The slope of the joint value by one of the numbers that it is made of. */
@@ -58,7 +58,7 @@ describe('the mixing network', () => {
       const valueWith = (by: number): number => {
         const was = numbers[at];
         numbers[at] += by;
-        const value = mix(mixer, features, q, passOf(mixer));
+        const value = atOnce(mix(mixer, features, q, passOf(mixer)));
         numbers[at] = was;
         return value;
       };
@@ -82,7 +82,7 @@ describe('the mixing network', () => {
       const one = atOnce(mixerOf(1, 1, 1, new Chance(1, 'bias')));
       one.entries.set([0, 0, 0, height]);
       one.readout.set([2, 0.5]);
-      return mix(one, [0], Float64Array.of(0), passOf(one));
+      return atOnce(mix(one, [0], Float64Array.of(0), passOf(one)));
     };
     expect([-3, 0, 1, 2].map(bias)).toEqual([0.5, 0.5, 2.5, 4.5]);
   });
@@ -126,7 +126,7 @@ describe('the two-step game', () => {
       const actions = new Map([a, b].map((x, i) => [team + i, x]));
       const list = (from: Map<number, number>): number[] =>
         Array.from({ length: world.n }, (_, agent) => from.get(agent) ?? 0);
-      return jointValue(memory, play, team, [team, team + 1], list(states), list(actions));
+      return atOnce(jointValue(memory, play, team, [team, team + 1], list(states), list(actions)));
     };
     for (let team = 0; team < world.n; team += 2) {
       expect(value(team, 2, 0, 0)).toBeCloseTo(0, 1);

@@ -4,11 +4,15 @@ import { NormalEquations } from './leastSquares.ts';
 import { type Scratch, scratchFor, type Shape } from './model.ts';
 import { classOf, fittedOf, outputsOf } from './models.ts';
 import type { DatasetValues } from './params.ts';
+import { inPieces, isPauseDue, type Pausing } from '../../contract/pausing.ts';
 
 /** Held-out samples that the accuracy is measured on at most, and samples that an agent's loss is: with more, every k-th stands for all. */
 const MEASURED = 2000;
 /** Products behind the closed form at most: beyond it nobody waits. */
 const PRODUCTS_AT_MOST = 100_000_000;
+
+/** Samples between two pauses, where each takes so many products. */
+const samplesAtOnce = (products: number): number => Math.ceil(50_000 / products);
 
 /** What the chosen model reads and answers on these samples. */
 export function shapeOf({ features, classes }: Data, { model, hidden, activation }: DatasetValues): Shape {
@@ -22,14 +26,14 @@ export function shapeOf({ features, classes }: Data, { model, hidden, activation
 }
 
 /** Mean gradient over samples of an agent (all, or a minibatch drawn anew) with that of the weight decay; 0 where it holds none. */
-export function gradientOf(
+export function* gradientOf(
   data: Data,
   host: Host,
   values: DatasetValues,
   agent: number,
   model: Float64Array,
   into: Float64Array,
-): void {
+): Pausing {
   const shape = shapeOf(data, values);
   const { body, head } = fittedOf(values.model, data.classes);
   const scratch = scratchFor(shape);
@@ -39,13 +43,15 @@ export function gradientOf(
   into.fill(0);
   if (held === 0) return;
   host.worked(count * into.length);
-  for (let i = 0; i < count; i++) {
-    const at = start + (count === held ? i : host.chance.at(agent).below(held));
-    const target = sampleAt(data, at, host.now, values, scratch.x);
-    body.forward(model, shape, scratch);
-    head(scratch.scores, target);
-    body.backward(model, shape, scratch, 1 / count, into);
-  }
+  yield* inPieces(count, samplesAtOnce(into.length), (from, to) => {
+    for (let i = from; i < to; i++) {
+      const at = start + (count === held ? i : host.chance.at(agent).below(held));
+      const target = sampleAt(data, at, host.now, values, scratch.x);
+      body.forward(model, shape, scratch);
+      head(scratch.scores, target);
+      body.backward(model, shape, scratch, 1 / count, into);
+    }
+  });
   if (values.l2 > 0)
     for (let w = 0; w < into.length; w++) if (!body.isConstant(w, shape)) into[w] += values.l2 * model[w];
 }
@@ -116,12 +122,12 @@ const known = new WeakMap<Data, Map<string, Float64Array | null>>();
  * The weights of least loss over all samples of all agents: of least squares by the normal equations, exact. `evenly` weighs agents alike
  * instead of samples. Null where no closed form exists (other losses, a hidden layer, several optima).
  */
-export function optimumOf(
+export function* optimumOf(
   data: Data,
   seconds: number,
   values: DatasetValues,
   evenly: boolean,
-): Float64Array | null {
+): Pausing<Float64Array | null> {
   const { features, classes } = data;
   const linear = values.model === 'linear' || (classes === 0 && values.model !== 'network');
   const agents = data.first.length - 1;
@@ -133,17 +139,17 @@ export function optimumOf(
   const before = memory.get(key);
   if (before !== undefined) return before;
   if (memory.size > 20) memory.clear();
-  const found = leastSquares(data, seconds, values, evenly);
+  const found = yield* leastSquares(data, seconds, values, evenly);
   memory.set(key, found);
   return found;
 }
 
-function leastSquares(
+function* leastSquares(
   data: Data,
   seconds: number,
   values: DatasetValues,
   evenly: boolean,
-): Float64Array | null {
+): Pausing<Float64Array | null> {
   const shape = shapeOf(data, values);
   const { features, classes, first } = data;
   const agents = first.length - 1;
@@ -154,6 +160,7 @@ function leastSquares(
   for (let agent = 0; agent < agents; agent++) holders += first[agent + 1] > first[agent] ? 1 : 0;
   for (let agent = 0; agent < agents; agent++)
     for (let at = first[agent]; at < first[agent + 1]; at++) {
+      if (isPauseDue(at, samplesAtOnce((features + 1) * (features + shape.outputs)))) yield;
       const target = sampleAt(data, at, seconds, values, scratch.x);
       for (let output = 0; output < shape.outputs; output++)
         targets[output] = classes === 0 ? target : output === target ? 1 : 0;

@@ -78,7 +78,7 @@ export function* descend(
   const gradient = new Float64Array(model.length);
   const length = rate * host.traits.stepSize[agent];
   for (let step = 0; step < steps; step++) {
-    host.training?.gradient(agent, model, gradient);
+    yield* host.training?.findingGradient(agent, model, gradient) ?? [];
     correct?.(model, gradient);
     for (let d = 0; d < model.length; d++) model[d] -= length * gradient[d];
     yield;

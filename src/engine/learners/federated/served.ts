@@ -4,6 +4,7 @@ import { BYTES_A_NUMBER } from './compression/compressor.ts';
 import { blur } from './privacy.ts';
 import { noiseBy } from './release.ts';
 import { SERVER, type ClientValues, type Update, type Clients, type Order, type Manner } from './clients.ts';
+import { atOnce, type Pausing } from '../../contract/pausing.ts';
 
 const MODEL = 0;
 const UPDATE = 1;
@@ -11,7 +12,7 @@ const UPDATE = 1;
 /** The timer that wakes a client when it has done its steps. */
 const TRAINED = 0;
 
-function serverRound(state: Clients, host: Host, values: ClientValues, manner: Manner): void {
+function* serverRound(state: Clients, host: Host, values: ClientValues, manner: Manner): Pausing {
   if (state.asked > 0) state.inTime = state.from.length / state.asked;
   if (state.updates.length > 0) {
     const order = state.from
@@ -26,10 +27,10 @@ function serverRound(state: Clients, host: Host, values: ClientValues, manner: M
   state.from = [];
   state.asked = 0;
   if (!host.alive[SERVER] || !host.training) return;
-  ask(state, host, values, manner);
+  yield* ask(state, host, values, manner);
 }
 
-function ask(state: Clients, host: Host, values: ClientValues, manner: Manner): void {
+function* ask(state: Clients, host: Host, values: ClientValues, manner: Manner): Pausing {
   const count = Math.max(1, Math.round(values.participation * host.n));
   const chosen =
     count === host.n
@@ -42,7 +43,7 @@ function ask(state: Clients, host: Host, values: ClientValues, manner: Manner): 
   const bytes = (1 + manner.extras) * state.dimension * BYTES_A_NUMBER;
   for (const client of clients) {
     const order = Object.freeze({ round: state.rounds, model, extra: manner.orderExtra(client) });
-    if (client === SERVER) takeOrder(state, host, values, manner, client, order);
+    if (client === SERVER) yield* takeOrder(state, host, values, manner, client, order);
     else {
       state.bytes += bytes;
       host.route(SERVER, client, MODEL, state.rounds, order, bytes);
@@ -51,27 +52,27 @@ function ask(state: Clients, host: Host, values: ClientValues, manner: Manner): 
 }
 
 /** A client gets an order: it begins at once, and gives up what it was at. */
-function takeOrder(
+function* takeOrder(
   state: Clients,
   host: Host,
   values: ClientValues,
   manner: Manner,
   client: number,
   order: Order,
-): void {
+): Pausing {
   if (dropsOut(host, values, client)) return;
   const seconds = secondsFor(host, values, client, values.localSteps);
   if (seconds > 0) {
     state.orders[client] = order;
     host.after(client, TRAINED, seconds);
-  } else finish(state, host, manner, client, order);
+  } else yield* finish(state, host, manner, client, order);
 }
 
 /** A client has done its steps: what it learned goes to the server. */
-function finish(state: Clients, host: Host, manner: Manner, client: number, order: Order): void {
+function* finish(state: Clients, host: Host, manner: Manner, client: number, order: Order): Pausing {
   state.orders[client] = null;
   const before = state.bytes;
-  const update = manner.learn(client, order);
+  const update = yield* manner.learn(client, order);
   const bytes = state.bytes - before;
   if (client !== SERVER) {
     guard(host, manner.name, state, client);
@@ -152,16 +153,17 @@ export function servedSteps<S extends Clients, V extends Pick<ClientValues, 'per
       payload: unknown,
     ) {
       const order = payload as Order;
-      if (kind === MODEL) takeOrder(state, host, weighted(values), mannerOf(state, host, values), to, order);
+      if (kind === MODEL)
+        atOnce(takeOrder(state, host, weighted(values), mannerOf(state, host, values), to, order));
       else
         takeUpdate(state, from, round, {
           model: Float64Array.from(order.model),
           extra: order.extra && Float64Array.from(order.extra),
         });
     },
-    wake(state: S, host: Host, values: V, agent: number) {
+    *wake(state: S, host: Host, values: V, agent: number) {
       const order = state.orders[agent];
-      if (order) finish(state, host, mannerOf(state, host, values), agent, order);
+      if (order) yield* finish(state, host, mannerOf(state, host, values), agent, order);
     },
     crash(state: S, _host: Host, _values: V, agent: number) {
       state.orders[agent] = null;

@@ -122,8 +122,8 @@ export const learningMetrics = <V extends object>(
     unit: '',
     help: 'Distance of the common model from the one of least mean loss; 0 where no closed form is known.',
     better: 'less',
-    read(state, { n, training }, values) {
-      const best = training?.optimum(isEven(values)) ?? null;
+    *read(state, { n, training }, values) {
+      const best = training && (yield* training.optimum(isEven(values)));
       return best === null ? 0 : Math.sqrt(squaredDistance(modelAt(state, n, -1, server), best));
     },
   },

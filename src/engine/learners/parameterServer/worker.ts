@@ -1,20 +1,20 @@
 import type { Host } from '../../contract/host.ts';
-import { atOnce } from '../../contract/pausing.ts';
 import { descend, dropsOut, guard, modelOf } from '../federated/common.ts';
 import { released } from '../federated/release.ts';
 import type { ServerValues } from './params.ts';
 import { push } from './server.ts';
 import { PULL, PUSH, type Push, SERVER, type State, WAITED } from './state.ts';
 import { baseOf, takeModel } from './taking.ts';
+import type { Pausing } from '../../contract/pausing.ts';
 
 /** It has done its steps: the change goes to the server, and the worker waits for the next model. */
-export function finishWork(state: State, host: Host, values: ServerValues, agent: number): void {
+export function* finishWork(state: State, host: Host, values: ServerValues, agent: number): Pausing {
   state.waiting[agent] = 1;
   host.after(agent, WAITED, values.patienceSeconds);
   if (dropsOut(host, values, agent)) return;
   const base = baseOf(state, agent);
   const model = base.slice();
-  atOnce(descend(state, host, agent, model, values.localSteps, values.rate));
+  yield* descend(state, host, agent, model, values.localSteps, values.rate);
   if (agent !== SERVER) {
     modelOf(state, agent).set(model);
     guard(host, 'Parameter server', state, agent);

@@ -62,9 +62,9 @@ export function learner<P extends PlayingParams & Params, M>(spec: Spec<P, M>): 
       if (shares !== 'nothing') noteStep(state, shares, agent, step);
     }
     const joint = { state: sensed, action: actions, reward: felt, next, done };
-    spec.together?.(memory, situation, joint, (agent, written) =>
+    yield* spec.together?.(memory, situation, joint, (agent, written) =>
       guardStep(spec, situation, agent, { state: sensed[agent], action: actions[agent] }, written),
-    );
+    ) ?? [];
   }
 
   const policyOf = (state: Playing<M>, host: Host, values: V): Policy | null => {

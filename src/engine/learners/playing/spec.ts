@@ -65,7 +65,7 @@ export interface Spec<P extends PlayingParams & Params, M> extends Entry<P> {
   /** Learns from the agent's own step; answers the number written, so that a divergence is caught where it happens. Absent: see `together`. */
   improve?(memory: M, situation: Situation<ValuesOf<P>>, agent: number, step: Step): number;
   /** Learns from the joint step of all, once everyone's is known: what is trained in one place and acted on apart. */
-  together?(memory: M, situation: Situation<ValuesOf<P>>, joint: JointStep, write: Write): void;
+  together?(memory: M, situation: Situation<ValuesOf<P>>, joint: JointStep, write: Write): void | Pausing;
   /** After each joint step, for what is sent to neighbours beside the protocol (`host.send`); see `receive`. */
   speak?(memory: M, situation: Situation<ValuesOf<P>>): void | Pausing;
   messages?: readonly MessageKind[];

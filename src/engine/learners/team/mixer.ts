@@ -1,5 +1,5 @@
 import type { Chance } from '../../contract/chance.ts';
-import type { Pausing } from '../../contract/pausing.ts';
+import { isPauseDue, type Pausing } from '../../contract/pausing.ts';
 import { exp } from '../../mathematics/index.ts';
 
 /**
@@ -69,12 +69,31 @@ export const slopesOf = ({ places, block, width }: Mixer): Slopes => ({
 const bent = (x: number): number => (x > 0 ? x : exp(x) - 1);
 const slope = (x: number): number => (x > 0 ? 1 : exp(x));
 
+function add(
+  into: Float64Array,
+  at: number,
+  numbers: Float64Array,
+  from: number,
+  count: number,
+  times: number,
+): void {
+  for (let i = 0; i < count; i++) into[at + i] += times * numbers[from + i];
+}
+
 /** The joint value of members' values `q` by place (0 for who is not there), where these features are on. */
-export function mix(mixer: Mixer, features: readonly number[], q: Float64Array, pass: Pass): number {
+export function* mix(
+  mixer: Mixer,
+  features: readonly number[],
+  q: Float64Array,
+  pass: Pass,
+): Pausing<number> {
   const { places, width, block, entries, readout } = mixer;
   const { weights, before } = pass;
   weights.fill(0);
-  for (const feature of features) for (let i = 0; i < block; i++) weights[i] += entries[feature * block + i];
+  for (let k = 0; k < features.length; k++) {
+    add(weights, 0, entries, features[k] * block, block, 1);
+    if (isPauseDue(k)) yield;
+  }
   let value = readout[width];
   for (let unit = 0; unit < width; unit++) {
     let sum = weights[places * width + unit];
@@ -124,13 +143,15 @@ function squareOf(numbers: Float64Array): number {
 const sign = (x: number): number => (x < 0 ? -1 : 1);
 
 /** Moves the mixer, of its entries those of all features that are on, by `step` along the slopes. */
-export function shift(
+export function* shift(
   { block, entries, readout }: Mixer,
   features: readonly number[],
   slopes: Slopes,
   step: number,
-): void {
-  for (const feature of features)
-    for (let i = 0; i < block; i++) entries[feature * block + i] += step * slopes.entries[i];
+): Pausing {
+  for (let k = 0; k < features.length; k++) {
+    add(entries, features[k] * block, slopes.entries, 0, block, step);
+    if (isPauseDue(k)) yield;
+  }
   for (let i = 0; i < readout.length; i++) readout[i] += step * slopes.readout[i];
 }

@@ -6,26 +6,26 @@ import type { JointStep } from '../playing/spec.ts';
  * where the world has pairs, else all together. Frozen members belong to it, for what they do is part of what the team earns; it is left
  * to the visitor not to write to them. A team of whom nobody may learn is not visited.
  */
-export function eachTeam(
+export function* teamsOf(
   play: Play,
   { action }: Pick<JointStep, 'action'>,
   frozen: Uint8Array,
-  visit: (members: readonly number[], team: number) => void,
-): void {
+): Generator<{ members: readonly number[]; team: number }> {
   const plays = (agent: number): boolean => action[agent] >= 0;
   const learns = (agent: number): boolean => !frozen[agent];
   if (play.partner === null) {
     const all: number[] = [];
     for (let agent = 0; agent < action.length; agent++) if (plays(agent)) all.push(agent);
-    if (all.some(learns)) visit(all, 0);
+    if (all.some(learns)) yield { members: all, team: 0 };
     return;
   }
   for (let agent = 0; agent < action.length; agent++) {
     if (!plays(agent)) continue;
     const other = play.partner(agent);
     if (other < 0 || !plays(other)) {
-      if (learns(agent)) visit([agent], other < 0 ? agent : Math.min(agent, other));
-    } else if (agent < other && (learns(agent) || learns(other))) visit([agent, other], agent);
+      if (learns(agent)) yield { members: [agent], team: other < 0 ? agent : Math.min(agent, other) };
+    } else if (agent < other && (learns(agent) || learns(other)))
+      yield { members: [agent, other], team: agent };
   }
 }
 

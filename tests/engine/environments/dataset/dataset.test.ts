@@ -6,6 +6,7 @@ import type { Training } from '../../../../src/engine/contract/training.ts';
 import { trainingOf } from '../../../../src/engine/kernel/trainingOf.ts';
 import type { World } from '../../../../src/engine/kernel/world.ts';
 import { stateOf } from '../../../evidence/layerState.ts';
+import { atOnce } from '../../../../src/engine/contract/pausing.ts';
 
 const AGENTS = 6;
 
@@ -80,7 +81,7 @@ describe('the closed form of least squares', () => {
     const training = trainingIn(
       worldOf({ source: 'line', model: 'linear', batch: 0, l2: 0.05, unevenness: 1 }),
     );
-    const best = training.optimum(evenly);
+    const best = atOnce(training.optimum(evenly));
     if (!best) throw new Error('no optimum');
     const total = new Float64Array(best.length);
     const one = new Float64Array(best.length);
@@ -114,17 +115,19 @@ describe('the closed form of least squares', () => {
         for (let agent = 0; agent < AGENTS; agent++) loss += training.loss(agent, model) / AGENTS;
         return loss;
       };
-      const best = training.optimum(true) ?? new Float64Array();
+      const best = atOnce(training.optimum(true)) ?? new Float64Array();
       expect(lossOf(models.slice(0, training.dimension()))).toBeCloseTo(lossOf(best), 9);
     }
   });
 
   it('is not claimed where there is none', () => {
-    expect(trainingIn(worldOf({ model: 'softmax' })).optimum(false)).toBeNull();
-    expect(trainingIn(worldOf({ source: 'wave', model: 'network' })).optimum(false)).toBeNull();
+    expect(atOnce(trainingIn(worldOf({ model: 'softmax' })).optimum(false))).toBeNull();
+    expect(atOnce(trainingIn(worldOf({ source: 'wave', model: 'network' })).optimum(false))).toBeNull();
     // More features than samples: many planes fit alike.
     expect(
-      trainingIn(worldOf({ source: 'line', model: 'linear', features: 30, samples: 2 })).optimum(false),
+      atOnce(
+        trainingIn(worldOf({ source: 'line', model: 'linear', features: 30, samples: 2 })).optimum(false),
+      ),
     ).toBeNull();
   });
 });
@@ -182,7 +185,7 @@ describe('accuracy', () => {
 
   it('of numbers is the share of variance explained: 1 for the best, below 0 for what is worse than the mean', () => {
     const training = trainingIn(worldOf(line));
-    const best = training.optimum(false) ?? new Float64Array();
+    const best = atOnce(training.optimum(false)) ?? new Float64Array();
     expect(training.foretellsNumbers()).toBe(true);
     expect(training.accuracy(best)).toBeGreaterThan(0.9);
     expect(training.accuracy(best.map((weight) => -weight))).toBeLessThan(-1);
@@ -223,9 +226,9 @@ describe('drift', () => {
       batch: 0,
     });
     const training = trainingIn(world);
-    const before = training.optimum(false)?.slice();
+    const before = atOnce(training.optimum(false))?.slice();
     world.advance(10);
-    const after = training.optimum(false);
+    const after = atOnce(training.optimum(false));
     if (!before || !after) throw new Error('no optimum');
     const moved = Math.sqrt(after.reduce((sum, weight, k) => sum + (weight - before[k]) ** 2, 0));
     expect(moved).toBeCloseTo(5, 6);

@@ -4,6 +4,7 @@ import type { Playing } from '../../../../src/engine/learners/playing/learner.ts
 import { jointValue, type MixedMemory } from '../../../../src/engine/learners/qmix.ts';
 import type { Table } from '../../../../src/engine/learners/tabular/table.ts';
 import { stateOf } from '../../layerState.ts';
+import { atOnce } from '../../../../src/engine/contract/pausing.ts';
 
 export type Keys = Record<string, unknown>;
 
@@ -63,7 +64,7 @@ export function trained(environment: Keys, learner: Keys, steps: number, seed: n
     const actions = new Int32Array(world.n);
     actions[team] = a;
     actions[team + 1] = b;
-    return jointValue(memory, play, team, [team, team + 1], states, actions);
+    return atOnce(jointValue(memory, play, team, [team, team + 1], states, actions));
   };
   return { actions: memory.actions, value, scenario: worldOf(environment, learner, 2, seed) };
 }
