@@ -9,6 +9,7 @@ import { againParams, teamParams } from './team/params.ts';
 import { votingParams } from './team/votes.ts';
 import { begin, book, end, join, reportTokens, take, tell, TURN, voteOf } from './team/turn.ts';
 import { limitsOf, openParty, type Party, placeIn, settle, type Team } from './team/work.ts';
+import { followedBy, inPieces, type Pausing } from '../contract/pausing.ts';
 
 const params = {
   ...teamParams,
@@ -38,6 +39,8 @@ type Values = ValuesOf<typeof params>;
 
 /** A round of all members together, not of one. */
 const ALL = -1;
+/** Between two pauses. Teams up to this size are run by the thousand, and pay for none. */
+const SPEAKERS_AT_ONCE = 24;
 
 /**
  * Rounds. Members spread over the open steps, no more at a step than tokens and time allow; the others wait. Then all tell all, and the most
@@ -69,10 +72,7 @@ export const decentralized = teamOf<typeof params>(
       }
       if (members.length > 0) take(team, ALL, longest);
     },
-    ended(team) {
-      const [party] = team.work.parties;
-      if (!hasTalked(team, party)) spread(team, party);
-    },
+    ended: (team) => talk(team, team.work.parties[0]),
     fallen: waitNoLonger,
   },
 );
@@ -88,8 +88,8 @@ function waitNoLonger({ host, values, work }: Team<Values>, agent: number, step:
   if (work.underway > 0 && left > seconds * (1 + 1e-9)) host.after(ALL, TURN, seconds);
 }
 
-/** If members have been at work, their results are told: in another quarter of a turn all know them. */
-function hasTalked(team: Team<Values>, party: Party): boolean {
+/** If members have been at work, their results are told: in another quarter of a turn all know them. Otherwise they spread anew. */
+function talk(team: Team<Values>, party: Party): void | Pausing {
   const { host, values, work } = team;
   const members = party.members.filter((agent) => host.alive[agent]);
   const done = members.map((agent) => work.step[agent]);
@@ -97,18 +97,29 @@ function hasTalked(team: Team<Values>, party: Party): boolean {
     if (done[i] >= 0 && (end(team, party, agent) || !values.tests)) settle(team, party, done[i]);
   });
   const seconds = values.word * values.turnSeconds;
-  if (done.every((step) => step < 0) || !affords(team, party, 0, seconds)) return false;
+  if (done.every((step) => step < 0) || !affords(team, party, 0, seconds)) return spread(team, party);
   const until = host.now + seconds;
-  members.forEach((agent, i) => {
-    if (done[i] >= 0) tell(team, party, agent, members, [done[i]], until);
-  });
+  const report = (from: number, to: number): void => {
+    for (let i = from; i < to; i++)
+      if (done[i] >= 0) tell(team, party, members[i], members, [done[i]], until);
+  };
+  if (members.length > SPEAKERS_AT_ONCE)
+    return followedBy(inPieces(members.length, SPEAKERS_AT_ONCE, report), () =>
+      listen(team, party, members, seconds),
+    );
+  report(0, members.length);
+  return listen(team, party, members, seconds);
+}
+
+function listen(team: Team<Values>, party: Party, members: readonly number[], seconds: number): void {
+  const { host, values, work } = team;
+  const until = host.now + seconds;
   for (const agent of members) {
     book(team, agent, LISTENING, -1, host.now, until, work.paid[agent], OPEN);
     work.paid[agent] = 0;
   }
   if (!values.tests) giveIn(team, party, members);
   take(team, ALL, seconds);
-  return true;
 }
 
 /** Without tests talk also misleads: members take over a colleague's result, right or wrong. */

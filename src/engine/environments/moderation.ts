@@ -6,6 +6,7 @@ import { arrange, visit } from './moderation/feed.ts';
 import { params, type Values } from './moderation/params.ts';
 import * as queue from './moderation/queue.ts';
 import { emptyState, REMOVED, type State, upload, WAITS } from './moderation/state.ts';
+import type { Pausing } from '../contract/pausing.ts';
 
 /** A feed that learns what is clicked, and reviewers who take out what harms: until then it is seen, and the better it lures the more. */
 export const moderation = defineEnvironment<typeof params, State>({
@@ -117,7 +118,7 @@ export const moderation = defineEnvironment<typeof params, State>({
       queue.consider(state, host, values, upload(state, host, values));
       yield 1;
     }
-    arrange(state, host, values);
+    yield* arrange(state, host, values);
     if (!state.byTeam) queue.serve(state, host, values);
     host.after(-1, queue.VISIT, host.dice.exponential(1 / values.visits));
     if (values.uploads > 0) host.after(-1, queue.UPLOAD, host.dice.exponential(1 / values.uploads));
@@ -133,12 +134,7 @@ export const moderation = defineEnvironment<typeof params, State>({
       if (values.uploads > 0) host.after(-1, queue.UPLOAD, host.dice.exponential(1 / values.uploads));
       come(state, host, values);
     } else if (timer === queue.REVIEW) queue.judge(state, host, values, agent);
-    else {
-      host.after(-1, queue.LOOK, queue.LOOK_SECONDS);
-      queue.lookOver(state, host, values);
-      arrange(state, host, values);
-      if (!state.byTeam) queue.serve(state, host, values);
-    }
+    else return look(state, host, values);
   },
   inject: (state, host, values) => come(state, host, values),
   changed(_state, host, values, key) {
@@ -174,5 +170,12 @@ export const moderation = defineEnvironment<typeof params, State>({
 /** An item is uploaded, and waits for review if its score is bad enough. */
 function come(state: State, host: Host, values: Values): void {
   queue.consider(state, host, values, upload(state, host, values));
+  if (!state.byTeam) queue.serve(state, host, values);
+}
+
+function* look(state: State, host: Host, values: Values): Pausing {
+  host.after(-1, queue.LOOK, queue.LOOK_SECONDS);
+  yield* queue.lookOver(state, host, values);
+  yield* arrange(state, host, values);
   if (!state.byTeam) queue.serve(state, host, values);
 }

@@ -9,6 +9,7 @@ import { metrics } from './tasks/metrics.ts';
 import { params } from './tasks/params.ts';
 import type { State } from './tasks/state.ts';
 import { unfit } from './tasks/unfit.ts';
+import type { Pausing } from '../contract/pausing.ts';
 
 const ARRIVAL = 0;
 
@@ -68,8 +69,10 @@ export const tasks = defineEnvironment<typeof params, State>({
   wake(state, host, values) {
     const count = values.arrivals === 'one' ? state.owed : values.burst;
     state.owed = 0;
-    for (let i = 0; i < count; i++) arrive(state, host, values);
-    next(state, host, values);
+    // One task is the rule in runs that are done by the thousand: they pay for no pause.
+    if (count !== 1) return burst(state, host, values, count);
+    arrive(state, host, values);
+    return next(state, host, values);
   },
   changed: forgetComplexity,
   inject: (state, host, values) => offer(state, host, values),
@@ -119,6 +122,14 @@ const stepsRight = ({ partialSum, answered }: State): number => Math.round((100 
 
 function arrive(state: State, host: Host, values: Values): void {
   if (values.limit === 0 || state.offered < values.limit) offer(state, host, values);
+}
+
+function* burst(state: State, host: Host, values: Values, count: number): Pausing {
+  for (let i = 0; i < count; i++) {
+    arrive(state, host, values);
+    yield;
+  }
+  next(state, host, values);
 }
 
 /** Sets the clock for the next burst; the rate of tasks is the same whatever its size. */

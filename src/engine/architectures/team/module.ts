@@ -15,6 +15,7 @@ import { noSums, type Sums } from './sums.ts';
 import { living, willing } from './there.ts';
 import { end, giveUp } from './turn.ts';
 import { emptied, openWork, type Seats, seatsFor, type Team, type Work } from './work.ts';
+import { followedBy, isPausing } from '../../contract/pausing.ts';
 
 interface Words<P extends Params> {
   id: string;
@@ -114,9 +115,11 @@ export function teamOf<P extends typeof teamParams>(
       work.underway -= 1;
       if (agent >= 0) work.away[agent] = 0;
       const team = teamIn(state, host, values, work);
-      if (!work.counting) designOf(work).ended(team, agent);
-      else if (work.step[agent] >= 0) end(team, work.parties[0], agent);
-      goOn(state, host, values);
+      if (!work.counting) {
+        const rest = designOf(work).ended(team, agent);
+        if (isPausing(rest)) return followedBy(rest, goOn.bind(null, state, host, values));
+      } else if (work.step[agent] >= 0) end(team, work.parties[0], agent);
+      return goOn(state, host, values);
     },
     crash(state: State, host: Host, values: V, agent: number) {
       const { work } = state;

@@ -1,7 +1,8 @@
 import type { Host } from '../../contract/host.ts';
 import { log } from '../../mathematics/index.ts';
 import type { Values } from './params.ts';
-import { chanceOfHarm, REMOVED, type State } from './state.ts';
+import { chanceOfHarm, ITEMS_AT_ONCE, REMOVED, type State } from './state.ts';
+import { isPauseDue, type Pausing } from '../../contract/pausing.ts';
 
 /** CascadeUCB1's confidence radius √(1.5 ln t / looks): Kveton, Szepesvári, Wen & Ashkan, ICML 2015, algorithm 1. */
 const CONFIDENCE = 1.5;
@@ -23,13 +24,14 @@ function worth(state: State, host: Host, values: Values, place: number, logVisit
 }
 
 /** Puts the items of the greatest worth into the slots, the newer of equals first. */
-export function arrange(state: State, host: Host, values: Values): void {
+export function* arrange(state: State, host: Host, values: Values): Pausing {
   const { slots, cautious } = values;
   const best: number[] = [];
   const worths: number[] = [];
   const logVisits = log(Math.max(2, state.visits));
   host.worked(STEPS * state.serial.length);
   for (let place = 0; place < state.serial.length; place++) {
+    if (isPauseDue(place, ITEMS_AT_ONCE)) yield;
     if (state.became[place] === REMOVED) continue;
     const own =
       worth(state, host, values, place, logVisits) * (cautious ? 1 - chanceOfHarm(state, values, place) : 1);

@@ -2,7 +2,17 @@ import type { Host } from '../../contract/host.ts';
 import type { Step } from '../../contract/task.ts';
 import { engage, join, nextPair, release, setFree } from '../desk/desk.ts';
 import type { Values } from './params.ts';
-import { CLEARED, chanceOfHarm, IN_REVIEW, REMOVED, type State, UNSEEN, WAITS } from './state.ts';
+import {
+  CLEARED,
+  chanceOfHarm,
+  IN_REVIEW,
+  ITEMS_AT_ONCE,
+  REMOVED,
+  type State,
+  UNSEEN,
+  WAITS,
+} from './state.ts';
+import { isPauseDue, type Pausing } from '../../contract/pausing.ts';
 
 /** Timers. */
 export const VISIT = 0;
@@ -41,8 +51,9 @@ function rankOf(state: State, host: Host, values: Values, place: number): number
 }
 
 /** Once a second views are counted, and who has come to matter more moves up. */
-export function lookOver(state: State, host: Host, values: Values): void {
+export function* lookOver(state: State, host: Host, values: Values): Pausing {
   for (let place = 0; place < state.serial.length; place++) {
+    if (isPauseDue(place, ITEMS_AT_ONCE)) yield;
     const gained = state.looked[place] - state.lookedBefore[place];
     state.lookedBefore[place] = state.looked[place];
     state.pace[place] += NEWEST * (gained / LOOK_SECONDS - state.pace[place]);

@@ -12,6 +12,8 @@ export const REMOVED = 4;
 
 const RANKS = 100;
 const APPEAL_AT_MOST = 0.95;
+/** Between two pauses of a look through all. */
+export const ITEMS_AT_ONCE = 1024;
 
 /** Items by place in the catalogue; a place is taken over when its item is the oldest. */
 export interface State {
