@@ -184,7 +184,7 @@ export const coopUcb = learner<typeof params, CoopMemory>({
       const sums = Array.from(memory.sum.subarray(agent * width, (agent + 1) * width));
       const told: Estimates = Object.freeze([
         ...counts,
-        ...(tellsFalsely(host, agent) ? opposite(sums) : sums),
+        ...(tellsFalsely(host, agent) ? sums.map(opposite) : sums),
       ]);
       host.sendAround(agent, -1, 0, 0, told, told.length * 8);
     }

@@ -1,11 +1,11 @@
 import { defineProtocol } from '../contract/protocol.ts';
 import type { Host } from '../contract/host.ts';
 import type { ValuesOf } from '../contract/params.ts';
-import { isPauseDue } from '../contract/pausing.ts';
 import { contactLoss, mode, partnerOf, periodSeconds, timing } from './epidemicTiming.ts';
 import { beginExchange, type Exchange, exchangeSteps, failedContacts } from './exchange.ts';
 import { type Bits, HEADER_BYTES } from './knowledge.ts';
 import { bytesOf, isEmpty, learnSet, sendSet, type Words, wordOf, wordsWithout } from './knowledgeSets.ts';
+import { eachLiving } from './eachLiving.ts';
 
 const DIGEST = 0;
 const WANT = 1;
@@ -55,10 +55,7 @@ export const antiEntropy = defineProtocol<typeof params, State>({
 
   *round(state, host, values) {
     state.fresh.fill(0);
-    for (let agent = 0; agent < host.n; agent++) {
-      if (host.alive[agent]) compare(state, host, values, agent);
-      if (isPauseDue(agent)) yield;
-    }
+    yield* eachLiving(host, (agent) => compare(state, host, values, agent));
   },
 
   receive(state, host, values, to, from, kind, value, payload) {

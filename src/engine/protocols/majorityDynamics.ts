@@ -1,8 +1,8 @@
 import { integer, toggle } from '../contract/params.ts';
 import { defineProtocol } from '../contract/protocol.ts';
-import { isPauseDue } from '../contract/pausing.ts';
 import { opinionNames, pollMessages, pollParams } from './polling/parameters.ts';
 import { ask, comeBack, type Poll, pollMetrics, pollOf, pollSteps, receive, settle } from './polling/poll.ts';
+import { eachLiving } from './eachLiving.ts';
 
 const params = {
   samples: integer({
@@ -47,10 +47,7 @@ export const majorityDynamics = defineProtocol<typeof params, Poll>({
     // Answers that have not come by now are not waited for.
     for (let agent = 0; agent < host.n; agent++) if (state.awaited[agent] > 0) settle(state, host, agent);
     state.shown.set(state.opinion);
-    for (let agent = 0; agent < host.n; agent++) {
-      if (host.alive[agent]) ask(state, host, agent, values.samples, values.itself);
-      if (isPauseDue(agent)) yield;
-    }
+    yield* eachLiving(host, (agent) => ask(state, host, agent, values.samples, values.itself));
   },
 
   receive: (state, host, _values, to, from, kind, value, payload) =>

@@ -2,7 +2,6 @@ import { choice, type ValuesOf } from '../contract/params.ts';
 import type { Host } from '../contract/host.ts';
 import { defineProtocol } from '../contract/protocol.ts';
 import { degree, neighbour } from '../contract/graph.ts';
-import { isPauseDue } from '../contract/pausing.ts';
 import { claim, someoneLies } from './averaging/claims.ts';
 import { initialParams, initialValues } from './averaging/initial.ts';
 import { bytesWith, ridersOf, take, takeIn } from './averaging/riders.ts';
@@ -10,6 +9,7 @@ import { errorMetrics, powerOfTen, said, type Truth, truthOf, verdictOf } from '
 import { periodSeconds, roundOf, timing, windClock } from './epidemicTiming.ts';
 import { forget, ignorance, type Knowledge, wipe } from './knowledge.ts';
 import type { Words } from './knowledgeSets.ts';
+import { eachLiving } from './eachLiving.ts';
 
 const SHARE = 0;
 const CLOCK = 0;
@@ -127,10 +127,7 @@ export const pushSum = defineProtocol<typeof params, State>({
   retired: ({ known }, _host, _values, slot) => forget(known, slot),
 
   *round(state, host, values) {
-    for (let agent = 0; agent < host.n; agent++) {
-      if (host.alive[agent]) pass(state, host, values, agent);
-      if (isPauseDue(agent)) yield;
-    }
+    yield* eachLiving(host, (agent) => pass(state, host, values, agent));
   },
 
   wake(state, host, values, agent) {

@@ -1,10 +1,10 @@
 import { choice, type ValuesOf } from '../contract/params.ts';
 import type { Host } from '../contract/host.ts';
 import { defineProtocol } from '../contract/protocol.ts';
-import { isPauseDue } from '../contract/pausing.ts';
 import { windClock } from './epidemicTiming.ts';
 import { pollMessages, pollParams, opinionNames } from './polling/parameters.ts';
 import { ask, comeBack, type Poll, pollMetrics, pollOf, pollSteps, receive } from './polling/poll.ts';
+import { eachLiving } from './eachLiving.ts';
 
 const CLOCK = 0;
 
@@ -64,10 +64,7 @@ export const voter = defineProtocol<typeof params, Poll>({
 
   *round(state, host) {
     state.shown.set(state.opinion);
-    for (let agent = 0; agent < host.n; agent++) {
-      if (host.alive[agent]) ask(state, host, agent, 1, false);
-      if (isPauseDue(agent)) yield;
-    }
+    yield* eachLiving(host, (agent) => ask(state, host, agent, 1, false));
   },
 
   receive(state, host, values, to, from, kind, value, payload) {

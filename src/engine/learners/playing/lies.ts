@@ -7,5 +7,5 @@ export function tellsFalsely(host: Host, agent: number): boolean {
   return honesty < 1 && !host.chance.at(agent).flip(Math.max(0, honesty));
 }
 
-/** The opposite of each number of a table: what was worth most is told as worth least. */
-export const opposite = (numbers: readonly number[]): number[] => numbers.map((x) => -x);
+/** The opposite of a number of a table: what was worth most is told as worth least. */
+export const opposite = (x: number): number => -x;

@@ -1,5 +1,5 @@
 import type { Host } from '../../contract/host.ts';
-import { tellsFalsely } from './lies.ts';
+import { opposite, tellsFalsely } from './lies.ts';
 import type { Sight } from './sensation.ts';
 import type { Step } from './spec.ts';
 
@@ -51,7 +51,7 @@ export const asNumbers = (step: Step): number[] => [
 /** Tells an agent's part of a table of all agents, each `width` long; a liar tells the opposite. */
 export function tellTable(host: Host, agent: number, table: Float64Array, width: number): void {
   const own = table.slice(agent * width, (agent + 1) * width);
-  const told = tellsFalsely(host, agent) ? own.map((x) => -x) : own;
+  const told = tellsFalsely(host, agent) ? own.map(opposite) : own;
   host.share(agent, host.items.create(agent, Object.freeze({ table: told }), width * 8));
 }
 

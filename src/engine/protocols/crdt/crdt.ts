@@ -1,6 +1,5 @@
 import type { Host } from '../../contract/host.ts';
 import { defineProtocol } from '../../contract/protocol.ts';
-import { isPauseDue } from '../../contract/pausing.ts';
 import { roundOf, windClock } from '../epidemicTiming.ts';
 import { forget, ignorance, remember, wipe } from '../knowledge.ts';
 import { countOf, covers, noCounts, raised } from './merge.ts';
@@ -21,6 +20,7 @@ import {
 } from './replicas.ts';
 import type { ReplicatedType } from './type.ts';
 import { types } from './types.ts';
+import { eachLiving } from '../eachLiving.ts';
 
 const CLOCK = 0;
 
@@ -139,10 +139,7 @@ export const crdt = defineProtocol<typeof params, State>({
   },
 
   *round(state, host, values) {
-    for (let agent = 0; agent < host.n; agent++) {
-      if (host.alive[agent]) contact(state, host, values, agent);
-      if (isPauseDue(agent)) yield;
-    }
+    yield* eachLiving(host, (agent) => contact(state, host, values, agent));
   },
 
   wake(state, host, values, agent) {

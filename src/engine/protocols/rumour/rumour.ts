@@ -1,6 +1,5 @@
 import { perAgent } from '../../contract/channel.ts';
 import { defineProtocol } from '../../contract/protocol.ts';
-import { isPauseDue } from '../../contract/pausing.ts';
 import { roundOf, windClock } from '../epidemicTiming.ts';
 import { forget, knows, newestSlot, wipe } from '../knowledge.ts';
 import { params } from './parameters.ts';
@@ -21,6 +20,7 @@ import {
   RUMOUR,
   talk,
 } from './steps.ts';
+import { eachLiving } from '../eachLiving.ts';
 
 const CLOCK = 0;
 
@@ -120,10 +120,7 @@ export const rumour = defineProtocol<typeof params, State>({
 
   *round(state, host, values) {
     endRound(state, host, values);
-    for (let agent = 0; agent < host.n; agent++) {
-      if (host.alive[agent]) contactAll(state, host, values, agent);
-      if (isPauseDue(agent)) yield;
-    }
+    yield* eachLiving(host, (agent) => contactAll(state, host, values, agent));
   },
 
   wake(state, host, values, agent) {
