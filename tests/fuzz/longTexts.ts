@@ -1,5 +1,4 @@
 import { catalog } from '../../src/engine/catalog.ts';
-import type { TextParam } from '../../src/engine/contract/params.ts';
 import type { ByPath } from '../../src/lab/study/study.ts';
 import type { Random } from './random.ts';
 
@@ -107,8 +106,9 @@ export const longTexts: Readonly<Record<string, LongText>> = {
 /** What is changed in the world: the text is as long as it may be, or `atMost`. */
 export function changesOf({ at, beside, write }: LongText, random: Random, atMost = Infinity): ByPath {
   const [family, id, key] = at;
-  const { maxLength } = catalog[family].get(id)?.params[key] as TextParam;
+  const param = catalog[family].get(id)?.params[key];
+  if (param?.kind !== 'text') throw new Error(`${at.join('.')} is no text`);
   // As it comes to a thread: in one piece of memory.
-  const text = structuredClone(write(Math.min(atMost, maxLength), random));
+  const text = structuredClone(write(Math.min(atMost, param.maxLength), random));
   return { [`${family}.id`]: id, ...beside, [`${family}.${key}`]: text };
 }

@@ -6,6 +6,7 @@ import { record } from '../../src/engine/open.ts';
 import { Thread } from '../../src/lab/study/thread.ts';
 import { runThread } from '../../src/worker/runThread.ts';
 import { rowOf } from '../helpers/rowOf.ts';
+import { LayerHost } from '../../src/engine/kernel/layerHost.ts';
 
 /** A slice that is over before it begins: the thread takes every pause, and what it does between two can be counted. */
 const NO_TIME = -1;
@@ -30,6 +31,24 @@ const witnesses = {
   protocol: { id: 'broadcast' },
 };
 const learners = { ...samples, agents: 4, learner: { id: 'gossip-learning' } };
+
+const team = {
+  ...plain,
+  agents: 400,
+  environment: { id: 'tasks', limit: 1, steps: 1 },
+  architecture: { id: 'decentralized', budgetFor: 'each', contextTokens: 0, turnSeconds: 1, firstTurn: 1 },
+};
+const feed = { ...plain, environment: { id: 'moderation', catalogue: 5000, ranking: 'chance' } };
+const bursts = {
+  ...plain,
+  environment: { id: 'tasks', arrivals: 'regular', burst: 20, meanSeconds: 0.1, limit: 0 },
+};
+const server = {
+  ...plain,
+  agents: 1,
+  environment: { id: 'dataset', samples: 2000, features: 49, classes: 10, batch: 1000 },
+  learner: { id: 'fedavg', localSteps: 2 },
+};
 
 const run = { run: 0, seed: 1, design: 'one', values: {} };
 const studyOf = (scenario: object) => ({
@@ -66,6 +85,10 @@ it.each([
   ['what one agent says in a round', rounds, sends, 39],
   ['a part of what one says to all', beats, sends, 16],
   ['what one witness says at the beginning', witnesses, sends, 2 * 39],
+  ['what some of a team tell', team, () => vi.spyOn(LayerHost.prototype, 'hears'), 32 * 399],
+  ['a part of a feed', feed, () => vi.spyOn(Chance.prototype, 'uniform'), 1100],
+  ['one task of a burst', bursts, () => vi.spyOn(LayerHost.prototype, 'offer'), 1],
+  ['a part of a gradient', server, () => vi.spyOn(Chance.prototype, 'at'), 100],
   ['a few events', plain, () => vi.spyOn(World.prototype, 'count'), 8],
 ])('both threads can answer after %s', async (_, scenario, spyOn, atMost) => {
   const spy = spyOn();
@@ -83,7 +106,7 @@ it.each([
   }
 });
 
-it.each(Object.entries({ rounds, beats, learners }))(
+it.each(Object.entries({ rounds, beats, learners, feed, bursts, server }))(
   '%s go alike with all pauses and with none',
   async (_, scenario) => {
     expect(watched(scenario)).toEqual(record(scenario, [], SECONDS));

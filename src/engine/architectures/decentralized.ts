@@ -9,7 +9,7 @@ import { againParams, teamParams } from './team/params.ts';
 import { votingParams } from './team/votes.ts';
 import { begin, book, end, join, reportTokens, take, tell, TURN, voteOf } from './team/turn.ts';
 import { limitsOf, openParty, type Party, placeIn, settle, type Team } from './team/work.ts';
-import { followedBy, inPieces, type Pausing } from '../contract/pausing.ts';
+import { atOnce, isPauseDue, type Pausing } from '../contract/pausing.ts';
 
 const params = {
   ...teamParams,
@@ -39,8 +39,8 @@ type Values = ValuesOf<typeof params>;
 
 /** A round of all members together, not of one. */
 const ALL = -1;
-/** Between two pauses. Teams up to this size are run by the thousand, and pay for none. */
-const SPEAKERS_AT_ONCE = 24;
+/** Between two pauses. Smaller teams are run by the thousand, and pay for none. */
+const MEMBERS_AT_ONCE = 32;
 
 /**
  * Rounds. Members spread over the open steps, no more at a step than tokens and time allow; the others wait. Then all tell all, and the most
@@ -72,7 +72,10 @@ export const decentralized = teamOf<typeof params>(
       }
       if (members.length > 0) take(team, ALL, longest);
     },
-    ended: (team) => talk(team, team.work.parties[0]),
+    ended(team) {
+      const [party] = team.work.parties;
+      return party.members.length < MEMBERS_AT_ONCE ? atOnce(talk(team, party)) : talk(team, party);
+    },
     fallen: waitNoLonger,
   },
 );
@@ -89,31 +92,23 @@ function waitNoLonger({ host, values, work }: Team<Values>, agent: number, step:
 }
 
 /** If members have been at work, their results are told: in another quarter of a turn all know them. Otherwise they spread anew. */
-function talk(team: Team<Values>, party: Party): void | Pausing {
+function* talk(team: Team<Values>, party: Party): Pausing {
   const { host, values, work } = team;
   const members = party.members.filter((agent) => host.alive[agent]);
   const done = members.map((agent) => work.step[agent]);
-  members.forEach((agent, i) => {
+  for (let i = 0; i < members.length; i++) {
+    const agent = members[i];
     if (done[i] >= 0 && (end(team, party, agent) || !values.tests)) settle(team, party, done[i]);
-  });
+    if (isPauseDue(i, MEMBERS_AT_ONCE)) yield;
+  }
   const seconds = values.word * values.turnSeconds;
   if (done.every((step) => step < 0) || !affords(team, party, 0, seconds)) return spread(team, party);
   const until = host.now + seconds;
-  const report = (from: number, to: number): void => {
-    for (let i = from; i < to; i++)
-      if (done[i] >= 0) tell(team, party, members[i], members, [done[i]], until);
-  };
-  if (members.length > SPEAKERS_AT_ONCE)
-    return followedBy(inPieces(members.length, SPEAKERS_AT_ONCE, report), () =>
-      listen(team, party, members, seconds),
-    );
-  report(0, members.length);
-  return listen(team, party, members, seconds);
-}
-
-function listen(team: Team<Values>, party: Party, members: readonly number[], seconds: number): void {
-  const { host, values, work } = team;
-  const until = host.now + seconds;
+  for (let i = 0; i < members.length; i++) {
+    const agent = members[i];
+    if (done[i] >= 0) tell(team, party, agent, members, [done[i]], until);
+    if (isPauseDue(i, MEMBERS_AT_ONCE)) yield;
+  }
   for (const agent of members) {
     book(team, agent, LISTENING, -1, host.now, until, work.paid[agent], OPEN);
     work.paid[agent] = 0;

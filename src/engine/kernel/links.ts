@@ -66,7 +66,7 @@ export class Links {
   /** Whether there is a way from one to another and back. */
   joins(one: number, other: number): boolean {
     if (this.graph.complete) return !this.blocked(one, other) && !this.blocked(other, one);
-    return this.hopsOf(one, false)[other] > 0 && (!this.touched || this.hopsOf(one, true)[other] > 0);
+    return this.hopsOf(one, false)[other] > 0 && this.hopsOf(one, true)[other] > 0;
   }
 
   private hopsOf(agent: number, isBack: boolean): Uint16Array {

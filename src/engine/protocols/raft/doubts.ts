@@ -3,6 +3,7 @@ import { components } from '../../mathematics/graphs/components.ts';
 import { configurationOf } from './log.ts';
 import type { Values } from './params.ts';
 import { type State, wantedVoters } from './state.ts';
+import { degree } from '../../contract/graph.ts';
 
 /** Plain sentences about what will fail here and why. */
 export function warnings({ n, graph }: Pick<Host, 'n' | 'graph'>, values: Values): string[] {
@@ -61,10 +62,10 @@ export function noMajority({ servers }: State, host: Host, values: Values): stri
   const alive = voters.filter((voter) => host.alive[voter] === 1);
   if (2 * alive.length <= voters.length)
     return `${alive.length} of ${voters.length} servers are alive, which is no majority`;
-  let most = 0;
+  let most = 1;
   const counted = new Set<number>();
   for (const voter of alive) {
-    if (counted.has(voter)) continue;
+    if (counted.has(voter) || degree(host.graph, voter) === 0) continue;
     const reached = alive.filter((other) => other === voter || host.links.joins(voter, other));
     most = Math.max(most, reached.length);
     if (2 * most > voters.length) break;

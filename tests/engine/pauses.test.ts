@@ -1,0 +1,64 @@
+import { expect, it, vi } from 'vitest';
+import { mix, mixerOf, passOf, shift, slopesOf } from '../../src/engine/learners/team/mixer.ts';
+import { Chance } from '../../src/engine/mathematics/chance.ts';
+import { permuting } from '../../src/engine/mathematics/distributions/selection.ts';
+import { findingComponents } from '../../src/engine/mathematics/graphs/components.ts';
+import { verdictOf } from '../../src/engine/kernel/outcome.ts';
+import { openWorld } from '../../src/engine/open.ts';
+import { complexityOf } from '../../src/engine/tasks/complexity.ts';
+import { fromEdges } from '../../src/engine/topologies/build/edges.ts';
+import { pausesIn } from '../helpers/pauses.ts';
+import { graphOf } from './topologies/helpers.ts';
+import { atOnce } from '../../src/engine/contract/pausing.ts';
+
+const plain = {
+  version: 1,
+  seed: 1,
+  agents: 100,
+  topology: { id: 'complete' },
+  network: { id: 'constant' },
+  protocol: { id: 'gossip' },
+};
+const chance = () => new Chance(1, 'test');
+const upTo = (length: number) => Array.from({ length }, (_, i) => i);
+const mixer = atOnce(mixerOf(160, 1, 160, chance()));
+const step = { needs: [], skill: 0, difficulty: 0, work: 1, tools: 1, evidence: 1 };
+const environment = { id: 'dataset', source: 'line', model: 'linear', features: 9, samples: 50 };
+
+it.each<[string, number, () => unknown]>([
+  ['the rows of a graph', 65, () => fromEdges(41_000, new Int32Array(upTo(41_000)), new Int32Array(41_000))],
+  ['its components', 10, () => findingComponents(graphOf('ring', 2560))],
+  ['a permutation', 10, () => permuting(chance(), 41_000)],
+  ['a pass through a mixer', 10, () => mix(mixer, upTo(160), new Float64Array(160), passOf(mixer))],
+  ['its step', 10, () => shift(mixer, upTo(160), slopesOf(mixer), 1)],
+  [
+    'the complexity of a task',
+    10,
+    () =>
+      complexityOf(
+        upTo(320).map(() => step),
+        () => 1,
+      ),
+  ],
+  ['a closed form', 10, () => openWorld({ ...plain, environment }).layers[0].host.training?.optimum(false)],
+])('%s: at least %i pauses', (_, least, work) => {
+  expect(pausesIn(work())).toBeGreaterThanOrEqual(least);
+});
+
+it('a permutation is the same with pauses', () => {
+  expect(atOnce(permuting(chance(), 9000))).toEqual(chance().permutation(9000));
+});
+
+it('a verdict, which cannot pause, searches no ways from servers without links', () => {
+  const world = openWorld({
+    ...plain,
+    agents: 9,
+    topology: { id: 'gnp', meanDegree: 0 },
+    protocol: { id: 'raft', servers: 9 },
+    environment: { id: 'records' },
+  });
+  world.advance(60);
+  const joins = vi.spyOn(world.links, 'joins');
+  expect(verdictOf(world).text).toContain('no server reaches more than 1 of 9');
+  expect(joins).not.toHaveBeenCalled();
+});
