@@ -55,6 +55,8 @@ function Choice() {
         type="button"
         title="Let something happen here, in every run"
         aria-expanded={isOpen}
+        // What can happen is known only of a run.
+        disabled={!run}
         onClick={() => setOpen(!isOpen)}
       >
         disturb

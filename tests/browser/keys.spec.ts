@@ -19,9 +19,8 @@ test('no shortcut acts behind what is open', async ({ lab, page }) => {
   expect(page.url()).toBe(`${before}&door=change`);
   await page.keyboard.press('Escape');
 
+  await expect(lab.button('disturb')).toBeEnabled();
   await lab.button('disturb').press('Enter');
-  // Its choices come with the run; before that, Tab leaves it.
-  await expect(page.locator('.drop .choices')).toBeVisible();
   await page.keyboard.press('Tab');
   await page.keyboard.type('3qc');
   await page.keyboard.press('ArrowRight');
