@@ -61,7 +61,12 @@ export class Controller {
     // The first address may be read only after a log was dropped: it does not take its place.
     if (this.opening > 0) this.log += 1;
     const turn = ++this.opening;
-    const { question, page } = await openingOf(hash, questions, this.engine.runs);
+    const { runs } = this.engine;
+    const { question, page } = await openingOf(hash, questions, {
+      ...runs,
+      problems: (world, patch) =>
+        this.screen.patiently(new AbortController(), (watching) => runs.problems(world, patch, watching)),
+    });
     // Who goes on before it is there wants the later one.
     if (turn !== this.opening) return;
     // A door that somebody has opened meanwhile stays open.

@@ -44,12 +44,17 @@ async function mended(
 ): Promise<{ setting: Setting; trouble: string }> {
   const { changes, ...rest } = setting;
   if (!changes) return { setting, trouble: '' };
-  const problems = await runs.problems(question.world, patchOf(question, setting));
-  if (problems.length === 0) return { setting, trouble: '' };
-  const isWrong = (path: string): boolean => problems.some((one) => one.path === path);
-  const good = Object.fromEntries(Object.entries(changes).filter(([path]) => !isWrong(path)));
-  const left = await runs.problems(question.world, patchOf(question, { ...rest, changes: good }));
-  const message = problems.map((one) => one.message).join('\n');
-  const trouble = inPlainWords(message, await runs.describe(), worldOf(question, rest));
-  return { setting: left.length > 0 ? rest : { ...rest, changes: good }, trouble };
+  try {
+    const problems = await runs.problems(question.world, patchOf(question, setting));
+    if (problems.length === 0) return { setting, trouble: '' };
+    const isWrong = (path: string): boolean => problems.some((one) => one.path === path);
+    const good = Object.fromEntries(Object.entries(changes).filter(([path]) => !isWrong(path)));
+    const left = await runs.problems(question.world, patchOf(question, { ...rest, changes: good }));
+    const message = problems.map((one) => one.message).join('\n');
+    const trouble = inPlainWords(message, await runs.describe(), worldOf(question, rest));
+    return { setting: left.length > 0 ? rest : { ...rest, changes: good }, trouble };
+  } catch (error) {
+    if ((error as Error).name !== 'AbortError') throw error;
+    return { setting: rest, trouble: 'Stopped: what was changed in this world was left out.' };
+  }
 }

@@ -66,7 +66,8 @@ export class Screen {
   async watch(): Promise<void> {
     this.recording.abort();
     this.recording = new AbortController();
-    const { signal } = this.recording;
+    const { recording } = this;
+    const { signal } = recording;
     const { question, setting, scale, seed, deeds } = this.page;
     if (question.recording !== undefined) return this.read(question.recording);
     const hand = handOf(this.page);
@@ -82,7 +83,7 @@ export class Screen {
         const { agents } = worldOf(question, own);
         // Links and messages are those of the run in hand; agents are the same everywhere.
         const known = deeds.filter(({ agent }) => (agent === undefined ? id === hand : agent < agents));
-        const run = await this.patiently(signal, (watching) =>
+        const run = await this.patiently(recording, (watching) =>
           this.engine.runs.record(question.world, patch, known, question.view.seconds, watching),
         );
         if (signal.aborted) return;
@@ -101,8 +102,8 @@ export class Screen {
   }
 
   /** Does what may take long: after half a second it says how far it has come, and can be stopped. The last good picture stays. */
-  private async patiently<R>(signal: AbortSignal, work: (watching: Watching) => Promise<R>): Promise<R> {
-    const stopped = this.recording;
+  async patiently<R>(stopped: AbortController, work: (watching: Watching) => Promise<R>): Promise<R> {
+    const { signal } = stopped;
     const say = (text: string): void =>
       tell(this.notices, 'busy', { text, deed: 'Stop', act: () => stopped.abort() });
     let isLong = false;

@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { howMany } from '../../src/questions/howMany.ts';
 import { Controller } from '../../src/store/controller.ts';
 import { openNotices } from '../../src/store/notices.ts';
@@ -26,4 +26,27 @@ test('a door that is opened while an address is read stays open', async () => {
   // The door of an address counts where nobody has touched one.
   await controller.start([howMany], '#how-many?agents=6&door=change');
   expect(store.getState().door).toBe('change');
+});
+
+test('changes that take long to be checked say so, and can be done without', async () => {
+  vi.useFakeTimers();
+  const problems: Engine['runs']['problems'] = (_world, _patch, { signal, onProgress } = {}) =>
+    new Promise((_, reject) => {
+      onProgress?.(0);
+      signal?.addEventListener('abort', () => reject(signal.reason));
+    });
+  const [store, notices] = [openPage(asked(howMany)), openNotices()];
+  const engine = { ...silent, runs: { ...silent.runs, problems } };
+  const opened = new Controller(store, engine, new Playhead(), notices).start(
+    [howMany],
+    '#how-many?environment.steps=9',
+  );
+  await vi.advanceTimersByTimeAsync(500);
+  vi.useRealTimers();
+  const { busy } = notices.getState();
+  expect(busy?.text).toBe('Building this world …');
+  busy?.act?.();
+  await opened;
+  expect(store.getState().setting.changes).toBeUndefined();
+  expect(store.getState().trouble).toContain('Stopped');
 });
