@@ -17,7 +17,7 @@ import { COMMAND, CONVOY, LOST, MESSAGE, ROUND, SAMPLE, TIMER } from './events.t
 import { hostFor } from './carriedHost.ts';
 import { Noise } from './noise.ts';
 import { Outages } from './outages.ts';
-import type { Parts, Placed } from './parts.ts';
+import type { Parts } from './parts.ts';
 import { sampleSeconds } from './pace.ts';
 import { EventQueue } from './queue.ts';
 import type { Running, WorldOptions } from './running.ts';
@@ -82,7 +82,8 @@ export class World implements Running {
     this.links = new Links(this.graph);
     this.noise = new Noise(this.seed, this.n);
     this.wire = new Wire(this, network, scenario.network, log !== null);
-    for (const placed of layers) this.addLayer(placed);
+    for (const placed of layers)
+      this.layers.push(new Layer(this, this.layers.length, placed, (made) => hostFor(this, parts, made)));
     this.having = having(this.layers);
     const slots = Math.max(1, ...this.layers.map((layer) => layer.slotsWanted()));
     this.items = new ItemTable(
@@ -111,11 +112,6 @@ export class World implements Running {
   get skew(): Float64Array {
     this.ownSkew ??= new Float64Array(this.n).fill(1);
     return this.ownSkew;
-  }
-
-  private addLayer(placed: Placed): void {
-    const layer = new Layer(this, this.layers.length, placed, (made) => hostFor(this, this.parts, made));
-    this.layers.push(layer);
   }
 
   /**

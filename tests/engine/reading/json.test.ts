@@ -12,8 +12,9 @@ function outcomeOf(read: () => unknown): unknown {
   }
 }
 
-const expectAlike = (text: string): void =>
+function expectAlike(text: string): void {
   expect(outcomeOf(() => atOnce(readJson(text)))).toEqual(outcomeOf(() => JSON.parse(text)));
+}
 
 it('reads what JSON.parse reads', () => {
   fc.assert(fc.property(fc.json({ stringUnit: 'binary' }), expectAlike));
