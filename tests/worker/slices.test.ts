@@ -38,6 +38,12 @@ const team = {
   environment: { id: 'tasks', limit: 1, steps: 1 },
   architecture: { id: 'decentralized', budgetFor: 'each', contextTokens: 0, turnSeconds: 1, firstTurn: 1 },
 };
+const longTask = {
+  ...team,
+  agents: 20,
+  environment: { id: 'tasks', limit: 2, steps: 200, shape: 'apart' },
+  architecture: { ...team.architecture, turnSeconds: 0.1 },
+};
 const feed = { ...plain, environment: { id: 'moderation', catalogue: 5000, ranking: 'chance' } };
 const bursts = {
   ...plain,
@@ -86,6 +92,7 @@ it.each([
   ['a part of what one says to all', beats, sends, 16],
   ['what one witness says at the beginning', witnesses, sends, 2 * 39],
   ['what some of a team tell', team, () => vi.spyOn(LayerHost.prototype, 'hears'), 32 * 399],
+  ['one round at a long task', longTask, () => vi.spyOn(LayerHost.prototype, 'execute'), 20],
   ['a part of a feed', feed, () => vi.spyOn(Chance.prototype, 'uniform'), 1100],
   ['one task of a burst', bursts, () => vi.spyOn(LayerHost.prototype, 'offer'), 1],
   ['a part of a gradient', server, () => vi.spyOn(Chance.prototype, 'at'), 100],

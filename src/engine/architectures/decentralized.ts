@@ -39,8 +39,10 @@ type Values = ValuesOf<typeof params>;
 
 /** A round of all members together, not of one. */
 const ALL = -1;
-/** Between two pauses. Smaller teams are run by the thousand, and pay for none. */
+/** Between two pauses. */
 const MEMBERS_AT_ONCE = 32;
+/** In a round each member looks at all others and all steps. Teams with fewer looks are run by the thousand, and pay for no pause. */
+const SHORT_ROUND = 4000;
 
 /**
  * Rounds. Members spread over the open steps, no more at a step than tokens and time allow; the others wait. Then all tell all, and the most
@@ -74,7 +76,9 @@ export const decentralized = teamOf<typeof params>(
     },
     ended(team) {
       const [party] = team.work.parties;
-      return party.members.length < MEMBERS_AT_ONCE ? atOnce(talk(team, party)) : talk(team, party);
+      const { length } = party.members;
+      const isShort = length * (length + team.work.task.steps.length) < SHORT_ROUND;
+      return isShort ? atOnce(talk(team, party)) : talk(team, party);
     },
     fallen: waitNoLonger,
   },
