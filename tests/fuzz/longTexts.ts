@@ -92,7 +92,7 @@ export const longTexts: Readonly<Record<string, LongText>> = {
   'a table learned from all at once': table(10, { 'environment.batch': 0, 'environment.split': 'one' }),
   'refused: a table in one line': table(10, {}, '\r'),
   'edges of a thousand': edges(1000),
-  'edges of a million': edges(1_000_000),
+  'refused as it runs: edges of a million': edges(1_000_000),
   'refused: edges in one line': edges(1000, ' '),
   'nodes and links': nodesAndLinks(']}'),
   'refused: nodes and links cut off': nodesAndLinks(''),

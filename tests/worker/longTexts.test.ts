@@ -32,33 +32,37 @@ afterEach(() => {
   vi.unstubAllGlobals();
 });
 
-it.each(['a table', 'edges of a million', 'nodes and links', 'many tasks', 'patients', 'a job shop'])(
-  'no request reads more than a fifth of the numbers in %s',
-  async (name) => {
-    hurry();
-    let [read, most] = [0, 0];
-    const apply = (real: NumberConstructor, _: unknown, [word]: unknown[]): number => {
-      read += 1;
-      return real(word);
-    };
-    vi.stubGlobal('Number', new Proxy(Number, { apply }));
-    const counted: Timed = async (_, request) => {
-      const before = read;
-      const answer = await request();
-      most = Math.max(most, read - before);
-      return answer;
-    };
-    for (const asking of [
-      () => examine(counted, scenario, changes(name)),
-      () => watch(counted, 1, scenario, changes(name)),
-      () => measure(counted, 1, studyOf(name), 'one', 1),
-    ]) {
-      [read, most] = [0, 0];
-      await asking();
-      expect(most).toBeLessThan(read / 5);
-    }
-  },
-);
+it.each([
+  'a table',
+  'refused as it runs: edges of a million',
+  'nodes and links',
+  'many tasks',
+  'patients',
+  'a job shop',
+])('no request reads more than a fifth of the numbers in %s', async (name) => {
+  hurry();
+  let [read, most] = [0, 0];
+  const apply = (real: NumberConstructor, _: unknown, [word]: unknown[]): number => {
+    read += 1;
+    return real(word);
+  };
+  vi.stubGlobal('Number', new Proxy(Number, { apply }));
+  const counted: Timed = async (_, request) => {
+    const before = read;
+    const answer = await request();
+    most = Math.max(most, read - before);
+    return answer;
+  };
+  for (const asking of [
+    () => examine(counted, scenario, changes(name)),
+    () => watch(counted, 1, scenario, changes(name)),
+    () => measure(counted, 1, studyOf(name), 'one', 1),
+  ]) {
+    [read, most] = [0, 0];
+    await asking();
+    expect(most).toBeLessThan(read / 5);
+  }
+});
 
 it('a study is given up while its table is read, and let go', async () => {
   hurry();
