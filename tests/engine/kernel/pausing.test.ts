@@ -52,5 +52,7 @@ it('no part has a generator for a step that cannot pause: types allow it, and it
   const pausing = everyEntry.flatMap(({ entry }) =>
     Object.entries(entry).filter(([, step]) => step instanceof stride.constructor),
   );
-  expect(new Set(pausing.map(([name]) => name))).toEqual(new Set(['build', 'init', 'begin', 'wake', 'round']));
+  expect(new Set(pausing.map(([name]) => name))).toEqual(
+    new Set(['build', 'init', 'begin', 'wake', 'round']),
+  );
 });

@@ -123,7 +123,9 @@ export function* inOrder(steps: readonly Step[], where: string): Pausing<Step[]>
   const ordered: Step[] = [];
   for (const k of order) {
     const needs = steps[k].needs.map((need) => place[need]).sort((a, b) => a - b);
-    ordered.push(Object.freeze({ ...steps[k], needs }));
+    // Not spread: each frozen copy would get a hidden class of its own, slow to read and to tidy away.
+    const { skill, difficulty, work, tools, evidence } = steps[k];
+    ordered.push(Object.freeze({ needs, skill, difficulty, work, tools, evidence }));
     if (isPauseDue(place[k])) yield;
   }
   return ordered;
