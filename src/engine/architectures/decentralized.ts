@@ -9,6 +9,7 @@ import { againParams, teamParams } from './team/params.ts';
 import { votingParams } from './team/votes.ts';
 import { begin, book, end, join, reportTokens, take, tell, TURN, voteOf } from './team/turn.ts';
 import { limitsOf, openParty, type Party, placeIn, settle, type Team } from './team/work.ts';
+import { atOnce, isPauseDue, type Pausing } from '../contract/pausing.ts';
 
 const params = {
   ...teamParams,
@@ -38,6 +39,10 @@ type Values = ValuesOf<typeof params>;
 
 /** A round of all members together, not of one. */
 const ALL = -1;
+/** Between two pauses. */
+const MEMBERS_AT_ONCE = 32;
+/** In a round each member looks at all others and all steps. Teams with fewer looks are run by the thousand, and pay for no pause. */
+const SHORT_ROUND = 4000;
 
 /**
  * Rounds. Members spread over the open steps, no more at a step than tokens and time allow; the others wait. Then all tell all, and the most
@@ -71,7 +76,9 @@ export const decentralized = teamOf<typeof params>(
     },
     ended(team) {
       const [party] = team.work.parties;
-      if (!hasTalked(team, party)) spread(team, party);
+      const { length } = party.members;
+      const isShort = length * (length + team.work.task.steps.length) < SHORT_ROUND;
+      return isShort ? atOnce(talk(team, party)) : talk(team, party);
     },
     fallen: waitNoLonger,
   },
@@ -88,27 +95,30 @@ function waitNoLonger({ host, values, work }: Team<Values>, agent: number, step:
   if (work.underway > 0 && left > seconds * (1 + 1e-9)) host.after(ALL, TURN, seconds);
 }
 
-/** If members have been at work, their results are told: in another quarter of a turn all know them. */
-function hasTalked(team: Team<Values>, party: Party): boolean {
+/** If members have been at work, their results are told: in another quarter of a turn all know them. Otherwise they spread anew. */
+function* talk(team: Team<Values>, party: Party): Pausing {
   const { host, values, work } = team;
   const members = party.members.filter((agent) => host.alive[agent]);
   const done = members.map((agent) => work.step[agent]);
-  members.forEach((agent, i) => {
+  for (let i = 0; i < members.length; i++) {
+    const agent = members[i];
     if (done[i] >= 0 && (end(team, party, agent) || !values.tests)) settle(team, party, done[i]);
-  });
+    if (isPauseDue(i, MEMBERS_AT_ONCE)) yield;
+  }
   const seconds = values.word * values.turnSeconds;
-  if (done.every((step) => step < 0) || !affords(team, party, 0, seconds)) return false;
+  if (done.every((step) => step < 0) || !affords(team, party, 0, seconds)) return spread(team, party);
   const until = host.now + seconds;
-  members.forEach((agent, i) => {
+  for (let i = 0; i < members.length; i++) {
+    const agent = members[i];
     if (done[i] >= 0) tell(team, party, agent, members, [done[i]], until);
-  });
+    if (isPauseDue(i, MEMBERS_AT_ONCE)) yield;
+  }
   for (const agent of members) {
     book(team, agent, LISTENING, -1, host.now, until, work.paid[agent], OPEN);
     work.paid[agent] = 0;
   }
   if (!values.tests) giveIn(team, party, members);
   take(team, ALL, seconds);
-  return true;
 }
 
 /** Without tests talk also misleads: members take over a colleague's result, right or wrong. */

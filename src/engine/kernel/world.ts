@@ -4,7 +4,6 @@ import { alike, type Traits } from '../contract/traits.ts';
 import { Beginning } from './beginning.ts';
 import type { Scenario } from '../contract/scenario.ts';
 import type { Graph } from '../contract/graph.ts';
-import { Chance } from '../mathematics/chance.ts';
 import type { Command } from '../contract/command.ts';
 import { act, cannot } from './deeds.ts';
 import { Digest } from './digest.ts';
@@ -18,7 +17,7 @@ import { COMMAND, CONVOY, LOST, MESSAGE, ROUND, SAMPLE, TIMER } from './events.t
 import { hostFor } from './carriedHost.ts';
 import { Noise } from './noise.ts';
 import { Outages } from './outages.ts';
-import type { Parts, Placed } from './parts.ts';
+import type { Parts } from './parts.ts';
 import { sampleSeconds } from './pace.ts';
 import { EventQueue } from './queue.ts';
 import type { Running, WorldOptions } from './running.ts';
@@ -41,7 +40,6 @@ export class World implements Running {
   readonly layers: Layer[] = [];
   readonly having: Having;
   readonly digest = new Digest();
-  readonly warnings: string[] = [];
   /** Simulated seconds. */
   now = 0;
   /** Events handled since the start, stale timers and samples not counted. */
@@ -72,20 +70,20 @@ export class World implements Running {
 
   constructor(parts: Parts, commands: readonly Command[] = [], options: WorldOptions = {}) {
     const { samples = false, digest = false, checks = true, log = null, atOnceAtMost = Infinity } = options;
-    const { scenario, topology, network, layers } = parts;
+    const { scenario, graph, network, layers } = parts;
     this.options = { samples, digest, checks, log, atOnceAtMost };
     this.parts = parts;
     this.scenario = scenario;
     this.seed = scenario.seed;
-    this.graph = topology.build(scenario.agents, scenario.topology, new Chance(this.seed, 'topology'));
+    this.graph = graph;
     this.n = this.graph.n;
-    this.warnings.push(...(this.graph.warnings ?? []));
     this.alive = new Uint8Array(this.n).fill(1);
     this.byzantine = new Uint8Array(this.n);
     this.links = new Links(this.graph);
     this.noise = new Noise(this.seed, this.n);
     this.wire = new Wire(this, network, scenario.network, log !== null);
-    for (const placed of layers) this.addLayer(placed);
+    for (const placed of layers)
+      this.layers.push(new Layer(this, this.layers.length, placed, (made) => hostFor(this, parts, made)));
     this.having = having(this.layers);
     const slots = Math.max(1, ...this.layers.map((layer) => layer.slotsWanted()));
     this.items = new ItemTable(
@@ -98,6 +96,14 @@ export class World implements Running {
     this.beginning = new Beginning(this, commands);
   }
 
+  /** Found when they are asked for: some search the whole graph, and no run needs them. */
+  get warnings(): string[] {
+    const said = this.layers.flatMap(
+      ({ module, host, values }) => module.warnings?.(host, values, this.scenario) ?? [],
+    );
+    return [...(this.graph.warnings ?? []), ...said];
+  }
+
   get traits(): Traits {
     this.ownTraits ??= alike(this.n);
     return this.ownTraits;
@@ -106,12 +112,6 @@ export class World implements Running {
   get skew(): Float64Array {
     this.ownSkew ??= new Float64Array(this.n).fill(1);
     return this.ownSkew;
-  }
-
-  private addLayer(placed: Placed): void {
-    const layer = new Layer(this, this.layers.length, placed, (made) => hostFor(this, this.parts, made));
-    this.layers.push(layer);
-    this.warnings.push(...(placed.part.warnings?.(layer.host, placed.choice, this.scenario) ?? []));
   }
 
   /**
