@@ -1,3 +1,4 @@
+import type { Pausing } from './pausing.ts';
 import type { Letter } from './letter.ts';
 import type { Links } from './links.ts';
 import type { Traits } from './traits.ts';
@@ -52,8 +53,10 @@ export interface Host {
   route(from: number, to: number, kind: number, value: number, payload?: unknown, bytes?: number): void;
   /** When the message being received was sent, in simulated seconds; only valid within `receive`. */
   readonly sentAt: number;
-  /** Remedy → above: the one whom a letter was meant for receives it now. */
-  deliver(letter: Letter): void;
+  /** Remedy → above: the one whom a letter was meant for receives it now. That may pause: the remedy's step must answer what this does. */
+  deliver(letter: Letter): void | Pausing;
+  /** Remedy → below: the same as `count` messages of kind 0 and values 0, 1, 2, …, each sent or routed as the letter was. */
+  sendParts(letter: Letter, count: number, payload: unknown, bytes: number): void;
   /** Seconds until all that an agent has sent so far has left it: more than 0 only where bandwidth is limited. */
   backlogSeconds(agent: number): number;
 

@@ -13,7 +13,7 @@ import type { Pausing } from './pausing.ts';
  * handler must not keep a reference to a part of the state elsewhere. Frozen objects are taken as immutable and shared.
  *
  * A step that can take more than a few milliseconds with a thousand agents is written as a generator (`*init`, `*begin`, `*wake`, `*round`, the
- * `*read` of a metric or channel) that yields now and then: see pausing.ts.
+ * `*read` of a metric or channel) that yields now and then: see pausing.ts. `receive` may answer one, too.
  *
  * These are the steps that every family has. What a family has beside them stands in its own file: protocol.ts, environment.ts,
  * architecture.ts, learner.ts, population.ts, fault.ts, remedy.ts.
@@ -35,7 +35,7 @@ export interface Steps<S, V> {
     kind: number,
     value: number,
     payload: unknown,
-  ): void;
+  ): void | Pausing;
   /**
    * Optional and only for speed: receives `count` messages of one kind, value and moment, none with a payload, whose senders all sent them at
    * host.sentAt, exactly as `receive` would one after the other. Agents that are down have been sorted out.

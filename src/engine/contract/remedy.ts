@@ -1,3 +1,4 @@
+import type { Pausing } from './pausing.ts';
 import type { Host } from './host.ts';
 import type { Letter } from './letter.ts';
 import type { Module } from './module.ts';
@@ -48,7 +49,7 @@ export interface Remedy<P extends Params = Params, S = unknown> extends Module<P
     kind: number,
     payload: unknown,
     flipped: Int32Array,
-  ): void;
+  ): void | Pausing;
   /** A task has come. */
   offered?(state: S, host: Host, values: ValuesOf<P>, task: Task): void;
   /** A task that was passed on has been answered. */

@@ -1,3 +1,4 @@
+import type { Letter } from '../contract/letter.ts';
 import { carrierBelow } from './between.ts';
 import type { Layer } from './layer.ts';
 import { LayerHost } from './layerHost.ts';
@@ -22,6 +23,13 @@ class CarriedHost extends LayerHost {
   override route(from: number, to: number, kind: number, value: number, payload?: unknown, bytes = 0): void {
     if (!this.hand(from, to, kind, value, payload, bytes, true))
       super.route(from, to, kind, value, payload, bytes);
+  }
+
+  override sendParts(letter: Letter, count: number, payload: unknown, bytes: number): void {
+    for (let part = 0; part < count; part++)
+      // Who has no carrier learns so at the first.
+      if (!this.hand(letter.from, letter.to, 0, part, payload, bytes, letter.routed))
+        return super.sendParts(letter, count, payload, bytes);
   }
 
   private hand(

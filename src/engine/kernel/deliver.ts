@@ -1,3 +1,5 @@
+import type { Letter } from '../contract/letter.ts';
+import { atOnce, followedBy, isPausing, type Pausing } from '../contract/pausing.ts';
 import { MESSAGE, PAYLOAD } from './events.ts';
 import type { Layer } from './layer.ts';
 import type { Running } from './running.ts';
@@ -31,9 +33,41 @@ export function deliverMessage(world: Running, slot: number, meta: number): void
   wire.delivered += 1;
   const { module, state, host, values } = layer;
   if (world.having.heeding.length > 0) host.hears(to, from);
-  if (arrives !== true) module.garbled?.(state, host, values, to, from, kind, payload, arrives);
-  else module.receive?.(state, host, values, to, from, kind, value, payload);
-  if (world.options.checks) layer.check();
+  const rest =
+    arrives === true
+      ? module.receive?.(state, host, values, to, from, kind, value, payload)
+      : module.garbled?.(state, host, values, to, from, kind, payload, arrives);
+  conclude(world, layer, rest);
+}
+
+/** A step has answered: its promises are checked, after the rest of it where it pauses. */
+export function conclude(world: Running, layer: Layer, rest: void | Pausing): void {
+  if (isPausing(rest)) world.onPause(world.options.checks ? followedBy(rest, layer.check.bind(layer)) : rest);
+  else if (world.options.checks) layer.check();
+}
+
+/** A remedy hands over what it has carried. */
+export function deliverLetter(world: Running, letter: Letter): void | Pausing {
+  if (!world.alive[letter.to]) return;
+  const layer = world.layers[letter.layer];
+  const { module, state, host, values } = layer;
+  const { sentAt } = world;
+  world.sentAt = letter.sentAt;
+  const rest = module.receive?.(
+    state,
+    host,
+    values,
+    letter.to,
+    letter.from,
+    letter.kind,
+    letter.value,
+    letter.payload,
+  );
+  const end = (): void => {
+    world.sentAt = sentAt;
+    if (world.options.checks) layer.check();
+  };
+  return isPausing(rest) ? followedBy(rest, end) : end();
 }
 
 /** Whether a message arrives; or the places of the flipped bits that it arrives with. */
@@ -84,7 +118,7 @@ export function deliverConvoy(world: Running, slot: number, atMost: number): boo
   if (each === null) module.receiveMany(state, host, values, to, from, convoy.value, kind, kept);
   else
     for (let i = 0; i < kept; i++)
-      module.receive?.(state, host, values, to[i], from[i], kind, each[i], undefined);
+      atOnce(module.receive?.(state, host, values, to[i], from[i], kind, each[i], undefined));
   if (isOver) queue.convoys.recycle(convoy);
   return true;
 }

@@ -1,3 +1,4 @@
+import { deliverLetter } from './deliver.ts';
 import { learned, learnedMany } from './learned.ts';
 import type { Letter } from '../contract/letter.ts';
 import type { Links } from '../contract/links.ts';
@@ -17,7 +18,7 @@ import { playOf } from './playOf.ts';
 import type { Training } from '../contract/training.ts';
 import { trainingOf } from './trainingOf.ts';
 import type { WorkLog } from '../contract/work.ts';
-import { atOnce } from '../contract/pausing.ts';
+import { atOnce, type Pausing } from '../contract/pausing.ts';
 import type { Running } from './running.ts';
 
 /** The host of one layer: see Host. */
@@ -94,16 +95,13 @@ export class LayerHost implements Host {
     const { wire, links } = this.world;
     wire.send(this.layer.index, from, to, kind, value, payload, bytes, links.distance(from, to));
   }
-  deliver(letter: Letter): void {
-    const { world } = this;
-    if (!world.alive[letter.to]) return;
-    const layer = world.layers[letter.layer];
-    const { module, state, host, values } = layer;
-    const { sentAt } = world;
-    world.sentAt = letter.sentAt;
-    module.receive?.(state, host, values, letter.to, letter.from, letter.kind, letter.value, letter.payload);
-    world.sentAt = sentAt;
-    if (world.options.checks) layer.check();
+  sendParts({ from, to, routed }: Letter, count: number, payload: unknown, bytes: number): void {
+    const { wire, links } = this.world;
+    const hops = routed ? links.distance(from, to) : 1;
+    wire.sendAtRisk(metaOf(this.layer.index, 0, payload), from, to, 0, payload, bytes, hops, count);
+  }
+  deliver(letter: Letter): void | Pausing {
+    return deliverLetter(this.world, letter);
   }
   backlogSeconds(agent: number): number {
     return this.world.wire.backlogSeconds(agent);

@@ -1,3 +1,4 @@
+import type { Pausing } from '../contract/pausing.ts';
 import type { Note } from '../contract/frame.ts';
 import type { Scenario } from '../contract/scenario.ts';
 import type { Traits } from '../contract/traits.ts';
@@ -43,6 +44,7 @@ export interface Running extends Ground {
   readonly traits: Traits;
   readonly skew: Float64Array;
   readonly onArrival: ((slot: number, lost: boolean) => void) | null;
+  readonly onPause: (rest: Pausing) => void;
   events: number;
   sentAt: number;
   redundant: number;

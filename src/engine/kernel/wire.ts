@@ -3,12 +3,12 @@ import type { Value } from '../contract/params.ts';
 import type { Common, Network } from '../contract/network.ts';
 import type { Choice } from '../contract/scenario.ts';
 import { Chance } from '../mathematics/chance.ts';
-import { SILENT } from '../contract/host.ts';
-import { LOST, MESSAGE, metaOf } from './events.ts';
-import { Outbox, type Posted } from './outbox.ts';
+import { MESSAGE, metaOf } from './events.ts';
+import { Outbox } from './outbox.ts';
 import { atOnce, type Pausing } from '../contract/pausing.ts';
 import { countSent } from './countSent.ts';
-import { delayOver, drawn, isLost } from './delay.ts';
+import { drawn } from './delay.ts';
+import { dispatch } from './dispatch.ts';
 import type { Ground } from './ground.ts';
 
 /**
@@ -34,7 +34,6 @@ export class Wire {
   private bank: Chance | null = null;
   /** When each agent's uplink is free again; only with limited bandwidth. */
   private busyUntil: Float64Array | null = null;
-  private liars = false;
 
   constructor(ground: Ground, network: Network, choice: Choice, isWatched: boolean) {
     this.ground = ground;
@@ -74,10 +73,10 @@ export class Wire {
   /** Must be called when values, links or liars change. */
   refresh(): void {
     const { values } = this;
-    this.liars = this.ground.byzantine?.some((behaviour) => behaviour !== 0) ?? false;
+    const liars = this.ground.byzantine?.some((behaviour) => behaviour !== 0) ?? false;
     this.delay = this.network.constant ? this.network.mean(values) : 0;
     this.plain =
-      !this.liars &&
+      !liars &&
       values.jitter === 0 &&
       values.loss === 0 &&
       values.duplication === 0 &&
@@ -109,16 +108,16 @@ export class Wire {
   ): void {
     const { ground, network, values } = this;
     const { queue } = ground;
-    countSent(ground, Math.max(1, hops));
+    const meta = metaOf(layer, kind, payload);
+    if (!this.plain || hops !== 1 || ground.links.touched)
+      return this.sendAtRisk(meta, from, to, value, payload, bytes, hops, 1);
+    countSent(ground, 1);
     this.sent += 1;
     this.sentBy[from] += 1;
     this.bytes += bytes;
-    const meta = metaOf(layer, kind, payload);
     const { now } = ground;
     const { constant = false } = network;
-    if (!this.plain || hops !== 1 || ground.links.touched)
-      this.sendAtRisk(meta, from, to, value, payload, bytes, hops);
-    else if (constant && payload === undefined)
+    if (constant && payload === undefined)
       queue.convoys.send(now + this.delay, now, meta, to, from, value, bytes);
     else {
       const seconds = constant ? this.delay : drawn(ground, network, values, this.chance.at(from), from, to);
@@ -126,8 +125,8 @@ export class Wire {
     }
   }
 
-  /** The long way, on which anything may befall a message. */
-  private sendAtRisk(
+  /** The long way, on which anything may befall a message; for `count` of them, each of a value one higher. */
+  sendAtRisk(
     meta: number,
     from: number,
     to: number,
@@ -135,21 +134,27 @@ export class Wire {
     payload: unknown,
     bytes: number,
     hops: number,
+    count: number,
   ): void {
     const { ground, values, outbox } = this;
+    countSent(ground, count * Math.max(1, hops));
+    this.sent += count;
+    this.sentBy[from] += count;
+    for (let i = 0; i < count; i++) this.bytes += bytes;
     const isCut = hops === 0 || (ground.links.touched && hops === 1 && ground.links.blocked(from, to));
-    const leaving = values.bandwidth > 0 ? bytes / values.bandwidth : 0;
     let departure = ground.now;
     if (values.bandwidth > 0) {
       this.busyUntil ??= new Float64Array(ground.n);
-      departure = Math.max(ground.now, this.busyUntil[from]) + leaving;
-      this.busyUntil[from] = departure;
+      this.busyUntil[from] = departure = Math.max(ground.now, this.busyUntil[from]);
+      for (let i = 0; i < count; i++) this.busyUntil[from] += bytes / values.bandwidth;
     }
     const { sequence } = ground.queue;
-    const message = { meta, from, to, value, payload, bytes, hops, isCut, departure, leaving, sequence };
-    const isTooMuch = ground.handled > outbox.holdsFrom && (hops > 1 || payload !== undefined);
-    if (outbox.held.length === 0 && !isTooMuch) return this.dispatch(message);
-    outbox.hold(message);
+    const posted = { meta, from, to, value, payload, bytes, hops, count, isCut, departure, sequence };
+    if (outbox.held.length === 0 && (ground.handled <= outbox.holdsFrom || (count === 1 && hops <= 1))) {
+      while (posted.count > 0) dispatch(ground, this, posted);
+      return;
+    }
+    outbox.held.push(posted);
     // No message may overtake it on a short cut.
     this.plain = false;
   }
@@ -157,28 +162,8 @@ export class Wire {
   /** Queues what waits in the outbox. Must be through before values or liars change. */
   *flushing(): Pausing {
     if (this.outbox.held.length === 0) return;
-    yield* this.outbox.emptying((message) => this.dispatch(message));
+    yield* this.outbox.emptying((posted) => dispatch(this.ground, this, posted));
     this.refresh();
-  }
-
-  private dispatch({ meta, from, to, value, payload, bytes, hops, isCut, departure }: Posted): void {
-    const { ground, network, values } = this;
-    const { queue, now } = ground;
-    const chance = this.chance.at(from);
-    const lost =
-      isCut ||
-      (values.loss > 0 && isLost(values.loss, chance, hops)) ||
-      (this.liars && ground.byzantine[from] === SILENT);
-    const arrival = departure + delayOver(ground, network, values, chance, from, to, hops);
-    // Not quite `arrival`: it is rounded twice, and runs that were shared rest on that last bit.
-    const end = lost ? now + (arrival - now) : arrival;
-    const slot = queue.push(lost ? LOST : MESSAGE, end, meta, to, from, value, false, now, bytes, payload);
-    if (departure > ground.now) this.leftAt?.set(queue.order(slot), departure - bytes / values.bandwidth);
-    if (values.duplication > 0 && !lost && chance.uniform() < values.duplication) {
-      this.duplicated += 1;
-      const again = departure + delayOver(ground, network, values, chance, from, to, hops);
-      queue.push(MESSAGE, again, meta, to, from, value, false, now, bytes, payload);
-    }
   }
 
   /** `count` messages over one link each, alike but for their ends: the same as `send` for each in order. */

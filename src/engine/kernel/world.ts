@@ -9,10 +9,10 @@ import { act, cannot } from './deeds.ts';
 import { Digest } from './digest.ts';
 import type { Note, Verdict } from '../contract/frame.ts';
 import { type Having, having } from './having.ts';
-import { atOnce, followedBy, isPausing, type Pausing } from '../contract/pausing.ts';
+import { atOnce, type Pausing } from '../contract/pausing.ts';
 import { ItemTable } from './itemTable.ts';
 import { Layer } from './layer.ts';
-import { deliverConvoy, deliverMessage } from './deliver.ts';
+import { conclude, deliverConvoy, deliverMessage } from './deliver.ts';
 import { COMMAND, CONVOY, LOST, MESSAGE, ROUND, SAMPLE, TIMER } from './events.ts';
 import { hostFor } from './carriedHost.ts';
 import { Noise } from './noise.ts';
@@ -202,8 +202,7 @@ export class World implements Running {
       this.count(meta, to, from, value);
       rest = layer.round(value);
     }
-    if (isPausing(rest)) this.onPause(this.options.checks ? followedBy(rest, layer.check.bind(layer)) : rest);
-    else if (this.options.checks) layer.check();
+    conclude(this, layer, rest);
   }
 
   count(meta: number, to: number, from: number, value: number): void {

@@ -83,7 +83,7 @@ export const checksum = defineRemedy<typeof params, State>({
       return;
     }
     if (kind === AGAIN) state.mended += 1;
-    host.deliver(letter);
+    return host.deliver(letter);
   },
   garbled(state, host, values, _to, _from, _kind, payload, flipped) {
     const { letter, headerBytes } = payload as Parcel;

@@ -143,7 +143,9 @@ export const parity = defineRemedy<typeof params, State>({
     const bytes = Math.ceil(letter.bytes / parts) + headerBytes;
     const piece: Piece = Object.freeze({ number: state.sent++, needed: parts, letter, bytes });
     const count = parts + spares;
-    for (let part = 0; part < (gapSeconds === 0 ? count : 1); part++) post(state, host, piece, part);
+    const now = gapSeconds === 0 ? count : 1;
+    state.parts += now;
+    host.sendParts(letter, now, piece, bytes);
     if (gapSeconds === 0) return;
     const key = state.alarms.entered;
     state.alarms.entered += count - 1;
@@ -172,7 +174,7 @@ export const parity = defineRemedy<typeof params, State>({
     if (!isEnough(parts, needed)) return;
     state.arrived += 1;
     if (part >= needed) state.mended += 1;
-    host.deliver(letter);
+    return host.deliver(letter);
   },
 
   crash({ came, later }, _host, _values, agent) {

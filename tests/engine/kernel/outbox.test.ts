@@ -31,16 +31,13 @@ function worldOf(network: object, halfway: (host: Host) => void) {
   return { world, seen: () => [world.digest.toString(), serials, world.queue.sequence, world.wire.save()] };
 }
 
+const letter = { layer: 0, from: 0, to: 9, kind: 0, value: 0, payload: 0, bytes: 0, routed: true, sentAt: 0 };
 const rough = { id: 'exponential', loss: 0.001, duplication: 0.3, bandwidth: 1000 };
 
 it.each<[string, object, (host: Host) => void]>([
   ['sets a timer by its backlog', rough, (host) => host.after(0, 1, host.backlogSeconds(0))],
   ['tells a neighbour', { id: 'exponential' }, (host) => host.sendAround(0, -1, 0, 0)],
-  [
-    'sends a letter in parts',
-    rough,
-    (host) => [0, 1, 2, 4, 0, 1].forEach((part) => host.route(0, 9, 0, part, 'letter', 33)),
-  ],
+  ['sends a letter in parts', rough, (host) => host.sendParts(letter, 5, 'part', 33)],
   ['changes the network', rough, (host) => host.setNetwork('loss', 0.5)],
   ['falls silent', rough, (host) => host.misbehave(0, SILENT)],
 ])('long ways drawn with pauses go as without, if the sender meanwhile %s', (_name, network, halfway) => {
@@ -48,4 +45,13 @@ it.each<[string, object, (host: Host) => void]>([
   plain.world.advance(1000);
   expect([...stride(paused.world, 1000, Infinity, () => false)].length).toBeGreaterThan(10);
   expect(paused.seen()).toEqual(plain.seen());
+});
+
+it('the parts of a letter go as they do one by one', () => {
+  const together = worldOf(rough, (host) => host.sendParts(letter, 5, 'part', 33));
+  const singly = worldOf(rough, (host) => {
+    for (let part = 0; part < 5; part++) host.route(0, 9, 0, part, 'part', 33);
+  });
+  for (const { world } of [together, singly]) world.advance(1000);
+  expect(together.seen()).toEqual(singly.seen());
 });

@@ -1,6 +1,8 @@
 import { expect, it, vi } from 'vitest';
 import { Table } from '../../../src/engine/contract/columns.ts';
-import { atOnce } from '../../../src/engine/contract/pausing.ts';
+import type { Protocol } from '../../../src/engine/contract/protocol.ts';
+import { flooding } from '../../../src/engine/protocols/flooding.ts';
+import { atOnce, filled, followedBy, type Pausing } from '../../../src/engine/contract/pausing.ts';
 import { ranked } from '../../../src/engine/environments/dataset/ranked.ts';
 import { Links } from '../../../src/engine/kernel/links.ts';
 import { verdictOf } from '../../../src/engine/kernel/outcome.ts';
@@ -56,3 +58,33 @@ it('no part has a generator for a step that cannot pause: types allow it, and it
     new Set(['build', 'init', 'begin', 'wake', 'round']),
   );
 });
+
+const carriers = everyEntry.filter(({ entry }) => 'carry' in entry).map(({ entry }) => [{ id: entry.id }]);
+
+it.each([[], ...carriers].map((remedies) => [remedies]))(
+  'who pauses over a message is seen through, with remedies %j',
+  (remedies) => {
+    let [begun, ended] = [0, 0];
+    const protocol: Protocol = {
+      ...(flooding as unknown as Protocol),
+      receive(state, ...message) {
+        begun += 1;
+        return followedBy(filled(new Uint8Array(1), 0) as Pausing<never>, () => {
+          ended += 1;
+          (flooding as unknown as Protocol).receive?.(state, ...message);
+        });
+      },
+    };
+    const rough = {
+      network: { id: 'exponential' },
+      environment: { id: 'facts', meanSeconds: 0.2 },
+      faults: [{ id: 'garbled' }],
+      remedies,
+    };
+    const world = openWorld(ringOf('flooding', rough), [], { protocol });
+    const pauses = [...stride(world, 10, Infinity, () => false)].length;
+    expect(begun).toBeGreaterThan(10);
+    expect(ended).toBe(begun);
+    expect(pauses).toBeGreaterThanOrEqual(begun);
+  },
+);

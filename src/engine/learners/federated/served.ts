@@ -4,7 +4,7 @@ import { BYTES_A_NUMBER } from './compression/compressor.ts';
 import { blur } from './privacy.ts';
 import { noiseBy } from './release.ts';
 import { SERVER, type ClientValues, type Update, type Clients, type Order, type Manner } from './clients.ts';
-import { atOnce, type Pausing } from '../../contract/pausing.ts';
+import type { Pausing } from '../../contract/pausing.ts';
 
 const MODEL = 0;
 const UPDATE = 1;
@@ -151,15 +151,14 @@ export function servedSteps<S extends Clients, V extends Pick<ClientValues, 'per
       kind: number,
       round: number,
       payload: unknown,
-    ) {
+    ): void | Pausing {
       const order = payload as Order;
       if (kind === MODEL)
-        atOnce(takeOrder(state, host, weighted(values), mannerOf(state, host, values), to, order));
-      else
-        takeUpdate(state, from, round, {
-          model: Float64Array.from(order.model),
-          extra: order.extra && Float64Array.from(order.extra),
-        });
+        return takeOrder(state, host, weighted(values), mannerOf(state, host, values), to, order);
+      takeUpdate(state, from, round, {
+        model: Float64Array.from(order.model),
+        extra: order.extra && Float64Array.from(order.extra),
+      });
     },
     *wake(state: S, host: Host, values: V, agent: number) {
       const order = state.orders[agent];

@@ -119,7 +119,7 @@ export const breaker = defineRemedy<typeof params, State>({
     const letter = payload as Letter;
     if (letter.routed) host.route(letter.to, letter.from, RECEIPT, serial, undefined, values.headerBytes);
     else host.send(letter.to, letter.from, RECEIPT, serial, undefined, values.headerBytes);
-    host.deliver(letter);
+    return host.deliver(letter);
   },
   wake(state, host, values) {
     settle(state, host, values, takeDue(state.alarms, host, ALARM), false);

@@ -114,7 +114,7 @@ export const correct = defineRemedy<typeof params, State>({
     const letter = payload as Letter;
     const reading = codingOf(values).read(contentOf(letter.bytes), flipped);
     state[reading] += 1;
-    if (reading === 'mended') host.deliver(letter);
+    if (reading === 'mended') return host.deliver(letter);
   },
 
   warnings: (_host, _values, scenario) => idleWithoutNoise('correct', scenario),

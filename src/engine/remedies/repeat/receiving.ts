@@ -1,3 +1,4 @@
+import { type Pausing, resultOf } from '../../contract/pausing.ts';
 import type { Host } from '../../contract/host.ts';
 import type { Letter } from '../../contract/letter.ts';
 import type { Values } from './params.ts';
@@ -7,7 +8,13 @@ import type { Parcel, Receipt, State } from './state.ts';
 export const RECEIPT = 2;
 
 /** A parcel has come: its sender gets a receipt, and letters are handed over, once each. */
-export function received(state: State, host: Host, values: Values, kind: number, parcel: Parcel): void {
+export function received(
+  state: State,
+  host: Host,
+  values: Values,
+  kind: number,
+  parcel: Parcel,
+): void | Pausing {
   const { session, place, first, letter } = parcel;
   const key = letter.from * host.n + letter.to;
   let inbox = state.inboxes.get(key);
@@ -31,7 +38,14 @@ export function received(state: State, host: Host, values: Values, kind: number,
     if (one !== undefined && values.inOrder) ready.push(one);
   }
   confirm(state, host, values, letter, Object.freeze({ session, place, next: inbox.next }));
-  for (const one of ready) host.deliver(one);
+  if (ready.length > 0) return ready.length === 1 ? host.deliver(ready[0]) : delivering(host, ready);
+}
+
+function* delivering(host: Host, letters: readonly Letter[]): Pausing {
+  for (const letter of letters) {
+    yield* resultOf(host.deliver(letter));
+    yield;
+  }
 }
 
 function confirm(

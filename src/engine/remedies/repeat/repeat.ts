@@ -58,7 +58,7 @@ export const repeat = defineRemedy<typeof params, State>({
   carry: post,
   receive(state, host, values, to, from, kind, _value, payload) {
     if (kind === RECEIPT) heard(state, host, values, to * host.n + from, payload as Receipt);
-    else received(state, host, values, kind, payload as Parcel);
+    else return received(state, host, values, kind, payload as Parcel);
   },
   wake: (state, host, values) => rang(state, host, values),
 
