@@ -1,5 +1,6 @@
+import { atOnce, type Pausing } from '../contract/pausing.ts';
 import { FREE, PAYLOAD } from './events.ts';
-import { longer } from './longer.ts';
+import { isNearlyFull, lengthened } from './longer.ts';
 
 /** A content is a record of 32 bytes: a number, then whole ones. These are the places of its fields. */
 export const VALUE = 0;
@@ -29,7 +30,7 @@ export class Contents {
   private contents = 1;
 
   constructor() {
-    this.lengthen();
+    atOnce(this.lengthen());
   }
 
   /** The number of a content, to be given back by `drop`. `high` is what the event's order has above its lowest 32 bits. */
@@ -77,7 +78,7 @@ export class Contents {
       this.unused = this.saidWholes[(content << WHOLES) | NEXT];
       return content;
     }
-    if (this.contents << WHOLES === this.saidWholes.length) this.lengthen();
+    if (this.contents << WHOLES === this.saidWholes.length) atOnce(this.lengthen());
     return this.contents++;
   }
 
@@ -100,8 +101,12 @@ export class Contents {
     this.unused = content;
   }
 
-  private lengthen(): void {
-    this.said = longer(this.said, new Float64Array(Math.max(64, this.said.length * 2)));
+  protected get hasFewContentsLeft(): boolean {
+    return isNearlyFull(this.said, this.contents << NUMBERS);
+  }
+
+  protected *lengthen(): Pausing {
+    this.said = yield* lengthened(this.said, Math.max(64, this.said.length * 2));
     this.saidWholes = new Int32Array(this.said.buffer);
     this.saidWholes[META] = FREE;
   }
@@ -114,7 +119,7 @@ export class Contents {
   protected loadContents({ unused, said, payloads }: SavedContents): void {
     this.unused = unused;
     this.contents = said.length >> WHOLES;
-    while (this.saidWholes.length < said.length) this.lengthen();
+    while (this.saidWholes.length < said.length) atOnce(this.lengthen());
     this.saidWholes.set(said);
     this.payloads.length = 0;
     for (const payload of payloads) this.payloads.push(payload);

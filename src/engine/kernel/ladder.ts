@@ -1,3 +1,4 @@
+import { atOnce, type Pausing } from '../contract/pausing.ts';
 import { keyOf, keys, ROOM, slots } from './byShare.ts';
 import { COMMAND } from './events.ts';
 import { Lists } from './lists.ts';
@@ -21,6 +22,9 @@ const REACH = 8;
 const OUTGROWN = 32;
 /** Times that are looked at to tell how far events reach. */
 const SAMPLE = 64;
+/** Events that are listed anew between two pauses; and so many need none. */
+const PIECE = 16_384;
+const MANY = 100_000;
 
 /**
  * Events of any time. Later ones stand unsorted in buckets by their time, and only those of the bucket at hand are put into order (after Tang,
@@ -57,7 +61,8 @@ export class Ladder extends Lists {
     from: number,
     content: number,
   ): number {
-    if (this.waiting >= this.most) this.deal();
+    // Many must wait for the next bucket, where there can be pauses.
+    if (this.waiting >= this.most && this.waiting < MANY) atOnce(this.deal());
     this.waiting += 1;
     const place = (time - this.start) * this.inverseWidth;
     const list = this.listAt(place);
@@ -79,7 +84,12 @@ export class Ladder extends Lists {
   protected first(): number {
     if (this.waiting === 0) return -1;
     const slot = this.near.first();
-    return slot >= 0 ? slot : this.nextBucket();
+    return slot >= 0 ? slot : atOnce(this.nextBucket());
+  }
+
+  /** Whether finding the first event may take long: who is waited for then sees `nextBucket` through before. */
+  get isBehind(): boolean {
+    return this.waiting >= MANY && this.near.first() < 0;
   }
 
   /** Takes the event out that `first` has answered. */
@@ -97,18 +107,21 @@ export class Ladder extends Lists {
   }
 
   /** Brings the next bucket that holds anything near; answers the slot of its first event. */
-  private nextBucket(): number {
+  *nextBucket(): Pausing<number> {
     for (let steps = 0; ; steps++) {
-      if (steps > this.bucketCount || this.waiting < this.fewest) this.deal();
-      else if (this.cursor + 2 > this.laterPlace) this.sift();
+      if (steps > this.bucketCount || this.waiting < this.fewest || this.waiting > this.most)
+        yield* this.deal();
+      else if (this.cursor + 2 > this.laterPlace) yield* this.sift();
       this.cursor += 1;
-      this.bringNear(BUCKETS + (this.cursor & (this.bucketCount - 1)));
+      const rest = this.bringNear(BUCKETS + (this.cursor & (this.bucketCount - 1)));
+      if (rest >= 0) yield* this.through(rest, (slot) => this.comeLate(slot));
       const first = this.near.first();
       if (first >= 0) return first;
     }
   }
 
-  private bringNear(bucket: number): void {
+  /** Answers the first event that found no room, or -1. */
+  private bringNear(bucket: number): number {
     const { near, start, inverseWidth, cursor } = this;
     let count = 0;
     let slot = this.detach(bucket);
@@ -119,11 +132,26 @@ export class Ladder extends Lists {
     }
     near.begin(count);
     this.latecomers = Math.max(0, this.latecomers - (count >> 2));
-    for (; slot >= 0; slot = this.after(slot)) this.comeLate(slot);
+    return slot;
+  }
+
+  /** Goes through a list from an event on; `each` may move its event away. */
+  private *through(first: number, each: (slot: number) => void): Pausing {
+    for (let slot = this.piece(first, each); slot >= 0; slot = this.piece(slot, each)) yield;
+  }
+
+  private piece(first: number, each: (slot: number) => void): number {
+    let slot = first;
+    for (let left = PIECE; slot >= 0 && left > 0; left--) {
+      const next = this.after(slot);
+      each(slot);
+      slot = next;
+    }
+    return slot;
   }
 
   /** Makes buckets fit for the number of events and lists all anew. */
-  private deal(): void {
+  private *deal(): Pausing {
     this.near.takeAll((slot) => this.move(slot, LATER));
     for (let bucket = 0; bucket < this.bucketCount; bucket++) this.join(BUCKETS + bucket, LATER);
     const { waiting } = this;
@@ -134,39 +162,34 @@ export class Ladder extends Lists {
     this.bucketCount = LEAST_BUCKETS;
     while (this.bucketCount * this.bucketEvents < (waiting * REACH) / 2) this.bucketCount *= 2;
     this.makeLists(BUCKETS + this.bucketCount);
-    const seconds = this.survey();
+    const seconds = yield* this.survey();
     this.inverseWidth = isMany ? this.bucketCount / REACH / seconds : 0;
     this.cursor = -1;
-    this.sift();
+    yield* this.sift();
   }
 
   /** Finds when the first event is due, all standing in one list; answers the seconds in which half of them are. */
-  private survey(): number {
+  private *survey(): Pausing<number> {
     const stride = Math.max(1, Math.floor(this.waiting / SAMPLE));
     const sample: number[] = [];
     let count = 0;
     this.start = Infinity;
-    for (let slot = this.firstIn(LATER); slot >= 0; slot = this.after(slot)) {
+    yield* this.through(this.firstIn(LATER), (slot) => {
       const time = this.time(slot);
       if (time < this.start) this.start = time;
       if (count++ % stride === 0) sample.push(time);
-    }
+    });
     return sample.sort((a, b) => a - b)[sample.length >> 1] - this.start;
   }
 
   /** Lists anew what was too late for the buckets. */
-  private sift(): void {
-    let slot = this.detach(LATER);
+  private sift(): Pausing {
     this.laterPlace = Infinity;
-    while (slot >= 0) {
-      const next = this.after(slot);
-      const time = this.time(slot);
-      const place = (time - this.start) * this.inverseWidth;
-      const list = this.listAt(place);
+    return this.through(this.detach(LATER), (slot) => {
+      const list = this.listAt((this.time(slot) - this.start) * this.inverseWidth);
       const moved = this.move(slot, list);
       if (list === NEAR) this.near.add(moved);
-      slot = next;
-    }
+    });
   }
 
   protected saveEvents(): SavedRecords {
@@ -179,6 +202,6 @@ export class Ladder extends Lists {
     this.empty();
     this.loadRecords(saved, COMMAND, () => this.claim(LATER));
     this.waiting = this.size;
-    this.deal();
+    atOnce(this.deal());
   }
 }

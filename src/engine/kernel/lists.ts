@@ -1,3 +1,4 @@
+import { atOnce, type Pausing } from '../contract/pausing.ts';
 import { longer } from './longer.ts';
 import { Records } from './records.ts';
 
@@ -80,15 +81,25 @@ export class Lists extends Records {
       this.free = this.following[page];
       return page;
     }
-    if (this.top === this.held.length << PAGE) this.grow();
+    if (this.top === this.held.length << PAGE) atOnce(this.grow());
     this.top += 1 << PAGE;
     return (this.top >> PAGE) - 1;
   }
 
-  private grow(): void {
+  /** Whether adding events may soon take long: who is waited for then sees `widening` through before. */
+  get isCramped(): boolean {
+    return this.hasFewSlotsLeft(this.top) || this.hasFewContentsLeft;
+  }
+
+  *widening(): Pausing {
+    if (this.hasFewSlotsLeft(this.top)) yield* this.grow();
+    if (this.hasFewContentsLeft) yield* this.lengthen();
+  }
+
+  private *grow(): Pausing {
     // By half: what is empty is memory, too.
     const pages = Math.max(2, Math.ceil(this.held.length * 1.5));
-    this.makeRoom(pages << PAGE);
+    yield* this.makeRoom(pages << PAGE);
     this.following = longer(this.following, new Int32Array(pages));
     this.held = longer(this.held, new Uint8Array(pages));
   }

@@ -33,6 +33,7 @@ export class Outbox {
         links += message.hops + 1;
         if (links < LINKS_AT_ONCE) continue;
         links = 0;
+        if (queue.isCramped) yield* queue.widening();
         yield;
       }
     queue.sequence = sequence + queued;

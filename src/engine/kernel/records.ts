@@ -1,6 +1,7 @@
+import type { Pausing } from '../contract/pausing.ts';
 import { BYTES, Contents, HIGH, META, NUMBERS, type SavedContents, VALUE, WHOLES } from './contents.ts';
 import { PAYLOAD } from './events.ts';
-import { longer } from './longer.ts';
+import { isNearlyFull, lengthened } from './longer.ts';
 
 /** An event is a record as long as a content. These are the places of its fields. */
 const TIME = 0;
@@ -104,8 +105,12 @@ export class Records extends Contents {
     this.wholes[(from << WHOLES) | CONTENT] = 0;
   }
 
-  protected makeRoom(slots: number): void {
-    this.numbers = longer(this.numbers, new Float64Array(slots << NUMBERS));
+  protected hasFewSlotsLeft(top: number): boolean {
+    return isNearlyFull(this.numbers, top << NUMBERS);
+  }
+
+  protected *makeRoom(slots: number): Pausing {
+    this.numbers = yield* lengthened(this.numbers, slots << NUMBERS);
     this.wholes = new Int32Array(this.numbers.buffer);
   }
 

@@ -22,6 +22,8 @@ export function* stride(
   const { outbox } = world.wire;
   let askedAt = world.handled;
   for (;;) {
+    if (world.queue.isCramped) yield* world.queue.widening();
+    if (world.queue.isBehind) yield* world.queue.nextBucket();
     const paused: { within?: Pausing; after?: boolean } = {};
     world.onPause = (rest) => {
       paused.within = rest;
@@ -31,7 +33,8 @@ export function* stride(
       // Half an event is not to be judged.
       if (paused.within || outbox.held.length > 0 || stop()) return true;
       outbox.holdsFrom = world.handled + LINKS_AT_ONCE;
-      if (!isLate || world.handled < askedAt + UNASKED) return false;
+      paused.after = world.queue.isBehind || world.queue.isCramped;
+      if (paused.after || !isLate || world.handled < askedAt + UNASKED) return paused.after;
       askedAt = world.handled;
       paused.after = isLate();
       return paused.after;
@@ -54,6 +57,7 @@ function* seenThrough<T>(world: World, work: Pausing<T>): Pausing<T> {
     const step = work.next();
     outbox.holdsFrom = Infinity;
     if (outbox.held.length > 0) yield* world.wire.flushing();
+    if (world.queue.isCramped) yield* world.queue.widening();
     if (step.done) return step.value;
     yield;
   }

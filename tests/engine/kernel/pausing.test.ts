@@ -88,3 +88,26 @@ it.each([[], ...carriers].map((remedies) => [remedies]))(
     expect(pauses).toBeGreaterThanOrEqual(begun);
   },
 );
+
+it('a quarter of a million messages are given room and put into order with pauses, to the same bits', () => {
+  const crowd = ringOf('flooding', {
+    agents: 500,
+    topology: { id: 'complete' },
+    network: { id: 'exponential' },
+  });
+  const [plain, paused] = [0, 1].map(() => openWorld(crowd, [], { digest: true }));
+  plain.advance(3);
+  const copies = vi.spyOn(Float64Array.prototype, 'set');
+  let [pauses, most] = [0, 0];
+  for (const _pause of stride(paused, 3, Infinity, () => false)) {
+    pauses += 1;
+    // Small lists are copied at once; what counts is a long one, piece after piece.
+    const { calls } = copies.mock;
+    if (calls.some(([, at = 0]) => at > 0)) most = Math.max(most, calls.length);
+    copies.mockClear();
+  }
+  copies.mockRestore();
+  expect(most).toBe(1);
+  expect(pauses).toBeGreaterThan(20);
+  expect(paused.digest.toString()).toBe(plain.digest.toString());
+});
