@@ -64,6 +64,9 @@ function isOfStorm(path: string, changes: Patch): boolean {
   return place !== undefined && `${place}.id` in changes && changes[`${place}.law`] === 'once';
 }
 
+/** Signs of a value: a table may have millions. */
+const SHOWN_AT_MOST = 60;
+
 /** All that was changed, in the words of its parts; paths where they are not known yet. */
 export function differencesOf(catalog: Catalog, question: Question, setting: Setting): Difference[] {
   const parts = partsOf(catalog, worldOf(question, setting));
@@ -76,7 +79,10 @@ export function differencesOf(catalog: Catalog, question: Question, setting: Set
     const moment = changes[`${place}.law`] === 'once' ? ` at ${changes[`${place}.atSeconds`]} s` : '';
     if (key === 'id') return { path: place, name: (part?.label ?? String(value)) + moment };
     const param = part?.params[key];
-    return { path, name: param ? `${param.label.toLowerCase()} ${dialInWords(param, value)}` : path };
+    if (!param) return { path, name: path };
+    const words = dialInWords(param, value);
+    const brief = words.length > SHOWN_AT_MOST ? 'of your own' : words;
+    return { path, name: `${param.label.toLowerCase()} ${brief}` };
   });
 }
 

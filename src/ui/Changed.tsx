@@ -1,5 +1,6 @@
 import { useEffect } from 'react';
 import { useStore } from 'zustand';
+import { watchedOf } from '../store/page.ts';
 import { differencesOf } from '../store/parts.ts';
 import { useControls, usePage } from './context.ts';
 
@@ -7,7 +8,9 @@ import { useControls, usePage } from './context.ts';
 export function Changed() {
   const { changing, controller } = useControls();
   const catalog = useStore(changing.store, (change) => change.catalog);
-  const { question, setting, stage, door } = usePage((page) => page);
+  const page = usePage((all) => all);
+  const { question, setting, stage, door } = page;
+  const run = page.films[watchedOf(page)]?.run;
   const isChanged = Object.keys(setting.changes ?? {}).length > 0;
   useEffect(() => {
     if (isChanged) void changing.learn();
@@ -16,6 +19,9 @@ export function Changed() {
     <>
       {isChanged && catalog && (
         <span className="changed">
+          {run &&
+            run.n !== run.scenario.agents &&
+            `This network has ${run.n.toLocaleString('en')} agents, whatever the dial says. `}
           Changed:{' '}
           {differencesOf(catalog, question, setting).map((difference) => (
             <button

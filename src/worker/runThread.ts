@@ -1,3 +1,4 @@
+import { AGENTS_IN_THE_PAGE, excessOf } from '../engine/scenario/excess.ts';
 import { transfer } from 'comlink';
 import type { Command } from '../engine/contract/command.ts';
 import type { FamilyDescription } from '../engine/contract/description.ts';
@@ -49,7 +50,9 @@ function handOver(run: Recording): Recording {
 
 function* problemsOf(scenario: unknown): Pausing<Problem[]> {
   const parsed = yield* parsing(scenario);
-  return parsed.ok ? [] : parsed.problems;
+  if (!parsed.ok) return parsed.problems;
+  const message = excessOf(parsed.scenario, AGENTS_IN_THE_PAGE);
+  return message === null ? [] : [{ path: 'topology', message }];
 }
 
 export const runThread: RunThread = {
@@ -60,7 +63,10 @@ export const runThread: RunThread = {
     const run: Open = { work: recording() };
     runs.set(id, run);
     function* recording(): Pausing<Recording> {
-      const parts = yield* assembling(yield* completing(patched(scenario, patch)));
+      const complete = yield* completing(patched(scenario, patch));
+      const excess = excessOf(complete, AGENTS_IN_THE_PAGE);
+      if (excess !== null) throw new RangeError(excess);
+      const parts = yield* assembling(complete);
       const recorder = new Recorder(parts, commands, AT_ONCE_AT_MOST);
       const { world } = recorder;
       run.share = () => Math.max(world.now / (seconds ?? Infinity), world.handled / HANDLED_AT_MOST);

@@ -65,6 +65,18 @@ test('a world too long for a link becomes a file, which opens again', async ({ l
   await expect(lab.page.locator('.changed')).toContainText('Given');
 });
 
+test('a given graph is named and not printed, says how many it has, and is refused where they are too many', async ({
+  lab,
+  page,
+}) => {
+  const star = (n: number) =>
+    `gossip?agents=64&topology.id=given&topology.graph=${Array.from({ length: n - 1 }, (_, i) => `0+${i + 1}`).join('%0A')}`;
+  await lab.open(star(200));
+  await expect(page.locator('.changed')).toHaveText(/^This network has 200 agents.{0,90}$/);
+  await page.evaluate((link) => void (location.hash = link), star(5001));
+  await expect(page.getByText('5001 agents; expected at most 5000 in the page').first()).toBeVisible();
+});
+
 test('the build carries the licences of what is in it', async ({ page, address }) => {
   const text = await (await page.request.get(`${address}licences.txt`)).text();
   for (const name of ['react-dom', 'd3-scale', 'comlink', '@fontsource-variable/source-serif-4'])

@@ -1,3 +1,4 @@
+import { AGENTS_IN_THE_PAGE } from '../../src/engine/scenario/excess.ts';
 import { catalog } from '../../src/engine/catalog.ts';
 import type { ByPath } from '../../src/lab/study/study.ts';
 import type { Random } from './random.ts';
@@ -92,7 +93,7 @@ export const longTexts: Readonly<Record<string, LongText>> = {
   'a table learned from all at once': table(10, { 'environment.batch': 0, 'environment.split': 'one' }),
   'refused: a table in one line': table(10, {}, '\r'),
   'edges of a thousand': edges(1000),
-  'edges of a hundred thousand': edges(100_000),
+  'edges of as many as the page takes': edges(AGENTS_IN_THE_PAGE),
   'refused: edges of a million': edges(1_000_000),
   'refused: edges in one line': edges(1000, ' '),
   'nodes and links': nodesAndLinks(']}'),

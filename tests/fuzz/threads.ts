@@ -1,3 +1,4 @@
+import { AGENTS_IN_THE_PAGE } from '../../src/engine/scenario/excess.ts';
 import { SLICE_MS } from '../../src/lab/study/slices.ts';
 import type { ByPath, Plan, Study } from '../../src/lab/study/study.ts';
 import { Thread } from '../../src/lab/study/thread.ts';
@@ -40,7 +41,7 @@ export async function measure(
   design: string,
   seed: number,
 ): Promise<void> {
-  const thread = new Thread();
+  const thread = new Thread(AGENTS_IN_THE_PAGE);
   await timed('opening a study', () => thread.open(0, study));
   let plan: Plan | null = null;
   while (plan === null) plan = await timed('planning a study', () => thread.plan(0, SLICE_MS));

@@ -11,8 +11,8 @@ import type { Topology } from '../contract/topology.ts';
 import { atOnce, inPieces, type Pausing } from '../contract/pausing.ts';
 import { Reader } from '../reading/reader.ts';
 
-/** A text is the one way by which the page gets more than a thousand; beyond this, one step over all agents outlasts a slice. */
-const MOST_AGENTS = 100_000;
+/** As many as a scenario may have. */
+const MOST_AGENTS = 1_000_000;
 
 const graphs = new Reader(readGraph);
 

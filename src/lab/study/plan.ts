@@ -1,3 +1,4 @@
+import { excessOf } from '../../engine/scenario/excess.ts';
 import type { Value } from '../../engine/contract/params.ts';
 import { show } from '../../engine/contract/values.ts';
 import { parsing } from '../../engine/scenario/parse.ts';
@@ -18,7 +19,7 @@ const SEEDS_AT_MOST = 1_000_000;
 export const plan = (study: Study): Plan => atOnce(planning(study));
 
 /** The same with pauses. */
-export function* planning(study: Study): Pausing<Plan> {
+export function* planning(study: Study, agentsAtMost = Infinity): Pausing<Plan> {
   checkShape(study);
   const cells = new Map<string, Cell>();
   const had = new Set<string>();
@@ -34,6 +35,8 @@ export function* planning(study: Study): Pausing<Plan> {
       const key = JSON.stringify(cell);
       if (cells.has(key)) continue;
       const scenario = yield* checked(study, design, { ...values, ...patch });
+      const excess = excessOf(scenario, agentsAtMost);
+      if (excess !== null) throw new RangeError(excess);
       const all = measuresOf(scenario);
       const names = [...all.keys()];
       if (study.reach) fullName(study.reach.measure, names);

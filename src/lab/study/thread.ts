@@ -25,9 +25,14 @@ interface Open {
 export class Thread implements Runner {
   private readonly studies = new Map<number, Open>();
   private readonly slices = new Slices();
+  private readonly agentsAtMost: number;
+
+  constructor(agentsAtMost = Infinity) {
+    this.agentsAtMost = agentsAtMost;
+  }
 
   async open(id: number, study: Study): Promise<void> {
-    this.studies.set(id, { study, planning: planning(study), inHand: null });
+    this.studies.set(id, { study, planning: planning(study, this.agentsAtMost), inHand: null });
   }
 
   async plan(id: number, milliseconds: number): Promise<Plan | null> {
