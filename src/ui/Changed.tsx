@@ -19,7 +19,7 @@ export function Changed() {
     <>
       {isChanged && catalog && (
         <span className="changed">
-          {run &&
+          {run?.scenario &&
             run.n !== run.scenario.agents &&
             `This network has ${run.n.toLocaleString('en')} agents, whatever the dial says. `}
           Changed:{' '}
