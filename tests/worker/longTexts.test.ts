@@ -34,7 +34,7 @@ afterEach(() => {
 
 it.each([
   'a table',
-  'refused as it runs: edges of a million',
+  'refused: edges of a million',
   'nodes and links',
   'many tasks',
   'patients',
@@ -59,7 +59,9 @@ it.each([
     () => measure(counted, 1, studyOf(name), 'one', 1),
   ]) {
     [read, most] = [0, 0];
-    await asking();
+    await asking().catch((error: unknown) =>
+      expect(`${name} ${String(error)}`).toMatch(/^refused.*in the page/),
+    );
     expect(most).toBeLessThan(read / 5);
   }
 });
