@@ -48,12 +48,12 @@ export function dispatch(ground: Ground, wire: Line, posted: Posted): void {
   const arrival = departure + delayOver(ground, network, values, chance, from, to, hops);
   // Not quite `arrival`: it is rounded twice, and runs that were shared rest on that last bit.
   const end = lost ? now + (arrival - now) : arrival;
-  const ascends = network.constant === true && hops === 1;
-  const slot = queue.push(lost ? LOST : MESSAGE, end, meta, to, from, value, ascends, now, bytes, payload);
+  // Never in the lane: a late one there keeps convoys from forming, and a study ends only between them.
+  const slot = queue.push(lost ? LOST : MESSAGE, end, meta, to, from, value, false, now, bytes, payload);
   if (departure > now) wire.leftAt?.set(queue.order(slot), departure - bytes / values.bandwidth);
   if (values.duplication > 0 && !lost && chance.uniform() < values.duplication) {
     wire.duplicated += 1;
     const again = departure + delayOver(ground, network, values, chance, from, to, hops);
-    queue.push(MESSAGE, again, meta, to, from, value, ascends, now, bytes, payload);
+    queue.push(MESSAGE, again, meta, to, from, value, false, now, bytes, payload);
   }
 }

@@ -103,3 +103,13 @@ it('draws from many streams at once are those of each stream', () => {
   expect(into).toEqual(expected);
   expect(many.words.every((word, i) => word === single.words[i])).toBe(true);
 });
+
+it('slow messages of a rough spell keep no convoy from forming after it', () => {
+  const network = { id: 'constant', meanSeconds: 10, loss: 0.1 };
+  const world = worldOf({ ...crowd({ id: 'gossip', mode: 'pull' }), network });
+  world.advance(0.5);
+  world.set('network.loss', 0);
+  world.set('network.meanSeconds', 0.4);
+  world.advance(1.1);
+  expect(world.queue.convoys.size).toBeGreaterThan(0);
+});
