@@ -8,8 +8,9 @@ import type { Question } from './questions/question.ts';
 import { keepAddress } from './store/addressBar.ts';
 import { Changing } from './store/changing.ts';
 import { Controller } from './store/controller.ts';
-import { addressIn, fileOf } from './store/files.ts';
+import { fileOf } from './store/fileOf.ts';
 import { keepGuesses } from './store/guesses.ts';
+import { briefly } from './store/longTexts.ts';
 import { openNotices, tell, untell } from './store/notices.ts';
 import { readReady } from './store/ready.ts';
 import type { Engine } from './store/screen.ts';
@@ -36,7 +37,7 @@ let opened: Promise<Studies> | null = null;
 /** They come when they are first asked for: what the page begins with has been measured beforehand. */
 function studies(): Promise<Studies> {
   opened ??= import('./worker/studies.ts').then(({ openStudies }) =>
-    openStudies(() => startWorker(engineAddress, 'studies')),
+    openStudies(() => startWorker(engineAddress, 'studies'), navigator.hardwareConcurrency, briefly),
   );
   // Without a network they may come at the next try.
   opened.catch(() => {
@@ -62,8 +63,8 @@ export function begin({ store, playhead, stage, isWall }: First, root: HTMLEleme
   keepGuesses(store);
   const changing = new Changing(store, engine);
   const work = new Work({ store, controller, playhead, notices }, questionsFor);
-  const open = (file: File): void => {
-    addressIn(file).then(
+  const open = (reading: Promise<string>): void => {
+    reading.then(
       (address) => work.open(`#${address}`),
       (error: Error) => store.setState({ trouble: error.message, door: null }),
     );
@@ -84,15 +85,16 @@ export function begin({ store, playhead, stage, isWall }: First, root: HTMLEleme
   };
   if (isAsked) show();
   else {
-    // Until the address has been read nobody knows what the page is about.
-    const stop = store.subscribe(() => {
-      if (work.isOpening) return;
-      stop();
+    // Until the address has been read nobody knows what the page is about; but who waits long is told so.
+    const look = (): void => {
+      if (work.isOpening && !notices.getState().busy) return;
+      for (const stop of stops) stop();
       show();
-    });
+    };
+    const stops = [store.subscribe(look), notices.subscribe(look)];
   }
-  keepAddress(store, controller, work, (hash) => {
-    if (!hash.endsWith('?kept')) return untell(notices, 'long');
+  keepAddress(store, controller, work, (isTooLong) => {
+    if (!isTooLong) return untell(notices, 'long');
     tell(notices, 'long', {
       ...{ text: 'This world is too long for a link.', deed: 'Save it as a file' },
       act: () =>

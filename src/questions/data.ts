@@ -119,7 +119,7 @@ export const data: Question = {
         side: 'own',
         measure: 'world.sent',
         to: 0,
-        say: 'Each learns from its own twenty cases, and hears of no others.',
+        say: 'Each learns from its own cases, and hears of no others.',
       },
     ],
   },

@@ -1,3 +1,4 @@
+import { isLong, nameFor } from './longTexts.ts';
 import type { Command } from '../engine/contract/command.ts';
 import type { Value } from '../engine/contract/params.ts';
 import { several, single } from '../engine/contract/scenario.ts';
@@ -12,11 +13,13 @@ import { firstRows, type Page, type Scale } from './page.ts';
  * `how-many?agents=4&side=talk&bell=0&scale=map&environment.steps=20`.
  */
 
-/** Longer addresses are cut off by what sends them on: a world that needs one is a file. */
-export const LINK_AT_MOST = 8000;
+export const KEPT_ELSEWHERE =
+  'This world is too long for a link: it stands in the browser where it was made, and in its file.';
 
 /** Paths of what can be changed in a world: "environment.steps", "faults.0.id". */
-const changeable = new RegExp(`^(${single.join('|')}|(${several.join('|')})\\.\\d)\\.[a-zA-Z][a-zA-Z0-9]*$`);
+const changeable = new RegExp(
+  `^(${single.join('|')}|(${several.join('|')})\\.\\d)\\.[a-zA-Z][a-zA-Z0-9]{0,40}$`,
+);
 
 const scales: readonly string[] = ['run', 'curve', 'map'] satisfies Scale[];
 const doors: readonly string[] = [
@@ -58,7 +61,8 @@ export function addressOf({
   const said = new URLSearchParams({ [nameOf(question)]: String(setting.at), side: setting.side });
   if (question.own) said.set('task', ownInWords(question.own));
   question.dials.forEach(({ id }, i) => said.set(id, textOf(setting.dials[i])));
-  for (const [path, value] of Object.entries(setting.changes ?? {})) said.set(path, textOf(value));
+  for (const [path, value] of Object.entries(setting.changes ?? {}))
+    said.set(path, isLong(value) ? nameFor(value) : textOf(value));
   if (question.rival !== undefined && question.rival !== setting.side) said.set('rival', question.rival);
   if (scale !== 'curve') said.set('scale', scale);
   if (rowsBy !== firstRows(question)) said.set('rows', question.dials[rowsBy].id);
@@ -160,10 +164,7 @@ export function readAddress(hash: string, questions: readonly Question[]): Addre
   said.delete('hand');
   const changes: Record<string, Value> = {};
   for (const [path, value] of said) {
-    if (path === 'kept')
-      problems.push(
-        'This world is too long for a link: it stands in the browser where it was made, and in its file.',
-      );
+    if (path === 'kept') problems.push(KEPT_ELSEWHERE);
     else if (changeable.test(path)) changes[path] = valueOf(value);
     else
       problems.push(`${path.slice(0, 40)}: nothing of that name; expected a path such as environment.steps.`);

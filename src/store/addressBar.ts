@@ -1,16 +1,16 @@
 import type { Controller } from './controller.ts';
 import type { Page, PageStore } from './page.ts';
-import { questionOf, shownAddress, type Work } from './work.ts';
+import { isTooLong, questionOf, shownAddress, type Work } from './work.ts';
 
 /**
  * Keeps the browser's address and the page alike, both ways: what is shown is named, and what is named is shown. Back leads out of a door,
- * or to the question before, and not through every dial. `named` hears of each new address.
+ * or to the question before, and not through every dial. `named` hears whether it is too long for a link.
  */
 export function keepAddress(
   store: PageStore,
   controller: Controller,
   work: Work,
-  named: (hash: string) => void,
+  named: (isTooLong: boolean) => void,
 ): void {
   void work.open(location.hash);
   // The address itself may already name the page as it was when the event comes.
@@ -25,10 +25,11 @@ export function keepAddress(
   store.subscribe((page) => {
     const hash = `#${shownAddress(page)}`;
     // While an address is opened the page may still show another.
-    if (location.hash === hash || work.isOpening) return;
+    if (work.isOpening) return;
+    named(isTooLong(page));
+    if (location.hash === hash) return;
     const isBehindDoor = page.door !== null && !location.hash.includes('&door=');
     const isOther = location.hash !== '' && (isBehindDoor || questionOf(location.hash) !== questionOf(hash));
     history[isOther ? 'pushState' : 'replaceState'](null, '', hash);
-    named(hash);
   });
 }

@@ -1,3 +1,4 @@
+import { briefly } from './longTexts.ts';
 import type { Study } from '../lab/study/study.ts';
 import type { Point } from '../questions/point.ts';
 import type { Question, Setting } from '../questions/question.ts';
@@ -32,7 +33,7 @@ export const withReady = (page: { answers: Answers }, { curves, sure = {}, seed 
 export type Certainty = Readonly<Record<string, Readonly<Record<string, Sure>>>>;
 
 export const keyOf = ({ dials, changes = {} }: Place): string =>
-  JSON.stringify([dials, Object.entries(changes).toSorted(([a], [b]) => (a < b ? -1 : 1))]);
+  briefly([dials, Object.entries(changes).toSorted(([a], [b]) => (a < b ? -1 : 1))]);
 
 /** The study that gives a whole curve: every size and side at one place, each as it does best or as it stands. */
 export function studyOf(question: Question, { dials, changes }: Place, isBest = true): Study {

@@ -1,3 +1,4 @@
+import { briefly } from './longTexts.ts';
 import type { Command } from '../engine/contract/command.ts';
 import type { Value } from '../engine/contract/params.ts';
 import type { Question } from '../questions/question.ts';
@@ -61,12 +62,8 @@ export class Controller {
     // The first address may be read only after a log was dropped: it does not take its place.
     if (this.opening > 0) this.log += 1;
     const turn = ++this.opening;
-    const { runs } = this.engine;
-    const { question, page } = await openingOf(hash, questions, {
-      ...runs,
-      problems: (world, patch) =>
-        this.screen.patiently(new AbortController(), (watching) => runs.problems(world, patch, watching)),
-    });
+    const runs = this.screen.checker(() => void this.start(questions, hash));
+    const { question, page } = await openingOf(hash, questions, runs);
     // Who goes on before it is there wants the later one.
     if (turn !== this.opening) return;
     // A door that somebody has opened meanwhile stays open.
@@ -76,6 +73,7 @@ export class Controller {
 
   /** Asks a question from its beginning. */
   open(question: Question, page: Partial<Page> = {}): void {
+    this.screen.checking.abort();
     this.opening += 1;
     this.log += 1;
     this.begin(question, page);
@@ -111,7 +109,7 @@ export class Controller {
   turn(dial: DialName, value: Value): void {
     const { question, setting, stage } = this.page;
     const next = turned(setting, dial, value);
-    if (JSON.stringify(next) === JSON.stringify(setting)) return;
+    if (briefly(next) === briefly(setting)) return;
     const before =
       typeof dial === 'number' && stage === 'open'
         ? {

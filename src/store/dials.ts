@@ -1,3 +1,4 @@
+import { briefly } from './longTexts.ts';
 import type { FamilyDescription, PartDescription } from '../engine/contract/description.ts';
 import type { Param, Value } from '../engine/contract/params.ts';
 import { type Choice, type Scenario, several, single } from '../engine/contract/scenario.ts';
@@ -77,7 +78,7 @@ export function restOf(
   path: string,
 ): string {
   const others = Object.entries(changes).filter(([other]) => other !== path);
-  return JSON.stringify([
+  return briefly([
     ...[id, at, side, others.toSorted(([a], [b]) => (a < b ? -1 : 1))],
     ...turned.filter((_, i) => dials[i].path !== path),
   ]);

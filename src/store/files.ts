@@ -1,20 +1,12 @@
+import { longTextsIn, nameFor } from './longTexts.ts';
 import { show } from '../engine/contract/values.ts';
-import { worldOf } from '../questions/world.ts';
-import { addressOf } from './address.ts';
-import type { Page } from './page.ts';
 
-/** Files of the page are small; whoever has a larger one has taken another. */
-const BYTES_AT_MOST = 50e6;
+/** Enough for the longest table and graph together; whoever has a larger file has taken another. */
+const BYTES_AT_MOST = 100e6;
 
-/** What is on screen as a file: the page opens its address, the command line its scenario. */
-export const fileOf = (page: Page): string =>
-  JSON.stringify({
-    address: addressOf(page),
-    scenario: worldOf(page.question, page.setting),
-    commands: page.deeds,
-  });
+type Saved = Partial<Record<'scenario' | 'texts', unknown>>;
 
-/** The address in a file that `fileOf` has written. Throws a RangeError in words if it is none. */
+/** The address in a file that `fileOf` has written; the texts that it names are then at hand. Throws a RangeError in words if it is none. */
 export async function addressIn(file: File): Promise<string> {
   const expected = 'expected a file that this page has saved.';
   const fail = (text: string): never => {
@@ -24,6 +16,8 @@ export async function addressIn(file: File): Promise<string> {
   let json: unknown;
   try {
     json = JSON.parse(await file.text());
+    for (const text of longTextsIn([(json as Saved | null)?.scenario, (json as Saved | null)?.texts]))
+      nameFor(text);
   } catch {
     fail('no JSON');
   }

@@ -48,6 +48,6 @@ export async function nearestTo(
     return { question: nearestQuestion(scenario, questions), trouble };
   }
   const name = hash.replace(/^#/, '').slice(0, 40);
-  const trouble = name === '' ? '' : `There is no question “${name}”. This is the first.`;
+  const trouble = `There is no question “${name}”. This is the first.`;
   return { question: questions[0], trouble };
 }

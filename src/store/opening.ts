@@ -1,9 +1,9 @@
 import type { Question, Setting } from '../questions/question.ts';
 import { patchOf, worldOf } from '../questions/world.ts';
 import type { Runs } from '../worker/runs.ts';
-import { readAddress } from './address.ts';
+import { KEPT_ELSEWHERE, readAddress } from './address.ts';
+import { withTexts } from './keptTexts.ts';
 import { questionNamed } from './library.ts';
-import { nearestTo } from './oldLink.ts';
 import type { Page } from './page.ts';
 import { inPlainWords } from './plainWords.ts';
 
@@ -18,16 +18,17 @@ export async function openingOf(hash: string, questions: readonly Question[], ru
   let named: Question | null;
   try {
     named = await questionNamed(hash, questions, () => runs.describe());
+    if (!named && hash.replace('#', '') !== '') {
+      const { question, trouble } = await (await import('./oldLink.ts')).nearestTo(hash, questions);
+      return { question, page: { trouble } };
+    }
   } catch {
     // A part of the page that did not come: without a network, or since a new release.
     const trouble = 'The world of this link could not be loaded. Try again when there is a network.';
     return { question: questions[0], page: { trouble } };
   }
   const address = named && readAddress(hash, [named]);
-  if (!address) {
-    const { question, trouble } = await nearestTo(hash, questions);
-    return { question, page: { trouble } };
-  }
+  if (!address) return { question: questions[0], page: { trouble: '' } };
   const { question, scale, follow, rowsBy, deeds, door, isAnswered, problem } = address;
   // A stored world is looked at, not guessed.
   if (!isAnswered && questions.some(({ id }) => id === question.id)) return { question, page: {} };
@@ -39,10 +40,12 @@ export async function openingOf(hash: string, questions: readonly Question[], ru
 /** A setting without the changes that its world cannot take, and what was wrong with them. */
 async function mended(
   question: Question,
-  setting: Setting,
+  named: Setting,
   runs: Runs,
 ): Promise<{ setting: Setting; trouble: string }> {
-  const { changes, ...rest } = setting;
+  const setting = await withTexts(named);
+  const { changes, ...rest } = setting ?? named;
+  if (!setting) return { setting: rest, trouble: KEPT_ELSEWHERE };
   if (!changes) return { setting, trouble: '' };
   try {
     const problems = await runs.problems(question.world, patchOf(question, setting));
@@ -52,7 +55,10 @@ async function mended(
     const left = await runs.problems(question.world, patchOf(question, { ...rest, changes: good }));
     const message = problems.map((one) => one.message).join('\n');
     const trouble = inPlainWords(message, await runs.describe(), worldOf(question, rest));
-    return { setting: left.length > 0 ? rest : { ...rest, changes: good }, trouble };
+    return {
+      setting: left.length > 0 ? rest : { ...rest, changes: good },
+      trouble: `${trouble} It was left out.`,
+    };
   } catch (error) {
     if ((error as Error).name !== 'AbortError') throw error;
     return { setting: rest, trouble: 'Stopped: what was changed in this world was left out.' };

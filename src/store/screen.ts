@@ -36,6 +36,7 @@ export class Screen {
   private readonly engine: Engine;
   private readonly notices: Notices;
   private recording = new AbortController();
+  checking = new AbortController();
   private asking = new AbortController();
 
   constructor(store: PageStore, engine: Engine, notices: Notices) {
@@ -65,6 +66,7 @@ export class Screen {
   /** Records the runs on screen: the one in hand first. The last good picture stays until then. */
   async watch(): Promise<void> {
     this.recording.abort();
+    untell(this.notices, 'busy');
     this.recording = new AbortController();
     const { recording } = this;
     const { signal } = recording;
@@ -83,8 +85,11 @@ export class Screen {
         const { agents } = worldOf(question, own);
         // Links and messages are those of the run in hand; agents are the same everywhere.
         const known = deeds.filter(({ agent }) => (agent === undefined ? id === hand : agent < agents));
-        const run = await this.patiently(recording, (watching) =>
-          this.engine.runs.record(question.world, patch, known, question.view.seconds, watching),
+        const run = await this.patiently(
+          recording,
+          () => this.stop(),
+          (watching) =>
+            this.engine.runs.record(question.world, patch, known, question.view.seconds, watching),
         );
         if (signal.aborted) return;
         this.store.setState({ films: { ...this.page.films, [id]: filmOf(run) } });
@@ -101,11 +106,41 @@ export class Screen {
     }
   }
 
+  /** The engine's runs for an address that is opened: its check can be stopped, and then be made `again`. */
+  checker(again: () => void): Runs {
+    const { runs } = this.engine;
+    this.checking.abort();
+    const checking = (this.checking = new AbortController());
+    const act = (): void => {
+      untell(this.notices, 'back');
+      again();
+    };
+    const stop = (): void => {
+      checking.abort();
+      tell(this.notices, 'back', { text: '', deed: 'Open it after all', act });
+    };
+    return {
+      ...runs,
+      problems: (world, patch) =>
+        this.patiently(checking, stop, (watching) => runs.problems(world, patch, watching)),
+    };
+  }
+
+  private stop(): void {
+    this.recording.abort();
+    this.asking.abort();
+    const act = (): void => void Promise.all([this.watch(), this.measure()]);
+    tell(this.notices, 'busy', { text: 'Stopped.', deed: 'Go on', act });
+  }
+
   /** Does what may take long: after half a second it says how far it has come, and can be stopped. The last good picture stays. */
-  async patiently<R>(stopped: AbortController, work: (watching: Watching) => Promise<R>): Promise<R> {
+  private async patiently<R>(
+    stopped: AbortController,
+    stop: () => void,
+    work: (watching: Watching) => Promise<R>,
+  ): Promise<R> {
     const { signal } = stopped;
-    const say = (text: string): void =>
-      tell(this.notices, 'busy', { text, deed: 'Stop', act: () => stopped.abort() });
+    const say = (text: string): void => tell(this.notices, 'busy', { text, deed: 'Stop', act: stop });
     let isLong = false;
     let timer: ReturnType<typeof setTimeout> | undefined;
     const notYet = (): void => {

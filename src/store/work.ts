@@ -1,7 +1,9 @@
-import { get, update } from 'idb-keyval';
+import { update } from 'idb-keyval';
 import { firstOwn, type Own } from '../questions/own.ts';
 import type { Question } from '../questions/question.ts';
-import { addressOf, LINK_AT_MOST } from './address.ts';
+import { LINK_AT_MOST, longTextsIn } from './longTexts.ts';
+import { addressOf } from './address.ts';
+import { keepTexts, kept } from './keptTexts.ts';
 import type { Controller } from './controller.ts';
 import { type Notices, tell, untell } from './notices.ts';
 import type { Mark, Page, PageStore } from './page.ts';
@@ -33,6 +35,10 @@ export function shownAddress(page: Page): string {
   const address = addressOf(page);
   return address.length > LINK_AT_MOST ? `${page.question.id}?kept` : address;
 }
+
+/** Whether its address says too little to another browser. */
+export const isTooLong = (page: Page): boolean =>
+  longTextsIn(page.setting.changes).length > 0 || addressOf(page).length > LINK_AT_MOST;
 
 const shown = ({ address }: Place): string =>
   address.length > LINK_AT_MOST ? `${questionOf(address)}?kept` : address;
@@ -97,7 +103,7 @@ export class Work {
     await this.start(hash, before);
     const page = this.store.getState();
     // What an address cannot hold is nowhere else.
-    this.opened(shownAddress(page) === addressOf(page) ? doneIn(page) : '');
+    this.opened(isTooLong(page) ? '' : doneIn(page));
     void this.keep();
   }
 
@@ -162,7 +168,8 @@ export class Work {
       const place: Place = { address: addressOf(page), stage, mark, second, door, time, playing };
       const others = ({ places }: Kept): Place[] =>
         places.filter((one) => isPlace(one) && questionOf(one.address) !== question.id);
-      await update<Kept>(NAME, (kept = { places: [] }) => ({ places: [place, ...others(kept)], own })).catch(
+      await keepTexts(page.setting).catch(() => undefined);
+      await update<Kept>(NAME, (old = { places: [] }) => ({ places: [place, ...others(old)], own })).catch(
         // A browser that keeps nothing is no trouble: the address still says most.
         () => undefined,
       );
@@ -176,9 +183,6 @@ const doneIn = (page: Page): string =>
   JSON.stringify([addressOf(page), page.mark, page.second, page.own, page.stage]);
 
 async function keptHere(): Promise<Kept> {
-  const late = new Promise<undefined>((done) => {
-    setTimeout(done, PATIENCE_MS);
-  });
-  const kept = await Promise.race([get<Kept>(NAME), late]).catch(() => undefined);
-  return { ...kept, places: (kept?.places ?? []).filter(isPlace) };
+  const found = await kept<Kept>(NAME, PATIENCE_MS);
+  return { ...found, places: (found?.places ?? []).filter(isPlace) };
 }

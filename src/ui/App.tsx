@@ -95,7 +95,7 @@ export function App() {
       </main>
       <Keys />
       <KeepFocus />
-      {!isWall && door !== 'change' && <Quiet />}
+      {!isWall && <Quiet isUrgentOnly={door === 'change' && !state.trouble} />}
     </div>
   );
 }

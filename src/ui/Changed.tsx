@@ -9,7 +9,7 @@ export function Changed() {
   const { changing, controller } = useControls();
   const catalog = useStore(changing.store, (change) => change.catalog);
   const page = usePage((all) => all);
-  const { question, setting, stage, door } = page;
+  const { question, setting, stage, door, trouble } = page;
   const run = page.films[watchedOf(page)]?.run;
   const isChanged = Object.keys(setting.changes ?? {}).length > 0;
   useEffect(() => {
@@ -19,7 +19,8 @@ export function Changed() {
     <>
       {isChanged && catalog && (
         <span className="changed">
-          {run?.scenario &&
+          {!trouble &&
+            run?.scenario &&
             run.n !== run.scenario.agents &&
             `This network has ${run.n.toLocaleString('en')} agents, whatever the dial says. `}
           Changed:{' '}

@@ -10,6 +10,7 @@ import type { Box, Pen } from '../view/pen.ts';
 import type { Theme } from '../view/theme.ts';
 import { useControls } from './context.ts';
 import { Drawing } from './Drawing.tsx';
+import { Lines } from './Lines.tsx';
 import { Typed } from './Typed.tsx';
 
 interface Props {
@@ -78,7 +79,7 @@ export function Dial({ dial, points, isOld, effect, largest, hand, side }: Props
         <p>
           <b>{param.label}</b>
         </p>
-        <Typed dial={dial} />
+        {param.kind === 'text' ? <Lines dial={dial} atMost={param.maxLength} /> : <Typed dial={dial} />}
       </div>
     );
   return (

@@ -1,3 +1,4 @@
+import { addressIn } from '../store/files.ts';
 import { useControls } from './context.ts';
 
 /** The way back to a world that was too long for a link. */
@@ -10,7 +11,7 @@ export function OpenFile() {
         type="file"
         accept=".json"
         className="unseen"
-        onChange={({ target }) => target.files?.[0] && open(target.files[0])}
+        onChange={({ target }) => target.files?.[0] && open(addressIn(target.files[0]))}
       />
     </label>
   );

@@ -19,7 +19,8 @@ export function OpenLog() {
       const file = event.clipboardData?.files[0];
       const text = event.clipboardData?.getData('text') ?? '';
       // Elsewhere, and into a field, one pastes for other reasons.
-      if (!isAsked || event.target instanceof HTMLInputElement) return;
+      if (!isAsked || event.target instanceof HTMLInputElement || event.target instanceof HTMLTextAreaElement)
+        return;
       if (file) void controller.openLog(file, file.name);
       else if (text !== '') void controller.openLog(new Blob([text]), 'What was pasted');
     };

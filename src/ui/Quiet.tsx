@@ -4,8 +4,10 @@ import { useControls } from './context.ts';
 import './quiet.css';
 
 /** The one line at the foot that tells of something without asking for anything. */
-export function Quiet() {
-  const notice = useStore(useControls().notices, first);
+export function Quiet({ isUrgentOnly }: { isUrgentOnly: boolean }) {
+  const notice = useStore(useControls().notices, (all) =>
+    isUrgentOnly ? (all.busy ?? all.long) : first(all),
+  );
   return (
     <p className="quiet" role="status">
       {notice && (

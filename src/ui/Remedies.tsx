@@ -1,3 +1,4 @@
+import { briefly } from '../store/longTexts.ts';
 import { useCallback, useEffect, useState } from 'react';
 import type { Point } from '../questions/point.ts';
 import { withPoint } from '../store/answers.ts';
@@ -120,7 +121,7 @@ interface Shown {
 /** The points, each with a hand on it. */
 function Front({ all, outcome, price, onTake }: Shown) {
   const [box, setBox] = useState<Box | null>(null);
-  const key = JSON.stringify([all, outcome, price]);
+  const key = briefly([all, outcome, price]);
   const paint = useCallback(
     (pen: Pen, theme: Theme, whole: Box) => {
       setBox((old) => (JSON.stringify(old) === JSON.stringify(whole) ? old : whole));

@@ -13,6 +13,7 @@ export function Search({
   return (
     <input
       type="search"
+      maxLength={100}
       placeholder={what}
       aria-label={what}
       value={value}

@@ -13,7 +13,10 @@ export function Typed({ dial }: { dial: WorldDial }) {
   const wrong =
     draft === null
       ? null
-      : (checkValue(param, readValue(param, draft), param.label)?.replace('NaN', draft || 'nothing') ?? null);
+      : (checkValue(param, readValue(param, draft), param.label)?.replace(
+          'NaN',
+          draft.slice(0, 40) || 'nothing',
+        ) ?? null);
   const keep = (): void => {
     // What will not do stays, marked, and above stands what was expected.
     if (wrong) return store.setState({ trouble: wrong });
@@ -30,11 +33,12 @@ export function Typed({ dial }: { dial: WorldDial }) {
   return (
     <input
       className="typed"
+      maxLength={4000}
       aria-label={`${param.label}, ${part.label}, as text`}
       aria-invalid={wrong !== null}
       title={wrong ?? undefined}
       value={draft ?? dial.word(value)}
-      size={Math.max(2, (draft ?? dial.word(value)).length)}
+      size={Math.max(2, Math.min(24, (draft ?? dial.word(value)).length))}
       onChange={({ target }) => setDraft(target.value)}
       onFocus={({ target }) => target.select()}
       onBlur={keep}

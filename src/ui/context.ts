@@ -17,8 +17,8 @@ export interface Controls {
   stage: Stage;
   /** `?wall` before the # is for the projector: the picture and its words, large, and nothing to press. */
   isWall: boolean;
-  /** Opens a file that the page has saved. */
-  open(file: File): void;
+  /** Opens the address in a file that the page has saved, once it is read. */
+  open(address: Promise<string>): void;
 }
 
 export const ControlsContext = createContext<Controls | null>(null);

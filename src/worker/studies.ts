@@ -24,7 +24,11 @@ export interface Studies {
 }
 
 /** The page's studies, on one thread fewer than there are cores, or one a core. Threads start when they are first needed. */
-export function openStudies(start: () => Worker, cores = navigator.hardwareConcurrency): Studies {
+export function openStudies(
+  start: () => Worker,
+  cores = navigator.hardwareConcurrency,
+  keyOf: (study: Study) => string = JSON.stringify,
+): Studies {
   let held: Wrapped<Runner>[] = [];
   const known = new Map<string, Progress>();
 
@@ -41,7 +45,7 @@ export function openStudies(start: () => Worker, cores = navigator.hardwareConcu
         if (held.some(({ isOver }) => isOver)) close();
         while (held.length < threads) held.push(wrapThread<Runner>(start()));
         const own = held.slice(0, threads);
-        const key = JSON.stringify(study);
+        const key = keyOf(study);
         const before = known.get(key);
         // Taken out while it is worked on: two who ask the same at once would wait for each other's runs.
         known.delete(key);

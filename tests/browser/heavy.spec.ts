@@ -12,6 +12,8 @@ test('a heavy link tells how far it has come, and is left without ending a threa
   await expect(page.getByText(/This run is long: 1?\d %/)).toBeVisible();
   await lab.button('Stop').click();
   await expect(page.getByText(/This run is long/)).toBeHidden();
+  await lab.button('Go on').click();
+  await expect(page.getByText(/This run is long/)).toBeVisible();
   await lab.open('how-many?agents=6');
   await expect(lab.agents).toHaveAttribute('aria-valuemax', '5');
   expect(ended).toBe(0);

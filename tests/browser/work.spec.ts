@@ -51,9 +51,9 @@ test('a world too long for a link becomes a file, which opens again', async ({ l
     page.waitForEvent('download'),
     lab.button('Save it as a file').click(),
   ]);
-  await expect(page).toHaveURL(/#how-many\?kept$/);
+  await expect(page).toHaveURL(/graph=kept-\d+-\w+$/);
   await page.reload();
-  await expect(page).toHaveURL(/#how-many\?kept$/);
+  await expect(page).toHaveURL(/graph=kept-\d+-\w+$/);
   await lab.button('Questions').click();
   await page.getByLabel('a file').setInputFiles({
     ...{ name: 'holiday.json', mimeType: 'application/json' },
@@ -75,6 +75,31 @@ test('a given graph is named and not printed, says how many it has, and is refus
   await expect(page.locator('.changed')).toHaveText(/^This network has 200 agents.{0,90}$/);
   await page.evaluate((link) => void (location.hash = link), star(5001));
   await expect(page.getByText('5001 agents; expected at most 5000 in the page').first()).toBeVisible();
+});
+
+test('a graph is typed in lines or taken from a file, and its address finds it again after other work', async ({
+  lab,
+  page,
+}) => {
+  await lab.open('gossip?agents=64&topology.id=given&door=change');
+  await page.getByRole('searchbox').fill('graph');
+  const field = page.getByLabel('Graph, Given, as text');
+  await field.fill('a b\nb c');
+  await field.press('Tab');
+  await expect(page.locator('.changed')).toContainText('has 3 agents');
+  const buffer = Buffer.from('a b\nb c\nc d\n'.repeat(10_000));
+  await page.getByLabel('From a file').setInputFiles({ name: 'graph.txt', mimeType: 'text/plain', buffer });
+  await expect(field).toHaveValue(/^120,000 characters/);
+  await expect(page.locator('.changed')).toContainText('has 4 agents');
+  const address = page.url();
+  await page.getByRole('button', { name: 'Put back: Given' }).click();
+  await expect(page).not.toHaveURL(/kept/);
+  await page.goto('about:blank');
+  await page.goto(address);
+  await expect(page.locator('.changed')).toContainText('has 4 agents');
+  await expect(lab.button('Save it as a file')).toBeVisible();
+  await page.goto(address.replace('kept-1', 'kept-2'));
+  await expect(page.locator('.cause')).toContainText('it stands in the browser where it was made');
 });
 
 test('the build carries the licences of what is in it', async ({ page, address }) => {

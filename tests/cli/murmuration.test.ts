@@ -4,7 +4,7 @@ import { deflateRawSync } from 'node:zlib';
 import { expect, it } from 'vitest';
 import { howMany } from '../../src/questions/howMany.ts';
 import { readAddress } from '../../src/store/address.ts';
-import { fileOf } from '../../src/store/files.ts';
+import { fileOf } from '../../src/store/fileOf.ts';
 import { asked } from '../../src/store/page.ts';
 import { murmuration } from '../helpers/command.ts';
 import { folder } from '../helpers/folder.ts';
