@@ -68,7 +68,7 @@ export interface CoopMemory {
 }
 
 /** What is sent to neighbours: counts, then sums, by state and arm. */
-type Estimates = readonly number[];
+type Estimates = Readonly<Float64Array>;
 
 const largestDegree = ({ n, graph }: Pick<Host, 'n' | 'graph'>): number => {
   let most = 1;
@@ -180,12 +180,11 @@ export const coopUcb = learner<typeof params, CoopMemory>({
     for (let agent = 0; agent < host.n; agent++) {
       yield;
       if (actions[agent] < 0 || !host.alive[agent]) continue;
-      const counts = Array.from(memory.count.subarray(agent * width, (agent + 1) * width));
-      const sums = Array.from(memory.sum.subarray(agent * width, (agent + 1) * width));
-      const told: Estimates = Object.freeze([
-        ...counts,
-        ...(tellsFalsely(host, agent) ? sums.map(opposite) : sums),
-      ]);
+      // A typed list, which nobody changes after this: a frozen one makes an object of every number.
+      const told = new Float64Array(2 * width);
+      const sums = memory.sum.subarray(agent * width, (agent + 1) * width);
+      told.set(memory.count.subarray(agent * width, (agent + 1) * width));
+      told.set(tellsFalsely(host, agent) ? sums.map(opposite) : sums, width);
       host.sendAround(agent, -1, 0, 0, told, told.length * 8);
     }
   },
