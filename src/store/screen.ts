@@ -68,8 +68,7 @@ export class Screen {
     this.recording.abort();
     untell(this.notices, 'busy');
     this.recording = new AbortController();
-    const { recording } = this;
-    const { signal } = recording;
+    const { signal } = this.recording;
     const { question, setting, scale, seed, deeds } = this.page;
     if (question.recording !== undefined) return this.read(question.recording);
     const hand = handOf(this.page);
@@ -86,7 +85,7 @@ export class Screen {
         // Links and messages are those of the run in hand; agents are the same everywhere.
         const known = deeds.filter(({ agent }) => (agent === undefined ? id === hand : agent < agents));
         const run = await this.patiently(
-          recording,
+          signal,
           () => this.stop(),
           (watching) =>
             this.engine.runs.record(question.world, patch, known, question.view.seconds, watching),
@@ -122,7 +121,7 @@ export class Screen {
     return {
       ...runs,
       problems: (world, patch) =>
-        this.patiently(checking, stop, (watching) => runs.problems(world, patch, watching)),
+        this.patiently(checking.signal, stop, (watching) => runs.problems(world, patch, watching)),
     };
   }
 
@@ -135,11 +134,10 @@ export class Screen {
 
   /** Does what may take long: after half a second it says how far it has come, and can be stopped. The last good picture stays. */
   private async patiently<R>(
-    stopped: AbortController,
+    signal: AbortSignal,
     stop: () => void,
     work: (watching: Watching) => Promise<R>,
   ): Promise<R> {
-    const { signal } = stopped;
     const say = (text: string): void => tell(this.notices, 'busy', { text, deed: 'Stop', act: stop });
     let isLong = false;
     let timer: ReturnType<typeof setTimeout> | undefined;

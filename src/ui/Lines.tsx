@@ -1,4 +1,5 @@
 import { type ChangeEvent, type ClipboardEvent, type KeyboardEvent, useState } from 'react';
+import { checkValue } from '../engine/contract/values.ts';
 import type { WorldDial } from '../store/dials.ts';
 import { useControls } from './context.ts';
 
@@ -14,7 +15,8 @@ export function Lines({ dial: { path, param, value, part }, atMost }: { dial: Wo
   const refuse = (came: string): void =>
     store.setState({ trouble: `${param.label}: ${came}; expected a text of at most ${atMost} characters.` });
   const take = (next: string | null): void => {
-    if (next !== null && next.length > atMost) return refuse(`${next.length} characters`);
+    if (next !== null && next.length > atMost)
+      return store.setState({ trouble: checkValue(param, next, param.label) ?? '' });
     if (next !== null && next !== text) changing.turn(path, next);
     setDraft(null);
   };
