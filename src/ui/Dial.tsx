@@ -13,6 +13,9 @@ import { Drawing } from './Drawing.tsx';
 import { Lines } from './Lines.tsx';
 import { Typed } from './Typed.tsx';
 
+/** Signs of a text that is typed like a number, and ended by Enter. */
+const ONE_LINE = 200;
+
 interface Props {
   dial: WorldDial;
   points: readonly Point[];
@@ -79,7 +82,11 @@ export function Dial({ dial, points, isOld, effect, largest, hand, side }: Props
         <p>
           <b>{param.label}</b>
         </p>
-        {param.kind === 'text' ? <Lines dial={dial} atMost={param.maxLength} /> : <Typed dial={dial} />}
+        {param.kind === 'text' && param.maxLength > ONE_LINE ? (
+          <Lines dial={dial} atMost={param.maxLength} />
+        ) : (
+          <Typed dial={dial} />
+        )}
       </div>
     );
   return (
