@@ -8,7 +8,7 @@ const doubles = new Float64Array(1);
 const wordsOfDouble = new Int32Array(doubles.buffer);
 doubles[0] = 1;
 /** Which of the two words is the high one depends on the byte order of the machine. */
-const HIGH = wordsOfDouble[1] === 0x3ff00000 ? 1 : 0;
+export const HIGH = wordsOfDouble[1] === 0x3ff00000 ? 1 : 0;
 
 /** The sign, the exponent and the first 20 bits of the fraction of x, as a signed 32-bit integer. */
 export function highWord(x: number): number {

@@ -1,9 +1,17 @@
 import * as continuous from './distributions/continuous.ts';
 import * as counts from './distributions/counts.ts';
 import * as selection from './distributions/selection.ts';
-import { refuse, type Source } from './distributions/source.ts';
+import { isNotNegative, NOT_NEGATIVE, refuse, type Source } from './distributions/source.ts';
 import { zipf } from './distributions/zipf.ts';
-import { nextBits, nextOthers, nextUniform, seedStreams, WORDS_PER_STREAM } from './sfc32.ts';
+import { logEach, operands } from './logarithm.ts';
+import {
+  nextBits,
+  nextComplements,
+  nextOthers,
+  nextUniform,
+  seedStreams,
+  WORDS_PER_STREAM,
+} from './sfc32.ts';
 
 const TWO_32 = 4294967296;
 const INVERSE_TWO_32 = 1 / TWO_32;
@@ -121,7 +129,13 @@ export class Chance implements Source {
 
   /** The same, `count` times in turn. */
   exponentials(mean: number, count: number, into: Float64Array): void {
-    continuous.exponentials(this, mean, count, into);
+    if (!isNotNegative(mean)) refuse('exponentials', 'mean', mean, NOT_NEGATIVE);
+    for (let first = 0; first < count; first += operands.length) {
+      const some = Math.min(operands.length, count - first);
+      nextComplements(this.words, this.offset, some, operands);
+      logEach(some);
+      for (let i = 0; i < some; i++) into[first + i] = mean * (0 - operands[i]);
+    }
   }
 
   /** Normal with the given mean and standard deviation. */

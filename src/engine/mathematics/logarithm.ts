@@ -1,4 +1,4 @@
-import { highWord, powerOfTwo } from './bits.ts';
+import { HIGH, highWord, powerOfTwo } from './bits.ts';
 
 const LN2_HIGH = 6.9314718036912381649e-1;
 const LN2_LOW = 1.90821492927058770002e-10;
@@ -44,10 +44,34 @@ export function log(x: number): number {
   const exponent = (highWord(x) + ROUND_TO_ROOT_HALF) >> 20;
   k += exponent;
   const f = x * powerOfTwo(1023 - exponent) - 1;
+  return logOf(k, f, f / (2 + f));
+}
+
+/** log(2^k·(1 + f)), with s = f/(2 + f). */
+function logOf(k: number, f: number, s: number): number {
   const halfSquare = 0.5 * f * f;
-  const s = f / (2 + f);
-  const r = seriesOf(s);
-  return k * LN2_HIGH - (halfSquare - (s * (halfSquare + r) + k * LN2_LOW) - f);
+  return k * LN2_HIGH - (halfSquare - (s * (halfSquare + seriesOf(s)) + k * LN2_LOW) - f);
+}
+
+/** Room to work in: what `logEach` takes and answers, and what it keeps in between. */
+export const operands = new Float64Array(64);
+const operandWords = new Int32Array(operands.buffer);
+const exponents = new Float64Array(operands.length);
+const quotients = new Float64Array(operands.length);
+
+/**
+ * Puts its `log` in the place of each of the first `count` of `operands`, which are finite and at least 2^-1022. In two short loops, so that the
+ * processor works on several at a time.
+ */
+export function logEach(count: number): void {
+  for (let i = 0; i < count; i++) {
+    const exponent = (operandWords[(i << 1) | HIGH] + ROUND_TO_ROOT_HALF) >> 20;
+    const f = operands[i] * powerOfTwo(1023 - exponent) - 1;
+    operands[i] = f;
+    exponents[i] = exponent - 1023;
+    quotients[i] = f / (2 + f);
+  }
+  for (let i = 0; i < count; i++) operands[i] = logOf(exponents[i], operands[i], quotients[i]);
 }
 
 /**

@@ -343,3 +343,13 @@ describe('refusals', () => {
     expect(call).toThrow(new RangeError(message));
   });
 });
+
+it('many exponentials at once are those drawn in turn, to the bit', () => {
+  const [many, single] = [0, 1].map(() => new Chance(5, 'delays', 3).at(2));
+  for (const count of [0, 1, 64, 65, 20_000]) {
+    const into = new Float64Array(count);
+    many.exponentials(0.3, count, into);
+    expect(into).toEqual(into.map(() => single.exponential(0.3)));
+  }
+  expect(many.words).toEqual(single.words);
+});

@@ -10,13 +10,6 @@ export function exponential(source: Source, mean: number): number {
   return mean * standardExponential(source);
 }
 
-/** `count` of them in turn. All are drawn first: the processor then works on several logarithms at a time. */
-export function exponentials(source: Source, mean: number, count: number, into: Float64Array): void {
-  if (!isNotNegative(mean)) refuse('exponentials', 'mean', mean, NOT_NEGATIVE);
-  for (let i = 0; i < count; i++) into[i] = source.uniform();
-  for (let i = 0; i < count; i++) into[i] = mean * (0 - log(1 - into[i]));
-}
-
 /** -log of a uniform in (0, 1], with +0 for 1. */
 function standardExponential(source: Source): number {
   return 0 - log(1 - source.uniform());
