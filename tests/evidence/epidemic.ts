@@ -1,3 +1,4 @@
+import { heardAtIn } from './spread.ts';
 import { openWorld } from '../../src/engine/open.ts';
 import type { World } from '../../src/engine/kernel/world.ts';
 import { meanOf, numberIn, replicate, replicateWithin, textOf } from './summary.ts';
@@ -147,8 +148,9 @@ function cascade(testCase: Case, { reps, seed }: Effort): Outcome | null {
     { ...testCase, expected: firstOf(testCase.expected) },
     { reps: Math.max(reps, REPS_OF_CHANCES), seed },
     (one) => {
-      const facts = ended(scene, one).layer('environment')?.state as { heardAt: Float64Array };
-      return facts.heardAt.subarray(above).reduce((sum, at) => sum + (at < Infinity ? 1 : 0), 0);
+      return heardAtIn(ended(scene, one))
+        .subarray(above)
+        .reduce((sum, at) => sum + (at < Infinity ? 1 : 0), 0);
     },
   );
   const size = meanOf(counts);

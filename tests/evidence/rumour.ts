@@ -1,5 +1,5 @@
 import { openWorld } from '../../src/engine/open.ts';
-import type { State as FactsState } from './spread.ts';
+import { heardAtIn } from './spread.ts';
 import { meanOf, textOf } from './summary.ts';
 import type { Effort, Outcome, Translator } from './types.ts';
 
@@ -100,8 +100,9 @@ function run(scenario: Record<string, unknown>, k: number): Run {
   // Blind senders tire as they send: a rumour is over only when what they sent last has arrived too.
   const ended = () => state.infective[0] === 0 && world.wire.inFlight === 0;
   world.advance(CYCLES_AT_MOST * PERIOD_SECONDS, Infinity, ended);
-  const facts = world.layer('environment')?.state as FactsState;
-  const cycles = facts.heardAt.filter((at) => at < Infinity).map(cycleOf);
+  const cycles = heardAtIn(world)
+    .filter((at) => at < Infinity)
+    .map(cycleOf);
   return {
     residue: 1 - cycles.length / world.n,
     m: state.carried / world.n,

@@ -1,12 +1,12 @@
+import { type Hearings, tableOf } from '../../src/engine/environments/facts/hearings.ts';
 import { openWorld } from '../../src/engine/open.ts';
 import type { World } from '../../src/engine/kernel/world.ts';
 import { meanOf, numberIn, quantileOf, replicateWithin, textOf } from './summary.ts';
 import type { Case, Effort, Outcome, Translator } from './types.ts';
 
-/** The part of the facts' state that evidence reads: when each agent learned the newest fact, Infinity if it has not. */
-export interface State {
-  heardAt: Float64Array;
-}
+/** When each agent learned the newest fact, Infinity if it has not. */
+export const heardAtIn = (world: World): Float64Array =>
+  tableOf(world.layer('environment')?.state as Hearings).heardAt;
 
 type Given = Record<string, unknown>;
 type Scene = Given & { agents: number };

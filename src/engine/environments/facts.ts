@@ -1,8 +1,8 @@
-import { tally } from '../mathematics/tally.ts';
 import { integer, number, type ValuesOf } from '../contract/params.ts';
 import type { Host } from '../contract/host.ts';
 import { defineEnvironment } from '../contract/environment.ts';
 import { atOnce, type Pausing } from '../contract/pausing.ts';
+import { hear, type Hearings, hearMany, outdate, tableOf, unheard } from './facts/hearings.ts';
 
 const ARRIVAL = 0;
 
@@ -78,15 +78,11 @@ const params = {
   }),
 };
 
-interface State {
+interface State extends Hearings {
   /** Slot of the newest fact, which the picture follows. */
   newest: number;
   arrived: number;
   completed: number;
-  /** When each agent learned the newest fact; Infinity: not yet. */
-  heardAt: Float64Array;
-  /** Facts each agent has learned. */
-  learned: Uint32Array;
   /** Sum of times to learn, over all facts and agents that heard of them from others, and their number. */
   delaySum: number;
   delays: number;
@@ -107,12 +103,12 @@ export const facts = defineEnvironment<typeof params, State>({
       id: 'news',
       label: 'Latest fact',
       categories: ['has not heard', 'just heard', 'knows'],
-      read({ heardAt }, { now, expectedLatencySeconds }) {
+      read(state, { now, expectedLatencySeconds }) {
         const recently = now - 2 * expectedLatencySeconds;
-        return heardAt.map((at) => (at === Infinity ? 0 : at >= recently ? 1 : 2));
+        return tableOf(state).heardAt.map((at) => (at === Infinity ? 0 : at >= recently ? 1 : 2));
       },
     },
-    { id: 'learned', label: 'Facts known', read: ({ learned }) => learned },
+    { id: 'learned', label: 'Facts known', read: (state) => tableOf(state).learned },
   ],
   metrics: [
     {
@@ -161,8 +157,7 @@ export const facts = defineEnvironment<typeof params, State>({
     newest: -1,
     arrived: 0,
     completed: 0,
-    heardAt: new Float64Array(host.n).fill(Infinity),
-    learned: new Uint32Array(host.n),
+    heard: unheard(host.n, host.log !== null),
     delaySum: 0,
     delays: 0,
     lastCompletionSeconds: 0,
@@ -192,8 +187,7 @@ export const facts = defineEnvironment<typeof params, State>({
 
   learned(state, host, _values, agent, slot, from) {
     const { items, now } = host;
-    state.learned[agent] += 1;
-    if (slot === state.newest) state.heardAt[agent] = now;
+    hear(state, agent, slot === state.newest, now);
     const age = now - items.bornAt[slot];
     if (from >= 0) {
       state.delaySum += age;
@@ -204,9 +198,7 @@ export const facts = defineEnvironment<typeof params, State>({
 
   learnedMany(state, host, _values, agents, count, slot) {
     const { items, now } = host;
-    const { heardAt } = state;
-    tally(state.learned, agents, count);
-    if (slot === state.newest) for (let i = 0; i < count; i++) heardAt[agents[i]] = now;
+    hearMany(state, agents.subarray(0, count), slot === state.newest, now);
     const age = now - items.bornAt[slot];
     // Added one by one: a product would round otherwise.
     let sum = state.delaySum;
@@ -235,7 +227,7 @@ function* appear(state: State, host: Host, values: ValuesOf<typeof params>, agen
   state.arrived += 1;
   const slot = host.items.create(agent, null, values.bytes);
   state.newest = slot;
-  state.heardAt.fill(Infinity);
+  if (state.arrived > 1) outdate(state);
   host.note('fact', `Fact ${state.arrived} appears at agent ${agent}.`, agent);
   host.share(agent, slot);
   if (values.witnesses === 0) return;

@@ -51,7 +51,7 @@ export const antiEntropy = defineProtocol<typeof params, State>({
     failedContacts,
   ],
   ...exchangeSteps<State, Values>(compare),
-  init: (host) => ({ ...beginExchange(host), repaired: 0 }),
+  init: (host) => ({ repaired: 0, ...beginExchange(host) }),
 
   *round(state, host, values) {
     state.fresh.fill(0);

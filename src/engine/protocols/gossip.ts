@@ -4,6 +4,7 @@ import { defineProtocol } from '../contract/protocol.ts';
 import { degree, neighbour } from '../contract/graph.ts';
 import { contactLoss, mode, periodSeconds, timing } from './epidemicTiming.ts';
 import { beginExchange, type Exchange, exchangeSteps, failedContacts } from './exchange.ts';
+import { type Gossip, inform, nobodyOf, strikeIgnorant } from './informed.ts';
 import { learnMany } from './learnMany.ts';
 import { NEWS, pushAll } from './pushes.ts';
 import { type Bits, HEADER_BYTES, knowsAnything } from './knowledge.ts';
@@ -29,8 +30,10 @@ const params = {
 };
 type Values = ValuesOf<typeof params>;
 
+const exchange = exchangeSteps<Exchange, Values>(contact);
+
 /** Gossip that never tires: each agent contacts random neighbours; whoever knows an item keeps spreading it. */
-export const gossip = defineProtocol<typeof params, Exchange>({
+export const gossip = defineProtocol<typeof params, Gossip>({
   id: 'gossip',
   label: 'Gossip',
   summary: 'In every round each agent contacts a random neighbour and they share what they know, for ever.',
@@ -54,8 +57,24 @@ export const gossip = defineProtocol<typeof params, Exchange>({
     },
     failedContacts,
   ],
-  ...exchangeSteps<Exchange, Values>(contact),
-  init: beginExchange,
+  ...exchange,
+  // Not the spread first: engines would take the state of each world for another kind of object.
+  init: (host) => ({ informed: nobodyOf(host.n), ...beginExchange(host) }),
+
+  share(state, host, values, agent, slot) {
+    inform(state.informed, agent);
+    exchange.share(state, host, values, agent, slot);
+  },
+
+  restart(state, host, values, agent, wiped) {
+    exchange.restart(state, host, values, agent, wiped);
+    strikeIgnorant(state, agent >> 5, (agent >> 5) + 1);
+  },
+
+  retired(state, host, values, slot) {
+    exchange.retired(state, host, values, slot);
+    strikeIgnorant(state);
+  },
 
   round(state, host, values) {
     if (values.mode !== 'push') state.fresh.fill(0);
@@ -70,6 +89,7 @@ export const gossip = defineProtocol<typeof params, Exchange>({
     if (kind !== ASK) {
       const marks = marksOf(state, values);
       if (learnSet(known, host, to, from, value, payload as Words, marks) === 0) host.redundant();
+      else inform(state.informed, to);
     }
     if (kind === ASK || kind === EXCHANGE) {
       if (known.words === 1) {
@@ -84,13 +104,14 @@ export const gossip = defineProtocol<typeof params, Exchange>({
   },
 
   receiveMany(state, host, values, to, from, value, kind, count) {
-    const { known } = state;
-    if (kind === ASK || kind === EXCHANGE || known.words !== 1) {
-      for (let i = 0; i < count; i++)
-        gossip.receive?.(state, host, values, to[i], from[i], kind, value, undefined);
-      return;
-    }
-    host.redundant(count - learnMany(known, host, to, from, value | 0, count, marksOf(state, values)));
+    const onlyTells = (kind === NEWS || kind === REPLY) && state.known.words === 1;
+    if (onlyTells && marksOf(state, values) === null && learnMany(state, host, to, value, count)) return;
+    const { bits } = state.known;
+    let old = 0;
+    for (let i = 0; i < count; i++)
+      if (onlyTells && (value & ~bits[to[i]]) === 0) old += 1;
+      else gossip.receive?.(state, host, values, to[i], from[i], kind, value, undefined);
+    host.redundant(old);
   },
 });
 

@@ -1,70 +1,73 @@
 import type { Host } from '../contract/host.ts';
-import { isOneBit, lowestBit } from '../mathematics/bits.ts';
-import { type Bits, isCurrent, type Knowledge } from './knowledge.ts';
-import { learnSet } from './knowledgeSets.ts';
+import { type Gossip, onlySlot } from './informed.ts';
+import { isCurrent } from './knowledge.ts';
 
 /** Messages that are looked at together. */
-const AT_ONCE = 2048;
+const AT_ONCE = 4096;
 /** Room to work in; nothing stays here from one call to the next. */
-const places = new Int32Array(AT_ONCE);
-const learners = new Int32Array(AT_ONCE);
+const agents = new Int32Array(AT_ONCE);
 
-/** Takes in `count` messages of one and the same word, as `learnSet` does one by one. Answers how many told anything new. */
+/**
+ * Takes in `count` messages of one and the same word, as `learnSet` does one by one. Does nothing and answers false unless they tell of the
+ * only item there is, and the layers above only count who has learned it.
+ */
 export function learnMany(
-  known: Knowledge,
+  { known, informed }: Gossip,
   host: Host,
   to: Int32Array,
-  from: Int32Array,
   word: number,
   count: number,
-  fresh: Bits | null,
-): number {
-  let told = 0;
+): boolean {
+  const { learnedMany } = host;
+  const slot = onlySlot(host);
+  if (!learnedMany || slot < 0 || word !== 1 << slot || !isCurrent(host, slot)) return false;
+  const { bits } = known;
   for (let first = 0; first < count; first += AT_ONCE) {
-    const found = findNews(known.bits, to, word, first, Math.min(count, first + AT_ONCE));
-    if (found === 0) continue;
-    if (host.learnedMany && fresh === null && isOneBit(word) && isCurrent(host, lowestBit(word))) {
-      const learned = remember(known.bits, to, word, found);
-      host.learnedMany(learners, learned, lowestBit(word));
-      told += learned;
-    } else
-      for (let k = 0; k < found; k++)
-        if (learnSet(known, host, to[places[k]], from[places[k]], word, undefined, fresh) > 0) told += 1;
+    const listed = Math.min(AT_ONCE, count - first);
+    agents.set(to.subarray(first, first + listed));
+    const learned = informEach(informed, keepIgnorant(informed, listed));
+    for (let i = 0; i < learned; i++) bits[agents[i]] = word;
+    if (learned > 0) learnedMany(agents, learned, slot);
+    host.redundant(listed - learned);
   }
-  return told;
+  return true;
 }
 
-/** Four at a time, so that memory is asked for all of them at once. */
-function findNews(bits: Bits, to: Int32Array, word: number, first: number, end: number): number {
+/** Four at a time, and each is written down before it is known to count: who knows no processor can guess. The last few are all kept. */
+function keepIgnorant(informed: Int32Array, listed: number): number {
   let count = 0;
-  let i = first | 0;
-  for (const last = (end - 4) | 0; i < last; i += 4) {
-    const a = word & ~bits[to[i]];
-    const b = word & ~bits[to[i + 1]];
-    const c = word & ~bits[to[i + 2]];
-    const d = word & ~bits[to[i + 3]];
-    if ((a | b | c | d) === 0) continue;
-    places[count] = i;
-    count += +(a !== 0);
-    places[count] = i + 1;
-    count += +(b !== 0);
-    places[count] = i + 2;
-    count += +(c !== 0);
-    places[count] = i + 3;
-    count += +(d !== 0);
+  let i = 0;
+  for (const last = listed & ~3; i < last; i += 4) {
+    const a = agents[i];
+    const b = agents[i | 1];
+    const c = agents[i | 2];
+    const d = agents[i | 3];
+    const aKnows = informed[a >> 5] >> a;
+    const bKnows = informed[b >> 5] >> b;
+    const cKnows = informed[c >> 5] >> c;
+    const dKnows = informed[d >> 5] >> d;
+    if (aKnows & bKnows & cKnows & dKnows & 1) continue;
+    agents[count] = a;
+    count += ~aKnows & 1;
+    agents[count] = b;
+    count += ~bKnows & 1;
+    agents[count] = c;
+    count += ~cKnows & 1;
+    agents[count] = d;
+    count += ~dKnows & 1;
   }
-  for (; i < end; i++) if ((word & ~bits[to[i]]) !== 0) places[count++] = i;
+  while (i < listed) agents[count++] = agents[i++];
   return count;
 }
 
-/** Lists those who learn, once each: two messages may have gone to one. */
-function remember(bits: Bits, to: Int32Array, bit: number, found: number): number {
+/** Keeps those who learn, once each: two messages may have gone to one. */
+function informEach(informed: Int32Array, listed: number): number {
   let count = 0;
-  for (let k = 0; k < found; k++) {
-    const agent = to[places[k]];
-    const before = bits[agent];
-    bits[agent] = before | bit;
-    if ((before & bit) === 0) learners[count++] = agent;
+  for (let i = 0; i < listed; i++) {
+    const agent = agents[i];
+    const before = informed[agent >> 5];
+    informed[agent >> 5] = before | (1 << agent);
+    if (((before >> agent) & 1) === 0) agents[count++] = agent;
   }
   return count;
 }

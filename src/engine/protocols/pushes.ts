@@ -1,7 +1,6 @@
-import { isOneBit } from '../mathematics/bits.ts';
 import { degree, neighbour } from '../contract/graph.ts';
 import type { Host } from '../contract/host.ts';
-import type { Exchange } from './exchange.ts';
+import { type Gossip, listInformed, onlySlot } from './informed.ts';
 import type { Bits } from './knowledge.ts';
 import { bytesOf } from './knowledgeSets.ts';
 
@@ -13,60 +12,28 @@ import { bytesOf } from './knowledgeSets.ts';
 /** The kind of message that a push is. */
 export const NEWS = 0;
 /** Pushes that are drawn and sent together. */
-const AT_ONCE = 2048;
+const AT_ONCE = 8192;
 /** So few are sent sooner one by one. */
 const FEW = 8;
 
 /** Room to work in; nothing stays here from one call to the next. */
 const tellers = new Int32Array(AT_ONCE);
 const partners = new Int32Array(AT_ONCE);
-/** All that the tellers know together. */
-let told = 0;
 
 /** A round in which all who know anything push it, and every contact succeeds. */
-export function pushAll(state: Exchange, host: Host, fanout: number): void {
+export function pushAll(state: Gossip, host: Host, fanout: number): void {
   const { graph, n } = host;
-  const { bits } = state.known;
-  const stride = Math.floor(AT_ONCE / fanout);
-  for (let first = 0; first < n; first += stride) {
-    let count = findTellers(bits, first, Math.min(n, first + stride));
+  const { known, informed } = state;
+  const stride = Math.floor(AT_ONCE / 32 / fanout);
+  for (let first = 0; first < informed.length; first += stride) {
+    let count = listInformed(informed, first, Math.min(informed.length, first + stride), tellers);
     if (host.down > 0 || !graph.complete || n === 1) count = thoseWhoCan(host, count);
     if (count === 0) continue;
     if (fanout > 1) count = repeat(count, fanout);
     drawPartners(host, count);
     state.contacts += count;
-    send(host, bits, count);
+    send(host, known.bits, count);
   }
-}
-
-/** Four at a time, and each is written down before it is known to count: who knows anything no processor can guess. */
-function findTellers(bits: Bits, first: number, end: number): number {
-  let count = 0;
-  let all = 0;
-  let agent = first | 0;
-  for (const last = (end - 4) | 0; agent < last; agent += 4) {
-    const a = bits[agent];
-    const b = bits[agent + 1];
-    const c = bits[agent + 2];
-    const d = bits[agent + 3];
-    if ((a | b | c | d) === 0) continue;
-    all |= a | b | c | d;
-    tellers[count] = agent;
-    count += +(a !== 0);
-    tellers[count] = agent + 1;
-    count += +(b !== 0);
-    tellers[count] = agent + 2;
-    count += +(c !== 0);
-    tellers[count] = agent + 3;
-    count += +(d !== 0);
-  }
-  for (; agent < end; agent++) {
-    all |= bits[agent];
-    tellers[count] = agent;
-    count += +(bits[agent] !== 0);
-  }
-  told = all;
-  return count;
 }
 
 function thoseWhoCan({ graph, alive }: Host, count: number): number {
@@ -90,9 +57,10 @@ function drawPartners({ graph, chance }: Host, count: number): void {
 
 /** Those who follow each other and know the same send together. */
 function send(host: Host, bits: Bits, count: number): void {
+  const only = onlySlot(host);
   for (let first = 0; first < count; ) {
-    const word = bits[tellers[first]];
-    const end = isOneBit(told) ? count : endOfAlike(bits, word, first, count);
+    const word = only >= 0 ? 1 << only : bits[tellers[first]];
+    const end = only >= 0 ? count : endOfAlike(bits, word, first, count);
     const bytes = bytesOf(host, word, undefined);
     if (end - first > FEW)
       host.sendMany(tellers.subarray(first), partners.subarray(first), end - first, NEWS, word, bytes);

@@ -29,6 +29,7 @@ it.each<[string, Partial<Scenario>]>([
     { environment: { id: 'facts', meanSeconds: 2, memory: 1, witnesses: 0.3 } },
   ],
   ['a fact that all know before the crash', { protocol: { id: 'gossip', mode: 'push', fanout: 8 } }],
+  ['more agents than are drawn at once', { agents: 9001 }],
   ['one alone', { agents: 1 }],
 ])('pushes by the thousand go as they do one by one: %s', (_name, change) => {
   const scenario: Scenario = {
@@ -37,6 +38,8 @@ it.each<[string, Partial<Scenario>]>([
   };
   const [fast, plain] = [asShipped, oneByOne].map((protocol) => {
     const world = openWorld(scenario, [{ time: 9.5, do: 'crash', agent: 0 }], { digest: true, protocol });
+    world.advance(12.5);
+    world.restart(0, true);
     world.advance(20);
     return [
       fingerprint(world),

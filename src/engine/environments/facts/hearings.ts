@@ -1,0 +1,73 @@
+import { tally } from '../../mathematics/tally.ts';
+
+/** By agent: when it learned the newest fact (Infinity: not yet), and how many it has learned. */
+interface Table {
+  heardAt: Float64Array;
+  learned: Uint32Array;
+}
+
+/** Who learned the first fact and when, in the order in which they did; with room for as many as there are agents. */
+interface List {
+  agents: Int32Array;
+  times: Float64Array;
+  count: number;
+}
+
+/**
+ * Who has heard what. Agents hear in no order, and to find each in the table of a large world takes longer than all else that its hearing
+ * brings. So they are only listed, until a second fact comes or the list is full.
+ */
+export interface Hearings {
+  heard: List | Table;
+}
+
+/** Of a world that is watched the table is read all the time. */
+export function unheard(n: number, isWatched: boolean): List | Table {
+  const never = new Float64Array(n).fill(Infinity);
+  return isWatched
+    ? { heardAt: never, learned: new Uint32Array(n) }
+    : { agents: new Int32Array(n), times: never, count: 0 };
+}
+
+/** Changes nothing. */
+export function tableOf({ heard }: Hearings): Table {
+  if (!('count' in heard)) return heard;
+  const { agents, times, count } = heard;
+  const heardAt = new Float64Array(agents.length).fill(Infinity);
+  const learned = new Uint32Array(agents.length);
+  for (let i = 0; i < count; i++) heardAt[agents[i]] = times[i];
+  tally(learned, agents, count);
+  return { heardAt, learned };
+}
+
+const tabled = (hearings: Hearings): Table => (hearings.heard = tableOf(hearings));
+
+export function hear(hearings: Hearings, agent: number, isNewest: boolean, now: number): void {
+  const { heard } = hearings;
+  if ('count' in heard && isNewest && heard.count < heard.agents.length) {
+    heard.agents[heard.count] = agent;
+    heard.times[heard.count++] = now;
+    return;
+  }
+  const { heardAt, learned } = 'count' in heard ? tabled(hearings) : heard;
+  learned[agent] += 1;
+  if (isNewest) heardAt[agent] = now;
+}
+
+/** The same for each of these. */
+export function hearMany(hearings: Hearings, agents: Int32Array, isNewest: boolean, now: number): void {
+  const { heard } = hearings;
+  if ('count' in heard && isNewest && heard.count + agents.length <= heard.agents.length) {
+    heard.agents.set(agents, heard.count);
+    heard.times.fill(now, heard.count, (heard.count += agents.length));
+    return;
+  }
+  const { heardAt, learned } = tabled(hearings);
+  tally(learned, agents, agents.length);
+  if (isNewest) for (let i = 0; i < agents.length; i++) heardAt[agents[i]] = now;
+}
+
+/** Another fact is the newest. */
+export function outdate(hearings: Hearings): void {
+  tabled(hearings).heardAt.fill(Infinity);
+}
