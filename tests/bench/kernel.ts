@@ -62,8 +62,7 @@ export const rows: Record<string, () => Figures | Promise<Figures>> = {
   'curve-both': () => curve('all', 2),
   map: () => map(1),
   'map-both': () => map(2),
-  rewind: () => rewind(true),
-  'rewind-unprepared': () => rewind(false),
+  rewind,
 };
 
 const row = process.argv[2];

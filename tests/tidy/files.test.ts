@@ -8,7 +8,7 @@ const longest = 400;
  * grows or comes is split instead.
  */
 const long: Record<string, number> = {
-  'src/engine/kernel/world.ts': 270,
+  'src/engine/kernel/world.ts': 263,
 };
 
 const topLevel = new Set([

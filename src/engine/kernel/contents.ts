@@ -48,7 +48,7 @@ export class Contents {
       saidWholes[(like << WHOLES) | HIGH] === high &&
       (payload === undefined || this.payloads[like] === payload)
     ) {
-      this.sayAgain(like);
+      this.sayAgain(like, 1);
       return like;
     }
     const content = this.sayAnew(high, meta, value, bytes, payload);
@@ -56,9 +56,9 @@ export class Contents {
     return content;
   }
 
-  /** One more event says this. */
-  protected sayAgain(content: number): void {
-    this.saidWholes[(content << WHOLES) | USES] += 1;
+  /** So many more events say this. */
+  protected sayAgain(content: number, count: number): void {
+    this.saidWholes[(content << WHOLES) | USES] += count;
   }
 
   private sayAnew(high: number, meta: number, value: number, bytes: number, payload: unknown): number {

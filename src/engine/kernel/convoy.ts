@@ -213,9 +213,18 @@ export class Convoys {
 }
 
 const empty = (room: number): Convoy => ({
-  ...{ time: 0, sentAt: 0, meta: 0, next: 0, head: 0, count: 0 },
-  ...{ to: new Int32Array(room), from: new Int32Array(room) },
-  ...{ value: 0, values: null, bytes: 0, sizes: null },
+  time: 0,
+  sentAt: 0,
+  meta: 0,
+  next: 0,
+  head: 0,
+  count: 0,
+  to: new Int32Array(room),
+  from: new Int32Array(room),
+  value: 0,
+  values: null,
+  bytes: 0,
+  sizes: null,
 });
 
 function lengthen(convoy: Convoy): void {

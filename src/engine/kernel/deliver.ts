@@ -109,7 +109,7 @@ export function deliverConvoy(world: Running, slot: number, atMost: number): boo
   world.handled += count;
   if (world.options.digest)
     for (let i = 0; i < count; i++)
-      world.digestEvent(convoy.meta | MESSAGE, to[i], from[i], each?.[i] ?? convoy.value);
+      world.digest.event(world.now, convoy.meta | MESSAGE, to[i], from[i], each?.[i] ?? convoy.value);
   const kept = world.outages.down > 0 ? sortOutCrashed(world.alive, to, from, each, count) : count;
   wire.delivered += kept;
   wire.dropped += count - kept;

@@ -24,6 +24,14 @@ export class Digest {
     this.word(words[1] | 0);
   }
 
+  event(time: number, meta: number, to: number, from: number, value: number): void {
+    this.number(time);
+    this.word(meta);
+    this.word(to);
+    this.word(from);
+    this.number(value);
+  }
+
   text(value: string): void {
     this.word(value.length);
     for (let i = 0; i < value.length; i++) this.word(value.charCodeAt(i));

@@ -7,6 +7,8 @@ export class Heap {
   private heap = new Int32Array(64);
   private times = new Float64Array(64);
   size = 0;
+  /** The time of the first event. */
+  due = Infinity;
 
   constructor(records: Records) {
     this.records = records;
@@ -21,6 +23,7 @@ export class Heap {
   takeAll(): Int32Array {
     const all = this.heap.subarray(0, this.size);
     this.size = 0;
+    this.due = Infinity;
     return all;
   }
 
@@ -42,12 +45,14 @@ export class Heap {
     }
     heap[at] = slot;
     times[at] = time;
+    this.due = times[0];
   }
 
   /** Takes the first event out. */
   pop(): void {
     const { heap, times } = this;
     const size = --this.size;
+    this.due = Infinity;
     if (size === 0) return;
     const last = heap[size];
     const time = times[size];
@@ -72,6 +77,7 @@ export class Heap {
     }
     heap[at] = last;
     times[at] = time;
+    this.due = times[0];
   }
 
   /** Which of two events at one moment comes first. */

@@ -1,5 +1,5 @@
 import { atOnce, type Pausing } from '../contract/pausing.ts';
-import { keyOf, keys, ROOM, slots } from './byShare.ts';
+import { keyOf, keys, slots } from './byShare.ts';
 import { COMMAND } from './events.ts';
 import { Lists } from './lists.ts';
 import { Near } from './near.ts';
@@ -72,6 +72,26 @@ export class Ladder extends Lists {
     return slot;
   }
 
+  /** The same for events that follow each other in their order. Step by step for all: so none waits for the place of the one before. */
+  protected putAlike(
+    delays: Float64Array,
+    to: Int32Array,
+    count: number,
+    sentAt: number,
+    low: number,
+    from: number,
+    content: number,
+  ): void {
+    if (this.waiting >= this.most && this.waiting < MANY) atOnce(this.deal());
+    this.waiting += count;
+    for (let i = 0; i < count; i++)
+      keys[i] = this.listAt((sentAt + delays[i] - this.start) * this.inverseWidth);
+    for (let i = 0; i < count; i++) slots[i] = this.claim(keys[i]);
+    for (let i = 0; i < count; i++)
+      this.write(slots[i], sentAt + delays[i], sentAt, (low + i) | 0, to[i], from, content);
+    for (let i = 0; i < count; i++) if (keys[i] === NEAR) this.comeLate(slots[i]);
+  }
+
   /** Such events go through a heap. Once that has cost as much as narrower buckets would, the next event makes them. */
   private comeLate(slot: number): void {
     this.near.add(slot);
@@ -98,6 +118,14 @@ export class Ladder extends Lists {
     this.near.pop();
   }
 
+  protected popLike(meta: number, until: number): number {
+    const slot = this.near.takeLike(meta, until);
+    if (slot < 0) return -1;
+    this.waiting -= 1;
+    this.size -= 1;
+    return slot;
+  }
+
   private listAt(place: number): number {
     // Where half of all events are due at one moment, its place is no number, and those after it are infinite.
     if (!(place >= this.cursor + 1)) return NEAR;
@@ -122,17 +150,16 @@ export class Ladder extends Lists {
 
   /** Answers the first event that found no room, or -1. */
   private bringNear(bucket: number): number {
-    const { near, start, inverseWidth, cursor } = this;
-    let count = 0;
-    let slot = this.detach(bucket);
-    for (; slot >= 0 && count < ROOM; slot = this.after(slot)) {
-      slots[count] = slot;
-      keys[count] = keyOf((this.time(slot) - start) * inverseWidth - cursor, count);
-      count += 1;
-    }
-    near.begin(count);
+    const count = this.listFrom(this.detach(bucket), slots);
+    this.makeKeys(count);
+    this.near.begin(count);
     this.latecomers = Math.max(0, this.latecomers - (count >> 2));
-    return slot;
+    return count > 0 ? this.after(slots[count - 1]) : -1;
+  }
+
+  private makeKeys(count: number): void {
+    const { start, inverseWidth, cursor } = this;
+    for (let i = 0; i < count; i++) keys[i] = keyOf((this.time(slots[i]) - start) * inverseWidth - cursor, i);
   }
 
   /** Goes through a list from an event on; `each` may move its event away. */
@@ -156,11 +183,13 @@ export class Ladder extends Lists {
     for (let bucket = 0; bucket < this.bucketCount; bucket++) this.join(BUCKETS + bucket, LATER);
     const { waiting } = this;
     const isMany = waiting >= FEW;
-    this.most = isMany ? waiting * OUTGROWN : FEW;
+    // On the way up to many more, buckets for those spare one more listing.
+    const soon = waiting >= Math.max(WIDE, this.most) ? Math.max(waiting, this.expected >> 2) : waiting;
+    this.most = isMany ? soon * OUTGROWN : FEW;
     // Rounded up, which bounds the same: a fraction among whole numbers costs engines their compiled code.
     this.fewest = isMany ? Math.ceil(waiting / OUTGROWN) : 0;
     this.bucketCount = LEAST_BUCKETS;
-    while (this.bucketCount * this.bucketEvents < (waiting * REACH) / 2) this.bucketCount *= 2;
+    while (this.bucketCount * this.bucketEvents < (soon * REACH) / 2) this.bucketCount *= 2;
     this.makeLists(BUCKETS + this.bucketCount);
     const seconds = yield* this.survey();
     this.inverseWidth = isMany ? this.bucketCount / REACH / seconds : 0;

@@ -2,7 +2,9 @@ import { longer } from './longer.ts';
 import type { Host } from '../contract/host.ts';
 import type { Value } from '../contract/params.ts';
 import { followedBy, isPausing, type Pausing } from '../contract/pausing.ts';
-import { Chance } from '../mathematics/chance.ts';
+import type { Chance } from '../mathematics/chance.ts';
+import { amend } from './amend.ts';
+import { Bank } from './bank.ts';
 import { clone } from './clone.ts';
 import { ROUND, TIMER } from './events.ts';
 import type { Ground } from './ground.ts';
@@ -22,8 +24,8 @@ export class Layer {
   private readonly timers: number;
   /** Order of the event that each timer waits for, by (agent + 1) × timers + name; 0 if it is not set. Room for those of agents is made once one is set. */
   private armed: Float64Array;
-  private bank: Chance | null = null;
-  private single: Chance | null = null;
+  private readonly bank: Bank;
+  private readonly single: Bank;
 
   constructor(ground: Ground, index: number, { path, part, choice }: Placed, hostOf: (layer: Layer) => Host) {
     this.ground = ground;
@@ -33,6 +35,8 @@ export class Layer {
     this.values = { ...choice };
     this.timers = part.timers?.length ?? 0;
     this.armed = new Float64Array(this.timers);
+    this.bank = new Bank(ground.seed, path, ground.n);
+    this.single = new Bank(ground.seed, `${path}/dice`);
     this.host = hostOf(this);
   }
 
@@ -77,13 +81,11 @@ export class Layer {
   }
 
   get chance(): Chance {
-    this.bank ??= new Chance(this.ground.seed, this.path, this.ground.n);
-    return this.bank;
+    return this.bank.chance;
   }
 
   get dice(): Chance {
-    this.single ??= new Chance(this.ground.seed, `${this.path}/dice`);
-    return this.single;
+    return this.single.chance;
   }
 
   arm(agent: number, timer: number, delaySeconds: number, value: number): void {
@@ -136,19 +138,17 @@ export class Layer {
       state: clone(this.state),
       values: { ...this.values },
       armed: this.armed.slice(),
-      bank: this.bank?.words.slice() ?? null,
-      single: this.single?.words.slice() ?? null,
+      bank: this.bank.save(),
+      single: this.single.save(),
     };
   }
 
   load(saved: SavedLayer): void {
     this.state = clone(saved.state);
-    Object.assign(this.values, saved.values);
+    amend(this.values, saved.values);
     this.armed = saved.armed.slice();
-    if (saved.bank) this.chance.words.set(saved.bank);
-    else this.bank = null;
-    if (saved.single) this.dice.words.set(saved.single);
-    else this.single = null;
+    this.bank.load(saved.bank);
+    this.single.load(saved.single);
   }
 }
 

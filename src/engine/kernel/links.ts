@@ -1,3 +1,4 @@
+import { amend } from './amend.ts';
 import { adjacent, degree, type Graph, neighbour } from '../contract/graph.ts';
 
 /**
@@ -52,7 +53,7 @@ export class Links {
   }
 
   private changed(): void {
-    this.touched = this.factors.size > 0 || this.sides !== null;
+    amend<Links>(this, { touched: this.factors.size > 0 || this.sides !== null });
     this.hops.clear();
   }
 

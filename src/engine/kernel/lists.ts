@@ -22,6 +22,8 @@ export class Lists extends Records {
   /** Slots ever used; those at and above are untouched. */
   top = 0;
   size = 0;
+  /** Events that may well be pending at one time; 0 if nobody has said. */
+  expected = 0;
 
   /** Makes sure of lists 0 … count - 1; new ones are empty. */
   protected makeLists(count: number): void {
@@ -44,6 +46,16 @@ export class Lists extends Records {
       if ((next & LAST) === 0) next = this.following[(next - 1) >> PAGE] << PAGE;
       if (next < 0 || !this.isFree(next)) return next < 0 ? -1 : next;
     }
+  }
+
+  /** Writes down the slots of a detached list that has lost no event, as far as there is room; answers how many. */
+  protected listFrom(first: number, into: Int32Array): number {
+    let count = 0;
+    for (let page = first >> PAGE; page >= 0 && count + LAST < into.length; page = this.following[page]) {
+      const held = this.held[page];
+      for (let i = 0; i < held; i++) into[count++] = (page << PAGE) | i;
+    }
+    return count;
   }
 
   /** A slot at the end of a list. */
@@ -82,6 +94,7 @@ export class Lists extends Records {
       return page;
     }
     if (this.top === this.held.length << PAGE) atOnce(this.grow());
+    this.fetch(this.top, this.top + (1 << PAGE));
     this.top += 1 << PAGE;
     return (this.top >> PAGE) - 1;
   }
@@ -97,16 +110,18 @@ export class Lists extends Records {
   }
 
   private *grow(): Pausing {
-    // By half: what is empty is memory, too.
-    const pages = Math.max(2, Math.ceil(this.held.length * 1.5));
+    // By half: what is empty is memory, too. But fresh memory is slow, so what is expected is made at once.
+    const pages = Math.max(2, Math.ceil(this.held.length * 1.5), this.expected >> PAGE);
     yield* this.makeRoom(pages << PAGE);
     this.following = longer(this.following, new Int32Array(pages));
     this.held = longer(this.held, new Uint8Array(pages));
   }
 
   private letGo(page: number): void {
-    this.held[page] -= 1;
-    if (this.held[page] > 0) return;
+    if (--this.held[page] === 0) this.giveBack(page);
+  }
+
+  private giveBack(page: number): void {
     this.following[page] = this.free;
     this.free = page;
   }

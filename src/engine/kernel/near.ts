@@ -1,4 +1,5 @@
 import { keys, PLACE, ROOM, slots, sortKeys } from './byShare.ts';
+import { fetched } from './fetched.ts';
 import { Heap } from './heap.ts';
 import type { Records } from './records.ts';
 
@@ -6,6 +7,8 @@ import type { Records } from './records.ts';
 const FEW = 12;
 /** Places that an event moves up among those of its share, at most. */
 const MOVES = 4;
+/** Events that are fetched from memory together. */
+const AHEAD = 64;
 
 const none = new Int32Array(0);
 
@@ -16,6 +19,8 @@ export class Near {
   private sorted = none;
   private next = 0;
   private end = 0;
+  /** Up to here those sorted have been fetched. */
+  private ahead = 0;
   private isFromHeap = false;
 
   constructor(records: Records) {
@@ -40,7 +45,7 @@ export class Near {
       else if (this.insert(slot, end)) end += 1;
       before = key >> PLACE;
     }
-    this.next = 0;
+    this.next = this.ahead = 0;
     this.end = end;
   }
 
@@ -72,8 +77,36 @@ export class Near {
   first(): number {
     const { heap } = this;
     const slot = this.next < this.end ? this.sorted[this.next] : -1;
-    this.isFromHeap = heap.size > 0 && (slot < 0 || this.records.before(heap.first(), slot));
+    this.isFromHeap = heap.size > 0 && (slot < 0 || this.isOvertaken(slot));
     return this.isFromHeap ? heap.first() : slot;
+  }
+
+  private isOvertaken(slot: number): boolean {
+    const { heap, records } = this;
+    const time = records.time(slot);
+    return heap.due < time || (heap.due === time && records.before(heap.first(), slot));
+  }
+
+  /** `first` and `pop` in one, if that is one of those sorted, of that `meta`, and due by then; else -1. */
+  takeLike(meta: number, until: number): number {
+    const { records, next } = this;
+    if (next >= this.ahead && !this.fetch()) return -1;
+    const slot = this.sorted[next];
+    const time = records.time(slot);
+    if (records.meta(slot) !== meta || time >= this.heap.due || time > until) return -1;
+    this.next = next + 1;
+    return slot;
+  }
+
+  /** False if none is left. */
+  private fetch(): boolean {
+    const { records, sorted, next } = this;
+    const ahead = Math.min(this.end, next + AHEAD);
+    let all = 0;
+    for (let i = next; i < ahead; i++) all |= records.to(sorted[i]);
+    fetched[0] = all;
+    this.ahead = ahead;
+    return next < ahead;
   }
 
   /** Takes the event out that `first` has answered. */

@@ -1,5 +1,6 @@
 import { bitsOf } from '../contract/letter.ts';
-import { Chance } from '../mathematics/chance.ts';
+import { amend } from './amend.ts';
+import { Bank } from './bank.ts';
 
 /** Of a message with more flipped bits, or more bits, nobody is told which they are: it is beyond mending. */
 const FLIPS_AT_MOST = 65_536;
@@ -7,22 +8,14 @@ const BITS_AT_MOST = 0x7fffffff;
 
 /** Agents whose messages arrive with flipped bits, each bit by itself. */
 export class Noise {
-  private readonly seed: number;
-  private readonly n: number;
   /** Chance that a bit flips, by sender; empty in a clean world. */
   private chances = new Map<number, number>();
-  private bank: Chance | null = null;
+  private readonly bank: Bank;
   /** False in a clean world, which pays for noise by asking this alone. */
   isThere = false;
 
   constructor(seed: number, n: number) {
-    this.seed = seed;
-    this.n = n;
-  }
-
-  private get chance(): Chance {
-    this.bank ??= new Chance(this.seed, 'noise', this.n);
-    return this.bank;
+    this.bank = new Bank(seed, 'noise', n);
   }
 
   set(agent: number, chance: number): void {
@@ -34,24 +27,25 @@ export class Noise {
   /** How many bits of a message from `from` have flipped on its way. */
   flips(from: number, bytes: number): number {
     const chance = this.chances.get(from);
-    return chance === undefined ? 0 : this.chance.at(from).binomial(bitsOf(bytes), chance);
+    return chance === undefined ? 0 : this.bank.chance.at(from).binomial(bitsOf(bytes), chance);
   }
 
   /** Which these are, in no order; null: too many to tell. */
   places(from: number, bytes: number, flips: number): Int32Array | null {
     const bits = bitsOf(bytes);
-    return flips > FLIPS_AT_MOST || bits > BITS_AT_MOST ? null : this.chance.at(from).sample(bits, flips);
+    return flips > FLIPS_AT_MOST || bits > BITS_AT_MOST
+      ? null
+      : this.bank.chance.at(from).sample(bits, flips);
   }
 
   save(): SavedNoise {
-    return { chances: new Map(this.chances), bank: this.bank?.words.slice() ?? null };
+    return { chances: new Map(this.chances), bank: this.bank.save() };
   }
 
   load({ chances, bank }: SavedNoise): void {
     this.chances = new Map(chances);
-    this.isThere = chances.size > 0;
-    this.bank = null;
-    if (bank) this.chance.words.set(bank);
+    amend<Noise>(this, { isThere: chances.size > 0 });
+    this.bank.load(bank);
   }
 }
 

@@ -1,3 +1,5 @@
+import { amend } from './amend.ts';
+
 /** How often agents have gone down and come back, and for how long: what availability is made of. */
 export class Outages {
   /** Agents that are down now. */
@@ -32,7 +34,8 @@ export class Outages {
     return [this.down, this.falls, this.returns, this.seconds, this.bookedAt];
   }
 
-  load(saved: readonly number[]): void {
-    [this.down, this.falls, this.returns, this.seconds, this.bookedAt] = saved;
+  load([down, ...rest]: readonly number[]): void {
+    amend<Outages>(this, { down });
+    [this.falls, this.returns, this.seconds, this.bookedAt] = rest;
   }
 }

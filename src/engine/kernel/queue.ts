@@ -7,6 +7,8 @@ import { highOf, type SavedRecords } from './records.ts';
 const PRIORITY = [1, 1, 2, 3, 5, 4, 1];
 /** Sequence numbers stay below this, so that priority and sequence share one exact float64. */
 export const PRIORITY_UNIT = 281_474_976_710_656; // 2⁴⁸
+/** An event's two times on their way into the queue: of a fraction that is handed to a long function, engines make an object. */
+const handed = new Float64Array(new ArrayBuffer(16));
 
 /**
  * The pending events of a world, handed out in one total order: by time, then priority, then sequence.
@@ -38,6 +40,23 @@ export class EventQueue extends Ladder implements Lane {
     bytes = 0,
     payload?: unknown,
   ): number {
+    handed[0] = time;
+    handed[1] = sentAt;
+    return this.enter(type, meta, to, from, value, ascending, bytes, payload);
+  }
+
+  private enter(
+    type: number,
+    meta: number,
+    to: number,
+    from: number,
+    value: number,
+    ascending: boolean,
+    bytes: number,
+    payload: unknown,
+  ): number {
+    const time = handed[0];
+    const sentAt = handed[1];
     if (!(time < Infinity)) refuse(time);
     const order = PRIORITY[type] * PRIORITY_UNIT + this.sequence++;
     if (ascending && this.ascends(time))
@@ -64,17 +83,18 @@ export class EventQueue extends Ladder implements Lane {
     bytes: number,
     payload: unknown,
   ): void {
-    let content = 0;
-    for (let i = 0; i < count; i++) {
-      const time = sentAt + delays[i];
-      if (!(time < Infinity)) refuse(time);
-      const order = PRIORITY[MESSAGE] * PRIORITY_UNIT + this.sequence++;
-      // Where the low bits begin anew the high ones, which stand in the content, are others.
-      if (i === 0 || (order | 0) === 0)
-        content = this.say(highOf(order), meta | MESSAGE, value, bytes, payload);
-      else this.sayAgain(content);
-      this.put(time, sentAt, order | 0, to[i], from, content);
+    const order = PRIORITY[MESSAGE] * PRIORITY_UNIT + this.sequence;
+    // Where the low bits begin anew the high ones, which stand in the content, are others.
+    if (count === 0 || highOf(order) !== highOf(order + count)) {
+      for (let i = 0; i < count; i++)
+        this.push(MESSAGE, sentAt + delays[i], meta, to[i], from, value, false, sentAt, bytes, payload);
+      return;
     }
+    for (let i = 0; i < count; i++) if (!(sentAt + delays[i] < Infinity)) refuse(sentAt + delays[i]);
+    const content = this.say(highOf(order), meta | MESSAGE, value, bytes, payload);
+    this.sayAgain(content, count - 1);
+    this.sequence += count;
+    this.putAlike(delays, to, count, sentAt, order | 0, from, content);
   }
 
   /** Whether an event of that time may stand at the end of the lane. */
@@ -136,6 +156,11 @@ export class EventQueue extends Ladder implements Lane {
     else this.pop();
   }
 
+  /** `peek` and `take` in one, where it is plain that the next event has that `meta` and is due by then; else -1. */
+  takeLike(meta: number, until: number): number {
+    return this.laneHead < 0 ? this.popLike(meta, until) : -1;
+  }
+
   save(): SavedQueue {
     this.unpack();
     return { sequence: this.sequence, ...this.saveEvents() };
@@ -143,7 +168,8 @@ export class EventQueue extends Ladder implements Lane {
 
   load(saved: SavedQueue): void {
     this.convoys.clear();
-    this.laneHead = -1;
+    // Only if it differs: see `amend`.
+    if (this.laneHead >= 0) this.laneHead = -1;
     this.loadEvents(saved);
     this.sequence = saved.sequence;
   }

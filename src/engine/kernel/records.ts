@@ -1,6 +1,7 @@
 import type { Pausing } from '../contract/pausing.ts';
 import { BYTES, Contents, HIGH, META, NUMBERS, type SavedContents, VALUE, WHOLES } from './contents.ts';
 import { PAYLOAD } from './events.ts';
+import { fetched } from './fetched.ts';
 import { isNearlyFull, lengthened } from './longer.ts';
 
 /** An event is a record as long as a content. These are the places of its fields. */
@@ -43,11 +44,11 @@ export class Records extends Contents {
     );
   }
   value(slot: number): number {
-    return this.said[(this.content(slot) << NUMBERS) | VALUE];
+    return this.said[(this.wholes[(slot << WHOLES) | CONTENT] << NUMBERS) | VALUE];
   }
   /** type | module << 3 | kind << 7 | (has payload) << 30. */
   meta(slot: number): number {
-    return this.saidWholes[(this.content(slot) << WHOLES) | META];
+    return this.saidWholes[(this.wholes[(slot << WHOLES) | CONTENT] << WHOLES) | META];
   }
   bytes(slot: number): number {
     return this.saidWholes[(this.content(slot) << WHOLES) | BYTES];
@@ -83,6 +84,13 @@ export class Records extends Contents {
     wholes[(slot << WHOLES) | TO] = to;
     wholes[(slot << WHOLES) | FROM] = from;
     wholes[(slot << WHOLES) | CONTENT] = content;
+  }
+
+  /** Slots that are about to be written; memory brings two at a time. */
+  protected fetch(first: number, end: number): void {
+    let all = 0;
+    for (let slot = first; slot < end; slot += 2) all |= this.wholes[slot << WHOLES];
+    fetched[0] = all;
   }
 
   /** Gives an event another order or kind. */

@@ -1,9 +1,10 @@
 import type { Pausing } from '../contract/pausing.ts';
-import type { Note } from '../contract/frame.ts';
+import type { Note, Verdict } from '../contract/frame.ts';
 import type { Scenario } from '../contract/scenario.ts';
 import type { Traits } from '../contract/traits.ts';
 import type { Value } from '../contract/params.ts';
 import type { WorkLog } from '../contract/work.ts';
+import type { Digest } from './digest.ts';
 import type { Ground } from './ground.ts';
 import type { Having } from './having.ts';
 import type { ItemTable } from './itemTable.ts';
@@ -39,12 +40,14 @@ export interface Running extends Ground {
   readonly layers: readonly Layer[];
   readonly having: Having;
   readonly wire: Wire;
+  readonly digest: Digest;
   readonly noise: Noise;
   readonly items: ItemTable;
   readonly traits: Traits;
   readonly skew: Float64Array;
   readonly onArrival: ((slot: number, lost: boolean) => void) | null;
   readonly onPause: (rest: Pausing) => void;
+  readonly verdict: Verdict | null;
   events: number;
   sentAt: number;
   redundant: number;
@@ -56,5 +59,4 @@ export interface Running extends Ground {
   violate(invariant: string, text: string): void;
   /** Counts an event, and takes it into the digest where one is wanted. */
   count(meta: number, to: number, from: number, value: number): void;
-  digestEvent(meta: number, to: number, from: number, value: number): void;
 }

@@ -1,3 +1,4 @@
+import { amend } from './amend.ts';
 import { clone } from './clone.ts';
 import type { Command } from '../contract/command.ts';
 import type { Verdict } from '../contract/frame.ts';
@@ -57,7 +58,7 @@ export function save(world: World): Snapshot {
 
 /**
  * Writes a snapshot back into a world of the same scenario. `commands` may differ from the snapshot's own in those not yet carried out.
- * Notes not yet taken are dropped. Who means to rewind does this once at time 0: engines compile the kernel anew after the first time.
+ * Notes not yet taken are dropped.
  */
 export function load(
   world: World,
@@ -70,9 +71,7 @@ export function load(
   world.alive.set(snapshot.alive);
   world.outages.load(snapshot.outages);
   world.byzantine.set(snapshot.byzantine);
-  world.ownSkew = clone(snapshot.skew);
-  world.ownTraits = clone(snapshot.traits);
-  world.verdict = clone(snapshot.verdict);
+  amend(world, clone({ ownSkew: snapshot.skew, ownTraits: snapshot.traits, verdict: snapshot.verdict }));
   world.digest.load(snapshot.digest);
   world.queue.load(snapshot.queue);
   world.links.load(snapshot.links);

@@ -2,7 +2,9 @@ import { tally } from '../mathematics/tally.ts';
 import type { Value } from '../contract/params.ts';
 import type { Common, Network } from '../contract/network.ts';
 import type { Choice } from '../contract/scenario.ts';
-import { Chance } from '../mathematics/chance.ts';
+import type { Chance } from '../mathematics/chance.ts';
+import { amend } from './amend.ts';
+import { Bank } from './bank.ts';
 import { MESSAGE, metaOf } from './events.ts';
 import { Outbox } from './outbox.ts';
 import { atOnce, type Pausing } from '../contract/pausing.ts';
@@ -26,12 +28,14 @@ export class Wire {
   /** Messages that each agent has sent. */
   readonly sentBy: Uint32Array;
   readonly outbox: Outbox;
+  /** The `meta` of what was last sent to all around at one go, or -1. It only saves time: no run depends on it. */
+  flooding = -1;
   /** When messages that waited for their sender's uplink left, by order; null where nobody watches. */
   leftAt: Map<number, number> | null = null;
   /** True while a message takes what the network draws for it and nothing else befalls it: the path that a million agents take. */
   private plain = false;
   private delay = 0;
-  private bank: Chance | null = null;
+  private readonly bank: Bank;
   /** When each agent's uplink is free again; only with limited bandwidth. */
   private busyUntil: Float64Array | null = null;
 
@@ -39,6 +43,7 @@ export class Wire {
     this.ground = ground;
     this.sentBy = new Uint32Array(ground.n);
     this.outbox = new Outbox(ground.queue);
+    this.bank = new Bank(ground.seed, 'network', ground.n);
     this.network = network;
     if (isWatched) this.leftAt = new Map();
     this.values = { ...choice } as unknown as Record<string, Value> & Common;
@@ -91,8 +96,7 @@ export class Wire {
   }
 
   get chance(): Chance {
-    this.bank ??= new Chance(this.ground.seed, 'network', this.ground.n);
-    return this.bank;
+    return this.bank.chance;
   }
 
   /** Hops 0 means that there is no path: the message is lost after one delay. */
@@ -207,17 +211,16 @@ export class Wire {
       counts: { sent, duplicated, delivered, dropped, bytes },
       sentBy: this.sentBy.slice(),
       values: { ...values },
-      bank: this.bank?.words.slice() ?? null,
+      bank: this.bank.save(),
       busyUntil: this.busyUntil?.slice() ?? null,
     };
   }
 
   load(saved: SavedWire): void {
-    Object.assign(this, saved.counts);
+    amend<Wire>(this, saved.counts);
     this.sentBy.set(saved.sentBy);
-    Object.assign(this.values, saved.values);
-    if (saved.bank) this.chance.words.set(saved.bank);
-    else this.bank = null;
+    amend(this.values, saved.values);
+    this.bank.load(saved.bank);
     this.busyUntil = saved.busyUntil?.slice() ?? null;
     this.refresh();
   }

@@ -21,6 +21,7 @@ import type { Parts } from './parts.ts';
 import { sampleSeconds } from './pace.ts';
 import { EventQueue } from './queue.ts';
 import type { Running, WorldOptions } from './running.ts';
+import { deliverStreak } from './streak.ts';
 import { Wire } from './wire.ts';
 
 /**
@@ -164,6 +165,7 @@ export class World implements Running {
       if (type === MESSAGE || type === LOST) deliverMessage(this, slot, meta);
       else this.handle(slot, meta);
       if (stop?.()) return true;
+      if (meta === this.wire.flooding && deliverStreak(this, meta, until, last, stop)) return true;
     }
     return false;
   }
@@ -207,16 +209,7 @@ export class World implements Running {
 
   count(meta: number, to: number, from: number, value: number): void {
     this.events += 1;
-    if (this.options.digest) this.digestEvent(meta, to, from, value);
-  }
-
-  digestEvent(meta: number, to: number, from: number, value: number): void {
-    const { digest } = this;
-    digest.number(this.now);
-    digest.word(meta);
-    digest.word(to);
-    digest.word(from);
-    digest.number(value);
+    if (this.options.digest) this.digest.event(this.now, meta, to, from, value);
   }
 
   crash(agent: number): void {

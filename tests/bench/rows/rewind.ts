@@ -11,10 +11,10 @@ const ROOM = 256e6;
 const JUMPS = 40;
 
 /**
- * Milliseconds until a world of 10⁴ agents stands at any moment of an hour of 10⁷ events: the longest of many jumps. The very first of a program
- * has engines compile the kernel anew, unless the first snapshot was written back at once, as `load` advises: each is a row.
+ * Milliseconds until a world of 10⁴ agents stands at any moment of an hour of 10⁷ events: the longest of many jumps. The very first are among them,
+ * at which engines compile some steps anew.
  */
-export function rewind(isPrepared: boolean): Figures {
+export function rewind(): Figures {
   const world = openWorld(
     {
       version: 1,
@@ -29,7 +29,6 @@ export function rewind(isPrepared: boolean): Figures {
     { checks: false },
   );
   world.advance(0);
-  if (isPrepared) load(world, save(world));
   const stops: Snapshot[] = [];
   for (let stop = 1; stop <= STOPS; stop++) {
     stops.push(save(world));
@@ -48,7 +47,7 @@ export function rewind(isPrepared: boolean): Figures {
     longest = Math.max(longest, performance.now() - start);
   }
   return {
-    name: `rewinding anywhere in an hour of ${(events / 1e6).toFixed(0)} million events, 10⁴ agents, from the first jump on, ${isPrepared ? 'written back once at time 0' : 'unprepared'}`,
+    name: `rewinding anywhere in an hour of ${(events / 1e6).toFixed(0)} million events, 10⁴ agents, from the first jump on`,
     against: 'limit',
     ours: longest,
     theirs: Number.NaN,
