@@ -1,6 +1,6 @@
-import { heardAtIn } from './spread.ts';
 import { openWorld } from '../../src/engine/open.ts';
 import type { World } from '../../src/engine/kernel/world.ts';
+import { heardAtIn } from './spread.ts';
 import { meanOf, numberIn, replicate, replicateWithin, textOf } from './summary.ts';
 import type { Case, Effort, Outcome, Translator } from './types.ts';
 

@@ -183,7 +183,7 @@ export class Ladder extends Lists {
     for (let bucket = 0; bucket < this.bucketCount; bucket++) this.join(BUCKETS + bucket, LATER);
     const { waiting } = this;
     const isMany = waiting >= FEW;
-    // On the way up to many more, buckets for those spare one more listing.
+    // A queue that grows towards what is expected gets its buckets now, while there are few events to move. It is a quarter full for longer than full.
     const soon = waiting >= Math.max(WIDE, this.most) ? Math.max(waiting, this.expected >> 2) : waiting;
     this.most = isMany ? soon * OUTGROWN : FEW;
     // Rounded up, which bounds the same: a fraction among whole numbers costs engines their compiled code.

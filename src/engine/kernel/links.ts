@@ -1,5 +1,5 @@
-import { amend } from './amend.ts';
 import { adjacent, degree, type Graph, neighbour } from '../contract/graph.ts';
+import { amend } from './amend.ts';
 
 /**
  * What hands and faults have done to links: cut (in one direction or both), slowed, or divided by a partition. The maps are empty in a

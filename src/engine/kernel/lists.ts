@@ -22,7 +22,7 @@ export class Lists extends Records {
   /** Slots ever used; those at and above are untouched. */
   top = 0;
   size = 0;
-  /** Events that may well be pending at one time; 0 if nobody has said. */
+  /** Events that may well be pending at one time; 0 until somebody says. It only saves time, and outlasts a rewind. */
   expected = 0;
 
   /** Makes sure of lists 0 … count - 1; new ones are empty. */

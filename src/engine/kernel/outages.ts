@@ -35,6 +35,7 @@ export class Outages {
   }
 
   load([down, ...rest]: readonly number[]): void {
+    // Every message asks for this one.
     amend<Outages>(this, { down });
     [this.falls, this.returns, this.seconds, this.bookedAt] = rest;
   }

@@ -21,7 +21,7 @@ export function sendToEach(
   }
 }
 
-/** A world of fewer stands near the processor as a whole. */
+/** A world of fewer fits the processor's cache. */
 const MANY_LINKS = 50_000;
 /** Room is made ahead for so many messages at most: they may never come. */
 const EXPECTED_AT_MOST = 500_000;
@@ -42,8 +42,8 @@ export function sendAround(
 ): void {
   const { graph, wire, queue, now } = world;
   const { network, values } = wire;
-  if (wire.flooding !== meta) {
-    wire.flooding = meta;
+  if (wire.sentAround !== meta) {
+    wire.sentAround = meta;
     // One on every link.
     queue.expected = Math.min(EXPECTED_AT_MOST, graph.targets.length >> 1);
   }

@@ -29,7 +29,7 @@ export class Wire {
   readonly sentBy: Uint32Array;
   readonly outbox: Outbox;
   /** The `meta` of what was last sent to all around at one go, or -1. It only saves time: no run depends on it. */
-  flooding = -1;
+  sentAround = -1;
   /** When messages that waited for their sender's uplink left, by order; null where nobody watches. */
   leftAt: Map<number, number> | null = null;
   /** True while a message takes what the network draws for it and nothing else befalls it: the path that a million agents take. */

@@ -165,7 +165,7 @@ export class World implements Running {
       if (type === MESSAGE || type === LOST) deliverMessage(this, slot, meta);
       else this.handle(slot, meta);
       if (stop?.()) return true;
-      if (meta === this.wire.flooding && deliverStreak(this, meta, until, last, stop)) return true;
+      if (meta === this.wire.sentAround && deliverStreak(this, meta, until, last, stop)) return true;
     }
     return false;
   }

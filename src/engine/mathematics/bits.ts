@@ -41,6 +41,3 @@ export function scale(y: number, k: number): number {
 
 /** The place, 0 to 31, of the lowest bit that is set in a word other than 0. */
 export const lowestBit = (word: number): number => 31 - Math.clz32(word & ~(word - 1));
-
-/** Whether a word other than 0 has but one bit set. */
-export const isOneBit = (word: number): boolean => (word & (word - 1)) === 0;

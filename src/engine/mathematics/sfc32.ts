@@ -73,7 +73,7 @@ const listed = new Int32Array(8192);
 
 /**
  * One step of each of the streams listed, made the number of another stream. Stops where its room ends, before an odd last one, or before a draw that might be uneven:
- * so the loop itself calls nothing. The answer holds until the next call.
+ * so the loop has no rare way in it. The answer holds until the next call.
  */
 export function nextOthers(words: Int32Array, streams: Int32Array): Int32Array {
   const count = Math.min(streams.length, listed.length) | 0;
@@ -98,7 +98,7 @@ const nextOther = (
   others: number,
   scale: number,
 ): boolean => {
-  // The mask takes nothing away: it tells engines that no sum overflows.
+  // Of at most 2^21 others the mask takes nothing away: it tells engines that no sum overflows.
   const offset = (stream & 0x3fffff) << 2;
   const b = words[offset + 1];
   const c = words[offset + 2];

@@ -51,6 +51,7 @@ export const antiEntropy = defineProtocol<typeof params, State>({
     failedContacts,
   ],
   ...exchangeSteps<State, Values>(compare),
+  // Not the spread first: see `gossip`.
   init: (host) => ({ repaired: 0, ...beginExchange(host) }),
 
   *round(state, host, values) {

@@ -5,7 +5,7 @@ import { knowsAnything } from './knowledge.ts';
 
 /** The state of gossip. */
 export interface Gossip extends Exchange {
-  /** Who knows anything, one bit an agent: it says nothing that `known` does not, but even that of a million stands near the processor. */
+  /** Who knows anything, one bit an agent: it says nothing that `known` does not, but even that of a million fits the processor's cache. */
   informed: Int32Array;
 }
 

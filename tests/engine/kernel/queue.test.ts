@@ -191,3 +191,18 @@ test('an event that was looked at and left waits behind one that comes earlier',
   });
   expect(times).toEqual([0, 1, 2]);
 });
+
+test.each([
+  ['the lane', true],
+  ['the heap', false],
+])(
+  'a like event is not taken before one of its moment that comes first and stands in %s',
+  (_where, ascending) => {
+    const queue = new EventQueue();
+    for (let i = 1; i <= 200; i++) queue.push(TIMER, i, 0, 0, 0, 0, false);
+    queue.peek();
+    expect(queue.time(queue.takeLike(TIMER, Infinity))).toBe(1);
+    queue.push(MESSAGE, 2, 0, 0, 0, 0, ascending);
+    expect(queue.takeLike(TIMER, Infinity)).toBe(-1);
+  },
+);

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { Protocol } from '../../../src/engine/contract/protocol.ts';
+import { defineProtocol, type Protocol } from '../../../src/engine/contract/protocol.ts';
 import type { Host } from '../../../src/engine/contract/host.ts';
 import type { Scenario } from '../../../src/engine/contract/scenario.ts';
 import type { World } from '../../../src/engine/kernel/world.ts';
@@ -74,4 +74,40 @@ it.each<[string, (world: World) => void]>([
     return all.join();
   };
   expect(expectAlike(() => openWorld(flood, [], { digest: true }), seen)).toBeGreaterThan(2000);
+});
+
+it('a fault that heeds messages hears of each', () => {
+  const faults = [{ id: 'byzantine', liars: 0, turning: 0.5 }];
+  const open = (): World => {
+    const world = openWorld({ ...flood, faults }, [], { digest: true });
+    world.layers[0].host.hears = () => world.digest.word(1);
+    return world;
+  };
+  expectAlike(open);
+});
+
+/** Each tells all around a word, and counts its letters in a step that pauses. */
+const spelling = defineProtocol({
+  ...{ id: 'spelling', label: 'Spelling', summary: '', source: '', params: {}, messages: flooding.messages },
+  init: () => ({ letters: 0 }),
+  start: (_state, host, _values, agent) => host.sendAround(agent, -1, 0, 0, 'word'),
+  *receive(state, _host, _values, _to, _from, _kind, _value, payload) {
+    yield;
+    state.letters += String(payload).length;
+  },
+}) as unknown as Protocol;
+
+it('a streak hands payloads over and sees steps through that pause', () => {
+  expect(expectAlike(() => openWorld(flood, [], { checks: false, protocol: spelling }))).toBeGreaterThan(
+    2000,
+  );
+});
+
+it('promises are checked after each message of a streak', () => {
+  const protocol: Protocol = {
+    ...(flooding as unknown as Protocol),
+    // Leaves a trace each time.
+    check: (_state, host) => host.redundant(),
+  };
+  expect(expectAlike(() => openWorld(flood, [], { protocol }))).toBeGreaterThan(1000);
 });

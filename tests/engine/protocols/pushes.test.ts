@@ -51,3 +51,25 @@ it.each<[string, Partial<Scenario>]>([
   });
   expect(fast).toEqual(plain);
 });
+
+it.each<[string, string, Partial<Protocol>]>([
+  ['replies, which are fresh until the next round', 'pull', {}],
+  ['pushes, where a layer must be told of each who learns', 'push', { learned: () => undefined }],
+])('one fact is received by the thousand as it is one by one: %s', (_name, mode, steps) => {
+  const scenario = {
+    ...{
+      version: 1,
+      seed: 2,
+      agents: 2000,
+      topology: { id: 'complete' },
+      network: { id: 'constant', meanSeconds: 0.6 },
+    },
+    ...{ protocol: { id: 'gossip', mode }, environment: { id: 'facts', limit: 1, witnesses: 0.1 } },
+  };
+  const [fast, plain] = [asShipped, { ...asShipped, receiveMany: undefined }].map((protocol) => {
+    const world = openWorld(scenario, [], { digest: true, protocol: { ...protocol, ...steps } });
+    world.advance(8);
+    return fingerprint(world);
+  });
+  expect(fast).toBe(plain);
+});

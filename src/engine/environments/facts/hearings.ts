@@ -34,10 +34,14 @@ export function tableOf({ heard }: Hearings): Table {
   if (!('count' in heard)) return heard;
   const { agents, times, count } = heard;
   const heardAt = new Float64Array(agents.length).fill(Infinity);
-  const learned = new Uint32Array(agents.length);
   for (let i = 0; i < count; i++) heardAt[agents[i]] = times[i];
+  return { heardAt, learned: learnedOf(heard) };
+}
+
+function learnedOf({ agents, count }: List): Uint32Array {
+  const learned = new Uint32Array(agents.length);
   tally(learned, agents, count);
-  return { heardAt, learned };
+  return learned;
 }
 
 const tabled = (hearings: Hearings): Table => (hearings.heard = tableOf(hearings));
@@ -69,5 +73,7 @@ export function hearMany(hearings: Hearings, agents: Int32Array, isNewest: boole
 
 /** Another fact is the newest. */
 export function outdate(hearings: Hearings): void {
-  tabled(hearings).heardAt.fill(Infinity);
+  const { heard } = hearings;
+  if ('count' in heard) hearings.heard = { heardAt: heard.times.fill(Infinity), learned: learnedOf(heard) };
+  else heard.heardAt.fill(Infinity);
 }
