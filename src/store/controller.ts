@@ -169,6 +169,10 @@ export class Controller {
       stage: 'sent',
       setting: { ...setting, at: question.axis.values[mark.at], side: side ?? setting.side },
     });
+    if (this.playhead.isStill) {
+      this.rest(mark.at);
+      return this.unfold();
+    }
     this.playhead.rewind(true);
     // A log has been watched all the while.
     if (question.recording === undefined) await this.playhead.end();

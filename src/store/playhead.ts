@@ -9,7 +9,9 @@ const SPEEDS = [1, 1 / 2, 1 / 4, 1 / 10, 2];
 export class Playhead {
   /** Simulated seconds. */
   time = 0;
-  playing = true;
+  playing: boolean;
+  /** The person has asked for reduced motion: runs start paused. */
+  readonly isStill: boolean;
   /** Simulated seconds in a second of the person, and where the longest run on screen ends. */
   pace = 1;
   /** How many times faster than that a person wants to see it. */
@@ -17,6 +19,11 @@ export class Playhead {
   length = 0;
   private rested = 0;
   private waiting: (() => void)[] = [];
+
+  constructor(isStill = false) {
+    this.isStill = isStill;
+    this.playing = !isStill;
+  }
 
   /** Moves on by some seconds of the person. */
   tick(seconds: number): void {
@@ -32,7 +39,7 @@ export class Playhead {
   rewind(fresh = false): void {
     this.time = 0;
     this.rested = 0;
-    this.playing = true;
+    this.playing = !this.isStill;
     if (fresh) this.length = 0;
   }
 

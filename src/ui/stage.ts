@@ -77,8 +77,9 @@ export class Stage {
     pen.setTransform(ratio, 0, 0, ratio, 0, 0);
     pen.clearRect(0, 0, clientWidth, clientHeight);
     paintScene(pen, this.theme, this.shown, page, { time: playhead.time, at: this.point }, clientWidth);
-    // A run moves once two of its pictures have been painted.
-    if (playhead.time > 0 && ++this.pictures === 2) firstPictureMoves();
+    // A run moves once two of its pictures have been painted; one that starts paused keeps nothing waiting.
+    if (playhead.isStill ? ++this.pictures === 1 : playhead.time > 0 && ++this.pictures === 2)
+      firstPictureMoves();
   }
 
   private glided(place: number, seconds: number): number {

@@ -31,3 +31,18 @@ test('whoever is in a hurry skips the guess', async ({ lab }) => {
   await lab.button('Skip').click();
   await expect(lab.headline).toHaveText(/agents beat one\./);
 });
+
+test('with reduced motion the answer comes without a walk, and its run waits to be played', async ({
+  lab,
+  page,
+}) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await lab.open('');
+  const mark = page.getByRole('slider', { name: /Which team does best/ });
+  await mark.press('ArrowRight', { timeout: 4000 });
+  await lab.button(/^Send/).click();
+  await expect(lab.button('Map')).toBeVisible({ timeout: 3000 });
+  await expect(page.getByText(/You guessed/).first()).toBeVisible();
+  await lab.button('Play').click();
+  await expect(lab.button('Pause')).toBeVisible();
+});
