@@ -16,7 +16,7 @@ import './ui/wall.css';
  * else, React too, comes after that, and takes the place of the words without a change.
  */
 const store = openPage(firstPage());
-const playhead = new Playhead(matchMedia('(prefers-reduced-motion: reduce)').matches);
+const playhead = new Playhead(matchMedia('(prefers-reduced-motion: reduce)'));
 const isWall = new URLSearchParams(location.search).has('wall');
 const { classList } = document.documentElement;
 classList.toggle('wall', isWall);

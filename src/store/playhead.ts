@@ -10,8 +10,6 @@ export class Playhead {
   /** Simulated seconds. */
   time = 0;
   playing: boolean;
-  /** The person has asked for reduced motion: runs start paused. */
-  readonly isStill: boolean;
   /** Simulated seconds in a second of the person, and where the longest run on screen ends. */
   pace = 1;
   /** How many times faster than that a person wants to see it. */
@@ -19,10 +17,16 @@ export class Playhead {
   length = 0;
   private rested = 0;
   private waiting: (() => void)[] = [];
+  private readonly still: { readonly matches: boolean };
 
-  constructor(isStill = false) {
-    this.isStill = isStill;
-    this.playing = !isStill;
+  constructor(still = { matches: false }) {
+    this.still = still;
+    this.playing = !this.isStill;
+  }
+
+  /** The person asks for reduced motion: runs start paused. */
+  get isStill(): boolean {
+    return this.still.matches;
   }
 
   /** Moves on by some seconds of the person. */

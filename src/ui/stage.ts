@@ -18,7 +18,6 @@ export class Stage {
   private readonly canvas: HTMLCanvasElement;
   private readonly store: PageStore;
   private readonly playhead: Playhead;
-  private readonly still = matchMedia('(prefers-reduced-motion: reduce)');
   private theme: Theme | null = null;
   private unit = 1;
   private target: Plan | null = null;
@@ -62,7 +61,7 @@ export class Stage {
     playhead.pace = question.view.pace;
     playhead.length = lengthOf(page);
     playhead.tick(seconds);
-    const gone = this.still.matches || !start ? 1 : Math.min(1, (now - start.at) / (1000 * UNFOLD));
+    const gone = playhead.isStill || !start ? 1 : Math.min(1, (now - start.at) / (1000 * UNFOLD));
     this.shown = start && gone < 1 ? interpolate(start.from, target)(gone * (2 - gone)) : target;
     this.point = this.glided(question.axis.values.indexOf(setting.at), seconds);
     const { clientWidth, clientHeight } = canvas;
@@ -84,7 +83,7 @@ export class Stage {
 
   private glided(place: number, seconds: number): number {
     const { point } = this;
-    const isThere = point < 0 || this.still.matches || Math.abs(place - point) < 0.004;
+    const isThere = point < 0 || this.playhead.isStill || Math.abs(place - point) < 0.004;
     return isThere ? place : point + (place - point) * (1 - (1 - GLIDE) ** (60 * seconds));
   }
 }

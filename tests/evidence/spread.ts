@@ -1,4 +1,4 @@
-import { type Hearings, tableOf } from '../../src/engine/environments/facts/hearings.ts';
+import { heardAtOf, type Hearings } from '../../src/engine/environments/facts/hearings.ts';
 import { openWorld } from '../../src/engine/open.ts';
 import type { World } from '../../src/engine/kernel/world.ts';
 import { meanOf, numberIn, quantileOf, replicateWithin, textOf } from './summary.ts';
@@ -6,7 +6,7 @@ import type { Case, Effort, Outcome, Translator } from './types.ts';
 
 /** When each agent learned the newest fact, Infinity if it has not. */
 export const heardAtIn = (world: World): Float64Array =>
-  tableOf(world.layer('environment')?.state as Hearings).heardAt;
+  heardAtOf(world.layer('environment')?.state as Hearings);
 
 type Given = Record<string, unknown>;
 type Scene = Given & { agents: number };

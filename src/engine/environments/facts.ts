@@ -2,7 +2,7 @@ import { integer, number, type ValuesOf } from '../contract/params.ts';
 import type { Host } from '../contract/host.ts';
 import { defineEnvironment } from '../contract/environment.ts';
 import { atOnce, type Pausing } from '../contract/pausing.ts';
-import { hear, type Hearings, hearMany, outdate, tableOf, unheard } from './facts/hearings.ts';
+import { hear, heardAtOf, type Hearings, hearMany, learnedOf, outdate, unheard } from './facts/hearings.ts';
 
 const ARRIVAL = 0;
 
@@ -105,10 +105,10 @@ export const facts = defineEnvironment<typeof params, State>({
       categories: ['has not heard', 'just heard', 'knows'],
       read(state, { now, expectedLatencySeconds }) {
         const recently = now - 2 * expectedLatencySeconds;
-        return tableOf(state).heardAt.map((at) => (at === Infinity ? 0 : at >= recently ? 1 : 2));
+        return heardAtOf(state).map((at) => (at === Infinity ? 0 : at >= recently ? 1 : 2));
       },
     },
-    { id: 'learned', label: 'Facts known', read: (state) => tableOf(state).learned },
+    { id: 'learned', label: 'Facts known', read: learnedOf },
   ],
   metrics: [
     {

@@ -77,14 +77,8 @@ export class Near {
   first(): number {
     const { heap } = this;
     const slot = this.next < this.end ? this.sorted[this.next] : -1;
-    this.isFromHeap = heap.size > 0 && (slot < 0 || this.isOvertaken(slot));
+    this.isFromHeap = heap.size > 0 && (slot < 0 || this.records.before(heap.first(), slot));
     return this.isFromHeap ? heap.first() : slot;
-  }
-
-  private isOvertaken(slot: number): boolean {
-    const { heap, records } = this;
-    const time = records.time(slot);
-    return heap.due < time || (heap.due === time && records.before(heap.first(), slot));
   }
 
   /** `first` and `pop` in one, if that is one of those sorted, of that `meta`, and due by then; else -1. */

@@ -29,22 +29,29 @@ export function unheard(n: number, isWatched: boolean): List | Table {
     : { agents: new Int32Array(n), times: never, count: 0 };
 }
 
-/** Changes nothing. */
-export function tableOf({ heard }: Hearings): Table {
-  if (!('count' in heard)) return heard;
+/** The table and its columns; reading them changes nothing. */
+export const tableOf = (hearings: Hearings): Table => ({
+  heardAt: heardAtOf(hearings),
+  learned: learnedOf(hearings),
+});
+
+export function heardAtOf({ heard }: Hearings): Float64Array {
+  if (!('count' in heard)) return heard.heardAt;
   const { agents, times, count } = heard;
   const heardAt = new Float64Array(agents.length).fill(Infinity);
   for (let i = 0; i < count; i++) heardAt[agents[i]] = times[i];
-  return { heardAt, learned: learnedOf(heard) };
+  return heardAt;
 }
 
-function learnedOf({ agents, count }: List): Uint32Array {
-  const learned = new Uint32Array(agents.length);
-  tally(learned, agents, count);
+export function learnedOf({ heard }: Hearings): Uint32Array {
+  if (!('count' in heard)) return heard.learned;
+  const learned = new Uint32Array(heard.agents.length);
+  tally(learned, heard.agents, heard.count);
   return learned;
 }
 
-const tabled = (hearings: Hearings): Table => (hearings.heard = tableOf(hearings));
+const tabled = (hearings: Hearings): Table =>
+  'count' in hearings.heard ? (hearings.heard = tableOf(hearings)) : hearings.heard;
 
 export function hear(hearings: Hearings, agent: number, isNewest: boolean, now: number): void {
   const { heard } = hearings;
@@ -53,7 +60,7 @@ export function hear(hearings: Hearings, agent: number, isNewest: boolean, now: 
     heard.times[heard.count++] = now;
     return;
   }
-  const { heardAt, learned } = 'count' in heard ? tabled(hearings) : heard;
+  const { heardAt, learned } = tabled(hearings);
   learned[agent] += 1;
   if (isNewest) heardAt[agent] = now;
 }
@@ -74,6 +81,7 @@ export function hearMany(hearings: Hearings, agents: Int32Array, isNewest: boole
 /** Another fact is the newest. */
 export function outdate(hearings: Hearings): void {
   const { heard } = hearings;
-  if ('count' in heard) hearings.heard = { heardAt: heard.times.fill(Infinity), learned: learnedOf(heard) };
+  if ('count' in heard)
+    hearings.heard = { heardAt: heard.times.fill(Infinity), learned: learnedOf(hearings) };
   else heard.heardAt.fill(Infinity);
 }
