@@ -32,23 +32,23 @@ export const wattsStrogatz: Topology<typeof params> = {
   *build(n, values, chance) {
     requireAgents(n);
     const edges = ringEdges(n, reachOf(n, values.eachSide));
-    const taken = new EdgeSet(edges.length);
-    const degrees = new Int32Array(n);
-    for (let e = 0; e < edges.length; e++) {
-      if (isPauseDue(e, EDGES_AT_ONCE)) yield;
-      taken.add(edges.sources[e], edges.targets[e]);
-      degrees[edges.sources[e]]++;
-      degrees[edges.targets[e]]++;
-    }
+    const degrees = new Int32Array(n).fill((2 * edges.length) / n);
+    const rewired = new EdgeSet(edges.length * values.rewired);
+    // A ring edge is found by its position in the list, so only rewired edges need hashing.
+    const hasRingEdge = (from: number, to: number): boolean => {
+      const index = (((to - from + n) % n) - 1) * n + from;
+      return index < edges.length && edges.targets[index] === to;
+    };
+    const areLinked = (a: number, b: number): boolean =>
+      hasRingEdge(a, b) || hasRingEdge(b, a) || rewired.has(a, b);
     // Lap by lap around the ring, the nearest neighbours first; one end stays, duplicates are forbidden.
     for (let e = 0; e < edges.length; e++) {
       if (isPauseDue(e, EDGES_AT_ONCE)) yield;
       const agent = edges.sources[e];
       if (chance.uniform() >= values.rewired || degrees[agent] >= n - 1) continue;
       let to = chance.below(n);
-      while (to === agent || taken.has(agent, to)) to = chance.below(n);
-      taken.delete(agent, edges.targets[e]);
-      taken.add(agent, to);
+      while (to === agent || areLinked(agent, to)) to = chance.below(n);
+      rewired.add(agent, to);
       degrees[edges.targets[e]]--;
       degrees[to]++;
       edges.targets[e] = to;

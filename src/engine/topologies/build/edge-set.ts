@@ -1,6 +1,6 @@
 /**
  * A set of undirected edges, for generators that must ask "is it there already": open addressing with linear probing,
- * two int32 a slot, deletion by moving back what follows (Knuth, The Art of Computer Programming 3, 6.4, algorithm R).
+ * two int32 a slot.
  */
 export class EdgeSet {
   size = 0;
@@ -28,23 +28,6 @@ export class EdgeSet {
     this.slots[2 * slot] = low + 1;
     this.slots[2 * slot + 1] = high;
     if (++this.size * 2 > this.mask) this.grow();
-    return true;
-  }
-
-  /** False if the edge was not there. */
-  delete(a: number, b: number): boolean {
-    let hole = this.find(Math.min(a, b), Math.max(a, b));
-    if (this.slots[2 * hole] === 0) return false;
-    this.size--;
-    for (let slot = (hole + 1) & this.mask; this.slots[2 * slot] !== 0; slot = (slot + 1) & this.mask) {
-      const home = this.home(this.slots[2 * slot] - 1, this.slots[2 * slot + 1]);
-      // Move back only what would be cut off from its home by the hole.
-      if (((slot - home) & this.mask) < ((slot - hole) & this.mask)) continue;
-      this.slots[2 * hole] = this.slots[2 * slot];
-      this.slots[2 * hole + 1] = this.slots[2 * slot + 1];
-      hole = slot;
-    }
-    this.slots[2 * hole] = 0;
     return true;
   }
 
