@@ -58,7 +58,7 @@ export class Thread implements Runner {
       const row = slices.goOn(work);
       if (row) rows.push(row);
       else open.unfinished = { run: run.run, work };
-      if (!row || slices.isLate()) break;
+      if (!row || slices.isOver()) break;
     }
     return rows;
   }

@@ -1,5 +1,6 @@
 import type { Resumable } from '../../engine/contract/pausing.ts';
 import type { Timer } from '../../engine/session/advance.ts';
+import { Slices } from '../../lab/study/slices.ts';
 
 export const SLICE_MS = 10;
 
@@ -17,11 +18,11 @@ function nextTask(): Promise<void> {
 
 /** Runs one run's computations in short slices, so that runs share a worker and can be cancelled. */
 export class Scheduler implements Timer {
-  private sliceEnd = 0;
+  private readonly slices = new Slices();
   private waited = 0;
   private isCancelled = false;
 
-  readonly isLate = (): boolean => performance.now() > this.sliceEnd;
+  readonly isLate = this.slices.isLate;
 
   /** Excludes the time given to other runs. */
   now(): number {
@@ -34,11 +35,11 @@ export class Scheduler implements Timer {
 
   async run<T>(work: Resumable<T>): Promise<T> {
     while (!this.isCancelled) {
-      this.sliceEnd = performance.now() + SLICE_MS;
+      this.slices.begin(SLICE_MS);
       do {
         const step = work.next();
         if (step.done) return step.value;
-      } while (!this.isLate());
+      } while (!this.slices.isOver());
       const pausedAt = performance.now();
       await nextTask();
       this.waited += performance.now() - pausedAt;
