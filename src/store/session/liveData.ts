@@ -19,7 +19,8 @@ function spliceNumbers(old: Float64Array, start: number, added: Float64Array): F
 /** Keeps the old array if nothing changed, so that views can cache by identity. */
 function reuseIfEqual<T extends Float32Array | Uint8Array>(old: T | undefined, fresh: T): T {
   if (!old) return fresh;
-  for (let i = 0; i < fresh.length; i++) if (!Object.is(old[i], fresh[i])) return fresh;
+  for (let i = 0; i < fresh.length; i++)
+    if (old[i] !== fresh[i] && !Object.is(old[i], fresh[i])) return fresh;
   return old;
 }
 

@@ -7,6 +7,10 @@ type Rows = { count: number };
 
 const columnOf = (rows: Rows, name: string): Float64Array => Reflect.get(rows, name);
 
+/** Buffers grow in large steps until they hold a full window, because copying into new memory is slow. */
+const capacityFor = (rows: number): number =>
+  Math.ceil(SLACK * Math.max(rows, Math.min(3 * rows, TABLE_WINDOW * SLACK)));
+
 /** The latest rows of one table of a live run, followed by provisional rows that each update replaces. */
 export class TableWindow {
   /** The first row of the last returned view that differs from the view before it. */
@@ -65,7 +69,7 @@ export class TableWindow {
   private writeAtEnd(rows: Rows): void {
     const needed = this.count + rows.count;
     for (const [name, old] of this.buffers) {
-      const buffer = needed > old.length ? new Float64Array(Math.ceil(needed * SLACK)) : old;
+      const buffer = needed > old.length ? new Float64Array(capacityFor(needed)) : old;
       if (buffer !== old) buffer.set(old);
       buffer.set(columnOf(rows, name), this.count);
       this.buffers.set(name, buffer);
