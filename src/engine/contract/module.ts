@@ -54,6 +54,8 @@ export interface Hooks<S, V> {
     kind: number,
     count: number,
   ): void;
+  /** Message kinds for which `receive` never sends. Studies can then use `receiveMany` on faulty networks too. */
+  unansweredKinds?: readonly number[];
   /** Called when a timer set with `host.after` expires. */
   wake?(state: S, host: Host, values: V, agent: number, timer: number, value: number): void | Resumable;
   /** Called at (round - 1) × period for round = 1, 2, …, after the messages and timers due at that time. */
@@ -95,6 +97,11 @@ export interface Hooks<S, V> {
 
   /** The run's outcome, or null while this module cannot tell. */
   verdict?(state: S, host: Host, values: V): Omit<Verdict, 'time'> | null;
+  /**
+   * An optional optimization, which spares calling `verdict` after every message. It returns an agent that must
+   * receive a message before any delivery can produce a verdict, -1 if no delivery can, or null if unknown.
+   */
+  awaitedAgent?(state: S, host: Host, values: V): number | null;
 }
 
 /** A catalog entry with state and hooks. */

@@ -9,7 +9,12 @@ export interface Network<P extends Params = Params> extends Entry<P> {
    * is set, otherwise 0.5.
    */
   draw(values: ValuesOf<P>, chance: Chance, distance: number): number;
-  /** An optional optimization for non-spatial models that must equal `count` calls of `draw`. */
+  /**
+   * An optional optimization for models whose `draw` is a function of one `chance.uniform()`. It replaces each
+   * of the first `count` uniform numbers, at most 64, with exactly the latency that `draw` would return.
+   */
+  quantiles?(values: ValuesOf<P>, numbers: Float64Array, count: number): void;
+  /** Accepted for compatibility and never called. Implement `quantiles` instead. */
   drawMany?(values: ValuesOf<P>, chance: Chance, count: number, into: Float64Array): void;
   /** Mean latency of one hop, in seconds. */
   mean(values: ValuesOf<P>): number;

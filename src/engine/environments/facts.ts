@@ -2,7 +2,16 @@ import { integer, number, type ValuesOf } from '../contract/params.ts';
 import type { Host } from '../contract/host.ts';
 import { defineEnvironment } from '../contract/environment.ts';
 import { atOnce, type Pausing } from '../contract/pausing.ts';
-import { hear, heardAtOf, type Hearings, hearMany, learnedOf, outdate, unheard } from './facts/hearings.ts';
+import {
+  firstUninformed,
+  hear,
+  heardAtOf,
+  type Hearings,
+  hearMany,
+  learnedOf,
+  outdate,
+  unheard,
+} from './facts/hearings.ts';
 
 const ARRIVAL = 0;
 
@@ -108,7 +117,11 @@ export const facts = defineEnvironment<typeof params, State>({
       categories: ['uninformed', 'newly informed', 'informed'],
       read(state, { now, expectedLatencySeconds }) {
         const recently = now - 2 * expectedLatencySeconds;
-        return heardAtOf(state).map((at) => (at === Infinity ? 0 : at >= recently ? 1 : 2));
+        const heardAt = heardAtOf(state);
+        const categories = new Float32Array(heardAt.length);
+        for (let agent = 0; agent < heardAt.length; agent++)
+          categories[agent] = +(heardAt[agent] < Infinity) + +(heardAt[agent] < recently);
+        return categories;
       },
     },
     { id: 'learned', label: 'Updates received', read: learnedOf },
@@ -161,6 +174,8 @@ export const facts = defineEnvironment<typeof params, State>({
     arrived: 0,
     completed: 0,
     heard: unheard(host.n, host.log !== null),
+    informed: new Uint8Array(host.n),
+    informedBelow: 0,
     delaySum: 0,
     delays: 0,
     lastCompletionSeconds: 0,
@@ -212,14 +227,19 @@ export const facts = defineEnvironment<typeof params, State>({
   },
 
   verdict(state, host, values) {
-    const isLast = values.own > 0 || (values.limit > 0 && state.arrived >= values.limit);
-    if (!isLast || state.completed < state.arrived) return null;
+    if (!haveAllAppeared(state, values) || state.completed < state.arrived) return null;
     return {
       state: 'converged',
       text: `All ${host.n} agents have received every update (${state.arrived}).`,
     };
   },
+
+  // No update is complete while some agent has received none.
+  awaitedAgent: (state, _host, values) => (haveAllAppeared(state, values) ? firstUninformed(state) : -1),
 });
+
+const haveAllAppeared = ({ arrived }: State, { own, limit }: ValuesOf<typeof params>): boolean =>
+  own > 0 || (limit > 0 && arrived >= limit);
 
 function complete(state: State, host: Host, last: number, slot: number): void {
   const age = host.now - host.items.bornAt[slot];

@@ -1,5 +1,6 @@
 import { HOPS_PER_YIELD } from './outbox.ts';
 import { atOnce, type Resumable } from '../contract/pausing.ts';
+import type { StopCheck } from './stopCheck.ts';
 import type { World } from './world.ts';
 
 /** Work between calls of `isLate`. Reading the clock costs about half as much as a cheap event. */
@@ -15,39 +16,46 @@ export function* advanceResumable(
   maxWork: number,
   stop: () => boolean,
   isLate?: () => boolean,
-  isExact = true,
+  check: StopCheck = 'message',
 ): Resumable<boolean> {
   const last = world.handled + maxWork;
   world.eventWorkLimit = last + world.options.maxWorkPerEvent;
   if (!world.startup.isOver && !(yield* runAndFlush(world, world.startup.advanceResumable(maxWork))))
     return false;
+  const { queue } = world;
   const { outbox } = world.wire;
-  let checkedAt = world.handled;
-  for (;;) {
-    if (world.queue.isNearlyFull) yield* world.queue.expand();
-    if (world.queue.needsNextBucket) yield* world.queue.nextBucket();
-    const paused: { within?: Resumable; after?: boolean } = {};
-    world.onPause = (rest) => {
-      paused.within = rest;
-    };
-    outbox.deferFrom = world.handled + HOPS_PER_YIELD;
-    const shouldReturn = (): boolean => {
-      // `stop` must not see a half-finished event.
-      if (paused.within || outbox.held.length > 0 || stop()) return true;
+  let checkAt = world.handled + CLOCK_INTERVAL;
+  /** The rest of a hook that yielded, and whether a yield is due between events. */
+  const paused: { within: Resumable | null; after: boolean } = { within: null, after: false };
+  const onPause = (rest: Resumable): void => {
+    paused.within = rest;
+  };
+  const shouldReturn = (): boolean => {
+    // `stop` must not see a half-finished event.
+    if (paused.within !== null || outbox.held.length > 0 || stop()) return true;
+    if (!queue.needsNextBucket) {
+      if (world.handled < checkAt) return false;
+      checkAt = world.handled + CLOCK_INTERVAL;
       outbox.deferFrom = world.handled + HOPS_PER_YIELD;
-      paused.after = world.queue.needsNextBucket || world.queue.isNearlyFull;
-      if (paused.after || !isLate || world.handled < checkedAt + CLOCK_INTERVAL) return paused.after;
-      checkedAt = world.handled;
-      paused.after = isLate();
-      return paused.after;
-    };
-    const hasArrived = world.advance(until, last - world.handled, shouldReturn, isExact);
+      if (!queue.isNearlyFull && !isLate?.()) return false;
+    }
+    paused.after = true;
+    return true;
+  };
+  for (;;) {
+    if (queue.isNearlyFull) yield* queue.expand();
+    if (queue.needsNextBucket) yield* queue.nextBucket();
+    world.onPause = onPause;
+    outbox.deferFrom = world.handled + HOPS_PER_YIELD;
+    const hasArrived = world.advance(until, last - world.handled, shouldReturn, check);
     world.onPause = atOnce;
     outbox.deferFrom = Infinity;
     if (paused.within || outbox.held.length > 0) {
       yield* paused.within ? runAndFlush(world, paused.within) : world.wire.flush();
       if (stop()) return true;
     } else if (!paused.after) return hasArrived;
+    paused.within = null;
+    paused.after = false;
     yield;
   }
 }

@@ -61,6 +61,10 @@ export class CurrentBucket {
     return true;
   }
 
+  get isEmpty(): boolean {
+    return this.next >= this.end && this.heap.size === 0;
+  }
+
   add(slot: number): void {
     this.heap.push(slot);
   }
@@ -89,7 +93,7 @@ export class CurrentBucket {
     const { records, sorted } = this;
     let combined = 0;
     for (let i = this.next, end = Math.min(this.end, i + PREFETCH); i < end; i++)
-      combined |= records.to(sorted[i]);
+      combined |= records.touch(sorted[i]);
     prefetchSink[0] = combined;
   }
 }

@@ -11,38 +11,42 @@ import type { WorldContext } from './worldContext.ts';
  */
 export function deliverMessage(world: WorldContext, message: Message): void {
   const { wire } = world;
-  const { meta, to, from, value, payload } = message;
-  const kind = kindOf(meta);
+  const { meta, to, from } = message;
   const layer = world.layers[layerOf(meta)];
+  const isObserved = world.layersByHook.messageObservers.length > 0;
   world.now = message.time;
   world.handled += 1;
-  let arrives: Fate = (meta & 7) === MESSAGE && wire.arrives(from, to);
-  if (arrives && (world.layersByHook.messageObservers.length > 0 || world.noise.isActive))
-    arrives = fateOf(world, message, layer);
-  if (world.onArrival !== null) {
-    if (isSampled(message.serial, world.arrivalSampling)) world.onArrival(message, !arrives);
-    if (wire.departures?.size) wire.departures.delete(message.serial);
-  }
-  world.count(meta, to, from, value);
+  let fate: Fate = (meta & 7) === MESSAGE && wire.arrives(from, to);
+  if (fate && (isObserved || world.noise.isActive)) fate = fateOf(world, message, layer);
+  if (world.onArrival !== null) reportArrival(world, message, fate === false);
+  world.count(message);
   world.sentAt = message.sentAt;
-  if (!arrives) {
+  if (fate === false) {
     wire.dropped += 1;
     return;
   }
   wire.delivered += 1;
-  const { module, state, host, values } = layer;
-  if (world.layersByHook.messageObservers.length > 0) host.hears(to, from);
+  const { module, hooks, state, host, values } = layer;
+  if (isObserved) host.hears(to, from);
   const rest =
-    arrives === true
-      ? module.receive?.(state, host, values, to, from, kind, value, payload)
-      : module.garbled?.(state, host, values, to, from, kind, payload, arrives);
+    fate === true
+      ? hooks.receive?.(state, host, values, to, from, kindOf(meta), message.value, message.payload)
+      : module.garbled?.(state, host, values, to, from, kindOf(meta), message.payload, fate);
   finishHook(world, layer, rest);
+}
+
+function reportArrival(world: WorldContext, message: Message, isLost: boolean): void {
+  const { departures } = world.wire;
+  if (isSampled(message.serial, world.arrivalSampling)) world.onArrival?.(message, isLost);
+  if (departures?.size) departures.delete(message.serial);
 }
 
 /** Finishes a hook that may be resumable, then checks the layer's invariants. */
 export function finishHook(world: WorldContext, layer: Layer, rest: void | Resumable): void {
-  if (isPausing(rest)) world.onPause(world.options.checks ? followedBy(rest, layer.check.bind(layer)) : rest);
-  else if (world.options.checks) layer.check();
+  const needsCheck = layer.hooks.check !== undefined && world.options.checks;
+  if (rest !== undefined && isPausing(rest))
+    world.onPause(needsCheck ? followedBy(rest, layer.check.bind(layer)) : rest);
+  else if (needsCheck) layer.check();
 }
 
 /** Delivers an envelope that a mitigation has carried. */

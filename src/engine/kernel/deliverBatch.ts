@@ -1,7 +1,9 @@
 import { atOnce } from '../contract/pausing.ts';
 import { type Batch, markLost } from './batches.ts';
+import { deliverMessage } from './deliver.ts';
 import { kindOf, layerOf, LOST } from './events.ts';
 import { isSampled, Message } from './message.ts';
+import type { StopCheck } from './stopCheck.ts';
 import type { WorldContext } from './worldContext.ts';
 
 /** Keeps a time slice short. */
@@ -10,28 +12,48 @@ const MAX_CHUNK = 4096;
 /** Scratch space. Nothing is kept between calls. */
 const message = new Message();
 
-/** Whether the batch in a slot can go to `receiveMany`. `isExact`: the run may have to stop after any message. */
-export function canDeliverBatch(world: WorldContext, slot: number, isExact: boolean): boolean {
-  const { queue } = world;
-  if (isExact && (!queue.batchAt(slot).isIdeal || world.links.touched || world.onArrival !== null))
-    return false;
-  const { module } = world.layers[layerOf(queue.meta(slot))];
-  return (
-    module.receiveMany !== undefined &&
-    !module.check &&
-    !world.noise.isActive &&
-    world.layersByHook.messageObservers.length === 0
-  );
+/** Delivers between one and `limit` messages of the batch at the head of the queue. */
+export function deliverFromBatch(world: WorldContext, slot: number, limit: number, check: StopCheck): void {
+  const count = bulkCount(world, slot, limit, check);
+  if (count > 0) return deliverInBulk(world, slot, count);
+  world.queue.takeBatched(slot, message);
+  deliverMessage(world, message);
 }
 
-/** Delivers up to `limit` messages of the batch at the head of the queue, with the same result as one by one. */
-export function deliverBatch(world: WorldContext, slot: number, limit: number): void {
+/** How many of the batch's next messages can go to `receiveMany` together. */
+function bulkCount(world: WorldContext, slot: number, limit: number, check: StopCheck): number {
+  const { queue, layersByHook } = world;
+  const meta = queue.meta(slot);
+  const { module, hooks } = world.layers[layerOf(meta)];
+  if (!hooks.receiveMany || hooks.check || world.noise.isActive || layersByHook.messageObservers.length > 0)
+    return 0;
+  const batch = queue.batchAt(slot);
+  const count = Math.min(limit, MAX_CHUNK, batch.count - batch.head);
+  if (check === 'chunk' || (batch.isIdeal && !world.links.touched && world.onArrival === null)) return count;
+  // Replies count as work, so a chunk that caused any would overrun `limit`.
+  const sendsNothing = layersByHook.canLearnInBulk && module.unansweredKinds?.includes(kindOf(meta));
+  return check === 'verdict' && sendsNothing ? countBeforeVerdict(world, batch, count) : 0;
+}
+
+/** How many of the next `count` messages come before the first that could change the verdict. */
+function countBeforeVerdict(world: WorldContext, { to, head }: Batch, count: number): number {
+  let safe = count;
+  for (const { module, state, host, values } of world.layersByHook.verdict) {
+    const agent = module.awaitedAgent?.(state, host, values) ?? null;
+    if (agent === null) return 0;
+    const index = to.subarray(head, head + safe).indexOf(agent);
+    if (index >= 0) safe = index;
+  }
+  return safe;
+}
+
+/** Delivers `count` messages of the batch, with the same result as one by one. */
+function deliverInBulk(world: WorldContext, slot: number, count: number): void {
   const { queue, wire } = world;
   const number = queue.to(slot);
   const meta = queue.meta(slot);
   const batch = queue.batchAt(slot);
   const start = batch.head;
-  const count = Math.min(limit, MAX_CHUNK, batch.count - start);
   const end = start + count;
   world.now = queue.time(slot);
   world.sentAt = queue.sentAt(slot);
@@ -42,8 +64,8 @@ export function deliverBatch(world: WorldContext, slot: number, limit: number): 
 
   if (world.links.touched)
     for (let i = start; i < end; i++) if (world.links.blocked(batch.from[i], batch.to[i])) markLost(batch, i);
-  if (world.outages.down > 0) markCrashed(batch, world.alive, start, end);
-  const arrived = batch.hasLosses ? removeLost(batch, start, end) : count;
+  const alive = world.outages.down > 0 ? world.alive : null;
+  const arrived = batch.hasLosses || alive !== null ? removeDropped(batch, alive, start, end) : count;
   wire.delivered += arrived;
   wire.dropped += count - arrived;
 
@@ -82,21 +104,21 @@ function report(world: WorldContext, slot: number, start: number, end: number): 
   }
 }
 
-function markCrashed(batch: Batch, alive: Uint8Array, start: number, end: number): void {
-  const { to } = batch;
-  for (let i = start; i < end; i++) if (alive[to[i]] === 0) markLost(batch, i);
-}
-
-/** Moves the messages that arrive to the front of the range and returns their number. */
-function removeLost({ to, from, values, lost }: Batch, start: number, end: number): number {
-  if (values !== null)
-    for (let i = start, kept = start; i < end; i++) if (!lost[i]) values[kept++] = values[i];
-  let kept = start;
-  // No branch, because the processor cannot predict random losses.
-  for (let i = start; i < end; i++) {
-    to[kept] = to[i];
+/** Moves the messages that arrive to the front of the range and returns their number. Null means all are alive. */
+function removeDropped(
+  { to, from, values, lost }: Batch,
+  alive: Uint8Array | null,
+  start: number,
+  end: number,
+): number {
+  let kept = start | 0;
+  // No branch depends on a message, because the processor cannot predict random losses.
+  for (let i = kept; i < end; i++) {
+    const receiver = to[i];
+    to[kept] = receiver;
     from[kept] = from[i];
-    kept = (kept + (lost[i] ^ 1)) | 0;
+    if (values !== null) values[kept] = values[i];
+    kept = (kept + (~lost[i] & (alive === null ? 1 : alive[receiver]))) | 0;
   }
   return kept - start;
 }

@@ -91,6 +91,10 @@ export class EventContents {
     this.payloads[content] = payload;
   }
 
+  protected retainContent(content: number, references: number): void {
+    this.contentInts[(content << INT_SHIFT) | USES] += references;
+  }
+
   /** Removes a reference. */
   protected releaseContent(content: number): void {
     if (--this.contentInts[(content << INT_SHIFT) | USES] === 0) this.recycleContent(content);

@@ -63,6 +63,10 @@ export class EventLog implements WorkLog, KernelLog {
     this.owner = owner;
   }
 
+  get keepsAgentHistory(): boolean {
+    return this.owner.keepsAgentHistory;
+  }
+
   private get now(): number {
     return this.owner.world.now;
   }
@@ -110,7 +114,7 @@ export class EventLog implements WorkLog, KernelLog {
   }
 
   heard(agent: number, item: number, from: number): void {
-    if (this.owner.keepsAgentHistory) this.tables.heard.add(agent, item, from, this.now);
+    if (this.keepsAgentHistory) this.tables.heard.add(agent, item, from, this.now);
   }
 
   committed(agent: number, place: number, command: unknown): void {

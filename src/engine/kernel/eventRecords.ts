@@ -9,6 +9,7 @@ import {
   VALUE,
   INT_SHIFT,
 } from './eventContents.ts';
+import * as staged from './staged.ts';
 import { PAYLOAD } from './events.ts';
 import type { Message } from './message.ts';
 import { isNearlyFull, growArray } from './growArray.ts';
@@ -69,6 +70,11 @@ export class EventRecords extends EventContents {
     return this.ints[(slot << INT_SHIFT) | CONTENT] === 0;
   }
 
+  /** Reads both ends of a record, which can lie in two cache lines. The result has no meaning. */
+  touch(slot: number): number {
+    return this.ints[slot << INT_SHIFT] | this.ints[(slot << INT_SHIFT) | CONTENT];
+  }
+
   /** Whether one event acts before another. */
   before(a: number, b: number): boolean {
     const ta = this.time(a);
@@ -81,32 +87,70 @@ export class EventRecords extends EventContents {
     return this.ints[(slot << INT_SHIFT) | ORDER];
   }
 
-  /** Reads all fields at once. `serial` gets the whole order. */
-  protected readRecord(slot: number, into: Message): void {
+  /** Reads all fields at once. Here and below, loads come before stores, for which many processors make them wait. */
+  read(slot: number, into: Message): Message {
     const { floats, ints, contentInts } = this;
-    const content = ints[(slot << INT_SHIFT) | CONTENT];
-    const meta = contentInts[(content << INT_SHIFT) | META];
+    const at = slot << INT_SHIFT;
+    const time = floats[(at >> 1) | TIME];
+    const sentAt = floats[(at >> 1) | SENT_AT];
+    const from = ints[at | FROM];
+    const to = ints[at | TO];
+    const content = ints[at | CONTENT] << INT_SHIFT;
+    const meta = contentInts[content | META];
+    const bytes = contentInts[content | BYTES];
+    const value = this.contentFloats[(content >> 1) | VALUE];
+    into.order = contentInts[content | HIGH] * TWO_32 + (ints[at | ORDER] >>> 0);
+    into.time = time;
+    into.sentAt = sentAt;
+    into.value = value;
     into.meta = meta;
-    into.from = ints[(slot << INT_SHIFT) | FROM];
-    into.to = ints[(slot << INT_SHIFT) | TO];
-    into.value = this.contentFloats[(content << FLOAT_SHIFT) | VALUE];
-    into.payload = meta & PAYLOAD ? this.payloads[content] : undefined;
-    into.bytes = contentInts[(content << INT_SHIFT) | BYTES];
-    into.sentAt = floats[(slot << FLOAT_SHIFT) | SENT_AT];
-    into.time = floats[(slot << FLOAT_SHIFT) | TIME];
-    into.serial =
-      contentInts[(content << INT_SHIFT) | HIGH] * TWO_32 + (ints[(slot << INT_SHIFT) | ORDER] >>> 0);
+    into.from = from;
+    into.to = to;
+    into.bytes = bytes;
+    into.payload = meta & PAYLOAD ? this.payloads[content >> INT_SHIFT] : undefined;
+    return into;
   }
 
   /** Writes an event into a free slot. */
-  protected write(slot: number, event: Message, lowOrder: number, content: number): void {
+  protected write(
+    slot: number,
+    { time, sentAt, to, from }: Message,
+    lowOrder: number,
+    content: number,
+  ): void {
+    this.writeFields(slot, time, sentAt, lowOrder, to, from, content);
+  }
+
+  protected writeStaged(count: number, sentAt: number): void {
+    for (let i = 0; i < count; i++)
+      this.writeFields(
+        staged.slots[i],
+        staged.times[i],
+        sentAt,
+        staged.lowOrders[i],
+        staged.receivers[i],
+        staged.senders[i],
+        staged.contents[i],
+      );
+  }
+
+  private writeFields(
+    slot: number,
+    time: number,
+    sentAt: number,
+    lowOrder: number,
+    to: number,
+    from: number,
+    content: number,
+  ): void {
     const { floats, ints } = this;
-    floats[(slot << FLOAT_SHIFT) | TIME] = event.time;
-    floats[(slot << FLOAT_SHIFT) | SENT_AT] = event.sentAt;
-    ints[(slot << INT_SHIFT) | ORDER] = lowOrder;
-    ints[(slot << INT_SHIFT) | TO] = event.to;
-    ints[(slot << INT_SHIFT) | FROM] = event.from;
-    ints[(slot << INT_SHIFT) | CONTENT] = content;
+    const at = slot << INT_SHIFT;
+    floats[(at >> 1) | TIME] = time;
+    floats[(at >> 1) | SENT_AT] = sentAt;
+    ints[at | ORDER] = lowOrder;
+    ints[at | TO] = to;
+    ints[at | FROM] = from;
+    ints[at | CONTENT] = content;
   }
 
   protected setMeta(slot: number, meta: number): void {
@@ -124,8 +168,9 @@ export class EventRecords extends EventContents {
 
   /** Empties a slot. */
   protected clear(slot: number): void {
-    this.releaseContent(this.content(slot));
+    const content = this.content(slot);
     this.ints[(slot << INT_SHIFT) | CONTENT] = 0;
+    this.releaseContent(content);
   }
 
   /** Moves an event to a free slot. */

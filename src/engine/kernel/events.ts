@@ -9,6 +9,9 @@ export const SAMPLE = 5;
 export const BATCH = 6;
 export const FREE = 7;
 
+/** Sequence numbers stay below this, so that priority and sequence number fit one exact float64. */
+export const PRIORITY_UNIT = 281_474_976_710_656; // 2⁴⁸
+
 /** The bit of `meta` that marks an event with a payload. */
 export const PAYLOAD = 1 << 30;
 

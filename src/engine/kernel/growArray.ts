@@ -18,4 +18,4 @@ export function* growArray(list: Float64Array, length: number): Resumable<Float6
 
 /** Whether an array that is too large to copy in one step is nearly full. */
 export const isNearlyFull = (list: Float64Array, used: number): boolean =>
-  used > COPIED && used > 0.8 * list.length;
+  used > COPIED && used > 0.9 * list.length;

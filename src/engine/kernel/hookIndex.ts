@@ -5,6 +5,7 @@ export const indexLayersByHook = (layers: readonly Layer[]) => ({
   /** Layers that observe every message. */
   messageObservers: layers.filter(({ module, values }) => module.heedsMessages?.(values)),
   learned: layers.filter(({ module }) => module.learned),
+  canLearnInBulk: layers.every(({ module }) => !module.learned || module.learnedMany),
   execute: layers.filter(({ module }) => module.execute),
   lasts: layers.filter(({ module }) => module.lasts),
   patience: layers.filter(({ module }) => module.patience),

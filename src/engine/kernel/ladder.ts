@@ -1,5 +1,6 @@
 import { atOnce, type Resumable } from '../contract/pausing.ts';
 import { keyOf, keys, slots } from './radixSort.ts';
+import * as staged from './staged.ts';
 import { COMMAND } from './events.ts';
 import { PagedLists } from './pagedLists.ts';
 import type { Message } from './message.ts';
@@ -55,15 +56,29 @@ export class Ladder extends PagedLists {
 
   /** Adds an event. The returned slot is valid until the next event is added. */
   protected put(event: Message, lowOrder: number, content: number): number {
-    // A large queue is rebuilt in `nextBucket`, which can yield.
-    if (this.waiting >= this.maxWaiting && this.waiting < LARGE_QUEUE) atOnce(this.rebuild());
-    this.waiting += 1;
+    this.makeRoom(1);
     const position = (event.time - this.start) * this.inverseWidth;
     const list = this.listAt(position);
     const slot = this.allocateSlot(list);
     this.write(slot, event, lowOrder, content);
     if (list === CURRENT) this.addToCurrent(slot);
     return slot;
+  }
+
+  /** `put` for the first `count` staged messages, whose contents are reserved. It fills in their slots. */
+  putStaged(count: number, sentAt: number): void {
+    this.makeRoom(count);
+    const { start, inverseWidth } = this;
+    for (let i = 0; i < count; i++) staged.lists[i] = this.listAt((staged.times[i] - start) * inverseWidth);
+    for (let i = 0; i < count; i++) staged.slots[i] = this.allocateSlot(staged.lists[i]);
+    this.writeStaged(count, sentAt);
+    for (let i = 0; i < count; i++) if (staged.lists[i] === CURRENT) this.addToCurrent(staged.slots[i]);
+  }
+
+  private makeRoom(count: number): void {
+    // A large queue is rebuilt in `nextBucket`, which can yield.
+    if (this.waiting >= this.maxWaiting && this.waiting < LARGE_QUEUE) atOnce(this.rebuild());
+    this.waiting += count;
   }
 
   /** Adds an event to the current bucket's heap. If that happens too often, narrower buckets are scheduled. */
@@ -84,7 +99,7 @@ export class Ladder extends PagedLists {
 
   /** True if finding the first event may be slow. A time-sliced caller should run `nextBucket` first. */
   get needsNextBucket(): boolean {
-    return this.waiting >= LARGE_QUEUE && this.current.first() < 0;
+    return this.waiting >= LARGE_QUEUE && this.current.isEmpty;
   }
 
   /** Removes the event that `first` returned. */

@@ -5,7 +5,8 @@ import { followedBy, isPausing, type Resumable } from '../contract/pausing.ts';
 import type { Chance } from '../mathematics/chance.ts';
 import { assignChanged } from './assignChanged.ts';
 import { RandomStreams } from './randomStreams.ts';
-import { clone } from './clone.ts';
+import { clone, copyValues } from './clone.ts';
+import { type EventHooks, eventHooksOf } from './eventHooks.ts';
 import { ROUND, TIMER } from './events.ts';
 import type { CoreState } from './coreState.ts';
 import type { AnyModule, LayerSpec } from './parts.ts';
@@ -20,6 +21,7 @@ export class Layer {
   /** The current parameter values, which commands can change. */
   readonly values: Record<string, Value>;
   readonly host: Host;
+  readonly hooks: EventHooks;
   state: unknown = null;
   private readonly timers: number;
   /**
@@ -40,7 +42,8 @@ export class Layer {
     this.index = index;
     this.path = path;
     this.module = part;
-    this.values = { ...choice };
+    this.hooks = eventHooksOf(part);
+    this.values = copyValues(choice);
     this.timers = part.timers?.length ?? 0;
     this.armed = new Float64Array(this.timers);
     this.bank = new RandomStreams(core.seed, path, core.n);
@@ -75,7 +78,7 @@ export class Layer {
   }
 
   check(): void {
-    this.module.check?.(this.state, this.host, this.values);
+    this.hooks.check?.(this.state, this.host, this.values);
   }
 
   set(key: string, value: Value): void {

@@ -10,7 +10,6 @@ import type { Host } from '../contract/host.ts';
 import type { Items } from '../contract/items.ts';
 import { eventsFor } from './countSent.ts';
 import { metaOf } from './events.ts';
-import { sendAround } from './sendAround.ts';
 import type { Layer } from './layer.ts';
 import type { Play } from '../contract/play.ts';
 import { answerHandlers, nextTaskHandler } from './interceptors.ts';
@@ -83,11 +82,9 @@ export class LayerHost implements Host {
     this.world.wire.send(this.layer.index, from, to, kind, value, payload, bytes, 1);
   }
   sendAround(from: number, but: number, kind: number, value: number, payload?: unknown, bytes = 0): void {
-    const { graph, world } = this;
-    if (this.isDirect && world.wire.hasOnlyRandomLatency) {
-      const meta = metaOf(this.layer.index, kind, payload);
-      return sendAround(world, world.wire.compose(meta, from, 0, value, payload, bytes), but);
-    }
+    const { graph, world, layer } = this;
+    const meta = metaOf(layer.index, kind, payload);
+    if (this.isDirect && world.wire.trySendAround(meta, from, but, value, payload, bytes)) return;
     for (let k = 0, count = degree(graph, from); k < count; k++) {
       const to = neighbour(graph, from, k);
       if (to !== but) this.send(from, to, kind, value, payload, bytes);

@@ -12,10 +12,10 @@ export function learned(world: WorldContext, agent: number, slot: number, from: 
   }
 }
 
-/** The bulk form of `learned`. Null if the run is recorded or a layer lacks `learnedMany`. */
+/** The bulk form of `learned`. Null if each agent's history is recorded or a layer lacks `learnedMany`. */
 export function learnedMany(world: WorldContext): Host['learnedMany'] {
   const layers = world.layersByHook.learned;
-  if (world.options.log !== null || !layers.every(({ module }) => module.learnedMany)) return null;
+  if (world.options.log?.keepsAgentHistory || !world.layersByHook.canLearnInBulk) return null;
   return (agents, count, slot) => {
     world.items.reached[slot] += count;
     for (const { module, state, host, values } of layers)

@@ -1,3 +1,5 @@
+import { PRIORITY_UNIT } from './events.ts';
+
 /**
  * One message on its way into or out of the queue. Instances are reused, so copy what you need. Passing an
  * object also avoids boxing the floating-point fields in calls that are not inlined.
@@ -13,8 +15,13 @@ export class Message {
   sentAt = NaN;
   /** Arrival time. */
   time = NaN;
-  /** The queue's sequence number when it was sent. */
-  serial = NaN;
+  /** Priority and sequence number, which order simultaneous events. */
+  order = NaN;
+
+  /** The queue's sequence number when it was sent. All messages have priority 1. */
+  get serial(): number {
+    return this.order - PRIORITY_UNIT;
+  }
 }
 
 /**

@@ -7,9 +7,9 @@ import {
   MAX_BATCH,
   type SavedBatches,
 } from './batches.ts';
-import { BATCH, LOST, MESSAGE, PAYLOAD } from './events.ts';
+import { BATCH, LOST, MESSAGE, PAYLOAD, PRIORITY_UNIT } from './events.ts';
 import { isSampled, Message } from './message.ts';
-import { EventQueue, PRIORITY_UNIT, type SavedQueue } from './queue.ts';
+import { EventQueue, type SavedQueue } from './queue.ts';
 
 /** A batch starts after this many similar messages in a row. Fewer are cheaper in slots of their own. */
 const MIN_RUN = 32;
@@ -68,14 +68,6 @@ export class MessageQueue extends EventQueue {
     return this.batches.all[this.to(slot)];
   }
 
-  /** Reads the message that has this slot to itself. */
-  read(slot: number, into: Message): Message {
-    this.readRecord(slot, into);
-    // All messages have priority 1.
-    into.serial -= PRIORITY_UNIT;
-    return into;
-  }
-
   readBatched(slot: number, index: number, into: Message): Message {
     const batch = this.batchAt(slot);
     into.meta = (this.meta(slot) & ~7) | batch.lost[index];
@@ -86,22 +78,15 @@ export class MessageQueue extends EventQueue {
     into.bytes = batch.sizes === null ? batch.bytes | 0 : batch.sizes[index];
     into.sentAt = this.sentAt(slot);
     into.time = this.time(slot);
-    into.serial = batch.serial + index;
+    into.order = PRIORITY_UNIT + batch.serial + index;
     return into;
   }
 
-  /** Removes the next message from the slot that `peek` returned. */
-  takeMessage(slot: number, into: Message): Message {
-    if ((this.meta(slot) & 7) === BATCH) {
-      const number = this.to(slot);
-      this.readBatched(slot, this.batchAt(slot).head, into);
-      if (this.consume(slot, 1)) this.batches.release(number);
-    } else {
-      this.read(slot, into);
-      this.take(slot);
-      this.release(slot);
-    }
-    return into;
+  /** Removes the next message from the batch that `peek` returned. */
+  takeBatched(slot: number, into: Message): void {
+    const number = this.to(slot);
+    this.readBatched(slot, this.batchAt(slot).head, into);
+    if (this.consume(slot, 1)) this.batches.release(number);
   }
 
   /** Removes messages from the batch that `peek` returned. If true, it is empty and the caller must release it. */
@@ -118,20 +103,27 @@ export class MessageQueue extends EventQueue {
   /** Visits the messages in flight, or one in `sampling` of them, in no particular order. */
   forEachMessage(visit: (message: Message, slot: number) => void, sampling = 1): void {
     const message = new Message();
+    const hasBatches = this.batches.size > 0;
     for (let slot = 0; slot < this.top; slot++) {
+      const isInSample = isSampled(this.lowOrder(slot), sampling);
+      if (!isInSample && !hasBatches) continue;
       const type = this.meta(slot) & 7;
       if (type === BATCH) {
         const { serial, head, count } = this.batchAt(slot);
         for (let i = head; i < count; i++)
           if (isSampled(serial + i, sampling)) visit(this.readBatched(slot, i, message), slot);
-      } else if ((type === MESSAGE || type === LOST) && isSampled(this.lowOrder(slot), sampling))
-        visit(this.read(slot, message), slot);
+      } else if ((type === MESSAGE || type === LOST) && isInSample) visit(this.read(slot, message), slot);
     }
   }
 
   markLost(slot: number, serial: number): void {
     if ((this.meta(slot) & 7) === BATCH) markLost(this.batchAt(slot), serial - this.batchAt(slot).serial);
-    else this.setMeta(slot, this.meta(slot) | LOST);
+    else this.markSlotLost(slot);
+  }
+
+  /** For a message that has this slot to itself. */
+  markSlotLost(slot: number): void {
+    this.setMeta(slot, this.meta(slot) | LOST);
   }
 
   override save(): SavedMessageQueue {

@@ -13,6 +13,18 @@ export function verdictOf(world: World): Verdict {
   return { state: 'running', text: '', time: world.now };
 }
 
+/** Whether the verdict is other than "running". It is cheap enough to call after every event. */
+export function hasVerdict(world: World): boolean {
+  if (world.verdict) return true;
+  const layers = world.layersByHook.verdict;
+  for (let i = 0; i < layers.length; i++) {
+    const { hooks, state, host, values } = layers[i];
+    const verdict = hooks.verdict?.(state, host, values);
+    if (verdict) return verdict.state !== 'running';
+  }
+  return false;
+}
+
 /** A metric bound to a simulation. */
 export interface MetricReader {
   /** With the full id. */

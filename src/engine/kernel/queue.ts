@@ -1,11 +1,10 @@
+import { PRIORITY_UNIT } from './events.ts';
 import { Ladder, LANE } from './ladder.ts';
 import { Message } from './message.ts';
 import { highOf, type SavedRecords } from './eventRecords.ts';
 
 /** By event type. Simultaneous events run in this order: messages, timers, rounds, samples, commands. */
 const PRIORITY = [1, 1, 2, 3, 5, 4, 1];
-/** Sequence numbers stay below this, so that priority and sequence number fit one exact float64. */
-export const PRIORITY_UNIT = 281_474_976_710_656; // 2⁴⁸
 
 /**
  * Pending events in one total order: by time, then priority, then sequence number.
@@ -63,6 +62,19 @@ export class EventQueue extends Ladder {
     return slot;
   }
 
+  /** Whether the next `count` sequence numbers agree above bit 32, so that their events can share a content. */
+  canReserve(count: number): boolean {
+    return highOf(this.sequence) === highOf(this.sequence + count);
+  }
+
+  /** Takes sequence numbers for equal messages whose arrival times are not known yet, and returns their content. */
+  reserveMessages(count: number, meta: number, value: number, bytes: number, payload: unknown): number {
+    const content = this.intern(highOf(PRIORITY_UNIT + this.sequence), meta, value, bytes, payload);
+    if (count > 1) this.retainContent(content, count - 1);
+    this.sequence += count;
+    return content;
+  }
+
   /** The slot of the next event, or -1. */
   peek(): number {
     const lane = this.laneHead;
@@ -89,7 +101,7 @@ export class EventQueue extends Ladder {
   }
 }
 
-function throwInvalidTime(time: number): never {
+export function throwInvalidTime(time: number): never {
   throw new RangeError(`queue: an event at time ${time}; expected a finite time`);
 }
 

@@ -5,6 +5,7 @@ import type { Choice } from '../contract/scenario.ts';
 import type { Chance } from '../mathematics/chance.ts';
 import { DELAYING, EQUIVOCATING, LYING, SILENT } from '../contract/host.ts';
 import { assignChanged } from './assignChanged.ts';
+import { copyValues } from './clone.ts';
 import { RandomStreams } from './randomStreams.ts';
 import { LOST, metaOf } from './events.ts';
 import { Message } from './message.ts';
@@ -12,7 +13,7 @@ import { nextUniform } from '../mathematics/sfc32.ts';
 import { Outbox } from './outbox.ts';
 import { atOnce, type Resumable } from '../contract/pausing.ts';
 import { countSent } from './countSent.ts';
-import { drawHopLatency } from './latency.ts';
+import { SendBuffer } from './sendBuffer.ts';
 import { dispatch, lossTime } from './dispatch.ts';
 import type { CoreState } from './coreState.ts';
 
@@ -32,12 +33,14 @@ export class Transport {
   /** Messages that each agent has sent. */
   readonly sentBy: Uint32Array;
   readonly outbox: Outbox;
+  readonly buffer: SendBuffer;
   /** Departure times of messages that waited for bandwidth, by serial number. Null unless the run is recorded. */
   departures: Map<number, number> | null = null;
   /** True while only latency and loss apply to messages, which allows the fast path. */
   private isSimple = false;
   constantLatency = NaN;
-  private loss = NaN;
+  loss = NaN;
+  private readonly isConstant: boolean;
   private readonly outgoing = new Message();
   /** Scratch space for `sendMany`. */
   private losses = new Uint8Array(0);
@@ -50,9 +53,11 @@ export class Transport {
     this.sentBy = new Uint32Array(core.n);
     this.outbox = new Outbox(core.queue);
     this.bank = new RandomStreams(core.seed, 'network', core.n);
+    this.buffer = new SendBuffer(core, this);
     this.network = network;
+    this.isConstant = Boolean(network.constant);
     if (isRecorded) this.departures = new Map();
-    this.values = { ...choice } as unknown as Record<string, Value> & Common;
+    this.values = copyValues(choice) as Record<string, Value> & Common;
     this.refresh();
   }
 
@@ -95,11 +100,6 @@ export class Transport {
       (values.between === 1 || !this.core.graph.groups);
   }
 
-  /** True if latency is random and nothing but loss can happen to a message. */
-  get hasOnlyRandomLatency(): boolean {
-    return this.isSimple && !this.network.constant && !this.core.links.touched;
-  }
-
   get chance(): Chance {
     return this.bank.chance;
   }
@@ -115,29 +115,44 @@ export class Transport {
     bytes: number,
     hops: number,
   ): void {
-    const { core, network, values } = this;
-    const { queue } = core;
+    const { core } = this;
     const meta = metaOf(layer, kind, payload);
     if (!this.isSimple || hops !== 1 || core.links.touched)
       return this.sendGeneral(meta, from, to, value, payload, bytes, hops, 1);
     countSent(core, 1);
     this.sent += 1;
-    this.sentBy[from] += 1;
     this.bytes += bytes;
-    const { now } = core;
-    const message = this.compose(meta, from, to, value, payload, bytes);
-    const lost = this.loss > 0 && this.chance.at(from).uniform() < this.loss;
-    message.time =
-      now +
-      (network.constant
-        ? this.constantLatency
-        : drawHopLatency(core, network, values, this.chance.at(from), from, to));
-    if (lost) {
+    if (this.isConstant) this.sendConstant(this.compose(meta, from, to, value, payload, bytes));
+    else this.buffer.add(meta, from, to, value, payload, bytes);
+  }
+
+  private sendConstant(message: Message): void {
+    const { queue, now } = this.core;
+    this.sentBy[message.from] += 1;
+    message.time = now + this.constantLatency;
+    if (this.loss > 0 && this.chance.at(message.from).uniform() < this.loss) {
       message.meta |= LOST;
       message.time = lossTime(now, message.time);
     }
-    if (network.constant) queue.pushConstant(message, this.loss === 0);
-    else queue.pushMessage(message, false);
+    queue.pushConstant(message, this.loss === 0);
+  }
+
+  /** Sends to all neighbours except one, if that is faster than one `send` each. Returns whether it did. */
+  trySendAround(
+    meta: number,
+    from: number,
+    except: number,
+    value: number,
+    payload: unknown,
+    bytes: number,
+  ): boolean {
+    const { core, buffer } = this;
+    if (!this.isSimple || this.isConstant || core.links.touched || !buffer.fitsNeighbours(from)) return false;
+    const count = buffer.addAround(meta, from, except, value, payload, bytes);
+    countSent(core, count);
+    this.sent += count;
+    for (let i = 0; i < count; i++) this.bytes += bytes;
+    return true;
   }
 
   /** Fills the reused outgoing message, except for its arrival time. */
@@ -165,6 +180,8 @@ export class Transport {
     count: number,
   ): void {
     const { core, values, outbox } = this;
+    // Earlier messages draw from their senders' streams first.
+    this.buffer.flush();
     countSent(core, count * Math.max(1, hops));
     this.sent += count;
     this.sentBy[from] += count;
@@ -189,6 +206,7 @@ export class Transport {
 
   /** Queues the deferred messages. It must finish before parameter values or Byzantine behaviours change. */
   *flush(): Resumable {
+    this.buffer.flush();
     if (this.outbox.held.length === 0) return;
     yield* this.outbox.drain((pending) => dispatch(this.core, this, pending));
     this.refresh();

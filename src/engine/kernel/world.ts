@@ -22,8 +22,9 @@ import type { Parts } from './parts.ts';
 import { sampleSeconds } from './pace.ts';
 import { MessageQueue } from './messageQueue.ts';
 import type { WorldContext, WorldOptions } from './worldContext.ts';
-import { canDeliverBatch, deliverBatch } from './deliverBatch.ts';
+import { deliverFromBatch } from './deliverBatch.ts';
 import { Message } from './message.ts';
+import type { StopCheck } from './stopCheck.ts';
 import { Transport } from './transport.ts';
 
 /** A running simulation, fully determined by scenario, seed and commands. Time passes only within `advance`. */
@@ -70,7 +71,7 @@ export class World implements WorldContext {
   onPause: (rest: Resumable) => void = atOnce;
   readonly options: Required<WorldOptions>;
   readonly startup: Startup;
-  private readonly arriving = new Message();
+  private readonly event = new Message();
 
   constructor(parts: Parts, commands: readonly Command[] = [], options: WorldOptions = {}) {
     const {
@@ -155,29 +156,55 @@ export class World implements WorldContext {
 
   /**
    * Handles events up to and including `until`, or until `stop` returns true. Returns false if `maxWork` units
-   * of work ran out or an invariant was violated. Without `isExact`, `stop` may be tested only once per chunk
-   * of simultaneous messages.
+   * of work ran out or an invariant was violated.
    */
-  advance(until: number, maxWork = Infinity, stop?: () => boolean, isExact = stop !== undefined): boolean {
-    const { queue } = this;
+  advance(
+    until: number,
+    maxWork = Infinity,
+    stop?: () => boolean,
+    check: StopCheck = stop ? 'message' : 'chunk',
+  ): boolean {
     const last = this.handled + maxWork;
     this.eventWorkLimit = last + this.options.maxWorkPerEvent;
     if (!this.startup.advance(maxWork)) return false;
+    this.wire.buffer.isHolding = true;
+    try {
+      return this.handleEvents(until, last, stop, check);
+    } finally {
+      this.wire.buffer.isHolding = false;
+      this.wire.buffer.flush();
+    }
+  }
+
+  private handleEvents(
+    until: number,
+    last: number,
+    stop: (() => boolean) | undefined,
+    check: StopCheck,
+  ): boolean {
+    const { queue, event } = this;
+    const { buffer } = this.wire;
     while (this.verdict === null) {
       const slot = queue.peek();
-      if (slot < 0 || queue.time(slot) > until) {
+      if (slot < 0 || queue.read(slot, event).time > until) {
         if (until > this.now && until < Infinity) this.now = until;
         return true;
       }
       if (this.handled >= last) return false;
-      const meta = queue.meta(slot);
-      const type = meta & 7;
-      if (type === BATCH && canDeliverBatch(this, slot, isExact))
-        deliverBatch(this, slot, last - this.handled);
-      else if (type === MESSAGE || type === LOST || type === BATCH)
-        deliverMessage(this, queue.takeMessage(slot, this.arriving));
-      else this.handle(slot, meta);
-      if (stop?.()) return true;
+      const type = event.meta & 7;
+      if (type === BATCH) deliverFromBatch(this, slot, last - this.handled, check);
+      else {
+        queue.take(slot);
+        queue.release(slot);
+        if (type === MESSAGE || type === LOST) deliverMessage(this, event);
+        else if (type === TIMER) this.handleTimer(event);
+        else this.handleScheduled(event);
+      }
+      if (buffer.count > 0) buffer.flush();
+      if (stop === undefined) continue;
+      if (stop()) return true;
+      // A stop condition can act on the simulation too.
+      if (buffer.count > 0) buffer.flush();
     }
     return false;
   }
@@ -188,45 +215,42 @@ export class World implements WorldContext {
     return slot < 0 ? Infinity : this.queue.time(slot);
   }
 
-  private handle(slot: number, meta: number): void {
+  private handleTimer(event: Message): void {
+    const { meta, to } = event;
+    const layer = this.layers[layerOf(meta)];
+    this.now = event.time;
+    this.handled += 1;
+    if (!layer.fires(kindOf(meta), to, event.order)) return;
+    this.count(event);
+    const { hooks, state, host, values } = layer;
+    finishHook(this, layer, hooks.wake?.(state, host, values, to, kindOf(meta), event.value));
+  }
+
+  /** Handles a round, a metric sample or a command. */
+  private handleScheduled(event: Message): void {
     const { queue } = this;
-    const type = meta & 7;
-    queue.take(slot);
-    this.now = queue.time(slot);
-    this.handled += type === ROUND || type === SAMPLE ? this.n : 1;
-    const to = queue.to(slot);
-    const from = queue.from(slot);
-    const value = queue.value(slot);
-    const order = queue.order(slot);
-    queue.release(slot);
+    const type = event.meta & 7;
+    this.now = event.time;
+    this.handled += type === COMMAND ? 1 : this.n;
     if (type === SAMPLE) {
       queue.push(SAMPLE, this.now + sampleSeconds(this.layers, this.wire.meanSeconds), 0, 0, 0, 0, false);
       if (this.onSample) this.onPause(this.onSample(this.now));
       return;
     }
-    if (type === COMMAND) {
-      this.count(meta, to, from, value);
-      const command = this.commands[this.acted];
-      if (command.do === 'drop') this.commands[this.acted] = portableDrop(queue, command) ?? command;
-      applyCommand(this, this.commands[this.acted++]);
+    this.count(event);
+    if (type === ROUND) {
+      const layer = this.layers[layerOf(event.meta)];
+      finishHook(this, layer, layer.round(event.value));
       return;
     }
-    const layer = this.layers[layerOf(meta)];
-    let rest: void | Resumable = undefined;
-    if (type === TIMER) {
-      if (!layer.fires(kindOf(meta), to, order)) return;
-      this.count(meta, to, from, value);
-      rest = layer.module.wake?.(layer.state, layer.host, layer.values, to, kindOf(meta), value);
-    } else if (type === ROUND) {
-      this.count(meta, to, from, value);
-      rest = layer.round(value);
-    }
-    finishHook(this, layer, rest);
+    const command = this.commands[this.acted];
+    if (command.do === 'drop') this.commands[this.acted] = portableDrop(queue, command) ?? command;
+    applyCommand(this, this.commands[this.acted++]);
   }
 
-  count(meta: number, to: number, from: number, value: number): void {
+  count(event: Message): void {
     this.events += 1;
-    if (this.options.digest) this.digest.event(this.now, meta, to, from, value);
+    if (this.options.digest) this.digest.event(this.now, event.meta, event.to, event.from, event.value);
   }
 
   crash(agent: number): void {

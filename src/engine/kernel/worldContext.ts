@@ -15,6 +15,8 @@ import type { Transport } from './transport.ts';
 
 /** Events that the kernel itself reports to a recorder. */
 export interface KernelLog {
+  /** If false, `heard` need not be called. */
+  readonly keepsAgentHistory: boolean;
   heard(agent: number, item: number, from: number): void;
   aliveChanged(agent: number, up: boolean): void;
   committed(agent: number, place: number, command: unknown): void;
@@ -60,5 +62,5 @@ export interface WorldContext extends CoreState {
   note(kind: string, text: string, agent?: number, tone?: Note['tone']): void;
   violate(invariant: string, text: string): void;
   /** Counts an event and adds it to the digest, if enabled. */
-  count(meta: number, to: number, from: number, value: number): void;
+  count(event: Message): void;
 }

@@ -68,22 +68,13 @@ export class Chance implements Source {
 
   /** Integer in [0, bound), each equally likely, for an integer bound from 1 to 2^53. */
   below(bound: number): number {
-    if (bound <= FAST_BOUND && bound >= 1) {
-      // D. Lemire, Fast random integer generation in an interval, 2019: draw again where 2^32 is not a
-      // multiple.
-      let product = this.uint32() * bound;
-      let rest = product >>> 0;
-      if (rest < bound) {
-        const uneven = TWO_32 % bound;
-        while (rest < uneven) {
-          product = this.uint32() * bound;
-          rest = product >>> 0;
-        }
-      }
-      // Below 2^21, and scaled by a power of two, so that cutting off is exact.
-      return (product * INVERSE_TWO_32) | 0;
-    }
-    return this.belowLarge(bound);
+    if (!(bound <= FAST_BOUND && bound >= 1)) return this.belowLarge(bound);
+    // D. Lemire, Fast random integer generation in an interval, 2019: draw again where 2^32 is not a multiple.
+    const product = this.uint32() * bound;
+    const rest = product >>> 0;
+    if (rest < bound && rest < TWO_32 % bound) return this.below(bound);
+    // Below 2^21, and scaled by a power of two, so that cutting off is exact.
+    return (product * INVERSE_TWO_32) | 0;
   }
 
   /** For each of `count` streams in turn the number of another: what it draws `below` the number of others, one more from its own on. */

@@ -1,4 +1,5 @@
 import { common, type Network, meanSeconds } from '../contract/network.ts';
+import { logEach, operands } from '../mathematics/logarithm.ts';
 
 const params = { meanSeconds, ...common };
 
@@ -11,6 +12,10 @@ export const exponential: Network<typeof params> = {
   source: 'The memoryless delay of asynchronous analyses; Boyd et al., IEEE Trans. IT 52(6), 2006.',
   params,
   draw: (values, chance) => chance.exponential(values.meanSeconds),
-  drawMany: (values, chance, count, into) => chance.exponentials(values.meanSeconds, count, into),
+  quantiles({ meanSeconds: mean }, numbers, count) {
+    for (let i = 0; i < count; i++) operands[i] = 1 - numbers[i];
+    logEach(count);
+    for (let i = 0; i < count; i++) numbers[i] = mean * (0 - operands[i]);
+  },
   mean: (values) => values.meanSeconds,
 };

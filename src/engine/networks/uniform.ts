@@ -1,4 +1,4 @@
-import { number } from '../contract/params.ts';
+import { number, type ValuesOf } from '../contract/params.ts';
 import { common, type Network, meanSeconds } from '../contract/network.ts';
 
 const params = {
@@ -16,6 +16,9 @@ const params = {
   ...common,
 };
 
+const quantile = (values: ValuesOf<typeof params>, probability: number): number =>
+  values.meanSeconds * (1 + values.spread * (2 * probability - 1));
+
 /** Uniform between mean × (1 - spread) and mean × (1 + spread). */
 export const uniform: Network<typeof params> = {
   id: 'uniform',
@@ -24,6 +27,9 @@ export const uniform: Network<typeof params> = {
   words: 'bounded delay, lag',
   source: 'Uniform distribution.',
   params,
-  draw: (values, chance) => values.meanSeconds * (1 + values.spread * (2 * chance.uniform() - 1)),
+  draw: (values, chance) => quantile(values, chance.uniform()),
+  quantiles(values, numbers, count) {
+    for (let i = 0; i < count; i++) numbers[i] = quantile(values, numbers[i]);
+  },
   mean: (values) => values.meanSeconds,
 };

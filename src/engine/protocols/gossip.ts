@@ -4,11 +4,20 @@ import { defineProtocol } from '../contract/protocol.ts';
 import { degree, neighbour } from '../contract/graph.ts';
 import { contactLoss, mode, periodSeconds, timing } from './epidemicTiming.ts';
 import { beginExchange, type Exchange, exchangeSteps, failedContacts, roundCount } from './exchange.ts';
-import { type Gossip, inform, nobodyOf, strikeIgnorant } from './informed.ts';
+import { type Gossip, inform, isInformed, nobodyOf, strikeIgnorant } from './informed.ts';
 import { learnMany } from './learnMany.ts';
 import { NEWS, pushAll } from './pushes.ts';
-import { type Bits, HEADER_BYTES, knowsAnything } from './knowledge.ts';
-import { bytesOf, isEmpty, learnSet, sendSet, type Words, wordsOf, wordsWithout } from './knowledgeSets.ts';
+import { type Bits, HEADER_BYTES } from './knowledge.ts';
+import {
+  bytesOf,
+  bytesOfWord,
+  isEmpty,
+  learnSet,
+  sendSet,
+  type Words,
+  wordsOf,
+  wordsWithout,
+} from './knowledgeSets.ts';
 import { describeUpdateSet } from './inspectUpdates.ts';
 
 const ASK = 1;
@@ -32,7 +41,9 @@ const params = {
 };
 type Values = ValuesOf<typeof params>;
 
-const exchange = exchangeSteps<Exchange, Values>(contact);
+const exchange = exchangeSteps<Gossip, Values>((state, host, values, agent) =>
+  contactPeers(state, host, values, agent, agent + 1),
+);
 
 /** Gossip that never tires: each agent contacts random neighbours; whoever knows an item keeps spreading it. */
 export const gossip = defineProtocol<typeof params, Gossip>({
@@ -60,6 +71,7 @@ export const gossip = defineProtocol<typeof params, Gossip>({
     failedContacts,
     roundCount,
   ],
+  unansweredKinds: [NEWS, REPLY],
   ...exchange,
   describeMessage: describeUpdateSet,
 
@@ -86,27 +98,18 @@ export const gossip = defineProtocol<typeof params, Gossip>({
     if (values.mode !== 'push') state.fresh.fill(0);
     if (values.mode === 'push' && state.known.words === 1 && values.contactLoss === 0)
       pushAll(state, host, values.fanout);
-    else
-      for (let agent = 0; agent < host.n; agent++) if (host.alive[agent]) contact(state, host, values, agent);
+    else contactPeers(state, host, values, 0, host.n);
   },
 
   receive(state, host, values, to, from, kind, value, payload) {
-    const { known, fresh } = state;
+    const { known } = state;
     if (kind !== ASK) {
-      const marks = marksOf(state, values);
-      if (learnSet(known, host, to, from, value, payload as Words, marks) === 0) host.redundant();
+      const isKnown = known.words === 1 && (value & ~known.bits[to]) === 0;
+      if (isKnown || learnSet(known, host, to, from, value, payload as Words, marksOf(state, values)) === 0)
+        host.redundant();
       else inform(state.informed, to);
     }
-    if (kind === ASK || kind === EXCHANGE) {
-      if (known.words === 1) {
-        // The same without a list: one word is what most worlds have.
-        const old = known.bits[to] & ~fresh[to];
-        if (old !== 0) host.send(to, from, REPLY, old, undefined, bytesOf(host, old, undefined));
-        return;
-      }
-      const old = wordsWithout(known, fresh, to);
-      if (!isEmpty(old)) sendSet(host, to, from, REPLY, old, bytesOf(host, old[0], old));
-    }
+    if ((kind === ASK || kind === EXCHANGE) && isInformed(state.informed, to)) reply(state, host, to, from);
   },
 
   receiveMany(state, host, values, to, from, value, kind, count) {
@@ -125,23 +128,44 @@ export const gossip = defineProtocol<typeof params, Gossip>({
 const marksOf = ({ fresh }: Exchange, values: Values): Bits | null =>
   values.timing === 'rounds' && values.mode !== 'push' ? fresh : null;
 
-function contact(state: Exchange, host: Host, values: Values, agent: number): void {
-  const { known } = state;
-  const count = degree(host.graph, agent);
-  if (count === 0) return;
-  const something = values.mode !== 'pull' && knowsAnything(known, agent);
-  if (values.mode === 'push' && !something) return;
-  const value = something && known.words === 1 ? known.bits[agent] : 0;
-  const words = something ? wordsOf(known, agent) : undefined;
-  const bytes = something ? bytesOf(host, value, words) : HEADER_BYTES;
-  for (let i = 0; i < values.fanout; i++) {
-    state.contacts += 1;
-    const partner = neighbour(host.graph, agent, host.chance.at(agent).below(count));
-    if (values.contactLoss > 0 && host.chance.at(agent).flip(values.contactLoss)) {
-      state.failed += 1;
-      continue;
+/** Answers with the updates that the agent had at the start of the round. */
+function reply({ known, fresh }: Exchange, host: Host, agent: number, peer: number): void {
+  if (known.words === 1) {
+    const word = known.bits[agent] & ~fresh[agent];
+    if (word !== 0) host.send(agent, peer, REPLY, word, undefined, bytesOfWord(host, word));
+    return;
+  }
+  const words = wordsWithout(known, fresh, agent);
+  if (!isEmpty(words)) sendSet(host, agent, peer, REPLY, words, bytesOf(host, words[0], words));
+}
+
+/** Each running agent from `first` to before `end` contacts `fanout` random neighbours. */
+function contactPeers(state: Gossip, host: Host, values: Values, first: number, end: number): void {
+  const { known, informed } = state;
+  const { graph, alive, chance } = host;
+  const { fanout, contactLoss: failureRate } = values;
+  const pushes = values.mode !== 'pull';
+  const pulls = values.mode !== 'push';
+  let value = 0;
+  let bytes = HEADER_BYTES;
+  for (let agent = first; agent < end; agent++) {
+    const count = degree(graph, agent);
+    const hasUpdates = pushes && isInformed(informed, agent);
+    if (count === 0 || alive[agent] === 0 || !(hasUpdates || pulls)) continue;
+    const kind = hasUpdates ? (pulls ? EXCHANGE : NEWS) : ASK;
+    let words: Words;
+    if (known.words > 1) {
+      words = hasUpdates ? wordsOf(known, agent) : undefined;
+      bytes = bytesOf(host, 0, words);
+    } else if (pushes && known.bits[agent] !== value) {
+      value = known.bits[agent];
+      bytes = bytesOfWord(host, value);
     }
-    if (!something) host.send(agent, partner, ASK, 0, undefined, bytes);
-    else host.send(agent, partner, values.mode === 'push' ? NEWS : EXCHANGE, value, words, bytes);
+    state.contacts += fanout;
+    for (let i = 0; i < fanout; i++) {
+      const peer = neighbour(graph, agent, chance.at(agent).below(count));
+      if (failureRate > 0 && chance.flip(failureRate)) state.failed += 1;
+      else host.send(agent, peer, kind, value, words, bytes);
+    }
   }
 }

@@ -15,6 +15,9 @@ export function inform(informed: Int32Array, agent: number): void {
   informed[agent >> 5] |= 1 << agent;
 }
 
+export const isInformed = (informed: Int32Array, agent: number): boolean =>
+  ((informed[agent >> 5] >> agent) & 1) === 1;
+
 /** After the agents of words `first` to before `end` may have forgotten something. */
 export function strikeIgnorant({ known, informed }: Gossip, first = 0, end = informed.length): void {
   for (let at = first; at < end; at++)

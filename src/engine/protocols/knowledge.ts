@@ -1,4 +1,3 @@
-import { perAgent } from '../contract/channel.ts';
 import type { Host } from '../contract/host.ts';
 
 /** Words of bits: half as long where that is enough, because they are looked up in no order, and what is small stands near the processor. */
@@ -76,5 +75,8 @@ export function newestSlot({ items }: Host): number {
 /** 1 for each agent that has heard of the newest item, as a channel shows it. */
 export function haveHeard(knowledge: Knowledge, host: Host): Float32Array {
   const slot = newestSlot(host);
-  return perAgent(host, (agent) => (slot >= 0 && knows(knowledge, agent, slot) ? 1 : 0));
+  const heard = new Float32Array(host.n);
+  if (slot >= 0)
+    for (let agent = 0; agent < heard.length; agent++) heard[agent] = +knows(knowledge, agent, slot);
+  return heard;
 }

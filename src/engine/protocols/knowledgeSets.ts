@@ -42,16 +42,19 @@ export function sendSet(
 
 /** Bytes of a message that carries the items of a set, header included. */
 export function bytesOf(host: Host, value: number, words: Words): number {
-  const sizes = host.items.bytes;
+  if (words === undefined) return bytesOfWord(host, value);
   let bytes = HEADER_BYTES;
-  const count = words === undefined ? 1 : words.length;
-  for (let w = 0; w < count; w++) {
-    let rest = wordOf(value, words, w) | 0;
-    while (rest !== 0) {
-      bytes += sizes[(w << 5) | lowestBit(rest)];
-      rest &= rest - 1;
-    }
-  }
+  for (let w = 0; w < words.length; w++) bytes = addSizes(bytes, host.items.bytes, words[w], w << 5);
+  return bytes;
+}
+
+/** `bytesOf` for a set of one word. */
+export const bytesOfWord = (host: Host, word: number): number =>
+  addSizes(HEADER_BYTES, host.items.bytes, word, 0);
+
+function addSizes(initial: number, sizes: Float64Array, word: number, firstSlot: number): number {
+  let bytes = initial;
+  for (let rest = word | 0; rest !== 0; rest &= rest - 1) bytes += sizes[firstSlot | lowestBit(rest)];
   return bytes;
 }
 

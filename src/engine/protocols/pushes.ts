@@ -1,8 +1,8 @@
-import { degree, neighbour } from '../contract/graph.ts';
+import { degree, type Graph, neighbour } from '../contract/graph.ts';
 import type { Host } from '../contract/host.ts';
 import { type Gossip, listInformed, onlySlot } from './informed.ts';
 import type { Bits } from './knowledge.ts';
-import { bytesOf } from './knowledgeSets.ts';
+import { bytesOfWord } from './knowledgeSets.ts';
 
 /**
  * Gossip of one word by the thousand: what a million agents do. Each step is a short loop of its own that calls nothing: engines compile
@@ -27,7 +27,8 @@ export function pushAll(state: Gossip, host: Host, fanout: number): void {
   const stride = Math.floor(AT_ONCE / 32 / fanout);
   for (let first = 0; first < informed.length; first += stride) {
     let count = listInformed(informed, first, Math.min(informed.length, first + stride), tellers);
-    if (host.down > 0 || !graph.complete || n === 1) count = thoseWhoCan(host, count);
+    if (host.down > 0) count = keepRunning(host.alive, count);
+    if (!graph.complete || n === 1) count = keepConnected(graph, count);
     if (count === 0) continue;
     if (fanout > 1) count = repeat(count, fanout);
     drawPartners(host, count);
@@ -36,14 +37,15 @@ export function pushAll(state: Gossip, host: Host, fanout: number): void {
   }
 }
 
-function thoseWhoCan({ graph, alive }: Host, count: number): number {
-  const allHaveNeighbours = graph.complete && graph.n > 1;
+function keepRunning(alive: Uint8Array, count: number): number {
   let kept = 0;
-  for (let i = 0; i < count; i++) {
-    const agent = tellers[i];
-    tellers[kept] = agent;
-    if (allHaveNeighbours || degree(graph, agent) > 0) kept += alive[agent];
-  }
+  for (let i = 0; i < count; i++) if (alive[tellers[i]] === 1) tellers[kept++] = tellers[i];
+  return kept;
+}
+
+function keepConnected(graph: Graph, count: number): number {
+  let kept = 0;
+  for (let i = 0; i < count; i++) if (degree(graph, tellers[i]) > 0) tellers[kept++] = tellers[i];
   return kept;
 }
 
@@ -65,7 +67,7 @@ function send(host: Host, bits: Bits, count: number): void {
   for (let first = 0; first < count; ) {
     const word = only >= 0 ? 1 << only : bits[tellers[first]];
     const end = only >= 0 ? count : endOfAlike(bits, word, first, count);
-    const bytes = bytesOf(host, word, undefined);
+    const bytes = bytesOfWord(host, word);
     if (end - first > FEW)
       host.sendMany(tellers.subarray(first), partners.subarray(first), end - first, NEWS, word, bytes);
     else for (let i = first; i < end; i++) host.send(tellers[i], partners[i], NEWS, word, undefined, bytes);

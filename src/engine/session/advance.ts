@@ -31,7 +31,7 @@ export function* advanceSlice(
     return wasLate;
   };
   const shouldStop = (): boolean => afterEvent?.() || wasLate || world.isIdle;
-  const work = advanceResumable(world, until, CHUNK, shouldStop, isLate, false);
+  const work = advanceResumable(world, until, CHUNK, shouldStop, isLate, 'chunk');
   while (!work.next().done) {
     isLate();
     yield;
@@ -40,11 +40,17 @@ export function* advanceSlice(
   yield* finishInstant(world, timer);
 }
 
+/** Starts the modules without handling any event. */
+export const startModules = (world: World, timer: Timer): Resumable => advanceWithinLimits(world, -1, timer);
+
 /** Handles every event that is due at the current time. */
-export function* finishInstant(world: World, timer: Timer): Resumable {
+export const finishInstant = (world: World, timer: Timer): Resumable =>
+  advanceWithinLimits(world, world.now, timer);
+
+function* advanceWithinLimits(world: World, until: number, timer: Timer): Resumable {
   const limit = world.handled + MAX_WORK_PER_INSTANT;
   for (;;) {
-    const isDone = yield* advanceResumable(world, world.now, CHUNK, () => false, timer.isLate, false);
+    const isDone = yield* advanceResumable(world, until, CHUNK, () => false, timer.isLate, 'chunk');
     if (world.wire.inFlight > MAX_MESSAGES_IN_FLIGHT)
       throw new RangeError(
         `agents: ${world.n} agents have more than ${MAX_MESSAGES_IN_FLIGHT / 1e6} million messages in flight; use fewer agents or a sparser topology`,

@@ -1,5 +1,5 @@
 import type { Resumable } from '../../engine/contract/pausing.ts';
-import { verdictOf } from '../../engine/kernel/outcome.ts';
+import { hasVerdict, verdictOf } from '../../engine/kernel/outcome.ts';
 import { assembleParts } from '../../engine/open.ts';
 import type { Scenario } from '../../engine/contract/scenario.ts';
 import { completing } from '../../engine/scenario/parse.ts';
@@ -40,21 +40,22 @@ export function* executeRun(
   yield* world.startup.initialization;
   const monitor = study.reach ? new ThresholdMonitor(world, study.reach) : null;
   const end = study.seconds ?? study.maxSeconds ?? MAX_SECONDS;
-  const isSettled = () => study.seconds === undefined && verdictOf(world).state !== 'running';
+  const stopsAtVerdict = study.seconds === undefined;
+  const isSettled = () => stopsAtVerdict && hasVerdict(world);
   const maxEvents = study.maxEvents ?? defaultEventLimit(world.n, study.seconds);
   const nextLimit = () => Math.min(world.handled + CHUNK, maxEvents);
   let isCutShort = false;
   for (let last = nextLimit(); ; ) {
     const until = Math.min(end, monitor?.next ?? end);
     // Only a verdict or the event limit can end a run between two simultaneous messages.
-    const isExact = study.seconds === undefined || world.handled > 0.9 * maxEvents - 2 * CHUNK;
+    const isExact = stopsAtVerdict || world.handled > 0.9 * maxEvents - 2 * CHUNK;
     const hasArrived = yield* advanceResumable(
       world,
       until,
       last - world.handled,
       isSettled,
       isLate,
-      isExact,
+      isExact ? 'verdict' : 'chunk',
     );
     yield;
     if (world.verdict !== null) break;

@@ -19,6 +19,20 @@ interface List {
  */
 export interface Hearings {
   heard: List | Table;
+  /** 1 for each agent that has received any update. That includes all agents below `informedBelow`. */
+  informed: Uint8Array;
+  informedBelow: number;
+}
+
+export const firstUninformed = ({ informed, informedBelow }: Hearings): number | null =>
+  informedBelow < informed.length ? informedBelow : null;
+
+function markInformed(hearings: Hearings, agent: number): void {
+  const { informed } = hearings;
+  informed[agent] = 1;
+  if (agent !== hearings.informedBelow) return;
+  const next = informed.indexOf(0, agent);
+  hearings.informedBelow = next < 0 ? informed.length : next;
 }
 
 /** Of a world that is watched the table is read all the time. */
@@ -55,6 +69,7 @@ const tabled = (hearings: Hearings): Table =>
 
 export function hear(hearings: Hearings, agent: number, isNewest: boolean, now: number): void {
   const { heard } = hearings;
+  markInformed(hearings, agent);
   if ('count' in heard && isNewest && heard.count < heard.agents.length) {
     heard.agents[heard.count] = agent;
     heard.times[heard.count++] = now;
@@ -68,6 +83,7 @@ export function hear(hearings: Hearings, agent: number, isNewest: boolean, now: 
 /** The same for each of these. */
 export function hearMany(hearings: Hearings, agents: Int32Array, isNewest: boolean, now: number): void {
   const { heard } = hearings;
+  for (let i = 0; i < agents.length; i++) markInformed(hearings, agents[i]);
   if ('count' in heard && isNewest && heard.count + agents.length <= heard.agents.length) {
     heard.agents.set(agents, heard.count);
     heard.times.fill(now, heard.count, (heard.count += agents.length));

@@ -1,0 +1,145 @@
+import { degree, neighbour } from '../contract/graph.ts';
+import type { Common, Network } from '../contract/network.ts';
+import type { Value } from '../contract/params.ts';
+import type { Chance } from '../mathematics/chance.ts';
+import { nextUniform } from '../mathematics/sfc32.ts';
+import type { CoreState } from './coreState.ts';
+import { lossTime } from './dispatch.ts';
+import { drawHopLatency } from './latency.ts';
+import { prefetchSink } from './prefetch.ts';
+import { throwInvalidTime } from './queue.ts';
+import { contents, lowOrders, receivers, senders, slots, STAGED_CAPACITY, times } from './staged.ts';
+
+/** Smaller graphs fit the processor's cache. */
+const MAX_CACHED_LINKS = 50_000;
+
+/** Scratch space. Nothing is kept between calls. */
+const latencies = new Float64Array(STAGED_CAPACITY);
+const losses = new Int32Array(STAGED_CAPACITY);
+
+/** The part of the transport that the buffer uses. */
+interface TransportState {
+  readonly network: Network;
+  readonly values: Record<string, Value> & Common;
+  readonly loss: number;
+  readonly chance: Chance;
+  readonly sentBy: Uint32Array;
+}
+
+/**
+ * Collects the messages that one event sends over a network with only random latency and loss. Drawing and
+ * queueing them in separate short loops lets the processor overlap their logarithms and cache misses. The
+ * result is the same, because a message gets its serial number at once and cannot arrive during the event.
+ */
+export class SendBuffer {
+  /** Messages wait only while this is true. Whoever sets it must call `flush` after each event. */
+  isHolding = false;
+  count = 0;
+  private readonly core: CoreState;
+  private readonly wire: TransportState;
+
+  constructor(core: CoreState, wire: TransportState) {
+    this.core = core;
+    this.wire = wire;
+  }
+
+  add(meta: number, from: number, to: number, value: number, payload: unknown, bytes: number): void {
+    const { queue } = this.core;
+    const index = this.count++;
+    senders[index] = from;
+    receivers[index] = to;
+    lowOrders[index] = queue.sequence;
+    contents[index] = queue.reserveMessages(1, meta, value, bytes, payload);
+    if (index === STAGED_CAPACITY - 1 || !this.isHolding) this.flush();
+  }
+
+  /** Whether `addAround` can take this sender's messages. */
+  fitsNeighbours(from: number): boolean {
+    const { graph, queue } = this.core;
+    return degree(graph, from) <= STAGED_CAPACITY && queue.canReserve(STAGED_CAPACITY);
+  }
+
+  /** `add` for all neighbours except one. Returns their number. */
+  addAround(
+    meta: number,
+    from: number,
+    except: number,
+    value: number,
+    payload: unknown,
+    bytes: number,
+  ): number {
+    const { graph, queue } = this.core;
+    this.flush();
+    if (graph.targets.length > MAX_CACHED_LINKS) this.prefetchSender(from);
+    let count = 0;
+    for (let k = 0, total = degree(graph, from); k < total; k++) {
+      receivers[count] = neighbour(graph, from, k);
+      count += +(receivers[count] !== except);
+    }
+    if (count === 0) return 0;
+    const { sequence } = queue;
+    const content = queue.reserveMessages(count, meta, value, bytes, payload);
+    for (let i = 0; i < count; i++) {
+      senders[i] = from;
+      lowOrders[i] = sequence + i;
+      contents[i] = content;
+    }
+    this.count = count;
+    this.flush();
+    return count;
+  }
+
+  flush(): void {
+    const { count } = this;
+    if (count === 0) return;
+    this.count = 0;
+    if (this.wire.network.quantiles) this.drawTogether(count);
+    else this.drawEach(count);
+    this.enqueue(count);
+  }
+
+  /** The position of the neighbour list is guessed from the mean degree, so that it need not wait for `offsets`. */
+  private prefetchSender(agent: number): void {
+    const { n, offsets, targets } = this.core.graph;
+    const { chance, sentBy } = this.wire;
+    const guess = agent * ((targets.length / n) | 0);
+    prefetchSink[0] = targets[guess] ^ chance.words[agent << 2] ^ offsets[agent] ^ sentBy[agent];
+  }
+
+  private drawTogether(count: number): void {
+    const { network, values, loss, sentBy, chance } = this.wire;
+    const { words } = chance;
+    for (let i = 0; i < count; i++) {
+      const from = senders[i];
+      const sent = sentBy[from];
+      losses[i] = loss > 0 ? +(nextUniform(words, from << 2) < loss) : 0;
+      latencies[i] = nextUniform(words, from << 2);
+      sentBy[from] = sent + 1;
+    }
+    network.quantiles?.(values, latencies, count);
+  }
+
+  private drawEach(count: number): void {
+    const { network, values, loss, sentBy, chance } = this.wire;
+    for (let i = 0; i < count; i++) {
+      const from = senders[i];
+      sentBy[from] += 1;
+      chance.at(from);
+      losses[i] = loss > 0 ? +(chance.uniform() < loss) : 0;
+      latencies[i] = drawHopLatency(this.core, network, values, chance, from, receivers[i]);
+    }
+  }
+
+  private enqueue(count: number): void {
+    const { queue, now } = this.core;
+    let lost = 0;
+    for (let i = 0; i < count; i++) {
+      const time = now + latencies[i];
+      if (!(time < Infinity)) throwInvalidTime(time);
+      times[i] = losses[i] === 1 ? lossTime(now, time) : time;
+      lost |= losses[i];
+    }
+    queue.putStaged(count, now);
+    if (lost === 1) for (let i = 0; i < count; i++) if (losses[i] === 1) queue.markSlotLost(slots[i]);
+  }
+}
