@@ -169,4 +169,16 @@ describe('memory is bounded', () => {
     expect([checkpoints.at(0).time, checkpoints.at(1000).time]).toEqual([0, 1000]);
     expect(checkpoints.at(500).time).toBeGreaterThan(350);
   });
+
+  it.each([
+    ['a short run keeps the first and the last', 30, 1, 2],
+    ['five minutes of playback get half the budget', 300, 1, 8],
+    ['so does half a minute of computing', 30, 1000, 8],
+  ])('by a checkpoint budget that grows with the run: %s', (_name, seconds, costPerSecond, kept) => {
+    const checkpoints = new Checkpoints<null>();
+    for (let time = 0; time <= seconds; time++)
+      checkpoints.add({ time, cost: time * costPerSecond, bytes: 8e6, state: null });
+    expect(checkpoints.bytes).toBe(kept * 8e6);
+    expect([checkpoints.at(0).time, checkpoints.at(seconds).time]).toEqual([0, seconds]);
+  });
 });

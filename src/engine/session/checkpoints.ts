@@ -1,4 +1,11 @@
+/**
+ * The memory budget grows with the run, between these bounds. It is full after ten minutes of playback or
+ * after a minute of computing, whichever comes first.
+ */
+const MIN_BYTES = 10e6;
 const MAX_BYTES = 128e6;
+const FULL_PLAYBACK_SECONDS = 600;
+const FULL_COST_MS = 60_000;
 const MAX_COUNT = 100;
 
 export interface Checkpoint<T> {
@@ -11,6 +18,8 @@ export interface Checkpoint<T> {
 
 /** Saved states in time order, thinned to stay within a memory budget. The first one is always kept. */
 export class Checkpoints<T> {
+  /** Simulated seconds per second of playback. */
+  pace = 1;
   private list: Checkpoint<T>[] = [];
 
   get bytes(): number {
@@ -20,8 +29,7 @@ export class Checkpoints<T> {
   add(checkpoint: Checkpoint<T>): void {
     const { list } = this;
     list.splice(list.findLastIndex(({ time }) => time <= checkpoint.time) + 1, 0, checkpoint);
-    while (list.length > MAX_COUNT || (list.length > 1 && this.bytes > MAX_BYTES))
-      list.splice(this.leastUseful(checkpoint), 1);
+    while (this.isOverBudget) list.splice(this.leastUseful(checkpoint), 1);
   }
 
   /** The last checkpoint at or before a time. */
@@ -31,6 +39,15 @@ export class Checkpoints<T> {
 
   discardAfter(time: number): void {
     this.list = this.list.filter((checkpoint) => checkpoint.time <= time);
+  }
+
+  private get isOverBudget(): boolean {
+    const { list, bytes } = this;
+    // A second checkpoint keeps short rewinds quick, so only the upper bound applies to it.
+    if (list.length <= 2) return list.length === 2 && bytes > MAX_BYTES;
+    const { time, cost } = list[list.length - 1];
+    const share = Math.min(1, Math.max(time / this.pace / FULL_PLAYBACK_SECONDS, cost / FULL_COST_MS));
+    return list.length > MAX_COUNT || bytes > Math.max(MIN_BYTES, share * MAX_BYTES);
   }
 
   /** The one whose removal leaves the smallest gap. Gaps near the newest count more: most rewinds are short. */

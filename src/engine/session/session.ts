@@ -10,7 +10,7 @@ import type { Parts } from '../kernel/parts.ts';
 import { Recorder, type SavedRecorder } from '../kernel/recorder.ts';
 import { load, save, type Snapshot } from '../kernel/snapshot.ts';
 import type { World } from '../kernel/world.ts';
-import { advanceSlice, finishInstant, MAX_MESSAGES_IN_FLIGHT, type Timer } from './advance.ts';
+import { advanceSlice, finishInstant, MAX_MESSAGES_IN_FLIGHT, startModules, type Timer } from './advance.ts';
 import { Changes } from './changes.ts';
 import { type Checkpoint, Checkpoints, estimateBytes } from './checkpoints.ts';
 import { readScenes } from './inspect.ts';
@@ -84,8 +84,11 @@ export class Session {
   /** Runs time 0. Returns the empty recording that updates are added to. */
   *start(): Resumable<Recording> {
     const recording = yield* this.recorder.describe();
-    yield* this.settle();
+    this.checkpoints.pace = recording.pace ?? 1;
+    yield* startModules(this.world, this.timer);
+    // Before the first round, the state has few messages and random streams, so this permanent checkpoint is small.
     this.saveCheckpoint();
+    yield* this.settle();
     return recording;
   }
 
