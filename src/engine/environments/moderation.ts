@@ -131,8 +131,9 @@ export const moderation = defineEnvironment<typeof params, State>({
     if (timer === queue.VISIT) {
       host.after(-1, queue.VISIT, host.dice.exponential(1 / values.visits));
       const reported = visit(state, host, values);
+      if (reported.length === 0) return;
       for (const place of reported) queue.consider(state, host, values, place);
-      if (reported.length > 0 && !state.byTeam) queue.serve(state, host, values);
+      if (!state.byTeam) queue.serve(state, host, values);
     } else if (timer === queue.UPLOAD) {
       if (values.uploads > 0) host.after(-1, queue.UPLOAD, host.dice.exponential(1 / values.uploads));
       come(state, host, values);

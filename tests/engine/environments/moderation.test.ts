@@ -1,6 +1,6 @@
 import { openWorld } from '../../../src/engine/open.ts';
 import { describe, expect, it } from 'vitest';
-import { chanceOfHarm, type State } from '../../../src/engine/environments/moderation/state.ts';
+import { chanceOfHarm, REMOVED, type State } from '../../../src/engine/environments/moderation/state.ts';
 import type { Values as Parameters } from '../../../src/engine/environments/moderation/params.ts';
 import type { Scenario } from '../../../src/engine/contract/scenario.ts';
 import { tries } from '../../helpers/sample.ts';
@@ -48,6 +48,20 @@ describe('a feed', () => {
     const cached = estimates();
     state.harm.fill(Number.NaN);
     expect(cached).toEqual(estimates());
+  });
+
+  it.each([false, true])('holds the same items as a full sort, with cautious = %s', (cautious) => {
+    const world = openWorld(scenario({ ...many, catalogue: 2500, cautious }));
+    world.advance(30);
+    const state = world.layer('environment')?.state as State;
+    const values = world.layer('environment')?.values as Parameters;
+    const worth = (place: number): number =>
+      ((state.clicked[place] + 1) / (state.looked[place] + 2)) *
+      (cautious ? 1 - chanceOfHarm(state, values, place) : 1);
+    const sorted = [...state.serial.keys()]
+      .filter((place) => state.became[place] !== REMOVED)
+      .sort((a, b) => worth(b) - worth(a) || state.serial[b] - state.serial[a]);
+    expect(state.feed).toEqual(sorted.slice(0, values.slots));
   });
 
   it('is clicked by slot as the cascade model says', () => {

@@ -10,48 +10,81 @@ const CONFIDENCE = 1.5;
 /** What one item costs whoever looks through all, as steps of a loop. */
 const STEPS = 20;
 
-/** What an item is worth to the feed. */
-function worth(state: State, host: Host, values: Values, place: number, logVisits: number): number {
-  const { looked, clicked, serial } = state;
-  if (values.ranking === 'chance') return host.dice.uniform();
-  if (values.ranking === 'newest') return serial[place];
-  const looks = looked[place];
-  // Without a look the mean of a uniform prior is taken, or the bound that nothing exceeds.
-  if (values.ranking === 'clicks') return (clicked[place] + 1) / (looks + 2);
-  return looks === 0
-    ? 2
-    : Math.min(1.99, clicked[place] / looks + Math.sqrt((CONFIDENCE * logVisits) / looks));
+/** The best items found so far, best first, with what ranking them needs. */
+interface Selection {
+  places: number[];
+  worths: number[];
+  logVisits: number;
+  /** Each item's worth where clicks do not decide it. */
+  given: Float64Array | null;
 }
 
 /** Puts the items of the greatest worth into the slots, the newer of equals first. */
 export function* arrange(state: State, host: Host, values: Values): Pausing {
-  const { slots, cautious } = values;
   const size = state.serial.length;
-  const worths = new Float64Array(size);
-  const logVisits = log(Math.max(2, state.visits));
   host.worked(STEPS * size);
-  yield* inPieces(size, ITEMS_AT_ONCE, (from, to) => {
-    for (let place = from; place < to; place++) {
-      if (state.became[place] === REMOVED) continue;
-      const weight = cautious ? 1 - chanceOfHarm(state, values, place) : 1;
-      worths[place] = worth(state, host, values, place, logVisits) * weight;
-    }
+  const selection: Selection = {
+    places: [],
+    worths: [],
+    logVisits: log(Math.max(2, state.visits)),
+    given: null,
+  };
+  if (values.ranking === 'newest') selection.given = state.serial;
+  if (values.ranking === 'chance') selection.given = yield* drawWorths(state, host);
+  yield* inPieces(size, ITEMS_AT_ONCE, (from, to) => selectByAge(state, values, selection, from, to));
+  state.feed = selection.places;
+}
+
+function* drawWorths({ became }: State, { dice }: Host): Pausing<Float64Array> {
+  const worths = new Float64Array(became.length);
+  yield* inPieces(became.length, ITEMS_AT_ONCE, (from, to) => {
+    for (let place = from; place < to; place++) if (became[place] !== REMOVED) worths[place] = dice.uniform();
   });
-  const best: number[] = [];
+  return worths;
+}
+
+/** Visits the newest items first, so that the many ties among unseen items displace nothing. */
+function selectByAge(state: State, values: Values, selection: Selection, from: number, to: number): void {
+  const { became, looked, clicked } = state;
+  const { slots, cautious } = values;
+  const { given, logVisits } = selection;
+  const byClickRate = values.ranking === 'clicks';
+  const size = became.length;
   const newest = (state.uploaded - 1) % size;
-  // Newest first, so that the many ties among unseen items displace nothing.
-  yield* inPieces(size, ITEMS_AT_ONCE, (from, to) => {
-    for (let age = from; age < to; age++) {
-      const place = age <= newest ? newest - age : newest - age + size;
-      if (state.became[place] === REMOVED) continue;
-      let at = best.length;
-      while (at > 0 && worths[best[at - 1]] < worths[place]) at -= 1;
-      if (at >= slots) continue;
-      best.splice(at, 0, place);
-      if (best.length > slots) best.pop();
-    }
-  });
-  state.feed = best;
+  let cutoff = cutoffOf(selection, slots);
+  for (let age = from; age < to; age++) {
+    const place = age <= newest ? newest - age : newest - age + size;
+    let worth: number;
+    if (byClickRate) worth = clickRate(clicked[place], looked[place]);
+    else worth = given === null ? upperBound(clicked[place], looked[place], logVisits) : given[place];
+    // Caution only lowers an item's worth, so most items need no harm estimate.
+    if (worth <= cutoff || became[place] === REMOVED) continue;
+    if (cautious) worth *= 1 - chanceOfHarm(state, values, place);
+    if (worth <= cutoff) continue;
+    insert(selection, slots, place, worth);
+    cutoff = cutoffOf(selection, slots);
+  }
+}
+
+/** The posterior mean under a uniform prior. */
+const clickRate = (clicks: number, looks: number): number => (clicks + 1) / (looks + 2);
+
+/** An unseen item gets a bound that no other reaches. */
+const upperBound = (clicks: number, looks: number, logVisits: number): number =>
+  looks === 0 ? 2 : Math.min(1.99, clicks / looks + Math.sqrt((CONFIDENCE * logVisits) / looks));
+
+/** The worth that an item must exceed to get a slot. */
+const cutoffOf = ({ worths }: Selection, slots: number): number =>
+  worths.length < slots ? -Infinity : worths[slots - 1];
+
+function insert({ places, worths }: Selection, slots: number, place: number, worth: number): void {
+  let at = Math.min(places.length, slots - 1);
+  for (; at > 0 && worths[at - 1] < worth; at--) {
+    places[at] = places[at - 1];
+    worths[at] = worths[at - 1];
+  }
+  places[at] = place;
+  worths[at] = worth;
 }
 
 /**
@@ -60,20 +93,22 @@ export function* arrange(state: State, host: Host, values: Values): Pausing {
  */
 export function visit(state: State, host: Host, values: Values): readonly number[] {
   const { dice } = host;
+  const { feed, became, bad, looked, harm, appeal } = state;
+  const { reportsBad, reportsGood } = values;
   state.visits += 1;
   const reported: number[] = [];
-  for (let slot = 0; slot < state.feed.length; slot++) {
-    const place = state.feed[slot];
-    if (state.became[place] === REMOVED) continue;
+  for (let slot = 0; slot < feed.length; slot++) {
+    const place = feed[slot];
+    if (became[place] === REMOVED) continue;
     state.views += 1;
-    state.badViews += state.bad[place];
-    state.looked[place] += 1;
-    state.harm[place] = Number.NaN;
-    if (dice.flip(state.bad[place] ? values.reportsBad : values.reportsGood)) {
+    state.badViews += bad[place];
+    looked[place] += 1;
+    harm[place] = Number.NaN;
+    if (dice.flip(bad[place] ? reportsBad : reportsGood)) {
       state.reported[place] += 1;
       reported.push(place);
     }
-    if (!dice.flip(state.appeal[place])) continue;
+    if (!dice.flip(appeal[place])) continue;
     state.clicks += 1;
     state.clicked[place] += 1;
     state.clicksAt[slot] += 1;

@@ -55,12 +55,17 @@ export const lookOver = (state: State, host: Host, values: Values): Pausing =>
   inPieces(state.serial.length, ITEMS_AT_ONCE, (from, to) => updateRanks(state, host, values, from, to));
 
 function updateRanks(state: State, host: Host, values: Values, from: number, to: number): void {
+  const { looked, lookedBefore, pace, became, harm } = state;
+  const { reviewFrom } = values;
+  const isPrioritized = values.order !== 'first';
   for (let place = from; place < to; place++) {
-    const gained = state.looked[place] - state.lookedBefore[place];
-    state.lookedBefore[place] = state.looked[place];
-    state.pace[place] += NEWEST * (gained / LOOK_SECONDS - state.pace[place]);
-    if (state.became[place] === UNSEEN) consider(state, host, values, place);
-    else if (state.became[place] === WAITS && !state.byTeam && values.order !== 'first') {
+    const gained = looked[place] - lookedBefore[place];
+    lookedBefore[place] = looked[place];
+    pace[place] += NEWEST * (gained / LOOK_SECONDS - pace[place]);
+    if (became[place] === UNSEEN) {
+      // An outdated estimate is NaN, so it is considered too.
+      if (!(harm[place] < reviewFrom)) consider(state, host, values, place);
+    } else if (became[place] === WAITS && !state.byTeam && isPrioritized) {
       const rank = rankOf(state, host, values, place);
       if (Math.abs(rank - state.rank[place]) <= WORTH_A_MOVE * Math.abs(state.rank[place])) continue;
       state.rank[place] = rank;
