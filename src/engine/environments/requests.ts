@@ -184,7 +184,7 @@ function drawSteps(host: Host, values: Values): readonly Step[] {
   for (let service = 0; service < means.length; service++) {
     const needs = values.shape === 'parallel' || service === 0 ? NOTHING : [service - 1];
     const work = drawWork(host, values, means[service]);
-    steps.push(Object.freeze({ needs, skill: service, difficulty: 0, work, tools: 0, evidence: 0 }));
+    steps.push({ needs, skill: service, difficulty: 0, work, tools: 0, evidence: 0 });
   }
   return steps;
 }

@@ -32,12 +32,20 @@ export function takeEarliest(agenda: Agenda): number {
   if (times.length === 0) return -1;
   const key = keys[0];
   const last = times.length - 1;
+  const time = times[last];
+  const order = orders[last];
   // The gap sinks until the last entry fits there.
   let at = 0;
   for (let below = 1; below < last; below = 2 * at + 1) {
-    if (below + 1 < last && before(agenda, below + 1, below)) below += 1;
-    if (!before(agenda, below, last)) break;
-    move(agenda, below, at);
+    const left = times[below];
+    const right = times[below + 1];
+    // Adding the comparison avoids a branch that cannot be predicted.
+    if (left === right) below += +(orders[below + 1] < orders[below]);
+    else below += +(right < left);
+    if (!(times[below] < time || (times[below] === time && orders[below] < order))) break;
+    times[at] = times[below];
+    orders[at] = orders[below];
+    keys[at] = keys[below];
     at = below;
   }
   move(agenda, last, at);
@@ -45,10 +53,6 @@ export function takeEarliest(agenda: Agenda): number {
   orders.pop();
   keys.pop();
   return key;
-}
-
-function before({ times, orders }: Agenda, a: number, b: number): boolean {
-  return times[a] < times[b] || (times[a] === times[b] && orders[a] < orders[b]);
 }
 
 function move({ times, orders, keys }: Agenda, from: number, to: number): void {

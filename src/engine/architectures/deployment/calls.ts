@@ -86,7 +86,7 @@ function attempt(site: Site, made: Call): void {
     alarm(site, made, host.patience(caller, callee, values.timeoutSeconds), 0);
   if (caller < 0 || caller === callee) arrive(site, callee, caller, made.id, made);
   else {
-    const order: Order = Object.freeze({ task: made.task, step: made.step, attempt: made.attempt });
+    const order: Order = { task: made.task, step: made.step, attempt: made.attempt };
     host.route(caller, callee, REQUEST, made.id, order, 512);
   }
 }

@@ -7,11 +7,14 @@ export const NONE: readonly number[] = [];
 export function followers(task: Task, step: number): readonly number[] {
   const { steps } = task;
   if (steps.length === 1) return step < 0 ? FIRST : NONE;
-  const after: number[] = [];
+  // Most steps have one follower or none, and the first push to an empty array over-allocates.
+  let after: number[] | null = null;
   for (let i = 0; i < steps.length; i++) {
     const { needs } = steps[i];
     if (needs.length > 1) return step + 1 < steps.length ? [step + 1] : NONE;
-    if ((needs.length === 0 ? -1 : needs[0]) === step) after.push(i);
+    if ((needs.length === 0 ? -1 : needs[0]) !== step) continue;
+    if (after === null) after = [i];
+    else after.push(i);
   }
-  return after;
+  return after ?? NONE;
 }

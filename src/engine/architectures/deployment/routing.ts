@@ -1,12 +1,11 @@
 import { lengthOf, queueOwner, type Site } from './state.ts';
 
 /** The living replica of a service that a call goes to, none of those to do `without` if there is another; -1 if none lives. */
-export function replicaFor(site: Site, service: number, without: readonly number[] = []): number {
+export function replicaFor(site: Site, service: number, without?: readonly number[]): number {
   const { fleet, host, values, isOne } = site;
   if (isOne) return host.alive[queueOwner(site)] ? 0 : -1;
   const all = fleet.replicas[service];
-  const others = without.length > 0 ? all.filter((agent) => !without.includes(agent)) : all;
-  const replicas = others.some((agent) => host.alive[agent]) ? others : all;
+  const replicas = without === undefined ? all : preferred(site, all, without);
   const count = replicas.length;
   if (values.routing === 'round-robin') {
     for (let i = 0; i < count; i++) {
@@ -23,6 +22,12 @@ export function replicaFor(site: Site, service: number, without: readonly number
       if (lengthOf(fleet.stations[other]) < lengthOf(fleet.stations[best])) best = other;
     }
   return best;
+}
+
+/** The replicas that are not excluded, or all if none of those is alive. */
+function preferred({ host }: Site, all: readonly number[], without: readonly number[]): readonly number[] {
+  const others = all.filter((agent) => !without.includes(agent));
+  return others.some((agent) => host.alive[agent]) ? others : all;
 }
 
 /** A random living one; health checks are taken to be prompt. */

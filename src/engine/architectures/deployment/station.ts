@@ -168,9 +168,14 @@ function releaseLock(site: Site, station: Station): void {
     lock(site, station, station.running.indexOf(next), site.fleet.jobs.get(next) as Job);
 }
 
-function removeAt(station: Station, index: number): void {
-  station.running.splice(index, 1);
-  station.endsAt.splice(index, 1);
+/** Shifts in place, because `splice` allocates its result. */
+function removeAt({ running, endsAt }: Station, index: number): void {
+  for (let i = index + 1; i < running.length; i++) {
+    running[i - 1] = running[i];
+    endsAt[i - 1] = endsAt[i];
+  }
+  running.pop();
+  endsAt.pop();
 }
 
 function indexOfLeast(values: readonly number[]): number {
