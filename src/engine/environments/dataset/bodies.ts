@@ -6,9 +6,8 @@ export const affine: Body = {
   size: ({ features, outputs }) => outputs * (features + 1),
   begin: (into) => void into.fill(0),
   forward: (weights, { features, outputs }, { x, scores }) => weigh(weights, 0, x, features, scores, outputs),
-  backward(_weights, { features, outputs }, { x, scores }, share, into) {
-    for (let output = 0; output < outputs; output++)
-      addRow(into, output * (features + 1), x, features, share * scores[output]);
+  backward(_weights, { features }, { x, scores }, share, into) {
+    addRows(into, 0, x, features, scores, share);
   },
   isConstant: (weight, { features }) => weight % (features + 1) === features,
 };
@@ -40,8 +39,7 @@ export const network: Body = {
   },
   backward(weights, { features, outputs, hidden, activation }, scratch, share, into) {
     const second = hidden * (features + 1);
-    for (let output = 0; output < outputs; output++)
-      addRow(into, second + output * (hidden + 1), scratch.hidden, hidden, share * scratch.scores[output]);
+    addRows(into, second, scratch.hidden, hidden, scratch.scores, share);
     for (let h = 0; h < hidden; h++) {
       const active = scratch.hidden[h];
       const slope = activation === 'relu' ? (active > 0 ? 1 : 0) : 1 - active * active;
@@ -69,12 +67,53 @@ function weigh(
   into: Float64Array,
   outputs: number,
 ): void {
-  for (let output = 0; output < outputs; output++) {
+  let output = 0;
+  // Two rows at a time share the reads of x, and the processor can overlap their sums.
+  for (; output + 1 < outputs; output += 2) {
+    const row = first + output * (inputs + 1);
+    const nextRow = row + inputs + 1;
+    let sum = weights[row + inputs];
+    let nextSum = weights[nextRow + inputs];
+    for (let i = 0; i < inputs; i++) {
+      const input = x[i];
+      sum += weights[row + i] * input;
+      nextSum += weights[nextRow + i] * input;
+    }
+    into[output] = sum;
+    into[output + 1] = nextSum;
+  }
+  if (output < outputs) {
     const row = first + output * (inputs + 1);
     let sum = weights[row + inputs];
     for (let i = 0; i < inputs; i++) sum += weights[row + i] * x[i];
     into[output] = sum;
   }
+}
+
+/** Adds share × slopes[o] × (x, 1) to each row o from `first` on, two rows at a time like `weigh`. */
+function addRows(
+  into: Float64Array,
+  first: number,
+  x: Float64Array,
+  inputs: number,
+  slopes: Float64Array,
+  share: number,
+): void {
+  let output = 0;
+  for (; output + 1 < slopes.length; output += 2) {
+    const row = first + output * (inputs + 1);
+    const nextRow = row + inputs + 1;
+    const factor = share * slopes[output];
+    const nextFactor = share * slopes[output + 1];
+    for (let i = 0; i < inputs; i++) {
+      const input = x[i];
+      into[row + i] += factor * input;
+      into[nextRow + i] += nextFactor * input;
+    }
+    into[row + inputs] += factor;
+    into[nextRow + inputs] += nextFactor;
+  }
+  if (output < slopes.length) addRow(into, first + output * (inputs + 1), x, inputs, share * slopes[output]);
 }
 
 function addRow(into: Float64Array, row: number, x: Float64Array, inputs: number, factor: number): void {

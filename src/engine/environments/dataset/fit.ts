@@ -48,7 +48,7 @@ export function* gradientOf(
       const at = start + (count === held ? i : host.chance.at(agent).below(held));
       const target = sampleAt(data, at, host.now, values, scratch.x);
       body.forward(model, shape, scratch);
-      head(scratch.scores, target);
+      head(scratch.scores, target, false);
       body.backward(model, shape, scratch, 1 / count, into);
     }
   });
@@ -76,7 +76,7 @@ export function lossOf(
   for (let at = start; at < end; at += stride) {
     const target = sampleAt(data, at, host.now, values, scratch.x);
     body.forward(model, shape, scratch);
-    sum += head(scratch.scores, target);
+    sum += head(scratch.scores, target, true);
     count += 1;
   }
   host.worked(count * model.length);

@@ -20,27 +20,32 @@ export const squaredOneHot: Head = (scores, target) => {
 };
 
 /** −ln σ(±z) of one score for two classes, and summed over one score a class, that class against the rest, for more. */
-export const logistic: Head = (scores, target) => {
+export const logistic: Head = (scores, target, needsLoss) => {
   let sum = 0;
   for (let c = 0; c < scores.length; c++) {
     const true1 = scores.length === 1 ? target : c === target ? 1 : 0;
     const z = scores[c];
     const small = exp(-Math.abs(z));
     // ln(1 + e^z) - true1 z without overflow on either side.
-    sum += Math.max(0, z) + log1p(small) - true1 * z;
+    if (needsLoss) sum += Math.max(0, z) + log1p(small) - true1 * z;
     scores[c] = (z >= 0 ? 1 / (1 + small) : small / (1 + small)) - true1;
   }
   return sum;
 };
 
 /** −ln of the true class's share among e^score. */
-export const softmax: Head = (scores, target) => {
-  let most = -Infinity;
-  for (const score of scores) most = Math.max(most, score);
+export const softmax: Head = (scores, target, needsLoss) => {
+  const classes = scores.length;
+  let most = scores[0];
+  for (let c = 1; c < classes; c++) most = Math.max(most, scores[c]);
   const own = scores[target] - most;
   let sum = 0;
-  for (let c = 0; c < scores.length; c++) sum += scores[c] = exp(scores[c] - most);
-  for (let c = 0; c < scores.length; c++) scores[c] /= sum;
+  for (let c = 0; c < classes; c++) {
+    const gap = scores[c] - most;
+    scores[c] = gap === 0 ? 1 : exp(gap);
+    sum += scores[c];
+  }
+  for (let c = 0; c < classes; c++) scores[c] /= sum;
   scores[target] -= 1;
-  return log(sum) - own;
+  return needsLoss ? log(sum) - own : 0;
 };

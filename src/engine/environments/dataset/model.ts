@@ -38,8 +38,8 @@ export interface Body {
   isConstant(weight: number, shape: Shape): boolean;
 }
 
-/** Loss of scores against what is true; leaves dLoss/dscores in their place. */
-export type Head = (scores: Float64Array, target: number) => number;
+/** Loss of scores against what is true; leaves dLoss/dscores in their place. Unless `needsLoss`, it may skip the loss and return 0. */
+export type Head = (scores: Float64Array, target: number, needsLoss: boolean) => number;
 
 /** A body with the loss that it is fitted by. */
 export interface Fitted {
