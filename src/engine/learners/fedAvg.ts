@@ -31,7 +31,7 @@ function mannerOf(state: Clients, host: Host, values: Values): Manner {
     extras: 0,
     orderExtra: () => null,
     *learn(client, order) {
-      const start = Float64Array.from(order.model);
+      const start = order.model;
       const own = client === SERVER ? start.slice() : modelOf(state, client);
       own.set(start);
       const { proximal } = values;

@@ -72,7 +72,7 @@ function* learn(state: State, host: Host, values: Values, client: number, order:
   const own = rowOf(state, state.own, client);
   const proposed = rowOf(state, state.proposed, client);
   if (state.answered[client] >= 0 && state.answered[client] === counted) own.set(proposed);
-  const start = Float64Array.from(order.model);
+  const start = order.model;
   const model = client === SERVER ? start.slice() : modelOf(state, client);
   model.set(start);
   yield* descend(state, host, client, model, values.localSteps, values.rate, (_model, gradient) => {

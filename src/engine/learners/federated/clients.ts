@@ -38,7 +38,7 @@ export const privateClientParams = { ...clientParams, ...serverPrivacyParams };
 
 export type ClientValues = ValuesOf<typeof clientParams> & Partial<PrivacyValues>;
 
-/** What a client sends back: its model as the server will read it, and what else the learner adds. */
+/** What a client sends back: its model as the server will read it, and what else the learner adds. Immutable once sent. */
 export interface Update {
   model: Float64Array;
   extra: Float64Array | null;
@@ -58,10 +58,10 @@ export interface Clients extends Models {
   orders: (Order | null)[];
 }
 
-/** The server's order to a client. */
+/** The server's order to a client. Clients and snapshots share it, so nobody may change its arrays. */
 export interface Order {
   round: number;
-  model: readonly number[];
+  model: Readonly<Float64Array>;
   extra: readonly number[] | null;
 }
 

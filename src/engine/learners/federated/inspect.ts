@@ -4,8 +4,9 @@ import type { Order } from './clients.ts';
 const WEIGHTS_SHOWN = 8;
 
 /** The size, norm and first entries of a model or update. Empty if the message carries none. */
-export function describeWeights(weights: readonly number[] | undefined): Detail[] {
-  if (!weights) return [];
+export function describeWeights(model: ArrayLike<number> | undefined): Detail[] {
+  if (!model) return [];
+  const weights = Array.from(model);
   return [
     { label: 'Parameters', value: weights.length },
     { label: 'L2 norm', value: Math.sqrt(weights.reduce((sum, weight) => sum + weight * weight, 0)) },

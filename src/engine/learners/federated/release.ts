@@ -35,18 +35,30 @@ export function released(
   }
   const compressor = compressorOf(values);
   if (by === 'none' && compressor.id === 'none') return model.slice();
-  const change = model.map((weight, d) => weight - base[d]);
+  const change = difference(model, base);
   if (by === 'agents') privatise(host, values, agent, change);
-  const said = compressed(state, host, values, agent, change);
+  const said = compressor.id === 'none' ? change : compressed(state, host, values, agent, change);
   if (by === 'server') clip(said, values.clip ?? 1);
-  return said.map((weight, d) => weight + base[d]);
+  return addTo(said, base);
 }
 
 /** A model whose change from `base` is no longer than `most`: the server shortens whatever comes, whoever sent it. */
 function shortened(model: Float64Array, base: Float64Array, most: number): Float64Array {
-  const change = model.map((weight, d) => weight - base[d]);
+  const change = difference(model, base);
   clip(change, most);
-  return change.map((weight, d) => weight + base[d]);
+  return addTo(change, base);
+}
+
+function difference(model: Float64Array, base: Float64Array): Float64Array {
+  const change = new Float64Array(model.length);
+  for (let d = 0; d < change.length; d++) change[d] = model[d] - base[d];
+  return change;
+}
+
+/** Turns a change into a model, in place. */
+function addTo(change: Float64Array, base: Float64Array): Float64Array {
+  for (let d = 0; d < change.length; d++) change[d] += base[d];
+  return change;
 }
 
 /** Bytes of one change on the wire. */

@@ -39,7 +39,7 @@ function* ask(state: Clients, host: Host, values: ClientValues, manner: Manner):
   // Who holds no data has nothing to add.
   const clients = chosen.filter((client) => host.training?.weight(client) !== 0);
   state.asked = clients.length;
-  const model = Object.freeze(Array.from(modelOf(state, SERVER)));
+  const model = modelOf(state, SERVER).slice();
   const bytes = (1 + manner.extras) * state.dimension * BYTES_A_NUMBER;
   for (const client of clients) {
     const order = Object.freeze({ round: state.rounds, model, extra: manner.orderExtra(client) });
@@ -76,11 +76,7 @@ function* finish(state: Clients, host: Host, manner: Manner, client: number, ord
   const bytes = state.bytes - before;
   if (client !== SERVER) {
     guard(host, manner.name, state, client);
-    const answer = {
-      model: Object.freeze(Array.from(update.model)),
-      extra: update.extra && Object.freeze(Array.from(update.extra)),
-    };
-    host.route(client, SERVER, UPDATE, order.round, Object.freeze(answer), bytes);
+    host.route(client, SERVER, UPDATE, order.round, Object.freeze(update), bytes);
     return;
   }
   // The server's own data need no message.
@@ -152,13 +148,9 @@ export function servedSteps<S extends Clients, V extends Pick<ClientValues, 'per
       round: number,
       payload: unknown,
     ): void | Pausing {
-      const order = payload as Order;
       if (kind === MODEL)
-        return takeOrder(state, host, weighted(values), mannerOf(state, host, values), to, order);
-      takeUpdate(state, from, round, {
-        model: Float64Array.from(order.model),
-        extra: order.extra && Float64Array.from(order.extra),
-      });
+        return takeOrder(state, host, weighted(values), mannerOf(state, host, values), to, payload as Order);
+      takeUpdate(state, from, round, payload as Update);
     },
     *wake(state: S, host: Host, values: V, agent: number) {
       const order = state.orders[agent];
