@@ -3,7 +3,7 @@ import type { Host } from '../contract/host.ts';
 import { log } from '../mathematics/index.ts';
 import { degree } from '../contract/graph.ts';
 import { isPauseDue } from '../contract/pausing.ts';
-import { guard } from './playing/guard.ts';
+import { guard, isBounded } from './playing/guard.ts';
 import { learner } from './playing/learner.ts';
 import { opposite, tellsFalsely } from './playing/lies.ts';
 import { playingParams } from './playing/params.ts';
@@ -197,9 +197,12 @@ export const coopUcb = learner<typeof params, CoopMemory>({
       if (actions[agent] < 0 || !host.alive[agent]) continue;
       // A typed list, which nobody changes after this: a frozen one makes an object of every number.
       const told = new Float64Array(2 * width);
-      const sums = memory.sum.subarray(agent * width, (agent + 1) * width);
-      told.set(memory.count.subarray(agent * width, (agent + 1) * width));
-      told.set(tellsFalsely(host, agent) ? sums.map(opposite) : sums, width);
+      const lies = tellsFalsely(host, agent);
+      for (let i = 0; i < width; i++) {
+        const sum = memory.sum[agent * width + i];
+        told[i] = memory.count[agent * width + i];
+        told[width + i] = lies ? opposite(sum) : sum;
+      }
       host.sendAround(agent, -1, 0, 0, told, told.length * 8);
     }
   },
@@ -209,6 +212,7 @@ export const coopUcb = learner<typeof params, CoopMemory>({
     for (let i = 0; i < width; i++) {
       memory.countHeard[to * width + i] += told[i];
       memory.sumHeard[to * width + i] += told[width + i];
+      if (isBounded(told[width + i])) continue;
       guard(host, 'Cooperative UCB', to, time, `the estimate received from agent ${from}`, told[width + i]);
     }
     memory.told[to] += 1;

@@ -11,7 +11,7 @@ export function feltRewards(
   actions: Int32Array,
   rewards: Float64Array,
 ): Float64Array {
-  if (concern.every((weight) => weight === 0)) return rewards;
+  if (isAllZero(concern)) return rewards;
   let sum = 0;
   let count = 0;
   actions.forEach((action, agent) => {
@@ -25,4 +25,10 @@ export function feltRewards(
     const mean = partner >= 0 ? (own + rewards[partner]) / 2 : sum / count;
     return (1 - concern[agent]) * own + concern[agent] * mean;
   });
+}
+
+/** A loop, because V8 does not inline `every` on typed arrays. */
+function isAllZero(weights: Float64Array): boolean {
+  for (let i = 0; i < weights.length; i++) if (weights[i] !== 0) return false;
+  return true;
 }

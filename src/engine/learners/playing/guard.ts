@@ -3,6 +3,9 @@ import type { Host } from '../../contract/host.ts';
 /** Beyond it a number in a table is called an explosion. */
 const LARGEST = 1e12;
 
+/** False for NaN too. Hot loops test this first, to avoid building the text for `guard`. */
+export const isBounded = (written: number): boolean => Math.abs(written) < LARGEST;
+
 /** Pauses the run where a number that was written is none or has exploded, naming learner, agent, step and quantity. */
 export function guard(
   host: Host,
@@ -12,8 +15,7 @@ export function guard(
   quantity: string,
   written: number,
 ): void {
-  // Not a number compares as false with everything.
-  if (Math.abs(written) < LARGEST) return;
+  if (isBounded(written)) return;
   host.violate(
     'Numerical divergence',
     `${learner}: agent ${agent}, step ${time + 1}: ${quantity} became ${written}.`,

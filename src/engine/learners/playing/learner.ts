@@ -1,7 +1,7 @@
 import type { Params, ValuesOf } from '../../contract/params.ts';
 import type { Host } from '../../contract/host.ts';
 import { defineLearner, type Learner } from '../../contract/learner.ts';
-import { atOnce, isPauseDue, isPausing, type Pausing, resultOf } from '../../contract/pausing.ts';
+import { atOnce, isPausing, type Pausing, resultOf } from '../../contract/pausing.ts';
 import { beforeStart, type Playing } from './state.ts';
 import { feltRewards } from './felt.ts';
 import type { PlayingParams } from './params.ts';
@@ -14,6 +14,9 @@ import { countTeacher } from './teachers.ts';
 import { guardStep, hearTelling, noteStep, sharingOf as common, tellAll } from './telling.ts';
 
 export type { Playing } from './state.ts';
+
+/** Agents that choose or learn between two yields. */
+const AGENTS_PER_CHUNK = 16;
 
 /**
  * A module from a way of learning: in each round everyone chooses, the world makes one joint step, and everyone improves; then what is to
@@ -35,16 +38,33 @@ export function learner<P extends PlayingParams & Params, M>(spec: Spec<P, M>): 
           began: state.began,
         };
 
-  function* improveAll(state: Playing<M>, memory: M, situation: Situation<V>): Pausing {
+  function chooseActions(state: Playing<M>, memory: M, situation: Situation<V>, from: number): void {
+    const { host, play, time } = situation;
+    const { alive } = host;
+    const to = Math.min(host.n, from + AGENTS_PER_CHUNK);
+    for (let agent = from; agent < to; agent++) {
+      const sensed = alive[agent] ? senseAided(state.told, play, agent, time) : -1;
+      state.sensed[agent] = sensed;
+      state.actions[agent] = sensed < 0 ? -1 : spec.choose(memory, situation, agent, sensed);
+    }
+  }
+
+  /** Writes the state that each agent of the chunk has reached into `next`. */
+  function improveAgents(
+    state: Playing<M>,
+    memory: M,
+    situation: Situation<V>,
+    felt: Float64Array,
+    next: Int32Array | null,
+    from: number,
+  ): void {
     const { host, values, play, time } = situation;
     const { actions, rewards, done, sensed, earned, moves, taken, frozen, told } = state;
     const { shares } = common(values);
-    const felt = feltRewards(host.traits, play, actions, rewards);
-    const next = new Int32Array(host.n).fill(-1);
+    const to = Math.min(host.n, from + AGENTS_PER_CHUNK);
     const actionCount = play.actionCount();
     const step: Step = { state: 0, action: 0, reward: 0, next: 0, done: false };
-    for (let agent = 0; agent < host.n; agent++) {
-      if (isPauseDue(agent)) yield;
+    for (let agent = from; agent < to; agent++) {
       const action = actions[agent];
       if (action < 0) continue;
       step.state = sensed[agent];
@@ -52,8 +72,8 @@ export function learner<P extends PlayingParams & Params, M>(spec: Spec<P, M>): 
       step.reward = felt[agent];
       step.done = done[agent] === 1;
       if (step.done && told !== null) forgetSights(told, agent);
-      next[agent] = step.done ? -1 : senseAided(told, play, agent, time);
-      step.next = next[agent];
+      step.next = step.done ? -1 : senseAided(told, play, agent, time);
+      if (next !== null) next[agent] = step.next;
       earned[agent] += rewards[agent];
       moves[agent] += 1;
       taken[agent * actionCount + action] += 1;
@@ -61,6 +81,16 @@ export function learner<P extends PlayingParams & Params, M>(spec: Spec<P, M>): 
         guardStep(spec, situation, agent, step, spec.improve(memory, situation, agent, step));
       if (shares !== 'nothing') noteStep(state, shares, agent, step);
     }
+  }
+
+  function* improveTogether(
+    state: Playing<M>,
+    memory: M,
+    situation: Situation<V>,
+    felt: Float64Array,
+    next: Int32Array,
+  ): Pausing {
+    const { actions, done, sensed } = state;
     const joint = { state: sensed, action: actions, reward: felt, next, done };
     yield* spec.together?.(memory, situation, joint, (agent, written) =>
       guardStep(spec, situation, agent, { state: sensed[agent], action: actions[agent] }, written),
@@ -124,14 +154,18 @@ export function learner<P extends PlayingParams & Params, M>(spec: Spec<P, M>): 
       if (situation === null || memory === null || (rounds > 0 && state.time >= rounds)) return;
       const preparing = spec.prepare?.(memory, situation);
       if (isPausing(preparing)) yield* preparing;
-      for (let agent = 0; agent < host.n; agent++) {
-        if (isPauseDue(agent)) yield;
-        const sensed = host.alive[agent] ? senseAided(state.told, situation.play, agent, state.time) : -1;
-        state.sensed[agent] = sensed;
-        state.actions[agent] = sensed < 0 ? -1 : spec.choose(memory, situation, agent, sensed);
+      for (let from = 0; from < host.n; from += AGENTS_PER_CHUNK) {
+        if (from > 0) yield;
+        chooseActions(state, memory, situation, from);
       }
       situation.play.perform(state.actions, state.rewards, state.done);
-      yield* improveAll(state, memory, situation);
+      const felt = feltRewards(host.traits, situation.play, state.actions, state.rewards);
+      const next = spec.together ? new Int32Array(host.n).fill(-1) : null;
+      for (let from = 0; from < host.n; from += AGENTS_PER_CHUNK) {
+        if (from > 0) yield;
+        improveAgents(state, memory, situation, felt, next, from);
+      }
+      if (next !== null) yield* improveTogether(state, memory, situation, felt, next);
       if (common(values).shares !== 'nothing') yield* tellAll({ spec, state, memory }, situation);
       if (spec.speak) yield* resultOf(spec.speak(memory, situation));
       state.time += 1;

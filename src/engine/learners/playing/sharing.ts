@@ -30,13 +30,15 @@ export function writeDown(journal: Journal, agent: number, step: Step): void {
 }
 
 /** Whether the agent's episode is over or too long to wait for its end. */
-export const isFull = (journal: Journal, agent: number, step: Step): boolean =>
-  step.done || journal[agent].length >= STEPS_AT_MOST * WIDTH;
+export const isFull = (journal: Journal, agent: number, isDone: boolean): boolean =>
+  isDone || journal[agent].length >= STEPS_AT_MOST * WIDTH;
+
+export const countSteps = (steps: readonly number[]): number => steps.length / WIDTH;
 
 /** Tells steps; a liar turns their rewards round. */
 export function tellSteps(host: Host, agent: number, steps: number[]): void {
   if (tellsFalsely(host, agent)) for (let at = REWARD; at < steps.length; at += WIDTH) steps[at] = -steps[at];
-  const slot = host.items.create(agent, Object.freeze({ steps }), (steps.length / WIDTH) * BYTES_PER_STEP);
+  const slot = host.items.create(agent, Object.freeze({ steps }), countSteps(steps) * BYTES_PER_STEP);
   host.share(agent, slot);
 }
 

@@ -28,15 +28,15 @@ export function countTeacher(
 ): void {
   if (places === 0) return;
   const first = agent * places;
-  let least = first;
   for (let at = first; at < first + places; at++) {
     if (known[at] === from || known[at] < 0) {
       known[at] = from;
       count[at] += times;
       return;
     }
-    if (count[at] < count[least]) least = at;
   }
+  let least = first;
+  for (let at = first + 1; at < first + places; at++) if (count[at] < count[least]) least = at;
   known[least] = from;
   count[least] += times;
 }

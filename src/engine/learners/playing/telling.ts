@@ -1,11 +1,12 @@
 import type { Params, ValuesOf } from '../../contract/params.ts';
-import type { Pausing } from '../../contract/pausing.ts';
-import { guard, widest } from './guard.ts';
+import { isPauseDue, type Pausing } from '../../contract/pausing.ts';
+import { guard, isBounded, widest } from './guard.ts';
 import { tellsFalsely } from './lies.ts';
 import type { PlayingParams, PlayingValues } from './params.ts';
 import { believe, tellSight } from './sensation.ts';
 import {
   asNumbers,
+  countSteps,
   eachStep,
   isFull,
   mix,
@@ -41,6 +42,7 @@ export function* tellAll<P extends PlayingParams & Params, M>(
   const { journal, actions, done } = state;
   const width = play.stateCount() * play.actionCount();
   const due = shares === 'policy' && (time + 1) % shareEvery === 0;
+  if (shares === 'policy' && !due) return;
   const table = due ? spec.table?.(memory) : undefined;
   for (let agent = 0; agent < host.n; agent++) {
     if (actions[agent] < 0) continue;
@@ -48,12 +50,13 @@ export function* tellAll<P extends PlayingParams & Params, M>(
     if (due && spec.tell)
       tellNumbers(host, agent, spec.tell(memory, situation, agent, tellsFalsely(host, agent)));
     else if (table) tellTable(host, agent, table, width);
-    const ended = { state: 0, action: 0, reward: 0, next: 0, done: done[agent] === 1 };
-    if (shares === 'experience' || (shares === 'episode' && isFull(journal, agent, ended))) {
+    const tellsSteps =
+      shares === 'experience' || (shares === 'episode' && isFull(journal, agent, done[agent] === 1));
+    if (tellsSteps) {
       tellSteps(host, agent, journal[agent]);
       journal[agent] = [];
     }
-    yield;
+    if (due || tellsSteps || isPauseDue(agent)) yield;
   }
 }
 
@@ -85,8 +88,8 @@ export function hearTelling<P extends PlayingParams & Params, M>(
   } else {
     const learn = spec.absorb ?? spec.improve;
     if (!learn) return;
+    heard(countSteps(telling.steps));
     eachStep(telling.steps, { state: 0, action: 0, reward: 0, next: 0, done: false }, (step) => {
-      heard(1);
       guardStep(spec, situation, agent, step, learn(memory, situation, agent, step));
     });
   }
@@ -100,5 +103,6 @@ export function guardStep<P extends PlayingParams & Params, M>(
   { state, action }: Pick<Step, 'state' | 'action'>,
   written: number,
 ): void {
+  if (isBounded(written)) return;
   guard(host, label, agent, time, `${quantity} of action ${action + 1} in state ${state}`, written);
 }
