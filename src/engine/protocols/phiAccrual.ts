@@ -3,6 +3,7 @@ import { degree, neighbour } from '../contract/graph.ts';
 import { isPauseDue } from '../contract/pausing.ts';
 import { bytesWith, ridersOf, take, takeIn } from './averaging/riders.ts';
 import { dueAt, EXPIRE, expire, linkOf, type Monitors, phiNow, ring } from './detection/monitors.ts';
+import { deviationsAt } from './detection/phi.ts';
 import { params } from './detection/phiParameters.ts';
 import { forgetRhythm, remember, rhythmOf } from './detection/rhythm.ts';
 import {
@@ -95,6 +96,7 @@ export const phiAccrual = defineProtocol<typeof params, Monitors>({
       heardAt: new Float64Array(links).fill(Number.NEGATIVE_INFINITY),
       suspects: new Uint8Array(links),
       rhythm: rhythmOf(links, values.estimate === 'window' ? values.window : 0),
+      thresholdDeviations: deviationsAt(values.threshold),
       ringsAt: new Float64Array(host.n).fill(Infinity),
       mistaken: 0,
       judged: 0,
@@ -139,6 +141,7 @@ export const phiAccrual = defineProtocol<typeof params, Monitors>({
   },
 
   changed(state, host, values) {
+    state.thresholdDeviations = deviationsAt(values.threshold);
     for (let agent = 0; agent < host.n; agent++) if (host.alive[agent]) expire(state, host, values, agent);
   },
 

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { normalCdf } from '../../../src/engine/mathematics/index.ts';
 import type { World } from '../../../src/engine/kernel/world.ts';
 import { phiNow } from '../../../src/engine/protocols/detection/monitors.ts';
-import { phi, phiReachedAfter } from '../../../src/engine/protocols/detection/phi.ts';
+import { deviationsAt, phi } from '../../../src/engine/protocols/detection/phi.ts';
 import { lawOfRhythm, remember, rhythmOf } from '../../../src/engine/protocols/detection/rhythm.ts';
 import type { Views } from '../../../src/engine/protocols/detection/views.ts';
 
@@ -37,7 +37,7 @@ describe('φ', () => {
 
   it('reaches a threshold when it says that it will', () => {
     for (const threshold of [0.2, 1, 3, 8, 16])
-      expect(phi(phiReachedAfter(threshold, 2, 0.3), 2, 0.3)).toBeCloseTo(threshold, 6);
+      expect(phi(2 + 0.3 * deviationsAt(threshold), 2, 0.3)).toBeCloseTo(threshold, 6);
   });
 });
 
@@ -60,6 +60,15 @@ describe('phi-accrual detection', () => {
     const { suspectedBy, falseSuspicions } = stateOf(world) as Views;
     expect(Array.from(suspectedBy)).toEqual(Array.from({ length: 12 }, (_, agent) => (agent === 3 ? 11 : 0)));
     expect(falseSuspicions).toBe(0);
+  });
+
+  it('applies a live change of the threshold', () => {
+    const world = openWorld(scenario({ ...protocol, estimate: 'known', threshold: 12 }));
+    world.advance(20);
+    expect((stateOf(world) as Views).falseSuspicions).toBe(0);
+    world.set('protocol.threshold', 0.5);
+    world.advance(25);
+    expect((stateOf(world) as Views).falseSuspicions).toBeGreaterThan(0);
   });
 
   it('errs more often with a lower threshold, as φ foretells', () => {

@@ -1,7 +1,7 @@
 import type { Host } from '../../contract/host.ts';
 import { degree, neighbour } from '../../contract/graph.ts';
 import type { Knowledge } from '../knowledge.ts';
-import { phi, phiReachedAfter } from './phi.ts';
+import { phi } from './phi.ts';
 import type { Values } from './phiParameters.ts';
 import { lawOfRhythm, type Rhythm } from './rhythm.ts';
 import { beginSuspicion, type Views } from './views.ts';
@@ -15,6 +15,8 @@ export interface Monitors extends Views {
   heardAt: Float64Array;
   suspects: Uint8Array;
   rhythm: Rhythm;
+  /** `deviationsAt` the current threshold. */
+  thresholdDeviations: number;
   /** When each agent's clock rings for the first who may become suspect; Infinity: it is not set. */
   ringsAt: Float64Array;
   /** Links on which a heartbeat came although φ had passed the threshold; and all intervals judged. */
@@ -69,7 +71,7 @@ export function lawOf(state: Monitors, values: Values, link: number): { mean: nu
 export function dueAt(state: Monitors, values: Values, link: number): number {
   if (state.suspects[link] || !hasRhythm(state, values, link)) return Infinity;
   const { mean, deviation } = lawOf(state, values, link);
-  return state.heardAt[link] + Math.max(0, phiReachedAfter(values.threshold, mean, deviation));
+  return state.heardAt[link] + Math.max(0, mean + deviation * state.thresholdDeviations);
 }
 
 export function ring(state: Monitors, host: Host, agent: number, at: number): void {

@@ -17,8 +17,8 @@ export function phi(elapsed: number, mean: number, deviation: number): number {
   return ((z * z) / 2 + log(z) + HALF_LN_TWO_PI + 1 / (z * z)) / LN_10;
 }
 
-/** The time after the last heartbeat at which φ reaches a threshold. */
-export function phiReachedAfter(threshold: number, mean: number, deviation: number): number {
-  // By symmetry the quantile of the small tail is as exact as that of the large one is not.
-  return mean - deviation * normalQuantile(pow(10, -threshold));
+/** How many standard deviations a heartbeat is overdue when φ reaches a threshold. */
+export function deviationsAt(threshold: number): number {
+  // The quantile is more precise in the lower tail, and the distribution is symmetric.
+  return -normalQuantile(pow(10, -threshold));
 }
