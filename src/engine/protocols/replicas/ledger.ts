@@ -1,5 +1,6 @@
 import type { Host } from '../../contract/host.ts';
-import { addAgent, agentsOf, hasAgent, noAgents } from './bits.ts';
+import { lowestBit } from '../../mathematics/bits.ts';
+import { addAgent, noAgents } from './bits.ts';
 
 /**
  * Who has signed what: signatures that cannot be forged. Honest agents enter what they sign; a traitor's key is in the hands of all
@@ -21,18 +22,6 @@ export function sign(ledger: Ledger, n: number, epoch: number, statement: string
   addAgent(signers, agent);
 }
 
-export const hasSigned = (
-  ledger: Ledger,
-  host: Host,
-  epoch: number,
-  statement: string,
-  agent: number,
-): boolean => {
-  if (host.byzantine[agent] !== 0) return true;
-  const signers = ledger.get(epoch)?.get(statement);
-  return signers !== undefined && hasAgent(signers, agent);
-};
-
 /** Whether every signature of a certificate verifies. */
 export function allSigned(
   ledger: Ledger,
@@ -41,7 +30,12 @@ export function allSigned(
   statement: string,
   claimed: Uint32Array,
 ): boolean {
-  for (const agent of agentsOf(claimed)) if (!hasSigned(ledger, host, epoch, statement, agent)) return false;
+  const signers = ledger.get(epoch)?.get(statement);
+  for (let word = 0; word < claimed.length; word++) {
+    const unsigned = claimed[word] & ~(signers?.[word] ?? 0);
+    for (let rest = unsigned; rest !== 0; rest &= rest - 1)
+      if (host.byzantine[32 * word + lowestBit(rest)] === 0) return false;
+  }
   return true;
 }
 
