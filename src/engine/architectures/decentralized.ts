@@ -106,7 +106,8 @@ function waitNoLonger({ host, values, work }: Team<Values>, agent: number, step:
 function* talk(team: Team<Values>, party: Party): Pausing {
   const { host, values, work } = team;
   const members = party.members.filter((agent) => host.alive[agent]);
-  const done = members.map((agent) => work.step[agent]);
+  const done: number[] = [];
+  for (const agent of members) done.push(work.step[agent]);
   for (let i = 0; i < members.length; i++) {
     const agent = members[i];
     if (done[i] >= 0 && (end(team, party, agent) || !values.tests)) settle(team, party, done[i]);
@@ -130,7 +131,7 @@ function* talk(team: Team<Values>, party: Party): Pausing {
 
 /** Without tests talk also misleads: members take over a colleague's result, right or wrong. */
 function giveIn(team: Team<Values>, { votes }: Party, members: readonly number[]): void {
-  const { host, values, work } = team;
+  const { host, designValues, work } = team;
   const steps = work.task.steps.length;
   for (let step = 0; step < steps; step++) {
     const makers = members.filter((agent) => work.made[placeIn(work, agent, step)] !== OPEN);
@@ -141,7 +142,9 @@ function giveIn(team: Team<Values>, { votes }: Party, members: readonly number[]
       const chance = host.chance.at(agent);
       // Anybody but itself.
       const other =
-        chance.uniform() < values.yields ? (i + 1 + chance.below(makers.length - 1)) % makers.length : i;
+        chance.uniform() < designValues.yields
+          ? (i + 1 + chance.below(makers.length - 1)) % makers.length
+          : i;
       work.made[placeIn(work, agent, step)] = before[other];
       cast(votes, step, before[other], voteOf(team, agent, step));
     });
@@ -160,7 +163,7 @@ function spread(team: Team<Values>, party: Party): void {
     if (!host.alive[agent] || party.line.length === 0) continue;
     const step = leastTaken(party);
     const tokens = tryTokens(team, agent, step);
-    const waits = values.inTurn ? length : 0;
+    const waits = team.designValues.inTurn ? length : 0;
     const seconds = waits + secondsOf(team, agent, work.task.steps[step].work);
     const may =
       party.tries[step] === 0

@@ -18,10 +18,13 @@ const params = {
 };
 
 /** An agent's managers who are there. */
-function present({ host, values, work }: Team<LedValues & { levels: number }>, agent: number): number[] {
+function present(
+  { host, designValues, work }: Team<LedValues & { levels: number }>,
+  agent: number,
+): number[] {
   // Asked for every worker: the list of all is made only where some are not welcome.
   const there = work.task.without?.length ? willing(host, work.task) : null;
-  return managersOf(agent, fanOut(host.n, values.levels)).filter(
+  return managersOf(agent, fanOut(host.n, designValues.levels)).filter(
     (one) => (there?.includes(one) ?? host.alive[one] === 1) && one !== work.lead,
   );
 }

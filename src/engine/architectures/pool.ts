@@ -5,6 +5,7 @@ import type { Answer, Task } from '../contract/task.ts';
 import { ableIn } from '../tasks/success.ts';
 import { type Efforts, noEfforts } from './incentive/effort.ts';
 import { alone } from './team/alone.ts';
+import { type CommonValues, commonValues } from './team/commonValues.ts';
 import { handIn } from './team/handIn.ts';
 import { inspectWork, lastResultChannel } from './team/inspect.ts';
 import { teamMetrics } from './team/measures.ts';
@@ -69,6 +70,7 @@ interface State {
   sums: Sums;
   record: Record;
   efforts: Efforts;
+  common: CommonValues;
 }
 
 /** Timer of agent 0 for the answer that it signs; `team/turn.ts` has the other. */
@@ -95,7 +97,7 @@ export const pool = defineArchitecture<typeof params, State>({
     { id: 'line', label: 'Queue length', read: ({ lines }) => lines.map(({ length }) => length) },
   ],
   metrics: teamMetrics,
-  init: (host) => ({
+  init: (host, values) => ({
     waiting: [],
     lines: Array.from({ length: host.n }, () => []),
     works: new Array<null>(host.n).fill(null),
@@ -104,7 +106,11 @@ export const pool = defineArchitecture<typeof params, State>({
     sums: noSums(host.n),
     record: noRecord(host),
     efforts: noEfforts(host),
+    common: commonValues(values),
   }),
+  changed(state, _host, values) {
+    state.common = commonValues(values);
+  },
   offered(state, host, values, task) {
     if (values.dispatch === 'lines') {
       const agent = shortestOfAFew(state, host, values, task);
@@ -170,8 +176,8 @@ function shortestOfAFew(state: State, host: Host, values: Values, task: Task): n
 }
 
 function teamOf(state: State, host: Host, values: Values, agent: number): Team {
-  const { sums, record, efforts, works } = state;
-  return { host, values, work: works[agent] as Work, sums, record, efforts };
+  const { sums, record, efforts, works, common } = state;
+  return { host, values: common, designValues: values, work: works[agent] as Work, sums, record, efforts };
 }
 
 /** Whoever is free takes the next task of its own line, or of that of all. */
@@ -220,7 +226,7 @@ function begin(state: State, host: Host, values: Values, agent: number, task: Ta
 function finish(state: State, team: Team, agent: number): void {
   if (team.work.underway > 0) return;
   const { host } = team;
-  const values = team.values as Values;
+  const values = team.designValues as Values;
   const answer = handIn(team);
   state.works[agent] = null;
   if (values.signOffSeconds === 0 || !host.alive[0] || host.n === 1) return host.answer(answer);

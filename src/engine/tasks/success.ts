@@ -8,6 +8,11 @@ const STEEPNESS = 8;
 const TOOL_BURDEN = 0.02;
 const CONTEXT_BURDEN = 0.25;
 
+const computeToolBurden = (tools: number): number => TOOL_BURDEN * log2(Math.max(1, tools));
+/** The usual tool counts are tabulated, because every attempt and every bid needs the logarithm. */
+const TOOL_BURDENS = Float64Array.from({ length: 65 }, (_, tools) => computeToolBurden(tools));
+const toolBurden = (tools: number): number => TOOL_BURDENS[tools] ?? computeToolBurden(tools);
+
 /**
  * Chance that an agent of a given skill does a step whose inputs are right, under a context pressure of 0 to 1: a logistic in skill minus
  * difficulty (Rasch 1960), burdened by tools and context.
@@ -17,7 +22,7 @@ export function chanceOf(
   able: number,
   crowding: number,
 ): number {
-  const burden = TOOL_BURDEN * log2(Math.max(1, tools)) + CONTEXT_BURDEN * crowding;
+  const burden = toolBurden(tools) + CONTEXT_BURDEN * crowding;
   return 1 / (1 + exp(-STEEPNESS * (able - difficulty - burden)));
 }
 
@@ -28,7 +33,7 @@ export const ableIn = ({ skill, skills }: Traits, agent: number, kind: number): 
 /** An agent's step error rate averaged over a workload, with an empty context: the integral of 1 − `chanceOf`. */
 export function meanErrorRate({ difficulty, spread }: Workload, tools: number, skill: number): number {
   if (spread < 1e-6) return 1 - chanceOf({ difficulty, tools }, skill, 0);
-  const margin = skill - TOOL_BURDEN * log2(Math.max(1, tools));
+  const margin = skill - toolBurden(tools);
   const integral = (upTo: number): number => log1p(exp(STEEPNESS * (upTo - margin))) / STEEPNESS;
   const clamped = Math.max(0, spread - difficulty) / (1 + exp(STEEPNESS * margin));
   return (

@@ -19,6 +19,19 @@ const run = (id: string, agents: number, environment: object, architecture: obje
     }),
   );
 
+it.each(['centralized', 'pool'])('%s applies a live change of a common parameter', (id) => {
+  const changed = world(id, { architecture: { notes: true, handoffLoss: 0 } });
+  changed.set('architecture.handoffLoss', 0.5);
+  const results = ended(changed);
+  expect(results).toEqual(ended(world(id, { architecture: { notes: true, handoffLoss: 0.5 } })));
+  expect(results).not.toEqual(ended(world(id, { architecture: { notes: true, handoffLoss: 0 } })));
+});
+
+it.each([0, 1, 2.5, 64, 65, 1000])('adds the logarithm of %d tools to the difficulty', (tools) => {
+  const skill = 0.3 + 0.02 * Math.log2(Math.max(1, tools));
+  expect(chanceOf({ difficulty: 0.3, tools }, skill, 0)).toBeCloseTo(0.5, 12);
+});
+
 it('classifies steps by their place in the task graph', () => {
   const roles = (graph: number[][]): string => classifySteps(graph.map((needs) => ({ needs }))).join(' ');
   expect(roles([[]])).toBe('other');

@@ -8,7 +8,7 @@ import { affords, affordsMore } from './limits.ts';
 import type { Design } from './design.ts';
 import type { TeamValues } from './params.ts';
 import { begin, book, end, joiningSeconds, joiningTokens, take } from './turn.ts';
-import { limitsOf, openParty, type Party, settle, type Team } from './work.ts';
+import { leaveLine, limitsOf, openParty, type Party, settle, type Team } from './work.ts';
 
 /** How one agent spends what it has; what is left of another team does all it can. */
 export const aloneParams = {
@@ -55,7 +55,7 @@ type Values = TeamValues & {
  */
 export function goOn(team: Team<Values>, party: Party, agent: number, kept = 0, last = Infinity): void {
   const { work } = team;
-  const { tries = 'all' } = team.values;
+  const { tries = 'all' } = team.designValues;
   const { line } = party;
   for (;;) {
     const at = line.findIndex((one) => one <= last);
@@ -76,7 +76,7 @@ export function goOn(team: Team<Values>, party: Party, agent: number, kept = 0, 
       take(team, agent, begin(team, party, agent, step));
       return;
     }
-    if (first) line.splice(at, 1);
+    if (first) leaveLine(party, at);
     else settle(team, party, step);
   }
 }
@@ -103,7 +103,7 @@ export const alone: Design<Values> = {
     } else {
       const step = team.work.step[agent];
       stop(team, party, agent);
-      if (team.values.tries === 'reading' && readsOwn(team, party, agent, step)) return;
+      if (team.designValues.tries === 'reading' && readsOwn(team, party, agent, step)) return;
     }
     goOn(team, party, agent);
   },
@@ -127,8 +127,8 @@ function readsOwn(team: Team<Values>, party: Party, agent: number, step: number)
 
 /** It has read its result: if it rejects it, it does the step again, and the second result stands. */
 function rejectsOwn(team: Team<Values>, party: Party, agent: number): boolean {
-  const { values, work } = team;
-  const { catches = 0, falseAlarms = 0, ownCatches = 0 } = values;
+  const { designValues, work } = team;
+  const { catches = 0, falseAlarms = 0, ownCatches = 0 } = designValues;
   const step = work.reads[agent];
   work.reads[agent] = -1;
   const isRight = mostCommon(party.votes, step) === RIGHT;

@@ -38,39 +38,30 @@ export const givingParams = {
 
 type Values = TeamValues & { giving: Giving };
 
-/** Who of those not promised to another step is to do a step, at work or not; -1: nobody. */
-export function workerFor(
-  team: Team<Values>,
-  { members }: Party,
-  step: number,
-  promised: ReadonlySet<number>,
-): number {
-  const { host, work, values } = team;
-  if (values.giving === 'turn') return soonest(team, members, promised);
-  const there = members.filter((agent) => host.alive[agent] && !promised.has(agent));
-  const free = there.filter((agent) => !work.away[agent]);
-  if (free.length === 0) return soonest(team, members, promised);
-  const { skill } = work.task.steps[step];
-  if (values.giving === 'skill') return greatest(free, (agent) => ableIn(host.traits, agent, skill));
-  if (values.giving === 'learned') return greatest(free, (agent) => drawn(team.record, host, skill, agent));
-  return greatest(
-    there,
-    (agent) => chanceAt(team, agent, step) / (1 + waitFor(team, agent) / values.turnSeconds),
-  );
+export function isAnyIdle({ host: { alive }, work: { away } }: Team, agents: readonly number[]): boolean {
+  for (let i = 0; i < agents.length; i++) if (alive[agents[i]] && !away[agents[i]]) return true;
+  return false;
+}
+
+/** The first of the best candidates for a step, or -1. At least one must be idle, but a busy one may be chosen. */
+export function workerFor(team: Team<Values>, candidates: readonly number[], step: number): number {
+  const { giving } = team.designValues;
+  if (giving === 'turn') return soonest(team, candidates);
+  if (giving === 'bids') return bestBidder(team, candidates, step);
+  return mostSkilledIdle(team, candidates, step, giving === 'learned');
 }
 
 /** Seconds until an agent could begin a step. */
 const waitFor = (team: Team, agent: number): number =>
   (team.work.away[agent] ? team.work.until[agent] - team.host.now : 0) + joiningSeconds(team, agent);
 
-/** The first of those who can begin soonest. It makes no list, for it is asked for every step in the line after every report. */
-function soonest(team: Team, members: readonly number[], promised: ReadonlySet<number>): number {
+function soonest(team: Team, candidates: readonly number[]): number {
   const { alive } = team.host;
   let best = -1;
   let least = Infinity;
-  for (const agent of members) {
+  for (const agent of candidates) {
     const wait = waitFor(team, agent);
-    if (wait < least && alive[agent] && !promised.has(agent)) {
+    if (wait < least && alive[agent]) {
       best = agent;
       least = wait;
     }
@@ -78,27 +69,53 @@ function soonest(team: Team, members: readonly number[], promised: ReadonlySet<n
   return best;
 }
 
-/** The first agent of the greatest worth. */
-function greatest(agents: readonly number[], worth: (agent: number) => number): number {
+function bestBidder(team: Team, candidates: readonly number[], step: number): number {
+  const { alive } = team.host;
   let best = -1;
   let most = -Infinity;
-  for (const agent of agents) {
-    const own = worth(agent);
-    if (own > most) [best, most] = [agent, own];
+  for (const agent of candidates) {
+    const turns = 1 + waitFor(team, agent) / team.values.turnSeconds;
+    const cannotWin = turns > 0 && 1 / turns <= most;
+    if (cannotWin || !alive[agent]) continue;
+    const bid = chanceAt(team, agent, step) / turns;
+    if (bid > most) {
+      best = agent;
+      most = bid;
+    }
+  }
+  return best;
+}
+
+function mostSkilledIdle(
+  { host, work, record }: Team,
+  candidates: readonly number[],
+  step: number,
+  byRecord: boolean,
+): number {
+  const kind = work.task.steps[step].skill;
+  let best = -1;
+  let most = -Infinity;
+  for (const agent of candidates) {
+    if (!host.alive[agent] || work.away[agent]) continue;
+    const skill = byRecord ? drawn(record, host, kind, agent) : ableIn(host.traits, agent, kind);
+    if (skill > most) {
+      best = agent;
+      most = skill;
+    }
   }
   return best;
 }
 
 /** Tokens of one bid by each worker. */
-export const biddingTokens = ({ host, values }: Team<Values>, { members }: Party): number =>
-  values.giving === 'bids'
+export const biddingTokens = ({ host, values, designValues }: Team<Values>, { members }: Party): number =>
+  designValues.giving === 'bids'
     ? members.filter((agent) => host.alive[agent]).length * values.word * values.baseTokens
     : 0;
 
 /** Every worker has made its bid for a step to the lead. */
 export function payForBids(team: Team<Values>, party: Party): void {
   const { host, values, work } = team;
-  if (values.giving !== 'bids') return;
+  if (team.designValues.giving !== 'bids') return;
   party.spent += biddingTokens(team, party);
   for (const agent of party.members) {
     if (!host.alive[agent]) continue;

@@ -24,6 +24,8 @@ export function planSubtasks(team: Team, party: Party, readers: readonly number[
   for (let step = 0; step < steps.length; step++) {
     if (work.roles[step] !== 'parallel') continue;
     const draw = host.dice.uniform();
+    // No reader's probability exceeds `overlook`.
+    if (draw >= values.overlook) continue;
     let missedByAll = 1;
     for (let i = 0; i < readers.length && draw < missedByAll; i++) {
       const skill = ableIn(host.traits, readers[i], steps[step].skill);

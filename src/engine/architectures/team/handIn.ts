@@ -16,18 +16,24 @@ export function handIn(team: Team): Answer {
   const { task, refused } = work;
   const steps = task.steps.length;
   const votes = gathered(team);
-  const results = task.steps.map((_, step) => mostCommon(votes, step));
   const overlooked = overlookedByAll(team);
-  results.forEach((result, step) => {
+  const results: number[] = [];
+  const isWrong = (step: number): boolean => results[step] !== OPEN && results[step] !== RIGHT;
+  let done = 0;
+  let right = 0;
+  let onErrors = 0;
+  for (let step = 0; step < steps; step++) {
+    const result = mostCommon(votes, step);
+    results.push(result);
     const code = overlooked.includes(step) ? OVERLOOKED : resultCode(team, step, result);
     host.log?.handedIn(work.piece + step, code);
     if (code === STATE_LOST) sums.stateLost += 1 / steps;
     if (code === CONTAMINATED) sums.contaminated += 1 / steps;
-  });
-  const done = results.filter((result) => result !== OPEN).length;
-  const right = results.filter((result) => result === RIGHT).length;
-  const isWrong = (step: number): boolean => results[step] !== OPEN && results[step] !== RIGHT;
-  const onErrors = task.steps.filter(({ needs }, step) => isWrong(step) && needs.some(isWrong)).length;
+    if (result === OPEN) continue;
+    done += 1;
+    if (result === RIGHT) right += 1;
+    else if (task.steps[step].needs.some(isWrong)) onErrors += 1;
+  }
   const judged = lookBack(team, results);
   const seconds = host.now - work.begunAt;
   sums.answered += 1;

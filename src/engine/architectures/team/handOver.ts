@@ -83,7 +83,7 @@ export function lookOver(
   isEnd: boolean,
 ): boolean {
   const { host, values, work } = team;
-  const { checks, reader } = values;
+  const { checks, reader } = team.designValues;
   if (values.tests || checks === 'never' || (checks === 'end' && !isEnd)) return false;
   const fresh = done(team, party, last);
   const who = reader === 'colleague' ? besides(team, author) : author;
@@ -108,17 +108,17 @@ export function lookOver(
 
 /** The look has ended. What is rejected goes back: everything to the first of the line, or a stretch to whoever has the work. */
 export function judge(team: Team<HandOverValues>, party: Party, who: number): void {
-  const { host, values, work } = team;
+  const { host, values, designValues, work } = team;
   const last = work.reads[who];
   work.reads[who] = -1;
   const fresh = done(team, party, last);
   party.checked = last + 1;
   const right = fresh.every((step) => mostCommon(party.votes, step) === RIGHT);
   const [catches, falseAlarms] = {
-    author: [values.catches * values.ownCatches, values.falseAlarms],
-    colleague: [values.catches, values.falseAlarms],
+    author: [designValues.catches * designValues.ownCatches, designValues.falseAlarms],
+    colleague: [designValues.catches, designValues.falseAlarms],
     tests: [values.testCatches, values.testAlarms],
-  }[values.reader];
+  }[designValues.reader];
   if (!rejects(host.chance.at(who), right, catches, falseAlarms)) return;
   for (const step of fresh) {
     withdraw(party.votes, step);
@@ -127,7 +127,7 @@ export function judge(team: Team<HandOverValues>, party: Party, who: number): vo
   }
   const isReady = (step: number) => work.task.steps[step].needs.every((need) => party.settled[need] === 1);
   party.line = [...work.task.steps.keys()].filter((step) => party.settled[step] === 0 && isReady(step));
-  if (values.checks === 'end') party.members = willing(host, work.task).slice(0, 1);
+  if (designValues.checks === 'end') party.members = willing(host, work.task).slice(0, 1);
 }
 
 /** What there is up to a step, and has not been looked at. */

@@ -25,7 +25,8 @@ export function knowledgeOf(
   ordered: boolean,
 ): 'own' | 'told' | 'none' {
   const { values, work } = team;
+  if (!values.eachKnows || work.alone) return 'own';
   const knower = knowerOf(team, step);
-  if (!values.eachKnows || work.alone || agent - work.first === knower) return 'own';
+  if (agent - work.first === knower) return 'own';
   return knows(team, agent, knower) || (ordered && knows(team, work.lead, knower)) ? 'told' : 'none';
 }

@@ -1,7 +1,7 @@
 import { LISTENING, OPEN, RIGHT } from '../../contract/work.ts';
 import { rejects } from '../../remedies/check.ts';
 import { mostCommon, withdraw } from '../../remedies/vote.ts';
-import { biddingTokens, type Giving, payForBids, workerFor } from './choose.ts';
+import { biddingTokens, type Giving, isAnyIdle, payForBids, workerFor } from './choose.ts';
 import { secondsOf, tryTokens, turnTokens } from './context.ts';
 import { planSubtasks } from './coverage.ts';
 import type { Design } from './design.ts';
@@ -20,7 +20,7 @@ import {
   tell,
 } from './turn.ts';
 import { recordMessage, recordRelay, ASSIGNMENT, BID, REPORT, REVIEW } from './messages.ts';
-import { limitsOf, openParty, type Party, settle, type Team } from './work.ts';
+import { leaveLine, limitsOf, openParty, type Party, settle, type Team } from './work.ts';
 
 export type LedValues = TeamValues & { catches: number; falseAlarms: number; giving: Giving };
 
@@ -39,9 +39,12 @@ export interface Ranks<V extends LedValues> {
 export function led<V extends LedValues>(ranks: Ranks<V>): Design<V> {
   const above = (team: Team<V>, worker: number) => ranks.above?.(team, worker) ?? [];
 
+  const pathToLead = (team: Team<V>, worker: number): number[] =>
+    ranks.above ? [worker, ...ranks.above(team, worker), team.work.lead] : [worker, team.work.lead];
+
   /** What a worker's report takes until the lead has heard it; a bid and its award take as long. */
   const wordSeconds = (team: Team<V>, worker: number): number => {
-    const words = above(team, worker).length + (team.values.giving === 'bids' ? 2 : 1);
+    const words = above(team, worker).length + (team.designValues.giving === 'bids' ? 2 : 1);
     return secondsOf(team, worker, words * team.values.word);
   };
 
@@ -54,7 +57,7 @@ export function led<V extends LedValues>(ranks: Ranks<V>): Design<V> {
     if (!values.tests && again) withdraw(party.votes, step);
     const passed = end(team, party, agent, true);
     const since = work.until[agent];
-    const way = [agent, ...above(team, agent), work.lead];
+    const way = pathToLead(team, agent);
     for (let i = 1; i < way.length; i++) tell(team, party, way[i - 1], [way[i]], [step]);
     for (const one of way) {
       book(team, one, LISTENING, -1, one === agent ? since : host.now, host.now, work.paid[one], OPEN);
@@ -100,14 +103,15 @@ export function led<V extends LedValues>(ranks: Ranks<V>): Design<V> {
   const handOut = (team: Team<V>, party: Party): void => {
     const { host, values, work } = team;
     const { line, tries } = party;
-    const promised = new Set<number>();
-    for (let i = 0; i < line.length; ) {
+    // A worker that a step waits for is no candidate for later steps.
+    let candidates = party.members;
+    for (let i = 0; i < line.length && isAnyIdle(team, candidates); ) {
       const step = line[i];
-      const worker = workerFor(team, party, step, promised);
+      const worker = workerFor(team, candidates, step);
       if (worker < 0) break;
       if (work.away[worker]) {
         // It is worth waiting for.
-        promised.add(worker);
+        candidates = candidates.filter((agent) => agent !== worker);
         i += 1;
         continue;
       }
@@ -121,9 +125,9 @@ export function led<V extends LedValues>(ranks: Ranks<V>): Design<V> {
           ? affords(team, party, tokens, seconds)
           : affordsMore(team, party, step, tokens + reportTokens(team, 1), seconds, first)
       ) {
-        line.splice(i, 1);
+        leaveLine(party, i);
         payForBids(team, party);
-        const way = [work.lead, ...above(team, worker).toReversed(), worker];
+        const way = pathToLead(team, worker).reverse();
         for (let rank = 1; rank < way.length; rank++) host.hears(way[rank], way[rank - 1]);
         recordRelay(team, ASSIGNMENT, way, step, word);
         const working = begin(team, party, worker, step);
@@ -144,7 +148,8 @@ export function led<V extends LedValues>(ranks: Ranks<V>): Design<V> {
       const { host, values, work } = team;
       const { budget, bell } = limitsOf(team);
       work.lead = lead;
-      const managers = new Set(others.flatMap((agent) => above(team, agent)));
+      const managers = new Set<number>();
+      for (const agent of others) for (const manager of above(team, agent)) managers.add(manager);
       const workers = others.filter((agent) => !managers.has(agent));
       const party = openParty(team, workers, budget, bell);
       host.log?.leads(lead);
@@ -177,8 +182,8 @@ export function led<V extends LedValues>(ranks: Ranks<V>): Design<V> {
       handOut(team, party);
     },
     sendReport(team, agent) {
-      const { lead, step } = team.work;
-      recordRelay(team, REPORT, [agent, ...above(team, agent), lead], step[agent], wordSeconds(team, agent));
+      const { step } = team.work;
+      recordRelay(team, REPORT, pathToLead(team, agent), step[agent], wordSeconds(team, agent));
     },
     agentName: (agent) => (agent === 0 ? 'Orchestrator' : ranks.above ? undefined : `Worker ${agent}`),
     fallen(team, agent, step) {
@@ -193,10 +198,11 @@ export function led<V extends LedValues>(ranks: Ranks<V>): Design<V> {
 
 /** A reader rejects a result, which is then done again, or lets it stand. */
 function judge<V extends LedValues>(team: Team<V>, party: Party, reader: number): void {
-  const { host, values, work } = team;
+  const { host, designValues, work } = team;
   const step = work.reads[reader];
   work.reads[reader] = -1;
   const right = mostCommon(party.votes, step) === RIGHT;
-  if (rejects(host.chance.at(reader), right, values.catches, values.falseAlarms)) party.line.push(step);
+  if (rejects(host.chance.at(reader), right, designValues.catches, designValues.falseAlarms))
+    party.line.push(step);
   else settle(team, party, step);
 }

@@ -29,15 +29,23 @@ export function affordsMore(
 /** Steps not yet begun, without those that build on a result that has only failed its test: unless that one is repaired they are lost anyway. */
 function notBegun({ work, values }: Team, { tries, busy, settled, overlooked }: Party): number {
   const { steps } = work.task;
-  if (lost.length < steps.length) lost = new Uint8Array(steps.length);
   let count = 0;
+  // Without tests no result is known to have failed.
+  if (!values.tests) {
+    for (let step = 0; step < tries.length; step++) if (tries[step] === 0) count += 1;
+    for (let i = 0; i < overlooked.length; i++) if (tries[overlooked[i]] === 0) count -= 1;
+    return count;
+  }
+  if (lost.length < steps.length) lost = new Uint8Array(steps.length);
   for (let step = 0; step < steps.length; step++) {
-    if (tries[step] > 0) lost[step] = values.tests && tries[step] > busy[step] && settled[step] === 0 ? 1 : 0;
+    if (tries[step] > 0) lost[step] = tries[step] > busy[step] && settled[step] === 0 ? 1 : 0;
     else {
       lost[step] = buildsOnLost(steps[step].needs);
-      if (!overlooked.includes(step)) count += 1 - lost[step];
+      count += 1 - lost[step];
     }
   }
+  for (let i = 0; i < overlooked.length; i++)
+    if (tries[overlooked[i]] === 0) count -= 1 - lost[overlooked[i]];
   return count;
 }
 

@@ -6,6 +6,7 @@ import type { Task } from '../../contract/task.ts';
 import { countVotes, startOver } from './again.ts';
 import { alone } from './alone.ts';
 import { effortAt, type Efforts, habitOf, noEfforts } from '../incentive/effort.ts';
+import { type CommonValues, commonValues } from './commonValues.ts';
 import type { Design } from './design.ts';
 import { handIn } from './handIn.ts';
 import { inspectWork, lastResultChannel, partyOfAgent } from './inspect.ts';
@@ -13,7 +14,7 @@ import { teamMetrics } from './measures.ts';
 import type { TeamValues, teamParams } from './params.ts';
 import { noRecord, type Record } from './record.ts';
 import { noSums, type Sums } from './sums.ts';
-import { living, willing } from './there.ts';
+import { willing } from './there.ts';
 import { end, giveUp, SEND_REPORT } from './turn.ts';
 import { emptied, openWork, type Seats, seatsFor, type Team, type Work } from './work.ts';
 import { followedBy, isPausing } from '../../contract/pausing.ts';
@@ -36,6 +37,7 @@ export interface State {
   sums: Sums;
   record: Record;
   efforts: Efforts;
+  common: CommonValues;
 }
 
 /** An architecture from what makes it; one agent alone works alike in all of them. */
@@ -46,9 +48,10 @@ export function teamOf<P extends typeof teamParams>(
   type V = ValuesOf<P> & TeamValues;
   const designOf = (work: Work): Design<V> => (work.alone ? alone : design);
 
-  const teamIn = ({ sums, record, efforts }: State, host: Host, values: V, work: Work): Team<V> => ({
+  const teamIn = ({ sums, record, efforts, common }: State, host: Host, values: V, work: Work): Team<V> => ({
     host,
-    values,
+    values: common,
+    designValues: values,
     work,
     sums,
     record,
@@ -62,14 +65,14 @@ export function teamOf<P extends typeof teamParams>(
 
   /** Hands in the answer when nothing is under way, and takes up the next task. */
   const goOn = (state: State, host: Host, values: V): void => {
-    while (state.work !== null || (state.waiting.length > 0 && living(host).length > 0)) {
+    while (state.work !== null || (state.waiting.length > 0 && host.down < host.n)) {
       if (state.work === null) {
         state.work = openWork(host, state.waiting.shift() as Task, emptied(state.seats));
         begin(teamIn(state, host, values, state.work));
       }
       const { work } = state;
       const team = teamIn(state, host, values, work);
-      while (work.underway === 0 && !work.counting && living(host).length > 0 && startOver(team)) begin(team);
+      while (work.underway === 0 && !work.counting && host.down < host.n && startOver(team)) begin(team);
       if (work.underway === 0 && !work.counting) {
         work.counting = true;
         countVotes(team);
@@ -114,14 +117,18 @@ export function teamOf<P extends typeof teamParams>(
       },
     ],
     metrics: teamMetrics,
-    init: (host: Host): State => ({
+    init: (host: Host, values: V): State => ({
       waiting: [],
       work: null,
       seats: seatsFor(host.n),
       sums: noSums(host.n),
       record: noRecord(host),
       efforts: noEfforts(host),
+      common: commonValues(values),
     }),
+    changed(state: State, _host: Host, values: V) {
+      state.common = commonValues(values);
+    },
     offered(state: State, host: Host, values: V, task: Task) {
       state.waiting.push(task);
       goOn(state, host, values);

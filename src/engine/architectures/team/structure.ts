@@ -10,8 +10,8 @@ export type StepRole = 'parallel' | 'sequential' | 'other';
 /** Classifies the steps of a task by their place in its dependency graph. */
 export function classifySteps(steps: readonly Pick<Step, 'needs'>[]): StepRole[] {
   const depths: number[] = [];
-  const widths = steps.map(() => 0);
-  const isContinued = steps.map(() => false);
+  const widths = new Array<number>(steps.length).fill(0);
+  const isContinued = new Array<boolean>(steps.length).fill(false);
   for (const { needs } of steps) {
     let depth = 0;
     for (const need of needs) depth = Math.max(depth, depths[need] + 1);
@@ -20,8 +20,10 @@ export function classifySteps(steps: readonly Pick<Step, 'needs'>[]): StepRole[]
     if (needs.length === 1) isContinued[needs[0]] = true;
   }
   const isParallel = (step: number): boolean => widths[depths[step]] > 1 && !isContinued[step];
-  return steps.map(({ needs }, step) => {
-    if (isParallel(step)) return 'parallel';
-    return needs.every(isParallel) ? 'other' : 'sequential';
-  });
+  const roles: StepRole[] = [];
+  for (let step = 0; step < steps.length; step++) {
+    if (isParallel(step)) roles.push('parallel');
+    else roles.push(steps[step].needs.every(isParallel) ? 'other' : 'sequential');
+  }
+  return roles;
 }

@@ -3,6 +3,7 @@ import { noVotes, type Votes } from '../../remedies/vote.ts';
 import type { Task } from '../../contract/task.ts';
 import { WRONG } from '../../contract/work.ts';
 import { type Efforts, FULL } from '../incentive/effort.ts';
+import type { CommonValues } from './commonValues.ts';
 import type { TeamValues } from './params.ts';
 import type { Record } from './record.ts';
 import { classifySteps, type StepRole } from './structure.ts';
@@ -28,10 +29,10 @@ export interface Party {
   /** Simulated seconds at which no turn may still be under way; Infinity: none. */
   bell: number;
   /** Tries begun at each step, and those of them that are under way. */
-  tries: Int32Array;
-  busy: Int32Array;
+  tries: number[];
+  busy: number[];
   /** 1 if the step has a result with which others can go on: one that has passed, or that can no longer be bettered. */
-  settled: Uint8Array;
+  settled: number[];
   /** Steps to work on, in the order in which they became ready. */
   line: number[];
   /** Subtasks missing from its plan. */
@@ -109,7 +110,9 @@ export interface Work extends Seats {
 /** All that a rule needs to know. */
 export interface Team<V extends TeamValues = TeamValues> {
   host: Host;
-  values: V;
+  values: CommonValues;
+  /** For the parameters that only this architecture has. */
+  designValues: V;
   work: Work;
   sums: Sums;
   /** What has come out of earlier tasks: who was right, and what effort brings. */
@@ -150,12 +153,13 @@ export function emptied<S extends Seats>(seats: S): S {
 export function openWork(
   host: Host,
   task: Task,
-  seats: Seats & Partial<Pick<Work, 'knows' | 'made'>>,
+  seats: Seats & Partial<Pick<Work, 'knows' | 'made' | 'partyOf'>>,
   only = -1,
 ): Work {
   const agents = only < 0 ? host.n : 1;
   const places = agents * task.steps.length;
-  const { joined, reads, away, step, since, until, paid, turns, level, carried, knows, made } = seats;
+  const { joined, reads, away, step, since, until, paid, turns, level, carried, knows, made, partyOf } =
+    seats;
   return {
     joined,
     reads,
@@ -183,11 +187,11 @@ export function openWork(
     alone: false,
     isPipeline: false,
     roles: classifySteps(task.steps),
-    stateLost: task.steps.map(() => null),
-    causes: task.steps.map(() => WRONG),
+    stateLost: new Array<boolean | null>(task.steps.length).fill(null),
+    causes: new Array<number>(task.steps.length).fill(WRONG),
     lead: -1,
     unread: [],
-    partyOf: new Int32Array(agents),
+    partyOf: partyOf?.length === agents ? partyOf.fill(0) : new Int32Array(agents),
     underway: 0,
     attempts: 0,
     errors: 0,
@@ -222,6 +226,13 @@ export function limitsOf(team: Team): { budget: number; bell: number } {
   return { budget: (budget - last) / times, bell: work.begunAt + ((work.again + 1) * seconds) / times };
 }
 
+/** A plain array, because short typed arrays are slow to allocate. */
+function zeros(length: number): number[] {
+  const list = new Array<number>(length);
+  for (let i = 0; i < length; i++) list[i] = 0;
+  return list;
+}
+
 /** A new party of these members, with nothing done yet; its steps are lined up from `place` on. */
 export function openParty(
   { work }: Team,
@@ -236,9 +247,9 @@ export function openParty(
     budget,
     spent: 0,
     bell,
-    tries: new Int32Array(steps),
-    busy: new Int32Array(steps),
-    settled: new Uint8Array(steps),
+    tries: zeros(steps),
+    busy: zeros(steps),
+    settled: zeros(steps),
     line: [],
     overlooked: [],
     votes: noVotes(steps),
@@ -253,11 +264,17 @@ export function openParty(
   return party;
 }
 
+/** Removes the step at an index of the line. It shifts in place, because `splice` allocates its result. */
+export function leaveLine({ line }: Party, index: number): void {
+  for (let i = index + 1; i < line.length; i++) line[i - 1] = line[i];
+  line.pop();
+}
+
 /** Others can go on with what there is of a step: it leaves the line, and steps that waited for it alone join. */
 export function settle(team: Team, party: Party, step: number): void {
   const { line, settled } = party;
   const at = line.indexOf(step);
-  if (at >= 0) line.splice(at, 1);
+  if (at >= 0) leaveLine(party, at);
   if (settled[step]) return;
   settled[step] = 1;
   const { steps } = team.work.task;
@@ -269,7 +286,12 @@ export function settle(team: Team, party: Party, step: number): void {
 }
 
 /** Whether the last that was waited for is this step. */
-function isFreedBy(step: number, needs: readonly number[], settled: Uint8Array): boolean {
-  for (let i = 0; i < needs.length; i++) if (settled[needs[i]] !== 1) return false;
-  return needs.includes(step);
+function isFreedBy(step: number, needs: readonly number[], settled: number[]): boolean {
+  let isNeeded = false;
+  // Backwards, because later steps are less likely to be settled.
+  for (let i = needs.length - 1; i >= 0; i--) {
+    if (settled[needs[i]] !== 1) return false;
+    isNeeded ||= needs[i] === step;
+  }
+  return isNeeded;
 }

@@ -15,17 +15,18 @@ export function drawSteps(host: Host, values: Values, serial: number): readonly 
   const chance = new Chance(host.seed, `task ${serial}`);
   // Difficulty belongs to the task: two agents fail at the same tasks, not at steps drawn apart.
   const difficulty = Math.max(0, values.difficulty + values.spread * (2 * chance.uniform() - 1));
-  const needs = shapes[values.shape](values, chance);
-  return needs.map((before) =>
-    Object.freeze({
-      needs: before,
+  // Not `map`: its result changes layout once V8 optimizes the caller, and all code that reads steps is recompiled.
+  const steps: Step[] = [];
+  for (const needs of shapes[values.shape](values, chance))
+    steps.push({
+      needs,
       skill: chance.below(host.traits.skills),
       difficulty,
       work: values.workLaw === 'equal' ? values.work : chance.exponential(values.work),
       tools: values.tools,
       evidence: values.evidence,
-    }),
-  );
+    });
+  return steps;
 }
 
 /** The file's tasks in turn, and again from the first. */

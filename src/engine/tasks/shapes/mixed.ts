@@ -5,8 +5,11 @@ export const mixed: Shape = ({ steps, parallelShare }) => {
   if (steps === 1) return [[]];
   const apart = Math.round(parallelShare * (steps - 1));
   const needs: number[][] = [];
-  for (let i = 0; i < apart; i++) needs.push([]);
-  const last = [...needs.keys()];
+  const last: number[] = [];
+  for (let i = 0; i < apart; i++) {
+    needs.push([]);
+    last.push(i);
+  }
   for (let i = apart; i < steps - 1; i++) needs.push(i === apart ? [] : [i - 1]);
   if (apart < steps - 1) last.push(steps - 2);
   needs.push(last);
