@@ -20,7 +20,7 @@ import type { Resumable } from './pausing.ts';
  * few milliseconds with 1,000 agents, write it as a generator that yields regularly: see `Resumable`.
  */
 export interface Hooks<S, V> {
-  /** Creates the state. Do not copy live parameters out of `values`: commands update that object. */
+  /** Creates the state. Commands update `values`, so refresh any copy of a live parameter in `changed`. */
   init(host: Host, values: V): S | Resumable<S>;
   /** Called once per agent at time 0, in index order. It is not called after a restart. */
   start?(state: S, host: Host, values: V, agent: number): void;

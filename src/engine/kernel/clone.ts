@@ -17,10 +17,6 @@ export function clone<T>(value: T): T {
   return copy(value, '') as T;
 }
 
-/** A shallow copy whose hidden class is the same in every run. That of a spread varies, which discards compiled code. */
-export const copyValues = <T>(values: Readonly<Record<string, T>>): Record<string, T> =>
-  Object.fromEntries(Object.entries(values));
-
 function copy(value: unknown, path: string): unknown {
   if (typeof value === 'function' || typeof value === 'symbol')
     throw new TypeError(`clone: state${path} is a ${typeof value}; expected plain data`);

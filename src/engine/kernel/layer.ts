@@ -5,7 +5,8 @@ import { followedBy, isPausing, type Resumable } from '../contract/pausing.ts';
 import type { Chance } from '../mathematics/chance.ts';
 import { assignChanged } from './assignChanged.ts';
 import { RandomStreams } from './randomStreams.ts';
-import { clone, copyValues } from './clone.ts';
+import { clone } from './clone.ts';
+import { canonicalValue, copyValues } from './parameterValues.ts';
 import { type EventHooks, eventHooksOf } from './eventHooks.ts';
 import { ROUND, TIMER } from './events.ts';
 import type { CoreState } from './coreState.ts';
@@ -43,7 +44,7 @@ export class Layer {
     this.path = path;
     this.module = part;
     this.hooks = eventHooksOf(part);
-    this.values = copyValues(choice);
+    this.values = copyValues(part.params, choice);
     this.timers = part.timers?.length ?? 0;
     this.armed = new Float64Array(this.timers);
     this.bank = new RandomStreams(core.seed, path, core.n);
@@ -82,7 +83,7 @@ export class Layer {
   }
 
   set(key: string, value: Value): void {
-    this.values[key] = value;
+    this.values[key] = canonicalValue(this.module.params, key, value);
     this.module.changed?.(this.state, this.host, this.values, key);
   }
 

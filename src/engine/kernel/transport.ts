@@ -5,7 +5,7 @@ import type { Choice } from '../contract/scenario.ts';
 import type { Chance } from '../mathematics/chance.ts';
 import { DELAYING, EQUIVOCATING, LYING, SILENT } from '../contract/host.ts';
 import { assignChanged } from './assignChanged.ts';
-import { copyValues } from './clone.ts';
+import { copyValues } from './parameterValues.ts';
 import { RandomStreams } from './randomStreams.ts';
 import { LOST, metaOf } from './events.ts';
 import { Message } from './message.ts';
@@ -57,7 +57,7 @@ export class Transport {
     this.network = network;
     this.isConstant = Boolean(network.constant);
     if (isRecorded) this.departures = new Map();
-    this.values = copyValues(choice) as Record<string, Value> & Common;
+    this.values = copyValues(network.params, choice) as Record<string, Value> & Common;
     this.refresh();
   }
 

@@ -15,9 +15,9 @@ const lossyPush: Scenario = {
   protocol: { id: 'gossip', mode: 'push' },
   environment: { id: 'facts', limit: 1 },
 };
-const wipe: Command[] = [
+const outage: Command[] = [
   { time: 4.2, do: 'crash', agent: 0 },
-  { time: 6.2, do: 'restart', agent: 0, value: true },
+  { time: 6.2, do: 'restart', agent: 0 },
 ];
 
 /** Runs in chunks of work, as a study does. */
@@ -38,13 +38,15 @@ it('testing only where the verdict may change stops at the same message', () => 
     seed: fc.nat(1000),
     mode: fc.constantFrom('push', 'pull', 'push-pull'),
     limit: fc.constantFrom(1, 1, 2, 0),
-    commands: fc.constantFrom([], wipe),
+    commands: fc.constantFrom([], outage),
+    faults: fc.constantFrom([], [{ id: 'crash', wiped: 1, betweenSeconds: 20, lastsSeconds: 1 }]),
   });
   fc.assert(
-    fc.property(cases, ({ seed, mode, limit, commands }) => {
+    fc.property(cases, ({ seed, mode, limit, commands, faults }) => {
       const scenario = {
         ...lossyPush,
         seed,
+        faults: [...faults],
         protocol: { id: 'gossip', mode },
         environment: { id: 'facts', limit },
       };
