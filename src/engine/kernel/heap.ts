@@ -6,6 +6,10 @@ export class Heap {
   private readonly records: EventRecords;
   private heap = new Int32Array(64);
   private times = new Float64Array(64);
+  private length = 0;
+  /** The first event, kept outside the heap, or -1. A new event is often the next one, and then needs no sifting. */
+  private front = -1;
+  private frontTime = NaN;
   size = 0;
 
   constructor(records: EventRecords) {
@@ -14,24 +18,47 @@ export class Heap {
 
   /** The slot of the first event. The heap must not be empty. */
   first(): number {
-    return this.heap[0];
+    return this.front >= 0 ? this.front : this.heap[0];
   }
 
   /** Removes all events. The unordered result is valid until the next `push`. */
   takeAll(): Int32Array {
-    const all = this.heap.subarray(0, this.size);
-    this.size = 0;
+    if (this.front >= 0) this.siftUp(this.front);
+    const all = this.heap.subarray(0, this.length);
+    this.front = -1;
+    this.size = this.length = 0;
     return all;
   }
 
   push(slot: number): void {
+    const { front } = this;
     const time = this.records.time(slot);
-    if (this.size === this.heap.length) {
-      this.heap = copyInto(this.heap, new Int32Array(this.size * 2));
-      this.times = copyInto(this.times, new Float64Array(this.size * 2));
+    const isFirst =
+      front >= 0
+        ? time < this.frontTime || (time === this.frontTime && this.isBefore(slot, front))
+        : this.length === 0 || time < this.times[0];
+    this.size += 1;
+    if (!isFirst) return this.siftUp(slot);
+    this.front = slot;
+    this.frontTime = time;
+    if (front >= 0) this.siftUp(front);
+  }
+
+  /** Removes the first event. */
+  pop(): void {
+    this.size -= 1;
+    if (this.front >= 0) this.front = -1;
+    else this.removeRoot();
+  }
+
+  private siftUp(slot: number): void {
+    const time = this.records.time(slot);
+    if (this.length === this.heap.length) {
+      this.heap = copyInto(this.heap, new Int32Array(this.length * 2));
+      this.times = copyInto(this.times, new Float64Array(this.length * 2));
     }
     const { heap, times } = this;
-    let at = this.size++;
+    let at = this.length++;
     while (at > 0) {
       const parent = (at - 1) >> 2;
       const above = times[parent];
@@ -44,10 +71,9 @@ export class Heap {
     times[at] = time;
   }
 
-  /** Removes the first event. */
-  pop(): void {
+  private removeRoot(): void {
     const { heap, times } = this;
-    const size = --this.size;
+    const size = --this.length;
     if (size === 0) return;
     const last = heap[size];
     const time = times[size];

@@ -8,9 +8,14 @@ import { RandomStreams } from './randomStreams.ts';
 import { clone } from './clone.ts';
 import { canonicalValue, copyValues } from './parameterValues.ts';
 import { type EventHooks, eventHooksOf } from './eventHooks.ts';
+import { Message } from './message.ts';
 import { ROUND, TIMER } from './events.ts';
 import type { CoreState } from './coreState.ts';
 import type { AnyModule, LayerSpec } from './parts.ts';
+
+/** Scratch space. Nothing is kept between calls. */
+const timerEvent = new Message();
+timerEvent.sentAt = 0;
 
 /** A module instance in a simulation: its state, parameter values, timers and random streams. */
 export class Layer {
@@ -100,19 +105,15 @@ export class Layer {
     if (!(delaySeconds >= 0)) this.refuse(timer, delaySeconds);
     const delay =
       agent >= 0 && core.allocatedSkew !== null ? delaySeconds * core.allocatedSkew[agent] : delaySeconds;
-    const slot = core.queue.push(
-      TIMER,
-      core.now + delay,
-      (this.index << 3) | (timer << 7),
-      agent,
-      agent,
-      value,
-      false,
-    );
+    timerEvent.meta = TIMER | (this.index << 3) | (timer << 7);
+    timerEvent.time = core.now + delay;
+    timerEvent.to = timerEvent.from = agent;
+    timerEvent.value = value;
+    core.queue.pushMessage(timerEvent, false);
     const at = this.placeOf(agent, timer);
     if (at >= this.armed.length)
       this.armed = copyInto(this.armed, new Float64Array((core.n + 1) * this.timers));
-    this.armed[at] = core.queue.order(slot);
+    this.armed[at] = timerEvent.order;
   }
 
   private refuse(timer: number, delaySeconds: number): never {

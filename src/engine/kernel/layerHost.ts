@@ -28,6 +28,9 @@ export class LayerHost implements Host {
   protected readonly world: WorldContext;
   /** True if messages go straight to the network, which allows bulk sends. */
   protected readonly isDirect: boolean = true;
+  /** Looked up on first use, when all layers exist. */
+  private taskHandler: Layer | undefined = undefined;
+  private answerHandlers: readonly Layer[] | undefined = undefined;
   private game: Play | null | undefined;
   private data: Training | null | undefined = undefined;
 
@@ -141,7 +144,8 @@ export class LayerHost implements Host {
   }
 
   offer(task: Task): boolean {
-    const taker = nextTaskHandler(this.world.layers, this.layer);
+    this.taskHandler ??= nextTaskHandler(this.world.layers, this.layer);
+    const taker = this.taskHandler;
     if (!taker) return false;
     // Scoring a task visits every agent and step.
     this.world.handled += this.n * task.steps.length;
@@ -149,7 +153,8 @@ export class LayerHost implements Host {
     return true;
   }
   answer(answer: Answer): void {
-    for (const { module, state, host, values } of answerHandlers(this.world.layers, this.layer))
+    this.answerHandlers ??= answerHandlers(this.world.layers, this.layer);
+    for (const { module, state, host, values } of this.answerHandlers)
       module.answered?.(state, host, values, answer);
   }
   execute(agent: number, once: () => number): number {

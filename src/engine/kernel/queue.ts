@@ -47,11 +47,12 @@ export class EventQueue extends Ladder {
     return this.pushMessage(event, ascending);
   }
 
-  /** `push` with the fields in an object. */
+  /** `push` with the fields in an object, whose `order` it sets. */
   pushMessage(event: Message, ascending: boolean): number {
     const { time } = event;
     if (!(time < Infinity)) throwInvalidTime(time);
     const order = PRIORITY[event.meta & 7] * PRIORITY_UNIT + this.sequence++;
+    event.order = order;
     const content = this.intern(highOf(order), event.meta, event.value, event.bytes, event.payload);
     if (!ascending || (this.laneHead >= 0 && time < this.laneTime))
       return this.put(event, order | 0, content);
