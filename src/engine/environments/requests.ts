@@ -178,13 +178,17 @@ function arrive(state: RequestState, host: Host, values: Values): void {
 
 const NOTHING: readonly number[] = [];
 
+/** Requests share these lists, because thousands of them stay open under overload. */
+const singleNeeds: (readonly number[])[] = [];
+const onlyAfter = (step: number): readonly number[] => (singleNeeds[step] ??= [step]);
+
 function drawSteps(host: Host, values: Values): readonly Step[] {
   const means = values.services[0] ?? NOTHING;
-  const steps: Step[] = [];
+  const steps = new Array<Step>(means.length);
   for (let service = 0; service < means.length; service++) {
-    const needs = values.shape === 'parallel' || service === 0 ? NOTHING : [service - 1];
+    const needs = values.shape === 'parallel' || service === 0 ? NOTHING : onlyAfter(service - 1);
     const work = drawWork(host, values, means[service]);
-    steps.push({ needs, skill: service, difficulty: 0, work, tools: 0, evidence: 0 });
+    steps[service] = { needs, skill: service, difficulty: 0, work, tools: 0, evidence: 0 };
   }
   return steps;
 }

@@ -17,6 +17,12 @@ export const ALARM = 1;
 
 /** Attempts fit below this, so that call, attempt and a flag go into one number. */
 const ATTEMPTS = 64;
+const pack = (callId: number, number: number, flag: number): number =>
+  (callId * ATTEMPTS + number) * 2 + flag;
+const callOf = (packed: number): number => Math.floor(packed / (2 * ATTEMPTS));
+const attemptOf = (packed: number): number => (packed >> 1) & (ATTEMPTS - 1);
+const hasFlag = (packed: number): boolean => (packed & 1) === 1;
+
 /** Retries that a budget saves up for a burst. */
 const TOKENS_AT_MOST = 10;
 
@@ -141,14 +147,12 @@ function reply(site: Site, at: number, job: Job, ok: boolean): void {
   const { fleet, host } = site;
   fleet.jobs.delete(job.id);
   if (job.caller < 0 || job.caller === at) settled(site, job.call, job.attempt, ok);
-  else
-    host.route(at, job.caller, REPLY, (job.call * ATTEMPTS + job.attempt) * 2 + Number(ok), undefined, 512);
+  else host.route(at, job.caller, REPLY, pack(job.call, job.attempt, Number(ok)), undefined, 512);
 }
 
 /** A reply has come to a caller. */
 export function replied(site: Site, value: number): void {
-  const whole = Math.floor(value / 2);
-  settled(site, Math.floor(whole / ATTEMPTS), whole % ATTEMPTS, value % 2 === 1);
+  settled(site, callOf(value), attemptOf(value), hasFlag(value));
 }
 
 export function describeMessage(kind: number, value: number, payload: unknown): Detail[] {
@@ -157,11 +161,10 @@ export function describeMessage(kind: number, value: number, payload: unknown): 
       { label: 'Call', value },
       { label: 'Attempt', value: (payload as Order).attempt },
     ];
-  const whole = Math.floor(value / 2);
   return [
-    { label: 'Call', value: Math.floor(whole / ATTEMPTS) },
-    { label: 'Attempt', value: whole % ATTEMPTS },
-    { label: 'Status', value: value % 2 === 1 ? 'OK' : 'error' },
+    { label: 'Call', value: callOf(value) },
+    { label: 'Attempt', value: attemptOf(value) },
+    { label: 'Status', value: hasFlag(value) ? 'OK' : 'error' },
   ];
 }
 
@@ -240,7 +243,7 @@ function over(site: Site, made: Call, ok: boolean): void {
 }
 
 function alarm({ fleet, host }: Site, made: Call, seconds: number, isRetry: 0 | 1): void {
-  const key = (made.id * ATTEMPTS + made.attempt) * 2 + isRetry;
+  const key = pack(made.id, made.attempt, isRetry);
   if (enter(fleet.alarms, host.now + seconds, key)) host.after(-1, ALARM, seconds);
 }
 
@@ -248,10 +251,9 @@ function alarm({ fleet, host }: Site, made: Call, seconds: number, isRetry: 0 | 
 export function rang(site: Site): void {
   const { fleet, host } = site;
   const key = takeDue(fleet.alarms, host, ALARM);
-  const whole = Math.floor(key / 2);
-  const made = fleet.calls.get(Math.floor(whole / ATTEMPTS));
-  if (key < 0 || made === undefined || made.attempt !== whole % ATTEMPTS) return;
-  if (key % 2 === 1) {
+  const made = fleet.calls.get(callOf(key));
+  if (key < 0 || made === undefined || made.attempt !== attemptOf(key)) return;
+  if (hasFlag(key)) {
     attempt(site, made);
     return;
   }

@@ -4,7 +4,9 @@ import type { Job, Site } from './state.ts';
 /** An agent has gone down with what it worked on: its callers see the connection break, its own calls are nobody's any more. */
 export function lost(site: Site, agent: number, jobs: readonly Job[]): void {
   const { fleet } = site;
-  const held = [...fleet.jobs.values()].filter((job) => job.waiting > 0 && job.agent === agent);
+  const held = [...fleet.jobs.values()]
+    .filter((job) => job.waiting > 0 && job.agent === agent)
+    .sort((a, b) => a.id - b.id);
   for (const made of [...fleet.calls.values()])
     if (made.caller === agent) {
       if (made.isOut) withdraw(site, made);

@@ -53,8 +53,8 @@ export interface Job {
 
 /** One queue with its workers. */
 export interface Station {
-  /** Jobs that wait, from `head` on. */
-  queue: number[];
+  /** Jobs that wait, from `head` on. They enter `Fleet.jobs` when they start, which keeps that map small under overload. */
+  queue: (Job | null)[];
   head: number;
   running: number[];
   /** When each running job ends in simulated seconds; under sharing, at which attained service. */
@@ -95,7 +95,7 @@ export interface Fleet {
   /** By service: seconds that replicas have served, up to `replicasAt`. */
   replicaSeconds: Float64Array;
   replicasAt: number;
-  /** Client requests, calls and jobs by number. */
+  /** Client requests, calls and started jobs by number. */
   requests: Map<number, Request>;
   calls: Map<number, Call>;
   jobs: Map<number, Job>;

@@ -19,8 +19,8 @@ export function admit(site: Site, at: number, job: Job): boolean {
   const station = fleet.stations[at];
   if (!hasRoom(values.capacity, lengthOf(station))) return false;
   book(site, station);
-  fleet.jobs.set(job.id, job);
   if (values.discipline === 'sharing') {
+    fleet.jobs.set(job.id, job);
     station.running.push(job.id);
     station.endsAt.push(station.attained + secondsFor(site, job));
     rearm(site, at, station);
@@ -32,7 +32,7 @@ export function admit(site: Site, at: number, job: Job): boolean {
     rearm(site, at, station);
   } else {
     if (station.queue.length - station.head === 0) settleQueue(station);
-    station.queue.push(job.id);
+    station.queue.push(job);
   }
   return true;
 }
@@ -75,9 +75,10 @@ export function empty(site: Site, at: number): Job[] {
   const station = fleet.stations[at];
   book(site, station);
   countLostWork(site, station, station.running.length);
-  const lost = [...station.running, ...station.queue.slice(station.head)].map(
-    (id) => fleet.jobs.get(id) as Job,
-  );
+  const lost = [
+    ...station.running.map((id) => fleet.jobs.get(id) as Job),
+    ...station.queue.filter((job) => job !== null),
+  ];
   station.running = [];
   station.endsAt = [];
   station.queue = [];
@@ -132,8 +133,7 @@ export function book(site: Site, station: Station): void {
 function startWaiting(site: Site, station: Station): void {
   const { fleet, host, values } = site;
   while (station.queue.length > station.head && station.running.length < activeWorkers(site)) {
-    const id = values.discipline === 'lifo' ? (station.queue.pop() as number) : station.queue[station.head++];
-    const job = fleet.jobs.get(id) as Job;
+    const job = values.discipline === 'lifo' ? (station.queue.pop() as Job) : takeOldest(station);
     fleet.waits += 1;
     fleet.waited += 1;
     fleet.waitSeconds += host.now - job.arrivedAt;
@@ -142,13 +142,20 @@ function startWaiting(site: Site, station: Station): void {
   if (station.head > 1024 && station.head * 2 > station.queue.length) settleQueue(station);
 }
 
+function takeOldest(station: Station): Job {
+  const job = station.queue[station.head] as Job;
+  station.queue[station.head++] = null;
+  return job;
+}
+
 function settleQueue(station: Station): void {
-  station.queue.splice(0, station.head);
+  if (station.head > 0) station.queue.splice(0, station.head);
   station.head = 0;
 }
 
 function start(site: Site, station: Station, job: Job): void {
   const share = site.isOne ? 1 - site.values.lockShare : 1;
+  site.fleet.jobs.set(job.id, job);
   station.running.push(job.id);
   station.endsAt.push(site.host.now + secondsFor(site, job) * share);
 }
