@@ -5,7 +5,7 @@
 import type { Result } from './measure.ts';
 import { eventQueue } from './rows/event-queue.ts';
 import { flooding } from './rows/flood.ts';
-import { gossipAgainstAgentscript, pushGossip } from './rows/gossip.ts';
+import { gossipAgainstAgentscript, pushGossip, pushGossipStudy } from './rows/gossip.ts';
 import { engineMemory, longSession, recordingMemory } from './rows/memory.ts';
 import { pushPull, recordingCost } from './rows/pushPull.ts';
 import {
@@ -21,6 +21,7 @@ type Rows = Record<string, () => Result | Result[] | Promise<Result | Result[]>>
 
 const headline: Rows = {
   'push-loss': () => [0.01, 0.2].map((loss) => pushGossip({ agents: 100_000, loss, crashed: 0 })),
+  'push-study': pushGossipStudy,
   'push-crash': () => pushGossip({ agents: 100_000, loss: 0, crashed: 0.01 }),
   'push-pull': pushPull,
   recording: recordingCost,

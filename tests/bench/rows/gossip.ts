@@ -2,6 +2,7 @@ import { openWorld } from '../../../src/engine/open.ts';
 import Model, { type AgentscriptTurtle } from 'agentscript/src/Model.js';
 import type { Command } from '../../../src/engine/contract/command.ts';
 import { measures } from '../../../src/engine/kernel/outcome.ts';
+import { rowOf } from '../../../src/tools/rowOf.ts';
 import { bestTimes, type Result, speedRatio, type Trial } from '../measure.ts';
 import { xorshift } from './random.ts';
 
@@ -15,20 +16,21 @@ interface Conditions {
 const crashedAgents = ({ agents, crashed }: Conditions): number[] =>
   Array.from({ length: agents * crashed }, (_, i) => 1 + Math.floor(i / crashed));
 
+const scenarioOf = ({ agents, loss }: Conditions) => ({
+  version: 1,
+  seed: 1,
+  agents,
+  topology: { id: 'complete' },
+  network: { id: 'constant', meanSeconds: 0.5, loss },
+  protocol: { id: 'gossip', mode: 'push' },
+  environment: { id: 'facts', limit: 1 },
+});
+
 /** One rumour on a complete graph until every running agent has it, including set-up and reading the result. */
 function engine(conditions: Conditions): Trial {
-  const { agents, loss } = conditions;
+  const { agents } = conditions;
   const crashes = crashedAgents(conditions).map((agent): Command => ({ time: 0, do: 'crash', agent }));
-  const scenario = {
-    version: 1,
-    seed: 1,
-    agents,
-    topology: { id: 'complete' },
-    network: { id: 'constant', meanSeconds: 0.5, loss },
-    protocol: { id: 'gossip', mode: 'push' },
-    environment: { id: 'facts', limit: 1 },
-  };
-  const world = openWorld(scenario, crashes);
+  const world = openWorld(scenarioOf(conditions), crashes);
   for (let round = 0; world.items.reached[0] < agents - crashes.length; round++) world.advance(round + 0.5);
   return { operations: measures(world)['world.sent'], kept: world };
 }
@@ -98,6 +100,25 @@ export function pushGossip(conditions: Conditions, rounds = 15): Result {
     () => loop(conditions),
   );
   return speedRatio(describe(conditions), 'a typed-array loop', times, 0.5);
+}
+
+/** As one run of a study, which stops at exactly the message that informs the last agent. */
+export function pushGossipStudy(): Result {
+  const conditions = { agents: 100_000, loss: 0.01, crashed: 0 };
+  const study = {
+    scenario: scenarioOf(conditions),
+    vary: {},
+    designs: { push: {} },
+    seeds: 1,
+    measure: ['world.sent'],
+  };
+  const run = { run: 0, seed: 1, design: 'push', values: {} };
+  const times = bestTimes(
+    15,
+    () => ({ operations: rowOf(study, run).measures['world.sent'] }),
+    () => loop(conditions),
+  );
+  return speedRatio(`${describe(conditions)}, as a study run`, 'a typed-array loop', times, 0.5);
 }
 
 export function gossipAgainstAgentscript(): Result {

@@ -19,19 +19,22 @@ export function engineMemory(): Result {
   };
 }
 
+/** The largest of one reading per round, until all rumours have spread. */
 export function recordingMemory(): Result {
   const before = usedBytes();
   const { session, data, seek } = openLiveRun(threeRumours);
-  seek(30);
-  const total = usedBytes() - before;
-  const columns = Object.values(data.recording.messages).filter((column) => typeof column !== 'number');
-  const windowBytes = columns.reduce((sum, column) => sum + column.buffer.byteLength, 0);
-  const checkpoints = session.checkpoints.bytes;
+  let peak = { bytes: 0, checkpoints: 0 };
+  for (let round = 1; data.recording.verdict.state === 'running'; round++) {
+    seek(round);
+    const columns = Object.values(data.recording.messages).filter((column) => typeof column !== 'number');
+    const windowBytes = columns.reduce((sum, column) => sum + column.buffer.byteLength, 0);
+    const bytes = usedBytes() - before - edgeBytes(data.graph) - windowBytes;
+    if (bytes > peak.bytes) peak = { bytes, checkpoints: session.checkpoints.bytes };
+  }
   const perAgent = (bytes: number): string => (bytes / data.n).toFixed(0);
-  const bytes = total - edgeBytes(data.graph) - windowBytes - checkpoints;
   return {
     work: 'Memory of 100,000 agents with recording, excluding edges and the message window',
-    result: `${perAgent(bytes)} bytes per agent, plus ${perAgent(checkpoints)} in rewind checkpoints`,
+    result: `${perAgent(peak.bytes)} bytes per agent at most, including ${perAgent(peak.checkpoints)} in rewind checkpoints`,
     target: '< 300',
   };
 }

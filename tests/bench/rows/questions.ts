@@ -24,15 +24,13 @@ function changedSetting(question: Question): Setting {
   return withValue(setting, id, (options[index + 1] ?? options[index - 1]).value);
 }
 
-/** Computes a curve as the page does. `first` is when every point is drawn, from one seed; Infinity means not within the limit. */
-async function timeCurve(study: Study, runners: readonly Runner[], maxSeconds = 3600) {
+/** Computes a curve as the page does. `first` is when every point is drawn, from one seed. */
+async function timeCurve(study: Study, runners: readonly Runner[]) {
   const start = performance.now();
   const elapsed = (): number => (performance.now() - start) / 1000;
-  const signal = AbortSignal.timeout(1000 * maxSeconds);
   const seen = new Set<string>();
   let first = 0;
-  const progress = await runStudy(study, runners, {
-    signal,
+  await runStudy(study, runners, {
     provisional: true,
     onPoint({ at, side }) {
       const key = JSON.stringify([side, at]);
@@ -40,11 +38,7 @@ async function timeCurve(study: Study, runners: readonly Runner[], maxSeconds = 
       seen.add(key);
     },
   });
-  return {
-    first: seen.size < progress.plan.cells.length ? Infinity : first,
-    final: signal.aborted ? Infinity : elapsed(),
-    share: progress.rows().length / progress.size,
-  };
+  return { first, final: elapsed() };
 }
 
 /** Two threads that have already run some simulations, as in a page that has been used. */
@@ -60,47 +54,58 @@ async function withThreads<T>(work: (runners: readonly Runner[]) => Promise<T>):
 
 const changedStudy = (question: Question): Study => interactiveStudy(question, changedSetting(question));
 
-function questionRow(
-  { id }: Question,
-  { first, final, share }: Awaited<ReturnType<typeof timeCurve>>,
-): Result {
-  const format = (seconds: number): string =>
-    seconds < Infinity ? `${seconds.toFixed(1)} s` : `over ${FINAL_TARGET} s`;
-  const progress = final < Infinity ? '' : ` (${(100 * share).toFixed(0)}% of runs done)`;
-  return {
-    work: `Question ${id} after a parameter change, two threads`,
-    result: `first curve ${format(first)}, final ${format(final)}${progress}`,
-    target: `≤ ${FIRST_TARGET} s, ≤ ${FINAL_TARGET} s`,
-  };
-}
+const TARGET = `≤ ${FIRST_TARGET} s, ≤ ${FINAL_TARGET} s`;
 
-/** Ranks all questions by the cost of one seed times their seeds, and times the five slowest up to the target. */
-export const slowestQuestions = (): Promise<Result[]> =>
-  withThreads(async (runners) => {
-    const costs = [];
-    for (const question of questions) {
-      const { final } = await timeCurve({ ...changedStudy(question), seeds: 1 }, runners);
-      costs.push({ question, cost: final * question.seeds });
-    }
-    const rows: Result[] = [];
-    for (const { question } of costs.toSorted((a, b) => b.cost - a.cost).slice(0, 5))
-      rows.push(questionRow(question, await timeCurve(changedStudy(question), runners, FINAL_TARGET)));
-    return rows;
-  });
+const questionRow = (name: string, { first, final }: { first: number; final: number }): Result => ({
+  work: `Question ${name} after a parameter change, two threads`,
+  result: `first curve ${first.toFixed(1)} s, final ${final.toFixed(1)} s`,
+  target: TARGET,
+});
 
-/** Every question to its final curve, slowest first. This takes several minutes. */
-export const allQuestions = (): Promise<Result[]> =>
+/** Runs every study to its final curve. Returns a summary and the slowest. */
+const timeAll = (cases: { name: string; study: Study }[], listed: number): Promise<Result[]> =>
   withThreads(async (runners) => {
     const times = [];
-    for (const question of questions)
-      times.push({ question, ...(await timeCurve(changedStudy(question), runners)) });
-    return times.toSorted((a, b) => b.final - a.final).map((time) => questionRow(time.question, time));
+    for (const { name, study } of cases) times.push({ name, ...(await timeCurve(study, runners)) });
+    const met = times.filter(({ first, final }) => first <= FIRST_TARGET && final <= FINAL_TARGET).length;
+    const slowestFirst = Math.max(...times.map(({ first }) => first));
+    const slowest = times.toSorted((a, b) => b.final - a.final).slice(0, listed);
+    return [
+      {
+        work: `${times.length} curves after a parameter change, two threads`,
+        result: `${met} within both targets; slowest first curve ${slowestFirst.toFixed(1)} s`,
+        target: TARGET,
+      },
+      ...slowest.map((time) => questionRow(time.name, time)),
+    ];
   });
+
+/** One change of every question. */
+export const slowestQuestions = (): Promise<Result[]> =>
+  timeAll(
+    questions.map((question) => ({ name: question.id, study: changedStudy(question) })),
+    5,
+  );
+
+/** Every other preset of every parameter of every question. This takes several minutes. */
+export function allQuestions(): Promise<Result[]> {
+  const cases = [];
+  for (const question of questions) {
+    const setting = defaultSetting(question);
+    for (const { id, options } of question.parameters)
+      for (const { value } of options) {
+        if (value === setting.values[id]) continue;
+        const study = interactiveStudy(question, withValue(setting, id, value));
+        cases.push({ name: `${question.id} (${id}=${String(value)})`, study });
+      }
+  }
+  return timeAll(cases, 10);
+}
 
 /** The first change after opening the question, then the fastest of three further slider moves. */
 export const firstQuestionCurve = (): Promise<Result[]> =>
   withThreads(async (runners) => {
-    const firstChange = questionRow(howMany, await timeCurve(changedStudy(howMany), runners));
+    const firstChange = questionRow(howMany.id, await timeCurve(changedStudy(howMany), runners));
     const seconds = [];
     for (const spread of [0.41, 0.42, 0.43]) {
       const setting = { ...defaultSetting(howMany), changes: { 'environment.spread': spread } };
