@@ -27,7 +27,8 @@ export class Table<K extends string> {
       this.columns = this.names.map(() => new Float64Array(Math.min(this.count, BLOCK)));
       this.filled = 0;
     }
-    for (let i = 0; i < row.length; i++) this.columns[i][this.filled] = row[i];
+    const { columns, filled } = this;
+    for (let i = 0; i < row.length; i++) columns[i][filled] = row[i];
     this.filled += 1;
     this.count += 1;
   }

@@ -30,17 +30,18 @@ export function* advanceResumable(
   const onPause = (rest: Resumable): void => {
     paused.within = rest;
   };
+  const isYieldDue = (): boolean => {
+    checkAt = world.handled + CLOCK_INTERVAL;
+    outbox.deferFrom = world.handled + HOPS_PER_YIELD;
+    paused.after = queue.needsNextBucket || queue.isNearlyFull || (isLate?.() ?? false);
+    return paused.after;
+  };
+  const stopsExactly = check !== 'chunk';
   const shouldReturn = (): boolean => {
     // `stop` must not see a half-finished event.
-    if (paused.within !== null || outbox.held.length > 0 || stop()) return true;
-    if (!queue.needsNextBucket) {
-      if (world.handled < checkAt) return false;
-      checkAt = world.handled + CLOCK_INTERVAL;
-      outbox.deferFrom = world.handled + HOPS_PER_YIELD;
-      if (!queue.isNearlyFull && !isLate?.()) return false;
-    }
-    paused.after = true;
-    return true;
+    if (paused.within !== null) return true;
+    if (world.handled < checkAt && !world.isIdle && !queue.needsNextBucket) return stopsExactly && stop();
+    return outbox.held.length > 0 || stop() || isYieldDue();
   };
   for (;;) {
     if (queue.isNearlyFull) yield* queue.expand();

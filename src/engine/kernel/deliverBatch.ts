@@ -58,6 +58,7 @@ function deliverInBulk(world: WorldContext, slot: number, count: number): void {
   world.now = queue.time(slot);
   world.sentAt = queue.sentAt(slot);
   world.events += count;
+  world.eventTimes?.add(world.now);
   world.handled += count;
   if (world.options.digest || world.onArrival !== null) report(world, slot, start, end);
   const isEmpty = queue.consume(slot, count);

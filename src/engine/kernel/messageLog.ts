@@ -30,6 +30,8 @@ export class MessageLog {
   private readonly world: World;
   private readonly maxInFlight: number;
   private readonly offsets: number[];
+  /** Scratch space for `inFlight`. */
+  private readonly pending = messageTable();
   private peak = 0;
   private directCount = 0;
   /** Payloads sent by Byzantine agents, by sender, kind and time. */
@@ -74,7 +76,8 @@ export class MessageLog {
 
   inFlight(): Recording['messages'] {
     const { queue } = this.world;
-    const table = messageTable();
+    const table = this.pending;
+    table.clear();
     const sampling = this.currentSampling;
     const variants = new Map<string, readonly unknown[]>();
     queue.forEachMessage(

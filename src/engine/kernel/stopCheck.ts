@@ -1,7 +1,7 @@
 /**
- * How often a stop condition must be tested among simultaneous messages:
- * - `message`: after each one, because it may depend on anything;
+ * How often a stop condition must be tested:
+ * - `message`: after each message or other event, because it may depend on anything;
  * - `verdict`: only where the verdict may have changed, with the same result;
- * - `chunk`: after each chunk, because stopping a few messages later does no harm.
+ * - `chunk`: every few events and when none remains, because stopping a little later does no harm.
  */
 export type StopCheck = 'message' | 'verdict' | 'chunk';

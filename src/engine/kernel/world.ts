@@ -25,6 +25,7 @@ import type { WorldContext, WorldOptions } from './worldContext.ts';
 import { deliverFromBatch } from './deliverBatch.ts';
 import { Message } from './message.ts';
 import type { StopCheck } from './stopCheck.ts';
+import type { EventTimes } from './eventTimes.ts';
 import { Transport } from './transport.ts';
 
 /** A running simulation, fully determined by scenario, seed and commands. Time passes only within `advance`. */
@@ -49,6 +50,8 @@ export class World implements WorldContext {
   handled = 0;
   eventWorkLimit = Infinity;
   sentAt = 0;
+  /** Only live sessions keep them. */
+  eventTimes: EventTimes | null = null;
   alive: Uint8Array;
   readonly outages = new Outages();
   byzantine: Uint8Array;
@@ -250,6 +253,7 @@ export class World implements WorldContext {
 
   count(event: Message): void {
     this.events += 1;
+    this.eventTimes?.add(this.now);
     if (this.options.digest) this.digest.event(this.now, event.meta, event.to, event.from, event.value);
   }
 

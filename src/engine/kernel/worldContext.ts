@@ -6,6 +6,7 @@ import type { Value } from '../contract/params.ts';
 import type { WorkLog } from '../contract/work.ts';
 import type { Digest } from './digest.ts';
 import type { CoreState } from './coreState.ts';
+import type { EventTimes } from './eventTimes.ts';
 import type { HookIndex } from './hookIndex.ts';
 import type { ItemTable } from './itemTable.ts';
 import type { Layer } from './layer.ts';
@@ -52,6 +53,7 @@ export interface WorldContext extends CoreState {
   readonly arrivalSampling: number;
   readonly onPause: (rest: Resumable) => void;
   readonly verdict: Verdict | null;
+  readonly eventTimes: EventTimes | null;
   events: number;
   sentAt: number;
   redundant: number;

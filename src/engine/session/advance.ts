@@ -31,7 +31,7 @@ export function* advanceSlice(
     return wasLate;
   };
   const shouldStop = (): boolean => afterEvent?.() || wasLate || world.isIdle;
-  const work = advanceResumable(world, until, CHUNK, shouldStop, isLate, 'chunk');
+  const work = advanceResumable(world, until, CHUNK, shouldStop, isLate, afterEvent ? 'message' : 'chunk');
   while (!work.next().done) {
     isLate();
     yield;

@@ -4,6 +4,7 @@ import type { Resumable } from '../contract/pausing.ts';
 import type { Recording } from '../contract/recording.ts';
 import type { CurrentState, LiveCommand, SessionUpdate } from '../contract/session.ts';
 import { validateCommand } from '../kernel/commands.ts';
+import { EventTimes } from '../kernel/eventTimes.ts';
 import { portableDrop } from '../kernel/inFlight.ts';
 import { verdictOf } from '../kernel/outcome.ts';
 import type { Parts } from '../kernel/parts.ts';
@@ -20,7 +21,7 @@ const MAX_RECORDED_IN_FLIGHT = 12_000;
 const MAX_AGENTS_WITH_HISTORY = 1000;
 /** Milliseconds of simulation between checkpoints: at least this, and a multiple of what saving one takes. */
 const CHECKPOINT_INTERVAL = 40;
-const WORK_PER_SAVE = 40;
+const WORK_PER_SAVE = 80;
 /** Seeking forward jumps to a checkpoint only if that saves this many milliseconds, as the page may lack the rows before it. */
 const MIN_JUMP = 200;
 
@@ -38,7 +39,7 @@ interface SavedSession {
   /** Shared with the run: only the first `noteCount` belong to this state. */
   notes: readonly Note[];
   noteCount: number;
-  eventTimes: readonly [number, number];
+  eventTimes: Float64Array;
 }
 
 /**
@@ -60,10 +61,7 @@ export class Session {
   private cost = 0;
   private saveAtCost = 0;
   private saveInterval = CHECKPOINT_INTERVAL;
-  /** The last two distinct times at which an event was handled. */
-  private previousEventTime = 0;
-  private lastEventTime = 0;
-  private seenEvents = 0;
+  private readonly eventTimes = new EventTimes();
 
   constructor(parts: Parts, commands: readonly Command[], timer: Timer, options: SessionOptions = {}) {
     this.recorder = new Recorder(parts, commands, MAX_MESSAGES_IN_FLIGHT, {
@@ -73,6 +71,7 @@ export class Session {
       digest: options.digest ?? false,
     });
     this.world = this.recorder.world;
+    this.world.eventTimes = this.eventTimes;
     this.timer = timer;
     this.seconds = options.seconds ?? Infinity;
     this.changes = new Changes(this.recorder);
@@ -137,7 +136,7 @@ export class Session {
     const { world } = this;
     const update: SessionUpdate = {
       time: world.now,
-      previousEventTime: this.lastEventTime < world.now ? this.lastEventTime : this.previousEventTime,
+      previousEventTime: this.eventTimes.before(world.now),
       end: this.end,
       finished: this.finished,
       error: this.error,
@@ -167,7 +166,7 @@ export class Session {
     const { world, timer } = this;
     const deadline = timer.now() + budget;
     const { events, now: startTime } = world;
-    const afterEvent = stopAtEvent ? this.trackEvent : this.trackAndContinue;
+    const afterEvent = stopAtEvent ? (): boolean => world.events > events : undefined;
     const until = (): number => Math.min(time, this.finished ? this.end : this.seconds);
     try {
       while (world.now < until() && !this.hasStopped) {
@@ -193,23 +192,6 @@ export class Session {
     return this.world.isIdle || this.world.verdict !== null;
   }
 
-  /** Returns false if nothing happened but metric samples and cancelled timers. */
-  private readonly trackEvent = (): boolean => {
-    const { events, now } = this.world;
-    if (events === this.seenEvents) return false;
-    this.seenEvents = events;
-    if (now > this.lastEventTime) {
-      this.previousEventTime = this.lastEventTime;
-      this.lastEventTime = now;
-    }
-    return true;
-  };
-
-  private readonly trackAndContinue = (): boolean => {
-    this.trackEvent();
-    return false;
-  };
-
   private *settle(): Resumable {
     yield* finishInstant(this.world, this.timer);
     this.recordProgress();
@@ -217,7 +199,6 @@ export class Session {
 
   private recordProgress(): void {
     const { now } = this.world;
-    this.trackEvent();
     this.end = this.hasStopped ? now : Math.max(this.end, now);
     this.finished ||= this.hasStopped || now >= this.seconds;
   }
@@ -248,7 +229,7 @@ export class Session {
       rowCounts: this.changes.rowCounts(),
       notes: world.notes,
       noteCount: world.notes.length,
-      eventTimes: [this.previousEventTime, this.lastEventTime],
+      eventTimes: this.eventTimes.times.slice(),
     };
   }
 
@@ -256,7 +237,6 @@ export class Session {
     load(this.world, state.snapshot, commands);
     this.recorder.load(state.recorder);
     this.world.notes = state.notes.slice(0, state.noteCount);
-    [this.previousEventTime, this.lastEventTime] = state.eventTimes;
-    this.seenEvents = this.world.events;
+    this.eventTimes.times.set(state.eventTimes);
   }
 }
