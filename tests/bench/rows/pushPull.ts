@@ -59,8 +59,13 @@ export function pushPull(): Result[] {
 }
 
 export function recordingCost(): Result {
-  const { seconds } = engine();
-  const [plain, recorded] = bestTimes(2, engine, () => {
+  let seconds = 0;
+  const unrecorded = (): Trial => {
+    const trial = engine();
+    seconds = trial.seconds;
+    return trial;
+  };
+  const [plain, recorded] = bestTimes(3, unrecorded, () => {
     const run = openLiveRun(threeRumours);
     run.seek(seconds);
     return { operations: run.session.world.wire.sent, kept: run };
