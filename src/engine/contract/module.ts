@@ -54,8 +54,11 @@ export interface Hooks<S, V> {
     kind: number,
     count: number,
   ): void;
-  /** Message kinds for which `receive` never sends. Studies can then use `receiveMany` on faulty networks too. */
-  unansweredKinds?: readonly number[];
+  /**
+   * The most messages, counting each hop, that `receive` sends for one of this kind. It lets studies use
+   * `receiveMany` on faulty networks too.
+   */
+  maxReplies?(kind: number): number;
   /** Called when a timer set with `host.after` expires. */
   wake?(state: S, host: Host, values: V, agent: number, timer: number, value: number): void | Resumable;
   /** Called at (round - 1) × period for round = 1, 2, …, after the messages and timers due at that time. */

@@ -30,9 +30,10 @@ function bulkCount(world: WorldContext, slot: number, limit: number, check: Stop
   const batch = queue.batchAt(slot);
   const count = Math.min(limit, MAX_CHUNK, batch.count - batch.head);
   if (check === 'chunk' || (batch.isIdeal && !world.links.touched && world.onArrival === null)) return count;
-  // Replies count as work, so a chunk that caused any would overrun `limit`.
-  const sendsNothing = layersByHook.canLearnInBulk && module.unansweredKinds?.includes(kindOf(meta));
-  return check === 'verdict' && sendsNothing ? countBeforeVerdict(world, batch, count) : 0;
+  if (check === 'message' || !module.maxReplies || !layersByHook.canLearnInBulk) return 0;
+  // Replies count as work, and only the chunk's last message may use up `limit`.
+  const affordable = Math.ceil(limit / (1 + module.maxReplies(kindOf(meta))));
+  return countBeforeVerdict(world, batch, Math.min(count, affordable));
 }
 
 /** How many of the next `count` messages come before the first that could change the verdict. */

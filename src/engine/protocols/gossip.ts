@@ -71,7 +71,7 @@ export const gossip = defineProtocol<typeof params, Gossip>({
     failedContacts,
     roundCount,
   ],
-  unansweredKinds: [NEWS, REPLY],
+  maxReplies: (kind) => (kind === ASK || kind === EXCHANGE ? 1 : 0),
   ...exchange,
   describeMessage: describeUpdateSet,
 
