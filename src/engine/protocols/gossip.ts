@@ -142,7 +142,7 @@ function reply({ known, fresh }: Exchange, host: Host, agent: number, peer: numb
 /** Each running agent from `first` to before `end` contacts `fanout` random neighbours. */
 function contactPeers(state: Gossip, host: Host, values: Values, first: number, end: number): void {
   const { known, informed } = state;
-  const { graph, alive, chance } = host;
+  const { graph, alive } = host;
   const { fanout, contactLoss: failureRate } = values;
   const pushes = values.mode !== 'pull';
   const pulls = values.mode !== 'push';
@@ -162,6 +162,7 @@ function contactPeers(state: Gossip, host: Host, values: Values, first: number, 
       bytes = bytesOfWord(host, value);
     }
     state.contacts += fanout;
+    const { chance } = host;
     for (let i = 0; i < fanout; i++) {
       const peer = neighbour(graph, agent, chance.at(agent).below(count));
       if (failureRate > 0 && chance.flip(failureRate)) state.failed += 1;
