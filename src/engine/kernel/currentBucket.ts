@@ -1,14 +1,13 @@
 import { keys, INDEX_BITS, SORT_CAPACITY, slots, sortKeys } from './radixSort.ts';
 import { Heap } from './heap.ts';
-import { prefetchSink } from './prefetch.ts';
 import type { EventRecords } from './eventRecords.ts';
 
 /** Up to this many events, the heap is faster than the radix sort. */
 const MAX_HEAP_ONLY = 12;
 /** Maximum insertion sort moves among events with equal keys. */
 const MAX_MOVES = 4;
-/** Events prefetched together. A power of two. */
-const PREFETCH = 64;
+/** One comparison with the heap covers up to this many sorted events. */
+const LOOKAHEAD = 16;
 
 const none = new Int32Array(0);
 
@@ -19,7 +18,8 @@ export class CurrentBucket {
   private sorted = none;
   private next = 0;
   private end = 0;
-  private isFromHeap = false;
+  /** The sorted events below this index are known to come before all in the heap. */
+  private endBeforeHeap = 0;
 
   constructor(records: EventRecords) {
     this.records = records;
@@ -43,7 +43,7 @@ export class CurrentBucket {
       else if (this.insert(slot, end)) end += 1;
       before = key >> INDEX_BITS;
     }
-    this.next = 0;
+    this.next = this.endBeforeHeap = 0;
     this.end = end;
   }
 
@@ -66,6 +66,7 @@ export class CurrentBucket {
   }
 
   add(slot: number): void {
+    this.endBeforeHeap = 0;
     this.heap.push(slot);
   }
 
@@ -77,23 +78,21 @@ export class CurrentBucket {
 
   /** The slot of the next event, or -1. */
   first(): number {
-    const { heap } = this;
-    const slot = this.next < this.end ? this.sorted[this.next] : -1;
-    this.isFromHeap = heap.size > 0 && (slot < 0 || this.records.before(heap.first(), slot));
-    return this.isFromHeap ? heap.first() : slot;
+    return this.next < this.endBeforeHeap ? this.sorted[this.next] : this.compareWithHeap();
   }
 
   /** Removes the event that `first` returned. */
   pop(): void {
-    if (this.isFromHeap) this.heap.pop();
-    else if ((this.next++ & (PREFETCH - 1)) === 0) this.prefetch();
+    if (this.next < this.endBeforeHeap) this.next += 1;
+    else this.heap.pop();
   }
 
-  private prefetch(): void {
-    const { records, sorted } = this;
-    let combined = 0;
-    for (let i = this.next, end = Math.min(this.end, i + PREFETCH); i < end; i++)
-      combined |= records.touch(sorted[i]);
-    prefetchSink[0] = combined;
+  private compareWithHeap(): number {
+    const { records, sorted, next, end } = this;
+    const top = this.heap.size > 0 ? this.heap.first() : -1;
+    if (next >= end || (top >= 0 && records.before(top, sorted[next]))) return top;
+    const last = Math.min(end, next + LOOKAHEAD) - 1;
+    this.endBeforeHeap = (top >= 0 && records.before(top, sorted[last]) ? next : last) + 1;
+    return sorted[next];
   }
 }

@@ -37,7 +37,7 @@ export function deliverMessage(world: WorldContext, message: Message): void {
 
 function reportArrival(world: WorldContext, message: Message, isLost: boolean): void {
   const { departures } = world.wire;
-  if (isSampled(message.serial, world.arrivalSampling)) world.onArrival?.(message, isLost);
+  if (isSampled(message.lowOrder, world.arrivalSampling)) world.onArrival?.(message, isLost);
   if (departures?.size) departures.delete(message.serial);
 }
 

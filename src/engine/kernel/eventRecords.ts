@@ -10,7 +10,7 @@ import {
   INT_SHIFT,
 } from './eventContents.ts';
 import * as staged from './staged.ts';
-import { PAYLOAD } from './events.ts';
+import { highOf, joinOrder, PAYLOAD } from './events.ts';
 import type { Message } from './message.ts';
 import { isNearlyFull, growArray } from './growArray.ts';
 
@@ -21,10 +21,6 @@ const ORDER = 4;
 const TO = 5;
 const FROM = 6;
 const CONTENT = 7;
-const TWO_32 = 4_294_967_296;
-
-/** The part of an order above bit 32. */
-export const highOf = (order: number): number => (order / TWO_32) | 0;
 
 /** The fields of pending events, by slot. */
 export class EventRecords extends EventContents {
@@ -48,10 +44,7 @@ export class EventRecords extends EventContents {
   }
   /** priority × 2⁴⁸ + sequence number. */
   order(slot: number): number {
-    return (
-      this.contentInts[(this.content(slot) << INT_SHIFT) | HIGH] * TWO_32 +
-      (this.ints[(slot << INT_SHIFT) | ORDER] >>> 0)
-    );
+    return joinOrder(this.contentInts[(this.content(slot) << INT_SHIFT) | HIGH], this.lowOrder(slot));
   }
   value(slot: number): number {
     return this.contentFloats[(this.ints[(slot << INT_SHIFT) | CONTENT] << FLOAT_SHIFT) | VALUE];
@@ -68,11 +61,6 @@ export class EventRecords extends EventContents {
   }
   isFree(slot: number): boolean {
     return this.ints[(slot << INT_SHIFT) | CONTENT] === 0;
-  }
-
-  /** Reads both ends of a record, which can lie in two cache lines. The result has no meaning. */
-  touch(slot: number): number {
-    return this.ints[slot << INT_SHIFT] | this.ints[(slot << INT_SHIFT) | CONTENT];
   }
 
   /** Whether one event acts before another. */
@@ -99,7 +87,8 @@ export class EventRecords extends EventContents {
     const meta = contentInts[content | META];
     const bytes = contentInts[content | BYTES];
     const value = this.contentFloats[(content >> 1) | VALUE];
-    into.order = contentInts[content | HIGH] * TWO_32 + (ints[at | ORDER] >>> 0);
+    into.highOrder = contentInts[content | HIGH];
+    into.lowOrder = ints[at | ORDER];
     into.time = time;
     into.sentAt = sentAt;
     into.value = value;
@@ -112,45 +101,27 @@ export class EventRecords extends EventContents {
   }
 
   /** Writes an event into a free slot. */
-  protected write(
-    slot: number,
-    { time, sentAt, to, from }: Message,
-    lowOrder: number,
-    content: number,
-  ): void {
-    this.writeFields(slot, time, sentAt, lowOrder, to, from, content);
-  }
-
-  protected writeStaged(count: number, sentAt: number): void {
-    for (let i = 0; i < count; i++)
-      this.writeFields(
-        staged.slots[i],
-        staged.times[i],
-        sentAt,
-        staged.lowOrders[i],
-        staged.receivers[i],
-        staged.senders[i],
-        staged.contents[i],
-      );
-  }
-
-  private writeFields(
-    slot: number,
-    time: number,
-    sentAt: number,
-    lowOrder: number,
-    to: number,
-    from: number,
-    content: number,
-  ): void {
+  protected write(slot: number, event: Message, content: number): void {
     const { floats, ints } = this;
     const at = slot << INT_SHIFT;
-    floats[(at >> 1) | TIME] = time;
-    floats[(at >> 1) | SENT_AT] = sentAt;
-    ints[at | ORDER] = lowOrder;
-    ints[at | TO] = to;
-    ints[at | FROM] = from;
+    floats[(at >> 1) | TIME] = event.time;
+    floats[(at >> 1) | SENT_AT] = event.sentAt;
+    ints[at | ORDER] = event.lowOrder;
+    ints[at | TO] = event.to;
+    ints[at | FROM] = event.from;
     ints[at | CONTENT] = content;
+  }
+
+  /** `write` for a staged message. A shared helper would box both times wherever it is not inlined. */
+  protected writeStaged(slot: number, index: number): void {
+    const { floats, ints } = this;
+    const at = slot << INT_SHIFT;
+    floats[(at >> 1) | TIME] = staged.times[index];
+    floats[(at >> 1) | SENT_AT] = staged.sentAt[0];
+    ints[at | ORDER] = staged.lowOrders[index];
+    ints[at | TO] = staged.receivers[index];
+    ints[at | FROM] = staged.senders[index];
+    ints[at | CONTENT] = staged.contents[index];
   }
 
   protected setMeta(slot: number, meta: number): void {

@@ -12,6 +12,13 @@ export const FREE = 7;
 /** Sequence numbers stay below this, so that priority and sequence number fit one exact float64. */
 export const PRIORITY_UNIT = 281_474_976_710_656; // 2⁴⁸
 
+const TWO_32 = 4_294_967_296;
+
+/** The part of an order above bit 32. */
+export const highOf = (order: number): number => (order / TWO_32) | 0;
+
+export const joinOrder = (high: number, low: number): number => high * TWO_32 + (low >>> 0);
+
 /** The bit of `meta` that marks an event with a payload. */
 export const PAYLOAD = 1 << 30;
 

@@ -41,10 +41,10 @@ export class Ladder extends PagedLists {
   /** The target bucket size, and the events added to an already sorted bucket beyond one in five. */
   private bucketEvents = INITIAL_BUCKET_SIZE;
   private lateInserts = 0;
-  /** Buckets form a ring. A time's position is (time - start) × inverseWidth. */
+  /** Buckets form a ring. A time's position is (time - start) × inverseWidth, or NaN before the first rebuild. */
   private bucketCount = MIN_BUCKETS;
-  private start = 0;
-  private inverseWidth = 0;
+  private start = NaN;
+  private inverseWidth = NaN;
   /** The positions of the current bucket and of the earliest overflow event. */
   private cursor = 0;
   private overflowPosition = Infinity;
@@ -55,24 +55,27 @@ export class Ladder extends PagedLists {
   }
 
   /** Adds an event. The returned slot is valid until the next event is added. */
-  protected put(event: Message, lowOrder: number, content: number): number {
+  protected put(event: Message, content: number): number {
     this.makeRoom(1);
     const position = (event.time - this.start) * this.inverseWidth;
     const list = this.listAt(position);
     const slot = this.allocateSlot(list);
-    this.write(slot, event, lowOrder, content);
+    this.write(slot, event, content);
     if (list === CURRENT) this.addToCurrent(slot);
     return slot;
   }
 
   /** `put` for the first `count` staged messages, whose contents are reserved. It fills in their slots. */
-  putStaged(count: number, sentAt: number): void {
+  putStaged(count: number): void {
     this.makeRoom(count);
     const { start, inverseWidth } = this;
-    for (let i = 0; i < count; i++) staged.lists[i] = this.listAt((staged.times[i] - start) * inverseWidth);
-    for (let i = 0; i < count; i++) staged.slots[i] = this.allocateSlot(staged.lists[i]);
-    this.writeStaged(count, sentAt);
-    for (let i = 0; i < count; i++) if (staged.lists[i] === CURRENT) this.addToCurrent(staged.slots[i]);
+    for (let i = 0; i < count; i++) {
+      const list = this.listAt((staged.times[i] - start) * inverseWidth);
+      const slot = this.allocateSlot(list);
+      this.writeStaged(slot, i);
+      if (list === CURRENT) this.addToCurrent(slot);
+      staged.slots[i] = slot;
+    }
   }
 
   private makeRoom(count: number): void {

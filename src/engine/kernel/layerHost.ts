@@ -9,6 +9,7 @@ import type { Chance } from '../contract/chance.ts';
 import type { Host } from '../contract/host.ts';
 import type { Items } from '../contract/items.ts';
 import { eventsFor } from './countSent.ts';
+import { sendAround } from './sendAround.ts';
 import { metaOf } from './events.ts';
 import type { Layer } from './layer.ts';
 import type { Play } from '../contract/play.ts';
@@ -86,15 +87,16 @@ export class LayerHost implements Host {
   }
   sendAround(from: number, but: number, kind: number, value: number, payload?: unknown, bytes = 0): void {
     const { graph, world, layer } = this;
-    const meta = metaOf(layer.index, kind, payload);
-    if (this.isDirect && world.wire.trySendAround(meta, from, but, value, payload, bytes)) return;
+    if (this.isDirect && !world.wire.isConstant)
+      return sendAround(world.wire, graph, layer.index, from, but, kind, value, payload, bytes);
     for (let k = 0, count = degree(graph, from); k < count; k++) {
       const to = neighbour(graph, from, k);
       if (to !== but) this.send(from, to, kind, value, payload, bytes);
     }
   }
   sendMany(from: Int32Array, to: Int32Array, count: number, kind: number, value: number, bytes = 0): void {
-    if (this.isDirect) this.world.wire.sendMany(this.layer.index, from, to, count, kind, value, bytes);
+    if (this.isDirect)
+      this.world.wire.sendMany(this.layer.index, from, to, count, kind, value, undefined, bytes);
     else for (let i = 0; i < count; i++) this.send(from[i], to[i], kind, value, undefined, bytes);
   }
   route(from: number, to: number, kind: number, value: number, payload?: unknown, bytes = 0): void {

@@ -1,4 +1,4 @@
-import { PRIORITY_UNIT } from './events.ts';
+import { highOf, joinOrder, PRIORITY_UNIT } from './events.ts';
 
 /**
  * One message on its way into or out of the queue. Instances are reused, so copy what you need. Passing an
@@ -15,8 +15,18 @@ export class Message {
   sentAt = NaN;
   /** Arrival time. */
   time = NaN;
+  /** `order` above and below bit 32. Most deliveries never need it whole. */
+  highOrder = 0;
+  lowOrder = 0;
+
   /** Priority and sequence number, which order simultaneous events. */
-  order = NaN;
+  get order(): number {
+    return joinOrder(this.highOrder, this.lowOrder);
+  }
+  set order(order: number) {
+    this.highOrder = highOf(order);
+    this.lowOrder = order | 0;
+  }
 
   /** The queue's sequence number when it was sent. All messages have priority 1. */
   get serial(): number {
@@ -26,7 +36,7 @@ export class Message {
 
 /**
  * Whether a message belongs to a sample of one in `sampling`. Fibonacci hashing spreads the sample evenly, and
- * a sparser sample is a subset of a denser one.
+ * a sparser sample is a subset of a denser one. Only the low 32 bits of the serial number matter.
  */
 export const isSampled = (serial: number, sampling: number): boolean =>
   (Math.imul(serial, 0x9e3779b1) >>> 0) * sampling < 4_294_967_296;

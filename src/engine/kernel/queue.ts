@@ -1,7 +1,7 @@
-import { PRIORITY_UNIT } from './events.ts';
+import { BATCH, highOf, PRIORITY_UNIT } from './events.ts';
 import { Ladder, LANE } from './ladder.ts';
 import { Message } from './message.ts';
-import { highOf, type SavedRecords } from './eventRecords.ts';
+import type { SavedRecords } from './eventRecords.ts';
 
 /** By event type. Simultaneous events run in this order: messages, timers, rounds, samples, commands. */
 const PRIORITY = [1, 1, 2, 3, 5, 4, 1];
@@ -51,13 +51,11 @@ export class EventQueue extends Ladder {
   pushMessage(event: Message, ascending: boolean): number {
     const { time } = event;
     if (!(time < Infinity)) throwInvalidTime(time);
-    const order = PRIORITY[event.meta & 7] * PRIORITY_UNIT + this.sequence++;
-    event.order = order;
-    const content = this.intern(highOf(order), event.meta, event.value, event.bytes, event.payload);
-    if (!ascending || (this.laneHead >= 0 && time < this.laneTime))
-      return this.put(event, order | 0, content);
+    event.order = PRIORITY[event.meta & 7] * PRIORITY_UNIT + this.sequence++;
+    const content = this.intern(event.highOrder, event.meta, event.value, event.bytes, event.payload);
+    if (!ascending || (this.laneHead >= 0 && time < this.laneTime)) return this.put(event, content);
     const slot = this.allocateSlot(LANE);
-    this.write(slot, event, order | 0, content);
+    this.write(slot, event, content);
     if (this.laneHead < 0) this.laneHead = slot;
     this.laneTime = time;
     return slot;
@@ -81,6 +79,21 @@ export class EventQueue extends Ladder {
     const lane = this.laneHead;
     const first = this.first();
     return first < 0 || (lane >= 0 && this.before(lane, first)) ? lane : first;
+  }
+
+  hasDue(until: number): boolean {
+    const slot = this.peek();
+    return slot >= 0 && this.time(slot) <= until;
+  }
+
+  /** Reads and removes the next event, unless it comes after `until`. A batch stays until it is consumed. */
+  takeDue(until: number, into: Message): boolean {
+    const slot = this.peek();
+    if (slot < 0 || this.read(slot, into).time > until) return false;
+    if ((into.meta & 7) === BATCH) return true;
+    this.take(slot);
+    this.release(slot);
+    return true;
   }
 
   /** Removes the event that `peek` returned. Its slot stays readable until `release`. */

@@ -1,4 +1,3 @@
-import { degree, neighbour } from '../contract/graph.ts';
 import type { Common, Network } from '../contract/network.ts';
 import type { Value } from '../contract/params.ts';
 import type { Chance } from '../mathematics/chance.ts';
@@ -6,12 +5,8 @@ import { nextUniform } from '../mathematics/sfc32.ts';
 import type { CoreState } from './coreState.ts';
 import { lossTime } from './dispatch.ts';
 import { drawHopLatency } from './latency.ts';
-import { prefetchSink } from './prefetch.ts';
 import { throwInvalidTime } from './queue.ts';
-import { contents, lowOrders, receivers, senders, slots, STAGED_CAPACITY, times } from './staged.ts';
-
-/** Smaller graphs fit the processor's cache. */
-const MAX_CACHED_LINKS = 50_000;
+import { contents, lowOrders, receivers, senders, sentAt, slots, STAGED_CAPACITY, times } from './staged.ts';
 
 /** Scratch space. Nothing is kept between calls. */
 const latencies = new Float64Array(STAGED_CAPACITY);
@@ -53,40 +48,30 @@ export class SendBuffer {
     if (index === STAGED_CAPACITY - 1 || !this.isHolding) this.flush();
   }
 
-  /** Whether `addAround` can take this sender's messages. */
-  fitsNeighbours(from: number): boolean {
-    const { graph, queue } = this.core;
-    return degree(graph, from) <= STAGED_CAPACITY && queue.canReserve(STAGED_CAPACITY);
-  }
-
-  /** `add` for all neighbours except one. Returns their number. */
-  addAround(
+  /** `add` for `count` messages that differ only in sender and receiver. */
+  addMany(
     meta: number,
-    from: number,
-    except: number,
+    from: Int32Array,
+    to: Int32Array,
+    count: number,
     value: number,
     payload: unknown,
     bytes: number,
-  ): number {
-    const { graph, queue } = this.core;
-    this.flush();
-    if (graph.targets.length > MAX_CACHED_LINKS) this.prefetchSender(from);
-    let count = 0;
-    for (let k = 0, total = degree(graph, from); k < total; k++) {
-      receivers[count] = neighbour(graph, from, k);
-      count += +(receivers[count] !== except);
-    }
-    if (count === 0) return 0;
+  ): void {
+    const { queue } = this.core;
     const { sequence } = queue;
     const content = queue.reserveMessages(count, meta, value, bytes, payload);
-    for (let i = 0; i < count; i++) {
-      senders[i] = from;
-      lowOrders[i] = sequence + i;
-      contents[i] = content;
+    for (let done = 0; done < count; ) {
+      let index = this.count;
+      for (; done < count && index < STAGED_CAPACITY; done++, index++) {
+        senders[index] = from[done];
+        receivers[index] = to[done];
+        lowOrders[index] = sequence + done;
+        contents[index] = content;
+      }
+      this.count = index;
+      if (index === STAGED_CAPACITY || !this.isHolding) this.flush();
     }
-    this.count = count;
-    this.flush();
-    return count;
   }
 
   flush(): void {
@@ -96,14 +81,6 @@ export class SendBuffer {
     if (this.wire.network.quantiles) this.drawTogether(count);
     else this.drawEach(count);
     this.enqueue(count);
-  }
-
-  /** The position of the neighbour list is guessed from the mean degree, so that it need not wait for `offsets`. */
-  private prefetchSender(agent: number): void {
-    const { n, offsets, targets } = this.core.graph;
-    const { chance, sentBy } = this.wire;
-    const guess = agent * ((targets.length / n) | 0);
-    prefetchSink[0] = targets[guess] ^ chance.words[agent << 2] ^ offsets[agent] ^ sentBy[agent];
   }
 
   private drawTogether(count: number): void {
@@ -139,7 +116,8 @@ export class SendBuffer {
       times[i] = losses[i] === 1 ? lossTime(now, time) : time;
       lost |= losses[i];
     }
-    queue.putStaged(count, now);
+    sentAt[0] = now;
+    queue.putStaged(count);
     if (lost === 1) for (let i = 0; i < count; i++) if (losses[i] === 1) queue.markSlotLost(slots[i]);
   }
 }

@@ -17,6 +17,9 @@ import { SendBuffer } from './sendBuffer.ts';
 import { dispatch, lossTime } from './dispatch.ts';
 import type { CoreState } from './coreState.ts';
 
+/** With constant latency, fewer messages are cheaper to send one by one. */
+const MIN_CONSTANT_BULK = 9;
+
 /**
  * The network transport: applies latency, loss, duplication and bandwidth, and counts messages. Invariant:
  * sent + duplicated = delivered + dropped + in flight.
@@ -29,7 +32,7 @@ export class Transport {
   duplicated = 0;
   delivered = 0;
   dropped = 0;
-  bytes = 0;
+  bytes = NaN;
   /** Messages that each agent has sent. */
   readonly sentBy: Uint32Array;
   readonly outbox: Outbox;
@@ -40,7 +43,7 @@ export class Transport {
   private isSimple = false;
   constantLatency = NaN;
   loss = NaN;
-  private readonly isConstant: boolean;
+  readonly isConstant: boolean;
   private readonly outgoing = new Message();
   /** Scratch space for `sendMany`. */
   private losses = new Uint8Array(0);
@@ -49,6 +52,8 @@ export class Transport {
   private busyUntil: Float64Array | null = null;
 
   constructor(core: CoreState, network: Network, choice: Choice, isRecorded: boolean) {
+    // A floating-point field from the start, like `World.now`.
+    this.bytes = 0;
     this.core = core;
     this.sentBy = new Uint32Array(core.n);
     this.outbox = new Outbox(core.queue);
@@ -137,24 +142,6 @@ export class Transport {
     queue.pushConstant(message, this.loss === 0);
   }
 
-  /** Sends to all neighbours except one, if that is faster than one `send` each. Returns whether it did. */
-  trySendAround(
-    meta: number,
-    from: number,
-    except: number,
-    value: number,
-    payload: unknown,
-    bytes: number,
-  ): boolean {
-    const { core, buffer } = this;
-    if (!this.isSimple || this.isConstant || core.links.touched || !buffer.fitsNeighbours(from)) return false;
-    const count = buffer.addAround(meta, from, except, value, payload, bytes);
-    countSent(core, count);
-    this.sent += count;
-    for (let i = 0; i < count; i++) this.bytes += bytes;
-    return true;
-  }
-
   /** Fills the reused outgoing message, except for its arrival time. */
   compose(meta: number, from: number, to: number, value: number, payload: unknown, bytes: number): Message {
     const message = this.outgoing;
@@ -185,7 +172,7 @@ export class Transport {
     countSent(core, count * Math.max(1, hops));
     this.sent += count;
     this.sentBy[from] += count;
-    for (let i = 0; i < count; i++) this.bytes += bytes;
+    this.countBytes(bytes, count);
     const isCut = hops === 0 || (core.links.touched && hops === 1 && core.links.blocked(from, to));
     let departure = core.now;
     if (values.bandwidth > 0) {
@@ -220,24 +207,43 @@ export class Transport {
     count: number,
     kind: number,
     value: number,
+    payload: unknown,
     bytes: number,
   ): void {
-    const { core } = this;
-    const arrival = core.now + this.constantLatency;
-    const arriveTogether =
-      this.network.constant && (this.loss === 0 || lossTime(core.now, arrival) === arrival);
-    if (!this.isSimple || !arriveTogether || core.links.touched) {
-      for (let i = 0; i < count; i++) this.send(layer, from[i], to[i], kind, value, undefined, bytes, 1);
+    if (!this.canSendTogether(count, payload)) {
+      for (let i = 0; i < count; i++) this.send(layer, from[i], to[i], kind, value, payload, bytes, 1);
       return;
     }
-    countSent(core, count);
+    const meta = metaOf(layer, kind, payload);
+    countSent(this.core, count);
     this.sent += count;
+    this.countBytes(bytes, count);
+    if (this.isConstant)
+      this.sendConstantMany(this.compose(meta, 0, 0, value, payload, bytes), from, to, count);
+    else this.buffer.addMany(meta, from, to, count, value, payload, bytes);
+  }
+
+  private countBytes(bytes: number, count: number): void {
+    // With fractions, a product can round differently from a sum.
+    if (Number.isInteger(bytes) && Number.isInteger(this.bytes)) this.bytes += bytes * count;
+    else for (let i = 0; i < count; i++) this.bytes += bytes;
+  }
+
+  private canSendTogether(count: number, payload: unknown): boolean {
+    const { links, queue, now } = this.core;
+    if (!this.isSimple || links.touched) return false;
+    if (!this.isConstant) return count > 1 && queue.canReserve(count);
+    const arrival = now + this.constantLatency;
+    const arriveTogether = this.loss === 0 || lossTime(now, arrival) === arrival;
+    return count >= MIN_CONSTANT_BULK && payload === undefined && arriveTogether;
+  }
+
+  private sendConstantMany(message: Message, from: Int32Array, to: Int32Array, count: number): void {
+    const { queue, now } = this.core;
     tally(this.sentBy, from, count);
-    this.bytes += bytes * count;
-    const message = this.compose(metaOf(layer, kind, undefined), 0, 0, value, undefined, bytes);
-    message.time = arrival;
-    const lost = this.loss > 0 && count > 0 ? this.drawLosses(from, count) : undefined;
-    core.queue.pushConstantMany(message, from, to.subarray(0, count), lost, this.loss === 0);
+    message.time = now + this.constantLatency;
+    const lost = this.loss > 0 ? this.drawLosses(from, count) : undefined;
+    queue.pushConstantMany(message, from, to.subarray(0, count), lost, this.loss === 0);
   }
 
   private drawLosses(from: Int32Array, count: number): Uint8Array {

@@ -44,12 +44,12 @@ export class World implements WorldContext {
   readonly layersByHook: HookIndex;
   readonly digest = new Digest();
   /** Simulated seconds. */
-  now = 0;
+  now = NaN;
   /** Events handled so far, excluding cancelled timers and metric samples. */
   events = 0;
   handled = 0;
   eventWorkLimit = Infinity;
-  sentAt = 0;
+  sentAt = NaN;
   /** Only live sessions keep them. */
   eventTimes: EventTimes | null = null;
   alive: Uint8Array;
@@ -85,6 +85,8 @@ export class World implements WorldContext {
       maxWorkPerEvent = Infinity,
     } = options;
     const { scenario, graph, network, layers } = parts;
+    // Declared as NaN, because V8 discards compiled code when an integer field first holds a fraction.
+    this.now = this.sentAt = 0;
     this.options = { samples, digest, checks, log, maxWorkPerEvent };
     this.parts = parts;
     this.scenario = scenario;
@@ -188,21 +190,13 @@ export class World implements WorldContext {
     const { queue, event } = this;
     const { buffer } = this.wire;
     while (this.verdict === null) {
-      const slot = queue.peek();
-      if (slot < 0 || queue.read(slot, event).time > until) {
-        if (until > this.now && until < Infinity) this.now = until;
-        return true;
-      }
-      if (this.handled >= last) return false;
+      if (this.handled >= last) return !queue.hasDue(until) && this.restUntil(until);
+      if (!queue.takeDue(until, event)) return this.restUntil(until);
       const type = event.meta & 7;
-      if (type === BATCH) deliverFromBatch(this, slot, last - this.handled, check);
-      else {
-        queue.take(slot);
-        queue.release(slot);
-        if (type === MESSAGE || type === LOST) deliverMessage(this, event);
-        else if (type === TIMER) this.handleTimer(event);
-        else this.handleScheduled(event);
-      }
+      if (type === MESSAGE || type === LOST) deliverMessage(this, event);
+      else if (type === TIMER) this.handleTimer(event);
+      else if (type === BATCH) deliverFromBatch(this, queue.peek(), last - this.handled, check);
+      else this.handleScheduled(event);
       if (buffer.count > 0) buffer.flush();
       if (stop === undefined) continue;
       if (stop()) return true;
@@ -210,6 +204,11 @@ export class World implements WorldContext {
       if (buffer.count > 0) buffer.flush();
     }
     return false;
+  }
+
+  private restUntil(time: number): true {
+    if (time > this.now && time < Infinity) this.now = time;
+    return true;
   }
 
   /** Time of the next event, or Infinity. */

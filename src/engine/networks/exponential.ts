@@ -1,5 +1,5 @@
 import { common, type Network, meanSeconds } from '../contract/network.ts';
-import { logEach, operands } from '../mathematics/logarithm.ts';
+import { log } from '../mathematics/logarithm.ts';
 
 const params = { meanSeconds, ...common };
 
@@ -13,9 +13,7 @@ export const exponential: Network<typeof params> = {
   params,
   draw: (values, chance) => chance.exponential(values.meanSeconds),
   quantiles({ meanSeconds: mean }, numbers, count) {
-    for (let i = 0; i < count; i++) operands[i] = 1 - numbers[i];
-    logEach(count);
-    for (let i = 0; i < count; i++) numbers[i] = mean * (0 - operands[i]);
+    for (let i = 0; i < count; i++) numbers[i] = mean * (0 - log(1 - numbers[i]));
   },
   mean: (values) => values.meanSeconds,
 };

@@ -35,8 +35,8 @@ function oneByOne(scenario: Scenario): World {
   const world = worldOf(scenario, commands);
   const { queue, wire } = world;
   queue.pushConstant = (message) => void queue.pushMessage(message, false);
-  wire.sendMany = (layer, from, to, count, kind, value, bytes) => {
-    for (let i = 0; i < count; i++) wire.send(layer, from[i], to[i], kind, value, undefined, bytes, 1);
+  wire.sendMany = (layer, from, to, count, kind, value, payload, bytes) => {
+    for (let i = 0; i < count; i++) wire.send(layer, from[i], to[i], kind, value, payload, bytes, 1);
   };
   wire.send = (layer, from, to, kind, value, payload, bytes, hops) =>
     wire.sendGeneral(metaOf(layer, kind, payload), from, to, value, payload, bytes, hops, 1);

@@ -2,6 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { COMMAND, MESSAGE, PAYLOAD, ROUND, TIMER } from '../../../src/engine/kernel/events.ts';
 import { Chance } from '../../../src/engine/mathematics/chance.ts';
+import { Message } from '../../../src/engine/kernel/message.ts';
 import { EventQueue } from '../../../src/engine/kernel/queue.ts';
 
 /** Takes everything out and answers [time, value] pairs. */
@@ -190,4 +191,20 @@ test('an event that was looked at and left waits behind one that comes earlier',
     return queue.time(slot);
   });
   expect(times).toEqual([0, 1, 2]);
+});
+
+test('takeDue leaves a later event in the queue, and keeps the order when events join a sorted bucket', () => {
+  const queue = new EventQueue();
+  const chance = new Chance(1, 'late events');
+  const event = new Message();
+  const add = (time: number) => queue.push(TIMER, time, 0, 0, 0, 0, false);
+  for (let i = 0; i < 5000; i++) add(1 + chance.uniform());
+  expect([queue.hasDue(1), queue.takeDue(1, event), queue.size]).toEqual([false, false, 5000]);
+  const times: number[] = [];
+  while (queue.takeDue(2, event)) {
+    times.push(event.time);
+    if (times.length % 7 === 0) add(Math.min(2, event.time + chance.exponential(0.002)));
+  }
+  expect(times).toEqual(times.toSorted((a, b) => a - b));
+  expect([times.length, queue.size]).toEqual([queue.sequence, 0]);
 });

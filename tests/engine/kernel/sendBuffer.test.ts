@@ -23,7 +23,9 @@ const commands: Command[] = [
 /** The reference run: every message is drawn and queued as it is sent. */
 function unbuffered(world: World): World {
   const { wire } = world;
-  wire.trySendAround = () => false;
+  wire.sendMany = (layer, from, to, count, kind, value, payload, bytes) => {
+    for (let i = 0; i < count; i++) wire.send(layer, from[i], to[i], kind, value, payload, bytes, 1);
+  };
   wire.send = (layer, from, to, kind, value, payload, bytes, hops) =>
     wire.sendGeneral(metaOf(layer, kind, payload), from, to, value, payload, bytes, hops, 1);
   return world;
@@ -79,4 +81,12 @@ it('an event that throws leaves no message in the buffer', () => {
   expect(() => world.advance(6, 1)).toThrow('send more than 200 messages');
   expect(world.wire.inFlight).toBeGreaterThan(0);
   expect(countInFlight(world)).toBe(world.wire.inFlight);
+});
+
+it('fractional sizes sent together add up as they do one by one', () => {
+  expectSameAsUnbuffered(gossip, (world) => {
+    for (let agent = 0; agent < world.n; agent++)
+      world.layers[0].host.sendAround(agent, -1, 0, 0, undefined, 0.1);
+    world.advance(6);
+  });
 });
