@@ -6,7 +6,7 @@ import { contactLoss, mode, periodSeconds, timing } from './epidemicTiming.ts';
 import { beginExchange, type Exchange, exchangeSteps, failedContacts, roundCount } from './exchange.ts';
 import { type Gossip, inform, isInformed, nobodyOf, strikeIgnorant } from './informed.ts';
 import { learnMany } from './learnMany.ts';
-import { NEWS, pushAll } from './pushes.ts';
+import { ASK, contactInBulk, EXCHANGE, NEWS, REPLY } from './gossipRound.ts';
 import { type Bits, HEADER_BYTES } from './knowledge.ts';
 import {
   bytesOf,
@@ -19,10 +19,6 @@ import {
   wordsWithout,
 } from './knowledgeSets.ts';
 import { describeUpdateSet } from './inspectUpdates.ts';
-
-const ASK = 1;
-const REPLY = 2;
-const EXCHANGE = 3;
 
 const params = {
   mode,
@@ -96,8 +92,8 @@ export const gossip = defineProtocol<typeof params, Gossip>({
   round(state, host, values) {
     state.rounds += 1;
     if (values.mode !== 'push') state.fresh.fill(0);
-    if (values.mode === 'push' && state.known.words === 1 && values.contactLoss === 0)
-      pushAll(state, host, values.fanout);
+    if (state.known.words === 1 && values.contactLoss === 0)
+      contactInBulk(state, host, values.mode, values.fanout);
     else contactPeers(state, host, values, 0, host.n);
   },
 
