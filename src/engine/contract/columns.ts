@@ -17,14 +17,14 @@ export class Table<K extends string> {
 
   constructor(...names: K[]) {
     this.names = names;
-    this.columns = names.map(() => new Float64Array(64));
+    this.columns = this.createBlock(64);
   }
 
   /** Appends a row, with values in the order of the column names. */
   add(...row: number[]): void {
     if (this.filled === this.columns[0].length) {
       this.full.push(this.columns);
-      this.columns = this.names.map(() => new Float64Array(Math.min(this.count, BLOCK)));
+      this.columns = this.createBlock(this.count);
       this.filled = 0;
     }
     const { columns, filled } = this;
@@ -33,8 +33,10 @@ export class Table<K extends string> {
     this.count += 1;
   }
 
-  /** Removes all rows and keeps the largest block for reuse. */
+  /** Removes all rows, and keeps one block that holds as many again if a block can. */
   clear(): void {
+    if (this.count > this.columns[0].length && this.columns[0].length < BLOCK)
+      this.columns = this.createBlock(Math.ceil(1.25 * this.count));
     this.full.length = 0;
     this.filled = 0;
     this.count = 0;
@@ -59,5 +61,9 @@ export class Table<K extends string> {
       taken[name].set(this.columns[i].subarray(0, this.filled), at);
     }
     return { count: this.count, ...taken } as Columns<K>;
+  }
+
+  private createBlock(rows: number): Float64Array[] {
+    return this.names.map(() => new Float64Array(Math.min(rows, BLOCK)));
   }
 }

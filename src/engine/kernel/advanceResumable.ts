@@ -5,6 +5,9 @@ import type { World } from './world.ts';
 
 /** Work between calls of `isLate`. Reading the clock costs about half as much as a cheap event. */
 const CLOCK_INTERVAL = 8;
+/** The same from this many agents on, where a run is feasible only if its events are cheap. */
+const LARGE_CLOCK_INTERVAL = 64;
+const MANY_AGENTS = 10_000;
 
 /**
  * The resumable form of `world.advance`, with identical results. It yields wherever a hook yields, and
@@ -24,14 +27,15 @@ export function* advanceResumable(
     return false;
   const { queue } = world;
   const { outbox } = world.wire;
-  let checkAt = world.handled + CLOCK_INTERVAL;
+  const interval = world.n < MANY_AGENTS ? CLOCK_INTERVAL : LARGE_CLOCK_INTERVAL;
+  let checkAt = world.handled + interval;
   /** The rest of a hook that yielded, and whether a yield is due between events. */
   const paused: { within: Resumable | null; after: boolean } = { within: null, after: false };
   const onPause = (rest: Resumable): void => {
     paused.within = rest;
   };
   const isYieldDue = (): boolean => {
-    checkAt = world.handled + CLOCK_INTERVAL;
+    checkAt = world.handled + interval;
     outbox.deferFrom = world.handled + HOPS_PER_YIELD;
     paused.after = queue.needsNextBucket || queue.isNearlyFull || (isLate?.() ?? false);
     return paused.after;

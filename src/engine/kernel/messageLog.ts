@@ -1,5 +1,6 @@
 import { Table } from '../contract/columns.ts';
 import type { MessageKind } from '../contract/frame.ts';
+import { HONEST } from '../contract/host.ts';
 import type { Recording } from '../contract/recording.ts';
 import { kindOf, layerOf, LOST } from './events.ts';
 import type { Message } from './message.ts';
@@ -116,7 +117,9 @@ export class MessageLog {
     const { meta, from, to, sentAt, time, serial } = message;
     const kind = this.offsets[layerOf(meta)] + kindOf(meta);
     const departure = wire.departures?.size ? (wire.departures.get(serial) ?? sentAt) : sentAt;
-    const variant = byzantine[from] ? variantOf(variants, `${from} ${kind} ${sentAt}`, message.payload) : 0;
+    // The flag spares a cache miss for every recorded message.
+    const isByzantine = wire.hasByzantine && byzantine[from] !== HONEST;
+    const variant = isByzantine ? variantOf(variants, `${from} ${kind} ${sentAt}`, message.payload) : 0;
     table.add(from, to, departure, time, kind, lost ? 1 : 0, variant, serial);
   }
 }

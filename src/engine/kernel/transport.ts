@@ -41,6 +41,7 @@ export class Transport {
   departures: Map<number, number> | null = null;
   /** True while only latency and loss apply to messages, which allows the fast path. */
   private isSimple = false;
+  hasByzantine = false;
   constantLatency = NaN;
   loss = NaN;
   readonly isConstant: boolean;
@@ -91,13 +92,13 @@ export class Transport {
   /** Call this when parameter values or Byzantine behaviours change. */
   refresh(): void {
     const { values } = this;
-    const hasByzantine = [SILENT, EQUIVOCATING, DELAYING, LYING].some((behaviour) =>
+    this.hasByzantine = [SILENT, EQUIVOCATING, DELAYING, LYING].some((behaviour) =>
       this.core.byzantine.includes(behaviour),
     );
     this.constantLatency = this.network.constant ? this.network.mean(values) : NaN;
     this.loss = values.loss;
     this.isSimple =
-      !hasByzantine &&
+      !this.hasByzantine &&
       values.jitter === 0 &&
       values.duplication === 0 &&
       values.reordering === 0 &&

@@ -6,6 +6,7 @@ import {
   type TableName,
   tableNames,
 } from '../../engine/contract/session.ts';
+import { haveSameBytes } from './bytes.ts';
 import { RunData } from './runData.ts';
 import { TableWindow } from './tableWindow.ts';
 
@@ -17,12 +18,8 @@ function spliceNumbers(old: Float64Array, start: number, added: Float64Array): F
 }
 
 /** Keeps the old array if nothing changed, so that views can cache by identity. */
-function reuseIfEqual<T extends Float32Array | Uint8Array>(old: T | undefined, fresh: T): T {
-  if (!old) return fresh;
-  for (let i = 0; i < fresh.length; i++)
-    if (old[i] !== fresh[i] && !Object.is(old[i], fresh[i])) return fresh;
-  return old;
-}
+const reuseIfEqual = <T extends Float32Array | Uint8Array>(old: T | undefined, fresh: T): T =>
+  old && haveSameBytes(old, fresh) ? old : fresh;
 
 /** The data of a live session. Agent state and scenes are those at `time`, whichever time is asked for. */
 export class LiveData extends RunData {

@@ -1,0 +1,13 @@
+const bytesOf = (view: ArrayBufferView): DataView =>
+  new DataView(view.buffer, view.byteOffset, view.byteLength);
+
+/** Compares four bytes at a time, in a loop that is the same for every type of array. */
+export function haveSameBytes(first: ArrayBufferView, second: ArrayBufferView): boolean {
+  const [a, b] = [bytesOf(first), bytesOf(second)];
+  const { byteLength } = a;
+  if (b.byteLength !== byteLength) return false;
+  let at = 0;
+  for (; at + 4 <= byteLength; at += 4) if (a.getInt32(at, true) !== b.getInt32(at, true)) return false;
+  for (; at < byteLength; at++) if (a.getUint8(at) !== b.getUint8(at)) return false;
+  return true;
+}
