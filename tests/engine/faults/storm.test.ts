@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import type { Agenda } from '../../../src/engine/mathematics/agenda.ts';
 import { degree } from '../../../src/engine/contract/graph.ts';
 import { faults } from '../../../src/engine/faults/index.ts';
 import { measures } from '../../../src/engine/kernel/outcome.ts';
@@ -83,7 +84,8 @@ test('the same storm strikes every design, whatever a design makes of it', () =>
     const run = services(design, fault);
     return Array.from({ length: 60 }, (_, second) => {
       run.advance(second);
-      return [...(run.layers[run.layers.length - 1].state as { until: Map<number, number> }).until];
+      const { ends } = run.layers[run.layers.length - 1].state as { ends: Agenda };
+      return ends.keys.map((agent, i) => [agent, ends.times[i]]);
     });
   });
   expect(storms[0].at(-1)?.length).toBeGreaterThan(0);

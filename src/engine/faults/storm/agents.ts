@@ -1,6 +1,7 @@
 import type { Fault } from '../../contract/fault.ts';
 import type { Host } from '../../contract/host.ts';
 import { integer, number, type Params, toggle, type ValuesOf } from '../../contract/params.ts';
+import { type Agenda, earliest, emptyAgenda, enter, takeEarliest } from '../../mathematics/agenda.ts';
 import { firstPause, isOver, lengthOf, nextPause, when } from './when.ts';
 import { victimsOf, whom } from './whom.ts';
 
@@ -36,8 +37,10 @@ const common = {
 };
 
 interface Storm {
-  /** When each agent's latest strike has passed. The storm goes by this alone, so that nothing the world does to an agent changes who is next. */
-  until: Map<number, number>;
+  /** Agents whose scheduled fault has not ended. Only this decides who is next, so that every design gets the same faults. */
+  scheduled: Set<number>;
+  /** When each of those faults ends. */
+  ends: Agenda;
   /** Agents on whom a strike still tells. */
   struck: Set<number>;
 }
@@ -64,7 +67,7 @@ export function onAgents<P extends Params>({ strike, pass, mend, params, ...word
     params: { ...params, ...common },
     timers: ['strike', 'pass'],
 
-    init: () => ({ until: new Map(), struck: new Set() }),
+    init: () => ({ scheduled: new Set(), ends: emptyAgenda(), struck: new Set() }),
     begin: (_state, host, values) =>
       host.after(-1, STRIKE, firstPause(host, values, countsFor(host, values))),
 
@@ -82,7 +85,8 @@ export function onAgents<P extends Params>({ strike, pass, mend, params, ...word
       if (victims.length === 0) return;
       const seconds = lengthOf(host, values);
       for (const victim of victims) {
-        state.until.set(victim, host.now + seconds);
+        state.scheduled.add(victim);
+        enter(state.ends, host.now + seconds, victim);
         if (!host.alive[victim]) continue;
         state.struck.add(victim);
         strike(host, own, victim);
@@ -103,10 +107,10 @@ export function onAgents<P extends Params>({ strike, pass, mend, params, ...word
 const countsFor = ({ n }: Host, { each }: { each: boolean }): number => (each ? n : 1);
 
 /** Those whose turn it is and who are not struck already, as many as may be. */
-function freshVictims({ until }: Storm, host: Host, values: ValuesOf<typeof common>): number[] {
+function freshVictims({ scheduled, ends }: Storm, host: Host, values: ValuesOf<typeof common>): number[] {
   const { many, atMost } = values;
-  for (const [agent, time] of until) if (time <= host.now) until.delete(agent);
+  while (earliest(ends) <= host.now) scheduled.delete(takeEarliest(ends));
   const count = Math.min(host.n, Math.round(many < 1 ? many * host.n : many));
-  const fresh = Array.from(victimsOf(host, values, count)).filter((agent) => !until.has(agent));
-  return atMost > 0 ? fresh.slice(0, Math.max(0, atMost - until.size)) : fresh;
+  const fresh = Array.from(victimsOf(host, values, count)).filter((agent) => !scheduled.has(agent));
+  return atMost > 0 ? fresh.slice(0, Math.max(0, atMost - scheduled.size)) : fresh;
 }

@@ -1,4 +1,4 @@
-import { degree, neighbour } from '../../contract/graph.ts';
+import { degree, type Graph, neighbour } from '../../contract/graph.ts';
 import type { Host } from '../../contract/host.ts';
 import { choice, integer, text, type ValuesOf } from '../../contract/params.ts';
 import { agentsInRole } from './roles.ts';
@@ -51,9 +51,7 @@ export function victimsOf(host: Host, { who, named, domains }: Whom, count: numb
     case 'first':
       return Array.from({ length: count }, (_, agent) => agent);
     case 'connected':
-      return Array.from({ length: n }, (_, agent) => agent)
-        .sort((a, b) => degree(graph, b) - degree(graph, a))
-        .slice(0, count);
+      return rankByDegree(graph).slice(0, count);
     case 'region':
       return around(host, dice.below(n), count);
     case 'domain': {
@@ -68,6 +66,18 @@ export function victimsOf(host: Host, { who, named, domains }: Whom, count: numb
         ? [...new Set((named.match(/\d+/g) ?? []).map(Number))].filter((agent) => agent < n)
         : agentsInRole(host, named.trim());
   }
+}
+
+/** A graph never changes, so it is sorted once and not for every fault. */
+const rankings = new WeakMap<Graph, readonly number[]>();
+
+/** All agents, from the highest degree to the lowest. */
+function rankByDegree(graph: Graph): readonly number[] {
+  const ranking =
+    rankings.get(graph) ??
+    Array.from({ length: graph.n }, (_, agent) => agent).sort((a, b) => degree(graph, b) - degree(graph, a));
+  rankings.set(graph, ranking);
+  return ranking;
 }
 
 /** An agent and those nearest to it by links, in the order in which news from it would reach them. */
