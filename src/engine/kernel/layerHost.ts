@@ -245,10 +245,8 @@ export class LayerHost implements Host {
     this.world.restart(agent, wiped);
   }
   misbehave(agent: number, behaviour: number): void {
-    atOnce(this.world.wire.flush());
-    this.world.byzantine[agent] = behaviour;
+    this.world.wire.setBehaviour(agent, behaviour);
     this.world.options.log?.turned(agent, behaviour);
-    this.world.wire.refresh();
   }
   garble(agent: number, chance: number): void {
     this.world.noise.set(agent, chance);

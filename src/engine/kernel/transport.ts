@@ -3,7 +3,7 @@ import type { Value } from '../contract/params.ts';
 import type { Common, Network } from '../contract/network.ts';
 import type { Choice } from '../contract/scenario.ts';
 import type { Chance } from '../mathematics/chance.ts';
-import { DELAYING, EQUIVOCATING, LYING, SILENT } from '../contract/host.ts';
+import { DELAYING, EQUIVOCATING, HONEST, LYING, SILENT } from '../contract/host.ts';
 import { assignChanged } from './assignChanged.ts';
 import { copyValues } from './parameterValues.ts';
 import { RandomStreams } from './randomStreams.ts';
@@ -89,12 +89,16 @@ export class Transport {
     this.refresh();
   }
 
-  /** Call this when parameter values or Byzantine behaviours change. */
-  refresh(): void {
+  setBehaviour(agent: number, behaviour: number): void {
+    const { byzantine } = this.core;
+    atOnce(this.flush());
+    byzantine[agent] = behaviour;
+    this.hasByzantine = byzantine[agent] !== HONEST || anyByzantine(byzantine);
+    this.refresh();
+  }
+
+  private refresh(): void {
     const { values } = this;
-    this.hasByzantine = [SILENT, EQUIVOCATING, DELAYING, LYING].some((behaviour) =>
-      this.core.byzantine.includes(behaviour),
-    );
     this.constantLatency = this.network.constant ? this.network.mean(values) : NaN;
     this.loss = values.loss;
     this.isSimple =
@@ -285,9 +289,13 @@ export class Transport {
     assignChanged(this.values, saved.values);
     this.bank.load(saved.bank);
     this.busyUntil = saved.busyUntil?.slice() ?? null;
+    this.hasByzantine = anyByzantine(this.core.byzantine);
     this.refresh();
   }
 }
+
+const anyByzantine = (behaviours: Uint8Array): boolean =>
+  [SILENT, EQUIVOCATING, DELAYING, LYING].some((behaviour) => behaviours.includes(behaviour));
 
 export interface SavedTransport {
   counts: Pick<Transport, 'sent' | 'duplicated' | 'delivered' | 'dropped' | 'bytes'>;
