@@ -35,7 +35,7 @@ export class Layer {
    * allocated on first use.
    */
   private armed: Float64Array;
-  private readonly bank: RandomStreams;
+  readonly bank: RandomStreams;
   private readonly single: RandomStreams;
 
   constructor(

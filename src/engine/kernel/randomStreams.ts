@@ -1,5 +1,5 @@
 import { Chance } from '../mathematics/chance.ts';
-import { seedStreams } from '../mathematics/sfc32.ts';
+import { seedStreams, WORDS_PER_STREAM } from '../mathematics/sfc32.ts';
 
 /** Random streams that are created on first use. Most layers never use theirs. */
 export class RandomStreams {
@@ -19,6 +19,11 @@ export class RandomStreams {
   get chance(): Chance {
     this.isUsed = true;
     return this.streams ?? this.create();
+  }
+
+  /** Reads a stream into the processor's cache, if it exists. The result has no meaning. */
+  touch(stream: number): number {
+    return this.streams === null ? 0 : this.streams.words[stream * WORDS_PER_STREAM];
   }
 
   private create(): Chance {

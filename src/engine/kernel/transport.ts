@@ -48,7 +48,7 @@ export class Transport {
   private readonly outgoing = new Message();
   /** Scratch space for `sendMany`. */
   private losses = new Uint8Array(0);
-  private readonly bank: RandomStreams;
+  readonly bank: RandomStreams;
   /** When each agent's uplink is free again; only with limited bandwidth. */
   private busyUntil: Float64Array | null = null;
 

@@ -20,6 +20,7 @@ import { Noise } from './noise.ts';
 import { Outages } from './outages.ts';
 import type { Parts } from './parts.ts';
 import { sampleSeconds } from './pace.ts';
+import { exceedsCache, prefetchSender } from './prefetch.ts';
 import { MessageQueue } from './messageQueue.ts';
 import type { WorldContext, WorldOptions } from './worldContext.ts';
 import { deliverFromBatch } from './deliverBatch.ts';
@@ -222,6 +223,7 @@ export class World implements WorldContext {
     const layer = this.layers[layerOf(meta)];
     this.now = event.time;
     this.handled += 1;
+    if (to >= 0 && exceedsCache(this.graph)) prefetchSender(this.wire, this.graph, to, layer.bank.touch(to));
     if (!layer.fires(kindOf(meta), to, event.order)) return;
     this.count(event);
     const { hooks, state, host, values } = layer;
