@@ -1,10 +1,13 @@
 import type { Lead, Result } from './comparison.ts';
 import type { Axis, MetricLabel, SweepMetric } from './sweep.ts';
 
+/** Shared, because `toLocaleString` with options builds a new formatter on every call. */
+const wholeNumbers = new Intl.NumberFormat('en-US', { maximumFractionDigits: 0 });
+const threeDigits = new Intl.NumberFormat('en-US', { maximumSignificantDigits: 3 });
+
 /** Three significant digits, or the whole number from 100 up. */
 export function formatNumber(value: number): string {
-  const options = Math.abs(value) >= 100 ? { maximumFractionDigits: 0 } : { maximumSignificantDigits: 3 };
-  return (value + 0).toLocaleString('en-US', options).replace('-', '−');
+  return (Math.abs(value) >= 100 ? wholeNumbers : threeDigits).format(value + 0).replace('-', '−');
 }
 
 const toTenths = (value: number): number => Math.round(value * 10) / 10;

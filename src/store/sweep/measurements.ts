@@ -1,10 +1,13 @@
 import { createStore } from 'zustand/vanilla';
 import { cacheKey } from '../../documents/longTexts.ts';
+import type { Point } from '../../lab/study/point.ts';
 import type { Study } from '../../lab/study/study.ts';
 import { type Sample, toSample, withSample } from '../../lab/sweep/sweep.ts';
 import { studyPool } from './workers.ts';
 
 const MAX_CACHED = 300;
+/** Points are published in groups. Redrawing for each would take processor time from the workers. */
+const PUBLISH_INTERVAL_MS = 100;
 
 /** The results of a study so far. */
 export interface Measurement {
@@ -46,25 +49,40 @@ function describeError(error: unknown): string {
 /** Runs the unfinished studies in order and publishes their results as they arrive. */
 export async function measure(studies: readonly Study[], signal: AbortSignal): Promise<void> {
   for (const study of studies) {
-    const key = cacheKey(study);
-    const known = measurementStore.getState().get(key) ?? notMeasured;
-    if (known.progress === 1 && !known.error) continue;
-    let { samples, provisional = [] } = known;
-    try {
-      await studyPool.run(
-        study,
-        (point) => {
-          if (point.seeds === 1 && study.seeds > 1) provisional = withSample(provisional, toSample(point));
-          else samples = withSample(samples, toSample(point));
-          const progress = estimateProgress(study, samples.reduce(withSample, provisional));
-          publish(key, { samples, provisional, progress });
-        },
-        signal,
-      );
-      if (signal.aborted) return;
-      publish(key, { samples, progress: 1 });
-    } catch (error) {
-      publish(key, { samples, progress: 1, error: describeError(error) });
-    }
+    if (signal.aborted) return;
+    await measureStudy(study, signal);
+  }
+}
+
+async function measureStudy(study: Study, signal: AbortSignal): Promise<void> {
+  const key = cacheKey(study);
+  const known = measurementStore.getState().get(key) ?? notMeasured;
+  if (known.progress === 1 && !known.error) return;
+  let { samples, provisional = [] } = known;
+  let timer: ReturnType<typeof setTimeout> | undefined;
+  const publishProgress = (): void => {
+    timer = undefined;
+    const progress = estimateProgress(study, samples.reduce(withSample, provisional));
+    publish(key, { samples, provisional, progress });
+  };
+  const onPoint = (point: Point): void => {
+    if (point.seeds === 1 && study.seeds > 1) provisional = withSample(provisional, toSample(point));
+    else samples = withSample(samples, toSample(point));
+    timer ??= setTimeout(publishProgress, PUBLISH_INTERVAL_MS);
+  };
+  // At once, because another request for this study may start before the pool has stopped.
+  const onAbort = (): void => {
+    clearTimeout(timer);
+    if (timer !== undefined) publishProgress();
+  };
+  signal.addEventListener('abort', onAbort);
+  try {
+    await studyPool.run(study, onPoint, signal);
+    if (!signal.aborted) publish(key, { samples, progress: 1 });
+  } catch (error) {
+    publish(key, { samples, progress: 1, error: describeError(error) });
+  } finally {
+    clearTimeout(timer);
+    signal.removeEventListener('abort', onAbort);
   }
 }
