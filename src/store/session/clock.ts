@@ -32,6 +32,8 @@ export interface ClockStatus {
 export class PlaybackClock {
   /** Simulated seconds. */
   time = 0;
+  /** Real seconds between frames during playback, at least. It frees processor time for other work. */
+  private frameInterval = 0;
   /** A zustand store: `useStore(clock.status, (status) => status.playing)`. */
   readonly status = createStore<ClockStatus>(() => ({
     time: 0,
@@ -92,6 +94,14 @@ export class PlaybackClock {
   setPace(pace: number): void {
     this.measured = { real: 0, simulated: 0 };
     this.publish({ pace });
+  }
+
+  /** Limits playback to this many frames per second. Returns a function that lifts the limit. */
+  limitFrameRate(framesPerSecond: number): () => void {
+    this.frameInterval = 1 / framesPerSecond;
+    return () => {
+      this.frameInterval = 0;
+    };
   }
 
   /** Jumps to a time, which may be beyond `end`. Resolves when every run is there. */
@@ -170,6 +180,8 @@ export class PlaybackClock {
     requestAnimationFrame((now) => {
       const seconds = Math.min(MAX_FRAME, (now - (this.lastFrameAt ?? now)) / 1000);
       this.frameRequested = false;
+      if (this.isRunning && this.lastFrameAt !== null && seconds < this.frameInterval)
+        return this.requestFrame();
       this.lastFrameAt = this.isRunning ? now : null;
       if (this.isRunning) this.requestFrame();
       this.tick(seconds);

@@ -11,10 +11,11 @@ import workerUrl from '../../worker/studies/studyWorker.ts?worker&url';
 const MAX_WORKERS = 8;
 
 /** Leaves one core to the page where there are more than two. */
-export const studyPool = new StudyPool(
-  () => startWorker(workerUrl, 'studies'),
-  Math.min(MAX_WORKERS, Math.max(2, navigator.hardwareConcurrency - 1)),
-);
+const workerCount = Math.min(MAX_WORKERS, Math.max(2, navigator.hardwareConcurrency - 1));
+
+export const studiesUseAllCores = workerCount >= navigator.hardwareConcurrency;
+
+export const studyPool = new StudyPool(() => startWorker(workerUrl, 'studies'), workerCount);
 
 let connection: WorkerConnection<ScenarioService> | undefined;
 let catalog: readonly FamilyDescription[] | undefined;

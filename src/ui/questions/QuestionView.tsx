@@ -45,7 +45,7 @@ function Layout({ views = allViews, controls, shortcuts = true }: QuestionViewPr
   const [{ samples, provisional }] = measuring.results;
   const comparison = useMemo(() => compareDesigns(question, samples), [question, samples]);
   const view = views.includes(state.view) || !isRevealed ? state.view : (views[0] ?? state.view);
-  const shown = useRuns(view);
+  const shown = useRuns(view, measuring.progress < 1 && !measuring.isStopped);
   const status = <SweepStatus measuring={measuring}>{describeSeeds(comparison)}</SweepStatus>;
 
   return (

@@ -6,9 +6,12 @@ import { seedOf } from '../../store/questions/model.ts';
 import { openRuns, type ShownRun, shownDesigns } from '../../store/questions/runs.ts';
 import type { Selection } from '../../view/network/selection.ts';
 import { prefersReducedMotion } from '../../store/shell/motion.ts';
+import { studiesUseAllCores } from '../../store/sweep/workers.ts';
 import { useQuestion } from './context.ts';
 
 const REPLAY_DELAY_MS = 2500;
+/** The frame rate of the run beside the Curve while it competes with the study for processor time. */
+const BUSY_FRAME_RATE = 16;
 
 export interface Runs {
   runs: readonly ShownRun[];
@@ -20,7 +23,7 @@ export interface Runs {
 }
 
 /** Keeps the runs of the current view on the question's clock. The old picture stays until the new runs are ready. */
-export function useRuns(view: QuestionView): Runs {
+export function useRuns(view: QuestionView, isMeasuring: boolean): Runs {
   const [pageState, model] = useQuestion();
   const state = { ...pageState, view };
   const { setting, commands } = state;
@@ -71,6 +74,12 @@ export function useRuns(view: QuestionView): Runs {
     const timer = setTimeout(() => clock.play(), REPLAY_DELAY_MS);
     return () => clearTimeout(timer);
   }, [repeats, clock]);
+
+  const yieldsToStudy = view === 'curve' && isMeasuring && studiesUseAllCores;
+  useEffect(
+    () => (yieldsToStudy ? clock.limitFrameRate(BUSY_FRAME_RATE) : undefined),
+    [yieldsToStudy, clock],
+  );
 
   return {
     runs,
