@@ -50,7 +50,8 @@ function rival(create: SchedulerFactory): Trial {
 
 /** Until every agent has all rumours, including building the graph and reading the result. */
 export function pushPull(): Result[] {
-  const [ours, loop] = bestTimes(2, engine, () => rival(typedArrays));
+  // V8 compiles the engine during the first trial, and much of it again during the second.
+  const [ours, loop] = bestTimes(3, engine, () => rival(typedArrays));
   const [library] = bestTimes(1, () => rival(simjs));
   return [
     speedRatio(WORK, 'a typed-array loop', [ours, loop], 0.5),
