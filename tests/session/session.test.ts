@@ -153,6 +153,8 @@ describe('memory is bounded', () => {
     const { data, seek } = drive({ ...gossip, agents: 15_000 });
     seek(1.1);
     const early = serialsInFlight(data, 1.1);
+    expect(data.messageSampling).toBe(4);
+    expect((4 * early.length) / data.metricAt('world.in-flight', 1.1)).toBeGreaterThan(0.9);
     for (let time = 2; data.messageRow(early[0]) >= 0; time++) {
       seek(time);
       expect(data.recording.messages.count).toBeLessThan(1.35 * TABLE_WINDOW);

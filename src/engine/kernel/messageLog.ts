@@ -101,9 +101,11 @@ export class MessageLog {
     this.world.wire.departures = new Map(saved.departures);
   }
 
+  /** A sample has at most half as many messages as a complete record, since views thin it further anyway. */
   private samplingFor(count: number): number {
-    let sampling = 1;
-    while (count > sampling * this.maxInFlight) sampling *= 2;
+    if (count <= this.maxInFlight) return 1;
+    let sampling = 2;
+    while (count > (sampling * this.maxInFlight) / 2) sampling *= 2;
     return sampling;
   }
 

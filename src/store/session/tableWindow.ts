@@ -9,7 +9,7 @@ const columnOf = (rows: Rows, name: string): Float64Array => Reflect.get(rows, n
 
 /** Buffers grow in large steps until they hold a full window, because copying into new memory is slow. */
 const capacityFor = (rows: number): number =>
-  Math.ceil(SLACK * Math.max(rows, Math.min(3 * rows, TABLE_WINDOW * SLACK)));
+  Math.ceil(SLACK * Math.max(rows, Math.min(6 * rows, TABLE_WINDOW * SLACK)));
 
 /** The latest rows of one table of a live run, followed by provisional rows that each update replaces. */
 export class TableWindow {
