@@ -7,7 +7,7 @@ import { eventQueue } from './rows/event-queue.ts';
 import { flooding } from './rows/flood.ts';
 import { gossipAgainstAgentscript, pushGossip, pushGossipStudy } from './rows/gossip.ts';
 import { engineMemory, longSession, recordingMemory } from './rows/memory.ts';
-import { pushPull, recordingCost } from './rows/pushPull.ts';
+import { churnCost, pushPull, recordingCost } from './rows/pushPull.ts';
 import {
   allQuestions,
   firstQuestionCurve,
@@ -24,6 +24,7 @@ const headline: Rows = {
   'push-study': pushGossipStudy,
   'push-crash': () => pushGossip({ agents: 100_000, loss: 0, crashed: 0.01 }),
   'push-pull': pushPull,
+  churn: churnCost,
   recording: recordingCost,
   'recording-memory': recordingMemory,
   curve: firstQuestionCurve,

@@ -1,3 +1,4 @@
+import type { Scenario } from '../../../src/engine/contract/scenario.ts';
 import { measures, verdictOf } from '../../../src/engine/kernel/outcome.ts';
 import { openWorld, partsOf } from '../../../src/engine/open.ts';
 import { bestTimes, type Result, speedRatio, type Trial } from '../measure.ts';
@@ -59,6 +60,23 @@ export function pushPull(): Result[] {
   ];
 }
 
+/** Every agent crashes about every 20 s and is down for about 5 s. */
+export function churnCost(): Result {
+  const run = (faults: Scenario['faults']) => (): Trial => {
+    const world = openWorld({ ...threeRumours, faults });
+    world.advance(20);
+    return { operations: world.events, kept: world };
+  };
+  const [plain, churned] = bestTimes(3, run([]), run([{ id: 'crash', each: true }]));
+  return costRatio('Push-pull gossip, 100,000 agents, with churn, per event', plain, churned);
+}
+
+const costRatio = (work: string, without: number, cost: number, target = ''): Result => ({
+  work,
+  result: `${(cost / without).toFixed(2)}× the cost without it (${cost.toFixed(0)} ns against ${without.toFixed(0)} ns)`,
+  target,
+});
+
 export function recordingCost(): Result {
   let seconds = 0;
   const unrecorded = (): Trial => {
@@ -71,9 +89,10 @@ export function recordingCost(): Result {
     run.seek(seconds);
     return { operations: run.session.world.wire.sent, kept: run };
   });
-  return {
-    work: 'Push-pull gossip, 100,000 agents, with the Playground’s recording',
-    result: `${(recorded / plain).toFixed(2)}× the cost without it (${recorded.toFixed(0)} ns against ${plain.toFixed(0)} ns)`,
-    target: '≤ 1.5×',
-  };
+  return costRatio(
+    'Push-pull gossip, 100,000 agents, with the Playground’s recording',
+    plain,
+    recorded,
+    '≤ 1.5×',
+  );
 }
