@@ -103,6 +103,19 @@ test('a changed parameter is recomputed with visible progress, and a mitigation 
   await expect(page).toHaveURL(/network\.loss=0\.5&remedies\.0\.id=repeat/);
 });
 
+test('a custom value replaces a preset until a preset is chosen again', async ({ lab, page }) => {
+  await lab.open('gossip?lost=0&door=change');
+  await page.getByRole('searchbox', { name: 'Find a parameter' }).fill('packet loss');
+  const field = page.getByRole('textbox', { name: 'Packet loss value' });
+  await field.fill('12%');
+  await field.press('Enter');
+  await expect(page).toHaveURL(/network\.loss=0\.12/);
+  await expect(picker(page, 'Packet loss').locator(':checked')).toHaveText('Custom');
+  await picker(page, 'Packet loss').selectOption('0.05');
+  await expect(field).toHaveValue('5%');
+  await expect(page).not.toHaveURL(/network\.loss/);
+});
+
 test('a link with invalid parts says why and opens the rest', async ({ lab, page }) => {
   await lab.open('leader?agents=6&delay=0.05&protocol.id=pbft&network.loss=7');
   for (const text of ['agents: 6; expected one of', 'PBFT was left out', 'network.loss: 7'])

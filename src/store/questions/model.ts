@@ -4,11 +4,11 @@ import type { Value } from '../../engine/contract/params.ts';
 import type { Comparison } from '../../lab/sweep/comparison.ts';
 import { answerKey, questionHeadline, type ShippedAnswers } from '../../questions/answers.ts';
 import type { Patch, Setting } from '../../questions/question.ts';
-import { type Catalog, defaultSetting, withValue } from '../../questions/setting.ts';
+import { type Catalog, defaultSetting } from '../../questions/setting.ts';
 import { PlaybackClock } from '../session/clock.ts';
 import { loadCatalog } from '../sweep/workers.ts';
 import { prefersReducedMotion } from '../shell/motion.ts';
-import { hasChanges } from './changes.ts';
+import { hasChanges, withPreset } from './changes.ts';
 import { type Guess, promptedDesign, storeGuess } from './guesses.ts';
 import { findProblems } from './scenarios.ts';
 
@@ -80,8 +80,15 @@ export class QuestionModel {
   }
 
   setParameter(id: string, value: Value): void {
-    const { setting } = this.state;
-    this.update({ setting: withValue(setting, id, value), previous: setting, commands: [], notice: '' });
+    const { question, setting } = this.state;
+    const parameter = question.parameters.find((one) => one.id === id);
+    if (!parameter) throw new RangeError(`The question has no parameter "${id}".`);
+    this.update({
+      setting: withPreset(setting, parameter, value),
+      previous: setting,
+      commands: [],
+      notice: '',
+    });
   }
 
   async loadCatalog(): Promise<Catalog> {

@@ -9,13 +9,15 @@ import { resolveSetting } from './scenarios.ts';
 /** Enough for a shape, not for a verdict. */
 const PREVIEW_SEEDS = 3;
 
-/** The selected scenario's parameters, except those that the question itself sets. */
+/** The selected scenario's parameters, except those that define a design or the axis, and presets that change others too. */
 export async function editableParameters(model: QuestionModel): Promise<ScenarioParameter[]> {
   const { question, setting } = model.state;
   const [catalog, { scenario }] = await Promise.all([model.loadCatalog(), resolveSetting(question, setting)]);
   const fixed = new Set([
     question.axis.path,
-    ...question.parameters.map(({ path }) => path),
+    ...question.parameters
+      .filter(({ options }) => options.some(({ patches }) => patches))
+      .map(({ path }) => path),
     ...Object.keys(selectedDesign(question, setting).patch),
   ]);
   const isDesignOnly = (path: string) =>

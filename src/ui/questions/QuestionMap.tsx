@@ -1,8 +1,8 @@
 import type { ReactNode } from 'react';
 import { type Comparison, compareDesigns } from '../../lab/sweep/comparison.ts';
 import { describeMap } from '../../lab/sweep/summary.ts';
-import { withValue } from '../../questions/setting.ts';
 import { interactiveStudy } from '../../questions/study.ts';
+import { isCustom, withPreset } from '../../store/questions/changes.ts';
 import { Picker } from '../sweep/Picker.tsx';
 import { SweepMap } from '../sweep/SweepMap.tsx';
 import { SweepStatus } from '../sweep/SweepStatus.tsx';
@@ -14,8 +14,12 @@ import { useQuestion } from './context.ts';
 export function QuestionMap({ measuring: current }: { measuring: Measuring }): ReactNode {
   const [state, model] = useQuestion();
   const { question, setting, catalog, mapRows } = state;
-  const { id, label, options } = question.parameters[mapRows];
-  const settings = options.map(({ value }) => withValue(setting, id, value));
+  const rowParameter = question.parameters[mapRows];
+  const { id, label, options } = rowParameter;
+  const settings = options.map(({ value }) => withPreset(setting, rowParameter, value));
+  const selectedRow = isCustom(setting, rowParameter)
+    ? -1
+    : options.findIndex(({ value }) => value === setting.values[id]);
   const measuring = useMeasurements(
     settings.map((one) => interactiveStudy(question, one, catalog)),
     current.progress === 1,
@@ -31,9 +35,9 @@ export function QuestionMap({ measuring: current }: { measuring: Measuring }): R
       <SweepMap
         rowLabel={label}
         rows={comparisons.map((comparison, row) => ({ label: options[row].label, comparison }))}
-        selected={{ row: options.findIndex(({ value }) => value === setting.values[id]), at: setting.at }}
+        selected={{ row: selectedRow, at: setting.at }}
         initialDesign={isAboutOneDesign ? setting.design : undefined}
-        caption={captionOf(state, id)}
+        caption={captionOf({ ...state, setting: settings[0] }, id)}
         actions={
           rowOptions.length > 1 && (
             <Picker

@@ -1,8 +1,10 @@
 import { Undo2 } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
+import type { Value } from '../../engine/contract/params.ts';
 import { formatTick } from '../../lab/sweep/format.ts';
+import type { Parameter } from '../../questions/question.ts';
 import { acceptedOptions, designsAt, selectedDesign } from '../../questions/setting.ts';
-import { describeChanges, withoutChange } from '../../store/questions/changes.ts';
+import { describeChanges, isCustom, withoutChange } from '../../store/questions/changes.ts';
 import { WithTerms } from '../help/WithTerms.tsx';
 import { Picker } from '../sweep/Picker.tsx';
 import { useQuestion } from './context.ts';
@@ -61,6 +63,22 @@ function ChangeList(): ReactNode {
   );
 }
 
+function PresetPicker({ parameter }: { parameter: Parameter }): ReactNode {
+  const [{ setting }, model] = useQuestion();
+  const value = isCustom(setting, parameter) ? null : setting.values[parameter.id];
+  const presets = acceptedOptions(parameter).filter(
+    (option) => parameter.options.includes(option) || option.value === value,
+  );
+  return (
+    <Picker<Value | null>
+      label={parameter.label}
+      value={value}
+      options={value === null ? [...presets, { value, label: 'Custom' }] : presets}
+      onChange={(next) => next !== null && model.setParameter(parameter.id, next)}
+    />
+  );
+}
+
 export function Sidebar({ controls }: { controls?: readonly string[] }): ReactNode {
   const [{ question, setting, panel }, model] = useQuestion();
   const { axis, parameters } = question;
@@ -73,15 +91,7 @@ export function Sidebar({ controls }: { controls?: readonly string[] }): ReactNo
       {parameters
         .filter(({ id, path }) => shows(id, path))
         .map((parameter) => (
-          <Picker
-            key={parameter.id}
-            label={parameter.label}
-            value={setting.values[parameter.id]}
-            options={acceptedOptions(parameter).filter(
-              (option) => parameter.options.includes(option) || option.value === setting.values[parameter.id],
-            )}
-            onChange={(value) => model.setParameter(parameter.id, value)}
-          />
+          <PresetPicker key={parameter.id} parameter={parameter} />
         ))}
       {shows(axis.path) && (
         <Picker

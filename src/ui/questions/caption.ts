@@ -1,11 +1,11 @@
 import { acceptedOptions } from '../../questions/setting.ts';
-import { describeChanges } from '../../store/questions/changes.ts';
+import { describeChanges, isCustom } from '../../store/questions/changes.ts';
 import type { PageState } from '../../store/questions/model.ts';
 
 /** What was simulated, for exports and citations. `omit` is the id of a parameter that the figure varies. */
 export function captionOf({ question, setting, catalog }: PageState, omit?: string): string {
   const values = question.parameters
-    .filter(({ id }) => id !== omit)
+    .filter((parameter) => parameter.id !== omit && !isCustom(setting, parameter))
     .map((parameter) => {
       const option = acceptedOptions(parameter).find(({ value }) => value === setting.values[parameter.id]);
       return `${parameter.label}: ${option?.label}`;
