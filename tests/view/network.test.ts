@@ -94,6 +94,12 @@ describe('network view', () => {
     expect(summary.note).toMatch(/^Showing 1 in \d+ messages/);
   });
 
+  it('counts crashed agents where there are too many agents to see them', () => {
+    const crashes: Command[] = [3, 4].map((agent) => ({ time: 0.5, do: 'crash', agent }));
+    expect(show({ ...gossip, agents: 1500 }, 1, crashes).summary.note).toContain('Crashed: 2.');
+    expect(show(gossip, 1, crashes).summary.note).not.toContain('Crashed');
+  });
+
   it('selects agents, links and messages by pointer and keyboard', () => {
     const { data, frame } = show(
       { ...gossip, agents: 6, topology: { id: 'ring' }, environment: { id: 'facts', meanSeconds: 0.2 } },

@@ -16,6 +16,7 @@ import { Layer } from './layer.ts';
 import { finishHook, deliverMessage } from './deliver.ts';
 import { COMMAND, BATCH, kindOf, layerOf, LOST, MESSAGE, ROUND, SAMPLE, TIMER } from './events.ts';
 import { createHost } from './mitigatedHost.ts';
+import { addNote } from './notes.ts';
 import { Noise } from './noise.ts';
 import { Outages } from './outages.ts';
 import type { Parts } from './parts.ts';
@@ -279,13 +280,8 @@ export class World implements WorldContext {
   }
 
   note(kind: string, text: string, agent?: number, tone: Note['tone'] = 'neutral'): void {
-    // Bounds memory when faults affect many agents.
-    if (this.notes.length >= 20_000) return;
-    this.notes.push(
-      agent === undefined
-        ? { time: this.now, kind, text, tone }
-        : { time: this.now, kind, text, agent, tone },
-    );
+    const time = this.now;
+    addNote(this.notes, agent === undefined ? { time, kind, text, tone } : { time, kind, text, agent, tone });
   }
 
   violate(invariant: string, text: string): void {

@@ -18,6 +18,8 @@ import type { NetworkInputs } from './model.ts';
 import type { Selection } from './selection.ts';
 
 const MAX_LISTED_PARTITIONS = 5;
+/** With more agents, the picture does not show how many are crashed. */
+const MAX_COUNTABLE_AGENTS = 1000;
 
 export const samplingNote = (sampling: number, things: string): string =>
   sampling > 1 ? `Showing 1 in ${formatNumber(sampling)} ${things}.` : '';
@@ -80,6 +82,7 @@ export function summarizeNetwork(frame: NetworkFrame, inputs: NetworkInputs): Pi
   const notes = [
     frame.showsLinks ? samplingNote(linkSampling(frame), 'links') : 'Computing the layout…',
     samplingNote(run.sampling * data.messageSampling, 'messages'),
+    run.seen.crashes && data.n > MAX_COUNTABLE_AGENTS ? `Crashed: ${formatNumber(crashed)}.` : '',
   ];
   return {
     legend,

@@ -60,3 +60,9 @@ test('a command that speaks of what is not there is refused with its field', () 
     'command.value (network.loss): 7; expected a number from 0 to 0.95',
   );
 });
+
+test('says once that later events are not marked', () => {
+  const world = worldOf(scenario);
+  for (let i = 0; i < 20_010; i++) world.note('crash', 'An agent crashed.');
+  expect(world.notes.slice(19_999).map(({ kind }) => kind)).toEqual(['crash', 'limit']);
+});
