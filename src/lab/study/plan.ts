@@ -96,7 +96,8 @@ function checkShape({
   if (!Array.isArray(measure) || !measure.every((name) => typeof name === 'string'))
     fail(`measure: ${show(measure)}; expected a list of names`);
   if (Object.keys(designs).length === 0) fail('designs: none; expected at least one');
-  if (measure.length === 0) fail('measure: nothing; expected at least one metric');
+  if (measure.length === 0)
+    fail('measure: nothing; expected at least one metric, such as world.sent (--metric on the command line)');
   if (!Number.isInteger(seeds) || seeds < 1 || seeds > MAX_SEEDS)
     fail(`seeds: ${show(seeds)}; expected a whole number from 1 to ${MAX_SEEDS}`);
   if (against !== undefined && !Object.hasOwn(designs, against))
