@@ -6,8 +6,13 @@ import type { Session } from '../../engine/session/session.ts';
 
 const MIN_BUDGET_MS = 10;
 const MAX_BUDGET_MS = 120;
-/** A busy run spends this many times longer simulating than building updates or reading agent state. */
-const WORK_PER_UPDATE = 20;
+/**
+ * A run that is behind spends this many times longer simulating than building updates or reading agent state.
+ * Indexing them in the page and collecting their arrays add to the measured cost.
+ */
+const WORK_PER_UPDATE = 50;
+/** The same for agent state in a run that keeps up, where smooth views matter more. */
+const PAUSE_PER_STATE = 20;
 
 export interface SeekRequest {
   time: number;
@@ -23,6 +28,7 @@ export class Updater {
   private readonly timer: Timer;
   private budget = MIN_BUDGET_MS;
   private stateDueAt = 0;
+  private isBehind = false;
   private focus = 0;
 
   constructor(session: Session, timer: Timer) {
@@ -35,7 +41,8 @@ export class Updater {
     this.focus = focus;
     // A rewind gets the longest budget, so that the page rarely sees the replay from the checkpoint.
     yield* session.seek(time, playing && time >= session.world.now ? this.budget : MAX_BUDGET_MS);
-    return yield* this.update(!playing && session.world.now >= time);
+    this.isBehind = session.world.now < time;
+    return yield* this.update(!playing && !this.isBehind);
   }
 
   *after(work: Resumable): Resumable<SessionUpdate> {
@@ -51,7 +58,7 @@ export class Updater {
     this.budget = Math.min(MAX_BUDGET_MS, Math.max(MIN_BUDGET_MS, WORK_PER_UPDATE * (built - began)));
     if (needsState || built >= this.stateDueAt || (update.finished && update.time >= update.end)) {
       update.current = yield* session.currentState(this.focus);
-      this.stateDueAt = built + WORK_PER_UPDATE * (timer.now() - built);
+      this.stateDueAt = built + (this.isBehind ? WORK_PER_UPDATE : PAUSE_PER_STATE) * (timer.now() - built);
     }
     return transfer(update, buffersOf([update.tables, update.pending, update.current?.channels]));
   }
