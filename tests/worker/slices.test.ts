@@ -92,13 +92,14 @@ async function measured(scenario: object, answered = (): void => undefined) {
 afterEach(() => void vi.restoreAllMocks());
 
 const sends = () => vi.spyOn(Transport.prototype, 'send');
+const broadcasts = () => vi.spyOn(Transport.prototype, 'sendMany');
 
 it.each([
   ['a few samples of a world that is built', samples, () => vi.spyOn(Chance.prototype, 'normal'), 520],
   ['a part of the draws of a graph', regular, () => vi.spyOn(Chance.prototype, 'below'), 8200],
   ['what one agent says in a round', rounds, sends, 39],
   ['a part of what one says to all', beats, sends, 16],
-  ['what one witness says at the beginning', witnesses, sends, 2 * 39],
+  ['what one witness says at the beginning', witnesses, broadcasts, 2],
   ['what some of a team tell', team, () => vi.spyOn(LayerHost.prototype, 'hears'), 32 * 399],
   ['one round at a long task', longTask, () => vi.spyOn(LayerHost.prototype, 'execute'), 20],
   ['a part of a feed', feed, () => vi.spyOn(Chance.prototype, 'uniform'), 1100],
