@@ -3,6 +3,7 @@ import { inSentence } from '../lab/sweep/format.ts';
 import { type Headline, writeHeadline } from '../lab/sweep/headline.ts';
 import type { Sample } from '../lab/sweep/sweep.ts';
 import type { Question, Setting } from './question.ts';
+import { isCustom } from './setting.ts';
 
 /** How often the headline's main claim holds when the team model's constants vary over their plausible ranges. */
 export interface Sensitivity {
@@ -41,11 +42,9 @@ export function questionHeadline(
 }
 
 /** Introduces the headline: "In this model (deadline: 8 turns)". */
-export function headlineScope(
-  { parameters, condition }: Question,
-  { values, changes = {} }: Setting,
-): string {
-  const parameter = parameters.find(({ id, path }) => id === condition && !(path in changes));
+export function headlineScope({ parameters, condition }: Question, setting: Setting): string {
+  const { values, changes = {} } = setting;
+  const parameter = parameters.find((one) => one.id === condition && !isCustom(setting, one));
   const option = parameter?.options.find(({ value }) => value === values[parameter.id]);
   if (!parameter || !option) return 'In this model';
   // A caveat describes the preset scenario and may not hold for an edited one.

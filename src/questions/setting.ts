@@ -30,6 +30,15 @@ export function withValue(setting: Setting, parameter: string, value: Value): Se
   return { ...setting, values: { ...setting.values, [parameter]: value } };
 }
 
+/** Whether a value of the reader's own replaces the parameter's presets. */
+export const isCustom = ({ changes = {} }: Setting, { path }: Parameter): boolean => path in changes;
+
+/** Chooses a preset, in place of any custom value. */
+export function withPreset(setting: Setting, { id, path }: Parameter, value: Value): Setting {
+  const { [path]: _custom, ...changes } = setting.changes ?? {};
+  return { ...withValue(setting, id, value), changes };
+}
+
 /** One setting for each combination of the offered parameter values. */
 export function presetSettings(question: Question): Setting[] {
   return question.parameters.reduce(

@@ -1,7 +1,6 @@
-import type { Value } from '../../engine/contract/params.ts';
 import { allDesigns } from '../../lab/sweep/sweep.ts';
-import type { Parameter, Patch, Question, Setting } from '../../questions/question.ts';
-import { type Catalog, valueAtPath, withValue } from '../../questions/setting.ts';
+import type { Patch, Question, Setting } from '../../questions/question.ts';
+import { type Catalog, valueAtPath } from '../../questions/setting.ts';
 import { formatValue } from '../controls/quantity.ts';
 
 const MAX_LABEL_LENGTH = 40;
@@ -34,15 +33,6 @@ export function withoutChange(changes: Patch, removed: string): Patch {
         return [movesUp ? `${family}.${Number(index) - 1}.${key}` : path, value];
       }),
   );
-}
-
-/** Whether a value of the reader's own replaces the parameter's presets. */
-export const isCustom = ({ changes = {} }: Setting, { path }: Parameter): boolean => path in changes;
-
-/** Chooses a preset, in place of any custom value. */
-export function withPreset(setting: Setting, { id, path }: Parameter, value: Value): Setting {
-  const { [path]: _custom, ...changes } = setting.changes ?? {};
-  return { ...withValue(setting, id, value), changes };
 }
 
 /** The changes in words. An added fault or mitigation is one entry, with its parameters. */

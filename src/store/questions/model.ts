@@ -4,11 +4,11 @@ import type { Value } from '../../engine/contract/params.ts';
 import type { Comparison } from '../../lab/sweep/comparison.ts';
 import { answerKey, questionHeadline, type ShippedAnswers } from '../../questions/answers.ts';
 import type { Patch, Setting } from '../../questions/question.ts';
-import { type Catalog, defaultSetting } from '../../questions/setting.ts';
+import { type Catalog, defaultSetting, withPreset } from '../../questions/setting.ts';
 import { PlaybackClock } from '../session/clock.ts';
 import { loadCatalog } from '../sweep/workers.ts';
 import { prefersReducedMotion } from '../shell/motion.ts';
-import { hasChanges, withPreset } from './changes.ts';
+import { hasChanges } from './changes.ts';
 import { type Guess, promptedDesign, storeGuess } from './guesses.ts';
 import { findProblems } from './scenarios.ts';
 

@@ -1,8 +1,8 @@
 import type { ReactNode } from 'react';
 import { type Comparison, compareDesigns } from '../../lab/sweep/comparison.ts';
 import { describeMap } from '../../lab/sweep/summary.ts';
+import { isCustom, withPreset } from '../../questions/setting.ts';
 import { interactiveStudy } from '../../questions/study.ts';
-import { isCustom, withPreset } from '../../store/questions/changes.ts';
 import { Picker } from '../sweep/Picker.tsx';
 import { SweepMap } from '../sweep/SweepMap.tsx';
 import { SweepStatus } from '../sweep/SweepStatus.tsx';

@@ -1,5 +1,5 @@
-import { acceptedOptions } from '../../questions/setting.ts';
-import { describeChanges, isCustom } from '../../store/questions/changes.ts';
+import { acceptedOptions, isCustom } from '../../questions/setting.ts';
+import { describeChanges } from '../../store/questions/changes.ts';
 import type { PageState } from '../../store/questions/model.ts';
 
 /** What was simulated, for exports and citations. `omit` is the id of a parameter that the figure varies. */
