@@ -96,7 +96,7 @@ describe('network view', () => {
 
   it('counts crashed agents where there are too many agents to see them', () => {
     const crashes: Command[] = [3, 4].map((agent) => ({ time: 0.5, do: 'crash', agent }));
-    expect(show({ ...gossip, agents: 1500 }, 1, crashes).summary.note).toContain('Crashed: 2.');
+    expect(show({ ...gossip, agents: 1500 }, 1, crashes).summary.note).toContain('Crashed agents: 2.');
     expect(show(gossip, 1, crashes).summary.note).not.toContain('Crashed');
   });
 

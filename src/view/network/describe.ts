@@ -82,7 +82,7 @@ export function summarizeNetwork(frame: NetworkFrame, inputs: NetworkInputs): Pi
   const notes = [
     frame.showsLinks ? samplingNote(linkSampling(frame), 'links') : 'Computing the layout…',
     samplingNote(run.sampling * data.messageSampling, 'messages'),
-    run.seen.crashes && data.n > MAX_COUNTABLE_AGENTS ? `Crashed: ${formatNumber(crashed)}.` : '',
+    run.seen.crashes && data.n > MAX_COUNTABLE_AGENTS ? `Crashed agents: ${formatNumber(crashed)}.` : '',
   ];
   return {
     legend,
