@@ -10,7 +10,7 @@ export const contents = new Int32Array(STAGED_CAPACITY);
 /** The low 32 bits of the sequence numbers. */
 export const lowOrders = new Int32Array(STAGED_CAPACITY);
 export const times = new Float64Array(STAGED_CAPACITY);
-/** The one send time of them all. */
+/** The send time, which all of them share. */
 export const sentAt = new Float64Array(new ArrayBuffer(8));
 /** Where the queue puts them. */
 export const slots = new Int32Array(STAGED_CAPACITY);
