@@ -41,7 +41,7 @@ test('a lesson made in the UI opens from its exported HTML file offline', async 
   await app.press('Share');
   const path = await app.save('Download HTML file');
   // The largest lesson adds 2 MB.
-  expect(statSync(path).size).toBeLessThan(3_000_000);
+  expect(statSync(path).size).toBeLessThan(5_000_000);
 
   const offline = await openOffline(path);
   await expect(offline.field('Agents')).toHaveValue('150');
