@@ -8,6 +8,7 @@ import { ErrorBoundary } from './ErrorBoundary.tsx';
 import { Header } from './Header.tsx';
 import { HeaderSlotContext } from './HeaderActions.tsx';
 import { Lazy } from './Lazy.tsx';
+import { LiveRegion } from './LiveRegion.tsx';
 import { Notices } from './Notices.tsx';
 import { sections } from './sections.ts';
 import { ShellDialogs } from './ShellDialogs.tsx';
@@ -40,6 +41,7 @@ export function App(): ReactNode {
         </main>
         {!isEmbedded() && <DropTarget showsHint={section.id !== 'traces'} />}
         <Notices />
+        <LiveRegion />
         <ShellDialogs />
       </div>
     </HeaderSlotContext>

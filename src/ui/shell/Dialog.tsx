@@ -1,6 +1,7 @@
 import { X } from 'lucide-react';
 import { type ReactNode, useId, useLayoutEffect, useRef } from 'react';
 import { ErrorBoundary } from './ErrorBoundary.tsx';
+import { LiveRegion } from './LiveRegion.tsx';
 
 interface DialogProps {
   title: string;
@@ -39,6 +40,7 @@ export function Dialog({ title, size = 'small', className = '', onClose, childre
       <div className="dialog-body">
         <ErrorBoundary name={title}>{children}</ErrorBoundary>
       </div>
+      <LiveRegion />
     </dialog>
   );
 }

@@ -1,0 +1,22 @@
+/** Messages for screen readers. `LiveRegion` puts them in the page. */
+import { createStore } from 'zustand/vanilla';
+
+/** A burst of actions, such as a held key or a drag, is announced once, when it has paused for this long. */
+const SETTLE_MS = 250;
+/** Old text is removed, so that it is not found while reading the page. */
+const CLEAR_MS = 5000;
+
+export const announcementStore = createStore<string>(() => '');
+
+let timer: ReturnType<typeof setTimeout> | undefined;
+
+/** Reads out the result of a user's action, such as "Link from A to B added". Of several in a row, the last is read. */
+export function announce(text: string): void {
+  clearTimeout(timer);
+  // Emptying the region first makes a repeated message a change, which is read again.
+  announcementStore.setState('');
+  timer = setTimeout(() => {
+    announcementStore.setState(text);
+    timer = setTimeout(() => announcementStore.setState(''), CLEAR_MS);
+  }, SETTLE_MS);
+}

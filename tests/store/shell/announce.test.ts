@@ -1,0 +1,26 @@
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { announce, announcementStore } from '../../../src/store/shell/announce.ts';
+
+let spoken: string[];
+let unsubscribe: () => void;
+
+beforeEach(() => {
+  vi.useFakeTimers();
+  spoken = [];
+  unsubscribe = announcementStore.subscribe((text) => text && spoken.push(text));
+});
+
+afterEach(() => {
+  vi.runAllTimers();
+  unsubscribe();
+  vi.useRealTimers();
+});
+
+test('reads the last action of a burst, and reads a repeated action again', () => {
+  for (const column of [1, 2, 3]) announce(`Wall in column ${column}`);
+  vi.advanceTimersByTime(1000);
+  announce('Wall in column 3');
+  vi.runAllTimers();
+  expect(spoken).toEqual(['Wall in column 3', 'Wall in column 3']);
+  expect(announcementStore.getState()).toBe('');
+});
