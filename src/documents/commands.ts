@@ -22,6 +22,7 @@ const rules: Record<keyof Command, FieldRule> = {
     expected: 'a command name such as crash or set',
   },
   agent: wholeNumber,
+  action: shortText,
   from: wholeNumber,
   to: wholeNumber,
   message: wholeNumber,

@@ -1,4 +1,5 @@
 import { catalog, sections } from './catalog.ts';
+import { describeAction } from './contract/action.ts';
 import type { FamilyDescription, PartDescription } from './contract/description.ts';
 import type { Entry } from './contract/entry.ts';
 import { describeMetric } from './contract/metric.ts';
@@ -15,7 +16,16 @@ const partOf = (entry: Entry): PartDescription => {
   const { id, label, summary, words = '', params } = entry;
   const metrics = ((entry as Partial<Module>).metrics ?? []).map((metric) => describeMetric(metric));
   const plain = Object.entries(params).map(([key, param]) => [key, plainParam(param)]);
-  return { id, label, summary, words, params: Object.fromEntries(plain), metrics };
+  const actions = (entry as Partial<Module>).actions?.map(describeAction);
+  return {
+    id,
+    label,
+    summary,
+    words,
+    params: Object.fromEntries(plain),
+    metrics,
+    ...(actions && { actions }),
+  };
 };
 
 /** Describes a program without its source, which has an editor and no control. Throws a RangeError if it is invalid. */

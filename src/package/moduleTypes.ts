@@ -1,4 +1,5 @@
 /** The types that appear in custom modules. `tsc --declaration` must be able to name each of them. */
+export type { ActionInfo, ActionOffer, ActionValue, AgentAction } from '../engine/contract/action.ts';
 export type { Architecture } from '../engine/contract/architecture.ts';
 export type { Board } from '../engine/contract/board.ts';
 export type { Chance } from '../engine/contract/chance.ts';

@@ -12,6 +12,7 @@ export interface Command {
     | 'crash' // agent
     | 'restart' // agent
     | 'inject' // agent: create an update, client command or task there, depending on the environment
+    | 'act' // agent, action, value?: one of the modules' `actions`, such as "time-out"
     | 'cut' // from, to: both directions
     | 'isolate' // agent: cut all its links
     | 'heal' // from, to: one link; agent: undo its `isolate` and `slow`; neither: everything, including partitions
@@ -26,6 +27,7 @@ export interface Command {
     | 'exploit' // stop exploring; value false resumes it
     | 'forget'; // reset everything learned
   agent?: number;
+  action?: string;
   from?: number;
   to?: number;
   message?: number;

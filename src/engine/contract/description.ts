@@ -1,3 +1,4 @@
+import type { ActionInfo } from './action.ts';
 import type { MetricInfo } from './frame.ts';
 import type { Param } from './params.ts';
 import { PROGRAM_ID, sourceOf } from './program.ts';
@@ -13,6 +14,7 @@ export interface PartDescription {
   /** Without the `check` functions of text parameters, which cannot be sent between threads. */
   params: Readonly<Record<string, Param>>;
   metrics: readonly MetricInfo[];
+  actions?: readonly ActionInfo[];
   /** For a program: the keys of the parameters that it declares itself. */
   sliders?: readonly string[];
 }

@@ -1,3 +1,5 @@
+import type { ActionOffer } from './action.ts';
+
 /** One labelled value in the inspector. Numbers are passed unrounded; the page formats them. */
 export interface ValueDetail {
   label: string;
@@ -21,4 +23,6 @@ export type InspectTarget = { kind: 'agent'; agent: number } | { kind: 'message'
 export interface Inspection {
   title: string;
   sections: { label: string; details: Detail[] }[];
+  /** For an agent of a live run: the modules' actions that would have an effect now. */
+  actions?: ActionOffer[];
 }

@@ -1,3 +1,4 @@
+import type { AgentAction } from './action.ts';
 import type { Entry } from './entry.ts';
 import type { Channel } from './channel.ts';
 import type { Explanation } from './explanation.ts';
@@ -123,6 +124,8 @@ export interface Module<P extends Params = Params, S = unknown>
   timers?: readonly string[];
   /** Per-agent values for the views. */
   channels?: readonly Channel<NoInfer<S>, ValuesOf<P>>[];
+  /** What the user can do to a single agent. */
+  actions?: readonly AgentAction<NoInfer<S>, ValuesOf<P>>[];
   /** Metrics for charts and studies. */
   metrics?: readonly Metric<NoInfer<S>, ValuesOf<P>>[];
   /** The number of `host.items` slots needed. The simulation allocates the largest request. */

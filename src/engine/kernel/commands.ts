@@ -2,6 +2,7 @@ import { dropMessage } from './transport/inFlight.ts';
 import { checkValue, show } from '../contract/values.ts';
 import { adjacent } from '../contract/graph.ts';
 import type { Command, LearnerCommand } from '../contract/command.ts';
+import { applyAction, validateAction } from './actions.ts';
 import { validatePlace, place } from './placeCommand.ts';
 import type { WorldContext } from './worldContext.ts';
 
@@ -22,6 +23,8 @@ export function validateCommand(world: WorldContext, command: Command): string |
     case 'inject':
     case 'isolate':
       return agent('agent');
+    case 'act':
+      return agent('agent') ?? validateAction(world, command);
     case 'heal':
       if (command.from === undefined && command.agent !== undefined) return agent('agent');
       if (command.from === undefined && command.to === undefined) return null;
@@ -59,7 +62,7 @@ export function validateCommand(world: WorldContext, command: Command): string |
     case 'set':
       return validateSet(world, command);
     default:
-      return `command.do: ${show(command.do)}; expected set, crash, restart, inject, cut, isolate, heal, slow, partition, drop, place, freeze, exploit or forget`;
+      return `command.do: ${show(command.do)}; expected set, crash, restart, inject, act, cut, isolate, heal, slow, partition, drop, place, freeze, exploit or forget`;
   }
 }
 
@@ -114,6 +117,8 @@ export function applyCommand(world: WorldContext, command: Command): void {
         for (const { module, state, host, values } of world.layers)
           module.inject?.(state, host, values, agent);
       return mark(`Injected at agent ${agent}.`, agent);
+    case 'act':
+      return applyAction(world, command);
     case 'cut':
       setLinkFactor(world, from, to, 0);
       return mark(`The link ${from} – ${to} was cut.`, from);

@@ -1,10 +1,11 @@
 import { groups as groupBy } from 'd3';
 import type { RunSpec } from '../../documents/document.ts';
+import type { ActionInfo } from '../../engine/contract/action.ts';
 import type { Command } from '../../engine/contract/command.ts';
 import type { Note } from '../../engine/contract/frame.ts';
 import type { Scenario } from '../../engine/contract/scenario.ts';
 import { formatParamValue } from '../controls/quantity.ts';
-import { type Catalog, findParameter } from './parameters.ts';
+import { type Catalog, findParameter, modulesOf } from './parameters.ts';
 
 export interface Marker {
   time: number;
@@ -14,6 +15,17 @@ export interface Marker {
 }
 
 type AgentName = (agent: number) => string;
+
+/** "times out", "gets skill 0.2". */
+function describeModuleAction(catalog: Catalog, scenario: Scenario, command: Command): string | undefined {
+  const matches = ({ id, injects }: ActionInfo): boolean =>
+    command.do === 'inject' ? injects === true : id === command.action;
+  const action = modulesOf(catalog, scenario)
+    .flatMap(({ description }) => description.actions ?? [])
+    .find(matches);
+  if (!action?.value || command.value === undefined) return action?.event;
+  return `${action.event} ${formatParamValue(action.value, command.value)}`;
+}
 
 export function describeCommand(
   catalog: Catalog,
@@ -25,11 +37,12 @@ export function describeCommand(
   const param = findParameter(catalog, scenario, path)?.param;
   const link = from === undefined ? undefined : `Link ${name(from)} – ${name(to)}`;
   const subject = agent === undefined ? (link ?? 'All agents') : name(agent);
+  if (command.do === 'act' || command.do === 'inject')
+    return `${subject} ${describeModuleAction(catalog, scenario, command) ?? command.action ?? 'gets new input'}`;
   const labels: Record<string, string> = {
     set: param ? `${param.label} → ${formatParamValue(param, value)}` : path,
     crash: `${subject} crashed`,
     restart: `${subject} recovered`,
-    inject: `Input at ${subject}`,
     cut: `${subject} cut`,
     isolate: `${subject} isolated`,
     slow: `${subject} slowed`,
@@ -98,6 +111,7 @@ export function eventMarkers(notes: readonly Note[], kinds: readonly string[]): 
 export function timelineNotes(notes: readonly Note[], commands: readonly Command[]): Note[] {
   const commandTimes = new Set(commands.map(({ time }) => time));
   return notes.filter(
-    ({ kind, tone, time }) => kind !== 'caution' && tone !== 'command' && !commandTimes.has(time),
+    ({ kind, tone, time }) =>
+      kind === 'no effect' || (kind !== 'caution' && tone !== 'command' && !commandTimes.has(time)),
   );
 }

@@ -144,6 +144,7 @@ export class LiveSession implements RunSource {
       const sections = await connection.call((service) => service.inspectAgent(id, target.agent));
       return {
         title: data.agentName(target.agent),
+        actions: await connection.call((service) => service.offerActions(id, target.agent)),
         sections: sections.map(({ label, details }) => ({
           label,
           details: detailsWithAgentNames(details, data.recording.names),

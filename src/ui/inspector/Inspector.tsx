@@ -19,6 +19,8 @@ interface InspectorProps {
   title: string;
   rows: readonly InspectorRow[];
   actions?: readonly InspectorAction[];
+  /** Shown under the actions: the controls of actions that take a value. */
+  controls?: ReactNode;
   onClose?(): void;
   /** Shown under the rows: tables, long text, further controls. */
   children?: ReactNode;
@@ -38,7 +40,14 @@ export function InspectorRows({ rows }: Pick<InspectorProps, 'rows'>): ReactNode
 }
 
 /** The state of the selected agent, link or message, and what can be done to it. */
-export function Inspector({ title, rows, actions = [], onClose, children }: InspectorProps): ReactNode {
+export function Inspector({
+  title,
+  rows,
+  actions = [],
+  controls,
+  onClose,
+  children,
+}: InspectorProps): ReactNode {
   return (
     <section className="inspector" aria-label="Inspector">
       <div className="inspector-title">
@@ -71,6 +80,7 @@ export function Inspector({ title, rows, actions = [], onClose, children }: Insp
           ))}
         </div>
       )}
+      {controls}
       <InspectorRows rows={rows} />
       {children}
     </section>

@@ -1,6 +1,8 @@
 import { Fragment, type ReactNode, useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import { degree, neighbour } from '../../engine/contract/graph.ts';
+import type { ActionOffer } from '../../engine/contract/action.ts';
+import type { Value } from '../../engine/contract/params.ts';
 import type { Inspection, TableDetail } from '../../engine/contract/inspection.ts';
 import type { LiveCommand } from '../../engine/contract/session.ts';
 import type { PlaybackClock } from '../../store/session/clock.ts';
@@ -10,6 +12,7 @@ import { formatQuantity } from '../../view/format.ts';
 import type { Selection } from '../../view/network/selection.ts';
 import { Inspector, type InspectorRow, InspectorRows } from './Inspector.tsx';
 import { commandsFor, linkFactor } from './runActions.ts';
+import { ValueAction } from './ValueAction.tsx';
 
 const REFRESH_MS = 150;
 const MAX_LISTED_LINKS = 100;
@@ -23,6 +26,8 @@ interface RunInspectorProps {
   onSelect(selection: Selection | null): void;
   /** Without it, the inspector is read-only. */
   onCommand?(command: LiveCommand): void;
+  /** Restarts the run with a parameter changed. Without it, actions that need a restart are not offered. */
+  onRestartWith?(path: string, value: Value): void;
 }
 
 const formatCell = (value: string | number, unit?: string): string =>
@@ -138,6 +143,7 @@ export function RunInspector(props: RunInspectorProps): ReactNode {
     selection,
     onSelect,
     onCommand,
+    onRestartWith,
     subject,
   } = props;
   const { time } = useStore(clock.status);
@@ -150,11 +156,25 @@ export function RunInspector(props: RunInspectorProps): ReactNode {
   const actions = commandsFor(data, time, selection)
     .filter(({ command }) => onCommand && data.recording.actions.includes(command.do))
     .map(({ label, help, command }) => ({ label, help, run: () => onCommand?.(command) }));
+  const offers = (onCommand && inspection?.actions?.filter(({ sets }) => !sets || onRestartWith)) || [];
+  function take({ id, sets, injects }: ActionOffer, value?: Value): void {
+    if (selection.kind !== 'agent') return;
+    const { agent } = selection;
+    if (sets) onRestartWith?.(sets, agent);
+    else if (injects) onCommand?.({ do: 'inject', agent });
+    else onCommand?.({ do: 'act', agent, action: id, ...(value !== undefined && { value }) });
+  }
+  const buttons = offers
+    .filter(({ value }) => !value)
+    .map((offer) => ({ label: offer.label, help: offer.help, run: () => take(offer) }));
   return (
     <Inspector
       title={inspection?.title ?? 'Loading…'}
       rows={[...others.flatMap(rowsOf).filter(isCrash), ...rowsOf(first)]}
-      actions={actions}
+      actions={[...actions, ...buttons]}
+      controls={offers.map((offer) => (
+        <ValueAction key={offer.id} offer={offer} onApply={(value) => take(offer, value)} />
+      ))}
       onClose={() => onSelect(null)}
     >
       {tablesOf(first)}

@@ -31,7 +31,6 @@ function agentCommands(data: RunData, time: number, agent: number): CommandOffer
     factor === 0
       ? { label: 'Reconnect', command: { do: 'heal', agent } }
       : { label: 'Isolate', help: 'Cut all of its links', command: { do: 'isolate', agent } },
-    { label: 'Inject', help: 'Give it a new update, request or task', command: { do: 'inject', agent } },
     { label: 'Reset learning', command: { do: 'forget', agent } },
     {
       label: isFrozen ? 'Unfreeze' : 'Freeze',

@@ -1,9 +1,11 @@
 import { type FormEvent, type ReactNode, use } from 'react';
 import { useStore } from 'zustand';
+import type { Value } from '../../engine/contract/params.ts';
 import type { LiveCommand } from '../../engine/contract/session.ts';
 import { showError } from '../../store/playground/errors.ts';
-import { modulesOf } from '../../store/playground/parameters.ts';
+import { modulesOf, withValue } from '../../store/playground/parameters.ts';
 import { subjectOf } from '../../store/playground/presentation.ts';
+import { currentSettings } from '../../store/playground/state.ts';
 import { RunInspector } from '../inspector/RunInspector.tsx';
 import { ActionsContext, useController, usePlayground, useSession } from './context.ts';
 
@@ -63,6 +65,10 @@ export function InspectorDock(): ReactNode {
     return links.length > 0 || agents.length > 0 || groups !== null;
   });
   const send = (command: LiveCommand): Promise<void> => controller.send(command).catch(showError);
+  const restartWith = (path: string, value: Value): Promise<void> =>
+    controller
+      .restart(withValue(currentSettings(controller.state), path, value), { time: 0 })
+      .catch(showError);
   function partition(): Promise<void> {
     const first = selection?.kind === 'agent' ? selection.agent : 0;
     const groups = Array.from({ length: n }, (_, agent) =>
@@ -81,6 +87,7 @@ export function InspectorDock(): ReactNode {
             subject={subject?.description.label}
             onSelect={controller.select}
             onCommand={canAct ? send : undefined}
+            onRestartWith={restartWith}
           />
         </div>
       )}

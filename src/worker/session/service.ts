@@ -16,6 +16,8 @@ import type { Parts } from '../../engine/kernel/parts.ts';
 import { assembleParts } from '../../engine/open.ts';
 import { excessOf } from '../../engine/scenario/excess.ts';
 import { completing } from '../../engine/scenario/parse.ts';
+import type { ActionOffer } from '../../engine/contract/action.ts';
+import { offerActions } from '../../engine/kernel/actions.ts';
 import { inspectAgent } from '../../engine/session/inspect.ts';
 import { MetricRun } from '../../engine/session/metricRun.ts';
 import { Session } from '../../engine/session/session.ts';
@@ -112,6 +114,10 @@ export class SessionService {
 
   inspectAgent(id: number, agent: number): Promise<Inspection['sections']> {
     return this.run(id, inspectAgent(lookUp(this.sessions, id).session.world, agent));
+  }
+
+  offerActions(id: number, agent: number): ActionOffer[] {
+    return offerActions(lookUp(this.sessions, id).session.world, agent);
   }
 
   inspectMessage(id: number, serial: number): Detail[] {

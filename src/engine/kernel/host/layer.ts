@@ -131,6 +131,10 @@ export class Layer {
     if (at < this.armed.length) this.armed[at] = 0;
   }
 
+  isPending(agent: number, timer: number): boolean {
+    return (this.armed[this.placeOf(agent, timer)] ?? 0) !== 0;
+  }
+
   /** Clears a timer and returns true, unless this event was cancelled or replaced. */
   fires(timer: number, agent: number, order: number): boolean {
     const at = this.placeOf(agent, timer);

@@ -3,6 +3,7 @@ import type { Host } from '../../../../contract/host.ts';
 import { integer, number, toggle, type ValuesOf } from '../../../../contract/params.ts';
 import { atOnce, type Resumable } from '../../../../contract/resumable.ts';
 import { log } from '../../../../math/index.ts';
+import { rumourActions } from './actions.ts';
 import {
   type ArrivalTimes,
   createArrivals,
@@ -124,6 +125,7 @@ export const facts = defineEnvironment<typeof params, FactsState>({
   source: 'Demers et al., Epidemic algorithms for replicated database maintenance, PODC 1987.',
   params,
   timers: ['arrival'],
+  actions: rumourActions,
   slots: (values) => values.memory,
   channels: [
     {

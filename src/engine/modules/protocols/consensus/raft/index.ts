@@ -21,6 +21,7 @@
 import type { Host } from '../../../../contract/host.ts';
 import { defineProtocol, type Protocol } from '../../../../contract/protocol.ts';
 import { onDiskSynced } from '../../shared/replicatedLog/disk.ts';
+import { timeOutAction } from '../../shared/timeOutAction.ts';
 import { handleForwardedRequests, resubmitPending, submitCommand } from './clients.ts';
 import {
   handlePreVote,
@@ -87,6 +88,7 @@ export function createRaft(overrides: Partial<Rules> = {}): Protocol<typeof para
     params,
     timers,
     messages: messages.messages,
+    actions: [timeOutAction(ELECTION_TIMER, 'Expires its election timer, so that it stands for election.')],
     channels,
     glyphs,
     scenes,

@@ -1,0 +1,91 @@
+/** The actions that modules declare for single agents, and the `act` command that carries them. */
+import { type ActionOffer, type ActionValue, type AgentAction, describeAction } from '../contract/action.ts';
+import type { Command } from '../contract/command.ts';
+import { checkValue, show } from '../contract/values.ts';
+import type { Layer } from './host/layer.ts';
+import { finishHook } from './transport/deliver.ts';
+import type { WorldContext } from './worldContext.ts';
+
+interface BoundAction {
+  layer: Layer;
+  action: AgentAction;
+}
+
+/** For a module that has an `inject` hook but no action that names it. */
+const DEFAULT_INJECTION: AgentAction = {
+  id: 'inject',
+  label: 'Inject',
+  help: 'Gives it a new update, request or task.',
+  event: 'gets new input',
+  injects: true,
+};
+
+function declaredActions({ layers }: WorldContext): BoundAction[] {
+  return layers.flatMap((layer) => {
+    const { actions = [], inject } = layer.module;
+    const needsDefault = inject !== undefined && !actions.some(({ injects }) => injects);
+    return [...actions, ...(needsDefault ? [DEFAULT_INJECTION] : [])].map((action) => ({ layer, action }));
+  });
+}
+
+/** The actions that can have an effect in this scenario, one per id. */
+function applicableActions(world: WorldContext): BoundAction[] {
+  const byId = new Map<string, BoundAction>();
+  for (const bound of declaredActions(world)) {
+    const { id, needsHook } = bound.action;
+    const { state, host, values } = bound.layer;
+    if (byId.has(id) || (needsHook && !world.layers.some(({ module }) => module[needsHook]))) continue;
+    if (bound.action.applies?.(state, host, values, world.scenario) !== false) byId.set(id, bound);
+  }
+  return [...byId.values()];
+}
+
+function isAvailable(world: WorldContext, { layer, action }: BoundAction, agent: number): boolean {
+  if (!world.alive[agent] && action.sets === undefined) return false;
+  if (action.needsTimer !== undefined && !layer.isPending(agent, action.needsTimer)) return false;
+  return action.isAvailable?.(layer.state, layer.host, layer.values, agent) !== false;
+}
+
+/** The actions that would have an effect on an agent now. */
+export function offerActions(world: WorldContext, agent: number): ActionOffer[] {
+  return applicableActions(world)
+    .filter((bound) => isAvailable(world, bound, agent))
+    .map(({ layer, action }) => ({
+      ...describeAction(action),
+      current: action.read?.(layer.state, layer.host, layer.values, agent),
+    }));
+}
+
+/** Validates against the declarations, because whether an action applies can change during a run. */
+export function validateAction(world: WorldContext, { action: id, value }: Command): string | null {
+  const actions = declaredActions(world)
+    .map(({ action }) => action)
+    .filter(({ apply }) => apply);
+  const action = actions.find((candidate) => candidate.id === id);
+  if (!action) {
+    const ids = [...new Set(actions.map((candidate) => candidate.id))];
+    const expected = ids.length > 0 ? `expected ${ids.join(', ')}` : 'no module of this scenario has actions';
+    return `command.action: ${show(id)}; ${expected}`;
+  }
+  if (action.value) return checkValue(action.value, value, `command.value (${id})`);
+  return value === undefined ? null : `command.value: ${show(value)}; expected no value for ${id}`;
+}
+
+/** Applies a valid `act` command. If the action is not available at that time, a note says so. */
+export function applyAction(world: WorldContext, { action: id, agent = 0, value }: Command): void {
+  const matches = ({ action }: BoundAction): boolean => action.id === id;
+  const bound = applicableActions(world).find(matches);
+  if (!bound || !isAvailable(world, bound, agent)) {
+    const label = (bound ?? declaredActions(world).find(matches))?.action.label;
+    world.note('no effect', `“${label}” had no effect on agent ${agent}.`, agent);
+    return;
+  }
+  const { layer, action } = bound;
+  const suffix = value === undefined ? '' : ` ${value}`;
+  world.note('act', `Agent ${agent} ${action.event}${suffix}.`, agent, 'command');
+  finishHook(
+    world,
+    layer,
+    action.apply?.(layer.state, layer.host, layer.values, agent, value as ActionValue),
+  );
+}
