@@ -1,14 +1,17 @@
 import type { ViewSettings } from '../documents/document.ts';
+import type { Command } from '../engine/contract/command.ts';
 import type { Scenario } from '../engine/contract/scenario.ts';
 import type { Example } from './example.ts';
 
 interface ExampleSpec extends Omit<Example, 'document' | 'topic'> {
   /** Defaults: seed 1, a complete graph, constant latency and flooding. */
   scenario: Partial<Scenario> & Pick<Scenario, 'agents' | 'environment'>;
+  /** Scripted actions, which appear on the timeline. */
+  commands?: readonly Command[];
   /** Names the scenario next to its pinned runs. */
   label?: string;
-  /** Pinned runs by label. Each replaces whole fields of the scenario. */
-  pinned?: Readonly<Record<string, Partial<Scenario>>>;
+  /** Pinned runs by label. Each replaces whole fields of the scenario, or the commands. */
+  pinned?: Readonly<Record<string, Partial<Scenario> & Pick<ExampleSpec, 'commands'>>>;
   /** With pinned runs, a picture in `main` opens side by side. */
   view: ViewSettings;
 }
@@ -21,7 +24,7 @@ function sideBySide(view: ViewSettings): ViewSettings {
 
 /** Expands the examples of one topic into complete Playground documents. */
 export function defineExamples(topic: Example['topic'], specs: readonly ExampleSpec[]): Example[] {
-  return specs.map(({ scenario: fields, label, pinned = {}, view, ...description }) => {
+  return specs.map(({ scenario: fields, commands = [], label, pinned = {}, view, ...description }) => {
     const scenario: Scenario = {
       version: 1,
       seed: 1,
@@ -30,11 +33,11 @@ export function defineExamples(topic: Example['topic'], specs: readonly ExampleS
       protocol: { id: 'flooding' },
       ...fields,
     };
-    const runs = Object.entries(pinned).map(([label, changes]) => ({
+    const runs = Object.entries(pinned).map(([label, { commands: own = commands, ...changes }]) => ({
       label,
       linked: true,
       scenario: { ...scenario, ...changes },
-      commands: [],
+      commands: own,
     }));
     return {
       ...description,
@@ -42,7 +45,7 @@ export function defineExamples(topic: Example['topic'], specs: readonly ExampleS
       document: {
         example: description.id,
         scenario,
-        commands: [],
+        commands,
         pinned: runs,
         view: runs.length > 0 ? sideBySide(view) : view,
         ...(label && { label }),

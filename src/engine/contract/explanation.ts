@@ -17,14 +17,15 @@ export const MAX_GLYPH_AGENTS = 400;
  * - `pie`: one weight per part, as slices of the node.
  * - `pips`: `[filled, total]`, as a row of dots.
  * - `caption`: a few words on what the agent waits for, under its name. Only small runs have room for it.
+ * - `links`: a list of other agents, to each of which a thick line is drawn, such as the edges of a tree.
  */
-export type GlyphKind = 'number' | 'badge' | 'arc' | 'fill' | 'pie' | 'pips' | 'caption';
+export type GlyphKind = 'number' | 'badge' | 'arc' | 'fill' | 'pie' | 'pips' | 'caption' | 'links';
 
 export interface GlyphInfo {
   kind: GlyphKind;
   /** The legend entry, such as "Time to election timeout". */
   label: string;
-  /** Of an arc or a fill. By default an arc is grey, and a fill has the node's colour. */
+  /** Of an arc, a fill or links. By default an arc is grey, and a fill has the node's colour. */
   colour?: Hue;
   /** The colours of a pie's parts. */
   colours?: readonly Hue[];
@@ -49,6 +50,8 @@ export interface GlyphValues extends GlyphInfo {
   parts?: readonly string[];
   /** The same count of numbers for each agent, one agent after another. NaN if the agent has no value. */
   values: Float64Array;
+  /** For links: pairs of agents: a, b, a, b, … */
+  pairs?: Int32Array;
   /** For a caption: each agent's text, or an empty one. */
   texts?: readonly string[];
 }

@@ -2,6 +2,23 @@ import { type Glyph, type GlyphValues, MAX_GLYPH_AGENTS } from '../contract/expl
 import type { Layer } from '../kernel/host/layer.ts';
 import type { World } from '../kernel/world.ts';
 
+/** Each link once, whichever end lists it. An agent's value is the length of its list. */
+function readLinks({ state, host, values }: Layer, glyph: Glyph): GlyphValues {
+  const { kind, label, colour } = glyph;
+  const { n } = host;
+  const counts = new Float64Array(n);
+  const keys = new Set<number>();
+  for (let agent = 0; agent < n; agent++) {
+    const reading = glyph.read(state, host, values, agent);
+    const peers = typeof reading === 'object' ? Array.from(reading) : [];
+    counts[agent] = peers.length;
+    for (const peer of peers)
+      if (peer >= 0 && peer < n) keys.add(Math.min(agent, peer) * n + Math.max(agent, peer));
+  }
+  const pairs = Int32Array.from([...keys].flatMap((key) => [Math.floor(key / n), key % n]));
+  return { kind, label, colour, values: counts, pairs };
+}
+
 function readGlyph({ state, host, values }: Layer, glyph: Glyph): GlyphValues {
   const { kind, label, colour, colours } = glyph;
   const parts = glyph.parts?.(state, host, values);
@@ -25,7 +42,7 @@ export function readGlyphs({ layers, n }: World): GlyphValues[] {
     for (const glyph of layer.module.glyphs ?? []) {
       const slot = glyph.kind === 'pie' ? 'fill' : glyph.kind;
       if (bySlot.has(slot) || glyph.applies?.(layer.state, layer.host, layer.values) === false) continue;
-      bySlot.set(slot, readGlyph(layer, glyph));
+      bySlot.set(slot, glyph.kind === 'links' ? readLinks(layer, glyph) : readGlyph(layer, glyph));
     }
   }
   return [...bySlot.values()];

@@ -42,8 +42,11 @@ const reuseIfEqual = <T extends Float32Array | Int32Array | Uint8Array>(old: T |
 const haveSameGlyphs = (a: readonly GlyphValues[], b: readonly GlyphValues[]): boolean =>
   a.length === b.length &&
   a.every(
-    ({ label, values, texts }, i) =>
-      label === b[i].label && haveSameBytes(values, b[i].values) && texts?.join() === b[i].texts?.join(),
+    ({ label, values, texts, pairs }, i) =>
+      label === b[i].label &&
+      haveSameBytes(values, b[i].values) &&
+      texts?.join() === b[i].texts?.join() &&
+      pairs?.join() === b[i].pairs?.join(),
   );
 
 /** The data of a live session. Agent state and scenes are those at `time`, whichever time is asked for. */

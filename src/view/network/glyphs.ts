@@ -7,6 +7,7 @@ import { formatNumber } from '../format.ts';
 
 /** The node radius from which each kind of glyph is legible. */
 const MIN_RADIUS: Record<GlyphKind, number> = {
+  links: 0,
   fill: 3.5,
   pie: 3.5,
   arc: 4,
@@ -61,7 +62,7 @@ export function glyphLegend(glyphs: readonly GlyphValues[], palette: Palette): L
     const colours = partColours(glyph, palette);
     const listed = parts.length <= MAX_LISTED_PARTS ? parts : [];
     return [
-      { label, mark: kind, colour: glyphColour(glyph, palette, palette.soft) },
+      { label, mark: kind === 'links' ? 'line' : kind, colour: glyphColour(glyph, palette, palette.soft) },
       ...listed.map((part, index): LegendItem => ({ label: part, mark: 'box', colour: colours[index] })),
     ];
   });
