@@ -6,6 +6,7 @@ export const presentingStore = createStore<boolean>(() => false);
 
 function setPresenting(isPresenting: boolean): void {
   document.documentElement.classList.toggle('wall', isPresenting || isProjectorMode());
+  document.documentElement.classList.toggle('presenting', isPresenting);
   presentingStore.setState(isPresenting);
 }
 

@@ -50,12 +50,19 @@ function mergeItems(all: readonly LegendItem[]): LegendItem[] {
 }
 
 /** Every distinct entry of the views' legends, once. */
-export function SharedLegend({ store }: { store: LegendStore }): ReactNode {
+export function useMergedLegend(store: LegendStore): LegendProps {
   const legends = Object.values(useStore(store)).flatMap((json): LegendProps[] =>
     json ? [JSON.parse(json)] : [],
   );
   const items = mergeItems(legends.flatMap((legend) => legend.items));
   const note = mergeNotes(legends.flatMap((legend) => legend.note || []));
+  return { items, note };
+}
+
+/** The merged legend, unless it is itself part of a larger one. */
+export function SharedLegend({ store }: { store: LegendStore }): ReactNode {
+  const { items, note } = useMergedLegend(store);
+  if (use(LegendStoreContext)) return <ViewLegend items={items} note={note} />;
   const messages = items.filter(({ mark, head }) => mark === 'arrow' && head !== 'burst');
   if (messages.length <= MAX_LISTED_MESSAGES) return <Legend items={items} note={note} />;
   const folded = { label: `${messages.length} message types`, items: messages };

@@ -1,5 +1,5 @@
 import { Settings2 } from 'lucide-react';
-import type { ReactNode } from 'react';
+import { type ReactNode, use } from 'react';
 import type { ChannelInfo } from '../../engine/contract/frame.ts';
 import { chartMetric } from '../../store/playground/curves.ts';
 import { modulesOf, ownerOf } from '../../store/playground/parameters.ts';
@@ -8,6 +8,7 @@ import { defaultWindow } from '../../store/session/trailingWindow.ts';
 import { capitalize, formatQuantity } from '../../view/format.ts';
 import { Menu } from '../shell/Menu.tsx';
 import { AgentChart } from './AgentChart.tsx';
+import { ChartGoalsContext } from './chartGoals.ts';
 import { ChartRange } from './ChartRange.tsx';
 import { useController, usePlayground, useSession } from './context.ts';
 import { RunChart } from './RunChart.tsx';
@@ -174,11 +175,13 @@ export function ChartSettings(): ReactNode {
   );
 }
 
-export function ChartList(): ReactNode {
+/** The document's charts, or the first `limit` of them. */
+export function ChartList({ limit }: { limit?: number }): ReactNode {
   const controller = useController();
   const { metrics, channels } = useSession().data.recording;
   const charts = useCharts();
-  return charts.map((chart, index) => {
+  const goals = use(ChartGoalsContext);
+  const tiles = charts.map((chart, index) => {
     const channel = channels.findIndex((one) => agentChartId(one) === chart);
     const metric =
       channel < 0
@@ -227,4 +230,10 @@ export function ChartList(): ReactNode {
       </div>
     );
   });
+  const attempts = goals && (
+    <div key="attempts" className="playground-tile playground-attempts">
+      {goals.plot}
+    </div>
+  );
+  return [attempts, ...tiles].filter((tile) => tile !== null).slice(0, limit);
 }

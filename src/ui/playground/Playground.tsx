@@ -1,6 +1,8 @@
 import { type ReactNode, useLayoutEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import type { PlaygroundController } from '../../store/playground/controller.ts';
+import { presentingStore } from '../../store/share/presentation.ts';
+import { Lazy } from '../shell/Lazy.tsx';
 import { ActionsContext, ControllerContext, SessionContext } from './context.ts';
 import { Workspace, type WorkspaceOptions } from './Workspace.tsx';
 import './playground.css';
@@ -8,6 +10,8 @@ import './panels.css';
 import './compare.css';
 
 const MIN_WIDE_LAYOUT = 900;
+
+const loadPresented = async () => (await import('../present/PresentedWorkspace.tsx')).PresentedWorkspace;
 
 interface PlaygroundProps extends WorkspaceOptions {
   controller: PlaygroundController;
@@ -21,6 +25,7 @@ export function Playground({ controller, actions = true, ...options }: Playgroun
   const isBusy = useStore(controller.store, ({ draft, loading }) => draft !== null || loading);
   const box = useRef<HTMLDivElement>(null);
   const [isNarrow, setNarrow] = useState(innerWidth < MIN_WIDE_LAYOUT);
+  const isSlide = useStore(presentingStore) && !isNarrow;
   useLayoutEffect(() => {
     const observer = new ResizeObserver(([{ contentRect }]) =>
       setNarrow(contentRect.width < MIN_WIDE_LAYOUT),
@@ -33,7 +38,8 @@ export function Playground({ controller, actions = true, ...options }: Playgroun
       <ControllerContext value={controller}>
         <SessionContext value={session}>
           <ActionsContext value={actions}>
-            {session && <Workspace {...options} isNarrow={isNarrow} />}
+            {session && isSlide && <Lazy load={loadPresented} props={options} />}
+            {session && !isSlide && <Workspace {...options} isNarrow={isNarrow} />}
             {!session && isBusy && (
               <p className="playground-centre playground-hint">Starting the simulation…</p>
             )}

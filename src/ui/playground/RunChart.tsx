@@ -1,4 +1,4 @@
-import type { ReactNode } from 'react';
+import { type ReactNode, use } from 'react';
 import { useStore } from 'zustand';
 import type { MetricInfo } from '../../engine/contract/frame.ts';
 import { areComparable, chartMetric } from '../../store/playground/curves.ts';
@@ -10,6 +10,7 @@ import { settledLimit } from '../../view/charts/range.ts';
 import type { ChartSeries } from '../../view/charts/types.ts';
 import { capitalize } from '../../view/format.ts';
 import { Chart } from '../charts/Chart.tsx';
+import { ChartGoalsContext } from './chartGoals.ts';
 import { useChartRange } from './ChartRange.tsx';
 import {
   useCaption,
@@ -88,6 +89,10 @@ export function RunChart({ metric, actions }: { metric: MetricInfo; actions?: Re
     wantsLog && !log && 'linear scale, as values are negative',
   ];
   const seedCount = Math.min(...runs.map(({ seeds }) => seeds.length).filter((count) => count > 1));
+  // A goal bounds the whole run, so it does not apply to a trailing window.
+  const goalLines = use(ChartGoalsContext)?.lines.filter(
+    (line) => line.metric === metric.id && !group[0].live.span?.seconds,
+  );
   const isZoomed = Boolean(range.x ?? range.y);
   return (
     <Chart
@@ -105,6 +110,7 @@ export function RunChart({ metric, actions }: { metric: MetricInfo; actions?: Re
       series={series}
       labels="ends"
       markers={markers}
+      references={goalLines}
       smoothing={view.smoothing}
       intervalLabel={`95% confidence interval, mean of ${seedCount} seeds`}
       caption={useCaption()}

@@ -52,8 +52,9 @@ function FaultMenu({ end, inspected }: Runs): ReactNode {
 export function Playback({
   shortcuts,
   canEdit,
+  showsSeed,
   ...shown
-}: Runs & { shortcuts: boolean; canEdit: boolean }): ReactNode {
+}: Runs & { shortcuts: boolean; canEdit: boolean; showsSeed: boolean }): ReactNode {
   const [state, model] = useQuestion();
   const { question, commands, isRevealed } = state;
   const { clock } = model;
@@ -67,7 +68,7 @@ export function Playback({
       clock={countsTurns(question) ? `turn ${time.toFixed(1)}` : undefined}
       speed={speed}
       markers={runMarkers(state, shown.runs)}
-      seed={isRevealed && isSimulated ? seedOf(state) : undefined}
+      seed={showsSeed && isRevealed && isSimulated ? seedOf(state) : undefined}
       shortcuts={shortcuts}
       onToggle={() => clock.toggle()}
       onStep={(direction) => void clock.step(direction)}

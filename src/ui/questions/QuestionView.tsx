@@ -1,11 +1,14 @@
 import { X } from 'lucide-react';
 import { type ReactNode, useMemo } from 'react';
+import { useStore } from 'zustand';
 import type { QuestionView as ViewName } from '../../documents/questionLink.ts';
 import { compareDesigns } from '../../studies/sweep/comparison.ts';
 import { describeSeeds } from '../../studies/sweep/summary.ts';
 import { interactiveStudy } from '../../questions/study.ts';
 import { openLink } from '../../store/questions/openLink.ts';
+import { presentingStore } from '../../store/share/presentation.ts';
 import { WithTerms } from '../help/WithTerms.tsx';
+import { SlideLegend, SlideLegendScope } from '../present/SlideLegend.tsx';
 import { SweepStatus } from '../sweep/SweepStatus.tsx';
 import { useAsync } from '../sweep/useAsync.ts';
 import { useMeasurements } from '../sweep/useMeasurements.ts';
@@ -38,7 +41,7 @@ export interface QuestionViewProps {
   children?: ReactNode;
 }
 
-function Layout({ views = allViews, controls, shortcuts = true }: QuestionViewProps): ReactNode {
+function Layout({ views = allViews, controls: named, shortcuts = true }: QuestionViewProps): ReactNode {
   const [state, model] = useQuestion();
   const { question, setting, catalog, isRevealed, notice } = state;
   const measuring = useMeasurements([interactiveStudy(question, setting, catalog)]);
@@ -47,6 +50,11 @@ function Layout({ views = allViews, controls, shortcuts = true }: QuestionViewPr
   const view = views.includes(state.view) || !isRevealed ? state.view : (views[0] ?? state.view);
   const shown = useRuns(view, measuring.progress < 1 && !measuring.isStopped);
   const status = <SweepStatus measuring={measuring}>{describeSeeds(comparison)}</SweepStatus>;
+  const isPresenting = useStore(presentingStore);
+  const mainControls = [...question.parameters.map(({ id }) => id), question.axis.path, 'design'];
+  const controls = named ?? (isPresenting ? mainControls : undefined);
+  // A slide has one picture, so the Curve takes the place of the run beside it.
+  const showsRuns = view === 'run' || (view === 'curve' && !(isPresenting && isRevealed));
 
   return (
     <div className="question">
@@ -81,7 +89,7 @@ function Layout({ views = allViews, controls, shortcuts = true }: QuestionViewPr
         {isRevealed && <Toolbar views={views} view={view} hasDialogs={!controls} shortcuts={shortcuts} />}
       </div>
       <div className="question-stage">
-        {view !== 'map' && <RunStage {...shown} />}
+        {showsRuns && <RunStage {...shown} />}
         {view === 'run' && <RunChart {...shown} comparison={comparison} />}
         {view !== 'run' && (
           <div className="sweep-results question-results">
@@ -97,7 +105,10 @@ function Layout({ views = allViews, controls, shortcuts = true }: QuestionViewPr
         )}
       </div>
       {isRevealed && controls?.length !== 0 && <Sidebar controls={controls} />}
-      {view !== 'map' && <Playback {...shown} shortcuts={shortcuts} canEdit={!controls} />}
+      <SlideLegend />
+      {showsRuns && (
+        <Playback {...shown} shortcuts={shortcuts} canEdit={!controls} showsSeed={!isPresenting} />
+      )}
       <QuestionDialogs comparison={comparison} />
     </div>
   );
@@ -106,6 +117,7 @@ function Layout({ views = allViews, controls, shortcuts = true }: QuestionViewPr
 /** A question that fills its parent and leaves the URL alone, for the page, lessons and embeds. */
 export function QuestionView(props: QuestionViewProps): ReactNode {
   const { value: model, error, isCurrent } = useAsync(props.link, () => openLink(props.link));
+  const isPresenting = useStore(presentingStore);
   if (!isCurrent)
     return (
       <p className="question-loading muted" role="status">
@@ -120,7 +132,9 @@ export function QuestionView(props: QuestionViewProps): ReactNode {
     );
   return (
     <QuestionContext value={model}>
-      <Layout {...props} />
+      <SlideLegendScope enabled={isPresenting}>
+        <Layout {...props} />
+      </SlideLegendScope>
       {props.children}
     </QuestionContext>
   );

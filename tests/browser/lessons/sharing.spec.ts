@@ -56,7 +56,7 @@ test('a question can be presented and shared with fewer views from a phone', asy
   address,
 }) => {
   await page.setViewportSize({ width: 390, height: 844 });
-  await lab.open('gossip?agents=16&side=gossip');
+  await lab.open('gossip?agents=16&side=gossip&scale=run');
   expect(await sidewaysOverflow(page)).toBe(0);
   expect((await page.getByRole('banner').boundingBox())?.height).toBeLessThan(80);
 
