@@ -5,6 +5,7 @@ import { gossipExamples } from './gossip.ts';
 import { heterogeneityExamples } from './heterogeneity.ts';
 import { industryExamples } from './industries.ts';
 import { learningExamples } from './learning.ts';
+import { classicLearningExamples } from './learningClassics.ts';
 import { robustnessExamples } from './robustness.ts';
 import { scalingExamples } from './scaling.ts';
 
@@ -14,6 +15,7 @@ export const examples: readonly Example[] = [
   ...gossipExamples,
   ...consensusExamples,
   ...learningExamples,
+  ...classicLearningExamples,
   ...heterogeneityExamples,
   ...robustnessExamples,
   ...industryExamples,

@@ -25,6 +25,8 @@ export type {
 } from '../engine/contract/inspection.ts';
 export type {
   BarsScene,
+  CellField,
+  GridArrow,
   GridScene,
   MatrixScene,
   QueuesScene,

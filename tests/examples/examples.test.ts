@@ -7,12 +7,14 @@ import { questionEntries } from '../../src/questions/index.ts';
 import { sampled } from '../helpers/sample.ts';
 import { expectOnMostSeeds } from '../helpers/seeds.ts';
 import { experiment, type ReadMetric } from './experiment.ts';
+import { learningEffects } from './learningEffects.ts';
 
 const crash = (time: number, ...agents: number[]): Command[] =>
   agents.map((agent) => ({ time, do: 'crash', agent }));
 
 /** What each example's summary claims, and what its suggestion leads to. */
 const effects: Record<string, (read: ReadMetric) => void> = {
+  ...learningEffects,
   'team-designs'(read) {
     const gain = (pinned?: string, set = {}) =>
       read('environment.allRight', { pinned, set }) -

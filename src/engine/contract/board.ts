@@ -10,4 +10,6 @@ export interface Board {
   places: Int32Array;
   /** Cell kinds that the `place` command accepts. */
   placeable: readonly string[];
+  /** The kinds whose last cell can be moved but not removed, such as the goal. */
+  required?: readonly string[];
 }

@@ -5,6 +5,7 @@
  */
 import type { Board } from './board.ts';
 import type { Hue } from './frame.ts';
+import type { Value } from './params.ts';
 
 interface SceneHeading {
   label: string;
@@ -24,7 +25,14 @@ export interface SceneStyle {
   glyph?: string;
 }
 
-/** A grid with agents on it. */
+/** An arrow between two cells of a grid. Its style has no legend entry of its own. */
+export interface GridArrow {
+  from: number;
+  to: number;
+  style: SceneStyle;
+}
+
+/** A grid with agents on it. The user can paint the kinds that are `placeable`. */
 export interface GridScene extends SceneHeading, Board {
   kind: 'grid';
   /** Learner state of each cell, or -1. If given, the session fills `values` and `policy` from the learner. */
@@ -35,6 +43,28 @@ export interface GridScene extends SceneHeading, Board {
   values?: Float32Array;
   /** Greedy action in each cell, or -1 if no action is preferred. */
   policy?: Int32Array;
+  /** Whose `values` they are. Default: "Value". */
+  valueLabel?: string;
+  /** What the agents are called in the legend. Default: "Agent". */
+  agentLabel?: string;
+  /** Replaces the default look of cell kinds, by name. */
+  styles?: Readonly<Record<string, SceneStyle>>;
+  /** The cells of each learned route, in order. */
+  routes?: readonly (readonly number[])[];
+  arrows?: readonly GridArrow[];
+  /** A number per cell, which replaces the glyph of the cell's kind unless it is 0. */
+  counts?: { label: string; values: Int32Array };
+  /** A sentence about a problem with the map, such as a goal that cannot be reached. */
+  warning?: string;
+}
+
+/** A number that the user can edit in a matrix cell: an entry of a table in the scene's `settings`. */
+export interface CellField {
+  label: string;
+  /** The path of the table parameter, such as "environment.payoffs". */
+  path: string;
+  row: number;
+  column: number;
 }
 
 export interface MatrixCell {
@@ -45,6 +75,7 @@ export interface MatrixCell {
   text?: string;
   /** Outlines the cell. The text is the legend entry, such as "Chosen joint action". */
   mark?: string;
+  fields?: readonly CellField[];
 }
 
 export interface MatrixRow {
@@ -71,6 +102,13 @@ export interface MatrixScene extends SceneHeading {
   valueLabel?: string;
   /** The cells need no room for text, so the matrix can stand beside another scene in a narrow view. */
   isDense?: boolean;
+  /** The ends of the colour scale. Default: those of the values. */
+  valueRange?: readonly [number, number];
+  /**
+   * For a matrix with `fields`: the values of live parameters, by path, that give the present matrix. An edit
+   * changes one entry, and then sets in order those that differ from the run's.
+   */
+  settings?: Readonly<Record<string, Value>>;
 }
 
 export interface RowItem {
@@ -152,7 +190,9 @@ export interface Schedule {
 export interface ScheduleScene extends SceneHeading {
   kind: 'schedule';
   schedules: readonly Schedule[];
-  /** The axis runs from 0 to at least this time. */
+  /** Where the axis begins, for a window that follows the present. Default: 0. */
+  start?: number;
+  /** The axis runs to at least this time. */
   horizon: number;
 }
 

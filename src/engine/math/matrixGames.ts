@@ -8,17 +8,19 @@ type Table = readonly (readonly number[])[];
 
 const transpose = (table: Table): number[][] => table[0].map((_, j) => table.map((row) => row[j]));
 const negate = (table: Table): number[][] => table.map((row) => row.map((x) => 0 - x));
-const common = (table: Table): Payoffs => ({ row: table, column: table });
-const symmetric = (table: Table): Payoffs => ({ row: table, column: transpose(table) });
-const zeroSum = (table: Table): Payoffs => ({ row: table, column: negate(table) });
+const common = (table: Table) => ({ row: table, column: table, symmetry: 'common' }) as const;
+const symmetric = (table: Table) =>
+  ({ row: table, column: transpose(table), symmetry: 'symmetric' }) as const;
+const zeroSum = (table: Table) => ({ row: table, column: negate(table), symmetry: 'opposite' }) as const;
 
 /** Ways to derive both players' payoffs from the row player's matrix. */
 export const completions = { symmetric, common, opposite: zeroSum };
 
-/** Classic two-player normal-form games. */
+/** Classic two-player normal-form games. `actions` holds the names of the actions, separated by commas. */
 export const games = {
   coordination: {
     label: 'Coordination',
+    actions: 'Left, Right',
     payoffs: common([
       [1, 0],
       [0, 1],
@@ -27,6 +29,7 @@ export const games = {
   },
   'prisoners-dilemma': {
     label: 'Prisoner’s dilemma',
+    actions: 'Cooperate, Defect',
     payoffs: symmetric([
       [3, 0],
       [5, 1],
@@ -35,6 +38,7 @@ export const games = {
   },
   'stag-hunt': {
     label: 'Stag hunt',
+    actions: 'Stag, Hare',
     payoffs: symmetric([
       [4, 0],
       [3, 3],
@@ -43,6 +47,7 @@ export const games = {
   },
   'matching-pennies': {
     label: 'Matching pennies',
+    actions: 'Heads, Tails',
     payoffs: zeroSum([
       [1, -1],
       [-1, 1],
@@ -51,6 +56,7 @@ export const games = {
   },
   'rock-paper-scissors': {
     label: 'Rock, paper, scissors',
+    actions: 'Rock, Paper, Scissors',
     payoffs: zeroSum([
       [0, -1, 1],
       [1, 0, -1],
@@ -60,6 +66,7 @@ export const games = {
   },
   'hawk-dove': {
     label: 'Hawk-dove',
+    actions: 'Hawk, Dove',
     payoffs: symmetric([
       [-1, 2],
       [0, 1],
@@ -68,6 +75,7 @@ export const games = {
   },
   climbing: {
     label: 'Climbing game',
+    actions: '',
     payoffs: common([
       [11, -30, 0],
       [-30, 7, 6],
@@ -77,6 +85,7 @@ export const games = {
   },
   penalty: {
     label: 'Penalty game',
+    actions: '',
     payoffs: common([
       [10, 0, -10],
       [0, 2, 0],

@@ -1,20 +1,25 @@
-import { extent, groups, range } from 'd3';
+import { extent, groups, nice, range } from 'd3';
 import type { GridScene } from '../../engine/contract/scene.ts';
 import type { LegendItem } from '../drawing/legend.ts';
-import { BLUE, GREEN, mix, OCHRE, ORANGE } from '../drawing/palette.ts';
+import { BLUE, GREEN, hueColours, mix, OCHRE, ORANGE } from '../drawing/palette.ts';
 import { arrow, circle, roundedRect } from '../drawing/shapes.ts';
 import { clamp, type Rect, type Surface } from '../drawing/surface.ts';
 import { capitalize, formatCount, formatNumber } from '../format.ts';
 import { textColourOn } from '../network/encoding.ts';
 import { type TileStyle, tileLegendItem } from '../timeline/activities.ts';
+import { drawArrows, drawRoutes } from './gridLines.ts';
 import type { DrawnPanel, HitArea, Panel, PanelContext } from './panel.ts';
 
 const MAX_CELL_SIZE = 96;
 const MIN_ARROW_CELL = 12;
 const RAMP_STEPS = 32;
+/** A grid with at least this ratio of width to height takes the whole width of the view. */
+const WIDE_RATIO = 2.5;
 
 /** Null for cells that show their value. */
-function cellStyle(kind: string): TileStyle | null {
+function cellStyle({ styles }: GridScene, kind: string): TileStyle | null {
+  const declared = styles?.[kind];
+  if (declared) return { ...declared, colour: hueColours[declared.colour] };
   const label = capitalize(kind);
   if (kind === 'floor' || kind === 'start') return null;
   if (kind === 'wall') return { label, colour: 'soft' };
@@ -37,12 +42,14 @@ function describeCell(scene: GridScene, cell: number): string[] {
     `${capitalize(scene.cellKinds[scene.cells[cell]])}, ${place}`,
     Number.isNaN(value) ? '' : `Value: ${formatNumber(value)}`,
     action && `Greedy action: ${action}`,
+    scene.counts?.values[cell] ? `${scene.counts.label}: ${scene.counts.values[cell]}` : '',
   ].filter(Boolean);
 }
 
 /** The values of the cells that have no colour of their own. */
-function shadedValues({ values, cells, cellKinds }: GridScene): number[] {
-  const styles = cellKinds.map(cellStyle);
+function shadedValues(scene: GridScene): number[] {
+  const { values, cells, cellKinds } = scene;
+  const styles = cellKinds.map((kind) => cellStyle(scene, kind));
   return [...(values ?? [])].filter((value, cell) => Number.isFinite(value) && !styles[cells[cell]]);
 }
 
@@ -52,23 +59,28 @@ function drawCells(
   scene: GridScene,
   boxes: readonly Rect[],
 ): LegendItem[] {
-  const kinds = scene.cellKinds.map(cellStyle).map((style) => style && tileLegendItem(style, palette));
+  const kinds = scene.cellKinds
+    .map((kind) => cellStyle(scene, kind))
+    .map((style) => style && tileLegendItem(style, palette));
   const grids = peers.flatMap((peer) => peer.scenesAt(time)).filter((other) => other.kind === 'grid');
-  const [min, max] = extent([scene, ...(scene.values ? grids : [])].flatMap(shadedValues));
+  const [least = 0, most = 0] = extent([scene, ...(scene.values ? grids : [])].flatMap(shadedValues));
+  // The ends are rounded, so that the scale seldom changes.
+  const [min, max] = nice(least, most, 5);
   const ramp = range(RAMP_STEPS + 1).map((step) =>
     mix(palette.grid, palette.series[BLUE], (0.85 * step) / RAMP_STEPS),
   );
   const inks = ramp.map((fill) => textColourOn(fill, palette));
   boxes.forEach((box, cell) => {
     const kind = kinds[scene.cells[cell]];
-    const share = min === undefined ? 0 : ((scene.values?.[cell] ?? min) - min) / (max - min) || 0;
+    const share = ((scene.values?.[cell] ?? min) - min) / (max - min) || 0;
     const step = clamp(Math.round(share * RAMP_STEPS), 0, RAMP_STEPS);
     const size = box.width;
     const [x, y] = [box.x + size / 2, box.y + size / 2];
     surface.path({ fill: kind?.colour ?? ramp[step] }, (path) => roundedRect(path, box, size / 14));
     if (size < MIN_ARROW_CELL) return;
     const font = { size: clamp(0.36 * size, 9, 24), bold: true, anchor: 'middle' } as const;
-    if (kind?.glyph) surface.text(kind.glyph, x, y, { ...font, fill: palette.paper });
+    const text = String(scene.counts?.values[cell] || (kind?.glyph ?? ''));
+    if (kind && text) surface.text(text, x, y, { ...font, fill: palette.paper });
     if (scene.cellKinds[scene.cells[cell]] === 'start')
       surface.text('S', x - 0.3 * size, y - 0.27 * size, {
         ...font,
@@ -85,8 +97,9 @@ function drawCells(
   const legend = kinds.flatMap((item, kind) => (item && scene.cells.includes(kind) ? [item] : []));
   if (scene.cells.includes(scene.cellKinds.indexOf('start')))
     legend.push({ label: 'Start', mark: 'box', colour: palette.grid, secondColour: palette.ink, glyph: 'S' });
-  if (min !== undefined) {
-    const label = `Value: ${formatNumber(min, 2)} to ${formatNumber(max, 2)}`;
+  if (scene.counts) legend.push({ label: scene.counts.label, mark: 'number', colour: palette.ink });
+  if (min < max) {
+    const label = `${scene.valueLabel ?? 'Value'}: ${formatNumber(min, 2)} to ${formatNumber(max, 2)}`;
     legend.push({ label, mark: 'ramp', colour: ramp[RAMP_STEPS], secondColour: ramp[0] });
   }
   if (scene.policy) legend.push({ label: 'Greedy action', mark: 'arrow', head: 'open', colour: palette.ink });
@@ -135,6 +148,11 @@ function drawGrid(surface: Surface, rect: Rect, context: PanelContext, scene: Gr
     height: size,
   }));
   const legend = drawCells(surface, context, scene, boxes);
+  legend.push(...drawRoutes(surface, context.palette, scene, boxes));
+  drawArrows(surface, context.palette, scene, boxes);
+  const { agentLabel = 'Agent', routes = [] } = scene;
+  const route =
+    routes.length > 0 ? ` The first learned route has ${formatCount(routes[0].length - 1, 'step')}.` : '';
   const agents = drawAgents(surface, context, scene, boxes);
   const learned = scene.policy
     ? ` ${scene.policy.filter((action) => action >= 0).length} have a greedy action.`
@@ -143,14 +161,22 @@ function drawGrid(surface: Surface, rect: Rect, context: PanelContext, scene: Gr
     legend: [
       ...legend,
       {
-        label: scene.places.length > 1 ? 'Agent (larger: several)' : 'Agent',
+        label: scene.places.length > 1 ? `${agentLabel} (larger: several)` : agentLabel,
         mark: 'symbol',
         colour: context.palette.live,
       },
     ],
-    description: `${width} by ${height} cells, ${agents.length} occupied.${learned}`,
+    description: `${width} by ${height} cells, ${agents.length} occupied.${learned}${route}`,
+    note: scene.warning,
     areas: [
-      ...boxes.map((box, cell) => ({ rect: box, describe: () => describeCell(scene, cell) })),
+      ...boxes.map((box, cell) => ({
+        rect: box,
+        describe: () => describeCell(scene, cell),
+        editable:
+          scene.placeable.length > 0
+            ? { scene, row: Math.floor(cell / width), column: cell % width }
+            : undefined,
+      })),
       ...agents,
     ],
   };
@@ -159,7 +185,7 @@ function drawGrid(surface: Surface, rect: Rect, context: PanelContext, scene: Gr
 export const gridPanel = (context: PanelContext, scene: GridScene): Panel => ({
   title: scene.label,
   minHeight: Math.min(240, 40 * scene.height),
-  minWidth: 26 * scene.width,
+  minWidth: scene.width < WIDE_RATIO * scene.height ? 20 * scene.width : undefined,
   maxHeight: MAX_CELL_SIZE * scene.height,
   draw: (surface, rect) => drawGrid(surface, rect, context, scene),
   table: () => ({

@@ -124,7 +124,7 @@ function createShading(context: PanelContext, scene: MatrixScene) {
   const label = valueLabelOf(scene);
   const alike = relatedScenes(context, scene).filter((other) => valueLabelOf(other) === label);
   const [least = 0, most = 0] = extent(alike.flatMap(shadedValues));
-  const [low, high] = nice(least, most, 5);
+  const [low, high] = scene.valueRange ?? nice(least, most, 5);
   const shade = (value = NaN): string =>
     mix(grid, series[BLUE], 0.85 * (clamp((value - low) / (high - low), 0, 1) || 0));
   const legendItem: LegendItem = {
@@ -179,7 +179,8 @@ function drawMatrix(surface: Surface, rect: Rect, context: PanelContext, scene: 
         marks.add(cell.mark);
       }
       const describe = (): string[] => [`${row.label}, ${name}`, describeCell(cell) || 'Empty'];
-      return { rect: tile, agent: row.agent, describe };
+      const editable = cell?.fields && { scene, row: scene.rows.indexOf(row), column };
+      return { rect: tile, agent: row.agent, describe, editable };
     }),
   );
   // The paper-coloured edge keeps the outline visible on dark cells.
@@ -207,7 +208,7 @@ export const matrixPanel = (context: PanelContext, scene: MatrixScene): Panel =>
   title: scene.label,
   minHeight: MIN_SUMMARY_HEIGHT + clamp(4 * scene.rows.length, Math.min(60, 16 * scene.rows.length), 120),
   maxHeight: 2 * HEADER_LINE + MAX_ROW_HEIGHT * scene.rows.length,
-  minWidth: 60 + (scene.isDense ? 8 : 36) * scene.columns.length,
+  minWidth: scene.isDense ? 60 + Math.min(100, 6 * scene.columns.length) : 60 + 36 * scene.columns.length,
   draw: (surface, rect) => drawMatrix(surface, rect, context, scene),
   table: () => ({
     headers: [scene.rowTitle ?? 'Row', ...scene.columns],

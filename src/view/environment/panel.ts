@@ -1,4 +1,5 @@
 import { range } from 'd3';
+import type { GridScene, MatrixScene } from '../../engine/contract/scene.ts';
 import type { Failure } from '../../store/session/failures.ts';
 import type { RunData } from '../../store/session/runData.ts';
 import type { PictureSummary } from '../drawing/legend.ts';
@@ -23,12 +24,20 @@ export interface PanelContext {
   failure?: Failure;
 }
 
+/** A cell of a scene that declares it editable. */
+export interface EditableCell {
+  scene: GridScene | MatrixScene;
+  row: number;
+  column: number;
+}
+
 /** A region that shows a tooltip and, if it has an agent, selects it. */
 export interface HitArea {
   rect: Rect;
   agent?: number;
   /** Picking the area explains this failure, in place of selecting the agent. */
   failure?: Failure;
+  editable?: EditableCell;
   /** A heading followed by details. */
   describe(): string[];
 }

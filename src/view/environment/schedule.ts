@@ -67,7 +67,7 @@ function drawSchedules(
   const { palette } = context;
   const { schedules } = scene;
   const [, ...others] = counterparts(context, scene);
-  const range = { from: 0, to: max([scene, ...others], endOf) ?? 1 };
+  const range = { from: scene.start ?? 0, to: max([scene, ...others], endOf) ?? 1 };
   const widest =
     max(schedules, ({ lanes }) =>
       max(lanes, ({ name, isSummary }) => textWidth(name, { bold: isSummary })),

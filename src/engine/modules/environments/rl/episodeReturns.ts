@@ -41,14 +41,27 @@ export function recordStep(returns: Returns, agent: number, reward: number, done
 /** Mean over the agents that have completed an episode, or NaN if none has. */
 function meanOverFinished({ episodes }: Returns, perAgent: Float64Array): number {
   let finished = 0;
-  let sum = 0;
+  let total = 0;
   for (let agent = 0; agent < episodes.length; agent++) {
     if (episodes[agent] === 0) continue;
     finished += 1;
-    sum += perAgent[agent];
+    total += perAgent[agent];
   }
-  return sum / finished;
+  return total / finished;
 }
+
+const sum = (perAgent: Float64Array): number => perAgent.reduce((total, value) => total + value, 0);
+
+export const meanReturnMetric: Metric<Returns> = {
+  id: 'meanReturn',
+  label: 'Mean episode return',
+  short: 'Mean return',
+  unit: '',
+  help: 'Total reward of an episode, averaged over the completed episodes of all agents.',
+  better: 'more',
+  count: ({ episodes }) => sum(episodes),
+  read: ({ episodes, totalReturn }) => (sum(episodes) > 0 ? sum(totalReturn) / sum(episodes) : 0),
+};
 
 export const returnMetrics: readonly Metric<Returns>[] = [
   {
@@ -74,6 +87,6 @@ export const returnMetrics: readonly Metric<Returns>[] = [
     axis: 'episode',
     unit: '',
     help: 'Completed episodes per agent.',
-    read: ({ episodes }) => episodes.reduce((sum, count) => sum + count, 0) / episodes.length,
+    read: ({ episodes }) => sum(episodes) / episodes.length,
   },
 ];

@@ -93,20 +93,20 @@ export interface Rewards {
 
 /**
  * The deterministic transition function. Walls and borders block the move, the cliff sends the agent back to
- * the start, and a goal ends the episode.
+ * the start, and a goal ends the episode. `cliff` is the cell of a fall, or -1.
  */
 export function transition(
   map: GridMap,
   rewards: Rewards,
   cell: number,
   direction: number,
-): { next: number; reward: number; done: boolean } {
+): { next: number; reward: number; done: boolean; cliff: number } {
   const x = (cell % map.width) + DIRECTIONS[direction][0];
   const y = Math.floor(cell / map.width) + DIRECTIONS[direction][1];
   const inside = x >= 0 && x < map.width && y >= 0 && y < map.height;
   const target = inside ? y * map.width + x : cell;
   const next = map.cells[target] === WALL ? cell : target;
-  if (map.cells[next] === CLIFF) return { next: map.start, reward: rewards.fall, done: false };
-  if (map.cells[next] === GOAL) return { next, reward: rewards.goal, done: true };
-  return { next, reward: rewards.step, done: false };
+  if (map.cells[next] === CLIFF) return { next: map.start, reward: rewards.fall, done: false, cliff: next };
+  if (map.cells[next] === GOAL) return { next, reward: rewards.goal, done: true, cliff: -1 };
+  return { next, reward: rewards.step, done: false, cliff: -1 };
 }

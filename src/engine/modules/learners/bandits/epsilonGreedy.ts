@@ -1,6 +1,6 @@
 import { number, type ValuesOf } from '../../../contract/params.ts';
 import { argmaxRandomTies, epsilonGreedyProbabilities } from '../shared/actionSelection.ts';
-import { type Context, stepsSinceReset } from '../shared/algorithm.ts';
+import { type Context, type RlRules, stepsSinceReset } from '../shared/algorithm.ts';
 import { rlParams, sharingParam } from '../shared/params.ts';
 import { defineRlLearner } from '../shared/rlLearner.ts';
 import { GREEDY_RULES } from '../shared/rules.ts';
@@ -39,6 +39,12 @@ const params = {
   shares: sharingParam('experience'),
 };
 
+const RULES = {
+  toss: { when: 'Before choosing', action: 'Explore with probability ε, otherwise exploit.' },
+  ...GREEDY_RULES,
+  update: { when: 'The reward arrives', action: 'Add it to the option’s mean.' },
+} satisfies RlRules;
+
 interface Memory extends SampleAverages {
   /** ε in this step, for agents that were never reset. */
   explorationRate: number;
@@ -68,16 +74,14 @@ export const epsilonGreedy = defineRlLearner<typeof params, Memory>({
   source: 'Sutton & Barto, Reinforcement Learning, 2018, section 2.4.',
   quantityName: 'the mean reward',
   params,
-  rules: {
-    ...GREEDY_RULES,
-    update: { when: 'The reward arrives', action: 'Add it to the option’s mean.' },
-  },
+  rules: RULES,
   init: (context) => ({ ...createSampleAverages(context), explorationRate: context.values.epsilon }),
   beforeStep(memory, { values, time }) {
     memory.explorationRate = scheduledEpsilon(values, time);
   },
   selectAction(memory, context, agent, state) {
     const chance = context.host.chance.at(agent);
+    context.host.log?.followed(agent, RULES.toss);
     if (chance.flip(agentEpsilon(memory, context, agent))) return chance.below(memory.actions);
     return argmaxRandomTies(memory.mean, rowIndex(memory, agent, state), memory.actions, chance);
   },

@@ -1,5 +1,6 @@
 import { choice, number } from '../../../contract/params.ts';
 import { argmaxRandomTies } from '../shared/actionSelection.ts';
+import type { RlRules } from '../shared/algorithm.ts';
 import { rlParams, sharingParam } from '../shared/params.ts';
 import { defineRlLearner } from '../shared/rlLearner.ts';
 import {
@@ -46,6 +47,22 @@ const params = {
 /** The precision of the normal prior, relative to that of one reward. */
 const PRIOR_PRECISION = 1e-2;
 
+const RULES = {
+  sample: {
+    when: 'Before choosing',
+    action: 'Draw a plausible mean reward for each option from your belief.',
+  },
+  select: {
+    when: 'The favourite draws the highest sample',
+    action: 'Take the option with the best mean reward.',
+  },
+  explore: { when: 'Another option draws the highest sample', action: 'Try it: it might be better.' },
+  update: {
+    when: 'The reward arrives',
+    action: 'Move the belief about that option towards it, and narrow it.',
+  },
+} satisfies RlRules;
+
 export interface ThompsonMemory extends SampleAverages {
   /** Successes for the Beta posterior, by agent, state and action. */
   successes: Float64Array;
@@ -64,14 +81,7 @@ export const thompson = defineRlLearner<typeof params, ThompsonMemory>({
     'Thompson, Biometrika 25, 1933; Agrawal & Goyal, Analysis of Thompson sampling for the multi-armed bandit problem, COLT 2012: algorithm 1, and 2 for rewards that are neither 0 nor 1.',
   quantityName: 'the mean reward',
   params,
-  rules: {
-    select: {
-      when: 'The favourite draws the highest sample',
-      action: 'Take the option with the best mean reward.',
-    },
-    explore: { when: 'Another option draws the highest sample', action: 'Try it: it might be better.' },
-    update: { when: 'The reward arrives', action: 'Update the belief about that option.' },
-  },
+  rules: RULES,
   init: (context) => {
     const averages = createSampleAverages(context);
     return { ...averages, successes: new Float64Array(averages.count.length) };
@@ -80,6 +90,7 @@ export const thompson = defineRlLearner<typeof params, ThompsonMemory>({
     const row = rowIndex(memory, agent, state);
     const chance = host.chance.at(agent);
     if (exploiting[agent]) return argmaxRandomTies(memory.mean, row, memory.actions, chance);
+    host.log?.followed(agent, RULES.sample);
     let best = 0;
     let bestSample = -Infinity;
     for (let i = 0; i < memory.actions; i++) {

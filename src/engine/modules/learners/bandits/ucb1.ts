@@ -1,6 +1,7 @@
 import { choice, number } from '../../../contract/params.ts';
 import { log } from '../../../math/index.ts';
 import { argmaxRandomTies } from '../shared/actionSelection.ts';
+import type { RlRules } from '../shared/algorithm.ts';
 import { rlParams, sharingParam } from '../shared/params.ts';
 import { defineRlLearner } from '../shared/rlLearner.ts';
 import {
@@ -36,6 +37,20 @@ const params = {
   shares: sharingParam('experience'),
 };
 
+const RULES = {
+  tryEach: { when: 'An option is untried', action: 'Try it, to get a first estimate.' },
+  bound: {
+    when: 'All have been tried',
+    action: 'Bound each option: its mean plus a bonus if it was rarely tried.',
+  },
+  select: {
+    when: 'The favourite has the highest bound',
+    action: 'Take the option with the best mean reward.',
+  },
+  explore: { when: 'An uncertain option has the highest bound', action: 'Try it: it might be better.' },
+  update: { when: 'The reward arrives', action: 'Add it to the option’s mean, which narrows its bound.' },
+} satisfies RlRules;
+
 /**
  * UCB1. The agent tries every action once, then takes the one that maximizes mean + √(c ln t / n).
  * Transitions that peers share count towards t and n like its own.
@@ -49,14 +64,7 @@ export const ucb1 = defineRlLearner<typeof params, SampleAverages>({
   source: 'Auer, Cesa-Bianchi & Fischer, Machine Learning 47, 2002, figure 1.',
   quantityName: 'the mean reward',
   params,
-  rules: {
-    select: {
-      when: 'The favourite has the highest bound',
-      action: 'Take the option with the best mean reward.',
-    },
-    explore: { when: 'An uncertain option has the highest bound', action: 'Try it: it might be better.' },
-    update: { when: 'The reward arrives', action: 'Add it to the option’s mean, which narrows its bound.' },
-  },
+  rules: RULES,
   init: createSampleAverages,
   selectAction(memory, { host, values, exploiting }, agent, state) {
     const row = rowIndex(memory, agent, state);
@@ -64,6 +72,7 @@ export const ucb1 = defineRlLearner<typeof params, SampleAverages>({
     const { count, mean, actions } = memory;
     let untried = 0;
     for (let i = 0; i < actions; i++) if (count[row + i] === 0) untried += 1;
+    host.log?.followed(agent, untried > 0 ? RULES.tryEach : RULES.bound);
     if (untried > 0) {
       let skip = values.untried === 'at random' && untried > 1 ? host.chance.at(agent).below(untried) : 0;
       for (let i = 0; i < actions; i++) if (count[row + i] === 0 && skip-- === 0) return i;

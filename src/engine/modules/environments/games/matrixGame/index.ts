@@ -4,9 +4,11 @@
  */
 import { perAgent } from '../../../../contract/channel.ts';
 import { defineEnvironment } from '../../../../contract/environment.ts';
-import { completions, games, type Payoffs } from '../../../../math/matrixGames.ts';
+import type { Payoffs } from '../../../../math/matrixGames.ts';
 import { metrics } from './metrics.ts';
-import { params, type Values } from './params.ts';
+import { params } from './params.ts';
+import { nameActions, resolvePayoffs } from './payoffs.ts';
+import { matrixGameScenes } from './scenes.ts';
 import { agentPayoff, type MatrixGameState, pairAgents, pairAtRandom } from './state.ts';
 
 export const matrixGame = defineEnvironment<typeof params, MatrixGameState>({
@@ -38,28 +40,17 @@ export const matrixGame = defineEnvironment<typeof params, MatrixGameState>({
       warnings.push(
         'environment.payoffs: a symmetric game needs a square matrix, so both players receive the same payoffs instead.',
       );
+    const { payoffs, columnPayoffs } = values;
+    const hasSameShape =
+      payoffs.length === columnPayoffs.length && payoffs[0].length === columnPayoffs[0].length;
+    if (values.game === 'own' && values.column === 'separate' && !hasSameShape)
+      warnings.push(
+        'environment.columnPayoffs: its shape differs from that of the row player’s payoffs, so its last row and column are repeated or the rest is ignored.',
+      );
     return warnings;
   },
 
-  scenes({ row, column, jointCounts, actionCount }) {
-    const columns = ['Row player', ...row[0].map((_, j) => `Action ${j + 1}`)];
-    const tabulate = (cell: (i: number, j: number) => string | number) =>
-      row.map((payoffs, i) => [`Action ${i + 1}`, ...payoffs.map((_, j) => cell(i, j))]);
-    return [
-      {
-        kind: 'table',
-        label: 'Payoffs (row, column)',
-        columns,
-        rows: tabulate((i, j) => `${row[i][j]}, ${column[i][j]}`),
-      },
-      {
-        kind: 'table',
-        label: 'Joint action counts',
-        columns,
-        rows: tabulate((i, j) => jointCounts[i * actionCount + j]),
-      },
-    ];
-  },
+  scenes: matrixGameScenes,
 
   init(host, values) {
     const { row, column } = resolvePayoffs(values);
@@ -80,7 +71,7 @@ export const matrixGame = defineEnvironment<typeof params, MatrixGameState>({
 
   changed(state, host, values, key) {
     const { row, column } = resolvePayoffs(values);
-    if (!['game', 'payoffs', 'column'].includes(key)) return;
+    if (!['game', 'payoffs', 'column', 'columnPayoffs'].includes(key)) return;
     if (row.length === state.row.length && row[0].length === state.row[0].length) {
       Object.assign(state, { row: copyMatrix(row), column: copyMatrix(column) });
       host.note('payoffs', 'Payoffs changed.', undefined, 'command');
@@ -94,6 +85,7 @@ export const matrixGame = defineEnvironment<typeof params, MatrixGameState>({
   },
 
   actionCount: ({ actionCount }) => actionCount,
+  actionNames: ({ actionCount }, _host, values) => nameActions(values, actionCount),
   stateCount: ({ actionCount }, _host, values) => (values.remembers ? 1 + actionCount * actionCount : 1),
   sense: (state, _host, values, agent) =>
     values.pairs === 'fixed' && state.partner[agent] < 0 ? -1 : state.observation[agent],
@@ -122,10 +114,3 @@ export const matrixGame = defineEnvironment<typeof params, MatrixGameState>({
 });
 
 const copyMatrix = (matrix: Payoffs['row']): number[][] => matrix.map((payoffs) => [...payoffs]);
-
-/** The payoffs of the preset or custom game. A symmetric game that is not square gets common payoffs. */
-function resolvePayoffs(values: Values): Payoffs {
-  if (values.game !== 'own') return games[values.game].payoffs;
-  const isSquare = values.payoffs.length === values.payoffs[0].length;
-  return completions[values.column === 'symmetric' && !isSquare ? 'common' : values.column](values.payoffs);
-}

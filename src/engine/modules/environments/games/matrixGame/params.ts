@@ -1,4 +1,4 @@
-import { choice, table, toggle, type ValuesOf } from '../../../../contract/params.ts';
+import { choice, table, text, toggle, type ValuesOf } from '../../../../contract/params.ts';
 import { type GameId, games } from '../../../../math/matrixGames.ts';
 
 const gameIds = Object.keys(games) as GameId[];
@@ -40,9 +40,33 @@ export const params = {
       },
       { value: 'common', label: 'Common payoff', help: 'Both players receive the same reward.' },
       { value: 'opposite', label: 'Zero-sum', help: 'The negated matrix.' },
+      { value: 'separate', label: 'Separate', help: 'A matrix of its own, for asymmetric games.' },
     ],
     when: { key: 'game', is: ['own'] },
     live: true,
+  }),
+  columnPayoffs: table({
+    label: 'Separate column payoffs',
+    help: 'The column player’s payoffs, laid out like the row player’s.',
+    default: [
+      [3, 5],
+      [0, 1],
+    ],
+    min: -1e6,
+    max: 1e6,
+    maxRows: 12,
+    maxColumns: 12,
+    live: true,
+    when: { key: 'column', is: ['separate'] },
+  }),
+  actions: text({
+    label: 'Action names',
+    help: 'Separated by commas. They only label the views.',
+    default: '',
+    placeholder: 'Cooperate, Defect',
+    maxLength: 400,
+    live: true,
+    when: { key: 'game', is: ['own'] },
   }),
   pairs: choice({
     label: 'Matching',

@@ -6,23 +6,16 @@
 import { perAgent } from '../../../../contract/channel.ts';
 import { defineEnvironment } from '../../../../contract/environment.ts';
 import { DIRECTIONS } from '../../rl/gridMap.ts';
-import { recordStep, returnMetrics, type Returns, createReturns } from '../../rl/episodeReturns.ts';
+import { recordStep, returnMetrics, createReturns } from '../../rl/episodeReturns.ts';
 import { countStates, nearestVisiblePrey, observe, observeWithReport } from './observation.ts';
 import { params } from './params.ts';
 import { countHunters, markCaptors, nextCell, repositionAll, repositionCaptors } from './rules.ts';
-
-interface State extends Returns {
-  /** Position of each agent. */
-  cells: Int32Array;
-  /** Agents below this index are hunters, and the rest are prey. */
-  hunters: number;
-  /** 1 for each hunter that took part in a capture in the latest step. */
-  captors: Uint8Array;
-}
+import { pursuitScenes, recordCaptors, recordKnowledge } from './scenes.ts';
+import { HISTORY_STEPS, MAX_HUNTERS_SHOWN, type PursuitState } from './state.ts';
 
 const [, , episodeCount] = returnMetrics;
 
-export const pursuit = defineEnvironment<typeof params, State>({
+export const pursuit = defineEnvironment<typeof params, PursuitState>({
   id: 'pursuit',
   label: 'Predator-prey pursuit',
   summary: 'Hunters with limited vision learn to capture randomly moving prey. Each capture ends an episode.',
@@ -51,11 +44,14 @@ export const pursuit = defineEnvironment<typeof params, State>({
     // Only hunters have episodes, so the mean excludes prey.
     {
       ...episodeCount,
+      label: 'Captures',
+      help: 'Completed episodes. Each capture ends one.',
       read: ({ episodes, hunters }) => episodes.reduce((sum, count) => sum + count, 0) / Math.max(1, hunters),
     },
     {
       id: 'meanSteps',
       label: 'Mean steps to capture',
+      short: 'Steps to capture',
       unit: '',
       help: 'Mean length of all completed episodes.',
       better: 'less',
@@ -75,31 +71,33 @@ export const pursuit = defineEnvironment<typeof params, State>({
   },
 
   agentName: ({ hunters }, _host, _values, agent) => `${agent < hunters ? 'Hunter' : 'Prey'} ${agent}`,
-  scenes(state, _host, { size }) {
-    const hasPrey = new Uint8Array(size * size);
-    for (const cell of state.cells.slice(state.hunters)) hasPrey[cell] = 1;
-    return [
+  scenes: (state, _host, values) => pursuitScenes(state, values),
+
+  scaling: () => ({
+    sizes: [3, 12],
+    measures: [
       {
-        kind: 'grid',
-        label: 'Pursuit',
-        width: size,
-        height: size,
-        cells: hasPrey,
-        cellKinds: ['floor', 'prey'],
-        places: Int32Array.from(state.cells),
-        placeable: [],
+        id: 'steps-to-capture',
+        label: 'Steps to capture',
+        unit: 'steps',
+        help: 'Mean length of an episode over the whole run, including the time spent learning.',
+        kind: 'time',
+        metric: 'environment.meanSteps',
       },
-    ];
-  },
+    ],
+  }),
 
   init(host, values) {
     const cells = new Int32Array(host.n);
     repositionAll(values, host, cells);
+    const hunters = countHunters(host.n, values);
     return {
       ...createReturns(host.n),
       cells,
-      hunters: countHunters(host.n, values),
+      hunters,
       captors: new Uint8Array(host.n),
+      reportedCells: new Int32Array(hunters).fill(-1),
+      history: new Uint8Array(Math.min(hunters, MAX_HUNTERS_SHOWN) * HISTORY_STEPS),
     };
   },
 
@@ -113,9 +111,10 @@ export const pursuit = defineEnvironment<typeof params, State>({
   sightCount: (_state, _host, values) => values.size * values.size,
   sighting: ({ cells, hunters }, _host, values, agent) => nearestVisiblePrey(values, cells, hunters, agent),
   // The observation of a hunter that has received another hunter's report.
-  senseWith({ cells, hunters }, _host, values, agent, reportedCell) {
+  senseWith({ cells, hunters, reportedCells }, _host, values, agent, reportedCell) {
     if (agent >= hunters) return -1;
     const usesReports = values.senses === 'told';
+    if (usesReports) reportedCells[agent] = reportedCell;
     return usesReports
       ? observeWithReport(values, cells, hunters, agent, reportedCell)
       : observe(values, cells, hunters, agent);
@@ -126,6 +125,7 @@ export const pursuit = defineEnvironment<typeof params, State>({
     const { cells, hunters, captors } = state;
     const capturesBeforePreyMove = values.order === 'in turn';
     const repositionsAll = values.anew === 'all';
+    recordKnowledge(state, values);
     for (let agent = 0; agent < hunters; agent++)
       if (actions[agent] >= 0) cells[agent] = nextCell(values, cells[agent], actions[agent]);
     let caught = capturesBeforePreyMove && markCaptors(values, cells, hunters, captors);
@@ -140,7 +140,10 @@ export const pursuit = defineEnvironment<typeof params, State>({
       done[agent] = caught && (repositionsAll || captors[agent]) ? 1 : 0;
       recordStep(state, agent, rewards[agent], caught);
     }
-    if (caught && repositionsAll) repositionAll(values, host, cells);
-    else if (caught) repositionCaptors(values, host, cells, captors);
+    if (!caught) return;
+    recordCaptors(state);
+    state.reportedCells.fill(-1);
+    if (repositionsAll) repositionAll(values, host, cells);
+    else repositionCaptors(values, host, cells, captors);
   },
 });

@@ -6,8 +6,8 @@ import { ACTIONS, findGreedyOutcome, GAME_A, GAME_B, payoff, type Values } from 
 const MAX_PAIRS = 16;
 
 const GAMES = [
-  { stage: GAME_A, label: 'Game A' },
-  { stage: GAME_B, label: 'Game B' },
+  { stage: GAME_A, label: 'Game A', path: 'environment.safe' },
+  { stage: GAME_B, label: 'Game B', path: 'environment.risky' },
 ];
 /** Player 1's action and player 2's, in the order of `JointValues`. */
 const JOINT_ACTIONS = ['1 and 1', '1 and 2', '2 and 1', '2 and 2'];
@@ -28,11 +28,24 @@ const createMatrix = (
   })),
 });
 
+function truePayoffScene(values: Values): MatrixScene {
+  const scene = createMatrix('True payoff', (stage, joint) => {
+    const [row, column] = [Math.floor(joint / ACTIONS), joint % ACTIONS];
+    const { path } = GAMES[stage - GAME_A];
+    return {
+      value: payoff(values, stage, row, column),
+      fields: [{ label: 'Team payoff', path, row, column }],
+    };
+  });
+  const actions = Array.from({ length: ACTIONS }, (_, action) => action);
+  const tabulate = (stage: number): number[][] =>
+    actions.map((row) => actions.map((column) => payoff(values, stage, row, column)));
+  return { ...scene, settings: Object.fromEntries(GAMES.map(({ stage, path }) => [path, tabulate(stage)])) };
+}
+
 /** The true payoffs, and the learner's estimates of them with the outcome that most pairs would choose. */
 export function payoffScenes(host: Host, values: Values): MatrixScene[] {
-  const truth = createMatrix('True payoff', (stage, joint) => ({
-    value: payoff(values, stage, Math.floor(joint / ACTIONS), joint % ACTIONS),
-  }));
+  const truth = truePayoffScene(values);
   const method = host.n > 1 ? host.jointValues(0, 1, GAME_A)?.method : undefined;
   if (!method) return [truth];
   const pairs = Math.min(MAX_PAIRS, Math.floor(host.n / 2));

@@ -16,6 +16,7 @@ import {
   replaceMeans,
 } from './arms.ts';
 import { params, type Values } from './params.ts';
+import { banditScenes, MAX_AGENTS_SHOWN } from './scenes.ts';
 import { ucbRegretBound } from './theory.ts';
 
 export interface BanditState extends Arms {
@@ -24,6 +25,8 @@ export interface BanditState extends Arms {
   steps: number;
   pulls: number;
   optimalPulls: number;
+  /** For scenes: the pulls of the first agents, indexed by agent × arms + arm. */
+  pullCounts: Float64Array;
   /** Per agent: 1 if its latest pull was of an optimal arm. */
   choseBest: Uint8Array;
   /** Per agent: the pseudo-regret, which is the sum of the gaps of the arms it pulled. */
@@ -95,16 +98,7 @@ export const bandit = defineEnvironment<typeof params, BanditState>({
       ? ['environment.arms: Bernoulli means are clamped to the range 0 to 1.']
       : [],
 
-  scenes(state, _host, _values, agent) {
-    const first = firstArmIndex(state, agent);
-    const blocked = blockedArm(state, agent);
-    const means = Array.from({ length: state.armCount }, (_, arm) =>
-      arm === blocked ? 0 : state.means[first + arm],
-    );
-    const best = Math.max(...means);
-    const rows = means.map((mean, arm) => [arm + 1, mean, best - mean]);
-    return [{ kind: 'table', label: 'Arms', columns: ['Arm', 'True mean', 'Gap Δ'], rows }];
-  },
+  scenes: (state, host, _values, agent) => banditScenes(state, host, agent),
 
   init: (host, values) => {
     const arms = createArms(host, values);
@@ -114,6 +108,7 @@ export const bandit = defineEnvironment<typeof params, BanditState>({
       steps: 0,
       pulls: 0,
       optimalPulls: 0,
+      pullCounts: new Float64Array(Math.min(host.n, MAX_AGENTS_SHOWN) * arms.armCount),
       choseBest: new Uint8Array(host.n),
       regret: new Float64Array(host.n),
       fixedArmReward: new Float64Array(arms.contextCount === 1 ? host.n * arms.armCount : 0),
@@ -158,6 +153,7 @@ export const bandit = defineEnvironment<typeof params, BanditState>({
       regret[agent] += bestMean - mean;
       expectedReward[agent] += mean;
       state.pulls += 1;
+      if (agent < MAX_AGENTS_SHOWN) state.pullCounts[agent * armCount + arm] += 1;
       state.choseBest[agent] = mean === bestMean ? 1 : 0;
       state.optimalPulls += state.choseBest[agent];
       finishPull(state, host, agent, arm);

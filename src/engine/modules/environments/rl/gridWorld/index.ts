@@ -6,27 +6,22 @@ import { perAgent } from '../../../../contract/channel.ts';
 import { defineEnvironment } from '../../../../contract/environment.ts';
 import { boards, CLIFF, DIRECTIONS, type GridMap, parseMap, transition, WALL } from '../gridMap.ts';
 import { editCell, isBlocked, toBoard } from './board.ts';
-import { knownRouteScenes } from './knownRoutes.ts';
+import { findEnclosedCells } from './knownRoutes.ts';
 import { params, type Values } from './params.ts';
-import { recordStep, returnMetrics, type Returns, createReturns } from '../episodeReturns.ts';
+import { createRecentFalls, recordEpisode } from './recentFalls.ts';
+import { gridWorldScenes, UNREACHABLE_GOAL } from './scenes.ts';
+import type { GridWorldState } from './state.ts';
+import { createReturns, meanReturnMetric, recordStep, returnMetrics } from '../episodeReturns.ts';
 import { countTiles, writeActiveTiles } from '../tiles.ts';
-import { type Convergence, convergenceMetrics, createConvergence, updateConvergence } from './convergence.ts';
+import { convergenceMetrics, createConvergence, updateConvergence } from './convergence.ts';
 
 /** Two tilings of 2 × 2 tiles, for learners that use function approximation. */
 const TILINGS = 2;
 
-interface State extends Returns {
-  map: GridMap;
-  /** Position of each agent. */
-  cell: Int32Array;
-  falls: number;
-  convergence: Convergence;
-}
-
 const loadMap = (values: Values): GridMap =>
   parseMap(values.board === 'own' ? values.map : boards[values.board].map);
 
-export const gridWorld = defineEnvironment<typeof params, State>({
+export const gridWorld = defineEnvironment<typeof params, GridWorldState>({
   id: 'grid-world',
   label: 'Gridworld',
   summary:
@@ -63,19 +58,10 @@ export const gridWorld = defineEnvironment<typeof params, State>({
       read: ({ falls }) => falls,
     },
     ...convergenceMetrics,
+    meanReturnMetric,
   ],
 
-  scenes: ({ map, cell, episodes }, host, values, agent) => [
-    {
-      kind: 'grid',
-      label: 'Gridworld',
-      caption: describeRewards(map, values) + (host.n > 1 ? `; agent ${agent}’s values` : ''),
-      ...toBoard(map, cell),
-      states: Int32Array.from(map.cells, (_, index) => (isBlocked(map, index) ? -1 : index)),
-      moves: DIRECTIONS,
-    },
-    ...knownRouteScenes(map, episodes, host),
-  ],
+  scenes: gridWorldScenes,
 
   scaling: () => ({
     sizes: [1, 32],
@@ -95,13 +81,28 @@ export const gridWorld = defineEnvironment<typeof params, State>({
           after: { measure: 'environment.episodes', atLeast: 3 },
         },
       },
+      {
+        id: 'mean-return',
+        label: 'Mean episode return',
+        unit: '',
+        help: 'Total reward of an episode, averaged over the whole run, including exploration.',
+        kind: 'score',
+        metric: 'environment.meanReturn',
+      },
     ],
   }),
 
   init(host, values) {
     const map = loadMap(values);
     const cell = new Int32Array(host.n).fill(map.start);
-    return { ...createReturns(host.n), map, cell, falls: 0, convergence: createConvergence(map, host.n) };
+    return {
+      ...createReturns(host.n),
+      map,
+      cell,
+      falls: 0,
+      recentFalls: createRecentFalls(host.n),
+      convergence: createConvergence(map, host.n),
+    };
   },
 
   actionCount: () => DIRECTIONS.length,
@@ -121,18 +122,19 @@ export const gridWorld = defineEnvironment<typeof params, State>({
       const slips = values.slip > 0 && rng.flip(values.slip);
       const direction = slips ? rng.below(DIRECTIONS.length) : actions[agent];
       const result = transition(map, rewardTable, state.cell[agent], direction);
-      const fellOffCliff =
-        result.next === map.start &&
-        result.reward === rewardTable.fall &&
-        isBesideCliff(map, state.cell[agent]);
-      if (fellOffCliff) state.falls += 1;
+      if (result.cliff >= 0) {
+        state.falls += 1;
+        state.recentFalls.current[agent] = result.cliff;
+      }
       if (state.steps[agent] === 0) host.log?.stands(agent, map.start);
       host.log?.stands(agent, result.next);
       state.cell[agent] = result.done ? map.start : result.next;
       rewards[agent] = result.reward;
       done[agent] = result.done ? 1 : 0;
       recordStep(state, agent, result.reward, result.done);
-      if (result.done) updateConvergence(state.convergence, agent, state);
+      if (!result.done) continue;
+      updateConvergence(state.convergence, agent, state);
+      recordEpisode(state.recentFalls, agent);
     }
   },
 
@@ -158,11 +160,16 @@ export const gridWorld = defineEnvironment<typeof params, State>({
       host.note('place', map, undefined, 'bad');
       return;
     }
+    const wasReachable = state.convergence.shortestPath < Infinity;
     state.map = map;
     state.convergence = createConvergence(map, host.n);
+    const isReachable = state.convergence.shortestPath < Infinity;
+    // An agent that is walled in would never finish its episode.
+    const enclosed = isReachable ? findEnclosedCells(map) : null;
     for (let agent = 0; agent < host.n; agent++)
-      if (isBlocked(map, state.cell[agent])) state.cell[agent] = map.start;
+      if (isBlocked(map, state.cell[agent]) || enclosed?.[state.cell[agent]]) state.cell[agent] = map.start;
     host.note('place', `Cell at ${where} set to ${kind}.`, undefined, 'command');
+    if (wasReachable && !isReachable) host.note('place', UNREACHABLE_GOAL, undefined, 'bad');
   },
 
   verdict: ({ convergence }, _host, { ends }) =>
@@ -170,16 +177,6 @@ export const gridWorld = defineEnvironment<typeof params, State>({
       ? { state: 'done', text: 'Every agent has learned a near-optimal path.' }
       : null,
 });
-
-function describeRewards({ cells }: GridMap, values: Values): string {
-  const { step, goal, fall } = values.board === 'own' ? values : boards[values.board];
-  const parts = [
-    (step !== 0 || goal === 0) && `${step} per step`,
-    goal !== step && `${goal} at the goal`,
-    cells.includes(CLIFF) && `${fall} for a fall`,
-  ];
-  return `reward ${parts.filter(Boolean).join(', ').replaceAll('-', '−')}`;
-}
 
 function isBesideCliff(map: GridMap, cell: number): boolean {
   const x = cell % map.width;

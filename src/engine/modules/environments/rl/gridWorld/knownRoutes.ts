@@ -14,6 +14,7 @@ const KNOWN_UNVISITED: SceneStyle = {
 };
 
 const NO_REWARDS = { step: 0, goal: 0, fall: 0 };
+const ALL_MOVES = [...DIRECTIONS.keys()];
 
 /** The steps from each cell to a goal, using only the given moves. Infinity if they lead to none. */
 function measureDistances(map: GridMap, movesAt: (cell: number) => readonly number[]): number[] {
@@ -32,6 +33,10 @@ function measureDistances(map: GridMap, movesAt: (cell: number) => readonly numb
   return distances;
 }
 
+/** Per cell, whether no route leads from it to a goal. */
+export const findEnclosedCells = (map: GridMap): boolean[] =>
+  measureDistances(map, () => ALL_MOVES).map((distance) => distance === Infinity);
+
 /** The agent's first best move, or none if it rates all moves equally. */
 function findGreedyMove(host: Host, agent: number, cell: number): number[] {
   const scores = host.actionScores(agent, cell);
@@ -40,14 +45,30 @@ function findGreedyMove(host: Host, agent: number, cell: number): number[] {
   return best < 0 ? [] : [best];
 }
 
+/** The cells from the start to a goal under an agent's greedy policy, or null if it reaches none. */
+function followGreedyPolicy(map: GridMap, host: Host, agent: number): number[] | null {
+  const route = new Set([map.start]);
+  for (const cell of route) {
+    if (map.cells[cell] === GOAL) return [...route];
+    for (const move of findGreedyMove(host, agent, cell))
+      route.add(transition(map, NO_REWARDS, cell, move).next);
+  }
+  return null;
+}
+
+/** The routes of those of the first agents that have learned one. */
+export const findGreedyRoutes = (map: GridMap, host: Host): number[][] =>
+  Array.from({ length: Math.min(host.n, MAX_AGENTS_SHOWN) }, (_, agent) =>
+    followGreedyPolicy(map, host, agent),
+  ).filter((route) => route !== null);
+
 /**
  * One row per agent, filled up to the greatest distance from which its greedy policy leads to the goal. There is
  * no scene for a single agent, whose grid shows the same.
  */
 export function knownRouteScenes(map: GridMap, episodes: Float64Array, host: Host): MatrixScene[] {
   if (host.n < 2 || map.cells.length > MAX_CELLS || !host.actionScores(0, map.start)) return [];
-  const allMoves = [...DIRECTIONS.keys()];
-  const distances = measureDistances(map, () => allMoves);
+  const distances = measureDistances(map, () => ALL_MOVES);
   const length = distances[map.start];
   if (length === Infinity) return [];
   const columns = Array.from({ length }, (_, column) => length - column);
@@ -64,7 +85,7 @@ export function knownRouteScenes(map: GridMap, episodes: Float64Array, host: Hos
   return [
     {
       kind: 'matrix',
-      label: 'Route known by each agent',
+      label: 'Route known',
       ...(rows.length < host.n && { caption: `first ${rows.length} of ${host.n}` }),
       isDense: true,
       rowTitle: 'Agent',

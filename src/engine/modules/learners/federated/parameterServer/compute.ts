@@ -2,6 +2,7 @@ import type { Host } from '../../../../contract/host.ts';
 import { agentModel, agentVector, computeSeconds } from '../shared/models.ts';
 import type { ServerValues } from './params.ts';
 import { COMPUTE_TIMER, type ParameterServerState, PULL_TIMER, SERVER } from './state.ts';
+import { recordCompute } from './timeline.ts';
 
 export const baseModel = (state: ParameterServerState, agent: number): Float64Array =>
   agentVector(state.baseModels, state.dimension, agent);
@@ -17,7 +18,9 @@ export function startCompute(
   const variability = values.unsteadiness;
   const noise = variability > 0 ? host.chance.at(agent).exponential(1) : 1;
   const factor = 1 - variability + variability * noise;
-  host.after(agent, COMPUTE_TIMER, factor * computeSeconds(host, values, agent, values.localSteps));
+  const seconds = factor * computeSeconds(host, values, agent, values.localSteps);
+  host.after(agent, COMPUTE_TIMER, seconds);
+  recordCompute(state, host, values, agent, seconds);
 }
 
 /** A waiting worker starts training on the model that it received. A busy worker ignores it. */

@@ -1,5 +1,6 @@
 import { perAgent } from '../../../../contract/channel.ts';
 import { defineLearner } from '../../../../contract/learner.ts';
+import type { ScalingMeasure } from '../../../../contract/scaling.ts';
 import { trainingChannels } from '../shared/channels.ts';
 import { trainingGlyphs } from '../shared/glyphs.ts';
 import { describeWeights } from '../shared/inspect.ts';
@@ -20,8 +21,18 @@ import {
   type Push,
   SERVER,
 } from './state.ts';
+import { recordCrash, timelineScene } from './timeline.ts';
 import { sendPull, trainAndPush } from './worker.ts';
 import { federatedScaling } from '../../scaling.ts';
+
+const THROUGHPUT: ScalingMeasure = {
+  id: 'update-rate',
+  label: 'Updates per second',
+  unit: '',
+  help: 'Workers’ updates that the server accepts per second.',
+  kind: 'rate',
+  metric: 'learner.throughput',
+};
 
 /**
  * A parameter server. Agent 0 holds the global model. Workers train from it at their own speed and push
@@ -93,8 +104,22 @@ export const parameterServer = defineLearner<typeof params, ParameterServerState
           : (100 * running.filter((isWaiting) => isWaiting !== 0).length) / running.length;
       },
     },
+    {
+      id: 'throughput',
+      label: 'Updates per second',
+      unit: '',
+      help: 'Workers’ updates that the server has accepted, per second.',
+      better: 'more',
+      count: ({ acceptedPushes }) => acceptedPushes,
+      weight: (_state, { now }) => now,
+      read: ({ acceptedPushes }, { now }) => (now > 0 ? acceptedPushes / now : 0),
+    },
   ],
-  scaling: federatedScaling,
+  scenes: (state, host, values) => (host.training ? [timelineScene(state, host, values)] : []),
+  scaling() {
+    const { measures = [], ...scaling } = federatedScaling();
+    return { ...scaling, measures: [...measures, THROUGHPUT] };
+  },
 
   init: (host) => createParameterServerState(host, createModelState(host)),
 
@@ -116,6 +141,7 @@ export const parameterServer = defineLearner<typeof params, ParameterServerState
   crash(state, host, values, agent) {
     state.waiting[agent] = 0;
     state.blocked[agent] = 0;
+    recordCrash(state, host, agent);
     // Workers that were blocked by the crashed one can continue.
     if (host.alive[SERVER]) releaseWorkers(state, host, values);
   },

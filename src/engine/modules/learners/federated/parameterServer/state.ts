@@ -22,6 +22,15 @@ export interface Push {
   delta: readonly number[];
 }
 
+/** One local training of a worker, in simulated seconds. */
+export interface ComputeSpan {
+  from: number;
+  to: number;
+  isSlow: boolean;
+  /** When the worker crashed, if that was before its next computation. */
+  crashedAt?: number;
+}
+
 export interface ParameterServerState extends ModelState {
   /** The version of the global model. */
   version: number;
@@ -41,6 +50,8 @@ export interface ParameterServerState extends ModelState {
   buffered: { from: number; delta: Float64Array }[];
   stalenessSum: number;
   acceptedPushes: number;
+  /** For the timeline scene: the latest computations of the first workers. */
+  computeSpans: ComputeSpan[][];
 }
 
 export const createParameterServerState = (host: Host, models: ModelState): ParameterServerState => ({
@@ -55,4 +66,5 @@ export const createParameterServerState = (host: Host, models: ModelState): Para
   buffered: [],
   stalenessSum: 0,
   acceptedPushes: 0,
+  computeSpans: [],
 });

@@ -1,0 +1,55 @@
+import type { Value } from '../../../../contract/params.ts';
+import type { CellField } from '../../../../contract/scene.ts';
+import { completions, games, type Payoffs } from '../../../../math/matrixGames.ts';
+import type { Values } from './params.ts';
+import { lookUpPayoff, type MatrixGameState } from './state.ts';
+
+const PAYOFFS = 'environment.payoffs';
+const COLUMN_PAYOFFS = 'environment.columnPayoffs';
+
+/** How the column player's payoffs follow from the row player's. A symmetric game that is not square gets common payoffs. */
+function findSymmetry(values: Values): Values['column'] {
+  if (values.game !== 'own') return games[values.game].payoffs.symmetry;
+  const isSquare = values.payoffs.length === values.payoffs[0].length;
+  return values.column === 'symmetric' && !isSquare ? 'common' : values.column;
+}
+
+/** The payoffs of the preset or custom game. */
+export function resolvePayoffs(values: Values): Payoffs {
+  if (values.game !== 'own') return games[values.game].payoffs;
+  const symmetry = findSymmetry(values);
+  if (symmetry !== 'separate') return completions[symmetry](values.payoffs);
+  const column = values.payoffs.map((row, i) => row.map((_, j) => lookUpPayoff(values.columnPayoffs, i, j)));
+  return { row: values.payoffs, column };
+}
+
+const readNames = (values: Values): string =>
+  values.game === 'own' ? values.actions : games[values.game].actions;
+
+export function nameActions(values: Values, count: number): string[] {
+  const names = readNames(values).split(',');
+  return Array.from({ length: count }, (_, action) => names[action]?.trim() || `Action ${action + 1}`);
+}
+
+/** The game in play as a custom game. `game` comes last, so that it switches only when the rest is in place. */
+export function describeAsCustom({ row, column }: MatrixGameState, values: Values): Record<string, Value> {
+  const symmetry = findSymmetry(values);
+  return {
+    [PAYOFFS]: row,
+    ...(symmetry === 'separate' && { [COLUMN_PAYOFFS]: column }),
+    'environment.column': symmetry,
+    'environment.actions': readNames(values),
+    'environment.game': 'own',
+  };
+}
+
+/** The payoffs that can be edited for a joint action. An edit keeps the game's symmetry. */
+export function listFields(values: Values, row: number, column: number): CellField[] {
+  const symmetry = findSymmetry(values);
+  const own = { label: 'Row player', path: PAYOFFS, row, column };
+  if (symmetry === 'common') return [{ ...own, label: 'Both players' }];
+  if (symmetry === 'opposite') return [own];
+  const label = 'Column player';
+  if (symmetry === 'separate') return [own, { label, path: COLUMN_PAYOFFS, row, column }];
+  return [own, { label, path: PAYOFFS, row: column, column: row }];
+}

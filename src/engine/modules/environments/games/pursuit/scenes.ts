@@ -1,0 +1,100 @@
+import type { GridArrow, GridScene, MatrixScene, SceneStyle } from '../../../../contract/scene.ts';
+import { nearestVisiblePrey } from './observation.ts';
+import { displacement, type PursuitRules } from './rules.ts';
+import { BLIND, CAPTURES, HISTORY_STEPS, type PursuitState, SEES, TOLD } from './state.ts';
+
+const STYLES: Readonly<Record<number, SceneStyle>> = {
+  [BLIND]: { label: 'Searches blindly', colour: 'grey', pale: true },
+  [SEES]: { label: 'Sees the prey', colour: 'blue' },
+  [TOLD]: { label: 'Told where the prey is', colour: 'purple' },
+  [CAPTURES]: { label: 'Capture', colour: 'green' },
+};
+
+/** With more hunters, their arrows hide the grid. */
+const MAX_ARROWS = 12;
+const CELL_KINDS = ['floor', 'prey', 'in sight'];
+
+/** How a hunter knows of a prey, and the cell where it takes the prey to be. */
+function locatePrey(
+  state: PursuitState,
+  rules: PursuitRules,
+  hunter: number,
+): [source: number, cell: number] {
+  const { cells, hunters, reportedCells } = state;
+  const seen = nearestVisiblePrey(rules, cells, hunters, hunter);
+  if (seen >= 0) return [SEES, seen];
+  let reported = reportedCells[hunter];
+  if (rules.senses === 'shared')
+    for (let scout = 0; scout < hunters && reported < 0; scout++)
+      reported = nearestVisiblePrey(rules, cells, hunters, scout);
+  return [reported < 0 ? BLIND : TOLD, reported];
+}
+
+/** Adds what each hunter knows to its history. Call it before the hunters move. */
+export function recordKnowledge(state: PursuitState, rules: PursuitRules): void {
+  const { history } = state;
+  history.copyWithin(0, 1);
+  for (let hunter = 0; hunter < history.length / HISTORY_STEPS; hunter++)
+    history[(hunter + 1) * HISTORY_STEPS - 1] = locatePrey(state, rules, hunter)[0];
+}
+
+export function recordCaptors({ history, captors }: PursuitState): void {
+  for (let hunter = 0; hunter < history.length / HISTORY_STEPS; hunter++)
+    if (captors[hunter]) history[(hunter + 1) * HISTORY_STEPS - 1] = CAPTURES;
+}
+
+function fieldScene(state: PursuitState, rules: PursuitRules): GridScene {
+  const { size, depth, captors } = rules;
+  const hunterCells = [...state.cells.subarray(0, state.hunters)];
+  const occupied = [...new Set(hunterCells)];
+  const isInSight = (cell: number): boolean =>
+    occupied.some((from) => displacement(rules, from, cell).every((offset) => Math.abs(offset) <= depth));
+  const cells = Uint8Array.from({ length: size * size }, (_, cell) =>
+    isInSight(cell) ? CELL_KINDS.indexOf('in sight') : 0,
+  );
+  for (const cell of state.cells.subarray(state.hunters)) cells[cell] = CELL_KINDS.indexOf('prey');
+  const arrows = hunterCells.slice(0, MAX_ARROWS).flatMap((from, hunter): GridArrow[] => {
+    const [source, to] = locatePrey(state, rules, hunter);
+    return to < 0 ? [] : [{ from, to, style: STYLES[source] }];
+  });
+  return {
+    kind: 'grid',
+    label: 'Pursuit',
+    caption: `a capture takes ${captors === 'two' ? 'two hunters' : 'one hunter'}`,
+    main: true,
+    width: size,
+    height: size,
+    cells,
+    cellKinds: CELL_KINDS,
+    styles: { 'in sight': { label: 'Within a hunter’s sight', colour: 'blue', pale: true } },
+    // The prey are drawn as cells.
+    places: state.cells.map((cell, agent) => (agent < state.hunters ? cell : -1)),
+    agentLabel: 'Hunter',
+    placeable: [],
+    arrows,
+  };
+}
+
+function historyScene({ history }: PursuitState): MatrixScene {
+  return {
+    kind: 'matrix',
+    label: 'What hunters know',
+    main: true,
+    isDense: true,
+    rowTitle: 'Hunter',
+    columnTitle: `Last ${HISTORY_STEPS} steps →`,
+    columns: Array.from({ length: HISTORY_STEPS }, (_, step) => `${HISTORY_STEPS - step} steps ago`),
+    rows: Array.from({ length: history.length / HISTORY_STEPS }, (_, hunter) => ({
+      label: String(hunter),
+      agent: hunter,
+      cells: Array.from(history.subarray(hunter * HISTORY_STEPS, (hunter + 1) * HISTORY_STEPS), (entry) =>
+        STYLES[entry] ? { style: STYLES[entry] } : null,
+      ),
+    })),
+  };
+}
+
+export const pursuitScenes = (state: PursuitState, rules: PursuitRules): [GridScene, MatrixScene] => [
+  fieldScene(state, rules),
+  historyScene(state),
+];

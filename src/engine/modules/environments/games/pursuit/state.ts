@@ -1,0 +1,24 @@
+import type { Returns } from '../../rl/episodeReturns.ts';
+
+/** What a hunter knew in a step, or that it took part in a capture. 0 is a step before the run began. */
+export const BLIND = 1;
+export const SEES = 2;
+export const TOLD = 3;
+export const CAPTURES = 4;
+
+/** The history covers this many steps, for this many hunters. */
+export const HISTORY_STEPS = 30;
+export const MAX_HUNTERS_SHOWN = 8;
+
+export interface PursuitState extends Returns {
+  /** Position of each agent. */
+  cells: Int32Array;
+  /** Agents below this index are hunters, and the rest are prey. */
+  hunters: number;
+  /** 1 for each hunter that took part in a capture in the latest step. */
+  captors: Uint8Array;
+  /** For scenes: the prey's cell as last reported to each hunter, or -1. */
+  reportedCells: Int32Array;
+  /** For scenes: one of the constants above, indexed by hunter × `HISTORY_STEPS` + step, oldest first. */
+  history: Uint8Array;
+}

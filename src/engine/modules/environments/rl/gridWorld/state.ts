@@ -1,0 +1,13 @@
+import type { Returns } from '../episodeReturns.ts';
+import type { GridMap } from '../gridMap.ts';
+import type { Convergence } from './convergence.ts';
+import type { RecentFalls } from './recentFalls.ts';
+
+export interface GridWorldState extends Returns {
+  map: GridMap;
+  /** Position of each agent. */
+  cell: Int32Array;
+  falls: number;
+  recentFalls: RecentFalls;
+  convergence: Convergence;
+}

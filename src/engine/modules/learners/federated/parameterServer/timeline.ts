@@ -1,0 +1,79 @@
+import type { Host } from '../../../../contract/host.ts';
+import type { Schedule, ScheduleScene, SceneStyle } from '../../../../contract/scene.ts';
+import type { ServerValues } from './params.ts';
+import { type ComputeSpan, type ParameterServerState, SERVER } from './state.ts';
+
+const MAX_WORKERS_SHOWN = 12;
+/** The timeline is as long as this many computations at normal speed. */
+const WINDOW_COMPUTATIONS = 20;
+/** It limits the history of a worker that is much faster than normal. */
+const MAX_SPANS = 100;
+/** A computation that takes this many times the normal time is drawn as straggling. */
+const STRAGGLER_RATIO = 2;
+
+const COMPUTING: SceneStyle = { label: 'Computing an update', colour: 'blue' };
+const STRAGGLING: SceneStyle = { label: 'Straggler: computing slowly', colour: 'wrong' };
+const WAITING: SceneStyle = { label: 'Idle, waiting for the server', colour: 'grey', pale: true };
+
+const normalSeconds = ({ stepSeconds, localSteps }: ServerValues): number => stepSeconds * localSteps;
+
+export function recordCompute(
+  { computeSpans }: ParameterServerState,
+  { now }: Host,
+  values: ServerValues,
+  agent: number,
+  seconds: number,
+): void {
+  if (agent >= MAX_WORKERS_SHOWN) return;
+  computeSpans[agent] ??= [];
+  const spans = computeSpans[agent];
+  spans.push({ from: now, to: now + seconds, isSlow: seconds >= STRAGGLER_RATIO * normalSeconds(values) });
+  const start = now - WINDOW_COMPUTATIONS * normalSeconds(values);
+  while (spans.length > MAX_SPANS || (spans.length > 1 && spans[1].from < start)) spans.shift();
+}
+
+/** Ends the worker's computation or wait. */
+export function recordCrash({ computeSpans }: ParameterServerState, { now }: Host, agent: number): void {
+  const span = computeSpans[agent]?.at(-1);
+  if (span) span.crashedAt ??= now;
+}
+
+function listBars(spans: readonly ComputeSpan[], lane: number, start: number, now: number): Schedule['bars'] {
+  return spans
+    .flatMap(({ from, to, isSlow, crashedAt }, index) => {
+      const end = crashedAt ?? spans[index + 1]?.from ?? now;
+      return [
+        { from, to: Math.min(to, end), style: isSlow ? STRAGGLING : COMPUTING, text: isSlow ? 'slow' : '' },
+        { from: to, to: end, style: WAITING, text: 'waits' },
+      ];
+    })
+    .map((bar) => ({ ...bar, lane, from: Math.max(bar.from, start) }))
+    .filter(({ from, to }) => to > from);
+}
+
+function describeSynchronization({ pace, bound }: ServerValues): string {
+  if (pace === 'together') return 'each round waits for the slowest';
+  return pace === 'bounded' ? `none may lead by more than ${bound} updates` : 'none waits for another';
+}
+
+/** When each worker computed and waited, up to the present. */
+export function timelineScene(state: ParameterServerState, host: Host, values: ServerValues): ScheduleScene {
+  const seconds = WINDOW_COMPUTATIONS * normalSeconds(values);
+  const start = Math.max(0, host.now - seconds);
+  const lanes = Array.from({ length: Math.min(host.n, MAX_WORKERS_SHOWN) }, (_, agent) => ({
+    name: agent === SERVER ? 'Server' : `Worker ${agent}`,
+    agent,
+  }));
+  const bars = lanes.flatMap(({ agent }) =>
+    listBars(state.computeSpans[agent] ?? [], agent, start, host.now),
+  );
+  return {
+    kind: 'schedule',
+    label: lanes.length < host.n ? `First ${lanes.length} workers` : 'Workers',
+    caption: describeSynchronization(values),
+    main: true,
+    schedules: [{ label: 'Workers', lanes, bars }],
+    start,
+    horizon: start + seconds,
+  };
+}

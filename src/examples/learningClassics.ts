@@ -1,0 +1,177 @@
+import { defineExamples } from './define.ts';
+import type { Example } from './example.ts';
+
+const cliffLearning = { alpha: 0.25, epsilon: 0.1, gamma: 1, roundSeconds: 0.1 };
+const banditSteps = { roundSeconds: 0.1 };
+/** The temptation to defect is 4, not Axelrod's 5, at which win-stay, lose-shift is only just an equilibrium. */
+const dilemma = {
+  id: 'matrix-game',
+  game: 'own',
+  payoffs: [
+    [3, 0],
+    [4, 1],
+  ],
+  actions: 'Cooperate, Defect',
+  remembers: true,
+};
+const hunting = {
+  id: 'q-learning',
+  alpha: 0.5,
+  gamma: 0.9,
+  exploration: 'boltzmann',
+  temperature: 0.1,
+  roundSeconds: 0.1,
+};
+const parameterServer = { id: 'parameter-server', rate: 0.01, stepSeconds: 0.1, unsteadiness: 0.05 };
+
+export const classicLearningExamples: Example[] = defineExamples('Learning', [
+  {
+    id: 'cliff',
+    title: 'Cliff walking: SARSA and Q-learning',
+    summary: 'Q-learning takes the edge and falls when it explores; SARSA keeps away and earns more.',
+    suggestion: 'lower Exploration rate to 0.',
+    action: { set: { 'learner.epsilon': 0 }, from: 700 },
+    keywords:
+      'cliff, on-policy, off-policy, temporal difference, TD control, grid world, reinforcement learning',
+    scenario: {
+      agents: 16,
+      protocol: { id: 'broadcast' },
+      environment: { id: 'grid-world', board: 'cliff' },
+      learner: { id: 'sarsa', ...cliffLearning },
+    },
+    label: 'SARSA: allows for exploring',
+    pinned: { 'Q-learning: assumes best moves': { learner: { id: 'q-learning', ...cliffLearning } } },
+    view: {
+      main: 'environment',
+      charts: ['environment.meanReturn', 'environment.falls'],
+      ranges: { 'environment.meanReturn': { y: [-100, 0] } },
+      controls: ['agents', 'learner.epsilon', 'learner.alpha', 'learner.gamma'],
+      scaling: { measure: 'mean-return', against: 'learner.epsilon', from: 0, to: 0.2, steps: 5 },
+      pace: 60,
+      duration: 2400,
+      start: 500,
+    },
+  },
+  {
+    id: 'bandit-strategies',
+    title: 'Bandit strategies: explore or exploit',
+    summary: 'A greedy agent keeps the first arm that pays. Agents that explore find the best one.',
+    suggestion: 'lower Exploration rate to 0.01.',
+    action: { set: { 'learner.epsilon': 0.01 }, from: 20 },
+    keywords:
+      'multi-armed bandit, epsilon-greedy, UCB1, Thompson sampling, exploration, exploitation, regret',
+    scenario: {
+      agents: 40,
+      protocol: { id: 'broadcast' },
+      environment: { id: 'bandit', arms: [[0.3, 0.4, 0.5, 0.7]] },
+      learner: { id: 'epsilon-greedy', epsilon: 0.1, ...banditSteps },
+    },
+    label: 'ε-greedy: sometimes random',
+    pinned: {
+      'Greedy: never explores': { learner: { id: 'epsilon-greedy', epsilon: 0, ...banditSteps } },
+      'UCB1: tries the uncertain': { learner: { id: 'ucb1', ...banditSteps } },
+      'Thompson: samples beliefs': { learner: { id: 'thompson', ...banditSteps } },
+    },
+    view: {
+      main: 'environment',
+      panel: 'Pulls of each arm',
+      charts: ['environment.optimal', 'environment.regret'],
+      xAxis: 'learner.rounds',
+      controls: ['agents', 'learner.epsilon', 'environment.arms'],
+      scaling: { measure: 'regret', against: 'learner.rounds', from: 30, to: 1000, steps: 5, spacing: 'log' },
+      pace: 5,
+      duration: 150,
+    },
+  },
+  {
+    id: 'prisoners-dilemma',
+    title: 'The iterated prisoner’s dilemma',
+    summary: 'Partners who meet again punish defection and keep cooperating. Strangers defect.',
+    suggestion: 'raise the payoff for defecting alone to 6.',
+    action: {
+      set: {
+        'environment.payoffs': [
+          [3, 0],
+          [6, 1],
+        ],
+      },
+      from: 30,
+    },
+    keywords: 'IPD, game theory, repeated game, reciprocity, tit for tat, win-stay lose-shift, payoff matrix',
+    scenario: {
+      agents: 40,
+      protocol: { id: 'broadcast' },
+      environment: dilemma,
+      // Agents begin with the value of cooperating for ever, 3 / (1 − γ).
+      learner: { id: 'q-learning', alpha: 0.1, epsilon: 0.02, gamma: 0.9, firstValue: 30, roundSeconds: 0.1 },
+    },
+    label: 'Same partner every round',
+    pinned: { 'A stranger every round': { environment: { ...dilemma, pairs: 'random' } } },
+    view: {
+      main: 'environment',
+      charts: ['learner.meanReward'],
+      xAxis: 'learner.rounds',
+      controls: ['agents', 'learner.gamma', 'learner.epsilon', 'environment.pairs'],
+      scaling: { measure: 'learner.meanReward', against: 'learner.gamma', from: 0.5, to: 0.9, steps: 5 },
+      pace: 10,
+      duration: 300,
+    },
+  },
+  {
+    id: 'predator-prey',
+    title: 'Predators and prey',
+    summary: 'Hunters see only adjacent cells. Those that report the prey to each other catch it sooner.',
+    suggestion: 'raise Packet loss to 90%.',
+    action: { set: { 'network.loss': 0.9 } },
+    keywords: 'pursuit, hunters, partial observability, shared observations, cooperative MARL, communication',
+    scenario: {
+      agents: 5,
+      network: { id: 'constant', meanSeconds: 0.03 },
+      protocol: { id: 'broadcast' },
+      environment: { id: 'pursuit', size: 7, captors: 'two', depth: 1, senses: 'told' },
+      learner: { ...hunting, shares: 'sensation' },
+    },
+    label: 'Hunters share sightings',
+    pinned: { 'No communication': { learner: hunting } },
+    view: {
+      main: 'environment',
+      charts: ['environment.meanSteps', 'environment.episodes'],
+      controls: ['agents', 'environment.size', 'environment.depth', 'network.loss'],
+      scaling: { seconds: 600 },
+      window: 150,
+      // The hunters have learned by then, and the pace is slow enough to follow a chase.
+      pace: 0.8,
+      duration: 900,
+      start: 800,
+    },
+  },
+  {
+    id: 'training-stragglers',
+    title: 'Stragglers in distributed training',
+    summary: 'One slow worker holds up a synchronous round. Asynchronous updates go on, but are stale.',
+    suggestion: 'lower Slowdown factor to 1.',
+    action: { set: { 'faults.0.times': 1 } },
+    keywords: 'parameter server, synchronous SGD, asynchronous SGD, BSP, barrier, staleness, slow workers',
+    scenario: {
+      agents: 8,
+      topology: { id: 'star' },
+      network: { id: 'constant', meanSeconds: 0.01 },
+      protocol: { id: 'broadcast' },
+      environment: { id: 'dataset', source: 'line', noise: 0.5, model: 'linear', batch: 0 },
+      learner: { ...parameterServer, pace: 'together' },
+      faults: [{ id: 'slow', times: 5, each: true, betweenSeconds: 10, lastsSeconds: 1.5 }],
+    },
+    label: 'Synchronous training',
+    pinned: { 'Asynchronous training': { learner: { ...parameterServer, pace: 'asynchronous' } } },
+    view: {
+      main: 'environment',
+      charts: ['learner.throughput', 'learner.staleness'],
+      controls: ['agents', 'learner.pace', 'faults.0.times', 'faults.0.betweenSeconds'],
+      scaling: { measure: 'update-rate', to: 48 },
+      window: 10,
+      pace: 1.5,
+      duration: 60,
+      start: 6,
+    },
+  },
+]);

@@ -1,0 +1,70 @@
+import { expect } from 'vitest';
+import type { ReadMetric, Variation } from './experiment.ts';
+
+/** The mean of a metric between two times, given the counter that weights it. */
+function meanBetween(
+  read: ReadMetric,
+  metric: string,
+  counter: string,
+  times: number[],
+  variation: Variation,
+) {
+  const [before, after] = times.map((at) => {
+    const count = read(counter, { ...variation, at });
+    return { count, total: count * read(metric, { ...variation, at }) };
+  });
+  return (after.total - before.total) / (after.count - before.count);
+}
+
+/** What the classic learning examples claim, and what their suggestions lead to. */
+export const learningEffects: Record<string, (read: ReadMetric) => void> = {
+  cliff(read) {
+    const pinned = 'Q-learning: assumes best moves';
+    const meanReturn = (variation: Variation) =>
+      meanBetween(read, 'environment.meanReturn', 'environment.episodes', [800, 1100], variation);
+    const falls = (variation: Variation) =>
+      read('environment.falls', { ...variation, at: 1100 }) -
+      read('environment.falls', { ...variation, at: 800 });
+    expect(meanReturn({})).toBeGreaterThan(meanReturn({ pinned }) + 15);
+    expect(falls({ pinned })).toBeGreaterThan(4 * falls({}));
+    // Without exploration, both follow the shortest route of 13 steps.
+    const set = { 'learner.epsilon': 0 };
+    expect(meanReturn({ set })).toBeCloseTo(-13, 0);
+    expect(meanReturn({ set, pinned })).toBeCloseTo(-13, 0);
+  },
+  'bandit-strategies'(read) {
+    const regret = (variation: Variation = {}) => read('environment.regret', variation);
+    const explorers = [undefined, 'UCB1: tries the uncertain', 'Thompson: samples beliefs'];
+    for (const pinned of explorers)
+      expect(regret({ pinned: 'Greedy: never explores' })).toBeGreaterThan(2 * regret({ pinned }));
+    expect(regret()).toBeGreaterThan(1.5 * regret({ pinned: 'Thompson: samples beliefs' }));
+    expect(regret({ set: { 'learner.epsilon': 0.01 } })).toBeGreaterThan(1.5 * regret());
+  },
+  'prisoners-dilemma'(read) {
+    const reward = (variation: Variation) =>
+      meanBetween(read, 'learner.meanReward', 'learner.rounds', [100, 150], variation);
+    // Mutual cooperation pays 3, and mutual defection 1.
+    expect(reward({})).toBeGreaterThan(2.7);
+    expect(reward({ pinned: 'A stranger every round' })).toBeLessThan(1.6);
+    const payoffs = [
+      [3, 0],
+      [6, 1],
+    ];
+    expect(reward({ set: { 'environment.payoffs': payoffs } })).toBeLessThan(reward({}) - 0.4);
+  },
+  'predator-prey'(read) {
+    const steps = (variation: Variation) =>
+      meanBetween(read, 'environment.meanSteps', 'environment.episodes', [650, 800], variation);
+    expect(steps({ pinned: 'No communication' })).toBeGreaterThan(1.7 * steps({}));
+    expect(steps({ set: { 'network.loss': 0.9 } })).toBeGreaterThan(1.4 * steps({}));
+  },
+  'training-stragglers'(read) {
+    const pinned = 'Asynchronous training';
+    const lead = (set = {}) =>
+      read('learner.throughput', { pinned, set }) / read('learner.throughput', { set });
+    expect(lead()).toBeGreaterThan(2);
+    expect(lead({ 'faults.0.times': 1 })).toBeLessThan(1.15);
+    expect(read('learner.staleness')).toBe(0);
+    expect(read('learner.staleness', { pinned })).toBeGreaterThan(5);
+  },
+};
