@@ -16,12 +16,12 @@ export const scalingExamples: Example[] = defineExamples('Architectures', [
       agents: 16,
       network: { id: 'constant', meanSeconds: 0.001 },
       environment: { id: 'requests', arrivals: 'closed', users: 256, thinkSeconds: 0.001, services: [[0.1]] },
-      architecture: { ...monolith, lockShare: 0.05, coherency: 0.003 },
+      architecture: { ...monolith, lockShare: 0.1, coherency: 0.003 },
     },
     label: 'Lock and updates',
     pinned: {
       'Nothing shared': { architecture: { ...monolith, lockShare: 0, coherency: 0 } },
-      'Shared lock': { architecture: { ...monolith, lockShare: 0.05, coherency: 0 } },
+      'Shared lock': { architecture: { ...monolith, lockShare: 0.1, coherency: 0 } },
     },
     view: {
       main: 'scaling',

@@ -45,6 +45,17 @@ describe('choosing a law', () => {
     },
   );
 
+  it('does not predict a peak for a curve whose last two sizes are level', () => {
+    const [best] = fitScaling(exact((n) => Math.min(10 * n, 200), [1, 2, 3, 5, 9, 16, 28, 48])).fits;
+    expect([best.law, best.peak]).toEqual(['plateau', undefined]);
+  });
+
+  it('does not call a steady decline constant because single runs scatter widely', () => {
+    const scatter = [-30, -20, -5, 5, 20, 30];
+    const rows = sizes.flatMap((n, i) => scatter.map((offset) => [n, 80 - 6 * i + offset] as const));
+    expect(fitScaling(rows, { kind: 'score' }).fits[0].law).toBe('log');
+  });
+
   it('says when no simple law fits', () => {
     expect(describeVerdict(fitScaling(noisy((n) => 10 + 8 * Math.sin(n), 1)))).toBe('No simple law fits');
   });

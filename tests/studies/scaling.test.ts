@@ -190,6 +190,12 @@ describe('the sentences', () => {
     ['Throughput levels off at 100', (n: number) => Math.min(10 * n, 100)],
     ['Throughput peaks at 53 near 10 agents', (n: number) => (10 * n) / (1 + 0.01 * n * (n - 1))],
     ['Throughput stays at 7', () => 7],
+    [
+      'Throughput grows from 5 to 100, and no further beyond 16 agents',
+      (n: number) => (n < 16 ? 5 * Math.sqrt(n) : 100),
+    ],
+    ['Throughput falls from 99 to 36 with 64 agents', (n: number) => 100 - n],
+    ['Throughput grows slightly faster than linearly', (n: number) => n * (1 + Math.log(n))],
   ])('%s', (sentence, at) => {
     expect(describeShape(curve('', at), subject)).toBe(sentence);
   });

@@ -3,7 +3,7 @@ import { fromExample } from './fromExample.ts';
 
 const views = ['scaling', 'network', 'charts'] as const;
 const nothingShared = { architecture: { lockShare: 0, coherency: 0 } };
-const lockOnly = { architecture: { lockShare: 0.05, coherency: 0 } };
+const lockOnly = { architecture: { lockShare: 0.1, coherency: 0 } };
 
 export const scaling: BuiltInLesson = {
   id: 'scaling',
@@ -32,7 +32,7 @@ export const scaling: BuiltInLesson = {
       },
       {
         title: 'One lock',
-        text: 'Now 5% of each request holds a lock that all servers share, such as a row in one database. The other 95% still runs in parallel.',
+        text: 'Now 10% of each request holds a lock that all servers share, such as a row in one database. The other 90% still runs in parallel.',
         ...fromExample('how-far', {
           changes: lockOnly,
           label: 'Shared lock',
@@ -42,10 +42,10 @@ export const scaling: BuiltInLesson = {
         }),
         prediction: {
           prompt: 'How many requests do 48 servers complete now?',
-          options: ['About 200 a second', 'About 350 a second', 'About 455 a second'],
+          options: ['About 100 a second', 'About 250 a second', 'About 430 a second'],
           answer: 0,
           explanation:
-            'The lock is held for 5 ms per request, so it passes at most 200 a second. Beyond about 20 servers, each new one only waits for it.',
+            'The lock is held for 10 ms per request, so it passes at most 100 a second. Beyond about 10 servers, each new one only waits for it.',
         },
         notes:
           'Point at the bars: the share of time spent waiting for the lock is the gap between the two curves.',
@@ -62,7 +62,7 @@ export const scaling: BuiltInLesson = {
         }),
         prediction: {
           prompt: 'What happens from 16 to 48 servers?',
-          options: ['Throughput rises slowly', 'It stays level', 'It falls by about half'],
+          options: ['Throughput rises slowly', 'It stays level', 'It falls by about 40%'],
           answer: 2,
           explanation:
             'Every added server makes the lock slower for all the others. Waiting gives a plateau; a cost that grows with the group gives a peak.',
@@ -72,7 +72,7 @@ export const scaling: BuiltInLesson = {
       },
       {
         title: 'Size the cluster',
-        text: 'The lock and the updates stay as they are. Choose the number of servers that completes at least 88 requests a second.',
+        text: 'The lock and the updates stay as they are. Choose the number of servers that completes at least 65 requests a second.',
         ...fromExample('how-far', {
           changes: { agents: 48 },
           views: ['charts', 'scaling', 'network'],
@@ -82,15 +82,15 @@ export const scaling: BuiltInLesson = {
         challenge: {
           seconds: 20,
           goals: [
-            { label: 'Throughput', kind: 'metric', id: 'environment.throughput', unit: '1/s', atLeast: 88 },
+            { label: 'Throughput', kind: 'metric', id: 'environment.throughput', unit: '1/s', atLeast: 65 },
           ],
           hint: 'Both too few and too many servers miss the goal. The Scaling tab shows the whole curve.',
           explanation:
-            'Under a third of the servers do about twice the work. Past the peak, removing machines is the cheapest speed-up.',
-          solution: { set: { agents: 14 } },
+            'A quarter of the servers complete about 75% more requests. Past the peak, removing machines is the cheapest speed-up.',
+          solution: { set: { agents: 12 } },
         },
         notes:
-          '14 servers solve it; 8 are too few and 32 too many. To go further, the lock or the updates must get cheaper.',
+          '12 servers solve it; 6 are too few and 24 too many. To go further, the lock or the updates must get cheaper.',
       },
     ],
     takeaway:

@@ -10,7 +10,7 @@ import {
 import { fitExponent } from './exponent.ts';
 import { capacityLaws, growthLaws, type Law, type LawId, lawIds, plateauLaw } from './laws.ts';
 import { findPeak, findPlateau } from './limits.ts';
-import { groupBySize, logLogSlope, type Measurement, type Size, varianceOfMean } from './sizes.ts';
+import { groupBySize, hasTrend, logLogSlope, type Measurement, type Size, varianceOfMean } from './sizes.ts';
 
 /**
  * What the values are: a throughput or speed-up ("rate"), the time that a job takes ("time"), the response
@@ -66,6 +66,8 @@ const MAX_ERROR = 0.1;
 const SAME_PREDICTION = 0.15;
 /** Values within this fraction of the best one are level with it. */
 const LEVEL = 0.03;
+/** Throughput has levelled off if it is level from this fraction of the largest size on. */
+const LEVEL_FROM = 2 / 3;
 
 /** Converts between values and the throughput X that capacity laws describe. Each is its own inverse. */
 const views = {
@@ -155,7 +157,8 @@ function fitLaw(law: Law, sizes: readonly Size[], view: View, isAbsolute: boolea
   // A free exponent must beat the named laws, which say more.
   const complexity = law.parameters.length + (law.id === 'power' || law.id === 'exponential' ? 0.75 : 0);
   const score = data.length * Math.log(Math.max(meanSquare, noise) + EXACT ** 2) + PENALTY * complexity;
-  const isGenuine = law.isGenuine?.(values, sizes[sizes.length - 1].n) ?? true;
+  const isGenuine =
+    law.id === 'constant' ? !hasTrend(sizes) : (law.isGenuine?.(values, sizes[sizes.length - 1].n) ?? true);
   return [{ fit, score, noise: Math.sqrt(noise), isGenuine }];
 }
 
@@ -172,13 +175,19 @@ function capacityView(sizes: readonly Size[], kind: ValueKind): View | null {
   return kind === 'latency' ? views.latency : null;
 }
 
-/** Whether throughput has stopped changing over the last three sizes, after rising. */
+/** Whether throughput has stopped changing at the largest sizes, after rising. */
 function hasLevelled(sizes: readonly Size[], view: View): boolean {
   const values = sizes.map(({ n, mean }) => view.convert(n, mean));
   const best = Math.max(...values);
   const isLevel = (size: Size, i: number): boolean =>
     1 - values[i] / best <= LEVEL + (2 * Math.sqrt(varianceOfMean(size))) / size.mean;
-  return sizes.map(isLevel).slice(-3).every(Boolean) && !isLevel(sizes[0], 0);
+  const from = sizes.findLastIndex(({ n }) => n <= LEVEL_FROM * sizes[sizes.length - 1].n);
+  return (
+    sizes
+      .map(isLevel)
+      .slice(Math.max(from, sizes.length - 3))
+      .every(Boolean) && !isLevel(sizes[0], 0)
+  );
 }
 
 function fitCandidates(sizes: readonly Size[], { kind = 'rate', law }: FitOptions): Candidate[] {

@@ -17,6 +17,8 @@ const MIN_GROWTH = 5;
 const HOT_SPOT = 25;
 /** A constant law with less error than this describes a value that does not change. */
 const STEADY = 0.05;
+/** Points within this fraction of the last one are level with it. */
+const LEVEL = 0.02;
 
 const isApart = (a: CurvePoint, b: CurvePoint): boolean => !(a.low <= b.high && b.low <= a.high);
 
@@ -27,6 +29,14 @@ function findMeasuredPeak({ points }: ScalingCurve, better: Subject['better']): 
   const isWorse = (end: CurvePoint): boolean =>
     isApart(best, end) && Math.abs(end.mean / best.mean - 1) > 0.05;
   return [points[0], points[points.length - 1]].every(isWorse) ? best : undefined;
+}
+
+/** The smallest size from which all points are level, if it lies between the ends. */
+function findLevelSize({ points }: ScalingCurve): number | undefined {
+  const last = points[points.length - 1];
+  const from =
+    points.findLastIndex(({ mean }) => Math.abs(mean - last.mean) > LEVEL * Math.abs(last.mean)) + 1;
+  return from > 0 && from < points.length - 1 ? points[from].n : undefined;
 }
 
 /** How the value changes with size: "Throughput levels off at 100/s". */
@@ -62,12 +72,21 @@ export function describeShape(curve: ScalingCurve, subject: Subject): string {
       ? says('level', `off at ${format(best.plateau)}`)
       : says('tend', `to a limit of ${format(best.plateau)}`);
   const verb = isRising ? 'grow' : 'fall';
-  if (!best || !isClear || best.law === 'usl' || best.law === 'constant')
-    return says(verb, `from ${format(first.mean)} to ${format(last.mean)} with ${formatSize(last.n)}`);
-  return says(
-    verb,
-    { linear: 'linearly', exponential: 'exponentially' }[best.law as string] ?? `as ${nameLaw(best)}`,
-  );
+  const change = `from ${format(first.mean)} to ${format(last.mean)}`;
+  if (!best || !isClear || best.law === 'usl' || best.law === 'constant') {
+    const level = findLevelSize(curve);
+    return says(
+      verb,
+      level
+        ? `${change}, and no further beyond ${formatSize(level)}`
+        : `${change} with ${formatSize(last.n)}`,
+    );
+  }
+  // A falling line must bend before it reaches zero, so it is no law of growth.
+  if (best.law === 'linear')
+    return says(verb, isRising ? 'linearly' : `${change} with ${formatSize(last.n)}`);
+  if (best.law === 'nlogn' && better === 'more') return says(verb, 'slightly faster than linearly');
+  return says(verb, best.law === 'exponential' ? 'exponentially' : `as ${nameLaw(best)}`);
 }
 
 /** Names the part whose share grows most from the smallest size to the largest. */

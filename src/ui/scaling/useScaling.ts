@@ -1,13 +1,13 @@
+import { useEffect, useState } from 'react';
 import { cacheKey } from '../../documents/longTexts.ts';
 import type { NumberParam } from '../../engine/contract/params.ts';
 import type { ScenarioParameter, SweepRange } from '../../store/sweep/parameters.ts';
 import { distinctVariants, rangeOf, type ScalingSetup } from '../../store/sweep/scaling.ts';
 import { finalValues, sweepableParameters } from '../../store/sweep/variants.ts';
-import { findTarget, loadScalingPlan } from '../../store/sweep/workers.ts';
+import { findTarget, loadScalingPlan, studyPool } from '../../store/sweep/workers.ts';
 import { findMeasure } from '../../studies/scaling/experiment.ts';
 import { usePlayground } from '../playground/context.ts';
 import { useAsync } from '../sweep/useAsync.ts';
-import { useState } from 'react';
 
 /** Comparing designs sets a third of the seeds aside, so it needs more. */
 const SEEDS = { agents: 6, other: 12 };
@@ -51,6 +51,7 @@ export function useScaling(): { scaling?: Scaling; error?: string } {
         ] as const)
       : undefined;
   const found = useAsync(cacheKey([trial]), async () => trial && findTarget(...trial));
+  useEffect(() => studyPool.connect(), []);
   const error = planned.error ?? found.error;
   if (!planned.value || !current || !measure) return { error };
   const variants = planned.value.filter(({ plan }) => findMeasure(plan, measure.id));

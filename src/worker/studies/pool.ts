@@ -43,9 +43,14 @@ export class StudyPool {
     }
   }
 
-  private async attempt(study: Study, onPoint: (point: Point) => void, signal: AbortSignal): Promise<void> {
+  /** Starts the workers, so that they can load the engine while a study is still being prepared. */
+  connect(): void {
     if (this.connections.some(({ isClosed }) => isClosed)) this.close();
     while (this.connections.length < this.size) this.connections.push(new WorkerConnection(this.start()));
+  }
+
+  private async attempt(study: Study, onPoint: (point: Point) => void, signal: AbortSignal): Promise<void> {
+    this.connect();
     const key = cacheKey(study);
     const known = this.cache.get(key);
     // Two callers sharing one Progress would wait for each other's runs.
