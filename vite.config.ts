@@ -89,7 +89,8 @@ export default defineConfig({
     isolate: false,
     // Vitest turns every use of an import into a getter call, which slows simulations, so Node loads the engine.
     server: { deps: { external: [/\/src\/engine\//] } },
-    execArgv: ['--import', './tests/helpers/registerTypeScript.mjs'],
+    // A larger young generation spares simulations most of their garbage collections.
+    execArgv: ['--import', './tests/helpers/registerTypeScript.mjs', '--max-semi-space-size=64'],
     // By itself it would leave a core idle, which on two is half of the machine.
     maxWorkers: '100%',
     // The contract loops over the whole catalog; nothing asserts time, so the limit only ends a hang.

@@ -7,6 +7,8 @@ export default defineConfig({
   testMatch: '**/*.spec.ts',
   outputDir: '../output/browser',
   globalSetup: './server.ts',
+  // Tests tagged @all mostly repeat in the page what unit tests check, so only `npm run test-all` runs them.
+  grepInvert: process.env.MURMURATION_SAMPLE === 'all' ? undefined : /@all/,
   fullyParallel: true,
   forbidOnly: Boolean(process.env.CI),
   workers: 2,

@@ -38,7 +38,7 @@ test('a program runs from a link and from an exported file, and an endless loop 
   await expect(offline.page.getByRole('region', { name: 'Log' })).toContainText('Update 1 appears');
 });
 
-test('the Paxos exercise is solved from its counterexample', async ({ lab, page }) => {
+test('the Paxos exercise is solved from its counterexample', { tag: '@all' }, async ({ lab, page }) => {
   await lab.open('lessons/programming/5');
   await lab.button('Check').click();
   await lab.button('Replay it').click({ timeout: 30_000 });

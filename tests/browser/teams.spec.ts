@@ -13,7 +13,10 @@ test('Evidence starts with the chart and lists mismatches first', async ({ lab, 
   expect(await findings(page)).toEqual([]);
 });
 
-test('a benchmark cell shows both results and opens in the Playground', async ({ lab, page }) => {
+test('a benchmark cell shows both results and opens in the Playground', { tag: '@all' }, async ({
+  lab,
+  page,
+}) => {
   await lab.open('architecture');
   const cell = page.getByRole('link', { name: /^Centralized on PlanCraft/ });
   await expect(cell).toContainText(/measured 28% −50% simulated \d+% −\d+%/);
@@ -40,7 +43,10 @@ test('a Map cell sets the sliders, and the live result agrees with it', async ({
   await expect(page.getByRole('figure')).toHaveCount(3);
 });
 
-test('the advisor names an impossible deadline and offers to remove it', async ({ lab, page }) => {
+test('the advisor names an impossible deadline and offers to remove it', { tag: '@all' }, async ({
+  lab,
+  page,
+}) => {
   await lab.open('my-task?task=4_0_10_90_30_3000_5_1.4_tests&door=mine');
   await expect(page.getByText(/no design solves this task. The 30 min deadline/)).toBeVisible({
     timeout: 45_000,

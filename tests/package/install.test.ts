@@ -6,6 +6,7 @@ import { pathToFileURL } from 'node:url';
 import { beforeAll, describe, expect, it } from 'vitest';
 import manifest from '../../package.json' with { type: 'json' };
 import { createTempFolder } from '../helpers/folder.ts';
+import { sampled } from '../helpers/sample.ts';
 import { read, root } from '../helpers/source.ts';
 
 const file = createTempFolder();
@@ -47,18 +48,10 @@ const examples = new Map(
   ]),
 );
 
-/** Both routes use one build script, so only the full test run builds a second time. */
-function pack(): void {
-  const shouldBuild = process.env.MURMURATION_SAMPLE === 'all';
-  if (shouldBuild) symlinkSync(join(root, 'node_modules'), join(source, 'node_modules'));
-  else
-    for (const name of manifest.files)
-      cpSync(file(`git/node_modules/murmuration/${name}`), join(source, name), { recursive: true });
-  run('npm', ['pack', '--silent', `--ignore-scripts=${!shouldBuild}`], source);
-}
+/** Both routes use one build script, and git first installs every development dependency. */
+const routes = process.env.MURMURATION_SAMPLE === 'all' ? ['git', 'tarball'] : ['tarball'];
 
-beforeAll(() => {
-  for (const name of SOURCES) cpSync(join(root, name), join(source, name), { recursive: true });
+function installFromGit(): void {
   const identity = [
     '-c',
     'user.name=test',
@@ -70,12 +63,18 @@ beforeAll(() => {
   for (const options of [['init'], ['add', '.'], [...identity, 'commit', '-qm', 'Snapshot']])
     run('git', options, source);
   install('git', `git+${pathToFileURL(source).href}`);
-  pack();
+}
+
+beforeAll(() => {
+  for (const name of SOURCES) cpSync(join(root, name), join(source, name), { recursive: true });
+  if (routes.includes('git')) installFromGit();
+  symlinkSync(join(root, 'node_modules'), join(source, 'node_modules'));
+  run('npm', ['pack', '--silent'], source);
   install('tarball', join(source, `murmuration-${manifest.version}.tgz`));
   for (const [name, text] of examples) file(`tarball/${name}`, text);
 }, 400_000);
 
-describe.each(['git', 'tarball'])('installed from %s', (project) => {
+describe.each(routes)('installed from %s', (project) => {
   it('runs a study from the command line', () => {
     const options = ['study', 'gossip', '--vary', 'agents=8', '--seeds', '2', '--threads', '1'];
     expect(run(COMMAND, options, file(project))).toMatch(/(\d+) of \1 runs/);
@@ -108,7 +107,9 @@ it('runs a custom protocol in worker threads and records it in the table', () =>
   expect(rows).toHaveLength(200);
 });
 
-it.each([...examples.keys()].filter((name) => !['shout.js', 'register.js'].includes(name)))(
+const standalone = [...examples.keys()].filter((name) => !['shout.js', 'register.js'].includes(name));
+
+it.each(sampled(standalone, String, 2))(
   'runs the example %s',
   (name) => {
     expect(run(process.execPath, [name])).not.toBe('');

@@ -8,7 +8,9 @@ async function findLeader(playground: PlaygroundDriver, candidates: number[]): P
   throw new Error('No server is the leader.');
 }
 
-test('1. gossip spreads over a scale-free graph of 200 agents with hubs', async ({ playground }) => {
+test('1. gossip spreads over a scale-free graph of 200 agents with hubs', { tag: '@all' }, async ({
+  playground,
+}) => {
   await playground.open();
   await playground.choose('Example', 'Gossip on a scale-free graph');
   await expect(playground.view.getByRole('img', { name: /200 agents and \d{3} links/ })).toBeVisible();
@@ -92,7 +94,7 @@ test('5. a pinned Q-learning curve stays while learning rate and exploration cha
   await expect(playground.inspector.getByRole('columnheader', { name: 'Q-value' })).toBeVisible();
 });
 
-test('6. IQL, VDN and QMIX share one chart', async ({ playground }) => {
+test('6. IQL, VDN and QMIX share one chart', { tag: '@all' }, async ({ playground }) => {
   await playground.openExample('value-factorization');
   await playground.seek(1);
   const qmix = await playground.lastValue('Greedy return', 'QMIX');
@@ -100,7 +102,9 @@ test('6. IQL, VDN and QMIX share one chart', async ({ playground }) => {
   expect(qmix).toBeGreaterThan(await playground.lastValue('Greedy return', 'Independent'));
 });
 
-test('7. FedAvg learns over many rounds and pays for non-IID data', async ({ playground }) => {
+test('7. FedAvg learns over many rounds and pays for non-IID data', { tag: '@all' }, async ({
+  playground,
+}) => {
   await playground.openExample('fedavg');
   await playground.show('Charts');
   await playground.seek(0.1);
@@ -112,7 +116,9 @@ test('7. FedAvg learns over many rounds and pays for non-IID data', async ({ pla
   expect(late).toBeLessThan(await playground.lastValue('Test accuracy', 'IID'));
 });
 
-test('8. more load raises the p99 latency of both monolith and microservices', async ({ playground }) => {
+test('8. more load raises the p99 latency of both monolith and microservices', { tag: '@all' }, async ({
+  playground,
+}) => {
   const latencies = async (): Promise<number[]> => {
     await playground.seek(1);
     return Promise.all(
@@ -129,7 +135,7 @@ test('8. more load raises the p99 latency of both monolith and microservices', a
   expect(loaded[1]).toBeGreaterThan(monolith);
 });
 
-test('9. five architectures run side by side under their names', async ({ playground }) => {
+test('9. five architectures run side by side under their names', { tag: '@all' }, async ({ playground }) => {
   await playground.openExample('team-designs');
   await playground.seek(0.3);
   const names = ['Centralized', 'Single agent', 'Independent', 'Decentralized', 'Hybrid'];
@@ -144,7 +150,9 @@ test('9. five architectures run side by side under their names', async ({ playgr
   await expect(panes.last()).toContainText('Centralized');
 });
 
-test('10. trust in a dishonest fifth of the agents falls over time', async ({ playground }) => {
+test('10. trust in a dishonest fifth of the agents falls over time', { tag: '@all' }, async ({
+  playground,
+}) => {
   await playground.openExample('trust');
   await expect(playground.field('Dishonest agents')).toHaveValue('20%');
   await playground.seek(0.02);
