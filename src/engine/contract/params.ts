@@ -18,6 +18,11 @@ interface Common {
   superseded?: boolean;
   /** True if it can change during a run. Other parameters need a restart. */
   live?: boolean;
+  /**
+   * True if the value depends on agents' indices: a number is an index (-1 for none), a text lists indices, and a
+   * table has a column per agent. The page shows names instead, and renumbers the value when an agent is removed.
+   */
+  refersToAgents?: boolean;
   /** Shown only while another parameter of the same entry has one of the listed values. */
   when?: { key: string; is: readonly (string | number | boolean)[] };
 }

@@ -3,6 +3,7 @@ import type { PlaygroundDocument, ViewSettings } from '../../documents/document.
 import type { Value } from '../../engine/contract/params.ts';
 import type { Scenario } from '../../engine/contract/scenario.ts';
 import type { LiveCommand } from '../../engine/contract/session.ts';
+import { followAgent } from '../session/agentNames.ts';
 import { openSession } from '../session/client.ts';
 import { type ClockStatus, PlaybackClock } from '../session/clock.ts';
 import type { LiveSession } from '../session/liveSession.ts';
@@ -193,9 +194,12 @@ export class PlaygroundController {
     const { clock } = this;
     const { view } = document;
     const { recording, n } = session.data;
-    const { selection } = this.state;
+    const { selection, session: replaced } = this.state;
     const pace = view.pace ?? learningPace(recording.scenario ?? document.scenario) ?? recording.pace ?? 1;
-    const agent = options.isRevision && selection?.kind === 'agent' ? selection.agent : view.agent;
+    const agent =
+      options.isRevision && replaced && selection?.kind === 'agent'
+        ? followAgent(replaced.data, session.data, selection.agent)
+        : view.agent;
     const mayStart = view.time === undefined && !prefersReducedMotion();
     const play = options.isRevision
       ? clock.status.getState().playing || (this.isAtEnd && mayStart)

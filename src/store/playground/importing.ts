@@ -64,8 +64,9 @@ export async function openFile(controller: PlaygroundController, file: File, pat
 export async function setText(controller: PlaygroundController, path: string, text: string): Promise<void> {
   const { environment } = currentSettings(controller.state);
   const read = await callEditor(async (editor) => await editor.readPastedText(path, text, environment));
-  if (read?.resetsColumns) {
-    const values = { [path]: text, ...AUTOMATIC_COLUMNS };
+  const agents = read?.report.counts.nodes;
+  if (read?.resetsColumns || agents) {
+    const values = { [path]: text, ...(agents ? { agents } : AUTOMATIC_COLUMNS) };
     const settings = currentSettings(controller.state);
     await controller.restart(
       Object.entries(values).reduce((all, [key, value]) => withValue(all, key, value), settings),

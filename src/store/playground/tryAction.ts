@@ -1,11 +1,12 @@
-import type { RunSpec } from '../../documents/document.ts';
+import type { PlaygroundDocument, RunSpec } from '../../documents/document.ts';
 import type { Scenario } from '../../engine/contract/scenario.ts';
 import type { MetricSeries } from '../../engine/contract/session.ts';
 import type { TryAction } from '../../examples/example.ts';
+import { examples } from '../../examples/index.ts';
 import { openSeries } from '../session/client.ts';
 import { prefersReducedMotion } from '../shell/motion.ts';
 import type { PlaygroundController } from './controller.ts';
-import { withValue } from './parameters.ts';
+import { isSameValue, withValue } from './parameters.ts';
 import { currentSettings } from './state.ts';
 
 export function applySettings(scenario: Scenario, { set = {}, replace }: TryAction): Scenario {
@@ -64,7 +65,24 @@ async function crashAgents(
   if (!prefersReducedMotion()) clock.play();
 }
 
+/** Whether an action names agents by index or changes the generator of a graph that has been replaced. */
+function needsOriginalNetwork(
+  { example, scenario }: PlaygroundDocument,
+  { set = {}, crash }: TryAction,
+): boolean {
+  const original = examples.find(({ id }) => id === example)?.document.scenario;
+  if (!original || scenario.topology.id !== 'given' || isSameValue(scenario.topology, original.topology))
+    return false;
+  return (
+    Array.isArray(crash) || Object.keys(set).some((path) => path === 'agents' || path.startsWith('topology.'))
+  );
+}
+
 /** Makes the change that an example suggests, and plays on. */
 export function tryAction(controller: PlaygroundController, action: TryAction): Promise<void> {
+  if (needsOriginalNetwork(controller.state.document, action))
+    return Promise.reject(
+      new Error('This suggestion needs the example’s own network. Undo your edits to try it.'),
+    );
   return action.crash ? crashAgents(controller, action) : restartWith(controller, action);
 }

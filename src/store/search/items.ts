@@ -9,7 +9,15 @@ import { glossary } from '../help/glossary.ts';
 import { anchorOf, splitSections } from '../help/manual.ts';
 import type { HelpLocation } from '../shell/dialogs.ts';
 
-export type SearchKind = 'Example' | 'Question' | 'Lesson' | 'Module' | 'Parameter' | 'Glossary' | 'Help';
+export type SearchKind =
+  | 'Agent'
+  | 'Example'
+  | 'Question'
+  | 'Lesson'
+  | 'Module'
+  | 'Parameter'
+  | 'Glossary'
+  | 'Help';
 
 export interface SearchItem {
   kind: SearchKind;
@@ -20,8 +28,8 @@ export interface SearchItem {
   keywords: string;
   /** Searched but not shown. */
   text?: string;
-  /** A URL fragment, or a place in Help. */
-  target: string | HelpLocation;
+  /** A URL fragment, a place in Help, or something to do in the page. */
+  target: string | HelpLocation | (() => void);
 }
 
 /** Everything that can be found without the engine or the network. */

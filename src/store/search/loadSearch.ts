@@ -1,5 +1,6 @@
 import { fetchManualPage, manualPages } from '../help/manual.ts';
 import { describeCatalog } from '../session/client.ts';
+import { agentItems } from './agentItems.ts';
 import { builtInItems, catalogItems, manualItems } from './items.ts';
 import { createSearch, type Search } from './ranking.ts';
 
@@ -21,8 +22,9 @@ export async function loadSearch(): Promise<LoadedSearch> {
     ...pages.map(async (page) => manualItems(page, await fetchManualPage(page.id))),
   ]);
   const loaded = results.flatMap((result) => (result.status === 'fulfilled' ? result.value : []));
+  const searchIndex = createSearch([...builtInItems(), ...loaded]);
   cached = {
-    search: createSearch([...builtInItems(), ...loaded]),
+    search: (query) => [...agentItems(query), ...searchIndex(query)],
     isComplete: results.every(({ status }) => status === 'fulfilled'),
   };
   return cached;

@@ -1,4 +1,5 @@
 import type { Detail } from '../../engine/contract/inspection.ts';
+import type { RunData } from './runData.ts';
 
 type Names = readonly string[] | null | undefined;
 
@@ -18,4 +19,16 @@ export function detailsWithAgentNames(details: readonly Detail[], names: Names):
       ? { ...detail, rows: detail.rows.map((row) => row.map(rename)) }
       : { ...detail, value: rename(detail.value) },
   );
+}
+
+/**
+ * The index in a revised run of an agent of the run before it, if it is still there. An edit of the graph
+ * keeps names, but not indices.
+ */
+export function followAgent(before: RunData, after: RunData, agent: number): number | undefined {
+  if (!before.graph.names && !after.graph.names) return agent;
+  const name = before.agentName(agent);
+  for (let other = 0; other < after.n; other++) if (after.agentName(other) === name) return other;
+  // With as many agents as before, it was renamed.
+  return before.n === after.n ? agent : undefined;
 }

@@ -26,6 +26,8 @@ interface FigureFrameProps extends FigureProps {
   heading?: string;
   subheading?: string;
   controls?: ReactNode;
+  /** A bar between the header and the picture. */
+  tools?: ReactNode;
   legend: readonly LegendItem[];
   /** A caveat about the picture, such as sampling. */
   note?: string;
@@ -66,6 +68,7 @@ export function FigureFrame(props: FigureFrameProps): ReactNode {
         )}
         {toolbarTarget ? createPortal(toolbar, toolbarTarget) : toolbar}
       </div>
+      {props.tools}
       <div className="viz-plot" ref={plotRef}>
         {props.children}
         {note && !noteInLegend && <p className="viz-note">{note}</p>}

@@ -7,7 +7,7 @@ import { availableLayouts, chooseLayout, layoutLabels } from '../../view/layout/
 import { colourChannel, NO_CHANNEL, nodeChannels, sizeChannel } from '../../view/network/channels.ts';
 import { describeSelection, summarizeNetwork } from '../../view/network/describe.ts';
 import { ChannelScale } from '../../view/network/encoding.ts';
-import type { Callout } from '../../view/network/frame.ts';
+import type { Callout, NetworkFrame } from '../../view/network/frame.ts';
 import { attachGestures, type Gestures } from '../../view/network/gestures.ts';
 import { type NetworkInputs, NetworkModel } from '../../view/network/model.ts';
 import { drawNetwork, NetworkPainter } from '../../view/network/painter.ts';
@@ -33,6 +33,19 @@ export interface NetworkSettings {
   layout?: string;
 }
 
+/** What the view passes to its editor. */
+export interface EditorProps {
+  canvas: HTMLCanvasElement;
+  model: NetworkModel;
+  getFrame(): NetworkFrame;
+  selection: Selection | null;
+  select(selection: Selection | null): void;
+}
+
+const VIEWING_KEYS = 'Left and right: agents. Up and down: links. M: messages. +, − and 0: zoom.';
+const EDITING_KEYS =
+  'Arrows: select. A: add. L at each end: link. F2: rename. Delete: remove. Shift+arrows: move. Enter: mark for a partition.';
+
 export interface NetworkViewProps extends RunViewProps {
   settings?: NetworkSettings;
   /** Omit it to let the view keep the user's choices itself. */
@@ -42,6 +55,8 @@ export interface NetworkViewProps extends RunViewProps {
   callout?: Callout;
   /** Views that are given the same object share the range of their colour and size scales. */
   scaleGroup?: object;
+  /** Puts the view in Edit mode, in which the editor handles the pointer and the selection opens no inspector. */
+  renderEditor?(props: EditorProps): ReactNode;
 }
 
 /** The colour, size and layout in effect, and the pickers that change them. */
@@ -89,7 +104,8 @@ function useNetworkSettings({ data, settings: given, onSettingsChange, scaleGrou
 
 /** The agent graph with its messages, at the clock's time. */
 export function NetworkView(props: NetworkViewProps): ReactNode {
-  const { data, clock, edges, compact = false, title = 'Network' } = props;
+  const { data, clock, edges, compact = false, title = 'Network', renderEditor } = props;
+  const isEditing = renderEditor !== undefined;
   const palette = usePalette();
   const [plotRef, size] = usePlotSize();
   const canvas = useRef<HTMLCanvasElement>(null);
@@ -98,7 +114,8 @@ export function NetworkView(props: NetworkViewProps): ReactNode {
   const [model] = useState(() => new NetworkModel(scheduler.request));
   const [painter] = useState(() => new NetworkPainter());
   const [videoPainter] = useState(() => new NetworkPainter());
-  const [selection, select] = useSelection(props);
+  const [selection, select] = useSelection(isEditing ? { data, clock } : props);
+  const [canvasElement, setCanvasElement] = useState<HTMLCanvasElement | null>(null);
   const [hover, setHover] = useState<{ target: Selection; at: Point } | null>(null);
   const [announcement, announce] = useState('');
   const { pickers, ...encoding } = useNetworkSettings(props);
@@ -136,10 +153,12 @@ export function NetworkView(props: NetworkViewProps): ReactNode {
     if (!canvas.current) return;
     const attached = attachGestures(canvas.current, model, () => getFrame.current(), compact);
     gestures.current = attached;
+    setCanvasElement(canvas.current);
     return () => attached.detach();
   }, [model, getFrame, compact]);
+  const fitUnlessEditing = useLatest(() => (isEditing ? undefined : gestures.current?.fit()));
   // oxlint-disable-next-line react/exhaustive-effect-dependencies -- a new size or layout resets the zoom
-  useEffect(() => gestures.current?.fit(), [data.n, encoding.layout]);
+  useEffect(() => fitUnlessEditing.current(), [data.n, encoding.layout, fitUnlessEditing]);
   useEffect(() => () => model.layout.reset(), [model]);
 
   const zoom: Zoomable = {
@@ -182,7 +201,7 @@ export function NetworkView(props: NetworkViewProps): ReactNode {
     };
   };
 
-  const tooltip = hover ? describeSelection(inputs, hover.target) : [];
+  const tooltip = hover && !isEditing ? describeSelection(inputs, hover.target) : [];
   return (
     <FigureFrame
       {...props}
@@ -192,10 +211,20 @@ export function NetworkView(props: NetworkViewProps): ReactNode {
       controls={
         !compact && (
           <>
-            {pickers}
+            {!isEditing && pickers}
             <ZoomButtons {...zoom} />
           </>
         )
+      }
+      tools={
+        canvasElement &&
+        renderEditor?.({
+          canvas: canvasElement,
+          model,
+          getFrame: () => getFrame.current(),
+          selection,
+          select,
+        })
       }
       legend={summary.legend}
       note={summary.note}
@@ -209,10 +238,10 @@ export function NetworkView(props: NetworkViewProps): ReactNode {
         ref={canvas}
         size={size}
         description={failure ? describeFailure(data, failure) : summary.description}
-        keyboardHelp="Left and right: agents. Up and down: links. M: messages. +, − and 0: zoom."
+        keyboardHelp={isEditing ? EDITING_KEYS : VIEWING_KEYS}
         clickable={hover !== null}
         onHover={onHover}
-        onPick={(at) => select(pick(getFrame.current(), at))}
+        onPick={(at) => isEditing || select(pick(getFrame.current(), at))}
         onKey={onKey}
       />
       {hover && tooltip.length > 0 && (

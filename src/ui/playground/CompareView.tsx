@@ -1,4 +1,4 @@
-import { type ReactNode, useCallback, useEffect, useMemo, useState } from 'react';
+import { type ReactNode, use, useCallback, useEffect, useMemo, useState } from 'react';
 import { createPortal } from 'react-dom';
 import { useStore } from 'zustand';
 import type { RunSpec } from '../../documents/document.ts';
@@ -10,9 +10,17 @@ import type { RunData } from '../../store/session/runData.ts';
 import { resolveColour } from '../../view/drawing/palette.ts';
 import { createLegendStore, LegendStoreContext, SharedLegend } from '../drawing/SharedLegend.tsx';
 import { usePalette } from '../drawing/usePalette.ts';
+import { EditNetworkButton } from '../network/EditNetworkButton.tsx';
 import { Lazy } from '../shell/Lazy.tsx';
 import { ComparePicker } from './ComparePicker.tsx';
-import { useController, useFollowedChanges, usePlayground, useRunLabels, useSession } from './context.ts';
+import {
+  EditableContext,
+  useController,
+  useFollowedChanges,
+  usePlayground,
+  useRunLabels,
+  useSession,
+} from './context.ts';
 import { LiveFigures, LiveNumber } from './LiveNumber.tsx';
 import { type Picture, RunView } from './RunView.tsx';
 import { usePinnedSession } from './usePinnedSession.ts';
@@ -101,8 +109,17 @@ export function CompareView({ toolbarTarget, editable, children }: CompareViewPr
   }, []);
   const peers = useMemo(() => [session.data, ...others], [session, others]);
   const picture = comparedPicture(document);
+  const canEditNetwork = use(EditableContext);
   const shown = pinned.slice(0, MAX_COMPARED_RUNS - 1);
-  const picker = toolbarTarget && createPortal(<ComparePicker />, toolbarTarget);
+  const picker =
+    toolbarTarget &&
+    createPortal(
+      <>
+        <ComparePicker />
+        {canEditNetwork && picture === 'network' && <EditNetworkButton />}
+      </>,
+      toolbarTarget,
+    );
   if (picture === 'rows')
     return (
       <div className="playground-compare">

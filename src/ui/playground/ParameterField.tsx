@@ -4,8 +4,11 @@ import { setText } from '../../store/playground/importing.ts';
 import { showError } from '../../store/playground/errors.ts';
 import type { Parameter } from '../../store/playground/parameters.ts';
 import { ParameterControl } from '../controls/ParameterControl.tsx';
+import { Lazy } from '../shell/Lazy.tsx';
 import { useController } from './context.ts';
 import { pickFile } from './files.ts';
+
+const loadAgentField = async () => (await import('../network/AgentField.tsx')).AgentField;
 
 const fileParameters = new Set([
   'topology.graph',
@@ -24,6 +27,15 @@ export const ParameterField = memo(function ParameterField({ path, param, value 
     const applied = controller.setParameter(path, next);
     return param.kind === 'text' || param.kind === 'table' ? applied : applied.catch(showError);
   };
+  if (param.refersToAgents && (param.kind === 'number' || param.kind === 'text'))
+    return (
+      <div data-path={path}>
+        <Lazy
+          load={loadAgentField}
+          props={{ param, value, onChange: (next: Value) => controller.setParameter(path, next) }}
+        />
+      </div>
+    );
   return (
     <div data-path={path}>
       <ParameterControl

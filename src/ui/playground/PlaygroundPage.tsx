@@ -18,7 +18,7 @@ import { PageActions } from '../share/PageActions.tsx';
 import { Tooltip } from '../shell/Tooltip.tsx';
 import { usePageTitle } from '../shell/usePageTitle.ts';
 import { prefersReducedMotion } from '../../store/shell/motion.ts';
-import { usePlayground } from './context.ts';
+import { EditableContext, usePlayground } from './context.ts';
 import { pickFile, saveDocument } from './files.ts';
 import { Playground } from './Playground.tsx';
 
@@ -132,7 +132,9 @@ export function PlaygroundPage({ hash, visit }: Route): ReactNode {
           <a href="#how-many">How many agents does it take?</a>
         </p>
       )}
-      <Playground controller={controller} heading={<Heading />} />
+      <EditableContext value>
+        <Playground controller={controller} heading={<Heading />} />
+      </EditableContext>
       <PageActions capture={capture} />
     </div>
   );

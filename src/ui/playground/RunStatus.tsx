@@ -1,6 +1,7 @@
 import { TriangleAlert, X } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
+import { editModeStore } from '../../store/graphEditing/editMode.ts';
 import { describeMessagesAt } from '../../store/playground/events.ts';
 import { formatCount, formatNumber } from '../../view/format.ts';
 import { Lazy } from '../shell/Lazy.tsx';
@@ -71,7 +72,11 @@ export function RunStatus({ hasCharts }: { hasCharts: boolean }): ReactNode {
   const suffix = useRunSuffix();
   const { verdict, notes, names } = session.data.recording;
   const cautions = notes.filter(({ kind }) => kind === 'caution').map(({ text }) => text);
-  const warnings = [...new Set([...session.warnings, ...cautions])];
+  // A network that is still being drawn is often disconnected or too small.
+  const isEditing = useStore(editModeStore, ({ finish }) => finish !== null);
+  const warnings = [...new Set(isEditing ? [] : [...session.warnings, ...cautions])].map((text) =>
+    withAgentNames(text, names),
+  );
   const errors = runs.flatMap(({ error }, index) => (error ? [`${labels[index]}: ${error}`] : []));
   if (session.error) errors.unshift(session.error);
 

@@ -1,18 +1,29 @@
 import { type ReactNode, use, useState } from 'react';
 import { useStore } from 'zustand';
 import { isShowingCounterexample } from '../../store/code/editors.ts';
+import { editModeStore } from '../../store/graphEditing/editMode.ts';
 import { showError } from '../../store/playground/errors.ts';
 import { withAgentNames } from '../../store/session/agentNames.ts';
 import type { LiveSession } from '../../store/session/liveSession.ts';
 import type { RunData } from '../../store/session/runData.ts';
 import { hasEnvironment } from '../../view/environment/availability.ts';
 import { WholeRunContext } from '../drawing/wholeRun.ts';
-import { NetworkView } from '../network/NetworkView.tsx';
+import { EditNetworkButton } from '../network/EditNetworkButton.tsx';
+import { type EditorProps, NetworkView } from '../network/NetworkView.tsx';
 import { Lazy } from '../shell/Lazy.tsx';
-import { ActionsContext, useCaption, useController, usePlayground, useSession } from './context.ts';
+import {
+  ActionsContext,
+  EditableContext,
+  useCaption,
+  useController,
+  usePlayground,
+  useSession,
+} from './context.ts';
 
 const loadEnvironment = async () => (await import('../environment/EnvironmentView.tsx')).EnvironmentView;
 const loadSequence = async () => (await import('../sequence/SequenceDiagram.tsx')).SequenceDiagram;
+const loadEditBar = async () => (await import('../network/EditBar.tsx')).EditBar;
+const renderEditor = (props: EditorProps): ReactNode => <Lazy load={loadEditBar} props={props} />;
 
 export type Picture = 'network' | 'sequence' | 'environment';
 
@@ -48,6 +59,8 @@ export function RunView({ picture, session: other, panel, ...appearance }: RunVi
   const selection = usePlayground('selection');
   const { view } = usePlayground('document');
   const canAct = use(ActionsContext) && isCurrent;
+  const canEdit = use(EditableContext) && isCurrent && !appearance.compact;
+  const isEditing = useStore(editModeStore, ({ finish }) => finish !== null) && canEdit;
   const shared = {
     caption: useCaption(),
     ...appearance,
@@ -77,6 +90,8 @@ export function RunView({ picture, session: other, panel, ...appearance }: RunVi
     <NetworkView
       {...shared}
       callout={callout}
+      actions={canEdit && <EditNetworkButton />}
+      renderEditor={isEditing ? renderEditor : undefined}
       scaleGroup={appearance.peers && current}
       settings={view}
       onSettingsChange={(patch) => controller.setView(patch)}

@@ -17,6 +17,9 @@ export const SessionContext = createContext<LiveSession | null>(null);
 /** False where a lesson or embed does not allow crashes, cuts and dropped messages. */
 export const ActionsContext = createContext(true);
 
+/** True where the whole scenario may be changed, including its network. */
+export const EditableContext = createContext(false);
+
 export function useController(): PlaygroundController {
   const controller = use(ControllerContext);
   if (!controller) throw new Error('useController must be called inside a Playground.');

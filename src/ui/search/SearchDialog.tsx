@@ -9,9 +9,10 @@ import './search.css';
 const MAX_QUERY_LENGTH = 100;
 
 function openItem({ target }: SearchItem): void {
-  if (typeof target !== 'string') return openHelp(target);
+  if (typeof target === 'object') return openHelp(target);
   closeDialog();
-  navigate(target);
+  if (typeof target === 'string') navigate(target);
+  else target();
 }
 
 function statusText(index: LoadedSearch | null, query: string, count: number): string {
@@ -59,7 +60,7 @@ export function SearchDialog(): ReactNode {
         aria-controls={listId}
         aria-expanded={results.length > 0}
         aria-activedescendant={results.length > 0 ? `${listId}-${active}` : undefined}
-        placeholder="Examples, questions, parameters, help"
+        placeholder="Examples, questions, parameters, agents, help"
         maxLength={MAX_QUERY_LENGTH}
         value={query}
         onChange={(event) => {

@@ -163,7 +163,7 @@ export function drawNames(surface: Surface, frame: NetworkFrame, agents: number[
       const isIdentified = writeInside(surface, frame, agent, short);
       if (
         !isIdentified &&
-        (data.graph.names ||
+        ((data.graph.names && !/^Agent \d+$/.test(name)) ||
           (!frame.alive[agent] &&
             data.n <= MAX_FULLY_NAMED_AGENTS &&
             projection.radius >= MIN_LABELLED_RADIUS))

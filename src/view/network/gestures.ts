@@ -26,6 +26,7 @@ export function attachGestures(
     .container(canvas)
     .touchable(!compact)
     .clickDistance(CLICK_DISTANCE)
+    .filter((event: MouseEvent) => !model.isPointerTaken && !event.ctrlKey && !event.button)
     .subject(({ x, y }: DragEvent) => {
       const frame = getFrame();
       const scale = unitsPerPixel(frame);
@@ -46,7 +47,9 @@ export function attachGestures(
     .scaleExtent([0.4, 200])
     .touchable(!compact)
     .clickDistance(CLICK_DISTANCE)
-    .filter((event: MouseEvent) => (event.type === 'wheel' ? !compact || event.ctrlKey : !event.button))
+    .filter((event: MouseEvent) =>
+      event.type === 'wheel' ? !compact || event.ctrlKey : !event.button && !model.isPointerTaken,
+    )
     .on('zoom', ({ transform: { x, y, k } }: D3ZoomEvent<HTMLCanvasElement, unknown>) =>
       model.setCamera({ x: x / (canvas.clientWidth || 1), y: y / (canvas.clientHeight || 1), k }),
     );

@@ -72,10 +72,17 @@ function findSource({ recording, n }: RunData): number {
   return time === 0 && agent >= 0 && agent < n ? agent : 0;
 }
 
+/** Moves the agents away from where the layout has put them. */
+type Adjustment = (fitted: Projection, data: RunData, camera: Camera) => Projection;
+
 /** Builds frames from a run, the camera and the view settings. */
 export class NetworkModel {
   readonly layout: LayoutState;
-  private camera = FITTED;
+  camera = FITTED;
+  /** True while the editor handles a gesture, which must then neither pan nor drag. */
+  isPointerTaken = false;
+  private adjustment: Adjustment | null = null;
+  private onProjection: (() => void) | null = null;
   private lastPlayedTime = Number.NaN;
   private readonly onChange: () => void;
   private readonly projection = new Memo<Projection>();
@@ -97,6 +104,19 @@ export class NetworkModel {
     this.onChange();
   }
 
+  setAdjustment(adjustment: Adjustment | null): void {
+    this.adjustment = adjustment;
+    this.onChange();
+  }
+
+  /** Calls the listener after agents have moved on screen, until the returned function is called. */
+  watchProjection(listener: () => void): () => void {
+    this.onProjection = listener;
+    return () => {
+      this.onProjection = null;
+    };
+  }
+
   private project({ data, run, layout, peers = [] }: NetworkInputs, size: Size): Projection {
     const centre = layout === 'distance' ? findSource(data) : run.hub;
     this.layout.choose(layout, run.layoutGraph, data.recording.scenario?.topology?.id, centre);
@@ -104,9 +124,17 @@ export class NetworkModel {
     const curved = layout === 'ring' && !data.graph.complete && data.n > 12 && data.n <= MAX_CURVED_AGENTS;
     const roomy = [data, ...peers].some(({ glyphs, n }) => glyphs.length > 0 && n === data.n);
     const mayWrap = (layout === 'topology' || layout === 'grid') && !data.graph.complete;
-    return this.projection.get([placement, size.width, size.height, this.camera, data, roomy], () =>
-      project(placement, size, this.camera, { curved, labelled: hasOuterLabels(data), roomy, mayWrap }),
-    );
+    const { camera, adjustment, onProjection } = this;
+    return this.projection.get([placement, size.width, size.height, camera, data, roomy, adjustment], () => {
+      const fitted = project(placement, size, camera, {
+        curved,
+        labelled: hasOuterLabels(data),
+        roomy,
+        mayWrap,
+      });
+      if (onProjection) queueMicrotask(onProjection);
+      return adjustment?.(fitted, data, camera) ?? fitted;
+    });
   }
 
   frame(inputs: NetworkInputs, size: Size): NetworkFrame {

@@ -5,6 +5,7 @@ const params = {
   curvature: table({
     label: 'Curvatures a',
     help: 'Agent i minimizes a·(x − b)² / 2. Values are assigned to agents cyclically.',
+    refersToAgents: true,
     default: [[1, 4, 0.5, 2]],
     min: 0,
     max: 1000,
@@ -14,6 +15,7 @@ const params = {
   target: table({
     label: 'Local optima b',
     help: 'The minimizer of each agent’s objective. Values are assigned to agents cyclically.',
+    refersToAgents: true,
     default: [[0, 1, -2, 3]],
     min: -1e6,
     max: 1e6,

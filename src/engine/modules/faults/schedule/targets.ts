@@ -25,7 +25,8 @@ export const targetParams = {
   }),
   named: text({
     label: 'Agents or role',
-    help: 'Agent indices, such as 0, 3, or a current role, such as leader.',
+    help: 'Agents separated by commas, or a current role, such as leader. The page shows names; files hold indices, such as 0, 3.',
+    refersToAgents: true,
     default: '0',
     maxLength: 200,
     when: { key: 'who', is: ['named'] },

@@ -50,7 +50,8 @@ const params = {
   }),
   origin: integer({
     label: 'First source',
-    help: 'Index of the agent where the first update appears. Later ones appear at random agents.',
+    help: 'The agent where the first update appears. Later ones appear at random agents.',
+    refersToAgents: true,
     default: 0,
     min: 0,
     max: 999999,

@@ -58,7 +58,8 @@ export const params = {
   ...diskParams,
   leaderAtStart: integer({
     label: 'Initial leader',
-    help: 'The acceptor that starts with phase 1 complete. -1 starts with an election.',
+    help: 'The acceptor that starts with phase 1 complete. None (-1) starts with an election.',
+    refersToAgents: true,
     default: -1,
     min: -1,
     max: 999,

@@ -104,7 +104,8 @@ export const params = {
   ...diskParams,
   leaderAtStart: integer({
     label: 'Initial leader',
-    help: 'The server that starts as leader. -1 starts with an election.',
+    help: 'The server that starts as leader. None (-1) starts with an election.',
+    refersToAgents: true,
     default: -1,
     min: -1,
     max: 999,

@@ -53,6 +53,7 @@ export const initialParams = {
   given: table({
     label: 'Custom values',
     help: 'The initial value of each agent, by index.',
+    refersToAgents: true,
     default: [[0, 100]],
     min: -1e9,
     max: 1e9,

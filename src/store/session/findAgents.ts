@@ -1,0 +1,59 @@
+import type { RunData } from './runData.ts';
+
+export const listAgentNames = (data: RunData): readonly string[] =>
+  data.recording.names ?? Array.from({ length: data.n }, (_, agent) => data.agentName(agent));
+
+/** Without case, accents and extra spaces. */
+const simplify = (text: string): string =>
+  text.toLowerCase().normalize('NFD').replace(/\p{M}/gu, '').replace(/\s+/g, ' ').trim();
+
+/** The agent with this name, or -1. "7" also finds "Agent 7" and the reverse, but never an index with another name. */
+export function findAgentByName(names: readonly string[], typed: string): number {
+  const exact = names.indexOf(typed.trim());
+  if (exact >= 0) return exact;
+  const withoutTitle = (name: string): string => simplify(name).replace(/^agent (?=\d+$)/, '');
+  const wanted = withoutTitle(typed);
+  return names.findIndex((name) => withoutTitle(name) === wanted);
+}
+
+/** The agent with this name, followed by those with a word that starts with it. */
+export function searchAgents(names: readonly string[], query: string, limit: number): number[] {
+  const wanted = simplify(query);
+  const exact = wanted === '' ? -1 : findAgentByName(names, query);
+  const found = exact < 0 ? [] : [exact];
+  // "Agent" alone would match every unnamed agent, and one letter most named ones.
+  if (wanted.length < 2) return found;
+  for (let agent = 0; agent < names.length && found.length < limit; agent++) {
+    if (agent === exact || /^Agent \d+$/.test(names[agent])) continue;
+    const name = simplify(names[agent]);
+    if ([' ', '-', '_', '.'].some((separator) => `${separator}${name}`.includes(separator + wanted)))
+      found.push(agent);
+  }
+  return found;
+}
+
+/** Throws a RangeError if no agent has this name. */
+export function parseAgent(names: readonly string[], typed: string): number {
+  const agent = findAgentByName(names, typed);
+  if (agent >= 0) return agent;
+  throw new RangeError(`"${typed.trim().slice(0, 60)}"; expected the name of an agent, such as ${names[0]}`);
+}
+
+/** Turns indices such as "0, 3" into names. A role, such as "leader", stays as it is. */
+export function formatAgentList(names: readonly string[], list: string): string {
+  if (!/^[\d\s,]*$/.test(list)) return list;
+  return (list.match(/\d+/g) ?? []).map((index) => names[Number(index)] ?? index).join(', ');
+}
+
+/** Reverses `formatAgentList`. A single word that names no agent is taken for a role. */
+export function parseAgentList(names: readonly string[], typed: string): string {
+  if (/^\D*$/.test(typed) && !typed.includes(',') && findAgentByName(names, typed) < 0) return typed.trim();
+  const parts = typed.split(/^[\d\s,]*$/.test(typed) ? /[\s,]/ : ',').filter((part) => part.trim() !== '');
+  const agents: number[] = [];
+  while (parts.length > 0) {
+    // A name may itself contain commas, so the longest match counts.
+    const last = parts.findLastIndex((_, end) => findAgentByName(names, parts.slice(0, end + 1).join()) >= 0);
+    agents.push(parseAgent(names, parts.splice(0, Math.max(1, last + 1)).join()));
+  }
+  return agents.join(', ');
+}
