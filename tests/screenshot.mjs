@@ -1,23 +1,46 @@
-/** `npm run screenshot`: regenerates the README's picture of the Playground, tests/picture.png. */
+/**
+ * `npm run screenshot` retakes the gallery's thumbnails and the manual's pictures from the built page.
+ * `-- NAME...` retakes some: an example's id, a picture's name, "thumbnails" or "manual".
+ */
 import { fileURLToPath } from 'node:url';
 import { chromium } from 'playwright';
-import { chromiumFlags, chromiumOrInstall } from './chromium.mjs';
 import { serve } from '../src/server/serve.mjs';
+import { chromiumFlags, chromiumOrInstall } from './chromium.mjs';
+import { manualShots } from './screenshots/manual.ts';
+import { thumbnailShots } from './screenshots/thumbnails.ts';
 
-const at = (/** @type {string} */ path) => fileURLToPath(new URL(path, import.meta.url));
+const all = [...thumbnailShots, ...manualShots];
+const names = process.argv.slice(2);
+const unknown = names.find((wanted) => !all.some(({ name, group }) => wanted === name || wanted === group));
+if (unknown !== undefined) {
+  const known = all.map(({ name }) => name).join(', ');
+  console.error(`screenshot: "${unknown}"; expected "thumbnails", "manual" or one of ${known}`);
+  process.exit(2);
+}
+const shots = all.filter(
+  ({ name, group }) => names.length === 0 || names.includes(name) || names.includes(group),
+);
 
-/** Long enough for the learning curves to separate. */
-const PLAY_MS = 12_000;
-
-const server = await serve({ folder: at('../dist') });
+const server = await serve({ folder: fileURLToPath(new URL('../dist', import.meta.url)) });
 const browser = await chromium.launch({ executablePath: chromiumOrInstall(), args: chromiumFlags });
 try {
-  const page = await browser.newPage({ viewport: { width: 1440, height: 900 }, colorScheme: 'light' });
-  await page.goto(server.address);
-  await page.getByRole('button', { name: 'Pause' }).waitFor();
-  await page.waitForTimeout(PLAY_MS);
-  await page.screenshot({ path: at('picture.png') });
-  console.log('Wrote tests/picture.png.');
+  for (const { name, take } of shots) {
+    // With reduced motion, runs start paused, so the pictures do not depend on the machine's speed.
+    const page = await browser.newPage({
+      viewport: { width: 1280, height: 720 },
+      reducedMotion: 'reduce',
+      serviceWorkers: 'block',
+    });
+    page.setDefaultTimeout(60_000);
+    try {
+      await take(page, server.address);
+      console.log(`Took ${name}.`);
+    } catch (error) {
+      console.error(`Could not take ${name}. ${String(error)}`);
+      process.exitCode = 1;
+    }
+    await page.close();
+  }
 } finally {
   await browser.close();
   await server.close();

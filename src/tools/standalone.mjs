@@ -4,6 +4,9 @@ import { join, relative } from 'node:path';
 /** Files that the running page never reads. */
 const unused = new Set(['index.html', 'offline.js', 'scenario.schema.json']);
 
+/** Left out to keep an exported file small enough to send by mail. */
+const MANUAL_PICTURES = 'docs/images/';
+
 /** The files of `public`, as URL paths. @returns {string[]} */
 export const publicFiles = () =>
   readdirSync('public', { recursive: true, withFileTypes: true })
@@ -37,7 +40,9 @@ export const standaloneManifest = () => ({
       for (const imported of chunk.dynamicImports) roots.add(imported);
     }
     for (const root of roots) visit(root);
-    const files = [...Object.keys(bundle), ...publicFiles()].filter((path) => !unused.has(path));
+    const files = [...Object.keys(bundle), ...publicFiles()].filter(
+      (path) => !unused.has(path) && !path.startsWith(MANUAL_PICTURES),
+    );
     /** @type {import('../offline/launcher.ts').Manifest} */
     const manifest = { entry, launcher, modules: [...modules], styles: [...styles], files };
     this.emitFile({ type: 'asset', fileName: 'standalone.json', source: JSON.stringify(manifest) });

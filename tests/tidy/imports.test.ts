@@ -21,6 +21,7 @@ const layers: Record<string, { may: string[]; typesOnly?: string[] }> = {
   traces: { may: ['engine', 'input', 'statistics'], typesOnly: ['documents/document'] },
   documents: { may: ['engine', 'programs', 'input', 'questions', 'examples', ...analysis] },
   lessons: { may: ['engine', 'programs', 'input', 'questions', 'examples', 'documents', ...analysis] },
+  gallery: { may: ['questions', 'examples', 'documents', 'lessons'] },
   evidence: { may: core },
   worker: { may: core },
   // The page knows the engine by its descriptions and types; the simulation itself runs in workers.
@@ -32,6 +33,7 @@ const layers: Record<string, { may: string[]; typesOnly?: string[] }> = {
   ui: {
     may: [
       ...data,
+      'gallery',
       'input',
       'store',
       'view',

@@ -14,6 +14,7 @@ import { formatNumber } from '../../view/format.ts';
 import { formatPercent } from '../architecture/format.ts';
 import { TeamModelNote } from '../evidence/TeamModelNote.tsx';
 import { useLinkProblems } from '../evidence/useLinkProblems.ts';
+import { QuestionLinks } from '../questions/QuestionLinks.tsx';
 import { usePageTitle } from '../shell/usePageTitle.ts';
 import { SweepStatus } from '../sweep/SweepStatus.tsx';
 import { useMeasurements } from '../sweep/useMeasurements.ts';
@@ -59,6 +60,7 @@ export function Advisor({ link }: { link: string }): ReactNode {
   return (
     <div className="report advisor">
       <div>
+        <QuestionLinks />
         <h1>{advisorEntry.title}</h1>
         <output className="report-answer">{describeAdvice(advice)}</output>
         <SweepStatus measuring={measuring}>

@@ -9,6 +9,7 @@ import { type Benchmark, benchmarks, paper } from '../../questions/architecture/
 import { architectureEntry } from '../../questions/customPages.ts';
 import { TeamModelNote } from '../evidence/TeamModelNote.tsx';
 import { useLinkProblems } from '../evidence/useLinkProblems.ts';
+import { QuestionLinks } from '../questions/QuestionLinks.tsx';
 import { BenchmarksView } from './BenchmarksView.tsx';
 import { CoordinationView } from './CoordinationView.tsx';
 import { EffectsView } from './EffectsView.tsx';
@@ -46,6 +47,7 @@ export function ArchitectureView({ link, onLinkChange }: ArchitectureViewProps):
   return (
     <div className="report">
       <div>
+        <QuestionLinks />
         <h1>{architectureEntry.title}</h1>
         <p className="report-answer">
           Measured LLM teams gained {describeRange(benchmarks[0])}, lost {describeRange(benchmarks[3])}, and

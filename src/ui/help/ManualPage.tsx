@@ -34,6 +34,14 @@ function ManualLink({ page, href = '', children }: ManualLinkProps): ReactNode {
   );
 }
 
+/** An exported HTML file leaves the manual's pictures out, and shows their descriptions instead. */
+function ManualImage({ src = '', alt = '' }: { src?: string; alt?: string }): ReactNode {
+  const [hasFailed, setFailed] = useState(false);
+  const isExportedFile = 'site' in document.documentElement.dataset;
+  if (hasFailed || isExportedFile) return <em className="muted">Picture: {alt}</em>;
+  return <img src={`./docs/${src}`} alt={alt} loading="lazy" onError={() => setFailed(true)} />;
+}
+
 export function ManualPage({ page, anchor }: HelpLocation): ReactNode {
   const [content, setContent] = useState<string | Error | null>(null);
   useEffect(() => {
@@ -45,6 +53,7 @@ export function ManualPage({ page, anchor }: HelpLocation): ReactNode {
   if (content instanceof Error) return <p role="alert">This page could not be loaded. {content.message}</p>;
   const overrides = {
     a: { component: ManualLink, props: { page } },
+    img: ManualImage,
     table: { props: { className: 'table' } },
   };
   return (

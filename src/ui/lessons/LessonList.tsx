@@ -1,6 +1,7 @@
 import { Check, Trash2 } from 'lucide-react';
 import { type ReactNode, useRef, useState } from 'react';
 import { useStore } from 'zustand';
+import { findTopic, listRelated } from '../../gallery/contents.ts';
 import type { BuiltInLesson } from '../../lessons/lesson.ts';
 import { builtInLessons } from '../../lessons/library/index.ts';
 import { editorLink, lessonLink, packLesson } from '../../lessons/links.ts';
@@ -10,13 +11,20 @@ import { progressStore } from '../../store/lessons/progress.ts';
 import { errorText } from '../../store/playground/errors.ts';
 import { navigate } from '../../store/shell/route.ts';
 import { formatCount } from '../../view/format.ts';
+import { Thumbnail } from '../gallery/Thumbnail.tsx';
 import { usePageTitle } from '../shell/usePageTitle.ts';
 
 function LessonCard({ id, lesson: { title, goal, minutes, steps } }: BuiltInLesson): ReactNode {
   const step = useStore(progressStore, (all) => all.get(id)?.step ?? 0);
   const isFinished = step >= steps.length;
+  const topic = findTopic('lesson', id);
+  const { example: examples } = listRelated('lesson', id);
+  // A lesson without examples of its own shares those of its topic, whose first already illustrates another lesson.
+  const pictured = examples.at(topic?.extraLessons?.includes(id) ? 1 : 0);
   return (
     <li className="lesson-card">
+      {pictured && <Thumbnail example={pictured.id} />}
+      <small className="muted">{topic?.title}</small>
       <h2>
         <a href={`#${lessonLink(id, isFinished ? 1 : undefined)}`}>{title}</a>
       </h2>

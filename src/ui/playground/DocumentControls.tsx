@@ -1,30 +1,19 @@
 import { Redo2, Undo2 } from 'lucide-react';
-import { type ReactNode, useId } from 'react';
-import { exampleLink } from '../../documents/exampleLink.ts';
-import { topics } from '../../examples/example.ts';
-import { examples } from '../../examples/index.ts';
-import { runDifferences } from '../../store/playground/differences.ts';
-import { openLink } from '../../store/playground/editing.ts';
+import type { ReactNode } from 'react';
 import { showError } from '../../store/playground/errors.ts';
 import { blankDocument } from '../../store/playground/presentation.ts';
+import { BrowseExamples } from '../gallery/BrowseExamples.tsx';
 import { useController, usePlayground } from './context.ts';
 import { pickFile, saveDocument } from './files.ts';
 
-/** The example picker, New, Open, Save, undo and redo. */
+/** New, Open, Save, undo, redo and the gallery. */
 export function DocumentControls(): ReactNode {
   const controller = useController();
-  const document = usePlayground('document');
-  const shown = usePlayground('draft') ?? document;
+  const { example } = usePlayground('document');
   const lastImport = usePlayground('lastImport');
   const report = usePlayground('report');
   const canUndo = usePlayground('canUndo');
   const canRedo = usePlayground('canRedo');
-  const example = examples.find(({ id }) => id === shown.example);
-  const catalog = usePlayground('catalog');
-  const isOriginal =
-    example?.document.pinned.length === shown.pinned.length &&
-    runDifferences(catalog, shown, example.document).length === 0;
-  const pickerId = useId();
   return (
     <div className="playground-group">
       <div className="playground-row playground-files">
@@ -86,30 +75,7 @@ export function DocumentControls(): ReactNode {
           </button>
         </p>
       )}
-      <label className="playground-label" htmlFor={pickerId}>
-        Example
-      </label>
-      <select
-        id={pickerId}
-        className="select"
-        value={isOriginal ? example.id : ''}
-        onChange={(event) => openLink(controller, exampleLink(event.target.value)).catch(showError)}
-      >
-        {!isOriginal && (
-          <option value="">{example ? `${example.title} (modified)` : 'Custom scenario'}</option>
-        )}
-        {topics.map((topic) => (
-          <optgroup key={topic} label={topic}>
-            {examples
-              .filter((candidate) => candidate.topic === topic)
-              .map(({ id, title }) => (
-                <option key={id} value={id}>
-                  {title}
-                </option>
-              ))}
-          </optgroup>
-        ))}
-      </select>
+      <BrowseExamples current={example} />
     </div>
   );
 }

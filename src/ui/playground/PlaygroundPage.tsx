@@ -12,6 +12,7 @@ import { UrlState } from '../../store/playground/urlState.ts';
 import { pendingFileStore } from '../../store/shell/drop.ts';
 import type { Route } from '../../store/shell/route.ts';
 import { useShortcuts } from '../controls/useShortcuts.ts';
+import { RelatedMenu } from '../gallery/RelatedMenu.tsx';
 import { WithTerms } from '../help/WithTerms.tsx';
 import type { Capture } from '../share/capture.ts';
 import { PageActions } from '../share/PageActions.tsx';
@@ -38,7 +39,8 @@ function Heading(): ReactNode {
   const document = usePlayground('document');
   const catalog = usePlayground('catalog');
   const { title, summary, suggestion, action } = headingOf(catalog, document);
-  const original = examples.find(({ id }) => id === document.example)?.document ?? document;
+  const example = examples.find(({ id }) => id === document.example);
+  const original = example?.document ?? document;
   const changes = scenarioDifferences(catalog, document.scenario, original.scenario).map(({ text }) => text);
   usePageTitle(title);
   return (
@@ -52,6 +54,7 @@ function Heading(): ReactNode {
             </Tooltip>
           </small>
         )}
+        {example && <RelatedMenu key={example.id} kind="example" id={example.id} />}
       </div>
       <p className="muted">
         <WithTerms text={summary} />{' '}

@@ -1,21 +1,24 @@
 import type { ReactNode } from 'react';
-import { questionEntries, questions } from '../../questions/index.ts';
-import { type QuestionEntry, questionTopics } from '../../questions/question.ts';
+import { type Item, listContents } from '../../gallery/contents.ts';
+import { type Topic, topics } from '../../gallery/topics.ts';
+import { questions } from '../../questions/index.ts';
 import { describeGuess, storedGuess } from '../../store/questions/guesses.ts';
 import { loadPlaces, questionOfPlace, type SavedPlace } from '../../store/questions/savedWork.ts';
+import { ItemLinks } from '../gallery/ItemLinks.tsx';
+import { Thumbnail } from '../gallery/Thumbnail.tsx';
 import { usePageTitle } from '../shell/usePageTitle.ts';
 import { useAsync } from '../sweep/useAsync.ts';
 import './list.css';
 
-function ListItem({ entry, place }: { entry: QuestionEntry; place?: SavedPlace }): ReactNode {
+function ListItem({ entry, place }: { entry: Item; place?: SavedPlace }): ReactNode {
   const question = questions.find(({ id }) => id === entry.id);
   const guess = question && storedGuess(question);
   return (
     <li>
-      <a className="question-list-title" href={`#${entry.id}`}>
+      <a className="question-list-title" href={`#${entry.hash}`}>
         {entry.title}
       </a>
-      <p className="muted">{entry.subtitle}</p>
+      <p className="muted">{entry.summary}</p>
       <p>
         {guess && `You guessed ${describeGuess(question, guess)}. `}
         {place && (
@@ -25,6 +28,30 @@ function ListItem({ entry, place }: { entry: QuestionEntry; place?: SavedPlace }
         )}
       </p>
     </li>
+  );
+}
+
+function TopicSection({ topic, places }: { topic: Topic; places: readonly SavedPlace[] }): ReactNode {
+  const contents = listContents(topic);
+  return (
+    <section>
+      <div className="question-list-topic">
+        <h2>{topic.title}</h2>
+        <Thumbnail example={contents.example[0].id} />
+      </div>
+      <div>
+        <ul>
+          {contents.question.map((entry) => (
+            <ListItem
+              key={entry.id}
+              entry={entry}
+              place={places.find((place) => questionOfPlace(place) === entry.id)}
+            />
+          ))}
+        </ul>
+        <ItemLinks contents={contents} kinds={['example', 'lesson']} />
+      </div>
+    </section>
   );
 }
 
@@ -41,21 +68,8 @@ export function QuestionList({ unknownId }: { unknownId?: string }): ReactNode {
       {unknownId !== undefined && (
         <p role="alert">There is no question “{unknownId.slice(0, 40)}”. Choose one below.</p>
       )}
-      {questionTopics.map((topic) => (
-        <section key={topic}>
-          <h2>{topic}</h2>
-          <ul>
-            {questionEntries
-              .filter((entry) => entry.topic === topic)
-              .map((entry) => (
-                <ListItem
-                  key={entry.id}
-                  entry={entry}
-                  place={places.find((place) => questionOfPlace(place) === entry.id)}
-                />
-              ))}
-          </ul>
-        </section>
+      {topics.map((topic) => (
+        <TopicSection key={topic.title} topic={topic} places={places} />
       ))}
     </div>
   );

@@ -17,6 +17,7 @@ import { QuestionContext, useQuestion } from './context.ts';
 import { GuessPanel } from './GuessPanel.tsx';
 import { QuestionCurve } from './QuestionCurve.tsx';
 import { QuestionDialogs } from './QuestionDialogs.tsx';
+import { QuestionLinks } from './QuestionLinks.tsx';
 import { QuestionMap } from './QuestionMap.tsx';
 import { Playback } from './Playback.tsx';
 import { RunChart } from './RunChart.tsx';
@@ -64,6 +65,7 @@ function Layout({ views = allViews, controls: named, shortcuts = true }: Questio
           <p className="muted">
             <WithTerms text={question.subtitle} />
           </p>
+          <QuestionLinks />
         </div>
         {isRevealed ? (
           <Answer comparison={comparison} measuring={measuring} />

@@ -7,6 +7,7 @@ import type { Capture } from '../share/capture.ts';
 import { PageActions } from '../share/PageActions.tsx';
 import { Lazy } from '../shell/Lazy.tsx';
 import { customPages } from './customPages.ts';
+import { RoutedIdContext } from './QuestionLinks.tsx';
 import { QuestionList } from './QuestionList.tsx';
 
 const loadQuestion = async () => (await import('./RoutedQuestion.tsx')).RoutedQuestion;
@@ -25,9 +26,9 @@ export function QuestionsPage(route: Route): ReactNode {
   const isCustom = Object.hasOwn(customPages, name);
   if (!isCustom && !findQuestion(route.hash, [])) return <QuestionList unknownId={name} />;
   return (
-    <>
+    <RoutedIdContext value={name}>
       <Lazy key={name} load={isCustom ? customPages[name] : loadQuestion} props={route} />
       <PageActions capture={capture} />
-    </>
+    </RoutedIdContext>
   );
 }

@@ -11,8 +11,7 @@ async function findLeader(playground: PlaygroundDriver, candidates: number[]): P
 test('1. gossip spreads over a scale-free graph of 200 agents with hubs', { tag: '@all' }, async ({
   playground,
 }) => {
-  await playground.open();
-  await playground.choose('Example', 'Gossip on a scale-free graph');
+  await playground.openExample('scale-free-gossip');
   await expect(playground.view.getByRole('img', { name: /200 agents and \d{3} links/ })).toBeVisible();
   await expect(playground.view.getByRole('list', { name: 'Legend' })).toContainText(/Degree: \d to \d\d/);
   await playground.seek(0.1);
@@ -173,9 +172,8 @@ test('11. each of the four industries has its own view and results', async ({ pl
     manufacturing: 'Earliest possible finish',
     entertainment: 'Harmful views',
   };
-  await playground.openExample('healthcare');
   for (const [example, chart] of Object.entries(charts)) {
-    await playground.choose('Example', example);
+    await playground.openExample(example);
     await playground.seek(0.5);
     await expect(playground.view.getByRole('figure', { name: 'Environment' })).toHaveCount(2);
     await expect(playground.view.getByRole('img').first()).toBeVisible();

@@ -43,11 +43,12 @@ await withBrowser(async (bench) => {
     `${frames.toFixed(0)} frames/s`,
     '≥ 30',
   );
-  const ids = await page
-    .getByRole('combobox', { name: 'Example', exact: true })
-    .evaluate((/** @type {HTMLSelectElement} */ { options }) =>
-      [...options].map(({ value }) => value).filter(Boolean),
-    );
+  await page.getByRole('button', { name: 'Browse examples' }).click();
+  const links = page.locator('.gallery-card a');
+  await links.first().waitFor();
+  const ids = await links.evaluateAll((anchors) =>
+    anchors.map((anchor) => anchor.getAttribute('href')?.split('=')[1] ?? ''),
+  );
   await page.close();
 
   const times = [];

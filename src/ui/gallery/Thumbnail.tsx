@@ -1,0 +1,20 @@
+import type { ReactNode } from 'react';
+import './thumbnail.css';
+
+/** Written by `npm run screenshot`. */
+const urls = import.meta.glob<string>('./thumbnails/*.webp', {
+  eager: true,
+  query: '?url',
+  import: 'default',
+});
+
+/** An example's picture in the current theme. It is decorative: a title always accompanies it. */
+export function Thumbnail({ example }: { example: string }): ReactNode {
+  const light = urls[`./thumbnails/${example}-light.webp`];
+  return (
+    <picture className="thumbnail">
+      <source media="(prefers-color-scheme: dark)" srcSet={urls[`./thumbnails/${example}-dark.webp`]} />
+      {light && <img src={light} alt="" loading="lazy" />}
+    </picture>
+  );
+}

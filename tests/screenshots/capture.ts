@@ -1,0 +1,46 @@
+import { writeFile } from 'node:fs/promises';
+import type { Page } from 'playwright';
+
+/** One named job of `npm run screenshot`. */
+export interface Shot {
+  name: string;
+  group: 'thumbnails' | 'manual';
+  take(page: Page, address: string): Promise<void>;
+}
+
+interface Clip {
+  x: number;
+  y: number;
+  width: number;
+  height: number;
+  /** Image pixels per CSS pixel. */
+  scale: number;
+}
+
+/** Every text that reports work in progress. */
+const BUSY_TEXT = /Starting|Loading|Simulating up to|Computing/;
+const STABLE_FRAMES = 6;
+const MAX_WAIT_MS = 120_000;
+
+/** Waits until nothing has been loading or computing for several frames in a row. */
+export async function waitUntilIdle(page: Page): Promise<void> {
+  await page.locator('figure').first().waitFor();
+  const isBusy = (source: string): boolean =>
+    new RegExp(source).test(document.body.innerText) ||
+    document.fonts.status === 'loading' ||
+    document.querySelector('progress, [aria-busy="true"], canvas[aria-label="Loading"]') !== null;
+  const deadline = Date.now() + MAX_WAIT_MS;
+  let idleFrames = 0;
+  while (idleFrames < STABLE_FRAMES) {
+    if (Date.now() > deadline) throw new Error(`The page was still busy after ${MAX_WAIT_MS / 1000} s.`);
+    await page.evaluate(() => new Promise(requestAnimationFrame));
+    idleFrames = (await page.evaluate(isBusy, BUSY_TEXT.source)) ? 0 : idleFrames + 1;
+  }
+}
+
+/** `path` is relative to the repository. Playwright's own screenshots have no WebP. */
+export async function saveWebp(page: Page, path: string, clip: Clip, quality: number): Promise<void> {
+  const session = await page.context().newCDPSession(page);
+  const { data } = await session.send('Page.captureScreenshot', { format: 'webp', quality, clip });
+  await writeFile(new URL(`../../${path}`, import.meta.url), Buffer.from(data, 'base64'));
+}

@@ -1,0 +1,71 @@
+import type { Page } from 'playwright';
+import { PlaygroundDriver } from '../browser/playground/fixture.ts';
+import { type Shot, saveWebp, waitUntilIdle } from './capture.ts';
+
+const QUALITY = 60;
+/** Help reserves this shape for every picture. */
+const CLIP = { x: 0, y: 0, width: 1280, height: 720, scale: 1 };
+
+type Arrange = (playground: PlaygroundDriver, page: Page, address: string) => Promise<void>;
+
+/** Opens an example and moves to a share of its timeline. */
+const example =
+  (id: string, share: number, tab?: string): Arrange =>
+  async (playground) => {
+    await playground.openExample(id);
+    if (tab) await playground.show(tab);
+    await playground.seek(share);
+  };
+
+/** Opens a page outside the Playground. */
+const fragment =
+  (hash: string): Arrange =>
+  async (_playground, page, address) => {
+    await page.goto(`${address}#${hash}`);
+  };
+
+/** How to bring the page into the state of each picture, by its name in `public/docs/images`. */
+const pictures: Record<string, Arrange> = {
+  'start-page': async (playground, page) => {
+    await playground.open();
+    await playground.seek(0.35);
+    await page.locator('.playground-tile').getByRole('button', { name: 'Why?' }).waitFor();
+  },
+  gallery: async (playground, page) => {
+    await playground.open();
+    await playground.click('Browse examples');
+    await page.getByRole('button', { name: 'Gossip and communication' }).click();
+    await page.waitForFunction(() =>
+      [...document.images].every(
+        (image) => image.complete || image.getBoundingClientRect().top > innerHeight,
+      ),
+    );
+  },
+  'pinned-run': async (playground) => {
+    await playground.openExample('scale-free-gossip');
+    await playground.click('Pin run');
+    await playground.type('Packet loss', '50%');
+    await playground.show('Compare');
+    await playground.seek(0.4);
+  },
+  'network-view': example('raft', 0.085),
+  'sequence-view': example('raft', 0.13, 'Sequence'),
+  'environment-view': example('retry-storm', 0.5),
+  'scaling-view': async (playground) => playground.openExample('how-far'),
+  'code-view': example('scale-free-gossip', 0.25, 'Code'),
+  'team-designs-view': example('team-designs', 0.6),
+  'service-latency': example('microservices', 0.4),
+  'question-curve': fragment('gossip?scale=curve'),
+  'lesson-step': fragment('lessons/gossip/5'),
+  'trace-comparison': fragment('traces?example=team,single'),
+};
+
+export const manualShots: Shot[] = Object.entries(pictures).map(([name, arrange]) => ({
+  name,
+  group: 'manual',
+  async take(page, address) {
+    await arrange(new PlaygroundDriver(page, address), page, address);
+    await waitUntilIdle(page);
+    await saveWebp(page, `public/docs/images/${name}.webp`, CLIP, QUALITY);
+  },
+}));

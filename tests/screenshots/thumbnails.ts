@@ -1,0 +1,69 @@
+import type { Page } from 'playwright';
+import type { PlaygroundDocument, ViewSettings } from '../../src/documents/document.ts';
+import { encodeLink } from '../../src/documents/link.ts';
+import type { Example } from '../../src/examples/example.ts';
+import { examples } from '../../src/examples/index.ts';
+import { type Shot, saveWebp, waitUntilIdle } from './capture.ts';
+
+const WIDTH = 480;
+const ASPECT_RATIO = 8 / 5;
+const QUALITY = 55;
+const MARGIN = 10;
+/** By default, a thumbnail shows what a visitor sees after watching for this many seconds. */
+const WATCHED_SECONDS = 8;
+
+interface Framing {
+  /** The simulated second to show. */
+  time?: number;
+  /** The width in CSS pixels at which the view is laid out, for pictures that need more room. */
+  width?: number;
+  view?: ViewSettings;
+}
+
+const framings: Record<string, Framing> = {
+  'team-designs': { width: 720, time: 1500 },
+};
+
+/** A comparison is reduced to its first run, which then fills the thumbnail. */
+function frameDocument({ document }: Example, framing: Framing): PlaygroundDocument {
+  const { start = 0, pace = 1, main, compared } = document.view;
+  const time = framing.time ?? start + pace * WATCHED_SECONDS;
+  const view = { ...document.view, start: time, seeds: undefined, ...framing.view };
+  if (main !== 'scaling') delete view.scaling;
+  const showsAllRuns = main === 'scaling' || compared === 'rows';
+  return { ...document, pinned: showsAllRuns ? document.pinned : [], view };
+}
+
+async function takeThumbnails(example: Example, page: Page, address: string): Promise<void> {
+  const framing = framings[example.id] ?? {};
+  const { width = WIDTH } = framing;
+  const height = width / ASPECT_RATIO;
+  await page.setViewportSize({ width: 960, height: 600 });
+  await page.goto(`${address}#${encodeLink(frameDocument(example, framing))}`);
+  await waitUntilIdle(page);
+  // The view lays itself out again at this size, so its marks stay large.
+  const picture = page.getByRole('tabpanel').locator('.viz-plot').first();
+  await picture.evaluate(
+    (element: HTMLElement, box) => {
+      element.popover = 'manual';
+      element.showPopover();
+      element.style.cssText = `position: fixed; inset: ${box.margin}px auto auto ${box.margin}px;
+        width: ${box.width}px; height: ${box.height}px; min-height: 0; margin: 0; padding: 0; border: 0;
+        overflow: hidden; color: inherit; background: var(--paper); outline: ${box.margin}px solid var(--paper)`;
+      for (const note of element.querySelectorAll<HTMLElement>('.viz-note')) note.hidden = true;
+    },
+    { width: width - 2 * MARGIN, height: height - 2 * MARGIN, margin: MARGIN },
+  );
+  for (const colorScheme of ['light', 'dark'] as const) {
+    await page.emulateMedia({ colorScheme });
+    await waitUntilIdle(page);
+    const path = `src/ui/gallery/thumbnails/${example.id}-${colorScheme}.webp`;
+    await saveWebp(page, path, { x: 0, y: 0, width, height, scale: WIDTH / width }, QUALITY);
+  }
+}
+
+export const thumbnailShots: Shot[] = examples.map((example) => ({
+  name: example.id,
+  group: 'thumbnails',
+  take: (page, address) => takeThumbnails(example, page, address),
+}));
