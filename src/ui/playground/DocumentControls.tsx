@@ -3,6 +3,7 @@ import type { ReactNode } from 'react';
 import { showError } from '../../store/playground/errors.ts';
 import { blankDocument } from '../../store/playground/presentation.ts';
 import { BrowseExamples } from '../gallery/BrowseExamples.tsx';
+import { RelatedMenu } from '../gallery/RelatedMenu.tsx';
 import { useController, usePlayground } from './context.ts';
 import { pickFile, saveDocument } from './files.ts';
 
@@ -76,6 +77,7 @@ export function DocumentControls(): ReactNode {
         </p>
       )}
       <BrowseExamples current={example} />
+      {example && <RelatedMenu key={example} kind="example" id={example} />}
     </div>
   );
 }
