@@ -40,6 +40,8 @@ export interface ScalingSettings {
   work?: 'total' | 'per-agent';
   /** The id of the breakdown under the curve. */
   breakdown?: string;
+  /** The full id of a metric to plot in place of the breakdown. */
+  cost?: string;
   /** The swept parameter and its range. Absent: the number of agents, over a range that suits the workload. */
   against?: string;
   from?: number;

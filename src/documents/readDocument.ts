@@ -47,6 +47,7 @@ const scalingRules: Record<keyof ScalingSettings, FieldRule> = {
   axes: oneOf(['linear', 'log-x', 'log-log']),
   work: oneOf(['total', 'per-agent']),
   breakdown: shortText,
+  cost: shortText,
   against: shortText,
   from: finite,
   to: finite,

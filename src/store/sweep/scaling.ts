@@ -11,6 +11,7 @@ import {
   scalingStudy,
 } from '../../studies/scaling/experiment.ts';
 import type { ByPath, Study } from '../../studies/study.ts';
+import type { SweepMetric } from '../../studies/sweep/sweep.ts';
 import { runLabels } from '../playground/differences.ts';
 import type { Catalog } from '../playground/parameters.ts';
 import { defaultRange, type ScenarioParameter, type SweepRange } from './parameters.ts';
@@ -84,6 +85,10 @@ export function rangeOf(
   };
 }
 
+/** The metric that is plotted beside the curve, if the scenario has it. */
+export const findCost = ({ metrics }: ScalingPlan, { cost }: ScalingSettings): SweepMetric | undefined =>
+  metrics.find(({ id }) => id === cost);
+
 /** One study per variant, all on the same seeds. `fixed` holds the value of a Map row. */
 export function scalingStudies(
   setup: ScalingSetup,
@@ -100,7 +105,10 @@ export function scalingStudies(
       values: { ...finalValues(variant), ...applicableValues(catalog, variant, fixed) },
       vary: path in applicableValues(catalog, variant, { [path]: 0 }) ? { [path]: values } : {},
       measure: findMeasure(variant.plan, measure.id) ?? measure,
-      details: path === 'agents' ? breakdownMetrics(variant.plan) : [],
+      details:
+        path === 'agents'
+          ? breakdownMetrics(variant.plan).concat(findCost(variant.plan, settings)?.id ?? [])
+          : [],
       scaled: scaleWork(variant.plan, variants[0].scenario.agents, isPerAgent),
       seeds,
       seconds,

@@ -2,7 +2,7 @@ import { type ReactNode, useState } from 'react';
 import type { MeasuredData } from '../../documents/document.ts';
 import { cacheKey } from '../../documents/longTexts.ts';
 import { defaultPicture } from '../../store/playground/presentation.ts';
-import { scalingStudies } from '../../store/sweep/scaling.ts';
+import { findCost, scalingStudies } from '../../store/sweep/scaling.ts';
 import { describeViolations, isFinished, listSizes } from '../../studies/scaling/curve.ts';
 import { betterOf } from '../../studies/scaling/experiment.ts';
 import {
@@ -17,6 +17,7 @@ import { useController, usePlayground } from '../playground/context.ts';
 import { SweepStatus } from '../sweep/SweepStatus.tsx';
 import { Answer } from './Answer.tsx';
 import { BreakdownChart, chooseBreakdown, countBreakdowns } from './BreakdownChart.tsx';
+import { CostChart } from './CostChart.tsx';
 import { withFit } from './fits.ts';
 import { LawChart, sizeAxis } from './LawChart.tsx';
 import { LawTable } from './LawTable.tsx';
@@ -100,7 +101,8 @@ export function SimulatedScaling({
     formatSize,
   };
   const breakdowns = countBreakdowns(variants[chosenAt].plan.breakdowns, chosen.samples);
-  const breakdown = chooseBreakdown(breakdowns, settings.breakdown ?? measure.breakdown);
+  const cost = findCost(variants[chosenAt].plan, settings);
+  const breakdown = cost ? undefined : chooseBreakdown(breakdowns, settings.breakdown ?? measure.breakdown);
   const x = sizeAxis('Agents', [...simulated.sizes, beyond], axes);
   x.include = overlay?.points.map(({ n }) => n);
   const method = describeMethod(scaling, simulated.curves);
@@ -138,6 +140,14 @@ export function SimulatedScaling({
             selected={{ curve: drawn.indexOf(chosen), n: scenario.agents }}
             actions={<LawTable curves={curves} />}
             onSelect={select}
+          />
+        )}
+        {cost && drawn.length > 0 && (
+          <CostChart
+            metric={cost}
+            curves={drawn}
+            x={sizeAxis('Agents', simulated.sizes, axes)}
+            caption={method}
           />
         )}
         {breakdown && (

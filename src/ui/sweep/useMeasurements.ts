@@ -1,9 +1,10 @@
-import { useEffect, useEffectEvent, useState } from 'react';
+import { use, useEffect, useEffectEvent, useState } from 'react';
 import { useStore } from 'zustand';
 import { useShallow } from 'zustand/react/shallow';
 import { cacheKey } from '../../documents/longTexts.ts';
 import type { Study } from '../../studies/study.ts';
 import { type Measurement, measure, measurementStore, notMeasured } from '../../store/sweep/measurements.ts';
+import { MeasuredContext } from './measuredSignal.ts';
 
 export interface Measuring {
   /** In the order of the studies. */
@@ -31,9 +32,15 @@ export function useMeasurements(studies: readonly Study[], enabled = true): Meas
     return () => controller.abort();
     // oxlint-disable-next-line react/exhaustive-effect-dependencies -- the key identifies what the effect starts
   }, [request, isStopped, enabled]);
+  const progress =
+    results.length === 0 ? 1 : results.reduce((sum, one) => sum + one.progress, 0) / results.length;
+  const onMeasured = use(MeasuredContext);
+  useEffect(() => {
+    if (enabled && progress === 1) onMeasured?.();
+  }, [enabled, progress, onMeasured]);
   return {
     results,
-    progress: results.length === 0 ? 1 : results.reduce((sum, one) => sum + one.progress, 0) / results.length,
+    progress,
     isStopped,
     toggle: () => setStoppedRequest(isStopped ? null : request),
   };
