@@ -99,22 +99,22 @@ const statements: Record<string, (probe: Probe) => void | Promise<void>> = {
     between(read('environment.throughput', { set: { agents: 48 } }), 460, 500);
   },
   'One lock'({ read }) {
-    for (const agents of [32, 48]) between(read('environment.throughput', { set: { agents } }), 188, 208);
+    for (const agents of [32, 48]) between(read('environment.throughput', { set: { agents } }), 94, 104);
     above(read('architecture.time-locked', { set: { agents: 48 } }), 50);
   },
   'Keeping everyone up to date'({ read }) {
     between(
       read('environment.throughput', { set: { agents: 48 } }) / read('environment.throughput'),
-      0.4,
-      0.6,
+      0.55,
+      0.65,
     );
   },
   async 'Size the cluster'({ meets, read }) {
-    for (const agents of [8, 32]) expect(await meets({ agents })).toEqual([false]);
+    for (const agents of [6, 24]) expect(await meets({ agents })).toEqual([false]);
     between(
-      read('environment.throughput', { set: { agents: 14 } }) / read('environment.throughput'),
-      1.7,
-      2.2,
+      read('environment.throughput', { set: { agents: 12 } }) / read('environment.throughput'),
+      1.6,
+      1.9,
     );
   },
 
