@@ -53,9 +53,7 @@ export class RuleLog {
   }
 
   add(agent: number, rule: AlgorithmRule): void {
-    // With so few rules, a scan is faster than a hash lookup.
-    let index = this.listed.length - 1;
-    while (index >= 0 && this.listed[index] !== rule) index--;
+    const index = this.listed.lastIndexOf(rule);
     if (index < 0) return;
     const { agentRules, agentTimes, ruleAgents, ruleTimes } = this.state;
     const { now } = this.world;
