@@ -34,7 +34,7 @@ describe('network view', () => {
     ]);
     const expected = ['Leader', 'Crashed', 'Dropped', 'Cut off', 'Partition 2', 'RequestVote'];
     expect(summary.legend.map(({ label }) => label)).toEqual(expect.arrayContaining(expected));
-    expect(summary.description).toContain('Crashed: 1.');
+    expect(summary.description).toContain('Crashed: 1 agent.');
   });
 
   it('slows a fast message during playback and shows it as arrived when stepping', () => {

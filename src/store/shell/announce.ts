@@ -5,13 +5,15 @@ import { createStore } from 'zustand/vanilla';
 const SETTLE_MS = 250;
 /** Old text is removed, so that it is not found while reading the page. */
 const CLEAR_MS = 5000;
+/** Changes of the run within this time of an action's own message are taken to result from that action. */
+const ACTION_MS = 1500;
 
 export const announcementStore = createStore<string>(() => '');
 
 let timer: ReturnType<typeof setTimeout> | undefined;
+let lastActionAt = -Infinity;
 
-/** Reads out the result of a user's action, such as "Link from A to B added". Of several in a row, the last is read. */
-export function announce(text: string): void {
+function publish(text: string): void {
   clearTimeout(timer);
   // Emptying the region first makes a repeated message a change, which is read again.
   announcementStore.setState('');
@@ -19,4 +21,15 @@ export function announce(text: string): void {
     announcementStore.setState(text);
     timer = setTimeout(() => announcementStore.setState(''), CLEAR_MS);
   }, SETTLE_MS);
+}
+
+/** Reads out the result of a user's action, such as "Link from A to B added". Of several in a row, the last is read. */
+export function announce(text: string): void {
+  lastActionAt = Date.now();
+  publish(text);
+}
+
+/** Reads out a general message, such as "Run restarted", unless an action has just given its own. */
+export function announceIfQuiet(text: string): void {
+  if (Date.now() - lastActionAt >= ACTION_MS) publish(text);
 }

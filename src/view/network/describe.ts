@@ -88,7 +88,7 @@ export function summarizeNetwork(frame: NetworkFrame, inputs: NetworkInputs): Pi
     .map((name, index) => ({ name, count: countEqual(running, index) }))
     .concat({ name: 'Crashed', count: crashed }, { name: 'Byzantine', count: byzantine })
     .filter(({ count }) => count > 0)
-    .map(({ name, count }) => `${capitalize(name)}: ${formatNumber(count)}.`);
+    .map(({ name, count }) => `${capitalize(name)}: ${formatCount(count, 'agent')}.`);
   const links = data.graph.complete
     ? `${formatCount(frame.traffic.length, 'link')} in use`
     : formatCount(edgeCount(data.graph), 'link');

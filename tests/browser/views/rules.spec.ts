@@ -9,7 +9,7 @@ test('clicking a rule runs to its next firing and highlights it', async ({ playg
   await rule.click();
   await expect(rule).toHaveAttribute('aria-current', 'step');
   await expect(playground.view.getByRole('img', { name: /^Network/ })).toHaveAccessibleName(
-    /Candidate: 1\..*Term: 1\..*Votes: 2 of 5\./,
+    /Candidate: 1 agent\..*Term: 1\..*Votes: 2 of 5\./,
   );
   await playground.inspect(0);
   await playground.click('Crash');

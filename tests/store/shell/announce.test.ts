@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { announce, announcementStore } from '../../../src/store/shell/announce.ts';
+import { announce, announceIfQuiet, announcementStore } from '../../../src/store/shell/announce.ts';
 
 let spoken: string[];
 let unsubscribe: () => void;
@@ -23,4 +23,13 @@ test('reads the last action of a burst, and reads a repeated action again', () =
   vi.runAllTimers();
   expect(spoken).toEqual(['Wall in column 3', 'Wall in column 3']);
   expect(announcementStore.getState()).toBe('');
+});
+
+test('a general message does not replace an action’s own', () => {
+  announce('Link added');
+  announceIfQuiet('Run restarted');
+  vi.advanceTimersByTime(2000);
+  announceIfQuiet('Paused');
+  vi.runAllTimers();
+  expect(spoken).toEqual(['Link added', 'Paused']);
 });
