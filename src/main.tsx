@@ -2,7 +2,7 @@ import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
 import './ui/shell/theme.css';
 import './ui/shell/base.css';
-import { registerServiceWorker } from './offline/register.ts';
+import { cacheApp } from './offline/register.ts';
 import { watchForRelease } from './offline/release.ts';
 import { preloadEngine } from './store/session/client.ts';
 import { showNotice } from './store/shell/notices.ts';
@@ -32,7 +32,7 @@ createRoot(root).render(
   </StrictMode>,
 );
 
-setTimeout(registerServiceWorker, OFFLINE_CACHE_DELAY_MS);
+setTimeout(cacheApp, OFFLINE_CACHE_DELAY_MS);
 watchForRelease(() =>
   showNotice({
     id: 'release',

@@ -4,26 +4,32 @@ const HOUR = 3_600_000;
 const findEntryScript = (page: string): string | null =>
   /src="([^"]*\/assets\/index-[\w-]+\.js)"/.exec(page)?.[1] ?? null;
 
-/** Calls back once when the server has a newer release. Checks hourly and whenever the tab becomes visible. */
-export function watchForRelease(onUpdate: () => void): void {
+/** Whether the server has another release than this tab. False if the server cannot be reached. */
+export async function hasNewRelease(): Promise<boolean> {
   const current = document.querySelector('script[src*="/assets/index-"]')?.getAttribute('src');
-  if (!current) return;
+  if (!current) return false;
+  const page = await fetch('./', { cache: 'no-cache' })
+    .then((response) => response.text())
+    .catch(() => '');
+  return (findEntryScript(page) ?? current) !== current;
+}
+
+/**
+ * Calls back once when the server has a newer release. Checks hourly, whenever the tab becomes visible, and when
+ * a part of the app fails to load.
+ */
+export function watchForRelease(onUpdate: () => void): void {
+  const listening = new AbortController();
   const checkForUpdate = async (): Promise<void> => {
-    if (document.visibilityState !== 'visible') return;
-    // A failed request means that no update is known.
-    const page = await fetch('./', { cache: 'no-cache' }).then(
-      (response) => response.text(),
-      () => '',
-    );
-    const latest = findEntryScript(page);
-    if (latest === null || latest === current || timer === 0) return;
-    document.removeEventListener('visibilitychange', checkForUpdate);
+    if (document.visibilityState !== 'visible' || !(await hasNewRelease()) || listening.signal.aborted)
+      return;
+    listening.abort();
     clearInterval(timer);
-    timer = 0;
     onUpdate();
     // Cache the new release for offline use.
     await navigator.serviceWorker?.getRegistration().then((registration) => registration?.update());
   };
-  let timer = window.setInterval(checkForUpdate, HOUR);
-  document.addEventListener('visibilitychange', checkForUpdate);
+  const timer = setInterval(checkForUpdate, HOUR);
+  document.addEventListener('visibilitychange', checkForUpdate, listening);
+  addEventListener('vite:preloadError', checkForUpdate, listening);
 }

@@ -78,6 +78,29 @@ for (const keeps of ['nothing', 'anything'] as const) {
     },
   );
 
+  two(
+    `without a service worker, an old tab handles a release, where browsers keep ${keeps}`,
+    async ({ page, site }) => {
+      // Browsers offer no service workers over plain HTTP, except on localhost.
+      await page.addInitScript(() => Reflect.deleteProperty(Navigator.prototype, 'serviceWorker'));
+      const { files } = await (await page.request.get(`${site.address}standalone.json`)).json();
+      const lastAsset = files.findLast((path: string) => path.startsWith('assets/'));
+      const prefetched = page.waitForEvent('requestfinished', {
+        predicate: (request) => request.resourceType() === 'fetch' && request.url().endsWith(lastAsset),
+        timeout: 45_000,
+      });
+      await page.goto(`${site.address}#questions`);
+      await prefetched;
+      site.release();
+      await page.getByRole('link', { name: 'Traces' }).click();
+      if (keeps === 'nothing') {
+        await expect(page.getByRole('alert')).toContainText('The site has been updated');
+        await page.getByRole('alert').getByRole('button', { name: 'Reload' }).click();
+      }
+      await expect(page.getByRole('heading', { level: 1 })).toHaveText('See what your agents did');
+    },
+  );
+
   if (keeps === 'anything')
     two(
       'a link opened after a release shows the new page, though the browser has kept the old one',

@@ -1,4 +1,5 @@
 import { type ComponentType, type ReactNode, useEffect, useState } from 'react';
+import { hasNewRelease } from '../../offline/release.ts';
 
 interface LazyProps<P> {
   /** Must keep its identity between renders. */
@@ -15,8 +16,12 @@ export function Lazy<P extends object>({ load, props }: LazyProps<P>): ReactNode
   useEffect(() => {
     load().then(
       (loaded) => setResult({ Component: loaded }),
-      (cause: unknown) =>
-        setResult({ error: new Error('Its code could not be loaded. Check the connection.', { cause }) }),
+      async (cause: unknown) => {
+        const reason = (await hasNewRelease())
+          ? 'The site has been updated since this tab was opened.'
+          : 'Its code could not be loaded. Check the connection.';
+        setResult({ error: new Error(reason, { cause }) });
+      },
     );
   }, [load]);
   if (error) throw error;
