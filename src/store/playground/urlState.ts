@@ -33,6 +33,8 @@ export class UrlState {
   /** The fragment that stands for the current document, which stays in memory while another section is open. */
   private hash: string | null = null;
   private written: PlaygroundDocument | null = null;
+  /** The example or file that the current history entry started from. Another one gets its own entry. */
+  private opened: PlaygroundDocument | null = null;
   private storedId: string | null = null;
   private isReading = false;
   private visit = 0;
@@ -65,6 +67,7 @@ export class UrlState {
       this.written = this.hash === null ? controller.state.document : null;
       showError(`The link could not be opened. ${errorText(error)}`);
     }
+    this.opened = controller.state.opened;
     this.isReading = false;
     await this.write();
   }
@@ -97,12 +100,14 @@ export class UrlState {
   }
 
   private setHash(hash: string): void {
+    const { opened } = this.controller.state;
+    replaceHash(hash, opened !== this.opened);
     this.hash = hash;
-    replaceHash(hash);
+    this.opened = opened;
   }
 
   private async write(): Promise<void> {
-    const { document, session } = this.controller.state;
+    const { document, session, opened } = this.controller.state;
     if (this.isReading || !session || document === this.written) return;
     this.written = document;
     const link = linkOf(document);
@@ -111,6 +116,8 @@ export class UrlState {
       this.storedId = null;
       return this.setHash(link);
     }
+    // The previous history entry keeps its stored document.
+    if (opened !== this.opened) this.storedId = null;
     const isFirstWrite = this.storedId === null;
     const action = { label: 'Download', run: this.download };
     this.storedId ??= Date.now().toString(36);

@@ -45,12 +45,14 @@ export function navigate(hash: string): void {
   readLocation();
 }
 
-/** Writes a section's state to the address bar without navigating. */
-export function replaceHash(hash: string): void {
+/** Writes a section's state to the address bar without navigating. With `addsEntry`, Back returns to the old state. */
+export function replaceHash(hash: string, addsEntry = false): void {
   const fragment = withoutHashSign(hash);
   rememberPlayground(fragment);
   // A debounced write can arrive after the user has left the section.
-  if (sectionOf(fragment) === sectionOf(location.hash)) history.replaceState(null, '', `#${fragment}`);
+  if (sectionOf(fragment) !== sectionOf(location.hash)) return;
+  if (addsEntry && location.hash !== `#${fragment}`) history.pushState(null, '', `#${fragment}`);
+  else history.replaceState(null, '', `#${fragment}`);
 }
 
 /** `?wall` hides the header and enlarges the type. */

@@ -1,6 +1,6 @@
 import { useEffect, useEffectEvent } from 'react';
 
-const TAKES_TEXT = 'textarea, input:not([type=range], [type=checkbox]), dialog';
+const TAKES_TEXT = 'textarea, input:not([type=range], [type=checkbox])';
 const TAKES_SPACE = 'button, summary, input[type=checkbox]';
 
 /**
@@ -11,11 +11,14 @@ export function useShortcuts(shortcuts: Readonly<Record<string, () => void>> | n
   const handleKey = useEffectEvent((event: KeyboardEvent) => {
     const hasModifier = event.ctrlKey || event.metaKey;
     const prefix = hasModifier ? `mod+${event.shiftKey ? 'shift+' : ''}` : '';
-    const run = shortcuts?.[prefix + event.key.toLowerCase()];
+    const name = prefix + event.key.toLowerCase();
+    const run = shortcuts?.[name];
     if (!run || event.defaultPrevented || event.altKey) return;
     const isInside = (selector: string): boolean =>
       event.target instanceof Element && event.target.closest(selector) !== null;
-    if (isInside(TAKES_TEXT) || (!hasModifier && isInside('select'))) return;
+    if (isInside('dialog') || (!hasModifier && isInside('select'))) return;
+    // A text field has no use for Ctrl+O, and the browser would open the file in place of the app.
+    if (isInside(TAKES_TEXT) && name !== 'mod+o') return;
     if (event.key === ' ' && isInside(TAKES_SPACE)) return;
     // Escape must still close an open menu.
     if (event.key !== 'Escape') event.preventDefault();

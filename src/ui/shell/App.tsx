@@ -1,10 +1,11 @@
-import { type ReactNode, useState } from 'react';
+import { type ReactNode, useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import { isEmbedded } from '../../store/share/embed.ts';
 import { presentingStore } from '../../store/share/presentation.ts';
 import { isProjectorMode, routeStore, sectionOf } from '../../store/shell/route.ts';
 import { DropTarget } from './DropTarget.tsx';
 import { ErrorBoundary } from './ErrorBoundary.tsx';
+import { focusMainView, manageFocus } from './focus.ts';
 import { Header } from './Header.tsx';
 import { HeaderSlotContext } from './HeaderActions.tsx';
 import { Lazy } from './Lazy.tsx';
@@ -25,9 +26,15 @@ export function App(): ReactNode {
   const isPresenting = useStore(presentingStore);
   const hasHeader = !isPresenting && !isProjectorMode() && !isEmbedded();
   const showsEmbed = isEmbedded() && (section.id === 'playground' || section.id === 'questions');
+  useEffect(() => manageFocus(document.body), []);
   return (
     <HeaderSlotContext value={headerSlot}>
       <div className="shell">
+        {hasHeader && (
+          <button type="button" className="button shell-skip" onClick={focusMainView}>
+            Skip to main view
+          </button>
+        )}
         {hasHeader && <Header current={section.id} slotRef={setHeaderSlot} />}
         {isPresenting && section.id !== 'lessons' && (
           <ErrorBoundary name="The presenter bar">

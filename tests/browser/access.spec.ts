@@ -1,0 +1,63 @@
+import { expect, test } from './playground/fixture.ts';
+
+test('a screen reader hears the user’s actions and the election that follows', async ({
+  playground,
+  page,
+}) => {
+  const region = page.locator('.live-region');
+  await playground.openExample('raft');
+  await playground.seek(0.2);
+  await expect(playground.view.getByRole('img', { name: /Leader: 1 agent\./ })).toBeVisible();
+  await playground.inspect(2);
+  await playground.click('Crash');
+  await expect(region).toContainText('Agent 2 crashed');
+  await playground.click('Reset');
+  await playground.choose('Speed', '4×');
+  await playground.click('Play');
+  await expect(region).toContainText(/Agent \d is elected leader/);
+});
+
+test('the focus follows the user, and Back returns through choosers and examples', async ({
+  playground,
+  page,
+}) => {
+  await playground.openExample('raft');
+  await page.keyboard.press('Tab');
+  await expect(playground.button('Skip to main view')).toBeInViewport();
+  await page.keyboard.press('Enter');
+  await expect(playground.view).toBeFocused();
+  await playground.inspect(1);
+  await playground.click('Close inspector');
+  await expect(playground.view).toBeFocused();
+
+  await playground.type('Agents', '7');
+  await expect(page).not.toHaveURL(/example=raft$/);
+  const edited = page.url();
+  await playground.click('New scenario');
+  await expect(page).not.toHaveURL(edited);
+  await page.goBack();
+  await expect(playground.field('Agents')).toHaveValue('7');
+
+  await page.getByRole('link', { name: 'Traces' }).press('Enter');
+  await expect(playground.title).toBeFocused();
+  await playground.button('Team of four').press('Enter');
+  await expect(page).toHaveURL(/example=team/);
+  await expect(playground.title).toBeFocused();
+  await page.goBack();
+  await expect(playground.title).toHaveText('See what your agents did');
+
+  await page.getByRole('link', { name: 'Questions', exact: true }).press('Enter');
+  await page.locator('main a[href^="#how-many"]').first().press('Enter');
+  await expect(playground.title).not.toHaveText('Questions');
+  await expect(page.locator('main :focus')).toHaveCount(1);
+});
+
+test('Ctrl+O opens a file, also from a text field', async ({ playground, page }) => {
+  // Playwright starts to intercept the chooser some time after the first listener is added.
+  const chooser = page.waitForEvent('filechooser', { timeout: 45_000 });
+  await playground.openExample('raft');
+  await playground.field('Agents').press('Control+o');
+  const buffer = Buffer.from('a b\nb c\n');
+  await (await chooser).setFiles({ name: 'friends.txt', mimeType: 'text/plain', buffer });
+  await expect(playground.report).toContainText('Opened friends.txt');
+});
