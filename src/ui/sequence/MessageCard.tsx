@@ -2,10 +2,12 @@ import { type ReactNode, useEffect, useState } from 'react';
 import type { Inspection, InspectTarget } from '../../engine/contract/inspection.ts';
 import type { PlaybackClock } from '../../store/session/clock.ts';
 import type { RunData } from '../../store/session/runData.ts';
+import type { Point } from '../../view/drawing/surface.ts';
 import { formatQuantity } from '../../view/format.ts';
 import { describeMessage } from '../../view/network/describe.ts';
-import { TooltipLines } from '../drawing/PlotTooltip.tsx';
+import { PlotTooltip, TooltipLines } from '../drawing/PlotTooltip.tsx';
 import { useLatest } from '../drawing/useLatest.ts';
+import type { PlotSize } from '../drawing/usePlotSize.ts';
 
 const MAX_CONTENT_LENGTH = 240;
 
@@ -21,6 +23,8 @@ interface MessageCardProps extends MessageActions {
   clock: PlaybackClock;
   serial: number;
   until: number;
+  at: Point;
+  size: PlotSize;
   onClose(): void;
 }
 
@@ -42,11 +46,13 @@ export function MessageCard({
   clock,
   serial,
   until,
+  at,
+  size,
   inspect,
   onDrop,
   onClose,
 }: MessageCardProps): ReactNode {
-  const [contents, setContents] = useState('');
+  const [contents, setContents] = useState(inspect ? null : '');
   const latestInspect = useLatest(inspect);
   useEffect(() => {
     latestInspect.current?.({ kind: 'message', serial }).then(
@@ -54,6 +60,9 @@ export function MessageCard({
       () => setContents('The contents are not available.'),
     );
   }, [latestInspect, serial]);
+
+  // The card's size decides its place, so it would jump if it were shown before its contents.
+  if (contents === null) return null;
 
   const row = data.messageRow(serial);
   const { messages } = data.recording;
@@ -65,7 +74,7 @@ export function MessageCard({
     onDrop?.(serial);
   };
   return (
-    <>
+    <PlotTooltip at={at} size={size} interactive>
       <TooltipLines lines={[...describeMessage(data, serial, until), contents]} />
       {canDrop && (
         <button
@@ -80,6 +89,6 @@ export function MessageCard({
       <button type="button" className="button" onClick={onClose}>
         Close
       </button>
-    </>
+    </PlotTooltip>
   );
 }

@@ -78,6 +78,15 @@ export function SequenceDiagram(props: SequenceDiagramProps): ReactNode {
     setSelection(target);
   };
 
+  const closeCard = (): void => {
+    canvas.current?.focus();
+    select(null);
+  };
+  const drop = (serial: number): void => {
+    props.onDrop?.(serial);
+    closeCard();
+  };
+
   const onHover = (at: Point | null): void => {
     const target = at && pickInSequence(getFrame(), at);
     setHover(target && { target, at });
@@ -138,15 +147,16 @@ export function SequenceDiagram(props: SequenceDiagramProps): ReactNode {
         onKey={onKey}
       />
       {selected && (
-        <PlotTooltip at={selected.tip} size={size} interactive>
-          <MessageCard
-            {...props}
-            key={selected.serial}
-            serial={selected.serial}
-            until={until}
-            onClose={() => select(null)}
-          />
-        </PlotTooltip>
+        <MessageCard
+          {...props}
+          key={selected.serial}
+          serial={selected.serial}
+          until={until}
+          at={selected.tip}
+          size={size}
+          onDrop={props.onDrop && drop}
+          onClose={closeCard}
+        />
       )}
       {hover && hoveredSerial !== undefined && !selected && (
         <PlotTooltip at={hover.at} size={size}>

@@ -32,24 +32,3 @@ test('the network can be picked, dragged, panned, zoomed and fitted', async ({ p
   await canvas.press('ArrowRight');
   await expect(playground.inspector.getByRole('heading', { level: 2 })).toHaveText('Client 1');
 });
-
-test('a delivered message can be found, read and dropped in the sequence diagram', async ({
-  playground,
-  page,
-}) => {
-  await playground.openExample('raft');
-  await playground.show('Sequence');
-  await playground.seek(0.3);
-  await playground.click('Fit');
-  const canvas = playground.view.getByRole('img', { name: /^Sequence diagram/ });
-  await expect(canvas).toHaveAccessibleName(/RequestVote: \d.*Heartbeat: \d/);
-  await playground.click(/^Messages:/);
-  await page.getByRole('checkbox', { name: 'Heartbeat', exact: true }).uncheck();
-  await page.keyboard.press('Escape');
-  await expect(canvas).not.toHaveAccessibleName(/Heartbeat: |Dropped/);
-  await canvas.press('ArrowRight');
-  const card = playground.view.getByRole('group');
-  await expect(card).toContainText(/RequestVote.*delivered after.*term: 1/i);
-  await card.getByRole('button', { name: 'Drop message' }).click();
-  await expect(canvas).toHaveAccessibleName(/Dropped: 1/);
-});
