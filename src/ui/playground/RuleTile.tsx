@@ -27,13 +27,13 @@ export function RuleTile({ offersCode = false }: { offersCode?: boolean }): Reac
   );
 }
 
-/** The rules behind a button, for layouts without a side column. It can float over the picture's corner. */
-export function RuleMenu({ floats }: { floats: boolean }): ReactNode {
+/** The rules behind a button, for layouts without a side column. */
+export function RuleMenu(): ReactNode {
   const subject = subjectOf(usePlayground('document').scenario);
   const hasRules = useSession().data.recording.rules?.some(({ path }) => path === subject);
   return (
     hasRules && (
-      <Menu label="Rules" className={floats ? 'button playground-rules-button' : 'button'}>
+      <Menu label="Rules">
         <div className="playground-chart-menu">
           <RuleTile />
         </div>

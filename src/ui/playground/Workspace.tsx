@@ -1,7 +1,8 @@
 import { Maximize2, Minimize2 } from 'lucide-react';
-import { type ReactNode, useState } from 'react';
+import { type ReactNode, useEffect, useState } from 'react';
 import { type ViewName, viewNames } from '../../documents/document.ts';
 import { programsOf } from '../../engine/contract/program.ts';
+import { announcePlayground } from '../../store/playground/announcements.ts';
 import { pinRun } from '../../store/playground/pinning.ts';
 import { subjectOf } from '../../store/playground/presentation.ts';
 import { capitalize } from '../../view/format.ts';
@@ -19,8 +20,11 @@ import { RuleMenu, RuleTile } from './RuleTile.tsx';
 import { EditReport, RunStatus } from './RunStatus.tsx';
 import { type Picture, RunView, useHasEnvironment } from './RunView.tsx';
 import { ViewTabs } from './ViewTabs.tsx';
+import './narrow.css';
 
 const loadScaling = async () => (await import('../scaling/ScalingView.tsx')).ScalingView;
+
+const pictures: readonly ViewName[] = ['network', 'sequence', 'environment'];
 
 /** The tile beside the network has no room for a row per agent beyond this. */
 const MAX_STATE_TILE_AGENTS = 9;
@@ -74,9 +78,9 @@ function SideViews({ views, main }: { views: readonly ViewName[]; main: ViewName
     );
   const showsScaling = usePlayground('document').view.scaling?.tile === true && views.includes('scaling');
   const showsCharts = main !== 'charts' && views.includes('charts');
-  // A selected agent's rules must be in view. Otherwise a comparison or a scaling curve is the subject.
+  // A comparison or a scaling curve is the subject if there is one.
   const hasPinnedRuns = usePlayground('document').pinned.length > 0;
-  const rulesComeFirst = usePlayground('selection')?.kind === 'agent' || !(showsScaling || hasPinnedRuns);
+  const rulesComeFirst = !showsScaling && !hasPinnedRuns;
   // What a protocol's agents store belongs beside the messages that they exchange.
   const isProtocol = subjectOf(usePlayground('document').scenario) === 'protocol';
   const stateScenes = data.scenesAt(data.end).filter((scene) => scene.main).length;
@@ -100,7 +104,7 @@ function SideViews({ views, main }: { views: readonly ViewName[]; main: ViewName
   );
 }
 
-/** Controls, main view, side views and transport. A narrow box shows one view, with the controls in a sheet. */
+/** Controls, main view, side views and transport. A narrow box shows one view and its curve, with the controls in a sheet. */
 export function Workspace(props: WorkspaceOptions & { isNarrow: boolean }): ReactNode {
   const { controls, heading, sidebar, isNarrow, shortcuts = true } = props;
   const controller = useController();
@@ -108,6 +112,7 @@ export function Workspace(props: WorkspaceOptions & { isNarrow: boolean }): Reac
   const selection = usePlayground('selection');
   const revealed = usePlayground('revealed');
   const hasEnvironment = useHasEnvironment();
+  useEffect(() => announcePlayground(controller), [controller]);
   const [toolbar, setToolbar] = useState<HTMLElement | null>(null);
   const [isEnlarged, setEnlarged] = useState(false);
   const [isSheetOpen, setSheetOpen] = useState(false);
@@ -125,6 +130,11 @@ export function Workspace(props: WorkspaceOptions & { isNarrow: boolean }): Reac
   const showsSide = !isNarrow && !isEnlarged && (views.length > 1 || main === 'code') && main !== 'scaling';
   // A comparison takes the whole width, and has its charts underneath.
   const isComparing = main === 'compare';
+  const showsCurve =
+    isNarrow && !isSheetOpen && !selection && views.includes('charts') && pictures.includes(main);
+  // The inspector shares the column of the controls, so that it neither covers nor shrinks a chart.
+  const inspectsLeft = showsSide && isEditor && sidebar === undefined;
+  const isFolded = isComparing && (inspectsLeft || !selection);
 
   const keys: Record<string, () => void> = Object.fromEntries(
     views.map((name, index) => [index + 1, () => show(name)]),
@@ -160,34 +170,34 @@ export function Workspace(props: WorkspaceOptions & { isNarrow: boolean }): Reac
         </section>
       )}
       <div className="playground-centre">
-        <div className={isNarrow && isSheetOpen ? 'visually-hidden' : undefined}>{heading}</div>
-        {isNarrow && !isSheetOpen && sidebar}
-        <EditReport />
-        <div className="playground-tabs">
-          {views.length > 1 && <ViewTabs views={views} current={main} onChange={show} />}
-          {!isNarrow && views.length > 1 && main !== 'scaling' && (
-            <button
-              type="button"
-              className="icon-button"
-              aria-label="Enlarge view"
-              title="Enlarge view (F)"
-              aria-pressed={isEnlarged}
-              onClick={() => setEnlarged(!isEnlarged)}
-            >
-              {isEnlarged ? <Minimize2 /> : <Maximize2 />}
-            </button>
-          )}
-          <div className="playground-toolbar" ref={setToolbar} />
-          {(isNarrow ? main !== 'scaling' && views.length > 1 : isComparing && !selection) && (
-            <RuleMenu floats={main === 'network'} />
-          )}
-          {isComparing && showsSide && views.includes('charts') && <AddChart />}
-          {main === 'charts' && (
-            <div className="playground-toolbar">
-              <ChartSettings />
-              <AddChart />
-            </div>
-          )}
+        <div className="playground-intro">
+          <div className={isNarrow && isSheetOpen ? 'visually-hidden' : undefined}>{heading}</div>
+          {isNarrow && !isSheetOpen && sidebar}
+          <EditReport />
+          <div className="playground-tabs">
+            {views.length > 1 && <ViewTabs views={views} current={main} onChange={show} />}
+            {!isNarrow && views.length > 1 && main !== 'scaling' && (
+              <button
+                type="button"
+                className="icon-button"
+                aria-label="Enlarge view"
+                title="Enlarge view (F)"
+                aria-pressed={isEnlarged}
+                onClick={() => setEnlarged(!isEnlarged)}
+              >
+                {isEnlarged ? <Minimize2 /> : <Maximize2 />}
+              </button>
+            )}
+            <div className="playground-toolbar" ref={setToolbar} />
+            {(isNarrow ? main !== 'scaling' && views.length > 1 : isFolded) && <RuleMenu />}
+            {isComparing && showsSide && views.includes('charts') && <AddChart />}
+            {main === 'charts' && (
+              <div className="playground-toolbar">
+                <ChartSettings />
+                <AddChart />
+              </div>
+            )}
+          </div>
         </div>
         <div className="playground-view" role="tabpanel" aria-label={capitalize(main)}>
           <ErrorBoundary key={main} name={capitalize(main)}>
@@ -224,11 +234,17 @@ export function Workspace(props: WorkspaceOptions & { isNarrow: boolean }): Reac
             )}
           </ErrorBoundary>
         </div>
+        {showsCurve && (
+          <div className="playground-curve">
+            <ChartList />
+          </div>
+        )}
         <RunStatus hasCharts={views.includes('charts')} />
       </div>
       {(showsSide || (selection && !(isNarrow && isSheetOpen))) && (
         <section
-          className={isComparing && !selection ? 'playground-side folded' : 'playground-side'}
+          className={isFolded ? 'playground-side folded' : 'playground-side'}
+          data-inspector={selection ? (inspectsLeft ? 'left' : 'here') : undefined}
           aria-label="Details"
         >
           {showsSide && main === 'code' && (
@@ -237,7 +253,7 @@ export function Workspace(props: WorkspaceOptions & { isNarrow: boolean }): Reac
             </ErrorBoundary>
           )}
           {showsSide && !isComparing && main !== 'code' && <SideViews views={views} main={main} />}
-          {showsSide && isComparing && selection && (
+          {showsSide && isComparing && !isFolded && (
             <div className="playground-tiles">
               <RuleTile />
             </div>
