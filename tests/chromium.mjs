@@ -24,7 +24,7 @@ const macintosh = [
 ];
 
 /** @param {string} path */
-function runs(path) {
+export function isExecutable(path) {
   try {
     accessSync(path, constants.X_OK);
     return true;
@@ -37,7 +37,7 @@ function runs(path) {
 export function findChromium() {
   const chosen = process.env.MURMURATION_CHROMIUM;
   if (chosen) {
-    if (runs(chosen)) return chosen;
+    if (isExecutable(chosen)) return chosen;
     throw new Error(
       `MURMURATION_CHROMIUM is ${JSON.stringify(chosen)}; expected the path of a program that runs.`,
     );
@@ -46,7 +46,7 @@ export function findChromium() {
   if (own && existsSync(own)) return own;
   const folders = [...(process.env.PATH ?? '').split(delimiter), '/usr/bin', '/usr/local/bin', '/snap/bin'];
   const candidates = names.flatMap((name) => folders.filter(Boolean).map((folder) => join(folder, name)));
-  return [...candidates, ...macintosh].find(runs) ?? null;
+  return [...candidates, ...macintosh].find(isExecutable) ?? null;
 }
 
 /** @param {string} command @param {string[]} argument @param {Record<string, string>} environment */
@@ -65,7 +65,7 @@ export function chromiumOrInstall() {
   const found = findChromium();
   if (found) return found;
   const root = process.getuid?.() === 0;
-  const apt = ['/usr/bin/apt-get', '/bin/apt-get'].find(runs);
+  const apt = ['/usr/bin/apt-get', '/bin/apt-get'].find(isExecutable);
   console.log('No Chromium on this machine: trying to install one.');
   const playwright = fileURLToPath(new URL('../node_modules/playwright/cli.js', import.meta.url));
   run(process.execPath, [playwright, 'install', 'chromium'], {

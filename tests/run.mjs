@@ -1,15 +1,21 @@
 /**
- * `npm test`: runs the types, format, lint, unit, build and browser steps, even if one fails, and prints the totals.
- * `npm test -- unit browser` selects steps; `--all` runs every case of the sampled suites.
+ * `npm test`: runs the types, format, lint, unit, build, browser and firefox steps, even if one fails, and prints the totals.
+ * `npm test -- unit browser` selects steps; `--all` adds the webkit step and runs every case of the sampled suites.
  */
 import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { chromiumOrInstall } from './chromium.mjs';
+import { browsers } from './crossBrowser/browsers.mjs';
+import { runSmokeTest } from './crossBrowser/smoke.mjs';
+import { compareDigests, prepareDigests } from './digest/compare.mjs';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 const output = join(root, 'tests', 'output');
+const runsAll = process.argv.includes('--all');
+/** By default, other browsers compute one digest in this many. */
+const DIGEST_SAMPLING = 16;
 /** @typedef {{ passed: number, failed: number, skipped: number }} Tally */
 
 /** Runs a tool from node_modules and returns whether it succeeded. @param {string} script @param {string[]} options */
@@ -83,7 +89,26 @@ function browser() {
   );
 }
 
-/** @type {Record<string, () => Tally>} */
+/** @type {ReturnType<typeof prepareDigests> | undefined} */
+let nodeDigests;
+
+/** The smoke test and the digests in another browser, if it is installed. @param {string} name @returns {Promise<Tally>} */
+async function otherBrowser(name) {
+  const tests = [
+    () => runSmokeTest(name),
+    async () => compareDigests(name, await (nodeDigests ??= prepareDigests(runsAll ? 1 : DIGEST_SAMPLING))),
+  ];
+  if (!browsers[name].find()) {
+    console.log(`Skipped: ${name} was not found. Install ${browsers[name].requirement}.`);
+    return { passed: 0, failed: 0, skipped: tests.length };
+  }
+  let passed = 0;
+  for (const test of tests)
+    if (await test().catch((error) => console.error(`${name}: FAILED, ${error.message}`))) passed++;
+  return { passed, failed: tests.length - passed, skipped: 0 };
+}
+
+/** @type {Record<string, () => Tally | Promise<Tally>>} */
 const steps = {
   types: () => check(runTool('typescript/bin/tsc', ['-p', '.'])),
   // `npm run format` fixes these errors.
@@ -105,9 +130,11 @@ const steps = {
     return check(runTool('vite/bin/vite.js', ['build', '--logLevel=warn']));
   },
   browser,
+  firefox: () => otherBrowser('Firefox'),
+  webkit: () => otherBrowser('WebKit'),
 };
 
-if (process.argv.includes('--all')) process.env.MURMURATION_SAMPLE = 'all';
+if (runsAll) process.env.MURMURATION_SAMPLE = 'all';
 const chosen = process.argv.slice(2).filter((argument) => argument !== '--all');
 const unknown = chosen.filter((name) => !(name in steps));
 if (unknown.length > 0) {
@@ -119,10 +146,10 @@ mkdirSync(output, { recursive: true });
 const total = { passed: 0, failed: 0, skipped: 0 };
 const rows = [];
 for (const [name, step] of Object.entries(steps)) {
-  if (chosen.length > 0 && !chosen.includes(name)) continue;
+  if (chosen.length > 0 ? !chosen.includes(name) : name === 'webkit' && !runsAll) continue;
   console.log(`\n── ${name} ${'─'.repeat(60 - name.length)}`);
   const start = Date.now();
-  const tally = step();
+  const tally = await step();
   const seconds = ((Date.now() - start) / 1000).toFixed(0).padStart(4);
   total.passed += tally.passed;
   total.failed += tally.failed;

@@ -1,3 +1,3 @@
 import { computeDigests } from './rows.ts';
 
-process.stdout.write(JSON.stringify(computeDigests()));
+process.stdout.write(JSON.stringify(computeDigests(Number(process.argv[2]))));

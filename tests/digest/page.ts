@@ -16,11 +16,12 @@ interface Policies {
 }
 
 try {
-  const page = computeDigests();
+  const oneIn = new URLSearchParams(location.search).get('oneIn') ?? '1';
+  const page = computeDigests(Number(oneIn));
   const policy = (globalThis as Policies).trustedTypes?.createPolicy('murmuration', {
     createScriptURL: (url) => url,
   });
-  const worker = new Worker(policy?.createScriptURL(workerUrl) ?? workerUrl, { type: 'module' });
+  const worker = new Worker(policy?.createScriptURL(workerUrl) ?? workerUrl, { type: 'module', name: oneIn });
   worker.addEventListener('error', (event) => {
     void report({ agent: navigator.userAgent, error: `worker: ${event.message}` });
   });

@@ -22,6 +22,8 @@ const MAX_EVENTS = 2000;
 /** The event limit for a module's default settings, which run longer than its other settings. */
 const MAX_EVENTS_WITH_DEFAULTS = 20_000;
 
+const takeEvery = <T>(list: readonly T[], step: number): T[] => list.filter((_, index) => index % step === 0);
+
 /** Digests each deterministic math function on inputs of varied magnitude and sign. */
 function digestMathFunctions(): Row[] {
   return Object.entries(mathematics).map(([name, apply]) => {
@@ -51,8 +53,8 @@ function digestRun(digest: Digest, scenario: unknown, maxEvents = MAX_EVENTS): v
 }
 
 /** Digests each module with its defaults, and with each option and range limit of each parameter. */
-function digestModules(): Row[] {
-  return everyEntry.map(({ family, entry, name }) => {
+function digestModules(oneIn: number): Row[] {
+  return takeEvery(everyEntry, oneIn).map(({ family, entry, name }) => {
     const digest = new Digest();
     for (const seed of [1, 2, 3])
       digestRun(digest, { ...scenarioWith(family, entry.id), seed }, MAX_EVENTS_WITH_DEFAULTS);
@@ -80,8 +82,8 @@ function listSettings(question: Question): Setting[] {
 }
 
 /** Digests every setting of every built-in question. */
-function digestQuestions(): Row[] {
-  return questions.map((question) => {
+function digestQuestions(oneIn: number): Row[] {
+  return takeEvery(questions, oneIn).map((question) => {
     const digest = new Digest();
     for (const setting of listSettings(question))
       digestRun(digest, patched(baseScenario(question, setting), settingPatch(question, setting)));
@@ -90,9 +92,9 @@ function digestQuestions(): Row[] {
 }
 
 /** Digests every starter program. One that fails to run is an error, because it would fail alike everywhere. */
-function digestPrograms(): Row[] {
+function digestPrograms(oneIn: number): Row[] {
   installCompiler(createCompiler());
-  return starters.map(({ id, scenario }) => {
+  return takeEvery(starters, oneIn).map(({ id, scenario }) => {
     const world = openWorld(scenario, [], { digest: true });
     world.advance(60, MAX_EVENTS);
     if (world.verdict) throw new Error(`program ${id}: ${world.verdict.text}`);
@@ -100,9 +102,10 @@ function digestPrograms(): Row[] {
   });
 }
 
-export const computeDigests = (): Row[] => [
+/** Every math function, and one in `oneIn` of the modules, questions and programs. */
+export const computeDigests = (oneIn: number): Row[] => [
   ...digestMathFunctions(),
-  ...digestModules(),
-  ...digestQuestions(),
-  ...digestPrograms(),
+  ...digestModules(oneIn),
+  ...digestQuestions(oneIn),
+  ...digestPrograms(oneIn),
 ];

@@ -1,3 +1,4 @@
 import { computeDigests } from './rows.ts';
 
-postMessage(computeDigests());
+// The page passes the sampling rate as the worker's name.
+postMessage(computeDigests(Number(self.name)));

@@ -1,0 +1,108 @@
+/** Runs in the page: uses the app through its controls and posts the outcome to the test server. */
+
+/** Every step waits for a state, so this limit only ends a hang. */
+const TIMEOUT_MS = 120_000;
+
+/** @type {string[]} */
+const problems = [];
+addEventListener('error', ({ message }) => {
+  // Browsers report a layout that takes a second frame as an error.
+  if (!message.startsWith('ResizeObserver loop')) problems.push(`uncaught: ${message}`);
+});
+addEventListener('unhandledrejection', ({ reason }) => problems.push(`unhandled: ${reason}`));
+document.addEventListener('securitypolicyviolation', ({ violatedDirective, blockedURI }) =>
+  problems.push(`policy: ${violatedDirective} ${blockedURI}`),
+);
+
+/** @template T @param {string} expected @param {() => T | undefined | false} read @returns {Promise<T>} */
+async function waitUntil(expected, read) {
+  for (const end = Date.now() + TIMEOUT_MS; Date.now() < end; ) {
+    const value = read();
+    if (value) return value;
+    await new Promise((resolve) => setTimeout(resolve, 50));
+  }
+  throw new Error(`expected ${expected}; the page shows: ${document.body.innerText.slice(0, 2000)}`);
+}
+
+/** Waits for an enabled element whose label or text matches. @param {string} selector @param {RegExp} pattern */
+const find = (selector, pattern = /(?:)/) =>
+  waitUntil(`${selector} with ${pattern}`, () =>
+    [
+      .../** @type {NodeListOf<HTMLElement>} */ (document.querySelectorAll(`${selector}:not(:disabled)`)),
+    ].find(
+      (element) =>
+        pattern.test(element.getAttribute('aria-label') ?? '') || pattern.test(element.textContent),
+    ),
+  );
+
+/** @param {string} selector @param {RegExp} [pattern] */
+const click = async (selector, pattern) => (await find(selector, pattern)).click();
+
+/** @param {HTMLElement} canvas */
+function countColours(canvas) {
+  if (!(canvas instanceof HTMLCanvasElement) || canvas.width === 0) return 0;
+  const pixels = canvas.getContext('2d')?.getImageData(0, 0, canvas.width, canvas.height).data;
+  return pixels ? new Set(new Uint32Array(pixels.buffer)).size : 0;
+}
+
+const program = `agent({
+  init() { me.broadcast('factors', [6, 7]); },
+  onMessage: { factors([a, b]) { me.log('The product is', a * b); } },
+});`;
+
+/** @type {Record<string, () => Promise<unknown>>} */
+const steps = {
+  async 'the start page plays and draws'() {
+    const canvas = await find('canvas', /^Network of/);
+    const clock = await find('[role=timer]');
+    const start = Number.parseFloat(clock.textContent);
+    await waitUntil('the clock to advance', () => Number.parseFloat(clock.textContent) > start + 0.3);
+    await waitUntil('a picture on the canvas', () => countColours(canvas) > 10);
+  },
+  async 'glossary terms are underlined'() {
+    const { textDecorationLine } = getComputedStyle(await find('.term'));
+    if (textDecorationLine !== 'underline') throw new Error(`text-decoration-line: ${textDecorationLine}`);
+  },
+  async 'an agent can be selected and crashed'() {
+    location.hash = 'playground?example=raft';
+    const canvas = await find('canvas', /^Network of 5 agents/);
+    canvas.dispatchEvent(new KeyboardEvent('keydown', { key: 'ArrowRight', bubbles: true }));
+    await click('.inspector button', /^Crash$/);
+    await find('canvas', /Crashed: 1 agent/);
+    await find('.inspector button', /^Recover$/);
+  },
+  async 'a dropped program runs in the sandbox'() {
+    const scenario = {
+      agents: 3,
+      topology: { id: 'ring' },
+      environment: { id: 'facts' },
+      protocol: { id: 'custom', source: program },
+    };
+    const dataTransfer = new DataTransfer();
+    dataTransfer.items.add(new File([JSON.stringify(scenario)], 'product.json'));
+    dispatchEvent(Object.assign(new Event('drop'), { dataTransfer }));
+    await find('[aria-label=Report]', /Opened product\.json/);
+    await click('[role=tab]', /^Code$/);
+    await find('[aria-label=Log]', /The product is 42/);
+  },
+  async 'a lesson runs up to the verdict on a prediction'() {
+    location.hash = 'lessons/consensus/2';
+    await find('.lesson-body canvas');
+    await click('[aria-label=Prediction] button');
+    await find('[aria-label=Prediction]', /(?:Correct|Answer): /);
+  },
+};
+
+const passed = [];
+for (const [name, step] of Object.entries(steps)) {
+  try {
+    await step();
+    passed.push(name);
+  } catch (error) {
+    problems.push(`${name}: ${String(error)}`);
+    break;
+  }
+}
+await fetch('./report', { method: 'POST', body: JSON.stringify({ passed, problems }) });
+
+export {};
