@@ -31,7 +31,10 @@ export async function openDataFile(controller: PlaygroundController, request: Im
   const title = `Opened ${file.name}.`;
   if ('document' in opened) return openLoaded(controller, opened, title);
   const { catalog, document } = controller.state;
-  const pinned = document.pinned.filter(({ linked }) => !linked);
+  // The user's own runs of the same task stay, so that two graphs or tables can be compared.
+  const pinned = document.pinned.filter(
+    ({ linked, scenario }) => !linked && scenario.environment.id === opened.scenario.environment.id,
+  );
   const revised = reviseDocument(
     catalog,
     { ...document, pinned, example: undefined, view: {} },

@@ -1,5 +1,6 @@
-import { type ReactNode, useLayoutEffect, useRef, useState } from 'react';
+import { type ReactNode, useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand';
+import { announcePlayground } from '../../store/playground/announcements.ts';
 import type { PlaygroundController } from '../../store/playground/controller.ts';
 import { presentingStore } from '../../store/share/presentation.ts';
 import { Lazy } from '../shell/Lazy.tsx';
@@ -8,8 +9,13 @@ import { Workspace, type WorkspaceOptions } from './Workspace.tsx';
 import './playground.css';
 import './panels.css';
 import './compare.css';
+import './narrow.css';
 
 const MIN_WIDE_LAYOUT = 900;
+/** The same height as in narrow.css. */
+const MAX_LOW_WINDOW = 480;
+
+const isSmall = (width: number): boolean => width < MIN_WIDE_LAYOUT || innerHeight <= MAX_LOW_WINDOW;
 
 const loadPresented = async () => (await import('../present/PresentedWorkspace.tsx')).PresentedWorkspace;
 
@@ -24,12 +30,11 @@ export function Playground({ controller, actions = true, ...options }: Playgroun
   const session = useStore(controller.store, (state) => state.session);
   const isBusy = useStore(controller.store, ({ draft, loading }) => draft !== null || loading);
   const box = useRef<HTMLDivElement>(null);
-  const [isNarrow, setNarrow] = useState(innerWidth < MIN_WIDE_LAYOUT);
+  const [isNarrow, setNarrow] = useState(isSmall(innerWidth));
   const isSlide = useStore(presentingStore) && !isNarrow;
+  useEffect(() => announcePlayground(controller), [controller]);
   useLayoutEffect(() => {
-    const observer = new ResizeObserver(([{ contentRect }]) =>
-      setNarrow(contentRect.width < MIN_WIDE_LAYOUT),
-    );
+    const observer = new ResizeObserver(([{ contentRect }]) => setNarrow(isSmall(contentRect.width)));
     if (box.current) observer.observe(box.current);
     return () => observer.disconnect();
   }, []);

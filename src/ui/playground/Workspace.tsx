@@ -1,8 +1,7 @@
 import { Maximize2, Minimize2 } from 'lucide-react';
-import { type ReactNode, useEffect, useState } from 'react';
+import { type ReactNode, useState } from 'react';
 import { type ViewName, viewNames } from '../../documents/document.ts';
 import { programsOf } from '../../engine/contract/program.ts';
-import { announcePlayground } from '../../store/playground/announcements.ts';
 import { pinRun } from '../../store/playground/pinning.ts';
 import { subjectOf } from '../../store/playground/presentation.ts';
 import { capitalize } from '../../view/format.ts';
@@ -20,7 +19,6 @@ import { RuleMenu, RuleTile } from './RuleTile.tsx';
 import { EditReport, RunStatus } from './RunStatus.tsx';
 import { type Picture, RunView, useHasEnvironment } from './RunView.tsx';
 import { ViewTabs } from './ViewTabs.tsx';
-import './narrow.css';
 
 const loadScaling = async () => (await import('../scaling/ScalingView.tsx')).ScalingView;
 
@@ -112,7 +110,6 @@ export function Workspace(props: WorkspaceOptions & { isNarrow: boolean }): Reac
   const selection = usePlayground('selection');
   const revealed = usePlayground('revealed');
   const hasEnvironment = useHasEnvironment();
-  useEffect(() => announcePlayground(controller), [controller]);
   const [toolbar, setToolbar] = useState<HTMLElement | null>(null);
   const [isEnlarged, setEnlarged] = useState(false);
   const [isSheetOpen, setSheetOpen] = useState(false);
@@ -236,7 +233,7 @@ export function Workspace(props: WorkspaceOptions & { isNarrow: boolean }): Reac
         </div>
         {showsCurve && (
           <div className="playground-curve">
-            <ChartList />
+            <ChartList limit={1} />
           </div>
         )}
         <RunStatus hasCharts={views.includes('charts')} />

@@ -39,7 +39,7 @@ test('a low window shows the picture and Play together', async ({ playground, pa
   }
 });
 
-test('the inspector neither covers nor shrinks a chart', async ({ playground }) => {
+test('the inspector neither covers nor shrinks a chart', { tag: '@all' }, async ({ playground }) => {
   for (const [example, name] of [
     ['raft', 'Committed commands'],
     ['small-world-gossip', 'Coverage'],
