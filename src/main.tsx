@@ -3,7 +3,7 @@ import { createRoot } from 'react-dom/client';
 import './ui/shell/theme.css';
 import './ui/shell/base.css';
 import { cacheApp } from './offline/register.ts';
-import { watchForRelease } from './offline/release.ts';
+import { watchForRelease } from './store/shell/release.ts';
 import { preloadEngine } from './store/session/client.ts';
 import { showNotice } from './store/shell/notices.ts';
 import { isProjectorMode, sectionOf, startRouting } from './store/shell/route.ts';

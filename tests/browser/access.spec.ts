@@ -52,12 +52,17 @@ test('the focus follows the user, and Back returns through choosers and examples
   await expect(page.locator('main :focus')).toHaveCount(1);
 });
 
-test('Ctrl+O opens a file, also from a text field', async ({ playground, page }) => {
+test('Ctrl+O opens a file, also from a text field, and unrelated pinned runs go', async ({
+  playground,
+  page,
+}) => {
   // Playwright starts to intercept the chooser some time after the first listener is added.
   const chooser = page.waitForEvent('filechooser', { timeout: 45_000 });
   await playground.openExample('raft');
+  await playground.click('Pin run');
   await playground.field('Agents').press('Control+o');
-  const buffer = Buffer.from('a b\nb c\n');
-  await (await chooser).setFiles({ name: 'friends.txt', mimeType: 'text/plain', buffer });
-  await expect(playground.report).toContainText('Opened friends.txt');
+  const buffer = Buffer.from('2 2\n0 3 1 2\n1 4 0 1\n');
+  await (await chooser).setFiles({ name: 'jobs.txt', mimeType: 'text/plain', buffer });
+  await expect(playground.report).toContainText('Opened jobs.txt');
+  await expect(playground.button('1 pinned')).toBeHidden();
 });

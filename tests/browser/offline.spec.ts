@@ -80,6 +80,7 @@ for (const keeps of ['nothing', 'anything'] as const) {
 
   two(
     `without a service worker, an old tab handles a release, where browsers keep ${keeps}`,
+    { tag: '@all' },
     async ({ page, site }) => {
       // Browsers offer no service workers over plain HTTP, except on localhost.
       await page.addInitScript(() => Reflect.deleteProperty(Navigator.prototype, 'serviceWorker'));

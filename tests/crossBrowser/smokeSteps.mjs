@@ -19,9 +19,10 @@ async function waitUntil(expected, read) {
   for (const end = Date.now() + TIMEOUT_MS; Date.now() < end; ) {
     const value = read();
     if (value) return value;
+    if (document.querySelector('[role=alert]')) break;
     await new Promise((resolve) => setTimeout(resolve, 50));
   }
-  throw new Error(`expected ${expected}; the page shows: ${document.body.innerText.slice(0, 2000)}`);
+  throw new Error(`expected ${expected}; the page shows: ${document.body.innerText.replace(/\s+/g, ' ')}`);
 }
 
 /** Waits for an enabled element whose label or text matches. @param {string} selector @param {RegExp} pattern */
@@ -73,14 +74,17 @@ const steps = {
   },
   async 'a dropped program runs in the sandbox'() {
     const scenario = {
+      version: 1,
+      seed: 1,
       agents: 3,
-      topology: { id: 'ring' },
+      topology: { id: 'complete' },
+      network: { id: 'uniform' },
       environment: { id: 'facts' },
       protocol: { id: 'custom', source: program },
     };
     const dataTransfer = new DataTransfer();
     dataTransfer.items.add(new File([JSON.stringify(scenario)], 'product.json'));
-    dispatchEvent(Object.assign(new Event('drop'), { dataTransfer }));
+    dispatchEvent(new DragEvent('drop', { dataTransfer }));
     await find('[aria-label=Report]', /Opened product\.json/);
     await click('[role=tab]', /^Code$/);
     await find('[aria-label=Log]', /The product is 42/);
@@ -104,5 +108,3 @@ for (const [name, step] of Object.entries(steps)) {
   }
 }
 await fetch('./report', { method: 'POST', body: JSON.stringify({ passed, problems }) });
-
-export {};

@@ -14,6 +14,7 @@ export default defineConfig(({ isSsrBuild }) => ({
   build: {
     outDir: here(isSsrBuild ? '../output/digest/node' : '../output/digest/page'),
     emptyOutDir: true,
+    chunkSizeWarningLimit: Infinity,
     target: isSsrBuild ? 'node20' : 'es2022',
     modulePreload: { polyfill: false },
     rolldownOptions: { input: here(isSsrBuild ? 'node.ts' : 'index.html') },

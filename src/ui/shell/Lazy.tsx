@@ -1,5 +1,5 @@
 import { type ComponentType, type ReactNode, useEffect, useState } from 'react';
-import { hasNewRelease } from '../../offline/release.ts';
+import { hasNewRelease } from '../../store/shell/release.ts';
 
 interface LazyProps<P> {
   /** Must keep its identity between renders. */
