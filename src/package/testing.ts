@@ -1,5 +1,6 @@
 import { add, catalog } from '../engine/catalog.ts';
 import type { Entry } from '../engine/contract/entry.ts';
+import { actionChecks } from '../conformance/actions.ts';
 import { rangeChecks } from '../conformance/ranges.ts';
 import { runChecks } from '../conformance/runs.ts';
 import { descriptionChecks } from '../conformance/descriptions.ts';
@@ -33,7 +34,7 @@ export function contract(module: Entry): Check[] {
       'contract: not a module; expected the result of a define function such as define.protocol()',
     );
   if (catalog[family].get(module.id) !== module) add(family, module);
-  return [...descriptionChecks, ...runChecks, ...rangeChecks].map(({ says, check }) => ({
+  return [...descriptionChecks, ...runChecks, ...rangeChecks, ...actionChecks].map(({ says, check }) => ({
     name: says,
     says,
     check: () => check(family, module),

@@ -41,6 +41,10 @@ export interface AgentAction<S = unknown, V = unknown> extends ActionInfo {
   needsTimer?: number;
   /** The agent's present value, at which the action's control starts. */
   read?(state: S, host: Host, values: V, agent: number): ActionValue;
+  /** Once an agent has taken the action, its label in the network view, such as "dishonest". Called every frame. */
+  tag?(state: S, host: Host, values: V, agent: number): string | undefined;
+  /** Gives the tag the colour reserved for wrong or malicious behaviour. */
+  harmful?: boolean;
   /** The effect. It is called like any other hook, and only while the action is available. */
   apply?(state: S, host: Host, values: V, agent: number, value: ActionValue): void | Resumable;
 }
@@ -48,6 +52,13 @@ export interface AgentAction<S = unknown, V = unknown> extends ActionInfo {
 /** An action that an agent can take now. */
 export interface ActionOffer extends ActionInfo {
   current?: ActionValue;
+}
+
+/** The label of an agent that the user has changed. */
+export interface AgentTag {
+  agent: number;
+  text: string;
+  harmful: boolean;
 }
 
 export function describeAction({ id, label, help, event, value, sets, injects }: ActionInfo): ActionInfo {

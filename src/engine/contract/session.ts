@@ -1,3 +1,4 @@
+import type { AgentTag } from './action.ts';
 import type { Command } from './command.ts';
 import type { GlyphValues, RuleActivity } from './explanation.ts';
 import type { MetricInfo, Verdict } from './frame.ts';
@@ -42,6 +43,7 @@ export interface CurrentState {
   byzantine: Uint8Array;
   scenes: Scene[];
   glyphs: GlyphValues[];
+  tags: AgentTag[];
   /** See `Host.addedLinks`. */
   addedLinks: Int32Array;
   rules: RuleActivity;

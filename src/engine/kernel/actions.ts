@@ -1,5 +1,11 @@
 /** The actions that modules declare for single agents, and the `act` command that carries them. */
-import { type ActionOffer, type ActionValue, type AgentAction, describeAction } from '../contract/action.ts';
+import {
+  type ActionOffer,
+  type ActionValue,
+  type AgentAction,
+  type AgentTag,
+  describeAction,
+} from '../contract/action.ts';
 import type { Command } from '../contract/command.ts';
 import { checkValue, show } from '../contract/values.ts';
 import type { Layer } from './host/layer.ts';
@@ -54,6 +60,23 @@ export function offerActions(world: WorldContext, agent: number): ActionOffer[] 
       ...describeAction(action),
       current: action.read?.(layer.state, layer.host, layer.values, agent),
     }));
+}
+
+/** The tags of the agents that have taken actions, among the commands that have been applied. */
+export function readTags(world: WorldContext, applied: readonly Command[]): AgentTag[] {
+  const takenByAgent = new Map<number, Set<string | undefined>>();
+  for (const { action, agent = 0 } of applied)
+    if (action !== undefined) takenByAgent.set(agent, (takenByAgent.get(agent) ?? new Set()).add(action));
+  if (takenByAgent.size === 0) return [];
+  const actions = applicableActions(world);
+  return [...takenByAgent].flatMap(([agent, taken]) => {
+    const tags = actions.flatMap(({ layer, action }) => {
+      const text = taken.has(action.id) && action.tag?.(layer.state, layer.host, layer.values, agent);
+      return text ? [{ text, harmful: action.harmful }] : [];
+    });
+    const text = tags.map((tag) => tag.text).join(', ');
+    return text ? [{ agent, text, harmful: tags.some(({ harmful }) => harmful) }] : [];
+  });
 }
 
 /** Validates against the declarations, because whether an action applies can change during a run. */

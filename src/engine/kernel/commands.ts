@@ -121,7 +121,7 @@ export function applyCommand(world: WorldContext, command: Command): void {
       return applyAction(world, command);
     case 'cut':
       setLinkFactor(world, from, to, 0);
-      return mark(`The link ${from} – ${to} was cut.`, from);
+      return mark(`${describeLink(from, to)} was cut.`, from);
     case 'isolate':
       world.links.setIsolated(agent, true);
       return mark(`Agent ${agent} was isolated.`, agent);
@@ -131,7 +131,7 @@ export function applyCommand(world: WorldContext, command: Command): void {
         return mark(`Agent ${agent} was slowed ${Number(value)}×.`, agent);
       }
       setLinkFactor(world, from, to, Number(value));
-      return mark(`The link ${from} – ${to} was slowed.`, from);
+      return mark(`${describeLink(from, to)} was slowed.`, from);
     case 'heal':
       return mark(heal(world, agent, from, to), agent);
     case 'partition':
@@ -155,6 +155,8 @@ export function applyCommand(world: WorldContext, command: Command): void {
   }
 }
 
+const describeLink = (from: number, to: number): string => `The link between agent ${from} and agent ${to}`;
+
 function setLinkFactor({ links }: WorldContext, from: number, to: number, factor: number): void {
   links.setFactor(from, to, factor);
   links.setFactor(to, from, factor);
@@ -172,7 +174,7 @@ function slowAgent(world: WorldContext, agent: number, factor: number): void {
 function heal(world: WorldContext, agent: number, from: number, to: number): string {
   if (from >= 0) {
     setLinkFactor(world, from, to, 1);
-    return `The link ${from} – ${to} was restored.`;
+    return `${describeLink(from, to)} was restored.`;
   }
   if (agent >= 0) {
     slowAgent(world, agent, 1);

@@ -3,6 +3,7 @@ import type { Note } from '../contract/frame.ts';
 import type { Resumable } from '../contract/resumable.ts';
 import type { Recording } from '../contract/recording.ts';
 import type { CurrentState, LiveCommand, SessionUpdate } from '../contract/session.ts';
+import { readTags } from '../kernel/actions.ts';
 import { validateCommand } from '../kernel/commands.ts';
 import { EventTimes } from '../kernel/recording/eventTimes.ts';
 import { portableDrop } from '../kernel/transport/inFlight.ts';
@@ -174,6 +175,7 @@ export class Session {
       byzantine: world.byzantine.slice(),
       scenes: readScenes(world, focus),
       glyphs: readGlyphs(world),
+      tags: readTags(world, world.commands.slice(0, world.acted)),
       addedLinks: Int32Array.from(world.layers[0].host.addedLinks()),
       rules: rules.read(focus),
     };

@@ -1,3 +1,4 @@
+import type { AgentTag } from '../../engine/contract/action.ts';
 import type { GlyphValues, RuleActivity } from '../../engine/contract/explanation.ts';
 import type { Scene } from '../../engine/contract/scene.ts';
 import type { Recording } from '../../engine/contract/recording.ts';
@@ -112,6 +113,10 @@ export class LiveData extends RunData {
 
   override get glyphs(): readonly GlyphValues[] {
     return this.current?.glyphs ?? super.glyphs;
+  }
+
+  override get tags(): readonly AgentTag[] {
+    return this.current?.tags ?? super.tags;
   }
 
   override get addedLinks(): Int32Array {

@@ -1,3 +1,4 @@
+import type { AgentTag } from '../../engine/contract/action.ts';
 import type { Command } from '../../engine/contract/command.ts';
 import type { GlyphValues, RuleActivity } from '../../engine/contract/explanation.ts';
 import type { MessageKind } from '../../engine/contract/frame.ts';
@@ -130,6 +131,11 @@ export class RunData {
   scenesAt(time: number): readonly Scene[] {
     const { board } = this.recording;
     return board ? [{ ...board, kind: 'grid', label: 'Grid', places: this.placeCursor.at(time) }] : [];
+  }
+
+  /** The labels of agents that the user has changed. Only a live session has them. */
+  get tags(): readonly AgentTag[] {
+    return [];
   }
 
   /** Only a live session has glyphs. The array stays the same until a value changes. */

@@ -6,6 +6,7 @@ import { drawCallout } from './drawCallout.ts';
 import { drawAddedLinks, drawChangedLinks, drawEdges } from './drawEdges.ts';
 import { drawHighlights, drawMessageNames, drawMessages } from './drawMarks.ts';
 import { drawNodes } from './drawNodes.ts';
+import { drawTags } from './drawTags.ts';
 import { type NetworkFrame, usesRaster } from './frame.ts';
 import { RasterRenderer } from './raster.ts';
 
@@ -40,6 +41,7 @@ export class NetworkPainter {
       drawMessageNames(surface, frame, taken);
     }
     drawHighlights(surface, frame);
+    drawTags(surface, frame);
     drawNetworkChain(surface, frame);
     drawCallout(surface, frame);
   }
@@ -84,6 +86,7 @@ export function drawNetwork(surface: Surface, frame: NetworkFrame): void {
   drawMessages(surface, frame);
   drawMessageNames(surface, frame, drawNodes(surface, frame));
   drawHighlights(surface, frame);
+  drawTags(surface, frame);
   drawNetworkChain(surface, frame);
   drawCallout(surface, frame);
 }

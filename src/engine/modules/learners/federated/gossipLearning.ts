@@ -6,6 +6,7 @@ import type { Resumable } from '../../../contract/resumable.ts';
 import { canSend, createSendWindow, requiredSlots, sendItem, type SendWindow } from '../shared/sendWindow.ts';
 import { selectCompressor } from './compression/index.ts';
 import { keptCount, topKIndices } from './compression/topK.ts';
+import { trainingActions } from './shared/actions.ts';
 import { trainingChannels } from './shared/channels.ts';
 import { clipAndAddNoise, updateBytes } from './shared/encodeUpdate.ts';
 import { trainingGlyphs } from './shared/glyphs.ts';
@@ -65,6 +66,7 @@ export const gossipLearning = defineLearner<typeof params, State>({
   slots: ({ periodSeconds }, n, host) => requiredSlots(n, periodSeconds, host),
   channels: trainingChannels,
   rules: RULES,
+  actions: trainingActions(),
   glyphs: trainingGlyphs(),
   metrics: trainingMetrics(),
   scaling: federatedScaling,

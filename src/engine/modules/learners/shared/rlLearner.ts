@@ -2,6 +2,7 @@ import type { Host } from '../../../contract/host.ts';
 import { defineLearner, type Learner } from '../../../contract/learner.ts';
 import type { Params, ValuesOf } from '../../../contract/params.ts';
 import { atOnce, isResumable, resultOf, type Resumable } from '../../../contract/resumable.ts';
+import { rlActions } from './agentActions.ts';
 import { type Context, createTransition, type RlAlgorithm } from './algorithm.ts';
 import { rlChannels } from './channels.ts';
 import { checkUpdate } from './divergence.ts';
@@ -158,6 +159,9 @@ export function defineRlLearner<P extends RlParams & Params, M>(
     params: algorithm.params,
     channels: rlChannels,
     rules: { ...algorithm.rules, ...SHARING_RULES },
+    actions: rlActions(
+      (values: ValuesOf<P>) => commonValues(values).shares !== 'nothing' || algorithm.messages !== undefined,
+    ),
     glyphs: createRlGlyphs(algorithm, createContext),
     ...(algorithm.messages ? { messages: algorithm.messages } : {}),
     ...(algorithm.describeMessage ? { describeMessage: algorithm.describeMessage } : {}),

@@ -20,6 +20,7 @@ import {
   roundParams,
   type RoundState,
 } from '../shared/averaging/rounds.ts';
+import { byzantineActions } from '../shared/byzantineActions.ts';
 import { fields } from '../shared/details.ts';
 import { averagingScaling } from './scaling.ts';
 
@@ -84,6 +85,7 @@ export const linearConsensus = defineProtocol<typeof params, LinearConsensusStat
   source:
     'Xiao & Boyd, Fast linear iterations for distributed averaging, Systems & Control Letters 53 (2004) 65.',
   params,
+  actions: byzantineActions,
   messages: [{ id: 'value', label: 'Value', glyph: 'payload' }],
   inspect: ({ initial }, _host, { stubborn }, agent) =>
     fields({ 'Initial value': initial[agent], Stubborn: agent < stubborn }),

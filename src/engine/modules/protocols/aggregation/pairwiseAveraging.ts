@@ -6,6 +6,7 @@ import {
   type GroundTruth,
 } from '../shared/averaging/convergence.ts';
 import { createInitialValues, initialParams } from '../shared/averaging/initial.ts';
+import { byzantineActions } from '../shared/byzantineActions.ts';
 import { fields, formatAgent } from '../shared/details.ts';
 import { createPairwiseHooks, pairwiseTimers } from '../shared/pairwise/hooks.ts';
 import { describeExchange, pairwiseMessages } from '../shared/pairwise/messages.ts';
@@ -47,6 +48,7 @@ export const pairwiseAveraging = defineProtocol<typeof params, PairwiseAveraging
   source:
     'Boyd, Ghosh, Prabhakar & Shah, Randomized gossip algorithms, IEEE Trans. Information Theory 52 (2006) 2508.',
   params,
+  actions: byzantineActions,
   messages: pairwiseMessages,
   inspect: ({ initial, waitingFor }, _host, _values, agent) =>
     fields({ 'Initial value': initial[agent], 'Waiting for': formatAgent(waitingFor[agent]) }),

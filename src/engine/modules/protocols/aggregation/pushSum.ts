@@ -13,6 +13,7 @@ import {
 } from '../shared/averaging/convergence.ts';
 import { formatNumber } from '../shared/averaging/formatNumber.ts';
 import { createInitialValues, initialParams } from '../shared/averaging/initial.ts';
+import { byzantineActions } from '../shared/byzantineActions.ts';
 import { fields } from '../shared/details.ts';
 import { forEachAlive } from '../shared/forEachAlive.ts';
 import { periodSeconds, roundSeconds, schedulePoissonTick, timing } from '../shared/gossipTiming.ts';
@@ -91,6 +92,7 @@ export const pushSum = defineProtocol<typeof params, PushSumState>({
   words: 'gossip aggregation, distributed average, Kempe, sensors',
   source: 'Kempe, Dobra & Gehrke, Gossip-based computation of aggregate information, FOCS 2003, algorithm 1.',
   params,
+  actions: byzantineActions,
   messages: [{ id: 'share', label: 'Push (s, w)', glyph: 'payload' }],
   inspect: ({ s, initial, truth }, _host, _values, agent) =>
     fields({ 'Sum s': s[agent], 'Initial value': initial[agent], 'True mean': truth.mean }),

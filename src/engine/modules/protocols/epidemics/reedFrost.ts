@@ -4,6 +4,7 @@ import { defineProtocol } from '../../../contract/protocol.ts';
 import { periodSeconds } from '../shared/gossipTiming.ts';
 import { describeUpdate, inspectUpdates } from '../shared/inspectUpdates.ts';
 import { clearAgent, clearSlot } from '../shared/seenSet.ts';
+import { epidemicActions } from './actions.ts';
 import {
   compartmentNames,
   createEpidemicState,
@@ -50,6 +51,7 @@ export const reedFrost = defineProtocol<typeof params, EpidemicState>({
   messages: [{ id: 'infection', label: 'Infection', glyph: 'alarm' }],
   inspect: ({ seen }, host, values, agent) => inspectUpdates(seen, host, values, agent),
   describeMessage: describeUpdate,
+  actions: epidemicActions,
   channels: [
     { id: 'role', label: 'State', categories: compartmentNames, read: (state) => state.compartment },
   ],

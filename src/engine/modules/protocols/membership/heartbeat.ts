@@ -19,6 +19,7 @@ import {
   recordRestart,
 } from './detectorStats.ts';
 import { detectorScaling } from './scaling.ts';
+import { suspectAction } from './suspectAction.ts';
 
 const HEARTBEAT = 0;
 
@@ -84,6 +85,13 @@ export const heartbeat = defineProtocol<typeof params, HeartbeatState>({
     ]);
   },
   timers: ['beat', 'expire'],
+  actions: [
+    suspectAction<HeartbeatState>((_state, { n }, agent) =>
+      Array.from({ length: n }, (_, peer) => ({ peer, link: agent * n + peer })).filter(
+        ({ peer }) => peer !== agent,
+      ),
+    ),
+  ],
   channels: [detectorChannel],
   metrics: [
     ...detectorMetrics,

@@ -1,5 +1,6 @@
 import { integer, toggle } from '../../../contract/params.ts';
 import { defineProtocol } from '../../../contract/protocol.ts';
+import { reversibleByzantineActions } from '../shared/byzantineActions.ts';
 import { forEachAlive } from '../shared/forEachAlive.ts';
 import { pollParams } from './polling/params.ts';
 import {
@@ -43,6 +44,7 @@ export const majorityDynamics = defineProtocol<typeof params, PollState>({
   source:
     'Becchetti, Clementi, Natale, Pasquale, Silvestri & Trevisan, Simple dynamics for plurality consensus, SPAA 2014.',
   params,
+  actions: reversibleByzantineActions,
   messages: pollMessages,
   channels: [{ id: 'role', label: 'Opinion', categories: opinionNames, read: ({ opinion }) => opinion }],
   metrics: pollMetrics,

@@ -1,5 +1,6 @@
 import { number } from '../../../contract/params.ts';
 import { defineProtocol } from '../../../contract/protocol.ts';
+import { byzantineActions } from '../shared/byzantineActions.ts';
 import { createPairwiseHooks, pairwiseTimers } from '../shared/pairwise/hooks.ts';
 import { describeExchange, pairwiseMessages } from '../shared/pairwise/messages.ts';
 import { pairwiseParams } from '../shared/pairwise/params.ts';
@@ -64,6 +65,7 @@ export const majorityGossip = defineProtocol<typeof params, PairwiseState>({
   source:
     'Bénézit, Thiran & Vetterli, Interval consensus, ICASSP 2009; Draief & Vojnović, SIAM J. Control Optim. 50 (2012) 1087.',
   params,
+  actions: byzantineActions,
   messages: pairwiseMessages,
   describeMessage: (kind, vote, payload) => describeExchange(kind, voteNames[vote] ?? vote, payload),
   timers: pairwiseTimers,

@@ -13,6 +13,7 @@ import {
   roundParams,
   type RoundState,
 } from '../shared/averaging/rounds.ts';
+import { byzantineActions } from '../shared/byzantineActions.ts';
 
 const params = {
   self: number({
@@ -57,6 +58,7 @@ export const opinionDynamics = defineProtocol<typeof params, OpinionDynamicsStat
   source:
     'DeGroot, J. Am. Statist. Assoc. 69 (1974) 118; Friedkin & Johnsen, J. Math. Sociology 15 (1990) 193.',
   params,
+  actions: byzantineActions,
   messages: [{ id: 'opinion', label: 'Opinion', glyph: 'payload' }],
   channels: [
     { id: 'value', label: 'Opinion', read: ({ x }) => x },

@@ -1,6 +1,7 @@
 import type { Host } from '../../../contract/host.ts';
 import { choice, type ValuesOf } from '../../../contract/params.ts';
 import { defineProtocol } from '../../../contract/protocol.ts';
+import { reversibleByzantineActions } from '../shared/byzantineActions.ts';
 import { forEachAlive } from '../shared/forEachAlive.ts';
 import { schedulePoissonTick } from '../shared/gossipTiming.ts';
 import { pollParams } from './polling/params.ts';
@@ -36,6 +37,7 @@ export const voter = defineProtocol<typeof params, PollState>({
   source:
     'Clifford & Sudbury, Biometrika 60 (1973) 581; Holley & Liggett, Annals of Probability 3 (1975) 643.',
   params,
+  actions: reversibleByzantineActions,
   messages: pollMessages,
   timers: ['clock'],
   channels: [{ id: 'role', label: 'Opinion', categories: opinionNames, read: ({ opinion }) => opinion }],

@@ -30,6 +30,14 @@ export const createEffortLearner = ({ n }: Host): EffortLearner => ({
   tasks: 0,
 });
 
+/** Discards what an agent has learned about effort, which no longer holds once its selfishness changes. */
+export function forgetEffort({ utility, trials, fullCost }: EffortLearner, agent: number): void {
+  const offset = agent * EFFORT_LEVELS.length;
+  utility.fill(0, offset, offset + EFFORT_LEVELS.length);
+  trials.fill(0, offset, offset + EFFORT_LEVELS.length);
+  fullCost[agent] = 0;
+}
+
 export const effortAt = (level: number): number => EFFORT_LEVELS[level];
 
 export const skillPenalty = (level: number): number => MAX_SKILL_PENALTY * (1 - EFFORT_LEVELS[level]);

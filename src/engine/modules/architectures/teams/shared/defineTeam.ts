@@ -15,6 +15,7 @@ import {
   preferredEffortLevel,
 } from '../incentives/effort.ts';
 import { effortGlyphs } from '../incentives/glyphs.ts';
+import { teamActions } from './actions.ts';
 import { startAggregation } from './aggregation.ts';
 import { eligibleAgents } from './availableAgents.ts';
 import { type CommonValues, copyCommonValues } from './commonValues.ts';
@@ -152,6 +153,7 @@ export function defineTeam<P extends Params>(
     timers: ['turn', 'report'],
     messages: design.messages ?? [],
     rules: design.rules,
+    actions: teamActions,
     glyphs: effortGlyphs,
     channels,
     metrics: teamMetrics,

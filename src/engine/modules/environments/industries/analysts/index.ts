@@ -7,6 +7,7 @@
 import type { Host } from '../../../../contract/host.ts';
 import { defineEnvironment } from '../../../../contract/environment.ts';
 import type { Step } from '../../../../contract/task.ts';
+import { honestyActions } from '../../../actions/traitActions.ts';
 import { percent } from '../shared/percent.ts';
 import { params, type Values } from './params.ts';
 import {
@@ -51,6 +52,7 @@ export const analysts = defineEnvironment<typeof params, AnalystsState>({
     { id: 'report', label: 'Report', glyph: 'vote' },
   ],
   timers: ['ask', 'think', 'watch'],
+  actions: honestyActions({ help: 'From now on it reports the opposite of what it believes.' }),
   channels: [
     {
       id: 'call',

@@ -7,6 +7,7 @@ import { perAgent } from '../../../../contract/channel.ts';
 import type { Host } from '../../../../contract/host.ts';
 import { defineEnvironment } from '../../../../contract/environment.ts';
 import type { Step } from '../../../../contract/task.ts';
+import { setSkill } from '../../../actions/traitActions.ts';
 import { percent } from '../shared/percent.ts';
 import { markIdle, utilizationPercent } from '../shared/serverPool.ts';
 import {
@@ -153,6 +154,16 @@ export const fraudReview = defineEnvironment<typeof params, FraudReviewState>({
       scheduleNextPayment(host, values);
     } else expireDueAlerts(state, host);
   },
+  actions: [
+    setSkill,
+    {
+      id: 'inject',
+      label: 'Add a payment',
+      help: 'A further payment arrives now.',
+      event: 'adds a payment',
+      injects: true,
+    },
+  ],
   inject: (state, host, values) => onPayment(state, host, values),
   changed(_state, host, values, key) {
     if (key === 'rate' || key === 'limit') scheduleNextPayment(host, values);

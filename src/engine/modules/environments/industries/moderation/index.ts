@@ -167,6 +167,15 @@ export const moderation = defineEnvironment<typeof params, ModerationState>({
     } else if (timer === REVIEW_TIMER) finishReview(state, host, values, agent);
     else return onRefresh(state, host, values);
   },
+  actions: [
+    {
+      id: 'inject',
+      label: 'Add an upload',
+      help: 'A further item is uploaded now.',
+      event: 'adds an upload',
+      injects: true,
+    },
+  ],
   inject: (state, host, values) => onUpload(state, host, values),
   changed(state, host, values, key) {
     state.cachedHarm.fill(Number.NaN);

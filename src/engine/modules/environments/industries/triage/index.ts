@@ -4,6 +4,7 @@
  * diagnosis. Deterioration while waiting is our own assumption and is not part of the cited models.
  */
 import { defineEnvironment } from '../../../../contract/environment.ts';
+import { setSkill } from '../../../actions/traitActions.ts';
 import { markIdle } from '../shared/serverPool.ts';
 import { admitPatient, meanTreatmentMinutes, scheduleNextArrival } from './arrivals.ts';
 import {
@@ -76,6 +77,16 @@ export const triage = defineEnvironment<typeof params, TriageState>({
     } else if (timer === ACTIVITY_TIMER) finishActivity(state, host, values, agent);
     else handleDueDeadlines(state, host, values);
   },
+  actions: [
+    setSkill,
+    {
+      id: 'inject',
+      label: 'Add a patient',
+      help: 'A further patient arrives now.',
+      event: 'admits a further patient',
+      injects: true,
+    },
+  ],
   inject: (state, host, values) => admitPatient(state, host, values),
   changed(_state, host, values, key) {
     if (key === 'perHour' || key === 'limit') scheduleNextArrival(host, values);

@@ -139,6 +139,16 @@ export const records = defineEnvironment<typeof params, State>({
     host.after(-1, ARRIVAL_TIMER, host.dice.exponential(1 / values.rate));
   },
 
+  actions: [
+    {
+      id: 'inject',
+      label: 'Send a request',
+      help: 'A client submits a command at this agent now.',
+      event: 'gets a client request',
+      injects: true,
+      needsHook: 'agree',
+    },
+  ],
   inject: (state, host, values, agent) => submit(state, host, values, agent),
 
   committed(state, host, values, agent, index, command) {

@@ -89,6 +89,15 @@ export const requests = defineEnvironment<typeof params, RequestState>({
     submitRequest(state, host, values);
   },
 
+  actions: [
+    {
+      id: 'inject',
+      label: 'Add a request',
+      help: 'The system gets a further request now.',
+      event: 'adds a request',
+      injects: true,
+    },
+  ],
   inject: (state, host, values) => submitRequest(state, host, values),
   /** Resamples the next arrival at the new rate, which is exact for memoryless Poisson arrivals. */
   changed(state, host, values, key) {

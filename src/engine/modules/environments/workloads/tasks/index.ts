@@ -80,6 +80,15 @@ export const tasks = defineEnvironment<typeof params, TasksState>({
     return scheduleNextArrival(state, host, values);
   },
   changed: clearComplexityCache,
+  actions: [
+    {
+      id: 'inject',
+      label: 'Add a task',
+      help: 'The team gets a further task now.',
+      event: 'adds a task',
+      injects: true,
+    },
+  ],
   inject: (state, host, values) => offerTask(state, host, values),
 
   answered(state, host, values, answer) {

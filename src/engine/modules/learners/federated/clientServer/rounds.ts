@@ -1,6 +1,7 @@
 import type { Host } from '../../../../contract/host.ts';
 import type { Resumable } from '../../../../contract/resumable.ts';
 import { BYTES_PER_NUMBER } from '../compression/compressor.ts';
+import { trainingActions } from '../shared/actions.ts';
 import { noiseSource } from '../shared/encodeUpdate.ts';
 import { trainingGlyphs } from '../shared/glyphs.ts';
 import {
@@ -190,6 +191,7 @@ export function clientServerHooks<S extends ClientServerState, V extends Pick<Cl
   return {
     timers: ['trained'],
     rules: RULES,
+    actions: trainingActions(SERVER),
     glyphs: trainingGlyphs(SERVER),
     isWrongMessage,
     roundSeconds: ({ periodSeconds }: V) => periodSeconds,

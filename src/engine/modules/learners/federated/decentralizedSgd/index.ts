@@ -5,6 +5,7 @@ import { defineLearner } from '../../../../contract/learner.ts';
 import { number, type ValuesOf } from '../../../../contract/params.ts';
 import type { Resumable } from '../../../../contract/resumable.ts';
 import { BYTES_PER_NUMBER } from '../compression/compressor.ts';
+import { trainingActions } from '../shared/actions.ts';
 import { trainingChannels } from '../shared/channels.ts';
 import { clipAndAddNoise, updateBytes } from '../shared/encodeUpdate.ts';
 import { trainingGlyphs } from '../shared/glyphs.ts';
@@ -90,6 +91,7 @@ export const decentralizedSgd = defineLearner<typeof params, State>({
   ],
   channels: trainingChannels,
   rules: RULES,
+  actions: trainingActions(),
   glyphs: trainingGlyphs(),
   metrics: trainingMetrics(),
   scaling: federatedScaling,

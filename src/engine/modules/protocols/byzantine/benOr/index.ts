@@ -11,6 +11,7 @@
 
 import type { Host } from '../../../../contract/host.ts';
 import { defineProtocol, type Protocol } from '../../../../contract/protocol.ts';
+import { byzantineActions } from '../../shared/byzantineActions.ts';
 import { binaryAgreementReporting } from '../shared/binaryAgreementMetrics.ts';
 import { describeMessage, inspect } from './inspect.ts';
 import { broadcastStep, handleResendRequest, handleVote, requestResend } from './rounds.ts';
@@ -44,6 +45,7 @@ export function createBenOr(overrides: Partial<Rules> = {}): Protocol<typeof par
     words: 'randomized consensus, asynchronous consensus, FLP impossibility, common coin',
     source: 'Ben-Or, Another advantage of free choice, PODC 1983, protocols A and B.',
     params,
+    actions: byzantineActions,
     timers: ['repeat'],
     messages: [
       { id: 'report', label: 'Report (step 1)', glyph: 'vote' },

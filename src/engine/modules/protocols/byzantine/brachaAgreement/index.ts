@@ -12,6 +12,7 @@
 
 import type { Host } from '../../../../contract/host.ts';
 import { defineProtocol, type Protocol } from '../../../../contract/protocol.ts';
+import { byzantineActions } from '../../shared/byzantineActions.ts';
 import { binaryAgreementReporting } from '../shared/binaryAgreementMetrics.ts';
 import { maxFaulty } from '../shared/quorums.ts';
 import { handleResendRequest, requestResend } from './broadcast.ts';
@@ -48,6 +49,7 @@ export const brachaAgreement: Protocol<typeof params, State> = defineProtocol<ty
   source:
     'Bracha, Asynchronous Byzantine agreement protocols, Information and Computation 75, 1987, Figures 1 to 3.',
   params,
+  actions: byzantineActions,
   timers: ['repeat'],
   messages: [
     { id: 'initial', label: 'Initial', glyph: 'payload' },

@@ -11,6 +11,7 @@
 import { perAgent } from '../../../../contract/channel.ts';
 import { EQUIVOCATING, HONEST, type Host, LYING } from '../../../../contract/host.ts';
 import { defineProtocol } from '../../../../contract/protocol.ts';
+import { byzantineActions } from '../../shared/byzantineActions.ts';
 import {
   clearAgent,
   clearSlot,
@@ -36,6 +37,7 @@ export const bracha = defineProtocol<Record<string, never>, State>({
   source:
     'Bracha, Asynchronous Byzantine agreement protocols, Information and Computation 75 (1987), figure 1.',
   params: {},
+  actions: byzantineActions,
   messages: [
     { id: 'send', label: 'Initial', glyph: 'payload' },
     { id: 'echo', label: 'Echo', glyph: 'vote' },

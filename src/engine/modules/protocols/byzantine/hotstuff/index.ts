@@ -15,6 +15,8 @@
 
 import type { Host } from '../../../../contract/host.ts';
 import { defineProtocol, type Protocol } from '../../../../contract/protocol.ts';
+import { byzantineActions } from '../../shared/byzantineActions.ts';
+import { forcedTimeOutAction } from '../../shared/timeOutAction.ts';
 import type { Request } from '../shared/requests.ts';
 import { handleBlockRequest, handleBlockResponse } from './blockSync.ts';
 import { handleReply, handleRequest, retransmitRequests, submitRequest } from './clients.ts';
@@ -31,7 +33,15 @@ import {
 import { createParams, type HotStuffParams, type Values } from './params.ts';
 import { startViewTimer } from './replica.ts';
 import { type Callbacks, createContext, type HotStuff, type Rules, standardRules } from './rules.ts';
-import { CLIENT_TIMER, createReplica, createState, RESEND_TIMER, type State, timers } from './state.ts';
+import {
+  CLIENT_TIMER,
+  createReplica,
+  createState,
+  RESEND_TIMER,
+  type State,
+  timers,
+  VIEW_TIMER,
+} from './state.ts';
 import { handleNewView, handlePhaseQC, handleProposal, handleVote } from './voting.ts';
 import * as kinds from './messages.ts';
 
@@ -58,6 +68,10 @@ export function createHotStuff(
     params: createParams(chained),
     timers,
     messages: kinds.messages,
+    actions: [
+      forcedTimeOutAction(VIEW_TIMER, 'It gives up on the leader and asks for the next one.'),
+      ...byzantineActions,
+    ],
     channels,
     metrics,
     verdict: createVerdict(chained),

@@ -10,6 +10,7 @@
 import { EQUIVOCATING, HONEST, type Host, LYING } from '../../../../contract/host.ts';
 import { defineProtocol, type Protocol } from '../../../../contract/protocol.ts';
 import { isPauseDue, type Resumable } from '../../../../contract/resumable.ts';
+import { byzantineActions } from '../../shared/byzantineActions.ts';
 import { describeMessage, inspect } from './inspect.ts';
 import { channels, metrics, verdict, warnings } from './metrics.ts';
 import { COMMANDER_PATH, decodePath, extendPath, type Path } from './paths.ts';
@@ -23,6 +24,7 @@ export const oralMessages: Protocol<typeof params, State> = defineProtocol<typeo
   words: 'oral messages, Lamport, interactive consistency, traitors',
   source: 'Lamport, Shostak & Pease, The Byzantine generals problem, ACM TOPLAS 4(3), 1982, algorithm OM(m).',
   params,
+  actions: byzantineActions,
   messages: [
     { id: 'order', label: 'Order', glyph: 'payload' },
     { id: 'relayed', label: 'Relayed order', glyph: 'vote' },

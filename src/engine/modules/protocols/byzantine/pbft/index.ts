@@ -15,6 +15,8 @@
 
 import type { Host } from '../../../../contract/host.ts';
 import { defineProtocol, type Protocol } from '../../../../contract/protocol.ts';
+import { byzantineActions } from '../../shared/byzantineActions.ts';
+import { forcedTimeOutAction } from '../../shared/timeOutAction.ts';
 import type { Request } from '../shared/requests.ts';
 import { handleCheckpoint } from './checkpoints.ts';
 import { handleReply, handleRequest, retransmitRequests, submitRequest } from './clients.ts';
@@ -55,6 +57,10 @@ export function createPbft(overrides: Partial<Rules> = {}): Protocol<typeof para
     params,
     timers,
     messages: kinds.messages,
+    actions: [
+      forcedTimeOutAction(VIEW_CHANGE_TIMER, 'It gives up on the primary and asks for the next view.'),
+      ...byzantineActions,
+    ],
     channels,
     glyphs,
     scenes,

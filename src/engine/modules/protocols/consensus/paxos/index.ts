@@ -12,6 +12,7 @@
 import type { Host } from '../../../../contract/host.ts';
 import { defineProtocol, type Protocol } from '../../../../contract/protocol.ts';
 import { onDiskSynced } from '../../shared/replicatedLog/disk.ts';
+import { timeOutAction } from '../../shared/timeOutAction.ts';
 import { handleAccept, handleHeartbeat, handlePrepare } from './acceptor.ts';
 import { handleForwardedRequests, resubmitPending, submitCommand } from './clients.ts';
 import { glyphs, RULES } from './explanation.ts';
@@ -64,6 +65,9 @@ export function createPaxos(overrides: Partial<Rules> = {}): Protocol<typeof par
     params,
     timers,
     messages: kinds.messages,
+    actions: [
+      timeOutAction(ELECTION_TIMER, 'Expires its timer, so that it starts phase 1 with a higher ballot.'),
+    ],
     channels,
     glyphs,
     rules: RULES,

@@ -18,6 +18,7 @@ import {
   requestKey,
   wasApplied,
 } from '../../shared/replicatedLog/sessions.ts';
+import { timeOut } from './actions.ts';
 import {
   abortTransaction,
   beginTransaction,
@@ -83,6 +84,7 @@ export function createTwoPhaseCommit(overrides: Partial<Rules> = {}): Protocol<t
     messages,
     inspect,
     describeMessage,
+    actions: [timeOut],
     channels,
     glyphs,
     rules: RULES,

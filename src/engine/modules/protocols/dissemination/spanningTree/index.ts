@@ -5,6 +5,7 @@ import { defineProtocol } from '../../../../contract/protocol.ts';
 import { fields, formatAgent } from '../../shared/details.ts';
 import { inspectUpdates } from '../../shared/inspectUpdates.ts';
 import { clearAgent, clearSlot, hasSeen, isCurrent } from '../../shared/seenSet.ts';
+import { timeOutAction } from '../../shared/timeOutAction.ts';
 import type { SetPayload } from '../../shared/updateSets.ts';
 import {
   describeMessage,
@@ -27,6 +28,7 @@ import {
   receiveJoin,
   resetRootTimeout,
   sendUpdates,
+  ROOT_TIMEOUT_TIMER,
 } from './tree.ts';
 
 /**
@@ -57,6 +59,7 @@ export const spanningTree = defineProtocol<typeof params, TreeState>({
   ],
   describeMessage,
   timers: ['wave', 'silence'],
+  actions: [timeOutAction(ROOT_TIMEOUT_TIMER, 'It gives up on the root and becomes a root itself.')],
   channels: [
     {
       id: 'role',

@@ -6,7 +6,7 @@ import type { Values } from './params.ts';
 import { addChild, expireChildren, removeChild, type TreeState } from './state.ts';
 
 export const HELLO_TIMER = 0;
-const ROOT_TIMEOUT_TIMER = 1;
+export const ROOT_TIMEOUT_TIMER = 1;
 
 /** After this many Hello intervals without a Hello, an agent accepts a root with a higher index. */
 const STALE_ROOT_INTERVALS = 1.5;

@@ -20,6 +20,7 @@ import {
   recordCrash,
   recordRestart,
 } from '../detectorStats.ts';
+import { suspectAction } from '../suspectAction.ts';
 import { clearWindow, createArrivalWindows, recordInterval } from './arrivalWindow.ts';
 import {
   checkThresholds,
@@ -71,6 +72,14 @@ export const phiAccrual = defineProtocol<typeof params, PhiAccrualState>({
     ]);
   },
   timers: ['beat', 'expire'],
+  actions: [
+    suspectAction<PhiAccrualState>(({ firstLink }, { graph }, agent) =>
+      Array.from({ length: degree(graph, agent) }, (_, k) => ({
+        peer: neighbour(graph, agent, k),
+        link: firstLink[agent] + k,
+      })),
+    ),
+  ],
   channels: [
     detectorChannel,
     {

@@ -1,5 +1,6 @@
 import { defineProtocol } from '../../../../contract/protocol.ts';
 import { clearAgent, isCurrent } from '../../shared/seenSet.ts';
+import { timeOut } from './actions.ts';
 import { channels } from './channels.ts';
 import { acceptItem, announceAlive, retireItem } from './dissemination.ts';
 import { glyphs, RULES } from './explanation.ts';
@@ -42,6 +43,7 @@ export const swim = defineProtocol<typeof params, SwimState>({
   params,
   messages,
   timers: ['period', 'timeout', 'suspicion', 'relay'],
+  actions: [timeOut],
   channels,
   glyphs,
   rules: RULES,

@@ -13,6 +13,7 @@ import { perAgent } from '../../../../contract/channel.ts';
 import { defineProtocol } from '../../../../contract/protocol.ts';
 import { createHistory } from '../../shared/replicatedLog/history.ts';
 import { type ClientRequest, createRequest, wasApplied } from '../../shared/replicatedLog/sessions.ts';
+import { timeOutAction } from '../../shared/timeOutAction.ts';
 import { describeMessage, inspect } from './inspect.ts';
 import { params } from './params.ts';
 import {
@@ -56,6 +57,7 @@ export const primaryBackup = defineProtocol<typeof params, State>({
   inspect,
   describeMessage,
   timers: ['beat', 'watch'],
+  actions: [timeOutAction(FAILOVER_TIMER, 'It gives up on the primary and takes over.')],
   channels: [
     {
       id: 'role',
