@@ -1,19 +1,9 @@
 import { defineExamples } from './define.ts';
 import type { Example } from './example.ts';
 
-const cliffLearning = { alpha: 0.25, epsilon: 0.1, gamma: 1, roundSeconds: 0.1 };
+const cliffLearning = { alpha: 0.4, epsilon: 0.1, gamma: 1, roundSeconds: 0.1 };
 const banditSteps = { roundSeconds: 0.1 };
-/** The temptation to defect is 4, not Axelrod's 5, at which win-stay, lose-shift is only just an equilibrium. */
-const dilemma = {
-  id: 'matrix-game',
-  game: 'own',
-  payoffs: [
-    [3, 0],
-    [4, 1],
-  ],
-  actions: 'Cooperate, Defect',
-  remembers: true,
-};
+const dilemma = { id: 'matrix-game', game: 'prisoners-dilemma', pairs: 'matches', remembers: true };
 const hunting = {
   id: 'q-learning',
   alpha: 0.5,
@@ -30,11 +20,11 @@ export const classicLearningExamples: Example[] = defineExamples('Learning', [
     title: 'Cliff walking: SARSA and Q-learning',
     summary: 'Q-learning takes the edge and falls when it explores; SARSA keeps away and earns more.',
     suggestion: 'lower Exploration rate to 0.',
-    action: { set: { 'learner.epsilon': 0 }, from: 700 },
+    action: { set: { 'learner.epsilon': 0 }, from: 400 },
     keywords:
       'cliff, on-policy, off-policy, temporal difference, TD control, grid world, reinforcement learning',
     scenario: {
-      agents: 16,
+      agents: 12,
       protocol: { id: 'broadcast' },
       environment: { id: 'grid-world', board: 'cliff' },
       learner: { id: 'sarsa', ...cliffLearning },
@@ -47,9 +37,10 @@ export const classicLearningExamples: Example[] = defineExamples('Learning', [
       ranges: { 'environment.meanReturn': { y: [-100, 0] } },
       controls: ['agents', 'learner.epsilon', 'learner.alpha', 'learner.gamma'],
       scaling: { measure: 'mean-return', against: 'learner.epsilon', from: 0, to: 0.2, steps: 5 },
-      pace: 60,
-      duration: 2400,
-      start: 500,
+      window: 150,
+      pace: 25,
+      duration: 1200,
+      start: 400,
     },
   },
   {
@@ -61,60 +52,60 @@ export const classicLearningExamples: Example[] = defineExamples('Learning', [
     keywords:
       'multi-armed bandit, epsilon-greedy, UCB1, Thompson sampling, exploration, exploitation, regret',
     scenario: {
-      agents: 40,
+      agents: 30,
       protocol: { id: 'broadcast' },
       environment: { id: 'bandit', arms: [[0.3, 0.4, 0.5, 0.7]] },
       learner: { id: 'epsilon-greedy', epsilon: 0.1, ...banditSteps },
     },
-    label: 'ε-greedy: sometimes random',
+    label: 'ε-greedy: explores 10%',
     pinned: {
       'Greedy: never explores': { learner: { id: 'epsilon-greedy', epsilon: 0, ...banditSteps } },
-      'UCB1: tries the uncertain': { learner: { id: 'ucb1', ...banditSteps } },
-      'Thompson: samples beliefs': { learner: { id: 'thompson', ...banditSteps } },
+      'UCB1: optimistic': { learner: { id: 'ucb1', ...banditSteps } },
+      'Thompson sampling': { learner: { id: 'thompson', ...banditSteps } },
     },
     view: {
       main: 'environment',
       panel: 'Pulls of each arm',
       charts: ['environment.optimal', 'environment.regret'],
       xAxis: 'learner.rounds',
-      controls: ['agents', 'learner.epsilon', 'environment.arms'],
+      controls: ['agents', 'learner.epsilon', 'environment.change'],
       scaling: { measure: 'regret', against: 'learner.rounds', from: 30, to: 1000, steps: 5, spacing: 'log' },
-      pace: 5,
-      duration: 150,
+      pace: 4,
+      duration: 120,
     },
   },
   {
     id: 'prisoners-dilemma',
     title: 'The iterated prisoner’s dilemma',
-    summary: 'Partners who meet again punish defection and keep cooperating. Strangers defect.',
-    suggestion: 'raise the payoff for defecting alone to 6.',
-    action: {
-      set: {
-        'environment.payoffs': [
-          [3, 0],
-          [6, 1],
-        ],
-      },
-      from: 30,
-    },
-    keywords: 'IPD, game theory, repeated game, reciprocity, tit for tat, win-stay lose-shift, payoff matrix',
+    summary: 'In long matches, tit for tat punishes defectors and spreads. In single rounds, defectors win.',
+    suggestion: 'shorten matches to 2 rounds.',
+    action: { set: { 'environment.matchRounds': 2 } },
+    keywords:
+      'IPD, game theory, repeated game, reciprocity, tit for tat, Axelrod, evolution of cooperation, payoff matrix',
     scenario: {
-      agents: 40,
+      agents: 300,
       protocol: { id: 'broadcast' },
-      environment: dilemma,
-      // Agents begin with the value of cooperating for ever, 3 / (1 − γ).
-      learner: { id: 'q-learning', alpha: 0.1, epsilon: 0.02, gamma: 0.9, firstValue: 30, roundSeconds: 0.1 },
+      environment: { ...dilemma, matchRounds: 10 },
+      learner: { id: 'imitation', roundSeconds: 0.1 },
     },
-    label: 'Same partner every round',
-    pinned: { 'A stranger every round': { environment: { ...dilemma, pairs: 'random' } } },
+    label: 'Ten rounds with each partner',
+    pinned: { 'One round with each partner': { environment: { ...dilemma, matchRounds: 1 } } },
     view: {
       main: 'environment',
-      charts: ['learner.meanReward'],
+      charts: ['learner.cooperation', 'learner.defectors'],
       xAxis: 'learner.rounds',
-      controls: ['agents', 'learner.gamma', 'learner.epsilon', 'environment.pairs'],
-      scaling: { measure: 'learner.meanReward', against: 'learner.gamma', from: 0.5, to: 0.9, steps: 5 },
-      pace: 10,
-      duration: 300,
+      controls: ['agents', 'environment.matchRounds', 'learner.titForTat', 'learner.mistakes'],
+      scaling: {
+        measure: 'learner.cooperation',
+        against: 'environment.matchRounds',
+        from: 1,
+        to: 16,
+        steps: 5,
+        spacing: 'log',
+      },
+      window: 2,
+      pace: 4,
+      duration: 100,
     },
   },
   {

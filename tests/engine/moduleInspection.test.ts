@@ -132,7 +132,8 @@ describe('environment scenes', () => {
       world.advance(second);
       const [grid] = scenes(world).filter((scene) => scene.kind === 'grid');
       expect(grid.cells).toHaveLength(grid.width * grid.height);
-      expect(grid.places.filter((cell) => cell in grid.cells)).toHaveLength(2);
+      const prey = grid.cells.filter((kind) => grid.cellKinds[kind] === 'prey');
+      expect(grid.places.filter((cell) => cell in grid.cells)).toHaveLength(2 - prey.length);
     }
   });
 

@@ -21,10 +21,10 @@ export const learningEffects: Record<string, (read: ReadMetric) => void> = {
   cliff(read) {
     const pinned = 'Q-learning: assumes best moves';
     const meanReturn = (variation: Variation) =>
-      meanBetween(read, 'environment.meanReturn', 'environment.episodes', [800, 1100], variation);
+      meanBetween(read, 'environment.meanReturn', 'environment.episodes', [550, 750], variation);
     const falls = (variation: Variation) =>
-      read('environment.falls', { ...variation, at: 1100 }) -
-      read('environment.falls', { ...variation, at: 800 });
+      read('environment.falls', { ...variation, at: 750 }) -
+      read('environment.falls', { ...variation, at: 550 });
     expect(meanReturn({})).toBeGreaterThan(meanReturn({ pinned }) + 15);
     expect(falls({ pinned })).toBeGreaterThan(4 * falls({}));
     // Without exploration, both follow the shortest route of 13 steps.
@@ -34,23 +34,17 @@ export const learningEffects: Record<string, (read: ReadMetric) => void> = {
   },
   'bandit-strategies'(read) {
     const regret = (variation: Variation = {}) => read('environment.regret', variation);
-    const explorers = [undefined, 'UCB1: tries the uncertain', 'Thompson: samples beliefs'];
+    const explorers = [undefined, 'UCB1: optimistic', 'Thompson sampling'];
     for (const pinned of explorers)
       expect(regret({ pinned: 'Greedy: never explores' })).toBeGreaterThan(2 * regret({ pinned }));
-    expect(regret()).toBeGreaterThan(1.5 * regret({ pinned: 'Thompson: samples beliefs' }));
+    expect(regret()).toBeGreaterThan(1.5 * regret({ pinned: 'Thompson sampling' }));
     expect(regret({ set: { 'learner.epsilon': 0.01 } })).toBeGreaterThan(1.5 * regret());
   },
   'prisoners-dilemma'(read) {
-    const reward = (variation: Variation) =>
-      meanBetween(read, 'learner.meanReward', 'learner.rounds', [100, 150], variation);
-    // Mutual cooperation pays 3, and mutual defection 1.
-    expect(reward({})).toBeGreaterThan(2.7);
-    expect(reward({ pinned: 'A stranger every round' })).toBeLessThan(1.6);
-    const payoffs = [
-      [3, 0],
-      [6, 1],
-    ];
-    expect(reward({ set: { 'environment.payoffs': payoffs } })).toBeLessThan(reward({}) - 0.4);
+    const defectors = (variation: Variation) => read('learner.defectors', { at: 60, ...variation });
+    expect(defectors({})).toBeLessThan(10);
+    expect(defectors({ pinned: 'One round with each partner' })).toBeGreaterThan(90);
+    expect(defectors({ set: { 'environment.matchRounds': 2 } })).toBeGreaterThan(90);
   },
   'predator-prey'(read) {
     const steps = (variation: Variation) =>

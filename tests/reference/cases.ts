@@ -42,7 +42,7 @@ const banditLearners = [
 ];
 const gameLearners = [
   ...['joint-action', 'hysteretic-q', 'lenient-q', 'minimax-q', 'nash-q'],
-  ...['gradient-play', 'wolf-phc', 'replicator', 'fictitious-play'],
+  ...['gradient-play', 'wolf-phc', 'replicator', 'fictitious-play', 'imitation'],
 ];
 const cooperativeLearners = ['vdn', 'qmix', 'coma'];
 const federatedLearners = ['fedavg', 'scaffold', 'parameter-server', 'decentralized-sgd', 'gossip-learning'];

@@ -86,6 +86,8 @@ export interface MatrixRow {
   note?: string;
   /** Sets the row apart in bold, as for a majority. Such rows stay when others do not fit. */
   isSummary?: boolean;
+  /** Leaves a gap above the row. */
+  startsGroup?: boolean;
   agent?: number;
 }
 
@@ -102,6 +104,8 @@ export interface MatrixScene extends SceneHeading {
   valueLabel?: string;
   /** The cells need no room for text, so the matrix can stand beside another scene in a narrow view. */
   isDense?: boolean;
+  /** The pixels that it needs beside another scene. Default: estimated from the columns. */
+  minWidth?: number;
   /** The ends of the colour scale. Default: those of the values. */
   valueRange?: readonly [number, number];
   /**

@@ -39,13 +39,17 @@ function mergeNotes(notes: readonly string[]): string {
     .join(' ');
 }
 
-/** Message types of different runs that look the same share an entry. */
+/** Message types of different runs that look the same share an entry, as do the colour scales of one quantity. */
 function mergeItems(all: readonly LegendItem[]): LegendItem[] {
   const identify = ({ label, mark, colour, secondColour, head }: LegendItem): string =>
-    [mark, colour, ...(mark === 'arrow' ? [secondColour, head] : [label])].join(' ');
+    mark === 'ramp'
+      ? label.replace(/:[^:]*$/, '')
+      : [mark, colour, ...(mark === 'arrow' ? [secondColour, head] : [label])].join(' ');
   return groups(all, identify).map(([, alike]) => ({
     ...alike[0],
-    label: [...new Set(alike.map(({ label }) => label))].join(' or '),
+    // The views publish their legends at different moments, so one may still name an earlier range.
+    label:
+      alike[0].mark === 'ramp' ? alike[0].label : [...new Set(alike.map(({ label }) => label))].join(' or '),
   }));
 }
 

@@ -161,7 +161,7 @@ function drawGrid(surface: Surface, rect: Rect, context: PanelContext, scene: Gr
     legend: [
       ...legend,
       {
-        label: scene.places.length > 1 ? `${agentLabel} (larger: several)` : agentLabel,
+        label: agentLabel,
         mark: 'symbol',
         colour: context.palette.live,
       },
@@ -184,7 +184,7 @@ function drawGrid(surface: Surface, rect: Rect, context: PanelContext, scene: Gr
 
 export const gridPanel = (context: PanelContext, scene: GridScene): Panel => ({
   title: scene.label,
-  minHeight: Math.min(240, 40 * scene.height),
+  minHeight: Math.min(240, 28 * scene.height),
   minWidth: scene.width < WIDE_RATIO * scene.height ? 20 * scene.width : undefined,
   maxHeight: MAX_CELL_SIZE * scene.height,
   draw: (surface, rect) => drawGrid(surface, rect, context, scene),

@@ -21,14 +21,17 @@ export function drawRoutes(
     String,
   );
   const fullWidth = clamp(boxes[0].width / 6, 2, 8);
+  const ends = new Set(routes.map((route) => route.at(-1)));
   for (const [, { cells, share }] of steps) {
-    const [from, to] = cells.map((cell) => findCentre(boxes[cell]));
+    const [[x0, y0], [x1, y1]] = cells.map((cell) => findCentre(boxes[cell]));
+    // A route stops short of the glyph in its last cell.
+    const length = ends.has(cells[1]) ? 0.65 : 1;
     const width = Math.max(0.75, share * fullWidth);
     surface.path({ stroke: palette.ink, width, opacity: 0.35 + 0.5 * share }, (path) =>
-      segment(path, ...from, ...to),
+      segment(path, x0, y0, x0 + length * (x1 - x0), y0 + length * (y1 - y0)),
     );
   }
-  const label = places.length > 1 ? 'Learned routes (thicker: more agents)' : 'Learned route';
+  const label = places.length > 1 ? 'Learned routes' : 'Learned route';
   return routes.length > 0 ? [{ label, mark: 'line', colour: palette.ink }] : [];
 }
 

@@ -15,6 +15,7 @@ const MIN_SUMMARY_HEIGHT = 20;
 const MAX_ROW_HEIGHT = 72;
 const MAX_CELL_WIDTH = 110;
 const SUMMARY_GAP = 5;
+const GROUP_GAP = 10;
 const HEADER_LINE = 17;
 const MIN_LABEL_HEIGHT = 12;
 const LABEL_GAP = 8;
@@ -36,7 +37,7 @@ const widest = (texts: readonly (string | undefined)[]): number =>
 
 function layOut(scene: MatrixScene, rect: Rect): MatrixLayout {
   const { columns, rowTitle, columnTitle } = scene;
-  const labelWidth = Math.min(0.3 * rect.width, widest([rowTitle, ...scene.rows.map(({ label }) => label)]));
+  const labelWidth = Math.min(0.36 * rect.width, widest([rowTitle, ...scene.rows.map(({ label }) => label)]));
   const noteWidth = Math.min(0.25 * rect.width, widest(scene.rows.map(({ note }) => note)));
   const room = rect.width - labelWidth - noteWidth;
   const cellWidth = Math.min(MAX_CELL_WIDTH, room / Math.max(1, columns.length));
@@ -47,7 +48,8 @@ function layOut(scene: MatrixScene, rect: Rect): MatrixLayout {
   const cellsTop = rect.y + headerLines * HEADER_LINE;
 
   const summaries = scene.rows.filter(({ isSummary }) => isSummary).length;
-  const height = rect.y + rect.height - cellsTop - summaries * SUMMARY_GAP;
+  const groups = scene.rows.slice(1).filter(({ startsGroup }) => startsGroup).length;
+  const height = rect.y + rect.height - cellsTop - summaries * SUMMARY_GAP - groups * GROUP_GAP;
   const evenHeight = Math.min(MAX_ROW_HEIGHT, height / scene.rows.length);
   const summaryHeight = Math.max(evenHeight, Math.min(MIN_SUMMARY_HEIGHT, height / (summaries + 1)));
   const rest = height - summaries * summaryHeight;
@@ -59,6 +61,7 @@ function layOut(scene: MatrixScene, rect: Rect): MatrixLayout {
     .filter((row) => row.isSummary || shown.has(row))
     .map((row, index, all) => {
       if (index > 0 && (row.isSummary || all[index - 1].isSummary)) y += SUMMARY_GAP;
+      if (index > 0 && row.startsGroup) y += GROUP_GAP;
       const box = {
         x: left,
         y,
@@ -208,7 +211,7 @@ export const matrixPanel = (context: PanelContext, scene: MatrixScene): Panel =>
   title: scene.label,
   minHeight: MIN_SUMMARY_HEIGHT + clamp(4 * scene.rows.length, Math.min(60, 16 * scene.rows.length), 120),
   maxHeight: 2 * HEADER_LINE + MAX_ROW_HEIGHT * scene.rows.length,
-  minWidth: scene.isDense ? 60 + Math.min(100, 6 * scene.columns.length) : 60 + 36 * scene.columns.length,
+  minWidth: scene.minWidth ?? 60 + (scene.isDense ? 6 : 36) * scene.columns.length,
   draw: (surface, rect) => drawMatrix(surface, rect, context, scene),
   table: () => ({
     headers: [scene.rowTitle ?? 'Row', ...scene.columns],

@@ -16,7 +16,7 @@ const banditLearners = new Set([
   'exp3',
   'coop-ucb',
 ]);
-const payoffLearners = new Set(['gradient-play', 'replicator', 'fictitious-play']);
+const payoffLearners = new Set(['gradient-play', 'replicator', 'fictitious-play', 'imitation']);
 const opponentLearners = new Set(['joint-action', 'minimax-q', 'nash-q']);
 const teamLearners = new Set(['vdn', 'qmix', 'coma']);
 const deployments = new Set(['monolith', 'microservices']);

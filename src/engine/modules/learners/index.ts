@@ -21,6 +21,7 @@ import { parameterServer } from './federated/parameterServer/index.ts';
 import { scaffold } from './federated/scaffold.ts';
 import { fictitiousPlay } from './games/fictitiousPlay.ts';
 import { gradientPlay } from './games/gradientPlay.ts';
+import { imitation } from './games/imitation/index.ts';
 import { minimaxQ } from './games/minimaxQ.ts';
 import { nashQ } from './games/nashQ.ts';
 import { replicator } from './games/replicator.ts';
@@ -61,6 +62,7 @@ export const learners = family<Learner>('learner', [
   gradientPlay,
   wolfPhc,
   replicator,
+  imitation,
   fictitiousPlay,
   vdn,
   qmix,

@@ -24,6 +24,7 @@ const rlLearners = [
   'hysteretic-q',
   'lenient-q',
   'replicator',
+  'imitation',
   'vdn',
   'qmix',
   'coma',

@@ -1,6 +1,7 @@
 /**
  * A repeated two-player game in normal form. Agents are matched in fixed or random pairs and play one round
- * per step. Each round is its own episode, unless agents observe the previous joint action (memory one).
+ * per step. Each round is its own episode, unless agents observe the previous joint action (memory one) or
+ * play matches of several rounds.
  */
 import { perAgent } from '../../../../contract/channel.ts';
 import { defineEnvironment } from '../../../../contract/environment.ts';
@@ -50,7 +51,7 @@ export const matrixGame = defineEnvironment<typeof params, MatrixGameState>({
     return warnings;
   },
 
-  scenes: matrixGameScenes,
+  scenes: (state, _host, values) => matrixGameScenes(state, values),
 
   init(host, values) {
     const { row, column } = resolvePayoffs(values);
@@ -64,6 +65,7 @@ export const matrixGame = defineEnvironment<typeof params, MatrixGameState>({
       observation: new Int32Array(host.n),
       jointCounts: new Float64Array(actionCount * actionCount),
       latestJointCounts: new Float64Array(actionCount * actionCount),
+      matchRound: 0,
     };
     for (let agent = 0; agent + 1 < host.n; agent += 2) pairAgents(state, agent, agent + 1);
     return state;
@@ -94,14 +96,18 @@ export const matrixGame = defineEnvironment<typeof params, MatrixGameState>({
     agentPayoff(state, agent, action, partnerAction),
 
   perform(state, host, values, actions, rewards, done) {
-    if (values.pairs === 'random') pairAtRandom(state, host, actions);
+    const playsMatches = values.pairs === 'matches';
+    if (values.pairs === 'random' || (playsMatches && state.matchRound === 0))
+      pairAtRandom(state, host, actions);
+    if (playsMatches) state.matchRound += 1;
+    const isLastRound = playsMatches ? state.matchRound >= values.matchRounds : !values.remembers;
     const { jointCounts, latestJointCounts } = state;
     latestJointCounts.fill(0);
     for (let agent = 0; agent < host.n; agent++) {
       const partner = state.partner[agent];
       const action = actions[agent];
       if (action < 0) continue;
-      done[agent] = values.remembers ? 0 : 1;
+      done[agent] = Number(isLastRound);
       rewards[agent] = 0;
       if (partner < 0 || actions[partner] < 0) continue;
       rewards[agent] = agentPayoff(state, agent, action, actions[partner]);
@@ -110,6 +116,9 @@ export const matrixGame = defineEnvironment<typeof params, MatrixGameState>({
       if (state.isRow[agent]) latestJointCounts[jointAction] += 1;
     }
     for (let i = 0; i < jointCounts.length; i++) jointCounts[i] += latestJointCounts[i];
+    if (!isLastRound) return;
+    state.matchRound = 0;
+    state.observation.fill(0);
   },
 });
 

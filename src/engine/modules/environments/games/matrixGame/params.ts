@@ -1,4 +1,4 @@
-import { choice, table, text, toggle, type ValuesOf } from '../../../../contract/params.ts';
+import { choice, integer, table, text, toggle, type ValuesOf } from '../../../../contract/params.ts';
 import { type GameId, games } from '../../../../math/matrixGames.ts';
 
 const gameIds = Object.keys(games) as GameId[];
@@ -83,11 +83,27 @@ export const params = {
         label: 'Random each step',
         help: 'All running agents are paired at random, and the first drawn is the row player.',
       },
+      {
+        value: 'matches',
+        label: 'Random each match',
+        help: 'A random pair stays together for a match of several rounds, which is one episode.',
+      },
     ],
+  }),
+  matchRounds: integer({
+    label: 'Rounds per match',
+    help: 'Rounds that a pair plays before all agents get new partners and forget the last actions.',
+    words: 'shadow of the future, repeated game length',
+    default: 10,
+    min: 1,
+    max: 1000,
+    scale: 'log',
+    live: true,
+    when: { key: 'pairs', is: ['matches'] },
   }),
   remembers: toggle({
     label: 'Observe last actions',
-    help: 'Agents observe the previous joint action in an infinitely repeated game. Otherwise each game is one-shot.',
+    help: 'Agents observe the previous joint action in a repeated game. Otherwise each game is one-shot.',
     words: 'iterated game, memory-one',
     default: false,
   }),

@@ -16,6 +16,8 @@ export interface MatrixGameState {
   jointCounts: Float64Array;
   /** The same counts for the latest step only. */
   latestJointCounts: Float64Array;
+  /** Rounds played in the current match, if agents are paired for matches. */
+  matchRound: number;
 }
 
 export function pairAgents(

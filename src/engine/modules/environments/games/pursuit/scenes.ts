@@ -80,7 +80,7 @@ function historyScene({ history }: PursuitState): MatrixScene {
     kind: 'matrix',
     label: 'What hunters know',
     main: true,
-    isDense: true,
+    minWidth: 160,
     rowTitle: 'Hunter',
     columnTitle: `Last ${HISTORY_STEPS} steps →`,
     columns: Array.from({ length: HISTORY_STEPS }, (_, step) => `${HISTORY_STEPS - step} steps ago`),

@@ -4,7 +4,7 @@ import { boards, CLIFF, DIRECTIONS, type GridMap } from '../gridMap.ts';
 import { isBlocked, toBoard } from './board.ts';
 import { findGreedyRoutes, knownRouteScenes } from './knownRoutes.ts';
 import type { Values } from './params.ts';
-import { countFalls, percentWithFall, RECENT_EPISODES } from './recentFalls.ts';
+import { countFalls, percentWithFall } from './recentFalls.ts';
 import type { GridWorldState } from './state.ts';
 
 export const UNREACHABLE_GOAL = 'No route leads from the start to a goal. Erase a wall or cliff to open one.';
@@ -24,6 +24,7 @@ function riskScene({ recentFalls }: GridWorldState, routes: readonly number[][])
   return {
     kind: 'bars',
     label: 'Length and risk',
+    caption: 'exploring beside the cliff causes falls',
     main: true,
     bars: [
       { label: 'Learned route', value: Math.round(steps), unit: 'steps', colour: 'ink' },
@@ -54,7 +55,7 @@ export function gridWorldScenes(state: GridWorldState, host: Host, values: Value
     ...(host.n > 1 && { valueLabel: `Agent ${agent}’s values` }),
     ...(hasCliff && {
       counts: {
-        label: `Falls in the last ${RECENT_EPISODES} episodes`,
+        label: 'Recent falls',
         values: countFalls(recentFalls, map.cells.length),
       },
     }),

@@ -1,0 +1,174 @@
+/**
+ * Fixed memory-one strategies for a repeated two-action game, which spread by proportional imitation. After a
+ * match, an agent looks at one neighbour and adopts its strategy with a probability proportional to how much
+ * more it earned per round. In a large, fully connected population this gives the replicator dynamics.
+ * Neighbours are observed directly, without messages.
+ */
+import { degree, neighbour } from '../../../../contract/graph.ts';
+import type { Learner } from '../../../../contract/learner.ts';
+import { number, type ValuesOf } from '../../../../contract/params.ts';
+import type { Context, RlRules } from '../../shared/algorithm.ts';
+import { rlParams } from '../../shared/params.ts';
+import { defineRlLearner } from '../../shared/rlLearner.ts';
+import type { RlState } from '../../shared/state.ts';
+import { imitationScenes, percentWithStrategy } from './scenes.ts';
+import { createMatchRecord, type ImitationMemory, MAX_ROUNDS_SHOWN, type MatchRecord } from './state.ts';
+import { assignStrategies, chooseMove, COOPERATE, DEFECTOR, STRATEGIES, weightParams } from './strategies.ts';
+
+const params = {
+  ...weightParams,
+  imitation: number({
+    label: 'Imitation rate',
+    help: 'Probability of copying a neighbour’s strategy, per point that it earned more in an average round.',
+    words: 'selection strength',
+    default: 0.2,
+    min: 0,
+    max: 1,
+    step: 0.01,
+    live: true,
+  }),
+  mistakes: number({
+    label: 'Mistakes',
+    help: 'Probability of making the opposite of the intended move.',
+    words: 'noise, trembling hand',
+    default: 0,
+    min: 0,
+    max: 0.5,
+    percent: true,
+    step: 0.01,
+    live: true,
+  }),
+  ...rlParams,
+};
+type Values = ValuesOf<typeof params>;
+
+const RULES = {
+  select: { when: 'A round begins', action: 'Answer the last round as your strategy prescribes.' },
+  update: { when: 'The payoff arrives', action: 'Add it to your points for this match.' },
+  compare: { when: 'The match is over', action: 'Compare your points per round with a random neighbour’s.' },
+  imitate: {
+    when: 'The neighbour earned more',
+    action: 'Perhaps copy its strategy: the larger its lead, the likelier.',
+  },
+} satisfies RlRules;
+
+const meanPoints = ({ points, rounds }: MatchRecord): number => points / rounds;
+const copyMatch = (match: MatchRecord): MatchRecord => ({ ...match, moves: [...match.moves] });
+
+function keepLatestMatch(memory: ImitationMemory, agent: number, partner: number): void {
+  const { strategy, matches, latestMatches } = memory;
+  const pairing = strategy[agent] * STRATEGIES.length + strategy[partner];
+  latestMatches.set(pairing, [copyMatch(matches[agent]), copyMatch(matches[partner])]);
+}
+
+/** All agents whose match has ended compare at once, so each copies the strategy that earned the points. */
+function finishMatches(memory: ImitationMemory, { host, play, values, frozen }: Context<Values>): void {
+  const { matches, hasFinished } = memory;
+  if (!hasFinished.includes(1)) return;
+  const next = [...memory.strategy];
+  for (let agent = 0; agent < host.n; agent++) {
+    if (!hasFinished[agent]) continue;
+    const partner = play.partner?.(agent) ?? -1;
+    if (partner >= 0 && hasFinished[partner]) keepLatestMatch(memory, agent, partner);
+    if (frozen[agent] || !host.alive[agent] || degree(host.graph, agent) === 0) continue;
+    const rng = host.chance.at(agent);
+    const model = neighbour(host.graph, agent, rng.below(degree(host.graph, agent)));
+    host.log?.followed(agent, RULES.compare);
+    const lead = hasFinished[model] ? meanPoints(matches[model]) - meanPoints(matches[agent]) : 0;
+    if (lead <= 0) continue;
+    host.log?.followed(agent, RULES.imitate);
+    if (rng.flip(Math.min(1, values.imitation * lead))) next[agent] = memory.strategy[model];
+  }
+  memory.strategy = next;
+  memory.matches = matches.map((match, agent) => (hasFinished[agent] ? createMatchRecord() : match));
+  hasFinished.fill(0);
+}
+
+const learner = defineRlLearner<typeof params, ImitationMemory>({
+  id: 'imitation',
+  label: 'Tit for tat and rivals',
+  summary: 'Agents play fixed strategies in a repeated game, and copy those of neighbours that earn more.',
+  words:
+    'Axelrod, evolution of cooperation, imitation, Pavlov, grim trigger, reciprocity, evolutionary game theory',
+  source:
+    'Axelrod & Hamilton, Science 211, 1981; Schlag, Journal of Economic Theory 78, 1998 (proportional imitation).',
+  quantityName: 'the mean payoff',
+  params,
+  rules: RULES,
+  init({ host, values }) {
+    const strategy = assignStrategies(values, host.n);
+    host.dice.shuffle(strategy);
+    return {
+      strategy,
+      initialStrategy: [...strategy],
+      matches: strategy.map(createMatchRecord),
+      hasFinished: new Uint8Array(host.n),
+      latestMatches: new Map(),
+      moves: 0,
+      cooperativeMoves: 0,
+    };
+  },
+  startWarnings: (play) =>
+    play.partner && play.actionCount() === 2
+      ? []
+      : ['These strategies need a matrix game with two actions, of which the first is to cooperate.'],
+  beforeStep: finishMatches,
+  selectAction(memory, { host, play, values, exploiting }, agent, state) {
+    const intended = chooseMove(memory.strategy[agent], state, play.stateCount());
+    const errs = !exploiting[agent] && values.mistakes > 0 && host.chance.at(agent).flip(values.mistakes);
+    const move = Math.min(errs ? 1 - intended : intended, play.actionCount() - 1);
+    memory.moves += 1;
+    if (move === COOPERATE) memory.cooperativeMoves += 1;
+    return move;
+  },
+  update({ matches, hasFinished }, _context, agent, { action, reward, done }) {
+    const match = matches[agent];
+    if (match.moves.length < MAX_ROUNDS_SHOWN) match.moves.push(action);
+    match.rounds += 1;
+    match.points += reward;
+    hasFinished[agent] = Number(done);
+    return meanPoints(match);
+  },
+  reset(memory, _context, agent) {
+    memory.strategy[agent] = memory.initialStrategy[agent];
+    memory.matches[agent] = createMatchRecord();
+    memory.hasFinished[agent] = 0;
+  },
+});
+
+export const imitation: Learner<typeof params, RlState<ImitationMemory>> = {
+  ...learner,
+  // A fixed strategy has no values or probabilities to show.
+  policy: undefined,
+  channels: [
+    {
+      id: 'strategy',
+      label: 'Strategy',
+      categories: STRATEGIES.map(({ label }) => label),
+      colours: STRATEGIES.map(({ colour }) => colour),
+      read: ({ memory }, { n }) => (memory ? Uint8Array.from(memory.strategy) : new Uint8Array(n)),
+    },
+    ...(learner.channels ?? []),
+  ],
+  metrics: [
+    ...(learner.metrics ?? []),
+    {
+      id: 'cooperation',
+      label: 'Cooperation',
+      unit: '%',
+      help: 'Percentage of all moves that were the first action, to cooperate.',
+      better: 'more',
+      count: ({ memory }) => memory?.moves ?? 0,
+      read: ({ memory }) => (memory?.moves ? (100 * memory.cooperativeMoves) / memory.moves : 0),
+    },
+    {
+      id: 'defectors',
+      label: 'Defectors',
+      unit: '%',
+      help: 'Percentage of agents whose strategy is always to defect.',
+      better: 'less',
+      read: ({ memory }) => (memory ? percentWithStrategy(memory, DEFECTOR) : 0),
+    },
+  ],
+  scenes: ({ memory }) => (memory ? imitationScenes(memory) : []),
+};

@@ -1,0 +1,56 @@
+import type { BarsScene, MatrixRow, MatrixScene, Scene, SceneStyle } from '../../../../contract/scene.ts';
+import type { ImitationMemory } from './state.ts';
+import { DEFECTOR, STRATEGIES } from './strategies.ts';
+
+/** By move. */
+const MOVE_STYLES: readonly SceneStyle[] = [
+  { label: 'Cooperates', colour: 'green', glyph: 'C' },
+  { label: 'Defects', colour: 'wrong', glyph: 'D' },
+];
+
+export const percentWithStrategy = ({ strategy }: ImitationMemory, wanted: number): number =>
+  (100 * strategy.filter((own) => own === wanted).length) / strategy.length;
+
+/** Each strategy against a defector, and the last one against itself. */
+function matchesScene({ latestMatches }: ImitationMemory, used: readonly number[]): MatrixScene {
+  const last = used[used.length - 1];
+  const pairings = [...used.filter((own) => own !== DEFECTOR).map((own) => [own, DEFECTOR]), [last, last]];
+  const rows = pairings.flatMap((pairing) =>
+    (latestMatches.get(pairing[0] * STRATEGIES.length + pairing[1]) ?? []).map(
+      ({ moves, points }, player): MatrixRow => ({
+        label: STRATEGIES[pairing[player]].label,
+        cells: moves.map((move) => ({ style: MOVE_STYLES[move] })),
+        note: String(Number(points.toFixed(1))).replace('-', '−'),
+        startsGroup: player === 0,
+      }),
+    ),
+  );
+  const rounds = Math.max(0, ...rows.map(({ cells }) => cells.length));
+  return {
+    kind: 'matrix',
+    label: 'Latest match of each kind',
+    caption: 'moves by round, then points earned',
+    main: true,
+    columns: Array.from({ length: rounds }, (_, round) => String(round + 1)),
+    minWidth: 230,
+    rows,
+  };
+}
+
+function sharesScene(memory: ImitationMemory, used: readonly number[]): BarsScene {
+  return {
+    kind: 'bars',
+    label: 'Share of agents',
+    caption: 'each copies higher earners',
+    main: true,
+    bars: used.map((strategy) => {
+      const { label, colour } = STRATEGIES[strategy];
+      return { label, colour, value: Math.round(percentWithStrategy(memory, strategy)), unit: '%' };
+    }),
+  };
+}
+
+export function imitationScenes(memory: ImitationMemory): Scene[] {
+  const used = [...STRATEGIES.keys()].filter((strategy) => memory.initialStrategy.includes(strategy));
+  return [matchesScene(memory, used), sharesScene(memory, used)];
+}

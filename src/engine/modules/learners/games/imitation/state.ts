@@ -1,0 +1,26 @@
+/** The scene shows this many of a match's first rounds. */
+export const MAX_ROUNDS_SHOWN = 20;
+
+/** One player's part in a match. */
+export interface MatchRecord {
+  /** The first `MAX_ROUNDS_SHOWN` moves. */
+  moves: number[];
+  rounds: number;
+  points: number;
+}
+
+export interface ImitationMemory {
+  /** Each agent's index into `STRATEGIES`, now and at the start. */
+  strategy: number[];
+  initialStrategy: number[];
+  /** Each agent's current match. */
+  matches: MatchRecord[];
+  /** 1 for agents whose match ended in the latest step. */
+  hasFinished: Uint8Array;
+  /** The latest match between two strategies, by the first strategy × their number + the second. */
+  latestMatches: Map<number, [MatchRecord, MatchRecord]>;
+  moves: number;
+  cooperativeMoves: number;
+}
+
+export const createMatchRecord = (): MatchRecord => ({ moves: [], rounds: 0, points: 0 });

@@ -1,0 +1,52 @@
+import type { Hue } from '../../../../contract/frame.ts';
+import { integer } from '../../../../contract/params.ts';
+
+export const COOPERATE = 0;
+export const DEFECT = 1;
+
+interface Strategy {
+  key: keyof typeof weightParams;
+  label: string;
+  colour: Hue;
+  /** The move in the first round, and then after each pair of own and partner's moves: CC, CD, DC and DD. */
+  moves: string;
+}
+
+const weight = (label: string, behaviour: string, initial: number) =>
+  integer({
+    label,
+    help: `Relative number of agents that begin with this strategy: ${behaviour}.`,
+    default: initial,
+    min: 0,
+    max: 100,
+  });
+
+export const weightParams = {
+  defectors: weight('Defectors', 'always defect', 1),
+  cooperators: weight('Cooperators', 'always cooperate', 1),
+  titForTat: weight('Tit for tat', 'cooperate first, then copy the partner’s last move', 1),
+  grim: weight('Grim trigger', 'cooperate until either player has defected', 0),
+  winStay: weight('Win-stay, lose-shift', 'cooperate first, and change the move if the partner defected', 0),
+};
+
+export const STRATEGIES: readonly Strategy[] = [
+  { key: 'defectors', label: 'Defector', colour: 'wrong', moves: 'DDDDD' },
+  { key: 'cooperators', label: 'Cooperator', colour: 'cyan', moves: 'CCCCC' },
+  { key: 'titForTat', label: 'Tit for tat', colour: 'green', moves: 'CCDCD' },
+  { key: 'grim', label: 'Grim trigger', colour: 'purple', moves: 'CCDDD' },
+  { key: 'winStay', label: 'Win-stay', colour: 'ochre', moves: 'CCDDC' },
+];
+export const DEFECTOR = 0;
+
+/** `state` is the observation of a two-action matrix game with memory. Any other counts as a first round. */
+export function chooseMove(strategy: number, state: number, stateCount: number): number {
+  const { moves } = STRATEGIES[strategy];
+  return moves[stateCount === moves.length ? state : 0] === 'C' ? COOPERATE : DEFECT;
+}
+
+/** Divides the agents among the strategies in proportion to their weights, or equally if all are 0. */
+export function assignStrategies(values: Record<Strategy['key'], number>, n: number): number[] {
+  const weighted = STRATEGIES.flatMap(({ key }, strategy) => Array<number>(values[key]).fill(strategy));
+  const pool = weighted.length > 0 ? weighted : [...STRATEGIES.keys()];
+  return Array.from({ length: n }, (_, agent) => pool[Math.floor(((agent + 0.5) * pool.length) / n)]);
+}

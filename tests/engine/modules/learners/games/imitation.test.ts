@@ -1,0 +1,55 @@
+import { describe, expect, it } from 'vitest';
+import { openCheckedWorld } from '../../../../../src/conformance/worlds.ts';
+import type { Command } from '../../../../../src/engine/contract/command.ts';
+import { metricValues } from '../../../../../src/engine/kernel/outcome.ts';
+import { readScenes } from '../../../../../src/engine/session/inspect.ts';
+import { rlScenario } from '../helpers.ts';
+
+const dilemma = { id: 'matrix-game', game: 'prisoners-dilemma', pairs: 'matches', remembers: true };
+
+function play(learner: object, seconds: number, environment = {}, commands: Command[] = []) {
+  const scenario = rlScenario({ ...dilemma, ...environment }, { id: 'imitation', ...learner });
+  const world = openCheckedWorld({ ...scenario, agents: 60 }, commands);
+  world.advance(seconds);
+  return world;
+}
+
+describe('fixed strategies in the iterated prisoner’s dilemma', () => {
+  it('earn the textbook totals in ten rounds', () => {
+    const [matches] = readScenes(play({ imitation: 0 }, 50), 0)
+      .filter((scene) => scene.kind === 'matrix')
+      .filter(({ main }) => main);
+    const rows = matches.rows.map(({ label, cells, note }) => [
+      label,
+      cells.map((cell) => cell?.style?.glyph).join(''),
+      note,
+    ]);
+    expect(rows).toEqual([
+      ['Cooperator', 'CCCCCCCCCC', '0'],
+      ['Defector', 'DDDDDDDDDD', '50'],
+      ['Tit for tat', 'CDDDDDDDDD', '9'],
+      ['Defector', 'DDDDDDDDDD', '14'],
+      ['Tit for tat', 'CCCCCCCCCC', '30'],
+      ['Tit for tat', 'CCCCCCCCCC', '30'],
+    ]);
+  });
+
+  it('recover from mistakes as theory predicts', () => {
+    const cooperation = (strategy: string): number => {
+      const learner = { defectors: 0, cooperators: 0, titForTat: 0, [strategy]: 1, mistakes: 0.05 };
+      return metricValues(play(learner, 1000, { pairs: 'fixed' }))['learner.cooperation'];
+    };
+    // Tit for tat echoes each mistake, so all four outcomes become equally likely.
+    expect(Math.abs(cooperation('titForTat') - 50)).toBeLessThan(5);
+    expect(cooperation('winStay')).toBeGreaterThan(85);
+    expect(cooperation('grim')).toBeLessThan(10);
+  });
+
+  it('stop spreading when frozen, and return to their initial shares when reset', () => {
+    const defectors = (...commands: Command[]): number =>
+      metricValues(play({}, 60.5, { matchRounds: 1 }, commands))['learner.defectors'];
+    expect(defectors()).toBeGreaterThan(90);
+    expect(defectors({ time: 0, do: 'freeze' })).toBeCloseTo(100 / 3);
+    expect(defectors({ time: 60.2, do: 'forget' })).toBeCloseTo(100 / 3);
+  });
+});
