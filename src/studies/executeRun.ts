@@ -1,4 +1,6 @@
 import type { Resumable } from '../engine/contract/resumable.ts';
+import { withAgentNames } from '../engine/contract/agentNames.ts';
+import { agentNames } from '../engine/kernel/recording/descriptions.ts';
 import { hasVerdict, verdictOf } from '../engine/kernel/outcome.ts';
 import { assembleParts } from '../engine/open.ts';
 import type { Scenario } from '../engine/contract/scenario.ts';
@@ -60,9 +62,11 @@ export function* executeRun(
   const names = namesFor(study, run.design);
   const hasValues = outcome !== null && !(study.finishedOnly && UNFINISHED.includes(outcome.ended));
   const read = hasValues ? yield* readMetrics(outcome.world, names) : {};
-  for (const warning of outcome?.world.warnings ?? []) onWarning?.(warning);
+  const warn = (text: string): void =>
+    onWarning?.(withAgentNames(text, outcome && agentNames(outcome.world)));
+  for (const warning of outcome?.world.warnings ?? []) warn(warning);
   const violation = outcome?.world.verdict;
-  if (violation && programsOf(scenario).length > 0) onWarning?.(violation.text);
+  if (violation && programsOf(scenario).length > 0) warn(violation.text);
   return {
     ...run,
     ended: outcome?.ended ?? 'failed',

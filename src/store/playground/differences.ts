@@ -2,6 +2,7 @@ import type { PlaygroundDocument, RunSpec } from '../../documents/document.ts';
 import type { Command } from '../../engine/contract/command.ts';
 import type { Scenario } from '../../engine/contract/scenario.ts';
 import { formatParamValue } from '../controls/quantity.ts';
+import { nameInScenario } from '../session/agentNames.ts';
 import { describeCommand, mergeDrags } from './markers.ts';
 import {
   type Catalog,
@@ -25,10 +26,16 @@ export interface Difference {
 export const countAgents = (count: number): string =>
   `${count.toLocaleString('en-US')} ${count === 1 ? 'agent' : 'agents'}`;
 
-const describeParameter = ({ path, param, value }: Parameter): Difference => ({
-  path,
-  text: `${param.label} = ${formatParamValue(param, value)}`,
-});
+function describeParameter(scenario: Scenario, { path, param, value }: Parameter): Difference {
+  const nameOf = (index: string): string =>
+    Number(index) < 0 ? 'none' : nameInScenario(scenario, Number(index));
+  const listsAgents = param.refersToAgents && param.kind !== 'table' && /^[-\d\s,]+$/.test(String(value));
+  const text = listsAgents ? String(value).replace(/-?\d+/g, nameOf) : formatParamValue(param, value);
+  return { path, text: `${param.label} = ${text}` };
+}
+
+const describeRunCommand = (catalog: Catalog, { scenario }: RunSpec, command: Command): string =>
+  describeCommand(catalog, scenario, command, (agent) => nameInScenario(scenario, agent));
 
 function counterpart(module: ScenarioModule, others: ScenarioModule[]): ScenarioModule | undefined {
   const matches = others.filter(({ description }) => description === module.description);
@@ -60,7 +67,7 @@ export function scenarioDifferences(catalog: Catalog, scenario: Scenario, base: 
           !(isDefault(parameter) && isDefault(old)),
       ),
     );
-    values.push(...changed.map(describeParameter));
+    values.push(...changed.map((parameter) => describeParameter(scenario, parameter)));
   }
   for (const other of others) {
     const isMissing = isListFamily(other.family) ? !counterpart(other, own) : !scenario[other.family];
@@ -99,14 +106,15 @@ export function commandsWithout(commands: readonly Command[], others: readonly C
 export function runDifferences(catalog: Catalog, run: RunSpec, base: RunSpec): Difference[] {
   const found = scenarioDifferences(catalog, run.scenario, base.scenario);
   for (const command of mergeDrags(commandsWithout(run.commands, base.commands), Infinity))
-    found.push({ path: command.path ?? 'commands', text: describeCommand(catalog, run.scenario, command) });
+    found.push({ path: command.path ?? 'commands', text: describeRunCommand(catalog, run, command) });
   for (const command of commandsWithout(base.commands, run.commands)) {
     const { path = 'commands' } = command;
     if (found.some((difference) => difference.path === path)) continue;
     const parameter = findParameter(catalog, run.scenario, path);
     const value = run.commands.findLast((own) => own.path === path)?.value;
-    if (parameter) found.push(describeParameter({ ...parameter, value: value ?? parameter.value }));
-    else found.push({ path, text: `without “${describeCommand(catalog, base.scenario, command)}”` });
+    if (parameter)
+      found.push(describeParameter(run.scenario, { ...parameter, value: value ?? parameter.value }));
+    else found.push({ path, text: `without “${describeRunCommand(catalog, base, command)}”` });
   }
   return found;
 }

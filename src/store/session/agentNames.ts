@@ -1,24 +1,46 @@
+import { withAgentNames } from '../../engine/contract/agentNames.ts';
 import type { Detail } from '../../engine/contract/inspection.ts';
+import type { Scenario } from '../../engine/contract/scenario.ts';
 import type { RunData } from './runData.ts';
 
-type Names = readonly string[] | null | undefined;
+export { withAgentNames };
 
-/** Modules refer to agents by index, as in "agent 3". This substitutes the names that the views show. */
-export function withAgentNames(text: string, names: Names): string {
-  if (!names) return text;
-  return text.replace(/\b(agent) (\d+)\b/gi, (match, word: string, index: string) => {
-    const name = names.at(Number(index)) ?? match;
-    return /^\d+$/.test(name) ? `${word} ${name}` : name;
-  });
+/** Enough for the current run, its pinned runs and the run before it. */
+const MAX_REMEMBERED_GRAPHS = 10;
+
+/** The names in recently opened graphs, by the graph's text. */
+const namesByGraph = new Map<unknown, readonly string[]>();
+
+export function rememberNames({ topology }: Scenario, { graph }: RunData): void {
+  if (!graph.names) return;
+  namesByGraph.delete(topology.graph);
+  namesByGraph.set(topology.graph, graph.names);
+  if (namesByGraph.size > MAX_REMEMBERED_GRAPHS) namesByGraph.delete(namesByGraph.keys().next().value);
 }
 
-export function detailsWithAgentNames(details: readonly Detail[], names: Names): Detail[] {
-  const rename = (cell: string | number) => (typeof cell === 'string' ? withAgentNames(cell, names) : cell);
-  return details.map((detail) =>
-    'rows' in detail
-      ? { ...detail, rows: detail.rows.map((row) => row.map(rename)) }
-      : { ...detail, value: rename(detail.value) },
-  );
+/** An agent's name, for descriptions of a scenario that have no run at hand. */
+export const nameInScenario = ({ topology }: Scenario, agent: number): string =>
+  (topology.id === 'given' && namesByGraph.get(topology.graph)?.[agent]) || `Agent ${agent}`;
+
+/** In a table, a column headed "Agent" holds indices. */
+export function detailsWithAgentNames(
+  details: readonly Detail[],
+  names?: readonly string[] | null,
+): Detail[] {
+  const rename = (cell: string | number, column?: string): string | number => {
+    if (typeof cell === 'string') return withAgentNames(cell, names);
+    return (column === 'Agent' && names?.[cell]) || cell;
+  };
+  return details.map((detail) => {
+    const label = withAgentNames(detail.label, names);
+    return 'rows' in detail
+      ? {
+          ...detail,
+          label,
+          rows: detail.rows.map((row) => row.map((cell, i) => rename(cell, detail.columns[i]))),
+        }
+      : { ...detail, label, value: rename(detail.value) };
+  });
 }
 
 /**

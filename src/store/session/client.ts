@@ -4,6 +4,7 @@ import type { Program } from '../../engine/contract/program.ts';
 import type { MetricSeries } from '../../engine/contract/session.ts';
 import { Connection } from '../../worker/session/connection.ts';
 import { startEngineWorker } from '../../worker/startEngineWorker.ts';
+import { rememberNames } from './agentNames.ts';
 import { LiveSession, type OpenOptions } from './liveSession.ts';
 import { SeriesRun } from './seriesRun.ts';
 
@@ -25,8 +26,11 @@ function connect(name: 'session' | 'series'): Connection {
 export const preloadEngine = (): void => void connect('session');
 
 /** Starts a run at time 0. Rejects with a message that names the field if the scenario or a command is invalid. */
-export const openSession = (spec: RunSpec, options?: OpenOptions): Promise<LiveSession> =>
-  LiveSession.open(connect('session'), spec, options);
+export async function openSession(spec: RunSpec, options?: OpenOptions): Promise<LiveSession> {
+  const session = await LiveSession.open(connect('session'), spec, options);
+  rememberNames(spec.scenario, session.data);
+  return session;
+}
 
 export const describeCatalog = (): Promise<FamilyDescription[]> =>
   connect('session').call((service) => service.describe());

@@ -7,13 +7,16 @@ export const listAgentNames = (data: RunData): readonly string[] =>
 const simplify = (text: string): string =>
   text.toLowerCase().normalize('NFD').replace(/\p{M}/gu, '').replace(/\s+/g, ' ').trim();
 
-/** The agent with this name, or -1. "7" also finds "Agent 7" and the reverse, but never an index with another name. */
+/** The agent with this name, or -1. "7" also finds "Agent 7" or the only "Client 7", but never goes by index. */
 export function findAgentByName(names: readonly string[], typed: string): number {
   const exact = names.indexOf(typed.trim());
   if (exact >= 0) return exact;
   const withoutTitle = (name: string): string => simplify(name).replace(/^agent (?=\d+$)/, '');
   const wanted = withoutTitle(typed);
-  return names.findIndex((name) => withoutTitle(name) === wanted);
+  const agent = names.findIndex((name) => withoutTitle(name) === wanted);
+  if (agent >= 0 || !/^\d+$/.test(wanted)) return agent;
+  const endsAlike = (name: string): boolean => name.endsWith(` ${wanted}`);
+  return names.filter(endsAlike).length === 1 ? names.findIndex(endsAlike) : -1;
 }
 
 /** The agent with this name, followed by those with a word that starts with it. */

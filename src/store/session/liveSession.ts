@@ -9,6 +9,7 @@ import { LiveData } from './liveData.ts';
 import { inspectMessage } from './messageInspection.ts';
 import type { RunSource } from './source.ts';
 import { detailsWithAgentNames } from './agentNames.ts';
+import { sceneWithAgentNames } from './sceneNames.ts';
 
 /** A dragged slider sends at most ten commands a second. */
 const SET_INTERVAL_MS = 100;
@@ -220,6 +221,9 @@ export class LiveSession implements RunSource {
 
   private apply(update: SessionUpdate): void {
     if (this.isClosed) return;
+    const { names } = this.data.graph;
+    const { current } = update;
+    if (names && current) current.scenes = current.scenes.map((scene) => sceneWithAgentNames(scene, names));
     this.data.apply(update);
     this.error = update.error;
     this.previousEventTime = update.previousEventTime;

@@ -1,5 +1,6 @@
 import { type ReactNode, useEffect, useState } from 'react';
 import { type LogLine, PROGRAM_ERROR, type ProgramFamily } from '../../engine/contract/program.ts';
+import { withAgentNames } from '../../store/session/agentNames.ts';
 import type { LiveSession } from '../../store/session/liveSession.ts';
 import { selectedAgent } from '../../view/network/selection.ts';
 import { useController, usePlayground, useSession } from '../playground/context.ts';
@@ -38,7 +39,9 @@ async function readEntries(
   const hasUpdates =
     recording.scenario?.environment.id !== 'facts' ||
     recording.metrics.some(({ id }) => id === 'protocol.duplicates');
-  const events = recording.notes.filter((note) => note.time <= time && (hasUpdates || note.kind !== 'fact'));
+  const events = recording.notes
+    .filter((note) => note.time <= time && (hasUpdates || note.kind !== 'fact'))
+    .map((note) => ({ ...note, text: withAgentNames(note.text, recording.names) }));
   const causes = events.filter(({ kind }) => CAUSES.includes(kind));
   // The editor already shows a program's error.
   const effects = events.filter(

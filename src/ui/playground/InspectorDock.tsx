@@ -6,6 +6,7 @@ import { showError } from '../../store/playground/errors.ts';
 import { modulesOf, withValue } from '../../store/playground/parameters.ts';
 import { subjectOf } from '../../store/playground/presentation.ts';
 import { currentSettings } from '../../store/playground/state.ts';
+import { findAgentByName, listAgentNames } from '../../store/session/findAgents.ts';
 import { RunInspector } from '../inspector/RunInspector.tsx';
 import { ActionsContext, useController, usePlayground, useSession } from './context.ts';
 
@@ -19,15 +20,14 @@ function AgentPicker(): ReactNode {
   function search(event: FormEvent<HTMLFormElement>): void {
     event.preventDefault();
     const text = String(new FormData(event.currentTarget).get('agent')).trim();
-    const named = data.recording.names?.indexOf(text) ?? -1;
-    const agent = named >= 0 ? named : Number(/^(?:agent )?(\d+)$/i.exec(text)?.[1]);
-    if (agent < data.n) select({ kind: 'agent', agent });
-    else showError(`Agent: "${text}"; expected a name or a number from 0 to ${data.n - 1}.`);
+    const agent = findAgentByName(listAgentNames(data), text);
+    if (agent >= 0) select({ kind: 'agent', agent });
+    else showError(`Agent: "${text}"; expected the name of an agent, such as ${data.agentName(0)}.`);
   }
   if (data.n > MAX_LISTED_AGENTS)
     return (
       <form onSubmit={search}>
-        <input className="input" name="agent" aria-label="Inspect agent" placeholder="Inspect agent no." />
+        <input className="input" name="agent" aria-label="Inspect agent" placeholder="Inspect agent" />
       </form>
     );
   return (

@@ -93,7 +93,10 @@ export class SessionService {
     const updater = new Updater(session, scheduler);
     this.sessions.set(id, updater);
     const recording = await scheduler.run(session.start());
-    const warnings = [...new Set([...input.warnings, ...session.world.warnings])];
+    const own = session.world.warnings;
+    // Reading a graph repeats the engine's warnings about it, after the parameter's path.
+    const fromInput = input.warnings.filter((warning) => !own.some((text) => warning.endsWith(text)));
+    const warnings = [...new Set([...fromInput, ...own])];
     return { recording, warnings, update: await scheduler.run(updater.update(true)) };
   }
 

@@ -1,6 +1,7 @@
 import type { Host } from '../../../../contract/host.ts';
 import { defineProtocol } from '../../../../contract/protocol.ts';
 import { clearAgent, clearSlot, hasSeen, isCurrent, markSeen } from '../../shared/seenSet.ts';
+import { formatAgent } from '../../shared/details.ts';
 import {
   handleReplyTimeout,
   join,
@@ -190,7 +191,7 @@ export const hyparview = defineProtocol<typeof params, HyParViewState>({
       columns: ['Agent', 'Last heard (s)'],
       rows: active[agent].map((member, i) => [member, lastMessageAt[agent][i]]),
     },
-    { label: 'Passive view', value: passive[agent].join(', ') || 'empty' },
+    { label: 'Passive view', value: passive[agent].map(formatAgent).join(', ') || 'empty' },
   ],
 
   describeMessage,

@@ -1,0 +1,9 @@
+/** Modules refer to agents by index, as in "agent 3". This substitutes their names. Apply it only once to a text. */
+export function withAgentNames(text: string, names: readonly string[] | null | undefined): string {
+  if (!names) return text;
+  return text.replace(/\b(agent) (\d+)\b/gi, (match, word: string, index: string) => {
+    const name = names.at(Number(index)) ?? match;
+    const number = /^(?:Agent )?(\d+)$/.exec(name)?.[1];
+    return number === undefined ? name : `${word} ${number}`;
+  });
+}
