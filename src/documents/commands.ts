@@ -27,6 +27,7 @@ const rules: Record<keyof Command, FieldRule> = {
   to: wholeNumber,
   message: wholeNumber,
   cell: wholeNumber,
+  cells: listOf(wholeNumber, 'a list of whole numbers'),
   path: shortText,
   value: {
     accepts: (value) => typeof value !== 'object' || Array.isArray(value),

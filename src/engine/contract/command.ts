@@ -21,7 +21,7 @@ export interface Command {
     // from, to, value: arrival time of a message in flight; message?: its index among several such messages.
     // Without `from`, `message` is a serial number, which only holds for a recording with as many commands.
     | 'drop'
-    | 'place' // cell, value: set a grid cell to one of `Board.placeable`
+    | 'place' // cell or cells, value: set grid cells to one of `Board.placeable`
     // For learners. Without `agent`, these apply to all agents.
     | 'freeze' // stop learning; value false resumes it
     | 'exploit' // stop exploring; value false resumes it
@@ -32,6 +32,7 @@ export interface Command {
   to?: number;
   message?: number;
   cell?: number;
+  cells?: readonly number[];
   path?: string;
   value?: Value;
   groups?: readonly number[];

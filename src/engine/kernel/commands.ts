@@ -58,7 +58,7 @@ export function validateCommand(world: WorldContext, command: Command): string |
     case 'forget':
       return validateLearnerCommand(world, command, agent);
     case 'place':
-      return validatePlace(world, command.cell, command.value);
+      return validatePlace(world, command);
     case 'set':
       return validateSet(world, command);
     default:
@@ -148,7 +148,7 @@ export function applyCommand(world: WorldContext, command: Command): void {
         agent,
       );
     case 'place':
-      return place(world, command.cell ?? 0, String(value));
+      return place(world, command);
     case 'drop':
       dropMessage(world.queue, command);
       return mark('A message was dropped.');

@@ -120,17 +120,23 @@ export class PlaygroundController {
   }
 
   /** Applies a command at the clock's time. */
-  async send(command: LiveCommand): Promise<void> {
+  send(command: LiveCommand): Promise<void> {
+    return this.sendAll([command], command.path);
+  }
+
+  /** Applies commands in order, as one undo step. Quick changes of the same `control` share a step. */
+  async sendAll(commands: readonly LiveCommand[], control?: string): Promise<void> {
+    if (commands.length === 0) return;
     const { session, pendingCommands } = this.state;
     const wasAtEnd = this.isAtEnd;
-    this.recordUndoStep(command.path);
-    this.store.setState({ pendingCommands: [...pendingCommands, command] });
+    this.recordUndoStep(control);
+    this.store.setState({ pendingCommands: [...pendingCommands, ...commands] });
     try {
-      await session?.command(command);
+      if (session) await Promise.all(commands.map((command) => session.command(command)));
       if (wasAtEnd && !session?.data.finished && !prefersReducedMotion()) this.clock.play();
     } finally {
       this.store.setState((state) => ({
-        pendingCommands: state.pendingCommands.filter((other) => other !== command),
+        pendingCommands: state.pendingCommands.filter((other) => !commands.includes(other)),
       }));
     }
   }

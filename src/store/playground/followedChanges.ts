@@ -20,8 +20,9 @@ export function followedChanges(
   return document.pinned.map((run) => {
     const original = originals.find(({ label }) => label === run.label);
     if (!run.linked || run.label === undefined || !original) return [];
-    return runDifferences(catalog, run, original)
+    const texts = runDifferences(catalog, run, original)
       .filter(({ path }) => path !== 'seed')
       .map(({ text }) => text);
+    return [...new Set(texts)];
   });
 }

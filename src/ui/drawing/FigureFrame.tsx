@@ -26,6 +26,8 @@ interface FigureFrameProps extends FigureProps {
   heading?: string;
   subheading?: string;
   controls?: ReactNode;
+  /** Goes between the toolbar and the picture. */
+  banner?: ReactNode;
   /** A bar between the header and the picture. */
   tools?: ReactNode;
   legend: readonly LegendItem[];
@@ -69,6 +71,7 @@ export function FigureFrame(props: FigureFrameProps): ReactNode {
         {toolbarTarget ? createPortal(toolbar, toolbarTarget) : toolbar}
       </div>
       {props.tools}
+      {props.banner}
       <div className="viz-plot" ref={plotRef}>
         {props.children}
         {note && !noteInLegend && <p className="viz-note">{note}</p>}

@@ -22,12 +22,17 @@ import { usePalette } from '../drawing/usePalette.ts';
 import { usePlotSize } from '../drawing/usePlotSize.ts';
 import { type RunViewProps, useRunCanvas, useSelection } from '../drawing/useRunCanvas.ts';
 import { useTimeWindow } from '../drawing/useTimeWindow.tsx';
+import { useSceneEditor } from './useSceneEditor.tsx';
 
 const OVERVIEW = 'Overview';
 
 interface EnvironmentViewProps extends RunViewProps {
   /** The title of the one panel to show, where the run has it. It replaces the view's own choice. */
   panel?: string;
+  /** Offers to edit a scene that declares itself editable. The view must be inside a Playground. */
+  canEdit?: boolean;
+  /** Where a compact view puts the Edit button. */
+  editTarget?: HTMLElement | null;
 }
 
 /** What the agents work on: the modules' scenes, Gantt charts, step results and replicated logs. */
@@ -49,6 +54,9 @@ export function EnvironmentView(props: EnvironmentViewProps): ReactNode {
 
   const timeWindow = useTimeWindow(props, canvas, playbackSecondsShown(data), hasTimeAxis(data));
 
+  const canEdit = props.canEdit && (!compact || props.editTarget);
+  const editor = useSceneEditor(canEdit ? data.scenesAt(clock.time) : [], props.editTarget);
+
   const allPanels = (): Panel[] => {
     const context = { ...timeWindow.read(), data, peers, palette, agent: selectedAgent(selection, data.n) };
     return failure ? explanationPanels(context, failure, size) : environmentPanels(context);
@@ -57,7 +65,10 @@ export function EnvironmentView(props: EnvironmentViewProps): ReactNode {
     const panels = allPanels();
     if (failure) return panels;
     const chosen = panels.find((panel) => panel.title === choice);
-    return chosen ? [chosen] : overviewPanels(panels, size);
+    const shown = chosen ? [chosen] : overviewPanels(panels, size);
+    const edited = panels.find((panel) => panel.title === editor.edited?.label);
+    // A map is painted alone, so that its cells are large and stay in place.
+    return edited && (editor.edited?.kind === 'grid' || !shown.includes(edited)) ? [edited] : shown;
   };
 
   const summary = useRunCanvas({
@@ -72,7 +83,11 @@ export function EnvironmentView(props: EnvironmentViewProps): ReactNode {
         size,
       );
       areas.current = drawn;
-      return () => legend.get([data, palette, choice, failure], () => new LegendHistory()).extend(rest);
+      editor.track(drawn, size.scale);
+      return () =>
+        legend
+          .get([data, palette, choice, failure, editor.edited?.label], () => new LegendHistory())
+          .extend(rest);
     },
   });
 
@@ -159,6 +174,7 @@ export function EnvironmentView(props: EnvironmentViewProps): ReactNode {
       heading={props.title}
       controls={
         <>
+          {editor.button}
           {!compact && controls}
           {failure && (
             <button type="button" className="viz-button" onClick={() => explain(undefined)}>
@@ -167,6 +183,7 @@ export function EnvironmentView(props: EnvironmentViewProps): ReactNode {
           )}
         </>
       }
+      banner={editor.bar}
       legend={summary.legend}
       note={summary.note}
       announcement={announcement}
@@ -187,6 +204,7 @@ export function EnvironmentView(props: EnvironmentViewProps): ReactNode {
         }}
         onKey={onKey}
       />
+      {editor.overlay}
       {cursor && (
         <PlotTooltip at={cursor.at} size={size}>
           <TooltipLines lines={cursor.lines} />

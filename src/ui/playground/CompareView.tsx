@@ -46,11 +46,12 @@ function Pane({ index, picture, peers, session, error, editable }: PaneProps): R
   const followed = useFollowedChanges()[index - 1] ?? [];
   const colour = resolveColour(usePalette(), index);
   const failure = useStore(controller.clock.status, () => session?.error) ?? error;
+  const [editTarget, setEditTarget] = useState<HTMLElement | null>(null);
   return (
     <section className="playground-pane" aria-label={label} style={{ borderColor: colour }}>
       <header>
         <div>
-          <h2 style={{ color: colour }}>{label}</h2>{' '}
+          <h2 style={{ color: colour }}>{label}</h2> <span ref={setEditTarget} />
           {editable && (
             <button
               type="button"
@@ -69,7 +70,15 @@ function Pane({ index, picture, peers, session, error, editable }: PaneProps): R
       {failure && <p className="control-error">{failure}</p>}
       <div className="playground-pane-picture">
         {session && (
-          <RunView picture={picture} session={session} peers={peers} caption={label} panel={panel} compact />
+          <RunView
+            picture={picture}
+            session={session}
+            peers={peers}
+            caption={label}
+            panel={panel}
+            editTarget={editTarget}
+            compact
+          />
         )}
         {!session && !failure && <p className="playground-hint">Starting…</p>}
       </div>

@@ -48,10 +48,18 @@ interface RunViewProps {
   title?: string;
   caption?: string;
   toolbarTarget?: HTMLElement | null;
+  /** Where a compact environment view puts its Edit button. Without it, there is none. */
+  editTarget?: HTMLElement | null;
 }
 
 /** Connects one of the shared views to the Playground. */
-export function RunView({ picture, session: other, panel, ...appearance }: RunViewProps): ReactNode {
+export function RunView({
+  picture,
+  session: other,
+  panel,
+  editTarget,
+  ...appearance
+}: RunViewProps): ReactNode {
   const controller = useController();
   const current = useSession();
   const session = other ?? current;
@@ -80,7 +88,7 @@ export function RunView({ picture, session: other, panel, ...appearance }: RunVi
     return (
       <WholeRunContext key={picture} value={isShowingCounterexample(controller)}>
         {picture === 'environment' ? (
-          <Lazy load={loadEnvironment} props={{ ...shared, panel }} />
+          <Lazy load={loadEnvironment} props={{ ...shared, panel, editTarget, canEdit: canAct }} />
         ) : (
           <Lazy load={loadSequence} props={{ ...shared, inspect, onDrop: canAct ? drop : undefined }} />
         )}

@@ -65,7 +65,7 @@ function drawCells(
   const grids = peers.flatMap((peer) => peer.scenesAt(time)).filter((other) => other.kind === 'grid');
   const [least = 0, most = 0] = extent([scene, ...(scene.values ? grids : [])].flatMap(shadedValues));
   // The ends are rounded, so that the scale seldom changes.
-  const [min, max] = nice(least, most, 5);
+  const [min, max] = nice(Number(least.toPrecision(3)), Number(most.toPrecision(3)), 5);
   const ramp = range(RAMP_STEPS + 1).map((step) =>
     mix(palette.grid, palette.series[BLUE], (0.85 * step) / RAMP_STEPS),
   );
@@ -166,8 +166,8 @@ function drawGrid(surface: Surface, rect: Rect, context: PanelContext, scene: Gr
         colour: context.palette.live,
       },
     ],
-    description: `${width} by ${height} cells, ${agents.length} occupied.${learned}${route}`,
-    note: scene.warning,
+    description:
+      `${width} by ${height} cells, ${agents.length} occupied.${learned}${route} ${scene.warning ?? ''}`.trim(),
     areas: [
       ...boxes.map((box, cell) => ({
         rect: box,

@@ -72,6 +72,9 @@ describe('placing a wall with a command', () => {
   it('is rejected for an unknown cell or cell kind, or without a grid', () => {
     const world = openCheckedWorld(maze);
     expect(() => world.addCommand({ time: 1, do: 'place', cell: 54, value: 'wall' })).toThrow('0 to 53');
+    expect(() => world.addCommand({ time: 1, do: 'place', cells: [3, 54], value: 'wall' })).toThrow(
+      /command.cells: .*0 to 53/,
+    );
     expect(() => world.addCommand({ time: 1, do: 'place', cell: 3, value: 'tree' })).toThrow(
       'expected floor, wall',
     );

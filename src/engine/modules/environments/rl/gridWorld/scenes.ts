@@ -59,7 +59,10 @@ export function gridWorldScenes(state: GridWorldState, host: Host, values: Value
         values: countFalls(recentFalls, map.cells.length),
       },
     }),
-    ...(convergence.shortestPath === Infinity && { warning: UNREACHABLE_GOAL }),
+    ...(convergence.shortestPath === Infinity && {
+      caption: 'no route leads to a goal',
+      warning: UNREACHABLE_GOAL,
+    }),
   };
   const known = knownRouteScenes(map, episodes, host).map((scene) => ({ ...scene, main: !hasCliff }));
   return [grid, ...(hasCliff ? [riskScene(state, routes)] : []), ...known];

@@ -1,0 +1,55 @@
+import { type ReactNode, useState } from 'react';
+import { createPortal } from 'react-dom';
+import type { CellField, MatrixScene } from '../../engine/contract/scene.ts';
+import { errorText } from '../../store/playground/errors.ts';
+import { readField, setField } from '../../store/playground/sceneEdits.ts';
+import { currentSettings } from '../../store/playground/state.ts';
+import { announce } from '../../store/shell/announce.ts';
+import { DraftInput } from '../controls/DraftInput.tsx';
+import { useController } from '../playground/context.ts';
+import type { EditorProps } from './editorProps.ts';
+import './editors.css';
+
+/** Text fields over the cells of a matrix. */
+export function MatrixEditor({ scene, cells, bar }: EditorProps<MatrixScene>): ReactNode {
+  const controller = useController();
+  const [error, setError] = useState('');
+
+  async function commit(field: CellField, name: string, text: string): Promise<void> {
+    const { state } = controller;
+    try {
+      await controller.sendAll(setField(state.catalog, currentSettings(state), scene, field, text));
+      setError('');
+      announce(`${name} set to ${text}.`);
+    } catch (problem) {
+      // A cell has no room for the message. The field still keeps the text and is marked as invalid.
+      setError(errorText(problem));
+      throw problem;
+    }
+  }
+
+  const hint = (
+    <p className={error ? 'control-error' : 'muted'}>{error || 'Type a number and press Enter.'}</p>
+  );
+  return (
+    <>
+      {createPortal(hint, bar)}
+      {cells.map(({ row, column, rect: { x, y, width, height } }) => (
+        <div key={`${row} ${column}`} className="matrix-editor" style={{ left: x, top: y, width, height }}>
+          {scene.rows[row].cells[column]?.fields?.map((field) => {
+            const name = `${field.label}: ${scene.rows[row].label}, ${scene.columns[column]}`;
+            return (
+              <DraftInput
+                key={field.label}
+                name={name}
+                className="input"
+                text={String(readField(scene, field))}
+                onCommit={(text) => commit(field, name, text)}
+              />
+            );
+          })}
+        </div>
+      ))}
+    </>
+  );
+}

@@ -1,0 +1,23 @@
+import { expect, test } from '../playground/fixture.ts';
+
+test('searching for the cliff opens SARSA beside Q-learning, and SARSA earns more', async ({
+  playground,
+  page,
+}) => {
+  await playground.openExample('raft');
+  await playground.button('Search').click();
+  await page.keyboard.type('cliff');
+  await expect(page.getByRole('listbox', { name: 'Results' }).getByRole('option').first()).toContainText(
+    'SARSA and Q-learning',
+  );
+  await page.keyboard.press('Enter');
+  await expect(playground.title).toHaveText('Cliff walking: SARSA and Q-learning');
+  await playground.seek(0.45);
+
+  const readReturn = async (run: RegExp): Promise<number> => {
+    const number = page.getByRole('region', { name: run }).locator('.playground-number strong');
+    await expect(number).toHaveText(/\d/);
+    return Number((await number.innerText()).replace('−', '-'));
+  };
+  expect(await readReturn(/^SARSA/)).toBeGreaterThan((await readReturn(/^Q-learning/)) + 10);
+});
