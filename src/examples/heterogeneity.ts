@@ -91,7 +91,7 @@ export const heterogeneityExamples: Example[] = defineExamples('Heterogeneity an
       remedies: [{ id: 'quarantine' }],
     },
     view: {
-      charts: ['remedies.0.trust-untrustworthy', 'remedies.0.trust-honest'],
+      charts: ['remedies.0.trust-untrustworthy'],
       colour: 'standing',
       controls: [
         'agents',

@@ -160,7 +160,7 @@ test('10. trust in a dishonest fifth of the agents falls over time', { tag: '@al
   await expect(playground.page.getByText(/^Latest: Agent \d is quarantined/)).toBeVisible();
   const final = await playground.lastValue('Trust (untrustworthy)');
   expect(final).toBeLessThan(initial);
-  expect(final).toBeLessThan(await playground.lastValue('Trust (honest)'));
+  expect(final).toBeLessThan(0.5);
   await playground.inspect(1);
   await expect(playground.detail('Trust score')).toHaveText(/\d/);
 });

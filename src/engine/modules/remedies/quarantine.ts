@@ -94,18 +94,19 @@ export const quarantine = defineRemedy<typeof params, State>({
       read: ({ right, wrong }, _host, _values, agent) => reputation(right[agent], wrong[agent]),
     },
     {
+      kind: 'arc',
+      label: 'Share of recent results wrong',
+      colour: 'wrong',
+      read: ({ right, wrong }, _host, _values, agent) => wrong[agent] / (right[agent] + wrong[agent]) || 0,
+    },
+    {
       kind: 'caption',
       label: 'Recent results',
       read({ right, wrong }, host, _values, agent) {
         const total = right[agent] + wrong[agent];
-        const conduct = isHonest(host, agent)
-          ? 'honest'
-          : host.traits.honesty[agent] === 0
-            ? 'liar'
-            : 'faulty';
-        return total >= 1
-          ? `${conduct}: ${Math.round(wrong[agent])} of last ${Math.round(total)} wrong`
-          : conduct;
+        const errors = total >= 1 ? [`${Math.round((100 * wrong[agent]) / total)}% wrong`] : [];
+        const conduct = isHonest(host, agent) ? [] : [host.traits.honesty[agent] === 0 ? 'liar' : 'faulty'];
+        return [...conduct, ...errors].join(': ');
       },
     },
   ],
