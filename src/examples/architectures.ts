@@ -27,6 +27,13 @@ export const architectureExamples: Example[] = defineExamples('Architectures', [
       'Teams of simulated LLM agents spend more tokens and find subtasks that a single agent overlooks, which is a fitted assumption.',
     suggestion: 'set Decomposability to 0%.',
     action: { set: { 'environment.parallelShare': 0 } },
+    runNotes: {
+      Centralized: 'one check, by the orchestrator',
+      'Single agent': 'no check',
+      Independent: 'no check',
+      Decentralized: 'peers debate, and may copy errors',
+      Hybrid: 'two checks, by peers and the orchestrator',
+    },
     keywords:
       'single agent, independent, centralized, decentralized, hybrid, orchestrator, LLM multi-agent architectures',
     scenario: { ...team, environment: { ...tasks, parallelShare: 1 } },

@@ -40,6 +40,8 @@ export interface Example {
   action?: TryAction;
   /** Full ids of metrics that each pane of the Compare view states under its large number. */
   figures?: readonly string[];
+  /** How each compared run works, in a few words, by its label. Rows show it under the name. */
+  runNotes?: Readonly<Record<string, string>>;
   /** Extra search terms, separated by commas. */
   keywords: string;
   document: PlaygroundDocument;

@@ -1,5 +1,6 @@
 import { type ReactNode, useCallback, useEffect, useRef, useState } from 'react';
 import type { RunSpec } from '../../documents/document.ts';
+import { examples } from '../../examples/index.ts';
 import { chartsOf } from '../../store/playground/presentation.ts';
 import type { RunData } from '../../store/session/runData.ts';
 import { measureColumn } from '../../view/compare/measures.ts';
@@ -55,6 +56,7 @@ export function CompareRows({ toolbarTarget }: { toolbarTarget: HTMLElement | nu
   const horizon = usePlayground('horizon');
   const charts = chartsOf(usePlayground('catalog'), document).slice(0, MAX_COLUMNS);
   const labels = useRunLabels();
+  const { runNotes = {} } = examples.find(({ id }) => id === document.example) ?? {};
   const followed = useFollowedChanges();
   const palette = usePalette();
   const [plotRef, size] = usePlotSize();
@@ -72,6 +74,7 @@ export function CompareRows({ toolbarTarget }: { toolbarTarget: HTMLElement | nu
     const runs = sources.map((source, index) => ({
       label: labels[index],
       remark: source.error ?? (followed[index - 1]?.join('; ') || undefined),
+      note: Object.hasOwn(runNotes, labels[index]) ? runNotes[labels[index]] : undefined,
       data: source.data,
       edges: source.data
         ? recentTraffic(source.data, time, TRAFFIC_WINDOW * clock.status.getState().pace)

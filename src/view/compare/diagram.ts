@@ -10,6 +10,8 @@ import { findHub, type WeightedEdge } from '../network/traffic.ts';
 
 const MAX_DRAWN_AGENTS = 24;
 const MAX_ARROWED_AGENTS = 8;
+/** A narrower diagram has no room for the name of its top agent. */
+const MIN_NAMED_WIDTH = 80;
 
 /** The leader, or else the agent that takes part in every exchange; -1 if there is none. */
 function findTop({ recording: { leads }, n }: RunData, edges: readonly WeightedEdge[]): number {
@@ -75,6 +77,6 @@ export function drawDiagram(
     ),
   );
   const style = { fill: palette.ink, size: 11 };
-  if (hasRole)
+  if (hasRole && rect.width >= MIN_NAMED_WIDTH)
     surface.text(truncate(name, width / 2 + 24, style), places[top].x + radius + 5, places[top].y - 2, style);
 }

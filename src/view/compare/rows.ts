@@ -1,5 +1,5 @@
 /** Compared runs as rows: a name, a diagram and one bar per measure. */
-import { max } from 'd3';
+import { max, range, sum } from 'd3';
 import type { RunData } from '../../store/session/runData.ts';
 import { BLUE, hueColours, type Palette, resolveColour } from '../drawing/palette.ts';
 import { segment } from '../drawing/shapes.ts';
@@ -12,10 +12,11 @@ import type { WeightedEdge } from '../network/traffic.ts';
 import { drawDiagram } from './diagram.ts';
 import type { Column, Measurement } from './measures.ts';
 
-/** A narrower picture has no diagrams, and each name above its bars. */
+/** A narrower picture has each name above its bars, and a small diagram beside both. */
 const MIN_WIDE_WIDTH = 640;
-const NAME_WIDTH = 128;
+const NAME_WIDTH = 150;
 const DIAGRAM_WIDTH = 116;
+const SMALL_DIAGRAM_WIDTH = 44;
 const GAP = 26;
 const MAX_ROW_HEIGHT = 110;
 const KEY_FONT = { size: 12 };
@@ -25,6 +26,8 @@ export interface ComparedRun {
   label: string;
   /** Written under the label, such as a change that the run has followed, or an error. */
   remark?: string;
+  /** How the design works, in a few words. A remark replaces it. */
+  note?: string;
   data?: RunData;
   edges: readonly WeightedEdge[];
 }
@@ -38,6 +41,17 @@ const formatValue = (value: number, unit: string): string =>
   Number.isNaN(value)
     ? '–'
     : formatQuantity(unit === '%' ? Math.round(value) : Number(value.toPrecision(3)), unit);
+
+/** Whole numbers that sum to the rounded total, by the largest remainder method. */
+export function roundParts(parts: readonly number[]): number[] {
+  const rounded = parts.map(Math.floor);
+  const byRemainder = range(parts.length).sort((a, b) => (parts[b] % 1) - (parts[a] % 1));
+  for (const part of byRemainder.slice(0, Math.round(sum(parts)) - sum(rounded))) rounded[part] += 1;
+  return rounded;
+}
+
+const formatParts = ({ parts }: Measurement, unit: string): string[] =>
+  (unit === '%' ? roundParts(parts) : parts).map((value) => formatValue(value, unit));
 
 /** Draws a column's title, method and key. Returns the height that they take. */
 function drawHeading(surface: Surface, palette: Palette, column: Column, x: number, width: number): number {
@@ -81,11 +95,12 @@ function drawBar(surface: Surface, palette: Palette, column: Column, bar: Measur
   const fillBar = (x: number, width: number, fill: string): void =>
     surface.path({ fill }, (path) => path.rect(x, y, width, height));
   if (!bar.parts.some((value) => value > 0)) fillBar(rect.x, scale(bar.value), palette.series[BLUE]);
+  const texts = formatParts(bar, unit);
   let x = rect.x;
   bar.parts.forEach((value, part) => {
     const fill = resolveColour(palette, hueColours[parts[part].colour]);
     fillBar(x, Math.max(0, scale(value) - 1), fill);
-    const text = formatValue(value, unit);
+    const text = texts[part];
     if (unit === '%' && value < bar.value && textWidth(text) + 4 < scale(value))
       surface.text(text, x + scale(value) / 2, middle, {
         fill: textColourOn(fill, palette),
@@ -114,12 +129,15 @@ function drawBar(surface: Surface, palette: Palette, column: Column, bar: Measur
 
 const describeSize = ({ data }: ComparedRun): string => (data ? formatCount(data.n, 'agent') : 'Starting…');
 
+const describeRun = (run: ComparedRun): string =>
+  run.remark ?? [describeSize(run), ...(run.note ? [run.note] : [])].join(': ');
+
 function drawName(surface: Surface, palette: Palette, run: ComparedRun, rect: Rect): void {
   const bold = { fill: palette.ink, size: 16, bold: true };
   const soft = { fill: palette.soft, size: 13 };
   const lines = [
     ...wrapText(run.label, rect.width, bold).map((text) => ({ text, style: bold })),
-    ...wrapText(run.remark ?? describeSize(run), rect.width, soft).map((text) => ({ text, style: soft })),
+    ...wrapText(describeRun(run), rect.width, soft).map((text) => ({ text, style: soft })),
   ].slice(0, Math.max(1, Math.floor(rect.height / 17)));
   lines.forEach(({ text, style }, i) =>
     surface.text(text, rect.x, rect.y + rect.height / 2 + 17 * (i - (lines.length - 1) / 2), style),
@@ -133,7 +151,7 @@ export function drawRows(
   size: Size,
 ): void {
   const isWide = size.width >= MIN_WIDE_WIDTH;
-  const left = isWide ? NAME_WIDTH + DIAGRAM_WIDTH + 1.5 * GAP : 0;
+  const left = isWide ? NAME_WIDTH + DIAGRAM_WIDTH + 1.5 * GAP : SMALL_DIAGRAM_WIDTH + 10;
   const gap = isWide ? GAP : 10;
   const pitch = (size.width - left + gap) / Math.max(1, columns.length);
   const headings = columns.map((column, i) =>
@@ -147,24 +165,17 @@ export function drawRows(
     surface.path({ stroke: palette.grid }, (path) => segment(path, 0, y, size.width, y));
     if (isWide) drawName(surface, palette, run, { x: 0, y, width: NAME_WIDTH - 6, height });
     else {
-      const style = { fill: palette.ink, size: 13, bold: true };
-      surface.text(
-        truncate(`${run.label} · ${run.remark ?? describeSize(run)}`, size.width, style),
-        0,
-        y + 12,
-        style,
-      );
+      const bold = { fill: palette.ink, size: 13, bold: true };
+      const soft = { ...KEY_FONT, fill: palette.soft };
+      surface.text(truncate(run.label, size.width - left, bold), left, y + 11, bold);
+      surface.text(truncate(describeRun(run), size.width - left, soft), left, y + 25, soft);
     }
-    if (isWide && run.data)
-      drawDiagram(
-        surface,
-        palette,
-        { x: NAME_WIDTH, y: y + 3, width: DIAGRAM_WIDTH, height: height - 6 },
-        run.data,
-        run.edges,
-      );
-    const barHeight = Math.min(28, 0.42 * height);
-    const barTop = isWide ? y + (height - barHeight) / 2 : y + 23;
+    const diagram = isWide
+      ? { x: NAME_WIDTH, y: y + 3, width: DIAGRAM_WIDTH, height: height - 6 }
+      : { x: 0, y: y + 6, width: SMALL_DIAGRAM_WIDTH, height: Math.min(56, height - 6) };
+    if (run.data) drawDiagram(surface, palette, diagram, run.data, run.edges);
+    const barHeight = Math.min(28, isWide ? 0.42 * height : Math.max(8, height - 40));
+    const barTop = isWide ? y + (height - barHeight) / 2 : y + 35;
     columns.forEach((column, i) =>
       drawBar(surface, palette, column, column.measurements[row], {
         x: left + i * pitch,
@@ -179,9 +190,7 @@ export function drawRows(
 function describeMeasurement({ title, unit, parts }: Column, bar: Measurement): string {
   const details = [
     ...(bar.interval ? [bar.interval.map((end) => formatValue(end, unit)).join(' to ')] : []),
-    ...parts.flatMap(({ label }, i) =>
-      bar.parts[i] > 0 ? `${label} ${formatValue(bar.parts[i], unit)}` : [],
-    ),
+    ...parts.flatMap(({ label }, i) => (bar.parts[i] > 0 ? `${label} ${formatParts(bar, unit)[i]}` : [])),
   ];
   return `${title} ${formatValue(bar.value, unit)}${details.length > 0 ? ` (${details.join(', ')})` : ''}`;
 }
@@ -190,7 +199,7 @@ export const describeRows = ({ runs, columns }: Comparison): string =>
   runs
     .map((run, row) => {
       const values = columns.map((column) => describeMeasurement(column, column.measurements[row]));
-      return `${run.label}, ${run.remark ?? describeSize(run)}: ${values.join('; ')}.`;
+      return `${run.label}, ${describeRun(run)}: ${values.join('; ')}.`;
     })
     .join(' ');
 
