@@ -81,8 +81,10 @@ function SideViews({ views, main }: { views: readonly ViewName[]; main: ViewName
   const rulesComeFirst = !showsScaling && !hasPinnedRuns;
   // What a protocol's agents store belongs beside the messages that they exchange.
   const isProtocol = subjectOf(usePlayground('document').scenario) === 'protocol';
-  const stateScenes = data.scenesAt(data.end).filter((scene) => scene.main).length;
-  const showsState = main === 'network' && isProtocol && n <= MAX_STATE_TILE_AGENTS && stateScenes > 0;
+  const mainScenes = data.scenesAt(data.end).filter((scene) => scene.main);
+  const stateScenes = mainScenes.length;
+  const fitsTile = n <= MAX_STATE_TILE_AGENTS || mainScenes.every(({ kind }) => kind === 'bars');
+  const showsState = main === 'network' && isProtocol && fitsTile && stateScenes > 0;
   return (
     <div className="playground-tiles">
       {showsState && views.includes('environment') && (

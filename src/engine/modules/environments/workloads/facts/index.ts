@@ -14,6 +14,7 @@ import {
   recordArrivals,
   resetArrivalTimes,
 } from './arrivalTimes.ts';
+import { hubScenes } from './hubScene.ts';
 import { spreadingScaling } from './scaling.ts';
 
 const NEXT_UPDATE_TIMER = 0;
@@ -204,6 +205,8 @@ export const facts = defineEnvironment<typeof params, FactsState>({
       read: ({ completed, lastCompletionSeconds }) => (completed === 0 ? Number.NaN : lastCompletionSeconds),
     },
   ],
+
+  scenes: (state, host) => hubScenes(state, host, state.newestSlot),
 
   scaling: ({ updates }) => (updates ? spreadingScaling() : { sizes: spreadingScaling().sizes }),
 

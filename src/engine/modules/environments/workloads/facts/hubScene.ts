@@ -1,0 +1,52 @@
+import { degree } from '../../../../contract/graph.ts';
+import type { Host } from '../../../../contract/host.ts';
+import type { Scene } from '../../../../contract/scene.ts';
+import { type ArrivalTimes, readReceivedAt } from './arrivalTimes.ts';
+
+/** A hub has at least this many times the mean number of links. */
+const HUB_RATIO = 3;
+/** The scene is rebuilt in every frame. */
+const MAX_AGENTS = 2000;
+
+interface Tally {
+  agents: number;
+  informed: number;
+  waitSeconds: number;
+}
+
+const formatMeanWait = ({ informed, waitSeconds }: Tally): string =>
+  `${Number((waitSeconds / informed).toPrecision(2))} s`;
+
+/** On a graph with hubs: how far the update in `slot` has spread among them, and among the other agents. */
+export function hubScenes(state: ArrivalTimes, { graph, items, n }: Host, slot: number): Scene[] {
+  if (graph.complete || n > MAX_AGENTS || slot < 0) return [];
+  const minHubDegree = Math.max(HUB_RATIO, Math.ceil((HUB_RATIO * graph.targets.length) / n));
+  const [hubs, others] = [0, 1].map((): Tally => ({ agents: 0, informed: 0, waitSeconds: 0 }));
+  readReceivedAt(state).forEach((time, agent) => {
+    const tally = degree(graph, agent) >= minHubDegree ? hubs : others;
+    tally.agents += 1;
+    if (time === Infinity) return;
+    tally.informed += 1;
+    tally.waitSeconds += time - items.bornAt[slot];
+  });
+  if (hubs.agents === 0) return [];
+  return [
+    {
+      kind: 'bars',
+      label: 'Informed hubs and others',
+      caption:
+        hubs.informed > 0 && others.informed > 0
+          ? `Hubs heard after ${formatMeanWait(hubs)}, others after ${formatMeanWait(others)}`
+          : 'Each link is a chance to hear',
+      main: true,
+      bars: [
+        { label: `Hubs (${minHubDegree}+ links)`, tally: hubs },
+        { label: 'Other agents', tally: others },
+      ].map(({ label, tally }) => ({
+        label,
+        unit: '%',
+        value: Math.round((100 * tally.informed) / tally.agents),
+      })),
+    },
+  ];
+}
