@@ -1,9 +1,12 @@
 import { defineExamples } from './define.ts';
 import type { Example } from './example.ts';
+import { commitScript, overwriteScript } from './figure8.ts';
 
 const network = { id: 'uniform', meanSeconds: 0.015 };
 const environment = { id: 'records', rate: 10 };
 const networkControls = ['environment.rate', 'network.meanSeconds', 'network.loss'];
+
+const crashAfterPrepare = { id: 'crash', who: 'named', law: 'once', lastsSeconds: 9 };
 
 export const consensusExamples: Example[] = defineExamples('Consensus', [
   {
@@ -30,6 +33,60 @@ export const consensusExamples: Example[] = defineExamples('Consensus', [
     },
   },
   {
+    id: 'raft-figure-8',
+    title: 'Raft’s Figure 8: a majority is not enough',
+    summary:
+      'An entry from an old term can be overwritten even on a majority, until an entry of the leader’s own term commits it.',
+    suggestion: 'turn on No-op on election.',
+    action: { set: { 'protocol.noOp': true }, from: 0.5 },
+    keywords: 'commit rule, leader completeness, election restriction, overwritten log entry, no-op, safety',
+    scenario: {
+      agents: 5,
+      network: { id: 'constant', meanSeconds: 0.01 },
+      // The timeouts are longer than the script, so that only its own elections happen.
+      protocol: { id: 'raft', leaderAtStart: 2, noOp: false, electionTimeoutMin: 1.5, electionTimeoutMax: 2 },
+      environment: { ...environment, limit: 1, timeoutSeconds: 10 },
+    },
+    commands: overwriteScript,
+    label: 'Term 4 reaches no follower',
+    pinned: { 'Term 4 reaches a majority': { commands: commitScript } },
+    view: {
+      main: 'environment',
+      panel: 'Logs by term',
+      charts: ['protocol.overwritten', 'protocol.committed'],
+      controls: ['protocol.noOp', 'network.meanSeconds'],
+      pace: 0.1,
+      duration: 2.2,
+      start: 0.28,
+    },
+  },
+  {
+    id: 'paxos-duel',
+    title: 'Duelling proposers in Paxos',
+    summary:
+      'If timeouts are shorter than a round trip, each new ballot cancels the last. Longer, random timeouts let one finish.',
+    suggestion: 'raise Max election timeout to 1 s.',
+    action: { set: { 'protocol.timeoutMax': 1 } },
+    keywords: 'livelock, dueling proposers, FLP, liveness, randomized backoff, ballot, pre-emption',
+    scenario: {
+      agents: 3,
+      network: { id: 'constant', meanSeconds: 0.1 },
+      protocol: { id: 'multi-paxos', timeoutMin: 0.15, timeoutMax: 0.18 },
+      environment: { ...environment, rate: 4 },
+    },
+    label: 'Timeout under a round trip',
+    pinned: {
+      'Longer, random timeout': { protocol: { id: 'multi-paxos', timeoutMin: 0.15, timeoutMax: 1 } },
+    },
+    view: {
+      charts: ['protocol.committed', 'protocol.ballots'],
+      scaling: { measure: 'protocol.committed', from: 3, to: 15 },
+      controls: ['agents', 'protocol.timeoutMin', 'protocol.timeoutMax', 'network.meanSeconds'],
+      pace: 0.25,
+      duration: 6,
+    },
+  },
+  {
     id: 'pbft',
     title: 'PBFT with a Byzantine replica',
     summary: 'Four replicas agree in three phases although the primary sends conflicting messages.',
@@ -50,6 +107,31 @@ export const consensusExamples: Example[] = defineExamples('Consensus', [
       pace: 0.027,
       duration: 3,
       start: 0.1,
+    },
+  },
+  {
+    id: 'two-phase-commit',
+    title: 'Two-phase commit blocks',
+    summary:
+      'A participant that has voted yes may neither commit nor abort alone, so a crashed coordinator blocks everyone until it returns.',
+    suggestion: 'restart the crashed agent after 1 s.',
+    action: { set: { 'faults.0.lastsSeconds': 1 } },
+    keywords: '2PC, atomic commit, blocking, in doubt, coordinator failure, distributed transaction, locks',
+    scenario: {
+      agents: 5,
+      network: { id: 'constant', meanSeconds: 0.5 },
+      protocol: { id: 'two-phase-commit', timeoutSeconds: 2.5 },
+      environment: { id: 'records', rate: 100, limit: 1, originSkew: 3, timeoutSeconds: 12 },
+      faults: [{ ...crashAfterPrepare, named: '0', atSeconds: 0.9 }],
+    },
+    label: 'The coordinator crashes',
+    pinned: { 'A participant crashes': { faults: [{ ...crashAfterPrepare, named: '2', atSeconds: 0.4 }] } },
+    view: {
+      charts: ['protocol.blocked', 'protocol.aborted'],
+      scaling: { measure: 'protocol.blocked', seconds: 5 },
+      controls: ['agents', 'faults.0.atSeconds', 'faults.0.lastsSeconds', 'protocol.timeoutSeconds'],
+      pace: 0.3,
+      duration: 15,
     },
   },
   {

@@ -11,11 +11,14 @@ const gossipControls = [
   'network.loss',
 ];
 
+const outbreak = { id: 'sir', recoverySeconds: 4 };
+
 export const gossipExamples: Example[] = defineExamples('Gossip', [
   {
     id: 'scale-free-gossip',
     title: 'Gossip on a scale-free graph',
-    summary: 'Every round, each informed agent passes the rumour to a random neighbour.',
+    summary:
+      'Every round, each informed agent tells one random neighbour. Hubs have many neighbours, so they hear first.',
     suggestion: 'raise Fanout to 3.',
     action: { set: { 'protocol.fanout': 3 } },
     keywords: 'push gossip, epidemic protocol, hubs, Barabási–Albert, rumour spreading, flooding, broadcast',
@@ -27,7 +30,7 @@ export const gossipExamples: Example[] = defineExamples('Gossip', [
       environment: oneRumour,
     },
     view: {
-      charts: ['environment.spread', 'rate:world.sent'],
+      charts: ['environment.spread'],
       controls: gossipControls,
       size: 'degree',
       pace: 1,
@@ -81,6 +84,60 @@ export const gossipExamples: Example[] = defineExamples('Gossip', [
       layout: 'distance',
       pace: 2.15,
       duration: 30,
+    },
+  },
+  {
+    id: 'sir-epidemic',
+    title: 'An SIR epidemic',
+    summary:
+      'An outbreak grows until immunity leaves each case less than one new case, so fewer contacts give a lower, later peak.',
+    suggestion: 'cut the infectious period to 1.2 s, so that R₀ is below 1.',
+    action: { set: { 'protocol.recoverySeconds': 1.2 } },
+    figures: ['protocol.reproduction'],
+    keywords:
+      'susceptible, infected, recovered, herd immunity, flatten the curve, R0, reproduction number, contagion, disease',
+    scenario: {
+      agents: 400,
+      topology: { id: 'complete' },
+      network: { id: 'constant', meanSeconds: 0.1 },
+      protocol: { ...outbreak, contactRate: 0.75 },
+      environment: { ...oneRumour, witnesses: 0.03 },
+    },
+    label: '3 contacts per case (R₀ = 3)',
+    pinned: { 'Half the contacts (R₀ = 1.5)': { protocol: { ...outbreak, contactRate: 0.375 } } },
+    view: {
+      charts: ['protocol.infective', 'protocol.removed'],
+      controls: ['agents', 'protocol.contactRate', 'protocol.recoverySeconds', 'environment.witnesses'],
+      layout: 'grid',
+      pace: 1.8,
+      duration: 50,
+    },
+  },
+  {
+    id: 'plumtree',
+    title: 'Plumtree prunes a flood to a tree',
+    summary:
+      'Each duplicate removes a link from the broadcast tree, so that later updates reach every agent just once.',
+    suggestion: 'crash two agents in the middle, and watch the tree mend.',
+    action: { crash: [10, 17] },
+    keywords:
+      'epidemic broadcast tree, spanning tree, eager push, lazy push, graft, prune, gossipsub, flooding',
+    scenario: {
+      agents: 28,
+      topology: { id: 'grid', columns: 7, neighbourhood: 'moore' },
+      network: { id: 'uniform', meanSeconds: 0.15 },
+      protocol: { id: 'plumtree', graftDelays: 15 },
+      environment: { id: 'facts', meanSeconds: 2, bytes: 10_000 },
+    },
+    label: 'Plumtree',
+    pinned: { 'Flooding every link': { protocol: { id: 'flooding' } } },
+    view: {
+      charts: ['world.redundant', 'world.bytes', 'environment.spread'],
+      scaling: { measure: 'world.bytes', from: 14, to: 112 },
+      controls: ['agents', 'protocol.graftDelays', 'environment.meanSeconds', 'network.loss'],
+      colour: 'news',
+      pace: 0.6,
+      duration: 25,
     },
   },
   {

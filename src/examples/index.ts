@@ -6,6 +6,7 @@ import { heterogeneityExamples } from './heterogeneity.ts';
 import { industryExamples } from './industries.ts';
 import { learningExamples } from './learning.ts';
 import { classicLearningExamples } from './learningClassics.ts';
+import { replicationExamples } from './replication.ts';
 import { robustnessExamples } from './robustness.ts';
 import { scalingExamples } from './scaling.ts';
 
@@ -14,6 +15,7 @@ export const examples: readonly Example[] = [
   ...scalingExamples,
   ...gossipExamples,
   ...consensusExamples,
+  ...replicationExamples,
   ...learningExamples,
   ...classicLearningExamples,
   ...heterogeneityExamples,

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import type { RunSpec } from '../../src/documents/document.ts';
 import { atOnce } from '../../src/engine/contract/resumable.ts';
-import type { Scenario } from '../../src/engine/contract/scenario.ts';
 import type { MetricSeries } from '../../src/engine/contract/session.ts';
 import { partsOf } from '../../src/engine/open.ts';
 import { MetricRun } from '../../src/engine/session/metricRun.ts';
@@ -13,9 +13,9 @@ const WATCHED_SECONDS = 10;
 /** The gap between the new line and the grey one, as a share of the larger of the two. */
 const VISIBLE_GAP = 0.1;
 
-function simulate(scenario: Scenario, seeds: number, seconds: number): MetricSeries[] {
+function simulate({ scenario, commands }: RunSpec, seeds: number, seconds: number): MetricSeries[] {
   return Array.from({ length: seeds }, (_, offset) => {
-    const run = new MetricRun(partsOf({ ...scenario, seed: scenario.seed + offset }), [], {
+    const run = new MetricRun(partsOf({ ...scenario, seed: scenario.seed + offset }), commands, {
       now: () => 0,
       isLate: () => false,
     });
@@ -49,8 +49,10 @@ describe.each(sampled(restarting, ({ id }) => id, 5))('Try in $id', ({ action = 
     const { charts = [], start = 0, pace = 1, duration = 0, seeds = 1, window } = document.view;
     const from = action.from ?? start;
     const until = from + WATCHED_SECONDS * pace;
-    const isVisible = [document, ...document.pinned].some(({ scenario }) => {
-      const runs = [scenario, applySettings(scenario, action)].map((one) => simulate(one, seeds, until));
+    const isVisible = [document, ...document.pinned].some(({ scenario, commands }) => {
+      const runs = [scenario, applySettings(scenario, action)].map((one) =>
+        simulate({ scenario: one, commands }, seeds, until),
+      );
       return charts.some((chart) => {
         const [before, after] = runs.map((run) => combineSeeds(run, { chart, horizon: duration, window }));
         return before && after && measureGap(before, after, from) >= VISIBLE_GAP;

@@ -8,6 +8,7 @@ import { sampled } from '../helpers/sample.ts';
 import { expectOnMostSeeds } from '../helpers/seeds.ts';
 import { experiment, type ReadMetric } from './experiment.ts';
 import { learningEffects } from './learningEffects.ts';
+import { protocolEffects } from './protocolEffects.ts';
 
 const crash = (time: number, ...agents: number[]): Command[] =>
   agents.map((agent) => ({ time, do: 'crash', agent }));
@@ -15,6 +16,7 @@ const crash = (time: number, ...agents: number[]): Command[] =>
 /** What each example's summary claims, and what its suggestion leads to. */
 const effects: Record<string, (read: ReadMetric) => void> = {
   ...learningEffects,
+  ...protocolEffects,
   'team-designs'(read) {
     const gain = (pinned?: string, set = {}) =>
       read('environment.allRight', { pinned, set }) -
@@ -25,6 +27,8 @@ const effects: Record<string, (read: ReadMetric) => void> = {
         read('environment.tokens', { pinned: 'Single agent' }),
       );
     }
+    for (const pinned of [undefined, 'Independent', 'Decentralized'])
+      expect(gain('Hybrid'), pinned).toBeGreaterThan(gain(pinned));
     expect(Math.abs(gain(undefined, { 'architecture.overlook': 0 }))).toBeLessThan(gain() / 3);
     expect(gain(undefined, { 'environment.parallelShare': 0 })).toBeLessThan(-10);
   },

@@ -22,7 +22,10 @@ export function experiment({ id, document }: Example, seed?: number): ReadMetric
   const simulate = ({ pinned, set = {}, commands = [], at = document.view.duration ?? 0 }: Variation) => {
     const run = pinned ? document.pinned.find(({ label }) => label === pinned) : document;
     if (!run) throw new Error(`${id} has no pinned run "${pinned}"`);
-    const world = openWorld(patched(run.scenario, { ...(seed !== undefined && { seed }), ...set }), commands);
+    const world = openWorld(patched(run.scenario, { ...(seed !== undefined && { seed }), ...set }), [
+      ...run.commands,
+      ...commands,
+    ]);
     world.advance(at);
     return metricValues(world);
   };

@@ -40,7 +40,7 @@ describe('consensus', () => {
     const data = runTo(exampleScenario('raft'), 0.6);
     const badges = data.glyphs.find(({ kind }) => kind === 'badge')?.values ?? [];
     const counts = readMatrices(data)[0].rows.map(
-      ({ cells }) => cells.filter((cell) => cell?.style?.label === 'Committed').length,
+      ({ cells }) => cells.filter((cell) => cell?.style?.label === 'Solid: committed').length,
     );
     expect(counts).toEqual([...badges]);
     expect(Math.min(...counts)).toBeGreaterThan(0);

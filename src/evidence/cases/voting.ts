@@ -1,6 +1,6 @@
 import { Chance } from '../../engine/math/chance.ts';
 import type { PollState } from '../../engine/modules/protocols/opinions/polling/state.ts';
-import type { QuorumState } from '../../engine/modules/protocols/replication/partialQuorum.ts';
+import type { QuorumState } from '../../engine/modules/protocols/replication/partialQuorum/state.ts';
 import { openWorld } from '../../engine/open.ts';
 import { layerState } from '../layerState.ts';
 import { meanOf } from '../summary.ts';

@@ -69,6 +69,9 @@ export function useMarkers(): Marker[] {
   );
 }
 
+/** The labels of more actions would cover a chart. The timeline still shows them all. */
+const MAX_CHART_ACTIONS = 12;
+
 /** The user's changes and the events that the document marks, up to a time. */
 export function useChartMarkers(until: number): Marker[] {
   const { commands, view } = usePlayground('document');
@@ -79,7 +82,10 @@ export function useChartMarkers(until: number): Marker[] {
     end: end && Math.min(end, until),
     label: withAgentNames(label, names),
   }));
-  return [...named, ...useMarkers()].filter(({ time }) => time <= until);
+  const actions = useMarkers();
+  return [...named, ...(actions.length > MAX_CHART_ACTIONS ? [] : actions)].filter(
+    ({ time }) => time <= until,
+  );
 }
 
 /** The caption of exported figures. */

@@ -78,7 +78,7 @@ test('every view exports SVG, PNG and CSV with axes, legend and caption', async 
   );
 
   await playground.show('Environment');
-  expect(await exportImages(page, 'Environment')).toMatch(/>Logs, with the term.*>Committed</);
+  expect(await exportImages(page, 'Environment')).toMatch(/>Logs by term.*>Solid: committed</);
   expect((await exportTable(page, 'Environment', 'Replicated log')).columns).toContain('Log index');
 });
 

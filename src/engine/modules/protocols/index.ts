@@ -28,7 +28,7 @@ import { twoPhaseCommit } from './consensus/twoPhaseCommit/index.ts';
 import { swim } from './membership/swim/index.ts';
 import { heartbeat } from './membership/heartbeat.ts';
 import { phiAccrual } from './membership/phiAccrual/index.ts';
-import { partialQuorum } from './replication/partialQuorum.ts';
+import { partialQuorum } from './replication/partialQuorum/index.ts';
 import { primaryBackup } from './replication/primaryBackup/index.ts';
 import { plumtree } from './dissemination/plumtree/index.ts';
 import { opinionDynamics } from './opinions/opinionDynamics.ts';

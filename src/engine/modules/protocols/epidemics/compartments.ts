@@ -1,3 +1,4 @@
+import { degree, neighbour } from '../../../contract/graph.ts';
 import type { Host } from '../../../contract/host.ts';
 import {
   createSeenSet,
@@ -102,6 +103,23 @@ export function epidemicVerdict(state: EpidemicState, host: Host): { state: 'don
 
 export const susceptiblePercent = ({ infective, removed }: EpidemicState, { n }: Host): number =>
   (100 * (n - infective - removed)) / n;
+
+/** The probability that an infective agent's contact is susceptible, averaged over them. 0 if there are none. */
+export function susceptibleContactShare(
+  { compartment, infective, removed }: EpidemicState,
+  { graph, n }: Host,
+): number {
+  if (infective === 0 || n === 1) return 0;
+  if (graph.complete) return (n - infective - removed) / (n - 1);
+  let sum = 0;
+  for (let agent = 0; agent < n; agent++) {
+    if (compartment[agent] !== INFECTIVE) continue;
+    const count = degree(graph, agent);
+    for (let k = 0; k < count; k++)
+      if (compartment[neighbour(graph, agent, k)] === SUSCEPTIBLE) sum += 1 / count;
+  }
+  return sum / infective;
+}
 
 export const infectivePercent = ({ infective }: EpidemicState, { n }: Host): number => (100 * infective) / n;
 

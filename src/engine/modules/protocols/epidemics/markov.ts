@@ -16,9 +16,11 @@ import {
   REMOVED,
   removedPercent,
   SUSCEPTIBLE,
+  susceptibleContactShare,
   susceptiblePercent,
   transmit,
 } from './compartments.ts';
+import { outbreakScaling, SIR_RULES, SIS_RULES } from './explanation.ts';
 
 const CONTACT_TIMER = 0;
 const RECOVERY_TIMER = 1;
@@ -68,6 +70,7 @@ interface Variant {
  */
 export function createMarkovEpidemic(variant: Variant): Protocol<typeof params, EpidemicState> {
   const { nextCompartment, ...entry } = variant;
+  const rules = nextCompartment === REMOVED ? SIR_RULES : SIS_RULES;
   const endInfection = (state: EpidemicState, host: Host, agent: number) => {
     recover(state, agent, nextCompartment);
     host.cancel(agent, CONTACT_TIMER);
@@ -76,7 +79,9 @@ export function createMarkovEpidemic(variant: Variant): Protocol<typeof params, 
   return defineProtocol<typeof params, EpidemicState>({
     ...entry,
     params,
-    messages: [{ id: 'infection', label: 'Infection', glyph: 'alarm' }],
+    messages: [{ id: 'infection', label: 'Contact', glyph: 'alarm', colour: 'ink' }],
+    rules,
+    scaling: nextCompartment === REMOVED ? outbreakScaling : undefined,
     inspect: ({ seen }, host, values, agent) => inspectUpdates(seen, host, values, agent),
     describeMessage: describeUpdate,
     timers: ['contact', 'recover'],
@@ -85,6 +90,7 @@ export function createMarkovEpidemic(variant: Variant): Protocol<typeof params, 
         id: 'role',
         label: 'State',
         categories: nextCompartment === REMOVED ? compartmentNames : compartmentNames.slice(0, 2),
+        colours: ['grey', 'ochre', 'blue'],
         read: (state) => state.compartment,
       },
     ],
@@ -125,6 +131,15 @@ export function createMarkovEpidemic(variant: Variant): Protocol<typeof params, 
         help: 'Total infections, including reinfections.',
         read: ({ infections }) => infections,
       },
+      {
+        id: 'reproduction',
+        label: 'New cases per case (R)',
+        unit: '',
+        help: 'The effective reproduction number: R₀ times the share of contacts that are susceptible. Below 1, the outbreak shrinks.',
+        better: 'less',
+        read: (state, host, { contactRate, recoverySeconds }) =>
+          contactRate * recoverySeconds * susceptibleContactShare(state, host),
+      },
     ],
     paceSeconds: (values) => values.recoverySeconds / 4,
     warnings: (_host, values) =>
@@ -139,10 +154,13 @@ export function createMarkovEpidemic(variant: Variant): Protocol<typeof params, 
     },
 
     receive(state, host, values, to, from, _kind, slot) {
-      if (receiveInfection(state, host, to, from, slot)) startInfectiousPeriod(host, values, to);
+      const isInfected = receiveInfection(state, host, to, from, slot);
+      host.log?.followed(to, isInfected ? rules.infect : rules.ignore);
+      if (isInfected) startInfectiousPeriod(host, values, to);
     },
 
     wake(state, host, values, agent, timer) {
+      host.log?.followed(agent, timer === RECOVERY_TIMER ? rules.recover : rules.contact);
       if (timer === RECOVERY_TIMER) {
         endInfection(state, host, agent);
         return;

@@ -25,6 +25,15 @@ function countAnswering(
   return lastReplyAt.filter((at, other) => other < acceptors && (other === agent || at >= since)).length;
 }
 
+/** What became of an acceptor's last ballot, while it knows no leader. */
+function describePromise({ servers }: State, agent: number): string | undefined {
+  const { ballot, promisedBallot, leaderId } = servers[agent];
+  if (leaderId >= 0 || promisedBallot < 0) return undefined;
+  return ballot >= 0 && ballot < promisedBallot
+    ? `outbid by ballot ${promisedBallot}`
+    : `promised ballot ${promisedBallot}`;
+}
+
 export const glyphs: Glyph<State, Values>[] = [
   {
     kind: 'number',
@@ -44,7 +53,7 @@ export const glyphs: Glyph<State, Values>[] = [
     label: 'Quorum',
     read(state, host, values, agent) {
       const count = countAnswering(state, host, values, agent);
-      if (count === undefined) return undefined;
+      if (count === undefined) return describePromise(state, agent);
       const tally = `${count} of ${state.acceptors}`;
       return 2 * count > state.acceptors ? `${tally} votes: a majority` : `${tally}: no majority`;
     },

@@ -16,6 +16,7 @@ import {
   type InstallSnapshot,
   REPLY_BYTES,
 } from './messages.ts';
+import { recordOverwrite } from './overwrites.ts';
 import type { Raft } from './rules.ts';
 import {
   applyCommitted,
@@ -58,6 +59,8 @@ export function handleAppendEntries(
     const matchIndex = prevLogIndex + entries.length;
     const keptIndex = lastMatchingIndex(log, prevLogIndex, entries);
     if (keptIndex < matchIndex) persist(raft, agent, keptIndex);
+    if (keptIndex < Math.min(matchIndex, lastLogIndex(log)))
+      recordOverwrite(raft, agent, keptIndex + 1, entries[keptIndex - prevLogIndex].term);
     if (entries.length > 0) rules.storeEntries(log, prevLogIndex, entries);
 
     // 5. If leaderCommit > commitIndex, set commitIndex = min(leaderCommit, index of last new entry).

@@ -76,6 +76,14 @@ export const metrics: RaftProtocol['metrics'] = [
     better: 'less',
     read: (state, { now }) => totalLeaderlessSeconds(state, now),
   },
+  {
+    id: 'overwritten',
+    label: 'Entries overwritten after reaching a majority',
+    short: 'Entries lost',
+    unit: '',
+    help: 'Uncommitted entries that a majority had stored when a later leader replaced them.',
+    read: ({ majorityOverwrites }) => majorityOverwrites,
+  },
 ];
 
 export const verdict: RaftProtocol['verdict'] = (state, host, values) => {

@@ -1,41 +1,110 @@
+import type { Hue } from '../../../../contract/frame.ts';
 import type { Host } from '../../../../contract/host.ts';
 import type { MatrixCell, Scene, SceneStyle } from '../../../../contract/scene.ts';
-import { entryAt, lastLogIndex, NO_OP_ENTRY, termAt } from './log.ts';
-import { LEADER, type State } from './state.ts';
+import { historyAt } from '../../shared/replicatedLog/history.ts';
+import { entryAt, lastLogIndex, lastLogTerm, latestConfiguration, NO_OP_ENTRY, termAt } from './log.ts';
+import { standardRules } from './rules.ts';
+import { CANDIDATE, LEADER, type State } from './state.ts';
 
-const SHOWN_ENTRIES = 10;
+const MIN_SHOWN_ENTRIES = 4;
+const MAX_SHOWN_ENTRIES = 10;
 const MAX_SHOWN_SERVERS = 50;
 
-const COMMITTED: SceneStyle = { label: 'Committed', colour: 'blue' };
+const TERM_HUES: readonly Hue[] = ['blue', 'ochre', 'purple', 'green', 'cyan'];
 const NO_OP: SceneStyle = { label: 'No-op', colour: 'grey' };
-const STORED: SceneStyle = { label: 'Uncommitted', colour: 'blue', pale: true };
+const COMPACTED: SceneStyle = { label: 'In a snapshot', colour: 'ink' };
 
-/** The end of each server's log, as in Figure 6 of the Raft paper. */
-export function scenes({ servers }: State, { alive }: Host): Scene[] {
-  const shown = servers.slice(0, MAX_SHOWN_SERVERS);
-  const last = Math.max(SHOWN_ENTRIES, ...shown.map(({ log }) => lastLogIndex(log)));
-  const indices = Array.from({ length: SHOWN_ENTRIES }, (_, i) => last - SHOWN_ENTRIES + 1 + i);
-  const rows = shown.map(({ log, commitIndex, role }, agent) => ({
+/** A crash resets a server's commit index. Until it has caught up, the picture shows what is in fact committed. */
+function isKnownCommitted(
+  { servers, history, commandsDelivered }: State,
+  agent: number,
+  index: number,
+): boolean {
+  const { log, commitIndex, commandsApplied } = servers[agent];
+  if (index <= Math.max(commitIndex, log.baseIndex)) return true;
+  return (
+    commandsApplied < commandsDelivered[agent] && historyAt(history, index - 1)?.term === termAt(log, index)
+  );
+}
+
+function createCell(state: State, agent: number, index: number, prefix: string): MatrixCell | null {
+  const { servers, lastOverwrite } = state;
+  const { log } = servers[agent];
+  if (index > lastLogIndex(log)) return null;
+  const term = termAt(log, index);
+  if (term < 1) return { style: COMPACTED };
+  const isCommitted = isKnownCommitted(state, agent, index);
+  const style: SceneStyle =
+    entryAt(log, index)?.kind === NO_OP_ENTRY
+      ? NO_OP
+      : {
+          label: isCommitted ? 'Solid: committed' : 'Pale: uncommitted',
+          colour: TERM_HUES[(term - 1) % TERM_HUES.length],
+          pale: !isCommitted,
+        };
+  return lastOverwrite?.index === index && lastOverwrite.servers.includes(agent)
+    ? { style, text: `${prefix}${lastOverwrite.oldTerm}→${term}`, mark: 'Overwritten' }
+    : { style, text: `${prefix}${term}` };
+}
+
+/** Whether the agent is a candidate to which a majority must refuse its vote (section 5.4.1). */
+function isUnelectable({ servers }: State, agent: number): boolean {
+  const { log, role } = servers[agent];
+  if (role !== CANDIDATE) return false;
+  const request = { lastLogIndex: lastLogIndex(log), lastLogTerm: lastLogTerm(log) };
+  const { voters } = latestConfiguration(log);
+  const willing = voters.filter((voter) => standardRules.logIsUpToDate(servers[voter].log, request));
+  return willing.length < standardRules.majority(voters.length);
+}
+
+/** The leader's first uncommitted entry, if a majority stores it but it is from an earlier term (section 5.4.2). */
+function describeOldEntry({ servers, currentLeader }: State): string | undefined {
+  if (currentLeader < 0) return undefined;
+  const { log, currentTerm } = servers[currentLeader];
+  const index = Math.max(...servers.map((server) => server.commitIndex)) + 1;
+  const term = termAt(log, index);
+  const { voters } = latestConfiguration(log);
+  const copies = voters.filter((voter) => termAt(servers[voter].log, index) === term).length;
+  if (term < 1 || term === currentTerm || copies < standardRules.majority(voters.length)) return undefined;
+  return `Entry ${index} is on ${copies} of ${voters.length}, but uncommitted: its term is old`;
+}
+
+/** The latest sign of Raft's safety rules at work among the entries from `firstIndex`, if there is one. */
+function describeLogs(state: State, { n, alive }: Host, firstIndex: number): string | undefined {
+  const { servers, lastOverwrite, currentLeader } = state;
+  const loser = servers.findIndex((_, agent) => alive[agent] && isUnelectable(state, agent));
+  if (loser >= 0 && currentLeader < 0) return `Agent ${loser} cannot win: a majority has newer entries`;
+  if (!lastOverwrite || lastOverwrite.index < firstIndex) return describeOldEntry(state);
+  const { index, newTerm, copies } = lastOverwrite;
+  return `Entry ${index} was uncommitted on ${copies} of ${n}; term ${newTerm} overwrote it`;
+}
+
+function describeRole({ servers }: State, { alive }: Host, agent: number): string | undefined {
+  const { role, currentTerm } = servers[agent];
+  if (!alive[agent]) return 'crashed';
+  if (role === LEADER) return `leads term ${currentTerm}`;
+  return role === CANDIDATE ? 'candidate' : undefined;
+}
+
+/** The end of each server's log, with entries coloured by term as in Figures 6 to 8 of the Raft paper. */
+export function scenes(state: State, host: Host): Scene[] {
+  const shown = state.servers.slice(0, MAX_SHOWN_SERVERS);
+  const last = Math.max(MIN_SHOWN_ENTRIES, ...shown.map(({ log }) => lastLogIndex(log)));
+  const count = Math.min(last, MAX_SHOWN_ENTRIES);
+  const indices = Array.from({ length: count }, (_, i) => last - count + 1 + i);
+  const rows = shown.map((_, agent) => ({
     label: `Agent ${agent}`,
     agent,
-    note: alive[agent] ? (role === LEADER ? 'leader' : undefined) : 'crashed',
-    cells: indices.map((index): MatrixCell | null => {
-      if (index > lastLogIndex(log)) return null;
-      // The terms of entries in a snapshot are no longer known.
-      const term = termAt(log, index);
-      const isCommitted = index <= Math.max(commitIndex, log.baseIndex);
-      const style = isCommitted ? COMMITTED : STORED;
-      return {
-        style: entryAt(log, index)?.kind === NO_OP_ENTRY ? NO_OP : style,
-        text: term > 0 ? String(term) : '',
-      };
-    }),
+    note: describeRole(state, host, agent),
+    cells: indices.map((index) => createCell(state, agent, index, count > MIN_SHOWN_ENTRIES ? '' : 'term ')),
   }));
   return [
     {
       kind: 'matrix',
-      label: 'Logs, with the term of each entry',
+      label: 'Logs by term',
+      caption: host.n <= MAX_SHOWN_SERVERS ? describeLogs(state, host, indices[0]) : undefined,
       main: true,
+      rowTitle: 'Entry',
       columns: indices.map(String),
       rows,
     },

@@ -82,6 +82,17 @@ interface Observation {
   lastApplied: number;
 }
 
+/** An entry that followers have replaced. */
+interface Overwrite {
+  index: number;
+  oldTerm: number;
+  newTerm: number;
+  /** The number of servers that stored it before the first replaced it. */
+  copies: number;
+  /** The servers that have replaced it. */
+  servers: number[];
+}
+
 export interface State {
   servers: Server[];
   /** Every committed entry, at position index - 1. Snapshots refer to this instead of holding a copy. */
@@ -97,6 +108,9 @@ export interface State {
   elections: number;
   committed: number;
   latencySum: number;
+  /** Entries that a majority stored and that were then overwritten. */
+  majorityOverwrites: number;
+  lastOverwrite: Overwrite | null;
   /** The running leader with the highest term, or -1. */
   currentLeader: number;
   leaderlessSince: number;
@@ -176,6 +190,8 @@ export function createState(host: Host, values: Values): State {
     elections: 0,
     committed: 0,
     latencySum: 0,
+    majorityOverwrites: 0,
+    lastOverwrite: null,
     currentLeader: -1,
     leaderlessSince: 0,
     leaderlessSeconds: 0,

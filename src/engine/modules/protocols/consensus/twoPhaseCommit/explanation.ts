@@ -1,4 +1,5 @@
 import type { AlgorithmRule, Glyph } from '../../../../contract/explanation.ts';
+import type { Host } from '../../../../contract/host.ts';
 import { COORDINATOR, type State } from './state.ts';
 
 export const RULES = {
@@ -8,6 +9,18 @@ export const RULES = {
   abort: { when: 'A vote is against or overdue', action: 'Send Abort.' },
   inDoubt: { when: 'The decision is overdue', action: 'Keep asking the coordinator. Never decide alone.' },
 } satisfies Record<string, AlgorithmRule>;
+
+function describeCoordinator({ active, participants }: State, { n }: Host): string {
+  const [oldest] = active.values();
+  if (oldest) return `${oldest.prepared.size} of ${n} votes: needs all`;
+  return participants[COORDINATOR].hasJustAborted ? 'lacked a vote: aborted' : `needs all ${n} votes`;
+}
+
+function describeParticipant({ participants }: State, { alive }: Host, agent: number): string | undefined {
+  const { prepared, hasJustAborted } = participants[agent];
+  if (prepared.size === 0) return hasJustAborted ? 'told to abort' : undefined;
+  return alive[COORDINATOR] ? 'voted yes' : 'voted yes: must wait';
+}
 
 export const glyphs: Glyph<State>[] = [
   {
@@ -26,11 +39,8 @@ export const glyphs: Glyph<State>[] = [
   {
     kind: 'caption',
     label: 'Quorum',
-    read({ active }, { n }, _values, agent) {
-      if (agent !== COORDINATOR) return undefined;
-      const [oldest] = active.values();
-      return oldest ? `${oldest.prepared.size} of ${n} votes: needs all` : `needs all ${n} votes`;
-    },
+    read: (state, host, _values, agent) =>
+      agent === COORDINATOR ? describeCoordinator(state, host) : describeParticipant(state, host, agent),
   },
   {
     kind: 'badge',

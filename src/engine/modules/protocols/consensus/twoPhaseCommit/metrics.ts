@@ -4,7 +4,7 @@ import { COORDINATOR, type State } from './state.ts';
 
 type TwoPhaseProtocol = Protocol<typeof params, State>;
 
-const CATEGORIES = ['idle', 'prepared', 'in doubt', 'coordinator'];
+const CATEGORIES = ['idle', 'prepared', 'blocked', 'coordinator'];
 
 export const channels: TwoPhaseProtocol['channels'] = [
   {
@@ -76,14 +76,10 @@ export const verdict: TwoPhaseProtocol['verdict'] = (state, host) => {
   };
 };
 
-export const warnings: TwoPhaseProtocol['warnings'] = ({ n }) => {
-  const found = [
-    'Two-phase commit needs every agent: a crashed participant aborts every transaction, and a crashed coordinator blocks all.',
-  ];
-  if (n > 100)
-    found.push(`Every transaction takes ${4 * (n - 1)} messages, all of them through agent ${COORDINATOR}.`);
-  return found;
-};
+export const warnings: TwoPhaseProtocol['warnings'] = ({ n }) =>
+  n > 100
+    ? [`Every transaction takes ${4 * (n - 1)} messages, all of them through agent ${COORDINATOR}.`]
+    : [];
 
 function countBlocked({ participants }: State, alive: Uint8Array): number {
   if (alive[COORDINATOR] === 1) return 0;

@@ -84,6 +84,7 @@ export function applyDecision(
   participant.prepared.delete(transaction);
   markFinished(participant, transaction);
   recordOutcome(twoPhase, agent, transaction, commitIndex < 0 ? -1 : 1);
+  participant.hasJustAborted = commitIndex < 0;
   if (commitIndex < 0) {
     participant.aborted += 1;
     return;

@@ -41,6 +41,8 @@ export interface Participant {
   sessions: Sessions;
   committed: number;
   aborted: number;
+  /** Whether the latest decision that it applied was an abort. */
+  hasJustAborted: boolean;
   /** Requests submitted at this agent and not yet applied here. */
   pendingRequests: Map<number, ClientRequest>;
 }
@@ -100,6 +102,7 @@ export const createParticipant = (): Participant => ({
   sessions: new Map(),
   committed: 0,
   aborted: 0,
+  hasJustAborted: false,
   pendingRequests: new Map(),
 });
 

@@ -3,6 +3,7 @@ import { defineProtocol } from '../../../../contract/protocol.ts';
 import { countUpdatesInMessage } from '../../shared/inspectUpdates.ts';
 import { clearAgent, clearSlot, hasSeen, HEADER_BYTES, isCurrent } from '../../shared/seenSet.ts';
 import type { SetPayload } from '../../shared/updateSets.ts';
+import { glyphs, RULES } from './explanation.ts';
 import { linkIndex } from './overlay.ts';
 import { params } from './params.ts';
 import {
@@ -38,11 +39,13 @@ export const plumtree = defineProtocol<typeof params, PlumtreeState>({
   source: 'Leitão, Pereira & Rodrigues, Epidemic broadcast trees, SRDS 2007, algorithms 1 and 2.',
   params,
   messages: [
-    { id: 'gossip', label: 'Gossip', glyph: 'payload' },
-    { id: 'ihave', label: 'IHave', glyph: 'control' },
-    { id: 'graft', label: 'Graft', glyph: 'request' },
-    { id: 'prune', label: 'Prune', glyph: 'alarm' },
+    { id: 'gossip', label: 'Update', glyph: 'payload', colour: 'pink' },
+    { id: 'ihave', label: 'IHave', glyph: 'control', colour: 'grey' },
+    { id: 'graft', label: 'Graft', glyph: 'request', colour: 'purple' },
+    { id: 'prune', label: 'Prune', glyph: 'alarm', colour: 'ochre' },
   ],
+  glyphs,
+  rules: RULES,
   timers: ['announce', 'missing'],
   channels: [
     {
@@ -95,14 +98,18 @@ export const plumtree = defineProtocol<typeof params, PlumtreeState>({
   share: (state, host, values, agent, slot) => deliver(state, host, values, agent, slot, -1),
 
   receive(state, host, values, to, from, kind, value, payload) {
-    if (kind === PRUNE) setEager(state, to, from, false);
-    else if (kind === IHAVE) receiveIHave(state, host, values, to, from, value, payload as SetPayload);
+    if (kind === PRUNE) {
+      host.log?.followed(to, RULES.prune);
+      setEager(state, to, from, false);
+    } else if (kind === IHAVE) receiveIHave(state, host, values, to, from, value, payload as SetPayload);
     else if (!isCurrent(host, value)) return;
     else if (kind === GRAFT) {
+      host.log?.followed(to, RULES.graft);
       setEager(state, to, from, true);
       if (hasSeen(state.seen, to, value)) sendGossip(host, to, from, value);
     } else if (hasSeen(state.seen, to, value)) {
       // A duplicate Gossip message: this link closes a cycle.
+      host.log?.followed(to, RULES.duplicate);
       host.redundant();
       state.prunes += 1;
       setEager(state, to, from, false);

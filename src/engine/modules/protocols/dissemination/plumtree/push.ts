@@ -1,6 +1,7 @@
 import type { Host } from '../../../../contract/host.ts';
 import { hasSeen, HEADER_BYTES, isCurrent, markSeen } from '../../shared/seenSet.ts';
 import { countUpdates, isEmpty, readWord, sendSet, type SetPayload } from '../../shared/updateSets.ts';
+import { RULES } from './explanation.ts';
 import type { Values } from './params.ts';
 import { type PlumtreeState, setEager } from './state.ts';
 
@@ -29,6 +30,7 @@ export function deliver(
 ): void {
   const { seen, overlay, eager } = state;
   if (hasSeen(seen, agent, slot)) return;
+  host.log?.followed(agent, RULES.push);
   markSeen(seen, agent, slot);
   host.learned(agent, slot, from);
   state.missing.delete(agent * host.items.capacity + slot);
@@ -110,6 +112,7 @@ export function sendDueGrafts(state: PlumtreeState, host: Host, values: Values, 
       continue;
     }
     entry.dueAt = host.now + (values.graftDelays / 2) * host.expectedLatencySeconds;
+    host.log?.followed(agent, RULES.missing);
     setEager(state, agent, announcer, true);
     state.grafts += 1;
     host.send(agent, announcer, GRAFT, slot, undefined, HEADER_BYTES);

@@ -1,3 +1,5 @@
+import { INCARNATION_STRIDE } from './actor.ts';
+
 /**
  * A sparse vector of one count per actor, sorted by actor and frozen. It represents both version vectors and
  * G-Counters. The functions here never modify their arguments.
@@ -76,3 +78,13 @@ export function dominates(a: CounterVector, b: CounterVector): boolean {
 }
 
 export const sumCounts = ({ counts }: CounterVector): number => counts.reduce((sum, count) => sum + count, 0);
+
+/** The counts of the first `n` agents, each summed over its incarnations. */
+export function countsByAgent({ actors, counts }: CounterVector, n: number): number[] {
+  const sums = new Array<number>(n).fill(0);
+  actors.forEach((actor, i) => {
+    const agent = actor % INCARNATION_STRIDE;
+    if (agent < n) sums[agent] += counts[i];
+  });
+  return sums;
+}

@@ -1,5 +1,6 @@
 import { gCounter } from './gCounter.ts';
 import { gSet } from './gSet.ts';
+import { lwwCounter } from './lwwCounter.ts';
 import { lwwRegister } from './lwwRegister.ts';
 import { orSet } from './orSet.ts';
 import { pnCounter } from './pnCounter.ts';
@@ -12,4 +13,5 @@ export const dataTypes: Readonly<Record<string, ReplicatedType<unknown>>> = {
   'g-set': gSet,
   'or-set': orSet,
   'lww-register': lwwRegister,
+  'lww-counter': lwwCounter,
 };

@@ -1,5 +1,6 @@
 import {
   type CounterVector,
+  countsByAgent,
   EMPTY_VECTOR,
   ENTRY_BYTES,
   increment,
@@ -19,5 +20,7 @@ export const gCounter: ReplicatedType<CounterVector> = {
   applyCommand: (state, actor, _serial, command) =>
     increment(state, actor, Math.max(0, parseAmount(command))),
   format: (state) => String(sumCounts(state)),
+  toNumber: sumCounts,
+  listTerms: countsByAgent,
   bytes: (state) => ENTRY_BYTES * state.actors.length,
 };

@@ -8,6 +8,7 @@ import { clearAgent, clearSlot, createSeenSet, markSeen } from '../../shared/see
 import { formatActor, INCARNATION_STRIDE } from './actor.ts';
 import { dominates, EMPTY_VECTOR } from './counterVector.ts';
 import { dataTypes } from './dataTypes.ts';
+import { countLost, glyphs, scenes } from './explanation.ts';
 import { params } from './params.ts';
 import {
   applyLocalOperation,
@@ -24,6 +25,7 @@ import {
   sendReplica,
 } from './replicas.ts';
 import type { ReplicatedType } from './replicatedType.ts';
+import { RULES } from './rules.ts';
 
 const CLOCK_TIMER = 0;
 
@@ -42,21 +44,25 @@ export const crdt = defineProtocol<typeof params, CrdtState>({
   source: 'Shapiro, Preguiça, Baquero & Zawirski, Conflict-free replicated data types, SSS 2011.',
   params,
   messages: [
-    { id: 'state', label: 'Push state', glyph: 'payload' },
-    { id: 'ask', label: 'Pull request', glyph: 'request' },
-    { id: 'reply', label: 'Pull reply', glyph: 'reply' },
+    { id: 'state', label: 'Push state', glyph: 'payload', colour: 'pink' },
+    { id: 'ask', label: 'Pull request', glyph: 'request', colour: 'purple' },
+    { id: 'reply', label: 'Pull reply', glyph: 'reply', replyTo: 'state' },
   ],
   inspect: ({ replicas }, _host, values, agent) => describeReplica(replicas[agent], dataTypes[values.kind]),
   describeMessage: (kind, _value, payload, values) =>
     kind === PULL_REQUEST
       ? fields({ Request: 'full replica state' })
       : describeReplica(payload as Replica, dataTypes[values.kind]),
+  glyphs,
+  scenes,
+  rules: RULES,
   timers: ['clock'],
   channels: [
     {
       id: 'role',
       label: 'Replica state',
       categories: ['stale', 'up to date'],
+      colours: ['ochre', 'blue'],
       *read({ replicas }, host, values) {
         const { versionVector } = yield* mergeAllReplicas(replicas, host, dataTypes[values.kind]);
         return replicas.map((replica) => (dominates(replica.versionVector, versionVector) ? 1 : 0));
@@ -100,6 +106,15 @@ export const crdt = defineProtocol<typeof params, CrdtState>({
       help: 'Total operations applied.',
       read: ({ operations }) => operations,
     },
+    {
+      id: 'lost',
+      label: 'Lost updates',
+      unit: '',
+      help: 'Updates that a merge has discarded in favour of a concurrent one, at the replica that has lost most.',
+      better: 'less',
+      read: ({ replicas }, _host, values) =>
+        replicas.reduce((most, replica) => Math.max(most, countLost(replica, values)), 0),
+    },
   ],
   paceSeconds: (values) => values.periodSeconds,
   roundSeconds,
@@ -137,6 +152,7 @@ export const crdt = defineProtocol<typeof params, CrdtState>({
   },
 
   share(state, host, values, agent, slot) {
+    host.log?.followed(agent, RULES.update);
     const random = host.chance.at(agent).uint32();
     const actor = state.actors[agent];
     state.origins[slot] = actor;
@@ -153,6 +169,7 @@ export const crdt = defineProtocol<typeof params, CrdtState>({
   // There is no consensus: a command is applied locally at once, and other agents apply it in their own
   // order.
   agree(state, host, values, agent, command) {
+    host.log?.followed(agent, RULES.update);
     const text = commandText(command);
     const actor = state.actors[agent];
     const serial = applyLocalOperation(

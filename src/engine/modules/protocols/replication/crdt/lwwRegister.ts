@@ -15,6 +15,7 @@ export const lwwRegister: ReplicatedType<Register> = {
   applyRandom: (state, actor, serial) => write(state, actor, `${formatActor(actor)}.${serial}`),
   applyCommand: (state, actor, _serial, command) => write(state, actor, parseOperand(command)),
   format: (state) => (state.actor < 0 ? 'empty' : `"${state.text}", written by ${formatActor(state.actor)}`),
+  countRetained: ({ timestamp }) => timestamp,
   bytes: (state) => 12 + state.text.length,
 };
 

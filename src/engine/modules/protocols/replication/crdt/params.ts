@@ -20,6 +20,11 @@ export const params = {
         label: 'LWW-Register',
         help: 'A single value for which the last writer wins.',
       },
+      {
+        value: 'lww-counter',
+        label: 'LWW counter',
+        help: 'A count in an LWW-Register. It converges, but loses concurrent increments.',
+      },
     ],
   }),
   mode,

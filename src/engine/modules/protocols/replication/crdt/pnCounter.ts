@@ -31,6 +31,7 @@ export const pnCounter: ReplicatedType<PnCounter> = {
   applyRandom: (state, actor, _serial, random) => add(state, actor, random % 3 < 2 ? 1 : -1),
   applyCommand: (state, actor, _serial, command) => add(state, actor, parseAmount(command)),
   format: (state) => String(sumCounts(state.increments) - sumCounts(state.decrements)),
+  toNumber: (state) => sumCounts(state.increments) - sumCounts(state.decrements),
   bytes: (state) => ENTRY_BYTES * (state.increments.actors.length + state.decrements.actors.length),
 };
 

@@ -14,6 +14,7 @@ import {
 import { dataTypes } from './dataTypes.ts';
 import type { Values } from './params.ts';
 import type { ReplicatedType } from './replicatedType.ts';
+import { findMergeRule, RULES } from './rules.ts';
 
 export const PUSH_STATE = 0;
 export const PULL_REQUEST = 1;
@@ -70,6 +71,7 @@ export function applyLocalOperation(
 export function contactPeer(state: CrdtState, host: Host, values: Values, agent: number): void {
   const peer = randomNeighbour(host, agent);
   if (peer < 0) return;
+  host.log?.followed(agent, RULES.gossip);
   if (values.mode === 'pull') host.send(agent, peer, PULL_REQUEST, 0, undefined, HEADER_BYTES);
   else sendReplica(state, host, values, agent, peer, PUSH_STATE);
 }
@@ -107,7 +109,9 @@ export function mergeReplica(
   const local = state.replicas[agent];
   const data = dataTypes[values.kind].merge(local.data, remote.data);
   const versionVector = mergeVectors(local.versionVector, remote.versionVector);
-  if (dominates(local.versionVector, remote.versionVector)) host.redundant();
+  const isKnown = dominates(local.versionVector, remote.versionVector);
+  host.log?.followed(agent, isKnown ? RULES.ignore : findMergeRule(values));
+  if (isKnown) host.redundant();
   if (data === local.data && versionVector === local.versionVector) return;
   state.merges += 1;
   state.replicas[agent] = Object.freeze({ data, versionVector });

@@ -14,6 +14,12 @@ export interface ReplicatedType<S> {
   applyCommand(state: S, actor: number, serial: number, command: string): S;
   /** The value as text. Equal states give equal text. */
   format(state: S): string;
+  /** The value of a counter. */
+  toNumber?(state: S): number;
+  /** The terms that sum to the value, one per replica. */
+  listTerms?(state: S, replicas: number): number[];
+  /** For a type whose merge discards concurrent updates: the length of the chain of updates behind the value. */
+  countRetained?(state: S): number;
   /** The approximate size in a message. */
   bytes(state: S): number;
 }

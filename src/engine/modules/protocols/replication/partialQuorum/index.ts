@@ -1,8 +1,10 @@
-import { perAgent } from '../../../contract/channel.ts';
-import type { Host } from '../../../contract/host.ts';
-import { integer, number, type ValuesOf } from '../../../contract/params.ts';
-import { defineProtocol } from '../../../contract/protocol.ts';
-import { fields } from '../shared/details.ts';
+import { perAgent } from '../../../../contract/channel.ts';
+import type { Host } from '../../../../contract/host.ts';
+import { defineProtocol } from '../../../../contract/protocol.ts';
+import { fields } from '../../shared/details.ts';
+import { glyphs, RULES, scaling, scenes, SHOWN_OPERATIONS } from './explanation.ts';
+import { params, type Values } from './params.ts';
+import type { QuorumState } from './state.ts';
 
 const WRITE = 0;
 const ACK = 1;
@@ -11,61 +13,6 @@ const READ_REPLY = 3;
 
 const CLIENT_TIMER = 0;
 const MESSAGE_BYTES = 24;
-
-const params = {
-  write: integer({
-    label: 'Write quorum W',
-    help: 'Number of replicas that receive and must acknowledge a write.',
-    default: 1,
-    min: 1,
-    max: 100,
-    live: true,
-  }),
-  read: integer({
-    label: 'Read quorum R',
-    help: 'Number of replicas queried by a read, which returns the newest version.',
-    default: 1,
-    min: 1,
-    max: 100,
-    live: true,
-  }),
-  periodSeconds: number({
-    label: 'Write interval',
-    help: 'Time between writes. A read follows each acknowledged write; unfinished operations time out at the next write.',
-    default: 6,
-    min: 0.05,
-    max: 600,
-    scale: 'log',
-    unit: 's',
-    live: true,
-  }),
-};
-type Values = ValuesOf<typeof params>;
-
-export interface QuorumState {
-  /** The newest version that each replica stores. */
-  version: Float64Array;
-  /** The number of the current write and its read. It is also the version being written. */
-  operation: number;
-  coordinator: number;
-  pendingReplies: number;
-  /** The newest version among the replies so far. */
-  newestReply: number;
-  /** False during the write, true during the read that follows it. */
-  isReading: boolean;
-  /** The latest version that a full write quorum has acknowledged. */
-  acknowledged: number;
-  reads: number;
-  staleReads: number;
-  timeouts: number;
-  /**
-   * Set once a disk is wiped, a reply can be duplicated or a parameter changes. Even R + W > n can then read
-   * stale data.
-   */
-  isGuaranteeVoid: boolean;
-  /** A violation of quorum intersection for `check` to report, or an empty string. */
-  violation: string;
-}
 
 /**
  * Partial quorum replication, as in Dynamo. A client periodically writes a new version through a random
@@ -84,10 +31,10 @@ export const partialQuorum = defineProtocol<typeof params, QuorumState>({
     'Bailis, Venkataraman, Franklin, Hellerstein & Stoica, Probabilistically bounded staleness, PVLDB 5 (2012) 776, section 2.',
   params,
   messages: [
-    { id: 'write', label: 'Write', glyph: 'payload' },
-    { id: 'ack', label: 'Ack', glyph: 'reply' },
-    { id: 'read', label: 'Read', glyph: 'request' },
-    { id: 'value', label: 'Read reply', glyph: 'reply' },
+    { id: 'write', label: 'Write', glyph: 'payload', colour: 'blue' },
+    { id: 'ack', label: 'Ack', glyph: 'reply', replyTo: 'write' },
+    { id: 'read', label: 'Read', glyph: 'request', colour: 'purple' },
+    { id: 'value', label: 'Read reply', glyph: 'reply', replyTo: 'read' },
   ],
   inspect: ({ version, acknowledged, coordinator, pendingReplies }, _host, _values, agent) =>
     fields({
@@ -96,12 +43,17 @@ export const partialQuorum = defineProtocol<typeof params, QuorumState>({
     }),
   describeMessage: (kind, version, operation) =>
     fields({ Operation: operation as number, Version: kind === READ ? undefined : version }),
+  glyphs,
+  scenes,
+  rules: RULES,
+  scaling,
   timers: ['client'],
   channels: [
     {
       id: 'role',
       label: 'Replica state',
       categories: ['never written', 'stale', 'up to date'],
+      colours: ['grey', 'ochre', 'blue'],
       read: ({ version, acknowledged }, host) =>
         perAgent(host, (agent) => (version[agent] === 0 ? 0 : version[agent] < acknowledged ? 1 : 2)),
     },
@@ -151,6 +103,7 @@ export const partialQuorum = defineProtocol<typeof params, QuorumState>({
     newestReply: 0,
     isReading: false,
     acknowledged: 0,
+    recent: [],
     reads: 0,
     staleReads: 0,
     timeouts: 0,
@@ -175,10 +128,13 @@ export const partialQuorum = defineProtocol<typeof params, QuorumState>({
   receive(state, host, values, to, from, kind, value, payload) {
     const operation = payload as number;
     if (kind === WRITE) {
+      host.log?.followed(to, RULES.store);
       state.version[to] = Math.max(state.version[to], value);
       host.route(to, from, ACK, value, operation, MESSAGE_BYTES);
-    } else if (kind === READ) host.route(to, from, READ_REPLY, state.version[to], operation, MESSAGE_BYTES);
-    else if (operation === state.operation && state.isReading === (kind === READ_REPLY))
+    } else if (kind === READ) {
+      host.log?.followed(to, RULES.reply);
+      host.route(to, from, READ_REPLY, state.version[to], operation, MESSAGE_BYTES);
+    } else if (operation === state.operation && state.isReading === (kind === READ_REPLY))
       countReply(state, host, values, value);
   },
 
@@ -207,6 +163,8 @@ function sendToQuorum(
 ): void {
   const { coordinator, operation } = state;
   const quorum = host.dice.sample(host.n, Math.min(quorumSize, host.n));
+  host.log?.followed(coordinator, kind === WRITE ? RULES.write : RULES.read);
+  recordQuorum(state, kind, Array.from(quorum));
   state.pendingReplies = quorum.length;
   state.newestReply = 0;
   for (const replica of quorum)
@@ -214,6 +172,12 @@ function sendToQuorum(
   if (!quorum.includes(coordinator)) return;
   if (kind === WRITE) state.version[coordinator] = operation;
   countReply(state, host, values, state.version[coordinator]);
+}
+
+function recordQuorum({ recent, operation }: QuorumState, kind: number, quorum: number[]): void {
+  if (kind === WRITE) recent.push({ version: operation, writeQuorum: quorum, readQuorum: [] });
+  else recent[recent.length - 1].readQuorum = quorum;
+  if (recent.length > SHOWN_OPERATIONS) recent.shift();
 }
 
 /** Counts a reply. The last acknowledgement starts the read, and the last read reply completes it. */
@@ -231,7 +195,10 @@ function countReply(state: QuorumState, host: Host, values: Values, value: numbe
     return;
   }
   state.reads += 1;
-  if (state.newestReply >= state.acknowledged) return;
+  host.log?.followed(state.coordinator, RULES.answer);
+  const isStale = state.newestReply < state.acknowledged;
+  state.recent[state.recent.length - 1].isStale = isStale;
+  if (!isStale) return;
   state.staleReads += 1;
   if (values.read + values.write > host.n && !state.isGuaranteeVoid)
     state.violation = `read ${state.reads} returned version ${state.newestReply} although an overlapping quorum acknowledged version ${state.acknowledged}`;

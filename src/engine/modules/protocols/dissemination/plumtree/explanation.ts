@@ -1,0 +1,25 @@
+import type { AlgorithmRule, Glyph } from '../../../../contract/explanation.ts';
+import type { PlumtreeState } from './state.ts';
+
+export const RULES = {
+  push: {
+    when: 'You get a new update',
+    action: 'Send it over eager links, and only its id (IHave) over lazy links.',
+  },
+  duplicate: { when: 'It arrives again', action: 'Make that link lazy, and send Prune.' },
+  prune: { when: 'Prune arrives', action: 'Make that link lazy.' },
+  missing: { when: 'An announced update is overdue', action: 'Make that link eager, and send Graft.' },
+  graft: { when: 'Graft arrives', action: 'Make that link eager, and send the update.' },
+} satisfies Record<string, AlgorithmRule>;
+
+export const glyphs: Glyph<PlumtreeState>[] = [
+  {
+    kind: 'links',
+    label: 'Eager link: carries updates until a duplicate prunes it',
+    colour: 'green',
+    read({ overlay: { offsets, targets }, eager }, _host, _values, agent) {
+      const start = offsets[agent];
+      return targets.subarray(start, offsets[agent + 1]).filter((_, i) => eager[start + i] === 1);
+    },
+  },
+];

@@ -1,0 +1,66 @@
+import type { Glyph } from '../../../../contract/explanation.ts';
+import type { Host } from '../../../../contract/host.ts';
+import type { Scene, SceneStyle } from '../../../../contract/scene.ts';
+import { countsByAgent, getCount, sumCounts } from './counterVector.ts';
+import { dataTypes } from './dataTypes.ts';
+import type { Values } from './params.ts';
+import type { CrdtState, Replica } from './replicas.ts';
+
+const MAX_CAPTION_TERMS = 6;
+const MAX_SHOWN_REPLICAS = 16;
+
+const CURRENT: SceneStyle = { label: 'Has all of that agent’s updates', colour: 'blue' };
+const BEHIND: SceneStyle = { label: 'Lacks some', colour: 'ochre', pale: true };
+
+/** The updates that a replica has heard of, but that a concurrent update has displaced from its value. */
+export function countLost({ data, versionVector }: Replica, { kind }: Values): number {
+  const retained = dataTypes[kind].countRetained?.(data);
+  return retained === undefined ? 0 : sumCounts(versionVector) - retained;
+}
+
+export const glyphs: Glyph<CrdtState, Values>[] = [
+  {
+    kind: 'number',
+    label: 'Counter value',
+    applies: (_state, _host, { kind }) => dataTypes[kind].toNumber !== undefined,
+    read: ({ replicas }, _host, { kind }, agent) => dataTypes[kind].toNumber?.(replicas[agent].data),
+  },
+  {
+    kind: 'caption',
+    label: 'Replica contents',
+    read({ replicas }, { n }, values, agent) {
+      const type = dataTypes[values.kind];
+      const replica = replicas[agent];
+      if (type.listTerms && n <= MAX_CAPTION_TERMS) return type.listTerms(replica.data, n).join('+');
+      const lost = countLost(replica, values);
+      return lost > 0 ? `${lost} overwritten` : undefined;
+    },
+  },
+];
+
+/** Each replica's version vector. For a G-Counter of unit increments, this is its whole state. */
+export function scenes({ replicas, actors }: CrdtState, { n }: Host, { kind }: Values): Scene[] {
+  const shown = replicas.slice(0, MAX_SHOWN_REPLICAS);
+  const type = dataTypes[kind];
+  const ownCounts = shown.map(({ versionVector }, agent) => getCount(versionVector, actors[agent]));
+  const rows = shown.map(({ data, versionVector }, agent) => ({
+    label: `Agent ${agent}`,
+    agent,
+    note: type.toNumber && `value ${type.toNumber(data)}`,
+    cells: countsByAgent(versionVector, shown.length).map((count, origin) => ({
+      style: count < ownCounts[origin] ? BEHIND : CURRENT,
+      text: String(count),
+    })),
+  }));
+  return [
+    {
+      kind: 'matrix',
+      label: 'Version vectors',
+      caption: n > shown.length ? `The first ${shown.length} of ${n} replicas` : undefined,
+      main: true,
+      columnTitle: 'Updates received from agent',
+      columns: shown.map((_, agent) => String(agent)),
+      rows,
+    },
+  ];
+}

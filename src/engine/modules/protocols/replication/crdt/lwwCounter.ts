@@ -1,0 +1,29 @@
+import { parseAmount, type ReplicatedType } from './replicatedType.ts';
+
+interface Total {
+  readonly count: number;
+  /** A logical clock (Lamport 1978). Ties are broken by actor and then by count, so the order is total. */
+  readonly timestamp: number;
+  readonly actor: number;
+}
+
+/**
+ * A count in an LWW-Register: an increment reads the total and writes it back. Replicas converge, but of
+ * concurrent increments only one survives, which is the problem that the G-Counter solves.
+ */
+export const lwwCounter: ReplicatedType<Total> = {
+  empty: Object.freeze({ count: 0, timestamp: 0, actor: -1 }),
+  merge: (a, b) => (isLater(b, a) ? b : a),
+  applyRandom: (state, actor) => add(state, actor, 1),
+  applyCommand: (state, actor, _serial, command) => add(state, actor, parseAmount(command)),
+  format: ({ count }) => String(count),
+  toNumber: ({ count }) => count,
+  countRetained: ({ timestamp }) => timestamp,
+  bytes: () => 20,
+};
+
+const add = ({ count, timestamp }: Total, actor: number, amount: number): Total =>
+  Object.freeze({ count: count + amount, timestamp: timestamp + 1, actor });
+
+const isLater = (a: Total, b: Total): boolean =>
+  (a.timestamp - b.timestamp || a.actor - b.actor || a.count - b.count) > 0;

@@ -1,0 +1,32 @@
+import { integer, number, type ValuesOf } from '../../../../contract/params.ts';
+
+export const params = {
+  write: integer({
+    label: 'Write quorum W',
+    help: 'Number of replicas that receive and must acknowledge a write.',
+    default: 1,
+    min: 1,
+    max: 100,
+    live: true,
+  }),
+  read: integer({
+    label: 'Read quorum R',
+    help: 'Number of replicas queried by a read, which returns the newest version.',
+    default: 1,
+    min: 1,
+    max: 100,
+    live: true,
+  }),
+  periodSeconds: number({
+    label: 'Write interval',
+    help: 'Time between writes. A read follows each acknowledged write; unfinished operations time out at the next write.',
+    default: 6,
+    min: 0.05,
+    max: 600,
+    scale: 'log',
+    unit: 's',
+    live: true,
+  }),
+};
+
+export type Values = ValuesOf<typeof params>;

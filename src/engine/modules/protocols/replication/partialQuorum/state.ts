@@ -1,0 +1,36 @@
+/** A write and the read that follows it. */
+export interface Operation {
+  version: number;
+  writeQuorum: number[];
+  /** Empty until the write is acknowledged. */
+  readQuorum: number[];
+  /** Undefined until the read has all its replies. */
+  isStale?: boolean;
+}
+
+export interface QuorumState {
+  /** The newest version that each replica stores. */
+  version: Float64Array;
+  /** The number of the current write and its read. It is also the version being written. */
+  operation: number;
+  coordinator: number;
+  pendingReplies: number;
+  /** The newest version among the replies so far. */
+  newestReply: number;
+  /** False during the write, true during the read that follows it. */
+  isReading: boolean;
+  /** The latest version that a full write quorum has acknowledged. */
+  acknowledged: number;
+  /** The latest operations, oldest first, for the picture. */
+  recent: Operation[];
+  reads: number;
+  staleReads: number;
+  timeouts: number;
+  /**
+   * Set once a disk is wiped, a reply can be duplicated or a parameter changes. Even R + W > n can then read
+   * stale data.
+   */
+  isGuaranteeVoid: boolean;
+  /** A violation of quorum intersection for `check` to report, or an empty string. */
+  violation: string;
+}

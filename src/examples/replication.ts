@@ -1,0 +1,64 @@
+import { defineExamples } from './define.ts';
+import type { Example } from './example.ts';
+
+const quorum = { id: 'partial-quorum', periodSeconds: 0.5 };
+const counter = { id: 'crdt', periodSeconds: 0.25 };
+
+export const replicationExamples: Example[] = defineExamples('Consensus', [
+  {
+    id: 'quorums',
+    title: 'Read and write quorums',
+    summary:
+      'A read finds the latest write only if their quorums share a replica, which is certain when W + R exceeds the replicas.',
+    suggestion: 'raise Agents to 9, so that 3 + 3 is too few as well.',
+    action: { set: { agents: 9 } },
+    keywords:
+      'Dynamo, Cassandra, tunable consistency, stale reads, R + W > N, quorum intersection, replication',
+    scenario: {
+      agents: 5,
+      network: { id: 'constant', meanSeconds: 0.1 },
+      protocol: { ...quorum, write: 2, read: 2 },
+      environment: { id: 'facts', updates: false },
+    },
+    label: 'Write to 2, read from 2',
+    pinned: { 'Write to 3, read from 3': { protocol: { ...quorum, write: 3, read: 3 } } },
+    view: {
+      main: 'environment',
+      panel: 'Quorums',
+      charts: ['protocol.stale'],
+      controls: ['agents', 'protocol.write', 'protocol.read', 'network.loss'],
+      pace: 0.7,
+      duration: 60,
+      start: 20,
+      window: 0,
+    },
+  },
+  {
+    id: 'crdts',
+    title: 'A CRDT counter in a partition',
+    summary:
+      'Both sides keep counting. A G-Counter merges one count per replica and loses nothing, while last writer wins discards one side’s work.',
+    suggestion: 'shorten the partition to 1 s.',
+    action: { set: { 'faults.0.lastsSeconds': 1 } },
+    figures: ['protocol.operations'],
+    keywords:
+      'conflict-free replicated data types, G-Counter, eventual consistency, lost update, LWW, version vector, merge',
+    scenario: {
+      agents: 4,
+      network: { id: 'constant', meanSeconds: 0.1 },
+      protocol: { ...counter, kind: 'g-counter' },
+      environment: { id: 'facts', meanSeconds: 0.4, limit: 20, memory: 32 },
+      faults: [{ id: 'partition', how: 'named', named: '2,3', law: 'once', atSeconds: 0, lastsSeconds: 8 }],
+    },
+    label: 'G-Counter: one count per replica',
+    pinned: { 'One total: last writer wins': { protocol: { ...counter, kind: 'lww-counter' } } },
+    view: {
+      charts: ['protocol.lost'],
+      scaling: { measure: 'protocol.lost', from: 4, to: 32 },
+      events: ['heal'],
+      controls: ['agents', 'protocol.kind', 'protocol.periodSeconds', 'faults.0.lastsSeconds'],
+      pace: 0.9,
+      duration: 24,
+    },
+  },
+]);
