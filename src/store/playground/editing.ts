@@ -8,6 +8,7 @@ import type { Scenario } from '../../engine/contract/scenario.ts';
 import { CODE_NOTICE } from '../../programs/limits.ts';
 import type { PlaygroundController } from './controller.ts';
 import { callEditor } from './editorClient.ts';
+import { addMitigationChart } from './mitigationChart.ts';
 import {
   type Family,
   findParameter,
@@ -43,6 +44,8 @@ async function applyChoice(controller: PlaygroundController, family: Family, id:
   if (!after) return;
   const adjustments = describeAdjustments(catalog, before, after, family);
   await controller.restart(after, { report: adjustments ? { lines: [adjustments] } : null });
+  if (family === 'remedies')
+    controller.setView({ charts: addMitigationChart(catalog, controller.state.document) });
 }
 
 /** Chooses a module, adds a fault or mitigation, or with an empty id removes an optional module. */

@@ -1,0 +1,37 @@
+import { findings } from './axe.ts';
+import { expect, test } from './playground/fixture.ts';
+
+test('the gallery opens an example, which links to its question and lesson and back', async ({
+  playground,
+  page,
+}) => {
+  const link = (name: string) => page.getByRole('link', { name, exact: true });
+  await playground.open();
+  await playground.button('Browse examples').press('Enter');
+  const gallery = page.getByRole('dialog', { name: 'Examples' });
+  await expect(gallery.getByRole('searchbox')).toBeFocused();
+  await page.keyboard.type('raft election');
+  await expect(gallery.getByRole('region')).toHaveCount(1);
+  await expect(gallery.locator('img').first()).toHaveJSProperty('naturalWidth', 480);
+  await page.emulateMedia({ colorScheme: 'dark' });
+  await expect
+    .poll(() =>
+      gallery
+        .locator('img')
+        .first()
+        .evaluate((image: HTMLImageElement) => image.currentSrc),
+    )
+    .toContain('raft-dark');
+  expect(await findings(page)).toEqual([]);
+  await link('Raft leader election').press('Enter');
+  await expect(playground.title).toHaveText('Raft leader election');
+  await expect(playground.button('Browse examples')).toBeFocused();
+
+  await playground.button('Question and lesson').click();
+  await link('What happens when the Raft leader crashes?').click();
+  await expect(playground.title).toHaveText('What happens when the Raft leader crashes?');
+  await playground.button('Examples and lesson').click();
+  await expect(link('Raft leader election')).toBeVisible();
+  await link('Raft leader election').click();
+  await expect(playground.title).toHaveText('Raft leader election');
+});
