@@ -4,7 +4,7 @@ import { CanvasSurface } from '../../view/drawing/canvasSurface.ts';
 import { LegendHistory } from '../../view/drawing/legend.ts';
 import { Memo } from '../../view/drawing/memo.ts';
 import { blankSurface, contains, type Point } from '../../view/drawing/surface.ts';
-import { drawPanels, overviewPanels } from '../../view/environment/layout.ts';
+import { drawPanels, measureStack, overviewPanels } from '../../view/environment/layout.ts';
 import type { HitArea, Panel } from '../../view/environment/panel.ts';
 import { hasTimeAxis } from '../../view/environment/availability.ts';
 import { environmentPanels, playbackSecondsShown } from '../../view/environment/panels.ts';
@@ -76,11 +76,16 @@ export function EnvironmentView(props: EnvironmentViewProps): ReactNode {
     clock,
     size,
     paint(element, ratio) {
+      const panels = shownPanels();
       const { areas: drawn, ...rest } = drawPanels(
         new CanvasSurface(element, size, ratio),
         palette,
-        shownPanels(),
+        panels,
         size,
+      );
+      element.parentElement?.style.setProperty(
+        '--stack-height',
+        `${measureStack(panels, size) * size.scale}px`,
       );
       areas.current = drawn;
       editor.track(drawn, size.scale);

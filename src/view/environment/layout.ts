@@ -41,6 +41,12 @@ function arrangeInRow(panels: readonly Panel[], { width, height }: Size): Rect[]
   });
 }
 
+/** The height that stacked panels need for their minimum, or 0 if they fit side by side. */
+export function measureStack(panels: readonly Panel[], size: Size): number {
+  const row = arrangeInRow(panels, { ...size, height: 0 });
+  return row ? 0 : Math.ceil(neededHeight(panels, size.width));
+}
+
 /** Stacks the panels. They share any spare height, or shrink in proportion if there is too little. */
 function arrangeInColumn(panels: readonly Panel[], { width, height }: Size): Rect[] {
   const spare = height - neededHeight(panels, width);

@@ -35,6 +35,9 @@ interface MatrixLayout {
 const widest = (texts: readonly (string | undefined)[]): number =>
   max(texts, (text) => (text ? textWidth(text, FONT) + LABEL_GAP : 0)) ?? 0;
 
+const measureGroupGaps = ({ rows }: MatrixScene): number =>
+  GROUP_GAP * rows.slice(1).filter(({ startsGroup }) => startsGroup).length;
+
 function layOut(scene: MatrixScene, rect: Rect): MatrixLayout {
   const { columns, rowTitle, columnTitle } = scene;
   const labelWidth = Math.min(0.36 * rect.width, widest([rowTitle, ...scene.rows.map(({ label }) => label)]));
@@ -48,8 +51,7 @@ function layOut(scene: MatrixScene, rect: Rect): MatrixLayout {
   const cellsTop = rect.y + headerLines * HEADER_LINE;
 
   const summaries = scene.rows.filter(({ isSummary }) => isSummary).length;
-  const groups = scene.rows.slice(1).filter(({ startsGroup }) => startsGroup).length;
-  const height = rect.y + rect.height - cellsTop - summaries * SUMMARY_GAP - groups * GROUP_GAP;
+  const height = rect.y + rect.height - cellsTop - summaries * SUMMARY_GAP - measureGroupGaps(scene);
   const evenHeight = Math.min(MAX_ROW_HEIGHT, height / scene.rows.length);
   const summaryHeight = Math.max(evenHeight, Math.min(MIN_SUMMARY_HEIGHT, height / (summaries + 1)));
   const rest = height - summaries * summaryHeight;
@@ -207,9 +209,18 @@ function drawMatrix(surface: Surface, rect: Rect, context: PanelContext, scene: 
   };
 }
 
+/** Rows may shrink to a few pixels, unless they are grouped, in which case each needs its label. */
+function measureMinHeight(scene: MatrixScene): number {
+  const { length } = scene.rows;
+  const gaps = measureGroupGaps(scene);
+  return (
+    MIN_SUMMARY_HEIGHT + (gaps > 0 ? gaps + 16 * length : clamp(4 * length, Math.min(60, 16 * length), 120))
+  );
+}
+
 export const matrixPanel = (context: PanelContext, scene: MatrixScene): Panel => ({
   title: scene.label,
-  minHeight: MIN_SUMMARY_HEIGHT + clamp(4 * scene.rows.length, Math.min(60, 16 * scene.rows.length), 120),
+  minHeight: measureMinHeight(scene),
   maxHeight: 2 * HEADER_LINE + MAX_ROW_HEIGHT * scene.rows.length,
   minWidth: scene.minWidth ?? 60 + (scene.isDense ? 6 : 36) * scene.columns.length,
   draw: (surface, rect) => drawMatrix(surface, rect, context, scene),

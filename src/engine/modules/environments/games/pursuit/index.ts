@@ -79,7 +79,7 @@ export const pursuit = defineEnvironment<typeof params, PursuitState>({
       {
         id: 'steps-to-capture',
         label: 'Steps to capture',
-        unit: 'steps',
+        unit: '',
         help: 'Mean length of an episode over the whole run, including the time spent learning.',
         kind: 'time',
         metric: 'environment.meanSteps',
