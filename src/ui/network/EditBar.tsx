@@ -87,7 +87,7 @@ function GraphFields({ editor, selection }: FieldsProps): ReactNode {
           className="input"
           name="name"
           aria-label="Link to"
-          placeholder="Link to…"
+          placeholder="Link to"
           autoComplete="off"
           enterKeyHint="done"
           disabled={agent === undefined}

@@ -5,7 +5,7 @@ import { editModeStore, startEditing } from '../../store/graphEditing/editMode.t
 import { useController } from '../playground/context.ts';
 
 /** Turns the network view's Edit mode on and off. */
-export function EditNetworkButton(): ReactNode {
+export function EditNetworkButton({ text = 'Edit' }: { text?: string }): ReactNode {
   const controller = useController();
   const { finish } = useStore(editModeStore);
   return (
@@ -17,7 +17,7 @@ export function EditNetworkButton(): ReactNode {
       onClick={finish ?? (() => startEditing(controller))}
     >
       {!finish && <Pencil size="1em" aria-hidden="true" />}
-      {finish ? 'Done' : 'Edit'}
+      {finish ? 'Done' : text}
     </button>
   );
 }

@@ -41,8 +41,8 @@ export interface EditorState {
   trail: readonly Point[];
   /** The agents chosen for a partition, or the first end of a link that is being made by keyboard. */
   marked: readonly number[];
-  /** The graph after edits whose run has not started yet. */
-  pending: Drawing | null;
+  /** The latest edit and the graph after it, until its run has started. */
+  pending: (Drawing & { edit: GraphEdit }) | null;
 }
 
 interface Drawing {
@@ -162,6 +162,7 @@ export class NetworkEditor {
       const { graph: before, sheet } = this.drawing;
       const change = { edit, before, after: applyEdit(before, edit) };
       const pending = {
+        edit,
         graph: change.after,
         sheet: edit.kind === 'clear' ? { ...sheet, curved: false, wrapBulge: 0 } : sheet,
       };
