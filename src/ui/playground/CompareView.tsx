@@ -125,7 +125,7 @@ export function CompareView({ toolbarTarget, editable, children }: CompareViewPr
     createPortal(
       <>
         <ComparePicker />
-        {canEditNetwork && picture === 'network' && <EditNetworkButton />}
+        {canEditNetwork && picture === 'network' && <EditNetworkButton text="Edit network" />}
       </>,
       toolbarTarget,
     );

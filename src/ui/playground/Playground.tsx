@@ -3,6 +3,7 @@ import { useStore } from 'zustand';
 import { announcePlayground } from '../../store/playground/announcements.ts';
 import type { PlaygroundController } from '../../store/playground/controller.ts';
 import { presentingStore } from '../../store/share/presentation.ts';
+import { useSearchableAgents } from '../search/useSearchableAgents.ts';
 import { Lazy } from '../shell/Lazy.tsx';
 import { ActionsContext, ControllerContext, SessionContext } from './context.ts';
 import { Workspace, type WorkspaceOptions } from './Workspace.tsx';
@@ -33,6 +34,7 @@ export function Playground({ controller, actions = true, ...options }: Playgroun
   const [isNarrow, setNarrow] = useState(isSmall(innerWidth));
   const isSlide = useStore(presentingStore) && !isNarrow;
   useEffect(() => announcePlayground(controller), [controller]);
+  useSearchableAgents(controller);
   useLayoutEffect(() => {
     const observer = new ResizeObserver(([{ contentRect }]) => setNarrow(isSmall(contentRect.width)));
     if (box.current) observer.observe(box.current);

@@ -14,7 +14,6 @@ import type { Route } from '../../store/shell/route.ts';
 import { useShortcuts } from '../controls/useShortcuts.ts';
 import { RelatedMenu } from '../gallery/RelatedMenu.tsx';
 import { WithTerms } from '../help/WithTerms.tsx';
-import { useSearchableAgents } from '../search/useSearchableAgents.ts';
 import type { Capture } from '../share/capture.ts';
 import { PageActions } from '../share/PageActions.tsx';
 import { Tooltip } from '../shell/Tooltip.tsx';
@@ -122,7 +121,6 @@ export function PlaygroundPage({ hash, visit }: Route): ReactNode {
   useEffect(() => void urlState.read(hash), [hash, visit]);
   useStartPageReplay();
   useDroppedFile();
-  useSearchableAgents(controller);
   useShortcuts({
     'mod+z': () => controller.moveInHistory('undo'),
     'mod+shift+z': () => controller.moveInHistory('redo'),

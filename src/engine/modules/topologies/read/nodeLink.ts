@@ -4,6 +4,8 @@ import { EdgeList } from '../build/edges.ts';
 import { readJson } from '../../../parsing/json.ts';
 
 const ITEMS_PER_YIELD = 1024;
+/** `JSON.parse` reads this many characters in a few milliseconds, so it need not yield. */
+const MAX_NATIVE_LENGTH = 300_000;
 
 type JsonObject = Record<string, unknown>;
 
@@ -13,7 +15,7 @@ type JsonObject = Record<string, unknown>;
  * an id. `x`, `y` and `group` are used if every node has them. An error names the line or the JSON path.
  */
 export function* readNodeLink(text: string): Resumable<ParsedGraph> {
-  const root = yield* readJson(text);
+  const root = yield* parseText(text);
   if (!isObject(root))
     throw new Error(`line 1: found ${describeValue(root)}, expected an object with nodes and links`);
   const nodes = root.nodes;
@@ -46,6 +48,16 @@ export function* readNodeLink(text: string): Resumable<ParsedGraph> {
     groups: yield* readGroups(nodes),
     warnings,
   };
+}
+
+function* parseText(text: string): Resumable<unknown> {
+  if (text.length > MAX_NATIVE_LENGTH) return yield* readJson(text);
+  try {
+    return JSON.parse(text);
+  } catch {
+    // This fails too, with a message that names the line.
+    return yield* readJson(text);
+  }
 }
 
 const isObject = (value: unknown): value is JsonObject =>
