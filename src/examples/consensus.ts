@@ -128,7 +128,7 @@ export const consensusExamples: Example[] = defineExamples('Consensus', [
     pinned: { 'A participant crashes': { faults: [{ ...crashAfterPrepare, named: '2', atSeconds: 0.4 }] } },
     view: {
       charts: ['protocol.blocked', 'protocol.aborted'],
-      scaling: { measure: 'protocol.blocked', seconds: 5 },
+      scaling: { measure: 'protocol.blocked', seconds: 5, axes: 'linear' },
       controls: ['agents', 'faults.0.atSeconds', 'faults.0.lastsSeconds', 'protocol.timeoutSeconds'],
       pace: 0.3,
       duration: 15,

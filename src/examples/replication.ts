@@ -54,7 +54,7 @@ export const replicationExamples: Example[] = defineExamples('Consensus', [
     pinned: { 'One total: last writer wins': { protocol: { ...counter, kind: 'lww-counter' } } },
     view: {
       charts: ['protocol.lost'],
-      scaling: { measure: 'protocol.lost', from: 4, to: 32 },
+      scaling: { measure: 'protocol.lost', from: 4, to: 32, axes: 'log-x' },
       events: ['heal'],
       controls: ['agents', 'protocol.kind', 'protocol.periodSeconds', 'faults.0.lastsSeconds'],
       pace: 0.9,

@@ -2,7 +2,7 @@ import { sum } from 'd3';
 import { expect, it } from 'vitest';
 import { wilson } from '../../src/statistics/interval.ts';
 import { measureColumn } from '../../src/view/compare/measures.ts';
-import { describeRows, drawRows, rowsTable } from '../../src/view/compare/rows.ts';
+import { describeRows, drawRows, roundParts, rowsTable } from '../../src/view/compare/rows.ts';
 import { recentTraffic } from '../../src/view/network/traffic.ts';
 import { teamScenario } from '../helpers/teams.ts';
 import { drive } from '../session/helpers.ts';
@@ -48,10 +48,15 @@ it.each([0, END])('rows are drawn, described and tabulated at %d s, wide and nar
   const draw = (width: number) =>
     capture((surface) => drawRows(surface, palette, comparison, { ...size, width }));
   expect(draw(960).words).toEqual(expect.arrayContaining(['centralized', 'Orchestrator', 'Starting…']));
-  expect(draw(360).words).toContain('single · 5 agents');
+  expect(draw(360).words).toEqual(expect.arrayContaining(['single', '5 agents']));
   expect(describeRows(comparison)).toMatch(
     time ? /^centralized, 5 agents: Task success rate \d+% \(/ : /rate –/,
   );
   const { headers, rows } = rowsTable(comparison);
   expect(new Set(rows.map(({ length }) => length))).toEqual(new Set([headers.length]));
+});
+
+it('rounded parts sum to the rounded total', () => {
+  expect(roundParts([30.6, 32.7])).toEqual([30, 33]);
+  expect(roundParts([0, 10.4, 20.3, 5.2])).toEqual([0, 11, 20, 5]);
 });

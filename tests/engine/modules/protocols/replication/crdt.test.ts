@@ -87,6 +87,14 @@ describe('data type semantics', () => {
     const later = register.applyCommand(a, 1, 2, 'write c');
     expect(register.format(register.merge(later, b))).toBe('"c", written by 1');
   });
+
+  it('an LWW counter keeps only the longer of two concurrent runs of increments', () => {
+    const counter = dataTypes['lww-counter'];
+    const once = counter.applyRandom(counter.empty, 2, 1, 0);
+    const twice = counter.applyRandom(counter.applyRandom(counter.empty, 1, 1, 0), 1, 2, 0);
+    const merged = counter.merge(once, twice);
+    expect([counter.format(merged), counter.countRetained?.(merged)]).toEqual(['2', 2]);
+  });
 });
 
 it('every agent eventually applies every submitted command', () => {

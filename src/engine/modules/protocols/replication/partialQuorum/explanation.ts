@@ -88,7 +88,7 @@ function missProbability(n: number, { write, read }: Values): number {
 
 export const scaling = (values: Values): Scaling => ({
   isExclusive: true,
-  sizes: [3, 48],
+  sizes: [4, 12],
   measures: [
     {
       id: 'stale-reads',
