@@ -91,7 +91,7 @@ export const heterogeneityExamples: Example[] = defineExamples('Heterogeneity an
       remedies: [{ id: 'quarantine' }],
     },
     view: {
-      charts: ['remedies.0.trust-untrustworthy'],
+      charts: ['remedies.0.quarantined'],
       colour: 'standing',
       controls: [
         'agents',

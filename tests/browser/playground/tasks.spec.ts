@@ -154,13 +154,15 @@ test('10. trust in a dishonest fifth of the agents falls over time', { tag: '@al
 }) => {
   await playground.openExample('trust');
   await expect(playground.field('Dishonest agents')).toHaveValue('20%');
+  await playground.choose('Add chart', 'remedies.0.trust-untrustworthy');
+  await playground.choose('Add chart', 'remedies.0.trust-honest');
   await playground.seek(0.02);
   const initial = await playground.lastValue('Trust (untrustworthy)');
   await playground.seek(1);
   await expect(playground.page.getByText(/^Latest: Agent \d is quarantined/)).toBeVisible();
   const final = await playground.lastValue('Trust (untrustworthy)');
   expect(final).toBeLessThan(initial);
-  expect(final).toBeLessThan(0.5);
+  expect(final).toBeLessThan(await playground.lastValue('Trust (honest)'));
   await playground.inspect(1);
   await expect(playground.detail('Trust score')).toHaveText(/\d/);
 });
