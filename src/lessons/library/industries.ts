@@ -1,88 +1,122 @@
 import type { BuiltInLesson } from '../lesson.ts';
 import { fromExample } from './fromExample.ts';
 
-const views = ['compare', 'environment', 'charts'] as const;
+const views = ['scaling', 'environment', 'charts'] as const;
+const oldestFirst = { environment: { order: 'first' } };
 
 export const industries: BuiltInLesson = {
   id: 'industries',
   keywords:
-    'healthcare, triage, manufacturing, job shop, entertainment, moderation, finance, fraud review, scheduling',
+    'healthcare, triage, manufacturing, job shop, entertainment, moderation, finance, fraud review, staffing, diminishing returns',
   lesson: {
-    title: 'Four industries, one problem',
-    goal: 'See how the order of work changes results in healthcare, manufacturing, entertainment and finance.',
-    minutes: 8,
+    title: 'Four industries, one question',
+    goal: 'See what more agents buy, and what they cost, in healthcare, manufacturing, entertainment and finance.',
+    minutes: 10,
     notes:
-      'No prior knowledge is needed. These are teaching models with synthetic patients, posts and payments, not forecasts. At each step, ask who the agents are, what is scarce and what a delay costs.',
+      'No prior knowledge is needed. These are teaching models with synthetic patients, posts and payments, not forecasts. Each Scaling view has the benefit in its first chart and a cost in its second. Click a point to run that size, and ask what limits the result there.',
     steps: [
       {
-        title: 'Healthcare: who is seen first?',
-        text: 'Eight clinicians staff an emergency department for three days. They see patients by urgency (level 1 is the most urgent) instead of in order of arrival.',
+        title: 'Healthcare: how many clinicians?',
+        text: 'Patients reach an emergency department at random, 17 an hour. Six clinicians are always busy, and see about a third of them within the target time.',
         ...fromExample('healthcare', {
-          label: 'By urgency',
+          changes: { agents: 6 },
           views,
           controls: ['agents', 'environment.perHour'],
-          view: { time: 28_800, pace: 7200 },
-        }),
-        prediction: {
-          prompt: 'What happens to waiting times?',
-          options: ['Everyone waits less', 'Urgent cases wait less, mild ones more', 'Nothing changes'],
-          answer: 1,
-          explanation:
-            'Triage adds no capacity. It moves the waiting to where it does least harm: level 2 waits less than half as long, and level 4 waits longer.',
-        },
-        notes:
-          'Raise Agents to 12. Both waits fall to a few minutes or less: the order matters when capacity is short. Here no patient gets worse while waiting; the question “How many doctors should see each patient?” adds that.',
-      },
-      {
-        title: 'Manufacturing: local rules',
-        text: 'Six jobs each visit six machines in their own order. Every machine picks its next job by a local rule, without seeing the rest of the shop.',
-        ...fromExample('manufacturing', {
-          label: 'Shortest operation',
-          pinned: {
-            'Most work left': { environment: { rule: 'most-work-left' } },
-            'Central schedule': { environment: { rule: 'plan' } },
+          view: {
+            time: 28_800,
+            pace: 7200,
+            charts: ['environment.in-time', 'environment.busy'],
+            ranges: undefined,
+            scaling: {
+              measure: 'environment.in-time',
+              cost: 'environment.busy',
+              from: 6,
+              to: 16,
+              steps: 6,
+              spacing: 'linear',
+              axes: 'linear',
+            },
           },
-          views,
-          controls: ['environment.rule'],
-          view: { time: 600, pace: 360 },
         }),
         prediction: {
-          prompt: 'Which rule finishes all jobs sooner?',
-          options: ['Shortest operation first', 'Job with the most work left first'],
+          prompt: 'How many clinicians see nine patients in ten on time?',
+          options: ['About 7', 'About 10', 'About 16'],
           answer: 1,
+          picture: 'environment',
           explanation:
-            'Quick wins leave a long job to run alone at the end, and the batch takes over 40% longer. The better local rule comes within about 10% of a central schedule.',
+            'Once capacity exceeds demand, the queue drains. Short waits are paid for in idle time: ten clinicians are free a quarter of the time. Sixteen are free half of the time, and add under 5 points.',
         },
         notes:
-          'Find the waits of the longest job in the bottom row of the schedule, and the idle machines at the right. This is one benchmark instance, ft06; other shops and objectives favour other rules.',
+          'Proportional reasoning suggests 16. Ask why a department cannot be both fully used and punctual: arrivals are random, so someone must be free for a burst. Raise Patients per hour to 22, and ten clinicians are too few again.',
       },
       {
-        title: 'Entertainment: harm that spreads',
-        text: 'A feed promotes whatever gets clicks, and its harmful posts are three times as tempting as the rest. Four moderators review either the oldest post first, or the one expected to do the most harm.',
-        ...fromExample('entertainment', {
-          label: 'Most harmful first',
+        title: 'Manufacturing: an agent per machine',
+        text: 'Six jobs each visit six machines. One agent runs all the machines, always starts the shortest operation, and finishes in 88 minutes.',
+        ...fromExample('manufacturing', {
+          changes: { agents: 1 },
+          label: 'Shortest operation',
+          pinned: { 'Most work left': { environment: { rule: 'most-work-left' } } },
           views,
-          controls: ['environment.cautious', 'agents'],
-          view: { time: 60, pace: 25 },
+          controls: ['agents', 'environment.rule'],
+          view: {
+            time: 5200,
+            pace: 360,
+            scaling: { cost: 'world.sent', from: 1, to: 6, steps: 6, spacing: 'linear', axes: 'linear' },
+          },
         }),
         prediction: {
-          prompt: 'By how much does reviewing by harm cut harmful views?',
-          options: ['Not at all', 'By about a tenth', 'By more than half'],
-          answer: 2,
+          prompt: 'With one agent per machine, the jobs finish…',
+          options: ['much sooner', 'at about the same time', 'much later'],
+          answer: 1,
+          picture: 'environment',
           explanation:
-            'A few posts get most of the views, so removing those early matters most. Turn on “Downrank risky items” and reset: when the feed cooperates with the moderators, harmful views fall further.',
+            'The machines set the pace, and agents that only decide add none. They cost 30 messages, one for each move of a job. A better rule saves 27 minutes at every size: start the job with the most work left.',
         },
         notes:
-          'The recommender and the moderators are agents with conflicting objectives. The feed is extreme: 15% of uploads are harmful. When few are, the effect depends on whether one happens to go viral, and varies widely between seeds.',
+          'One time unit is a minute. Ask which resource is scarce here, and which was in step 1. In the Environment view, find the long job that runs alone at the end. This is one benchmark instance, ft06; other shops favour other rules.',
+      },
+      {
+        title: 'Entertainment: more moderators',
+        text: 'A feed promotes whatever gets clicks, and harmful posts are three times as tempting as the rest. One moderator reviews flagged posts, oldest first, and most views are of harmful posts.',
+        ...fromExample('entertainment', {
+          changes: { agents: 1, ...oldestFirst },
+          label: 'Oldest first',
+          pinned: { 'Most harmful first': { environment: { order: 'reach' } } },
+          views,
+          controls: ['agents', 'environment.order'],
+          view: {
+            time: 60,
+            pace: 25,
+            scaling: {
+              measure: 'environment.bad-views',
+              cost: 'environment.removed-good',
+              from: 1,
+              to: 32,
+              steps: 6,
+              seeds: 4,
+              axes: 'log-x',
+            },
+          },
+        }),
+        prediction: {
+          prompt: 'By how much do eight moderators cut harmful views?',
+          options: ['By seven eighths', 'By about half', 'Hardly at all'],
+          answer: 2,
+          picture: 'environment',
+          explanation:
+            'The viral posts wait behind a backlog that eight cannot clear. Thirty-two cut harmful views by over two thirds, but remove some 25 harmless posts by mistake. One moderator who takes the most harmful post first beats sixteen who take the oldest.',
+        },
+        notes:
+          'Ask who pays for each curve: the audience for harmful views, and authors for false removals. The feed is extreme, with 15% of uploads harmful. When few are, the result depends on whether one happens to go viral.',
       },
       {
         title: 'Finance: more with fewer',
         text: 'Four reviewers check fraud alerts, but a payment goes through if nobody gets to it in 20 s. Stop more fraud with half the staff.',
         ...fromExample('finance', {
-          changes: { environment: { order: 'first' } },
+          changes: oldestFirst,
           views: ['environment', 'charts'],
           controls: ['agents', 'environment.order', 'environment.alertFrom'],
-          view: { pace: 45, duration: 900, charts: ['environment.stopped', 'environment.cost'] },
+          view: { pace: 45, duration: 900, window: 0, charts: ['environment.stopped'] },
         }),
         challenge: {
           seconds: 900,
@@ -96,11 +130,43 @@ export const industries: BuiltInLesson = {
           solution: { set: { agents: 2, 'environment.order': 'loss' } },
         },
         notes:
-          'Two agents and Highest expected loss solve it. Highest fraud probability is the tempting choice and falls short, because it ignores the amount. Close by asking who bears the cost of each priority rule in this lesson.',
+          'Two agents and Highest expected loss solve it. Highest fraud probability is the tempting choice and falls short, because it ignores the amount.',
+      },
+      {
+        title: 'Finance: the next reviewer',
+        text: 'Two reviewers take the alert with the highest expected loss first, and stop about 70% of the fraud by value. Most alerts still expire unread.',
+        ...fromExample('finance', {
+          changes: { agents: 2 },
+          views,
+          controls: ['agents', 'environment.order'],
+          view: {
+            time: 60,
+            pace: 30,
+            charts: ['environment.stopped', 'environment.refused-honest'],
+            scaling: {
+              measure: 'environment.stopped',
+              cost: 'environment.refused-honest',
+              from: 1,
+              to: 32,
+              steps: 6,
+              axes: 'log-x',
+            },
+          },
+        }),
+        prediction: {
+          prompt: 'How much do four reviewers stop?',
+          options: ['About 80%', 'About 95%', 'All of it'],
+          answer: 0,
+          picture: 'environment',
+          explanation:
+            'The first reviewers took the largest cases, so each new one gets smaller ones. Beyond 16 they add nothing. Every review can also be wrong: 16 reviewers decline over twice as many honest payments as two.',
+        },
+        notes:
+          'Close by naming each curve: a threshold in healthcare, a flat line in manufacturing, a late drop in entertainment, diminishing returns here. Ask how students would find out which one their own system has.',
       },
     ],
     takeaway:
-      'In all four industries, a few agents face more work than they can do at once. Ordering it by the cost of delay can be worth more than adding agents. Every such order also decides who waits.',
+      'More agents help only where agents are the bottleneck, and only until they keep up with the work. Past that point they add idle time, messages and mistakes. Before adding any, check whether a better order of work would buy more.',
     sources: [
       'Cobham 1954 (priority queues); Beveridge et al. 1999 (CTAS triage levels).',
       'Fisher & Thompson 1963, in Muth & Thompson, Industrial Scheduling; Haupt, OR Spektrum 11, 1989 (dispatching rules).',

@@ -3,6 +3,7 @@ import { isFinished } from '../../studies/scaling/curve.ts';
 import type { SweepMetric } from '../../studies/sweep/sweep.ts';
 import type { ChartAxis, ChartSeries } from '../../view/charts/types.ts';
 import { Chart } from '../charts/Chart.tsx';
+import { LABEL_WIDTH } from './LawChart.tsx';
 import type { SimulatedCurve } from './useSimulatedCurves.ts';
 
 interface CostChartProps {
@@ -29,7 +30,8 @@ export function CostChart({ metric, curves, x, caption }: CostChartProps): React
       x={x}
       y={{ label: metric.label, unit: metric.unit, include: metric.unit === '%' ? [100] : [] }}
       series={series}
-      labels="ends"
+      labels="direct"
+      labelWidth={LABEL_WIDTH}
       caption={caption}
     />
   );

@@ -15,7 +15,7 @@ import {
 import { Chart } from '../charts/Chart.tsx';
 
 /** Room for the law's parameters beside the curves. */
-const LABEL_WIDTH = 205;
+export const LABEL_WIDTH = 205;
 
 export type Axes = NonNullable<ScalingSettings['axes']>;
 

@@ -142,14 +142,7 @@ export function SimulatedScaling({
             onSelect={select}
           />
         )}
-        {cost && drawn.length > 0 && (
-          <CostChart
-            metric={cost}
-            curves={drawn}
-            x={sizeAxis('Agents', simulated.sizes, axes)}
-            caption={method}
-          />
-        )}
+        {cost && drawn.length > 0 && <CostChart metric={cost} curves={drawn} x={x} caption={method} />}
         {breakdown && (
           <BreakdownChart
             {...{ breakdown, x }}
