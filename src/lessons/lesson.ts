@@ -28,13 +28,19 @@ export interface Stage {
   actions?: boolean;
 }
 
-/** A multiple-choice question. Results stay hidden until it is answered or skipped. */
+export const setupPictures = ['network', 'environment'] as const;
+
+/** A multiple-choice question. The run waits for the answer, and the verdict waits for the run. */
 export interface Prediction {
   prompt: string;
   options: readonly string[];
   /** Index of the correct option. */
   answer: number;
   explanation?: string;
+  /** The picture that is shown until it is answered. Default: one that suits the scenario. */
+  picture?: (typeof setupPictures)[number];
+  /** The simulated second at which the run shows the answer. Default: the end of the timeline. */
+  verdictAt?: number;
 }
 
 /** The commands that a goal can count. */
@@ -106,7 +112,7 @@ export interface Lesson {
   steps: readonly Step[];
   takeaway?: string;
   sources?: readonly string[];
-  /** False in a copy for students, which has no page of teacher's notes. */
+  /** False in a copy for students, which has no teacher's notes and no Edit. */
   teacherNotes?: boolean;
   /** Appears only in the teacher's notes. */
   notes?: string;
@@ -121,6 +127,6 @@ export interface BuiltInLesson {
   lesson: Lesson;
 }
 
-export function withoutTeacherNotes({ notes: _notes, steps, ...lesson }: Lesson): Lesson {
+export function toStudentCopy({ notes: _notes, steps, ...lesson }: Lesson): Lesson {
   return { ...lesson, teacherNotes: false, steps: steps.map(({ notes: _stepNotes, ...step }) => step) };
 }

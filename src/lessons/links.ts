@@ -1,10 +1,12 @@
 import { packJson } from '../documents/packedJson.ts';
 import { MODEL_REVISION } from '../documents/savedFile.ts';
-import { LESSON_FORMAT, LESSON_VERSION, type Lesson } from './lesson.ts';
+import { LESSON_FORMAT, LESSON_VERSION, type Lesson, toStudentCopy } from './lesson.ts';
 
 /** Chromium opens URLs of up to 2 MiB. */
 export const MAX_URL_LENGTH = 2_000_000;
 export const PACKED_PREFIX = 'shared.';
+/** Before a built-in lesson's id, it names the copy for students. */
+const STUDENT_PREFIX = 'student.';
 
 const toJson = (lesson: Lesson): object => ({
   format: LESSON_FORMAT,
@@ -22,6 +24,19 @@ export function packLesson(lesson: Lesson): string {
   throw new RangeError(
     `lesson: ${(packed.length / 1e6).toFixed(1)} MB when compressed; expected at most ${MAX_URL_LENGTH / 1e6} MB. Use smaller graphs or data sets.`,
   );
+}
+
+export const isStudentId = (id: string): boolean => id.startsWith(STUDENT_PREFIX);
+
+/** The id of the lesson that a student's id is a copy of. Any other id is returned as it is. */
+export const originalId = (id: string): string => (isStudentId(id) ? id.slice(STUDENT_PREFIX.length) : id);
+
+export const builtInStudentId = (id: string): string => STUDENT_PREFIX + originalId(id);
+
+/** The id of a lesson's copy for students. That of a built-in lesson stays short enough for a QR code. */
+export function toStudentId(id: string, lesson: Lesson): string {
+  if (lesson.teacherNotes === false) return id;
+  return id.startsWith(PACKED_PREFIX) ? packLesson(toStudentCopy(lesson)) : builtInStudentId(id);
 }
 
 /** The URL fragment of a lesson. Steps count from 1; without a page, the link resumes where the reader left off. */

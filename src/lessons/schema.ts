@@ -29,6 +29,7 @@ import {
   type Prediction,
   type Solution,
   type Step,
+  setupPictures,
 } from './lesson.ts';
 
 const optional = (rule: FieldRule): FieldRule => ({
@@ -74,6 +75,8 @@ function checkPrediction(json: unknown): void {
     options: list(2, MAX_OPTIONS, 'options'),
     answer: wholeNumber,
     explanation: prose,
+    picture: optional(oneOf(setupPictures)),
+    verdictAt: optional(positive),
   });
   for (const [index, option] of options.entries())
     if (!title.accepts(option)) throw invalidField(`prediction.options.${index}`, option, title.expected);

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import type { Command } from '../../src/engine/contract/command.ts';
 import { examples } from '../../src/examples/index.ts';
-import { type Lesson, withoutTeacherNotes } from '../../src/lessons/lesson.ts';
-import { encodeLessonFile } from '../../src/lessons/links.ts';
+import { type Lesson, toStudentCopy } from '../../src/lessons/lesson.ts';
+import { encodeLessonFile, originalId, packLesson, toStudentId } from '../../src/lessons/links.ts';
 import { readLessonFields } from '../../src/lessons/schema.ts';
 import { withSettledSliders } from '../../src/store/lessons/capture.ts';
 import { describeScore } from '../../src/store/lessons/score.ts';
@@ -40,7 +40,13 @@ it('leaves the timed changes of examples alone', () => {
 });
 
 it('leaves the notes out of a copy for students', () => {
-  const file = encodeLessonFile(withoutTeacherNotes(lesson));
+  const file = encodeLessonFile(toStudentCopy(lesson));
   expect(file).not.toContain('Private');
   expect(readLessonFields(JSON.parse(file)).teacherNotes).toBe(false);
+});
+
+it('names a student’s copy by a short id if the lesson is built in, and else packs it without notes', () => {
+  expect(toStudentId('gossip', lesson)).toBe('student.gossip');
+  expect(originalId('student.gossip')).toBe('gossip');
+  expect(toStudentId(packLesson(lesson), lesson)).toBe(packLesson(toStudentCopy(lesson)));
 });

@@ -1,5 +1,6 @@
 import '../../src/package/sandbox.ts';
 import { readFileSync } from 'node:fs';
+import { mean, range } from 'd3';
 import type { Command } from '../../src/engine/contract/command.ts';
 import { resolveQuestionLink } from '../../src/documents/readQuestion.ts';
 import { describe } from '../../src/engine/describe.ts';
@@ -15,8 +16,11 @@ import {
   checkChallenge,
 } from '../../src/store/lessons/challenge.ts';
 import { SeriesRun } from '../../src/store/session/seriesRun.ts';
-import { experiment, type ReadMetric } from '../examples/experiment.ts';
+import { experiment, type ReadMetric, type Variation } from '../examples/experiment.ts';
 import { connect } from '../session/helpers.ts';
+
+/** As in the Scaling view. */
+const DEFAULT_SCALING_SEEDS = 6;
 
 export const crash = (time: number, ...agents: number[]): Command[] =>
   agents.map((agent) => ({ time, do: 'crash', agent }));
@@ -44,6 +48,8 @@ export interface Probe {
   read: ReadMetric;
   /** A point of a question's curve. `query` changes its parameters. */
   curve(design: string, at: number, query?: string): number;
+  /** A point of the Scaling view: the mean of a metric over the view's seeds. */
+  scale(metric: string, agents: number, variation?: Variation): number;
   /** Which of the challenge's goals these settings meet. */
   meets(set: Solution['set'], commands?: Command[]): Promise<boolean[]>;
 }
@@ -64,14 +70,36 @@ export function withSeed(step: Step, seed: number): Step {
   return { ...step, playground: playground && { ...playground, scenario: { ...playground.scenario, seed } } };
 }
 
+/** By step. Curves that start from neighbouring seeds share most of their runs. */
+const experiments = new WeakMap<Step, ReadMetric>();
+
+function readerOf(step: Step): ReadMetric {
+  const { title, playground: document } = step;
+  if (!document) return () => Number.NaN;
+  const read = experiments.get(step) ?? experiment({ ...defaultExample, id: title, document });
+  experiments.set(step, read);
+  return read;
+}
+
 export function probe(shipped: Step, seed?: number): Probe {
   const step = seed === undefined ? shipped : withSeed(shipped, seed);
-  const { playground: document } = step;
-  const read = document && experiment({ ...defaultExample, id: step.title, document }, seed);
+  const { commands = [], scenario, view } = step.playground ?? {};
+  const read: ReadMetric = (metric, { pinned, set, at, ...rest } = {}) =>
+    readerOf(shipped)(metric, {
+      pinned,
+      at,
+      commands: [...commands],
+      set: { ...(seed !== undefined && { seed }), ...set },
+      ...rest,
+    });
+  const seeds = range(view?.scaling?.seeds ?? DEFAULT_SCALING_SEEDS).map((i) => (scenario?.seed ?? 1) + i);
   return {
-    read: (metric, variation) =>
-      read?.(metric, { commands: [...(document?.commands ?? [])], ...variation }) ?? Number.NaN,
+    read,
+    scale: (metric, agents, variation) =>
+      mean(seeds, (one) => read(metric, { ...variation, set: { seed: one, agents, ...variation?.set } })) ??
+      Number.NaN,
     curve: (design, at, query = '') => curvePoint(`${step.question}&${query}`, design, at),
-    meets: async (set, commands) => (await check(step, { set, commands })).goals.map(({ isMet }) => isMet),
+    meets: async (set, actions) =>
+      (await check(step, { set, commands: actions })).goals.map(({ isMet }) => isMet),
   };
 }

@@ -90,9 +90,11 @@ const statements: Record<string, (probe: Probe) => void | Promise<void>> = {
       ['architecture.retries', 0],
       ['architecture.retryBudget', 0.1],
     ] as const) {
-      expect(await meets({ [path]: value })).toEqual([false]);
+      expect(await meets({ [path]: value })).toEqual([false, false]);
       below(read('environment.in-system', { set: { [path]: value } }), 15);
     }
+    expect(await meets({ 'architecture.capacity': 1 })).toEqual([false, true]);
+    expect((await meets({ 'architecture.capacity': 8 }))[1]).toBe(false);
   },
 
   'Nothing shared'({ read }) {
@@ -260,21 +262,41 @@ const statements: Record<string, (probe: Probe) => void | Promise<void>> = {
     above(read('faults.0.connected'), 99);
   },
 
-  'Healthcare: who is seen first?'({ read }) {
-    const inOrder = { pinned: 'First come, first served' };
-    below(read('environment.wait-2'), read('environment.wait-2', inOrder) / 2);
-    above(read('environment.wait-4'), read('environment.wait-4', inOrder));
-    for (const level of [2, 4]) below(read(`environment.wait-${level}`, { set: { agents: 12 } }), 4);
+  'Healthcare: how many clinicians?'({ scale }) {
+    const onTime = (agents: number, set = {}) => scale('environment.in-time', agents, { set });
+    const busy = (agents: number) => scale('environment.busy', agents);
+    between(onTime(6), 25, 45);
+    above(busy(6), 98);
+    below(onTime(8), 90);
+    above(onTime(10), 90);
+    below(onTime(16) - onTime(10), 5);
+    between(busy(10), 70, 80);
+    between(busy(16), 42, 55);
+    below(onTime(10, { 'environment.perHour': 22 }), 90);
   },
-  'Manufacturing: local rules'({ read }) {
-    const makespan = (pinned?: string) => read('environment.makespan', { pinned });
-    above(makespan(), 1.4 * makespan('Most work left'));
-    between(makespan('Most work left') / makespan('Central schedule'), 1, 1.12);
+  'Manufacturing: an agent per machine'({ read }) {
+    for (const agents of [1, 2, 3, 4, 5, 6]) {
+      const makespan = (pinned?: string) => read('environment.makespan', { pinned, set: { agents } });
+      expect([makespan(), makespan() - makespan('Most work left')].map(Math.round)).toEqual([88, 27]);
+    }
+    expect([read('world.sent'), read('world.sent', { set: { agents: 6 } })]).toEqual([0, 30]);
   },
-  'Entertainment: harm that spreads'({ read }) {
-    const views = 'environment.bad-views';
-    below(read(views), read(views, { pinned: 'Oldest first' }) / 2);
-    below(read(views, { set: { 'environment.cautious': true } }), read(views));
+  'Entertainment: more moderators'({ scale }) {
+    const harmful = (agents: number, pinned?: string) => scale('environment.bad-views', agents, { pinned });
+    above(harmful(1), 50);
+    above(harmful(8), 0.9 * harmful(1));
+    above(scale('environment.waiting', 8), 100);
+    below(harmful(32), harmful(1) / 3);
+    between(scale('environment.removed-good', 32), 20, 32);
+    below(harmful(1, 'Most harmful first'), harmful(16));
+  },
+  'Finance: the next reviewer'({ scale }) {
+    const stopped = (agents: number) => scale('environment.stopped', agents);
+    between(stopped(2), 65, 75);
+    above(scale('environment.settled', 2), 50);
+    between(stopped(4), 75, 86);
+    between(stopped(32) - stopped(16), -2, 2);
+    above(scale('environment.refused-honest', 16), 2 * scale('environment.refused-honest', 2));
   },
   async 'Finance: more with fewer'({ meets, read }) {
     const stopped = (set = {}) => read('environment.stopped', { set });

@@ -49,6 +49,7 @@ export const consensus: BuiltInLesson = {
             'They commit without any pause',
           ],
           answer: 1,
+          verdictAt: 1.3,
           explanation:
             'The heartbeats stop, a follower times out, and it wins an election for a new term. That takes about 0.2 seconds, and as long again each time the vote splits. Select the new leader and crash it too.',
         },
@@ -91,6 +92,7 @@ export const consensus: BuiltInLesson = {
           prompt: 'Which commits during the partition?',
           options: ['Only Multi-Paxos', 'Only two-phase commit', 'Both', 'Neither'],
           answer: 0,
+          verdictAt: 5,
           explanation:
             'Any two majorities share a server, so at most one side of a partition can decide, and it can safely go on. Two-phase commit stalls as soon as one server is out of reach.',
         },

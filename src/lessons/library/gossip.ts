@@ -30,6 +30,7 @@ export const gossip: BuiltInLesson = {
           prompt: 'How long until all 200 know?',
           options: ['About 13 seconds', 'About 40 seconds', 'About 80 seconds'],
           answer: 0,
+          verdictAt: 16,
           explanation:
             'At first the number of informed agents nearly doubles each round, so the time grows with the logarithm of the group size. Depending on the seed, 200 agents need 11 to 16 seconds, and even 2,000 need only 18 to 21.',
         },
@@ -67,6 +68,7 @@ export const gossip: BuiltInLesson = {
           prompt: 'What do the moved links change?',
           options: ['The gaps slow the rumour', 'Almost nothing', 'It spreads much faster'],
           answer: 2,
+          verdictAt: 21,
           explanation:
             'On the plain ring the rumour crawls along two fronts. Each shortcut starts new ones. The small world is fully informed while over a third of the ring still waits.',
         },

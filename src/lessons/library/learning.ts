@@ -24,7 +24,7 @@ export const learning: BuiltInLesson = {
         title: 'Sixteen agents compare notes',
         text: 'Sixteen agents explore their own copies of the maze, now rewarded only at the goal, and exchange Q-values every 20 steps. Without sharing, they complete fewer than six episodes each in 200 s.',
         ...fromExample('shared-q-learning', {
-          views: ['environment', 'network', 'charts'],
+          views: ['compare', 'environment', 'network', 'charts'],
           controls: ['agents'],
           view: { pace: 10 },
         }),
@@ -32,6 +32,7 @@ export const learning: BuiltInLesson = {
           prompt: 'How many does each complete with sharing?',
           options: ['About 5', 'About 20', 'More than 60'],
           answer: 2,
+          picture: 'environment',
           explanation:
             'The slow part is finding the goal by chance. With sharing, one agent’s discovery guides all the others. They leave the random search early, and from then on every episode is short.',
         },
@@ -72,6 +73,7 @@ export const learning: BuiltInLesson = {
           prompt: 'Which of them learn to earn 8?',
           options: ['All three', 'VDN and QMIX', 'Only QMIX'],
           answer: 2,
+          picture: 'environment',
           explanation:
             'While its partner explores, the ambitious move often fails, so an independent learner takes the safe one. A sum cannot express a payoff that needs both moves, so VDN undervalues it too. QMIX can.',
         },
@@ -82,7 +84,7 @@ export const learning: BuiltInLesson = {
         title: 'Sharing models, not data',
         text: 'In federated learning, 12 clients train on private data and a server averages their models. Either each client holds all ten classes (IID), or mostly a few (non-IID).',
         ...fromExample('fedavg', {
-          views: ['network', 'charts'],
+          views: ['compare', 'network', 'charts'],
           controls: ['learner.participation'],
           view: { pace: 2 },
         }),
@@ -94,6 +96,7 @@ export const learning: BuiltInLesson = {
             'Averaging makes them equal',
           ],
           answer: 0,
+          verdictAt: 16,
           explanation:
             'Each client pulls the model towards its own classes, and only two take part in a round. Raise Client participation to 100% and reset: the pulls balance, and learning speeds up.',
         },

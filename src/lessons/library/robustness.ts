@@ -38,14 +38,16 @@ export const robustness: BuiltInLesson = {
           changes: { ...mixedTasks, architecture: { correlation: 1 } },
           label: '7 copies',
           pinned: { '1 agent': { agents: 1 }, '7 diverse agents': { architecture: { correlation: 0 } } },
-          views: ['charts', 'environment'],
+          views: ['compare', 'environment', 'charts'],
           controls: ['architecture.correlation'],
-          view: { time: 8, ...voteView, charts: ['environment.stepsRight'] },
+          view: { time: 8, ...voteView, charts: ['environment.stepsRight'], pace: 80, window: 0 },
         }),
         prediction: {
           prompt: 'How much of the vote’s gain remains?',
           options: ['All of it', 'About half', 'Little or none'],
           answer: 2,
+          picture: 'network',
+          verdictAt: 1200,
           explanation:
             'Voters that make the same mistake cannot outvote it. The cost stays the same and the benefit is gone. Redundancy assumes that failures are independent.',
         },
@@ -67,6 +69,7 @@ export const robustness: BuiltInLesson = {
           prompt: 'Without protection, how many updates reach all 31?',
           options: ['About 80%', 'About half', 'Almost none'],
           answer: 2,
+          verdictAt: 30,
           explanation:
             'All 30 links must deliver, which happens about once in 800 tries. An erasure code sends four data and five parity fragments, of which any four rebuild the message. Then most updates reach everyone.',
         },
@@ -83,7 +86,7 @@ export const robustness: BuiltInLesson = {
           },
           views: ['network', 'charts'],
           controls: ['remedies.0.parts', 'remedies.0.spares'],
-          view: { charts: ['remedies.0.arrived', 'world.bytes'], pace: 2, duration: 60 },
+          view: { charts: ['remedies.0.arrived', 'world.bytes'], pace: 2, duration: 60, window: 0 },
         }),
         challenge: {
           seconds: 60,
@@ -114,6 +117,7 @@ export const robustness: BuiltInLesson = {
           prompt: 'Without repairs, can the other 80 still reach each other?',
           options: ['Yes, over longer paths', 'No, the network falls apart'],
           answer: 1,
+          verdictAt: 10,
           explanation:
             'The redundant paths ran through the same few hubs, and no code can cross a missing link. In the self-healing network, the neighbours of a crashed agent link up, and the survivors are connected again.',
         },

@@ -77,7 +77,7 @@ export const scaling: BuiltInLesson = {
           changes: { agents: 48 },
           views: ['charts', 'scaling', 'network'],
           controls: ['agents'],
-          view: { pace: 4 },
+          view: { pace: 4, window: 0 },
         }),
         challenge: {
           seconds: 20,

@@ -20,14 +20,16 @@ export const services: BuiltInLesson = {
         text: 'A request takes three stages of work. In the monolith, any machine does all three. As microservices, each stage has two machines of its own. Both designs use the same load balancer.',
         ...fromExample('microservices', {
           label: 'Microservices',
-          views,
+          views: ['compare', ...views],
           controls: ['network.meanSeconds'],
-          view: { time: 2, pace: 2, charts: ['environment.sojourn', 'environment.latency-queueing'] },
+          view: { time: 0.3, pace: 2, charts: ['environment.sojourn', 'environment.latency-queueing'] },
         }),
         prediction: {
           prompt: 'Which has the lower mean latency?',
           options: ['The monolith', 'The microservices', 'Neither: the work is the same'],
           answer: 0,
+          picture: 'network',
+          verdictAt: 24,
           explanation:
             'The microservices add network calls, and a request can wait at one service while machines of another stand idle. Cut the latency to 1 ms and reset: a gap remains, and that part is queueing.',
         },
@@ -100,25 +102,26 @@ export const services: BuiltInLesson = {
       },
       {
         title: 'Survive the spike',
-        text: 'Keep the system available without adding machines. Some calls fail even in calm times. For the two limits, 0 means unlimited.',
+        text: 'Keep the system available and fast without adding machines. Some calls fail even in calm times. For the two limits, 0 means unlimited.',
         ...fromExample('retry-storm', {
           pinned: {},
           views,
           controls: ['architecture.retries', 'architecture.retryBudget', 'architecture.capacity'],
-          view: { pace: 3, charts: stormCharts },
+          view: { pace: 3, charts: ['environment.availability', 'environment.p99'], window: 0 },
         }),
         challenge: {
           seconds: 60,
           goals: [
             { label: 'Availability', kind: 'metric', id: 'environment.availability', unit: '%', atLeast: 87 },
+            { label: 'p99 latency', kind: 'metric', id: 'environment.p99', unit: 's', atMost: 1.45 },
           ],
           hint: 'A call that waits past its timeout is wasted work. Could it be refused at once?',
           explanation:
-            'Short queues shed the excess before it times out, and retries still mask ordinary errors.',
-          solution: { set: { 'architecture.capacity': 5 } },
+            'Short queues shed the excess before it times out, and retries still mask ordinary errors. Shorter ones refuse calls that could have been served.',
+          solution: { set: { 'architecture.capacity': 3 } },
         },
         notes:
-          'A queue capacity of 5 solves it. Turning retries off or setting a 10% retry budget ends the storm but misses the goal.',
+          'A queue capacity of 3 solves it; 1 refuses too much and 8 is too slow. Turning retries off or setting a 10% retry budget ends the storm but misses the goals.',
       },
     ],
     takeaway:

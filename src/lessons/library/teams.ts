@@ -8,6 +8,9 @@ const equalBudgetAgent = {
   architecture: { id: 'single', budget: 11, tests: false, tries: 'all' },
 };
 const charts = ['environment.allRight', 'environment.tokens'];
+const comparisonViews = ['compare', 'environment', 'network', 'charts'] as const;
+/** The prediction is made during the first task, before any step has a result. */
+const comparison = { time: 2, charts, pace: 80, window: 0 };
 
 export const teams: BuiltInLesson = {
   id: 'more-agents',
@@ -25,19 +28,21 @@ export const teams: BuiltInLesson = {
         ...fromExample('team-designs', {
           label: 'Team',
           pinned: { 'Single agent': singleAgent, 'Single agent, team’s budget': equalBudgetAgent },
-          views: ['environment', 'network', 'charts'],
+          views: comparisonViews,
           controls: ['architecture.overlook'],
-          view: { time: 1200, charts, pace: 20 },
+          view: comparison,
         }),
         prediction: {
           prompt: 'How does the team compare with the single pass?',
           options: ['More successes, fewer tokens', 'More successes, more tokens', 'No more successes'],
           answer: 1,
+          picture: 'network',
+          verdictAt: 1200,
           explanation:
             'One agent sometimes overlooks a subtask, and retries cannot find it. Four readers rarely all miss the same one. This is an assumption fitted to one study, and it is the whole gain: set Overlooked subtasks to 0 and reset, and the team only costs more.',
         },
         notes:
-          'Pause and read one task in the Gantt chart: the orchestrator plans, the workers run in parallel, the orchestrator reviews. Ask what would remain of the gain if agents overlooked nothing, then try it: nothing does. With three times the team’s tokens, a single agent could afford fresh passes, which the model treats like colleagues; step 3 shows that.',
+          'In the Environment view, pause and read one task in the Gantt chart: the orchestrator plans, the workers run in parallel, the orchestrator reviews. Ask what would remain of the gain if agents overlooked nothing, then try it: nothing does. With three times the team’s tokens, a single agent could afford fresh passes, which the model treats like colleagues; step 3 shows that.',
       },
       {
         title: 'A task that does not',
@@ -46,14 +51,16 @@ export const teams: BuiltInLesson = {
           changes: { environment: { difficulty: 0.45, spread: 0.45 } },
           label: 'Team',
           pinned: { 'Single agent': singleAgent },
-          views: ['environment', 'network', 'charts'],
+          views: comparisonViews,
           controls: ['environment.parallelShare', 'architecture.stateLoss', 'architecture.dividesChains'],
-          view: { time: 1200, charts, pace: 20 },
+          view: comparison,
         }),
         prediction: {
           prompt: 'Who succeeds more often now?',
           options: ['Still the team', 'Neither: they tie', 'The single agent'],
           answer: 2,
+          picture: 'network',
+          verdictAt: 1200,
           explanation:
             'Nothing can run in parallel, and each handoff may lose state that the next step needs. The team spends more tokens and solves fewer tasks. The loss rate is fitted to one study: set State loss per handoff to 0 and reset, and most of the gap closes.',
         },
@@ -95,7 +102,7 @@ export const teams: BuiltInLesson = {
           },
           views: ['environment', 'network', 'charts'],
           controls: ['agents'],
-          view: { charts, duration: 600, pace: 8 },
+          view: { charts, duration: 600, pace: 8, window: 0 },
         }),
         challenge: {
           seconds: 600,

@@ -30,14 +30,15 @@ export const trust: BuiltInLesson = {
             'Specialists, first free': { architecture: { giving: 'turn' } },
             Generalists: { population: { generalists: 1 } },
           },
-          views: ['charts', 'environment', 'network'],
+          views: ['compare', 'environment', 'network', 'charts'],
           controls: ['population.foreign'],
-          view: { time: 5, pace: 15 },
+          view: { time: 5, pace: 15, window: 0 },
         }),
         prediction: {
           prompt: 'How much of the specialists’ lead survives without assignment by skill?',
           options: ['All of it', 'Most of it', 'Less than half'],
           answer: 2,
+          picture: 'network',
           explanation:
             'A worker picked for being free is usually outside its specialty. Most of the gain comes from matching steps to skills.',
         },
@@ -61,7 +62,7 @@ export const trust: BuiltInLesson = {
         title: 'Different interests',
         text: 'Six selfish workers learn how hard to work, and effort costs them something. One team splits its reward equally, with a share for the orchestrator. In the other, each agent is paid the difference that it made.',
         ...fromExample('incentives', {
-          views: ['charts', 'network'],
+          views: ['compare', 'network', 'charts'],
           controls: ['agents', 'architecture.effortCost'],
           view: { time: 5, charts: ['architecture.effort'], pace: 60 },
         }),
@@ -69,6 +70,7 @@ export const trust: BuiltInLesson = {
           prompt: 'Which team works harder?',
           options: ['Equal shares', 'Paid for the difference', 'Both work equally hard'],
           answer: 1,
+          verdictAt: 900,
           explanation:
             'With equal shares, an agent bears the whole cost of its effort and gets a seventh of the benefit, so it learns to free ride. With difference rewards, the effort is more than 1.5 times as high.',
         },
@@ -82,6 +84,7 @@ export const trust: BuiltInLesson = {
           prompt: 'Can the scores tell dishonesty from bad luck?',
           options: ['Yes, over several tasks', 'No, honest mistakes hide it'],
           answer: 0,
+          verdictAt: 180,
           explanation:
             'One wrong answer says little, but a record says a lot. Honest agents average between 0.65 and 0.9, and the colluders below 0.35. An agent is quarantined when its score falls far below the team’s mean.',
         },
@@ -95,7 +98,12 @@ export const trust: BuiltInLesson = {
           changes: { population: { dishonest: 0.4 }, remedies: [{ id: 'quarantine', below: 0.05 }] },
           views,
           controls: ['remedies.0.below', 'remedies.0.tasks'],
-          view: { charts: ['environment.stepsRight', 'remedies.0.forgone'], duration: 1200, pace: 40 },
+          view: {
+            charts: ['environment.stepsRight', 'remedies.0.forgone'],
+            duration: 1200,
+            pace: 40,
+            window: 0,
+          },
         }),
         challenge: {
           seconds: 1200,

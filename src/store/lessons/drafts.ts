@@ -1,3 +1,4 @@
+import { createStore } from 'zustand/vanilla';
 import { isObject } from '../../documents/fields.ts';
 import { MODEL_REVISION } from '../../documents/savedFile.ts';
 import type { Lesson } from '../../lessons/lesson.ts';
@@ -18,6 +19,9 @@ let lastEditedId = '';
 /** Drafts by id, oldest first. */
 export const draftStore = records.store;
 
+/** Whether the latest save was refused by the browser, by draft id. */
+export const unstoredDraftStore = createStore<Record<string, boolean | undefined>>(() => ({}));
+
 export const emptyLesson: Lesson = { title: 'My lesson', steps: [] };
 
 /** The draft that "Add to lesson" suggests. */
@@ -32,7 +36,9 @@ export function selectDraft(id: string): void {
 
 export function saveDraft(id: string, lesson: Lesson): void {
   selectDraft(id);
-  if (records.write(id, withRevision(lesson))) return dismissNotice(STORAGE_NOTICE);
+  const isStored = records.write(id, withRevision(lesson));
+  unstoredDraftStore.setState({ [id]: !isStored });
+  if (isStored) return dismissNotice(STORAGE_NOTICE);
   showNotice({
     id: STORAGE_NOTICE,
     tone: 'error',

@@ -1,8 +1,8 @@
 import { invalidField } from '../../documents/fields.ts';
 import { containsProgram } from '../../engine/contract/program.ts';
-import type { Lesson } from '../../lessons/lesson.ts';
+import { type Lesson, toStudentCopy } from '../../lessons/lesson.ts';
 import { builtInLessons } from '../../lessons/library/index.ts';
-import { PACKED_PREFIX, packLesson } from '../../lessons/links.ts';
+import { isStudentId, originalId, PACKED_PREFIX, packLesson } from '../../lessons/links.ts';
 import type { LoadedLesson } from '../../lessons/load.ts';
 import { CODE_NOTICE } from '../../programs/limits.ts';
 import { callEditor } from '../playground/editorClient.ts';
@@ -20,8 +20,8 @@ function reportNotices({ lesson, notices }: LoadedLesson): Lesson {
 export async function openLesson(id: string): Promise<Lesson> {
   if (id.startsWith(PACKED_PREFIX))
     return reportNotices(await callEditor((editor) => editor.loadPackedLesson(id)));
-  const builtIn = builtInLessons.find((entry) => entry.id === id);
-  if (builtIn) return builtIn.lesson;
+  const builtIn = builtInLessons.find((entry) => entry.id === originalId(id));
+  if (builtIn) return isStudentId(id) ? toStudentCopy(builtIn.lesson) : builtIn.lesson;
   throw invalidField('lesson', id, `one of ${builtInLessons.map((entry) => entry.id).join(', ')}`);
 }
 

@@ -1,7 +1,8 @@
 import type { RunSpec } from '../../documents/document.ts';
 import { isObject } from '../../documents/fields.ts';
-import { PACKED_PREFIX } from '../../lessons/links.ts';
+import { originalId, PACKED_PREFIX } from '../../lessons/links.ts';
 import { showNotice } from '../shell/notices.ts';
+import type { CheckedAttempt } from './attempts.ts';
 import { storedRecords } from './storedRecords.ts';
 
 /** The answer of a reader who revealed the result without choosing. */
@@ -18,9 +19,11 @@ export interface Progress {
   solved: Readonly<Record<number, boolean | undefined>>;
   /** The reader's latest successful run, by step index. */
   solutions?: Readonly<Record<number, RunSpec | undefined>>;
+  /** The results of Check, by step index. */
+  attempts?: Readonly<Record<number, readonly CheckedAttempt[] | undefined>>;
 }
 
-export const noProgress: Progress = { step: 0, answers: {}, solved: {}, solutions: {} };
+export const noProgress: Progress = { step: 0, answers: {}, solved: {}, solutions: {}, attempts: {} };
 
 const records = storedRecords<Progress>(
   'murmuration.lesson-progress.',
@@ -33,7 +36,7 @@ export const progressStore = records.store;
 
 /** A shared lesson is known by a hash of its content, so an edited one starts afresh. */
 export function progressKey(id: string): string {
-  if (!id.startsWith(PACKED_PREFIX)) return id;
+  if (!id.startsWith(PACKED_PREFIX)) return originalId(id);
   let hash = 0;
   for (let index = 0; index < id.length; index++) hash = (Math.imul(hash, 31) + id.charCodeAt(index)) >>> 0;
   return `${id.length}-${hash}`;

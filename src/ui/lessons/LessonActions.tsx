@@ -1,8 +1,8 @@
 import { NotebookText, Pencil, Presentation, Share2 } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
 import { useStore } from 'zustand';
-import type { Lesson } from '../../lessons/lesson.ts';
-import { editorLink, lessonLink, packLesson } from '../../lessons/links.ts';
+import { type Lesson, toStudentCopy } from '../../lessons/lesson.ts';
+import { editorLink, lessonLink, packLesson, toStudentId } from '../../lessons/links.ts';
 import { draftOf } from '../../store/lessons/drafts.ts';
 import { findSourceDraft } from '../../store/lessons/openLesson.ts';
 import { MAX_QR_LENGTH, siteUrl } from '../../store/share/links.ts';
@@ -21,12 +21,9 @@ interface LessonActionsProps {
 }
 
 function qrTarget({ id, lesson, step }: LessonActionsProps): QrTarget {
-  const url = `${siteUrl()}#${lessonLink(id, step)}`;
+  const url = `${siteUrl()}#${lessonLink(toStudentId(id, lesson), step)}`;
   if (url.length <= MAX_QR_LENGTH || step === undefined) return { url };
-  const excerpt = packLesson({
-    title: lesson.title,
-    steps: [{ ...lesson.steps[step - 1], notes: undefined }],
-  });
+  const excerpt = packLesson(toStudentCopy({ title: lesson.title, steps: [lesson.steps[step - 1]] }));
   const excerptUrl = `${siteUrl()}#${lessonLink(excerpt)}`;
   if (excerptUrl.length > MAX_QR_LENGTH) return { url };
   return {
@@ -40,22 +37,21 @@ export function LessonActions(props: LessonActionsProps): ReactNode {
   const { id, lesson } = props;
   const isPresenting = useStore(presentingStore);
   const [isSharing, setSharing] = useState(false);
-  const edit = (): void =>
-    navigate(
-      editorLink(findSourceDraft(id, lesson.title) ?? draftOf({ ...lesson, teacherNotes: undefined })),
-    );
+  const edit = (): void => navigate(editorLink(findSourceDraft(id, lesson.title) ?? draftOf(lesson)));
   if (isPresenting) return <PresenterTools qrTarget={() => qrTarget(props)} />;
   return (
     <>
       <HeaderActions>
         {lesson.teacherNotes !== false && (
-          <ActionButton
-            icon={NotebookText}
-            label="Teacher’s notes"
-            onClick={() => navigate(lessonLink(id, 'notes'))}
-          />
+          <>
+            <ActionButton
+              icon={NotebookText}
+              label="Teacher’s notes"
+              onClick={() => navigate(lessonLink(id, 'notes'))}
+            />
+            <ActionButton icon={Pencil} label="Edit" onClick={edit} />
+          </>
         )}
-        <ActionButton icon={Pencil} label="Edit" onClick={edit} />
         <ActionButton icon={Share2} label="Share" onClick={() => setSharing(true)} />
         <ActionButton icon={Presentation} label="Present" onClick={startPresenting} />
       </HeaderActions>

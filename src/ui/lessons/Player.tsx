@@ -3,7 +3,8 @@ import { type ReactNode, useEffect, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import type { RunSpec } from '../../documents/document.ts';
 import type { Lesson } from '../../lessons/lesson.ts';
-import { lessonLink } from '../../lessons/links.ts';
+import { lessonLink, originalId, PACKED_PREFIX } from '../../lessons/links.ts';
+import type { CheckedAttempt } from '../../store/lessons/attempts.ts';
 import {
   noProgress,
   progressKey,
@@ -16,16 +17,19 @@ import { PlaygroundController } from '../../store/playground/controller.ts';
 import { presentingStore } from '../../store/share/presentation.ts';
 import { showNotice } from '../../store/shell/notices.ts';
 import { navigate, replaceHash } from '../../store/shell/route.ts';
-import { type PendingGuess, PendingGuessContext } from '../questions/pendingGuess.ts';
-import { QuestionStage } from '../share/QuestionStage.tsx';
+import { RelatedMenu } from '../gallery/RelatedMenu.tsx';
+import type { PendingGuess } from '../questions/pendingGuess.ts';
 import { ErrorBoundary } from '../shell/ErrorBoundary.tsx';
 import { usePageTitle } from '../shell/usePageTitle.ts';
+import { MeasuredContext } from '../sweep/measuredSignal.ts';
 import { LessonActions } from './LessonActions.tsx';
 import { PlaygroundStep } from './PlaygroundStep.tsx';
+import { QuestionStep } from './QuestionStep.tsx';
 import { StepText } from './StepText.tsx';
 import { Summary } from './Summary.tsx';
 import { useClicker } from './useClicker.ts';
 import { useProgress } from './useProgress.ts';
+import { useVerdict } from './useVerdict.ts';
 import './player.css';
 
 interface PlayerProps {
@@ -68,16 +72,29 @@ export function Player(props: PlayerProps): ReactNode {
   const step = lesson.steps.at(index);
   const answer = progress.answers[index];
   const isConcealed = step?.prediction !== undefined && answer === undefined;
-  const setAnswer = (choice: number | undefined): void =>
+  const verdict = useVerdict(controller, step, `${index} ${isPresenting}`);
+  const isWaiting = answer !== undefined && verdict.isPending;
+  const isPlaying = useStore(controller.clock.status, ({ playing }) => playing);
+  function setAnswer(choice: number | undefined): void {
+    if (choice !== undefined) verdict.withhold();
     update(({ answers }) => ({ answers: { ...answers, [index]: choice } }));
+  }
+  const setAttempts = (checked: readonly CheckedAttempt[]): void =>
+    update(({ attempts }) => ({ attempts: { ...attempts, [index]: checked } }));
+  const skip = (): void => (pendingGuess ? pendingGuess.reveal() : verdict.skip());
   const markSolved = (run: RunSpec): void => update((current) => withSolution(current, index, run));
   const back = (): void => goTo(index - 1);
-  const canReveal = isConcealed || pendingGuess !== null;
+  let nextLabel = isWaiting ? 'Skip ahead' : 'Next';
+  if (isConcealed || pendingGuess) nextLabel = 'Reveal';
+  let waitingText: string | undefined;
+  if (isWaiting) waitingText = isPlaying ? 'Watch the run for the answer.' : 'Press Play to find out.';
+  if (isWaiting && verdict.onMeasured) waitingText = 'The answer follows once the curve is complete.';
+  if (pendingGuess) waitingText = 'The answer follows your guess.';
   // A rehearsed challenge or question starts again for the class. Other steps keep their sliders.
   const stepKey = step?.challenge || step?.question ? `${index} ${isPresenting}` : index;
   function next(): void {
     if (isConcealed) setAnswer(SKIPPED);
-    else if (pendingGuess) pendingGuess.reveal();
+    else if (pendingGuess || isWaiting) skip();
     else goTo(index + 1);
   }
   function restart(): void {
@@ -92,12 +109,24 @@ export function Player(props: PlayerProps): ReactNode {
     'Summary',
   ];
   const text = step && (
-    <StepText step={step} goal={index === 0 ? lesson.goal : undefined} answer={answer} onAnswer={setAnswer} />
+    <StepText
+      step={step}
+      goal={index === 0 ? lesson.goal : undefined}
+      answer={answer}
+      waitingText={waitingText}
+      onAnswer={setAnswer}
+      onSkip={skip}
+    />
   );
   return (
     <div className="lesson-player">
       <nav className="lesson-bar" aria-label="Lesson">
         <strong>{lesson.title}</strong>
+        {!isPresenting && !id.startsWith(PACKED_PREFIX) && (
+          <span className="lesson-related">
+            <RelatedMenu kind="lesson" id={originalId(id)} />
+          </span>
+        )}
         <button
           type="button"
           className="button"
@@ -122,11 +151,11 @@ export function Player(props: PlayerProps): ReactNode {
         </select>
         <button
           type="button"
-          className={canReveal ? 'button lesson-next' : 'button lesson-next primary'}
+          className={nextLabel === 'Next' ? 'button lesson-next primary' : 'button lesson-next'}
           disabled={!step}
           onClick={next}
         >
-          {canReveal ? 'Reveal' : 'Next'} <ChevronRight />
+          {nextLabel} <ChevronRight />
         </button>
         <span className="visually-hidden" aria-live="polite">
           {pageLabels[index]}
@@ -135,33 +164,31 @@ export function Player(props: PlayerProps): ReactNode {
       </nav>
       <div key={stepKey} className="lesson-body" data-concealed={isConcealed}>
         <ErrorBoundary name="This step">
-          {!step && <Summary id={id} lesson={lesson} progress={progress} onRestart={restart} />}
-          {step?.playground && (
-            <PlaygroundStep
-              controller={controller}
-              step={step}
-              stepId={`${key}-${index}`}
-              document={step.playground}
-              isConcealed={isConcealed}
-              wasSolved={progress.solved[index] === true}
-              ownSolution={progress.solutions?.[index]}
-              onSolved={markSolved}
-            >
-              {text}
-            </PlaygroundStep>
-          )}
-          {step?.question !== undefined && (
-            <div className={isConcealed ? 'lesson-slide' : 'lesson-split'}>
-              <div className="lesson-panel">{text}</div>
-              {!isConcealed && (
-                <div className="lesson-question">
-                  <PendingGuessContext value={setPendingGuess}>
-                    <QuestionStage {...step} />
-                  </PendingGuessContext>
-                </div>
-              )}
-            </div>
-          )}
+          <MeasuredContext value={verdict.onMeasured}>
+            {!step && <Summary id={id} lesson={lesson} progress={progress} onRestart={restart} />}
+            {step?.playground && (
+              <PlaygroundStep
+                controller={controller}
+                step={step}
+                stepId={`${key}-${index}`}
+                document={step.playground}
+                isConcealed={isConcealed}
+                isWaiting={isWaiting}
+                attempts={progress.attempts?.[index]}
+                onAttempts={setAttempts}
+                wasSolved={progress.solved[index] === true}
+                ownSolution={progress.solutions?.[index]}
+                onSolved={markSolved}
+              >
+                {text}
+              </PlaygroundStep>
+            )}
+            {step?.question !== undefined && (
+              <QuestionStep step={step} isConcealed={isConcealed} onPendingGuess={setPendingGuess}>
+                {text}
+              </QuestionStep>
+            )}
+          </MeasuredContext>
         </ErrorBoundary>
       </div>
     </div>

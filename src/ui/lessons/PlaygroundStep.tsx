@@ -2,11 +2,14 @@ import { type ReactNode, useEffect } from 'react';
 import { useStore } from 'zustand';
 import { type PlaygroundDocument, type RunSpec, type ViewName, viewNames } from '../../documents/document.ts';
 import { programsOf } from '../../engine/contract/program.ts';
-import type { Step } from '../../lessons/lesson.ts';
+import type { Challenge, Step } from '../../lessons/lesson.ts';
+import { type CheckedAttempt, readAttempts, withAttempt } from '../../store/lessons/attempts.ts';
 import { type PlaygroundController } from '../../store/playground/controller.ts';
+import { type ChartGoals, ChartGoalsContext } from '../playground/chartGoals.ts';
 import { Playground } from '../playground/Playground.tsx';
 import { useAsync } from '../sweep/useAsync.ts';
 import { prefersReducedMotion } from '../../store/shell/motion.ts';
+import { AttemptPlot } from './AttemptPlot.tsx';
 import { ChallengePanel } from './ChallengePanel.tsx';
 import { ExercisePanel } from './ExercisePanel.tsx';
 import { useChallenge } from './useChallenge.ts';
@@ -19,6 +22,10 @@ interface PlaygroundStepProps {
   document: PlaygroundDocument;
   /** True until the step's prediction is answered. */
   isConcealed: boolean;
+  /** True from the answer until the verdict. A change to the run could contradict the verdict, so none is allowed. */
+  isWaiting: boolean;
+  attempts?: readonly CheckedAttempt[];
+  onAttempts(attempts: readonly CheckedAttempt[]): void;
   wasSolved: boolean;
   ownSolution?: RunSpec;
   onSolved(run: RunSpec): void;
@@ -33,9 +40,24 @@ function setupView({ view: { main, compared, time }, scenario }: PlaygroundDocum
   return picture === 'environment' && hasPicture ? picture : 'network';
 }
 
+function toChartGoals({ goals }: Challenge, attempts: readonly CheckedAttempt[]): ChartGoals {
+  const lines = goals
+    .filter(({ kind, since, secret }) => kind === 'metric' && since === undefined && !secret)
+    .flatMap(({ id, atLeast, atMost }) => [
+      ...(atLeast === undefined ? [] : [{ metric: id, y: atLeast, label: 'Goal: at least' }]),
+      ...(atMost === undefined ? [] : [{ metric: id, y: atMost, label: 'Goal: at most' }]),
+    ]);
+  return { plot: <AttemptPlot goals={goals} attempts={attempts} />, lines };
+}
+
 export function PlaygroundStep(props: PlaygroundStepProps): ReactNode {
   const { controller, step, document, isConcealed, wasSolved, onSolved, children } = props;
-  const challenge = useChallenge(controller, document, onSolved);
+  const isLocked = isConcealed || props.isWaiting;
+  const attempts = step.challenge ? readAttempts(props.attempts, step.challenge) : [];
+  const challenge = useChallenge(controller, document, {
+    onSolved,
+    onChecked: (settings, result) => props.onAttempts(withAttempt(attempts, settings, result)),
+  });
   const { value: isOpen, error } = useAsync(String(isConcealed), async () => {
     // A reveal plays on from the moment at which the prediction was asked.
     const play = step.prediction && !isConcealed && !prefersReducedMotion();
@@ -51,7 +73,7 @@ export function PlaygroundStep(props: PlaygroundStepProps): ReactNode {
   const panel = (
     <div className="lesson-panel">
       {children}
-      {step.challenge && !isConcealed && isOpen && (
+      {step.challenge && !isLocked && isOpen && (
         <ChallengePanel
           {...challenge}
           challenge={step.challenge}
@@ -59,7 +81,7 @@ export function PlaygroundStep(props: PlaygroundStepProps): ReactNode {
           ownSolution={props.ownSolution}
         />
       )}
-      {step.exercise && !isConcealed && isOpen && (
+      {step.exercise && !isLocked && isOpen && (
         <ExercisePanel
           exercise={step.exercise}
           document={document}
@@ -83,13 +105,15 @@ export function PlaygroundStep(props: PlaygroundStepProps): ReactNode {
     );
   const views = viewNames.filter((view) => step.views?.includes(view) ?? true);
   return (
-    <Playground
-      controller={controller}
-      sidebar={panel}
-      views={isConcealed ? [setupView(document)] : views}
-      controls={isConcealed ? [] : step.controls && [...new Set([...step.controls, ...sliders])]}
-      actions={!isConcealed && step.actions !== false}
-      shortcuts={!isConcealed}
-    />
+    <ChartGoalsContext value={step.challenge && !isLocked ? toChartGoals(step.challenge, attempts) : null}>
+      <Playground
+        controller={controller}
+        sidebar={panel}
+        views={isConcealed ? [step.prediction?.picture ?? setupView(document)] : views}
+        controls={isLocked ? [] : step.controls && [...new Set([...step.controls, ...sliders])]}
+        actions={!isLocked && step.actions !== false}
+        shortcuts={!isConcealed}
+      />
+    </ChartGoalsContext>
   );
 }

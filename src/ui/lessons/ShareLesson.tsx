@@ -1,6 +1,6 @@
 import { type ReactNode, useMemo, useState } from 'react';
-import { type Lesson, withoutTeacherNotes } from '../../lessons/lesson.ts';
-import { encodeLessonFile, lessonLink, packLesson } from '../../lessons/links.ts';
+import { type Lesson, toStudentCopy } from '../../lessons/lesson.ts';
+import { encodeLessonFile, lessonLink, toStudentId } from '../../lessons/links.ts';
 import { fileNameOf } from '../../store/share/links.ts';
 import { Checkbox } from '../share/Checkbox.tsx';
 import { ShareLinks } from '../share/ShareLinks.tsx';
@@ -20,12 +20,11 @@ interface ShareLessonProps {
 
 export function ShareLesson({ id, lesson, step, onClose }: ShareLessonProps): ReactNode {
   const [startsAtStep, setStartsAtStep] = useState(false);
-  const [includesNotes, setIncludesNotes] = useState(true);
-  const shared = useMemo(() => {
-    if (includesNotes) return { id, lesson };
-    const copy = withoutTeacherNotes(lesson);
-    return { id: packLesson(copy), lesson: copy };
-  }, [id, lesson, includesNotes]);
+  const [isForTeacher, setForTeacher] = useState(false);
+  const shared = useMemo(
+    () => (isForTeacher ? { id, lesson } : { id: toStudentId(id, lesson), lesson: toStudentCopy(lesson) }),
+    [id, lesson, isForTeacher],
+  );
   return (
     <Dialog title="Share lesson" onClose={onClose}>
       <div className="share-form">
@@ -33,7 +32,11 @@ export function ShareLesson({ id, lesson, step, onClose }: ShareLessonProps): Re
           <Checkbox label={`Open at step ${step}`} checked={startsAtStep} onChange={setStartsAtStep} />
         )}
         {lesson.teacherNotes !== false && (
-          <Checkbox label="Include teacher’s notes" checked={includesNotes} onChange={setIncludesNotes} />
+          <Checkbox
+            label="Teacher’s copy, with notes and Edit"
+            checked={isForTeacher}
+            onChange={setForTeacher}
+          />
         )}
         <ShareLinks title={lesson.title} hash={lessonLink(shared.id, startsAtStep ? step : undefined)}>
           <button type="button" className="button" onClick={() => saveLesson(shared.lesson)}>

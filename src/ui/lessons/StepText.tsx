@@ -3,6 +3,7 @@ import { type ReactNode, useEffect, useRef } from 'react';
 import type { Prediction, Step } from '../../lessons/lesson.ts';
 import { SKIPPED } from '../../store/lessons/progress.ts';
 import { WithTerms } from '../help/WithTerms.tsx';
+import { PageHeading } from './PageHeading.tsx';
 import { Passage } from './Passage.tsx';
 
 const letterOf = (index: number): string => String.fromCharCode(65 + index);
@@ -12,18 +13,16 @@ interface StepTextProps {
   /** The lesson's goal, on its first step. */
   goal?: string;
   answer: number | undefined;
+  /** What to watch until the verdict is due. Absent once it is. */
+  waitingText?: string;
   onAnswer(answer: number | undefined): void;
+  onSkip(): void;
 }
 
-function Outcome({ prediction, answer }: { prediction: Prediction; answer: number }): ReactNode {
-  const box = useRef<HTMLDivElement>(null);
-  // It replaces the button that had the focus.
-  useEffect(() => {
-    if (document.activeElement === document.body) box.current?.focus({ preventScroll: true });
-  }, []);
+function Verdict({ prediction, answer }: { prediction: Prediction; answer: number }): ReactNode {
   const isCorrect = answer === prediction.answer;
   return (
-    <div ref={box} className="lesson-outcome" tabIndex={-1}>
+    <>
       {!isCorrect && answer !== SKIPPED && (
         <p className="lesson-miss">
           <X /> You chose: {prediction.options[answer]}
@@ -35,6 +34,31 @@ function Outcome({ prediction, answer }: { prediction: Prediction; answer: numbe
       <p className="lesson-text">
         <WithTerms text={prediction.explanation ?? ''} />
       </p>
+    </>
+  );
+}
+
+interface OutcomeProps {
+  prediction: Prediction;
+  answer: number;
+  waitingText?: string;
+}
+
+function Outcome({ prediction, answer, waitingText }: OutcomeProps): ReactNode {
+  const box = useRef<HTMLDivElement>(null);
+  // It replaces the button that had the focus.
+  useEffect(() => {
+    if (document.activeElement === document.body) box.current?.focus({ preventScroll: true });
+  }, []);
+  return (
+    <div ref={box} className="lesson-outcome" tabIndex={-1} aria-live="polite">
+      {waitingText === undefined && <Verdict prediction={prediction} answer={answer} />}
+      {waitingText !== undefined && (
+        <>
+          {answer !== SKIPPED && <p>You chose: {prediction.options[answer]}</p>}
+          <p className="muted">{waitingText}</p>
+        </>
+      )}
     </div>
   );
 }
@@ -44,9 +68,13 @@ export function StepText({
   step: { title, text = '', prediction },
   goal,
   answer,
+  waitingText,
   onAnswer,
+  onSkip,
 }: StepTextProps): ReactNode {
   const isAnswered = prediction !== undefined && answer !== undefined;
+  const isWaiting = waitingText !== undefined;
+  const isExplained = isAnswered && !isWaiting && Boolean(prediction.explanation);
   return (
     <>
       {goal && !isAnswered && (
@@ -54,8 +82,8 @@ export function StepText({
           <Passage label="Goal" text={goal} />
         </div>
       )}
-      <h1>{title}</h1>
-      <p className={isAnswered && prediction.explanation ? 'lesson-text lesson-setup' : 'lesson-text'}>
+      <PageHeading>{title}</PageHeading>
+      <p className={isExplained ? 'lesson-text lesson-setup' : 'lesson-text'}>
         <WithTerms text={text} />
       </p>
       {prediction && (
@@ -63,9 +91,9 @@ export function StepText({
           <strong>{prediction.prompt}</strong>
           {isAnswered ? (
             <>
-              <Outcome prediction={prediction} answer={answer} />
-              <button type="button" className="link" onClick={() => onAnswer(undefined)}>
-                Ask again
+              <Outcome prediction={prediction} answer={answer} waitingText={waitingText} />
+              <button type="button" className="link" onClick={isWaiting ? onSkip : () => onAnswer(undefined)}>
+                {isWaiting ? 'Skip to the result' : 'Ask again'}
               </button>
             </>
           ) : (

@@ -1,9 +1,11 @@
 import type { ReactNode } from 'react';
 import type { Lesson } from '../../lessons/lesson.ts';
 import { builtInLessons } from '../../lessons/library/index.ts';
-import { lessonLink } from '../../lessons/links.ts';
+import { builtInStudentId, isStudentId, lessonLink, originalId } from '../../lessons/links.ts';
 import type { Progress } from '../../store/lessons/progress.ts';
 import { describeScore } from '../../store/lessons/score.ts';
+import { RelatedLinks } from '../gallery/RelatedLinks.tsx';
+import { PageHeading } from './PageHeading.tsx';
 import { Sources } from './Sources.tsx';
 
 interface SummaryProps {
@@ -15,15 +17,18 @@ interface SummaryProps {
 
 /** The last page of a lesson. */
 export function Summary({ id, lesson, progress, onRestart }: SummaryProps): ReactNode {
-  const next = builtInLessons.find((_, index) => builtInLessons[index - 1]?.id === id);
+  const next = builtInLessons.find((_, index) => builtInLessons[index - 1]?.id === originalId(id));
   return (
     <div className="lesson-page lesson-document lesson-summary">
-      <h1>{lesson.takeaway ? 'Takeaway' : 'End of the lesson'}</h1>
+      <PageHeading>{lesson.takeaway ? 'Takeaway' : 'End of the lesson'}</PageHeading>
       <p className="lesson-text lesson-takeaway">{lesson.takeaway}</p>
       <p>{describeScore(lesson, progress)}</p>
       <div className="share-row">
         {next && (
-          <a className="button primary" href={`#${lessonLink(next.id, 1)}`}>
+          <a
+            className="button primary"
+            href={`#${lessonLink(isStudentId(id) ? builtInStudentId(next.id) : next.id, 1)}`}
+          >
             Next: {next.lesson.title}
           </a>
         )}
@@ -34,6 +39,7 @@ export function Summary({ id, lesson, progress, onRestart }: SummaryProps): Reac
           Start over
         </button>
       </div>
+      <RelatedLinks kind="lesson" id={originalId(id)} />
       <Sources sources={lesson.sources} />
     </div>
   );

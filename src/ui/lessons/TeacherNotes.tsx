@@ -5,6 +5,7 @@ import { lessonLink } from '../../lessons/links.ts';
 import { formatQuantity } from '../../view/format.ts';
 import { usePageTitle } from '../shell/usePageTitle.ts';
 import { describeBounds } from './GoalList.tsx';
+import { PageHeading } from './PageHeading.tsx';
 import { Passage } from './Passage.tsx';
 import { Sources } from './Sources.tsx';
 
@@ -52,7 +53,7 @@ export function TeacherNotes({ id, lesson }: { id: string; lesson: Lesson }): Re
     <article className="lesson-page lesson-document">
       <div className="lesson-page-heading">
         <div>
-          <h1>{lesson.title}</h1>
+          <PageHeading>{lesson.title}</PageHeading>
           <p className="muted">Teacher’s notes{lesson.minutes && ` · about ${lesson.minutes} minutes`}</p>
         </div>
         <a className="button" href={`#${lessonLink(id)}`}>

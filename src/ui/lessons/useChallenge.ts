@@ -5,10 +5,12 @@ import type { Challenge } from '../../lessons/lesson.ts';
 import { applySolution, attemptOf, type ChallengeResult } from '../../store/lessons/challenge.ts';
 import { runCheck } from '../../store/lessons/runCheck.ts';
 import { type PlaygroundController } from '../../store/playground/controller.ts';
+import { scenarioDifferences } from '../../store/playground/differences.ts';
 import { showError } from '../../store/playground/errors.ts';
 import { isSameValue } from '../../store/playground/parameters.ts';
 import { reviseDocument } from '../../store/playground/revise.ts';
 import { prefersReducedMotion } from '../../store/shell/motion.ts';
+import { formatCount } from '../../view/format.ts';
 
 export interface ChallengeState {
   /** Absent before the first check, and once the run has changed. */
@@ -20,11 +22,17 @@ export interface ChallengeState {
   showSolution(challenge: Challenge): void;
 }
 
+interface ChallengeListeners {
+  onSolved(run: RunSpec): void;
+  /** Called for every check, with how its settings differ from the step's. */
+  onChecked(settings: string, result: ChallengeResult): void;
+}
+
 /** Checks the learner's run, and puts the run that was checked on the screen. */
 export function useChallenge(
   controller: PlaygroundController,
   start: PlaygroundDocument,
-  onSolved: (run: RunSpec) => void,
+  { onSolved, onChecked }: ChallengeListeners,
 ): ChallengeState {
   const [checked, setChecked] = useState<{ run: RunSpec; result: ChallengeResult }>();
   const [isChecking, setChecking] = useState(false);
@@ -55,6 +63,9 @@ export function useChallenge(
       // At the end of the run, the next change of a slider starts it again.
       if (controller.clock.time === shown.view.duration) controller.store.setState({ reachedDuration: true });
       setChecked({ run: attempt, result });
+      const changes = scenarioDifferences(catalog, attempt.scenario, start.scenario).map(({ text }) => text);
+      if (attempt.actions.length > 0) changes.push(formatCount(attempt.actions.length, 'action'));
+      onChecked(changes.join('; ') || 'No changes', result);
       if (result.isSolved) onSuccess?.({ scenario: attempt.scenario, commands: attempt.commands });
       if (result.isSolved && isActing && !prefersReducedMotion()) controller.clock.play();
     } catch (error) {

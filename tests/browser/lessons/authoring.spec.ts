@@ -47,6 +47,7 @@ test('a lesson made in the UI opens from its exported HTML file offline', async 
   await expect(offline.field('Agents')).toHaveValue('150');
   await expect(offline.page.locator('.lesson-panel')).toContainText(MARKUP);
   await expect(offline.page.locator('img')).toHaveCount(0);
+  await expect(offline.button('Edit')).toBeHidden();
   await offline.check('Not solved yet.');
   await offline.field('Fanout').fill('5');
   await offline.check('Solved.');
@@ -96,4 +97,16 @@ test('a combined lesson is saved as a file, which opens again or names its error
   await expect(page.getByRole('dialog')).toContainText('only the current step');
   await page.goto((await app.scanQrCode()) ?? '');
   await expect(app.picker('Lesson step')).toContainText('1 of 1: Ten times the agents');
+});
+
+test('the editor says so if the browser cannot store the draft', async ({ app, lab, page }) => {
+  await page.addInitScript(() => {
+    Storage.prototype.setItem = () => {
+      throw new DOMException('Storage is blocked.', 'SecurityError');
+    };
+  });
+  await lab.open('lessons');
+  await app.press('New lesson');
+  await expect(page.getByRole('main')).toContainText('This browser cannot store the draft.');
+  await expect(page.getByRole('main')).not.toContainText('is kept');
 });

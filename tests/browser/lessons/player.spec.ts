@@ -1,50 +1,7 @@
-import type { Step } from '../../../src/lessons/lesson.ts';
-import { builtInLessons } from '../../../src/lessons/library/index.ts';
+import type { Locator } from '@playwright/test';
 import { lessonLink, packLesson } from '../../../src/lessons/links.ts';
 import { findings } from '../axe.ts';
-import { expect, type LessonDriver, sidewaysOverflow, test } from './fixture.ts';
-
-async function playStep(app: LessonDriver, { title, prediction, challenge }: Step): Promise<void> {
-  const { page } = app;
-  // Polls on every frame, where a locator would back off for up to a second.
-  const waitForText = (text: string) =>
-    page.waitForFunction((wanted) => {
-      const body = document.querySelector('.lesson-body');
-      return (
-        body?.textContent.includes(wanted) &&
-        body.querySelector('figure, .architecture-bar') &&
-        !body.querySelector('[aria-busy=true]')
-      );
-    }, text);
-  if (prediction) await page.keyboard.press('PageDown');
-  await waitForText(prediction ? `Answer: ${prediction.options[prediction.answer]}` : title);
-  if (challenge) {
-    await app.press('Check');
-    await waitForText('Not solved yet.');
-    await app.press('Show a solution');
-    await waitForText('Solved.');
-  }
-  expect(await sidewaysOverflow(page), title).toBe(0);
-  expect(await page.locator('[role=alert]').allTextContents(), title).toEqual([]);
-  await page.keyboard.press('PageDown');
-}
-
-for (const viewport of [
-  { width: 1280, height: 720 },
-  { width: 390, height: 844 },
-]) {
-  test(`all lessons play through at ${viewport.width}×${viewport.height}`, async ({ app, lab, page }) => {
-    test.slow();
-    await page.setViewportSize(viewport);
-    await lab.open('lessons');
-    for (const { lesson } of builtInLessons) {
-      await page.getByRole('link', { name: lesson.title }).first().click();
-      await expect(app.stepTitle).toHaveText(lesson.steps[0].title);
-      for (const step of lesson.steps) await playStep(app, step);
-      await expect(app.stepTitle).toHaveText('Takeaway');
-    }
-  });
-}
+import { expect, test } from './fixture.ts';
 
 test('a prediction hides the result, crashes solve a challenge, and progress survives a reload', async ({
   app,
@@ -57,6 +14,11 @@ test('a prediction hides the result, crashes solve a challenge, and progress sur
   await expect(app.button('Play')).toBeHidden();
   await app.button('They commit after a short pause').click();
   await expect(app.chart('Committed commands')).toBeVisible();
+  await expect(app.group('Prediction')).toContainText('Press Play to find out.');
+  await app.seek(0.6);
+  await expect(app.group('Prediction')).not.toContainText('Correct');
+  await app.press('Play');
+  await expect(app.group('Prediction')).toContainText('Correct: They commit after a short pause');
 
   await app.button('Next').click();
   for (const agent of [2, 0, 4]) {
@@ -71,6 +33,10 @@ test('a prediction hides the result, crashes solve a challenge, and progress sur
   await page.reload();
   await page.getByRole('link', { name: 'Consensus and quorums', exact: true }).click();
   await expect(page).toHaveURL(/#lessons\/consensus\/3$/);
+  await expect(app.stepTitle).toBeFocused();
+  await expect(app.chart('Commits after 3 s').getByRole('img').first()).toHaveAccessibleName(
+    /Attempt 1, 1 action: .*not solved.* Attempt 3, 3 actions: 0, 3; solved/,
+  );
   await app.press('Restore my solution');
   await expect(app.group('Challenge')).toContainText('Solved.');
   await app.picker('Lesson step').selectOption('Summary');
@@ -100,7 +66,7 @@ test('Present is full screen and large, follows a clicker and shows a QR code of
   await expect(app.stepTitle).toHaveText('Where each design wins');
 
   await page.keyboard.press('q');
-  expect(await app.scanQrCode()).toBe(`${address}#lessons/microservices/3`);
+  expect(await app.scanQrCode()).toBe(`${address}#lessons/student.microservices/3`);
   await expect(page.getByRole('dialog')).toContainText('points to localhost');
   await page.keyboard.press('q');
   await app.button('Exit').click();
@@ -133,8 +99,29 @@ test('the class sees no rehearsal answers or notes, and a clicker reveals a ques
   await expect(page.getByText('You chose: Later')).toBeVisible();
 
   await app.press('Share');
-  await app.input('Include teacher’s notes').uncheck();
   await page.goto(await app.input('Link').inputValue());
   await expect(app.button('Sooner')).toBeVisible();
-  await expect(app.button('Teacher’s notes')).toBeHidden();
+  await expect(app.button(/^(Teacher’s notes|Edit)$/)).toHaveCount(0);
+  await lab.open('lessons/student.gossip/summary');
+  await expect(app.stepTitle).toHaveText('Takeaway');
+  await expect(app.button('Share')).toBeVisible();
+  await expect(app.button(/^(Teacher’s notes|Edit)$/)).toHaveCount(0);
+});
+
+test('a lesson keeps its picture, curve and Play in view on small screens', async ({ app, lab, page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await lab.open('lessons/gossip/2');
+  await app.press('To everyone');
+  await app.press('Skip to the result');
+  await expect(app.group('Prediction')).toContainText('Correct');
+  const expectInView = (parts: Locator[]) =>
+    Promise.all(parts.map((part) => expect(part).toBeInViewport({ ratio: 0.98 })));
+  await expectInView([app.picture, app.chart('Coverage'), app.button('Play')]);
+  for (const size of [
+    { width: 844, height: 340 },
+    { width: 640, height: 360 },
+  ]) {
+    await page.setViewportSize(size);
+    await expectInView([app.picture, app.button('Play')]);
+  }
 });

@@ -2,13 +2,14 @@ import { type ReactNode, useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import type { Lesson } from '../../../lessons/lesson.ts';
 import { lessonLink } from '../../../lessons/links.ts';
-import { draftStore, saveDraft, selectDraft } from '../../../store/lessons/drafts.ts';
+import { draftStore, saveDraft, selectDraft, unstoredDraftStore } from '../../../store/lessons/drafts.ts';
 import { publishDraft } from '../../../store/lessons/openLesson.ts';
 import { errorText } from '../../../store/playground/errors.ts';
 import { dismissNotice } from '../../../store/shell/notices.ts';
 import { navigate } from '../../../store/shell/route.ts';
 import { usePageTitle } from '../../shell/usePageTitle.ts';
 import { LessonList } from '../LessonList.tsx';
+import { PageHeading } from '../PageHeading.tsx';
 import { ShareLesson, saveLesson } from '../ShareLesson.tsx';
 import { LineField, NumberField, TextField } from './fields.tsx';
 import { DETAILS, Outline } from './Outline.tsx';
@@ -47,6 +48,7 @@ function Details({
 
 export function LessonEditor({ id }: { id: string }): ReactNode {
   const lesson = useStore(draftStore, (drafts) => drafts.get(id));
+  const isUnstored = useStore(unstoredDraftStore, (drafts) => drafts[id]);
   const [selected, setSelected] = useState(selections.get(id) ?? DETAILS);
   const [error, setError] = useState('');
   const [sharedId, setSharedId] = useState('');
@@ -72,8 +74,14 @@ export function LessonEditor({ id }: { id: string }): ReactNode {
     <div className="lesson-page lesson-editor">
       <div className="lesson-page-heading">
         <div>
-          <h1>{lesson.title || 'Untitled'}</h1>
-          <p className="muted">This draft is kept in your browser as you type.</p>
+          <PageHeading>{lesson.title || 'Untitled'}</PageHeading>
+          {isUnstored ? (
+            <p className="share-warning">
+              This browser cannot store the draft. Press Save file before you close the page.
+            </p>
+          ) : (
+            <p className="muted">This draft is kept in your browser as you type.</p>
+          )}
         </div>
         <button
           type="button"

@@ -1,14 +1,16 @@
 import { X } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { MAX_OPTIONS, MAX_TITLE_LENGTH, type Prediction } from '../../../lessons/lesson.ts';
-import { IconButton, LineField, TextField } from './fields.tsx';
+import { IconButton, LineField, NumberField, TextField } from './fields.tsx';
 
 interface PredictionEditorProps {
   prediction: Prediction;
+  /** False where the result is a measured curve, which has no time. */
+  isTimed: boolean;
   onChange(prediction: Prediction | undefined): void;
 }
 
-export function PredictionEditor({ prediction, onChange }: PredictionEditorProps): ReactNode {
+export function PredictionEditor({ prediction, isTimed, onChange }: PredictionEditorProps): ReactNode {
   const { options, answer } = prediction;
   const update = (patch: Partial<Prediction>): void => onChange({ ...prediction, ...patch });
   const removeOption = (index: number): void =>
@@ -50,6 +52,13 @@ export function PredictionEditor({ prediction, onChange }: PredictionEditorProps
         value={prediction.explanation}
         onChange={(explanation) => update({ explanation })}
       />
+      {isTimed && (
+        <NumberField
+          label="Verdict at (simulated seconds; empty for the end)"
+          value={prediction.verdictAt}
+          onChange={(verdictAt) => update({ verdictAt })}
+        />
+      )}
       <div className="share-row">
         <button
           type="button"

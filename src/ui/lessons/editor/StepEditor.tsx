@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react';
 import { programsOf } from '../../../engine/contract/program.ts';
 import type { Step } from '../../../lessons/lesson.ts';
+import { isResultMeasured } from '../../../store/lessons/verdict.ts';
 import { stageLink } from '../../../store/share/links.ts';
 import { navigate } from '../../../store/shell/route.ts';
 import { StageOptions } from '../../share/StageOptions.tsx';
@@ -34,7 +35,11 @@ export function StepEditor({ step, onChange }: { step: Step; onChange(step: Step
         , press Add to lesson and choose this step as the position.
       </p>
       {prediction && (
-        <PredictionEditor prediction={prediction} onChange={(next) => update({ prediction: next })} />
+        <PredictionEditor
+          isTimed={!isResultMeasured(step)}
+          prediction={prediction}
+          onChange={(next) => update({ prediction: next })}
+        />
       )}
       {challenge && playground && catalog && (
         <ChallengeEditor

@@ -1,0 +1,41 @@
+import type { Page } from '@playwright/test';
+import { MAX_SLIDE_ENTRIES } from '../../../src/view/drawing/slideLegend.ts';
+import { expect } from './fixture.ts';
+
+export const PROJECTOR = { width: 1280, height: 720 };
+const MIN_PICTURE_SHARE = 0.7;
+
+/** Runs in the page. */
+function measureSlide() {
+  const findVisible = (selector: string): Element[] =>
+    [...document.querySelectorAll(selector)].filter((element) => element.checkVisibility());
+  // Only a program's text may scroll.
+  const scrolls = (box: Element): boolean =>
+    /auto|scroll/.test(getComputedStyle(box).overflowY) &&
+    box.scrollHeight > box.clientHeight + 1 &&
+    !box.closest('.code');
+  const [picture] = findVisible('.present-picture, .question-runs, .question-results, .report');
+  const legends = findVisible('.viz-legend li:not(.muted)');
+  return {
+    pictureShare: (picture?.getBoundingClientRect().width ?? 0) / innerWidth,
+    legendEntries: legends.length,
+    charts: findVisible('.viz-chart').filter((chart) => !picture?.contains(chart)).length,
+    scrolling: findVisible('main, main *')
+      .filter(scrolls)
+      .map(({ className }) => className),
+    editorControls: findVisible('main button, main input')
+      .map((control) => control.ariaLabel ?? control.textContent.trim())
+      .filter((name) => /^(New|Open|Save|Seed|Pin run|Edit.*|Open in Playground)$/.test(name)),
+  };
+}
+
+/** Checks the layout that Present promises. */
+export async function expectSlide(page: Page, name: string): Promise<void> {
+  await expect(async () => {
+    const { pictureShare, legendEntries, charts, ...lists } = await page.evaluate(measureSlide);
+    expect(pictureShare, `${name}: share of the width`).toBeGreaterThanOrEqual(MIN_PICTURE_SHARE);
+    expect(legendEntries, `${name}: legend entries`).toBeLessThanOrEqual(MAX_SLIDE_ENTRIES);
+    expect(charts, `${name}: charts beside the picture`).toBeLessThanOrEqual(1);
+    expect(lists, name).toEqual({ scrolling: [], editorControls: [] });
+  }).toPass({ intervals: [100], timeout: 5000 });
+}
