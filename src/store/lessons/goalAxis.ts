@@ -6,6 +6,8 @@ const MAX_LINEAR_RATIO = 30;
 const MARGIN = 0.15;
 /** The axis reaches at least this share of a bound to either side of it. */
 const MIN_REACH = 0.15;
+/** Slightly above 100%, so that a goal of 99% still has a visible region. */
+const PERCENT_CEILING = 104;
 const MAX_WHOLE_TICKS = 8;
 
 export interface GoalAxis {
@@ -33,7 +35,8 @@ export function fitGoalAxis(goal: Goal, measured: readonly number[]): GoalAxis {
   const margin = Math.max(MARGIN * (highest - lowest), isCount || highest === lowest ? 1 : 0);
   // A bound of "at most 0" needs room below zero for its region to be seen.
   const floor = lowest < 0 || atMost === 0 ? -Infinity : 0;
-  const ceiling = unit === '%' && [...bounds, ...measured].every((value) => value < 100) ? 100 : Infinity;
+  const ceiling =
+    unit === '%' && [...bounds, ...measured].every((value) => value <= 100) ? PERCENT_CEILING : Infinity;
   const [from, to] = log
     ? [lowest / 2, highest * 2]
     : [Math.max(floor, lowest - margin), Math.min(ceiling, highest + margin)];

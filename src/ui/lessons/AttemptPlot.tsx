@@ -8,6 +8,9 @@ import { formatQuantity } from '../../view/format.ts';
 import { Chart, type ChartGeometry } from '../charts/Chart.tsx';
 import { describeBounds } from './GoalList.tsx';
 
+/** In pixels. A lower region has its label underneath. */
+const MIN_LABELLED_HEIGHT = 36;
+
 interface AttemptPlotProps {
   goals: readonly Goal[];
   attempts: readonly CheckedAttempt[];
@@ -34,9 +37,14 @@ function describePlot({ goals, attempts }: AttemptPlotProps): string {
 function GoalRegion({ x, y, scales }: { x: GoalAxis; y: GoalAxis; scales: ChartGeometry }): ReactNode {
   const [left, right] = x.target.map((value) => scales.x(value));
   const [bottom, top] = y.target.map((value) => scales.y(value));
+  const isLow = bottom - top < MIN_LABELLED_HEIGHT && y.target[0] > y.domain[0];
   return (
-    <span className="lesson-goal-region" style={{ left, top, width: right - left, height: bottom - top }}>
-      Goal
+    <span
+      className="lesson-goal-region"
+      style={{ left, top, width: right - left, height: bottom - top }}
+      data-low={isLow}
+    >
+      <span>Goal</span>
     </span>
   );
 }
