@@ -18,7 +18,7 @@ import { SweepStatus } from '../sweep/SweepStatus.tsx';
 import { Answer } from './Answer.tsx';
 import { BreakdownChart, chooseBreakdown, countBreakdowns } from './BreakdownChart.tsx';
 import { CostChart } from './CostChart.tsx';
-import { withFit } from './fits.ts';
+import { withFit, withoutNegativeLaw } from './fits.ts';
 import { LawChart, sizeAxis } from './LawChart.tsx';
 import { LawTable } from './LawTable.tsx';
 import { measuredCurve } from './measured.ts';
@@ -82,7 +82,7 @@ export function SimulatedScaling({
   const [chosenRun, chooseRun] = useState(0);
 
   const all = simulated.curves.map((curve, i) => ({
-    ...(curve.isFinal ? withFit(curve, kind) : curve),
+    ...(curve.isFinal ? withoutNegativeLaw(withFit(curve, kind), beyond) : curve),
     tested: isTesting && test.curves[i].isFinal ? test.curves[i].points.at(0) : undefined,
   }));
   const chosenAt = Math.max(
