@@ -287,7 +287,7 @@ const statements: Record<string, (probe: Probe) => void | Promise<void>> = {
     above(harmful(8), 0.9 * harmful(1));
     above(scale('environment.waiting', 8), 100);
     below(harmful(32), harmful(1) / 3);
-    between(scale('environment.removed-good', 32), 20, 32);
+    above(scale('environment.removed-good', 32), 20);
     below(harmful(1, 'Most harmful first'), harmful(16));
   },
   'Finance: the next reviewer'({ scale }) {

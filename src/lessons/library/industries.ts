@@ -104,7 +104,7 @@ export const industries: BuiltInLesson = {
           answer: 2,
           picture: 'environment',
           explanation:
-            'The viral posts wait behind a backlog that eight cannot clear. Thirty-two cut harmful views by over two thirds, but remove some 25 harmless posts by mistake. One moderator who takes the most harmful post first beats sixteen who take the oldest.',
+            'The viral posts wait behind a backlog that eight cannot clear. Thirty-two cut harmful views by over two thirds, but remove over 20 harmless posts by mistake. One moderator who takes the most harmful post first beats sixteen who take the oldest.',
         },
         notes:
           'Ask who pays for each curve: the audience for harmful views, and authors for false removals. The feed is extreme, with 15% of uploads harmful. When few are, the result depends on whether one happens to go viral.',

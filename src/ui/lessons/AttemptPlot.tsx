@@ -34,7 +34,7 @@ function describePlot({ goals, attempts }: AttemptPlotProps): string {
   return [...bounds, ...(results.length > 0 ? results : ['No attempts yet.'])].join(' ');
 }
 
-function GoalRegion({ x, y, scales }: { x: GoalAxis; y: GoalAxis; scales: ChartGeometry }): ReactNode {
+function renderGoalRegion(x: GoalAxis, y: GoalAxis, scales: ChartGeometry): ReactNode {
   const [left, right] = x.target.map((value) => scales.x(value));
   const [bottom, top] = y.target.map((value) => scales.y(value));
   const isLow = bottom - top < MIN_LABELLED_HEIGHT && y.target[0] > y.domain[0];
@@ -73,7 +73,7 @@ export function AttemptPlot({ goals, attempts }: AttemptPlotProps): ReactNode {
       subtitle={attempts.length === 0 ? 'each Check adds a point' : 'by attempt'}
       description={describePlot({ goals, attempts })}
       labels="none"
-      overlay={(scales) => <GoalRegion {...{ x, y, scales }} />}
+      overlay={(scales) => renderGoalRegion(x, y, scales)}
       {...{ x, y, series }}
     />
   );
