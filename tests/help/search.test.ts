@@ -27,6 +27,7 @@ it.each([
   ['packet loss', 'parameter=loss'],
   ['Q-learning', 'q-learning'],
   ['reinforcement learning', 'q-learning'],
+  ['cliff', 'example=cliff'],
   ['MARL', 'value-factorization'],
   ['VDN', 'vdn'],
   ['QMIX', 'qmix'],
