@@ -2,6 +2,7 @@ import { catalog, sections } from './catalog.ts';
 import { describeAction } from './contract/action.ts';
 import type { FamilyDescription, PartDescription } from './contract/description.ts';
 import type { Entry } from './contract/entry.ts';
+import type { Fault } from './contract/fault.ts';
 import { describeMetric } from './contract/metric.ts';
 import type { Module } from './contract/module.ts';
 import type { Param } from './contract/params.ts';
@@ -17,6 +18,7 @@ const partOf = (entry: Entry): PartDescription => {
   const metrics = ((entry as Partial<Module>).metrics ?? []).map((metric) => describeMetric(metric));
   const plain = Object.entries(params).map(([key, param]) => [key, plainParam(param)]);
   const actions = (entry as Partial<Module>).actions?.map(describeAction);
+  const { timing } = entry as Partial<Fault>;
   return {
     id,
     label,
@@ -25,6 +27,7 @@ const partOf = (entry: Entry): PartDescription => {
     params: Object.fromEntries(plain),
     metrics,
     ...(actions && { actions }),
+    ...(timing && { timing }),
   };
 };
 

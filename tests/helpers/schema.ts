@@ -1,5 +1,6 @@
 import { catalog } from '../../src/engine/catalog.ts';
 import type { Entry } from '../../src/engine/contract/entry.ts';
+import type { Module } from '../../src/engine/contract/module.ts';
 import type { Param } from '../../src/engine/contract/params.ts';
 import { isProgramFamily, PROGRAM_ID, sourceParam } from '../../src/engine/contract/program.ts';
 import { several, single } from '../../src/engine/contract/scenario.ts';
@@ -27,6 +28,32 @@ export function scenarioSchema(): Schema {
       agents: { type: 'integer', minimum: 1, maximum: 1_000_000 },
       ...families,
     },
+    $defs: { act: actSchema() },
+  };
+}
+
+/** The `act` command of a saved file. A scenario itself has no commands. */
+function actSchema(): Schema {
+  const actions = Object.values(catalog)
+    .flatMap((family) => [...family.values()].flatMap((entry) => (entry as Module).actions ?? []))
+    .filter(({ apply }) => apply);
+  return {
+    title: 'Action of an agent',
+    description: 'A command that carries an action declared by one of the scenario’s modules.',
+    type: 'object',
+    required: ['time', 'do', 'agent', 'action'],
+    properties: {
+      time: { type: 'number', minimum: 0 },
+      do: { const: 'act' },
+      agent: { type: 'integer', minimum: 0 },
+    },
+    oneOf: [...new Map(actions.map((action) => [action.id, action])).values()].map(
+      ({ id, label, value }) => ({
+        title: label,
+        ...(value && { required: ['value'] }),
+        properties: { action: { const: id }, value: value ? paramSchema(value) : false },
+      }),
+    ),
   };
 }
 

@@ -89,7 +89,14 @@ describe('commands', () => {
     live.command({ do: 'heal', agent: 1 });
     for (const time of [9, 1, 10]) live.seek(time);
     const { commands } = live.data;
-    expect(commands.map((command) => command.do)).toEqual(['drop', 'isolate', 'slow', 'set', 'heal']);
+    expect(commands.map((command) => command.do)).toEqual([
+      'drop',
+      'isolate',
+      'slow',
+      'set',
+      'heal',
+      'crash',
+    ]);
     expectSameAsReplay(live);
     expect(run(scenario, { commands, seconds: 10 }).measures).toMatchObject(metricValues(live.session.world));
   });

@@ -1,4 +1,5 @@
 import type { ActionInfo } from './action.ts';
+import type { Fault } from './fault.ts';
 import type { MetricInfo } from './frame.ts';
 import type { Param } from './params.ts';
 import { PROGRAM_ID, sourceOf } from './program.ts';
@@ -15,6 +16,7 @@ export interface PartDescription {
   params: Readonly<Record<string, Param>>;
   metrics: readonly MetricInfo[];
   actions?: readonly ActionInfo[];
+  timing?: Fault['timing'];
   /** For a program: the keys of the parameters that it declares itself. */
   sliders?: readonly string[];
 }

@@ -22,6 +22,11 @@ import type { Params, ValuesOf } from './params.ts';
  * Register a new one in `faults/index.ts`, and state what it needs in `scenario/prerequisites.ts`.
  */
 export interface Fault<P extends Params = Params, S = unknown> extends Module<P, S> {
+  /**
+   * Set by faults with the schedule parameters of `faults/schedule`, whose fixed times the timeline then shows.
+   * It says how the interval between two occurrences is measured.
+   */
+  timing?: 'start-to-start' | 'end-to-start';
   /** Return true to enable `letsArrive` and `heard`, which slow down delivery. Read once, before the run. */
   heedsMessages?(values: ValuesOf<P>): boolean;
   /** Called before any module's message arrives. Return false to drop it. */

@@ -1,5 +1,6 @@
 /** The actions that modules declare for single agents, and the `act` command that carries them. */
 import {
+  type ActionInfo,
   type ActionOffer,
   type ActionValue,
   type AgentAction,
@@ -51,6 +52,9 @@ function isAvailable(world: WorldContext, { layer, action }: BoundAction, agent:
   if (action.needsTimer !== undefined && !layer.isPending(agent, action.needsTimer)) return false;
   return action.isAvailable?.(layer.state, layer.host, layer.values, agent) !== false;
 }
+
+export const describeActions = (world: WorldContext): ActionInfo[] =>
+  applicableActions(world).map(({ action }) => describeAction(action));
 
 /** The actions that would have an effect on an agent now. */
 export function offerActions(world: WorldContext, agent: number): ActionOffer[] {

@@ -150,8 +150,8 @@ export function applyCommand(world: WorldContext, command: Command): void {
     case 'place':
       return place(world, command);
     case 'drop':
-      dropMessage(world.queue, command);
-      return mark('A message was dropped.');
+      if (dropMessage(world.queue, command)) return mark('A message was dropped.');
+      return world.note('no effect', 'The message to drop was not in flight.');
   }
 }
 

@@ -33,6 +33,8 @@ export interface SessionOptions {
   seconds?: number | undefined;
   /** Keep a digest of all events in `world.digest`. */
   digest?: boolean;
+  /** Leave out commands that are invalid in this scenario, instead of refusing to start. */
+  skipsInvalidCommands?: boolean | undefined;
 }
 
 interface SavedSession {
@@ -57,6 +59,9 @@ export class Session {
   private readonly changes: Changes;
   private readonly timer: Timer;
   private readonly seconds: number;
+  /** The world reads this list once its modules are initialized. */
+  private readonly initialCommands: Command[] = [];
+  private readonly listCommands: () => readonly Command[];
   private end = 0;
   private finished = false;
   private error: string | null = null;
@@ -67,7 +72,7 @@ export class Session {
   private readonly eventTimes = new EventTimes();
 
   constructor(parts: Parts, commands: readonly Command[], timer: Timer, options: SessionOptions = {}) {
-    this.recorder = new Recorder(parts, commands, MAX_MESSAGES_IN_FLIGHT, {
+    this.recorder = new Recorder(parts, this.initialCommands, MAX_MESSAGES_IN_FLIGHT, {
       maxMessagesInFlight: MAX_RECORDED_IN_FLIGHT,
       agentHistory: parts.graph.n <= MAX_AGENTS_WITH_HISTORY,
       denseCategories: true,
@@ -77,6 +82,10 @@ export class Session {
     this.world.eventTimes = this.eventTimes;
     this.timer = timer;
     this.seconds = options.seconds ?? Infinity;
+    this.listCommands = () =>
+      commands.filter(
+        (command) => !options.skipsInvalidCommands || validateCommand(this.world, command) === null,
+      );
     this.changes = new Changes(this.recorder);
     this.contents = new MessageContents(this.world);
     this.recorder.messages.onRecorded = (message) => this.contents.keep(message);
@@ -87,6 +96,7 @@ export class Session {
   *start(): Resumable<Recording> {
     const recording = yield* this.recorder.describe();
     this.checkpoints.pace = recording.pace ?? 1;
+    for (const command of this.listCommands()) this.initialCommands.push(command);
     yield* startModules(this.world, this.timer);
     // Before the first round, the state has few messages and random streams, so this permanent checkpoint is small.
     this.saveCheckpoint();
@@ -119,7 +129,7 @@ export class Session {
     return found;
   }
 
-  /** Applies a command now. Commands that were already played beyond this time are discarded. */
+  /** Applies a command now. Later commands stay scheduled. */
   *command(live: LiveCommand): Resumable {
     const { world } = this;
     const stamped = { ...live, time: world.now };
@@ -130,8 +140,7 @@ export class Session {
     if (!command)
       throw new RangeError('This message is not in flight. Rewind to before it arrives to drop it.');
 
-    const kept = world.commands.filter(({ time }) => time <= world.now || time > this.end);
-    if (kept.length < world.commands.length) this.loadState(this.saveState(), kept);
+    const previous = world.commands.slice();
     this.checkpoints.discardAfter(world.now);
     this.end = world.now;
     this.finished = false;
@@ -140,7 +149,7 @@ export class Session {
     try {
       yield* this.settle();
     } catch (error) {
-      yield* this.restore(this.checkpoints.at(command.time), kept);
+      yield* this.restore(this.checkpoints.at(command.time), previous);
       yield* this.seek(command.time);
       throw error;
     }

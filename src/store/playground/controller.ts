@@ -1,5 +1,6 @@
 import { createStore } from 'zustand/vanilla';
 import type { PlaygroundDocument, ViewSettings } from '../../documents/document.ts';
+import type { Command } from '../../engine/contract/command.ts';
 import type { Value } from '../../engine/contract/params.ts';
 import type { Scenario } from '../../engine/contract/scenario.ts';
 import type { LiveCommand } from '../../engine/contract/session.ts';
@@ -9,11 +10,13 @@ import { type ClockStatus, PlaybackClock } from '../session/clock.ts';
 import type { LiveSession } from '../session/liveSession.ts';
 import { prefersReducedMotion } from '../shell/motion.ts';
 import { BackgroundRuns } from './backgroundRuns.ts';
+import { carryCommands, describeLostActions } from './carriedCommands.ts';
+import { commandsWithout } from './differences.ts';
 import { clearError, showError } from './errors.ts';
 import { UndoHistory } from './history.ts';
 import { KeyEvents } from './keyEvents.ts';
 import { followCommands } from './linkedRuns.ts';
-import { findParameter, isSameValue, withValue } from './parameters.ts';
+import { findParameter, isSameValue, withLiveValues, withValue } from './parameters.ts';
 import { learningPace } from './presentation.ts';
 import { keepAsPrevious } from './previousRun.ts';
 import { completeCatalog } from './programCatalog.ts';
@@ -22,8 +25,6 @@ import { currentSettings, initialState, type PlaygroundState, type Report } from
 
 /** Seconds of playback at 1× that the timeline spans at first, unless the document has a duration. */
 const DEFAULT_PLAYBACK_SECONDS = 30;
-const ACTIONS_CLEARED =
-  'The run restarted without its crashes, cuts and other actions. Undo brings them back.';
 
 export interface OpenOptions {
   /** Default: play, unless the document names a time or the user prefers reduced motion. */
@@ -34,6 +35,8 @@ export interface OpenOptions {
   /** The control that made the change, so that a drag is one undo step. False records no step. */
   undo?: string | false;
   report?: Report | null;
+  /** The commands before a restart. With it, invalid commands are left out, and a notice counts the losses. */
+  carriedFrom?: readonly Command[];
 }
 
 /** One Playground: its document, the session that runs it, the clock and the undo history. It never touches the URL. */
@@ -44,6 +47,8 @@ export class PlaygroundController {
   readonly keyEvents = new KeyEvents(this.clock, () => this.state.session?.data.recording.notes ?? []);
   private readonly history = new UndoHistory<{ document: PlaygroundDocument; time: number }>();
   private moduleChoice: Promise<unknown> | null = null;
+  /** The commands that were given to the running simulation, as opposed to scheduled or opened with it. */
+  private liveCommands: Command[] = [];
   private request = new AbortController();
   private releaseSession: (() => void) | null = null;
 
@@ -82,15 +87,22 @@ export class PlaygroundController {
   async open(document: PlaygroundDocument, options: OpenOptions = {}): Promise<void> {
     const signal = this.beginRequest();
     const { scenario, commands } = document;
+    const { carriedFrom } = options;
     this.store.setState({ draft: document });
     try {
       const [catalog, session] = await Promise.all([
         completeCatalog(this.state.catalog, [document, ...document.pinned]),
-        openSession({ scenario, commands }, { signal }),
+        openSession({ scenario, commands }, { signal, skipsInvalidCommands: carriedFrom !== undefined }),
       ]);
       if (signal.aborted) return session.close();
       this.store.setState({ catalog });
-      this.adopt(session, this.state.draft ?? document, options);
+      const opened = this.state.draft ?? document;
+      if (!carriedFrom) return this.adopt(session, opened, options);
+      const valid = session.data.commands;
+      const lines = [...(options.report?.lines ?? []), ...describeLostActions(carriedFrom, valid)];
+      const pinned = followCommands(catalog, opened, valid);
+      const report = lines.length > 0 ? { lines } : null;
+      this.adopt(session, { ...opened, commands: valid, pinned }, { ...options, report });
     } catch (error) {
       if (signal.aborted) return;
       this.store.setState({ draft: null });
@@ -98,14 +110,27 @@ export class PlaygroundController {
     }
   }
 
-  /** Starts again from time 0 without commands, by default with the settings that the controls show. */
-  restart(scenario?: Scenario, options: OpenOptions = {}): Promise<void> {
-    const { catalog, draft, document } = this.state;
-    const losesActions = scenario !== undefined && document.commands.some((command) => command.do !== 'set');
-    const lines = [...(options.report?.lines ?? []), ...(losesActions ? [ACTIONS_CLEARED] : [])];
-    const report = lines.length > 0 ? { lines } : null;
-    const revised = reviseDocument(catalog, draft ?? document, scenario ?? currentSettings(this.state));
-    return this.open(revised, { isRevision: true, ...options, report });
+  /** Starts again with another scenario. Actions stay on the timeline if they are still valid. */
+  restart(scenario: Scenario, options: OpenOptions = {}): Promise<void> {
+    const { catalog, draft, document, appliedCommands } = this.state;
+    const source = draft ?? document;
+    const commands = carryCommands(source, scenario, draft ? 0 : appliedCommands);
+    const revised = reviseDocument(catalog, source, scenario, commands);
+    return this.open(revised, { isRevision: true, ...options, carriedFrom: document.commands });
+  }
+
+  /** Goes back to time 0 and takes back the live actions. Scheduled ones, the sliders' values and grid edits stay. */
+  reset(): Promise<void> {
+    const { catalog, draft, document, appliedCommands, pendingCommands } = this.state;
+    const source = draft ?? document;
+    const scheduled = commandsWithout(source.commands, this.liveCommands);
+    const applied = commandsWithout(source.commands.slice(0, draft ? 0 : appliedCommands), scheduled);
+    const scenario = withLiveValues(source.scenario, [...applied, ...pendingCommands]);
+    const revised = reviseDocument(catalog, source, scenario, scheduled);
+    const gridEdits = applied.filter((one) => one.do === 'place').map((one) => ({ ...one, time: 0 }));
+    const commands = [...scheduled, ...gridEdits].sort((a, b) => a.time - b.time);
+    const pinned = followCommands(catalog, revised, commands);
+    return this.open({ ...revised, commands, pinned }, { isRevision: true, time: 0 });
   }
 
   /** Changes a live parameter in the running simulation. Any other change, or one at the start or end, restarts it. */
@@ -223,6 +248,7 @@ export class PlaygroundController {
     void clock.seek(0);
     clock.setPace(pace);
     if (!options.isRevision) clock.setSpeed(view.speed ?? 1);
+    if (!options.isRevision) this.liveCommands = [];
     this.store.setState({
       document,
       session,
@@ -250,6 +276,7 @@ export class PlaygroundController {
       commands = session.data.commands;
       if (isSameValue(previous, commands)) return;
       const { catalog, document } = this.state;
+      this.liveCommands.push(...commandsWithout(commands, previous));
       this.store.setState({
         document: { ...document, commands, pinned: followCommands(catalog, document, commands) },
       });

@@ -54,12 +54,14 @@ function followScenario(catalog: Catalog, run: PinnedRun, before: Scenario, afte
   return { ...run, scenario, label: labelAfterChange(catalog, label, run.scenario, scenario) };
 }
 
-/** The pinned runs after the current run restarts with another scenario and no commands. */
+/** The pinned runs after the current run restarts with another scenario, and of its commands only those `kept`. */
 export function followRestart(
   catalog: Catalog,
   document: PlaygroundDocument,
   scenario: Scenario,
+  kept: readonly Command[] = [],
 ): PinnedRun[] {
+  const removed = commandsWithout(document.commands, kept);
   return document.pinned.flatMap((run) => {
     if (!run.linked) return [run];
     if (scenario.environment.id !== document.scenario.environment.id) return [];
@@ -67,7 +69,7 @@ export function followRestart(
     if (runDifferences(catalog, run, document).length === 0)
       return [{ scenario: run.scenario, commands: run.commands }];
     const followed = followScenario(catalog, run, document.scenario, scenario);
-    return [{ ...followed, commands: commandsWithout(run.commands, document.commands) }];
+    return [{ ...followed, commands: commandsWithout(run.commands, removed) }];
   });
 }
 
@@ -79,6 +81,10 @@ function appliesTo(catalog: Catalog, pinned: Scenario, current: Scenario, comman
       findParameter(catalog, pinned, path)?.param.live === true
     );
   if (command.do === 'drop' || pinned.agents !== current.agents) return false;
+  if (command.do === 'act')
+    return modulesOf(catalog, pinned).some(({ description }) =>
+      description.actions?.some(({ id }) => id === command.action),
+    );
   if (command.do === 'place') return isSameValue(pinned.environment, current.environment);
   return (
     command.from === undefined ||

@@ -32,6 +32,7 @@ export function describeCommand(
   scenario: Scenario,
   command: Command,
   name: AgentName = (agent) => `Agent ${agent}`,
+  tense: 'past' | 'present' = 'past',
 ): string {
   const { agent, from, to = 0, path = '', value = '' } = command;
   const param = findParameter(catalog, scenario, path)?.param;
@@ -39,15 +40,19 @@ export function describeCommand(
   const subject = agent === undefined ? (link ?? 'All agents') : name(agent);
   if (command.do === 'act' || command.do === 'inject')
     return `${subject} ${describeModuleAction(catalog, scenario, command) ?? command.action ?? 'gets new input'}`;
+  const verb = (past: string, present: string): string => (tense === 'past' ? past : present);
   const labels: Record<string, string> = {
     set: param ? `${param.label} → ${formatParamValue(param, value)}` : path,
-    crash: `${subject} crashed`,
-    restart: `${subject} recovered`,
-    cut: `${subject} cut`,
-    isolate: `${subject} isolated`,
-    slow: `${subject} slowed`,
-    heal: agent === undefined && !link ? 'Network healed' : `${subject} restored`,
-    partition: 'Network partitioned',
+    crash: `${subject} ${verb('crashed', 'crashes')}`,
+    restart: `${subject} ${verb('recovered', 'recovers')}`,
+    cut: `${subject} ${verb('cut', 'is cut')}`,
+    isolate: `${subject} ${verb('isolated', 'is isolated')}`,
+    slow: `${subject} ${verb('slowed', 'slows down')}`,
+    heal:
+      agent === undefined && !link
+        ? verb('Network healed', 'Network heals')
+        : `${subject} ${verb('restored', 'is restored')}`,
+    partition: verb('Network partitioned', 'Network is partitioned'),
     drop: 'Message dropped',
     place: 'Grid edited',
     freeze: `${subject}: learning ${value === false ? 'on' : 'off'}`,

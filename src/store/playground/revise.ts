@@ -1,4 +1,5 @@
 import type { PlaygroundDocument, ViewSettings } from '../../documents/document.ts';
+import type { Command } from '../../engine/contract/command.ts';
 import { type Scenario, several, single } from '../../engine/contract/scenario.ts';
 import { labelAfterChange, scenarioDifferences } from './differences.ts';
 import { followRestart } from './linkedRuns.ts';
@@ -67,17 +68,18 @@ function keepsModules(before: Scenario, after: Scenario): boolean {
   );
 }
 
-/** The document that restarts with another scenario. Title, controls, charts and linked runs follow it. */
+/** The document that restarts with another scenario, keeping `commands`. Title, controls, charts and linked runs follow it. */
 export function reviseDocument(
   catalog: Catalog,
   document: PlaygroundDocument,
   scenario: Scenario,
+  commands: readonly Command[] = [],
 ): PlaygroundDocument {
-  const pinned = followRestart(catalog, document, scenario);
+  const pinned = followRestart(catalog, document, scenario, commands);
   const view = reviseView(catalog, document, scenario);
   if (!keepsModules(document.scenario, scenario)) {
     const { title: _title, ...untitled } = scenario;
-    return { scenario: untitled, commands: [], pinned, view };
+    return { scenario: untitled, commands, pinned, view };
   }
   const contrast = (own: Scenario, runs: PlaygroundDocument['pinned']): string =>
     JSON.stringify(runs.map((run) => scenarioDifferences(catalog, own, run.scenario)));
@@ -85,7 +87,7 @@ export function reviseDocument(
     contrast(scenario, pinned) === contrast(document.scenario, document.pinned)
       ? labelAfterChange(catalog, document.label, document.scenario, scenario)
       : undefined;
-  return { example: document.example, label, scenario, commands: [], pinned, view };
+  return { example: document.example, label, scenario, commands, pinned, view };
 }
 
 /** What changed besides the chosen family, as a sentence; empty if nothing did. */

@@ -1,4 +1,5 @@
 import type { RunSpec } from '../../documents/document.ts';
+import type { ActionInfo } from '../../engine/contract/action.ts';
 import type { Inspection, InspectTarget } from '../../engine/contract/inspection.ts';
 import type { LogLine, ProgramFamily } from '../../engine/contract/program.ts';
 import type { LiveCommand, SessionUpdate } from '../../engine/contract/session.ts';
@@ -21,12 +22,16 @@ export interface OpenOptions {
   signal?: AbortSignal | undefined;
   /** Simulated seconds at which the run ends. Without it, the run continues while events remain. */
   seconds?: number | undefined;
+  /** Leaves out commands that are invalid in the scenario, instead of rejecting. */
+  skipsInvalidCommands?: boolean;
 }
 
 /** The page's handle on a simulation in the worker. After `close`, its methods do nothing. */
 export class LiveSession implements RunSource {
   readonly data: LiveData;
   readonly warnings: string[];
+  /** The modules' actions that apply in this scenario. */
+  readonly actions: readonly ActionInfo[];
   /** Why the run stopped early: a limit or a failure. */
   error: string | null = null;
   private readonly listeners = new Listeners();
@@ -44,7 +49,7 @@ export class LiveSession implements RunSource {
   static async open(
     connection: Connection,
     spec: RunSpec,
-    { signal, seconds }: OpenOptions = {},
+    { signal, seconds, skipsInvalidCommands }: OpenOptions = {},
   ): Promise<LiveSession> {
     signal?.throwIfAborted();
     const id = connection.newId();
@@ -52,7 +57,9 @@ export class LiveSession implements RunSource {
     signal?.addEventListener('abort', cancel);
     try {
       const { scenario, commands } = spec;
-      const opened = await connection.call((service) => service.open(id, { scenario, commands }, seconds));
+      const opened = await connection.call((service) =>
+        service.open(id, { scenario, commands }, seconds, skipsInvalidCommands),
+      );
       signal?.throwIfAborted();
       return new LiveSession(connection, id, opened);
     } catch (error) {
@@ -63,10 +70,15 @@ export class LiveSession implements RunSource {
     }
   }
 
-  private constructor(connection: Connection, id: number, { recording, warnings, update }: OpenedSession) {
+  private constructor(
+    connection: Connection,
+    id: number,
+    { recording, warnings, actions, update }: OpenedSession,
+  ) {
     this.connection = connection;
     this.id = id;
     this.warnings = warnings;
+    this.actions = actions;
     this.data = new LiveData(recording);
     this.apply(update);
   }

@@ -5,6 +5,7 @@ import type { ActionOffer } from '../../engine/contract/action.ts';
 import type { Value } from '../../engine/contract/params.ts';
 import type { Inspection, TableDetail } from '../../engine/contract/inspection.ts';
 import type { LiveCommand } from '../../engine/contract/session.ts';
+import { canTakeEffect } from '../../store/playground/genericCommands.ts';
 import type { PlaybackClock } from '../../store/session/clock.ts';
 import type { RunData } from '../../store/session/runData.ts';
 import type { RunSource } from '../../store/session/source.ts';
@@ -154,7 +155,7 @@ export function RunInspector(props: RunInspectorProps): ReactNode {
     (a, b) => Number(b.label === subject) - Number(a.label === subject),
   );
   const actions = commandsFor(data, time, selection)
-    .filter(({ command }) => onCommand && data.recording.actions.includes(command.do))
+    .filter(({ command }) => onCommand && canTakeEffect(data.recording, command))
     .map(({ label, help, command }) => ({ label, help, run: () => onCommand?.(command) }));
   const offers = (onCommand && inspection?.actions?.filter(({ sets }) => !sets || onRestartWith)) || [];
   function take({ id, sets, injects }: ActionOffer, value?: Value): void {
@@ -185,7 +186,7 @@ export function RunInspector(props: RunInspectorProps): ReactNode {
           {tablesOf(section)}
         </Fragment>
       ))}
-      {onCommand && selection.kind === 'agent' && (
+      {onCommand && selection.kind === 'agent' && canTakeEffect(data.recording, { do: 'cut' }) && (
         <LinkPicker data={data} agent={selection.agent} onSelect={onSelect} />
       )}
     </Inspector>

@@ -1,8 +1,8 @@
 import type { LiveCommand } from '../../engine/contract/session.ts';
+import { SLOWDOWN } from '../../store/playground/genericCommands.ts';
 import type { RunData } from '../../store/session/runData.ts';
 import type { Selection } from '../../view/network/selection.ts';
 
-const SLOWDOWN = 10;
 const SLOW_HELP = `Multiply latency by ${SLOWDOWN}`;
 
 export interface CommandOffer {

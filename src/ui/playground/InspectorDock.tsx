@@ -3,6 +3,7 @@ import { useStore } from 'zustand';
 import type { Value } from '../../engine/contract/params.ts';
 import type { LiveCommand } from '../../engine/contract/session.ts';
 import { showError } from '../../store/playground/errors.ts';
+import { canTakeEffect, partitionFrom } from '../../store/playground/genericCommands.ts';
 import { modulesOf, withValue } from '../../store/playground/parameters.ts';
 import { subjectOf } from '../../store/playground/presentation.ts';
 import { currentSettings } from '../../store/playground/state.ts';
@@ -69,13 +70,8 @@ export function InspectorDock(): ReactNode {
     controller
       .restart(withValue(currentSettings(controller.state), path, value), { time: 0 })
       .catch(showError);
-  function partition(): Promise<void> {
-    const first = selection?.kind === 'agent' ? selection.agent : 0;
-    const groups = Array.from({ length: n }, (_, agent) =>
-      Number((agent - first + n) % n < Math.floor(n / 2)),
-    );
-    return send({ do: 'partition', groups });
-  }
+  const partition = (): Promise<void> =>
+    send(partitionFrom(n, selection?.kind === 'agent' ? selection.agent : 0));
   return (
     <div className="playground-dock">
       {selection && (
@@ -93,7 +89,7 @@ export function InspectorDock(): ReactNode {
       )}
       <div className="playground-row">
         <AgentPicker />
-        {canAct && n > 1 && (
+        {canAct && n > 1 && (isDamaged || canTakeEffect(session.data.recording, { do: 'partition' })) && (
           <>
             <button
               type="button"

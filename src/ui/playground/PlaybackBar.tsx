@@ -1,14 +1,25 @@
-import { ChevronUp } from 'lucide-react';
-import { type ReactNode, useMemo } from 'react';
+import { CalendarClock, ChevronUp } from 'lucide-react';
+import { type ReactNode, use, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import { showError } from '../../store/playground/errors.ts';
 import { timelineNotes } from '../../store/playground/markers.ts';
 import { pinRun } from '../../store/playground/pinning.ts';
 import { withAgentNames } from '../../store/session/agentNames.ts';
+import { Lazy } from '../shell/Lazy.tsx';
 import { Menu } from '../shell/Menu.tsx';
 import { Transport } from '../transport/Transport.tsx';
-import { useController, useMarkers, usePlayground, useRunSuffix, useSession } from './context.ts';
+import {
+  ActionsContext,
+  EditableContext,
+  useController,
+  usePlayground,
+  useRunSuffix,
+  useSession,
+} from './context.ts';
 import { PinnedRuns } from './PinnedRuns.tsx';
+
+const loadTrack = async () => (await import('../schedule/ScheduleTrack.tsx')).ScheduleTrack;
+const loadDialog = async () => (await import('../schedule/ScheduleDialog.tsx')).ScheduleDialog;
 
 /** Pin run, and the list of pinned runs. */
 export function RunTools(): ReactNode {
@@ -52,6 +63,11 @@ export function PlaybackBar({ shortcuts, showsSeed, children }: PlaybackBarProps
   const document = usePlayground('document');
   const { seed } = (usePlayground('draft') ?? document).scenario;
   const { notes, names } = useSession().data.recording;
+  const canAct = use(ActionsContext);
+  const canEdit = use(EditableContext) && canAct;
+  // The key of the item at which the schedule dialog is open: empty for none, and null while it is closed.
+  const [chosenKey, choose] = useState<string | null>(null);
+  const hasSchedule = document.commands.length > 0 || Boolean(document.scenario.faults?.length);
   const suffix = useRunSuffix();
   const shownNotes = useMemo(() => {
     const kept = timelineNotes(notes, document.commands);
@@ -65,17 +81,32 @@ export function PlaybackBar({ shortcuts, showsSeed, children }: PlaybackBarProps
       time={time}
       end={usePlayground('horizon')}
       speed={speed}
-      markers={useMarkers()}
+      renderTrack={(end) =>
+        hasSchedule && <Lazy load={loadTrack} props={{ end, onEdit: canEdit ? choose : undefined }} />
+      }
       notes={shownNotes}
       seed={showsSeed ? seed : undefined}
       shortcuts={shortcuts}
       onToggle={() => clock.toggle()}
       onStep={(direction) => clock.step(direction)}
-      onReset={() => controller.restart(undefined, { time: 0 }).catch(showError)}
+      onReset={() => controller.reset().catch(showError)}
       onSeek={(target) => clock.seek(target)}
       onSpeed={(next) => clock.setSpeed(next)}
       onSeed={(next) => controller.setParameter('seed', next).catch(showError)}
     >
+      {canEdit && (
+        <button
+          type="button"
+          className="button"
+          aria-label="Schedule"
+          title="Schedule a crash or another action"
+          onClick={() => choose('')}
+        >
+          <CalendarClock />
+          <span className="transport-word">Schedule</span>
+        </button>
+      )}
+      {chosenKey !== null && <Lazy load={loadDialog} props={{ chosenKey, onClose: () => choose(null) }} />}
       {children}
     </Transport>
   );

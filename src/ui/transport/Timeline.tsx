@@ -19,11 +19,14 @@ interface TimelineProps {
   /** In ascending order of time. */
   markers: readonly TimelineMarker[];
   notes?: readonly Note[];
+  /** Draws further markers, given the time at the right end. */
+  renderTrack?(end: number): ReactNode;
   onSeek(time: number): void;
 }
 
 /** A scrubber with a labelled mark for each intervention. */
-export function Timeline({ time, end: latestEnd, clock, markers, notes, onSeek }: TimelineProps): ReactNode {
+export function Timeline(props: TimelineProps): ReactNode {
+  const { time, end: latestEnd, clock, markers, notes, renderTrack, onSeek } = props;
   // Reaching the end extends a live timeline, which must not rescale under the pointer.
   const [heldEnd, holdEnd] = useState<number | null>(null);
   const end = heldEnd ?? latestEnd;
@@ -69,6 +72,7 @@ export function Timeline({ time, end: latestEnd, clock, markers, notes, onSeek }
         value={shareOf(time)}
         onChange={(event) => onSeek(event.target.valueAsNumber * end)}
       />
+      {renderTrack?.(end)}
     </div>
   );
 }

@@ -20,6 +20,8 @@ export interface TransportProps extends TransportActions {
   markers?: readonly TimelineMarker[];
   /** Events of the run, such as elections. Memoize the array. */
   notes?: readonly Note[];
+  /** Draws further markers over the timeline, given the time at its right end. */
+  renderTrack?(end: number): ReactNode;
   seed?: number;
   /** Set to false where another transport bar or a presentation owns the keyboard. */
   shortcuts?: boolean;
@@ -114,7 +116,15 @@ export function Transport(props: TransportProps): ReactNode {
         </select>
       </div>
       <div className="transport-time">
-        <Timeline time={time} end={end} clock={clock} markers={markers} notes={props.notes} onSeek={onSeek} />
+        <Timeline
+          time={time}
+          end={end}
+          clock={clock}
+          markers={markers}
+          notes={props.notes}
+          renderTrack={props.renderTrack}
+          onSeek={onSeek}
+        />
         <span className="transport-clock" role="timer">
           {clock}
         </span>

@@ -103,6 +103,7 @@ export function summarizeNetwork(frame: NetworkFrame, inputs: NetworkInputs): Pi
       `Network of ${formatCount(data.n, 'agent')} and ${links}.`,
       ...new Set(counts),
       ...data.glyphs.flatMap((glyph) => summarizeGlyph(glyph, frame.alive)),
+      ...data.tags.map(({ agent, text }) => `${data.agentName(agent)}: ${text}.`),
       ...(frame.callout ? [frame.callout.text] : []),
     ].join(' '),
     note: notes.filter(Boolean).join(' '),

@@ -16,8 +16,8 @@ import type { Parts } from '../../engine/kernel/parts.ts';
 import { assembleParts } from '../../engine/open.ts';
 import { excessOf } from '../../engine/scenario/excess.ts';
 import { completing } from '../../engine/scenario/parse.ts';
-import type { ActionOffer } from '../../engine/contract/action.ts';
-import { offerActions } from '../../engine/kernel/actions.ts';
+import type { ActionInfo, ActionOffer } from '../../engine/contract/action.ts';
+import { describeActions, offerActions } from '../../engine/kernel/actions.ts';
 import { inspectAgent } from '../../engine/session/inspect.ts';
 import { MetricRun } from '../../engine/session/metricRun.ts';
 import { Session } from '../../engine/session/session.ts';
@@ -30,6 +30,8 @@ import { type SeekRequest, Updater } from './updater.ts';
 const SERIES_BUDGET_MS = 150;
 
 export interface OpenedSession {
+  /** The modules' actions that apply in this scenario. */
+  actions: ActionInfo[];
   recording: Recording;
   warnings: string[];
   update: SessionUpdate;
@@ -83,12 +85,18 @@ export class SessionService {
     return (layer?.module as Partial<ProgramModule> | undefined)?.readLog?.(layer?.state) ?? [];
   }
 
-  async open(id: number, { scenario, commands }: RunSpec, seconds?: number): Promise<OpenedSession> {
+  async open(
+    id: number,
+    { scenario, commands }: RunSpec,
+    seconds?: number,
+    skipsInvalidCommands?: boolean,
+  ): Promise<OpenedSession> {
     const scheduler = new Scheduler();
     this.schedulers.set(id, scheduler);
     const input = await normalize(scenario);
     const session = new Session(await scheduler.run(assemble(input.scenario)), commands, scheduler, {
       seconds,
+      skipsInvalidCommands,
     });
     const updater = new Updater(session, scheduler);
     this.sessions.set(id, updater);
@@ -97,7 +105,8 @@ export class SessionService {
     // Reading a graph repeats the engine's warnings about it, after the parameter's path.
     const fromInput = input.warnings.filter((warning) => !own.some((text) => warning.endsWith(text)));
     const warnings = [...new Set([...fromInput, ...own])];
-    return { recording, warnings, update: await scheduler.run(updater.update(true)) };
+    const actions = describeActions(session.world);
+    return { recording, warnings, actions, update: await scheduler.run(updater.update(true)) };
   }
 
   /** Works for a short time only: repeat the request until the update's time is the one asked for. */

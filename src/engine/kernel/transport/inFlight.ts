@@ -31,8 +31,9 @@ export function portableDrop(queue: MessageQueue, command: Command): Command | n
   return index > 0 ? { ...drop, message: index } : drop;
 }
 
-/** Marks the message that a portable drop names as lost, if it is still in flight. */
-export function dropMessage(queue: MessageQueue, command: Command): void {
+/** Marks the message that a portable drop names as lost, if it is still in flight. Returns whether it was. */
+export function dropMessage(queue: MessageQueue, command: Command): boolean {
   const found = candidatesFor(queue, command)[command.message ?? 0];
   if (found) queue.markLost(found.slot, found.serial);
+  return found !== undefined;
 }

@@ -78,6 +78,7 @@ export function defineAgentFault<P extends Params>({
   const fault: Fault<typeof scheduleParams, ScheduleState> = {
     ...entry,
     params: { ...params, ...scheduleParams },
+    timing: 'start-to-start',
     timers: ['strike', 'pass'],
 
     init: () => ({ scheduled: new Set(), ends: createTimeQueue(), affected: new Set() }),

@@ -33,6 +33,7 @@ export function defineNetworkFault<P extends Params>(spec: NetworkFaultSpec<P>):
   const fault = defineFault<typeof scheduleParams, { previous: number }>({
     ...entry,
     params: { ...params, ...scheduleParams },
+    timing: 'end-to-start',
     timers: ['strike', 'pass'],
     init: () => ({ previous: 0 }),
     begin: (_state, host, values) => host.after(-1, INJECT_TIMER, sampleFirstDelay(host, values)),

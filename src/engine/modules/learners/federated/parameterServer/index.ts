@@ -1,6 +1,7 @@
 import { perAgent } from '../../../../contract/channel.ts';
 import { defineLearner } from '../../../../contract/learner.ts';
 import type { ScalingMeasure } from '../../../../contract/scaling.ts';
+import { trainingActions } from '../shared/actions.ts';
 import { trainingChannels } from '../shared/channels.ts';
 import { trainingGlyphs } from '../shared/glyphs.ts';
 import { describeWeights } from '../shared/inspect.ts';
@@ -60,6 +61,7 @@ export const parameterServer = defineLearner<typeof params, ParameterServerState
     return [{ label: 'Model version', value }, ...describeWeights(weights)];
   },
   rules: RULES,
+  actions: trainingActions(SERVER),
   glyphs: trainingGlyphs(SERVER),
   timers: ['done', 'waited', 'deadline'],
   agentName: (_state, _host, _values, agent) => (agent === SERVER ? 'Server' : `Worker ${agent}`),
