@@ -36,8 +36,8 @@ export function closingCommand({ do: name, agent, from, to }: Command, time: num
 /** A dropped message is identified by its arrival time, so the drop cannot move. */
 export const isMovable = ({ commands }: ScheduledItem): boolean => commands[0]?.do !== 'drop';
 
-const targetKey = ({ do: name, agent, from, to }: Command): string =>
-  [name, agent, ...[from, to].sort()].join();
+const targetKey = ({ do: name, agent, from = -1, to = -1 }: Command): string =>
+  [name, agent, Math.min(from, to), Math.max(from, to)].join();
 
 type Group = Pick<ScheduledItem, 'end' | 'closing'> & { commands: Command[] };
 

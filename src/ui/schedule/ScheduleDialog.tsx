@@ -102,7 +102,8 @@ export function ScheduleDialog({ chosenKey, onClose }: ScheduleDialogProps): Rea
                 <th>On the timeline</th>
                 <th>At</th>
                 <th>For</th>
-                <td />
+                <th>
+<span className="visually-hidden">Delete</span></th>
               </tr>
             </thead>
             <tbody>
