@@ -4,6 +4,7 @@ import { defineProtocol, type Protocol } from '../../../contract/protocol.ts';
 import { randomNeighbour } from '../shared/gossipTiming.ts';
 import { describeUpdate, inspectUpdates } from '../shared/inspectUpdates.ts';
 import { clearAgent, clearSlot } from '../shared/seenSet.ts';
+import { epidemicActions } from './actions.ts';
 import {
   compartmentNames,
   createEpidemicState,
@@ -85,6 +86,7 @@ export function createMarkovEpidemic(variant: Variant): Protocol<typeof params, 
     inspect: ({ seen }, host, values, agent) => inspectUpdates(seen, host, values, agent),
     describeMessage: describeUpdate,
     timers: ['contact', 'recover'],
+    actions: epidemicActions,
     channels: [
       {
         id: 'role',
