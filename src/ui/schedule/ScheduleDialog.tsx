@@ -103,7 +103,8 @@ export function ScheduleDialog({ chosenKey, onClose }: ScheduleDialogProps): Rea
                 <th>At</th>
                 <th>For</th>
                 <th>
-<span className="visually-hidden">Delete</span></th>
+                  <span className="visually-hidden">Delete</span>
+                </th>
               </tr>
             </thead>
             <tbody>
