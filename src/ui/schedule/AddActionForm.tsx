@@ -42,7 +42,7 @@ function parseAgent(data: RunData, text: string): number {
 }
 
 /** Schedules one action: what, for whom, when and for how long. */
-export function AddActionForm({ autoFocus }: { autoFocus: boolean }): ReactNode {
+export function AddActionForm({ takesFocus }: { takesFocus: boolean }): ReactNode {
   const controller = useController();
   const session = useSession();
   const { data } = session;
@@ -93,7 +93,7 @@ export function AddActionForm({ autoFocus }: { autoFocus: boolean }): ReactNode 
           id="schedule-action"
           className="select"
           value={index}
-          data-autofocus={autoFocus || undefined}
+          data-autofocus={takesFocus || undefined}
           onChange={(event) => {
             setIndex(Number(event.target.value));
             setValue(null);

@@ -92,7 +92,7 @@ export function ScheduleDialog({ chosenKey, onClose }: ScheduleDialogProps): Rea
 
   return (
     <Dialog title="Schedule" className="schedule-dialog" onClose={onClose}>
-      <AddActionForm autoFocus={chosenKey === ''} />
+      <AddActionForm takesFocus={chosenKey === ''} />
       <div ref={list} className="schedule-list" tabIndex={-1}>
         {rows.length === 0 && <p className="muted">Nothing is scheduled yet.</p>}
         {rows.length > 0 && (
