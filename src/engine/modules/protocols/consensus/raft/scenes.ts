@@ -38,12 +38,12 @@ function createCell(state: State, agent: number, index: number, prefix: string):
     entryAt(log, index)?.kind === NO_OP_ENTRY
       ? NO_OP
       : {
-          label: isCommitted ? 'Solid: committed' : 'Pale: uncommitted',
+          label: isCommitted ? 'Solid: committed' : 'Faint: uncommitted',
           colour: TERM_HUES[(term - 1) % TERM_HUES.length],
           pale: !isCommitted,
         };
   return lastOverwrite?.index === index && lastOverwrite.servers.includes(agent)
-    ? { style, text: `${prefix}${lastOverwrite.oldTerm}→${term}`, mark: 'Overwritten' }
+    ? { style, text: `${lastOverwrite.oldTerm}→${term}`, mark: 'Overwritten' }
     : { style, text: `${prefix}${term}` };
 }
 
@@ -79,10 +79,15 @@ function describeLogs(state: State, { n, alive }: Host, firstIndex: number): str
   return `Entry ${index} was uncommitted on ${copies} of ${n}; term ${newTerm} overwrote it`;
 }
 
-function describeRole({ servers }: State, { alive }: Host, agent: number): string | undefined {
+function describeRole(
+  { servers }: State,
+  { alive }: Host,
+  agent: number,
+  hasRoom: boolean,
+): string | undefined {
   const { role, currentTerm } = servers[agent];
   if (!alive[agent]) return 'crashed';
-  if (role === LEADER) return `leads term ${currentTerm}`;
+  if (role === LEADER) return hasRoom ? `leads term ${currentTerm}` : 'leader';
   return role === CANDIDATE ? 'candidate' : undefined;
 }
 
@@ -92,11 +97,12 @@ export function scenes(state: State, host: Host): Scene[] {
   const last = Math.max(MIN_SHOWN_ENTRIES, ...shown.map(({ log }) => lastLogIndex(log)));
   const count = Math.min(last, MAX_SHOWN_ENTRIES);
   const indices = Array.from({ length: count }, (_, i) => last - count + 1 + i);
+  const hasRoom = count === MIN_SHOWN_ENTRIES;
   const rows = shown.map((_, agent) => ({
     label: `Agent ${agent}`,
     agent,
-    note: describeRole(state, host, agent),
-    cells: indices.map((index) => createCell(state, agent, index, count > MIN_SHOWN_ENTRIES ? '' : 'term ')),
+    note: describeRole(state, host, agent, hasRoom),
+    cells: indices.map((index) => createCell(state, agent, index, hasRoom ? 'term ' : '')),
   }));
   return [
     {
