@@ -5,6 +5,7 @@ import { rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { text } from 'node:stream/consumers';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { serve } from '../../src/server/serve.mjs';
 import { chromiumFlags, findChromium, isExecutable } from '../chromium.mjs';
 import { formatFirefoxPreferences } from './firefoxPreferences.mjs';
@@ -89,15 +90,16 @@ async function runUntilReport([program, ...options], home, report) {
     child.on('error', reject);
     child.on('exit', (code, signal) => reject(new Error(`the browser exited with ${signal ?? code}`)));
   });
-  const stop = () => {
+  /** @param {NodeJS.Signals} signal */
+  const stop = (signal) => {
     try {
-      if (child.pid) process.kill(-child.pid, 'SIGKILL');
+      if (child.pid) process.kill(-child.pid, signal);
     } catch {
       // The processes have already exited.
     }
   };
   const interrupt = () => {
-    stop();
+    stop('SIGTERM');
     process.exit(130);
   };
   process.once('SIGINT', interrupt);
@@ -106,7 +108,10 @@ async function runUntilReport([program, ...options], home, report) {
   } finally {
     process.off('SIGINT', interrupt);
     clearTimeout(timer);
-    stop();
+    // Xvfb removes its lock file only if it is given time.
+    stop('SIGTERM');
+    await sleep(200);
+    stop('SIGKILL');
   }
 }
 
