@@ -15,6 +15,11 @@ export interface Step {
 const keys = [
   'ArrowRight',
   'ArrowLeft',
+  'ArrowUp',
+  'ArrowDown',
+  'Delete',
+  'Control+z',
+  'Control+Shift+z',
   'Home',
   'End',
   'Enter',
@@ -34,6 +39,7 @@ const sizes = [
   [390, 844],
   [768, 1024],
   [320, 640],
+  [844, 340],
   [1920, 1080],
 ];
 const typed = ['4', '0', '-1', '1e9', '', 'crash', 'cheaper', '🦆', 'x'.repeat(300), '[[1,2],[3,4]]'];
@@ -45,10 +51,24 @@ const addresses = [
   'how-many?agents=6&environment.steps=20',
 ];
 
+/** Examples, each with the button that opens an editor. Random clicks alone rarely get that far. */
+const editors = [
+  ['raft', 'Edit network'],
+  ['scale-free-gossip', 'Edit network'],
+  ['q-learning', 'Edit map'],
+  ['prisoners-dilemma', 'Edit matrix'],
+  ['partition', 'Schedule'],
+  ['raft', 'Browse examples'],
+];
+
 /** The centre and name of one visible control. */
 const findControl = (page: Page, share: number): Promise<{ x: number; y: number; name: string } | null> =>
   page.evaluate((share) => {
-    const all = [...document.querySelectorAll('button, input, label, select, summary, canvas, a[href^="#"]')];
+    const all = [
+      ...(document.querySelector('dialog[open]') ?? document).querySelectorAll(
+        'button, input, label, select, summary, canvas, a[href^="#"], [role=slider], [role=application]',
+      ),
+    ];
     const seen = all.filter((one) => {
       const { x, y, width, height } = one.getBoundingClientRect();
       const isOn =
@@ -64,7 +84,49 @@ const findControl = (page: Page, share: number): Promise<{ x: number; y: number;
 
 const pick = <T>(list: readonly T[], share: number): T => list[Math.floor(share * list.length)];
 
+/** A point of the main picture, or of the window if there is none. */
+const findPoint = (page: Page, x: number, y: number): Promise<[number, number]> =>
+  page.evaluate(
+    (share) => {
+      const picture =
+        document.querySelector('[role=application]') ?? document.querySelector('[role=tabpanel]');
+      const { left, top, width, height } = (picture ?? document.body).getBoundingClientRect();
+      return [left + share.x * width, top + share.y * height];
+    },
+    { x, y },
+  );
+
 const actions = {
+  async edit(page: Page, { at }: Step) {
+    const [example, name] = pick(editors, at);
+    await page.keyboard.press('Escape');
+    await page.evaluate((hash) => {
+      location.hash = hash;
+    }, `playground?example=${example}`);
+    // Small windows and Present hide some of these buttons.
+    const outcome = await page
+      .getByRole('button', { name })
+      .first()
+      .click({ timeout: 5000 })
+      .then(
+        () => 'opened',
+        () => 'not reached',
+      );
+    return `${name}: ${outcome}`;
+  },
+  async point(page: Page, { at, by }: Step) {
+    const [x, y] = await findPoint(page, at, by);
+    await page.mouse.click(x, y, { clickCount: by < 0.2 ? 2 : 1 });
+    return `${Math.round(x)}, ${Math.round(y)}`;
+  },
+  async stroke(page: Page, { at, by }: Step) {
+    await page.mouse.move(...(await findPoint(page, at, by)));
+    await page.mouse.down();
+    await page.mouse.move(...(await findPoint(page, 1 - at, by)), { steps: 3 });
+    await page.mouse.move(...(await findPoint(page, by, 1 - at)), { steps: 3 });
+    await page.mouse.up();
+    return `${at.toFixed(2)}, ${by.toFixed(2)}`;
+  },
   async click(page: Page, { at }: Step) {
     const found = await findControl(page, at);
     if (found) await page.mouse.click(found.x, found.y);
@@ -89,6 +151,8 @@ const actions = {
   },
   async resize(page: Page, { at }: Step) {
     const [width, height] = pick(sizes, at);
+    // Present enters full screen, where a window cannot be resized.
+    await page.evaluate(() => document.fullscreenElement && document.exitFullscreen());
     await page.setViewportSize({ width, height });
     return `${width} × ${height}`;
   },
@@ -116,6 +180,7 @@ const weightedActions: readonly (keyof typeof actions)[] = [
   ...Array<keyof typeof actions>(10).fill('click'),
   ...(['drag', 'drag', 'press', 'press', 'press', 'press', 'type', 'type', 'resize'] as const),
   ...(['network', 'reload', 'address', 'wait', 'wait'] as const),
+  ...(['edit', 'edit', 'point', 'point', 'point', 'stroke', 'stroke'] as const),
 ];
 
 export const randomSteps = (random: Random, count: number): Step[] =>
