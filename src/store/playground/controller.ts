@@ -8,6 +8,7 @@ import { followAgent } from '../session/agentNames.ts';
 import { openSession } from '../session/client.ts';
 import { type ClockStatus, PlaybackClock } from '../session/clock.ts';
 import type { LiveSession } from '../session/liveSession.ts';
+import { announce } from '../shell/announce.ts';
 import { prefersReducedMotion } from '../shell/motion.ts';
 import { BackgroundRuns } from './backgroundRuns.ts';
 import { carryCommands, describeLostActions } from './carriedCommands.ts';
@@ -184,6 +185,7 @@ export class PlaygroundController {
     const { document, draft } = this.state;
     const entry = this.history.move(direction, { document: draft ?? document, time: this.clock.time });
     if (!entry) return;
+    announce(direction === 'undo' ? 'Undone.' : 'Redone.');
     this.store.setState(this.history.status);
     const isSameScenario = entry.document.scenario === document.scenario;
     if (!draft && isSameScenario && entry.document.commands === document.commands)
