@@ -40,6 +40,8 @@ export const topics: readonly Topic[] = [
       ['small-world-gossip', 'four-villages', 'gossip'],
       ['large-gossip', 'gossip', 'gossip'],
       ['push-sum', 'crowd-average', 'gossip'],
+      ['sir-epidemic', 'hubs', 'gossip'],
+      ['plumtree', 'talk', 'gossip'],
     ],
     extraLessons: ['programming'],
   },
@@ -48,8 +50,13 @@ export const topics: readonly Topic[] = [
     summary: 'How servers agree despite crashes, partitions and Byzantine members.',
     examples: [
       ['raft', 'leader', 'consensus'],
+      ['raft-figure-8', 'leader', 'consensus'],
+      ['paxos-duel', 'leader', 'consensus'],
       ['pbft', 'liars', 'consensus'],
+      ['two-phase-commit', 'receipts', 'consensus'],
       ['partition', 'how-many-copies', 'consensus'],
+      ['quorums', 'how-many-copies', 'consensus'],
+      ['crdts', 'how-many-copies', 'consensus'],
       ['swim', 'who-is-still-there', 'consensus'],
     ],
   },
@@ -58,9 +65,13 @@ export const topics: readonly Topic[] = [
     summary: 'Learning from rewards: alone, by sharing experience, and in games.',
     examples: [
       ['q-learning', 'learn', 'learning'],
+      ['cliff', 'learn', 'learning'],
+      ['bandit-strategies', 'neighbours', 'learning'],
       ['shared-q-learning', 'learn', 'learning'],
       ['shared-learning', 'neighbours', 'learning'],
       ['value-factorization', 'climbing', 'learning'],
+      ['prisoners-dilemma', 'climbing', 'learning'],
+      ['predator-prey', 'hunters', 'learning'],
     ],
   },
   {
@@ -69,6 +80,7 @@ export const topics: readonly Topic[] = [
     examples: [
       ['fedavg', 'data', 'learning'],
       ['model-poisoning', 'poisoned', 'learning'],
+      ['training-stragglers', 'stragglers', 'learning'],
     ],
   },
   {

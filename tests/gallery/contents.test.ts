@@ -10,6 +10,7 @@ import {
 import { topics } from '../../src/gallery/topics.ts';
 import { builtInLessons } from '../../src/lessons/library/index.ts';
 import { questionEntries } from '../../src/questions/index.ts';
+import { filesUnder } from '../helpers/source.ts';
 
 const idsOf = (items: readonly { id: string }[]): string[] => items.map(({ id }) => id);
 const existing = {
@@ -26,7 +27,8 @@ it.each(itemKinds)('the topics name only %ss that exist', (kind) => {
   expect(named.filter((id) => !existing[kind].includes(id))).toEqual([]);
 });
 
-it('every question is listed once, and every lesson at least once', () => {
+it('every example and question is listed once, and every lesson at least once', () => {
+  expect(listed('example').toSorted()).toEqual(existing.example.toSorted());
   expect(listed('question').toSorted()).toEqual(existing.question.toSorted());
   expect(new Set(listed('lesson'))).toEqual(new Set(existing.lesson));
 });
@@ -48,4 +50,13 @@ it('the filter needs every word, in any case, and reads keywords', () => {
   expect(find(' WATTS ring ')).toEqual(['small-world-gossip']);
   expect(find('watts raft')).toEqual([]);
   expect(find('')).toEqual(listed('example'));
+});
+
+it('every example has a thumbnail in both themes (npm run screenshot -- ID takes them)', () => {
+  const folder = 'src/ui/gallery/thumbnails';
+  const wanted = existing.example.flatMap((id) => [
+    `${folder}/${id}-light.webp`,
+    `${folder}/${id}-dark.webp`,
+  ]);
+  expect(filesUnder(folder, /./).toSorted()).toEqual(wanted.toSorted());
 });

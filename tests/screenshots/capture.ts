@@ -18,7 +18,7 @@ interface Clip {
 }
 
 /** Every text that reports work in progress. */
-const BUSY_TEXT = /Starting|Loading|Simulating up to|Computing/;
+const BUSY_TEXT = /(Starting|Loading|Simulating|Computing).{0,60}…/;
 const STABLE_FRAMES = 6;
 const MAX_WAIT_MS = 120_000;
 

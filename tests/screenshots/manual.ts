@@ -2,9 +2,9 @@ import type { Page } from 'playwright';
 import { PlaygroundDriver } from '../browser/playground/fixture.ts';
 import { type Shot, saveWebp, waitUntilIdle } from './capture.ts';
 
-const QUALITY = 60;
-/** Help reserves this shape for every picture. */
-const CLIP = { x: 0, y: 0, width: 1280, height: 720, scale: 1 };
+const QUALITY = 45;
+/** Every window is 16:9, the shape that Help reserves for a picture. */
+const README_WINDOW = { width: 1440, height: 810 };
 
 type Arrange = (playground: PlaygroundDriver, page: Page, address: string) => Promise<void>;
 
@@ -27,6 +27,7 @@ const fragment =
 /** How to bring the page into the state of each picture, by its name in `public/docs/images`. */
 const pictures: Record<string, Arrange> = {
   'start-page': async (playground, page) => {
+    await page.setViewportSize(README_WINDOW);
     await playground.open();
     await playground.seek(0.35);
     await page.locator('.playground-tile').getByRole('button', { name: 'Why?' }).waitFor();
@@ -48,15 +49,28 @@ const pictures: Record<string, Arrange> = {
     await playground.show('Compare');
     await playground.seek(0.4);
   },
+  'edit-network': async (playground, page) => {
+    await playground.openExample('scale-free-gossip');
+    await playground.type('Agents', '12');
+    await playground.click('Edit network');
+    for (const key of ['End', 'a']) await page.keyboard.press(key);
+    await page.getByRole('textbox', { name: 'Agent name' }).fill('Ada');
+    await page.keyboard.press('Enter');
+    await page.getByRole('group', { name: 'Network editor' }).getByText('to Ada').waitFor();
+  },
   'network-view': example('raft', 0.085),
   'sequence-view': example('raft', 0.13, 'Sequence'),
   'environment-view': example('retry-storm', 0.5),
   'scaling-view': async (playground) => playground.openExample('how-far'),
   'code-view': example('scale-free-gossip', 0.25, 'Code'),
   'team-designs-view': example('team-designs', 0.6),
-  'service-latency': example('microservices', 0.4),
   'question-curve': fragment('gossip?scale=curve'),
-  'lesson-step': fragment('lessons/gossip/5'),
+  'lesson-step': async (playground) => {
+    await playground.open('lessons/gossip/5');
+    await playground.click('Check');
+    await playground.page.getByText('Not solved yet.').first().waitFor();
+    await playground.seek(0.7);
+  },
   'trace-comparison': fragment('traces?example=team,single'),
 };
 
@@ -65,7 +79,11 @@ export const manualShots: Shot[] = Object.entries(pictures).map(([name, arrange]
   group: 'manual',
   async take(page, address) {
     await arrange(new PlaygroundDriver(page, address), page, address);
+    // No focus ring or hover effect is left in the picture.
+    await page.mouse.move(0, 0);
+    await page.evaluate(() => document.querySelector<HTMLElement>(':focus')?.blur());
     await waitUntilIdle(page);
-    await saveWebp(page, `public/docs/images/${name}.webp`, CLIP, QUALITY);
+    const size = await page.evaluate(() => ({ width: innerWidth, height: innerHeight }));
+    await saveWebp(page, `public/docs/images/${name}.webp`, { x: 0, y: 0, ...size, scale: 1 }, QUALITY);
   },
 }));

@@ -1,5 +1,5 @@
 import type { Page } from 'playwright';
-import type { PlaygroundDocument, ViewSettings } from '../../src/documents/document.ts';
+import type { PlaygroundDocument } from '../../src/documents/document.ts';
 import { encodeLink } from '../../src/documents/link.ts';
 import type { Example } from '../../src/examples/example.ts';
 import { examples } from '../../src/examples/index.ts';
@@ -17,18 +17,25 @@ interface Framing {
   time?: number;
   /** The width in CSS pixels at which the view is laid out, for pictures that need more room. */
   width?: number;
-  view?: ViewSettings;
 }
 
 const framings: Record<string, Framing> = {
   'team-designs': { width: 720, time: 1500 },
+  'sir-epidemic': { time: 9 },
+  plumtree: { time: 8 },
+  quorums: { time: 28 },
+  crdts: { time: 5 },
+  'two-phase-commit': { time: 4.5 },
+  'raft-figure-8': { time: 1.7 },
+  'paxos-duel': { time: 3.7 },
+  'shared-q-learning': { time: 60 },
 };
 
 /** A comparison is reduced to its first run, which then fills the thumbnail. */
 function frameDocument({ document }: Example, framing: Framing): PlaygroundDocument {
   const { start = 0, pace = 1, main, compared } = document.view;
   const time = framing.time ?? start + pace * WATCHED_SECONDS;
-  const view = { ...document.view, start: time, seeds: undefined, ...framing.view };
+  const view = { ...document.view, start: time, seeds: undefined };
   if (main !== 'scaling') delete view.scaling;
   const showsAllRuns = main === 'scaling' || compared === 'rows';
   return { ...document, pinned: showsAllRuns ? document.pinned : [], view };

@@ -43,19 +43,21 @@ function SmallCurve({ scaling }: { scaling: Scaling }): ReactNode {
         ]
       : [];
   return (
-    <Chart
-      x={{ label: 'Agents', log: true, ticks: sizes }}
-      y={scaling.measure}
-      series={[...lines, ...dot]}
-      labels={lines.length > 1 ? 'ends' : 'none'}
-      caption={`Simulated: means of ${scaling.seeds} seeds.`}
-      actions={
-        <button type="button" className="link" onClick={() => controller.setView({ main: 'scaling' })}>
-          Why?
-        </button>
-      }
-      onSelect={({ x }) => runPoint(controller, 0, { agents: x })}
-    />
+    <div style={{ display: 'contents' }} aria-busy={curves.some(({ isFinal }) => !isFinal)}>
+      <Chart
+        x={{ label: 'Agents', log: true, ticks: sizes }}
+        y={scaling.measure}
+        series={[...lines, ...dot]}
+        labels={lines.length > 1 ? 'ends' : 'none'}
+        caption={`Simulated: means of ${scaling.seeds} seeds.`}
+        actions={
+          <button type="button" className="link" onClick={() => controller.setView({ main: 'scaling' })}>
+            Why?
+          </button>
+        }
+        onSelect={({ x }) => runPoint(controller, 0, { agents: x })}
+      />
+    </div>
   );
 }
 
