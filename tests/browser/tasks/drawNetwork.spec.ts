@@ -60,6 +60,7 @@ test('a network drawn by hand runs, and its link gives the same run in the CLI',
   await page.getByRole('radio', { name: 'Erase' }).check();
   await trace(playground, [LEFT], 'Removed Agent 1.');
   await playground.click('Undo edit');
+  await expect(picture(playground)).toHaveAccessibleName(/^Network of 4 agents/);
   await trace(playground, [BOTTOM], 'Removed Agent 2.');
   await page.getByRole('radio', { name: 'Partition' }).check();
   await trace(playground, AROUND_RIGHT, 'Cut off Ada from the rest.');

@@ -1,4 +1,5 @@
 import { createStore } from 'zustand/vanilla';
+import type { Scenario } from '../../../engine/contract/scenario.ts';
 import {
   applyEdit,
   type DrawnGraph,
@@ -50,6 +51,9 @@ interface Drawing {
   sheet: Sheet;
 }
 
+const afterNextPaint = (): Promise<void> =>
+  new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
+
 /** Applies edits to the Playground's graph in order, each as one undo step, and holds the picture still meanwhile. */
 export class NetworkEditor {
   readonly store = createStore<EditorState>(() => ({
@@ -68,6 +72,8 @@ export class NetworkEditor {
   /** Increases when an edit fails, which cancels those that build on it. */
   private generation = 0;
   private isOpening = false;
+  /** The scenario to which the next queued edit applies. */
+  private base: Scenario | null = null;
 
   constructor(controller: PlaygroundController, host: EditorHost) {
     this.controller = controller;
@@ -167,10 +173,13 @@ export class NetworkEditor {
         sheet: edit.kind === 'clear' ? { ...sheet, curved: false, wrapBulge: 0 } : sheet,
       };
       const { generation } = this;
+      if (!this.store.getState().pending) this.base = this.controller.state.document.scenario;
       this.store.setState({ pending, marked: [], ...(edit.kind === 'clear' && { tool: 'draw' }) });
       if (edit.kind === 'add') this.host.select({ kind: 'agent', agent: before.agents.length });
       if (['remove', 'unlink', 'clear'].includes(edit.kind)) this.host.select(null);
       void this.controller.queueChoice(async () => {
+        // Restarting renders the whole page, so the edit is shown first.
+        await afterNextPaint();
         if (generation === this.generation) await this.restart(change, pending);
       });
     } catch (error) {
@@ -238,7 +247,11 @@ export class NetworkEditor {
   private async restart(change: GraphChange, drawing: Drawing): Promise<void> {
     const { controller, drawings } = this;
     const { catalog, draft, document: current, session } = controller.state;
-    const { document, notices } = editDocument(catalog, draft ?? current, change);
+    if (draft || current.scenario !== this.base) {
+      this.report('The edit was not applied, because the scenario has changed meanwhile.', true);
+      return this.cancelEdits();
+    }
+    const { document, notices } = editDocument(catalog, current, change);
     if (session?.warnings.some((warning) => /\bweights?\b.*ignored|is directed/.test(warning)))
       notices.push(WEIGHTS_DROPPED);
     // Only the ring layout bends links apart, so it stays for as long as it puts the agents in the same places.
@@ -257,13 +270,22 @@ export class NetworkEditor {
       this.report(`The edit was not applied. ${errorText(error)}`, true);
     }
     this.isOpening = false;
-    const isApplied = controller.state.document.scenario === document.scenario;
-    if (isApplied) this.report([describeChange(change), ...notices].join(' '));
-    else {
-      this.generation++;
-      this.host.select(null);
-    }
-    if (!isApplied || this.store.getState().pending === drawing) this.store.setState({ pending: null });
+    if (controller.state.document.scenario !== document.scenario) return this.cancelEdits();
+    this.base = document.scenario;
+    this.report([describeChange(change), ...notices].join(' '));
+    if (this.store.getState().pending === drawing) this.store.setState({ pending: null });
+    this.endPreview();
+  }
+
+  /** Drops the queued edits, since each builds on the one before it. */
+  private cancelEdits(): void {
+    this.generation++;
+    this.store.setState({ pending: null });
+    this.host.select(null);
+    this.endPreview();
+  }
+
+  private endPreview(): void {
     if (!this.preview) return;
     this.preview = null;
     this.holdPicture();

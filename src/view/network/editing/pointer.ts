@@ -123,5 +123,10 @@ export function attachPointer(canvas: HTMLCanvasElement, editor: NetworkEditor, 
   canvas.addEventListener('pointermove', move, { signal });
   canvas.addEventListener('pointerup', finish, { signal });
   canvas.addEventListener('pointercancel', cancel, { signal });
+  // Otherwise a quick stroke counts as a fling, and the next tap only stops it.
+  const preventFling = (event: TouchEvent): void => {
+    if (model.isPointerTaken) event.preventDefault();
+  };
+  canvas.addEventListener('touchmove', preventFling, { signal, passive: false });
   signal.addEventListener('abort', end);
 }
