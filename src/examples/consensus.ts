@@ -48,8 +48,8 @@ export const consensusExamples: Example[] = defineExamples('Consensus', [
       environment: { ...environment, limit: 1, timeoutSeconds: 10 },
     },
     commands: overwriteScript,
-    label: 'Term 4 reaches no follower',
-    pinned: { 'Term 4 reaches a majority': { commands: commitScript } },
+    label: 'Term 4’s command is cut off',
+    pinned: { 'Term 4’s command is replicated': { commands: commitScript } },
     view: {
       main: 'environment',
       panel: 'Logs by term',

@@ -13,7 +13,8 @@ const reachMajority: Command[] = [
   // (b) Agent 4 leads term 3, and its entry reaches nobody.
   { time: 0.38, do: 'crash', agent: 0 },
   timeOut(0.4, 4),
-  { time: 0.46, do: 'partition', groups: [0, 0, 0, 1, 2] },
+  // The votes have just arrived, and the new leader's first AppendEntries has not.
+  { time: 0.425, do: 'partition', groups: [0, 0, 0, 1, 2] },
   { time: 0.48, do: 'inject', agent: 4 },
   // (c) Agent 0 loses term 3, in which agent 2 has voted. It wins term 4 and copies its old entry to agent 2.
   { time: 0.54, do: 'crash', agent: 4 },

@@ -47,7 +47,7 @@ export const protocolEffects: Record<string, (read: ReadMetric) => void> = {
     );
   },
   'raft-figure-8'(read) {
-    const pinned = 'Term 4 reaches a majority';
+    const pinned = 'Term 4’s command is replicated';
     for (const run of [{}, { pinned }]) expect(read('protocol.committed', { ...run, at: 0.9 })).toBe(1);
     expect([read('protocol.overwritten'), read('protocol.committed')]).toEqual([1, 1]);
     expect([read('protocol.overwritten', { pinned }), read('protocol.committed', { pinned })]).toEqual([
@@ -55,6 +55,8 @@ export const protocolEffects: Record<string, (read: ReadMetric) => void> = {
     ]);
     const set = { 'protocol.noOp': true };
     expect([read('protocol.overwritten', { set }), read('protocol.committed', { set })]).toEqual([0, 2]);
+    // The no-op of term 4 commits the old entry while agent 0 still leads.
+    expect(read('protocol.committed', { set, at: 0.85 })).toBe(2);
     expect(read('world.broken')).toBe(0);
   },
   'paxos-duel'(read) {

@@ -88,7 +88,7 @@ function missProbability(n: number, { write, read }: Values): number {
 
 export const scaling = (values: Values): Scaling => ({
   isExclusive: true,
-  sizes: [4, 12],
+  sizes: [5, 320],
   measures: [
     {
       id: 'stale-reads',
