@@ -19,7 +19,7 @@ const teamView = {
   duration: 2400,
 };
 
-export const architectureExamples: Example[] = defineExamples('Architectures', [
+export const architectureExamples: Example[] = defineExamples([
   {
     id: 'team-designs',
     title: 'Five team designs on a divisible task',

@@ -8,7 +8,7 @@ const networkControls = ['environment.rate', 'network.meanSeconds', 'network.los
 
 const crashAfterPrepare = { id: 'crash', who: 'named', law: 'once', lastsSeconds: 9 };
 
-export const consensusExamples: Example[] = defineExamples('Consensus', [
+export const consensusExamples: Example[] = defineExamples([
   {
     id: 'raft',
     title: 'Raft leader election',

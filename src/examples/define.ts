@@ -3,7 +3,7 @@ import type { Command } from '../engine/contract/command.ts';
 import type { Scenario } from '../engine/contract/scenario.ts';
 import type { Example } from './example.ts';
 
-interface ExampleSpec extends Omit<Example, 'document' | 'topic'> {
+interface ExampleSpec extends Omit<Example, 'document'> {
   /** Defaults: seed 1, a complete graph, constant latency and flooding. */
   scenario: Partial<Scenario> & Pick<Scenario, 'agents' | 'environment'>;
   /** Scripted actions, which appear on the timeline. */
@@ -22,8 +22,8 @@ function sideBySide(view: ViewSettings): ViewSettings {
   return { ...view, main: 'compare', compared: main };
 }
 
-/** Expands the examples of one topic into complete Playground documents. */
-export function defineExamples(topic: Example['topic'], specs: readonly ExampleSpec[]): Example[] {
+/** Expands examples into complete Playground documents. */
+export function defineExamples(specs: readonly ExampleSpec[]): Example[] {
   return specs.map(({ scenario: fields, commands = [], label, pinned = {}, view, ...description }) => {
     const scenario: Scenario = {
       version: 1,
@@ -41,7 +41,6 @@ export function defineExamples(topic: Example['topic'], specs: readonly ExampleS
     }));
     return {
       ...description,
-      topic,
       document: {
         example: description.id,
         scenario,

@@ -2,16 +2,6 @@ import type { PlaygroundDocument } from '../documents/document.ts';
 import type { Value } from '../engine/contract/params.ts';
 import type { Scenario } from '../engine/contract/scenario.ts';
 
-export const topics = [
-  'Architectures',
-  'Gossip',
-  'Consensus',
-  'Learning',
-  'Heterogeneity and trust',
-  'Robustness',
-  'Industries',
-] as const;
-
 /** What an example's Try button does. */
 export interface TryAction {
   /** Restarts the run with these values, by parameter path. */
@@ -26,12 +16,11 @@ export interface TryAction {
   pauseAt?: string;
 }
 
-/** A ready-made Playground scenario. */
+/** A ready-made Playground scenario. `gallery/topics.ts` gives it a topic, a question and a lesson. */
 export interface Example {
   /** Appears in links and on the command line; must differ from every question id. */
   id: string;
   title: string;
-  topic: (typeof topics)[number];
   /** One sentence on what is shown. */
   summary: string;
   /** One thing to try, shown after "Try:". */

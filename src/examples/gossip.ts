@@ -13,7 +13,7 @@ const gossipControls = [
 
 const outbreak = { id: 'sir', recoverySeconds: 4 };
 
-export const gossipExamples: Example[] = defineExamples('Gossip', [
+export const gossipExamples: Example[] = defineExamples([
   {
     id: 'scale-free-gossip',
     title: 'Gossip on a scale-free graph',

@@ -15,7 +15,7 @@ const voters = {
 const oneAttempt = { id: 'centralized', tests: false, tries: 'once', budget: 100 };
 const paidTeam = { ...oneAttempt, effortCost: 0.2 };
 
-export const heterogeneityExamples: Example[] = defineExamples('Heterogeneity and trust', [
+export const heterogeneityExamples: Example[] = defineExamples([
   {
     id: 'specialists',
     title: 'Specialists and generalists',

@@ -19,7 +19,7 @@ const moderation = {
   reviewSeconds: 5,
 };
 
-export const industryExamples: Example[] = defineExamples('Industries', [
+export const industryExamples: Example[] = defineExamples([
   {
     id: 'healthcare',
     title: 'Healthcare: emergency triage',

@@ -27,7 +27,7 @@ const clientData = {
 };
 const poisonedFedAvg = { id: 'fedavg', rate: 0.02, attack: 10, liars: 3 };
 
-export const learningExamples: Example[] = defineExamples('Learning', [
+export const learningExamples: Example[] = defineExamples([
   {
     id: 'shared-learning',
     title: 'Learning together on a small-world graph',

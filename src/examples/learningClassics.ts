@@ -14,7 +14,7 @@ const hunting = {
 };
 const parameterServer = { id: 'parameter-server', rate: 0.01, stepSeconds: 0.1, unsteadiness: 0.05 };
 
-export const classicLearningExamples: Example[] = defineExamples('Learning', [
+export const classicLearningExamples: Example[] = defineExamples([
   {
     id: 'cliff',
     title: 'Cliff walking: SARSA and Q-learning',

@@ -4,7 +4,7 @@ import type { Example } from './example.ts';
 const quorum = { id: 'partial-quorum', periodSeconds: 0.5 };
 const counter = { id: 'crdt', periodSeconds: 0.25 };
 
-export const replicationExamples: Example[] = defineExamples('Consensus', [
+export const replicationExamples: Example[] = defineExamples([
   {
     id: 'quorums',
     title: 'Read and write quorums',

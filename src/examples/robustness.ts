@@ -19,7 +19,7 @@ const voters = {
   sameError: 0.1,
 };
 
-export const robustnessExamples: Example[] = defineExamples('Robustness', [
+export const robustnessExamples: Example[] = defineExamples([
   {
     id: 'majority-vote',
     title: 'Redundancy by majority vote',
@@ -27,7 +27,8 @@ export const robustnessExamples: Example[] = defineExamples('Robustness', [
       'A vote is far more accurate than any one agent if their mistakes differ, and no better if they all err together.',
     suggestion: 'lower Agents to 3.',
     action: { set: { agents: 3 } },
-    keywords: 'N-modular redundancy, ensemble, self-consistency, Condorcet jury theorem, correlated errors',
+    keywords:
+      'N-modular redundancy, ensemble, self-consistency, Condorcet jury theorem, correlated errors, robustness',
     scenario: {
       agents: 7,
       network: teamNetwork,
@@ -55,7 +56,7 @@ export const robustnessExamples: Example[] = defineExamples('Robustness', [
       'A Reed–Solomon code adds parity fragments, so that an update crosses a lossy tree without retransmission.',
     suggestion: 'lower Parity fragments to 1.',
     action: { set: { 'remedies.0.spares': 1 } },
-    keywords: 'forward error correction, FEC, erasure coding',
+    keywords: 'forward error correction, FEC, erasure coding, robustness',
     scenario: {
       agents: 31,
       topology: { id: 'tree' },
@@ -80,7 +81,7 @@ export const robustnessExamples: Example[] = defineExamples('Robustness', [
       'An attack on the hubs shatters a scale-free graph, unless their neighbours adapt by forming new links.',
     suggestion: 'remove the mitigation.',
     action: { replace: { remedies: [] }, from: 4 },
-    keywords: 'adaptation, self-healing, targeted attack, single point of failure, resilience',
+    keywords: 'adaptation, self-healing, targeted attack, single point of failure, resilience, robustness',
     scenario: {
       agents: 100,
       topology: { id: 'barabasi-albert', links: 2 },

@@ -3,7 +3,7 @@ import type { Example } from './example.ts';
 
 const monolith = { id: 'monolith', layout: 'pooled' };
 
-export const scalingExamples: Example[] = defineExamples('Architectures', [
+export const scalingExamples: Example[] = defineExamples([
   {
     id: 'how-far',
     title: 'How far does it scale?',

@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Command } from '../../src/engine/contract/command.ts';
 import { completeScenario } from '../../src/engine/scenario/parse.ts';
-import { topics } from '../../src/examples/example.ts';
 import { examples } from '../../src/examples/index.ts';
 import { questionEntries } from '../../src/questions/index.ts';
 import { sampled } from '../helpers/sample.ts';
@@ -251,8 +250,7 @@ const effects: Record<string, (read: ReadMetric) => void> = {
   },
 };
 
-it('examples cover every topic, with ids that no question has', () => {
-  expect([...new Set(examples.map(({ topic }) => topic))]).toEqual(topics);
+it('examples have ids that no question has', () => {
   const ids = [...examples, ...questionEntries].map(({ id }) => id);
   expect(new Set(ids).size).toBe(ids.length);
 });

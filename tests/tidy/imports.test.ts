@@ -25,7 +25,10 @@ const layers: Record<string, { may: string[]; typesOnly?: string[] }> = {
   evidence: { may: core },
   worker: { may: core },
   // The page knows the engine by its descriptions and types; the simulation itself runs in workers.
-  store: { may: [...data, ...analysis, 'input', 'worker', 'engine/contract'], typesOnly: ['engine'] },
+  store: {
+    may: [...data, ...analysis, 'gallery', 'input', 'worker', 'engine/contract'],
+    typesOnly: ['engine'],
+  },
   view: {
     may: [...data, 'store', 'statistics', 'studies/sweep', 'studies/scaling', 'engine/contract'],
     typesOnly: ['engine', ...analysis, 'worker'],

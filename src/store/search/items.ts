@@ -2,6 +2,7 @@ import { exampleLink } from '../../documents/exampleLink.ts';
 import type { FamilyDescription } from '../../engine/contract/description.ts';
 import { single } from '../../engine/contract/scenario.ts';
 import { examples } from '../../examples/index.ts';
+import { findTopic } from '../../gallery/contents.ts';
 import { builtInLessons } from '../../lessons/library/index.ts';
 import { lessonLink } from '../../lessons/links.ts';
 import { questionEntries } from '../../questions/index.ts';
@@ -36,11 +37,12 @@ export interface SearchItem {
 export function builtInItems(): SearchItem[] {
   return [
     ...examples.map(
-      ({ id, title, topic, summary, keywords }): SearchItem => ({
+      ({ id, title, summary, keywords }): SearchItem => ({
         kind: 'Example',
         title,
         description: summary,
-        keywords: `${keywords}, ${topic}`,
+        keywords,
+        text: findTopic('example', id)?.title,
         target: exampleLink(id),
       }),
     ),
