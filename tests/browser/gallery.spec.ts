@@ -32,6 +32,8 @@ test('the gallery opens an example, which links to its question and lesson and b
   await expect(playground.title).toHaveText('What happens when the Raft leader crashes?');
   await playground.button('Examples and lesson').click();
   await expect(link('Raft leader election')).toBeVisible();
+  await link('Consensus and quorums').click();
+  await playground.button('Examples and questions').click();
   await link('Raft leader election').click();
   await expect(playground.title).toHaveText('Raft leader election');
 });
