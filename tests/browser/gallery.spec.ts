@@ -7,8 +7,14 @@ test('the gallery opens an example, which links to its question and lesson and b
 }) => {
   const link = (name: string) => page.getByRole('link', { name, exact: true });
   await playground.open();
+  await playground.button('Play').click();
   await playground.button('Browse examples').press('Enter');
   const gallery = page.getByRole('dialog', { name: 'Examples' });
+  await expect(gallery.getByRole('searchbox')).toBeFocused();
+  await expect(playground.button('Play')).toBeAttached();
+  await page.keyboard.press('Escape');
+  await expect(playground.button('Pause')).toBeVisible();
+  await page.keyboard.press('Enter');
   await expect(gallery.getByRole('searchbox')).toBeFocused();
   await page.keyboard.type('raft election');
   await expect(gallery.getByRole('region')).toHaveCount(1);

@@ -1,17 +1,34 @@
 import { LayoutGrid } from 'lucide-react';
-import { type ReactNode, useState } from 'react';
+import { type ReactNode, useRef, useState } from 'react';
+import type { PlaybackClock } from '../../store/session/clock.ts';
 import { Dialog } from '../shell/Dialog.tsx';
 import { Lazy } from '../shell/Lazy.tsx';
 
 const loadGallery = async () => (await import('./Gallery.tsx')).Gallery;
 
-/** The button that opens the gallery. `current` is the id of the example to mark as open. */
-export function BrowseExamples({ current }: { current?: string }): ReactNode {
+interface BrowseExamplesProps {
+  /** The id of the example to mark as open. */
+  current?: string;
+  /** Paused while the gallery covers the run, because painting under a dialog slows it down. */
+  clock: PlaybackClock;
+}
+
+/** The button that opens the gallery. */
+export function BrowseExamples({ current, clock }: BrowseExamplesProps): ReactNode {
   const [isOpen, setOpen] = useState(false);
-  const onClose = (): void => setOpen(false);
+  const wasPlaying = useRef(false);
+  function open(): void {
+    wasPlaying.current = clock.status.getState().playing;
+    if (wasPlaying.current) clock.pause();
+    setOpen(true);
+  }
+  function onClose(): void {
+    if (wasPlaying.current) clock.play();
+    setOpen(false);
+  }
   return (
     <>
-      <button type="button" className="button" aria-haspopup="dialog" onClick={() => setOpen(true)}>
+      <button type="button" className="button" aria-haspopup="dialog" onClick={open}>
         <LayoutGrid />
         Browse examples
       </button>

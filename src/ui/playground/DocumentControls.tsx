@@ -76,7 +76,7 @@ export function DocumentControls(): ReactNode {
           </button>
         </p>
       )}
-      <BrowseExamples current={example} />
+      <BrowseExamples current={example} clock={controller.clock} />
       {example && <RelatedMenu key={example} kind="example" id={example} />}
     </div>
   );
