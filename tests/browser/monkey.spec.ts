@@ -53,6 +53,8 @@ test(`random input does not break the page: seed ${seed}, ${count} steps`, async
   // A long run lists the editors that it reached.
   if (process.env.MONKEY_STEPS)
     console.log([...new Set(found.done.filter((line) => line.startsWith('edit ')))].join('\n'));
+  // Shrinking can take many minutes, so the problem is shown first.
+  if (found.problems.length > 0) console.log([...found.done.slice(-10), ...found.problems].join('\n'));
   steps = steps.slice(0, found.done.length || count);
   for (let [tries, part] = [0, steps.length >> 1]; found.problems.length > 0 && part > 0 && tries < TRIES; ) {
     let isShorter = false;

@@ -93,6 +93,7 @@ const steps = {
     location.hash = 'lessons/consensus/2';
     await find('.lesson-body canvas');
     await click('[aria-label=Prediction] button');
+    await click('[aria-label=Prediction] button', /^Skip to the result$/);
     await find('[aria-label=Prediction]', /(?:Correct|Answer): /);
   },
 };
