@@ -1,86 +1,11 @@
 import { CircleStop, Download } from 'lucide-react';
-import { memo, type ReactNode, type RefObject, useEffect, useState } from 'react';
-import { showNotice } from '../../store/shell/notices.ts';
-import type { DataTable, ExportableFigure } from '../../view/export/figure.ts';
-import { figureToPng, figureToSvg } from '../../view/export/images.ts';
-import { recordVideo, supportedVideoType, type VideoRecording } from '../../view/export/video.ts';
-import { downloadFile } from '../shell/download.ts';
+import { memo, type ReactNode, useEffect, useState } from 'react';
+import type { VideoRecording } from '../../view/export/video.ts';
+import { Lazy } from '../shell/Lazy.tsx';
 import { Menu } from '../shell/Menu.tsx';
+import type { ExportMenuProps } from './ExportItems.tsx';
 
-const MAX_FILE_NAME_LENGTH = 80;
-
-interface ExportMenuProps {
-  name: string;
-  /** A ref, so that a video follows the view and the menu need not render on every frame. */
-  figure: RefObject<() => ExportableFigure>;
-  animated?: boolean;
-}
-
-async function save(name: string, extension: string, create: () => Blob | Promise<Blob>): Promise<void> {
-  const words = name.toLowerCase().match(/[\p{L}\p{N}]+/gu) ?? ['figure'];
-  try {
-    const blob = await create();
-    downloadFile(`${words.join('-').slice(0, MAX_FILE_NAME_LENGTH)}.${extension}`, blob.type, blob);
-  } catch (error) {
-    const reason = error instanceof Error ? error.message : String(error);
-    showNotice({ id: 'export', tone: 'error', text: `Could not export ${name}. ${reason}` });
-  }
-}
-
-/** Missing values become empty cells. The byte order mark makes spreadsheets read labels such as "ε" as UTF-8. */
-async function tableToCsv({ headers, rows }: DataTable): Promise<Blob> {
-  const cells = rows.map((row) => row.map((cell) => (Number.isNaN(cell) ? '' : cell)));
-  const { formatCsv } = await import('../../input/csv.ts');
-  const text = formatCsv([headers, ...cells]);
-  return new Blob([/\P{ASCII}/u.test(text) ? '\uFEFF' : '', text], { type: 'text/csv' });
-}
-
-function ExportItems(
-  props: ExportMenuProps & { onRecording(recording: VideoRecording | null): void },
-): ReactNode {
-  const { name, figure, onRecording } = props;
-  const [tables] = useState(() => Object.keys(figure.current().tables));
-  const videoType = props.animated ? supportedVideoType() : undefined;
-  const record = (type: string): Promise<void> =>
-    save(name, type.startsWith('video/mp4') ? 'mp4' : 'webm', () => {
-      const recording = recordVideo(() => figure.current(), type);
-      onRecording(recording);
-      return recording.video.finally(() => onRecording(null));
-    });
-  return (
-    <>
-      <button
-        type="button"
-        className="menu-item"
-        onClick={() => save(name, 'svg', () => figureToSvg(figure.current()))}
-      >
-        SVG image
-      </button>
-      <button
-        type="button"
-        className="menu-item"
-        onClick={() => save(name, 'png', () => figureToPng(figure.current()))}
-      >
-        PNG image (2×)
-      </button>
-      {tables.map((table) => (
-        <button
-          key={table}
-          type="button"
-          className="menu-item"
-          onClick={() => save(`${name} ${table}`, 'csv', () => tableToCsv(figure.current().tables[table]()))}
-        >
-          {table} as CSV
-        </button>
-      ))}
-      {videoType && (
-        <button type="button" className="menu-item" onClick={() => record(videoType)}>
-          Record video
-        </button>
-      )}
-    </>
-  );
-}
+const loadItems = async () => (await import('./ExportItems.tsx')).ExportItems;
 
 export const ExportMenu = memo(function ExportMenu(props: ExportMenuProps): ReactNode {
   const [recording, setRecording] = useState<VideoRecording | null>(null);
@@ -99,7 +24,7 @@ export const ExportMenu = memo(function ExportMenu(props: ExportMenuProps): Reac
       name={`Export ${props.name}`}
       label={<Download size="1.15em" aria-hidden="true" />}
     >
-      <ExportItems {...props} onRecording={setRecording} />
+      <Lazy load={loadItems} props={{ ...props, onRecording: setRecording }} />
     </Menu>
   );
 });

@@ -5,6 +5,8 @@ import { Dialog } from '../shell/Dialog.tsx';
 import { Lazy } from '../shell/Lazy.tsx';
 
 const loadGallery = async () => (await import('./Gallery.tsx')).Gallery;
+/** A failure is reported when the gallery opens. */
+const preload = (): void => void loadGallery().catch(() => null);
 
 interface BrowseExamplesProps {
   /** The id of the example to mark as open. */
@@ -28,7 +30,14 @@ export function BrowseExamples({ current, clock }: BrowseExamplesProps): ReactNo
   }
   return (
     <>
-      <button type="button" className="button" aria-haspopup="dialog" onClick={open}>
+      <button
+        type="button"
+        className="button"
+        aria-haspopup="dialog"
+        onClick={open}
+        onPointerEnter={preload}
+        onFocus={preload}
+      >
         <LayoutGrid />
         Browse examples
       </button>
