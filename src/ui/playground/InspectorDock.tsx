@@ -8,8 +8,10 @@ import { modulesOf, withValue } from '../../store/playground/parameters.ts';
 import { subjectOf } from '../../store/playground/presentation.ts';
 import { currentSettings } from '../../store/playground/state.ts';
 import { findAgentByName, listAgentNames } from '../../store/session/findAgents.ts';
-import { RunInspector } from '../inspector/RunInspector.tsx';
+import { Lazy } from '../shell/Lazy.tsx';
 import { ActionsContext, useController, usePlayground, useSession } from './context.ts';
+
+const loadInspector = async () => (await import('../inspector/RunInspector.tsx')).RunInspector;
 
 /** Larger runs get a search field instead of a list. */
 const MAX_LISTED_AGENTS = 300;
@@ -76,14 +78,17 @@ export function InspectorDock(): ReactNode {
     <div className="playground-dock">
       {selection && (
         <div className="playground-inspector">
-          <RunInspector
-            source={session}
-            clock={controller.clock}
-            selection={selection}
-            subject={subject?.description.label}
-            onSelect={controller.select}
-            onCommand={canAct ? send : undefined}
-            onRestartWith={restartWith}
+          <Lazy
+            load={loadInspector}
+            props={{
+              source: session,
+              clock: controller.clock,
+              selection,
+              subject: subject?.description.label,
+              onSelect: controller.select,
+              onCommand: canAct ? send : undefined,
+              onRestartWith: restartWith,
+            }}
           />
         </div>
       )}
