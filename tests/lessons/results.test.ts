@@ -154,7 +154,8 @@ const statements: Record<string, (probe: Probe) => void | Promise<void>> = {
   },
   async 'Stop the cluster'({ meets }) {
     const servers = [0, 1, 2, 3, 4];
-    for (const pair of servers.flatMap((a) => servers.slice(a + 1).map((b) => [a, b]))) {
+    const pairs = servers.flatMap((a) => servers.slice(a + 1).map((b) => [a, b]));
+    for (const pair of sampled(pairs, String, 10)) {
       const others = servers.filter((server) => !pair.includes(server));
       expect(await meets({}, crash(0.6, ...pair))).toEqual([false, true]);
       expect(await meets({}, crash(0.6, ...others))).toEqual([true, true]);
@@ -317,7 +318,7 @@ const simulatedSteps = lessons.flatMap(({ id, lesson }) =>
   lesson.steps.filter(({ playground }) => playground).map((step) => ({ id, step })),
 );
 
-describe.each(sampled(simulatedSteps, ({ step }) => step.title, 8))('lesson $id', ({ step }) => {
+describe.each(sampled(simulatedSteps, ({ step }) => step.title, 12))('lesson $id', ({ step }) => {
   it(`states what holds on most seeds in "${step.title}"`, { timeout: 600_000 }, () =>
     expectOnMostSeeds(async (seed) => {
       await statements[step.title](probe(step, seed));

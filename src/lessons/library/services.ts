@@ -118,10 +118,10 @@ export const services: BuiltInLesson = {
           hint: 'A call that waits past its timeout is wasted work. Could it be refused at once?',
           explanation:
             'Short queues shed the excess before it times out, and retries still mask ordinary errors. Shorter ones refuse calls that could have been served.',
-          solution: { set: { 'architecture.capacity': 3 } },
+          solution: { set: { 'architecture.capacity': 3, 'architecture.retries': 2 } },
         },
         notes:
-          'A queue capacity of 3 solves it; 1 refuses too much and 8 is too slow. Turning retries off or setting a 10% retry budget ends the storm but misses the goals.',
+          'A queue capacity of 3 with two retries solves it; a capacity of 1 refuses too much and 8 is too slow. Turning retries off or setting a 10% retry budget ends the storm but misses the goals.',
       },
     ],
     takeaway:

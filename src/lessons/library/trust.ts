@@ -32,7 +32,7 @@ export const trust: BuiltInLesson = {
           },
           views: ['compare', 'environment', 'network', 'charts'],
           controls: ['population.foreign'],
-          view: { time: 5, pace: 15, window: 0 },
+          view: { time: 5, pace: 15, window: 0, compared: 'rows' },
         }),
         prediction: {
           prompt: 'How much of the specialists’ lead survives without assignment by skill?',

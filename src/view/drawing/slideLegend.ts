@@ -3,9 +3,9 @@ import type { LegendItem } from './legend.ts';
 /** An audience cannot look up more than this. The button for the remaining entries counts as one. */
 export const MAX_SLIDE_ENTRIES = 6;
 
-/** Lower comes first: what the agents are and hold, then the traffic, then the links. */
-function rankEntry({ mark }: LegendItem): number {
-  if (mark === 'line') return 2;
+/** Lower comes first: a chart's series and what the agents are and hold, then the traffic, then the links. */
+function rankEntry({ mark, symbol }: LegendItem): number {
+  if (mark === 'line') return symbol ? 0 : 2;
   return mark === 'arrow' || mark === 'cross' ? 1 : 0;
 }
 

@@ -31,11 +31,13 @@ function measureSlide() {
 
 /** Checks the layout that Present promises. */
 export async function expectSlide(page: Page, name: string): Promise<void> {
-  await expect(async () => {
-    const { pictureShare, legendEntries, charts, ...lists } = await page.evaluate(measureSlide);
-    expect(pictureShare, `${name}: share of the width`).toBeGreaterThanOrEqual(MIN_PICTURE_SHARE);
-    expect(legendEntries, `${name}: legend entries`).toBeLessThanOrEqual(MAX_SLIDE_ENTRIES);
-    expect(charts, `${name}: charts beside the picture`).toBeLessThanOrEqual(1);
-    expect(lists, name).toEqual({ scrolling: [], editorControls: [] });
-  }).toPass({ intervals: [100], timeout: 5000 });
+  await expect
+    .soft(async () => {
+      const { pictureShare, legendEntries, charts, ...lists } = await page.evaluate(measureSlide);
+      expect(pictureShare, `${name}: share of the width`).toBeGreaterThanOrEqual(MIN_PICTURE_SHARE);
+      expect(legendEntries, `${name}: legend entries`).toBeLessThanOrEqual(MAX_SLIDE_ENTRIES);
+      expect(charts, `${name}: charts beside the picture`).toBeLessThanOrEqual(1);
+      expect(lists, name).toEqual({ scrolling: [], editorControls: [] });
+    })
+    .toPass({ intervals: [100], timeout: 3000 });
 }

@@ -22,11 +22,13 @@ async function advance() {
       if (canvas.width * canvas.height > 0) probe?.drawImage(canvas, 0, 0, 64, 64);
     return probe?.getImageData(0, 0, 64, 64).data.some(Boolean);
   }
+  // Skipping to a verdict keeps the picture that is already there.
+  const skips = document.querySelector('.lesson-next')?.textContent.includes('Skip');
   const start = performance.now();
   document.body.dispatchEvent(new KeyboardEvent('keydown', { key: 'PageDown', bubbles: true }));
   await frame();
   if (document.querySelector('.lesson-summary')) return 'end';
-  if (document.querySelector('.lesson-slide')) return 'text';
+  if (skips || document.querySelector('.lesson-slide')) return 'text';
   while (!hasPicture()) {
     if (performance.now() - start > 10_000) throw new Error(`${location.hash} shows no picture.`);
     await frame();
