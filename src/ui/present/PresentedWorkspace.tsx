@@ -7,7 +7,7 @@ import { useShortcuts } from '../controls/useShortcuts.ts';
 import { ChartList } from '../playground/ChartList.tsx';
 import { CompareView } from '../playground/CompareView.tsx';
 import { SelectedControls } from '../playground/ControlPanel.tsx';
-import { useController, usePlayground } from '../playground/context.ts';
+import { EditableContext, useController, usePlayground } from '../playground/context.ts';
 import { InspectorDock } from '../playground/InspectorDock.tsx';
 import { PlaybackBar } from '../playground/PlaybackBar.tsx';
 import { RunStatus } from '../playground/RunStatus.tsx';
@@ -75,7 +75,7 @@ export function PresentedWorkspace(props: WorkspaceOptions): ReactNode {
   );
 
   return (
-    <>
+    <EditableContext value={false}>
       <section className="present-column" aria-label="Controls">
         <FittedText>
           {heading}
@@ -120,6 +120,6 @@ export function PresentedWorkspace(props: WorkspaceOptions): ReactNode {
           </select>
         )}
       </PlaybackBar>
-    </>
+    </EditableContext>
   );
 }
