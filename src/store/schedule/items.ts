@@ -64,6 +64,10 @@ function groupCommands(commands: readonly Command[], gap: number): Group[] {
     }
     const closing = closingCommand(command, Infinity);
     const group: Group = { commands: [command], end: closing?.time };
+    // A partition or slowdown replaces an earlier one.
+    const replaced = closing && openByClosing.get(targetKey(closing));
+    if (replaced?.commands[0].do === command.do && ['partition', 'slow'].includes(command.do))
+      replaced.end = command.time;
     if (closing) openByClosing.set(targetKey(closing), group);
     groups.push(group);
   }

@@ -50,6 +50,11 @@ describe('the schedule', () => {
     ]);
   });
 
+  it('ends a partition where the next one starts', () => {
+    const split = (time: number): Command => ({ time, do: 'partition', groups: [0, 0, 1, 1, 1] });
+    expect(scheduleOf(documentOf([split(1), split(2)])).items.map(({ end }) => end)).toEqual([2, Infinity]);
+  });
+
   const regular = { law: 'regular', atSeconds: 1, betweenSeconds: 2, lastsSeconds: 0.5 };
   it.each<[Choice, Command[]]>([
     [{ id: 'crash', ...once }, []],
