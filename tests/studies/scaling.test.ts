@@ -7,6 +7,7 @@ import { rangeValues } from '../../src/store/sweep/parameters.ts';
 import { rangeOf, scalingStudies } from '../../src/store/sweep/scaling.ts';
 import { sweepableParameters } from '../../src/store/sweep/variants.ts';
 import { plan } from '../../src/studies/plan.ts';
+import { withinBounds } from '../../src/studies/scaling/bounds.ts';
 import { createCurve, measurementsOf, toShares } from '../../src/studies/scaling/curve.ts';
 import { findMeasure } from '../../src/studies/scaling/experiment.ts';
 import { describeCause, describeShape, findCrossings } from '../../src/studies/scaling/findings.ts';
@@ -198,6 +199,21 @@ describe('the sentences', () => {
     ['Throughput grows slightly faster than linearly', (n: number) => n * (1 + Math.log(n))],
   ])('%s', (sentence, at) => {
     expect(describeShape(curve('', at), subject)).toBe(sentence);
+  });
+
+  it('predicts no share above 100% or below zero', () => {
+    const share = { kind: 'score', unit: '%' } as const;
+    const rising = curve('', (n) => 40 + 14 * Math.log(n));
+    expect(withinBounds(rising, share, 128).fit.fits[0].predict(128)).toBe(100);
+    expect(withinBounds(rising, { kind: 'cost', unit: '' }, 128).fit.fits[0].predict(128)).toBeCloseTo(
+      108,
+      0,
+    );
+    const falling = curve('', (n) => 80 - n);
+    expect([72, 128].map((size) => withinBounds(falling, share, size).fit.verdict)).toEqual([
+      'clear',
+      'none',
+    ]);
   });
 
   it('finds where one design overtakes another', () => {

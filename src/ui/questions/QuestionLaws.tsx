@@ -4,6 +4,7 @@ import type { Scenario } from '../../engine/contract/scenario.ts';
 import { selectedDesign } from '../../questions/setting.ts';
 import { questionStudy } from '../../questions/study.ts';
 import { loadScalingPlan } from '../../store/sweep/workers.ts';
+import { withinBounds } from '../../studies/scaling/bounds.ts';
 import { createCurve } from '../../studies/scaling/curve.ts';
 import { breakdownMetrics, measureOfMetric } from '../../studies/scaling/experiment.ts';
 import { type Comparison, resultsOf } from '../../studies/sweep/comparison.ts';
@@ -60,7 +61,8 @@ export function QuestionLaws({
   const declared = plan.value?.measures.find((measure) => measure.metric === metric.id);
   const breakdown = chooseBreakdown(breakdowns, wanted ?? declared?.breakdown);
 
-  const { kind } = measureOfMetric(metric);
+  const measure = measureOfMetric(metric);
+  const { kind } = measure;
   const curves = question.designs
     .map(({ id, label }) => {
       const results = resultsOf(comparison, id).filter(({ unfinished }) => unfinished === 0);
@@ -68,7 +70,8 @@ export function QuestionLaws({
         label,
         results.flatMap(({ at, values }) => values.map((value) => [at, value] as const)),
       );
-      return { ...withFit(curve, kind), id, colour: designColour(question, id) };
+      const fitted = withinBounds(withFit(curve, kind), measure, Math.max(...axis.values));
+      return { ...fitted, id, colour: designColour(question, id) };
     })
     .filter(({ points }) => points.length > 0);
   const selected = curves.findIndex(({ id }) => id === design.id);

@@ -3,6 +3,7 @@ import type { MeasuredData } from '../../documents/document.ts';
 import { cacheKey } from '../../documents/longTexts.ts';
 import { defaultPicture } from '../../store/playground/presentation.ts';
 import { findCost, scalingStudies } from '../../store/sweep/scaling.ts';
+import { withinBounds } from '../../studies/scaling/bounds.ts';
 import { describeViolations, isFinished, listSizes } from '../../studies/scaling/curve.ts';
 import { betterOf } from '../../studies/scaling/experiment.ts';
 import {
@@ -18,7 +19,7 @@ import { SweepStatus } from '../sweep/SweepStatus.tsx';
 import { Answer } from './Answer.tsx';
 import { BreakdownChart, chooseBreakdown, countBreakdowns } from './BreakdownChart.tsx';
 import { CostChart } from './CostChart.tsx';
-import { withFit, withoutNegativeLaw } from './fits.ts';
+import { withFit } from './fits.ts';
 import { LawChart, sizeAxis } from './LawChart.tsx';
 import { LawTable } from './LawTable.tsx';
 import { measuredCurve } from './measured.ts';
@@ -82,7 +83,7 @@ export function SimulatedScaling({
   const [chosenRun, chooseRun] = useState(0);
 
   const all = simulated.curves.map((curve, i) => ({
-    ...(curve.isFinal ? withoutNegativeLaw(withFit(curve, kind), beyond) : curve),
+    ...(curve.isFinal ? withinBounds(withFit(curve, kind), measure, beyond) : curve),
     tested: isTesting && test.curves[i].isFinal ? test.curves[i].points.at(0) : undefined,
   }));
   const chosenAt = Math.max(

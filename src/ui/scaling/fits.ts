@@ -11,10 +11,3 @@ export function withFit<Curve extends ScalingCurve>(curve: Curve, kind: ValueKin
   for (const old of [...cache.keys()].slice(0, -MAX_CACHED)) cache.delete(old);
   return { ...curve, fit: cache.get(key) };
 }
-
-/** Drops a law that predicts a negative value at `size` for a curve without any, such as a line through a falling share. */
-export function withoutNegativeLaw<Curve extends ScalingCurve>(curve: Curve, size: number): Curve {
-  const predicted = curve.fit?.fits.at(0)?.predict(size) ?? 0;
-  const isImpossible = predicted < 0 && curve.points.every(({ mean }) => mean >= 0);
-  return isImpossible && curve.fit ? { ...curve, fit: { ...curve.fit, verdict: 'none' } } : curve;
-}
