@@ -13,6 +13,8 @@ const TRIES = 24;
 
 /** In MB. Loaded code and measured curves stay in memory; runs must not. */
 const MAX_HEAP_GROWTH = 10;
+/** In MB, for a second pass over the same steps, which is made if the first exceeds its limit. */
+const MAX_REPEATED_GROWTH = 3;
 
 /** Heap size in MB after garbage collection. */
 async function heap(page: Page): Promise<number> {
@@ -24,7 +26,7 @@ async function heap(page: Page): Promise<number> {
 }
 
 test(`random input does not break the page: seed ${seed}, ${count} steps`, async ({ browser, address }) => {
-  test.setTimeout(60_000 + 3000 * count);
+  test.setTimeout(60_000 + 6000 * count);
   /** Runs the steps in a fresh browser context. */
   const attempt = async (steps: readonly Step[]): Promise<{ problems: string[]; done: string[] }> => {
     const context = await browser.newContext();
@@ -35,12 +37,19 @@ test(`random input does not break the page: seed ${seed}, ${count} steps`, async
     try {
       await new Lab(page, address).open('questions');
       await page.evaluate(() => navigator.serviceWorker.ready.then(() => undefined));
-      const before = await heap(page);
-      done = await runSteps(page, steps, problems);
-      // Leaving a section must release its runs.
-      await new Lab(page, address).open('questions');
-      const grown = (await heap(page)) - before;
-      if (grown > MAX_HEAP_GROWTH) problems.push(`the heap has grown by ${grown.toFixed(0)} MB`);
+      const runAndMeasureGrowth = async (): Promise<number> => {
+        const before = await heap(page);
+        done = await runSteps(page, steps, problems);
+        // Leaving a section must release its runs.
+        await new Lab(page, address).open('questions');
+        return (await heap(page)) - before;
+      };
+      if ((await runAndMeasureGrowth()) > MAX_HEAP_GROWTH && problems.length === 0) {
+        // Code is loaded only once, whereas a leak grows again when the steps are repeated.
+        const again = await runAndMeasureGrowth();
+        if (again > MAX_REPEATED_GROWTH)
+          problems.push(`a second pass added ${again.toFixed(0)} MB to the heap`);
+      }
     } catch (error) {
       problems.push(String(error));
     }
