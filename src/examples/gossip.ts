@@ -93,7 +93,7 @@ export const gossipExamples: Example[] = defineExamples([
       'An outbreak grows until immunity leaves each case less than one new case, so fewer contacts give a lower, later peak.',
     suggestion: 'cut the infectious period to 1.2 s, so that R₀ is below 1.',
     action: { set: { 'protocol.recoverySeconds': 1.2 } },
-    figures: ['protocol.reproduction'],
+    figures: ['protocol.peak', 'protocol.reproduction'],
     keywords:
       'susceptible, infected, recovered, herd immunity, flatten the curve, R0, reproduction number, contagion, disease',
     scenario: {
@@ -106,7 +106,7 @@ export const gossipExamples: Example[] = defineExamples([
     label: '3 contacts per case (R₀ = 3)',
     pinned: { 'Half the contacts (R₀ = 1.5)': { protocol: { ...outbreak, contactRate: 0.375 } } },
     view: {
-      charts: ['protocol.infective', 'protocol.removed'],
+      charts: ['protocol.removed', 'protocol.infective'],
       controls: ['agents', 'protocol.contactRate', 'protocol.recoverySeconds', 'environment.witnesses'],
       layout: 'grid',
       pace: 1.8,

@@ -39,12 +39,12 @@ function mergeNotes(notes: readonly string[]): string {
     .join(' ');
 }
 
-/** Message types of different runs that look the same share an entry, as do the colour scales of one quantity. */
+/** Message types of different runs that look the same share an entry, as do other marks with the same label. */
 function mergeItems(all: readonly LegendItem[]): LegendItem[] {
   const identify = ({ label, mark, colour, secondColour, head }: LegendItem): string =>
-    mark === 'ramp'
-      ? label.replace(/:[^:]*$/, '')
-      : [mark, colour, ...(mark === 'arrow' ? [secondColour, head] : [label])].join(' ');
+    mark === 'arrow'
+      ? [mark, colour, secondColour, head].join(' ')
+      : [mark, mark === 'ramp' ? label.replace(/:[^:]*$/, '') : label].join(' ');
   return groups(all, identify).map(([, alike]) => ({
     ...alike[0],
     // The views publish their legends at different moments, so one may still name an earlier range.
