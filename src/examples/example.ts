@@ -29,7 +29,7 @@ export interface Example {
   action?: TryAction;
   /** Full ids of metrics that each pane of the Compare view states under its large number. */
   figures?: readonly string[];
-  /** How each compared run works, in a few words, by its label. Rows show it under the name. */
+  /** How each compared run works, in a few words, by its label. It is shown under the name. */
   runNotes?: Readonly<Record<string, string>>;
   /** Extra search terms, separated by commas. */
   keywords: string;

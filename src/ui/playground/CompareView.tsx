@@ -65,7 +65,7 @@ function Pane({ index, picture, peers, session, error, editable }: PaneProps): R
           {followed.length > 0 && <p className="muted">Follows your change: {followed.join('; ')}</p>}
         </div>
         <LiveNumber run={index} colour={colour} data={session?.data} />
-        <LiveFigures colour={colour} data={session?.data} />
+        <LiveFigures run={index} colour={colour} data={session?.data} />
       </header>
       {failure && <p className="control-error">{failure}</p>}
       <div className="playground-pane-picture">

@@ -6,7 +6,7 @@ import { chartsOf, RATE_PREFIX } from '../../store/playground/presentation.ts';
 import type { RunData } from '../../store/session/runData.ts';
 import { describeSpan } from '../../view/charts/span.ts';
 import { formatQuantity } from '../../view/format.ts';
-import { useController, usePlayground, useSession } from './context.ts';
+import { useController, usePlayground, useRunLabels, useSession } from './context.ts';
 import { hasReached, useRunCurves } from './useRunCurves.ts';
 
 interface LiveNumberProps {
@@ -53,13 +53,14 @@ export function LiveNumber({ run, colour, data }: LiveNumberProps): ReactNode {
   );
 }
 
-/** The further metrics that an example states for each compared run. */
-export function LiveFigures({ colour, data }: Omit<LiveNumberProps, 'run'>): ReactNode {
+/** What an example states about each compared run: how it works, and further metrics. */
+export function LiveFigures({ run, colour, data }: LiveNumberProps): ReactNode {
   const { metrics } = useSession().data.recording;
   const readCurrent = useCurrentMetric();
   const { example } = usePlayground('document');
-  const { figures = [] } = examples.find(({ id }) => id === example) ?? {};
-  return figures
+  const { figures = [], runNotes = {} } = examples.find(({ id }) => id === example) ?? {};
+  const runLabel = useRunLabels()[run];
+  const lines = figures
     .flatMap((figure) => metrics.filter(({ id }) => id === figure))
     .map(({ id, label, unit, help }) => {
       const value = data ? readCurrent(data, id) : NaN;
@@ -72,4 +73,10 @@ export function LiveFigures({ colour, data }: Omit<LiveNumberProps, 'run'>): Rea
         </p>
       );
     });
+  return (
+    <>
+      {Object.hasOwn(runNotes, runLabel) && <p className="playground-figure">{runNotes[runLabel]}</p>}
+      {lines}
+    </>
+  );
 }
