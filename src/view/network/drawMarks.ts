@@ -6,6 +6,8 @@ import { outerRadius } from './drawGlyphs.ts';
 import { cutStyle, slowStyle, strokeEdges } from './drawEdges.ts';
 import { markSegment, type NetworkFrame } from './frame.ts';
 import { type MessageStyle, messageStyles } from './messageStyles.ts';
+import { findGlyph, glyphColour } from './glyphs.ts';
+import { listPairs } from './traffic.ts';
 
 /** With more messages in view, or smaller nodes, their names are left to the legend. */
 const MAX_NAMED_MARKS = 40;
@@ -41,6 +43,7 @@ export function drawMessageNames(surface: Surface, frame: NetworkFrame, taken: r
 }
 
 export function drawMessages(surface: Surface, frame: NetworkFrame): void {
+  drawLinkGlyph(surface, frame);
   const { palette, projection } = frame;
   const styles = messageStyles(frame.data);
   const headSize = clamp(2.2 + 0.42 * projection.radius, 3, 14);
@@ -96,4 +99,14 @@ export function drawHighlights(surface: Surface, frame: NetworkFrame): void {
       if (tip) surface.path(style, (path) => circle(path, tip.x, tip.y, 11));
     }
   }
+}
+
+/** These links change with the agents' state, and lie under the messages that they carry. */
+function drawLinkGlyph(surface: Surface, frame: NetworkFrame): void {
+  const { palette, alive, projection } = frame;
+  const glyph = findGlyph(frame.glyphs, 'links');
+  if (!glyph?.pairs) return;
+  const links = listPairs(glyph.pairs).filter(([a, b]) => alive[a] && alive[b]);
+  const stroke = glyphColour(glyph, palette, palette.soft);
+  strokeEdges(surface, frame, links, { stroke, width: clamp(0.3 * projection.radius, 1.5, 4) });
 }

@@ -2,21 +2,9 @@ import { range } from 'd3';
 import { ORANGE } from '../drawing/palette.ts';
 import { circle, cross, symbol } from '../drawing/shapes.ts';
 import { clamp, type Rect, type Surface } from '../drawing/surface.ts';
-import { strokeEdges } from './drawEdges.ts';
 import { GlyphPainter } from './drawGlyphs.ts';
 import { drawNames } from './drawNames.ts';
 import { type NetworkFrame, nodeRadius } from './frame.ts';
-import { findGlyph, glyphColour } from './glyphs.ts';
-import { listPairs } from './traffic.ts';
-
-function drawLinkGlyph(surface: Surface, frame: NetworkFrame): void {
-  const { palette, alive, projection } = frame;
-  const glyph = findGlyph(frame.glyphs, 'links');
-  if (!glyph?.pairs) return;
-  const links = listPairs(glyph.pairs).filter(([a, b]) => alive[a] && alive[b]);
-  const stroke = glyphColour(glyph, palette, palette.soft);
-  strokeEdges(surface, frame, links, { stroke, width: clamp(0.3 * projection.radius, 1.5, 4) });
-}
 
 function drawNode(surface: Surface, frame: NetworkFrame, agent: number, glyphs: GlyphPainter): void {
   const { palette, colours, projection } = frame;
@@ -46,7 +34,6 @@ function drawNode(surface: Surface, frame: NetworkFrame, agent: number, glyphs: 
 export function drawNodes(surface: Surface, frame: NetworkFrame): readonly Rect[] {
   const agents = range(frame.data.n).filter((agent) => frame.projection.onScreen[agent]);
   const glyphs = new GlyphPainter(surface, frame);
-  drawLinkGlyph(surface, frame);
   for (const agent of agents) drawNode(surface, frame, agent, glyphs);
   return drawNames(surface, frame, agents);
 }
