@@ -57,6 +57,12 @@ export const classicLearningExamples: Example[] = defineExamples([
     summary: 'A greedy agent keeps the first arm that pays. Agents that explore find the best one.',
     suggestion: 'lower Exploration rate to 0.01.',
     action: { set: { 'learner.epsilon': 0.01 }, from: 20 },
+    runNotes: {
+      'ε-greedy': 'Explores at random, forever',
+      Greedy: 'Never explores',
+      UCB1: 'Explores rarely tried arms',
+      Thompson: 'Explores only arms that may be best',
+    },
     keywords:
       'multi-armed bandit, epsilon-greedy, UCB1, Thompson sampling, exploration, exploitation, regret',
     scenario: {
@@ -65,11 +71,11 @@ export const classicLearningExamples: Example[] = defineExamples([
       environment: { id: 'bandit', arms: [[0.3, 0.4, 0.5, 0.7]] },
       learner: { id: 'epsilon-greedy', epsilon: 0.1, ...banditSteps },
     },
-    label: 'ε-greedy: explores 10%',
+    label: 'ε-greedy',
     pinned: {
-      'Greedy: never explores': { learner: { id: 'epsilon-greedy', epsilon: 0, ...banditSteps } },
-      'UCB1: optimistic': { learner: { id: 'ucb1', ...banditSteps } },
-      'Thompson sampling': { learner: { id: 'thompson', ...banditSteps } },
+      Greedy: { learner: { id: 'epsilon-greedy', epsilon: 0, ...banditSteps } },
+      UCB1: { learner: { id: 'ucb1', ...banditSteps } },
+      Thompson: { learner: { id: 'thompson', ...banditSteps } },
     },
     view: {
       main: 'environment',

@@ -34,10 +34,10 @@ export const learningEffects: Record<string, (read: ReadMetric) => void> = {
   },
   'bandit-strategies'(read) {
     const regret = (variation: Variation = {}) => read('environment.regret', variation);
-    const explorers = [undefined, 'UCB1: optimistic', 'Thompson sampling'];
+    const explorers = [undefined, 'UCB1', 'Thompson'];
     for (const pinned of explorers)
-      expect(regret({ pinned: 'Greedy: never explores' })).toBeGreaterThan(2 * regret({ pinned }));
-    expect(regret()).toBeGreaterThan(1.5 * regret({ pinned: 'Thompson sampling' }));
+      expect(regret({ pinned: 'Greedy' })).toBeGreaterThan(2 * regret({ pinned }));
+    expect(regret()).toBeGreaterThan(1.5 * regret({ pinned: 'Thompson' }));
     expect(regret({ set: { 'learner.epsilon': 0.01 } })).toBeGreaterThan(1.5 * regret());
   },
   'prisoners-dilemma'(read) {

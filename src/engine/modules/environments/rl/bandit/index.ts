@@ -15,6 +15,7 @@ import {
   firstArmIndex,
   replaceMeans,
 } from './arms.ts';
+import { createExploration, type Exploration, observePull } from './exploration.ts';
 import { params, type Values } from './params.ts';
 import { banditScenes, MAX_AGENTS_SHOWN } from './scenes.ts';
 import { ucbRegretBound } from './theory.ts';
@@ -27,6 +28,7 @@ export interface BanditState extends Arms {
   optimalPulls: number;
   /** For scenes: the pulls of the first agents, indexed by agent × arms + arm. */
   pullCounts: Float64Array;
+  exploration: Exploration;
   /** Per agent: 1 if its latest pull was of an optimal arm. */
   choseBest: Uint8Array;
   /** Per agent: the pseudo-regret, which is the sum of the gaps of the arms it pulled. */
@@ -109,6 +111,7 @@ export const bandit = defineEnvironment<typeof params, BanditState>({
       pulls: 0,
       optimalPulls: 0,
       pullCounts: new Float64Array(Math.min(host.n, MAX_AGENTS_SHOWN) * arms.armCount),
+      exploration: createExploration(),
       choseBest: new Uint8Array(host.n),
       regret: new Float64Array(host.n),
       fixedArmReward: new Float64Array(arms.contextCount === 1 ? host.n * arms.armCount : 0),
@@ -153,7 +156,10 @@ export const bandit = defineEnvironment<typeof params, BanditState>({
       regret[agent] += bestMean - mean;
       expectedReward[agent] += mean;
       state.pulls += 1;
-      if (agent < MAX_AGENTS_SHOWN) state.pullCounts[agent * armCount + arm] += 1;
+      if (agent < MAX_AGENTS_SHOWN) {
+        state.pullCounts[agent * armCount + arm] += 1;
+        observePull(state.exploration, host, agent, state.context[agent], arm);
+      }
       state.choseBest[agent] = mean === bestMean ? 1 : 0;
       state.optimalPulls += state.choseBest[agent];
       finishPull(state, host, agent, arm);

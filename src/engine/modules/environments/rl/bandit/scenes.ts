@@ -1,6 +1,7 @@
 import type { Host } from '../../../../contract/host.ts';
 import type { MatrixCell, MatrixScene, Scene, SceneStyle } from '../../../../contract/scene.ts';
 import { type Arms, blockedArm, firstArmIndex } from './arms.ts';
+import { describeExploration, type Exploration } from './exploration.ts';
 
 /** Pulls are counted per arm for this many agents. */
 export const MAX_AGENTS_SHOWN = 8;
@@ -10,6 +11,7 @@ const NEVER_TRIED: SceneStyle = { label: 'Never tried', colour: 'wrong', pale: t
 interface PulledArms extends Arms {
   /** Indexed by agent × arms + arm, for the first `MAX_AGENTS_SHOWN` agents. */
   pullCounts: Float64Array;
+  exploration: Exploration;
 }
 
 function readMeans(arms: Arms, agent: number): number[] {
@@ -27,21 +29,17 @@ function pullsScene(state: PulledArms, host: Host): MatrixScene {
   const best = Math.max(...means);
   const rows = Array.from({ length: pullCounts.length / armCount }, (_, agent) => {
     const counts = [...pullCounts.subarray(agent * armCount, (agent + 1) * armCount)];
-    const total = counts.reduce((sum, count) => sum + count, 0);
     const cells = counts.map(
       (count): MatrixCell =>
-        count === 0
-          ? { style: NEVER_TRIED, text: '0' }
-          : { value: (100 * count) / total, text: String(count) },
+        count === 0 ? { style: NEVER_TRIED, text: '0' } : { value: count, text: String(count) },
     );
     return { label: String(agent), agent, cells };
   });
   return {
     kind: 'matrix',
     label: 'Pulls of each arm',
-    ...(rows.length < host.n && { caption: `first ${rows.length} of ${host.n} agents` }),
-    valueLabel: 'Share of the agent’s pulls (%)',
-    valueRange: [0, 100],
+    caption: describeExploration(state.exploration),
+    valueLabel: rows.length < host.n ? `Pulls by the first ${rows.length} of ${host.n} agents` : 'Pulls',
     rowTitle: 'Agent',
     columnTitle: hasCommonMeans ? 'True mean reward (★ best)' : 'Arm',
     columns: means.map((mean, arm) =>

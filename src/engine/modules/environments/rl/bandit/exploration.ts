@@ -1,0 +1,49 @@
+// Observes how often agents pull an arm that they do not rate highest, for the picture. No learner reads this.
+
+import type { Host } from '../../../../contract/host.ts';
+
+const EARLY_PULLS = 400;
+const RECENT_PULLS = 800;
+
+export interface Exploration {
+  pulls: number;
+  /** Exploratory pulls among the first `EARLY_PULLS`. */
+  early: number;
+  /** A ring buffer of the latest pulls: 1 if the pull was exploratory. */
+  recent: Uint8Array;
+}
+
+export const createExploration = (): Exploration => ({
+  pulls: 0,
+  early: 0,
+  recent: new Uint8Array(RECENT_PULLS),
+});
+
+/** Call it before the agent learns from the pull. Only recorded runs have a picture. */
+export function observePull(
+  tally: Exploration,
+  host: Host,
+  agent: number,
+  context: number,
+  arm: number,
+): void {
+  const scores = host.log && host.actionScores(agent, context);
+  if (!scores) return;
+  const explored = Number(scores.some((score) => score > scores[arm]));
+  if (tally.pulls < EARLY_PULLS) tally.early += explored;
+  tally.recent[tally.pulls % RECENT_PULLS] = explored;
+  tally.pulls += 1;
+}
+
+export function describeExploration({ pulls, early, recent }: Exploration): string | undefined {
+  if (pulls === 0) return undefined;
+  const formatShare = (count: number, limit: number) =>
+    `${Math.round((100 * count) / Math.min(pulls, limit))}%`;
+  const lately = formatShare(
+    recent.reduce((sum, explored) => sum + explored, 0),
+    RECENT_PULLS,
+  );
+  return pulls <= RECENT_PULLS
+    ? `Explored in ${lately} of pulls`
+    : `Explored ${formatShare(early, EARLY_PULLS)} at first, ${lately} lately`;
+}
