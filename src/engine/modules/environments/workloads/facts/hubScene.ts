@@ -33,10 +33,10 @@ export function hubScenes(state: ArrivalTimes, { graph, items, n }: Host, slot: 
   return [
     {
       kind: 'bars',
-      label: 'Informed hubs and others',
+      label: 'Informed: more neighbours can tell a hub',
       caption:
         hubs.informed > 0 && others.informed > 0
-          ? `Hubs heard after ${formatMeanWait(hubs)}, others after ${formatMeanWait(others)}`
+          ? `Mean wait so far: hubs ${formatMeanWait(hubs)}, others ${formatMeanWait(others)}`
           : 'Each link is a chance to hear',
       main: true,
       bars: [

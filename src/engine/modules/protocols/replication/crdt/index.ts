@@ -62,6 +62,7 @@ export const crdt = defineProtocol<typeof params, CrdtState>({
       id: 'role',
       label: 'Replica state',
       categories: ['stale', 'up to date'],
+      categoryLabels: () => ['Has not heard of every update', 'Has heard of every update'],
       colours: ['ochre', 'blue'],
       *read({ replicas }, host, values) {
         const { versionVector } = yield* mergeAllReplicas(replicas, host, dataTypes[values.kind]);
