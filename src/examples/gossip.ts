@@ -93,7 +93,7 @@ export const gossipExamples: Example[] = defineExamples([
       'An outbreak grows until immunity leaves each case less than one new case, so fewer contacts give a lower, later peak.',
     suggestion: 'cut the infectious period to 1.2 s, so that R₀ is below 1.',
     action: { set: { 'protocol.recoverySeconds': 1.2 } },
-    figures: ['protocol.peak', 'protocol.reproduction'],
+    figures: ['protocol.peak'],
     keywords:
       'susceptible, infected, recovered, herd immunity, flatten the curve, R0, reproduction number, contagion, disease',
     scenario: {
@@ -106,10 +106,11 @@ export const gossipExamples: Example[] = defineExamples([
     label: '3 contacts per case (R₀ = 3)',
     pinned: { 'Half the contacts (R₀ = 1.5)': { protocol: { ...outbreak, contactRate: 0.375 } } },
     view: {
+      main: 'environment',
       charts: ['protocol.removed', 'protocol.infective'],
       controls: ['agents', 'protocol.contactRate', 'protocol.recoverySeconds', 'environment.witnesses'],
       layout: 'grid',
-      pace: 1.8,
+      pace: 1.2,
       duration: 50,
     },
   },
@@ -129,15 +130,21 @@ export const gossipExamples: Example[] = defineExamples([
       protocol: { id: 'plumtree', graftDelays: 15 },
       environment: { id: 'facts', meanSeconds: 2, bytes: 10_000 },
     },
+    // The first update prunes the links. These follow it at once, to show the result.
+    commands: [1.35, 2.7].map((time) => ({ time, do: 'inject', agent: 0 })),
+    runNotes: {
+      Plumtree: 'Duplicates prune links, so later updates arrive once',
+      'Flooding every link': 'Every update crosses every link, and arrives many times',
+    },
     label: 'Plumtree',
     pinned: { 'Flooding every link': { protocol: { id: 'flooding' } } },
     view: {
-      charts: ['world.redundant', 'world.bytes', 'environment.spread'],
+      charts: ['world.redundant', 'world.bytes'],
       scaling: { measure: 'world.bytes', from: 14, to: 112 },
       controls: ['agents', 'protocol.graftDelays', 'environment.meanSeconds', 'network.loss'],
       colour: 'news',
-      pace: 0.6,
-      duration: 25,
+      pace: 0.14,
+      duration: 14,
     },
   },
   {

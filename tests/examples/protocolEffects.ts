@@ -18,7 +18,7 @@ export const protocolEffects: Record<string, (read: ReadMetric) => void> = {
     const pinned = 'Flooding every link';
     expect(read('world.redundant')).toBeLessThan(read('world.redundant', { pinned }) / 4);
     expect(read('world.bytes')).toBeLessThan(read('world.bytes', { pinned }) / 2);
-    expect(read('environment.complete')).toBeGreaterThanOrEqual(read('environment.facts', { at: 18 }));
+    expect(read('environment.complete')).toBeGreaterThanOrEqual(read('environment.facts', { at: 7 }));
     const commands: Command[] = [
       { time: 4, do: 'crash', agent: 10 },
       { time: 4, do: 'crash', agent: 17 },
@@ -26,7 +26,7 @@ export const protocolEffects: Record<string, (read: ReadMetric) => void> = {
     ];
     const oneMoreUpdate = { set: { 'environment.limit': 1 }, commands };
     expect(read('protocol.eagerLinks', { ...oneMoreUpdate, at: 3 })).toBe(27);
-    expect(read('environment.informed', oneMoreUpdate)).toBe(26);
+    expect(read('environment.informed', { ...oneMoreUpdate, at: 25 })).toBe(26);
   },
   quorums(read) {
     const pinned = 'Write to 3, read from 3';
@@ -47,7 +47,7 @@ export const protocolEffects: Record<string, (read: ReadMetric) => void> = {
     );
   },
   'raft-figure-8'(read) {
-    const pinned = 'Term 4’s command is replicated';
+    const pinned = 'Term 4 replicated';
     for (const run of [{}, { pinned }]) expect(read('protocol.committed', { ...run, at: 0.9 })).toBe(1);
     expect([read('protocol.overwritten'), read('protocol.committed')]).toEqual([1, 1]);
     expect([read('protocol.overwritten', { pinned }), read('protocol.committed', { pinned })]).toEqual([

@@ -22,7 +22,7 @@ interface Framing {
 const framings: Record<string, Framing> = {
   'team-designs': { width: 720, time: 1500 },
   'sir-epidemic': { time: 9 },
-  plumtree: { time: 8 },
+  plumtree: { time: 2.2 },
   quorums: { time: 28 },
   crdts: { time: 5 },
   'two-phase-commit': { time: 4.5 },

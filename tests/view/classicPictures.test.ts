@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { MatrixScene } from '../../src/engine/contract/scene.ts';
+import type { BarsScene, MatrixScene } from '../../src/engine/contract/scene.ts';
 import { openWorld } from '../../src/engine/open.ts';
 import { readGlyphs } from '../../src/engine/session/glyphs.ts';
 import { readScenes } from '../../src/engine/session/inspect.ts';
@@ -13,8 +13,12 @@ function look(id: string, time: number, run = 0) {
   const world = openWorld(scenario, commands);
   world.advance(time);
   const glyphs = readGlyphs(world);
-  const [scene] = readScenes(world, 0);
-  return { scene, glyph: (kind: string) => glyphs.filter((glyph) => glyph.kind === kind)[0] };
+  const scenes = readScenes(world, 0);
+  return {
+    scenes,
+    scene: scenes[0],
+    glyph: (kind: string) => glyphs.filter((glyph) => glyph.kind === kind)[0],
+  };
 }
 
 const readTexts = ({ rows }: MatrixScene): string[] =>
@@ -45,6 +49,28 @@ it('Plumtree’s thick links shrink from the whole graph to a spanning tree', ()
   expect(linksAt(0)).toHaveLength(81);
   expect(linksAt(3)).toHaveLength(27);
   expect(new Set(linksAt(3).flat()).size).toBe(28);
+});
+
+it('once the tree is pruned, each agent gets one copy of an update, where flooding brings several', () => {
+  const [pruned, flooded] = [0, 1].map((run) => [...look('plumtree', 2.69, run).glyph('number').values]);
+  expect(Math.max(...pruned)).toBe(1);
+  // Each of the 81 links carries two copies, except the 27 that bring an agent its first.
+  expect(flooded.reduce((sum, copies) => sum + copies, 0)).toBe(2 * 81 - 27);
+});
+
+it('the Raft caption says whether the server with the conflicting entry can win', () => {
+  expect(look('raft-figure-8', 1).scene.caption).toMatch(/^Agent 4 can win .* term 3 beats term 2$/);
+  expect(look('raft-figure-8', 1, 1).scene.caption).toMatch(/^Agent 4 cannot win.* term 3 loses to term 4$/);
+});
+
+it('a case’s contacts infect in proportion to the susceptible share of the population', () => {
+  const [population, contacts] = look('sir-epidemic', 12).scenes;
+  const cells = (population as MatrixScene).rows.flatMap((row) => row.cells);
+  const susceptible = cells.filter((cell) => cell?.style?.label === 'Susceptible').length;
+  const [all, wasted, infecting] = (contacts as BarsScene).bars.map(({ value }) => value);
+  expect([cells.length, all]).toEqual([400, 3]);
+  expect(infecting).toBeCloseTo((3 * susceptible) / 399, 1);
+  expect(wasted + infecting).toBeCloseTo(all);
 });
 
 it('a counter’s value and its overwritten increments account for every increment', () => {

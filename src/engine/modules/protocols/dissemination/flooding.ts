@@ -1,5 +1,7 @@
 import type { Host } from '../../../contract/host.ts';
+import type { Params } from '../../../contract/params.ts';
 import { defineProtocol } from '../../../contract/protocol.ts';
+import { copiesGlyph, type CopyCounts, countCopy, createCopyCounts } from '../shared/copyCounts.ts';
 import { describeUpdate, inspectUpdates } from '../shared/inspectUpdates.ts';
 import {
   acceptIfNew,
@@ -8,8 +10,13 @@ import {
   createSeenSet,
   informedChannel,
   markSeen,
+  type SeenSet,
 } from '../shared/seenSet.ts';
 import { floodingScaling } from './scaling.ts';
+
+interface FloodingState extends SeenSet {
+  copies: CopyCounts;
+}
 
 /** Message kinds are indexes into `messages`. */
 const UPDATE = 0;
@@ -30,7 +37,7 @@ const RULES = {
  * `protocols/index.ts`. `contract/module.ts` describes every hook, and `contract/host.ts` everything that a
  * hook can do.
  */
-export const flooding = defineProtocol({
+export const flooding = defineProtocol<Params, FloodingState>({
   id: 'flooding',
   label: 'Flooding',
   summary: 'Each agent immediately forwards a new update to all neighbours except the sender.',
@@ -40,18 +47,19 @@ export const flooding = defineProtocol({
   params: {},
   messages: [{ id: 'news', label: 'Update', glyph: 'payload' }],
 
-  // What the page shows: the colour of each agent, the rules, and the inspector for agents and messages.
+  // What the page shows: each agent's colour and number, the rules, and the inspector for agents and messages.
   channels: [{ id: 'role', label: 'State', categories: ['uninformed', 'informed'], read: informedChannel }],
+  glyphs: [copiesGlyph],
   rules: RULES,
   inspect: inspectUpdates,
   describeMessage: describeUpdate,
 
-  // Creates the state of all agents, which is the first argument of the other hooks. Here it is one bit per
-  // agent and update. An update is identified by its slot in `host.items`.
   // Optional: the textbook curve for the Scaling view. It holds for flooding only, so remove it from a copy.
   scaling: floodingScaling,
 
-  init: (host) => createSeenSet(host),
+  // Creates the state of all agents, which is the first argument of the other hooks. Here it is one bit per
+  // agent and update, and the copies that each agent has received. An update is identified by its slot in `host.items`.
+  init: (host) => ({ ...createSeenSet(host), copies: createCopyCounts(host) }),
 
   // A new update appears at `agent`. The -1s mean that it has no sender, so no neighbour is skipped.
   share(seen, host, _values, agent, slot) {
@@ -63,6 +71,7 @@ export const flooding = defineProtocol({
 
   // A message arrives at `to`. `acceptIfNew` marks a new update as seen and calls `host.learned`.
   receive(seen, host, _values, to, from, _kind, slot) {
+    countCopy(seen.copies, host, to, slot);
     const isNew = acceptIfNew(seen, host, to, from, slot);
     host.log?.followed(to, isNew ? RULES.forward : RULES.ignore);
     if (isNew) forward(host, to, from, slot);

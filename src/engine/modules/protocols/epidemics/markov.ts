@@ -22,6 +22,7 @@ import {
   transmit,
 } from './compartments.ts';
 import { outbreakScaling, SIR_RULES, SIS_RULES } from './explanation.ts';
+import { outbreakScenes } from './scenes.ts';
 
 const CONTACT_TIMER = 0;
 const RECOVERY_TIMER = 1;
@@ -143,6 +144,7 @@ export function createMarkovEpidemic(variant: Variant): Protocol<typeof params, 
           contactRate * recoverySeconds * susceptibleContactShare(state, host),
       },
     ],
+    scenes: (state, host, values) => outbreakScenes(state, host, values.contactRate * values.recoverySeconds),
     paceSeconds: (values) => values.recoverySeconds / 4,
     warnings: (_host, values) =>
       values.contactRate * values.recoverySeconds <= 1

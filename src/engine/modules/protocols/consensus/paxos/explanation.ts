@@ -29,16 +29,29 @@ function countAnswering(
 function describePromise({ servers }: State, agent: number): string | undefined {
   const { ballot, promisedBallot, leaderId } = servers[agent];
   if (leaderId >= 0 || promisedBallot < 0) return undefined;
-  return ballot >= 0 && ballot < promisedBallot
-    ? `outbid by ballot ${promisedBallot}`
-    : `promised ballot ${promisedBallot}`;
+  const proposer = promisedBallot % servers.length;
+  if (proposer === agent) return ballot >= 0 ? 'outbid' : undefined;
+  return `${ballot >= 0 && ballot < promisedBallot ? 'outbid by' : 'promised'} agent ${proposer}`;
 }
+
+/** The mean time from sending Prepare until a promise arrives. */
+export const roundTripSeconds = (host: Host, { diskSeconds }: Values): number =>
+  2 * host.expectedLatencySeconds + diskSeconds;
 
 export const glyphs: Glyph<State, Values>[] = [
   {
     kind: 'number',
     label: 'Commands applied',
     read: ({ servers }, _host, _values, agent) => servers[agent].commandsApplied,
+  },
+  {
+    kind: 'arc',
+    label: 'Time to timeout',
+    read({ servers, acceptors }, host, _values, agent) {
+      const { role, electionTimerSetAt, electionTimeout } = servers[agent];
+      if (role === LEADER || agent >= acceptors || electionTimeout === 0) return undefined;
+      return 1 - (host.now - electionTimerSetAt) / host.skew[agent] / electionTimeout;
+    },
   },
   {
     kind: 'pips',
@@ -54,6 +67,9 @@ export const glyphs: Glyph<State, Values>[] = [
     read(state, host, values, agent) {
       const count = countAnswering(state, host, values, agent);
       if (count === undefined) return describePromise(state, agent);
+      const { role, electionTimeout } = state.servers[agent];
+      if (role === PREPARING && electionTimeout < roundTripSeconds(host, values))
+        return 'no time for replies';
       const tally = `${count} of ${state.acceptors}`;
       return 2 * count > state.acceptors ? `${tally} votes: a majority` : `${tally}: no majority`;
     },

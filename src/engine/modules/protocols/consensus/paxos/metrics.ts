@@ -1,5 +1,6 @@
 import type { Host } from '../../../../contract/host.ts';
 import type { Protocol } from '../../../../contract/protocol.ts';
+import { roundTripSeconds } from './explanation.ts';
 import type { params, Values } from './params.ts';
 import type { State } from './state.ts';
 
@@ -61,7 +62,7 @@ export const metrics: PaxosProtocol['metrics'] = [
   },
   {
     id: 'ballots',
-    label: 'Ballots',
+    label: 'Ballots started',
     unit: '',
     help: 'Total ballots started.',
     read: ({ ballots }) => ballots,
@@ -73,6 +74,20 @@ export const metrics: PaxosProtocol['metrics'] = [
     help: 'Highest round that any acceptor has promised.',
     read: ({ servers }, { n }) =>
       servers.reduce((highest, { promisedBallot }) => Math.max(highest, Math.floor(promisedBallot / n)), 0),
+  },
+  {
+    id: 'timeout',
+    label: 'Mean timeout',
+    unit: 's',
+    help: 'Mean time that an agent waits before it starts a higher ballot.',
+    read: (_state, _host, { timeoutMin, timeoutMax }) => (timeoutMin + Math.max(timeoutMin, timeoutMax)) / 2,
+  },
+  {
+    id: 'roundTrip',
+    label: 'Round trip',
+    unit: 's',
+    help: 'Mean time from sending Prepare until a promise arrives, over one link.',
+    read: (_state, host, values) => roundTripSeconds(host, values),
   },
 ];
 

@@ -14,10 +14,13 @@ import {
 } from './state.ts';
 
 /** The timeout is random, to make duelling proposers unlikely. */
-export function resetElectionTimer({ host, values }: Paxos, agent: number): void {
+export function resetElectionTimer({ state, host, values }: Paxos, agent: number): void {
   const { timeoutMin, timeoutMax } = values;
   const range = Math.max(0, timeoutMax - timeoutMin);
-  host.after(agent, ELECTION_TIMER, timeoutMin + range * host.chance.at(agent).uniform());
+  const server = state.servers[agent];
+  server.electionTimerSetAt = host.now;
+  server.electionTimeout = timeoutMin + range * host.chance.at(agent).uniform();
+  host.after(agent, ELECTION_TIMER, server.electionTimeout);
 }
 
 export function becomeFollower({ state, host }: Paxos, agent: number): void {

@@ -65,6 +65,9 @@ export interface Server {
   unappliedRequests: Set<number>;
   /** When each agent last replied to this leader. */
   lastReplyAt: Float64Array;
+  /** For the picture: when the election timer was last set, and for how long. */
+  electionTimerSetAt: number;
+  electionTimeout: number;
 }
 
 /** Restores the persistent state if a crash interrupts a disk write. */
@@ -124,6 +127,8 @@ export const createVolatileState = () => ({
   slotIn: 0,
   unappliedRequests: new Set<number>(),
   lastReplyAt: new Float64Array(0),
+  electionTimerSetAt: 0,
+  electionTimeout: 0,
   leaderId: -1,
   pendingRequests: new Map<number, ClientRequest>(),
 });

@@ -69,25 +69,49 @@ function describeOldEntry({ servers, currentLeader }: State): string | undefined
   return `Entry ${index} is on ${copies} of ${voters.length}, but uncommitted: its term is old`;
 }
 
+/** Whether a server can win whose last entry conflicts with one that a majority stores (Figure 8). */
+function describeRival({ servers }: State): string | undefined {
+  const { voters } = latestConfiguration(servers[0].log);
+  const logs = voters.map((voter) => servers[voter].log);
+  const majority = standardRules.majority(voters.length);
+  // A majority of the logs end in this term or an earlier one.
+  const termToBeat = logs.map(lastLogTerm).sort((a, b) => a - b)[majority - 1];
+  for (const agent of voters) {
+    const index = lastLogIndex(servers[agent].log);
+    const term = lastLogTerm(servers[agent].log);
+    const others = logs.map((log) => termAt(log, index)).filter((other) => other >= 1 && other !== term);
+    if (term === termToBeat || others.filter((other) => other === others[0]).length < majority) continue;
+    return term > termToBeat
+      ? `Agent ${agent} can win and erase entry ${index}: term ${term} beats term ${termToBeat}`
+      : `Agent ${agent} cannot win: its term ${term} loses to term ${termToBeat}`;
+  }
+  return undefined;
+}
+
 /** The latest sign of Raft's safety rules at work among the entries from `firstIndex`, if there is one. */
 function describeLogs(state: State, { n, alive }: Host, firstIndex: number): string | undefined {
   const { servers, lastOverwrite, currentLeader } = state;
+  const isOverwriteShown = lastOverwrite && lastOverwrite.index >= firstIndex;
+  const rival = isOverwriteShown ? undefined : describeRival(state);
+  if (rival) return rival;
   const loser = servers.findIndex((_, agent) => alive[agent] && isUnelectable(state, agent));
   if (loser >= 0 && currentLeader < 0) return `Agent ${loser} cannot win: a majority has newer entries`;
-  if (!lastOverwrite || lastOverwrite.index < firstIndex) return describeOldEntry(state);
-  const { index, newTerm, copies } = lastOverwrite;
-  return `Entry ${index} was uncommitted on ${copies} of ${n}; term ${newTerm} overwrote it`;
+  if (!isOverwriteShown) return describeOldEntry(state);
+  const { index, oldTerm, newTerm, copies } = lastOverwrite;
+  return 2 * copies > n && newTerm > oldTerm
+    ? `Entry ${index} was on ${copies} of ${n}, but a log with a later term won`
+    : `A new leader overwrote entry ${index}, which was on ${copies} of ${n}`;
 }
 
 function describeRole(
-  { servers }: State,
+  { servers, lastOverwrite }: State,
   { alive }: Host,
   agent: number,
   hasRoom: boolean,
 ): string | undefined {
   const { role, currentTerm } = servers[agent];
   if (!alive[agent]) return 'crashed';
-  if (role === LEADER) return hasRoom ? `leads term ${currentTerm}` : 'leader';
+  if (role === LEADER) return hasRoom && !lastOverwrite ? `leads term ${currentTerm}` : 'leader';
   return role === CANDIDATE ? 'candidate' : undefined;
 }
 
@@ -111,6 +135,7 @@ export function scenes(state: State, host: Host): Scene[] {
       caption: host.n <= MAX_SHOWN_SERVERS ? describeLogs(state, host, indices[0]) : undefined,
       main: true,
       rowTitle: 'Entry',
+      columnTitle: hasRoom ? 'Nobody votes for a log that ends in an older term' : undefined,
       columns: indices.map(String),
       rows,
     },

@@ -1,4 +1,5 @@
 import type { AlgorithmRule, Glyph } from '../../../../contract/explanation.ts';
+import { copiesGlyph } from '../../shared/copyCounts.ts';
 import type { PlumtreeState } from './state.ts';
 
 export const RULES = {
@@ -13,9 +14,10 @@ export const RULES = {
 } satisfies Record<string, AlgorithmRule>;
 
 export const glyphs: Glyph<PlumtreeState>[] = [
+  copiesGlyph,
   {
     kind: 'links',
-    label: 'Eager link: carries updates until a duplicate prunes it',
+    label: 'Link not pruned',
     colour: 'green',
     read({ overlay: { offsets, targets }, eager }, _host, _values, agent) {
       const start = offsets[agent];

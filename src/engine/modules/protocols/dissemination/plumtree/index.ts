@@ -1,5 +1,6 @@
 import { perAgent } from '../../../../contract/channel.ts';
 import { defineProtocol } from '../../../../contract/protocol.ts';
+import { countCopy } from '../../shared/copyCounts.ts';
 import { countUpdatesInMessage } from '../../shared/inspectUpdates.ts';
 import { clearAgent, clearSlot, hasSeen, HEADER_BYTES, isCurrent } from '../../shared/seenSet.ts';
 import type { SetPayload } from '../../shared/updateSets.ts';
@@ -9,6 +10,7 @@ import { params } from './params.ts';
 import {
   ANNOUNCE_TIMER,
   deliver,
+  GOSSIP,
   GRAFT,
   IHAVE,
   PRUNE,
@@ -40,7 +42,7 @@ export const plumtree = defineProtocol<typeof params, PlumtreeState>({
   params,
   messages: [
     { id: 'gossip', label: 'Update', glyph: 'payload', colour: 'pink' },
-    { id: 'ihave', label: 'IHave', glyph: 'control', colour: 'grey' },
+    { id: 'ihave', label: 'IHave (id only)', glyph: 'control', colour: 'grey' },
     { id: 'graft', label: 'Graft', glyph: 'request', colour: 'purple' },
     { id: 'prune', label: 'Prune', glyph: 'alarm', colour: 'ochre' },
   ],
@@ -98,6 +100,7 @@ export const plumtree = defineProtocol<typeof params, PlumtreeState>({
   share: (state, host, values, agent, slot) => deliver(state, host, values, agent, slot, -1),
 
   receive(state, host, values, to, from, kind, value, payload) {
+    if (kind === GOSSIP) countCopy(state.copies, host, to, value);
     if (kind === PRUNE) {
       host.log?.followed(to, RULES.prune);
       setEager(state, to, from, false);

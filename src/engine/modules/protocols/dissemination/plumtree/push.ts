@@ -5,7 +5,7 @@ import { RULES } from './explanation.ts';
 import type { Values } from './params.ts';
 import { type PlumtreeState, setEager } from './state.ts';
 
-const GOSSIP = 0;
+export const GOSSIP = 0;
 export const IHAVE = 1;
 export const GRAFT = 2;
 export const PRUNE = 3;

@@ -1,4 +1,5 @@
 import type { Host } from '../../../../contract/host.ts';
+import { type CopyCounts, createCopyCounts } from '../../shared/copyCounts.ts';
 import { createSeenSet, type SeenSet } from '../../shared/seenSet.ts';
 import { buildOverlay, linkIndex, type Overlay } from './overlay.ts';
 import type { Values } from './params.ts';
@@ -14,6 +15,7 @@ export interface PlumtreeState {
   missing: Map<number, MissingUpdate>;
   grafts: number;
   prunes: number;
+  copies: CopyCounts;
 }
 
 interface MissingUpdate {
@@ -34,6 +36,7 @@ export function createPlumtreeState(host: Host, values: Values): PlumtreeState {
     missing: new Map(),
     grafts: 0,
     prunes: 0,
+    copies: createCopyCounts(host),
   };
 }
 

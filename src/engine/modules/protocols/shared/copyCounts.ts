@@ -1,0 +1,42 @@
+// Counts the copies of the latest update that reach each agent, for the picture. No agent reads this.
+
+import type { Glyph } from '../../../contract/explanation.ts';
+import type { Host } from '../../../contract/host.ts';
+import { isCurrent, newestSlot } from './seenSet.ts';
+
+/** Larger networks have no room for the numbers. */
+const MAX_AGENTS = 50;
+
+export interface CopyCounts {
+  /** The serial number of the update that is counted, or -1. */
+  serial: number;
+  /** By agent. Empty in large networks. */
+  counts: Uint32Array;
+}
+
+export const createCopyCounts = ({ n }: Host): CopyCounts => ({
+  serial: -1,
+  counts: new Uint32Array(n <= MAX_AGENTS ? n : 0),
+});
+
+/** Call it for every message that brings the update in `slot` to `agent`. */
+export function countCopy(copies: CopyCounts, host: Host, agent: number, slot: number): void {
+  if (copies.counts.length === 0 || !isCurrent(host, slot)) return;
+  // Items with contents, such as shared experience, are too frequent to follow one at a time.
+  if (host.items.bodies[slot] !== null) return;
+  const serial = host.items.serial[slot];
+  if (serial < copies.serial) return;
+  if (serial > copies.serial) copies.counts.fill(0);
+  copies.serial = serial;
+  copies.counts[agent] += 1;
+}
+
+export const copiesGlyph: Glyph<{ copies: CopyCounts }> = {
+  kind: 'number',
+  label: 'Copies received',
+  // A tree has n − 1 links, and no second path for a duplicate.
+  applies: ({ copies }, { graph, n }) =>
+    copies.serial >= 0 && (graph.complete || graph.targets.length >= 2 * n),
+  read: ({ copies }, host, _values, agent) =>
+    host.items.serial[newestSlot(host)] === copies.serial ? copies.counts[agent] : 0,
+};
