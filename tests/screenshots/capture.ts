@@ -24,7 +24,8 @@ const MAX_WAIT_MS = 120_000;
 
 /** Waits until nothing has been loading or computing for several frames in a row. */
 export async function waitUntilIdle(page: Page): Promise<void> {
-  await page.locator('figure').first().waitFor();
+  // A figure can have no height while a thumbnail has lifted its plot out of the layout.
+  await page.locator('figure').first().waitFor({ state: 'attached' });
   const isBusy = (source: string): boolean =>
     new RegExp(source).test(document.body.innerText) ||
     document.fonts.status === 'loading' ||
