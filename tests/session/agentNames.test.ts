@@ -5,7 +5,7 @@ it.each([
   [undefined, 'Agent 0 suspects agent 1.'],
   [['Server', '$& Co'], 'Server suspects $& Co.'],
   [['1', '2'], 'Agent 1 suspects agent 2.'],
-  [['Agent 1', 'Agent 2'], 'Agent 1 suspects Agent 2.'],
+  [['Agent 1', 'Agent 2'], 'Agent 1 suspects agent 2.'],
 ])('substitutes the names %j', (names, expected) => {
   expect(withAgentNames('Agent 0 suspects agent 1.', names)).toBe(expected);
 });

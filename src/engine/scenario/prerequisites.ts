@@ -139,6 +139,10 @@ const architecture: Prerequisite = [
   'needs an architecture',
 ];
 const team: Prerequisite = [hasTeam, 'needs a team that works on tasks'];
+const teammates: Prerequisite = [
+  (scenario) => scenario.architecture?.id !== 'single',
+  'needs more than one agent at work',
+];
 
 const prerequisites: Record<SeveralFamily, Readonly<Record<string, readonly Prerequisite[] | undefined>>> = {
   faults: {
@@ -169,7 +173,7 @@ const prerequisites: Record<SeveralFamily, Readonly<Record<string, readonly Prer
     checkpoints: [architecture, team],
     hedge: [architecture],
     shed: [architecture],
-    quarantine: [architecture],
+    quarantine: [architecture, teammates],
     patience: [
       [
         (scenario) =>

@@ -52,6 +52,8 @@ const protocolMaxAgents: Record<string, number> = {
 };
 /** Environments whose field is too small for more agents. */
 const environmentAgents: Record<string, number> = { pursuit: 3, foraging: 2 };
+/** An outbreak starts from an update. */
+const epidemics = new Set(['sir', 'sis', 'reed-frost']);
 const failureDetectors = new Set(['swim', 'heartbeat', 'phi-accrual']);
 /** Faults and mitigations that act on work, not on messages. */
 const workModules = new Set(['slow', 'hang', 'copies', 'checkpoints', 'hedge', 'shed', 'quarantine']);
@@ -132,7 +134,11 @@ function replaceModule(draft: Scenario, family: SingleFamily, id: string): void 
     draft.agents = Math.min(draft.agents, MAX_AGENTS_ALL_TO_ALL);
   if (failureDetectors.has(id) && !draft.faults?.length)
     draft.faults = [{ id: 'crash', law: 'once', atSeconds: 5, lastsSeconds: 0 }];
-  if (family === 'protocol' && draft.environment.updates === false && spreadsUpdates(id))
+  if (
+    family === 'protocol' &&
+    draft.environment.updates === false &&
+    (spreadsUpdates(id) || epidemics.has(id))
+  )
     draft.environment = { ...draft.environment, updates: true };
   if (family === 'protocol' && draft.learner && spreadsUpdates(id)) enableSharing(draft, draft.learner);
 }

@@ -52,8 +52,8 @@ function failuresFrom(start: PlaygroundDocument, tried: typeof choices): string[
         return [`${id}: not chosen`];
       for (const { scenario } of document.pinned) openWorld(scenario);
       // A topology can bring enough agents to keep an example's own metric, such as waiting time, at zero.
-      const charted = family === 'topology' ? { ...document, view: {} } : document;
-      return chartsMove(charted) ? [] : [`${id}: flat charts`];
+      const moves = chartsMove(document) || (family === 'topology' && chartsMove({ ...document, view: {} }));
+      return moves ? [] : [`${id}: flat charts`];
     } catch (error) {
       return [`${id}: ${error}`];
     }
