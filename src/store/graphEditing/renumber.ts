@@ -64,7 +64,7 @@ function renumberScenario(catalog: Catalog, scenario: Scenario, change: GraphCha
 /** Null if the command has lost its subject. */
 function renumberCommand(command: Command, { edit, before }: GraphChange): Command | null {
   if (edit.kind === 'rename') return command;
-  if (command.path?.startsWith('topology.')) return null;
+  if (command.path?.startsWith('topology.') || (edit.kind === 'clear' && command.do === 'heal')) return null;
   // A message is identified by its arrival time, which may differ on the new graph.
   if (command.do === 'drop') return null;
   const { from, to, groups } = command;

@@ -1,5 +1,5 @@
 import { Eraser, Lasso, Move, Pencil, Undo2 } from 'lucide-react';
-import { type FormEvent, type ReactNode, useEffect, useId, useState } from 'react';
+import { type FormEvent, type ReactNode, useEffect, useId, useReducer, useRef, useState } from 'react';
 import { createPortal } from 'react-dom';
 import { useStore } from 'zustand';
 import { findAgentByName } from '../../store/session/findAgents.ts';
@@ -19,7 +19,7 @@ const TOOLS = [
     id: 'draw',
     label: 'Draw',
     Icon: Pencil,
-    hint: 'Click empty space to add an agent. Drag from an agent to link it. Click an agent to rename it.',
+    hint: 'Click empty space to add an agent. Drag from an agent to link it. Click an agent and type to rename it.',
   },
   {
     id: 'move',
@@ -87,7 +87,7 @@ function GraphFields({ editor, selection }: FieldsProps): ReactNode {
           className="input"
           name="name"
           aria-label="Link to"
-          placeholder="Link to"
+          placeholder="Link"
           autoComplete="off"
           enterKeyHint="done"
           disabled={agent === undefined}
@@ -137,23 +137,32 @@ function PartitionFields({ editor }: { editor: NetworkEditor }): ReactNode {
   );
 }
 
+/** Returns whether the bar has a name field. */
+function focusName(bar: HTMLElement | null): boolean {
+  const field = bar?.querySelector<HTMLElement>('.network-name');
+  field?.focus();
+  return Boolean(field);
+}
+
 /** The tools of the network view's Edit mode. */
 export function EditBar({ canvas, selection, ...view }: EditorProps): ReactNode {
   const controller = useController();
   // The editor's obstacles depend on the session.
   useSession();
   const latest = useLatest({ ...view, selection });
+  const bar = useRef<HTMLDivElement>(null);
+  const [renameRequests, requestRename] = useReducer((count: number) => count + 1, 0);
   const [editor] = useState(
     () =>
       new NetworkEditor(controller, {
         model: view.model,
         getFrame: () => latest.current.getFrame(),
         select: (target) => latest.current.select(target),
+        startRenaming: requestRename,
       }),
   );
   const { tool: chosen, message } = useStore(editor.store);
   const canUndo = usePlayground('canUndo');
-  const [bar, setBar] = useState<HTMLElement | null>(null);
   const groupName = useId();
   const { obstacle } = editor;
   const chooseTool = (tool: Tool): void => editor.store.setState({ tool, message: null, marked: [] });
@@ -163,9 +172,16 @@ export function EditBar({ canvas, selection, ...view }: EditorProps): ReactNode 
     const { signal } = listeners;
     signal.addEventListener('abort', editor.attach());
     attachPointer(canvas, editor, signal);
+    // Typing straight after a click or a drag names the agent. Letters are shortcuts only within keyboard use.
+    let followsPointer = false;
+    canvas.addEventListener('pointerup', () => (followsPointer = true), { signal });
     const handleKey = (event: KeyboardEvent): void => {
-      if (event.ctrlKey || event.metaKey || event.altKey) return;
-      if (event.key === 'F2') bar?.querySelector<HTMLElement>('.network-name')?.focus();
+      if (event.ctrlKey || event.metaKey || event.altKey || event.key === 'Shift') return;
+      const startsName =
+        followsPointer && /^\S$/u.test(event.key) && latest.current.selection?.kind === 'agent';
+      followsPointer = false;
+      if (startsName && focusName(bar.current)) return event.stopPropagation();
+      if (event.key === 'F2') requestRename();
       else if (!editByKey(editor, latest.current.selection, event)) return;
       event.preventDefault();
       event.stopPropagation();
@@ -173,11 +189,16 @@ export function EditBar({ canvas, selection, ...view }: EditorProps): ReactNode 
     canvas.addEventListener('keydown', handleKey, { signal });
     canvas.focus({ preventScroll: true });
     return () => listeners.abort();
-  }, [editor, canvas, bar, latest]);
+  }, [editor, canvas, latest]);
+
+  // In an effect, because the field is replaced when the selection changes.
+  useEffect(() => {
+    if (renameRequests > 0) focusName(bar.current);
+  }, [renameRequests]);
 
   const hint = [obstacle, TOOLS.find(({ id }) => id === chosen)?.hint].filter(Boolean).join(' ');
   return (
-    <div ref={setBar} className="network-edit" role="group" aria-label="Network editor" data-tool={chosen}>
+    <div ref={bar} className="network-edit" role="group" aria-label="Network editor" data-tool={chosen}>
       <div className="network-tools" role="radiogroup" aria-label="Tool">
         {TOOLS.map(({ id, label, Icon }) => (
           <label key={id}>

@@ -27,6 +27,8 @@ export interface Projection extends Size {
 
 /** A view that is more than twice as wide as it is high, such as a pane of a comparison, widens any layout by this much. */
 const STRIP_STRETCH = 1.7;
+/** Below 3 × 3, a link from one side to the other is part of a drawing, and stays straight. */
+const MIN_TORUS_AGENTS = 9;
 
 export interface ProjectionOptions {
   curved: boolean;
@@ -74,7 +76,7 @@ export function project(
   const evenGap = Math.sqrt((roomX * roomY) / n);
   const ideal = n <= 16 ? 0.36 * gap : Math.min(0.38 * gap, (options.roomy ? 0.26 : 0.15) * evenGap);
   const radius = Math.min(maxRadius, Math.max(ideal, Math.min(2.4, 0.25 * evenGap)) * camera.k ** 0.7);
-  const wrapBulge = options.mayWrap && spacing < 0.6 ? 0.9 * gap * camera.k : 0;
+  const wrapBulge = options.mayWrap && spacing < 0.6 && n >= MIN_TORUS_AGENTS ? 0.9 * gap * camera.k : 0;
   const { curved } = options;
   return { width, height, x, y, radius, onScreen, onScreenCount, extent, centre, curved, wrapBulge };
 }

@@ -54,7 +54,11 @@ test('a network drawn by hand runs, and its link gives the same run in the CLI',
   await trace(playground, [BOTTOM], 'Added Agent 2.');
   await trace(playground, [RIGHT], 'Added Agent 3.');
   await expect(page.locator('.playground-warning')).toHaveCount(0);
-  await page.getByRole('textbox', { name: 'Agent name' }).fill('Ada');
+  await page.keyboard.type('Ana\n');
+  await trace(playground, [BOTTOM], 'Renamed Agent 3 to Ana.');
+  await trace(playground, [RIGHT], 'Renamed Agent 3 to Ana.');
+  await expect(page.getByRole('textbox', { name: 'Agent name' })).toBeFocused();
+  await page.keyboard.type('Ada');
   await trace(playground, [LEFT, RIGHT], 'Linked Agent 1 and Ada.');
   await trace(playground, [CENTRE, BOTTOM], 'Linked Agent 0 and Agent 2.');
   await page.getByRole('radio', { name: 'Erase' }).check();

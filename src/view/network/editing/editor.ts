@@ -32,6 +32,8 @@ export interface EditorHost {
   model: NetworkModel;
   getFrame(): NetworkFrame;
   select(selection: Selection | null): void;
+  /** Moves the focus to the selected agent's name. */
+  startRenaming(): void;
 }
 
 export interface EditorState {

@@ -38,7 +38,10 @@ function finishClick(editor: NetworkEditor, { agent, points: [point], reach }: G
   if (agent >= 0) {
     if (tool === 'partition') toggleMark(editor, agent);
     else if (tool === 'erase') editor.edit({ kind: 'remove', agent });
-    else editor.host.select({ kind: 'agent', agent });
+    else {
+      editor.host.select({ kind: 'agent', agent });
+      if (tool === 'draw') editor.host.startRenaming();
+    }
   } else if (tool === 'draw') editor.edit({ kind: 'add', at: editor.toPosition(point) });
   else if (tool !== 'partition') {
     const link = linkAt(editor.drawing.graph.links, editor.projection, point, reach + 1);
