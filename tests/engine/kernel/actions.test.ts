@@ -58,6 +58,12 @@ describe('the act command', () => {
     expect(notes.find(({ kind }) => kind === 'elected')).toMatchObject({ agent: 4 });
   });
 
+  it('splits the vote if all followers time out at once, and says so', () => {
+    const commands = [1, 2, 3, 4, 5, 6].map((agent) => act(1, agent, 'time-out'));
+    const notes = runUntil(raft, commands, 2).notes.filter(({ kind }) => kind === 'split vote');
+    expect(notes).toMatchObject([{ text: 'Split vote: none of 6 candidates has won term 2.' }]);
+  });
+
   it('says so if the action is not available at its time', () => {
     const commands: Command[] = [
       act(1, 0, 'time-out'),

@@ -41,11 +41,24 @@ export function onElectionTimeout(raft: Raft, agent: number): void {
   else startElection(raft, agent);
 }
 
+/** Marks the timeline when the first server gives up on a term that has several candidates and no leader. */
+function noteSplitVote({ state: { servers }, host }: Raft, agent: number): void {
+  const term = servers[agent].currentTerm;
+  if (
+    servers.some(({ currentTerm, role }) => currentTerm > term || (currentTerm === term && role === LEADER))
+  )
+    return;
+  const { length } = servers.filter(({ currentTerm, role }) => currentTerm === term && role === CANDIDATE);
+  if (length > 1)
+    host.note('split vote', `Split vote: none of ${length} candidates has won term ${term}.`, agent, 'bad');
+}
+
 /** Candidates: increment currentTerm, vote for self and send RequestVote to all other servers. */
 function startElection(raft: Raft, agent: number): void {
   const { state } = raft;
   const server = state.servers[agent];
   raft.host.log?.followed(agent, RULES.timeout);
+  noteSplitVote(raft, agent);
   persist(raft, agent);
   server.role = CANDIDATE;
   server.currentTerm += 1;
