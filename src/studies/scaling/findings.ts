@@ -19,6 +19,8 @@ const HOT_SPOT = 25;
 const STEADY = 0.05;
 /** Points within this fraction of the last one are level with it. */
 const LEVEL = 0.02;
+/** An exponent whose interval is wider than this is stated with a caution. */
+const ROUGH_EXPONENT = 0.5;
 
 const isApart = (a: CurvePoint, b: CurvePoint): boolean => !(a.low <= b.high && b.low <= a.high);
 
@@ -86,7 +88,10 @@ export function describeShape(curve: ScalingCurve, subject: Subject): string {
   if (best.law === 'linear')
     return says(verb, isRising ? 'linearly' : `${change} with ${formatSize(last.n)}`);
   if (best.law === 'nlogn' && better === 'more') return says(verb, 'slightly faster than linearly');
-  return says(verb, best.law === 'exponential' ? 'exponentially' : `as ${nameLaw(best)}`);
+  if (best.law === 'exponential') return says(verb, 'exponentially');
+  const isRough =
+    best.law === 'power' && fit.exponent && fit.exponent.high - fit.exponent.low > ROUGH_EXPONENT;
+  return says(verb, `${isRough ? 'roughly ' : ''}as ${nameLaw(best)}`);
 }
 
 /** Names the part whose share grows most from the smallest size to the largest. */

@@ -14,6 +14,7 @@ import {
   describeValue,
   seriesLegendItem,
 } from '../../view/charts/describe.ts';
+import { findLabelledSeries } from '../../view/charts/directLabels.ts';
 import { drawChart } from '../../view/charts/draw.ts';
 import { type ChartLayout, layOutChart, positionOf } from '../../view/charts/layout.ts';
 import { movePoint, nearestPoint, pointsInColumn } from '../../view/charts/pick.ts';
@@ -38,6 +39,8 @@ export interface ChartGeometry {
 export interface ChartProps extends ChartSpec, FigureProps {
   /** Called with the nearest point on a click, or the focused point on Enter. */
   onSelect?(point: ChartPoint & { x: number; y: number }): void;
+  /** Called instead of `onSelect` for a click on a series' label. */
+  onSelectLabel?(series: number): void;
   /** Called with the limits of a region that the user has dragged out. */
   onZoom?(zoom: Zoom): void;
   /** HTML laid over the plot, such as a handle for guessing. */
@@ -98,6 +101,12 @@ export function Chart(props: ChartProps): ReactNode {
     if (series) onSelect?.({ ...point, x: series.x[point.index], y: series.y[point.index] });
   };
 
+  const onClick = (event: MouseEvent): void => {
+    const labelled = findLabelledSeries(layout, pointerPosition(event, size));
+    if (labelled !== undefined && props.onSelectLabel) props.onSelectLabel(labelled);
+    else select(pointAt(event));
+  };
+
   const onKeyDown = (event: KeyboardEvent): void => {
     if (event.key === 'Enter' && anchor) select(cursor);
     if (event.key === 'Escape') setCursor(null);
@@ -156,7 +165,7 @@ export function Chart(props: ChartProps): ReactNode {
         onLostPointerCapture={zoomDrag.finish}
         onPointerLeave={(event) => event.pointerType !== 'touch' && setCursor(null)}
         onBlur={() => setCursor(null)}
-        onClick={(event) => select(pointAt(event))}
+        onClick={onClick}
         onKeyDown={onKeyDown}
       />
       {overlay && size.width > 0 && (

@@ -107,7 +107,7 @@ export function QuestionLaws({
                 {actions}
               </>
             }
-            onSelect={(curve, at) => model.select({ at, design: curves[curve].id })}
+            onSelect={(curve, at = setting.at) => model.select({ at, design: curves[curve].id })}
           />
         )}
         {breakdown && (

@@ -48,12 +48,20 @@ export const chooseBreakdown = (
 interface BreakdownChartProps extends Pick<ChartSpec, 'x'> {
   breakdown: CountedBreakdown;
   options: readonly CountedBreakdown[];
+  /** Names the design whose runs were counted, if there are several. */
+  design?: string;
   caption: string;
   onChoose(id: string): void;
 }
 
 /** Stacked bars that show what a total consists of at each size. */
-export function BreakdownChart({ breakdown, options, onChoose, ...chart }: BreakdownChartProps): ReactNode {
+export function BreakdownChart({
+  breakdown,
+  design,
+  options,
+  onChoose,
+  ...chart
+}: BreakdownChartProps): ReactNode {
   const { busiest, sizes, total } = breakdown;
   const line: ChartSeries[] = busiest
     ? [{ label: 'Busiest agent', colour: 'ink', mark: 'line+points', x: sizes, y: busiest }]
@@ -75,6 +83,7 @@ export function BreakdownChart({ breakdown, options, onChoose, ...chart }: Break
   return (
     <Chart
       {...chart}
+      subtitle={design}
       x={{ ...chart.x, log: true, ticks: sizes, include: undefined }}
       y={{ label: `Share of ${total}`, unit: '%', domain: [0, 100] }}
       series={[...line, ...shareSeries(breakdown)]}

@@ -33,7 +33,8 @@ interface LawChartProps extends CurveStyle {
   selected?: { curve: number; n: number };
   caption: string;
   actions?: ReactNode;
-  onSelect?(curve: number, n: number): void;
+  /** `n` is absent if the curve's label was clicked. */
+  onSelect?(curve: number, n?: number): void;
 }
 
 function valueAxis(show: Presentation, { label, unit }: LawChartProps['value'], base: string): ChartAxis {
@@ -79,6 +80,7 @@ export function LawChart(props: LawChartProps): ReactNode {
         }
       }
       onSelect={onSelect && (({ series, x: n }) => series < curves.length && onSelect(series, n))}
+      onSelectLabel={onSelect && ((series) => series < curves.length && onSelect(series))}
     />
   );
 }

@@ -1,7 +1,9 @@
 import { type ReactNode, useState } from 'react';
+import { useStore } from 'zustand';
 import type { MeasuredData } from '../../documents/document.ts';
 import { cacheKey } from '../../documents/longTexts.ts';
 import { defaultPicture } from '../../store/playground/presentation.ts';
+import { presentingStore } from '../../store/share/presentation.ts';
 import { findCost, scalingStudies } from '../../store/sweep/scaling.ts';
 import { withinBounds } from '../../studies/scaling/bounds.ts';
 import { describeViolations, isFinished, listSizes } from '../../studies/scaling/curve.ts';
@@ -69,6 +71,7 @@ export function SimulatedScaling({
 }): ReactNode {
   const controller = useController();
   const change = useChangeSettings();
+  const isPresenting = useStore(presentingStore);
   const { scenario } = usePlayground('document');
   const { measure, settings, variants } = scaling;
   const { kind } = measure;
@@ -113,9 +116,10 @@ export function SimulatedScaling({
     .at(0);
   const predicted = hasLaw(chosen) ? chosen.fit?.fits[0].predict(beyond) : undefined;
 
-  function select(curve: number, agents: number): void {
+  function select(curve: number, agents?: number): void {
     if (curve >= drawn.length) return;
     chooseRun(drawn[curve].colour);
+    if (agents === undefined) return;
     runPoint(controller, drawn[curve].colour, { agents, ...scaledValues(studies[0], { agents }) });
   }
 
@@ -137,6 +141,7 @@ export function SimulatedScaling({
             {...{ curves, x, axes, show, kind, caption }}
             value={measure}
             until={beyond}
+            hidesParameters={isPresenting}
             textbook={variants[chosenAt].plan.textbook[measure.id]}
             selected={{ curve: drawn.indexOf(chosen), n: scenario.agents }}
             actions={<LawTable curves={curves} />}
@@ -147,6 +152,7 @@ export function SimulatedScaling({
         {breakdown && (
           <BreakdownChart
             {...{ breakdown, x }}
+            design={all.length > 1 ? chosen.label : undefined}
             options={breakdowns}
             caption={method}
             onChoose={(id) => change({ breakdown: id })}

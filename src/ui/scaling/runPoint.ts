@@ -12,11 +12,19 @@ export function runPoint(controller: PlaygroundController, run: number, values: 
     Object.entries(values)
       .filter(([path]) => path === 'agents' || findParameter(catalog, scenario, path))
       .reduce((result, [path, value]) => withValue(result, path, value), scenario);
-  if (run > 0)
+  const settings = currentSettings(controller.state);
+  const read = (scenario: Scenario, path: string): unknown =>
+    path === 'agents' ? scenario.agents : findParameter(catalog, scenario, path)?.value;
+  const chosen = run > 0 ? controller.state.document.pinned.at(run - 1) : undefined;
+  // A linked run follows the restart by itself, in the settings that it shares with the current one.
+  const follows =
+    chosen?.linked &&
+    Object.keys(values).every((path) => read(chosen.scenario, path) === read(settings, path));
+  if (chosen && !follows)
     controller.editPinned(({ pinned }) =>
       pinned.map((other, index) =>
         index === run - 1 ? { ...other, scenario: apply(other.scenario), commands: [] } : other,
       ),
     );
-  controller.restart(apply(currentSettings(controller.state))).catch(showError);
+  controller.restart(apply(settings)).catch(showError);
 }

@@ -2,7 +2,7 @@ import { autoUpdate, computePosition, flip, offset, type Placement, shift } from
 
 /** Keeps a popover next to its anchor and inside the window. Returns a function that stops the tracking. */
 export function placePopover(anchor: Element, popover: HTMLElement, placement: Placement): () => void {
-  const middleware = [offset(6), flip(), shift({ padding: 8 })];
+  const middleware = [offset(6), flip(), shift({ padding: 8, crossAxis: popover.matches('.menu') })];
   return autoUpdate(anchor, popover, async () => {
     const { x, y } = await computePosition(anchor, popover, { placement, strategy: 'fixed', middleware });
     popover.style.left = `${x}px`;

@@ -1,4 +1,5 @@
 import { clamp, type Point } from '../drawing/surface.ts';
+import { findLabelledSeries } from './directLabels.ts';
 import { type ChartLayout, findDefined, isDefined, lastDefined, positionOf } from './layout.ts';
 import type { ChartPoint } from './types.ts';
 
@@ -20,6 +21,9 @@ function nearestInSeries(layout: ChartLayout, series: number, target: Point): Ch
 }
 
 export function nearestPoint(layout: ChartLayout, target: Point): ChartPoint | null {
+  const labelled = findLabelledSeries(layout, target);
+  if (labelled !== undefined)
+    return { series: labelled, index: lastDefined(layout, layout.series[labelled]) };
   let nearest: ChartPoint | null = null;
   let shortest = Infinity;
   for (let series = 0; series < layout.series.length; series++) {

@@ -21,6 +21,8 @@ export interface CurveStyle {
   kind: string;
   /** The size up to which laws are extrapolated. */
   until: number;
+  /** Labels a curve with its law's name only, for an audience. */
+  hidesParameters?: boolean;
 }
 
 export interface ColouredCurve extends ScalingCurve {
@@ -35,7 +37,7 @@ const geometricSteps = (from: number, to: number): number[] =>
 export const hasLaw = ({ fit }: ScalingCurve): boolean => Boolean(fit) && fit?.verdict !== 'none';
 
 /** A curve's points with their intervals. They are joined directly while there is no law to draw. */
-export function pointSeries(curve: ColouredCurve, { show, kind }: CurveStyle): ChartSeries {
+export function pointSeries(curve: ColouredCurve, { show, kind, hidesParameters }: CurveStyle): ChartSeries {
   const { label, colour, fit, tested } = curve;
   const points = tested ? [...curve.points, tested] : curve.points;
   const convert = present(show, kind, points[0]);
@@ -51,7 +53,12 @@ export function pointSeries(curve: ColouredCurve, { show, kind }: CurveStyle): C
       high: limits.map((pair) => Math.max(...pair)),
     }),
     // The parameters of an uncertain law are left to the table.
-    notes: fit ? [describeVerdict(fit), ...(fit.verdict === 'clear' ? describeParameters(fit) : [])] : [],
+    notes: fit
+      ? [
+          describeVerdict(fit),
+          ...(fit.verdict === 'clear' && !hidesParameters ? describeParameters(fit) : []),
+        ]
+      : [],
   };
 }
 
