@@ -51,7 +51,7 @@ export const industries: BuiltInLesson = {
       },
       {
         title: 'Manufacturing: an agent per machine',
-        text: 'Six jobs each visit six machines. One agent runs all the machines, always starts the shortest operation, and finishes in 88 minutes.',
+        text: 'Six jobs each visit six machines. One agent runs all the machines, always starts the shortest operation, and finishes in 88 minutes. That time is the makespan; one unit is a minute.',
         ...fromExample('manufacturing', {
           changes: { agents: 1 },
           label: 'Shortest operation',
@@ -73,7 +73,7 @@ export const industries: BuiltInLesson = {
             'The machines set the pace, and agents that only decide add none. They cost 30 messages, one for each move of a job. A better rule saves 27 minutes at every size: start the job with the most work left.',
         },
         notes:
-          'One time unit is a minute. Ask which resource is scarce here, and which was in step 1. In the Environment view, find the long job that runs alone at the end. This is one benchmark instance, ft06; other shops favour other rules.',
+          'Ask which resource is scarce here, and which was in step 1. In the Environment view, find the long job that runs alone at the end. This is one benchmark instance, ft06; other shops favour other rules.',
       },
       {
         title: 'Entertainment: more moderators',
@@ -85,7 +85,7 @@ export const industries: BuiltInLesson = {
           views,
           controls: ['agents', 'environment.order'],
           view: {
-            time: 60,
+            time: 220,
             pace: 25,
             scaling: {
               measure: 'environment.bad-views',
@@ -134,7 +134,7 @@ export const industries: BuiltInLesson = {
       },
       {
         title: 'Finance: the next reviewer',
-        text: 'Two reviewers take the alert with the highest expected loss first, and stop about 70% of the fraud by value. Most alerts still expire unread.',
+        text: 'Two reviewers take the alert with the highest expected loss first, and over many runs stop about 70% of the fraud by value. Most alerts still expire unread.',
         ...fromExample('finance', {
           changes: { agents: 2 },
           views,
@@ -159,7 +159,7 @@ export const industries: BuiltInLesson = {
           answer: 0,
           picture: 'environment',
           explanation:
-            'The first reviewers took the largest cases, so each new one gets smaller ones. Beyond 16 they add nothing. Every review can also be wrong: 16 reviewers decline over twice as many honest payments as two.',
+            'The first reviewers took the largest cases, so each new one gets smaller ones. Beyond 16 they add almost nothing. Every review can also be wrong: 16 reviewers decline over twice as many honest payments as two.',
         },
         notes:
           'Close by naming each curve: a threshold in healthcare, a flat line in manufacturing, a late drop in entertainment, diminishing returns here. Ask how students would find out which one their own system has.',

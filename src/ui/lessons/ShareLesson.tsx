@@ -1,6 +1,6 @@
 import { type ReactNode, useMemo, useState } from 'react';
 import { type Lesson, toStudentCopy } from '../../lessons/lesson.ts';
-import { encodeLessonFile, lessonLink, toStudentId } from '../../lessons/links.ts';
+import { encodeLessonFile, lessonLink, PACKED_PREFIX, toStudentId } from '../../lessons/links.ts';
 import { fileNameOf } from '../../store/share/links.ts';
 import { Checkbox } from '../share/Checkbox.tsx';
 import { ShareLinks } from '../share/ShareLinks.tsx';
@@ -37,6 +37,11 @@ export function ShareLesson({ id, lesson, step, onClose }: ShareLessonProps): Re
             checked={isForTeacher}
             onChange={setForTeacher}
           />
+        )}
+        {!isForTeacher && !id.startsWith(PACKED_PREFIX) && (
+          <p className="muted">
+            Built-in lessons are public: anyone can find their notes and answers under Lessons.
+          </p>
         )}
         <ShareLinks title={lesson.title} hash={lessonLink(shared.id, startsAtStep ? step : undefined)}>
           <button type="button" className="button" onClick={() => saveLesson(shared.lesson)}>
