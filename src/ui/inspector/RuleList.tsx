@@ -13,6 +13,7 @@ interface RuleListProps {
   agent: number;
   /** The path of the module whose rules are listed from the start. Others appear once one of theirs fires. */
   subject: string;
+  title: string;
   /** Shown after the rules. */
   children?: ReactNode;
 }
@@ -63,7 +64,7 @@ export function RuleList(props: RuleListProps): ReactNode {
   return (
     <details className="rules" open aria-busy={isSearching}>
       <summary>
-        <b>Rules</b>{' '}
+        <b>{props.title}</b>{' '}
         {actor >= 0 && (
           <span className="muted">
             {agent >= 0 ? 'for' : 'last followed by'} {data.agentName(actor)}

@@ -3,8 +3,11 @@ import { findStarterId } from '../../programs/twins.ts';
 import { subjectOf } from '../../store/playground/presentation.ts';
 import { selectedAgent } from '../../view/network/selection.ts';
 import { RuleList } from '../inspector/RuleList.tsx';
+import { Lazy } from '../shell/Lazy.tsx';
 import { Menu } from '../shell/Menu.tsx';
-import { useController, usePlayground, useSession } from './context.ts';
+import { useController, usePlayground, useRunSuffix, useSession } from './context.ts';
+
+const loadComparedRules = async () => (await import('./ComparedRules.tsx')).ComparedRules;
 
 /** The rules of the current run, for the selected agent. */
 export function RuleTile({ offersCode = false }: { offersCode?: boolean }): ReactNode {
@@ -17,6 +20,7 @@ export function RuleTile({ offersCode = false }: { offersCode?: boolean }): Reac
       clock={controller.clock}
       agent={selectedAgent(usePlayground('selection'), session.data.n)}
       subject={subjectOf(scenario)}
+      title={`Rules${useRunSuffix()}`}
     >
       {offersCode && findStarterId(scenario) && (
         <button type="button" className="link" onClick={() => controller.setView({ main: 'code' })}>
@@ -31,11 +35,12 @@ export function RuleTile({ offersCode = false }: { offersCode?: boolean }): Reac
 export function RuleMenu(): ReactNode {
   const subject = subjectOf(usePlayground('document').scenario);
   const hasRules = useSession().data.recording.rules?.some(({ path }) => path === subject);
+  const isComparison = useRunSuffix() !== '';
   return (
     hasRules && (
       <Menu label="Rules">
         <div className="playground-chart-menu">
-          <RuleTile />
+          {isComparison ? <Lazy load={loadComparedRules} props={{}} /> : <RuleTile />}
         </div>
       </Menu>
     )

@@ -35,4 +35,7 @@ test('the running algorithm is listed as rules, and the one that fires is highli
     .first();
   await first.click();
   await expect(first).toHaveAttribute('aria-current', 'step');
+  await page.getByRole('combobox', { name: 'Run', exact: true }).selectOption({ index: 1 });
+  await first.click();
+  await expect(first).toHaveAttribute('aria-current', 'step');
 });
