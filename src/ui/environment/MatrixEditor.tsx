@@ -10,6 +10,13 @@ import { useController } from '../playground/context.ts';
 import type { EditorProps } from './editorProps.ts';
 import './editors.css';
 
+/** Whether the two fields of a cell are transposed entries of one table, so that each entry is shown twice. */
+const isMirrored = ([first, second]: readonly CellField[] = []): boolean =>
+  second !== undefined &&
+  first.path === second.path &&
+  first.row === second.column &&
+  first.column === second.row;
+
 /** Text fields over the cells of a matrix. */
 export function MatrixEditor({ scene, cells, bar }: EditorProps<MatrixScene>): ReactNode {
   const controller = useController();
@@ -28,8 +35,17 @@ export function MatrixEditor({ scene, cells, bar }: EditorProps<MatrixScene>): R
     }
   }
 
+  const isSymmetric = scene.rows.every((row) => row.cells.every((cell) => isMirrored(cell?.fields)));
   const hint = (
-    <p className={error ? 'control-error' : 'muted'}>{error || 'Type a number and press Enter.'}</p>
+    <>
+      <p className={error ? 'control-error' : 'muted'}>{error || 'Type a number and press Enter.'}</p>
+      {isSymmetric && (
+        <p className="muted">
+          This game is symmetric: an edit also changes the other player’s matching payoff. In a custom game,
+          set Column player payoffs to Separate to change one alone.
+        </p>
+      )}
+    </>
   );
   return (
     <>
