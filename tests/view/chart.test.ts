@@ -42,6 +42,28 @@ describe('chart', () => {
     expect(second.y - first.y).toBeGreaterThanOrEqual(15);
   });
 
+  it('gives simultaneous markers one label, and writes a repeated label once', () => {
+    const markers = [
+      ...[0, 1, 2].map((agent) => ({ x: 1, label: `Agent ${agent} times out` })),
+      ...[2, 2, 3].map((x) => ({ x, label: 'Grid edited' })),
+    ];
+    const { words } = draw([line([1, 2, 3, 4, 5])], { markers });
+    expect(words.filter((word) => /Agent|Grid/.test(word))).toEqual([
+      'Grid edited',
+      'Agent 0 times out +2 more',
+    ]);
+  });
+
+  it('labels only the latest marker of a small chart', () => {
+    const markers = [1, 2, 3].map((x) => ({ x, label: `Edit ${x}` }));
+    const layout = layOutChart(
+      { ...axes, series: [line([1, 2, 3, 4, 5])], markers },
+      { ...size, height: 120 },
+    );
+    const { words } = capture((surface) => drawChart(surface, palette, layout));
+    expect(words.filter((word) => word.startsWith('Edit'))).toEqual(['Edit 3']);
+  });
+
   it('writes ticks in the unit of the axis title', () => {
     const { y } = layOut([line([0.01, 0.38])]);
     expect(y.title).toBe('Latency (ms)');

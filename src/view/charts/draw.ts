@@ -7,11 +7,14 @@ import { isPlottable, type Ticks } from './axis.ts';
 import { drawDirectLabels } from './directLabels.ts';
 import { drawEndLabels } from './endLabels.ts';
 import { type ChartLayout, isDefined, lastDefined, MAX_BAR_WIDTH, positionOf } from './layout.ts';
+import { groupMarkers } from './markerLabels.ts';
 import { decimate, type SeriesStyle, seriesStyle } from './series.ts';
 import type { ChartPoint, ChartSeries } from './types.ts';
 
 const BAND_OPACITY = 0.15;
 const MAX_POINT_LABELS = 30;
+/** A plot labels one instant for each this many pixels of its height. */
+const HEIGHT_PER_MARKER_LABEL = 45;
 
 /** The ticks and title under a plot. The sequence diagram and Gantt chart use it too. */
 export function drawXAxis(surface: Surface, palette: Palette, plot: Rect, ticks: Ticks, title: string): void {
@@ -170,16 +173,23 @@ function drawAnnotations(surface: Surface, palette: Palette, layout: ChartLayout
   for (const reference of references)
     [-9, 10].some((offset) => labels.place(reference.label, right - 2, y.scale(reference.y) + offset, end));
   // The latest markers get their labels first.
-  for (const marker of markers.slice(-MAX_POINT_LABELS).reverse()) {
+  const maxInstants = Math.max(1, Math.floor(plot.height / HEIGHT_PER_MARKER_LABEL));
+  const instants = new Set<string>();
+  for (const marker of groupMarkers(markers, x.scale).slice(-MAX_POINT_LABELS).reverse()) {
+    const isInstant = marker.end === undefined;
+    if (isInstant && (instants.size >= maxInstants || instants.has(marker.label))) continue;
     const column = x.scale(marker.x);
-    const text = truncate(marker.label, Math.max(column - plot.x, right - column) - 6);
+    const more = marker.labels.size > 1 ? ` +${marker.labels.size - 1} more` : '';
+    const text =
+      truncate(marker.label, Math.max(column - plot.x, right - column) - 6 - textWidth(more)) + more;
     // A period is named before its start if there is room, because the lines are calm there.
-    if (marker.end !== undefined && labels.place(text, column - 3, plot.y + plot.height / 2, end)) continue;
-    emptiestRows(layout, endColumn(marker), textWidth(text)).some(
+    if (!isInstant && labels.place(text, column - 3, plot.y + plot.height / 2, end)) continue;
+    const isPlaced = emptiestRows(layout, endColumn(marker), textWidth(text)).some(
       (offset) =>
         labels.place(text, endColumn(marker) + 5, plot.y + offset, start) ||
         labels.place(text, column - 5, plot.y + offset, end),
     );
+    if (isPlaced && isInstant) instants.add(marker.label);
   }
   drawPointLabels(surface, palette, layout, labels);
   if (spec.playhead !== undefined && isInside(spec.playhead)) {
