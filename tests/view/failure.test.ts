@@ -83,6 +83,16 @@ describe('an explanation', () => {
 
   it.each<[string, string, TeamOverrides, RegExp]>([
     [
+      'centralized',
+      'a second review',
+      {
+        population: perfect,
+        environment: easyChain,
+        architecture: { ...lossless, stateLoss: 1, catches: 0.5 },
+      },
+      /rejected (steps \d and \d), but no redo repaired it\. Orchestrator reviewed the redone \1, as well as steps \d and \d, and missed/,
+    ],
+    [
       'chain',
       'a lie',
       { population: { ...perfect, dishonest: 1 }, environment: easyChain },

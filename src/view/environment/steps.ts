@@ -226,14 +226,15 @@ function drawSteps(surface: Surface, rect: Rect, context: PanelContext): DrawnPa
   };
 }
 
-function describeAbbreviation(data: RunData): string {
+function describeSteps({ data, until, failure }: PanelContext): string {
   const name = data.agentName(Math.min(1, data.n - 1));
-  return `who did each step (${abbreviate(name)} is ${name})`;
+  const hint = !failure && data.recording.causes.at[0] <= until ? '; click × to see why' : '';
+  return `who did each step (${abbreviate(name)} is ${name})${hint}`;
 }
 
 export const stepsPanel = (context: PanelContext): Panel => ({
   title: 'Step results',
-  caption: describeAbbreviation(context.data),
+  caption: describeSteps(context),
   minHeight: ARC_HEIGHT + HEADER_HEIGHT + 2 * ROW_HEIGHT,
   maxHeight: ARC_HEIGHT + HEADER_HEIGHT + 20 * ROW_HEIGHT,
   draw: (surface, rect) => drawSteps(surface, rect, context),

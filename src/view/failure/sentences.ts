@@ -1,5 +1,5 @@
 /** A failed task's chain of causes in plain words. */
-import { groups } from 'd3';
+import { groups, sort } from 'd3';
 import type { Cause, CauseKind } from '../../engine/contract/causes.ts';
 import type { Failure } from '../../store/session/failures.ts';
 import type { RunData } from '../../store/session/runData.ts';
@@ -40,8 +40,19 @@ function describePassing(names: Names, causes: readonly Cause[]): string {
   return `${clauses.join(', and ')}.`;
 }
 
-/** One sentence for all the causes of one kind. */
-function describeCauses(names: Names, causes: readonly Cause[]): string {
+const followsRejection = ({ step, from }: Cause, chain: readonly Cause[]): boolean =>
+  chain.some((cause) => cause.kind === 'reviewRejected' && cause.step === step && cause.from < from);
+
+/** Distinguishes the steps that were rejected earlier, since this review was of their redone results. */
+function listReviewedSteps(reviews: readonly Cause[], chain: readonly Cause[]): string {
+  const redone = reviews.filter((review) => followsRejection(review, chain));
+  if (redone.length === 0) return listSteps(reviews);
+  const others = reviews.filter(({ step }) => !redone.some((review) => review.step === step));
+  return `the redone ${listSteps(redone)}${others.length > 0 ? `, as well as ${listSteps(others)},` : ''}`;
+}
+
+/** One sentence for all the causes of one kind in a chain. */
+function describeCauses(names: Names, causes: readonly Cause[], chain: readonly Cause[]): string {
   const [{ kind, agent, source, from, to }] = causes;
   const [agents, steps] = [listAgents(names, causes), listSteps(causes)];
   switch (kind) {
@@ -64,7 +75,7 @@ function describeCauses(names: Names, causes: readonly Cause[]): string {
     case 'falseAlarm':
       return `That was a redo, after ${agent < 0 ? 'the tests' : agents} had rejected a correct result.`;
     case 'reviewMissed':
-      return `${agents} reviewed ${steps} and missed the error.`;
+      return `${agents} reviewed ${listReviewedSteps(causes, chain)} and missed the error.`;
     case 'reviewRejected':
       return `${agents} rejected ${steps}, but no redo repaired it.`;
     case 'testsMissed':
@@ -89,7 +100,15 @@ function describeCauses(names: Names, causes: readonly Cause[]): string {
 }
 
 export function describeFailure(names: Names, { causes, otherSteps }: Failure): string {
-  const sentences = groups(causes, ({ kind }) => kind).map(([, alike]) => describeCauses(names, alike));
+  // A review of redone steps is described after their rejection, even if other steps were accepted before it.
+  const hasRedo = causes.some((cause) => cause.kind === 'reviewMissed' && followsRejection(cause, causes));
+  const rejection = hasRedo ? causes.findIndex(({ kind }) => kind === 'reviewRejected') : -1;
+  const ordered = sort(causes.keys(), (i) =>
+    causes[i].kind === 'reviewMissed' ? Math.max(i, rejection + 0.5) : i,
+  ).map((i) => causes[i]);
+  const sentences = groups(ordered, ({ kind }) => kind).map(([, alike]) =>
+    describeCauses(names, alike, causes),
+  );
   const isUnchecked = ERRORS.includes(causes[0].kind) && !causes.some(({ kind }) => CHECKS.includes(kind));
   if (isUnchecked) sentences.push('No review or test checked it.');
   if (otherSteps.length > 0)
