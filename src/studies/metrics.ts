@@ -13,7 +13,7 @@ import { messageCounts } from './messageCounts.ts';
 import { resolveModule } from '../engine/programs.ts';
 
 /** What is needed to display a metric. */
-export type Measure = Pick<MetricInfo, 'label' | 'unit' | 'help'>;
+export type Measure = Pick<MetricInfo, 'label' | 'unit' | 'help' | 'primary'>;
 
 /** The metrics of a validated scenario by full id: "environment.tokens", "faults.0.crashes", "world.sent". */
 export function metricsOf(scenario: Scenario): Map<string, Measure> {

@@ -18,6 +18,12 @@ it('names the design that ran, and how to run the others', () => {
   expect(summarizeRun(runWithReport('gossip?side=gossip', small))).toContain('protocol.id=gossip');
 });
 
+it('defines the main metrics', () => {
+  expect(summarizeRun(runWithReport('gossip', small))).toContain(
+    'Metric environment.spread: Percentage of agents that have the latest update.',
+  );
+});
+
 it('warns when an override contradicts a label', () => {
   expect(runMessages(runWithReport('large-gossip', small)).warnings.join()).toContain(
     'agents applies to all 3 runs',

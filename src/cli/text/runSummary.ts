@@ -1,5 +1,5 @@
 import { summarizeReport } from '../../input/report.ts';
-import { metricsOf } from '../../studies/metrics.ts';
+import { type Measure, metricsOf } from '../../studies/metrics.ts';
 import type { RunDetails, RunReport } from '../../package/run.ts';
 import { designsAt, selectedDesign } from '../../questions/setting.ts';
 import { formatColumns } from './columns.ts';
@@ -14,16 +14,25 @@ function formatSummaryValue(value = Number.NaN): string {
   return String(Math.abs(value) >= 1e6 ? Math.round(value) : Number(value.toPrecision(6)));
 }
 
+const collectMetrics = (runs: readonly RunDetails[]): Map<string, Measure> =>
+  new Map(runs.flatMap(({ scenario }) => [...metricsOf(scenario)]));
+
 function formatMetrics(runs: readonly RunDetails[]): string {
-  const metrics = new Map(runs.flatMap(({ scenario }) => [...metricsOf(scenario)]));
   return formatColumns([
     ['metric', ...(runs.length > 1 ? runs.map(labelOf) : ['value']), 'description'],
-    ...[...metrics].map(([name, metric]) => [
+    ...[...collectMetrics(runs)].map(([name, metric]) => [
       name,
       ...runs.map(({ outcome }) => formatSummaryValue(outcome.measures[name])),
       describeMetric(metric),
     ]),
   ]);
+}
+
+/** Defines the main metrics, whose labels alone can mislead: Coverage is that of the latest update only. */
+function defineMainMetrics(runs: readonly RunDetails[]): string[] {
+  return [...collectMetrics(runs)].flatMap(([name, { primary, help }]) =>
+    primary && help ? `Metric ${name}: ${help}` : [],
+  );
 }
 
 function describeDesign({ source }: RunReport): string[] {
@@ -61,7 +70,14 @@ export function summarizeRun(report: RunReport): string {
     ({ label, outcome }, i) =>
       `${i === 0 ? 'Ended' : `${label} ended`}: ${describeEnd(outcome.ended)}, seed ${outcome.seed}`,
   );
-  return [formatMetrics(runs), '', ...describeDesign(report), ...describeScenarios(runs), ...ends].join('\n');
+  return [
+    formatMetrics(runs),
+    '',
+    ...defineMainMetrics(runs),
+    ...describeDesign(report),
+    ...describeScenarios(runs),
+    ...ends,
+  ].join('\n');
 }
 
 /** A warning that all runs share is listed once; any other names its run. */
