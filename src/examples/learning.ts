@@ -67,8 +67,7 @@ export const learningExamples: Example[] = defineExamples([
   {
     id: 'q-learning',
     title: 'Q-learning in a maze',
-    summary:
-      'Every step costs 1, so the agent learns by trial and error to shorten its path; the shortest has 14 steps.',
+    summary: 'Every step costs 1, so the agent learns by trial and error to shorten its path.',
     suggestion: 'lower Learning rate to 0.1.',
     action: { set: { 'learner.alpha': 0.1 }, from: 200 },
     keywords: 'reinforcement learning, RL, single-agent learning, grid world, Q-values, learning curve',
