@@ -62,8 +62,15 @@ function ScalingTileSlot({ views }: { views: readonly ViewName[] }): ReactNode {
   );
 }
 
+interface SideViewsProps {
+  views: readonly ViewName[];
+  main: ViewName;
+  /** False if a lesson or an embed leaves the environment out. */
+  allowsScenes: boolean;
+}
+
 /** The small views beside the main one. */
-function SideViews({ views, main }: { views: readonly ViewName[]; main: ViewName }): ReactNode {
+function SideViews({ views, main, allowsScenes }: SideViewsProps): ReactNode {
   const { data } = useSession();
   const { n } = data;
   const isExplaining = useFailure(data) !== undefined;
@@ -87,7 +94,7 @@ function SideViews({ views, main }: { views: readonly ViewName[]; main: ViewName
   const showsState = main === 'network' && isProtocol && fitsTile && stateScenes > 0;
   return (
     <div className="playground-tiles">
-      {showsState && views.includes('environment') && (
+      {showsState && allowsScenes && (
         <div className="playground-tile" data-scenes={stateScenes}>
           <RunView picture="environment" compact />
         </div>
@@ -251,7 +258,13 @@ export function Workspace(props: WorkspaceOptions & { isNarrow: boolean }): Reac
               <Lazy load={loadCodeSide} props={{}} />
             </ErrorBoundary>
           )}
-          {showsSide && !isComparing && main !== 'code' && <SideViews views={views} main={main} />}
+          {showsSide && !isComparing && main !== 'code' && (
+            <SideViews
+              views={views}
+              main={main}
+              allowsScenes={props.views?.includes('environment') ?? true}
+            />
+          )}
           {showsSide && isComparing && !isFolded && (
             <div className="playground-tiles">
               <RuleTile />

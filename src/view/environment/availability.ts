@@ -8,7 +8,8 @@ export const activityChannel = ({ recording }: RunData): number =>
 
 /** Whether the environment view has anything to show. It can become true after the first events. */
 export function hasEnvironment(data: RunData, time: number): boolean {
-  return data.scenesAt(time).length > 0 || data.recording.committed.count > 0 || hasTimeAxis(data);
+  const hasScene = data.scenesAt(time).some(({ minor }) => !minor);
+  return hasScene || data.recording.committed.count > 0 || hasTimeAxis(data);
 }
 
 export function hasTimeAxis(data: RunData): boolean {

@@ -39,6 +39,7 @@ export function hubScenes(state: ArrivalTimes, { graph, items, n }: Host, slot: 
           ? `Mean wait so far: hubs ${formatMeanWait(hubs)}, others ${formatMeanWait(others)}`
           : 'Each link is a chance to hear',
       main: true,
+      minor: true,
       bars: [
         { label: `Hubs (${minHubDegree}+ links)`, tally: hubs },
         { label: 'Other agents', tally: others },
