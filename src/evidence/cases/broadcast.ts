@@ -1,4 +1,4 @@
-import type { FactsState } from '../../engine/modules/environments/workloads/facts/index.ts';
+import type { FactsState } from '../../engine/modules/environments/workloads/facts/state.ts';
 import { openWorld } from '../../engine/open.ts';
 import { layerState } from '../layerState.ts';
 import { quantileOf, textOf } from '../summary.ts';

@@ -1,6 +1,6 @@
 import type { World } from '../../engine/kernel/world.ts';
 import { readReceivedAt } from '../../engine/modules/environments/workloads/facts/arrivalTimes.ts';
-import type { FactsState } from '../../engine/modules/environments/workloads/facts/index.ts';
+import type { FactsState } from '../../engine/modules/environments/workloads/facts/state.ts';
 import { openWorld } from '../../engine/open.ts';
 import { layerState } from '../layerState.ts';
 import { meanOf, numberIn, quantileOf, replicateWithin, textOf } from '../summary.ts';

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { Protocol } from '../../../../../src/engine/contract/protocol.ts';
 import type { Scenario } from '../../../../../src/engine/contract/scenario.ts';
-import type { FactsState } from '../../../../../src/engine/modules/environments/workloads/facts/index.ts';
+import type { FactsState } from '../../../../../src/engine/modules/environments/workloads/facts/state.ts';
 import { gossip } from '../../../../../src/engine/modules/protocols/dissemination/gossip/index.ts';
 import type { GossipState } from '../../../../../src/engine/modules/protocols/dissemination/gossip/state.ts';
 import { openWorld } from '../../../../../src/engine/open.ts';

@@ -1,11 +1,9 @@
 import { defineEnvironment } from '../../../../contract/environment.ts';
 import type { Host } from '../../../../contract/host.ts';
-import { integer, number, toggle, type ValuesOf } from '../../../../contract/params.ts';
+import type { ValuesOf } from '../../../../contract/params.ts';
 import { atOnce, type Resumable } from '../../../../contract/resumable.ts';
-import { log } from '../../../../math/index.ts';
 import { rumourActions } from './actions.ts';
 import {
-  type ArrivalTimes,
   createArrivals,
   firstUninformed,
   readReceivedAt,
@@ -15,105 +13,12 @@ import {
   resetArrivalTimes,
 } from './arrivalTimes.ts';
 import { hubScenes } from './hubScene.ts';
+import { metrics } from './metrics.ts';
+import { params } from './params.ts';
 import { spreadingScaling } from './scaling.ts';
+import type { FactsState } from './state.ts';
 
 const NEXT_UPDATE_TIMER = 0;
-
-const params = {
-  meanSeconds: number({
-    label: 'Update interval',
-    help: 'Mean time between new updates (Poisson arrivals).',
-    default: 12,
-    min: 0.001,
-    max: 1000,
-    scale: 'log',
-    unit: 's',
-    live: true,
-  }),
-  limit: integer({
-    label: 'Update limit',
-    help: 'Total number of updates. 0 means unlimited.',
-    zeroLabel: 'No limit',
-    default: 0,
-    min: 0,
-    max: 100000,
-    live: true,
-  }),
-  own: number({
-    label: 'Initial sources',
-    words: 'all-to-all',
-    help: 'Percentage of agents that start with an update of their own, after which no more arrive. All must fit in the buffer. 0 means one source.',
-    default: 0,
-    min: 0,
-    max: 1,
-    percent: true,
-    step: 0.05,
-  }),
-  origin: integer({
-    label: 'First source',
-    help: 'The agent where the first update appears. Later ones appear at random agents.',
-    refersToAgents: true,
-    default: 0,
-    min: 0,
-    max: 999999,
-  }),
-  witnesses: number({
-    label: 'Initially informed',
-    help: 'Percentage of agents that observe each update directly, in addition to its source.',
-    default: 0,
-    min: 0,
-    max: 1,
-    percent: true,
-    step: 0.01,
-    live: true,
-  }),
-  memory: integer({
-    label: 'Buffer size',
-    help: 'Maximum number of updates spreading at once. Beyond it, the oldest is discarded everywhere.',
-    default: 16,
-    min: 1,
-    max: 1024,
-    scale: 'log',
-  }),
-  skew: number({
-    label: 'Source skew',
-    help: 'Zipf exponent of where updates appear. 0 is uniform.',
-    default: 0,
-    min: 0,
-    max: 3,
-    step: 0.1,
-    live: true,
-  }),
-  bytes: integer({
-    label: 'Update size',
-    help: 'Size of one update in a message.',
-    default: 256,
-    min: 1,
-    max: 1e6,
-    scale: 'log',
-    unit: 'B',
-  }),
-  updates: toggle({
-    label: 'Create updates',
-    help: 'Turn it off to watch a protocol that has work of its own, such as averaging or failure detection.',
-    default: true,
-  }),
-};
-
-export interface FactsState extends ArrivalTimes {
-  /** The slot of the newest update, which the views follow, or -1. */
-  newestSlot: number;
-  created: number;
-  /** Updates that have reached every agent. */
-  completed: number;
-  /** The sum and number of delivery times, over all updates that an agent received from another agent. */
-  delaySum: number;
-  delayCount: number;
-  /** How long the most recently completed update took to reach every agent. */
-  lastCompletionSeconds: number;
-  /** How long the newest update took to reach half of the agents, or -1 if it has not. */
-  halfSeconds: number;
-}
 
 /**
  * The dissemination workload. Updates appear at random agents as a Poisson process and are handed to the
@@ -145,66 +50,7 @@ export const facts = defineEnvironment<typeof params, FactsState>({
     },
     { id: 'learned', label: 'Updates received', read: readReceivedCount },
   ],
-  metrics: [
-    {
-      id: 'spread',
-      label: 'Coverage',
-      unit: '%',
-      help: 'Percentage of agents that have the latest update.',
-      better: 'more',
-      primary: true,
-      read: ({ newestSlot }, { items, n }) => (newestSlot < 0 ? 0 : (100 * items.reached[newestSlot]) / n),
-    },
-    {
-      id: 'informed',
-      label: 'Informed agents',
-      unit: '',
-      help: 'Number of agents that have the latest update.',
-      better: 'more',
-      read: ({ newestSlot }, { items }) => (newestSlot < 0 ? 0 : items.reached[newestSlot]),
-    },
-    {
-      id: 'doubling',
-      label: 'Informed agents double every',
-      short: 'Doubling time',
-      unit: 's',
-      help: 'Mean time in which the number of agents with the latest update doubled, until half of all had it.',
-      better: 'less',
-      read: doublingSeconds,
-    },
-    {
-      id: 'facts',
-      label: 'Updates',
-      unit: '',
-      help: 'Total updates created.',
-      read: ({ created }) => created,
-    },
-    {
-      id: 'complete',
-      label: 'Fully spread updates',
-      unit: '',
-      help: 'Updates that have reached every agent.',
-      better: 'more',
-      read: ({ completed }) => completed,
-    },
-    {
-      id: 'delay',
-      label: 'Mean delivery time',
-      unit: 's',
-      better: 'less',
-      help: 'Mean time from an update’s creation until an agent receives it.',
-      count: ({ delayCount }) => delayCount,
-      read: ({ delayCount, delaySum }) => (delayCount === 0 ? 0 : delaySum / delayCount),
-    },
-    {
-      id: 'allKnow',
-      label: 'Time to full coverage',
-      unit: 's',
-      help: 'Time that the most recently completed update took to reach every agent.',
-      better: 'less',
-      read: ({ completed, lastCompletionSeconds }) => (completed === 0 ? Number.NaN : lastCompletionSeconds),
-    },
-  ],
+  metrics,
 
   scenes: (state, host) => hubScenes(state, host, state.newestSlot),
 
@@ -289,14 +135,6 @@ const isCreationFinished = ({ created }: FactsState, { own, limit }: ValuesOf<ty
 
 function recordHalfCoverage(state: FactsState, { items, now, n }: Host, slot: number): void {
   if (slot === state.newestSlot && 2 * items.reached[slot] >= n) state.halfSeconds = now - items.bornAt[slot];
-}
-
-function doublingSeconds({ newestSlot, halfSeconds }: FactsState, { items, now, n }: Host): number {
-  if (newestSlot < 0) return Number.NaN;
-  // Before the first doubling, the time so far is a lower bound.
-  const informed = Math.max(2, Math.min(items.reached[newestSlot], Math.ceil(n / 2)));
-  const seconds = halfSeconds < 0 ? now - items.bornAt[newestSlot] : halfSeconds;
-  return (seconds * log(2)) / log(informed);
 }
 
 function recordFullCoverage(state: FactsState, host: Host, lastAgent: number, slot: number): void {

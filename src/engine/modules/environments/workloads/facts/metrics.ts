@@ -1,0 +1,73 @@
+import type { Host } from '../../../../contract/host.ts';
+import type { Metric } from '../../../../contract/metric.ts';
+import { log } from '../../../../math/index.ts';
+import type { FactsState } from './state.ts';
+
+function doublingSeconds({ newestSlot, halfSeconds }: FactsState, { items, now, n }: Host): number {
+  if (newestSlot < 0) return Number.NaN;
+  // Before the first doubling, the time so far is a lower bound.
+  const informed = Math.max(2, Math.min(items.reached[newestSlot], Math.ceil(n / 2)));
+  const seconds = halfSeconds < 0 ? now - items.bornAt[newestSlot] : halfSeconds;
+  return (seconds * log(2)) / log(informed);
+}
+
+export const metrics: readonly Metric<FactsState>[] = [
+  {
+    id: 'spread',
+    label: 'Coverage',
+    unit: '%',
+    help: 'Percentage of agents that have the latest update.',
+    better: 'more',
+    primary: true,
+    read: ({ newestSlot }, { items, n }) => (newestSlot < 0 ? 0 : (100 * items.reached[newestSlot]) / n),
+  },
+  {
+    id: 'informed',
+    label: 'Informed agents',
+    unit: '',
+    help: 'Number of agents that have the latest update.',
+    better: 'more',
+    read: ({ newestSlot }, { items }) => (newestSlot < 0 ? 0 : items.reached[newestSlot]),
+  },
+  {
+    id: 'doubling',
+    label: 'Informed agents double every',
+    short: 'Doubling time',
+    unit: 's',
+    help: 'Mean time in which the number of agents with the latest update doubled, until half of all had it.',
+    better: 'less',
+    read: doublingSeconds,
+  },
+  {
+    id: 'facts',
+    label: 'Updates',
+    unit: '',
+    help: 'Total updates created.',
+    read: ({ created }) => created,
+  },
+  {
+    id: 'complete',
+    label: 'Fully spread updates',
+    unit: '',
+    help: 'Updates that have reached every agent.',
+    better: 'more',
+    read: ({ completed }) => completed,
+  },
+  {
+    id: 'delay',
+    label: 'Mean delivery time',
+    unit: 's',
+    better: 'less',
+    help: 'Mean time from an update’s creation until an agent receives it.',
+    count: ({ delayCount }) => delayCount,
+    read: ({ delayCount, delaySum }) => (delayCount === 0 ? 0 : delaySum / delayCount),
+  },
+  {
+    id: 'allKnow',
+    label: 'Time to full coverage',
+    unit: 's',
+    help: 'Time that the most recently completed update took to reach every agent.',
+    better: 'less',
+    read: ({ completed, lastCompletionSeconds }) => (completed === 0 ? Number.NaN : lastCompletionSeconds),
+  },
+];
