@@ -35,6 +35,7 @@ export function DraftInput({ name, text, rows = 1, onCommit, ...attributes }: Dr
     'aria-label': name,
     'aria-invalid': draft?.error !== undefined,
     'aria-describedby': draft?.error && errorId,
+    'data-draft': draft !== null,
     value: draft?.text ?? text,
     spellCheck: false,
     onChange: (event: { target: { value: string } }) => setEdit({ base: text, text: event.target.value }),

@@ -1,6 +1,8 @@
 import { useEffect, useEffectEvent } from 'react';
 
 const TAKES_TEXT = 'textarea, input:not([type=range], [type=checkbox])';
+/** Undo in such a field would restore its text, but not the setting. */
+const HAS_NO_DRAFT = '[data-draft=false]';
 const TAKES_SPACE = 'button, summary, input[type=checkbox]';
 
 /**
@@ -18,7 +20,8 @@ export function useShortcuts(shortcuts: Readonly<Record<string, () => void>> | n
       event.target instanceof Element && event.target.closest(selector) !== null;
     if (isInside('dialog') || (!hasModifier && isInside('select'))) return;
     // A text field has no use for Ctrl+O, and the browser would open the file in place of the app.
-    if (isInside(TAKES_TEXT) && name !== 'mod+o') return;
+    const isPageKey = name === 'mod+o' || (/^mod\+(shift\+)?z$/.test(name) && isInside(HAS_NO_DRAFT));
+    if (isInside(TAKES_TEXT) && !isPageKey) return;
     if (event.key === ' ' && isInside(TAKES_SPACE)) return;
     // Escape must still close an open menu.
     if (event.key !== 'Escape') event.preventDefault();

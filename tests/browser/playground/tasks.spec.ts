@@ -37,6 +37,8 @@ test('2. fanout and packet loss act in the middle of a run', async ({ playground
   await expect(page.getByRole('group', { name: 'Playback' })).toContainText('Packet loss → 87%');
   await playground.seek(0.25);
   expect(await playground.lastValue('Coverage')).toBeLessThan(unchanged);
+  await playground.field('Packet loss').press('Control+z');
+  await expect(page.getByRole('group', { name: 'Playback' })).not.toContainText('Packet loss →');
 });
 
 test('3. Raft elects another leader after a crash, event by event', async ({ playground }) => {
