@@ -1,3 +1,4 @@
+import { loadLink } from '../../../src/documents/load.ts';
 import { findings } from '../axe.ts';
 import { expect, test } from './fixture.ts';
 
@@ -77,11 +78,10 @@ test('a chart cuts off early values, zooms, and keeps its range in the link', as
   await range.fill('40 to 10');
   await range.press('Enter');
   await expect(chart).toContainText('expected two ascending numbers');
-  const address = page.url();
   await range.fill('10 to 40');
   await range.press('Enter');
   await expect(topTick).toHaveText('40');
-  await expect(page).not.toHaveURL(address);
+  await expect.poll(() => JSON.stringify(loadLink(page.url()).document.view)).toContain('[10,40]');
   await page.reload();
   await expect(topTick).toHaveText('40');
   await chart.getByRole('button', { name: 'Reset zoom' }).click();
