@@ -81,7 +81,7 @@ export interface Shares {
   busiest?: number[];
 }
 
-/** Parts that stay below this share are merged. */
+/** Parts that stay below this share are merged, if there are more than two. */
 const MINOR_PERCENT = 4;
 
 /** `amounts` has each part's amount at each size. Sizes without a total and parts that never occur are left out. */
@@ -105,6 +105,6 @@ export function toShares(
   return {
     total,
     sizes: kept.map(({ n }) => n),
-    parts: minor.length > 1 ? [...occurring.filter((part) => !minor.includes(part)), other] : occurring,
+    parts: minor.length > 2 ? [...occurring.filter((part) => !minor.includes(part)), other] : occurring,
   };
 }

@@ -115,7 +115,7 @@ function SideViews({ views, main, allowsScenes }: SideViewsProps): ReactNode {
 export function Workspace(props: WorkspaceOptions & { isNarrow: boolean }): ReactNode {
   const { controls, heading, sidebar, isNarrow, shortcuts = true } = props;
   const controller = useController();
-  const { view, scenario } = usePlayground('document');
+  const { view, scenario, example } = usePlayground('document');
   const selection = usePlayground('selection');
   const revealed = usePlayground('revealed');
   const hasEnvironment = useHasEnvironment();
@@ -213,7 +213,8 @@ export function Workspace(props: WorkspaceOptions & { isNarrow: boolean }): Reac
               </div>
             )}
             {main === 'compare' && (
-              <CompareView toolbarTarget={toolbar} editable={isEditor}>
+              // Panes keep their old run until a changed one has caught up, but not that of another example.
+              <CompareView key={example} toolbarTarget={toolbar} editable={isEditor}>
                 {!isEnlarged && views.includes('charts') && (
                   <div className="playground-compare-charts">
                     <ChartList />

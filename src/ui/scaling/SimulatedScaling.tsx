@@ -189,7 +189,9 @@ export function SimulatedScaling({
           Watch the run with {formatSize(scenario.agents)}
         </button>
       </div>
-      <SweepStatus measuring={simulated.measuring}>{method}</SweepStatus>
+      <SweepStatus measuring={simulated.measuring}>
+        {method} {all.length > 1 && !isPresenting && 'Click a design’s name to see its parts.'}
+      </SweepStatus>
     </>
   );
 }

@@ -53,7 +53,10 @@ export function AddActionForm({ takesFocus }: { takesFocus: boolean }): ReactNod
   const [initial] = useState(() => {
     const { selection, horizon } = controller.state;
     const time = snapTime(Math.min(horizon, controller.clock.time + LEAD * horizon), horizon);
-    return { agent: selection?.kind === 'agent' ? selection.agent : 0, time };
+    // The form starts with Crash, which needs a running agent.
+    const alive = data.aliveAt(controller.clock.time);
+    const agent = selection?.kind === 'agent' && alive[selection.agent] ? selection.agent : alive.indexOf(1);
+    return { agent: Math.max(0, agent), time };
   });
   const choice = choices[index];
   const canEnd = closingCommand({ ...choice.create(0), time: 0 }, 0) !== undefined;
