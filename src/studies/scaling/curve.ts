@@ -76,7 +76,8 @@ export interface Shares {
   /** For use within a sentence: "team time". */
   total: string;
   sizes: number[];
-  parts: { label: string; shares: number[] }[];
+  /** `index` is the part's position among all declared parts, including those that are left out. */
+  parts: { label: string; index: number; shares: number[] }[];
   /** For messages: the busiest agent's percentage at each size. */
   busiest?: number[];
 }
@@ -94,12 +95,14 @@ export function toShares(
   const kept = amounts.filter(({ values }) => sum(values) > 0).toSorted((a, b) => a.n - b.n);
   const parts = labels.map((label, part) => ({
     label,
+    index: part,
     shares: kept.map(({ values }) => (100 * (values[part] || 0)) / sum(values)),
   }));
   const occurring = parts.filter(({ shares }) => shares.some((share) => share > 0));
   const minor = occurring.filter(({ shares }) => Math.max(...shares) < MINOR_PERCENT);
   const other = {
     label: 'Other',
+    index: labels.length,
     shares: kept.map((_, size) => sum(minor.map(({ shares }) => shares[size]))),
   };
   return {

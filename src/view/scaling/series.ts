@@ -102,7 +102,10 @@ export const idealSpeedUp = (from: number, to: number, max: number): ChartSeries
 /** Stacked bars, with the first part at the bottom. */
 export function shareSeries({ sizes, parts }: Shares): ChartSeries[] {
   let base = sizes.map(() => 0);
-  return parts.map(({ label, shares }, i) => {
+  // A part keeps its colour from design to design, unless there are more parts than colours.
+  const hasFixedColours = parts.every(({ index }) => index < PART_COLOURS.length);
+  return parts.map(({ label, index, shares }, position) => {
+    const i = hasFixedColours ? index : position;
     const bottom = base;
     base = bottom.map((start, size) => start + shares[size]);
     const colour = INACTIVE_PART.test(label) ? 'muted' : PART_COLOURS[i % PART_COLOURS.length];
