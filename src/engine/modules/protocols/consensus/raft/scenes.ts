@@ -122,6 +122,7 @@ export function scenes(state: State, host: Host): Scene[] {
   const count = Math.min(last, MAX_SHOWN_ENTRIES);
   const indices = Array.from({ length: count }, (_, i) => last - count + 1 + i);
   const hasRoom = count === MIN_SHOWN_ENTRIES;
+  const hasSeveralTerms = shown.some(({ log }) => lastLogTerm(log) > 1);
   const rows = shown.map((_, agent) => ({
     label: `Agent ${agent}`,
     agent,
@@ -135,7 +136,8 @@ export function scenes(state: State, host: Host): Scene[] {
       caption: host.n <= MAX_SHOWN_SERVERS ? describeLogs(state, host, indices[0]) : undefined,
       main: true,
       rowTitle: 'Entry',
-      columnTitle: hasRoom ? 'Nobody votes for a log that ends in an older term' : undefined,
+      columnTitle:
+        hasRoom && hasSeveralTerms ? 'Nobody votes for a log that ends in an older term' : undefined,
       columns: indices.map(String),
       rows,
     },
