@@ -23,9 +23,8 @@ async function timeTab(bench, id) {
     for (;;) {
       await new Promise(requestAnimationFrame);
       const seconds = (performance.now() - start) / 1000;
-      if (document.querySelector('.scaling-charts figure')) first = Math.min(first, seconds);
-      const isFinal =
-        document.querySelector('.scaling-footer') && !document.querySelector('.scaling progress');
+      if (document.querySelector('.scaling figure')) first = Math.min(first, seconds);
+      const isFinal = first < Infinity && !document.querySelector('.scaling progress');
       if (isFinal || seconds > 60) return { first, final: seconds };
     }
   });
@@ -58,6 +57,14 @@ await withBrowser(async (bench) => {
   printRow(
     `Page: Scaling tab of ${times.length} examples`,
     `${met} within both targets; slowest first curve ${slowestFirst.toFixed(1)} s`,
+    TARGET,
+  );
+  const finalInTime = times.filter(({ final }) => final <= FINAL_TARGET).length;
+  const late = times.filter(({ first }) => first > FIRST_TARGET);
+  printRow('Page: of these, with the final curve in time', String(finalInTime), TARGET);
+  printRow(
+    'Page: with a late first curve',
+    late.map(({ id, first }) => `${id} ${first.toFixed(1)} s`).join(', ') || 'None',
     TARGET,
   );
   for (const { id, first, final } of times.toSorted((a, b) => b.final - a.final).slice(0, LISTED))
