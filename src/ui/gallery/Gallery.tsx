@@ -7,11 +7,14 @@ import { ItemLinks } from './ItemLinks.tsx';
 import { Thumbnail } from './Thumbnail.tsx';
 import './gallery.css';
 
+/** These are in view when the gallery opens. A lazy image would be requested only after the layout. */
+const eagerExamples = new Set(topics.slice(0, 3).flatMap(({ examples }) => examples.map(([id]) => id)));
+
 function ExampleCard({ example, isCurrent }: { example: Item; isCurrent: boolean }): ReactNode {
   const summaryId = useId();
   return (
     <li className="gallery-card">
-      <Thumbnail example={example.id} />
+      <Thumbnail example={example.id} isEager={eagerExamples.has(example.id)} />
       <div>
         <a href={`#${example.hash}`} aria-describedby={summaryId} aria-current={isCurrent || undefined}>
           {example.title}

@@ -9,12 +9,12 @@ const urls = import.meta.glob<string>('./thumbnails/*.webp', {
 });
 
 /** An example's picture in the current theme. It is decorative: a title always accompanies it. */
-export function Thumbnail({ example }: { example: string }): ReactNode {
+export function Thumbnail({ example, isEager }: { example: string; isEager?: boolean }): ReactNode {
   const light = urls[`./thumbnails/${example}-light.webp`];
   return (
     <picture className="thumbnail">
       <source media="(prefers-color-scheme: dark)" srcSet={urls[`./thumbnails/${example}-dark.webp`]} />
-      {light && <img src={light} alt="" loading="lazy" />}
+      {light && <img src={light} alt="" loading={isEager ? 'eager' : 'lazy'} />}
     </picture>
   );
 }
