@@ -1,7 +1,7 @@
 /** One script serves every role that needs the engine, so that the engine is downloaded and exported once. */
 import { expose } from 'comlink';
 import { createCheckRunner } from '../checks/runner.ts';
-import { AGENTS_IN_THE_PAGE } from '../engine/scenario/excess.ts';
+import { MAX_STUDY_AGENTS } from '../engine/contract/session.ts';
 import { Thread } from '../studies/thread.ts';
 import { editor } from './playground/editor.ts';
 import { withSandbox } from './programs/loadSandbox.ts';
@@ -13,7 +13,7 @@ const services = {
   series: () => new SessionService(),
   editor: () => editor,
   scenarios: () => scenarioService,
-  studies: () => new Thread(AGENTS_IN_THE_PAGE),
+  studies: () => new Thread(MAX_STUDY_AGENTS),
   checks: createCheckRunner,
 };
 

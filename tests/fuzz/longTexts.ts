@@ -1,4 +1,4 @@
-import { AGENTS_IN_THE_PAGE } from '../../src/engine/scenario/excess.ts';
+import { MAX_STUDY_AGENTS } from '../../src/engine/contract/session.ts';
 import { catalog } from '../../src/engine/catalog.ts';
 import type { ByPath } from '../../src/studies/study.ts';
 import type { Random } from './random.ts';
@@ -96,7 +96,7 @@ export const longTexts: Readonly<Record<string, LongText>> = {
   'a table with full-batch training': table(10, { 'environment.batch': 0, 'environment.split': 'one' }),
   'refused: a table in one line': table(10, {}, '\r'),
   'an edge list of 1,000 nodes': edges(1000),
-  'an edge list at the page’s agent limit': edges(AGENTS_IN_THE_PAGE),
+  'an edge list at the page’s agent limit': edges(MAX_STUDY_AGENTS),
   'refused: edges of a million': edges(1_000_000),
   'refused: edges in one line': edges(1000, ' '),
   'nodes and links': nodesAndLinks(']}'),

@@ -1,4 +1,4 @@
-import { AGENTS_IN_THE_PAGE } from '../../src/engine/scenario/excess.ts';
+import { MAX_STUDY_AGENTS } from '../../src/engine/contract/session.ts';
 import { SLICE_MS, Slices } from '../../src/studies/slices.ts';
 import type { ByPath, Plan, Study } from '../../src/studies/study.ts';
 import { Thread } from '../../src/studies/thread.ts';
@@ -57,7 +57,7 @@ export async function runStudyInSlices(
   design: string,
   seed: number,
 ): Promise<void> {
-  const thread = new Thread(AGENTS_IN_THE_PAGE);
+  const thread = new Thread(MAX_STUDY_AGENTS);
   await timed('opening a study', () => thread.open(0, study));
   let plan: Plan | null = null;
   while (plan === null) plan = await timed('planning a study', () => thread.plan(0, SLICE_MS));

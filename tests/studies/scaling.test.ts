@@ -6,6 +6,7 @@ import { fitScaling } from '../../src/statistics/scaling/fit.ts';
 import { rangeValues } from '../../src/store/sweep/parameters.ts';
 import { rangeOf, scalingStudies } from '../../src/store/sweep/scaling.ts';
 import { sweepableParameters } from '../../src/store/sweep/variants.ts';
+import { MAX_STUDY_AGENTS } from '../../src/engine/contract/session.ts';
 import { plan } from '../../src/studies/plan.ts';
 import { withinBounds } from '../../src/studies/scaling/bounds.ts';
 import { createCurve, measurementsOf, toShares } from '../../src/studies/scaling/curve.ts';
@@ -97,6 +98,11 @@ describe('the law of a known system', () => {
 });
 
 describe('the experiment', () => {
+  it('sweeps a very large scenario only up to sizes that the page can study', () => {
+    const { study } = setUp({ agents: 10_000, topology: { id: 'ring' }, protocol: { id: 'gossip' } });
+    expect(Math.max(...(study.vary.agents as number[]))).toBe(MAX_STUDY_AGENTS / 2);
+  });
+
   it('leaves out sizes at which the update never reaches everyone', () => {
     const { samples, points } = measure(
       { topology: { id: 'path' }, network: { id: 'constant', loss: 0.5 } },

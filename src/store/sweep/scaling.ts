@@ -72,7 +72,9 @@ export function rangeOf(
   parameter: ScenarioParameter<NumberParam>,
 ): SweepRange {
   const { path, value, param } = parameter;
-  const [from, to] = [Math.min(plan.sizes[0], Number(value)), Math.max(plan.sizes[1], Number(value))];
+  const from = Math.min(plan.sizes[0], Number(value));
+  // Half of the limit leaves room to test a prediction.
+  const to = Math.max(plan.sizes[1], Math.min(Number(value), param.max / 2));
   const steps = Math.min(MAX_STEPS, Math.max(6, Math.round(Math.log2(to / from)) + 1));
   const usual = path === 'agents' ? { path, from, to, steps, log: true } : defaultRange(parameter);
   const within = (limit: number): number => Math.min(param.max, Math.max(param.min, limit));

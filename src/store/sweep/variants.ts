@@ -1,6 +1,7 @@
 import type { RunSpec } from '../../documents/document.ts';
 import type { FamilyDescription } from '../../engine/contract/description.ts';
 import { integer, type NumberParam } from '../../engine/contract/params.ts';
+import { MAX_STUDY_AGENTS } from '../../engine/contract/session.ts';
 import type { ByPath } from '../../studies/study.ts';
 import { isNumeric, listParameters, type ScenarioParameter } from './parameters.ts';
 
@@ -16,7 +17,7 @@ const agents = integer({
   help: 'The number of agents.',
   default: 10,
   min: 1,
-  max: 20_000,
+  max: MAX_STUDY_AGENTS,
   scale: 'log',
 });
 

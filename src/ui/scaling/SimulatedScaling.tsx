@@ -78,7 +78,8 @@ export function SimulatedScaling({
   const { show, axes } = presentationFor(settings, kind);
   const simulated = useSimulatedCurves(scaling);
   const largest = simulated.sizes[simulated.sizes.length - 1];
-  const beyond = Math.round(largest * (axes === 'linear' ? EXTRAPOLATION.linear : EXTRAPOLATION.log));
+  const reach = largest * (axes === 'linear' ? EXTRAPOLATION.linear : EXTRAPOLATION.log);
+  const beyond = Math.min(scaling.parameter.param.max, Math.round(reach));
   const studies = scalingStudies(scaling, 'agents', simulated.sizes);
   const [testedKey, setTestedKey] = useState('');
   const isTesting = testedKey === cacheKey([studies, beyond]);
@@ -114,7 +115,7 @@ export function SimulatedScaling({
   const crossing = all
     .flatMap((other) => (other !== chosen && other.isFinal ? findCrossings(chosen, other, better) : []))
     .at(0);
-  const predicted = hasLaw(chosen) ? chosen.fit?.fits[0].predict(beyond) : undefined;
+  const predicted = hasLaw(chosen) && beyond > largest ? chosen.fit?.fits[0].predict(beyond) : undefined;
 
   function select(curve: number, agents?: number): void {
     if (curve >= drawn.length) return;

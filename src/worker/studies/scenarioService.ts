@@ -3,7 +3,8 @@ import type { Scenario } from '../../engine/contract/scenario.ts';
 import { describe } from '../../engine/describe.ts';
 import { verdictOf } from '../../engine/kernel/outcome.ts';
 import { openWorld } from '../../engine/open.ts';
-import { AGENTS_IN_THE_PAGE, excessOf } from '../../engine/scenario/excess.ts';
+import { MAX_STUDY_AGENTS } from '../../engine/contract/session.ts';
+import { excessOf } from '../../engine/scenario/excess.ts';
 import { completeScenario, type Problem, parseScenario } from '../../engine/scenario/parse.ts';
 import { normalizeScenario } from '../../input/scenario.ts';
 import { atOnce } from '../../engine/contract/resumable.ts';
@@ -36,7 +37,7 @@ function resolve(base: Scenario, patch: ByPath): ResolvedScenario {
   try {
     const parsed = parseScenario(normalizeScenario(scenario).scenario);
     if (!parsed.ok) return { scenario, problems: parsed.problems, metrics: [] };
-    const excess = excessOf(parsed.scenario, AGENTS_IN_THE_PAGE);
+    const excess = excessOf(parsed.scenario, MAX_STUDY_AGENTS);
     const metrics = [...metricsOf(parsed.scenario)].map(([id, metric]): SweepMetric => {
       const { label, unit, better = 'more' } = metric as MetricInfo;
       return { id, label, unit, better };
