@@ -45,6 +45,7 @@ for (const keeps of ['nothing', 'anything'] as const) {
 
   two(
     `an old tab works on after a release and offers the new one, where browsers keep ${keeps}`,
+    { tag: keeps === 'nothing' ? '@all' : [] },
     async ({ lab, page, site, context }) => {
       await lab.open('questions');
       await releaseCached(page);
@@ -105,6 +106,7 @@ for (const keeps of ['nothing', 'anything'] as const) {
   if (keeps === 'anything')
     two(
       'a link opened after a release shows the new page, though the browser has kept the old one',
+      { tag: '@all' },
       async ({ lab, page, site, context }) => {
         await lab.open('questions');
         await releaseCached(page);

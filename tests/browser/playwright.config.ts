@@ -7,7 +7,7 @@ export default defineConfig({
   testMatch: '**/*.spec.ts',
   outputDir: '../output/browser',
   globalSetup: './server.ts',
-  // Tests tagged @all mostly repeat in the page what unit tests check, so only `npm run test-all` runs them.
+  // Tests tagged @all are variants of other tests, or slow. Only `npm run test-all` runs them.
   grepInvert: process.env.MURMURATION_SAMPLE === 'all' ? undefined : /@all/,
   fullyParallel: true,
   forbidOnly: Boolean(process.env.CI),

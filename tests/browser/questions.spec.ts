@@ -148,7 +148,10 @@ test('a graph too large for a link reopens from browser storage', async ({ lab, 
   expect(JSON.parse(await downloaded(page, 'Download file')).scenario.topology.graph).toBe(graph);
 });
 
-test('the example log and the answer are accessible and fit a phone', async ({ lab, page }) => {
+test('the example log and the answer are accessible and fit a phone', { tag: '@all' }, async ({
+  lab,
+  page,
+}) => {
   await lab.open('recording');
   await expect(page.getByRole('group', { name: 'Example log' }).first()).toBeVisible();
   await lab.button('Skip the guess').click();

@@ -56,7 +56,10 @@ test('the advisor names an impossible deadline and offers to remove it', { tag: 
   await expect(page.getByRole('cell', { name: 'Recommended' })).toBeVisible({ timeout: 45_000 });
 });
 
-test('the advisor opens a single-price link, reprices it and rejects bad input', async ({ lab, page }) => {
+test('the advisor opens a single-price link, reprices it and rejects bad input', { tag: '@all' }, async ({
+  lab,
+  page,
+}) => {
   await lab.open('my-task?task=4_100_10_90_50_3000_5_1.4_tests&door=mine');
   const answer = page.getByText(/^Model estimate: .* per task/);
   await expect(answer).toBeVisible({ timeout: 45_000 });

@@ -62,7 +62,7 @@ test('a lesson made in the UI opens from its exported HTML file offline', async 
   await expect(offline.page.getByRole('heading', { name: 'One HTML file' })).toBeVisible();
 });
 
-test('a combined lesson is saved as a file, which opens again or names its error', async ({
+test('a combined lesson is saved as a file, which opens again or names its error', { tag: '@all' }, async ({
   app,
   lab,
   page,

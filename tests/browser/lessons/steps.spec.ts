@@ -71,7 +71,7 @@ const modes = [
 
 for (const { name, viewport, isPresented } of modes)
   test(`lesson steps play through ${name}`, async ({ app, lab, page }) => {
-    const sample = sampled(steps, ({ link }) => `${name} ${link}`, isPresented ? 6 : 10);
+    const sample = sampled(steps, ({ link }) => `${name} ${link}`, isPresented ? 12 : 24);
     test.setTimeout(MS_PER_PAGE * sample.length);
     await page.setViewportSize(viewport);
     await lab.open('lessons/gossip/summary');

@@ -42,7 +42,10 @@ test('the import note lets the user correct the target and the columns', async (
   expect(environment.table).toMatch(/^species \(category\),bill,mass\n/);
 });
 
-test('a file that fails as one kind can be imported as another', async ({ playground, page }) => {
+test('a file that fails as one kind can be imported as another', { tag: '@all' }, async ({
+  playground,
+  page,
+}) => {
   await playground.open();
   await playground.dropFile(
     'calls.csv',

@@ -80,9 +80,9 @@ test('4. PBFT replaces Raft and tolerates one Byzantine replica of four, but not
   expect(await playground.lastValue('Committed commands')).toBe(0);
 });
 
-test('5. a pinned Q-learning curve stays while learning rate and exploration change', async ({
-  playground,
-}) => {
+test('5. a pinned Q-learning curve stays while learning rate and exploration change', {
+  tag: '@all',
+}, async ({ playground }) => {
   await playground.openExample('q-learning');
   await playground.click('Pin run');
   await playground.type('Learning rate α', '0.2');
@@ -171,7 +171,9 @@ test('10. trust in a dishonest fifth of the agents falls over time', { tag: '@al
   await expect(playground.detail('Trust score')).toHaveText(/\d/);
 });
 
-test('11. each of the four industries has its own view and results', async ({ playground }) => {
+test('11. each of the four industries has its own view and results', { tag: '@all' }, async ({
+  playground,
+}) => {
   const charts = {
     healthcare: 'Wait at level 4',
     finance: 'Fraud losses',
@@ -187,7 +189,7 @@ test('11. each of the four industries has its own view and results', async ({ pl
   }
 });
 
-test('12. gossip runs among 10,000 agents', async ({ playground }) => {
+test('12. gossip runs among 10,000 agents', { tag: '@all' }, async ({ playground }) => {
   await playground.openExample('scale-free-gossip');
   await playground.type('Agents', '10,000');
   await expect(playground.view.getByRole('img', { name: /10,000 agents and [\d,]{5,} links/ })).toBeVisible();

@@ -93,7 +93,7 @@ test('agent names stay text in SVG and CSV', async ({ playground, page }) => {
   expect(names.sort()).toEqual(["'=SUM(A1)", '<b>R&D', 'Zürich']);
 });
 
-test('a run is recorded as a video that plays', async ({ playground, page, context }) => {
+test('a run is recorded as a video that plays', { tag: '@all' }, async ({ playground, page, context }) => {
   await playground.open();
   await playground.show('Network');
   await playground.click('Export Network');
