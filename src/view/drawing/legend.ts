@@ -27,7 +27,7 @@ export interface LegendItem {
     | 'box'
     | 'ramp'
     | 'sizes'
-    | Exclude<GlyphKind, 'caption'>;
+    | Exclude<GlyphKind, 'caption' | 'links'>;
   colour: string;
   /** The low end of a ramp, the inside of an arrowhead, or the colour of a box's glyph. */
   secondColour?: string;
