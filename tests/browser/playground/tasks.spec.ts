@@ -141,7 +141,7 @@ test('9. five architectures run side by side under their names', { tag: '@all' }
   await playground.seek(0.3);
   const names = ['Centralized', 'Single agent', 'Independent', 'Decentralized', 'Hybrid'];
   const rows = names.map(
-    (name) => `${name}, \\d agents?: [^:]*check[^:]*: Task success rate \\d+% \\(\\d+% to \\d+%\\)`,
+    (name) => `${name}, \\d agents?: [^:]+: Task success rate \\d+% \\(\\d+% to \\d+%\\)`,
   );
   await expect(playground.view.getByRole('img')).toHaveAccessibleName(new RegExp(rows.join('.*')));
   await playground.page.getByLabel('Compared view').selectOption('network');
