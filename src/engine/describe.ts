@@ -14,7 +14,7 @@ export const describe = (): FamilyDescription[] =>
   sections.map((section) => ({ ...section, parts: [...catalog[section.family].values()].map(partOf) }));
 
 const partOf = (entry: Entry): PartDescription => {
-  const { id, label, summary, words = '', params, profile } = entry;
+  const { id, label, summary, words = '', params, profile, demo } = entry;
   const metrics = ((entry as Partial<Module>).metrics ?? []).map((metric) => describeMetric(metric));
   const plain = Object.entries(params).map(([key, param]) => [key, plainParam(param)]);
   const actions = (entry as Partial<Module>).actions?.map(describeAction);
@@ -27,6 +27,7 @@ const partOf = (entry: Entry): PartDescription => {
     params: Object.fromEntries(plain),
     metrics,
     ...(profile && { profile }),
+    ...(demo && { demo }),
     ...(actions && { actions }),
     ...(timing && { timing }),
   };

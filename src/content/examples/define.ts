@@ -1,10 +1,11 @@
 import type { ViewSettings } from '../documents/document.ts';
 import type { Command } from '../../engine/contract/command.ts';
+import { plainScenario } from '../../engine/contract/demo.ts';
 import type { Scenario } from '../../engine/contract/scenario.ts';
 import type { Example } from './example.ts';
 
 interface ExampleSpec extends Omit<Example, 'document'> {
-  /** What differs from `exampleDefaults`. */
+  /** What differs from `plainScenario`. */
   scenario: Partial<Scenario> & Pick<Scenario, 'agents' | 'environment'>;
   /** Scripted actions, which appear on the timeline. */
   commands?: readonly Command[];
@@ -18,14 +19,6 @@ interface ExampleSpec extends Omit<Example, 'document'> {
   opensAlone?: boolean;
 }
 
-export const exampleDefaults: Omit<Scenario, 'agents' | 'environment'> = {
-  version: 1,
-  seed: 1,
-  topology: { id: 'complete' },
-  network: { id: 'constant' },
-  protocol: { id: 'flooding' },
-};
-
 function sideBySide(view: ViewSettings): ViewSettings {
   const { main = 'network' } = view;
   if (main !== 'network' && main !== 'sequence' && main !== 'environment') return view;
@@ -36,7 +29,7 @@ function sideBySide(view: ViewSettings): ViewSettings {
 export function defineExamples(specs: readonly ExampleSpec[]): Example[] {
   return specs.map((spec) => {
     const { scenario: fields, commands = [], label, pinned = {}, view, opensAlone, ...description } = spec;
-    const scenario: Scenario = { ...exampleDefaults, ...fields };
+    const scenario: Scenario = { ...plainScenario, ...fields };
     const runs = Object.entries(pinned).map(([label, { commands: own = commands, ...changes }]) => ({
       label,
       linked: true,

@@ -1,6 +1,6 @@
 import { exampleLink } from '../documents/exampleLink.ts';
 import type { FamilyDescription } from '../../engine/contract/description.ts';
-import { exampleDefaults } from '../examples/define.ts';
+import { plainScenario } from '../../engine/contract/demo.ts';
 import { examples } from '../examples/index.ts';
 import { builtInLessons } from '../lessons/library/index.ts';
 import { lessonLink } from '../lessons/links.ts';
@@ -84,7 +84,7 @@ export function listRelated(kind: ItemKind, id: string): Contents {
 export function listModuleNames(id: string, catalog: readonly FamilyDescription[]): string[] {
   const document = examples.find((example) => example.id === id)?.document;
   const runs = document ? [document, ...document.pinned] : [];
-  const defaults: unknown[] = Object.values(exampleDefaults);
+  const defaults: unknown[] = Object.values(plainScenario);
   const names = catalog
     .filter(({ family }) => family !== 'network')
     .flatMap(({ family, parts }) => {

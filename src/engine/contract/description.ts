@@ -1,4 +1,5 @@
 import type { ActionInfo } from './action.ts';
+import type { Demo } from './demo.ts';
 import type { Fault } from './fault.ts';
 import type { MetricInfo } from './frame.ts';
 import type { Param } from './params.ts';
@@ -16,6 +17,7 @@ export interface PartDescription {
   /** Without the `check` functions of text parameters, which cannot be sent between threads. */
   params: Readonly<Record<string, Param>>;
   profile?: Profile;
+  demo?: Demo;
   metrics: readonly MetricInfo[];
   actions?: readonly ActionInfo[];
   timing?: Fault['timing'];

@@ -1,3 +1,4 @@
+import type { Demo } from './demo.ts';
 import type { Params } from './params.ts';
 import type { Profile } from './profile.ts';
 
@@ -16,6 +17,8 @@ export interface Entry<P extends Params = Params> {
   source: string;
   /** What it needs and provides: its agent limit, and the faults and modules that go with it. */
   profile?: Profile;
+  /** For a protocol, learner, architecture or environment: the setting and view in which the page opens it. */
+  demo?: Demo;
   params: P;
 }
 

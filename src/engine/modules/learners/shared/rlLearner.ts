@@ -157,6 +157,7 @@ export function defineRlLearner<P extends RlParams & Params, M>(
     ...(algorithm.words ? { words: algorithm.words } : {}),
     source: algorithm.source,
     profile: algorithm.profile,
+    demo: algorithm.demo,
     params: algorithm.params,
     channels: rlChannels,
     rules: { ...algorithm.rules, ...SHARING_RULES },

@@ -1,0 +1,90 @@
+import type { Command } from './command.ts';
+import type { Value } from './params.ts';
+import type { Scenario } from './scenario.ts';
+
+/** The groups of the module menus, in their order. */
+export const moduleTopics = {
+  dissemination: 'Spreading information',
+  aggregation: 'Averaging',
+  opinions: 'Opinions',
+  epidemics: 'Epidemics',
+  membership: 'Failure detection and membership',
+  consensus: 'Consensus',
+  byzantine: 'Byzantine agreement',
+  replication: 'Replication',
+  bandits: 'Bandits',
+  values: 'Learning values',
+  policies: 'Policy gradients',
+  games: 'Games',
+  cooperation: 'Learning to cooperate',
+  training: 'Distributed training',
+  teams: 'Agent teams',
+  services: 'Services',
+  workloads: 'Workloads',
+  control: 'Single-agent problems',
+  industries: 'Industries',
+} as const;
+export type ModuleTopic = keyof typeof moduleTopics;
+
+/** The families whose modules have demos. */
+export const demoFamilies = ['protocol', 'learner', 'architecture', 'environment'] as const;
+export type DemoFamily = (typeof demoFamilies)[number];
+
+/** How a demo opens. The fields are those of a saved file's `view`. */
+export interface DemoView {
+  /** "environment" is the scene that the modules' `scenes` hooks draw. */
+  main: 'network' | 'sequence' | 'environment';
+  /** Full metric ids. "rate:world.sent" is a total's increase per second, and "agents:value" a line per agent. */
+  charts: readonly [string, string];
+  /** Three to five parameter paths, the most telling first: "protocol.fanout", "agents". */
+  controls: readonly string[];
+  /** Simulated seconds per second of playback. The default is the modules' own pace. */
+  pace?: number;
+  /** Simulated seconds in which the effect appears: the initial time axis. */
+  duration?: number;
+  layout?: 'force' | 'ring' | 'line' | 'grid' | 'layered' | 'distance' | 'topology';
+  /** Channel ids for node colour and size. */
+  colour?: string;
+  size?: string;
+  /** Full id of the metric on the x-axis, such as an episode counter. */
+  xAxis?: string;
+  logScale?: boolean;
+  /** Seconds over which rates and means are plotted. */
+  window?: number;
+  /** Width of the moving average, in samples. */
+  smoothing?: number;
+}
+
+/**
+ * How a module is best shown. The page applies it when the user chooses the module, and keeps the settings that
+ * the user has made. It is plain data, and changes no default of a link, file, command or library call.
+ */
+export interface Demo {
+  topic: ModuleTopic;
+  /** What it does, for its line in a menu: at most 60 characters, without a full stop. */
+  tagline: string;
+  /** Its own parameters, where other values than the defaults are easier to watch. */
+  values?: Readonly<Record<string, Value>>;
+  /** Its companions and the number of agents. The rest is that of `plainScenario`. */
+  scenario: Partial<Omit<Scenario, 'version' | 'title' | 'seed'>> & Pick<Scenario, 'agents'>;
+  /** Scripted actions, such as the crash of a leader. They are left out if the user's settings change the scenario. */
+  commands?: readonly Command[];
+  view: DemoView;
+}
+
+/** What a demo or an example has where it names nothing else. */
+export const plainScenario: Omit<Scenario, 'agents' | 'environment'> = {
+  version: 1,
+  seed: 1,
+  topology: { id: 'complete' },
+  network: { id: 'constant' },
+  protocol: { id: 'flooding' },
+};
+
+/** The whole scenario of a module's demo. */
+export const demoScenario = (family: DemoFamily, id: string, { scenario, values }: Demo): Scenario => ({
+  ...plainScenario,
+  environment: { id: 'facts' },
+  ...scenario,
+  [family]: { id, ...values },
+});
