@@ -2,7 +2,7 @@ import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { examples } from '../../content/examples/index.ts';
 import { chartMetric } from './store/curves.ts';
-import { chartsOf, RATE_PREFIX } from './store/presentation.ts';
+import { chartOfRun, chartsOf, RATE_PREFIX } from './store/presentation.ts';
 import type { RunData } from '../session/runData.ts';
 import { describeSpan } from '../views/charts/draw/span.ts';
 import { formatQuantity, formatReading } from '../common/format.ts';
@@ -41,7 +41,7 @@ export function LiveNumber({ run, colour, data }: LiveNumberProps): ReactNode {
     !live.span && !chart.startsWith(RATE_PREFIX) && (document.view.seeds ?? 1) <= 1 && !document.view.xAxis;
   // A run that is still catching up would be compared at an earlier moment than the others.
   const latest = isUpToDate[run] ? (curve?.y.at(-1) ?? NaN) : NaN;
-  const value = data && isCurrentValue ? readCurrent(data, chart) : latest;
+  const value = data && isCurrentValue ? readCurrent(data, chartOfRun(document, run, chart)) : latest;
 
   const method = [metric.label, curve && describeSpan([curve]), curve?.low && 'mean over seeds'];
   return (

@@ -15,6 +15,7 @@ import { Lazy } from '../common/Lazy.tsx';
 import {
   ActionsContext,
   EditableContext,
+  FixedScenarioContext,
   useCaption,
   useController,
   usePlayground,
@@ -83,6 +84,7 @@ export function RunView({
   const selection = usePlayground('selection');
   const { view } = usePlayground('document');
   const canAct = use(ActionsContext) && isCurrent;
+  const canEditScene = !use(FixedScenarioContext) && canAct;
   const canEdit = use(EditableContext) && isCurrent && !appearance.compact;
   const { finish } = useStore(editModeStore);
   const isEditing = finish !== null && canEdit;
@@ -107,7 +109,7 @@ export function RunView({
         {picture === 'environment' ? (
           <Lazy
             load={loadEnvironment}
-            props={{ ...shared, panel, editTarget, editors: canAct ? sceneEditors : undefined }}
+            props={{ ...shared, panel, editTarget, editors: canEditScene ? sceneEditors : undefined }}
           />
         ) : (
           <Lazy load={loadSequence} props={{ ...shared, inspect, onDrop: canAct ? drop : undefined }} />

@@ -6,7 +6,7 @@ import { InspectorCard } from '../views/inspector/InspectorCard.tsx';
 import { LastRule } from '../views/inspector/RuleList.tsx';
 import { RunInspector } from '../views/inspector/RunInspector.tsx';
 import type { Selection } from '../views/network/draw/selection.ts';
-import { ActionsContext, useController, usePlayground, useSession } from './context.ts';
+import { ActionsContext, FixedScenarioContext, useController, usePlayground, useSession } from './context.ts';
 import { modulesOf, withValue } from './store/parameters.ts';
 import { subjectOf } from './store/presentation.ts';
 import { currentSettings } from './store/state.ts';
@@ -43,7 +43,7 @@ export function SelectionCard({
         }
         onSelect={controller.select}
         onCommand={use(ActionsContext) ? send : undefined}
-        onRestartWith={restartWith}
+        onRestartWith={use(FixedScenarioContext) ? undefined : restartWith}
       />
     </InspectorCard>
   );

@@ -20,6 +20,9 @@ export const ActionsContext = createContext(true);
 /** True where the whole scenario may be changed, including its network. */
 export const EditableContext = createContext(false);
 
+/** True where the page around the runs sets their scenario, so that nothing inside them may restart with another. */
+export const FixedScenarioContext = createContext(false);
+
 export function useController(): PlaygroundController {
   const controller = use(ControllerContext);
   if (!controller) throw new Error('useController must be called inside a Playground.');

@@ -1,7 +1,7 @@
 import { useStore } from 'zustand';
 import type { MetricSeries } from '../../engine/contract/session.ts';
 import { type Curve, type CurveOptions, combineSeeds, curveOf, curveUntil } from './store/curves.ts';
-import { RATE_PREFIX } from './store/presentation.ts';
+import { chartOfRun, RATE_PREFIX } from './store/presentation.ts';
 import { useController, usePlayground, useSession } from './context.ts';
 
 export interface RunCurves {
@@ -57,7 +57,8 @@ function addPoint({ x, times, y }: Curve, time: number, value: number): void {
 export function useRunCurves(charts: readonly string[]): RunCurves[] {
   const { clock, background } = useController();
   const { data } = useSession();
-  const { view } = usePlayground('document');
+  const document = usePlayground('document');
+  const { view } = document;
   const horizon = usePlayground('horizon');
   const previousRun = usePlayground('previousRun');
   const { time } = useStore(clock.status);
@@ -67,7 +68,9 @@ export function useRunCurves(charts: readonly string[]): RunCurves[] {
     seeds.every((seed) => hasReached(seed, time, horizon));
   return charts.map((chart) => {
     const options: CurveOptions = { chart, xAxis, horizon, window: view.window };
-    const complete = runs.map(({ seeds }) => combineCached(seeds, options));
+    const complete = runs.map(({ seeds }, run) =>
+      combineCached(seeds, { ...options, chart: chartOfRun(document, run, chart) }),
+    );
     const before = previousRun && combineCached(previousRun.seeds, options);
     const own = curveOf(data.recording, options) ?? { x: [], y: [], times: [] };
     const live = curveUntil(own, time);

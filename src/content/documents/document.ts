@@ -16,6 +16,8 @@ export interface PinnedRun extends RunSpec {
   label?: string;
   /** In the page, it follows changes to the settings that it shares with the current run. */
   linked?: boolean;
+  /** By chart, the metric that measures the same in this run under another id. Links and files do not keep it. */
+  chartAliases?: Readonly<Record<string, string>>;
 }
 
 export const viewNames = [

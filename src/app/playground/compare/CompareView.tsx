@@ -92,12 +92,19 @@ function PinnedPane({ run, addPeer, ...pane }: PinnedPaneProps): ReactNode {
 interface CompareViewProps {
   toolbarTarget: HTMLElement | null;
   editable: boolean;
+  /** Further runs appear only in the charts. */
+  maxPanes?: number;
   /** The charts under the runs. */
-  children: ReactNode;
+  children?: ReactNode;
 }
 
 /** The current run and the pinned runs side by side, with one clock, legend and colour scale. */
-export function CompareView({ toolbarTarget, editable, children }: CompareViewProps): ReactNode {
+export function CompareView({
+  toolbarTarget,
+  editable,
+  maxPanes = MAX_COMPARED_RUNS,
+  children,
+}: CompareViewProps): ReactNode {
   const catalog = usePlayground('catalog');
   const document = usePlayground('document');
   const { pinned } = document;
@@ -110,7 +117,7 @@ export function CompareView({ toolbarTarget, editable, children }: CompareViewPr
   }, []);
   const peers = useMemo(() => [session.data, ...others], [session, others]);
   const picture = comparedPicture(catalog, document);
-  const shown = pinned.slice(0, MAX_COMPARED_RUNS - 1);
+  const shown = pinned.slice(0, maxPanes - 1);
   if (picture === 'rows')
     return (
       <div className="playground-compare">
@@ -125,7 +132,7 @@ export function CompareView({ toolbarTarget, editable, children }: CompareViewPr
         picture={picture}
         note={
           pinned.length > shown.length &&
-          `Showing the first ${MAX_COMPARED_RUNS} runs. The charts show all ${pinned.length + 1}.`
+          `Showing the first ${maxPanes === 1 ? 'run' : `${maxPanes} runs`}. The charts show all ${pinned.length + 1}.`
         }
       >
         <RunPane index={0} picture={picture} peers={peers} session={session} />

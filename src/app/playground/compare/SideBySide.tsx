@@ -1,4 +1,4 @@
-/** Runs side by side under one legend, as the Playground and questions show them. */
+/** Runs side by side under one legend. */
 import { type ReactNode, useState } from 'react';
 import { createLegendStore, LegendStoreContext, SharedLegend } from '../../views/drawing/SharedLegend.tsx';
 import type { Picture } from '../store/views.ts';

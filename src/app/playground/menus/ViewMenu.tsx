@@ -48,6 +48,22 @@ function SwitchItem({ panel, ...text }: { panel: Switch | null; label: string; h
   return panel && <MenuItem {...text} checked={panel.isOn} onSelect={() => panel.set(!panel.isOn)} />;
 }
 
+export function InspectGroup(): ReactNode {
+  return (
+    <MenuGroup label="Inspect an agent" keywords="select, inspector">
+      <Lazy load={loadAgentPicker} props={{}} />
+    </MenuGroup>
+  );
+}
+
+export function ChartSettingsGroup(): ReactNode {
+  return (
+    <MenuGroup label="Chart settings" keywords="add chart, window, smoothing, seeds, log scale, x-axis">
+      <Lazy load={loadChartSettings} props={{}} />
+    </MenuGroup>
+  );
+}
+
 interface ViewMenuProps {
   views: Views;
   panels: Panels;
@@ -91,11 +107,7 @@ export function ViewMenu({ views, panels, isEditor, isNarrow, slotRefs }: ViewMe
             help="What the agents store, such as their logs"
           />
         )}
-        {tab !== 'scaling' && (
-          <MenuGroup label="Inspect an agent" keywords="select, inspector">
-            <Lazy load={loadAgentPicker} props={{}} />
-          </MenuGroup>
-        )}
+        {tab !== 'scaling' && <InspectGroup />}
         {isRun && canEdit && (
           <MenuItem
             label="Edit network"
@@ -104,11 +116,7 @@ export function ViewMenu({ views, panels, isEditor, isNarrow, slotRefs }: ViewMe
             onSelect={() => startEditing(controller)}
           />
         )}
-        {isRun && offered.includes('charts') && (
-          <MenuGroup label="Chart settings" keywords="add chart, window, smoothing, seeds, log scale, x-axis">
-            <Lazy load={loadChartSettings} props={{}} />
-          </MenuGroup>
-        )}
+        {isRun && offered.includes('charts') && <ChartSettingsGroup />}
         {tab !== 'scaling' && !isNarrow && (
           <SwitchItem panel={panels.enlarged} label="Enlarge" help="Hide the charts and panels (F)" />
         )}

@@ -7,7 +7,7 @@ import type { MetricSeries } from '../../../engine/contract/session.ts';
 import { errorText } from '../../../engine/contract/values.ts';
 import { openSeries } from '../../session/client.ts';
 import type { Catalog } from './parameters.ts';
-import { chartsOf, hasChart } from './presentation.ts';
+import { chartOfRun, chartsOf, hasChart } from './presentation.ts';
 
 /** The background worker parses the whole engine, which would compete with drawing the first frames. */
 const STARTUP_DELAY_MS = 300;
@@ -43,7 +43,9 @@ export class BackgroundRuns {
     const seeds = Math.max(1, document.view.seeds ?? 1);
     const charts = chartsOf(catalog, document);
     const isNeeded = (scenario: Scenario, row: number): boolean =>
-      row === 0 ? seeds > 1 : charts.some((chart) => hasChart(catalog, scenario, chart));
+      row === 0
+        ? seeds > 1
+        : charts.some((chart) => hasChart(catalog, scenario, chartOfRun(document, row, chart)));
     this.jobs = new Map();
     this.seconds = seconds;
     this.rows = [document, ...document.pinned].map(({ scenario, commands }, row) =>

@@ -18,6 +18,10 @@ export const agentChartId = (channel: { id: string }): string => AGENTS_PREFIX +
 
 export const metricOfChart = (chart: string): string => chart.replace(RATE_PREFIX, '');
 
+/** What a chart plots for one run. 0 is the current run. */
+export const chartOfRun = ({ pinned }: PlaygroundDocument, run: number, chart: string): string =>
+  pinned[run - 1]?.chartAliases?.[chart] ?? chart;
+
 /** Parameters that people look for first, where a module has them. */
 const favouriteKeys = new Set([
   'fanout',
