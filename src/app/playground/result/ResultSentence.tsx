@@ -2,9 +2,7 @@ import { type ReactNode, useEffect, useState } from 'react';
 import { useAsync } from '../../common/useAsync.ts';
 import { useController, usePlayground, useSession } from '../context.ts';
 import { hasReached } from '../useRunCurves.ts';
-
-/** While the run plays, a sentence stays for this long, so that it can be read. */
-const HOLD_MS = 2000;
+import { HeldSentence } from './store/heldSentence.ts';
 
 function useResultSentence(): string {
   const { clock, background } = useController();
@@ -16,10 +14,13 @@ function useResultSentence(): string {
   const [sentence, setSentence] = useState('');
   useEffect(() => {
     if (!module) return;
-    let shown = { time: 0, until: 0 };
+    const held = new HeldSentence();
+    let latestTime = 0;
     const update = (): void => {
       const { time, playing } = clock.status.getState();
-      if (playing && time >= shown.time && performance.now() < shown.until) return;
+      if (!playing || time < latestTime) held.release();
+      latestTime = time;
+      if (!held.isDue(performance.now())) return;
       const seeds = (index: number) => background.store.getState().runs.at(index)?.seeds ?? [];
       const { metrics, series } = data.recording;
       const live = { metrics, series, seconds: data.end, finished: data.finished };
@@ -29,10 +30,9 @@ function useResultSentence(): string {
       ];
       const isReady = runs.flat().every((run) => hasReached(run, time, horizon));
       // A run that falls behind for a moment keeps the last sentence on the screen.
-      if (!isReady && playing && shown.until > 0) return;
+      if (!isReady && playing && held.text) return;
       const text = isReady ? module.stateResult({ catalog, document, runs, time, horizon }) : '';
-      shown = { time, until: text ? performance.now() + HOLD_MS : 0 };
-      setSentence(text);
+      setSentence(held.offer(text, performance.now()));
     };
     update();
     const subscriptions = [clock.status.subscribe(update), background.store.subscribe(update)];
