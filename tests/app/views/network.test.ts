@@ -3,6 +3,7 @@ import type { Command } from '../../../src/engine/contract/command.ts';
 import { edgeCount } from '../../../src/engine/contract/graph.ts';
 import { drawEdges } from '../../../src/app/views/network/draw/drawEdges.ts';
 import { markSegment } from '../../../src/app/views/network/draw/frame.ts';
+import { MarkSpacing } from '../../../src/app/views/network/draw/markSpacing.ts';
 import { collectMarks } from '../../../src/app/views/network/draw/messageMarks.ts';
 import { pick, selectByKey } from '../../../src/app/views/network/draw/pick.ts';
 import { pointOnEdge } from '../../../src/app/views/network/draw/projection.ts';
@@ -66,6 +67,22 @@ describe('network view', () => {
     expect(frame.marks.length).toBeGreaterThan(100);
     expect(frame.marks.length).toBeLessThan(400);
     expect(summary.note).toMatch(/^Showing 1 in \d+ messages/);
+  });
+
+  it('leaves out an arrow that would cover another on its link, and does not bring it back', () => {
+    const { data, frame } = show(raft, 2);
+    const { from, to, serial } = data.recording.messages;
+    const rows = [...from.keys()].filter((row) => from[row] === from[0] && to[row] === to[0]);
+    const marksAt = (...places: [row: number, progress: number][]) => ({
+      ...frame,
+      marks: places.map(([row, progress]) => ({ row: rows[row], progress, state: 'moving' as const })),
+    });
+    const shown = (marks: { row: number }[]) => marks.map(({ row }) => rows.indexOf(row));
+    const spacing = new MarkSpacing();
+    const crowded = marksAt([0, 0.95], [1, 0.94], [2, 0.1]);
+    expect(shown(spacing.apply(crowded))).toEqual([0, 2]);
+    expect(shown(spacing.apply(marksAt([1, 0.99], [2, 0.15])))).toEqual([2]);
+    expect(shown(spacing.apply(crowded, serial[rows[1]]))).toEqual([0, 1, 2]);
   });
 
   it('counts crashed agents where there are too many agents to see them', () => {

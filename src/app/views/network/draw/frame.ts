@@ -60,7 +60,7 @@ export const nodeRadius = ({ projection, sizes }: NetworkFrame, agent: number): 
 /** The distance of each direction's lane from the centre line, or 0 if edges are drawn undirected. */
 export const laneOffset = ({ data, traffic, projection }: NetworkFrame): number =>
   data.graph.complete && traffic.length <= MAX_DIRECTED_EDGES && projection.radius >= 8
-    ? 0.22 * projection.radius
+    ? Math.min(9, 0.36 * projection.radius)
     : 0;
 
 /** One link in this many is drawn. */
@@ -96,16 +96,27 @@ export function blockedTest(
   return (a, b) => groups?.[a] !== groups?.[b] || cut.has(a * n + b) || isolated.has(a) || isolated.has(b);
 }
 
+/** Where an arrow's tail starts, how far it travels and how long the arrow is, as shares of the link. */
+export function arrowCourse(
+  frame: NetworkFrame,
+  from: number,
+  to: number,
+): Record<'start' | 'travel' | 'body', number> {
+  const { projection } = frame;
+  const length = edgeLength(projection, from, to);
+  const start = Math.min(0.35, (nodeRadius(frame, from) + 1) / length);
+  const end = 1 - Math.min(0.35, (nodeRadius(frame, to) + 2) / length);
+  const body = Math.min(0.45 * (end - start), clamp(2.4 * projection.radius, 8, 30) / length);
+  return { start, travel: end - start - body, body };
+}
+
 /** The tail and tip of a message's arrow, which travels between the rims of its two nodes. */
 export function markSegment(frame: NetworkFrame, { row, progress }: MessageMark): [Point, Point] {
   const { projection } = frame;
   const from = frame.data.recording.messages.from[row];
   const to = frame.data.recording.messages.to[row];
-  const length = edgeLength(projection, from, to);
-  const start = Math.min(0.35, (nodeRadius(frame, from) + 1) / length);
-  const end = 1 - Math.min(0.35, (nodeRadius(frame, to) + 2) / length);
-  const body = Math.min(0.45 * (end - start), clamp(2.4 * projection.radius, 8, 30) / length);
-  const tail = start + progress * (end - start - body);
+  const { start, travel, body } = arrowCourse(frame, from, to);
+  const tail = start + progress * travel;
   const offset = laneOffset(frame);
   return [
     pointOnEdge(projection, from, to, tail, offset),

@@ -167,7 +167,7 @@ export class NetworkModel {
       selectedSerial: selection?.kind === 'message' ? selection.serial : undefined,
       onScreen: projection.onScreen,
     };
-    return {
+    const frame: NetworkFrame = {
       data,
       time,
       palette,
@@ -192,5 +192,9 @@ export class NetworkModel {
       callout: inputs.callout,
       failure: inputs.failure,
     };
+    // After a step, every message can be picked.
+    if (!markOptions.exact && !usesRaster(projection))
+      frame.marks = run.spacing.apply(frame, markOptions.selectedSerial);
+    return frame;
   }
 }

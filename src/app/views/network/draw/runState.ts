@@ -1,5 +1,6 @@
 import type { Graph } from '../../../../engine/contract/graph.ts';
 import type { RunData } from '../../../session/runData.ts';
+import { MarkSpacing } from './markSpacing.ts';
 import { collectMarks, type MarkOptions, type MessageMark } from './messageMarks.ts';
 import { findHub, graphOfEdges, recentLosses, recentTraffic, type WeightedEdge } from './traffic.ts';
 
@@ -25,6 +26,7 @@ export class NetworkRunState {
   sampling = 1;
   /** Legend entries stay once they have appeared, so that the picture does not keep resizing. */
   readonly seen = { drops: false, crashes: false, traffic: false };
+  readonly spacing = new MarkSpacing();
   private trafficAt = -Infinity;
   private layoutEdges = 0;
   private peakMessages = 0;

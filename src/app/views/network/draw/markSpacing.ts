@@ -1,0 +1,28 @@
+import { arrowCourse, type NetworkFrame } from './frame.ts';
+import type { MessageMark } from './messageMarks.ts';
+
+/** Leaves out the arrows that would cover an earlier one on their link. Lost, wrong and selected messages stay. */
+export class MarkSpacing {
+  /** The serial numbers left out of the last frame. They stay out, so that arrows do not flicker. */
+  private hidden = new Set<number>();
+
+  apply(frame: NetworkFrame, selectedSerial?: number): MessageMark[] {
+    const { from, to, wrong, serial } = frame.data.recording.messages;
+    const wasHidden = this.hidden;
+    const hidden = new Set<number>();
+    const progressByLink = new Map<number, number[]>();
+    this.hidden = hidden;
+    return frame.marks.filter(({ row, progress, state }) => {
+      if (state === 'dropped' || wrong[row] || serial[row] === selectedSerial) return true;
+      const link = from[row] * frame.data.n + to[row];
+      const others = progressByLink.get(link) ?? [];
+      const covers = (other: number): boolean => {
+        const { travel, body } = arrowCourse(frame, from[row], to[row]);
+        return Math.abs(other - progress) * travel < body;
+      };
+      if (wasHidden.has(serial[row]) || others.some(covers)) hidden.add(serial[row]);
+      else progressByLink.set(link, [...others, progress]);
+      return !hidden.has(serial[row]);
+    });
+  }
+}
