@@ -71,7 +71,7 @@ describe('an explanation', () => {
     });
     expect(texts[0]).toBe(
       'State was lost at the handoff from Worker 1 to Worker 2, which made step 3 wrong. ' +
-        'Worker 2 passed it on in step 4, and Worker 3 in steps 5 and 6. ' +
+        'Worker 2 built step 4 on it. Worker 2 handed it to Worker 3, which built steps 5 and 6 on it. ' +
         'Orchestrator reviewed steps 3 to 6 and missed the error.',
     );
     const context = { data, palette, time: END, until: END, range: { from: 0, to: END }, agent: -1 };

@@ -32,12 +32,15 @@ function listSteps(causes: readonly Pick<Cause, 'step'>[]): string {
 
 function describePassing(names: Names, causes: readonly Cause[]): string {
   const byAgent = groups(causes, ({ agent }) => agent);
-  if (byAgent.length >= MAX_LISTED)
-    return `${listAgents(names, causes)} passed it on in ${listSteps(causes)}.`;
-  const clauses = byAgent.map(
-    ([agent, own], i) => `${names.agentName(agent)} ${i === 0 ? 'passed it on ' : ''}in ${listSteps(own)}`,
-  );
-  return `${clauses.join(', and ')}.`;
+  if (byAgent.length >= MAX_LISTED) return `${listAgents(names, causes)} built ${listSteps(causes)} on it.`;
+  const sentences = byAgent.map(([agent, own]) => {
+    const [{ source }] = own;
+    const name = names.agentName(agent);
+    const subject =
+      source < 0 || source === agent ? name : `${names.agentName(source)} handed it to ${name}, which`;
+    return `${subject} built ${listSteps(own)} on it.`;
+  });
+  return sentences.join(' ');
 }
 
 const followsRejection = ({ step, from }: Cause, chain: readonly Cause[]): boolean =>
