@@ -3,12 +3,13 @@ import { showError } from '../../common/store/errors.ts';
 import { applyEdit, moveItems, removeItems } from './store/edits.ts';
 import { isMovable, type ScheduledItem } from './store/items.ts';
 import { announce } from '../../common/store/announce.ts';
+import { textWidth } from '../../views/drawing/draw/text.ts';
 import { useController } from '../context.ts';
 import { formatSeconds, snapTime, timeStep } from './useSchedule.ts';
 
 /** A pointer that moves less than this has clicked. */
 const DRAG_PIXELS = 4;
-const MIN_LABEL_PIXELS = 56;
+const LABEL_FONT = { size: 12 };
 /** The pin and the gap before the next one. */
 const PIN_PIXELS = 24;
 const MAX_NAMED_ITEMS = 4;
@@ -44,7 +45,8 @@ export function ScheduleMarker(props: ScheduleMarkerProps): ReactNode {
   const wasDragged = useRef(false);
   const [draggedTime, setDraggedTime] = useState<number | null>(null);
   const time = draggedTime ?? first.time;
-  const label = joinLabels(items.map((item) => (isPast ? item.pastLabel : item.label)));
+  const labels = items.map((item) => (isPast ? item.pastLabel : item.label));
+  const label = joinLabels(labels);
   const lasts = items.length === 1 && first.end !== undefined && first.end < Infinity;
   const when = formatSeconds(time) + (lasts ? `, for ${formatSeconds((first.end ?? 0) - first.time)}` : '');
 
@@ -112,7 +114,8 @@ export function ScheduleMarker(props: ScheduleMarkerProps): ReactNode {
   const isDragged = draggedTime !== null;
   const isFlipped = (isAlone || isDragged) && time > end / 2;
   const room = ((isFlipped ? time : (isDragged ? end : nextTime) - time) * trackWidth) / end - PIN_PIXELS;
-  const text = isDragged ? when : label;
+  const texts = isDragged ? [when] : [label, `${labels[0]} +${items.length - 1}`];
+  const text = texts.find((candidate) => textWidth(candidate, LABEL_FONT) <= room);
   return (
     <>
       {items.map((item) => {
@@ -131,11 +134,8 @@ export function ScheduleMarker(props: ScheduleMarkerProps): ReactNode {
         {...editing}
       >
         <span className="schedule-pin" data-count={items.length > 1 ? items.length : undefined} />
-        <span
-          className={room < MIN_LABEL_PIXELS ? 'visually-hidden' : 'schedule-label'}
-          style={{ maxWidth: room }}
-        >
-          {text}
+        <span className={text ? 'schedule-label' : 'visually-hidden'} style={{ maxWidth: room }}>
+          {text ?? label}
         </span>
       </span>
     </>
