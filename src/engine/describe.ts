@@ -18,6 +18,7 @@ const partOf = (entry: Entry): PartDescription => {
   const metrics = ((entry as Partial<Module>).metrics ?? []).map((metric) => describeMetric(metric));
   const plain = Object.entries(params).map(([key, param]) => [key, plainParam(param)]);
   const actions = (entry as Partial<Module>).actions?.map(describeAction);
+  const messages = (entry as Partial<Module>).messages?.map((kind) => kind.label);
   const { timing } = entry as Partial<Fault>;
   return {
     id,
@@ -28,6 +29,7 @@ const partOf = (entry: Entry): PartDescription => {
     metrics,
     ...(profile && { profile }),
     ...(demo && { demo }),
+    ...(messages && { messages }),
     ...(actions && { actions }),
     ...(timing && { timing }),
   };

@@ -19,6 +19,8 @@ export interface PartDescription {
   profile?: Profile;
   demo?: Demo;
   metrics: readonly MetricInfo[];
+  /** The names of its message types. */
+  messages?: readonly string[];
   actions?: readonly ActionInfo[];
   timing?: Fault['timing'];
   /** For a program: the keys of the parameters that it declares itself. */

@@ -17,6 +17,7 @@ it.each([
   ['consensus', 'raft'],
   ['Raft', 'raft'],
   ['Paxos', 'paxos'],
+  ['promise', 'paxos'],
   ['PBFT', 'pbft'],
   ['Byzantine', 'liars'],
   ['Byzantine agents', 'faults.byzantine'],

@@ -118,7 +118,7 @@ export function catalogItems(catalog: readonly FamilyDescription[]): SearchItem[
         title: module.label,
         description: `${familyLabel}: ${module.summary}`,
         keywords: `${module.words}, ${module.id}, ${familyLabel}`,
-        text: module.metrics.map(({ label }) => label).join(),
+        text: [...module.metrics.map(({ label }) => label), ...(module.messages ?? [])].join(),
         target,
       });
       for (const [key, param] of Object.entries(module.params)) {
