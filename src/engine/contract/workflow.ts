@@ -1,0 +1,87 @@
+/** The format of a workflow: a directed graph of model calls. `environment.graph` holds it as JSON. */
+
+/** The node at which a run begins. It makes no call, and has only `next`. */
+export const START = 'start';
+/** The target at which a branch ends. It is not listed among the nodes. */
+export const END = 'end';
+
+export const MAX_NODES = 50;
+export const MAX_COPIES = 1000;
+export const MAX_ATTEMPTS = 10;
+export const DEFAULT_ATTEMPTS = 3;
+/** The most calls that one run may unroll into, with every loop at its bound. */
+export const MAX_CALLS = 10_000;
+
+/** `base` plus a sum of terms, with noise. A result below 0 counts as 0. */
+export interface Law {
+  base?: number;
+  /**
+   * Coefficients by term: "width", "1/width", the call's own "input" or "output", "NODE.output" (the sum over
+   * the copies of that node's latest visit) or "NODE.output/width".
+   */
+  per?: Readonly<Record<string, number>>;
+  /** One entry is drawn for each call. */
+  noise?: readonly number[];
+  /** Whether the noise multiplies, or else is added. Default: true for an output, and false otherwise. */
+  relative?: boolean;
+  /**
+   * Like `noise`, with one list per recorded run. A simulated run uses the same recorded run in all of its laws,
+   * and so keeps slow spells together. An empty list stands for all entries.
+   */
+  noiseByRun?: readonly (readonly number[])[];
+  /** The coefficient of variation of a gamma-distributed factor with mean 1: 0 is constant and 1 exponential. */
+  variation?: number;
+}
+
+export type Amount = number | Law;
+
+/** One way to go on. All of its targets run. */
+export interface Branch {
+  to: readonly string[];
+  /** Branches without it share what the others leave. */
+  p?: number;
+  /** How often one run may take it. Every cycle needs such a branch. */
+  atMost?: number;
+}
+
+export interface FailureRule {
+  /** The probability that an attempt fails. */
+  p: number;
+  /** Including the first. Default: 3. A call that fails them all fails the run. */
+  attempts?: number;
+  /** How long a failed attempt takes. Default: as long as a successful one. */
+  seconds?: Amount;
+  /** Seconds before the first retry. Default: 0. */
+  wait?: Amount;
+  /** Multiplies the wait for each further retry. Default: 2. */
+  backoff?: number;
+}
+
+export const assumableFields = ['seconds', 'input', 'output', 'failure', 'copies', 'next'] as const;
+export type AssumableField = (typeof assumableFields)[number];
+
+export interface WorkflowNode {
+  /** Calls made side by side on each visit. Default: 1. */
+  copies?: number | 'width';
+  /** Tokens per call. */
+  input?: Amount;
+  output?: Amount;
+  seconds?: Amount;
+  failure?: FailureRule;
+  /** Dollars per million tokens. Default: the scenario's prices. */
+  price?: { input: number; output: number };
+  /** It calls no model, so the provider's limits do not apply. */
+  tool?: boolean;
+  /** It runs only once each of these nodes has led to it. */
+  join?: readonly string[];
+  /** One is drawn after each visit. Default: the end. */
+  next?: readonly Branch[];
+  /** The fields whose numbers were neither measured nor given by the user. */
+  assumed?: readonly AssumableField[];
+}
+
+export interface Workflow {
+  /** "steps" (the default): each step waits for the whole previous step. "eager": only for the nodes that led to it. */
+  schedule?: 'steps' | 'eager';
+  nodes: Readonly<Record<string, WorkflowNode>>;
+}

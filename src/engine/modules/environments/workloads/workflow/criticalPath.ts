@@ -1,0 +1,60 @@
+/** The chain of visits that decided a run's time, and what that time was spent on. */
+import type { Run } from './simulate.ts';
+
+/** Seconds that sum to the time of a run. */
+export interface TimeParts {
+  /** The mean copy of each first visit. */
+  calls: number;
+  /** What the slowest copy adds to the mean one. */
+  slowest: number;
+  /** What failed attempts and their waits add to that. */
+  retries: number;
+  /** What the provider's limits add to that. */
+  queueing: number;
+  /** The mean copy of each later visit. */
+  repeats: number;
+}
+
+export const noTime = (): TimeParts => ({ calls: 0, slowest: 0, retries: 0, queueing: 0, repeats: 0 });
+
+/** From the start to `last`, each visit followed by the one that it held up. */
+export function criticalPath({ blockers }: Run, last: number): number[] {
+  const path: number[] = [];
+  for (let visit = last; visit >= 0; visit = blockers[visit]) path.push(visit);
+  return path.reverse();
+}
+
+/**
+ * Each part is what a visit would save without it. Following only the copy that finished last would instead count
+ * the spread of call times as queueing whenever there is a queue.
+ */
+export function splitTime(run: Run): TimeParts {
+  const { visits, calls, spans, readyAt, endedAt, failure } = run;
+  const parts = noTime();
+  const ownSeconds = calls.map(() => 0);
+  for (const { call, kind, from, to } of spans)
+    if (kind === 'attempt' || kind === 'retryWait') ownSeconds[call] += to - from;
+
+  for (const visit of criticalPath(run, run.lastVisit).slice(1)) {
+    const { firstCall, copies, repeat } = visits[visit];
+    if (failure && visit === run.lastVisit) {
+      parts.retries += ownSeconds[failure.call];
+      parts.queueing += dropRounding(run.seconds - readyAt[visit] - ownSeconds[failure.call], run);
+      break;
+    }
+    let [sum, slowest, withRetries] = [0, 0, 0];
+    for (let call = firstCall; call < firstCall + copies; call++) {
+      sum += calls[call].seconds;
+      slowest = Math.max(slowest, calls[call].seconds);
+      withRetries = Math.max(withRetries, ownSeconds[call]);
+    }
+    parts[repeat > 0 ? 'repeats' : 'calls'] += sum / copies;
+    parts.slowest += dropRounding(slowest - sum / copies, run);
+    parts.retries += dropRounding(withRetries - slowest, run);
+    parts.queueing += dropRounding(endedAt[visit] - readyAt[visit] - withRetries, run);
+  }
+  return parts;
+}
+
+/** A part that does not occur must be exactly 0, so that the breakdown leaves it out. */
+const dropRounding = (seconds: number, run: Run): number => (seconds > 1e-9 * run.seconds ? seconds : 0);

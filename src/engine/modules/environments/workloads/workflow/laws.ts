@@ -1,0 +1,103 @@
+/** The linear laws that give a call its tokens and its time. */
+import type { Chance } from '../../../../contract/chance.ts';
+import type { Amount, Law } from '../../../../contract/workflow.ts';
+import { refuse } from './read.ts';
+
+/** Below this coefficient of variation, a factor is taken as constant. */
+const MIN_VARIATION = 1e-6;
+/** Keeps a loop that feeds its own output finite. */
+const MAX_RESULT = 1e12;
+
+interface Term {
+  coefficient: number;
+  /** A node's index stands for its output. */
+  of: 'width' | 'one' | 'input' | 'output' | number;
+  isPerWidth: boolean;
+}
+
+export interface PlannedLaw {
+  base: number;
+  terms: Term[];
+  /** All entries, whether or not they are also listed by run. */
+  noise: readonly number[];
+  noiseByRun: readonly (readonly number[])[];
+  isRelative: boolean;
+  variation?: number;
+}
+
+/** What a law can depend on. */
+export interface Inputs {
+  width: number;
+  /** The call's own tokens, as far as they have been drawn. */
+  input: number;
+  output: number;
+  /** By node, summed over the copies of its latest visit. */
+  outputs: readonly number[];
+  /** From 0 to 1: selects the recorded run whose noise is used. */
+  recordedRun: number;
+}
+
+function planTerm(
+  key: string,
+  names: readonly string[],
+  own: readonly Term['of'][],
+): Omit<Term, 'coefficient'> | null {
+  if (key === 'width') return { of: 'width', isPerWidth: false };
+  if (key === '1/width') return { of: 'one', isPerWidth: true };
+  if (key === 'input' || key === 'output') return own.includes(key) ? { of: key, isPerWidth: false } : null;
+  const [, name, perWidth] = /^(.*)\.output(\/width)?$/s.exec(key) ?? [];
+  const node = names.indexOf(name);
+  return node > 0 ? { of: node, isPerWidth: perWidth !== undefined } : null;
+}
+
+/** `own` lists the call's tokens that are drawn before this law. */
+export function planLaw(
+  amount: Amount,
+  path: string,
+  names: readonly string[],
+  own: readonly ('input' | 'output')[],
+  isRelativeByDefault: boolean,
+): PlannedLaw {
+  const law: Law = typeof amount === 'number' ? { base: amount } : amount;
+  const {
+    base = 0,
+    per = {},
+    noise = [],
+    noiseByRun = [],
+    relative: isRelative = isRelativeByDefault,
+    variation,
+  } = law;
+  const expected = `${['width', '1/width', ...own].join(', ')}, or NODE.output for a node of this workflow`;
+  const terms = Object.entries(per).map(([key, coefficient]) => ({
+    coefficient,
+    ...(planTerm(key, names, own) ?? refuse(`${path}.per`, key, expected)),
+  }));
+  return { base, terms, noise: [...noise, ...noiseByRun.flat()], noiseByRun, isRelative, variation };
+}
+
+/** The law's value without noise. */
+export function evaluateLaw({ base, terms }: PlannedLaw, inputs: Inputs): number {
+  let sum = base;
+  for (const { coefficient, of, isPerWidth } of terms) {
+    const value = typeof of === 'number' ? inputs.outputs[of] : of === 'one' ? 1 : inputs[of];
+    sum += (coefficient * value) / (isPerWidth ? inputs.width : 1);
+  }
+  return sum;
+}
+
+/** A law with noise of its own ignores the scenario's variation. */
+export const variationOf = (law: PlannedLaw, fallback: number): number =>
+  law.variation ?? (law.noise.length > 0 ? 0 : fallback);
+
+export function drawLaw(law: PlannedLaw, inputs: Inputs, chance: Chance, fallbackVariation = 0): number {
+  let value = evaluateLaw(law, inputs);
+  if (law.noise.length > 0) {
+    const ofRun = law.noiseByRun[Math.floor(inputs.recordedRun * law.noiseByRun.length)];
+    const entries = ofRun?.length > 0 ? ofRun : law.noise;
+    const noise = entries[chance.below(entries.length)];
+    value = law.isRelative ? value * noise : value + noise;
+  }
+  const variation = variationOf(law, fallbackVariation);
+  if (variation > MIN_VARIATION) value *= chance.gamma(1 / (variation * variation), variation * variation);
+  return Math.min(Math.max(0, value), MAX_RESULT);
+}

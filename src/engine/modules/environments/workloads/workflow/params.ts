@@ -1,0 +1,162 @@
+import { choice, integer, number, text, type ValuesOf } from '../../../../contract/params.ts';
+import { atOnce, type Resumable } from '../../../../contract/resumable.ts';
+import { readJson } from '../../../../parsing/json.ts';
+import { patterns } from './patterns.ts';
+import { type Plan, planWorkflow } from './plan.ts';
+
+const whenRejecting = { key: 'whenFull', is: ['reject'] };
+const price = { min: 0, max: 200, step: 0.05, unit: '$/M tokens' };
+
+function* checkGraph(graph: string): Resumable<string | null> {
+  try {
+    planWorkflow(yield* readJson(graph));
+    return null;
+  } catch (error) {
+    if (error instanceof RangeError) return error.message;
+    throw error;
+  }
+}
+
+export const params = {
+  pattern: choice({
+    label: 'Pattern',
+    help: 'The graph of model calls. Editing a node turns a pattern into a custom workflow.',
+    words: 'prompt chaining, routing, map-reduce, fan-out, evaluator-optimizer, reflection',
+    default: 'orchestrator',
+    options: [
+      { value: 'chain', label: 'Chain', help: 'Three calls, one after another.' },
+      {
+        value: 'router',
+        label: 'Router',
+        help: 'A short call sends each request down one of three branches.',
+      },
+      { value: 'parallel', label: 'Parallel workers', help: 'Workers divide a fixed total of work.' },
+      {
+        value: 'orchestrator',
+        label: 'Orchestrator with workers',
+        help: 'Each worker gets a subtask of its own.',
+      },
+      { value: 'critic', label: 'Writer with critic', help: 'Half of the drafts go back, for at most four.' },
+      { value: 'custom', label: 'Custom', help: 'A workflow that was edited, imported or written as JSON.' },
+    ],
+  }),
+  graph: text({
+    label: 'Workflow',
+    help: 'The nodes and their branches as JSON, in the format of the manual’s page on workflows.',
+    default: JSON.stringify(patterns.orchestrator),
+    maxLength: 400_000,
+    check: checkGraph,
+    when: { key: 'pattern', is: ['custom'] },
+  }),
+  concurrency: integer({
+    label: 'Concurrent calls',
+    help: 'The most model calls that one run may have in progress.',
+    words: 'concurrency limit, max_concurrency, semaphore, parallelism',
+    default: 0,
+    min: 0,
+    max: 1000,
+    zeroLabel: 'No limit',
+  }),
+  tokensPerMinute: number({
+    label: 'Token limit',
+    help: 'The rate at which a run’s token bucket refills. A call takes its input and output from it when it starts.',
+    words: 'tokens per minute, TPM, rate limit, quota',
+    default: 0,
+    min: 0,
+    max: 100_000_000,
+    step: 1000,
+    unit: 'tokens/min',
+    zeroLabel: 'No limit',
+  }),
+  burst: number({
+    label: 'Burst',
+    help: 'The size of the token bucket, which is full when a run starts. A larger call waits for a full bucket.',
+    default: 0,
+    min: 0,
+    max: 100_000_000,
+    step: 1000,
+    unit: 'tokens',
+    zeroLabel: 'One minute’s worth',
+  }),
+  whenFull: choice({
+    label: 'At the limit',
+    help: 'What happens to a call that would exceed a limit.',
+    words: '429, too many requests, throttling',
+    default: 'queue',
+    options: [
+      { value: 'queue', label: 'Queue', help: 'It waits for its turn.' },
+      { value: 'reject', label: 'Reject', help: 'It gets a 429 error, and is sent again after a backoff.' },
+    ],
+  }),
+  backoffSeconds: number({
+    label: 'First backoff',
+    help: 'A rejected call waits between one and two times this long, and the wait doubles with each rejection.',
+    default: 1,
+    min: 0.01,
+    max: 60,
+    scale: 'log',
+    unit: 's',
+    when: whenRejecting,
+  }),
+  maxRetries: integer({
+    label: 'Retries after a 429',
+    help: 'A call that is rejected once more than this fails its run.',
+    default: 6,
+    min: 0,
+    max: 12,
+    when: whenRejecting,
+  }),
+  variation: number({
+    label: 'Call time variation',
+    help: 'Standard deviation ÷ mean of a call’s time, for nodes without noise of their own. 100% is exponential.',
+    words: 'stragglers, tail latency, jitter',
+    default: 0,
+    min: 0,
+    max: 2,
+    step: 0.05,
+    percent: true,
+  }),
+  failureRate: number({
+    label: 'Failure rate',
+    help: 'The probability that an attempt fails, for nodes without a rate of their own. A call has three attempts.',
+    default: 0,
+    min: 0,
+    max: 0.5,
+    step: 0.01,
+    percent: true,
+  }),
+  inputPrice: number({
+    label: 'Input price',
+    help: 'Dollars per million input tokens, for nodes without a price of their own.',
+    default: 0.15,
+    ...price,
+  }),
+  outputPrice: number({
+    label: 'Output price',
+    help: 'Dollars per million output tokens, for nodes without a price of their own.',
+    default: 0.6,
+    ...price,
+  }),
+  limit: integer({
+    label: 'Runs',
+    help: 'How often the workflow runs, one run after another.',
+    default: 0,
+    min: 0,
+    max: 10_000,
+    zeroLabel: 'No limit',
+  }),
+};
+
+export type Values = ValuesOf<typeof params>;
+
+/** The parameters, and the number of agents as the width. */
+export type Settings = Values & { width: number };
+
+/** A study plans the same text for every run, and a learned workflow can be long. */
+let latest: { graph: string; plan: Plan } | undefined;
+
+export function planOf({ pattern, graph }: Values): Plan {
+  if (pattern !== 'custom') return planWorkflow(patterns[pattern]);
+  if (latest?.graph !== graph) latest = { graph, plan: planWorkflow(atOnce(readJson(graph))) };
+  return latest.plan;
+}

@@ -1,0 +1,149 @@
+/** Resolves a workflow's names, and refuses one that could not finish. */
+import {
+  type Amount,
+  END,
+  MAX_CALLS,
+  START,
+  type Workflow,
+  type WorkflowNode,
+} from '../../../../contract/workflow.ts';
+import { type PlannedLaw, planLaw } from './laws.ts';
+import { assertWorkflow, refuse } from './read.ts';
+
+/** Probabilities that were rounded may miss 1 by this much. */
+const PROBABILITY_TOLERANCE = 0.02;
+
+export interface PlannedBranch {
+  /** Indices of nodes. Empty if it only ends. */
+  to: number[];
+  p: number;
+  atMost: number;
+}
+
+export interface PlannedNode {
+  name: string;
+  written: WorkflowNode;
+  input: PlannedLaw;
+  output: PlannedLaw;
+  seconds: PlannedLaw;
+  failedSeconds?: PlannedLaw;
+  retryWait: PlannedLaw;
+  join: number[];
+  branches: PlannedBranch[];
+}
+
+export interface Plan {
+  workflow: Workflow;
+  /** The first is the start. */
+  nodes: PlannedNode[];
+  /** An upper bound on each node's visits in one run. */
+  maxVisits: number[];
+}
+
+export const copiesOf = ({ written: { copies = 1 } }: PlannedNode, width: number): number =>
+  copies === 'width' ? width : copies;
+
+function findNode(names: readonly string[], name: string, path: string): number {
+  const index = names.indexOf(name);
+  return index > 0 ? index : refuse(path, name, `one of the nodes ${names.slice(1).join(', ')}`);
+}
+
+function planBranches(names: readonly string[], name: string, { next = [] }: WorkflowNode): PlannedBranch[] {
+  const stated = next.reduce((sum, { p = 0 }) => sum + p, 0);
+  const open = next.filter(({ p }) => p === undefined).length;
+  const excess = open > 0 ? stated - 1 : Math.abs(stated - 1);
+  if (next.length > 0 && excess > PROBABILITY_TOLERANCE + 1e-9)
+    refuse(`${name}.next`, Number(stated.toPrecision(3)), 'probabilities that sum to 1');
+  return next.map(({ to, p = Math.max(0, 1 - stated) / open, atMost = Infinity }, index) => ({
+    to: [...new Set(to)]
+      .filter((target) => target !== END)
+      .map((target) => findNode(names, target, `${name}.next[${index}].to`)),
+    p,
+    atMost,
+  }));
+}
+
+function planNode(names: readonly string[], name: string, written: WorkflowNode): PlannedNode {
+  const plan = (field: string, amount: Amount | undefined, ...own: ('input' | 'output')[]): PlannedLaw =>
+    planLaw(amount ?? 0, `${name}.${field}`, names, own, field === 'output');
+  const { failure, join = [] } = written;
+  return {
+    name,
+    written,
+    input: plan('input', written.input),
+    output: plan('output', written.output, 'input'),
+    seconds: plan('seconds', written.seconds, 'input', 'output'),
+    failedSeconds:
+      failure?.seconds === undefined
+        ? undefined
+        : plan('failure.seconds', failure.seconds, 'input', 'output'),
+    retryWait: plan('failure.wait', failure?.wait),
+    join: [...new Set(join)].map((source) => findNode(names, source, `${name}.join`)),
+    branches: planBranches(names, name, written),
+  };
+}
+
+function checkJoins(nodes: readonly PlannedNode[]): void {
+  for (const [index, { name, join }] of nodes.entries())
+    for (const source of join)
+      if (!nodes[source].branches.some(({ to }) => to.includes(index)))
+        refuse(`${name}.join`, nodes[source].name, `a node that has "${name}" in its next`);
+}
+
+const unboundedTargets = ({ branches }: PlannedNode): number[] =>
+  branches.flatMap(({ to, atMost }) => (atMost === Infinity ? to : []));
+
+function checkCycles(nodes: readonly PlannedNode[]): void {
+  const cleared = new Set<number>();
+  function visit(node: number, path: readonly number[]): void {
+    if (cleared.has(node)) return;
+    if (path.includes(node)) {
+      const cycle = [...path.slice(path.indexOf(node)), node].map((index) => nodes[index].name);
+      throw new RangeError(
+        `the cycle ${cycle.join(' → ')} has no bound; expected "atMost" on one of its branches`,
+      );
+    }
+    for (const target of unboundedTargets(nodes[node])) visit(target, [...path, node]);
+    cleared.add(node);
+  }
+  for (const node of nodes.keys()) visit(node, []);
+}
+
+/** Follows all unbounded branches at once, from the start and from each use of a bounded branch. */
+function boundVisits(nodes: readonly PlannedNode[]): number[] {
+  const targets = nodes.map((node) => [...new Set(unboundedTargets(node))]);
+  const entries = nodes.map((_, node): number => (node === 0 ? 1 : 0));
+  for (const { to, atMost } of nodes.flatMap(({ branches }) => branches))
+    if (atMost < Infinity) for (const node of to) entries[node] += atMost;
+  const visits = nodes.map(() => 0);
+  for (const [entry, times] of entries.entries())
+    for (let step = [entry]; times > 0 && step.length > 0; ) {
+      for (const node of step) visits[node] += times;
+      step = [...new Set(step.flatMap((node) => targets[node]))];
+    }
+  return visits;
+}
+
+/** An upper bound on the calls of one run, without retries. */
+export const maxCalls = ({ nodes, maxVisits }: Plan, width: number): number =>
+  nodes.reduce((sum, node, index) => (index === 0 ? sum : sum + maxVisits[index] * copiesOf(node, width)), 0);
+
+export function checkSize(plan: Plan, width: number): void {
+  const calls = maxCalls(plan, width);
+  if (calls > MAX_CALLS)
+    throw new RangeError(
+      `the workflow can unroll into ${calls} calls at width ${width}; expected at most ${MAX_CALLS}. Lower the width, the copies or "atMost"`,
+    );
+}
+
+/** Validates parsed JSON. Throws a RangeError that names the node and the field. */
+export function planWorkflow(json: unknown): Plan {
+  assertWorkflow(json);
+  const names = [START, ...Object.keys(json.nodes).filter((name) => name !== START)];
+  const nodes = names.map((name) => planNode(names, name, json.nodes[name]));
+  checkJoins(nodes);
+  checkCycles(nodes);
+  const plan = { workflow: json, nodes, maxVisits: boundVisits(nodes) };
+  checkSize(plan, 1);
+  return Object.freeze(plan);
+}

@@ -1,0 +1,233 @@
+/** Runs the calls of one run through a provider that limits concurrent calls and tokens per minute. */
+import type { Chance } from '../../../../contract/chance.ts';
+import { createTimeQueue, dequeue, earliestTime, enqueue } from '../../../../math/timeQueue.ts';
+import type { Settings } from './params.ts';
+import type { Plan } from './plan.ts';
+import type { Unrolled } from './unroll.ts';
+
+/** An event's key is its call × `EVENT_KINDS` + its kind. */
+const REQUEST = 0;
+const FINISH = 1;
+const REFILL = 2;
+const EVENT_KINDS = 3;
+/** Allows for rounding in the bucket's level. */
+const TOKEN_TOLERANCE = 1e-6;
+
+/** A period in the life of a call. */
+export interface Span {
+  call: number;
+  /** 'rejected' and 'retryWait' are the waits after a 429 and after a failed attempt. */
+  kind: 'queued' | 'rejected' | 'attempt' | 'retryWait';
+  from: number;
+  to: number;
+  /** For an attempt: whether it fails, and the tokens left in the bucket once it has started. */
+  fails?: boolean;
+  tokensLeft?: number;
+}
+
+export interface Execution {
+  seconds: number;
+  /** Those in progress when a run failed extend past `seconds`. */
+  spans: Span[];
+  /** By visit. Infinity if the run failed first. */
+  readyAt: number[];
+  endedAt: number[];
+  /** By visit: the one whose end made it ready. */
+  blockers: number[];
+  /** The visit that ended the run. */
+  lastVisit: number;
+  failure: { call: number; cause: 'attempts' | 'rejections' } | null;
+}
+
+/** The bucket's capacity. */
+export const burstOf = ({ burst, tokensPerMinute }: Settings): number => burst || tokensPerMinute;
+
+export const refill = (settings: Settings, tokens: number, seconds: number): number =>
+  Math.min(burstOf(settings), tokens + (seconds * settings.tokensPerMinute) / 60);
+
+class Provider {
+  private readonly plan: Plan;
+  private readonly run: Unrolled;
+  private readonly settings: Settings;
+  private readonly chance: Chance;
+  private readonly result: Execution;
+  private readonly events = createTimeQueue();
+  private readonly queue: Span[] = [];
+  private queueHead = 0;
+  private running = 0;
+  private tokens: number;
+  private now = 0;
+  private isRefillPending = false;
+  /** By call. */
+  private readonly failedAttempts: number[];
+  private readonly rejections: number[];
+  /** By visit. */
+  private readonly openCalls: number[];
+  private readonly openNeeds: number[];
+  private readonly dependents: number[][];
+
+  constructor(plan: Plan, run: Unrolled, settings: Settings, chance: Chance) {
+    const { visits, calls } = run;
+    this.plan = plan;
+    this.run = run;
+    this.settings = settings;
+    this.chance = chance;
+    this.tokens = burstOf(settings);
+    this.failedAttempts = calls.map(() => 0);
+    this.rejections = calls.map(() => 0);
+    this.openCalls = visits.map(({ copies }) => copies);
+    this.openNeeds = visits.map(({ needs }) => needs.length);
+    this.dependents = visits.map(() => []);
+    for (const [visit, { needs }] of visits.entries())
+      for (const need of needs) this.dependents[need].push(visit);
+    this.result = {
+      seconds: 0,
+      spans: [],
+      readyAt: visits.map((_, visit) => (visit === 0 ? 0 : Infinity)),
+      endedAt: visits.map(() => Infinity),
+      blockers: visits.map(() => -1),
+      lastVisit: 0,
+      failure: null,
+    };
+  }
+
+  execute(): Execution {
+    const { events, result } = this;
+    this.endVisit(0);
+    while (result.failure === null && events.times.length > 0) {
+      const time = earliestTime(events);
+      this.tokens = refill(this.settings, this.tokens, time - this.now);
+      this.now = time;
+      const key = dequeue(events);
+      const call = Math.floor(key / EVENT_KINDS);
+      if (key % EVENT_KINDS === REQUEST) this.request(call);
+      else if (key % EVENT_KINDS === FINISH) this.finish(call);
+      else {
+        this.isRefillPending = false;
+        // The event was timed for this, and rounding must not defer it again.
+        this.tokens = Math.max(this.tokens, this.tokensNeeded(call));
+      }
+      if (result.failure === null) this.serveQueue();
+    }
+    return result;
+  }
+
+  private after(seconds: number, call: number, kind: number): void {
+    enqueue(this.events, this.now + seconds, call * EVENT_KINDS + kind);
+  }
+
+  private wait(call: number, kind: Span['kind'], seconds: number): void {
+    this.result.spans.push({ call, kind, from: this.now, to: this.now + seconds });
+    this.after(seconds, call, REQUEST);
+  }
+
+  private isLimited(call: number): boolean {
+    const { visits, calls } = this.run;
+    return !this.plan.nodes[visits[calls[call].visit].node].written.tool;
+  }
+
+  private willFail(call: number): boolean {
+    return this.failedAttempts[call] < this.run.calls[call].failures.length;
+  }
+
+  /** A failed attempt produces no output. */
+  private charge(call: number): number {
+    const { input, output } = this.run.calls[call];
+    return this.settings.tokensPerMinute === 0 ? 0 : input + (this.willFail(call) ? 0 : output);
+  }
+
+  /** A call that is larger than the bucket starts when the bucket is full. */
+  private tokensNeeded(call: number): number {
+    return Math.min(this.charge(call), burstOf(this.settings));
+  }
+
+  private hasSlot(): boolean {
+    return this.settings.concurrency === 0 || this.running < this.settings.concurrency;
+  }
+
+  private hasTokens(call: number): boolean {
+    return this.tokens + TOKEN_TOLERANCE >= this.tokensNeeded(call);
+  }
+
+  private request(call: number): void {
+    const { whenFull, maxRetries, backoffSeconds } = this.settings;
+    const isAdmitted = this.queueHead === this.queue.length && this.hasSlot() && this.hasTokens(call);
+    if (isAdmitted || !this.isLimited(call)) this.start(call);
+    else if (whenFull === 'queue') {
+      const span: Span = { call, kind: 'queued', from: this.now, to: Infinity };
+      this.queue.push(span);
+      this.result.spans.push(span);
+    } else if (this.rejections[call] >= maxRetries) this.fail(call, 'rejections');
+    else
+      this.wait(
+        call,
+        'rejected',
+        (1 + this.chance.uniform()) * backoffSeconds * (1 << this.rejections[call]++),
+      );
+  }
+
+  private serveQueue(): void {
+    while (this.queueHead < this.queue.length && this.hasSlot() && !this.isRefillPending) {
+      const span = this.queue[this.queueHead];
+      if (this.hasTokens(span.call)) {
+        span.to = this.now;
+        this.queueHead++;
+        this.start(span.call);
+      } else {
+        const missing = this.tokensNeeded(span.call) - this.tokens;
+        this.isRefillPending = true;
+        this.after((60 * missing) / this.settings.tokensPerMinute, span.call, REFILL);
+      }
+    }
+  }
+
+  private start(call: number): void {
+    const { seconds: successSeconds, failures } = this.run.calls[call];
+    const fails = this.willFail(call);
+    const seconds = fails ? failures[this.failedAttempts[call]].seconds : successSeconds;
+    if (this.isLimited(call)) {
+      this.running++;
+      this.tokens -= this.charge(call);
+    }
+    this.rejections[call] = 0;
+    const { now, tokens: tokensLeft } = this;
+    this.result.spans.push({ call, kind: 'attempt', from: now, to: now + seconds, fails, tokensLeft });
+    this.after(seconds, call, FINISH);
+  }
+
+  private finish(call: number): void {
+    const { visit, failures, isExhausted } = this.run.calls[call];
+    if (this.isLimited(call)) this.running--;
+    if (!this.willFail(call)) {
+      if (--this.openCalls[visit] === 0) this.endVisit(visit);
+      return;
+    }
+    const { wait } = failures[this.failedAttempts[call]++];
+    if (isExhausted && !this.willFail(call)) this.fail(call, 'attempts');
+    else this.wait(call, 'retryWait', wait);
+  }
+
+  private fail(call: number, cause: 'attempts' | 'rejections'): void {
+    this.result.failure = { call, cause };
+    this.result.seconds = this.now;
+    this.result.lastVisit = this.run.calls[call].visit;
+  }
+
+  private endVisit(visit: number): void {
+    const { result, now } = this;
+    result.endedAt[visit] = now;
+    result.seconds = now;
+    result.lastVisit = visit;
+    for (const next of this.dependents[visit]) {
+      if (--this.openNeeds[next] > 0) continue;
+      const { firstCall, copies } = this.run.visits[next];
+      result.readyAt[next] = now;
+      result.blockers[next] = visit;
+      for (let call = firstCall; call < firstCall + copies; call++) this.after(0, call, REQUEST);
+    }
+  }
+}
+
+/** The limits apply to this run alone, and the token bucket starts full. `chance` draws the backoff. */
+export const execute = (plan: Plan, run: Unrolled, settings: Settings, chance: Chance): Execution =>
+  new Provider(plan, run, settings, chance).execute();

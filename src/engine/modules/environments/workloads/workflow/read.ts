@@ -1,0 +1,137 @@
+/** Checks the fields of a workflow. `plan.ts` checks how its nodes connect. */
+import { checkValue, isObject, type JsonObject, show } from '../../../../contract/values.ts';
+import {
+  assumableFields,
+  END,
+  MAX_ATTEMPTS,
+  MAX_CALLS,
+  MAX_COPIES,
+  MAX_NODES,
+  START,
+  type Workflow,
+} from '../../../../contract/workflow.ts';
+
+const MAX_NAME_LENGTH = 60;
+const MAX_AMOUNT = 1e9;
+const MAX_VARIATION = 3;
+
+type Check = (value: unknown, path: string) => void;
+
+export function refuse(path: string, value: unknown, expected: string): never {
+  throw new RangeError(`${path}: ${show(value)}; expected ${expected}`);
+}
+
+const numberIn =
+  (min: number, max: number, integer = false): Check =>
+  (value, path) => {
+    const param = { kind: 'number', label: '', help: '', default: min, min, max, integer } as const;
+    const problem = checkValue(param, value, path);
+    if (problem !== null) throw new RangeError(problem);
+  };
+
+const oneOf =
+  (...options: readonly unknown[]): Check =>
+  (value, path) => {
+    if (!options.includes(value)) refuse(path, value, `one of ${options.join(', ')}`);
+  };
+
+const listOf =
+  (check: Check, minLength = 0): Check =>
+  (value, path) => {
+    if (!Array.isArray(value) || value.length < minLength)
+      refuse(path, value, minLength > 0 ? 'a list that is not empty' : 'a list');
+    for (const [index, item] of value.entries()) check(item, `${path}[${index}]`);
+  };
+
+const objectOf =
+  (fields: Readonly<Record<string, Check>>, ...required: string[]): Check =>
+  (value, path) => {
+    const within = (key: string): string => (path ? `${path}.${key}` : key);
+    if (!isObject(value)) refuse(path || 'workflow', value, 'an object');
+    for (const key of Object.keys(value))
+      if (!Object.hasOwn(fields, key))
+        throw new RangeError(`${within(key)}: no such field; expected ${Object.keys(fields).join(', ')}`);
+    for (const [key, check] of Object.entries(fields))
+      if (value[key] !== undefined || required.includes(key)) check(value[key], within(key));
+  };
+
+const probability = numberIn(0, 1);
+const size = numberIn(0, MAX_AMOUNT);
+const signed = numberIn(-MAX_AMOUNT, MAX_AMOUNT);
+
+const name: Check = (value, path) => {
+  if (typeof value !== 'string' || value === '' || value.length > MAX_NAME_LENGTH)
+    refuse(path, value, `a name of 1 to ${MAX_NAME_LENGTH} characters`);
+};
+
+const law = objectOf({
+  base: signed,
+  per(value, path) {
+    if (!isObject(value)) refuse(path, value, 'an object');
+    for (const [term, coefficient] of Object.entries(value)) signed(coefficient, `${path}.${term}`);
+  },
+  noise: listOf(signed),
+  relative: oneOf(true, false),
+  noiseByRun: listOf(listOf(signed)),
+  variation: numberIn(0, MAX_VARIATION),
+});
+
+const amount: Check = (value, path) => (isObject(value) ? law : size)(value, path);
+
+const next = listOf(
+  objectOf({ to: listOf(name, 1), p: probability, atMost: numberIn(0, MAX_CALLS, true) }, 'to'),
+);
+const assumed = listOf(oneOf(...assumableFields));
+
+const node = objectOf({
+  copies(value, path) {
+    const isCount = Number.isInteger(value) && Number(value) >= 1 && Number(value) <= MAX_COPIES;
+    if (value !== 'width' && !isCount)
+      refuse(path, value, `"width" or a whole number from 1 to ${MAX_COPIES}`);
+  },
+  input: amount,
+  output: amount,
+  seconds: amount,
+  failure: objectOf(
+    {
+      p: probability,
+      attempts: numberIn(1, MAX_ATTEMPTS, true),
+      seconds: amount,
+      wait: amount,
+      backoff: numberIn(0, 10),
+    },
+    'p',
+  ),
+  price: objectOf({ input: size, output: size }, 'input', 'output'),
+  tool: oneOf(true, false),
+  join: listOf(name),
+  next,
+  assumed,
+});
+
+const startNode = objectOf({ next, assumed }, 'next');
+
+function checkNodes(nodes: JsonObject): void {
+  const names = Object.keys(nodes).filter((key) => key !== START);
+  if (names.length < 1 || names.length > MAX_NODES)
+    refuse('nodes', names.length, `1 to ${MAX_NODES} nodes besides "${START}"`);
+  if (names.includes(END)) refuse('nodes', END, 'another name, because this one ends a branch');
+  startNode(nodes[START], START);
+  for (const key of names) {
+    name(key, 'nodes');
+    node(nodes[key], key);
+  }
+}
+
+const workflow = objectOf(
+  {
+    schedule: oneOf('steps', 'eager'),
+    nodes: (value, path) => (isObject(value) ? checkNodes(value) : refuse(path, value, 'an object of nodes')),
+  },
+  'nodes',
+);
+
+/** Throws a RangeError that names the node, the field, its value and what was expected. */
+export function assertWorkflow(json: unknown): asserts json is Workflow {
+  workflow(json, '');
+}
