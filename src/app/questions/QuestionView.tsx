@@ -17,18 +17,18 @@ import { emptyViewMenu, ViewMenuContext } from '../common/ViewMenuItems.tsx';
 import { useMeasurements } from '../views/sweep/useMeasurements.ts';
 import { Answer } from './Answer.tsx';
 import { QuestionContext, useQuestion } from './context.ts';
+import { ExampleLog, LogPlayback } from './ExampleLog.tsx';
 import { GuessPanel } from './GuessPanel.tsx';
 import { QuestionCurve } from './QuestionCurve.tsx';
 import { QuestionDialogs } from './QuestionDialogs.tsx';
 import { QuestionLinks } from './QuestionLinks.tsx';
 import { QuestionMap } from './QuestionMap.tsx';
-import { Playback } from './Playback.tsx';
-import { RunChart, usePlottedMetric } from './RunChart.tsx';
-import { RunStage } from './RunStage.tsx';
+import { PlaygroundScope, RunCharts, RunPanes, RunPlayback } from './RunStage.tsx';
 import { Sidebar } from './Sidebar.tsx';
 import { Toolbar } from './Toolbar.tsx';
 import { useRuns } from './useRuns.ts';
 import './question.css';
+import './runs.css';
 
 const allViews: readonly ViewName[] = ['run', 'curve', 'map'];
 
@@ -52,8 +52,6 @@ function Layout({ views = allViews, controls: named, shortcuts = true }: Questio
   const [{ samples, provisional }] = measuring.results;
   const comparison = useMemo(() => compareDesigns(question, samples), [question, samples]);
   const view = views.includes(state.view) || !isRevealed ? state.view : (views[0] ?? state.view);
-  const shown = useRuns(view, measuring.progress < 1 && !measuring.isStopped);
-  const plotted = usePlottedMetric(shown);
   const [menuSlots, menuSlotRefs] = useSlots(emptyViewMenu);
   const usesTeamModel = question.topic === 'LLM agent teams' && question.scenario.environment.id === 'tasks';
   const status = (
@@ -66,7 +64,11 @@ function Layout({ views = allViews, controls: named, shortcuts = true }: Questio
   const mainControls = [...question.parameters.map(({ id }) => id), question.axis.path, 'design'];
   const controls = named ?? (isPresenting ? mainControls : undefined);
   // A slide has one picture, so the Curve takes the place of the run beside it.
-  const showsRuns = view === 'run' || (view === 'curve' && !(isPresenting && isRevealed));
+  const hasIllustration = view === 'curve' && !(isPresenting && isRevealed);
+  const log = hasIllustration ? question.run.recording : undefined;
+  const scope = view === 'run' ? 'all' : hasIllustration && !log ? 'selected' : null;
+  const session = useRuns(scope, measuring.progress < 1 && !measuring.isStopped);
+  const showsRuns = scope !== null && session !== null;
 
   return (
     <ViewMenuContext value={menuSlots}>
@@ -111,8 +113,10 @@ function Layout({ views = allViews, controls: named, shortcuts = true }: Questio
           )}
         </div>
         <div className="question-stage">
-          {showsRuns && <RunStage {...shown} plotted={view === 'run' ? plotted : undefined} />}
-          {view === 'run' && <RunChart {...shown} plotted={plotted} comparison={comparison} />}
+          {log && <ExampleLog name={log} />}
+          {scope && !session && <p className="question-runs muted">Starting…</p>}
+          {showsRuns && <RunPanes />}
+          {showsRuns && view === 'run' && <RunCharts comparison={comparison} />}
           {view !== 'run' && (
             <div className="sweep-results question-results">
               {!isRevealed && <GuessPanel comparison={comparison} />}
@@ -128,7 +132,8 @@ function Layout({ views = allViews, controls: named, shortcuts = true }: Questio
         </div>
         {isRevealed && controls?.length !== 0 && <Sidebar controls={controls} />}
         <SlideLegend />
-        {showsRuns && <Playback {...shown} shortcuts={shortcuts} canEdit={!controls} />}
+        {log && <LogPlayback shortcuts={shortcuts} />}
+        {showsRuns && <RunPlayback shortcuts={shortcuts} canEdit={!controls} />}
         <QuestionDialogs comparison={comparison} />
       </div>
     </ViewMenuContext>
@@ -153,9 +158,11 @@ export function QuestionView(props: QuestionViewProps): ReactNode {
     );
   return (
     <QuestionContext value={model}>
-      <SlideLegendScope enabled={isPresenting}>
-        <Layout {...props} />
-      </SlideLegendScope>
+      <PlaygroundScope controller={model.playground}>
+        <SlideLegendScope enabled={isPresenting}>
+          <Layout {...props} />
+        </SlideLegendScope>
+      </PlaygroundScope>
       {props.children}
     </QuestionContext>
   );

@@ -1,4 +1,5 @@
 import { type ReactNode, useEffect } from 'react';
+import { useStore } from 'zustand';
 import { MAX_LINK_LENGTH } from '../../content/documents/fragment.ts';
 import { longTextsIn } from '../../content/documents/longTexts.ts';
 import { linkOf, type QuestionModel } from './store/model.ts';
@@ -21,7 +22,8 @@ async function download({ state }: QuestionModel): Promise<void> {
 
 /** Writes the state to the address bar and to IndexedDB, and offers a file where either falls short. */
 async function persist(model: QuestionModel): Promise<void> {
-  const { state, clock } = model;
+  const { state } = model;
+  const { clock } = model.playground;
   if (!state.isRevealed) return;
   const address = linkOf(state);
   const isTooLong = address.length > MAX_LINK_LENGTH;
@@ -49,17 +51,19 @@ async function persist(model: QuestionModel): Promise<void> {
 async function restoreMoment(model: QuestionModel): Promise<void> {
   const place = (await loadPlaces()).find(({ address }) => address === linkOf(model.state));
   if (!place || place.playing || place.time === 0) return;
-  model.clock.pause();
-  await model.clock.seek(place.time);
+  const { clock } = model.playground;
+  clock.pause();
+  await clock.seek(place.time);
 }
 
 function Persistence(): ReactNode {
   const [{ question, isRevealed }, model] = useQuestion();
+  const hasRun = useStore(model.playground.store, ({ session }) => session !== null);
   usePageTitle(question.title);
+  useEffect(() => void (hasRun && restoreMoment(model)), [model, hasRun]);
   useEffect(() => {
     // Opening a link does not overwrite saved work, unless it brings texts that exist nowhere else.
     if (longTextsIn(model.state.setting.changes).length > 0) void persist(model);
-    else void restoreMoment(model);
     return model.store.subscribe((state, before) => linkOf(state) !== linkOf(before) && void persist(model));
   }, [model]);
   return (

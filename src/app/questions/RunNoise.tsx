@@ -1,30 +1,25 @@
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
-import type { Question } from '../../content/questions/question.ts';
-import { describeRunNoise, type RunOutcomes } from '../../content/questions/runOrder.ts';
-import type { ShownRun } from './store/runs.ts';
 import type { Comparison } from '../../analysis/studies/sweep/comparison.ts';
+import { describeRunNoise } from '../../content/questions/runOrder.ts';
+import { seriesOf } from '../session/series.ts';
+import { metricOf, orderedDesigns } from './store/runDocument.ts';
+import { useController, useSession } from '../playground/context.ts';
 import { useQuestion } from './context.ts';
-
-function finalOutcomes({ designs, metric }: Question, runs: readonly ShownRun[]): RunOutcomes {
-  return Object.fromEntries(
-    runs.map(({ id, source }) => {
-      const metricId = designs.find((design) => design.id === id)?.metric ?? metric.id;
-      return [id, source.data.metricAt(metricId, Infinity)];
-    }),
-  );
-}
-
-interface RunNoiseProps {
-  runs: readonly ShownRun[];
-  comparison: Comparison;
-}
+import { useHasEnded } from './useRuns.ts';
 
 /** Warns where the displayed runs may not end in the order of the answer. */
-export function RunNoise({ runs, comparison }: RunNoiseProps): ReactNode {
-  const [{ question, setting }, model] = useQuestion();
-  const hasEnded = useStore(model.clock.status, ({ ended }) => ended);
+export function RunNoise({ comparison }: { comparison: Comparison }): ReactNode {
+  const [state] = useQuestion();
+  const { question, setting } = state;
+  const { data } = useSession();
+  const { runs, remaining } = useStore(useController().background.store);
+  const isFinal = useHasEnded() && remaining === 0;
+  const outcomes = orderedDesigns(state).flatMap((design, index) => {
+    const run = index === 0 ? data.recording : runs.at(index)?.seeds.at(0);
+    const value = run && seriesOf(run, metricOf(question, design))?.values.at(-1);
+    return isFinal && value !== undefined ? [[design.id, value]] : [];
+  });
   const column = comparison.columns.find(({ at }) => at === setting.at);
-  const text = column && describeRunNoise(question, column, hasEnded ? finalOutcomes(question, runs) : {});
-  return text ? <p className="question-run-noise muted">{text}</p> : null;
+  return column && describeRunNoise(question, column, Object.fromEntries(outcomes));
 }

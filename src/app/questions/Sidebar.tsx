@@ -2,8 +2,8 @@ import { SlidersHorizontal, Undo2 } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
 import type { Value } from '../../engine/contract/params.ts';
 import { formatTick } from '../../analysis/studies/sweep/format.ts';
-import type { Parameter } from '../../content/questions/question.ts';
-import { acceptedOptions, designsAt, isCustom, selectedDesign } from '../../content/questions/setting.ts';
+import type { Parameter, ParameterOption } from '../../content/questions/question.ts';
+import { acceptedOptions, designsAt, selectedDesign } from '../../content/questions/setting.ts';
 import { describeChanges, withoutChange } from './store/changes.ts';
 import { WithTerms } from '../help/WithTerms.tsx';
 import { Picker } from '../common/controls/Picker.tsx';
@@ -12,6 +12,8 @@ import { SeedField } from '../views/transport/SeedField.tsx';
 import { seedOf } from './store/model.ts';
 import { useQuestion } from './context.ts';
 import { MoreParameters } from './MoreParameters.tsx';
+
+const CUSTOM: ParameterOption = { value: 'custom', label: 'Custom' };
 
 /** A second guess. Either answer sets the parameter that settles it. */
 function FollowUp(): ReactNode {
@@ -66,39 +68,37 @@ function ChangeList(): ReactNode {
   );
 }
 
-const numberIn = ({ label }: { label: string }): number =>
-  Number(/\d[\d,.]*/.exec(label)?.[0].replaceAll(',', ''));
+const numberIn = ({ label }: ParameterOption): number =>
+  Number(/\d[\d,.]*/.exec(label)?.[0].replaceAll(',', '') ?? Infinity);
 
-/** Three or more numbers get a slider, as in the Playground. Anything else gets a drop-down. */
-function Presets<T>(props: {
-  label: string;
-  value: T;
-  options: readonly { value: T; label: string }[];
-  onChange(value: T): void;
-}): ReactNode {
-  const { options, value } = props;
-  const isScale =
-    options.length > 2 &&
-    options.every((option) => numberIn(option) >= 0) &&
-    options.some((option) => option.value === value);
-  if (!isScale) return <Picker {...props} />;
-  return <PresetSlider {...props} options={options.toSorted((a, b) => numberIn(a) - numberIn(b))} />;
+/** Stops in the order of the numbers in their labels, with those such as "None" last. */
+const sortStops = (options: readonly ParameterOption[]): ParameterOption[] =>
+  options.toSorted((a, b) => Math.sign(numberIn(a) - numberIn(b)) || 0);
+
+/** Adds a stop for the reader's own value, between its neighbours. */
+function withCustomStop(stops: readonly ParameterOption[], value: Value): ParameterOption[] {
+  const direction = Math.sign(Number(stops[1].value) - Number(stops[0].value));
+  const next = stops.findIndex((stop) => direction * (Number(stop.value) - Number(value)) > 0);
+  return stops.toSpliced(next < 0 ? stops.length : next, 0, CUSTOM);
 }
 
-function PresetPicker({ parameter }: { parameter: Parameter }): ReactNode {
+/** A number gets a slider, as in the Playground. Anything else gets a drop-down. */
+function PresetControl({ parameter }: { parameter: Parameter }): ReactNode {
   const [{ setting }, model] = useQuestion();
-  const value = isCustom(setting, parameter) ? null : setting.values[parameter.id];
+  const custom = setting.changes?.[parameter.path];
+  const value = custom === undefined ? setting.values[parameter.id] : CUSTOM.value;
   const presets = acceptedOptions(parameter).filter(
     (option) => parameter.options.includes(option) || option.value === value,
   );
-  return (
-    <Presets<Value | null>
-      label={parameter.label}
-      value={value}
-      options={value === null ? [...presets, { value, label: 'Custom' }] : presets}
-      onChange={(next) => next !== null && model.setParameter(parameter.id, next)}
-    />
-  );
+  const control = {
+    label: parameter.label,
+    value,
+    onChange: (next: Value) => next !== CUSTOM.value && model.setParameter(parameter.id, next),
+  };
+  if (presets.length < 2 || presets.some((option) => typeof option.value !== 'number'))
+    return <Picker {...control} options={custom === undefined ? presets : [...presets, CUSTOM]} />;
+  const stops = sortStops(presets);
+  return <PresetSlider {...control} options={custom === undefined ? stops : withCustomStop(stops, custom)} />;
 }
 
 export function Sidebar({ controls }: { controls?: readonly string[] }): ReactNode {
@@ -113,10 +113,10 @@ export function Sidebar({ controls }: { controls?: readonly string[] }): ReactNo
       {parameters
         .filter(({ id, path }) => shows(id, path))
         .map((parameter) => (
-          <PresetPicker key={parameter.id} parameter={parameter} />
+          <PresetControl key={parameter.id} parameter={parameter} />
         ))}
       {shows(axis.path) && (
-        <Presets
+        <PresetSlider
           label={axis.label}
           value={setting.at}
           options={axis.values.map((value) => ({ value, label: formatTick(axis, value) }))}

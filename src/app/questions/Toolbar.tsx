@@ -1,8 +1,8 @@
 import { ChevronDown } from 'lucide-react';
 import type { ReactNode } from 'react';
 import type { QuestionView } from '../../content/documents/questionLink.ts';
-import { type QuestionModel, seedOf } from './store/model.ts';
-import { playgroundDocument } from './store/scenarios.ts';
+import type { QuestionModel } from './store/model.ts';
+import { playgroundDocument } from './store/runDocument.ts';
 import { navigate } from '../common/store/route.ts';
 import { capitalize } from '../common/format.ts';
 import { useShortcuts } from '../common/controls/useShortcuts.ts';
@@ -20,7 +20,7 @@ const dialogs = [
 
 async function openInPlayground(model: QuestionModel): Promise<void> {
   const { encodeLink } = await import('../../content/documents/link.ts');
-  navigate(encodeLink(await playgroundDocument(model.state, seedOf(model.state))));
+  navigate(encodeLink(await playgroundDocument(model.state)));
 }
 
 interface ToolbarProps {

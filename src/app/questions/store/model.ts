@@ -5,9 +5,8 @@ import type { Comparison } from '../../../analysis/studies/sweep/comparison.ts';
 import { answerKey, questionHeadline, type ShippedAnswers } from '../../../content/questions/answers.ts';
 import type { Patch, Setting } from '../../../content/questions/question.ts';
 import { type Catalog, defaultSetting, withPreset } from '../../../content/questions/setting.ts';
-import { PlaybackClock } from '../../session/clock.ts';
+import { PlaygroundController } from '../../playground/store/controller.ts';
 import { loadCatalog } from '../../views/sweep/store/workers.ts';
-import { prefersReducedMotion } from '../../common/store/motion.ts';
 import { hasChanges } from './changes.ts';
 import { type Guess, promptedDesign, storeGuess } from './guesses.ts';
 import { findProblems } from './scenarios.ts';
@@ -40,13 +39,12 @@ export const seedOf = ({ seed, answers, question }: PageState): number =>
 /** The state of one open question and the actions on it. It does not touch the URL. */
 export class QuestionModel {
   readonly store: StoreApi<PageState>;
-  readonly clock = new PlaybackClock();
+  /** Runs the designs. It is the question's own, so the user's Playground stays as it is. */
+  readonly playground = new PlaygroundController();
   private edits: Promise<void> = Promise.resolve();
 
   constructor(state: PageState) {
     this.store = createStore(() => state);
-    this.clock.setPace(state.question.run.pace);
-    if (!prefersReducedMotion()) this.clock.play();
   }
 
   get state(): PageState {

@@ -1,20 +1,12 @@
-import {
-  MAX_PINNED_RUNS,
-  type PlaygroundDocument,
-  type RunSpec,
-} from '../../../content/documents/document.ts';
 import { longTextsIn } from '../../../content/documents/longTexts.ts';
 import { formatQuestionLink, type QuestionState } from '../../../content/documents/questionLink.ts';
 import { FORMAT_VERSION, MODEL_REVISION } from '../../../content/documents/savedFile.ts';
-import type { Scenario } from '../../../engine/contract/scenario.ts';
 import type { Problem } from '../../../engine/scenario/parse.ts';
 import { allDesigns, sweptValues } from '../../../analysis/studies/sweep/sweep.ts';
-import type { Design, Patch, Question, Setting } from '../../../content/questions/question.ts';
+import type { Patch, Question, Setting } from '../../../content/questions/question.ts';
 import {
   baseScenario,
   comparesFamily,
-  designsAt,
-  selectedDesign,
   settingPatch,
   withAddedDesign,
 } from '../../../content/questions/setting.ts';
@@ -59,53 +51,6 @@ export async function addableDesigns(question: Question, setting: Setting): Prom
     }
   }
   return extended;
-}
-
-/** The run shown for a design. Commands on agents apply to every design, the others only to the selected one. */
-export async function shownRun(
-  { question, setting, commands }: QuestionState,
-  design: Design,
-  seed: number,
-): Promise<RunSpec> {
-  const { scenario } = await resolveSetting(
-    question,
-    { ...setting, design: design.id },
-    { ...question.run.patch, seed },
-  );
-  const isSelected = design.id === selectedDesign(question, setting).id;
-  return {
-    scenario,
-    commands: commands.filter(({ agent }) => (agent === undefined ? isSelected : agent < scenario.agents)),
-  };
-}
-
-/** The selected design as the current run, with the other designs pinned. */
-export async function playgroundDocument(state: QuestionState, seed: number): Promise<PlaygroundDocument> {
-  const { question, setting } = state;
-  const { run, axis, parameters, metric, seconds } = question;
-  const selected = selectedDesign(question, setting);
-  const others = designsAt(question, setting.at).filter((design) => design !== selected);
-  // The Playground runs the whole measured scenario, so that its charts converge on the question's numbers.
-  const measured = { ...state, question: { ...question, run: { ...run, patch: {} } } };
-  const [current, ...pinned] = await Promise.all(
-    [selected, ...others.slice(0, MAX_PINNED_RUNS)].map(async (design) => ({
-      ...(await shownRun(measured, design, seed)),
-      label: design.label,
-    })),
-  );
-  const scenario: Scenario = { ...current.scenario, title: question.title };
-  return {
-    ...current,
-    scenario,
-    pinned: pinned.map((pin) => ({ ...pin, linked: true })),
-    view: {
-      main: run.view,
-      pace: run.pace,
-      duration: run.seconds ?? seconds,
-      charts: [run.chart ?? selected.metric ?? metric.id],
-      controls: [axis.path, ...parameters.map(({ path }) => path)],
-    },
-  };
 }
 
 /** The text of a file that the page and the command line can both open. */

@@ -82,7 +82,7 @@ const redundancy: Question = {
   metric: correctSteps,
   details: [tokensPerTask],
   guess: { kind: 'value', at: 9, prompt: 'What share of steps do 9 voting agents get right?' },
-  run: { view: 'environment', pace: 1.6, patch: { 'environment.limit': 1 } },
+  run: { view: 'environment', pace: 1.6 },
   seeds: 20,
 };
 
@@ -146,7 +146,7 @@ const price: Question = {
     at: 60,
     prompt: 'Each step builds on the last. Which design gets most from 60,000 tokens?',
   },
-  run: { pace: 3, patch: { 'environment.limit': 1 } },
+  run: { pace: 3 },
   seeds: 20,
 };
 
@@ -203,7 +203,7 @@ const check: Question = {
     at: 6,
     prompt: 'What share of steps do 6 agents get right if every handoff is tested?',
   },
-  run: { view: 'environment', pace: 1.6, patch: { 'environment.limit': 1 } },
+  run: { view: 'environment', pace: 1.6 },
   seeds: 30,
 };
 
@@ -248,7 +248,7 @@ const storm: Question = {
     at: 6,
     prompt: 'Each agent crashes every 10 turns and is down for 4. Which design does best with 6 agents?',
   },
-  run: { pace: 1.6, patch: { 'environment.limit': 1 } },
+  run: { pace: 1.6 },
   seeds: 20,
 };
 
@@ -351,7 +351,7 @@ const recording: Question = {
   details: [tokensPerTask, outOfTokens],
   guess: { kind: 'design', at: 3, prompt: 'Which design would solve the most such tasks with 3 agents?' },
   startAt: 3,
-  run: { pace: 0.7, patch: { 'environment.limit': 1 }, view: 'sequence', recording: 'museum-visitors' },
+  run: { pace: 0.7, view: 'sequence', recording: 'museum-visitors' },
   seeds: 30,
 };
 

@@ -1,0 +1,84 @@
+/** A question's designs as a Playground document: the selected one is the current run, and the others are pinned. */
+import { MAX_PINNED_RUNS, type PlaygroundDocument } from '../../../content/documents/document.ts';
+import type { Recording } from '../../../engine/contract/recording.ts';
+import type { Design, Patch, Question } from '../../../content/questions/question.ts';
+import { designsAt, selectedDesign } from '../../../content/questions/setting.ts';
+import { chartMetric } from '../../playground/store/curves.ts';
+import { followCommands } from '../../playground/store/linkedRuns.ts';
+import { agentChartId } from '../../playground/store/presentation.ts';
+import { loadCatalog, measureDuration } from '../../views/sweep/store/workers.ts';
+import { type PageState, seedOf } from './model.ts';
+import { resolveSetting } from './scenarios.ts';
+
+/** Names that links of earlier releases gave to a team's progress. */
+const formerCharts = new Map([
+  ['right', 'environment.stepsRight'],
+  ['spent', 'environment.tokens'],
+]);
+
+export const metricOf = (question: Question, design: Design): string => design.metric ?? question.metric.id;
+
+/** The selected design, then the others that run at the selected point. Baselines come last. */
+export function orderedDesigns({ question, setting }: PageState): Design[] {
+  const selected = selectedDesign(question, setting);
+  const others = designsAt(question, setting.at).filter((design) => design !== selected);
+  return [selected, ...others.slice(0, MAX_PINNED_RUNS)];
+}
+
+/** The chart that a link's `follow` key names, if the run has it. */
+export function findChart({ metrics, channels }: Recording, name: string): string | undefined {
+  const chart = formerCharts.get(name) ?? name;
+  if (chartMetric(metrics, chart)) return chart;
+  const channel = channels.find((one) => one.id === name || agentChartId(one) === name);
+  return channel && agentChartId(channel);
+}
+
+/** Without `patch`, the runs are those that were measured, so their charts converge on the question's numbers. */
+export async function playgroundDocument(
+  state: PageState,
+  designs = orderedDesigns(state),
+  patch?: Patch,
+): Promise<PlaygroundDocument> {
+  const { question, setting } = state;
+  const { run, axis, parameters, seconds } = question;
+  const chart = run.chart ?? metricOf(question, designs[0]);
+  const [current, ...pinned] = await Promise.all(
+    designs.map(async (design) => {
+      const extra = { ...patch, seed: seedOf(state) };
+      const { scenario } = await resolveSetting(question, { ...setting, design: design.id }, extra);
+      const chartAliases = { [metricOf(question, designs[0])]: metricOf(question, design) };
+      return { scenario, commands: [], label: design.label, linked: true, chartAliases };
+    }),
+  );
+  const document: PlaygroundDocument = {
+    scenario: { ...current.scenario, title: question.title },
+    label: current.label,
+    commands: [],
+    pinned,
+    view: {
+      main: run.view,
+      pace: run.pace,
+      duration: run.seconds ?? seconds,
+      charts: [chart],
+      controls: [axis.path, ...parameters.map(({ path }) => path)],
+    },
+  };
+  const commands = state.commands.filter(({ agent = 0 }) => agent < current.scenario.agents);
+  if (commands.length === 0) return document;
+  return { ...document, commands, pinned: followCommands(await loadCatalog(), document, commands) };
+}
+
+/** The runs on a question's page. The timeline spans the longest, except that it grows with a series of tasks. */
+export async function runDocument(state: PageState, designs: Design[]): Promise<PlaygroundDocument> {
+  const { run } = state.question;
+  const document = await playgroundDocument(state, designs, run.patch);
+  const runs = [document, ...document.pinned].map(({ scenario, commands }) => ({ scenario, commands }));
+  const { agents, environment } = document.scenario;
+  const hasManyTasks = environment.id === 'tasks' && environment.limit !== 1;
+  const duration =
+    document.view.duration ??
+    (hasManyTasks ? undefined : Math.max(...(await Promise.all(runs.map(measureDuration)))));
+  // A network of one agent shows nothing of its work.
+  const compared = run.view ?? (agents === 1 ? 'environment' : 'network');
+  return { ...document, view: { ...document.view, main: 'compare', compared, duration } };
+}

@@ -1,0 +1,123 @@
+import type { ViewSettings } from '../../../content/documents/document.ts';
+import { cacheKey } from '../../../content/documents/longTexts.ts';
+import { errorText } from '../../../engine/contract/values.ts';
+import { isSameValue } from '../../playground/store/parameters.ts';
+import type { PlaygroundState } from '../../playground/store/state.ts';
+import { prefersReducedMotion } from '../../common/store/motion.ts';
+import { hasChanges } from './changes.ts';
+import { type PageState, type QuestionModel, seedOf } from './model.ts';
+import { findChart, orderedDesigns, runDocument } from './runDocument.ts';
+
+/** Every design, or only the selected one. */
+export type RunScope = 'all' | 'selected';
+
+/** The answer compares whole runs, so charts start that way. A reader's change shows best in the recent window. */
+const defaultWindow = ({ question, setting, commands, metric }: PageState): number | undefined =>
+  commands.length === 0 && !hasChanges(setting) && !metric && !question.run.chart ? 0 : undefined;
+
+/** Keeps a question and its Playground in step: the question sets the runs, and takes back actions and the chart. */
+export class RunSync {
+  private readonly model: QuestionModel;
+  private request = new AbortController();
+  private isOpening = false;
+  /** What the Playground was last opened with, and the view settings that the question chose for it. */
+  private opened: { scenarioKey: string; designsKey: string; defaults: ViewSettings } | null = null;
+
+  constructor(model: QuestionModel) {
+    this.model = model;
+  }
+
+  /** Shows the question's runs until the returned function is called. The old picture stays until new runs are ready. */
+  show(scope: RunScope): () => void {
+    const { store, playground } = this.model;
+    const keyOf = (state: PageState) => cacheKey([state.setting, seedOf(state), state.commands]);
+    const subscriptions = [
+      store.subscribe((state, before) => keyOf(state) !== keyOf(before) && void this.open(scope)),
+      playground.store.subscribe((state, before) => this.followPlayground(state, before)),
+    ];
+    void this.open(scope);
+    return () => {
+      for (const unsubscribe of subscriptions) unsubscribe();
+      this.request.abort();
+    };
+  }
+
+  close(): void {
+    this.opened = null;
+    this.model.playground.close();
+  }
+
+  private followPlayground({ document }: PlaygroundState, before: PlaygroundState): void {
+    const { model } = this;
+    if (this.isOpening) return;
+    const [chart] = document.view.charts ?? [];
+    if (chart !== before.document.view.charts?.[0]) model.update({ metric: chart });
+    if (isSameValue(document.commands, before.document.commands)) return;
+    const isDefault = document.view.window === defaultWindow(model.state);
+    model.update({ commands: document.commands });
+    if (!isDefault || !this.opened) return;
+    this.opened.defaults.window = defaultWindow(model.state);
+    model.playground.setView({ window: this.opened.defaults.window });
+  }
+
+  /** The view settings that the reader has changed. They outlast a change of scenario. */
+  private get chosenView(): ViewSettings {
+    const { opened } = this;
+    if (!opened) return {};
+    const { view } = this.model.playground.state.document;
+    const defaults = new Map(Object.entries(opened.defaults));
+    return Object.fromEntries(
+      Object.entries(view).filter(([key, value]) => !isSameValue(value, defaults.get(key))),
+    );
+  }
+
+  private async open(scope: RunScope): Promise<void> {
+    const { model, opened } = this;
+    const { state, playground } = model;
+    const { setting, commands, metric } = state;
+    const designs = orderedDesigns(state).slice(0, scope === 'all' ? undefined : 1);
+    const scenarioKey = cacheKey([setting.at, setting.values, setting.changes, seedOf(state)]);
+    const designsKey = designs.map(({ id }) => id).join();
+    const isSameScenario = opened?.scenarioKey === scenarioKey;
+    const isShown =
+      isSameScenario &&
+      opened.designsKey === designsKey &&
+      isSameValue(commands, playground.state.document.commands);
+    if (isShown && !this.isOpening) return;
+
+    this.request.abort();
+    this.request = new AbortController();
+    const { signal } = this.request;
+    playground.beginRequest();
+    this.isOpening = true;
+    try {
+      const document = await runDocument(state, designs);
+      if (signal.aborted) return;
+      const defaults = { ...document.view, window: defaultWindow(state) };
+      const { playing, speed } = playground.clock.status.getState();
+      // A change of scenario restarts playback. Another design, view or action continues at the same time.
+      await playground.open(
+        { ...document, view: { ...defaults, ...this.chosenView, speed } },
+        isSameScenario
+          ? { undo: false, play: playing, time: playground.clock.time }
+          : { undo: false, play: !prefersReducedMotion() },
+      );
+      if (signal.aborted) return;
+      this.opened = { scenarioKey, designsKey, defaults };
+      const recording = playground.state.session?.data.recording;
+      const chart = recording && metric && findChart(recording, metric);
+      const [, ...added] = playground.state.document.view.charts ?? [];
+      if (chart) playground.setView({ charts: [chart, ...added] });
+      this.isOpening = false;
+    } catch (error) {
+      if (signal.aborted) return;
+      this.isOpening = false;
+      const reason = errorText(error);
+      const notice =
+        commands.length > 0
+          ? `The manual actions do not apply to this run and were removed: ${reason}`
+          : reason;
+      model.update({ notice, commands: [] });
+    }
+  }
+}
