@@ -1,7 +1,8 @@
 import { type ReactNode, useEffect, useRef } from 'react';
 import type { Comparison } from '../../analysis/studies/sweep/comparison.ts';
-import { describeColumn } from '../../analysis/studies/sweep/summary.ts';
+import { axisPhrase, formatResult, inSentence } from '../../analysis/studies/sweep/format.ts';
 import { headlineScope, questionHeadline } from '../../content/questions/answers.ts';
+import { selectedDesign } from '../../content/questions/setting.ts';
 import { applicableGuess } from './store/model.ts';
 import { guessFeedback } from './store/guesses.ts';
 import type { Measuring } from '../views/sweep/useMeasurements.ts';
@@ -12,7 +13,7 @@ function pendingText({ progress, isStopped }: Measuring): string {
   return isStopped ? 'Stopped before all seeds had run.' : 'Simulating…';
 }
 
-/** The headline, the values at the selected point, and how the reader's guess fared. */
+/** The headline, the value at the selected point, and how the reader's guess fared. */
 export function Answer({
   comparison,
   measuring,
@@ -24,9 +25,7 @@ export function Answer({
   const { question, setting } = state;
   const headline = measuring.progress === 1 ? questionHeadline(question, comparison, setting.design) : null;
   const column = comparison.columns[question.axis.values.indexOf(setting.at)];
-  // The chart and the data table have every value. More than two of them make a sentence hard to read.
-  const selected = column.results.filter(({ design }) => design.id === setting.design);
-  const quoted = column.results.length > 2 && selected.length > 0 ? selected : column.results;
+  const selected = column.results.find(({ design }) => design === selectedDesign(question, setting));
   const guess = applicableGuess(state);
   const ref = useRef<HTMLDivElement>(null);
   useEffect(() => {
@@ -48,13 +47,18 @@ export function Answer({
         <p>
           <span className="muted">
             {headlineScope(question, setting)}
-            {headline.details ? ':' : '.'}
+            {headline.details ? ',' : '.'}
           </span>{' '}
-          {headline.details}
+          {inSentence(headline.details ?? '')}
         </p>
       )}
       {guess && <p className="question-feedback">{guessFeedback(question, guess, comparison)}</p>}
-      <p className="question-summary">{describeColumn(question, { ...column, results: quoted })}</p>
+      {selected && (
+        <p className="question-summary">
+          Selected: {selected.design.label} with {axisPhrase(question.axis, column.at)},{' '}
+          {formatResult(question.metric, selected)}.
+        </p>
+      )}
     </div>
   );
 }

@@ -1,7 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import { compareDesigns, resultsOf } from '../../../src/analysis/studies/sweep/comparison.ts';
+import {
+  compareDesigns,
+  isNarrowLead,
+  measureLead,
+  type Result,
+  resultsOf,
+} from '../../../src/analysis/studies/sweep/comparison.ts';
 import { describeColumn } from '../../../src/analysis/studies/sweep/summary.ts';
-import { sweptValues } from '../../../src/analysis/studies/sweep/sweep.ts';
+import { allDesigns, sweptValues } from '../../../src/analysis/studies/sweep/sweep.ts';
 import type { Headline } from '../../../src/analysis/studies/sweep/headline.ts';
 import { answerKey, headlineScope, questionHeadline } from '../../../src/content/questions/answers.ts';
 import { questions } from '../../../src/content/questions/index.ts';
@@ -14,6 +20,7 @@ import {
 } from '../../../src/content/questions/setting.ts';
 import { questionStudy } from '../../../src/content/questions/study.ts';
 import { computeSamples, readAnswers } from '../../../src/node/tools/answerFiles.ts';
+import { guessFeedback } from '../../../src/app/questions/store/guesses.ts';
 
 function shipped(id: string, values: Setting['values'] = {}) {
   const [question] = questions.filter((one) => one.id === id);
@@ -49,6 +56,47 @@ describe.each(questions)('shipped answers of $id', (question) => {
     }
   });
 
+  it('name a best design only with all that tie with it, and quote few figures', () => {
+    for (const { values } of presetSettings(question)) {
+      const { comparison } = shipped(question.id, values);
+      const headline = questionHeadline(question, comparison, question.designs[0].id);
+      const { answer = '', details = '', claim, focus } = headline ?? {};
+      const isNamed = ({ design }: Result): boolean => answer.includes(design.label);
+      const praised = question.headline === 'baseline' ? focus : claim?.first;
+      if (praised && isNamed(praised)) {
+        const results = comparison.columns.find(({ at }) => at === praised.at)?.results ?? [];
+        const rivals = results.filter(({ design }) => !design.unranked && design !== praised.design);
+        const equals = rivals.filter(
+          (other) => measureLead(question.metric, praised, other).relation === 'tied',
+        );
+        expect(
+          equals.filter((other) => !isNamed(other)).map(({ design }) => design.label),
+          answer,
+        ).toEqual([]);
+      }
+      if (claim && isNarrowLead(question.metric, claim) && question.headline === 'baseline')
+        expect(answer).not.toContain(' beat ');
+      // Two results and a place, and a range of the axis for one exception.
+      const names = [question.metric, ...allDesigns(question)].map(({ label }) => label);
+      const prose = names.reduce((text, name) => text.replaceAll(name, ''), details);
+      expect(prose.match(/\d[\d,.]*/g)?.length ?? 0, details).toBeLessThanOrEqual(5);
+      expect(details.startsWith(question.metric.label) || details === '', details).toBe(true);
+    }
+  });
+
+  it('are asked for in words that fit the buttons', () => {
+    const { kind, prompt, followUp } = question.guess;
+    expect(prompt).toMatch(kind === 'design' ? /which|how many opinions/i : /what|how|which interval/i);
+    const offersBaseline = kind === 'design' && question.baselines?.some(({ unranked }) => !unranked);
+    if (offersBaseline) expect(prompt).toContain('Which design');
+    if (!followUp) return;
+    // Its buttons are Yes and No.
+    expect(followUp.prompt).toMatch(/(^|, )(is|are|do|does|can|will) [^,]*\?$/i);
+    expect(presetSettings(question).map(({ values }) => values[followUp.parameter])).toContain(
+      followUp.value,
+    );
+  });
+
   it('match the engine (if not, run `npm run answers`)', () => {
     const { setting, result } = shipped(question.id);
     const at = sweptValues(question.axis)[1];
@@ -59,12 +107,12 @@ describe.each(questions)('shipped answers of $id', (question) => {
 });
 
 it.each([
-  ['liars', 'agree', /100% with 3 Byzantine nodes to 0% with 4/],
+  ['liars', 'agree', /100% to 0% between 3 and 4 Byzantine nodes/],
   ['talk', 'all', /quadratically, not exponentially: 4× per doubling/],
   ['save', 'lone', /every (5 to )?10 /],
-  ['leader', 'alike', /^With [^.]*, Timeout 150–300 ms did best/],
-  ['poisoned', '1', /^With [^.]*, Median aggregation did best/],
-  ['why-fall', 'once', /^Immediate retries .* for No retries/],
+  ['leader', 'alike', /^Timeout 150–300 ms did best throughout/],
+  ['poisoned', '1', /^Median aggregation did best throughout/],
+  ['why-fall', 'once', /^Immediate retries .* No retries beat Immediate retries/],
   ['how-many-copies', '1', /0% up to 3 replicas for W=2 R=2 and W=3 R=1, and up to 5 replicas for W=3 R=3/],
 ])('%s reproduces the textbook result', (id, design, text) => {
   const { question, comparison } = shipped(id);
@@ -84,6 +132,14 @@ it('names no single winner among teams that tie', () => {
   const { answer, focus } = questionHeadline(question, comparison, setting.design) ?? {};
   expect(comparison.columns.find(({ at }) => at === focus?.at)?.verdict?.best).toHaveLength(3);
   expect(answer).toMatch(/^Every team design with \d agents beat Single agent/);
+});
+
+it('calls a guess among tied designs a tie, not right', () => {
+  const { question, comparison } = shipped('services', { often: 0 });
+  const guess = { at: question.axis.values.indexOf(6), value: 0, side: 'one' };
+  expect(guessFeedback(question, guess, comparison)).toBe(
+    'You guessed Monolith with 6 machines: it tied with Microservices.',
+  );
 });
 
 it('has the two broadcasts tie ahead of gossip at 8 nodes, as the lesson says', () => {

@@ -96,6 +96,12 @@ export function measureLead(metric: SweepMetric, first: Result, second: Result):
   return { ...lead, relation: lead.mean > 0 ? 'ahead' : 'behind' };
 }
 
+/** Whether a lead is significant, but by its estimate no larger than the tie margin. */
+export function isNarrowLead(metric: SweepMetric, { relation, mean, first, second }: Lead): boolean {
+  const isSignificant = relation === 'ahead' || relation === 'behind';
+  return isSignificant && Math.abs(mean) <= tieMargin(metric, first.mean, second.mean);
+}
+
 /** The best of one or more results on the selection seeds. */
 export function selectBest(results: readonly Result[]): Result {
   return results.reduce((best, result) => (result.score > best.score ? result : best));

@@ -54,13 +54,6 @@ export function listDesigns(results: readonly Result[]): string {
   return new Intl.ListFormat('en-GB').format(results.map(({ design }) => design.label));
 }
 
-/** "61% to 62%", or one value if the lowest and highest mean round to the same. */
-export function formatRange(metric: MetricLabel, results: readonly Result[]): string {
-  const means = results.map(({ mean }) => mean);
-  const ends = [Math.min(...means), Math.max(...means)].map((mean) => formatMetricValue(metric, mean));
-  return [...new Set(ends)].join(' to ');
-}
-
 /** A label for use inside a sentence. Acronyms and names keep their capitals. */
 export const inSentence = (label: string): string =>
   label.replace(/^(?!Byzantine|Dirichlet|Gaussian|Poisson)[A-Z](?=[a-z])/, (letter) => letter.toLowerCase());

@@ -1,5 +1,6 @@
 import {
   type Comparison,
+  isNarrowLead,
   type Lead,
   measureLead,
   type Result,
@@ -8,12 +9,12 @@ import {
   tieMargin,
   type Verdict,
 } from './comparison.ts';
+import { formatRoughly, placeOthers, quoteChange, quoteFigures, quoteSpread } from './figures.ts';
 import {
   axisPhrase,
   formatNumber,
-  formatRange,
-  formatResult,
   formatMetricValue,
+  formatTick,
   inSentence,
   listDesigns,
 } from './format.ts';
@@ -24,7 +25,7 @@ import { allDesigns, type SweepMetric } from './sweep.ts';
 export interface Headline {
   /** The result in one short sentence. */
   answer: string;
-  /** The figures behind it, and any exceptions. */
+  /** The figures behind it, and any exceptions. It starts with the metric's label. */
   details?: string;
   /** If the answer is an axis value: the lowest and highest that count as right. */
   range?: readonly [number, number];
@@ -59,14 +60,27 @@ const THRESHOLD_DROP = 1 / 3;
 /** Exponential growth doubles the log-log slope with each doubling; a power law keeps it constant. */
 const MAX_SLOPE_RATIO = 1.25;
 const OPPOSITES: Partial<Record<Lead['relation'], Lead['relation']>> = { ahead: 'behind', behind: 'ahead' };
-const RELATION_VERBS = { ahead: 'beat', behind: 'trailed', tied: 'tied with' };
+const RELATION_VERBS = { ahead: 'beat', behind: 'did worse than', tied: 'tied with' };
 const GROWTH_NAMES: Record<string, string> = { '1.0': 'linearly', '2.0': 'quadratically' };
 
-const quote = (metric: SweepMetric, result: Result): string =>
-  `${formatResult(metric, result)} for ${result.design.label}`;
+const joinSentences = (...sentences: (string | false | undefined)[]): string =>
+  sentences.filter(Boolean).join(' ');
 
-const aside = (metric: SweepMetric, result: Result): string =>
-  ` ${result.design.label}: ${formatResult(metric, result)}.`;
+/** A narrow lead settles no yes-or-no question. */
+function replyTo(metric: SweepMetric, { replies = {} }: Subject, lead: Lead): string {
+  const reply = replies[lead.relation];
+  return reply && !isNarrowLead(metric, lead) ? `${reply}.` : '';
+}
+
+/** A lead as a sentence, with `name` for its first result. */
+function describeLead(metric: SweepMetric, lead: Lead, name = lead.first.design.label): string {
+  const { relation, second } = lead;
+  if (relation === 'unknown') return `${name} and ${second.design.label} were too close to call.`;
+  const verb = isNarrowLead(metric, lead)
+    ? `came ${relation === 'ahead' ? 'only slightly ahead of' : 'slightly behind'}`
+    : RELATION_VERBS[relation];
+  return `${name} ${verb} ${second.design.label}.`;
+}
 
 function findResult(comparison: Comparison, design?: string, at?: number): Result | undefined {
   return design === undefined ? undefined : resultsOf(comparison, design).find((result) => result.at === at);
@@ -85,7 +99,7 @@ function findStretches({ columns }: Comparison): Stretch[] {
 }
 
 /** Without a clear best design, there may still be one that is behind from some axis value on. */
-function describeLosers({ sweep, columns }: Comparison): Headline {
+function describeLosers({ sweep, columns }: Comparison): string {
   const contests = columns.filter(({ verdict }) => verdict);
   for (const [start, { at, results }] of contests.entries()) {
     const losers = results.filter(
@@ -97,38 +111,26 @@ function describeLosers({ sweep, columns }: Comparison): Headline {
     );
     const range = axisPhrase(sweep.axis, at, contests.at(-1)?.at);
     if (losers.length > 0)
-      return {
-        answer: `With ${range}, ${listDesigns(losers)} trailed.`,
-        details: 'Not enough data to rank the others.',
-      };
+      return `With ${range}, ${listDesigns(losers)} fell behind, and the others were too close to call.`;
   }
-  return { answer: 'Not enough data to name a best design.' };
-}
-
-/** The range of the ranked designs' results at one axis value. */
-function describeSpread({ sweep: { axis, metric }, columns }: Comparison, at?: number): string {
-  const column = columns.find((one) => one.at === at) ?? columns[columns.length - 1];
-  const ranked = column.results.filter(({ design, unfinished }) => !design.unranked && unfinished === 0);
-  if (ranked.length === 0) return '';
-  return ` ${metric.label} at ${axisPhrase(axis, column.at)}: ${formatRange(metric, ranked)}.`;
+  return 'Not enough data to name a best design.';
 }
 
 /** The best results of a stretch against the closest one behind them, at `wanted` or else at its end. */
-function quoteStretch(
-  { sweep: { axis, metric }, columns }: Comparison,
-  { values }: Stretch,
-  wanted?: number,
-): string {
+function quoteStretch({ sweep, columns }: Comparison, { values }: Stretch, wanted?: number): string {
   const quoted = values.find((at) => at === wanted) ?? values.at(-1);
-  const [{ at, results, verdict }] = columns.filter((column) => column.at === quoted);
+  const [{ results, verdict }] = columns.filter((column) => column.at === quoted);
   if (!verdict) return '';
   const [next] = results
     .filter((result) => !result.design.unranked && !verdict.best.includes(result))
-    .map((result) => measureLead(metric, verdict.leader, result))
+    .map((result) => measureLead(sweep.metric, verdict.leader, result))
     .toSorted((a, b) => a.mean - b.mean);
-  const best = formatRange(metric, verdict.best);
-  const place = values.length > 1 ? ` at ${axisPhrase(axis, at)}` : '';
-  return ` ${metric.label}${place}: ${best}${next ? ` vs. ${quote(metric, next.second)}` : ''}.`;
+  return quoteFigures(sweep, {
+    results: verdict.best,
+    rival: next?.second,
+    namesRival: true,
+    namesPlace: values.length > 1,
+  });
 }
 
 /** Reads out the longest stretches of the winner row, with figures for the main one. */
@@ -147,22 +149,27 @@ function winner(comparison: Comparison, { at }: Subject): Headline {
     .slice(0, MAX_STRETCHES);
   const scope = sweep.baselines?.some(({ unranked }) => unranked) ? ' among the teams' : '';
   const longestWin = longest.find(({ verdict }) => verdict.kind === 'winner');
-  const outcome = ({ kind, best }: Verdict): string => {
+  const outcome = ({ values, verdict: { kind, best } }: Stretch): string => {
+    const isNarrow = comparison.columns.every(
+      (column) =>
+        !values.includes(column.at) || (column.verdict && isNarrowLead(sweep.metric, column.verdict.lead)),
+    );
+    if (kind === 'winner' && isNarrow) return `${listDesigns(best)} came only slightly ahead${scope}`;
     if (kind === 'winner') return `${listDesigns(best)} did best${scope}`;
     if (best.length < allDesigns(sweep).length) return `${listDesigns(best)} tied for best${scope}`;
     return `${best.length > 2 ? 'all designs' : listDesigns(best)} tied`;
   };
-  const describe = ({ values, verdict }: Stretch): string =>
-    `With ${axisPhrase(sweep.axis, values[0], values.at(-1))}, ${outcome(verdict)}.`;
+  const contests = comparison.columns.filter(({ verdict }) => verdict).length;
+  const describe = (stretch: Stretch): string =>
+    stretch.values.length === contests
+      ? `${outcome(stretch).replace(/^all/, 'All')} throughout.`
+      : `With ${axisPhrase(sweep.axis, stretch.values[0], stretch.values.at(-1))}, ${outcome(stretch)}.`;
   const main = longestWin ?? longest.at(0);
-  if (!main) {
-    const { answer, details = '' } = describeLosers(comparison);
-    return { answer, details: details + describeSpread(comparison, at) };
-  }
+  if (!main) return { answer: describeLosers(comparison), details: quoteSpread(comparison, at) };
   const others = longest.filter((stretch) => stretch !== main).map(describe);
   return {
     answer: describe(main),
-    details: [quoteStretch(comparison, main, at), ...others].join(' '),
+    details: joinSentences(quoteStretch(comparison, main, at), ...others),
     claim: longestWin?.verdict.lead,
   };
 }
@@ -178,21 +185,15 @@ function contrast(comparison: Comparison, subject: Subject): Headline {
   if (!lead) return winner(comparison, subject);
   const { first, second, relation } = lead;
   const reversed = leads.findLast((other) => other.relation === OPPOSITES[relation]);
-  const reply = subject.replies?.[relation];
   const others = (subject.others ?? []).flatMap((design) => findResult(comparison, design, first.at) ?? []);
-  const parts = [
-    `${metric.label} with ${axisPhrase(axis, first.at)}: `,
-    `${quote(metric, first)} vs. ${quote(metric, second)}.`,
-    ...others.map((result) => aside(metric, result)),
+  const figures = relation === 'tied' ? { results: [first, second] } : { results: [first], rival: second };
+  const details = joinSentences(
+    quoteFigures(comparison.sweep, { ...figures, namesPlace: true }),
     reversed &&
-      ` With ${axisPhrase(axis, reversed.first.at)}, ${first.design.label} was ${reversed.relation} instead.`,
-  ];
-  const [one, other] = [first.design.label, second.design.label];
-  const result =
-    relation === 'unknown'
-      ? `Not enough data to separate ${one} from ${other}.`
-      : `${one} ${RELATION_VERBS[relation]} ${other}.`;
-  return { answer: reply ? `${reply}. ${result}` : result, details: parts.join('') };
+      `With ${axisPhrase(axis, reversed.first.at)}, ${first.design.label} was ${reversed.relation} instead.`,
+    ...placeOthers(metric, others, [first, second]),
+  );
+  return { answer: joinSentences(replyTo(metric, subject, lead), describeLead(metric, lead)), details };
 }
 
 /** The first result that is practically as good as the best on the selection seeds. */
@@ -201,75 +202,85 @@ function selectSmallest(metric: SweepMetric, results: readonly Result[]): Result
   return results.find(({ score }) => best.score - score <= tieMargin(metric, best.score, score) / 2) ?? best;
 }
 
-/** The team of a lead, and those of its size that it does not beat and that compare with the rival as it does. */
-function findEqualTeams(
-  { sweep: { metric }, columns }: Comparison,
-  { first, second, relation }: Lead,
-): Result[] {
+/** The team of a lead, and the teams of its size that it does not beat. */
+function findEqualTeams({ sweep: { metric }, columns }: Comparison, { first }: Lead): Result[] {
   const results = columns.find(({ at }) => at === first.at)?.results ?? [];
-  const isEqual = (team: Result): boolean =>
-    !team.isBaseline &&
-    measureLead(metric, first, team).relation !== 'ahead' &&
-    measureLead(metric, team, second).relation === relation;
-  return results.filter((team) => team === first || isEqual(team));
+  return results.filter(
+    (team) => team === first || (!team.isBaseline && measureLead(metric, first, team).relation !== 'ahead'),
+  );
+}
+
+/** Names a team's design only together with all that equal it, and only if the lead holds for each of them. */
+function nameTeams(comparison: Comparison, lead: Lead): string {
+  const { axis, metric, designs } = comparison.sweep;
+  const equal = findEqualTeams(comparison, lead);
+  const size = axisPhrase(axis, lead.first.at);
+  if (equal.some((team) => measureLead(metric, team, lead.second).relation !== lead.relation))
+    return `The best teams of ${size}`;
+  return `${equal.length > 1 && equal.length === designs.length ? 'Every team design' : listDesigns(equal)} with ${size}`;
+}
+
+/** What happens beyond the smallest team that is as good as any. */
+function describeLargerTeams(comparison: Comparison, claim: Lead, teams: readonly Result[]): string {
+  const { axis, metric } = comparison.sweep;
+  const equal = findEqualTeams(comparison, claim);
+  const declined = equal.flatMap((team) => {
+    const largest = findResult(comparison, team.design.id, axis.values.at(-1));
+    return largest && measureLead(metric, team, largest).relation === 'ahead' ? [largest] : [];
+  });
+  if (declined.length > 0) {
+    const who = declined.length > 1 && declined.length === equal.length ? 'they' : listDesigns(declined);
+    return `With ${axisPhrase(axis, declined[0].at)}, ${who} got worse again.`;
+  }
+  const larger = teams
+    .filter(({ at }) => at > claim.first.at)
+    .map((team) => measureLead(metric, claim.first, team).relation);
+  const levelsOff =
+    larger.length > 0 && larger.every((relation) => relation === 'tied' || relation === 'ahead');
+  return levelsOff ? 'Larger teams added little.' : '';
 }
 
 /** The best team against the strongest baseline. */
-function baseline(comparison: Comparison): Headline {
+function baseline(comparison: Comparison, subject: Subject): Headline {
   const { sweep, columns } = comparison;
-  const { axis, metric } = sweep;
+  const { metric } = sweep;
   const teams = columns
     .filter(({ verdict }) => verdict)
     .map(({ results }) => selectBest(results.filter(({ isBaseline }) => !isBaseline)));
   const baselines = columns[0].results.filter(({ isBaseline }) => isBaseline);
   const strongest = selectBest(baselines);
-  const figures = (lead: Lead) =>
-    `${metric.label}: ${formatRange(metric, findEqualTeams(comparison, lead))} vs. ${formatResult(metric, lead.second)}`;
-  const name = (lead: Lead): string => {
-    const equal = findEqualTeams(comparison, lead);
-    const isAll = equal.length > 1 && equal.length === sweep.designs.length;
-    return `${isAll ? 'Every team design' : listDesigns(equal)} with ${axisPhrase(axis, lead.first.at)}`;
+  const figures = (lead: Lead, namesPlace: boolean): string => {
+    const results = findEqualTeams(comparison, lead).filter(
+      (team) => measureLead(metric, team, strongest).relation === lead.relation,
+    );
+    return quoteFigures(sweep, { results, rival: strongest, namesPlace });
   };
-  const rival = strongest.design.label;
 
   const claim = measureLead(metric, selectSmallest(metric, teams), strongest);
-  if (claim.relation === 'ahead') {
-    const larger = teams
-      .filter(({ at }) => at > claim.first.at)
-      .map((team) => measureLead(metric, claim.first, team).relation);
-    const levelsOff =
-      larger.length > 0 && larger.every((relation) => relation === 'tied' || relation === 'ahead');
-    const largest = findResult(comparison, claim.first.design.id, axis.values.at(-1)) ?? claim.first;
-    let trend = levelsOff ? ' Larger teams added little.' : '';
-    if (measureLead(metric, claim.first, largest).relation === 'ahead')
-      trend = ` With ${axisPhrase(axis, largest.at)}, ${largest.design.label} did worse.`;
-    const answer = `${name(claim)} beat ${rival}.`;
+  if (claim.relation === 'ahead')
     return {
-      answer,
-      details: `${figures(claim)}.${trend}`,
+      answer: joinSentences(
+        replyTo(metric, subject, claim),
+        describeLead(metric, claim, nameTeams(comparison, claim)),
+      ),
+      details: joinSentences(figures(claim, false), describeLargerTeams(comparison, claim, teams)),
       range: [claim.first.at, claim.first.at],
       focus: claim.first,
       claim,
     };
-  }
 
   const focus = selectBest(teams);
   const lead = measureLead(metric, focus, strongest);
-  const isAlone = findEqualTeams(comparison, lead).length === 1;
-  const team = isAlone ? `best team, ${name(lead)},` : `best teams, with ${axisPhrase(axis, focus.at)},`;
-  const texts = {
-    ahead: `The ${team} beat ${rival}.`,
-    behind: `The ${team} trailed ${rival}.`,
-    tied: `The ${team} tied with ${rival}.`,
-    unknown: `Not enough data to separate the ${team} from ${rival}.`,
-  };
+  const isAhead = lead.relation === 'ahead';
   const beaten = baselines
     .map((other) => measureLead(metric, focus, other))
     .find(({ relation }) => relation === 'ahead');
-  const addition = beaten && lead.relation !== 'ahead' ? aside(metric, beaten.second) : '';
   return {
-    answer: texts[lead.relation],
-    details: `${figures(lead)}.${addition}`,
+    answer: joinSentences(
+      replyTo(metric, subject, lead),
+      describeLead(metric, lead, isAhead ? nameTeams(comparison, lead) : 'The best team'),
+    ),
+    details: joinSentences(figures(lead, !isAhead), beaten && !isAhead && describeLead(metric, beaten, 'It')),
     focus,
     claim: lead.relation === 'behind' ? measureLead(metric, strongest, focus) : beaten,
   };
@@ -287,18 +298,17 @@ function threshold(comparison: Comparison, { design, reference }: Subject): Head
     steepest.relation === 'ahead' &&
     steepest.mean >= THRESHOLD_DROP * Math.max(steepest.first.mean, steepest.second.mean);
   const [from, to] = isSharp ? [steepest.first, steepest.second] : [line[0], line[line.length - 1]];
-  const describe = (result: Result) => `${formatResult(metric, result)} with ${axisPhrase(axis, result.at)}`;
+  const where = `between ${axis.phrase.replace('#', `${formatTick(axis, from.at)} and ${formatTick(axis, to.at)}`)}`;
   const other = findResult(comparison, reference, to.at);
-  const change =
-    formatResult(metric, from) === formatResult(metric, to)
-      ? `came to ${describe(from)} and also with ${axisPhrase(axis, to.at)}`
-      : `went from ${describe(from)} to ${describe(to)}`;
-  const versus = other ? `, vs. ${quote(metric, other)}` : '';
+  const versus =
+    other &&
+    other !== to &&
+    `With ${axisPhrase(axis, to.at)}, ${describeLead(metric, measureLead(metric, other, to))}`;
   return {
     answer: isSharp
       ? `${to.design.label} did sharply worse with ${axisPhrase(axis, to.at)}.`
       : `${to.design.label} had no sharp threshold.`,
-    details: `${metric.label} ${change}${versus}.`,
+    details: joinSentences(quoteChange(metric, from, to, where), versus),
     focus: to,
     range: isSharp ? [to.at, to.at] : undefined,
   };
@@ -317,7 +327,7 @@ function zero(comparison: Comparison, subject: Subject): Headline {
     (at) => `up to ${axisPhrase(axis, at)} for ${listDesigns(limits.filter((limit) => limit.at === at))}`,
   );
   const answer = `${metric.label} stayed at ${formatMetricValue(metric, 0)} ${clauses.join(', and ')}.`;
-  return { answer, details: describeSpread(comparison, subject.at) };
+  return { answer, details: quoteSpread(comparison, subject.at) };
 }
 
 /** The best axis value of one design, with the neighbours that it does not clearly beat. */
@@ -328,7 +338,9 @@ function optimum(comparison: Comparison, { design }: Subject): Headline {
   const close = line.filter((result) => measureLead(metric, focus, result).relation !== 'ahead');
   const range = axisPhrase(axis, close[0].at, close.at(-1)?.at);
   const verb =
-    close.length === line.length ? 'showed no clear optimum' : `peaked at ${formatResult(metric, focus)}`;
+    close.length === line.length
+      ? 'showed no clear optimum'
+      : `peaked at ${formatRoughly(metric, focus.mean)}`;
   return {
     answer: `For ${focus.design.label}, ${inSentence(metric.label)} ${verb} with ${range}.`,
     focus,
@@ -361,6 +373,5 @@ export type HeadlineKind = keyof typeof templates;
 /** Null until every design has been measured. */
 export function writeHeadline(comparison: Comparison, kind: HeadlineKind, subject: Subject): Headline | null {
   if (!comparison.columns.every(({ isComplete }) => isComplete)) return null;
-  const headline = templates[kind](comparison, subject);
-  return { ...headline, details: headline.details?.trim() };
+  return templates[kind](comparison, subject);
 }

@@ -1,7 +1,11 @@
-import { type Comparison, resultsOf } from '../../../analysis/studies/sweep/comparison.ts';
-import { axisPhrase, formatResult, formatMetricValue } from '../../../analysis/studies/sweep/format.ts';
+import { type Comparison, resultsOf, type Verdict } from '../../../analysis/studies/sweep/comparison.ts';
+import {
+  axisPhrase,
+  formatResult,
+  formatMetricValue,
+  listDesigns,
+} from '../../../analysis/studies/sweep/format.ts';
 import { gradeAgainstRange, gradeValue } from '../../../analysis/studies/sweep/guess.ts';
-import { describeVerdict } from '../../../analysis/studies/sweep/summary.ts';
 import { allDesigns } from '../../../analysis/studies/sweep/sweep.ts';
 import { questionHeadline } from '../../../content/questions/answers.ts';
 import type { Question } from '../../../content/questions/question.ts';
@@ -52,7 +56,16 @@ export function describeGuess(question: Question, { at, value, side }: Guess): s
   );
 }
 
-/** Whether the guess was right, and what was measured at the guessed point. */
+function gradeDesign(side: string, { kind, best }: Verdict): string {
+  const others = best.filter(({ design }) => design.id !== side);
+  const names = listDesigns(others);
+  if (others.length === best.length)
+    return `wrong. ${names} ${{ winner: 'did best', tie: 'tied for best', inconclusive: 'were too close to call' }[kind]}.`;
+  if (kind === 'winner') return 'right.';
+  return kind === 'tie' ? `it tied with ${names}.` : `too close to call against ${names}.`;
+}
+
+/** Whether the guess was right. The headline has the figures, except for a guessed value. */
 export function guessFeedback(question: Question, guess: Guess, comparison: Comparison): string {
   const { axis, metric } = question;
   const { at, verdict } = comparison.columns[guess.at];
@@ -61,18 +74,13 @@ export function guessFeedback(question: Question, guess: Guess, comparison: Comp
   const opening = `You guessed ${describeGuess(question, guess)}`;
   if (guess.side !== undefined) {
     if (!verdict) return `${opening}.`;
-    const isAmongBest = verdict.best.some((result) => result.design.id === guess.side);
-    const grade = !isAmongBest ? 'wrong' : verdict.kind === 'inconclusive' ? 'too close to call' : 'right';
-    return `${opening} with ${place}: ${grade}. ${describeVerdict(metric, verdict)}`;
+    return `${opening} with ${place}: ${gradeDesign(guess.side, verdict)}`;
   }
   const isAboutAxis = question.guess.kind === 'axis';
-  const prompted = resultsOf(comparison, design).find((result) => result.at === at);
-  const result = (isAboutAxis && question.headline === 'baseline' && verdict?.leader) || prompted;
+  const result = resultsOf(comparison, design).find((one) => one.at === at);
   const range = isAboutAxis ? questionHeadline(question, comparison, design)?.range : undefined;
   let grade = range && gradeAgainstRange(at, range);
   if (!isAboutAxis && result?.unfinished === 0) grade = gradeValue(metric, guess.value, result);
-  const measured = result
-    ? ` The result for ${result.design.label} with ${place} was ${formatResult(metric, result)}.`
-    : '';
+  const measured = isAboutAxis || !result ? '' : ` The result was ${formatResult(metric, result)}.`;
   return `${opening}${grade ? `: ${grade}` : ''}.${measured}`;
 }

@@ -30,6 +30,7 @@ const learn: Question = {
   ],
   baselines: [{ id: 'alone', label: 'Single agent', patch: { agents: 1, 'learner.shares': 'nothing' } }],
   headline: 'baseline',
+  subject: { replies: yesIfBetter },
   parameters: [
     {
       id: 'often',

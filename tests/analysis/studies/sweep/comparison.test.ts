@@ -103,29 +103,25 @@ describe('headline', () => {
     [
       'winner',
       [70, 60, 40, 30],
-      'With 2 to 4 nodes, Alpha did best. | Score at 4 nodes: 60% vs. 50% for Beta. With 8 to 16 nodes, Beta did best.',
+      'With 2 to 4 nodes, Alpha did best. | Score came to 60% with 4 nodes, against 50% for Beta. With 8 to 16 nodes, Beta did best.',
     ],
-    ['winner', [50, 51, 49, 50], 'With 2 to 16 nodes, Alpha and Beta tied. | Score at 16 nodes: 50%.'],
-    [
-      'contrast',
-      [60, 60, 60, 70],
-      'Yes. Alpha beat Beta. | Score with 16 nodes: 70% for Alpha vs. 50% for Beta.',
-    ],
+    ['winner', [50, 51, 49, 50], 'Alpha and Beta tied throughout. | Score came to 50% with 16 nodes.'],
+    ['contrast', [60, 60, 60, 70], 'Yes. Alpha beat Beta. | Score came to 70% with 16 nodes, against 50%.'],
     [
       'contrast',
       [60, 50, 40, 30],
-      'No. Alpha trailed Beta. | Score with 16 nodes: 30% for Alpha vs. 50% for Beta. With 2 nodes, Alpha was ahead instead.',
+      'No. Alpha did worse than Beta. | Score came to 30% with 16 nodes, against 50%. With 2 nodes, Alpha was ahead instead.',
     ],
+    ['contrast', [50, 50, 50, 51], 'Alpha tied with Beta. | Score came to about 51% with 16 nodes.'],
     [
-      'contrast',
-      [50, 50, 50, 51],
-      'Alpha tied with Beta. | Score with 16 nodes: 51% for Alpha vs. 50% for Beta.',
+      'zero',
+      [0, 0, 5, 9],
+      'Score stayed at 0% up to 4 nodes for Alpha. | Score ranged from 9% to 50% with 16 nodes.',
     ],
-    ['zero', [0, 0, 5, 9], 'Score stayed at 0% up to 4 nodes for Alpha. | Score at 16 nodes: 9% to 50%.'],
     [
       'threshold',
       [99, 98, 5, 4],
-      'Alpha did sharply worse with 8 nodes. | Score went from 98% with 4 nodes to 5% with 8 nodes, vs. 50% for Beta.',
+      'Alpha did sharply worse with 8 nodes. | Score went from 98% to 5% between 4 and 8 nodes. With 8 nodes, Beta beat Alpha.',
     ],
     ['optimum', [20, 70, 69, 30], 'For Alpha, score peaked at 70% with 4 to 8 nodes.'],
     [
@@ -137,6 +133,14 @@ describe('headline', () => {
   ])('%s template for %j', (kind, means, text) => {
     const comparison = compareDesigns(sweep, [...line('a', means), ...line('b', [50, 50, 50, 50])]);
     expect(join(writeHeadline(comparison, kind, subject))).toBe(text);
+  });
+
+  it('does not call a significant lead within the tie margin a win', () => {
+    const samples = sweep.axis.values.flatMap((at) => [sample('a', at, [51, 54.5]), sample('b', at, [50])]);
+    const answer = (kind: HeadlineKind) =>
+      writeHeadline(compareDesigns(sweep, samples), kind, subject)?.answer;
+    expect(answer('contrast')).toBe('Alpha came only slightly ahead of Beta.');
+    expect(answer('winner')).toBe('Alpha came only slightly ahead throughout.');
   });
 
   it('compares the smallest good team with the stronger baseline', () => {
@@ -161,10 +165,10 @@ describe('headline', () => {
         ),
       );
     expect(against(60)).toBe(
-      'Alpha with 4 nodes beat Strong. | Score: 80% vs. 60%. With 16 nodes, Alpha did worse.',
+      'Yes. Alpha with 4 nodes beat Strong. | Score came to 80%, against 60%. With 16 nodes, Alpha got worse again.',
     );
     expect(against(81)).toBe(
-      'The best team, Alpha with 8 nodes, tied with Strong. | Score: 81% vs. 81%. Weak: 30%.',
+      'The best team tied with Strong. | Score came to 81% with 8 nodes, against 81%. It beat Weak.',
     );
   });
 
