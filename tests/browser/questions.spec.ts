@@ -40,13 +40,13 @@ test('a guess is compared with the answer, and the list remembers both guess and
   await expect(page.getByRole('alert')).toContainText('no-such-question');
   await expect(page.getByText('You guessed 24 agents')).toBeVisible();
   await page.getByRole('link', { name: /^Resume/ }).click();
-  await expect(picker(page, 'Deadline')).toHaveValue('0');
+  await expect(slider(page, 'Deadline')).toHaveAttribute('aria-valuetext', 'None');
 });
 
 test('the Curve and Map select points, export data and open in the Playground', async ({ lab, page }) => {
   await lab.open('leader?agents=5');
   await lab.button('7 servers').click();
-  await expect(lab.answer).toContainText('Time without a leader with 7 servers');
+  await expect(lab.answer).toContainText('Selected: Timeout 150–160 ms with 7 servers');
   await (await reach(page, 'button', 'Data table')).click();
   expect(await downloaded(page, 'Download CSV')).toContain('Servers,Design,Time without a leader (s)');
   await page.keyboard.press('Escape');
@@ -70,19 +70,42 @@ test('a crash applies to all runs, survives a reload and can be undone', async (
     await view.press('Enter');
   };
   await lab.open('leader?agents=5&scale=run');
+  await picker(page, 'Design').selectOption({ label: 'Timeout 1–2 s' });
+  await expect(page.locator('.playground-pane').first()).toHaveAccessibleName('Timeout 1–2 s');
   await inspect(/^Timeout 1–2 s/);
   await lab.button('Crash').click();
   await expect(page).toHaveURL(/hand=crash_agent_\d/);
   await page.reload();
+  await picker(page, 'Design').selectOption({ label: 'Timeout 150–160 ms' });
+  await expect(page.locator('.playground-pane').first()).toHaveAccessibleName('Timeout 150–160 ms');
   await inspect(/^Timeout 150–160 ms/);
   await expect(lab.button('Recover')).toBeVisible();
   await lab.button('Undo action').click();
+  await expect(lab.button('Recover')).toBeHidden();
+  await inspect(/^Timeout 150–160 ms/);
   await expect(lab.button('Crash')).toBeVisible();
   await lab.button('Faults').click();
   await lab.button(/^Partition the network/).click();
   await expect(page).toHaveURL(/faults\.1\.id=partition/);
   await lab.button('Stop').click();
   await expect(lab.answer).toContainText('Stopped');
+});
+
+test('the Run follows the chart of an old link, and leaves the Playground as it was', async ({
+  lab,
+  page,
+}) => {
+  await lab.open('playground?example=raft');
+  await page.getByRole('slider').first().press('ArrowRight');
+  await expect(page).toHaveURL(/#v2\./);
+  const edited = page.url();
+  await page.evaluate(() => location.assign('#how-many?agents=4&scale=run&follow=spent'));
+  await expect(page.locator('.playground-pane')).toHaveCount(3);
+  await lab.button('Chart settings: Tokens per task').press('Enter');
+  await picker(page, 'Metric').selectOption('environment.turns');
+  await expect(page).toHaveURL(/follow=environment\.turns/);
+  await page.getByRole('link', { name: 'Playground', exact: true }).click();
+  await expect(page).toHaveURL(edited);
 });
 
 test('a changed parameter is recomputed with visible progress, and a mitigation can be applied', async ({
@@ -113,8 +136,9 @@ test('a custom value replaces a preset until a preset is chosen again', async ({
   await field.fill('12%');
   await field.press('Enter');
   await expect(page).toHaveURL(/network\.loss=0\.12/);
-  await expect(picker(page, 'Packet loss').locator(':checked')).toHaveText('Custom');
-  await picker(page, 'Packet loss').selectOption('0.05');
+  const presets = slider(page, 'Packet loss').first();
+  await expect(presets).toHaveAttribute('aria-valuetext', 'Custom');
+  await presets.press('ArrowLeft');
   await expect(field).toHaveValue('5%');
   await expect(page).not.toHaveURL(/network\.loss/);
 });

@@ -5,7 +5,7 @@ import { agentChartId } from './store/presentation.ts';
 import { Lazy } from '../common/Lazy.tsx';
 import { Menu } from '../common/Menu.tsx';
 import { ChartGoalsContext } from './chartGoals.ts';
-import { useCharts, useSession } from './context.ts';
+import { ChartOverridesContext, useCharts, useSession } from './context.ts';
 import { RunChart } from './RunChart.tsx';
 
 const loadAgentChart = async () => (await import('./AgentChart.tsx')).AgentChart;
@@ -17,6 +17,7 @@ export function ChartList({ limit }: { limit?: number }): ReactNode {
   const { metrics, channels } = useSession().data.recording;
   const charts = useCharts();
   const goals = use(ChartGoalsContext);
+  const { titles } = use(ChartOverridesContext);
   const tiles = charts.map((chart, index) => {
     const channel = channels.findIndex((one) => agentChartId(one) === chart);
     const metric =
@@ -46,7 +47,7 @@ export function ChartList({ limit }: { limit?: number }): ReactNode {
     return (
       <div key={index} className="playground-tile">
         {channel < 0 ? (
-          <RunChart metric={metric} actions={menu} />
+          <RunChart metric={{ ...metric, label: titles?.[chart] ?? metric.label }} actions={menu} />
         ) : (
           <Lazy load={loadAgentChart} props={{ channel, actions: menu }} />
         )}

@@ -23,6 +23,15 @@ export const EditableContext = createContext(false);
 /** True where the page around the runs sets their scenario, so that nothing inside them may restart with another. */
 export const FixedScenarioContext = createContext(false);
 
+export interface ChartOverrides {
+  /** The fewest samples from which a mean is drawn, where the default would leave a chart empty. */
+  minSamples?: number;
+  /** By chart. */
+  titles?: Readonly<Record<string, string>>;
+}
+
+export const ChartOverridesContext = createContext<ChartOverrides>({});
+
 export function useController(): PlaygroundController {
   const controller = use(ControllerContext);
   if (!controller) throw new Error('useController must be called inside a Playground.');

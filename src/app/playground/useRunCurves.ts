@@ -1,8 +1,9 @@
+import { use } from 'react';
 import { useStore } from 'zustand';
 import type { MetricSeries } from '../../engine/contract/session.ts';
 import { type Curve, type CurveOptions, combineSeeds, curveOf, curveUntil } from './store/curves.ts';
 import { chartOfRun, RATE_PREFIX } from './store/presentation.ts';
-import { useController, usePlayground, useSession } from './context.ts';
+import { ChartOverridesContext, useController, usePlayground, useSession } from './context.ts';
 
 export interface RunCurves {
   /** The current run and then each pinned run, up to the playhead. With several seeds, their means. */
@@ -60,6 +61,7 @@ export function useRunCurves(charts: readonly string[]): RunCurves[] {
   const document = usePlayground('document');
   const { view } = document;
   const horizon = usePlayground('horizon');
+  const { minSamples } = use(ChartOverridesContext);
   const previousRun = usePlayground('previousRun');
   const { time } = useStore(clock.status);
   const { runs } = useStore(background.store);
@@ -67,7 +69,7 @@ export function useRunCurves(charts: readonly string[]): RunCurves[] {
   const hasCaughtUp = (seeds: readonly Progress[]): boolean =>
     seeds.every((seed) => hasReached(seed, time, horizon));
   return charts.map((chart) => {
-    const options: CurveOptions = { chart, xAxis, horizon, window: view.window };
+    const options: CurveOptions = { chart, xAxis, horizon, window: view.window, minSamples };
     const complete = runs.map(({ seeds }, run) =>
       combineCached(seeds, { ...options, chart: chartOfRun(document, run, chart) }),
     );

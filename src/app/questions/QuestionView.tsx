@@ -158,7 +158,7 @@ export function QuestionView(props: QuestionViewProps): ReactNode {
     );
   return (
     <QuestionContext value={model}>
-      <PlaygroundScope controller={model.playground}>
+      <PlaygroundScope>
         <SlideLegendScope enabled={isPresenting}>
           <Layout {...props} />
         </SlideLegendScope>

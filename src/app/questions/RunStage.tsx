@@ -1,14 +1,15 @@
 /** Places the Playground's side-by-side view, charts and playback bar on a question's page. */
-import type { ReactNode } from 'react';
+import { type ReactNode, useMemo } from 'react';
 import { useStore } from 'zustand';
 import type { Comparison } from '../../analysis/studies/sweep/comparison.ts';
 import { axisPhrase } from '../../analysis/studies/sweep/format.ts';
-import { orderedDesigns } from './store/runDocument.ts';
+import { chartOverrides, orderedDesigns } from './store/runDocument.ts';
 import { MenuItem } from '../common/MenuItems.tsx';
 import { ViewMenuItems } from '../common/ViewMenuItems.tsx';
 import { ChartList } from '../playground/ChartList.tsx';
 import { CompareView } from '../playground/compare/CompareView.tsx';
 import {
+  ChartOverridesContext,
   ControllerContext,
   FixedScenarioContext,
   SessionContext,
@@ -21,7 +22,6 @@ import { PlaybackBar } from '../playground/PlaybackBar.tsx';
 import { RunStatus } from '../playground/RunStatus.tsx';
 import { useHasEnvironment } from '../playground/RunView.tsx';
 import { SelectionCard } from '../playground/SelectionCard.tsx';
-import type { PlaygroundController } from '../playground/store/controller.ts';
 import { type Picture, runChoiceLabels } from '../playground/store/views.ts';
 import { useQuestion } from './context.ts';
 import { FaultMenu } from './FaultMenu.tsx';
@@ -29,18 +29,17 @@ import { RunNoise } from './RunNoise.tsx';
 import '../playground/playground.css';
 import '../playground/panels.css';
 
-interface PlaygroundScopeProps {
-  controller: PlaygroundController;
-  children: ReactNode;
-}
-
 /** The other components of this file need it, and a run that has started. */
-export function PlaygroundScope({ controller, children }: PlaygroundScopeProps): ReactNode {
-  const session = useStore(controller.store, (state) => state.session);
+export function PlaygroundScope({ children }: { children: ReactNode }): ReactNode {
+  const [{ question }, { playground }] = useQuestion();
+  const session = useStore(playground.store, (state) => state.session);
+  const overrides = useMemo(() => chartOverrides(question), [question]);
   return (
-    <ControllerContext value={controller}>
+    <ControllerContext value={playground}>
       <SessionContext value={session}>
-        <FixedScenarioContext value>{children}</FixedScenarioContext>
+        <ChartOverridesContext value={overrides}>
+          <FixedScenarioContext value>{children}</FixedScenarioContext>
+        </ChartOverridesContext>
       </SessionContext>
     </ControllerContext>
   );

@@ -19,6 +19,8 @@ export interface WindowOptions {
   seconds: number;
   /** The number of runs that will be averaged, which share the required samples. Default: 1. */
   runs?: number;
+  /** Replaces `MIN_SAMPLES`. */
+  minSamples?: number;
 }
 
 /** What a line's points are computed from. */
@@ -61,7 +63,8 @@ export function windowedSeries(
   if (Number.isNaN(count(0)) && Number.isNaN(weight(0)) && !metrics[column].sinceStartOnly) return null;
 
   const rank = totals.histograms[0][column]?.rank ?? 0;
-  const required = Math.max(Math.ceil(MIN_SAMPLES / (options.runs ?? 1)), Math.round(1 / (1 - rank)));
+  const { runs = 1, minSamples = MIN_SAMPLES } = options;
+  const required = Math.max(Math.ceil(minSamples / runs), Math.round(1 / (1 - rank)));
   const span = { seconds: Number.isNaN(weight(0)) ? 0 : options.seconds, widened: false };
   // A rate per unit of time has no count, and so never has too few samples.
   const hasTooFew = (from: number, to: number): boolean =>

@@ -141,6 +141,6 @@ export const howMany: Question = {
     prompt: 'The deadline is 8 turns. Beyond how many agents does a larger team stop helping?',
     followUp: { prompt: 'Without a deadline, is a team still better?', parameter: 'bell', value: 0 },
   },
-  run: { pace: 1.6 },
+  run: { pace: 2.5 },
   seeds: 20,
 };

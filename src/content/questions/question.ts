@@ -78,7 +78,7 @@ export interface RunSettings {
   pace: number;
   /** Simulated seconds shown. Absent: as long as a measured run. */
   seconds?: number;
-  /** Applies only to the run shown, such as one task instead of 50. */
+  /** Applies only to the run shown, such as three commands instead of ten. */
   patch?: Patch;
   /** The metric plotted against time. Absent: the question's metric. */
   chart?: string;

@@ -9,7 +9,7 @@ import { type Column, compareDesigns } from '../../analysis/studies/sweep/compar
 import { computeSamples } from './answerFiles.ts';
 
 const CANDIDATE_SEEDS = 12;
-/** A patched run is usually one task out of many, which is cheaper and varies more. */
+/** A patched run is a small part of a measured one, so it is cheaper and varies more. */
 const PATCHED_CANDIDATE_SEEDS = 120;
 
 /** The shipped results at the axis value that the question opens on, and at that of its guess. */

@@ -31,6 +31,7 @@ export interface CurveOptions {
   until?: number;
   /** Seconds of the trailing window, or 0 for since the start. Default: `defaultWindow`. */
   window?: number;
+  minSamples?: number;
 }
 
 /** The metric that a chart shows, with the label and unit of its rate where the id asks for one. */
@@ -64,10 +65,10 @@ function rateOf({ times, values }: TimeSeries, horizon: number): Float64Array {
 /** One run's line. Against a counter, it has a point wherever the counter has advanced. */
 export function curveOf(
   run: SampledRun,
-  { chart, xAxis, horizon, until = horizon, window = defaultWindow(horizon) }: CurveOptions,
+  { chart, xAxis, horizon, until = horizon, window = defaultWindow(horizon), minSamples }: CurveOptions,
   seedCount = 1,
 ): Curve | null {
-  const windowed = windowedSeries(run, chart, { seconds: window, runs: seedCount });
+  const windowed = windowedSeries(run, chart, { seconds: window, runs: seedCount, minSamples });
   const series = windowed ?? seriesOf(run, metricOfChart(chart));
   const positions = xAxis ? seriesOf(run, xAxis)?.values : series?.times;
   if (!series || !positions) return null;

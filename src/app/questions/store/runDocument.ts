@@ -3,6 +3,7 @@ import { MAX_PINNED_RUNS, type PlaygroundDocument } from '../../../content/docum
 import type { Recording } from '../../../engine/contract/recording.ts';
 import type { Design, Patch, Question } from '../../../content/questions/question.ts';
 import { designsAt, selectedDesign } from '../../../content/questions/setting.ts';
+import type { ChartOverrides } from '../../playground/context.ts';
 import { chartMetric } from '../../playground/store/curves.ts';
 import { followCommands } from '../../playground/store/linkedRuns.ts';
 import { agentChartId } from '../../playground/store/presentation.ts';
@@ -23,6 +24,17 @@ export function orderedDesigns({ question, setting }: PageState): Design[] {
   const selected = selectedDesign(question, setting);
   const others = designsAt(question, setting.at).filter((design) => design !== selected);
   return [selected, ...others.slice(0, MAX_PINNED_RUNS)];
+}
+
+/** Charts call the question's metric by the name that its answer uses. */
+export function chartOverrides(question: Question): ChartOverrides {
+  const { scenario, run, designs, metric } = question;
+  // A team takes seconds of playback for each task, and a reduced batch has only a few samples in all.
+  const hasFewSamples = scenario.environment.id === 'tasks' || run.patch !== undefined;
+  return {
+    minSamples: hasFewSamples ? 1 : undefined,
+    titles: Object.fromEntries(designs.map((design) => [metricOf(question, design), metric.label])),
+  };
 }
 
 /** The chart that a link's `follow` key names, if the run has it. */

@@ -55,7 +55,7 @@ const colleagues: Question = {
   metric: correctSteps,
   details: [tokensPerTask],
   guess: { kind: 'design', at: 9, prompt: 'Which ensemble of 9 gets the most steps right?' },
-  run: { view: 'environment', pace: 1.6 },
+  run: { view: 'environment', pace: 2.5 },
   seeds: 30,
 };
 
@@ -121,7 +121,7 @@ const experts: Question = {
     at: 9,
     prompt: 'What share of steps do 9 specialists get right if steps are routed by skill?',
   },
-  run: { pace: 1.6 },
+  run: { pace: 2.5 },
   seeds: 20,
 };
 
@@ -163,8 +163,8 @@ const assign: Question = {
   ],
   metric: correctSteps,
   details: [communicationTokens, outOfTokens],
-  guess: { kind: 'design', at: 17, prompt: 'Which rule gets the most steps right with 17 agents?' },
-  run: { pace: 1.6 },
+  guess: { kind: 'design', at: 17, prompt: 'Which design gets the most steps right with 17 agents?' },
+  run: { pace: 2.5 },
   seeds: 40,
 };
 

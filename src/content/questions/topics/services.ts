@@ -78,7 +78,7 @@ const services: Question = {
       path: 'architecture.crashing',
       label: 'Optional service crashes on',
       options: [
-        { value: 0, label: 'No calls' },
+        { value: 0, label: '0% of calls' },
         { value: 0.05, label: '5% of calls' },
       ],
     },

@@ -1,4 +1,4 @@
-import { numberOptions, percentMetric, percentOptions, sizeAxis } from '../common.ts';
+import { numberOptions, percentMetric, percentOptions, sizeAxis, yesIfBetter } from '../common.ts';
 import {
   correctSteps,
   decomposability,
@@ -82,7 +82,7 @@ const redundancy: Question = {
   metric: correctSteps,
   details: [tokensPerTask],
   guess: { kind: 'value', at: 9, prompt: 'What share of steps do 9 voting agents get right?' },
-  run: { view: 'environment', pace: 1.6 },
+  run: { view: 'environment', pace: 2.5 },
   seeds: 20,
 };
 
@@ -203,7 +203,7 @@ const check: Question = {
     at: 6,
     prompt: 'What share of steps do 6 agents get right if every handoff is tested?',
   },
-  run: { view: 'environment', pace: 1.6 },
+  run: { view: 'environment', pace: 2.5 },
   seeds: 30,
 };
 
@@ -226,6 +226,7 @@ const storm: Question = {
   designs: howMany.designs,
   baselines: singleAgents(),
   headline: 'baseline',
+  subject: { replies: yesIfBetter },
   parameters: [
     {
       id: 'often',
@@ -248,7 +249,7 @@ const storm: Question = {
     at: 6,
     prompt: 'Each agent crashes every 10 turns and is down for 4. Which design does best with 6 agents?',
   },
-  run: { pace: 1.6 },
+  run: { pace: 2.5 },
   seeds: 20,
 };
 
