@@ -3,6 +3,7 @@ import { type ReactNode, useMemo } from 'react';
 import { useStore } from 'zustand';
 import type { Comparison } from '../../analysis/studies/sweep/comparison.ts';
 import { axisPhrase } from '../../analysis/studies/sweep/format.ts';
+import { hasChanges } from './store/changes.ts';
 import { chartOverrides, orderedDesigns } from './store/runDocument.ts';
 import { MenuItem } from '../common/MenuItems.tsx';
 import { ViewMenuItems } from '../common/ViewMenuItems.tsx';
@@ -89,7 +90,7 @@ export function RunCharts({ comparison }: { comparison: Comparison }): ReactNode
   const [{ question, setting }] = useQuestion();
   const countsTurns = question.scenario.architecture?.turnSeconds === 1;
   return (
-    <div className="question-run-chart">
+    <div className="question-run-chart" data-changed={hasChanges(setting)}>
       <ViewMenuItems>
         <ChartSettingsGroup />
       </ViewMenuItems>

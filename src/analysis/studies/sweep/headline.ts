@@ -230,7 +230,7 @@ function describeLargerTeams(comparison: Comparison, claim: Lead, teams: readonl
   });
   if (declined.length > 0) {
     const who = declined.length > 1 && declined.length === equal.length ? 'they' : listDesigns(declined);
-    return `With ${axisPhrase(axis, declined[0].at)}, ${who} got worse again.`;
+    return `With ${axisPhrase(axis, declined[0].at)}, ${who} got worse.`;
   }
   const larger = teams
     .filter(({ at }) => at > claim.first.at)

@@ -11,6 +11,9 @@ import { loadCatalog, measureDuration } from '../../views/sweep/store/workers.ts
 import { type PageState, seedOf } from './model.ts';
 import { resolveSetting } from './scenarios.ts';
 
+/** On a longer timeline, as for a broadcast that never finishes, the start of a run could not be seen. */
+const MAX_PLAYBACK_SECONDS = 120;
+
 /** Names that links of earlier releases gave to a team's progress. */
 const formerCharts = new Map([
   ['right', 'environment.stepsRight'],
@@ -80,17 +83,27 @@ export async function playgroundDocument(
   return { ...document, commands, pinned: followCommands(await loadCatalog(), document, commands) };
 }
 
-/** The runs on a question's page. The timeline spans the longest, except that it grows with a series of tasks. */
+/** The length of the longest run without manual actions. Undefined if the timeline should grow with the runs instead. */
+async function findDuration(
+  { scenario, pinned }: PlaygroundDocument,
+  pace: number,
+): Promise<number | undefined> {
+  const { id, limit } = scenario.environment;
+  if (id === 'tasks' && limit !== 1) return undefined;
+  const scenarios = [scenario, ...pinned.map((run) => run.scenario)];
+  const durations = await Promise.all(
+    scenarios.map((one) => measureDuration({ scenario: one, commands: [] })),
+  );
+  const longest = Math.max(...durations);
+  return longest / pace <= MAX_PLAYBACK_SECONDS ? longest : undefined;
+}
+
+/** The runs on a question's page. */
 export async function runDocument(state: PageState, designs: Design[]): Promise<PlaygroundDocument> {
   const { run } = state.question;
   const document = await playgroundDocument(state, designs, run.patch);
-  const runs = [document, ...document.pinned].map(({ scenario, commands }) => ({ scenario, commands }));
-  const { agents, environment } = document.scenario;
-  const hasManyTasks = environment.id === 'tasks' && environment.limit !== 1;
-  const duration =
-    document.view.duration ??
-    (hasManyTasks ? undefined : Math.max(...(await Promise.all(runs.map(measureDuration)))));
+  const duration = document.view.duration ?? (await findDuration(document, run.pace));
   // A network of one agent shows nothing of its work.
-  const compared = run.view ?? (agents === 1 ? 'environment' : 'network');
+  const compared = run.view ?? (document.scenario.agents === 1 ? 'environment' : 'network');
   return { ...document, view: { ...document.view, main: 'compare', compared, duration } };
 }

@@ -165,7 +165,7 @@ describe('headline', () => {
         ),
       );
     expect(against(60)).toBe(
-      'Yes. Alpha with 4 nodes beat Strong. | Score came to 80%, against 60%. With 16 nodes, Alpha got worse again.',
+      'Yes. Alpha with 4 nodes beat Strong. | Score came to 80%, against 60%. With 16 nodes, Alpha got worse.',
     );
     expect(against(81)).toBe(
       'The best team tied with Strong. | Score came to 81% with 8 nodes, against 81%. It beat Weak.',
