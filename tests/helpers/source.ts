@@ -117,6 +117,7 @@ export function findGlobalUses(path: string, names: ReadonlySet<string>): string
   const uses: { name: string; node: Node }[] = [];
   const skip = new Set<Node>();
   walk(parseFile(path), (node) => {
+    if (node.type === 'TSPropertySignature' && !node.computed) skip.add(node.key);
     if (node.type.startsWith('TS')) return;
     if (node.type === 'MemberExpression' && !node.computed) skip.add(node.property);
     if (node.type === 'Property' && !node.computed) {
