@@ -1,5 +1,6 @@
 import type { Graph } from '../../../../engine/contract/graph.ts';
 import type { RunData } from '../../../session/runData.ts';
+import { treeLayout } from '../layout/layouts.ts';
 import { MarkSpacing } from './markSpacing.ts';
 import { collectMarks, type MarkOptions, type MessageMark } from './messageMarks.ts';
 import { findHub, graphOfEdges, recentLosses, recentTraffic, type WeightedEdge } from './traffic.ts';
@@ -29,6 +30,7 @@ export class NetworkRunState {
   readonly spacing = new MarkSpacing();
   private trafficAt = -Infinity;
   private layoutEdges = 0;
+  private hasTree = false;
   private peakMessages = 0;
   private readonly data: RunData;
 
@@ -45,6 +47,7 @@ export class NetworkRunState {
   updateTraffic(time: number, pace: number, playing: boolean, given?: readonly WeightedEdge[]): void {
     const { data } = this;
     latestStates.set(data, this);
+    this.adoptTree();
     const isFresh = playing && performance.now() - this.trafficAt < TRAFFIC_INTERVAL_MS;
     if (given ? given === this.traffic : isFresh || data.n > MAX_TRAFFIC_AGENTS) return;
     this.trafficAt = performance.now();
@@ -56,7 +59,7 @@ export class NetworkRunState {
     if (traffic.length + this.traffic.length === 0) return;
     this.traffic = traffic;
     this.seen.traffic = true;
-    if (!data.graph.complete || (!given && data.n > MAX_TRAFFIC_LAYOUT_AGENTS)) return;
+    if (this.hasTree || !data.graph.complete || (!given && data.n > MAX_TRAFFIC_LAYOUT_AGENTS)) return;
     // The layout follows only substantial growth of the traffic, so that agents do not keep moving.
     if (!given && traffic.length <= 1.3 * this.layoutEdges) return;
     this.layoutEdges = traffic.length;
@@ -68,6 +71,21 @@ export class NetworkRunState {
       )
     )
       this.hub = findHub(traffic);
+  }
+
+  /** An architecture that links its agents in a tree is laid out by that tree, whatever its traffic. */
+  private adoptTree(): void {
+    const { n, graph, glyphs, recording } = this.data;
+    if (this.hasTree || !graph.complete || !recording.scenario?.architecture) return;
+    const pairs = glyphs.find(({ kind }) => kind === 'links')?.pairs;
+    if (pairs?.length !== 2 * (n - 1)) return;
+    const edges = Array.from({ length: n - 1 }, (_, i) => ({
+      from: pairs[2 * i],
+      to: pairs[2 * i + 1],
+      weight: 1,
+    }));
+    this.layoutGraph = { ...graphOfEdges(n, edges), positions: treeLayout(n, pairs) };
+    this.hasTree = true;
   }
 
   /** The messages to draw: about `budget` at most. */

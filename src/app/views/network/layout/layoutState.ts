@@ -38,6 +38,9 @@ function immediateLayout(
   if (id === 'grid')
     return topology === 'grid' || topology === 'torus' ? graph.positions : gridLayout(graph.n);
   if (id === 'topology' || (id === 'layered' && topology === 'tree')) return graph.positions;
+  // On a complete topology, only an architecture's tree of managers is sparse and comes with positions.
+  if (id === 'layered' && topology === 'complete' && !graph.complete && graph.positions)
+    return graph.positions;
   return graph.targets.length === 0 ? discLayout(graph.n) : undefined;
 }
 

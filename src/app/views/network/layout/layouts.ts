@@ -33,6 +33,7 @@ export function chooseLayout(
   const chosen = availableLayouts(graph).find((id) => id === requested);
   if (chosen) return chosen;
   if (graph.complete && architecture === 'chain') return graph.n <= MAX_LINE_AGENTS ? 'line' : 'grid';
+  if (graph.complete && architecture === 'hierarchy') return 'layered';
   if (graph.complete) return graph.n <= MAX_RING_AGENTS ? 'ring' : 'force';
   if (topology === 'ring') return 'ring';
   if (topology === 'path' && graph.n > MAX_LINE_AGENTS) return 'grid';
@@ -68,6 +69,22 @@ export function gridLayout(n: number): Float32Array {
     const row = Math.floor(node / columns);
     return [row % 2 === 0 ? node % columns : columns - 1 - (node % columns), row];
   });
+}
+
+/** Agent 0 on top, and each agent centred over its subtree. `pairs` lists parent, child, parent, child, … */
+export function treeLayout(n: number, pairs: ArrayLike<number>): Float32Array {
+  const children = Array.from({ length: n }, (): number[] => []);
+  for (let i = 0; i < pairs.length; i += 2) children[pairs[i]].push(pairs[i + 1]);
+  const positions = new Float32Array(2 * n);
+  let leaves = 0;
+  const place = (agent: number, depth: number): number => {
+    const below = children[agent].map((child) => place(child, depth + 1));
+    const x = below.length > 0 ? (below[0] + below[below.length - 1]) / 2 : leaves++;
+    positions.set([x, depth], 2 * agent);
+    return x;
+  };
+  place(0, 0);
+  return positions;
 }
 
 /** An evenly filled disc, for large complete graphs and while a layout is being computed. */

@@ -6,6 +6,7 @@ import type { AgentAction } from '../../../../contract/action.ts';
 import { type Architecture, defineArchitecture } from '../../../../contract/architecture.ts';
 import { perAgent } from '../../../../contract/channel.ts';
 import type { Entry } from '../../../../contract/entry.ts';
+import type { Glyph } from '../../../../contract/explanation.ts';
 import type { Host } from '../../../../contract/host.ts';
 import type { Params, ValuesOf } from '../../../../contract/params.ts';
 import { followedBy, isResumable } from '../../../../contract/resumable.ts';
@@ -163,13 +164,20 @@ export function defineTeam<P extends Params>(
     }
   };
 
+  const reportingLines: Glyph<TeamState, V> = {
+    kind: 'links',
+    label: 'Reports to',
+    colour: 'grey',
+    read: (_state, { n }, values, agent) => (agent > 0 ? [design.managerOf?.(agent, n, values) ?? 0] : []),
+  };
+
   const module = {
     ...description,
     timers: ['turn', 'report'],
     messages: design.messages ?? [],
     rules: design.rules,
     actions: teamActions,
-    glyphs: effortGlyphs,
+    glyphs: design.managerOf ? [...effortGlyphs, reportingLines] : effortGlyphs,
     channels,
     metrics: teamMetrics,
     scaling: teamScaling,

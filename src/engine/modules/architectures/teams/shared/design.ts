@@ -16,6 +16,8 @@ export interface Design<V extends TeamValues = TeamValues> {
   /** For a design that does not offer all parameters of a team: supplies the others. */
   toTeamValues?(values: V): TeamValues;
   agentName?(agent: number): string | undefined;
+  /** The agent that another one reports to, where the agents form a tree under agent 0. */
+  managerOf?(agent: number, n: number, values: V): number;
   messages?: readonly MessageKind[];
   rules: Readonly<Record<string, AlgorithmRule>>;
 }
