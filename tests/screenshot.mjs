@@ -1,20 +1,24 @@
 /**
  * `npm run screenshot` retakes the gallery's thumbnails and the manual's pictures from the built page.
  * `-- NAME...` retakes some: an example's id, a picture's name, "thumbnails" or "manual".
+ * `-- modules [NAME...]` takes a contact sheet of the modules' demos instead: see `screenshots/modules.ts`.
  */
 import { fileURLToPath } from 'node:url';
 import { chromium } from 'playwright';
 import { serve } from '../src/node/server/serve.mjs';
 import { chromiumFlags, chromiumOrInstall } from './chromium.mjs';
 import { manualShots } from './screenshots/manual.ts';
+import { contactSheet } from './screenshots/modules.ts';
 import { thumbnailShots } from './screenshots/thumbnails.ts';
 
-const all = [...thumbnailShots, ...manualShots];
-const names = process.argv.slice(2);
+const args = process.argv.slice(2);
+const isSheet = args[0] === 'modules';
+const all = isSheet ? [contactSheet(args.slice(1))] : [...thumbnailShots, ...manualShots];
+const names = isSheet ? [] : args;
 const unknown = names.find((wanted) => !all.some(({ name, group }) => wanted === name || wanted === group));
 if (unknown !== undefined) {
   const known = all.map(({ name }) => name).join(', ');
-  console.error(`screenshot: "${unknown}"; expected "thumbnails", "manual" or one of ${known}`);
+  console.error(`screenshot: "${unknown}"; expected "thumbnails", "manual", "modules" or one of ${known}`);
   process.exit(2);
 }
 const shots = all.filter(

@@ -4,7 +4,7 @@ import type { Page } from 'playwright';
 /** One named job of `npm run screenshot`. */
 export interface Shot {
   name: string;
-  group: 'thumbnails' | 'manual';
+  group: 'thumbnails' | 'manual' | 'modules';
   take(page: Page, address: string): Promise<void>;
 }
 

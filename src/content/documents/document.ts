@@ -1,4 +1,5 @@
 import type { Command } from '../../engine/contract/command.ts';
+import type { DemoFamily } from '../../engine/contract/demo.ts';
 import type { Scenario } from '../../engine/contract/scenario.ts';
 import type { CheckSettings } from '../../programs/check.ts';
 import type { MeasurementTable, Reading } from '../../input/measurements/table.ts';
@@ -91,6 +92,8 @@ export interface ChartRange {
 export interface ViewSettings {
   /** The view that fills the centre. */
   main?: ViewName;
+  /** The family of the module that the user chose last, which the heading and the first menu are about. */
+  subject?: DemoFamily;
   /** The picture in each pane of the Compare view, or "rows" for one row of bars per run. */
   compared?: ComparedPicture;
   /** The title of the one environment panel that Compare shows, such as "Gantt chart". Absent: the overview. */

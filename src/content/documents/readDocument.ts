@@ -1,4 +1,5 @@
 /** Reads the JSON of the current link and file format. */
+import { demoFamilies } from '../../engine/contract/demo.ts';
 import type { Scenario } from '../../engine/contract/scenario.ts';
 import { isObject, type JsonObject, show } from '../../engine/contract/values.ts';
 import { checkSettingsRule } from './checkSettings.ts';
@@ -74,6 +75,7 @@ const areLimits = (value: unknown): boolean =>
 
 const viewRules: Record<keyof ViewSettings, FieldRule> = {
   main: oneOf(viewNames),
+  subject: oneOf(demoFamilies),
   compared: oneOf(comparedPictures),
   panel: shortText,
   charts: listOf(shortText, 'a list of metric ids'),

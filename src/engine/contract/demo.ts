@@ -42,6 +42,14 @@ export interface DemoView {
   pace?: number;
   /** Simulated seconds in which the effect appears: the initial time axis. */
   duration?: number;
+  /** Simulated second from which to play, so as to skip a quiet beginning. */
+  start?: number;
+  /** Axis limits, by chart. */
+  ranges?: Readonly<Record<string, { y: readonly [number, number] | 'all'; log?: boolean }>>;
+  /** The Scaling tab's measure and range, where the first of the scenario's measures is not the module's own. */
+  scaling?: { measure: string; against?: string; from?: number; to?: number; steps?: number; seeds?: number };
+  /** The title of the one panel of the environment view to open, such as "Votes". */
+  panel?: string;
   layout?: 'force' | 'ring' | 'line' | 'grid' | 'layered' | 'distance' | 'topology';
   /** Channel ids for node colour and size. */
   colour?: string;
@@ -67,7 +75,7 @@ export interface Demo {
   values?: Readonly<Record<string, Value>>;
   /** Its companions and the number of agents. The rest is that of `plainScenario`. */
   scenario: Partial<Omit<Scenario, 'version' | 'title' | 'seed'>> & Pick<Scenario, 'agents'>;
-  /** Scripted actions, such as the crash of a leader. They are left out if the user's settings change the scenario. */
+  /** Scripted actions, such as the crash of a leader. One that the user's settings make invalid is left out. */
   commands?: readonly Command[];
   view: DemoView;
 }

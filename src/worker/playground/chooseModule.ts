@@ -19,7 +19,7 @@ import {
 } from './compatibility.ts';
 
 /** For each workload: the most agents that are kept, the number used otherwise, and a latency that suits default timeouts. */
-const workloadDefaults: Record<Workload, { maxAgents: number; agents: number; latency: number }> = {
+export const workloadDefaults: Record<Workload, { maxAgents: number; agents: number; latency: number }> = {
   updates: { maxAgents: Infinity, agents: 40, latency: 0.4 },
   commands: { maxAgents: 16, agents: 5, latency: 0.015 },
   actions: { maxAgents: 50, agents: 8, latency: 0.05 },
@@ -28,7 +28,7 @@ const workloadDefaults: Record<Workload, { maxAgents: number; agents: number; la
 };
 
 /** Above this latency, in seconds, the default timeouts of consensus protocols expire before a round trip ends. */
-const MAX_CONSENSUS_LATENCY = 0.1;
+export const MAX_CONSENSUS_LATENCY = 0.1;
 const MIN_GROUP = 4;
 const MIN_AGENTS_IN_CLUSTERS = 24;
 const MAX_AGENTS_ALL_TO_ALL = 300;
@@ -39,7 +39,8 @@ const sharedParameters: Partial<Record<Family, readonly string[]>> = {
   protocol: ['fanout'],
 };
 
-function replaceChoice(family: SingleFamily, id: string, previous?: Choice): Choice {
+/** A module with those values of the previous one that mean the same in it. */
+export function replaceChoice(family: SingleFamily, id: string, previous?: Choice): Choice {
   const choice: Choice = { id };
   if (family === 'environment') return Object.assign(choice, moduleProfile(family, id).usualValues);
   if (!previous) return choice;
@@ -86,10 +87,16 @@ function switchEnvironment(draft: Scenario, id: string): void {
   } else draft.protocol = { id: workload === 'updates' ? 'gossip' : 'broadcast' };
 }
 
-function fits(scenario: Scenario, family: SingleFamily, id: string): boolean {
+export function fits(scenario: Scenario, family: SingleFamily, id: string): boolean {
   if (family === 'protocol') return protocolFits(id, scenario);
   if (family === 'learner') return learnerFits(id, scenario.environment.id);
   return family !== 'architecture' || architectureFits(id, scenario.environment.id);
+}
+
+/** The most agents that a choice keeps where everyone sends to everyone. */
+export function trafficLimit({ protocol, topology }: Scenario): number {
+  const sendsToAll = !('fanout' in moduleOf('protocol', protocol.id).params);
+  return topology.id === 'complete' && sendsToAll ? MAX_AGENTS_ALL_TO_ALL : Infinity;
 }
 
 function replaceModule(draft: Scenario, family: SingleFamily, id: string): void {
@@ -103,9 +110,8 @@ function replaceModule(draft: Scenario, family: SingleFamily, id: string): void 
     draft.agents = workloadDefaults[workloadOf(draft.environment.id)].agents;
   if (draft.agents > maxAgentsWhenChosen) resize(draft, maxAgentsWhenChosen);
   if (id === 'stochastic-block') draft.agents = Math.max(draft.agents, MIN_AGENTS_IN_CLUSTERS);
-  const sendsToAll = !('fanout' in moduleOf('protocol', draft.protocol.id).params);
-  if ((family === 'protocol' || family === 'topology') && draft.topology.id === 'complete' && sendsToAll)
-    draft.agents = Math.min(draft.agents, MAX_AGENTS_ALL_TO_ALL);
+  if (family === 'protocol' || family === 'topology')
+    draft.agents = Math.min(draft.agents, trafficLimit(draft));
   if (purpose === 'failureDetection' && !draft.faults?.length)
     draft.faults = [{ id: 'crash', law: 'once', atSeconds: 5, lastsSeconds: 0 }];
   // An outbreak also starts from an update.
@@ -170,7 +176,7 @@ function meetPrerequisites(draft: Scenario, family: Family, id: string): void {
   else if (!isMet()) draft.topology = { id: 'ring' };
 }
 
-function removeUnusedModules(draft: Scenario): void {
+export function removeUnusedModules(draft: Scenario): void {
   draft.remedies &&= draft.remedies.filter(
     ({ id }) => missingPrerequisite(findInCatalog, draft, 'remedies', id) === null,
   );
@@ -179,7 +185,7 @@ function removeUnusedModules(draft: Scenario): void {
 }
 
 /** Modules state their size limits by refusing to start, so agents are removed until they accept. */
-function shrinkUntilValid(draft: Scenario): void {
+export function shrinkUntilValid(draft: Scenario): void {
   for (;;) {
     try {
       const { n } = openWorld(normalizeScenario(draft).scenario);

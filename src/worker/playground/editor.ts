@@ -1,11 +1,13 @@
 import { loadJson, loadLink } from '../../content/documents/load.ts';
 import { loadLessonFile, loadPackedLesson } from '../../content/lessons/load.ts';
+import { chooseDemo } from './chooseDemo.ts';
 import { chooseModule } from './chooseModule.ts';
 import { withCurrentNames } from './currentNames.ts';
 import { openFile, readPastedText } from './openFile.ts';
 import { previewFile } from './previewFile.ts';
 
 export const editor = {
+  chooseDemo,
   chooseModule,
   loadJson,
   loadLessonFile,

@@ -1,9 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { stateResult } from '../../../src/app/playground/result/store/sentence.ts';
 import { followCommands } from '../../../src/app/playground/store/linkedRuns.ts';
-import { blankDocument, headingOf } from '../../../src/app/playground/store/presentation.ts';
+import { applySettings, blankDocument, headingOf } from '../../../src/app/playground/store/presentation.ts';
 import { reviseDocument } from '../../../src/app/playground/store/revise.ts';
-import { applySettings } from '../../../src/app/playground/store/tryAction.ts';
 import type { PlaygroundDocument } from '../../../src/content/documents/document.ts';
 import type { Example } from '../../../src/content/examples/example.ts';
 import { examples } from '../../../src/content/examples/index.ts';

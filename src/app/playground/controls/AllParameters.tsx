@@ -12,7 +12,7 @@ import {
   type Parameter,
   parametersOf,
 } from '../store/parameters.ts';
-import { controlsOf, subjectOf } from '../store/presentation.ts';
+import { controlsOf, shownFamily } from '../store/presentation.ts';
 import { currentSettings } from '../store/state.ts';
 import { NamedControl } from './MainControls.tsx';
 import { ModulePicker, RemoveModule } from './ModuleControls.tsx';
@@ -130,7 +130,8 @@ export function AllParameters(): ReactNode {
   // The subject starts unfolded, and so does a fault or mitigation that is added later.
   const [initialPaths] = useState(() => groups.map(({ path }) => path));
   const isUnfolded = (path: string): boolean =>
-    toggled[path] ?? (path === subjectOf(scenario) || namesSlider(path) || !initialPaths.includes(path));
+    toggled[path] ??
+    (path === shownFamily(state.document) || namesSlider(path) || !initialPaths.includes(path));
 
   const revealedGroup = groups.find(
     ({ path }) => revealed !== null && [revealed, ownerOf(revealed)].includes(path),

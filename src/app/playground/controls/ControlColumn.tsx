@@ -14,12 +14,13 @@ const loadAllParameters = async () => (await import('./AllParameters.tsx')).AllP
 const PREFERENCE = 'all-parameters';
 const openPanels = storedRecords<object>('murmuration.open-panel.', () => true);
 
-/** Whether All parameters is open. A wide editor remembers that, and opens it for a scenario without an example. */
+/** Whether All parameters is open. A wide editor remembers that, and opens it for a scenario that is neither an example nor a demo. */
 export function useAllParameters(isNarrow: boolean, isEditor: boolean): Switch {
   const remembers = isEditor && !isNarrow;
   const isPreferred = useStore(openPanels.store, (panels) => panels.has(PREFERENCE));
-  const hasExample = usePlayground('opened').example !== undefined;
-  const { isOn, set } = useDocumentSwitch(remembers && (isPreferred || !hasExample));
+  const { example, view } = usePlayground('opened');
+  const hasOwnSliders = example !== undefined || view.subject !== undefined;
+  const { isOn, set } = useDocumentSwitch(remembers && (isPreferred || !hasOwnSliders));
   // Search has asked for a control.
   if (usePlayground('revealed') !== null && !isOn) set(true);
   return {

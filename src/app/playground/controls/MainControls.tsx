@@ -1,6 +1,7 @@
 import { Fragment, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { formatCount } from '../../common/format.ts';
+import { Lazy } from '../../common/Lazy.tsx';
 import { useController, useSession } from '../context.ts';
 import {
   findParameter,
@@ -10,12 +11,18 @@ import {
   parametersOf,
   type ScenarioModule,
 } from '../store/parameters.ts';
-import { controlsOf, exampleOf, fewControls, subjectOf, triedPath } from '../store/presentation.ts';
+import { controlsOf, exampleOf, fewControls, shownFamily, triedPath } from '../store/presentation.ts';
 import { currentSettings } from '../store/state.ts';
-import { ListedModule, ModulePicker } from './ModuleControls.tsx';
 import { ParameterField } from './ParameterField.tsx';
 
+const loadPicker = async () => (await import('./ModuleControls.tsx')).ModulePicker;
+const loadListed = async () => (await import('./ModuleControls.tsx')).ListedModule;
+
 export const PHONE_CONTROLS = 2;
+
+function ListedControls({ module, paths }: { module: ScenarioModule; paths: readonly string[] }): ReactNode {
+  return <Lazy load={loadListed} props={{ module, children: <NamedControls paths={paths} /> }} />;
+}
 
 /** One parameter by its path, or a module picker by its family's name. */
 export function NamedControl({ path }: { path: string }): ReactNode {
@@ -35,11 +42,13 @@ export function NamedControl({ path }: { path: string }): ReactNode {
   return (
     <div className="playground-group">
       <span>{section.label}</span>
-      <ModulePicker section={section} scenario={scenario} />
+      <Lazy load={loadPicker} props={{ section, scenario }} />
       {listed.map((module) => (
-        <ListedModule key={module.path} module={module}>
-          <NamedControls paths={parametersOf(module).map((parameter) => parameter.path)} />
-        </ListedModule>
+        <ListedControls
+          key={module.path}
+          module={module}
+          paths={parametersOf(module).map((parameter) => parameter.path)}
+        />
       ))}
     </div>
   );
@@ -88,8 +97,9 @@ export function MainControls({
     );
   }
   const example = exampleOf(state.opened);
-  const menu = example?.menu ?? (document.example === undefined ? subjectOf(scenario) : undefined);
-  const original = example ? modulesOf(catalog, example.document.scenario) : [];
+  const menu = example?.menu ?? (document.example === undefined ? shownFamily(document) : undefined);
+  const preset = example?.document ?? (state.chosen && state.opened);
+  const original = preset ? modulesOf(catalog, preset.scenario) : [];
   const isAdded = ({ family, path, description }: ScenarioModule): boolean =>
     isListFamily(family) &&
     !original.some((module) => module.path === path && module.description === description);
@@ -99,9 +109,11 @@ export function MainControls({
     <>
       <NamedControls paths={menu ? [menu, ...own] : own} suggestion={suggestion} />
       {added.map((module) => (
-        <ListedModule key={module.path} module={module}>
-          <NamedControls paths={paths.filter((path) => ownerOf(path) === module.path)} />
-        </ListedModule>
+        <ListedControls
+          key={module.path}
+          module={module}
+          paths={paths.filter((path) => ownerOf(path) === module.path)}
+        />
       ))}
     </>
   );

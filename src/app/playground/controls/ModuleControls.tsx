@@ -1,16 +1,19 @@
 import { X } from 'lucide-react';
-import { type ReactNode, useState } from 'react';
-import { type FamilyDescription, findDescription, finderOf } from '../../../engine/contract/description.ts';
+import { type ReactNode, use, useEffect, useRef, useState } from 'react';
+import { type FamilyDescription, findDescription } from '../../../engine/contract/description.ts';
 import { PROGRAM_ID } from '../../../engine/contract/program.ts';
 import type { Scenario } from '../../../engine/contract/scenario.ts';
-import { chooseModule, removeModule } from '../store/editing.ts';
+import { chooseModule, removeModule, showModule } from '../store/choosing.ts';
 import { showError } from '../../common/store/errors.ts';
-import { isListFamily, type ScenarioModule, sortedModules, unavailableReason } from '../store/parameters.ts';
+import { type Family, isListFamily, type ScenarioModule } from '../store/parameters.ts';
 import { Tooltip } from '../../common/Tooltip.tsx';
-import { useController, usePlayground } from '../context.ts';
+import { EditableContext, useController, usePlayground } from '../context.ts';
+import { ModuleOptions } from './ModuleOptions.tsx';
 
-const optionalFamilies = new Set(['architecture', 'learner', 'population']);
 const addLabels = { faults: 'Add fault', remedies: 'Add mitigation' };
+
+/** A demo closes All parameters, and the same family's menu above its sliders then takes over the focus. */
+let lastChosen: Family | null = null;
 
 interface PickerProps {
   section: FamilyDescription;
@@ -21,22 +24,31 @@ interface PickerProps {
 export function ModulePicker({ section, scenario }: PickerProps): ReactNode {
   const { family, label } = section;
   const controller = useController();
-  const find = finderOf(usePlayground('catalog'));
+  const catalog = usePlayground('catalog');
+  // A lesson or an embed keeps the setting that its author chose.
+  const apply = use(EditableContext) ? showModule : chooseModule;
   const [pending, setPending] = useState<string | null>(null);
   const isList = isListFamily(family);
   const current = isList ? '' : (scenario[family]?.id ?? '');
-  const none = optionalFamilies.has(family) ? [{ id: '', label: 'None', summary: undefined }] : [];
   const choice = isList ? undefined : scenario[family];
   const program = choice?.id === PROGRAM_ID && findDescription(section, choice);
+  const picker = useRef<HTMLSelectElement>(null);
+  useEffect(() => {
+    if (lastChosen !== family) return;
+    lastChosen = null;
+    if (document.activeElement === document.body) picker.current?.focus({ preventScroll: true });
+  }, [family]);
   async function choose(id: string): Promise<void> {
     if (isList && id === '') return;
+    lastChosen = family;
     setPending(id);
-    await chooseModule(controller, family, id).catch(showError);
+    await apply(controller, family, id).catch(showError);
     setPending((latest) => (latest === id ? null : latest));
   }
   return (
     <select
-      className="select"
+      ref={picker}
+      className="select module-picker"
       aria-label={isList ? addLabels[family] : label}
       title={choice && findDescription(section, choice)?.summary}
       value={pending ?? current}
@@ -44,14 +56,7 @@ export function ModulePicker({ section, scenario }: PickerProps): ReactNode {
     >
       {isList && <option value="">{addLabels[family]}</option>}
       {program && <option value={PROGRAM_ID}>{program.label}</option>}
-      {[...none, ...sortedModules(section)].map((part) => {
-        const reason = part.id === current ? null : unavailableReason(find, scenario, family, part.id);
-        return (
-          <option key={part.id} value={part.id} title={part.summary} disabled={reason !== null}>
-            {reason === null ? part.label : `${part.label} (${reason})`}
-          </option>
-        );
-      })}
+      <ModuleOptions {...{ catalog, section, scenario }} current={pending ?? current} />
     </select>
   );
 }

@@ -2,7 +2,7 @@ import type { ReactNode } from 'react';
 import { finderOf } from '../../../engine/contract/description.ts';
 import { showError } from '../../common/store/errors.ts';
 import { useController, usePlayground } from '../context.ts';
-import { chooseModule } from '../store/editing.ts';
+import { chooseModule } from '../store/choosing.ts';
 import { sortedModules, unavailableReason } from '../store/parameters.ts';
 import { currentSettings } from '../store/state.ts';
 

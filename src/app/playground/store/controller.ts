@@ -18,14 +18,14 @@ import { UndoHistory } from './history.ts';
 import { KeyEvents } from './keyEvents.ts';
 import { followCommands } from './linkedRuns.ts';
 import { findParameter, isSameValue, withLiveValues, withValue } from './parameters.ts';
-import { learningPace } from './presentation.ts';
+import { initialHorizon, learningPace } from './presentation.ts';
 import { keepAsPrevious } from './previousRun.ts';
 import { completeCatalog } from './programCatalog.ts';
 import { reviseDocument } from './revise.ts';
 import { currentSettings, initialState, type PlaygroundState, type Report } from './state.ts';
 
-/** Seconds of playback at 1× that the timeline spans at first, unless the document has a duration. */
-const DEFAULT_PLAYBACK_SECONDS = 30;
+/** What a document started from. */
+type Origin = Pick<PlaygroundState, 'opened' | 'chosen'>;
 
 export interface OpenOptions {
   /** Default: play, unless the document names a time or the user prefers reduced motion. */
@@ -33,6 +33,8 @@ export interface OpenOptions {
   time?: number;
   /** Keeps the speed, a pause and the selected agent, as for a variation of the current run. */
   isRevision?: boolean;
+  /** Default: the document itself, or for a revision what the current one started from. */
+  origin?: Origin;
   /** The control that made the change, so that a drag is one undo step. False records no step. */
   undo?: string | false;
   report?: Report | null;
@@ -46,7 +48,11 @@ export class PlaygroundController {
   readonly clock = new PlaybackClock();
   readonly background = new BackgroundRuns();
   readonly keyEvents = new KeyEvents(this.clock, () => this.state.session?.data.recording.notes ?? []);
-  private readonly history = new UndoHistory<{ document: PlaygroundDocument; time: number }>();
+  private readonly history = new UndoHistory<{
+    document: PlaygroundDocument;
+    time: number;
+    origin: Origin;
+  }>();
   private moduleChoice: Promise<unknown> | null = null;
   /** The commands that were given to the running simulation, as opposed to scheduled or opened with it. */
   private liveCommands: Command[] = [];
@@ -183,7 +189,8 @@ export class PlaygroundController {
 
   moveInHistory(direction: 'undo' | 'redo'): void {
     const { document, draft } = this.state;
-    const entry = this.history.move(direction, { document: draft ?? document, time: this.clock.time });
+    const current = { document: draft ?? document, time: this.clock.time, origin: this.origin };
+    const entry = this.history.move(direction, current);
     if (!entry) return;
     announce(direction === 'undo' ? 'Undone.' : 'Redone.');
     this.store.setState(this.history.status);
@@ -191,7 +198,8 @@ export class PlaygroundController {
     if (!draft && isSameScenario && entry.document.commands === document.commands)
       return this.amend(() => ({ ...entry.document, view: document.view }));
     const { playing } = this.clock.status.getState();
-    this.open(entry.document, { undo: false, isRevision: true, play: playing, time: entry.time }).catch(
+    const { time, origin } = entry;
+    this.open(entry.document, { undo: false, isRevision: true, play: playing, time, origin }).catch(
       showError,
     );
   }
@@ -203,6 +211,10 @@ export class PlaygroundController {
     this.releaseSession = null;
     this.clock.pause();
     this.store.setState({ session: null });
+  }
+
+  private get origin(): Origin {
+    return { opened: this.state.opened, chosen: this.state.chosen };
   }
 
   private get isAtEnd(): boolean {
@@ -219,7 +231,7 @@ export class PlaygroundController {
 
   private recordUndoStep(control?: string): void {
     if (!this.state.session) return;
-    this.history.push({ document: this.state.document, time: this.clock.time }, control);
+    this.history.push({ document: this.state.document, time: this.clock.time, origin: this.origin }, control);
     this.store.setState(this.history.status);
   }
 
@@ -259,11 +271,11 @@ export class PlaygroundController {
       document,
       session,
       previousRun,
-      opened: options.isRevision ? this.state.opened : document,
+      ...(options.origin ?? (options.isRevision ? this.origin : { opened: document, chosen: null })),
       draft: null,
       pendingCommands: [],
       reachedDuration: false,
-      horizon: view.duration ?? Number((pace * DEFAULT_PLAYBACK_SECONDS).toPrecision(1)),
+      horizon: initialHorizon(view, pace),
       report: options.report ?? null,
       lastImport: options.report?.request ?? (options.isRevision ? this.state.lastImport : null),
     });

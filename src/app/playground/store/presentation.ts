@@ -1,12 +1,24 @@
 /** The title, sliders and charts that suit a scenario when its document does not name them. */
-import type { ComparedPicture, PlaygroundDocument } from '../../../content/documents/document.ts';
+import type {
+  ComparedPicture,
+  PlaygroundDocument,
+  ViewSettings,
+} from '../../../content/documents/document.ts';
+import { type Demo, type DemoFamily } from '../../../engine/contract/demo.ts';
 import { finderOf } from '../../../engine/contract/description.ts';
 import { exercisesProtocol, profileOf } from '../../../engine/contract/profile.ts';
-import type { Scenario, SingleFamily } from '../../../engine/contract/scenario.ts';
-import type { Example } from '../../../content/examples/example.ts';
+import type { Scenario } from '../../../engine/contract/scenario.ts';
+import type { Example, TryAction } from '../../../content/examples/example.ts';
 import { examples } from '../../../content/examples/index.ts';
 import { runLabels } from './differences.ts';
-import { type Catalog, modulesOf, parametersOf, type ScenarioModule } from './parameters.ts';
+import {
+  type Catalog,
+  type Family,
+  modulesOf,
+  parametersOf,
+  type ScenarioModule,
+  withValue,
+} from './parameters.ts';
 
 /** Marks a chart of a running total's increase per second: "rate:world.sent". */
 export const RATE_PREFIX = 'rate:';
@@ -60,11 +72,18 @@ export const blankDocument: PlaygroundDocument = {
 };
 
 /** The family that a scenario is mainly about. */
-export function subjectOf(scenario: Scenario): SingleFamily {
+export function subjectOf(scenario: Scenario): DemoFamily {
   if (scenario.learner) return 'learner';
   if (scenario.architecture) return 'architecture';
   return exercisesProtocol(scenario) ? 'protocol' : 'environment';
 }
+
+/** The family that a document is mainly about: that of the module which the user chose, if there is one. */
+export const shownFamily = ({ scenario, view: { subject } }: PlaygroundDocument): DemoFamily =>
+  subject && scenario[subject] ? subject : subjectOf(scenario);
+
+export const findDemo = (catalog: Catalog, family: Family, id?: string): Demo | undefined =>
+  catalog.find((section) => section.family === family)?.parts.find((part) => part.id === id)?.demo;
 
 export const defaultPicture = (catalog: Catalog, scenario: Scenario): 'environment' | 'network' =>
   profileOf(finderOf(catalog), scenario, 'environment').hasOwnPicture ? 'environment' : 'network';
@@ -79,6 +98,13 @@ export function comparedPicture(catalog: Catalog, document: PlaygroundDocument):
 
 export const exampleOf = ({ example }: PlaygroundDocument): Example | undefined =>
   examples.find(({ id }) => id === example);
+
+export function applySettings(scenario: Scenario, { set = {}, replace }: TryAction): Scenario {
+  return Object.entries(set).reduce<Scenario>((changed, [path, value]) => withValue(changed, path, value), {
+    ...scenario,
+    ...replace,
+  });
+}
 
 export interface Heading {
   title: string;
@@ -107,8 +133,9 @@ export function headingOf(catalog: Catalog, document: PlaygroundDocument): Headi
   if (example && !findExampleRuns(catalog, document).includes(-1)) return example;
   const modules = modulesOf(catalog, scenario);
   const describe = (path: string) => modules.find((module) => module.path === path)?.description;
-  const subject = subjectOf(scenario);
-  const setting = subject === 'protocol' ? 'topology' : 'environment';
+  const subject = shownFamily(document);
+  const main = subjectOf(scenario);
+  const setting = subject !== main ? main : subject === 'protocol' ? 'topology' : 'environment';
   const labels = [...new Set([subject, setting])].map((path) => describe(path)?.label);
   const description = describe(subject)?.summary ?? '';
   // An example's description says how its runs differ, which an edit can make false.
@@ -200,3 +227,9 @@ export function learningPace(catalog: Catalog, scenario: Scenario): number | und
   const { stepsPerSecond = DEFAULT_STEPS_PER_SECOND } = profileOf(finderOf(catalog), scenario, 'environment');
   return stepSeconds * stepsPerSecond;
 }
+
+/** Seconds of playback at 1× that the timeline spans at first, unless the document has a duration. */
+const DEFAULT_PLAYBACK_SECONDS = 30;
+
+export const initialHorizon = ({ duration }: ViewSettings, pace: number): number =>
+  duration ?? Number((pace * DEFAULT_PLAYBACK_SECONDS).toPrecision(1));

@@ -66,6 +66,7 @@ function reviseView(catalog: Catalog, document: PlaygroundDocument, scenario: Sc
   if (hasOtherGoal)
     return {
       main,
+      subject: view.subject,
       controls: view.controls,
       layout: view.layout,
       size: view.size,

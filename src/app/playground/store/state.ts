@@ -30,6 +30,8 @@ export interface PlaygroundState {
   document: PlaygroundDocument;
   /** The document before any change. */
   opened: PlaygroundDocument;
+  /** If `opened` is a demo: the settings in it that are the user's, as `findUserSettings` names them. */
+  chosen: readonly string[] | null;
   previousRun: PreviousRun | null;
   /** Null until the first document has opened. */
   session: LiveSession | null;
@@ -61,6 +63,7 @@ export const initialState: PlaygroundState = {
   catalog: [],
   document: blankDocument,
   opened: blankDocument,
+  chosen: null,
   previousRun: null,
   session: null,
   draft: null,

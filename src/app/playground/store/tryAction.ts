@@ -1,20 +1,13 @@
 import type { PlaygroundDocument, RunSpec } from '../../../content/documents/document.ts';
-import type { Scenario } from '../../../engine/contract/scenario.ts';
 import type { MetricSeries } from '../../../engine/contract/session.ts';
 import type { TryAction } from '../../../content/examples/example.ts';
 import { examples } from '../../../content/examples/index.ts';
 import { openSeries } from '../../session/client.ts';
 import { prefersReducedMotion } from '../../common/store/motion.ts';
 import type { PlaygroundController } from './controller.ts';
-import { isSameValue, withValue } from './parameters.ts';
+import { isSameValue } from './parameters.ts';
+import { applySettings } from './presentation.ts';
 import { currentSettings } from './state.ts';
-
-export function applySettings(scenario: Scenario, { set = {}, replace }: TryAction): Scenario {
-  return Object.entries(set).reduce<Scenario>((changed, [path, value]) => withValue(changed, path, value), {
-    ...scenario,
-    ...replace,
-  });
-}
 
 async function computeSeries(spec: RunSpec, seconds: number): Promise<MetricSeries> {
   const run = openSeries(spec);

@@ -7,7 +7,7 @@ import { errorText } from '../../../engine/contract/values.ts';
 import { dismissNotice, showNotice } from '../../common/store/notices.ts';
 import { replaceHash } from '../../common/store/route.ts';
 import type { PlaygroundController } from './controller.ts';
-import { openLink, revealModule } from './editing.ts';
+import { openLink } from './editing.ts';
 import { showError } from '../../common/store/errors.ts';
 import { storeDocument } from './storedDocuments.ts';
 
@@ -56,8 +56,9 @@ export class UrlState {
     try {
       if (module || isCurrent) await this.resume();
       else await openLink(controller, hash);
+      const choosing = module && (await import('./choosing.ts'));
       if (visit !== this.visit) return;
-      if (module) await revealModule(controller, module, query?.get('parameter') ?? null);
+      if (choosing) await choosing.revealModule(controller, module, query?.get('parameter') ?? null);
       if (!module && !isCurrent) this.storedId = null;
       this.written = module ? null : controller.state.document;
       if (!module) this.hash = hash || 'playground';

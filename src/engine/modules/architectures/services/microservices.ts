@@ -1,3 +1,4 @@
+import { microservicesDemo } from './demos.ts';
 import { defineDeployment } from './deployment.ts';
 import { microservicesParams } from './params.ts';
 
@@ -17,6 +18,7 @@ export const microservices = defineDeployment(
     source:
       'Newman, Building Microservices, 2nd edition, 2021; Nygard, Release It!, 2nd edition, 2018, chapters 4 and 5.',
     profile: { isDeployment: true, sendsMessages: [{ key: 'services', not: 1 }] },
+    demo: microservicesDemo,
     params: microservicesParams,
   },
   false,

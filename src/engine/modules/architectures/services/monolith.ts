@@ -1,3 +1,4 @@
+import { monolithDemo } from './demos.ts';
 import { defineDeployment } from './deployment.ts';
 import { monolithParams } from './params.ts';
 
@@ -16,6 +17,7 @@ export const monolith = defineDeployment(
     source:
       'Newman, Building Microservices, 2nd edition, 2021, chapter 1; the pooled layout is an M/G/c queue.',
     profile: { isDeployment: true, worksAlone: true },
+    demo: monolithDemo,
     params: monolithParams,
   },
   true,

@@ -9,6 +9,7 @@ import { eligibleAgents } from './shared/availableAgents.ts';
 import { turnsToSeconds } from './shared/context.ts';
 import { planSubtasks } from './shared/coverage.ts';
 import { defineTeam } from './shared/defineTeam.ts';
+import { chainDemo } from './shared/demos.ts';
 import { canAfford, passLimits } from './shared/limits.ts';
 import { RESULT, REVIEW } from './shared/messages.ts';
 import { passParams, teamParams } from './shared/params.ts';
@@ -33,6 +34,7 @@ export const chain = defineTeam<typeof params>(
     summary: 'Each simulated LLM agent does one stage of the task and hands all results to the next.',
     source:
       'Sequential pipelines of agents; Qian et al., ChatDev, 2023; chain topology in MacNet, Qian et al. 2024.',
+    demo: chainDemo,
     params,
   },
   {

@@ -7,6 +7,7 @@
 import { integer } from '../../../contract/params.ts';
 import { eligibleAgents } from './shared/availableAgents.ts';
 import { defineTeam } from './shared/defineTeam.ts';
+import { hierarchyDemo } from './shared/demos.ts';
 import {
   createOrchestratedDesign,
   orchestratorParams,
@@ -34,13 +35,17 @@ export const hierarchy = defineTeam<typeof params>(
       'Simulated LLM agents form a tree: assignments go down, results go up, managers review and the leaves do the work.',
     source:
       'Hierarchical teams; Malone, Modeling coordination in organizations and markets, Management Science 33(10), 1987.',
+    demo: hierarchyDemo,
     params,
   },
-  createOrchestratedDesign({
-    chooseReviewer: (team, author) => availableManagers(team, author)[0] ?? team.run.orchestrator,
-    managersOf: availableManagers,
-    rules: ['relay'],
-  }),
+  {
+    ...createOrchestratedDesign({
+      chooseReviewer: (team, author) => availableManagers(team, author)[0] ?? team.run.orchestrator,
+      managersOf: availableManagers,
+      rules: ['relay'],
+    }),
+    managerOf: (agent, n, { levels }) => parentOf(agent, smallestFanOut(n, levels)),
+  },
 );
 
 function availableManagers(
@@ -67,10 +72,11 @@ function smallestFanOut(n: number, levels: number): number {
   }
 }
 
+const parentOf = (agent: number, fanOut: number): number => Math.floor((agent - 1) / fanOut);
+
 /** Nearest first, without the root. */
 function listAncestors(agent: number, fanOut: number): number[] {
   const ancestors: number[] = [];
-  for (let node = Math.floor((agent - 1) / fanOut); node > 0; node = Math.floor((node - 1) / fanOut))
-    ancestors.push(node);
+  for (let node = parentOf(agent, fanOut); node > 0; node = parentOf(node, fanOut)) ancestors.push(node);
   return ancestors;
 }

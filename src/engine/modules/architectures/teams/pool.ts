@@ -11,6 +11,7 @@ import { agentSkill } from '../../tasks/success.ts';
 import { createEffortLearner, type EffortLearner } from './incentives/effort.ts';
 import { eligibleAgents, liveAgents } from './shared/availableAgents.ts';
 import { type CommonValues, copyCommonValues } from './shared/commonValues.ts';
+import { poolDemo } from './shared/demos.ts';
 import { inspectTaskRun, lastResultChannel } from './shared/inspect.ts';
 import { teamMetrics } from './shared/metrics.ts';
 import { teamParams } from './shared/params.ts';
@@ -90,6 +91,7 @@ export const pool = defineArchitecture<typeof params, PoolState>({
   summary: 'Each task goes to one simulated LLM agent, from a shared queue or through a load balancer.',
   source:
     'Multi-server queues (Kendall 1953); d choices: Azar, Broder, Karlin & Upfal 1994; machine repair: M/M/1//N.',
+  demo: poolDemo,
   params,
   timers: ['turn', 'sign'],
   channels: [

@@ -37,6 +37,7 @@ export const incentiveParams = {
     label: 'Cost of effort',
     help: 'Cost of one turn at full effort, where a correct step earns 1. It is proportional to effort.',
     default: 0.15,
+    unit: 'per turn',
     min: 0,
     max: 2,
     step: 0.05,

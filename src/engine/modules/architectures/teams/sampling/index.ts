@@ -5,6 +5,7 @@
 import { OPEN } from '../../../../contract/work.ts';
 import { clearVotes, topCounts } from '../../../remedies/shared/vote.ts';
 import { defineTeam } from '../shared/defineTeam.ts';
+import { samplingDemo } from '../shared/demos.ts';
 import { recordMessage, RESULT } from '../shared/messages.ts';
 import { listRules, RULES } from '../shared/rules.ts';
 import { acceptStep, addGroup, type Group, resultIndex, type Team } from '../shared/state.ts';
@@ -25,6 +26,7 @@ export const sampling = defineTeam<typeof params>(
       'Simulated LLM agents answer the same question separately. A vote, a checker, a stronger model or a debate decides.',
     source:
       'Votes as in Wang et al., Self-consistency, 2022; cascades as in Yue et al., arXiv:2310.03094; debate as in Liu et al., DyLAN, arXiv:2310.02170.',
+    demo: samplingDemo,
     params,
   },
   {

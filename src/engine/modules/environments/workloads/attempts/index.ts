@@ -7,6 +7,7 @@ import type { Host } from '../../../../contract/host.ts';
 import type { AttemptOdds, Step } from '../../../../contract/task.ts';
 import { normalCdf, normalQuantile, sqrt } from '../../../../math/index.ts';
 import type { AttemptModel } from '../../../tasks/attemptCurves.ts';
+import { attemptsDemo } from '../demos.ts';
 import { successAt, tabulateDifficulty } from './difficulty.ts';
 import { metrics, type Totals } from './metrics.ts';
 import { modelsOf, params, type Values } from './params.ts';
@@ -64,6 +65,7 @@ export const attempts = defineEnvironment<typeof params, AttemptsState>({
   source:
     'Beta-binomial attempts, with wrong answers as in Ewens 1972. Presets from the records of Best-of-Infinity, CRUXEval and DyLAN.',
   profile: { usualArchitecture: 'sampling', maxAgents: 1000 },
+  demo: attemptsDemo,
   params,
   timers: ['arrival'],
   metrics,

@@ -4,6 +4,7 @@
 // The calls and replies are recorded, so that tests can check them for linearizability.
 
 import { defineEnvironment } from '../../../../contract/environment.ts';
+import { recordsDemo } from '../demos.ts';
 import {
   acceptReply,
   applyCommand,
@@ -26,6 +27,7 @@ export const records = defineEnvironment<typeof params, State>({
   source:
     'F. Schneider, Implementing fault-tolerant services using the state machine approach, ACM Computing Surveys 22(4), 1990.',
   profile: { maxAgents: 200, usualValues: { rate: 10 } },
+  demo: recordsDemo,
   params,
   timers: ['arrival', 'patience'],
   channels: [

@@ -3,6 +3,7 @@ import { defineEnvironment } from '../../../../contract/environment.ts';
 import type { Step, Task } from '../../../../contract/task.ts';
 import { isPauseDue } from '../../../../contract/resumable.ts';
 import { earliestTime, createTimeQueue, enqueue, dequeue } from '../../../../math/timeQueue.ts';
+import { requestsDemo } from '../demos.ts';
 import { requestMetrics, type RequestState, windowSeconds } from './metrics.ts';
 import { params, totalArrivalRate, type Values } from './params.ts';
 import { recordLatency } from './percentiles.ts';
@@ -26,6 +27,7 @@ export const requests = defineEnvironment<typeof params, RequestState>({
   source:
     'Kleinrock, Queueing Systems, volume 1, 1975; closed-loop workload: Reiser & Lavenberg, Journal of the ACM 27(2), 1980.',
   profile: { usualArchitecture: 'monolith', charts: ['environment.p99', 'environment.sojourn'] },
+  demo: requestsDemo,
   params,
   timers: ['arrival', 'thinking', 'spike'],
   metrics: requestMetrics,

@@ -6,6 +6,7 @@ import type { Host } from '../../../../contract/host.ts';
 import { defineEnvironment } from '../../../../contract/environment.ts';
 import { givenTasks } from '../../../tasks/given.ts';
 import { inTime, type Task } from '../../../../contract/task.ts';
+import { tasksDemo } from '../demos.ts';
 import { clearComplexityCache } from './complexity.ts';
 import { drawSteps, drawValue, type Values } from './generate.ts';
 import { checkTaskFile, explainUnsolvable, summarizeSkills } from './feasibility.ts';
@@ -33,6 +34,7 @@ export const tasks = defineEnvironment<typeof params, TasksState>({
     usualValues: { arrivals: 'one' },
     charts: ['environment.stepsRight', 'environment.tokens'],
   },
+  demo: tasksDemo,
   params,
   timers: ['arrival'],
   metrics,

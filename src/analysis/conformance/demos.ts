@@ -1,0 +1,163 @@
+/** What a built-in module needs in order to be shown well. Custom modules work without any of it. */
+import { findInCatalog } from '../../engine/catalog.ts';
+import { type Demo, type DemoFamily, demoFamilies, demoScenario } from '../../engine/contract/demo.ts';
+import type { Learner } from '../../engine/contract/learner.ts';
+import type { Value } from '../../engine/contract/params.ts';
+import type { Layer } from '../../engine/kernel/host/layer.ts';
+import { metricReaders } from '../../engine/kernel/outcome.ts';
+import type { AnyModule } from '../../engine/kernel/parts.ts';
+import { channelReaders } from '../../engine/kernel/recording/descriptions.ts';
+import type { World } from '../../engine/kernel/world.ts';
+import { openWorld } from '../../engine/open.ts';
+import { type ConformanceCheck, expectSame, expectThat } from './check.ts';
+
+const MAX_TAGLINE_LENGTH = 60;
+const MIN_CONTROLS = 3;
+const MAX_CONTROLS = 5;
+const MIN_RULES = 2;
+/** Words that name a quantity with a dimension. A label that only counts things, such as "Elections", needs no unit. */
+const DIMENSION =
+  /\b(time|latency|delay|timeout|period|interval|duration|deadline|throughput|bandwidth|memory|price|cost)\b/i;
+
+interface Subject {
+  family: DemoFamily;
+  module: AnyModule;
+  demo: Demo;
+  /** Its demo at time 0. */
+  open(this: void): World;
+}
+
+/** A check of protocols, learners, architectures and environments. The other families have no demos. */
+function demoCheck(says: string, check: (subject: Subject) => void): ConformanceCheck {
+  return {
+    says,
+    check(name, entry) {
+      const family = demoFamilies.find((one) => one === name);
+      if (!family) return;
+      const { id, demo } = entry;
+      if (!demo)
+        throw new Error('demo: nothing; expected the setting and view in which the module is best shown');
+      const open = (): World => openWorld(demoScenario(family, id, demo), demo.commands);
+      check({ family, module: entry as AnyModule, demo, open });
+    },
+  };
+}
+
+function hasControl(world: World, path: string): boolean {
+  if (path === 'agents') return true;
+  const owner = path.slice(0, path.lastIndexOf('.'));
+  const key = path.slice(owner.length + 1);
+  const layer = world.layers.find((one) => one.path === owner);
+  const fixed = owner === 'topology' || owner === 'network' ? owner : undefined;
+  const values = (layer?.values ?? (fixed && world.scenario[fixed])) as Record<string, Value> | undefined;
+  const params = (layer?.module ?? (fixed && findInCatalog(fixed, world.scenario[fixed].id)))?.params;
+  const param = params?.[key];
+  if (!param || !values || param.superseded) return false;
+  return !param.when || param.when.is.some((value) => value === values[param.when?.key ?? '']);
+}
+
+function ownLayer(world: World, family: DemoFamily): Layer {
+  const layer = world.layer(family);
+  if (!layer) throw new Error(`${family}: not part of its own demo`);
+  return layer;
+}
+
+export const demoChecks: readonly ConformanceCheck[] = [
+  demoCheck('has a tagline for the menus', ({ demo: { tagline } }) =>
+    expectThat(
+      tagline.length <= MAX_TAGLINE_LENGTH && /^[\p{Lu}\d].*[^.\s]$/u.test(tagline),
+      `tagline: ${tagline}; expected at most ${MAX_TAGLINE_LENGTH} characters, a capital first letter and no full stop`,
+    ),
+  ),
+  demoCheck('has a demo that runs without warnings', ({ open }) =>
+    expectSame(open().warnings, [], 'warnings'),
+  ),
+  demoCheck('opens on two charts', ({ demo: { view }, open }) => {
+    const world = open();
+    const metrics = metricReaders(world).map(({ info }) => info.id);
+    const channels = channelReaders(world).map(({ info }) => info.id);
+    const charts = [...metrics.flatMap((id) => [id, `rate:${id}`]), ...channels.map((id) => `agents:${id}`)];
+    const unknown = [...view.charts, view.xAxis].filter((id) => id !== undefined && !charts.includes(id));
+    expectSame(unknown, [], 'charts and axes that the demo does not have');
+    expectThat(
+      view.charts[0] !== view.charts[1],
+      `charts: ${view.charts[0]} twice; expected two different ones`,
+    );
+  }),
+  demoCheck('names its main sliders', ({ family, module, demo: { view }, open }) => {
+    const { controls } = view;
+    expectThat(
+      controls.length >= MIN_CONTROLS && controls.length <= MAX_CONTROLS,
+      `controls: ${controls.length}; expected ${MIN_CONTROLS} to ${MAX_CONTROLS}`,
+    );
+    const world = open();
+    expectSame(
+      controls.filter((path) => !hasControl(world, path)),
+      [],
+      'controls that the demo does not show',
+    );
+    const canBeSet = Object.keys(module.params).some((key) => hasControl(world, `${family}.${key}`));
+    expectThat(
+      !canBeSet || controls.some((path) => path.startsWith(`${family}.`)),
+      `controls: ${controls.join(', ')}; expected one of its own parameters among them`,
+    );
+  }),
+  demoCheck(
+    'has rules and a glyph if it is a protocol',
+    ({ family, module: { rules = {}, glyphs = [] } }) => {
+      if (family !== 'protocol') return;
+      const count = Object.keys(rules).length;
+      expectThat(count >= MIN_RULES, `rules: ${count}; expected at least ${MIN_RULES}`);
+      expectThat(glyphs.length > 0, 'glyphs: none; expected at least one');
+    },
+  ),
+  demoCheck('says how it scales', ({ family, demo, open }) => {
+    const world = open();
+    const { module, values } = ownLayer(world, family);
+    const environment = ownLayer(world, 'environment').module.profile;
+    const scaling = (module as Learner).scaling?.(
+      values as Record<string, Value>,
+      world.scenario,
+      family,
+      environment,
+    );
+    const { measures = [], refine = {}, sizeless } = scaling ?? {};
+    expectThat(
+      demo.view.scaling !== undefined ||
+        measures.length > 0 ||
+        Object.keys(refine).length > 0 ||
+        sizeless !== undefined,
+      'scaling: nothing; expected a measure in `scaling` or in the demo, a refinement of one, or a reason why size means nothing',
+    );
+  }),
+  demoCheck('has a fixed colour for each state', ({ module: { channels = [] } }) => {
+    const wrong = channels.filter(
+      ({ categories, colours }) => categories && colours?.length !== categories.length,
+    );
+    expectSame(
+      wrong.map(({ id }) => id),
+      [],
+      'channels without one colour for each category',
+    );
+  }),
+  demoCheck('has units', ({ module: { params, metrics = [] } }) => {
+    const parameters = Object.entries(params).filter(
+      ([key, param]) =>
+        param.kind === 'number' &&
+        !param.unit &&
+        !param.percent &&
+        (/seconds$|bytes$/i.test(key) || DIMENSION.test(param.label)),
+    );
+    expectSame(
+      parameters.map(([key]) => key),
+      [],
+      'parameters without a unit',
+    );
+    const wrong = metrics.filter(({ label, unit }) => unit === '' && DIMENSION.test(label));
+    expectSame(
+      wrong.map(({ id }) => id),
+      [],
+      'metrics without a unit',
+    );
+  }),
+];

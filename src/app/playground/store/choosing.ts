@@ -1,0 +1,107 @@
+/** Chooses, adds and removes modules. */
+import { demoFamilies } from '../../../engine/contract/demo.ts';
+import type { Scenario } from '../../../engine/contract/scenario.ts';
+import type { PlaygroundController } from './controller.ts';
+import { prepareDemo } from './demos.ts';
+import { awaitLatest } from './editing.ts';
+import { callEditor } from './editorClient.ts';
+import { addMitigationChart } from './mitigationChart.ts';
+import {
+  type Family,
+  findParameter,
+  isListFamily,
+  modulesOf,
+  type ScenarioModule,
+  withValue,
+} from './parameters.ts';
+import { controlsOf, findDemo } from './presentation.ts';
+import { describeAdjustments } from './revise.ts';
+import { currentSettings } from './state.ts';
+
+async function applyChoice(controller: PlaygroundController, family: Family, id: string): Promise<void> {
+  const { catalog, horizon } = controller.state;
+  const before = currentSettings(controller.state);
+  const after = await awaitLatest(
+    controller,
+    callEditor((editor) => editor.chooseModule(before, family, id, horizon)),
+  );
+  if (!after) return;
+  const adjustments = describeAdjustments(catalog, before, after, family);
+  await controller.restart(after, { report: adjustments ? { lines: [adjustments] } : null });
+  if (family === 'remedies')
+    controller.setView({ charts: addMitigationChart(catalog, controller.state.document) });
+}
+
+/** Chooses a module within the current scenario, adds a fault or mitigation, or with an empty id removes a module. */
+export function chooseModule(controller: PlaygroundController, family: Family, id: string): Promise<void> {
+  return controller.queueChoice(() => applyChoice(controller, family, id));
+}
+
+/** Chooses a module, and opens its demo if it has one. */
+export function showModule(controller: PlaygroundController, family: Family, id: string): Promise<void> {
+  const subject = demoFamilies.find((name) => name === family);
+  const demo = subject && findDemo(controller.state.catalog, subject, id);
+  if (!demo) return chooseModule(controller, family, id);
+  return controller.queueChoice(async () => {
+    const work = prepareDemo(controller.state, subject, id, (request) =>
+      callEditor((editor) => editor.chooseDemo(request)),
+    );
+    const opening = await awaitLatest(controller, work);
+    if (opening) await controller.open(opening.document, opening.options);
+  });
+}
+
+export function removeModule(
+  controller: PlaygroundController,
+  { family, path }: ScenarioModule,
+): Promise<void> {
+  if (!isListFamily(family)) return chooseModule(controller, family, '');
+  const settings = currentSettings(controller.state);
+  return controller.restart({
+    ...settings,
+    [family]: settings[family]?.filter((_, index) => `${family}.${index}` !== path),
+  });
+}
+
+/** Makes "FAMILY.ID" part of the scenario, and shows its picker or the control of one of its parameters. */
+export async function revealModule(
+  controller: PlaygroundController,
+  name: string,
+  key: string | null,
+): Promise<void> {
+  const { catalog } = controller.state;
+  const [familyName, id] = name.split('.');
+  const section = catalog.find(
+    ({ family, parts }) => family === familyName && parts.some((part) => part.id === id),
+  );
+  if (!section) throw new RangeError(`module: "${name}"; expected a module such as "protocol.raft"`);
+  const settings = (): Scenario => currentSettings(controller.state);
+  const find = (): ScenarioModule | undefined =>
+    modulesOf(catalog, settings()).find(({ family, choice }) => family === familyName && choice.id === id);
+  const hasDemo = findDemo(catalog, section.family, id) !== undefined;
+  // A parameter is looked up in the scenario as it is. A module that is only a companion there gets its own demo.
+  const opensDemo = hasDemo && key === null && controller.state.document.view.subject !== section.family;
+  const isNew = !find();
+  if (isNew || opensDemo) await showModule(controller, section.family, id);
+  if (hasDemo && key === null && (isNew || opensDemo)) return;
+  const module = find();
+  if (!module) return;
+  if (key === null) return controller.store.setState({ revealed: module.path });
+
+  const parameter = findParameter(catalog, settings(), `${module.path}.${key}`);
+  if (!parameter)
+    throw new RangeError(
+      `parameter: "${key}"; expected one of ${Object.keys(module.description.params).join(', ')}`,
+    );
+  const { when } = parameter.param;
+  const condition = when && findParameter(catalog, settings(), `${module.path}.${when.key}`);
+  if (condition && !when.is.some((value) => value === condition.value))
+    await controller.restart(withValue(settings(), condition.path, when.is[0]), {
+      report: controller.state.report,
+    });
+  const paths = condition ? [condition.path, parameter.path] : [parameter.path];
+  controller.setView({
+    controls: [...new Set([...controlsOf(catalog, controller.state.document), ...paths])],
+  });
+  controller.store.setState({ revealed: parameter.path });
+}

@@ -1,0 +1,168 @@
+/** Turns the choice of a module into the document that shows its demo. */
+import type { PlaygroundDocument, ViewSettings } from '../../../content/documents/document.ts';
+import { type DemoFamily, type DemoView, demoFamilies, demoScenario } from '../../../engine/contract/demo.ts';
+import type { Scenario } from '../../../engine/contract/scenario.ts';
+import type { DemoChoice, DemoRequest } from '../../../worker/playground/chooseDemo.ts';
+import { formatParamValue } from '../../common/store/quantity.ts';
+import { carryCommands } from './carriedCommands.ts';
+import type { OpenOptions } from './controller.ts';
+import { commandsWithout, countAgents } from './differences.ts';
+import { type Catalog, findParameter, modulesOf, ownerOf } from './parameters.ts';
+import {
+  applySettings,
+  blankDocument,
+  controlsOf,
+  defaultCharts,
+  exampleOf,
+  findDemo,
+  hasChart,
+} from './presentation.ts';
+import { reviseDocument } from './revise.ts';
+import { currentSettings, type PlaygroundState } from './state.ts';
+import { singlePicture } from './views.ts';
+
+const MAX_CONTROLS = 5;
+const MAX_NAMED_SETTINGS = 5;
+
+/** The runs whose settings and actions the user did not choose. */
+function presetsOf({
+  catalog,
+  opened,
+  chosen,
+}: PlaygroundState): Pick<PlaygroundDocument, 'scenario' | 'commands'>[] {
+  if (chosen) return [opened];
+  const example = exampleOf(opened);
+  if (example) {
+    const { document, action = {} } = example;
+    return [
+      document,
+      ...document.pinned,
+      { scenario: applySettings(document.scenario, action), commands: [] },
+    ];
+  }
+  // A link or a file does not say who made its settings, so they are the user's unless New or its demo has them.
+  const { subject } = opened.view;
+  const id = subject && opened.scenario[subject]?.id;
+  const demo = subject && findDemo(catalog, subject, id);
+  if (!demo || !id) return [blankDocument];
+  return [{ scenario: demoScenario(subject, id, demo), commands: demo.commands ?? [] }];
+}
+
+/** A demo's view, without the sliders and charts of companions that the user's modules have replaced. */
+function fitView(catalog: Catalog, scenario: Scenario, view: DemoView): ViewSettings {
+  const charts = view.charts.filter((chart) => hasChart(catalog, scenario, chart));
+  return {
+    ...view,
+    compared: view.main,
+    charts: [...new Set([...charts, ...defaultCharts(catalog, scenario)])].slice(0, 2),
+    controls: view.controls.filter((path) => findParameter(catalog, scenario, path)),
+  };
+}
+
+/** The user's view, led by the sliders of the module that has joined the scenario. */
+function withOwnSliders(
+  catalog: Catalog,
+  document: PlaygroundDocument,
+  family: DemoFamily,
+  { controls }: DemoView,
+): ViewSettings {
+  const own = controls.filter((path) => ownerOf(path) === family);
+  const others = controlsOf(catalog, document).filter((path) => ownerOf(path) !== family);
+  return { ...document.view, controls: [...own, ...others].slice(0, MAX_CONTROLS) };
+}
+
+function describeSetting(catalog: Catalog, scenario: Scenario, name: string): string[] {
+  if (name === 'agents') return [countAgents(scenario.agents)];
+  if (name === 'seed') return [`seed ${scenario.seed}`];
+  const parameter = findParameter(catalog, scenario, name);
+  if (parameter?.param.kind === 'text' || parameter?.param.kind === 'table') return [parameter.param.label];
+  if (parameter) return [`${parameter.param.label} = ${formatParamValue(parameter.param, parameter.value)}`];
+  return modulesOf(catalog, scenario)
+    .filter(({ family, choice }) => name === family || name === `${family}.${choice.id}`)
+    .map(({ description }) => description.label);
+}
+
+/** Says which of the user's settings make the demo look different, and which it could not take. */
+function describeChoice(
+  catalog: Catalog,
+  before: Scenario,
+  family: DemoFamily,
+  { kept, lost }: DemoChoice,
+): string[] {
+  const list = (names: readonly string[]): string =>
+    names
+      .slice(0, MAX_NAMED_SETTINGS)
+      .flatMap((name) => describeSetting(catalog, before, name))
+      .join('; ') +
+    (names.length > MAX_NAMED_SETTINGS ? ` and ${names.length - MAX_NAMED_SETTINGS} more` : '');
+  // That a replaced module takes its values along, or that one demo follows another, needs no notice.
+  const isNotable = (name: string): boolean =>
+    ownerOf(name) !== family && !demoFamilies.some((one) => one === name);
+  const [stayed, left] = [
+    kept.filter((name) => !demoFamilies.some((one) => one === name)),
+    lost.filter(isNotable),
+  ];
+  return [
+    ...(stayed.length > 0 ? [`Kept your settings: ${list(stayed)}.`] : []),
+    ...(left.length > 0
+      ? [`Left out, as they do not fit your choice: ${list(left)}. Undo brings them back.`]
+      : []),
+  ];
+}
+
+/** The document that shows a module, and how to open it. `choose` works out the scenario, which needs the engine. */
+export async function prepareDemo(
+  state: PlaygroundState,
+  family: DemoFamily,
+  id: string,
+  choose: (request: DemoRequest) => Promise<DemoChoice> | DemoChoice,
+): Promise<{ document: PlaygroundDocument; options: OpenOptions }> {
+  const { catalog, opened, draft } = state;
+  const demo = findDemo(catalog, family, id);
+  if (!demo) throw new RangeError(`${family}: "${id}" has no demo; expected a built-in module`);
+  const current = draft ?? state.document;
+  const before = currentSettings(state);
+  const presets = presetsOf(state);
+  const isComparing = current.pinned.some(({ linked }) => !linked || opened.example === undefined);
+  const choice = await choose({
+    family,
+    id,
+    scenario: before,
+    presets: presets.map(({ scenario }) => scenario),
+    chosen: state.chosen ?? [],
+    isComparing,
+  });
+  const { scenario, isInPlace } = choice;
+  const source = { ...current, pinned: isComparing ? current.pinned : [] };
+  const presetCommands = presets.flatMap(({ commands }) => commands);
+  const actions = isInPlace ? current.commands : commandsWithout(current.commands, presetCommands);
+  const carried = carryCommands(
+    { ...current, commands: actions },
+    scenario,
+    isInPlace ? state.appliedCommands : Infinity,
+  );
+  const scripted = isInPlace ? [] : (demo.commands ?? []);
+  const commands = [...scripted, ...carried].sort((a, b) => a.time - b.time);
+  const revised = reviseDocument(catalog, source, scenario, commands);
+  const { main = 'network', measured } = current.view;
+  const view: ViewSettings = isInPlace
+    ? withOwnSliders(catalog, revised, family, demo.view)
+    : {
+        ...fitView(catalog, scenario, demo.view),
+        ...(main === 'scaling' && { main }),
+        ...(measured && { measured }),
+      };
+  if (main === 'compare' && revised.pinned.length === 0 && isInPlace)
+    view.main = singlePicture(catalog, current);
+  const document = { scenario, commands, pinned: revised.pinned, view: { ...view, subject: family } };
+  const lines = describeChoice(catalog, before, family, choice);
+  return {
+    document,
+    options: {
+      isRevision: isInPlace,
+      origin: { opened: { ...document, commands: scripted }, chosen: [...choice.kept, family] },
+      report: lines.length > 0 ? { lines } : null,
+      carriedFrom: [...scripted, ...actions],
+    },
+  };
+}

@@ -1,0 +1,113 @@
+/** The settings in which each team design shows how it works. */
+import type { Demo, DemoView } from '../../../../contract/demo.ts';
+import type { Choice } from '../../../../contract/scenario.ts';
+
+const network = { id: 'constant', meanSeconds: 0.2 };
+const population = { id: 'alike', skill: 0.9 };
+/** The next task starts when the last one is done, so the team is never idle. */
+const tasks = { id: 'tasks', arrivals: 'one', steps: 8, parallelShare: 1 };
+/** Without tests, it is the design that finds errors. */
+const untested = { budget: 1000, tests: false };
+
+/** Slow enough to follow a turn. Playback starts once the charts have enough tasks behind them. */
+const view = {
+  main: 'network',
+  charts: ['environment.stepsRight', 'environment.tokens'],
+  pace: 2,
+  start: 240,
+  duration: 400,
+  window: 120,
+} as const satisfies Partial<DemoView>;
+
+function teamDemo(
+  tagline: string,
+  agents: number,
+  changes: {
+    values?: Demo['values'];
+    task?: Partial<Choice>;
+    view: Partial<DemoView> & Pick<DemoView, 'controls'>;
+  },
+): Demo {
+  return {
+    topic: 'teams',
+    tagline,
+    values: { ...untested, ...changes.values },
+    scenario: { agents, network, population, environment: { ...tasks, ...changes.task, id: 'tasks' } },
+    view: { ...view, ...changes.view },
+  };
+}
+
+export const singleDemo = teamDemo('One agent does every step, and retries failures', 1, {
+  values: { tests: true },
+  view: {
+    main: 'environment',
+    controls: [
+      'architecture.attempts',
+      'environment.difficulty',
+      'environment.steps',
+      'architecture.testCatches',
+    ],
+  },
+});
+
+export const independentDemo = teamDemo('Everyone solves the whole task, then they vote', 5, {
+  values: { voting: 'alike' },
+  task: { steps: 4, difficulty: 0.5 },
+  view: {
+    main: 'environment',
+    controls: ['agents', 'architecture.correlation', 'environment.difficulty', 'architecture.voting'],
+  },
+});
+
+export const centralizedDemo = teamDemo('An orchestrator assigns steps and reviews them', 6, {
+  view: {
+    controls: ['agents', 'environment.parallelShare', 'architecture.catches', 'environment.difficulty'],
+  },
+});
+
+export const decentralizedDemo = teamDemo('Peers take steps and debate, with no leader', 5, {
+  view: {
+    controls: ['agents', 'architecture.yields', 'environment.parallelShare', 'environment.difficulty'],
+  },
+});
+
+export const hybridDemo = teamDemo('Peers check each other, then an orchestrator', 6, {
+  view: { controls: ['agents', 'architecture.peerChecks', 'architecture.catches', 'environment.difficulty'] },
+});
+
+export const chainDemo = teamDemo('Each agent does one stage and hands it on', 4, {
+  task: { steps: 8, parallelShare: 0, difficulty: 0.2, workLaw: 'exponential' },
+  view: { controls: ['agents', 'architecture.stateLoss', 'environment.steps', 'architecture.checks'] },
+});
+
+export const hierarchyDemo = teamDemo('Managers pass work down a tree and review it', 13, {
+  task: { steps: 18 },
+  view: { controls: ['agents', 'architecture.levels', 'environment.steps', 'architecture.catches'] },
+});
+
+export const poolDemo = teamDemo('Each task goes to one free agent from a queue', 8, {
+  task: { arrivals: 'poisson', meanSeconds: 0.7, steps: 4, workLaw: 'exponential' },
+  view: {
+    main: 'environment',
+    charts: ['environment.open', 'environment.seconds'],
+    controls: ['agents', 'environment.meanSeconds', 'architecture.dispatch', 'architecture.signOffSeconds'],
+    start: 20,
+    duration: 120,
+    window: 15,
+  },
+});
+
+export const samplingDemo: Demo = {
+  topic: 'teams',
+  tagline: 'Several attempts at one question, then a vote',
+  scenario: { agents: 7, network: { id: 'constant', meanSeconds: 0.0001 }, environment: { id: 'attempts' } },
+  view: {
+    main: 'environment',
+    charts: ['environment.success', 'environment.found'],
+    controls: ['agents', 'architecture.strategy', 'environment.preset', 'environment.price'],
+    pace: 3,
+    start: 60,
+    duration: 300,
+    window: 0,
+  },
+};

@@ -1,0 +1,87 @@
+/** Each workload with the protocol or architecture that it is usually given to. */
+import type { Demo } from '../../../contract/demo.ts';
+
+export const factsDemo: Demo = {
+  topic: 'workloads',
+  tagline: 'Updates appear and must reach every agent',
+  values: { meanSeconds: 8 },
+  scenario: {
+    agents: 60,
+    topology: { id: 'random-geometric' },
+    network: { id: 'uniform', meanSeconds: 0.4 },
+    protocol: { id: 'flooding' },
+  },
+  view: {
+    main: 'network',
+    charts: ['environment.spread', 'rate:world.sent'],
+    controls: ['agents', 'environment.meanSeconds', 'network.meanSeconds', 'network.loss'],
+    pace: 0.4,
+    duration: 24,
+  },
+};
+
+export const recordsDemo: Demo = {
+  topic: 'workloads',
+  tagline: 'Replicas apply clients’ commands in one order',
+  values: { rate: 20 },
+  scenario: { agents: 5, network: { id: 'uniform', meanSeconds: 0.015 }, protocol: { id: 'raft' } },
+  view: {
+    main: 'environment',
+    charts: ['environment.answered', 'environment.waiting'],
+    controls: ['environment.rate', 'agents', 'environment.writeShare', 'network.meanSeconds'],
+    pace: 0.2,
+    duration: 6,
+  },
+};
+
+export const tasksDemo: Demo = {
+  topic: 'workloads',
+  tagline: 'Tasks of dependent steps for a team of LLMs',
+  values: { arrivals: 'one' },
+  scenario: {
+    agents: 5,
+    network: { id: 'constant', meanSeconds: 0.2 },
+    population: { id: 'alike', skill: 0.9 },
+    architecture: { id: 'centralized', budget: 1000 },
+  },
+  view: {
+    main: 'environment',
+    charts: ['environment.stepsRight', 'environment.seconds'],
+    controls: ['environment.parallelShare', 'environment.difficulty', 'environment.steps', 'agents'],
+    pace: 3,
+    start: 180,
+    duration: 400,
+    window: 120,
+  },
+};
+
+export const attemptsDemo: Demo = {
+  topic: 'workloads',
+  tagline: 'Questions with errors measured on real LLMs',
+  scenario: { agents: 5, network: { id: 'constant', meanSeconds: 0.0001 }, architecture: { id: 'sampling' } },
+  view: {
+    main: 'environment',
+    charts: ['environment.success', 'environment.notChosen'],
+    controls: ['agents', 'environment.preset', 'environment.model', 'environment.equalTasks'],
+    pace: 3,
+    start: 60,
+    duration: 300,
+    window: 0,
+  },
+};
+
+export const requestsDemo: Demo = {
+  topic: 'workloads',
+  tagline: 'A stream of requests that queue for servers',
+  values: { rate: 10 },
+  scenario: { agents: 4, network: { id: 'constant', meanSeconds: 0.01 }, architecture: { id: 'monolith' } },
+  view: {
+    main: 'environment',
+    charts: ['environment.sojourn', 'environment.in-system'],
+    controls: ['environment.rate', 'agents', 'environment.distribution', 'environment.spikeFactor'],
+    pace: 1,
+    start: 5,
+    duration: 60,
+    window: 4,
+  },
+};

@@ -1,0 +1,176 @@
+/** Combines a module's demo with the settings that the user has made. */
+import { type Demo, type DemoFamily, demoScenario } from '../../engine/contract/demo.ts';
+import {
+  type Choice,
+  type Scenario,
+  several,
+  type SingleFamily,
+  single,
+} from '../../engine/contract/scenario.ts';
+import { findInCatalog } from '../../engine/catalog.ts';
+import { missingPrerequisite } from './availability.ts';
+import {
+  chooseModule,
+  fits,
+  MAX_CONSENSUS_LATENCY,
+  removeUnusedModules,
+  replaceChoice,
+  shrinkUntilValid,
+  trafficLimit,
+  workloadDefaults,
+} from './chooseModule.ts';
+import { moduleOf, moduleProfile, workloadOf } from './compatibility.ts';
+import { findUserSettings } from './userSettings.ts';
+
+export interface DemoRequest {
+  family: DemoFamily;
+  id: string;
+  scenario: Scenario;
+  /** The examples and demos that the scenario came from. */
+  presets: readonly Scenario[];
+  /** The user's settings that are already part of the presets. */
+  chosen: readonly string[];
+  /** True if the user has kept a run to compare with, which another setting would make unfair. */
+  isComparing: boolean;
+}
+
+export interface DemoChoice {
+  scenario: Scenario;
+  /** True if the module took its place in the user's scenario, and the demo's setting was not used. */
+  isInPlace: boolean;
+  /** The user's settings that the new scenario has, and those that did not fit it. */
+  kept: string[];
+  lost: string[];
+}
+
+/** The user's scenario, and which of its settings are the user's own. */
+interface Source {
+  scenario: Scenario;
+  settings: ReadonlySet<string>;
+}
+
+/** A module of the user's scenario with only the values that the user has set. */
+function withUserValues({ scenario, settings }: Source, family: SingleFamily): Choice | undefined {
+  const choice = scenario[family];
+  if (!choice) return undefined;
+  const keys = [...settings]
+    .filter((name) => name.startsWith(`${family}.`))
+    .map((name) => name.split('.')[1]);
+  const { params } = moduleOf(family, choice.id);
+  const values = keys.map((key) => [key, choice[key] ?? params[key]?.default]);
+  return { ...Object.fromEntries(values.filter(([, value]) => value !== undefined)), id: choice.id };
+}
+
+/** Whether the user has settled on a problem that the module can work on, other than that of its demo. */
+function keepsEnvironment({ scenario, settings }: Source, family: DemoFamily, demo: Scenario): boolean {
+  const isUsers = (name: SingleFamily): boolean => [...settings].some((one) => one.split('.')[0] === name);
+  if (family === 'environment' || scenario.environment.id === demo.environment.id) return false;
+  // A protocol's workload is only its companion, unless the protocol carries what learners share.
+  if (family === 'protocol')
+    return scenario.learner !== undefined && (isUsers('learner') || isUsers('environment'));
+  return isUsers('environment');
+}
+
+/** Whether a module that the user chose earlier still has a part to play in the demo. */
+function canStay(draft: Scenario, demo: Demo, family: SingleFamily, id: string): boolean {
+  if (family === 'environment') return false;
+  if (family === 'protocol') return demo.scenario.protocol !== undefined && fits(draft, family, id);
+  if (family === 'learner' || family === 'architecture')
+    return draft[family] !== undefined && fits(draft, family, id);
+  return missingPrerequisite(findInCatalog, draft, family, id) === null;
+}
+
+function carryModules(draft: Scenario, source: Source, subject: DemoFamily, demo: Demo): void {
+  for (const family of single) {
+    const own = withUserValues(source, family);
+    if (!own) continue;
+    const stays = family !== subject && source.settings.has(family) && canStay(draft, demo, family, own.id);
+    if (stays && own.id !== draft[family]?.id) {
+      // The latency sets the demo's time scale. Any other module comes as the user last saw it.
+      draft[family] =
+        family === 'network'
+          ? replaceChoice(family, own.id, draft.network)
+          : { ...source.scenario[family], ...own };
+    }
+    const target = draft[family];
+    if (target?.id === own.id) draft[family] = { ...target, ...own };
+    else if (target && family !== 'environment')
+      draft[family] = { ...target, ...replaceChoice(family, target.id, own) };
+  }
+  for (const family of several) {
+    const own = (source.scenario[family] ?? []).filter(
+      ({ id }) =>
+        source.settings.has(`${family}.${id}`) &&
+        missingPrerequisite(findInCatalog, draft, family, id) === null,
+    );
+    const others = (draft[family] ?? []).filter(({ id }) => !own.some((choice) => choice.id === id));
+    if (own.length > 0) draft[family] = [...others, ...own];
+  }
+}
+
+/** Whether a number of agents that was chosen for another scenario lets this one run smoothly. */
+function suitsDemo(draft: Scenario, { scenario }: Source): boolean {
+  const workload = workloadOf(draft.environment.id);
+  const limit = Math.min(
+    workload === workloadOf(scenario.environment.id) ? Infinity : workloadDefaults[workload].maxAgents,
+    moduleProfile('protocol', draft.protocol.id).maxAgentsWhenChosen ?? Infinity,
+    moduleProfile('environment', draft.environment.id).maxAgents ?? Infinity,
+    workload === 'updates' ? trafficLimit(draft) : Infinity,
+  );
+  return (
+    scenario.agents <= Math.max(limit, draft.agents) && (scenario.agents > 1 || draft.learner !== undefined)
+  );
+}
+
+function withUserSettings(plain: Scenario, source: Source, family: DemoFamily, demo: Demo): Scenario {
+  const { scenario, settings } = source;
+  const draft = { ...plain };
+  carryModules(draft, source, family, demo);
+  if (settings.has('seed')) draft.seed = scenario.seed;
+  if (settings.has('agents') && suitsDemo(draft, source)) draft.agents = scenario.agents;
+  const startsConsensus =
+    workloadOf(draft.environment.id) === 'commands' && workloadOf(scenario.environment.id) !== 'commands';
+  if (startsConsensus && Number(draft.network.meanSeconds) > MAX_CONSENSUS_LATENCY)
+    draft.network = { ...draft.network, ...plain.network, id: draft.network.id };
+  removeUnusedModules(draft);
+  try {
+    shrinkUntilValid(draft);
+    return draft;
+  } catch (error) {
+    if (error instanceof RangeError) return plain;
+    throw error;
+  }
+}
+
+function hasSetting(before: Scenario, after: Scenario, name: string): boolean {
+  if (name === 'agents' || name === 'seed') return before[name] === after[name];
+  const [field, key] = name.split('.');
+  const list = several.find((family) => family === field);
+  if (list) return after[list]?.some(({ id }) => id === key) ?? false;
+  const family = field as SingleFamily;
+  const [old, current] = [before, after].map((scenario) => {
+    const choice = scenario[family];
+    return choice && JSON.stringify(choice[key ?? 'id'] ?? moduleOf(family, choice.id).params[key]?.default);
+  });
+  return current !== undefined && old === current;
+}
+
+/** The scenario with which a module opens: its demo, with the user's settings wherever they fit. */
+export function chooseDemo({ family, id, scenario, presets, chosen, isComparing }: DemoRequest): DemoChoice {
+  const { demo } = moduleOf(family, id);
+  if (!demo) throw new RangeError(`${family}: "${id}" has no demo; expected a built-in module`);
+  const settings = new Set([...chosen, ...findUserSettings(scenario, presets)]);
+  const source = { scenario, settings };
+  const plain = demoScenario(family, id, demo);
+  const isInPlace =
+    family !== 'environment' &&
+    fits(scenario, family, id) &&
+    (isComparing || keepsEnvironment(source, family, plain));
+  const result = isInPlace
+    ? chooseModule(scenario, family, id, 0)
+    : withUserSettings(plain, source, family, demo);
+  if (isInPlace) result[family] = { ...demo.values, ...result[family], id };
+  const earlier = [...settings].filter((name) => name !== family);
+  const kept = earlier.filter((name) => hasSetting(scenario, result, name));
+  return { scenario: result, isInPlace, kept, lost: earlier.filter((name) => !kept.includes(name)) };
+}

@@ -1,0 +1,93 @@
+import { describe, expect, it } from 'vitest';
+import { withValue } from '../../../src/app/playground/store/parameters.ts';
+import { applySettings, headingOf } from '../../../src/app/playground/store/presentation.ts';
+import type { PlaygroundState } from '../../../src/app/playground/store/state.ts';
+import type { PlaygroundDocument } from '../../../src/content/documents/document.ts';
+import { encodeLink } from '../../../src/content/documents/link.ts';
+import { loadLink } from '../../../src/content/documents/load.ts';
+import { examples } from '../../../src/content/examples/index.ts';
+import { type DemoFamily, demoScenario } from '../../../src/engine/contract/demo.ts';
+import type { Value } from '../../../src/engine/contract/params.ts';
+import type { Scenario } from '../../../src/engine/contract/scenario.ts';
+import { afterChoosing, catalog, selectModules, stateOf } from '../../helpers/demos.ts';
+
+function plainDemo(family: DemoFamily, id: string): Scenario {
+  const [{ demo }] = selectModules([`${family}.${id}`]);
+  if (!demo) throw new Error(`${id} has no demo`);
+  return demoScenario(family, id, demo);
+}
+
+const edit = (state: PlaygroundState, changes: Partial<PlaygroundDocument>): PlaygroundState => ({
+  ...state,
+  document: { ...state.document, ...changes },
+});
+
+const set = (state: PlaygroundState, path: string, value: Value): PlaygroundState =>
+  edit(state, { scenario: withValue(state.document.scenario, path, value) });
+
+describe('choosing a module with a demo', () => {
+  it.each(examples)('takes nothing over from $id, even after its Try', async ({ document, action = {} }) => {
+    const tried = edit(stateOf(document), { scenario: applySettings(document.scenario, action) });
+    const { document: shown, report } = await afterChoosing(tried, 'architecture', 'hierarchy');
+    expect(shown.scenario).toEqual(plainDemo('architecture', 'hierarchy'));
+    expect([shown.pinned, shown.commands, shown.example, report]).toEqual([[], [], undefined, null]);
+  });
+
+  it('takes nothing over from another demo, also after a reload', async () => {
+    const pool = await afterChoosing(stateOf(), 'architecture', 'pool');
+    const reloaded = stateOf(loadLink(encodeLink(pool.document)).document);
+    for (const state of [pool, reloaded]) {
+      const { document } = await afterChoosing(state, 'architecture', 'hierarchy');
+      expect(document.scenario).toEqual(plainDemo('architecture', 'hierarchy'));
+    }
+  });
+
+  it('keeps the user’s values through several demos, and says so', async () => {
+    let state = set(set(stateOf(), 'agents', 7), 'network.loss', 0.1);
+    for (const id of ['pool', 'monolith', 'hierarchy'])
+      state = await afterChoosing(state, 'architecture', id);
+    const plain = plainDemo('architecture', 'hierarchy');
+    expect(state.document.scenario).toEqual({
+      ...plain,
+      agents: 7,
+      network: { ...plain.network, loss: 0.1 },
+    });
+    expect(state.report?.lines).toEqual(['Kept your settings: 7 agents; Packet loss = 10%.']);
+  });
+
+  it('keeps the user’s topology and faults', async () => {
+    const own = { topology: { id: 'ring' }, faults: [{ id: 'crash', betweenSeconds: 9 }] };
+    const state = edit(stateOf(), { scenario: { ...stateOf().document.scenario, ...own } });
+    const { document } = await afterChoosing(state, 'architecture', 'chain');
+    expect(document.scenario).toEqual({ ...plainDemo('architecture', 'chain'), ...own });
+  });
+
+  it('names a setting that the module cannot take', async () => {
+    const { document, report } = await afterChoosing(set(stateOf(), 'agents', 5000), 'architecture', 'chain');
+    expect(document.scenario).toEqual(plainDemo('architecture', 'chain'));
+    expect(report?.lines.join()).toMatch(/do not fit your choice: 5,000 agents/);
+  });
+
+  it('stays on the problem that the user chose, if the module can work on it', async () => {
+    const benchmark = await afterChoosing(stateOf(), 'environment', 'attempts');
+    expect(headingOf(catalog, benchmark.document).title).toBe('LLM benchmark · Repeated attempts');
+    const { document } = await afterChoosing(benchmark, 'architecture', 'chain');
+    expect(document.scenario.environment).toEqual(benchmark.document.scenario.environment);
+    expect(document.view.controls?.[0]).toMatch(/^architecture\./);
+    const service = await afterChoosing(benchmark, 'architecture', 'monolith');
+    expect(service.document.scenario).toEqual(plainDemo('architecture', 'monolith'));
+  });
+
+  it('changes only the module while the user compares with a kept run', async () => {
+    const pool = await afterChoosing(stateOf(), 'architecture', 'pool');
+    const { scenario, commands } = pool.document;
+    const { document } = await afterChoosing(
+      edit(pool, { pinned: [{ scenario, commands }] }),
+      'architecture',
+      'chain',
+    );
+    expect({ ...document.scenario, architecture: scenario.architecture }).toEqual(scenario);
+    expect(document.scenario.architecture?.id).toBe('chain');
+    expect(document.pinned).toEqual([{ scenario, commands }]);
+  });
+});
