@@ -1,7 +1,21 @@
 /** Descriptions for views, which know channels, message kinds and metrics but no specific module. */
 
-/** A colour of the theme. `wrong` is reserved for errors and malicious behaviour, and `grey` recedes. */
-export type Hue = 'grey' | 'blue' | 'ochre' | 'green' | 'purple' | 'cyan' | 'pink' | 'ink' | 'wrong';
+/**
+ * A colour of the theme. `wrong` is reserved for errors and malicious behaviour, and `grey` recedes. A pale hue is
+ * for a weaker or provisional form of the state that has the full one.
+ */
+export type Hue =
+  | 'grey'
+  | 'blue'
+  | 'ochre'
+  | 'green'
+  | 'purple'
+  | 'cyan'
+  | 'pink'
+  | 'ink'
+  | 'wrong'
+  | 'paleBlue'
+  | 'paleOchre';
 
 /** Describes a per-agent value. It is categorical if it has `categories`. */
 export interface ChannelInfo {

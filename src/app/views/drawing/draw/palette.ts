@@ -17,8 +17,10 @@ export interface Palette {
   series: readonly string[];
 }
 
-/** An index into the categorical colours, or a named colour. */
-export type Colour = number | 'ink' | 'soft' | 'muted' | 'live';
+/** An index into the categorical colours, a named colour, or a tint of a categorical colour. */
+export type Colour = number | 'ink' | 'soft' | 'muted' | 'live' | { readonly tintOf: number };
+
+const TINT_SHARE = 0.4;
 
 export const BLUE = 0;
 export const OCHRE = 1;
@@ -39,6 +41,8 @@ export const hueColours: Readonly<Record<Hue, Colour>> = {
   pink: 'live',
   ink: 'ink',
   wrong: ORANGE,
+  paleBlue: { tintOf: BLUE },
+  paleOchre: { tintOf: OCHRE },
 };
 
 /** The first two runs are neutral, because the pictures above their charts use the hues for states. */
@@ -51,8 +55,10 @@ export const FONT_FAMILY = "'Instrument Sans', Arial, sans-serif";
 
 export const mix = (from: string, to: string, share: number): string => interpolateRgb(from, to)(share);
 
-export const resolveColour = (palette: Palette, colour: Colour): string =>
-  typeof colour === 'number' ? palette.series[colour % palette.series.length] : palette[colour];
+export function resolveColour(palette: Palette, colour: Colour): string {
+  if (typeof colour === 'object') return mix(palette.paper, palette.series[colour.tintOf], TINT_SHARE);
+  return typeof colour === 'number' ? palette.series[colour % palette.series.length] : palette[colour];
+}
 
 export function readPalette(element: Element): Palette {
   const style = getComputedStyle(element);

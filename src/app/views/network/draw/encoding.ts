@@ -160,10 +160,11 @@ export class ChannelScale {
         return { ...nodeStyle(resolveColour(palette, colour), palette), appliesWhenCrashed: true };
       if (round) return nodeStyle(resolveColour(palette, colour), palette);
       if (isByzantine(name)) return nodeStyle(resolveColour(palette, colour), palette, 'triangle');
+      const hue = typeof colour === 'object' ? colour.tintOf : colour;
       return nodeStyle(
         resolveColour(palette, colour),
         palette,
-        SHAPES[typeof colour === 'number' ? colour % SHAPES.length : 0],
+        SHAPES[typeof hue === 'number' ? hue % SHAPES.length : 0],
       );
     });
     const legend = styles

@@ -27,6 +27,8 @@ const HEADS: Record<Hue, ArrowHead> = {
   ink: 'kite',
   ochre: 'solid',
   wrong: 'burst',
+  paleBlue: 'dot',
+  paleOchre: 'block',
 };
 const ROLE_HUES: Record<MessageKind['glyph'], Hue> = {
   payload: 'pink',
