@@ -32,6 +32,8 @@ export interface Host {
   readonly dice: Chance;
   /** The updates being spread. */
   readonly items: Items;
+  /** Whether the protocol models an epidemic, so that notes call an item an infection. */
+  readonly isEpidemic: boolean;
 
   /**
    * Sends a message over the link from → to. The network decides delay, loss and duplication. `kind` is an index

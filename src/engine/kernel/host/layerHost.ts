@@ -73,6 +73,9 @@ export class LayerHost implements Host {
   get items(): Items {
     return this.world.items;
   }
+  get isEpidemic(): boolean {
+    return this.world.layers.some(({ module }) => module.profile?.purpose === 'epidemic');
+  }
   get chance(): Chance {
     return this.layer.chance;
   }

@@ -135,10 +135,10 @@ export const facts = defineEnvironment<typeof params, FactsState>({
 
   verdict(state, host, values) {
     if (!isCreationFinished(state, values) || state.completed < state.created) return null;
-    return {
-      state: 'converged',
-      text: `All ${host.n} agents have received every update (${state.created}).`,
-    };
+    const text = host.isEpidemic
+      ? `All ${host.n} agents have been infected.`
+      : `All ${host.n} agents have received every update (${state.created}).`;
+    return { state: 'converged', text };
   },
 
   // No update is complete while some agent has received none.
@@ -148,6 +148,12 @@ export const facts = defineEnvironment<typeof params, FactsState>({
 const isCreationFinished = ({ created }: FactsState, { own, limit }: ValuesOf<typeof params>): boolean =>
   created > 0 && (own > 0 || (limit > 0 && created >= limit));
 
+/** `number` counts from 1. */
+function nameItem({ isEpidemic }: Host, number: number): string {
+  if (!isEpidemic) return `Update ${number}`;
+  return number === 1 ? 'The infection' : `Outbreak ${number}`;
+}
+
 function recordHalfCoverage(state: FactsState, { items, now, n }: Host, slot: number): void {
   if (slot === state.newestSlot && 2 * items.reached[slot] >= n) state.halfSeconds = now - items.bornAt[slot];
 }
@@ -156,8 +162,8 @@ function recordFullCoverage(state: FactsState, host: Host, lastAgent: number, sl
   const age = host.now - host.items.bornAt[slot];
   state.completed += 1;
   state.lastCompletionSeconds = age;
-  const text = `Update ${host.items.serial[slot] + 1} reached all agents after ${age.toFixed(2)} s.`;
-  host.note('known to all', text, lastAgent, 'good');
+  const text = `${nameItem(host, host.items.serial[slot] + 1)} reached all agents after ${age.toFixed(2)} s.`;
+  host.note('known to all', text, lastAgent, host.isEpidemic ? 'neutral' : 'good');
 }
 
 function* createUpdate(
@@ -171,7 +177,7 @@ function* createUpdate(
   state.newestSlot = slot;
   state.halfSeconds = -1;
   if (state.created > 1) resetArrivalTimes(state);
-  host.note('fact', `Update ${state.created} appears at agent ${agent}.`, agent);
+  host.note('fact', `${nameItem(host, state.created)} appears at agent ${agent}.`, agent);
   host.share(agent, slot);
   if (values.witnesses === 0) return;
   // The source counts as one of the initially informed agents.
