@@ -14,17 +14,21 @@ import { createInitialValues, initialParams } from '../shared/averaging/initial.
 import {
   advanceRound,
   createRoundState,
+  listRoundRules,
   receiveValue,
   roundHooks,
   roundMetrics,
   roundParams,
   type RoundState,
+  valueGlyph,
 } from '../shared/averaging/rounds.ts';
 import { byzantineActions } from '../shared/byzantineActions.ts';
 import { fields } from '../shared/details.ts';
 import { averagingScaling } from './scaling.ts';
 
 const SUM_TOLERANCE = 1e-9;
+
+const RULES = listRoundRules('Take the weighted mean of your value and those that you have kept.');
 
 const params = {
   weights: choice({
@@ -92,6 +96,8 @@ export const linearConsensus = defineProtocol<typeof params, LinearConsensusStat
     fields({ 'Initial value': initial[agent], Stubborn: agent < stubborn }),
   describeMessage: (_kind, value) => fields({ Value: value }),
   channels: [{ id: 'value', label: 'Value', read: ({ x }) => x }],
+  glyphs: [valueGlyph('Value')],
+  rules: RULES,
   metrics: [...errorMetrics, ...roundMetrics],
 
   warnings({ graph }, values) {
@@ -122,7 +128,7 @@ export const linearConsensus = defineProtocol<typeof params, LinearConsensusStat
   },
 
   *round(state, host, values, round) {
-    yield* advanceRound(state, host, values.stubborn, round, (_agent, mean) => mean);
+    yield* advanceRound(state, host, values.stubborn, round, RULES.update, (_agent, mean) => mean);
     if (!state.wasComplete || values.stubborn > 0 || Number.isNaN(state.expectedSum))
       state.expectedSum = sumValues(state.x);
   },

@@ -8,6 +8,7 @@ import {
 import { createInitialValues, initialParams } from '../shared/averaging/initial.ts';
 import { byzantineActions } from '../shared/byzantineActions.ts';
 import { fields, formatAgent } from '../shared/details.ts';
+import { exchangeGlyph, listExchangeRules } from '../shared/pairwise/explanation.ts';
 import { createPairwiseHooks, pairwiseTimers } from '../shared/pairwise/hooks.ts';
 import { describeExchange, pairwiseMessages } from '../shared/pairwise/messages.ts';
 import { pairwiseParams } from '../shared/pairwise/params.ts';
@@ -19,12 +20,15 @@ import {
 } from '../shared/pairwise/state.ts';
 import { averagingScaling } from './scaling.ts';
 
+const average = { when: 'A request arrives', action: 'Take the mean of both values, and reply with it.' };
+
 const rule: ExchangeRule = {
   invariant: 'Mass conservation',
   exchange(responder, initiator) {
     const mean = responder + (initiator - responder) / 2;
     return [mean, mean];
   },
+  explain: () => average,
   mass: (value) => value,
 };
 
@@ -56,6 +60,11 @@ export const pairwiseAveraging = defineProtocol<typeof params, PairwiseAveraging
   describeMessage: describeExchange,
   timers: pairwiseTimers,
   channels: [{ id: 'value', label: 'Value', read: ({ x }) => x }],
+  glyphs: [
+    { kind: 'number', label: 'Value', read: ({ x }, _host, _values, agent) => x[agent] },
+    exchangeGlyph,
+  ],
+  rules: listExchangeRules({ average }),
   metrics: [...errorMetrics, ...createPairwiseMetrics(rule)],
   paceSeconds: (values) => values.periodSeconds,
 

@@ -1,3 +1,4 @@
+import type { AlgorithmRule } from '../../../contract/explanation.ts';
 import type { Host } from '../../../contract/host.ts';
 import type { ValuesOf } from '../../../contract/params.ts';
 import { defineProtocol } from '../../../contract/protocol.ts';
@@ -24,6 +25,7 @@ import {
   failedContactsMetric,
   roundsMetric,
 } from './exchange.ts';
+import { antiEntropyScaling } from './scaling.ts';
 
 const DIGEST = 0;
 const REQUEST = 1;
@@ -31,6 +33,26 @@ const UPDATES = 2;
 
 /** The size of one entry of a digest: an update's id and version. */
 const DIGEST_ENTRY_BYTES = 8;
+
+const RULES = {
+  digest: { when: 'A round begins', action: 'Send a random neighbour a digest: the list of your updates.' },
+  supply: {
+    when: 'A digest lacks updates that you have',
+    action: 'Send them.',
+    onlyIf: { key: 'mode', is: ['pull', 'push-pull'] },
+  },
+  request: {
+    when: 'A digest lists updates that you lack',
+    action: 'Request them.',
+    onlyIf: { key: 'mode', is: ['push', 'push-pull'] },
+  },
+  answer: {
+    when: 'A request arrives',
+    action: 'Send those updates.',
+    onlyIf: { key: 'mode', is: ['push', 'push-pull'] },
+  },
+  keep: { when: 'Updates arrive', action: 'Keep those that are new.' },
+} satisfies Record<string, AlgorithmRule>;
 
 const params = { mode, timing, periodSeconds: { ...periodSeconds, default: 2 }, contactLoss };
 type Values = ValuesOf<typeof params>;
@@ -55,10 +77,12 @@ export const antiEntropy = defineProtocol<typeof params, AntiEntropyState>({
   profile: { hasTimers: [{ key: 'timing', is: ['poisson'] }] },
   params,
   messages: [
-    { id: 'digest', label: 'Digest', glyph: 'request' },
-    { id: 'want', label: 'Request', glyph: 'request' },
+    { id: 'digest', label: 'Digest', glyph: 'request', colour: 'grey' },
+    { id: 'want', label: 'Request', glyph: 'request', colour: 'purple' },
     { id: 'items', label: 'Updates', glyph: 'payload' },
   ],
+  rules: RULES,
+  scaling: antiEntropyScaling,
   describeMessage: (kind, value, payload) =>
     fields({
       [kind === UPDATES ? 'Updates carried' : 'Updates listed']: countUpdatesInMessage(value, payload),
@@ -96,10 +120,12 @@ export const antiEntropy = defineProtocol<typeof params, AntiEntropyState>({
     const set = payload as SetPayload;
     if (kind === DIGEST) receiveDigest(state, host, values, to, from, value, set);
     else if (kind === REQUEST) {
+      host.log?.followed(to, RULES.answer);
       const requested = copyWordsExcept(state.seen, state.newThisRound, to);
       for (let w = 0; w < requested.length; w++) requested[w] &= readWord(value, set, w);
       sendUpdates(host, to, from, requested);
     } else {
+      host.log?.followed(to, RULES.keep);
       const newThisRound = values.timing === 'rounds' ? state.newThisRound : null;
       const accepted = acceptSet(state.seen, host, to, from, value, set, newThisRound);
       if (accepted === 0) host.redundant();
@@ -111,6 +137,7 @@ export const antiEntropy = defineProtocol<typeof params, AntiEntropyState>({
 function sendDigest(state: AntiEntropyState, host: Host, values: Values, agent: number): void {
   const peer = randomNeighbour(host, agent);
   if (peer < 0) return;
+  host.log?.followed(agent, RULES.digest);
   state.contacts += 1;
   if (values.contactLoss > 0 && host.chance.at(agent).flip(values.contactLoss)) {
     state.failedContacts += 1;
@@ -137,9 +164,14 @@ function receiveDigest(
     onlyRemote[w] = remote & ~onlyLocal[w];
     onlyLocal[w] &= ~remote;
   }
-  if (values.mode !== 'push') sendUpdates(host, agent, peer, onlyLocal);
-  if (values.mode !== 'pull' && !isEmpty(onlyRemote))
+  if (values.mode !== 'push' && !isEmpty(onlyLocal)) {
+    host.log?.followed(agent, RULES.supply);
+    sendUpdates(host, agent, peer, onlyLocal);
+  }
+  if (values.mode !== 'pull' && !isEmpty(onlyRemote)) {
+    host.log?.followed(agent, RULES.request);
     sendSet(host, agent, peer, REQUEST, onlyRemote, HEADER_BYTES);
+  }
 }
 
 function sendUpdates(host: Host, from: number, to: number, set: BitArray): void {

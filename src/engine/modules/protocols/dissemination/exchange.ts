@@ -1,6 +1,8 @@
 import type { Channel } from '../../../contract/channel.ts';
+import type { Glyph } from '../../../contract/explanation.ts';
 import type { Host } from '../../../contract/host.ts';
 import type { Metric } from '../../../contract/metric.ts';
+import { MAX_NUMBERED_AGENTS } from '../shared/copyCounts.ts';
 import { roundSeconds, schedulePoissonTick, type TimingValues } from '../shared/gossipTiming.ts';
 import { inspectUpdates } from '../shared/inspectUpdates.ts';
 import {
@@ -10,6 +12,7 @@ import {
   createSeenSet,
   hasSeen,
   informedChannel,
+  informedStates,
   markSeen,
   type SeenSet,
 } from '../shared/seenSet.ts';
@@ -53,10 +56,21 @@ export const roundsMetric: Metric<ExchangeState> = {
 };
 
 const roleChannel: Channel<ExchangeState> = {
-  id: 'role',
-  label: 'State',
-  categories: ['uninformed', 'informed'],
+  ...informedStates,
   read: ({ seen }, host) => informedChannel(seen, host),
+};
+
+/** The slots of the updates being spread. Items with contents, such as shared experience, are not counted. */
+const listUpdates = ({ items }: Host): number[] =>
+  [...items.live.keys()].filter((slot) => items.live[slot] === 1 && items.bodies[slot] === null);
+
+const missingGlyph: Glyph<ExchangeState> = {
+  kind: 'number',
+  label: 'Updates missing',
+  // With a single update, the colour says the same.
+  applies: (_state, host) => host.n <= MAX_NUMBERED_AGENTS && listUpdates(host).length > 1,
+  read: ({ seen }, host, _values, agent) =>
+    listUpdates(host).filter((slot) => !hasSeen(seen, agent, slot)).length,
 };
 
 /** The hooks common to gossip and anti-entropy. `contact` runs on each tick of an agent's Poisson clock. */
@@ -65,6 +79,7 @@ export const createExchangeHooks = <S extends ExchangeState, V extends TimingVal
 ) => ({
   timers: ['clock'],
   channels: [roleChannel],
+  glyphs: [missingGlyph],
   inspect: ({ seen }: S, host: Host, values: V, agent: number) => inspectUpdates(seen, host, values, agent),
   paceSeconds: (values: V) => values.periodSeconds,
   roundSeconds,

@@ -9,6 +9,7 @@ import {
   clearSlot,
   createSeenSet,
   informedChannel,
+  informedStates,
   markSeen,
   type SeenSet,
 } from '../shared/seenSet.ts';
@@ -57,7 +58,7 @@ export const flooding = defineProtocol<Params, FloodingState>({
   messages: [{ id: 'news', label: 'Update', glyph: 'payload' }],
 
   // What the page shows: each agent's colour and number, the rules, and the inspector for agents and messages.
-  channels: [{ id: 'role', label: 'State', categories: ['uninformed', 'informed'], read: informedChannel }],
+  channels: [{ ...informedStates, read: informedChannel }],
   glyphs: [copiesGlyph],
   rules: RULES,
   inspect: inspectUpdates,

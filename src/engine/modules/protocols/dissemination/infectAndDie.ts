@@ -1,6 +1,7 @@
 import type { Host } from '../../../contract/host.ts';
 import { integer } from '../../../contract/params.ts';
 import { defineProtocol } from '../../../contract/protocol.ts';
+import { copiesGlyph, type CopyCounts, countCopy, createCopyCounts } from '../shared/copyCounts.ts';
 import { sampleNeighbours } from '../shared/gossipTiming.ts';
 import { describeUpdate, inspectUpdates } from '../shared/inspectUpdates.ts';
 import {
@@ -21,6 +22,18 @@ const UPDATE = 0;
 /** Spreading is presumed to have stopped after this many mean latencies. */
 const MAX_HOPS = 64;
 
+const RULES = {
+  forward: {
+    when: 'You get a new update',
+    action: 'Send it to random neighbours, as many as the fanout. Then stop.',
+  },
+  ignore: { when: 'It arrives again', action: 'Ignore it.' },
+};
+
+interface InfectAndDieState extends SeenSet {
+  copies: CopyCounts;
+}
+
 const params = {
   fanout: integer({
     label: 'Fanout',
@@ -37,7 +50,7 @@ const params = {
  * Infect-and-die gossip. An agent that receives an update for the first time forwards it to `fanout` distinct
  * random neighbours, and never sends it again. It therefore reaches only a fraction of the agents.
  */
-export const infectAndDie = defineProtocol<typeof params, SeenSet>({
+export const infectAndDie = defineProtocol<typeof params, InfectAndDieState>({
   id: 'infect-and-die',
   label: 'Infect-and-die gossip',
   summary:
@@ -50,11 +63,21 @@ export const infectAndDie = defineProtocol<typeof params, SeenSet>({
   scaling: residueScaling,
   messages: [{ id: 'news', label: 'Update', glyph: 'payload' }],
   describeMessage: describeUpdate,
-  channels: [{ id: 'role', label: 'State', categories: ['susceptible', 'removed'], read: informedChannel }],
+  channels: [
+    {
+      id: 'role',
+      label: 'State',
+      categories: ['susceptible', 'removed'],
+      colours: ['grey', 'blue'],
+      read: informedChannel,
+    },
+  ],
+  glyphs: [copiesGlyph],
+  rules: RULES,
 
   inspect: inspectUpdates,
 
-  init: createSeenSet,
+  init: (host) => ({ copies: createCopyCounts(host), ...createSeenSet(host) }),
 
   share(seen, host, values, agent, slot) {
     if (hasSeen(seen, agent, slot)) return;
@@ -64,7 +87,9 @@ export const infectAndDie = defineProtocol<typeof params, SeenSet>({
   },
 
   receive(seen, host, values, to, from, _kind, slot) {
+    countCopy(seen.copies, host, to, slot);
     if (acceptIfNew(seen, host, to, from, slot)) forward(host, values.fanout, to, slot);
+    else host.log?.followed(to, RULES.ignore);
   },
 
   restart(seen, host, _values, agent, wiped) {
@@ -87,6 +112,7 @@ export const infectAndDie = defineProtocol<typeof params, SeenSet>({
 });
 
 function forward(host: Host, fanout: number, agent: number, slot: number): void {
+  host.log?.followed(agent, RULES.forward);
   const bytes = HEADER_BYTES + host.items.bytes[slot];
   for (const peer of sampleNeighbours(host, agent, fanout))
     host.send(agent, peer, UPDATE, slot, undefined, bytes);

@@ -118,6 +118,53 @@ export function gossipScaling(
   };
 }
 
+export const broadcastScaling = (_values: unknown, scenario: Scenario): Scaling => ({
+  formulas:
+    isIdeal(scenario) && scenario.environment.witnesses === 0
+      ? { messages: { label: 'n − 1', at: (n) => n - 1 } }
+      : {},
+  refine: { messages: { laws: ['linear'] } },
+});
+
+export const antiEntropyScaling = (_values: unknown, scenario: Scenario): Scaling => ({
+  refine: {
+    messages: {
+      seeds: 12,
+      mechanisms: [
+        {
+          text: 'All keep sending digests until the last agent knows',
+          explains: 'rises',
+          shows: 'rises',
+          label: 'Time until all know',
+          unit: 's',
+          metric: 'environment.allKnow',
+        },
+      ],
+    },
+    time: { mechanisms: [explainTime(scenario)] },
+  },
+});
+
+/** An update is cheap, but the Hello floods that maintain the tree are not, so they are shown apart. */
+export const spanningTreeScaling = (): Scaling => ({
+  breakdowns: [
+    {
+      id: 'purpose',
+      label: 'By purpose',
+      total: 'messages',
+      parts: [
+        { metric: 'protocol.sent:news', plus: ['protocol.sent:want'], label: 'Updates' },
+        {
+          metric: 'protocol.sent:hello',
+          plus: ['protocol.sent:join', 'protocol.sent:leave'],
+          label: 'Upkeep of the tree',
+        },
+      ],
+    },
+  ],
+  refine: { messages: { breakdown: 'purpose' } },
+});
+
 /** Plumtree saves only on later updates, so one update would measure a flood. */
 export const plumtreeScaling = (): Scaling => ({
   measures: [

@@ -14,7 +14,16 @@ export const SUSCEPTIBLE = 0;
 export const INFECTIVE = 1;
 export const REMOVED = 2;
 
-export const compartmentNames = ['susceptible', 'infected', 'recovered'] as const;
+export const compartmentChannel = {
+  id: 'role',
+  label: 'State',
+  categories: ['susceptible', 'infected', 'recovered'],
+  colours: ['grey', 'ochre', 'blue'],
+  read: ({ compartment }: EpidemicState) => compartment,
+} as const;
+
+/** In a larger population, the lines of transmission would cover the agents. */
+const MAX_TRACED_AGENTS = 200;
 
 const INFECTION = 0;
 /** A contact has almost surely arrived after this many mean latencies. */
@@ -30,6 +39,8 @@ export interface EpidemicState {
   compartment: Uint8Array;
   /** The slot of the update that an infective agent transmits, otherwise -1. */
   carriedSlot: Int32Array;
+  /** For the picture: who last infected each agent, or -1. Empty in large populations. */
+  infectedBy: Int32Array;
   infective: number;
   removed: number;
   /** The highest value of `infective` so far. */
@@ -42,6 +53,7 @@ export function createEpidemicState(host: Host): EpidemicState {
     seen: createSeenSet(host),
     compartment: new Uint8Array(host.n),
     carriedSlot: new Int32Array(host.n).fill(-1),
+    infectedBy: new Int32Array(host.n <= MAX_TRACED_AGENTS ? host.n : 0).fill(-1),
     infective: 0,
     removed: 0,
     peak: 0,
@@ -54,6 +66,7 @@ export function infect(state: EpidemicState, host: Host, agent: number, slot: nu
   if (state.compartment[agent] !== SUSCEPTIBLE) return false;
   state.compartment[agent] = INFECTIVE;
   state.carriedSlot[agent] = slot;
+  if (agent < state.infectedBy.length) state.infectedBy[agent] = from;
   state.infective += 1;
   state.infections += 1;
   if (state.infective > state.peak) state.peak = state.infective;

@@ -1,9 +1,14 @@
-import type { AlgorithmRule } from '../../../contract/explanation.ts';
+import type { AlgorithmRule, Glyph } from '../../../contract/explanation.ts';
+import { type EpidemicState, SUSCEPTIBLE } from './compartments.ts';
+
+const INFECTION_RULES = {
+  infect: { when: 'A contact reaches you while susceptible', action: 'Become infected.' },
+  ignore: { when: 'A contact reaches you in any other state', action: 'Nothing happens.' },
+} satisfies Record<string, AlgorithmRule>;
 
 const TRANSMISSION_RULES = {
   contact: { when: 'You are infected', action: 'Contact a random neighbour, β times a second on average.' },
-  infect: { when: 'A contact reaches you while susceptible', action: 'Become infected.' },
-  ignore: { when: 'A contact reaches you in any other state', action: 'Nothing happens.' },
+  ...INFECTION_RULES,
 } satisfies Record<string, AlgorithmRule>;
 
 export const SIR_RULES = {
@@ -15,3 +20,23 @@ export const SIS_RULES = {
   ...TRANSMISSION_RULES,
   recover: { when: 'The infectious period ends', action: 'Become susceptible again.' },
 } satisfies Record<string, AlgorithmRule>;
+
+export const REED_FROST_RULES = {
+  contact: {
+    when: 'A round begins while you are infected',
+    action: 'Contact each neighbour with the transmission probability.',
+  },
+  recover: { when: 'After that one round', action: 'Recover, and stay immune.' },
+  ...INFECTION_RULES,
+} satisfies Record<string, AlgorithmRule>;
+
+export const glyphs: Glyph<EpidemicState>[] = [
+  {
+    kind: 'links',
+    label: 'Who infected whom',
+    colour: 'ochre',
+    applies: ({ infectedBy }) => infectedBy.length > 0,
+    read: ({ compartment, infectedBy }, _host, _values, agent) =>
+      compartment[agent] === SUSCEPTIBLE ? [] : [infectedBy[agent]],
+  },
+];

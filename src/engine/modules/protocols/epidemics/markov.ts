@@ -7,7 +7,7 @@ import { describeUpdate, inspectUpdates } from '../shared/inspectUpdates.ts';
 import { clearAgent, clearSlot } from '../shared/seenSet.ts';
 import { epidemicActions } from './actions.ts';
 import {
-  compartmentNames,
+  compartmentChannel,
   createEpidemicState,
   type EpidemicState,
   epidemicVerdict,
@@ -22,7 +22,7 @@ import {
   susceptiblePercent,
   transmit,
 } from './compartments.ts';
-import { SIR_RULES, SIS_RULES } from './explanation.ts';
+import { glyphs, SIR_RULES, SIS_RULES } from './explanation.ts';
 import { sirScaling, sisScaling } from './scaling.ts';
 import { outbreakScenes } from './scenes.ts';
 
@@ -80,19 +80,16 @@ export function createMarkovEpidemic(variant: Variant): Protocol<typeof params, 
     params,
     messages: [{ id: 'infection', label: 'Contact', glyph: 'alarm', colour: 'ink' }],
     rules,
+    glyphs,
     scaling: nextCompartment === REMOVED ? sirScaling : sisScaling,
     inspect: ({ seen }, host, values, agent) => inspectUpdates(seen, host, values, agent),
     describeMessage: describeUpdate,
     timers: ['contact', 'recover'],
     actions: epidemicActions,
     channels: [
-      {
-        id: 'role',
-        label: 'State',
-        categories: nextCompartment === REMOVED ? compartmentNames : compartmentNames.slice(0, 2),
-        colours: ['grey', 'ochre', 'blue'],
-        read: (state) => state.compartment,
-      },
+      nextCompartment === REMOVED
+        ? compartmentChannel
+        : { ...compartmentChannel, categories: compartmentChannel.categories.slice(0, REMOVED) },
     ],
     metrics: [
       {

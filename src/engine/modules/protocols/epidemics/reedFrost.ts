@@ -6,8 +6,8 @@ import { describeUpdate, inspectUpdates } from '../shared/inspectUpdates.ts';
 import { clearAgent, clearSlot } from '../shared/seenSet.ts';
 import { epidemicActions } from './actions.ts';
 import {
-  compartmentNames,
   ARRIVAL_LATENCIES,
+  compartmentChannel,
   createEpidemicState,
   type EpidemicState,
   epidemicVerdict,
@@ -22,6 +22,7 @@ import {
   susceptiblePercent,
   transmit,
 } from './compartments.ts';
+import { glyphs, REED_FROST_RULES } from './explanation.ts';
 import { reedFrostScaling } from './scaling.ts';
 
 const params = {
@@ -35,7 +36,11 @@ const params = {
     step: 0.01,
     live: true,
   }),
-  periodSeconds,
+  periodSeconds: {
+    ...periodSeconds,
+    label: 'Generation time',
+    help: 'Time between two rounds of infection.',
+  },
 };
 
 /**
@@ -52,13 +57,13 @@ export const reedFrost = defineProtocol<typeof params, EpidemicState & { lastGen
   profile: { purpose: 'epidemic', hasTimers: false },
   params,
   scaling: reedFrostScaling,
-  messages: [{ id: 'infection', label: 'Infection', glyph: 'alarm' }],
+  messages: [{ id: 'infection', label: 'Contact', glyph: 'alarm', colour: 'ink' }],
+  rules: REED_FROST_RULES,
+  glyphs,
   inspect: ({ seen }, host, values, agent) => inspectUpdates(seen, host, values, agent),
   describeMessage: describeUpdate,
   actions: epidemicActions,
-  channels: [
-    { id: 'role', label: 'State', categories: compartmentNames, read: (state) => state.compartment },
-  ],
+  channels: [compartmentChannel],
   metrics: [
     {
       id: 'infective',
@@ -97,17 +102,20 @@ export const reedFrost = defineProtocol<typeof params, EpidemicState & { lastGen
     if (state.infective > 0) state.lastGenerationAt = host.now;
     for (let agent = 0; agent < host.n; agent++) {
       if (state.compartment[agent] !== INFECTIVE || !host.alive[agent]) continue;
+      host.log?.followed(agent, REED_FROST_RULES.contact);
       const count = degree(host.graph, agent);
       for (let k = 0; k < count; k++)
         if (host.chance.at(agent).flip(transmissionProbability))
           transmit(host, agent, neighbour(host.graph, agent, k), state.carriedSlot[agent]);
+      host.log?.followed(agent, REED_FROST_RULES.recover);
       recover(state, agent, REMOVED);
       yield;
     }
   },
 
   receive(state, host, _values, to, from, _kind, slot) {
-    receiveInfection(state, host, to, from, slot);
+    const isInfected = receiveInfection(state, host, to, from, slot);
+    host.log?.followed(to, isInfected ? REED_FROST_RULES.infect : REED_FROST_RULES.ignore);
   },
 
   restart(state, host, _values, agent, wiped) {

@@ -33,9 +33,12 @@ export const detectorChannel: Channel<DetectorStats> = {
   id: 'role',
   label: 'Detector status',
   categories: ['alive', 'falsely suspected', 'down, undetected', 'down and suspected'],
+  colours: ['grey', 'wrong', 'cyan', 'ochre'],
   read: ({ suspectedBy }, host) =>
     perAgent(host, (agent) => (host.alive[agent] ? 0 : 2) + (suspectedBy[agent] > 0 ? 1 : 0)),
 };
+
+export const WITHDRAW_RULE = { when: 'A suspect’s heartbeat arrives', action: 'Stop suspecting it.' };
 
 export const detectorMetrics: readonly Metric<DetectorStats>[] = [
   {
@@ -63,6 +66,13 @@ export const detectorMetrics: readonly Metric<DetectorStats>[] = [
     unit: '',
     help: 'Times a monitor began to suspect an agent.',
     read: ({ suspicions }) => suspicions,
+  },
+  {
+    id: 'suspecting',
+    label: 'Current suspicions',
+    unit: '',
+    help: 'Pairs of agents in which the first now suspects the second.',
+    read: ({ suspectedBy }) => suspectedBy.reduce((sum, monitors) => sum + monitors, 0),
   },
   {
     id: 'corrected',

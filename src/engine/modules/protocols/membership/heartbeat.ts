@@ -1,5 +1,5 @@
 import type { Host } from '../../../contract/host.ts';
-import { number } from '../../../contract/params.ts';
+import { number, type ValuesOf } from '../../../contract/params.ts';
 import { defineProtocol } from '../../../contract/protocol.ts';
 import { isPauseDue } from '../../../contract/resumable.ts';
 import { formatAgent, tableOf } from '../shared/details.ts';
@@ -17,6 +17,7 @@ import {
   endSuspicion,
   recordCrash,
   recordRestart,
+  WITHDRAW_RULE,
 } from './detectorStats.ts';
 import { heartbeatScaling } from './scaling.ts';
 import { suspectAction } from './suspectAction.ts';
@@ -50,6 +51,13 @@ const params = {
     unit: 's',
     live: true,
   }),
+};
+
+const RULES = {
+  beat: { when: 'A heartbeat is due', action: 'Send it to every other agent.' },
+  reset: { when: 'A heartbeat arrives', action: 'Restart the timeout for its sender.' },
+  suspect: { when: 'A peer is silent for the whole timeout', action: 'Suspect it.' },
+  withdraw: WITHDRAW_RULE,
 };
 
 interface HeartbeatState extends DetectorStats {
@@ -100,6 +108,17 @@ export const heartbeat = defineProtocol<typeof params, HeartbeatState>({
     ),
   ],
   channels: [detectorChannel],
+  glyphs: [
+    { kind: 'arc', label: 'Longest silence, towards the timeout', colour: 'ochre', read: measureSilence },
+    {
+      kind: 'links',
+      label: 'Suspicion',
+      colour: 'ochre',
+      read: ({ suspects }, { alive, n }, _values, agent) =>
+        [...alive.keys()].filter((peer) => suspects[agent * n + peer] === 1),
+    },
+  ],
+  rules: RULES,
   metrics: [
     ...detectorMetrics,
     {
@@ -146,6 +165,7 @@ export const heartbeat = defineProtocol<typeof params, HeartbeatState>({
     if (timer === TIMEOUT_TIMER) checkTimeouts(state, host, values.timeoutSeconds, agent);
     else {
       host.after(agent, HEARTBEAT_TIMER, values.periodSeconds);
+      host.log?.followed(agent, RULES.beat);
       state.heartbeatRounds += 1;
       const piggyback = createPiggyback(state.seen, agent);
       const bytes = bytesWithPiggyback(host, piggyback, 0);
@@ -161,6 +181,7 @@ export const heartbeat = defineProtocol<typeof params, HeartbeatState>({
     // Lets an adaptive-timeout mitigation observe the interval.
     host.waited(to, from, host.now - state.lastHeartbeatAt[index], true);
     state.lastHeartbeatAt[index] = host.now;
+    host.log?.followed(to, state.suspects[index] ? RULES.withdraw : RULES.reset);
     if (state.suspects[index]) {
       state.suspects[index] = 0;
       endSuspicion(state, from, true);
@@ -193,6 +214,23 @@ export const heartbeat = defineProtocol<typeof params, HeartbeatState>({
   verdict: detectorVerdict,
 });
 
+/** The longest silence of a peer that the agent does not yet suspect, as a share of its timeout. */
+function measureSilence(
+  { lastHeartbeatAt, suspects }: HeartbeatState,
+  host: Host,
+  { timeoutSeconds }: ValuesOf<typeof params>,
+  agent: number,
+): number {
+  let longest = 0;
+  for (let peer = 0; peer < host.n; peer++) {
+    const index = agent * host.n + peer;
+    if (peer === agent || suspects[index]) continue;
+    const silence = host.now - lastHeartbeatAt[index];
+    longest = Math.max(longest, silence / host.patience(agent, peer, timeoutSeconds));
+  }
+  return longest;
+}
+
 /** Suspects every peer whose timeout has expired, and sets the timer for the next deadline. */
 function checkTimeouts(state: HeartbeatState, host: Host, timeoutSeconds: number, agent: number): void {
   let nextDeadline = Infinity;
@@ -202,6 +240,7 @@ function checkTimeouts(state: HeartbeatState, host: Host, timeoutSeconds: number
     // `host.patience` returns the timeout, which a mitigation may have adapted.
     const deadline = state.lastHeartbeatAt[index] + host.patience(agent, peer, timeoutSeconds);
     if (deadline <= host.now + 1e-9) {
+      host.log?.followed(agent, RULES.suspect);
       state.suspects[index] = 1;
       beginSuspicion(state, host, agent, peer);
     } else nextDeadline = Math.min(nextDeadline, deadline);

@@ -2,6 +2,7 @@ import { integer, toggle } from '../../../contract/params.ts';
 import { defineProtocol } from '../../../contract/protocol.ts';
 import { reversibleByzantineActions } from '../shared/byzantineActions.ts';
 import { forEachAlive } from '../shared/forEachAlive.ts';
+import { MAJORITY_RULES, pollGlyph } from './polling/explanation.ts';
 import { pollParams } from './polling/params.ts';
 import {
   finishPoll,
@@ -11,7 +12,7 @@ import {
   startPoll,
   wipeAgent,
 } from './polling/poll.ts';
-import { createPollState, opinionNames, pollMetrics, type PollState } from './polling/state.ts';
+import { createPollState, opinionChannel, pollMetrics, type PollState } from './polling/state.ts';
 import { majorityScaling } from './scaling.ts';
 
 const MAX_SAMPLES = 25;
@@ -51,7 +52,9 @@ export const majorityDynamics = defineProtocol<typeof params, PollState>({
   actions: reversibleByzantineActions,
   scaling: majorityScaling,
   messages: pollMessages,
-  channels: [{ id: 'role', label: 'Opinion', categories: opinionNames, read: ({ opinion }) => opinion }],
+  channels: [opinionChannel],
+  glyphs: [pollGlyph],
+  rules: MAJORITY_RULES,
   metrics: pollMetrics,
   paceSeconds: (values) => values.periodSeconds,
   roundSeconds: (values) => values.periodSeconds,
@@ -66,12 +69,20 @@ export const majorityDynamics = defineProtocol<typeof params, PollState>({
 
   *round(state, host, values) {
     // Polls with missing replies are decided by the replies that have arrived.
-    for (let agent = 0; agent < host.n; agent++)
-      if (state.pendingReplies[agent] > 0) finishPoll(state, host, agent);
+    for (let agent = 0; agent < host.n; agent++) {
+      if (state.pendingReplies[agent] === 0) continue;
+      host.log?.followed(agent, MAJORITY_RULES.adopt);
+      finishPoll(state, host, agent);
+    }
     state.published.set(state.opinion);
-    yield* forEachAlive(host, (agent) => startPoll(state, host, agent, values.samples, values.itself));
+    yield* forEachAlive(host, (agent) => {
+      host.log?.followed(agent, MAJORITY_RULES.poll);
+      startPoll(state, host, agent, values.samples, values.itself);
+    });
   },
 
-  receive: (state, host, _values, to, from, kind, value, payload) =>
-    receivePollMessage(state, host, to, from, kind, value, payload),
+  receive(state, host, _values, to, from, kind, value, payload) {
+    if (receivePollMessage(state, host, to, from, kind, value, payload))
+      host.log?.followed(to, MAJORITY_RULES.adopt);
+  },
 });

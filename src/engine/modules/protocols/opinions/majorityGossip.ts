@@ -1,6 +1,7 @@
 import { number } from '../../../contract/params.ts';
 import { defineProtocol } from '../../../contract/protocol.ts';
 import { byzantineActions } from '../shared/byzantineActions.ts';
+import { exchangeGlyph, listExchangeRules } from '../shared/pairwise/explanation.ts';
 import { createPairwiseHooks, pairwiseTimers } from '../shared/pairwise/hooks.ts';
 import { describeExchange, pairwiseMessages } from '../shared/pairwise/messages.ts';
 import { pairwiseParams } from '../shared/pairwise/params.ts';
@@ -26,12 +27,23 @@ function transition(low: number, high: number): readonly [number, number] {
   return [high, low];
 }
 
+const RESPONSES = {
+  cancel: { when: 'Opposite strong votes meet', action: 'Both become weak.' },
+  convert: { when: 'A strong vote meets an opposite weak one', action: 'Convert the weak one, and swap.' },
+  swap: { when: 'Any other votes meet', action: 'Swap them.' },
+};
+
 const rule: ExchangeRule = {
   invariant: 'Votes conserved',
   // Opposite strong votes cancel, and a strong vote converts a weak one. The agents then swap states.
   exchange(responder, initiator) {
     const [first, second] = transition(Math.min(responder, initiator), Math.max(responder, initiator));
     return responder <= initiator ? [first, second] : [second, first];
+  },
+  explain(responder, initiator) {
+    const distance = Math.abs(responder - initiator);
+    if (distance === STRONG_B - STRONG_A) return RESPONSES.cancel;
+    return distance === WEAK_B - STRONG_A ? RESPONSES.convert : RESPONSES.swap;
   },
   mass: (state) => (state === STRONG_A ? 1 : state === STRONG_B ? -1 : 0),
 };
@@ -72,7 +84,17 @@ export const majorityGossip = defineProtocol<typeof params, PairwiseState>({
   messages: pairwiseMessages,
   describeMessage: (kind, vote, payload) => describeExchange(kind, voteNames[vote] ?? vote, payload),
   timers: pairwiseTimers,
-  channels: [{ id: 'role', label: 'Vote', categories: voteNames, read: ({ x }) => x }],
+  channels: [
+    {
+      id: 'role',
+      label: 'Vote',
+      categories: voteNames,
+      colours: ['blue', 'paleBlue', 'paleOchre', 'ochre'],
+      read: ({ x }) => x,
+    },
+  ],
+  glyphs: [exchangeGlyph],
+  rules: listExchangeRules(RESPONSES),
   metrics: [
     {
       id: 'share-a',

@@ -7,14 +7,20 @@ import { createInitialValues, initialParams } from '../shared/averaging/initial.
 import {
   advanceRound,
   createRoundState,
+  listRoundRules,
   receiveValue,
   roundHooks,
   roundMetrics,
   roundParams,
   type RoundState,
+  valueGlyph,
 } from '../shared/averaging/rounds.ts';
 import { byzantineActions } from '../shared/byzantineActions.ts';
 import { opinionScaling } from './scaling.ts';
+
+const RULES = listRoundRules(
+  'Average them with yours. The lower your susceptibility, the nearer you stay to your initial value.',
+);
 
 const params = {
   self: number({
@@ -71,6 +77,8 @@ export const opinionDynamics = defineProtocol<typeof params, OpinionDynamicsStat
       read: ({ x, initial }) => x.map((value, agent) => value - initial[agent]),
     },
   ],
+  glyphs: [valueGlyph('Opinion')],
+  rules: RULES,
   metrics: [
     {
       id: 'extent',
@@ -124,6 +132,7 @@ export const opinionDynamics = defineProtocol<typeof params, OpinionDynamicsStat
       host,
       values.stubborn,
       round,
+      RULES.update,
       (agent, mean) => initial[agent] + values.openness * (mean - initial[agent]),
     );
   },

@@ -4,9 +4,10 @@ import { defineProtocol } from '../../../contract/protocol.ts';
 import { reversibleByzantineActions } from '../shared/byzantineActions.ts';
 import { forEachAlive } from '../shared/forEachAlive.ts';
 import { schedulePoissonTick } from '../shared/gossipTiming.ts';
+import { pollGlyph, VOTER_RULES } from './polling/explanation.ts';
 import { pollParams } from './polling/params.ts';
 import { POLL, pollHooks, pollMessages, receivePollMessage, startPoll, wipeAgent } from './polling/poll.ts';
-import { createPollState, opinionNames, pollMetrics, type PollState } from './polling/state.ts';
+import { createPollState, opinionChannel, pollMetrics, type PollState } from './polling/state.ts';
 import { voterScaling } from './scaling.ts';
 
 const CLOCK_TIMER = 0;
@@ -43,7 +44,9 @@ export const voter = defineProtocol<typeof params, PollState>({
   scaling: voterScaling,
   messages: pollMessages,
   timers: ['clock'],
-  channels: [{ id: 'role', label: 'Opinion', categories: opinionNames, read: ({ opinion }) => opinion }],
+  channels: [opinionChannel],
+  glyphs: [pollGlyph],
+  rules: VOTER_RULES,
   metrics: pollMetrics,
   paceSeconds: (values) => values.periodSeconds,
   roundSeconds: (values) => (values.timing === 'rounds' ? values.periodSeconds : 0),
@@ -79,12 +82,15 @@ export const voter = defineProtocol<typeof params, PollState>({
   receive(state, host, values, to, from, kind, value, payload) {
     // Without rounds, an agent replies with its current opinion.
     if (values.timing !== 'rounds' && kind === POLL) state.published[to] = state.opinion[to];
-    receivePollMessage(state, host, to, from, kind, value, payload);
+    if (receivePollMessage(state, host, to, from, kind, value, payload))
+      host.log?.followed(to, VOTER_RULES.adopt);
   },
 });
 
-const pollOneNeighbour = (state: PollState, host: Host, agent: number): void =>
+function pollOneNeighbour(state: PollState, host: Host, agent: number): void {
+  host.log?.followed(agent, VOTER_RULES.poll);
   startPoll(state, host, agent, 1, false);
+}
 
 /** Sequential timing uses one global clock, the timer of agent -1. On each tick, one random agent polls. */
 function scheduleGlobalTick(host: Host, values: Values): void {

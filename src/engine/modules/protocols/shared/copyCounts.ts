@@ -5,7 +5,7 @@ import type { Host } from '../../../contract/host.ts';
 import { isCurrent, newestSlot } from './seenSet.ts';
 
 /** Larger networks have no room for the numbers. */
-const MAX_AGENTS = 50;
+export const MAX_NUMBERED_AGENTS = 50;
 
 export interface CopyCounts {
   /** The serial number of the update that is counted, or -1. */
@@ -16,7 +16,7 @@ export interface CopyCounts {
 
 export const createCopyCounts = ({ n }: Host): CopyCounts => ({
   serial: -1,
-  counts: new Uint32Array(n <= MAX_AGENTS ? n : 0),
+  counts: new Uint32Array(n <= MAX_NUMBERED_AGENTS ? n : 0),
 });
 
 /** Call it for every message that brings the update in `slot` to `agent`. */

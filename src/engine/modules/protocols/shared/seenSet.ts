@@ -90,6 +90,14 @@ export function newestSlot({ items }: Host): number {
   return newest;
 }
 
+/** The categories of `informedChannel`. */
+export const informedStates = {
+  id: 'role',
+  label: 'State',
+  categories: ['uninformed', 'informed'],
+  colours: ['grey', 'blue'],
+} as const;
+
 /** Channel values: 1 for each agent that has the newest item, otherwise 0. */
 export function informedChannel(seen: SeenSet, host: Host): Float32Array {
   const slot = newestSlot(host);

@@ -14,7 +14,7 @@ import { defineProtocol, type Protocol } from '../../../../contract/protocol.ts'
 import { byzantineActions } from '../../shared/byzantineActions.ts';
 import { binaryAgreementReporting } from '../shared/binaryAgreementMetrics.ts';
 import { describeMessage, inspect } from './inspect.ts';
-import { broadcastStep, handleResendRequest, handleVote, requestResend } from './rounds.ts';
+import { broadcastStep, handleResendRequest, handleVote, requestResend, RULES } from './rounds.ts';
 import { maxTolerated, type Rules, standardRules } from './rules.ts';
 import {
   type BenOr,
@@ -57,10 +57,11 @@ export function createBenOr(overrides: Partial<Rules> = {}): Protocol<typeof par
     timers: ['repeat'],
     scaling: agreementScaling,
     messages: [
-      { id: 'report', label: 'Report (step 1)', glyph: 'vote' },
-      { id: 'proposal', label: 'Proposal (step 2)', glyph: 'payload' },
-      { id: 'repeat', label: 'Resend request', glyph: 'request' },
+      { id: 'report', label: 'Report (step 1)', glyph: 'vote', colour: 'green' },
+      { id: 'proposal', label: 'Proposal (step 2)', glyph: 'payload', colour: 'purple' },
+      { id: 'repeat', label: 'Resend request', glyph: 'request', colour: 'grey' },
     ],
+    rules: RULES,
     inspect,
     describeMessage,
     ...binaryAgreementReporting<State, Values>({
@@ -72,6 +73,13 @@ export function createBenOr(overrides: Partial<Rules> = {}): Protocol<typeof par
       getDecisions: (state) => state.decisions,
       countSent: (state) => state.sent,
       getAgent: (state, agent) => state.agents[agent],
+      getStep({ agents }, agent) {
+        const { rounds, round, step } = agents[agent];
+        return {
+          name: step === REPORT ? 'reports' : 'proposals',
+          votes: rounds.get(round)?.[step].count ?? 0,
+        };
+      },
     }),
 
     init: createState,

@@ -1,7 +1,7 @@
 import { EQUIVOCATING, LYING } from '../../../../contract/host.ts';
 import { fixedSplit, randomSplit } from '../shared/adversary.ts';
 import { addAgent } from '../shared/agentSet.ts';
-import { decide, flipCoin } from '../shared/binaryAgreement.ts';
+import { COIN_RULE, decide, flipCoin } from '../shared/binaryAgreement.ts';
 import {
   type BenOr,
   getTally,
@@ -15,6 +15,17 @@ import {
 const MESSAGE_BYTES = 16;
 const MAX_RESENT_STEPS = 6;
 
+export const RULES = {
+  report: { when: 'A round begins', action: 'Report your value to all.' },
+  propose: {
+    when: 'n − f reports have arrived',
+    action: 'Propose a value with a clear majority, or else nothing.',
+  },
+  adopt: { when: 'Of n − f proposals, some agree', action: 'Adopt their value.' },
+  decide: { when: 'Enough of them agree', action: 'Decide that value.' },
+  flip: COIN_RULE,
+};
+
 /**
  * Sends this step's vote to all agents, including the sender. An equivocating agent sends 0 to one half and 1
  * to the other, and a lying agent inverts its vote.
@@ -22,6 +33,7 @@ const MAX_RESENT_STEPS = 6;
 export function broadcastStep(benOr: BenOr, agent: number, step: number, value: number): void {
   const { state, host, n } = benOr;
   const self = state.agents[agent];
+  host.log?.followed(agent, step === REPORT ? RULES.report : RULES.propose);
   self.sentValues[2 * (self.round - 1) + step] = value;
   const roundBase = self.round * 4;
   state.sent += n - 1;
@@ -91,12 +103,13 @@ function finishRound(
   const best = counts[1] > counts[0] ? 1 : 0;
   if (state.decisions.decided[agent] >= 0)
     self.finished = self.round > state.decisions.decidedInRound[agent] + 1;
-  if (counts[best] >= rules.decideThreshold(n, t, byzantine))
+  if (counts[best] >= rules.decideThreshold(n, t, byzantine)) {
+    if (state.decisions.decided[agent] < 0) host.log?.followed(agent, RULES.decide);
     decide(state.decisions, host, agent, best, self.round);
-  self.value =
-    counts[best] >= rules.adoptThreshold(t, byzantine)
-      ? best
-      : flipCoin(state.decisions, host, values.coin, agent, self.round);
+  }
+  const isAdopted = counts[best] >= rules.adoptThreshold(t, byzantine);
+  if (isAdopted) host.log?.followed(agent, RULES.adopt);
+  self.value = isAdopted ? best : flipCoin(state.decisions, host, values.coin, agent, self.round);
 }
 
 /** The paper assumes reliable channels. Here a stuck agent asks the others to resend their votes. */

@@ -17,7 +17,7 @@ import { binaryAgreementReporting } from '../shared/binaryAgreementMetrics.ts';
 import { maxFaulty } from '../shared/quorums.ts';
 import { handleResendRequest, requestResend } from './broadcast.ts';
 import { describeMessage, inspect } from './inspect.ts';
-import { broadcastStep, handleMessage } from './rounds.ts';
+import { broadcastStep, handleMessage, RULES } from './rounds.ts';
 import {
   type Bracha,
   createAgent,
@@ -62,10 +62,11 @@ export const brachaAgreement: Protocol<typeof params, State> = defineProtocol<ty
   scaling: agreementScaling,
   messages: [
     { id: 'initial', label: 'Initial', glyph: 'payload' },
-    { id: 'echo', label: 'Echo', glyph: 'vote' },
-    { id: 'ready', label: 'Ready', glyph: 'vote' },
-    { id: 'repeat', label: 'Resend request', glyph: 'request' },
+    { id: 'echo', label: 'Echo', glyph: 'vote', colour: 'green' },
+    { id: 'ready', label: 'Ready', glyph: 'vote', colour: 'purple' },
+    { id: 'repeat', label: 'Resend request', glyph: 'request', colour: 'grey' },
   ],
+  rules: RULES,
   inspect,
   describeMessage,
   ...binaryAgreementReporting<State, Values>({
@@ -77,6 +78,10 @@ export const brachaAgreement: Protocol<typeof params, State> = defineProtocol<ty
     getDecisions: (state) => state.decisions,
     countSent: (state) => state.sent,
     getAgent: (state, agent) => state.agents[agent],
+    getStep({ agents }, agent) {
+      const { steps, round, step } = agents[agent];
+      return { name: `step ${step + 1}`, votes: steps[3 * (round - 1) + step]?.count ?? 0 };
+    },
   }),
 
   init: createState,

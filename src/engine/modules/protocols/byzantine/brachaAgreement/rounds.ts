@@ -1,8 +1,19 @@
 // The three steps of a round, and the validation of votes.
 
-import { commonCoin, decide, flipCoin } from '../shared/binaryAgreement.ts';
+import { COIN_RULE, commonCoin, decide, flipCoin } from '../shared/binaryAgreement.ts';
 import { broadcast, handleBroadcastMessage } from './broadcast.ts';
 import { type Bracha, broadcastId, DECIDE_FLAG, INITIAL, type StepTally } from './state.ts';
+
+export const RULES = {
+  vote: { when: 'A step begins', action: 'Reliably broadcast your vote, with Echo and Ready.' },
+  majority: { when: 'Step 1 has n − f valid votes', action: 'Take their majority.' },
+  flag: { when: 'Step 2 has n − f valid votes', action: 'Flag a value that has more than n/2.' },
+  adopt: {
+    when: 'In step 3, more than f are flagged',
+    action: 'Adopt that value. With more than 2f, decide it.',
+  },
+  flip: COIN_RULE,
+};
 
 const getTally = ({ state }: Bracha, agent: number, stepIndex: number): StepTally => {
   const { steps } = state.agents[agent];
@@ -12,7 +23,8 @@ const getTally = ({ state }: Bracha, agent: number, stepIndex: number): StepTall
 
 /** Reliably broadcasts this agent's vote for its current step. */
 export function broadcastStep(bracha: Bracha, agent: number, value: number): void {
-  const { n, state } = bracha;
+  const { n, state, host } = bracha;
+  host.log?.followed(agent, RULES.vote);
   const { round, step } = state.agents[agent];
   const stepIndex = 3 * (round - 1) + step;
   broadcast(bracha, agent, stepIndex, value);
@@ -92,12 +104,14 @@ function advance(bracha: Bracha, agent: number): void {
   if (count < n - t) return;
   state.decisions.lastProgressAt = host.now;
   if (self.step === 0) {
+    host.log?.followed(agent, RULES.majority);
     self.value = counts[1] > counts[0] ? 1 : 0;
     self.step = 1;
     broadcastStep(bracha, agent, self.value);
     return;
   }
   if (self.step === 1) {
+    host.log?.followed(agent, RULES.flag);
     self.step = 2;
     const best = counts[1] > counts[0] ? 1 : 0;
     if (2 * counts[best] > n) self.value = best;
@@ -110,6 +124,7 @@ function advance(bracha: Bracha, agent: number): void {
     self.finished = true;
     return;
   }
+  if (flagged > t) host.log?.followed(agent, RULES.adopt);
   if (flagged > 2 * t) decide(state.decisions, host, agent, best, self.round);
   self.value = flagged > t ? best : flipCoin(state.decisions, host, values.coin, agent, self.round);
   self.round += 1;

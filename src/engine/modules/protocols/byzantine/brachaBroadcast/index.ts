@@ -9,6 +9,7 @@
 // messages are not retransmitted.
 
 import { perAgent } from '../../../../contract/channel.ts';
+import type { AlgorithmRule } from '../../../../contract/explanation.ts';
 import { EQUIVOCATING, HONEST, type Host, LYING } from '../../../../contract/host.ts';
 import { defineProtocol } from '../../../../contract/protocol.ts';
 import { byzantineActions } from '../../shared/byzantineActions.ts';
@@ -21,6 +22,8 @@ import {
   markSeen,
   newestSlot,
 } from '../../shared/seenSet.ts';
+import { reliableBroadcastScaling } from '../shared/scaling.ts';
+import { glyphs, RULES } from './explanation.ts';
 import { describeMessage, inspect } from './inspect.ts';
 import { clearInstances, createState, recordSender, type State, thresholds, VERSIONS } from './state.ts';
 
@@ -48,8 +51,8 @@ export const bracha = defineProtocol<Record<string, never>, State>({
   actions: byzantineActions,
   messages: [
     { id: 'send', label: 'Initial', glyph: 'payload' },
-    { id: 'echo', label: 'Echo', glyph: 'vote' },
-    { id: 'ready', label: 'Ready', glyph: 'control' },
+    { id: 'echo', label: 'Echo', glyph: 'vote', colour: 'green' },
+    { id: 'ready', label: 'Ready', glyph: 'control', colour: 'purple' },
   ],
   inspect,
   describeMessage,
@@ -58,6 +61,7 @@ export const bracha = defineProtocol<Record<string, never>, State>({
       id: 'role',
       label: 'State',
       categories: ['waiting', 'echoed', 'ready', 'delivered'],
+      colours: ['grey', 'green', 'purple', 'blue'],
       read(state, host) {
         const slot = newestSlot(host);
         return perAgent(host, (agent) => {
@@ -75,6 +79,9 @@ export const bracha = defineProtocol<Record<string, never>, State>({
       },
     },
   ],
+  glyphs,
+  rules: RULES,
+  scaling: reliableBroadcastScaling,
   metrics: [
     {
       id: 'echoed',
@@ -116,6 +123,7 @@ export const bracha = defineProtocol<Record<string, never>, State>({
   init: createState,
 
   share(state, host, _values, agent, slot) {
+    host.log?.followed(agent, RULES.send);
     for (let to = 0; to < host.n; to++) {
       const version = host.byzantine[agent] === EQUIVOCATING ? to & 1 : 0;
       if (to !== agent) send(host, agent, to, INITIAL, slot, version, host.items.bytes[slot]);
@@ -186,6 +194,7 @@ function sendToAll(host: Host, from: number, kind: number, slot: number, version
 function sendEcho(state: State, host: Host, agent: number, slot: number, version: number): void {
   const index = agent * host.items.capacity + slot;
   if (state.echoed[index]) return;
+  host.log?.followed(agent, RULES.echo);
   state.echoed[index] = 1 + version;
   sendToAll(host, agent, ECHO, slot, version);
   // A Byzantine agent does not wait for a quorum.
@@ -194,9 +203,18 @@ function sendEcho(state: State, host: Host, agent: number, slot: number, version
   handleEcho(state, host, agent, agent, slot, version);
 }
 
-function sendReady(state: State, host: Host, agent: number, slot: number, version: number): void {
+/** `rule` is absent if a Byzantine agent sends it without following one. */
+function sendReady(
+  state: State,
+  host: Host,
+  agent: number,
+  slot: number,
+  version: number,
+  rule?: AlgorithmRule,
+): void {
   const index = agent * host.items.capacity + slot;
   if (state.readied[index]) return;
+  if (rule) host.log?.followed(agent, rule);
   state.readied[index] = 1 + version;
   sendToAll(host, agent, READY, slot, version);
   handleReady(state, host, agent, agent, slot, version);
@@ -206,7 +224,7 @@ function handleEcho(state: State, host: Host, to: number, from: number, slot: nu
   if (!recordSender(state.echoSenders, slot, host.n, to, from)) return;
   const index = 2 * (to * host.items.capacity + slot) + version;
   state.echoes[index] += 1;
-  if (state.echoes[index] >= thresholds(host.n).echo) sendReady(state, host, to, slot, version);
+  if (state.echoes[index] >= thresholds(host.n).echo) sendReady(state, host, to, slot, version, RULES.ready);
 }
 
 function handleReady(
@@ -221,7 +239,7 @@ function handleReady(
   const index = 2 * (to * host.items.capacity + slot) + version;
   state.readies[index] += 1;
   const needed = thresholds(host.n);
-  if (state.readies[index] >= needed.amplify) sendReady(state, host, to, slot, version);
+  if (state.readies[index] >= needed.amplify) sendReady(state, host, to, slot, version, RULES.amplify);
   if (state.readies[index] >= needed.deliver) deliver(state, host, to, slot, version);
 }
 
@@ -229,6 +247,7 @@ function handleReady(
 function deliver(state: State, host: Host, agent: number, slot: number, version: number): void {
   const index = agent * host.items.capacity + slot;
   if (state.delivered[index]) return;
+  host.log?.followed(agent, RULES.deliver);
   state.delivered[index] = 1 + version;
   if (!hasSeen(state.reported, agent, slot)) {
     markSeen(state.reported, agent, slot);

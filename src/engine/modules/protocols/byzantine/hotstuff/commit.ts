@@ -4,6 +4,7 @@ import { corruptResult } from '../shared/adversary.ts';
 import { listAgents } from '../shared/agentSet.ts';
 import type { Request } from '../shared/requests.ts';
 import { unicast } from '../shared/send.ts';
+import { RULES } from './explanation.ts';
 import { checkCommitted, checkExecuted, checkQC } from './invariants.ts';
 import {
   type Block,
@@ -78,6 +79,7 @@ export function commit(hotstuff: HotStuff, agent: number, from: number, id: numb
   if (parent !== undefined) checkCommitted(hotstuff, agent, parent);
   for (const block of branch) execute(hotstuff, agent, block);
   if (branch.length === 0) return;
+  hotstuff.host.log?.followed(agent, hotstuff.chained ? RULES.threeChain : RULES.decide);
   pruneBlocks(replica);
   // Halve the timeout instead of resetting it, so that views stay long enough on a lossy network.
   replica.backoffExponent = Math.max(0, replica.backoffExponent - 1);

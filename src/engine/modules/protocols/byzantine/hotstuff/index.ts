@@ -20,6 +20,7 @@ import { forcedTimeOutAction } from '../../shared/timeOutAction.ts';
 import type { Request } from '../shared/requests.ts';
 import { handleBlockRequest, handleBlockResponse } from './blockSync.ts';
 import { handleReply, handleRequest, retransmitRequests, submitRequest } from './clients.ts';
+import { glyphs, listRules } from './explanation.ts';
 import { describeMessage, inspect } from './inspect.ts';
 import { channels, createVerdict, createWarnings, metrics } from './metrics.ts';
 import {
@@ -76,6 +77,8 @@ export function createHotStuff(
       ...byzantineActions,
     ],
     channels,
+    glyphs,
+    rules: listRules(chained),
     metrics,
     verdict: createVerdict(chained),
     warnings: createWarnings(chained),

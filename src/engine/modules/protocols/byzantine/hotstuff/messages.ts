@@ -15,18 +15,18 @@ export const BLOCK_REQUEST = 10;
 export const BLOCK_RESPONSE = 11;
 
 export const messages: readonly MessageKind[] = [
-  { id: 'request', label: 'Request', glyph: 'request' },
-  { id: 'prepare', label: 'Prepare', glyph: 'payload' },
-  { id: 'vote', label: 'Vote', glyph: 'vote' },
-  { id: 'pre-commit', label: 'Pre-commit', glyph: 'control' },
-  { id: 'commit', label: 'Commit', glyph: 'control' },
-  { id: 'decide', label: 'Decide', glyph: 'control' },
-  { id: 'new-view', label: 'New-view', glyph: 'control' },
-  { id: 'reply', label: 'Reply', glyph: 'reply' },
-  { id: 'wish', label: 'Timeout', glyph: 'alarm' },
-  { id: 'sync', label: 'Sync certificates', glyph: 'control' },
-  { id: 'fetch', label: 'Block request', glyph: 'request' },
-  { id: 'blocks', label: 'Block response', glyph: 'payload' },
+  { id: 'request', label: 'Request', glyph: 'request', colour: 'ink' },
+  { id: 'prepare', label: 'Prepare', glyph: 'payload', colour: 'pink' },
+  { id: 'vote', label: 'Vote', glyph: 'vote', colour: 'green' },
+  { id: 'pre-commit', label: 'Pre-commit', glyph: 'control', colour: 'ochre' },
+  { id: 'commit', label: 'Commit', glyph: 'control', colour: 'purple' },
+  { id: 'decide', label: 'Decide', glyph: 'control', replyTo: 'commit' },
+  { id: 'new-view', label: 'New-view', glyph: 'control', replyTo: 'wish' },
+  { id: 'reply', label: 'Reply', glyph: 'reply', replyTo: 'request' },
+  { id: 'wish', label: 'Timeout', glyph: 'alarm', colour: 'cyan' },
+  { id: 'sync', label: 'Sync certificates', glyph: 'control', colour: 'grey' },
+  { id: 'fetch', label: 'Block request', glyph: 'request', colour: 'grey' },
+  { id: 'blocks', label: 'Block response', glyph: 'payload', replyTo: 'fetch' },
 ];
 
 /** The voting phases. The chained protocol has a single generic phase, for which it uses the first. */

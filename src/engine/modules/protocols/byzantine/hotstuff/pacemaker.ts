@@ -7,6 +7,7 @@ import { isMalicious } from '../shared/adversary.ts';
 import { multicast, unicast } from '../shared/send.ts';
 import { corruptHighQC, corruptWish } from './byzantine.ts';
 import { decide, updateHighQC } from './commit.ts';
+import { RULES } from './explanation.ts';
 import { NEW_VIEW, QC_BYTES, type Sync, SYNC, VOTE_BYTES, WISH } from './messages.ts';
 import { MAX_BACKOFF_EXPONENT, rememberForResend, startViewTimer, stopViewTimer } from './replica.ts';
 import { type HotStuff, leaderOfView } from './rules.ts';
@@ -16,6 +17,7 @@ import { handleNewView, handleProposal, tryPropose } from './voting.ts';
 export function onViewTimeout(hotstuff: HotStuff, agent: number): void {
   const { state, host } = hotstuff;
   const replica = state.replicas[agent];
+  host.log?.followed(agent, RULES.timeout);
   replica.isTimerRunning = false;
   replica.backoffExponent = Math.min(MAX_BACKOFF_EXPONENT, replica.backoffExponent + 1);
   if (host.byzantine[agent] === HONEST) state.timeouts += 1;

@@ -5,6 +5,7 @@ import { unicast } from '../shared/send.ts';
 import { sign } from '../shared/signatures.ts';
 import { multicastPhaseQC, multicastProposal, voteBlindly } from './byzantine.ts';
 import { decide, requestBlock, updateHighQC } from './commit.ts';
+import { RULES } from './explanation.ts';
 import { checkQC } from './invariants.ts';
 import { advanceViewTo, rememberForResend, startViewTimer, storeBlock } from './replica.ts';
 import { type HotStuff, leaderOfView } from './rules.ts';
@@ -62,6 +63,7 @@ export function tryPropose(hotstuff: HotStuff, agent: number): void {
     if (!keysOnBranch.has(key)) requests.push(request);
   }
   if (requests.length === 0 && (!chained || keysOnBranch.size === 0)) return;
+  hotstuff.host.log?.followed(agent, RULES.propose);
   replica.lastProposedView = view;
   const block = createLeaf(parent, view, createBatch(requests), highQC);
   const ownBlock = multicastProposal(hotstuff, agent, block);
@@ -88,6 +90,7 @@ export function handleProposal(hotstuff: HotStuff, agent: number, from: number, 
   startViewTimer(hotstuff, agent);
   const isSafe = rules.extendsJustify(block) && rules.safeNode(replica, block);
   if (!isSafe || !rules.mayVote(replica, messages.PREPARE_PHASE, view)) return;
+  host.log?.followed(agent, RULES.vote);
   sendVote(hotstuff, agent, messages.PREPARE_PHASE, block.id, view);
   if (chained) hotstuff.callbacks.enterView(hotstuff, agent, view + 1, false);
 }
@@ -136,6 +139,7 @@ export function handleVote(
   addAgent(tally.signers, from);
   tally.count += 1;
   if (tally.count !== quorum) return;
+  hotstuff.host.log?.followed(agent, RULES.certify);
   const qc = Object.freeze({ phase, view, block, signers: tally.signers.slice() });
   checkQC(hotstuff, agent, qc);
   if (chained) {
@@ -174,6 +178,7 @@ export function handlePhaseQC(
   if (!replica.blocks.has(block)) requestBlock(hotstuff, agent, from, block);
   if (phase === messages.PREPARE_PHASE) updateHighQC(hotstuff, agent, from, qc);
   if (phase === messages.PRE_COMMIT_PHASE) rules.updateLock(replica, qc);
-  if (phase < messages.COMMIT_PHASE && rules.mayVote(replica, phase + 1, view))
-    sendVote(hotstuff, agent, phase + 1, block, view);
+  if (phase >= messages.COMMIT_PHASE || !rules.mayVote(replica, phase + 1, view)) return;
+  hotstuff.host.log?.followed(agent, RULES.nextPhase);
+  sendVote(hotstuff, agent, phase + 1, block, view);
 }

@@ -11,6 +11,7 @@ import { EQUIVOCATING, HONEST, type Host, LYING } from '../../../../contract/hos
 import { defineProtocol, type Protocol } from '../../../../contract/protocol.ts';
 import { isPauseDue, type Resumable } from '../../../../contract/resumable.ts';
 import { byzantineActions } from '../../shared/byzantineActions.ts';
+import { drawnKind, glyphs, RULES } from './explanation.ts';
 import { describeMessage, inspect } from './inspect.ts';
 import { channels, metrics, verdict, warnings } from './metrics.ts';
 import { COMMANDER_PATH, decodePath, extendPath, type Path } from './paths.ts';
@@ -37,7 +38,14 @@ export const oralMessages: Protocol<typeof params, State> = defineProtocol<typeo
   messages: [
     { id: 'order', label: 'Order', glyph: 'payload' },
     { id: 'relayed', label: 'Relayed order', glyph: 'vote' },
+    { id: 'retreat', label: 'Order to retreat', glyph: 'vote', colour: 'ochre' },
+    { id: 'attack', label: 'Order to attack', glyph: 'vote', colour: 'blue' },
   ],
+  drawnKind,
+  // The colours must show what a traitor tells to whom.
+  isWrongMessage: () => false,
+  glyphs,
+  rules: RULES,
   inspect,
   describeMessage,
   channels,
@@ -90,7 +98,9 @@ export const oralMessages: Protocol<typeof params, State> = defineProtocol<typeo
     // The receiver knows who sent a message (assumption A2). A message that misses its round counts as
     // absent.
     if (sender !== from || path.relays.length !== state.round - 1) return;
-    if (!state.received[to].has(path.code)) state.received[to].set(path.code, value % 2);
+    if (state.received[to].has(path.code)) return;
+    host.log?.followed(to, RULES.keep);
+    state.received[to].set(path.code, value % 2);
   },
 
   restart(state, _host, _values, agent, wiped) {
@@ -104,6 +114,7 @@ export const oralMessages: Protocol<typeof params, State> = defineProtocol<typeo
 
 /** Sends an order to every lieutenant that is not already on its path. */
 function* relay(state: State, host: Host, from: number, path: Path, value: number): Resumable {
+  host.log?.followed(from, from === 0 ? RULES.order : RULES.relay);
   for (let to = 1; to < host.n; to++) {
     if (isPauseDue(to)) yield;
     if (to === from || path.relays.includes(to)) continue;
@@ -155,6 +166,7 @@ function decideAll(state: State, host: Host, values: Values): void {
   state.done = true;
   for (let agent = 0; agent < n; agent++) {
     if (!host.alive[agent]) continue;
+    if (agent > 0) host.log?.followed(agent, RULES.decide);
     state.decided[agent] = agent === 0 ? order : majorityValue(state, n, m, agent, COMMANDER_PATH);
     if (agent === 0 || host.byzantine[agent] !== HONEST) continue;
     const decided = state.decided[agent];

@@ -23,6 +23,7 @@ export const channels: OralProtocol['channels'] = [
     id: 'role',
     label: 'Role',
     categories: ['lieutenant', 'commander', 'traitor', 'traitorous commander'],
+    colours: ['grey', 'purple', 'wrong', 'wrong'],
     read: (_state, host) =>
       perAgent(host, (agent) => (host.byzantine[agent] !== HONEST ? 2 : 0) + (agent === 0 ? 1 : 0)),
   },
@@ -30,6 +31,7 @@ export const channels: OralProtocol['channels'] = [
     id: 'decision',
     label: 'Decision',
     categories: ['undecided', 'retreat', 'attack'],
+    colours: ['grey', 'ochre', 'blue'],
     read: ({ decided }, host) => perAgent(host, (agent) => decided[agent] + 1),
   },
   { id: 'heard', label: 'Messages stored', read: ({ received }) => received.map(({ size }) => size) },

@@ -7,8 +7,9 @@ import type { Replica, State } from './state.ts';
 const SHOWN_ENTRIES = 12;
 const MAX_SHOWN_REPLICAS = 50;
 
-const GENUINE: SceneStyle = { label: 'Version A', colour: 'blue', glyph: 'A' };
-const CONFLICTING: SceneStyle = { label: 'Version B', colour: 'ochre', glyph: 'B' };
+/** Each version has the colour of the messages that propose it. */
+const GENUINE: SceneStyle = { label: 'Version A', colour: 'pink', glyph: 'A' };
+const CONFLICTING: SceneStyle = { label: 'Version B', colour: 'wrong', glyph: 'B' };
 const EMPTY: SceneStyle = { label: 'Null request', colour: 'grey', glyph: '–' };
 
 /** For the latest sequence numbers, what each honest replica was first proposed and what it has executed. */

@@ -51,6 +51,8 @@ export const binaryAgreementParams = {
   }),
 };
 
+export const COIN_RULE = { when: 'The round is inconclusive', action: 'Flip a coin for your next value.' };
+
 /** Each agent's input and decision. */
 export interface Decisions {
   inputs: Uint8Array;
@@ -88,6 +90,7 @@ export function flipCoin(
   agent: number,
   round: number,
 ): number {
+  host.log?.followed(agent, COIN_RULE);
   decisions.flips += 1;
   return coin === 'common' ? commonCoin(decisions, round) : host.chance.at(agent).below(2);
 }

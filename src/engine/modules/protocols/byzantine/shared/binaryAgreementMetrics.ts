@@ -1,4 +1,5 @@
 import { perAgent } from '../../../../contract/channel.ts';
+import type { Glyph } from '../../../../contract/explanation.ts';
 import { HONEST, type Host } from '../../../../contract/host.ts';
 import type { Params, ValuesOf } from '../../../../contract/params.ts';
 import type { Protocol } from '../../../../contract/protocol.ts';
@@ -23,7 +24,9 @@ interface ProtocolAdapter<S, V> {
   messagesPerStep(n: number): number;
   getDecisions(state: S): Decisions;
   countSent(state: S): number;
-  getAgent(state: S, agent: number): { round: number; value: number };
+  getAgent(state: S, agent: number): { round: number; value: number; finished: boolean };
+  /** The name of an agent's current step, and the votes that it has counted in it. */
+  getStep(state: S, agent: number): { name: string; votes: number };
 }
 
 interface CommonValues {
@@ -33,6 +36,7 @@ interface CommonValues {
 }
 
 type Reporting<S, V> = Pick<Protocol<Params, S>, 'channels' | 'metrics'> & {
+  glyphs: Glyph<S, V>[];
   verdict(state: S, host: Host, values: V): { state: 'agreed' | 'stalled'; text: string } | null;
   warnings(host: Pick<Host, 'n' | 'graph'>, values: V): string[];
   paceSeconds(values: V, delaySeconds: number): number;
@@ -41,7 +45,7 @@ type Reporting<S, V> = Pick<Protocol<Params, S>, 'channels' | 'metrics'> & {
 const honestAgents = ({ n, byzantine }: Host): number[] =>
   Array.from({ length: n }, (_, agent) => agent).filter((agent) => byzantine[agent] === HONEST);
 
-/** The channels, metrics, verdict and warnings of a binary agreement protocol. */
+/** The channels, glyphs, metrics, verdict and warnings of a binary agreement protocol. */
 export function binaryAgreementReporting<S, V extends CommonValues & ValuesOf<Params>>(
   adapter: ProtocolAdapter<S, V>,
 ): Reporting<S, V> {
@@ -51,6 +55,7 @@ export function binaryAgreementReporting<S, V extends CommonValues & ValuesOf<Pa
         id: 'state',
         label: 'Value',
         categories: ['prefers 0', 'prefers 1', 'decided 0', 'decided 1', 'Byzantine'],
+        colours: ['paleOchre', 'paleBlue', 'ochre', 'blue', 'wrong'],
         read(state, { n, byzantine }) {
           const { decided } = adapter.getDecisions(state);
           return Array.from({ length: n }, (_, agent) => {
@@ -64,6 +69,30 @@ export function binaryAgreementReporting<S, V extends CommonValues & ValuesOf<Pa
         id: 'round',
         label: 'Round',
         read: (state, host) => perAgent(host, (agent) => adapter.getAgent(state, agent).round),
+      },
+    ],
+
+    glyphs: [
+      {
+        kind: 'number',
+        label: 'Value',
+        read: (state, _host, _values, agent) => adapter.getAgent(state, agent).value,
+      },
+      {
+        kind: 'arc',
+        label: 'Votes towards the end of its step',
+        read(state, { n }, values, agent) {
+          if (adapter.getAgent(state, agent).finished) return undefined;
+          return Math.min(1, adapter.getStep(state, agent).votes / (n - adapter.faultThreshold(n, values)));
+        },
+      },
+      {
+        kind: 'caption',
+        label: 'Step',
+        read(state, _host, _values, agent) {
+          const { round, finished } = adapter.getAgent(state, agent);
+          return finished ? undefined : `round ${round}, ${adapter.getStep(state, agent).name}`;
+        },
       },
     ],
 

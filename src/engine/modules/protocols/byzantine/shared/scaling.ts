@@ -1,6 +1,6 @@
 import type { Scaling } from '../../../../contract/scaling.ts';
 import type { Scenario } from '../../../../contract/scenario.ts';
-import { phasesOfCommit, withoutUpdates } from '../../shared/scaling.ts';
+import { isIdeal, phasesOfCommit, withoutUpdates } from '../../shared/scaling.ts';
 
 /** Only a group of 3f + 1 tolerates more Byzantine agents than a smaller one. */
 const sizeForm = { step: 3, offset: 1 };
@@ -27,6 +27,16 @@ export const hotstuffScaling = (): Scaling => ({
     Recovery: ['fetch', 'blocks'],
   }),
   sizeForm,
+});
+
+/** The origin sends n − 1 messages, and then every agent sends n − 1 Echoes and n − 1 Readies. */
+export const reliableBroadcastScaling = (_values: unknown, scenario: Scenario): Scaling => ({
+  sizes: [4, 40],
+  sizeForm,
+  formulas: isIdeal(scenario)
+    ? { messages: { label: '(n − 1)(2n + 1)', at: (n) => (n - 1) * (2 * n + 1) } }
+    : {},
+  refine: { messages: { laws: ['quadratic'], breakdown: 'messages' } },
 });
 
 /** A protocol that agrees on one value has no workload, and is done when the honest agents have decided. */

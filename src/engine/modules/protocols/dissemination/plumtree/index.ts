@@ -57,6 +57,7 @@ export const plumtree = defineProtocol<typeof params, PlumtreeState>({
       id: 'role',
       label: 'Tree position',
       categories: ['outside', 'leaf', 'inner'],
+      colours: ['grey', 'paleBlue', 'blue'],
       read: (state, host) => perAgent(host, (agent) => Math.min(2, countEagerPeers(state, agent))),
     },
     {

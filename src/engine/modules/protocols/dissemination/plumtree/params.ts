@@ -15,6 +15,7 @@ export const params = {
     min: 0,
     max: 20,
     step: 0.1,
+    unit: '× latency',
     live: true,
   }),
   graftDelays: number({

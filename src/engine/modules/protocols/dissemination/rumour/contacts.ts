@@ -1,6 +1,7 @@
 import type { Host } from '../../../../contract/host.ts';
 import { randomNeighbour } from '../../shared/gossipTiming.ts';
 import { hasSeen, HEADER_BYTES, isCurrent } from '../../shared/seenSet.ts';
+import { RULES } from './explanation.ts';
 import {
   ACCEPT,
   CONNECT,
@@ -34,6 +35,8 @@ const usesRoundStart = (values: Values): boolean => values.judged === 'round' &&
 /** Contacts `fanout` random neighbours, drawn with replacement. */
 export function contactPeers(state: RumourState, host: Host, values: Values, agent: number): void {
   if (values.mode === 'push' && !hasHotRumour(state, agent)) return;
+  if (host.log && values.mode !== 'pull' && hasHotRumour(state, agent)) host.log.followed(agent, RULES.push);
+  if (values.mode !== 'push') host.log?.followed(agent, RULES.pull);
   for (let i = 0; i < values.fanout; i++) {
     const peer = randomNeighbour(host, agent);
     if (peer < 0) return;
@@ -128,6 +131,7 @@ export function receiveRumour(
   if (isDuplicate) host.redundant();
   else infect(state, host, to, slot, from);
   if (values.response === 'blind') return;
+  host.log?.followed(to, RULES.feedback);
   const feedback = slot * 2 + (wasNeeded ? 1 : 0);
   host.send(to, from, kind === PUSH ? PUSH_FEEDBACK : PULL_FEEDBACK, feedback, undefined, HEADER_BYTES);
 }

@@ -14,6 +14,7 @@ import {
   receiveReject,
   receiveRumour,
 } from './contacts.ts';
+import { RULES } from './explanation.ts';
 import {
   ACCEPT,
   CONNECT,
@@ -66,6 +67,7 @@ export const rumour = defineProtocol<typeof params, RumourState>({
       id: 'role',
       label: 'State',
       categories: ['susceptible', 'infective', 'removed'],
+      colours: ['grey', 'ochre', 'blue'],
       read(state, host) {
         const slot = newestSlot(host);
         return perAgent(host, (agent) =>
@@ -84,6 +86,20 @@ export const rumour = defineProtocol<typeof params, RumourState>({
       },
     },
   ],
+  glyphs: [
+    {
+      kind: 'arc',
+      label: 'Interest left',
+      colour: 'ochre',
+      applies: (_state, _host, { tiring }) => tiring === 'counter',
+      read(state, host, { k }, agent) {
+        const slot = newestSlot(host);
+        if (slot < 0 || !isHot(state, agent, slot)) return undefined;
+        return Math.max(0, 1 - state.unnecessaryContacts[agent * host.items.capacity + slot] / k);
+      },
+    },
+  ],
+  rules: RULES,
   metrics: [
     {
       id: 'residue',

@@ -17,12 +17,12 @@ export const REJECT = 7;
 export const messages: readonly MessageKind[] = [
   { id: 'rumour', label: 'Rumour', glyph: 'payload' },
   { id: 'ask', label: 'Pull request', glyph: 'request' },
-  { id: 'answer', label: 'Pull reply', glyph: 'payload' },
-  { id: 'feedback', label: 'Feedback', glyph: 'reply' },
-  { id: 'answer-feedback', label: 'Pull feedback', glyph: 'reply' },
+  { id: 'answer', label: 'Pull reply', glyph: 'payload', replyTo: 'ask' },
+  { id: 'feedback', label: 'Feedback', glyph: 'reply', colour: 'grey' },
+  { id: 'answer-feedback', label: 'Pull feedback', glyph: 'reply', colour: 'grey' },
   { id: 'connect', label: 'Connect', glyph: 'control' },
-  { id: 'accept', label: 'Accept', glyph: 'control' },
-  { id: 'refuse', label: 'Reject', glyph: 'alarm' },
+  { id: 'accept', label: 'Accept', glyph: 'control', replyTo: 'connect' },
+  { id: 'refuse', label: 'Reject', glyph: 'alarm', colour: 'ink' },
 ];
 
 export function describeMessage(kind: number, value: number): Detail[] {

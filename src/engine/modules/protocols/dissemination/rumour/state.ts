@@ -1,6 +1,7 @@
 import type { Host } from '../../../../contract/host.ts';
 import { lowestBit } from '../../../../math/bits.ts';
 import { createSeenSet, type SeenSet } from '../../shared/seenSet.ts';
+import { RULES } from './explanation.ts';
 import type { Values } from './params.ts';
 
 /**
@@ -87,6 +88,7 @@ export function infect(state: RumourState, host: Host, agent: number, slot: numb
   state.hot[index] |= slotMask(slot);
   state.unnecessaryContacts[agent * host.items.capacity + slot] = 0;
   state.infective[slot] += 1;
+  host.log?.followed(agent, RULES.infect);
   host.learned(agent, slot, from);
 }
 
@@ -110,13 +112,13 @@ export function countUnnecessaryContact(
 ): void {
   if (!isHot(state, agent, slot)) return;
   const { tiring: stoppingRule, k } = values;
-  if (stoppingRule === 'coin') {
-    if (host.chance.at(agent).flip(1 / k)) loseInterest(state, host, agent, slot);
-    return;
-  }
   const index = agent * host.items.capacity + slot;
-  state.unnecessaryContacts[index] += 1;
-  if (state.unnecessaryContacts[index] >= k) loseInterest(state, host, agent, slot);
+  const isCoin = stoppingRule === 'coin';
+  if (!isCoin) state.unnecessaryContacts[index] += 1;
+  const stops = isCoin ? host.chance.at(agent).flip(1 / k) : state.unnecessaryContacts[index] >= k;
+  if (!stops) return;
+  host.log?.followed(agent, RULES.stop);
+  loseInterest(state, host, agent, slot);
 }
 
 export function countUsefulContact(

@@ -7,6 +7,8 @@ import { inspectUpdates } from '../../shared/inspectUpdates.ts';
 import { clearAgent, clearSlot, hasSeen, isCurrent } from '../../shared/seenSet.ts';
 import { timeOutAction } from '../../shared/timeOutAction.ts';
 import type { SetPayload } from '../../shared/updateSets.ts';
+import { spanningTreeScaling } from '../scaling.ts';
+import { glyphs, RULES } from './explanation.ts';
 import {
   describeMessage,
   HELLO,
@@ -66,6 +68,7 @@ export const spanningTree = defineProtocol<typeof params, TreeState>({
       id: 'role',
       label: 'Tree role',
       categories: ['detached', 'leaf', 'internal', 'root'],
+      colours: ['grey', 'paleBlue', 'blue', 'ochre'],
       read: ({ root, parent, children }, host) =>
         perAgent(host, (agent) => {
           if (root[agent] === agent) return 3;
@@ -74,6 +77,9 @@ export const spanningTree = defineProtocol<typeof params, TreeState>({
     },
     { id: 'children', label: 'Children', read: ({ children }) => children.map(({ length }) => length / 2) },
   ],
+  glyphs,
+  rules: RULES,
+  scaling: spanningTreeScaling,
   metrics: [
     {
       id: 'joined',
@@ -124,6 +130,7 @@ export const spanningTree = defineProtocol<typeof params, TreeState>({
   wake(state, host, values, agent, timer) {
     if (timer === HELLO_TIMER) onHelloTimer(state, host, values, agent);
     else {
+      host.log?.followed(agent, RULES.timeout);
       host.note('root', `Agent ${agent} times out on the root and becomes a root itself.`, agent);
       becomeRoot(state, host, agent);
     }

@@ -15,9 +15,9 @@ export const REQUEST = 4;
 
 export const messages: readonly MessageKind[] = [
   { id: 'news', label: 'Update', glyph: 'payload' },
-  { id: 'hello', label: 'Hello', glyph: 'control' },
-  { id: 'join', label: 'Join', glyph: 'reply' },
-  { id: 'leave', label: 'Leave', glyph: 'alarm' },
+  { id: 'hello', label: 'Hello', glyph: 'control', colour: 'grey' },
+  { id: 'join', label: 'Join', glyph: 'reply', colour: 'green' },
+  { id: 'leave', label: 'Leave', glyph: 'alarm', replyTo: 'join' },
   { id: 'want', label: 'Request', glyph: 'request' },
 ];
 

@@ -18,6 +18,7 @@ export const params = {
     min: 1.6,
     max: 20,
     step: 0.1,
+    unit: '× interval',
     live: true,
   }),
 };

@@ -1,6 +1,7 @@
 import type { Host } from '../../../../contract/host.ts';
 import { hasSeen, HEADER_BYTES, markSeen } from '../../shared/seenSet.ts';
 import { copyWords, isEmpty, readWord, sendSet, type SetPayload } from '../../shared/updateSets.ts';
+import { RULES } from './explanation.ts';
 import { encodeHello, HELLO, JOIN, LEAVE, REQUEST, UPDATE } from './messages.ts';
 import type { Values } from './params.ts';
 import { addChild, expireChildren, removeChild, type TreeState } from './state.ts';
@@ -33,6 +34,7 @@ export function resetRootTimeout(host: Host, values: Values, agent: number): voi
 /** Starts the next Hello flood, if the agent is still a root. */
 export function onHelloTimer(state: TreeState, host: Host, values: Values, agent: number): void {
   if (state.root[agent] !== agent) return;
+  host.log?.followed(agent, RULES.hello);
   state.sequence[agent] += 1;
   state.lastHelloAt[agent] = host.now;
   expireChildren(state, agent);
@@ -61,6 +63,7 @@ export function receiveHello(
     ? sequence > state.sequence[agent]
     : prefersRoot(state, host, values, agent, root);
   if (!isAccepted || root === agent) return;
+  host.log?.followed(agent, RULES.adopt);
   if (state.parent[agent] !== from) {
     leaveParent(state, host, agent);
     removeChild(state, agent, from);
@@ -98,6 +101,7 @@ export function receiveJoin(
   childSet: SetPayload,
 ): void {
   if (state.parent[agent] === child) return;
+  host.log?.followed(agent, RULES.join);
   addChild(state, agent, child, state.sequence[agent]);
   const { words, bits } = state.seen;
   const onlyChild = new Int32Array(words);
@@ -131,6 +135,7 @@ const sendUpdate = (host: Host, from: number, to: number, slot: number): void =>
 /** Delivers a new update and forwards it on every tree edge except the one that it arrived on. */
 export function deliver(state: TreeState, host: Host, agent: number, slot: number, from: number): void {
   if (hasSeen(state.seen, agent, slot)) return;
+  host.log?.followed(agent, RULES.forward);
   markSeen(state.seen, agent, slot);
   host.learned(agent, slot, from);
   const parent = state.parent[agent];

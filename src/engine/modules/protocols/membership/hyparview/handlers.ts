@@ -1,4 +1,5 @@
 import type { Host } from '../../../../contract/host.ts';
+import { RULES } from './explanation.ts';
 import {
   ACCEPT,
   DISCONNECT,
@@ -55,6 +56,7 @@ export function receiveJoin(
   to: number,
   newcomer: number,
 ): void {
+  host.log?.followed(to, RULES.join);
   addActive(state, host, values, to, newcomer);
   host.route(to, newcomer, ACCEPT, 0, undefined, MESSAGE_BYTES);
   for (const member of state.active[to])
@@ -78,6 +80,7 @@ export function receiveForwardJoin(
   const others = state.active[to].filter((member) => member !== from && member !== newcomer);
   if (hopsLeft <= 0 || others.length === 0) {
     if (state.active[to].includes(newcomer)) return;
+    host.log?.followed(to, RULES.walkEnds);
     addActive(state, host, values, to, newcomer);
     host.route(to, newcomer, NEIGHBOUR, HIGH_PRIORITY, undefined, MESSAGE_BYTES);
     return;
@@ -137,6 +140,7 @@ export function sendKeepAlives(state: HyParViewState, host: Host, values: Values
       host.route(agent, member, KEEP_ALIVE, 0, undefined, MESSAGE_BYTES);
       return;
     }
+    host.log?.followed(agent, RULES.drop);
     dropActive(state, agent, member);
     state.counts.failures += 1;
     host.note(
@@ -166,6 +170,7 @@ export function refillActiveView(state: HyParViewState, host: Host, values: Valu
     }
     return;
   }
+  host.log?.followed(agent, RULES.refill);
   state.pendingPeer[agent] = candidate;
   state.counts.repairs += 1;
   const priority = state.active[agent].length === 0 ? HIGH_PRIORITY : LOW_PRIORITY;
@@ -195,6 +200,7 @@ export function shuffle(state: HyParViewState, host: Host, values: Values, agent
     ),
     ...sampleMembers(host, agent, state.passive[agent], values.shuffledPassive),
   ];
+  host.log?.followed(agent, RULES.shuffle);
   state.offered[agent] = members;
   state.counts.shuffles += 1;
   sendShuffle(host, agent, peer, SHUFFLE, { origin: agent, hopsLeft: values.activeWalk, members });

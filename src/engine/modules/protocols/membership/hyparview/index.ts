@@ -2,6 +2,7 @@ import type { Host } from '../../../../contract/host.ts';
 import { defineProtocol } from '../../../../contract/protocol.ts';
 import { clearAgent, clearSlot, hasSeen, isCurrent, markSeen } from '../../shared/seenSet.ts';
 import { formatAgent } from '../../shared/details.ts';
+import { glyphs, RULES } from './explanation.ts';
 import {
   handleReplyTimeout,
   join,
@@ -70,6 +71,7 @@ export const hyparview = defineProtocol<typeof params, HyParViewState>({
       id: 'role',
       label: 'Overlay status',
       categories: ['not yet joined', 'isolated', 'connected', 'view full'],
+      colours: ['grey', 'ochre', 'paleBlue', 'blue'],
       read: ({ joined, active }, _host, values) =>
         active.map((neighbours, agent) =>
           joined[agent] === 0 ? 0 : neighbours.length === 0 ? 1 : neighbours.length < values.active ? 2 : 3,
@@ -78,6 +80,8 @@ export const hyparview = defineProtocol<typeof params, HyParViewState>({
     { id: 'active', label: 'Active neighbours', read: ({ active }) => active.map(({ length }) => length) },
     { id: 'passive', label: 'Passive members', read: ({ passive }) => passive.map(({ length }) => length) },
   ],
+  glyphs,
+  rules: RULES,
   metrics: [
     {
       id: 'component',
@@ -219,6 +223,7 @@ export const hyparview = defineProtocol<typeof params, HyParViewState>({
 /** Delivers an item and forwards it to every active neighbour except the sender. */
 function flood(state: HyParViewState, host: Host, agent: number, slot: number, from: number): void {
   if (hasSeen(state.seen, agent, slot)) return;
+  host.log?.followed(agent, RULES.flood);
   markSeen(state.seen, agent, slot);
   host.learned(agent, slot, from);
   for (const member of state.active[agent])

@@ -15,15 +15,15 @@ export const KEEP_ALIVE = 8;
 export const BROADCAST = 9;
 
 export const messages: readonly MessageKind[] = [
-  { id: 'join', label: 'Join', glyph: 'control' },
-  { id: 'forward-join', label: 'ForwardJoin', glyph: 'control' },
-  { id: 'neighbour', label: 'Neighbour', glyph: 'request' },
+  { id: 'join', label: 'Join', glyph: 'control', colour: 'purple' },
+  { id: 'forward-join', label: 'ForwardJoin', glyph: 'control', replyTo: 'join' },
+  { id: 'neighbour', label: 'Neighbour', glyph: 'request', colour: 'green' },
   { id: 'accept', label: 'Accept', glyph: 'reply' },
-  { id: 'reject', label: 'Reject', glyph: 'alarm' },
-  { id: 'disconnect', label: 'Disconnect', glyph: 'alarm' },
-  { id: 'shuffle', label: 'Shuffle', glyph: 'request' },
+  { id: 'reject', label: 'Reject', glyph: 'alarm', replyTo: 'disconnect' },
+  { id: 'disconnect', label: 'Disconnect', glyph: 'alarm', colour: 'ink' },
+  { id: 'shuffle', label: 'Shuffle', glyph: 'request', colour: 'cyan' },
   { id: 'shuffle-reply', label: 'ShuffleReply', glyph: 'reply' },
-  { id: 'keep-alive', label: 'KeepAlive', glyph: 'control' },
+  { id: 'keep-alive', label: 'KeepAlive', glyph: 'control', colour: 'grey' },
   { id: 'news', label: 'Broadcast', glyph: 'payload' },
 ];
 

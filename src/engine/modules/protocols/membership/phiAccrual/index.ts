@@ -22,12 +22,14 @@ import {
 } from '../detectorStats.ts';
 import { suspectAction } from '../suspectAction.ts';
 import { clearWindow, createArrivalWindows, recordInterval } from './arrivalWindow.ts';
+import { glyphs, listNeighbours, MAX_DISPLAYED_PHI } from './glyphs.ts';
 import {
   checkThresholds,
   currentPhi,
   findLink,
   HEARTBEAT_TIMER,
   type PhiAccrualState,
+  RULES,
   setThresholdTimer,
   THRESHOLD_TIMER,
   thresholdCrossingTime,
@@ -40,8 +42,6 @@ const HEARTBEAT = 0;
 
 /** The limit over all windows, which is 80 MB. */
 const MAX_STORED_INTERVALS = 1e7;
-/** The channel is capped, because φ grows without bound after a crash. */
-const MAX_DISPLAYED_PHI = 20;
 
 /**
  * The φ accrual failure detector. Agents send heartbeats to their neighbours, and each receiver fits a normal
@@ -68,9 +68,7 @@ export const phiAccrual = defineProtocol<typeof params, PhiAccrualState>({
   messages: [{ id: 'heartbeat', label: 'Heartbeat', glyph: 'control' }],
   describeMessage: describePiggyback,
   inspect(state, host, values, agent) {
-    const peers = Array.from({ length: degree(host.graph, agent) }, (_, k) =>
-      neighbour(host.graph, agent, k),
-    );
+    const peers = listNeighbours(host, agent);
     return tableOf('Monitored peers', ['Peer', 'Suspicion φ', 'Suspected'], peers, (peer, k) => [
       formatAgent(peer),
       currentPhi(state, host, values, agent, peer),
@@ -106,6 +104,8 @@ export const phiAccrual = defineProtocol<typeof params, PhiAccrualState>({
       },
     },
   ],
+  glyphs,
+  rules: RULES,
   metrics: [
     ...detectorMetrics,
     {
@@ -156,6 +156,7 @@ export const phiAccrual = defineProtocol<typeof params, PhiAccrualState>({
       checkThresholds(state, host, values, agent);
       return;
     }
+    host.log?.followed(agent, RULES.beat);
     const interval = host.chance.at(agent).normal(values.periodSeconds, values.deviationSeconds);
     host.after(agent, HEARTBEAT_TIMER, Math.max(0.001, interval));
     const piggyback = createPiggyback(state.seen, agent);
@@ -168,6 +169,7 @@ export const phiAccrual = defineProtocol<typeof params, PhiAccrualState>({
     const link = findLink(state, host, to, from);
     const interval = host.now - state.lastHeartbeatAt[link];
     state.lastHeartbeatAt[link] = host.now;
+    host.log?.followed(to, state.suspects[link] ? RULES.withdraw : RULES.reset);
     if (state.suspects[link]) {
       state.suspects[link] = 0;
       state.mistakes += 1;

@@ -1,13 +1,23 @@
 import { degree, neighbour } from '../../../../contract/graph.ts';
 import type { Host } from '../../../../contract/host.ts';
 import type { SeenSet } from '../../shared/seenSet.ts';
-import { beginSuspicion, type DetectorStats } from '../detectorStats.ts';
+import { beginSuspicion, type DetectorStats, WITHDRAW_RULE } from '../detectorStats.ts';
 import { type ArrivalWindows, estimateFromWindow, type IntervalEstimate } from './arrivalWindow.ts';
 import type { Values } from './params.ts';
 import { phi } from './phi.ts';
 
 export const HEARTBEAT_TIMER = 0;
 export const THRESHOLD_TIMER = 1;
+
+export const RULES = {
+  beat: { when: 'A heartbeat is due', action: 'Send it to all neighbours.' },
+  reset: { when: 'A heartbeat arrives', action: 'Note the interval. The sender’s φ starts again from 0.' },
+  suspect: {
+    when: 'A silence is so unlikely that φ passes the threshold',
+    action: 'Suspect that neighbour.',
+  },
+  withdraw: WITHDRAW_RULE,
+};
 
 /** Every agent monitors each of its neighbours. Each such directed pair is a link. */
 export interface PhiAccrualState extends DetectorStats {
@@ -96,6 +106,7 @@ export function checkThresholds(state: PhiAccrualState, host: Host, values: Valu
     const link = state.firstLink[agent] + k;
     const crossingTime = thresholdCrossingTime(state, values, link);
     if (crossingTime <= host.now) {
+      host.log?.followed(agent, RULES.suspect);
       state.suspects[link] = 1;
       beginSuspicion(state, host, agent, neighbour(host.graph, agent, k));
     } else nextCrossing = Math.min(nextCrossing, crossingTime);

@@ -1,3 +1,4 @@
+import type { SentMessage } from '../../../../contract/explanation.ts';
 import type { Verdict } from '../../../../contract/frame.ts';
 import { degree, neighbour } from '../../../../contract/graph.ts';
 import { EQUIVOCATING, type Host, LYING } from '../../../../contract/host.ts';
@@ -11,14 +12,19 @@ import {
 } from '../../shared/piggyback.ts';
 import { clearAgent } from '../../shared/seenSet.ts';
 import type { SetPayload } from '../../shared/updateSets.ts';
+import { REPLY_RULE } from './explanation.ts';
 import { A, adoptOpinion, B, clearPoll, opinionNames, type PollState } from './state.ts';
 
 export const POLL = 0;
 const OPINION = 1;
+const DRAWN_OPINIONS = 2;
 
 export const pollMessages = [
-  { id: 'ask', label: 'Poll', glyph: 'request' },
+  { id: 'ask', label: 'Poll', glyph: 'request', colour: 'grey' },
   { id: 'opinion', label: 'Opinion', glyph: 'vote' },
+  // An opinion is drawn as one of these.
+  { id: 'opinion-b', label: 'Reply B', glyph: 'vote', colour: 'ochre' },
+  { id: 'opinion-a', label: 'Reply A', glyph: 'vote', colour: 'blue' },
 ] as const;
 
 /** The poll id, on its own if no updates are piggybacked. */
@@ -58,7 +64,7 @@ export function startPoll(
   if (state.pendingReplies[agent] === 0) finishPoll(state, host, agent);
 }
 
-/** Replies to a poll, or counts a reply. */
+/** Replies to a poll, or counts a reply. Returns whether that completed the receiver's poll. */
 export function receivePollMessage(
   state: PollState,
   host: Host,
@@ -67,12 +73,14 @@ export function receivePollMessage(
   kind: number,
   value: number,
   rawPayload: unknown,
-): void {
+): boolean {
   const payload = rawPayload as PollPayload;
   const pollId = readPollId(payload);
   if (typeof payload !== 'number') acceptPiggyback(state.seen, host, to, from, payload.piggyback);
-  if (kind === POLL) send(state, host, to, from, OPINION, reportedOpinion(state, host, to, from), pollId);
-  else if (state.pollId[to] === pollId) countReply(state, host, to, from, value);
+  if (kind !== POLL) return state.pollId[to] === pollId && countReply(state, host, to, from, value);
+  host.log?.followed(to, REPLY_RULE);
+  send(state, host, to, from, OPINION, reportedOpinion(state, host, to, from), pollId);
+  return false;
 }
 
 /**
@@ -85,17 +93,19 @@ function reportedOpinion({ published }: PollState, { byzantine }: Host, agent: n
 }
 
 /** A peer counts as often as it was drawn, however many copies of its reply arrive. */
-function countReply(state: PollState, host: Host, agent: number, peer: number, opinion: number): void {
+function countReply(state: PollState, host: Host, agent: number, peer: number, opinion: number): boolean {
   const { pendingPeers } = state;
   const first = agent * state.maxSampleSize;
   const last = first + state.pendingReplies[agent] - 1;
   let index = first;
   while (index <= last && pendingPeers[index] !== peer) index += 1;
-  if (index > last) return;
+  if (index > last) return false;
   pendingPeers[index] = pendingPeers[last];
   state.pendingReplies[agent] -= 1;
   state.repliesForA[agent] += opinion;
-  if (state.pendingReplies[agent] === 0) finishPoll(state, host, agent);
+  if (state.pendingReplies[agent] > 0) return false;
+  finishPoll(state, host, agent);
+  return true;
 }
 
 /** Adopts the majority of the replies that have arrived. In a tie, the agent keeps its opinion. */
@@ -129,6 +139,8 @@ export function wipeAgent(state: PollState, host: Host, agent: number): void {
 /** The hooks common to the voter model and majority dynamics. */
 export const pollHooks = {
   ...piggybackHooks,
+
+  drawnKind: ({ kind, value }: SentMessage): number => (kind === OPINION ? DRAWN_OPINIONS + value : kind),
 
   crash: (state: PollState, _host: Host, _values: unknown, agent: number): void => clearPoll(state, agent),
 

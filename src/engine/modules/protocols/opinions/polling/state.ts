@@ -1,3 +1,4 @@
+import type { Channel } from '../../../../contract/channel.ts';
 import type { Host } from '../../../../contract/host.ts';
 import type { Metric } from '../../../../contract/metric.ts';
 import { createSeenSet, type SeenSet } from '../../shared/seenSet.ts';
@@ -5,6 +6,14 @@ import { createSeenSet, type SeenSet } from '../../shared/seenSet.ts';
 export const B = 0;
 export const A = 1;
 export const opinionNames = ['B', 'A'];
+
+export const opinionChannel: Channel<PollState> = {
+  id: 'role',
+  label: 'Opinion',
+  categories: opinionNames,
+  colours: ['ochre', 'blue'],
+  read: ({ opinion }) => opinion,
+};
 
 /** The state of a protocol in which agents poll random peers and adopt the majority of the replies. */
 export interface PollState {

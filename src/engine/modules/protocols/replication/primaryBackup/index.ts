@@ -2,9 +2,8 @@
 //
 // The primary orders all writes and sends them to the backups. It acknowledges a write either immediately
 // (asynchronous) or once every responsive backup has stored it (synchronous). Backups take over in agent
-// order
-// when heartbeats stop. There is no quorum, so a partition can produce two primaries and lose acknowledged
-// writes, which a metric counts.
+// order when heartbeats stop. There is no quorum, so a partition can produce two primaries and lose
+// acknowledged writes, which a metric counts.
 //
 // Simplification: a message carries only the id of the sender's last write. The receiver obtains any earlier
 // writes from a shared history, and their bytes are not counted.
@@ -13,7 +12,9 @@ import { perAgent } from '../../../../contract/channel.ts';
 import { defineProtocol } from '../../../../contract/protocol.ts';
 import { createHistory } from '../../shared/replicatedLog/history.ts';
 import { type ClientRequest, createRequest, wasApplied } from '../../shared/replicatedLog/sessions.ts';
+import { phasesOfCommit } from '../../shared/scaling.ts';
 import { timeOutAction } from '../../shared/timeOutAction.ts';
+import { glyphs, RULES } from './explanation.ts';
 import { describeMessage, inspect } from './inspect.ts';
 import { params } from './params.ts';
 import {
@@ -49,11 +50,11 @@ export const primaryBackup = defineProtocol<typeof params, State>({
   profile: { sendsToNeighbours: false, charts: ['environment.answered'] },
   params,
   messages: [
-    { id: 'request', label: 'Request', glyph: 'request' },
+    { id: 'request', label: 'Request', glyph: 'request', colour: 'green' },
     { id: 'update', label: 'Update', glyph: 'payload' },
     { id: 'beat', label: 'Heartbeat', glyph: 'control' },
-    { id: 'answer', label: 'Reply', glyph: 'reply' },
-    { id: 'ack', label: 'Ack', glyph: 'vote' },
+    { id: 'answer', label: 'Reply', glyph: 'reply', replyTo: 'request' },
+    { id: 'ack', label: 'Ack', glyph: 'vote', replyTo: 'update' },
   ],
   inspect,
   describeMessage,
@@ -64,9 +65,18 @@ export const primaryBackup = defineProtocol<typeof params, State>({
       id: 'role',
       label: 'Role',
       categories: ['backup', 'primary'],
+      colours: ['grey', 'blue'],
       read: ({ replicas }, host) => perAgent(host, (agent) => (replicas[agent].primary === null ? 0 : 1)),
     },
   ],
+  glyphs,
+  rules: RULES,
+  scaling: () =>
+    phasesOfCommit({
+      'Client traffic': ['request', 'answer'],
+      'Updates and heartbeats': ['update', 'beat'],
+      Acks: ['ack'],
+    }),
   metrics: [
     {
       id: 'vacant',
@@ -132,6 +142,7 @@ export const primaryBackup = defineProtocol<typeof params, State>({
   *wake(state, host, values, agent, timer) {
     const replica = state.replicas[agent];
     if (timer === FAILOVER_TIMER) {
+      host.log?.followed(agent, RULES.takeOver);
       replica.view += successionRank(replica, agent, host.n);
       becomePrimary(state, host, agent);
     } else if (replica.primary !== null) {
@@ -159,7 +170,9 @@ export const primaryBackup = defineProtocol<typeof params, State>({
       Object.assign(replica, { view, isCatchingUp: false, primary: null });
       resetFailoverTimer(state, host, values, to);
       applyWrites(state, host, to, lastAcknowledged);
-      if (kind !== REPLY) host.route(to, from, ACK, replica.lastStored, payload, HEADER_BYTES);
+      if (kind === REPLY) return;
+      host.log?.followed(to, RULES.store);
+      host.route(to, from, ACK, replica.lastStored, payload, HEADER_BYTES);
     }
   },
 

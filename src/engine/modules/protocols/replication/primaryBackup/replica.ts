@@ -7,6 +7,7 @@ import {
   requestKey,
   wasApplied,
 } from '../../shared/replicatedLog/sessions.ts';
+import { RULES } from './explanation.ts';
 import type { Values } from './params.ts';
 import {
   FAILOVER_TIMER,
@@ -35,7 +36,9 @@ export function resetFailoverTimer(
 ): void {
   const replica = replicas[agent];
   const rank = successionRank(replica, agent, host.n) + (replica.isCatchingUp ? host.n : 0);
-  host.after(agent, FAILOVER_TIMER, rank * timeoutSeconds);
+  replica.failoverTimerSetAt = host.now;
+  replica.failoverTimeout = rank * timeoutSeconds;
+  host.after(agent, FAILOVER_TIMER, replica.failoverTimeout);
 }
 
 /** Acknowledged writes that the new primary does not have are lost. */
@@ -73,6 +76,7 @@ export function handleRequest(
   const key = requestKey(request.client, request.sequence);
   if (replica.primary === null || replica.primary.pendingRequests.has(key)) return;
   if (wasApplied(replica.sessions, request.client, request.sequence)) return;
+  host.log?.followed(agent, RULES.replicate);
   const position = (historyAt(state.history, replica.lastStored)?.position ?? -1) + 1;
   appendToHistory(state.history, Object.freeze({ request, previous: replica.lastStored, position }));
   replica.lastStored = state.history.length - 1;
@@ -102,6 +106,8 @@ export function acknowledgeWrites(state: State, host: Host, values: Values, agen
     isLatestPrimary ? state.lastAcknowledged : replica.lastAcknowledged,
     upTo,
   ).length;
+  if (newlyAcknowledged > 0)
+    host.log?.followed(agent, isSynchronous ? RULES.acknowledge : RULES.acknowledgeAtOnce);
   state.acknowledged += newlyAcknowledged;
   if (isLatestPrimary) state.lastAcknowledged = Math.max(state.lastAcknowledged, upTo);
   // This primary has been replaced without knowing it, so the writes that its successor lacks are lost.

@@ -43,6 +43,9 @@ export interface Replica {
   sessions: Sessions;
   /** True from a restart until the next message from a primary. */
   isCatchingUp: boolean;
+  /** For the picture: when the failover timer was set, and for how many seconds. */
+  failoverTimerSetAt: number;
+  failoverTimeout: number;
   /**
    * Null on a backup. For each backup, the time of its last ack and its last stored write; and the keys of
    * the unacknowledged requests.
@@ -71,5 +74,7 @@ export const createReplica = (): Replica => ({
   lastAcknowledged: -1,
   sessions: new Map(),
   isCatchingUp: false,
+  failoverTimerSetAt: 0,
+  failoverTimeout: 0,
   primary: null,
 });

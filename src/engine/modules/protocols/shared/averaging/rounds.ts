@@ -1,3 +1,4 @@
+import type { AlgorithmRule, Glyph } from '../../../../contract/explanation.ts';
 import { degree, neighbour } from '../../../../contract/graph.ts';
 import { HONEST, type Host } from '../../../../contract/host.ts';
 import type { Metric } from '../../../../contract/metric.ts';
@@ -35,6 +36,23 @@ export const roundParams = {
 };
 
 const VALUE = 0;
+
+const ROUND_RULES = {
+  send: { when: 'A round begins', action: 'Send your value to all neighbours.' },
+  collect: { when: 'A value arrives within its round', action: 'Keep it until the round ends.' },
+};
+
+/** All rules in reading order, given what an agent does with the values that it has kept. */
+export const listRoundRules = (action: string) => ({
+  ...ROUND_RULES,
+  update: { when: 'The round ends', action },
+});
+
+export const valueGlyph = (label: string): Glyph<RoundState> => ({
+  kind: 'number',
+  label,
+  read: ({ x }, _host, _values, agent) => x[agent],
+});
 
 /** Unstable weights make values diverge. They are clamped here, so that their squares stay finite. */
 const MAX_MAGNITUDE = 1e100;
@@ -117,19 +135,21 @@ export const roundMetrics: readonly Metric<RoundState>[] = [
 /**
  * Updates every agent from the last round's messages, then sends the new values. An agent gives its own value
  * all the weight that received values did not use, so a lost message adds to its self-weight. `update` maps
- * the weighted mean to the new value. Agents below index `stubborn` never change.
+ * the weighted mean to the new value, as `rule` describes. Agents below index `stubborn` never change.
  */
 export function* advanceRound(
   state: RoundState,
   host: Host,
   stubborn: number,
   round: number,
+  rule: AlgorithmRule,
   update: (agent: number, mean: number) => number,
 ): Resumable {
   const { x, weightedSum, totalWeight } = state;
   state.maxChange = 0;
   for (let agent = 0; agent < host.n; agent++) {
     if (host.alive[agent] && agent >= stubborn && round > 1) {
+      host.log?.followed(agent, rule);
       const updated = update(agent, weightedSum[agent] + (1 - totalWeight[agent]) * x[agent]);
       const next = Math.max(-MAX_MAGNITUDE, Math.min(MAX_MAGNITUDE, updated));
       state.maxChange = Math.max(state.maxChange, Math.abs(next - x[agent]));
@@ -154,6 +174,7 @@ export function* advanceRound(
 }
 
 function sendToNeighbours(state: RoundState, host: Host, agent: number): void {
+  host.log?.followed(agent, ROUND_RULES.send);
   const piggyback = createPiggyback(state.seen, agent);
   const bytes = bytesWithPiggyback(host, piggyback, 1);
   const neighbourCount = degree(host.graph, agent);
@@ -192,6 +213,7 @@ export function receiveValue(
     if (state.deliveredLinks.has(link)) return;
     state.deliveredLinks.add(link);
   }
+  host.log?.followed(to, ROUND_RULES.collect);
   state.received += 1;
   state.weightedSum[to] += linkWeight * value;
   state.totalWeight[to] += linkWeight;

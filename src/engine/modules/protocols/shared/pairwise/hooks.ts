@@ -6,6 +6,7 @@ import { formatNumber } from '../averaging/formatNumber.ts';
 import { randomNeighbour } from '../gossipTiming.ts';
 import { acceptPiggyback, bytesWithPiggyback, createPiggyback, piggybackHooks } from '../piggyback.ts';
 import { clearAgent } from '../seenSet.ts';
+import { EXCHANGE_RULES } from './explanation.ts';
 import { BUSY, type ExchangePayload, readRequestId, REPLY, REQUEST } from './messages.ts';
 import type { pairwiseParams, PairwiseValues } from './params.ts';
 import { type ExchangeRule, massDrift, type PairwiseState } from './state.ts';
@@ -65,6 +66,7 @@ export function createPairwiseHooks(rule: ExchangeRule): PairwiseHooks {
         state.waitingFor[to] = -1;
         host.cancel(to, REPLY_TIMER);
         if (kind === BUSY) return;
+        host.log?.followed(to, EXCHANGE_RULES.adopt);
         state.outstandingMass -= rule.mass(value) - rule.mass(state.x[to]);
         state.x[to] = value;
       }
@@ -122,6 +124,7 @@ function sendRequest(state: PairwiseState, host: Host, values: PairwiseValues, i
   const responder = randomNeighbour(host, initiator);
   if (responder < 0) return;
   const { patienceSeconds: replyTimeout } = values;
+  host.log?.followed(initiator, EXCHANGE_RULES.request);
   state.lastRequestId += 1;
   state.requestId[initiator] = state.lastRequestId;
   state.waitingFor[initiator] = responder;
@@ -144,10 +147,12 @@ function receiveRequest(
     state.lastHandled.set(pair, requestId);
   }
   if (state.waitingFor[responder] >= 0) {
+    host.log?.followed(responder, EXCHANGE_RULES.busy);
     state.rejections += 1;
     send(state, host, responder, initiator, BUSY, 0, requestId);
     return;
   }
+  host.log?.followed(responder, rule.explain(state.x[responder], value));
   const [responderValue, initiatorValue] = rule.exchange(state.x[responder], value);
   state.exchanges += 1;
   state.outstandingMass += rule.mass(initiatorValue) - rule.mass(value);

@@ -9,9 +9,9 @@ export const REPLY = 1;
 export const BUSY = 2;
 
 export const pairwiseMessages = [
-  { id: 'call', label: 'Exchange request', glyph: 'request' },
+  { id: 'call', label: 'Exchange request', glyph: 'request', colour: 'purple' },
   { id: 'answer', label: 'Exchange reply', glyph: 'reply' },
-  { id: 'busy', label: 'Busy', glyph: 'alarm' },
+  { id: 'busy', label: 'Busy', glyph: 'alarm', colour: 'grey' },
 ] as const;
 
 /** The request id, on its own if no updates are piggybacked. */

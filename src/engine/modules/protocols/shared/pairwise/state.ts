@@ -1,3 +1,4 @@
+import type { AlgorithmRule } from '../../../../contract/explanation.ts';
 import type { Host } from '../../../../contract/host.ts';
 import type { Metric } from '../../../../contract/metric.ts';
 import { createSeenSet, type SeenSet } from '../seenSet.ts';
@@ -8,6 +9,8 @@ export interface ExchangeRule {
   invariant: string;
   /** Returns the new values of the responder and the initiator, in that order. */
   exchange(responder: number, initiator: number): readonly [number, number];
+  /** The rule that the responder follows in that exchange. */
+  explain(responder: number, initiator: number): AlgorithmRule;
   /** A value's contribution to the sum that every exchange conserves. */
   mass(value: number): number;
 }
