@@ -35,8 +35,8 @@ const rumourActions: readonly AgentAction[] = [
 ];
 
 /**
- * The dissemination workload. Updates appear at random agents as a Poisson process and are handed to the
- * protocol's `share`. The environment measures how many agents each update reaches, and how quickly.
+ * The dissemination workload. Updates appear at random agents, by default as a Poisson process, and are handed
+ * to the protocol's `share`. The environment measures how many agents each update reaches, and how quickly.
  */
 export const facts = defineEnvironment<typeof params, FactsState>({
   id: 'facts',
@@ -96,14 +96,14 @@ export const facts = defineEnvironment<typeof params, FactsState>({
       return;
     }
     yield* createUpdate(state, host, values, Math.min(values.origin, host.n - 1));
-    if (values.limit !== 1) host.after(-1, NEXT_UPDATE_TIMER, host.dice.exponential(values.meanSeconds));
+    if (values.limit !== 1) scheduleUpdate(host, values);
   },
 
   *wake(state, host, values) {
     if (values.limit > 0 && state.created >= values.limit) return;
     const agent = values.skew > 0 ? host.dice.zipf(host.n, values.skew) - 1 : host.dice.below(host.n);
     if (host.alive[agent]) yield* createUpdate(state, host, values, agent);
-    host.after(-1, NEXT_UPDATE_TIMER, host.dice.exponential(values.meanSeconds));
+    scheduleUpdate(host, values);
   },
 
   inject: (state, host, values, agent) => atOnce(createUpdate(state, host, values, agent)),
@@ -144,6 +144,9 @@ export const facts = defineEnvironment<typeof params, FactsState>({
   // No update is complete while some agent has received none.
   awaitedAgent: (state, _host, values) => (isCreationFinished(state, values) ? firstUninformed(state) : -1),
 });
+
+const scheduleUpdate = (host: Host, { regular, meanSeconds }: ValuesOf<typeof params>): void =>
+  host.after(-1, NEXT_UPDATE_TIMER, regular ? meanSeconds : host.dice.exponential(meanSeconds));
 
 const isCreationFinished = ({ created }: FactsState, { own, limit }: ValuesOf<typeof params>): boolean =>
   created > 0 && (own > 0 || (limit > 0 && created >= limit));

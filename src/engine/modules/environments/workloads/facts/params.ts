@@ -3,7 +3,7 @@ import { integer, number, toggle } from '../../../../contract/params.ts';
 export const params = {
   meanSeconds: number({
     label: 'Update interval',
-    help: 'Mean time between new updates (Poisson arrivals).',
+    help: 'Mean time between new updates.',
     default: 12,
     min: 0.001,
     max: 1000,
@@ -78,5 +78,11 @@ export const params = {
     label: 'Create updates',
     help: 'Turn it off to watch a protocol that has work of its own, such as averaging or failure detection.',
     default: true,
+  }),
+  regular: toggle({
+    label: 'Regular arrivals',
+    help: 'Updates appear exactly one interval apart. Otherwise they arrive as a Poisson process.',
+    default: false,
+    live: true,
   }),
 };
