@@ -1,3 +1,4 @@
+import { demoScenario } from '../../../src/engine/contract/demo.ts';
 import { describe, expect, it } from 'vitest';
 import { catalog } from '../../../src/engine/catalog.ts';
 import type { Command } from '../../../src/engine/contract/command.ts';
@@ -21,10 +22,12 @@ interface Run {
 
 const exampleRuns: Run[] = examples.flatMap(({ document }) => [document, ...document.pinned]);
 
-/** The module with its defaults, its examples, and then runs that take its other code paths. */
+/** The module with its defaults, its demo, its examples, and then runs that take its other code paths. */
 function* listRuns(family: Family, id: string): Generator<Run> {
   const scenario = referenceScenario(family, id);
   yield { scenario };
+  const { demo } = catalog[family].get(id) as Module;
+  if (demo) yield { scenario: demoScenario(family, id, demo), commands: demo.commands };
   yield* exampleRuns.filter(({ scenario }) => scenario[family]?.id === id);
   yield { scenario: withFaults(scenario) };
   const params = catalog[family].get(id)?.params ?? {};
@@ -63,7 +66,7 @@ const listUsed = (family: Family): string[] => [
 ];
 
 describe('lists rules that fire', () => {
-  it.each(listUsed('protocol'))('protocol %s', (id) => expectRulesToFire('protocol', id));
+  it.each([...catalog.protocol.keys()])('protocol %s', (id) => expectRulesToFire('protocol', id));
   it.each(listUsed('architecture'))('architecture %s', (id) => expectRulesToFire('architecture', id));
   it.each([...catalog.learner.keys()])('learner %s', (id) => expectRulesToFire('learner', id));
 });

@@ -24,6 +24,7 @@ import {
 } from '../shared/averaging/rounds.ts';
 import { byzantineActions } from '../shared/byzantineActions.ts';
 import { fields } from '../shared/details.ts';
+import { linearConsensusDemo } from './demos.ts';
 import { averagingScaling } from './scaling.ts';
 
 const SUM_TOLERANCE = 1e-9;
@@ -89,14 +90,15 @@ export const linearConsensus = defineProtocol<typeof params, LinearConsensusStat
   source:
     'Xiao & Boyd, Fast linear iterations for distributed averaging, Systems & Control Letters 53 (2004) 65.',
   profile: { purpose: 'aggregation', hasTimers: false, isFalsifiable: true, maxAgentsIfComplete: 1000 },
+  demo: linearConsensusDemo,
   params,
   actions: byzantineActions,
-  messages: [{ id: 'value', label: 'Value', glyph: 'payload' }],
+  messages: [{ id: 'value', label: 'Value sent', glyph: 'payload' }],
   inspect: ({ initial }, _host, { stubborn }, agent) =>
     fields({ 'Initial value': initial[agent], Stubborn: agent < stubborn }),
   describeMessage: (_kind, value) => fields({ Value: value }),
   channels: [{ id: 'value', label: 'Value', read: ({ x }) => x }],
-  glyphs: [valueGlyph('Value')],
+  glyphs: [valueGlyph('Current value')],
   rules: RULES,
   metrics: [...errorMetrics, ...roundMetrics],
 

@@ -18,6 +18,7 @@ import {
   type ExchangeRule,
   type PairwiseState,
 } from '../shared/pairwise/state.ts';
+import { pairwiseAveragingDemo } from './demos.ts';
 import { averagingScaling } from './scaling.ts';
 
 const average = { when: 'A request arrives', action: 'Take the mean of both values, and reply with it.' };
@@ -52,6 +53,7 @@ export const pairwiseAveraging = defineProtocol<typeof params, PairwiseAveraging
   source:
     'Boyd, Ghosh, Prabhakar & Shah, Randomized gossip algorithms, IEEE Trans. Information Theory 52 (2006) 2508.',
   profile: { purpose: 'aggregation', isFalsifiable: true },
+  demo: pairwiseAveragingDemo,
   params,
   actions: byzantineActions,
   messages: pairwiseMessages,
@@ -61,7 +63,7 @@ export const pairwiseAveraging = defineProtocol<typeof params, PairwiseAveraging
   timers: pairwiseTimers,
   channels: [{ id: 'value', label: 'Value', read: ({ x }) => x }],
   glyphs: [
-    { kind: 'number', label: 'Value', read: ({ x }, _host, _values, agent) => x[agent] },
+    { kind: 'number', label: 'Current value', read: ({ x }, _host, _values, agent) => x[agent] },
     exchangeGlyph,
   ],
   rules: listExchangeRules({ average }),

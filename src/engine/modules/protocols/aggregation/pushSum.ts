@@ -20,6 +20,7 @@ import { periodSeconds, roundSeconds, schedulePoissonTick, timing } from '../sha
 import { acceptPiggyback, bytesWithPiggyback, createPiggyback, piggybackHooks } from '../shared/piggyback.ts';
 import { clearAgent, createSeenSet, type SeenSet } from '../shared/seenSet.ts';
 import type { SetPayload } from '../shared/updateSets.ts';
+import { pushSumDemo } from './demos.ts';
 import { averagingScaling } from './scaling.ts';
 import { spectralGap } from './spectralGap.ts';
 
@@ -93,6 +94,7 @@ export const pushSum = defineProtocol<typeof params, PushSumState>({
   words: 'gossip aggregation, distributed average, Kempe, sensors',
   source: 'Kempe, Dobra & Gehrke, Gossip-based computation of aggregate information, FOCS 2003, algorithm 1.',
   profile: { purpose: 'aggregation', hasTimers: [{ key: 'timing', is: ['poisson'] }], isFalsifiable: true },
+  demo: pushSumDemo,
   params,
   actions: byzantineActions,
   messages: [{ id: 'share', label: 'Half of what the sender holds', glyph: 'payload' }],

@@ -18,6 +18,7 @@ import {
   setMessageBytes,
   type SetPayload,
 } from '../shared/updateSets.ts';
+import { antiEntropyDemo } from './demos.ts';
 import {
   createExchangeHooks,
   createExchangeState,
@@ -75,6 +76,7 @@ export const antiEntropy = defineProtocol<typeof params, AntiEntropyState>({
   words: 'reconciliation, replica synchronization, eventual consistency, Demers',
   source: 'Demers et al., Epidemic algorithms for replicated database maintenance, PODC 1987, section 1.3.',
   profile: { hasTimers: [{ key: 'timing', is: ['poisson'] }] },
+  demo: antiEntropyDemo,
   params,
   messages: [
     { id: 'digest', label: 'Digest', glyph: 'request', colour: 'grey' },

@@ -13,6 +13,7 @@ import {
   markSeen,
   type SeenSet,
 } from '../shared/seenSet.ts';
+import { broadcastDemo } from './demos.ts';
 import { broadcastScaling } from './scaling.ts';
 
 interface BroadcastState extends SeenSet {
@@ -39,6 +40,7 @@ export const broadcast = defineProtocol<Params, BroadcastState>({
   source:
     'Best-effort broadcast; Cachin, Guerraoui & Rodrigues, Reliable and Secure Distributed Programming, 2011, 3.2.',
   profile: { sendsMessages: false, sendsToNeighbours: false, hasTimers: false },
+  demo: broadcastDemo,
   params: {},
   messages: [{ id: 'news', label: 'Update', glyph: 'payload' }],
   rules: RULES,

@@ -13,6 +13,7 @@ import {
   markSeen,
   type SeenSet,
 } from '../shared/seenSet.ts';
+import { floodingDemo } from './demos.ts';
 import { floodingScaling } from './scaling.ts';
 
 interface FloodingState extends SeenSet {
@@ -53,6 +54,7 @@ export const flooding = defineProtocol<Params, FloodingState>({
     // On a complete graph, one update takes n² messages.
     maxAgentsIfComplete: 1000,
   },
+  demo: floodingDemo,
   // Settings that the user can change. Every hook receives their current `values`.
   params: {},
   messages: [{ id: 'news', label: 'Update', glyph: 'payload' }],

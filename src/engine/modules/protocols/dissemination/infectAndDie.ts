@@ -16,6 +16,7 @@ import {
   newestSlot,
   type SeenSet,
 } from '../shared/seenSet.ts';
+import { infectAndDieDemo } from './demos.ts';
 import { residueScaling } from './scaling.ts';
 
 const UPDATE = 0;
@@ -59,6 +60,7 @@ export const infectAndDie = defineProtocol<typeof params, InfectAndDieState>({
   source:
     'Eugster, Guerraoui, Kermarrec & Massoulié, Epidemic information dissemination, Computer 37(5), 2004.',
   profile: { hasTimers: false },
+  demo: infectAndDieDemo,
   params,
   scaling: residueScaling,
   messages: [{ id: 'news', label: 'Update', glyph: 'payload' }],

@@ -22,6 +22,7 @@ import {
   susceptiblePercent,
   transmit,
 } from './compartments.ts';
+import { reedFrostDemo } from './demos.ts';
 import { glyphs, REED_FROST_RULES } from './explanation.ts';
 import { reedFrostScaling } from './scaling.ts';
 
@@ -55,6 +56,7 @@ export const reedFrost = defineProtocol<typeof params, EpidemicState & { lastGen
   words: 'Reed-Frost, independent cascade, chain binomial, virus, viral, contagion',
   source: 'Abbey 1952 (Reed & Frost 1928); Kempe, Kleinberg & Tardos, KDD 2003 (independent cascade).',
   profile: { purpose: 'epidemic', hasTimers: false },
+  demo: reedFrostDemo,
   params,
   scaling: reedFrostScaling,
   messages: [{ id: 'infection', label: 'Contact', glyph: 'alarm', colour: 'ink' }],

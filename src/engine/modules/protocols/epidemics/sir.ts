@@ -1,4 +1,5 @@
 import { REMOVED } from './compartments.ts';
+import { sirDemo } from './demos.ts';
 import { createMarkovEpidemic } from './markov.ts';
 
 /** The general stochastic epidemic: susceptible → infective → removed. The dynamics are in markov.ts. */
@@ -11,5 +12,6 @@ export const sir = createMarkovEpidemic({
   source:
     'Kermack & McKendrick 1927; Andersson & Britton, Stochastic Epidemic Models and Their Statistical Analysis, 2000, chapter 2.',
   profile: { purpose: 'epidemic' },
+  demo: sirDemo,
   nextCompartment: REMOVED,
 });

@@ -1,4 +1,5 @@
 import { SUSCEPTIBLE } from './compartments.ts';
+import { sisDemo } from './demos.ts';
 import { createMarkovEpidemic } from './markov.ts';
 
 /** An epidemic without immunity: susceptible → infective → susceptible. The dynamics are in markov.ts. */
@@ -11,5 +12,6 @@ export const sis = createMarkovEpidemic({
   source:
     'Weiss & Dishon 1971; Andersson & Britton, Stochastic Epidemic Models and Their Statistical Analysis, 2000, section 8.2.',
   profile: { purpose: 'epidemic' },
+  demo: sisDemo,
   nextCompartment: SUSCEPTIBLE,
 });

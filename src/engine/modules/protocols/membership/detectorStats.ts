@@ -40,6 +40,12 @@ export const detectorChannel: Channel<DetectorStats> = {
 
 export const WITHDRAW_RULE = { when: 'A suspect’s heartbeat arrives', action: 'Stop suspecting it.' };
 
+/** The caption of a monitor. */
+export function describeSuspects(suspects: readonly number[]): string | undefined {
+  if (suspects.length === 0) return undefined;
+  return suspects.length === 1 ? `suspects agent ${suspects[0]}` : `suspects ${suspects.length} agents`;
+}
+
 export const detectorMetrics: readonly Metric<DetectorStats>[] = [
   {
     id: 'false-suspicions',

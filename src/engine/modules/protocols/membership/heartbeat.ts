@@ -7,9 +7,11 @@ import { describePiggyback } from '../shared/inspectUpdates.ts';
 import { acceptPiggyback, bytesWithPiggyback, createPiggyback, piggybackHooks } from '../shared/piggyback.ts';
 import { clearAgent, createSeenSet, type SeenSet } from '../shared/seenSet.ts';
 import type { SetPayload } from '../shared/updateSets.ts';
+import { heartbeatDemo } from './demos.ts';
 import {
   beginSuspicion,
   createDetectorStats,
+  describeSuspects,
   detectorChannel,
   detectorMetrics,
   type DetectorStats,
@@ -88,6 +90,7 @@ export const heartbeat = defineProtocol<typeof params, HeartbeatState>({
     maxAgents: 1000,
     maxAgentsWhenChosen: 200,
   },
+  demo: heartbeatDemo,
   params,
   messages: [{ id: 'heartbeat', label: 'Heartbeat', glyph: 'control' }],
   describeMessage: describePiggyback,
@@ -111,11 +114,10 @@ export const heartbeat = defineProtocol<typeof params, HeartbeatState>({
   glyphs: [
     { kind: 'arc', label: 'Longest silence, towards the timeout', colour: 'ochre', read: measureSilence },
     {
-      kind: 'links',
-      label: 'Suspicion',
-      colour: 'ochre',
+      kind: 'caption',
+      label: 'Suspicions',
       read: ({ suspects }, { alive, n }, _values, agent) =>
-        [...alive.keys()].filter((peer) => suspects[agent * n + peer] === 1),
+        describeSuspects([...alive.keys()].filter((peer) => suspects[agent * n + peer] === 1)),
     },
   ],
   rules: RULES,

@@ -2,6 +2,7 @@ import { integer, toggle } from '../../../contract/params.ts';
 import { defineProtocol } from '../../../contract/protocol.ts';
 import { reversibleByzantineActions } from '../shared/byzantineActions.ts';
 import { forEachAlive } from '../shared/forEachAlive.ts';
+import { majorityDynamicsDemo } from './demos.ts';
 import { MAJORITY_RULES, pollGlyph } from './polling/explanation.ts';
 import { pollParams } from './polling/params.ts';
 import {
@@ -48,6 +49,7 @@ export const majorityDynamics = defineProtocol<typeof params, PollState>({
   source:
     'Becchetti, Clementi, Natale, Pasquale, Silvestri & Trevisan, Simple dynamics for plurality consensus, SPAA 2014.',
   profile: { purpose: 'opinions', hasTimers: false, isFalsifiable: true },
+  demo: majorityDynamicsDemo,
   params,
   actions: reversibleByzantineActions,
   scaling: majorityScaling,

@@ -11,6 +11,7 @@ import {
   type ExchangeRule,
   type PairwiseState,
 } from '../shared/pairwise/state.ts';
+import { majorityGossipDemo } from './demos.ts';
 import { majorityScaling } from './scaling.ts';
 
 const STRONG_A = 0;
@@ -78,6 +79,7 @@ export const majorityGossip = defineProtocol<typeof params, PairwiseState>({
   source:
     'Bénézit, Thiran & Vetterli, Interval consensus, ICASSP 2009; Draief & Vojnović, SIAM J. Control Optim. 50 (2012) 1087.',
   profile: { purpose: 'opinions', isFalsifiable: true },
+  demo: majorityGossipDemo,
   params,
   actions: byzantineActions,
   scaling: majorityScaling,

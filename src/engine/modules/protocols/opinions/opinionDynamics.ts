@@ -16,6 +16,7 @@ import {
   valueGlyph,
 } from '../shared/averaging/rounds.ts';
 import { byzantineActions } from '../shared/byzantineActions.ts';
+import { opinionDynamicsDemo } from './demos.ts';
 import { opinionScaling } from './scaling.ts';
 
 const RULES = listRoundRules(
@@ -65,10 +66,11 @@ export const opinionDynamics = defineProtocol<typeof params, OpinionDynamicsStat
   source:
     'DeGroot, J. Am. Statist. Assoc. 69 (1974) 118; Friedkin & Johnsen, J. Math. Sociology 15 (1990) 193.',
   profile: { purpose: 'opinions', hasTimers: false, isFalsifiable: true },
+  demo: opinionDynamicsDemo,
   params,
   actions: byzantineActions,
   scaling: opinionScaling,
-  messages: [{ id: 'opinion', label: 'Opinion', glyph: 'payload' }],
+  messages: [{ id: 'opinion', label: 'Opinion sent', glyph: 'payload' }],
   channels: [
     { id: 'value', label: 'Opinion', read: ({ x }) => x },
     {
@@ -77,7 +79,7 @@ export const opinionDynamics = defineProtocol<typeof params, OpinionDynamicsStat
       read: ({ x, initial }) => x.map((value, agent) => value - initial[agent]),
     },
   ],
-  glyphs: [valueGlyph('Opinion')],
+  glyphs: [valueGlyph('Current opinion')],
   rules: RULES,
   metrics: [
     {

@@ -4,6 +4,7 @@ import { defineProtocol } from '../../../contract/protocol.ts';
 import { reversibleByzantineActions } from '../shared/byzantineActions.ts';
 import { forEachAlive } from '../shared/forEachAlive.ts';
 import { schedulePoissonTick } from '../shared/gossipTiming.ts';
+import { voterDemo } from './demos.ts';
 import { pollGlyph, VOTER_RULES } from './polling/explanation.ts';
 import { pollParams } from './polling/params.ts';
 import { POLL, pollHooks, pollMessages, receivePollMessage, startPoll, wipeAgent } from './polling/poll.ts';
@@ -39,6 +40,7 @@ export const voter = defineProtocol<typeof params, PollState>({
   source:
     'Clifford & Sudbury, Biometrika 60 (1973) 581; Holley & Liggett, Annals of Probability 3 (1975) 643.',
   profile: { purpose: 'opinions', isFalsifiable: true },
+  demo: voterDemo,
   params,
   actions: reversibleByzantineActions,
   scaling: voterScaling,

@@ -90,6 +90,9 @@ export function newestSlot({ items }: Host): number {
   return newest;
 }
 
+/** Whether the newest item is a plain update. Items with contents belong to a module with a picture of its own. */
+export const hasPlainUpdate = (host: Host): boolean => host.items.bodies[newestSlot(host)] === null;
+
 /** The categories of `informedChannel`. */
 export const informedStates = {
   id: 'role',

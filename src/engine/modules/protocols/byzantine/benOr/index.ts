@@ -12,6 +12,7 @@
 import type { Host } from '../../../../contract/host.ts';
 import { defineProtocol, type Protocol } from '../../../../contract/protocol.ts';
 import { byzantineActions } from '../../shared/byzantineActions.ts';
+import { benOrDemo } from '../demos.ts';
 import { binaryAgreementReporting } from '../shared/binaryAgreementMetrics.ts';
 import { describeMessage, inspect } from './inspect.ts';
 import { broadcastStep, handleResendRequest, handleVote, requestResend, RULES } from './rounds.ts';
@@ -52,6 +53,7 @@ export function createBenOr(overrides: Partial<Rules> = {}): Protocol<typeof par
       maxAgentsWhenChosen: 16,
       charts: ['protocol.decided'],
     },
+    demo: benOrDemo,
     params,
     actions: byzantineActions,
     timers: ['repeat'],

@@ -13,6 +13,7 @@
 import type { Host } from '../../../../contract/host.ts';
 import { defineProtocol, type Protocol } from '../../../../contract/protocol.ts';
 import { byzantineActions } from '../../shared/byzantineActions.ts';
+import { brachaAgreementDemo } from '../demos.ts';
 import { binaryAgreementReporting } from '../shared/binaryAgreementMetrics.ts';
 import { maxFaulty } from '../shared/quorums.ts';
 import { handleResendRequest, requestResend } from './broadcast.ts';
@@ -56,6 +57,7 @@ export const brachaAgreement: Protocol<typeof params, State> = defineProtocol<ty
     maxAgentsWhenChosen: 16,
     charts: ['protocol.decided'],
   },
+  demo: brachaAgreementDemo,
   params,
   actions: byzantineActions,
   timers: ['repeat'],

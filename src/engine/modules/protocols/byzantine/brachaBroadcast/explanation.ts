@@ -1,6 +1,6 @@
 import type { AlgorithmRule, Glyph } from '../../../../contract/explanation.ts';
 import type { Host } from '../../../../contract/host.ts';
-import { newestSlot } from '../../shared/seenSet.ts';
+import { hasPlainUpdate, newestSlot } from '../../shared/seenSet.ts';
 import { type State, thresholds } from './state.ts';
 
 export const RULES = {
@@ -15,17 +15,14 @@ export const RULES = {
 function countMatching(votes: Int32Array, host: Host, agent: number): number {
   const slot = newestSlot(host);
   const index = 2 * (agent * host.items.capacity + slot);
-  return slot < 0 ? 0 : Math.max(votes[index], votes[index + 1]);
+  return Math.max(votes[index], votes[index + 1]);
 }
-
-/** Items with contents belong to another module, which has its own picture. */
-const hasPlainUpdate = (_state: State, host: Host): boolean => host.items.bodies[newestSlot(host)] === null;
 
 export const glyphs: Glyph<State>[] = [
   {
     kind: 'pips',
-    label: 'Matching Echoes',
-    applies: hasPlainUpdate,
+    label: 'Echoes',
+    applies: (_state, host) => hasPlainUpdate(host),
     read({ echoes }, host, _values, agent) {
       const needed = thresholds(host.n).echo;
       return [Math.min(needed, countMatching(echoes, host, agent)), needed];
@@ -33,9 +30,9 @@ export const glyphs: Glyph<State>[] = [
   },
   {
     kind: 'arc',
-    label: 'Matching Readies, towards delivery',
+    label: 'Readies',
     colour: 'purple',
-    applies: hasPlainUpdate,
+    applies: (_state, host) => hasPlainUpdate(host),
     read: ({ readies }, host, _values, agent) =>
       Math.min(1, countMatching(readies, host, agent) / thresholds(host.n).deliver),
   },

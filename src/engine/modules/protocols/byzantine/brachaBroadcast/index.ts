@@ -22,6 +22,7 @@ import {
   markSeen,
   newestSlot,
 } from '../../shared/seenSet.ts';
+import { brachaBroadcastDemo } from '../demos.ts';
 import { reliableBroadcastScaling } from '../shared/scaling.ts';
 import { glyphs, RULES } from './explanation.ts';
 import { describeMessage, inspect } from './inspect.ts';
@@ -47,6 +48,7 @@ export const bracha = defineProtocol<Record<string, never>, State>({
     maxAgentsWhenChosen: 40,
     charts: ['environment.spread'],
   },
+  demo: brachaBroadcastDemo,
   params: {},
   actions: byzantineActions,
   messages: [
@@ -85,21 +87,21 @@ export const bracha = defineProtocol<Record<string, never>, State>({
   metrics: [
     {
       id: 'echoed',
-      label: 'Echoed',
+      label: 'Agents that echoed',
       unit: '',
       help: 'Agents that have echoed the latest update.',
       read: ({ echoed }, host) => countForNewestItem(echoed, host),
     },
     {
       id: 'ready',
-      label: 'Ready',
+      label: 'Agents ready',
       unit: '',
       help: 'Agents that are ready to deliver the latest update.',
       read: ({ readied }, host) => countForNewestItem(readied, host),
     },
     {
       id: 'delivered',
-      label: 'Delivered',
+      label: 'Agents that delivered',
       unit: '',
       help: 'Agents that have delivered the latest update.',
       better: 'more',

@@ -2,7 +2,8 @@ import type { AlgorithmRule, Glyph } from '../../../../contract/explanation.ts';
 import { isMalicious } from '../shared/adversary.ts';
 import { byzantineQuorum } from '../shared/quorums.ts';
 import type { Values } from './params.ts';
-import type { Replica, State } from './state.ts';
+import { leaderOfView } from './rules.ts';
+import type { State } from './state.ts';
 
 export const RULES = {
   propose: { when: 'You lead a view', action: 'Propose a block that extends the highest certificate.' },
@@ -19,9 +20,6 @@ export function listRules(chained: boolean): Record<string, AlgorithmRule> {
   return { propose, vote, certify, ...(chained ? { threeChain } : { nextPhase, decide }), timeout };
 }
 
-/** The votes in a leader's latest tally, or undefined if the replica collects none. */
-const countVotes = ({ tallies }: Replica): number | undefined => tallies.at(-1)?.count;
-
 export const glyphs: Glyph<State, Values>[] = [
   { kind: 'number', label: 'View', read: ({ replicas }, _host, _values, agent) => replicas[agent].view },
   {
@@ -32,10 +30,11 @@ export const glyphs: Glyph<State, Values>[] = [
   {
     kind: 'pips',
     label: 'Votes towards a certificate',
-    read({ replicas }, { n }, _values, agent) {
-      const votes = countVotes(replicas[agent]);
+    read({ replicas }, { n }, values, agent) {
+      const { view, tallies } = replicas[agent];
+      if (leaderOfView({ n, values }, view) !== agent) return undefined;
       const quorum = byzantineQuorum(n);
-      return votes === undefined ? undefined : [Math.min(quorum, votes), quorum];
+      return [Math.min(quorum, tallies.at(-1)?.count ?? 0), quorum];
     },
   },
   {

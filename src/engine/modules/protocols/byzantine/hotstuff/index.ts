@@ -17,6 +17,7 @@ import type { Host } from '../../../../contract/host.ts';
 import { defineProtocol, type Protocol } from '../../../../contract/protocol.ts';
 import { byzantineActions } from '../../shared/byzantineActions.ts';
 import { forcedTimeOutAction } from '../../shared/timeOutAction.ts';
+import { basicHotstuffDemo, chainedHotstuffDemo } from '../demos.ts';
 import type { Request } from '../shared/requests.ts';
 import { handleBlockRequest, handleBlockResponse } from './blockSync.ts';
 import { handleReply, handleRequest, retransmitRequests, submitRequest } from './clients.ts';
@@ -68,6 +69,7 @@ export function createHotStuff(
       'BFT, Byzantine fault tolerance, blockchain, consensus, quorum certificate, state machine replication',
     source: `Yin, Malkhi, Reiter, Golan Gueta & Abraham, HotStuff, PODC 2019 (arXiv 1803.05069), Algorithm ${chained ? 3 : 2}.`,
     profile: { sendsToNeighbours: false, isFalsifiable: true },
+    demo: chained ? chainedHotstuffDemo : basicHotstuffDemo,
     params: createParams(chained),
     timers,
     scaling: hotstuffScaling,

@@ -11,6 +11,7 @@ import { EQUIVOCATING, HONEST, type Host, LYING } from '../../../../contract/hos
 import { defineProtocol, type Protocol } from '../../../../contract/protocol.ts';
 import { isPauseDue, type Resumable } from '../../../../contract/resumable.ts';
 import { byzantineActions } from '../../shared/byzantineActions.ts';
+import { oralMessagesDemo } from '../demos.ts';
 import { drawnKind, glyphs, RULES } from './explanation.ts';
 import { describeMessage, inspect } from './inspect.ts';
 import { channels, metrics, verdict, warnings } from './metrics.ts';
@@ -32,6 +33,7 @@ export const oralMessages: Protocol<typeof params, State> = defineProtocol<typeo
     maxAgents: 200,
     maxAgentsWhenChosen: 16,
   },
+  demo: oralMessagesDemo,
   params,
   actions: byzantineActions,
   scaling: agreementScaling,

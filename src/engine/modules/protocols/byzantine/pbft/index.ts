@@ -17,6 +17,7 @@ import type { Host } from '../../../../contract/host.ts';
 import { defineProtocol, type Protocol } from '../../../../contract/protocol.ts';
 import { byzantineActions } from '../../shared/byzantineActions.ts';
 import { forcedTimeOutAction } from '../../shared/timeOutAction.ts';
+import { pbftDemo } from '../demos.ts';
 import type { Request } from '../shared/requests.ts';
 import { handleCheckpoint } from './checkpoints.ts';
 import { handleReply, handleRequest, retransmitRequests, submitRequest } from './clients.ts';
@@ -56,6 +57,7 @@ export function createPbft(overrides: Partial<Rules> = {}): Protocol<typeof para
     words: 'BFT, Byzantine consensus, view change, state machine replication, blockchain, Castro-Liskov',
     source: 'Castro & Liskov, Practical Byzantine Fault Tolerance, OSDI 1999; ACM TOCS 20(4), 2002.',
     profile: { sendsToNeighbours: false, isFalsifiable: true },
+    demo: pbftDemo,
     params,
     timers,
     messages: kinds.messages,

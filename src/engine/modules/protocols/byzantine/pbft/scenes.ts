@@ -7,8 +7,8 @@ import type { Replica, State } from './state.ts';
 const SHOWN_ENTRIES = 12;
 const MAX_SHOWN_REPLICAS = 50;
 
-/** Each version has the colour of the messages that propose it. */
-const GENUINE: SceneStyle = { label: 'Version A', colour: 'pink', glyph: 'A' };
+/** A genuine batch has the colour of the requests in it. Blue is the primary's. */
+const GENUINE: SceneStyle = { label: 'Version A', colour: 'ink', glyph: 'A' };
 const CONFLICTING: SceneStyle = { label: 'Version B', colour: 'wrong', glyph: 'B' };
 const EMPTY: SceneStyle = { label: 'Null request', colour: 'grey', glyph: '–' };
 

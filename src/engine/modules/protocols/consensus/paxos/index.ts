@@ -13,6 +13,7 @@ import type { Host } from '../../../../contract/host.ts';
 import { defineProtocol, type Protocol } from '../../../../contract/protocol.ts';
 import { onDiskSynced } from '../../shared/replicatedLog/disk.ts';
 import { timeOutAction } from '../../shared/timeOutAction.ts';
+import { paxosDemo } from '../demos.ts';
 import { handleAccept, handleHeartbeat, handlePrepare } from './acceptor.ts';
 import { handleForwardedRequests, resubmitPending, submitCommand } from './clients.ts';
 import { glyphs, RULES } from './explanation.ts';
@@ -64,6 +65,7 @@ export function createPaxos(overrides: Partial<Rules> = {}): Protocol<typeof par
     source:
       'Lamport, Paxos Made Simple, 2001; van Renesse & Altinbuken, Paxos Made Moderately Complex, ACM Computing Surveys 47(3), 2015.',
     profile: { sendsToNeighbours: false },
+    demo: paxosDemo,
     params,
     timers,
     scaling: paxosScaling,

@@ -22,6 +22,7 @@ import type { Host } from '../../../../contract/host.ts';
 import { defineProtocol, type Protocol } from '../../../../contract/protocol.ts';
 import { onDiskSynced } from '../../shared/replicatedLog/disk.ts';
 import { timeOutAction } from '../../shared/timeOutAction.ts';
+import { raftDemo } from '../demos.ts';
 import { handleForwardedRequests, resubmitPending, submitCommand } from './clients.ts';
 import {
   handlePreVote,
@@ -87,6 +88,7 @@ export function createRaft(overrides: Partial<Rules> = {}): Protocol<typeof para
     source:
       'Ongaro & Ousterhout, In Search of an Understandable Consensus Algorithm, 2014, Figure 2; Ongaro, dissertation, Stanford 2014.',
     profile: { sendsToNeighbours: false },
+    demo: raftDemo,
     params,
     timers,
     messages: messages.messages,

@@ -18,6 +18,7 @@ import {
   requestKey,
   wasApplied,
 } from '../../shared/replicatedLog/sessions.ts';
+import { twoPhaseCommitDemo } from '../demos.ts';
 import { timeOut } from './actions.ts';
 import {
   abortTransaction,
@@ -81,6 +82,7 @@ export function createTwoPhaseCommit(overrides: Partial<Rules> = {}): Protocol<t
     source:
       'J. Gray, Notes on data base operating systems, 1978; Gray & Lamport, Consensus on transaction commit, TODS 31(1), 2006, section 3.',
     profile: { sendsToNeighbours: false },
+    demo: twoPhaseCommitDemo,
     params,
     timers,
     scaling: twoPhaseScaling,

@@ -15,6 +15,7 @@ import {
   type SetPayload,
   wordMessageBytes,
 } from '../../shared/updateSets.ts';
+import { gossipDemo } from '../demos.ts';
 import {
   createExchangeHooks,
   createExchangeState,
@@ -66,6 +67,7 @@ export const gossip = defineProtocol<typeof params, GossipState>({
   source:
     'Demers et al., PODC 1987; Karp, Schindelhauer, Shenker & Vöcking, FOCS 2000; Boyd et al. 2006 (random clocks).',
   profile: { hasTimers: [{ key: 'timing', is: ['poisson'] }] },
+  demo: gossipDemo,
   params,
   messages,
   rules: RULES,

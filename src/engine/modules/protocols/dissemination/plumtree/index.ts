@@ -4,6 +4,7 @@ import { countCopy } from '../../shared/copyCounts.ts';
 import { countUpdatesInMessage } from '../../shared/inspectUpdates.ts';
 import { clearAgent, clearSlot, hasSeen, HEADER_BYTES, isCurrent } from '../../shared/seenSet.ts';
 import type { SetPayload } from '../../shared/updateSets.ts';
+import { plumtreeDemo } from '../demos.ts';
 import { glyphs, RULES } from './explanation.ts';
 import { linkIndex } from './overlay.ts';
 import { params } from './params.ts';
@@ -41,6 +42,7 @@ export const plumtree = defineProtocol<typeof params, PlumtreeState>({
   words: 'epidemic broadcast tree, multicast, eager push, lazy push, gossip',
   source: 'Leitão, Pereira & Rodrigues, Epidemic broadcast trees, SRDS 2007, algorithms 1 and 2.',
   profile: { maxAgentsIfComplete: 1000, charts: ['environment.spread'] },
+  demo: plumtreeDemo,
   params,
   scaling: plumtreeScaling,
   messages: [

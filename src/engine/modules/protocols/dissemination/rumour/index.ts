@@ -3,7 +3,8 @@ import { defineProtocol } from '../../../../contract/protocol.ts';
 import { forEachAlive } from '../../shared/forEachAlive.ts';
 import { roundSeconds, schedulePoissonTick } from '../../shared/gossipTiming.ts';
 import { inspectUpdates } from '../../shared/inspectUpdates.ts';
-import { clearAgent, clearSlot, hasSeen, newestSlot } from '../../shared/seenSet.ts';
+import { clearAgent, clearSlot, hasPlainUpdate, hasSeen, newestSlot } from '../../shared/seenSet.ts';
+import { rumourDemo } from '../demos.ts';
 import {
   contactPeers,
   endRound,
@@ -56,6 +57,7 @@ export const rumour = defineProtocol<typeof params, RumourState>({
   words: 'rumor mongering, rumor spreading, complex epidemic, Demers',
   source: 'Demers et al., Epidemic algorithms for replicated database maintenance, PODC 1987, section 1.4.',
   profile: { hasTimers: [{ key: 'timing', is: ['poisson'] }], charts: ['environment.spread'] },
+  demo: rumourDemo,
   params,
   scaling: residueScaling,
   messages,
@@ -88,15 +90,11 @@ export const rumour = defineProtocol<typeof params, RumourState>({
   ],
   glyphs: [
     {
-      kind: 'arc',
-      label: 'Interest left',
-      colour: 'ochre',
-      applies: (_state, _host, { tiring }) => tiring === 'counter',
-      read(state, host, { k }, agent) {
-        const slot = newestSlot(host);
-        if (slot < 0 || !isHot(state, agent, slot)) return undefined;
-        return Math.max(0, 1 - state.unnecessaryContacts[agent * host.items.capacity + slot] / k);
-      },
+      kind: 'number',
+      label: 'Unnecessary contacts',
+      applies: (_state, host, { tiring }) => tiring === 'counter' && hasPlainUpdate(host),
+      read: ({ unnecessaryContacts }, host, _values, agent) =>
+        unnecessaryContacts[agent * host.items.capacity + newestSlot(host)],
     },
   ],
   rules: RULES,

@@ -7,6 +7,7 @@ import { inspectUpdates } from '../../shared/inspectUpdates.ts';
 import { clearAgent, clearSlot, hasSeen, isCurrent } from '../../shared/seenSet.ts';
 import { timeOutAction } from '../../shared/timeOutAction.ts';
 import type { SetPayload } from '../../shared/updateSets.ts';
+import { spanningTreeDemo } from '../demos.ts';
 import { spanningTreeScaling } from '../scaling.ts';
 import { glyphs, RULES } from './explanation.ts';
 import {
@@ -50,6 +51,7 @@ export const spanningTree = defineProtocol<typeof params, TreeState>({
   source:
     'Perlman, An algorithm for distributed computation of a spanning tree, SIGCOMM 1985; Lynch, Distributed Algorithms, 1996, 15.3.',
   profile: { maxAgentsIfComplete: 1000, charts: ['environment.spread'] },
+  demo: spanningTreeDemo,
   params,
   messages,
   inspect: ({ root, parent, sequence, seen }, host, values, agent) => [

@@ -2,6 +2,7 @@ import type { Host } from '../../../../contract/host.ts';
 import { defineProtocol } from '../../../../contract/protocol.ts';
 import { clearAgent, clearSlot, hasSeen, isCurrent, markSeen } from '../../shared/seenSet.ts';
 import { formatAgent } from '../../shared/details.ts';
+import { hyparviewDemo } from '../demos.ts';
 import { glyphs, RULES } from './explanation.ts';
 import {
   handleReplyTimeout,
@@ -61,6 +62,7 @@ export const hyparview = defineProtocol<typeof params, HyParViewState>({
   source:
     'Leitão, Pereira & Rodrigues, HyParView: a membership protocol for reliable gossip-based broadcast, DSN 2007.',
   profile: { sendsToNeighbours: false },
+  demo: hyparviewDemo,
   params,
   scaling: overlayScaling,
   messages,

@@ -1,6 +1,7 @@
 import type { Glyph } from '../../../../contract/explanation.ts';
 import { degree, neighbour } from '../../../../contract/graph.ts';
 import type { Host } from '../../../../contract/host.ts';
+import { describeSuspects } from '../detectorStats.ts';
 import { currentPhi, findLink, type PhiAccrualState } from './monitors.ts';
 import type { Values } from './params.ts';
 
@@ -13,17 +14,20 @@ export const listNeighbours = ({ graph }: Host, agent: number): number[] =>
 export const glyphs: Glyph<PhiAccrualState, Values>[] = [
   {
     kind: 'number',
-    label: `Highest φ of its neighbours, up to ${MAX_DISPLAYED_PHI}`,
+    label: `Highest φ, up to ${MAX_DISPLAYED_PHI}`,
     read(state, host, values, agent) {
       const levels = listNeighbours(host, agent).map((peer) => currentPhi(state, host, values, agent, peer));
-      return Math.min(MAX_DISPLAYED_PHI, Math.round(10 * Math.max(0, ...levels)) / 10);
+      return Math.min(MAX_DISPLAYED_PHI, Math.max(0, ...levels));
     },
   },
   {
-    kind: 'links',
-    label: 'Suspicion',
-    colour: 'ochre',
+    kind: 'caption',
+    label: 'Suspicions',
     read: (state, host, _values, agent) =>
-      listNeighbours(host, agent).filter((peer) => state.suspects[findLink(state, host, agent, peer)] === 1),
+      describeSuspects(
+        listNeighbours(host, agent).filter(
+          (peer) => state.suspects[findLink(state, host, agent, peer)] === 1,
+        ),
+      ),
   },
 ];

@@ -11,6 +11,7 @@ import {
 } from '../../shared/piggyback.ts';
 import { clearAgent, createSeenSet } from '../../shared/seenSet.ts';
 import type { SetPayload } from '../../shared/updateSets.ts';
+import { phiAccrualDemo } from '../demos.ts';
 import {
   createDetectorStats,
   detectorChannel,
@@ -64,6 +65,7 @@ export const phiAccrual = defineProtocol<typeof params, PhiAccrualState>({
     maxAgentsWhenChosen: 200,
     charts: ['protocol.false-suspicions'],
   },
+  demo: phiAccrualDemo,
   params,
   messages: [{ id: 'heartbeat', label: 'Heartbeat', glyph: 'control' }],
   describeMessage: describePiggyback,

@@ -1,5 +1,6 @@
 import { defineProtocol } from '../../../../contract/protocol.ts';
 import { clearAgent, isCurrent } from '../../shared/seenSet.ts';
+import { swimDemo } from '../demos.ts';
 import { timeOut } from './actions.ts';
 import { channels } from './channels.ts';
 import { acceptItem, announceAlive, retireItem } from './dissemination.ts';
@@ -47,6 +48,7 @@ export const swim = defineProtocol<typeof params, SwimState>({
     maxAgentsWhenChosen: 500,
     charts: ['protocol.failed-probes'],
   },
+  demo: swimDemo,
   params,
   messages,
   timers: ['period', 'timeout', 'suspicion', 'relay'],

@@ -11,6 +11,7 @@ export const opinionChannel: Channel<PollState> = {
   id: 'role',
   label: 'Opinion',
   categories: opinionNames,
+  categoryLabels: () => ['Opinion B', 'Opinion A'],
   colours: ['ochre', 'blue'],
   read: ({ opinion }) => opinion,
 };

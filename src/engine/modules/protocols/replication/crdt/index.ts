@@ -5,6 +5,7 @@ import { fields, tableOf } from '../../shared/details.ts';
 import { forEachAlive } from '../../shared/forEachAlive.ts';
 import { roundSeconds, schedulePoissonTick } from '../../shared/gossipTiming.ts';
 import { clearAgent, clearSlot, createSeenSet, markSeen } from '../../shared/seenSet.ts';
+import { crdtDemo } from '../demos.ts';
 import { formatActor, INCARNATION_STRIDE } from './actor.ts';
 import { dominates, EMPTY_VECTOR } from './counterVector.ts';
 import { dataTypes } from './dataTypes.ts';
@@ -44,6 +45,7 @@ export const crdt = defineProtocol<typeof params, CrdtState>({
   words: 'eventual consistency, replicated data, shopping cart, offline sync, replication, database',
   source: 'Shapiro, Preguiça, Baquero & Zawirski, Conflict-free replicated data types, SSS 2011.',
   profile: { hasTimers: [{ key: 'timing', is: ['poisson'] }], maxAgents: 1000, maxAgentsWhenChosen: 1000 },
+  demo: crdtDemo,
   params,
   scaling: crdtScaling,
   messages: [

@@ -2,6 +2,7 @@ import { perAgent } from '../../../../contract/channel.ts';
 import type { Host } from '../../../../contract/host.ts';
 import { defineProtocol } from '../../../../contract/protocol.ts';
 import { fields } from '../../shared/details.ts';
+import { partialQuorumDemo } from '../demos.ts';
 import { glyphs, RULES, scaling, scenes, SHOWN_OPERATIONS } from './explanation.ts';
 import { params, type Values } from './params.ts';
 import type { QuorumState } from './state.ts';
@@ -35,6 +36,7 @@ export const partialQuorum = defineProtocol<typeof params, QuorumState>({
     maxAgentsWhenChosen: 40,
     charts: ['protocol.stale', 'protocol.reads'],
   },
+  demo: partialQuorumDemo,
   params,
   messages: [
     { id: 'write', label: 'Write', glyph: 'payload', colour: 'blue' },

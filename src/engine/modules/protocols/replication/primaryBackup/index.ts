@@ -14,6 +14,7 @@ import { createHistory } from '../../shared/replicatedLog/history.ts';
 import { type ClientRequest, createRequest, wasApplied } from '../../shared/replicatedLog/sessions.ts';
 import { phasesOfCommit } from '../../shared/scaling.ts';
 import { timeOutAction } from '../../shared/timeOutAction.ts';
+import { primaryBackupDemo } from '../demos.ts';
 import { glyphs, RULES } from './explanation.ts';
 import { describeMessage, inspect } from './inspect.ts';
 import { params } from './params.ts';
@@ -48,6 +49,7 @@ export const primaryBackup = defineProtocol<typeof params, State>({
   source:
     'Alsberg & Day, A principle for resilient sharing of distributed resources, ICSE 1976; Budhiraja, Marzullo, Schneider & Toueg, The primary-backup approach, 1993.',
   profile: { sendsToNeighbours: false, charts: ['environment.answered'] },
+  demo: primaryBackupDemo,
   params,
   messages: [
     { id: 'request', label: 'Request', glyph: 'request', colour: 'green' },

@@ -1,0 +1,66 @@
+import type { Demo } from '../../../contract/demo.ts';
+import { latency, regularCrashes } from '../shared/demos.ts';
+
+/** Agent 2 wins the first election. */
+const leaderCrashes = { ...regularCrashes(0.8, 2, 0.8), who: 'named', named: '2' };
+
+export const raftDemo: Demo = {
+  topic: 'consensus',
+  tagline: 'Elect a leader, and replicate its log',
+  scenario: {
+    agents: 5,
+    network: latency(0.02),
+    environment: { id: 'records', rate: 15 },
+    faults: [leaderCrashes],
+  },
+  view: {
+    main: 'network',
+    charts: ['protocol.committed', 'protocol.term'],
+    controls: [
+      'agents',
+      'protocol.electionTimeoutMax',
+      'protocol.heartbeatSeconds',
+      'network.meanSeconds',
+      'network.loss',
+    ],
+    pace: 0.085,
+    duration: 3,
+  },
+};
+
+export const paxosDemo: Demo = {
+  topic: 'consensus',
+  tagline: 'Win a ballot, then have a majority accept each value',
+  scenario: {
+    agents: 5,
+    network: latency(0.02),
+    environment: { id: 'records', rate: 15 },
+    faults: [leaderCrashes],
+  },
+  view: {
+    main: 'network',
+    charts: ['protocol.committed', 'protocol.ballots'],
+    controls: ['agents', 'protocol.timeoutMax', 'network.meanSeconds', 'network.loss'],
+    pace: 0.085,
+    duration: 3,
+  },
+};
+
+export const twoPhaseCommitDemo: Demo = {
+  topic: 'consensus',
+  tagline: 'Commit only if every participant votes yes',
+  values: { refusal: 0.05 },
+  scenario: {
+    agents: 5,
+    network: latency(0.4),
+    environment: { id: 'records', rate: 1.2, timeoutSeconds: 12 },
+    faults: [{ ...regularCrashes(8, 25, 6), who: 'first' }],
+  },
+  view: {
+    main: 'network',
+    charts: ['protocol.committed', 'environment.waiting'],
+    controls: ['agents', 'protocol.refusal', 'faults.0.lastsSeconds', 'network.meanSeconds'],
+    pace: 0.8,
+    duration: 30,
+  },
+};

@@ -1,0 +1,58 @@
+import type { Demo } from '../../../contract/demo.ts';
+import { latency } from '../shared/demos.ts';
+
+export const sirDemo: Demo = {
+  topic: 'epidemics',
+  tagline: 'An outbreak that ends in immunity',
+  values: { contactRate: 0.9 },
+  scenario: {
+    agents: 144,
+    topology: { id: 'grid', neighbourhood: 'moore' },
+    network: latency(0.3),
+    environment: { id: 'facts', limit: 1, witnesses: 0.04 },
+  },
+  view: {
+    main: 'network',
+    charts: ['protocol.infective', 'protocol.removed'],
+    controls: ['protocol.contactRate', 'protocol.recoverySeconds', 'agents', 'environment.witnesses'],
+    pace: 1.5,
+    duration: 50,
+  },
+};
+
+export const sisDemo: Demo = {
+  topic: 'epidemics',
+  tagline: 'An infection without immunity, which can persist',
+  scenario: {
+    agents: 144,
+    topology: { id: 'grid', neighbourhood: 'moore' },
+    network: latency(0.3),
+    environment: { id: 'facts', limit: 1, witnesses: 0.05 },
+  },
+  view: {
+    main: 'network',
+    charts: ['protocol.infective', 'protocol.reproduction'],
+    controls: ['protocol.contactRate', 'protocol.recoverySeconds', 'agents', 'environment.witnesses'],
+    pace: 2,
+    duration: 80,
+  },
+};
+
+export const reedFrostDemo: Demo = {
+  topic: 'epidemics',
+  tagline: 'One chance to infect each neighbour',
+  values: { chance: 0.35 },
+  scenario: {
+    agents: 144,
+    topology: { id: 'grid', neighbourhood: 'moore' },
+    network: { id: 'constant', meanSeconds: 0.3 },
+    environment: { id: 'facts', limit: 1, witnesses: 0.02 },
+  },
+  view: {
+    main: 'network',
+    charts: ['protocol.removed', 'protocol.infective'],
+    controls: ['protocol.chance', 'agents', 'environment.witnesses'],
+    pace: 0.5,
+    duration: 15,
+  },
+};

@@ -1,0 +1,73 @@
+import type { Demo } from '../../../contract/demo.ts';
+import { latency, noUpdates, regularCrashes } from '../shared/demos.ts';
+
+export const swimDemo: Demo = {
+  topic: 'membership',
+  tagline: 'Ping one member at a time, and gossip about failures',
+  scenario: {
+    agents: 12,
+    network: latency(0.25),
+    environment: noUpdates,
+    faults: [regularCrashes(1, 60, 45)],
+  },
+  view: {
+    main: 'network',
+    charts: ['protocol.aware', 'protocol.failed-probes'],
+    controls: ['agents', 'protocol.periodSeconds', 'protocol.indirect', 'network.loss'],
+    colour: 'belief',
+    pace: 2,
+    duration: 60,
+  },
+};
+
+export const hyparviewDemo: Demo = {
+  topic: 'membership',
+  tagline: 'Keep a few links, and replace those that fail',
+  values: { active: 4, timeoutSeconds: 5, shuffleSeconds: 15 },
+  scenario: {
+    agents: 20,
+    network: latency(0.3),
+    environment: noUpdates,
+    faults: [{ ...regularCrashes(12, 24, 16), many: 4 }],
+  },
+  view: {
+    main: 'network',
+    charts: ['protocol.neighbours', 'protocol.component'],
+    controls: ['agents', 'protocol.active', 'faults.0.many', 'protocol.timeoutSeconds'],
+    pace: 1.5,
+    duration: 60,
+  },
+};
+
+export const phiAccrualDemo: Demo = {
+  topic: 'membership',
+  tagline: 'Suspect a neighbour when its silence is unlikely',
+  values: { periodSeconds: 1, leastDeviationSeconds: 0.5, window: 8 },
+  scenario: {
+    agents: 6,
+    network: latency(0.3),
+    environment: noUpdates,
+    faults: [regularCrashes(3.5, 18, 8)],
+  },
+  view: {
+    main: 'network',
+    charts: ['agents:phi', 'protocol.suspecting'],
+    controls: ['protocol.threshold', 'protocol.deviationSeconds', 'network.loss', 'agents'],
+    pace: 1.5,
+    duration: 45,
+  },
+};
+
+export const heartbeatDemo: Demo = {
+  topic: 'membership',
+  tagline: 'Suspect whoever is silent for too long',
+  values: { timeoutSeconds: 4 },
+  scenario: { agents: 6, network: latency(0.6), environment: noUpdates, faults: [regularCrashes(2, 16, 10)] },
+  view: {
+    main: 'network',
+    charts: ['protocol.suspecting', 'world.alive'],
+    controls: ['protocol.timeoutSeconds', 'protocol.periodSeconds', 'network.loss', 'agents'],
+    pace: 1.5,
+    duration: 45,
+  },
+};

@@ -1,0 +1,68 @@
+import type { Demo } from '../../../contract/demo.ts';
+import { latency, noUpdates } from '../shared/demos.ts';
+
+/** Two communities start apart. Each agrees quickly, and the two slowly. */
+export const opinionDynamicsDemo: Demo = {
+  topic: 'opinions',
+  tagline: 'Move towards the opinions of your neighbours',
+  values: { initial: 'index', periodSeconds: 1 },
+  scenario: {
+    agents: 16,
+    topology: { id: 'stochastic-block', clusters: 2, inside: 4, outside: 0.3 },
+    network: { id: 'constant', meanSeconds: 0.8 },
+    environment: noUpdates,
+  },
+  view: {
+    main: 'network',
+    charts: ['agents:value', 'protocol.extent'],
+    controls: ['protocol.openness', 'protocol.stubborn', 'protocol.self', 'agents'],
+    pace: 0.8,
+    duration: 40,
+  },
+};
+
+export const voterDemo: Demo = {
+  topic: 'opinions',
+  tagline: 'Copy a random neighbour until one opinion is left',
+  scenario: { agents: 64, topology: { id: 'grid' }, network: latency(0.4), environment: noUpdates },
+  view: {
+    main: 'network',
+    charts: ['protocol.share-a', 'rate:protocol.changes'],
+    controls: ['protocol.share', 'agents', 'protocol.periodSeconds'],
+    pace: 2,
+    duration: 60,
+    window: 10,
+  },
+};
+
+export const majorityDynamicsDemo: Demo = {
+  topic: 'opinions',
+  tagline: 'Adopt the majority of a small random sample',
+  scenario: {
+    agents: 36,
+    topology: { id: 'grid' },
+    network: { id: 'constant', meanSeconds: 1.45 },
+    environment: noUpdates,
+  },
+  view: {
+    main: 'network',
+    charts: ['protocol.share-a', 'protocol.changes'],
+    controls: ['protocol.share', 'protocol.samples', 'agents'],
+    pace: 1.5,
+    duration: 45,
+  },
+};
+
+export const majorityGossipDemo: Demo = {
+  topic: 'opinions',
+  tagline: 'Opposite votes cancel, so the exact majority wins',
+  values: { periodSeconds: 3 },
+  scenario: { agents: 36, topology: { id: 'grid' }, network: latency(0.3), environment: noUpdates },
+  view: {
+    main: 'network',
+    charts: ['protocol.share-a', 'protocol.strong'],
+    controls: ['protocol.share', 'agents', 'protocol.periodSeconds', 'network.loss'],
+    pace: 1.5,
+    duration: 60,
+  },
+};
