@@ -43,14 +43,14 @@ export const antiEntropyDemo: Demo = {
   topic: 'dissemination',
   tagline: 'Compare notes with a neighbour, and fill the gaps',
   scenario: {
-    agents: 20,
-    topology: { id: 'grid', neighbourhood: 'moore' },
+    agents: 16,
+    topology: { id: 'random-regular' },
     network: { id: 'constant', meanSeconds: 0.65 },
-    environment: updatesEvery(6),
+    environment: updatesEvery(10),
   },
   view: {
     main: 'network',
-    charts: ['protocol.repaired', 'environment.spread'],
+    charts: ['environment.spread', 'protocol.repaired'],
     controls: [
       'agents',
       'protocol.periodSeconds',
@@ -58,8 +58,8 @@ export const antiEntropyDemo: Demo = {
       'environment.meanSeconds',
       'network.loss',
     ],
-    pace: 1.5,
-    duration: 40,
+    pace: 1.8,
+    duration: 48,
   },
 };
 
@@ -98,7 +98,7 @@ export const floodingDemo: Demo = {
 export const broadcastDemo: Demo = {
   topic: 'dissemination',
   tagline: 'The source sends to everyone itself',
-  scenario: { agents: 16, network: { ...latency(1.8), loss: 0.1 }, environment: updatesEvery(3) },
+  scenario: { agents: 16, network: { ...latency(1.8), loss: 0.1 }, environment: updatesEvery(3.5) },
   view: {
     main: 'network',
     charts: ['environment.spread', 'world.sent'],

@@ -40,7 +40,7 @@ export const majorityDynamicsDemo: Demo = {
   tagline: 'Adopt the majority of a small random sample',
   scenario: {
     agents: 36,
-    topology: { id: 'grid' },
+    topology: { id: 'random-regular', degree: 6 },
     network: { id: 'constant', meanSeconds: 1.45 },
     environment: noUpdates,
   },
@@ -56,8 +56,8 @@ export const majorityDynamicsDemo: Demo = {
 export const majorityGossipDemo: Demo = {
   topic: 'opinions',
   tagline: 'Opposite votes cancel, so the exact majority wins',
-  values: { periodSeconds: 3 },
-  scenario: { agents: 36, topology: { id: 'grid' }, network: latency(0.3), environment: noUpdates },
+  values: { share: 0.6, periodSeconds: 3 },
+  scenario: { agents: 25, topology: { id: 'grid' }, network: latency(0.3), environment: noUpdates },
   view: {
     main: 'network',
     charts: ['protocol.share-a', 'protocol.strong'],
