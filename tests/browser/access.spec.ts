@@ -48,7 +48,7 @@ test('the focus follows the user, and Back returns through choosers and examples
 
   await page.getByRole('link', { name: 'Questions', exact: true }).press('Enter');
   await page.locator('main a[href^="#how-many"]').first().press('Enter');
-  await expect(playground.title).not.toHaveText('Questions');
+  await expect(playground.title).not.toHaveText('Examples');
   await expect(page.locator('main :focus')).toHaveCount(1);
 });
 

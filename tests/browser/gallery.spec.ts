@@ -1,23 +1,33 @@
+import { topics } from '../../src/content/gallery/topics.ts';
 import { findings } from './axe.ts';
 import { expect, test } from './playground/fixture.ts';
 
 const RAFT_QUESTION = 'How do servers agree on a leader?';
 
-test('the gallery opens an example, which links to its question and lesson and back', async ({
+test('the Examples page keeps the run, and opens an example, which links to its question and lesson and back', async ({
   playground,
   page,
 }) => {
   const link = (name: string) => page.getByRole('link', { name, exact: true });
   await playground.open();
   await playground.button('Play').click();
-  await playground.button('Browse examples').press('Enter');
-  const gallery = page.getByRole('dialog', { name: 'Examples' });
-  await expect(gallery.getByRole('searchbox')).toBeFocused();
-  await expect(playground.button('Play')).toBeAttached();
-  await page.keyboard.press('Escape');
-  await expect(playground.button('Pause')).toBeVisible();
-  await page.keyboard.press('Enter');
-  await expect(gallery.getByRole('searchbox')).toBeFocused();
+  const time = page.getByRole('slider', { name: 'Time', exact: true });
+  const start = await time.inputValue();
+  await expect(time).not.toHaveValue(start);
+  await playground.button('Pause').click();
+  const paused = await page.getByRole('timer').innerText();
+  await link('Browse examples').press('Enter');
+  const gallery = page.getByRole('main');
+  await expect(playground.title).toHaveText('Examples');
+  await page.goBack();
+  await expect(page.getByRole('timer')).toHaveText(paused);
+  await expect(playground.button('Play')).toBeVisible();
+
+  await link('Browse examples').press('Enter');
+  await link('Findings').click();
+  await expect(gallery.getByRole('region').locator('p')).toHaveText(topics.map(({ finding }) => finding));
+  await link('All').click();
+  await gallery.getByRole('searchbox').focus();
   await page.keyboard.type('raft election');
   await expect(gallery.getByRole('region')).toHaveCount(1);
   await expect(gallery.locator('img').first()).toHaveJSProperty('naturalWidth', 480);
@@ -33,9 +43,9 @@ test('the gallery opens an example, which links to its question and lesson and b
   expect(await findings(page)).toEqual([]);
   await link('Raft leader election').press('Enter');
   await expect(playground.title).toHaveText(RAFT_QUESTION);
-  await expect(playground.button('Browse examples')).toBeFocused();
+  await expect(playground.title).toBeFocused();
 
-  await page.keyboard.press('Enter');
+  await link('Browse examples').click();
   await gallery
     .getByRole('region', { name: 'Related' })
     .getByRole('link', { name: 'What happens when the Raft leader crashes?' })

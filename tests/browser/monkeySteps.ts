@@ -47,6 +47,7 @@ const typed = ['4', '0', '-1', '1e9', '', 'crash', 'cheaper', '🦆', 'x'.repeat
 const addresses = [
   'playground',
   'questions',
+  'examples?from=raft',
   'evidence',
   ...questions.flatMap(({ id }) => [id, `${id}?scale=run`, `${id}?scale=map`]),
   'how-many?agents=6&environment.steps=20',
@@ -59,7 +60,6 @@ const editors = [
   ['q-learning', 'Edit map'],
   ['prisoners-dilemma', 'Edit matrix'],
   ['partition', 'Schedule'],
-  ['raft', 'Browse examples'],
 ];
 
 /** The centre and name of one visible control. */

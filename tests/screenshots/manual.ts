@@ -34,7 +34,7 @@ const pictures: Record<string, Arrange> = {
   },
   gallery: async (playground, page) => {
     await playground.open();
-    await playground.click('Browse examples');
+    await page.getByRole('link', { name: 'Examples', exact: true }).click();
     await page.getByRole('button', { name: 'Gossip and communication' }).click();
     await page.waitForFunction(() =>
       [...document.images].every(

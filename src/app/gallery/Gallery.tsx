@@ -1,95 +1,61 @@
-import { type MouseEvent, type ReactNode, useEffect, useId, useRef, useState } from 'react';
-import { type Contents, filterTopics, type Item, itemKinds } from '../../content/gallery/contents.ts';
-import { type Topic, topics } from '../../content/gallery/topics.ts';
-import { navigate } from '../common/store/route.ts';
+import { type ReactNode, useRef, useState } from 'react';
+import { filterTopics, findTopic, type ItemKind, itemKinds } from '../../content/gallery/contents.ts';
 import { formatCount } from '../common/format.ts';
 import { useAsync } from '../common/useAsync.ts';
+import { usePageTitle } from '../common/usePageTitle.ts';
 import { describeCatalog } from '../session/client.ts';
-import { ItemLinks } from './ItemLinks.tsx';
 import { RelatedLinks } from './RelatedLinks.tsx';
-import { Thumbnail } from './Thumbnail.tsx';
+import { TopicSection, type TopicSectionProps } from './TopicSection.tsx';
 import './gallery.css';
 
-/** These are in view when the gallery opens. A lazy image would be requested only after the layout. */
-const eagerExamples = new Set(topics.slice(0, 3).flatMap(({ examples }) => examples.map(([id]) => id)));
+/** What the page lists, by the URL fragment that shows it. */
+export const galleryViews = {
+  examples: { label: 'All', kinds: itemKinds },
+  findings: { label: 'Findings', kinds: [] },
+  questions: { label: 'Questions', kinds: ['question'] },
+} satisfies Record<string, { label: string; kinds: readonly ItemKind[] }>;
 
-function ExampleCard({ example, isCurrent }: { example: Item; isCurrent: boolean }): ReactNode {
-  const summaryId = useId();
-  return (
-    <li className="gallery-card">
-      <Thumbnail example={example.id} isEager={eagerExamples.has(example.id)} />
-      <div>
-        <a href={`#${example.hash}`} aria-describedby={summaryId} aria-current={isCurrent || undefined}>
-          {example.title}
-        </a>
-        <p id={summaryId} className="muted">
-          {example.summary}
-        </p>
-      </div>
-    </li>
-  );
+export type GalleryView = keyof typeof galleryViews;
+
+interface GalleryProps extends Pick<TopicSectionProps, 'current' | 'renderProgress'> {
+  view: GalleryView;
+  /** A notice above the topics. */
+  children?: ReactNode;
 }
 
-interface TopicSectionProps {
-  topic: Topic;
-  contents: Contents;
-  current?: string;
-}
-
-function TopicSection({ topic, contents, current }: TopicSectionProps): ReactNode {
-  return (
-    <section aria-label={topic.title}>
-      <div className="gallery-topic">
-        <h3 tabIndex={-1}>{topic.title}</h3>
-        <p className="muted">{topic.summary}</p>
-      </div>
-      {contents.example.length > 0 && (
-        <ul className="gallery-cards" aria-label="Examples">
-          {contents.example.map((example) => (
-            <ExampleCard key={example.id} example={example} isCurrent={example.id === current} />
-          ))}
-        </ul>
-      )}
-      <ItemLinks contents={contents} kinds={['lesson', 'question']} />
-    </section>
-  );
-}
-
-/** Every example, question and lesson, by topic. */
-export function Gallery({ current, onClose }: { current?: string; onClose(): void }): ReactNode {
+/** The Examples page: every topic's finding, examples, questions and lessons. */
+export function Gallery({ view, current, renderProgress, children }: GalleryProps): ReactNode {
+  usePageTitle('Examples');
   const [query, setQuery] = useState('');
-  const filter = useRef<HTMLInputElement>(null);
   const list = useRef<HTMLDivElement>(null);
-  useEffect(() => {
-    // On a touch screen, the focus would cover the gallery with the keyboard.
-    if (matchMedia('(pointer: fine)').matches) filter.current?.focus();
-  }, []);
-  const shown = filterTopics(query, useAsync('catalog', describeCatalog).value);
-  const counts = itemKinds.map((kind) => {
+  // Only the filter needs the catalog, which starts the engine.
+  const needsCatalog = query !== '';
+  const catalog = useAsync(String(needsCatalog), async () => (needsCatalog ? describeCatalog() : [])).value;
+  const { kinds } = galleryViews[view];
+  const shown = filterTopics(query, catalog, kinds);
+  const counts = kinds.map((kind) => {
     const ids = new Set(shown.flatMap(({ contents }) => contents[kind].map(({ id }) => id)));
     return formatCount(ids.size, kind);
   });
 
   function showTopic(index: number): void {
-    const heading = list.current?.querySelectorAll('h3')[index];
+    const heading = list.current?.querySelectorAll('h2')[index];
     heading?.focus({ preventScroll: true });
     heading?.scrollIntoView();
   }
 
-  /** A modified click is left to the browser, which opens another tab. */
-  function followLink(event: MouseEvent): void {
-    const link = event.target instanceof Element && event.target.closest('a');
-    if (!link || event.ctrlKey || event.metaKey || event.shiftKey) return;
-    event.preventDefault();
-    onClose();
-    navigate(link.hash);
-  }
-
   return (
-    <div className="gallery">
+    <div className="gallery" data-view={view}>
       <div className="gallery-index">
+        <h1>Examples</h1>
+        <nav className="segments" aria-label="Show">
+          {Object.entries(galleryViews).map(([id, { label }]) => (
+            <a key={id} href={`#${id}`} aria-current={id === view || undefined}>
+              {label}
+            </a>
+          ))}
+        </nav>
         <input
-          ref={filter}
           type="search"
           className="input"
           aria-label="Filter examples"
@@ -100,7 +66,7 @@ export function Gallery({ current, onClose }: { current?: string; onClose(): voi
             list.current?.scrollTo(0, 0);
           }}
         />
-        <nav aria-label="Topics">
+        <nav className="gallery-topics" aria-label="Topics">
           {shown.map(({ topic }, index) => (
             <button key={topic.title} type="button" className="menu-item" onClick={() => showTopic(index)}>
               {topic.title}
@@ -108,19 +74,27 @@ export function Gallery({ current, onClose }: { current?: string; onClose(): voi
           ))}
         </nav>
         <p className="muted" role="status">
-          {counts.join(', ')}
+          {counts.join(', ') || formatCount(shown.length, 'finding')}
         </p>
       </div>
-      {/* oxlint-disable-next-line jsx-a11y/click-events-have-key-events, jsx-a11y/no-static-element-interactions -- Enter on a link fires a click too */}
-      <div ref={list} className="gallery-list" onClick={followLink}>
-        {current && query === '' && (
-          <section aria-label="Related">
+      {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- the findings have no link to scroll by */}
+      <div key={view} ref={list} className="gallery-list" tabIndex={kinds.length === 0 ? 0 : undefined}>
+        {children}
+        {current && findTopic('example', current) && query === '' && (
+          <section className="gallery-related" aria-label="Related">
             <p className="muted">Related to the open example</p>
             <RelatedLinks kind="example" id={current} />
           </section>
         )}
-        {shown.map((section) => (
-          <TopicSection key={section.topic.title} {...section} current={current} />
+        {shown.map((match) => (
+          <TopicSection
+            key={match.topic.title}
+            {...match}
+            current={current}
+            // A finding would give away the answers to guess.
+            showsFinding={view !== 'questions'}
+            renderProgress={renderProgress}
+          />
         ))}
         {shown.length === 0 && (
           <p>

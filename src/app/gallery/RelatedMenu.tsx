@@ -8,7 +8,7 @@ import './relatedMenu.css';
 
 const loadLinks = async () => (await import('./RelatedLinks.tsx')).RelatedLinks;
 
-/** An example lists its counterparts in the gallery. */
+/** An example lists its counterparts on the Examples page. */
 type PageKind = Exclude<ItemKind, 'example'>;
 
 const labels: Record<PageKind, string> = {

@@ -46,9 +46,8 @@ function History(): ReactNode {
   );
 }
 
-/** The example's question and setting, under the way to the gallery. */
+/** The example's question and setting, under the way to the other examples. */
 export function Heading(): ReactNode {
-  const { clock } = useController();
   const document = usePlayground('document');
   const catalog = usePlayground('catalog');
 
@@ -59,7 +58,7 @@ export function Heading(): ReactNode {
   usePageTitle(title);
   return (
     <div className="playground-heading">
-      {!isPresenting && <BrowseExamples current={document.example} clock={clock} />}
+      {!isPresenting && <BrowseExamples current={document.example} />}
       {!isPresenting && <History />}
       <h1>{question}</h1>
       <p className="muted">

@@ -5,9 +5,10 @@ import { questionEntries } from '../../content/questions/index.ts';
 import type { Route } from '../common/store/route.ts';
 import { type Capture, useCapture } from '../common/capture.ts';
 import { Lazy } from '../common/Lazy.tsx';
+import { type GalleryView, galleryViews } from '../gallery/Gallery.tsx';
 import { customPages } from './customPages.ts';
+import { ExamplesPage } from './ExamplesPage.tsx';
 import { RoutedIdContext } from './QuestionLinks.tsx';
-import { QuestionList } from './QuestionList.tsx';
 
 const loadQuestion = async () => (await import('./RoutedQuestion.tsx')).RoutedQuestion;
 
@@ -18,15 +19,18 @@ function capture(): Capture {
   return { title, stage: { question: location.hash.slice(1) } };
 }
 
-/** The Questions section: the list, a question, or a question with its own page. */
+const isGalleryView = (name: string): name is GalleryView => Object.hasOwn(galleryViews, name);
+
+/** The Examples section: the list, a question, or a question with its own page. */
 export function QuestionsPage(route: Route): ReactNode {
   const { name, query } = splitFragment(route.hash);
-  const isList = name === 'questions' || query?.get('door') === 'questions';
+  const page = query?.get('door') === 'questions' ? 'questions' : name;
+  const isList = isGalleryView(page);
   const isCustom = Object.hasOwn(customPages, name);
   const isQuestion = !isList && (isCustom || Boolean(findQuestion(route.hash, [])));
   useCapture(isQuestion ? capture : null);
-  if (isList) return <QuestionList />;
-  if (!isQuestion) return <QuestionList unknownId={name} />;
+  if (isList) return <ExamplesPage view={page} current={query?.get('from') ?? undefined} />;
+  if (!isQuestion) return <ExamplesPage view="questions" unknownId={name} />;
   return (
     <RoutedIdContext value={name}>
       <Lazy key={name} load={isCustom ? customPages[name] : loadQuestion} props={route} />

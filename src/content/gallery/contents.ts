@@ -103,10 +103,16 @@ export interface TopicMatch {
 
 /**
  * The items in which every word of the query starts a word, by topic. Items and topics that have the words in a
- * title come first, then those with them as keywords or modules.
+ * title come first, then those with them as keywords or modules. Only items of the given kinds are listed; with no
+ * kinds, the topics that have any match are.
  */
-export function filterTopics(query: string, catalog: readonly FamilyDescription[] = []): TopicMatch[] {
+export function filterTopics(
+  query: string,
+  catalog: readonly FamilyDescription[] = [],
+  kinds: readonly ItemKind[] = itemKinds,
+): TopicMatch[] {
   const words = tokenize(query);
+  const searched = kinds.length > 0 ? kinds : itemKinds;
   const matches = topics.map((topic) => {
     const rate = (kind: ItemKind, { id, title, summary, keywords }: Item): number => {
       const modules = kind === 'example' ? listModuleNames(id, catalog) : [];
@@ -118,10 +124,12 @@ export function filterTopics(query: string, catalog: readonly FamilyDescription[
     };
     const all = listContents(topic);
     const [example, question, lesson] = itemKinds.map((kind) =>
-      all[kind].filter((item) => rate(kind, item) >= 0).sort((a, b) => rate(kind, b) - rate(kind, a)),
+      (kinds.includes(kind) ? all[kind] : [])
+        .filter((item) => rate(kind, item) >= 0)
+        .sort((a, b) => rate(kind, b) - rate(kind, a)),
     );
     const contents = { example, question, lesson };
-    const best = Math.max(...itemKinds.flatMap((kind) => contents[kind].map((item) => rate(kind, item))));
+    const best = Math.max(...searched.flatMap((kind) => all[kind].map((item) => rate(kind, item))));
     return { topic, contents, best };
   });
   return matches.filter(({ best }) => best >= 0).sort((a, b) => b.best - a.best);

@@ -6,18 +6,19 @@ export type ExampleLinks = readonly [example: string, question: string, lesson: 
 export interface Topic {
   /** Each question names its topic by this title. */
   title: QuestionEntry['topic'];
-  summary: string;
-  /** The first example's thumbnail also illustrates the topic. */
+  /** One sentence that the topic's examples bear out. */
+  finding: string;
   examples: readonly ExampleLinks[];
   /** Lessons that belong to the topic but to none of its examples. */
   extraLessons?: readonly string[];
 }
 
-/** The grouping and order of the gallery and the question list, and the source of all links between the three kinds. */
+/** The grouping and order of the Examples page, and the source of all links between the three kinds. */
 export const topics: readonly Topic[] = [
   {
     title: 'LLM agent teams',
-    summary: 'When a team beats a single agent, and what it costs in tokens.',
+    finding:
+      'Votes level off because attempts share mistakes, so a checker or a stronger model gains more; in our fitted model, teams help on tasks that divide and hurt on sequential ones.',
     examples: [
       ['team-designs', 'architecture', 'more-agents'],
       ['sequential-task', 'how-many', 'more-agents'],
@@ -29,7 +30,8 @@ export const topics: readonly Topic[] = [
   },
   {
     title: 'Services',
-    summary: 'Monoliths, microservices, overload and the limits of adding servers.',
+    finding:
+      'More servers add throughput until they queue for a shared resource; splitting a monolith on the same machines adds latency, and retries can turn a brief spike into a lasting overload.',
     examples: [
       ['microservices', 'services', 'microservices'],
       ['retry-storm', 'why-fall', 'microservices'],
@@ -38,7 +40,8 @@ export const topics: readonly Topic[] = [
   },
   {
     title: 'Gossip and communication',
-    summary: 'How information spreads without a coordinator, and how the graph shapes it.',
+    finding:
+      'Gossip needs no coordinator and only a few more rounds for many more agents, provided that the network has short paths; a few long links are enough to make them.',
     examples: [
       ['scale-free-gossip', 'hubs', 'gossip'],
       ['small-world-gossip', 'four-villages', 'gossip'],
@@ -51,7 +54,8 @@ export const topics: readonly Topic[] = [
   },
   {
     title: 'Consensus and replication',
-    summary: 'How servers agree despite crashes, partitions and Byzantine members.',
+    finding:
+      'A protocol that needs only a majority keeps working through crashes and partitions, while one that needs everyone waits for whoever is missing.',
     examples: [
       ['raft', 'leader', 'consensus'],
       ['raft-figure-8', 'leader', 'consensus'],
@@ -66,7 +70,8 @@ export const topics: readonly Topic[] = [
   },
   {
     title: 'Reinforcement learning',
-    summary: 'Learning from rewards: alone, by sharing experience, and in games.',
+    finding:
+      'Agents that share what they discover each need fewer trials, but agents that learn independently can settle for less than they would gain by coordinating.',
     examples: [
       ['q-learning', 'learn', 'learning'],
       ['cliff', 'learn', 'learning'],
@@ -80,7 +85,8 @@ export const topics: readonly Topic[] = [
   },
   {
     title: 'Federated learning',
-    summary: 'Training one model on data that stays with its owners.',
+    finding:
+      'Clients can train one model without pooling their data, but it learns more slowly if their data differ, and slow or malicious clients hold back all the others unless the server allows for them.',
     examples: [
       ['fedavg', 'data', 'learning'],
       ['model-poisoning', 'poisoned', 'learning'],
@@ -89,7 +95,8 @@ export const topics: readonly Topic[] = [
   },
   {
     title: 'Heterogeneity and incentives',
-    summary: 'Agents that differ in skill, objectives and honesty.',
+    finding:
+      'Differences in skill help when each step goes to the agent that is good at it; selfish agents work only if paid for their own contribution, and dishonest ones must be found out by their results.',
     examples: [
       ['specialists', 'experts', 'trust'],
       ['incentives', 'pay', 'trust'],
@@ -98,7 +105,8 @@ export const topics: readonly Topic[] = [
   },
   {
     title: 'Fault tolerance',
-    summary: 'Redundancy, error correction and adaptation.',
+    finding:
+      'Redundancy helps only if the copies fail independently; codes survive lost messages without resending, and a network that forms new links survives the loss of its hubs.',
     examples: [
       ['majority-vote', 'redundancy', 'robustness'],
       ['erasure-coding', 'repeat-or-correct', 'robustness'],
@@ -107,7 +115,8 @@ export const topics: readonly Topic[] = [
   },
   {
     title: 'Industries',
-    summary: 'What more agents buy and cost in healthcare, finance, manufacturing and entertainment.',
+    finding:
+      'When staff are short, hospitals, fraud teams and feed moderators do better by taking the worst case first; analysts lose accuracy by copying each other, and a factory finishes sooner with a central plan.',
     examples: [
       ['healthcare', 'doctors', 'industries'],
       ['finance', 'payments', 'industries'],

@@ -71,3 +71,11 @@ it('every example has a thumbnail in both themes (npm run screenshot -- ID takes
   ]);
   expect(filesUnder(folder, /./).toSorted()).toEqual(wanted.toSorted());
 });
+
+it('a list of one kind leaves out the others, and a list of findings keeps the topics that match', () => {
+  const questions = filterTopics('raft', catalog, ['question']);
+  expect(questions.flatMap(({ contents }) => idsOf(contents.question))).toContain('leader');
+  expect(questions.flatMap(({ contents }) => [...contents.example, ...contents.lesson])).toEqual([]);
+  expect(filterTopics('paxos', catalog, [])[0].topic.title).toBe('Consensus and replication');
+  expect(filterTopics('', catalog, [])).toHaveLength(topics.length);
+});

@@ -6,7 +6,7 @@ import { defaultExample, examples } from '../../../content/examples/index.ts';
 import { errorText } from '../../../engine/contract/values.ts';
 import { dismissNotice, showNotice } from '../../common/store/notices.ts';
 import { replaceHash } from '../../common/store/route.ts';
-import type { PlaygroundController } from './controller.ts';
+import type { OpenOptions, PlaygroundController } from './controller.ts';
 import { openLink } from './editing.ts';
 import { showError } from '../../common/store/errors.ts';
 import { storeDocument } from './storedDocuments.ts';
@@ -37,6 +37,8 @@ export class UrlState {
   /** The example or file that the current history entry started from. Another one gets its own entry. */
   private opened: PlaygroundDocument | null = null;
   private storedId: string | null = null;
+  /** How the run stood when the user left for another section. One that had ended starts again. */
+  private left: { options: OpenOptions; speed: number } | null = null;
   private isReading = false;
   private visit = 0;
 
@@ -91,14 +93,25 @@ export class UrlState {
     return () => {
       unsubscribe();
       flush();
+      this.rememberPlayback();
       this.visit += 1;
     };
   }
 
+  private rememberPlayback(): void {
+    const { clock, state } = this.controller;
+    if (!state.session) return;
+    const { playing, ended, speed } = clock.status.getState();
+    const isOver = ended || (state.reachedDuration && !playing);
+    this.left = { options: isOver ? {} : { time: clock.time, play: playing }, speed };
+  }
+
   private async resume(): Promise<void> {
-    const { session, document, catalog } = this.controller.state;
-    if (session) this.controller.beginRequest();
-    else await this.controller.open(catalog.length > 0 ? document : defaultExample.document);
+    const { controller, left } = this;
+    const { session, document, catalog } = controller.state;
+    if (session) return void controller.beginRequest();
+    await controller.open(catalog.length > 0 ? document : defaultExample.document, left?.options);
+    if (left && controller.state.document === document) controller.clock.setSpeed(left.speed);
   }
 
   private setHash(hash: string): void {

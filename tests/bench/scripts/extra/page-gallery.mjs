@@ -1,4 +1,4 @@
-/** The first opening of the gallery in a page with an empty cache, while the start page runs. */
+/** The first opening of the Examples page in a page with an empty cache, while the start page runs. */
 import { describeLatencies, NETWORK_CANVAS, newPage, printRow, withBrowser } from '../../browser/harness.mjs';
 
 const PAGES = 5;
@@ -19,7 +19,7 @@ async function timeOpening(button) {
   const start = performance.now();
   button.click();
   while (!isShown()) {
-    if (performance.now() - start > 10_000) throw new Error('The gallery did not open.');
+    if (performance.now() - start > 10_000) throw new Error('The Examples page did not open.');
     await new Promise(requestAnimationFrame);
   }
   await new Promise((resolve) => setTimeout(resolve));
@@ -33,9 +33,9 @@ await withBrowser(async (bench) => {
     await page.goto(bench.address);
     await page.locator(NETWORK_CANVAS).first().waitFor();
     await page.waitForTimeout(WATCH_MS);
-    times.push(await page.getByRole('button', { name: 'Browse examples' }).evaluate(timeOpening));
+    times.push(await page.getByRole('link', { name: 'Browse examples' }).evaluate(timeOpening));
     await page.close();
   }
   const sorted = times.toSorted((a, b) => a - b);
-  printRow('Page: first opening of the gallery, with thumbnails', describeLatencies(sorted), '≤ 300 ms');
+  printRow('Page: first opening of Examples, with thumbnails', describeLatencies(sorted), '≤ 300 ms');
 });

@@ -86,7 +86,7 @@ await withBrowser(async (bench) => {
     `${frames.toFixed(0)} frames/s`,
     '≥ 30',
   );
-  await page.getByRole('button', { name: 'Browse examples' }).click();
+  await page.getByRole('link', { name: 'Browse examples' }).click();
   const links = page.locator('.gallery-card a');
   await links.first().waitFor();
   const ids = await links.evaluateAll((anchors) =>
