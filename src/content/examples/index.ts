@@ -10,10 +10,12 @@ import { classicLearningExamples } from './learningClassics.ts';
 import { replicationExamples } from './replication.ts';
 import { robustnessExamples } from './robustness.ts';
 import { scalingExamples } from './scaling.ts';
+import { workflowExamples } from './workflows.ts';
 
 export const examples: readonly Example[] = [
   ...architectureExamples,
   ...attemptExamples,
+  ...workflowExamples,
   ...scalingExamples,
   ...gossipExamples,
   ...consensusExamples,

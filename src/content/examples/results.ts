@@ -74,6 +74,35 @@ const SUCCESS = 'environment.success';
 
 const successAndCost = (run: Reading): string => `${run.text(SUCCESS)} for ${run.text('environment.cost')}`;
 
+const RUN_TIME = 'environment.seconds';
+const FORMULA_TIME = 'environment.expected';
+
+const timeAndFormula = (run: Reading): string =>
+  run.text(RUN_TIME) + (run.has(FORMULA_TIME) ? ` (formula: ${run.text(FORMULA_TIME)})` : '');
+
+/** What a workflow's time is spent on besides its first calls, by metric. */
+const workflowDelays: Readonly<Record<string, string>> = {
+  'environment.time-slowest': 'waiting for the slowest copy',
+  'environment.time-queueing': 'waiting at the limit',
+  'environment.time-retries': 'on retries',
+  'environment.time-repeats': 'on repeats',
+};
+
+function describeWorkflow(run: Reading): string {
+  const [largest] = Object.keys(workflowDelays).sort((a, b) => run.value(b) - run.value(a));
+  const share =
+    run.value(largest) > 0 ? `${run.text(largest)} of it ${workflowDelays[largest]}` : 'all of it in calls';
+  return `Runs average ${timeAndFormula(run)}, ${share}.`;
+}
+
+/** A failed run ends early, so a time alone would flatter it. */
+function describeRateLimit(queue: Reading, reject: Reading): string {
+  const failed = 'environment.failed';
+  return reject.value(failed) > queue.value(failed) + 5
+    ? `With a queue, runs average ${queue.text(RUN_TIME)}. With rejection, ${reject.text(failed)} of the runs fail.`
+    : `Runs average ${timeAndFormula(queue)} with a queue, and ${reject.text(RUN_TIME)} with rejection.`;
+}
+
 export const resultStatements: Readonly<Record<string, ResultStatement>> = {
   'team-designs': (centralized, single, ...others) =>
     `Teams solve ${range(TASK_SUCCESS, [centralized, ...others])} of the tasks, and a single agent ${single.text(TASK_SUCCESS)}.`,
@@ -88,6 +117,8 @@ export const resultStatements: Readonly<Record<string, ResultStatement>> = {
     `The cheap vote solves ${successAndCost(cheap)}, and the strong model ${successAndCost(strong)}.`,
   'debate-or-vote': (debate, vote) =>
     `Debate solves ${successAndCost(debate)} a task, and the vote ${successAndCost(vote)}.`,
+  'workflow-patterns': describeWorkflow,
+  'rate-limit': describeRateLimit,
   microservices: ratioOf('environment.sojourn', (as) => `Requests take ${as} long as in the monolith.`),
   'how-far': ratioOf(
     'environment.throughput',

@@ -6,6 +6,7 @@
 import type { Board } from './board.ts';
 import type { Hue } from './frame.ts';
 import type { Value } from './params.ts';
+import type { WorkflowPicture } from './workflowPicture.ts';
 
 interface SceneHeading {
   label: string;
@@ -228,6 +229,10 @@ export interface ServicesScene extends SceneHeading {
   calls: readonly { from: number; to: number }[];
 }
 
+export interface WorkflowScene extends SceneHeading, WorkflowPicture {
+  kind: 'workflow';
+}
+
 /** A table that describes the whole environment. */
 export interface TableScene extends SceneHeading {
   kind: 'table';
@@ -243,4 +248,5 @@ export type Scene =
   | ScheduleScene
   | BarsScene
   | ServicesScene
-  | TableScene;
+  | TableScene
+  | WorkflowScene;

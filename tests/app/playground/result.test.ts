@@ -47,6 +47,9 @@ const expectedNumbers: Record<string, (read: ReadRuns, time: number) => number[]
     read('environment.allRight')[1],
   ],
   'sequential-task': (read) => [inverse(read('environment.allRight'))],
+  'workflow-patterns': (read) =>
+    ['seconds', 'expected', 'time-slowest'].flatMap((id) => read(`environment.${id}`)),
+  'rate-limit': (read) => read('environment.seconds').toSpliced(1, 0, read('environment.expected')[0]),
   'votes-level-off': successAndCost,
   'finding-and-choosing': (read) => read('environment.success'),
   'cheap-or-strong': successAndCost,

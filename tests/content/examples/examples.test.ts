@@ -9,6 +9,7 @@ import { attemptEffects } from './attemptEffects.ts';
 import { experiment, type ReadMetric } from './experiment.ts';
 import { learningEffects } from './learningEffects.ts';
 import { protocolEffects } from './protocolEffects.ts';
+import { workflowEffects } from './workflowEffects.ts';
 
 const crash = (time: number, ...agents: number[]): Command[] =>
   agents.map((agent) => ({ time, do: 'crash', agent }));
@@ -18,6 +19,7 @@ const effects: Record<string, (read: ReadMetric) => void> = {
   ...attemptEffects,
   ...learningEffects,
   ...protocolEffects,
+  ...workflowEffects,
   'team-designs'(read) {
     const gain = (pinned?: string, set = {}) =>
       read('environment.allRight', { pinned, set }) -

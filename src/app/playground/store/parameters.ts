@@ -6,6 +6,7 @@ import {
   type PartDescription,
 } from '../../../engine/contract/description.ts';
 import { integer, type Param, type Value } from '../../../engine/contract/params.ts';
+import { profileOf } from '../../../engine/contract/profile.ts';
 import type { Choice, Scenario, SingleFamily } from '../../../engine/contract/scenario.ts';
 import { type Family, isListFamily } from '../../../worker/playground/availability.ts';
 import { agentLimit } from './agentLimit.ts';
@@ -31,9 +32,12 @@ export interface Parameter {
 }
 
 export function agentsParameter(catalog: Catalog, scenario: Scenario): Parameter {
+  const { size } = profileOf(finderOf(catalog), scenario, 'environment');
   const param = integer({
-    label: 'Agents',
-    help: 'Number of agents. The range depends on the modules, and some topologies round it to fit their shape.',
+    label: size?.label ?? 'Agents',
+    help:
+      size?.help ??
+      'Number of agents. The range depends on the modules, and some topologies round it to fit their shape.',
     default: scenario.agents,
     min: 1,
     max: Math.max(scenario.agents, agentLimit(finderOf(catalog), scenario)),

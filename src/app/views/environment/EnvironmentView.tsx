@@ -68,8 +68,8 @@ export function EnvironmentView(props: EnvironmentViewProps): ReactNode {
     const chosen = panels.find((panel) => panel.title === choice);
     const shown = chosen ? [chosen] : overviewPanels(panels, size);
     const edited = panels.find((panel) => panel.title === editor.edited?.label);
-    // A map is painted alone, so that its cells are large and stay in place.
-    return edited && (editor.edited?.kind === 'grid' || !shown.includes(edited)) ? [edited] : shown;
+    // A map or a workflow is painted alone, so that its cells are large and stay in place.
+    return edited && (editor.edited?.kind !== 'matrix' || !shown.includes(edited)) ? [edited] : shown;
   };
 
   const summary = useRunCanvas({
@@ -107,6 +107,7 @@ export function EnvironmentView(props: EnvironmentViewProps): ReactNode {
     findPreviousFailure(data.recording, clock.time, failure);
   const pickArea = (area: HitArea | undefined): void => {
     if (area?.failure || (failure && !area)) explain(area?.failure);
+    else if (editor.canPick(area)) editor.pick(area);
     else select(area?.agent === undefined ? null : { kind: 'agent', agent: area.agent });
   };
   const moveCursor = (index: number, pointer?: Point): void => {
@@ -202,7 +203,11 @@ export function EnvironmentView(props: EnvironmentViewProps): ReactNode {
         size={size}
         description={summary.description}
         keyboardHelp={`Left and right: read each item. Enter: select it.${canExplain ? ' W: why a task failed.' : ''}`}
-        clickable={cursor?.area.agent !== undefined || cursor?.area.failure !== undefined}
+        clickable={
+          cursor?.area.agent !== undefined ||
+          cursor?.area.failure !== undefined ||
+          editor.canPick(cursor?.area)
+        }
         onHover={(at) => (at ? moveCursor(indexAt(at), at) : setCursor(null))}
         onPick={(at) => {
           moveCursor(indexAt(at), at);

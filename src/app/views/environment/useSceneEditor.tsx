@@ -1,7 +1,7 @@
 import { type ReactNode, useState } from 'react';
 import { createPortal } from 'react-dom';
-import type { GridScene, MatrixScene, Scene } from '../../../engine/contract/scene.ts';
-import type { HitArea } from './draw/panel.ts';
+import type { Scene } from '../../../engine/contract/scene.ts';
+import type { EditableCell, HitArea } from './draw/panel.ts';
 import { Lazy } from '../../common/Lazy.tsx';
 import type { EditorProps, SceneEditors } from './editorProps.ts';
 
@@ -10,6 +10,9 @@ interface SceneEditor {
   edited?: Pick<Scene, 'kind' | 'label'>;
   /** Call it after each paint. `scale` is the number of CSS pixels per drawing unit. */
   track(areas: readonly HitArea[], scale: number): void;
+  /** Whether picking the area selects a node for editing. */
+  canPick(area?: HitArea): boolean;
+  pick(area?: HitArea): void;
   button: ReactNode;
   /** Goes above the picture. */
   bar: ReactNode;
@@ -17,12 +20,21 @@ interface SceneEditor {
   overlay: ReactNode;
 }
 
-type Drawn = Pick<EditorProps<GridScene | MatrixScene>, 'scene' | 'cells'> & { key: string };
+type Drawn = Pick<EditorProps<EditableCell['scene']>, 'scene' | 'cells'> & { key: string };
 
 const isEditable = (scene: Scene): boolean =>
   scene.kind === 'grid'
     ? scene.placeable.length > 0
-    : scene.kind === 'matrix' && scene.settings !== undefined;
+    : scene.kind === 'workflow' || (scene.kind === 'matrix' && scene.settings !== undefined);
+
+const BUTTON_LABELS: Partial<Record<Scene['kind'], string>> = {
+  grid: 'Edit map',
+  matrix: 'Edit matrix',
+  workflow: 'Edit nodes',
+};
+
+const editedContents = (scene: EditableCell['scene']): unknown =>
+  scene.kind === 'grid' ? scene.cells.join() : scene.kind === 'matrix' ? scene.settings : scene.source;
 
 /** The edit mode for the first of `scenes` that declares itself editable. The button goes into `target` if given. */
 export function useSceneEditor(
@@ -34,6 +46,7 @@ export function useSceneEditor(
   const [bar, setBar] = useState<HTMLElement | null>(null);
   const [toggle, setToggle] = useState<HTMLElement | null>(null);
   const [drawn, setDrawn] = useState<Drawn | null>(null);
+  const [row, setRow] = useState(0);
   const editable = scenes.find(isEditable);
   const isEditing = isOpen && editable !== undefined;
 
@@ -45,11 +58,7 @@ export function useSceneEditor(
       return editable?.scene === scene ? [{ row: editable.row, column: editable.column, rect }] : [];
     });
     // A scene is new in every frame, but the editor needs only its layout and what can be edited.
-    const key = JSON.stringify([
-      cells[0],
-      cells.at(-1),
-      scene.kind === 'grid' ? scene.cells.join() : scene.settings,
-    ]);
+    const key = JSON.stringify([cells[0], cells.at(-1), editedContents(scene)]);
     if (key !== drawn?.key) setDrawn({ scene, cells, key });
   }
 
@@ -60,12 +69,23 @@ export function useSceneEditor(
       setOpen(false);
       toggle?.focus();
     };
+    if (scene.kind === 'workflow')
+      return (
+        <Lazy
+          key="workflow"
+          load={editors.loadWorkflow}
+          props={{ scene, cells, bar, onClose, row, onSelect: setRow }}
+        />
+      );
     return scene.kind === 'grid' ? (
       <Lazy key="grid" load={editors.loadGrid} props={{ scene, cells, bar, onClose }} />
     ) : (
       <Lazy key="matrix" load={editors.loadMatrix} props={{ scene, cells, bar, onClose }} />
     );
   }
+
+  const canPick = (area?: HitArea): boolean =>
+    editable !== undefined && area?.editable?.scene.kind === 'workflow';
 
   const button = editable && (
     <button
@@ -74,12 +94,17 @@ export function useSceneEditor(
       className={target ? 'link' : isEditing ? 'button primary' : 'viz-button'}
       onClick={() => setOpen(!isOpen)}
     >
-      {isEditing ? 'Done editing' : editable.kind === 'grid' ? 'Edit map' : 'Edit matrix'}
+      {isEditing ? 'Done editing' : BUTTON_LABELS[editable.kind]}
     </button>
   );
   return {
     edited: isEditing ? editable : undefined,
     track,
+    canPick,
+    pick(area) {
+      setRow(area?.editable?.row ?? 0);
+      setOpen(true);
+    },
     button: target ? createPortal(button, target) : button,
     bar: isEditing && <div ref={setBar} className="scene-editor-bar" />,
     overlay: renderOverlay(),

@@ -23,6 +23,7 @@ import { twoStepGame } from './games/twoStepGame/index.ts';
 import { requests } from './workloads/requests/index.ts';
 import { foraging } from './games/foraging/index.ts';
 import { trafficJunction } from './games/trafficJunction/index.ts';
+import { workflow } from './workloads/workflow/index.ts';
 
 export const environments = family<Environment>('environment', [
   facts,
@@ -41,6 +42,7 @@ export const environments = family<Environment>('environment', [
   requests,
   tasks,
   attempts,
+  workflow,
   quadratics,
   dataset,
   jobShop,

@@ -15,7 +15,9 @@ import { predictByFormula, predictLevel } from '../../../../analysis/studies/sca
 import { deriveSample, type MeasuredSample } from '../../../../analysis/studies/scaling/quantity.ts';
 import { inSentence } from '../../../../analysis/studies/sweep/format.ts';
 import { type Sample, withSample } from '../../../../analysis/studies/sweep/sweep.ts';
-import { formatCount, formatNumber, formatQuantity } from '../../../common/format.ts';
+import { finderOf } from '../../../../engine/contract/description.ts';
+import { profileOf } from '../../../../engine/contract/profile.ts';
+import { formatNumber, formatQuantity } from '../../../common/format.ts';
 import { type Colour, runColour } from '../../../views/drawing/draw/palette.ts';
 import type { Measurement } from '../../../views/sweep/store/measurements.ts';
 import { type Explanation, explain } from './explanation.ts';
@@ -29,13 +31,21 @@ export interface SimulatedCurve extends ScalingCurve {
   isFinal: boolean;
 }
 
-export function subjectOf({ measure, settings, parameter: { path, param } }: ScalingSetup): Subject {
+/** "agents", unless the environment has another word. */
+function nameSize({ catalog, variants }: ScalingSetup, n?: number): string {
+  const { size } = profileOf(finderOf(catalog), variants[0].scenario, 'environment');
+  return n === 1 ? (size?.one ?? 'agent') : (size?.many ?? 'agents');
+}
+
+export function subjectOf(setup: ScalingSetup): Subject {
+  const { measure, settings } = setup;
+  const { path, param } = setup.parameter;
   const common = {
     label: measure.label,
     better: settings.better ?? betterOf(measure),
     format: (value: number) => formatQuantity(value, measure.unit),
   };
-  if (path === 'agents') return { ...common, formatSize: (n) => formatCount(n, 'agent') };
+  if (path === 'agents') return { ...common, formatSize: (n) => `${formatNumber(n)} ${nameSize(setup, n)}` };
   const name = inSentence(param.label);
   const format = (at: number): string =>
     param.percent ? formatQuantity(Number((100 * at).toPrecision(6)), '%') : formatQuantity(at, param.unit);
@@ -131,7 +141,7 @@ function listValues(setup: ScalingSetup, samples: readonly Sample[]): string {
   const { parameter } = subjectOf(setup);
   return parameter
     ? `${parameter.name} ${values.map((at) => parameter.format(at)).join(', ')}`
-    : `${values.join(', ')} ${values.at(-1) === 1 ? 'agent' : 'agents'}`;
+    : `${values.join(', ')} ${nameSize(setup, values.at(-1))}`;
 }
 
 /** Why points are missing. Empty if none is. */

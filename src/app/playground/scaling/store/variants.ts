@@ -1,6 +1,7 @@
 import type { RunSpec } from '../../../../content/documents/document.ts';
-import type { FamilyDescription } from '../../../../engine/contract/description.ts';
+import { type FamilyDescription, finderOf } from '../../../../engine/contract/description.ts';
 import { integer, type NumberParam } from '../../../../engine/contract/params.ts';
+import { profileOf } from '../../../../engine/contract/profile.ts';
 import { MAX_STUDY_AGENTS } from '../../../../engine/contract/session.ts';
 import type { ByPath } from '../../../../analysis/studies/study.ts';
 import { isNumeric, listParameters, type ScenarioParameter } from '../../../views/sweep/store/parameters.ts';
@@ -25,8 +26,14 @@ export function sweepableParameters(
   catalog: Catalog,
   { scenario }: RunSpec,
 ): ScenarioParameter<NumberParam>[] {
+  const { label, help } = profileOf(finderOf(catalog), scenario, 'environment').size ?? agents;
   return [
-    { path: 'agents', group: 'Scenario', param: agents, value: Math.min(agents.max, scenario.agents) },
+    {
+      path: 'agents',
+      group: 'Scenario',
+      param: { ...agents, label, help },
+      value: Math.min(agents.max, scenario.agents),
+    },
     ...listParameters(catalog, scenario).filter(isNumeric),
   ];
 }

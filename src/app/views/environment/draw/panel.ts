@@ -1,5 +1,5 @@
 import { range } from 'd3';
-import type { GridScene, MatrixScene } from '../../../../engine/contract/scene.ts';
+import type { GridScene, MatrixScene, WorkflowScene } from '../../../../engine/contract/scene.ts';
 import type { Failure } from '../../../session/failures.ts';
 import type { RunData } from '../../../session/runData.ts';
 import type { PictureSummary } from '../../drawing/draw/legend.ts';
@@ -24,9 +24,9 @@ export interface PanelContext {
   failure?: Failure;
 }
 
-/** A cell of a scene that declares it editable. */
+/** A cell of a scene that declares it editable. A workflow has one row per node. */
 export interface EditableCell {
-  scene: GridScene | MatrixScene;
+  scene: GridScene | MatrixScene | WorkflowScene;
   row: number;
   column: number;
 }

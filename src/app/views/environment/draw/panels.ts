@@ -16,6 +16,7 @@ import { schedulePanel } from './schedule.ts';
 import { servicesPanel } from './services.ts';
 import { stepsPanel } from './steps.ts';
 import { tablePanel } from './table.ts';
+import { workflowPanel } from './workflow/panel.ts';
 
 /** Seconds of playback that a time axis shows: few enough tasks for their steps to be legible. */
 export function playbackSecondsShown({ recording }: RunData): number {
@@ -40,6 +41,8 @@ function scenePanel(context: PanelContext, scene: Scene): Panel {
       return servicesPanel(context, scene);
     case 'table':
       return tablePanel(context, scene);
+    case 'workflow':
+      return workflowPanel(context, scene);
   }
 }
 

@@ -57,7 +57,7 @@ export const params = {
     max: 1000,
     zeroLabel: 'No limit',
   }),
-  tokensPerMinute: number({
+  tokensPerMinute: integer({
     label: 'Token limit',
     help: 'The rate at which a run’s token bucket refills. A call takes its input and output from it when it starts.',
     words: 'tokens per minute, TPM, rate limit, quota',
@@ -68,7 +68,7 @@ export const params = {
     unit: 'tokens/min',
     zeroLabel: 'No limit',
   }),
-  burst: number({
+  burst: integer({
     label: 'Burst',
     help: 'The size of the token bucket, which is full when a run starts. A larger call waits for a full bucket.',
     default: 0,
@@ -136,6 +136,16 @@ export const params = {
     help: 'Dollars per million output tokens, for nodes without a price of their own.',
     default: 0.6,
     ...price,
+  }),
+  periodSeconds: number({
+    label: 'Time between runs',
+    help: 'Runs start at multiples of this time, so that compared runs start together. They never overlap.',
+    default: 0,
+    min: 0,
+    max: 3600,
+    step: 1,
+    unit: 's',
+    zeroLabel: 'After a short pause',
   }),
   limit: integer({
     label: 'Runs',

@@ -147,3 +147,19 @@ export function planWorkflow(json: unknown): Plan {
   checkSize(plan, 1);
   return Object.freeze(plan);
 }
+
+/** The greatest width at which the workflow is not too large. */
+export function maxWidth(plan: Plan): number {
+  const fixed = maxCalls(plan, 0);
+  const perWidth = maxCalls(plan, 1) - fixed;
+  return perWidth > 0 ? Math.floor((MAX_CALLS - fixed) / perWidth) : Infinity;
+}
+
+export const usesWidth = ({ nodes }: Plan): boolean =>
+  nodes.some(
+    ({ written, input, output, seconds }) =>
+      written.copies === 'width' ||
+      [input, output, seconds].some(({ terms }) =>
+        terms.some(({ of, isPerWidth }) => of === 'width' || isPerWidth),
+      ),
+  );

@@ -1,0 +1,106 @@
+/** One node of a workflow: its name above the stack of its copies. */
+import { rollups } from 'd3';
+import { copyStyles, type PicturedNode } from '../../../../../engine/contract/workflowPicture.ts';
+import { fitLabel, writeWithin } from '../../../drawing/draw/labels.ts';
+import type { Palette } from '../../../drawing/draw/palette.ts';
+import { roundedRect } from '../../../drawing/draw/shapes.ts';
+import { clamp, type Rect, type Surface } from '../../../drawing/draw/surface.ts';
+import type { ScenePainter } from '../scenePainter.ts';
+import { BOX_PADDING, HEADER_HEIGHT, NOTE_HEIGHT } from './geometry.ts';
+
+export const CRITICAL_WIDTH = 3;
+/** Copies that would be lower than this are stacked in several columns. */
+const MIN_COPY_HEIGHT = 6;
+const MIN_NOTED_HEIGHT = 46;
+
+/** Fills a rectangle with equal cells, column by column. */
+function stack(count: number, rect: Rect): Rect[] {
+  const fitting = Math.max(1, Math.floor(rect.height / MIN_COPY_HEIGHT));
+  const square = Math.ceil(Math.sqrt((count * rect.width) / rect.height));
+  const columns = clamp(Math.ceil(count / fitting), 1, square);
+  const rows = Math.ceil(count / columns);
+  const [width, height] = [rect.width / columns, rect.height / rows];
+  const gap = clamp(0.16 * Math.min(width, height), 0.5, 3);
+  return Array.from({ length: count }, (_, i) => ({
+    x: rect.x + Math.floor(i / rows) * width,
+    y: rect.y + (i % rows) * height,
+    width: width - (columns > 1 ? gap : 0),
+    height: height - (rows > 1 ? gap : 0),
+  }));
+}
+
+function drawCopies(
+  surface: Surface,
+  palette: Palette,
+  painter: ScenePainter,
+  { copies }: PicturedNode,
+  rect: Rect,
+): void {
+  const cells = stack(copies.length, rect);
+  surface.path({ fill: palette.grid }, (path) => {
+    for (const cell of cells) roundedRect(path, cell, Math.min(4, cell.height / 6));
+  });
+  for (const [i, { state, progress = 1, isCritical }] of copies.entries())
+    if (state !== 'idle')
+      painter.drawTile(
+        { ...cells[i], width: Math.max(1, progress * cells[i].width) },
+        copyStyles[isCritical ? 'critical' : state],
+      );
+}
+
+export function drawNode(
+  surface: Surface,
+  palette: Palette,
+  painter: ScenePainter,
+  node: PicturedNode,
+  box: Rect,
+): void {
+  const { name, copies, visits, isCritical, isAssumed } = node;
+  surface.path(
+    {
+      fill: palette.paper,
+      stroke: isCritical ? palette.ink : palette.soft,
+      width: isCritical ? CRITICAL_WIDTH : 1,
+      dash: isAssumed && !isCritical ? [4, 3] : undefined,
+    },
+    (path) => roundedRect(path, box, 7),
+  );
+  const centre = box.x + box.width / 2;
+  const header = Math.min(HEADER_HEIGHT, 0.6 * box.height);
+  const padding = Math.min(BOX_PADDING, 0.12 * box.height, 0.1 * box.width);
+  const note = isAssumed && box.height >= MIN_NOTED_HEIGHT ? NOTE_HEIGHT : 0;
+  const style = { fill: palette.ink, size: header < 18 ? 11 : 14, bold: true, anchor: 'middle' } as const;
+  const counted = copies.length > 1 ? `${name} ×${copies.length}` : name;
+  const forms = [...(visits > 1 ? [`${counted}, pass ${visits}`, `${name} (${visits})`] : []), counted];
+  const room = box.width - 6;
+  const title = forms.find((form) => fitLabel(form, room, style).text === form) ?? name;
+  writeWithin(surface, room, title, centre, box.y + header / 2 + 1, style);
+  if (note > 0)
+    writeWithin(surface, room, 'Assumed', centre, box.y + box.height - note / 2 - 3, {
+      fill: palette.soft,
+      size: 11,
+      anchor: 'middle',
+    });
+  drawCopies(surface, palette, painter, node, {
+    x: box.x + padding,
+    y: box.y + header,
+    width: box.width - 2 * padding,
+    height: Math.max(1, box.height - header - padding - note),
+  });
+}
+
+/** A heading followed by details. */
+export function describeNode({ name, copies, visits, isCritical, isAssumed }: PicturedNode): string[] {
+  const states = rollups(
+    copies,
+    ({ length }) => length,
+    ({ state }) => copyStyles[state].label,
+  );
+  return [
+    copies.length > 1 ? `${name}, ${copies.length} copies` : name,
+    states.map(([label, count]) => (copies.length > 1 ? `${label}: ${count}` : label)).join(', '),
+    ...(visits > 1 ? [`Pass ${visits}`] : []),
+    ...(isCritical ? ['On the critical path'] : []),
+    ...(isAssumed ? ['Some of its numbers are assumed'] : []),
+  ];
+}

@@ -1,0 +1,168 @@
+/** A workflow as a graph, with the calls of its current run. */
+import { max, sum } from 'd3';
+import type { WorkflowScene } from '../../../../../engine/contract/scene.ts';
+import { LabelPlacer, listShorterForms } from '../../../drawing/draw/labels.ts';
+import { BLUE, type Palette } from '../../../drawing/draw/palette.ts';
+import { arrow, circle } from '../../../drawing/draw/shapes.ts';
+import { clamp, type Point, type Rect, type Surface } from '../../../drawing/draw/surface.ts';
+import type { DrawnPanel, HitArea, Panel, PanelContext } from '../panel.ts';
+import { ScenePainter } from '../scenePainter.ts';
+import { fullHeight, type Geometry, layeringOf, layOutWorkflow, pointAlong } from './geometry.ts';
+import type { Layering } from './layers.ts';
+import { CRITICAL_WIDTH, describeNode, drawNode } from './node.ts';
+import { describeProvider, drawProvider, PROVIDER_HEIGHT } from './provider.ts';
+
+/** A hand-off takes no time. Its dot crosses the edge in this share of the visible time range. */
+const FLIGHT_SHARE = 0.025;
+/** Where along its edge a label is tried. */
+const LABEL_SHARES = [0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8];
+const MARGIN = 3;
+/** The height that even a chain of single calls asks for, so that it stands clear of a panel below. */
+const ROOMY_HEIGHT = 360;
+/** A workflow with more layers than this may be drawn downwards, and asks for the height. */
+const MANY_LAYERS = 7;
+
+function drawEdge(surface: Surface, palette: Palette, line: readonly Point[], isCritical: boolean): void {
+  const colour = isCritical ? palette.ink : palette.soft;
+  const size = isCritical ? 9 : 7;
+  const tip = line[line.length - 1];
+  const last = line.findLastIndex(({ x, y }) => Math.hypot(x - tip.x, y - tip.y) > size);
+  const shaft = line.slice(0, Math.max(0, last) + 1);
+  const style = { stroke: colour, width: isCritical ? CRITICAL_WIDTH : 1.3 };
+  const tail = shaft[shaft.length - 1];
+  const length = Math.hypot(tip.x - tail.x, tip.y - tail.y) || 1;
+  const neck = pointAlong([tip, tail], size / length);
+  surface.path(style, (path) => {
+    for (const [i, { x, y }] of [...shaft, neck].entries()) path[i === 0 ? 'moveTo' : 'lineTo'](x, y);
+  });
+  surface.path({ fill: colour, stroke: colour }, (path) => arrow(path, neck.x, neck.y, tip.x, tip.y, size));
+}
+
+function drawTerminals(
+  surface: Surface,
+  palette: Palette,
+  labels: LabelPlacer,
+  ends: Rect[],
+  isDownwards: boolean,
+): void {
+  for (const [i, { x, y, width, height }] of ends.entries()) {
+    const centre = { x: x + width / 2, y: y + height / 2 };
+    surface.path({ fill: i === 0 ? palette.ink : palette.paper, stroke: palette.ink, width: 2 }, (path) =>
+      circle(path, centre.x, centre.y, width / 2 - 1),
+    );
+    const text = i === 0 ? 'Start' : 'End';
+    const style = { fill: palette.soft };
+    if (isDownwards) labels.place(text, x + width + 6, centre.y, style);
+    else labels.place(text, x + i * width, y - 10, { ...style, anchor: i === 0 ? 'start' : 'end' });
+  }
+}
+
+function labelEdges(
+  labels: LabelPlacer,
+  palette: Palette,
+  { edges }: WorkflowScene,
+  { lines }: Geometry,
+): void {
+  const style = { fill: palette.ink, anchor: 'middle' } as const;
+  for (const [index, { label }] of edges.entries()) {
+    if (label === '') continue;
+    const places = LABEL_SHARES.map((share) => pointAlong(lines[index], share));
+    listShorterForms(label).some((text) => places.some(({ x, y }) => labels.place(text, x, y, style)));
+  }
+}
+
+function drawHandOffs(
+  surface: Surface,
+  { palette, range }: PanelContext,
+  scene: WorkflowScene,
+  { lines }: Geometry,
+): void {
+  const flight = FLIGHT_SHARE * (range.to - range.from);
+  for (const [index, { secondsAgo = Infinity }] of scene.edges.entries()) {
+    if (secondsAgo >= flight) continue;
+    const { x, y } = pointAlong(lines[index], secondsAgo / flight);
+    surface.path({ fill: palette.series[BLUE], stroke: palette.paper }, (path) => circle(path, x, y, 6));
+  }
+}
+
+const nameVertex = ({ nodes }: WorkflowScene, vertex: number): string =>
+  vertex === 0 ? 'Start' : (nodes[vertex - 1]?.name ?? 'End');
+
+const listTargets = (scene: WorkflowScene, vertex: number): string =>
+  scene.edges
+    .filter(({ from }) => from === vertex)
+    .map(({ to, label }) => nameVertex(scene, to) + (label && ` (${label})`))
+    .join(', ');
+
+function drawWorkflow(
+  surface: Surface,
+  rect: Rect,
+  context: PanelContext,
+  scene: WorkflowScene,
+  layering: Layering,
+): DrawnPanel {
+  const { palette } = context;
+  const { nodes, edges, provider } = scene;
+  const stripHeight = provider ? PROVIDER_HEIGHT : 0;
+  const graph = { ...rect, height: Math.max(1, rect.height - stripHeight) };
+  const inner = { x: graph.x + MARGIN, y: graph.y, width: graph.width - 2 * MARGIN, height: graph.height };
+  const geometry = layOutWorkflow(scene, layering, inner);
+  const { boxes, lines, isDownwards } = geometry;
+  const painter = new ScenePainter(surface, palette);
+  const labels = new LabelPlacer(surface, graph, palette.paper);
+
+  for (const isCritical of [false, true])
+    for (const [index, edge] of edges.entries())
+      if (edge.isCritical === isCritical) drawEdge(surface, palette, lines[index], isCritical);
+  const areas = nodes.map((node, row): HitArea => {
+    const box = boxes[row + 1];
+    drawNode(surface, palette, painter, node, box);
+    labels.reserve(box);
+    const describe = (): string[] => [...describeNode(node), `Leads to ${listTargets(scene, row + 1)}`];
+    return { rect: box, editable: { scene, row, column: 0 }, describe };
+  });
+  labelEdges(labels, palette, scene, geometry);
+  drawTerminals(surface, palette, labels, [boxes[0], boxes[nodes.length + 1]], isDownwards);
+  drawHandOffs(surface, context, scene, geometry);
+  if (provider) {
+    const strip = { ...rect, y: graph.y + graph.height, height: stripHeight };
+    drawProvider(surface, palette, painter, provider, strip);
+    areas.push({ rect: strip, describe: () => describeProvider(provider) });
+  }
+  return {
+    areas,
+    legend: painter.legend,
+    description: areas.map((area) => `${area.describe().join('. ')}.`).join(' '),
+  };
+}
+
+export function workflowPanel(context: PanelContext, scene: WorkflowScene): Panel {
+  const { nodes, provider } = scene;
+  const layering = layeringOf(scene);
+  const { layers, routes } = layering;
+  const tallest = max(layers, (layer) =>
+    sum(layer, (vertex) => 16 + (nodes[vertex - 1] ? fullHeight(nodes[vertex - 1]) : 0)),
+  );
+  const fullest = max(layers, (layer) => layer.filter((vertex) => nodes[vertex - 1]).length);
+  const extra = (provider ? PROVIDER_HEIGHT : 0) + (routes.includes(null) ? 24 : 0);
+  const minHeight =
+    extra +
+    clamp(Math.max(44 * (fullest ?? 1), layers.length > MANY_LAYERS ? 36 * layers.length : 0), 100, 400);
+  return {
+    title: scene.label,
+    minHeight,
+    maxHeight: Math.max(minHeight, extra + Math.max(ROOMY_HEIGHT, tallest ?? 0)),
+    draw: (surface, rect) => drawWorkflow(surface, rect, context, scene, layering),
+    table: () => ({
+      headers: ['Node', 'Copies', 'State', 'Passes', 'Critical path', 'Leads to'],
+      rows: nodes.map((node, index) => [
+        node.name,
+        node.copies.length,
+        describeNode(node)[1],
+        node.visits,
+        node.isCritical ? 'yes' : 'no',
+        listTargets(scene, index + 1),
+      ]),
+    }),
+  };
+}

@@ -1,0 +1,61 @@
+import { defineExamples } from './define.ts';
+import type { Example } from './example.ts';
+
+const limited = { id: 'workflow', concurrency: 4, burst: 6000, periodSeconds: 24 };
+
+export const workflowExamples: Example[] = defineExamples([
+  {
+    id: 'workflow-patterns',
+    title: 'Workflow patterns',
+    question: 'What happens if I widen my workflow?',
+    description:
+      'Simulated model calls with assumed times and tokens. Choose a pattern, or select a node to edit it.',
+    summary:
+      'Workers run side by side, but the next step waits for the slowest. Time grows with the logarithm of the width, and tokens in proportion.',
+    suggestion: 'raise Width to 32.',
+    action: { set: { agents: 32 } },
+    keywords:
+      'LangGraph, prompt chaining, router, parallelization, fan-out, map-reduce, orchestrator-workers, evaluator-optimizer, writer and critic, stragglers, critical path',
+    scenario: { agents: 6, environment: { id: 'workflow', variation: 1 } },
+    view: {
+      main: 'environment',
+      charts: ['environment.seconds', 'environment.tokens'],
+      controls: [
+        'environment.pattern',
+        'agents',
+        'environment.variation',
+        'environment.concurrency',
+        'environment.failureRate',
+      ],
+      pace: 2.5,
+      duration: 2400,
+      start: 1200,
+    },
+  },
+  {
+    id: 'rate-limit',
+    title: 'Hitting a rate limit',
+    question: 'What does a rate limit cost my workflow?',
+    description:
+      'Workers make more calls than the provider allows at once. The rest wait in a queue, or get a 429 and back off.',
+    summary:
+      'Past the limit, each further wave of calls adds a full call time. Backing off after a 429 is slower than a queue, because slots stand empty.',
+    suggestion: 'raise Concurrent calls to 6.',
+    action: { set: { 'environment.concurrency': 6 } },
+    runNotes: { Queue: 'calls wait for a free slot', Reject: 'calls retry after a growing delay' },
+    keywords:
+      '429, too many requests, throttling, tokens per minute, TPM, concurrency limit, semaphore, exponential backoff, LangGraph',
+    scenario: { agents: 12, environment: limited },
+    label: 'Queue',
+    pinned: { Reject: { environment: { ...limited, whenFull: 'reject' } } },
+    view: {
+      main: 'environment',
+      panel: 'Workflow',
+      charts: ['environment.seconds', 'environment.time-queueing'],
+      controls: ['agents', 'environment.concurrency', 'environment.tokensPerMinute', 'environment.variation'],
+      pace: 3,
+      duration: 2400,
+      start: 1200,
+    },
+  },
+]);

@@ -1,0 +1,55 @@
+/** The picture of a workflow's current run. */
+
+/** 'rejected' and 'retryWait' are the waits after a 429 and after a failed attempt. */
+export type CopyState = 'idle' | 'queued' | 'rejected' | 'running' | 'retryWait' | 'failed' | 'done';
+
+/** Shared by the graph and its Gantt chart. */
+export const copyStyles = {
+  idle: { label: '', colour: 'grey', pale: true },
+  running: { label: 'Running', colour: 'blue' },
+  done: { label: 'Done', colour: 'blue', pale: true },
+  critical: { label: 'On the critical path', colour: 'ink' },
+  queued: { label: 'Queued', colour: 'ochre', pale: true },
+  rejected: { label: 'Backing off after a 429', colour: 'purple', pale: true },
+  failed: { label: 'Failed', colour: 'wrong', glyph: '×' },
+  retryWait: { label: 'Waiting to retry', colour: 'wrong', pale: true },
+} as const;
+
+export interface PicturedNode {
+  name: string;
+  /** Of its latest visit. `progress` runs from 0 to 1. */
+  copies: readonly { state: CopyState; progress?: number; isCritical?: boolean }[];
+  visits: number;
+  isCritical: boolean;
+  /** Some of its numbers are neither measured nor given by the user. */
+  isAssumed: boolean;
+}
+
+export interface PicturedEdge {
+  /** 0 is the start, `nodes[i]` is i + 1, and the next number is the end. */
+  from: number;
+  to: number;
+  /** Its probability and bound. */
+  label: string;
+  /** Since the run last took it. */
+  secondsAgo?: number;
+  isCritical: boolean;
+}
+
+export interface ProviderLoad {
+  /** The limit on concurrent calls, or 0. */
+  slots: number;
+  running: number;
+  waiting: number;
+  waitsAs: 'queued' | 'rejected';
+  bucket?: { tokens: number; size: number };
+}
+
+export interface WorkflowPicture {
+  nodes: readonly PicturedNode[];
+  edges: readonly PicturedEdge[];
+  /** Present if it has a limit. */
+  provider?: ProviderLoad;
+  /** The workflow as JSON, for the node editor. */
+  source: string;
+}

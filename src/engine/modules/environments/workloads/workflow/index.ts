@@ -1,0 +1,160 @@
+/**
+ * A directed workflow of model calls, run again and again. The number of agents is its width. The provider's limits
+ * apply to each run alone, so a run is computed whole when it starts, and the clock then plays it.
+ */
+import { defineEnvironment } from '../../../../contract/environment.ts';
+import type { Host } from '../../../../contract/host.ts';
+import { recordLatency } from '../requests/percentiles.ts';
+import { noTime, splitTime, type TimeParts } from './criticalPath.ts';
+import { expectedSeconds } from './expected.ts';
+import { metrics } from './metrics.ts';
+import { params, planOf, type Values } from './params.ts';
+import { maxWidth, type Plan } from './plan.ts';
+import { workflowScaling } from './scaling.ts';
+import { nameCopy, scenes } from './scenes.ts';
+import { type Run, simulateRun } from './simulate.ts';
+import type { WorkflowState } from './state.ts';
+
+const START_TIMER = 0;
+const END_TIMER = 1;
+/** The pause in which a finished run stays on show: a share of its time, and at least this many seconds. */
+const PAUSE_SHARE = 0.25;
+const MIN_PAUSE_SECONDS = 0.5;
+/** At the default pace, a run of this width plays for about this many seconds. */
+const PACE_WIDTH = 4;
+const PLAYBACK_SECONDS = 3;
+
+const isFinished = ({ runs }: WorkflowState, { limit }: Values): boolean => limit > 0 && runs >= limit;
+
+function drawRun(plan: Plan, host: Host, values: Values, serial: number): Run {
+  const run = simulateRun(plan, { ...values, width: host.n }, host.seed, serial);
+  host.worked(run.spans.length);
+  return Object.freeze(run);
+}
+
+function noteFailure({ plan, run, serial }: WorkflowState, host: Host): void {
+  if (!run.failure) return;
+  const { visit, copy, failures } = run.calls[run.failure.call];
+  const name = nameCopy(plan.nodes[run.visits[visit].node], copy, host.n);
+  const reason =
+    run.failure.cause === 'rejections'
+      ? 'was still rejected after its last retry'
+      : `failed ${failures.length > 1 ? `all ${failures.length} attempts` : 'its only attempt'}`;
+  host.note('failed run', `Run ${serial + 1} failed: ${name} ${reason}.`, undefined, 'bad');
+}
+
+function endRun(state: WorkflowState, host: Host, values: Values): void {
+  const { run } = state;
+  state.isRunning = false;
+  state.runs += 1;
+  state.failed += Number(run.hasFailed);
+  state.seconds += run.seconds;
+  state.tokens += run.tokens;
+  state.dollars += run.dollars;
+  recordLatency(state.times, run.seconds);
+  for (const [part, seconds] of Object.entries(splitTime(run)))
+    state.parts[part as keyof TimeParts] += seconds;
+  for (const { kind } of run.spans) {
+    state.calls += Number(kind === 'attempt');
+    state.rejections += Number(kind === 'rejected');
+  }
+  state.rejections += Number(run.failure?.cause === 'rejections');
+  noteFailure(state, host);
+  if (isFinished(state, values)) return;
+
+  const { periodSeconds } = values;
+  if (periodSeconds === 0) {
+    const pause = Math.max(MIN_PAUSE_SECONDS, PAUSE_SHARE * run.seconds);
+    return host.after(-1, START_TIMER, pause, state.serial + 1);
+  }
+  // A run is numbered by its period, so that compared simulations show the same run at the same time.
+  const serial = Math.ceil((host.now + MIN_PAUSE_SECONDS) / periodSeconds);
+  host.after(-1, START_TIMER, Math.max(0, serial * periodSeconds - host.now), serial);
+}
+
+export const workflow = defineEnvironment<typeof params, WorkflowState>({
+  id: 'workflow',
+  label: 'LLM workflow',
+  words:
+    'LangGraph, DAG, pipeline, agent graph, fan-out, width, rate limit, 429, critical path, latency, cost',
+  summary:
+    'A graph of simulated model calls with copies, branches, loops and retries, under a provider’s limits. It predicts time and cost, not quality.',
+  source:
+    'Steps as in LangGraph, after Malewicz et al., Pregel, 2010. Bounds on the time: Brent, JACM 21, 1974.',
+  profile: {
+    sendsMessages: false,
+    maxAgents: 256,
+    hasOwnPicture: true,
+    size: {
+      label: 'Width',
+      help: 'How many copies of each widened node run side by side.',
+      one: 'copy',
+      many: 'copies',
+    },
+  },
+  demo: {
+    topic: 'workloads',
+    tagline: 'A graph of model calls under a provider’s limits',
+    values: { variation: 0.5, concurrency: 4 },
+    scenario: { agents: 6 },
+    view: {
+      main: 'environment',
+      charts: ['environment.seconds', 'environment.time-queueing'],
+      controls: ['agents', 'environment.concurrency', 'environment.pattern', 'environment.variation'],
+      pace: 5,
+    },
+  },
+  params,
+  timers: ['start', 'end'],
+  metrics,
+  scenes,
+  scaling: workflowScaling,
+  agentName: (_state, _host, _values, agent) => `Copy ${agent + 1}`,
+
+  init(host, values) {
+    const plan = planOf(values);
+    return {
+      plan,
+      expected: expectedSeconds(plan, { ...values, width: host.n }),
+      run: drawRun(plan, host, values, 0),
+      serial: 0,
+      startedAt: 0,
+      isRunning: true,
+      runs: 0,
+      failed: 0,
+      seconds: 0,
+      times: new Map(),
+      parts: noTime(),
+      tokens: 0,
+      dollars: 0,
+      calls: 0,
+      rejections: 0,
+    };
+  },
+  begin: ({ run }, host) => host.after(-1, END_TIMER, run.seconds),
+  wake(state, host, values, _agent, timer, serial) {
+    if (timer === END_TIMER) return endRun(state, host, values);
+    state.run = drawRun(state.plan, host, values, serial);
+    state.serial = serial;
+    state.startedAt = host.now;
+    state.isRunning = true;
+    host.after(-1, END_TIMER, state.run.seconds);
+  },
+  verdict: (state, _host, values) =>
+    isFinished(state, values)
+      ? { state: 'done', text: `${state.runs - state.failed} of ${state.runs} runs succeeded.` }
+      : null,
+  warnings(_host, _values, scenario) {
+    const { faults = [], remedies = [], architecture } = scenario ?? {};
+    return architecture || faults.length + remedies.length > 0
+      ? [
+          'Architectures, faults and mitigations do not affect a workflow. Its calls fail by their failure rate.',
+        ]
+      : [];
+  },
+  paceSeconds(values) {
+    const plan = planOf(values);
+    const { seconds } = simulateRun(plan, { ...values, width: Math.min(PACE_WIDTH, maxWidth(plan)) }, 1, 0);
+    return Number((Math.max(MIN_PAUSE_SECONDS, seconds) / PLAYBACK_SECONDS).toPrecision(1));
+  },
+});

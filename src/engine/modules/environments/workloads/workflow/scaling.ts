@@ -1,0 +1,102 @@
+import type { Breakdown, Scaling, ScalingMeasure } from '../../../../contract/scaling.ts';
+import { expectedSeconds } from './expected.ts';
+import { planOf, type Values } from './params.ts';
+import { maxWidth, usesWidth } from './plan.ts';
+
+const RUNS = 60;
+const MAX_SHOWN_WIDTH = 64;
+const experiment = {
+  set: { 'environment.limit': RUNS, 'environment.periodSeconds': 0 },
+  until: 'verdict',
+  seeds: 8,
+} as const;
+
+const time = {
+  unit: 's',
+  kind: 'time',
+  // Amdahl's law would promise a limit, but the wait for the slowest copy keeps growing.
+  laws: ['constant', 'log', 'linear'],
+  ...experiment,
+} as const;
+const cost = { kind: 'cost', laws: ['constant', 'linear', 'quadratic'], ...experiment } as const;
+
+const measures: readonly ScalingMeasure[] = [
+  {
+    id: 'time',
+    label: 'Time per run',
+    help: `Mean of ${RUNS} runs. A failed run counts until it fails.`,
+    metric: 'environment.seconds',
+    breakdown: 'run-time',
+    ...time,
+  },
+  { id: 'median', label: 'Median time', help: `Of ${RUNS} runs.`, metric: 'environment.p50', ...time },
+  { id: 'p95', label: 'p95 time', help: `Of ${RUNS} runs.`, metric: 'environment.p95', ...time },
+  {
+    id: 'tokens',
+    label: 'Tokens per run',
+    unit: '',
+    help: `Mean input and output tokens of ${RUNS} runs.`,
+    metric: 'environment.tokens',
+    ...cost,
+  },
+  {
+    id: 'cost',
+    label: 'Cost per run',
+    unit: '$',
+    help: `Mean price of ${RUNS} runs.`,
+    metric: 'environment.dollars',
+    ...cost,
+  },
+  {
+    id: 'failed',
+    label: 'Failed runs',
+    unit: '%',
+    help: `Share of ${RUNS} runs in which a call ran out of attempts or retries.`,
+    kind: 'score',
+    better: 'less',
+    metric: 'environment.failed',
+    laws: [],
+    ...experiment,
+  },
+];
+
+const breakdownOf = ({ whenFull }: Values): Breakdown => ({
+  id: 'run-time',
+  label: 'Where the time goes',
+  total: 'time per run',
+  metric: 'environment.seconds',
+  parts: [
+    { metric: 'environment.time-calls', label: 'Calls', colour: 'blue' },
+    { metric: 'environment.time-repeats', label: 'Repeats', colour: 'cyan' },
+    { metric: 'environment.time-slowest', label: 'Waiting for the slowest copy', colour: 'grey' },
+    whenFull === 'queue'
+      ? { metric: 'environment.time-queueing', label: 'Queueing', colour: 'ochre' }
+      : { metric: 'environment.time-queueing', label: 'Backoff after a 429', colour: 'purple' },
+    { metric: 'environment.time-retries', label: 'Retries', colour: 'wrong' },
+  ],
+});
+
+export function workflowScaling(values: Values): Scaling {
+  const { concurrency, tokensPerMinute } = values;
+  const plan = planOf(values);
+  const common = { isExclusive: true, breakdowns: [breakdownOf(values)] };
+  if (!usesWidth(plan)) {
+    const against = { path: 'environment.failureRate', from: 0, to: 0.25 };
+    return {
+      ...common,
+      measures: measures.map((measure) => ({ ...measure, against })),
+      sizeless: 'No node of this workflow depends on the width.',
+    };
+  }
+  const widest = Math.max(2, Math.min(MAX_SHOWN_WIDTH, maxWidth(plan)));
+  const at = (width: number): number => expectedSeconds(plan, { ...values, width });
+  // A limit makes the time linear in the width, which would look exponential over a logarithmic axis.
+  const axes = concurrency + tokensPerMinute > 0 ? 'linear' : 'log-x';
+  return {
+    ...common,
+    measures: measures.map((measure) => (measure.kind === 'time' ? { ...measure, axes } : measure)),
+    sizes: [1, widest],
+    formulas: Number.isNaN(at(widest)) ? {} : { time: { label: 'the closed form', at } },
+    thresholds: concurrency > 0 ? { agents: { at: concurrency, label: 'Concurrency limit' } } : {},
+  };
+}

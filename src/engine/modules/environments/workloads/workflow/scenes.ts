@@ -1,0 +1,205 @@
+/** The current run up to the present: as a graph, and as a Gantt chart with a lane for each copy. */
+import type { Host } from '../../../../contract/host.ts';
+import type { Scene, ScheduleScene, WorkflowScene } from '../../../../contract/scene.ts';
+import { type CopyState, copyStyles } from '../../../../contract/workflowPicture.ts';
+import { criticalPath } from './criticalPath.ts';
+import type { Settings, Values } from './params.ts';
+import { copiesOf, type PlannedBranch, type PlannedNode, usesWidth } from './plan.ts';
+import { burstOf, refill, type Span } from './provider.ts';
+import type { Run } from './simulate.ts';
+import type { WorkflowState } from './state.ts';
+
+/** The Gantt chart's axis is this many times the mean run. */
+const HORIZON_FACTOR = 1.25;
+
+/** What has happened in a run by some time since its start. */
+interface Moment {
+  run: Run;
+  time: number;
+  isOver: boolean;
+  spans: Span[];
+  /** The visits that are known to have held up the latest one, and the copy of each that finished last. */
+  criticalVisits: number[];
+  criticalCalls: Set<number>;
+}
+
+function momentOf({ run, startedAt, isRunning }: WorkflowState, now: number): Moment {
+  const time = isRunning ? Math.min(now - startedAt, run.seconds) : run.seconds;
+  const spans = run.spans.filter(({ from }) => from <= time);
+  const latest = run.readyAt.reduce(
+    (best, at, visit) => (at <= time && at >= run.readyAt[best] ? visit : best),
+    0,
+  );
+  const criticalVisits = criticalPath(run, isRunning ? latest : run.lastVisit);
+  const onPath = new Set(criticalVisits);
+  const lastCalls = new Map<number, number>();
+  for (const { call, kind, to } of spans) {
+    const { visit } = run.calls[call];
+    if (kind === 'attempt' && onPath.has(visit) && to === run.endedAt[visit] && to <= time)
+      lastCalls.set(visit, call);
+  }
+  return { run, time, isOver: !isRunning, spans, criticalVisits, criticalCalls: new Set(lastCalls.values()) };
+}
+
+/** What a span has amounted to by `time`. A failure shows only once the attempt has ended. */
+function stateOf({ kind, to, fails }: Span, time: number): CopyState {
+  if (kind !== 'attempt') return kind;
+  return to > time ? 'running' : fails ? 'failed' : 'done';
+}
+
+function describeNodes({ plan }: WorkflowState, moment: Moment, width: number): WorkflowScene['nodes'] {
+  const { run, time, spans, criticalVisits, criticalCalls } = moment;
+  const latestSpans = new Map(spans.map((span) => [span.call, span]));
+  const reached = run.visits.filter((_, visit) => run.readyAt[visit] <= time);
+  return plan.nodes.slice(1).map((node, index) => {
+    const visits = reached.filter((visit) => visit.node === index + 1);
+    const firstCall = visits.at(-1)?.firstCall ?? Number.NaN;
+    const copies = Array.from({ length: copiesOf(node, width) }, (_, copy) => {
+      const call = firstCall + copy;
+      const span = latestSpans.get(call);
+      if (moment.isOver && run.failure?.call === call) return { state: 'failed' as const };
+      if (!span) return { state: 'idle' as const };
+      const state = stateOf(span, time);
+      return state === 'running'
+        ? { state, progress: (time - span.from) / (span.to - span.from) }
+        : { state, isCritical: criticalCalls.has(call) };
+    });
+    return {
+      name: node.name,
+      copies,
+      visits: visits.length,
+      isCritical: criticalVisits.some(
+        (visit) => run.visits[visit].node === index + 1 && (moment.isOver || run.endedAt[visit] <= time),
+      ),
+      isAssumed: Boolean(node.written.assumed?.length),
+    };
+  });
+}
+
+function labelBranches({ branches, written }: PlannedNode, taking: readonly PlannedBranch[]): string {
+  const p = taking.reduce((sum, branch) => sum + branch.p, 0);
+  const atMost = taking.reduce((sum, branch) => sum + branch.atMost, 0);
+  const clauses = [
+    taking.length < branches.length && `${Math.round(100 * p)}%`,
+    taking.length > 0 && atMost < Infinity && `at most ${atMost}×`,
+  ].filter(Boolean);
+  return [...clauses, ...(clauses.length > 0 && written.assumed?.includes('next') ? ['assumed'] : [])].join(
+    ', ',
+  );
+}
+
+/** Edges number the start 0, the nodes from 1, and the end last. */
+function describeEdges(
+  { plan: { nodes }, startedAt }: WorkflowState,
+  moment: Moment,
+  now: number,
+): WorkflowScene['edges'] {
+  const { run, time, criticalVisits, isOver } = moment;
+  const { visits, readyAt, endedAt } = run;
+  const end = nodes.length;
+  const keyOf = (from: number, to: number): number => from * (end + 1) + to;
+  const takenAt = new Map<number, number>();
+  for (const [visit, { node, sources, isLast }] of visits.entries()) {
+    if (readyAt[visit] > time) continue;
+    for (const source of sources) takenAt.set(keyOf(visits[source].node, node), readyAt[visit]);
+    if (isLast && endedAt[visit] <= time) takenAt.set(keyOf(node, end), endedAt[visit]);
+  }
+  const path = criticalVisits.map((visit) => visits[visit].node).concat(isOver && !run.hasFailed ? end : []);
+  const critical = new Set(path.slice(1).map((node, index) => keyOf(path[index], node)));
+
+  return nodes.flatMap((node, from) => {
+    const targetsOf = ({ to }: PlannedBranch): number[] => (to.length > 0 ? to : [end]);
+    const runsOut = node.branches.every(({ atMost }) => atMost < Infinity);
+    return [...new Set([...node.branches.flatMap(targetsOf), ...(runsOut ? [end] : [])])].map((to) => {
+      const taking = node.branches.filter((branch) => targetsOf(branch).includes(to));
+      const at = takenAt.get(keyOf(from, to));
+      return {
+        from,
+        to,
+        label: taking.length > 0 ? labelBranches(node, taking) : '',
+        secondsAgo: at === undefined ? undefined : now - startedAt - at,
+        isCritical: at !== undefined && critical.has(keyOf(from, to)),
+      };
+    });
+  });
+}
+
+function describeProvider(
+  { plan }: WorkflowState,
+  moment: Moment,
+  settings: Settings,
+): WorkflowScene['provider'] {
+  const { concurrency, tokensPerMinute, whenFull } = settings;
+  if (concurrency === 0 && tokensPerMinute === 0) return undefined;
+  const { run, time, spans, isOver } = moment;
+  const isTool = ({ call }: Span): boolean =>
+    plan.nodes[run.visits[run.calls[call].visit].node].written.tool === true;
+  const current = isOver ? [] : spans.filter((span) => span.to > time && !isTool(span));
+  const count = (kind: Span['kind']): number => current.filter((span) => span.kind === kind).length;
+  const { tokensLeft = burstOf(settings), from = 0 } = spans.findLast(({ kind }) => kind === 'attempt') ?? {};
+  const waitsAs = whenFull === 'queue' ? 'queued' : 'rejected';
+  return {
+    slots: concurrency,
+    running: count('attempt'),
+    waitsAs,
+    waiting: count(waitsAs),
+    bucket:
+      tokensPerMinute > 0
+        ? { tokens: Math.max(0, refill(settings, tokensLeft, time - from)), size: burstOf(settings) }
+        : undefined,
+  };
+}
+
+/** "Worker 3" for one of several copies. */
+export const nameCopy = (node: PlannedNode, copy: number, width: number): string =>
+  copiesOf(node, width) > 1 ? `${node.name} ${copy + 1}` : node.name;
+
+function ganttScene(state: WorkflowState, moment: Moment, width: number): ScheduleScene {
+  const { run, time, spans, criticalCalls, isOver } = moment;
+  const lanes: { name: string }[] = [];
+  const firstLanes = state.plan.nodes.map((node, index) => {
+    const first = lanes.length;
+    if (index > 0)
+      for (let copy = 0; copy < copiesOf(node, width); copy++)
+        lanes.push({ name: nameCopy(node, copy, width) });
+    return first;
+  });
+  const bars = spans
+    .filter(({ from, to }) => to > from)
+    .map((span) => {
+      const { visit, copy } = run.calls[span.call];
+      const now = stateOf(span, time);
+      const style = copyStyles[now === 'done' && criticalCalls.has(span.call) ? 'critical' : now];
+      return {
+        lane: firstLanes[run.visits[visit].node] + copy,
+        from: span.from,
+        to: Math.min(span.to, time),
+        style,
+      };
+    });
+  const finish = isOver && !run.hasFailed ? time : undefined;
+  return {
+    kind: 'schedule',
+    label: 'Gantt chart',
+    caption: 'time since the start of this run',
+    schedules: [{ label: '', lanes, bars, finish }],
+    horizon: HORIZON_FACTOR * (state.runs > 0 ? state.seconds / state.runs : run.seconds) || 1,
+  };
+}
+
+export function scenes(state: WorkflowState, host: Host, values: Values): Scene[] {
+  const { n: width } = host;
+  const moment = momentOf(state, host.now);
+  const status = !moment.isOver ? '' : state.run.hasFailed ? 'failed after ' : 'finished in ';
+  const graph: WorkflowScene = {
+    kind: 'workflow',
+    label: 'Workflow',
+    caption: `run ${state.serial + 1}, ${status}${moment.time.toFixed(1)} s${usesWidth(state.plan) ? '' : '; no node depends on the width'}`,
+    main: true,
+    nodes: describeNodes(state, moment, width),
+    edges: describeEdges(state, moment, host.now),
+    provider: describeProvider(state, moment, { ...values, width }),
+    source: values.pattern === 'custom' ? values.graph : JSON.stringify(state.plan.workflow),
+  };
+  return [graph, { ...ganttScene(state, moment, width), main: true }];
+}

@@ -1,0 +1,28 @@
+import type { Histogram } from '../requests/percentiles.ts';
+import type { TimeParts } from './criticalPath.ts';
+import type { Plan } from './plan.ts';
+import type { Run } from './simulate.ts';
+
+/** Sums over finished runs, including those that failed. */
+export interface Totals {
+  runs: number;
+  failed: number;
+  seconds: number;
+  times: Histogram;
+  parts: TimeParts;
+  tokens: number;
+  dollars: number;
+  calls: number;
+  rejections: number;
+}
+
+export interface WorkflowState extends Totals {
+  plan: Plan;
+  /** The closed form of the mean time, or NaN. */
+  expected: number;
+  /** The run in progress, or the last one. All of it is computed when it starts. */
+  run: Run;
+  serial: number;
+  startedAt: number;
+  isRunning: boolean;
+}
