@@ -3,7 +3,7 @@ import './report.css';
 
 /** The method is in public/docs/team-model.md. */
 export const LATER_BENCHMARKS_MISS =
-  'The team designs are a hypothesis: on two benchmarks that they were not fitted to, they miss by 23 points, and predicting no change by 8.';
+  'The team designs are a hypothesis: on two unseen benchmarks they miss by 23 points, and predicting no change by 8.';
 
 export function TeamModelNote(): ReactNode {
   return (

@@ -1,6 +1,8 @@
 import { TriangleAlert, X } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
+import { finderOf } from '../../engine/contract/description.ts';
+import { profileOf } from '../../engine/contract/profile.ts';
 import { editModeStore } from './editNetwork/store/editMode.ts';
 import { describeMessagesAt } from './store/events.ts';
 import { formatCount, formatNumber } from '../common/format.ts';
@@ -59,6 +61,17 @@ export function EditReport(): ReactNode {
   );
 }
 
+/** What the architectures of the current and the pinned runs declare about their reliability. */
+function Caveats(): ReactNode {
+  const find = finderOf(usePlayground('catalog'));
+  const document = usePlayground('document');
+  if (document.view.main === 'scaling' && document.view.measured?.alone) return null;
+  const caveats = [document, ...document.pinned].flatMap(
+    ({ scenario }) => profileOf(find, scenario, 'architecture').caveat ?? [],
+  );
+  return [...new Set(caveats)].map((text) => <p key={text}>{text}</p>);
+}
+
 /** Says when a run has ended, hit a limit or cannot keep up, and lists the engine's warnings. */
 export function RunStatus({ hasCharts }: { hasCharts: boolean }): ReactNode {
   const { clock, background, keyEvents, store } = useController();
@@ -97,6 +110,7 @@ export function RunStatus({ hasCharts }: { hasCharts: boolean }): ReactNode {
   }
   return (
     <div className="playground-status">
+      <Caveats />
       <p>
         <span role="status" aria-label="Run status">
           {errors.length > 0 && <strong className="control-error">{errors.join(' ')} </strong>}

@@ -93,6 +93,8 @@ export interface Profile {
   isDeployment?: boolean;
   /** Whether one agent is enough for it. */
   worksAlone?: boolean;
+  /** One sentence on how far its results can be trusted. The page shows it under them. */
+  caveat?: string;
 
   // Faults and mitigations
 

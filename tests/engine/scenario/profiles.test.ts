@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { LATER_BENCHMARKS_MISS } from '../../../src/app/evidence/TeamModelNote.tsx';
 import { agentLimit } from '../../../src/app/playground/store/agentLimit.ts';
 import { catalog, findInCatalog } from '../../../src/engine/catalog.ts';
 import { finderOf } from '../../../src/engine/contract/description.ts';
@@ -41,6 +42,19 @@ describe('profiles', () => {
     expect(agentLimit(find, mine)).toBe(100_000);
     for (const fault of ['skew', 'loss']) expect(unmetPrerequisite(find, mine, 'faults', fault)).toBeNull();
     expect(unmetPrerequisite(find, scenarioWith('flooding'), 'faults', 'mine')).toBeNull();
+  });
+
+  it('give the five fitted team designs the caveat that the questions show', () => {
+    const withCaveat = describeCatalog()
+      .flatMap(({ parts }) => parts)
+      .filter(({ profile }) => profile?.caveat === LATER_BENCHMARKS_MISS);
+    expect(withCaveat.map(({ id }) => id).toSorted()).toEqual([
+      'centralized',
+      'decentralized',
+      'hybrid',
+      'independent',
+      'single',
+    ]);
   });
 
   it('refuse an unknown need', () => {

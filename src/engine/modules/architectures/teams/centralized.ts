@@ -3,6 +3,7 @@
  * reviews every result, one at a time. Unlike in arXiv:2512.08296, work is not synchronized in rounds: a
  * worker gets its next step as soon as it is free.
  */
+import { LATER_BENCHMARKS_MISS } from './shared/caveat.ts';
 import { defineTeam } from './shared/defineTeam.ts';
 import { createOrchestratedDesign, orchestratorParams } from './shared/orchestrator.ts';
 
@@ -15,6 +16,7 @@ export const centralized = defineTeam<typeof orchestratorParams>(
     summary:
       'An orchestrator plans, assigns steps to simulated LLM workers and, if there are no tests, reviews their results.',
     source: 'Centralized multi-agent system of arXiv:2512.08296; orchestrator and workers.',
+    profile: { caveat: LATER_BENCHMARKS_MISS },
     params: orchestratorParams,
   },
   createOrchestratedDesign({ chooseReviewer: ({ run }) => run.orchestrator }),

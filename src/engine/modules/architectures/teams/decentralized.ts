@@ -12,6 +12,7 @@ import { OPEN } from '../../../contract/work.ts';
 import { castVote, clearVotes } from '../../remedies/shared/vote.ts';
 import { incentiveParams } from './incentives/params.ts';
 import { votingParams } from './shared/aggregationParams.ts';
+import { LATER_BENCHMARKS_MISS } from './shared/caveat.ts';
 import { attemptTokens, turnsToSeconds, turnTokens } from './shared/context.ts';
 import { planSubtasks } from './shared/coverage.ts';
 import { defineTeam } from './shared/defineTeam.ts';
@@ -76,6 +77,7 @@ export const decentralized = defineTeam<typeof params>(
     summary:
       'Simulated LLM agents work in rounds with no orchestrator: each takes an open step, then shares its result with all others.',
     source: 'Decentralized multi-agent system of arXiv:2512.08296; debate as in Du et al. 2023.',
+    profile: { caveat: LATER_BENCHMARKS_MISS },
     params,
   },
   {

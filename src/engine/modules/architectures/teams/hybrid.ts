@@ -3,6 +3,7 @@
  * themselves, and the orchestrator reviews the most common result. With tests the two designs are identical.
  */
 import { integer } from '../../../contract/params.ts';
+import { LATER_BENCHMARKS_MISS } from './shared/caveat.ts';
 import { defineTeam } from './shared/defineTeam.ts';
 import { createOrchestratedDesign, orchestratorParams } from './shared/orchestrator.ts';
 
@@ -28,6 +29,7 @@ export const hybrid = defineTeam<typeof params>(
     summary:
       'An orchestrator assigns steps to simulated LLM workers. If there are no tests, they check each other’s results before it reviews them.',
     source: 'Hybrid multi-agent system of arXiv:2512.08296.',
+    profile: { caveat: LATER_BENCHMARKS_MISS },
     params,
   },
   createOrchestratedDesign({ chooseReviewer: ({ run }) => run.orchestrator, rules: ['peerCheck'] }),

@@ -8,6 +8,7 @@
  */
 import { incentiveParams } from './incentives/params.ts';
 import { aggregationParams } from './shared/aggregationParams.ts';
+import { LATER_BENCHMARKS_MISS } from './shared/caveat.ts';
 import { turnTokens } from './shared/context.ts';
 import { planSubtasks } from './shared/coverage.ts';
 import { defineTeam } from './shared/defineTeam.ts';
@@ -27,6 +28,7 @@ export const independent = defineTeam(
       'Simulated LLM agents each solve the whole task without communicating. Their answers are concatenated or put to a vote.',
     source:
       'Independent multi-agent system of arXiv:2512.08296; votes over answers as in Wang et al., Self-consistency, 2022.',
+    profile: { caveat: LATER_BENCHMARKS_MISS },
     params: { ...teamParams, ...aggregationParams, ...incentiveParams },
   },
   {

@@ -2,6 +2,7 @@
  * One agent does the steps in order. It retries a step that fails its tests. Without tests it makes one
  * attempt, unless it is set to review its own results or to spend its budget on further attempts and a vote.
  */
+import { LATER_BENCHMARKS_MISS } from './shared/caveat.ts';
 import { defineTeam } from './shared/defineTeam.ts';
 import { passParams, teamParams } from './shared/params.ts';
 import { soloDesign, soloParams } from './shared/singleAgent.ts';
@@ -16,7 +17,7 @@ export const single = defineTeam(
       'One simulated LLM agent does every step in order. It can stop after one pass or spend its remaining budget on retries.',
     source:
       'Single-agent system of arXiv:2512.08296; as a baseline it may retry until a test passes, or sample and vote.',
-    profile: { worksAlone: true },
+    profile: { worksAlone: true, caveat: LATER_BENCHMARKS_MISS },
     params: { ...teamParams, ...passParams, ...reviewParams, ...soloParams },
   },
   soloDesign,
