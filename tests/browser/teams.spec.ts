@@ -63,6 +63,9 @@ test('the advisor opens a single-price link, reprices it and rejects bad input',
   await lab.open('my-task?task=4_100_10_90_50_3000_5_1.4_tests&door=mine');
   const answer = page.getByText(/^Model estimate: .* per task/);
   await expect(answer).toBeVisible({ timeout: 45_000 });
+  await expect(page.getByRole('region', { name: 'One agent or a team' })).toContainText('The team solves', {
+    timeout: 45_000,
+  });
   const before = await answer.innerText();
   const price = page.getByRole('textbox', { name: 'Output price value' });
   await expect(price).toHaveValue('5');

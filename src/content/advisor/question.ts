@@ -76,6 +76,9 @@ const voting: Design = {
 };
 const hybrid: Design = { id: 'hybrid', label: 'Hybrid', patch: { 'architecture.id': 'hybrid' } };
 
+/** Five agents are an orchestrator with four workers. */
+export const TEAM_SIZES = [2, 3, 4, 5, 6, 8, 12, 16, 24];
+
 /** The first question, asked about the user's task. `task` is the link's spelling of the inputs. */
 export function advisorQuestion(inputs: AdvisorInputs, task = formatInputs(inputs)): Question {
   const scenario = advisorScenario(inputs);
@@ -93,10 +96,11 @@ export function advisorQuestion(inputs: AdvisorInputs, task = formatInputs(input
     ...advisorEntry,
     task,
     subtitle: howMany.subtitle,
-    description: `The agents model LLMs. A task has ${inputs.steps} ${inputs.steps === 1 ? 'step' : 'steps'} of ${inputs.minutes} min, and all designs have the same token budget.`,
+    description: `The agents model LLMs. A task has ${inputs.steps} ${inputs.steps === 1 ? 'step' : 'steps'} of ${inputs.minutes} min, and all designs have the same token budget. An orchestrator counts as an agent.`,
     notes:
-      'This is a model estimate. One turn stands for one step. Teams make at most 3 attempts per step. An orchestrator counts as an agent and does no steps.',
+      'This is a model estimate. One turn stands for one step. Teams make at most 3 attempts per step. An orchestrator does no steps.',
     scenario,
+    axis: { ...howMany.axis, values: [1, ...TEAM_SIZES] },
     // With tests nobody reviews, and Hybrid is the same as Centralized.
     designs: [...howMany.designs, voting, ...(inputs.tests ? [] : [hybrid])],
     baselines: [...singleAgents(), ...(passes > 1 ? [restarting] : [])],

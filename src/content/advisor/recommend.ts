@@ -10,13 +10,17 @@ export const TIE_PERCENT = 5;
 /** A design fails if it solves a smaller share of tasks, in %. */
 export const MIN_SUCCESS = 1;
 
+/** The designs in which one of the agents only plans and reviews. */
+const ORCHESTRATED = ['lead', 'hybrid'];
+const OUT_OF_TOKENS = 'running out of tokens';
+
 /** What made a task fail first, by the metric that counts it. */
 const FAILURE_CAUSES = {
   'architecture.failedByError': 'wrong steps',
   'architecture.failedByOverlooked': 'overlooked subtasks',
   'architecture.failedByStateLost': 'state lost at handoffs',
   'architecture.failedByDeadline': 'the deadline',
-  'architecture.failedByBudget': 'running out of tokens',
+  'architecture.failedByBudget': OUT_OF_TOKENS,
 };
 
 /** What the advisor measures. Task success comes first, so that it is kept for each seed. */
@@ -78,6 +82,12 @@ export function costOf(
   return ((input - cached) * inputPrice + cached * cachePrice + output * outputPrice) / 1e6;
 }
 
+/** "5 agents", or for the same team with an orchestrator, "orchestrator + 4 workers". */
+export function describeSize(design: string, agents: number): string {
+  if (!ORCHESTRATED.includes(design)) return `${agents} agents`;
+  return `orchestrator + ${agents - 1} ${agents === 2 ? 'worker' : 'workers'}`;
+}
+
 /** Every simulated design that gets anything done, the most successful first. */
 export function listCandidates(sweep: Sweep, samples: readonly Sample[], inputs: AdvisorInputs): Candidate[] {
   return (
@@ -94,7 +104,7 @@ export function listCandidates(sweep: Sweep, samples: readonly Sample[], inputs:
             return {
               design: design.id,
               agents,
-              label: agents > 1 ? `${design.label}, ${agents} agents` : design.label,
+              label: agents > 1 ? `${design.label}, ${describeSize(design.id, agents)}` : design.label,
               success: Number(mean.toFixed(1)),
               margin: half,
               stepsCorrect: means['environment.stepsRight'],
@@ -133,7 +143,7 @@ export const paretoFront = <T extends TradeOff>(all: readonly T[]): T[] =>
   all.filter((design) => !all.some((other) => isNoWorse(other, design) && !isNoWorse(design, other)));
 
 /** Whether the gap to the best success rate is negligible or inside its own 95% confidence interval. */
-function isTied(design: TradeOff, best: TradeOff): boolean {
+export function isTied(design: TradeOff, best: TradeOff): boolean {
   const gap = best.success - design.success;
   const negligible = Math.min(MAX_POINTS_LOST, MAX_EXTRA_FAILURES * (100 - best.success));
   return gap <= negligible || gap * gap <= best.margin * best.margin + design.margin * design.margin;
@@ -175,4 +185,12 @@ export function explainLoss(
   return isNear(loser.minutes, design.minutes)
     ? 'About as good'
     : `Takes ${excess(loser.minutes, design.minutes)} longer`;
+}
+
+/** Set if the single agent's retries clearly made it worse than one try, by spending tokens that it needed later. */
+export function explainWastedBudget(all: readonly Candidate[]): string | undefined {
+  const [full, once] = ['alone', 'stops'].map((id) => all.find(({ design }) => design === id));
+  if (!full || !once || isTied(full, once) || full.failures[OUT_OF_TOKENS] <= once.failures[OUT_OF_TOKENS])
+    return undefined;
+  return 'The single agent does worse with the full budget than with one try: its early retries leave too few tokens for the last steps, whose context is longer. Retry less, or raise the token budget.';
 }

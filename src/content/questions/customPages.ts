@@ -12,10 +12,10 @@ export const architectureEntry: QuestionEntry = {
 export const advisorEntry: QuestionEntry = {
   id: 'my-task',
   title: 'Which team fits your own task?',
-  subtitle: 'Advisor: a model estimate of success, time and cost',
+  subtitle: 'Advisor: one agent or an orchestrator with workers, by estimated success, time and cost',
   topic: 'LLM agent teams',
   keywords:
-    'advisor, your own team, cost calculator, token price, prompt caching, Pareto front, recommendation',
+    'advisor, your own team, cost calculator, token price, prompt caching, Pareto front, recommendation, one agent or an orchestrator with four workers, single agent vs multi-agent, one agent or a team, should I use subagents, supervisor, orchestrator-worker',
 };
 
 /** Listed questions that have their own page, registered in `app/questions/customPages.ts`. */

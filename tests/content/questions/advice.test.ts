@@ -1,7 +1,10 @@
 import { describe, expect, it } from 'vitest';
+import { adviseOnPair } from '../../../src/content/advisor/headToHead.ts';
 import {
   type Candidate,
+  describeSize,
   explainLoss,
+  explainWastedBudget,
   paretoFront,
   recommend,
   type TradeOff,
@@ -12,6 +15,14 @@ import { type AdvisorInputs, defaultInputs } from '../../../src/content/question
 import { architectureSweep } from '../../../src/content/questions/architecture/comparison.ts';
 import storedMap from '../../../src/content/questions/architecture/map.json';
 import { type Advice, advise } from '../../../src/app/questions/advisor/store/advice.ts';
+import {
+  advisorStudy,
+  formatAdvisorLink,
+  headToHeadStudies,
+  parseAdvisorLink,
+  USUAL_TEAM,
+  withInputs,
+} from '../../../src/app/questions/advisor/store/advisor.ts';
 import { successDomain } from '../../../src/app/questions/advisor/successDomain.ts';
 import { describePair } from '../../../src/app/questions/architecture/verdict.ts';
 
@@ -82,6 +93,60 @@ describe('the recommendation', () => {
   it('does not pay for a negligible gain in time', () => {
     const cheap = design(90, 80, 1);
     expect(recommend([design(90, 79.9, 1.04), cheap])?.design).toBe(cheap);
+  });
+});
+
+describe('one agent against a team', () => {
+  const candidate = (id: string, success: number, outOfTokens = 0): Candidate => ({
+    ...design(success, 10, 1, 3),
+    design: id,
+    agents: 1,
+    label: id,
+    stepsCorrect: 90,
+    stoppedByBudget: 0,
+    stoppedByDeadline: 0,
+    failures: { 'running out of tokens': outOfTokens },
+  });
+  const pair = ([team, single]: number[]) => ({
+    team: candidate('lead', team),
+    single: candidate('alone', single),
+  });
+
+  it.each([
+    [[46, 18], [46, 47], 'team’s lead rests on a fitted assumption'],
+    [[46, 18], [60, 47], 'team’s lead also holds'],
+    [[30, 44], [44, 44], 'single agent’s lead rests on a fitted assumption'],
+    [[46, 43], [46, 60], 'tied, so choose by time and cost'],
+    [[0, 0], [0, 5], 'Neither solves'],
+  ])('at %j, and %j without fitted losses, says "%s"', (fitted, lossless, text) => {
+    expect(adviseOnPair(pair(fitted), pair(lossless))).toContain(text);
+  });
+
+  it('opens on an orchestrator with four workers, simulated as in the table', () => {
+    const { state } = parseAdvisorLink('my-task');
+    expect(describeSize(state.selected.design, state.selected.agents)).toBe('orchestrator + 4 workers');
+    const [fitted, lossless] = headToHeadStudies(state, state.selected);
+    const { designs, vary } = advisorStudy(state);
+    expect(vary.agents).toContain(5);
+    expect(fitted.designs).toEqual({ lead: designs.lead, alone: designs.alone, stops: designs.stops });
+    expect(lossless.designs.alone).toEqual({
+      ...designs.alone,
+      'architecture.overlook': 0,
+      'architecture.stateLoss': 0,
+    });
+  });
+
+  it('keeps the team in the link, and drops one that the task no longer offers', () => {
+    const state = { inputs: { ...defaultInputs, tests: false }, selected: { design: 'hybrid', agents: 8 } };
+    expect(parseAdvisorLink(formatAdvisorLink(state, 'advisor')).state.selected).toEqual(state.selected);
+    expect(withInputs(state, defaultInputs).selected).toEqual(USUAL_TEAM);
+  });
+
+  it('explains a full budget only where it loses to one try by running out of tokens', () => {
+    const explain = (success: number, outOfTokens: number) =>
+      explainWastedBudget([candidate('alone', success, outOfTokens), candidate('stops', 40)]);
+    expect(explain(0, 45)).toContain('early retries');
+    expect([explain(38, 5), explain(60, 5), explain(20, 0)]).toEqual([undefined, undefined, undefined]);
   });
 });
 

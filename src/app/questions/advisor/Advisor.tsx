@@ -1,8 +1,22 @@
 import { type ReactNode, useEffect, useState } from 'react';
 import type { Candidate, Recommendation } from '../../../content/advisor/recommend.ts';
 import { advisorEntry } from '../../../content/questions/customPages.ts';
-import { type Advice, advise, costPerSuccess, MIN_SUCCESS, TIE_PERCENT } from './store/advice.ts';
-import { advisorStudy, formatAdvisorLink, parseAdvisorLink, playgroundLink } from './store/advisor.ts';
+import {
+  type Advice,
+  advise,
+  costPerSuccess,
+  explainWastedBudget,
+  MIN_SUCCESS,
+  TIE_PERCENT,
+} from './store/advice.ts';
+import {
+  advisorStudy,
+  formatAdvisorLink,
+  parseAdvisorLink,
+  playgroundLink,
+  type Selection,
+  withInputs,
+} from './store/advisor.ts';
 import { showNotice } from '../../common/store/notices.ts';
 import { navigate, replaceHash } from '../../common/store/route.ts';
 import { formatDollars, formatNumber, formatPercent } from '../../common/format.ts';
@@ -14,6 +28,7 @@ import { SweepStatus } from '../../views/sweep/SweepStatus.tsx';
 import { useMeasurements } from '../../views/sweep/useMeasurements.ts';
 import { AdvisorForm } from './AdvisorForm.tsx';
 import { CandidateTable } from './CandidateTable.tsx';
+import { HeadToHead } from './HeadToHead.tsx';
 import { TradeOffCharts } from './TradeOffCharts.tsx';
 import './advisor.css';
 
@@ -32,7 +47,8 @@ export function Advisor({ link }: { link: string }): ReactNode {
   const [opened] = useState(() => parseAdvisorLink(link));
   useLinkProblems(opened.problems);
   const [state, setState] = useState(opened.state);
-  const [chosen, setChosen] = useState<Candidate>();
+  const select = ({ design, agents }: Selection): void =>
+    setState({ ...state, selected: { design, agents } });
   const study = advisorStudy(state);
   const measuring = useMeasurements([study]);
   const [{ samples, progress, error }] = measuring.results;
@@ -40,15 +56,17 @@ export function Advisor({ link }: { link: string }): ReactNode {
   const advice = advise(state.inputs, samples, isFinal);
   const { recommendation } = advice;
   const fix = advice.failure?.fix;
-  const selected = advice.all.find(({ label }) => label === chosen?.label) ?? recommendation?.design;
-  const currentLink = formatAdvisorLink(state, 'advisor', selected);
+  const selected = advice.all.find(
+    ({ design, agents }) => design === state.selected.design && agents === state.selected.agents,
+  );
+  const wastedBudget = isFinal && explainWastedBudget(advice.all);
+  const currentLink = formatAdvisorLink(state, 'advisor');
   useEffect(() => replaceHash(currentLink), [currentLink]);
 
   const openPlayground = (): void => {
-    if (selected)
-      playgroundLink(state, selected).then(navigate, ({ message }: Error) =>
-        showNotice({ id: 'advisor', tone: 'error', text: message }),
-      );
+    playgroundLink(state).then(navigate, ({ message }: Error) =>
+      showNotice({ id: 'advisor', tone: 'error', text: message }),
+    );
   };
 
   return (
@@ -62,7 +80,7 @@ export function Advisor({ link }: { link: string }): ReactNode {
             <button
               type="button"
               className="button primary"
-              onClick={() => setState({ ...state, inputs: { ...state.inputs, ...fix.changes } })}
+              onClick={() => setState(withInputs(state, { ...state.inputs, ...fix.changes }))}
             >
               {fix.label}
             </button>
@@ -71,28 +89,30 @@ export function Advisor({ link }: { link: string }): ReactNode {
           runs each.
         </SweepStatus>
       </div>
-      <AdvisorForm inputs={state.inputs} onChange={(inputs) => setState({ ...state, inputs })} />
+      <AdvisorForm inputs={state.inputs} onChange={(inputs) => setState(withInputs(state, inputs))} />
       <div className="report-stack">
-        <TradeOffCharts advice={advice} selected={selected} onSelect={setChosen} />
+        <HeadToHead state={state} onSelect={select} />
+        <TeamModelNote />
+        <TradeOffCharts advice={advice} selected={selected} onSelect={select} />
         <div className="report-row">
-          <span>
-            Selected: <strong>{selected?.label ?? 'none'}</strong>
-          </span>
-          <button type="button" className="button" disabled={!selected} onClick={openPlayground}>
+          {selected && (
+            <span>
+              Selected: <strong>{selected.label}</strong>
+            </span>
+          )}
+          <button type="button" className="button" onClick={openPlayground}>
             Open in Playground
           </button>
-          <a className="button" href={`#${formatAdvisorLink(state, 'question', selected)}`}>
+          <a className="button" href={`#${formatAdvisorLink(state, 'question')}`}>
             Compare team sizes
           </a>
         </div>
-        <TeamModelNote />
-        <CandidateTable advice={advice} selected={selected} onSelect={setChosen} />
+        <CandidateTable advice={advice} selected={selected} onSelect={select} />
+        {wastedBudget && <p>{wastedBudget}</p>}
         <p className="report-note">
           A task succeeds if every step is correct, and a design fails if that happens in under {MIN_SUCCESS}%
           of tasks. A team can cost less than one agent because each of its agents reads a shorter context.
           Teams lose information in handoffs at the model’s default rates, however accurate their agents are.
-          A full budget can score below one try, because early retries leave too few tokens for the last
-          steps, whose context is longer.
         </p>
       </div>
     </div>

@@ -14,6 +14,7 @@ import type { AdvisorInputs } from '../../../../content/questions/advisor/inputs
 export {
   costPerSuccess,
   explainLoss,
+  explainWastedBudget,
   fails,
   MIN_SUCCESS,
   TIE_PERCENT,

@@ -5,9 +5,11 @@ import {
   initialQuestionState,
   parseQuestionLink,
 } from '../../../../content/documents/questionLink.ts';
+import { WITHOUT_FITTED_LOSSES } from '../../../../content/advisor/headToHead.ts';
 import { advisorQuestion, advisorQuestionFor } from '../../../../content/advisor/question.ts';
 import { ADVISOR_MEASURES, type Candidate } from '../../../../content/advisor/recommend.ts';
 import type { Study } from '../../../../analysis/studies/study.ts';
+import { allDesigns } from '../../../../analysis/studies/sweep/sweep.ts';
 import {
   type AdvisorInputs,
   defaultInputs,
@@ -20,46 +22,53 @@ import { questionStudy } from '../../../../content/questions/study.ts';
 import { roundNoise } from '../../../common/store/quantity.ts';
 import { resolveScenario } from '../../../views/sweep/store/workers.ts';
 
+export type Selection = Pick<Candidate, 'design' | 'agents'>;
+
+/** An orchestrator with four workers. */
+export const USUAL_TEAM: Selection = { design: 'lead', agents: 5 };
+
 export interface AdvisorState {
   inputs: AdvisorInputs;
+  selected: Selection;
   /** Further scenario values from the link. */
   changes?: Patch;
 }
 
 export function parseAdvisorLink(link: string): { state: AdvisorState; problems: string[] } {
   const { query } = splitFragment(link);
-  if (!query) return { state: { inputs: defaultInputs }, problems: [] };
+  if (!query) return { state: { inputs: defaultInputs, selected: USUAL_TEAM }, problems: [] };
   const task = query.get('task') ?? '';
   const inputs = parseInputs(task) ?? impliedInputs;
   const { setting, problems } = parseQuestionLink(link, advisorQuestionFor(task));
   // The link's `work` and `deadline` keys override the values in `task`.
   const parallel = roundNoise(100 * Number(setting.values.work));
   const deadline = roundNoise(inputs.minutes * Number(setting.values.deadline));
-  return { state: { inputs: { ...inputs, parallel, deadline }, changes: setting.changes }, problems };
+  const selected = setting.at > 1 ? { design: setting.design, agents: setting.at } : USUAL_TEAM;
+  return {
+    state: { inputs: { ...inputs, parallel, deadline }, selected, changes: setting.changes },
+    problems,
+  };
 }
 
-const settingOf = ({ inputs, changes }: AdvisorState, candidate?: Candidate): Setting => ({
+const settingOf = ({ inputs, selected, changes }: AdvisorState): Setting => ({
   ...defaultSetting(advisorQuestion(inputs)),
-  ...(candidate && { at: candidate.agents, design: candidate.design }),
+  at: selected.agents,
+  design: selected.design,
   changes,
 });
 
-/** A link to the advisor, or to the same task as an ordinary question. The command line runs the candidate. */
-export function formatAdvisorLink(
-  state: AdvisorState,
-  page: 'advisor' | 'question',
-  candidate?: Candidate,
-): string {
+/** A link to the advisor, or to the same task as an ordinary question. The command line runs the selected design. */
+export function formatAdvisorLink(state: AdvisorState, page: 'advisor' | 'question'): string {
   return formatQuestionLink({
     ...initialQuestionState(advisorQuestion(state.inputs)),
-    setting: settingOf(state, candidate),
+    setting: settingOf(state),
     panel: page === 'advisor' ? 'mine' : null,
   });
 }
 
-export async function playgroundLink(state: AdvisorState, candidate: Candidate): Promise<string> {
+export async function playgroundLink(state: AdvisorState): Promise<string> {
   const question = advisorQuestion(state.inputs);
-  const setting = settingOf(state, candidate);
+  const setting = settingOf(state);
   const { scenario } = await resolveScenario(
     baseScenario(question, setting),
     settingPatch(question, setting),
@@ -77,3 +86,23 @@ export const advisorStudy = (state: AdvisorState): Study => ({
   ...questionStudy(advisorQuestion(state.inputs), settingOf(state)),
   measure: ADVISOR_MEASURES,
 });
+
+/** A team and the single agents: as in `advisorStudy`, and without the fitted losses. */
+export function headToHeadStudies(state: AdvisorState, team: Selection): Study[] {
+  const { baselines = [] } = advisorQuestion(state.inputs);
+  const ids = [team.design, ...baselines.map(({ id }) => id)];
+  return [state.changes, { ...state.changes, ...WITHOUT_FITTED_LOSSES }].map((changes) => {
+    const study = advisorStudy({ ...state, changes });
+    return {
+      ...study,
+      vary: { agents: [team.agents] },
+      designs: Object.fromEntries(ids.map((id) => [id, study.designs[id]])),
+    };
+  });
+}
+
+/** Changes the task. A design that the new task does not offer gives way to the usual team. */
+export function withInputs(state: AdvisorState, inputs: AdvisorInputs): AdvisorState {
+  const isOffered = allDesigns(advisorQuestion(inputs)).some(({ id }) => id === state.selected.design);
+  return { ...state, inputs, selected: isOffered ? state.selected : USUAL_TEAM };
+}

@@ -1,0 +1,65 @@
+import type { ReactNode } from 'react';
+import { adviseOnPair, findPair } from '../../../content/advisor/headToHead.ts';
+import { advisorQuestion, TEAM_SIZES } from '../../../content/advisor/question.ts';
+import { type Candidate, describeSize, listCandidates } from '../../../content/advisor/recommend.ts';
+import { Picker } from '../../common/controls/Picker.tsx';
+import { capitalize, formatDollars, formatNumber } from '../../common/format.ts';
+import { useMeasurements } from '../../views/sweep/useMeasurements.ts';
+import { type AdvisorState, headToHeadStudies, type Selection, USUAL_TEAM } from './store/advisor.ts';
+
+const describeResult = ({ success, minutes, dollars }: Candidate): string =>
+  `${Math.round(success)}% of tasks, in ${formatNumber(minutes)} min for ${formatDollars(dollars)} each`;
+
+interface HeadToHeadProps {
+  state: AdvisorState;
+  onSelect: (team: Selection) => void;
+}
+
+/** The selected team against the best single agent. */
+export function HeadToHead({ state, onSelect }: HeadToHeadProps): ReactNode {
+  const { inputs, selected } = state;
+  const team = selected.agents > 1 ? selected : USUAL_TEAM;
+  const question = advisorQuestion(inputs);
+  const { results, progress } = useMeasurements(headToHeadStudies(state, team));
+  const [fitted, lossless] = results.map(({ samples }) =>
+    findPair(listCandidates(question, samples, inputs)),
+  );
+  const error = results.find((result) => result.error)?.error;
+  return (
+    <section className="advisor-pair" aria-label="One agent or a team">
+      <div className="report-row">
+        <h2>One agent or a team?</h2>
+        <Picker
+          inline
+          label="Team"
+          value={team.design}
+          options={question.designs.map(({ id, label }) => ({ value: id, label }))}
+          onChange={(design) => onSelect({ ...team, design })}
+        />
+        <Picker
+          inline
+          label="Size"
+          value={team.agents}
+          options={TEAM_SIZES.map((value) => ({
+            value,
+            label: capitalize(describeSize(team.design, value)),
+          }))}
+          onChange={(agents) => onSelect({ ...team, agents })}
+        />
+      </div>
+      <output aria-busy={progress < 1}>
+        {progress < 1 || !fitted || !lossless ? (
+          (error ??
+          (progress < 1 ? 'Simulating…' : 'At least one of them gets no step right within the limits.'))
+        ) : (
+          <>
+            <strong>
+              The team solves {describeResult(fitted.team)}. One agent solves {describeResult(fitted.single)}.
+            </strong>{' '}
+            {adviseOnPair(fitted, lossless)}
+          </>
+        )}
+      </output>
+    </section>
+  );
+}
