@@ -51,14 +51,16 @@ function layOut(scene: MatrixScene, rect: Rect): MatrixLayout {
   const headerLines = Math.max(Number(showsColumns) + (columnTitle ? 1 : 0), rowTitle ? 1 : 0);
   const cellsTop = rect.y + headerLines * HEADER_LINE;
 
+  // Narrow cells would become stripes.
+  const maxRowHeight = clamp(3 * cellWidth, MAX_ROW_HEIGHT / 2, MAX_ROW_HEIGHT);
   const summaries = scene.rows.filter(({ isSummary }) => isSummary).length;
   const height = rect.y + rect.height - cellsTop - summaries * SUMMARY_GAP - measureGroupGaps(scene);
-  const evenHeight = Math.min(MAX_ROW_HEIGHT, height / scene.rows.length);
+  const evenHeight = Math.min(maxRowHeight, height / scene.rows.length);
   const summaryHeight = Math.max(evenHeight, Math.min(MIN_SUMMARY_HEIGHT, height / (summaries + 1)));
   const rest = height - summaries * summaryHeight;
   const ordinary = scene.rows.filter(({ isSummary }) => !isSummary);
   const shown = new Set(ordinary.slice(0, Math.max(1, Math.floor(rest / MIN_ROW_HEIGHT))));
-  const rowHeight = Math.min(MAX_ROW_HEIGHT, rest / shown.size);
+  const rowHeight = Math.min(maxRowHeight, rest / shown.size);
   let y = cellsTop;
   const rows = scene.rows
     .filter((row) => row.isSummary || shown.has(row))

@@ -49,6 +49,26 @@ it('the vote row has the accuracy of the submitted answers, and correlation make
   expect(countPatterns(vote(1))).toBe(1);
 });
 
+it('the votes on a benchmark mark the hard tasks, and name the models of a cascade', () => {
+  const rowsOf = (agents: number, environment: object, architecture = {}) => {
+    const scenario = teamScenario('sampling', { agents, architecture });
+    const { data, seek } = drive({ ...scenario, environment: { id: 'attempts', ...environment } });
+    seek(300);
+    return data.scenesAt(300).find((one): one is MatrixScene => one.label === 'Votes')?.rows ?? [];
+  };
+  const [hard] = rowsOf(3, {});
+  expect(hard.label).toBe('Hard tasks');
+  expect(Number.parseInt(hard.note ?? '', 10)).toBeGreaterThan(25);
+  expect(rowsOf(3, { equalTasks: true })[0].note).toBe('0%');
+  expect(rowsOf(1, { model: 'strong' }).map(({ label }) => label)).toEqual(['Hard tasks', 'Strong 0']);
+  expect(rowsOf(3, {}, { strategy: 'cascade' }).map(({ label }) => label)).toEqual([
+    'Cheap 0',
+    'Cheap 1',
+    'Strong 2',
+    'Submitted',
+  ]);
+});
+
 it('assigned steps are marked exactly when they are outside the worker’s specialty', () => {
   const { rows } = findMatrix('centralized', { population: { id: 'specialists' } }, 'Assigned steps');
   const correct = rows.flatMap(({ label, cells }) =>

@@ -1,7 +1,9 @@
 /** Recent votes and assignments, kept in recorded runs only, for the scenes. */
+import type { StepModels } from '../../../../contract/task.ts';
 import { OPEN, RIGHT } from '../../../../contract/work.ts';
 import { mostCommon } from '../../../remedies/shared/vote.ts';
 import { combineVotes } from './aggregation.ts';
+import { oddsOf } from './modelAttempts.ts';
 import { resultIndex, type Team } from './state.ts';
 
 /** The scenes have a row for this many agents at most. */
@@ -16,6 +18,8 @@ export interface Ballot {
   winner: number;
   /** False if tests or a stronger model can overrule the most common answer. */
   isPlurality: boolean;
+  /** For a benchmark's task, by agent: whether it has the strong model, and whether that is usually wrong here. */
+  models?: readonly { isStrong: boolean; isHard: boolean }[];
 }
 
 export interface Assignment {
@@ -43,6 +47,15 @@ function append<T>(list: T[], item: T, limit: number): void {
   if (list.length > limit) list.shift();
 }
 
+function describeModel(
+  team: Team,
+  models: StepModels,
+  agent: number,
+): { isStrong: boolean; isHard: boolean } {
+  const odds = oddsOf(team, models, agent);
+  return { isStrong: odds === models.strong, isHard: odds.success < 0.5 };
+}
+
 /** Adds a task that is being submitted. */
 export function addToHistory(history: History, team: Team): void {
   const { ballots, assignments } = history;
@@ -50,13 +63,17 @@ export function addToHistory(history: History, team: Team): void {
   const { steps, serial } = run.task;
   if (run.trail === null) return;
   history.orchestrator = run.orchestrator;
-  if (values.aggregation !== undefined && values.aggregation !== 'concatenate' && !run.isSolo) {
+  // On a benchmark, one agent's answers are shown too, for comparison with a vote.
+  const hasVoters = !run.isSolo || steps[0].models !== undefined;
+  if (values.aggregation !== undefined && values.aggregation !== 'concatenate' && hasVoters) {
     const votes = combineVotes(team);
     const isPlurality = !values.hasTests && run.strongAgent < 0;
     for (let step = 0; step < steps.length; step++) {
       const byAgent = assignments.map((_, agent) => run.results[resultIndex(run, agent, step)]);
       const name = steps.length === 1 ? `Task ${serial + 1}` : `Task ${serial + 1}, step ${step + 1}`;
-      append(ballots, { name, byAgent, winner: mostCommon(votes, step), isPlurality }, MAX_BALLOTS);
+      const odds = steps[step].models;
+      const models = odds && byAgent.map((_, agent) => describeModel(team, odds, agent));
+      append(ballots, { name, byAgent, winner: mostCommon(votes, step), isPlurality, models }, MAX_BALLOTS);
     }
   }
   if (host.traits.skills === 1) return;

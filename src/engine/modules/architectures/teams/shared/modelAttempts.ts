@@ -7,7 +7,7 @@ import type { ModelAttempts, Team } from './state.ts';
 /** The result of an attempt that failed without giving an answer. It casts no vote. */
 export const NO_ANSWER = WRONG;
 
-function oddsOf({ run }: Team, models: StepModels, agent: number): AttemptOdds {
+export function oddsOf({ run }: Team, models: StepModels, agent: number): AttemptOdds {
   if (run.strongAgent >= 0) return agent === run.strongAgent ? models.strong : models.cheap;
   if (models.use === 'mixed') return agent % 2 === 1 ? models.strong : models.cheap;
   return models[models.use];

@@ -6,7 +6,7 @@ import { agentSkill } from '../../../tasks/success.ts';
 import { type Assignment, type Ballot, type History, MAX_SCENE_AGENTS } from './history.ts';
 import { NO_ANSWER } from './modelAttempts.ts';
 
-const SHOWN_BALLOTS = 18;
+const SHOWN_BALLOTS = 14;
 const SHOWN_ASSIGNMENTS = 14;
 const SKILL_HUES: readonly Hue[] = ['blue', 'green', 'purple', 'cyan', 'ochre', 'pink'];
 
@@ -17,6 +17,11 @@ const WRONG: SceneStyle = {
   glyph: 'a',
 };
 const MISSING: SceneStyle = { label: 'No answer', colour: 'grey', pale: true, glyph: '–' };
+const HARD: SceneStyle = {
+  label: 'Hard task: every copy of the model is usually wrong',
+  colour: 'ink',
+  glyph: '!',
+};
 
 type NameAgent = (agent: number) => string;
 
@@ -55,25 +60,44 @@ function voteRow(label: string, ballots: readonly Ballot[], read: (ballot: Ballo
   };
 }
 
-/** Each agent's latest answers above the results of the votes. */
+function hardTasksRow(ballots: readonly Ballot[]): MatrixRow {
+  const flags = ballots.map(({ models }) => models?.[0].isHard ?? false);
+  const cells = flags.slice(-SHOWN_BALLOTS).map((isHard) => (isHard ? { style: HARD } : null));
+  return {
+    label: 'Hard tasks',
+    cells: padStart(cells, SHOWN_BALLOTS),
+    note: percent(flags),
+    isSummary: true,
+  };
+}
+
+/** Each agent's latest answers above the results of the votes. If all have one model, its hard tasks are marked. */
 function votesScene({ ballots }: History, host: Host, nameAgent: NameAgent): MatrixScene {
   const names = ballots.slice(-SHOWN_BALLOTS).map(({ name }) => name);
-  const { isPlurality } = ballots[ballots.length - 1];
+  const { isPlurality, models } = ballots[ballots.length - 1];
+  const isMixed = models?.some(({ isStrong }) => isStrong !== models[0].isStrong);
+  const nameVoter = (agent: number): string => {
+    if (models?.[agent].isStrong) return `Strong ${agent}`;
+    return isMixed ? `Cheap ${agent}` : nameAgent(agent);
+  };
   const rows = ballots[0].byAgent.map((_, agent) => ({
-    ...voteRow(nameAgent(agent), ballots, ({ byAgent }) => byAgent[agent]),
+    ...voteRow(nameVoter(agent), ballots, ({ byAgent }) => byAgent[agent]),
     agent,
   }));
+  const isVote = isPlurality && host.n > 1;
+  const caption = models
+    ? `one column per task; rates of the last ${ballots.length}`
+    : `one column per step${isVote ? '; the most common answer wins' : ''}`;
+  const result = voteRow(isVote ? 'Group vote' : 'Submitted', ballots, ({ winner }) => winner);
   return {
     kind: 'matrix',
     label: 'Votes',
-    caption: `one column per step${isPlurality ? '; the most common answer wins' : ''}${describeOmitted(host)}`,
+    caption: caption + describeOmitted(host),
     columns: [...new Array<string>(SHOWN_BALLOTS - names.length).fill(''), ...names],
     rows: [
+      ...(models && !isMixed ? [hardTasksRow(ballots)] : []),
       ...rows,
-      {
-        ...voteRow(isPlurality ? 'Group vote' : 'Submitted', ballots, ({ winner }) => winner),
-        isSummary: true,
-      },
+      ...(host.n > 1 ? [{ ...result, isSummary: true }] : []),
     ],
   };
 }
