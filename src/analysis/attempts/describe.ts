@@ -19,9 +19,21 @@ const formatScore = (percent: number): string => `${percent.toFixed(1)}%`;
 export const representativeCurve = ({ curve, tasks }: ModelReport): CurvePoint[] =>
   curve.filter((point) => point.tasks >= MIN_COVERAGE * tasks);
 
+const formatDollars = (dollars: number): string =>
+  `$${dollars.toLocaleString('en-US', dollars < 0.1 ? { maximumSignificantDigits: 2 } : { minimumFractionDigits: 2, maximumFractionDigits: 2 })}`;
+
+const formatTokens = (tokens: number): string => Math.round(tokens).toLocaleString('en-US');
+
+/** The cost per task: " for $0.40", in tokens if no cost was recorded, or else nothing. */
+function describeCost({ cost, tokens }: ModelReport, attempts: number): string {
+  if (cost) return ` for ${formatDollars(attempts * cost)}`;
+  return tokens ? ` for ${formatTokens(attempts * tokens)} tokens` : '';
+}
+
 /** The result in a few sentences: from the records where they reach as far as the forecast. */
 export function describeGains(report: ModelReport): string {
-  const single = `One attempt solves ${formatScore(100 * report.parameters.accuracy)} of tasks.`;
+  const price = describeCost(report, 1);
+  const single = `One attempt solves ${formatScore(100 * report.parameters.accuracy)} of tasks${price && `,${price} a task`}.`;
   const last = report.forecast.at(-1);
   if (!last || last.n === 1) return single;
   const recorded = representativeCurve(report).filter(({ n }) => n <= last.n);
@@ -34,8 +46,10 @@ export function describeGains(report: ModelReport): string {
     if (final === null) return [];
     const enough = points.find((point) => (point[kind] ?? 0) >= final - NEGLIGIBLE_GAIN)?.n ?? last.n;
     const saving =
-      enough === 1 ? 'one attempt does about as well' : `${enough} attempts come within a point of that`;
-    const result = `${subject} ${isRecorded ? 'solves' : 'is forecast to solve'} ${formatScore(final)}`;
+      enough === 1
+        ? 'one attempt does about as well'
+        : `${enough} attempts come within a point of that${describeCost(report, enough)}`;
+    const result = `${subject} ${isRecorded ? 'solves' : 'is forecast to solve'} ${formatScore(final)}${describeCost(report, last.n)}`;
     return [2 * enough <= last.n ? `${result}; ${saving}.` : `${result}.`];
   };
   return [
@@ -43,6 +57,15 @@ export function describeGains(report: ModelReport): string {
     ...describe('vote', `A vote of ${last.n}`),
     ...describe('pass', `The best of ${last.n}, with a perfect checker,`),
   ].join(' ');
+}
+
+/** How far the result may be off on other tasks. Empty without a forecast. */
+export function describeNewTasks({ forecast }: ModelReport): string {
+  const last = forecast.at(-1);
+  if (!last) return '';
+  const { low, high } = (last.vote ?? last.pass).newTasks;
+  const subject = last.vote ? 'a vote' : 'the best';
+  return `This holds for these tasks only. On new ones, ${subject} of ${last.n} may solve ${Math.round(low)}% to ${Math.round(high)}%.`;
 }
 
 /** The size of the pilot and the model's numbers, as pairs of label and value. */
@@ -55,7 +78,7 @@ export function listFigures({ tasks, attempts, parameters, tokens, cost }: Model
     'Variation between tasks': share(correlation),
     'Identical wrong answers': share(sameError),
     'Missing answers': noAnswer ? share(noAnswer) : null,
-    'Tokens per attempt': tokens === null ? null : Math.round(tokens).toLocaleString('en-US'),
+    'Tokens per attempt': tokens === null ? null : formatTokens(tokens),
     'Cost per attempt': cost === null ? null : `$${Number(cost.toPrecision(3))}`,
   };
   return Object.entries(figures).flatMap(([label, value]): [string, string][] =>

@@ -5,6 +5,7 @@
 import { groups, mean, range, sum, variance } from 'd3';
 import { Chance } from '../../engine/math/chance.ts';
 import { exp, lgamma } from '../../engine/math/index.ts';
+import { scoreInterval } from '../statistics/interval.ts';
 import { type BetaNode, fitBeta } from './posterior.ts';
 import { shareOfMatches, type TaskTally } from './tally.ts';
 
@@ -35,19 +36,31 @@ const SIMULATED_TASKS = 40_000;
 const MIN_RUNS = 24;
 const MAX_RUNS = 400;
 
-function toForecastValue(share: Moments, tasks: number): ForecastValue {
-  const percent = (value: number): number => 100 * Math.min(1, Math.max(0, value));
-  const interval = (spread: number) => ({
-    low: percent(share.mean - Z_90 * Math.sqrt(spread)),
-    high: percent(share.mean + Z_90 * Math.sqrt(spread)),
-  });
+const clampShare = (value: number): number => Math.min(1, Math.max(0, value));
+
+/**
+ * In percent. Near 0 or 100% a score is skewed, and the normal interval too short on the far side. It is therefore
+ * joined with Wilson's interval for the number of trials that has the same variance.
+ */
+function findInterval(share: number, spread: number): { low: number; high: number } {
+  const reach = Z_90 * Math.sqrt(spread);
+  const trials = spread > 0 ? Math.max(1, (share * (1 - share)) / spread) : Infinity;
+  const { low, high } = scoreInterval(share, trials, Z_90);
+  return {
+    low: 100 * clampShare(Math.min(low, share - reach)),
+    high: 100 * clampShare(Math.max(high, share + reach)),
+  };
+}
+
+function toForecastValue(moments: Moments, tasks: number): ForecastValue {
+  const share = clampShare(moments.mean);
   // The pilot's tasks and the new ones are two samples. One success and one failure are added, as by Agresti and Coull.
-  const adjusted = (share.mean * tasks + 1) / (tasks + 2);
+  const adjusted = (share * tasks + 1) / (tasks + 2);
   const sampling = (2 * adjusted * (1 - adjusted)) / tasks;
   return {
-    value: percent(share.mean),
-    ...interval(share.variance),
-    newTasks: interval(Math.max(share.variance, sampling)),
+    value: 100 * share,
+    ...findInterval(share, moments.variance),
+    newTasks: findInterval(share, Math.max(moments.variance, sampling)),
   };
 }
 

@@ -13,6 +13,7 @@ import {
   tallyTask,
 } from './tally.ts';
 
+export const UNNAMED_MODEL = 'unnamed';
 const DEFAULT_FORECAST = 64;
 const MAX_FORECAST = 1024;
 const MAX_MODELS = 100;
@@ -145,7 +146,7 @@ export function analyzeAttempts(
     throw new RangeError(
       ['no attempts; expected at least one with a task and a result.', ...warnings].join(' '),
     );
-  const all = groups(attempts, ({ model }) => model ?? 'unnamed');
+  const all = groups(attempts, ({ model }) => model ?? UNNAMED_MODEL);
   const chosen = all.filter(([model]) => options.model === undefined || model === options.model);
   if (chosen.length === 0)
     throw new RangeError(

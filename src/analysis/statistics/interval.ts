@@ -34,7 +34,11 @@ const areYesOrNo = (values: readonly number[]): boolean =>
 export function wilson(share: number, trials: number): { low: number; high: number } {
   if (!(trials >= 1 && share >= 0 && share <= 1))
     throw new RangeError(`wilson: ${share} of ${trials} trials; expected a share of at least one`);
-  const z = 1.959963984540054;
+  return scoreInterval(share, trials, 1.959963984540054);
+}
+
+/** Wilson's interval for the normal quantile `z`. */
+export function scoreInterval(share: number, trials: number, z: number): { low: number; high: number } {
   const weight = 1 + (z * z) / trials;
   const middle = (share + (z * z) / (2 * trials)) / weight;
   const reach = (z / weight) * Math.sqrt((share * (1 - share)) / trials + (z * z) / (4 * trials * trials));

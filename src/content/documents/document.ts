@@ -76,6 +76,11 @@ export interface MeasuredData extends MeasurementTable, Reading {
   curve?: string;
   /** Columns that sum to `column`, drawn as stacked bars while it is plotted. `total` names the sum in a sentence. */
   breakdowns?: { column: string; total: string; parts: string[] }[];
+  /**
+   * For recorded attempts: their own forecast of the second column, by the first, with its 90% interval. It
+   * replaces the fitted law and every other prediction.
+   */
+  forecast?: { n: number; value: number; low: number; high: number }[];
   /** Hides the simulated curves. */
   alone?: boolean;
 }

@@ -1,6 +1,6 @@
 /** Opens the model that was fitted to an evaluation in the Playground. */
 import { representativeCurve } from '../../analysis/attempts/describe.ts';
-import type { ModelReport } from '../../analysis/attempts/report.ts';
+import { type ModelReport, UNNAMED_MODEL } from '../../analysis/attempts/report.ts';
 import { teamNetwork } from '../examples/teamSettings.ts';
 import { encodeLink } from './link.ts';
 
@@ -10,12 +10,14 @@ const CENTS_PER_DOLLAR = 100;
 const fit = (value: number, min: number, max: number): number =>
   Math.min(max, Math.max(min, Number(value.toPrecision(3))));
 
-/** A vote, or a perfect checker if there are no answers to vote on, with the recorded curve beside its Scaling. */
+const round = (percent: number): number => Number(percent.toFixed(1));
+
+/** A vote, or a perfect checker if there are no answers to vote on, with the recorded curve and its forecast beside its Scaling. */
 export function fittedModelLink(report: ModelReport): string {
   const { model, parameters, cost } = report;
   const { accuracy, correlation, sameError, noAnswer } = parameters;
   const kind = sameError === null ? 'pass' : 'vote';
-  const [x, y] = ['attempts', 'success (%)'];
+  const [x, y] = ['attempts', kind === 'vote' ? 'voting (%)' : 'pass@n (%)'];
   return encodeLink({
     scenario: {
       version: 1,
@@ -42,9 +44,13 @@ export function fittedModelLink(report: ModelReport): string {
       main: 'scaling',
       controls: ['agents', 'architecture.strategy', 'environment.accuracy', 'environment.correlation'],
       measured: {
-        name: model,
+        name: model === UNNAMED_MODEL ? 'your evaluation' : model,
         columns: [x, y],
-        rows: representativeCurve(report).map((point) => [point.n, Number(point[kind]?.toFixed(2))]),
+        rows: representativeCurve(report).map((point) => [point.n, round(point[kind] ?? 0)]),
+        forecast: report.forecast.map((point) => {
+          const { value, low, high } = point[kind] ?? point.pass;
+          return { n: point.n, value: round(value), low: round(low), high: round(high) };
+        }),
         x,
         y,
         kind: 'score',

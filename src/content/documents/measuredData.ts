@@ -9,7 +9,19 @@ const kinds: readonly MeasuredData['kind'][] = ['rate', 'time', 'latency', 'cost
 
 function isMeasuredData(value: unknown): boolean {
   if (!isObject(value)) return false;
-  const { name, columns, rows, x, y, kind, breakdowns = [], group = [], details, curve = '' } = value;
+  const {
+    name,
+    columns,
+    rows,
+    x,
+    y,
+    kind,
+    breakdowns = [],
+    group = [],
+    details,
+    curve = '',
+    forecast = [],
+  } = value;
   if (!Array.isArray(columns) || !Array.isArray(rows) || !Array.isArray(breakdowns)) return false;
   const isTexts = (list: unknown): boolean =>
     Array.isArray(list) && list.every((text) => typeof text === 'string');
@@ -28,11 +40,16 @@ function isMeasuredData(value: unknown): boolean {
     typeof one.total === 'string' &&
     Array.isArray(one.parts) &&
     [one.column, ...one.parts].every((column) => columns.includes(column));
+  const isForecast = (one: unknown): boolean =>
+    isObject(one) && [one.n, one.value, one.low, one.high].every(Number.isFinite);
   return (
     isTexts([name, curve, ...columns]) &&
     Array.isArray(group) &&
     [x, y, ...group].every((column) => columns.includes(column)) &&
     breakdowns.every(isBreakdown) &&
+    Array.isArray(forecast) &&
+    forecast.length <= MAX_MEASUREMENT_ROWS &&
+    forecast.every(isForecast) &&
     isKind(kind) &&
     hasValidDetails &&
     rows.length <= MAX_MEASUREMENT_ROWS &&

@@ -1,6 +1,6 @@
 import { mean, range, rollup } from 'd3';
 import { expect, it } from 'vitest';
-import { describeGains, tabulateGains } from '../../../src/analysis/attempts/describe.ts';
+import { describeGains, describeNewTasks, tabulateGains } from '../../../src/analysis/attempts/describe.ts';
 import { type AnalysisOptions, analyzeAttempts } from '../../../src/analysis/attempts/report.ts';
 import type { Attempt } from '../../../src/input/attempts/read.ts';
 import { sampleAttempts } from '../../helpers/attempts.ts';
@@ -76,6 +76,20 @@ it('says what more is needed with one attempt per task', () => {
   });
   expect(report.notes[0]).toContain('run each task 5 times');
   expect(describeGains(report)).toBe('One attempt solves 50.0% of tasks.');
+});
+
+it('states the cost of each result, and the range on new tasks', () => {
+  const report = analyze(sampleAttempts({}).map((attempt) => ({ ...attempt, cost: 0.005 })));
+  expect(describeGains(report)).toMatch(/for \$0\.005 a task\. A vote of 64 .*% for \$0\.32/);
+  const { low = 0, high = 0 } = report.forecast.at(-1)?.vote?.newTasks ?? {};
+  expect(describeNewTasks(report)).toContain(`${Math.round(low)}% to ${Math.round(high)}%`);
+});
+
+it('allows near 100% that the tasks which the pilot never solved stay unsolved', () => {
+  const solved = range(28).map((task) => ['RRRRR', 'RRRRa', 'RRRab', 'RRRRR'][task % 4]);
+  const pass = analyze(spell(...solved, 'abcde', 'aabbc')).forecast.at(-1)?.pass;
+  expect(pass?.value).toBeGreaterThan(98);
+  expect(pass?.low).toBeLessThan((100 * 28) / 30);
 });
 
 it('lists tasks on which all attempts agree on a wrong answer', () => {

@@ -29,7 +29,7 @@ test('one design is described by its ends', () => {
 
 test('designs are compared where they differ most, within the costs that they share', () => {
   expect(compare(cheap, curve('Strong', [10, 77], [16, 77], [160, 99]))).toBe(
-    'At an equal cost of 10¢: 77% for “Strong”, 64% for “Cheap”.',
+    'At an equal cost of 10¢: 77% for “Strong”, 64% for “Cheap” (interpolated).',
   );
   expect(compare(cheap, curve('Strong', [20, 77], [40, 80]))).toBe(
     'The designs have no cost in common. At their most costly: 66% at 16¢ for “Cheap”, 80% at 40¢ for “Strong”.',

@@ -31,6 +31,8 @@ interface Standing {
   mean: number;
   /** Half of the 95% interval. */
   reach: number;
+  /** No size has this cost. */
+  isInterpolated: boolean;
 }
 
 /** Between two sizes, this is what a design gets by using each for a share of the tasks. */
@@ -40,7 +42,12 @@ function standingAt({ label, points }: CostCurve, cost: number): Standing {
   const share = above.cost > below.cost ? (cost - below.cost) / (above.cost - below.cost) : 1;
   const between = (read: (point: CostPoint) => number): number =>
     read(below) + share * (read(above) - read(below));
-  return { label, mean: between(({ mean }) => mean), reach: between(({ mean, high }) => high - mean || 0) };
+  return {
+    label,
+    mean: between(({ mean }) => mean),
+    reach: between(({ mean, high }) => high - mean || 0),
+    isInterpolated: share < 1,
+  };
 }
 
 const isAhead = (a: Standing, b: Standing): boolean => a.mean - b.mean > Math.hypot(a.reach, b.reach);
@@ -86,7 +93,9 @@ export function describeAtEqualCost(
   }
   const widestGap = Math.max(...clear.map(({ gap }) => gap));
   const [{ cost, ranked }] = clear.filter(({ gap }) => gap >= widestGap - NEAR_BEST);
-  const values = ranked.map((one) => `${format(one.mean)} for “${one.label}”`).join(', ');
+  const values = ranked
+    .map((one) => `${format(one.mean)} for “${one.label}”${one.isInterpolated ? ' (interpolated)' : ''}`)
+    .join(', ');
   const other = clear.find(
     ({ ranked: [best, next] }) => best.label !== ranked[0].label && isAhead(best, next),
   );

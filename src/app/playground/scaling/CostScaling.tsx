@@ -32,7 +32,7 @@ export function CostScaling({ scaling, cost }: { scaling: Scaling; cost: SweepMe
     Math.max(0, 10 * Math.floor(Math.min(...means) / 10 - 0.5)),
     Math.min(100, 10 * Math.ceil(Math.max(...means) / 10 + 0.5)),
   ] as const;
-  const method = `${describeMethod(shown.scaling, shown.curves)} Each point is one number of agents.`;
+  const method = `${describeMethod(shown.scaling, shown.curves)} Each point is one number of agents; results between points are interpolated.`;
   const isFinal = measuring.progress === 1;
   return (
     <>

@@ -12,11 +12,13 @@ import { BreakdownChart } from './BreakdownChart.tsx';
 import { LawChart, sizeAxis } from './LawChart.tsx';
 import { LawTableRow } from './LawTable.tsx';
 import { measuredBreakdowns, measuredCurves } from './measured.ts';
+import { OwnForecast } from './OwnForecast.tsx';
 import { presentationFor } from './store/axis.ts';
 
 export function TooFewPoints({ curve, data }: { curve: ColouredCurve; data: MeasuredData }): ReactNode {
   return (
-    !curve.fit && (
+    !curve.fit &&
+    !curve.forecast && (
       <p className="control-error" role="alert">
         Too few points to fit a law: “{data.x}” has {formatCount(curve.points.length, 'different value')}{' '}
         above 0; expected at least {MIN_SIZES}.
@@ -60,14 +62,18 @@ export function MeasuredScaling({
   const caption = `Measured data from ${data.name}. Lines are fitted; dashes are predicted.`;
   return (
     <>
-      <Answer
-        curve={curve}
-        subject={subject}
-        cause={breakdown && describeParts(breakdown, curve.shape, subject)}
-        named={(data.group ?? []).length > 0}
-        show={show}
-        kind={kind}
-      />
+      {curve.forecast ? (
+        <OwnForecast curve={curve} data={data} />
+      ) : (
+        <Answer
+          curve={curve}
+          subject={subject}
+          cause={breakdown && describeParts(breakdown, curve.shape, subject)}
+          named={(data.group ?? []).length > 0}
+          show={show}
+          kind={kind}
+        />
+      )}
       <TooFewPoints curve={curve} data={data} />
       <div className="scaling-charts">
         <LawChart curves={curves} x={x} unit={unit} {...{ show, axes, kind, subject, caption }} />

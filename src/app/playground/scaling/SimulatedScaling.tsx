@@ -17,8 +17,9 @@ import { Answer } from './Answer.tsx';
 import { BreakdownChart } from './BreakdownChart.tsx';
 import { LawChart, type ReferenceLine, sizeAxis } from './LawChart.tsx';
 import { LawTableRow } from './LawTable.tsx';
-import { measuredCurve } from './measured.ts';
+import { agreesWithForecast, measuredCurve } from './measured.ts';
 import { TooFewPoints } from './MeasuredScaling.tsx';
+import { OwnForecast } from './OwnForecast.tsx';
 import { PredictionTest } from './PredictionTest.tsx';
 import { QuantityChart } from './QuantityChart.tsx';
 import { runPoint } from './runPoint.ts';
@@ -46,9 +47,12 @@ interface SimulatedAnswerProps {
   curves?: readonly SimulatedCurve[];
   run: number;
   isOutdated: boolean;
+  /** The curve is then named, to tell it from the data's forecast. */
+  isBesideForecast: boolean;
 }
 
-function SimulatedAnswer({ scaling, curves = [], run, isOutdated }: SimulatedAnswerProps): ReactNode {
+function SimulatedAnswer(props: SimulatedAnswerProps): ReactNode {
+  const { scaling, curves = [], run, isOutdated, isBesideForecast } = props;
   const { settings, measure, range } = scaling;
   const curve = curves.length > 0 ? withLaw(scaling, choose(curves, run), false) : undefined;
   return (
@@ -57,7 +61,7 @@ function SimulatedAnswer({ scaling, curves = [], run, isOutdated }: SimulatedAns
       subject={subjectOf(scaling)}
       cause={curve && explainCurve(scaling, curve).cause}
       whyMissing={curve && describeMissing(scaling, [curve])}
-      named={curves.length > 1}
+      named={curves.length > 1 || isBesideForecast}
       show={presentationFor(settings, measure, range).show}
       kind={measure.kind}
       isOutdated={isOutdated}
@@ -86,7 +90,9 @@ export function SimulatedScaling(props: { scaling: Scaling; measured?: MeasuredD
   const subject = subjectOf(scaling);
   const [run, chooseRun] = useState(0);
 
-  const explained = withLaw(scaling, choose(shown.curves, run));
+  const overlay = measured && measuredCurve(measured);
+  const hasForecast = overlay?.forecast !== undefined;
+  const explained = withLaw(scaling, choose(shown.curves, run), !hasForecast);
   const alone = { ...scaling, variants: [explained.variant] };
   const tests =
     beyond === undefined
@@ -103,8 +109,9 @@ export function SimulatedScaling(props: { scaling: Scaling; measured?: MeasuredD
     curve.variant === chosen.variant ? chosen : withLaw(scaling, curve, false),
   );
   const drawn = all.filter(({ points }) => points.length > 0);
-  const overlay = measured && measuredCurve(measured);
   const curves = [...drawn, ...(overlay?.points.length ? [overlay] : [])];
+  const isAnswered =
+    measured && hasForecast && (!lastFinal || agreesWithForecast(measured, choose(lastFinal.curves, run)));
   const cost = findCost(chosen.variant.plan, settings);
   const { quantity: evidence, breakdown, breakdowns } = explainCurve(scaling, chosen);
   const quantity = cost ? measureOfMetric(cost) : evidence;
@@ -137,7 +144,15 @@ export function SimulatedScaling(props: { scaling: Scaling; measured?: MeasuredD
 
   return (
     <>
-      <SimulatedAnswer {...(lastFinal ?? { scaling })} run={run} isOutdated={measuring.progress < 1} />
+      {measured && overlay?.forecast && <OwnForecast curve={overlay} data={measured} />}
+      {!isAnswered && (
+        <SimulatedAnswer
+          {...(lastFinal ?? { scaling })}
+          run={run}
+          isOutdated={measuring.progress < 1}
+          isBesideForecast={hasForecast}
+        />
+      )}
       {measured && overlay && <TooFewPoints curve={overlay} data={measured} />}
       <div className="scaling-charts" aria-busy={!isDrawn}>
         {curves.length > 0 && (

@@ -3,7 +3,7 @@ import { type Group, groupsOf, pairsOf } from '../../../input/measurements/table
 import { guessBounds } from '../../../analysis/statistics/scaling/fit.ts';
 import { groupBySize } from '../../../analysis/statistics/scaling/sizes.ts';
 import { collectParts, type Parts } from '../../../analysis/studies/scaling/causes.ts';
-import { createCurve } from '../../../analysis/studies/scaling/curve.ts';
+import { createCurve, type ScalingCurve } from '../../../analysis/studies/scaling/curve.ts';
 import { BLUE, type Colour, CYAN, GREEN, OCHRE, ORANGE, PURPLE } from '../../views/drawing/draw/palette.ts';
 import type { ColouredCurve } from './draw/series.ts';
 import { withFit } from './store/fits.ts';
@@ -40,7 +40,18 @@ function fitGroup(data: MeasuredData, label: string, pairs: Group['pairs'], colo
 export function measuredCurve(data: MeasuredData, colour: Colour = ORANGE): ColouredCurve {
   const { groups, chosen } = measuredGroups(data);
   const { name, pairs = [] } = groups.at(chosen) ?? {};
-  return fitGroup(data, `Measured: ${name || data.name}`, pairs, colour);
+  const label = `Measured: ${name || data.name}`;
+  if (!data.forecast || data.x !== data.columns[0] || data.y !== data.columns[1])
+    return fitGroup(data, label, pairs, colour);
+  const curve = createCurve(label, pairs);
+  const largest = curve.points.at(-1)?.n ?? 0;
+  return { ...curve, colour, forecast: data.forecast.filter(({ n }) => n > largest) };
+}
+
+/** Whether a simulated curve ends inside the interval of the data's own forecast, and so adds no other answer. */
+export function agreesWithForecast({ forecast = [] }: MeasuredData, { points }: ScalingCurve): boolean {
+  const last = points.at(-1);
+  return forecast.some(({ n, low, high }) => n === last?.n && last.mean >= low && last.mean <= high);
 }
 
 /** One curve for each group that is drawn, the chosen one first. */

@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react';
 import {
   describeGains,
+  describeNewTasks,
   FORECAST_LIMITS,
   listFigures,
   SUSPECT_KEYS_TITLE,
@@ -47,7 +48,9 @@ export function ModelResults({ report, beside }: { report: ModelReport; beside: 
   const hasForecast = rows.length > 0;
   return (
     <>
-      <output className="report-answer">{describeGains(report)}</output>
+      <output className="report-answer">
+        {describeGains(report)} {describeNewTasks(report)}
+      </output>
       <div className="report-row">
         <dl className="report-row attempts-figures">
           {listFigures(report).map(([label, value]) => (

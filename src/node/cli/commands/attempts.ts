@@ -1,6 +1,7 @@
 import type { Command } from 'commander';
 import {
   describeGains,
+  describeNewTasks,
   FORECAST_LIMITS,
   listFigures,
   SUSPECT_KEYS_TITLE,
@@ -22,7 +23,7 @@ Examples:
 function formatModel(report: ModelReport): string {
   const suspects = report.suspectKeys.map(({ task, answer }) => `${quote(task)} (${quote(answer)})`);
   return [
-    `${report.model}\n${describeGains(report)}`,
+    `${report.model}\n${describeGains(report)} ${describeNewTasks(report)}`.trimEnd(),
     formatColumns(listFigures(report).map(([label, value]) => [label, ` ${value}`])),
     ...(report.forecast.length > 0 ? [formatColumns(tabulateGains(report))] : []),
     ...(suspects.length > 0 ? [`${SUSPECT_KEYS_TITLE}: ${listSome(suspects, 10)}.`] : []),

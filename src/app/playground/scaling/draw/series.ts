@@ -1,6 +1,7 @@
 /** Chart series for scaling curves, their laws and their breakdowns. */
 import { range } from 'd3';
 import { describeParameters, describeVerdict } from '../../../../analysis/statistics/scaling/describe.ts';
+import type { Prediction } from '../../../../analysis/statistics/scaling/fit.ts';
 import type { LawId } from '../../../../analysis/statistics/scaling/laws.ts';
 import type { Parts } from '../../../../analysis/studies/scaling/causes.ts';
 import {
@@ -54,6 +55,8 @@ export interface ColouredCurve extends ScalingCurve {
   tested?: CurvePoint;
   /** Says beside the curve why it has no law, for data that was given in order to find one. */
   explainsNoLaw?: boolean;
+  /** The data's own forecast beyond its points. A curve that has one is not fitted. */
+  forecast?: readonly Prediction[];
 }
 
 const geometricSteps = (from: number, to: number): number[] =>
@@ -103,7 +106,7 @@ export const formulaPoints = ({ x, y }: FormulaLine, from: number, to: number): 
 
 /** The formula or law: solid over the simulated values, and dashed up to a prediction, with its interval. */
 export function lawSeries(curve: ColouredCurve, { show, kind }: CurveStyle): ChartSeries[] {
-  const { label, colour, points, formula, prediction } = curve;
+  const { label, colour, points, formula, prediction, forecast } = curve;
   const law = clearLaw(curve);
   const convert = present(show, kind, points[0]);
   const modelled = (from: number, to: number): [number, number][] | undefined =>
@@ -119,6 +122,21 @@ export function lawSeries(curve: ColouredCurve, { show, kind }: CurveStyle): Cha
     decoration: true,
   });
   const last = points[points.length - 1];
+  if (forecast?.length) {
+    const all = [{ n: last.n, value: last.mean, low: last.mean, high: last.mean }, ...forecast];
+    const [low, high] = (['low', 'high'] as const).map((end) => all.map((one) => convert(one.n, one[end])));
+    return [
+      {
+        ...line(
+          'forecast',
+          all.map(({ n, value }) => [n, value]),
+        ),
+        dashed: true,
+        low,
+        high,
+      },
+    ];
+  }
   const fitted = modelled(points[0].n, last.n);
   const lines = fitted ? [line(formula ? 'formula' : 'fitted', fitted)] : [];
   if (!prediction) return lines;
