@@ -10,14 +10,18 @@ test('a dropped table of attempts gives a forecast, and opens in the Playground'
 }) => {
   const rows = sampleAttempts({}).map(({ task, answer, correct }) => [task, answer, correct]);
   await lab.open('evidence');
-  await dropFile(page, 'results.csv', formatCsv([['question_id', 'reply', 'passed'], ...rows]));
+  await dropFile(page, 'results.csv', formatCsv([['ref', 'reply', 'graded'], ...rows]));
   const dialog = page.getByRole('dialog', { name: 'Attempts: results.csv' });
+  await dialog.getByRole('combobox', { name: 'Task' }).selectOption('ref');
+  await dialog.getByRole('combobox', { name: 'Correct' }).selectOption('graded');
   await expect(dialog).toContainText('Wrong answers were not recorded');
   await dialog.getByRole('combobox', { name: 'Answer' }).selectOption('reply');
   await expect(dialog).toContainText('A vote of 64 is forecast to solve');
   expect(await findings(page)).toEqual([]);
+  const [, forecast] = /A vote of 64 is forecast to solve ([\d.]+%)/.exec(await dialog.innerText()) ?? [];
   await dialog.getByRole('button', { name: 'Open in Playground' }).click();
   await expect(page.getByRole('heading', { name: 'Attempts fitted to your evaluation' })).toBeVisible();
+  await expect(page.getByText(`voting is forecast to solve ${forecast} with 64 attempts`)).toBeVisible();
 });
 
 test('the epochs of an Inspect log give a forecast', { tag: '@all' }, async ({ lab, page }) => {

@@ -50,3 +50,13 @@ it.each([
 ])('tells whether %j holds attempts', (text, expected) => {
   expect(holdsAttempts(readAttemptTable(text))).toBe(expected);
 });
+
+it.each([
+  ['text ids, each three times', (i: number) => `q${i % 8},${i % 5 === 0}`, true],
+  ['numbers, which may be sizes', (i: number) => `${i % 8},${i % 5 === 0}`, false],
+  ['a few classes', (i: number) => `q${i % 2},${i % 5 === 0}`, false],
+  ['no marks', (i: number) => `q${i % 8},${i}`, false],
+])('tells attempts under unknown names by their shape: %s', (_, rowAt, expected) => {
+  const rows = Array.from({ length: 24 }, (__, i) => rowAt(i));
+  expect(holdsAttempts(readAttemptTable(['ref,graded', ...rows].join('\n')))).toBe(expected);
+});

@@ -5,6 +5,8 @@ import { teamNetwork } from './teamSettings.ts';
 const benchmark = { id: 'attempts' };
 const code = { ...benchmark, preset: 'cruxeval' };
 const vote = { id: 'sampling' };
+const ownNumbers = ['environment.accuracy', 'environment.correlation', 'environment.sameError'];
+const ownModel = { offersEvaluation: true, conditionalControls: ownNumbers };
 const view = {
   main: 'environment',
   panel: 'Votes',
@@ -22,20 +24,22 @@ export const attemptExamples: Example[] = defineExamples([
     title: 'Why votes level off',
     question: 'How many samples should I vote over?',
     description:
-      'Copies of one LLM vote on science questions. As measured on real models, some questions are hard for all of them.',
+      'Copies of one LLM answer the same questions and vote. The benchmarks’ error rates were measured on real models.',
     summary:
       'A vote of LLM attempts gains little beyond eight voters, and stays far below 100%. Stopping once an answer leads does as well for less.',
     suggestion: 'raise Agents to 32.',
     action: { set: { agents: 32 } },
     keywords:
       'self-consistency, majority vote, number of samples, voters, plateau, correlated errors, early stopping, GPQA',
+    ...ownModel,
     scenario: { agents: 8, network: teamNetwork, environment: benchmark, architecture: vote },
     label: 'Vote',
     pinned: { 'Stop at a lead of 3': { architecture: { ...vote, strategy: 'lead' } } },
     view: {
       ...view,
-      charts: ['environment.success', 'environment.cost', 'environment.found'],
-      controls: ['agents', 'environment.price', 'environment.preset', 'environment.equalTasks'],
+      charts: ['environment.success', 'environment.cost'],
+      controls: ['agents', 'environment.price', 'environment.equalTasks', 'environment.preset'],
+      scaling: { tile: true },
     },
   },
   {
@@ -50,6 +54,7 @@ export const attemptExamples: Example[] = defineExamples([
     action: { set: { 'architecture.testCatches': 0.5 } },
     keywords:
       'best of N, pass@k, verifier, unit tests, reward model, LLM judge, coverage, generation-verification gap',
+    ...ownModel,
     scenario: {
       agents: 8,
       network: teamNetwork,
@@ -69,9 +74,9 @@ export const attemptExamples: Example[] = defineExamples([
     title: 'Many cheap attempts or one strong one',
     question: 'A cheap model many times, or a strong one once?',
     description:
-      'GPT-3.5 and GPT-4 predict what code returns, with measured accuracy. The strong model’s price is an assumption.',
+      'A cheap and a strong LLM answer the same questions. The benchmarks’ error rates are measured; prices are assumed.',
     summary:
-      'Ten votes of a cheap model fall well short of one strong attempt at the same price. A cascade gets most of the gain for less.',
+      'Ten votes of GPT-3.5 fall well short of one GPT-4 attempt at the same price. A cascade gets most of the gain for less.',
     suggestion: 'raise Strong model’s price to 30¢.',
     action: { set: { 'environment.strongPrice': 30 } },
     runNotes: {
@@ -79,7 +84,10 @@ export const attemptExamples: Example[] = defineExamples([
       'Strong model': 'one attempt',
       Cascade: 'strong only if two cheap answers differ',
     },
-    keywords: 'small model, large model, weak, expensive, cost, price, budget, cascade, routing, CRUXEval',
+    keywords:
+      'cheap vs strong model, small model, large model, weak, expensive, cost, price, budget, cascade, routing, CRUXEval',
+    ...ownModel,
+    conditionalControls: [...ownNumbers, 'environment.strongAccuracy'],
     scenario: { agents: 10, network: teamNetwork, environment: code, architecture: vote },
     label: 'Cheap vote',
     pinned: {
@@ -88,8 +96,6 @@ export const attemptExamples: Example[] = defineExamples([
     },
     view: {
       ...view,
-      main: 'compare',
-      compared: 'rows',
       charts: ['environment.success', 'environment.cost'],
       scaling: { against: 'environment.cost', from: 1, to: 32, steps: 7 },
       controls: ['environment.strongPrice', 'environment.price', 'agents', 'environment.preset'],
@@ -100,12 +106,13 @@ export const attemptExamples: Example[] = defineExamples([
     title: 'Debate against voting at equal cost',
     question: 'Is debate better than voting at equal cost?',
     description:
-      'Three LLM agents debate when they disagree, by a rule fitted to recorded debates. Four others only vote.',
+      'LLM agents debate when they disagree, by a rule fitted to recorded debates. A second group only votes.',
     summary: 'One round of debate adds about a point, as much as its calls would add as further voters.',
     suggestion: 'raise Pull of the correct answer to 3.',
     action: { set: { 'architecture.persuasion': 3 } },
     keywords:
-      'multi-agent debate, discussion, deliberation, majority vote, compute-matched, same budget, MMLU, DyLAN',
+      'multi-agent debate, discussion, deliberation, debate vs voting at equal cost, debate versus majority vote, compute-matched, same budget, MMLU, DyLAN',
+    ...ownModel,
     scenario: {
       agents: 3,
       network: teamNetwork,

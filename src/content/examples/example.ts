@@ -37,6 +37,10 @@ export interface Example {
   runNotes?: Readonly<Record<string, string>>;
   /** The one module menu that is shown with the sliders. */
   menu?: SingleFamily;
+  /** Paths of parameters that join the sliders while their condition holds, such as those of a custom preset. */
+  conditionalControls?: readonly string[];
+  /** Offers to import the user's own evaluation. */
+  offersEvaluation?: boolean;
   /** Opens with the Rules panel. */
   opensRules?: boolean;
   /** Shows what the agents store in a small view beside the network. */

@@ -86,3 +86,6 @@ export function chooseColumns(
     cost: find('cost'),
   };
 }
+
+export const nameColumns = (names: readonly string[], at: Record<AttemptRole, number>): AttemptColumns =>
+  Object.fromEntries(ATTEMPT_ROLES.filter((role) => at[role] >= 0).map((role) => [role, names[at[role]]]));

@@ -15,16 +15,18 @@ import { flatten, objectsIn, parseJsonOrLines } from '../measurements/json.ts';
 import { isMissing, parseNumber } from '../numbers.ts';
 import { countOf, createReport, listSome, quote, reportSkipped } from '../report.ts';
 import {
-  ATTEMPT_ROLES,
   type AttemptColumns,
   chooseColumns,
   findCandidates,
+  nameColumns,
   parseGrade,
   TASK_NAMES,
 } from './columns.ts';
 
 const MAX_ATTEMPTS = 1_000_000;
 const MAX_TITLE_LINES = 10;
+/** A table under unknown names is taken for an evaluation only within these limits. */
+const UNNAMED = { minTasks: 8, minAttempts: 3, maxColumns: 15 };
 
 /** One attempt at a task. */
 export interface Attempt {
@@ -86,12 +88,31 @@ export function readAttemptTable(text: string): CellTable {
   return table;
 }
 
+/** Whether one column marks every row right or wrong, and another repeats each of its ids equally often. */
+function isShapedLikeAttempts({ names, rows }: CellTable): boolean {
+  if (names.length > UNNAMED.maxColumns) return false;
+  const columns = names.map((_, column) => rows.map(({ cells }) => cells[column] ?? ''));
+  const isMarks = (cells: readonly string[]): boolean => {
+    const grades = new Set(cells.map(parseGrade));
+    return grades.size === 2 && grades.has(0) && grades.has(1);
+  };
+  const isTasks = (cells: readonly string[], column: number): boolean => {
+    // Repeated numbers are more often sizes or nodes.
+    if (!TASK_NAMES.includes(columnKey(names[column])) && !Number.isNaN(Number(cells[0]))) return false;
+    const counts = new Map<string, number>();
+    for (const id of cells) counts.set(id, (counts.get(id) ?? 0) + 1);
+    const [repeats, ...others] = new Set(counts.values());
+    return counts.size >= UNNAMED.minTasks && repeats >= UNNAMED.minAttempts && others.length === 0;
+  };
+  return columns.some(isMarks) && columns.some(isTasks);
+}
+
 /** Whether a table names tasks and marks each row right or wrong. With ids of traces or sizes, it is another kind. */
 export function holdsAttempts(table: CellTable): boolean {
   const keys = table.names.map(columnKey);
   const { task, correct } = chooseColumns(table, {});
-  if (task < 0 || correct < 0) return false;
   if (keys.some((key) => /^(?:traceid|(?:n|num)?(?:agents|workers|threads))$/.test(key))) return false;
+  if (task < 0 || correct < 0) return isShapedLikeAttempts(table);
   const isTask = TASK_NAMES.includes(keys[task]) || keys.some((key) => /^(?:epoch|attempt|trial)$/.test(key));
   const marks = table.rows.filter(({ cells }) => [0, 1].includes(parseGrade(cells[correct] ?? '')));
   return isTask && 2 * marks.length > table.rows.length;
@@ -152,10 +173,9 @@ export function readAttempts(table: CellTable, chosen: AttemptColumns = {}): Att
   const report = createReport();
   reportSkipped(report, incomplete, 'without a task or a result');
   reportSkipped(report, laterRounds, 'of later rounds, which are not independent attempts');
-  const used = ATTEMPT_ROLES.filter((role) => at[role] >= 0).map((role) => [role, names[at[role]]]);
   return {
     attempts,
-    columns: Object.fromEntries(used),
+    columns: nameColumns(names, at),
     warnings: [...report.warnings, ...describePartialCredit(partial)],
   };
 }

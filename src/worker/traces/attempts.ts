@@ -1,6 +1,6 @@
 /** Reads and analyzes an evaluation's attempts off the main thread. */
 import { analyzeAttempts, type AttemptsReport } from '../../analysis/attempts/report.ts';
-import type { AttemptColumns } from '../../input/attempts/columns.ts';
+import { type AttemptColumns, chooseColumns, nameColumns } from '../../input/attempts/columns.ts';
 import { type AttemptSet, holdsAttempts, readAttempts, readAttemptTable } from '../../input/attempts/read.ts';
 import { decodeText } from '../../input/decode.ts';
 import type { CellTable } from '../../input/measurements/cells.ts';
@@ -9,6 +9,8 @@ import { checkSize } from '../../traces/limits.ts';
 /** It has either a report or an error. The columns are known even after most errors, so that the user can correct them. */
 export interface AttemptsResult {
   columnNames: string[];
+  /** The column of each role that has one. */
+  found?: AttemptColumns;
   report?: AttemptsReport;
   error?: string;
 }
@@ -28,10 +30,11 @@ export async function reportAttempts(
   if (!(source instanceof File)) return { columnNames: [], report: analyzeAttempts(source) };
   const table = await readTable(source);
   const columnNames = table.names.filter(Boolean);
+  const found = nameColumns(table.names, chooseColumns(table, columns));
   try {
-    return { columnNames, report: analyzeAttempts(readAttempts(table, columns)) };
+    return { columnNames, found, report: analyzeAttempts(readAttempts(table, columns)) };
   } catch (error) {
     if (!(error instanceof RangeError)) throw error;
-    return { columnNames, error: error.message };
+    return { columnNames, found, error: error.message };
   }
 }

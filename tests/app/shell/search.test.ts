@@ -121,3 +121,14 @@ it('opens an ambiguous parameter in the module where an example features it', ()
   expect(search('fanout')[0].target).toBe('playground?module=protocol.gossip&parameter=fanout');
   expect(search('learning rate')[0].target).toBe('playground?module=learner.q-learning&parameter=alpha');
 });
+
+it.each([
+  ['One agent, or an orchestrator with four workers?', 'Which team fits your own task?'],
+  ['one agent or orchestrator', 'Which team fits your own task?'],
+  ['single agent vs multi-agent', 'Which team fits your own task?'],
+  ['my own evaluation csv', 'Import your own evaluation'],
+  ['upload eval results', 'Import your own evaluation'],
+  ['debate vs voting at equal cost', 'Debate against voting at equal cost'],
+])('"%s" leads to "%s"', (query, title) => {
+  expect(search(query)[0].title).toBe(title);
+});

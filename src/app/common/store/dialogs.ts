@@ -10,7 +10,8 @@ export interface HelpLocation {
 /** An evaluation's attempts, with the name of the file or traces that they come from. */
 export interface AttemptsRequest {
   name: string;
-  source: File | AttemptSet;
+  /** Absent: the dialog asks for a file. */
+  source?: File | AttemptSet;
 }
 
 /** The dialog that is open over every section. */
@@ -32,5 +33,7 @@ let openings = 0;
 /** A file that is dropped on the open dialog starts it afresh. */
 export const openAttempts = (request: AttemptsRequest): void =>
   dialogStore.setState({ dialog: { name: 'attempts', request, opening: ++openings } });
+
+export const askForEvaluation = (): void => openAttempts({ name: 'your own evaluation' });
 
 export const closeDialog = (): void => dialogStore.setState({ dialog: null });

@@ -2,6 +2,7 @@ import { Fragment, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { formatCount } from '../../common/format.ts';
 import { Lazy } from '../../common/Lazy.tsx';
+import { askForEvaluation } from '../../common/store/dialogs.ts';
 import { useController, useSession } from '../context.ts';
 import {
   findParameter,
@@ -104,10 +105,21 @@ export function MainControls({
     isListFamily(family) &&
     !original.some((module) => module.path === path && module.description === description);
   const added = modulesOf(catalog, scenario).filter(isAdded);
-  const own = paths.filter((path) => !added.some((module) => module.path === ownerOf(path)));
+  const conditional = modulesOf(catalog, scenario)
+    .flatMap(parametersOf)
+    .map(({ path }) => path)
+    .filter((path) => example?.conditionalControls?.includes(path) && !paths.includes(path));
+  const own = [...paths, ...conditional].filter(
+    (path) => !added.some((module) => module.path === ownerOf(path)),
+  );
   return (
     <>
       <NamedControls paths={menu ? [menu, ...own] : own} suggestion={suggestion} />
+      {example?.offersEvaluation && (
+        <button type="button" className="link" onClick={askForEvaluation}>
+          Import your own evaluation
+        </button>
+      )}
       {added.map((module) => (
         <ListedControls
           key={module.path}

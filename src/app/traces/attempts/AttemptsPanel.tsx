@@ -10,6 +10,7 @@ import type { AttemptsRequest } from '../../common/store/dialogs.ts';
 import { useAsync } from '../../common/useAsync.ts';
 import { callTraceWorker } from '../store/connection.ts';
 import { CostChart } from './AttemptCharts.tsx';
+import { EvaluationPrompt } from './EvaluationPrompt.tsx';
 import { ModelResults } from './ModelResults.tsx';
 import './attempts.css';
 
@@ -22,20 +23,37 @@ const ROLE_LABELS: Record<AttemptRole, string> = {
   cost: 'Cost ($)',
 };
 
-/** What voting and the best of several attempts achieve on the user's own evaluation. */
-export function AttemptsPanel({ source }: AttemptsRequest): ReactNode {
+function Results({ source }: Pick<Required<AttemptsRequest>, 'source'>): ReactNode {
   const [columns, setColumns] = useState<AttemptColumns>({});
+  const [needsColumns, setNeedsColumns] = useState(false);
   const [chosen, setChosen] = useState('');
   const { value, error, isCurrent } = useAsync(JSON.stringify(columns), () =>
     callTraceWorker((remote) => remote.reportAttempts(source, columns)),
   );
-  const { columnNames = [], report } = value ?? {};
+  const { columnNames = [], found, report } = value ?? {};
   const problem = error ?? value?.error;
   const models = report?.models ?? [];
   const shown = models.find(({ model }) => model === chosen) ?? models.at(0);
   const asOptions = (names: readonly string[]) => names.map((name) => ({ value: name, label: name }));
+  // Once columns were missing, the chooser stays on top, where the optional ones can be chosen too.
+  if (value?.error && !needsColumns && Object.keys(columns).length === 0) setNeedsColumns(true);
+  const chooser = columnNames.length > 0 && (
+    <fieldset className="report-row attempts-columns">
+      <legend>Columns</legend>
+      {ATTEMPT_ROLES.map((role) => (
+        <Picker
+          key={role}
+          label={ROLE_LABELS[role]}
+          value={columns[role] ?? found?.[role] ?? NO_COLUMN}
+          options={[{ value: NO_COLUMN, label: 'None' }, ...asOptions(columnNames)]}
+          onChange={(name) => setColumns({ ...found, ...columns, [role]: name })}
+        />
+      ))}
+    </fieldset>
+  );
   return (
     <div className="report-stack attempts" aria-busy={!isCurrent}>
+      {needsColumns && chooser}
       <div className="report-row">
         {models.length > 1 && shown && (
           <Picker
@@ -55,20 +73,11 @@ export function AttemptsPanel({ source }: AttemptsRequest): ReactNode {
           {warning}
         </p>
       ))}
-      {columnNames.length > 0 && (
-        <fieldset className="report-row attempts-columns">
-          <legend>Columns</legend>
-          {ATTEMPT_ROLES.map((role) => (
-            <Picker
-              key={role}
-              label={ROLE_LABELS[role]}
-              value={columns[role] ?? report?.columns[role] ?? NO_COLUMN}
-              options={[{ value: NO_COLUMN, label: 'None' }, ...asOptions(columnNames)]}
-              onChange={(name) => setColumns({ ...report?.columns, ...columns, [role]: name })}
-            />
-          ))}
-        </fieldset>
-      )}
+      {!needsColumns && chooser}
     </div>
   );
 }
+
+/** What voting and the best of several attempts achieve on the user's own evaluation. */
+export const AttemptsPanel = ({ source }: AttemptsRequest): ReactNode =>
+  source ? <Results source={source} /> : <EvaluationPrompt />;

@@ -7,6 +7,7 @@ const HEAD_BYTES = 262_144;
 const MAX_SNIFFED_FILES = 10;
 /** Enough for a header, or for the keys of a first record with a long prompt. */
 const HEADER_CHARACTERS = 50_000;
+const MAX_UNNAMED_BYTES = 2_000_000;
 
 /** The start of a file, unpacked. Zero bytes are dropped, which is enough to find ASCII keys in UTF-16. */
 async function readHead(file: File): Promise<string> {
@@ -27,10 +28,10 @@ export async function offerToAttempts(files: readonly File[]): Promise<boolean> 
   if (files.length !== 1 || !/\.(?:[ct]sv|jsonl?|ndjson)(?:\.gz)?$/i.test(files[0].name)) return false;
   const [file] = files;
   const head = await readHead(file).catch(() => '');
-  // Most files are ruled out by their words, without starting a worker.
+  // Most large files are ruled out by their words, without being read twice.
   const words = [...new Set(head.slice(0, HEADER_CHARACTERS).split(/[",;|\t\n]/))];
   const isNamed = (['task', 'correct'] as const).every((role) => findCandidates(words, role).length > 0);
-  if (!isNamed || looksLikeTrace(head)) return false;
+  if ((!isNamed && file.size > MAX_UNNAMED_BYTES) || looksLikeTrace(head)) return false;
   const { callTraceWorker } = await import('./connection.ts');
   if (!(await callTraceWorker((remote) => remote.isAttemptsFile(file)))) return false;
   openAttempts({ name: file.name, source: file });

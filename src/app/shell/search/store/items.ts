@@ -8,7 +8,7 @@ import { lessonLink } from '../../../../content/lessons/links.ts';
 import { questionEntries } from '../../../../content/questions/index.ts';
 import { glossary } from '../../../help/store/glossary.ts';
 import { anchorOf, splitSections } from '../../../help/store/manual.ts';
-import type { HelpLocation } from '../../../common/store/dialogs.ts';
+import { askForEvaluation, type HelpLocation } from '../../../common/store/dialogs.ts';
 
 export type SearchKind =
   | 'Agent'
@@ -74,6 +74,14 @@ export function builtInItems(catalog: readonly FamilyDescription[] = []): Search
         target: { page: 'glossary', anchor: anchorOf(term) },
       }),
     ),
+    {
+      kind: 'Command',
+      title: 'Import your own evaluation',
+      description: 'Forecast voting and best of N from a table of your LLM’s attempts.',
+      keywords:
+        'my own evaluation CSV, upload eval results, load my evals, benchmark results, data file, JSONL',
+      target: askForEvaluation,
+    },
     {
       kind: 'Help',
       title: 'Colours and symbols',
