@@ -79,6 +79,7 @@ export const attemptExamples: Example[] = defineExamples([
       'Ten votes of GPT-3.5 fall well short of one GPT-4 attempt at the same price. A cascade gets most of the gain for less.',
     suggestion: 'raise Strong model’s price to 30¢.',
     action: { set: { 'environment.strongPrice': 30 } },
+    figures: ['environment.cost'],
     runNotes: {
       'Cheap vote': 'the most common answer wins',
       'Strong model': 'one attempt',

@@ -13,10 +13,10 @@ import {
   advisorStudy,
   formatAdvisorLink,
   parseAdvisorLink,
-  playgroundLink,
   type Selection,
   withInputs,
 } from './store/advisor.ts';
+import { playgroundLink } from './store/playgroundLink.ts';
 import { showNotice } from '../../common/store/notices.ts';
 import { navigate, replaceHash } from '../../common/store/route.ts';
 import { formatDollars, formatNumber, formatPercent } from '../../common/format.ts';

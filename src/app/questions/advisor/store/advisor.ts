@@ -1,5 +1,4 @@
 import { splitFragment } from '../../../../content/documents/fragment.ts';
-import { encodeLink } from '../../../../content/documents/link.ts';
 import {
   formatQuestionLink,
   initialQuestionState,
@@ -17,10 +16,9 @@ import {
   parseInputs,
 } from '../../../../content/questions/advisor/inputs.ts';
 import type { Patch, Setting } from '../../../../content/questions/question.ts';
-import { baseScenario, defaultSetting, settingPatch } from '../../../../content/questions/setting.ts';
+import { defaultSetting } from '../../../../content/questions/setting.ts';
 import { questionStudy } from '../../../../content/questions/study.ts';
 import { roundNoise } from '../../../common/store/quantity.ts';
-import { resolveScenario } from '../../../views/sweep/store/workers.ts';
 
 export type Selection = Pick<Candidate, 'design' | 'agents'>;
 
@@ -50,7 +48,7 @@ export function parseAdvisorLink(link: string): { state: AdvisorState; problems:
   };
 }
 
-const settingOf = ({ inputs, selected, changes }: AdvisorState): Setting => ({
+export const settingOf = ({ inputs, selected, changes }: AdvisorState): Setting => ({
   ...defaultSetting(advisorQuestion(inputs)),
   at: selected.agents,
   design: selected.design,
@@ -63,21 +61,6 @@ export function formatAdvisorLink(state: AdvisorState, page: 'advisor' | 'questi
     ...initialQuestionState(advisorQuestion(state.inputs)),
     setting: settingOf(state),
     panel: page === 'advisor' ? 'mine' : null,
-  });
-}
-
-export async function playgroundLink(state: AdvisorState): Promise<string> {
-  const question = advisorQuestion(state.inputs);
-  const setting = settingOf(state);
-  const { scenario } = await resolveScenario(
-    baseScenario(question, setting),
-    settingPatch(question, setting),
-  );
-  return encodeLink({
-    scenario,
-    commands: [],
-    pinned: [],
-    view: { main: 'environment', colour: 'lastResult' },
   });
 }
 
