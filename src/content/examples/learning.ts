@@ -104,7 +104,7 @@ export const learningExamples: Example[] = defineExamples([
     pinned: { 'No sharing': { learner: qLearning } },
     view: {
       main: 'environment',
-      charts: ['environment.episodes', 'environment.steps'],
+      charts: ['environment.episodes', 'environment.routed'],
       controls: ['agents', 'learner.epsilon', 'learner.shareEvery', 'network.loss'],
       pace: 4,
       duration: 200,

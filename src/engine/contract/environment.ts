@@ -5,6 +5,8 @@ import type { Module } from './module.ts';
 import type { Params, ValuesOf } from './params.ts';
 import type { Answer } from './task.ts';
 import type { Resumable } from './resumable.ts';
+import type { Scene } from './scene.ts';
+import type { TrainedModels } from './training.ts';
 
 /**
  * Defines the work and how it is scored. There are four kinds of environment:
@@ -91,6 +93,8 @@ export interface TrainingHooks<S, V> {
   classNames?(state: S, host: Host, values: V): readonly string[];
   countClasses?(state: S, host: Host, values: V, agent: number): ArrayLike<number>;
   countPredictions?(state: S, host: Host, values: V, model: Float64Array): ArrayLike<number>;
+  /** Pictures of a learner's models on the data. It must not change state. */
+  modelScenes?(state: S, host: Host, values: V, models: TrainedModels): Scene[];
   /** True for regression, false for classification (the default). */
   foretellsNumbers?(state: S, host: Host, values: V): boolean;
   /** The same as `foretellsNumbers`, but known before a run. It chooses the labels of learners' metrics. */

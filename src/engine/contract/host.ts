@@ -7,7 +7,7 @@ import type { Answer, Task } from './task.ts';
 import type { Graph } from './graph.ts';
 import type { Chance } from './chance.ts';
 import type { Items } from './items.ts';
-import type { JointValues, Play } from './play.ts';
+import type { JointValues, Play, PolicyView } from './play.ts';
 import type { Training } from './training.ts';
 import type { WorkLog } from './work.ts';
 
@@ -145,6 +145,8 @@ export interface Host {
   readonly play: Play | null;
   /** For metrics: an agent's Q-values in a state, or else its action probabilities. Null if the learner has neither. */
   actionScores(agent: number, state: number): Float32Array | null;
+  /** For scenes and metrics: an agent's policy and values in some states. Null if the learner shows none. */
+  policy(agent: number, states: Int32Array): PolicyView | null;
   /** For scenes: the learned values of two partners' joint actions in a state. Null if the learner has none. */
   jointValues(first: number, second: number, state: number): JointValues | null;
   /** For learners: the training data, or null if there is none. */

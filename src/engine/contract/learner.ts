@@ -2,7 +2,7 @@ import type { LearnerCommand } from './command.ts';
 import type { Host } from './host.ts';
 import type { Module } from './module.ts';
 import type { Params, ValuesOf } from './params.ts';
-import type { JointValues } from './play.ts';
+import type { JointValues, PolicyView } from './play.ts';
 import type { Profile } from './profile.ts';
 import type { Scaling } from './scaling.ts';
 import type { Scenario } from './scenario.ts';
@@ -42,18 +42,7 @@ export interface Learner<P extends Params = Params, S = unknown> extends Module<
   hand?(state: S, host: Host, values: ValuesOf<P>, command: LearnerCommand, agent: number, on: boolean): void;
 }
 
-/** A policy for a list of states. Per-action arrays are indexed by state × actions + action. */
-export interface PolicyView {
-  actions: number;
-  /** Action probabilities, or null if the learner has none. */
-  chances: Float32Array | null;
-  /** Action values (Q-values), or null if the learner has none. */
-  values: Float32Array | null;
-  /** State values, as from a critic. The default is the largest action value. */
-  worth?: Float32Array;
-  /** Visit counts per action. */
-  counts?: Float32Array;
-}
+export type { PolicyView };
 
 /** Returns its argument, inferring the types of the parameters and the state. */
 export const defineLearner = <P extends Params, S>(learner: Learner<P, S>): Learner<P, S> => learner;

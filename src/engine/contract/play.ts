@@ -53,3 +53,20 @@ export interface JointValues {
   /** Indexed by the first agent's action × actions + the second agent's action. */
   values: Float64Array;
 }
+
+/** A policy for a list of states. Per-action arrays are indexed by state × actions + action. */
+export interface PolicyView {
+  actions: number;
+  /** Action probabilities, or null if the learner has none. */
+  chances: Float32Array | null;
+  /** Action values (Q-values), or null if the learner has none. */
+  values: Float32Array | null;
+  /** State values, as from a critic. The default is the largest action value. */
+  worth?: Float32Array;
+  /** Visit counts per action. */
+  counts?: Float32Array;
+  /** A mixed strategy that changes gradually, if the learner has one, and what its shares are. */
+  strategy?: { label: string; shares: Float32Array };
+  /** How uncertain the action values are, if the learner explores by that. An untried action may have NaN. */
+  intervals?: { label: string; low: Float32Array; high: Float32Array };
+}

@@ -50,7 +50,9 @@ export interface GridScene extends SceneHeading, Board {
   valueLabel?: string;
   /** What the agents are called in the legend. Default: "Agent". */
   agentLabel?: string;
-  /** Replaces the default look of cell kinds, by name. */
+  /** The look of each agent, for agents that differ, such as two sides. It replaces `agentLabel`. */
+  agentStyles?: readonly (SceneStyle | undefined)[];
+  /** Replaces the default look of cell kinds, by name. Cells of the kind "outside" are left blank. */
   styles?: Readonly<Record<string, SceneStyle>>;
   /** The cells of each learned route, in order. */
   routes?: readonly (readonly number[])[];
@@ -221,6 +223,51 @@ export interface BarsScene extends SceneHeading {
   bars: readonly Bar[];
 }
 
+export interface PlotAxis {
+  /** An axis without a label is not drawn. */
+  label?: string;
+  unit?: string;
+  range: readonly [number, number];
+  /** Names for the positions 0, 1, 2, …, in place of numbers. */
+  categories?: readonly string[];
+}
+
+export type PlotPosition = readonly [x: number, y: number];
+
+export interface PlotLine {
+  positions: readonly PlotPosition[];
+  style: SceneStyle;
+  /** `ground` fills the area below the line. Default: a solid line. */
+  look?: 'thin' | 'dashed' | 'ground';
+}
+
+export interface PlotPoint {
+  name: string;
+  at: PlotPosition;
+  style: SceneStyle;
+  size?: 'small' | 'large';
+  /** The ends of a vertical interval, which the scene's `intervalLabel` explains. */
+  interval?: readonly [number, number];
+  agent?: number;
+}
+
+/** Curves and points in a plane, such as a hill with cars, a loss surface or a space of strategies. */
+export interface PlotScene extends SceneHeading {
+  kind: 'plot';
+  x: PlotAxis;
+  y: PlotAxis;
+  /** The ratio of width to height, if the shape matters. */
+  aspect?: number;
+  /** A raster behind everything else, in rows from the bottom. `cells` are indices into `styles`. */
+  regions?: { columns: number; cells: Uint8Array; styles: readonly SceneStyle[] };
+  lines: readonly PlotLine[];
+  /** A point beyond a range is drawn at its edge. Keep them to a few hundred. */
+  points: readonly PlotPoint[];
+  intervalLabel?: string;
+  /** Names of places, centred on their positions. */
+  landmarks?: readonly { at: PlotPosition; text: string }[];
+}
+
 export interface ServicesScene extends SceneHeading {
   kind: 'services';
   /** `agents` are the replicas that run the service. */
@@ -247,6 +294,7 @@ export type Scene =
   | QueuesScene
   | ScheduleScene
   | BarsScene
+  | PlotScene
   | ServicesScene
   | TableScene
   | WorkflowScene;

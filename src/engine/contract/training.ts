@@ -1,4 +1,16 @@
 import type { Resumable } from './resumable.ts';
+import type { Scene } from './scene.ts';
+
+/** The models that a learner holds now. */
+export interface TrainedModels {
+  /** The model that is evaluated, and what it is called: "Server’s model". */
+  global: Float64Array;
+  globalLabel: string;
+  /** The agents from this one on train on their own data. */
+  firstTrainer: number;
+  /** An agent's own model, or null if it holds the global one. */
+  local(agent: number): Float64Array | null;
+}
 
 /** Training data as learners see it, through `host.training`. A model is a vector of `dimension` numbers. */
 export interface Training {
@@ -28,4 +40,6 @@ export interface Training {
   countClasses(agent: number): ArrayLike<number>;
   /** For glyphs: the number of test samples that a model assigns to each class. */
   countPredictions(model: Float64Array): ArrayLike<number>;
+  /** For a learner's `scenes`: pictures of its models on the data. */
+  scenes(models: TrainedModels): Scene[];
 }

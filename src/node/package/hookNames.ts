@@ -70,6 +70,7 @@ const HOOKS: Record<HookName, true> = {
   classNames: true,
   countClasses: true,
   countPredictions: true,
+  modelScenes: true,
   foretellsNumbers: true,
   isRegression: true,
   optimum: true,

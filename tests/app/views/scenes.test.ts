@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest';
 import type {
   BarsScene,
   MatrixScene,
+  PlotScene,
   QueuesScene,
   RowScene,
   Scene,
@@ -87,8 +88,26 @@ const bars = (value: number): BarsScene => ({
   bars: [{ label: 'Tokens', value, interval: [value / 2, value] }],
 });
 
+const plot: PlotScene = {
+  kind: 'plot',
+  label: 'Estimates',
+  x: { label: 'Arm', range: [-0.5, 1.5], categories: ['A', 'B'] },
+  y: { label: 'Reward', range: [0, 1] },
+  lines: [
+    {
+      positions: [
+        [0, 0],
+        [1, 1],
+      ],
+      style: RIGHT,
+    },
+  ],
+  points: [{ name: 'Arm B', at: [1, 7], style: WRONG, interval: [0.5, 9] }],
+  intervalLabel: 'Bonus',
+};
+
 describe('scenes', () => {
-  it.each([votes(5), payoffs('True', 8), row(15), queue(5, 50), schedule(8), bars(3)])(
+  it.each([votes(5), payoffs('True', 8), row(15), queue(5, 50), schedule(8), bars(3), plot])(
     'draws $label inside a pane and a phone, with a description and a table',
     (scene) => {
       for (const size of [PANE, { width: 170, height: 200 }]) {
@@ -104,6 +123,7 @@ describe('scenes', () => {
   it.each<Scene>([
     { kind: 'matrix', label: 'Empty', columns: [], rows: [] },
     { ...row(0), spans: [] },
+    { ...plot, lines: [], points: [] },
     { ...queue(0, 0), queues: [] },
     { ...schedule(1), schedules: [] },
     { kind: 'bars', label: 'Empty', bars: [{ label: 'Unknown', value: NaN }] },

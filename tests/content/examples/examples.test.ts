@@ -129,9 +129,9 @@ const effects: Record<string, (read: ReadMetric) => void> = {
     expect(read('environment.steps', { set: { 'learner.alpha': 0.1 } })).toBeGreaterThan(40);
   },
   'shared-q-learning'(read) {
-    expect(read('environment.steps', { at: 200, pinned: 'No sharing' })).toBeGreaterThan(
-      read('environment.steps', { at: 200 }) * 5,
-    );
+    expect(read('environment.steps', { at: 200 })).toBeLessThan(20);
+    for (const chart of ['environment.episodes', 'environment.routed'])
+      expect(read(chart, { at: 200 })).toBeGreaterThan(read(chart, { at: 200, pinned: 'No sharing' }) * 5);
     expect(read('environment.episodes', { at: 200 })).toBeGreaterThan(
       read('environment.episodes', { at: 200, set: { 'learner.shareEvery': 1000 } }) * 2,
     );

@@ -23,5 +23,6 @@ export function bindTraining(layers: readonly Layer[]): Training | null {
     classNames: () => module.classNames?.(layer.state, host, values) ?? [],
     countClasses: (agent) => module.countClasses?.(layer.state, host, values, agent) ?? [],
     countPredictions: (model) => module.countPredictions?.(layer.state, host, values, model) ?? [],
+    scenes: (models) => module.modelScenes?.(layer.state, host, values, models) ?? [],
   };
 }

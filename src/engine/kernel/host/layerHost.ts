@@ -13,7 +13,7 @@ import { eventsFor } from '../transport/countSent.ts';
 import { sendAround } from '../transport/sendAround.ts';
 import { metaOf } from '../queue/events.ts';
 import type { Layer } from './layer.ts';
-import type { JointValues, Play } from '../../contract/play.ts';
+import type { JointValues, Play, PolicyView } from '../../contract/play.ts';
 import { answerHandlers, nextTaskHandler } from './interceptors.ts';
 import { bindPlay } from './bindPlay.ts';
 import type { Training } from '../../contract/training.ts';
@@ -238,9 +238,12 @@ export class LayerHost implements Host {
     if (this.game === undefined) this.game = bindPlay(this.world.layers);
     return this.game;
   }
-  actionScores(agent: number, state: number): Float32Array | null {
+  policy(agent: number, states: Int32Array): PolicyView | null {
     const layer = this.world.layer('learner');
-    const view = layer?.module.policy?.(layer.state, layer.host, layer.values, agent, Int32Array.of(state));
+    return layer?.module.policy?.(layer.state, layer.host, layer.values, agent, states) ?? null;
+  }
+  actionScores(agent: number, state: number): Float32Array | null {
+    const view = this.policy(agent, Int32Array.of(state));
     return view?.values ?? view?.chances ?? null;
   }
   jointValues(first: number, second: number, state: number): JointValues | null {

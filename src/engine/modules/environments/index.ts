@@ -9,7 +9,7 @@ import { fraudReview } from './industries/fraudReview/index.ts';
 import { moderation } from './industries/moderation/index.ts';
 import { jobShop } from './industries/jobShop/index.ts';
 import { corridor } from './rl/corridor.ts';
-import { mountainCar } from './rl/mountainCar.ts';
+import { mountainCar } from './rl/mountainCar/index.ts';
 import { matrixGame } from './games/matrixGame/index.ts';
 import { triage } from './industries/triage/index.ts';
 import { tasks } from './workloads/tasks/index.ts';

@@ -9,6 +9,7 @@ import { textColourOn } from '../../network/draw/encoding.ts';
 import { type TileStyle, tileLegendItem } from '../../timeline/activities.ts';
 import { drawArrows, drawRoutes } from './gridLines.ts';
 import type { DrawnPanel, HitArea, Panel, PanelContext } from './panel.ts';
+import { ScenePainter } from './scenePainter.ts';
 
 const MAX_CELL_SIZE = 96;
 const MIN_ARROW_CELL = 12;
@@ -21,7 +22,7 @@ function cellStyle({ styles }: GridScene, kind: string): TileStyle | null {
   const declared = styles?.[kind];
   if (declared) return { ...declared, colour: hueColours[declared.colour] };
   const label = capitalize(kind);
-  if (kind === 'floor' || kind === 'start') return null;
+  if (kind === 'floor' || kind === 'start' || kind === 'outside') return null;
   if (kind === 'wall') return { label, colour: 'soft' };
   if (kind === 'cliff') return { label, colour: ORANGE, glyph: '×' };
   return { label, colour: kind === 'goal' || kind === 'food' ? GREEN : OCHRE, glyph: label[0] };
@@ -71,6 +72,7 @@ function drawCells(
   );
   const inks = ramp.map((fill) => textColourOn(fill, palette));
   boxes.forEach((box, cell) => {
+    if (scene.cellKinds[scene.cells[cell]] === 'outside') return;
     const kind = kinds[scene.cells[cell]];
     const share = ((scene.values?.[cell] ?? min) - min) / (max - min) || 0;
     const step = clamp(Math.round(share * RAMP_STEPS), 0, RAMP_STEPS);
@@ -80,7 +82,7 @@ function drawCells(
     if (size < MIN_ARROW_CELL) return;
     const font = { size: clamp(0.36 * size, 9, 24), bold: true, anchor: 'middle' } as const;
     const text = String(scene.counts?.values[cell] || (kind?.glyph ?? ''));
-    if (kind && text) surface.text(text, x, y, { ...font, fill: palette.paper });
+    if (kind && text) surface.text(text, x, y, { ...font, fill: kind.secondColour ?? palette.paper });
     if (scene.cellKinds[scene.cells[cell]] === 'start')
       surface.text('S', x - 0.3 * size, y - 0.27 * size, {
         ...font,
@@ -94,7 +96,7 @@ function drawCells(
       dx || dy ? arrow(path, x - dx, y - dy, x + dx, y + dy, 0.13 * size, 'open') : circle(path, x, y, 2),
     );
   });
-  const legend = kinds.flatMap((item, kind) => (item && scene.cells.includes(kind) ? [item] : []));
+  const legend = kinds.flatMap((item, kind) => (item?.label && scene.cells.includes(kind) ? [item] : []));
   if (scene.cells.includes(scene.cellKinds.indexOf('start')))
     legend.push({ label: 'Start', mark: 'box', colour: palette.grid, secondColour: palette.ink, glyph: 'S' });
   if (scene.counts) legend.push({ label: scene.counts.label, mark: 'number', colour: palette.ink });
@@ -102,7 +104,8 @@ function drawCells(
     const label = `${scene.valueLabel ?? 'Value'}: ${formatNumber(min, 2)} to ${formatNumber(max, 2)}`;
     legend.push({ label, mark: 'ramp', colour: ramp[RAMP_STEPS], secondColour: ramp[0] });
   }
-  if (scene.policy) legend.push({ label: 'Greedy action', mark: 'arrow', head: 'open', colour: palette.ink });
+  if (scene.policy && scene.moves)
+    legend.push({ label: 'Greedy action', mark: 'arrow', head: 'open', colour: palette.ink });
   return legend;
 }
 
@@ -112,20 +115,26 @@ function drawAgents(
   context: PanelContext,
   scene: GridScene,
   boxes: readonly Rect[],
+  painter: ScenePainter,
 ): HitArea[] {
   const { data, palette } = context;
   const alive = data.aliveAt(context.time);
   const present = range(scene.places.length).filter((agent) => alive[agent] && boxes[scene.places[agent]]);
   return groups(present, (agent) => scene.places[agent]).map(([cell, agents]) => {
     const size = boxes[cell].width;
-    const radius = Math.max(2, size * (scene.policy ? 0.13 : 0.27) * (agents.length > 1 ? 1.4 : 1));
+    const style = scene.agentStyles?.[agents[0]];
+    const share = style ? 0.44 : (scene.policy ? 0.13 : 0.27) * (agents.length > 1 ? 1.4 : 1);
+    const radius = Math.max(2, size * share);
     // The dot moves to a corner to leave the policy arrow visible.
     const offset = size * (scene.policy ? 0.77 : 0.5);
     const [x, y] = [boxes[cell].x + offset, boxes[cell].y + offset];
     const isSelected = agents.includes(context.agent);
     const outline = { stroke: isSelected ? palette.ink : palette.paper, width: isSelected ? 2.5 : 1 };
-    surface.path({ ...outline, fill: palette.live }, (path) => circle(path, x, y, radius));
-    if (agents.length > 1 && radius >= 7)
+    if (style) painter.drawDisc({ x, y }, radius, style);
+    surface.path({ ...outline, fill: style ? undefined : palette.live }, (path) =>
+      circle(path, x, y, radius),
+    );
+    if (!style && agents.length > 1 && radius >= 7)
       surface.text(String(agents.length), x, y, {
         fill: palette.paper,
         size: Math.min(13, 1.2 * radius),
@@ -153,19 +162,18 @@ function drawGrid(surface: Surface, rect: Rect, context: PanelContext, scene: Gr
   const { agentLabel = 'Agent', routes = [] } = scene;
   const route =
     routes.length > 0 ? ` The first learned route has ${formatCount(routes[0].length - 1, 'step')}.` : '';
-  const agents = drawAgents(surface, context, scene, boxes);
+  const painter = new ScenePainter(surface, context.palette);
+  const agents = drawAgents(surface, context, scene, boxes, painter);
+  if (scene.agentStyles)
+    legend.push(
+      ...painter.legend.map(({ label, colour }): LegendItem => ({ label, colour, mark: 'symbol' })),
+    );
+  else legend.push({ label: agentLabel, mark: 'symbol', colour: context.palette.live });
   const learned = scene.policy
     ? ` ${scene.policy.filter((action) => action >= 0).length} have a greedy action.`
     : '';
   return {
-    legend: [
-      ...legend,
-      {
-        label: agentLabel,
-        mark: 'symbol',
-        colour: context.palette.live,
-      },
-    ],
+    legend,
     description:
       `${width} by ${height} cells, ${agents.length} occupied.${learned}${route} ${scene.warning ?? ''}`.trim(),
     areas: [

@@ -8,6 +8,7 @@ import { gridPanel } from './grid.ts';
 import { matrixPanel } from './matrix.ts';
 import { outcomesPanel } from './outcomes.ts';
 import type { Panel, PanelContext } from './panel.ts';
+import { plotPanel } from './plot.ts';
 import { queueItemsPanel } from './queueItems.ts';
 import { queuesPanel } from './queues.ts';
 import { replicatedLogPanel } from './replicatedLog.ts';
@@ -37,6 +38,8 @@ function scenePanel(context: PanelContext, scene: Scene): Panel {
       return schedulePanel(context, scene);
     case 'bars':
       return barsPanel(context, scene);
+    case 'plot':
+      return plotPanel(context, scene);
     case 'services':
       return servicesPanel(context, scene);
     case 'table':

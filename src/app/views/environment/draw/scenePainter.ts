@@ -46,6 +46,11 @@ export class ScenePainter {
     return [...this.items.values()].filter(({ label }) => label !== '');
   }
 
+  /** The legend with round swatches, for a picture of discs. A swatch with a glyph stays a box. */
+  get discLegend(): LegendItem[] {
+    return this.legend.map((item) => (item.glyph ? item : { ...item, mark: 'symbol' }));
+  }
+
   /** Without a style, the tile is an empty outline. */
   drawTile(box: Rect, style?: SceneStyle, text = style?.glyph ?? ''): void {
     const item = style && this.legendItem(style);

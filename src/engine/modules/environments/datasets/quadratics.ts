@@ -1,5 +1,10 @@
 import { number, table, type ValuesOf } from '../../../contract/params.ts';
 import { defineEnvironment } from '../../../contract/environment.ts';
+import type { PlotLine, PlotPoint, PlotPosition, PlotScene } from '../../../contract/scene.ts';
+import type { TrainedModels } from '../../../contract/training.ts';
+
+const MAX_AGENTS_PLOTTED = 16;
+const CURVE_SEGMENTS = 60;
 
 const params = {
   curvature: table({
@@ -52,7 +57,39 @@ export const quadratics = defineEnvironment<typeof params, null>({
   source:
     'The quadratic model of Khaled, Mishchenko & Richtárik, Tighter theory for local SGD, AISTATS 2020.',
   profile: { trainsModel: true, charts: ['learner.loss', 'learner.consensus'] },
+  demo: {
+    topic: 'training',
+    tagline: 'Agents with different minima seek the best for all',
+    values: { start: 6 },
+    scenario: {
+      agents: 5,
+      topology: { id: 'star' },
+      network: { id: 'constant', meanSeconds: 0.35 },
+      learner: { id: 'fedavg', rate: 0.03 },
+    },
+    view: {
+      main: 'environment',
+      charts: ['learner.off-optimum', 'learner.consensus'],
+      controls: ['learner.localSteps', 'learner.rate', 'environment.noise'],
+      xAxis: 'learner.rounds',
+      pace: 1,
+      duration: 40,
+    },
+  },
   params,
+  scaling: () => ({
+    measures: [
+      {
+        id: 'off-optimum',
+        label: 'Distance to the optimum',
+        unit: '',
+        help: 'Distance from the global model to the minimizer of the mean loss, at the end of a run.',
+        kind: 'cost',
+        metric: 'learner.off-optimum',
+        laws: [],
+      },
+    ],
+  }),
   init: () => null,
   dimension: () => 1,
   beginModel(_state, _host, values, into) {
@@ -64,12 +101,8 @@ export const quadratics = defineEnvironment<typeof params, null>({
     into[0] = a[agent % a.length] * (model[0] - b[agent % b.length]);
     if (values.noise > 0) into[0] += values.noise * host.chance.at(agent).normal(0, 1);
   },
-  loss(_state, _host, values, agent, model) {
-    const [a] = values.curvature;
-    const [b] = values.target;
-    const error = model[0] - b[agent % b.length];
-    return (a[agent % a.length] * error * error) / 2;
-  },
+  loss: (_state, _host, values, agent, model) => localLoss(values, agent, model[0]),
+  modelScenes: (_state, host, values, models) => [lossScene(host.n, values, models)],
   optimum(_state, host, values, _weighAgentsEqually, firstAgent = 0) {
     const minimizer = findMinimizer(firstAgent, host.n, values);
     return minimizer === null ? null : Float64Array.of(minimizer);
@@ -89,4 +122,81 @@ function findMinimizer(
     weightedSum += a[agent % a.length] * b[agent % b.length];
   }
   return curvatureSum > 0 ? weightedSum / curvatureSum : null;
+}
+
+function localLoss(
+  { curvature: [a], target: [b] }: ValuesOf<typeof params>,
+  agent: number,
+  x: number,
+): number {
+  const error = x - b[agent % b.length];
+  return (a[agent % a.length] * error * error) / 2;
+}
+
+/** Each agent's model on its own loss, and the global model on the mean of all losses. */
+function lossScene(n: number, values: ValuesOf<typeof params>, models: TrainedModels): PlotScene {
+  const { firstTrainer, global, globalLabel } = models;
+  const count = n - firstTrainer;
+  const best = findMinimizer(firstTrainer, n, values) ?? values.start;
+  let [curvature, least] = [0, 0];
+  for (let agent = firstTrainer; agent < n; agent++) {
+    curvature += values.curvature[0][agent % values.curvature[0].length] / count;
+    least += localLoss(values, agent, best) / count;
+  }
+  const meanLoss = (x: number): number => least + (curvature * (x - best) * (x - best)) / 2;
+  const places = [values.start, ...values.target[0]];
+  const [left, right] = [Math.min(...places) - 1, Math.max(...places) + 1];
+  const top = 1.15 * Math.max(meanLoss(values.start), 2 * least) || 1;
+  const sample = (loss: (x: number) => number): PlotPosition[] =>
+    Array.from({ length: CURVE_SEGMENTS + 1 }, (_, segment) => {
+      const x = left + ((right - left) * segment) / CURVE_SEGMENTS;
+      return [x, loss(x)];
+    });
+  const lines: PlotLine[] = [];
+  const points: PlotPoint[] = [];
+  for (let agent = firstTrainer; agent < Math.min(n, firstTrainer + MAX_AGENTS_PLOTTED); agent++) {
+    const loss = (x: number): number => localLoss(values, agent, x);
+    lines.push({
+      positions: sample(loss),
+      style: { label: 'Its own loss', colour: 'blue', pale: true },
+      look: 'thin',
+    });
+    const x = models.local(agent)?.[0];
+    if (x !== undefined)
+      points.push({
+        name: `Agent ${agent}`,
+        at: [x, loss(x)],
+        style: { label: 'An agent’s model', colour: 'blue' },
+        agent,
+      });
+  }
+  return {
+    kind: 'plot',
+    label: 'Loss surface',
+    caption: 'each agent pulls towards its own minimum',
+    main: true,
+    x: { label: 'Model parameter x', range: [left, right] },
+    y: { label: 'Loss', range: [0, top] },
+    lines: [
+      ...lines,
+      { positions: sample(meanLoss), style: { label: 'Mean loss', colour: 'ink' } },
+      {
+        positions: [
+          [best, 0],
+          [best, top],
+        ],
+        style: { label: 'Best for all', colour: 'green' },
+        look: 'dashed',
+      },
+    ],
+    points: [
+      ...points,
+      {
+        name: globalLabel,
+        at: [global[0], meanLoss(global[0])],
+        style: { label: globalLabel, colour: 'ink' },
+        size: 'large',
+      },
+    ],
+  };
 }

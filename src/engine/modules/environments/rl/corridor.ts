@@ -5,11 +5,14 @@
  */
 import { number } from '../../../contract/params.ts';
 import { defineEnvironment } from '../../../contract/environment.ts';
-import { recordStep, returnMetrics, type Returns, createReturns } from './episodeReturns.ts';
+import type { Host } from '../../../contract/host.ts';
+import type { GridScene, PlotPoint, PlotPosition, PlotScene } from '../../../contract/scene.ts';
+import { EPISODE_LENGTH, recordStep, returnMetrics, type Returns, createReturns } from './episodeReturns.ts';
 
 const NON_TERMINAL_STATES = 3;
 const SWITCHED_STATE = 1;
 const ACTION_RIGHT = 1;
+const MAX_AGENTS_READ = 24;
 
 const params = {
   step: number({
@@ -35,9 +38,40 @@ export const corridor = defineEnvironment<typeof params, State>({
   words: 'partial observability, POMDP, state aliasing, switched actions',
   source: 'Sutton & Barto, Reinforcement Learning, 2018, example 13.1.',
   profile: { separates: 'agents' },
+  demo: {
+    topic: 'control',
+    tagline: 'Cells look alike, so the best policy is a random one',
+    scenario: {
+      agents: 12,
+      learner: { id: 'reinforce', actorStep: 0.002, criticStep: 0.02, gamma: 1, lean: 2.5 },
+    },
+    view: {
+      main: 'environment',
+      charts: ['environment.right', 'environment.steps'],
+      controls: ['learner.actorStep', 'environment.step', 'agents'],
+      xAxis: 'learner.rounds',
+      pace: 150,
+      duration: 6000,
+      smoothing: 10,
+    },
+  },
   params,
   channels: [{ id: 'place', label: 'Position', read: ({ position }) => position }],
-  metrics: returnMetrics,
+  metrics: [
+    ...returnMetrics,
+    {
+      id: 'right',
+      label: 'Chance of going right',
+      unit: '%',
+      help: 'Probability that the policy chooses right, averaged over the first agents. The best policy has 59%.',
+      read(_state, host) {
+        const chances = readChances(host);
+        return (100 * chances.reduce((sum, chance) => sum + chance, 0)) / chances.length;
+      },
+    },
+  ],
+  scaling: () => ({ sizes: [1, 16], measures: [EPISODE_LENGTH] }),
+  scenes: ({ position }, host) => [corridorScene(position), ...policyScenes(host)],
   init: (host) => ({ ...createReturns(host.n), position: new Int32Array(host.n) }),
   actionCount: () => 2,
   stateCount: () => 1,
@@ -55,3 +89,54 @@ export const corridor = defineEnvironment<typeof params, State>({
     }
   },
 });
+
+const corridorScene = (position: Int32Array): GridScene => ({
+  kind: 'grid',
+  label: 'Corridor',
+  caption: 'an agent cannot tell which cell it is in',
+  main: true,
+  width: NON_TERMINAL_STATES + 1,
+  height: 1,
+  cells: Uint8Array.of(0, 1, 2, 3),
+  cellKinds: ['start', 'switched', 'floor', 'goal'],
+  styles: { switched: { label: 'Swaps left and right', colour: 'ochre', pale: true } },
+  places: position.slice(),
+  placeable: [],
+});
+
+/** The expected length of an episode for an agent that goes right with probability p. */
+const expectedSteps = (p: number): number => (2 * (2 - p)) / (p * (1 - p));
+
+/** The first agents' probabilities of choosing right. Empty if the learner has no action probabilities. */
+const readChances = (host: Host): number[] =>
+  Array.from({ length: Math.min(host.n, MAX_AGENTS_READ) }, (_, agent) =>
+    host.policy(agent, Int32Array.of(0)),
+  ).flatMap((view) => view?.chances?.[ACTION_RIGHT] ?? []);
+
+/** Places each agent on the curve of expected episode lengths, if the learner has action probabilities. */
+function policyScenes(host: Host): PlotScene[] {
+  const locate = (p: number): PlotPosition => [100 * p, expectedSteps(Math.min(0.999, Math.max(0.001, p)))];
+  const style = { label: 'Agent', colour: 'pink' } as const;
+  const points = readChances(host).map(
+    (chance, agent): PlotPoint => ({ name: `Agent ${agent}`, at: locate(chance), style, agent }),
+  );
+  if (points.length === 0) return [];
+  const [best, fewest] = locate(2 - Math.SQRT2);
+  return [
+    {
+      kind: 'plot',
+      label: 'Policies',
+      main: true,
+      x: { label: 'Probability of going right', unit: '%', range: [0, 100] },
+      y: { label: 'Expected episode length', unit: 'steps', range: [0, 100] },
+      lines: [
+        {
+          positions: Array.from({ length: 99 }, (_, percent) => locate((percent + 1) / 100)),
+          style: { label: '', colour: 'ink' },
+        },
+      ],
+      points,
+      landmarks: [{ at: [best, fewest + 20], text: `Best: ${Math.round(best)}%` }],
+    },
+  ];
+}

@@ -1,4 +1,6 @@
+import type { Host } from '../../../contract/host.ts';
 import type { Metric } from '../../../contract/metric.ts';
+import type { ScalingMeasure } from '../../../contract/scaling.ts';
 
 /** Episode returns and lengths, indexed by agent. */
 export interface Returns {
@@ -38,16 +40,33 @@ export function recordStep(returns: Returns, agent: number, reward: number, done
   returns.steps[agent] = 0;
 }
 
-/** Mean over the agents that have completed an episode, or NaN if none has. */
-function meanOverFinished({ episodes }: Returns, perAgent: Float64Array): number {
+/** The shortest episodes end first, so a mean over fewer of the agents would be too low, and rise as they learn. */
+const MIN_FINISHED_SHARE = 0.9;
+
+/**
+ * The mean of the agents' last episodes, or NaN while too few have completed one. A running agent that is still in
+ * its first episode counts with what it has so far.
+ */
+function meanOfLastEpisodes(
+  returns: Returns,
+  { alive }: Host,
+  last: Float64Array,
+  current: Float64Array,
+): number {
+  const { episodes, steps } = returns;
   let finished = 0;
+  let unfinished = 0;
   let total = 0;
   for (let agent = 0; agent < episodes.length; agent++) {
-    if (episodes[agent] === 0) continue;
-    finished += 1;
-    total += perAgent[agent];
+    if (episodes[agent] > 0) {
+      finished += 1;
+      total += last[agent];
+    } else if (alive[agent] && steps[agent] > 0) {
+      unfinished += 1;
+      total += current[agent];
+    }
   }
-  return total / finished;
+  return finished / (finished + unfinished) >= MIN_FINISHED_SHARE ? total / (finished + unfinished) : NaN;
 }
 
 const sum = (perAgent: Float64Array): number => perAgent.reduce((total, value) => total + value, 0);
@@ -68,18 +87,18 @@ export const returnMetrics: readonly Metric<Returns>[] = [
     id: 'return',
     label: 'Episode return',
     unit: '',
-    help: 'Total reward of each agent’s last completed episode, averaged over agents.',
+    help: 'Total reward of each agent’s last completed episode, averaged over agents once nine in ten have completed one.',
     better: 'more',
     primary: true,
-    read: (returns) => meanOverFinished(returns, returns.lastReturn),
+    read: (returns, host) => meanOfLastEpisodes(returns, host, returns.lastReturn, returns.currentReturn),
   },
   {
     id: 'steps',
     label: 'Episode length',
     unit: 'steps',
-    help: 'Steps in each agent’s last completed episode, averaged over agents.',
+    help: 'Steps in each agent’s last completed episode, averaged over agents once nine in ten have completed one.',
     primary: true,
-    read: (returns) => meanOverFinished(returns, returns.lastSteps),
+    read: (returns, host) => meanOfLastEpisodes(returns, host, returns.lastSteps, returns.steps),
   },
   {
     id: 'episodes',
@@ -90,3 +109,14 @@ export const returnMetrics: readonly Metric<Returns>[] = [
     read: ({ episodes }) => sum(episodes) / episodes.length,
   },
 ];
+
+export const EPISODE_LENGTH: ScalingMeasure = {
+  id: 'episode-length',
+  label: 'Episode length',
+  unit: 'steps',
+  help: 'Steps in the last completed episode of a run, averaged over agents.',
+  kind: 'cost',
+  metric: 'environment.steps',
+  seeds: 4,
+  laws: [],
+};

@@ -5,7 +5,12 @@
  */
 import { integer } from '../../../contract/params.ts';
 import { defineEnvironment } from '../../../contract/environment.ts';
+import type { Host } from '../../../contract/host.ts';
+import type { GridScene, PlotScene } from '../../../contract/scene.ts';
 import { recordStep, returnMetrics, type Returns, createReturns } from './episodeReturns.ts';
+
+/** The error is averaged over this many agents at most, because it is read at every sample. */
+const MAX_AGENTS_MEASURED = 8;
 
 const params = {
   states: integer({
@@ -31,23 +36,53 @@ export const randomWalk = defineEnvironment<typeof params, State>({
   words: 'Markov reward process, Markov chain, TD prediction, policy evaluation',
   source: 'Sutton & Barto, Reinforcement Learning, 2018, example 6.2.',
   profile: { separates: 'agents' },
+  demo: {
+    topic: 'control',
+    tagline: 'Predict at which end a random walk will finish',
+    values: { states: 7 },
+    scenario: { agents: 1, learner: { id: 'q-learning', gamma: 1, alpha: 0.1, firstValue: 0.5 } },
+    view: {
+      main: 'environment',
+      charts: ['environment.error', 'environment.episodes'],
+      controls: ['environment.states', 'learner.alpha', 'agents'],
+      xAxis: 'learner.rounds',
+      pace: 40,
+      duration: 1600,
+    },
+  },
   params,
   channels: [{ id: 'place', label: 'State', read: ({ position }) => position }],
-  metrics: returnMetrics,
-
-  scenes: ({ position }, _host, { states }) => [
+  metrics: [
+    ...returnMetrics,
     {
-      kind: 'grid',
-      label: 'States',
-      width: states,
-      height: 1,
-      cells: new Uint8Array(states),
-      cellKinds: ['floor'],
-      places: position.slice(),
-      placeable: [],
-      states: Int32Array.from({ length: states }, (_, state) => state),
+      id: 'error',
+      label: 'Value error',
+      unit: '',
+      help: 'Root mean square difference between the first agents’ state values and the true ones without discounting. A learner without values counts as estimating 0.',
+      better: 'less',
+      read: (_state, host, { states }) => measureError(host, states),
     },
   ],
+
+  scenes: ({ position }, host, { states }, agent) => [
+    chainScene(position, states),
+    valuesScene(host, states, agent),
+  ],
+
+  scaling: () => ({
+    sizes: [1, 16],
+    measures: [
+      {
+        id: 'value-error',
+        label: 'Value error',
+        unit: '',
+        help: 'Root mean square difference between the learned and the true state values at the end of a run.',
+        kind: 'cost',
+        metric: 'environment.error',
+        laws: [],
+      },
+    ],
+  }),
 
   init: (host, values) => ({
     ...createReturns(host.n),
@@ -69,4 +104,75 @@ export const randomWalk = defineEnvironment<typeof params, State>({
       recordStep(state, agent, rewards[agent], isTerminal);
     }
   },
+});
+
+const trueValue = (state: number, states: number): number => (state + 1) / (states + 1);
+
+function readValues(host: Host, states: number, agent: number): number[] {
+  const all = Int32Array.from({ length: states }, (_, state) => state);
+  const view = host.policy(agent, all);
+  // There is one action, so its value is the state's.
+  return [...(view?.worth ?? view?.values ?? new Float32Array(states))];
+}
+
+function measureError(host: Host, states: number): number {
+  const agents = Math.min(host.n, MAX_AGENTS_MEASURED);
+  let squares = 0;
+  for (let agent = 0; agent < agents; agent++)
+    for (const [state, value] of readValues(host, states, agent).entries()) {
+      const error = value - trueValue(state, states);
+      squares += error * error;
+    }
+  return Math.sqrt(squares / (agents * states));
+}
+
+/** The chain, with a cell for each end. */
+function chainScene(position: Int32Array, states: number): GridScene {
+  const cells = new Uint8Array(states + 2);
+  cells[0] = 1;
+  cells[states + 1] = 2;
+  return {
+    kind: 'grid',
+    label: 'States',
+    caption: 'each step goes left or right at random',
+    main: true,
+    width: states + 2,
+    height: 1,
+    cells,
+    cellKinds: ['floor', 'left end', 'right end'],
+    styles: {
+      'left end': { label: 'Ends with reward 0', colour: 'grey', glyph: '0' },
+      'right end': { label: 'Ends with reward 1', colour: 'green', glyph: '1' },
+    },
+    places: position.map((state) => state + 1),
+    placeable: [],
+  };
+}
+
+const valuesScene = (host: Host, states: number, agent: number): PlotScene => ({
+  kind: 'plot',
+  label: `Agent ${agent}’s values`,
+  main: true,
+  x: {
+    label: 'State',
+    range: [-1, states],
+    categories: Array.from({ length: states }, (_, state) => String(state + 1)),
+  },
+  y: { label: 'Chance of ending on the right', range: [0, 1] },
+  lines: [
+    {
+      positions: [
+        [-1, 0],
+        [states, 1],
+      ],
+      style: { label: 'True value', colour: 'ink' },
+      look: 'dashed',
+    },
+  ],
+  points: readValues(host, states, agent).map((value, state) => ({
+    name: `State ${state + 1}`,
+    at: [state, value],
+    style: { label: 'Estimate', colour: 'purple' },
+    ...(states > 30 && { size: 'small' }),
+  })),
 });

@@ -10,6 +10,7 @@ import { checkDivergence, isBounded } from '../shared/divergence.ts';
 import { negate, shouldLie } from '../shared/lies.ts';
 import { rlParams } from '../shared/params.ts';
 import { defineRlLearner } from '../shared/rlLearner.ts';
+import { BONUS_LABEL } from '../shared/sampleAverages.ts';
 import { clearAgentRows, rowIndex } from '../shared/tableLayout.ts';
 
 const MAX_ESTIMATES_SHOWN = 50;
@@ -162,6 +163,25 @@ export const coopUcb = defineRlLearner<typeof params, CoopUcbMemory>({
   source:
     'Landgren, Srivastava & Leonard, ECC 2016 and CDC 2016 (coop-UCB2), running consensus; for one context and identical reward distributions.',
   profile: { problem: 'bandit', sendsMessages: true, sendsToNeighbours: true },
+  demo: {
+    topic: 'bandits',
+    tagline: 'Pool reward estimates with neighbours',
+    scenario: {
+      agents: 16,
+      topology: { id: 'watts-strogatz', eachSide: 2, rewired: 0.15 },
+      network: { id: 'uniform', meanSeconds: 0.6 },
+      environment: { id: 'bandit', arms: [[0.2, 0.5, 0.8, 0.35]] },
+    },
+    view: {
+      main: 'network',
+      charts: ['environment.optimal', 'environment.regret'],
+      controls: ['learner.mixing', 'agents', 'network.loss'],
+      colour: 'choice',
+      pace: 2,
+      duration: 80,
+      window: 3,
+    },
+  },
   quantityName: 'the estimate',
   params,
   rules: RULES,
@@ -266,6 +286,15 @@ export const coopUcb = defineRlLearner<typeof params, CoopUcbMemory>({
     const row = rowIndex(memory, agent, state);
     for (let arm = 0; arm < memory.actions; arm++)
       into[arm] = memory.count[row + arm] > 0 ? memory.sum[row + arm] / memory.count[row + arm] : 0;
+  },
+  interval: {
+    label: BONUS_LABEL,
+    read(memory, { values }, agent, state, action) {
+      const index = rowIndex(memory, agent, state) + action;
+      const mean = memory.sum[index] / memory.count[index];
+      const time = memory.stateVisits[agent * memory.states + state];
+      return [mean, mean + explorationBonus(values, memory.count[index], memory.groupSize[agent], time)];
+    },
   },
   reset(memory, _context, agent) {
     const width = memory.states * memory.actions;

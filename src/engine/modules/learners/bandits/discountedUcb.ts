@@ -1,8 +1,10 @@
-import { choice, integer, number } from '../../../contract/params.ts';
+import { choice, integer, number, type ValuesOf } from '../../../contract/params.ts';
 import { log } from '../../../math/index.ts';
 import { argmaxRandomTies } from '../shared/actionSelection.ts';
+import { showBandit } from '../shared/demos.ts';
 import { rlParams, sharingParam } from '../shared/params.ts';
 import { defineRlLearner } from '../shared/rlLearner.ts';
+import { BONUS_LABEL } from '../shared/sampleAverages.ts';
 import { clearAgentRows, rowIndex } from '../shared/tableLayout.ts';
 
 const params = {
@@ -36,6 +38,7 @@ const params = {
   window: integer({
     label: 'Window size τ',
     help: 'Number of recent rewards kept per state.',
+    unit: 'pulls',
     default: 100,
     min: 1,
     max: 10_000,
@@ -70,6 +73,22 @@ interface Memory {
 /** An action whose discounted count is at most this is treated as untried. */
 const MIN_WEIGHT = 1e-9;
 
+function bonusNumerator(
+  memory: Memory,
+  values: ValuesOf<typeof params>,
+  agent: number,
+  state: number,
+): number {
+  if (values.memory === 'window') {
+    const pulls = Math.min(memory.stateVisits[agent * memory.states + state], values.window);
+    return values.width * log(Math.max(1, pulls));
+  }
+  const row = rowIndex(memory, agent, state);
+  let totalWeight = 0;
+  for (let i = 0; i < memory.actions; i++) totalWeight += memory.weight[row + i];
+  return 4 * values.width * log(Math.max(1, totalWeight));
+}
+
 /**
  * UCB for non-stationary bandits. D-UCB discounts all counts and reward sums at every pull, and SW-UCB counts
  * only the last τ pulls. Either way the bonus of a neglected arm grows again, so a change is detected.
@@ -82,6 +101,15 @@ export const discountedUcb = defineRlLearner<typeof params, Memory>({
   source:
     'Garivier & Moulines, On upper-confidence bound policies for switching bandit problems, ALT 2011 (D-UCB and SW-UCB); Kocsis & Szepesvári 2006.',
   profile: { problem: 'bandit' },
+  demo: {
+    topic: 'bandits',
+    tagline: 'Forget old rewards to follow a best option that moves',
+    values: { discount: 0.98, width: 0.1 },
+    ...showBandit(
+      { change: 'rotate', every: 100 },
+      { controls: ['learner.discount', 'environment.every', 'learner.width'], pace: 30, window: 10 },
+    ),
+  },
   quantityName: 'the sum of rewards',
   params,
   rules: {
@@ -107,22 +135,16 @@ export const discountedUcb = defineRlLearner<typeof params, Memory>({
     };
   },
   selectAction(memory, { host, values, exploiting }, agent, state) {
-    const { weight, sum, actions, stateVisits, states } = memory;
+    const { weight, sum, actions } = memory;
     const row = rowIndex(memory, agent, state);
     const upperBounds = new Float64Array(actions);
-    let totalWeight = 0;
-    for (let i = 0; i < actions; i++) totalWeight += weight[row + i];
-    const bonusNumerator =
-      values.memory === 'discount'
-        ? 4 * values.width * log(Math.max(1, totalWeight))
-        : values.width * log(Math.max(1, Math.min(stateVisits[agent * states + state], values.window)));
+    const numerator = bonusNumerator(memory, values, agent, state);
     for (let i = 0; i < actions; i++) {
       const pulls = weight[row + i];
       if (pulls <= MIN_WEIGHT) {
         if (!exploiting[agent]) return i;
         upperBounds[i] = 0;
-      } else
-        upperBounds[i] = sum[row + i] / pulls + (exploiting[agent] ? 0 : Math.sqrt(bonusNumerator / pulls));
+      } else upperBounds[i] = sum[row + i] / pulls + (exploiting[agent] ? 0 : Math.sqrt(numerator / pulls));
     }
     return argmaxRandomTies(upperBounds, 0, actions, host.chance.at(agent));
   },
@@ -155,6 +177,14 @@ export const discountedUcb = defineRlLearner<typeof params, Memory>({
     const row = rowIndex({ states, actions }, agent, state);
     for (let i = 0; i < actions; i++)
       into[i] = weight[row + i] > MIN_WEIGHT ? sum[row + i] / weight[row + i] : 0;
+  },
+  interval: {
+    label: BONUS_LABEL,
+    read(memory, { values }, agent, state, action) {
+      const index = rowIndex(memory, agent, state) + action;
+      const mean = memory.sum[index] / memory.weight[index];
+      return [mean, mean + Math.sqrt(bonusNumerator(memory, values, agent, state) / memory.weight[index])];
+    },
   },
   reset(memory, _context, agent) {
     clearAgentRows(agent, memory.states * memory.actions, memory.weight, memory.sum);

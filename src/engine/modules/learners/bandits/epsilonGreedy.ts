@@ -1,6 +1,7 @@
 import { number, type ValuesOf } from '../../../contract/params.ts';
 import { argmaxRandomTies, epsilonGreedyProbabilities } from '../shared/actionSelection.ts';
 import { type Context, type RlRules, stepsSinceReset } from '../shared/algorithm.ts';
+import { showBandit } from '../shared/demos.ts';
 import { rlParams, sharingParam } from '../shared/params.ts';
 import { defineRlLearner } from '../shared/rlLearner.ts';
 import { GREEDY_RULES } from '../shared/rules.ts';
@@ -73,6 +74,12 @@ export const epsilonGreedy = defineRlLearner<typeof params, Memory>({
   words: 'ε-greedy, e-greedy, exploration, exploitation, bandit algorithm',
   source: 'Sutton & Barto, Reinforcement Learning, 2018, section 2.4.',
   profile: { problem: 'bandit' },
+  demo: {
+    topic: 'bandits',
+    tagline: 'Take the best option so far, and sometimes a random one',
+    values: { epsilon: 0.2 },
+    ...showBandit({}, { controls: ['learner.epsilon', 'learner.decay', 'agents'] }),
+  },
   quantityName: 'the mean reward',
   params,
   rules: RULES,

@@ -8,6 +8,7 @@ import {
   sampleIndex,
   softmax,
 } from '../shared/actionSelection.ts';
+import { showBandit } from '../shared/demos.ts';
 import { rlParams } from '../shared/params.ts';
 import { defineRlLearner } from '../shared/rlLearner.ts';
 import { clearAgentRows, rowIndex } from '../shared/tableLayout.ts';
@@ -46,6 +47,11 @@ export const exp3 = defineRlLearner<typeof params, Exp3Memory>({
   words: 'adversarial bandit, exponential weights, multiplicative weights, no-regret learning',
   source: 'Auer, Cesa-Bianchi, Freund & Schapire, SIAM J. Computing 32, 2002, figure 1; rewards from 0 to 1.',
   profile: { problem: 'bandit' },
+  demo: {
+    topic: 'bandits',
+    tagline: 'Draw options by weight, which no adversary can exploit',
+    ...showBandit({}, { controls: ['learner.gamma', 'agents', 'environment.change'], pace: 30 }),
+  },
   quantityName: 'the log weight',
   params,
   rules: {

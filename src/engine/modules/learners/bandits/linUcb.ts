@@ -2,6 +2,7 @@ import { choice, number } from '../../../contract/params.ts';
 import type { Play } from '../../../contract/play.ts';
 import { argmaxRandomTies } from '../shared/actionSelection.ts';
 import type { Context } from '../shared/algorithm.ts';
+import { showBandit } from '../shared/demos.ts';
 import { type ActiveFeatures, createFeatureBuffer, featureCount, readFeatures } from '../shared/features.ts';
 import { rlParams, sharingParam } from '../shared/params.ts';
 import { defineRlLearner } from '../shared/rlLearner.ts';
@@ -116,6 +117,21 @@ export const linUcb = defineRlLearner<typeof params, Memory>({
   source:
     'Li, Chu, Langford & Schapire, WWW 2010, algorithm 1; Agrawal & Goyal, ICML 2013 (linear Thompson sampling).',
   profile: { problem: 'bandit' },
+  demo: {
+    topic: 'bandits',
+    tagline: 'Learn which option is best in which context',
+    ...showBandit(
+      {
+        contexts: 'bits',
+        arms: [
+          [0.5, 0.1, 0.1],
+          [0, 0.7, 0.1],
+          [0.1, 0, 0.75],
+        ],
+      },
+      { controls: ['learner.width', 'agents', 'learner.rule'], pace: 25 },
+    ),
+  },
   quantityName: 'the estimate',
   params,
   rules: {

@@ -1,6 +1,7 @@
 import { choice, number } from '../../../contract/params.ts';
 import { argmaxRandomTies } from '../shared/actionSelection.ts';
 import type { RlRules } from '../shared/algorithm.ts';
+import { showBandit } from '../shared/demos.ts';
 import { rlParams, sharingParam } from '../shared/params.ts';
 import { defineRlLearner } from '../shared/rlLearner.ts';
 import {
@@ -80,6 +81,11 @@ export const thompson = defineRlLearner<typeof params, ThompsonMemory>({
   source:
     'Thompson, Biometrika 25, 1933; Agrawal & Goyal, Analysis of Thompson sampling for the multi-armed bandit problem, COLT 2012: algorithm 1, and 2 for rewards that are neither 0 nor 1.',
   profile: { problem: 'bandit' },
+  demo: {
+    topic: 'bandits',
+    tagline: 'Try each option as often as it is likely to be best',
+    ...showBandit({}, { controls: ['agents', 'environment.spread', 'learner.belief'], pace: 8, window: 10 }),
+  },
   quantityName: 'the mean reward',
   params,
   rules: RULES,
@@ -119,6 +125,21 @@ export const thompson = defineRlLearner<typeof params, ThompsonMemory>({
     return recordReward(memory, agent, step);
   },
   actionValues: readMeanRewards,
+  interval: {
+    label: 'Belief: ±2 standard deviations',
+    read(memory, { values }, agent, state, action) {
+      const index = rowIndex(memory, agent, state) + action;
+      const pulls = memory.count[index];
+      if (values.belief === 'normal') {
+        const mean = (memory.mean[index] * pulls) / (pulls + PRIOR_PRECISION);
+        const reach = (2 * values.deviation) / Math.sqrt(pulls + PRIOR_PRECISION);
+        return [mean - reach, mean + reach];
+      }
+      const mean = (1 + memory.successes[index]) / (2 + pulls);
+      const reach = 2 * Math.sqrt((mean * (1 - mean)) / (3 + pulls));
+      return [Math.max(0, mean - reach), Math.min(1, mean + reach)];
+    },
+  },
   reset(memory, _context, agent) {
     resetSampleAverages(memory, agent);
     const width = memory.states * memory.actions;

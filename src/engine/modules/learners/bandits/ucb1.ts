@@ -2,9 +2,11 @@ import { choice, number } from '../../../contract/params.ts';
 import { log } from '../../../math/index.ts';
 import { argmaxRandomTies } from '../shared/actionSelection.ts';
 import type { RlRules } from '../shared/algorithm.ts';
+import { showBandit } from '../shared/demos.ts';
 import { rlParams, sharingParam } from '../shared/params.ts';
 import { defineRlLearner } from '../shared/rlLearner.ts';
 import {
+  BONUS_LABEL,
   createSampleAverages,
   readMeanRewards,
   recordReward,
@@ -51,6 +53,9 @@ const RULES = {
   update: { when: 'The reward arrives', action: 'Add it to the option’s mean, which narrows its bound.' },
 } satisfies RlRules;
 
+const bonusNumerator = (memory: SampleAverages, width: number, agent: number, state: number): number =>
+  width * log(memory.stateVisits[agent * memory.states + state] + 1);
+
 /**
  * UCB1. The agent tries every action once, then takes the one that maximizes mean + √(c ln t / n).
  * Transitions that peers share count towards t and n like its own.
@@ -63,6 +68,11 @@ export const ucb1 = defineRlLearner<typeof params, SampleAverages>({
   words: 'UCB, upper confidence bound, optimism, bandit algorithm',
   source: 'Auer, Cesa-Bianchi & Fischer, Machine Learning 47, 2002, figure 1.',
   profile: { problem: 'bandit' },
+  demo: {
+    topic: 'bandits',
+    tagline: 'Try the option that could plausibly be best',
+    ...showBandit({}, { controls: ['learner.width', 'agents', 'environment.change'] }),
+  },
   quantityName: 'the mean reward',
   params,
   rules: RULES,
@@ -78,11 +88,11 @@ export const ucb1 = defineRlLearner<typeof params, SampleAverages>({
       let skip = values.untried === 'at random' && untried > 1 ? host.chance.at(agent).below(untried) : 0;
       for (let i = 0; i < actions; i++) if (count[row + i] === 0 && skip-- === 0) return i;
     }
-    const bonusNumerator = values.width * log(memory.stateVisits[agent * memory.states + state] + 1);
+    const numerator = bonusNumerator(memory, values.width, agent, state);
     let best = 0;
     let bestBound = -Infinity;
     for (let i = 0; i < actions; i++) {
-      const upperBound = mean[row + i] + Math.sqrt(bonusNumerator / count[row + i]);
+      const upperBound = mean[row + i] + Math.sqrt(numerator / count[row + i]);
       if (upperBound > bestBound) {
         bestBound = upperBound;
         best = i;
@@ -92,5 +102,13 @@ export const ucb1 = defineRlLearner<typeof params, SampleAverages>({
   },
   update: (memory, _context, agent, step) => recordReward(memory, agent, step),
   actionValues: readMeanRewards,
+  interval: {
+    label: BONUS_LABEL,
+    read(memory, { values }, agent, state, action) {
+      const index = rowIndex(memory, agent, state) + action;
+      const bonus = Math.sqrt(bonusNumerator(memory, values.width, agent, state) / memory.count[index]);
+      return [memory.mean[index], memory.mean[index] + bonus];
+    },
+  },
   reset: (memory, _context, agent) => resetSampleAverages(memory, agent),
 });

@@ -1,5 +1,6 @@
 import { number } from '../../../contract/params.ts';
 import { maxValue } from '../shared/actionSelection.ts';
+import { showCoordination } from '../shared/demos.ts';
 import { rlParams, sharingParam } from '../shared/params.ts';
 import {
   createQTable,
@@ -42,6 +43,15 @@ export const hystereticQ = defineRlLearner<typeof params, QTable>({
     'Q-learning that raises values faster than it lowers them, so teammates’ exploration does not hide the best joint action.',
   words: 'optimistic learner, cooperative MARL, coordination',
   source: 'Matignon, Laurent & Le Fort-Piat, IROS 2007, equation 6.',
+  demo: {
+    topic: 'cooperation',
+    tagline: 'Learn fast from good outcomes and slowly from bad ones',
+    values: { alpha: 0.4, epsilon: 1, decay: 0.993, beta: 0.004 },
+    ...showCoordination('climbing', {
+      controls: ['learner.beta', 'learner.alpha', 'learner.decay'],
+      pace: 60,
+    }),
+  },
   params,
   rules: {
     ...GREEDY_RULES,

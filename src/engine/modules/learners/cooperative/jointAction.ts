@@ -1,5 +1,6 @@
 import { filled } from '../../../contract/resumable.ts';
 import type { Context } from '../shared/algorithm.ts';
+import { showCoordination } from '../shared/demos.ts';
 import {
   actionProbabilities,
   agentExploration,
@@ -59,6 +60,12 @@ export const jointAction = defineRlLearner<typeof params, JointActionMemory>({
   words: 'JAL, opponent modelling, fictitious play, MARL, cooperation',
   source: 'Claus & Boutilier, AAAI 1998, section 3.',
   profile: { problem: 'twoPlayerGame' },
+  demo: {
+    topic: 'cooperation',
+    tagline: 'Value pairs of actions and predict the partner’s',
+    values: { exploration: 'boltzmann', temperature: 16, decay: 0.98 },
+    ...showCoordination('penalty', { controls: ['learner.temperature', 'learner.decay', 'learner.alpha'] }),
+  },
   quantityName: 'Q',
   params,
   rules: {

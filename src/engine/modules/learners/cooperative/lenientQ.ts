@@ -3,6 +3,7 @@ import { filled } from '../../../contract/resumable.ts';
 import { exp } from '../../../math/index.ts';
 import { epsilonGreedyProbabilities, maxValue, sampleIndex, softmax } from '../shared/actionSelection.ts';
 import type { Context } from '../shared/algorithm.ts';
+import { showCoordination } from '../shared/demos.ts';
 import { actionProbabilities, agentExploration } from '../shared/exploration.ts';
 import { rlParams } from '../shared/params.ts';
 import {
@@ -141,6 +142,16 @@ export const lenientQ = defineRlLearner<typeof params, LenientQMemory>({
   words: 'LMRL2, leniency, relative overgeneralization, cooperative MARL',
   source:
     'Wei & Luke, Lenient learning in independent-learner stochastic cooperative games, JMLR 17(84), 2016, section 4: LMRL2, with infinite initial values; leniency: Panait, Sullivan & Luke, AAMAS 2006.',
+  demo: {
+    topic: 'cooperation',
+    tagline: 'Forgive a partner’s early mistakes, then less and less',
+    values: { alpha: 0.3, cooling: 0.97, moderation: 1e4 },
+    ...showCoordination('climbing', {
+      controls: ['learner.cooling', 'learner.moderation', 'learner.alpha'],
+      pace: 100,
+      window: 50,
+    }),
+  },
   params,
   rules: {
     ...GREEDY_RULES,

@@ -8,6 +8,7 @@ import {
   softmax,
 } from '../shared/actionSelection.ts';
 import type { Context } from '../shared/algorithm.ts';
+import { showMaze, STEP_COST_MAZE } from '../shared/demos.ts';
 import { negate } from '../shared/lies.ts';
 import { rlParams, shareEvery, sharingParam } from '../shared/params.ts';
 import { createQTable, qRow, type QTable, qTableHooks, qTableParams, updateQ } from '../shared/qTable.ts';
@@ -99,6 +100,16 @@ export const policyDistillation = defineRlLearner<typeof params, DistillationMem
     'Teachers learn from rewards and share their action probabilities. Students learn to imitate them.',
   words: 'knowledge distillation, teacher, student, imitation, transfer learning',
   source: 'Rusu et al., Policy distillation, ICLR 2016, equation 3, with tables; teachers are Q-learners.',
+  demo: {
+    topic: 'cooperation',
+    tagline: 'Students copy the policies that teachers learn',
+    values: { alpha: 0.5, students: 2 },
+    ...showMaze(
+      STEP_COST_MAZE,
+      { controls: ['learner.students', 'learner.shareEvery', 'learner.studentStep'] },
+      4,
+    ),
+  },
   quantityName: 'Q',
   params,
   rules: {

@@ -1,4 +1,5 @@
 import { maxValue } from '../shared/actionSelection.ts';
+import { showTwoStepGame } from '../shared/demos.ts';
 import { rlParams, shareEvery, sharingParam } from '../shared/params.ts';
 import { tabulateJointActions } from '../shared/policyView.ts';
 import {
@@ -30,6 +31,12 @@ export const vdn = defineRlLearner<typeof params, QTable>({
   source:
     'Sunehag et al., AAMAS 2018, equation 2, with tables; the team’s reward is the mean of its members’, and the TD error is split evenly among them.',
   profile: { problem: 'teamGame' },
+  demo: {
+    topic: 'cooperation',
+    tagline: 'Value a joint action as a sum of one value per agent',
+    values: { epsilon: 1, gamma: 0.99 },
+    ...showTwoStepGame({ controls: ['learner.epsilon', 'learner.alpha', 'learner.gamma'], pace: 60 }),
+  },
   params,
   rules: {
     ...GREEDY_RULES,

@@ -82,6 +82,27 @@ export const fedAvg = defineLearner<typeof params, ClientServerState>({
     'A server sends out the global model, clients train it on local data, and the server aggregates their updates.',
   words: 'FedAvg, federated learning, FL, FedProx, local SGD, privacy, hospitals, phones, neural network',
   source: 'McMahan et al., AISTATS 2017 (FedAvg); Li et al., MLSys 2020 (FedProx).',
+  demo: {
+    topic: 'training',
+    tagline: 'A server averages the models that its clients train',
+    values: { rate: 0.03, participation: 0.3 },
+    scenario: {
+      agents: 11,
+      topology: { id: 'star' },
+      network: { id: 'constant', meanSeconds: 0.35 },
+      environment: { id: 'dataset', classes: 5, distance: 1, alpha: 0.1 },
+    },
+    view: {
+      main: 'network',
+      charts: ['learner.accuracy', 'learner.loss'],
+      controls: ['learner.participation', 'learner.localSteps', 'environment.alpha', 'agents'],
+      xAxis: 'learner.rounds',
+      colour: 'none',
+      size: 'none',
+      pace: 1,
+      duration: 40,
+    },
+  },
   params,
   messages: [
     { id: 'model', label: 'Global model', glyph: 'request', colour: 'ink' },

@@ -26,6 +26,7 @@ import {
 } from './shared/models.ts';
 import { compressionParams, localPrivacyParams, stragglerParams, trainingParams } from './shared/params.ts';
 import { federatedScaling } from './shared/scaling.ts';
+import { modelScenes } from './shared/scenes.ts';
 
 const params = { ...trainingParams, ...stragglerParams, ...compressionParams, ...localPrivacyParams };
 type Values = ValuesOf<typeof params>;
@@ -63,12 +64,35 @@ export const gossipLearning = defineLearner<typeof params, State>({
   source:
     'Ormándi, Hegedűs & Jelasity, Gossip learning with linear models, Concurrency and Computation 25(4), 2013; model subsampling as in Hegedűs, Danner & Jelasity, Decentralized learning works, JPDC 148, 2021.',
   profile: { sharesThroughProtocol: true },
+  demo: {
+    topic: 'training',
+    tagline: 'Merge the models that gossip brings, with no server',
+    values: { rate: 0.03 },
+    scenario: {
+      agents: 10,
+      topology: { id: 'ring' },
+      network: { id: 'constant', meanSeconds: 0.7 },
+      protocol: { id: 'broadcast' },
+      environment: { id: 'dataset', classes: 5, distance: 1, alpha: 0.1 },
+    },
+    view: {
+      main: 'network',
+      charts: ['learner.accuracy-each', 'learner.consensus'],
+      controls: ['learner.localSteps', 'agents', 'environment.alpha'],
+      xAxis: 'learner.rounds',
+      colour: 'none',
+      size: 'none',
+      pace: 1.5,
+      duration: 60,
+    },
+  },
   params,
   slots: ({ periodSeconds }, n, host) => requiredSlots(n, periodSeconds, host),
   channels: trainingChannels,
   rules: RULES,
   actions: trainingActions(),
   glyphs: trainingGlyphs(),
+  scenes: (state, host) => modelScenes(state, host),
   metrics: trainingMetrics(),
   scaling: federatedScaling,
 

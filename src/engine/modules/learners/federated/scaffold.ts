@@ -122,6 +122,25 @@ export const scaffold = defineLearner<typeof params, State>({
   words: 'client drift, variance reduction, control variates, federated learning',
   source:
     'Karimireddy et al., SCAFFOLD: stochastic controlled averaging for federated learning, ICML 2020, algorithm 1 with option II.',
+  demo: {
+    topic: 'training',
+    tagline: 'Correct each client’s drift towards its own optimum',
+    values: { rate: 0.02, localSteps: 10 },
+    scenario: {
+      agents: 5,
+      topology: { id: 'star' },
+      network: { id: 'constant', meanSeconds: 0.35 },
+      environment: { id: 'quadratics', noise: 0.1, start: 6 },
+    },
+    view: {
+      main: 'environment',
+      charts: ['learner.off-optimum', 'learner.drift'],
+      controls: ['learner.localSteps', 'learner.rate', 'learner.participation'],
+      xAxis: 'learner.rounds',
+      pace: 1,
+      duration: 40,
+    },
+  },
   params,
   messages: [
     { id: 'model', label: 'Model and control variate', glyph: 'request', colour: 'ink' },

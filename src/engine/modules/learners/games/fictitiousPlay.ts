@@ -7,6 +7,7 @@ import {
   softmax,
 } from '../shared/actionSelection.ts';
 import type { Context } from '../shared/algorithm.ts';
+import { showStrategies } from '../shared/demos.ts';
 import { rlParams } from '../shared/params.ts';
 import { defineRlLearner } from '../shared/rlLearner.ts';
 import { rowIndex } from '../shared/tableLayout.ts';
@@ -57,6 +58,15 @@ export const fictitiousPlay = defineRlLearner<typeof params, FictitiousPlayMemor
   words: 'best response, game theory, opponent modelling',
   source: 'Brown 1951; Fudenberg & Levine, The Theory of Learning in Games, 1998, chapters 2 and 4 (smooth).',
   profile: { problem: 'matrixGame' },
+  demo: {
+    topic: 'games',
+    tagline: 'Play the best response to the opponent’s history',
+    ...showStrategies(
+      { game: 'rock-paper-scissors' },
+      { controls: ['learner.temperature', 'learner.weight', 'environment.game'], pace: 15 },
+    ),
+  },
+  strategy: 'frequencies',
   quantityName: 'the count',
   params,
   rules: {

@@ -1,6 +1,7 @@
 import { choice, number } from '../../../contract/params.ts';
 import type { Play } from '../../../contract/play.ts';
 import { sampleIndex } from '../shared/actionSelection.ts';
+import { showStrategies } from '../shared/demos.ts';
 import { initialStrategyParam, rlParams } from '../shared/params.ts';
 import { defineRlLearner } from '../shared/rlLearner.ts';
 import { agentLearningRate } from '../shared/traits.ts';
@@ -63,6 +64,21 @@ export const gradientPlay = defineRlLearner<typeof params, GradientPlayMemory>({
   source:
     'Singh, Kearns & Mansour, UAI 2000 (IGA); Bowling & Veloso, Artificial Intelligence 136, 2002 (WoLF-IGA).',
   profile: { problem: 'matrixGame' },
+  demo: {
+    topic: 'games',
+    tagline: 'Follow the payoff gradient, which can circle forever',
+    values: {
+      start: [
+        [0.8, 0.2],
+        [0.5, 0.5],
+      ],
+      step: 0.005,
+    },
+    ...showStrategies(
+      { game: 'matching-pennies' },
+      { controls: ['learner.step', 'learner.pace', 'environment.game'], pace: 80 },
+    ),
+  },
   quantityName: 'the probability',
   params,
   rules: {

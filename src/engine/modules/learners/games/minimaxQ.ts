@@ -2,6 +2,7 @@ import { number, type ValuesOf } from '../../../contract/params.ts';
 import { filled } from '../../../contract/resumable.ts';
 import { sampleIndex } from '../shared/actionSelection.ts';
 import { type Context, stepsSinceReset } from '../shared/algorithm.ts';
+import { showStrategies } from '../shared/demos.ts';
 import { updateLearningRates } from '../shared/learningRate.ts';
 import { rlParams } from '../shared/params.ts';
 import { qTableParams } from '../shared/qTable.ts';
@@ -69,6 +70,16 @@ export const minimaxQ = defineRlLearner<typeof params, MinimaxQMemory>({
   words: 'zero-sum Markov game, stochastic game, competitive MARL, self-play, Littman',
   source: 'Littman, Markov games as a framework for multi-agent reinforcement learning, ICML 1994, figure 1.',
   profile: { problem: 'twoPlayerGame' },
+  demo: {
+    topic: 'games',
+    tagline: 'Learn the strategy that is safest against any opponent',
+    values: { alpha: 0.05 },
+    ...showStrategies(
+      { game: 'rock-paper-scissors' },
+      { controls: ['learner.alpha', 'learner.epsilon', 'environment.game'] },
+    ),
+  },
+  strategy: 'policy',
   quantityName: 'Q',
   params,
   rules: {

@@ -2,6 +2,7 @@ import { choice, type ValuesOf } from '../../../contract/params.ts';
 import { filled } from '../../../contract/resumable.ts';
 import { sampleIndex } from '../shared/actionSelection.ts';
 import type { Context } from '../shared/algorithm.ts';
+import { showStrategies } from '../shared/demos.ts';
 import { agentExploration, explorationParams, scheduledExploration } from '../shared/exploration.ts';
 import { updateLearningRates } from '../shared/learningRate.ts';
 import { rlParams } from '../shared/params.ts';
@@ -115,6 +116,25 @@ export const nashQ = defineRlLearner<typeof params, Memory>({
   source:
     'Hu & Wellman, Nash Q-learning for general-sum stochastic games, JMLR 4, 2003, table 1; exact for two actions each.',
   profile: { problem: 'twoPlayerGame' },
+  demo: {
+    topic: 'games',
+    tagline: 'Learn both players’ payoffs and play an equilibrium',
+    values: { alpha: 0.05, epsilon: 0.2 },
+    ...showStrategies(
+      {
+        game: 'own',
+        payoffs: [
+          [3, -1],
+          [-1, 1],
+        ],
+        column: 'opposite',
+        actions: 'Heads, Tails',
+      },
+      { controls: ['learner.alpha', 'learner.epsilon', 'learner.selection'] },
+      16,
+    ),
+  },
+  strategy: 'policy',
   quantityName: 'Q',
   params,
   rules: {

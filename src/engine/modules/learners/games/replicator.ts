@@ -1,6 +1,7 @@
 import { choice, integer } from '../../../contract/params.ts';
 import type { Play } from '../../../contract/play.ts';
 import { sampleIndex } from '../shared/actionSelection.ts';
+import { showStrategies } from '../shared/demos.ts';
 import { initialStrategyParam, rlParams } from '../shared/params.ts';
 import { defineRlLearner } from '../shared/rlLearner.ts';
 import { initialStrategy } from './mixedStrategies.ts';
@@ -49,6 +50,22 @@ export const replicator = defineRlLearner<typeof params, ReplicatorMemory>({
   source:
     'Taylor & Jonker 1978; Hofbauer & Sigmund, Evolutionary Games and Population Dynamics, 1998, chapters 7 and 10.',
   profile: { problem: 'matrixGame' },
+  demo: {
+    topic: 'games',
+    tagline: 'Strategies that earn more than average spread',
+    values: {
+      start: [
+        [0.6, 0.25, 0.15],
+        [0.2, 0.5, 0.3],
+      ],
+      roundSeconds: 0.05,
+      substeps: 2,
+    },
+    ...showStrategies(
+      { game: 'rock-paper-scissors' },
+      { controls: ['environment.game', 'learner.population', 'agents'], pace: 3 },
+    ),
+  },
   quantityName: 'the frequency',
   params,
   rules: {

@@ -1,6 +1,7 @@
 import { number } from '../../../contract/params.ts';
 import { filled } from '../../../contract/resumable.ts';
 import { argmax, maxValue, sampleIndex } from '../shared/actionSelection.ts';
+import { showStrategies } from '../shared/demos.ts';
 import { discountParam, rlParams } from '../shared/params.ts';
 import { defineRlLearner } from '../shared/rlLearner.ts';
 import { rowIndex } from '../shared/tableLayout.ts';
@@ -73,6 +74,25 @@ export const wolfPhc = defineRlLearner<typeof params, WolfPhcMemory>({
     'Win or Learn Fast: policy hill-climbing that adapts slowly when winning and quickly when losing, so it converges where other learners cycle.',
   words: 'win or learn fast, policy hill-climbing, mixed strategy, game theory, MARL',
   source: 'Bowling & Veloso, Artificial Intelligence 136, 2002, table 4 (WoLF-PHC).',
+  demo: {
+    topic: 'games',
+    tagline: 'Change strategy slowly when winning, fast when losing',
+    values: { alpha: 0.05, winning: 0.0002, losing: 0.0008 },
+    ...showStrategies(
+      {
+        game: 'own',
+        payoffs: [
+          [3, -1],
+          [-1, 1],
+        ],
+        column: 'opposite',
+        actions: 'Heads, Tails',
+      },
+      { controls: ['learner.winning', 'learner.losing', 'learner.alpha'], pace: 800 },
+      8,
+    ),
+  },
+  strategy: 'policy',
   quantityName: 'Q',
   params,
   rules: {

@@ -5,6 +5,7 @@ import {
   sampleIndex,
   softmax,
 } from '../shared/actionSelection.ts';
+import { showMaze, STEP_COST_MAZE } from '../shared/demos.ts';
 import { discountParam, rlParams } from '../shared/params.ts';
 import { defineRlLearner } from '../shared/rlLearner.ts';
 import { clearAgentRows, rowIndex } from '../shared/tableLayout.ts';
@@ -57,6 +58,12 @@ export const actorCritic = defineRlLearner<typeof params, ActorCriticMemory>({
     'A critic learns state values, and an actor updates a softmax policy in proportion to the TD error.',
   words: 'actor-critic, policy gradient, A2C, advantage, reinforcement learning',
   source: 'Sutton & Barto 2018, section 13.5, without the γᵗ factor, as is usual.',
+  demo: {
+    topic: 'policies',
+    tagline: 'A critic rates each step and an actor adjusts its policy',
+    values: { actorStep: 0.5, criticStep: 0.5 },
+    ...showMaze(STEP_COST_MAZE, { controls: ['learner.actorStep', 'learner.criticStep', 'learner.gamma'] }),
+  },
   quantityName: 'the preference',
   params,
   rules: {

@@ -6,6 +6,7 @@ import {
   softmax,
 } from '../shared/actionSelection.ts';
 import type { Context } from '../shared/algorithm.ts';
+import { showScene } from '../shared/demos.ts';
 import {
   type ActiveFeatures,
   addToWeights,
@@ -64,6 +65,7 @@ const params = {
   longest: integer({
     label: 'Max episode length',
     help: 'Longer episodes are truncated at this many steps for the update.',
+    unit: 'steps',
     default: 1000,
     min: 1,
     max: 100_000,
@@ -126,6 +128,21 @@ export const reinforce = defineRlLearner<typeof params, ReinforceMemory>({
     'Monte Carlo policy gradient: after each episode, actions with above-baseline returns become more likely.',
   words: 'policy gradient, softmax policy, Williams, reinforcement learning',
   source: 'Williams, Machine Learning 8, 1992; Sutton & Barto 2018, sections 13.3 and 13.4 (with baseline).',
+  demo: {
+    topic: 'policies',
+    tagline: 'Make the actions of good episodes more likely',
+    values: { actorStep: 0.002, criticStep: 0.02, gamma: 1, lean: 2.5 },
+    ...showScene(
+      12,
+      { id: 'corridor' },
+      {
+        charts: ['environment.right', 'environment.steps'],
+        controls: ['learner.actorStep', 'learner.criticStep', 'learner.baseline'],
+        pace: 150,
+        smoothing: 10,
+      },
+    ),
+  },
   quantityName: 'the preference',
   params,
   rules: {

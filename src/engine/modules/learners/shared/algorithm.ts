@@ -109,6 +109,16 @@ export interface RlAlgorithm<P extends RlParams & Params, M, C = Context<ValuesO
   policy?(memory: M, context: C, agent: number, state: number, into: Float64Array): void;
   /** Writes the action values Q(state, ·) into `into`, if the algorithm estimates them. */
   actionValues?(memory: M, context: C, agent: number, state: number, into: Float64Array): void;
+  /**
+   * What is drawn as its mixed strategy: the `policy`, or how often it has taken each action. The default is the
+   * policy of an algorithm without `actionValues`, and otherwise nothing.
+   */
+  strategy?: 'policy' | 'frequencies';
+  /** The interval around an action's value by which the algorithm explores. NaN for an untried action. */
+  interval?: {
+    label: string;
+    read(memory: M, context: C, agent: number, state: number, action: number): readonly [number, number];
+  };
   /** The state value V(state). Defaults to the largest action value. */
   stateValue?(memory: M, context: C, agent: number, state: number): number;
   /** The values of two partners' joint actions. The default is the first agent's own `actionValues`. */

@@ -38,6 +38,7 @@ export const learningRateParams = {
   stepSpan: integer({
     label: 'Learning rate horizon',
     help: 'Steps to reach the minimum (linear) or half the initial rate (1/t). With 1/√t, halving takes three times as long.',
+    unit: 'steps',
     default: 1000,
     min: 1,
     max: 1e6,

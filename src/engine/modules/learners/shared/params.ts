@@ -23,6 +23,7 @@ export const rlParams = {
   rounds: integer({
     label: 'Step limit',
     help: 'Number of environment steps before the run ends. 0 means unlimited.',
+    unit: 'steps',
     zeroLabel: 'No limit',
     default: 0,
     min: 0,

@@ -6,7 +6,7 @@ import type { RlParams } from './params.ts';
 
 /**
  * An agent's policy and values in the given states, for display. Invalid states give NaN. Action counts are
- * not kept per state, so they are included only if the environment has a single state.
+ * not kept per state, so they and intervals are included only if the environment has a single state.
  */
 export function createPolicyView<P extends RlParams & Params, M>(
   algorithm: RlAlgorithm<P, M>,
@@ -45,6 +45,18 @@ export function createPolicyView<P extends RlParams & Params, M>(
     );
   if (stateCount === 1)
     view.counts = tabulate(() => row.set(actionCounts.subarray(agent * actions, (agent + 1) * actions)));
+  const { interval, strategy = view.values ? undefined : 'policy' } = algorithm;
+  if (strategy === 'policy' && view.chances) view.strategy = { label: 'Probability', shares: view.chances };
+  if (strategy === 'frequencies' && view.counts) {
+    const total = view.counts.subarray(0, actions).reduce((sum, count) => sum + count, 0);
+    const shares = view.counts.map((count) => (total > 0 ? count / total : 1 / actions));
+    view.strategy = { label: 'Frequency', shares };
+  }
+  if (interval && stateCount === 1) {
+    const ends = Array.from(row, (_, action) => interval.read(memory, context, agent, 0, action));
+    const [low, high] = [0, 1].map((end) => tabulate(() => row.set(ends.map((pair) => pair[end]))));
+    view.intervals = { label: interval.label, low, high };
+  }
   return view;
 }
 

@@ -11,6 +11,9 @@ export interface SampleAverages {
   stateVisits: Float64Array;
 }
 
+/** What the interval of an upper confidence bound is called. It runs from the estimate up to the bound. */
+export const BONUS_LABEL = 'Bonus for uncertainty';
+
 export function createSampleAverages({ play, host }: Context<unknown>): SampleAverages {
   const states = play.stateCount();
   const actions = play.actionCount();

@@ -15,6 +15,7 @@ type Values = Readonly<Record<string, Value>>;
 /** The length of a run, in steps, if the learner has no step limit. */
 const DEFAULT_STEPS = 1000;
 const STEPS_AXIS: ScalingAxis = { path: 'learner.rounds', from: 30, to: 1000, steps: 5, log: true };
+const LONG_STEPS_AXIS: ScalingAxis = { ...STEPS_AXIS, from: 1500, to: 12_000, steps: 4 };
 const LEARNING_RATE_AXIS: ScalingAxis = { path: 'learner.alpha', from: 0.1, to: 1, steps: 5, log: true };
 const EXPLORATION_AXIS: ScalingAxis = { path: 'learner.epsilon', from: 0.2, to: 1, steps: 5 };
 
@@ -146,6 +147,10 @@ export function reinforcementScaling(values: Values, scenario: Scenario, couplin
       sizeless,
       refine: {
         'steps-to-route': 'alpha' in values ? { against: LEARNING_RATE_AXIS } : {},
+        'episode-length': { ...curve, against: LONG_STEPS_AXIS },
+        goals: { ...curve, against: LONG_STEPS_AXIS },
+        'value-error': curve,
+        exploitability: curve,
         greedy: values.exploration === 'epsilon' ? { against: EXPLORATION_AXIS } : {},
       },
     }),

@@ -71,6 +71,7 @@ export const explorationDecayParams = {
   fadeSteps: integer({
     label: 'Exploration horizon',
     help: 'Steps to reach the minimum (linear) or half the initial value (1/t). With 1/√t, halving takes three times as long.',
+    unit: 'steps',
     default: 1000,
     min: 1,
     max: 1e6,

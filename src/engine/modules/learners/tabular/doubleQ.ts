@@ -1,5 +1,6 @@
 import { filled } from '../../../contract/resumable.ts';
 import { argmax } from '../shared/actionSelection.ts';
+import { showMaze, STEP_COST_MAZE } from '../shared/demos.ts';
 import { rlParams, sharingParam } from '../shared/params.ts';
 import {
   createQTable,
@@ -32,6 +33,15 @@ export const doubleQ = defineRlLearner<typeof params, Memory>({
   summary: 'One Q-table selects the best action and a second evaluates it, which removes maximization bias.',
   words: 'overestimation, double estimator, reinforcement learning',
   source: 'van Hasselt, NIPS 2010; Sutton & Barto 2018, section 6.7.',
+  demo: {
+    topic: 'values',
+    tagline: 'Keep two value tables so that luck is not overrated',
+    values: { alpha: 0.5 },
+    ...showMaze(
+      { ...STEP_COST_MAZE, slip: 0.1 },
+      { controls: ['learner.alpha', 'environment.slip', 'learner.epsilon'], pace: 500 },
+    ),
+  },
   quantityName: 'Q',
   params,
   rules: {

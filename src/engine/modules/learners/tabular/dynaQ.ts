@@ -2,6 +2,7 @@ import { integer, number } from '../../../contract/params.ts';
 import { filled } from '../../../contract/resumable.ts';
 import { maxValue } from '../shared/actionSelection.ts';
 import type { Context, Transition } from '../shared/algorithm.ts';
+import { MAZE, showMaze } from '../shared/demos.ts';
 import { rlParams, sharingParam } from '../shared/params.ts';
 import {
   createQTable,
@@ -63,6 +64,12 @@ export const dynaQ = defineRlLearner<typeof params, Memory>({
     'Q-learning that also learns a model and plans with it between steps, so it needs less real experience.',
   words: 'model-based reinforcement learning, planning, Dyna-Q+, sample efficiency',
   source: 'Sutton 1990; Sutton & Barto 2018, sections 8.2 and 8.3 (Dyna-Q+).',
+  demo: {
+    topic: 'values',
+    tagline: 'Replay remembered steps between real ones',
+    values: { alpha: 0.5, planning: 5 },
+    ...showMaze(MAZE, { controls: ['learner.planning', 'learner.alpha', 'learner.epsilon'] }),
+  },
   quantityName: 'Q',
   params,
   rules: {

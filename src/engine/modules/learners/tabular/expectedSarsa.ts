@@ -1,3 +1,4 @@
+import { showCliff } from '../shared/demos.ts';
 import { actionProbabilities, agentExploration } from '../shared/exploration.ts';
 import { rlParams, shareEvery, sharingParam } from '../shared/params.ts';
 import {
@@ -24,6 +25,12 @@ export const expectedSarsa = defineRlLearner<typeof params, QTable>({
     'Like SARSA, but bootstraps from the expected value of the next action instead of a sampled one, which lowers variance.',
   words: 'temporal difference, TD, on-policy, reinforcement learning',
   source: 'van Seijen et al. 2009; Sutton & Barto 2018, section 6.6.',
+  demo: {
+    topic: 'values',
+    tagline: 'Average over next moves, which allows large steps',
+    values: { alpha: 0.9, gamma: 1 },
+    ...showCliff({ controls: ['learner.alpha', 'learner.epsilon', 'learner.gamma'], pace: 300 }),
+  },
   params,
   rules: {
     ...Q_LEARNING_RULES,

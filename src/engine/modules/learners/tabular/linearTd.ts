@@ -1,5 +1,6 @@
 import { choice } from '../../../contract/params.ts';
 import type { Context, Transition } from '../shared/algorithm.ts';
+import { showScene } from '../shared/demos.ts';
 import {
   actionProbabilities,
   agentExploration,
@@ -114,6 +115,22 @@ export const linearTd = defineRlLearner<typeof params, LinearTdMemory>({
     'SARSA or Q-learning with linear function approximation, which generalizes across states that share features.',
   words: 'temporal difference, semi-gradient, tile coding, function approximation, expected SARSA',
   source: 'Sutton & Barto 2018, sections 9.4, 9.5 and 10.1 (episodic semi-gradient SARSA, linear).',
+  demo: {
+    topic: 'values',
+    tagline: 'Share values between similar states through features',
+    values: { alpha: 0.5, gamma: 1, epsilon: 0 },
+    ...showScene(
+      4,
+      { id: 'mountain-car' },
+      {
+        charts: ['environment.steps', 'environment.episodes'],
+        controls: ['learner.alpha', 'learner.epsilon', 'learner.target'],
+        pace: 100,
+        start: 3000,
+        duration: 6000,
+      },
+    ),
+  },
   quantityName: 'q̂',
   params,
   rules: {

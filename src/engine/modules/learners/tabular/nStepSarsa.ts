@@ -1,5 +1,6 @@
 import { integer } from '../../../contract/params.ts';
 import type { Context, Transition } from '../shared/algorithm.ts';
+import { MAZE, showMaze } from '../shared/demos.ts';
 import { rlParams } from '../shared/params.ts';
 import {
   createQTable,
@@ -20,6 +21,7 @@ const params = {
   stepsBack: integer({
     label: 'Return length n',
     help: 'Number of rewards summed before bootstrapping. 1 gives SARSA.',
+    unit: 'steps',
     default: 4,
     min: 1,
     max: 100,
@@ -50,6 +52,12 @@ export const nStepSarsa = defineRlLearner<typeof params, Memory>({
   summary: 'Updates Q-values from n-step returns, so a reward propagates n steps back at once.',
   words: 'multi-step TD, n-step return, bootstrapping',
   source: 'Sutton & Barto 2018, section 7.2.',
+  demo: {
+    topic: 'values',
+    tagline: 'Credit a reward to the last n steps',
+    values: { alpha: 0.5 },
+    ...showMaze(MAZE, { controls: ['learner.stepsBack', 'learner.alpha', 'learner.epsilon'] }),
+  },
   quantityName: 'Q',
   params,
   rules: {

@@ -1,5 +1,6 @@
 import { number } from '../../../contract/params.ts';
 import { maxValue } from '../shared/actionSelection.ts';
+import { MAZE, showMaze } from '../shared/demos.ts';
 import { rlParams } from '../shared/params.ts';
 import { createQTable, learningRateAt, type QTable, qTableHooks, qTableParams } from '../shared/qTable.ts';
 import { defineRlLearner } from '../shared/rlLearner.ts';
@@ -43,6 +44,12 @@ export const qLambda = defineRlLearner<typeof params, Memory>({
     'Q-learning with eligibility traces, which pass updates back along the trajectory and are cut by exploratory actions.',
   words: 'Q-lambda, TD(λ), TD lambda, eligibility traces',
   source: 'Watkins 1989; Sutton & Barto 2018, section 12.10 (replacing traces).',
+  demo: {
+    topic: 'values',
+    tagline: 'Credit a reward to a fading trace of earlier steps',
+    values: { alpha: 0.5 },
+    ...showMaze(MAZE, { controls: ['learner.lambda', 'learner.alpha', 'learner.epsilon'] }),
+  },
   quantityName: 'Q',
   params,
   rules: {

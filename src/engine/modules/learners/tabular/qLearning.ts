@@ -1,4 +1,5 @@
 import { maxValue } from '../shared/actionSelection.ts';
+import { showMaze, STEP_COST_MAZE } from '../shared/demos.ts';
 import { rlParams, shareEvery, sharingParam } from '../shared/params.ts';
 import {
   createQTable,
@@ -34,6 +35,12 @@ export const qLearning = defineRlLearner<typeof params, QTable>({
   words:
     'IQL, independent Q-learning, MARL, multi-agent reinforcement learning, RL, TD learning, off-policy, Q-table, Bellman',
   source: 'Watkins 1989; Sutton & Barto 2018, section 6.5; Tan, ICML 1993 (independent and sharing agents).',
+  demo: {
+    topic: 'values',
+    tagline: 'Learn each action’s value, assuming the best next move',
+    values: { alpha: 0.5 },
+    ...showMaze(STEP_COST_MAZE, { controls: ['learner.alpha', 'learner.epsilon', 'learner.gamma'] }),
+  },
   params,
   rules: Q_LEARNING_RULES,
   init: createQTable,

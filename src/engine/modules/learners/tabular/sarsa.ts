@@ -1,3 +1,4 @@
+import { showCliff } from '../shared/demos.ts';
 import { rlParams, shareEvery, sharingParam } from '../shared/params.ts';
 import {
   createQTable,
@@ -29,6 +30,12 @@ export const sarsa = defineRlLearner<typeof params, Memory>({
     'On-policy temporal-difference control. Its values include the cost of exploration, so it learns safer paths than Q-learning.',
   words: 'on-policy, TD control, reinforcement learning, RL',
   source: 'Rummery & Niranjan 1994; Sutton & Barto 2018, section 6.4.',
+  demo: {
+    topic: 'values',
+    tagline: 'Learn values that allow for its own random moves',
+    values: { alpha: 0.4, gamma: 1 },
+    ...showCliff({ controls: ['learner.epsilon', 'learner.alpha', 'learner.gamma'] }),
+  },
   quantityName: 'Q',
   params,
   rules: {

@@ -5,6 +5,7 @@ import { computeAccuracy, computeGradient, computeLoss, findOptimum, getModelSha
 import { selectModel } from './models.ts';
 import { isRegression, params } from './params.ts';
 import { datasetScaling } from './scaling.ts';
+import { testSetScenes } from './scenes.ts';
 
 export interface DatasetState {
   data: Dataset;
@@ -28,6 +29,25 @@ export const dataset = defineEnvironment<typeof params, DatasetState>({
   source:
     'Label skew by Dirichlet: Hsu, Qi & Brown, Measuring the effects of non-identical data distribution, 2019; kinds of drift: Gama et al., A survey on concept drift adaptation, ACM Computing Surveys 46(4), 2014.',
   profile: { trainsModel: true, maxAgents: 1000, charts: ['learner.accuracy', 'learner.loss'] },
+  demo: {
+    topic: 'training',
+    tagline: 'Train one model on data that is split among agents',
+    values: { source: 'rings', model: 'network', classes: 2 },
+    scenario: {
+      agents: 9,
+      topology: { id: 'star' },
+      network: { id: 'constant', meanSeconds: 0.35 },
+      learner: { id: 'fedavg', rate: 0.2 },
+    },
+    view: {
+      main: 'environment',
+      charts: ['learner.accuracy', 'learner.loss'],
+      controls: ['environment.alpha', 'learner.rate', 'environment.source'],
+      xAxis: 'learner.rounds',
+      pace: 3,
+      duration: 120,
+    },
+  },
   params,
 
   scaling: datasetScaling,
@@ -50,6 +70,7 @@ export const dataset = defineEnvironment<typeof params, DatasetState>({
   classNames: ({ data }) => data.classNames,
   countClasses: ({ data }, { now }, values, agent) => countClasses(data, now, values, agent),
   countPredictions: ({ data }, { now }, values, model) => countPredictions(data, now, values, model),
+  modelScenes: ({ data }, { now }, values, models) => testSetScenes(data, now, values, models),
   foretellsNumbers: ({ data }) => data.classes === 0,
   isRegression,
   optimum: ({ data }, host, values, weighAgentsEqually, firstAgent = 0) =>

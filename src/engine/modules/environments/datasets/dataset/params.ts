@@ -225,6 +225,7 @@ export const params = {
   batch: integer({
     label: 'Batch size',
     help: 'Samples per gradient step, drawn with replacement. 0 uses the full local dataset.',
+    unit: 'samples',
     zeroLabel: 'All',
     words: 'minibatch',
     default: 16,

@@ -4,6 +4,7 @@
  * summary (see observation.ts), so that tabular learners can be used.
  */
 import { defineEnvironment } from '../../../../contract/environment.ts';
+import type { SceneStyle } from '../../../../contract/scene.ts';
 import { type Field, createField, loadFood, resetField, moveAgents } from './field.ts';
 import { params, type Values } from './params.ts';
 import { countFeatures, observe, countStates, writeFeatures } from './observation.ts';
@@ -13,6 +14,12 @@ import { recordStep, returnMetrics, type Returns, createReturns } from '../../rl
 /** Actions after the four moves. */
 const STAY = DIRECTIONS.length;
 const LOAD = STAY + 1;
+
+const ACTIVITIES: readonly SceneStyle[] = [
+  { label: 'Moving', colour: 'blue' },
+  { label: 'Tried to load', colour: 'ochre' },
+  { label: 'Loaded food', colour: 'purple' },
+];
 
 export interface ForagingState extends Returns {
   field: Field;
@@ -37,12 +44,30 @@ export const foraging = defineEnvironment<typeof params, ForagingState>({
   source:
     'Albrecht & Ramamoorthy, AAMAS 2013; Papoudakis, Christianos, Schäfer & Albrecht, NeurIPS 2021 (level-based foraging).',
   profile: { problem: 'teamGame', usualAgents: 2, stepsPerSecond: 400 },
+  demo: {
+    topic: 'cooperation',
+    tagline: 'Collect food that is too heavy for one agent',
+    values: { size: 5, food: 1, senses: 'food' },
+    scenario: { agents: 2, learner: { id: 'q-learning', alpha: 0.3, gamma: 0.9, epsilon: 0.2 } },
+    view: {
+      main: 'environment',
+      charts: ['environment.gathered', 'environment.steps'],
+      controls: ['environment.size', 'environment.food', 'environment.together'],
+      xAxis: 'learner.rounds',
+      pace: 5,
+      start: 4000,
+      duration: 4500,
+      window: 1000,
+      smoothing: 10,
+    },
+  },
   params,
   channels: [
     {
       id: 'role',
       label: 'Last action',
       categories: ['moving', 'failed load', 'loaded food'],
+      colours: ACTIVITIES.map(({ colour }) => colour),
       read: ({ activity }) => activity,
     },
     { id: 'x', label: 'Column', read: ({ field }, _host, { size }) => field.cell.map((cell) => cell % size) },
@@ -145,18 +170,31 @@ export const foraging = defineEnvironment<typeof params, ForagingState>({
     },
   ],
 
-  scenes({ field }, _host, { size }) {
+  scenes({ field, activity }, _host, { size }) {
     const cells = new Uint8Array(size * size);
-    for (const cell of field.food) if (cell >= 0) cells[cell] = 1;
+    const levels = new Int32Array(size * size);
+    field.food.forEach((cell, item) => {
+      if (cell < 0) return;
+      cells[cell] = 1;
+      levels[cell] = field.foodLevel[item];
+    });
     return [
       {
         kind: 'grid',
         label: 'Foraging grid',
+        caption: 'the levels of adjacent loaders must add up to the food’s',
+        main: true,
         width: size,
         height: size,
         cells,
         cellKinds: ['floor', 'food'],
+        styles: { food: { label: 'Food', colour: 'green' } },
+        counts: { label: 'Level', values: levels },
         places: field.cell.slice(),
+        agentStyles: Array.from(field.level, (level, agent) => ({
+          ...ACTIVITIES[activity[agent]],
+          glyph: String(level),
+        })),
         placeable: [],
       },
     ];

@@ -4,6 +4,7 @@ export const params = {
   size: integer({
     label: 'Grid size',
     help: 'Cells along each side.',
+    unit: 'cells',
     default: 8,
     min: 4,
     max: 60,
@@ -30,6 +31,7 @@ export const params = {
   sight: integer({
     label: 'Sight range',
     help: 'Cells that an agent can see in each direction.',
+    unit: 'cells',
     default: 7,
     min: 1,
     max: 12,
@@ -54,6 +56,7 @@ export const params = {
   steps: integer({
     label: 'Maximum episode length',
     help: 'An episode ends when all food is collected or after this many steps.',
+    unit: 'steps',
     default: 50,
     min: 1,
     max: 100_000,

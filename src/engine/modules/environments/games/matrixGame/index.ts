@@ -5,12 +5,24 @@
  */
 import { perAgent } from '../../../../contract/channel.ts';
 import { defineEnvironment } from '../../../../contract/environment.ts';
+import type { ScalingMeasure } from '../../../../contract/scaling.ts';
 import type { Payoffs } from '../../../../math/matrixGames.ts';
 import { metrics } from './metrics.ts';
 import { params } from './params.ts';
 import { nameActions, findSymmetry, resolvePayoffs } from './payoffs.ts';
 import { matrixGameScenes } from './scenes.ts';
 import { agentPayoff, type MatrixGameState, pairAgents, pairAtRandom } from './state.ts';
+import { recordStrategies } from './strategies.ts';
+
+const EXPLOITABILITY: ScalingMeasure = {
+  id: 'exploitability',
+  label: 'Exploitability',
+  unit: '',
+  help: 'Payoff that the players would gain by best responses at the end of a run. It is 0 at a Nash equilibrium.',
+  kind: 'cost',
+  metric: 'environment.exploitability',
+  laws: [],
+};
 
 export const matrixGame = defineEnvironment<typeof params, MatrixGameState>({
   id: 'matrix-game',
@@ -20,12 +32,29 @@ export const matrixGame = defineEnvironment<typeof params, MatrixGameState>({
     "game theory, prisoner's dilemma, IPD, stag hunt, matching pennies, Nash equilibrium, social dilemma, cooperation",
   source: 'Claus & Boutilier, AAAI 1998; Fudenberg & Levine, The Theory of Learning in Games, 1998.',
   profile: { separates: 'pairs' },
+  demo: {
+    topic: 'games',
+    tagline: 'Two players choose at once, and a table gives the payoffs',
+    values: { game: 'stag-hunt' },
+    scenario: { agents: 32, learner: { id: 'gradient-play', step: 0.002 } },
+    view: {
+      main: 'environment',
+      scaling: { measure: 'payoff' },
+      charts: ['environment.welfare', 'environment.exploitability'],
+      controls: ['learner.step', 'environment.game', 'agents'],
+      xAxis: 'learner.rounds',
+      pace: 40,
+      duration: 1600,
+      smoothing: 10,
+    },
+  },
   params,
   channels: [
     {
       id: 'role',
       label: 'Role',
       categories: ['unpaired', 'row player', 'column player'],
+      colours: ['grey', 'purple', 'ochre'],
       read: ({ partner, isRow }, host) =>
         perAgent(host, (agent) => (partner[agent] < 0 ? 0 : 2 - isRow[agent])),
     },
@@ -52,12 +81,15 @@ export const matrixGame = defineEnvironment<typeof params, MatrixGameState>({
     return warnings;
   },
 
-  scenes: (state, _host, values) => matrixGameScenes(state, values),
+  scenes: matrixGameScenes,
 
   scaling: (values) => ({
     sizeForm: { step: 2, offset: 0 },
     // The mean payoff of a zero-sum game is 0 at every step, so it has no learning curve.
-    refine: findSymmetry(values) === 'opposite' ? { payoff: { against: undefined } } : undefined,
+    ...(findSymmetry(values) === 'opposite' && {
+      measures: values.pairs === 'fixed' && !values.remembers ? [EXPLOITABILITY] : [],
+      refine: { payoff: { against: undefined } },
+    }),
   }),
 
   init(host, values) {
@@ -73,6 +105,7 @@ export const matrixGame = defineEnvironment<typeof params, MatrixGameState>({
       jointCounts: new Float64Array(actionCount * actionCount),
       latestJointCounts: new Float64Array(actionCount * actionCount),
       matchRound: 0,
+      trail: [],
     };
     for (let agent = 0; agent + 1 < host.n; agent += 2) pairAgents(state, agent, agent + 1);
     return state;
@@ -103,6 +136,7 @@ export const matrixGame = defineEnvironment<typeof params, MatrixGameState>({
     agentPayoff(state, agent, action, partnerAction),
 
   perform(state, host, values, actions, rewards, done) {
+    if (host.log) recordStrategies(state, host, values);
     const playsMatches = values.pairs === 'matches';
     if (values.pairs === 'random' || (playsMatches && state.matchRound === 0))
       pairAtRandom(state, host, actions);

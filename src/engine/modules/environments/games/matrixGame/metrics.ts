@@ -1,5 +1,7 @@
 import type { Metric } from '../../../../contract/metric.ts';
 import { lookUpPayoff, type MatrixGameState } from './state.ts';
+import type { Values } from './params.ts';
+import { readPairs } from './strategies.ts';
 
 /** The sum of both players' payoffs for row action i and column action j. */
 const welfare = ({ row, column }: MatrixGameState, i: number, j: number): number =>
@@ -20,7 +22,23 @@ function meanOverLatestGames(
   return games > 0 ? sum / games : 0;
 }
 
-export const metrics: readonly Metric<MatrixGameState>[] = [
+/** What the two players together would gain if each switched alone to a best response (NashConv). */
+function sumDeviationGains({ row, column }: MatrixGameState, [first, second]: readonly number[][]): number {
+  const gain = (
+    own: readonly number[],
+    other: readonly number[],
+    payoff: (a: number, b: number) => number,
+  ): number => {
+    const expected = own.map((_, a) => other.reduce((sum, share, b) => sum + share * payoff(a, b), 0));
+    return Math.max(0, Math.max(...expected) - expected.reduce((sum, value, a) => sum + own[a] * value, 0));
+  };
+  return (
+    gain(first, second, (i, j) => lookUpPayoff(row, i, j)) +
+    gain(second, first, (j, i) => lookUpPayoff(column, i, j))
+  );
+}
+
+export const metrics: readonly Metric<MatrixGameState, Values>[] = [
   {
     id: 'optimal',
     label: 'Optimal joint actions',
@@ -56,5 +74,24 @@ export const metrics: readonly Metric<MatrixGameState>[] = [
     help: 'Percentage of the latest games in which both players chose the same action.',
     period: 'latest games',
     read: (state) => meanOverLatestGames(state, (i, j) => (i === j ? 100 : 0)),
+  },
+  {
+    id: 'exploitability',
+    label: 'Exploitability',
+    unit: '',
+    help: 'Payoff that the two players would gain if each switched alone to a best response, averaged over the first fixed pairs. It is 0 at a Nash equilibrium.',
+    better: 'less',
+    read(state, host, values) {
+      const pairs = readPairs(host, values);
+      return pairs.reduce((sum, pair) => sum + sumDeviationGains(state, pair), 0) / pairs.length;
+    },
+  },
+  {
+    id: 'firstAction',
+    label: 'Agent 0’s use of action 1',
+    short: 'Use of action 1',
+    unit: '%',
+    help: 'The share of the first action, such as Heads or Rock, in the strategy of agent 0, if pairs are fixed.',
+    read: (_state, host, values) => 100 * (readPairs(host, values, 1).at(0)?.[0][0] ?? NaN),
   },
 ];

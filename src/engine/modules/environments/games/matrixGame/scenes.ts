@@ -1,7 +1,9 @@
+import type { Host } from '../../../../contract/host.ts';
 import type { MatrixScene, Scene, TableScene } from '../../../../contract/scene.ts';
 import type { Values } from './params.ts';
 import { describeAsCustom, listFields, nameActions } from './payoffs.ts';
 import type { MatrixGameState } from './state.ts';
+import { strategyScenes } from './strategies.ts';
 
 function payoffScene(state: MatrixGameState, values: Values, names: readonly string[]): MatrixScene {
   const { row, column, actionCount, latestJointCounts } = state;
@@ -12,6 +14,7 @@ function payoffScene(state: MatrixGameState, values: Values, names: readonly str
     caption: 'row player, column player',
     valueLabel: 'Share of the latest games (%)',
     valueRange: [0, 100],
+    minWidth: 60 + 55 * row[0].length,
     columns: names.slice(0, row[0].length),
     rows: row.map((payoffs, i) => ({
       label: names[i],
@@ -37,7 +40,12 @@ function countScene(
   };
 }
 
-export function matrixGameScenes(state: MatrixGameState, values: Values): Scene[] {
+export function matrixGameScenes(state: MatrixGameState, host: Host, values: Values): Scene[] {
   const names = nameActions(values, state.actionCount);
-  return [payoffScene(state, values, names), countScene(state, names)];
+  const learned = strategyScenes(state, host, values, names);
+  return [
+    { ...payoffScene(state, values, names), main: learned.length > 0 },
+    ...learned,
+    countScene(state, names),
+  ];
 }

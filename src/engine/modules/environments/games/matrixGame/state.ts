@@ -18,6 +18,8 @@ export interface MatrixGameState {
   latestJointCounts: Float64Array;
   /** Rounds played in the current match, if agents are paired for matches. */
   matchRound: number;
+  /** For scenes: the first pair's mixed strategies, oldest first, by time, player and action. */
+  trail: number[][][];
 }
 
 export function pairAgents(

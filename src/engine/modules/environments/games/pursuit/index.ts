@@ -24,12 +24,32 @@ export const pursuit = defineEnvironment<typeof params, PursuitState>({
   words: 'predator prey, hunters, pursuit-evasion, Tan 1993, cooperative MARL, robots',
   source: 'M. Tan, Multi-agent reinforcement learning: independent vs. cooperative agents, ICML 1993.',
   profile: { problem: 'teamGame', usualAgents: 3, hasOwnPicture: true, stepsPerSecond: 100 },
+  demo: {
+    topic: 'cooperation',
+    tagline: 'Hunters that see only nearby cells chase a prey',
+    values: { size: 7, depth: 2 },
+    scenario: {
+      agents: 3,
+      learner: { id: 'q-learning', alpha: 0.5, gamma: 0.9, exploration: 'boltzmann', temperature: 0.1 },
+    },
+    view: {
+      main: 'environment',
+      charts: ['environment.meanSteps', 'environment.episodes'],
+      controls: ['environment.depth', 'environment.size', 'agents'],
+      xAxis: 'learner.rounds',
+      pace: 6,
+      start: 3000,
+      duration: 3500,
+      window: 500,
+    },
+  },
   params,
   channels: [
     {
       id: 'role',
       label: 'Role',
       categories: ['hunter', 'prey', 'hunter that sees prey'],
+      colours: ['grey', 'ochre', 'blue'],
       read: ({ cells, hunters }, host, values) =>
         perAgent(host, (agent) =>
           agent >= hunters ? 1 : nearestVisiblePrey(values, cells, hunters, agent) >= 0 ? 2 : 0,

@@ -4,6 +4,7 @@ export const params = {
   size: integer({
     label: 'Grid size',
     help: 'Cells along each side.',
+    unit: 'cells',
     default: 10,
     min: 2,
     max: 100,
@@ -27,6 +28,7 @@ export const params = {
   depth: integer({
     label: 'Vision range',
     help: 'Number of cells that a hunter sees in each direction.',
+    unit: 'cells',
     default: 4,
     min: 1,
     max: 6,

@@ -8,7 +8,6 @@ import { number } from '../../../../contract/params.ts';
 import type { Host } from '../../../../contract/host.ts';
 import { defineEnvironment } from '../../../../contract/environment.ts';
 import {
-  CELLS,
   COLUMNS,
   encodeState,
   type Game,
@@ -21,6 +20,7 @@ import {
   STAND,
 } from './rules.ts';
 import { recordStep, returnMetrics, type Returns, createReturns } from '../../rl/episodeReturns.ts';
+import { fieldScene } from './scenes.ts';
 
 const params = {
   draw: number({
@@ -66,12 +66,29 @@ export const soccer = defineEnvironment<typeof params, SoccerState>({
   source:
     'Littman, Markov games as a framework for multi-agent reinforcement learning, ICML 1994, section 4.2 and figure 2.',
   profile: { separates: 'pairs', hasOwnPicture: true, stepsPerSecond: 100 },
+  demo: {
+    topic: 'games',
+    tagline: 'Carry the ball past an opponent into the goal',
+    values: { draw: 0.02 },
+    scenario: { agents: 2, learner: { id: 'q-learning', alpha: 0.5, gamma: 0.9, epsilon: 0.2 } },
+    view: {
+      main: 'environment',
+      charts: ['environment.goals', 'environment.won'],
+      controls: ['environment.draw', 'learner.epsilon', 'learner.alpha'],
+      xAxis: 'learner.rounds',
+      pace: 5,
+      start: 5000,
+      duration: 5500,
+      window: 2000,
+    },
+  },
   params,
   channels: [
     {
       id: 'role',
       label: 'Role',
       categories: ['unpaired', 'player 1 (scores left)', 'player 2 (scores right)'],
+      colours: ['grey', 'purple', 'ochre'],
       read: ({ games }, host) =>
         perAgent(host, (agent) => (games[agent >> 1] === undefined ? 0 : 1 + (agent % 2))),
     },
@@ -79,6 +96,7 @@ export const soccer = defineEnvironment<typeof params, SoccerState>({
       id: 'ball',
       label: 'Possession',
       categories: ['no ball', 'has the ball'],
+      colours: ['grey', 'green'],
       read: ({ games }, host) => perAgent(host, (agent) => (games[agent >> 1]?.ball === agent % 2 ? 1 : 0)),
     },
     {
@@ -118,29 +136,38 @@ export const soccer = defineEnvironment<typeof params, SoccerState>({
       },
     },
     ...returnMetrics.slice(1),
+    {
+      id: 'goals',
+      label: 'Games with a goal',
+      unit: '%',
+      help: 'Percentage of completed games that ended in a goal and not in a draw.',
+      count: (state) => totalResults(state).played,
+      read(state) {
+        const { won, lost, played } = totalResults(state);
+        return (100 * (won + lost)) / played;
+      },
+    },
   ],
+  scaling: () => ({
+    sizeForm: { step: 2, offset: 0 },
+    measures: [
+      {
+        id: 'goals',
+        label: 'Games with a goal',
+        unit: '%',
+        help: 'Share of all games of a run that ended in a goal, including the time spent learning.',
+        kind: 'score',
+        metric: 'environment.goals',
+        seeds: 4,
+        laws: [],
+      },
+    ],
+  }),
   warnings: ({ n }) => (n % 2 === 1 ? ['agents: the number is odd, so one agent has no opponent.'] : []),
 
-  scenes(state, { n }, _values, agent) {
-    const game = state.games[agent >> 1];
-    if (!game) return [];
-    const cells = new Uint8Array(CELLS);
-    cells[game.cells[game.ball]] = 1;
-    // Every pair has its own field, so only the selected agent's pair is placed.
-    const places = new Int32Array(n).fill(-1);
-    places.set(game.cells, agent - (agent % 2));
-    return [
-      {
-        kind: 'grid',
-        label: 'Field',
-        width: COLUMNS,
-        height: CELLS / COLUMNS,
-        cells,
-        cellKinds: ['floor', 'ball'],
-        places,
-        placeable: [],
-      },
-    ];
+  scenes({ games, won, lost }, { n }, _values, agent) {
+    const pair = agent >> 1;
+    return games[pair] ? [fieldScene(games[pair], n, 2 * pair, `${won[pair]}:${lost[pair]}`)] : [];
   },
 
   init(host) {

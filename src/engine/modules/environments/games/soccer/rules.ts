@@ -1,8 +1,8 @@
-const ROWS = 4;
+export const ROWS = 4;
 export const COLUMNS = 5;
 export const CELLS = ROWS * COLUMNS;
 /** The goals lie beyond both ends of these rows. */
-const GOAL_ROWS: readonly number[] = [1, 2];
+export const GOAL_ROWS: readonly number[] = [1, 2];
 
 /** The [dx, dy] of each action: north, east, south, west, stand. */
 export const MOVES: readonly (readonly [number, number])[] = [

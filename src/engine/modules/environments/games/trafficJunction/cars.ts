@@ -18,6 +18,8 @@ export interface Cars {
   age: Int32Array;
   /** 1 if the car collided in the last step. */
   collided: Uint8Array;
+  /** 1 if the car stood still in the last step. */
+  braked: Uint8Array;
 }
 
 export const createCars = (n: number, size: number): Cars => ({
@@ -26,6 +28,7 @@ export const createCars = (n: number, size: number): Cars => ({
   position: new Int32Array(n),
   age: new Int32Array(n),
   collided: new Uint8Array(n),
+  braked: new Uint8Array(n),
 });
 
 /** Cell of an agent's car; -1 outside. */

@@ -10,6 +10,7 @@ import { recordStep, returnMetrics, type Returns, createReturns } from '../../rl
 import { type Cars, createCars, cellOf, markCollisions, pathsFor, observeCar, countStates } from './cars.ts';
 import { params, type Values } from './params.ts';
 import { ARMS, ROUTES } from './roads.ts';
+import { junctionScene } from './scenes.ts';
 
 const BRAKE = 0;
 const STRAIGHT = 1;
@@ -41,12 +42,29 @@ export const trafficJunction = defineEnvironment<typeof params, JunctionState>({
   source:
     'Sukhbaatar, Szlam & Fergus, Learning multiagent communication with backpropagation, NIPS 2016, section 4.3.',
   profile: { problem: 'teamGame' },
+  demo: {
+    topic: 'cooperation',
+    tagline: 'Cars learn to cross a junction without signals',
+    values: { size: '10', arrival: 0.3, time: -0.1 },
+    scenario: { agents: 8, learner: { id: 'q-learning', alpha: 0.3, epsilon: 0.02, tables: 'common' } },
+    view: {
+      main: 'environment',
+      charts: ['environment.collisions', 'environment.through'],
+      controls: ['environment.arrival', 'agents', 'environment.senses'],
+      xAxis: 'learner.rounds',
+      pace: 4,
+      start: 1500,
+      duration: 1800,
+      window: 300,
+    },
+  },
   params,
   channels: [
     {
       id: 'role',
       label: 'Car status',
       categories: ['waiting', 'driving', 'collided'],
+      colours: ['grey', 'blue', 'wrong'],
       read: ({ cars }, host) =>
         perAgent(host, (agent) =>
           cellOf(cars, pathsFor(cars.size), agent) < 0 ? 0 : cars.collided[agent] ? 2 : 1,
@@ -78,7 +96,7 @@ export const trafficJunction = defineEnvironment<typeof params, JunctionState>({
     {
       id: 'collisions',
       label: 'Collision rate',
-      unit: '',
+      unit: '/step',
       help: 'Collisions per car and step on the road.',
       count: (state) => totalSteps(state),
       read(state) {
@@ -151,7 +169,8 @@ export const trafficJunction = defineEnvironment<typeof params, JunctionState>({
       if (cars.path[agent] < 0) continue;
       cars.age[agent] += 1;
       // The car of a crashed agent does not move.
-      if (actions[agent] < 0 || actions[agent] === BRAKE) continue;
+      cars.braked[agent] = Number(actions[agent] < 0 || actions[agent] === BRAKE);
+      if (cars.braked[agent]) continue;
       cars.position[agent] += 1;
       if (cars.position[agent] < paths[cars.path[agent]].length) continue;
       hasExited[agent] = 1;
@@ -185,23 +204,7 @@ export const trafficJunction = defineEnvironment<typeof params, JunctionState>({
     ];
   },
 
-  scenes({ cars }) {
-    const paths = pathsFor(cars.size);
-    const cells = new Uint8Array(cars.size * cars.size).fill(1);
-    for (const path of paths) for (const cell of path) cells[cell] = 0;
-    return [
-      {
-        kind: 'grid',
-        label: 'Junction',
-        width: cars.size,
-        height: cars.size,
-        cells,
-        cellKinds: ['floor', 'wall'],
-        places: cars.path.map((_, agent) => cellOf(cars, paths, agent)),
-        placeable: [],
-      },
-    ];
-  },
+  scenes: ({ cars }) => [junctionScene(cars)],
 });
 
 /** Spawns a car at each free entry with the arrival probability, driven by a random waiting agent. */
@@ -219,6 +222,7 @@ function spawnCars(cars: Cars, host: Host, values: Values): void {
     cars.path[agent] = arm * ROUTES + route;
     cars.position[agent] = 0;
     cars.age[agent] = 0;
+    cars.braked[agent] = 0;
   }
 }
 

@@ -47,6 +47,7 @@ export const params = {
   steps: integer({
     label: 'Episode length',
     help: 'Steps until the junction is cleared; 40 in the paper.',
+    unit: 'steps',
     default: 40,
     min: 1,
     max: 100_000,
@@ -65,6 +66,7 @@ export const params = {
   time: number({
     label: 'Delay reward',
     help: 'Reward per step, multiplied by the number of steps since the car entered.',
+    unit: '/step',
     default: -0.01,
     min: -10,
     max: 10,

@@ -39,6 +39,19 @@ export const twoStepGame = defineEnvironment<typeof params, State>({
   words: 'coordination game, QMIX benchmark, value factorization',
   source: 'Rashid et al., QMIX, ICML 2018, section 5 and table 1.',
   profile: { separates: 'pairs', charts: ['environment.return', 'environment.risky'] },
+  demo: {
+    topic: 'cooperation',
+    tagline: 'Choose a safe payoff or a higher one that needs both',
+    scenario: { agents: 16, learner: { id: 'qmix', alpha: 0.2, epsilon: 1, gamma: 0.99 } },
+    view: {
+      main: 'environment',
+      charts: ['environment.greedy', 'environment.coordinationValue'],
+      controls: ['learner.epsilon', 'learner.alpha', 'environment.risky'],
+      xAxis: 'learner.rounds',
+      pace: 400,
+      duration: 16_000,
+    },
+  },
   params,
   channels: [
     {

@@ -48,6 +48,21 @@ export const analysts = defineEnvironment<typeof params, AnalystsState>({
   source:
     'Bikhchandani, Hirshleifer & Welch, Journal of Political Economy 100(5), 1992; Bates & Granger, OR Quarterly 20, 1969; Condorcet 1785.',
   profile: { hasTimers: true },
+  demo: {
+    topic: 'industries',
+    tagline: 'Analysts forecast in turn and may follow the herd',
+    values: { thinkSeconds: 0.5, pauseSeconds: 2 },
+    scenario: { agents: 15, network: { id: 'constant', meanSeconds: 0.1 }, protocol: { id: 'broadcast' } },
+    view: {
+      main: 'environment',
+      charts: ['environment.right', 'environment.wrong-cascades'],
+      controls: ['environment.precision', 'agents', 'environment.order'],
+      pace: 3,
+      start: 300,
+      duration: 600,
+      window: 200,
+    },
+  },
   params,
   messages: [
     { id: 'calls', label: 'Earlier forecasts', glyph: 'payload' },
@@ -60,12 +75,14 @@ export const analysts = defineEnvironment<typeof params, AnalystsState>({
       id: 'call',
       label: 'Forecast',
       categories: ['silent', 'good', 'bad'],
+      colours: ['grey', 'green', 'purple'],
       read: ({ forecast }) => forecast,
     },
     {
       id: 'against',
       label: 'Use of private signal',
       categories: ['followed', 'overruled'],
+      colours: ['grey', 'ochre'],
       read: ({ overruledSignal }) => overruledSignal,
     },
     { id: 'signal', label: 'Private signal', read: ({ signal }) => signal },

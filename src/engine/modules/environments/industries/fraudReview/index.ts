@@ -36,6 +36,20 @@ export const fraudReview = defineEnvironment<typeof params, FraudReviewState>({
   source:
     'Elkan, The foundations of cost-sensitive learning, IJCAI 2001; base rate: Dal Pozzolo et al., IEEE CIDM 2015; reneging: Barrer 1957.',
   profile: { sendsMessages: false, hasTimers: true, hasOwnPicture: true },
+  demo: {
+    topic: 'industries',
+    tagline: 'Reviewers check suspicious payments before they settle',
+    values: { alertFrom: 2, rate: 25, fraudShare: 0.03 },
+    scenario: { agents: 4 },
+    view: {
+      main: 'environment',
+      charts: ['environment.waiting', 'environment.losses'],
+      controls: ['agents', 'environment.rate', 'environment.reviewSeconds', 'environment.order'],
+      pace: 4,
+      start: 60,
+      duration: 200,
+    },
+  },
   params,
   timers: ['payment', 'clock', 'review'],
   channels: [
@@ -43,6 +57,7 @@ export const fraudReview = defineEnvironment<typeof params, FraudReviewState>({
       id: 'doing',
       label: 'Activity',
       categories: ['idle', 'reviewing legitimate', 'reviewing fraud'],
+      colours: ['grey', 'blue', 'wrong'],
       read: ({ alerts, currentAlert }, host) =>
         perAgent(host, (agent) => {
           const alert = alerts.get(currentAlert[agent]);

@@ -51,6 +51,19 @@ export const jobShop = defineEnvironment<typeof params, JobShopState>({
     ],
     hasOwnPicture: true,
   },
+  demo: {
+    topic: 'industries',
+    tagline: 'Jobs visit machines, each in its own order',
+    values: { unitSeconds: 60 },
+    scenario: { agents: 6, network: { id: 'constant', meanSeconds: 2 } },
+    view: {
+      main: 'environment',
+      charts: ['environment.operations', 'environment.waiting'],
+      controls: ['network.meanSeconds', 'environment.rule', 'environment.shop'],
+      pace: 240,
+      duration: 4800,
+    },
+  },
   params,
   messages: [
     { id: 'piece', label: 'Job transfer', glyph: 'payload' },

@@ -54,6 +54,7 @@ export const params = {
   optimum: number({
     label: 'Best known makespan',
     help: 'Reference for the custom instance. 0 uses a lower bound instead.',
+    unit: 'units',
     zeroLabel: 'Automatic',
     default: 0,
     min: 0,

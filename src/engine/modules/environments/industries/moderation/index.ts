@@ -38,6 +38,28 @@ export const moderation = defineEnvironment<typeof params, ModerationState>({
   source:
     'Clicks: Craswell et al., WSDM 2008; feed: Kveton et al. (CascadeUCB1), ICML 2015; metric: the violative view rate of platforms’ transparency reports.',
   profile: { sendsMessages: false, hasTimers: true, hasOwnPicture: true },
+  demo: {
+    topic: 'industries',
+    tagline: 'Moderators remove harmful posts before they spread',
+    values: {
+      ranking: 'clicks',
+      visits: 200,
+      catalogue: 1000,
+      uploads: 4,
+      badShare: 0.15,
+      lure: 3,
+      reviewSeconds: 5,
+    },
+    scenario: { agents: 4 },
+    view: {
+      main: 'environment',
+      charts: ['environment.bad-views', 'environment.waiting'],
+      controls: ['agents', 'environment.badShare', 'environment.reviewSeconds', 'environment.order'],
+      pace: 8,
+      start: 60,
+      duration: 300,
+    },
+  },
   params,
   timers: ['visit', 'upload', 'look', 'review'],
   channels: [
@@ -45,6 +67,7 @@ export const moderation = defineEnvironment<typeof params, ModerationState>({
       id: 'doing',
       label: 'Activity',
       categories: ['idle', 'reviewing benign item', 'reviewing harmful item', 'reviewing expired item'],
+      colours: ['grey', 'blue', 'wrong', 'ochre'],
       read: ({ currentSerial, serial, isHarmful }, host) =>
         perAgent(host, (agent) => {
           if (currentSerial[agent] < 0) return 0;

@@ -14,6 +14,7 @@ export const params = {
   slots: integer({
     label: 'Feed length',
     help: 'Number of items shown per visit.',
+    unit: 'posts',
     default: 5,
     min: 1,
     max: 50,
@@ -21,6 +22,7 @@ export const params = {
   catalogue: integer({
     label: 'Catalogue size',
     help: 'Number of available items. A new upload replaces the oldest.',
+    unit: 'posts',
     default: 200,
     min: 1,
     max: 100_000,

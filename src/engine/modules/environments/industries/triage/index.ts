@@ -39,6 +39,20 @@ export const triage = defineEnvironment<typeof params, TriageState>({
   source:
     'Priority queue: Cobham 1954; levels: Beveridge et al. (CTAS) 1999; readers: Green & Swets, Signal Detection Theory, 1966.',
   profile: { sendsMessages: [{ key: 'readers', not: 1 }], hasTimers: true, hasOwnPicture: true },
+  demo: {
+    topic: 'industries',
+    tagline: 'Clinicians see emergency patients by urgency',
+    values: { perHour: 17, worseMinutes: [[0, 0, 0, 0, 0]] },
+    scenario: { agents: 8, network: { id: 'constant', meanSeconds: 10 } },
+    view: {
+      main: 'environment',
+      charts: ['environment.waiting', 'environment.in-time'],
+      controls: ['agents', 'environment.perHour', 'environment.order'],
+      pace: 1200,
+      start: 30 * 3600,
+      duration: 3 * 86_400,
+    },
+  },
   params,
   messages: [
     { id: 'findings', label: 'Consult request', glyph: 'request' },
@@ -50,6 +64,7 @@ export const triage = defineEnvironment<typeof params, TriageState>({
       id: 'doing',
       label: 'Activity',
       categories: ['idle', 'level 1', 'level 2', 'level 3', 'level 4', 'level 5', 'consulting'],
+      colours: ['grey', 'pink', 'ochre', 'green', 'blue', 'cyan', 'purple'],
       read: ({ activity }) => activity,
     },
     { id: 'inbox', label: 'Pending consults', read: ({ inbox }) => inbox.map(({ length }) => length) },

@@ -125,3 +125,12 @@ export function applyNonStationarity(
       means[first] = last;
     }
 }
+
+/** The means that an agent faces now. */
+export function readMeans(arms: Arms, agent: number): number[] {
+  const first = firstArmIndex(arms, agent);
+  const blocked = blockedArm(arms, agent);
+  return Array.from({ length: arms.armCount }, (_, arm) => (arm === blocked ? 0 : arms.means[first + arm]));
+}
+
+export const formatMean = (mean: number): string => String(Number(mean.toFixed(2))).replace('-', '−');

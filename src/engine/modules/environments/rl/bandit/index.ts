@@ -29,6 +29,7 @@ export interface BanditState extends Arms {
   /** For scenes: the pulls of the first agents, indexed by agent × arms + arm. */
   pullCounts: Float64Array;
   exploration: Exploration;
+  lastArm: Int16Array;
   /** Per agent: 1 if its latest pull was of an optimal arm. */
   choseBest: Uint8Array;
   /** Per agent: the pseudo-regret, which is the sum of the gaps of the arms it pulled. */
@@ -52,6 +53,22 @@ export const bandit = defineEnvironment<typeof params, BanditState>({
   source:
     'Lai & Robbins 1985; Auer, Cesa-Bianchi & Fischer, Machine Learning 47, 2002; Sutton & Barto 2018, chapter 2.',
   profile: { separates: 'agents', problem: 'bandit', usualLearner: 'ucb1', stepsPerSecond: 10 },
+  demo: {
+    topic: 'control',
+    tagline: 'Find the option that pays best by trial and error',
+    values: { arms: [[0.2, 0.5, 0.8, 0.35]] },
+    scenario: { agents: 8, learner: { id: 'ucb1' } },
+    view: {
+      main: 'environment',
+      scaling: { measure: 'regret' },
+      charts: ['environment.optimal', 'environment.regret'],
+      controls: ['agents', 'environment.spread', 'environment.change'],
+      xAxis: 'learner.rounds',
+      pace: 15,
+      duration: 600,
+      window: 20,
+    },
+  },
   params,
   channels: [
     { id: 'regret', label: 'Regret', read: ({ regret }) => regret },
@@ -122,7 +139,7 @@ export const bandit = defineEnvironment<typeof params, BanditState>({
       ? ['environment.arms: Bernoulli means are clamped to the range 0 to 1.']
       : [],
 
-  scenes: (state, host, _values, agent) => banditScenes(state, host, agent),
+  scenes: banditScenes,
 
   scaling: () => ({
     breakdowns: [
@@ -148,6 +165,7 @@ export const bandit = defineEnvironment<typeof params, BanditState>({
       optimalPulls: 0,
       pullCounts: new Float64Array(Math.min(host.n, MAX_AGENTS_SHOWN) * arms.armCount),
       exploration: createExploration(),
+      lastArm: new Int16Array(host.n).fill(-1),
       choseBest: new Uint8Array(host.n),
       regret: new Float64Array(host.n),
       hasPulled: new Uint8Array(host.n * arms.armCount),
@@ -196,6 +214,7 @@ export const bandit = defineEnvironment<typeof params, BanditState>({
       hasPulled[agent * armCount + arm] = 1;
       expectedReward[agent] += mean;
       state.pulls += 1;
+      state.lastArm[agent] = arm;
       if (agent < MAX_AGENTS_SHOWN) {
         state.pullCounts[agent * armCount + arm] += 1;
         observePull(state.exploration, host, agent, state.context[agent], arm);

@@ -86,6 +86,7 @@ export const params = {
   every: integer({
     label: 'Rotation interval',
     help: 'Number of steps between shifts of the arm means.',
+    unit: 'steps',
     default: 500,
     min: 1,
     max: 1e6,

@@ -1,7 +1,9 @@
 import type { Host } from '../../../../contract/host.ts';
 import type { MatrixCell, MatrixScene, Scene, SceneStyle } from '../../../../contract/scene.ts';
-import { type Arms, blockedArm, firstArmIndex } from './arms.ts';
+import { type Arms, formatMean, readMeans } from './arms.ts';
+import { learnedScenes } from './estimates.ts';
 import { describeExploration, type Exploration } from './exploration.ts';
+import type { Values } from './params.ts';
 
 /** Pulls are counted per arm for this many agents. */
 export const MAX_AGENTS_SHOWN = 8;
@@ -12,15 +14,9 @@ interface PulledArms extends Arms {
   /** Indexed by agent × arms + arm, for the first `MAX_AGENTS_SHOWN` agents. */
   pullCounts: Float64Array;
   exploration: Exploration;
+  /** Per agent: the arm that it pulled last, or -1. */
+  lastArm: Int16Array;
 }
-
-function readMeans(arms: Arms, agent: number): number[] {
-  const first = firstArmIndex(arms, agent);
-  const blocked = blockedArm(arms, agent);
-  return Array.from({ length: arms.armCount }, (_, arm) => (arm === blocked ? 0 : arms.means[first + arm]));
-}
-
-const formatMean = (mean: number): string => String(Number(mean.toFixed(2))).replace('-', '−');
 
 function pullsScene(state: PulledArms, host: Host): MatrixScene {
   const { armCount, pullCounts, stride, contextCount, recentPulls } = state;
@@ -38,6 +34,7 @@ function pullsScene(state: PulledArms, host: Host): MatrixScene {
   return {
     kind: 'matrix',
     label: 'Pulls of each arm',
+    main: contextCount === 1,
     caption: describeExploration(state.exploration),
     valueLabel: rows.length < host.n ? `Pulls by the first ${rows.length} of ${host.n} agents` : 'Pulls',
     rowTitle: 'Agent',
@@ -49,12 +46,13 @@ function pullsScene(state: PulledArms, host: Host): MatrixScene {
   };
 }
 
-/** The arms that `agent` faces, and how often the first agents have pulled each. */
-export function banditScenes(state: PulledArms, host: Host, agent: number): Scene[] {
+/** What `agent` has learned, the arms that it faces, and how often the first agents have pulled each. */
+export function banditScenes(state: PulledArms, host: Host, values: Values, agent: number): Scene[] {
   const means = readMeans(state, agent);
   const best = Math.max(...means);
   const rows = means.map((mean, arm) => [arm + 1, mean, best - mean]);
   return [
+    ...learnedScenes(state, host, values, agent, state.lastArm[agent]),
     pullsScene(state, host),
     { kind: 'table', label: 'Arms', columns: ['Arm', 'True mean', 'Gap Δ'], rows },
   ];

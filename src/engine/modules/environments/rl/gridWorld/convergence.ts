@@ -54,7 +54,7 @@ export const convergenceMetrics: readonly Metric<Returns & { convergence: Conver
   {
     id: 'stepsToKnow',
     label: 'Steps to converge',
-    unit: '',
+    unit: 'steps',
     help: 'Mean steps per agent until three consecutive episodes are within 1.5 times the shortest path. Unconverged agents count their steps so far.',
     better: 'less',
     read: ({ convergence: { stepsToConverge }, totalSteps, steps }) =>

@@ -6,7 +6,7 @@ import { perAgent } from '../../../../contract/channel.ts';
 import { defineEnvironment } from '../../../../contract/environment.ts';
 import { boards, CLIFF, DIRECTIONS, type GridMap, parseMap, transition, WALL } from '../gridMap.ts';
 import { editCell, isBlocked, toBoard } from './board.ts';
-import { findEnclosedCells } from './knownRoutes.ts';
+import { findEnclosedCells, percentWithRoute } from './knownRoutes.ts';
 import { params, type Values } from './params.ts';
 import { createRecentFalls, recordEpisode } from './recentFalls.ts';
 import { gridWorldScaling } from './scaling.ts';
@@ -35,6 +35,20 @@ export const gridWorld = defineEnvironment<typeof params, GridWorldState>({
     hasOwnPicture: true,
     stepsPerSecond: 300,
     charts: ['environment.steps', 'learner.meanReward'],
+  },
+  demo: {
+    topic: 'control',
+    tagline: 'Find the way through a maze that you can repaint',
+    values: { board: 'maze' },
+    scenario: { agents: 1, learner: { id: 'dyna-q', alpha: 0.5, planning: 2 } },
+    view: {
+      main: 'environment',
+      charts: ['environment.steps', 'environment.routed'],
+      controls: ['environment.slip', 'agents', 'environment.board'],
+      xAxis: 'learner.rounds',
+      pace: 500,
+      duration: 20_000,
+    },
   },
   params,
   channels: [
@@ -67,6 +81,15 @@ export const gridWorld = defineEnvironment<typeof params, GridWorldState>({
     },
     ...convergenceMetrics,
     meanReturnMetric,
+    {
+      id: 'routed',
+      label: 'Cells with a learned route',
+      short: 'Learned routes',
+      unit: '%',
+      help: 'Share of the cells from which an agent’s greedy actions lead to a goal, averaged over the first four agents (one on a map of over 200 cells).',
+      better: 'more',
+      read: ({ map }, host) => percentWithRoute(map, host),
+    },
   ],
 
   scenes: gridWorldScenes,

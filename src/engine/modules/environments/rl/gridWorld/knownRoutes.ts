@@ -6,6 +6,8 @@ import { isBlocked } from './board.ts';
 /** The scene reads each shown agent's policy in every cell, in every frame. */
 const MAX_AGENTS_SHOWN = 16;
 const MAX_CELLS = 200;
+/** The metric does the same at every sample. */
+const MAX_AGENTS_MEASURED = 4;
 
 const KNOWN: SceneStyle = { label: 'Knows the route', colour: 'green' };
 const KNOWN_UNVISITED: SceneStyle = {
@@ -37,23 +39,45 @@ function measureDistances(map: GridMap, movesAt: (cell: number) => readonly numb
 export const findEnclosedCells = (map: GridMap): boolean[] =>
   measureDistances(map, () => ALL_MOVES).map((distance) => distance === Infinity);
 
-/** The agent's first best move, or none if it rates all moves equally. */
-function findGreedyMove(host: Host, agent: number, cell: number): number[] {
-  const scores = host.actionScores(agent, cell);
-  if (!scores || scores.every((score) => score === scores[0])) return [];
-  const best = scores.indexOf(Math.max(...scores));
-  return best < 0 ? [] : [best];
+/** In each cell, the agent's first best move, or none if it rates all moves equally. */
+function readGreedyMoves(map: GridMap, host: Host, agent: number): (cell: number) => number[] {
+  const view = host.policy(agent, Int32Array.from(map.cells.keys()));
+  const table = view?.values ?? view?.chances;
+  return (cell) => {
+    if (!table) return [];
+    const first = cell * ALL_MOVES.length;
+    let best = 0;
+    for (const move of ALL_MOVES) if (table[first + move] > table[first + best]) best = move;
+    return ALL_MOVES.some((move) => table[first + move] < table[first + best]) ? [best] : [];
+  };
 }
 
 /** The cells from the start to a goal under an agent's greedy policy, or null if it reaches none. */
 function followGreedyPolicy(map: GridMap, host: Host, agent: number): number[] | null {
+  const movesAt = readGreedyMoves(map, host, agent);
   const route = new Set([map.start]);
   for (const cell of route) {
     if (map.cells[cell] === GOAL) return [...route];
-    for (const move of findGreedyMove(host, agent, cell))
-      route.add(transition(map, NO_REWARDS, cell, move).next);
+    for (const move of movesAt(cell)) route.add(transition(map, NO_REWARDS, cell, move).next);
   }
   return null;
+}
+
+/** Of the cells that have a way to a goal, the percentage from which the first agents' greedy policies find one. */
+export function percentWithRoute(map: GridMap, host: Host): number {
+  const countRouted = (movesAt: (cell: number) => readonly number[]): number =>
+    measureDistances(map, movesAt).filter((distance) => distance > 0 && distance < Infinity).length;
+  const agents = Math.min(host.n, map.cells.length > MAX_CELLS ? 1 : MAX_AGENTS_MEASURED);
+  let routed = 0;
+  for (let agent = 0; agent < agents; agent++) routed += countRouted(readGreedyMoves(map, host, agent));
+  return (
+    (100 * routed) /
+    (agents *
+      Math.max(
+        1,
+        countRouted(() => ALL_MOVES),
+      ))
+  );
 }
 
 /** The routes of those of the first agents that have learned one. */
@@ -73,7 +97,7 @@ export function knownRouteScenes(map: GridMap, episodes: Float64Array, host: Hos
   if (length === Infinity) return [];
   const columns = Array.from({ length }, (_, column) => length - column);
   const rows = Array.from({ length: Math.min(host.n, MAX_AGENTS_SHOWN) }, (_, agent) => {
-    const greedy = measureDistances(map, (cell) => findGreedyMove(host, agent, cell));
+    const greedy = measureDistances(map, readGreedyMoves(map, host, agent));
     const reach = Math.max(...distances.filter((_, cell) => greedy[cell] < Infinity));
     const style = episodes[agent] > 0 ? KNOWN : KNOWN_UNVISITED;
     return {

@@ -1,5 +1,6 @@
 import { choice, number } from '../../../../contract/params.ts';
 import { epsilonGreedyProbabilities, softmax } from '../../shared/actionSelection.ts';
+import { showCoordination } from '../../shared/demos.ts';
 import { discountParam, rlParams } from '../../shared/params.ts';
 import { tables } from '../../shared/qTable.ts';
 import { defineRlLearner } from '../../shared/rlLearner.ts';
@@ -67,6 +68,13 @@ export const coma = defineRlLearner<typeof params, ComaMemory>({
   source:
     'Foerster, Farquhar, Afouras, Nardelli & Whiteson, Counterfactual multi-agent policy gradients, AAAI 2018, equation 4; a table for the critic, trained by one-step SARSA.',
   profile: { problem: 'teamGame' },
+  demo: {
+    topic: 'cooperation',
+    tagline: 'Credit each agent with the difference that it made',
+    ...showCoordination('coordination', {
+      controls: ['learner.actorStep', 'learner.criticStep', 'learner.credit'],
+    }),
+  },
   quantityName: 'the preference',
   params,
   rules: {

@@ -3,6 +3,7 @@ import type { Play } from '../../../../contract/play.ts';
 import { atOnce, type Resumable } from '../../../../contract/resumable.ts';
 import { maxValue } from '../../shared/actionSelection.ts';
 import type { Context } from '../../shared/algorithm.ts';
+import { showTwoStepGame } from '../../shared/demos.ts';
 import { rlParams } from '../../shared/params.ts';
 import { tabulateJointActions } from '../../shared/policyView.ts';
 import {
@@ -131,6 +132,12 @@ export const qmix = defineRlLearner<typeof params, QmixMemory>({
   source:
     'Rashid et al., QMIX, ICML 2018, section 4, with tables for the agents’ values and normalized gradient steps instead of RMSprop.',
   profile: { problem: 'teamGame' },
+  demo: {
+    topic: 'cooperation',
+    tagline: 'Mix the agents’ values with a monotonic network',
+    values: { epsilon: 1, gamma: 0.99, alpha: 0.2 },
+    ...showTwoStepGame({ controls: ['learner.epsilon', 'learner.alpha', 'learner.gamma'], pace: 400 }),
+  },
   params,
   rules: {
     ...GREEDY_RULES,

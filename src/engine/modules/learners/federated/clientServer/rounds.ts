@@ -13,6 +13,7 @@ import {
   sampleDropout,
 } from '../shared/models.ts';
 import { addGaussianNoise } from '../shared/privacy.ts';
+import { modelScenes } from '../shared/scenes.ts';
 import { isWrongMessage, RULES } from './explanation.ts';
 import { measureSpread } from './metrics.ts';
 import { type ClientValues, countSampled, firstClient } from './params.ts';
@@ -193,6 +194,8 @@ export function clientServerHooks<S extends ClientServerState, V extends Pick<Cl
     rules: RULES,
     actions: trainingActions(SERVER),
     glyphs: trainingGlyphs(SERVER),
+    scenes: (state: S, host: Host, values: V) =>
+      modelScenes(state, host, SERVER, firstClient(host, toClientValues(values))),
     isWrongMessage,
     roundSeconds: ({ periodSeconds }: V) => periodSeconds,
     round: (state: S, host: Host, values: V) =>

@@ -25,6 +25,7 @@ import {
 import { compressionParams, localPrivacyParams, stragglerParams, trainingParams } from '../shared/params.ts';
 import { acceptDelta, type ChocoState, createChocoState, publicCopy, publishDelta } from './choco.ts';
 import { federatedScaling } from '../shared/scaling.ts';
+import { modelScenes } from '../shared/scenes.ts';
 
 const MODEL = 0;
 const DELTA = 1;
@@ -78,6 +79,26 @@ export const decentralizedSgd = defineLearner<typeof params, State>({
   source:
     'Lian et al., Can decentralized algorithms outperform centralized algorithms?, NeurIPS 2017 (D-PSGD); Metropolis weights of Xiao & Boyd 2004; compressed as in CHOCO-SGD, Koloskova, Stich & Jaggi, ICML 2019.',
   profile: { sendsToNeighbours: true },
+  demo: {
+    topic: 'training',
+    tagline: 'Take a gradient step, then average with neighbours',
+    scenario: {
+      agents: 10,
+      topology: { id: 'ring' },
+      network: { id: 'constant', meanSeconds: 0.7 },
+      environment: { id: 'dataset', classes: 5, distance: 1, alpha: 0.1 },
+    },
+    view: {
+      main: 'network',
+      charts: ['learner.accuracy-each', 'learner.consensus'],
+      controls: ['learner.rate', 'agents', 'environment.alpha'],
+      xAxis: 'learner.rounds',
+      colour: 'none',
+      size: 'none',
+      pace: 1.5,
+      duration: 60,
+    },
+  },
   params,
   messages: [
     { id: 'model', label: 'Model', glyph: 'payload', colour: 'ink' },
@@ -94,6 +115,7 @@ export const decentralizedSgd = defineLearner<typeof params, State>({
   rules: RULES,
   actions: trainingActions(),
   glyphs: trainingGlyphs(),
+  scenes: (state, host) => modelScenes(state, host),
   metrics: trainingMetrics(),
   scaling: federatedScaling,
 

@@ -24,6 +24,7 @@ import {
 import { recordCrash, timelineScene } from './timeline.ts';
 import { sendPull, trainAndPush } from './worker.ts';
 import { abortComputeTime, parameterServerScaling, timeMetrics } from './timeUse.ts';
+import { modelScenes } from '../shared/scenes.ts';
 
 /**
  * A parameter server. Agent 0 holds the global model. Workers train from it at their own speed and push
@@ -39,6 +40,25 @@ export const parameterServer = defineLearner<typeof params, ParameterServerState
     'distributed training, data parallelism, asynchronous SGD, stale gradients, SSP, BSP, neural network, GPU',
   source:
     'Li et al., Scaling distributed machine learning with the parameter server, OSDI 2014; bounded staleness: Ho et al., NeurIPS 2013; staleness weighting: Zhang, Gupta, Lian & Liu, IJCAI 2016; buffers: Nguyen et al. (FedBuff), AISTATS 2022.',
+  demo: {
+    topic: 'training',
+    tagline: 'Workers push updates to one shared model',
+    values: { rate: 0.01, unsteadiness: 0.5 },
+    scenario: {
+      agents: 8,
+      topology: { id: 'star' },
+      network: { id: 'constant', meanSeconds: 0.1 },
+      environment: { id: 'dataset' },
+    },
+    view: {
+      main: 'environment',
+      charts: ['learner.loss', 'learner.staleness'],
+      controls: ['agents', 'learner.unsteadiness', 'learner.pace'],
+      pace: 1.5,
+      duration: 60,
+      window: 3,
+    },
+  },
   params,
   messages: [
     { id: 'model', label: 'Model', glyph: 'reply', replyTo: 'push' },
@@ -108,7 +128,8 @@ export const parameterServer = defineLearner<typeof params, ParameterServerState
     },
     ...timeMetrics,
   ],
-  scenes: (state, host, values) => (host.training ? [timelineScene(state, host, values)] : []),
+  scenes: (state, host, values) =>
+    host.training ? [timelineScene(state, host, values), ...modelScenes(state, host, SERVER)] : [],
   scaling: parameterServerScaling,
 
   init: (host) => createParameterServerState(host, createModelState(host)),

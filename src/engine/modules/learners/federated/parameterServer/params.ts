@@ -29,6 +29,7 @@ export const params = {
   bound: integer({
     label: 'Staleness bound s',
     help: 'Maximum number of updates by which a worker may lead the slowest.',
+    unit: 'updates',
     default: 3,
     min: 0,
     max: 1000,
@@ -38,6 +39,7 @@ export const params = {
   buffer: integer({
     label: 'Buffer size',
     help: 'Updates collected before aggregation. 1 applies each immediately.',
+    unit: 'updates',
     words: 'FedBuff',
     default: 1,
     min: 1,

@@ -1,6 +1,6 @@
 import type { Host } from '../../../../contract/host.ts';
 import type { Metric } from '../../../../contract/metric.ts';
-import { agentModel, meanModel, type ModelState, squaredDistance } from './models.ts';
+import { agentModel, globalModel, meanModel, type ModelState, squaredDistance } from './models.ts';
 import { privacyLoss, type PrivacyValues } from './privacy.ts';
 
 /** With more agents than this, per-agent averages use an evenly spaced sample. */
@@ -115,10 +115,6 @@ export const trainingMetrics = <V extends object>(
     read: (state, _host, values) => worstPrivacyLoss(state, values),
   },
 ];
-
-/** The server's model, or the mean model if there is no server. */
-const globalModel = (state: ModelState, n: number, server: number): Float64Array =>
-  server < 0 ? meanModel(state, n) : agentModel(state, server).slice();
 
 /** ε of the agent that has released the most noisy updates. */
 function worstPrivacyLoss(

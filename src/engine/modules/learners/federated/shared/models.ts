@@ -175,3 +175,7 @@ export function squaredDistance(a: Float64Array, b: Float64Array): number {
   for (let d = 0; d < a.length; d++) squares += (a[d] - b[d]) * (a[d] - b[d]);
   return squares;
 }
+
+/** The server's model, or the mean model if there is no server. */
+export const globalModel = (state: ModelState, n: number, server: number): Float64Array =>
+  server < 0 ? meanModel(state, n) : agentModel(state, server).slice();

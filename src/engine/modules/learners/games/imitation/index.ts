@@ -9,6 +9,7 @@ import type { Learner } from '../../../../contract/learner.ts';
 import { number, type ValuesOf } from '../../../../contract/params.ts';
 import type { Play } from '../../../../contract/play.ts';
 import type { Context, RlRules } from '../../shared/algorithm.ts';
+import { showScene } from '../../shared/demos.ts';
 import { rlParams } from '../../shared/params.ts';
 import { defineRlLearner } from '../../shared/rlLearner.ts';
 import type { RlState } from '../../shared/state.ts';
@@ -131,6 +132,20 @@ const learner = defineRlLearner<typeof params, ImitationMemory>({
   source:
     'Axelrod & Hamilton, Science 211, 1981; Schlag, Journal of Economic Theory 78, 1998 (proportional imitation).',
   profile: { problem: 'matrixGame' },
+  demo: {
+    topic: 'games',
+    tagline: 'Copy the strategy of an agent that earns more',
+    ...showScene(
+      300,
+      { id: 'matrix-game', game: 'prisoners-dilemma', pairs: 'matches', remembers: true },
+      {
+        charts: ['learner.cooperation', 'learner.defectors'],
+        controls: ['environment.matchRounds', 'learner.titForTat', 'learner.mistakes', 'learner.imitation'],
+        pace: 40,
+        window: 20,
+      },
+    ),
+  },
   quantityName: 'the mean payoff',
   params,
   rules: RULES,

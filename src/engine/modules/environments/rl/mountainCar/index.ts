@@ -3,16 +3,15 @@
  * momentum. Every step has reward −1. The dynamics are continuous, as in the textbook, but agents observe
  * position and velocity on a 64 × 64 grid, and episodes have a step limit.
  */
-import { integer } from '../../../contract/params.ts';
-import { defineEnvironment } from '../../../contract/environment.ts';
-import type { Host } from '../../../contract/host.ts';
-import { cos } from '../../../math/index.ts';
-import { recordStep, returnMetrics, type Returns, createReturns } from './episodeReturns.ts';
-import { type Tiling, countTiles, writeActiveTiles } from './tiles.ts';
+import { integer } from '../../../../contract/params.ts';
+import { defineEnvironment } from '../../../../contract/environment.ts';
+import type { Host } from '../../../../contract/host.ts';
+import { cos } from '../../../../math/index.ts';
+import { EPISODE_LENGTH, recordStep, returnMetrics, type Returns, createReturns } from '../episodeReturns.ts';
+import { type Tiling, countTiles, writeActiveTiles } from '../tiles.ts';
+import { type Cars, GOAL_POSITION, MAX_SPEED, MIN_POSITION } from './cars.ts';
+import { mountainCarScenes, recordTrail } from './scenes.ts';
 
-const MIN_POSITION = -1.2;
-const GOAL_POSITION = 0.5;
-const MAX_SPEED = 0.07;
 const ENGINE_FORCE = 0.001;
 const GRAVITY = 0.0025;
 /** Bins per dimension. With 8 tilings, every tile edge falls on a bin edge. */
@@ -24,6 +23,7 @@ const params = {
   longest: integer({
     label: 'Max episode length',
     help: 'The episode restarts if the car has not reached the goal after this many steps.',
+    unit: 'steps',
     default: 5000,
     min: 100,
     max: 1e6,
@@ -31,9 +31,7 @@ const params = {
   }),
 };
 
-interface State extends Returns {
-  position: Float64Array;
-  velocity: Float64Array;
+interface State extends Returns, Cars {
   /** The last observation of an episode that hit the step limit, or -1 if the car reached the goal. */
   truncatedAt: Int32Array;
 }
@@ -57,17 +55,35 @@ export const mountainCar = defineEnvironment<typeof params, State>({
   source:
     'Sutton & Barto 2018, example 10.1; Moore 1990. Position and speed are discretized into 64 levels; 8 tilings of 8 × 8 tiles.',
   profile: { separates: 'agents', usualLearner: 'linear-td', stepsPerSecond: 400 },
+  demo: {
+    topic: 'control',
+    tagline: 'Swing back and forth to climb out of a valley',
+    scenario: { agents: 4, learner: { id: 'linear-td', alpha: 0.5, gamma: 1, epsilon: 0 } },
+    view: {
+      main: 'environment',
+      charts: ['environment.steps', 'environment.episodes'],
+      controls: ['learner.alpha', 'agents', 'environment.longest'],
+      xAxis: 'learner.rounds',
+      pace: 100,
+      start: 3000,
+      duration: 6000,
+    },
+  },
   params,
   channels: [
     { id: 'position', label: 'Position', read: ({ position }) => position },
     { id: 'speed', label: 'Velocity', read: ({ velocity }) => velocity },
   ],
   metrics: returnMetrics,
+  scaling: () => ({ sizes: [1, 16], measures: [EPISODE_LENGTH] }),
+  scenes: mountainCarScenes,
   init(host) {
     const state: State = {
       ...createReturns(host.n),
       position: new Float64Array(host.n),
       velocity: new Float64Array(host.n),
+      throttle: new Int8Array(host.n),
+      trail: [],
       truncatedAt: new Int32Array(host.n).fill(-1),
     };
     for (let agent = 0; agent < host.n; agent++) state.position[agent] = sampleStartPosition(host, agent);
@@ -87,6 +103,7 @@ export const mountainCar = defineEnvironment<typeof params, State>({
       if (actions[agent] < 0) continue;
       // Actions 0, 1 and 2 are reverse, coast and forward.
       const throttle = actions[agent] - 1;
+      state.throttle[agent] = throttle;
       const unclamped = velocity[agent] + ENGINE_FORCE * throttle - GRAVITY * cos(3 * position[agent]);
       velocity[agent] = Math.min(MAX_SPEED, Math.max(-MAX_SPEED, unclamped));
       position[agent] += velocity[agent];
@@ -99,6 +116,7 @@ export const mountainCar = defineEnvironment<typeof params, State>({
       rewards[agent] = -1;
       done[agent] = isOver ? 1 : 0;
       recordStep(state, agent, -1, isOver);
+      if (agent === 0 && host.log) recordTrail(state, isOver);
       if (!isOver) continue;
       state.truncatedAt[agent] = isAtGoal ? -1 : discretize(position[agent], velocity[agent]);
       position[agent] = sampleStartPosition(host, agent);

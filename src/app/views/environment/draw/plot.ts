@@ -1,0 +1,199 @@
+import { max } from 'd3';
+import type { PlotAxis, PlotLine, PlotPoint, PlotScene } from '../../../../engine/contract/scene.ts';
+import { formatQuantity, labelWithUnit } from '../../../common/format.ts';
+import { layOutTicks, type Ticks } from '../../charts/draw/axis.ts';
+import { writeWithin } from '../../drawing/draw/labels.ts';
+import type { LegendItem } from '../../drawing/draw/legend.ts';
+import { hueColours, mix, type Palette, resolveColour } from '../../drawing/draw/palette.ts';
+import { circle, segment } from '../../drawing/draw/shapes.ts';
+import { clamp, type Rect, type Surface, TICK_PADDING } from '../../drawing/draw/surface.ts';
+import { textWidth } from '../../drawing/draw/text.ts';
+import type { DrawnPanel, HitArea, Panel, PanelContext } from './panel.ts';
+import { countStyles, ScenePainter } from './scenePainter.ts';
+
+const Y_TITLE_HEIGHT = 24;
+const X_AXIS_HEIGHT = 38;
+/** Leaves room for a point on the edge. */
+const MARGIN = 12;
+const RADII = { small: 0.35, medium: 0.7, large: 1 };
+/** A plot with at least this aspect takes the whole width of the view. */
+const WIDE_ASPECT = 2;
+const DASH = [5, 4];
+/** With more points, the description counts them by style. */
+const MAX_DESCRIBED_POINTS = 12;
+
+interface PlotLayout {
+  plot: Rect;
+  x: Ticks;
+  y: Ticks;
+}
+
+function layOutAxis(axis: PlotAxis, pixels: [number, number], side: 'x' | 'y'): Ticks {
+  const { label = '', range: domain, categories } = axis;
+  const named = categories && { ticks: [...categories.keys()], format: (at: number) => categories[at] };
+  return layOutTicks({ label, title: label, domain, factor: 1, integer: false, ...named }, pixels, side);
+}
+
+function layOut(scene: PlotScene, rect: Rect): PlotLayout {
+  const top = scene.y.label ? Y_TITLE_HEIGHT : MARGIN;
+  const fullHeight = Math.max(1, rect.height - top - (scene.x.label ? X_AXIS_HEIGHT : MARGIN));
+  const { labels } = layOutAxis(scene.y, [fullHeight, 0], 'y');
+  const left = scene.y.label ? (max(labels, (label) => textWidth(label)) ?? 0) + TICK_PADDING + 2 : MARGIN;
+  const fullWidth = Math.max(1, rect.width - left - MARGIN);
+  const width = Math.min(fullWidth, fullHeight * (scene.aspect ?? Infinity));
+  const height = scene.aspect ? width / scene.aspect : fullHeight;
+  const plot = { x: rect.x + left + (fullWidth - width) / 2, y: rect.y + top, width, height };
+  return {
+    plot,
+    x: layOutAxis(scene.x, [plot.x, plot.x + width], 'x'),
+    y: layOutAxis(scene.y, [plot.y + height, plot.y], 'y'),
+  };
+}
+
+const titleOf = ({ label = '', unit = '' }: PlotAxis): string => labelWithUnit(label, unit);
+
+function drawAxes(
+  surface: Surface,
+  rect: Rect,
+  palette: Palette,
+  scene: PlotScene,
+  layout: PlotLayout,
+): void {
+  const { plot, x, y } = layout;
+  const [right, bottom] = [plot.x + plot.width, plot.y + plot.height];
+  const fill = palette.soft;
+  if (scene.y.label) {
+    surface.path({ stroke: palette.grid }, (path) => {
+      for (const value of y.values) segment(path, plot.x, y.scale(value), right, y.scale(value));
+    });
+    const title = titleOf(scene.y);
+    const left = clamp(rect.x + rect.width - textWidth(title), rect.x, Math.max(rect.x, plot.x - 30));
+    writeWithin(surface, rect.width, title, left, rect.y + 7, { fill });
+    surface.axis({ ...y, side: 'left', position: plot.x, colour: fill });
+  }
+  if (!scene.x.label) return;
+  surface.path({ stroke: palette.muted }, (path) => segment(path, plot.x, bottom, right, bottom));
+  surface.axis({ ...x, side: 'bottom', position: bottom + 2, colour: fill });
+  writeWithin(surface, right - rect.x, titleOf(scene.x), right, bottom + 29, { fill, anchor: 'end' });
+}
+
+function drawRegions(surface: Surface, palette: Palette, { regions }: PlotScene, plot: Rect): void {
+  if (!regions) return;
+  const { columns, cells, styles } = regions;
+  const [width, height] = [plot.width / columns, (plot.height * columns) / cells.length];
+  styles.forEach(({ colour }, index) => {
+    surface.path({ fill: resolveColour(palette, hueColours[colour]), opacity: 0.18 }, (path) => {
+      cells.forEach((style, cell) => {
+        const top = plot.y + plot.height - (Math.floor(cell / columns) + 1) * height;
+        if (style === index) path.rect(plot.x + (cell % columns) * width, top, width, height);
+      });
+    });
+  });
+}
+
+function drawLine(
+  surface: Surface,
+  palette: Palette,
+  line: PlotLine,
+  { plot, x, y }: PlotLayout,
+): LegendItem {
+  const { positions, style, look } = line;
+  const full = resolveColour(palette, hueColours[style.colour]);
+  const colour = style.pale ? mix(palette.paper, full, 0.5) : full;
+  const pixels = positions.map(([across, up]) => [x.scale(across), y.scale(up)]);
+  if (look === 'ground')
+    surface.path({ fill: palette.grid }, (path) => {
+      path.moveTo(plot.x, plot.y + plot.height);
+      for (const [left, top] of pixels) path.lineTo(left, top);
+      path.lineTo(plot.x + plot.width, plot.y + plot.height);
+    });
+  const dash = look === 'dashed' ? DASH : undefined;
+  surface.path({ stroke: colour, width: look === 'thin' ? 1.25 : 2.25, dash }, (path) => {
+    for (const [index, [left, top]] of pixels.entries()) path[index === 0 ? 'moveTo' : 'lineTo'](left, top);
+  });
+  return { label: style.label, mark: 'line', colour, dash };
+}
+
+function describePoint({ x, y, intervalLabel }: PlotScene, { name, at, interval }: PlotPoint): string[] {
+  const place = [x, y].flatMap(({ label, unit, categories }, axis) =>
+    label && !categories ? `${label}: ${formatQuantity(at[axis], unit)}` : [],
+  );
+  const ends = interval?.map((end) => formatQuantity(end, y.unit)).join(' to ');
+  return [name, ...place, ...(ends ? [`${intervalLabel}: ${ends}`] : [])];
+}
+
+function drawPoints(
+  surface: Surface,
+  { palette, agent }: PanelContext,
+  scene: PlotScene,
+  { plot, x, y }: PlotLayout,
+): Pick<DrawnPanel, 'areas' | 'legend'> {
+  const painter = new ScenePainter(surface, palette);
+  const rowOf = (value: number): number => clamp(y.scale(value), plot.y, plot.y + plot.height);
+  const fullRadius = clamp(Math.min(plot.width, plot.height) / 16, 7, MARGIN);
+  const areas = scene.points.map((point): HitArea => {
+    const centre = { x: clamp(x.scale(point.at[0]), plot.x, plot.x + plot.width), y: rowOf(point.at[1]) };
+    const radius = fullRadius * RADII[point.size ?? 'medium'];
+    if (point.interval) {
+      const [low, high] = point.interval.map(rowOf);
+      surface.path({ fill: palette.soft, opacity: 0.3 }, (path) =>
+        path.rect(centre.x - radius / 2, high, radius, low - high),
+      );
+    }
+    painter.drawDisc(centre, radius, point.style);
+    if (point.agent === agent)
+      surface.path({ stroke: palette.ink, width: 2 }, (path) => circle(path, centre.x, centre.y, radius + 1));
+    return {
+      rect: { x: centre.x - radius, y: centre.y - radius, width: 2 * radius, height: 2 * radius },
+      agent: point.agent,
+      describe: () => describePoint(scene, point),
+    };
+  });
+  const legend = painter.discLegend;
+  if (scene.intervalLabel)
+    legend.push({ label: scene.intervalLabel, mark: 'box', colour: mix(palette.paper, palette.soft, 0.3) });
+  return { areas, legend };
+}
+
+function drawPlot(surface: Surface, rect: Rect, context: PanelContext, scene: PlotScene): DrawnPanel {
+  const { palette } = context;
+  const layout = layOut(scene, rect);
+  const { plot, x, y } = layout;
+  const lineLegend = new Map<string, LegendItem>();
+  drawRegions(surface, palette, scene, plot);
+  drawAxes(surface, rect, palette, scene, layout);
+  surface.clip({ x: plot.x - 2, y: plot.y - 2, width: plot.width + 4, height: plot.height + 4 }, () => {
+    for (const line of scene.lines)
+      lineLegend.set(line.style.label, drawLine(surface, palette, line, layout));
+  });
+  lineLegend.delete('');
+  const { areas, legend } = drawPoints(surface, context, scene, layout);
+  for (const { at, text } of scene.landmarks ?? [])
+    surface.text(text, x.scale(at[0]), y.scale(at[1]), {
+      fill: palette.ink,
+      size: 13,
+      anchor: 'middle',
+      halo: palette.paper,
+    });
+  const { points } = scene;
+  return {
+    areas,
+    legend: [...legend, ...lineLegend.values()],
+    description:
+      points.length > MAX_DESCRIBED_POINTS
+        ? `${countStyles(points.map(({ style }) => style))}.`
+        : points.map((point) => `${describePoint(scene, point).join(', ')}.`).join(' '),
+  };
+}
+
+export const plotPanel = (context: PanelContext, scene: PlotScene): Panel => ({
+  title: scene.label,
+  minHeight: 130,
+  maxHeight: 640,
+  minWidth: (scene.aspect ?? 1) < WIDE_ASPECT ? 270 : undefined,
+  draw: (surface, rect) => drawPlot(surface, rect, context, scene),
+  table: () => ({
+    headers: ['Name', titleOf(scene.x) || 'x', titleOf(scene.y) || 'y', 'Low', 'High'],
+    rows: scene.points.map(({ name, at, interval = ['', ''] }) => [name, ...at, ...interval]),
+  }),
+});

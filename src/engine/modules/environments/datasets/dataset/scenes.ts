@@ -1,0 +1,125 @@
+import type { Hue } from '../../../../contract/frame.ts';
+import type { PlotAxis, PlotPoint, PlotScene, SceneStyle } from '../../../../contract/scene.ts';
+import type { TrainedModels } from '../../../../contract/training.ts';
+import { type Dataset, readSample } from './data.ts';
+import { createScratch } from './model.ts';
+import { predictClass, selectModel } from './models.ts';
+import { getModelShape } from './objective.ts';
+import type { DatasetValues } from './params.ts';
+
+/** The scene runs the model on each of these in every frame. */
+const MAX_SAMPLES = 120;
+const REGION_COLUMNS = 28;
+/** Larger models are too slow to draw in every frame. */
+const MAX_WEIGHTS = 2000;
+
+const CLASS_COLOURS: readonly Hue[] = ['blue', 'ochre', 'green', 'purple', 'cyan'];
+const CORRECT: SceneStyle = { label: 'Classified correctly', colour: 'blue' };
+const MISTAKE: SceneStyle = { label: 'Misclassified', colour: 'wrong', glyph: '×' };
+
+interface TestSample {
+  features: number[];
+  label: number;
+  prediction: number;
+}
+
+/** The predicted class or number. */
+type Predict = (features: readonly number[]) => number;
+
+function spanAxis(label: string, numbers: readonly number[]): PlotAxis {
+  const [least, most] = [Math.min(...numbers), Math.max(...numbers)];
+  const margin = 0.06 * (most - least) || 1;
+  return { label, range: [least - margin, most + margin] };
+}
+
+function regressionScene(samples: readonly TestSample[]): Pick<PlotScene, 'x' | 'y' | 'lines' | 'points'> {
+  const x = spanAxis(
+    'True value',
+    samples.map(({ label }) => label),
+  );
+  return {
+    x,
+    y: { ...x, label: 'Prediction' },
+    lines: [
+      {
+        positions: x.range.map((end) => [end, end]),
+        style: { label: 'Perfect fit', colour: 'ink' },
+        look: 'dashed',
+      },
+    ],
+    points: samples.map(({ label, prediction }) => ({
+      name: 'Test sample',
+      at: [label, prediction],
+      style: { label: 'Test sample', colour: 'blue' },
+      size: 'small',
+    })),
+  };
+}
+
+function classificationScene(
+  { features, classes, classNames, columns }: Dataset,
+  samples: readonly TestSample[],
+  predict: Predict,
+): Pick<PlotScene, 'x' | 'y' | 'lines' | 'points' | 'regions'> {
+  const locate = (sample: TestSample) => [sample.features[0], sample.features[1] ?? 0] as const;
+  const [x, y] = [0, 1].map((axis) =>
+    spanAxis(
+      axis < features ? (columns[axis] ?? `Feature ${axis + 1}`) : '',
+      samples.map((sample) => locate(sample)[axis]),
+    ),
+  );
+  const styles =
+    classes > CLASS_COLOURS.length
+      ? []
+      : classNames.map((label, index) => ({ label, colour: CLASS_COLOURS[index] }));
+  const points = samples.map((sample): PlotPoint => {
+    const { label, prediction } = sample;
+    const at = locate(sample);
+    if (prediction === label)
+      return { name: classNames[label], at, style: styles[label] ?? CORRECT, size: 'small' };
+    return { name: `${classNames[label]}, taken for ${classNames[prediction]}`, at, style: MISTAKE };
+  });
+  if (features !== 2 || styles.length === 0) return { x, y, lines: [], points };
+  const centre = ({ range: [from, to] }: PlotAxis, index: number): number =>
+    from + ((to - from) * (index + 0.5)) / REGION_COLUMNS;
+  const cells = Uint8Array.from({ length: REGION_COLUMNS * REGION_COLUMNS }, (_, cell) =>
+    predict([centre(x, cell % REGION_COLUMNS), centre(y, Math.floor(cell / REGION_COLUMNS))]),
+  );
+  return { x, y, lines: [], points, regions: { columns: REGION_COLUMNS, cells, styles } };
+}
+
+/** The global model's predictions for some of the test samples. */
+export function testSetScenes(
+  data: Dataset,
+  seconds: number,
+  values: DatasetValues,
+  { global }: TrainedModels,
+): PlotScene[] {
+  const first = data.offsets[data.offsets.length - 1];
+  if (global.length > MAX_WEIGHTS || first === data.samples) return [];
+  const shape = getModelShape(data, values);
+  const { predictor } = selectModel(values.model, data.classes);
+  const scratch = createScratch(shape);
+  const predict: Predict = (features) => {
+    scratch.x.set(features);
+    predictor.forward(global, shape, scratch);
+    return data.classes === 0 ? scratch.scores[0] : predictClass(scratch.scores, shape);
+  };
+  const samples = Array.from({ length: Math.min(MAX_SAMPLES, data.samples - first) }, (_, index) => {
+    const label = readSample(data, first + index, seconds, values, scratch.x);
+    const features = [...scratch.x];
+    return { features, label, prediction: predict(features) };
+  });
+  const heading = { kind: 'plot', label: 'Test samples' } as const;
+  if (data.classes === 0) return [{ ...heading, ...regressionScene(samples) }];
+  const plot = classificationScene(data, samples, predict);
+  if (plot.regions)
+    return [{ ...heading, ...plot, caption: 'shaded by the class that the global model predicts' }];
+  return [
+    {
+      ...heading,
+      ...plot,
+      ...(data.features > 2 && { caption: `the first 2 of ${data.features} features` }),
+    },
+  ];
+}

@@ -1,0 +1,196 @@
+/** Pictures of what the players of a one-shot game have learned. */
+import type { Host } from '../../../../contract/host.ts';
+import type { PolicyView } from '../../../../contract/play.ts';
+import type {
+  MatrixScene,
+  PlotPoint,
+  PlotPosition,
+  PlotScene,
+  Scene,
+  SceneStyle,
+} from '../../../../contract/scene.ts';
+import type { Values } from './params.ts';
+import type { MatrixGameState } from './state.ts';
+
+const MAX_PAIRS = 16;
+const MAX_AGENTS_LISTED = 6;
+const TRAIL_LENGTH = 500;
+/** A trail grows once a probability has changed by this much. */
+const TRAIL_STEP = 0.01;
+const TRIANGLE_HEIGHT = Math.sqrt(3) / 2;
+
+const PLAYERS: readonly SceneStyle[] = [
+  { label: 'Row player', colour: 'purple' },
+  { label: 'Column player', colour: 'ochre' },
+];
+const FIRST_PAIR: SceneStyle = { label: 'First pair and its path', colour: 'purple' };
+const OTHER_PAIR: SceneStyle = { label: 'Other pairs', colour: 'purple', pale: true };
+const EQUILIBRIUM: SceneStyle = { label: 'Mixed equilibrium', colour: 'ink', glyph: '+' };
+
+const readPolicy = (host: Host, agent: number): PolicyView | null => host.policy(agent, Int32Array.of(0));
+
+/** With memory or changing partners, a pair has no single pair of strategies. */
+const hasSteadyPairs = ({ n }: Host, { pairs, remembers }: Values): boolean =>
+  n > 1 && pairs === 'fixed' && !remembers;
+
+/** The strategies of the first pairs, by pair, player and action. Empty if the learner has no action probabilities. */
+export function readPairs(host: Host, values: Values, limit = MAX_PAIRS): number[][][] {
+  const count = hasSteadyPairs(host, values) ? Math.min(limit, Math.floor(host.n / 2)) : 0;
+  const readStrategy = (agent: number): number[] => {
+    const view = readPolicy(host, agent);
+    return [...(view?.strategy?.shares ?? view?.chances ?? [])];
+  };
+  const pairs = Array.from({ length: count }, (_, pair) => [2 * pair, 2 * pair + 1].map(readStrategy));
+  return pairs.filter(([first]) => first.length > 0);
+}
+
+/** Extends the first pair's path. Call it only in recorded runs. */
+export function recordStrategies({ trail, actionCount }: MatrixGameState, host: Host, values: Values): void {
+  const now = actionCount <= 3 ? readPairs(host, values, 1).at(0) : undefined;
+  const last = trail.at(-1)?.flat();
+  if (!now || (last && now.flat().every((share, i) => Math.abs(share - last[i]) < TRAIL_STEP))) return;
+  if (trail.push(now) > TRAIL_LENGTH) trail.shift();
+}
+
+/** In a 2 × 2 game, the strategies that leave each other indifferent, if both are mixed. */
+function findMixedEquilibrium({ row, column }: MatrixGameState): PlotPosition | null {
+  const p = (column[1][1] - column[1][0]) / (column[0][0] - column[0][1] - column[1][0] + column[1][1]);
+  const q = (row[1][1] - row[0][1]) / (row[0][0] - row[0][1] - row[1][0] + row[1][1]);
+  return [p, q].every((share) => share > 0 && share < 1) ? [100 * p, 100 * q] : null;
+}
+
+function isUniformEquilibrium({ row, column }: MatrixGameState): boolean {
+  const rowSums = row.map((payoffs) => payoffs.reduce((sum, payoff) => sum + payoff, 0));
+  const columnSums = column[0].map((_, j) => column.reduce((sum, payoffs) => sum + payoffs[j], 0));
+  return [rowSums, columnSums].every((sums) => sums.every((sum) => sum === sums[0]));
+}
+
+const markEquilibrium = (at: PlotPosition | null): PlotPoint[] =>
+  at ? [{ name: EQUILIBRIUM.label, at, style: EQUILIBRIUM }] : [];
+
+/** With two actions each, a pair is one point in a square. */
+function squareScene(
+  state: MatrixGameState,
+  strategies: readonly number[][][],
+  names: readonly string[],
+  shareLabel: string,
+): PlotScene {
+  const locate = ([first, second]: number[][]): PlotPosition => [100 * first[0], 100 * second[0]];
+  const pairs = strategies.map(
+    (strategy, pair): PlotPoint => ({
+      name: `Agents ${2 * pair} and ${2 * pair + 1}`,
+      at: locate(strategy),
+      style: pair === 0 ? FIRST_PAIR : OTHER_PAIR,
+      agent: 2 * pair,
+    }),
+  );
+  return {
+    kind: 'plot',
+    label: 'Mixed strategies',
+    caption: `${shareLabel.toLowerCase()} of ${names[0]}`,
+    main: true,
+    aspect: 1,
+    x: { label: 'Row player', unit: '%', range: [0, 100] },
+    y: { label: 'Column player', unit: '%', range: [0, 100] },
+    lines: [
+      {
+        positions: [...state.trail.map(locate), pairs[0].at],
+        style: { ...FIRST_PAIR, label: '' },
+        look: 'thin',
+      },
+    ],
+    points: [...markEquilibrium(findMixedEquilibrium(state)), ...pairs.reverse()],
+  };
+}
+
+/** With three actions, a strategy is a point in a triangle whose corners are the pure strategies. */
+function triangleScene(
+  state: MatrixGameState,
+  strategies: readonly number[][][],
+  names: readonly string[],
+  shareLabel: string,
+): PlotScene {
+  const locate = ([, second, third]: readonly number[]): PlotPosition => [
+    second + third / 2,
+    TRIANGLE_HEIGHT * third,
+  ];
+  const [now] = strategies;
+  const corners: PlotPosition[] = [
+    [0, 0],
+    [1, 0],
+    [0.5, TRIANGLE_HEIGHT],
+  ];
+  return {
+    kind: 'plot',
+    label: 'Mixed strategies',
+    caption: `first pair, by ${shareLabel.toLowerCase()}`,
+    main: true,
+    aspect: 1,
+    x: { range: [-0.06, 1.06] },
+    y: { range: [-0.13, 0.99] },
+    lines: [
+      { positions: [...corners, corners[0]], style: { label: '', colour: 'grey' }, look: 'thin' },
+      ...PLAYERS.map((style, player) => ({
+        positions: [...state.trail, now].map((pair) => locate(pair[player])),
+        style: { ...style, label: '' },
+        look: 'thin' as const,
+      })),
+    ],
+    points: [
+      ...markEquilibrium(isUniformEquilibrium(state) ? locate([1 / 3, 1 / 3, 1 / 3]) : null),
+      ...PLAYERS.map((style, agent) => {
+        const shares = now[agent].map((share, action) => `${names[action]} ${Math.round(100 * share)}%`);
+        return { name: `${style.label}: ${shares.join(', ')}`, at: locate(now[agent]), style, agent };
+      }),
+    ],
+    landmarks: corners.map(([x, y], action) => ({
+      at: [0.06 + 0.88 * x, y > 0 ? y + 0.08 : -0.08],
+      text: names[action],
+    })),
+  };
+}
+
+/** The first agents' action values, or their mixed strategies in a game too large to plot. */
+function actionsScene(host: Host, names: readonly string[], shareLabel?: string): MatrixScene {
+  const rows = Array.from({ length: Math.min(MAX_AGENTS_LISTED, host.n) }, (_, agent) => {
+    const view = readPolicy(host, agent);
+    const numbers = [...(view?.strategy?.shares ?? view?.values ?? [])];
+    const best = Math.max(...numbers);
+    const hasFavourite = numbers.some((value) => value < best);
+    const cells = numbers.map((value) => ({
+      value,
+      text: String(Number(value.toFixed(shareLabel ? 2 : 1))).replace('-', '−'),
+      ...(hasFavourite && value === best && { mark: 'Preferred action' }),
+    }));
+    return { label: String(agent), agent, cells, startsGroup: agent % 2 === 0 };
+  });
+  return {
+    kind: 'matrix',
+    label: shareLabel ? 'Mixed strategies' : 'Learned values',
+    ...(rows.length < host.n && { caption: `first ${rows.length} of ${host.n} agents` }),
+    main: true,
+    valueLabel: shareLabel ?? 'Learned value',
+    rowTitle: 'Agent',
+    columns: names,
+    minWidth: 60 + 50 * names.length,
+    rows,
+  };
+}
+
+export function strategyScenes(
+  state: MatrixGameState,
+  host: Host,
+  values: Values,
+  names: readonly string[],
+): Scene[] {
+  const view = hasSteadyPairs(host, values) ? readPolicy(host, 0) : null;
+  if (!view?.strategy) return view?.values ? [actionsScene(host, names)] : [];
+  const { label } = view.strategy;
+  const size = state.row.length === state.row[0].length ? state.actionCount : 0;
+  if (size === 2) return [squareScene(state, readPairs(host, values), names, label)];
+  return [
+    size === 3
+      ? triangleScene(state, readPairs(host, values), names, label)
+      : actionsScene(host, names, label),
+  ];
+}
