@@ -51,7 +51,9 @@ test('the Curve and Map select points, export data and open in the Playground', 
   expect(await downloaded(page, 'Download CSV')).toContain('Servers,Design,Time without a leader (s)');
   await page.keyboard.press('Escape');
   await lab.button('Map').click();
-  await lab.button(/^Network latency: 150 ms.* with 13 servers/).click();
+  await page.getByRole('option', { name: /^Network latency: 100 ms.* with 9 servers/ }).click();
+  await page.keyboard.press('ArrowDown');
+  await page.keyboard.press('ArrowRight');
   await lab.button('Open in Playground').click();
   await expect(page).toHaveURL(/#v2\./);
   const { scenario, pinned } = loadLink(page.url()).document;

@@ -28,7 +28,7 @@ test('a benchmark cell shows both results and opens in the Playground', { tag: '
 
 test('a Map cell sets the sliders, and the live result agrees with it', async ({ lab, page }) => {
   await lab.open('architecture?view=explore');
-  const cell = lab.button(/^Single-agent success: 50%\. .* with 0% decomposability/);
+  const cell = page.getByLabel(/^Single-agent success: 50%\. .* with 0% decomposability/);
   await cell.click();
   await expect(page.getByRole('textbox', { name: 'Single-agent success value' })).toHaveValue('50%');
   await expect(page).toHaveURL(/parallel=0&success=0.5/);

@@ -11,6 +11,7 @@ import { FigureFrame, type FigureProps } from '../drawing/FigureFrame.tsx';
 import { usePalette } from '../drawing/usePalette.ts';
 import { usePlotSize } from '../drawing/usePlotSize.ts';
 import { Picker } from '../../common/controls/Picker.tsx';
+import { MapCells } from './MapCells.tsx';
 import './sweep.css';
 
 interface SweepMapProps extends MapSpec, FigureProps {
@@ -68,6 +69,13 @@ export function SweepMap(props: SweepMapProps): ReactNode {
     { value: '', label: 'Best design' },
     ...designs.map(({ id, label }) => ({ value: id, label })),
   ];
+  const cells = layOutMap(props, size).map(({ row, column, rect }) => ({
+    row,
+    rect: { x: rect.x * scale, y: rect.y * scale, width: rect.width * scale, height: rect.height * scale },
+    description: `${rowLabel}: ${rows[row].label}. ${describeColumn(sweep, column)}`,
+    isSelected: selected?.row === row && selected.at === column.at,
+    select: () => onSelect({ row, at: column.at, design: design?.id ?? column.verdict?.leader.design.id }),
+  }));
 
   return (
     <FigureFrame
@@ -85,29 +93,7 @@ export function SweepMap(props: SweepMapProps): ReactNode {
       getFigure={getFigure}
     >
       <svg ref={svg} className="viz-layer" aria-hidden="true" />
-      {size.width > 0 &&
-        layOutMap(props, size).map(({ row, column, rect }) => {
-          const description = `${rowLabel}: ${rows[row].label}. ${describeColumn(sweep, column)}`;
-          return (
-            <button
-              key={`${row} ${column.at}`}
-              type="button"
-              className="sweep-cell"
-              style={{
-                left: rect.x * scale,
-                top: rect.y * scale,
-                width: rect.width * scale,
-                height: rect.height * scale,
-              }}
-              title={description}
-              aria-label={description}
-              aria-pressed={selected?.row === row && selected.at === column.at}
-              onClick={() =>
-                onSelect({ row, at: column.at, design: design?.id ?? column.verdict?.leader.design.id })
-              }
-            />
-          );
-        })}
+      {size.width > 0 && <MapCells cells={cells} />}
     </FigureFrame>
   );
 }
