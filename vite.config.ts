@@ -86,8 +86,14 @@ export default defineConfig({
       },
       output: {
         entryFileNames: ({ name }) => (name === 'offline' ? worker : 'assets/[name]-[hash].js'),
-        // The price table is larger than the rest of the Traces page, and stays cached when that changes.
-        codeSplitting: { groups: [{ name: 'prices', test: /genai-prices/ }] },
+        codeSplitting: {
+          groups: [
+            // The price table is larger than the rest of the Traces page, and stays cached when that changes.
+            { name: 'prices', test: /genai-prices/ },
+            // Every section needs the shell's modules, which compress better together than as a dozen chunks.
+            { name: 'index', tags: ['$initial'], test: (id) => !id.includes('worker/offline/') },
+          ],
+        },
       },
     },
   },
