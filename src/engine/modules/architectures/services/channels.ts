@@ -25,6 +25,38 @@ const serviceRole: DeploymentChannel = {
   read: ({ serviceOf }, host) => perAgent(host, (agent) => Math.max(0, serviceOf[agent]) % SERVICE_COLOURS),
 };
 
+const [IDLE, WORKING, HOLDING, WAITING] = [0, 1, 2, 3];
+
+const lockChannel: DeploymentChannel = {
+  id: 'lock',
+  label: 'Lock',
+  categories: ['idle', 'working', 'has the lock', 'waits for the lock'],
+  colours: ['grey', 'blue', 'ink', 'ochre'],
+  read({ stations, lockedBy, lockQueue }, host, { layout }) {
+    const waiting = new Set(lockQueue);
+    const stateOf = (job?: number): number =>
+      job === undefined ? IDLE : job === lockedBy ? HOLDING : waiting.has(job) ? WAITING : WORKING;
+    return perAgent(host, (agent) =>
+      stateOf(layout === 'pooled' ? stations[0].running[agent] : stations[agent].running[0]),
+    );
+  },
+};
+
+const progressChannel: DeploymentChannel = {
+  id: 'progress',
+  label: 'Share of request done',
+  read: ({ stations, jobs }, host, { layout, discipline }) =>
+    perAgent(host, (agent) => {
+      const { running, endsAt, attainedService } = stations[layout === 'pooled' ? 0 : agent];
+      const index = layout === 'pooled' ? agent : 0;
+      const job = jobs.get(running[index]);
+      if (!job?.serviceSeconds) return 0;
+      if (job.isInCriticalSection) return 1;
+      const remaining = endsAt[index] - (discipline === 'sharing' ? attainedService : host.now);
+      return Math.max(0, 1 - remaining / job.serviceSeconds);
+    }),
+};
+
 export const deploymentChannels = (isMonolith: boolean): DeploymentChannel[] => [
   isMonolith ? monolithRole : serviceRole,
   {
@@ -52,4 +84,5 @@ export const deploymentChannels = (isMonolith: boolean): DeploymentChannel[] => 
     categories: ['serving', 'spare', 'starting', 'draining', 'down'],
     read: ({ status }, host) => perAgent(host, (agent) => (host.alive[agent] ? status[agent] : DOWN)),
   },
+  ...(isMonolith ? [lockChannel, progressChannel] : []),
 ];

@@ -18,7 +18,7 @@ import { advanceDeploy, DEPLOY_TIMER } from './deploy.ts';
 import { deploymentRules, glyphs } from './explanation.ts';
 import { inspectReplica, replicaName } from './inspect.ts';
 import { findOverloadedService, offeredLoad } from './load.ts';
-import { describeMessage, messages, REQUEST, type RequestPayload } from './messages.ts';
+import { describeMessage, messages, REQUEST, type RequestPayload, UPDATE } from './messages.ts';
 import { deploymentMetrics } from './metrics.ts';
 import { deploymentScaling, machineTimeMetrics } from './scaling.ts';
 import { deploymentScenes } from './scenes.ts';
@@ -53,7 +53,7 @@ export function defineDeployment<P extends Params>(
   });
   const architecture = defineArchitecture<DeploymentParams, DeploymentState>({
     ...(entry as unknown as Entry<DeploymentParams>),
-    messages,
+    messages: isMonolith ? [...messages, UPDATE] : messages,
     timers: ['service', 'alarm', 'deploy', 'look', 'started', 'restart'],
     channels: deploymentChannels(isMonolith),
     glyphs,

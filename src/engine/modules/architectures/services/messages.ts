@@ -11,6 +11,9 @@ export const messages: readonly MessageKind[] = [
   { id: 'reply', label: 'Response', glyph: 'reply' },
 ];
 
+/** The lock holder's time for it is counted, so it bypasses the network. */
+export const UPDATE: MessageKind = { id: 'update', label: 'Update', glyph: 'payload', colour: 'pink' };
+
 export interface RequestPayload {
   task: Task;
   step: number;

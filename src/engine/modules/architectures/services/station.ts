@@ -1,4 +1,5 @@
 import { hasCapacity } from '../../remedies/shared/capacity.ts';
+import { UPDATE } from './messages.ts';
 import {
   isReplacingInstance,
   type Job,
@@ -198,7 +199,16 @@ function acquireLock(deployment: Deployment, job: Job): Station {
   const updateSeconds = seconds * values.coherency * (host.n - host.down - 1);
   state.coherencySeconds += updateSeconds;
   station.endsAt[station.running.indexOf(job.id)] = host.now + seconds * values.lockShare + updateSeconds;
+  if (updateSeconds > 0)
+    logUpdates(deployment, job.agent, host.now + seconds * values.lockShare, updateSeconds);
   return station;
+}
+
+/** Records the lock holder's update of every other replica. The workers of a pool are not told apart. */
+function logUpdates({ host, isPooled }: Deployment, holder: number, from: number, seconds: number): void {
+  if (!host.log || isPooled) return;
+  for (let agent = 0; agent < host.n; agent++)
+    if (agent !== holder && host.alive[agent]) host.log.told(holder, agent, from, from + seconds, UPDATE);
 }
 
 /** Hands the lock to the next job. The caller sets the timer of `current`, the station that released it. */
