@@ -18,7 +18,7 @@ startRouting();
 
 // The worker and the section's code load while the header renders. If either fails, the section reports it.
 const firstSection = sectionOf(location.hash);
-if (firstSection === 'playground') preloadEngine();
+if (firstSection === 'playground' || firstSection === 'overview') preloadEngine();
 sections
   .find(({ id }) => id === firstSection)
   ?.load()

@@ -10,7 +10,7 @@ test('Help explains the symbols and shortcuts, and shows every page of the manua
   await page.keyboard.press('?');
   const help = page.getByRole('dialog', { name: 'Help' });
   const openPage = (name: string) => help.locator('nav').getByRole('button', { name, exact: true }).click();
-  await expect(help.locator('[aria-current]')).toHaveText('Getting started');
+  await expect(help.locator('[aria-current]')).toHaveText('Introduction');
   await openPage('Colours and symbols');
   await expect(help.getByText('Crashed agent')).toBeVisible();
   expect(await findings(page)).toEqual([]);
@@ -20,6 +20,7 @@ test('Help explains the symbols and shortcuts, and shows every page of the manua
     await openPage(title);
     await expect(help.locator('h1')).toBeVisible();
   }
+  await openPage('Getting started');
   await help.getByRole('link', { name: 'The command line' }).click();
   await expect(help.locator('[aria-current]')).toHaveText('Studies and CLI');
   await page.keyboard.press('Escape');

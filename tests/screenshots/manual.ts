@@ -26,6 +26,11 @@ const fragment =
 
 /** How to bring the page into the state of each picture, by its name in `public/docs/images`. */
 const pictures: Record<string, Arrange> = {
+  overview: async (_playground, page, address) => {
+    await page.setViewportSize(README_WINDOW);
+    await page.goto(`${address}#overview`);
+    await page.locator('.miniature figcaption:not(:empty)').nth(5).waitFor();
+  },
   'start-page': async (playground, page) => {
     await page.setViewportSize(README_WINDOW);
     await playground.open();

@@ -28,6 +28,7 @@ const features = [
   'questions',
   'share',
   'lessons',
+  'overview',
   'shell',
 ];
 

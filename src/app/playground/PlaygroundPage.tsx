@@ -78,7 +78,7 @@ export function PlaygroundPage({ hash, visit }: Route): ReactNode {
   });
   const footer = isStartPage && (
     <p className="playground-welcome">
-      Murmuration simulates multi-agent systems live, to show when and why they scale.
+      Murmuration simulates multi-agent systems live. <a href="#overview">See when and why they scale.</a>
     </p>
   );
   return (

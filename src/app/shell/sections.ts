@@ -11,6 +11,11 @@ export interface Section {
 /** In header order. Each section's code is downloaded when it is first opened. */
 export const sections: readonly Section[] = [
   {
+    id: 'overview',
+    label: 'Overview',
+    load: async () => (await import('../overview/OverviewPage.tsx')).OverviewPage,
+  },
+  {
     id: 'playground',
     label: 'Playground',
     load: async () => (await import('../playground/PlaygroundPage.tsx')).PlaygroundPage,

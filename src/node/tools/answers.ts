@@ -2,7 +2,7 @@
  * Precomputes every preset curve: `npm run answers -- [--changed | --missing | --print] [ID …]`.
  * --changed keeps points whose first seeds are unchanged, --missing keeps every existing curve,
  * and --print only lists the sentences that the files produce. The seed of the displayed run is chosen again
- * even if no curve changed.
+ * even if no curve changed. The id "overview" names the curves of the Overview.
  */
 import { parseArgs } from 'node:util';
 import { compareDesigns } from '../../analysis/studies/sweep/comparison.ts';
@@ -13,6 +13,7 @@ import type { Question } from '../../content/questions/question.ts';
 import { presetSettings } from '../../content/questions/setting.ts';
 import { questionStudy } from '../../content/questions/study.ts';
 import { computeSamples, readAnswers, selectQuestions, writeAnswers } from './answerFiles.ts';
+import { updateOverviewSamples } from './overviewSamples.ts';
 import { typicalSeed } from './typical.ts';
 
 const { values: flags, positionals } = parseArgs({
@@ -53,4 +54,9 @@ function compute(question: Question): void {
   writeAnswers(question, { seed: typicalSeed(question, curves), curves });
 }
 
-selectQuestions(questions, positionals).forEach(flags.print ? print : compute);
+const questionIds = positionals.filter((id) => id !== 'overview');
+const isAll = positionals.length === 0;
+if (isAll || questionIds.length > 0)
+  selectQuestions(questions, questionIds).forEach(flags.print ? print : compute);
+if ((isAll || positionals.includes('overview')) && !flags.print && !flags.missing)
+  updateOverviewSamples(flags.changed ?? false);

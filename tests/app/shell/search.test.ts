@@ -13,6 +13,8 @@ const search = createSearch(items);
 const topThree = (query: string) => search(query).slice(0, 3);
 
 it.each([
+  ['when do agent systems work', 'overview'],
+  ['when do more agents help?', 'overview'],
   ['gossip', 'gossip'],
   ['consensus', 'raft'],
   ['Raft', 'raft'],

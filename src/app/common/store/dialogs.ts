@@ -25,7 +25,7 @@ export const dialogStore = createStore<{ dialog: ShellDialog }>(() => ({ dialog:
 
 export const openSearch = (): void => dialogStore.setState({ dialog: { name: 'search' } });
 
-export const openHelp = (location: HelpLocation = { page: 'getting-started' }): void =>
+export const openHelp = (location: HelpLocation = { page: 'introduction' }): void =>
   dialogStore.setState({ dialog: { name: 'help', location } });
 
 let openings = 0;

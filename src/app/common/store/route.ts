@@ -1,6 +1,6 @@
 import { createStore } from 'zustand/vanilla';
 
-export type SectionId = 'playground' | 'questions' | 'lessons' | 'traces' | 'evidence';
+export type SectionId = 'overview' | 'playground' | 'questions' | 'lessons' | 'traces' | 'evidence';
 
 export interface Route {
   /** The URL fragment that was navigated to, without "#". `replaceHash` does not change it. */
@@ -20,7 +20,9 @@ const withoutHashSign = (hash: string): string => hash.replace(/^#/, '');
 export function sectionOf(hash: string): SectionId {
   const [name] = withoutHashSign(hash).split(/[?/]/, 1);
   if (name === '' || name === 'playground' || /^v\d+\./.test(name)) return 'playground';
-  return name === 'lessons' || name === 'traces' || name === 'evidence' ? name : 'questions';
+  return name === 'overview' || name === 'lessons' || name === 'traces' || name === 'evidence'
+    ? name
+    : 'questions';
 }
 
 function rememberPlayground(hash: string): void {

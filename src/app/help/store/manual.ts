@@ -1,6 +1,8 @@
 /** The pages in `public/docs`, in reading order. */
 export const manualPages = [
+  { id: 'introduction', title: 'Introduction' },
   { id: 'getting-started', title: 'Getting started' },
+  { id: 'overview', title: 'Overview' },
   { id: 'playground', title: 'Playground' },
   { id: 'concepts', title: 'How a simulation is built' },
   { id: 'scaling', title: 'Scaling' },

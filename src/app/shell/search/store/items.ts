@@ -13,6 +13,7 @@ import { askForEvaluation, type HelpLocation } from '../../../common/store/dialo
 export type SearchKind =
   | 'Agent'
   | 'Command'
+  | 'Section'
   | 'Example'
   | 'Question'
   | 'Lesson'
@@ -37,6 +38,13 @@ export interface SearchItem {
 /** Everything that can be found without the engine or the network. The catalog adds the names of examples' modules. */
 export function builtInItems(catalog: readonly FamilyDescription[] = []): SearchItem[] {
   return [
+    {
+      kind: 'Section',
+      title: 'Overview',
+      description: 'When more agents help, when they level off and when they hurt, and why.',
+      keywords: 'when do agent systems work, when and why multi-agent systems scale, summary',
+      target: 'overview',
+    },
     ...examples.map(
       ({ id, title, question, summary, keywords }): SearchItem => ({
         kind: 'Example',

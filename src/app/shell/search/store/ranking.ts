@@ -13,6 +13,7 @@ const allowedEdits = (word: string): number => Math.min(2, Math.floor(word.lengt
 const kindWeights: Record<SearchKind, number> = {
   Agent: 2,
   Command: 2,
+  Section: 1.5,
   Example: 1.5,
   Module: 1.3,
   Question: 1.3,

@@ -1,0 +1,82 @@
+import { area, curveMonotoneX, line, max, scaleLinear } from 'd3';
+import type { CSSProperties, ReactNode } from 'react';
+import { type CurvePoint, findLandmarks, valueAt } from '../../content/overview/curves.ts';
+import { MAX_AGENTS, type Measure } from '../../content/overview/systems.ts';
+import { formatCount } from '../common/format.ts';
+
+/** The axis ends this far above the curve, which leaves room for the value. */
+const HEADROOM = 1.25;
+/** Between these sizes, the current one fits between the labels of the axis's ends. */
+const LABELLED_SIZES = [5, 31];
+
+interface SizeCurveProps {
+  measure: Measure;
+  curve: readonly CurvePoint[];
+  recorded: { name: string; points: readonly CurvePoint[] } | null;
+  agents: number;
+}
+
+const formatValue = (value: number, { unit }: Measure): string =>
+  `${value.toFixed(unit === '×' && value < 10 ? 1 : 0)}${unit}`;
+
+/** A measure against the number of agents, with a dot at the current number. Positions are percentages. */
+export function SizeCurve({ measure, curve, recorded, agents }: SizeCurveProps): ReactNode {
+  const x = scaleLinear([1, MAX_AGENTS], [0, 100]);
+  const best = max(curve, ({ value }) => value) ?? 1;
+  const y = scaleLinear([0, HEADROOM * (measure.unit === '%' ? 100 : best)], [100, 0]);
+  const points = curve.map((point): [number, number] => [x(point.agents), y(point.value)]);
+  const place = (point: CurvePoint): CSSProperties => ({
+    left: `${x(point.agents)}%`,
+    top: `${y(point.value)}%`,
+  });
+  const value = valueAt(curve, agents);
+  const isRising = agents < findLandmarks(curve).plateau;
+  const side = !isRising && agents < 38 ? 'right' : agents < 6 ? 'above' : 'left';
+  const readings = [...new Set([1, agents, MAX_AGENTS])].map(
+    (size) => `${formatValue(valueAt(curve, size), measure)} with ${formatCount(size, 'agent')}`,
+  );
+  return (
+    <div className="overview-curve" role="img" aria-label={`${measure.label}: ${readings.join(', ')}.`}>
+      <span>{measure.label}</span>
+      <div className="overview-plot">
+        <svg viewBox="0 0 100 100" preserveAspectRatio="none" aria-hidden="true">
+          <path
+            className="overview-area"
+            d={
+              area()
+                .y0(100)
+                .y1(([, top]) => top)
+                .curve(curveMonotoneX)(points) ?? ''
+            }
+          />
+          <path className="overview-guide" d={`M${x(agents)},${y(value)}V100`} />
+          <path className="overview-line" d={line().curve(curveMonotoneX)(points) ?? ''} />
+        </svg>
+        {measure.unit === '%' && best < 90 && (
+          <span className="overview-ceiling" style={{ top: `${y(100)}%` }}>
+            100%
+          </span>
+        )}
+        {recorded?.points.map((point) => (
+          <i key={point.agents} className="overview-recorded" style={place(point)} />
+        ))}
+        {recorded && (
+          <span className="overview-source">
+            <i className="overview-recorded" /> {recorded.name}, measured
+          </span>
+        )}
+        <i className="overview-dot" style={place({ agents, value })} />
+        <strong className={side} style={place({ agents, value })}>
+          {formatValue(value, measure)}
+        </strong>
+      </div>
+      <div className="overview-axis">
+        <span>1</span>
+        {agents >= LABELLED_SIZES[0] && agents <= LABELLED_SIZES[1] && (
+          <b style={{ left: `${x(agents)}%` }}>{agents}</b>
+        )}
+        <span>{MAX_AGENTS} agents</span>
+      </div>
+    </div>
+  );
+}

@@ -1,0 +1,95 @@
+import { createStore } from 'zustand/vanilla';
+import { type OverviewSystem, scenarioAt } from '../../../content/overview/systems.ts';
+import { showError } from '../../common/store/errors.ts';
+import { type LiveSession, openSession } from '../../session/client.ts';
+import { PlaybackClock } from '../../session/clock.ts';
+import { miniatures } from '../../views/miniature/draw/miniatures.ts';
+
+/** The search for a first moment skips this many seconds of playback at a time, and gives up after `MAX_SKIPS`. */
+const SKIP_SECONDS = 1.25;
+const MAX_SKIPS = 40;
+
+interface ShownRun {
+  session: LiveSession;
+  clock: PlaybackClock;
+  close(): void;
+}
+
+/** Plays one system in a loop. The last run stays on screen until that of a new size is ready. */
+export class SystemPlayer {
+  readonly shown = createStore<ShownRun | null>(() => null);
+  private readonly system: OverviewSystem;
+  /** The wanted size, or null once closed. */
+  private agents: number | null = null;
+  private isPlaying = false;
+  private isOpening = false;
+
+  constructor(system: OverviewSystem) {
+    this.system = system;
+  }
+
+  /** Sizes that a dragged slider passes while a run opens are skipped. */
+  setAgents(agents: number): void {
+    this.agents = agents;
+    if (!this.isOpening) this.followAgents().catch(showError);
+  }
+
+  setPlaying(isPlaying: boolean): void {
+    this.isPlaying = isPlaying;
+    this.shown.getState()?.clock[isPlaying ? 'play' : 'pause']();
+  }
+
+  close(): void {
+    this.agents = null;
+    this.show(null);
+  }
+
+  private async followAgents(): Promise<void> {
+    this.isOpening = true;
+    try {
+      while (this.agents !== null && this.agents !== this.shown.getState()?.session.data.n) {
+        const run = await this.open(this.agents);
+        if (this.agents === null) run.close();
+        else this.show(run);
+      }
+    } finally {
+      this.isOpening = false;
+    }
+  }
+
+  private show(run: ShownRun | null): void {
+    this.shown.getState()?.close();
+    this.shown.setState(run, true);
+    if (this.isPlaying) run?.clock.play();
+  }
+
+  private async open(agents: number): Promise<ShownRun> {
+    const { view, replaySeconds } = this.system;
+    const session = await openSession({ scenario: scenarioAt(this.system, agents), commands: [] });
+    const start = await this.seekMechanism(session);
+    const clock = new PlaybackClock();
+    clock.setPace(view.pace);
+    await clock.seek(start);
+    const detach = clock.attach(session);
+    const stopLooping = clock.onFrame((time) => {
+      if (time > start + replaySeconds * view.pace) void clock.seek(start);
+    });
+    const close = (): void => {
+      stopLooping();
+      detach();
+      session.close();
+    };
+    return { session, clock, close };
+  }
+
+  /** Advances to a moment whose picture shows the mechanism, because it is the only one with reduced motion. */
+  private async seekMechanism(session: LiveSession): Promise<number> {
+    const { view, picture } = this.system;
+    const miniature = miniatures[picture];
+    for (let skips = 0; ; skips++) {
+      const time = view.start + skips * SKIP_SECONDS * view.pace;
+      await session.seek(time);
+      if (skips === MAX_SKIPS || (miniature.showsMechanism?.(session.data, time) ?? true)) return time;
+    }
+  }
+}

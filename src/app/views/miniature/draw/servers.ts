@@ -1,0 +1,121 @@
+/** Three pictures of a monolith's replicas: without a lock, at a lock, and updating one another. */
+import { cross as product, range } from 'd3';
+import type { RunData } from '../../../session/runData.ts';
+import { formatCount } from '../../../common/format.ts';
+import { BLUE, type Palette } from '../../drawing/draw/palette.ts';
+import { circle, drawComet, roundedRect, segment } from '../../drawing/draw/shapes.ts';
+import { clamp, type Point, type Surface } from '../../drawing/draw/surface.ts';
+import { strokeEdges } from '../../network/draw/drawEdges.ts';
+import {
+  centreOf,
+  createFrame,
+  drawAgents,
+  drawMessages,
+  MAX_RADIUS,
+  type Miniature,
+  placeOnRing,
+  PRODUCTIVE,
+  readChannel,
+  WAITING,
+} from './miniature.ts';
+
+/** Categories of the channel "lock". */
+const [WORKS, HOLDS_LOCK, WAITS_FOR_LOCK] = [1, 2, 3];
+const LOCK_RADIUS = 15;
+const MAX_LANE_PITCH = 24;
+
+const readLock = (data: RunData, time: number): number[] => Array.from(readChannel(data, 'lock', time));
+const toState = (lock: number): number => (lock === WORKS || lock === HOLDS_LOCK ? PRODUCTIVE : WAITING);
+const countWaiting = (locks: readonly number[]): number =>
+  locks.filter((lock) => lock === WAITS_FOR_LOCK).length;
+const isLocked = (data: RunData, time: number): boolean => readLock(data, time).includes(HOLDS_LOCK);
+
+/** Each server has a lane of its own, along which its request moves as the work gets done. */
+export const lanes: Miniature = {
+  draw(surface, { data, time, palette, size }) {
+    const columns = data.n <= 8 ? 1 : data.n <= 24 ? 2 : data.n <= 36 ? 3 : 4;
+    const rows = Math.ceil(data.n / columns);
+    const [width, pitch] = [(size.width + 8) / columns, Math.min(MAX_LANE_PITCH, size.height / rows)];
+    const radius = Math.min(MAX_RADIUS, 0.36 * pitch);
+    const length = width - 8 - 2 * radius;
+    const points = range(data.n).map((agent) => ({
+      x: Math.floor(agent / rows) * width + length + radius,
+      y: size.height / 2 + ((agent % rows) - (rows - 1) / 2) * pitch,
+    }));
+    const states = readLock(data, time).map(toState);
+    const progress = readChannel(data, 'progress', time);
+    surface.path({ stroke: palette.muted, opacity: 0.6 }, (path) => {
+      for (const { x, y } of points) segment(path, x - radius - length, y, x, y);
+    });
+    for (const [agent, { x, y }] of points.entries()) {
+      if (states[agent] === WAITING) continue;
+      const start = x - radius - length;
+      const tip = start + 5 + progress[agent] * (length - 5);
+      drawComet(surface, palette.live, { x: Math.max(start, tip - 14), y }, { x: tip, y }, 0.45 * radius);
+    }
+    drawAgents(surface, palette, { points, radius }, states);
+    return `${states.filter((state) => state === PRODUCTIVE).length} of ${data.n} at work`;
+  },
+};
+
+function drawLock(surface: Surface, { ink, paper }: Palette, { x, y }: Point): void {
+  surface.path({ fill: ink }, (path) => circle(path, x, y, LOCK_RADIUS));
+  surface.path({ fill: paper }, (path) =>
+    roundedRect(path, { x: x - 6, y: y - 2, width: 12, height: 9.5 }, 2),
+  );
+  surface.path({ stroke: paper, width: 1.8 }, (path) => {
+    path.moveTo(x - 3.5, y);
+    path.arc(x, y - 4, 3.5, Math.PI, 0);
+    path.lineTo(x + 3.5, y);
+  });
+}
+
+/** The servers surround the lock. One is connected to it, and the requests of those that wait stop short of it. */
+export const lock: Miniature = {
+  showsMechanism: isLocked,
+  draw(surface, { data, time, palette, size }) {
+    const { points, radius } = placeOnRing(Math.max(2, data.n), size);
+    const placement = { points: points.slice(0, data.n), radius };
+    const centre = centreOf(size);
+    const locks = readLock(data, time);
+    const queueRadius = LOCK_RADIUS + clamp(0.35 * data.n, 6, 16);
+    for (const [agent, { x, y }] of placement.points.entries()) {
+      const share = queueRadius / Math.hypot(x - centre.x, y - centre.y);
+      const stop = { x: centre.x + share * (x - centre.x), y: centre.y + share * (y - centre.y) };
+      if (locks[agent] === HOLDS_LOCK)
+        surface.path({ stroke: palette.series[BLUE], width: 3 }, (path) =>
+          segment(path, x, y, centre.x, centre.y),
+        );
+      else if (locks[agent] === WAITS_FOR_LOCK) {
+        surface.path({ stroke: palette.muted }, (path) => segment(path, x, y, stop.x, stop.y));
+        surface.path({ fill: palette.live }, (path) =>
+          circle(path, stop.x, stop.y, clamp(0.5 * radius, 1.7, 3)),
+        );
+      } else
+        surface.path({ stroke: palette.muted, opacity: 0.4 }, (path) =>
+          segment(path, x, y, centre.x, centre.y),
+        );
+    }
+    drawLock(surface, palette, centre);
+    drawAgents(surface, palette, placement, locks.map(toState));
+    return `${countWaiting(locks)} of ${data.n} waiting`;
+  },
+};
+
+/** Every pair of servers is linked, and one server at a time updates all the others. */
+export const updates: Miniature = {
+  showsMechanism: (data, time) => data.n === 1 || isLocked(data, time),
+  drawBackdrop(surface, context) {
+    const { data, palette, size } = context;
+    const pairs = product(range(data.n), range(data.n)).filter(([a, b]) => a < b);
+    const style = { stroke: palette.live, width: 0.6, opacity: Math.min(0.5, 14 / data.n ** 1.45) };
+    strokeEdges(surface, createFrame(context, placeOnRing(data.n, size)), pairs, style);
+  },
+  draw(surface, context) {
+    const { data, time, palette, size } = context;
+    const placement = placeOnRing(data.n, size);
+    drawMessages(surface, context, placement);
+    drawAgents(surface, palette, placement, readLock(data, time).map(toState));
+    return `${formatCount(data.n - 1, 'update')} per request`;
+  },
+};

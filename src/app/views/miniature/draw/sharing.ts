@@ -1,0 +1,60 @@
+import { sum } from 'd3';
+import { BLUE } from '../../drawing/draw/palette.ts';
+import type { PathBuilder, Point } from '../../drawing/draw/surface.ts';
+import { forEachLink } from '../../network/draw/frame.ts';
+import { strokeEdges } from '../../network/draw/drawEdges.ts';
+import {
+  createFrame,
+  drawAgents,
+  drawMessages,
+  type Miniature,
+  type MiniatureContext,
+  type Placement,
+  placeOnRing,
+  readChannel,
+  WAITING,
+} from './miniature.ts';
+
+/** Stars are larger than the discs that they replace. */
+const STAR_MARGIN = 3;
+
+function star(path: PathBuilder, { x, y }: Point, radius: number): void {
+  for (let corner = 0; corner < 10; corner++) {
+    const [distance, angle] = [corner % 2 === 0 ? radius : 0.48 * radius, (corner * Math.PI) / 5];
+    path[corner === 0 ? 'moveTo' : 'lineTo'](x + distance * Math.sin(angle), y - distance * Math.cos(angle));
+  }
+  path.closePath();
+}
+
+const placeLearners = ({ data, size }: MiniatureContext): Placement => placeOnRing(data.n, size, STAR_MARGIN);
+
+/** A learner that chose the best option is a star. Only the messages from stars to the others are drawn. */
+export const sharing: Miniature = {
+  showsMechanism(data, time) {
+    const onBest = sum(readChannel(data, 'choice', time));
+    return onBest > 0 && onBest <= Math.max(1, 0.6 * data.n);
+  },
+  drawBackdrop(surface, context) {
+    const frame = createFrame(context, placeLearners(context));
+    const links: [number, number][] = [];
+    forEachLink(frame, (a, b) => links.push([a, b]));
+    strokeEdges(surface, frame, links, { stroke: context.palette.muted, width: 0.8, opacity: 0.55 });
+  },
+  draw(surface, context) {
+    const { data, time, palette } = context;
+    const isOnBest = readChannel(data, 'choice', time);
+    const placement = placeLearners(context);
+    drawMessages(surface, context, placement, (from, to) => isOnBest[from] > isOnBest[to]);
+    drawAgents(
+      surface,
+      palette,
+      placement,
+      isOnBest.map((isStar) => (isStar ? NaN : WAITING)),
+    );
+    surface.path({ fill: palette.series[BLUE] }, (path) => {
+      for (const [agent, point] of placement.points.entries())
+        if (isOnBest[agent]) star(path, point, 1.55 * placement.radius);
+    });
+    return `${sum(isOnBest)} of ${data.n} chose the best`;
+  },
+};

@@ -1,0 +1,211 @@
+import { plainScenario } from '../../engine/contract/demo.ts';
+import type { Choice, Scenario } from '../../engine/contract/scenario.ts';
+import type { PlaygroundDocument, ViewSettings } from '../documents/document.ts';
+import { teamNetwork } from '../examples/teamSettings.ts';
+
+export const MAX_AGENTS = 48;
+export const DEFAULT_AGENTS = 16;
+
+export const trends = [
+  { id: 'improves', heading: 'A system keeps improving when…' },
+  { id: 'levels', heading: 'It levels off when…' },
+  { id: 'worsens', heading: 'It gets worse when…' },
+] as const;
+export type Trend = (typeof trends)[number]['id'];
+
+export interface Measure {
+  metric: string;
+  label: string;
+  /** With "×", the metric is a cost, and the curve shows how many times lower it is than for one agent. */
+  unit: '' | '%' | '×';
+  /** Simulated seconds of a measured run. */
+  seconds?: number;
+  /** Without `seconds`, a measured run ends after this many tasks. */
+  tasks?: number;
+}
+
+/** The measured sizes at which a curve has its best value, and first comes close to it. */
+export interface Landmarks {
+  peak: number;
+  plateau: number;
+}
+
+/** One cell of the Overview. Its picture, its curve and its link to the Playground all use `scenario`. */
+export interface OverviewSystem {
+  id: string;
+  trend: Trend;
+  /** Completes the trend's heading. */
+  cause: string;
+  describe(landmarks: Landmarks): string;
+  /** Marks a result that rests on a number which the simulation does not count. */
+  caveat?: { label: string; text: string };
+  scenario: Partial<Scenario> & Pick<Scenario, 'environment'>;
+  measure: Measure;
+  picture: 'lanes' | 'lock' | 'updates' | 'sharing' | 'votes' | 'chain';
+  /** The picture plays from `start` at `pace`, and so does the Playground. */
+  view: ViewSettings & { start: number; pace: number };
+  /** Seconds of playback after which the picture starts again. */
+  replaySeconds: number;
+}
+
+/** The three server systems differ only in what the servers share. */
+function servers(
+  title: string,
+  shared: Omit<Choice, 'id'>,
+  pace: number,
+): Pick<OverviewSystem, 'scenario' | 'measure' | 'view' | 'replaySeconds'> {
+  return {
+    scenario: {
+      title,
+      environment: { id: 'requests', arrivals: 'closed', users: 256, thinkSeconds: 0.001, services: [[0.1]] },
+      architecture: { id: 'monolith', routing: 'shortest', choices: 16, ...shared },
+    },
+    measure: { metric: 'environment.throughput', label: 'Requests per second', unit: '', seconds: 60 },
+    view: {
+      colour: 'lock',
+      charts: ['environment.throughput'],
+      controls: ['agents', 'architecture.lockShare', 'architecture.coherency'],
+      start: 0.6,
+      pace,
+      duration: 4,
+    },
+    replaySeconds: 120,
+  };
+}
+
+/** In reading order: by trend, then from top to bottom. */
+export const overviewSystems: readonly OverviewSystem[] = [
+  {
+    id: 'divides',
+    trend: 'improves',
+    cause: 'the work divides',
+    describe: () => 'Servers that share nothing never wait for each other.',
+    picture: 'lanes',
+    ...servers('Servers that share nothing', {}, 0.05),
+  },
+  {
+    id: 'discoveries',
+    trend: 'improves',
+    cause: 'discoveries are shared',
+    describe: () => 'A learner need not repeat its neighbours’ trials.',
+    picture: 'sharing',
+    scenario: {
+      title: 'Learners that share what they find',
+      topology: { id: 'watts-strogatz', eachSide: 2, rewired: 0.3 },
+      network: { id: 'constant', meanSeconds: 0.9 },
+      protocol: { id: 'broadcast' },
+      environment: { id: 'bandit', arms: [[0.4, 0.4, 0.6, 0.4]] },
+      learner: { id: 'coop-ucb' },
+    },
+    measure: {
+      metric: 'environment.regret',
+      label: 'Learning speed against one agent',
+      unit: '×',
+      seconds: 1000,
+    },
+    view: {
+      colour: 'choice',
+      charts: ['environment.optimal'],
+      controls: ['agents', 'learner.mixing', 'network.loss'],
+      // Until then, every agent tries each option once.
+      start: 5.4,
+      pace: 0.8,
+      duration: 100,
+    },
+    replaySeconds: 15,
+  },
+  {
+    id: 'resource',
+    trend: 'levels',
+    cause: 'all need the same resource',
+    describe: ({ plateau }) => `Beyond ${plateau} servers, each new one only waits for the lock.`,
+    picture: 'lock',
+    ...servers('Servers that share one lock', { lockShare: 0.1 }, 0.025),
+  },
+  {
+    id: 'mistakes',
+    trend: 'levels',
+    cause: 'all make the same mistakes',
+    describe: () => 'A vote of LLMs removes only independent errors.',
+    caveat: {
+      label: 'fitted model',
+      text: 'Accuracy and the correlation of errors come from recorded attempts of gpt-oss-20b on science questions (GPQA). The circles are its recorded votes.',
+    },
+    picture: 'votes',
+    scenario: {
+      title: 'LLMs that vote on one question',
+      network: teamNetwork,
+      environment: { id: 'attempts', preset: 'gpqa' },
+      architecture: { id: 'sampling' },
+    },
+    measure: { metric: 'environment.success', label: 'Correct votes', unit: '%', tasks: 1000 },
+    view: {
+      main: 'environment',
+      charts: ['environment.success'],
+      controls: ['agents', 'environment.preset', 'environment.equalTasks'],
+      window: 0,
+      start: 20,
+      pace: 1.5,
+      duration: 200,
+    },
+    replaySeconds: 120,
+  },
+  {
+    id: 'talk',
+    trend: 'worsens',
+    cause: 'everyone talks to everyone',
+    describe: ({ peak }) => `Beyond ${peak} servers, their updates crowd out work.`,
+    picture: 'updates',
+    ...servers('Servers that update one another', { coherency: 0.01 }, 0.025),
+  },
+  {
+    id: 'handoffs',
+    trend: 'worsens',
+    cause: 'each step needs the last',
+    describe: () => 'Every handoff between LLM agents can lose context.',
+    caveat: {
+      label: 'assumed rate',
+      text: 'The agents divide one sequential task, and one handoff in ten is assumed to go wrong. Nobody checks the work.',
+    },
+    picture: 'chain',
+    scenario: {
+      title: 'LLM agents that hand a task along',
+      network: teamNetwork,
+      population: { id: 'alike', skill: 1, memory: 1000 },
+      environment: {
+        id: 'tasks',
+        arrivals: 'one',
+        shape: 'chain',
+        steps: MAX_AGENTS,
+        difficulty: 0,
+        spread: 0,
+      },
+      architecture: { id: 'chain', budget: 100_000, tests: false, stateLoss: 0, handoffLoss: 0.1 },
+    },
+    measure: { metric: 'environment.allRight', label: 'Tasks solved', unit: '%', tasks: 100 },
+    view: {
+      main: 'environment',
+      colour: 'lastResult',
+      charts: ['environment.allRight'],
+      controls: ['agents', 'architecture.handoffLoss', 'architecture.stateLoss'],
+      window: 0,
+      start: 30,
+      pace: 16,
+      duration: 2000,
+    },
+    replaySeconds: 120,
+  },
+];
+
+export const scenarioAt = ({ scenario }: OverviewSystem, agents: number): Scenario => ({
+  ...plainScenario,
+  ...scenario,
+  agents,
+});
+
+export const documentAt = (system: OverviewSystem, agents: number): PlaygroundDocument => ({
+  scenario: scenarioAt(system, agents),
+  commands: [],
+  pinned: [],
+  view: system.view,
+});

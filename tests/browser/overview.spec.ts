@@ -1,0 +1,45 @@
+import { findings } from './axe.ts';
+import { expect, test } from './lab.ts';
+
+const systemsWith = (agents: number): string => `.overview-system[data-agents="${agents}"]`;
+
+test('the Overview follows its slider, fits a slide, and opens a system at that size', async ({
+  lab,
+  page,
+}) => {
+  const hiddenHeight = () => page.locator('main').evaluate((main) => main.scrollHeight - main.clientHeight);
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await lab.open();
+  await page.getByRole('link', { name: 'See when and why they scale' }).click();
+  await expect(page.locator(systemsWith(16))).toHaveCount(6);
+  await expect(lab.button('Play')).toBeVisible();
+  expect(await hiddenHeight()).toBe(0);
+  expect(await findings(page)).toEqual([]);
+
+  await page.getByRole('slider', { name: 'Agents in all six systems' }).press('End');
+  await expect(page.locator(systemsWith(48))).toHaveCount(6);
+  await expect(page.getByText(/^[34]\d of 48 waiting$/)).toBeVisible();
+  await expect(page).toHaveURL(/#overview\?agents=48$/);
+  await lab.button('Present').click();
+  await expect(lab.button('Exit')).toBeVisible();
+  expect(await hiddenHeight()).toBe(0);
+  await lab.button('Exit').click();
+
+  await page.getByRole('link', { name: 'all need the same resource' }).press('Enter');
+  await expect(lab.headline).toHaveText('Servers that share one lock');
+  await expect(page.getByRole('img', { name: /^Network of 48/ })).toBeVisible();
+  await page.goBack();
+  await expect(page.locator(systemsWith(48))).toHaveCount(6);
+});
+
+test('the Overview keeps its slider in reach on a phone', { tag: '@all' }, async ({ lab, page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await page.emulateMedia({ colorScheme: 'dark' });
+  await lab.open('overview?agents=900');
+  await expect(page.locator(systemsWith(48))).toHaveCount(6);
+  await page.getByText('47 handoffs per task').scrollIntoViewIfNeeded();
+  await expect(page.getByRole('slider')).toBeInViewport();
+  expect(await lab.overflow()).toBe(0);
+  expect(await findings(page)).toEqual([]);
+});

@@ -1,0 +1,73 @@
+import { describe, expect, it } from 'vitest';
+import { encodeLink } from '../../../src/content/documents/link.ts';
+import {
+  curveOf,
+  findLandmarks,
+  OVERVIEW_SEEDS,
+  type OverviewSamples,
+  overviewStudy,
+  recordedCurve,
+  valueAt,
+} from '../../../src/content/overview/curves.ts';
+import shipped from '../../../src/content/overview/samples.json';
+import {
+  documentAt,
+  MAX_AGENTS,
+  overviewSystems,
+  type Trend,
+} from '../../../src/content/overview/systems.ts';
+import { loadLink } from '../../../src/content/documents/load.ts';
+import { computeSamples } from '../../../src/node/tools/answerFiles.ts';
+
+const samples: OverviewSamples = shipped;
+
+/** From the results of one seed with 1, 16 and 48 agents, where more is better. */
+const follows: Record<Trend, (one: number, some: number, many: number) => boolean> = {
+  improves: (one, some, many) => some > one && many > (4 / 3) * some,
+  levels: (one, some, many) => many > one && Math.abs(many - some) < 0.1 * some,
+  worsens: (_, some, many) => many < (2 / 3) * some,
+};
+
+describe.each(overviewSystems)('$cause', (system) => {
+  const outcomesAt = (agents: number) => samples[system.id].find(({ at }) => at === agents)?.outcomes ?? [];
+
+  it('matches the engine (if not, run `npm run answers -- overview`)', () => {
+    const study = overviewStudy(system);
+    expect(samples[system.id].map(({ at }) => at)).toEqual(study.vary.agents);
+    const sizes = process.env.MURMURATION_SAMPLE === 'all' ? study.vary.agents : [3, 16];
+    const computed = computeSamples({ ...study, vary: { agents: sizes }, seeds: 1 }, 1);
+    expect(computed.map(({ outcomes }) => outcomes[0])).toEqual(
+      sizes.map((agents) => outcomesAt(Number(agents))[0]),
+    );
+  });
+
+  it('follows its trend on 18 of 20 seeds', () => {
+    const [one, some, many] = [1, 16, MAX_AGENTS].map((agents) =>
+      outcomesAt(agents).map((value) => Number(value) ** (system.measure.unit === '×' ? -1 : 1)),
+    );
+    expect(one).toHaveLength(OVERVIEW_SEEDS);
+    const holding = one.filter((_, seed) => follows[system.trend](one[seed], some[seed], many[seed]));
+    expect(holding.length).toBeGreaterThanOrEqual(18);
+  });
+
+  it('opens in the Playground at the chosen size, without notices', () => {
+    const { document, notices } = loadLink(encodeLink(documentAt(system, 23)));
+    expect(document.scenario).toMatchObject({ ...system.scenario, agents: 23 });
+    expect(document.view).toEqual(system.view);
+    expect(notices).toEqual([]);
+  });
+});
+
+it('stays within two points of the recorded votes', () => {
+  const [system] = overviewSystems.filter(({ id }) => id === 'mistakes');
+  const curve = curveOf(system, samples.mistakes);
+  const points = recordedCurve(system)?.points ?? [];
+  expect(points.map(({ agents }) => agents)).toEqual([1, 2, 4, 8, 16, 32]);
+  for (const { agents, value } of points) expect(Math.abs(valueAt(curve, agents) - value)).toBeLessThan(2);
+});
+
+it('reads values and landmarks from a curve', () => {
+  const curve = [10, 99, 100, 40].map((value, i) => ({ agents: 1 + 4 * i, value }));
+  expect([1, 11, 13].map((agents) => valueAt(curve, agents))).toEqual([10, 70, 40]);
+  expect(findLandmarks(curve)).toEqual({ plateau: 5, peak: 9 });
+});
