@@ -9,6 +9,8 @@ import {
 import { scalingStudies, setUpScaling } from '../../../../src/app/playground/scaling/store/setup.ts';
 import type { PlaygroundDocument, ScalingSettings } from '../../../../src/content/documents/document.ts';
 import { examples } from '../../../../src/content/examples/index.ts';
+import { demoScenario } from '../../../../src/engine/contract/demo.ts';
+import { protocols } from '../../../../src/engine/modules/protocols/index.ts';
 import { computeSamples } from '../../../../src/node/tools/answerFiles.ts';
 import { scenarioService } from '../../../../src/worker/studies/scenarioService.ts';
 
@@ -36,6 +38,26 @@ async function read(document: PlaygroundDocument) {
     };
   });
 }
+
+/** A protocol's demo without its faults. */
+function demoOf(id: string): PlaygroundDocument {
+  const demo = protocols.get(id)?.demo;
+  if (!demo) throw new Error(`${id} has no demo`);
+  const scenario = { ...demoScenario('protocol', id, demo), faults: [] };
+  return { scenario, commands: [], pinned: [], view: { scaling: { seeds: 2 } } };
+}
+
+describe('the law of a demo', () => {
+  it.each([
+    ['broadcast', 'formula'],
+    ['bracha', 'formula'],
+    // On a grid it is 3n − 4√n + 1, which n log n would fit by accident.
+    ['flooding', 'none'],
+    ['spanning-tree', 'none'],
+  ])('%s: %s', async (id, law) => {
+    expect(await read(demoOf(id))).toMatchObject([{ law }]);
+  });
+});
 
 describe('the laws and the cause of an example', () => {
   it.each([

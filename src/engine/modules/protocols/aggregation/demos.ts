@@ -13,7 +13,7 @@ export const pushSumDemo: Demo = {
   view: {
     main: 'network',
     charts: ['agents:value', 'protocol.error'],
-    controls: ['agents', 'topology.degree', 'network.loss'],
+    controls: ['agents', 'topology.degree', 'network.loss', 'protocol.initial'],
     pace: 1,
     duration: 40,
   },

@@ -26,7 +26,7 @@ export const pbftDemo: Demo = {
   view: {
     main: 'network',
     charts: ['protocol.committed', 'rate:world.sent'],
-    controls: ['agents', 'faults.0.liars', 'network.meanSeconds', 'network.loss'],
+    controls: ['agents', 'faults.0.liars', 'protocol.batch', 'network.meanSeconds', 'network.loss'],
     pace: 0.04,
     duration: 2,
   },
@@ -90,7 +90,7 @@ export const brachaAgreementDemo: Demo = {
     charts: ['protocol.ones', 'world.in-flight'],
     controls: ['protocol.coin', 'agents', 'faults.0.liars', 'protocol.ones'],
     pace: 0.6,
-    duration: 15,
+    duration: 24,
   },
 };
 
@@ -111,6 +111,6 @@ export const oralMessagesDemo: Demo = {
     controls: ['agents', 'faults.0.liars', 'protocol.traitorsProvidedFor', 'faults.0.who'],
     colour: 'decision',
     pace: 0.7,
-    duration: 8,
+    duration: 10,
   },
 };

@@ -49,7 +49,6 @@ export const paxosDemo: Demo = {
 export const twoPhaseCommitDemo: Demo = {
   topic: 'consensus',
   tagline: 'Commit only if every participant votes yes',
-  values: { refusal: 0.05 },
   scenario: {
     agents: 5,
     network: latency(0.4),

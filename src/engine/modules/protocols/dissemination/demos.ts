@@ -98,7 +98,7 @@ export const floodingDemo: Demo = {
 export const broadcastDemo: Demo = {
   topic: 'dissemination',
   tagline: 'The source sends to everyone itself',
-  scenario: { agents: 16, network: { ...latency(1.8), loss: 0.1 }, environment: updatesEvery(3.5) },
+  scenario: { agents: 16, network: latency(1.8), environment: updatesEvery(3.5) },
   view: {
     main: 'network',
     charts: ['environment.spread', 'world.sent'],

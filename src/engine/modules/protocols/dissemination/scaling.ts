@@ -6,6 +6,18 @@ import { isIdeal } from '../shared/scaling.ts';
 
 /** Topologies in which the number of agents within r hops grows only as a power of r. */
 const LATTICES = ['ring', 'path', 'grid', 'torus', 'random-geometric'];
+/** Topologies whose number of links is proportional to the number of agents. */
+const SPARSE = [
+  'ring',
+  'path',
+  'grid',
+  'torus',
+  'tree',
+  'star',
+  'random-regular',
+  'watts-strogatz',
+  'barabasi-albert',
+];
 const WITH_HUBS = ['barabasi-albert', 'star'];
 /** Enough for the first update, which floods every link, to be a small part of Plumtree's cost. */
 const PLUMTREE_UPDATES = 20;
@@ -80,6 +92,8 @@ export function floodingScaling(_values: unknown, scenario: Scenario): Scaling {
     textbook: isIdeal(scenario) ? { messages: { label: '(n − 1)²', at: (n) => (n - 1) * (n - 1) } } : {},
     formulas: isFromRoot ? { coverage: treeCoverage(scenario) } : {},
     refine: {
+      // Each link carries the update once or twice.
+      messages: SPARSE.includes(topology.id) ? { laws: ['linear'] } : {},
       time: { mechanisms: [explainTime(scenario)] },
       coverage: { mechanisms: isFromRoot ? [longerPaths] : [] },
       bytes: {
@@ -145,7 +159,10 @@ export const antiEntropyScaling = (_values: unknown, scenario: Scenario): Scalin
   },
 });
 
-/** An update is cheap, but the Hello floods that maintain the tree are not, so they are shown apart. */
+/**
+ * An update is cheap, but the Hello floods that maintain the tree are not, so they are shown apart.
+ * Their number depends on how many Hello intervals the update takes, which follows no simple law.
+ */
 export const spanningTreeScaling = (): Scaling => ({
   breakdowns: [
     {
@@ -162,7 +179,7 @@ export const spanningTreeScaling = (): Scaling => ({
       ],
     },
   ],
-  refine: { messages: { breakdown: 'purpose' } },
+  refine: { messages: { breakdown: 'purpose', laws: [] } },
 });
 
 /** Plumtree saves only on later updates, so one update would measure a flood. */

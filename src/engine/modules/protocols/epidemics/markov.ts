@@ -89,7 +89,11 @@ export function createMarkovEpidemic(variant: Variant): Protocol<typeof params, 
     channels: [
       nextCompartment === REMOVED
         ? compartmentChannel
-        : { ...compartmentChannel, categories: compartmentChannel.categories.slice(0, REMOVED) },
+        : {
+            ...compartmentChannel,
+            categories: compartmentChannel.categories.slice(0, REMOVED),
+            colours: compartmentChannel.colours.slice(0, REMOVED),
+          },
     ],
     metrics: [
       {

@@ -101,11 +101,17 @@ export function sisScaling(rates: Rates, scenario: Scenario): Scaling {
   };
 }
 
-/** Each pair transmits with a fixed probability, so on a complete graph R₀ grows with the population. */
-export const reedFrostScaling = ({ chance }: { chance: number }, { topology }: Scenario): Scaling => ({
-  isExclusive: true,
-  sizes: [4, 128],
-  measures: [{ ...finalSize, seeds: 24 }],
-  thresholds:
-    topology.id === 'complete' && chance > 0 ? { agents: { at: 1 + 1 / chance, label: 'R₀ = 1' } } : {},
-});
+/**
+ * Each pair transmits with a fixed probability, so on a complete graph R₀ grows with the population. On other
+ * graphs an agent keeps its few neighbours, and the probability decides the outbreak.
+ */
+export function reedFrostScaling({ chance }: { chance: number }, { topology }: Scenario): Scaling {
+  const isComplete = topology.id === 'complete';
+  const against = { path: 'protocol.chance', from: 0.05, to: 0.75, steps: 8 };
+  return {
+    isExclusive: true,
+    sizes: [4, 128],
+    measures: [{ ...finalSize, seeds: 24, ...(!isComplete && { against, axes: 'linear' }) }],
+    thresholds: isComplete && chance > 0 ? { agents: { at: 1 + 1 / chance, label: 'R₀ = 1' } } : {},
+  };
+}

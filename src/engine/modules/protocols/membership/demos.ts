@@ -8,7 +8,7 @@ export const swimDemo: Demo = {
     agents: 12,
     network: latency(0.25),
     environment: noUpdates,
-    faults: [regularCrashes(1, 60, 45)],
+    faults: [regularCrashes(1, 40, 34)],
   },
   view: {
     main: 'network',
@@ -16,7 +16,7 @@ export const swimDemo: Demo = {
     controls: ['agents', 'protocol.periodSeconds', 'protocol.indirect', 'network.loss'],
     colour: 'belief',
     pace: 2,
-    duration: 60,
+    duration: 80,
   },
 };
 

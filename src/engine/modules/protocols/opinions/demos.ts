@@ -7,8 +7,8 @@ export const opinionDynamicsDemo: Demo = {
   tagline: 'Move towards the opinions of your neighbours',
   values: { initial: 'index', periodSeconds: 1 },
   scenario: {
-    agents: 16,
-    topology: { id: 'stochastic-block', clusters: 2, inside: 4, outside: 0.3 },
+    agents: 18,
+    topology: { id: 'stochastic-block', clusters: 2, inside: 6, outside: 0.7 },
     network: { id: 'constant', meanSeconds: 0.8 },
     environment: noUpdates,
   },
@@ -18,6 +18,7 @@ export const opinionDynamicsDemo: Demo = {
     controls: ['protocol.openness', 'protocol.stubborn', 'protocol.self', 'agents'],
     pace: 0.8,
     duration: 40,
+    scaling: { measure: 'consensus-time', against: 'topology.outside', from: 1, to: 5, steps: 5, seeds: 6 },
   },
 };
 
@@ -30,7 +31,7 @@ export const voterDemo: Demo = {
     charts: ['protocol.share-a', 'rate:protocol.changes'],
     controls: ['protocol.share', 'agents', 'protocol.periodSeconds'],
     pace: 2,
-    duration: 60,
+    duration: 90,
     window: 10,
   },
 };
@@ -63,6 +64,6 @@ export const majorityGossipDemo: Demo = {
     charts: ['protocol.share-a', 'protocol.strong'],
     controls: ['protocol.share', 'agents', 'protocol.periodSeconds', 'network.loss'],
     pace: 1.5,
-    duration: 60,
+    duration: 80,
   },
 };

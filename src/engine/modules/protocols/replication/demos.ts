@@ -40,7 +40,8 @@ export const partialQuorumDemo: Demo = {
     charts: ['protocol.stale', 'protocol.overlap'],
     controls: ['protocol.write', 'protocol.read', 'agents', 'network.loss'],
     pace: 0.7,
-    duration: 20,
+    start: 3,
+    duration: 25,
     window: 0,
   },
 };

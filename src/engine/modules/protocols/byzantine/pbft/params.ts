@@ -26,6 +26,7 @@ export const params = {
     default: 16,
     min: 1,
     max: 1024,
+    unit: 'batches',
     scale: 'log',
   }),
   timeoutDelays: number({

@@ -64,6 +64,7 @@ export const params = {
     default: 1000,
     min: 0,
     max: 1000000,
+    unit: 'entries',
     live: true,
   }),
   snapshotBytes: integer({
