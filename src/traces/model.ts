@@ -50,6 +50,15 @@ export interface Usage {
   audioOutput?: number;
 }
 
+/** One task of a LangGraph run. The spans inside the node's own span carry it too. */
+export interface GraphTask {
+  node: string;
+  step: number;
+  /** The checkpoint namespace, which differs between copies of a node and repeats in a retry. */
+  id: string;
+  triggers: readonly string[];
+}
+
 interface SpanContent {
   id: string;
   name: string;
@@ -67,6 +76,7 @@ interface SpanContent {
   input?: unknown;
   output?: unknown;
   error?: string;
+  graphTask?: GraphTask;
 }
 
 /** A span as a reader finds it, before duplicates, parents and agents are resolved. */

@@ -47,6 +47,9 @@ export function asTime(value: unknown): number {
   return Date.parse(`${date}T${time}${zone}`) / 1000 + Number(fraction);
 }
 
+/** To a number of significant digits. */
+export const round = (value: number, digits = 3): number => Number(value.toPrecision(digits));
+
 export const shorten = (text: string, length: number): string =>
   text.length > length ? `${text.slice(0, length - 1)}…` : text;
 

@@ -30,6 +30,12 @@ export type { Scenario, Choice } from '../../engine/contract/scenario.ts';
 export { readTraces } from './traces.ts';
 export { parseTraces, type TraceFile } from '../../traces/read.ts';
 export { summarizeTraces, type TraceSummary } from '../../traces/analysis/summary.ts';
+export {
+  learnWorkflow,
+  type WorkflowOptions,
+  type WorkflowReport,
+  type WorkflowSettings,
+} from './workflow.ts';
 export type { Span, Trace, TraceSet } from '../../traces/model.ts';
 
 /** Statistics. */

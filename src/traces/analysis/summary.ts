@@ -38,20 +38,26 @@ export interface SummaryOptions extends GroupOptions {
 const FALLBACK_PRICE: Price = { input: 3, output: 15, cacheRead: 0.3, cacheWrite: 3.75 };
 const MAX_SPAN_IDS = 100;
 
+/** `prices` apply to every model, and `modelPrices` override them. */
+export const createPricing = (
+  prices?: Partial<Price>,
+  modelPrices?: SummaryOptions['modelPrices'],
+): Pricing => ({
+  listPrice,
+  userPrice: ({ model, requestedModel }) => ({
+    ...prices,
+    ...modelPrices?.get(requestedModel),
+    ...modelPrices?.get(model),
+  }),
+});
+
 /** Totals over all traces, per agent and per group, with the findings of each trace. `prices` apply to every model. */
 export function summarizeTraces(
   { format, traces }: TraceSet,
   prices: Partial<Price> = {},
   { modelPrices, ...groupOptions }: SummaryOptions = {},
 ): TraceSummary {
-  const pricing: Pricing = {
-    listPrice,
-    userPrice: ({ model, requestedModel }) => ({
-      ...prices,
-      ...modelPrices?.get(requestedModel),
-      ...modelPrices?.get(model),
-    }),
-  };
+  const pricing = createPricing(prices, modelPrices);
   const withCost = <T extends Counts>({ bill, ...counts }: T): Priced<T> => {
     const cost = computeCost(bill, pricing);
     const orFallback: Pricing['listPrice'] = (query) => listPrice(query) ?? FALLBACK_PRICE;

@@ -47,6 +47,7 @@ export const createSpan = (record: SpanRecord, parent: number): Span => ({
   cost: record.cost,
   input: record.input,
   output: record.output,
+  graphTask: record.graphTask,
   error:
     record.error && !CONTROL_FLOW.test(record.error) ? asLabel(record.error, MAX_ERROR_LENGTH) : undefined,
 });

@@ -1,22 +1,29 @@
-import { readFile } from 'node:fs/promises';
+import { readFile, writeFile } from 'node:fs/promises';
 import { type Command, InvalidArgumentError, Option } from 'commander';
+import { encodeFile } from '../../../content/documents/savedFile.ts';
 import { decodeText } from '../../../input/decode.ts';
+import { withContext } from '../../../input/report.ts';
 import { readTraces } from '../../package/traces.ts';
+import type { WorkflowReport } from '../../package/workflow.ts';
 import { startReceiver } from '../../server/otlp/receiver.ts';
 import { PRICE_KEYS, type Price } from '../../../traces/analysis/cost.ts';
 import { SCORE_DIRECTIONS, type ScoreDirection } from '../../../traces/groups/runs.ts';
 import { parseScoreTable, type ScoreTable } from '../../../traces/groups/scores.ts';
 import type { TraceSet } from '../../../traces/model.ts';
 import { asLabel, asNumber } from '../../../traces/values.ts';
+import { hasWorkflow } from '../../../traces/workflow/runs.ts';
 import { parseList, parseNumber } from '../arguments.ts';
 import { watchInterrupt } from '../interrupt.ts';
 import { printWarning } from '../text/messages.ts';
 import { formatTraceSummary } from '../text/traceSummary.ts';
+import { formatWorkflow } from '../text/workflow.ts';
 import { appFolder } from './open.ts';
 
 const OTLP_PORT = 4318;
 
 const ALL_MODELS = '';
+const PREDICT_HINT =
+  'These are LangGraph runs: --predict width=16,concurrency=4 predicts them under other settings.';
 
 type PricesByModel = ReadonlyMap<string, Partial<Price>>;
 
@@ -30,6 +37,8 @@ interface TraceOptions {
   scoreKey?: string;
   scoreDirection?: ScoreDirection;
   taskKey?: string;
+  predict?: Record<string, string | number>;
+  workflow?: string;
   listen?: boolean;
   port?: number;
   out?: string;
@@ -38,7 +47,7 @@ interface TraceOptions {
 export function addTrace(program: Command): void {
   program
     .command('trace')
-    .description('summarize traces of a real agent system, or receive them live')
+    .description('summarize traces of a real agent system, predict its workflow, or receive traces live')
     .argument('[files...]', 'trace files or folders, optionally gzipped; - reads standard input')
     .option('--json', 'print the summary as JSON')
     .option(
@@ -58,6 +67,12 @@ export function addTrace(program: Command): void {
       ).choices(SCORE_DIRECTIONS),
     )
     .option('--task-key <key>', 'the attribute by which runs are paired')
+    .option(
+      '--predict <list>',
+      'learn the workflow of LangGraph runs and predict it, as in width=16,concurrency=4; also tokensPerMinute, burst, whenFull, backoffSeconds, maxRetries, and work=total or work=each',
+      parseSettings,
+    )
+    .option('--workflow <file>', 'save the learned workflow as a scenario')
     .addOption(
       new Option('--listen', 'serve the web app and an OTLP/HTTP receiver on loopback').conflicts([
         'json',
@@ -69,6 +84,8 @@ export function addTrace(program: Command): void {
         'scoreKey',
         'scoreDirection',
         'taskKey',
+        'predict',
+        'workflow',
       ]),
     )
     .option('--port <n>', `with --listen: the port, or 0 for a free one (default: ${OTLP_PORT})`, parseNumber)
@@ -89,6 +106,32 @@ function parsePrices(text: string, previous: PricesByModel = new Map()): PricesB
     return [key, Number(value)];
   });
   return new Map(previous).set(model, { ...previous.get(model), ...Object.fromEntries(entries) });
+}
+
+function parseSettings(text: string, previous: TraceOptions['predict']): TraceOptions['predict'] {
+  const entries = parseList(text).map((item) => {
+    const [key, value, extra] = item.split('=').map((part) => part.trim());
+    if (!value || extra !== undefined)
+      throw new InvalidArgumentError('Expected a form such as width=16,concurrency=4.');
+    return [key, Number.isNaN(Number(value)) ? value : Number(value)];
+  });
+  return { ...previous, ...Object.fromEntries(entries) };
+}
+
+async function learn(traces: TraceSet, { predict, workflow, price }: TraceOptions): Promise<WorkflowReport> {
+  const { learnWithDocument } = await import('../../package/workflow.ts');
+  const prices = { prices: price?.get(ALL_MODELS), modelPrices: price };
+  const { report, document } = withContext(predict ? '--predict' : '--workflow', () =>
+    learnWithDocument(traces, predict ?? {}, prices),
+  );
+  for (const warning of report.warnings) printWarning(warning);
+  if (workflow !== undefined)
+    await writeFile(workflow, encodeFile(document)).catch((error: NodeJS.ErrnoException) => {
+      throw new RangeError(
+        `--workflow ${workflow}: ${error.code === 'ENOENT' ? 'no such folder' : error.message}`,
+      );
+    });
+  return report;
 }
 
 async function readScores(path: string): Promise<ScoreTable> {
@@ -133,7 +176,16 @@ async function summarize(files: string[], options: TraceOptions): Promise<void> 
         600,
       ),
     );
-  console.log(json ? JSON.stringify(summary, null, 2) : formatTraceSummary(summary));
+  if (options.predict === undefined && options.workflow === undefined) {
+    const hint = hasWorkflow(traces.traces) ? `\n${PREDICT_HINT}` : '';
+    return console.log(json ? JSON.stringify(summary, null, 2) : formatTraceSummary(summary) + hint);
+  }
+  const report = await learn(traces, options);
+  const { prediction, scenario: _scenario, ...workflow } = report;
+  const saved = options.workflow === undefined ? '' : `\nSaved the scenario to ${options.workflow}.`;
+  console.log(
+    json ? JSON.stringify({ ...summary, workflow, prediction }, null, 2) : formatWorkflow(report) + saved,
+  );
 }
 
 async function listen(files: string[], { port = OTLP_PORT, out }: TraceOptions): Promise<void> {

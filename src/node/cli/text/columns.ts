@@ -1,7 +1,9 @@
 /** Aligns rows in columns, with numbers on the right. The first row is the header. */
-export function formatColumns(rows: readonly (readonly string[])[]): string {
+export function formatColumns(rows: readonly (readonly string[])[], alignsNumbers = true): string {
   const widths = rows[0].map((_, i) => Math.max(...rows.map((row) => row[i].length)));
-  const isNumber = rows[0].map((_, i) => rows.slice(1).every((row) => /^[-−–\d.]|^$/.test(row[i])));
+  const isNumber = rows[0].map(
+    (_, i) => alignsNumbers && rows.slice(1).every((row) => /^[-−–\d.]|^$/.test(row[i])),
+  );
   return rows
     .map((row) =>
       row

@@ -3,7 +3,7 @@ import { SPAN_NAME_SOURCE, type SpanKind, type SpanRecord } from '../../model.ts
 import { addKnown, createUsage, readUsageBuckets, reportsCacheBeside, withAudio } from '../../usage.ts';
 import { asNumber, asObject, asString, parseEmbedded, shorten } from '../../values.ts';
 import { kindNamed, type SpanAttributes } from './collect.ts';
-import { langGraphAgent } from './langGraph.ts';
+import { langGraphAgent, readGraphTask } from './langGraph.ts';
 import {
   AGENT_EVENT,
   CLAUDE_CODE_KINDS,
@@ -173,6 +173,7 @@ export function interpretSpan(
     ),
     isEmbedding: kind === 'other' && isEmbedding(header.name, attributes),
     isMcp: method !== undefined,
+    graphTask: readGraphTask(attributes),
     requestsTool: false,
     usage: undefined,
     cacheBeside: false,

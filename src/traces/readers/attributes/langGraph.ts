@@ -1,4 +1,5 @@
-import { CALLING_TOOL } from '../../model.ts';
+import { CALLING_TOOL, type GraphTask } from '../../model.ts';
+import { asLabel, asNumber, parseEmbedded } from '../../values.ts';
 import type { SpanAttributes } from './collect.ts';
 import { MODEL_NODES, TOOL_NODE } from './names.ts';
 
@@ -20,4 +21,20 @@ export function langGraphAgent(attributes: SpanAttributes, isModelCall: boolean)
   }
   if (host) return host === TOOL_NODE ? CALLING_TOOL : host;
   return isModelCall && node !== TOOL_NODE ? 'agent' : undefined;
+}
+
+/** The task of the outermost graph that a span belongs to. Undefined within a nested graph. */
+export function readGraphTask(attributes: SpanAttributes): GraphTask | undefined {
+  const id = attributes.text('graphPath');
+  if (!id || id.includes('|')) return undefined;
+  const node = attributes.text('graphNode');
+  const step = asNumber(attributes.get('graphStep'));
+  if (!node || step === null) return undefined;
+  const triggers = [parseEmbedded(attributes.get('graphTriggers'))].flat();
+  return {
+    node: asLabel(node),
+    step,
+    id,
+    triggers: triggers.filter((trigger) => typeof trigger === 'string'),
+  };
 }

@@ -73,6 +73,7 @@ export const LABEL_FIELDS = {
   agentSpan: ['graph.node.id', 'traceloop.entity.name', 'ai.telemetry.functionId'],
   functionId: ['ai.telemetry.functionId'],
   graphNode: ['metadata.langgraph_node'],
+  graphStep: ['metadata.langgraph_step'],
   provider: [
     'gen_ai.provider.name',
     'llm.provider',
@@ -116,6 +117,7 @@ export const CALL_FIELDS = {
   responseModel: ['gen_ai.response.model', 'ai.response.model'],
   callId: ['gen_ai.tool.call.id', 'tool_use_id', 'request_id', 'gen_ai.response.id'],
   graphPath: ['metadata.langgraph_checkpoint_ns'],
+  graphTriggers: ['metadata.langgraph_triggers'],
   sender: ['graph.node.parent_id'],
   recipient: ['gen_ai.handoff.to_agent'],
   tool: ['gen_ai.tool.name', 'tool.name', 'ai.toolCall.name', 'traceloop.entity.name', 'tool_name'],

@@ -1,0 +1,41 @@
+import type { Bounded } from '../../../analysis/statistics/regression.ts';
+import { formatCost, formatDuration, formatInteger, UNKNOWN } from '../../../traces/display.ts';
+import {
+  describePilot,
+  formatPercent,
+  LIMITS_OF_PREDICTION,
+  listLawColumns,
+} from '../../../traces/workflow/describe.ts';
+import type { WorkflowReport } from '../../package/workflow.ts';
+import { formatColumns } from './columns.ts';
+
+function predictionTable({ prediction, settings, widths }: WorkflowReport): string {
+  const row = (label: string, figure: Bounded | null, format: (value: number) => string): string[] =>
+    figure
+      ? [label, format(figure.value), `${format(figure.low)} to ${format(figure.high)}`]
+      : [label, UNKNOWN, ''];
+  const stated = Object.entries(settings)
+    .filter(([key]) => key !== 'width' || widths.length > 0)
+    .map(([key, value]) => `${key}=${value}`);
+  const table = formatColumns([
+    ['Per run', 'Predicted', '95% interval'],
+    row('Median time', prediction.medianSeconds, formatDuration),
+    row('95th percentile', prediction.p95Seconds, formatDuration),
+    row('Mean tokens', prediction.meanTokens, formatInteger),
+    row('Mean cost', prediction.meanDollars, formatCost),
+    ...(prediction.failedShare.value > 0 ? [row('Failed runs', prediction.failedShare, formatPercent)] : []),
+  ]);
+  return `Prediction for ${stated.join(', ') || 'the recorded settings'}\n${table}`;
+}
+
+export function formatWorkflow(report: WorkflowReport): string {
+  const { nodes, runs, widths, settings } = report;
+  const columns = listLawColumns(nodes);
+  const rows = nodes.map((node) => columns.map(({ key }) => node[key]));
+  const laws = formatColumns([columns.map(({ label }) => label), ...rows], false);
+  return [
+    predictionTable(report),
+    `${describePilot(runs, widths, settings.work)} The laws are per call; check that their terms make sense.\n${laws}`,
+    LIMITS_OF_PREDICTION,
+  ].join('\n\n');
+}

@@ -1,0 +1,111 @@
+import { learnedWorkflowDocument } from '../../content/documents/learnedWorkflow.ts';
+import { defaultsOf, integer, type Param } from '../../engine/contract/params.ts';
+import type { Scenario } from '../../engine/contract/scenario.ts';
+import { checkValue, show } from '../../engine/contract/values.ts';
+import { MAX_COPIES } from '../../engine/contract/workflow.ts';
+import { params, type Settings } from '../../engine/modules/environments/workloads/workflow/params.ts';
+import { checkSize, planWorkflow } from '../../engine/modules/environments/workloads/workflow/plan.ts';
+import { rejectValue } from '../../input/json.ts';
+import { listSome } from '../../input/report.ts';
+import type { Price } from '../../traces/analysis/cost.ts';
+import { createPricing } from '../../traces/analysis/summary.ts';
+import type { TraceSet } from '../../traces/model.ts';
+import { describeNodes, type NodeLaws } from '../../traces/workflow/describe.ts';
+import { type LearnedWorkflow, learnFromPilot, readPilot } from '../../traces/workflow/learn.ts';
+import { WORK_RULES, type WorkRule } from '../../traces/workflow/nodes.ts';
+import { predictWorkflow, type WorkflowPrediction } from '../../traces/workflow/predict.ts';
+import { priceNodes, withPrices } from '../../traces/workflow/prices.ts';
+
+const { concurrency, tokensPerMinute, burst, whenFull, backoffSeconds, maxRetries } = params;
+const SETTINGS = {
+  width: integer({ label: 'Width', help: '', default: 1, min: 1, max: MAX_COPIES }),
+  ...{ concurrency, tokensPerMinute, burst, whenFull, backoffSeconds, maxRetries },
+};
+
+/** The width and the provider's limits. Default: the largest recorded width, and no limits. */
+export interface WorkflowSettings extends Partial<Pick<Settings, keyof typeof SETTINGS>> {
+  /** With one recorded width: whether the work is fixed in `total` or for `each` copy. */
+  work?: WorkRule;
+}
+
+export interface WorkflowOptions {
+  /** Prices for every model, in US dollars per million tokens, and for single models. */
+  prices?: Partial<Price>;
+  modelPrices?: ReadonlyMap<string, Partial<Price>>;
+}
+
+export interface WorkflowReport {
+  runs: number;
+  /** The recorded widths. Empty if no node has a fan-out. */
+  widths: number[];
+  /** The settings of the prediction and the scenario. */
+  settings: WorkflowSettings;
+  nodes: NodeLaws[];
+  prediction: WorkflowPrediction;
+  /** For `run` and `study`. Its number of agents is the width. */
+  scenario: Scenario;
+  warnings: string[];
+}
+
+function checkSettings(settings: WorkflowSettings): void {
+  const known = new Map<string, Param>(Object.entries(SETTINGS));
+  for (const [key, value] of Object.entries(settings)) {
+    if (value === undefined) continue;
+    const param = known.get(key);
+    if (!param && key !== 'work')
+      throw new RangeError(`${show(key)} is no setting; expected ${[...known.keys()].join(', ')} or work`);
+    if (!param && !WORK_RULES.includes(value)) rejectValue(key, value, WORK_RULES.join(' or '));
+    const problem = param ? checkValue(param, value, key) : null;
+    if (problem !== null) throw new RangeError(problem);
+  }
+}
+
+function checkWidth({ widths, needsWork, work }: LearnedWorkflow, width: number | undefined): void {
+  if (widths.length === 0 && width !== undefined && width !== 1)
+    throw new RangeError(`width: ${width}; expected none, because no node in these runs has a fan-out`);
+  if (needsWork && !work)
+    throw new RangeError(
+      `the runs have too few widths (${listSome(widths)}) to show how the work is divided; expected work=total (the copies share a fixed total), work=each (every copy does as much as now), or runs at a second width`,
+    );
+}
+
+/** Like `learnWorkflow`, with the saved file that also holds the recorded runs. */
+export function learnWithDocument(
+  { traces }: TraceSet,
+  given: WorkflowSettings,
+  { prices, modelPrices }: WorkflowOptions,
+) {
+  checkSettings(given);
+  const { work, ...stated } = given;
+  const pilot = readPilot(traces);
+  const learned = learnFromPilot(pilot, work);
+  checkWidth(learned, stated.width);
+  const { widths, recorded } = learned;
+  const defined = Object.entries(stated).filter(([, value]) => value !== undefined);
+  const settings = { width: widths.at(-1) ?? 1, ...Object.fromEntries(defined) };
+  checkSize(planWorkflow(learned.workflow), settings.width);
+  const nodePrices = priceNodes(learned, createPricing(prices, modelPrices));
+  const document = learnedWorkflowDocument(learned, withPrices(learned.workflow, nodePrices), settings);
+  const report: WorkflowReport = {
+    runs: recorded.length,
+    widths,
+    settings: { ...settings, ...(learned.work && { work: learned.work }) },
+    nodes: describeNodes(learned.workflow),
+    prediction: predictWorkflow(pilot, learned, nodePrices, { ...defaultsOf(params), ...settings }),
+    scenario: document.scenario,
+    warnings: [...learned.warnings, ...nodePrices.warnings],
+  };
+  return { report, document };
+}
+
+/**
+ * Learns a workflow from traces of a LangGraph graph, and predicts its time, tokens and cost under other settings.
+ * Throws a RangeError for other traces, too few runs or an invalid setting.
+ */
+export function learnWorkflow(
+  traces: TraceSet,
+  settings: WorkflowSettings = {},
+  options: WorkflowOptions = {},
+): WorkflowReport {
+  return learnWithDocument(traces, settings, options).report;
+}

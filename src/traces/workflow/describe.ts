@@ -1,0 +1,84 @@
+/** The wording of a learned workflow, which the page and the command line share. */
+import { type Amount, type Branch, START, type Workflow } from '../../engine/contract/workflow.ts';
+import { listSome } from '../../input/report.ts';
+import { formatInteger } from '../display.ts';
+import type { WorkRule } from './nodes.ts';
+import { round } from '../values.ts';
+
+export const LIMITS_OF_PREDICTION =
+  'The method was checked with real LangGraph against a mock model, not a real one. It does not predict the quality of answers.';
+
+/** What was learned about one node, as text. A law gives the typical value per call. */
+export interface NodeLaws {
+  node: string;
+  copies: string;
+  input: string;
+  output: string;
+  seconds: string;
+  failures: string;
+  next: string;
+}
+
+const LAW_COLUMNS: readonly { key: keyof NodeLaws; label: string }[] = [
+  { key: 'node', label: 'Node' },
+  { key: 'copies', label: 'Copies' },
+  { key: 'input', label: 'Input tokens' },
+  { key: 'output', label: 'Output tokens' },
+  { key: 'seconds', label: 'Seconds' },
+  { key: 'failures', label: 'Failures' },
+  { key: 'next', label: 'Next' },
+];
+
+/** The columns in which some node has an entry. */
+export const listLawColumns = (nodes: readonly NodeLaws[]): typeof LAW_COLUMNS =>
+  LAW_COLUMNS.filter(({ key }) => nodes.some((node) => node[key] !== ''));
+
+const numbers = new Intl.NumberFormat('en', { maximumSignificantDigits: 3 });
+export const formatPercent = (p: number): string => `${round(100 * p)}%`;
+
+function formatTerm(term: string, coefficient: number): string {
+  if (term === '1/width') return `${numbers.format(coefficient)} / width`;
+  const name = term.replace(/\/width$/, ' / width');
+  if (round(coefficient) === 1) return name;
+  // Tokens per second are more familiar than their inverse.
+  if (coefficient < 0.1) return `${name} / ${numbers.format(1 / coefficient)}`;
+  return `${numbers.format(coefficient)} × ${name}`;
+}
+
+function formatLaw(amount: Amount | undefined): string {
+  if (amount === undefined) return '';
+  const { base = 0, per = {} } = typeof amount === 'number' ? { base: amount } : amount;
+  const terms = Object.entries(per).flatMap(([term, value]) => (value > 0 ? formatTerm(term, value) : []));
+  return [...(base > 0 || terms.length === 0 ? [numbers.format(base)] : []), ...terms].join(' + ');
+}
+
+function formatBranch({ to, p, atMost }: Branch): string {
+  const details = [
+    ...(p === undefined ? [] : [p > 0 ? formatPercent(p) : 'at the bound']),
+    ...(atMost === undefined ? [] : [`at most ${atMost}×`]),
+  ];
+  return `${to.join(' and ')}${details.length > 0 ? ` (${details.join(', ')})` : ''}`;
+}
+
+export function describeNodes({ nodes }: Workflow): NodeLaws[] {
+  // A start that always leads to the first row says nothing.
+  const [{ to = [] } = {}, otherBranch] = nodes[START].next ?? [];
+  const shown = Object.entries(nodes).filter(([name]) => name !== START || otherBranch || to.length > 1);
+  return shown.map(([name, { copies = 1, input, output, seconds, failure, join, next = [] }]) => ({
+    node: join ? `${name} (after ${join.join(' and ')})` : name,
+    copies: name === START ? '' : String(copies),
+    input: formatLaw(input),
+    output: formatLaw(output),
+    seconds: formatLaw(seconds),
+    failures: failure ? formatPercent(failure.p) : '',
+    next: next.map(formatBranch).join(' or '),
+  }));
+}
+
+export function describePilot(runCount: number, widths: readonly number[], work?: WorkRule): string {
+  const runs = `Learned from ${formatInteger(runCount)} runs`;
+  if (widths.length === 0) return `${runs}, which have no fan-out.`;
+  const listed = listSome(widths).replace(/, (\d+)$/, ' and $1');
+  const rule = work && `, assuming a fixed ${work === 'total' ? 'total of work' : 'amount of work per copy'}`;
+  return `${runs} at ${widths.length > 1 ? 'widths' : 'width'} ${listed}${rule ?? ''}.`;
+}

@@ -1,0 +1,90 @@
+/** Runs a learned workflow in the engine, with intervals from relearning it on resampled runs. */
+import { group, mean, quantile } from 'd3';
+import type { Bounded } from '../../analysis/statistics/regression.ts';
+import type { Workflow } from '../../engine/contract/workflow.ts';
+import { Chance } from '../../engine/math/chance.ts';
+import type { Settings } from '../../engine/modules/environments/workloads/workflow/params.ts';
+import { maxCalls, planWorkflow } from '../../engine/modules/environments/workloads/workflow/plan.ts';
+import { simulateRun } from '../../engine/modules/environments/workloads/workflow/simulate.ts';
+import { fitWorkflow, type LearnedWorkflow, type Pilot } from './learn.ts';
+import { type NodePrices, withPrices } from './prices.ts';
+import { round } from '../values.ts';
+
+const SEED = 1;
+const RESAMPLES = 60;
+/** Relearning from more would be slow, so a larger pilot gets the wider intervals of one this size. */
+const MAX_RESAMPLED_RUNS = 300;
+const RUNS = 4000;
+const RUNS_PER_RESAMPLE = 500;
+/** Large workflows get fewer runs, so that a prediction stays within seconds. */
+const FULL_RUNS_UP_TO_CALLS = 100;
+const MIN_RUN_SHARE = 0.05;
+
+/** Each figure has a 95% interval, which covers the sampling of the recorded runs but not a wrong law. */
+export interface WorkflowPrediction {
+  medianSeconds: Bounded;
+  p95Seconds: Bounded;
+  /** Null if the traces record no tokens. */
+  meanTokens: Bounded | null;
+  /** Null if they record no tokens or a model has no price. */
+  meanDollars: Bounded | null;
+  /** The share of runs that exhaust their retries. They count with their time and tokens until then. */
+  failedShare: Bounded;
+}
+
+type Figures = Record<keyof WorkflowPrediction, number>;
+
+export function simulateWorkflow(workflow: Workflow, settings: Settings, fullRuns = RUNS): Figures {
+  const plan = planWorkflow(workflow);
+  const share = Math.max(MIN_RUN_SHARE, Math.min(1, FULL_RUNS_UP_TO_CALLS / maxCalls(plan, settings.width)));
+  const runs = Array.from({ length: Math.round(share * fullRuns) }, (_, serial) => {
+    const { seconds, tokens, dollars, hasFailed } = simulateRun(plan, settings, SEED, serial);
+    return { seconds, tokens, dollars, hasFailed };
+  });
+  return {
+    medianSeconds: quantile(runs, 0.5, ({ seconds }) => seconds) ?? 0,
+    p95Seconds: quantile(runs, 0.95, ({ seconds }) => seconds) ?? 0,
+    meanTokens: mean(runs, ({ tokens }) => tokens) ?? 0,
+    meanDollars: mean(runs, ({ dollars }) => dollars) ?? 0,
+    failedShare: mean(runs, ({ hasFailed }) => Number(hasFailed)) ?? 0,
+  };
+}
+
+/** Draws runs with replacement at each width, in the recorded proportions. */
+function resample(pilot: Pilot, chance: Chance): Pilot {
+  const share = Math.min(1, MAX_RESAMPLED_RUNS / pilot.runs.length);
+  const runs = [...group(pilot.runs, ({ width }) => width).values()].flatMap((own) =>
+    Array.from({ length: Math.ceil(share * own.length) }, () => own[chance.below(own.length)]),
+  );
+  return { ...pilot, runs };
+}
+
+export function predictWorkflow(
+  pilot: Pilot,
+  learned: LearnedWorkflow,
+  prices: NodePrices,
+  settings: Settings,
+): WorkflowPrediction {
+  const figures = simulateWorkflow(withPrices(learned.workflow, prices), settings);
+  const chance = new Chance(SEED, 'resampled runs');
+  const resampled = Array.from({ length: RESAMPLES }, () => {
+    const { workflow } = fitWorkflow(resample(pilot, chance), learned.work);
+    return simulateWorkflow(withPrices(workflow, prices), settings, RUNS_PER_RESAMPLE);
+  });
+  const estimate = (key: keyof Figures): Bounded => {
+    const value = figures[key];
+    const at = (share: number): number => quantile(resampled, share, (one) => one[key]) ?? value;
+    return {
+      value: round(value, 4),
+      low: round(Math.min(value, at(0.025)), 4),
+      high: round(Math.max(value, at(0.975)), 4),
+    };
+  };
+  return {
+    medianSeconds: estimate('medianSeconds'),
+    p95Seconds: estimate('p95Seconds'),
+    meanTokens: learned.hasTokens ? estimate('meanTokens') : null,
+    meanDollars: learned.hasTokens && prices.isComplete ? estimate('meanDollars') : null,
+    failedShare: estimate('failedShare'),
+  };
+}

@@ -1,0 +1,47 @@
+/** The engine has no price table, so each node gets the mean price of its recorded calls. */
+import { sum } from 'd3';
+import type { Workflow, WorkflowNode } from '../../engine/contract/workflow.ts';
+import { listSome } from '../../input/report.ts';
+import { computeCost, computeOutputCost, type Pricing } from '../analysis/cost.ts';
+import type { LearnedWorkflow } from './learn.ts';
+import { round } from '../values.ts';
+
+export interface NodePrices {
+  byNode: Map<string, WorkflowNode['price']>;
+  /** Whether every model has a price. */
+  isComplete: boolean;
+  warnings: string[];
+}
+
+export function priceNodes({ bills }: LearnedWorkflow, pricing: Pricing): NodePrices {
+  const byNode: NodePrices['byNode'] = new Map();
+  const unpriced = new Set<string>();
+  for (const [name, { paid, listed }] of bills) {
+    const { dollars, unpricedModels } = computeCost(paid, pricing);
+    for (const model of unpricedModels) unpriced.add(model);
+    if (dollars === null) continue;
+    const input = sum(listed.charges, (charge) => charge.input);
+    const output = sum(listed.charges, (charge) => charge.output);
+    // A recorded cost has no parts, so it is divided as the list price would be, or else by tokens.
+    const listedDollars = computeCost(listed, pricing).dollars;
+    const outputShare = listedDollars
+      ? (computeOutputCost(listed, pricing) ?? 0) / listedDollars
+      : output / (input + output);
+    const perMillion = (share: number, tokens: number): number =>
+      tokens > 0 ? round((1e6 * share * dollars) / tokens, 4) : 0;
+    byNode.set(name, { input: perMillion(1 - outputShare, input), output: perMillion(outputShare, output) });
+  }
+  const isComplete = unpriced.size === 0;
+  const warning = `No price is known for ${listSome([...unpriced])}, so cost is not predicted. The scenario uses its default prices there.`;
+  return { byNode, isComplete, warnings: isComplete ? [] : [warning] };
+}
+
+export const withPrices = (workflow: Workflow, { byNode }: NodePrices): Workflow => ({
+  ...workflow,
+  nodes: Object.fromEntries(
+    Object.entries(workflow.nodes).map(([name, node]) => [
+      name,
+      byNode.has(name) ? { ...node, price: byNode.get(name) } : node,
+    ]),
+  ),
+});

@@ -1,0 +1,25 @@
+import { dirname, join } from 'node:path';
+import { expect, it } from 'vitest';
+import { run } from '../../../src/node/package/run.ts';
+import { murmuration } from '../../helpers/command.ts';
+import { createTempFolder } from '../../helpers/folder.ts';
+import { graphRunsText, repeat } from './graphRuns.ts';
+
+const runs = createTempFolder()(
+  'runs.jsonl',
+  graphRunsText(repeat(5, [['plan'], [{ node: 'work', copies: 2 }]])),
+);
+
+it('predicts, and saves a scenario that runs the same way', async () => {
+  const file = join(dirname(runs), 'workflow.json');
+  const settings = 'width=6,concurrency=2,work=each';
+  const { code, out } = await murmuration('trace', runs, '--predict', settings, '--workflow', file, '--json');
+  expect(code).toBe(0);
+  expect(JSON.parse(out)).toMatchObject({
+    totals: { llmCalls: 15 },
+    workflow: { runs: 5, widths: [2] },
+    prediction: { medianSeconds: { value: 4, low: 4, high: 4 }, meanTokens: { value: 770 } },
+  });
+  const { measures } = run(file, { set: { 'environment.limit': 3 } });
+  expect(measures['environment.seconds']).toBeCloseTo(4);
+}, 60_000);

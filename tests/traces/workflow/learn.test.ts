@@ -1,0 +1,139 @@
+import { describe, expect, it } from 'vitest';
+import { learnWorkflow } from '../../../src/node/package/workflow.ts';
+import { learnFromPilot, readPilot } from '../../../src/traces/workflow/learn.ts';
+import { fitLaw } from '../../../src/traces/workflow/regression.ts';
+import { readSpans, teamSpans } from '../fixtures.ts';
+import { graphRuns, repeat, type Steps } from './graphRuns.ts';
+
+const learn = (runs: Steps[]) => learnFromPilot(readPilot(graphRuns(runs).traces));
+const nodesOf = (runs: Steps[]) => learn(runs).workflow.nodes;
+const chain = (...nodes: string[]): Steps => nodes.map((node) => [node]);
+
+describe('the graph', () => {
+  it('bounds a loop at the longest seen, and leaves visits at the bound out of its probability', () => {
+    const drafts = (count: number): Steps => repeat(count, chain('write', 'review')).flat();
+    const { review } = nodesOf([...repeat(4, drafts(1)), ...repeat(2, drafts(2)), ...repeat(2, drafts(3))]);
+    expect(review.next).toEqual([
+      { to: ['end'], p: 0.5 },
+      { to: ['write'], p: 0.5, atMost: 2 },
+    ]);
+  });
+
+  it('puts the bound on the node that decides, so that a fixed number of rounds stays fixed', () => {
+    const runs = graphRuns(repeat(5, chain('agent', 'tools', 'agent', 'tools', 'agent')));
+    expect(learnWorkflow(runs).prediction.medianSeconds).toEqual({ value: 5, low: 5, high: 5 });
+  });
+
+  it('lets a supervisor call each worker once', () => {
+    const runs = graphRuns(repeat(5, chain('boss', 'a', 'boss', 'b', 'boss')));
+    expect(learnWorkflow(runs).prediction.meanTokens?.value).toBeCloseTo(550, -1);
+  });
+
+  it('keeps a join that a loop also enters, although Python lists its trigger on every visit', () => {
+    const write = { node: 'write', triggers: ['branch:to:write', 'join:a+b:write'] };
+    const once: Steps = [['a', 'b'], [write], ['review']];
+    const nodes = nodesOf([...repeat(3, once), ...repeat(3, [...once, [write], ['review']])]);
+    expect(nodes.write.join).toEqual(['a', 'b']);
+    expect(nodes.review.next).toContainEqual({ to: ['write'], p: 0.5, atMost: 1 });
+  });
+
+  it('warns of an ambiguous predecessor, and draws its branch only once', () => {
+    const { workflow, warnings } = learn([
+      ...repeat(3, [['a', 'b'], ['c']]),
+      ...repeat(3, [['a', 'b'], ['d']]),
+    ]);
+    expect(warnings).toContain('The traces do not show which of a, b leads to c.');
+    expect(workflow.nodes.a.next).toHaveLength(2);
+    expect(workflow.nodes.b.next).toEqual([{ to: ['end'] }]);
+  });
+
+  it('renames nodes with reserved names, and takes a node without model calls for a tool', () => {
+    const nodes = nodesOf(repeat(5, [['start'], [{ node: 'end', input: 0 }]]));
+    expect(Object.keys(nodes)).toEqual(['start', 'start 2', 'end 2']);
+    expect(nodes['end 2']).toMatchObject({ tool: true, seconds: { base: 1 } });
+  });
+});
+
+describe('failures', () => {
+  const retried: Steps = [[{ node: 'a', failures: 1 }], ['b']];
+
+  it('count per attempt, with three attempts assumed', () => {
+    const { a } = nodesOf([...repeat(2, retried), ...repeat(6, chain('a', 'b'))]);
+    expect(a.failure).toMatchObject({ p: 0.2, attempts: 3 });
+    expect(a.copies).toBeUndefined();
+  });
+
+  it('take their limit from a run that exhausted it, which is no branch to the end', () => {
+    const { a } = nodesOf([[[{ node: 'a', failures: 2, isExhausted: true }]], ...repeat(5, retried)]);
+    expect(a.failure?.attempts).toBe(2);
+    expect(a.next).toEqual([{ to: ['b'] }]);
+  });
+});
+
+describe('the width', () => {
+  const shared = (width: number): Steps => [
+    [{ node: 'work', copies: width, input: 100 + 1200 / width, output: 50 }],
+    [{ node: 'merge', input: 20 + 50 * width }],
+  ];
+  const oneWidth = graphRuns(repeat(5, shared(4)));
+
+  it('is extrapolated from two widths, and runs under the limit', () => {
+    const runs = graphRuns([...repeat(4, shared(2)), ...repeat(4, shared(4))]);
+    const { prediction, scenario } = learnWorkflow(
+      runs,
+      { width: 12, concurrency: 5 },
+      { prices: { input: 1, output: 1 } },
+    );
+    const tokens = 12 * (200 + 50) + 620 + 10;
+    expect(prediction.meanTokens?.value).toBe(tokens);
+    expect(prediction.meanDollars?.value).toBe(tokens / 1e6);
+    expect(prediction.medianSeconds.value).toBe(3 + 1);
+    expect(scenario).toMatchObject({ agents: 12, environment: { concurrency: 5 } });
+  });
+
+  it('needs to be told what is fixed if there is only one', () => {
+    expect(() => learnWorkflow(oneWidth, { width: 8 })).toThrow(/expected work=total .* work=each/);
+    const tokens = (work: 'total' | 'each') =>
+      learnWorkflow(oneWidth, { width: 8, work }).prediction.meanTokens?.value;
+    // One width cannot show that the merge reads the workers' output.
+    expect(tokens('total')).toBe(4 * 450 + 230);
+    expect(tokens('each')).toBe(8 * 450 + 230);
+  });
+
+  it('is refused for a graph without a fan-out', () => {
+    expect(() =>
+      learnWorkflow(graphRuns(repeat(5, [['agent'], [{ node: 'tools', copies: 2 }]])), { width: 8 }),
+    ).toThrow('no node in these runs has a fan-out');
+  });
+
+  it.each([
+    [{ width: 0 }, 'width: 0'],
+    [{ width: 2.5 }, 'width: 2.5'],
+    [{ whenFull: 'drop' }, 'whenFull: "drop"'],
+    [{ work: 'some' }, 'expected total or each'],
+    [{ agents: 4 }, '"agents" is no setting'],
+  ])('refuses %j', (settings, message) => {
+    expect(() => learnWorkflow(oneWidth, settings as object)).toThrow(message);
+  });
+});
+
+it('predicts no cost for a model without a price', () => {
+  const { prediction, warnings } = learnWorkflow(graphRuns(repeat(5, [[{ node: 'a', model: 'our-own' }]])));
+  expect(prediction.meanDollars).toBeNull();
+  expect(warnings.join()).toContain('No price is known');
+});
+
+it('refuses other traces, and too few runs', () => {
+  expect(() => readPilot([readSpans(...teamSpans).trace])).toThrow('no graph metadata');
+  expect(() => learn(repeat(4, chain('a')))).toThrow('4 finished LangGraph runs; expected at least 5');
+});
+
+it('fits time without a stalled request or an idle term', () => {
+  const samples = Array.from({ length: 40 }, (_, i) => ({
+    value: 0.5 + i / 10 + (i % 2 ? 0.02 : -0.02) + (i === 30 ? 60 : 0),
+    terms: new Map(Object.entries({ output: 10 * i, input: 100 + ((7 * i) % 5) })),
+  }));
+  const { base, per } = fitLaw(samples, true);
+  expect(base).toBeCloseTo(0.5, 1);
+  expect(per).toEqual({ output: expect.closeTo(0.01, 3) });
+});
