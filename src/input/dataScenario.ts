@@ -4,6 +4,7 @@ import type { Choice, Scenario } from '../engine/contract/scenario.ts';
 import { givenTasks } from '../engine/modules/tasks/given.ts';
 import type { ImportedData } from './importData.ts';
 import { DATA_SLOTS, type DataKind } from './kinds.ts';
+import { WORKFLOW_SCENARIO } from './workflow/scenario.ts';
 
 const BASE: Scenario = {
   version: 1,
@@ -28,6 +29,7 @@ const DEFAULT_SCENARIOS: Record<DataKind, Scenario> = {
   patients: BASE,
   jobShop: BASE,
   tasks: { ...BASE, architecture: { id: 'decentralized' } },
+  workflow: WORKFLOW_SCENARIO,
 };
 
 /** Raises a team's limits so that every step of the largest task can be tried four times. */

@@ -13,6 +13,7 @@ import type { DataKind } from './kinds.ts';
 import { isNumeric } from './numbers.ts';
 import { createReport } from './report.ts';
 import { detectTaskFormat } from './tasks/normalize.ts';
+import { isWorkflowJson } from './workflow/normalize.ts';
 
 export interface KindGuess {
   kind: DataKind;
@@ -42,6 +43,7 @@ function isSentence(cells: readonly string[]): boolean {
 
 function detectJsonKind(json: unknown): KindGuess | null {
   if (detectTaskFormat(json)) return { kind: 'tasks' };
+  if (isWorkflowJson(json)) return { kind: 'workflow' };
   return (isObject(json) && Array.isArray(json.nodes)) || isCytoscapeJson(json) ? GRAPH : null;
 }
 

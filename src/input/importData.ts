@@ -14,6 +14,7 @@ import {
 } from './kinds.ts';
 import { createReport, type ImportReport, quote } from './report.ts';
 import { normalizeTasks } from './tasks/normalize.ts';
+import { normalizeWorkflow } from './workflow/normalize.ts';
 
 export interface ImportedData {
   kind: DataKind;
@@ -30,6 +31,7 @@ const NORMALIZERS: Record<DataKind, (text: string, report: ImportReport, choice:
   patients: normalizePatients,
   jobShop: normalizeJobShop,
   tasks: normalizeTasks,
+  workflow: normalizeWorkflow,
 };
 
 /** The declaration of the parameter that holds this kind of data. */

@@ -21,6 +21,7 @@ const SUPPORTED_FORMATS = [
   'a data table (CSV or TSV)',
   'a job shop (OR-Library or Taillard)',
   'tasks (JSON task list, PlanCraft or WfCommons)',
+  'a workflow (JSON or a Mermaid flowchart)',
   'an agent trace (open it in Traces, or with "murmuration trace")',
 ];
 
@@ -87,7 +88,8 @@ export function importFile(
       ]
     : [];
   // A scenario has no parameter for the columns of an edge list, so it cannot keep that file as it is.
-  const isConverted = kind === 'graph' && options.columns !== undefined;
+  // A flowchart is converted once, so that its nodes can be edited.
+  const isConverted = kind === 'workflow' || (kind === 'graph' && options.columns !== undefined);
   const columns = kind === 'dataset' && {
     'environment.targetColumn': options.target ?? '',
     'environment.featureColumns': csvFormatRow([...(options.columns ?? [])]),

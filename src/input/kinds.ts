@@ -1,4 +1,4 @@
-export type DataKind = 'graph' | 'dataset' | 'patients' | 'jobShop' | 'tasks';
+export type DataKind = 'graph' | 'dataset' | 'patients' | 'jobShop' | 'tasks' | 'workflow';
 
 /** The columns to use, by name or by position from 1. What is left out is inferred from the file. */
 export interface ColumnChoice {
@@ -22,6 +22,7 @@ export const KIND_NOUNS: Readonly<Record<DataKind, string>> = {
   patients: 'a patient table',
   jobShop: 'a job shop',
   tasks: 'a task list',
+  workflow: 'a workflow',
 };
 
 /** The scenario parameter that holds one kind of data. */
@@ -39,6 +40,12 @@ export const DATA_SLOTS: Readonly<Record<DataKind, DataSlot>> = {
   patients: { family: 'environment', module: 'triage', parameter: 'cases', requires: {} },
   jobShop: { family: 'environment', module: 'job-shop', parameter: 'instance', requires: { shop: 'file' } },
   tasks: { family: 'environment', module: 'tasks', parameter: 'given', requires: { shape: 'given' } },
+  workflow: {
+    family: 'environment',
+    module: 'workflow',
+    parameter: 'graph',
+    requires: { pattern: 'custom' },
+  },
 };
 
 export const DATA_KINDS = Object.keys(DATA_SLOTS) as DataKind[];

@@ -16,6 +16,7 @@ const KIND_LABELS: Record<DataKind, string> = {
   patients: 'Patient table',
   jobShop: 'Job shop',
   tasks: 'Task list',
+  workflow: 'Workflow',
 };
 
 /** The latest preview. It stays on screen while the next one is computed. */

@@ -1,5 +1,5 @@
 import { type ReactNode, useEffect, useState } from 'react';
-import { openDropped } from './drop.ts';
+import { openDropped, openPasted } from './drop.ts';
 
 /** Opens files that are dropped anywhere on the page, in any section. */
 export function DropTarget({ showsHint }: { showsHint: boolean }): ReactNode {
@@ -14,13 +14,14 @@ export function DropTarget({ showsHint }: { showsHint: boolean }): ReactNode {
     const listening = new AbortController();
     for (const type of ['dragover', 'dragleave', 'drop'] as const)
       addEventListener(type, handle, { signal: listening.signal });
+    addEventListener('paste', openPasted, { signal: listening.signal });
     return () => listening.abort();
   }, []);
   return (
     isDragging &&
     showsHint && (
       <div className="shell-drop">
-        Drop a scenario, lesson, agent trace, evaluation, graph, data table, job shop or task list
+        Drop a scenario, lesson, agent trace, evaluation, workflow, graph, data table, job shop or task list
       </div>
     )
   );

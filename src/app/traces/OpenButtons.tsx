@@ -1,8 +1,8 @@
 import { type ReactNode, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import { withPath } from './store/droppedFiles.ts';
-import { joinsFolders, openOrJoin } from './store/folders.ts';
-import { choose, library, openText } from './store/library.ts';
+import { joinsFolders, openOrJoin, openText } from './store/folders.ts';
+import { choose, library } from './store/library.ts';
 import { isReadFromFolder } from '../../traces/limits.ts';
 import { Dialog } from '../common/Dialog.tsx';
 

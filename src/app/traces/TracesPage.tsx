@@ -2,16 +2,17 @@ import { type ReactNode, useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import type { Route } from '../common/store/route.ts';
 import { droppedFiles } from './store/droppedFiles.ts';
-import { openOrJoin } from './store/folders.ts';
+import { openOrJoin, openText } from './store/folders.ts';
 import { addScores, findRunSource } from './store/grouping.ts';
 import { markEntry } from './store/history.ts';
-import { followHistory, library, openExamples, openFiles, openText, reportError } from './store/library.ts';
+import { followHistory, library, openExamples, openFiles, reportError } from './store/library.ts';
 import { startListening } from './store/live.ts';
 import { isTableFileName } from '../../traces/limits.ts';
 import { usePageTitle } from '../common/usePageTitle.ts';
 import { Chooser } from './Chooser.tsx';
 import { RunsPage } from './runs/RunsPage.tsx';
 import { StatusBar } from './StatusBar.tsx';
+import { WorkflowDialog } from './workflow/WorkflowDialog.tsx';
 import { Workspace } from './Workspace.tsx';
 import './traces.css';
 
@@ -80,6 +81,7 @@ export function TracesPage({ hash, visit }: Route): ReactNode {
     <div className={isDragging ? 'traces traces-dragging' : 'traces'}>
       <StatusBar />
       {shown ? <Workspace traces={shown} /> : <Library />}
+      <WorkflowDialog />
     </div>
   );
 }

@@ -12,6 +12,7 @@ import { Summary } from './Summary.tsx';
 import { TraceColumn, type TraceView } from './TraceColumn.tsx';
 import { TraceInspector } from './TraceInspector.tsx';
 import { TraceTransport } from './TraceTransport.tsx';
+import { WorkflowButton } from './workflow/WorkflowDialog.tsx';
 
 /** One trace, or two side by side on one clock. */
 export function Workspace({ traces }: { traces: readonly ShownTrace[] }): ReactNode {
@@ -29,6 +30,7 @@ export function Workspace({ traces }: { traces: readonly ShownTrace[] }): ReactN
   const focus = chosen && isShown(chosen.trace) ? chosen : null;
   const compares = traces.length > 1;
   const hasOverview = useStore(library, ({ sources }) => findRunSource(sources) !== undefined);
+  const [{ source }] = traces;
   const { name, format, file, agentSources } = traces[0].replay.totals;
   return (
     <>
@@ -51,7 +53,8 @@ export function Workspace({ traces }: { traces: readonly ShownTrace[] }): ReactN
           >
             {compares ? 'End comparison' : 'Compare'}
           </button>
-          {!compares && <SimulateButton trace={traces[0]} />}
+          {!compares &&
+            (source.hasWorkflow ? <WorkflowButton source={source} /> : <SimulateButton trace={traces[0]} />)}
         </div>
       </div>
       <div className="traces-body">
@@ -78,7 +81,7 @@ export function Workspace({ traces }: { traces: readonly ShownTrace[] }): ReactN
           )}
           <ImportWarnings sources={traces.map(({ source }) => source)} />
           <Summary traces={traces} onFocus={setFocus} />
-          {!compares && <AgentKeyPicker source={traces[0].source} used={agentSources} />}
+          {!compares && <AgentKeyPicker source={source} used={agentSources} />}
         </div>
       </div>
       <TraceTransport traces={traces} clock={clock} />

@@ -13,7 +13,8 @@ const SPACES = /[ \t]*/y;
 const STATEMENT_END = /[ \t]*(?:[;\n]|(?=%%)|$)/y;
 /** Comments, styles and other statements that do not affect the graph. */
 const IGNORED =
-  /%%\{[^]*?\}%%|%%.*|accDescr\s*\{[^}]*\}|(?:accTitle|accDescr)\s*:.*|(?:classDef|class|style|linkStyle|click|direction)[ \t]+(?![-=&])(?:"[^"\n]*"|[^;\n])*|end(?=[ \t]*(?:[;\n]|%%|$))/y;
+  /%%\{[^]*?\}%%|%%.*|accDescr\s*\{[^}]*\}|(?:accTitle|accDescr)\s*:.*|(?:classDef|class|style|linkStyle|click|direction)[ \t]+(?![-=&])(?:"[^"\n]*"|[^;\n])*/y;
+const SUBGRAPH_END = /end(?=[ \t]*(?:[;\n]|%%|$))/y;
 const SUBGRAPH = /subgraph\b[ \t]*([^\s[;]*)(?:"[^"]*"|[^;\n])*/y;
 /** A hyphen belongs to an id unless it starts a link. LangGraph escapes other characters, as in "a\3ab". */
 const NODE_ID = /(?:[^\s[\](){}<>|&;:@"=~%-]|-(?![-.>])|:(?!::)){1,500}/y;
@@ -29,8 +30,9 @@ const METADATA = /@\{((?:"[^"]*"|[^}"]){0,2000})\}/y;
 const CLASS_NAME = /:::\w+(?:-\w+)*/y;
 const EDGE_ID = /\w+@(?=[-=<~])/y;
 const LINK = /[<ox]?(?:-{2,}[->ox]|={2,}[=>ox]|-\.+-[>ox]?|~{3,})/y;
-const LABELLED_LINK = /[<ox]?(?:--|==|-\.)(?:"[^"]*"|[^"\n]){1,1000}?(?:-{2,}[->ox]|={2,}[=>ox]|\.+-[>ox]?)/y;
-const LINK_LABEL = /[ \t]*\|(?:"[^"]*"|[^|"]){0,1000}\|/y;
+const LABELLED_LINK =
+  /[<ox]?(?:--|==|-\.)((?:"[^"]*"|[^"\n]){1,1000}?)(?:-{2,}[->ox]|={2,}[=>ox]|\.+-[>ox]?)/y;
+const LINK_LABEL = /[ \t]*\|((?:"[^"]*"|[^|"]){0,1000})\|/y;
 const AMPERSAND = /[ \t]*&/y;
 
 /** The visible text of a label, without HTML, Markdown or LangGraph's metadata below the rule. */
@@ -40,22 +42,51 @@ const toPlainText = (label: string): string =>
     .replace(/<[^<>]*>|&nbsp;|\\n|\bfa:fa-[\w-]+|\*\*|`/g, ' ')
     .trim();
 
+export interface FlowchartNode {
+  id: string;
+  label?: string;
+  /** Drawn as a rhombus. */
+  isDecision: boolean;
+  /** The subgraphs that it stands in. */
+  groups: readonly string[];
+}
+
+export interface FlowchartLink {
+  label: string;
+  isDotted: boolean;
+  /** It has one arrowhead, at its target. */
+  isArrow: boolean;
+}
+
+/** Receives a flowchart's statements in order. A node is reported at each mention. */
+export interface FlowchartListener {
+  onGroup(id: string): void;
+  onNode(node: FlowchartNode): void;
+  onLink(source: string, target: string, link: FlowchartLink): void;
+}
+
 class MermaidReader {
   private readonly text: string;
-  private readonly graph: GraphBuilder;
+  private readonly listener: FlowchartListener;
   private readonly edgeIds = new Set<string>();
+  private readonly groupIds = new Set<string>();
+  private readonly openGroups: string[] = [];
   private position: number;
 
-  constructor(text: string, start: number, graph: GraphBuilder) {
+  constructor(text: string, start: number, listener: FlowchartListener) {
     this.text = text;
     this.position = start;
-    this.graph = graph;
+    this.listener = listener;
   }
 
   readStatements(): void {
     while (this.match(SEPARATORS) && this.position < this.text.length) {
-      const subgraph = this.match(SUBGRAPH);
-      if (subgraph) this.graph.addGroup(subgraph[1]);
+      const group = this.match(SUBGRAPH)?.[1];
+      if (group !== undefined) {
+        this.groupIds.add(group);
+        this.openGroups.push(group);
+        this.listener.onGroup(group);
+      } else if (this.match(SUBGRAPH_END)) this.openGroups.pop();
       else if (!this.match(IGNORED)) this.readChain();
     }
   }
@@ -66,23 +97,29 @@ class MermaidReader {
     while (!this.match(STATEMENT_END)) {
       const link = this.readLink();
       const targets = this.readNodes();
-      // An invisible link only affects the layout.
-      if (!link.startsWith('~'))
-        for (const source of sources) for (const target of targets) this.graph.addEdge(source, target);
-      this.graph.isDirected ||= link.endsWith('>') && !link.startsWith('<');
+      if (link)
+        for (const source of sources)
+          for (const target of targets) this.listener.onLink(source, target, link);
       sources = targets;
     }
   }
 
-  private readLink(): string {
+  /** Null for an invisible link, which only affects the layout. */
+  private readLink(): FlowchartLink | null {
     this.match(SPACES);
     const edgeId = this.match(EDGE_ID);
     if (edgeId) this.edgeIds.add(edgeId[0].slice(0, -1));
-    const [link] = this.match(LINK) ?? this.match(LABELLED_LINK) ?? this.fail('a link such as -->');
-    this.match(LINK_LABEL);
+    const [link, inner = ''] =
+      this.match(LINK) ?? this.match(LABELLED_LINK) ?? this.fail('a link such as -->');
+    const label = this.match(LINK_LABEL)?.[1] ?? inner;
     // The target may be on the next line.
     this.match(/\s*/y);
-    return link;
+    if (link.startsWith('~')) return null;
+    return {
+      label: label && toPlainText(label.replaceAll('"', '')),
+      isDotted: /^[<ox]?-\./.test(link),
+      isArrow: link.endsWith('>') && !link.startsWith('<'),
+    };
   }
 
   private readNodes(): string[] {
@@ -94,12 +131,13 @@ class MermaidReader {
   private readNode(): string {
     this.match(SPACES);
     const [id] = this.match(NODE_ID) ?? this.fail('a node id');
+    const isDecision = this.text[this.position] === '{';
     let label: string | undefined;
     for (const shape of SHAPES) label ??= this.match(shape)?.[1];
     this.match(CLASS_NAME);
     label ??= /\blabel:\s*"([^"]*)"/.exec(this.match(METADATA)?.[1] ?? '')?.[1];
-    if (!this.edgeIds.has(id) && !this.graph.hasGroup(id))
-      this.graph.addNode(id, label === undefined ? undefined : { label: toPlainText(label) });
+    if (!this.edgeIds.has(id) && !this.groupIds.has(id))
+      this.listener.onNode({ id, label: label && toPlainText(label), isDecision, groups: this.openGroups });
     return id;
   }
 
@@ -118,16 +156,29 @@ class MermaidReader {
   }
 }
 
-/** Reads a Mermaid flowchart, on its own or as the first one in a Markdown file. Subgraphs are flattened. */
-export function readMermaid(text: string, graph: GraphBuilder): void {
+/** Reads a Mermaid flowchart, on its own or as the first one in a Markdown file. */
+export function readFlowchart(text: string, listener: FlowchartListener, warnings: string[]): void {
   const header = MERMAID_HEADER.exec(text);
   if (!header)
     throw new RangeError('found no flowchart; expected a diagram that starts with "flowchart" or "graph"');
   const start = header.index + header[0].length;
   const fence = text.indexOf('```', start);
   if (fence >= 0 && MERMAID_HEADER.test(text.slice(fence)))
-    graph.warnings.push('Only the first flowchart was read.');
-  new MermaidReader(fence < 0 ? text : text.slice(0, fence), start, graph).readStatements();
+    warnings.push('Only the first flowchart was read.');
+  new MermaidReader(fence < 0 ? text : text.slice(0, fence), start, listener).readStatements();
+}
+
+/** Reads a flowchart as a network. Subgraphs are flattened. */
+export function readMermaid(text: string, graph: GraphBuilder): void {
+  const listener: FlowchartListener = {
+    onGroup: (id) => graph.addGroup(id),
+    onNode: ({ id, label }) => graph.addNode(id, label === undefined ? undefined : { label }),
+    onLink(source, target, { isArrow }) {
+      graph.addEdge(source, target);
+      graph.isDirected ||= isArrow;
+    },
+  };
+  readFlowchart(text, listener, graph.warnings);
   const markers = ['__start__', '__end__'].filter((id) => graph.hasNode(id));
   if (markers.length > 0)
     graph.warnings.push(

@@ -96,5 +96,9 @@ function loadFile({ file, ...corrections }: DataSource): LoadedDocument {
   }
   const scenario = patched(scenarioWithData(imported), imported.asWritten);
   const { document } = loadJson(scenario, { ...options, revision: MODEL_REVISION });
-  return { document, notices: [summarizeReport(imported.report), ...imported.notices] };
+  const mayBeWorkflow = imported.report.format === 'Mermaid' && corrections.kind === undefined;
+  const offer = mayBeWorkflow
+    ? ['It was read as a network of agents; --kind workflow reads it as a workflow.']
+    : [];
+  return { document, notices: [summarizeReport(imported.report), ...imported.notices, ...offer] };
 }

@@ -3,13 +3,14 @@ import { loadText } from '../../content/documents/load.ts';
 import { MAX_FILE_BYTES } from '../../content/documents/savedFile.ts';
 import type { Choice, Scenario } from '../../engine/contract/scenario.ts';
 import { scenarioWithData } from '../../input/dataScenario.ts';
-import { decodeText } from '../../input/decode.ts';
+import { decodeText, normalizeText } from '../../input/decode.ts';
 import { UnknownColumnError } from '../../input/delimited.ts';
 import { importData } from '../../input/importData.ts';
 import { importFile } from '../../input/importFile.ts';
 import { type ColumnChoice, type ImportOptions, kindOfPath } from '../../input/kinds.ts';
 import { type ImportReport, withContext } from '../../input/report.ts';
 import { readColumnChoice } from '../../input/scenario.ts';
+import { isDirectedFlowchart } from '../../input/workflow/flowchart.ts';
 import { spreadsUpdates } from './compatibility.ts';
 import { withCurrentNames } from './currentNames.ts';
 
@@ -35,9 +36,12 @@ export async function openFile(
   options: ImportOptions = {},
 ): Promise<LoadedDocument | ImportedScenario> {
   const text = await readFileText(file);
-  const kind = options.kind ?? kindOfPath(path) ?? undefined;
+  const isWorkflow = !options.kind && !kindOfPath(path) && isDirectedFlowchart(normalizeText(text));
+  const kind = isWorkflow ? 'workflow' : (options.kind ?? kindOfPath(path) ?? undefined);
   const imported = withContext(file.name, () => importFile(text, file.name, { ...options, kind }));
   if (!imported) return withCurrentNames(loadText(text, file.name));
+  if (isWorkflow)
+    imported.report.warnings.push('To read it as a network of agents, choose Graph in the import options.');
   // A dropped graph runs gossip. One chosen as the topology's file joins whatever is running.
   const isGossip = current.environment.id === 'facts' && spreadsUpdates(current.protocol.id);
   const base = imported.kind !== 'graph' || kindOfPath(path) === 'graph' || isGossip ? current : undefined;
@@ -46,15 +50,20 @@ export async function openFile(
 
 /**
  * What was understood of text pasted into a parameter, or null if the parameter holds no data. `resetsColumns`
- * is set if the text is a table that lacks the columns which the environment names.
+ * is set if the text is a table that lacks the columns which the environment names. `converted` replaces the text:
+ * the node editor needs a workflow as JSON.
  */
 export function readPastedText(
   path: string,
   text: string,
   environment: Choice,
-): { report: ImportReport; resetsColumns: boolean } | null {
+): { report: ImportReport; resetsColumns: boolean; converted?: string } | null {
   const kind = kindOfPath(path);
   if (!kind || text.trim() === '') return null;
+  if (kind === 'workflow') {
+    const { report, text: converted } = withContext(path, () => importData(text, kind));
+    return { report, resetsColumns: false, converted };
+  }
   const read = (columns: ColumnChoice): ImportReport =>
     withContext(path, () => importData(text, kind, columns).report);
   try {

@@ -1,7 +1,9 @@
+import { normalizeText } from '../../input/decode.ts';
 import { guessKind } from '../../input/detectKind.ts';
 import { importFile } from '../../input/importFile.ts';
 import type { DataKind, ImportOptions } from '../../input/kinds.ts';
 import { createReport, type FieldReport, type ImportReport } from '../../input/report.ts';
+import { isDirectedFlowchart } from '../../input/workflow/flowchart.ts';
 import { readFileText } from './openFile.ts';
 
 /** What importing a file with some options would give. It has either a report or an error. */
@@ -23,11 +25,13 @@ const MAX_LINE_LENGTH = 200;
 export async function previewFile(file: File, options: ImportOptions): Promise<ImportPreview> {
   const text = await readFileText(file);
   const lines = text.split('\n', PREVIEW_LINES).map((line) => line.slice(0, MAX_LINE_LENGTH));
-  const kind = options.kind ?? guessKind(text, file.name)?.kind;
+  const chosen = options.kind ?? (isDirectedFlowchart(normalizeText(text)) ? 'workflow' : undefined);
+  const kind = chosen ?? guessKind(text, file.name)?.kind;
   const report = createReport();
   let error: string | undefined;
   try {
-    if (!importFile(text, file.name, options, report)) error = 'This is a scenario, not a data file.';
+    if (!importFile(text, file.name, { ...options, kind: chosen }, report))
+      error = 'This is a scenario, not a data file.';
   } catch (cause) {
     if (!(cause instanceof RangeError)) throw cause;
     error = cause.message;

@@ -16,6 +16,9 @@ import {
 } from '../../traces/replay/inspect.ts';
 import { createReplay, type Replay } from '../../traces/replay/replay.ts';
 import { compareNames } from '../../traces/values.ts';
+import { type LearnedWorkflow, learnFromPilot, readPilot } from '../../traces/workflow/learn.ts';
+import type { WorkRule } from '../../traces/workflow/nodes.ts';
+import { hasWorkflow } from '../../traces/workflow/runs.ts';
 import { createWorkload, type Workload } from '../../traces/workload.ts';
 import { type AttemptsResult, isAttemptsFile, reportAttempts } from './attempts.ts';
 
@@ -28,6 +31,8 @@ export interface TraceListing {
   /** The attribute that the user chose to identify agents, and those that could. */
   agentKey?: string;
   agentKeys: string[];
+  /** Whether there are enough LangGraph runs to learn their workflow. */
+  hasWorkflow: boolean;
   warnings: string[];
 }
 
@@ -49,7 +54,7 @@ export class TraceService {
       this.traces.set(trace.id, trace);
     }
     const agentKeys = [...new Set(traces.flatMap((trace) => trace.agentKeys))].toSorted();
-    return { rows: traces.map(runRow), agentKey, agentKeys, warnings };
+    return { rows: traces.map(runRow), agentKey, agentKeys, hasWorkflow: hasWorkflow(traces), warnings };
   }
 
   /** Rebuilds the traces with agents named by an attribute, or by the built-in rules. */
@@ -135,6 +140,10 @@ export class TraceService {
 
   workload(id: string): Workload {
     return createWorkload(this.trace(id));
+  }
+
+  learnWorkflow(work?: WorkRule): LearnedWorkflow {
+    return learnFromPilot(readPilot([...this.traces.values()]), work);
   }
 
   /** A small log as a self-contained recording, with its messages' text and its outcome. */

@@ -1,6 +1,6 @@
 /** Sends files to the section that can open them, wherever they were dropped or picked. */
 import { createStore } from 'zustand/vanilla';
-import type { SectionId } from './route.ts';
+import { lastPlaygroundHash, navigate, type SectionId, sectionOf } from './route.ts';
 
 /** Opens the files if they belong to its section. Resolves to whether it did. */
 export type FileHandler = (files: readonly File[]) => Promise<boolean>;
@@ -9,6 +9,11 @@ const handlers = new Map<SectionId, FileHandler>();
 
 /** A dropped scenario or data file that waits for the Playground to open it. */
 export const pendingFileStore = createStore<File | null>(() => null);
+
+export function openInPlayground(file: File): void {
+  if (sectionOf(location.hash) !== 'playground') navigate(lastPlaygroundHash.getState());
+  pendingFileStore.setState(file, true);
+}
 
 export function registerFileHandler(section: SectionId, handler: FileHandler): void {
   handlers.set(section, handler);

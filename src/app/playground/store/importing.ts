@@ -20,7 +20,7 @@ const describeImport = (title: string, report: ImportReport): Report => ({
 export const previewDataFile = (file: File, options: ImportOptions): Promise<ImportPreview> =>
   callEditor((editor) => editor.previewFile(file, options));
 
-/** Opens a saved file, or puts a graph, data table, job shop or task list into a scenario that uses it. */
+/** Opens a saved file, or puts a graph, data table, job shop, task list or workflow into a scenario that uses it. */
 export async function openDataFile(controller: PlaygroundController, request: ImportRequest): Promise<void> {
   const { file, options, path } = request;
   const settings = currentSettings(controller.state);
@@ -77,6 +77,6 @@ export async function setText(controller: PlaygroundController, path: string, te
     await controller.restart(
       Object.entries(values).reduce((all, [key, value]) => withValue(all, key, value), settings),
     );
-  } else await controller.setParameter(path, text);
+  } else await controller.setParameter(path, read?.converted ?? text);
   if (read) controller.store.setState({ report: describeImport('Read the pasted text.', read.report) });
 }

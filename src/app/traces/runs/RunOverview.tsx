@@ -5,6 +5,7 @@ import type { GroupReport, GroupSummary } from '../../../traces/groups/report.ts
 import { AgentKeyPicker } from '../AgentKeyPicker.tsx';
 import { AttemptsButton } from '../attempts/AttemptsButton.tsx';
 import { PricesButton } from '../PricesButton.tsx';
+import { WorkflowButton } from '../workflow/WorkflowDialog.tsx';
 import { GroupControls } from './GroupControls.tsx';
 import { GroupTable } from './GroupTable.tsx';
 import { MergedGraph } from './MergedGraph.tsx';
@@ -65,6 +66,7 @@ export function RunOverview({ source, report }: { source: TraceSource; report: G
         <GroupControls source={source} report={report} />
         <ScalingButton source={source} report={report} />
         <AttemptsButton report={report} />
+        {source.hasWorkflow && <WorkflowButton source={source} />}
       </div>
       {comparisons.length > 0 && <Comparisons comparisons={comparisons} />}
       <div className="traces-figures">

@@ -1,6 +1,7 @@
 /** Folders that are opened one after another form one import, with a group for each. */
 import { offerToAttempts } from './handover.ts';
 import { withPath } from './droppedFiles.ts';
+import { offerFlowchart } from './flowcharts.ts';
 import { chooseGrouping, groupingStore } from './grouping.ts';
 import { closeSource, library, openFiles, type TraceSource } from './library.ts';
 
@@ -48,12 +49,14 @@ export const joinsFolders = ({ sources, choosing }: ReturnType<typeof library.ge
   choosing !== 'compare' && foldersOf(sources.at(0)?.files).length > 0;
 
 export async function openOrJoin(files: readonly File[]): Promise<void> {
-  if (await offerToAttempts(files)) return;
+  if ((await offerFlowchart(files)) || (await offerToAttempts(files))) return;
   const state = library.getState();
   if (!joinsFolders(state) || foldersOf(files).length === 0) return openFiles(files);
   const [source] = state.sources;
   return replaceSource(source, joinFolders(source.files ?? [], files));
 }
+
+export const openText = (text: string): Promise<void> => openOrJoin([new File([text], 'Pasted text')]);
 
 export const removeFolder = (source: TraceSource, folder: string): Promise<void> =>
   replaceSource(source, source.files?.filter((file) => folderOf(file) !== folder) ?? []);

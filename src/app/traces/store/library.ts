@@ -187,8 +187,6 @@ export function openFiles(files: readonly File[]): Promise<void> {
   });
 }
 
-export const openText = (text: string): Promise<void> => openFiles([new File([text], 'Pasted text')]);
-
 export function openExamples(ids: readonly ExampleId[]): Promise<void> {
   return load('Opening the example', async (connect) => {
     const open = async (origin: ExampleId): Promise<TraceSource> => {

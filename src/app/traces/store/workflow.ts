@@ -1,0 +1,64 @@
+/** Learns the workflow of an import of LangGraph runs, and opens it in the Playground. */
+import { createStore } from 'zustand/vanilla';
+import { learnedWorkflowDocument } from '../../../content/documents/learnedWorkflow.ts';
+import { encodeLink } from '../../../content/documents/link.ts';
+import { describePilot, LIMITS_OF_PREDICTION } from '../../../traces/workflow/describe.ts';
+import type { LearnedWorkflow } from '../../../traces/workflow/learn.ts';
+import type { WorkRule } from '../../../traces/workflow/nodes.ts';
+import { priceNodes, withPrices } from '../../../traces/workflow/prices.ts';
+import { showNotice } from '../../common/store/notices.ts';
+import { navigate, sectionOf } from '../../common/store/route.ts';
+import type { TraceConnection } from './connection.ts';
+import { library, reportError } from './library.ts';
+import { priceStore, toPricing } from './prices.ts';
+
+export interface ShownWorkflow {
+  connection: TraceConnection;
+  learned: LearnedWorkflow;
+  /** The Playground's fragment. */
+  link: string;
+  warnings: string[];
+}
+
+/** The workflow whose laws are shown in a dialog. */
+export const workflowStore = createStore<ShownWorkflow | null>(() => null);
+
+async function learn(connection: TraceConnection, work?: WorkRule): Promise<ShownWorkflow> {
+  const learned = await connection.guard(connection.remote.learnWorkflow(work));
+  const prices = priceNodes(learned, toPricing(priceStore.getState()));
+  const link = encodeLink(learnedWorkflowDocument(learned, withPrices(learned.workflow, prices)));
+  return { connection, learned, link, warnings: [...learned.warnings, ...prices.warnings] };
+}
+
+const showDialog = (shown: ShownWorkflow): void => workflowStore.setState(shown, true);
+
+export const closeWorkflow = (): void => workflowStore.setState(null, true);
+
+export const showWorkflow = (connection: TraceConnection, work?: WorkRule): void =>
+  void learn(connection, work).then(showDialog, reportError);
+
+/**
+ * Goes on to the Playground if the files that were just dropped are runs of a workflow with a fan-out. The dialog
+ * comes first if it has a question or a warning.
+ */
+export async function openDroppedWorkflow(files: readonly File[]): Promise<void> {
+  const source = library.getState().sources.at(0);
+  if (source?.files !== files || !source.hasWorkflow) return;
+  // The overview is still of use if nothing can be learned, and its button then gives the reason.
+  const shown = await learn(source.connection).catch(() => null);
+  if (!shown || shown.learned.widths.length === 0 || sectionOf(location.hash) !== 'traces') return;
+  const { needsWork, recorded, widths } = shown.learned;
+  if (needsWork || shown.warnings.length > 0) return showDialog(shown);
+  navigate(shown.link);
+  showNotice({
+    id: 'learned-workflow',
+    text: `${describePilot(recorded.length, widths)} ${LIMITS_OF_PREDICTION}`,
+    action: {
+      label: 'Show what was learned',
+      run() {
+        navigate('traces');
+        showDialog(shown);
+      },
+    },
+  });
+}

@@ -1,0 +1,40 @@
+import type { Page } from '@playwright/test';
+import { graphRunsText, repeat } from '../traces/workflow/graphRuns.ts';
+import { findings } from './axe.ts';
+import { dropFile } from './dropFile.ts';
+import { expect, test } from './lab.ts';
+
+test.use({ contextOptions: { reducedMotion: 'reduce' } });
+
+const runsAt = (...widths: number[]): string =>
+  graphRunsText(widths.flatMap((copies) => repeat(5, [['plan'], [{ node: 'work', copies }]])));
+
+const paste = (page: Page, text: string): Promise<void> =>
+  page.evaluate((pasted) => {
+    const clipboardData = new DataTransfer();
+    clipboardData.setData('text', pasted);
+    document.body.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true }));
+  }, text);
+
+test('LangGraph runs open beside their simulation, and one width gets a question', async ({ lab, page }) => {
+  await lab.open();
+  await dropFile(page, 'runs.jsonl', runsAt(2, 4));
+  await expect(page.getByRole('group', { name: 'Measured data: recorded runs' })).toBeVisible();
+  await expect(page.getByText(/mock model/).first()).toBeVisible();
+  await lab.button('Show what was learned').click();
+  await expect(page.getByRole('region', { name: 'Learned laws' })).toContainText('width');
+  await page.keyboard.press('Escape');
+
+  await dropFile(page, 'one.jsonl', runsAt(3));
+  await expect(page.getByRole('heading', { name: '5 runs' })).toBeVisible();
+  await lab.button('Simulate this workflow').click();
+  await expect(lab.button('Open in Playground')).toBeDisabled();
+  await page.getByRole('radio', { name: /^The total/ }).check();
+  await expect(page.getByRole('region', { name: 'Learned laws' })).toContainText('300 / width');
+  expect(await findings(page)).toEqual([]);
+  await page.getByRole('link', { name: 'Open in Playground' }).click();
+  await expect(page.getByRole('heading', { name: 'Your workflow' })).toBeVisible();
+
+  await paste(page, 'flowchart LR\nplan --> write --> review');
+  await expect(page.getByRole('status', { name: 'Report' })).toContainText('read as a workflow: 3 nodes');
+});

@@ -1,0 +1,127 @@
+import { readFileSync } from 'node:fs';
+import { describe, expect, it } from 'vitest';
+import type { Workflow } from '../../src/engine/contract/workflow.ts';
+import { scenarioWithData } from '../../src/input/dataScenario.ts';
+import { importData } from '../../src/input/importData.ts';
+import { importFile } from '../../src/input/importFile.ts';
+import { run } from '../../src/node/package/run.ts';
+import { openFile } from '../../src/worker/playground/openFile.ts';
+
+const readExport = (path: string): string => readFileSync(new URL(path, import.meta.url), 'utf8');
+const fromJavaScript = readExport('../traces/workflow/recording/workflow.mmd');
+const fromPython = readExport('./flowcharts/langGraphPython.mmd');
+
+const nodesOf = (text: string): Workflow['nodes'] => JSON.parse(importData(text, 'workflow').text).nodes;
+
+/** Each node's branches, as "a+b | c". */
+const outline = (text: string): Record<string, string | undefined> =>
+  Object.fromEntries(
+    Object.entries(nodesOf(text)).map(([name, { next }]) => [
+      name,
+      next?.map(({ to, atMost }) => `${to.join('+')}${atMost ? ` ×${atMost}` : ''}`).join(' | '),
+    ]),
+  );
+
+describe('an export of LangGraph', () => {
+  it('from JavaScript keeps its branch, fan-out and join, with assumed numbers', () => {
+    expect(outline(fromJavaScript)).toEqual({
+      start: 'triage',
+      triage: 'reply | outline',
+      reply: 'end',
+      outline: 'lookup+reader',
+      reader: 'merge',
+      lookup: 'report',
+      merge: 'report',
+      report: 'end',
+    });
+    const { triage, reader, report } = nodesOf(fromJavaScript);
+    expect(triage.assumed).toEqual(['seconds', 'input', 'output', 'next']);
+    expect(reader).toMatchObject({ copies: 'width', assumed: expect.arrayContaining(['copies']) });
+    expect(report.join).toEqual(['lookup', 'merge']);
+  });
+
+  it('from Python keeps its nested graph, and gets a bound on its loop', () => {
+    expect(outline(fromPython)).toMatchObject({
+      plan: 'search+work',
+      search: 'rank results',
+      review: 'end | write ×2',
+    });
+    expect(nodesOf(fromPython).write.join).toEqual(['merge notes', 'rank results']);
+  });
+
+  it('reads the same in Markdown, with a byte order mark and CRLF', () => {
+    const saved = `\uFEFF# Agent\n\n\`\`\`mermaid\n${fromPython}\n\`\`\`\n`.replaceAll('\n', '\r\n');
+    expect(nodesOf(saved)).toEqual(nodesOf(fromPython));
+  });
+
+  it('runs, with as many copies as the width', () => {
+    const scenario = scenarioWithData(importData('graph TD; __start__ -.-> a; a --> __end__', 'workflow'));
+    expect(run(scenario, { set: { agents: 7, 'environment.limit': 1 } }).measures['environment.tokens']).toBe(
+      7 * 1300,
+    );
+  });
+});
+
+describe('a hand-written flowchart', () => {
+  it('branches at a decision or at labels, and forks otherwise', () => {
+    const text = `flowchart LR
+      S([Start]) --> A[Plan] --> B[Search] & C[Recall]
+      B & C --> D{Good enough?}
+      D -->|"no, 30%"| A
+      D -- yes --> E[Answer]
+      E -->|short| F((Done))
+      E -->|long| G[Shorten] --> F`;
+    expect(outline(text)).toEqual({
+      start: 'Plan',
+      Plan: 'Search+Recall',
+      Search: 'Good enough?',
+      Recall: 'Good enough?',
+      'Good enough?': 'Plan ×2 | Answer',
+      Answer: 'end | Shorten',
+      Shorten: 'end',
+    });
+    expect(nodesOf(text)['Good enough?']).toMatchObject({
+      join: ['Search', 'Recall'],
+      next: [{ p: 0.3 }, {}],
+    });
+  });
+
+  it('does not wait for branches that exclude each other', () => {
+    expect(nodesOf('graph TD\nr{Route} --> a & b\na & b --> c').c.join).toBeUndefined();
+  });
+
+  it('enters a subgraph at its first nodes and leaves it from its last', () => {
+    const text = 'flowchart TD\na --> team --> z\nsubgraph team [Team]\nb --> c\nd\nend';
+    expect(outline(text)).toEqual({ start: 'a', a: 'b+d', b: 'c', c: 'z', d: 'z', z: 'end' });
+  });
+
+  it('starts at its first node if all lie on a loop, and says which nodes are left out', () => {
+    const { text, report } = importData('graph TD\na --> b --> a\nnote', 'workflow');
+    expect(Object.keys(JSON.parse(text).nodes)).toEqual(['start', 'a', 'b']);
+    expect(report.warnings).toContain('Left out, because no path from the start leads there: note.');
+  });
+});
+
+const longChain = `graph TD\n${Array.from({ length: 60 }, (_, i) => `n${i}`).join(' --> ')}`;
+
+it.each([
+  [longChain, 'expected at most 50'],
+  ['graph TD\na --> ', 'line 2: found nothing; expected a node id'],
+  ['sequenceDiagram\nA->>B: hi', 'found no flowchart'],
+  ['{"nodes":{"start":{"next":[{"to":["a"]}]},"a":{"next":[{"to":["a"]}]}}}', 'the cycle a → a has no bound'],
+])('refuses a bad workflow (%#)', (text, message) => {
+  expect(() => importData(text, 'workflow')).toThrow(message);
+});
+
+it('opens a directed flowchart as a workflow in the page only', async () => {
+  const current = scenarioWithData(importData('a,b', 'graph'));
+  const open = (text: string, kind?: 'graph') =>
+    openFile(new File([text], 'flow.mmd'), current, '', { kind });
+  const network = { scenario: { topology: { id: 'given' }, environment: { id: 'facts' } } };
+  expect(await open(fromJavaScript)).toMatchObject({ scenario: { environment: { id: 'workflow' } } });
+  expect(await open(fromJavaScript, 'graph')).toMatchObject(network);
+  expect(await open('graph TD\na --- b')).toMatchObject(network);
+  expect(await open(longChain)).toMatchObject(network);
+  expect(importFile(fromJavaScript, 'flow.mmd')?.kind).toBe('graph');
+  expect(importFile(importData(fromJavaScript, 'workflow').text, 'flow.json')?.kind).toBe('workflow');
+});
