@@ -44,8 +44,8 @@ export async function offerToTraces(files: readonly File[]): Promise<boolean> {
     files.slice(0, MAX_SNIFFED_FILES).map((file) => readHead(file).catch(() => '')),
   );
   if (!heads.some(looksLikeTrace)) return offerToAttempts(files);
-  const { openFiles } = await import('./library.ts');
+  const { openDroppedTraces } = await import('./workflow.ts');
   navigate('traces');
-  void openFiles(files);
+  void openDroppedTraces(files);
   return true;
 }

@@ -9,7 +9,7 @@ import { priceNodes, withPrices } from '../../../traces/workflow/prices.ts';
 import { showNotice } from '../../common/store/notices.ts';
 import { navigate, sectionOf } from '../../common/store/route.ts';
 import type { TraceConnection } from './connection.ts';
-import { library, reportError } from './library.ts';
+import { library, openFiles, reportError } from './library.ts';
 import { priceStore, toPricing } from './prices.ts';
 
 export interface ShownWorkflow {
@@ -38,10 +38,11 @@ export const showWorkflow = (connection: TraceConnection, work?: WorkRule): void
   void learn(connection, work).then(showDialog, reportError);
 
 /**
- * Goes on to the Playground if the files that were just dropped are runs of a workflow with a fan-out. The dialog
- * comes first if it has a question or a warning.
+ * Opens traces that were dropped on another section, and goes on to the Playground if they are runs of a workflow
+ * with a fan-out. The dialog comes first if it has a question or a warning.
  */
-export async function openDroppedWorkflow(files: readonly File[]): Promise<void> {
+export async function openDroppedTraces(files: readonly File[]): Promise<void> {
+  await openFiles(files);
   const source = library.getState().sources.at(0);
   if (source?.files !== files || !source.hasWorkflow) return;
   // The overview is still of use if nothing can be learned, and its button then gives the reason.
