@@ -19,9 +19,9 @@ const paste = (page: Page, text: string): Promise<void> =>
 test('LangGraph runs open beside their simulation, and one width gets a question', async ({ lab, page }) => {
   await lab.open();
   await dropFile(page, 'runs.jsonl', runsAt(2, 4));
-  await expect(page.getByRole('group', { name: 'Measured data: recorded runs' })).toBeVisible();
+  await expect(page.getByText('Measured: recorded runs').first()).toBeVisible();
   await expect(page.getByText(/mock model/).first()).toBeVisible();
-  await lab.button('Show what was learned').click();
+  await page.getByRole('link', { name: 'Show the laws' }).click();
   await expect(page.getByRole('region', { name: 'Learned laws' })).toContainText('width');
   await page.keyboard.press('Escape');
 

@@ -7,6 +7,7 @@ import { addScores, findRunSource } from './store/grouping.ts';
 import { markEntry } from './store/history.ts';
 import { followHistory, library, openExamples, openFiles, reportError } from './store/library.ts';
 import { startListening } from './store/live.ts';
+import { showLatestWorkflow } from './store/workflow.ts';
 import { isTableFileName } from '../../traces/limits.ts';
 import { usePageTitle } from '../common/usePageTitle.ts';
 import { Chooser } from './Chooser.tsx';
@@ -23,6 +24,7 @@ function openLink({ hash }: Route): void {
     followHistory();
     markEntry(library.getState().choosing === 'open');
   }
+  if (query.has('workflow')) showLatestWorkflow();
   if (query.has('live')) startListening();
   else if (ids?.every((id) => id === 'team' || id === 'single')) void openExamples(ids);
   else if (ids) reportError(`example: "${ids.join(',')}"; expected team or single.`);

@@ -81,6 +81,8 @@ export interface MeasuredData extends MeasurementTable, Reading {
    * replaces the fitted law and every other prediction.
    */
   forecast?: { n: number; value: number; low: number; high: number }[];
+  /** For recorded runs of the simulated system: the column to draw beside each scaling measure, by its id. */
+  measures?: Readonly<Record<string, string>>;
   /** Hides the simulated curves. */
   alone?: boolean;
 }

@@ -1,23 +1,35 @@
 /** A workflow that was learned from traces, as a Playground document. It holds node names and numbers only. */
+import { quantile } from 'd3';
 import type { Value } from '../../engine/contract/params.ts';
 import type { Workflow } from '../../engine/contract/workflow.ts';
 import { WORKFLOW_SCENARIO } from '../../input/workflow/scenario.ts';
 import { MAX_MEASUREMENT_ROWS } from '../../input/measurements/table.ts';
+import { round } from '../../traces/values.ts';
 import type { LearnedWorkflow } from '../../traces/workflow/learn.ts';
 import type { MeasuredData, PlaygroundDocument } from './document.ts';
 
-function recordedRuns({ recorded, hasTokens }: LearnedWorkflow): MeasuredData {
-  const [x, y] = ['Width', 'Time (s)'];
-  const stride = Math.ceil(recorded.length / MAX_MEASUREMENT_ROWS);
+/** By the id of the workflow's scaling measure. */
+const COLUMNS = { time: 'Time (s)', tokens: 'Tokens', median: 'Median time (s)', p95: 'p95 time (s)' };
+const WIDTH = 'Width';
+
+/** One row per run, and one per width with its percentiles. */
+function recordedRuns({ recorded, widths, hasTokens }: LearnedWorkflow): MeasuredData {
+  const stride = Math.ceil(recorded.length / (MAX_MEASUREMENT_ROWS - widths.length));
+  const runs = recorded
+    .filter((_, index) => index % stride === 0)
+    .map(({ width, seconds, tokens }) => [width, seconds, hasTokens ? tokens : null, null, null]);
+  const percentiles = widths.map((width) => {
+    const times = recorded.filter((run) => run.width === width).map(({ seconds }) => seconds);
+    return [width, null, null, ...[0.5, 0.95].map((share) => round(quantile(times, share) ?? 0, 4))];
+  });
   return {
     name: 'recorded runs',
-    columns: hasTokens ? [x, y, 'Tokens'] : [x, y],
-    rows: recorded
-      .filter((_, index) => index % stride === 0)
-      .map(({ width, seconds, tokens }) => (hasTokens ? [width, seconds, tokens] : [width, seconds])),
-    x,
-    y,
+    columns: [WIDTH, ...Object.values(COLUMNS)],
+    rows: [...runs, ...percentiles],
+    x: WIDTH,
+    y: COLUMNS.time,
     kind: 'time',
+    measures: COLUMNS,
   };
 }
 
@@ -38,8 +50,11 @@ export function learnedWorkflowDocument(
     },
     commands: [],
     pinned: [],
-    view: hasWidth
-      ? { main: 'scaling', controls: ['agents', ...controls], measured: recordedRuns(learned) }
-      : { main: 'environment', controls },
+    view: {
+      charts: ['environment.seconds', 'environment.tokens'],
+      ...(hasWidth
+        ? { main: 'scaling', controls: ['agents', ...controls], measured: recordedRuns(learned) }
+        : { main: 'environment', controls }),
+    },
   };
 }

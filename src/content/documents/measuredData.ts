@@ -21,6 +21,7 @@ function isMeasuredData(value: unknown): boolean {
     details,
     curve = '',
     forecast = [],
+    measures = {},
   } = value;
   if (!Array.isArray(columns) || !Array.isArray(rows) || !Array.isArray(breakdowns)) return false;
   const isTexts = (list: unknown): boolean =>
@@ -45,7 +46,8 @@ function isMeasuredData(value: unknown): boolean {
   return (
     isTexts([name, curve, ...columns]) &&
     Array.isArray(group) &&
-    [x, y, ...group].every((column) => columns.includes(column)) &&
+    isObject(measures) &&
+    [x, y, ...group, ...Object.values(measures)].every((column) => columns.includes(column)) &&
     breakdowns.every(isBreakdown) &&
     Array.isArray(forecast) &&
     forecast.length <= MAX_MEASUREMENT_ROWS &&

@@ -137,7 +137,7 @@ export function createSkeleton(chart: Chart, warnings: string[]): Workflow {
   const listed = (text: string, names: readonly string[]): string[] =>
     names.length > 0 ? [`${text}: ${listSome(names)}.`] : [];
   warnings.unshift(
-    'A flowchart has no numbers, so they are marked “Assumed”. Select a node to enter your own.',
+    'The numbers are marked “Assumed”; select a node to enter your own.',
     ...listed('Assumed to run as many copies as the width', wide),
     ...listed('Assumed to wait for all predecessors', [...joins.keys()]),
     ...listed(

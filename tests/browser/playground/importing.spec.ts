@@ -71,7 +71,7 @@ test('lessons, traces and data open wherever they are dropped', async ({ playgro
   await expect(page).toHaveURL(/#lessons\//);
   await page.getByRole('link', { name: 'Evidence', exact: true }).click();
   await dropOnPage(page, 'flow.mmd', 'graph TD\na --> b --> c');
-  await expect(playground.report).toContainText('Mermaid: 3 nodes, 2 edges');
+  await expect(playground.report).toContainText('Mermaid, read as a workflow: 3 nodes');
 });
 
 test('browser storage of release 0.2 opens whole', async ({ playground, page }) => {

@@ -10,6 +10,12 @@ const handlers = new Map<SectionId, FileHandler>();
 /** A dropped scenario or data file that waits for the Playground to open it. */
 export const pendingFileStore = createStore<File | null>(() => null);
 
+/** What the Playground should say about the link that another section is about to open. */
+export const pendingNoteStore = createStore<{
+  hash: string;
+  report: { title: string; lines: readonly string[]; link: { label: string; hash: string } };
+} | null>(() => null);
+
 export function openInPlayground(file: File): void {
   if (sectionOf(location.hash) !== 'playground') navigate(lastPlaygroundHash.getState());
   pendingFileStore.setState(file, true);

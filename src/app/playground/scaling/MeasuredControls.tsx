@@ -39,6 +39,14 @@ export function AddMeasuredData(): ReactNode {
   );
 }
 
+/** Recorded runs have no columns to choose, and so no row of controls. */
+export function RemoveRecordedRuns(): ReactNode {
+  const controller = useController();
+  return (
+    <MenuItem label="Remove recorded runs" onSelect={() => controller.setView({ measured: undefined })} />
+  );
+}
+
 const toOption = (name: string): { value: string; label: string } => ({ value: name, label: name });
 
 /** No grouping, the current and the guessed combination, and each column that is not plotted. */

@@ -2,7 +2,8 @@ import type { ReactNode } from 'react';
 import { ViewMenuItems } from '../../common/ViewMenuItems.tsx';
 import { usePlayground } from '../context.ts';
 import { CostScaling } from './CostScaling.tsx';
-import { AddMeasuredData, MeasuredControls } from './MeasuredControls.tsx';
+import { besideMeasure } from './measured.ts';
+import { AddMeasuredData, MeasuredControls, RemoveRecordedRuns } from './MeasuredControls.tsx';
 import { MeasuredScaling } from './MeasuredScaling.tsx';
 import { ParameterMap } from './ParameterMap.tsx';
 import { PresentationControls } from './PresentationControls.tsx';
@@ -39,7 +40,7 @@ export function ScalingView({ editable }: ScalingViewProps): ReactNode {
   const isAgainstAgents = range.path === 'agents' && !rowParameter;
   const cost = costAxisOf(scaling.variants[0]);
   const isAgainstCost = cost !== undefined && settings.against === cost.id;
-  const overlay = isAgainstAgents && !isAgainstCost ? measured : undefined;
+  const overlay = isAgainstAgents && !isAgainstCost ? besideMeasure(measured, measure.id) : undefined;
   const hasCurve = !error && !(sizeless && isAgainstAgents && settings.against === undefined);
   return (
     <div className="scaling">
@@ -47,9 +48,10 @@ export function ScalingView({ editable }: ScalingViewProps): ReactNode {
         {!rowParameter && <PresentationControls settings={chosen} measure={measure} range={range} />}
         {editable && <ExperimentControls scaling={scaling} />}
         {editable && <AddMeasuredData />}
+        {editable && measured?.measures && <RemoveRecordedRuns />}
       </ViewMenuItems>
       {editable && (hasCurve || !settings.sizeless) && <ScalingTitle scaling={scaling} />}
-      {overlay && <MeasuredControls data={overlay} />}
+      {overlay && !overlay.measures && <MeasuredControls data={overlay} />}
       {error && <p role="status">{error}</p>}
       {sizeless && <p className={hasCurve ? 'scaling-note muted' : 'scaling-answer'}>{sizeless}</p>}
       {hasCurve &&

@@ -153,7 +153,7 @@ export function SimulatedScaling(props: { scaling: Scaling; measured?: MeasuredD
           isBesideForecast={hasForecast}
         />
       )}
-      {measured && overlay && <TooFewPoints curve={overlay} data={measured} />}
+      {measured && overlay && !measured.measures && <TooFewPoints curve={overlay} data={measured} />}
       <div className="scaling-charts" aria-busy={!isDrawn}>
         {curves.length > 0 && (
           <LawChart

@@ -36,6 +36,12 @@ function fitGroup(data: MeasuredData, label: string, pairs: Group['pairs'], colo
   return { ...curve, prediction: curve.fit?.forecast(beyond) ?? undefined, colour, explainsNoLaw: true };
 }
 
+/** The data to draw beside a simulated measure. Recorded runs follow the measure, and may lack it. */
+export function besideMeasure(data: MeasuredData | undefined, measureId: string): MeasuredData | undefined {
+  if (!data?.measures) return data;
+  return Object.hasOwn(data.measures, measureId) ? { ...data, y: data.measures[measureId] } : undefined;
+}
+
 /** The curve of the chosen group. The default colour is one that no simulated run has. */
 export function measuredCurve(data: MeasuredData, colour: Colour = ORANGE): ColouredCurve {
   const { groups, chosen } = measuredGroups(data);

@@ -5,6 +5,7 @@ import { splitFragment } from '../../../content/documents/fragment.ts';
 import { textReference } from '../../../content/documents/longTexts.ts';
 import { containsProgram } from '../../../engine/contract/program.ts';
 import { CODE_NOTICE } from '../../../programs/limits.ts';
+import { pendingNoteStore } from '../../common/store/handover.ts';
 import type { PlaygroundController } from './controller.ts';
 import { callEditor } from './editorClient.ts';
 import type { Report } from './state.ts';
@@ -45,5 +46,8 @@ export async function openLink(controller: PlaygroundController, link: string): 
     storedId ? editor.loadJson(await readStoredDocument(storedId)) : editor.loadLink(link),
   );
   const loaded = await awaitLatest(controller, work);
-  if (loaded) await openLoaded(controller, loaded);
+  if (!loaded) return;
+  await openLoaded(controller, loaded);
+  const note = pendingNoteStore.getState();
+  if (note?.hash === link) controller.store.setState({ report: note.report });
 }

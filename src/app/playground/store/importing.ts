@@ -9,6 +9,7 @@ import { awaitLatest, openLoaded } from './editing.ts';
 import { callEditor } from './editorClient.ts';
 import { showError } from '../../common/store/errors.ts';
 import { withValue } from './parameters.ts';
+import { defaultPicture } from './presentation.ts';
 import { reviseDocument } from './revise.ts';
 import { currentSettings, type ImportRequest, type Report } from './state.ts';
 
@@ -38,7 +39,7 @@ export async function openDataFile(controller: PlaygroundController, request: Im
   );
   const revised = reviseDocument(
     catalog,
-    { ...document, pinned, example: undefined, view: {} },
+    { ...document, pinned, example: undefined, view: { main: defaultPicture(catalog, opened.scenario) } },
     opened.scenario,
   );
   await controller.open(revised, { report: { ...describeImport(title, opened.report), request } });

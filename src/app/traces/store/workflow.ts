@@ -6,7 +6,7 @@ import { describePilot, LIMITS_OF_PREDICTION } from '../../../traces/workflow/de
 import type { LearnedWorkflow } from '../../../traces/workflow/learn.ts';
 import type { WorkRule } from '../../../traces/workflow/nodes.ts';
 import { priceNodes, withPrices } from '../../../traces/workflow/prices.ts';
-import { showNotice } from '../../common/store/notices.ts';
+import { pendingNoteStore } from '../../common/store/handover.ts';
 import { navigate, sectionOf } from '../../common/store/route.ts';
 import type { TraceConnection } from './connection.ts';
 import { library, openFiles, reportError } from './library.ts';
@@ -50,16 +50,17 @@ export async function openDroppedTraces(files: readonly File[]): Promise<void> {
   if (!shown || shown.learned.widths.length === 0 || sectionOf(location.hash) !== 'traces') return;
   const { needsWork, recorded, widths } = shown.learned;
   if (needsWork || shown.warnings.length > 0) return showDialog(shown);
+  const report = {
+    title: describePilot(recorded.length, widths),
+    lines: [LIMITS_OF_PREDICTION],
+    link: { label: 'Show the laws', hash: 'traces?workflow' },
+  };
+  pendingNoteStore.setState({ hash: shown.link, report }, true);
   navigate(shown.link);
-  showNotice({
-    id: 'learned-workflow',
-    text: `${describePilot(recorded.length, widths)} ${LIMITS_OF_PREDICTION}`,
-    action: {
-      label: 'Show what was learned',
-      run() {
-        navigate('traces');
-        showDialog(shown);
-      },
-    },
-  });
+}
+
+/** Shows the laws of the latest import that has a workflow, if it is still open. */
+export function showLatestWorkflow(): void {
+  const source = library.getState().sources.find(({ hasWorkflow }) => hasWorkflow);
+  if (source) showWorkflow(source.connection);
 }

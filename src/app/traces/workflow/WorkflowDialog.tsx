@@ -43,7 +43,7 @@ function WorkQuestion({ connection, learned }: ShownWorkflow): ReactNode {
             name="work"
             defaultChecked={learned.work === value}
             onChange={() => showWorkflow(connection, value)}
-          />{' '}
+          />
           {label}
         </label>
       ))}
