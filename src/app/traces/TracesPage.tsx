@@ -7,7 +7,7 @@ import { addScores, findRunSource } from './store/grouping.ts';
 import { markEntry } from './store/history.ts';
 import { followHistory, library, openExamples, openFiles, reportError } from './store/library.ts';
 import { startListening } from './store/live.ts';
-import { showLatestWorkflow } from './store/workflow.ts';
+import { closeWorkflow, showLatestWorkflow } from './store/workflow.ts';
 import { isTableFileName } from '../../traces/limits.ts';
 import { usePageTitle } from '../common/usePageTitle.ts';
 import { Chooser } from './Chooser.tsx';
@@ -25,6 +25,7 @@ function openLink({ hash }: Route): void {
     markEntry(library.getState().choosing === 'open');
   }
   if (query.has('workflow')) showLatestWorkflow();
+  else closeWorkflow();
   if (query.has('live')) startListening();
   else if (ids?.every((id) => id === 'team' || id === 'single')) void openExamples(ids);
   else if (ids) reportError(`example: "${ids.join(',')}"; expected team or single.`);

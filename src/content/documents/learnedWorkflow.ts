@@ -51,6 +51,7 @@ export function learnedWorkflowDocument(
     commands: [],
     pinned: [],
     view: {
+      subject: 'environment',
       charts: ['environment.seconds', 'environment.tokens'],
       ...(hasWidth
         ? { main: 'scaling', controls: ['agents', ...controls], measured: recordedRuns(learned) }

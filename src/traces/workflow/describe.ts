@@ -62,8 +62,8 @@ function formatBranch({ to, p, atMost }: Branch): string {
 
 export function describeNodes({ nodes }: Workflow): NodeLaws[] {
   // A start that always leads to the first row says nothing.
-  const [{ to = [] } = {}, otherBranch] = nodes[START].next ?? [];
-  const shown = Object.entries(nodes).filter(([name]) => name !== START || otherBranch || to.length > 1);
+  const hasPlainStart = nodes[START].next?.flatMap(({ to }) => to).length === 1;
+  const shown = Object.entries(nodes).filter(([name]) => name !== START || !hasPlainStart);
   return shown.map(([name, { copies = 1, input, output, seconds, failure, join, next = [] }]) => ({
     node: join ? `${name} (after ${join.join(' and ')})` : name,
     copies: name === START ? '' : String(copies),

@@ -55,6 +55,7 @@ function LawTable({ workflow }: Pick<LearnedWorkflow, 'workflow'>): ReactNode {
   const nodes = describeNodes(workflow);
   const columns = listLawColumns(nodes);
   return (
+    // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- the keyboard must be able to scroll it
     <div className="workflow-laws" role="region" aria-label="Learned laws" tabIndex={0}>
       <table className="table">
         <thead>
