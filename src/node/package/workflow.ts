@@ -3,7 +3,7 @@ import { defaultsOf, integer, type Param } from '../../engine/contract/params.ts
 import type { Scenario } from '../../engine/contract/scenario.ts';
 import { checkValue, show } from '../../engine/contract/values.ts';
 import { MAX_COPIES } from '../../engine/contract/workflow.ts';
-import { params, type Settings } from '../../engine/modules/environments/workloads/workflow/params.ts';
+import { params } from '../../engine/modules/environments/workloads/workflow/params.ts';
 import { checkSize, planWorkflow } from '../../engine/modules/environments/workloads/workflow/plan.ts';
 import { rejectValue } from '../../input/json.ts';
 import { listSome } from '../../input/report.ts';
@@ -23,7 +23,14 @@ const SETTINGS = {
 };
 
 /** The width and the provider's limits. Default: the largest recorded width, and no limits. */
-export interface WorkflowSettings extends Partial<Pick<Settings, keyof typeof SETTINGS>> {
+export interface WorkflowSettings {
+  width?: number;
+  concurrency?: number;
+  tokensPerMinute?: number;
+  burst?: number;
+  whenFull?: 'queue' | 'reject';
+  backoffSeconds?: number;
+  maxRetries?: number;
   /** With one recorded width: whether the work is fixed in `total` or for `each` copy. */
   work?: WorkRule;
 }
