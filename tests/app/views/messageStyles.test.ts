@@ -36,7 +36,7 @@ describe('message styles', () => {
   });
 
   it('gives every message of a protocol its own look, and never the hue for errors', () => {
-    for (const { id, messages = [] } of Object.values(protocols)) {
+    for (const { id, messages = [] } of protocols.values()) {
       const styles = styleModuleMessages(messages);
       expect(new Set(styles.map(({ colour, head, hollow }) => `${colour} ${head} ${hollow}`)).size, id).toBe(
         messages.length,
@@ -46,6 +46,37 @@ describe('message styles', () => {
         id,
       ).not.toContain(ORANGE);
     }
+  });
+
+  it('lets a message share its hue only with the state that it belongs to', () => {
+    const shared = [...protocols.values()].flatMap(({ messages = [], channels = [] }) => {
+      const states = channels
+        .slice(0, 1)
+        .flatMap((channel) =>
+          (channel.categories ?? []).map((name, index) => ({ name, colour: categoryColour(channel, index) })),
+        );
+      return styleModuleMessages(messages)
+        .filter(({ hollow, colour }) => !hollow && colour !== 'muted')
+        .flatMap(({ label, colour }) =>
+          states.filter((state) => state.colour === colour).map(({ name }) => `${name}: ${label}`),
+        );
+    });
+    expect([...new Set(shared)].toSorted()).toEqual([
+      'A: Reply A',
+      'B: Reply B',
+      'candidate: RequestVote',
+      'changing view: View-change',
+      'coordinator: Commit',
+      'echoed: Echo',
+      'leader: Accept (2a)',
+      'leader: AppendEntries',
+      'learner: Catch-up request',
+      'pre-candidate: PreVote',
+      'prepared: Prepare',
+      'preparing: Prepare (1a)',
+      'ready: Ready',
+      'up to date: Write',
+    ]);
   });
 
   it('gives different heads to the hues that red-green colour blindness merges', () => {

@@ -22,9 +22,9 @@ export const messages: readonly MessageKind[] = [
   { id: 'appendReply', label: 'AppendEntries reply', glyph: 'reply' },
   { id: 'heartbeat', label: 'Heartbeat', glyph: 'control' },
   { id: 'heartbeatReply', label: 'Heartbeat reply', glyph: 'reply' },
-  { id: 'preVote', label: 'PreVote', glyph: 'request' },
+  { id: 'preVote', label: 'PreVote', glyph: 'request', colour: 'purple' },
   { id: 'preVoteReply', label: 'PreVote reply', glyph: 'vote', replyTo: 'preVote' },
-  { id: 'installSnapshot', label: 'InstallSnapshot', glyph: 'payload', colour: 'cyan' },
+  { id: 'installSnapshot', label: 'InstallSnapshot', glyph: 'payload', colour: 'pink' },
   { id: 'snapshotReply', label: 'InstallSnapshot reply', glyph: 'reply' },
   { id: 'command', label: 'Client request', glyph: 'request', colour: 'green' },
 ];

@@ -14,7 +14,7 @@ export const messages: readonly MessageKind[] = [
   { id: 'prepare', label: 'Prepare', glyph: 'request', colour: 'ochre' },
   { id: 'prepared', label: 'Vote commit', glyph: 'vote', replyTo: 'prepare' },
   { id: 'refused', label: 'Vote abort', glyph: 'alarm', replyTo: 'abort' },
-  { id: 'commit', label: 'Commit', glyph: 'payload', colour: 'purple' },
+  { id: 'commit', label: 'Commit', glyph: 'payload', colour: 'blue' },
   { id: 'abort', label: 'Abort', glyph: 'alarm', colour: 'pink' },
   { id: 'done', label: 'Ack', glyph: 'reply', replyTo: 'commit' },
   { id: 'doubt', label: 'Decision request', glyph: 'request', colour: 'cyan' },
