@@ -2,6 +2,8 @@ import type { BuiltInLesson } from '../lesson.ts';
 import { fromExample } from './fromExample.ts';
 
 const views = ['scaling', 'environment', 'charts'] as const;
+/** While the prediction is open, the picture shows who works and who has or awaits the lock. */
+const view = { colour: 'lock', start: 0.6 };
 const nothingShared = { architecture: { lockShare: 0, coherency: 0 } };
 const lockOnly = { architecture: { lockShare: 0.1, coherency: 0 } };
 
@@ -19,7 +21,7 @@ export const scaling: BuiltInLesson = {
       {
         title: 'Nothing shared',
         text: 'Each request takes a server 100 ms, and there are always requests waiting. The servers share nothing. One server completes 10 requests a second.',
-        ...fromExample('how-far', { changes: nothingShared, views, controls: ['agents'] }),
+        ...fromExample('how-far', { changes: nothingShared, views, view, controls: ['agents'] }),
         prediction: {
           prompt: 'How many do 48 servers complete?',
           options: ['About 70 a second', 'About 200 a second', 'About 480 a second'],
@@ -38,6 +40,7 @@ export const scaling: BuiltInLesson = {
           label: 'Shared lock',
           pinned: { 'Nothing shared': nothingShared },
           views,
+          view,
           controls: ['agents', 'architecture.lockShare'],
         }),
         prediction: {
@@ -58,6 +61,7 @@ export const scaling: BuiltInLesson = {
           label: 'Lock and updates',
           pinned: { 'Shared lock': lockOnly },
           views,
+          view,
           controls: ['agents', 'architecture.coherency'],
         }),
         prediction: {
