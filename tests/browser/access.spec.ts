@@ -46,7 +46,7 @@ test('the focus follows the user, and Back returns through choosers and examples
   await page.goBack();
   await expect(playground.title).toHaveText('See what your agents did');
 
-  await page.getByRole('link', { name: 'Questions', exact: true }).press('Enter');
+  await page.getByRole('link', { name: 'Examples', exact: true }).press('Enter');
   await page.locator('main a[href^="#how-many"]').first().press('Enter');
   await expect(playground.title).not.toHaveText('Examples');
   await expect(page.locator('main :focus')).toHaveCount(1);

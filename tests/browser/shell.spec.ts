@@ -58,7 +58,7 @@ test('a term explains itself on focus, and the Playground survives a visit to an
   const loss = page.getByRole('textbox', { name: 'Packet loss value' });
   await loss.fill('12%');
   await loss.press('Enter');
-  await page.getByRole('link', { name: 'Questions', exact: true }).click();
+  await page.getByRole('link', { name: 'Examples', exact: true }).click();
   await expect(lab.headline).toHaveText('Examples');
   await page.getByRole('link', { name: 'Playground', exact: true }).click();
   await expect(loss).toHaveValue('12%');
@@ -71,7 +71,7 @@ test('a section that cannot be downloaded says so and leaves the others working'
   await page.route(/EvidencePage-[\w-]+\.js$/, (route) => route.abort());
   await page.goto(`${address}#evidence`);
   await expect(page.getByRole('alert')).toContainText('Evidence cannot be shown.');
-  await page.getByRole('link', { name: 'Questions', exact: true }).click();
+  await page.getByRole('link', { name: 'Examples', exact: true }).click();
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('Examples');
 });
 

@@ -17,11 +17,11 @@ interface HeaderProps {
 export function Header({ current, slotRefs: { buttons, phoneRows, rows } }: HeaderProps): ReactNode {
   const playgroundHash = useStore(lastPlaygroundHash);
   const links = (className?: string): ReactNode =>
-    sections.map(({ id, label }) => (
+    sections.map(({ id, label, home = id }) => (
       <a
         key={id}
         className={className}
-        href={`#${id === 'playground' ? playgroundHash : id}`}
+        href={`#${id === 'playground' ? playgroundHash : home}`}
         aria-current={id === current ? 'page' : undefined}
       >
         {label}

@@ -5,6 +5,8 @@ import type { Route, SectionId } from '../common/store/route.ts';
 export interface Section {
   id: SectionId;
   label: string;
+  /** The URL fragment that the header links to. Default: the id. */
+  home?: string;
   load(): Promise<ComponentType<Route>>;
 }
 
@@ -22,7 +24,8 @@ export const sections: readonly Section[] = [
   },
   {
     id: 'questions',
-    label: 'Questions',
+    label: 'Examples',
+    home: 'examples',
     load: async () => (await import('../questions/QuestionsPage.tsx')).QuestionsPage,
   },
   {

@@ -124,7 +124,7 @@ test('a module link keeps the scenario where it fits and reveals the control', a
 }) => {
   await playground.openExample('raft');
   await playground.type('Agents', '7');
-  await page.getByRole('link', { name: 'Questions', exact: true }).click();
+  await page.getByRole('link', { name: 'Examples', exact: true }).click();
   await playground.open('playground?module=protocol.pbft&parameter=checkpointPeriod');
   await expect(page.getByRole('textbox', { name: /^Checkpoint/ })).toBeFocused();
   await expect(playground.field('Agents')).toHaveValue('7');
