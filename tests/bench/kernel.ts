@@ -18,6 +18,7 @@ import {
   teamRun,
 } from './rows/questions.ts';
 import { rewind } from './rows/rewind.ts';
+import { workflowCurve } from './rows/workflow.ts';
 
 type Rows = Record<string, () => Result | Result[] | Promise<Result | Result[]>>;
 
@@ -33,6 +34,7 @@ const headline: Rows = {
   curve: firstQuestionCurve,
   questions: slowestQuestions,
   attempts: attemptsTable,
+  workflow: workflowCurve,
 };
 
 const extra: Rows = {

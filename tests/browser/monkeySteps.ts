@@ -59,6 +59,7 @@ const editors = [
   ['scale-free-gossip', 'Edit network'],
   ['q-learning', 'Edit map'],
   ['prisoners-dilemma', 'Edit matrix'],
+  ['workflow-patterns', 'Edit nodes'],
   ['partition', 'Schedule'],
 ];
 

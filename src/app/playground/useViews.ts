@@ -1,4 +1,6 @@
 import { type ViewName, viewNames } from '../../content/documents/document.ts';
+import { finderOf } from '../../engine/contract/description.ts';
+import { profileOf } from '../../engine/contract/profile.ts';
 import { programsOf } from '../../engine/contract/program.ts';
 import { useShortcuts } from '../common/controls/useShortcuts.ts';
 import { useController, usePlayground } from './context.ts';
@@ -23,7 +25,10 @@ export function useViews({ allowed = viewNames, canWriteCode, shortcuts }: Views
   const controller = useController();
   const catalog = usePlayground('catalog');
   const document = usePlayground('document');
+  const { hasNetwork } = profileOf(finderOf(catalog), document.scenario, 'environment');
   const isAvailable: Partial<Record<ViewName, boolean>> = {
+    network: hasNetwork,
+    sequence: hasNetwork,
     environment: useHasEnvironment(),
     compare: document.pinned.length > 0,
     code: canWriteCode || programsOf(document.scenario).length > 0,

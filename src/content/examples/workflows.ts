@@ -28,8 +28,8 @@ export const workflowExamples: Example[] = defineExamples([
         'environment.failureRate',
       ],
       pace: 2.5,
-      duration: 2400,
-      start: 1200,
+      duration: 1200,
+      start: 600,
     },
   },
   {
@@ -54,8 +54,8 @@ export const workflowExamples: Example[] = defineExamples([
       charts: ['environment.seconds', 'environment.time-queueing'],
       controls: ['agents', 'environment.concurrency', 'environment.tokensPerMinute', 'environment.variation'],
       pace: 3,
-      duration: 2400,
-      start: 1200,
+      duration: 720,
+      start: 240,
     },
   },
 ]);

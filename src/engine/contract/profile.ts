@@ -82,6 +82,8 @@ export interface Profile {
   separates?: 'agents' | 'pairs';
   /** Whether its own view says more than the network does. */
   hasOwnPicture?: boolean;
+  /** False if its agents are only a count, so that the network and sequence views would show nothing. */
+  hasNetwork?: boolean;
   /** What the number of agents is called, where it stands for something else: its control, and one or many of them. */
   size?: { label: string; help: string; one: string; many: string };
   /** Steps per second of playback at which learning is visible. The default is 40. */

@@ -14,6 +14,8 @@ interface SceneHeading {
   caption?: string;
   /** If any scene of a run is `main`, the view opens with only those. The others are in its Show menu. */
   main?: boolean;
+  /** A main scene that is left out of a view too low for all of them. */
+  yields?: boolean;
   /** Too small for a view of its own. It is shown beside the network, and adds no Environment view. */
   minor?: boolean;
 }
@@ -187,8 +189,8 @@ export interface QueuesScene extends SceneHeading {
 export interface Schedule {
   /** Written above the lanes, if the scene has several schedules. */
   label: string;
-  /** A summary lane is set apart in bold, under a line. */
-  lanes: readonly { name: string; agent?: number; isSummary?: boolean }[];
+  /** A summary lane is set apart in bold, under a line. Thin lanes lose their names, unless `isNamed`. */
+  lanes: readonly { name: string; agent?: number; isSummary?: boolean; isNamed?: boolean }[];
   /** `lane` is an index into `lanes`. A bar in progress ends at the present. */
   bars: readonly { lane: number; from: number; to: number; style: SceneStyle; text?: string }[];
   /** When the schedule was completed. Compared runs also show one another's finish lines. */

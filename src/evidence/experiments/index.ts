@@ -13,12 +13,14 @@ import { stormCases } from './faults.ts';
 import { remedyCases } from './remedies.ts';
 import { teamCases } from './teams.ts';
 import { turnCases } from './turns.ts';
+import { workflowCases } from './workflows.ts';
 
 /** Comparisons that are written as code instead of in cases.json. */
 export const experiments: readonly Experiment[] = [
   ...domainCases,
   ...teamCases,
   ...attemptCases,
+  ...workflowCases,
   ...turnCases,
   ...rumourOwnCases,
   ...federatedOwnCases,

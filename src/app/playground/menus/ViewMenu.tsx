@@ -1,5 +1,7 @@
 import { ChevronDown } from 'lucide-react';
 import { type ReactNode, use } from 'react';
+import { finderOf } from '../../../engine/contract/description.ts';
+import { profileOf } from '../../../engine/contract/profile.ts';
 import { Lazy } from '../../common/Lazy.tsx';
 import { Menu } from '../../common/Menu.tsx';
 import { MenuGroup, MenuItem } from '../../common/MenuItems.tsx';
@@ -24,8 +26,15 @@ function ChoiceItems({ offered, current }: Pick<Views, 'offered'> & { current: s
   const catalog = usePlayground('catalog');
   const document = usePlayground('document');
   const hasEnvironment = useHasEnvironment();
-  const isComparable = (choice: RunChoice): boolean =>
-    canCompare(document, offered) && choice !== 'charts' && (choice !== 'environment' || hasEnvironment);
+  const { hasNetwork = true } = profileOf(finderOf(catalog), document.scenario, 'environment');
+  const exists = {
+    network: hasNetwork,
+    sequence: hasNetwork,
+    environment: hasEnvironment,
+    rows: true,
+    charts: false,
+  };
+  const isComparable = (choice: RunChoice): boolean => canCompare(document, offered) && exists[choice];
   const choices = runChoices.filter(
     (choice) => choice === current || offered.some((name) => name === choice) || isComparable(choice),
   );

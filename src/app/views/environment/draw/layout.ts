@@ -35,9 +35,10 @@ const neededHeight = (panels: readonly Panel[], width: number): number =>
 
 /** The main panels, or else as many as fit. */
 export function overviewPanels(panels: readonly Panel[], { width, height }: Size): Panel[] {
-  if (panels.some(({ main }) => main)) return panels.filter(({ main }) => main);
   const fit = (some: readonly Panel[]): boolean =>
     neededHeight(some, width) <= height || arrangeInRow(some, { width, height }) !== null;
+  const mainPanels = panels.filter(({ main }) => main);
+  if (mainPanels.length > 0) return fit(mainPanels) ? mainPanels : mainPanels.filter(({ yields }) => !yields);
   return panels.filter((_, i) => i === 0 || fit(panels.slice(0, i + 1)));
 }
 

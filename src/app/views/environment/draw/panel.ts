@@ -52,6 +52,8 @@ export interface Panel {
   caption?: string;
   /** If any panel is main, the overview shows only those. */
   main?: boolean;
+  /** A main panel that is left out if the main ones do not all fit. */
+  yields?: boolean;
   minHeight: number;
   maxHeight: number;
   /** Panels that declare it can be placed side by side. */

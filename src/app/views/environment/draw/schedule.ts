@@ -1,4 +1,4 @@
-import { max, sum } from 'd3';
+import { max, sort, sum } from 'd3';
 import type { Schedule, ScheduleScene } from '../../../../engine/contract/scene.ts';
 import { drawXAxis } from '../../charts/draw/draw.ts';
 import { X_AXIS_HEIGHT } from '../../charts/draw/layout.ts';
@@ -39,13 +39,13 @@ function drawBars(
 ): HitArea[] {
   const stride = Math.ceil(MIN_NAME_HEIGHT / lanes.laneHeight);
   const { plot, rect, laneHeight } = lanes;
-  for (const [lane, y] of lanes.rows) {
-    const { name, isSummary } = schedule.lanes[lane];
+  for (const [lane, y] of sort(lanes.rows, ([one]) => !schedule.lanes[one].isNamed)) {
+    const { name, isSummary, isNamed } = schedule.lanes[lane];
     const style = { fill, bold: isSummary };
     const top = y - laneHeight / 2;
     if (isSummary)
       surface.path({ stroke: fill }, (path) => segment(path, rect.x, top, plot.x + plot.width, top));
-    if (lane % stride === 0) writeWithin(surface, plot.x - rect.x - 6, name, rect.x, y, style);
+    if (isNamed || lane % stride === 0) writeWithin(surface, plot.x - rect.x - 6, name, rect.x, y, style);
   }
   return schedule.bars.map(({ lane, from, to, style, text }) => {
     const { name, agent } = schedule.lanes[lane];

@@ -18,7 +18,7 @@ const describeWaiting = ({ waiting, waitsAs }: ProviderLoad): string =>
 
 function describeLimits({ slots, running, bucket }: ProviderLoad): { slots?: string; bucket?: string } {
   return {
-    slots: slots > 0 ? `${running} of ${slots} slots busy (the provider’s limit)` : undefined,
+    slots: slots > 0 ? `${running} of ${slots} slots busy` : undefined,
     bucket:
       bucket && `${formatCompact(Math.round(bucket.tokens))} tokens left (of ${formatCompact(bucket.size)})`,
   };

@@ -84,6 +84,7 @@ export const workflow = defineEnvironment<typeof params, WorkflowState>({
   profile: {
     sendsMessages: false,
     maxAgents: 256,
+    hasNetwork: false,
     hasOwnPicture: true,
     size: {
       label: 'Width',
@@ -109,7 +110,6 @@ export const workflow = defineEnvironment<typeof params, WorkflowState>({
   metrics,
   scenes,
   scaling: workflowScaling,
-  agentName: (_state, _host, _values, agent) => `Copy ${agent + 1}`,
 
   init(host, values) {
     const plan = planOf(values);

@@ -1,5 +1,5 @@
 import type { Metric } from '../../../../contract/metric.ts';
-import { binSeconds, percentile } from '../requests/percentiles.ts';
+import { percentile } from '../requests/percentiles.ts';
 import type { Totals, WorkflowState } from './state.ts';
 
 type Description = Pick<Metric, 'id' | 'label' | 'unit' | 'help' | 'primary'>;
@@ -18,10 +18,7 @@ const timePercentile = (id: string, label: string, rank: number): Metric<Totals>
   unit: 's',
   help: `${100 * rank}th percentile of the time of a run.`,
   better: 'less',
-  percentile: {
-    rank,
-    histogram: ({ times }) => Array.from(times, ([bin, count]) => [binSeconds(bin), count]),
-  },
+  sinceStartOnly: true,
   read: ({ times, runs }) => (runs > 0 ? percentile(times, rank) : Number.NaN),
 });
 

@@ -70,13 +70,13 @@ export const params = {
   }),
   burst: integer({
     label: 'Burst',
-    help: 'The size of the token bucket, which is full when a run starts. A larger call waits for a full bucket.',
+    help: 'The size of the token bucket, which is full when a run starts; 0 is one minute’s tokens. A larger call waits for a full bucket.',
     default: 0,
     min: 0,
     max: 100_000_000,
     step: 1000,
     unit: 'tokens',
-    zeroLabel: 'One minute’s worth',
+    zeroLabel: '1 minute',
   }),
   whenFull: choice({
     label: 'At the limit',
@@ -145,7 +145,7 @@ export const params = {
     max: 3600,
     step: 1,
     unit: 's',
-    zeroLabel: 'After a short pause',
+    zeroLabel: 'Shortest',
   }),
   limit: integer({
     label: 'Runs',

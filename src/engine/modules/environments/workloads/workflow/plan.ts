@@ -155,11 +155,12 @@ export function maxWidth(plan: Plan): number {
   return perWidth > 0 ? Math.floor((MAX_CALLS - fixed) / perWidth) : Infinity;
 }
 
-export const usesWidth = ({ nodes }: Plan): boolean =>
-  nodes.some(
-    ({ written, input, output, seconds }) =>
-      written.copies === 'width' ||
-      [input, output, seconds].some(({ terms }) =>
-        terms.some(({ of, isPerWidth }) => of === 'width' || isPerWidth),
-      ),
-  );
+const termsOf = ({ nodes }: Plan): PlannedLaw['terms'] =>
+  nodes.flatMap(({ input, output, seconds }) => [...input.terms, ...output.terms, ...seconds.terms]);
+
+/** Whether some node's work shrinks with the width. */
+export const dividesWork = (plan: Plan): boolean => termsOf(plan).some(({ isPerWidth }) => isPerWidth);
+
+export const usesWidth = (plan: Plan): boolean =>
+  plan.nodes.some(({ written }) => written.copies === 'width') ||
+  termsOf(plan).some(({ of, isPerWidth }) => of === 'width' || isPerWidth);

@@ -1,7 +1,7 @@
 import type { Breakdown, Scaling, ScalingMeasure } from '../../../../contract/scaling.ts';
 import { expectedSeconds } from './expected.ts';
 import { planOf, type Values } from './params.ts';
-import { maxWidth, usesWidth } from './plan.ts';
+import { dividesWork, maxWidth, usesWidth } from './plan.ts';
 
 const RUNS = 60;
 const MAX_SHOWN_WIDTH = 64;
@@ -14,8 +14,7 @@ const experiment = {
 const time = {
   unit: 's',
   kind: 'time',
-  // Amdahl's law would promise a limit, but the wait for the slowest copy keeps growing.
-  laws: ['constant', 'log', 'linear'],
+  laws: [],
   ...experiment,
 } as const;
 const cost = { kind: 'cost', laws: ['constant', 'linear', 'quadratic'], ...experiment } as const;
@@ -92,9 +91,11 @@ export function workflowScaling(values: Values): Scaling {
   const at = (width: number): number => expectedSeconds(plan, { ...values, width });
   // A limit makes the time linear in the width, which would look exponential over a logarithmic axis.
   const axes = concurrency + tokensPerMinute > 0 ? 'linear' : 'log-x';
+  // Divided work has no law: Amdahl's would promise a limit, but the wait for the slowest copy keeps growing.
+  const laws: ScalingMeasure['laws'] = dividesWork(plan) ? [] : ['constant', 'log', 'linear'];
   return {
     ...common,
-    measures: measures.map((measure) => (measure.kind === 'time' ? { ...measure, axes } : measure)),
+    measures: measures.map((measure) => (measure.kind === 'time' ? { ...measure, axes, laws } : measure)),
     sizes: [1, widest],
     formulas: Number.isNaN(at(widest)) ? {} : { time: { label: 'the closed form', at } },
     thresholds: concurrency > 0 ? { agents: { at: concurrency, label: 'Concurrency limit' } } : {},

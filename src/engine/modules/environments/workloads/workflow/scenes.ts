@@ -156,12 +156,12 @@ export const nameCopy = (node: PlannedNode, copy: number, width: number): string
 
 function ganttScene(state: WorkflowState, moment: Moment, width: number): ScheduleScene {
   const { run, time, spans, criticalCalls, isOver } = moment;
-  const lanes: { name: string }[] = [];
+  const lanes: { name: string; isNamed: boolean }[] = [];
   const firstLanes = state.plan.nodes.map((node, index) => {
     const first = lanes.length;
     if (index > 0)
       for (let copy = 0; copy < copiesOf(node, width); copy++)
-        lanes.push({ name: nameCopy(node, copy, width) });
+        lanes.push({ name: nameCopy(node, copy, width), isNamed: copiesOf(node, width) === 1 });
     return first;
   });
   const bars = spans
@@ -182,6 +182,8 @@ function ganttScene(state: WorkflowState, moment: Moment, width: number): Schedu
     kind: 'schedule',
     label: 'Gantt chart',
     caption: 'time since the start of this run',
+    main: true,
+    yields: true,
     schedules: [{ label: '', lanes, bars, finish }],
     horizon: HORIZON_FACTOR * (state.runs > 0 ? state.seconds / state.runs : run.seconds) || 1,
   };
@@ -201,5 +203,5 @@ export function scenes(state: WorkflowState, host: Host, values: Values): Scene[
     provider: describeProvider(state, moment, { ...values, width }),
     source: values.pattern === 'custom' ? values.graph : JSON.stringify(state.plan.workflow),
   };
-  return [graph, { ...ganttScene(state, moment, width), main: true }];
+  return [graph, ganttScene(state, moment, width)];
 }

@@ -1,3 +1,7 @@
+import { plainScenario } from '../../../../../../src/engine/contract/demo.ts';
+import type { Scenario } from '../../../../../../src/engine/contract/scenario.ts';
+import type { Scene, WorkflowScene } from '../../../../../../src/engine/contract/scene.ts';
+import { openWorld } from '../../../../../../src/engine/open.ts';
 import { defaultsOf } from '../../../../../../src/engine/contract/params.ts';
 import type { Branch, Workflow, WorkflowNode } from '../../../../../../src/engine/contract/workflow.ts';
 import {
@@ -56,3 +60,19 @@ export const tangled = (schedule: Workflow['schedule'], p = 0.15): Workflow =>
     },
     schedule,
   );
+
+export const scenarioOf = (workflow: unknown, agents: number, values = {}): Scenario => ({
+  ...plainScenario,
+  agents,
+  environment: { id: 'workflow', pattern: 'custom', graph: JSON.stringify(workflow), ...values },
+});
+
+export function scenesAt(scenario: Scenario, time: number): [WorkflowScene, ...Scene[]] {
+  const world = openWorld(scenario);
+  world.advance(time);
+  const [graph, ...others] = world.layers.flatMap(
+    ({ module, state, host, values }) => module.scenes?.(state, host, values, 0) ?? [],
+  );
+  if (graph.kind !== 'workflow') throw new Error(`The first scene is a ${graph.kind}.`);
+  return [graph, ...others];
+}

@@ -1,18 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { plainScenario } from '../../../../../../src/engine/contract/demo.ts';
-import type { Scenario } from '../../../../../../src/engine/contract/scenario.ts';
-import type { WorkflowScene } from '../../../../../../src/engine/contract/scene.ts';
 import { metricValues, verdictOf } from '../../../../../../src/engine/kernel/outcome.ts';
 import { planWorkflow } from '../../../../../../src/engine/modules/environments/workloads/workflow/plan.ts';
 import { openWorld, record } from '../../../../../../src/engine/open.ts';
 import { parseScenario } from '../../../../../../src/engine/scenario/parse.ts';
-import { simulate, tangled, to, workflowOf } from './helpers.ts';
-
-const scenarioOf = (workflow: unknown, agents: number, values = {}): Scenario => ({
-  ...plainScenario,
-  agents,
-  environment: { id: 'workflow', pattern: 'custom', graph: JSON.stringify(workflow), ...values },
-});
+import { scenarioOf, scenesAt, simulate, tangled, to, workflowOf } from './helpers.ts';
 
 describe('a run', () => {
   const diamond = (join?: string[]) =>
@@ -163,14 +154,7 @@ describe('the environment', () => {
       plan: { seconds: 1, next: to('work') },
       work: { copies: 'width', seconds: 2 },
     });
-    const world = openWorld(scenarioOf(workflow, 5, { concurrency: 2 }));
-    function sceneAt(time: number): WorkflowScene {
-      world.advance(time);
-      const [{ module, state, host, values }] = world.layersByHook.verdict.filter(
-        ({ path }) => path === 'environment',
-      );
-      return module.scenes?.(state, host, values, 0)[0] as WorkflowScene;
-    }
+    const sceneAt = (time: number) => scenesAt(scenarioOf(workflow, 5, { concurrency: 2 }), time)[0];
     const during = sceneAt(4);
     expect(during.nodes[1].copies.map(({ state }) => state)).toEqual([
       'done',

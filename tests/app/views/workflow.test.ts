@@ -1,0 +1,83 @@
+import { describe, expect, it } from 'vitest';
+import { RunData } from '../../../src/app/session/runData.ts';
+import { contains, overlaps, type Size } from '../../../src/app/views/drawing/draw/surface.ts';
+import { drawPanels, overviewPanels } from '../../../src/app/views/environment/draw/layout.ts';
+import { environmentPanels } from '../../../src/app/views/environment/draw/panels.ts';
+import { layeringOf, layOutWorkflow } from '../../../src/app/views/environment/draw/workflow/geometry.ts';
+import type { Scenario } from '../../../src/engine/contract/scenario.ts';
+import type { Workflow } from '../../../src/engine/contract/workflow.ts';
+import { patterns } from '../../../src/engine/modules/environments/workloads/workflow/patterns.ts';
+import { record } from '../../../src/engine/open.ts';
+import {
+  scenarioOf,
+  scenesAt,
+  tangled,
+  to,
+  workflowOf,
+} from '../../engine/modules/environments/workloads/workflow/helpers.ts';
+import { capture, palette } from './helpers.ts';
+
+const DESKTOP = { width: 600, height: 520 };
+const PHONE = { width: 358, height: 280 };
+
+function draw(scenario: Scenario, time: number, size: Size) {
+  const scenes = scenesAt(scenario, time);
+  const data = Object.assign(new RunData(record(scenario, [], 0)), { scenesAt: () => scenes });
+  const context = { data, palette, time, until: time, range: { from: 0, to: 30 }, agent: -1 };
+  const panels = overviewPanels(environmentPanels(context), size);
+  return { panels, ...capture((surface) => drawPanels(surface, palette, panels, size)) };
+}
+
+const workflows: [string, Workflow][] = [...Object.entries(patterns), ['tangled', tangled('steps')]];
+
+describe.each([DESKTOP, PHONE])('a workflow in %o', (size) => {
+  it.each(workflows)('names every node of "%s" in full', (_, workflow) => {
+    const { words } = draw(scenarioOf(workflow, 64, { concurrency: 4 }), 0.1, size);
+    for (const name of Object.keys(workflow.nodes).slice(1))
+      expect(
+        words.some((word) => word.startsWith(name)),
+        name,
+      ).toBe(true);
+    expect(words.filter((word) => word.endsWith('…'))).toEqual([]);
+  });
+
+  it.each(workflows)('keeps the boxes of "%s" apart, and its edges out of them', (_, workflow) => {
+    const [scene] = scenesAt(scenarioOf(workflow, 12), 0);
+    const rect = { x: 0, y: 0, ...size };
+    const { boxes, lines } = layOutWorkflow(scene, layeringOf(scene), rect);
+    const nodes = boxes.slice(1, scene.nodes.length + 1);
+    const interiors = nodes.map(({ x, y, width, height }) => ({
+      x: x + 1,
+      y: y + 1,
+      width: width - 2,
+      height: height - 2,
+    }));
+    for (const box of nodes) expect(nodes.filter((other) => overlaps(box, other))).toEqual([box]);
+    for (const point of lines.flat()) {
+      expect(contains(rect, point)).toBe(true);
+      expect(interiors.some((box) => contains(box, point))).toBe(false);
+    }
+  });
+});
+
+it('shows the queue, the limits and what is assumed', () => {
+  const workflow = workflowOf({ a: { copies: 'width', seconds: 2, input: 100, assumed: ['seconds'] } });
+  const { words } = draw(scenarioOf(workflow, 6, { concurrency: 2, tokensPerMinute: 600 }), 1, DESKTOP);
+  expect(words).toEqual(
+    expect.arrayContaining(['4 in the queue', '2 of 2 slots busy', '410 tokens left (of 600)', 'Assumed']),
+  );
+});
+
+it('leaves out the Gantt chart where the graph needs the room', () => {
+  const titles = (size: Size) =>
+    draw(scenarioOf(patterns.orchestrator, 6), 1, size).panels.map(({ title }) => title);
+  expect(titles(DESKTOP)).toEqual(['Workflow', 'Gantt chart']);
+  expect(titles(PHONE)).toEqual(['Workflow']);
+});
+
+it('draws nodes that nothing leads to, and a workflow that ends at once', () => {
+  const workflow = { nodes: { start: { next: to('end') }, a: { next: [{ to: ['a'], atMost: 1 }] } } };
+  expect(draw(scenarioOf(workflow, 1), 3, DESKTOP).result.description).toContain(
+    'Leads to a (at most 1×), End',
+  );
+});

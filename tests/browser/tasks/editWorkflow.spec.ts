@@ -1,0 +1,23 @@
+import { expect, test } from '../playground/fixture.ts';
+
+test('a workflow’s node is selected in the picture, edited and undone', async ({ playground, page }) => {
+  const field = (name: string) => page.getByRole('textbox', { name, exact: true });
+  const picture = page.getByRole('img', { name: /^Workflow/ });
+  await playground.openExample('workflow-patterns');
+  await expect(picture).toHaveAccessibleName(/Worker, 6 copies/);
+  await picture.focus();
+  for (const key of ['ArrowRight', 'ArrowRight', 'Enter']) await page.keyboard.press(key);
+  await expect(field('Copies')).toHaveValue('width');
+
+  await field('Copies').fill('0');
+  await page.keyboard.press('Enter');
+  await expect(page.getByRole('alert').filter({ hasText: 'from 1 to 1000' })).toBeAttached();
+  await field('Copies').fill('3');
+  await page.keyboard.press('Enter');
+  await expect(picture).toHaveAccessibleName(/Worker, 3 copies/);
+  await expect(field('Copies')).toBeFocused();
+
+  await playground.click('Undo');
+  await expect(field('Copies')).toHaveValue('width');
+  await expect(playground.button('Undo')).toBeDisabled();
+});
