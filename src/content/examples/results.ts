@@ -88,20 +88,29 @@ const workflowDelays: Readonly<Record<string, string>> = {
   'environment.time-repeats': 'on repeats',
 };
 
+/** A failed run ends early, so from this percentage on, a time alone would mislead. */
+const NOTABLE_FAILURES = 5;
+const FAILED_RUNS = 'environment.failed';
+
 function describeWorkflow(run: Reading): string {
+  if (run.value(FAILED_RUNS) >= NOTABLE_FAILURES)
+    return `Runs average ${run.text(RUN_TIME)}, and ${run.text(FAILED_RUNS)} of them fail.`;
   const [largest] = Object.keys(workflowDelays).sort((a, b) => run.value(b) - run.value(a));
   const share =
     run.value(largest) > 0 ? `${run.text(largest)} of it ${workflowDelays[largest]}` : 'all of it in calls';
   return `Runs average ${timeAndFormula(run)}, ${share}.`;
 }
 
-/** A failed run ends early, so a time alone would flatter it. */
 function describeRateLimit(queue: Reading, reject: Reading): string {
-  const failed = 'environment.failed';
-  return reject.value(failed) > queue.value(failed) + 5
-    ? `With a queue, runs average ${queue.text(RUN_TIME)}. With rejection, ${reject.text(failed)} of the runs fail.`
+  return reject.value(FAILED_RUNS) >= NOTABLE_FAILURES
+    ? `With a queue, runs average ${queue.text(RUN_TIME)}. With rejection, ${reject.text(FAILED_RUNS)} of the runs fail.`
     : `Runs average ${timeAndFormula(queue)} with a queue, and ${reject.text(RUN_TIME)} with rejection.`;
 }
+
+/** For a single run that is no example, by the id of its environment. */
+export const environmentStatements: Readonly<Record<string, ResultStatement | undefined>> = {
+  workflow: describeWorkflow,
+};
 
 export const resultStatements: Readonly<Record<string, ResultStatement>> = {
   'team-designs': (centralized, single, ...others) =>

@@ -85,6 +85,8 @@ export interface ScalingMeasure extends Quantity {
    * changed for `quietSeconds`. Default: after the scenario's duration.
    */
   until?: 'verdict' | 'settled' | ScalingTarget | number;
+  /** A run without a verdict is abandoned after this many seconds. Default: 100 durations, and at least an hour. */
+  maxSeconds?: number;
   /** Default: the scenario's duration. */
   quietSeconds?: number;
   /** Raises the parameter `path`, starting at `from`, for as long as `metric` stays at or below `atMost`. */

@@ -189,7 +189,7 @@ export interface QueuesScene extends SceneHeading {
 export interface Schedule {
   /** Written above the lanes, if the scene has several schedules. */
   label: string;
-  /** A summary lane is set apart in bold, under a line. Thin lanes lose their names, unless `isNamed`. */
+  /** A summary lane is set apart in bold, under a line. If not all names fit, `isNamed` lanes come first. */
   lanes: readonly { name: string; agent?: number; isSummary?: boolean; isNamed?: boolean }[];
   /** `lane` is an index into `lanes`. A bar in progress ends at the present. */
   bars: readonly { lane: number; from: number; to: number; style: SceneStyle; text?: string }[];

@@ -77,7 +77,8 @@ function withProbability(next: readonly Branch[], index: number, p: number): Bra
 
 function branchFields(next: readonly Branch[]): FieldSpec[] {
   return next.flatMap((branch, index) => {
-    const targets = branch.to.join(' and ');
+    const [first, ...others] = branch.to;
+    const targets = others.length > 0 ? `${first} and ${others.length} more` : first;
     const fields: FieldSpec[] = [];
     if (next.length > 1)
       fields.push({

@@ -1,6 +1,7 @@
 import { bisectRight } from 'd3';
 import type { PlaygroundDocument } from '../../../../content/documents/document.ts';
 import {
+  environmentStatements,
   type Reading,
   type ResultStatement,
   resultStatements,
@@ -65,7 +66,7 @@ export function stateResult(input: ResultInput): string {
   const leading = chartsOf(catalog, document)
     .flatMap((chart) => chartMetric(metrics, chart) ?? [])
     .at(0);
-  const statement = findExampleStatement(catalog, document) ?? (leading && createGenericStatement(leading));
+  const statement = findExampleStatement(catalog, document) ?? (runs.length === 1 ? environmentStatements[document.scenario.environment.id] : undefined) ?? (leading && createGenericStatement(leading));
   const labels = runLabels(catalog, document);
   let isComplete = true;
   const readings = runs.map((seeds, index): Reading => {

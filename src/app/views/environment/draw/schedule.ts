@@ -39,13 +39,16 @@ function drawBars(
 ): HitArea[] {
   const stride = Math.ceil(MIN_NAME_HEIGHT / lanes.laneHeight);
   const { plot, rect, laneHeight } = lanes;
+  const named: number[] = [];
   for (const [lane, y] of sort(lanes.rows, ([one]) => !schedule.lanes[one].isNamed)) {
     const { name, isSummary, isNamed } = schedule.lanes[lane];
     const style = { fill, bold: isSummary };
     const top = y - laneHeight / 2;
     if (isSummary)
       surface.path({ stroke: fill }, (path) => segment(path, rect.x, top, plot.x + plot.width, top));
-    if (isNamed || lane % stride === 0) writeWithin(surface, plot.x - rect.x - 6, name, rect.x, y, style);
+    if (!(isNamed || lane % stride === 0) || named.some((other) => Math.abs(other - lane) < stride)) continue;
+    named.push(lane);
+    writeWithin(surface, plot.x - rect.x - 6, name, rect.x, y, style);
   }
   return schedule.bars.map(({ lane, from, to, style, text }) => {
     const { name, agent } = schedule.lanes[lane];

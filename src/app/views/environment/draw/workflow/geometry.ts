@@ -1,15 +1,20 @@
-/** Fits a workflow's boxes and edges into a rectangle: left to right, or downwards where that is too narrow. */
+/** Fits a workflow's boxes and edges into a rectangle: left to right, or downwards where that would cut a name. */
 import { range, sum } from 'd3';
 import type { WorkflowScene } from '../../../../../engine/contract/scene.ts';
+import { Memo } from '../../../drawing/draw/memo.ts';
 import { clamp, type Point, type Rect } from '../../../drawing/draw/surface.ts';
 import { type Layering, sortIntoLayers } from './layers.ts';
+import { fitName } from './names.ts';
 
 export const HEADER_HEIGHT = 24;
 export const NOTE_HEIGHT = 14;
 export const BOX_PADDING = 6;
 const COPY_HEIGHT = 20;
 const MAX_BOX_WIDTH = 170;
-const MIN_COLUMN_WIDTH = 72;
+const MAX_DOWNWARD_HEIGHT = 64;
+const MIN_BOX_HEIGHT = 18;
+/** The gap between layers, as a share of a box. */
+const GAP_SHARE = 0.36;
 const TERMINAL_SIZE = 12;
 const WAYPOINT_SIZE = 10;
 const SLOT_GAP = 8;
@@ -24,8 +29,11 @@ export interface Geometry {
   isDownwards: boolean;
 }
 
-export const layeringOf = ({ nodes, edges }: WorkflowScene): Layering =>
-  sortIntoLayers(nodes.length + 2, edges);
+/** The layers are the same in every frame, and are worth keeping for a large workflow. */
+const latestLayering = new Memo<Layering>();
+
+export const layeringOf = ({ nodes, edges, source }: WorkflowScene): Layering =>
+  latestLayering.get([source], () => sortIntoLayers(nodes.length + 2, edges));
 
 /** The height of a box whose copies all have their full height. */
 export const fullHeight = ({ copies, isAssumed }: WorkflowScene['nodes'][number]): number =>
@@ -55,6 +63,10 @@ const exitOf = (box: Rect): Point => ({ ...entryOf(box), x: box.x + box.width })
 
 const transpose = ({ x, y, width, height }: Rect): Rect => ({ x: y, y: x, width: height, height: width });
 
+/** The extent of each of `count` layers of boxes that share a length with the start and the end. */
+const thicknessOf = (count: number, length: number): number =>
+  Math.max(1, length - 2 * TERMINAL_SIZE) / (count + GAP_SHARE * (count + 1));
+
 /** Lays out from left to right. A downward layout is the transpose of this. */
 function arrange(scene: WorkflowScene, { layers, routes }: Layering, rect: Rect, isDownwards: boolean) {
   const { nodes, edges } = scene;
@@ -63,7 +75,7 @@ function arrange(scene: WorkflowScene, { layers, routes }: Layering, rect: Rect,
   const room = rect.height - lane * loopCount;
   const count = layers.length - 2;
   const free = rect.width - 2 * TERMINAL_SIZE;
-  const thickness = Math.min(free / (count + 0.42 * (count + 1)), isDownwards ? 64 : MAX_BOX_WIDTH);
+  const thickness = Math.min(thicknessOf(count, rect.width), isDownwards ? MAX_DOWNWARD_HEIGHT : MAX_BOX_WIDTH);
   const gap = (free - count * thickness) / (count + 1);
   const boxes: Rect[] = [];
   for (const [depth, layer] of layers.entries()) {
@@ -108,8 +120,10 @@ function arrange(scene: WorkflowScene, { layers, routes }: Layering, rect: Rect,
 }
 
 export function layOutWorkflow(scene: WorkflowScene, layering: Layering, rect: Rect): Geometry {
-  const count = layering.layers.length - 1;
-  const isDownwards = rect.width / count < MIN_COLUMN_WIDTH && rect.height > 0.4 * rect.width;
+  const count = layering.layers.length - 2;
+  const width = Math.min(thicknessOf(count, rect.width), MAX_BOX_WIDTH);
+  const isNarrow = width < MAX_BOX_WIDTH && scene.nodes.some(({ name }) => fitName(name, width) === undefined);
+  const isDownwards = isNarrow && thicknessOf(count, rect.height) >= MIN_BOX_HEIGHT;
   if (!isDownwards) return { ...arrange(scene, layering, rect, false), isDownwards };
   const { boxes, lines } = arrange(scene, layering, transpose(rect), true);
   return {

@@ -1,5 +1,5 @@
 /** Sorts a workflow's nodes into layers, so that every edge but those of loops leads to the next layer. */
-import { mean, range, sort } from 'd3';
+import { max, mean, range, sort } from 'd3';
 
 const ORDERING_SWEEPS = 3;
 
@@ -12,39 +12,38 @@ export interface Layering {
 
 type Edge = { from: number; to: number };
 
-/** A depth-first search from the start, which yields the edges that lead back and a topological order. */
-function search(vertexCount: number, edges: readonly Edge[]): { loops: Set<Edge>; order: number[] } {
-  const loops = new Set<Edge>();
-  const open = new Set<number>();
-  const closed = new Set<number>();
-  function visit(vertex: number): void {
-    if (closed.has(vertex)) return;
-    open.add(vertex);
-    for (const edge of edges.filter(({ from }) => from === vertex)) {
-      if (open.has(edge.to)) loops.add(edge);
-      else visit(edge.to);
-    }
-    open.delete(vertex);
-    closed.add(vertex);
-  }
-  range(vertexCount).forEach(visit);
-  return { loops, order: [...closed].reverse() };
+/** The vertices that can be reached from one, nearest first. */
+function reach(from: number, edges: readonly Edge[]): Set<number> {
+  const reached = new Set([from]);
+  for (const vertex of reached) for (const edge of edges) if (edge.from === vertex) reached.add(edge.to);
+  return reached;
+}
+
+/** Takes the edges in order of their distance from the start, and leaves out each that would close a cycle. */
+function findForwardEdges(edges: readonly Edge[]): Edge[] {
+  const order = [...reach(0, edges)];
+  const forward: Edge[] = [];
+  for (const edge of sort(edges, ({ from }) => order.indexOf(from)))
+    if (!reach(edge.to, forward).has(edge.from)) forward.push(edge);
+  return forward;
 }
 
 /** Vertex 0 is the start, and the last is the end. Each has a layer to itself. */
 export function sortIntoLayers(vertexCount: number, edges: readonly Edge[]): Layering {
-  const { loops, order } = search(vertexCount, edges);
-  const depths = range(vertexCount).map((vertex): number => (vertex === 0 ? 0 : 1));
-  for (const vertex of order)
-    for (const edge of edges)
-      if (edge.from === vertex && !loops.has(edge))
-        depths[edge.to] = Math.max(depths[edge.to], depths[vertex] + 1);
+  const forward = findForwardEdges(edges);
+  const depths = range(vertexCount).map((vertex): number => (vertex === 0 ? 0 : -1));
+  function depthOf(vertex: number): number {
+    if (depths[vertex] < 0)
+      depths[vertex] = 1 + (max(forward, ({ from, to }) => (to === vertex ? depthOf(from) : 0)) ?? 0);
+    return depths[vertex];
+  }
+  range(vertexCount).forEach(depthOf);
   depths[vertexCount - 1] = Math.max(...depths.slice(0, -1)) + 1;
 
   const before: number[][] = depths.map(() => []);
   const after: number[][] = depths.map(() => []);
   const routes = edges.map((edge) => {
-    if (loops.has(edge)) return null;
+    if (!forward.includes(edge)) return null;
     const waypoints = range(depths[edge.from] + 1, depths[edge.to]).map((depth) => depths.push(depth) - 1);
     const route = [edge.from, ...waypoints, edge.to];
     for (const [i, vertex] of route.slice(1).entries()) {

@@ -1,17 +1,22 @@
 /** One node of a workflow: its name above the stack of its copies. */
 import { rollups } from 'd3';
 import { copyStyles, type PicturedNode } from '../../../../../engine/contract/workflowPicture.ts';
-import { fitLabel, writeWithin } from '../../../drawing/draw/labels.ts';
+import { writeWithin } from '../../../drawing/draw/labels.ts';
 import type { Palette } from '../../../drawing/draw/palette.ts';
 import { roundedRect } from '../../../drawing/draw/shapes.ts';
 import { clamp, type Rect, type Surface } from '../../../drawing/draw/surface.ts';
 import type { ScenePainter } from '../scenePainter.ts';
 import { BOX_PADDING, HEADER_HEIGHT, NOTE_HEIGHT } from './geometry.ts';
+import { fitName, NAME_MARGIN } from './names.ts';
 
 export const CRITICAL_WIDTH = 3;
 /** Copies that would be lower than this are stacked in several columns. */
 const MIN_COPY_HEIGHT = 6;
-const MIN_NOTED_HEIGHT = 46;
+/** Below the name, a box needs this height for a note as well as its copies. */
+const MIN_NOTED_HEIGHT = 26;
+const MIN_WRAPPED_HEIGHT = 36;
+const WRAPPED_HEADER_HEIGHT = 28;
+const LOW_NAME_SIZE = 11;
 
 /** Fills a rectangle with equal cells, column by column. */
 function stack(count: number, rect: Rect): Rect[] {
@@ -66,15 +71,22 @@ export function drawNode(
     (path) => roundedRect(path, box, 7),
   );
   const centre = box.x + box.width / 2;
-  const header = Math.min(HEADER_HEIGHT, 0.6 * box.height);
-  const padding = Math.min(BOX_PADDING, 0.12 * box.height, 0.1 * box.width);
-  const note = isAssumed && box.height >= MIN_NOTED_HEIGHT ? NOTE_HEIGHT : 0;
-  const style = { fill: palette.ink, size: header < 18 ? 11 : 14, bold: true, anchor: 'middle' } as const;
   const counted = copies.length > 1 ? `${name} ×${copies.length}` : name;
-  const forms = [...(visits > 1 ? [`${counted}, pass ${visits}`, `${name} (${visits})`] : []), counted];
-  const room = box.width - 6;
-  const title = forms.find((form) => fitLabel(form, room, style).text === form) ?? name;
-  writeWithin(surface, room, title, centre, box.y + header / 2 + 1, style);
+  const forms = [...(visits > 1 ? [`${counted}, pass ${visits}`] : []), counted, name];
+  const { lines, size } = forms
+    .map((form) => fitName(form, box.width, box.height >= MIN_WRAPPED_HEIGHT ? 2 : 1))
+    .find((fitted) => fitted !== undefined) ?? { lines: [name], size: LOW_NAME_SIZE };
+  const header = lines.length > 1 ? WRAPPED_HEADER_HEIGHT : Math.min(HEADER_HEIGHT, 0.66 * box.height);
+  const padding = Math.min(BOX_PADDING, 0.12 * box.height, 0.1 * box.width);
+  const note = isAssumed && box.height - header >= MIN_NOTED_HEIGHT ? NOTE_HEIGHT : 0;
+  const room = box.width - NAME_MARGIN;
+  for (const [i, line] of lines.entries())
+    writeWithin(surface, room, line, centre, box.y + header / 2 + 1 + (i - (lines.length - 1) / 2) * (size + 1), {
+      fill: palette.ink,
+      size: header < 18 ? Math.min(size, LOW_NAME_SIZE) : size,
+      bold: true,
+      anchor: 'middle',
+    });
   if (note > 0)
     writeWithin(surface, room, 'Assumed', centre, box.y + box.height - note / 2 - 3, {
       fill: palette.soft,

@@ -20,7 +20,7 @@ const MARGIN = 3;
 /** The height that even a chain of single calls asks for, so that it stands clear of a panel below. */
 const ROOMY_HEIGHT = 360;
 /** A workflow with more layers than this may be drawn downwards, and asks for the height. */
-const MANY_LAYERS = 7;
+const MANY_LAYERS = 6;
 
 function drawEdge(surface: Surface, palette: Palette, line: readonly Point[], isCritical: boolean): void {
   const colour = isCritical ? palette.ink : palette.soft;
@@ -147,7 +147,7 @@ export function workflowPanel(context: PanelContext, scene: WorkflowScene): Pane
   const extra = (provider ? PROVIDER_HEIGHT : 0) + (routes.includes(null) ? 24 : 0);
   const minHeight =
     extra +
-    clamp(Math.max(44 * (fullest ?? 1), layers.length > MANY_LAYERS ? 36 * layers.length : 0), 100, 400);
+    clamp(Math.max(44 * (fullest ?? 1), layers.length > MANY_LAYERS ? 44 * (layers.length - 1) : 0), 100, 400);
   return {
     title: scene.label,
     minHeight,

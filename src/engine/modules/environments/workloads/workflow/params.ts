@@ -5,7 +5,7 @@ import { patterns } from './patterns.ts';
 import { type Plan, planWorkflow } from './plan.ts';
 
 const whenRejecting = { key: 'whenFull', is: ['reject'] };
-const price = { min: 0, max: 200, step: 0.05, unit: '$/M tokens' };
+const price = { min: 0, max: 200, step: 0.05, unit: '$/M' };
 
 function* checkGraph(graph: string): Resumable<string | null> {
   try {
@@ -65,7 +65,7 @@ export const params = {
     min: 0,
     max: 100_000_000,
     step: 1000,
-    unit: 'tokens/min',
+    unit: 'TPM',
     zeroLabel: 'No limit',
   }),
   burst: integer({

@@ -8,6 +8,8 @@ const MAX_SHOWN_WIDTH = 64;
 const experiment = {
   set: { 'environment.limit': RUNS, 'environment.periodSeconds': 0 },
   until: 'verdict',
+  // Every run ends, but under a tight limit a wide one can take hours.
+  maxSeconds: 1e8,
   seeds: 8,
 } as const;
 
