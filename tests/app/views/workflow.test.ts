@@ -60,6 +60,35 @@ describe.each([DESKTOP, PHONE])('a workflow in %o', (size) => {
   });
 });
 
+it('wraps long names, and turns downwards where even that would cut them', () => {
+  const names = [
+    'classify_request',
+    'planResearch',
+    'retrieve documents',
+    'write_report',
+    'check_facts',
+    'publish',
+  ];
+  const chain = workflowOf(
+    Object.fromEntries(names.map((name, i) => [name, { next: to(names[i + 1] ?? 'end') }])),
+  );
+  const wordsIn = (size: Size) => draw(scenarioOf(chain, 1), 0, size).words;
+  expect(wordsIn({ width: 620, height: 200 })).toEqual(expect.arrayContaining(['retrieve', 'documents']));
+  expect(wordsIn(PHONE)).toEqual(expect.arrayContaining(names));
+});
+
+it('takes the edge that is furthest from the start as the loop', () => {
+  const workflow = workflowOf({
+    split: { next: to('a', 'b') },
+    a: { next: to('check') },
+    b: { next: to('check') },
+    check: { next: [{ to: ['b'], atMost: 1 }, { to: ['end'] }] },
+  });
+  expect(layeringOf(scenesAt(scenarioOf(workflow, 1), 0)[0]).layers.map(({ length }) => length)).toEqual([
+    1, 1, 2, 1, 1,
+  ]);
+});
+
 it('shows the queue, the limits and what is assumed', () => {
   const workflow = workflowOf({ a: { copies: 'width', seconds: 2, input: 100, assumed: ['seconds'] } });
   const { words } = draw(scenarioOf(workflow, 6, { concurrency: 2, tokensPerMinute: 600 }), 1, DESKTOP);

@@ -119,7 +119,8 @@ function stoppingRule({ measure, seconds, target, vary, scenario }: Experiment):
       settle: { measure: metric, seconds: quietSeconds },
       maxSeconds: MAX_QUIET_PERIODS * quietSeconds,
     };
-  if (until === 'verdict') return { ...limits, maxSeconds: measure.maxSeconds ?? Math.max(3600, 100 * seconds) };
+  if (until === 'verdict')
+    return { ...limits, maxSeconds: measure.maxSeconds ?? Math.max(3600, 100 * seconds) };
   const reach = { measure: until.metric, [until.direction]: target ?? until.value, after: until.after };
   // A declared level may take any time to reach. One found by a trial run takes about the duration.
   return until.value === undefined

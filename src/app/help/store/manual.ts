@@ -12,6 +12,7 @@ export const manualPages = [
   { id: 'questions', title: 'Questions' },
   { id: 'teaching', title: 'Teaching' },
   { id: 'traces', title: 'Traces' },
+  { id: 'workflows', title: 'Workflows' },
   { id: 'attempts', title: 'Repeated attempts' },
   { id: 'evaluations', title: 'Your own evaluation' },
   { id: 'team-model', title: 'Team model' },

@@ -66,7 +66,10 @@ export function stateResult(input: ResultInput): string {
   const leading = chartsOf(catalog, document)
     .flatMap((chart) => chartMetric(metrics, chart) ?? [])
     .at(0);
-  const statement = findExampleStatement(catalog, document) ?? (runs.length === 1 ? environmentStatements[document.scenario.environment.id] : undefined) ?? (leading && createGenericStatement(leading));
+  const statement =
+    findExampleStatement(catalog, document) ??
+    (runs.length === 1 ? environmentStatements[document.scenario.environment.id] : undefined) ??
+    (leading && createGenericStatement(leading));
   const labels = runLabels(catalog, document);
   let isComplete = true;
   const readings = runs.map((seeds, index): Reading => {

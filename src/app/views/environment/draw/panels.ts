@@ -52,16 +52,14 @@ function scenePanel(context: PanelContext, scene: Scene): Panel {
 /** Everything that can be shown of a run's environment, most important first. */
 export function environmentPanels(context: PanelContext): Panel[] {
   const { recording } = context.data;
-  const panels = context.data
-    .scenesAt(context.time)
-    .map(
-      (scene): Panel => ({
-        ...scenePanel(context, scene),
-        caption: scene.caption,
-        main: scene.main,
-        yields: scene.yields,
-      }),
-    );
+  const panels = context.data.scenesAt(context.time).map(
+    (scene): Panel => ({
+      ...scenePanel(context, scene),
+      caption: scene.caption,
+      main: scene.main,
+      yields: scene.yields,
+    }),
+  );
   const channel = recording.scenario?.architecture ? -1 : activityChannel(context.data);
   if (channel >= 0) panels.push(agentStatesPanel(context, channel));
   else if (recording.activities.count > 0) panels.push(ganttPanel(context));

@@ -75,7 +75,10 @@ function arrange(scene: WorkflowScene, { layers, routes }: Layering, rect: Rect,
   const room = rect.height - lane * loopCount;
   const count = layers.length - 2;
   const free = rect.width - 2 * TERMINAL_SIZE;
-  const thickness = Math.min(thicknessOf(count, rect.width), isDownwards ? MAX_DOWNWARD_HEIGHT : MAX_BOX_WIDTH);
+  const thickness = Math.min(
+    thicknessOf(count, rect.width),
+    isDownwards ? MAX_DOWNWARD_HEIGHT : MAX_BOX_WIDTH,
+  );
   const gap = (free - count * thickness) / (count + 1);
   const boxes: Rect[] = [];
   for (const [depth, layer] of layers.entries()) {
@@ -122,7 +125,8 @@ function arrange(scene: WorkflowScene, { layers, routes }: Layering, rect: Rect,
 export function layOutWorkflow(scene: WorkflowScene, layering: Layering, rect: Rect): Geometry {
   const count = layering.layers.length - 2;
   const width = Math.min(thicknessOf(count, rect.width), MAX_BOX_WIDTH);
-  const isNarrow = width < MAX_BOX_WIDTH && scene.nodes.some(({ name }) => fitName(name, width) === undefined);
+  const isNarrow =
+    width < MAX_BOX_WIDTH && scene.nodes.some(({ name }) => fitName(name, width) === undefined);
   const isDownwards = isNarrow && thicknessOf(count, rect.height) >= MIN_BOX_HEIGHT;
   if (!isDownwards) return { ...arrange(scene, layering, rect, false), isDownwards };
   const { boxes, lines } = arrange(scene, layering, transpose(rect), true);

@@ -19,7 +19,11 @@ function splitEvenly(name: string): string[] {
 }
 
 /** The largest form in bold that fits a box of this width, if any does. */
-export function fitName(name: string, width: number, maxLines = 2): { lines: string[]; size: number } | undefined {
+export function fitName(
+  name: string,
+  width: number,
+  maxLines = 2,
+): { lines: string[]; size: number } | undefined {
   const fit = (lines: string[], sizes: readonly number[]) => {
     const size = sizes.find((one) => widthOf(lines, one) <= width - NAME_MARGIN);
     return size === undefined ? undefined : { lines, size };

@@ -81,12 +81,19 @@ export function drawNode(
   const note = isAssumed && box.height - header >= MIN_NOTED_HEIGHT ? NOTE_HEIGHT : 0;
   const room = box.width - NAME_MARGIN;
   for (const [i, line] of lines.entries())
-    writeWithin(surface, room, line, centre, box.y + header / 2 + 1 + (i - (lines.length - 1) / 2) * (size + 1), {
-      fill: palette.ink,
-      size: header < 18 ? Math.min(size, LOW_NAME_SIZE) : size,
-      bold: true,
-      anchor: 'middle',
-    });
+    writeWithin(
+      surface,
+      room,
+      line,
+      centre,
+      box.y + header / 2 + 1 + (i - (lines.length - 1) / 2) * (size + 1),
+      {
+        fill: palette.ink,
+        size: header < 18 ? Math.min(size, LOW_NAME_SIZE) : size,
+        bold: true,
+        anchor: 'middle',
+      },
+    );
   if (note > 0)
     writeWithin(surface, room, 'Assumed', centre, box.y + box.height - note / 2 - 3, {
       fill: palette.soft,

@@ -147,7 +147,11 @@ export function workflowPanel(context: PanelContext, scene: WorkflowScene): Pane
   const extra = (provider ? PROVIDER_HEIGHT : 0) + (routes.includes(null) ? 24 : 0);
   const minHeight =
     extra +
-    clamp(Math.max(44 * (fullest ?? 1), layers.length > MANY_LAYERS ? 44 * (layers.length - 1) : 0), 100, 400);
+    clamp(
+      Math.max(44 * (fullest ?? 1), layers.length > MANY_LAYERS ? 44 * (layers.length - 1) : 0),
+      100,
+      400,
+    );
   return {
     title: scene.label,
     minHeight,
