@@ -11,7 +11,7 @@ const view = {
   main: 'environment',
   charts: ['environment.sojourn', 'architecture.utilisation'],
   pace: 1,
-  start: 5,
+  start: 10,
   duration: 60,
   window: 4,
 } as const;
@@ -22,6 +22,7 @@ export const monolithDemo: Demo = {
   scenario,
   view: {
     ...view,
+    scaling: { measure: 'throughput' },
     controls: ['agents', 'environment.rate', 'architecture.routing', 'architecture.lockShare'],
   },
 };
@@ -31,5 +32,9 @@ export const microservicesDemo: Demo = {
   tagline: 'Services call each other over the network',
   values: { routing: 'shortest' },
   scenario,
-  view: { ...view, controls: ['agents', 'environment.rate', 'architecture.failing', 'network.meanSeconds'] },
+  view: {
+    ...view,
+    scaling: { measure: 'throughput-per-machine' },
+    controls: ['agents', 'environment.rate', 'architecture.failing', 'network.meanSeconds'],
+  },
 };

@@ -48,10 +48,10 @@ export const tasksDemo: Demo = {
     main: 'environment',
     charts: ['environment.stepsRight', 'environment.seconds'],
     controls: ['environment.parallelShare', 'environment.difficulty', 'environment.steps', 'agents'],
-    pace: 3,
-    start: 180,
-    duration: 400,
-    window: 120,
+    pace: 2,
+    start: 100,
+    duration: 220,
+    window: 80,
   },
 };
 
@@ -61,6 +61,7 @@ export const attemptsDemo: Demo = {
   scenario: { agents: 5, network: { id: 'constant', meanSeconds: 0.0001 }, architecture: { id: 'sampling' } },
   view: {
     main: 'environment',
+    panel: 'Votes',
     charts: ['environment.success', 'environment.notChosen'],
     controls: ['agents', 'environment.preset', 'environment.model', 'environment.equalTasks'],
     pace: 3,

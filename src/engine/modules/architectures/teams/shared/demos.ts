@@ -12,10 +12,10 @@ const untested = { budget: 1000, tests: false };
 /** Slow enough to follow a turn. Playback starts once the charts have enough tasks behind them. */
 const view = {
   main: 'network',
-  charts: ['environment.stepsRight', 'environment.tokens'],
+  charts: ['environment.allRight', 'environment.seconds'],
   pace: 2,
-  start: 240,
-  duration: 400,
+  start: 180,
+  duration: 300,
   window: 120,
 } as const satisfies Partial<DemoView>;
 
@@ -41,6 +41,7 @@ export const singleDemo = teamDemo('One agent does every step, and retries failu
   values: { tests: true },
   view: {
     main: 'environment',
+    scaling: { measure: 'success', against: 'architecture.attempts', from: 1, to: 6, steps: 6 },
     controls: [
       'architecture.attempts',
       'environment.difficulty',
@@ -55,44 +56,60 @@ export const independentDemo = teamDemo('Everyone solves the whole task, then th
   task: { steps: 4, difficulty: 0.5 },
   view: {
     main: 'environment',
+    panel: 'Votes',
+    scaling: { measure: 'error' },
     controls: ['agents', 'architecture.correlation', 'environment.difficulty', 'architecture.voting'],
   },
 });
 
 export const centralizedDemo = teamDemo('An orchestrator assigns steps and reviews them', 6, {
   view: {
+    scaling: { measure: 'time-per-task' },
     controls: ['agents', 'environment.parallelShare', 'architecture.catches', 'environment.difficulty'],
   },
 });
 
 export const decentralizedDemo = teamDemo('Peers take steps and debate, with no leader', 5, {
   view: {
+    scaling: { measure: 'tokens-per-task' },
     controls: ['agents', 'architecture.yields', 'environment.parallelShare', 'environment.difficulty'],
   },
 });
 
 export const hybridDemo = teamDemo('Peers check each other, then an orchestrator', 6, {
-  view: { controls: ['agents', 'architecture.peerChecks', 'architecture.catches', 'environment.difficulty'] },
+  view: {
+    scaling: { measure: 'success' },
+    controls: ['agents', 'architecture.peerChecks', 'architecture.catches', 'environment.difficulty'],
+  },
 });
 
 export const chainDemo = teamDemo('Each agent does one stage and hands it on', 4, {
   task: { steps: 8, parallelShare: 0, difficulty: 0.2, workLaw: 'exponential' },
-  view: { controls: ['agents', 'architecture.stateLoss', 'environment.steps', 'architecture.checks'] },
+  view: {
+    scaling: { measure: 'success' },
+    controls: ['agents', 'architecture.stateLoss', 'environment.steps', 'architecture.checks'],
+  },
 });
 
 export const hierarchyDemo = teamDemo('Managers pass work down a tree and review it', 13, {
   task: { steps: 18 },
-  view: { controls: ['agents', 'architecture.levels', 'environment.steps', 'architecture.catches'] },
+  view: {
+    scaling: { measure: 'time-per-task' },
+    controls: ['agents', 'architecture.levels', 'environment.steps', 'architecture.catches'],
+  },
 });
 
 export const poolDemo = teamDemo('Each task goes to one free agent from a queue', 8, {
-  task: { arrivals: 'poisson', meanSeconds: 0.7, steps: 4, workLaw: 'exponential' },
+  values: { tests: true },
+  task: { arrivals: 'poisson', meanSeconds: 0.56, steps: 3, difficulty: 0.2, workLaw: 'exponential' },
   view: {
     main: 'environment',
+    panel: 'Gantt chart',
     charts: ['environment.open', 'environment.seconds'],
     controls: ['agents', 'environment.meanSeconds', 'architecture.dispatch', 'architecture.signOffSeconds'],
-    start: 20,
-    duration: 120,
+    scaling: { measure: 'time-per-task', from: 4, to: 32 },
+    start: 40,
+    duration: 140,
     window: 15,
   },
 });
@@ -103,6 +120,7 @@ export const samplingDemo: Demo = {
   scenario: { agents: 7, network: { id: 'constant', meanSeconds: 0.0001 }, environment: { id: 'attempts' } },
   view: {
     main: 'environment',
+    panel: 'Votes',
     charts: ['environment.success', 'environment.found'],
     controls: ['agents', 'architecture.strategy', 'environment.preset', 'environment.price'],
     pace: 3,
