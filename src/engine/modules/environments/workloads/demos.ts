@@ -6,8 +6,8 @@ export const factsDemo: Demo = {
   tagline: 'Updates appear and must reach every agent',
   values: { meanSeconds: 8 },
   scenario: {
-    agents: 60,
-    topology: { id: 'random-geometric' },
+    agents: 81,
+    topology: { id: 'grid' },
     network: { id: 'uniform', meanSeconds: 0.4 },
     protocol: { id: 'flooding' },
   },
@@ -15,7 +15,7 @@ export const factsDemo: Demo = {
     main: 'network',
     charts: ['environment.spread', 'rate:world.sent'],
     controls: ['agents', 'environment.meanSeconds', 'network.meanSeconds', 'network.loss'],
-    pace: 0.4,
+    pace: 0.7,
     duration: 24,
   },
 };

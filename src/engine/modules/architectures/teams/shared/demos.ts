@@ -13,9 +13,9 @@ const untested = { budget: 1000, tests: false };
 const view = {
   main: 'network',
   charts: ['environment.allRight', 'environment.seconds'],
-  pace: 2,
-  start: 180,
-  duration: 300,
+  pace: 1.5,
+  start: 240,
+  duration: 330,
   window: 120,
 } as const satisfies Partial<DemoView>;
 
@@ -39,6 +39,7 @@ function teamDemo(
 
 export const singleDemo = teamDemo('One agent does every step, and retries failures', 1, {
   values: { tests: true },
+  task: { parallelShare: 0, difficulty: 0.45 },
   view: {
     main: 'environment',
     scaling: { measure: 'success', against: 'architecture.attempts', from: 1, to: 6, steps: 6 },
@@ -57,6 +58,7 @@ export const independentDemo = teamDemo('Everyone solves the whole task, then th
   view: {
     main: 'environment',
     panel: 'Votes',
+    charts: ['environment.stepsRight', 'environment.allRight'],
     scaling: { measure: 'error' },
     controls: ['agents', 'architecture.correlation', 'environment.difficulty', 'architecture.voting'],
   },
@@ -64,19 +66,21 @@ export const independentDemo = teamDemo('Everyone solves the whole task, then th
 
 export const centralizedDemo = teamDemo('An orchestrator assigns steps and reviews them', 6, {
   view: {
-    scaling: { measure: 'time-per-task' },
+    scaling: { measure: 'time-per-task', from: 2, to: 32 },
     controls: ['agents', 'environment.parallelShare', 'architecture.catches', 'environment.difficulty'],
   },
 });
 
 export const decentralizedDemo = teamDemo('Peers take steps and debate, with no leader', 5, {
   view: {
-    scaling: { measure: 'tokens-per-task' },
+    charts: ['environment.allRight', 'architecture.onErrors'],
+    scaling: { measure: 'tokens-per-task', from: 4, to: 32 },
     controls: ['agents', 'architecture.yields', 'environment.parallelShare', 'environment.difficulty'],
   },
 });
 
-export const hybridDemo = teamDemo('Peers check each other, then an orchestrator', 6, {
+export const hybridDemo = teamDemo('Peers check each other, then an orchestrator', 5, {
+  task: { steps: 4, difficulty: 0.45 },
   view: {
     scaling: { measure: 'success' },
     controls: ['agents', 'architecture.peerChecks', 'architecture.catches', 'environment.difficulty'],
@@ -84,8 +88,10 @@ export const hybridDemo = teamDemo('Peers check each other, then an orchestrator
 });
 
 export const chainDemo = teamDemo('Each agent does one stage and hands it on', 4, {
-  task: { steps: 8, parallelShare: 0, difficulty: 0.2, workLaw: 'exponential' },
+  task: { steps: 4, parallelShare: 0, difficulty: 0.2 },
   view: {
+    main: 'environment',
+    charts: ['environment.allRight', 'architecture.failedByStateLost'],
     scaling: { measure: 'success' },
     controls: ['agents', 'architecture.stateLoss', 'environment.steps', 'architecture.checks'],
   },
@@ -94,20 +100,21 @@ export const chainDemo = teamDemo('Each agent does one stage and hands it on', 4
 export const hierarchyDemo = teamDemo('Managers pass work down a tree and review it', 13, {
   task: { steps: 18 },
   view: {
-    scaling: { measure: 'time-per-task' },
+    scaling: { measure: 'time-per-task', from: 2, to: 32 },
     controls: ['agents', 'architecture.levels', 'environment.steps', 'architecture.catches'],
   },
 });
 
 export const poolDemo = teamDemo('Each task goes to one free agent from a queue', 8, {
   values: { tests: true },
-  task: { arrivals: 'poisson', meanSeconds: 0.56, steps: 3, difficulty: 0.2, workLaw: 'exponential' },
+  task: { arrivals: 'poisson', meanSeconds: 0.52, steps: 3, difficulty: 0.2, workLaw: 'exponential' },
   view: {
     main: 'environment',
     panel: 'Gantt chart',
     charts: ['environment.open', 'environment.seconds'],
     controls: ['agents', 'environment.meanSeconds', 'architecture.dispatch', 'architecture.signOffSeconds'],
     scaling: { measure: 'time-per-task', from: 4, to: 32 },
+    pace: 2,
     start: 40,
     duration: 140,
     window: 15,

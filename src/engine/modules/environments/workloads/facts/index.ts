@@ -5,6 +5,7 @@ import type { ValuesOf } from '../../../../contract/params.ts';
 import { atOnce, type Resumable } from '../../../../contract/resumable.ts';
 import { MAX_SESSION_AGENTS } from '../../../../contract/session.ts';
 import { firstSourceAction } from '../../../actions/firstSource.ts';
+import { factsDemo } from '../demos.ts';
 import {
   createArrivals,
   firstUninformed,
@@ -45,6 +46,7 @@ export const facts = defineEnvironment<typeof params, FactsState>({
   words: 'dissemination, diffusion, propagation, facts, news',
   source: 'Demers et al., Epidemic algorithms for replicated database maintenance, PODC 1987.',
   profile: { sharesThroughProtocol: true, maxAgents: MAX_SESSION_AGENTS },
+  demo: factsDemo,
   params,
   timers: ['arrival'],
   actions: rumourActions,
