@@ -103,8 +103,9 @@ function carryModules(draft: Scenario, source: Source, subject: DemoFamily, demo
         source.settings.has(`${family}.${id}`) &&
         missingPrerequisite(findInCatalog, draft, family, id) === null,
     );
-    const others = (draft[family] ?? []).filter(({ id }) => !own.some((choice) => choice.id === id));
-    if (own.length > 0) draft[family] = [...others, ...own];
+    // The demo's sliders name its faults by position, so the user's version of one takes its place.
+    const placed = (draft[family] ?? []).map((choice) => own.find(({ id }) => id === choice.id) ?? choice);
+    if (own.length > 0) draft[family] = [...new Set([...placed, ...own])];
   }
 }
 

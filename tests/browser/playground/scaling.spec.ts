@@ -11,6 +11,8 @@ test('messages and time grow by different laws for flooding and gossip', async (
   await playground.choose('Measure', 'Time until all know');
   await expect(answer).toContainText('Time until all know grows as log n');
   await playground.choose('Protocol', 'Flooding');
+  await playground.choose('Topology', 'complete');
+  await playground.click('Done');
   await playground.choose('Measure', 'Messages until all know');
   await expect(answer).toContainText('grow as n². “Redundant” makes up');
   await playground.click('Test this prediction');

@@ -72,12 +72,18 @@ test('3. Raft elects another leader after a crash, event by event', async ({ pla
 
 test('4. PBFT replaces Raft and tolerates one Byzantine replica of four, but not two', async ({
   playground,
+  page,
 }) => {
   await playground.openExample('raft');
-  await playground.choose('Protocol', 'PBFT');
+  await playground.picker('Protocol').selectOption('PBFT');
   await expect(playground.title).toContainText('PBFT');
-  await playground.type('Agents', '4');
-  await playground.add('fault', 'Byzantine agents');
+  await playground.click('Undo');
+  await expect(playground.title).toHaveText('How do servers agree on a leader?');
+  await playground.click('Redo');
+  await expect(playground.field('Agents')).toHaveValue('4');
+  await expect(playground.field('Byzantine agents')).toHaveValue('1');
+  await playground.click('All parameters');
+  await page.getByRole('searchbox', { name: 'Find a parameter' }).fill('Byzantine');
   await playground.choose('Behaviour', 'Silent');
   await playground.seek(1);
   expect(await playground.lastValue('Committed commands')).toBeGreaterThan(10);
@@ -211,7 +217,7 @@ test('13. a scenario is built from blank, with title and charts following', asyn
   await playground.choose('Topology', 'Ring');
   await playground.choose('Protocol', 'PBFT');
   await expect(playground.title).toHaveText('PBFT · Ring');
-  await expect(playground.report).toContainText('Latency = 15 ms');
+  await expect(playground.report).toContainText('Kept your settings: Ring.');
   await playground.seek(1);
   expect(await playground.lastValue('Committed commands')).toBeGreaterThan(0);
   await playground.click('Add mitigation');

@@ -62,6 +62,22 @@ describe('choosing a module with a demo', () => {
     expect(document.scenario).toEqual({ ...plainDemo('architecture', 'chain'), ...own });
   });
 
+  it('puts the user’s version of a fault in the place of the demo’s', async () => {
+    const pbft = set(await afterChoosing(stateOf(), 'protocol', 'pbft'), 'faults.0.liars', 2);
+    const { document } = await afterChoosing(pbft, 'protocol', 'hotstuff');
+    expect(document.scenario.faults).toEqual(pbft.document.scenario.faults);
+  });
+
+  it('does not keep a latency at which a consensus protocol would never commit', async () => {
+    const { document, report } = await afterChoosing(
+      set(stateOf(), 'network.meanSeconds', 2),
+      'protocol',
+      'raft',
+    );
+    expect(document.scenario).toEqual(plainDemo('protocol', 'raft'));
+    expect(report?.lines.join()).toMatch(/do not fit your choice: Latency = 2 s/);
+  });
+
   it('names a setting that the module cannot take', async () => {
     const { document, report } = await afterChoosing(set(stateOf(), 'agents', 5000), 'architecture', 'chain');
     expect(document.scenario).toEqual(plainDemo('architecture', 'chain'));

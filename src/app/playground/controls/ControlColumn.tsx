@@ -66,6 +66,9 @@ export function ControlColumn(props: ControlColumnProps): ReactNode {
         }
       : null,
   );
+  // A demo that opens clears the filter and unfolds the groups of its own sliders.
+  const { scenario, view } = usePlayground('opened');
+  const demo = view.subject && scenario[view.subject]?.id;
   const showsAll = isEditor && isOpen;
   return (
     <section className="playground-controls" aria-label="Controls">
@@ -88,7 +91,7 @@ export function ControlColumn(props: ControlColumnProps): ReactNode {
         )}
         <FaultsMenu canAddModules={isEditor} />
       </div>
-      {showsAll && <Lazy load={loadAllParameters} props={{}} />}
+      {showsAll && <Lazy key={demo} load={loadAllParameters} props={{}} />}
       {!isOpen && !isNarrow && props.footer}
     </section>
   );

@@ -136,7 +136,8 @@ export function headingOf(catalog: Catalog, document: PlaygroundDocument): Headi
   const subject = shownFamily(document);
   const main = subjectOf(scenario);
   const setting = subject !== main ? main : subject === 'protocol' ? 'topology' : 'environment';
-  const labels = [...new Set([subject, setting])].map((path) => describe(path)?.label);
+  const isPlain = view.subject !== undefined && setting === 'topology' && scenario.topology.id === 'complete';
+  const labels = [...new Set([subject, isPlain ? subject : setting])].map((path) => describe(path)?.label);
   const description = describe(subject)?.summary ?? '';
   // An example's description says how its runs differ, which an edit can make false.
   return example ? { ...example, description } : { title: scenario.title ?? labels.join(' · '), description };

@@ -1,0 +1,24 @@
+import { expect, it } from 'vitest';
+import { groupModules } from '../../../src/app/playground/store/moduleMenu.ts';
+import type { DemoFamily } from '../../../src/engine/contract/demo.ts';
+import { afterChoosing, catalog, stateOf } from '../../helpers/demos.ts';
+
+async function topicsAfter(
+  chosen: [DemoFamily, string],
+  family: DemoFamily,
+): Promise<(string | undefined)[]> {
+  const { document } = await afterChoosing(stateOf(), ...chosen);
+  const section = catalog.find((one) => one.family === family);
+  if (!section) throw new Error(`There is no family ${family}`);
+  const groups = groupModules(catalog, section, document.scenario);
+  expect(groups.flatMap(({ modules }) => modules)).toHaveLength(section.parts.length);
+  return groups.map(({ label }) => label);
+}
+
+it('lists every module once, and first the topics that suit the scenario', async () => {
+  const protocols = await topicsAfter(['protocol', 'pbft'], 'protocol');
+  expect(protocols.slice(0, 3)).toEqual(['Byzantine agreement', 'Consensus', 'Replication']);
+  expect(await topicsAfter(['protocol', 'voter'], 'protocol')).toHaveProperty('0', 'Opinions');
+  expect(await topicsAfter(['environment', 'requests'], 'architecture')).toHaveProperty('0', 'Services');
+  expect(await topicsAfter(['environment', 'tasks'], 'architecture')).toHaveProperty('0', 'Agent teams');
+});
