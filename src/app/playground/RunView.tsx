@@ -103,13 +103,21 @@ export function RunView({
       : undefined;
   const drop = (message: number): Promise<void> => controller.send({ do: 'drop', message }).catch(showError);
   const inspect: LiveSession['inspect'] = (target) => session.inspect(target);
+  const firstPanel = view.subject && view.panel;
   if (picture !== 'network')
     return (
       <WholeRunContext key={picture} value={isShowingCounterexample(controller)}>
         {picture === 'environment' ? (
           <Lazy
+            key={firstPanel}
             load={loadEnvironment}
-            props={{ ...shared, panel, editTarget, editors: canEditScene ? sceneEditors : undefined }}
+            props={{
+              ...shared,
+              panel,
+              firstPanel,
+              editTarget,
+              editors: canEditScene ? sceneEditors : undefined,
+            }}
           />
         ) : (
           <Lazy load={loadSequence} props={{ ...shared, inspect, onDrop: canAct ? drop : undefined }} />

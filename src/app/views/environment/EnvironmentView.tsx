@@ -30,6 +30,8 @@ const OVERVIEW = 'Overview';
 interface EnvironmentViewProps extends RunViewProps {
   /** The title of the one panel to show, where the run has it. It replaces the view's own choice. */
   panel?: string;
+  /** The title of the panel to show until the user chooses another. */
+  firstPanel?: string;
   /** With these, a scene that declares itself editable can be edited. The view must be inside a Playground. */
   editors?: SceneEditors;
   /** Where a compact view puts the Edit button. */
@@ -44,7 +46,7 @@ export function EnvironmentView(props: EnvironmentViewProps): ReactNode {
   const canvas = useRef<HTMLCanvasElement>(null);
   const areas = useRef<HitArea[]>([]);
   const [selection, select] = useSelection(props);
-  const [ownChoice, setChoice] = useState(OVERVIEW);
+  const [ownChoice, setChoice] = useState(props.firstPanel ?? OVERVIEW);
   const choice = props.panel ?? ownChoice;
   const failure = useFailure(data);
   const [cursor, setCursor] = useState<{ index: number; at: Point; lines: string[]; area: HitArea } | null>(

@@ -5,6 +5,7 @@
  */
 import { LATER_BENCHMARKS_MISS } from './shared/caveat.ts';
 import { defineTeam } from './shared/defineTeam.ts';
+import { centralizedDemo } from './shared/demos.ts';
 import { createOrchestratedDesign, orchestratorParams } from './shared/orchestrator.ts';
 
 export const centralized = defineTeam<typeof orchestratorParams>(
@@ -17,6 +18,7 @@ export const centralized = defineTeam<typeof orchestratorParams>(
       'An orchestrator plans, assigns steps to simulated LLM workers and, if there are no tests, reviews their results.',
     source: 'Centralized multi-agent system of arXiv:2512.08296; orchestrator and workers.',
     profile: { caveat: LATER_BENCHMARKS_MISS },
+    demo: centralizedDemo,
     params: orchestratorParams,
   },
   createOrchestratedDesign({ chooseReviewer: ({ run }) => run.orchestrator }),

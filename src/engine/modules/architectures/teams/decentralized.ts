@@ -16,6 +16,7 @@ import { LATER_BENCHMARKS_MISS } from './shared/caveat.ts';
 import { attemptTokens, turnsToSeconds, turnTokens } from './shared/context.ts';
 import { planSubtasks } from './shared/coverage.ts';
 import { defineTeam } from './shared/defineTeam.ts';
+import { decentralizedDemo } from './shared/demos.ts';
 import { findStageOwner, stageParams } from './shared/handoff.ts';
 import { canAfford, canAffordExtra, passLimits } from './shared/limits.ts';
 import { RESULT } from './shared/messages.ts';
@@ -78,6 +79,7 @@ export const decentralized = defineTeam<typeof params>(
       'Simulated LLM agents work in rounds with no orchestrator: each takes an open step, then shares its result with all others.',
     source: 'Decentralized multi-agent system of arXiv:2512.08296; debate as in Du et al. 2023.',
     profile: { caveat: LATER_BENCHMARKS_MISS },
+    demo: decentralizedDemo,
     params,
   },
   {

@@ -5,6 +5,7 @@
 import { integer } from '../../../contract/params.ts';
 import { LATER_BENCHMARKS_MISS } from './shared/caveat.ts';
 import { defineTeam } from './shared/defineTeam.ts';
+import { hybridDemo } from './shared/demos.ts';
 import { createOrchestratedDesign, orchestratorParams } from './shared/orchestrator.ts';
 
 const params = {
@@ -30,6 +31,7 @@ export const hybrid = defineTeam<typeof params>(
       'An orchestrator assigns steps to simulated LLM workers. If there are no tests, they check each other’s results before it reviews them.',
     source: 'Hybrid multi-agent system of arXiv:2512.08296.',
     profile: { caveat: LATER_BENCHMARKS_MISS },
+    demo: hybridDemo,
     params,
   },
   createOrchestratedDesign({ chooseReviewer: ({ run }) => run.orchestrator, rules: ['peerCheck'] }),

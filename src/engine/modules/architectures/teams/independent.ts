@@ -12,6 +12,7 @@ import { LATER_BENCHMARKS_MISS } from './shared/caveat.ts';
 import { turnTokens } from './shared/context.ts';
 import { planSubtasks } from './shared/coverage.ts';
 import { defineTeam } from './shared/defineTeam.ts';
+import { independentDemo } from './shared/demos.ts';
 import { taskBudget } from './shared/limits.ts';
 import { RESULT } from './shared/messages.ts';
 import { teamParams } from './shared/params.ts';
@@ -29,6 +30,7 @@ export const independent = defineTeam(
     source:
       'Independent multi-agent system of arXiv:2512.08296; votes over answers as in Wang et al., Self-consistency, 2022.',
     profile: { caveat: LATER_BENCHMARKS_MISS },
+    demo: independentDemo,
     params: { ...teamParams, ...aggregationParams, ...incentiveParams },
   },
   {

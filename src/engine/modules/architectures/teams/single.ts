@@ -4,6 +4,7 @@
  */
 import { LATER_BENCHMARKS_MISS } from './shared/caveat.ts';
 import { defineTeam } from './shared/defineTeam.ts';
+import { singleDemo } from './shared/demos.ts';
 import { passParams, teamParams } from './shared/params.ts';
 import { soloDesign, soloParams } from './shared/singleAgent.ts';
 import { reviewParams } from './shared/verification.ts';
@@ -18,6 +19,7 @@ export const single = defineTeam(
     source:
       'Single-agent system of arXiv:2512.08296; as a baseline it may retry until a test passes, or sample and vote.',
     profile: { worksAlone: true, caveat: LATER_BENCHMARKS_MISS },
+    demo: singleDemo,
     params: { ...teamParams, ...passParams, ...reviewParams, ...soloParams },
   },
   soloDesign,
