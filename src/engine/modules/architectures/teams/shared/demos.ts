@@ -79,7 +79,7 @@ export const decentralizedDemo = teamDemo('Peers take steps and debate, with no 
   },
 });
 
-export const hybridDemo = teamDemo('Peers check each other, then an orchestrator', 5, {
+export const hybridDemo = teamDemo('Peers check each other, then an orchestrator', 4, {
   task: { steps: 4, difficulty: 0.45 },
   view: {
     scaling: { measure: 'success' },
