@@ -40,7 +40,7 @@ export interface Profile {
   hasTimers?: Fact;
   /** The end of the Agents slider, for a protocol or environment whose state or traffic grows quadratically. */
   maxAgents?: number;
-  /** For a protocol or environment: metrics that show progress over time better than its primary ones. */
+  /** For a protocol or environment: the charts of a link or file that names none, if not its primary metrics. */
   charts?: readonly string[];
   /**
    * The kind of problem that a learner is limited to, or that an environment poses. An environment's `payoff` hook
@@ -80,7 +80,7 @@ export interface Profile {
    * if it has one, is "fixed".
    */
   separates?: 'agents' | 'pairs';
-  /** Whether its own view says more than the network does. */
+  /** Whether a link or file that names no picture for compared runs shows its scene instead of the network. */
   hasOwnPicture?: boolean;
   /** False if its agents are only a count, so that the network and sequence views would show nothing. */
   hasNetwork?: boolean;

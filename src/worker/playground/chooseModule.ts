@@ -12,8 +12,7 @@ import {
   moduleProfile,
   protocolFits,
   spreadsUpdates,
-  usualEnvironment,
-  usualLearner,
+  usualScenario,
   type Workload,
   workloadOf,
 } from './compatibility.ts';
@@ -42,7 +41,6 @@ const sharedParameters: Partial<Record<Family, readonly string[]>> = {
 /** A module with those values of the previous one that mean the same in it. */
 export function replaceChoice(family: SingleFamily, id: string, previous?: Choice): Choice {
   const choice: Choice = { id };
-  if (family === 'environment') return Object.assign(choice, moduleProfile(family, id).usualValues);
   if (!previous) return choice;
   const previousParams = moduleOf(family, previous.id).params;
   for (const [key, param] of Object.entries(moduleOf(family, id).params)) {
@@ -61,7 +59,8 @@ function resize(draft: Scenario, agents: number): void {
 function switchEnvironment(draft: Scenario, id: string): void {
   const workload = workloadOf(id);
   const { maxAgents, agents, latency } = workloadDefaults[workload];
-  const { usualAgents, usualArchitecture } = moduleProfile('environment', id);
+  const { usualArchitecture } = moduleProfile('environment', id);
+  const usual = usualScenario('environment', id);
   if (workload !== workloadOf(draft.environment.id)) {
     draft.network = { ...draft.network, meanSeconds: latency };
     if (draft.agents > maxAgents) resize(draft, agents);
@@ -70,12 +69,12 @@ function switchEnvironment(draft: Scenario, id: string): void {
     delete draft.remedies;
   }
   if (draft.agents < MIN_GROUP) resize(draft, agents);
-  if (usualAgents) resize(draft, usualAgents);
-  draft.environment = replaceChoice('environment', id);
+  // A board has room for only so many agents.
+  if (usual && workload === 'actions') resize(draft, usual.agents);
+  draft.environment = usual?.environment ?? { id };
 
   if (!draft.learner || !learnerFits(draft.learner.id, id)) {
-    const learner = usualLearner(id);
-    if (learner) draft.learner = { id: learner };
+    if (usual?.learner) draft.learner = usual.learner;
     else delete draft.learner;
   }
   if (!usualArchitecture) delete draft.architecture;
@@ -101,7 +100,8 @@ export function trafficLimit({ protocol, topology }: Scenario): number {
 
 function replaceModule(draft: Scenario, family: SingleFamily, id: string): void {
   if (family === 'environment') return switchEnvironment(draft, id);
-  if (!fits(draft, family, id)) switchEnvironment(draft, usualEnvironment(family, id));
+  if (!fits(draft, family, id))
+    switchEnvironment(draft, usualScenario(family, id)?.environment.id ?? 'facts');
   if (family === 'protocol' && id !== draft.protocol.id) fitLatency(draft);
   draft[family] = replaceChoice(family, id, draft[family]);
   if (family === 'architecture') fitBudget(draft, id);

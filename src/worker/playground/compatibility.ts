@@ -1,6 +1,7 @@
 import { catalog } from '../../engine/catalog.ts';
+import { demoFamilies, demoScenario } from '../../engine/contract/demo.ts';
 import type { Profile } from '../../engine/contract/profile.ts';
-import type { Scenario } from '../../engine/contract/scenario.ts';
+import type { Scenario, SingleFamily } from '../../engine/contract/scenario.ts';
 import type { AnyModule } from '../../engine/kernel/parts.ts';
 import { isProgram } from '../../engine/programs.ts';
 import type { Family } from './availability.ts';
@@ -65,22 +66,9 @@ export function protocolFits(protocol: string, { environment, learner }: Scenari
   return spreadsUpdates(protocol) && (workload === 'actions' || isShared);
 }
 
-/** The environment in which a protocol, learner or architecture is usually shown. */
-export function usualEnvironment(family: Family, id: string): string {
-  if (family === 'architecture') return isDeployment(id) ? 'requests' : 'tasks';
-  if (family === 'protocol') return moduleOf(family, id).agree && !spreadsUpdates(id) ? 'records' : 'facts';
-  if (trainsModel(id)) return 'dataset';
-  const { problem } = moduleProfile('learner', id);
-  if (problem === 'bandit') return 'bandit';
-  if (problem === 'teamGame') return 'two-step-game';
-  return learnerFits(id, 'grid-world') ? 'grid-world' : 'matrix-game';
-}
-
-export function usualLearner(environment: string): string | undefined {
-  const workload = workloadOf(environment);
-  if (workload !== 'training' && workload !== 'actions') return undefined;
-  return (
-    moduleProfile('environment', environment).usualLearner ??
-    (workload === 'training' ? 'fedavg' : 'q-learning')
-  );
+/** The scenario in which a module is best shown, or undefined for a program or a module without a demo. */
+export function usualScenario(family: SingleFamily, id: string): Scenario | undefined {
+  const { demo } = moduleOf(family, id);
+  const subject = demoFamilies.find((name) => name === family);
+  return demo && subject && demoScenario(subject, id, demo);
 }

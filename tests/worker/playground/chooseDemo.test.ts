@@ -94,6 +94,15 @@ describe('choosing a module with a demo', () => {
     expect(service.document.scenario).toEqual(plainDemo('architecture', 'monolith'));
   });
 
+  it('keeps the learner that the user chose when the problem changes, but not a demo’s companion', async () => {
+    const sarsa = await afterChoosing(stateOf(), 'learner', 'sarsa');
+    const { document } = await afterChoosing(sarsa, 'environment', 'corridor');
+    expect(document.scenario.learner?.id).toBe('sarsa');
+    const grid = await afterChoosing(stateOf(), 'environment', 'grid-world');
+    const corridor = await afterChoosing(grid, 'environment', 'corridor');
+    expect(corridor.document.scenario).toEqual(plainDemo('environment', 'corridor'));
+  });
+
   it('changes only the module while the user compares with a kept run', async () => {
     const pool = await afterChoosing(stateOf(), 'architecture', 'pool');
     const { scenario, commands } = pool.document;

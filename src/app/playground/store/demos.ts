@@ -16,6 +16,7 @@ import {
   exampleOf,
   findDemo,
   hasChart,
+  subjectOf,
 } from './presentation.ts';
 import { reviseDocument } from './revise.ts';
 import { currentSettings, type PlaygroundState } from './state.ts';
@@ -48,14 +49,18 @@ function presetsOf({
   return [{ scenario: demoScenario(subject, id, demo), commands: demo.commands ?? [] }];
 }
 
-/** A demo's view, without the sliders and charts of companions that the user's modules have replaced. */
+/** A demo's view. Where the user's module has replaced a companion, it brings its own sliders and charts. */
 function fitView(catalog: Catalog, scenario: Scenario, view: DemoView): ViewSettings {
   const charts = view.charts.filter((chart) => hasChart(catalog, scenario, chart));
+  const controls = view.controls.filter((path) => findParameter(catalog, scenario, path));
+  const subject = subjectOf(scenario);
+  const spare = findDemo(catalog, subject, scenario[subject]?.id)?.view.controls ?? [];
+  const replacements = spare.filter((path) => ownerOf(path) === subject);
   return {
     ...view,
     compared: view.main,
     charts: [...new Set([...charts, ...defaultCharts(catalog, scenario)])].slice(0, 2),
-    controls: view.controls.filter((path) => findParameter(catalog, scenario, path)),
+    controls: [...new Set([...controls, ...replacements])].slice(0, view.controls.length),
   };
 }
 
