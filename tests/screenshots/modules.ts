@@ -76,7 +76,7 @@ export function contactSheet(args: string[]): Shot {
       dark: { type: 'boolean' },
     },
   });
-  const modules = selectModules(positionals).filter(({ demo }) => demo);
+  const modules = selectModules(positionals);
   const folder = resolve(values.out);
   const [width, height] = values.size.split('x').map(Number);
   const start = values.from ? exampleLink(values.from) : encodeLink(blankDocument);

@@ -67,12 +67,6 @@ export interface Profile {
 
   /** The architecture that it is usually shown with, if it cannot run without one. */
   usualArchitecture?: string;
-  /** The learner that it is usually shown with, if not Q-learning or FedAvg. */
-  usualLearner?: string;
-  /** The number of agents that it starts with, if its field is too small for more. */
-  usualAgents?: number;
-  /** Parameter values that are easier to watch than the defaults. */
-  usualValues?: Readonly<Record<string, Value>>;
   /** Whether its learners train a model together, and so always communicate. */
   trainsModel?: boolean;
   /**

@@ -1,18 +1,46 @@
 import { describe, expect, it } from 'vitest';
 import { demoChecks } from '../../../src/analysis/conformance/demos.ts';
-import { catalog } from '../../../src/engine/catalog.ts';
+import { number } from '../../../src/engine/contract/params.ts';
+import { moduleOf } from '../../../src/worker/playground/compatibility.ts';
 import { afterChoosing, demoModules, findDullParts, stateOf } from '../../helpers/demos.ts';
 
-describe.each(demoModules.filter(({ family }) => family === 'learner' || family === 'environment'))(
-  '$family $id',
-  ({ family, id }) => {
-    const entry = catalog[family].get(id);
-    for (const { says, check } of demoChecks)
-      it(says, () => expect(() => entry && check(family, entry)).not.toThrow());
+describe.each(demoModules)('$name', ({ family, id }) => {
+  const entry = moduleOf(family, id);
+  for (const { says, check } of demoChecks) it(says, () => expect(() => check(family, entry)).not.toThrow());
 
-    it('has two moving charts within five seconds of being chosen', async () => {
-      const { document } = await afterChoosing(stateOf(), family, id);
-      expect(findDullParts(document)).toEqual([]);
+  it('has two moving charts within five seconds of being chosen', async () => {
+    const { document } = await afterChoosing(stateOf(), family, id);
+    expect(findDullParts(document)).toEqual([]);
+  });
+});
+
+describe('the checks of a built-in module reject one without', () => {
+  const voter = moduleOf('protocol', 'voter');
+  const problemsOf = (changes: Partial<typeof voter>): string[] =>
+    demoChecks.flatMap(({ check }) => {
+      try {
+        check('protocol', { ...voter, ...changes });
+        return [];
+      } catch (error) {
+        return String(error);
+      }
     });
-  },
-);
+
+  it.each([
+    ['a demo', { demo: undefined }, /demo: nothing/],
+    ['rules', { rules: undefined }, /rules: 0/],
+    ['a glyph', { glyphs: [] }, /glyphs: none/],
+    ['state colours', { channels: voter.channels?.map((one) => ({ ...one, colours: undefined })) }, /colour/],
+    [
+      'units',
+      { params: { waitSeconds: number({ label: 'Wait', help: 'A wait.', default: 1, min: 0, max: 2 }) } },
+      /without a unit/,
+    ],
+  ])('%s', (_what, changes, message) => expect(problemsOf(changes).join()).toMatch(message));
+
+  it('moving charts', async () => {
+    const { document } = await afterChoosing(stateOf(), 'protocol', 'voter');
+    const flat = { ...document, view: { ...document.view, charts: ['world.alive', 'world.sent'] } };
+    expect(findDullParts(flat)).toEqual([expect.stringContaining('world.alive does not move')]);
+  });
+});

@@ -77,11 +77,10 @@ describe('profiles', () => {
       const conditions = [profile.sendsMessages, profile.hasTimers].flatMap((fact) =>
         typeof fact === 'object' ? fact : [],
       );
-      const keys = [...conditions.map(({ key }) => key), ...Object.keys(profile.usualValues ?? {})];
-      const { usualLearner, usualArchitecture } = profile;
+      const keys = conditions.map(({ key }) => key);
+      const { usualArchitecture } = profile;
       return [
         ...keys.map((key) => ({ id, name: key, exists: key in params })),
-        { id, name: usualLearner, exists: catalog.learner.has(usualLearner ?? '') },
         { id, name: usualArchitecture, exists: catalog.architecture.has(usualArchitecture ?? '') },
       ].filter(({ name }) => name !== undefined);
     });

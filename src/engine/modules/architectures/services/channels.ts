@@ -12,6 +12,7 @@ const monolithRole: DeploymentChannel = {
   id: 'role',
   label: 'Role',
   categories: ['worker'],
+  colours: ['blue'],
   read: (_state, host) => perAgent(host, () => 0),
 };
 
@@ -21,6 +22,7 @@ const serviceRole: DeploymentChannel = {
   categories: Array.from({ length: SERVICE_COLOURS }, (_, i) =>
     i < SERVICE_COLOURS - 1 ? `service ${i + 1}` : 'service 8, 16 …',
   ),
+  colours: ['blue', 'green', 'purple', 'cyan', 'ochre', 'pink', 'ink', 'grey'],
   categoryLabels: serviceLegend,
   read: ({ serviceOf }, host) => perAgent(host, (agent) => Math.max(0, serviceOf[agent]) % SERVICE_COLOURS),
 };
@@ -82,6 +84,7 @@ export const deploymentChannels = (isMonolith: boolean): DeploymentChannel[] => 
     id: 'standing',
     label: 'Replica state',
     categories: ['serving', 'spare', 'starting', 'draining', 'down'],
+    colours: ['blue', 'grey', 'paleBlue', 'ochre', 'wrong'],
     read: ({ status }, host) => perAgent(host, (agent) => (host.alive[agent] ? status[agent] : DOWN)),
   },
   ...(isMonolith ? [lockChannel, progressChannel] : []),

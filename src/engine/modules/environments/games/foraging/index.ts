@@ -43,7 +43,7 @@ export const foraging = defineEnvironment<typeof params, ForagingState>({
   words: 'LBF, multi-agent reinforcement learning, MARL, cooperation, ants, swarm robots',
   source:
     'Albrecht & Ramamoorthy, AAMAS 2013; Papoudakis, Christianos, Schäfer & Albrecht, NeurIPS 2021 (level-based foraging).',
-  profile: { problem: 'teamGame', usualAgents: 2, stepsPerSecond: 400 },
+  profile: { problem: 'teamGame', stepsPerSecond: 400 },
   demo: {
     topic: 'cooperation',
     tagline: 'Collect food that is too heavy for one agent',

@@ -23,7 +23,7 @@ export const pursuit = defineEnvironment<typeof params, PursuitState>({
   summary: 'Hunters with limited vision learn to capture randomly moving prey. Each capture ends an episode.',
   words: 'predator prey, hunters, pursuit-evasion, Tan 1993, cooperative MARL, robots',
   source: 'M. Tan, Multi-agent reinforcement learning: independent vs. cooperative agents, ICML 1993.',
-  profile: { problem: 'teamGame', usualAgents: 3, hasOwnPicture: true, stepsPerSecond: 100 },
+  profile: { problem: 'teamGame', hasOwnPicture: true, stepsPerSecond: 100 },
   demo: {
     topic: 'cooperation',
     tagline: 'Hunters that see only nearby cells chase a prey',

@@ -52,7 +52,7 @@ export const bandit = defineEnvironment<typeof params, BanditState>({
   words: 'MAB, k-armed bandit, regret, exploration, exploitation, A/B testing, advertising, casino',
   source:
     'Lai & Robbins 1985; Auer, Cesa-Bianchi & Fischer, Machine Learning 47, 2002; Sutton & Barto 2018, chapter 2.',
-  profile: { separates: 'agents', problem: 'bandit', usualLearner: 'ucb1', stepsPerSecond: 10 },
+  profile: { separates: 'agents', problem: 'bandit', stepsPerSecond: 10 },
   demo: {
     topic: 'control',
     tagline: 'Find the option that pays best by trial and error',

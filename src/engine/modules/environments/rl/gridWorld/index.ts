@@ -31,7 +31,6 @@ export const gridWorld = defineEnvironment<typeof params, GridWorldState>({
   source: 'Sutton & Barto, Reinforcement Learning, 2018, examples 6.6, 8.1 and 8.2.',
   profile: {
     separates: 'agents',
-    usualValues: { board: 'maze' },
     hasOwnPicture: true,
     stepsPerSecond: 300,
     charts: ['environment.steps', 'learner.meanReward'],

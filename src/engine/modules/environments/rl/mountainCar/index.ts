@@ -54,7 +54,7 @@ export const mountainCar = defineEnvironment<typeof params, State>({
   words: 'MountainCar, classic control, continuous state, tile coding',
   source:
     'Sutton & Barto 2018, example 10.1; Moore 1990. Position and speed are discretized into 64 levels; 8 tilings of 8 × 8 tiles.',
-  profile: { separates: 'agents', usualLearner: 'linear-td', stepsPerSecond: 400 },
+  profile: { separates: 'agents', stepsPerSecond: 400 },
   demo: {
     topic: 'control',
     tagline: 'Swing back and forth to climb out of a valley',

@@ -26,7 +26,7 @@ export const records = defineEnvironment<typeof params, State>({
   words: 'KV store, state machine, linearizability, total order, registers, records, database, bank accounts',
   source:
     'F. Schneider, Implementing fault-tolerant services using the state machine approach, ACM Computing Surveys 22(4), 1990.',
-  profile: { maxAgents: 200, usualValues: { rate: 10 } },
+  profile: { maxAgents: 200 },
   demo: recordsDemo,
   params,
   timers: ['arrival', 'patience'],

@@ -31,7 +31,6 @@ export const tasks = defineEnvironment<typeof params, TasksState>({
     'Task properties of arXiv:2512.08296 (decomposability, sequential depth, tool count); DAG tasks as in Graham 1969.',
   profile: {
     usualArchitecture: 'centralized',
-    usualValues: { arrivals: 'one' },
     charts: ['environment.stepsRight', 'environment.tokens'],
   },
   demo: tasksDemo,
