@@ -47,7 +47,7 @@ export const linearConsensusDemo: Demo = {
     main: 'network',
     charts: ['agents:value', 'protocol.error'],
     controls: ['agents', 'topology.eachSide', 'protocol.stubborn', 'network.loss'],
-    pace: 0.8,
+    pace: 0.7,
     duration: 30,
   },
 };

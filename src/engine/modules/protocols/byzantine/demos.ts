@@ -4,7 +4,7 @@ import { latency, noUpdates, traitors, updatesEvery } from '../shared/demos.ts';
 export const brachaBroadcastDemo: Demo = {
   topic: 'byzantine',
   tagline: 'Deliver the same value everywhere, despite traitors',
-  scenario: { agents: 7, network: latency(1.2), environment: updatesEvery(5.5), faults: [traitors(1)] },
+  scenario: { agents: 4, network: latency(1.2), environment: updatesEvery(5.5), faults: [traitors(1)] },
   view: {
     main: 'network',
     charts: ['protocol.echoed', 'protocol.ready'],
@@ -64,6 +64,7 @@ export const basicHotstuffDemo: Demo = {
     charts: ['protocol.committed', 'protocol.view'],
     controls: ['agents', 'faults.0.liars', 'protocol.tenure', 'network.meanSeconds'],
     pace: 0.06,
+    start: 0.15,
     duration: 2,
   },
 };

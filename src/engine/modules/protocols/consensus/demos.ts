@@ -15,7 +15,7 @@ export const raftDemo: Demo = {
   },
   view: {
     main: 'network',
-    charts: ['protocol.committed', 'protocol.term'],
+    charts: ['protocol.committed', 'environment.waiting'],
     controls: [
       'agents',
       'protocol.electionTimeoutMax',
@@ -39,7 +39,7 @@ export const paxosDemo: Demo = {
   },
   view: {
     main: 'network',
-    charts: ['protocol.committed', 'protocol.ballots'],
+    charts: ['protocol.committed', 'environment.waiting'],
     controls: ['agents', 'protocol.timeoutMax', 'network.meanSeconds', 'network.loss'],
     pace: 0.085,
     duration: 3,

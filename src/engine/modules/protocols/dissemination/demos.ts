@@ -43,7 +43,7 @@ export const antiEntropyDemo: Demo = {
   topic: 'dissemination',
   tagline: 'Compare notes with a neighbour, and fill the gaps',
   scenario: {
-    agents: 16,
+    agents: 20,
     topology: { id: 'random-regular' },
     network: { id: 'constant', meanSeconds: 0.65 },
     environment: updatesEvery(10),
@@ -58,8 +58,9 @@ export const antiEntropyDemo: Demo = {
       'environment.meanSeconds',
       'network.loss',
     ],
-    pace: 1.8,
-    duration: 48,
+    pace: 1,
+    start: 10,
+    duration: 50,
   },
 };
 

@@ -36,7 +36,8 @@ const params = {
     words: 'infection rate, transmission rate',
     default: 0.6,
     min: 0,
-    max: 100,
+    // From this maximum on, a slider that starts at 0 is logarithmic.
+    max: 200,
     step: 0.01,
     unit: '1/s',
     live: true,

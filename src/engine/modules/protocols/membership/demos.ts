@@ -25,10 +25,10 @@ export const hyparviewDemo: Demo = {
   tagline: 'Keep a few links, and replace those that fail',
   values: { active: 4, timeoutSeconds: 5, shuffleSeconds: 15 },
   scenario: {
-    agents: 20,
+    agents: 16,
     network: latency(0.3),
     environment: noUpdates,
-    faults: [{ ...regularCrashes(12, 24, 16), many: 4 }],
+    faults: [{ ...regularCrashes(12, 24, 16), many: 3 }],
   },
   view: {
     main: 'network',

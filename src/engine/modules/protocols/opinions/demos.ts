@@ -16,8 +16,8 @@ export const opinionDynamicsDemo: Demo = {
     main: 'network',
     charts: ['agents:value', 'protocol.extent'],
     controls: ['protocol.openness', 'protocol.stubborn', 'protocol.self', 'agents'],
-    pace: 0.8,
-    duration: 40,
+    pace: 0.5,
+    duration: 20,
     scaling: { measure: 'consensus-time', against: 'topology.outside', from: 1, to: 5, steps: 5, seeds: 6 },
   },
 };

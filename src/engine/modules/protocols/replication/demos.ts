@@ -53,8 +53,8 @@ export const primaryBackupDemo: Demo = {
   values: { beatSeconds: 1, timeoutSeconds: 2.5 },
   scenario: {
     agents: 4,
-    network: latency(0.3),
-    environment: { id: 'records', rate: 1 },
+    network: latency(0.5),
+    environment: { id: 'records', rate: 1.5 },
     faults: [{ ...regularCrashes(6, 20, 8), who: 'first' }],
   },
   view: {

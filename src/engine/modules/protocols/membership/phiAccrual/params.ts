@@ -16,7 +16,8 @@ export const params = {
     help: 'Standard deviation of the normally distributed interval between heartbeats.',
     default: 0.2,
     min: 0,
-    max: 100,
+    // From this maximum on, a slider that starts at 0 is logarithmic.
+    max: 200,
     step: 0.01,
     unit: 's',
     live: true,

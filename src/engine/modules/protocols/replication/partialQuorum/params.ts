@@ -7,6 +7,7 @@ export const params = {
     default: 1,
     min: 1,
     max: 100,
+    scale: 'log',
     live: true,
   }),
   read: integer({
@@ -15,6 +16,7 @@ export const params = {
     default: 1,
     min: 1,
     max: 100,
+    scale: 'log',
     live: true,
   }),
   periodSeconds: number({
