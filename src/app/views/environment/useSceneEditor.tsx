@@ -90,6 +90,7 @@ export function useSceneEditor(
   const button = editable && (
     <button
       ref={setToggle}
+      data-edits={editable.kind}
       type="button"
       className={target ? 'link' : isEditing ? 'button primary' : 'viz-button'}
       onClick={() => setOpen(!isOpen)}
