@@ -92,7 +92,12 @@ const workflowDelays: Readonly<Record<string, string>> = {
 const NOTABLE_FAILURES = 5;
 const FAILED_RUNS = 'environment.failed';
 
+/** Fewer runs may not have taken every branch. */
+const ENOUGH_RUNS = 20;
+
 function describeWorkflow(run: Reading): string {
+  if (run.value('environment.runs') < ENOUGH_RUNS)
+    return `After only ${count(run, 'environment.runs', 'run')}, the mean time is ${run.text(RUN_TIME)}.`;
   if (run.value(FAILED_RUNS) >= NOTABLE_FAILURES)
     return `Runs average ${run.text(RUN_TIME)}, and ${run.text(FAILED_RUNS)} of them fail.`;
   const [largest] = Object.keys(workflowDelays).sort((a, b) => run.value(b) - run.value(a));

@@ -89,6 +89,15 @@ it('takes the edge that is furthest from the start as the loop', () => {
   ]);
 });
 
+it.each([DESKTOP, PHONE])('labels the start, the end and every branch in %o', (size) => {
+  expect(draw(scenarioOf(patterns.router, 1), 0, size).words).toEqual(
+    expect.arrayContaining(['Start', 'End', '60%', '30%', '10%']),
+  );
+  expect(draw(scenarioOf(patterns.critic, 1), 0, size).words).toEqual(
+    expect.arrayContaining(['50%', '50%, at most 3×']),
+  );
+});
+
 it('shows the queue, the limits and what is assumed', () => {
   const workflow = workflowOf({ a: { copies: 'width', seconds: 2, input: 100, assumed: ['seconds'] } });
   const { words } = draw(scenarioOf(workflow, 6, { concurrency: 2, tokensPerMinute: 600 }), 1, DESKTOP);

@@ -16,6 +16,15 @@ import { describeProvider, drawProvider, PROVIDER_HEIGHT } from './provider.ts';
 const FLIGHT_SHARE = 0.025;
 /** Where along its edge a label is tried. */
 const LABEL_SHARES = [0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8];
+/** On the edge, or else beside it. */
+const LABEL_OFFSETS = [
+  [0, 0],
+  [0, -15],
+  [0, 15],
+  [24, 0],
+];
+/** No label covers this much around the tip of an arrow. */
+const ARROW_ROOM = 8;
 const MARGIN = 3;
 /** The height that even a chain of single calls asks for, so that it stands clear of a panel below. */
 const ROOMY_HEIGHT = 360;
@@ -53,7 +62,7 @@ function drawTerminals(
     const text = i === 0 ? 'Start' : 'End';
     const style = { fill: palette.soft };
     if (isDownwards) labels.place(text, x + width + 6, centre.y, style);
-    else labels.place(text, x + i * width, y - 10, { ...style, anchor: i === 0 ? 'start' : 'end' });
+    else labels.place(text, x + i * width, y - 11, { ...style, anchor: i === 0 ? 'start' : 'end' });
   }
 }
 
@@ -64,9 +73,11 @@ function labelEdges(
   { lines }: Geometry,
 ): void {
   const style = { fill: palette.ink, anchor: 'middle' } as const;
+  for (const { x, y } of lines.map((line) => line[line.length - 1])) labels.reserveDisc(x, y, ARROW_ROOM);
   for (const [index, { label }] of edges.entries()) {
     if (label === '') continue;
-    const places = LABEL_SHARES.map((share) => pointAlong(lines[index], share));
+    const points = LABEL_SHARES.map((share) => pointAlong(lines[index], share));
+    const places = LABEL_OFFSETS.flatMap(([dx, dy]) => points.map(({ x, y }) => ({ x: x + dx, y: y + dy })));
     listShorterForms(label).some((text) => places.some(({ x, y }) => labels.place(text, x, y, style)));
   }
 }
