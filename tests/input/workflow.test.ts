@@ -107,6 +107,7 @@ const longChain = `graph TD\n${Array.from({ length: 60 }, (_, i) => `n${i}`).joi
 it.each([
   [longChain, 'expected at most 50'],
   ['graph TD\na --> ', 'line 2: found nothing; expected a node id'],
+  ['graph TD\n__start__ --> a --> __start__', 'a links to __start__'],
   ['sequenceDiagram\nA->>B: hi', 'found no flowchart'],
   ['{"nodes":{"start":{"next":[{"to":["a"]}]},"a":{"next":[{"to":["a"]}]}}}', 'the cycle a → a has no bound'],
 ])('refuses a bad workflow (%#)', (text, message) => {

@@ -120,6 +120,9 @@ export function readChart(text: string, warnings: string[]): Chart {
     source: names.get(source) ?? source,
     target: names.get(target) ?? target,
   }));
+  const intoStart = named.find(({ target }) => target === START);
+  if (intoStart)
+    throw new RangeError(`${intoStart.source} links to __start__; expected a link to a node after it`);
   for (const link of named) nodes.get(link.source)?.links.push(link);
   if (start.links.length === 0) {
     const all = [...nodes].slice(1);

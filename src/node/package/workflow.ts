@@ -72,7 +72,7 @@ function checkWidth({ widths, needsWork, work }: LearnedWorkflow, width: number 
     throw new RangeError(`width: ${width}; expected none, because no node in these runs has a fan-out`);
   if (needsWork && !work)
     throw new RangeError(
-      `the runs have too few widths (${listSome(widths)}) to show how the work is divided; expected work=total (the copies share a fixed total), work=each (every copy does as much as now), or runs at a second width`,
+      `runs at width ${listSome(widths)} alone cannot show how the work is divided; expected work=total (the copies share a fixed total), work=each (every copy does as much as now), or runs at a second width`,
     );
 }
 
