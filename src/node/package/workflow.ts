@@ -69,7 +69,9 @@ function checkSettings(settings: WorkflowSettings): void {
 
 function checkWidth({ widths, needsWork, work }: LearnedWorkflow, width: number | undefined): void {
   if (widths.length === 0 && width !== undefined && width !== 1)
-    throw new RangeError(`width: ${width}; expected none, because no node in these runs has a fan-out`);
+    throw new RangeError(
+      `width: ${width}; expected none, because no node in these runs has a fan-out of steady width`,
+    );
   if (needsWork && !work)
     throw new RangeError(
       `runs at width ${listSome(widths)} alone cannot show how the work is divided; expected work=total (the copies share a fixed total), work=each (every copy does as much as now), or runs at a second width`,

@@ -2,8 +2,8 @@
 import { type Amount, type Branch, START, type Workflow } from '../../engine/contract/workflow.ts';
 import { listSome } from '../../input/report.ts';
 import { formatInteger } from '../display.ts';
-import type { WorkRule } from './nodes.ts';
 import { round } from '../values.ts';
+import type { WorkRule } from './nodes.ts';
 
 export const LIMITS_OF_PREDICTION =
   'The method was checked with real LangGraph against a mock model, not a real one. It does not predict the quality of answers.';

@@ -11,8 +11,8 @@ import { planWorkflow } from '../../engine/modules/environments/workloads/workfl
 import { countOf, listSome, withContext } from '../../input/report.ts';
 import { type Bill, createBill } from '../analysis/cost.ts';
 import type { Trace } from '../model.ts';
-import { learnNode, type Observation, observeNodes, type WorkRule } from './nodes.ts';
 import { round } from '../values.ts';
+import { learnNode, type Observation, observeNodes, type WorkRule } from './nodes.ts';
 import {
   attemptsOf,
   findWideNodes,
@@ -28,7 +28,8 @@ import { learnStructure } from './structure.ts';
 const MIN_RUNS_PER_WIDTH = 3;
 /** Tokens are predicted only if this share of the model calls records them. */
 const MIN_USAGE_SHARE = 0.9;
-const SHARED_FIELDS: readonly AssumableField[] = ['input', 'output'];
+const TOTAL_WORK_WARNING =
+  'Instructions that every copy repeats count as shared work, so a larger width will use more tokens than predicted. Runs at a second width show how many.';
 
 /** The runs to learn from, with what is decided once and holds for every resample of them. */
 export interface Pilot {
@@ -106,7 +107,7 @@ export function fitWorkflow({ runs, wideNodes, variesWidth }: Pilot, work?: Work
     const node = learnNode(own, { runCount: runs.length, isWide, variesWidth, work });
     // A source whose only visits ended failed runs has no recorded successors.
     const join = joins.get(name)?.filter((source) => next.has(source));
-    const assumed = node.tool ? (['seconds'] as const) : SHARED_FIELDS;
+    const assumed: AssumableField[] = node.tool ? ['seconds'] : ['input', 'output'];
     return [
       name,
       {
@@ -146,11 +147,7 @@ export function learnFromPilot(pilot: Pilot, work?: WorkRule): LearnedWorkflow {
     ),
     ...[...observations].flatMap(([name, own]) => describeDoubts(name, own, wideNodes.has(name))),
     ...(hasTokens ? [] : ['Many model calls record no tokens, so tokens and cost are not predicted.']),
-    ...(needsWork && work === 'total'
-      ? [
-          'Instructions that every copy repeats count as shared work, so a larger width will use more tokens than predicted. Runs at a second width show how many.',
-        ]
-      : []),
+    ...(needsWork && work === 'total' ? [TOTAL_WORK_WARNING] : []),
     ...(work && !needsWork
       ? [`work=${work} is ignored: it applies only to a fan-out with one recorded width.`]
       : []),

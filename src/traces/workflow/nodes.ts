@@ -108,11 +108,11 @@ function shareAmongCopies({ base = 0, per = {}, ...noise }: Law, width: number):
 
 function learnFailure(visits: readonly Visit[]): FailureRule | undefined {
   const attempts = attemptsOf(visits);
-  const failed = attempts.filter(({ hasFailed }) => hasFailed);
+  const isOwnFailure = ({ hasFailed, isAborted }: Attempt): boolean => hasFailed && !isAborted;
+  const failed = attempts.filter(isOwnFailure);
   if (failed.length === 0) return undefined;
   const copies = visits.flatMap((visit) => visit.copies);
-  // When one copy fails the run, LangGraph aborts the others, so only the longest series shows the limit.
-  const isExhausted = copies.some((tries) => tries.every(({ hasFailed }) => hasFailed));
+  const isExhausted = copies.some((tries) => tries.every(isOwnFailure));
   const longest = max(copies, ({ length }) => length) ?? 1;
   const waits = copies.flatMap(([first, second]) => (second ? Math.max(0, second.start - first.end) : []));
   return {

@@ -6,9 +6,9 @@ import { Chance } from '../../engine/math/chance.ts';
 import type { Settings } from '../../engine/modules/environments/workloads/workflow/params.ts';
 import { maxCalls, planWorkflow } from '../../engine/modules/environments/workloads/workflow/plan.ts';
 import { simulateRun } from '../../engine/modules/environments/workloads/workflow/simulate.ts';
+import { round } from '../values.ts';
 import { fitWorkflow, type LearnedWorkflow, type Pilot } from './learn.ts';
 import { type NodePrices, withPrices } from './prices.ts';
-import { round } from '../values.ts';
 
 const SEED = 1;
 const RESAMPLES = 60;

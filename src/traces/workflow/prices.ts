@@ -3,8 +3,8 @@ import { sum } from 'd3';
 import type { Workflow, WorkflowNode } from '../../engine/contract/workflow.ts';
 import { listSome } from '../../input/report.ts';
 import { computeCost, computeOutputCost, type Pricing } from '../analysis/cost.ts';
-import type { LearnedWorkflow } from './learn.ts';
 import { round } from '../values.ts';
+import type { LearnedWorkflow } from './learn.ts';
 
 export interface NodePrices {
   byNode: Map<string, WorkflowNode['price']>;

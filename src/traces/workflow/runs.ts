@@ -10,12 +10,15 @@ export const MIN_RUNS = 5;
 /** A node's copies follow the width if they equal it in this share of its visits. */
 const WIDTH_AGREEMENT = 0.9;
 const ENTRY_NODE = '__start__';
+const ABORT = /AbortError|CancelledError/;
 
 /** One try of a task. Tokens are summed over the model calls in it. */
 export interface Attempt {
   start: number;
   end: number;
   hasFailed: boolean;
+  /** It failed only because another task had failed the run. */
+  isAborted: boolean;
   input: number;
   output: number;
   modelCalls: Span[];
@@ -59,7 +62,17 @@ function findTasks({ spans }: Trace): Map<number, TaskSpan[]> {
     const { graphTask: task, parent, start, end, kind, usage } = span;
     let attempt = enclosing[parent];
     if (!attempt && task && task.node !== ENTRY_NODE) {
-      attempt = { start, end, hasFailed: Boolean(span.error), input: 0, output: 0, modelCalls: [] };
+      const runError: string | undefined = spans[parent]?.error;
+      const isAborted = runError !== undefined && span.error !== runError && ABORT.test(span.error ?? '');
+      attempt = {
+        start,
+        end,
+        hasFailed: Boolean(span.error),
+        isAborted,
+        input: 0,
+        output: 0,
+        modelCalls: [],
+      };
       getOrCreate(tasks, parent, () => []).push({ task, attempt });
     }
     enclosing.push(attempt);

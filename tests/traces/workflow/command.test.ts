@@ -23,3 +23,9 @@ it('predicts, and saves a scenario that runs the same way', async () => {
   const { measures } = run(file, { set: { 'environment.limit': 3 } });
   expect(measures['environment.seconds']).toBeCloseTo(4);
 }, 60_000);
+
+it('does not save over a trace', async () => {
+  const { code, error } = await murmuration('trace', dirname(runs), '--workflow', runs);
+  expect(code).not.toBe(0);
+  expect(error).toContain('one of the traces');
+}, 60_000);

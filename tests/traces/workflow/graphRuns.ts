@@ -14,6 +14,7 @@ export interface Task {
   failures?: number;
   /** No attempt succeeds, and the run fails. */
   isExhausted?: boolean;
+  message?: string;
 }
 
 /** The steps of one run. A name stands for a node with one call of a second. */
@@ -21,7 +22,7 @@ export type Steps = (string | Task)[][];
 
 function runSpans(steps: Steps, traceId: string): object[] {
   const spans: object[] = [];
-  const error = { status: { code: 2, message: 'Overloaded' } };
+  const error = (message = 'Overloaded'): object => ({ status: { code: 2, message } });
   let hasFailed = false;
   let stepStart = 0;
   for (const [step, tasks] of steps.entries()) {
@@ -49,7 +50,9 @@ function runSpans(steps: Steps, traceId: string): object[] {
         for (let attempt = 0; attempt < failures + Number(!isExhausted); attempt++) {
           const id = `${node}-${step}-${copy}-${attempt}`;
           const [start, end] = [stepStart + attempt * seconds, stepStart + (attempt + 1) * seconds];
-          spans.push(span(`graph/${id}`, start, end, { metadata }, attempt < failures ? error : {}));
+          spans.push(
+            span(`graph/${id}`, start, end, { metadata }, attempt < failures ? error(task.message) : {}),
+          );
           if (attempt === failures && input > 0)
             spans.push(
               span(`${id}/${id}-call`, start, end, {
@@ -64,7 +67,7 @@ function runSpans(steps: Steps, traceId: string): object[] {
     }
     stepStart = stepEnd;
   }
-  spans.push(span('graph', 0, stepStart, {}, hasFailed ? error : {}));
+  spans.push(span('graph', 0, stepStart, {}, hasFailed ? error() : {}));
   return spans.map((one) => ({ ...one, traceId }));
 }
 

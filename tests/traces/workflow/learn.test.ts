@@ -63,6 +63,17 @@ describe('failures', () => {
     expect(a.copies).toBeUndefined();
   });
 
+  it('do not include the tasks that another one’s failure aborted', () => {
+    const failed = { failures: 1, isExhausted: true };
+    const step = [
+      { node: 'a', ...failed },
+      { node: 'b', ...failed, message: 'AbortError: This operation was aborted' },
+    ];
+    const { a, b } = nodesOf([[step], ...repeat(4, [['a', 'b']])]);
+    expect(a.failure).toMatchObject({ p: 0.2, attempts: 1 });
+    expect(b.failure).toBeUndefined();
+  });
+
   it('take their limit from a run that exhausted it, which is no branch to the end', () => {
     const { a } = nodesOf([[[{ node: 'a', failures: 2, isExhausted: true }]], ...repeat(5, retried)]);
     expect(a.failure?.attempts).toBe(2);

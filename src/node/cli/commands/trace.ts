@@ -1,4 +1,5 @@
 import { readFile, writeFile } from 'node:fs/promises';
+import { resolve } from 'node:path';
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import { encodeFile } from '../../../content/documents/savedFile.ts';
 import { decodeText } from '../../../input/decode.ts';
@@ -119,6 +120,10 @@ function parseSettings(text: string, previous: TraceOptions['predict']): TraceOp
 }
 
 async function learn(traces: TraceSet, { predict, workflow, price }: TraceOptions): Promise<WorkflowReport> {
+  if (workflow !== undefined && traces.traces.some(({ file }) => file && resolve(file) === resolve(workflow)))
+    throw new RangeError(
+      `--workflow ${workflow}: one of the traces; expected a file to save the scenario in`,
+    );
   const { learnWithDocument } = await import('../../package/workflow.ts');
   const prices = { prices: price?.get(ALL_MODELS), modelPrices: price };
   const { report, document } = withContext(predict ? '--predict' : '--workflow', () =>
