@@ -51,6 +51,8 @@ export function formatQuantity(value: number, baseUnit = '', digits = 3): string
   if (unit === '' || Number.isNaN(value)) return number;
   if (unit === '€' || unit === '$') return number.replace(/^−?/, (sign) => sign + unit);
   if (unit.startsWith('1/')) return number + unit.slice(1);
+  // Regular plurals only: "steps", but not "entries" or "batches".
+  if (number === '1' && /^[a-z]{3,}(?<![hi]e)s$/.test(unit)) return `1 ${unit.slice(0, -1)}`;
   return /^[%×/]/.test(unit) ? number + unit : `${number} ${unit}`;
 }
 

@@ -47,7 +47,16 @@ export interface DemoView {
   /** Axis limits, by chart. */
   ranges?: Readonly<Record<string, { y: readonly [number, number] | 'all'; log?: boolean }>>;
   /** The Scaling tab's measure and range, where the first of the scenario's measures is not the module's own. */
-  scaling?: { measure: string; against?: string; from?: number; to?: number; steps?: number; seeds?: number };
+  scaling?: {
+    measure: string;
+    against?: string;
+    from?: number;
+    to?: number;
+    steps?: number;
+    spacing?: 'linear' | 'log';
+    seeds?: number;
+    seconds?: number;
+  };
   /** The title of the one panel of the environment view to open, such as "Votes". */
   panel?: string;
   layout?: 'force' | 'ring' | 'line' | 'grid' | 'layered' | 'distance' | 'topology';

@@ -94,7 +94,10 @@ export function EnvironmentView(props: EnvironmentViewProps): ReactNode {
       editor.track(drawn, size.scale);
       return () =>
         legend
-          .get([data, palette, choice, failure, editor.edited?.label], () => new LegendHistory())
+          .get(
+            [data, palette, choice, failure, editor.edited?.label, panels.length],
+            () => new LegendHistory(),
+          )
           .extend(rest);
     },
   });

@@ -42,11 +42,12 @@ export function overviewPanels(panels: readonly Panel[], { width, height }: Size
   return panels.filter((_, i) => i === 0 || fit(panels.slice(0, i + 1)));
 }
 
-/** Null unless the view is wider than tall and has room for every panel. */
+/** Null unless the view is wider than tall, has room for every panel, and is too low to stack them at full size. */
 function arrangeInRow(panels: readonly Panel[], { width, height }: Size): Rect[] | null {
   const room = width - COLUMN_GAP * (panels.length - 1);
   const widths = panels.map(({ minWidth = Infinity }) => minWidth);
   if (panels.length < 2 || width < height || sum(widths) > room) return null;
+  if (sum(panels, ({ maxHeight }) => maxHeight + TITLE_HEIGHT) <= height) return null;
   let x = 0;
   return widths.map((minWidth) => {
     const box = { x, y: 0, width: (minWidth * room) / sum(widths), height };

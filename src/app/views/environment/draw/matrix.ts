@@ -39,9 +39,16 @@ const widest = (texts: readonly (string | undefined)[]): number =>
 const measureGroupGaps = ({ rows }: MatrixScene): number =>
   GROUP_GAP * rows.slice(1).filter(({ startsGroup }) => startsGroup).length;
 
-function layOut(scene: MatrixScene, rect: Rect): MatrixLayout {
+/** An environment does not know the names that other modules give to agents, such as "Student 3". */
+const nameRow = ({ data }: PanelContext, { label, agent }: MatrixRow): string =>
+  agent !== undefined && label === `Agent ${agent}` ? data.agentName(agent) : label;
+
+function layOut(context: PanelContext, scene: MatrixScene, rect: Rect): MatrixLayout {
   const { columns, rowTitle, columnTitle } = scene;
-  const labelWidth = Math.min(0.36 * rect.width, widest([rowTitle, ...scene.rows.map(({ label }) => label)]));
+  const labelWidth = Math.min(
+    0.36 * rect.width,
+    widest([rowTitle, ...scene.rows.map((row) => nameRow(context, row))]),
+  );
   const noteWidth = Math.min(0.25 * rect.width, widest(scene.rows.map(({ note }) => note)));
   const room = rect.width - labelWidth - noteWidth;
   const cellWidth = Math.min(MAX_CELL_WIDTH, room / Math.max(1, columns.length));
@@ -82,10 +89,11 @@ function layOut(scene: MatrixScene, rect: Rect): MatrixLayout {
 function drawLabels(
   surface: Surface,
   rect: Rect,
-  { palette, agent }: PanelContext,
+  context: PanelContext,
   scene: MatrixScene,
   { rows, left, cellWidth, labelWidth, noteWidth, showsColumns, cellsTop }: MatrixLayout,
 ): void {
+  const { palette, agent } = context;
   const width = cellWidth * scene.columns.length;
   const heading = { fill: palette.soft, anchor: 'middle' } as const;
   const headerY = cellsTop - HEADER_LINE / 2 - 1;
@@ -111,7 +119,7 @@ function drawLabels(
       size: clamp(Math.floor(box.height - 2), 11, FONT.size),
       bold: row.isSummary || row.agent === agent,
     };
-    writeWithin(surface, labelWidth - LABEL_GAP + 1, row.label, left - LABEL_GAP, y, {
+    writeWithin(surface, labelWidth - LABEL_GAP + 1, nameRow(context, row), left - LABEL_GAP, y, {
       ...style,
       anchor: 'end',
     });
@@ -159,7 +167,7 @@ function describeRow({ label, cells, note }: MatrixRow, columns: readonly string
 
 function drawMatrix(surface: Surface, rect: Rect, context: PanelContext, scene: MatrixScene): DrawnPanel {
   const { palette } = context;
-  const layout = layOut(scene, rect);
+  const layout = layOut(context, scene, rect);
   const { rows, cellWidth } = layout;
   const painter = new ScenePainter(surface, palette);
   const { shade, legend } = createShading(context, scene);

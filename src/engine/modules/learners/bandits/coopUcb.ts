@@ -176,6 +176,7 @@ export const coopUcb = defineRlLearner<typeof params, CoopUcbMemory>({
       main: 'network',
       charts: ['environment.optimal', 'environment.regret'],
       controls: ['learner.mixing', 'agents', 'network.loss'],
+      xAxis: 'learner.rounds',
       colour: 'choice',
       pace: 2,
       duration: 80,

@@ -148,6 +148,15 @@ export const lenientQ = defineRlLearner<typeof params, LenientQMemory>({
     values: { alpha: 0.3, cooling: 0.97, moderation: 1e4 },
     ...showCoordination('climbing', {
       controls: ['learner.cooling', 'learner.moderation', 'learner.alpha'],
+      scaling: {
+        measure: 'payoff',
+        against: 'learner.rounds',
+        from: 200,
+        to: 1600,
+        steps: 4,
+        spacing: 'log',
+        seeds: 6,
+      },
       pace: 100,
       window: 50,
     }),

@@ -106,7 +106,11 @@ export const policyDistillation = defineRlLearner<typeof params, DistillationMem
     values: { alpha: 0.5, students: 2 },
     ...showMaze(
       STEP_COST_MAZE,
-      { controls: ['learner.students', 'learner.shareEvery', 'learner.studentStep'] },
+      {
+        controls: ['learner.students', 'learner.shareEvery', 'learner.studentStep'],
+        scaling: { measure: 'steps-to-route', seeds: 4 },
+        pace: 400,
+      },
       4,
     ),
   },
@@ -188,6 +192,7 @@ export const policyDistillation = defineRlLearner<typeof params, DistillationMem
     else if (isStudent(context, agent)) softmax(memory.q, row, memory.actions, 1, into);
     else qTableHooks.policy(memory, context, agent, state, into);
   },
+  agentName: (context, agent) => `${isStudent(context, agent) ? 'Student' : 'Teacher'} ${agent}`,
   reset(memory, context, agent) {
     qTableHooks.reset(memory, context, agent);
     memory.visited[agent] = [];

@@ -35,7 +35,11 @@ export const vdn = defineRlLearner<typeof params, QTable>({
     topic: 'cooperation',
     tagline: 'Value a joint action as a sum of one value per agent',
     values: { epsilon: 1, gamma: 0.99 },
-    ...showTwoStepGame({ controls: ['learner.epsilon', 'learner.alpha', 'learner.gamma'], pace: 60 }),
+    ...showTwoStepGame({
+      controls: ['learner.epsilon', 'learner.alpha', 'learner.gamma'],
+      scaling: { measure: 'greedy', seconds: 1000, seeds: 4 },
+      pace: 60,
+    }),
   },
   params,
   rules: {

@@ -69,8 +69,7 @@ export const gossipLearning = defineLearner<typeof params, State>({
     tagline: 'Merge the models that gossip brings, with no server',
     values: { rate: 0.03 },
     scenario: {
-      agents: 10,
-      topology: { id: 'ring' },
+      agents: 5,
       network: { id: 'constant', meanSeconds: 0.7 },
       protocol: { id: 'broadcast' },
       environment: { id: 'dataset', classes: 5, distance: 1, alpha: 0.1 },
@@ -79,6 +78,7 @@ export const gossipLearning = defineLearner<typeof params, State>({
       main: 'network',
       charts: ['learner.accuracy-each', 'learner.consensus'],
       controls: ['learner.localSteps', 'agents', 'environment.alpha'],
+      scaling: { measure: 'accuracy', seconds: 15 },
       xAxis: 'learner.rounds',
       colour: 'none',
       size: 'none',

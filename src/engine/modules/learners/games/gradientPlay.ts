@@ -76,7 +76,11 @@ export const gradientPlay = defineRlLearner<typeof params, GradientPlayMemory>({
     },
     ...showStrategies(
       { game: 'matching-pennies' },
-      { controls: ['learner.step', 'learner.pace', 'environment.game'], pace: 80 },
+      {
+        controls: ['learner.step', 'learner.pace', 'environment.game'],
+        scaling: { measure: 'payoff' },
+        pace: 80,
+      },
     ),
   },
   quantityName: 'the probability',

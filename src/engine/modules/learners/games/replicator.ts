@@ -63,7 +63,11 @@ export const replicator = defineRlLearner<typeof params, ReplicatorMemory>({
     },
     ...showStrategies(
       { game: 'rock-paper-scissors' },
-      { controls: ['environment.game', 'learner.population', 'agents'], pace: 3 },
+      {
+        controls: ['environment.game', 'learner.population', 'agents'],
+        scaling: { measure: 'payoff' },
+        pace: 3,
+      },
     ),
   },
   quantityName: 'the frequency',

@@ -62,7 +62,17 @@ export const actorCritic = defineRlLearner<typeof params, ActorCriticMemory>({
     topic: 'policies',
     tagline: 'A critic rates each step and an actor adjusts its policy',
     values: { actorStep: 0.5, criticStep: 0.5 },
-    ...showMaze(STEP_COST_MAZE, { controls: ['learner.actorStep', 'learner.criticStep', 'learner.gamma'] }),
+    ...showMaze(STEP_COST_MAZE, {
+      controls: ['learner.actorStep', 'learner.criticStep', 'learner.gamma'],
+      scaling: {
+        measure: 'steps-to-route',
+        against: 'learner.actorStep',
+        from: 0.1,
+        to: 0.8,
+        steps: 4,
+        spacing: 'log',
+      },
+    }),
   },
   quantityName: 'the preference',
   params,

@@ -138,6 +138,15 @@ export const reinforce = defineRlLearner<typeof params, ReinforceMemory>({
       {
         charts: ['environment.right', 'environment.steps'],
         controls: ['learner.actorStep', 'learner.criticStep', 'learner.baseline'],
+        scaling: {
+          measure: 'episode-length',
+          against: 'learner.rounds',
+          from: 200,
+          to: 3200,
+          steps: 5,
+          spacing: 'log',
+          seeds: 12,
+        },
         pace: 150,
         smoothing: 10,
       },

@@ -124,6 +124,7 @@ export interface RlAlgorithm<P extends RlParams & Params, M, C = Context<ValuesO
   /** The values of two partners' joint actions. The default is the first agent's own `actionValues`. */
   jointValues?(memory: M, context: C, first: number, second: number, state: number): JointValues;
 
+  agentName?(context: C, agent: number): string;
   /** Erases everything that the agent has learned. */
   reset(memory: M, context: C, agent: number): void;
   /** Drops multi-step state, such as traces, after a crash or freeze has broken the agent's trajectory. */

@@ -68,5 +68,5 @@ export const showTwoStepGame = (view: View): Setting =>
   showScene(
     16,
     { id: 'two-step-game' },
-    { charts: ['environment.greedy', 'environment.coordinationValue'], pace: 300, ...view },
+    { charts: ['environment.coordinationValue', 'environment.greedy'], pace: 300, ...view },
   );

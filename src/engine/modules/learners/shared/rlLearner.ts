@@ -168,6 +168,10 @@ export function defineRlLearner<P extends RlParams & Params, M>(
     ...(algorithm.messages ? { messages: algorithm.messages } : {}),
     ...(algorithm.describeMessage ? { describeMessage: algorithm.describeMessage } : {}),
     metrics: createRlMetrics(createPolicyReader),
+    agentName(state, host, values, agent) {
+      const context = createContext(state, host, values);
+      return context ? algorithm.agentName?.(context, agent) : undefined;
+    },
     roundSeconds: (values) => commonValues(values).roundSeconds,
     paceSeconds: (values) => commonValues(values).roundSeconds * 4,
     slots: sharingSlots,

@@ -39,7 +39,7 @@ export const doubleQ = defineRlLearner<typeof params, Memory>({
     values: { alpha: 0.5 },
     ...showMaze(
       { ...STEP_COST_MAZE, slip: 0.1 },
-      { controls: ['learner.alpha', 'environment.slip', 'learner.epsilon'], pace: 500 },
+      { controls: ['learner.alpha', 'environment.slip', 'learner.epsilon'], pace: 900 },
     ),
   },
   quantityName: 'Q',

@@ -68,7 +68,17 @@ export const dynaQ = defineRlLearner<typeof params, Memory>({
     topic: 'values',
     tagline: 'Replay remembered steps between real ones',
     values: { alpha: 0.5, planning: 5 },
-    ...showMaze(MAZE, { controls: ['learner.planning', 'learner.alpha', 'learner.epsilon'] }),
+    ...showMaze(MAZE, {
+      controls: ['learner.planning', 'learner.alpha', 'learner.epsilon'],
+      scaling: {
+        measure: 'steps-to-route',
+        against: 'learner.planning',
+        from: 0,
+        to: 8,
+        steps: 5,
+        spacing: 'linear',
+      },
+    }),
   },
   quantityName: 'Q',
   params,

@@ -29,7 +29,7 @@ export const expectedSarsa = defineRlLearner<typeof params, QTable>({
     topic: 'values',
     tagline: 'Average over next moves, which allows large steps',
     values: { alpha: 0.9, gamma: 1 },
-    ...showCliff({ controls: ['learner.alpha', 'learner.epsilon', 'learner.gamma'], pace: 300 }),
+    ...showCliff({ controls: ['learner.alpha', 'learner.epsilon', 'learner.gamma'], pace: 600 }),
   },
   params,
   rules: {

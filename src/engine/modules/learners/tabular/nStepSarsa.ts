@@ -56,7 +56,17 @@ export const nStepSarsa = defineRlLearner<typeof params, Memory>({
     topic: 'values',
     tagline: 'Credit a reward to the last n steps',
     values: { alpha: 0.5 },
-    ...showMaze(MAZE, { controls: ['learner.stepsBack', 'learner.alpha', 'learner.epsilon'] }),
+    ...showMaze(MAZE, {
+      controls: ['learner.stepsBack', 'learner.alpha', 'learner.epsilon'],
+      scaling: {
+        measure: 'steps-to-route',
+        against: 'learner.stepsBack',
+        from: 1,
+        to: 16,
+        steps: 5,
+        spacing: 'log',
+      },
+    }),
   },
   quantityName: 'Q',
   params,

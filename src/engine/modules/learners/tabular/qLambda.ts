@@ -48,7 +48,17 @@ export const qLambda = defineRlLearner<typeof params, Memory>({
     topic: 'values',
     tagline: 'Credit a reward to a fading trace of earlier steps',
     values: { alpha: 0.5 },
-    ...showMaze(MAZE, { controls: ['learner.lambda', 'learner.alpha', 'learner.epsilon'] }),
+    ...showMaze(MAZE, {
+      controls: ['learner.lambda', 'learner.alpha', 'learner.epsilon'],
+      scaling: {
+        measure: 'steps-to-route',
+        against: 'learner.lambda',
+        from: 0,
+        to: 0.9,
+        steps: 4,
+        spacing: 'linear',
+      },
+    }),
   },
   quantityName: 'Q',
   params,

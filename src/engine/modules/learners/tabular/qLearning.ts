@@ -39,7 +39,10 @@ export const qLearning = defineRlLearner<typeof params, QTable>({
     topic: 'values',
     tagline: 'Learn each action’s value, assuming the best next move',
     values: { alpha: 0.5 },
-    ...showMaze(STEP_COST_MAZE, { controls: ['learner.alpha', 'learner.epsilon', 'learner.gamma'] }),
+    ...showMaze(STEP_COST_MAZE, {
+      controls: ['learner.alpha', 'learner.epsilon', 'learner.gamma'],
+      pace: 450,
+    }),
   },
   params,
   rules: Q_LEARNING_RULES,

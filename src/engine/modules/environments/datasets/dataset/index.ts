@@ -43,6 +43,7 @@ export const dataset = defineEnvironment<typeof params, DatasetState>({
       main: 'environment',
       charts: ['learner.accuracy', 'learner.loss'],
       controls: ['environment.alpha', 'learner.rate', 'environment.source'],
+      scaling: { measure: 'accuracy', seconds: 30, seeds: 4 },
       xAxis: 'learner.rounds',
       pace: 3,
       duration: 120,

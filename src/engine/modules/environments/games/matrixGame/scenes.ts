@@ -44,7 +44,7 @@ export function matrixGameScenes(state: MatrixGameState, host: Host, values: Val
   const names = nameActions(values, state.actionCount);
   const learned = strategyScenes(state, host, values, names);
   return [
-    { ...payoffScene(state, values, names), main: learned.length > 0 },
+    { ...payoffScene(state, values, names), main: learned.length > 0, yields: true },
     ...learned,
     countScene(state, names),
   ];

@@ -25,6 +25,8 @@ const PLAYERS: readonly SceneStyle[] = [
 ];
 const FIRST_PAIR: SceneStyle = { label: 'First pair and its path', colour: 'purple' };
 const OTHER_PAIR: SceneStyle = { label: 'Other pairs', colour: 'purple', pale: true };
+const PREFERRED: SceneStyle = { label: 'Preferred action', colour: 'purple' };
+const OTHER_ACTION: SceneStyle = { label: '', colour: 'grey', pale: true };
 const EQUILIBRIUM: SceneStyle = { label: 'Mixed equilibrium', colour: 'ink', glyph: '+' };
 
 const readPolicy = (host: Host, agent: number): PolicyView | null => host.policy(agent, Int32Array.of(0));
@@ -160,7 +162,7 @@ function actionsScene(host: Host, names: readonly string[], shareLabel?: string)
     const cells = numbers.map((value) => ({
       value,
       text: String(Number(value.toFixed(shareLabel ? 2 : 1))).replace('-', '−'),
-      ...(hasFavourite && value === best && { mark: 'Preferred action' }),
+      style: hasFavourite && value === best ? PREFERRED : OTHER_ACTION,
     }));
     return { label: String(agent), agent, cells, startsGroup: agent % 2 === 0 };
   });
@@ -169,7 +171,6 @@ function actionsScene(host: Host, names: readonly string[], shareLabel?: string)
     label: shareLabel ? 'Mixed strategies' : 'Learned values',
     ...(rows.length < host.n && { caption: `first ${rows.length} of ${host.n} agents` }),
     main: true,
-    valueLabel: shareLabel ?? 'Learned value',
     rowTitle: 'Agent',
     columns: names,
     minWidth: 60 + 50 * names.length,

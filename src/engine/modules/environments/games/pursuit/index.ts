@@ -34,8 +34,9 @@ export const pursuit = defineEnvironment<typeof params, PursuitState>({
     },
     view: {
       main: 'environment',
+      panel: 'Pursuit',
       charts: ['environment.meanSteps', 'environment.episodes'],
-      controls: ['environment.depth', 'environment.size', 'agents'],
+      controls: ['environment.depth', 'environment.size', 'environment.captors'],
       xAxis: 'learner.rounds',
       pace: 6,
       start: 3000,

@@ -167,7 +167,7 @@ export const soccer = defineEnvironment<typeof params, SoccerState>({
 
   scenes({ games, won, lost }, { n }, _values, agent) {
     const pair = agent >> 1;
-    return games[pair] ? [fieldScene(games[pair], n, 2 * pair, `${won[pair]}:${lost[pair]}`)] : [];
+    return games[pair] ? [fieldScene(games[pair], n, 2 * pair, `${won[pair]}–${lost[pair]}`)] : [];
   },
 
   init(host) {

@@ -45,7 +45,7 @@ export const trafficJunction = defineEnvironment<typeof params, JunctionState>({
   demo: {
     topic: 'cooperation',
     tagline: 'Cars learn to cross a junction without signals',
-    values: { size: '10', arrival: 0.3, time: -0.1 },
+    values: { size: '10', arrival: 0.3, steps: 50, time: -0.1 },
     scenario: { agents: 8, learner: { id: 'q-learning', alpha: 0.3, epsilon: 0.02, tables: 'common' } },
     view: {
       main: 'environment',

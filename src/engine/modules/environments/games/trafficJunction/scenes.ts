@@ -2,7 +2,7 @@ import type { GridScene, SceneStyle } from '../../../../contract/scene.ts';
 import { type Cars, cellOf, pathsFor } from './cars.ts';
 
 const DRIVING: SceneStyle = { label: 'Driving', colour: 'blue' };
-const BRAKING: SceneStyle = { label: 'Braking', colour: 'ochre' };
+const BRAKING: SceneStyle = { label: 'Braking', colour: 'ink' };
 const COLLIDED: SceneStyle = { label: 'Collision', colour: 'wrong', glyph: '×' };
 
 /** An arrow in the direction of the car's next move, or of its last one as it leaves. */

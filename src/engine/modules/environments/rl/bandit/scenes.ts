@@ -50,10 +50,11 @@ function pullsScene(state: PulledArms, host: Host): MatrixScene {
 export function banditScenes(state: PulledArms, host: Host, values: Values, agent: number): Scene[] {
   const means = readMeans(state, agent);
   const best = Math.max(...means);
+  const learned = learnedScenes(state, host, values, agent, state.lastArm[agent]);
   const rows = means.map((mean, arm) => [arm + 1, mean, best - mean]);
   return [
-    ...learnedScenes(state, host, values, agent, state.lastArm[agent]),
-    pullsScene(state, host),
+    ...learned,
+    { ...pullsScene(state, host), yields: learned.length > 0 },
     { kind: 'table', label: 'Arms', columns: ['Arm', 'True mean', 'Gap Δ'], rows },
   ];
 }

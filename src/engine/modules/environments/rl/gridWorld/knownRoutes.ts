@@ -8,6 +8,8 @@ const MAX_AGENTS_SHOWN = 16;
 const MAX_CELLS = 200;
 /** The metric does the same at every sample. */
 const MAX_AGENTS_MEASURED = 4;
+/** A few rows have room for names such as "Student 3". */
+const MAX_NAMED_AGENTS = 6;
 
 const KNOWN: SceneStyle = { label: 'Knows the route', colour: 'green' };
 const KNOWN_UNVISITED: SceneStyle = {
@@ -96,12 +98,13 @@ export function knownRouteScenes(map: GridMap, episodes: Float64Array, host: Hos
   const length = distances[map.start];
   if (length === Infinity) return [];
   const columns = Array.from({ length }, (_, column) => length - column);
+  const hasFullNames = host.n <= MAX_NAMED_AGENTS;
   const rows = Array.from({ length: Math.min(host.n, MAX_AGENTS_SHOWN) }, (_, agent) => {
     const greedy = measureDistances(map, readGreedyMoves(map, host, agent));
     const reach = Math.max(...distances.filter((_, cell) => greedy[cell] < Infinity));
     const style = episodes[agent] > 0 ? KNOWN : KNOWN_UNVISITED;
     return {
-      label: String(agent),
+      label: hasFullNames ? `Agent ${agent}` : String(agent),
       agent,
       cells: columns.map((distance) => (distance <= reach ? { style } : null)),
     };
@@ -112,7 +115,7 @@ export function knownRouteScenes(map: GridMap, episodes: Float64Array, host: Hos
       label: 'Route known',
       ...(rows.length < host.n && { caption: `first ${rows.length} of ${host.n}` }),
       isDense: true,
-      rowTitle: 'Agent',
+      ...(!hasFullNames && { rowTitle: 'Agent' }),
       columnTitle: 'Start → goal',
       columns: columns.map((distance) => `${distance} from the goal`),
       rows,

@@ -78,6 +78,7 @@ const momentumScene = (cars: Cars, n: number): PlotScene => ({
   label: 'Momentum',
   caption: 'wider swings reach higher',
   main: true,
+  yields: true,
   x: { label: 'Position', range: [MIN_POSITION, MAX_POSITION] },
   y: { label: 'Velocity', range: [-MAX_SPEED, MAX_SPEED] },
   lines: [

@@ -136,7 +136,11 @@ export const qmix = defineRlLearner<typeof params, QmixMemory>({
     topic: 'cooperation',
     tagline: 'Mix the agents’ values with a monotonic network',
     values: { epsilon: 1, gamma: 0.99, alpha: 0.2 },
-    ...showTwoStepGame({ controls: ['learner.epsilon', 'learner.alpha', 'learner.gamma'], pace: 400 }),
+    ...showTwoStepGame({
+      controls: ['learner.epsilon', 'learner.alpha', 'learner.gamma'],
+      scaling: { measure: 'greedy', seconds: 2500, seeds: 2 },
+      pace: 400,
+    }),
   },
   params,
   rules: {

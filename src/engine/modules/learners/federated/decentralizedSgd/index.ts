@@ -83,14 +83,14 @@ export const decentralizedSgd = defineLearner<typeof params, State>({
     topic: 'training',
     tagline: 'Take a gradient step, then average with neighbours',
     scenario: {
-      agents: 10,
+      agents: 7,
       topology: { id: 'ring' },
       network: { id: 'constant', meanSeconds: 0.7 },
       environment: { id: 'dataset', classes: 5, distance: 1, alpha: 0.1 },
     },
     view: {
       main: 'network',
-      charts: ['learner.accuracy-each', 'learner.consensus'],
+      charts: ['learner.accuracy-each', 'learner.loss'],
       controls: ['learner.rate', 'agents', 'environment.alpha'],
       xAxis: 'learner.rounds',
       colour: 'none',

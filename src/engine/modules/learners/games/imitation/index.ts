@@ -141,7 +141,16 @@ const learner = defineRlLearner<typeof params, ImitationMemory>({
       {
         charts: ['learner.cooperation', 'learner.defectors'],
         controls: ['environment.matchRounds', 'learner.titForTat', 'learner.mistakes', 'learner.imitation'],
-        pace: 40,
+        scaling: {
+          measure: 'intended-cooperation',
+          against: 'environment.matchRounds',
+          from: 1,
+          to: 10,
+          steps: 4,
+          seconds: 600,
+          seeds: 4,
+        },
+        pace: 70,
         window: 20,
       },
     ),
