@@ -44,6 +44,8 @@ export interface OverviewSystem {
   picture: 'lanes' | 'lock' | 'updates' | 'sharing' | 'votes' | 'chain';
   /** The picture plays from `start` at `pace`, and so does the Playground. */
   view: ViewSettings & { start: number; pace: number };
+  /** Replaces `start` for the picture, which needs a shorter warm-up than the Playground's chart. */
+  pictureStart?: number;
   /** Seconds of playback after which the picture starts again. */
   replaySeconds: number;
 }
@@ -52,8 +54,8 @@ export interface OverviewSystem {
 function servers(
   title: string,
   shared: Omit<Choice, 'id'>,
-  pace: number,
-): Pick<OverviewSystem, 'scenario' | 'measure' | 'view' | 'replaySeconds'> {
+  { pictureStart, pace }: { pictureStart: number; pace: number },
+): Pick<OverviewSystem, 'scenario' | 'measure' | 'view' | 'pictureStart' | 'replaySeconds'> {
   return {
     scenario: {
       title,
@@ -62,13 +64,15 @@ function servers(
     },
     measure: { metric: 'environment.throughput', label: 'Requests per second', unit: '', seconds: 60 },
     view: {
+      subject: 'architecture',
       colour: 'lock',
       charts: ['environment.throughput'],
       controls: ['agents', 'architecture.lockShare', 'architecture.coherency'],
-      start: 0.6,
+      start: 3,
       pace,
-      duration: 4,
+      duration: 6,
     },
+    pictureStart,
     replaySeconds: 120,
   };
 }
@@ -81,7 +85,7 @@ export const overviewSystems: readonly OverviewSystem[] = [
     cause: 'the work divides',
     describe: () => 'Servers that share nothing never wait for each other.',
     picture: 'lanes',
-    ...servers('Servers that share nothing', {}, 0.05),
+    ...servers('Servers that share nothing', {}, { pictureStart: 0.03, pace: 0.05 }),
   },
   {
     id: 'discoveries',
@@ -104,6 +108,7 @@ export const overviewSystems: readonly OverviewSystem[] = [
       seconds: 1000,
     },
     view: {
+      subject: 'learner',
       colour: 'choice',
       charts: ['environment.optimal'],
       controls: ['agents', 'learner.mixing', 'network.loss'],
@@ -120,7 +125,7 @@ export const overviewSystems: readonly OverviewSystem[] = [
     cause: 'all need the same resource',
     describe: ({ plateau }) => `Beyond ${plateau} servers, each new one only waits for the lock.`,
     picture: 'lock',
-    ...servers('Servers that share one lock', { lockShare: 0.1 }, 0.025),
+    ...servers('Servers that share one lock', { lockShare: 0.1 }, { pictureStart: 0.6, pace: 0.025 }),
   },
   {
     id: 'mistakes',
@@ -140,11 +145,12 @@ export const overviewSystems: readonly OverviewSystem[] = [
     },
     measure: { metric: 'environment.success', label: 'Correct votes', unit: '%', tasks: 1000 },
     view: {
+      subject: 'architecture',
       main: 'environment',
       charts: ['environment.success'],
       controls: ['agents', 'environment.preset', 'environment.equalTasks'],
       window: 0,
-      start: 20,
+      start: 13,
       pace: 1.5,
       duration: 200,
     },
@@ -156,7 +162,7 @@ export const overviewSystems: readonly OverviewSystem[] = [
     cause: 'everyone talks to everyone',
     describe: ({ peak }) => `Beyond ${peak} servers, their updates crowd out work.`,
     picture: 'updates',
-    ...servers('Servers that update one another', { coherency: 0.01 }, 0.025),
+    ...servers('Servers that update one another', { coherency: 0.01 }, { pictureStart: 0.6, pace: 0.025 }),
   },
   {
     id: 'handoffs',
@@ -170,6 +176,8 @@ export const overviewSystems: readonly OverviewSystem[] = [
     picture: 'chain',
     scenario: {
       title: 'LLM agents that hand a task along',
+      // Its first task fails at the fourth agent, so the picture needs no search for a failure. Curves use all seeds.
+      seed: 7,
       network: teamNetwork,
       population: { id: 'alike', skill: 1, memory: 1000 },
       environment: {
@@ -184,6 +192,7 @@ export const overviewSystems: readonly OverviewSystem[] = [
     },
     measure: { metric: 'environment.allRight', label: 'Tasks solved', unit: '%', tasks: 100 },
     view: {
+      subject: 'architecture',
       main: 'environment',
       colour: 'lastResult',
       charts: ['environment.allRight'],

@@ -1,16 +1,17 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { type OverviewSamples, overviewStudy } from '../../content/overview/curves.ts';
-import { overviewSystems, scenarioAt } from '../../content/overview/systems.ts';
+import { overviewSystems } from '../../content/overview/systems.ts';
 import { computeSamples } from './answerFiles.ts';
 
 const FILE = 'src/content/overview/samples.json';
+const FIRST_SEED = 1;
 
 /** Recomputes the Overview's curves. With `keepsUnchanged`, a point stays if its first seeds give the same values. */
 export function updateOverviewSamples(keepsUnchanged: boolean): void {
   const previous: OverviewSamples = keepsUnchanged ? JSON.parse(readFileSync(FILE, 'utf8')) : {};
   const entries = overviewSystems.map((system) => [
     system.id,
-    computeSamples(overviewStudy(system), scenarioAt(system, 1).seed, previous[system.id]),
+    computeSamples(overviewStudy(system), FIRST_SEED, previous[system.id]),
   ]);
   writeFileSync(FILE, `${JSON.stringify(Object.fromEntries(entries))}\n`);
   console.log('Updated overview');

@@ -15,6 +15,19 @@ interface ShownRun {
   close(): void;
 }
 
+/** Advances to a moment whose picture shows the mechanism, because it is the only one with reduced motion. */
+export async function seekMechanism(
+  { view, picture, pictureStart = view.start }: OverviewSystem,
+  session: LiveSession,
+): Promise<number> {
+  const miniature = miniatures[picture];
+  for (let skips = 0; ; skips++) {
+    const time = pictureStart + skips * SKIP_SECONDS * view.pace;
+    await session.seek(time);
+    if (skips === MAX_SKIPS || (miniature.showsMechanism?.(session.data, time) ?? true)) return time;
+  }
+}
+
 /** Plays one system in a loop. The last run stays on screen until that of a new size is ready. */
 export class SystemPlayer {
   readonly shown = createStore<ShownRun | null>(() => null);
@@ -48,6 +61,8 @@ export class SystemPlayer {
     this.isOpening = true;
     try {
       while (this.agents !== null && this.agents !== this.shown.getState()?.session.data.n) {
+        // Painting the old run would take processor time from opening the new one.
+        this.shown.getState()?.clock.pause();
         const run = await this.open(this.agents);
         if (this.agents === null) run.close();
         else this.show(run);
@@ -66,7 +81,7 @@ export class SystemPlayer {
   private async open(agents: number): Promise<ShownRun> {
     const { view, replaySeconds } = this.system;
     const session = await openSession({ scenario: scenarioAt(this.system, agents), commands: [] });
-    const start = await this.seekMechanism(session);
+    const start = await seekMechanism(this.system, session);
     const clock = new PlaybackClock();
     clock.setPace(view.pace);
     await clock.seek(start);
@@ -80,16 +95,5 @@ export class SystemPlayer {
       session.close();
     };
     return { session, clock, close };
-  }
-
-  /** Advances to a moment whose picture shows the mechanism, because it is the only one with reduced motion. */
-  private async seekMechanism(session: LiveSession): Promise<number> {
-    const { view, picture } = this.system;
-    const miniature = miniatures[picture];
-    for (let skips = 0; ; skips++) {
-      const time = view.start + skips * SKIP_SECONDS * view.pace;
-      await session.seek(time);
-      if (skips === MAX_SKIPS || (miniature.showsMechanism?.(session.data, time) ?? true)) return time;
-    }
   }
 }

@@ -49,7 +49,10 @@ function latestBallots(data: RunData, time: number): { answers: number[]; vote: 
 
 /** A row per agent and a column per task, above the result of each vote. */
 export const votes: Miniature = {
-  showsMechanism: (data, time) => latestBallots(data, time).filter(({ vote }) => vote !== RIGHT).length >= 2,
+  showsMechanism(data, time) {
+    const ballots = latestBallots(data, time);
+    return ballots.length === SHOWN_TASKS && ballots.some(({ vote }) => vote !== RIGHT);
+  },
   draw(surface, { data, time, palette, size }) {
     const ballots = latestBallots(data, time);
     const scene: MatrixScene = {
@@ -120,7 +123,7 @@ export const chain: Miniature = {
   showsMechanism(data, time) {
     const states = readStages(data, time);
     const count = (wanted: number): number => states.filter((state) => state === wanted).length;
-    return data.n === 1 || (count(PRODUCTIVE) >= Math.min(4, data.n / 5) && count(WRONG) >= data.n / 3);
+    return data.n === 1 || (count(PRODUCTIVE) >= Math.min(3, data.n / 5) && count(WRONG) >= data.n / 4);
   },
   draw(surface, { data, time, palette, size }) {
     const placement = placeOnSnake(data.n, size);
