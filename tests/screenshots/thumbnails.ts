@@ -21,7 +21,7 @@ interface Framing {
 
 const framings: Record<string, Framing> = {
   'team-designs': { width: 720, time: 1500 },
-  'rate-limit': { time: 243.8 },
+  'rate-limit': { time: 103.8 },
   'sir-epidemic': { time: 9 },
   plumtree: { time: 2.2 },
   quorums: { time: 28 },

@@ -1,7 +1,7 @@
 import { defineExamples } from './define.ts';
 import type { Example } from './example.ts';
 
-const limited = { id: 'workflow', concurrency: 4, burst: 6000, periodSeconds: 24 };
+const limited = { id: 'workflow', concurrency: 4, burst: 6000, periodSeconds: 20 };
 
 export const workflowExamples: Example[] = defineExamples([
   {
@@ -29,7 +29,7 @@ export const workflowExamples: Example[] = defineExamples([
       ],
       pace: 2.5,
       duration: 1200,
-      start: 600,
+      start: 400,
     },
   },
   {
@@ -53,9 +53,9 @@ export const workflowExamples: Example[] = defineExamples([
       panel: 'Workflow',
       charts: ['environment.seconds', 'environment.time-queueing'],
       controls: ['agents', 'environment.concurrency', 'environment.tokensPerMinute', 'environment.variation'],
-      pace: 3,
-      duration: 720,
-      start: 240,
+      pace: 2,
+      duration: 400,
+      start: 100,
     },
   },
 ]);

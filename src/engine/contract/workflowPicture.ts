@@ -15,10 +15,19 @@ export const copyStyles = {
   retryWait: { label: 'Waiting to retry', colour: 'wrong', pale: true },
 } as const;
 
+export interface PicturedCopy {
+  state: CopyState;
+  /** While it runs, from 0 to 1. */
+  progress?: number;
+  isCritical?: boolean;
+  /** Once it is done: the share of its time that it waited at the provider's limit. */
+  waitShare?: number;
+}
+
 export interface PicturedNode {
   name: string;
-  /** Of its latest visit. `progress` runs from 0 to 1. */
-  copies: readonly { state: CopyState; progress?: number; isCritical?: boolean }[];
+  /** Of its latest visit. */
+  copies: readonly PicturedCopy[];
   visits: number;
   isCritical: boolean;
   /** Some of its numbers are neither measured nor given by the user. */

@@ -1,6 +1,10 @@
 /** One node of a workflow: its name above the stack of its copies. */
 import { rollups } from 'd3';
-import { copyStyles, type PicturedNode } from '../../../../../engine/contract/workflowPicture.ts';
+import {
+  type CopyState,
+  copyStyles,
+  type PicturedNode,
+} from '../../../../../engine/contract/workflowPicture.ts';
 import { writeWithin } from '../../../drawing/draw/labels.ts';
 import type { Palette } from '../../../drawing/draw/palette.ts';
 import { roundedRect } from '../../../drawing/draw/shapes.ts';
@@ -40,17 +44,22 @@ function drawCopies(
   painter: ScenePainter,
   { copies }: PicturedNode,
   rect: Rect,
+  waitsAs: CopyState,
 ): void {
   const cells = stack(copies.length, rect);
   surface.path({ fill: palette.grid }, (path) => {
     for (const cell of cells) roundedRect(path, cell, Math.min(4, cell.height / 6));
   });
-  for (const [i, { state, progress = 1, isCritical }] of copies.entries())
-    if (state !== 'idle')
-      painter.drawTile(
-        { ...cells[i], width: Math.max(1, progress * cells[i].width) },
-        copyStyles[isCritical ? 'critical' : state],
-      );
+  for (const [i, { state, progress = 1, isCritical, waitShare = 0 }] of copies.entries()) {
+    if (state === 'idle') continue;
+    const { x, width } = cells[i];
+    const waited = waitShare * width;
+    if (waited > 0) painter.drawTile({ ...cells[i], width: waited }, copyStyles[waitsAs]);
+    painter.drawTile(
+      { ...cells[i], x: x + waited, width: Math.max(1, progress * width - waited) },
+      copyStyles[isCritical ? 'critical' : state],
+    );
+  }
 }
 
 export function drawNode(
@@ -59,6 +68,7 @@ export function drawNode(
   painter: ScenePainter,
   node: PicturedNode,
   box: Rect,
+  waitsAs: CopyState = 'queued',
 ): void {
   const { name, copies, visits, isCritical, isAssumed } = node;
   surface.path(
@@ -100,12 +110,19 @@ export function drawNode(
       size: 11,
       anchor: 'middle',
     });
-  drawCopies(surface, palette, painter, node, {
-    x: box.x + padding,
-    y: box.y + header,
-    width: box.width - 2 * padding,
-    height: Math.max(1, box.height - header - padding - note),
-  });
+  drawCopies(
+    surface,
+    palette,
+    painter,
+    node,
+    {
+      x: box.x + padding,
+      y: box.y + header,
+      width: box.width - 2 * padding,
+      height: Math.max(1, box.height - header - padding - note),
+    },
+    waitsAs,
+  );
 }
 
 /** A heading followed by details. */

@@ -127,7 +127,7 @@ function drawWorkflow(
       if (edge.isCritical === isCritical) drawEdge(surface, palette, lines[index], isCritical);
   const areas = nodes.map((node, row): HitArea => {
     const box = boxes[row + 1];
-    drawNode(surface, palette, painter, node, box);
+    drawNode(surface, palette, painter, node, box, provider?.waitsAs);
     labels.reserve(box);
     const describe = (): string[] => [...describeNode(node), `Leads to ${listTargets(scene, row + 1)}`];
     return { rect: box, editable: { scene, row, column: 0 }, describe };

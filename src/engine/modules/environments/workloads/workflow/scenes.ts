@@ -50,6 +50,9 @@ function stateOf({ kind, to, fails }: Span, time: number): CopyState {
 function describeNodes({ plan }: WorkflowState, moment: Moment, width: number): WorkflowScene['nodes'] {
   const { run, time, spans, criticalVisits, criticalCalls } = moment;
   const latestSpans = new Map(spans.map((span) => [span.call, span]));
+  const waits = run.calls.map(() => 0);
+  for (const { call, kind, from, to } of spans)
+    if (kind === 'queued' || kind === 'rejected') waits[call] += to - from;
   const reached = run.visits.filter((_, visit) => run.readyAt[visit] <= time);
   return plan.nodes.slice(1).map((node, index) => {
     const visits = reached.filter((visit) => visit.node === index + 1);
@@ -60,9 +63,10 @@ function describeNodes({ plan }: WorkflowState, moment: Moment, width: number): 
       if (moment.isOver && run.failure?.call === call) return { state: 'failed' as const };
       if (!span) return { state: 'idle' as const };
       const state = stateOf(span, time);
-      return state === 'running'
-        ? { state, progress: (time - span.from) / (span.to - span.from) }
-        : { state, isCritical: criticalCalls.has(call) };
+      if (state === 'running') return { state, progress: (time - span.from) / (span.to - span.from) };
+      if (state !== 'done') return { state };
+      const waitShare = waits[call] > 0 ? waits[call] / (span.to - run.readyAt[run.calls[call].visit]) : 0;
+      return { state, isCritical: criticalCalls.has(call), waitShare };
     });
     return {
       name: node.name,

@@ -163,6 +163,13 @@ describe('the environment', () => {
       'running',
       'queued',
     ]);
+    expect(sceneAt(7.5).nodes[1].copies.map(({ waitShare }) => waitShare)).toEqual([
+      0,
+      0,
+      1 / 2,
+      1 / 2,
+      2 / 3,
+    ]);
     expect(during.provider).toMatchObject({ running: 2, waiting: 1 });
     expect(during.edges.map(({ isCritical }) => isCritical)).toEqual([true, true, false]);
     expect(during.nodes.map(({ isCritical }) => isCritical)).toEqual([true, false]);
