@@ -24,7 +24,7 @@ export const attemptExamples: Example[] = defineExamples([
     title: 'Why votes level off',
     question: 'How many samples should I vote over?',
     description:
-      'Copies of one LLM answer the same questions and vote. The benchmarks’ error rates were measured on real models.',
+      'Copies of one LLM answer and vote. In real runs of gpt-oss-20b on GPQA and AIME, 8 votes came within 2 points of 64.',
     summary:
       'A vote of LLM attempts gains little beyond eight voters, and stays far below 100%. Stopping once an answer leads does as well for less.',
     suggestion: 'raise Agents to 32.',
@@ -74,7 +74,7 @@ export const attemptExamples: Example[] = defineExamples([
     title: 'Many cheap attempts or one strong one',
     question: 'A cheap model many times, or a strong one once?',
     description:
-      'A cheap and a strong LLM answer the same questions. The benchmarks’ error rates are measured; prices are assumed.',
+      'GPT-3.5 (cheap) and GPT-4 (strong) answer questions about code. Their error rates are measured; prices are assumed.',
     summary:
       'Ten votes of GPT-3.5 fall well short of one GPT-4 attempt at the same price. A cascade gets most of the gain for less.',
     suggestion: 'raise Strong model’s price to 30¢.',
@@ -99,7 +99,8 @@ export const attemptExamples: Example[] = defineExamples([
       ...view,
       charts: ['environment.success', 'environment.cost'],
       scaling: { against: 'environment.cost', from: 1, to: 32, steps: 7 },
-      controls: ['environment.strongPrice', 'environment.price', 'agents', 'environment.preset'],
+      // No choice of benchmark: the others have different models, and one has no strong model.
+      controls: ['environment.strongPrice', 'environment.price', 'agents'],
     },
   },
   {
@@ -107,9 +108,9 @@ export const attemptExamples: Example[] = defineExamples([
     title: 'Debate against voting at equal cost',
     question: 'Is debate better than voting at equal cost?',
     description:
-      'LLM agents debate when they disagree, by a rule fitted to recorded debates. A second group only votes.',
+      'Three LLMs debate when they disagree, by a rule fitted to real debates of GPT-3.5 on MMLU. Four others only vote.',
     summary: 'One round of debate adds about a point, as much as its calls would add as further voters.',
-    suggestion: 'raise Pull of the correct answer to 3.',
+    suggestion: 'raise Persuasiveness to 3.',
     action: { set: { 'architecture.persuasion': 3 } },
     keywords:
       'multi-agent debate, discussion, deliberation, debate vs voting at equal cost, debate versus majority vote, compute-matched, same budget, MMLU, DyLAN',
@@ -126,7 +127,8 @@ export const attemptExamples: Example[] = defineExamples([
       ...view,
       charts: ['environment.success', 'environment.cost', 'environment.notChosen'],
       scaling: { against: 'environment.cost', from: 1, to: 7, steps: 7, spacing: 'linear', seeds: 12 },
-      controls: ['architecture.persuasion', 'agents', 'environment.price', 'environment.preset'],
+      // No slider for agents: the costs are equal only at these two sizes. Scaling compares the others.
+      controls: ['architecture.persuasion', 'environment.price', 'environment.preset'],
     },
   },
 ]);

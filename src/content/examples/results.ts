@@ -277,3 +277,11 @@ export const resultStatements: Readonly<Record<string, ResultStatement>> = {
     (as) => `If the oldest go first, harmful posts get ${as} many views.`,
   ),
 };
+
+/** By environment, for compared runs that are not an example's, where naming the best would hide what it costs. */
+export const comparisonStatements: Readonly<Partial<Record<string, ResultStatement>>> = {
+  attempts: (...runs) =>
+    runs.length <= 3
+      ? `In order, the runs solve ${new Intl.ListFormat('en-GB').format(runs.map(successAndCost))} a task.`
+      : undefined,
+};

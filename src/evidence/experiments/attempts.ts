@@ -105,7 +105,7 @@ const debateCases = DEBATES.map(
         value: measureSuccess(debate) - measureSuccess(vote),
         reps: TASKS,
         scenario: debate,
-        reading: `The recorded vote went from ${before}% to ${after}%. The pull of the correct answer was fitted to these four debates, so this is no independent test.`,
+        reading: `The recorded vote went from ${before}% to ${after}%. The persuasiveness of a correct answer was fitted to these four debates, so this is no independent test.`,
       };
     },
   }),

@@ -167,6 +167,14 @@ describe('the result sentence', () => {
     expect(headingOf(catalog, edited).description).not.toContain('One team splits its reward');
   });
 
+  it('keeps stating the costs of attempts once they are no longer equal', () => {
+    const { document } = findExample('debate-or-vote');
+    const edited = reviseDocument(catalog, document, { ...document.scenario, agents: 7 });
+    expect(stateAt(edited, 300)).toMatch(
+      /^In order, the runs solve \d+% for [\d.]+\s¢ and \d+% for 4\s¢ a task\.$/,
+    );
+  });
+
   it('stays the same when a pinned run becomes the current one', () => {
     const { document } = findExample('erasure-coding');
     const { scenario, commands, label, pinned } = document;

@@ -1,4 +1,5 @@
 import { expect } from 'vitest';
+import { presets } from '../../../src/engine/modules/environments/workloads/attempts/presets.ts';
 import type { ReadMetric } from './experiment.ts';
 
 const SUCCESS = 'environment.success';
@@ -7,6 +8,8 @@ const COST = 'environment.cost';
 /** What the examples of repeated attempts claim, and what their suggestions lead to. */
 export const attemptEffects: Record<string, (read: ReadMetric) => void> = {
   'votes-level-off'(read) {
+    for (const { cheap, sizes } of [presets.gpqa, presets.aime])
+      expect(cheap.vote[sizes.indexOf(64)] - cheap.vote[sizes.indexOf(8)]).toBeLessThan(2);
     const success = (agents: number, set = {}) => read(SUCCESS, { set: { agents, ...set } });
     expect(success(8)).toBeGreaterThan(success(1) + 4);
     expect(Math.abs(success(32) - success(8))).toBeLessThan(3);

@@ -28,7 +28,7 @@ export function matchFormula(
 }
 
 export function describeAgreement({ miss, isInPoints }: MatchedFormula): string {
-  if (miss < 1e-6) return 'Means equal it exactly';
+  if (miss < 1e-6) return 'Matches the simulation exactly';
   const rounded = miss < 10 ? Math.ceil(10 * miss) / 10 : Math.ceil(miss);
-  return `Means lie within ${rounded}${isInPoints ? ' points' : '%'} of it`;
+  return `Matches the simulation within ${rounded}${isInPoints ? ' points' : '%'}`;
 }

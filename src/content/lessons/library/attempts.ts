@@ -71,7 +71,7 @@ export const attempts: BuiltInLesson = {
             'Agents favour a correct answer only slightly. The point or so that a debate gains is what its calls would gain as further voters.',
         },
         notes:
-          'The rule is fitted to one-round debates of GPT-3.5, which Evidence lists. Raise the pull of the correct answer to 3 to see what debate would need in order to pay.',
+          'The rule is fitted to one-round debates of GPT-3.5, which Evidence lists. Raise the persuasiveness of a correct answer to 3 to see what debate would need in order to pay.',
       },
       {
         title: 'Stop paying early',

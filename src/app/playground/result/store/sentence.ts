@@ -1,6 +1,7 @@
 import { bisectRight } from 'd3';
 import type { PlaygroundDocument } from '../../../../content/documents/document.ts';
 import {
+  comparisonStatements,
   environmentStatements,
   type Reading,
   type ResultStatement,
@@ -68,7 +69,7 @@ export function stateResult(input: ResultInput): string {
     .at(0);
   const statement =
     findExampleStatement(catalog, document) ??
-    (runs.length === 1 ? environmentStatements[document.scenario.environment.id] : undefined) ??
+    (runs.length === 1 ? environmentStatements : comparisonStatements)[document.scenario.environment.id] ??
     (leading && createGenericStatement(leading));
   const labels = runLabels(catalog, document);
   let isComplete = true;

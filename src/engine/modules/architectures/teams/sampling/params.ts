@@ -62,8 +62,8 @@ export const params = {
     ...forChecker,
   }),
   persuasion: number({
-    label: 'Pull of the correct answer (fitted)',
-    words: 'persuasiveness',
+    label: 'Persuasiveness of a correct answer (fitted)',
+    words: 'persuasion, convincing',
     help: 'How many times as likely an agent is to adopt a peer’s correct answer as a wrong one. Fitted to recorded debates of GPT-3.5.',
     default: 1.2,
     min: 0.5,
