@@ -61,9 +61,9 @@ test('the advisor opens a single-price link, reprices it and rejects bad input',
   page,
 }) => {
   await lab.open('my-task?task=4_100_10_90_50_3000_5_1.4_tests&door=mine');
-  const answer = page.getByText(/^Model estimate: .* per task/);
+  const answer = page.getByText(/^A hypothesis to test: .* per task/);
   await expect(answer).toBeVisible({ timeout: 45_000 });
-  await expect(page.getByRole('region', { name: 'One agent or a team' })).toContainText('The team solves', {
+  await expect(page.getByRole('region', { name: 'One agent or a team' })).toContainText('the team solves', {
     timeout: 45_000,
   });
   const before = await answer.innerText();

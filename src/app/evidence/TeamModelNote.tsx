@@ -3,11 +3,11 @@ import './report.css';
 
 /** The method is in public/docs/team-model.md. */
 export const LATER_BENCHMARKS_MISS =
-  'The team designs are a hypothesis: on two unseen benchmarks they miss by 23 points, and predicting no change by 8.';
+  'On two new benchmarks the team model was off by 23 points on average, worse than assuming that a team changes nothing (8 points).';
 
-export function TeamModelNote(): ReactNode {
+export function TeamModelNote({ isProminent = false }: { isProminent?: boolean }): ReactNode {
   return (
-    <p className="report-note">
+    <p className={isProminent ? undefined : 'report-note'}>
       Model estimate: the agents are simulated LLMs, fitted to four published benchmarks.{' '}
       {LATER_BENCHMARKS_MISS} See the <a href="#evidence">evidence and limits</a>.
     </p>

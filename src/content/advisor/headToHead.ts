@@ -17,34 +17,26 @@ export function findPair(candidates: readonly Candidate[]): Pair | undefined {
   return team && single && { team, single };
 }
 
-function leaderOf({ team, single }: Pair): keyof Pair | undefined {
-  if (team.success > single.success) return isTied(single, team) ? undefined : 'team';
-  return isTied(team, single) ? undefined : 'single';
+/** 1 if the team clearly solves more, −1 if the single agent does, and 0 for a tie. */
+function teamLead({ team, single }: Pair): number {
+  if (team.success > single.success) return isTied(single, team) ? 0 : 1;
+  return isTied(team, single) ? 0 : -1;
 }
 
-const LEADS = {
-  team: {
-    lead: 'The team’s lead',
-    assumption: 'that one agent overlooks parallel subtasks',
-    advice: 'Expect a team to solve more only if your agent skips parts of its tasks.',
-  },
-  single: {
-    lead: 'The single agent’s lead',
-    assumption: 'that a team loses information at handoffs',
-    advice: 'Expect one agent to solve more only if your team’s handoffs lose information.',
-  },
-};
-
-/** What to do about the comparison, and whether that rests on the fitted losses. */
+/** What the answer depends on, and what to measure before acting on it. */
 export function adviseOnPair(fitted: Pair, lossless: Pair): string {
-  if (fails(fitted.team) && fails(fitted.single)) return 'Neither solves this task.';
-  const [team, single] = [lossless.team, lossless.single].map(({ success }) => Math.round(success));
-  const scores = `the team solves ${team}% and one agent ${single}%`;
-  const leader = leaderOf(fitted);
-  if (!leader)
-    return `Their success is tied, so choose by time and cost. Without the model’s fitted losses, ${scores}.`;
-  const { lead, assumption, advice } = LEADS[leader];
-  return leaderOf(lossless) === leader
-    ? `${lead} also holds without the model’s fitted losses: then ${scores}.`
-    : `${lead} rests on a fitted assumption: ${assumption}. Without such losses, ${scores}. ${advice}`;
+  if (fails(fitted.team) && fails(fitted.single)) return 'In the model, neither solves this task.';
+  const [lead, losslessLead] = [fitted, lossless].map(teamLead);
+  if (lead > losslessLead)
+    return 'It depends on whether your agent skips subtasks. Count how often it does before you pay for a team.';
+  if (lead < losslessLead)
+    return 'It depends on whether handoffs lose track of the task. Check that on a few tasks before you pay for a team.';
+  if (lead === 0) return 'In the model their success is tied, so choose by time and cost.';
+  return `In the model, ${lead > 0 ? 'the team' : 'one agent'} solves more. Compare both on your own tasks before you pay for a team.`;
+}
+
+/** The success of both, with and without the fitted losses. */
+export function describeScores(fitted: Pair, lossless: Pair): string {
+  const score = ({ success }: Candidate): string => `${Math.round(success)}%`;
+  return `If one agent skips subtasks and handoffs lose track of the task, as the model assumes, the team solves ${score(fitted.team)} of tasks and one agent ${score(fitted.single)}. If not, they solve ${score(lossless.team)} and ${score(lossless.single)}.`;
 }

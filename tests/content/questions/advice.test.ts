@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { adviseOnPair } from '../../../src/content/advisor/headToHead.ts';
+import { adviseOnPair, describeScores } from '../../../src/content/advisor/headToHead.ts';
 import {
   type Candidate,
   describeSize,
@@ -113,13 +113,20 @@ describe('one agent against a team', () => {
   });
 
   it.each([
-    [[46, 18], [46, 47], 'team’s lead rests on a fitted assumption'],
-    [[46, 18], [60, 47], 'team’s lead also holds'],
-    [[30, 44], [44, 44], 'single agent’s lead rests on a fitted assumption'],
-    [[46, 43], [46, 60], 'tied, so choose by time and cost'],
-    [[0, 0], [0, 5], 'Neither solves'],
+    [[46, 18], [46, 47], 'depends on whether your agent skips subtasks'],
+    [[46, 18], [60, 47], 'the team solves more'],
+    [[30, 44], [44, 44], 'depends on whether handoffs'],
+    [[46, 43], [46, 60], 'depends on whether your agent skips subtasks'],
+    [[46, 43], [46, 47], 'tied, so choose by time and cost'],
+    [[0, 0], [0, 5], 'neither solves'],
   ])('at %j, and %j without fitted losses, says "%s"', (fitted, lossless, text) => {
     expect(adviseOnPair(pair(fitted), pair(lossless))).toContain(text);
+  });
+
+  it('gives the figures with and without the fitted losses', () => {
+    expect(describeScores(pair([46, 18]), pair([45, 47]))).toMatch(
+      /46% .* 18%\. If not, they solve 45% and 47%/,
+    );
   });
 
   it('opens on an orchestrator with four workers, simulated as in the table', () => {

@@ -36,7 +36,7 @@ function describeAdvice({ recommendation, failure }: Advice): string {
   if (failure) return `Model estimate: no design solves this task. ${failure.cause}`;
   if (!recommendation) return 'No estimate yet.';
   const { design } = recommendation;
-  return `Model estimate: ${design.label}, with ${formatPercent(design.success)} task success in ${formatNumber(design.minutes)} min for ${formatDollars(design.dollars)} per task (${formatDollars(costPerSuccess(design))} per success).`;
+  return `A hypothesis to test: ${design.label}. In the model it solves ${formatPercent(design.success)} of tasks, in ${formatNumber(design.minutes)} min for ${formatDollars(design.dollars)} per task (${formatDollars(costPerSuccess(design))} per success).`;
 }
 
 const describeRule = ({ minSuccess }: Recommendation<Candidate>): string =>
@@ -75,6 +75,7 @@ export function Advisor({ link }: { link: string }): ReactNode {
         <QuestionLinks />
         <h1>{advisorEntry.title}</h1>
         <output className="report-answer">{describeAdvice(advice)}</output>
+        <TeamModelNote isProminent />
         <SweepStatus measuring={measuring}>
           {fix && (
             <button
@@ -92,7 +93,6 @@ export function Advisor({ link }: { link: string }): ReactNode {
       <AdvisorForm inputs={state.inputs} onChange={(inputs) => setState(withInputs(state, inputs))} />
       <div className="report-stack">
         <HeadToHead state={state} onSelect={select} />
-        <TeamModelNote />
         <TradeOffCharts advice={advice} selected={selected} onSelect={select} />
         <div className="report-row">
           {selected && (

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import { adviseOnPair, findPair } from '../../../content/advisor/headToHead.ts';
+import { adviseOnPair, describeScores, findPair } from '../../../content/advisor/headToHead.ts';
 import { advisorQuestion, TEAM_SIZES } from '../../../content/advisor/question.ts';
 import { type Candidate, describeSize, listCandidates } from '../../../content/advisor/recommend.ts';
 import { Picker } from '../../common/controls/Picker.tsx';
@@ -7,8 +7,8 @@ import { capitalize, formatDollars, formatNumber } from '../../common/format.ts'
 import { useMeasurements } from '../../views/sweep/useMeasurements.ts';
 import { type AdvisorState, headToHeadStudies, type Selection, USUAL_TEAM } from './store/advisor.ts';
 
-const describeResult = ({ success, minutes, dollars }: Candidate): string =>
-  `${Math.round(success)}% of tasks, in ${formatNumber(minutes)} min for ${formatDollars(dollars)} each`;
+const describeEffort = ({ minutes, dollars }: Candidate): string =>
+  `${formatNumber(minutes)} min and ${formatDollars(dollars)}`;
 
 interface HeadToHeadProps {
   state: AdvisorState;
@@ -53,10 +53,8 @@ export function HeadToHead({ state, onSelect }: HeadToHeadProps): ReactNode {
           (progress < 1 ? 'Simulating…' : 'At least one of them gets no step right within the limits.'))
         ) : (
           <>
-            <strong>
-              The team solves {describeResult(fitted.team)}. One agent solves {describeResult(fitted.single)}.
-            </strong>{' '}
-            {adviseOnPair(fitted, lossless)}
+            <strong>{adviseOnPair(fitted, lossless)}</strong> {describeScores(fitted, lossless)} A task takes
+            the team {describeEffort(fitted.team)}, and one agent {describeEffort(fitted.single)}.
           </>
         )}
       </output>
