@@ -16,9 +16,9 @@ test('a dropped table of attempts gives a forecast, and opens in the Playground'
   await dialog.getByRole('combobox', { name: 'Correct' }).selectOption('graded');
   await expect(dialog).toContainText('Wrong answers were not recorded');
   await dialog.getByRole('combobox', { name: 'Answer' }).selectOption('reply');
-  await expect(dialog).toContainText('A vote of 64 is forecast to solve');
+  await expect(dialog).toContainText('a vote of 64 is forecast to solve');
   expect(await findings(page)).toEqual([]);
-  const [, forecast] = /A vote of 64 is forecast to solve ([\d.]+%)/.exec(await dialog.innerText()) ?? [];
+  const [, forecast] = /a vote of 64 is forecast to solve ([\d.]+%)/.exec(await dialog.innerText()) ?? [];
   await dialog.getByRole('button', { name: 'Open in Playground' }).click();
   await expect(page.getByRole('heading', { name: 'Attempts fitted to your evaluation' })).toBeVisible();
   await expect(page.getByText(`voting is forecast to solve ${forecast} with 64 attempts`)).toBeVisible();
@@ -44,5 +44,5 @@ test('the epochs of an Inspect log give a forecast', { tag: '@all' }, async ({ l
   );
   await lab.button('Forecast attempts').click();
   await expect(page.getByRole('dialog')).toContainText('24 attempts at 8 tasks');
-  await expect(page.getByRole('dialog')).toContainText('A vote of 64');
+  await expect(page.getByRole('dialog')).toContainText('a vote of 64');
 });

@@ -26,6 +26,20 @@ it('reads models, tokens and costs, and lets the user choose columns', () => {
   expect(read(text, { task: 'q', correct: 'judge', group: 'none' }).attempts[0].model).toBeUndefined();
 });
 
+it('finds columns by their words, unless another word or a second column leaves doubt', () => {
+  const columnsOf = (header: string) => read(`${header}\n${header.replace(/\w+/g, '1')}`).columns;
+  expect(columnsOf('problem_ref,gradedOk,gold_ans,final_ans,usd_spent')).toEqual({
+    task: 'problem_ref',
+    correct: 'gradedOk',
+    answer: 'final_ans',
+    cost: 'usd_spent',
+  });
+  expect(columnsOf('task,ok,correct_answer,cost_cents,llm_ans,given_ans')).toEqual({
+    task: 'task',
+    correct: 'ok',
+  });
+});
+
 it('warns of skipped rows, partial credit and later rounds of a debate', () => {
   const { attempts, warnings } = read('task,score,agent,round\na,1,0,0\na,,1,0\na,0.5,2,0\na,1,0,1');
   expect(attempts.map(({ correct }) => correct)).toEqual([true, false]);

@@ -4,8 +4,8 @@ import type { CurvePoint } from './curve.ts';
 import type { ForecastValue } from './forecast.ts';
 import type { ModelReport } from './report.ts';
 
-/** More attempts are not worth having once they add fewer points than this. */
-const NEGLIGIBLE_GAIN = 1;
+/** A further gain is little if it is inside the forecast's interval, taken as at least and at most this many points. */
+const LITTLE_GAIN = { min: 1, max: 3 };
 /** A recorded value is shown if it covers this share of the tasks, since the others may be easier or harder. */
 const MIN_COVERAGE = 0.9;
 
@@ -14,7 +14,13 @@ export const FORECAST_LIMITS =
 
 export const SUSPECT_KEYS_TITLE = 'Every attempt gave the same “wrong” answer, so check the key';
 
-const formatScore = (percent: number): string => `${percent.toFixed(1)}%`;
+export const formatScore = (percent: number): string => `${percent.toFixed(1)}%`;
+
+/** How one answer is chosen from several attempts. */
+export type Selection = 'vote' | 'pass';
+
+export const nameSelection = (kind: Selection, attempts: number): string =>
+  `${kind === 'vote' ? 'a vote' : 'the best'} of ${attempts}`;
 
 export const representativeCurve = ({ curve, tasks }: ModelReport): CurvePoint[] =>
   curve.filter((point) => point.tasks >= MIN_COVERAGE * tasks);
@@ -25,38 +31,51 @@ const formatDollars = (dollars: number): string =>
 const formatTokens = (tokens: number): string => Math.round(tokens).toLocaleString('en-US');
 
 /** The cost per task: " for $0.40", in tokens if no cost was recorded, or else nothing. */
-function describeCost({ cost, tokens }: ModelReport, attempts: number): string {
+export function describeCost({ cost, tokens }: ModelReport, attempts: number): string {
   if (cost) return ` for ${formatDollars(attempts * cost)}`;
   return tokens ? ` for ${formatTokens(attempts * tokens)} tokens` : '';
 }
 
-/** The result in a few sentences: from the records where they reach as far as the forecast. */
+/** Where more attempts stop paying, and what the most would solve. `recorded` has a point for each n from 1. */
+function describeOutlook(report: ModelReport, kind: Selection, recorded: readonly CurvePoint[]): string {
+  const most = recorded.length;
+  const forecast = report.forecast.flatMap(({ n, [kind]: value }) => (value ? { n, ...value } : []));
+  const points = [
+    ...recorded
+      .filter(({ n }) => n === most || forecast.some((point) => point.n === n))
+      .map(({ n, [kind]: value }) => ({ n, value: value ?? 0, low: value ?? 0 })),
+    ...forecast.filter(({ n }) => n > most),
+  ];
+  const last = points[points.length - 1];
+  const little = Math.min(LITTLE_GAIN.max, Math.max(LITTLE_GAIN.min, last.value - last.low));
+  const enough = points.find(({ value }) => value >= last.value - little) ?? last;
+  const resultOf = ({ n, value }: typeof last): string => formatScore(value) + describeCost(report, n);
+  const outlook = `${nameSelection(kind, last.n)} is forecast to solve ${resultOf(last)}`;
+  if (enough === last) return last.n > most ? `More keep helping: ${outlook}.` : '';
+  const isStated = enough.n === 1 || enough.n === most;
+  const figures = isStated ? '' : ` (${enough.n > most ? 'forecast: ' : ''}${resultOf(enough)})`;
+  return `Going beyond ${enough.n}${figures} gains little${last.n > most ? `: ${outlook}` : ''}.`;
+}
+
+/** The result in a few sentences: what was recorded, and then how many attempts are worth paying for. */
 export function describeGains(report: ModelReport): string {
   const price = describeCost(report, 1);
   const single = `One attempt solves ${formatScore(100 * report.parameters.accuracy)} of tasks${price && `,${price} a task`}.`;
   const last = report.forecast.at(-1);
   if (!last || last.n === 1) return single;
   const recorded = representativeCurve(report).filter(({ n }) => n <= last.n);
-  const isRecorded = recorded.length === last.n;
-  const points = isRecorded
-    ? recorded
-    : report.forecast.map(({ n, vote, pass }) => ({ n, vote: vote?.value ?? null, pass: pass.value }));
-  const describe = (kind: 'vote' | 'pass', subject: string): string[] => {
-    const final = points.at(-1)?.[kind] ?? null;
-    if (final === null) return [];
-    const enough = points.find((point) => (point[kind] ?? 0) >= final - NEGLIGIBLE_GAIN)?.n ?? last.n;
-    const saving =
-      enough === 1
-        ? 'one attempt does about as well'
-        : `${enough} attempts come within a point of that${describeCost(report, enough)}`;
-    const result = `${subject} ${isRecorded ? 'solves' : 'is forecast to solve'} ${formatScore(final)}${describeCost(report, last.n)}`;
-    return [2 * enough <= last.n ? `${result}; ${saving}.` : `${result}.`];
-  };
-  return [
-    single,
-    ...describe('vote', `A vote of ${last.n}`),
-    ...describe('pass', `The best of ${last.n}, with a perfect checker,`),
-  ].join(' ');
+  const { n, vote, pass } = recorded[recorded.length - 1];
+  const cost = describeCost(report, n);
+  const checked = n > 1 && `With a perfect checker, the best of ${n} solves ${formatScore(pass)}`;
+  const sentences =
+    vote === null
+      ? [checked && `${checked}${cost}.`, describeOutlook(report, 'pass', recorded)]
+      : [
+          n > 1 && `A vote of ${n} solves ${formatScore(vote)}${cost}.`,
+          describeOutlook(report, 'vote', recorded),
+          checked && `${checked}.`,
+        ];
+  return [single, ...sentences].filter(Boolean).join(' ');
 }
 
 /** How far the result may be off on other tasks. Empty without a forecast. */
@@ -64,8 +83,8 @@ export function describeNewTasks({ forecast }: ModelReport): string {
   const last = forecast.at(-1);
   if (!last) return '';
   const { low, high } = (last.vote ?? last.pass).newTasks;
-  const subject = last.vote ? 'a vote' : 'the best';
-  return `This holds for these tasks only. On new ones, ${subject} of ${last.n} may solve ${Math.round(low)}% to ${Math.round(high)}%.`;
+  const subject = nameSelection(last.vote ? 'vote' : 'pass', last.n);
+  return `This holds for these tasks only. On new ones, ${subject} may solve ${Math.round(low)}% to ${Math.round(high)}%.`;
 }
 
 /** The size of the pilot and the model's numbers, as pairs of label and value. */
@@ -75,7 +94,8 @@ export function listFigures({ tasks, attempts, parameters, tokens, cost }: Model
   const figures = {
     Recorded: `${countOf(attempts, 'attempts')} at ${countOf(tasks, 'tasks')}`,
     Accuracy: share(accuracy),
-    'Variation between tasks': share(correlation),
+    'Variation between tasks':
+      correlation === null ? null : `${share(correlation)} (0% if all are equally hard)`,
     'Identical wrong answers': share(sameError),
     'Missing answers': noAnswer ? share(noAnswer) : null,
     'Tokens per attempt': tokens === null ? null : formatTokens(tokens),
@@ -99,6 +119,7 @@ export function tabulateGains(report: ModelReport): string[][] {
   ]);
   const rows = report.forecast.map((point) => [
     String(point.n),
+    ...(report.cost ? [formatDollars(point.n * report.cost)] : []),
     ...kinds.flatMap((kind) => {
       const recorded = curve.at(point.n - 1)?.[kind] ?? null;
       const forecast = point[kind];
@@ -109,5 +130,5 @@ export function tabulateGains(report: ModelReport): string[][] {
       ];
     }),
   ]);
-  return [['Attempts', ...header], ...rows];
+  return [['Attempts', ...(report.cost ? ['Cost per task'] : []), ...header], ...rows];
 }

@@ -30,7 +30,7 @@ interface Moments {
   variance: number;
 }
 
-const Z_90 = 1.645;
+export const Z_90 = 1.645;
 /** Votes are simulated on about this many tasks in all, within these numbers of runs. */
 const SIMULATED_TASKS = 40_000;
 const MIN_RUNS = 24;

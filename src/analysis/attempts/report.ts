@@ -51,6 +51,8 @@ export interface ModelReport {
 
 export interface AttemptsReport {
   models: ModelReport[];
+  /** Whether all models attempted the same tasks, so that their scores can be compared. */
+  sharesTasks: boolean;
   columns: AttemptColumns;
   warnings: string[];
 }
@@ -157,5 +159,7 @@ export function analyzeAttempts(
     );
   if (chosen.length > MAX_MODELS)
     throw new RangeError(`${countOf(chosen.length, 'models')}; expected at most ${MAX_MODELS}`);
-  return { models: chosen.map(([model, own]) => reportModel(model, own, options)), columns, warnings };
+  const models = chosen.map(([model, own]) => reportModel(model, own, options));
+  const allTasks = new Set(chosen.flatMap(([, own]) => own.map(({ task }) => task)));
+  return { models, sharesTasks: models.every(({ tasks }) => tasks === allTasks.size), columns, warnings };
 }

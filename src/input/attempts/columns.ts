@@ -53,6 +53,39 @@ export function findCandidates(names: readonly string[], role: AttemptRole): num
   return NAMES[role].flatMap((wanted) => keys.flatMap((own, column) => (own.includes(wanted) ? column : [])));
 }
 
+/**
+ * For other names: one of a role's nouns, and besides it only its qualifiers. Any other word may change the meaning,
+ * as in "gold_answer" or "cost_cents".
+ */
+const WORDS: Record<AttemptRole, { nouns: readonly string[]; qualifiers: readonly string[] }> = {
+  task: { nouns: TASK_NOUNS, qualifiers: ['id', 'uid', 'uuid', 'ref', 'key', 'num', 'slug', 'eval', 'test'] },
+  correct: {
+    nouns: ['correct', 'ok', 'pass', 'passed', 'success', 'solved', 'resolved'],
+    qualifiers: ['is', 'was', 'graded', 'judged', 'marked', 'flag', 'test', 'tests', 'all', 'eval'],
+  },
+  answer: {
+    nouns: ['answer', 'ans', 'prediction', 'pred'],
+    qualifiers: ['final', 'model', 'llm', 'extracted', 'parsed', 'predicted', 'given', 'submitted', 'text'],
+  },
+  group: { nouns: ['model', 'llm'], qualifiers: ['name', 'id', 'ref', 'slug', 'used'] },
+  tokens: { nouns: ['tokens', 'toks'], qualifiers: ['total', 'n', 'num', 'used', 'spent'] },
+  cost: { nouns: ['cost', 'usd', 'dollars'], qualifiers: ['total', 'spent', 'spend', 'price', 'api', 'in'] },
+};
+
+/** The only column whose words give it the role, or -1. */
+function findByWords(names: readonly string[], role: AttemptRole): number {
+  const { nouns, qualifiers } = WORDS[role];
+  const matches = names.flatMap((name, column) => {
+    const words = name
+      .split(/[^\p{L}\p{N}]+|(?<=\p{Ll})(?=\p{Lu})/u)
+      .map(columnKey)
+      .filter(Boolean);
+    const others = words.filter((word) => !nouns.includes(word));
+    return others.length < words.length && others.every((word) => qualifiers.includes(word)) ? column : [];
+  });
+  return matches.length === 1 ? matches[0] : -1;
+}
+
 const RIGHT = /^(?:true|t|yes|y|c|correct|right|pass(?:ed)?|success|resolved|solved|ok|100%|[✓✔✅])$/iu;
 const WRONG =
   /^(?:false|f|no|n|i|incorrect|wrong|fail(?:ed|ure)?|unresolved|unsolved|error|timeout|timed out|0%|[✗✘❌])$|^failed:/iu;
@@ -74,7 +107,7 @@ export function chooseColumns(
     const name = chosen[role];
     if (name !== undefined) return name === NO_COLUMN ? -1 : findColumn(names, name, role);
     const candidates = findCandidates(names, role);
-    return candidates.find(fits) ?? candidates.at(0) ?? -1;
+    return candidates.find(fits) ?? candidates.at(0) ?? findByWords(names, role);
   };
   return {
     // A column "task" with one value names the benchmark.

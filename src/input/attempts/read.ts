@@ -112,7 +112,10 @@ export function holdsAttempts(table: CellTable): boolean {
   const keys = table.names.map(columnKey);
   const { task, correct } = chooseColumns(table, {});
   if (keys.some((key) => /^(?:traceid|(?:n|num)?(?:agents|workers|threads))$/.test(key))) return false;
-  if (task < 0 || correct < 0) return isShapedLikeAttempts(table);
+  const isNamed = (['task', 'correct'] as const).every(
+    (role) => findCandidates(table.names, role).length > 0,
+  );
+  if (!isNamed) return isShapedLikeAttempts(table);
   const isTask = TASK_NAMES.includes(keys[task]) || keys.some((key) => /^(?:epoch|attempt|trial)$/.test(key));
   const marks = table.rows.filter(({ cells }) => [0, 1].includes(parseGrade(cells[correct] ?? '')));
   return isTask && 2 * marks.length > table.rows.length;

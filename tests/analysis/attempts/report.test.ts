@@ -1,6 +1,7 @@
 import { mean, range, rollup } from 'd3';
 import { expect, it } from 'vitest';
 import { describeGains, describeNewTasks, tabulateGains } from '../../../src/analysis/attempts/describe.ts';
+import { describeEqualCost } from '../../../src/analysis/attempts/equalCost.ts';
 import { type AnalysisOptions, analyzeAttempts } from '../../../src/analysis/attempts/report.ts';
 import type { Attempt } from '../../../src/input/attempts/read.ts';
 import { sampleAttempts } from '../../helpers/attempts.ts';
@@ -80,9 +81,43 @@ it('says what more is needed with one attempt per task', () => {
 
 it('states the cost of each result, and the range on new tasks', () => {
   const report = analyze(sampleAttempts({}).map((attempt) => ({ ...attempt, cost: 0.005 })));
-  expect(describeGains(report)).toMatch(/for \$0\.005 a task\. A vote of 64 .*% for \$0\.32/);
+  expect(describeGains(report)).toMatch(
+    /for \$0\.005 a task\. A vote of 5 solves .*% for \$0\.025\. .* a vote of 64 .*% for \$0\.32/,
+  );
+  expect(
+    tabulateGains(report)
+      .map((row) => row[1])
+      .slice(0, 3),
+  ).toEqual(['Cost per task', '$0.005', '$0.015']);
   const { low = 0, high = 0 } = report.forecast.at(-1)?.vote?.newTasks ?? {};
   expect(describeNewTasks(report)).toContain(`${Math.round(low)}% to ${Math.round(high)}%`);
+});
+
+it.each([
+  [{ value: 52, low: 48 }, 'Going beyond 1 gains little'],
+  [{ value: 52, low: 51.5 }, 'More keep helping'],
+  [{ value: 60, low: 40 }, 'More keep helping'],
+])('from a recorded 50%% and a forecast of %o, says "%s"', (figures, advice) => {
+  const report = analyze(spell('RRR', 'aaa'), { forecast: 5 });
+  Object.assign(report.forecast.at(-1)?.vote ?? {}, figures);
+  expect(describeGains(report)).toContain(`A vote of 3 solves 50.0%. ${advice}: a vote of 5 is forecast`);
+});
+
+it('compares models on the same budget, if they have costs and the same tasks', () => {
+  const cheap = sampleAttempts({}).map((attempt) => ({ ...attempt, model: 'small', cost: 0.01 }));
+  const verdictWith = (change: (attempt: Attempt) => Partial<Attempt>): string => {
+    const strong = cheap.map((attempt) => ({ ...attempt, model: 'big', cost: 0.05, ...change(attempt) }));
+    return describeEqualCost(analyzeAttempts({ attempts: [...cheap, ...strong], columns: {}, warnings: [] }));
+  };
+  expect(verdictWith(() => ({ correct: true }))).toMatch(
+    /"big" does best: .* one attempt for \$0\.05, .* a vote of 5 for \$0\.05/,
+  );
+  expect(verdictWith(() => ({ correct: false, cost: 0.2 }))).toMatch(
+    /"small" does best: "small" is forecast to solve/,
+  );
+  expect(verdictWith(() => ({ cost: 0.01 }))).toContain('too close to call');
+  expect(verdictWith(() => ({ cost: undefined }))).toBe('');
+  expect(verdictWith(({ task }) => ({ task: `other ${task}` }))).toBe('');
 });
 
 it('allows near 100% that the tasks which the pilot never solved stay unsolved', () => {

@@ -1,4 +1,5 @@
 import { type ReactNode, useState } from 'react';
+import { describeEqualCost } from '../../../analysis/attempts/equalCost.ts';
 import {
   ATTEMPT_ROLES,
   type AttemptColumns,
@@ -34,6 +35,7 @@ function Results({ source }: Pick<Required<AttemptsRequest>, 'source'>): ReactNo
   const problem = error ?? value?.error;
   const models = report?.models ?? [];
   const shown = models.find(({ model }) => model === chosen) ?? models.at(0);
+  const verdict = report && describeEqualCost(report);
   const asOptions = (names: readonly string[]) => names.map((name) => ({ value: name, label: name }));
   // Once columns were missing, the chooser stays on top, where the optional ones can be chosen too.
   if (value?.error && !needsColumns && Object.keys(columns).length === 0) setNeedsColumns(true);
@@ -54,6 +56,7 @@ function Results({ source }: Pick<Required<AttemptsRequest>, 'source'>): ReactNo
   return (
     <div className="report-stack attempts" aria-busy={!isCurrent}>
       {needsColumns && chooser}
+      {verdict && <output className="report-answer">{verdict}</output>}
       <div className="report-row">
         {models.length > 1 && shown && (
           <Picker

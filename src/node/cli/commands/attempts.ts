@@ -7,6 +7,7 @@ import {
   SUSPECT_KEYS_TITLE,
   tabulateGains,
 } from '../../../analysis/attempts/describe.ts';
+import { describeEqualCost } from '../../../analysis/attempts/equalCost.ts';
 import type { AttemptsReport, ModelReport } from '../../../analysis/attempts/report.ts';
 import { listSome, quote } from '../../../input/report.ts';
 import { attempts, type AttemptsOptions } from '../../package/attempts.ts';
@@ -31,9 +32,12 @@ function formatModel(report: ModelReport): string {
   ].join('\n\n');
 }
 
-function formatReport({ models, columns }: AttemptsReport): string {
+function formatReport(report: AttemptsReport): string {
+  const { models, columns } = report;
+  const verdict = describeEqualCost(report);
   const used = Object.entries(columns).map(([role, name]) => `--${role} ${quote(name)}`);
   return [
+    ...(verdict ? [verdict] : []),
     ...models.map(formatModel),
     ...(models.some(({ forecast }) => forecast.length > 0) ? [FORECAST_LIMITS] : []),
     `Read as ${used.join(' ')}.`,
