@@ -42,9 +42,9 @@ const clampShare = (value: number): number => Math.min(1, Math.max(0, value));
  * In percent. Near 0 or 100% a score is skewed, and the normal interval too short on the far side. It is therefore
  * joined with Wilson's interval for the number of trials that has the same variance.
  */
-function findInterval(share: number, spread: number): { low: number; high: number } {
+function findInterval(share: number, spread: number, minTrials = 1): { low: number; high: number } {
   const reach = Z_90 * Math.sqrt(spread);
-  const trials = spread > 0 ? Math.max(1, (share * (1 - share)) / spread) : Infinity;
+  const trials = spread > 0 ? Math.max(minTrials, (share * (1 - share)) / spread) : Infinity;
   const { low, high } = scoreInterval(share, trials, Z_90);
   return {
     low: 100 * clampShare(Math.min(low, share - reach)),
@@ -57,10 +57,17 @@ function toForecastValue(moments: Moments, tasks: number): ForecastValue {
   // The pilot's tasks and the new ones are two samples. One success and one failure are added, as by Agresti and Coull.
   const adjusted = (share * tasks + 1) / (tasks + 2);
   const sampling = (2 * adjusted * (1 - adjusted)) / tasks;
+  const own = findInterval(share, moments.variance);
+  // The two samples count as half as many trials, also at a share of 100%, whose variance would imply none.
+  const other = findInterval(
+    share,
+    Math.max(moments.variance, sampling),
+    moments.variance < sampling ? tasks / 2 : 1,
+  );
   return {
     value: 100 * share,
-    ...findInterval(share, moments.variance),
-    newTasks: findInterval(share, Math.max(moments.variance, sampling)),
+    ...own,
+    newTasks: { low: Math.min(own.low, other.low), high: Math.max(own.high, other.high) },
   };
 }
 

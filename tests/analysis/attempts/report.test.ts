@@ -127,6 +127,11 @@ it('allows near 100% that the tasks which the pilot never solved stay unsolved',
   expect(pass?.low).toBeLessThan((100 * 28) / 30);
 });
 
+it('expects a high score on new tasks if a vote solves all of many', () => {
+  const { vote } = analyze(spell(...range(150).map(() => 'RRRRRRab'))).forecast.at(-1) ?? {};
+  expect(vote?.newTasks.low).toBeGreaterThan(90);
+});
+
 it('lists tasks on which all attempts agree on a wrong answer', () => {
   expect(analyze(spell('aaa', 'aab', 'aa-', 'RRR')).suspectKeys).toEqual([
     { task: 't0', answer: 'a', attempts: 3 },
