@@ -24,9 +24,15 @@ export const recordsDemo: Demo = {
   topic: 'workloads',
   tagline: 'Replicas apply clients’ commands in one order',
   values: { rate: 20 },
-  scenario: { agents: 5, network: { id: 'uniform', meanSeconds: 0.015 }, protocol: { id: 'raft' } },
+  scenario: { agents: 5, network: { id: 'uniform', meanSeconds: 0.03 }, protocol: { id: 'raft' } },
+  // A replica falls behind, and then applies the same commands in the same order.
+  commands: [
+    { time: 0.6, do: 'crash', agent: 4 },
+    { time: 1.2, do: 'restart', agent: 4 },
+  ],
   view: {
     main: 'environment',
+    panel: 'Replicated log',
     charts: ['environment.answered', 'environment.waiting'],
     controls: ['environment.rate', 'agents', 'environment.writeShare', 'network.meanSeconds'],
     pace: 0.2,
