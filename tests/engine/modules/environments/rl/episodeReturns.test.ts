@@ -15,7 +15,6 @@ it.each(['actor-critic', 'double-q'])('does not let episodes lengthen while %s l
   const known = lengths.filter(Number.isFinite);
   expect(lengths[0]).toBeNaN();
   expect(known.length).toBeGreaterThan(5);
-  // The mean of the first agents to finish was a fifth of the later peak.
   expect(known[0]).toBeGreaterThan(0.75 * Math.max(...known));
 });
 
