@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import { useController, usePlayground, useSession } from './context.ts';
-import { exampleOf, subjectOf } from './store/presentation.ts';
+import { exampleOf, findDemo, subjectOf } from './store/presentation.ts';
 
 /** The small view of what agents store has no room for a row per agent beyond this. */
 const MAX_STATE_TILE_AGENTS = 9;
@@ -28,12 +28,16 @@ export function useDocumentSwitch(isOnByDefault: boolean): Switch {
   };
 }
 
-/** `hasRoom` is false where an example's Rules would crowd out a lesson's text or a phone's sliders. */
+/** `hasRoom` is false where the Rules would crowd out a lesson's text or a phone's sliders. */
 export function usePanels(hasRoom: boolean): Panels {
   const { data } = useSession();
-  const example = exampleOf(usePlayground('opened'));
+  const catalog = usePlayground('catalog');
+  const opened = usePlayground('opened');
+  const example = exampleOf(opened);
+  const chosen = opened.view.subject;
+  const demo = chosen && findDemo(catalog, chosen, opened.scenario[chosen]?.id);
   const subject = subjectOf(usePlayground('document').scenario);
-  const rules = useDocumentSwitch(hasRoom && example?.opensRules === true);
+  const rules = useDocumentSwitch(hasRoom && (demo ?? example)?.opensRules === true);
   const state = useDocumentSwitch(!example || example.showsState === true);
   const enlarged = useDocumentSwitch(false);
   const scenes = data.scenesAt(data.end).filter(({ main }) => main);

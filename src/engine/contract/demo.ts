@@ -87,6 +87,8 @@ export interface Demo {
   /** Scripted actions, such as the crash of a leader. One that the user's settings make invalid is left out. */
   commands?: readonly Command[];
   view: DemoView;
+  /** Opens the Rules beside the picture, for a picture that shows the problem rather than the algorithm. */
+  opensRules?: boolean;
 }
 
 /** What a demo or an example has where it names nothing else. */

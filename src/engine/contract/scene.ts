@@ -16,6 +16,8 @@ interface SceneHeading {
   main?: boolean;
   /** A main scene that is left out of a view too low for all of them. */
   yields?: boolean;
+  /** As the last scene, it takes a low strip under the others, which may stand side by side. */
+  isFooter?: boolean;
   /** Too small for a view of its own. It is shown beside the network, and adds no Environment view. */
   minor?: boolean;
 }

@@ -123,3 +123,48 @@ it('marks fewer test samples as misclassified after training', () => {
     ).length;
   expect(countMistakes(10)).toBeLessThan(countMistakes(0) / 2);
 });
+
+it('outlines the tiles that contain the car, and shades more states than it has visited', () => {
+  const { lines, points, regions } = findScene(
+    train({ id: 'mountain-car' }, { id: 'linear-td' }, 1, 5),
+    'plot',
+    1,
+  );
+  const [x, y] = points[0].at;
+  const tiles = lines.filter(
+    ({ positions }) => positions.length === 5 && positions[0][1] === positions[1][1],
+  );
+  expect(tiles).toHaveLength(8);
+  for (const {
+    positions: [[left, bottom], , [right, top]],
+  } of tiles)
+    expect([left <= x, x < right, bottom <= y, y < top]).toEqual([true, true, true, true]);
+  expect(regions?.cells.filter((style) => style < 3).length).toBeGreaterThan(20);
+});
+
+describe('a learner’s table of workings', () => {
+  function readRows(world: World): number[][] {
+    const scene = readScenes(world, 0).at(-1);
+    if (scene?.kind !== 'matrix' || !scene.isFooter) throw new Error('expected a footer');
+    return scene.rows.map(({ cells }) =>
+      cells.map((cell) => Number.parseFloat(cell?.text?.replace('−', '-') ?? '')),
+    );
+  }
+
+  it('gives COMA’s credit as the joint value less the counterfactual', () => {
+    const rows = readRows(train({ id: 'matrix-game', game: 'coordination' }, { id: 'coma' }, 2, 40));
+    expect(rows).toHaveLength(2);
+    for (const [joint, counterfactual, credit] of rows) {
+      expect(credit).not.toBe(0);
+      expect(credit).toBeCloseTo(joint - counterfactual, 1);
+    }
+  });
+
+  it('gives the mean of Expected SARSA’s values under its policy', () => {
+    const [values, percents] = readRows(
+      train({ id: 'grid-world', board: 'cliff' }, { id: 'expected-sarsa', epsilon: 0.2 }, 1, 2000),
+    );
+    const mean = values.slice(0, -1).reduce((sum, value, i) => sum + (value * percents[i]) / 100, 0);
+    expect(values.at(-1)).toBeCloseTo(mean, 1);
+  });
+});

@@ -10,6 +10,7 @@ const TITLE_HEIGHT = 24;
 const CAPTION_HEIGHT = 15;
 const PANEL_GAP = 8;
 const COLUMN_GAP = 20;
+const FOOTER_SHARE = 0.2;
 const TITLE_FONT = { size: 13, bold: true };
 const CAPTION_FONT = { size: 12 };
 const MAX_CAPTION_LINES = 2;
@@ -33,12 +34,13 @@ const headingHeight = (panel: Panel, width: number): number =>
 const neededHeight = (panels: readonly Panel[], width: number): number =>
   sum(panels, (panel) => panel.minHeight + headingHeight(panel, width) + PANEL_GAP) - PANEL_GAP;
 
-/** The main panels, or else as many as fit. */
+/** The main panels, or else as many as fit. A footer does not displace the others. */
 export function overviewPanels(panels: readonly Panel[], { width, height }: Size): Panel[] {
   const fit = (some: readonly Panel[]): boolean =>
     neededHeight(some, width) <= height || arrangeInRow(some, { width, height }) !== null;
   const mainPanels = panels.filter(({ main }) => main);
-  if (mainPanels.length > 0) return fit(mainPanels) ? mainPanels : mainPanels.filter(({ yields }) => !yields);
+  if (mainPanels.some(({ isFooter }) => !isFooter))
+    return fit(mainPanels) ? mainPanels : mainPanels.filter(({ yields }) => !yields);
   return panels.filter((_, i) => i === 0 || fit(panels.slice(0, i + 1)));
 }
 
@@ -81,6 +83,14 @@ function arrangeInColumn(panels: readonly Panel[], { width, height }: Size): Rec
   });
 }
 
+/** Null unless the last of several panels is a footer. */
+function placeFooter(panels: readonly Panel[], size: Size): Rect | null {
+  const last = panels.at(-1);
+  if (panels.length < 2 || !last?.isFooter) return null;
+  const height = headingHeight(last, size.width) + Math.max(last.minHeight, FOOTER_SHARE * size.height);
+  return { x: 0, y: size.height - height, width: size.width, height };
+}
+
 function drawHeading(surface: Surface, { ink: fill }: Palette, panel: Panel, box: Rect): void {
   const { title, caption } = panel;
   const isInline = box.width >= MIN_INLINE_WIDTH;
@@ -113,12 +123,15 @@ export function drawPanels(
     return { areas: [], legend: [], description };
   }
 
-  const row = arrangeInRow(panels, size);
-  const boxes = row ?? arrangeInColumn(panels, size);
+  const footer = placeFooter(panels, size);
+  const upper = footer ? panels.slice(0, -1) : panels;
+  const room = footer ? { ...size, height: footer.y - PANEL_GAP } : size;
+  const row = arrangeInRow(upper, room);
+  const boxes = [...(row ?? arrangeInColumn(upper, room)), ...(footer ? [footer] : [])];
   const headings = panels.map((panel, i) => headingHeight(panel, boxes[i].width));
   const drawn = panels.map((panel, i) => {
     const box = boxes[i];
-    const top = row ? Math.max(...headings) : headings[i];
+    const top = row?.[i] ? Math.max(...headings.slice(0, row.length)) : headings[i];
     drawHeading(surface, palette, panel, box);
     return panel.draw(surface, { ...box, y: box.y + top, height: Math.max(1, box.height - top) });
   });

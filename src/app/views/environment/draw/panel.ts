@@ -54,6 +54,7 @@ export interface Panel {
   main?: boolean;
   /** A main panel that is left out if the main ones do not all fit. */
   yields?: boolean;
+  isFooter?: boolean;
   minHeight: number;
   maxHeight: number;
   /** Panels that declare it can be placed side by side. */

@@ -58,6 +58,7 @@ export function environmentPanels(context: PanelContext): Panel[] {
       caption: scene.caption,
       main: scene.main,
       yields: scene.yields,
+      isFooter: scene.isFooter,
     }),
   );
   const channel = recording.scenario?.architecture ? -1 : activityChannel(context.data);

@@ -28,3 +28,22 @@ export function writeActiveTiles({ width, height, tilings }: Tiling, cell: numbe
   }
   return tilings;
 }
+
+/** The edges of a cell's active tile in each tiling, in cells, cut off at the border of the grid. */
+export function listActiveTiles(
+  { width, height, tilings }: Tiling,
+  cell: number,
+): { left: number; right: number; bottom: number; top: number }[] {
+  const x = cell % width;
+  const y = Math.floor(cell / width);
+  return Array.from({ length: tilings }, (_, k) => {
+    const left = x - ((x + k) % tilings);
+    const bottom = y - ((y + 3 * k) % tilings);
+    return {
+      left: Math.max(0, left),
+      right: Math.min(width, left + tilings),
+      bottom: Math.max(0, bottom),
+      top: Math.min(height, bottom + tilings),
+    };
+  });
+}

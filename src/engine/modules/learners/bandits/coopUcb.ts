@@ -172,6 +172,7 @@ export const coopUcb = defineRlLearner<typeof params, CoopUcbMemory>({
       network: { id: 'uniform', meanSeconds: 0.6 },
       environment: { id: 'bandit', arms: [[0.2, 0.5, 0.8, 0.35]] },
     },
+    opensRules: true,
     view: {
       main: 'network',
       charts: ['environment.optimal', 'environment.regret'],

@@ -113,6 +113,8 @@ export const policyDistillation = defineRlLearner<typeof params, DistillationMem
       },
       4,
     ),
+    // With those of the protocol, the rules would crowd out a chart.
+    opensRules: false,
   },
   quantityName: 'Q',
   params,

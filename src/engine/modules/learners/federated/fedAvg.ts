@@ -92,6 +92,7 @@ export const fedAvg = defineLearner<typeof params, ClientServerState>({
       network: { id: 'constant', meanSeconds: 0.35 },
       environment: { id: 'dataset', classes: 5, distance: 1, alpha: 0.1 },
     },
+    opensRules: true,
     view: {
       main: 'network',
       charts: ['learner.accuracy', 'learner.loss'],

@@ -74,6 +74,7 @@ export const gossipLearning = defineLearner<typeof params, State>({
       protocol: { id: 'broadcast' },
       environment: { id: 'dataset', classes: 5, distance: 1, alpha: 0.1 },
     },
+    opensRules: true,
     view: {
       main: 'network',
       charts: ['learner.accuracy-each', 'learner.consensus'],

@@ -132,6 +132,7 @@ export const scaffold = defineLearner<typeof params, State>({
       network: { id: 'constant', meanSeconds: 0.35 },
       environment: { id: 'quadratics', noise: 0.1, start: 6 },
     },
+    opensRules: true,
     view: {
       main: 'environment',
       charts: ['learner.off-optimum', 'learner.drift'],

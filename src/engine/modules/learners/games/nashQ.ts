@@ -9,6 +9,7 @@ import { rlParams } from '../shared/params.ts';
 import { qTableParams } from '../shared/qTable.ts';
 import { defineRlLearner } from '../shared/rlLearner.ts';
 import { agentDiscount } from '../shared/traits.ts';
+import { formatValue, MAX_ACTIONS_SHOWN, nameActions, textCell, workingsScene } from '../shared/workings.ts';
 import { chooseEquilibrium, type Equilibrium, type Selection } from './bimatrix.ts';
 
 const { alpha, gamma, firstValue, stepSize, stepDecay, stepSpan, leastStep } = qTableParams;
@@ -210,6 +211,27 @@ export const nashQ = defineRlLearner<typeof params, Memory>({
     }
   },
   stateValue: (memory, context, agent, state) => stageEquilibrium(memory, context, agent, state).rowPayoff,
+  scene(memory, context, agent, observations) {
+    const { states, actions, own, other } = memory;
+    if (actions > MAX_ACTIONS_SHOWN || context.play.partner === null) return null;
+    const { row } = stageEquilibrium(memory, context, agent, observations[agent]);
+    const columns = nameActions(actions);
+    return workingsScene({
+      label: `Agent ${agent}’s Q-values`,
+      caption: 'its own and its opponent’s, with its equilibrium play',
+      columns,
+      rows: columns.map((label, action) => {
+        const offset = ((agent * states + observations[agent]) * actions + action) * actions;
+        return {
+          label,
+          cells: columns.map((_, i) =>
+            textCell(`${formatValue(own[offset + i], 1)}, ${formatValue(other[offset + i], 1)}`),
+          ),
+          note: `plays ${Math.round(100 * row[action])}%`,
+        };
+      }),
+    });
+  },
   reset({ states, actions, own, other }, { values }, agent) {
     const width = states * actions * actions;
     for (const table of [own, other]) table.fill(values.firstValue, agent * width, (agent + 1) * width);

@@ -6,6 +6,7 @@ import { discountParam, rlParams } from '../shared/params.ts';
 import { defineRlLearner } from '../shared/rlLearner.ts';
 import { rowIndex } from '../shared/tableLayout.ts';
 import { agentDiscount, agentLearningRate } from '../shared/traits.ts';
+import { numberCell, textCell, workingsScene } from '../shared/workings.ts';
 
 const params = {
   alpha: number({
@@ -49,6 +50,9 @@ const params = {
   ...rlParams,
 };
 
+const WINNING = textCell('Winning: slow', { label: '', colour: 'green', pale: true });
+const LOSING = textCell('Losing: fast', { label: '', colour: 'wrong', pale: true });
+
 export interface WolfPhcMemory {
   states: number;
   actions: number;
@@ -88,7 +92,7 @@ export const wolfPhc = defineRlLearner<typeof params, WolfPhcMemory>({
         column: 'opposite',
         actions: 'Heads, Tails',
       },
-      { controls: ['learner.winning', 'learner.losing', 'learner.alpha'], pace: 800 },
+      { controls: ['learner.winning', 'learner.losing', 'learner.alpha'], pace: 1200, start: 12_000 },
       8,
     ),
   },
@@ -135,18 +139,10 @@ export const wolfPhc = defineRlLearner<typeof params, WolfPhcMemory>({
     q[row + action] +=
       agentLearningRate(context, agent, values.alpha) * (reward + futureValue - q[row + action]);
     visits[agent * states + state] += 1;
-    let currentValue = 0;
-    let averageValue = 0;
-    for (let i = 0; i < actions; i++) {
+    for (let i = 0; i < actions; i++)
       average[row + i] += (policy[row + i] - average[row + i]) / visits[agent * states + state];
-      currentValue += policy[row + i] * q[row + i];
-      averageValue += average[row + i] * q[row + i];
-    }
-    updatePolicy(
-      memory,
-      row,
-      agentLearningRate(context, agent, currentValue > averageValue ? values.winning : values.losing),
-    );
+    const isWinning = expectedValue(memory, policy, row) > expectedValue(memory, average, row);
+    updatePolicy(memory, row, agentLearningRate(context, agent, isWinning ? values.winning : values.losing));
     return q[row + action];
   },
   actionValues(memory, _context, agent, state, into) {
@@ -159,6 +155,21 @@ export const wolfPhc = defineRlLearner<typeof params, WolfPhcMemory>({
     for (let i = 0; i < memory.actions; i++)
       into[i] = (1 - epsilon) * memory.policy[row + i] + epsilon / memory.actions;
   },
+  scene(memory, { play }, shown, observations) {
+    const agents = [shown, play.partner?.(shown) ?? -1].filter((agent) => observations[agent] >= 0);
+    return workingsScene({
+      label: 'Win or learn fast',
+      caption: 'winning means beating your own average policy',
+      columns: ['Value of policy', 'Value of average', 'Policy step'],
+      rows: agents.map((agent) => {
+        const row = rowIndex(memory, agent, observations[agent]);
+        const present = expectedValue(memory, memory.policy, row);
+        const usual = expectedValue(memory, memory.average, row);
+        const step = present > usual ? WINNING : LOSING;
+        return { label: `Agent ${agent}`, agent, cells: [numberCell(present), numberCell(usual), step] };
+      }),
+    });
+  },
   reset(memory, _context, agent) {
     const width = memory.states * memory.actions;
     memory.q.fill(0, agent * width, (agent + 1) * width);
@@ -167,6 +178,12 @@ export const wolfPhc = defineRlLearner<typeof params, WolfPhcMemory>({
     memory.visits.fill(0, agent * memory.states, (agent + 1) * memory.states);
   },
 });
+
+function expectedValue({ q, actions }: WolfPhcMemory, policy: Float64Array, row: number): number {
+  let sum = 0;
+  for (let i = 0; i < actions; i++) sum += policy[row + i] * q[row + i];
+  return sum;
+}
 
 /** Moves up to delta/(|A| − 1) of probability from every other action to the greedy one. */
 function updatePolicy({ policy, q, actions }: WolfPhcMemory, row: number, delta: number): void {

@@ -6,6 +6,7 @@ import type { Learner } from '../../../contract/learner.ts';
 import type { Params, ValuesOf } from '../../../contract/params.ts';
 import type { JointValues, Play } from '../../../contract/play.ts';
 import type { Resumable } from '../../../contract/resumable.ts';
+import type { Scene } from '../../../contract/scene.ts';
 import type { RlParams } from './params.ts';
 
 /** One agent's step (S, A, R, S′). */
@@ -123,6 +124,8 @@ export interface RlAlgorithm<P extends RlParams & Params, M, C = Context<ValuesO
   stateValue?(memory: M, context: C, agent: number, state: number): number;
   /** The values of two partners' joint actions. The default is the first agent's own `actionValues`. */
   jointValues?(memory: M, context: C, first: number, second: number, state: number): JointValues;
+  /** A picture of its own workings, for an agent that has just acted. `observations` are those acted on. */
+  scene?(memory: M, context: C, agent: number, observations: Int32Array): Scene | null;
 
   agentName?(context: C, agent: number): string;
   /** Erases everything that the agent has learned. */

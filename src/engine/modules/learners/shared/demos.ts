@@ -3,13 +3,13 @@ import type { Demo, DemoView } from '../../../contract/demo.ts';
 import type { Value } from '../../../contract/params.ts';
 
 type Values = Readonly<Record<string, Value>>;
-type Setting = Pick<Demo, 'scenario' | 'view'>;
+type Setting = Pick<Demo, 'scenario' | 'view' | 'opensRules'>;
 type View = Partial<DemoView> & Pick<DemoView, 'controls'>;
 
 /** A demo plays for this many seconds. */
 const PLAYBACK_SECONDS = 40;
 
-/** Opens on the environment's scene, with charts against the number of steps. */
+/** Opens on the environment's scene and the learner's rules, with charts against the number of steps. */
 export function showScene(
   agents: number,
   environment: Setting['scenario']['environment'],
@@ -18,6 +18,7 @@ export function showScene(
   return {
     scenario: { agents, environment },
     view: { main: 'environment', xAxis: 'learner.rounds', duration: PLAYBACK_SECONDS * view.pace, ...view },
+    opensRules: true,
   };
 }
 

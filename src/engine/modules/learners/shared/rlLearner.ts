@@ -2,6 +2,7 @@ import type { Host } from '../../../contract/host.ts';
 import { defineLearner, type Learner } from '../../../contract/learner.ts';
 import type { Params, ValuesOf } from '../../../contract/params.ts';
 import { atOnce, isResumable, resultOf, type Resumable } from '../../../contract/resumable.ts';
+import type { Scene } from '../../../contract/scene.ts';
 import { rlActions } from './agentActions.ts';
 import { type Context, createTransition, type RlAlgorithm } from './algorithm.ts';
 import { rlChannels } from './channels.ts';
@@ -144,6 +145,14 @@ export function defineRlLearner<P extends RlParams & Params, M>(
       : (agent, into) => algorithm.policy?.(memory, context, agent, state.observations[agent], into);
   }
 
+  function readScenes(state: RlState<M>, host: Host, values: V, agent: number): Scene[] {
+    const context = createContext(state, host, values);
+    const { memory, observations } = state;
+    if (context === null || memory === null || !(observations[agent] >= 0)) return [];
+    const scene = algorithm.scene?.(memory, context, agent, observations);
+    return scene ? [scene] : [];
+  }
+
   function resetAgent(state: RlState<M>, memory: M, context: Context<V>, agent: number): void {
     algorithm.reset(memory, context, agent);
     state.resetAt[agent] = state.time;
@@ -172,6 +181,7 @@ export function defineRlLearner<P extends RlParams & Params, M>(
       const context = createContext(state, host, values);
       return context ? algorithm.agentName?.(context, agent) : undefined;
     },
+    ...(algorithm.scene && { scenes: readScenes }),
     roundSeconds: (values) => commonValues(values).roundSeconds,
     paceSeconds: (values) => commonValues(values).roundSeconds * 4,
     slots: sharingSlots,

@@ -14,6 +14,7 @@ import {
 import { defineRlLearner } from '../shared/rlLearner.ts';
 import { Q_LEARNING_RULES } from '../shared/rules.ts';
 import { agentDiscount } from '../shared/traits.ts';
+import { MAX_ACTIONS_SHOWN, nameActions, numberCell, workingsScene } from '../shared/workings.ts';
 
 const params = { ...qTableParams, tables, ...rlParams, shares: sharingParam('experience', 'episode') };
 
@@ -77,6 +78,23 @@ export const doubleQ = defineRlLearner<typeof params, Memory>({
   },
   policy: qTableHooks.policy,
   actionValues: qTableHooks.actionValues,
+  scene(memory, _context, agent, observations) {
+    if (memory.actions > MAX_ACTIONS_SHOWN) return null;
+    const row = qRow(memory, agent, observations[agent]);
+    const columns = nameActions(memory.actions);
+    return workingsScene({
+      label: 'Two tables',
+      caption: `in agent ${agent}’s last state; each picks its best, and the other values it`,
+      columns,
+      rows: [memory.q1, memory.q2].map((table, index) => {
+        const best = argmax(table, row, memory.actions);
+        return {
+          label: `Table ${index + 1}`,
+          cells: columns.map((_, i) => numberCell(table[row + i], i === best)),
+        };
+      }),
+    });
+  },
   reset(memory, { values }, agent) {
     if (memory.isShared) return;
     const width = memory.states * memory.actions;

@@ -13,6 +13,7 @@ import {
 import { defineRlLearner } from '../shared/rlLearner.ts';
 import { Q_LEARNING_RULES } from '../shared/rules.ts';
 import { agentDiscount } from '../shared/traits.ts';
+import { MAX_ACTIONS_SHOWN, nameActions, numberCell, textCell, workingsScene } from '../shared/workings.ts';
 
 const params = { ...qTableParams, tables, ...rlParams, shares: sharingParam('policy'), shareEvery };
 
@@ -62,6 +63,26 @@ export const expectedSarsa = defineRlLearner<typeof params, QTable>({
       reward + agentDiscount(context, agent, values.gamma) * futureValue,
       agent,
     );
+  },
+  scene(table, context, agent, observations) {
+    if (table.actions > MAX_ACTIONS_SHOWN) return null;
+    const row = qRow(table, agent, observations[agent]);
+    const q = [...table.q.subarray(row, row + table.actions)];
+    const chances = new Float64Array(table.actions);
+    qTableHooks.policy(table, context, agent, observations[agent], chances);
+    const expected = q.reduce((sum, value, i) => sum + chances[i] * value, 0);
+    return workingsScene({
+      label: 'Expected value',
+      caption: `of agent ${agent}’s last state: each action’s value × its probability`,
+      columns: [...nameActions(table.actions), 'Expected'],
+      rows: [
+        { label: 'Value', cells: [...q.map((value) => numberCell(value)), numberCell(expected, true)] },
+        {
+          label: 'Probability',
+          cells: [...q.map((_, i) => textCell(`${Math.round(100 * chances[i])}%`)), null],
+        },
+      ],
+    });
   },
   sharedTable: ({ q }) => q,
 });

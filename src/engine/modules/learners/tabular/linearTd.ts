@@ -123,7 +123,7 @@ export const linearTd = defineRlLearner<typeof params, LinearTdMemory>({
       2,
       { id: 'mountain-car' },
       {
-        charts: ['environment.steps', 'environment.episodes'],
+        charts: ['environment.steps', 'environment.return'],
         controls: ['learner.alpha', 'learner.epsilon', 'learner.target'],
         scaling: {
           measure: 'episode-length',

@@ -8,16 +8,13 @@ import { defineEnvironment } from '../../../../contract/environment.ts';
 import type { Host } from '../../../../contract/host.ts';
 import { cos } from '../../../../math/index.ts';
 import { EPISODE_LENGTH, recordStep, returnMetrics, type Returns, createReturns } from '../episodeReturns.ts';
-import { type Tiling, countTiles, writeActiveTiles } from '../tiles.ts';
+import { countTiles, writeActiveTiles } from '../tiles.ts';
 import { type Cars, GOAL_POSITION, MAX_SPEED, MIN_POSITION } from './cars.ts';
+import { BINS, discretize, tiling } from './observation.ts';
 import { mountainCarScenes, recordTrail } from './scenes.ts';
 
 const ENGINE_FORCE = 0.001;
 const GRAVITY = 0.0025;
-/** Bins per dimension. With 8 tilings, every tile edge falls on a bin edge. */
-const BINS = 64;
-const TILINGS = 8;
-const tiling: Tiling = { width: BINS, height: BINS, tilings: TILINGS };
 
 const params = {
   longest: integer({
@@ -35,12 +32,6 @@ interface State extends Returns, Cars {
   /** The last observation of an episode that hit the step limit, or -1 if the car reached the goal. */
   truncatedAt: Int32Array;
 }
-
-const binIndex = (x: number, min: number, max: number): number =>
-  Math.min(BINS - 1, Math.max(0, Math.floor(((x - min) / (max - min)) * BINS)));
-
-const discretize = (position: number, velocity: number): number =>
-  binIndex(velocity, -MAX_SPEED, MAX_SPEED) * BINS + binIndex(position, MIN_POSITION, GOAL_POSITION);
 
 /** Uniform in [−0.6, −0.4). */
 const sampleStartPosition = (host: Host, agent: number): number =>
@@ -102,7 +93,7 @@ export const mountainCar = defineEnvironment<typeof params, State>({
   sense: ({ position, velocity }, _host, _values, agent) => discretize(position[agent], velocity[agent]),
   truncatedState: ({ truncatedAt }, _host, _values, agent) => truncatedAt[agent],
   featureCount: () => countTiles(tiling),
-  featuresAtMost: () => TILINGS,
+  featuresAtMost: () => tiling.tilings,
   features: (_state, _host, _values, observation, out) => writeActiveTiles(tiling, observation, out),
 
   perform(state, host, values, actions, rewards, done) {

@@ -1,13 +1,17 @@
 import type { Host } from '../../../../contract/host.ts';
-import type { PlotPoint, PlotPosition, PlotScene, SceneStyle } from '../../../../contract/scene.ts';
+import type { PlotLine, PlotPoint, PlotPosition, PlotScene, SceneStyle } from '../../../../contract/scene.ts';
 import { cos } from '../../../../math/index.ts';
+import { listActiveTiles } from '../tiles.ts';
 import { type Cars, GOAL_POSITION, MAX_SPEED, MIN_POSITION } from './cars.ts';
+import { discretize, locateCorner, tiling } from './observation.ts';
 
 const MAX_CARS_SHOWN = 24;
 const TRAIL_STEPS = 400;
 const HILL_SEGMENTS = 60;
 /** The hill is drawn a little beyond the goal. */
 const MAX_POSITION = 0.6;
+/** The policy is drawn on a square raster with this many cells per side. */
+const POLICY_CELLS = 36;
 
 /** By throttle + 1. */
 const THROTTLES: readonly SceneStyle[] = [
@@ -73,15 +77,55 @@ function hillScene(cars: Cars, n: number): PlotScene {
   };
 }
 
-const momentumScene = (cars: Cars, n: number): PlotScene => ({
+const outlineTiles = ({ position, velocity }: Cars, agent: number): PlotLine[] =>
+  listActiveTiles(tiling, discretize(position[agent], velocity[agent])).map(
+    ({ left, right, bottom, top }, index) => ({
+      positions: [
+        [left, bottom],
+        [right, bottom],
+        [right, top],
+        [left, top],
+        [left, bottom],
+      ].map(([column, row]) => locateCorner(column, row)),
+      style: {
+        label: index === 0 ? `Agent ${agent}’s ${tiling.tilings} active features (tiles)` : '',
+        colour: 'ink',
+      },
+      look: 'thin',
+    }),
+  );
+
+/** The throttle that the agent prefers in each state. A state without a preference is left blank. */
+function shadePolicy(host: Host, agent: number): PlotScene['regions'] {
+  const states = Int32Array.from({ length: POLICY_CELLS * POLICY_CELLS }, (_, cell) => {
+    const [across, up] = [cell % POLICY_CELLS, Math.floor(cell / POLICY_CELLS)].map(
+      (index) => (index + 0.5) / POLICY_CELLS,
+    );
+    const position = MIN_POSITION + (MAX_POSITION - MIN_POSITION) * across;
+    return position < GOAL_POSITION ? discretize(position, MAX_SPEED * (2 * up - 1)) : -1;
+  });
+  const view = host.policy(agent, states);
+  const ratings = view?.values ?? view?.chances;
+  if (!ratings) return undefined;
+  const actions = THROTTLES.length;
+  const cells = Uint8Array.from(states, (state, cell) => {
+    const row = ratings.subarray(cell * actions, (cell + 1) * actions);
+    return state < 0 || row.every((rating) => rating === row[0]) ? actions : row.indexOf(Math.max(...row));
+  });
+  return { columns: POLICY_CELLS, cells, styles: THROTTLES };
+}
+
+const momentumScene = (cars: Cars, host: Host, shown: number): PlotScene => ({
   kind: 'plot',
   label: 'Momentum',
-  caption: 'wider swings reach higher',
+  caption: `shaded by agent ${shown}’s learned action; nearby states share tiles`,
   main: true,
   yields: true,
   x: { label: 'Position', range: [MIN_POSITION, MAX_POSITION] },
   y: { label: 'Velocity', range: [-MAX_SPEED, MAX_SPEED] },
+  regions: shadePolicy(host, shown),
   lines: [
+    ...outlineTiles(cars, shown),
     { positions: cars.trail, style: { label: 'The first car’s path', colour: 'purple' }, look: 'thin' },
     {
       positions: [
@@ -91,10 +135,10 @@ const momentumScene = (cars: Cars, n: number): PlotScene => ({
       style: { label: 'Goal', colour: 'green' },
     },
   ],
-  points: placeCars(cars, n, (agent) => [cars.position[agent], cars.velocity[agent]]),
+  points: placeCars(cars, host.n, (agent) => [cars.position[agent], cars.velocity[agent]]),
 });
 
-export const mountainCarScenes = (cars: Cars, { n }: Host): PlotScene[] => [
-  hillScene(cars, n),
-  momentumScene(cars, n),
+export const mountainCarScenes = (cars: Cars, host: Host, _values: unknown, agent: number): PlotScene[] => [
+  hillScene(cars, host.n),
+  momentumScene(cars, host, agent),
 ];

@@ -59,7 +59,7 @@ function updatePolicy(memory: ComaMemory, row: number, action: number, step: num
 }
 
 /** The key of a team’s joint observation and, unless `action` is null, its joint action. */
-function jointKey(
+export function jointKey(
   critic: Critic,
   { play }: Pick<Context<unknown>, 'play'>,
   team: number,

@@ -8,6 +8,7 @@ import { clearAgentRows } from '../../shared/tableLayout.ts';
 import { activeTeams, teamCount, teamSize } from '../teams.ts';
 import { actorRow, type ComaMemory, sampleActor, updateCentralV, updateCounterfactual } from './credit.ts';
 import { createCritic } from './critic.ts';
+import { creditScene } from './scene.ts';
 
 const params = {
   credit: choice({
@@ -112,6 +113,7 @@ export const coma = defineRlLearner<typeof params, ComaMemory>({
     if (exploiting[agent]) epsilonGreedyProbabilities(memory.preference, row, memory.actions, 0, into);
     else softmax(memory.preference, row, memory.actions, 1, into);
   },
+  scene: creditScene,
   reset(memory, _context, agent) {
     if (!memory.isShared) clearAgentRows(agent, memory.states * memory.actions, memory.preference);
   },

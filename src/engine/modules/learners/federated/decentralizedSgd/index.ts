@@ -88,6 +88,7 @@ export const decentralizedSgd = defineLearner<typeof params, State>({
       network: { id: 'constant', meanSeconds: 0.7 },
       environment: { id: 'dataset', classes: 5, distance: 1, alpha: 0.1 },
     },
+    opensRules: true,
     view: {
       main: 'network',
       charts: ['learner.accuracy-each', 'learner.loss'],

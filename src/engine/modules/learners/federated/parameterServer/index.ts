@@ -2,7 +2,7 @@ import { perAgent } from '../../../../contract/channel.ts';
 import { defineLearner } from '../../../../contract/learner.ts';
 import { trainingActions } from '../shared/actions.ts';
 import { trainingChannels } from '../shared/channels.ts';
-import { trainingGlyphs } from '../shared/glyphs.ts';
+import { hasAttackers, trainingGlyphs } from '../shared/glyphs.ts';
 import { describeWeights } from '../shared/inspect.ts';
 import { trainingMetrics } from '../shared/metrics.ts';
 import { applyCommand, createModelState, missingDataWarnings } from '../shared/models.ts';
@@ -47,15 +47,17 @@ export const parameterServer = defineLearner<typeof params, ParameterServerState
     scenario: {
       agents: 8,
       topology: { id: 'star' },
-      network: { id: 'constant', meanSeconds: 0.1 },
+      network: { id: 'constant', meanSeconds: 0.4 },
       environment: { id: 'dataset' },
     },
+    opensRules: true,
     view: {
-      main: 'environment',
+      main: 'network',
       charts: ['learner.loss', 'learner.staleness'],
       controls: ['agents', 'learner.unsteadiness', 'learner.pace'],
       scaling: { measure: 'update-rate', seconds: 15 },
-      pace: 1.5,
+      colour: 'part',
+      pace: 1,
       duration: 35,
       start: 5,
       window: 3,
@@ -74,7 +76,16 @@ export const parameterServer = defineLearner<typeof params, ParameterServerState
   },
   rules: RULES,
   actions: trainingActions(SERVER),
-  glyphs: trainingGlyphs(SERVER),
+  glyphs: [
+    ...trainingGlyphs(SERVER),
+    {
+      kind: 'caption',
+      label: 'Model version',
+      applies: (_state, host) => !hasAttackers(host),
+      read: ({ version, baseVersion }, _host, _values, agent) =>
+        `version ${agent === SERVER ? version : baseVersion[agent]}`,
+    },
+  ],
   timers: ['done', 'waited', 'deadline'],
   agentName: (_state, _host, _values, agent) => (agent === SERVER ? 'Server' : `Worker ${agent}`),
   channels: [

@@ -5,7 +5,7 @@ import { agentModel, isAlwaysLying, type ModelState } from './models.ts';
 /** With more classes, the slices are too thin to tell apart. */
 const MAX_PIE_CLASSES = 24;
 
-const hasAttackers = (host: Host): boolean =>
+export const hasAttackers = (host: Host): boolean =>
   host.byzantine.some((_, agent) => isAlwaysLying(host, agent)) ||
   host.traits.honesty.some((honesty) => honesty < 1);
 

@@ -1,0 +1,25 @@
+import type { MatrixCell, MatrixScene, SceneStyle } from '../../../contract/scene.ts';
+
+/** With more actions, a table has no room for its numbers. */
+export const MAX_ACTIONS_SHOWN = 6;
+
+const PLAIN: SceneStyle = { label: '', colour: 'grey', pale: true };
+const STRESSED: SceneStyle = { label: '', colour: 'purple', pale: true };
+
+export const numberCell = (value: number, isStressed = false): MatrixCell => ({
+  text: formatValue(value),
+  style: isStressed ? STRESSED : PLAIN,
+});
+
+export const textCell = (text: string, style = PLAIN): MatrixCell => ({ text, style });
+
+export const formatValue = (value: number, digits = 2): string =>
+  Number(value.toFixed(digits)).toFixed(digits).replace('-', '−');
+
+export const nameActions = (actions: number): string[] =>
+  Array.from({ length: actions }, (_, action) => `Action ${action + 1}`);
+
+/** A small table of the numbers that an algorithm works with, under the environment's picture. */
+export const workingsScene = (
+  table: Pick<MatrixScene, 'label' | 'caption' | 'columns' | 'rows'>,
+): MatrixScene => ({ kind: 'matrix', main: true, yields: true, isFooter: true, ...table });
