@@ -59,7 +59,7 @@ function resize(draft: Scenario, agents: number): void {
 function switchEnvironment(draft: Scenario, id: string): void {
   const workload = workloadOf(id);
   const { maxAgents, agents, latency } = workloadDefaults[workload];
-  const { usualArchitecture } = moduleProfile('environment', id);
+  const { usualArchitecture, maxAgents: ownLimit = Infinity } = moduleProfile('environment', id);
   const usual = usualScenario('environment', id);
   if (workload !== workloadOf(draft.environment.id)) {
     draft.network = { ...draft.network, meanSeconds: latency };
@@ -68,7 +68,7 @@ function switchEnvironment(draft: Scenario, id: string): void {
     delete draft.faults;
     delete draft.remedies;
   }
-  if (draft.agents < MIN_GROUP) resize(draft, agents);
+  if (draft.agents < MIN_GROUP || draft.agents > ownLimit) resize(draft, agents);
   // A board has room for only so many agents.
   if (usual && workload === 'actions') resize(draft, usual.agents);
   draft.environment = usual?.environment ?? { id };
