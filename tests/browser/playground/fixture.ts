@@ -42,7 +42,9 @@ export class PlaygroundDriver {
   /** Waits until nothing is being loaded or computed. */
   async settle(): Promise<void> {
     await this.page.waitForFunction(
-      () => document.querySelector('.playground-status > p:has([role=status])')?.textContent.includes('…') === false,
+      () =>
+        document.querySelector('.playground-status > p:has([role=status])')?.textContent.includes('…') ===
+        false,
     );
   }
 
