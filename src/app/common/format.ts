@@ -82,9 +82,18 @@ export const formatChange = (value: number): string =>
 export const formatDollars = (dollars: number): string =>
   format(dollars >= 1 && dollars < 100 ? '$,.2f' : '$,.3r')(dollars);
 
-/** A clock reading, with the number of decimals that suits a timeline of `span` seconds. */
+/** The unit of all times on a timeline of `span` seconds. It is that of a chart's time axis, but at least a second. */
+const timelineUnit = (span: number): DisplayUnit => displayUnit(Math.max(1, span), 's');
+
+/** A moment or a duration in the unit of a timeline of `span` seconds. */
+export function formatTime(seconds: number, span: number, digits = 3): string {
+  const { unit, factor } = timelineUnit(span);
+  return `${formatNumber(seconds / factor, digits)} ${unit}`;
+}
+
+/** A clock reading, with the unit and the number of decimals that suit a timeline of `span` seconds. */
 export function formatClock(seconds: number, span: number): string {
-  if (span >= 10_000) return `${(seconds / 60).toFixed(1)} min`;
-  if (span >= 100) return `${seconds.toFixed(1)} s`;
-  return `${seconds.toFixed(span > 20 ? 2 : 3)} s`;
+  const { unit, factor } = timelineUnit(span);
+  const decimals = span > 20 ? 2 : 3;
+  return `${(seconds / factor).toFixed(span / factor >= 100 ? 1 : decimals)} ${unit}`;
 }

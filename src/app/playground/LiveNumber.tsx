@@ -30,6 +30,7 @@ export function LiveNumber({ run, colour, data }: LiveNumberProps): ReactNode {
   const { metrics } = useSession().data.recording;
   const readCurrent = useCurrentMetric();
   const document = usePlayground('document');
+  const horizon = usePlayground('horizon');
   const charts = chartsOf(usePlayground('catalog'), document);
   const chart = charts.find((id) => chartMetric(metrics, id)) ?? charts[0];
   const metric = chartMetric(metrics, chart);
@@ -43,7 +44,12 @@ export function LiveNumber({ run, colour, data }: LiveNumberProps): ReactNode {
   const latest = isUpToDate[run] ? (curve?.y.at(-1) ?? NaN) : NaN;
   const value = data && isCurrentValue ? readCurrent(data, chartOfRun(document, run, chart)) : latest;
 
-  const method = [metric.label, curve && describeSpan([curve]), curve?.low && 'mean over seeds'];
+  const counts = metrics.find(({ id }) => id === document.view.xAxis)?.axis;
+  const method = [
+    metric.label,
+    curve && describeSpan([curve], { horizon, counts }),
+    curve?.low && 'mean over seeds',
+  ];
   return (
     <p className="playground-number" title={method.filter(Boolean).join(', ')}>
       <strong style={{ color: colour }}>{formatReading(value, metric.unit)}</strong>{' '}

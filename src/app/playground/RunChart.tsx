@@ -93,7 +93,7 @@ export function RunChart({ metric, actions }: { metric: MetricInfo; actions?: Re
   const include = [...sharedExtent(lines, 'y', log), ...(isScore ? [100] : [])];
   const domain = typeof range.y === 'object' ? range.y : undefined;
   const notes = [
-    describeSpan(group[0].known) || metric.period,
+    describeSpan(group[0].known, { horizon, counts: counter?.axis }) || metric.period,
     useDirectionNote(metric),
     limit !== undefined && 'early values off scale',
     wantsLog && !log && 'linear scale, as values are negative',

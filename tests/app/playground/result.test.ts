@@ -162,7 +162,7 @@ describe('the result sentence', () => {
   it('drops the example’s wording once the runs no longer differ as it says', () => {
     const { document, action = {} } = findExample('incentives');
     const edited = reviseDocument(catalog, document, applySettings(document.scenario, action));
-    expect(stateAt(edited, 300)).toBe('No run is clearly best on effort now.');
+    expect(stateAt(edited, 300)).toBe('Effort: no run is clearly best now.');
     expect(headingOf(catalog, document).description).toContain('One team splits its reward');
     expect(headingOf(catalog, edited).description).not.toContain('One team splits its reward');
   });
@@ -184,12 +184,24 @@ describe('the result sentence', () => {
 
   it('states the first chart of a scenario without an example', () => {
     const view = { charts: ['environment.spread'] };
-    expect(stateAt({ ...blankDocument, view }, 5)).toMatch(/^At 5 s, coverage stood at [\d.]+%\.$/);
+    expect(stateAt({ ...blankDocument, view }, 5)).toMatch(/^Coverage: [\d.]+% after 5\u00a0s\.$/);
+  });
+
+  it('counts rounds where the charts do', () => {
+    const { example: _example, ...document } = findExample('fedavg').document;
+    expect(stateAt({ ...document, pinned: [] }, 10)).toMatch(/ after \d+\u00a0rounds\.$/);
+  });
+
+  it('reads a single run at the playhead, between two samples', () => {
+    const document = { ...blankDocument, view: { charts: ['environment.spread'] } };
+    const run = new MetricRun(partsOf(document.scenario), [], { now: () => 0, isLate: () => false });
+    const input = { catalog, document, runs: [[atOnce(run.advance(4, Infinity))]], time: 4.4, horizon: 10 };
+    expect(stateResult({ ...input, readCurrent: () => 83 })).toBe('Coverage: 83% after 4.4\u00a0s.');
   });
 
   it('names the best of several runs only if it leads clearly', () => {
     const { example: _example, ...document } = findExample('small-world-gossip').document;
-    expect(stateAt(document, 25)).toBe('“Small world” now does best on coverage.');
-    expect(stateAt(document, 80)).toBe('No run is clearly best on coverage now.');
+    expect(stateAt(document, 25)).toBe('Coverage: “Small world” now does best.');
+    expect(stateAt(document, 80)).toBe('Coverage: no run is clearly best now.');
   });
 });

@@ -4,7 +4,8 @@ import { chartMetric } from '../store/curves.ts';
 import { modulesOf, ownerOf } from '../store/parameters.ts';
 import { agentChartId, RATE_PREFIX } from '../store/presentation.ts';
 import { defaultWindow } from '../../session/trailingWindow.ts';
-import { capitalize, formatQuantity } from '../../common/format.ts';
+import { describeWindow } from '../../views/charts/draw/span.ts';
+import { capitalize, formatTime } from '../../common/format.ts';
 import { ChartRange } from '../ChartRange.tsx';
 import { useCharts, useController, usePlayground, useSession } from '../context.ts';
 
@@ -86,8 +87,15 @@ const windowFactors = [0.2, 0.5, 1, 2, 5];
 
 function WindowSetting(): ReactNode {
   const controller = useController();
-  const automatic = defaultWindow(usePlayground('horizon'));
-  const { window: chosen = automatic } = usePlayground('document').view;
+  const { data } = useSession();
+  const horizon = usePlayground('horizon');
+  const automatic = defaultWindow(horizon);
+  const { window: chosen = automatic, xAxis } = usePlayground('document').view;
+  const counter = data.recording.metrics.find(({ id }) => id === xAxis);
+  const series = counter && data.series(counter.id);
+  const lines = series ? [{ x: series.values, times: series.times }] : [];
+  const describe = (seconds: number): string =>
+    describeWindow(seconds, lines, { horizon, counts: counter?.axis }) ?? formatTime(seconds, horizon);
   const lengths = new Set([...windowFactors.map((factor) => factor * automatic), 0, chosen]);
   const choose = (seconds: number): void =>
     controller.setView({ window: seconds === automatic ? undefined : seconds });
@@ -101,7 +109,7 @@ function WindowSetting(): ReactNode {
     >
       {[...lengths].map((seconds) => (
         <option key={seconds} value={seconds}>
-          Window: {seconds === 0 ? 'since start' : formatQuantity(seconds, 's')}
+          Window: {seconds === 0 ? 'since start' : describe(seconds)}
         </option>
       ))}
     </select>

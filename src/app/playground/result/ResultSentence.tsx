@@ -6,7 +6,7 @@ import { HeldSentence } from './store/heldSentence.ts';
 
 function useResultSentence(): string {
   const { clock, background } = useController();
-  const { data } = useSession();
+  const session = useSession();
   const catalog = usePlayground('catalog');
   const document = usePlayground('document');
   const horizon = usePlayground('horizon');
@@ -14,6 +14,7 @@ function useResultSentence(): string {
   const [sentence, setSentence] = useState('');
   useEffect(() => {
     if (!module) return;
+    const { data } = session;
     const held = new HeldSentence();
     let latestTime = 0;
     const update = (): void => {
@@ -31,15 +32,24 @@ function useResultSentence(): string {
       const isReady = runs.flat().every((run) => hasReached(run, time, horizon));
       // A run that falls behind for a moment keeps the last sentence on the screen.
       if (!isReady && playing && held.text) return;
-      const text = isReady ? module.stateResult({ catalog, document, runs, time, horizon }) : '';
+      const readCurrent = playing ? undefined : (metric: string) => data.metricAt(metric, time);
+      const text = isReady ? module.stateResult({ catalog, document, runs, time, horizon, readCurrent }) : '';
       setSentence(held.offer(text, performance.now()));
     };
+    // After a pause or a jump, the run reaches the playhead later than the clock does.
+    const updateIfPaused = (): void => {
+      if (!clock.status.getState().playing) update();
+    };
     update();
-    const subscriptions = [clock.status.subscribe(update), background.store.subscribe(update)];
+    const subscriptions = [
+      clock.status.subscribe(update),
+      background.store.subscribe(update),
+      session.subscribe(updateIfPaused),
+    ];
     return () => {
       for (const unsubscribe of subscriptions) unsubscribe();
     };
-  }, [module, clock, background, data, catalog, document, horizon]);
+  }, [module, clock, background, session, catalog, document, horizon]);
   return sentence;
 }
 

@@ -1,4 +1,5 @@
 import type { RunData } from '../../session/runData.ts';
+import { capitalize, formatCount } from '../../common/format.ts';
 
 /** The messages that arrive or leave at exactly this time, as after a step. Empty if there are none. */
 export function describeMessagesAt(data: RunData, time: number): string {
@@ -14,6 +15,7 @@ export function describeMessagesAt(data: RunData, time: number): string {
   const route = `from ${data.agentName(from[row])} to ${data.agentName(to[row])}`;
   const fate = ended.length > 0 ? data.messageFate(row, time) : 'sent';
   const others = ended.length + sent.length - 1;
-  const rest = others > 0 && data.messageSampling === 1 ? ` (${others} more at this time)` : '';
-  return `${data.messageKind(row).label} ${route}: ${fate}${rest}.`;
+  const rest =
+    others > 0 && data.messageSampling === 1 ? ` (${formatCount(others, 'more message')} at this time)` : '';
+  return `${capitalize(fate)} ${route}: “${data.messageKind(row).label}”${rest}.`;
 }

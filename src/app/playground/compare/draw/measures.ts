@@ -81,7 +81,10 @@ export function measureColumn(
     const start = curve?.span?.seconds ? end - curve.span.seconds : -Infinity;
     return { value, parts: own, interval: run && findInterval(run, metric, value, [start, end]) };
   });
-  const span = describeSpan(curves.flatMap((curve) => curve ?? []));
+  const span = describeSpan(
+    curves.flatMap((curve) => curve ?? []),
+    options,
+  );
   const hasIntervals = measurements.some(({ interval }) => interval);
   return {
     title: isPart ? breakdown.label : metric.label,

@@ -10,11 +10,11 @@ import {
 } from '../../../../content/examples/results.ts';
 import type { MetricInfo } from '../../../../engine/contract/frame.ts';
 import type { MetricSeries } from '../../../../engine/contract/session.ts';
-import { formatQuantity, formatReading } from '../../../common/format.ts';
+import { formatCount, formatReading, formatTime } from '../../../common/format.ts';
 import { chartMetric, combineSeeds, curveUntil } from '../../store/curves.ts';
 import { runLabels } from '../../store/differences.ts';
 import type { Catalog } from '../../store/parameters.ts';
-import { chartsOf, exampleOf, findExampleRuns } from '../../store/presentation.ts';
+import { chartsOf, exampleOf, findExampleRuns, RATE_PREFIX } from '../../store/presentation.ts';
 
 export interface ResultInput {
   catalog: Catalog;
@@ -23,7 +23,12 @@ export interface ResultInput {
   runs: readonly (readonly MetricSeries[])[];
   time: number;
   horizon: number;
+  /** Reads a metric of the current run at exactly `time`, which its latest sample can lag behind. */
+  readCurrent?(metric: string): number;
 }
+
+/** Keeps a number and its unit on one line. */
+const keepTogether = (quantity: string): string => quantity.replace(' ', '\u00a0');
 
 /** The example's own wording, as long as the runs are still those that it names. */
 function findExampleStatement(catalog: Catalog, document: PlaygroundDocument): ResultStatement | undefined {
@@ -35,17 +40,16 @@ function findExampleStatement(catalog: Catalog, document: PlaygroundDocument): R
   return (...runs) => resultStatements[example.id](...order.map((index) => runs[index]));
 }
 
-/** States one metric: its value in a single run, or which of several runs is best. */
+/** States one metric: its value in a single run, or which of several runs is best. Its label need not be a noun. */
 function createGenericStatement({ id, label, better }: MetricInfo): ResultStatement {
-  const name = label.replace(/^[A-Z](?=[a-z])/, (letter) => letter.toLowerCase());
   return (...runs) => {
-    if (runs.length === 1) return `At ${runs[0].time}, ${name} stood at ${runs[0].text(id)}.`;
+    if (runs.length === 1) return `${label}: ${runs[0].text(id)} after ${runs[0].time}.`;
     if (!better) return undefined;
     const sign = better === 'more' ? -1 : 1;
     const [best, next] = runs.toSorted((a, b) => sign * (a.value(id) - b.value(id)));
     const [first, second] = [best.value(id), next.value(id)];
     const isClear = Math.abs(first - second) > (TIE_FACTOR - 1) * Math.min(Math.abs(first), Math.abs(second));
-    return isClear ? `“${best.label}” now does best on ${name}.` : `No run is clearly best on ${name} now.`;
+    return isClear ? `${label}: “${best.label}” now does best.` : `${label}: no run is clearly best now.`;
   };
 }
 
@@ -61,7 +65,8 @@ function findCommonTime({ runs, time }: ResultInput): number {
 /** The result at a time in one sentence, or an empty text if there is nothing sound to say. */
 export function stateResult(input: ResultInput): string {
   const { catalog, document, runs, horizon } = input;
-  const time = findCommonTime(input);
+  const readCurrent = runs.length === 1 && runs[0].length === 1 ? input.readCurrent : undefined;
+  const time = readCurrent ? input.time : findCommonTime(input);
   if (time === 0) return '';
   const { metrics } = runs[0][0];
   const leading = chartsOf(catalog, document)
@@ -72,10 +77,13 @@ export function stateResult(input: ResultInput): string {
     (runs.length === 1 ? environmentStatements : comparisonStatements)[document.scenario.environment.id] ??
     (leading && createGenericStatement(leading));
   const labels = runLabels(catalog, document);
+  // Several runs reach different counts at one time.
+  const counter = runs.length === 1 ? metrics.find(({ id }) => id === document.view.xAxis) : undefined;
   let isComplete = true;
   const readings = runs.map((seeds, index): Reading => {
     const read = (chart: string): number => {
       const curve = combineSeeds(seeds, { chart, horizon, until: time, window: document.view.window });
+      if (readCurrent && curve && !curve.span && !chart.startsWith(RATE_PREFIX)) return readCurrent(chart);
       return (curve && curveUntil(curve, time).y.at(-1)) ?? NaN;
     };
     const value = (chart: string): number => {
@@ -83,12 +91,16 @@ export function stateResult(input: ResultInput): string {
       isComplete &&= Number.isFinite(result);
       return result;
     };
+    const moment = counter?.axis
+      ? formatCount(Math.floor(value(counter.id)), counter.axis)
+      : formatTime(time, horizon, 2);
     return {
       label: labels[index],
-      time: formatQuantity(time, 's', 2),
+      time: keepTogether(moment),
       has: (chart) => Number.isFinite(read(chart)),
       value,
-      text: (chart) => formatReading(value(chart), chartMetric(seeds.at(0)?.metrics ?? [], chart)?.unit, 2),
+      text: (chart) =>
+        keepTogether(formatReading(value(chart), chartMetric(seeds.at(0)?.metrics ?? [], chart)?.unit, 2)),
     };
   });
   const sentence = statement?.(...readings);

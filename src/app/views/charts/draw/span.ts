@@ -1,11 +1,53 @@
+import { greatest } from 'd3';
+import type { MetricInfo } from '../../../../engine/contract/frame.ts';
 import type { Span } from '../../../session/trailingWindow.ts';
-import { formatQuantity } from '../../../common/format.ts';
+import { formatCount, formatNumber, formatTime } from '../../../common/format.ts';
+
+/** Runs whose counters advance within this factor of each other share one figure. */
+const SIMILAR_PACE = 1.5;
+
+interface Line {
+  x: ArrayLike<number>;
+  times: ArrayLike<number>;
+  span?: Span;
+}
+
+export interface WindowAxis {
+  horizon: number;
+  /** What the x-axis counts. Absent: it shows time. */
+  counts?: MetricInfo['axis'];
+}
+
+const roundCount = (count: number): number => Math.max(1, Math.round(Number(count.toPrecision(2))));
+
+/**
+ * A window's length in the x-axis's own quantity. A window is a period of time, so its rounds or episodes follow
+ * from the lines' mean pace. Undefined until a counter has advanced.
+ */
+export function describeWindow(
+  seconds: number,
+  lines: readonly Line[],
+  { horizon, counts }: WindowAxis,
+): string | undefined {
+  if (!counts) return formatTime(seconds, horizon);
+  const ends = lines
+    .map(({ x, times }) => ({ count: x[x.length - 1], time: times[times.length - 1] }))
+    .filter(({ count, time }) => count > 0 && time > 0)
+    .map(({ count, time }) => ({ time, length: roundCount((seconds * count) / time) }));
+  const longest = greatest(ends, ({ time }) => time);
+  if (!longest) return undefined;
+  const lengths = ends.map(({ length }) => length);
+  const [least, most] = [Math.min(...lengths), Math.max(...lengths)];
+  if (most <= SIMILAR_PACE * least) return `about ${formatCount(longest.length, counts)}`;
+  return `${formatNumber(least)} to ${formatCount(most, counts)}`;
+}
 
 /** What the points of some lines are computed from: "trailing window of 5 s" or "since start". Empty for current values. */
-export function describeSpan(curves: readonly { span?: Span }[], unit = 's'): string {
-  const spans = curves.flatMap(({ span }) => span ?? []);
+export function describeSpan(lines: readonly Line[], axis: WindowAxis): string {
+  const spans = lines.flatMap(({ span }) => span ?? []);
   if (spans.length === 0) return '';
   if (spans[0].seconds === 0) return 'since start';
+  const length = describeWindow(spans[0].seconds, lines, axis);
   const suffix = spans.some(({ widened }) => widened) ? ' or more' : '';
-  return `trailing window of ${formatQuantity(spans[0].seconds, unit)}${suffix}`;
+  return length ? `trailing window of ${length}${suffix}` : 'trailing window';
 }
