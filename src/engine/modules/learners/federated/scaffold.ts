@@ -1,6 +1,7 @@
 import type { Host } from '../../../contract/host.ts';
 import { defineLearner } from '../../../contract/learner.ts';
 import { number, type ValuesOf } from '../../../contract/params.ts';
+import { RULES } from './clientServer/explanation.ts';
 import { agentName, clientChannels, clientMetrics } from './clientServer/metrics.ts';
 import { clientParams, clientWarnings, firstClient } from './clientServer/params.ts';
 import { clientServerHooks } from './clientServer/rounds.ts';
@@ -24,6 +25,14 @@ import {
 import { clientScaling } from './clientServer/scaling.ts';
 
 const { weights: _unused, ...unweightedParams } = clientParams;
+const rules = {
+  ...RULES,
+  train: {
+    ...RULES.train,
+    action: 'Train it, correcting each step by the server’s control variate minus your own.',
+  },
+};
+
 const params = {
   ...unweightedParams,
   globalRate: number({
@@ -62,6 +71,7 @@ interface State extends ClientServerState {
 function createAlgorithm(state: State, host: Host, values: Values): ClientAlgorithm {
   return {
     name: 'SCAFFOLD',
+    trainingRule: rules.train,
     extraVectors: 1,
     requestExtra: (client) => Object.freeze([state.acceptedRound[client], ...state.serverControl]),
     train: (client, request) => train(state, host, values, client, request),
@@ -174,6 +184,7 @@ export const scaffold = defineLearner<typeof params, State>({
   },
 
   ...clientServerHooks(createAlgorithm, (values) => ({ ...values, weights: 'uniform' })),
+  rules,
   hand(state, host, _values, command, agent, on) {
     applyCommand(state, host, command, agent, on);
     if (command !== 'forget') return;

@@ -100,7 +100,7 @@ function* onRequest(
   request: TrainingRequest,
 ): Resumable {
   if (sampleDropout(host, values, client)) return;
-  host.log?.followed(client, RULES.train);
+  host.log?.followed(client, algorithm.trainingRule ?? RULES.train);
   const seconds = computeSeconds(host, values, client, values.localSteps);
   if (seconds > 0) {
     state.activeRequests[client] = request;

@@ -1,3 +1,4 @@
+import type { AlgorithmRule } from '../../../../contract/explanation.ts';
 import type { Host } from '../../../../contract/host.ts';
 import type { Resumable } from '../../../../contract/resumable.ts';
 import type { ModelState } from '../shared/models.ts';
@@ -61,6 +62,8 @@ export const createClientServerState = (host: Host, models: ModelState): ClientS
 
 /** What distinguishes FedAvg from SCAFFOLD: how clients train, and what is exchanged besides the model. */
 export interface ClientAlgorithm {
+  /** Replaces FedAvg's rule for local training. */
+  trainingRule?: AlgorithmRule;
   name: string;
   /** The number of model-sized vectors that accompany each model. */
   extraVectors: number;
