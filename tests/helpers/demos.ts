@@ -66,7 +66,7 @@ export async function afterChoosing(
   return { ...state, ...options.origin, document, report: options.report ?? null };
 }
 
-function startRecorder({ scenario, commands }: PlaygroundDocument): Recorder {
+export function startRecorder({ scenario, commands }: PlaygroundDocument): Recorder {
   return new Recorder(partsOf(scenario), commands);
 }
 

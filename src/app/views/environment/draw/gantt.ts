@@ -77,6 +77,10 @@ export function ganttPanel(context: PanelContext): Panel {
   const { data, until } = context;
   return {
     title: 'Gantt chart',
+    caption:
+      hasMultiStepTasks(data.recording) && !data.recording.activityLabels
+        ? 'numbers are the steps of a task'
+        : undefined,
     minHeight: X_AXIS_HEIGHT + 4 + Math.min(140, 14 * data.n),
     maxHeight: X_AXIS_HEIGHT + 48 * data.n,
     draw: (surface, rect) => drawGantt(surface, rect, context),

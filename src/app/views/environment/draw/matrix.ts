@@ -18,7 +18,7 @@ const MAX_CELL_WIDTH = 110;
 const SUMMARY_GAP = 5;
 const GROUP_GAP = 10;
 const HEADER_LINE = 17;
-const MIN_LABEL_HEIGHT = 12;
+const MIN_LABEL_HEIGHT = 11;
 const LABEL_GAP = 8;
 const FONT = { size: 13, bold: true };
 

@@ -9,6 +9,7 @@ import { choice, integer, number, type ValuesOf } from '../../../contract/params
 import type { Answer, Task } from '../../../contract/task.ts';
 import { agentSkill } from '../../tasks/success.ts';
 import { createEffortLearner, type EffortLearner } from './incentives/effort.ts';
+import { createDispatches, type Dispatches, poolScenes, recordDispatch, recordFinish } from './poolScenes.ts';
 import { eligibleAgents, liveAgents } from './shared/availableAgents.ts';
 import { type CommonValues, copyCommonValues } from './shared/commonValues.ts';
 import { poolDemo } from './shared/demos.ts';
@@ -73,6 +74,7 @@ export interface PoolState {
   /** Each agent's task in progress. */
   runs: (TaskRun | null)[];
   approvalQueue: Answer[];
+  dispatches: Dispatches;
   agents: AgentState;
   totals: Totals;
   reputation: Reputation;
@@ -113,6 +115,7 @@ export const pool = defineArchitecture<typeof params, PoolState>({
     agentQueues: Array.from({ length: host.n }, () => []),
     runs: new Array<null>(host.n).fill(null),
     approvalQueue: [],
+    dispatches: createDispatches(host),
     agents: createAgentState(host.n),
     totals: createTotals(host.n),
     reputation: createReputation(host),
@@ -161,6 +164,7 @@ export const pool = defineArchitecture<typeof params, PoolState>({
   },
   restart: (state, host, values) => dispatchTasks(state, host, values),
   inspect: ({ runs }, host, _values, agent) => inspectTaskRun(host, runs[agent], agent),
+  scenes: (state, host, { dispatch }) => poolScenes(state, host, dispatch === 'lines'),
   paceSeconds: (values) => values.turnSeconds * 2,
 });
 
@@ -244,6 +248,7 @@ function startTask(state: PoolState, host: Host, values: Values, agent: number, 
   state.runs[agent] = createTaskRun(host, task, agents, agent);
   const team = bindTeam(state, host, values, agent);
   host.log?.followed(agent, RULES.dispatch);
+  recordDispatch(state.dispatches, host, agent, task);
   soloDesign.start(team, [agent]);
   submitIfFinished(state, team, agent);
 }
@@ -254,6 +259,7 @@ function submitIfFinished(state: PoolState, team: Team<Values>, agent: number): 
   const { host, designValues: values } = team;
   const answer = submitAnswer(team);
   state.runs[agent] = null;
+  recordFinish(state.dispatches, host, agent);
   if (values.signOffSeconds === 0 || !host.alive[APPROVER] || host.n === 1) return host.answer(answer);
   state.approvalQueue.push(answer);
   if (state.approvalQueue.length === 1) scheduleApproval(state, host, values);

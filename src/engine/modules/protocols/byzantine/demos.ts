@@ -7,7 +7,7 @@ export const brachaBroadcastDemo: Demo = {
   scenario: { agents: 4, network: latency(1.2), environment: updatesEvery(5.5), faults: [traitors(1)] },
   view: {
     main: 'network',
-    charts: ['protocol.echoed', 'protocol.ready'],
+    charts: ['protocol.delivered', 'protocol.ready'],
     controls: ['agents', 'faults.0.liars', 'network.meanSeconds', 'network.loss'],
     pace: 0.7,
     duration: 22,
@@ -108,10 +108,10 @@ export const oralMessagesDemo: Demo = {
   },
   view: {
     main: 'network',
-    charts: ['protocol.oral', 'agents:heard'],
+    charts: ['agents:attacks', 'protocol.oral'],
     controls: ['agents', 'faults.0.liars', 'protocol.traitorsProvidedFor', 'faults.0.who'],
     colour: 'decision',
-    pace: 0.7,
+    pace: 0.95,
     duration: 10,
   },
 };

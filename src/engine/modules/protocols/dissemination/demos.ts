@@ -123,7 +123,7 @@ export const spanningTreeDemo: Demo = {
   },
   view: {
     main: 'network',
-    charts: ['protocol.joined', 'environment.spread'],
+    charts: ['protocol.joined', 'rate:world.sent'],
     controls: ['agents', 'protocol.helloSeconds', 'environment.meanSeconds', 'network.loss'],
     pace: 1.2,
     duration: 50,

@@ -7,8 +7,8 @@ export const opinionDynamicsDemo: Demo = {
   tagline: 'Move towards the opinions of your neighbours',
   values: { initial: 'index', periodSeconds: 1 },
   scenario: {
-    agents: 18,
-    topology: { id: 'stochastic-block', clusters: 2, inside: 6, outside: 0.7 },
+    agents: 12,
+    topology: { id: 'stochastic-block', clusters: 2, inside: 3, outside: 0.5 },
     network: { id: 'constant', meanSeconds: 0.8 },
     environment: noUpdates,
   },
@@ -16,6 +16,7 @@ export const opinionDynamicsDemo: Demo = {
     main: 'network',
     charts: ['agents:value', 'protocol.extent'],
     controls: ['protocol.openness', 'protocol.stubborn', 'protocol.self', 'agents'],
+    layout: 'ring',
     pace: 0.5,
     duration: 20,
     scaling: { measure: 'consensus-time', against: 'topology.outside', from: 1, to: 5, steps: 5, seeds: 6 },
@@ -39,18 +40,14 @@ export const voterDemo: Demo = {
 export const majorityDynamicsDemo: Demo = {
   topic: 'opinions',
   tagline: 'Adopt the majority of a small random sample',
-  scenario: {
-    agents: 36,
-    topology: { id: 'random-regular', degree: 6 },
-    network: { id: 'constant', meanSeconds: 1.45 },
-    environment: noUpdates,
-  },
+  values: { share: 0.6 },
+  scenario: { agents: 100, network: latency(0.3), environment: noUpdates },
   view: {
-    main: 'network',
+    main: 'environment',
     charts: ['protocol.share-a', 'protocol.changes'],
     controls: ['protocol.share', 'protocol.samples', 'agents'],
-    pace: 1.5,
-    duration: 45,
+    pace: 1,
+    duration: 24,
   },
 };
 

@@ -13,6 +13,7 @@ import {
   startPoll,
   wipeAgent,
 } from './polling/poll.ts';
+import { pollScene } from './polling/scene.ts';
 import { createPollState, opinionChannel, pollMetrics, type PollState } from './polling/state.ts';
 import { majorityScaling } from './scaling.ts';
 
@@ -58,6 +59,7 @@ export const majorityDynamics = defineProtocol<typeof params, PollState>({
   glyphs: [pollGlyph],
   rules: MAJORITY_RULES,
   metrics: pollMetrics,
+  scenes: (state, host, values) => [pollScene(state, host, values.samples)],
   paceSeconds: (values) => values.periodSeconds,
   roundSeconds: (values) => values.periodSeconds,
 

@@ -73,6 +73,8 @@ export const centralizedDemo = teamDemo('An orchestrator assigns steps and revie
 
 export const decentralizedDemo = teamDemo('Peers take steps and debate, with no leader', 5, {
   view: {
+    // A few seconds before the peers share their results.
+    start: 236.58,
     charts: ['environment.allRight', 'architecture.onErrors'],
     scaling: { measure: 'tokens-per-task', from: 4, to: 32 },
     controls: ['agents', 'architecture.yields', 'environment.parallelShare', 'environment.difficulty'],
@@ -82,6 +84,8 @@ export const decentralizedDemo = teamDemo('Peers take steps and debate, with no 
 export const hybridDemo = teamDemo('Peers check each other, then an orchestrator', 4, {
   task: { steps: 4, difficulty: 0.45 },
   view: {
+    // A few seconds before a peer check.
+    start: 235.9,
     scaling: { measure: 'success' },
     controls: ['agents', 'architecture.peerChecks', 'architecture.catches', 'environment.difficulty'],
   },
@@ -105,19 +109,18 @@ export const hierarchyDemo = teamDemo('Managers pass work down a tree and review
   },
 });
 
-export const poolDemo = teamDemo('Each task goes to one free agent from a queue', 8, {
+export const poolDemo = teamDemo('Each task goes to one free agent from a queue', 5, {
   values: { tests: true },
-  task: { arrivals: 'poisson', meanSeconds: 0.52, steps: 3, difficulty: 0.2, workLaw: 'exponential' },
+  task: { arrivals: 'poisson', meanSeconds: 0.9, steps: 3, difficulty: 0.2, workLaw: 'exponential' },
   view: {
     main: 'environment',
-    panel: 'Gantt chart',
     charts: ['environment.open', 'environment.seconds'],
     controls: ['agents', 'environment.meanSeconds', 'architecture.dispatch', 'architecture.signOffSeconds'],
     scaling: { measure: 'time-per-task', from: 4, to: 32 },
     pace: 2,
-    start: 40,
-    duration: 140,
-    window: 15,
+    start: 76,
+    duration: 180,
+    window: 25,
   },
 });
 

@@ -42,10 +42,9 @@ const padStart = (cells: (MatrixCell | null)[], length: number): (MatrixCell | n
 ];
 
 /** A wrong answer gets a letter, which it shares with the equal answers in its column. */
-function voteCell({ byAgent, winner }: Ballot, result: number): MatrixCell | null {
-  if (result === OPEN) return null;
+function voteCell({ byAgent, winner }: Ballot, result: number): MatrixCell {
   if (result === RIGHT) return { style: CORRECT };
-  if (result === NO_ANSWER) return { style: MISSING };
+  if (result === OPEN || result === NO_ANSWER) return { style: MISSING };
   const errors = [...new Set([...byAgent, winner])].filter((one) => ![OPEN, RIGHT, NO_ANSWER].includes(one));
   return { style: WRONG, text: toLetter(errors.indexOf(result)).toLowerCase() };
 }

@@ -35,7 +35,7 @@ export function scenes(state: TriageState, host: Host, values: Values): Scene[] 
       length: queued.length,
       target: 60 * Math.max(1, valueAtLevel(values.targets, level)),
       items: queued.slice(0, MAX_ROW_ITEMS).map(toItem),
-      note: count > 0 ? `${(seconds / count / 60).toFixed(0)} min overall` : 'none yet',
+      note: count > 0 ? `${(seconds / count / 60).toFixed(0)} min mean wait` : 'none yet',
     };
   });
   return [

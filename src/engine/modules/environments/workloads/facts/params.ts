@@ -39,8 +39,8 @@ export const params = {
     max: 999999,
   }),
   witnesses: number({
-    label: 'Initially reached',
-    help: 'Percentage of agents that observe each update directly, in addition to its source.',
+    label: 'Initial carriers',
+    help: 'Percentage of agents that observe each update directly, in addition to its source. In an epidemic, they are the first infected.',
     default: 0,
     min: 0,
     max: 1,

@@ -2,7 +2,7 @@ import { perAgent } from '../../../../contract/channel.ts';
 import { HONEST, type Host } from '../../../../contract/host.ts';
 import type { Protocol } from '../../../../contract/protocol.ts';
 import { countMessages } from './paths.ts';
-import { ORDER_NAMES, type params, recursionDepth, type State, type Values } from './state.ts';
+import { ATTACK, ORDER_NAMES, type params, recursionDepth, type State, type Values } from './state.ts';
 
 type OralProtocol = Protocol<typeof params, State>;
 
@@ -35,6 +35,12 @@ export const channels: OralProtocol['channels'] = [
     read: ({ decided }, host) => perAgent(host, (agent) => decided[agent] + 1),
   },
   { id: 'heard', label: 'Messages stored', read: ({ received }) => received.map(({ size }) => size) },
+  {
+    id: 'attacks',
+    label: 'Attack orders received',
+    read: ({ received }) =>
+      received.map((orders) => [...orders.values()].filter((order) => order === ATTACK).length),
+  },
 ];
 
 export const metrics: OralProtocol['metrics'] = [

@@ -85,7 +85,7 @@ export const spanningTree = defineProtocol<typeof params, TreeState>({
   metrics: [
     {
       id: 'joined',
-      label: 'Tree coverage',
+      label: 'Agents in a tree',
       unit: '%',
       help: 'Percentage of agents that have a parent or are a root.',
       better: 'more',

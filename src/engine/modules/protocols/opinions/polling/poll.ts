@@ -50,10 +50,12 @@ export function startPoll(
   state.pendingReplies[agent] = 0;
   state.sampleSize[agent] = sampleSize;
   state.repliesForA[agent] = 0;
+  if (agent < state.records.length) state.records[agent] = { before: state.opinion[agent], replies: [] };
   for (let i = 0; i < sampleSize; i++) {
     const draw = host.chance.at(agent).below(candidates);
     if (draw === neighbourCount) {
       state.repliesForA[agent] += state.published[agent];
+      state.records.at(agent)?.replies.push({ peer: agent, opinion: state.published[agent] });
       continue;
     }
     const peer = neighbour(host.graph, agent, draw);
@@ -103,6 +105,7 @@ function countReply(state: PollState, host: Host, agent: number, peer: number, o
   pendingPeers[index] = pendingPeers[last];
   state.pendingReplies[agent] -= 1;
   state.repliesForA[agent] += opinion;
+  state.records.at(agent)?.replies.push({ peer, opinion });
   if (state.pendingReplies[agent] > 0) return false;
   finishPoll(state, host, agent);
   return true;
@@ -114,6 +117,7 @@ export function finishPoll(state: PollState, host: Host, agent: number): void {
   const leadOfA = 2 * state.repliesForA[agent] - replies;
   clearPoll(state, agent);
   if (leadOfA !== 0) adoptOpinion(state, host, agent, leadOfA > 0 ? A : B);
+  if (agent < state.records.length) state.records[agent].after = state.opinion[agent];
 }
 
 function send(

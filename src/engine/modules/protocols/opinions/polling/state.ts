@@ -16,6 +16,15 @@ export const opinionChannel: Channel<PollState> = {
   read: ({ opinion }) => opinion,
 };
 
+const RECORDED_AGENTS = 12;
+
+export interface PollRecord {
+  before: number;
+  replies: { peer: number; opinion: number }[];
+  /** Absent until the poll is decided. */
+  after?: number;
+}
+
 /** The state of a protocol in which agents poll random peers and adopt the majority of the replies. */
 export interface PollState {
   opinion: Uint8Array;
@@ -40,6 +49,8 @@ export interface PollState {
   /** When all agents first had the same opinion, or Infinity if they have not yet. */
   agreedAt: number;
   seen: SeenSet;
+  /** The latest poll of each of the first agents, kept in recorded runs only, for the scene. */
+  records: PollRecord[];
 }
 
 /** A random subset of the agents starts with opinion A, and the rest with B. */
@@ -62,6 +73,10 @@ export function createPollState(host: Host, fractionA: number, maxSampleSize: nu
     opinionChanges: 0,
     agreedAt: countA === 0 || countA === host.n ? 0 : Infinity,
     seen: createSeenSet(host),
+    records: Array.from(opinion.subarray(0, host.log ? RECORDED_AGENTS : 0), (before) => ({
+      before,
+      replies: [],
+    })),
   };
 }
 

@@ -1,0 +1,48 @@
+import type { Host } from '../../../../contract/host.ts';
+import type { MatrixCell, MatrixRow, MatrixScene, SceneStyle } from '../../../../contract/scene.ts';
+import { opinionNames, type PollRecord, type PollState } from './state.ts';
+
+const HUES = ['ochre', 'blue'] as const;
+
+const heldStyle = (opinion: number): SceneStyle => ({
+  label: `Opinion ${opinionNames[opinion]}`,
+  colour: HUES[opinion],
+  glyph: opinionNames[opinion],
+});
+
+const replyStyle = (opinion: number): SceneStyle => ({
+  ...heldStyle(opinion),
+  label: `Sampled ${opinionNames[opinion]}`,
+  pale: true,
+});
+
+function pollRow({ before, replies, after }: PollRecord, agent: number, samples: number): MatrixRow {
+  const sampled = Array.from({ length: samples }, (_, index): MatrixCell | null => {
+    const reply = replies.at(index);
+    if (!reply) return null;
+    const source = reply.peer === agent ? 'itself' : reply.peer;
+    return { style: replyStyle(reply.opinion), text: `${opinionNames[reply.opinion]} from ${source}` };
+  });
+  const outcome = after === undefined ? null : { style: heldStyle(after) };
+  const hasSwitched = outcome !== null && after !== before;
+  return {
+    label: `Agent ${agent}`,
+    agent,
+    cells: [
+      { style: heldStyle(before) },
+      ...sampled,
+      hasSwitched ? { ...outcome, mark: 'Switched' } : outcome,
+    ],
+  };
+}
+
+/** The latest poll of each of the first agents, from its old opinion through its sample to its new opinion. */
+export function pollScene({ records }: PollState, { n }: Host, samples: number): MatrixScene {
+  return {
+    kind: 'matrix',
+    label: 'This round',
+    caption: `each agent adopts the majority of its sample${n > records.length ? `; first ${records.length} of ${n} agents` : ''}`,
+    columns: ['Before', ...Array.from({ length: samples }, (_, index) => `Sample ${index + 1}`), 'After'],
+    rows: records.map((record, agent) => pollRow(record, agent, samples)),
+  };
+}

@@ -1,0 +1,36 @@
+import { expect, it } from 'vitest';
+import type { MatrixScene, Scene, ScheduleScene } from '../../../src/engine/contract/scene.ts';
+import { atOnce } from '../../../src/engine/contract/resumable.ts';
+import { DEFAULT_WORK_LIMIT } from '../../../src/engine/open.ts';
+import { readScenes } from '../../../src/engine/session/inspect.ts';
+import { afterChoosing, startRecorder, stateOf } from '../../helpers/demos.ts';
+
+async function demoScenes(family: 'protocol' | 'architecture', id: string, time: number): Promise<Scene[]> {
+  const recorder = startRecorder((await afterChoosing(stateOf(), family, id)).document);
+  atOnce(recorder.record(time, DEFAULT_WORK_LIMIT));
+  return readScenes(recorder.world, 0);
+}
+
+it('shows each sample of majority dynamics, its majority, and who switched', async () => {
+  const [{ rows }] = (await demoScenes('protocol', 'majority-dynamics', 5)) as MatrixScene[];
+  for (const { cells } of rows) {
+    const [before, ...sample] = cells.map((cell) => cell?.style?.glyph);
+    const after = sample.pop();
+    expect(sample.filter((opinion) => opinion === after).length).toBeGreaterThanOrEqual(2);
+    expect(cells.at(-1)?.mark).toBe(before === after ? undefined : 'Switched');
+  }
+  expect(rows.some(({ cells }) => cells.at(-1)?.mark)).toBe(true);
+});
+
+it('shows each task of a pool once, and a queue only while every agent is busy', async () => {
+  const [queue, { schedules }] = (await demoScenes('architecture', 'pool', 86)) as [
+    MatrixScene,
+    ScheduleScene,
+  ];
+  const [{ lanes, bars }] = schedules;
+  const waiting = queue.rows[0].cells.flatMap((cell) => cell?.text ?? []);
+  const names = [...waiting, ...bars.map(({ text }) => text)];
+  expect(waiting.length).toBeGreaterThan(0);
+  expect(new Set(names).size).toBe(names.length);
+  expect(bars.filter(({ style }) => style.label === 'In progress')).toHaveLength(lanes.length);
+});
