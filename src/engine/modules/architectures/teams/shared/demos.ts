@@ -116,7 +116,7 @@ export const poolDemo = teamDemo('Each task goes to one free agent from a queue'
     main: 'environment',
     charts: ['environment.open', 'environment.seconds'],
     controls: ['agents', 'environment.meanSeconds', 'architecture.dispatch', 'architecture.signOffSeconds'],
-    scaling: { measure: 'time-per-task', from: 4, to: 32 },
+    scaling: { measure: 'time-per-task', from: 2, to: 16 },
     pace: 2,
     start: 76,
     duration: 180,
