@@ -107,11 +107,24 @@ const longChain = `graph TD\n${Array.from({ length: 60 }, (_, i) => `n${i}`).joi
 it.each([
   [longChain, 'expected at most 50'],
   ['graph TD\na --> ', 'line 2: found nothing; expected a node id'],
+  ['graph TD\na --> b\nb -->\n\n', 'line 3: found nothing; expected a node id'],
+  ['graph TD\na --> b(Code\nb --> c', 'line 2: found "(Code"; expected a closing ")"'],
+  ['graph TD\na --> b{Code --> c{Test}', 'expected a closing "}"'],
   ['graph TD\n__start__ --> a --> __start__', 'a links to __start__'],
   ['sequenceDiagram\nA->>B: hi', 'found no flowchart'],
   ['{"nodes":{"start":{"next":[{"to":["a"]}]},"a":{"next":[{"to":["a"]}]}}}', 'the cycle a → a has no bound'],
 ])('refuses a bad workflow (%#)', (text, message) => {
   expect(() => importData(text, 'workflow')).toThrow(message);
+});
+
+it('refuses a label that runs on as a workflow, and warns of it in a network', async () => {
+  const damaged = 'flowchart LR\n A[Triage] --> B[Code\n B --> C[Test]\n C --> D[Ship]\n';
+  const problem = 'line 2: found "[Code"; expected a closing "]"';
+  const current = scenarioWithData(importData('a,b', 'graph'));
+  await expect(openFile(new File([damaged], 'flow.mmd'), current)).rejects.toThrow(problem);
+  expect(importFile(damaged, 'flow.mmd')?.report.warnings.join()).toContain(problem);
+  for (const label of ['"one\ntwo --> [three]"', 'one\ntwo'])
+    expect(() => importData(`graph TD\na[${label}] --> b`, 'workflow')).not.toThrow();
 });
 
 it('opens a directed flowchart as a workflow in the page only', async () => {

@@ -18,14 +18,15 @@ const SUBGRAPH_END = /end(?=[ \t]*(?:[;\n]|%%|$))/y;
 const SUBGRAPH = /subgraph\b[ \t]*([^\s[;]*)(?:"[^"]*"|[^;\n])*/y;
 /** A hyphen belongs to an id unless it starts a link. LangGraph escapes other characters, as in "a\3ab". */
 const NODE_ID = /(?:[^\s[\](){}<>|&;:@"=~%-]|-(?![-.>])|:(?!::)){1,500}/y;
+const QUOTED_SHAPE = /(?:[[({]{1,3}|>)[ \t]*"([^"]*)"[ \t]*[\])}]{1,3}/y;
 const SHAPES = [
-  /(?:[[({]{1,3}|>)[ \t]*"([^"]*)"[ \t]*[\])}]{1,3}/y,
   /\(\[([^\n]*?)\]\)/y,
   /\[\(([^\n]*?)\)\]/y,
   /(?:\[{1,2}|>)[/\\]?([^\]]*?)[/\\]?\]{1,2}/y,
   /\({1,3}([^)]*)\){1,3}/y,
   /\{{1,2}([^}]*)\}{1,2}/y,
 ];
+const CLOSING_BRACKETS: Readonly<Record<string, string | undefined>> = { '[': ']', '(': ')', '{': '}' };
 const METADATA = /@\{((?:"[^"]*"|[^}"]){0,2000})\}/y;
 const CLASS_NAME = /:::\w+(?:-\w+)*/y;
 const EDGE_ID = /\w+@(?=[-=<~])/y;
@@ -41,6 +42,13 @@ const toPlainText = (label: string): string =>
     .split(/<hr\b/)[0]
     .replace(/<[^<>]*>|&nbsp;|\\n|\bfa:fa-[\w-]+|\*\*|`/g, ' ')
     .trim();
+
+/**
+ * Whether a label without quotes has run on to the closing bracket of a later node. A line break, a link or an
+ * opening bracket can each be meant as text, but hardly two of them.
+ */
+const runsOn = (label: string, bracket: string): boolean =>
+  [label.includes('\n'), /--[->]|==>|\.->/.test(label), label.includes(bracket)].filter(Boolean).length > 1;
 
 export interface FlowchartNode {
   id: string;
@@ -63,6 +71,8 @@ export interface FlowchartListener {
   onGroup(id: string): void;
   onNode(node: FlowchartNode): void;
   onLink(source: string, target: string, link: FlowchartLink): void;
+  /** A label lacks its closing bracket and has taken in what follows. Only the first is reported. */
+  onOpenLabel(problem: string): void;
 }
 
 class MermaidReader {
@@ -72,6 +82,7 @@ class MermaidReader {
   private readonly groupIds = new Set<string>();
   private readonly openGroups: string[] = [];
   private position: number;
+  private hasOpenLabel = false;
 
   constructor(text: string, start: number, listener: FlowchartListener) {
     this.text = text;
@@ -132,13 +143,30 @@ class MermaidReader {
     this.match(SPACES);
     const [id] = this.match(NODE_ID) ?? this.fail('a node id');
     const isDecision = this.text[this.position] === '{';
-    let label: string | undefined;
-    for (const shape of SHAPES) label ??= this.match(shape)?.[1];
+    let label = this.readLabel();
     this.match(CLASS_NAME);
     label ??= /\blabel:\s*"([^"]*)"/.exec(this.match(METADATA)?.[1] ?? '')?.[1];
     if (!this.edgeIds.has(id) && !this.groupIds.has(id))
       this.listener.onNode({ id, label: label && toPlainText(label), isDecision, groups: this.openGroups });
     return id;
+  }
+
+  private readLabel(): string | undefined {
+    const start = this.position;
+    const quoted = this.match(QUOTED_SHAPE)?.[1];
+    if (quoted !== undefined) return quoted;
+    let label: string | undefined;
+    for (const shape of SHAPES) label ??= this.match(shape)?.[1];
+    const bracket = this.text[start];
+    const closing = CLOSING_BRACKETS[bracket];
+    if (!closing) return label;
+    const expected = `a closing "${closing}"`;
+    if (label === undefined) this.fail(expected);
+    if (!this.hasOpenLabel && runsOn(label, bracket)) {
+      this.hasOpenLabel = true;
+      this.listener.onOpenLabel(this.describeProblem(start, expected));
+    }
+    return label;
   }
 
   private match(pattern: RegExp): RegExpExecArray | null {
@@ -148,11 +176,16 @@ class MermaidReader {
     return match;
   }
 
-  private fail(expected: string): never {
-    const { text, position } = this;
-    const line = text.slice(0, position).split('\n').length;
+  private describeProblem(position: number, expected: string): string {
+    const { text } = this;
+    const before = position < text.length ? text.slice(0, position) : text.trimEnd();
+    const line = before.split('\n').length;
     const found = text.slice(position, position + 30).split('\n')[0];
-    throw new RangeError(`line ${line}: found ${found ? quote(found) : 'nothing'}; expected ${expected}`);
+    return `line ${line}: found ${found ? quote(found) : 'nothing'}; expected ${expected}`;
+  }
+
+  private fail(expected: string): never {
+    throw new RangeError(this.describeProblem(this.position, expected));
   }
 }
 
@@ -177,6 +210,8 @@ export function readMermaid(text: string, graph: GraphBuilder): void {
       graph.addEdge(source, target);
       graph.isDirected ||= isArrow;
     },
+    onOpenLabel: (problem) =>
+      graph.warnings.push(`A label runs on, so nodes or links may be missing (${problem}).`),
   };
   readFlowchart(text, listener, graph.warnings);
   const markers = ['__start__', '__end__'].filter((id) => graph.hasNode(id));

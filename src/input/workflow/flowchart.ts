@@ -38,6 +38,8 @@ export interface Chart {
   isDirected: boolean;
 }
 
+class OpenLabelError extends RangeError {}
+
 function collect(text: string, warnings: string[]): { boxes: Map<string, Box>; links: Link[] } {
   const boxes = new Map<string, Box>();
   const groups = new Set<string>();
@@ -55,6 +57,9 @@ function collect(text: string, warnings: string[]): { boxes: Map<string, Box>; l
     onLink(source, target, link) {
       if (links.push({ ...link, source, target }) > MAX_LINKS)
         throw new RangeError(`too many links; expected at most ${MAX_LINKS} in a workflow`);
+    },
+    onOpenLabel(problem) {
+      throw new OpenLabelError(problem);
     },
   };
   readFlowchart(text, listener, warnings);
@@ -147,7 +152,8 @@ export function readChart(text: string, warnings: string[]): Chart {
 export function isDirectedFlowchart(text: string): boolean {
   try {
     return detectGraphFormat(text)?.name === 'Mermaid' && readChart(text, []).isDirected;
-  } catch {
-    return false;
+  } catch (error) {
+    // A network would only warn of the damage, whereas a workflow is refused.
+    return error instanceof OpenLabelError;
   }
 }
