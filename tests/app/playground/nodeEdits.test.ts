@@ -32,6 +32,7 @@ it('edits the constant of a law, keeps its terms and noise, and clears only that
 });
 
 it('reads numbers as people type them', () => {
+  expect(fieldOf(learned, name, 'Time').set('500ms').nodes[name].seconds).toMatchObject({ base: 0.5 });
   expect(fieldOf(learned, name, 'Input tokens').set(' 1,200').nodes[name].input).toBe(1200);
   expect(fieldOf(learned, name, 'Copies').set('Width').nodes[name].copies).toBe('width');
   expect(fieldOf(learned, name, 'Failure rate').text).toBe('10');

@@ -9,7 +9,9 @@ import {
   type Workflow,
   type WorkflowNode,
 } from '../../../engine/contract/workflow.ts';
+import { withContext } from '../../../input/report.ts';
 import { formatNumber } from '../../common/format.ts';
+import { parseQuantity } from '../../common/store/quantity.ts';
 
 const MAX_SECONDS = 86_400;
 const MAX_TOKENS = 10_000_000;
@@ -129,14 +131,17 @@ const callFields = (node: WorkflowNode, failureRate: number): FieldSpec[] => [
 ];
 
 function readChange(
-  { label, min = 0, max, isWhole, word, change }: FieldSpec,
+  { key, label, min = 0, max, isWhole, word, change }: FieldSpec,
   text: string,
 ): Partial<WorkflowNode> {
   const typed = text.trim().toLowerCase();
   if (typed === word?.[0]) return word[1];
+  if (key === 'seconds')
+    // The field shows seconds, so a bare number is never milliseconds.
+    return change(withContext(label, () => parseQuantity(typed, { min, max, unit: 's' }, 1)));
   const digits = typed
     .replace('−', '-')
-    .replace(/ ?[%s]$/, '')
+    .replace(/ ?%$/, '')
     .replaceAll(/,(?=\d{3}\b)/g, '');
   const value = digits === '' ? Number.NaN : Number(digits);
   if (value >= min && value <= max && (!isWhole || Number.isInteger(value))) return change(value);
