@@ -71,6 +71,8 @@ export function describeParameters(
     const [{ value }, half] = [parameters.b, (exponent.high - exponent.low) / 2];
     return [`exponent ${formatBounded({ value, low: value - half, high: value + half }, formatExponent)}`];
   }
+  // A large constant flattens a line on logarithmic axes, and its exponent would then seem to contradict the law.
+  if (law === 'linear' && exponent && Math.abs(exponent.value - 1) > NEAR_POWER) return [];
   if (law !== 'usl')
     return limit.length === 0 && exponent ? [`exponent ${formatBounded(exponent, formatExponent)}`] : limit;
   // A law for times describes the throughput behind them, and its formula starts by converting that.
