@@ -34,7 +34,10 @@ test('LangGraph runs open beside their simulation, and one width gets a question
   expect(await findings(page)).toEqual([]);
   await page.getByRole('link', { name: 'Open in Playground' }).click();
   await expect(page.getByRole('heading', { name: 'Your workflow' })).toBeVisible();
+  await expect(page.getByText(/simulation noise only.*fixed in total/)).toBeVisible();
 
   await paste(page, 'flowchart LR\nplan --> write --> review');
   await expect(page.getByRole('status', { name: 'Report' })).toContainText('read as a workflow: 3 nodes');
+  await expect(page.getByText(/^Runs average/).first()).toBeVisible();
+  await expect(page.getByRole('button', { name: 'All parameters' })).toBeVisible();
 });

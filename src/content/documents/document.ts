@@ -83,6 +83,8 @@ export interface MeasuredData extends MeasurementTable, Reading {
   forecast?: { n: number; value: number; low: number; high: number }[];
   /** For recorded runs of the simulated system: the column to draw beside each scaling measure, by its id. */
   measures?: Readonly<Record<string, string>>;
+  /** For a workflow recorded at one width: whether its work was assumed fixed in total or for each copy. */
+  work?: 'total' | 'each';
   /** Hides the simulated curves. */
   alone?: boolean;
 }

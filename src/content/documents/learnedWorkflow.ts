@@ -7,13 +7,14 @@ import { MAX_MEASUREMENT_ROWS } from '../../input/measurements/table.ts';
 import { round } from '../../traces/values.ts';
 import type { LearnedWorkflow } from '../../traces/workflow/learn.ts';
 import type { MeasuredData, PlaygroundDocument } from './document.ts';
+import { workflowView } from './workflowView.ts';
 
 /** By the id of the workflow's scaling measure. */
 const COLUMNS = { time: 'Time (s)', tokens: 'Tokens', median: 'Median time (s)', p95: 'p95 time (s)' };
 const WIDTH = 'Width';
 
 /** One row per run, and one per width with its percentiles. */
-function recordedRuns({ recorded, widths, hasTokens }: LearnedWorkflow): MeasuredData {
+function recordedRuns({ recorded, widths, hasTokens, work }: LearnedWorkflow): MeasuredData {
   const stride = Math.ceil(recorded.length / (MAX_MEASUREMENT_ROWS - widths.length));
   const runs = recorded
     .filter((_, index) => index % stride === 0)
@@ -30,6 +31,7 @@ function recordedRuns({ recorded, widths, hasTokens }: LearnedWorkflow): Measure
     y: COLUMNS.time,
     kind: 'time',
     measures: COLUMNS,
+    ...(work && { work }),
   };
 }
 
@@ -39,23 +41,19 @@ export function learnedWorkflowDocument(
   priced: Workflow,
   { width = learned.widths.at(-1) ?? 1, ...limits }: Readonly<Record<string, Value>> = {},
 ): PlaygroundDocument {
-  const hasWidth = learned.widths.length > 0;
-  const controls = ['environment.concurrency', 'environment.tokensPerMinute', 'environment.whenFull'];
+  const scenario = {
+    ...WORKFLOW_SCENARIO,
+    title: 'Your workflow',
+    agents: Number(width),
+    environment: { ...WORKFLOW_SCENARIO.environment, ...limits, graph: JSON.stringify(priced) },
+  };
   return {
-    scenario: {
-      ...WORKFLOW_SCENARIO,
-      title: 'Your workflow',
-      agents: Number(width),
-      environment: { ...WORKFLOW_SCENARIO.environment, ...limits, graph: JSON.stringify(priced) },
-    },
+    scenario,
     commands: [],
     pinned: [],
     view: {
-      subject: 'environment',
-      charts: ['environment.seconds', 'environment.tokens'],
-      ...(hasWidth
-        ? { main: 'scaling', controls: ['agents', ...controls], measured: recordedRuns(learned) }
-        : { main: 'environment', controls }),
+      ...workflowView(scenario),
+      ...(learned.widths.length > 0 && { main: 'scaling', measured: recordedRuns(learned) }),
     },
   };
 }

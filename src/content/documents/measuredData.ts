@@ -22,6 +22,7 @@ function isMeasuredData(value: unknown): boolean {
     curve = '',
     forecast = [],
     measures = {},
+    work = 'total',
   } = value;
   if (!Array.isArray(columns) || !Array.isArray(rows) || !Array.isArray(breakdowns)) return false;
   const isTexts = (list: unknown): boolean =>
@@ -47,6 +48,7 @@ function isMeasuredData(value: unknown): boolean {
     isTexts([name, curve, ...columns]) &&
     Array.isArray(group) &&
     isObject(measures) &&
+    (work === 'total' || work === 'each') &&
     [x, y, ...group, ...Object.values(measures)].every((column) => columns.includes(column)) &&
     breakdowns.every(isBreakdown) &&
     Array.isArray(forecast) &&

@@ -1,6 +1,7 @@
-import type { LoadedDocument } from '../../content/documents/document.ts';
+import type { LoadedDocument, ViewSettings } from '../../content/documents/document.ts';
 import { loadText } from '../../content/documents/load.ts';
 import { MAX_FILE_BYTES } from '../../content/documents/savedFile.ts';
+import { workflowView } from '../../content/documents/workflowView.ts';
 import type { Choice, Scenario } from '../../engine/contract/scenario.ts';
 import { scenarioWithData } from '../../input/dataScenario.ts';
 import { decodeText, normalizeText } from '../../input/decode.ts';
@@ -17,6 +18,8 @@ import { withCurrentNames } from './currentNames.ts';
 export interface ImportedScenario {
   scenario: Scenario;
   report: ImportReport;
+  /** Replaces the default view. */
+  view?: ViewSettings;
 }
 
 export async function readFileText(file: File): Promise<string> {
@@ -45,7 +48,12 @@ export async function openFile(
   // A dropped graph runs gossip. One chosen as the topology's file joins whatever is running.
   const isGossip = current.environment.id === 'facts' && spreadsUpdates(current.protocol.id);
   const base = imported.kind !== 'graph' || kindOfPath(path) === 'graph' || isGossip ? current : undefined;
-  return { scenario: scenarioWithData(imported, base), report: imported.report };
+  const scenario = scenarioWithData(imported, base);
+  return {
+    scenario,
+    report: imported.report,
+    ...(imported.kind === 'workflow' && { view: workflowView(scenario) }),
+  };
 }
 
 /**

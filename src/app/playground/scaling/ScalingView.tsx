@@ -1,4 +1,5 @@
 import type { ReactNode } from 'react';
+import type { MeasuredData } from '../../../content/documents/document.ts';
 import { ViewMenuItems } from '../../common/ViewMenuItems.tsx';
 import { usePlayground } from '../context.ts';
 import { CostScaling } from './CostScaling.tsx';
@@ -18,9 +19,21 @@ export interface ScalingViewProps {
   editable: boolean;
 }
 
+function LearnedWorkflowNote({ work }: Pick<MeasuredData, 'work'>): ReactNode {
+  return (
+    <p className="scaling-note muted">
+      Bands cover simulation noise only. For the uncertainty of the learned laws, use{' '}
+      <code>murmuration trace --predict</code>.
+      {work &&
+        ` Only one width was recorded, so the work is assumed to be fixed ${work === 'total' ? 'in total' : 'per copy'}.`}
+    </p>
+  );
+}
+
 /** What happens with more agents, where it stops paying, and why. */
 export function ScalingView({ editable }: ScalingViewProps): ReactNode {
-  const { measured, scaling: chosen = {} } = usePlayground('document').view;
+  const { scenario, view } = usePlayground('document');
+  const { measured, scaling: chosen = {} } = view;
   const { scaling, error = scaling?.problem } = useScaling();
   if (measured?.alone)
     return (
@@ -62,6 +75,9 @@ export function ScalingView({ editable }: ScalingViewProps): ReactNode {
         ) : (
           <SimulatedScaling scaling={scaling} measured={overlay} />
         ))}
+      {hasCurve && measured?.measures && scenario.environment.pattern === 'custom' && (
+        <LearnedWorkflowNote work={measured.work} />
+      )}
     </div>
   );
 }

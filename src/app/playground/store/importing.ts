@@ -42,7 +42,10 @@ export async function openDataFile(controller: PlaygroundController, request: Im
     { ...document, pinned, example: undefined, view: { main: defaultPicture(catalog, opened.scenario) } },
     opened.scenario,
   );
-  await controller.open(revised, { report: { ...describeImport(title, opened.report), request } });
+  await controller.open(
+    { ...revised, view: opened.view ?? revised.view },
+    { report: { ...describeImport(title, opened.report), request } },
+  );
 }
 
 /**
