@@ -9,6 +9,7 @@ export interface Reading {
   /** The moment, with its unit. */
   time: string;
   has(metric: string): boolean;
+  isCharted(metric: string): boolean;
   /** The value that the metric's chart shows. */
   value(metric: string): number;
   /** The value, rounded and with its unit. */
@@ -75,6 +76,7 @@ const SUCCESS = 'environment.success';
 const successAndCost = (run: Reading): string => `${run.text(SUCCESS)} for ${run.text('environment.cost')}`;
 
 const RUN_TIME = 'environment.seconds';
+const RUN_COST = 'environment.dollars';
 const FORMULA_TIME = 'environment.expected';
 
 const timeAndFormula = (run: Reading): string =>
@@ -103,7 +105,9 @@ function describeWorkflow(run: Reading): string {
   const [largest] = Object.keys(workflowDelays).sort((a, b) => run.value(b) - run.value(a));
   const share =
     run.value(largest) > 0 ? `${run.text(largest)} of it ${workflowDelays[largest]}` : 'all of it in calls';
-  return `Runs average ${timeAndFormula(run)}, ${share}.`;
+  // Prices may be mere defaults, so the cost is stated only beside its chart.
+  const cost = run.isCharted(RUN_COST) ? `, and cost ${run.text(RUN_COST)} each` : '';
+  return `Runs average ${timeAndFormula(run)}, ${share}${cost}.`;
 }
 
 function describeRateLimit(queue: Reading, reject: Reading): string {

@@ -42,6 +42,6 @@ it('shows the cost if every node with tokens has a price', () => {
         },
       }),
     );
-  expect(workflowView(withSecond({})).charts).toContain('environment.dollars');
-  expect(workflowView(withSecond({ input: 50 })).charts).not.toContain('environment.dollars');
+  expect(openingSentence(withSecond({}))).toContain('and cost $0.003');
+  expect(openingSentence(withSecond({ input: 50 }))).toMatch(/^Runs average [^$]*$/);
 });

@@ -98,6 +98,7 @@ export function stateResult(input: ResultInput): string {
       label: labels[index],
       time: keepTogether(moment),
       has: (chart) => Number.isFinite(read(chart)),
+      isCharted: (chart) => chartsOf(catalog, document).includes(chart),
       value,
       text: (chart) =>
         keepTogether(formatReading(value(chart), chartMetric(seeds.at(0)?.metrics ?? [], chart)?.unit, 2)),
