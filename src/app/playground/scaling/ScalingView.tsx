@@ -22,8 +22,8 @@ export interface ScalingViewProps {
 function LearnedWorkflowNote({ work }: Pick<MeasuredData, 'work'>): ReactNode {
   return (
     <p className="scaling-note muted">
-      Bands cover simulation noise only. For the uncertainty of the learned laws, use{' '}
-      <code>murmuration trace --predict</code>.
+      The simulated curve’s intervals cover simulation noise only. For the uncertainty of the learned laws,
+      use <code>murmuration trace --predict</code>.
       {work &&
         ` Only one width was recorded, so the work is assumed to be fixed ${work === 'total' ? 'in total' : 'per copy'}.`}
     </p>
