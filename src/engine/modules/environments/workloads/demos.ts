@@ -52,7 +52,7 @@ export const tasksDemo: Demo = {
   },
   view: {
     main: 'environment',
-    charts: ['environment.stepsRight', 'environment.seconds'],
+    charts: ['environment.allRight', 'environment.answered-tasks'],
     controls: ['environment.parallelShare', 'environment.difficulty', 'environment.steps', 'agents'],
     pace: 2,
     start: 100,

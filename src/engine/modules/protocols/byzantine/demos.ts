@@ -85,6 +85,7 @@ export const benOrDemo: Demo = {
 export const brachaAgreementDemo: Demo = {
   topic: 'byzantine',
   tagline: 'Agree on one bit, with up to a third of traitors',
+  opensRules: true,
   scenario: { agents: 4, network: latency(0.6), environment: noUpdates, faults: [traitors(1)] },
   view: {
     main: 'network',
