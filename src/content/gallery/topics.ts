@@ -18,7 +18,7 @@ export const topics: readonly Topic[] = [
   {
     title: 'LLM agent teams',
     finding:
-      'Votes level off because attempts share mistakes, so a checker or a stronger model gains more; in our fitted model, teams help on tasks that divide and hurt on sequential ones.',
+      'Votes level off because attempts share mistakes, so a checker or a stronger model gains more; teams help on tasks that divide and hurt on sequential ones, according to a fitted model that later benchmarks did not confirm.',
     examples: [
       ['team-designs', 'architecture', 'more-agents'],
       ['sequential-task', 'how-many', 'more-agents'],
@@ -43,7 +43,7 @@ export const topics: readonly Topic[] = [
   {
     title: 'Gossip and communication',
     finding:
-      'Gossip needs no coordinator and only a few more rounds for many more agents, provided that the network has short paths; a few long links are enough to make them.',
+      'Gossip scales well: many more agents need only a few more rounds, as long as some links join distant parts of the network.',
     examples: [
       ['scale-free-gossip', 'hubs', 'gossip'],
       ['small-world-gossip', 'four-villages', 'gossip'],
@@ -88,7 +88,7 @@ export const topics: readonly Topic[] = [
   {
     title: 'Federated learning',
     finding:
-      'Clients can train one model without pooling their data, but it learns more slowly if their data differ, and slow or malicious clients hold back all the others unless the server allows for them.',
+      'Clients can train one model without pooling their data, but it learns more slowly if their data differ, one slow client holds up a synchronous round, and a few malicious ones ruin a plain average.',
     examples: [
       ['fedavg', 'data', 'learning'],
       ['model-poisoning', 'poisoned', 'learning'],
@@ -108,7 +108,7 @@ export const topics: readonly Topic[] = [
   {
     title: 'Fault tolerance',
     finding:
-      'Redundancy helps only if the copies fail independently; codes survive lost messages without resending, and a network that forms new links survives the loss of its hubs.',
+      'Redundancy helps only if the copies fail independently; error-correcting codes replace lost messages without resending them, and a network that forms new links survives the loss of its hubs.',
     examples: [
       ['majority-vote', 'redundancy', 'robustness'],
       ['erasure-coding', 'repeat-or-correct', 'robustness'],
@@ -118,7 +118,7 @@ export const topics: readonly Topic[] = [
   {
     title: 'Industries',
     finding:
-      'When staff are short, hospitals, fraud teams and feed moderators do better by taking the worst case first; analysts lose accuracy by copying each other, and a factory finishes sooner with a central plan.',
+      'More doctors, fraud reviewers or moderators help until the queue drains, and until then the worst case should go first; more analysts add nothing if they copy each other, and a factory’s machines finish sooner with a central plan.',
     examples: [
       ['healthcare', 'doctors', 'industries'],
       ['finance', 'payments', 'industries'],
