@@ -51,9 +51,9 @@ test('the advisor names an impossible deadline and offers to remove it', { tag: 
   await expect(page.getByText(/no design solves this task. The 30 min deadline/)).toBeVisible({
     timeout: 45_000,
   });
-  await expect(page.getByRole('cell', { name: 'Recommended' })).toHaveCount(0);
+  await expect(page.getByRole('cell', { name: 'Best in the model' })).toHaveCount(0);
   await lab.button('Remove the deadline').click();
-  await expect(page.getByRole('cell', { name: 'Recommended' })).toBeVisible({ timeout: 45_000 });
+  await expect(page.getByRole('cell', { name: 'Best in the model' })).toBeVisible({ timeout: 45_000 });
 });
 
 test('the advisor opens a single-price link, reprices it and rejects bad input', { tag: '@all' }, async ({

@@ -21,7 +21,7 @@ export function CandidateTable({
   const recommended = recommendation?.design;
   const listed = failure ? all.slice(0, MAX_FAILED_ROWS) : front;
   const statusOf = (one: Candidate): string => {
-    if (one === recommended) return 'Recommended';
+    if (one === recommended) return 'Best in the model';
     if (recommendation) return explainLoss(one, recommendation);
     return failure ? 'Fails' : '';
   };

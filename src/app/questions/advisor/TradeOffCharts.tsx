@@ -29,7 +29,7 @@ export function TradeOffCharts({
   const hidden = all.length - visible.length;
   // The first group is drawn on top.
   const allGroups: { label: string; colour: Colour; members: Candidate[] }[] = [
-    { label: 'Recommended', colour: 1, members: recommended ? [recommended] : [] },
+    { label: 'Best in the model', colour: 1, members: recommended ? [recommended] : [] },
     { label: 'Pareto-optimal', colour: 0, members: front.filter((one) => one !== recommended) },
     {
       label: front.length > 0 ? 'Dominated or fails' : 'Fails',
@@ -48,7 +48,7 @@ export function TradeOffCharts({
             caption="Model estimate."
             x={{ label, unit, include: [0] }}
             y={{ label: 'Task success', unit: '%', domain }}
-            markers={recommended && [{ x: recommended[key], label: 'Recommended' }]}
+            markers={recommended && [{ x: recommended[key], label: 'Best in the model' }]}
             series={groups.map(({ members, ...style }) => ({
               ...style,
               mark: 'points',
