@@ -188,7 +188,7 @@ export function forecastAttempts(
   hasAnswers: boolean,
   last: number,
 ): ForecastPoint[] {
-  const sizes = [1, 3, 5, 8, 16, 32, 64, 128, 256, 512].filter((n) => n < last).concat(last);
+  const sizes = [1, 2, 3, 5, 8, 16, 32, 64, 128, 256, 512].filter((n) => n < last).concat(last);
   const posterior = fitBeta(tasks.map(({ attempts, correct }) => [correct, attempts - correct]));
   const runs = hasAnswers ? simulateVotes(tasks, posterior, sizes) : [];
   return forecastPass(tasks, posterior, sizes).map((pass, at) => {

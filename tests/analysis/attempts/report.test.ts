@@ -65,7 +65,7 @@ it('covers the tasks that have n attempts, and shows only values that cover most
   expect(report.curve.map(({ tasks }) => tasks)).toEqual([3, 3, 1]);
   expect(report.parameters.accuracy).toBeCloseTo((2 / 3 + 0 + 1 / 2) / 3);
   expect(report.notes[0]).toContain('2 to 3 attempts');
-  expect(tabulateGains(report)[2].slice(0, 2)).toEqual(['3', '–']);
+  expect(tabulateGains(report)[3].slice(0, 2)).toEqual(['3', '–']);
 });
 
 it('says what more is needed with one attempt per task', () => {
@@ -87,8 +87,8 @@ it('states the cost of each result, and the range on new tasks', () => {
   expect(
     tabulateGains(report)
       .map((row) => row[1])
-      .slice(0, 3),
-  ).toEqual(['Cost per task', '$0.005', '$0.015']);
+      .slice(0, 4),
+  ).toEqual(['Cost per task', '$0.005', '$0.01', '$0.015']);
   const { low = 0, high = 0 } = report.forecast.at(-1)?.vote?.newTasks ?? {};
   expect(describeNewTasks(report)).toContain(`${Math.round(low)}% to ${Math.round(high)}%`);
 });
