@@ -19,7 +19,8 @@ const time = {
   laws: [],
   ...experiment,
 } as const;
-const cost = { kind: 'cost', laws: ['constant', 'linear', 'quadratic'], ...experiment } as const;
+/** Copies that each read a plan for all copies add a quadratic term to the linear one, and no single law fits. */
+const cost = { kind: 'cost', laws: [], ...experiment } as const;
 
 const measures: readonly ScalingMeasure[] = [
   {
