@@ -139,3 +139,12 @@ it('opens a directed flowchart as a workflow in the page only', async () => {
   expect(importFile(fromJavaScript, 'flow.mmd')?.kind).toBe('graph');
   expect(importFile(importData(fromJavaScript, 'workflow').text, 'flow.json')?.kind).toBe('workflow');
 });
+
+it('reports a loop without an exit, and decisions that count as calls', () => {
+  const warningsOf = (text: string): string => importData(text, 'workflow').report.warnings.join(' ');
+  const endless = 'flowchart TD\n__start__ --> a\na --> b\nb --> a';
+  expect(warningsOf(endless)).toContain('the run is assumed to end after 2 repeats: b.');
+  const bounded = warningsOf('flowchart TD\n__start__ --> a\na --> b{Good?}\nb --> a\nb --> __end__');
+  expect(bounded).toContain('Decisions that are assumed to be model calls: Good?.');
+  expect(bounded).not.toContain('No link leaves');
+});

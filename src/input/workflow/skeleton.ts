@@ -136,10 +136,22 @@ export function createSkeleton(chart: Chart, warnings: string[]): Workflow {
 
   const listed = (text: string, names: readonly string[]): string[] =>
     names.length > 0 ? [`${text}: ${listSome(names)}.`] : [];
+  const endless = [...forward].flatMap(([name, branches]) => {
+    const canEnd = [...reachableFrom(everyLink, [name])].some(
+      (later) => later === END || chart.nodes.get(later)?.links.length === 0,
+    );
+    return branches.length === 0 && !canEnd ? name : [];
+  });
+  const decisions = kept.flatMap(([name, { isDecision }]) => (isDecision ? name : []));
   warnings.unshift(
     'The numbers are marked “Assumed”; select a node to enter your own.',
     ...listed('Assumed to run as many copies as the width', wide),
     ...listed('Assumed to wait for all predecessors', [...joins.keys()]),
+    ...listed('Decisions that are assumed to be model calls', decisions),
+    ...listed(
+      `No link leaves its loop, so the run is assumed to end after ${ASSUMED_REPEATS} repeats`,
+      endless,
+    ),
     ...listed(
       'Left out, because no path from the start leads there',
       [...chart.nodes.keys()].filter((name) => !reached.has(name)),
