@@ -5,7 +5,11 @@ import { DEFAULT_WORK_LIMIT } from '../../../src/engine/open.ts';
 import { readScenes } from '../../../src/engine/session/inspect.ts';
 import { afterChoosing, startRecorder, stateOf } from '../../helpers/demos.ts';
 
-async function demoScenes(family: 'protocol' | 'architecture', id: string, time: number): Promise<Scene[]> {
+async function demoScenes(
+  family: 'protocol' | 'architecture' | 'learner',
+  id: string,
+  time: number,
+): Promise<Scene[]> {
   const recorder = startRecorder((await afterChoosing(stateOf(), family, id)).document);
   atOnce(recorder.record(time, DEFAULT_WORK_LIMIT));
   return readScenes(recorder.world, 0);
@@ -33,4 +37,22 @@ it('shows each task of a pool once, and a queue only while every agent is busy',
   expect(waiting.length).toBeGreaterThan(0);
   expect(new Set(names).size).toBe(names.length);
   expect(bars.filter(({ style }) => style.label === 'In progress')).toHaveLength(lanes.length);
+});
+
+/** The numbers in the table under a learner's demo. */
+async function workings(id: string, time: number): Promise<number[][]> {
+  const { rows } = (await demoScenes('learner', id, time)).find(({ isFooter }) => isFooter) as MatrixScene;
+  return rows.map(({ cells }) => cells.map((cell) => Number(cell?.text?.replace('−', '-'))));
+}
+
+it('shows discounted pulls that add up to a geometric series', async () => {
+  const [pulls] = await workings('discounted-ucb', 500);
+  expect(pulls.reduce((sum, count) => sum + count)).toBeCloseTo(1 / (1 - 0.98), 1);
+});
+
+it.each([5, 5.5])('shows SCAFFOLD corrections that cancel out at %s s', async (time) => {
+  const [, corrections] = await workings('scaffold', time);
+  expect(Math.max(...corrections)).toBeGreaterThan(1);
+  // Each is rounded to one decimal.
+  expect(Math.abs(corrections.reduce((sum, value) => sum + value))).toBeLessThan(0.05 * corrections.length);
 });

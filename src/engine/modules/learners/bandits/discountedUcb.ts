@@ -6,6 +6,7 @@ import { rlParams, sharingParam } from '../shared/params.ts';
 import { defineRlLearner } from '../shared/rlLearner.ts';
 import { BONUS_LABEL } from '../shared/sampleAverages.ts';
 import { clearAgentRows, rowIndex } from '../shared/tableLayout.ts';
+import { MAX_ACTIONS_SHOWN, numberCell, textCell, workingsScene } from '../shared/workings.ts';
 
 const params = {
   memory: choice({
@@ -185,6 +186,30 @@ export const discountedUcb = defineRlLearner<typeof params, Memory>({
       const mean = memory.sum[index] / memory.weight[index];
       return [mean, mean + Math.sqrt(bonusNumerator(memory, values, agent, state) / memory.weight[index])];
     },
+  },
+  scene(memory, { values }, agent, observations) {
+    if (memory.actions > MAX_ACTIONS_SHOWN) return null;
+    const row = rowIndex(memory, agent, observations[agent]);
+    const counts = [...memory.weight.subarray(row, row + memory.actions)];
+    const most = Math.max(...counts);
+    const isWindow = values.memory === 'window';
+    return workingsScene({
+      label: `What agent ${agent} remembers`,
+      caption: isWindow ? `only its last ${values.window} pulls count` : 'old pulls fade',
+      columns: counts.map((_, arm) => `Arm ${arm + 1}`),
+      rows: [
+        {
+          label: isWindow ? 'Pulls in window' : 'Discounted pulls',
+          cells: counts.map((count) => numberCell(count, count === most)),
+        },
+        {
+          label: 'Recent mean',
+          cells: counts.map((count, arm) =>
+            count > MIN_WEIGHT ? numberCell(memory.sum[row + arm] / count) : textCell('untried'),
+          ),
+        },
+      ],
+    });
   },
   reset(memory, _context, agent) {
     clearAgentRows(agent, memory.states * memory.actions, memory.weight, memory.sum);

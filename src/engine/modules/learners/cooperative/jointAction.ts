@@ -13,6 +13,7 @@ import { qTableParams } from '../shared/qTable.ts';
 import { defineRlLearner } from '../shared/rlLearner.ts';
 import { clearAgentRows, rowIndex } from '../shared/tableLayout.ts';
 import { agentDiscount, agentLearningRate } from '../shared/traits.ts';
+import { MAX_ACTIONS_SHOWN, nameActions, numberCell, workingsScene } from '../shared/workings.ts';
 
 const { alpha, gamma, firstValue } = qTableParams;
 const params = { alpha, gamma, firstValue, ...explorationParams, ...rlParams };
@@ -128,6 +129,31 @@ export const jointAction = defineRlLearner<typeof params, JointActionMemory>({
     expectedValues(memory, agent, state, expected);
     const explorationRate = agentExploration(memory.explorationRate, context, agent);
     actionProbabilities(context.values, explorationRate, expected, 0, memory.actions, into);
+  },
+  scene(memory, { play }, agent, observations) {
+    const { q, actions } = memory;
+    if (actions > MAX_ACTIONS_SHOWN || play.partner === null) return null;
+    const row = rowIndex(memory, agent, observations[agent]);
+    const counts = [...memory.counts.subarray(row, row + actions)];
+    const total = counts.reduce((sum, count) => sum + count, 0);
+    const expected = new Float64Array(actions);
+    expectedValues(memory, agent, observations[agent], expected);
+    const best = Math.max(...expected);
+    return workingsScene({
+      label: `Agent ${agent}’s joint-action values`,
+      caption: 'weighted by how often its partner takes each action',
+      columns: [
+        ...counts.map((count, other) => `With ${other + 1} (${Math.round((100 * count) / total)}%)`),
+        'Expected',
+      ],
+      rows: nameActions(actions).map((label, action) => ({
+        label,
+        cells: [
+          ...counts.map((_, other) => numberCell(q[(row + action) * actions + other])),
+          numberCell(expected[action], expected[action] === best),
+        ],
+      })),
+    });
   },
   reset(memory, { values }, agent) {
     const width = memory.states * memory.actions;

@@ -14,6 +14,7 @@ import {
 import { defineRlLearner } from '../shared/rlLearner.ts';
 import { GREEDY_RULES } from '../shared/rules.ts';
 import { agentDiscount } from '../shared/traits.ts';
+import { memberValuesScene } from './memberValues.ts';
 import { activeTeams, teamReward } from './teams.ts';
 
 const params = { ...qTableParams, tables, ...rlParams, shares: sharingParam('policy'), shareEvery };
@@ -79,5 +80,6 @@ export const vdn = defineRlLearner<typeof params, QTable>({
       (own, other) => table.q[qRow(table, first, state) + own] + table.q[qRow(table, second, state) + other],
     ),
   }),
+  scene: memberValuesScene,
   sharedTable: ({ q }) => q,
 });

@@ -1,6 +1,8 @@
 import type { Host } from '../../../contract/host.ts';
 import { defineLearner } from '../../../contract/learner.ts';
 import { number, type ValuesOf } from '../../../contract/params.ts';
+import type { Scene } from '../../../contract/scene.ts';
+import { formatValue, textCell, workingsScene } from '../shared/workings.ts';
 import { RULES } from './clientServer/explanation.ts';
 import { agentName, clientChannels, clientMetrics } from './clientServer/metrics.ts';
 import { clientParams, clientWarnings, firstClient } from './clientServer/params.ts';
@@ -121,6 +123,39 @@ function* train(state: State, host: Host, values: Values, client: number, reques
   };
 }
 
+const MAX_CLIENTS_SHOWN = 5;
+const MAX_DIMENSIONS_SHOWN = 2;
+
+/** The control variates of the first clients. Long vectors are given by their length. */
+function controlScene(state: State, host: Host, values: Values): Scene {
+  const { serverControl, clientControls, pendingControls, pendingRound, acceptedRound, dimension } = state;
+  const first = firstClient(host, values);
+  const clients = Array.from({ length: Math.min(host.n - first, MAX_CLIENTS_SHOWN) }, (_, i) => first + i);
+  const controls = clients.map((client) => {
+    // An accepted control variate is already part of the server's, and the client will train with it next.
+    const isAccepted = pendingRound[client] >= 0 && pendingRound[client] === acceptedRound[client];
+    return [...agentVector(isAccepted ? pendingControls : clientControls, dimension, client)];
+  });
+  const format = (vector: number[]): string =>
+    dimension <= MAX_DIMENSIONS_SHOWN
+      ? vector.map((value) => formatValue(value, 1)).join(', ')
+      : `norm ${formatValue(Math.sqrt(vector.reduce((sum, value) => sum + value * value, 0)))}`;
+  return workingsScene({
+    label: 'Control variates',
+    caption: `correction = the server’s (${format([...serverControl])}) − the client’s own`,
+    columns: clients.map((client) => `Client ${client}`),
+    rows: [
+      { label: 'Own', cells: controls.map((control) => textCell(format(control))) },
+      {
+        label: 'Correction',
+        cells: controls.map((control) => textCell(format(control.map((own, d) => serverControl[d] - own)))),
+      },
+    ],
+  });
+}
+
+const hooks = clientServerHooks(createAlgorithm, (values) => ({ ...values, weights: 'uniform' }));
+
 /**
  * SCAFFOLD. It runs FedAvg's rounds, but each client corrects its gradients by the difference between the
  * server's control variate and its own, which cancels client drift.
@@ -183,7 +218,13 @@ export const scaffold = defineLearner<typeof params, State>({
     };
   },
 
-  ...clientServerHooks(createAlgorithm, (values) => ({ ...values, weights: 'uniform' })),
+  ...hooks,
+  scenes(state, host, values) {
+    const scenes = hooks.scenes(state, host, values);
+    if (scenes.length === 0) return scenes;
+    // As the only main scene, the table would hide the environment's.
+    return [...scenes, { ...controlScene(state, host, values), main: scenes.some(({ main }) => main) }];
+  },
   rules,
   hand(state, host, _values, command, agent, on) {
     applyCommand(state, host, command, agent, on);

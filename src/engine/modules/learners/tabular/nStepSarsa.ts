@@ -15,6 +15,7 @@ import {
 import { defineRlLearner } from '../shared/rlLearner.ts';
 import { GREEDY_RULES } from '../shared/rules.ts';
 import { agentDiscount } from '../shared/traits.ts';
+import { numberCell, textCell, workingsScene } from '../shared/workings.ts';
 
 const params = {
   ...qTableParams,
@@ -30,6 +31,8 @@ const params = {
   tables,
   ...rlParams,
 };
+
+const MAX_STEPS_SHOWN = 8;
 
 interface Memory extends QTable {
   /** A′, which was selected during the last update, or -1. */
@@ -114,6 +117,25 @@ export const nStepSarsa = defineRlLearner<typeof params, Memory>({
   },
   policy: qTableHooks.policy,
   actionValues: qTableHooks.actionValues,
+  scene({ q, qIndices, rewards, buffered, oldest }, { values }, agent) {
+    const n = values.stepsBack;
+    const steps = Array.from({ length: Math.min(n, MAX_STEPS_SHOWN) }, (_, k) => k);
+    const cells = (read: (index: number) => number) =>
+      steps.map((k) =>
+        k < buffered[agent]
+          ? numberCell(read(agent * n + ((oldest[agent] + k) % n)), k === 0)
+          : textCell('to come'),
+      );
+    return workingsScene({
+      label: `The ${n}-step return`,
+      caption: `step 1 is updated once step ${n} has its reward`,
+      columns: steps.map((k) => `Step ${k + 1}`),
+      rows: [
+        { label: 'Reward', cells: cells((index) => rewards[index]) },
+        { label: 'Q-value', cells: cells((index) => q[qIndices[index]]) },
+      ],
+    });
+  },
   reset(memory, context, agent) {
     qTableHooks.reset(memory, context, agent);
     memory.nextAction[agent] = -1;

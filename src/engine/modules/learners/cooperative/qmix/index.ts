@@ -18,6 +18,7 @@ import {
 import { defineRlLearner } from '../../shared/rlLearner.ts';
 import { GREEDY_RULES } from '../../shared/rules.ts';
 import { agentDiscount } from '../../shared/traits.ts';
+import { memberValuesScene } from '../memberValues.ts';
 import { activeTeams, positionInTeam, teamCount, teamReward, teamSize } from '../teams.ts';
 import {
   type Activations,
@@ -187,6 +188,7 @@ export const qmix = defineRlLearner<typeof params, QmixMemory>({
       checkValue(members[0], activations.value);
     }
   },
+  scene: memberValuesScene,
   jointValues(memory, _context, first, second, state) {
     const mixer = memory.mixers[first];
     const features = [stateFeature(memory, 0, state), stateFeature(memory, 1, state)];
