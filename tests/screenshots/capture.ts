@@ -25,7 +25,7 @@ const MAX_WAIT_MS = 120_000;
 /** Waits until nothing has been loading or computing for several frames in a row. */
 export async function waitUntilIdle(page: Page): Promise<void> {
   // A figure can have no height while a thumbnail has lifted its plot out of the layout.
-  await page.locator('figure').first().waitFor({ state: 'attached' });
+  await page.locator('figure, .gallery').first().waitFor({ state: 'attached' });
   const isBusy = (source: string): boolean =>
     new RegExp(source).test(document.body.innerText) ||
     document.fonts.status === 'loading' ||
