@@ -88,6 +88,12 @@ export default defineConfig({
         entryFileNames: ({ name }) => (name === 'offline' ? worker : 'assets/[name]-[hash].js'),
         codeSplitting: {
           groups: [
+            // Small helpers that the start page needs compress better together than in a chunk each.
+            {
+              name: 'helpers',
+              test: /src\/(app\/common\/(useAsync|usePageTitle|download|store\/storedRecords)|content\/documents\/(fragment|longTexts)|engine\/contract\/(scenario|command|profile|graph|demo))\.ts$/,
+              priority: -1,
+            },
             // The price table is larger than the rest of the Traces page, and stays cached when that changes.
             { name: 'prices', test: /genai-prices/ },
             // Every section needs the shell's modules, which compress better together than as a dozen chunks.
