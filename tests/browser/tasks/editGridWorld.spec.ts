@@ -5,7 +5,18 @@ const [COLUMNS, ROWS] = [9, 6];
 
 /** The centre of a cell of the maze, counted from 1. */
 async function locateCell(page: Page, row: number, column: number): Promise<[number, number]> {
-  const box = await page.getByRole('application', { name: 'Map editor' }).boundingBox();
+  const editor = page.getByRole('application', { name: 'Map editor' });
+  // The map is resized when the toolbar, the legend and the charts appear.
+  await expect
+    .poll(async () => {
+      const before = JSON.stringify(await editor.boundingBox());
+      await page.evaluate(async () => {
+        for (let frame = 0; frame < 15; frame++) await new Promise(requestAnimationFrame);
+      });
+      return before === JSON.stringify(await editor.boundingBox());
+    })
+    .toBe(true);
+  const box = await editor.boundingBox();
   if (!box) throw new Error('The map editor is not visible.');
   return [box.x + ((column - 0.5) * box.width) / COLUMNS, box.y + ((row - 0.5) * box.height) / ROWS];
 }
