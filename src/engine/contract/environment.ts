@@ -47,9 +47,11 @@ export const defineEnvironment = <P extends Params, S>(environment: Environment<
  */
 export interface PlayHooks<S, V> {
   actionCount?(state: S, host: Host, values: V): number;
-  /** Names of the actions, for the inspector. */
+  /** Names of the actions, for the inspector and learners' scenes. */
   actionNames?(state: S, host: Host, values: V): readonly string[];
   stateCount?(state: S, host: Host, values: V): number;
+  /** A short name for the observation `at`, for learners' scenes. */
+  stateName?(state: S, host: Host, values: V, at: number): string;
   sense?(state: S, host: Host, values: V, agent: number): number;
   /** Actions are -1 for agents that do nothing. */
   perform?(

@@ -4,6 +4,9 @@ export interface Play {
   actionCount(): number;
   /** The number of observable states. */
   stateCount(): number;
+  /** The environment's names for its actions and for a state, if it has any. */
+  actionNames?(): readonly string[] | undefined;
+  stateName?(state: number): string | undefined;
   /** The agent's current observation, or -1 if it does not choose an action. */
   sense(agent: number): number;
   /**

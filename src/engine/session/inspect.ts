@@ -23,7 +23,7 @@ export function* inspectAgent(world: World, agent: number): Resumable<Inspection
       const value = (yield* resultOf(channel.read(state, host, values)))[agent];
       details.push({ label: channel.label, value: channel.categories?.[value] ?? value });
     }
-    details.push(...own, ...actionValues(world, layer, agent));
+    details.push(...own, ...actionValues(layer, agent));
     if (details.length > 0) sections.push({ label: module.label, details });
   }
   return sections;
@@ -41,15 +41,14 @@ function statusOf({ alive, byzantine, graph, links, wire }: World, agent: number
 }
 
 /** The learner's values and action probabilities in the agent's current state. */
-function actionValues(world: World, { module, state, host, values }: Layer, agent: number): Detail[] {
+function actionValues({ module, state, host, values }: Layer, agent: number): Detail[] {
   const current = module.policy ? (host.play?.sense(agent) ?? -1) : -1;
   const view = current < 0 ? null : module.policy?.(state, host, values, agent, Int32Array.of(current));
   if (!view) return [];
   const candidates = { 'Q-value': view.values, Probability: view.chances, Visits: view.counts };
   const columns = Object.entries(candidates).flatMap(([label, cells]) => (cells ? [{ label, cells }] : []));
   if (columns.length === 0) return [];
-  const environment = world.layer('environment');
-  const names = environment?.module.actionNames?.(environment.state, environment.host, environment.values);
+  const names = host.play?.actionNames?.();
   const rows = Array.from({ length: Math.min(view.actions, MAX_ACTIONS) }, (_, action) => [
     names?.[action] ?? String(action),
     ...columns.map(({ cells }) => cells[action]),

@@ -50,6 +50,7 @@ const HOOKS: Record<HookName, true> = {
   actionCount: true,
   actionNames: true,
   stateCount: true,
+  stateName: true,
   sense: true,
   perform: true,
   truncatedState: true,

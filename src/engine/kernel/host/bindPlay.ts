@@ -11,6 +11,8 @@ export function bindPlay(layers: readonly Layer[]): Play | null {
   return {
     actionCount: () => module.actionCount?.(layer.state, host, values) ?? 1,
     stateCount: () => module.stateCount?.(layer.state, host, values) ?? 1,
+    actionNames: () => module.actionNames?.(layer.state, host, values),
+    stateName: (at) => module.stateName?.(layer.state, host, values, at),
     sense: (agent) => module.sense?.(layer.state, host, values, agent) ?? 0,
     perform: (actions, rewards, done) => module.perform?.(layer.state, host, values, actions, rewards, done),
     truncatedState: (agent) => module.truncatedState?.(layer.state, host, values, agent) ?? -1,

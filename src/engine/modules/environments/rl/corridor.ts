@@ -83,6 +83,7 @@ export const corridor = defineEnvironment<typeof params, State>({
   scenes: ({ position }, host) => [corridorScene(position), ...policyScenes(host)],
   init: (host) => ({ ...createReturns(host.n), position: new Int32Array(host.n) }),
   actionCount: () => 2,
+  actionNames: () => ['Left', 'Right'],
   stateCount: () => 1,
   sense: () => 0,
   perform(state, host, values, actions, rewards, done) {

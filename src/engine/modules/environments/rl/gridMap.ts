@@ -24,6 +24,8 @@ export const DIRECTIONS: readonly (readonly [number, number])[] = [
   [-1, 0],
 ];
 
+export const DIRECTION_NAMES = ['Up', 'Right', 'Down', 'Left'];
+
 const splitRows = (text: string): string[] =>
   text
     .split(/[\n/]/)

@@ -90,6 +90,7 @@ export const randomWalk = defineEnvironment<typeof params, State>({
   }),
 
   actionCount: () => 1,
+  actionNames: () => ['Step'],
   stateCount: (_state, _host, values) => values.states,
   sense: ({ position }, _host, _values, agent) => position[agent],
 

@@ -1,5 +1,5 @@
 import type { Entry } from '../../../contract/entry.ts';
-import type { AlgorithmRule, MessageKind } from '../../../contract/frame.ts';
+import type { AlgorithmRule, MessageKind, MetricInfo } from '../../../contract/frame.ts';
 import type { Host } from '../../../contract/host.ts';
 import type { Detail } from '../../../contract/inspection.ts';
 import type { Learner } from '../../../contract/learner.ts';
@@ -64,6 +64,12 @@ export const stepsSinceReset = (
   agent: number,
 ): number => time - resetAt[agent];
 
+/** A metric of one algorithm. The functions are those of `Metric`, given the algorithm's memory. */
+export interface AlgorithmMetric<M, C> extends MetricInfo {
+  read: (memory: M, context: C) => number;
+  count?: (memory: M, context: C) => number;
+}
+
 /** An algorithm in plain words. `defineRlLearner` reports these four rules, and the algorithm any others. */
 export type RlRules = Readonly<Record<string, AlgorithmRule>> & {
   select: AlgorithmRule;
@@ -82,6 +88,8 @@ export interface RlAlgorithm<P extends RlParams & Params, M, C = Context<ValuesO
   /** What the tables hold, for divergence messages: "Q", "the preference". */
   quantityName: string;
   rules: RlRules;
+  /** Its own metrics, after those that every reinforcement learner has. */
+  metrics?: readonly AlgorithmMetric<M, C>[];
   init(context: C): M | Resumable<M>;
   /** Runs once per step before actions are selected, for example to advance schedules. */
   beforeStep?(memory: M, context: C): void | Resumable;
@@ -125,7 +133,7 @@ export interface RlAlgorithm<P extends RlParams & Params, M, C = Context<ValuesO
   /** The values of two partners' joint actions. The default is the first agent's own `actionValues`. */
   jointValues?(memory: M, context: C, first: number, second: number, state: number): JointValues;
   /** A picture of its own workings, for an agent that has just acted. `observations` are those acted on. */
-  scene?(memory: M, context: C, agent: number, observations: Int32Array): Scene | null;
+  scene?(memory: M, context: C, agent: number, observations: Int32Array): Scene | Scene[] | null;
 
   agentName?(context: C, agent: number): string;
   /** Erases everything that the agent has learned. */

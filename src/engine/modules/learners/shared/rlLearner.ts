@@ -149,9 +149,16 @@ export function defineRlLearner<P extends RlParams & Params, M>(
     const context = createContext(state, host, values);
     const { memory, observations } = state;
     if (context === null || memory === null || !(observations[agent] >= 0)) return [];
-    const scene = algorithm.scene?.(memory, context, agent, observations);
-    return scene ? [scene] : [];
+    return [algorithm.scene?.(memory, context, agent, observations) ?? []].flat();
   }
+
+  /** Without an environment to learn in, the result is 0. */
+  const bindReader =
+    (read: (memory: M, context: Context<V>) => number) =>
+    (state: RlState<M>, host: Host, values: V): number => {
+      const context = createContext(state, host, values);
+      return context === null || state.memory === null ? 0 : read(state.memory, context);
+    };
 
   function resetAgent(state: RlState<M>, memory: M, context: Context<V>, agent: number): void {
     algorithm.reset(memory, context, agent);
@@ -176,7 +183,14 @@ export function defineRlLearner<P extends RlParams & Params, M>(
     glyphs: createRlGlyphs(algorithm, createContext),
     ...(algorithm.messages ? { messages: algorithm.messages } : {}),
     ...(algorithm.describeMessage ? { describeMessage: algorithm.describeMessage } : {}),
-    metrics: createRlMetrics(createPolicyReader),
+    metrics: [
+      ...createRlMetrics(createPolicyReader),
+      ...(algorithm.metrics ?? []).map(({ read, count, ...info }) => ({
+        ...info,
+        read: bindReader(read),
+        ...(count && { count: bindReader(count) }),
+      })),
+    ],
     agentName(state, host, values, agent) {
       const context = createContext(state, host, values);
       return context ? algorithm.agentName?.(context, agent) : undefined;

@@ -1,3 +1,4 @@
+import type { Play } from '../../../contract/play.ts';
 import type { MatrixCell, MatrixScene, SceneStyle } from '../../../contract/scene.ts';
 
 /** With more actions, a table has no room for its numbers. */
@@ -18,6 +19,12 @@ export const formatValue = (value: number, digits = 2): string =>
 
 export const nameActions = (actions: number): string[] =>
   Array.from({ length: actions }, (_, action) => `Action ${action + 1}`);
+
+export const actionNames = (play: Play): readonly string[] =>
+  play.actionNames?.() ?? nameActions(play.actionCount());
+
+export const stateName = (play: Play, state: number): string =>
+  play.stateName?.(state) ?? `State ${state + 1}`;
 
 /** A small table of the numbers that an algorithm works with, under the environment's picture. */
 export const workingsScene = (

@@ -4,7 +4,16 @@
  */
 import { perAgent } from '../../../../contract/channel.ts';
 import { defineEnvironment } from '../../../../contract/environment.ts';
-import { boards, CLIFF, DIRECTIONS, type GridMap, parseMap, transition, WALL } from '../gridMap.ts';
+import {
+  boards,
+  CLIFF,
+  DIRECTION_NAMES,
+  DIRECTIONS,
+  type GridMap,
+  parseMap,
+  transition,
+  WALL,
+} from '../gridMap.ts';
 import { editCell, isBlocked, toBoard } from './board.ts';
 import { findEnclosedCells, percentWithRoute } from './knownRoutes.ts';
 import { params, type Values } from './params.ts';
@@ -117,7 +126,10 @@ export const gridWorld = defineEnvironment<typeof params, GridWorldState>({
   },
 
   actionCount: () => DIRECTIONS.length,
+  actionNames: () => DIRECTION_NAMES,
   stateCount: ({ map }) => map.cells.length,
+  stateName: ({ map: { width } }, _host, _values, cell) =>
+    `Row ${Math.floor(cell / width) + 1}, column ${(cell % width) + 1}`,
   sense: ({ cell }, _host, _values, agent) => cell[agent],
   featureCount: ({ map }) => countTiles({ ...map, tilings: TILINGS }),
   featuresAtMost: () => TILINGS,

@@ -11,7 +11,7 @@ import { EPISODE_LENGTH, recordStep, returnMetrics, type Returns, createReturns 
 import { countTiles, writeActiveTiles } from '../tiles.ts';
 import { type Cars, GOAL_POSITION, MAX_SPEED, MIN_POSITION } from './cars.ts';
 import { BINS, discretize, tiling } from './observation.ts';
-import { mountainCarScenes, recordTrail } from './scenes.ts';
+import { mountainCarScenes, recordTrail, THROTTLES } from './scenes.ts';
 
 const ENGINE_FORCE = 0.001;
 const GRAVITY = 0.0025;
@@ -89,6 +89,7 @@ export const mountainCar = defineEnvironment<typeof params, State>({
     return state;
   },
   actionCount: () => 3,
+  actionNames: () => THROTTLES.map(({ label }) => label),
   stateCount: () => BINS * BINS,
   sense: ({ position, velocity }, _host, _values, agent) => discretize(position[agent], velocity[agent]),
   truncatedState: ({ truncatedAt }, _host, _values, agent) => truncatedAt[agent],

@@ -14,7 +14,7 @@ const MAX_POSITION = 0.6;
 const POLICY_CELLS = 36;
 
 /** By throttle + 1. */
-const THROTTLES: readonly SceneStyle[] = [
+export const THROTTLES: readonly SceneStyle[] = [
   { label: 'Reverse', colour: 'ochre', glyph: '←' },
   { label: 'Coast', colour: 'grey' },
   { label: 'Forward', colour: 'blue', glyph: '→' },
