@@ -69,7 +69,7 @@ export interface PolicyView {
   /** Visit counts per action. */
   counts?: Float32Array;
   /** A mixed strategy that changes gradually, if the learner has one, and what its shares are. */
-  strategy?: { label: string; shares: Float32Array };
+  strategy?: { label: string; shares: Float32Array; followsGradient?: boolean };
   /** How uncertain the action values are, if the learner explores by that. An untried action may have NaN. */
   intervals?: { label: string; low: Float32Array; high: Float32Array };
 }

@@ -16,6 +16,8 @@ interface SceneHeading {
   main?: boolean;
   /** A main scene that is left out of a view too low for all of them. */
   yields?: boolean;
+  /** A general picture of what agents have learned. It is not `main` if a later scene is, other than a footer. */
+  isFallback?: boolean;
   /** As the last scene, it takes a low strip under the others, which may stand side by side. */
   isFooter?: boolean;
   /** Too small for a view of its own. It is shown beside the network, and adds no Environment view. */

@@ -68,7 +68,10 @@ export function readScenes(world: World, agent: number): Scene[] {
     if (module.scenes) return module.scenes(state, host, values, agent);
     return module.board ? [{ ...module.board(state, host, values), kind: 'grid', label: module.label }] : [];
   });
-  return clone(scenes).map((scene) => (scene.kind === 'grid' ? withPolicy(world, scene, agent) : scene));
+  const lastMain = scenes.findLastIndex(({ main, isFooter }) => main && !isFooter);
+  return clone(scenes)
+    .map((scene, index) => (scene.isFallback && index < lastMain ? { ...scene, main: false } : scene))
+    .map((scene) => (scene.kind === 'grid' ? withPolicy(world, scene, agent) : scene));
 }
 
 function withPolicy(world: World, grid: GridScene, agent: number): GridScene {

@@ -120,9 +120,10 @@ export interface RlAlgorithm<P extends RlParams & Params, M, C = Context<ValuesO
   actionValues?(memory: M, context: C, agent: number, state: number, into: Float64Array): void;
   /**
    * What is drawn as its mixed strategy: the `policy`, or how often it has taken each action. The default is the
-   * policy of an algorithm without `actionValues`, and otherwise nothing.
+   * policy of an algorithm without `actionValues`, and otherwise nothing. `gradient` is a policy that ascends
+   * the gradient of its expected payoff.
    */
-  strategy?: 'policy' | 'frequencies';
+  strategy?: 'policy' | 'gradient' | 'frequencies';
   /** The interval around an action's value by which the algorithm explores. NaN for an untried action. */
   interval?: {
     label: string;

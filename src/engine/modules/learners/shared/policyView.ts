@@ -46,7 +46,8 @@ export function createPolicyView<P extends RlParams & Params, M>(
   if (stateCount === 1)
     view.counts = tabulate(() => row.set(actionCounts.subarray(agent * actions, (agent + 1) * actions)));
   const { interval, strategy = view.values ? undefined : 'policy' } = algorithm;
-  if (strategy === 'policy' && view.chances) view.strategy = { label: 'Probability', shares: view.chances };
+  if ((strategy === 'policy' || strategy === 'gradient') && view.chances)
+    view.strategy = { label: 'Probability', shares: view.chances, followsGradient: strategy === 'gradient' };
   if (strategy === 'frequencies' && view.counts) {
     const total = view.counts.subarray(0, actions).reduce((sum, count) => sum + count, 0);
     const shares = view.counts.map((count) => (total > 0 ? count / total : 1 / actions));
