@@ -6,6 +6,7 @@ import type { JointValues, PolicyView } from './play.ts';
 import type { Profile } from './profile.ts';
 import type { Scaling } from './scaling.ts';
 import type { Scenario } from './scenario.ts';
+import type { GridAnnotation } from './scene.ts';
 
 /**
  * A learning algorithm. It uses `host.play` (reinforcement learning) or `host.training` (training data),
@@ -29,6 +30,8 @@ export interface Learner<P extends Params = Params, S = unknown> extends Module<
   scaling?(values: ValuesOf<P>, scenario: Scenario, path: string, environment?: Profile): Scaling;
   /** An agent's policy and values in the given states. Must not change state or draw random numbers. */
   policy?(state: S, host: Host, values: ValuesOf<P>, agent: number, states: Int32Array): PolicyView | null;
+  /** An agent's workings, such as its latest update, for a grid of states. Read-only like `policy`. */
+  annotateGrid?(state: S, host: Host, values: ValuesOf<P>, agent: number): GridAnnotation | null;
   /** The learned values of two partners' joint actions when both observe `at`. Read-only like `policy`. */
   jointValues?(
     state: S,

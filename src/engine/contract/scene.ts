@@ -41,6 +41,26 @@ export interface GridArrow {
   style: SceneStyle;
 }
 
+/** Highlights a cell of a grid, or draws one of the grid's `moves` as an arrow in it. */
+export interface GridMark {
+  cell: number;
+  /** Any arrow replaces that of the cell's greedy action. A pale one is wide, so that another fits inside it. */
+  action?: number;
+  style: SceneStyle;
+  /** From 0 to 1, the default: the strength of the highlight, or the length of the arrow. */
+  weight?: number;
+  /** A few characters for the corner of the cell. */
+  text?: string;
+}
+
+/** What a learner adds to a grid of its states. */
+export interface GridAnnotation {
+  marks: readonly (Omit<GridMark, 'cell'> & { state: number })[];
+  /** Follows the grid's own caption. */
+  caption?: string;
+  valueLabel?: string;
+}
+
 /** A grid with agents on it. The user can paint the kinds that are `placeable`. */
 export interface GridScene extends SceneHeading, Board {
   kind: 'grid';
@@ -63,6 +83,7 @@ export interface GridScene extends SceneHeading, Board {
   /** The cells of each learned route, in order. */
   routes?: readonly (readonly number[])[];
   arrows?: readonly GridArrow[];
+  marks?: readonly GridMark[];
   /** A number per cell, which replaces the glyph of the cell's kind unless it is 0. */
   counts?: { label: string; values: Int32Array };
   /** A sentence about a problem with the map, such as a goal that cannot be reached. */

@@ -1,5 +1,5 @@
 import type { Detail, Inspection } from '../contract/inspection.ts';
-import type { GridScene, Scene } from '../contract/scene.ts';
+import type { GridAnnotation, GridScene, Scene } from '../contract/scene.ts';
 import type { PolicyView } from '../contract/learner.ts';
 import { type Resumable, resultOf } from '../contract/resumable.ts';
 import { degree } from '../contract/graph.ts';
@@ -89,7 +89,21 @@ function withPolicy(world: World, grid: GridScene, agent: number): GridScene {
     values[cell] = view.worth?.[row] ?? view.values?.[row * view.actions + Math.max(0, policy[cell])] ?? NaN;
     row += 1;
   }
-  return { ...grid, values, policy };
+  const annotation = learner.module.annotateGrid?.(learner.state, learner.host, learner.values, agent);
+  return { ...grid, values, policy, ...(annotation && placeAnnotation(grid, grid.states, annotation)) };
+}
+
+function placeAnnotation(
+  grid: GridScene,
+  states: Int32Array,
+  { marks, caption, valueLabel = grid.valueLabel }: GridAnnotation,
+): Partial<GridScene> {
+  const placed = marks.map(({ state, ...mark }) => ({ ...mark, cell: states.indexOf(state) }));
+  return {
+    marks: [...(grid.marks ?? []), ...placed.filter(({ cell }) => cell >= 0)],
+    caption: [grid.caption, caption].filter(Boolean).join('; '),
+    valueLabel,
+  };
 }
 
 /** -1 if all actions are rated equally. */

@@ -41,6 +41,7 @@ const HOOKS: Record<HookName, true> = {
   share: true,
   agree: true,
   policy: true,
+  annotateGrid: true,
   jointValues: true,
   hand: true,
   answered: true,

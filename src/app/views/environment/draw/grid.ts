@@ -1,4 +1,4 @@
-import { extent, groups, nice, range } from 'd3';
+import { extent, group, groups, nice, range } from 'd3';
 import type { GridScene } from '../../../../engine/contract/scene.ts';
 import type { LegendItem } from '../../drawing/draw/legend.ts';
 import { BLUE, GREEN, hueColours, mix, OCHRE, ORANGE } from '../../drawing/draw/palette.ts';
@@ -8,6 +8,7 @@ import { capitalize, formatCount, formatNumber } from '../../../common/format.ts
 import { textColourOn } from '../../network/draw/encoding.ts';
 import { type TileStyle, tileLegendItem } from '../../timeline/activities.ts';
 import { drawArrows, drawRoutes } from './gridLines.ts';
+import { drawMarks, highlight } from './gridMarks.ts';
 import type { DrawnPanel, HitArea, Panel, PanelContext } from './panel.ts';
 import { ScenePainter } from './scenePainter.ts';
 
@@ -43,6 +44,7 @@ function describeCell(scene: GridScene, cell: number): string[] {
     `${capitalize(scene.cellKinds[scene.cells[cell]])}, ${place}`,
     Number.isNaN(value) ? '' : `Value: ${formatNumber(value)}`,
     action && `Greedy action: ${action}`,
+    ...new Set(scene.marks?.filter((mark) => mark.cell === cell).map(({ style }) => style.label)),
     scene.counts?.values[cell] ? `${scene.counts.label}: ${scene.counts.values[cell]}` : '',
   ].filter(Boolean);
 }
@@ -71,6 +73,8 @@ function drawCells(
     mix(palette.grid, palette.series[BLUE], (0.85 * step) / RAMP_STEPS),
   );
   const inks = ramp.map((fill) => textColourOn(fill, palette));
+  const marksByCell = group(scene.marks ?? [], ({ cell }) => cell);
+  let hasGreedyArrow = !scene.marks?.length;
   boxes.forEach((box, cell) => {
     if (scene.cellKinds[scene.cells[cell]] === 'outside') return;
     const kind = kinds[scene.cells[cell]];
@@ -78,7 +82,10 @@ function drawCells(
     const step = clamp(Math.round(share * RAMP_STEPS), 0, RAMP_STEPS);
     const size = box.width;
     const [x, y] = [box.x + size / 2, box.y + size / 2];
-    surface.path({ fill: kind?.colour ?? ramp[step] }, (path) => roundedRect(path, box, size / 14));
+    const marks = marksByCell.get(cell);
+    const fill = kind?.colour ?? (marks ? highlight(palette, ramp[step], marks) : ramp[step]);
+    const ink = marks ? textColourOn(fill, palette) : inks[step];
+    surface.path({ fill }, (path) => roundedRect(path, box, size / 14));
     if (size < MIN_ARROW_CELL) return;
     const font = { size: clamp(0.36 * size, 9, 24), bold: true, anchor: 'middle' } as const;
     const text = String(scene.counts?.values[cell] || (kind?.glyph ?? ''));
@@ -87,12 +94,13 @@ function drawCells(
       surface.text('S', x - 0.3 * size, y - 0.27 * size, {
         ...font,
         size: clamp(0.24 * size, 9, 16),
-        fill: inks[step],
+        fill: ink,
       });
     const move = scene.moves?.[scene.policy?.[cell] ?? -1];
-    if (kind || !move) return;
+    if (kind || !move || marks?.some(({ action }) => action !== undefined)) return;
+    hasGreedyArrow = true;
     const [dx, dy] = move.map((offset) => 0.17 * size * Math.sign(offset));
-    surface.path({ stroke: inks[step], width: clamp(size / 36, 1, 2) }, (path) =>
+    surface.path({ stroke: ink, width: clamp(size / 36, 1, 2) }, (path) =>
       dx || dy ? arrow(path, x - dx, y - dy, x + dx, y + dy, 0.13 * size, 'open') : circle(path, x, y, 2),
     );
   });
@@ -104,7 +112,7 @@ function drawCells(
     const label = `${scene.valueLabel ?? 'Value'}: ${formatNumber(min, 2)} to ${formatNumber(max, 2)}`;
     legend.push({ label, mark: 'ramp', colour: ramp[RAMP_STEPS], secondColour: ramp[0] });
   }
-  if (scene.policy && scene.moves)
+  if (scene.policy && scene.moves && hasGreedyArrow)
     legend.push({ label: 'Greedy action', mark: 'arrow', head: 'open', colour: palette.ink });
   return legend;
 }
@@ -159,6 +167,7 @@ function drawGrid(surface: Surface, rect: Rect, context: PanelContext, scene: Gr
   const legend = drawCells(surface, context, scene, boxes);
   legend.push(...drawRoutes(surface, context.palette, scene, boxes));
   drawArrows(surface, context.palette, scene, boxes);
+  legend.push(...drawMarks(surface, context.palette, scene, boxes));
   const { agentLabel = 'Agent', routes = [] } = scene;
   const route =
     routes.length > 0 ? ` The first learned route has ${formatCount(routes[0].length - 1, 'step')}.` : '';

@@ -6,7 +6,7 @@ import type { Learner } from '../../../contract/learner.ts';
 import type { Params, ValuesOf } from '../../../contract/params.ts';
 import type { JointValues, Play } from '../../../contract/play.ts';
 import type { Resumable } from '../../../contract/resumable.ts';
-import type { Scene } from '../../../contract/scene.ts';
+import type { GridAnnotation, Scene } from '../../../contract/scene.ts';
 import type { RlParams } from './params.ts';
 
 /** One agent's step (S, A, R, S′). */
@@ -135,6 +135,8 @@ export interface RlAlgorithm<P extends RlParams & Params, M, C = Context<ValuesO
   jointValues?(memory: M, context: C, first: number, second: number, state: number): JointValues;
   /** A picture of its own workings, for an agent that has just acted. `observations` are those acted on. */
   scene?(memory: M, context: C, agent: number, observations: Int32Array): Scene | Scene[] | null;
+  /** The same for drawing on the environment's grid, if it has one. */
+  annotateGrid?(memory: M, context: C, agent: number): GridAnnotation | null;
 
   agentName?(context: C, agent: number): string;
   /** Erases everything that the agent has learned. */

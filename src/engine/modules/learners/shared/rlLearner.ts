@@ -302,6 +302,13 @@ export function defineRlLearner<P extends RlParams & Params, M>(
         : createPolicyView(algorithm, memory, context, state.actionCounts, agent, states);
     },
 
+    annotateGrid(state, host, values, agent) {
+      const context = createContext(state, host, values);
+      const { memory } = state;
+      if (context === null || memory === null) return null;
+      return algorithm.annotateGrid?.(memory, context, agent) ?? null;
+    },
+
     jointValues(state, host, values, first, second, at) {
       const context = createContext(state, host, values);
       const { memory } = state;
