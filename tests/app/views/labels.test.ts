@@ -9,6 +9,7 @@ import { shortName } from '../../../src/app/views/drawing/draw/names.ts';
 import { splitLegend } from '../../../src/app/views/drawing/draw/slideLegend.ts';
 import { textWidth } from '../../../src/app/views/drawing/draw/text.ts';
 import { examples } from '../../../src/content/examples/index.ts';
+import { raft } from '../session/helpers.ts';
 import { capture, palette } from './helpers.ts';
 import { show } from './showNetwork.ts';
 
@@ -80,6 +81,14 @@ it('a long legend folds its minor entries, and a chart’s keeps them all', () =
   expect(splitLegend(items).rest).toEqual([]);
   const marked = items.map((item, i) => ({ ...item, minor: i >= 3 }));
   expect(splitLegend(marked)).toEqual({ shown: marked.slice(0, 3), rest: marked.slice(3) });
+  expect(splitLegend(items.map((item, i) => ({ ...item, minor: i === 0 }))).rest).toEqual([]);
+});
+
+it('a wide network lists its types of message under the picture', () => {
+  const { shown } = splitLegend(show(raft, 2).summary.legend);
+  expect(shown.map(({ label }) => label)).toEqual(
+    expect.arrayContaining(['RequestVote', 'AppendEntries', 'Hollow: reply']),
+  );
 });
 
 it('compared runs put each agent in the same place', () => {

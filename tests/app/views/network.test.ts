@@ -33,7 +33,14 @@ describe('network view', () => {
       { time: 1, do: 'crash', agent: 0 },
       { time: 1, do: 'partition', groups: [0, 0, 1, 1, 1] },
     ]);
-    const expected = ['Leader', 'Crashed', 'Dropped', 'Cut off', 'Partition 2', 'RequestVote'];
+    const expected = [
+      'Leader',
+      'Crashed',
+      'Dropped, or receiver down',
+      'Cut off',
+      'Partition 2',
+      'RequestVote',
+    ];
     expect(summary.legend.map(({ label }) => label)).toEqual(expect.arrayContaining(expected));
     expect(summary.description).toContain('Crashed: 1 agent.');
   });

@@ -8,13 +8,6 @@ async function findLeader(playground: PlaygroundDriver, candidates: number[]): P
   throw new Error('No server is the leader.');
 }
 
-/** A long legend keeps some entries behind a button. */
-async function expectInLegend({ page, view }: PlaygroundDriver, entry: string | RegExp): Promise<void> {
-  await view.getByRole('button', { name: /^\d+ more$/ }).press('Enter');
-  await expect(view).toContainText(entry);
-  await page.keyboard.press('Escape');
-}
-
 test('1. gossip spreads over a scale-free graph of 200 agents with hubs', { tag: '@all' }, async ({
   playground,
 }) => {
@@ -63,7 +56,7 @@ test('3. Raft elects another leader after a crash, event by event', async ({ pla
     /from Agent \d to Agent \d/,
   );
   await playground.seek(0.33);
-  await expectInLegend(playground, 'RequestVote');
+  await expect(playground.view.getByRole('list', { name: 'Legend' }).first()).toContainText('RequestVote');
   await playground.seek(0.6);
   await findLeader(playground, servers.toSpliced(leader, 1));
   expect(Number(await playground.detail('Term').innerText())).toBeGreaterThan(term);
@@ -87,7 +80,7 @@ test('4. PBFT replaces Raft and tolerates one Byzantine replica of four, but not
   await playground.choose('Behaviour', 'Silent');
   await playground.seek(1);
   expect(await playground.lastValue('Committed commands')).toBeGreaterThan(10);
-  await expectInLegend(playground, /pre-?prepare/i);
+  await expect(playground.view.getByRole('list', { name: 'Legend' }).first()).toContainText(/pre-?prepare/i);
   await playground.type('Byzantine agents', '2');
   await playground.seek(1);
   expect(await playground.lastValue('Committed commands')).toBe(0);

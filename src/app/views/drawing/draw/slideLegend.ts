@@ -3,8 +3,8 @@ import type { LegendItem } from './legend.ts';
 /** An audience cannot look up more than this. The button for the remaining entries counts as one. */
 export const MAX_SLIDE_ENTRIES = 6;
 
-/** About one line under a picture, with the button. */
-const MAX_ENTRIES = 7;
+/** About two lines under a picture, with the button. */
+const MAX_ENTRIES = 11;
 /** The button is worth its room only if it replaces several entries of a longer legend than this. */
 const MAX_UNFOLDED_ENTRIES = 5;
 
@@ -38,7 +38,7 @@ export const splitSlideLegend = (items: readonly LegendItem[]): SplitLegend =>
 
 /** Only a view that marks some entries as minor has its legend shortened: a chart needs every one. */
 export function splitLegend(items: readonly LegendItem[]): SplitLegend {
-  const minorCount = items.filter(({ minor }) => minor).length;
-  const isLong = items.length > (minorCount > 1 ? MAX_UNFOLDED_ENTRIES : MAX_ENTRIES);
-  return isLong && minorCount > 0 ? keepLeading(items, MAX_ENTRIES) : { shown: [...items], rest: [] };
+  const split = keepLeading(items, MAX_ENTRIES);
+  const isWorthFolding = items.length > MAX_UNFOLDED_ENTRIES && split.rest.length > 1;
+  return isWorthFolding && items.some(({ minor }) => minor) ? split : { shown: [...items], rest: [] };
 }

@@ -22,7 +22,9 @@ import type { NetworkInputs } from './model.ts';
 import type { Selection } from './selection.ts';
 
 const MAX_LISTED_PARTITIONS = 5;
-const MAX_LISTED_MESSAGES = 2;
+/** A narrower picture, on a phone or in a comparison, lists only a few types of message under it. */
+const MIN_WIDTH_FOR_ALL_MESSAGES = 480;
+const MAX_MESSAGES_WHEN_NARROW = 2;
 /** With more agents, the picture does not show how many are crashed. */
 const MAX_COUNTABLE_AGENTS = 1000;
 
@@ -42,10 +44,11 @@ function messageLegend(frame: NetworkFrame): LegendItem[] {
   const replies = used.filter(({ hollow }) => hollow);
   const anyReply: MessageStyle = { label: 'Hollow: reply', colour: 'muted', head: 'solid', hollow: true };
   const styles = replies.length > 1 ? [...used.filter(({ hollow }) => !hollow), anyReply] : used;
+  const isNarrow = frame.projection.width < MIN_WIDTH_FOR_ALL_MESSAGES;
   return styles.map((style) => ({
     ...messageLegendItem(style, { ...palette, muted: palette.soft }),
     ...(isComet(frame, style) && { mark: 'comet' }),
-    minor: style.head !== 'burst' && (styles.length > MAX_LISTED_MESSAGES || style.hollow),
+    minor: isNarrow && style.head !== 'burst' && (styles.length > MAX_MESSAGES_WHEN_NARROW || style.hollow),
   }));
 }
 
@@ -99,8 +102,9 @@ export function summarizeNetwork(frame: NetworkFrame, inputs: NetworkInputs): Pi
   if (byzantine > 0 && !hasByzantineCategory(colours))
     legend.push({ label: 'Byzantine', mark: 'symbol', symbol: 'triangle', colour: palette.series[ORANGE] });
   legend.push(...messageLegend(frame));
+  const dropped = run.seen.crashes ? 'Dropped, or receiver down' : 'Dropped';
   if (run.seen.drops || frame.losses.length > 0)
-    legend.push({ label: 'Dropped', mark: 'cross', colour: palette.ink });
+    legend.push({ label: dropped, mark: 'cross', colour: palette.ink });
   if (frame.losses.some(({ weight }) => weight > 1))
     legend.push({ label: '2: two dropped there', mark: 'cross', colour: palette.ink, minor: true });
   legend.push(...linkLegend(frame, inputs));
