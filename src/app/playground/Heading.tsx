@@ -55,12 +55,21 @@ export function Heading(): ReactNode {
   const { title, question = title, description } = headingOf(catalog, document);
   const original = exampleOf(document)?.document ?? document;
   const changes = scenarioDifferences(catalog, document.scenario, original.scenario).map(({ text }) => text);
+  const [subject, setting] = question.split(/ · (.*)/);
   usePageTitle(title);
   return (
     <div className="playground-heading">
       {!isPresenting && <BrowseExamples current={document.example} />}
       {!isPresenting && <History />}
-      <h1>{question}</h1>
+      <h1>
+        {subject}
+        {setting && (
+          <small>
+            <span className="visually-hidden"> · </span>
+            {setting}
+          </small>
+        )}
+      </h1>
       <p className="muted">
         <WithTerms text={description} />{' '}
         {changes.length > 0 && (
