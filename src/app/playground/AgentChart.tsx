@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { readAgentLines } from './store/agentLines.ts';
+import { timeAxis } from './store/curves.ts';
 import { AGENTS_PREFIX } from './store/presentation.ts';
 import { BLUE } from '../views/drawing/draw/palette.ts';
 import { formatNumber } from '../common/format.ts';
@@ -19,7 +20,7 @@ export function AgentChart({ channel, actions }: { channel: number; actions?: Re
   const startsUnequal = lines.some(({ y }) => y[0] !== lines[0].y[0]);
   return (
     <Chart
-      x={{ label: 'Time', unit: 's', domain: range.x ?? [0, horizon] }}
+      x={timeAxis(time, horizon, range.x)}
       y={{ label, domain: typeof range.y === 'object' ? range.y : undefined }}
       subtitle={lines.length < data.n ? `${lines.length} of the agents` : 'a line per agent'}
       series={lines.map(({ agent, x, y }) => ({

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { examples } from '../../content/examples/index.ts';
-import { chartMetric } from './store/curves.ts';
+import { chartMetric, countedNoun } from './store/curves.ts';
 import { chartOfRun, chartsOf, RATE_PREFIX } from './store/presentation.ts';
 import type { RunData } from '../session/runData.ts';
 import { describeSpan } from '../views/charts/draw/span.ts';
@@ -44,10 +44,10 @@ export function LiveNumber({ run, colour, data }: LiveNumberProps): ReactNode {
   const latest = isUpToDate[run] ? (curve?.y.at(-1) ?? NaN) : NaN;
   const value = data && isCurrentValue ? readCurrent(data, chartOfRun(document, run, chart)) : latest;
 
-  const counts = metrics.find(({ id }) => id === document.view.xAxis)?.axis;
+  const counter = metrics.find(({ id }) => id === document.view.xAxis);
   const method = [
     metric.label,
-    curve && describeSpan([curve], { horizon, counts }),
+    curve && describeSpan([curve], { horizon, counts: counter && countedNoun(counter) }),
     curve?.low && 'mean over seeds',
   ];
   return (

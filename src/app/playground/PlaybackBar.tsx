@@ -1,6 +1,8 @@
 import { type ReactNode, use, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import { showError } from '../common/store/errors.ts';
+import { capitalize, formatNumber } from '../common/format.ts';
+import { countedNoun } from './store/curves.ts';
 import { timelineNotes } from './store/markers.ts';
 import { withAgentNames } from '../session/agentNames.ts';
 import { Lazy } from '../common/Lazy.tsx';
@@ -21,6 +23,16 @@ interface PlaybackBarProps {
   shortcuts: boolean;
   showsSeed: boolean;
   children?: ReactNode;
+}
+
+/** The clock's reading where the charts count steps, rounds or episodes. Compared runs share only the time. */
+function useCountedClock(time: number): string | undefined {
+  const { data } = useSession();
+  const { view, pinned } = usePlayground('document');
+  const counter = data.recording.metrics.find(({ id }) => id === view.xAxis);
+  const noun = pinned.length === 0 && counter && countedNoun(counter);
+  if (!noun) return undefined;
+  return `${capitalize(noun)} ${formatNumber(Math.floor(data.metricAt(counter.id, time)) || 0)}`;
 }
 
 export function PlaybackBar({ shortcuts, showsSeed, children }: PlaybackBarProps): ReactNode {
@@ -48,6 +60,7 @@ export function PlaybackBar({ shortcuts, showsSeed, children }: PlaybackBarProps
         playing={playing}
         time={time}
         end={usePlayground('horizon')}
+        clock={useCountedClock(time)}
         speed={speed}
         renderTrack={(end) =>
           hasSchedule && <Lazy load={loadTrack} props={{ end, onEdit: canEdit ? choose : undefined }} />

@@ -1,7 +1,7 @@
 import { type ReactNode, use } from 'react';
 import { useStore } from 'zustand';
 import type { MetricInfo } from '../../engine/contract/frame.ts';
-import { areComparable, chartMetric } from './store/curves.ts';
+import { areComparable, chartMetric, countedNoun, timeAxis } from './store/curves.ts';
 import { describePrevious } from './store/differences.ts';
 import { chartsOf } from './store/presentation.ts';
 import { describeSpan } from '../views/charts/draw/span.ts';
@@ -93,7 +93,7 @@ export function RunChart({ metric, actions }: { metric: MetricInfo; actions?: Re
   const include = [...sharedExtent(lines, 'y', log), ...(isScore ? [100] : [])];
   const domain = typeof range.y === 'object' ? range.y : undefined;
   const notes = [
-    describeSpan(group[0].known, { horizon, counts: counter?.axis }) || metric.period,
+    describeSpan(group[0].known, { horizon, counts: counter && countedNoun(counter) }) || metric.period,
     useDirectionNote(metric),
     limit !== undefined && 'early values off scale',
     wantsLog && !log && 'linear scale, as values are negative',
@@ -109,11 +109,11 @@ export function RunChart({ metric, actions }: { metric: MetricInfo; actions?: Re
       x={
         counter
           ? {
-              label: capitalize(counter.axis ?? counter.label),
+              label: capitalize(countedNoun(counter) ?? counter.label),
               domain: range.x,
               include: [0, 5, ...sharedExtent(known, 'x')],
             }
-          : { label: 'Time', unit: 's', domain: range.x ?? [0, horizon] }
+          : timeAxis(time, horizon, range.x)
       }
       y={{ label: metric.label, unit: metric.unit, log, include, domain, limit, ignoresIntervals: true }}
       subtitle={notes.filter(Boolean).join('; ')}

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import type { MetricSeries } from '../../../src/engine/contract/session.ts';
-import { combineSeeds, curveOf } from '../../../src/app/playground/store/curves.ts';
+import { combineSeeds, curveOf, timeAxis } from '../../../src/app/playground/store/curves.ts';
+import { fitAxis } from '../../../src/app/views/charts/draw/axis.ts';
 
 /** One sample a second, and one round every two. */
 const runOf = (values: number[], finished = false): MetricSeries => ({
@@ -36,4 +37,11 @@ it("gives Student's 95% interval of the mean", () => {
 it('holds the final value of a finished seed, but not of one still being computed', () => {
   expect(combineSeeds([runOf([0, 4], true), runOf([0, 2, 6])], options)?.y).toEqual([0, 3, 5]);
   expect(combineSeeds([runOf([0, 4]), runOf([0, 2, 6])], options)?.y).toEqual([0, 3]);
+});
+
+it('the time axis grows to the whole timeline and keeps its unit', () => {
+  const axes = [0, 0.75, 0.8, 1.6, 3].map((time) => fitAxis(timeAxis(time, 3), [], 'x'));
+  expect(axes.map(({ domain }) => domain[1])).toEqual([0.75, 0.75, 1.5, 3, 3]);
+  expect(new Set(axes.map(({ title }) => title))).toEqual(new Set(['Time (s)']));
+  expect(timeAxis(0, 3, [2, 2.5]).domain).toEqual([2, 2.5]);
 });

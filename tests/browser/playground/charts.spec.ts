@@ -87,3 +87,12 @@ test('a chart cuts off early values, zooms, and keeps its range in the link', as
   await chart.getByRole('button', { name: 'Reset zoom' }).click();
   await expect(chart.locator('.x-axis .tick').first()).toHaveText('0');
 });
+
+test('the clock, the sentence and the charts count the same steps', async ({ playground, page }) => {
+  await playground.open('playground?module=learner.q-learning');
+  await playground.seek(0.25);
+  await expect(playground.clock).toHaveText(/^Step [1-9]/);
+  const steps = (await playground.clock.innerText()).replace('Step ', '');
+  await expect(page.locator('.playground-result').first()).toContainText(`after ${steps} steps`);
+  await expect(playground.chart('Episode length')).toContainText('Step');
+});

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import type { MetricInfo } from '../../../engine/contract/frame.ts';
-import { chartMetric } from '../store/curves.ts';
+import { chartMetric, countedNoun } from '../store/curves.ts';
 import { modulesOf, ownerOf } from '../store/parameters.ts';
 import { agentChartId, RATE_PREFIX } from '../store/presentation.ts';
 import { defaultWindow } from '../../session/trailingWindow.ts';
@@ -95,7 +95,8 @@ function WindowSetting(): ReactNode {
   const series = counter && data.series(counter.id);
   const lines = series ? [{ x: series.values, times: series.times }] : [];
   const describe = (seconds: number): string =>
-    describeWindow(seconds, lines, { horizon, counts: counter?.axis }) ?? formatTime(seconds, horizon);
+    describeWindow(seconds, lines, { horizon, counts: counter && countedNoun(counter) }) ??
+    formatTime(seconds, horizon);
   const lengths = new Set([...windowFactors.map((factor) => factor * automatic), 0, chosen]);
   const choose = (seconds: number): void =>
     controller.setView({ window: seconds === automatic ? undefined : seconds });
@@ -152,9 +153,9 @@ function SharedSettings(): ReactNode {
           onChange={(event) => controller.setView({ xAxis: event.target.value || undefined })}
         >
           <option value="">X-axis: time</option>
-          {counters.map(({ id, axis, label }) => (
-            <option key={id} value={id}>
-              X-axis: {axis ?? label}
+          {counters.map((counter) => (
+            <option key={counter.id} value={counter.id}>
+              X-axis: {countedNoun(counter) ?? counter.label}
             </option>
           ))}
         </select>

@@ -3,6 +3,7 @@ import type { MetricInfo } from '../../../engine/contract/frame.ts';
 import { studentQuantile } from '../../../analysis/statistics/tDistribution.ts';
 import { seriesOf, type TimeSeries } from '../../session/series.ts';
 import { defaultWindow, type SampledRun, type Span, windowedSeries } from '../../session/trailingWindow.ts';
+import type { ChartAxis } from '../../views/charts/draw/types.ts';
 import { metricOfChart, RATE_PREFIX } from './presentation.ts';
 
 /** Rates are averaged over about this many windows per time axis. */
@@ -44,6 +45,17 @@ export function chartMetric(metrics: readonly MetricInfo[], chart: string): Metr
     label: `${metric.label} per second`,
     unit: metric.unit && `${metric.unit}/s`,
   };
+}
+
+/** What a counter on the x-axis counts, in the singular. A round in which each learner acts once is a step. */
+export const countedNoun = ({ axis, label }: MetricInfo): string | undefined =>
+  axis && label === 'Steps' ? 'step' : axis;
+
+/** A chart's time axis. Unless zoomed, it covers a quarter, half or all of the timeline, so that early data fill it. */
+export function timeAxis(time: number, horizon: number, zoom?: readonly [number, number]): ChartAxis {
+  if (zoom) return { label: 'Time', unit: 's', domain: zoom };
+  const end = [horizon / 4, horizon / 2].find((limit) => time <= limit) ?? horizon;
+  return { label: 'Time', unit: 's', domain: [0, end], magnitude: horizon };
 }
 
 const quantityOf = ({ label }: MetricInfo): string => label.replace(/\([^()]*\)|\d+/g, '');

@@ -91,7 +91,7 @@ export function Transport(props: TransportProps): ReactNode {
           renderTrack={props.renderTrack}
           onSeek={onSeek}
         />
-        <span className="transport-clock" role="timer">
+        <span className="transport-clock" role="timer" data-counted={props.clock !== undefined}>
           {clock}
         </span>
         <select

@@ -11,7 +11,7 @@ import {
 import type { MetricInfo } from '../../../../engine/contract/frame.ts';
 import type { MetricSeries } from '../../../../engine/contract/session.ts';
 import { formatCount, formatReading, formatTime } from '../../../common/format.ts';
-import { chartMetric, combineSeeds, curveUntil } from '../../store/curves.ts';
+import { chartMetric, combineSeeds, countedNoun, curveUntil } from '../../store/curves.ts';
 import { runLabels } from '../../store/differences.ts';
 import type { Catalog } from '../../store/parameters.ts';
 import { chartsOf, exampleOf, findExampleRuns, RATE_PREFIX } from '../../store/presentation.ts';
@@ -79,6 +79,7 @@ export function stateResult(input: ResultInput): string {
   const labels = runLabels(catalog, document);
   // Several runs reach different counts at one time.
   const counter = runs.length === 1 ? metrics.find(({ id }) => id === document.view.xAxis) : undefined;
+  const noun = counter && countedNoun(counter);
   let isComplete = true;
   const readings = runs.map((seeds, index): Reading => {
     const read = (chart: string): number => {
@@ -91,9 +92,7 @@ export function stateResult(input: ResultInput): string {
       isComplete &&= Number.isFinite(result);
       return result;
     };
-    const moment = counter?.axis
-      ? formatCount(Math.floor(value(counter.id)), counter.axis)
-      : formatTime(time, horizon, 2);
+    const moment = noun ? formatCount(Math.floor(value(counter.id)), noun) : formatTime(time, horizon, 2);
     return {
       label: labels[index],
       time: keepTogether(moment),

@@ -75,7 +75,8 @@ export function fitAxis(axis: ChartAxis, columns: readonly ArrayLike<number>[], 
   let [min, max] = exact ?? [Math.max(data.min, -reach), Math.min(data.max, reach)];
   if (!Number.isFinite(min)) [min, max] = log ? [1, 10] : [0, 1];
   if (min === max) [min, max] = log ? [min / 2, max * 2] : [min, min + (unit === '%' ? 100 : 1)];
-  const shown = axis.format ? { unit, factor: 1 } : displayUnit(Math.max(Math.abs(min), Math.abs(max)), unit);
+  const { magnitude = Math.max(Math.abs(min), Math.abs(max)) } = axis;
+  const shown = axis.format ? { unit, factor: 1 } : displayUnit(magnitude, unit);
   const { factor } = shown;
   if (!exact && !axis.ticks) {
     const [low, high] = [min / factor, max / factor];

@@ -1,5 +1,4 @@
 import { greatest } from 'd3';
-import type { MetricInfo } from '../../../../engine/contract/frame.ts';
 import type { Span } from '../../../session/trailingWindow.ts';
 import { formatCount, formatNumber, formatTime } from '../../../common/format.ts';
 
@@ -15,7 +14,7 @@ interface Line {
 export interface WindowAxis {
   horizon: number;
   /** What the x-axis counts. Absent: it shows time. */
-  counts?: MetricInfo['axis'];
+  counts?: string;
 }
 
 const roundCount = (count: number): number => Math.max(1, Math.round(Number(count.toPrecision(2))));

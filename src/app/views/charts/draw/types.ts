@@ -4,6 +4,8 @@ export interface ChartAxis {
   label: string;
   /** Seconds and bytes are shown in a suitable multiple, such as ms or MB. */
   unit?: string;
+  /** The value whose size decides between units such as ms and s. Default: the largest on the axis. */
+  magnitude?: number;
   /** Values at or below zero are left out. */
   log?: boolean;
   /** Exact limits. By default the axis fits the data, and a linear y-axis includes zero. */
