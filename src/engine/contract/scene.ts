@@ -34,7 +34,7 @@ export interface SceneStyle {
   glyph?: string;
 }
 
-/** An arrow between two cells of a grid. Its style has no legend entry of its own. */
+/** An arrow between two cells of a grid. */
 export interface GridArrow {
   from: number;
   to: number;

@@ -17,7 +17,7 @@ export const size = { width: 720, height: 480 };
 /** Runs drawing code and returns what it drew. Throws on coordinates that are not finite. */
 export function capture<T>(draw: (surface: Surface) => T) {
   const paths: (PathStyle & { d: string })[] = [];
-  const texts: { text: string; x: number; y: number }[] = [];
+  const texts: { text: string; x: number; y: number; size?: number }[] = [];
   const result = draw({
     path(style, build) {
       const path = pathRound(1);
@@ -26,10 +26,10 @@ export function capture<T>(draw: (surface: Surface) => T) {
       if (/NaN|Infinity/.test(d)) throw new Error(`Invalid path: ${d}`);
       if (d) paths.push({ ...style, d });
     },
-    text(text, x, y) {
+    text(text, x, y, style) {
       if (!Number.isFinite(x + y) || /undefined|NaN/.test(text))
         throw new Error(`Invalid text "${text}" at ${x}, ${y}`);
-      texts.push({ text, x, y });
+      texts.push({ text, x, y, size: style.size });
     },
     axis: () => undefined,
     image: () => undefined,

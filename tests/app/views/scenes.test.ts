@@ -2,6 +2,7 @@ import { range } from 'd3';
 import { describe, expect, it } from 'vitest';
 import type {
   BarsScene,
+  GridScene,
   MatrixScene,
   PlotScene,
   QueuesScene,
@@ -13,6 +14,7 @@ import type {
 import { record } from '../../../src/engine/open.ts';
 import { RunData } from '../../../src/app/session/runData.ts';
 import type { Size } from '../../../src/app/views/drawing/draw/surface.ts';
+import { textWidth } from '../../../src/app/views/drawing/draw/text.ts';
 import { drawPanels, overviewPanels } from '../../../src/app/views/environment/draw/layout.ts';
 import { environmentPanels } from '../../../src/app/views/environment/draw/panels.ts';
 import { gossip } from '../session/helpers.ts';
@@ -106,6 +108,22 @@ const plot: PlotScene = {
   intervalLabel: 'Bonus',
 };
 
+const corridor: GridScene = {
+  kind: 'grid',
+  label: 'Corridor',
+  main: true,
+  width: 8,
+  height: 1,
+  cells: new Uint8Array(8),
+  cellKinds: ['floor'],
+  places: new Int32Array(0),
+  placeable: [],
+  moves: [[1, 0]],
+  policy: new Int32Array(8),
+  routes: [range(8)],
+  arrows: [{ from: 0, to: 1, style: WRONG }],
+};
+
 describe('scenes', () => {
   it.each([votes(5), payoffs('True', 8), row(15), queue(5, 50), schedule(8), bars(3), plot])(
     'draws $label inside a pane and a phone, with a description and a table',
@@ -143,6 +161,46 @@ describe('scenes', () => {
     expect(draw(scenes).words).not.toContain('Votes');
     expect(titleAt(PANE)?.x).toBeGreaterThan(PANE.width / 2);
     expect(titleAt({ width: 300, height: 500 })?.x).toBe(0);
+  });
+
+  it('keeps a wide grid and the panel under it together, in the middle of the view', () => {
+    const size = { width: 600, height: 500 };
+    const { result, texts } = draw([corridor, { ...bars(3), main: true }], [], size);
+    const [top, middle] = ['Corridor', 'Cost'].map(
+      (title) => texts.find(({ text }) => text === title)?.y ?? NaN,
+    );
+    const [gridEnd, end] = [result.areas[0], result.areas[result.areas.length - 1]].map(
+      ({ rect }) => rect.y + rect.height,
+    );
+    expect(middle - gridEnd).toBeLessThan(45);
+    expect(Math.abs(top - (size.height - end))).toBeLessThan(15);
+  });
+
+  it('stacks two low matrices that would leave most of the view empty side by side', () => {
+    const wide = (label: string): MatrixScene => ({
+      ...payoffs(label, 8),
+      columns: ['A', 'B', 'C', 'D'],
+      rows: range(3).map(() => ({ label: 'A', cells: [] })),
+    });
+    const { texts } = draw([wide('True'), wide('Learned')], [], { width: 600, height: 560 });
+    expect(texts.find(({ text }) => text === 'Learned')?.x).toBe(0);
+  });
+
+  it('writes all cells of a matrix in one size, clear of their edges', () => {
+    const cells = [{ text: '−30, −30' }, { text: '7, 7' }];
+    const scene = { ...payoffs('True', 8), rows: [{ label: 'A', cells }] };
+    const { texts, result } = draw([scene], [], { width: 155, height: 200 });
+    const [long, short] = cells.map((cell) => texts.find(({ text }) => text === cell.text));
+    expect([long?.size, short?.size]).toEqual([12, 12]);
+    expect(textWidth(cells[0].text, long)).toBeLessThan(result.areas[0].rect.width - 10);
+  });
+
+  it('draws a route under the arrows of its cells, and keys the arrows between cells', () => {
+    const { paths, result } = draw([corridor]);
+    const band = paths.findLastIndex(({ stroke, width = 0 }) => stroke === palette.paper && width > 4);
+    expect(band).toBeGreaterThan(0);
+    expect(paths.slice(band).filter(({ stroke }) => stroke === palette.ink)).toHaveLength(8);
+    expect(result.legend).toContainEqual(expect.objectContaining({ label: 'Wrong', mark: 'arrow' }));
   });
 
   it('shades the matrices of compared runs on one scale', () => {

@@ -4,7 +4,8 @@ import { CanvasSurface } from '../drawing/draw/canvasSurface.ts';
 import { LegendHistory } from '../drawing/draw/legend.ts';
 import { Memo } from '../drawing/draw/memo.ts';
 import { blankSurface, contains, type Point } from '../drawing/draw/surface.ts';
-import { drawPanels, measureStack, overviewPanels } from './draw/layout.ts';
+import { measureMinHeight } from './draw/arrange.ts';
+import { drawPanels, overviewPanels } from './draw/layout.ts';
 import type { HitArea, Panel } from './draw/panel.ts';
 import { hasTimeAxis } from './draw/availability.ts';
 import { environmentPanels, playbackSecondsShown } from './draw/panels.ts';
@@ -88,7 +89,7 @@ export function EnvironmentView(props: EnvironmentViewProps): ReactNode {
       );
       element.parentElement?.style.setProperty(
         '--stack-height',
-        `${measureStack(panels, size) * size.scale}px`,
+        `${measureMinHeight(panels, size.width) * size.scale}px`,
       );
       areas.current = drawn;
       editor.track(drawn, size.scale);

@@ -20,6 +20,7 @@ export interface LegendItem {
   label: string;
   mark:
     | 'line'
+    | 'band'
     | 'symbol'
     | 'outline'
     | 'crashed'
@@ -36,7 +37,7 @@ export interface LegendItem {
   dash?: readonly number[];
   symbol?: SymbolName;
   head?: ArrowHead;
-  /** A character shown on a box. */
+  /** A character shown on a box or a symbol. */
   glyph?: string;
   /** The picture can be read without it, so a long legend keeps it behind a button. */
   minor?: boolean;
@@ -47,7 +48,7 @@ const RAMP_STEPS = 6;
 
 export function swatchWidth({ mark }: LegendItem): number {
   if (mark === 'ramp') return 36;
-  return ['line', 'arrow', 'comet', 'sizes', 'pips'].includes(mark) ? 20 : 14;
+  return ['line', 'band', 'arrow', 'comet', 'sizes', 'pips'].includes(mark) ? 20 : 14;
 }
 
 /** Draws an item's sample with its left edge at `x`, centred on `y`. */
@@ -55,13 +56,22 @@ export function drawSwatch(surface: Surface, item: LegendItem, x: number, y: num
   const { colour, secondColour = colour, dash, symbol: shape = 'circle' } = item;
   const width = swatchWidth(item);
   const centre = x + width / 2;
+  const drawGlyph = (): void => {
+    if (item.glyph)
+      surface.text(item.glyph, centre, y, { fill: secondColour, size: 10, bold: true, anchor: 'middle' });
+  };
   switch (item.mark) {
+    case 'band':
+      return surface.path({ fill: secondColour, stroke: colour }, (path) =>
+        path.rect(x + 0.5, y - 3, width - 1, 6),
+      );
     case 'line':
       surface.path({ stroke: colour, width: 2, dash }, (path) => segment(path, x, y, x + width, y));
       if (item.symbol) surface.path({ fill: colour }, (path) => symbol(path, shape, centre, y, 3.5));
       return;
     case 'symbol':
-      return surface.path({ fill: colour }, (path) => symbol(path, shape, centre, y, 4.5));
+      surface.path({ fill: colour }, (path) => symbol(path, shape, centre, y, item.glyph ? 6.5 : 4.5));
+      return drawGlyph();
     case 'outline':
       return surface.path({ stroke: colour, width: 1.5, dash }, (path) =>
         symbol(path, shape, centre, y, 4.8),
@@ -81,9 +91,7 @@ export function drawSwatch(surface: Surface, item: LegendItem, x: number, y: num
       return surface.path({ stroke: colour, width: 1.5 }, (path) => cross(path, centre, y, 3.2));
     case 'box':
       surface.path({ fill: colour }, (path) => roundedRect(path, { x, y: y - 6, width, height: 12 }, 2));
-      if (item.glyph)
-        surface.text(item.glyph, centre, y, { fill: secondColour, size: 10, bold: true, anchor: 'middle' });
-      return;
+      return drawGlyph();
     case 'sizes':
       return surface.path({ fill: colour }, (path) => {
         circle(path, x + 3, y, 2.2);

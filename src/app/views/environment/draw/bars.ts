@@ -10,13 +10,17 @@ import type { DrawnPanel, Panel, PanelContext } from './panel.ts';
 import { counterparts } from './scenePainter.ts';
 
 const MIN_ROW_HEIGHT = 16;
-const MAX_ROW_HEIGHT = 48;
+const MAX_ROW_HEIGHT = 56;
+const MAX_STACKED_ROW_HEIGHT = 76;
 const LABEL_HEIGHT = 18;
 const VALUE_WIDTH = 76;
 /** In narrower panels, the label and the value go above the bar. */
 const MIN_INLINE_WIDTH = 300;
 const LABEL_FONT = { size: 13 };
 const VALUE_FONT = { size: 14, bold: true };
+
+const limitRowHeight = (width: number): number =>
+  width < MIN_INLINE_WIDTH ? MAX_STACKED_ROW_HEIGHT : MAX_ROW_HEIGHT;
 
 const formatValue = ({ value, unit }: Bar): string =>
   Number.isNaN(value) ? '–' : formatQuantity(value, unit);
@@ -38,7 +42,7 @@ function drawBars(surface: Surface, rect: Rect, context: PanelContext, scene: Ba
   const { palette } = context;
   const everyBar = counterparts(context, scene).flatMap((one) => one.bars);
   const bars = scene.bars.slice(0, Math.max(1, Math.floor(rect.height / MIN_ROW_HEIGHT)));
-  const rowHeight = Math.min(MAX_ROW_HEIGHT, rect.height / bars.length);
+  const rowHeight = Math.min(limitRowHeight(rect.width), rect.height / bars.length);
   const isStacked = rect.width < MIN_INLINE_WIDTH && rowHeight >= LABEL_HEIGHT + 10;
   const labelWidth = Math.min(0.4 * rect.width, max(bars, ({ label }) => textWidth(label, LABEL_FONT)) ?? 0);
   const areas = bars.map((bar, index) => {
@@ -87,6 +91,10 @@ export const barsPanel = (context: PanelContext, scene: BarsScene): Panel => ({
   minHeight: MIN_ROW_HEIGHT * Math.min(10, scene.bars.length),
   maxHeight: MAX_ROW_HEIGHT * scene.bars.length,
   minWidth: 150,
+  fill: ({ width, height }) => ({
+    width,
+    height: Math.min(height, limitRowHeight(width) * scene.bars.length),
+  }),
   draw: (surface, rect) => drawBars(surface, rect, context, scene),
   table: () => ({
     headers: ['Label', 'Value', 'Unit', 'Low', 'High'],

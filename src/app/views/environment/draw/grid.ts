@@ -3,7 +3,7 @@ import type { GridScene } from '../../../../engine/contract/scene.ts';
 import type { LegendItem } from '../../drawing/draw/legend.ts';
 import { BLUE, GREEN, hueColours, mix, OCHRE, ORANGE } from '../../drawing/draw/palette.ts';
 import { arrow, circle, roundedRect } from '../../drawing/draw/shapes.ts';
-import { clamp, type Rect, type Surface } from '../../drawing/draw/surface.ts';
+import { clamp, type Rect, type Size, type Surface } from '../../drawing/draw/surface.ts';
 import { capitalize, formatCount, formatNumber } from '../../../common/format.ts';
 import { textColourOn } from '../../network/draw/encoding.ts';
 import { type TileStyle, tileLegendItem } from '../../timeline/activities.ts';
@@ -12,7 +12,7 @@ import { drawMarks, highlight } from './gridMarks.ts';
 import type { DrawnPanel, HitArea, Panel, PanelContext } from './panel.ts';
 import { ScenePainter } from './scenePainter.ts';
 
-const MAX_CELL_SIZE = 96;
+const MAX_CELL_SIZE = 112;
 const MIN_ARROW_CELL = 12;
 const RAMP_STEPS = 32;
 /** A grid with at least this ratio of width to height takes the whole width of the view. */
@@ -72,49 +72,54 @@ function drawCells(
   const ramp = range(RAMP_STEPS + 1).map((step) =>
     mix(palette.grid, palette.series[BLUE], (0.85 * step) / RAMP_STEPS),
   );
-  const inks = ramp.map((fill) => textColourOn(fill, palette));
   const marksByCell = group(scene.marks ?? [], ({ cell }) => cell);
+  const size = boxes[0].width;
+  const fills = boxes.map((box, cell) => {
+    if (scene.cellKinds[scene.cells[cell]] === 'outside') return null;
+    const share = ((scene.values?.[cell] ?? min) - min) / (max - min) || 0;
+    const shade = ramp[clamp(Math.round(share * RAMP_STEPS), 0, RAMP_STEPS)];
+    const fill = kinds[scene.cells[cell]]?.colour ?? highlight(palette, shade, marksByCell.get(cell) ?? []);
+    surface.path({ fill }, (path) => roundedRect(path, box, size / 14));
+    return fill;
+  });
+  const routes = drawRoutes(surface, palette, scene, boxes);
+  const inks = new Map(Array.from(new Set(fills), (fill) => [fill, fill && textColourOn(fill, palette)]));
   let hasGreedyArrow = !scene.marks?.length;
   boxes.forEach((box, cell) => {
-    if (scene.cellKinds[scene.cells[cell]] === 'outside') return;
+    const ink = inks.get(fills[cell]);
     const kind = kinds[scene.cells[cell]];
-    const share = ((scene.values?.[cell] ?? min) - min) / (max - min) || 0;
-    const step = clamp(Math.round(share * RAMP_STEPS), 0, RAMP_STEPS);
-    const size = box.width;
     const [x, y] = [box.x + size / 2, box.y + size / 2];
-    const marks = marksByCell.get(cell);
-    const fill = kind?.colour ?? (marks ? highlight(palette, ramp[step], marks) : ramp[step]);
-    const ink = marks ? textColourOn(fill, palette) : inks[step];
-    surface.path({ fill }, (path) => roundedRect(path, box, size / 14));
-    if (size < MIN_ARROW_CELL) return;
+    if (!ink || size < MIN_ARROW_CELL) return;
     const font = { size: clamp(0.36 * size, 9, 24), bold: true, anchor: 'middle' } as const;
     const text = String(scene.counts?.values[cell] || (kind?.glyph ?? ''));
     if (kind && text) surface.text(text, x, y, { ...font, fill: kind.secondColour ?? palette.paper });
     if (scene.cellKinds[scene.cells[cell]] === 'start')
-      surface.text('S', x - 0.3 * size, y - 0.27 * size, {
+      surface.text('S', x - 0.36 * size, y - 0.33 * size, {
         ...font,
-        size: clamp(0.24 * size, 9, 16),
+        size: clamp(0.22 * size, 9, 16),
         fill: ink,
       });
     const move = scene.moves?.[scene.policy?.[cell] ?? -1];
-    if (kind || !move || marks?.some(({ action }) => action !== undefined)) return;
+    if (kind || !move || marksByCell.get(cell)?.some(({ action }) => action !== undefined)) return;
     hasGreedyArrow = true;
     const [dx, dy] = move.map((offset) => 0.17 * size * Math.sign(offset));
-    surface.path({ stroke: ink, width: clamp(size / 36, 1, 2) }, (path) =>
+    const stroke = routes.covered.has(cell) ? palette.ink : ink;
+    surface.path({ stroke, width: clamp(size / 36, 1, 2) }, (path) =>
       dx || dy ? arrow(path, x - dx, y - dy, x + dx, y + dy, 0.13 * size, 'open') : circle(path, x, y, 2),
     );
   });
   const legend = kinds.flatMap((item, kind) => (item?.label && scene.cells.includes(kind) ? [item] : []));
   if (scene.cells.includes(scene.cellKinds.indexOf('start')))
     legend.push({ label: 'Start', mark: 'box', colour: palette.grid, secondColour: palette.ink, glyph: 'S' });
-  if (scene.counts) legend.push({ label: scene.counts.label, mark: 'number', colour: palette.ink });
+  const counted = kinds[scene.cells[scene.counts?.values.findIndex(Boolean) ?? -1]];
+  if (scene.counts && counted) legend.push({ ...counted, label: scene.counts.label, glyph: '1' });
   if (min < max) {
     const label = `${scene.valueLabel ?? 'Value'}: ${formatNumber(min, 2)} to ${formatNumber(max, 2)}`;
     legend.push({ label, mark: 'ramp', colour: ramp[RAMP_STEPS], secondColour: ramp[0] });
   }
   if (scene.policy && scene.moves && hasGreedyArrow)
     legend.push({ label: 'Greedy action', mark: 'arrow', head: 'open', colour: palette.ink });
-  return legend;
+  return [...legend, ...routes.legend];
 }
 
 /** One dot per occupied cell, with a count if several agents share it. */
@@ -131,7 +136,7 @@ function drawAgents(
   return groups(present, (agent) => scene.places[agent]).map(([cell, agents]) => {
     const size = boxes[cell].width;
     const style = scene.agentStyles?.[agents[0]];
-    const share = style ? 0.44 : (scene.policy ? 0.13 : 0.27) * (agents.length > 1 ? 1.4 : 1);
+    const share = style ? 0.44 : (scene.policy ? 0.13 : 0.22) * (agents.length > 1 ? 1.35 : 1);
     const radius = Math.max(2, size * share);
     // The dot moves to a corner to leave the policy arrow visible.
     const offset = size * (scene.policy ? 0.77 : 0.5);
@@ -145,7 +150,7 @@ function drawAgents(
     if (!style && agents.length > 1 && radius >= 7)
       surface.text(String(agents.length), x, y, {
         fill: palette.paper,
-        size: Math.min(13, 1.2 * radius),
+        size: Math.min(15, 1.2 * radius),
         anchor: 'middle',
       });
     const name = agents.length > 1 ? formatCount(agents.length, 'agent') : data.agentName(agents[0]);
@@ -153,9 +158,12 @@ function drawAgents(
   });
 }
 
+const measurePitch = ({ width, height }: GridScene, room: Size): number =>
+  Math.min(MAX_CELL_SIZE, room.width / width, room.height / height);
+
 function drawGrid(surface: Surface, rect: Rect, context: PanelContext, scene: GridScene): DrawnPanel {
   const { width, height } = scene;
-  const pitch = Math.min(MAX_CELL_SIZE, rect.width / width, rect.height / height);
+  const pitch = measurePitch(scene, rect);
   const size = pitch < 6 ? pitch : pitch - clamp(pitch / 20, 1, 3);
   const left = rect.x + (rect.width - pitch * width) / 2;
   const boxes = range(width * height).map((cell) => ({
@@ -165,8 +173,7 @@ function drawGrid(surface: Surface, rect: Rect, context: PanelContext, scene: Gr
     height: size,
   }));
   const legend = drawCells(surface, context, scene, boxes);
-  legend.push(...drawRoutes(surface, context.palette, scene, boxes));
-  drawArrows(surface, context.palette, scene, boxes);
+  legend.push(...drawArrows(surface, context.palette, scene, boxes));
   legend.push(...drawMarks(surface, context.palette, scene, boxes));
   const { agentLabel = 'Agent', routes = [] } = scene;
   const route =
@@ -177,7 +184,14 @@ function drawGrid(surface: Surface, rect: Rect, context: PanelContext, scene: Gr
     legend.push(
       ...painter.legend.map(({ label, colour }): LegendItem => ({ label, colour, mark: 'symbol' })),
     );
-  else legend.push({ label: agentLabel, mark: 'symbol', colour: context.palette.live });
+  else {
+    // Without a policy, the dots are large enough for their counts.
+    const isCounted = !scene.policy && agents.length < scene.places.filter((cell) => cell >= 0).length;
+    const { live: colour, paper: secondColour } = context.palette;
+    legend.push({ label: agentLabel, mark: 'symbol', colour });
+    if (isCounted)
+      legend.push({ label: 'Number in the cell', mark: 'symbol', colour, secondColour, glyph: '2' });
+  }
   const learned = scene.policy
     ? ` ${scene.policy.filter((action) => action >= 0).length} have a greedy action.`
     : '';
@@ -204,6 +218,10 @@ export const gridPanel = (context: PanelContext, scene: GridScene): Panel => ({
   minHeight: Math.min(240, 28 * scene.height),
   minWidth: scene.width < WIDE_RATIO * scene.height ? 20 * scene.width : undefined,
   maxHeight: MAX_CELL_SIZE * scene.height,
+  fill(room) {
+    const pitch = measurePitch(scene, room);
+    return { width: pitch * scene.width, height: pitch * scene.height };
+  },
   draw: (surface, rect) => drawGrid(surface, rect, context, scene),
   table: () => ({
     headers: ['Row', 'Column', 'Cell', 'Value', 'Greedy action', 'Agents'],

@@ -1,23 +1,31 @@
-import { extent, max, nice } from 'd3';
+import { extent, max, min, nice } from 'd3';
 import type { MatrixCell, MatrixRow, MatrixScene } from '../../../../engine/contract/scene.ts';
 import type { LegendItem } from '../../drawing/draw/legend.ts';
 import { BLUE, mix } from '../../drawing/draw/palette.ts';
 import { roundedRect } from '../../drawing/draw/shapes.ts';
-import { clamp, type Rect, type Surface } from '../../drawing/draw/surface.ts';
+import { clamp, type Rect, type Size, type Surface } from '../../drawing/draw/surface.ts';
 import { textWidth } from '../../drawing/draw/text.ts';
-import { writeWithin } from '../../drawing/draw/labels.ts';
+import { fitLabel, writeWithin } from '../../drawing/draw/labels.ts';
 import { formatCount, formatNumber } from '../../../common/format.ts';
 import { textColourOn } from '../../network/draw/encoding.ts';
 import type { DrawnPanel, HitArea, Panel, PanelContext } from './panel.ts';
-import { countStyles, drawFittedText, relatedScenes, ScenePainter } from './scenePainter.ts';
+import {
+  countStyles,
+  drawFittedText,
+  findCommonTextSize,
+  relatedScenes,
+  ScenePainter,
+} from './scenePainter.ts';
 
 const MIN_ROW_HEIGHT = 2;
 const MIN_SUMMARY_HEIGHT = 20;
-const MAX_ROW_HEIGHT = 72;
-const MAX_CELL_WIDTH = 110;
+const MAX_ROW_HEIGHT = 88;
+const MAX_CELL_WIDTH = 120;
+/** What the row labels are assumed to take, so that the layout does not change with their text. */
+const LABEL_WIDTH = 60;
 const SUMMARY_GAP = 5;
 const GROUP_GAP = 10;
-const HEADER_LINE = 17;
+const HEADER_LINE = 18;
 const MIN_LABEL_HEIGHT = 11;
 const LABEL_GAP = 8;
 const FONT = { size: 13, bold: true };
@@ -43,6 +51,10 @@ const measureGroupGaps = ({ rows }: MatrixScene): number =>
 const nameRow = ({ data }: PanelContext, { label, agent }: MatrixRow): string =>
   agent !== undefined && label === `Agent ${agent}` ? data.agentName(agent) : label;
 
+/** Tall and narrow cells would become stripes. */
+const limitRowHeight = ({ columns, isDense }: MatrixScene, width: number): number =>
+  clamp(30 + (width - LABEL_WIDTH) / columns.length, 36, isDense ? MAX_ROW_HEIGHT / 2 : MAX_ROW_HEIGHT);
+
 function layOut(context: PanelContext, scene: MatrixScene, rect: Rect): MatrixLayout {
   const { columns, rowTitle, columnTitle } = scene;
   const labelWidth = Math.min(
@@ -58,8 +70,7 @@ function layOut(context: PanelContext, scene: MatrixScene, rect: Rect): MatrixLa
   const headerLines = Math.max(Number(showsColumns) + (columnTitle ? 1 : 0), rowTitle ? 1 : 0);
   const cellsTop = rect.y + headerLines * HEADER_LINE;
 
-  // Narrow cells would become stripes.
-  const maxRowHeight = clamp(3 * cellWidth, MAX_ROW_HEIGHT / 2, MAX_ROW_HEIGHT);
+  const maxRowHeight = limitRowHeight(scene, rect.width);
   const summaries = scene.rows.filter(({ isSummary }) => isSummary).length;
   const height = rect.y + rect.height - cellsTop - summaries * SUMMARY_GAP - measureGroupGaps(scene);
   const evenHeight = Math.min(maxRowHeight, height / scene.rows.length);
@@ -104,11 +115,12 @@ function drawLabels(
       ...heading,
       anchor: 'end',
     });
-  if (showsColumns)
-    scene.columns.forEach((name, column) => {
-      const style = { ...heading, fill: palette.ink };
+  if (showsColumns) {
+    const size = min(scene.columns, (name) => fitLabel(name, cellWidth - 3).size);
+    const style = { ...heading, fill: palette.ink, size };
+    for (const [column, name] of scene.columns.entries())
       writeWithin(surface, cellWidth - 3, name, left + (column + 0.5) * cellWidth, headerY, style);
-    });
+  }
   let freeFrom = -Infinity;
   for (const { row, box } of rows) {
     const y = box.y + box.height / 2;
@@ -174,21 +186,26 @@ function drawMatrix(surface: Surface, rect: Rect, context: PanelContext, scene: 
   const marked: Rect[] = [];
   const marks = new Set<string>();
   drawLabels(surface, rect, context, scene, layout);
+  const gapIn = ({ height }: Rect): number => clamp(Math.min(cellWidth, height) / 12, 0.5, 3);
+  const textSize = findCommonTextSize(
+    rows.flatMap(({ row }) => row.cells.map((cell) => (cell ? (cellText(cell) ?? cell.style?.glyph) : ''))),
+    { width: cellWidth - (max(rows, ({ box }) => gapIn(box)) ?? 0), height: Infinity },
+  );
   const areas = rows.flatMap(({ row, box }) =>
     scene.columns.map((name, column): HitArea => {
       const cell = row.cells.at(column) ?? null;
-      const gap = clamp(Math.min(cellWidth, box.height) / 12, 0.5, 3);
+      const gap = gapIn(box);
       const tile = {
         x: box.x + column * cellWidth,
         y: box.y,
         width: cellWidth - gap,
         height: box.height - gap,
       };
-      if (cell?.style) painter.drawTile(tile, cell.style, cellText(cell));
+      if (cell?.style) painter.drawTile(tile, cell.style, cellText(cell), textSize);
       else {
         const fill = shade(cell?.value);
         surface.path({ fill, opacity: cell ? 1 : 0.5 }, (path) => roundedRect(path, tile, gap + 1));
-        if (cell) drawFittedText(surface, cellText(cell) ?? '', tile, textColourOn(fill, palette));
+        if (cell) drawFittedText(surface, cellText(cell) ?? '', tile, textColourOn(fill, palette), textSize);
       }
       if (cell?.mark) {
         marked.push(tile);
@@ -202,7 +219,7 @@ function drawMatrix(surface: Surface, rect: Rect, context: PanelContext, scene: 
   // The paper-coloured edge keeps the outline visible on dark cells.
   for (const [stroke, extra] of [[palette.paper, 3] as const, [palette.ink, 0] as const])
     for (const tile of marked)
-      surface.path({ stroke, width: clamp(tile.height / 10, 1.5, 3.5) + extra }, (path) =>
+      surface.path({ stroke, width: clamp(tile.height / 12, 1.5, 2.5) + extra }, (path) =>
         roundedRect(path, tile, 3),
       );
   const markLegend = Array.from(
@@ -229,11 +246,24 @@ function measureMinHeight(scene: MatrixScene): number {
   );
 }
 
+function measureFill(scene: MatrixScene, { width, height }: Size): Size {
+  const { columns, rows, columnTitle, rowTitle } = scene;
+  const header =
+    HEADER_LINE * Math.max(Number(columns.some(Boolean)) + (columnTitle ? 1 : 0), rowTitle ? 1 : 0);
+  const gaps = measureGroupGaps(scene) + SUMMARY_GAP * rows.filter(({ isSummary }) => isSummary).length;
+  const rowHeight = limitRowHeight(scene, width);
+  return {
+    width: Math.min(width, LABEL_WIDTH + MAX_CELL_WIDTH * columns.length),
+    height: Math.min(height, header + gaps + rowHeight * rows.length),
+  };
+}
+
 export const matrixPanel = (context: PanelContext, scene: MatrixScene): Panel => ({
   title: scene.label,
   minHeight: measureMinHeight(scene),
   maxHeight: 2 * HEADER_LINE + MAX_ROW_HEIGHT * scene.rows.length,
-  minWidth: scene.minWidth ?? 60 + (scene.isDense ? 6 : 36) * scene.columns.length,
+  minWidth: scene.minWidth ?? LABEL_WIDTH + (scene.isDense ? 6 : 36) * scene.columns.length,
+  fill: (room) => measureFill(scene, room),
   draw: (surface, rect) => drawMatrix(surface, rect, context, scene),
   table: () => ({
     headers: [scene.rowTitle ?? 'Row', ...scene.columns],

@@ -4,7 +4,7 @@ import type { Failure } from '../../../session/failures.ts';
 import type { RunData } from '../../../session/runData.ts';
 import type { PictureSummary } from '../../drawing/draw/legend.ts';
 import type { Palette } from '../../drawing/draw/palette.ts';
-import { clamp, type Rect, type Surface } from '../../drawing/draw/surface.ts';
+import { clamp, type Rect, type Size, type Surface } from '../../drawing/draw/surface.ts';
 import type { DataTable } from '../../export/draw/figure.ts';
 import { formatCount } from '../../../common/format.ts';
 import type { TimeRange } from '../../timeline/window.ts';
@@ -59,6 +59,8 @@ export interface Panel {
   maxHeight: number;
   /** Panels that declare it can be placed side by side. */
   minWidth?: number;
+  /** The part of a room that the picture covers, if its height depends on its width. */
+  fill?(room: Size): Size;
   draw(surface: Surface, rect: Rect): DrawnPanel;
   table(): DataTable;
 }

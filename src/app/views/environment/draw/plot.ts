@@ -6,13 +6,15 @@ import { writeWithin } from '../../drawing/draw/labels.ts';
 import type { LegendItem } from '../../drawing/draw/legend.ts';
 import { hueColours, mix, type Palette, resolveColour } from '../../drawing/draw/palette.ts';
 import { circle, segment } from '../../drawing/draw/shapes.ts';
-import { clamp, type Rect, type Surface, TICK_PADDING } from '../../drawing/draw/surface.ts';
+import { clamp, type Rect, type Size, type Surface, TICK_PADDING } from '../../drawing/draw/surface.ts';
 import { textWidth } from '../../drawing/draw/text.ts';
 import type { DrawnPanel, HitArea, Panel, PanelContext } from './panel.ts';
 import { countStyles, ScenePainter } from './scenePainter.ts';
 
 const Y_TITLE_HEIGHT = 24;
 const X_AXIS_HEIGHT = 38;
+const TICKS_WIDTH = 26;
+const MAX_HEIGHT = 640;
 /** Leaves room for a point on the edge. */
 const MARGIN = 12;
 const RADII = { small: 0.35, medium: 0.7, large: 1 };
@@ -34,9 +36,22 @@ function layOutAxis(axis: PlotAxis, pixels: [number, number], side: 'x' | 'y'): 
   return layOutTicks({ label, title: label, domain, factor: 1, integer: false, ...named }, pixels, side);
 }
 
+const measureTop = ({ y }: PlotScene): number => (y.label ? Y_TITLE_HEIGHT : MARGIN);
+const measureFrame = (scene: PlotScene): number =>
+  measureTop(scene) + (scene.x.label ? X_AXIS_HEIGHT : MARGIN);
+
+/** It does not measure the tick labels, so that the layout does not change with them. */
+function measureFill(scene: PlotScene, room: Size): Size {
+  const height = Math.min(room.height, MAX_HEIGHT);
+  if (!scene.aspect) return { width: room.width, height };
+  const [sides, frame] = [MARGIN + (scene.y.label ? TICKS_WIDTH : MARGIN), measureFrame(scene)];
+  const width = Math.min(room.width - sides, (height - frame) * scene.aspect);
+  return { width: width + sides, height: width / scene.aspect + frame };
+}
+
 function layOut(scene: PlotScene, rect: Rect): PlotLayout {
-  const top = scene.y.label ? Y_TITLE_HEIGHT : MARGIN;
-  const fullHeight = Math.max(1, rect.height - top - (scene.x.label ? X_AXIS_HEIGHT : MARGIN));
+  const top = measureTop(scene);
+  const fullHeight = Math.max(1, rect.height - measureFrame(scene));
   const { labels } = layOutAxis(scene.y, [fullHeight, 0], 'y');
   const left = scene.y.label ? (max(labels, (label) => textWidth(label)) ?? 0) + TICK_PADDING + 2 : MARGIN;
   const fullWidth = Math.max(1, rect.width - left - MARGIN);
@@ -189,8 +204,9 @@ function drawPlot(surface: Surface, rect: Rect, context: PanelContext, scene: Pl
 export const plotPanel = (context: PanelContext, scene: PlotScene): Panel => ({
   title: scene.label,
   minHeight: 130,
-  maxHeight: 640,
+  maxHeight: MAX_HEIGHT,
   minWidth: (scene.aspect ?? 1) < WIDE_ASPECT ? 270 : undefined,
+  fill: (room) => measureFill(scene, room),
   draw: (surface, rect) => drawPlot(surface, rect, context, scene),
   table: () => ({
     headers: ['Name', titleOf(scene.x) || 'x', titleOf(scene.y) || 'y', 'Low', 'High'],

@@ -9,7 +9,7 @@ import { agentsThatFit, type DrawnPanel, type Panel, type PanelContext } from '.
 const COLUMN_WIDTH = 30;
 const AXIS_HEIGHT = 34;
 const MIN_ROW_HEIGHT = 13;
-const MAX_ROW_HEIGHT = 40;
+const MAX_ROW_HEIGHT = 64;
 
 const COMMITTED: TileStyle = { label: 'Committed command', colour: BLUE };
 const CONFLICTING: TileStyle = { label: 'Conflicting command', colour: ORANGE, glyph: '×' };

@@ -2,14 +2,16 @@ import type { Scene, SceneStyle } from '../../../../engine/contract/scene.ts';
 import type { LegendItem } from '../../drawing/draw/legend.ts';
 import { hueColours, type Palette, resolveColour } from '../../drawing/draw/palette.ts';
 import { circle, roundedRect } from '../../drawing/draw/shapes.ts';
-import { clamp, type Point, type Rect, type Surface } from '../../drawing/draw/surface.ts';
+import { clamp, type Point, type Rect, type Size, type Surface } from '../../drawing/draw/surface.ts';
 import { textWidth } from '../../drawing/draw/text.ts';
 import { textColourOn } from '../../network/draw/encoding.ts';
 import { tileLegendItem } from '../../timeline/activities.ts';
 import type { PanelContext } from './panel.ts';
 
 const MIN_TEXT_SIZE = 9;
-const MAX_TEXT_SIZE = 22;
+const MAX_TEXT_SIZE = 16;
+/** A single character is a mark, which may be larger than text. */
+const MAX_GLYPH_SIZE = 20;
 
 /** The scenes of the same kind in this run and in those beside it, including `scene`. */
 export function relatedScenes<S extends Scene>({ data, peers = [], time }: PanelContext, scene: S): S[] {
@@ -21,12 +23,33 @@ export function relatedScenes<S extends Scene>({ data, peers = [], time }: Panel
 export const counterparts = <S extends Scene>(context: PanelContext, scene: S): S[] =>
   relatedScenes(context, scene).filter(({ label }) => label === scene.label);
 
-/** Writes text in the middle of a box, as large as fits, or not at all. */
-export function drawFittedText(surface: Surface, text: string, box: Rect, fill: string): void {
+/** The largest font in which a text fits a box. It keeps a margin, unless that would make it small. */
+function fitTextSize(text: string, { width, height }: Size): number {
   const widthPerPixel = textWidth(text, { size: 100, bold: true }) / 100;
-  const sizeByHeight = Math.min(box.height, clamp(0.6 * box.height, 11, MAX_TEXT_SIZE));
-  const size = Math.floor(Math.min(sizeByHeight, (box.width - 1) / widthPerPixel));
-  if (text === '' || size < MIN_TEXT_SIZE) return;
+  const byHeight = Math.min(
+    height,
+    clamp(0.6 * height, 11, text.length > 1 ? MAX_TEXT_SIZE : MAX_GLYPH_SIZE),
+  );
+  const withMargin = Math.max(MIN_TEXT_SIZE + 1, (width - Math.min(12, 0.25 * width)) / widthPerPixel);
+  return Math.floor(Math.min(byHeight, withMargin, (width - 1) / widthPerPixel));
+}
+
+/** One font size for texts in boxes of the same size: that of the longest one that is legible. */
+export function findCommonTextSize(texts: readonly (string | undefined)[], box: Size): number {
+  const sizes = Array.from(new Set(texts), (text) => (text ? fitTextSize(text, box) : 0));
+  return Math.min(MAX_TEXT_SIZE, ...sizes.filter((size) => size >= MIN_TEXT_SIZE));
+}
+
+/** Writes text in the middle of a box, as large as fits, or not at all. */
+export function drawFittedText(
+  surface: Surface,
+  text: string,
+  box: Rect,
+  fill: string,
+  maxSize = Infinity,
+): void {
+  const size = text === '' ? 0 : Math.min(maxSize, fitTextSize(text, box));
+  if (size < MIN_TEXT_SIZE) return;
   const style = { fill, size, bold: true, anchor: 'middle' } as const;
   surface.text(text, box.x + box.width / 2, box.y + box.height / 2, style);
 }
@@ -46,18 +69,18 @@ export class ScenePainter {
     return [...this.items.values()].filter(({ label }) => label !== '');
   }
 
-  /** The legend with round swatches, for a picture of discs. A swatch with a glyph stays a box. */
+  /** The legend with round swatches, for a picture of discs. */
   get discLegend(): LegendItem[] {
-    return this.legend.map((item) => (item.glyph ? item : { ...item, mark: 'symbol' }));
+    return this.legend.map((item) => ({ ...item, mark: 'symbol' }));
   }
 
   /** Without a style, the tile is an empty outline. */
-  drawTile(box: Rect, style?: SceneStyle, text = style?.glyph ?? ''): void {
+  drawTile(box: Rect, style?: SceneStyle, text = style?.glyph ?? '', maxTextSize?: number): void {
     const item = style && this.legendItem(style);
     this.surface.path(item ? { fill: item.colour } : { stroke: this.palette.muted }, (path) =>
       roundedRect(path, box, Math.min(4, box.height / 6)),
     );
-    if (item) drawFittedText(this.surface, text, box, item.secondColour);
+    if (item) drawFittedText(this.surface, text, box, item.secondColour, maxTextSize);
   }
 
   /** Without a style, the disc is an empty outline. */

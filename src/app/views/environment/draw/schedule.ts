@@ -18,6 +18,11 @@ const MAX_LANE_HEIGHT = 64;
 const MIN_NAME_HEIGHT = 13;
 const OTHER_FINISH_DASH = [4, 3];
 const HEADER_FONT = { size: 13, bold: true };
+const BAR_FONT = { size: 12, bold: true };
+
+/** "Task 12" or, in a short bar, "12". */
+const shortenBarText = (text: string | undefined, width: number): string | undefined =>
+  text && textWidth(text, BAR_FONT) > width - 12 ? text.replace(/^\p{L}+ (?=\d+$)/u, '') : text;
 
 const endOf = ({ schedules, horizon }: ScheduleScene): number =>
   Math.max(horizon, max(schedules, ({ bars, finish }) => finish ?? max(bars, ({ to }) => to)) ?? 0);
@@ -53,7 +58,12 @@ function drawBars(
   return schedule.bars.map(({ lane, from, to, style, text }) => {
     const { name, agent } = schedule.lanes[lane];
     const bar = barOf(lanes, { agent: lane, from, to }, 0.8 * lanes.laneHeight);
-    painter.drawTile({ ...bar, width: bar.width > 3 ? bar.width - 1 : bar.width }, style, text);
+    painter.drawTile(
+      { ...bar, width: bar.width > 3 ? bar.width - 1 : bar.width },
+      style,
+      shortenBarText(text, bar.width),
+      BAR_FONT.size,
+    );
     const describe = (): string[] => [
       [name, style.label, text].filter(Boolean).join(': '),
       `${formatTime(from)} to ${formatTime(to)}`,

@@ -1,0 +1,47 @@
+/** The title and the caption above a panel. */
+import type { Palette } from '../../drawing/draw/palette.ts';
+import type { Rect, Surface } from '../../drawing/draw/surface.ts';
+import { textWidth, wrapText } from '../../drawing/draw/text.ts';
+import { fitLabel, listShorterForms, writeWithin } from '../../drawing/draw/labels.ts';
+import type { Panel } from './panel.ts';
+
+const TITLE_HEIGHT = 24;
+const CAPTION_HEIGHT = 15;
+/** Sets a caption apart from the column names under it. */
+const CAPTION_GAP = 4;
+const TITLE_FONT = { size: 13, bold: true };
+const CAPTION_FONT = { size: 12 };
+const MAX_CAPTION_LINES = 2;
+/** In narrower panels, the caption has a line of its own. */
+const MIN_INLINE_WIDTH = 420;
+/** The export button covers the top right corner of a compact view. */
+const CORNER_WIDTH = 26;
+
+/** The lines of a caption under its title. One that would need too many loses its last clauses. */
+function wrapCaption({ caption }: Panel, width: number): string[] {
+  if (!caption || width >= MIN_INLINE_WIDTH) return [];
+  // A smaller font is better than a second line, which would move the picture whenever the caption changes.
+  if (fitLabel(caption, width, CAPTION_FONT).text === caption) return [caption];
+  const forms = listShorterForms(caption).map((form) => wrapText(form, width, CAPTION_FONT));
+  return forms.find(({ length }) => length <= MAX_CAPTION_LINES) ?? [];
+}
+
+export function headingHeight(panel: Panel, width: number): number {
+  const lines = wrapCaption(panel, width).length;
+  return TITLE_HEIGHT + (lines > 0 ? CAPTION_HEIGHT * lines + CAPTION_GAP : 0);
+}
+
+export function drawHeading(surface: Surface, { ink: fill }: Palette, panel: Panel, box: Rect): void {
+  const { title, caption } = panel;
+  const isInline = box.width >= MIN_INLINE_WIDTH;
+  const y = box.y + TITLE_HEIGHT / 2;
+  writeWithin(surface, box.width, title, box.x, y, { ...TITLE_FONT, fill });
+  const indent = textWidth(title, TITLE_FONT) + 8;
+  if (caption && isInline)
+    writeWithin(surface, box.width - indent - CORNER_WIDTH, caption, box.x + indent, y, { fill, size: 13 });
+  for (const [line, text] of wrapCaption(panel, box.width).entries())
+    writeWithin(surface, box.width, text, box.x, y + 1 + (line + 1) * CAPTION_HEIGHT, {
+      ...CAPTION_FONT,
+      fill,
+    });
+}
