@@ -49,17 +49,20 @@ export const paxosDemo: Demo = {
 export const twoPhaseCommitDemo: Demo = {
   topic: 'consensus',
   tagline: 'Commit only if every participant votes yes',
+  values: { refusal: 0.03, timeoutSeconds: 1.5 },
   scenario: {
-    agents: 5,
+    agents: 4,
     network: latency(0.4),
-    environment: { id: 'records', rate: 1.2, timeoutSeconds: 12 },
-    faults: [{ ...regularCrashes(8, 25, 6), who: 'first' }],
+    // One transaction at a time.
+    environment: { id: 'records', rate: 10, outstanding: 1, timeoutSeconds: 5 },
+    faults: [{ ...regularCrashes(6.1, 25, 4), who: 'first' }],
   },
   view: {
     main: 'network',
-    charts: ['protocol.committed', 'environment.waiting'],
+    charts: ['protocol.committed', 'protocol.in-doubt'],
     controls: ['agents', 'protocol.refusal', 'faults.0.lastsSeconds', 'network.meanSeconds'],
-    pace: 0.8,
-    duration: 30,
+    pace: 0.6,
+    start: 1.5,
+    duration: 24,
   },
 };

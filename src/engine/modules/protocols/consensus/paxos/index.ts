@@ -32,6 +32,7 @@ import {
   startPhase1,
 } from './proposer.ts';
 import { type Paxos, type Rules, standardRules } from './rules.ts';
+import { scenes } from './scenes.ts';
 import { discardVolatileState, resetElectionTimer } from './server.ts';
 import {
   createServer,
@@ -75,6 +76,7 @@ export function createPaxos(overrides: Partial<Rules> = {}): Protocol<typeof par
     ],
     channels,
     glyphs,
+    scenes,
     rules: RULES,
     metrics,
     verdict,

@@ -45,6 +45,7 @@ import {
 import { channels, metrics, verdict, warnings } from './metrics.ts';
 import { params, type Values } from './params.ts';
 import { applyDecision, handleDecision, requestDecisions } from './participant.ts';
+import { scenes } from './scenes.ts';
 import {
   COORDINATOR,
   COORDINATOR_TIMER,
@@ -92,6 +93,7 @@ export function createTwoPhaseCommit(overrides: Partial<Rules> = {}): Protocol<t
     actions: [timeOut],
     channels,
     glyphs,
+    scenes,
     rules: RULES,
     metrics,
     verdict,

@@ -27,6 +27,7 @@ import {
   resetFailoverTimer,
   successionRank,
 } from './replica.ts';
+import { scenes } from './scenes.ts';
 import {
   ACK,
   createReplica,
@@ -72,6 +73,7 @@ export const primaryBackup = defineProtocol<typeof params, State>({
     },
   ],
   glyphs,
+  scenes,
   rules: RULES,
   scaling: () =>
     phasesOfCommit({

@@ -1,0 +1,39 @@
+import type { Host } from '../../../../contract/host.ts';
+import type { MatrixCell, Scene, SceneStyle } from '../../../../contract/scene.ts';
+import { agentRows, latestIndices } from '../../shared/agentRows.ts';
+import type { Server, State } from './state.ts';
+
+const SHOWN_SLOTS = 6;
+
+const ACCEPTED: SceneStyle = { label: 'Accepted in ballot b', colour: 'blue', pale: true };
+const CHOSEN: SceneStyle = { label: 'Chosen', colour: 'purple', glyph: '✓' };
+
+function describeSlot({ slotOut, chosen, accepted }: Server, slot: number): MatrixCell | null {
+  if (slot < slotOut || chosen.has(slot)) return { style: CHOSEN };
+  const pvalue = accepted.get(slot);
+  return pvalue ? { style: ACCEPTED, text: `b${pvalue.ballot}` } : null;
+}
+
+const countSlots = ({ slotOut, chosen, accepted }: Server): number =>
+  [...chosen.keys(), ...accepted.keys()].reduce((count, slot) => Math.max(count, slot + 1), slotOut);
+
+/** What each agent has promised, and has accepted or learned for the latest slots. */
+export function scenes({ servers }: State, host: Host): Scene[] {
+  const slots = latestIndices(Math.max(...servers.map(countSlots)), SHOWN_SLOTS);
+  return [
+    {
+      kind: 'matrix',
+      label: 'Log slots, and the ballot promised',
+      main: true,
+      rowTitle: 'Slot',
+      columns: slots.map(String),
+      rows: agentRows(host, (agent) => {
+        const server = servers[agent];
+        return {
+          cells: slots.map((slot) => describeSlot(server, slot)),
+          note: server.promisedBallot < 0 ? undefined : `ballot ${server.promisedBallot}`,
+        };
+      }),
+    },
+  ];
+}
