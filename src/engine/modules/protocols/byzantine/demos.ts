@@ -7,7 +7,7 @@ export const brachaBroadcastDemo: Demo = {
   scenario: { agents: 4, network: latency(1.2), environment: updatesEvery(5.5), faults: [traitors(1)] },
   view: {
     main: 'network',
-    charts: ['protocol.delivered', 'protocol.ready'],
+    charts: ['protocol.echoQuorums', 'protocol.readyQuorums'],
     controls: ['agents', 'faults.0.liars', 'network.meanSeconds', 'network.loss'],
     pace: 0.7,
     duration: 22,
@@ -38,14 +38,15 @@ export const chainedHotstuffDemo: Demo = {
   scenario: {
     agents: 4,
     network: latency(0.02),
-    environment: { id: 'records', rate: 25 },
+    environment: { id: 'records', rate: 40 },
     faults: [traitors(1)],
   },
   view: {
-    main: 'network',
-    charts: ['protocol.committed', 'protocol.view'],
+    main: 'environment',
+    charts: ['protocol.certificatesEach', 'protocol.committed'],
     controls: ['agents', 'faults.0.liars', 'protocol.tenure', 'network.meanSeconds'],
-    pace: 0.06,
+    pace: 0.04,
+    start: 0.1,
     duration: 2,
   },
 };
@@ -56,15 +57,15 @@ export const basicHotstuffDemo: Demo = {
   scenario: {
     agents: 4,
     network: latency(0.02),
-    environment: { id: 'records', rate: 25 },
+    environment: { id: 'records', rate: 40 },
     faults: [traitors(1)],
   },
   view: {
-    main: 'network',
-    charts: ['protocol.committed', 'protocol.view'],
+    main: 'environment',
+    charts: ['protocol.certificatesEach', 'protocol.committed'],
     controls: ['agents', 'faults.0.liars', 'protocol.tenure', 'network.meanSeconds'],
-    pace: 0.06,
-    start: 0.15,
+    pace: 0.03,
+    start: 0.6,
     duration: 2,
   },
 };
@@ -72,27 +73,33 @@ export const basicHotstuffDemo: Demo = {
 export const benOrDemo: Demo = {
   topic: 'byzantine',
   tagline: 'Vote in rounds, and flip a coin if the vote is split',
-  scenario: { agents: 7, network: latency(0.8), environment: noUpdates, faults: [traitors(1)] },
+  scenario: {
+    agents: 7,
+    network: latency(0.8),
+    environment: noUpdates,
+    faults: [{ ...traitors(1), who: 'first' }],
+  },
   view: {
-    main: 'network',
-    charts: ['protocol.ones', 'protocol.flips'],
+    main: 'environment',
+    charts: ['protocol.agreement', 'protocol.flips'],
     controls: ['protocol.coin', 'agents', 'faults.0.liars', 'protocol.ones'],
-    pace: 0.5,
-    duration: 15,
+    pace: 0.3,
+    start: 1.2,
+    duration: 7,
   },
 };
 
 export const brachaAgreementDemo: Demo = {
   topic: 'byzantine',
   tagline: 'Agree on one bit, with up to a third of traitors',
-  opensRules: true,
   scenario: { agents: 4, network: latency(0.6), environment: noUpdates, faults: [traitors(1)] },
   view: {
-    main: 'network',
-    charts: ['protocol.ones', 'world.in-flight'],
+    main: 'environment',
+    charts: ['protocol.agreement', 'protocol.flips'],
     controls: ['protocol.coin', 'agents', 'faults.0.liars', 'protocol.ones'],
-    pace: 0.6,
-    duration: 24,
+    pace: 0.5,
+    start: 3.2,
+    duration: 15,
   },
 };
 
@@ -102,17 +109,17 @@ export const oralMessagesDemo: Demo = {
   tagline: 'Relay the commander’s order to outvote traitors',
   values: { periodSeconds: 3.2 },
   scenario: {
-    agents: 5,
+    agents: 4,
     network: latency(2),
     environment: noUpdates,
     faults: [{ ...traitors(1), who: 'first' }],
   },
   view: {
     main: 'network',
-    charts: ['agents:attacks', 'protocol.oral'],
+    charts: ['protocol.agreement', 'protocol.contradictions'],
     controls: ['agents', 'faults.0.liars', 'protocol.traitorsProvidedFor', 'faults.0.who'],
     colour: 'decision',
-    pace: 0.95,
-    duration: 10,
+    pace: 1.05,
+    duration: 8,
   },
 };

@@ -17,6 +17,7 @@ import { binaryAgreementReporting } from '../shared/binaryAgreementMetrics.ts';
 import { describeMessage, inspect } from './inspect.ts';
 import { broadcastStep, handleResendRequest, handleVote, requestResend, RULES } from './rounds.ts';
 import { maxTolerated, type Rules, standardRules } from './rules.ts';
+import { scenes } from './scenes.ts';
 import {
   type BenOr,
   createAgent,
@@ -64,6 +65,7 @@ export function createBenOr(overrides: Partial<Rules> = {}): Protocol<typeof par
       { id: 'repeat', label: 'Resend request', glyph: 'request', colour: 'grey' },
     ],
     rules: RULES,
+    scenes: (state, host, values) => scenes(context(state, host, values)),
     inspect,
     describeMessage,
     ...binaryAgreementReporting<State, Values>({

@@ -1,7 +1,7 @@
 import { EQUIVOCATING, LYING } from '../../../../contract/host.ts';
 import { fixedSplit, randomSplit } from '../shared/adversary.ts';
 import { addAgent } from '../shared/agentSet.ts';
-import { COIN_RULE, decide, flipCoin } from '../shared/binaryAgreement.ts';
+import { COIN_RULE, decide, flipCoin, recordRoundEnd } from '../shared/binaryAgreement.ts';
 import {
   type BenOr,
   getTally,
@@ -110,6 +110,7 @@ function finishRound(
   const isAdopted = counts[best] >= rules.adoptThreshold(t, byzantine);
   if (isAdopted) host.log?.followed(agent, RULES.adopt);
   self.value = isAdopted ? best : flipCoin(state.decisions, host, values.coin, agent, self.round);
+  recordRoundEnd(state.decisions, agent, self, isAdopted);
 }
 
 /** The paper assumes reliable channels. Here a stuck agent asks the others to resend their votes. */

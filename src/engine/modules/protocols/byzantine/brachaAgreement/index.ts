@@ -19,6 +19,7 @@ import { maxFaulty } from '../shared/quorums.ts';
 import { handleResendRequest, requestResend } from './broadcast.ts';
 import { describeMessage, inspect } from './inspect.ts';
 import { broadcastStep, handleMessage, RULES } from './rounds.ts';
+import { scenes } from './scenes.ts';
 import {
   type Bracha,
   createAgent,
@@ -69,6 +70,7 @@ export const brachaAgreement: Protocol<typeof params, State> = defineProtocol<ty
     { id: 'repeat', label: 'Resend request', glyph: 'request', colour: 'grey' },
   ],
   rules: RULES,
+  scenes: (state, host, values) => scenes(context(state, host, values)),
   inspect,
   describeMessage,
   ...binaryAgreementReporting<State, Values>({

@@ -1,6 +1,6 @@
 // The three steps of a round, and the validation of votes.
 
-import { COIN_RULE, commonCoin, decide, flipCoin } from '../shared/binaryAgreement.ts';
+import { COIN_RULE, commonCoin, decide, flipCoin, recordRoundEnd } from '../shared/binaryAgreement.ts';
 import { broadcast, handleBroadcastMessage } from './broadcast.ts';
 import { type Bracha, broadcastId, DECIDE_FLAG, INITIAL, type StepTally } from './state.ts';
 
@@ -127,6 +127,7 @@ function advance(bracha: Bracha, agent: number): void {
   if (flagged > t) host.log?.followed(agent, RULES.adopt);
   if (flagged > 2 * t) decide(state.decisions, host, agent, best, self.round);
   self.value = flagged > t ? best : flipCoin(state.decisions, host, values.coin, agent, self.round);
+  recordRoundEnd(state.decisions, agent, self, flagged > t);
   self.round += 1;
   self.step = 0;
   broadcastStep(bracha, agent, self.value);

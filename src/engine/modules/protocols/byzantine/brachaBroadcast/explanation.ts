@@ -1,7 +1,7 @@
 import type { AlgorithmRule, Glyph } from '../../../../contract/explanation.ts';
 import type { Host } from '../../../../contract/host.ts';
 import { hasPlainUpdate, newestSlot } from '../../shared/seenSet.ts';
-import { type State, thresholds } from './state.ts';
+import { type State, thresholds, VERSIONS } from './state.ts';
 
 export const RULES = {
   send: { when: 'You have a new update', action: 'Send it to all.' },
@@ -16,6 +16,14 @@ function countMatching(votes: Int32Array, host: Host, agent: number): number {
   const slot = newestSlot(host);
   const index = 2 * (agent * host.items.capacity + slot);
   return Math.max(votes[index], votes[index + 1]);
+}
+
+/** The votes that the agents have for the latest update, as a percentage of those that they need. */
+export function measureQuorums(votes: Int32Array, host: Host, needed: number): number {
+  if (newestSlot(host) < 0) return 0;
+  let sum = 0;
+  for (let agent = 0; agent < host.n; agent++) sum += Math.min(needed, countMatching(votes, host, agent));
+  return (100 * sum) / (needed * host.n);
 }
 
 export const glyphs: Glyph<State>[] = [
@@ -35,5 +43,18 @@ export const glyphs: Glyph<State>[] = [
     applies: (_state, host) => hasPlainUpdate(host),
     read: ({ readies }, host, _values, agent) =>
       Math.min(1, countMatching(readies, host, agent) / thresholds(host.n).deliver),
+  },
+  {
+    kind: 'caption',
+    label: 'Quorum',
+    applies: (_state, host) => hasPlainUpdate(host),
+    read({ echoes, readies, readied, delivered }, host, _values, agent) {
+      const index = agent * host.items.capacity + newestSlot(host);
+      if (delivered[index]) return `value ${VERSIONS[delivered[index] - 1]}`;
+      const { echo, deliver } = thresholds(host.n);
+      return readied[index]
+        ? `${countMatching(readies, host, agent)} of ${deliver} Readies`
+        : `${countMatching(echoes, host, agent)} of ${echo} Echoes`;
+    },
   },
 ];

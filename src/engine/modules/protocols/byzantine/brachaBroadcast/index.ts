@@ -24,7 +24,7 @@ import {
 } from '../../shared/seenSet.ts';
 import { brachaBroadcastDemo } from '../demos.ts';
 import { reliableBroadcastScaling } from '../shared/scaling.ts';
-import { glyphs, RULES } from './explanation.ts';
+import { glyphs, measureQuorums, RULES } from './explanation.ts';
 import { describeMessage, inspect } from './inspect.ts';
 import { clearInstances, createState, recordSender, type State, thresholds, VERSIONS } from './state.ts';
 
@@ -107,6 +107,20 @@ export const bracha = defineProtocol<Record<string, never>, State>({
       better: 'more',
       primary: true,
       read: ({ delivered }, host) => countForNewestItem(delivered, host),
+    },
+    {
+      id: 'echoQuorums',
+      label: 'Echoes collected',
+      unit: '%',
+      help: 'Matching Echoes for the latest update, as a percentage of those that the agents need to send Ready.',
+      read: ({ echoes }, host) => measureQuorums(echoes, host, thresholds(host.n).echo),
+    },
+    {
+      id: 'readyQuorums',
+      label: 'Readies collected',
+      unit: '%',
+      help: 'Matching Readies for the latest update, as a percentage of those that the agents need to deliver it.',
+      read: ({ readies }, host) => measureQuorums(readies, host, thresholds(host.n).deliver),
     },
   ],
   warnings({ n }) {

@@ -35,6 +35,7 @@ import {
 import { createParams, type HotStuffParams, type Values } from './params.ts';
 import { startViewTimer } from './replica.ts';
 import { type Callbacks, createContext, type HotStuff, type Rules, standardRules } from './rules.ts';
+import { createScenes } from './scenes.ts';
 import {
   CLIENT_TIMER,
   createReplica,
@@ -80,6 +81,7 @@ export function createHotStuff(
     ],
     channels,
     glyphs,
+    scenes: createScenes(chained),
     rules: listRules(chained),
     metrics,
     verdict: createVerdict(chained),

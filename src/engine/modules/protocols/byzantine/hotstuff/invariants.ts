@@ -19,8 +19,10 @@ export function checkQC(hotstuff: HotStuff, agent: number, { phase, view, block 
   if (host.byzantine[agent] !== HONEST || view === 0) return;
   const key = view * 4 + phase;
   const other = state.certifiedBlocks.get(key);
-  if (other === undefined) state.certifiedBlocks.set(key, block);
-  else if (other !== block)
+  if (other === undefined) {
+    state.certifiedBlocks.set(key, block);
+    state.certificates += 1;
+  } else if (other !== block)
     recordViolation(
       hotstuff,
       'Quorum intersection',

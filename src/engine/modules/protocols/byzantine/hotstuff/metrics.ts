@@ -50,6 +50,15 @@ export const metrics: HotStuffProtocol['metrics'] = [
     read: ({ highestView }) => highestView,
   },
   {
+    id: 'certificatesEach',
+    label: 'Certificates per block',
+    unit: '',
+    help: 'Quorum certificates formed, divided by blocks executed. It tends to 3 in the basic protocol and to 1 in the chained one.',
+    better: 'less',
+    sinceStartOnly: true,
+    read: ({ certificates, history }) => certificates / Math.max(1, history.length),
+  },
+  {
     id: 'timeouts',
     label: 'View timeouts',
     unit: '',

@@ -85,6 +85,8 @@ export interface State {
   /** View timeouts at honest replicas. */
   timeouts: number;
   highestView: number;
+  /** Distinct QCs that honest replicas have accepted. */
+  certificates: number;
   lastProgressAt: number;
   fakeCount: number;
   /** For the invariant checks: the block certified in each view and phase, and the requests executed. */
@@ -144,6 +146,7 @@ export const createState = ({ n }: Host): State => ({
   sent: new Float64Array(12),
   timeouts: 0,
   highestView: 1,
+  certificates: 0,
   lastProgressAt: 0,
   fakeCount: 0,
   certifiedBlocks: new Map(),

@@ -16,6 +16,7 @@ import { drawnKind, glyphs, RULES } from './explanation.ts';
 import { describeMessage, inspect } from './inspect.ts';
 import { channels, metrics, verdict, warnings } from './metrics.ts';
 import { COMMANDER_PATH, decodePath, extendPath, type Path } from './paths.ts';
+import { scenes } from './scenes.ts';
 import { ATTACK, ORDER_NAMES, params, recursionDepth, RETREAT, type State, type Values } from './state.ts';
 import { agreementScaling } from '../shared/scaling.ts';
 
@@ -47,6 +48,7 @@ export const oralMessages: Protocol<typeof params, State> = defineProtocol<typeo
   // The colours must show what a traitor tells to whom.
   isWrongMessage: () => false,
   glyphs,
+  scenes,
   rules: RULES,
   inspect,
   describeMessage,

@@ -1,7 +1,7 @@
 import { perAgent } from '../../../../contract/channel.ts';
 import { HONEST, type Host } from '../../../../contract/host.ts';
 import type { Protocol } from '../../../../contract/protocol.ts';
-import { countMessages } from './paths.ts';
+import { COMMANDER_PATH, countMessages } from './paths.ts';
 import { ATTACK, ORDER_NAMES, type params, recursionDepth, type State, type Values } from './state.ts';
 
 type OralProtocol = Protocol<typeof params, State>;
@@ -17,6 +17,28 @@ const countLoyal = ({ decided }: State, host: Host): { loyal: number; attack: nu
   }
   return { loyal, attack };
 };
+
+/** Before they decide, lieutenants are counted by the order that the commander gave them. */
+function measureAgreement(state: State, host: Host): number {
+  const counts = [0, 0];
+  for (let agent = 1; agent < host.n; agent++) {
+    if (!host.alive[agent] || host.byzantine[agent] !== HONEST) continue;
+    const order = state.done ? state.decided[agent] : state.received[agent].get(COMMANDER_PATH.code);
+    if (order !== undefined && order >= 0) counts[order] += 1;
+  }
+  return (100 * Math.max(...counts)) / Math.max(1, countLoyal(state, host).loyal);
+}
+
+function countContradictions({ received }: State, { n }: Host): number {
+  let count = 0;
+  for (const orders of received) {
+    const direct = orders.get(COMMANDER_PATH.code);
+    if (direct === undefined) continue;
+    // The code of a path with one relay is that lieutenant's number.
+    for (let relay = 1; relay < n; relay++) if (orders.get(relay) === 1 - direct) count += 1;
+  }
+  return count;
+}
 
 export const channels: OralProtocol['channels'] = [
   {
@@ -59,6 +81,22 @@ export const metrics: OralProtocol['metrics'] = [
     help: 'Loyal lieutenants that decided to attack.',
     primary: true,
     read: (state, host) => countLoyal(state, host).attack,
+  },
+  {
+    id: 'agreement',
+    label: 'Loyal lieutenants that agree',
+    short: 'Agreement',
+    unit: '%',
+    help: 'Percentage of loyal lieutenants with the more common order: the commander’s at first, and then their decision.',
+    better: 'more',
+    read: measureAgreement,
+  },
+  {
+    id: 'contradictions',
+    label: 'Contradictions heard',
+    unit: '',
+    help: 'Orders, relayed once, that differ from what the commander told their receiver.',
+    read: countContradictions,
   },
 ];
 

@@ -53,6 +53,15 @@ export const binaryAgreementParams = {
 
 export const COIN_RULE = { when: 'The round is inconclusive', action: 'Flip a coin for your next value.' };
 
+export const SHOWN_ROUNDS = 4;
+
+/** How an agent came by the value that it has after a round. */
+export interface RoundEnd {
+  round: number;
+  how: 'decide' | 'adopt' | 'coin';
+  value: number;
+}
+
 /** Each agent's input and decision. */
 export interface Decisions {
   inputs: Uint8Array;
@@ -60,6 +69,8 @@ export interface Decisions {
   decided: Int8Array;
   /** 0 if the agent has not decided. */
   decidedInRound: Float64Array;
+  /** For the picture: each agent's latest rounds, up to the one in which it decided. */
+  roundEnds: RoundEnd[][];
   coinSeed: number;
   /** When any agent last completed a step. */
   lastProgressAt: number;
@@ -75,6 +86,7 @@ export function createDecisions(host: Host, ones: number): Decisions {
     inputs,
     decided: new Int8Array(host.n).fill(-1),
     decidedInRound: new Float64Array(host.n),
+    roundEnds: Array.from({ length: host.n }, () => []),
     coinSeed: host.dice.uint32(),
     lastProgressAt: 0,
     flips: 0,
@@ -93,6 +105,18 @@ export function flipCoin(
   host.log?.followed(agent, COIN_RULE);
   decisions.flips += 1;
   return coin === 'common' ? commonCoin(decisions, round) : host.chance.at(agent).below(2);
+}
+
+export function recordRoundEnd(
+  { roundEnds, decided, decidedInRound }: Decisions,
+  agent: number,
+  { round, value }: { round: number; value: number },
+  isAdopted: boolean,
+): void {
+  const ends = roundEnds[agent];
+  if (decided[agent] < 0) ends.push({ round, how: isAdopted ? 'adopt' : 'coin', value });
+  else if (decidedInRound[agent] === round) ends.push({ round, how: 'decide', value });
+  if (ends.length > SHOWN_ROUNDS) ends.shift();
 }
 
 export const commonCoin = ({ coinSeed }: Decisions, round: number): number =>

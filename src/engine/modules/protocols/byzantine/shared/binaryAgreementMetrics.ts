@@ -49,6 +49,15 @@ const honestAgents = ({ n, byzantine }: Host): number[] =>
 export function binaryAgreementReporting<S, V extends CommonValues & ValuesOf<Params>>(
   adapter: ProtocolAdapter<S, V>,
 ): Reporting<S, V> {
+  function shareOfOnes(state: S, host: Host): number {
+    const { decided } = adapter.getDecisions(state);
+    const agents = honestAgents(host);
+    const ones = agents.filter(
+      (agent) => (decided[agent] >= 0 ? decided[agent] : adapter.getAgent(state, agent).value) === 1,
+    );
+    return agents.length === 0 ? 0 : ones.length / agents.length;
+  }
+
   return {
     channels: [
       {
@@ -125,13 +134,18 @@ export function binaryAgreementReporting<S, V extends CommonValues & ValuesOf<Pa
         label: 'Fraction preferring 1',
         unit: '',
         help: 'Fraction of honest agents that prefer or have decided 1.',
+        read: shareOfOnes,
+      },
+      {
+        id: 'agreement',
+        label: 'Honest agents that agree',
+        short: 'Agreement',
+        unit: '%',
+        help: 'Percentage of honest agents that prefer or have decided the more common value.',
+        better: 'more',
         read(state, host) {
-          const { decided } = adapter.getDecisions(state);
-          const agents = honestAgents(host);
-          const ones = agents.filter(
-            (agent) => (decided[agent] >= 0 ? decided[agent] : adapter.getAgent(state, agent).value) === 1,
-          );
-          return agents.length === 0 ? 0 : ones.length / agents.length;
+          const ones = shareOfOnes(state, host);
+          return 100 * Math.max(ones, 1 - ones);
         },
       },
       {

@@ -1,0 +1,54 @@
+import { HONEST } from '../../../../contract/host.ts';
+import type { MatrixCell, MatrixScene, Scene, SceneStyle } from '../../../../contract/scene.ts';
+import { agentRows, listShownAgents } from '../../shared/agentRows.ts';
+import { bitStyle, roundsScene } from '../shared/roundsScene.ts';
+import { type Bracha, broadcastId, DECIDE_FLAG } from './state.ts';
+
+const ECHOED: SceneStyle = { label: '', colour: 'green', pale: true };
+const READIED: SceneStyle = { label: '', colour: 'purple', pale: true };
+const UNJUSTIFIED: SceneStyle = { label: 'Delivered, but not valid yet', colour: 'grey' };
+
+/** How far the vote of `origin` in one step has got at an agent. */
+function describeVote(
+  { state, n, t }: Bracha,
+  agent: number,
+  step: number,
+  origin: number,
+): MatrixCell | null {
+  const { instances, steps } = state.agents[agent];
+  const instance = instances.get(broadcastId(n, step, origin));
+  if (!instance?.echoed) return null;
+  if (!instance.delivered)
+    return instance.readied ? { style: READIED, text: 'Ready' } : { style: ECHOED, text: 'Echo' };
+  if (steps[step].pending.some(({ from }) => from === origin)) return { style: UNJUSTIFIED, text: 'Held' };
+  const vote = instance.readyCounts.findIndex((count) => count > 2 * t);
+  return { style: bitStyle(vote % 2), text: `${vote >= DECIDE_FLAG ? 'Flag' : 'Vote'} ${vote % 2}` };
+}
+
+/** The reliable broadcasts of the step that each honest agent is in. */
+function broadcastsScene(bracha: Bracha): MatrixScene {
+  const { state, host, n, t } = bracha;
+  const origins = listShownAgents(host);
+  const rows = agentRows(host, (agent) => {
+    const { round, step, finished } = state.agents[agent];
+    return {
+      cells: origins.map((origin) => describeVote(bracha, agent, 3 * (round - 1) + step, origin)),
+      note: finished ? 'finished' : `round ${round}, step ${step + 1}`,
+    };
+  });
+  return {
+    kind: 'matrix',
+    label: 'Votes received',
+    caption: `each passes Echo, Ready and validation; ${n - t} valid votes end a step`,
+    main: true,
+    yields: true,
+    minWidth: 420,
+    columns: origins.map((origin) => `From ${origin}${host.byzantine[origin] === HONEST ? '' : ', traitor'}`),
+    rows: rows.filter((_, agent) => host.byzantine[agent] === HONEST),
+  };
+}
+
+export const scenes = (bracha: Bracha): Scene[] => [
+  broadcastsScene(bracha),
+  roundsScene(bracha.state.decisions, bracha.host),
+];

@@ -1,0 +1,160 @@
+import { HONEST, type Host } from '../../../../contract/host.ts';
+import type { MatrixCell, MatrixScene, RowScene, Scene, SceneStyle } from '../../../../contract/scene.ts';
+import { agentRows } from '../../shared/agentRows.ts';
+import { historyAt } from '../../shared/replicatedLog/history.ts';
+import { hasAgent } from '../shared/agentSet.ts';
+import { byzantineQuorum } from '../shared/quorums.ts';
+import { type Block, COMMIT_PHASE, PRE_COMMIT_PHASE, PREPARE_PHASE } from './messages.ts';
+import type { Values } from './params.ts';
+import { leaderOfView, standardRules } from './rules.ts';
+import { GENESIS, type Replica, type State } from './state.ts';
+
+const SHOWN_BLOCKS = 6;
+const VOTING_PHASES = [PREPARE_PHASE, PRE_COMMIT_PHASE, COMMIT_PHASE];
+
+/** A block's stages, each named after the phase that it is in. The colours are those of the phases' messages. */
+const STAGES = [
+  { phase: 'Prepare', label: 'Proposed', colour: 'pink' },
+  { phase: 'Pre-commit', label: 'Certified', colour: 'ochre' },
+  { phase: 'Commit', label: 'Locked', colour: 'purple' },
+  { phase: 'Decide', label: 'Executed', colour: 'blue' },
+] as const;
+const EXECUTED = 3;
+const CERTIFICATE: SceneStyle = { label: 'A quorum has voted', colour: 'green', glyph: '✓' };
+const DELAYED: SceneStyle = { label: 'Needs three views in a row', colour: 'grey' };
+
+function stageStyle(stage: number): SceneStyle {
+  const { label, colour } = STAGES[stage];
+  return { label, colour };
+}
+
+/** The end of the branch with the latest proposal, oldest first, and the honest replica that knows most of it. */
+interface Chain {
+  replica: Replica;
+  blocks: Block[];
+}
+
+function findChain({ replicas, history }: State, { byzantine }: Host): Chain {
+  let [replica, tip] = [replicas[0], GENESIS];
+  for (const [agent, other] of replicas.entries()) {
+    if (byzantine[agent] !== HONEST) continue;
+    for (const block of other.blocks.values()) {
+      const lead = block.view - tip.view || stageOf(other, block) - stageOf(replica, tip);
+      if (lead > 0) [replica, tip] = [other, block];
+    }
+  }
+  const blocks: Block[] = [];
+  let block: Block | undefined = tip;
+  while (block && block.height > 0 && blocks.length < SHOWN_BLOCKS) {
+    blocks.unshift(block);
+    // Executed blocks are pruned from the replica's tree.
+    const executed: Block | undefined = historyAt(history, block.height - 2)?.block;
+    block = executed?.id === block.parent ? executed : replica.blocks.get(block.parent);
+  }
+  return { replica, blocks };
+}
+
+/** An index into STAGES, for a block on the replica's latest branch. */
+function stageOf({ lastExecuted, lockedQC, highQC }: Replica, { height, view }: Block): number {
+  if (height <= lastExecuted.height) return EXECUTED;
+  if (view <= lockedQC.view) return 2;
+  return view <= highQC.view ? 1 : 0;
+}
+
+function chainScene({ replica, blocks }: Chain): RowScene {
+  const stages = blocks.map((block) => stageOf(replica, block));
+  return {
+    kind: 'row',
+    label: 'Chain of blocks',
+    caption: 'each block carries the certificate of its parent',
+    main: true,
+    aboveLabel: 'Certificate',
+    belowLabel: 'Block',
+    isLinked: true,
+    items: blocks.map(({ height }, i) => ({
+      name: `Block ${height}`,
+      above: stages[i] > 0 ? CERTIFICATE : undefined,
+      below: { ...stageStyle(stages[i]), label: '', glyph: String(height) },
+    })),
+    spans: [...new Set(stages)].map((stage) => ({
+      from: stages.indexOf(stage),
+      to: stages.lastIndexOf(stage),
+      ...stageStyle(stage),
+    })),
+  };
+}
+
+/** The phase that each view's proposal starts for the blocks before it, as in Figure 1 of the paper. */
+function pipelineScene({ replica, blocks }: Chain): MatrixScene {
+  const columns = Array.from({ length: SHOWN_BLOCKS }, (_, i) => blocks.at(i));
+  const endsThreeChain = (i: number): boolean =>
+    standardRules.isThreeChain(blocks[i - 3], blocks[i - 2], blocks[i - 1]);
+  const listCells = (block: Block, first: number): (MatrixCell | null)[] => {
+    const isExecuted = stageOf(replica, block) === EXECUTED;
+    const decidedAt = blocks.findIndex((_, i) => isExecuted && i >= first + EXECUTED && endsThreeChain(i));
+    return blocks.map((_, i) => {
+      if (i < first || (decidedAt >= 0 && i > decidedAt)) return null;
+      if (i >= first + EXECUTED && i !== decidedAt) return { style: DELAYED, text: 'Waits' };
+      const stage = Math.min(EXECUTED, i - first);
+      return { style: stageStyle(stage), text: STAGES[stage].phase };
+    });
+  };
+  return {
+    kind: 'matrix',
+    label: 'Pipeline',
+    caption: 'one round of votes moves every unfinished block on by a phase',
+    main: true,
+    yields: true,
+    columns: columns.map((block) => (block ? `View ${block.view}` : '')),
+    rows: columns.map((block, i) => ({
+      label: block ? `Block ${block.height}` : '',
+      cells: block ? listCells(block, i) : [],
+    })),
+  };
+}
+
+/** Each replica's votes for the latest block, and how many of them its leader has counted. */
+function phasesScene({ replicas }: State, host: Host, values: Values, block: Block): MatrixScene {
+  const { view, id, height } = block;
+  const leader = leaderOfView({ n: host.n, values }, Math.max(1, view));
+  const quorum = byzantineQuorum(host.n);
+  const tallies = VOTING_PHASES.map((phase) =>
+    replicas[leader].tallies.find((tally) => tally.phase === phase && tally.block === id),
+  );
+  const rows = agentRows(host, (agent) => {
+    const { lastVotedView, lastExecuted } = replicas[agent];
+    const isHonest = host.byzantine[agent] === HONEST;
+    const votes = tallies.map((tally, stage): MatrixCell | null => {
+      if (tally && hasAgent(tally.signers, agent)) return { style: stageStyle(stage), text: 'Voted' };
+      const isSent = isHonest && view > 0 && lastVotedView[VOTING_PHASES[stage]] === view;
+      return isSent ? { style: { ...stageStyle(stage), label: '', pale: true }, text: 'Sent' } : null;
+    });
+    const hasExecuted = height > 0 && lastExecuted.height >= height;
+    const roles = [isHonest ? '' : 'Byzantine', agent === leader ? 'leader' : ''];
+    return {
+      cells: [...votes, hasExecuted ? { style: stageStyle(EXECUTED), text: 'Executed' } : null],
+      note: roles.filter(Boolean).join(' '),
+    };
+  });
+  const certificates = tallies.map((tally): MatrixCell | null => {
+    if (!tally) return null;
+    return tally.count >= quorum ? { style: CERTIFICATE } : { text: `${tally.count} of ${quorum}` };
+  });
+  return {
+    kind: 'matrix',
+    label: `Votes on block ${Math.max(1, height)}`,
+    caption: `the leader needs ${quorum} votes in each of three phases`,
+    main: true,
+    yields: true,
+    columns: STAGES.map(({ phase }) => phase),
+    rows: [...rows, { label: 'Certificate', isSummary: true, cells: certificates }],
+  };
+}
+
+export const createScenes =
+  (chained: boolean) =>
+  (state: State, host: Host, values: Values): Scene[] => {
+    const chain = findChain(state, host);
+    const tip = chain.blocks.at(-1) ?? GENESIS;
+    return [chainScene(chain), chained ? pipelineScene(chain) : phasesScene(state, host, values, tip)];
+  };

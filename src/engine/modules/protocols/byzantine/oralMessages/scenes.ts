@@ -1,0 +1,33 @@
+import type { Host } from '../../../../contract/host.ts';
+import type { MatrixCell, Scene, SceneStyle } from '../../../../contract/scene.ts';
+import { agentRows, listShownAgents } from '../../shared/agentRows.ts';
+import type { State } from './state.ts';
+
+/** Indexed by order. */
+const ORDERS: readonly SceneStyle[] = [
+  { label: 'Retreat', colour: 'ochre', glyph: 'R' },
+  { label: 'Attack', colour: 'blue', glyph: 'A' },
+];
+
+/** The orders that each lieutenant has from the commander and from one relay, and its decision. */
+export function scenes({ received, decided }: State, host: Host): Scene[] {
+  // The code of a path with at most one relay is the number of its sender.
+  const senders = listShownAgents(host);
+  const rows = agentRows(host, (agent) => {
+    const orders = senders.map((sender): MatrixCell | null => {
+      const order = received[agent].get(sender);
+      return order === undefined ? null : { style: ORDERS[order] };
+    });
+    const decision = decided[agent] < 0 ? null : { style: ORDERS[decided[agent]], mark: 'Majority' };
+    return { cells: [...orders, decision] };
+  });
+  return [
+    {
+      kind: 'matrix',
+      label: 'Orders received',
+      main: true,
+      columns: [...senders.map((sender) => (sender === 0 ? 'Direct' : `Via ${sender}`)), 'Obeys'],
+      rows: rows.slice(1),
+    },
+  ];
+}
