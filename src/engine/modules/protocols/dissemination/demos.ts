@@ -42,15 +42,15 @@ export const rumourDemo: Demo = {
 export const antiEntropyDemo: Demo = {
   topic: 'dissemination',
   tagline: 'Compare notes with a neighbour, and fill the gaps',
+  values: { periodSeconds: 3 },
   scenario: {
-    agents: 20,
-    topology: { id: 'random-regular' },
-    network: { id: 'constant', meanSeconds: 0.65 },
-    environment: updatesEvery(10),
+    agents: 6,
+    network: latency(0.7),
+    environment: updatesEvery(2.5),
   },
   view: {
     main: 'network',
-    charts: ['environment.spread', 'protocol.repaired'],
+    charts: ['protocol.gaps', 'protocol.repaired'],
     controls: [
       'agents',
       'protocol.periodSeconds',
@@ -58,9 +58,10 @@ export const antiEntropyDemo: Demo = {
       'environment.meanSeconds',
       'network.loss',
     ],
-    pace: 1,
-    start: 10,
-    duration: 50,
+    colour: 'learned',
+    pace: 0.7,
+    start: 6,
+    duration: 30,
   },
 };
 
@@ -145,7 +146,7 @@ export const plumtreeDemo: Demo = {
     charts: ['protocol.eagerLinks', 'world.redundant'],
     controls: ['agents', 'protocol.graftDelays', 'environment.meanSeconds', 'network.loss'],
     colour: 'news',
-    pace: 0.55,
-    duration: 20,
+    pace: 1,
+    duration: 30,
   },
 };

@@ -61,10 +61,10 @@ const roleChannel: Channel<ExchangeState> = {
 };
 
 /** The slots of the updates being spread. Items with contents, such as shared experience, are not counted. */
-const listUpdates = ({ items }: Host): number[] =>
+export const listUpdates = ({ items }: Host): number[] =>
   [...items.live.keys()].filter((slot) => items.live[slot] === 1 && items.bodies[slot] === null);
 
-const missingGlyph: Glyph<ExchangeState> = {
+export const missingGlyph: Glyph<ExchangeState> = {
   kind: 'number',
   label: 'Updates missing',
   // With a single update, the colour says the same.

@@ -1,3 +1,4 @@
+import { MAX_GLYPH_AGENTS } from '../../../contract/explanation.ts';
 import type { Host } from '../../../contract/host.ts';
 import { integer } from '../../../contract/params.ts';
 import { defineProtocol } from '../../../contract/protocol.ts';
@@ -9,6 +10,7 @@ import {
   clearAgent,
   clearSlot,
   createSeenSet,
+  hasPlainUpdate,
   hasSeen,
   HEADER_BYTES,
   informedChannel,
@@ -33,6 +35,8 @@ const RULES = {
 
 interface InfectAndDieState extends SeenSet {
   copies: CopyCounts;
+  /** For the picture: the peers to which each agent has sent the latest update. Empty in large runs. */
+  sentTo: number[][];
 }
 
 const params = {
@@ -74,23 +78,36 @@ export const infectAndDie = defineProtocol<typeof params, InfectAndDieState>({
       read: informedChannel,
     },
   ],
-  glyphs: [copiesGlyph],
+  glyphs: [
+    copiesGlyph,
+    {
+      kind: 'links',
+      label: 'Link used, once',
+      colour: 'blue',
+      read: (state, host, _values, agent) =>
+        hasPlainUpdate(host) && hasSeen(state, agent, newestSlot(host)) ? state.sentTo[agent] : [],
+    },
+  ],
   rules: RULES,
 
   inspect: inspectUpdates,
 
-  init: (host) => ({ copies: createCopyCounts(host), ...createSeenSet(host) }),
+  init: (host) => ({
+    copies: createCopyCounts(host),
+    sentTo: Array.from({ length: host.n <= MAX_GLYPH_AGENTS ? host.n : 0 }, () => []),
+    ...createSeenSet(host),
+  }),
 
   share(seen, host, values, agent, slot) {
     if (hasSeen(seen, agent, slot)) return;
     markSeen(seen, agent, slot);
     host.learned(agent, slot, -1);
-    forward(host, values.fanout, agent, slot);
+    forward(seen, host, values.fanout, agent, slot);
   },
 
   receive(seen, host, values, to, from, _kind, slot) {
     countCopy(seen.copies, host, to, slot);
-    if (acceptIfNew(seen, host, to, from, slot)) forward(host, values.fanout, to, slot);
+    if (acceptIfNew(seen, host, to, from, slot)) forward(seen, host, values.fanout, to, slot);
     else host.log?.followed(to, RULES.ignore);
   },
 
@@ -113,9 +130,16 @@ export const infectAndDie = defineProtocol<typeof params, InfectAndDieState>({
   },
 });
 
-function forward(host: Host, fanout: number, agent: number, slot: number): void {
+function forward(
+  { sentTo }: InfectAndDieState,
+  host: Host,
+  fanout: number,
+  agent: number,
+  slot: number,
+): void {
   host.log?.followed(agent, RULES.forward);
   const bytes = HEADER_BYTES + host.items.bytes[slot];
-  for (const peer of sampleNeighbours(host, agent, fanout))
-    host.send(agent, peer, UPDATE, slot, undefined, bytes);
+  const peers = sampleNeighbours(host, agent, fanout);
+  if (host.log && agent < sentTo.length && slot === newestSlot(host)) sentTo[agent] = Array.from(peers);
+  for (const peer of peers) host.send(agent, peer, UPDATE, slot, undefined, bytes);
 }

@@ -5,7 +5,7 @@ export const swimDemo: Demo = {
   topic: 'membership',
   tagline: 'Ping one member at a time, and gossip about failures',
   scenario: {
-    agents: 12,
+    agents: 7,
     network: latency(0.25),
     environment: noUpdates,
     faults: [regularCrashes(1, 40, 34)],
@@ -15,27 +15,29 @@ export const swimDemo: Demo = {
     charts: ['protocol.aware', 'protocol.failed-probes'],
     controls: ['agents', 'protocol.periodSeconds', 'protocol.indirect', 'network.loss'],
     colour: 'belief',
-    pace: 2,
-    duration: 80,
+    pace: 1.2,
+    start: 10,
+    duration: 50,
   },
 };
 
 export const hyparviewDemo: Demo = {
   topic: 'membership',
   tagline: 'Keep a few links, and replace those that fail',
-  values: { active: 4, timeoutSeconds: 5, shuffleSeconds: 15 },
+  values: { active: 3, passive: 3, timeoutSeconds: 3, shuffleSeconds: 10, joinSeconds: 3 },
   scenario: {
-    agents: 16,
+    agents: 8,
     network: latency(0.3),
     environment: noUpdates,
-    faults: [{ ...regularCrashes(12, 24, 16), many: 3 }],
+    faults: [regularCrashes(6, 16, 10)],
   },
   view: {
     main: 'network',
-    charts: ['protocol.neighbours', 'protocol.component'],
-    controls: ['agents', 'protocol.active', 'faults.0.many', 'protocol.timeoutSeconds'],
-    pace: 1.5,
-    duration: 60,
+    charts: ['protocol.neighbours', 'protocol.repairs'],
+    controls: ['agents', 'protocol.active', 'protocol.passive', 'faults.0.many', 'protocol.timeoutSeconds'],
+    pace: 1,
+    start: 4,
+    duration: 40,
   },
 };
 
@@ -47,14 +49,15 @@ export const phiAccrualDemo: Demo = {
     agents: 6,
     network: latency(0.3),
     environment: noUpdates,
-    faults: [regularCrashes(3.5, 18, 8)],
+    faults: [regularCrashes(5, 14, 7)],
   },
   view: {
-    main: 'network',
+    main: 'environment',
     charts: ['agents:phi', 'protocol.suspecting'],
     controls: ['protocol.threshold', 'protocol.deviationSeconds', 'network.loss', 'agents'],
-    pace: 1.5,
-    duration: 45,
+    pace: 1,
+    start: 4.2,
+    duration: 36,
   },
 };
 
@@ -65,7 +68,7 @@ export const heartbeatDemo: Demo = {
   scenario: { agents: 6, network: latency(0.6), environment: noUpdates, faults: [regularCrashes(2, 16, 10)] },
   view: {
     main: 'network',
-    charts: ['protocol.suspecting', 'world.alive'],
+    charts: ['protocol.silence', 'protocol.suspecting'],
     controls: ['protocol.timeoutSeconds', 'protocol.periodSeconds', 'network.loss', 'agents'],
     pace: 1.5,
     duration: 45,

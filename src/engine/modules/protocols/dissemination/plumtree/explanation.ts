@@ -17,7 +17,7 @@ export const glyphs: Glyph<PlumtreeState>[] = [
   copiesGlyph,
   {
     kind: 'links',
-    label: 'Link not pruned',
+    label: 'Eager link',
     colour: 'green',
     read({ overlay: { offsets, targets }, eager }, _host, _values, agent) {
       const start = offsets[agent];

@@ -1,6 +1,8 @@
 import type { AlgorithmRule, Glyph } from '../../../../contract/explanation.ts';
 import type { HyParViewState } from './views.ts';
 
+const MAX_LISTED_SPARES = 4;
+
 export const RULES = {
   join: { when: 'Join arrives', action: 'Link to the newcomer, and announce it on random walks.' },
   walkEnds: {
@@ -19,5 +21,15 @@ export const glyphs: Glyph<HyParViewState>[] = [
     label: 'Link in an active view',
     colour: 'green',
     read: ({ active }, _host, _values, agent) => active[agent],
+  },
+  {
+    kind: 'caption',
+    label: 'Passive view',
+    read({ passive, pendingPeer }, _host, _values, agent) {
+      if (pendingPeer[agent] >= 0) return `asks spare ${pendingPeer[agent]} for a link`;
+      const spares = passive[agent];
+      if (spares.length === 0) return undefined;
+      return spares.length > MAX_LISTED_SPARES ? `${spares.length} spares` : `spares: ${spares.join(', ')}`;
+    },
   },
 ];

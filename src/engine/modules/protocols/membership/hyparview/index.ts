@@ -36,6 +36,7 @@ import {
   type ShufflePayload,
 } from './messages.ts';
 import { params } from './params.ts';
+import { scenes } from './scenes.ts';
 import {
   createHyParViewState,
   findViolation,
@@ -83,6 +84,7 @@ export const hyparview = defineProtocol<typeof params, HyParViewState>({
     { id: 'passive', label: 'Passive members', read: ({ passive }) => passive.map(({ length }) => length) },
   ],
   glyphs,
+  scenes,
   rules: RULES,
   metrics: [
     {
@@ -95,7 +97,7 @@ export const hyparview = defineProtocol<typeof params, HyParViewState>({
     },
     {
       id: 'neighbours',
-      label: 'Active neighbours',
+      label: 'Mean active neighbours',
       unit: '',
       help: 'Mean number of live active neighbours.',
       primary: true,

@@ -37,6 +37,7 @@ import {
 } from './monitors.ts';
 import { params } from './params.ts';
 import { deviationsAt } from './phi.ts';
+import { scenes } from './scenes.ts';
 import { heartbeatScaling } from '../scaling.ts';
 
 const HEARTBEAT = 0;
@@ -107,6 +108,7 @@ export const phiAccrual = defineProtocol<typeof params, PhiAccrualState>({
     },
   ],
   glyphs,
+  scenes,
   rules: RULES,
   metrics: [
     ...detectorMetrics,

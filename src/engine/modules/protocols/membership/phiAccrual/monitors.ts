@@ -71,7 +71,7 @@ export function findLink(
 }
 
 /** Whether enough heartbeats have arrived to compute φ. */
-const hasIntervalEstimate = (
+export const hasIntervalEstimate = (
   { lastHeartbeatAt, windows }: PhiAccrualState,
   values: Values,
   link: number,
@@ -79,7 +79,7 @@ const hasIntervalEstimate = (
   lastHeartbeatAt[link] > Number.NEGATIVE_INFINITY &&
   (values.estimate === 'known' || windows.count[link] >= 2);
 
-function estimateInterval(state: PhiAccrualState, values: Values, link: number): IntervalEstimate {
+export function estimateInterval(state: PhiAccrualState, values: Values, link: number): IntervalEstimate {
   const { leastDeviationSeconds: minDeviation } = values;
   if (values.estimate === 'known')
     return { mean: values.periodSeconds, deviation: Math.max(values.deviationSeconds, 1e-9) };

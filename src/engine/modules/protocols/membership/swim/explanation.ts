@@ -10,6 +10,9 @@ export const RULES = {
   declareDead: { when: 'A suspicion times out', action: 'Declare it dead.' },
 } satisfies Record<string, AlgorithmRule>;
 
+/** With more members, the captions of simultaneous probes would crowd the picture. */
+const MAX_CAPTIONED_MEMBERS = 9;
+
 export const glyphs: Glyph<SwimState>[] = [
   {
     kind: 'arc',
@@ -25,5 +28,19 @@ export const glyphs: Glyph<SwimState>[] = [
     label: 'Members that think it is down',
     applies: ({ counts }) => counts.falseSuspicions > 0,
     read: ({ suspectedBy, deadBy }, _host, _values, agent) => suspectedBy[agent] + deadBy[agent] || undefined,
+  },
+  {
+    kind: 'caption',
+    label: 'Probe',
+    applies: (_state, { n }) => n <= MAX_CAPTIONED_MEMBERS,
+    read({ target, acked, relays, suspicions }, _host, _values, agent) {
+      const isWaiting = target[agent] >= 0 && !acked[agent];
+      if (isWaiting && relays[agent].length > 0) return `asks others to ping ${target[agent]}`;
+      const oldest = suspicions[agent].at(0);
+      if (!oldest) return isWaiting ? `pings ${target[agent]}` : undefined;
+      return oldest.suspectors[0] === agent
+        ? `got no Ack from ${oldest.member}`
+        : `was told about ${oldest.member}`;
+    },
   },
 ];

@@ -22,6 +22,7 @@ import {
   SUSPICION_TIMER,
   type SwimState,
 } from './state.ts';
+import { scenes } from './scenes.ts';
 import { swimScaling } from '../scaling.ts';
 
 /**
@@ -55,6 +56,7 @@ export const swim = defineProtocol<typeof params, SwimState>({
   actions: [timeOut],
   channels,
   glyphs,
+  scenes,
   rules: RULES,
   metrics,
   paceSeconds: (values) => values.periodSeconds / 2,

@@ -36,6 +36,7 @@ export function beginPeriod(state: SwimState, host: Host, values: Values, agent:
     state.sequence[agent] += 1;
     state.acked[agent] = 0;
     state.missingNacks[agent].length = 0;
+    state.relays[agent].length = 0;
     state.counts.probes += 1;
     if (state.crashedAt[target] < Infinity && state.pingedAt[target] === Infinity) {
       state.pingedAt[target] = host.now;
@@ -146,7 +147,8 @@ export function probeIndirectly(state: SwimState, host: Host, values: Values, ag
   const relays = Array.from(host.chance.at(agent).sample(candidates.length, count), (k) => candidates[k]);
   for (const relay of relays)
     send(state, host, values, agent, relay, PING_REQ, state.sequence[agent], agent, target);
-  if (values.health) state.missingNacks[agent] = relays;
+  state.relays[agent] = relays;
+  if (values.health) state.missingNacks[agent] = [...relays];
 }
 
 /** Handles a message that belongs to probe number `sequence` of `target` by `origin`. */

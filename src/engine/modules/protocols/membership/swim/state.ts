@@ -63,8 +63,10 @@ export interface SwimState {
   itemBuffer: { slot: number; timesSent: number }[][];
   seen: SeenSet;
 
-  // The remaining fields serve metrics and checks. No agent reads them.
+  // The remaining fields serve metrics, checks and the picture. No agent reads them.
 
+  /** The members that each agent has asked to ping the target of its current probe. */
+  relays: number[][];
   /** The number of running agents that have marked each member as suspect, and as dead. */
   suspectedBy: Int32Array;
   deadBy: Int32Array;
@@ -135,6 +137,7 @@ export function* createSwimState(host: Host, values: Values): Resumable<SwimStat
     updateBuffer: createLists(),
     itemBuffer: createLists(),
     seen: createSeenSet(host),
+    relays: createLists(),
     suspectedBy: new Int32Array(n),
     deadBy: new Int32Array(n),
     crashedAt: new Float64Array(n).fill(Infinity),

@@ -1,12 +1,12 @@
-import type { AlgorithmRule } from '../../../contract/explanation.ts';
-import type { Host } from '../../../contract/host.ts';
-import type { ValuesOf } from '../../../contract/params.ts';
-import { defineProtocol } from '../../../contract/protocol.ts';
-import { fields } from '../shared/details.ts';
-import { forEachAlive } from '../shared/forEachAlive.ts';
-import { contactLoss, mode, periodSeconds, randomNeighbour, timing } from '../shared/gossipTiming.ts';
-import { countUpdatesInMessage } from '../shared/inspectUpdates.ts';
-import { type BitArray, HEADER_BYTES } from '../shared/seenSet.ts';
+import type { AlgorithmRule } from '../../../../contract/explanation.ts';
+import type { Host } from '../../../../contract/host.ts';
+import type { ValuesOf } from '../../../../contract/params.ts';
+import { defineProtocol } from '../../../../contract/protocol.ts';
+import { fields } from '../../shared/details.ts';
+import { forEachAlive } from '../../shared/forEachAlive.ts';
+import { contactLoss, mode, periodSeconds, randomNeighbour, timing } from '../../shared/gossipTiming.ts';
+import { countUpdatesInMessage } from '../../shared/inspectUpdates.ts';
+import { type BitArray, HEADER_BYTES } from '../../shared/seenSet.ts';
 import {
   acceptSet,
   copyWords,
@@ -17,16 +17,19 @@ import {
   sendSet,
   setMessageBytes,
   type SetPayload,
-} from '../shared/updateSets.ts';
-import { antiEntropyDemo } from './demos.ts';
+} from '../../shared/updateSets.ts';
+import { antiEntropyDemo } from '../demos.ts';
 import {
   createExchangeHooks,
   createExchangeState,
   type ExchangeState,
   failedContactsMetric,
+  listUpdates,
+  missingGlyph,
   roundsMetric,
-} from './exchange.ts';
-import { antiEntropyScaling } from './scaling.ts';
+} from '../exchange.ts';
+import { antiEntropyScaling } from '../scaling.ts';
+import { digestGlyph, scenes } from './explanation.ts';
 
 const DIGEST = 0;
 const REQUEST = 1;
@@ -104,10 +107,21 @@ export const antiEntropy = defineProtocol<typeof params, AntiEntropyState>({
       help: 'Missing updates received through a digest exchange.',
       read: ({ repaired }) => repaired,
     },
+    {
+      id: 'gaps',
+      label: 'Gaps in the digests',
+      unit: '',
+      help: 'Updates that agents have yet to receive, summed over all agents.',
+      better: 'less',
+      read: (_state, host) =>
+        listUpdates(host).reduce((sum, slot) => sum + host.n - host.items.reached[slot], 0),
+    },
     failedContactsMetric,
     roundsMetric,
   ],
   ...createExchangeHooks<AntiEntropyState, Values>(sendDigest),
+  glyphs: [missingGlyph, digestGlyph],
+  scenes,
 
   // The spread comes last for speed, as in gossip/index.ts.
   init: (host) => ({ repaired: 0, ...createExchangeState(host) }),

@@ -1,13 +1,18 @@
-import type { Host } from '../../../contract/host.ts';
-import { number, type ValuesOf } from '../../../contract/params.ts';
-import { defineProtocol } from '../../../contract/protocol.ts';
-import { isPauseDue } from '../../../contract/resumable.ts';
-import { formatAgent, tableOf } from '../shared/details.ts';
-import { describePiggyback } from '../shared/inspectUpdates.ts';
-import { acceptPiggyback, bytesWithPiggyback, createPiggyback, piggybackHooks } from '../shared/piggyback.ts';
-import { clearAgent, createSeenSet, type SeenSet } from '../shared/seenSet.ts';
-import type { SetPayload } from '../shared/updateSets.ts';
-import { heartbeatDemo } from './demos.ts';
+import type { Host } from '../../../../contract/host.ts';
+import { number, type ValuesOf } from '../../../../contract/params.ts';
+import { defineProtocol } from '../../../../contract/protocol.ts';
+import { isPauseDue } from '../../../../contract/resumable.ts';
+import { formatAgent, tableOf } from '../../shared/details.ts';
+import { describePiggyback } from '../../shared/inspectUpdates.ts';
+import {
+  acceptPiggyback,
+  bytesWithPiggyback,
+  createPiggyback,
+  piggybackHooks,
+} from '../../shared/piggyback.ts';
+import { clearAgent, createSeenSet, type SeenSet } from '../../shared/seenSet.ts';
+import type { SetPayload } from '../../shared/updateSets.ts';
+import { heartbeatDemo } from '../demos.ts';
 import {
   beginSuspicion,
   createDetectorStats,
@@ -20,9 +25,10 @@ import {
   recordCrash,
   recordRestart,
   WITHDRAW_RULE,
-} from './detectorStats.ts';
-import { heartbeatScaling } from './scaling.ts';
-import { suspectAction } from './suspectAction.ts';
+} from '../detectorStats.ts';
+import { heartbeatScaling } from '../scaling.ts';
+import { suspectAction } from '../suspectAction.ts';
+import { timersScene } from './scenes.ts';
 
 const HEARTBEAT = 0;
 
@@ -66,6 +72,8 @@ interface HeartbeatState extends DetectorStats {
   /** When agent a last received a heartbeat from agent b, and whether it suspects b, at index a × n + b. */
   lastHeartbeatAt: Float64Array;
   suspects: Uint8Array;
+  /** When any agent last received a heartbeat from each agent. */
+  lastHeardAt: Float64Array;
   seen: SeenSet;
   heartbeatRounds: number;
 }
@@ -120,9 +128,19 @@ export const heartbeat = defineProtocol<typeof params, HeartbeatState>({
         describeSuspects([...alive.keys()].filter((peer) => suspects[agent * n + peer] === 1)),
     },
   ],
+  scenes: ({ lastHeartbeatAt, suspects }, host, { timeoutSeconds }) => [
+    timersScene(lastHeartbeatAt, suspects, host, timeoutSeconds),
+  ],
   rules: RULES,
   metrics: [
     ...detectorMetrics,
+    {
+      id: 'silence',
+      label: 'Longest silence',
+      unit: 's',
+      help: 'The longest that any agent has now gone without one of its heartbeats arriving anywhere.',
+      read: ({ lastHeardAt }, { now }) => now - Math.min(...lastHeardAt),
+    },
     {
       id: 'load',
       label: 'Heartbeats per agent',
@@ -151,6 +169,7 @@ export const heartbeat = defineProtocol<typeof params, HeartbeatState>({
       ...createDetectorStats(host),
       lastHeartbeatAt: new Float64Array(host.n * host.n),
       suspects: new Uint8Array(host.n * host.n),
+      lastHeardAt: new Float64Array(host.n),
       seen: createSeenSet(host),
       heartbeatRounds: 0,
     };
@@ -183,6 +202,7 @@ export const heartbeat = defineProtocol<typeof params, HeartbeatState>({
     // Lets an adaptive-timeout mitigation observe the interval.
     host.waited(to, from, host.now - state.lastHeartbeatAt[index], true);
     state.lastHeartbeatAt[index] = host.now;
+    state.lastHeardAt[from] = host.now;
     host.log?.followed(to, state.suspects[index] ? RULES.withdraw : RULES.reset);
     if (state.suspects[index]) {
       state.suspects[index] = 0;

@@ -1,0 +1,45 @@
+import type { Glyph } from '../../../../contract/explanation.ts';
+import type { Host } from '../../../../contract/host.ts';
+import type { MatrixCell, Scene, SceneStyle } from '../../../../contract/scene.ts';
+import { agentRows } from '../../shared/agentRows.ts';
+import { hasSeen } from '../../shared/seenSet.ts';
+import { type ExchangeState, listUpdates } from '../exchange.ts';
+
+const SHOWN_UPDATES = 6;
+
+const HELD: SceneStyle = { label: 'Has it', colour: 'blue', glyph: '✓' };
+const REPAIRED: SceneStyle = { label: 'New this round', colour: 'pink', glyph: '+' };
+
+/** The slots of the latest updates, oldest first. */
+const listLatest = (host: Host): number[] =>
+  listUpdates(host)
+    .sort((a, b) => host.items.serial[a] - host.items.serial[b])
+    .slice(-SHOWN_UPDATES);
+
+export const digestGlyph: Glyph<ExchangeState> = {
+  kind: 'caption',
+  label: 'Digest',
+  read({ seen }, host, _values, agent) {
+    const held = listLatest(host).filter((slot) => hasSeen(seen, agent, slot));
+    return `digest {${held.map((slot) => host.items.serial[slot] + 1).join(', ')}}`;
+  },
+};
+
+/** The latest updates in each agent's digest. */
+export function scenes({ seen, newThisRound }: ExchangeState, host: Host): Scene[] {
+  const slots = listLatest(host);
+  if (slots.length === 0) return [];
+  const fresh = { words: seen.words, bits: newThisRound };
+  const describe = (agent: number, slot: number): MatrixCell | null =>
+    hasSeen(seen, agent, slot) ? { style: hasSeen(fresh, agent, slot) ? REPAIRED : HELD } : null;
+  return [
+    {
+      kind: 'matrix',
+      label: 'Digests',
+      main: true,
+      rowTitle: 'Update',
+      columns: slots.map((slot) => String(host.items.serial[slot] + 1)),
+      rows: agentRows(host, (agent) => ({ cells: slots.map((slot) => describe(agent, slot)) })),
+    },
+  ];
+}

@@ -1,0 +1,43 @@
+import type { Host } from '../../../../contract/host.ts';
+import type { MatrixCell, Scene, SceneStyle } from '../../../../contract/scene.ts';
+import { agentRows } from '../../shared/agentRows.ts';
+import { DEAD, type SwimState } from './state.ts';
+
+const WAITING: SceneStyle = { label: 'No Ack yet', colour: 'grey' };
+const ACKED: SceneStyle = { label: 'Acked', colour: 'blue', pale: true };
+const INDIRECT: SceneStyle = { label: '', colour: 'green' };
+const OWN_SUSPICION: SceneStyle = { label: '', colour: 'ochre' };
+const HEARD_SUSPICION: SceneStyle = { label: 'Piggybacked', colour: 'ochre', pale: true };
+const DECLARED_DEAD: SceneStyle = { label: '', colour: 'blue' };
+
+/** The agent's oldest suspicion, or else a member that it has marked dead. */
+function describeBelief({ suspicions, status }: SwimState, { n }: Host, agent: number): MatrixCell | null {
+  const oldest = suspicions[agent].at(0);
+  if (oldest) {
+    const style = oldest.suspectors[0] === agent ? OWN_SUSPICION : HEARD_SUSPICION;
+    return { style, text: `${oldest.member} suspect` };
+  }
+  const dead = status.subarray(agent * n, (agent + 1) * n).indexOf(DEAD);
+  return dead < 0 ? null : { style: DECLARED_DEAD, text: `${dead} dead` };
+}
+
+/** Each agent's probe in its current period, and what it believes. */
+export const scenes = (state: SwimState, host: Host): Scene[] => [
+  {
+    kind: 'matrix',
+    label: 'Probes',
+    main: true,
+    columns: ['Ping to', 'Ping-req via', 'Belief'],
+    rows: agentRows(host, (agent) => {
+      if (!host.alive[agent]) return { cells: [] };
+      const [target, relays] = [state.target[agent], state.relays[agent]];
+      return {
+        cells: [
+          target < 0 ? null : { style: state.acked[agent] ? ACKED : WAITING, text: String(target) },
+          target < 0 || relays.length === 0 ? null : { style: INDIRECT, text: relays.join(', ') },
+          describeBelief(state, host, agent),
+        ],
+      };
+    }),
+  },
+];
