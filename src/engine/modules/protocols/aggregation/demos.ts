@@ -5,7 +5,7 @@ export const pushSumDemo: Demo = {
   topic: 'aggregation',
   tagline: 'Pass on half of a sum and a weight to find the mean',
   scenario: {
-    agents: 24,
+    agents: 8,
     topology: { id: 'random-regular' },
     network: { id: 'constant', meanSeconds: 0.9 },
     environment: noUpdates,
@@ -14,16 +14,18 @@ export const pushSumDemo: Demo = {
     main: 'network',
     charts: ['agents:value', 'protocol.error'],
     controls: ['agents', 'topology.degree', 'network.loss', 'protocol.initial'],
-    pace: 1,
-    duration: 40,
+    layout: 'ring',
+    size: 'weight',
+    pace: 0.7,
+    duration: 20,
   },
 };
 
 export const pairwiseAveragingDemo: Demo = {
   topic: 'aggregation',
   tagline: 'Two neighbours at a time take their mean',
-  values: { periodSeconds: 3 },
-  scenario: { agents: 16, topology: { id: 'grid' }, network: latency(0.4), environment: noUpdates },
+  values: { periodSeconds: 6 },
+  scenario: { agents: 9, topology: { id: 'grid' }, network: latency(0.4), environment: noUpdates },
   view: {
     main: 'network',
     charts: ['agents:value', 'protocol.error'],

@@ -12,6 +12,7 @@ import { exchangeGlyph, listExchangeRules } from '../shared/pairwise/explanation
 import { createPairwiseHooks, pairwiseTimers } from '../shared/pairwise/hooks.ts';
 import { describeExchange, pairwiseMessages } from '../shared/pairwise/messages.ts';
 import { pairwiseParams } from '../shared/pairwise/params.ts';
+import { exchangesScene } from '../shared/pairwise/scene.ts';
 import {
   createPairwiseMetrics,
   createPairwiseState,
@@ -65,6 +66,9 @@ export const pairwiseAveraging = defineProtocol<typeof params, PairwiseAveraging
   glyphs: [
     { kind: 'number', label: 'Current value', read: ({ x }, _host, _values, agent) => x[agent] },
     exchangeGlyph,
+  ],
+  scenes: (state) => [
+    { ...exchangesScene(state, (value) => ({ value })), valueRange: [state.low, state.high] },
   ],
   rules: listExchangeRules({ average }),
   metrics: [...errorMetrics, ...createPairwiseMetrics(rule)],

@@ -97,7 +97,7 @@ export const pushSum = defineProtocol<typeof params, PushSumState>({
   demo: pushSumDemo,
   params,
   actions: byzantineActions,
-  messages: [{ id: 'share', label: 'Half of what the sender holds', glyph: 'payload' }],
+  messages: [{ id: 'share', label: 'Half of sum and weight', glyph: 'payload' }],
   inspect: ({ s, initial, truth }, _host, _values, agent) =>
     fields({ 'Sum s': s[agent], 'Initial value': initial[agent], 'True mean': truth.mean }),
   describeMessage: (_kind, sum, payload) =>
@@ -112,6 +112,11 @@ export const pushSum = defineProtocol<typeof params, PushSumState>({
       kind: 'number',
       label: 'Sum held ÷ weight held',
       read: ({ s, w }, _host, _values, agent) => s[agent] / w[agent],
+    },
+    {
+      kind: 'caption',
+      label: 'Sum and weight',
+      read: ({ s, w }, _host, _values, agent) => `sum ${shorten(s[agent])} ÷ weight ${shorten(w[agent])}`,
     },
   ],
   rules: RULES,
@@ -225,6 +230,8 @@ export const pushSum = defineProtocol<typeof params, PushSumState>({
 
   verdict: (state, host) => averagingVerdict(computeEstimates(state), state.truth, host),
 });
+
+const shorten = (value: number): number => Number(value.toPrecision(3));
 
 const readWeight = (payload: PushPayload): number => (typeof payload === 'number' ? payload : payload.w);
 

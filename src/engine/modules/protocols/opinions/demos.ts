@@ -5,20 +5,20 @@ import { latency, noUpdates } from '../shared/demos.ts';
 export const opinionDynamicsDemo: Demo = {
   topic: 'opinions',
   tagline: 'Move towards the opinions of your neighbours',
-  values: { initial: 'index', periodSeconds: 1 },
+  values: { initial: 'index', periodSeconds: 1, openness: 0.9 },
   scenario: {
-    agents: 12,
-    topology: { id: 'stochastic-block', clusters: 2, inside: 3, outside: 0.5 },
-    network: { id: 'constant', meanSeconds: 0.8 },
+    agents: 10,
+    topology: { id: 'stochastic-block', clusters: 2, inside: 3, outside: 0.3 },
+    network: { id: 'constant', meanSeconds: 0.5 },
     environment: noUpdates,
   },
   view: {
     main: 'network',
     charts: ['agents:value', 'protocol.extent'],
     controls: ['protocol.openness', 'protocol.stubborn', 'protocol.self', 'agents'],
-    layout: 'ring',
-    pace: 0.5,
-    duration: 20,
+    layout: 'force',
+    pace: 0.45,
+    duration: 15,
     scaling: { measure: 'consensus-time', against: 'topology.outside', from: 1, to: 5, steps: 5, seeds: 6 },
   },
 };
@@ -34,6 +34,7 @@ export const voterDemo: Demo = {
     pace: 2,
     duration: 90,
     window: 10,
+    ranges: { 'protocol.share-a': { y: [0, 100] } },
   },
 };
 
@@ -54,8 +55,8 @@ export const majorityDynamicsDemo: Demo = {
 export const majorityGossipDemo: Demo = {
   topic: 'opinions',
   tagline: 'Opposite votes cancel, so the exact majority wins',
-  values: { share: 0.6, periodSeconds: 3 },
-  scenario: { agents: 25, topology: { id: 'grid' }, network: latency(0.3), environment: noUpdates },
+  values: { periodSeconds: 6 },
+  scenario: { agents: 9, topology: { id: 'grid' }, network: latency(0.2), environment: noUpdates },
   view: {
     main: 'network',
     charts: ['protocol.share-a', 'protocol.strong'],

@@ -1,13 +1,16 @@
 import { number } from '../../../contract/params.ts';
 import { defineProtocol } from '../../../contract/protocol.ts';
+import type { MatrixCell } from '../../../contract/scene.ts';
 import { byzantineActions } from '../shared/byzantineActions.ts';
 import { exchangeGlyph, listExchangeRules } from '../shared/pairwise/explanation.ts';
 import { createPairwiseHooks, pairwiseTimers } from '../shared/pairwise/hooks.ts';
 import { describeExchange, pairwiseMessages } from '../shared/pairwise/messages.ts';
 import { pairwiseParams } from '../shared/pairwise/params.ts';
+import { exchangesScene } from '../shared/pairwise/scene.ts';
 import {
   createPairwiseMetrics,
   createPairwiseState,
+  type Exchange,
   type ExchangeRule,
   type PairwiseState,
 } from '../shared/pairwise/state.ts';
@@ -64,6 +67,21 @@ const params = {
 
 const supportsA = (state: number): boolean => state === STRONG_A || state === WEAK_A;
 
+function describeVote(vote: number): MatrixCell {
+  const [isA, isStrong] = [supportsA(vote), rule.mass(vote) !== 0];
+  const letter = isA ? 'A' : 'B';
+  return {
+    style: { label: voteNames[vote] ?? 'forged vote', colour: isA ? 'blue' : 'ochre', pale: !isStrong },
+    text: isStrong ? letter : letter.toLowerCase(),
+  };
+}
+
+function nameOutcome({ before }: Exchange): string {
+  const response = rule.explain(...before);
+  if (response === RESPONSES.cancel) return 'cancel';
+  return response === RESPONSES.convert ? 'convert' : 'swap';
+}
+
 /**
  * Binary interval consensus, a four-state protocol that finds the exact majority. Every agent starts with a
  * strong vote. Opposite strong votes cancel into weak ones, which conserves the lead of A over B, and the
@@ -96,6 +114,7 @@ export const majorityGossip = defineProtocol<typeof params, PairwiseState>({
     },
   ],
   glyphs: [exchangeGlyph],
+  scenes: (state) => [exchangesScene(state, describeVote, nameOutcome)],
   rules: listExchangeRules(RESPONSES),
   metrics: [
     {

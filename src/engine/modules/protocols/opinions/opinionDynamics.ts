@@ -79,7 +79,15 @@ export const opinionDynamics = defineProtocol<typeof params, OpinionDynamicsStat
       read: ({ x, initial }) => x.map((value, agent) => value - initial[agent]),
     },
   ],
-  glyphs: [valueGlyph('Current opinion')],
+  glyphs: [
+    valueGlyph('Current opinion'),
+    {
+      kind: 'caption',
+      label: 'Initial opinion',
+      read: ({ initial }, _host, { openness }, agent) =>
+        `${openness < 1 ? 'anchored to' : 'began at'} ${Number(initial[agent].toPrecision(3))}`,
+    },
+  ],
   rules: RULES,
   metrics: [
     {

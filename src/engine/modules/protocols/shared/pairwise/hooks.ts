@@ -9,7 +9,7 @@ import { clearAgent } from '../seenSet.ts';
 import { EXCHANGE_RULES } from './explanation.ts';
 import { BUSY, type ExchangePayload, readRequestId, REPLY, REQUEST } from './messages.ts';
 import type { pairwiseParams, PairwiseValues } from './params.ts';
-import { type ExchangeRule, massDrift, type PairwiseState } from './state.ts';
+import { type ExchangeRule, massDrift, type PairwiseState, SHOWN_EXCHANGES } from './state.ts';
 
 const CLOCK_TIMER = 0;
 const REPLY_TIMER = 1;
@@ -155,6 +155,14 @@ function receiveRequest(
   host.log?.followed(responder, rule.explain(state.x[responder], value));
   const [responderValue, initiatorValue] = rule.exchange(state.x[responder], value);
   state.exchanges += 1;
+  if (host.log) {
+    state.recent.unshift({
+      agents: [responder, initiator],
+      before: [state.x[responder], value],
+      after: [responderValue, initiatorValue],
+    });
+    state.recent.splice(SHOWN_EXCHANGES);
+  }
   state.outstandingMass += rule.mass(initiatorValue) - rule.mass(value);
   state.x[responder] = responderValue;
   send(state, host, responder, initiator, REPLY, initiatorValue, requestId);

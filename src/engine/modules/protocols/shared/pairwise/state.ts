@@ -15,6 +15,15 @@ export interface ExchangeRule {
   mass(value: number): number;
 }
 
+export const SHOWN_EXCHANGES = 5;
+
+/** Each pair has the responder first. */
+export interface Exchange {
+  agents: readonly [number, number];
+  before: readonly [number, number];
+  after: readonly [number, number];
+}
+
 export interface PairwiseState {
   /** Each agent's current value. */
   x: Float64Array;
@@ -37,6 +46,8 @@ export interface PairwiseState {
   outstandingMass: number;
   /** The last request id handled, keyed by responder × n + initiator. Kept only if the network duplicates. */
   lastHandled: Map<number, number>;
+  /** For the picture: the latest exchanges, newest first. Empty in a run that is not recorded. */
+  recent: Exchange[];
   seen: SeenSet;
   messagesReceived: number;
   exchanges: number;
@@ -67,6 +78,7 @@ export function createPairwiseState(host: Host, x: Float64Array, { mass }: Excha
     lastRequestId: 0,
     outstandingMass: 0,
     lastHandled: new Map(),
+    recent: [],
     seen: createSeenSet(host),
     messagesReceived: 0,
     exchanges: 0,
