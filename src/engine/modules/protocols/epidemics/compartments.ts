@@ -41,23 +41,30 @@ export interface EpidemicState {
   carriedSlot: Int32Array;
   /** For the picture: who last infected each agent, or -1. Empty in large populations. */
   infectedBy: Int32Array;
+  /** For the picture: how often each agent has been infected. Empty in large populations. */
+  timesInfected: Int32Array;
   infective: number;
   removed: number;
   /** The highest value of `infective` so far. */
   peak: number;
   infections: number;
+  /** Infections of an agent that had already had the same outbreak. */
+  reinfections: number;
 }
 
 export function createEpidemicState(host: Host): EpidemicState {
+  const traced = host.n <= MAX_TRACED_AGENTS ? host.n : 0;
   return {
     seen: createSeenSet(host),
     compartment: new Uint8Array(host.n),
     carriedSlot: new Int32Array(host.n).fill(-1),
-    infectedBy: new Int32Array(host.n <= MAX_TRACED_AGENTS ? host.n : 0).fill(-1),
+    infectedBy: new Int32Array(traced).fill(-1),
+    timesInfected: new Int32Array(traced),
     infective: 0,
     removed: 0,
     peak: 0,
     infections: 0,
+    reinfections: 0,
   };
 }
 
@@ -66,11 +73,15 @@ export function infect(state: EpidemicState, host: Host, agent: number, slot: nu
   if (state.compartment[agent] !== SUSCEPTIBLE) return false;
   state.compartment[agent] = INFECTIVE;
   state.carriedSlot[agent] = slot;
-  if (agent < state.infectedBy.length) state.infectedBy[agent] = from;
+  if (agent < state.infectedBy.length) {
+    state.infectedBy[agent] = from;
+    state.timesInfected[agent] += 1;
+  }
   state.infective += 1;
   state.infections += 1;
   if (state.infective > state.peak) state.peak = state.infective;
-  if (!hasSeen(state.seen, agent, slot)) {
+  if (hasSeen(state.seen, agent, slot)) state.reinfections += 1;
+  else {
     markSeen(state.seen, agent, slot);
     host.learned(agent, slot, from);
   }

@@ -23,18 +23,21 @@ export const sirDemo: Demo = {
 export const sisDemo: Demo = {
   topic: 'epidemics',
   tagline: 'An infection without immunity, which can persist',
+  values: { contactRate: 0.8, recoverySeconds: 3 },
   scenario: {
-    agents: 144,
+    agents: 49,
     topology: { id: 'grid', neighbourhood: 'moore' },
     network: latency(0.3),
-    environment: { id: 'facts', limit: 1, witnesses: 0.05 },
+    environment: { id: 'facts', limit: 1, witnesses: 0.12 },
   },
   view: {
     main: 'network',
-    charts: ['protocol.infective', 'protocol.reproduction'],
+    charts: ['protocol.infective', 'protocol.reinfections'],
     controls: ['protocol.contactRate', 'protocol.recoverySeconds', 'agents', 'environment.witnesses'],
-    pace: 2,
-    duration: 80,
+    colour: 'history',
+    pace: 1.8,
+    duration: 60,
+    window: 0,
   },
 };
 
@@ -50,7 +53,7 @@ export const reedFrostDemo: Demo = {
   },
   view: {
     main: 'network',
-    charts: ['protocol.removed', 'protocol.infective'],
+    charts: ['protocol.generation', 'protocol.removed'],
     controls: ['protocol.chance', 'agents', 'environment.witnesses'],
     pace: 0.5,
     duration: 15,

@@ -1,4 +1,6 @@
+import type { Channel } from '../../../contract/channel.ts';
 import type { AlgorithmRule, Glyph } from '../../../contract/explanation.ts';
+import { hasSeenAny } from '../shared/seenSet.ts';
 import { type EpidemicState, SUSCEPTIBLE } from './compartments.ts';
 
 const INFECTION_RULES = {
@@ -40,3 +42,20 @@ export const glyphs: Glyph<EpidemicState>[] = [
       compartment[agent] === SUSCEPTIBLE ? [] : [infectedBy[agent]],
   },
 ];
+
+export const timesInfectedGlyph: Glyph<EpidemicState> = {
+  kind: 'number',
+  label: 'Times infected',
+  applies: ({ timesInfected }) => timesInfected.length > 0,
+  read: ({ timesInfected }, _host, _values, agent) => timesInfected[agent],
+};
+
+/** The compartments of SIS, with the susceptible agents split by whether they have been infected. */
+export const reinfectionChannel: Channel<EpidemicState> = {
+  id: 'history',
+  label: 'Infection history',
+  categories: ['never infected', 'infected', 'susceptible again'],
+  colours: ['grey', 'ochre', 'paleBlue'],
+  read: ({ compartment, seen }) =>
+    compartment.map((state, agent) => (state === SUSCEPTIBLE && hasSeenAny(seen, agent) ? 2 : state)),
+};

@@ -1,5 +1,6 @@
 import type { Entry } from '../../../contract/entry.ts';
 import type { Host } from '../../../contract/host.ts';
+import type { Metric } from '../../../contract/metric.ts';
 import { number, type ValuesOf } from '../../../contract/params.ts';
 import { defineProtocol, type Protocol } from '../../../contract/protocol.ts';
 import { randomNeighbour } from '../shared/gossipTiming.ts';
@@ -22,7 +23,7 @@ import {
   susceptiblePercent,
   transmit,
 } from './compartments.ts';
-import { glyphs, SIR_RULES, SIS_RULES } from './explanation.ts';
+import { glyphs, reinfectionChannel, SIR_RULES, SIS_RULES, timesInfectedGlyph } from './explanation.ts';
 import { sirScaling, sisScaling } from './scaling.ts';
 import { outbreakScenes } from './scenes.ts';
 
@@ -56,6 +57,15 @@ const params = {
 };
 type Values = ValuesOf<typeof params>;
 
+const reinfectionsMetric: Metric<EpidemicState> = {
+  id: 'reinfections',
+  label: 'Reinfections',
+  unit: '%',
+  help: 'Percentage of infections that struck an agent that had recovered before.',
+  count: ({ infections }) => infections,
+  read: ({ infections, reinfections }) => (100 * reinfections) / Math.max(1, infections),
+};
+
 interface Variant extends Omit<Entry, 'params'> {
   /**
    * The compartment that an agent enters when it recovers. This is the only difference between SIR and SIS.
@@ -81,21 +91,23 @@ export function createMarkovEpidemic(variant: Variant): Protocol<typeof params, 
     params,
     messages: [{ id: 'infection', label: 'Contact', glyph: 'alarm', colour: 'ink' }],
     rules,
-    glyphs,
+    glyphs: nextCompartment === REMOVED ? glyphs : [...glyphs, timesInfectedGlyph],
     scaling: nextCompartment === REMOVED ? sirScaling : sisScaling,
     inspect: ({ seen }, host, values, agent) => inspectUpdates(seen, host, values, agent),
     describeMessage: describeUpdate,
     timers: ['contact', 'recover'],
     actions: epidemicActions,
-    channels: [
+    channels:
       nextCompartment === REMOVED
-        ? compartmentChannel
-        : {
-            ...compartmentChannel,
-            categories: compartmentChannel.categories.slice(0, REMOVED),
-            colours: compartmentChannel.colours.slice(0, REMOVED),
-          },
-    ],
+        ? [compartmentChannel]
+        : [
+            {
+              ...compartmentChannel,
+              categories: compartmentChannel.categories.slice(0, REMOVED),
+              colours: compartmentChannel.colours.slice(0, REMOVED),
+            },
+            reinfectionChannel,
+          ],
     metrics: [
       {
         id: 'infective',
@@ -142,6 +154,7 @@ export function createMarkovEpidemic(variant: Variant): Protocol<typeof params, 
         read: (state, host, { contactRate, recoverySeconds }) =>
           contactRate * recoverySeconds * susceptibleContactShare(state, host),
       },
+      ...(nextCompartment === REMOVED ? [] : [reinfectionsMetric]),
     ],
     scenes: (state, host, values) => outbreakScenes(state, host, values.contactRate * values.recoverySeconds),
     paceSeconds: (values) => values.recoverySeconds / 4,

@@ -44,12 +44,18 @@ const params = {
   },
 };
 
+interface ReedFrostState extends EpidemicState {
+  lastGenerationAt: number;
+  /** The number of agents that were infective when the current round began. */
+  generationSize: number;
+}
+
 /**
  * The Reed–Frost chain binomial model, with one generation per round. Each infective agent infects each
  * neighbour independently with a fixed probability, and is then removed. On a graph that is not complete,
  * this is the independent cascade model.
  */
-export const reedFrost = defineProtocol<typeof params, EpidemicState & { lastGenerationAt: number }>({
+export const reedFrost = defineProtocol<typeof params, ReedFrostState>({
   id: 'reed-frost',
   label: 'Reed–Frost epidemic',
   summary: 'Each infected agent has one chance to infect each neighbour, then recovers.',
@@ -89,11 +95,18 @@ export const reedFrost = defineProtocol<typeof params, EpidemicState & { lastGen
       help: 'Percentage of agents that are no longer infectious.',
       read: removedPercent,
     },
+    {
+      id: 'generation',
+      label: 'Cases per generation',
+      unit: '',
+      help: 'Agents that had their one chance to infect others in the latest round.',
+      read: ({ generationSize }) => generationSize,
+    },
   ],
   paceSeconds: (values) => values.periodSeconds,
   roundSeconds: (values) => values.periodSeconds,
 
-  init: (host) => ({ ...createEpidemicState(host), lastGenerationAt: 0 }),
+  init: (host) => ({ ...createEpidemicState(host), lastGenerationAt: 0, generationSize: 0 }),
 
   share(state, host, _values, agent, slot) {
     infect(state, host, agent, slot, -1);
@@ -101,6 +114,7 @@ export const reedFrost = defineProtocol<typeof params, EpidemicState & { lastGen
 
   *round(state, host, values) {
     const { chance: transmissionProbability } = values;
+    state.generationSize = state.infective;
     if (state.infective > 0) state.lastGenerationAt = host.now;
     for (let agent = 0; agent < host.n; agent++) {
       if (state.compartment[agent] !== INFECTIVE || !host.alive[agent]) continue;

@@ -183,11 +183,11 @@ function* createUpdate(
   state.newestSlot = slot;
   state.halfSeconds = -1;
   if (state.created > 1) resetArrivalTimes(state);
-  host.note('fact', `${nameItem(host, state.created)} appears at agent ${agent}.`, agent);
-  host.share(agent, slot);
-  if (values.witnesses === 0) return;
   // The source counts as one of the initially informed agents.
   const others = Math.min(host.n - 1, Math.round(values.witnesses * host.n) - 1);
+  const place = others < 1 ? `agent ${agent}` : `${others + 1} agents`;
+  host.note('fact', `${nameItem(host, state.created)} appears at ${place}.`, agent);
+  host.share(agent, slot);
   if (others < 1) return;
   for (const k of host.dice.sample(host.n - 1, others)) {
     host.share(k < agent ? k : k + 1, slot);
