@@ -1,6 +1,6 @@
 import type { Host } from '../../../../contract/host.ts';
 import type { Values } from './params.ts';
-import type { Operation, RecordCommand, State } from './state.ts';
+import { type Operation, type RecordCommand, SHOWN_COMMANDS, type State } from './state.ts';
 
 export const ARRIVAL_TIMER = 0;
 export const TIMEOUT_TIMER = 1;
@@ -99,6 +99,11 @@ export function applyCommand(
   applied[agent] += 1;
   if (index > lastIndex[agent]) lastIndex[agent] = index;
   if (command.write) registers[register] = command.value;
+  if (host.log) {
+    const recent = state.recent[agent];
+    recent.push({ index, command, result: registers[register] });
+    if (recent.length > SHOWN_COMMANDS) recent.shift();
+  }
   const waiting = pending.get(commandKey(command.client, command.sequence));
   if (waiting === undefined) return;
   const { operation } = waiting;

@@ -18,6 +18,7 @@ import { checkOrder, countFullyReplicated } from './order.ts';
 import { params } from './params.ts';
 import { countDivergent, createState, latencyQuantile, type State } from './state.ts';
 import { replicationScaling } from './scaling.ts';
+import { scenes } from './scenes.ts';
 
 export const records = defineEnvironment<typeof params, State>({
   id: 'records',
@@ -125,6 +126,8 @@ export const records = defineEnvironment<typeof params, State>({
     },
   ],
 
+  scenes,
+
   scaling: replicationScaling,
 
   init: createState,
@@ -169,6 +172,7 @@ export const records = defineEnvironment<typeof params, State>({
     state.registers.fill(0, agent * values.keys, (agent + 1) * values.keys);
     state.applied[agent] = 0;
     state.lastIndex[agent] = -1;
+    state.recent[agent] = [];
   },
 
   verdict(state, host, values) {

@@ -29,6 +29,15 @@ export interface Operation {
   isRecorded: boolean;
 }
 
+export const SHOWN_COMMANDS = 6;
+
+/** A command at its position in the total order, with the value of its key afterwards. */
+export interface AppliedCommand {
+  index: number;
+  command: RecordCommand;
+  result: number;
+}
+
 export interface State {
   /** Commands without a response, keyed by client × 2³² + sequence, in order of deadline. */
   pending: Map<number, { operation: Operation; deadline: number }>;
@@ -46,6 +55,8 @@ export interface State {
   applied: Float64Array;
   /** The highest position in the total order that each agent has applied, or -1. */
   lastIndex: Float64Array;
+  /** For the picture: each agent's latest commands. Empty in a run that is not recorded. */
+  recent: AppliedCommand[][];
   /** The command that honest agents committed at each position, up to the history length. */
   committedOrder: unknown[];
   /** The number of fully replicated commands when two honest agents first disagreed, or -1 if none have. */
@@ -71,6 +82,7 @@ export const createState = (host: Host, values: Values): State => ({
   registers: new Float64Array(host.n * values.keys),
   applied: new Float64Array(host.n),
   lastIndex: new Float64Array(host.n).fill(-1),
+  recent: Array.from({ length: host.n }, () => []),
   committedOrder: [],
   replicatedAtDivergence: -1,
   arrived: 0,
