@@ -64,10 +64,15 @@ function actionValues({ module, state, host, values }: Layer, agent: number): De
 
 /** Copies of all modules' scenes. Grids show the values and policy of `agent`. */
 export function readScenes(world: World, agent: number): Scene[] {
-  const scenes = world.layers.flatMap(({ module, state, host, values }): Scene[] => {
+  const [protocolScenes, ...others] = world.layers.map(({ module, state, host, values }): Scene[] => {
     if (module.scenes) return module.scenes(state, host, values, agent);
     return module.board ? [{ ...module.board(state, host, values), kind: 'grid', label: module.label }] : [];
   });
+  // Under a learner or an architecture, the protocol only carries messages, so its pictures give way.
+  const scenes =
+    world.scenario.learner || world.scenario.architecture
+      ? [...others.flat(), ...protocolScenes.map((scene) => ({ ...scene, main: false, minor: true }))]
+      : [...protocolScenes, ...others.flat()];
   const lastMain = scenes.findLastIndex(({ main, isFooter }) => main && !isFooter);
   return clone(scenes)
     .map((scene, index) => (scene.isFallback && index < lastMain ? { ...scene, main: false } : scene))

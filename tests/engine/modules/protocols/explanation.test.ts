@@ -45,8 +45,8 @@ describe('a rule fires as often as its effect is counted', () => {
   });
 
   it('majority gossip: every vote of the minority is cancelled once', () => {
-    // 10 of the 25 agents vote for B.
-    expect(runDemo('majority-gossip', 2000).count('cancel')).toBe(10);
+    // 4 of the 9 agents vote for B.
+    expect(runDemo('majority-gossip', 2000).count('cancel')).toBe(4);
   });
 });
 
@@ -73,8 +73,12 @@ describe('glyphs', () => {
 });
 
 describe('the notes of the spreading workload', () => {
-  it.each(['sir', 'sis', 'reed-frost'])('speak of an infection in %s', (id) => {
-    expect(record(scenarioOf(id), [], 1).notes[0].text).toBe('The infection appears at agent 0.');
+  it.each([
+    ['sir', 6],
+    ['sis', 6],
+    ['reed-frost', 3],
+  ])('speak of an infection in %s, and count its carriers', (id, carriers) => {
+    expect(record(scenarioOf(id), [], 1).notes[0].text).toBe(`The infection appears at ${carriers} agents.`);
   });
 
   it('number updates, which can arrive at regular times', () => {

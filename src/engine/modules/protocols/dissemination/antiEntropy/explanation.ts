@@ -2,6 +2,7 @@ import type { Glyph } from '../../../../contract/explanation.ts';
 import type { Host } from '../../../../contract/host.ts';
 import type { MatrixCell, Scene, SceneStyle } from '../../../../contract/scene.ts';
 import { agentRows } from '../../shared/agentRows.ts';
+import { MAX_NUMBERED_AGENTS } from '../../shared/copyCounts.ts';
 import { hasSeen } from '../../shared/seenSet.ts';
 import { type ExchangeState, listUpdates } from '../exchange.ts';
 
@@ -28,7 +29,7 @@ export const digestGlyph: Glyph<ExchangeState> = {
 /** The latest updates in each agent's digest. */
 export function scenes({ seen, newThisRound }: ExchangeState, host: Host): Scene[] {
   const slots = listLatest(host);
-  if (slots.length === 0) return [];
+  if (slots.length === 0 || host.n > MAX_NUMBERED_AGENTS) return [];
   const fresh = { words: seen.words, bits: newThisRound };
   const describe = (agent: number, slot: number): MatrixCell | null =>
     hasSeen(seen, agent, slot) ? { style: hasSeen(fresh, agent, slot) ? REPAIRED : HELD } : null;
