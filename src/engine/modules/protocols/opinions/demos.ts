@@ -1,15 +1,15 @@
 import type { Demo } from '../../../contract/demo.ts';
 import { latency, noUpdates } from '../shared/demos.ts';
 
-/** Two communities start apart. Each agrees quickly, and the two slowly. */
+/** Two communities start apart. Each agrees quickly, and their anchors keep the two from meeting. */
 export const opinionDynamicsDemo: Demo = {
   topic: 'opinions',
   tagline: 'Move towards the opinions of your neighbours',
   values: { initial: 'index', periodSeconds: 1, openness: 0.9 },
   scenario: {
-    agents: 10,
+    agents: 12,
     topology: { id: 'stochastic-block', clusters: 2, inside: 3, outside: 0.3 },
-    network: { id: 'constant', meanSeconds: 0.5 },
+    network: { id: 'constant', meanSeconds: 0.3 },
     environment: noUpdates,
   },
   view: {
@@ -17,7 +17,7 @@ export const opinionDynamicsDemo: Demo = {
     charts: ['agents:value', 'protocol.extent'],
     controls: ['protocol.openness', 'protocol.stubborn', 'protocol.self', 'agents'],
     layout: 'force',
-    pace: 0.45,
+    pace: 0.7,
     duration: 15,
     scaling: { measure: 'consensus-time', against: 'topology.outside', from: 1, to: 5, steps: 5, seeds: 6 },
   },

@@ -28,7 +28,7 @@ function tallyScene({ state, host, rules, n, t, byzantine }: BenOr): MatrixScene
   return {
     kind: 'matrix',
     label: 'Votes counted',
-    caption: `of ${quorum}, ${toPropose} equal reports make a proposal, and ${toDecide} equal proposals decide`,
+    caption: `${toPropose} equal reports make a proposal, and ${toDecide} equal proposals a decision`,
     main: true,
     yields: true,
     minWidth: 420,
