@@ -97,8 +97,8 @@ export const brachaAgreementDemo: Demo = {
     main: 'environment',
     charts: ['protocol.agreement', 'protocol.flips'],
     controls: ['protocol.coin', 'agents', 'faults.0.liars', 'protocol.ones'],
-    pace: 0.5,
-    start: 3.2,
+    pace: 0.6,
+    start: 4.4,
     duration: 15,
   },
 };

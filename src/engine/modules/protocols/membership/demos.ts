@@ -6,7 +6,7 @@ export const swimDemo: Demo = {
   tagline: 'Ping one member at a time, and gossip about failures',
   scenario: {
     agents: 7,
-    network: latency(0.25),
+    network: latency(0.35),
     environment: noUpdates,
     faults: [regularCrashes(1, 40, 34)],
   },
@@ -15,9 +15,9 @@ export const swimDemo: Demo = {
     charts: ['protocol.aware', 'protocol.failed-probes'],
     controls: ['agents', 'protocol.periodSeconds', 'protocol.indirect', 'network.loss'],
     colour: 'belief',
-    pace: 1.2,
-    start: 10,
-    duration: 50,
+    pace: 1,
+    start: 10.5,
+    duration: 60,
   },
 };
 
