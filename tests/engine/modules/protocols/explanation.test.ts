@@ -53,8 +53,9 @@ describe('a rule fires as often as its effect is counted', () => {
 describe('glyphs', () => {
   it.each([...protocols.keys()])('%s draws one in its demo', (id) => {
     const world = openWorld(scenarioOf(id));
+    const { start = 0, pace = 1 } = protocols.get(id)?.demo?.view ?? {};
     const drawn = [5, 15].flatMap((playbackSeconds) => {
-      world.advance(playbackSeconds * (protocols.get(id)?.demo?.view.pace ?? 1));
+      world.advance(start + playbackSeconds * pace);
       return readGlyphs(world).filter(({ values }) => values.some(Number.isFinite));
     });
     expect(drawn).not.toEqual([]);
