@@ -175,6 +175,8 @@ export interface QueueItem {
   name: string;
   /** Position on the scene's axis, such as the time waited. */
   at: number;
+  /** From 0 at the bottom of its row to 1 at the top, as the scene's `heightLabel` explains. Default: scattered. */
+  height?: number;
   /** The item's area is proportional to it. */
   size?: number;
   style: SceneStyle;
@@ -207,6 +209,8 @@ export interface QueuesScene extends SceneHeading {
   axis?: { label: string; unit: string; max: number };
   /** A line across all queues or the first `queues`, such as a deadline. The label says what lies beyond it. */
   limit?: { at: number; label: string; queues?: number };
+  /** What it means that an item is higher in its row, such as "More suspicious". */
+  heightLabel?: string;
   /** What `size` measures, and the size from which an item fills its row. */
   size?: { label: string; unit: string; max: number };
 }
@@ -295,10 +299,30 @@ export interface PlotScene extends SceneHeading {
   landmarks?: readonly { at: PlotPosition; text: string }[];
 }
 
+/** What one replica of a service holds now. */
+export interface Replica {
+  agent: number;
+  /** The length of its queue, and the numbers of the first requests in it. */
+  queue: number;
+  waiting: readonly number[];
+  /** The numbers of the requests in service, for each of the service's `modules`. */
+  serving: readonly (readonly number[])[];
+  /** When the newest of these requests arrived. */
+  latestArrival: number;
+}
+
 export interface ServicesScene extends SceneHeading {
   kind: 'services';
   /** `agents` are the replicas that run the service. */
-  services: readonly { name: string; agents: readonly number[]; queue?: number }[];
+  services: readonly {
+    name: string;
+    agents: readonly number[];
+    queue?: number;
+    /** The names of what each of its processes contains. Default: the service alone. */
+    modules?: readonly string[];
+    /** The first few of `agents`, which are drawn one by one if there is room. */
+    replicas?: readonly Replica[];
+  }[];
   /** Caller and callee, as indices into `services`. */
   calls: readonly { from: number; to: number }[];
 }

@@ -6,28 +6,14 @@ import { clamp, type Point, type Rect, type Surface } from '../../drawing/draw/s
 import { writeWithin } from '../../drawing/draw/labels.ts';
 import { formatCount, formatNumber } from '../../../common/format.ts';
 import type { DrawnPanel, HitArea, Panel, PanelContext } from './panel.ts';
+import { drawReplicas, haveRoomForReplicas, measureReplicas } from './replicas.ts';
+import { counterparts } from './scenePainter.ts';
+import { callDepths, describeCalls, listFlights } from './serviceCalls.ts';
 
 type Service = ServicesScene['services'][number];
 
 const BOX_HEIGHT = 76;
 const MIN_COLUMN_WIDTH = 72;
-const MAX_MOVING_CALLS = 80;
-/** A message crosses its arrow in no less than this share of the visible time range. */
-const MIN_FLIGHT_SHARE = 0.02;
-
-/** Each service's distance in calls from the first one. */
-function callDepths({ services, calls }: ServicesScene): number[] {
-  const depths = services.map((_, index): number => (index === 0 ? 0 : -1));
-  const reached = [0];
-  for (const caller of reached) {
-    for (const { from, to } of calls) {
-      if (from !== caller || depths[to] >= 0) continue;
-      depths[to] = depths[caller] + 1;
-      reached.push(to);
-    }
-  }
-  return depths.map((depth) => (depth < 0 ? 1 : depth));
-}
 
 /** Callers stand to the left of their callees. A chain that is too long continues backwards on the next line. */
 function layOutServices(scene: ServicesScene, rect: Rect): Rect[] {
@@ -120,31 +106,14 @@ function drawService(surface: Surface, context: PanelContext, service: Service, 
 }
 
 /** Dots on the arrows for messages from a caller to its callee. */
-function drawCalls(
-  surface: Surface,
-  { data, time, range, palette }: PanelContext,
-  scene: ServicesScene,
-  boxes: Rect[],
-): void {
-  const serviceOf = new Map(
-    scene.services.flatMap(({ agents }, service) => agents.map((agent) => [agent, service])),
-  );
-  const { from, to, sentAt, endedAt } = data.recording.messages;
-  const minFlight = MIN_FLIGHT_SHARE * (range.to - range.from);
-  let drawn = 0;
-  data.forEachMessage(time - minFlight, time, (row) => {
-    const t = (time - sentAt[row]) / Math.max(minFlight, endedAt[row] - sentAt[row]);
-    if (t > 1 || drawn >= MAX_MOVING_CALLS) return;
-    const call = scene.calls.find(
-      (one) => one.from === serviceOf.get(from[row]) && one.to === serviceOf.get(to[row]),
-    );
-    if (!call) return;
+function drawCalls(surface: Surface, context: PanelContext, scene: ServicesScene, boxes: Rect[]): void {
+  for (const { call, progress } of listFlights(context, scene)) {
     const [tail, tip] = [port(boxes[call.from], boxes[call.to]), port(boxes[call.to], boxes[call.from])];
-    surface.path({ fill: palette.live }, (path) =>
-      circle(path, tail.x + 0.8 * t * (tip.x - tail.x), tail.y + 0.8 * t * (tip.y - tail.y), 3.2),
+    const t = 0.8 * progress;
+    surface.path({ fill: context.palette.live }, (path) =>
+      circle(path, tail.x + t * (tip.x - tail.x), tail.y + t * (tip.y - tail.y), 3.2),
     );
-    drawn++;
-  });
+  }
 }
 
 function drawServices(surface: Surface, rect: Rect, context: PanelContext, scene: ServicesScene): DrawnPanel {
@@ -168,9 +137,7 @@ function drawServices(surface: Surface, rect: Rect, context: PanelContext, scene
   return {
     legend,
     areas: scene.services.flatMap((service, i) => drawService(surface, context, service, boxes[i])),
-    description: scene.calls
-      .map(({ from, to }) => `${scene.services[from].name} calls ${scene.services[to].name}.`)
-      .join(' '),
+    description: describeCalls(scene),
   };
 }
 
@@ -180,11 +147,19 @@ export function servicesPanel(context: PanelContext, scene: ServicesScene): Pane
     Math.ceil(depths.length / 5),
     ...depths.map((depth) => depths.filter((other) => other === depth).length),
   );
+  // Compared runs take the same form and height.
+  const scenes = counterparts(context, scene);
   return {
     title: scene.label,
     minHeight: Math.min(220, 30 + 45 * rows),
-    maxHeight: 130 * rows,
-    draw: (surface, rect) => drawServices(surface, rect, context, scene),
+    maxHeight: Math.max(130 * rows, ...scenes.map((one) => measureReplicas(one))),
+    draw: (surface, rect) =>
+      (scenes.every((one) => haveRoomForReplicas(one, rect)) ? drawReplicas : drawServices)(
+        surface,
+        rect,
+        context,
+        scene,
+      ),
     table: () => ({
       headers: ['Service', 'Replicas', 'Waiting', 'Calls'],
       rows: scene.services.map(({ name, agents, queue }, index) => {

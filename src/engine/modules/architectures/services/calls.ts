@@ -18,6 +18,7 @@ import {
   unpackCallId,
   unpackFlag,
 } from './messages.ts';
+import { NO_WORK, traceEnd, traceWork } from './requestScene.ts';
 import {
   type Call,
   type CallResult,
@@ -51,6 +52,8 @@ export function openRequest(deployment: Deployment, task: Task): void {
   const entrySteps = isMonolith || task.steps.length === 0 ? [-1] : nextSteps(task, -1);
   state.latestTask = task;
   state.requests.set(task.serial, {
+    task,
+    work: NO_WORK,
     openedAt: host.now,
     pendingCalls: entrySteps.length,
     attempts: 0,
@@ -166,6 +169,7 @@ export function onRequest(
 export function onWorkDone(deployment: Deployment, job: Job): void {
   const { values, host } = deployment;
   const { task, step } = job;
+  if (host.log) traceWork(deployment, job);
   const ranLastStep = step < 0 || step === task.steps.length - 1;
   if (values.crashing > 0 && ranLastStep && host.dice.uniform() < values.crashing) {
     crashOnJob(deployment, job);
@@ -323,7 +327,11 @@ function closeRequest(
     state.completedInDeploy += 1;
     state.failedInDeploy += right ? 0 : 1;
   }
-  host.log?.handedIn(request.logId, !right ? WRONG : host.now <= task.deadline ? RIGHT : LATE);
+  if (host.log) {
+    const outcome = !right ? WRONG : host.now <= task.deadline ? RIGHT : LATE;
+    host.log.handedIn(request.logId, outcome);
+    traceEnd(state, request, host.now, outcome);
+  }
   const service = result?.serviceSeconds ?? 0;
   const queueing = result?.queueSeconds ?? 0;
   const network = Math.max(0, host.now - request.openedAt - service - queueing - retrySeconds);

@@ -10,9 +10,10 @@ const scenario: Demo['scenario'] = {
 const view = {
   main: 'environment',
   charts: ['environment.sojourn', 'architecture.utilisation'],
-  pace: 1,
+  // Slow enough to follow a request through its services.
+  pace: 0.25,
   start: 10,
-  duration: 60,
+  duration: 25,
   window: 4,
 } as const;
 
@@ -34,6 +35,7 @@ export const microservicesDemo: Demo = {
   scenario,
   view: {
     ...view,
+    charts: ['environment.sojourn', 'environment.latency-network'],
     scaling: { measure: 'throughput-per-machine' },
     controls: ['agents', 'environment.rate', 'architecture.failing', 'network.meanSeconds'],
   },

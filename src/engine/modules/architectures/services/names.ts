@@ -1,13 +1,19 @@
-import type { ValuesOf } from '../../../contract/params.ts';
-import type { microservicesParams } from './params.ts';
-
-type Values = ValuesOf<typeof microservicesParams>;
+interface Values {
+  services: number;
+  serviceNames: string;
+}
 
 /** Services beyond this many reuse the colours of the first ones. */
 export const SERVICE_COLOURS = 8;
 
-export const serviceName = ({ serviceNames }: Values, service: number): string =>
-  serviceNames.split(',').at(service)?.trim() || `Service ${service + 1}`;
+export const DEFAULT_SERVICE_NAMES =
+  'Orders, Inventory, Payments, Shipping, Accounts, Search, Reviews, Email';
+
+/** A monolith has no parameter for the names of the services that it contains. */
+export const serviceName = (
+  { serviceNames = DEFAULT_SERVICE_NAMES }: Partial<Values>,
+  service: number,
+): string => serviceNames.split(',').at(service)?.trim() || `Service ${service + 1}`;
 
 export const serviceLegend = (values: Values): string[] =>
   Array.from({ length: Math.min(values.services, SERVICE_COLOURS) }, (_, service) => {

@@ -1,4 +1,5 @@
 import { choice, integer, number, table, text, toggle, type ValuesOf } from '../../../contract/params.ts';
+import { DEFAULT_SERVICE_NAMES } from './names.ts';
 
 /** Machines, queues, errors, retries and deploys. */
 const commonParams = {
@@ -304,7 +305,7 @@ export const microservicesParams = {
   serviceNames: text({
     label: 'Service names',
     help: 'Display names in order, separated by commas. A service without a name is numbered.',
-    default: 'Orders, Inventory, Payments, Shipping, Accounts, Search, Reviews, Email',
+    default: DEFAULT_SERVICE_NAMES,
     maxLength: 200,
   }),
   allocation: choice({

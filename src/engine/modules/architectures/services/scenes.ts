@@ -4,12 +4,15 @@ import type {
   Queue,
   QueueItem,
   QueuesScene,
+  Replica,
   Scene,
   SceneStyle,
   ServicesScene,
 } from '../../../contract/scene.ts';
 import { nextSteps } from './callGraph.ts';
 import { lockScene } from './lockScene.ts';
+import { serviceName } from './names.ts';
+import { listRunning, listWork, requestScene } from './requestScene.ts';
 import {
   type Deployment,
   type DeploymentState,
@@ -20,13 +23,17 @@ import {
 
 /** Longer queues are sampled evenly. */
 const MAX_ITEMS_PER_SERVICE = 120;
+const MAX_REPLICAS_PER_SERVICE = 12;
+const MAX_WAITING_PER_REPLICA = 8;
+/** A monolith with more services is drawn as one block. */
+const MAX_MODULES = 6;
 
 const FIRST_ATTEMPT: SceneStyle = { label: 'First attempt', colour: 'grey' };
 const RETRY: SceneStyle = { label: 'Retry', colour: 'purple' };
 
 /** In the order of `recentLatencies`. */
 const PARTS: readonly { label: string; colour: Hue }[] = [
-  { label: 'Doing the work', colour: 'grey' },
+  { label: 'Doing the work', colour: 'blue' },
   { label: 'Waiting in queues', colour: 'purple' },
   { label: 'Network calls', colour: 'pink' },
   { label: 'Failed attempts', colour: 'wrong' },
@@ -59,6 +66,44 @@ function summarizeQueue(deployment: Deployment, service: number): Queue {
     busy: stations.reduce((sum, station) => sum + Math.min(station.workers, station.running.length), 0),
     servers: workers < Infinity ? running * workers : undefined,
   };
+}
+
+/** The names of the services inside a monolith's process. */
+function listModules({ host, values }: Deployment): string[] {
+  const count = host.demand?.meanWork.length ?? 0;
+  if (count === 0 || count > MAX_MODULES) return ['All services'];
+  return Array.from({ length: count }, (_, service) => serviceName(values, service));
+}
+
+function describeReplica(deployment: Deployment, agent: number, moduleCount: number): Replica {
+  const station = deployment.state.stations[agent];
+  const { queue, head } = station;
+  const serving = Array.from({ length: moduleCount }, (): number[] => []);
+  let latestArrival = queue.at(-1)?.arrivedAt ?? -Infinity;
+  for (const { job, endsAt } of listRunning(deployment.state, station)) {
+    const service = listWork(deployment, job, endsAt).at(-1)?.service ?? 0;
+    serving[service % moduleCount].push(job.task.serial + 1);
+    latestArrival = Math.max(latestArrival, job.arrivedAt);
+  }
+  const waiting = queue
+    .slice(head, head + MAX_WAITING_PER_REPLICA)
+    .flatMap((job) => (job ? job.task.serial + 1 : []));
+  return { agent, queue: queue.length - head, waiting, serving, latestArrival };
+}
+
+function addReplicas(deployment: Deployment, graph: ServicesScene): ServicesScene {
+  const { isMonolith } = deployment;
+  const services = graph.services.map((service) => {
+    const modules = isMonolith ? listModules(deployment) : [service.name];
+    const replicas = service.agents
+      .slice(0, MAX_REPLICAS_PER_SERVICE)
+      .map((agent) => describeReplica(deployment, agent, modules.length));
+    return replicas.length > 0 ? { ...service, modules, replicas } : service;
+  });
+  const caption = isMonolith
+    ? 'each replica is one process that runs them all'
+    : 'each replica runs one, and calls go over the network';
+  return { ...graph, caption, services };
 }
 
 function listWaiting(deployment: Deployment, service: number, length: number): QueueItem[] {
@@ -137,10 +182,14 @@ export function deploymentScenes(deployment: Deployment): Scene[] {
   const canLock = deployment.isMonolith && values.discipline !== 'sharing';
   const workers = canLock && servers ? [lockScene(deployment, busy, servers)] : [];
   const hasLock = workers.length > 0 && values.lockShare + values.coherency > 0;
+  // Under a lock or processor sharing, the time since a job started does not tell how far it has come.
+  const canTrace = !hasLock && values.discipline !== 'sharing';
+  const showsReplicas = canTrace && !hasTimeouts && !deployment.isPooled;
   return [
-    { ...graph, main: !hasLock },
+    { ...(showsReplicas ? addReplicas(deployment, graph) : graph), main: !hasLock },
     ...workers.map((scene) => ({ ...scene, main: hasLock })),
     hasTimeouts ? waitingScene(deployment, queues) : lengths,
     latencyScene(deployment, !hasTimeouts),
+    ...(canTrace ? [requestScene(deployment)] : []),
   ];
 }

@@ -93,8 +93,27 @@ export interface Station {
   updatedAt: number;
 }
 
+/** A time in which a replica works on one step of a request. */
+export interface WorkSpan {
+  /** The index of the service that the step needs. */
+  service: number;
+  from: number;
+  to: number;
+}
+
+/** A request's history, for the scene. */
+export interface RequestTrace {
+  task: Task;
+  work: readonly WorkSpan[];
+  /** Absent while it is open. `result` is RIGHT, LATE or WRONG. */
+  end?: { at: number; result: number };
+}
+
 /** A client request that has not been answered yet. */
 export interface OpenRequest {
+  task: Task;
+  /** Its finished work. It is kept in recorded runs only. */
+  work: readonly WorkSpan[];
   openedAt: number;
   pendingCalls: number;
   attempts: number;
@@ -163,6 +182,8 @@ export interface DeploymentState {
   retries: number;
   /** A ring buffer of the seconds that recent requests spent in service, queues, the network and retries. */
   recentLatencies: Float64Array;
+  /** The requests that ended last, in recorded runs only. */
+  endedRequests: RequestTrace[];
   /** Jobs that started service, how many of them had to queue, and their total queueing delay. */
   served: number;
   queued: number;
@@ -258,6 +279,7 @@ export function createState(host: Host, values: DeploymentValues, isMonolith: bo
     attempts: 0,
     retries: 0,
     recentLatencies: new Float64Array(RECENT_REQUESTS * LATENCY_PARTS),
+    endedRequests: [],
     served: 0,
     queued: 0,
     waitSeconds: 0,

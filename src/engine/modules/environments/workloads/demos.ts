@@ -43,7 +43,7 @@ export const recordsDemo: Demo = {
 export const tasksDemo: Demo = {
   topic: 'workloads',
   tagline: 'Tasks of dependent steps for a team of LLMs',
-  values: { arrivals: 'one' },
+  values: { arrivals: 'one', steps: 6, parallelShare: 0.6 },
   scenario: {
     agents: 5,
     network: { id: 'constant', meanSeconds: 0.2 },
@@ -52,11 +52,11 @@ export const tasksDemo: Demo = {
   },
   view: {
     main: 'environment',
-    charts: ['environment.allRight', 'environment.answered-tasks'],
+    charts: ['environment.allRight', 'environment.seconds'],
     controls: ['environment.parallelShare', 'environment.difficulty', 'environment.steps', 'agents'],
     pace: 2,
-    start: 100,
-    duration: 220,
+    start: 140,
+    duration: 260,
     window: 80,
   },
 };
@@ -80,15 +80,20 @@ export const attemptsDemo: Demo = {
 export const requestsDemo: Demo = {
   topic: 'workloads',
   tagline: 'A stream of requests that queue for servers',
-  values: { rate: 10 },
-  scenario: { agents: 4, network: { id: 'constant', meanSeconds: 0.01 }, architecture: { id: 'monolith' } },
+  values: { rate: 10, deadlineSeconds: 0.8 },
+  scenario: {
+    agents: 4,
+    network: { id: 'constant', meanSeconds: 0.01 },
+    architecture: { id: 'monolith', routing: 'shortest' },
+  },
   view: {
     main: 'environment',
-    charts: ['environment.sojourn', 'environment.in-system'],
-    controls: ['environment.rate', 'agents', 'environment.distribution', 'environment.spikeFactor'],
-    pace: 1,
-    start: 5,
-    duration: 60,
+    panel: 'Requests',
+    charts: ['environment.missed', 'environment.in-system'],
+    controls: ['environment.rate', 'agents', 'environment.deadlineSeconds', 'environment.distribution'],
+    pace: 0.2,
+    start: 10,
+    duration: 22,
     window: 4,
   },
 };
