@@ -30,6 +30,8 @@ export interface TaskSteps {
   steps: TileStyle[];
   /** By step: the one agent that has worked on it, or SEVERAL_AUTHORS. */
   authors: (number | undefined)[];
+  /** By step: the attempts that have started. */
+  attempts: number[];
   isSubmitted: boolean;
   failure?: Failure;
 }
@@ -45,10 +47,12 @@ export function recentTasks(
   const since = tasks.at[rows[0]] ?? until;
   const styles = new Map<number, TileStyle>();
   const authors = new Map<number, number>();
+  const attempts = new Map<number, number>();
   data.forEachActivity(since, until, (row) => {
     if (activities.account[row] !== WORKING) return;
     const [piece, agent] = [activities.piece[row], activities.agent[row]];
     authors.set(piece, (authors.get(piece) ?? agent) === agent ? agent : SEVERAL_AUTHORS);
+    if (activities.from[row] <= until) attempts.set(piece, (attempts.get(piece) ?? 0) + 1);
     if (activities.to[row] > until) styles.set(piece, IN_PROGRESS_STYLE);
     else if (activities.result[row] !== OPEN) styles.set(piece, resultStyle(activities.result[row]));
   });
@@ -66,6 +70,7 @@ export function recentTasks(
       first,
       steps: pieces.map((piece) => styles.get(piece) ?? resultStyle(OPEN)),
       authors: pieces.map((piece) => authors.get(piece)),
+      attempts: pieces.map((piece) => attempts.get(piece) ?? 0),
       isSubmitted: submitted.has(first),
       failure: submitted.has(first) ? findFailure(data.recording, first, until) : undefined,
     };
@@ -84,18 +89,20 @@ function isHandoff(data: RunData, task: TaskSteps, step: number): boolean {
 
 const abbreviate = (name: string): string => name.replace(NUMBERED_NAME, '$1$2');
 
-/** The result's glyph and the author, as far as they fit. */
+/** The result's glyph and the author, as far as they fit. An agent that is alone has its retries instead. */
 function tileText(
   data: RunData,
-  { steps, authors }: TaskSteps,
+  { steps, authors, attempts }: TaskSteps,
   step: number,
   width: number,
 ): string | undefined {
   const { glyph } = steps[step];
   const author = authors[step] ?? SEVERAL_AUTHORS;
   if (author < 0) return glyph;
+  if (data.n === 1 && attempts[step] < 2) return glyph;
   const name = data.agentName(author);
-  const texts = [name, abbreviate(name)].map((text) => (glyph ? `${glyph} ${text}` : text));
+  const forms = data.n === 1 ? [`${attempts[step]} tries`, `${attempts[step]}`] : [name, abbreviate(name)];
+  const texts = forms.map((text) => (glyph ? `${glyph} ${text}` : text));
   // Room for a glyph is always kept, so that a column abbreviates all its names or none.
   return texts.find((text) => textWidth(glyph ? text : `× ${text}`) < width - 4) ?? glyph;
 }
@@ -229,6 +236,7 @@ function drawSteps(surface: Surface, rect: Rect, context: PanelContext): DrawnPa
 function describeSteps({ data, until, failure }: PanelContext): string {
   const name = data.agentName(Math.min(1, data.n - 1));
   const hint = !failure && data.recording.causes.at[0] <= until ? '; click × to see why' : '';
+  if (data.n === 1) return `a number counts the tries of a repeated step${hint}`;
   return `who did each step (${abbreviate(name)} is ${name})${hint}`;
 }
 

@@ -34,5 +34,13 @@ export const hybrid = defineTeam<typeof params>(
     demo: hybridDemo,
     params,
   },
-  createOrchestratedDesign({ chooseReviewer: ({ run }) => run.orchestrator, rules: ['peerCheck'] }),
+  {
+    ...createOrchestratedDesign({ chooseReviewer: ({ run }) => run.orchestrator, rules: ['peerCheck'] }),
+    isPeerCheck({ currentStep, groups, owners }, { tests, peerChecks }, agent) {
+      const step = currentStep[agent];
+      return (
+        !tests && step >= 0 && owners[step] !== agent && groups[0].attemptsStarted[step] <= 1 + peerChecks
+      );
+    },
+  },
 );

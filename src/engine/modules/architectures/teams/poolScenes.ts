@@ -40,7 +40,7 @@ export function recordFinish(dispatches: Dispatches, host: Host, agent: number):
   if (latest) latest.to = host.now;
 }
 
-const nameTask = ({ serial }: Task): string => `Task ${serial + 1}`;
+const nameTask = ({ serial }: Task): string => `#${serial + 1}`;
 
 const queueRow = (label: string, queue: readonly Task[]): MatrixRow => ({
   label,

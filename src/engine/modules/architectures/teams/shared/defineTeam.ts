@@ -4,7 +4,7 @@
  */
 import type { AgentAction } from '../../../../contract/action.ts';
 import { type Architecture, defineArchitecture } from '../../../../contract/architecture.ts';
-import { perAgent } from '../../../../contract/channel.ts';
+import { type Channel, perAgent } from '../../../../contract/channel.ts';
 import type { Entry } from '../../../../contract/entry.ts';
 import type { Glyph } from '../../../../contract/explanation.ts';
 import type { Host } from '../../../../contract/host.ts';
@@ -40,6 +40,7 @@ import {
   type TaskRun,
   type Team,
 } from './state.ts';
+import { type PeerCheckTest, peerCheckLinks, stepBadge, stepCaption } from './stepGlyphs.ts';
 import { submitAnswer } from './submit.ts';
 import { createTotals, type Totals } from './totals.ts';
 import { abortAttempt, finishAttempt, REPORT_TIMER, trimLoggedTime } from './turn.ts';
@@ -56,18 +57,22 @@ export interface TeamState {
   history: History;
 }
 
+const PEER_CHECK = 3;
+
+const activityChannel = <V>(isPeerCheck?: PeerCheckTest<V>): Channel<TeamState, V> => ({
+  id: 'doing',
+  label: 'Activity',
+  categories: ['idle', 'working', 'planning or reviewing', ...(isPeerCheck ? ['peer check'] : [])],
+  colours: isPeerCheck ? ['grey', 'blue', 'ochre', 'cyan'] : ['grey', 'blue', 'ochre'],
+  read: ({ run }, host, values) =>
+    perAgent(host, (agent) => {
+      if (run === null) return 0;
+      if (isPeerCheck?.(run, values, agent)) return PEER_CHECK;
+      return run.currentStep[agent] >= 0 ? 1 : 2 * run.busy[agent];
+    }),
+});
+
 const channels = [
-  {
-    id: 'doing',
-    label: 'Activity',
-    categories: ['idle', 'working', 'planning or reviewing'],
-    colours: ['grey', 'blue', 'ochre'],
-    read: ({ run }: TeamState, host: Host) =>
-      perAgent(host, (agent) => {
-        if (run === null) return 0;
-        return run.currentStep[agent] >= 0 ? 1 : 2 * run.busy[agent];
-      }),
-  },
   lastResultChannel,
   {
     id: 'overlookedSubtasks',
@@ -171,14 +176,19 @@ export function defineTeam<P extends Params>(
     read: (_state, { n }, values, agent) => (agent > 0 ? [design.managerOf?.(agent, n, values) ?? 0] : []),
   };
 
+  const glyphs: Glyph<TeamState, V>[] = [...effortGlyphs];
+  if (design.managerOf) glyphs.push(reportingLines, stepBadge);
+  else if (design.namesSteps) glyphs.push(stepCaption(design.isPeerCheck));
+  if (design.isPeerCheck) glyphs.push(peerCheckLinks(design.isPeerCheck));
+
   const module = {
     ...description,
     timers: ['turn', 'report'],
     messages: design.messages ?? [],
     rules: design.rules,
     actions: teamActions,
-    glyphs: design.managerOf ? [...effortGlyphs, reportingLines] : effortGlyphs,
-    channels,
+    glyphs,
+    channels: [activityChannel(design.isPeerCheck), ...channels],
     metrics: teamMetrics,
     scaling: teamScaling,
     init: (host: Host, values: V): TeamState => ({

@@ -13,9 +13,9 @@ const untested = { budget: 1000, tests: false };
 const view = {
   main: 'network',
   charts: ['environment.allRight', 'environment.seconds'],
-  pace: 1.5,
+  pace: 1,
   start: 240,
-  duration: 330,
+  duration: 360,
   window: 120,
 } as const satisfies Partial<DemoView>;
 
@@ -39,9 +39,11 @@ function teamDemo(
 
 export const singleDemo = teamDemo('One agent does every step, and retries failures', 1, {
   values: { tests: true },
-  task: { parallelShare: 0, difficulty: 0.45 },
+  task: { parallelShare: 0, steps: 5, difficulty: 0.55 },
   view: {
     main: 'environment',
+    panel: 'Step results',
+    charts: ['environment.allRight', 'architecture.timeRework'],
     scaling: { measure: 'success', against: 'architecture.attempts', from: 1, to: 6, steps: 6 },
     controls: [
       'architecture.attempts',
@@ -66,6 +68,7 @@ export const independentDemo = teamDemo('Everyone solves the whole task, then th
 
 export const centralizedDemo = teamDemo('An orchestrator assigns steps and reviews them', 6, {
   view: {
+    start: 242.6,
     scaling: { measure: 'time-per-task', from: 2, to: 32 },
     controls: ['agents', 'environment.parallelShare', 'architecture.catches', 'environment.difficulty'],
   },
@@ -74,7 +77,7 @@ export const centralizedDemo = teamDemo('An orchestrator assigns steps and revie
 export const decentralizedDemo = teamDemo('Peers take steps and debate, with no leader', 5, {
   view: {
     // A few seconds before the peers share their results.
-    start: 236.58,
+    start: 238.95,
     charts: ['environment.allRight', 'architecture.onErrors'],
     scaling: { measure: 'tokens-per-task', from: 4, to: 32 },
     controls: ['agents', 'architecture.yields', 'environment.parallelShare', 'environment.difficulty'],
@@ -85,7 +88,8 @@ export const hybridDemo = teamDemo('Peers check each other, then an orchestrator
   task: { steps: 4, difficulty: 0.45 },
   view: {
     // A few seconds before a peer check.
-    start: 235.9,
+    start: 238.45,
+    charts: ['environment.allRight', 'architecture.tokensRework'],
     scaling: { measure: 'success' },
     controls: ['agents', 'architecture.peerChecks', 'architecture.catches', 'environment.difficulty'],
   },
@@ -104,6 +108,7 @@ export const chainDemo = teamDemo('Each agent does one stage and hands it on', 4
 export const hierarchyDemo = teamDemo('Managers pass work down a tree and review it', 13, {
   task: { steps: 18 },
   view: {
+    start: 243,
     scaling: { measure: 'time-per-task', from: 2, to: 32 },
     controls: ['agents', 'architecture.levels', 'environment.steps', 'architecture.catches'],
   },

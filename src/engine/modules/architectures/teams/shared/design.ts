@@ -2,6 +2,7 @@ import type { AlgorithmRule, MessageKind } from '../../../../contract/frame.ts';
 import type { Resumable } from '../../../../contract/resumable.ts';
 import type { TeamValues } from './params.ts';
 import type { Team } from './state.ts';
+import type { PeerCheckTest } from './stepGlyphs.ts';
 
 /** The coordination logic of one architecture. A pass is over when a hook leaves no turn in progress. */
 export interface Design<V extends TeamValues = TeamValues> {
@@ -18,6 +19,9 @@ export interface Design<V extends TeamValues = TeamValues> {
   agentName?(agent: number): string | undefined;
   /** The agent that another one reports to, where the agents form a tree under agent 0. */
   managerOf?(agent: number, n: number, values: V): number;
+  /** Whether the network view names each agent's step. A tree always numbers them. */
+  namesSteps?: boolean;
+  isPeerCheck?: PeerCheckTest<V>;
   messages?: readonly MessageKind[];
   rules: Readonly<Record<string, AlgorithmRule>>;
 }

@@ -1,0 +1,63 @@
+/** Shows in the network who has which step of the current task. */
+import type { Glyph } from '../../../../contract/explanation.ts';
+import type { Host } from '../../../../contract/host.ts';
+import type { TaskRun } from './state.ts';
+
+/** What the glyphs read of a team's state. */
+interface TaskInProgress {
+  run: TaskRun | null;
+}
+
+/** Whether an agent's current attempt checks the result of a peer. */
+export type PeerCheckTest<V> = (run: TaskRun, values: V, agent: number) => boolean;
+
+/** The latest thing that an agent has finished in this task. */
+function describeLatest({ trail, groups, orchestrator }: TaskRun, agent: number): string | undefined {
+  const review = trail?.reviews.findLast((one) => one.agent === agent);
+  if (review) return `${review.isRejected ? 'rejected' : 'accepted'} step ${review.step + 1}`;
+  const attempt = trail?.attempts.findLast((one) => one.agent === agent);
+  if (!attempt) return undefined;
+  const step = `step ${attempt.step + 1}`;
+  if (attempt.cause === 'copied') return `adopted a peer’s ${step}`;
+  if (orchestrator < 0) return `did ${step}`;
+  return groups.at(0)?.accepted[attempt.step] ? `${step} accepted` : `reported ${step}`;
+}
+
+function describeWork(run: TaskRun, agent: number, isPeerCheck: boolean): string | undefined {
+  const step = run.currentStep[agent];
+  if (isPeerCheck) return `step ${step + 1} of Agent ${run.owners[step]}`;
+  if (step >= 0) return `step ${step + 1}${run.attemptsEnded[step] > 0 ? ' again' : ''}`;
+  if (run.reviewing[agent] >= 0) return `reviews step ${run.reviewing[agent] + 1}`;
+  if (agent === run.orchestrator && run.busy[agent]) return `plans task ${run.task.serial + 1}`;
+  return describeLatest(run, agent);
+}
+
+/** Selfish agents show their effort instead. */
+const isCooperative = (_state: unknown, { traits }: Host): boolean =>
+  traits.selfishness.every((weight) => weight === 0);
+
+export const stepCaption = <V>(isPeerCheck?: PeerCheckTest<V>): Glyph<TaskInProgress, V> => ({
+  kind: 'caption',
+  label: 'Current step',
+  applies: isCooperative,
+  read: ({ run }, _host, values, agent) =>
+    run ? describeWork(run, agent, isPeerCheck?.(run, values, agent) ?? false) : undefined,
+});
+
+export const peerCheckLinks = <V>(isPeerCheck: PeerCheckTest<V>): Glyph<TaskInProgress, V> => ({
+  kind: 'links',
+  label: 'Checks the result of',
+  colour: 'cyan',
+  read: ({ run }, _host, values, agent) =>
+    run && isPeerCheck(run, values, agent) ? [run.owners[run.currentStep[agent]]] : [],
+});
+
+/** For a tree, whose leaves have no room for captions. */
+export const stepBadge: Glyph<TaskInProgress> = {
+  kind: 'badge',
+  label: 'Step in work or review',
+  read({ run }, _host, _values, agent) {
+    const step = run ? Math.max(run.currentStep[agent], run.reviewing[agent]) : -1;
+    return step < 0 ? undefined : step + 1;
+  },
+};
