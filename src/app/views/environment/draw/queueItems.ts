@@ -2,6 +2,7 @@ import { max, sort } from 'd3';
 import type { Queue, QueueItem, QueuesScene } from '../../../../engine/contract/scene.ts';
 import { drawXAxis } from '../../charts/draw/draw.ts';
 import { X_AXIS_HEIGHT } from '../../charts/draw/layout.ts';
+import type { LegendItem } from '../../drawing/draw/legend.ts';
 import { circle, roundedRect, segment } from '../../drawing/draw/shapes.ts';
 import { clamp, type Rect, type Surface } from '../../drawing/draw/surface.ts';
 import { textWidth, wrapText } from '../../drawing/draw/text.ts';
@@ -177,7 +178,10 @@ function drawQueueItems(
       const margin = Math.min(row.height / 2, radius + (item.mark ? RING_GAP : 0));
       // A large disc stops at the ends of its row, so that it stays whole.
       const x = clamp(ticks.scale(clamp(item.at, 0, end)), row.x + margin, row.x + row.width - margin);
-      const y = row.y + margin + ((item.id * GOLDEN_RATIO) % 1) * (row.height - 2 * margin);
+      const y =
+        item.height === undefined
+          ? row.y + margin + ((item.id * GOLDEN_RATIO) % 1) * (row.height - 2 * margin)
+          : clamp(row.y + (1 - item.height) * row.height, row.y + margin, row.y + row.height - margin);
       return { item, x, y, radius };
     });
     surface.clip(row, () => {
@@ -206,7 +210,10 @@ function drawQueueItems(
       limit.label,
     );
   }
-  const { legend } = painter;
+  const legend = painter.legend.map(({ label, colour }): LegendItem => ({ label, colour, mark: 'symbol' }));
+  if (scene.heightLabel)
+    for (const { row } of rows.filter((one) => one.row.height >= TWO_LINE_HEIGHT))
+      surface.text(`↑ ${scene.heightLabel}`, row.x + 5, row.y + LINE_HEIGHT / 2 + 2, { fill: palette.ink });
   const targets = rows.flatMap(({ queue: { target = Infinity }, row }) =>
     target <= end ? { ...row, x: ticks.scale(target) } : [],
   );

@@ -12,6 +12,13 @@ const CORRECT_RISE: SceneStyle = { label: 'Rise (correct)', colour: 'blue', pale
 const CORRECT_FALL: SceneStyle = { label: 'Fall (correct)', colour: 'blue', pale: true, glyph: '▼' };
 const WRONG_RISE: SceneStyle = { label: 'Rise (wrong)', colour: 'wrong', glyph: '▲' };
 const WRONG_FALL: SceneStyle = { label: 'Fall (wrong)', colour: 'wrong', glyph: '▼' };
+const OVERRULED_CORRECT: SceneStyle = {
+  label: 'Against own signal (correct)',
+  colour: 'blue',
+  pale: true,
+  glyph: '!',
+};
+const OVERRULED_WRONG: SceneStyle = { label: 'Against own signal (wrong)', colour: 'wrong', glyph: '!' };
 
 const toForecast = (value: number): number => (value > 0 ? GOOD : BAD);
 
@@ -24,12 +31,14 @@ function forecastStyle(forecast: number, truth: number): SceneStyle | undefined 
 /** Adds the round that has just ended to the history. An estimate of 0 means that the group gave no forecast. */
 export function rememberDecision(state: AnalystsState, estimate: number): void {
   const { pastDecisions, sequence, forecast } = state;
+  const speakers = sequence.slice(0, MAX_PAST_FORECASTS);
   pastDecisions.push({
     round: state.round,
     hadCascade: state.cascadeStart >= 0,
     truth: toForecast(state.truth),
     group: estimate === 0 ? SILENT : toForecast(estimate),
-    forecasts: sequence.slice(0, MAX_PAST_FORECASTS).map((agent) => forecast[agent]),
+    forecasts: speakers.map((agent) => forecast[agent]),
+    overruled: speakers.map((agent) => state.overruledSignal[agent]),
   });
   if (pastDecisions.length > MAX_PAST_DECISIONS) pastDecisions.shift();
 }
@@ -80,15 +89,17 @@ function currentDecision(state: AnalystsState, values: Values): RowScene {
 }
 
 function decisionHistory({ pastDecisions }: AnalystsState, { n }: Host): MatrixScene {
-  const cellsFor = (read: (decision: PastDecision) => number): MatrixRow['cells'] =>
+  const cellsFor = (read: (decision: PastDecision) => number, position = -1): MatrixRow['cells'] =>
     Array.from({ length: MAX_PAST_DECISIONS }, (_, column) => {
       const decision = pastDecisions.at(column);
       const style = decision && forecastStyle(read(decision), decision.truth);
-      return style ? { style } : null;
+      if (!style) return null;
+      if (!decision.overruled[position]) return { style };
+      return { style: read(decision) === decision.truth ? OVERRULED_CORRECT : OVERRULED_WRONG };
     });
   const positions = Array.from({ length: Math.min(n, MAX_PAST_FORECASTS) }, (_, position) => ({
     label: `Speaker ${position + 1}`,
-    cells: cellsFor(({ forecasts }) => forecasts[position] ?? SILENT),
+    cells: cellsFor(({ forecasts }) => forecasts[position] ?? SILENT, position),
   }));
   const wrong = pastDecisions.filter(({ group, truth }) => group !== truth).length;
   const cascades = pastDecisions.filter(

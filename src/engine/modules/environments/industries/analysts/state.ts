@@ -11,6 +11,8 @@ export interface PastDecision {
   hadCascade: boolean;
   /** In speaking order. */
   forecasts: number[];
+  /** 1 where the forecast contradicted the speaker's own signal. */
+  overruled: number[];
 }
 
 export interface AnalystsState {

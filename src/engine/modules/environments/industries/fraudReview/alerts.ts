@@ -6,7 +6,7 @@ import { addDeadline, rearmTimer } from '../shared/deadlines.ts';
 import { endService, enqueueJob, markIdle, nextAssignment, startService } from '../shared/serverPool.ts';
 import type { Values } from './params.ts';
 import { RULES } from './rules.ts';
-import type { Alert, FraudReviewState } from './state.ts';
+import type { Alert, FraudReviewState, Outcome } from './state.ts';
 
 export const PAYMENT_TIMER = 0;
 const EXPIRY_TIMER = 1;
@@ -83,15 +83,15 @@ export function expireDueAlerts(state: FraudReviewState, host: Host): void {
 }
 
 /** Call before counting the alert as reviewed or expired. */
-function closeAlert(state: FraudReviewState, alert: Alert, wasReviewed: boolean): void {
+function closeAlert(state: FraudReviewState, alert: Alert, outcome: Outcome): void {
   state.alerts.delete(alert.id);
   const slot = (state.reviewed + state.expired) % MAX_CLOSED_ALERTS;
-  state.closedAlerts[slot] = { alert, wasReviewed };
+  state.closedAlerts[slot] = { alert, outcome };
 }
 
 /** The payment goes through without a review. */
 function expireAlert(state: FraudReviewState, host: Host, alert: Alert): void {
-  closeAlert(state, alert, false);
+  closeAlert(state, alert, 'expired');
   state.waiting -= 1;
   state.expired += 1;
   host.log?.followed(-1, RULES.settle);
@@ -143,7 +143,7 @@ export function finishReview(state: FraudReviewState, host: Host, values: Values
 }
 
 export function resolveAlert(state: FraudReviewState, alert: Alert, isDeclined: boolean): void {
-  closeAlert(state, alert, true);
+  closeAlert(state, alert, isDeclined ? 'declined' : 'approved');
   state.reviewed += 1;
   if (isDeclined && alert.isFraud) state.declinedFraud += alert.amount;
   if (isDeclined && !alert.isFraud) state.falseDeclines += 1;

@@ -43,7 +43,7 @@ export const fraudReview = defineEnvironment<typeof params, FraudReviewState>({
     scenario: { agents: 4 },
     view: {
       main: 'environment',
-      charts: ['environment.waiting', 'environment.losses'],
+      charts: ['environment.stopped', 'environment.waiting'],
       controls: ['agents', 'environment.rate', 'environment.reviewSeconds', 'environment.order'],
       pace: 4,
       start: 60,

@@ -15,12 +15,14 @@ export interface Alert {
   rank: number;
 }
 
+export type Outcome = 'expired' | 'approved' | 'declined';
+
 export interface FraudReviewState {
   servers: ServerPool;
   /** Alerts that are waiting or in review, by id. */
   alerts: Map<number, Alert>;
   /** A ring buffer of the alerts that were closed last, for the scene. */
-  closedAlerts: { alert: Alert; wasReviewed: boolean }[];
+  closedAlerts: { alert: Alert; outcome: Outcome }[];
   /** Alert ids by expiry time. */
   expiries: TimeQueue;
   /** True if a team architecture reviews the alerts instead of the server pool. */

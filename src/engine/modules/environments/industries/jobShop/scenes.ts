@@ -1,6 +1,14 @@
 import type { Hue } from '../../../../contract/frame.ts';
 import type { Host } from '../../../../contract/host.ts';
-import type { QueuesScene, Scene, SceneStyle, Schedule, ScheduleScene } from '../../../../contract/scene.ts';
+import type {
+  MatrixCell,
+  MatrixScene,
+  QueuesScene,
+  Scene,
+  SceneStyle,
+  Schedule,
+  ScheduleScene,
+} from '../../../../contract/scene.ts';
 import type { Values } from './params.ts';
 import { agentMachines, type JobShopState, machineAgent } from './state.ts';
 
@@ -11,9 +19,10 @@ const MAX_BARS = 3000;
 /** With more jobs, the legend names only the longest. */
 const MAX_NAMED_JOBS = 8;
 /** Dispatching rules typically finish within this multiple of the longest job's or busiest machine's work. */
-const HORIZON_FACTOR = 2;
+const HORIZON_FACTOR = 1.5;
 const JOB_COLOURS: readonly Hue[] = ['ochre', 'green', 'purple', 'cyan', 'grey'];
 const WAITING: SceneStyle = { label: 'Longest job waits', colour: 'pink' };
+const DONE: SceneStyle = { label: '', colour: 'grey', pale: true };
 const BREAKDOWN: SceneStyle = { label: 'Breakdown', colour: 'wrong', glyph: '×' };
 
 const CAPTIONS: Record<Values['rule'], string> = {
@@ -49,21 +58,55 @@ function traceJob(operations: readonly Bar[], lane: number, until: number): Bar[
   };
   for (const operation of operations) {
     waitUntil(operation.from);
-    bars.push({ ...operation, lane });
+    bars.push({ ...operation, lane, text: `M${operation.lane + 1}` });
     readyAt = operation.to;
   }
   waitUntil(until);
   return bars;
 }
 
+const styleJobs = ({ shop }: JobShopState, longestJob: number): SceneStyle[] =>
+  shop.jobs.map((_, job) => {
+    if (job === longestJob) return { label: `Job ${job + 1}, the longest`, colour: 'blue' };
+    const colour = JOB_COLOURS[(job < longestJob ? job : job - 1) % JOB_COLOURS.length];
+    return {
+      label: shop.jobs.length <= MAX_NAMED_JOBS ? `Job ${job + 1}` : '',
+      colour,
+      pale: colour !== 'grey',
+    };
+  });
+
+const formatWork = (seconds: number): string =>
+  seconds < 60 ? `${Number(seconds.toPrecision(2))} s` : `${Math.round(seconds / 60)} min`;
+
+/** The machines that each job has yet to visit. */
+function routesScene(state: JobShopState, { unitSeconds }: Values): MatrixScene {
+  const { shop, progress, currentJob, remainingWork, maxOperations } = state;
+  const styles = styleJobs(state, measureWork(state).longestJob);
+  const rows = shop.jobs.map((operations, job) => ({
+    label: `Job ${job + 1}`,
+    cells: operations.map(({ machine }, index): MatrixCell => {
+      if (index < progress[job]) return { style: DONE, text: '✓' };
+      const isRunning = index === progress[job] && currentJob[machine] === job;
+      return { style: styles[job], text: `M${machine + 1}`, mark: isRunning ? 'On its machine' : undefined };
+    }),
+    note: remainingWork[job] > 0 ? `${formatWork(remainingWork[job] * unitSeconds)} left` : 'finished',
+  }));
+  return {
+    kind: 'matrix',
+    label: 'Routes',
+    caption: 'each job visits the machines in its own order',
+    main: shop.jobs.length <= MAX_NAMED_JOBS,
+    yields: true,
+    columns: new Array<string>(maxOperations).fill(''),
+    rows,
+  };
+}
+
 function scheduleScene(state: JobShopState, host: Host, { rule, unitSeconds }: Values): ScheduleScene {
   const { shop, currentJob, startedAt, pastOperations } = state;
   const { longestJob, bound } = measureWork(state);
-  const styles = shop.jobs.map((_, job): SceneStyle => {
-    if (job === longestJob) return { label: `Job ${job + 1}, the longest`, colour: 'blue' };
-    const colour = JOB_COLOURS[(job < longestJob ? job : job - 1) % JOB_COLOURS.length];
-    return { label: shop.jobs.length <= MAX_NAMED_JOBS ? `Job ${job + 1}` : '', colour, pale: true };
-  });
+  const styles = styleJobs(state, longestJob);
   const running = [...currentJob].flatMap((job, machine) =>
     job < 0 ? [] : [{ machine, job, from: startedAt[machine], to: host.now }],
   );
@@ -126,4 +169,6 @@ const queuesScene = ({ queues, currentJob }: JobShopState, host: Host): QueuesSc
 });
 
 export const scenes = (state: JobShopState, host: Host, values: Values): Scene[] =>
-  state.usesArchitecture ? [] : [scheduleScene(state, host, values), queuesScene(state, host)];
+  state.usesArchitecture
+    ? []
+    : [scheduleScene(state, host, values), routesScene(state, values), queuesScene(state, host)];

@@ -53,7 +53,7 @@ export const moderation = defineEnvironment<typeof params, ModerationState>({
     scenario: { agents: 4 },
     view: {
       main: 'environment',
-      charts: ['environment.bad-views', 'environment.removed-bad'],
+      charts: ['environment.bad-views', 'environment.views-before'],
       controls: ['agents', 'environment.badShare', 'environment.reviewSeconds', 'environment.order'],
       pace: 8,
       start: 250,

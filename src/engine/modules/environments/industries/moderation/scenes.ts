@@ -1,8 +1,8 @@
 import type { Host } from '../../../../contract/host.ts';
 import type { QueueItem, Scene, SceneStyle } from '../../../../contract/scene.ts';
-import { abbreviate, MAX_ROW_ITEMS } from '../shared/scene.ts';
+import { abbreviate, MAX_ROW_ITEMS, suspicionHeight } from '../shared/scene.ts';
 import type { Values } from './params.ts';
-import { IN_REVIEW, type ModerationState, QUEUED, REMOVED, UNFLAGGED } from './state.ts';
+import { harmLogOdds, IN_REVIEW, type ModerationState, QUEUED, REMOVED, UNFLAGGED } from './state.ts';
 
 /** The axis spans an item's mean time in the catalogue, up to this limit. */
 const MAX_AXIS_SECONDS = 3600;
@@ -36,6 +36,7 @@ export function scenes(state: ModerationState, { now }: Host, values: Values): S
     name: `Post ${serial[item] + 1}`,
     at: now - uploadedAt[item],
     size: itemViews[item],
+    height: suspicionHeight(harmLogOdds(state, values, item)),
     style: !isHarmful[item] ? BENIGN : status[item] === REMOVED ? HARMFUL_REMOVED : HARMFUL,
     text:
       isHarmful[item] && itemViews[item] > fullSize / 5 ? `${abbreviate(itemViews[item])} views` : undefined,
@@ -62,6 +63,7 @@ export function scenes(state: ModerationState, { now }: Host, values: Values): S
       main: !state.usesArchitecture,
       axis: { label: 'Time since upload', unit: 's', max: span },
       size: { label: 'Views', unit: '', max: fullSize },
+      heightLabel: 'More suspicious',
       queues: [
         {
           name: 'Reviewed',

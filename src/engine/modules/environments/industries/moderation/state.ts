@@ -134,18 +134,22 @@ export function harmProbability(state: ModerationState, values: Values, item: nu
   return state.cachedHarm[item];
 }
 
-function computeHarmProbability(
+function computeHarmProbability(state: ModerationState, values: Values, item: number): number {
+  const { badShare } = values;
+  return badShare <= 0 || badShare >= 1 ? badShare : 1 / (1 + exp(-harmLogOdds(state, values, item)));
+}
+
+export function harmLogOdds(
   state: ModerationState,
   { badShare, reportsBad, reportsGood }: Values,
   item: number,
 ): number {
-  if (badShare <= 0 || badShare >= 1) return badShare;
   const reports = state.itemReports[item];
   const unreportedViews = state.itemViews[item] - reports;
-  const logOdds =
+  return (
     log(badShare / (1 - badShare)) +
     state.score[item] +
     reports * log(reportsBad / reportsGood) +
-    unreportedViews * log((1 - reportsBad) / (1 - reportsGood));
-  return 1 / (1 + exp(-logOdds));
+    unreportedViews * log((1 - reportsBad) / (1 - reportsGood))
+  );
 }

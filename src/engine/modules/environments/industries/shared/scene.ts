@@ -7,3 +7,6 @@ export function abbreviate(value: number): string {
   const [scaled, suffix] = value < 999_500 ? [value / 1e3, 'k'] : [value / 1e6, 'M'];
   return `${scaled.toFixed(scaled < 9.95 ? 1 : 0)}${suffix}`;
 }
+
+/** An item's height in its row. Log-odds of -7, or one in a thousand, are at the bottom, and 5 at the top. */
+export const suspicionHeight = (logOdds: number): number => (logOdds + 7) / 12;

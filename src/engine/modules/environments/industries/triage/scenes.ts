@@ -1,19 +1,49 @@
 import type { Host } from '../../../../contract/host.ts';
-import type { Queue, QueueItem, Scene, SceneStyle } from '../../../../contract/scene.ts';
+import type {
+  MatrixCell,
+  MatrixScene,
+  Queue,
+  QueueItem,
+  Scene,
+  SceneStyle,
+} from '../../../../contract/scene.ts';
 import { MAX_ROW_ITEMS } from '../shared/scene.ts';
 import { isWithinTarget, valueAtLevel } from './care.ts';
 import type { Values } from './params.ts';
-import { ACUITY_NAMES, type Patient, type TriageState } from './state.ts';
+import { ACUITY_NAMES, CONSULTING, IDLE, type Patient, type TriageState } from './state.ts';
 
-const AXIS_SECONDS = 150 * 60;
+const AXIS_SECONDS = 160 * 60;
 const IN_TIME: SceneStyle = { label: 'Patient within target', colour: 'blue', pale: true };
 const OVERDUE: SceneStyle = { label: 'Patient past target', colour: 'pink', glyph: '!' };
+const TREATING: SceneStyle = { label: 'Treating a patient', colour: 'green' };
+const GIVING_OPINION: SceneStyle = { label: 'Giving a second opinion', colour: 'purple' };
+const MAX_CLINICIANS = 32;
 
 const CAPTIONS: Record<Values['order'], string> = {
   acuity: 'the top row is seen first',
   first: 'the longest wait is seen first, whatever the level',
   target: 'the earliest deadline is seen first',
 };
+
+function clinicianCell(activity: number): MatrixCell | null {
+  if (activity === IDLE) return null;
+  return activity === CONSULTING
+    ? { style: GIVING_OPINION, text: '?' }
+    : { style: TREATING, text: `${activity}` };
+}
+
+function cliniciansScene({ activity, servers }: TriageState, { n }: Host): MatrixScene {
+  const cells = Array.from(activity.subarray(0, MAX_CLINICIANS), clinicianCell);
+  return {
+    kind: 'matrix',
+    label: 'Clinicians',
+    caption: `${servers.busy} of ${n} busy`,
+    main: true,
+    yields: true,
+    columns: cells.map(() => ''),
+    rows: [{ label: 'Patient’s level', cells }],
+  };
+}
 
 export function scenes(state: TriageState, host: Host, values: Values): Scene[] {
   const { patients, seen, waitSeconds, usesArchitecture } = state;
@@ -23,6 +53,7 @@ export function scenes(state: TriageState, host: Host, values: Values): Scene[] 
     name: `Patient ${patient.id + 1}`,
     at: host.now - patient.arrivedAt,
     style: isWithinTarget(host, values, patient) ? IN_TIME : OVERDUE,
+    mark: patient.level < patient.arrivalLevel ? 'Has deteriorated' : undefined,
   });
   const queues = ACUITY_NAMES.map((name, level): Queue => {
     const queued = waiting.filter((patient) => patient.level === level);
@@ -35,7 +66,7 @@ export function scenes(state: TriageState, host: Host, values: Values): Scene[] 
       length: queued.length,
       target: 60 * Math.max(1, valueAtLevel(values.targets, level)),
       items: queued.slice(0, MAX_ROW_ITEMS).map(toItem),
-      note: count > 0 ? `${(seconds / count / 60).toFixed(0)} min mean wait` : 'none yet',
+      note: count > 0 ? `mean ${(seconds / count / 60).toFixed(0)} min` : 'none yet',
     };
   });
   return [
@@ -47,5 +78,6 @@ export function scenes(state: TriageState, host: Host, values: Values): Scene[] 
       axis: { label: 'Time waited so far', unit: 's', max: AXIS_SECONDS },
       queues,
     },
+    ...(usesArchitecture ? [] : [cliniciansScene(state, host)]),
   ];
 }
