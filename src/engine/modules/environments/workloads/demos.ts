@@ -92,8 +92,8 @@ export const requestsDemo: Demo = {
     charts: ['environment.missed', 'environment.in-system'],
     controls: ['environment.rate', 'agents', 'environment.deadlineSeconds', 'environment.distribution'],
     pace: 0.2,
-    start: 10,
-    duration: 22,
+    start: 10.8,
+    duration: 24,
     window: 4,
   },
 };

@@ -40,7 +40,7 @@ import {
   type TaskRun,
   type Team,
 } from './state.ts';
-import { type PeerCheckTest, peerCheckLinks, stepBadge, stepCaption } from './stepGlyphs.ts';
+import { type PeerCheckTest, stepBadge, stepCaption } from './stepGlyphs.ts';
 import { submitAnswer } from './submit.ts';
 import { createTotals, type Totals } from './totals.ts';
 import { abortAttempt, finishAttempt, REPORT_TIMER, trimLoggedTime } from './turn.ts';
@@ -179,7 +179,6 @@ export function defineTeam<P extends Params>(
   const glyphs: Glyph<TeamState, V>[] = [...effortGlyphs];
   if (design.managerOf) glyphs.push(reportingLines, stepBadge);
   else if (design.namesSteps) glyphs.push(stepCaption(design.isPeerCheck));
-  if (design.isPeerCheck) glyphs.push(peerCheckLinks(design.isPeerCheck));
 
   const module = {
     ...description,

@@ -88,7 +88,7 @@ export const hybridDemo = teamDemo('Peers check each other, then an orchestrator
   task: { steps: 4, difficulty: 0.45 },
   view: {
     // A few seconds before a peer check.
-    start: 238.45,
+    start: 245.6,
     charts: ['environment.allRight', 'architecture.tokensRework'],
     scaling: { measure: 'success' },
     controls: ['agents', 'architecture.peerChecks', 'architecture.catches', 'environment.difficulty'],
@@ -108,7 +108,7 @@ export const chainDemo = teamDemo('Each agent does one stage and hands it on', 4
 export const hierarchyDemo = teamDemo('Managers pass work down a tree and review it', 13, {
   task: { steps: 18 },
   view: {
-    start: 243,
+    start: 249.6,
     scaling: { measure: 'time-per-task', from: 2, to: 32 },
     controls: ['agents', 'architecture.levels', 'environment.steps', 'architecture.catches'],
   },

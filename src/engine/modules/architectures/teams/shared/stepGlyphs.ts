@@ -44,14 +44,6 @@ export const stepCaption = <V>(isPeerCheck?: PeerCheckTest<V>): Glyph<TaskInProg
     run ? describeWork(run, agent, isPeerCheck?.(run, values, agent) ?? false) : undefined,
 });
 
-export const peerCheckLinks = <V>(isPeerCheck: PeerCheckTest<V>): Glyph<TaskInProgress, V> => ({
-  kind: 'links',
-  label: 'Checks the result of',
-  colour: 'cyan',
-  read: ({ run }, _host, values, agent) =>
-    run && isPeerCheck(run, values, agent) ? [run.owners[run.currentStep[agent]]] : [],
-});
-
 /** For a tree, whose leaves have no room for captions. */
 export const stepBadge: Glyph<TaskInProgress> = {
   kind: 'badge',
