@@ -63,6 +63,18 @@ describe('industry scenes', () => {
     expect(items).toHaveLength(data.metricAt('environment.waiting', 30_000));
   });
 
+  it('draws the busy clinicians', () => {
+    const { caption, rows } = open('healthcare').sceneAt('matrix', 30_000);
+    expect(caption).toBe(`${rows[0].cells.filter(Boolean).length} of 8 busy`);
+  });
+
+  it('ticks off as many operations on the routes as are complete', () => {
+    const { data, sceneAt } = open('manufacturing');
+    const cells = sceneAt('matrix', 1500).rows.flatMap((row) => row.cells);
+    const done = cells.filter((cell) => cell?.text === '✓');
+    expect((100 * done.length) / cells.length).toBeCloseTo(data.metricAt('environment.operations', 1500));
+  });
+
   it('draws as many unreviewed payments before the deadline as are waiting', () => {
     const { queues, limit } = open('finance', 1).sceneAt('queues', 60);
     const { items = [], length } = queues[0];

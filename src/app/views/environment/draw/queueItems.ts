@@ -2,7 +2,6 @@ import { max, sort } from 'd3';
 import type { Queue, QueueItem, QueuesScene } from '../../../../engine/contract/scene.ts';
 import { drawXAxis } from '../../charts/draw/draw.ts';
 import { X_AXIS_HEIGHT } from '../../charts/draw/layout.ts';
-import type { LegendItem } from '../../drawing/draw/legend.ts';
 import { circle, roundedRect, segment } from '../../drawing/draw/shapes.ts';
 import { clamp, type Rect, type Surface } from '../../drawing/draw/surface.ts';
 import { textWidth, wrapText } from '../../drawing/draw/text.ts';
@@ -158,6 +157,7 @@ function drawQueueItems(
   const layout = layOut(scene, rect);
   const { plot, rows } = layout;
   const rowHeight = rows.at(0)?.row.height ?? 0;
+  const hasHeightLabel = scene.heightLabel !== undefined && rowHeight >= TWO_LINE_HEIGHT;
   const fullRadius = clamp(rowHeight / 2 - 1, MIN_RADIUS, size ? MAX_RADIUS : PLAIN_RADIUS);
   const inset = Math.min(PLAIN_RADIUS, fullRadius);
   const track = { ...plot, x: plot.x + inset, width: Math.max(1, plot.width - 2 * inset) };
@@ -172,6 +172,7 @@ function drawQueueItems(
   drawXAxis(surface, palette, track, ticks, ticks.title);
 
   const areas = rows.flatMap(({ queue, row }): HitArea[] => {
+    const [top, bottom] = [row.y + (hasHeightLabel ? LINE_HEIGHT : 0), row.y + row.height];
     const discs = inDrawingOrder(queue.items).map((item) => {
       const share = size ? Math.sqrt(clamp((item.size ?? 0) / fullSize, 0, 1)) : 1;
       const radius = Math.max(MIN_RADIUS, fullRadius * share);
@@ -181,7 +182,7 @@ function drawQueueItems(
       const y =
         item.height === undefined
           ? row.y + margin + ((item.id * GOLDEN_RATIO) % 1) * (row.height - 2 * margin)
-          : clamp(row.y + (1 - item.height) * row.height, row.y + margin, row.y + row.height - margin);
+          : Math.min(bottom - margin, Math.max(top + margin, bottom - item.height * (bottom - top)));
       return { item, x, y, radius };
     });
     surface.clip(row, () => {
@@ -210,9 +211,9 @@ function drawQueueItems(
       limit.label,
     );
   }
-  const legend = painter.legend.map(({ label, colour }): LegendItem => ({ label, colour, mark: 'symbol' }));
-  if (scene.heightLabel)
-    for (const { row } of rows.filter((one) => one.row.height >= TWO_LINE_HEIGHT))
+  const { legend } = painter;
+  if (hasHeightLabel)
+    for (const { row } of rows)
       surface.text(`↑ ${scene.heightLabel}`, row.x + 5, row.y + LINE_HEIGHT / 2 + 2, { fill: palette.ink });
   const targets = rows.flatMap(({ queue: { target = Infinity }, row }) =>
     target <= end ? { ...row, x: ticks.scale(target) } : [],

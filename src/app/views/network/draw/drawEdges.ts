@@ -3,6 +3,7 @@ import { BLUE, CYAN, GREEN, mix, OCHRE, ORANGE, type Palette, PURPLE } from '../
 import { arrow, circle, cross } from '../../drawing/draw/shapes.ts';
 import { clamp, type PathStyle, type Surface } from '../../drawing/draw/surface.ts';
 import { blockedTest, forEachLink, laneOffset, type NetworkFrame, nodeRadius } from './frame.ts';
+import { favoursNodes } from './glyphs.ts';
 import { DROP_PROGRESS } from './messageMarks.ts';
 import { edgeLength, pointOnEdge, traceEdge } from './projection.ts';
 import { listPairs } from './traffic.ts';
@@ -85,14 +86,15 @@ function drawTraffic(surface: Surface, frame: NetworkFrame): void {
   const emphasis = open[0]?.unit ? 2 : 1;
   const colour = mix(palette.paper, palette.muted, Math.min(1, 0.85 * opacity * emphasis));
   // Between nodes with glyphs, plain lines leave the attention to the nodes and the moving messages.
-  const offset = frame.glyphs.length > 0 && emphasis === 1 ? 0 : laneOffset(frame);
+  const isPlain = favoursNodes(frame.glyphs, data);
+  const offset = isPlain && emphasis === 1 ? 0 : laneOffset(frame);
   for (const { from, to, weight, inferred } of open) {
     const share = weight / heaviest;
     if (offset === 0) {
       const dash = data.graph.complete && !inferred ? undefined : INDIRECT_DASH;
       strokeEdges(surface, frame, [[from, to]], {
         stroke: palette.muted,
-        opacity: opacity * (0.5 + 0.5 * share) * (frame.glyphs.length > 0 ? 0.5 : 1),
+        opacity: opacity * (0.5 + 0.5 * share) * (isPlain ? 0.5 : 1),
         dash,
       });
       continue;

@@ -1,5 +1,6 @@
 import type { GlyphKind, GlyphValues } from '../../../../engine/contract/explanation.ts';
 import type { Hue } from '../../../../engine/contract/frame.ts';
+import type { RunData } from '../../../session/runData.ts';
 import type { LegendItem } from '../../drawing/draw/legend.ts';
 import { hueColours, mix, type Palette, resolveColour } from '../../drawing/draw/palette.ts';
 import { clamp } from '../../drawing/draw/surface.ts';
@@ -23,6 +24,10 @@ const MAX_PROMINENT_PARTS = 4;
 
 export const glyphsThatFit = (glyphs: readonly GlyphValues[], radius: number): readonly GlyphValues[] =>
   glyphs.filter(({ kind }) => radius >= MIN_RADIUS[kind]);
+
+/** Whether glyphs put the nodes before the links. A team's captions do not, because its links are its design. */
+export const favoursNodes = (glyphs: readonly GlyphValues[], { recording }: RunData): boolean =>
+  glyphs.some(({ kind }) => kind !== 'caption' || !recording.scenario?.architecture);
 
 export const findGlyph = (glyphs: readonly GlyphValues[], kind: GlyphKind): GlyphValues | undefined =>
   glyphs.find((glyph) => glyph.kind === kind);

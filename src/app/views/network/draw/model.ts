@@ -10,7 +10,7 @@ import type { LayoutId } from '../layout/layouts.ts';
 import { hasCaptions, hasOuterLabels } from './drawNames.ts';
 import { type ChannelScale, type NodeColours, uniformColours } from './encoding.ts';
 import { type Callout, type NetworkFrame, usesRaster } from './frame.ts';
-import { glyphsThatFit } from './glyphs.ts';
+import { favoursNodes, glyphsThatFit } from './glyphs.ts';
 import { type Camera, FITTED, type Projection, project } from './projection.ts';
 import { NetworkRunState } from './runState.ts';
 import type { Selection } from './selection.ts';
@@ -131,7 +131,7 @@ export class NetworkModel {
     const placement = this.layout.current();
     const curved = layout === 'ring' && !data.graph.complete && data.n > 12 && data.n <= MAX_CURVED_AGENTS;
     const alike = [data, ...peers.filter(({ n }) => n === data.n)];
-    const roomy = alike.some(({ glyphs }) => glyphs.length > 0);
+    const roomy = alike.some((one) => favoursNodes(one.glyphs, one));
     const labelled = alike.some(hasOuterLabels);
     const mayWrap = (layout === 'topology' || layout === 'grid') && !source.graph.complete;
     const { camera, adjustment, onProjection } = this;
