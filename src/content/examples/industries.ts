@@ -35,6 +35,7 @@ export const industryExamples: Example[] = defineExamples([
     pinned: { 'First come, first served': { environment: { ...triage, order: 'first' } } },
     view: {
       main: 'environment',
+      panel: 'Waiting room',
       charts: ['environment.wait-2', 'environment.wait-4'],
       ranges: { 'environment.wait-2': { y: [0, 40] } },
       controls: ['agents', 'environment.perHour', 'environment.readers', 'environment.order'],
@@ -110,6 +111,7 @@ export const industryExamples: Example[] = defineExamples([
     pinned: { 'Central schedule': { environment: { ...jobShop, rule: 'plan' } } },
     view: {
       main: 'environment',
+      panel: 'Schedule',
       charts: ['environment.earliest-finish'],
       controls: ['network.meanSeconds', 'environment.rule', 'environment.shop'],
       pace: 420,

@@ -211,7 +211,7 @@ function drawQueueItems(
       limit.label,
     );
   }
-  const { legend } = painter;
+  const legend = painter.discLegend;
   if (hasHeightLabel)
     for (const { row } of rows)
       surface.text(`↑ ${scene.heightLabel}`, row.x + 5, row.y + LINE_HEIGHT / 2 + 2, { fill: palette.ink });

@@ -228,7 +228,7 @@ export function drawReplicas(
           whole.width,
           title,
           whole.x + whole.width / 2,
-          whole.y - HEADING_HEIGHT / 2 - 2,
+          whole.y - HEADING_HEIGHT / 2,
           heading,
         );
       drawQueue(surface, context, row);

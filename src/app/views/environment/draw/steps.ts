@@ -236,7 +236,7 @@ function drawSteps(surface: Surface, rect: Rect, context: PanelContext): DrawnPa
 function describeSteps({ data, until, failure }: PanelContext): string {
   const name = data.agentName(Math.min(1, data.n - 1));
   const hint = !failure && data.recording.causes.at[0] <= until ? '; click × to see why' : '';
-  if (data.n === 1) return `a number counts the tries of a repeated step${hint}`;
+  if (data.n === 1) return `one agent does them all${hint}`;
   return `who did each step (${abbreviate(name)} is ${name})${hint}`;
 }
 
