@@ -72,4 +72,8 @@ export interface PolicyView {
   strategy?: { label: string; shares: Float32Array; followsGradient?: boolean };
   /** How uncertain the action values are, if the learner explores by that. An untried action may have NaN. */
   intervals?: { label: string; low: Float32Array; high: Float32Array };
+  /** If the learner samples action values from a posterior: its latest samples, and the unnormalized log density. */
+  posterior?: { samples: Float32Array; logDensity(action: number, value: number): number };
+  /** If action values are linear in the state's features: an action's weight for each feature. */
+  weights?(action: number): number[];
 }

@@ -12,6 +12,7 @@ import { rlParams } from '../shared/params.ts';
 import { defineRlLearner } from '../shared/rlLearner.ts';
 import { BONUS_LABEL } from '../shared/sampleAverages.ts';
 import { clearAgentRows, rowIndex } from '../shared/tableLayout.ts';
+import { actionNames, MAX_ACTIONS_SHOWN, textCell, workingsScene } from '../shared/workings.ts';
 
 const MAX_ESTIMATES_SHOWN = 50;
 
@@ -174,14 +175,14 @@ export const coopUcb = defineRlLearner<typeof params, CoopUcbMemory>({
     },
     opensRules: true,
     view: {
-      main: 'network',
+      main: 'environment',
       charts: ['environment.optimal', 'environment.regret'],
       controls: ['learner.mixing', 'agents', 'network.loss'],
       xAxis: 'learner.rounds',
       colour: 'choice',
-      pace: 2,
-      duration: 80,
-      window: 3,
+      pace: 4,
+      duration: 160,
+      window: 4,
     },
   },
   quantityName: 'the estimate',
@@ -297,6 +298,23 @@ export const coopUcb = defineRlLearner<typeof params, CoopUcbMemory>({
       const time = memory.stateVisits[agent * memory.states + state];
       return [mean, mean + explorationBonus(values, memory.count[index], memory.groupSize[agent], time)];
     },
+  },
+  scene(memory, { host, play, values }, agent) {
+    const own = host.policy(agent, Int32Array.of(0))?.counts;
+    if (!own || memory.actions > MAX_ACTIONS_SHOWN) return null;
+    const neighbours = values.mixing === 0 ? 0 : degree(host.graph, agent);
+    const row = rowIndex(memory, agent, 0);
+    const group = memory.groupSize[agent];
+    const pooled = Array.from(own, (_, arm) => Math.round(group * memory.count[row + arm]));
+    return workingsScene({
+      label: `Pulls that agent ${agent} knows of`,
+      caption: `it averages counts and rewards with ${neighbours} ${neighbours === 1 ? 'neighbour' : 'neighbours'}`,
+      columns: actionNames(play),
+      rows: [
+        { label: 'Its own', cells: Array.from(own, (pulls) => textCell(String(pulls))) },
+        { label: `Estimate for all ${group}`, cells: pooled.map((pulls) => textCell(String(pulls))) },
+      ],
+    });
   },
   reset(memory, _context, agent) {
     const width = memory.states * memory.actions;

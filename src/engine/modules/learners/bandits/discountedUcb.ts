@@ -1,12 +1,12 @@
 import { choice, integer, number, type ValuesOf } from '../../../contract/params.ts';
 import { log } from '../../../math/index.ts';
 import { argmaxRandomTies } from '../shared/actionSelection.ts';
-import { showBandit } from '../shared/demos.ts';
 import { rlParams, sharingParam } from '../shared/params.ts';
 import { defineRlLearner } from '../shared/rlLearner.ts';
 import { BONUS_LABEL } from '../shared/sampleAverages.ts';
 import { clearAgentRows, rowIndex } from '../shared/tableLayout.ts';
-import { MAX_ACTIONS_SHOWN, numberCell, textCell, workingsScene } from '../shared/workings.ts';
+import { actionNames, MAX_ACTIONS_SHOWN, numberCell, textCell, workingsScene } from '../shared/workings.ts';
+import { showBandit } from './demos.ts';
 
 const params = {
   memory: choice({
@@ -105,10 +105,10 @@ export const discountedUcb = defineRlLearner<typeof params, Memory>({
   demo: {
     topic: 'bandits',
     tagline: 'Forget old rewards to follow a best option that moves',
-    values: { discount: 0.98, width: 0.1 },
+    values: { discount: 0.95, width: 0.1 },
     ...showBandit(
-      { change: 'rotate', every: 100 },
-      { controls: ['learner.discount', 'environment.every', 'learner.width'], pace: 30, window: 10 },
+      { arms: [[0.1, 0.9, 0.2, 0.3]], change: 'rotate', every: 40 },
+      { controls: ['learner.discount', 'environment.every', 'learner.width'], pace: 13, window: 6 },
     ),
   },
   quantityName: 'the sum of rewards',
@@ -187,20 +187,19 @@ export const discountedUcb = defineRlLearner<typeof params, Memory>({
       return [mean, mean + Math.sqrt(bonusNumerator(memory, values, agent, state) / memory.weight[index])];
     },
   },
-  scene(memory, { values }, agent, observations) {
+  scene(memory, { play, values }, agent, observations) {
     if (memory.actions > MAX_ACTIONS_SHOWN) return null;
     const row = rowIndex(memory, agent, observations[agent]);
     const counts = [...memory.weight.subarray(row, row + memory.actions)];
-    const most = Math.max(...counts);
     const isWindow = values.memory === 'window';
     return workingsScene({
       label: `What agent ${agent} remembers`,
       caption: isWindow ? `only its last ${values.window} pulls count` : 'old pulls fade',
-      columns: counts.map((_, arm) => `Arm ${arm + 1}`),
+      columns: actionNames(play),
       rows: [
         {
           label: isWindow ? 'Pulls in window' : 'Discounted pulls',
-          cells: counts.map((count) => numberCell(count, count === most)),
+          cells: counts.map((count) => numberCell(count)),
         },
         {
           label: 'Recent mean',

@@ -1,7 +1,6 @@
 import { number, type ValuesOf } from '../../../contract/params.ts';
 import { argmaxRandomTies, epsilonGreedyProbabilities } from '../shared/actionSelection.ts';
 import { type Context, type RlRules, stepsSinceReset } from '../shared/algorithm.ts';
-import { showBandit } from '../shared/demos.ts';
 import { rlParams, sharingParam } from '../shared/params.ts';
 import { defineRlLearner } from '../shared/rlLearner.ts';
 import { GREEDY_RULES } from '../shared/rules.ts';
@@ -14,6 +13,8 @@ import {
 } from '../shared/sampleAverages.ts';
 import { explorationDecayParams, scheduledValue } from '../shared/schedule.ts';
 import { rowIndex } from '../shared/tableLayout.ts';
+import { actionNames, MAX_ACTIONS_SHOWN, textCell, workingsScene } from '../shared/workings.ts';
+import { showBandit } from './demos.ts';
 
 const params = {
   epsilon: number({
@@ -103,5 +104,25 @@ export const epsilonGreedy = defineRlLearner<typeof params, Memory>({
       agentEpsilon(memory, context, agent),
       into,
     ),
+  scene(memory, context, agent, observations) {
+    const { actions, mean } = memory;
+    if (actions > MAX_ACTIONS_SHOWN) return null;
+    const epsilon = agentEpsilon(memory, context, agent);
+    const greedy = new Float64Array(actions);
+    epsilonGreedyProbabilities(mean, rowIndex(memory, agent, observations[agent]), actions, 0, greedy);
+    const percent = (chance: number) => textCell(`${Number((100 * chance).toFixed(1))}%`);
+    return workingsScene({
+      label: 'Chance of each choice',
+      caption: `it explores with probability ε = ${Number(epsilon.toFixed(3))}`,
+      columns: actionNames(context.play),
+      rows: [
+        {
+          label: 'Exploit: 1 − ε',
+          cells: Array.from(greedy, (share) => (share > 0 ? percent((1 - epsilon) * share) : null)),
+        },
+        { label: `Explore: ε ÷ ${actions}`, cells: Array.from(greedy, () => percent(epsilon / actions)) },
+      ],
+    });
+  },
   reset: (memory, _context, agent) => resetSampleAverages(memory, agent),
 });

@@ -8,10 +8,17 @@ import {
   sampleIndex,
   softmax,
 } from '../shared/actionSelection.ts';
-import { showBandit } from '../shared/demos.ts';
 import { rlParams } from '../shared/params.ts';
 import { defineRlLearner } from '../shared/rlLearner.ts';
 import { clearAgentRows, rowIndex } from '../shared/tableLayout.ts';
+import {
+  actionNames,
+  formatValue,
+  MAX_ACTIONS_SHOWN,
+  numberCell,
+  workingsScene,
+} from '../shared/workings.ts';
+import { showBandit } from './demos.ts';
 
 const params = {
   gamma: number({
@@ -33,6 +40,9 @@ export interface Exp3Memory {
   logWeights: Float64Array;
   /** Scratch space for one agent's action probabilities. */
   probabilities: Float64Array;
+  /** For scenes: each agent's latest reward, and the probability of the action that earned it. */
+  lastReward: Float32Array;
+  lastProbability: Float32Array;
 }
 
 /**
@@ -50,7 +60,14 @@ export const exp3 = defineRlLearner<typeof params, Exp3Memory>({
   demo: {
     topic: 'bandits',
     tagline: 'Draw options by weight, which no adversary can exploit',
-    ...showBandit({}, { controls: ['learner.gamma', 'agents', 'environment.change'], pace: 30 }),
+    values: { gamma: 0.3 },
+    ...showBandit(
+      { arms: [[0.2, 0.7, 0.9]], change: 'spite' },
+      {
+        charts: ['learner.meanReward', 'environment.weakRegret'],
+        controls: ['learner.gamma', 'environment.change', 'agents'],
+      },
+    ),
   },
   quantityName: 'the log weight',
   params,
@@ -72,6 +89,8 @@ export const exp3 = defineRlLearner<typeof params, Exp3Memory>({
       actions,
       logWeights: new Float64Array(host.n * states * actions),
       probabilities: new Float64Array(actions),
+      lastReward: new Float32Array(host.n),
+      lastProbability: new Float32Array(host.n),
     };
   },
   selectAction(memory, { host, values, exploiting }, agent, state) {
@@ -91,6 +110,8 @@ export const exp3 = defineRlLearner<typeof params, Exp3Memory>({
     // The estimate is unbiased only if it is divided by the probability with which the action was sampled.
     if (exploiting[agent]) epsilonGreedyProbabilities(logWeights, row, actions, 0, probabilities);
     else exp3Probabilities(memory, values.gamma, agent, state, probabilities);
+    memory.lastReward[agent] = reward;
+    memory.lastProbability[agent] = probabilities[action];
     const estimatedReward = reward / probabilities[action];
     logWeights[row + action] += (values.gamma * estimatedReward) / actions;
     const max = maxValue(logWeights, row, actions);
@@ -101,6 +122,28 @@ export const exp3 = defineRlLearner<typeof params, Exp3Memory>({
     if (exploiting[agent])
       epsilonGreedyProbabilities(memory.logWeights, rowIndex(memory, agent, state), memory.actions, 0, into);
     else exp3Probabilities(memory, values.gamma, agent, state, into);
+  },
+  scene(memory, { play, values, actions, frozen }, agent, observations) {
+    if (memory.actions > MAX_ACTIONS_SHOWN) return null;
+    const weights = new Float64Array(memory.actions);
+    softmax(memory.logWeights, rowIndex(memory, agent, observations[agent]), memory.actions, 1, weights);
+    const chances = new Float64Array(memory.actions);
+    exp3Probabilities(memory, values.gamma, agent, observations[agent], chances);
+    const names = actionNames(play);
+    const reward = Number(memory.lastReward[agent].toFixed(2));
+    const gain = `reward ${reward} ÷ chance ${formatValue(memory.lastProbability[agent])}`;
+    return workingsScene({
+      label: 'Exponential weights',
+      caption: frozen[agent] ? 'frozen' : `${names[actions[agent]]} was credited with ${gain}`,
+      columns: names,
+      rows: [
+        { label: 'Share of weight w', cells: Array.from(weights, (weight) => numberCell(weight)) },
+        {
+          label: `Chance (1 − γ) w + γ/${memory.actions}`,
+          cells: Array.from(chances, (chance) => numberCell(chance)),
+        },
+      ],
+    });
   },
   reset: (memory, _context, agent) =>
     clearAgentRows(agent, memory.states * memory.actions, memory.logWeights),

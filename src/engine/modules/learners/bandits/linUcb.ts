@@ -2,10 +2,11 @@ import { choice, number } from '../../../contract/params.ts';
 import type { Play } from '../../../contract/play.ts';
 import { argmaxRandomTies } from '../shared/actionSelection.ts';
 import type { Context } from '../shared/algorithm.ts';
-import { showBandit } from '../shared/demos.ts';
 import { type ActiveFeatures, createFeatureBuffer, featureCount, readFeatures } from '../shared/features.ts';
 import { rlParams, sharingParam } from '../shared/params.ts';
 import { defineRlLearner } from '../shared/rlLearner.ts';
+import { BONUS_LABEL } from '../shared/sampleAverages.ts';
+import { showBandit } from './demos.ts';
 
 const params = {
   rule: choice({
@@ -93,6 +94,18 @@ function estimateRewards(memory: Memory, { play }: Context<unknown>, agent: numb
   }
 }
 
+/** The ridge weights θ̂ = A⁻¹b of an action. */
+function readWeights(memory: Memory, agent: number, action: number): number[] {
+  const { inverse, b, features, stride, actions } = memory;
+  const model = agent * actions + action;
+  const offset = model * matrixSize(memory);
+  const sums = [...b.subarray(model * features, (model + 1) * features)];
+  if (stride === 0) return sums.map((sum, i) => inverse[offset + i] * sum);
+  return sums.map((_, i) =>
+    sums.reduce((weight, sum, j) => weight + inverse[offset + i * stride + j] * sum, 0),
+  );
+}
+
 function resetAgent(memory: Memory, agent: number): void {
   const { inverse, b, features, stride, actions } = memory;
   const size = matrixSize(memory);
@@ -129,7 +142,7 @@ export const linUcb = defineRlLearner<typeof params, Memory>({
           [0.1, 0, 0.75],
         ],
       },
-      { controls: ['learner.width', 'agents', 'learner.rule'], pace: 25 },
+      { controls: ['learner.width', 'agents', 'learner.rule'], pace: 4, start: 20, duration: 200 },
     ),
   },
   quantityName: 'the estimate',
@@ -200,6 +213,17 @@ export const linUcb = defineRlLearner<typeof params, Memory>({
     estimateRewards(memory, context, agent, state);
     into.set(memory.mean);
   },
+  interval: {
+    label: BONUS_LABEL,
+    read(memory, context, agent, state, action) {
+      if (context.values.rule !== 'ucb') return [NaN, NaN];
+      estimateRewards(memory, context, agent, state);
+      return [memory.mean[action], memory.mean[action] + context.values.width * memory.deviation[action]];
+    },
+  },
+  describeEstimates: (memory, _context, agent) => ({
+    weights: (action) => readWeights(memory, agent, action),
+  }),
   reset: (memory, _context, agent) => resetAgent(memory, agent),
   startWarnings: ({ features }) =>
     features !== null && features.count() > MAX_FEATURES

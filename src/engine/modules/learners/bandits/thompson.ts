@@ -1,7 +1,7 @@
-import { choice, number } from '../../../contract/params.ts';
+import { choice, number, type ValuesOf } from '../../../contract/params.ts';
+import { log } from '../../../math/index.ts';
 import { argmaxRandomTies } from '../shared/actionSelection.ts';
 import type { RlRules } from '../shared/algorithm.ts';
-import { showBandit } from '../shared/demos.ts';
 import { rlParams, sharingParam } from '../shared/params.ts';
 import { defineRlLearner } from '../shared/rlLearner.ts';
 import {
@@ -12,6 +12,7 @@ import {
   type SampleAverages,
 } from '../shared/sampleAverages.ts';
 import { rowIndex } from '../shared/tableLayout.ts';
+import { showBandit } from './demos.ts';
 
 const params = {
   belief: choice({
@@ -67,6 +68,29 @@ const RULES = {
 export interface ThompsonMemory extends SampleAverages {
   /** Successes for the Beta posterior, by agent, state and action. */
   successes: Float64Array;
+  /** For scenes: the samples behind each agent's latest choice, by agent and action. NaN if it drew none. */
+  samples: Float32Array;
+}
+
+function normalPosterior({ count, mean }: ThompsonMemory, noise: number, index: number) {
+  const precision = count[index] + PRIOR_PRECISION;
+  return { mean: (mean[index] * count[index]) / precision, deviation: noise / Math.sqrt(precision) };
+}
+
+function logPosterior(
+  memory: ThompsonMemory,
+  values: ValuesOf<typeof params>,
+  index: number,
+  value: number,
+): number {
+  if (values.belief === 'normal') {
+    const { mean, deviation } = normalPosterior(memory, values.deviation, index);
+    const score = (value - mean) / deviation;
+    return (-score * score) / 2;
+  }
+  if (value <= 0 || value >= 1) return -Infinity;
+  const successes = memory.successes[index];
+  return successes * log(value) + (memory.count[index] - successes) * log(1 - value);
 }
 
 /**
@@ -84,32 +108,37 @@ export const thompson = defineRlLearner<typeof params, ThompsonMemory>({
   demo: {
     topic: 'bandits',
     tagline: 'Try each option as often as it is likely to be best',
-    ...showBandit({}, { controls: ['agents', 'environment.spread', 'learner.belief'], pace: 8, window: 10 }),
+    ...showBandit({}, { controls: ['agents', 'environment.spread', 'learner.belief'], pace: 5, window: 10 }),
   },
   quantityName: 'the mean reward',
   params,
   rules: RULES,
   init: (context) => {
     const averages = createSampleAverages(context);
-    return { ...averages, successes: new Float64Array(averages.count.length) };
+    return {
+      ...averages,
+      successes: new Float64Array(averages.count.length),
+      samples: new Float32Array(context.host.n * averages.actions).fill(NaN),
+    };
   },
   selectAction(memory, { host, values, exploiting }, agent, state) {
     const row = rowIndex(memory, agent, state);
     const chance = host.chance.at(agent);
-    if (exploiting[agent]) return argmaxRandomTies(memory.mean, row, memory.actions, chance);
+    if (exploiting[agent]) {
+      memory.samples.fill(NaN, agent * memory.actions, (agent + 1) * memory.actions);
+      return argmaxRandomTies(memory.mean, row, memory.actions, chance);
+    }
     host.log?.followed(agent, RULES.sample);
     let best = 0;
     let bestSample = -Infinity;
     for (let i = 0; i < memory.actions; i++) {
       const pulls = memory.count[row + i];
       const successes = memory.successes[row + i];
-      const sample =
-        values.belief === 'beta'
-          ? chance.beta(1 + successes, 1 + pulls - successes)
-          : chance.normal(
-              (memory.mean[row + i] * pulls) / (pulls + PRIOR_PRECISION),
-              values.deviation / Math.sqrt(pulls + PRIOR_PRECISION),
-            );
+      const normal = values.belief === 'normal' && normalPosterior(memory, values.deviation, row + i);
+      const sample = normal
+        ? chance.normal(normal.mean, normal.deviation)
+        : chance.beta(1 + successes, 1 + pulls - successes);
+      memory.samples[agent * memory.actions + i] = sample;
       if (sample > bestSample) {
         bestSample = sample;
         best = i;
@@ -131,15 +160,21 @@ export const thompson = defineRlLearner<typeof params, ThompsonMemory>({
       const index = rowIndex(memory, agent, state) + action;
       const pulls = memory.count[index];
       if (values.belief === 'normal') {
-        const mean = (memory.mean[index] * pulls) / (pulls + PRIOR_PRECISION);
-        const reach = (2 * values.deviation) / Math.sqrt(pulls + PRIOR_PRECISION);
-        return [mean - reach, mean + reach];
+        const { mean, deviation } = normalPosterior(memory, values.deviation, index);
+        return [mean - 2 * deviation, mean + 2 * deviation];
       }
       const mean = (1 + memory.successes[index]) / (2 + pulls);
       const reach = 2 * Math.sqrt((mean * (1 - mean)) / (3 + pulls));
       return [Math.max(0, mean - reach), Math.min(1, mean + reach)];
     },
   },
+  describeEstimates: (memory, { values }, agent, state) => ({
+    posterior: {
+      samples: memory.samples.slice(agent * memory.actions, (agent + 1) * memory.actions),
+      logDensity: (action, value) =>
+        logPosterior(memory, values, rowIndex(memory, agent, state) + action, value),
+    },
+  }),
   reset(memory, _context, agent) {
     resetSampleAverages(memory, agent);
     const width = memory.states * memory.actions;

@@ -2,7 +2,6 @@ import { choice, number } from '../../../contract/params.ts';
 import { log } from '../../../math/index.ts';
 import { argmaxRandomTies } from '../shared/actionSelection.ts';
 import type { RlRules } from '../shared/algorithm.ts';
-import { showBandit } from '../shared/demos.ts';
 import { rlParams, sharingParam } from '../shared/params.ts';
 import { defineRlLearner } from '../shared/rlLearner.ts';
 import {
@@ -14,6 +13,7 @@ import {
   type SampleAverages,
 } from '../shared/sampleAverages.ts';
 import { rowIndex } from '../shared/tableLayout.ts';
+import { showBandit } from './demos.ts';
 
 const params = {
   width: number({
@@ -71,7 +71,10 @@ export const ucb1 = defineRlLearner<typeof params, SampleAverages>({
   demo: {
     topic: 'bandits',
     tagline: 'Try the option that could plausibly be best',
-    ...showBandit({}, { controls: ['learner.width', 'agents', 'environment.change'] }),
+    ...showBandit(
+      { arms: [[0.1, 0.35, 0.9, 0.2]] },
+      { controls: ['learner.width', 'agents', 'environment.change'], pace: 12 },
+    ),
   },
   quantityName: 'the mean reward',
   params,

@@ -4,7 +4,7 @@ import type { Host } from '../../../contract/host.ts';
 import type { Detail } from '../../../contract/inspection.ts';
 import type { Learner } from '../../../contract/learner.ts';
 import type { Params, ValuesOf } from '../../../contract/params.ts';
-import type { JointValues, Play } from '../../../contract/play.ts';
+import type { JointValues, Play, PolicyView } from '../../../contract/play.ts';
 import type { Resumable } from '../../../contract/resumable.ts';
 import type { GridAnnotation, Scene } from '../../../contract/scene.ts';
 import type { RlParams } from './params.ts';
@@ -129,6 +129,13 @@ export interface RlAlgorithm<P extends RlParams & Params, M, C = Context<ValuesO
     label: string;
     read(memory: M, context: C, agent: number, state: number, action: number): readonly [number, number];
   };
+  /** The parts of a `PolicyView` of one state that only some algorithms have. */
+  describeEstimates?(
+    memory: M,
+    context: C,
+    agent: number,
+    state: number,
+  ): Pick<PolicyView, 'posterior' | 'weights'>;
   /** The state value V(state). Defaults to the largest action value. */
   stateValue?(memory: M, context: C, agent: number, state: number): number;
   /** The values of two partners' joint actions. The default is the first agent's own `actionValues`. */

@@ -22,13 +22,6 @@ export function showScene(
   };
 }
 
-export const showBandit = (values: Values, view: View): Setting =>
-  showScene(
-    8,
-    { id: 'bandit', arms: [[0.2, 0.5, 0.8, 0.35]], ...values },
-    { charts: ['environment.optimal', 'environment.regret'], pace: 15, window: 20, ...view },
-  );
-
 /** Small enough that a random walk finds the goal within seconds. Only the goal pays. */
 export const MAZE: Values = { board: 'own', map: '.....#G/..#..#./S.#..../..#.#../.......' };
 

@@ -6,7 +6,8 @@ import type { RlParams } from './params.ts';
 
 /**
  * An agent's policy and values in the given states, for display. Invalid states give NaN. Action counts are
- * not kept per state, so they and intervals are included only if the environment has a single state.
+ * not kept per state, so they are included only if the environment has a single state. Intervals, posteriors
+ * and weights are included only if a single state is asked for.
  */
 export function createPolicyView<P extends RlParams & Params, M>(
   algorithm: RlAlgorithm<P, M>,
@@ -53,12 +54,14 @@ export function createPolicyView<P extends RlParams & Params, M>(
     const shares = view.counts.map((count) => (total > 0 ? count / total : 1 / actions));
     view.strategy = { label: 'Frequency', shares };
   }
-  if (interval && stateCount === 1) {
-    const ends = Array.from(row, (_, action) => interval.read(memory, context, agent, 0, action));
+  const [only] = states;
+  if (states.length !== 1 || only < 0 || only >= stateCount) return view;
+  if (interval) {
+    const ends = Array.from(row, (_, action) => interval.read(memory, context, agent, only, action));
     const [low, high] = [0, 1].map((end) => tabulate(() => row.set(ends.map((pair) => pair[end]))));
     view.intervals = { label: interval.label, low, high };
   }
-  return view;
+  return { ...view, ...algorithm.describeEstimates?.(memory, context, agent, only) };
 }
 
 /** An independent learner gives an action one value, whatever its partner does. Null without action values. */

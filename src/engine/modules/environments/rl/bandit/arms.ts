@@ -133,4 +133,6 @@ export function readMeans(arms: Arms, agent: number): number[] {
   return Array.from({ length: arms.armCount }, (_, arm) => (arm === blocked ? 0 : arms.means[first + arm]));
 }
 
+export const nameArm = (arm: number): string => `Arm ${arm + 1}`;
+
 export const formatMean = (mean: number): string => String(Number(mean.toFixed(2))).replace('-', '−');

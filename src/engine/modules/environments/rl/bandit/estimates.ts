@@ -1,55 +1,117 @@
-/** Pictures of what one agent has learned about the arms. */
-import type { Host } from '../../../../contract/host.ts';
+/** A picture of what one agent has learned about the arms, beside their true means. */
 import type { PolicyView } from '../../../../contract/play.ts';
-import type {
-  MatrixScene,
-  PlotLine,
-  PlotPoint,
-  PlotScene,
-  Scene,
-  SceneStyle,
-} from '../../../../contract/scene.ts';
-import { type Arms, formatMean, readMeans } from './arms.ts';
+import type { PlotLine, PlotPoint, PlotPosition, PlotScene, SceneStyle } from '../../../../contract/scene.ts';
+import { exp } from '../../../../math/index.ts';
+import { formatMean, nameArm } from './arms.ts';
 import type { Values } from './params.ts';
 
-/** The contexts shown are the combinations of these. */
-const FEATURE_NAMES = ['A', 'B', 'C', 'D'];
-const MAX_CONTEXTS_SHOWN = 1 << FEATURE_NAMES.length;
+/** With more arms, the values of their bounds do not fit. */
+const MAX_ARMS_LABELLED = 6;
+/** Half the width of an arm's marks. Arms are 1 apart. */
+const HALF_WIDTH = 0.35;
+const POSTERIOR_SEGMENTS = 100;
+/** A posterior is drawn where its density is at least this share of the peak. */
+const MIN_DENSITY = 0.005;
 
 const TRUE_MEAN: SceneStyle = { label: 'True mean', colour: 'ink' };
-const ESTIMATE: SceneStyle = { label: 'Estimate', colour: 'purple' };
-const PULLED: SceneStyle = { label: 'Just pulled', colour: 'ochre' };
+const BELIEF: SceneStyle = { label: 'Belief', colour: 'purple' };
+
+type Range = readonly [number, number];
+type Marks = Pick<PlotScene, 'caption' | 'lines' | 'points' | 'intervalLabel' | 'landmarks'>;
 
 /** Leaves room above the means for the bonus of an uncertain arm. */
-function chooseRange(
-  means: readonly number[],
-  { reward, deviation }: Values,
-  hasBonus: boolean,
-): [number, number] {
-  if (reward === 'bernoulli') return [0, hasBonus ? 1.6 : 1];
+function chooseRange(means: readonly number[], { reward, deviation }: Values, hasBonus: boolean): Range {
+  if (reward === 'bernoulli') return [-0.05, hasBonus ? 1.8 : 1.05];
   const margin = Math.max(1, deviation);
   return [Math.floor(Math.min(...means) - margin), Math.ceil(Math.max(...means) + margin)];
 }
 
-function estimatesScene(
-  arms: Arms,
+/** A point for each arm. The one with the highest score stands out, unless there is a tie. */
+function placePoints(
+  heights: Float32Array,
+  label: string,
+  scores: Float32Array,
+  highestLabel: string,
+): PlotPoint[] {
+  const highest = Math.max(...scores);
+  const isUnique = scores.indexOf(highest) === scores.lastIndexOf(highest);
+  return Array.from(heights, (height, arm) => ({
+    name: nameArm(arm),
+    at: [arm, height],
+    style:
+      isUnique && scores[arm] === highest
+        ? { label: highestLabel, colour: 'ochre' }
+        : { label, colour: 'purple' },
+  }));
+}
+
+function markBounds(
+  estimates: Float32Array,
+  { label, low, high }: NonNullable<PolicyView['intervals']>,
+  [bottom, top]: Range,
+): Marks {
+  const points = placePoints(estimates, 'Estimate', high, 'Highest bound').map(
+    (point, arm): PlotPoint =>
+      Number.isFinite(high[arm]) ? { ...point, interval: [low[arm], high[arm]] } : point,
+  );
+  const gap = 0.07 * (top - bottom);
+  const landmarks = points.flatMap(({ interval }, arm) =>
+    interval && points.length <= MAX_ARMS_LABELLED
+      ? [{ at: [arm, Math.min(top, interval[1] + gap)] as const, text: formatMean(interval[1]) }]
+      : [],
+  );
+  return { caption: 'estimate + bonus = upper bound', lines: [], points, intervalLabel: label, landmarks };
+}
+
+/** Each posterior is mirrored around its arm, and scaled to the same width. */
+function markPosteriors(posterior: NonNullable<PolicyView['posterior']>, [bottom, top]: Range): Marks {
+  const { samples } = posterior;
+  const heights = Array.from(
+    { length: POSTERIOR_SEGMENTS },
+    (_, i) => bottom + ((top - bottom) * (i + 0.5)) / POSTERIOR_SEGMENTS,
+  );
+  const lines = Array.from(samples, (_, arm): PlotLine => {
+    const logs = heights.map((height) => posterior.logDensity(arm, height));
+    const peak = Math.max(...logs);
+    const side = heights.flatMap((height, i) => {
+      const density = exp(logs[i] - peak);
+      return density >= MIN_DENSITY ? [{ height, reach: 0.8 * HALF_WIDTH * density }] : [];
+    });
+    const right = side.map(({ height, reach }): PlotPosition => [arm + reach, height]);
+    const left = side.map(({ height, reach }): PlotPosition => [arm - reach, height]).reverse();
+    return { positions: [...right, ...left, ...right.slice(0, 1)], style: BELIEF, look: 'thin' };
+  });
+  const points = samples.every(Number.isFinite)
+    ? placePoints(samples, 'Sample', samples, 'Highest sample: pulled')
+    : [];
+  return { caption: 'one sample from each belief; the highest wins', lines, points };
+}
+
+/** `estimates` are the view's action values. */
+export function estimatesScene(
+  means: readonly number[],
   values: Values,
   agent: number,
   view: PolicyView,
-  pulled: number,
+  estimates: Float32Array,
 ): PlotScene {
-  const means = readMeans(arms, agent);
-  const { intervals } = view;
-  const points = Array.from(view.values ?? [], (estimate, arm): PlotPoint => {
-    const interval = intervals && ([intervals.low[arm], intervals.high[arm]] as const);
-    return {
-      name: `Arm ${arm + 1}`,
-      at: [arm, estimate],
-      style: arm === pulled ? PULLED : ESTIMATE,
-      ...(interval?.every(Number.isFinite) && { interval }),
-    };
-  });
-  const hasBonus = intervals?.low.every((low, arm) => Number.isNaN(low) || low === view.values?.[arm]);
+  const { intervals, posterior } = view;
+  const hasBonus = !posterior && intervals !== undefined;
+  const range = chooseRange(means, values, hasBonus);
+  const marks: Marks = posterior
+    ? markPosteriors(posterior, range)
+    : intervals
+      ? markBounds(estimates, intervals, range)
+      : { lines: [], points: placePoints(estimates, 'Estimate', estimates, 'Highest estimate') };
+  const truth = means.map(
+    (mean, arm): PlotLine => ({
+      positions: [
+        [arm - HALF_WIDTH, mean],
+        [arm + HALF_WIDTH, mean],
+      ],
+      style: TRUE_MEAN,
+    }),
+  );
   return {
     kind: 'plot',
     label: `Agent ${agent}’s estimates`,
@@ -59,101 +121,8 @@ function estimatesScene(
       range: [-0.5, means.length - 0.5],
       categories: means.map((_, arm) => String(arm + 1)),
     },
-    y: { label: 'Mean reward', range: chooseRange(means, values, hasBonus === true) },
-    lines: means.map(
-      (mean, arm): PlotLine => ({
-        positions: [
-          [arm - 0.35, mean],
-          [arm + 0.35, mean],
-        ],
-        style: TRUE_MEAN,
-      }),
-    ),
-    points,
-    intervalLabel: intervals?.label,
+    y: { label: 'Mean reward', range },
+    ...marks,
+    lines: [...marks.lines, ...truth],
   };
-}
-
-function chancesScene(arms: Arms, agent: number, chances: Float32Array): Scene {
-  const means = readMeans(arms, agent);
-  return {
-    kind: 'bars',
-    label: `Agent ${agent}’s chance of each arm`,
-    main: true,
-    bars: means.map((mean, arm) => ({
-      label: `Arm ${arm + 1} pays ${formatMean(mean)}`,
-      value: Math.round(100 * chances[arm]),
-      unit: '%',
-      colour: 'purple',
-    })),
-  };
-}
-
-/** "A+C" for the context whose first and third bits are set. */
-function nameContext(context: number, { contexts }: Values): string {
-  if (contexts === 'rows') return String(context + 1);
-  const features = FEATURE_NAMES.filter((_, bit) => (context >> bit) & 1);
-  return features.join('+') || 'None';
-}
-
-function contextScene(
-  label: string,
-  rows: readonly number[][],
-  values: Values,
-  valueLabel: string,
-): MatrixScene {
-  return {
-    kind: 'matrix',
-    label,
-    main: true,
-    valueLabel,
-    ...(values.reward === 'bernoulli' && { valueRange: [0, 1] }),
-    rowTitle: values.contexts === 'rows' ? 'Context' : 'Features',
-    columnTitle: 'Arm',
-    columns: rows[0].map((_, arm) => String(arm + 1)),
-    rows: rows.map((row, context) => {
-      const best = Math.max(...row);
-      const hasBest = row.some((value) => value < best);
-      return {
-        label: nameContext(context, values),
-        cells: row.map((value) => ({
-          value,
-          text: formatMean(value),
-          ...(hasBest && value === best && { mark: 'Highest in its context' }),
-        })),
-      };
-    }),
-  };
-}
-
-/** The true means in every context, beside what the agent has learned. */
-function contextScenes(arms: Arms, host: Host, values: Values, agent: number): MatrixScene[] {
-  const { armCount, contextCount, means, stride } = arms;
-  const contexts = Int32Array.from(
-    { length: Math.min(contextCount, MAX_CONTEXTS_SHOWN) },
-    (_, context) => context,
-  );
-  const toRows = (table: Float32Array | Float64Array): number[][] =>
-    Array.from(contexts, (context) => [...table.subarray(context * armCount, (context + 1) * armCount)]);
-  const truth = contextScene('True means', toRows(means.subarray(agent * stride)), values, 'Mean reward');
-  if (contexts.length < contextCount) truth.caption = `first ${contexts.length} of ${contextCount} contexts`;
-  const view = host.policy(agent, contexts);
-  if (view?.values)
-    return [truth, contextScene(`Agent ${agent}’s estimates`, toRows(view.values), values, 'Mean reward')];
-  if (!view?.chances) return [truth];
-  return [truth, contextScene(`Agent ${agent}’s policy`, toRows(view.chances), values, 'Probability')];
-}
-
-/** `pulled` is the agent's latest arm, or -1. */
-export function learnedScenes(
-  arms: Arms,
-  host: Host,
-  values: Values,
-  agent: number,
-  pulled: number,
-): Scene[] {
-  if (arms.contextCount > 1) return contextScenes(arms, host, values, agent);
-  const view = host.policy(agent, Int32Array.of(0));
-  if (view?.values) return [estimatesScene(arms, values, agent, view, pulled)];
-  return view?.chances ? [chancesScene(arms, agent, view.chances)] : [];
 }

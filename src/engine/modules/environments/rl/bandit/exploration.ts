@@ -1,7 +1,5 @@
 // Observes how often agents pull an arm that they do not rate highest, for the picture. No learner reads this.
 
-import type { Host } from '../../../../contract/host.ts';
-
 const EARLY_PULLS = 400;
 const RECENT_PULLS = 800;
 
@@ -19,17 +17,8 @@ export const createExploration = (): Exploration => ({
   recent: new Uint8Array(RECENT_PULLS),
 });
 
-/** Call it before the agent learns from the pull. Only recorded runs have a picture. */
-export function observePull(
-  tally: Exploration,
-  host: Host,
-  agent: number,
-  context: number,
-  arm: number,
-): void {
-  const scores = host.log && host.actionScores(agent, context);
-  if (!scores) return;
-  const explored = Number(scores.some((score) => score > scores[arm]));
+export function countPull(tally: Exploration, isExploratory: boolean): void {
+  const explored = Number(isExploratory);
   if (tally.pulls < EARLY_PULLS) tally.early += explored;
   tally.recent[tally.pulls % RECENT_PULLS] = explored;
   tally.pulls += 1;

@@ -13,11 +13,13 @@ import {
   createArms,
   finishPull,
   firstArmIndex,
+  nameArm,
   replaceMeans,
 } from './arms.ts';
-import { createExploration, type Exploration, observePull } from './exploration.ts';
+import { createExploration, type Exploration } from './exploration.ts';
+import type { Pull } from './history.ts';
 import { params, type Values } from './params.ts';
-import { banditScenes, MAX_AGENTS_SHOWN } from './scenes.ts';
+import { banditScenes, MAX_AGENTS_SHOWN, observePull } from './scenes.ts';
 import { ucbRegretBound } from './theory.ts';
 
 export interface BanditState extends Arms {
@@ -29,7 +31,8 @@ export interface BanditState extends Arms {
   /** For scenes: the pulls of the first agents, indexed by agent × arms + arm. */
   pullCounts: Float64Array;
   exploration: Exploration;
-  lastArm: Int16Array;
+  /** For scenes: the latest pulls of the first agents. */
+  histories: Pull[][];
   /** Per agent: 1 if its latest pull was of an optimal arm. */
   choseBest: Uint8Array;
   /** Per agent: the pseudo-regret, which is the sum of the gaps of the arms it pulled. */
@@ -56,17 +59,17 @@ export const bandit = defineEnvironment<typeof params, BanditState>({
   demo: {
     topic: 'control',
     tagline: 'Find the option that pays best by trial and error',
-    values: { arms: [[0.2, 0.5, 0.8, 0.35]] },
-    scenario: { agents: 8, learner: { id: 'ucb1' } },
+    values: { arms: [[0.2, 0.5, 0.1, 0.85, 0.35]] },
+    scenario: { agents: 8, learner: { id: 'ucb1', width: 0.5 } },
     view: {
       main: 'environment',
       scaling: { measure: 'regret' },
       charts: ['environment.optimal', 'environment.regret'],
       controls: ['agents', 'environment.spread', 'environment.change'],
       xAxis: 'learner.rounds',
-      pace: 15,
-      duration: 600,
-      window: 20,
+      pace: 8,
+      duration: 320,
+      window: 15,
     },
   },
   params,
@@ -165,7 +168,7 @@ export const bandit = defineEnvironment<typeof params, BanditState>({
       optimalPulls: 0,
       pullCounts: new Float64Array(Math.min(host.n, MAX_AGENTS_SHOWN) * arms.armCount),
       exploration: createExploration(),
-      lastArm: new Int16Array(host.n).fill(-1),
+      histories: Array.from({ length: Math.min(host.n, MAX_AGENTS_SHOWN) }, () => []),
       choseBest: new Uint8Array(host.n),
       regret: new Float64Array(host.n),
       hasPulled: new Uint8Array(host.n * arms.armCount),
@@ -176,6 +179,7 @@ export const bandit = defineEnvironment<typeof params, BanditState>({
   },
 
   actionCount: ({ armCount }) => armCount,
+  actionNames: ({ armCount }) => Array.from({ length: armCount }, (_, arm) => nameArm(arm)),
   stateCount: ({ contextCount }) => contextCount,
   sense: ({ context }, _host, _values, agent) => context[agent],
   featureCount: ({ contextCount }, _host, values) =>
@@ -214,10 +218,9 @@ export const bandit = defineEnvironment<typeof params, BanditState>({
       hasPulled[agent * armCount + arm] = 1;
       expectedReward[agent] += mean;
       state.pulls += 1;
-      state.lastArm[agent] = arm;
       if (agent < MAX_AGENTS_SHOWN) {
         state.pullCounts[agent * armCount + arm] += 1;
-        observePull(state.exploration, host, agent, state.context[agent], arm);
+        observePull(state, host, agent, arm, rewards[agent]);
       }
       state.choseBest[agent] = mean === bestMean ? 1 : 0;
       state.optimalPulls += state.choseBest[agent];

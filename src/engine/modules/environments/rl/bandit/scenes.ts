@@ -1,11 +1,13 @@
 import type { Host } from '../../../../contract/host.ts';
 import type { MatrixCell, MatrixScene, Scene, SceneStyle } from '../../../../contract/scene.ts';
-import { type Arms, formatMean, readMeans } from './arms.ts';
-import { learnedScenes } from './estimates.ts';
-import { describeExploration, type Exploration } from './exploration.ts';
+import { type Arms, blockedArm, formatMean, readMeans } from './arms.ts';
+import { contextScenes } from './contexts.ts';
+import { estimatesScene } from './estimates.ts';
+import { countPull, describeExploration, type Exploration } from './exploration.ts';
+import { chancesScene, historyScene, type Pull, recordPull } from './history.ts';
 import type { Values } from './params.ts';
 
-/** Pulls are counted per arm for this many agents. */
+/** Pulls are counted and recorded for this many agents. */
 export const MAX_AGENTS_SHOWN = 8;
 
 const NEVER_TRIED: SceneStyle = { label: 'Never tried', colour: 'wrong', pale: true };
@@ -14,8 +16,26 @@ interface PulledArms extends Arms {
   /** Indexed by agent × arms + arm, for the first `MAX_AGENTS_SHOWN` agents. */
   pullCounts: Float64Array;
   exploration: Exploration;
-  /** Per agent: the arm that it pulled last, or -1. */
-  lastArm: Int16Array;
+  histories: Pull[][];
+  steps: number;
+}
+
+/** Call it before the agent learns from the pull. Only recorded runs have a picture. */
+export function observePull(state: PulledArms, host: Host, agent: number, arm: number, reward: number): void {
+  if (!host.log) return;
+  const view = host.policy(agent, Int32Array.of(state.context[agent]));
+  const scores = view?.values ?? view?.chances;
+  const isExploratory = scores?.some((score) => score > scores[arm]) ?? false;
+  if (scores) countPull(state.exploration, isExploratory);
+  recordPull(state.histories[agent], {
+    step: state.steps + 1,
+    arm,
+    reward,
+    means: readMeans(state, agent),
+    blocked: blockedArm(state, agent),
+    isExploratory: view?.values ? isExploratory : null,
+    chances: view?.chances ?? null,
+  });
 }
 
 function pullsScene(state: PulledArms, host: Host): MatrixScene {
@@ -34,7 +54,6 @@ function pullsScene(state: PulledArms, host: Host): MatrixScene {
   return {
     kind: 'matrix',
     label: 'Pulls of each arm',
-    main: contextCount === 1,
     caption: describeExploration(state.exploration),
     valueLabel: rows.length < host.n ? `Pulls by the first ${rows.length} of ${host.n} agents` : 'Pulls',
     rowTitle: 'Agent',
@@ -46,15 +65,24 @@ function pullsScene(state: PulledArms, host: Host): MatrixScene {
   };
 }
 
-/** What `agent` has learned, the arms that it faces, and how often the first agents have pulled each. */
+function learnedScenes(state: PulledArms, host: Host, values: Values, agent: number): Scene[] {
+  if (state.contextCount > 1) return contextScenes(state, host, values, agent);
+  const view = host.policy(agent, Int32Array.of(0));
+  if (view?.values) return [estimatesScene(readMeans(state, agent), values, agent, view, view.values)];
+  return view?.chances ? [chancesScene(state.histories[agent] ?? [], view.chances, state.steps, agent)] : [];
+}
+
+/** What `agent` has learned and pulled, how often the first agents have pulled each arm, and the true means. */
 export function banditScenes(state: PulledArms, host: Host, values: Values, agent: number): Scene[] {
   const means = readMeans(state, agent);
   const best = Math.max(...means);
-  const learned = learnedScenes(state, host, values, agent, state.lastArm[agent]);
+  const learned = learnedScenes(state, host, values, agent);
+  const history = learned.length > 0 ? state.histories.at(agent) : undefined;
   const rows = means.map((mean, arm) => [arm + 1, mean, best - mean]);
   return [
     ...learned,
-    { ...pullsScene(state, host), yields: learned.length > 0 },
+    ...(history ? [{ ...historyScene(history, state.armCount, agent), yields: true }] : []),
+    { ...pullsScene(state, host), main: !history && state.contextCount === 1, yields: learned.length > 0 },
     { kind: 'table', label: 'Arms', columns: ['Arm', 'True mean', 'Gap Δ'], rows },
   ];
 }

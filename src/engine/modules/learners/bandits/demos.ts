@@ -1,0 +1,14 @@
+import type { DemoView } from '../../../contract/demo.ts';
+import type { Value } from '../../../contract/params.ts';
+import { showScene } from '../shared/demos.ts';
+
+/** The pace is slow enough to follow single pulls. */
+export const showBandit = (
+  values: Readonly<Record<string, Value>>,
+  view: Partial<DemoView> & Pick<DemoView, 'controls'>,
+): ReturnType<typeof showScene> =>
+  showScene(
+    8,
+    { id: 'bandit', arms: [[0.2, 0.5, 0.8, 0.35]], ...values },
+    { charts: ['environment.optimal', 'environment.regret'], pace: 8, window: 15, ...view },
+  );
