@@ -53,6 +53,6 @@ it('shows discounted pulls that add up to a geometric series', async () => {
 it.each([5, 5.5])('shows SCAFFOLD corrections that cancel out at %s s', async (time) => {
   const [, corrections] = await workings('scaffold', time);
   expect(Math.max(...corrections)).toBeGreaterThan(1);
-  // Each is rounded to one decimal.
-  expect(Math.abs(corrections.reduce((sum, value) => sum + value))).toBeLessThan(0.05 * corrections.length);
+  // Each is rounded to two decimals.
+  expect(Math.abs(corrections.reduce((sum, value) => sum + value))).toBeLessThan(0.005 * corrections.length);
 });

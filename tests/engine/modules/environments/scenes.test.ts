@@ -13,33 +13,6 @@ function findScene<K extends Scene['kind']>(world: World, kind: K, index = 0): E
   return scenes[index];
 }
 
-describe('a bandit', () => {
-  it.each(['ucb1', 'discounted-ucb'])('shows the bounds by which %s chooses its next arm', (id) => {
-    const world = train({ id: 'bandit', arms: [[0.2, 0.5, 0.8]] }, { id }, 1, 10);
-    for (let time = 11; time < 40; time++) {
-      const tops = findScene(world, 'plot').points.map(({ interval }) => interval?.[1] ?? NaN);
-      world.advance(time);
-      const pulled = findScene(world, 'plot').points.findIndex(({ style }) => style.label === 'Just pulled');
-      expect(tops[pulled]).toBe(Math.max(...tops));
-    }
-  });
-
-  it('shows that LinUCB finds the best arm of each context', () => {
-    const arms = [
-      [0.6, 0.1],
-      [0, 0.85],
-    ];
-    const world = train({ id: 'bandit', contexts: 'bits', arms }, { id: 'lin-ucb' }, 1, 400);
-    for (const index of [0, 1]) {
-      const { rows } = findScene(world, 'matrix', index);
-      expect(rows.map(({ label, cells }) => [label, cells.findIndex((cell) => cell?.mark)])).toEqual([
-        ['None', 0],
-        ['A', 1],
-      ]);
-    }
-  });
-});
-
 describe('a matrix game', () => {
   const game = {
     id: 'matrix-game',
@@ -112,7 +85,7 @@ it('puts the global model of SCAFFOLD at the minimum of the mean loss', () => {
     train({ id: 'quadratics', noise: 0 }, { id: 'scaffold' }, 5, 60),
     'plot',
   );
-  expect(points.at(-1)?.at[0]).toBeCloseTo(9 / 7.5, 3);
+  expect(points[0].at[0]).toBeCloseTo(9 / 7.5, 3);
   expect(lines.at(-1)?.positions[0][0]).toBeCloseTo(9 / 7.5);
 });
 

@@ -1,9 +1,11 @@
 import { number, table, type ValuesOf } from '../../../contract/params.ts';
 import { defineEnvironment } from '../../../contract/environment.ts';
+import type { Hue } from '../../../contract/frame.ts';
 import type { PlotLine, PlotPoint, PlotPosition, PlotScene } from '../../../contract/scene.ts';
 import type { TrainedModels } from '../../../contract/training.ts';
 
 const MAX_AGENTS_PLOTTED = 16;
+const AGENT_COLOURS: readonly Hue[] = ['cyan', 'blue', 'purple', 'pink', 'ochre'];
 const CURVE_SEGMENTS = 60;
 
 const params = {
@@ -52,7 +54,7 @@ const params = {
 export const quadratics = defineEnvironment<typeof params, null>({
   id: 'quadratics',
   label: 'Quadratic objectives',
-  summary: 'Each agent has its own one-dimensional quadratic loss, and together they minimize the sum.',
+  summary: 'Each agent has its own one-dimensional quadratic loss, and together they minimize the mean.',
   words: 'distributed optimization, convex optimization, client drift',
   source:
     'The quadratic model of Khaled, Mishchenko & Richtárik, Tighter theory for local SGD, AISTATS 2020.',
@@ -65,7 +67,7 @@ export const quadratics = defineEnvironment<typeof params, null>({
       agents: 5,
       topology: { id: 'star' },
       network: { id: 'constant', meanSeconds: 0.35 },
-      learner: { id: 'fedavg', rate: 0.03 },
+      learner: { id: 'fedavg', rate: 0.02, localSteps: 10 },
     },
     view: {
       main: 'environment',
@@ -80,7 +82,7 @@ export const quadratics = defineEnvironment<typeof params, null>({
         spacing: 'log',
       },
       xAxis: 'learner.rounds',
-      pace: 1,
+      pace: 1.2,
       duration: 40,
     },
   },
@@ -164,9 +166,10 @@ function lossScene(n: number, values: ValuesOf<typeof params>, models: TrainedMo
   const points: PlotPoint[] = [];
   for (let agent = firstTrainer; agent < Math.min(n, firstTrainer + MAX_AGENTS_PLOTTED); agent++) {
     const loss = (x: number): number => localLoss(values, agent, x);
+    const colour = AGENT_COLOURS[agent % AGENT_COLOURS.length];
     lines.push({
       positions: sample(loss),
-      style: { label: 'Its own loss', colour: 'blue', pale: true },
+      style: { label: '', colour },
       look: 'thin',
     });
     const x = models.local(agent)?.[0];
@@ -174,14 +177,14 @@ function lossScene(n: number, values: ValuesOf<typeof params>, models: TrainedMo
       points.push({
         name: `Agent ${agent}`,
         at: [x, loss(x)],
-        style: { label: 'An agent’s model', colour: 'blue' },
+        style: { label: '', colour, glyph: String(agent) },
         agent,
       });
   }
   return {
     kind: 'plot',
     label: 'Loss surface',
-    caption: 'each agent pulls towards its own minimum',
+    caption: 'each numbered model lies on that agent’s own loss',
     main: true,
     x: { label: 'Model parameter x', range: [left, right] },
     y: { label: 'Loss', range: [0, top] },
@@ -198,13 +201,13 @@ function lossScene(n: number, values: ValuesOf<typeof params>, models: TrainedMo
       },
     ],
     points: [
-      ...points,
       {
         name: globalLabel,
         at: [global[0], meanLoss(global[0])],
         style: { label: globalLabel, colour: 'ink' },
         size: 'large',
       },
+      ...points,
     ],
   };
 }

@@ -105,10 +105,10 @@ export const discountedUcb = defineRlLearner<typeof params, Memory>({
   demo: {
     topic: 'bandits',
     tagline: 'Forget old rewards to follow a best option that moves',
-    values: { discount: 0.95, width: 0.1 },
+    values: { discount: 0.98, width: 0.1 },
     ...showBandit(
-      { arms: [[0.1, 0.9, 0.2, 0.3]], change: 'rotate', every: 40 },
-      { controls: ['learner.discount', 'environment.every', 'learner.width'], pace: 13, window: 6 },
+      { arms: [[0.1, 0.9, 0.2, 0.3]], change: 'rotate', every: 50 },
+      { controls: ['learner.discount', 'environment.every', 'learner.width'], pace: 16, window: 10 },
     ),
   },
   quantityName: 'the sum of rewards',

@@ -8,6 +8,7 @@ import { selectCompressor } from './compression/index.ts';
 import { keptCount, topKIndices } from './compression/topK.ts';
 import { trainingActions } from './shared/actions.ts';
 import { trainingChannels } from './shared/channels.ts';
+import { SPREAD_OPTIMA } from './shared/demos.ts';
 import { clipAndAddNoise, updateBytes } from './shared/encodeUpdate.ts';
 import { trainingGlyphs } from './shared/glyphs.ts';
 import { trainingMetrics } from './shared/metrics.ts';
@@ -26,7 +27,8 @@ import {
 } from './shared/models.ts';
 import { compressionParams, localPrivacyParams, stragglerParams, trainingParams } from './shared/params.ts';
 import { federatedScaling } from './shared/scaling.ts';
-import { modelScenes } from './shared/scenes.ts';
+import { modelScenes, withTrace } from './shared/scenes.ts';
+import { isTraced, MID_ROUND, traceMove, type TraceNames } from './shared/trace.ts';
 
 const params = { ...trainingParams, ...stragglerParams, ...compressionParams, ...localPrivacyParams };
 type Values = ValuesOf<typeof params>;
@@ -38,6 +40,12 @@ const RULES = {
   share: { when: 'Training is done', action: 'Share your model through the protocol.' },
 } satisfies Record<string, AlgorithmRule>;
 
+const TRACE_NAMES: TraceNames = {
+  label: 'Models in each round',
+  caption: 'merge whichever models gossip has brought, then train',
+  moves: { merge: 'A peer’s model, merged in', keep: 'Own model', train: 'Local training' },
+};
+
 /** A full model, or some of its coordinates. */
 interface SharedModel {
   model: readonly number[];
@@ -45,9 +53,15 @@ interface SharedModel {
   indices: readonly number[] | null;
 }
 
+interface ReceivedModel extends SharedModel {
+  /** For scenes: who trained it, and in which round. */
+  origin: number;
+  round: number;
+}
+
 interface State extends ModelState {
   /** Models that have reached each agent since its last step. */
-  inbox: SharedModel[][];
+  inbox: ReceivedModel[][];
   sendWindow: SendWindow;
 }
 
@@ -67,24 +81,24 @@ export const gossipLearning = defineLearner<typeof params, State>({
   demo: {
     topic: 'training',
     tagline: 'Merge the models that gossip brings, with no server',
-    values: { rate: 0.03 },
+    values: { rate: 0.03, dropout: 0.6 },
     scenario: {
       agents: 5,
-      network: { id: 'constant', meanSeconds: 0.7 },
-      protocol: { id: 'broadcast' },
-      environment: { id: 'dataset', classes: 5, distance: 1, alpha: 0.1 },
+      network: { id: 'constant', meanSeconds: 0.2 },
+      protocol: { id: 'infect-and-die', fanout: 1 },
+      environment: SPREAD_OPTIMA,
     },
     opensRules: true,
     view: {
-      main: 'network',
-      charts: ['learner.accuracy-each', 'learner.consensus'],
-      controls: ['learner.localSteps', 'agents', 'environment.alpha'],
-      scaling: { measure: 'accuracy', seconds: 15 },
+      main: 'environment',
+      panel: TRACE_NAMES.label,
+      charts: ['learner.off-optimum', 'learner.consensus'],
+      controls: ['learner.localSteps', 'learner.dropout', 'protocol.fanout', 'agents'],
       xAxis: 'learner.rounds',
       colour: 'none',
       size: 'none',
-      pace: 1.5,
-      duration: 60,
+      pace: 1.1,
+      duration: 40,
     },
   },
   params,
@@ -93,7 +107,7 @@ export const gossipLearning = defineLearner<typeof params, State>({
   rules: RULES,
   actions: trainingActions(),
   glyphs: trainingGlyphs(),
-  scenes: (state, host) => modelScenes(state, host),
+  scenes: (state, host) => withTrace(modelScenes(state, host), state, host, TRACE_NAMES),
   metrics: trainingMetrics(),
   scaling: federatedScaling,
 
@@ -123,17 +137,28 @@ export const gossipLearning = defineLearner<typeof params, State>({
         const bytes = updateBytes(state, values);
         state.bytes += bytes;
         host.log?.followed(agent, RULES.share);
-        sendItem(window, host, agent, encodeModel(state, host, values, agent), bytes);
+        sendItem(
+          window,
+          host,
+          agent,
+          { ...encodeModel(state, host, values, agent), round: state.rounds },
+          bytes,
+        );
       }
     }
   },
 
   learned(state, host, _values, agent, slot) {
-    const body = host.items.bodies[slot] as Partial<SharedModel> | null;
+    const body = host.items.bodies[slot] as Partial<ReceivedModel> | null;
     const origin = host.items.origin[slot];
     if (origin === agent || !body?.model) return;
     host.log?.followed(agent, RULES.collect);
-    state.inbox[agent].push({ model: body.model, indices: body.indices ?? null });
+    state.inbox[agent].push({
+      model: body.model,
+      indices: body.indices ?? null,
+      origin,
+      round: body.round ?? 0,
+    });
   },
   restart(state, host, _values, agent, wiped) {
     if (wiped) applyCommand(state, host, 'forget', agent, true);
@@ -143,16 +168,31 @@ export const gossipLearning = defineLearner<typeof params, State>({
   warnings: (host) => missingDataWarnings(host, 'Gossip learning'),
 });
 
-/** With privacy on, the change from local training is clipped and noised. */
 function* mergeAndTrain(state: State, host: Host, values: Values, agent: number): Resumable {
   const own = agentModel(state, agent);
   const received = state.inbox[agent];
   state.inbox[agent] = [];
   if (state.frozen[agent]) return;
+  const [kept] = own;
+  const models = received.map((body) => decodeModel(body, own));
   if (received.length > 0) {
     host.log?.followed(agent, RULES.merge);
-    aggregateModels(values, [own.slice(), ...received.map((body) => decodeModel(body, own))], own);
+    aggregateModels(values, [own.slice(), ...models], own);
   }
+  const [merged] = own;
+  yield* train(state, host, values, agent);
+  if (!isTraced(host, agent)) return;
+  const { trace, rounds } = state;
+  const to = [rounds - 1 + MID_ROUND, merged] as const;
+  traceMove(trace, host, { kind: 'keep', agent, from: [rounds - 1, kept], to });
+  for (const [i, { origin, round }] of received.entries())
+    traceMove(trace, host, { kind: 'merge', agent: origin, from: [round, models[i][0]], to });
+  traceMove(trace, host, { kind: 'train', agent, from: to, to: [rounds, own[0]] });
+}
+
+/** With privacy on, the change from local training is clipped and noised. */
+function* train(state: State, host: Host, values: Values, agent: number): Resumable {
+  const own = agentModel(state, agent);
   host.log?.followed(agent, RULES.train);
   const before = own.slice();
   yield* runLocalSgd(state, host, agent, own, values.localSteps, values.rate);

@@ -3,7 +3,7 @@ import { defineLearner } from '../../../contract/learner.ts';
 import { number, type ValuesOf } from '../../../contract/params.ts';
 import type { Scene } from '../../../contract/scene.ts';
 import { formatValue, textCell, workingsScene } from '../shared/workings.ts';
-import { RULES } from './clientServer/explanation.ts';
+import { RULES, TRACE_NAMES } from './clientServer/explanation.ts';
 import { agentName, clientChannels, clientMetrics } from './clientServer/metrics.ts';
 import { clientParams, clientWarnings, firstClient } from './clientServer/params.ts';
 import { clientServerHooks } from './clientServer/rounds.ts';
@@ -24,6 +24,8 @@ import {
   missingDataWarnings,
   runLocalSgd,
 } from './shared/models.ts';
+import { modelScenes } from './shared/scenes.ts';
+import { type TraceNames, traceScene } from './shared/trace.ts';
 import { clientScaling } from './clientServer/scaling.ts';
 
 const { weights: _unused, ...unweightedParams } = clientParams;
@@ -123,6 +125,12 @@ function* train(state: State, host: Host, values: Values, client: number, reques
   };
 }
 
+const CORRECTED_TRACE: TraceNames = {
+  ...TRACE_NAMES,
+  caption: 'from the second round on, corrections counter the drift',
+  moves: { ...TRACE_NAMES.moves, train: 'Local training, with the correction' },
+};
+
 const MAX_CLIENTS_SHOWN = 5;
 const MAX_DIMENSIONS_SHOWN = 2;
 
@@ -138,16 +146,16 @@ function controlScene(state: State, host: Host, values: Values): Scene {
   });
   const format = (vector: number[]): string =>
     dimension <= MAX_DIMENSIONS_SHOWN
-      ? vector.map((value) => formatValue(value, 1)).join(', ')
+      ? vector.map((value) => formatValue(value, dimension === 1 ? 2 : 1)).join(', ')
       : `norm ${formatValue(Math.sqrt(vector.reduce((sum, value) => sum + value * value, 0)))}`;
   return workingsScene({
     label: 'Control variates',
-    caption: `correction = the server’s (${format([...serverControl])}) − the client’s own`,
+    caption: `the server’s estimate of the mean gradient is c = ${format([...serverControl])}`,
     columns: clients.map((client) => `Client ${client}`),
     rows: [
-      { label: 'Own', cells: controls.map((control) => textCell(format(control))) },
+      { label: 'Its gradient cᵢ', cells: controls.map((control) => textCell(format(control))) },
       {
-        label: 'Correction',
+        label: 'Correction c − cᵢ',
         cells: controls.map((control) => textCell(format(control.map((own, d) => serverControl[d] - own)))),
       },
     ],
@@ -175,7 +183,7 @@ export const scaffold = defineLearner<typeof params, State>({
       agents: 5,
       topology: { id: 'star' },
       network: { id: 'constant', meanSeconds: 0.35 },
-      environment: { id: 'quadratics', noise: 0.1, start: 6 },
+      environment: { id: 'quadratics', noise: 0.3, start: 3 },
     },
     opensRules: true,
     view: {
@@ -191,7 +199,7 @@ export const scaffold = defineLearner<typeof params, State>({
         spacing: 'log',
       },
       xAxis: 'learner.rounds',
-      pace: 1,
+      pace: 1.2,
       duration: 40,
     },
   },
@@ -220,10 +228,15 @@ export const scaffold = defineLearner<typeof params, State>({
 
   ...hooks,
   scenes(state, host, values) {
-    const scenes = hooks.scenes(state, host, values);
-    if (scenes.length === 0) return scenes;
-    // As the only main scene, the table would hide the environment's.
-    return [...scenes, { ...controlScene(state, host, values), main: scenes.some(({ main }) => main) }];
+    if (!host.training) return [];
+    return [
+      ...modelScenes(state, host, SERVER, firstClient(host, values)).map((scene) => ({
+        ...scene,
+        main: false,
+      })),
+      { ...traceScene(state, host, CORRECTED_TRACE), main: true },
+      controlScene(state, host, values),
+    ];
   },
   rules,
   hand(state, host, _values, command, agent, on) {

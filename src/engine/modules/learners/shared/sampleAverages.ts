@@ -12,7 +12,7 @@ export interface SampleAverages {
 }
 
 /** What the interval of an upper confidence bound is called. It runs from the estimate up to the bound. */
-export const BONUS_LABEL = 'Bonus for uncertainty';
+export const BONUS_LABEL = 'Bonus';
 
 export function createSampleAverages({ play, host }: Context<unknown>): SampleAverages {
   const states = play.stateCount();

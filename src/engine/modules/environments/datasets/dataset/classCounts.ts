@@ -5,7 +5,7 @@ import { getModelShape } from './objective.ts';
 import type { DatasetValues } from './params.ts';
 
 /** These counts are drawn in every frame, so they use only this many evenly spaced samples of a larger set. */
-const MAX_COUNTED_SAMPLES = 200;
+export const MAX_COUNTED_SAMPLES = 200;
 
 function countLabels(
   classes: number,

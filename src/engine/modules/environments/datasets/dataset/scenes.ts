@@ -1,6 +1,14 @@
 import type { Hue } from '../../../../contract/frame.ts';
-import type { PlotAxis, PlotPoint, PlotScene, SceneStyle } from '../../../../contract/scene.ts';
+import type {
+  MatrixCell,
+  MatrixScene,
+  PlotAxis,
+  PlotPoint,
+  PlotScene,
+  SceneStyle,
+} from '../../../../contract/scene.ts';
 import type { TrainedModels } from '../../../../contract/training.ts';
+import { countClasses, MAX_COUNTED_SAMPLES } from './classCounts.ts';
 import { type Dataset, readSample } from './data.ts';
 import { createScratch } from './model.ts';
 import { predictClass, selectModel } from './models.ts';
@@ -9,6 +17,7 @@ import type { DatasetValues } from './params.ts';
 
 /** The scene runs the model on each of these in every frame. */
 const MAX_SAMPLES = 120;
+const MAX_AGENTS_SHOWN = 12;
 const REGION_COLUMNS = 28;
 /** Larger models are too slow to draw in every frame. */
 const MAX_WEIGHTS = 2000;
@@ -71,7 +80,7 @@ function classificationScene(
   const styles =
     classes > CLASS_COLOURS.length
       ? []
-      : classNames.map((label, index) => ({ label, colour: CLASS_COLOURS[index] }));
+      : classNames.map((name, index) => ({ label: `Class ${name}`, colour: CLASS_COLOURS[index] }));
   const points = samples.map((sample): PlotPoint => {
     const { label, prediction } = sample;
     const at = locate(sample);
@@ -114,12 +123,53 @@ export function testSetScenes(
   if (data.classes === 0) return [{ ...heading, ...regressionScene(samples) }];
   const plot = classificationScene(data, samples, predict);
   if (plot.regions)
-    return [{ ...heading, ...plot, caption: 'shaded by the class that the global model predicts' }];
+    return [
+      { ...heading, ...plot, main: true, caption: 'shaded by the class that the global model predicts' },
+    ];
   return [
     {
       ...heading,
       ...plot,
       ...(data.features > 2 && { caption: `the first 2 of ${data.features} features` }),
+    },
+  ];
+}
+
+/** How the classes are split among the agents from `firstAgent` on. Empty for regression. */
+export function partitionScenes(
+  data: Dataset,
+  seconds: number,
+  values: DatasetValues,
+  firstAgent: number,
+): MatrixScene[] {
+  if (data.classes === 0) return [];
+  const { offsets, classNames } = data;
+  const count = offsets.length - 1 - firstAgent;
+  const agents = Array.from({ length: Math.min(count, MAX_AGENTS_SHOWN) }, (_, i) => firstAgent + i);
+  // Beside the plane of test samples, classes keep their colours. A pale one is under-represented.
+  const hasColours = data.features === 2 && data.classes <= CLASS_COLOURS.length;
+  const toCell = (value: number, label: number, agent: number): MatrixCell => {
+    const pale = value * data.classes < offsets[agent + 1] - offsets[agent];
+    return hasColours ? { value, style: { label: '', colour: CLASS_COLOURS[label], pale } } : { value };
+  };
+  const isEstimated = agents.some((agent) => offsets[agent + 1] - offsets[agent] > MAX_COUNTED_SAMPLES);
+  return [
+    {
+      kind: 'matrix',
+      label: 'Who holds the data',
+      caption: agents.length < count ? `the first ${agents.length} of ${count}` : 'training samples',
+      main: true,
+      minWidth: Math.min(260, 90 + 25 * classNames.length),
+      valueLabel: isEstimated ? 'Estimated samples' : 'Samples',
+      columnTitle: 'Class',
+      columns: classNames,
+      rows: agents.map((agent) => ({
+        label: `Agent ${agent}`,
+        agent,
+        cells: Array.from(countClasses(data, seconds, values, agent), (value, label) =>
+          toCell(value, label, agent),
+        ),
+      })),
     },
   ];
 }

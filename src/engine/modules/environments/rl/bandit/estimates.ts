@@ -60,7 +60,13 @@ function markBounds(
       ? [{ at: [arm, Math.min(top, interval[1] + gap)] as const, text: formatMean(interval[1]) }]
       : [],
   );
-  return { caption: 'estimate + bonus = upper bound', lines: [], points, intervalLabel: label, landmarks };
+  return {
+    caption: 'estimate + bonus for uncertainty = upper bound',
+    lines: [],
+    points,
+    intervalLabel: label,
+    landmarks,
+  };
 }
 
 /** Each posterior is mirrored around its arm, and scaled to the same width. */
@@ -81,9 +87,7 @@ function markPosteriors(posterior: NonNullable<PolicyView['posterior']>, [bottom
     const left = side.map(({ height, reach }): PlotPosition => [arm - reach, height]).reverse();
     return { positions: [...right, ...left, ...right.slice(0, 1)], style: BELIEF, look: 'thin' };
   });
-  const points = samples.every(Number.isFinite)
-    ? placePoints(samples, 'Sample', samples, 'Highest sample: pulled')
-    : [];
+  const points = samples.every(Number.isFinite) ? placePoints(samples, 'Sample', samples, 'Highest') : [];
   return { caption: 'one sample from each belief; the highest wins', lines, points };
 }
 

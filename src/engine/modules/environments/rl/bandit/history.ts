@@ -16,8 +16,9 @@ export interface Pull {
   step: number;
   arm: number;
   reward: number;
-  /** The true means at the time, and the arm that the adversary blocked, or -1. */
-  means: readonly number[];
+  /** Per arm: whether it had the highest true mean. None is marked against an adversary. */
+  isBest: readonly boolean[];
+  /** The arm that the adversary blocked, or -1. */
   blocked: number;
   /** Whether another arm had a higher estimate. Null if the learner has no estimates. */
   isExploratory: boolean | null;
@@ -36,8 +37,8 @@ function describeArm(pull: Pull | undefined, arm: number): MatrixCell | null {
     const style = pull.isExploratory === null ? PULLED : pull.isExploratory ? EXPLORED : EXPLOITED;
     return { style, text: formatMean(pull.reward) };
   }
-  if (pull.blocked >= 0) return pull.blocked === arm ? { style: BLOCKED } : null;
-  return pull.means[arm] === Math.max(...pull.means) ? { style: BEST } : null;
+  if (pull.blocked === arm) return { style: BLOCKED };
+  return pull.isBest[arm] ? { style: BEST } : null;
 }
 
 /** A column for each pull, with its reward in the row of its arm. */
@@ -47,7 +48,6 @@ export function historyScene(history: readonly Pull[], armCount: number, agent: 
     kind: 'matrix',
     label: `Agent ${agent}’s latest pulls`,
     caption: 'each with its reward, newest on the right',
-    main: true,
     columns: pulls.map((pull) => (pull ? `Round ${pull.step}` : '')),
     rows: Array.from({ length: armCount }, (_, arm) => ({
       label: nameArm(arm),

@@ -27,13 +27,17 @@ export function observePull(state: PulledArms, host: Host, agent: number, arm: n
   const scores = view?.values ?? view?.chances;
   const isExploratory = scores?.some((score) => score > scores[arm]) ?? false;
   if (scores) countPull(state.exploration, isExploratory);
+  const means = readMeans(state, agent);
+  const best = Math.max(...means);
+  // A learner that tracks its uncertainty tries a new arm on purpose, even while the estimates are tied.
+  const isFirstTry = view?.intervals !== undefined && state.pullCounts[agent * state.armCount + arm] === 1;
   recordPull(state.histories[agent], {
     step: state.steps + 1,
     arm,
     reward,
-    means: readMeans(state, agent),
+    isBest: means.map((mean) => mean === best && state.recentPulls.length === 0),
     blocked: blockedArm(state, agent),
-    isExploratory: view?.values ? isExploratory : null,
+    isExploratory: view?.values ? isExploratory || isFirstTry : null,
     chances: view?.chances ?? null,
   });
 }
@@ -79,10 +83,13 @@ export function banditScenes(state: PulledArms, host: Host, values: Values, agen
   const learned = learnedScenes(state, host, values, agent);
   const history = learned.length > 0 ? state.histories.at(agent) : undefined;
   const rows = means.map((mean, arm) => [arm + 1, mean, best - mean]);
+  const hasContexts = state.contextCount > 1;
   return [
     ...learned,
-    ...(history ? [{ ...historyScene(history, state.armCount, agent), yields: true }] : []),
-    { ...pullsScene(state, host), main: !history && state.contextCount === 1, yields: learned.length > 0 },
+    ...(history
+      ? [{ ...historyScene(history, state.armCount, agent), main: !hasContexts, yields: true }]
+      : []),
+    { ...pullsScene(state, host), main: !history && !hasContexts, yields: learned.length > 0 },
     { kind: 'table', label: 'Arms', columns: ['Arm', 'True mean', 'Gap Δ'], rows },
   ];
 }

@@ -1,6 +1,7 @@
 import type { AlgorithmRule, SentMessage } from '../../../../contract/explanation.ts';
 import type { Host } from '../../../../contract/host.ts';
 import { isAlwaysLying } from '../shared/models.ts';
+import type { TraceNames } from '../shared/trace.ts';
 import { type ClientReply, UPDATE } from './state.ts';
 
 export const RULES = {
@@ -13,6 +14,12 @@ export const RULES = {
     action: 'The mean of the updates, or a robust aggregate, becomes the global model.',
   },
 } satisfies Record<string, AlgorithmRule>;
+
+export const TRACE_NAMES: TraceNames = {
+  label: 'Models in each round',
+  caption: 'clients train apart, and the server averages',
+  moves: { train: 'Local training', merge: 'Averaging', global: 'Global model' },
+};
 
 /** Only updates are poisoned. A client that lies some of the time is recognized by what it sends. */
 export function isWrongMessage(

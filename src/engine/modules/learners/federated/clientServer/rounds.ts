@@ -13,8 +13,9 @@ import {
   sampleDropout,
 } from '../shared/models.ts';
 import { addGaussianNoise } from '../shared/privacy.ts';
-import { modelScenes } from '../shared/scenes.ts';
-import { isWrongMessage, RULES } from './explanation.ts';
+import { modelScenes, withTrace } from '../shared/scenes.ts';
+import { MID_ROUND, traceMove } from '../shared/trace.ts';
+import { isWrongMessage, RULES, TRACE_NAMES } from './explanation.ts';
 import { measureSpread } from './metrics.ts';
 import { type ClientValues, countSampled, firstClient } from './params.ts';
 import {
@@ -43,7 +44,9 @@ function* serverRound(
     // Sorting makes the floating-point result independent of the order of arrival.
     const updates = state.received.sort((a, b) => a.from - b.from);
     state.updateSpread = measureSpread(updates);
+    const [before] = agentModel(state, SERVER);
     aggregate(state, host, values, updates);
+    traceAggregation(state, host, updates, before);
     host.log?.followed(SERVER, RULES.aggregate);
     algorithm.afterAggregation?.(updates);
     state.rounds += 1;
@@ -53,6 +56,19 @@ function* serverRound(
   state.sampledCount = 0;
   if (!host.alive[SERVER] || !host.training) return;
   yield* sendRequests(state, host, values, algorithm);
+}
+
+function traceAggregation(
+  state: ClientServerState,
+  host: Host,
+  updates: readonly ReceivedUpdate[],
+  before: number,
+): void {
+  const { trace, rounds } = state;
+  const to = [rounds + 1, agentModel(state, SERVER)[0]] as const;
+  for (const { from: agent, update } of updates)
+    traceMove(trace, host, { kind: 'merge', agent, from: [rounds + MID_ROUND, update.model[0]], to });
+  traceMove(trace, host, { kind: 'global', agent: SERVER, from: [rounds, before], to });
 }
 
 function* sendRequests(
@@ -120,6 +136,12 @@ function* trainAndReply(
   const update = Object.freeze({ ...(yield* algorithm.train(client, request)), attempt: request.attempt });
   const bytes = state.bytes - bytesBefore;
   host.log?.followed(client, RULES.reply);
+  traceMove(state.trace, host, {
+    kind: 'train',
+    agent: client,
+    from: [request.round, request.model[0]],
+    to: [request.round + MID_ROUND, update.model[0]],
+  });
   if (client !== SERVER) {
     checkModelDivergence(host, algorithm.name, state, client);
     host.route(client, SERVER, UPDATE, request.round, update, bytes);
@@ -195,7 +217,12 @@ export function clientServerHooks<S extends ClientServerState, V extends Pick<Cl
     actions: trainingActions(SERVER),
     glyphs: trainingGlyphs(SERVER),
     scenes: (state: S, host: Host, values: V) =>
-      modelScenes(state, host, SERVER, firstClient(host, toClientValues(values))),
+      withTrace(
+        modelScenes(state, host, SERVER, firstClient(host, toClientValues(values))),
+        state,
+        host,
+        TRACE_NAMES,
+      ),
     isWrongMessage,
     roundSeconds: ({ periodSeconds }: V) => periodSeconds,
     round: (state: S, host: Host, values: V) =>

@@ -7,6 +7,7 @@ import type { Resumable } from '../../../../contract/resumable.ts';
 import { BYTES_PER_NUMBER } from '../compression/compressor.ts';
 import { trainingActions } from '../shared/actions.ts';
 import { trainingChannels } from '../shared/channels.ts';
+import { SPREAD_OPTIMA } from '../shared/demos.ts';
 import { clipAndAddNoise, updateBytes } from '../shared/encodeUpdate.ts';
 import { trainingGlyphs } from '../shared/glyphs.ts';
 import { describeWeights } from '../shared/inspect.ts';
@@ -25,7 +26,8 @@ import {
 import { compressionParams, localPrivacyParams, stragglerParams, trainingParams } from '../shared/params.ts';
 import { acceptDelta, type ChocoState, createChocoState, publicCopy, publishDelta } from './choco.ts';
 import { federatedScaling } from '../shared/scaling.ts';
-import { modelScenes } from '../shared/scenes.ts';
+import { modelScenes, withTrace } from '../shared/scenes.ts';
+import { isTraced, MID_ROUND, traceMove, type TraceNames } from '../shared/trace.ts';
 
 const MODEL = 0;
 const DELTA = 1;
@@ -38,6 +40,12 @@ const RULES = {
   average: { when: 'The round ends', action: 'Average your model with theirs.' },
   descend: { when: 'Averaging is done', action: 'Take one gradient step on your own data.' },
 } satisfies Record<string, AlgorithmRule>;
+
+const TRACE_NAMES: TraceNames = {
+  label: 'Models in each round',
+  caption: 'average with the neighbours, then take one gradient step',
+  moves: { merge: 'A neighbour’s model, averaged in', keep: 'Own model', train: 'Gradient step on own data' },
+};
 
 const { localSteps: _unused, ...sgdParams } = trainingParams;
 
@@ -81,23 +89,25 @@ export const decentralizedSgd = defineLearner<typeof params, State>({
   profile: { sendsToNeighbours: true },
   demo: {
     topic: 'training',
-    tagline: 'Take a gradient step, then average with neighbours',
+    tagline: 'Average with neighbours, then take a gradient step',
+    values: { rate: 0.15 },
     scenario: {
-      agents: 7,
+      agents: 5,
       topology: { id: 'ring' },
       network: { id: 'constant', meanSeconds: 0.7 },
-      environment: { id: 'dataset', classes: 5, distance: 1, alpha: 0.1 },
+      environment: SPREAD_OPTIMA,
     },
     opensRules: true,
     view: {
-      main: 'network',
-      charts: ['learner.accuracy-each', 'learner.loss'],
-      controls: ['learner.rate', 'agents', 'environment.alpha'],
+      main: 'environment',
+      panel: TRACE_NAMES.label,
+      charts: ['learner.off-optimum', 'learner.consensus'],
+      controls: ['learner.rate', 'agents', 'network.loss'],
       xAxis: 'learner.rounds',
       colour: 'none',
       size: 'none',
-      pace: 1.5,
-      duration: 60,
+      pace: 1.2,
+      duration: 40,
     },
   },
   params,
@@ -116,7 +126,7 @@ export const decentralizedSgd = defineLearner<typeof params, State>({
   rules: RULES,
   actions: trainingActions(),
   glyphs: trainingGlyphs(),
-  scenes: (state, host) => modelScenes(state, host),
+  scenes: (state, host) => withTrace(modelScenes(state, host), state, host, TRACE_NAMES),
   metrics: trainingMetrics(),
   scaling: federatedScaling,
 
@@ -196,7 +206,16 @@ function* averageAndDescend(state: State, host: Host, values: Values): Resumable
         for (let d = 0; d < dimension; d++) into[d] += weight * (model[d] - base[d]);
       }
     } else aggregateModels(values, [own, ...inbox.map(({ model }) => model)], into);
+    const [averaged] = into;
     if (host.now >= state.busyUntil[agent]) yield* addGradientStep(state, host, values, agent, own, into);
+    if (isTraced(host, agent)) {
+      const { trace, rounds } = state;
+      const to = [rounds + MID_ROUND, averaged] as const;
+      traceMove(trace, host, { kind: 'keep', agent, from: [rounds, own[0]], to });
+      for (const { from, model } of inbox)
+        traceMove(trace, host, { kind: 'merge', agent: from, from: [rounds, model[0]], to });
+      traceMove(trace, host, { kind: 'train', agent, from: to, to: [rounds + 1, into[0]] });
+    }
     yield;
   }
   models.set(next);

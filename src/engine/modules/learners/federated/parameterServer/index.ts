@@ -21,7 +21,7 @@ import {
   type Push,
   SERVER,
 } from './state.ts';
-import { recordCrash, timelineScene } from './timeline.ts';
+import { modelsScene, recordCrash, timelineScene, TRACE_NAMES } from './timeline.ts';
 import { sendPull, trainAndPush } from './worker.ts';
 import { abortComputeTime, parameterServerScaling, timeMetrics } from './timeUse.ts';
 import { modelScenes } from '../shared/scenes.ts';
@@ -43,24 +43,25 @@ export const parameterServer = defineLearner<typeof params, ParameterServerState
   demo: {
     topic: 'training',
     tagline: 'Workers push updates to one shared model',
-    values: { rate: 0.01, unsteadiness: 0.5 },
+    values: { rate: 0.005, unsteadiness: 0.4, stepSeconds: 0.2 },
     scenario: {
-      agents: 8,
+      agents: 4,
       topology: { id: 'star' },
-      network: { id: 'constant', meanSeconds: 0.4 },
-      environment: { id: 'dataset' },
+      network: { id: 'constant', meanSeconds: 0.15 },
+      environment: { id: 'quadratics', curvature: [[1]], start: 20 },
     },
     opensRules: true,
     view: {
-      main: 'network',
-      charts: ['learner.loss', 'learner.staleness'],
+      main: 'environment',
+      panel: TRACE_NAMES.label,
+      charts: ['learner.off-optimum', 'learner.staleness'],
       controls: ['agents', 'learner.unsteadiness', 'learner.pace'],
       scaling: { measure: 'update-rate', seconds: 15 },
       colour: 'part',
       pace: 1,
-      duration: 35,
-      start: 5,
-      window: 3,
+      duration: 40,
+      start: 3,
+      window: 5,
     },
   },
   params,
@@ -142,7 +143,13 @@ export const parameterServer = defineLearner<typeof params, ParameterServerState
     ...timeMetrics,
   ],
   scenes: (state, host, values) =>
-    host.training ? [timelineScene(state, host, values), ...modelScenes(state, host, SERVER)] : [],
+    host.training
+      ? [
+          timelineScene(state, host, values),
+          { ...modelsScene(state, host, values), main: state.dimension === 1 },
+          ...modelScenes(state, host, SERVER).map((scene) => ({ ...scene, main: false })),
+        ]
+      : [],
   scaling: parameterServerScaling,
 
   init: (host) => createParameterServerState(host, createModelState(host)),

@@ -58,6 +58,8 @@ export interface ParameterServerState extends ModelState {
   usefulSeconds: number;
   /** For the timeline scene: the latest computations of the first workers. */
   computeSpans: ComputeSpan[][];
+  /** For the trace: when the global model last changed. */
+  versionAt: number;
 }
 
 export const createParameterServerState = (host: Host, models: ModelState): ParameterServerState => ({
@@ -77,4 +79,5 @@ export const createParameterServerState = (host: Host, models: ModelState): Para
   computeSeconds: 0,
   usefulSeconds: 0,
   computeSpans: [],
+  versionAt: 0,
 });

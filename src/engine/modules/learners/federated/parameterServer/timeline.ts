@@ -1,5 +1,7 @@
 import type { Host } from '../../../../contract/host.ts';
-import type { Schedule, ScheduleScene, SceneStyle } from '../../../../contract/scene.ts';
+import type { PlotScene, Schedule, ScheduleScene, SceneStyle } from '../../../../contract/scene.ts';
+import { agentModel } from '../shared/models.ts';
+import { traceMove, type TraceNames, traceScene } from '../shared/trace.ts';
 import type { ServerValues } from './params.ts';
 import { type ComputeSpan, type ParameterServerState, SERVER } from './state.ts';
 
@@ -76,4 +78,51 @@ export function timelineScene(state: ParameterServerState, host: Host, values: S
     start,
     horizon: start + seconds,
   };
+}
+
+export const TRACE_NAMES: TraceNames = {
+  label: 'Models over time',
+  caption: 'a push is some versions behind the global model',
+  moves: { train: 'Local training', merge: 'Change pushed and added', global: 'Global model' },
+};
+/** The trace is as long as this many computations at normal speed. */
+const TRACE_COMPUTATIONS = 5;
+
+/** Call it once `updates` have changed the global model, whose first weight was `before`, but not its version. */
+export function traceVersion(
+  state: ParameterServerState,
+  host: Host,
+  updates: ParameterServerState['buffered'],
+  before: number,
+): void {
+  const { trace, versionAt } = state;
+  const to = [host.now, agentModel(state, SERVER)[0]] as const;
+  for (const { from: agent } of updates) {
+    const training = trace.findLast((move) => move.kind === 'train' && move.agent === agent);
+    const staleness = state.version - state.baseVersion[agent];
+    const note = staleness > 0 ? `${staleness} behind` : undefined;
+    if (training) traceMove(trace, host, { kind: 'merge', agent, from: training.to, to, note });
+  }
+  traceMove(trace, host, {
+    kind: 'global',
+    agent: SERVER,
+    from: [versionAt, before],
+    to: [host.now, before],
+  });
+  traceMove(trace, host, { kind: 'global', agent: SERVER, from: [host.now, before], to });
+  state.versionAt = host.now;
+}
+
+export function modelsScene(state: ParameterServerState, host: Host, values: ServerValues): PlotScene {
+  const seconds = TRACE_COMPUTATIONS * normalSeconds(values);
+  const start = Math.max(0, host.now - seconds);
+  const [weight] = agentModel(state, SERVER);
+  const present = {
+    kind: 'global',
+    agent: SERVER,
+    from: [state.versionAt, weight],
+    to: [host.now, weight],
+  } as const;
+  const models = { trace: [...state.trace, present], dimension: state.dimension };
+  return traceScene(models, host, TRACE_NAMES, { label: 'Time', unit: 's', range: [start, start + seconds] });
 }

@@ -2,6 +2,7 @@ import type { Host } from '../../../../contract/host.ts';
 import type { Resumable } from '../../../../contract/resumable.ts';
 import { difference, encodeUpdate } from '../shared/encodeUpdate.ts';
 import { agentModel, checkModelDivergence, runLocalSgd, sampleDropout, toNumbers } from '../shared/models.ts';
+import { traceMove } from '../shared/trace.ts';
 import { baseModel, onModel } from './compute.ts';
 import type { ServerValues } from './params.ts';
 import { RULES } from './rules.ts';
@@ -29,6 +30,14 @@ export function* trainAndPush(
   const sentModel = encodeUpdate(state, host, values, agent, base, model);
   const bytes = state.bytes - bytesBefore;
   state.clock[agent] += 1;
+  const span = state.computeSpans[agent]?.at(-1);
+  if (span)
+    traceMove(state.trace, host, {
+      kind: 'train',
+      agent,
+      from: [span.from, base[0]],
+      to: [host.now, sentModel[0]],
+    });
   host.log?.followed(agent, RULES.push);
   const delta = Object.freeze(toNumbers(difference(sentModel, base)));
   const message: Push = Object.freeze({

@@ -3,6 +3,7 @@ import { EQUIVOCATING, type Host, LYING } from '../../../../contract/host.ts';
 import type { Resumable } from '../../../../contract/resumable.ts';
 import { aggregationRules } from '../aggregation/index.ts';
 import type { StragglerValues, TrainingValues } from './params.ts';
+import type { Move } from './trace.ts';
 
 /** Weights of this magnitude or more count as diverged. */
 const DIVERGENCE_LIMIT = 1e12;
@@ -23,6 +24,8 @@ export interface ModelState {
   frozen: Uint8Array;
   /** The time in seconds at which each agent finishes its current computation. */
   busyUntil: Float64Array;
+  /** For scenes: the latest changes of the first agents' models. */
+  trace: Move[];
 }
 
 export function createModelState(host: Host): ModelState {
@@ -37,6 +40,7 @@ export function createModelState(host: Host): ModelState {
     releases: new Int32Array(n),
     frozen: new Uint8Array(n),
     busyUntil: new Float64Array(n),
+    trace: [],
   };
   for (let agent = 0; agent < n; agent++) host.training?.begin(agentModel(state, agent));
   return state;

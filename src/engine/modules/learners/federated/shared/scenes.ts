@@ -1,6 +1,7 @@
 import type { Host } from '../../../../contract/host.ts';
 import type { Scene } from '../../../../contract/scene.ts';
 import { agentModel, globalModel, type ModelState } from './models.ts';
+import { type TraceNames, traceScene } from './trace.ts';
 
 /** The environment's pictures of the models. `server` is the agent that holds the global model, or -1. */
 export const modelScenes = (state: ModelState, host: Host, server = -1, firstTrainer = 0): Scene[] =>
@@ -10,3 +11,15 @@ export const modelScenes = (state: ModelState, host: Host, server = -1, firstTra
     firstTrainer,
     local: (agent) => (agent === server ? null : agentModel(state, agent)),
   }) ?? [];
+
+/** Adds the trace of the models to the environment's scenes. It opens with them unless they fill the view. */
+export function withTrace(
+  scenes: readonly Scene[],
+  state: ModelState,
+  host: Host,
+  names: TraceNames,
+): Scene[] {
+  if (!host.training) return [];
+  const main = scenes.filter((scene) => scene.main).length < 2;
+  return [...scenes, { ...traceScene(state, host, names), main }];
+}

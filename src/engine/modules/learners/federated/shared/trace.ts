@@ -1,0 +1,118 @@
+/** The recent history of the first weight of the agents' models, for the picture. No learner reads it. */
+import type { Host } from '../../../../contract/host.ts';
+import type { PlotLine, PlotPoint, PlotPosition, PlotScene, SceneStyle } from '../../../../contract/scene.ts';
+
+const MAX_AGENTS_TRACED = 12;
+/** Enough for the rounds shown, even if every traced agent hears from every other. */
+const MAX_MOVES = 1200;
+const ROUNDS_SHOWN = 6;
+/** The axis spans at least this share of the whole trace, so that noise does not fill it once training settles. */
+const MIN_SPAN_SHARE = 0.3;
+
+/** Where a round's first phase ends. The phases are drawn equally long, whatever time they take. */
+export const MID_ROUND = 0.5;
+
+/**
+ * `train`: an agent's local steps. `merge`: a model or update goes into an average. `keep`: a model is carried
+ * over. `global`: the server's model changes.
+ */
+type MoveKind = 'train' | 'merge' | 'keep' | 'global';
+
+/** A position is a round or a time, and a weight. */
+export interface Move {
+  kind: MoveKind;
+  agent: number;
+  from: PlotPosition;
+  to: PlotPosition;
+  /** Written where the agent's latest move with a note starts. */
+  note?: string;
+}
+
+export const isTraced = ({ log }: Host, agent: number): boolean => log !== null && agent < MAX_AGENTS_TRACED;
+
+export function traceMove(trace: Move[], host: Host, move: Move): void {
+  if (!isTraced(host, move.agent)) return;
+  trace.push(move);
+  if (trace.length > MAX_MOVES) trace.splice(0, MAX_MOVES / 10);
+}
+
+/** What a learner calls the picture and the kinds of move that it makes. */
+export interface TraceNames {
+  label: string;
+  caption: string;
+  moves: Partial<Record<MoveKind, string>>;
+}
+
+/** In drawing order. */
+const LOOKS: readonly { kind: MoveKind; colour: SceneStyle['colour']; look?: PlotLine['look'] }[] = [
+  { kind: 'keep', colour: 'grey', look: 'thin' },
+  { kind: 'merge', colour: 'ochre', look: 'thin' },
+  { kind: 'train', colour: 'blue' },
+  { kind: 'global', colour: 'ink' },
+];
+
+/** The axis of the latest rounds. It moves in whole rounds, so that it does not jump within one. */
+function roundAxis(trace: readonly Move[]): PlotScene['x'] {
+  const end = trace.reduce((latest, { to }) => Math.max(latest, Math.ceil(to[0])), ROUNDS_SHOWN);
+  return { label: 'Round', range: [end - ROUNDS_SHOWN, end] };
+}
+
+/** The last of each agent's moves. */
+const listLatest = (moves: readonly Move[]): Move[] => [
+  ...new Map(moves.map((move) => [move.agent, move])).values(),
+];
+
+function measureWeights(moves: readonly Move[]): [number, number] {
+  const weights = moves.flatMap(({ from, to }) => [from[1], to[1]]);
+  return weights.length > 0 ? [Math.min(...weights), Math.max(...weights)] : [0, 0];
+}
+
+/** A point after each training. An agent's latest one has its number. */
+function markTraining(trainings: readonly Move[]): PlotPoint[] {
+  const latest = new Set(listLatest(trainings));
+  return trainings.map((move) => ({
+    name: `Agent ${move.agent}`,
+    at: move.to,
+    style: { label: '', colour: 'blue', ...(latest.has(move) && { glyph: String(move.agent) }) },
+    ...(latest.has(move) ? { agent: move.agent } : { size: 'small' }),
+  }));
+}
+
+export function traceScene(
+  { trace, dimension }: { trace: readonly Move[]; dimension: number },
+  { n }: Host,
+  { label, caption, moves: names }: TraceNames,
+  x = roundAxis(trace),
+): PlotScene {
+  const finite = trace.filter(({ from, to }) => Number.isFinite(from[1] + to[1]));
+  const moves = finite.filter(({ to }) => to[0] > x.range[0]);
+  const [least, most] = measureWeights(moves);
+  const [lowest, highest] = measureWeights(finite);
+  const span = Math.max(most - least, MIN_SPAN_SHARE * (highest - lowest)) || 1;
+  const middle = (least + most) / 2;
+  const noted = listLatest(moves.filter(({ note, from }) => note && from[0] > x.range[0]));
+  return {
+    kind: 'plot',
+    label,
+    caption: n > MAX_AGENTS_TRACED ? `the first ${MAX_AGENTS_TRACED} of ${n} agents` : caption,
+    x,
+    y: {
+      label: dimension === 1 ? 'Model parameter x' : `First of ${dimension} model weights`,
+      range: [middle - 0.57 * span, middle + 0.57 * span],
+    },
+    lines: LOOKS.flatMap(({ kind, colour, look }) =>
+      moves
+        .filter((move) => move.kind === kind)
+        .map(({ from, to }) => ({
+          positions: [from, to],
+          style: { label: names[kind] ?? '', colour },
+          look,
+        })),
+    ),
+    points: markTraining(moves.filter(({ kind }) => kind === 'train')),
+    landmarks: noted.map(({ from: [at, weight], note = '' }) => ({
+      at: [at, weight + 0.05 * span],
+      text: note,
+    })),
+  };
+}
