@@ -190,7 +190,7 @@ function lossScene(n: number, values: ValuesOf<typeof params>, models: TrainedMo
     y: { label: 'Loss', range: [0, top] },
     lines: [
       ...lines,
-      { positions: sample(meanLoss), style: { label: 'Mean loss', colour: 'ink' } },
+      { positions: sample(meanLoss), style: { label: 'Mean loss', colour: 'green' } },
       {
         positions: [
           [best, 0],

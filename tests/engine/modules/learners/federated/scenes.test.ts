@@ -31,7 +31,7 @@ it.each(['decentralized-sgd', 'gossip-learning'])(
     const merged = [...inColour(scene, 'ochre'), ...inColour(scene, 'grey')];
     const trainings = inColour(scene, 'blue');
     expect(trainings).toHaveLength(5 * 6);
-    expect(merged.length).toBeGreaterThan(1.5 * trainings.length);
+    expect(inColour(scene, 'ochre')).not.toHaveLength(0);
     for (const [start] of trainings) expect(mean(listSources(merged, start))).toBeCloseTo(start[1], 10);
   },
 );

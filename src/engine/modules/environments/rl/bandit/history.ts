@@ -48,7 +48,7 @@ export function historyScene(history: readonly Pull[], armCount: number, agent: 
     kind: 'matrix',
     label: `Agent ${agent}’s latest pulls`,
     caption: 'each with its reward, newest on the right',
-    columns: pulls.map((pull) => (pull ? `Round ${pull.step}` : '')),
+    columns: pulls.map((pull) => (pull ? `Step ${pull.step}` : '')),
     rows: Array.from({ length: armCount }, (_, arm) => ({
       label: nameArm(arm),
       cells: pulls.map((pull) => describeArm(pull, arm)),
@@ -70,7 +70,7 @@ export function chancesScene(
     kind: 'plot',
     label: `Agent ${agent}’s chance of each arm`,
     main: true,
-    x: { label: 'Round', range: [start, Math.max(start + PULLS_SHOWN, steps + 1)] },
+    x: { label: 'Step', range: [start, Math.max(start + PULLS_SHOWN, steps + 1)] },
     y: { label: 'Chance', unit: '%', range: [0, 100] },
     lines: Array.from(now, (_, arm) => ({
       positions: moments.flatMap(({ step, chances }) =>

@@ -21,7 +21,7 @@ import {
   type Push,
   SERVER,
 } from './state.ts';
-import { modelsScene, recordCrash, timelineScene, TRACE_NAMES } from './timeline.ts';
+import { modelsScene, recordCrash, timelineScene } from './timeline.ts';
 import { sendPull, trainAndPush } from './worker.ts';
 import { abortComputeTime, parameterServerScaling, timeMetrics } from './timeUse.ts';
 import { modelScenes } from '../shared/scenes.ts';
@@ -43,24 +43,23 @@ export const parameterServer = defineLearner<typeof params, ParameterServerState
   demo: {
     topic: 'training',
     tagline: 'Workers push updates to one shared model',
-    values: { rate: 0.005, unsteadiness: 0.4, stepSeconds: 0.2 },
+    values: { rate: 0.003, unsteadiness: 0.5, stepSeconds: 0.2 },
     scenario: {
-      agents: 4,
+      agents: 7,
       topology: { id: 'star' },
-      network: { id: 'constant', meanSeconds: 0.15 },
-      environment: { id: 'quadratics', curvature: [[1]], start: 20 },
+      network: { id: 'constant', meanSeconds: 0.4 },
+      environment: { id: 'quadratics', curvature: [[1]], start: 10 },
     },
     opensRules: true,
     view: {
-      main: 'environment',
-      panel: TRACE_NAMES.label,
+      main: 'network',
       charts: ['learner.off-optimum', 'learner.staleness'],
       controls: ['agents', 'learner.unsteadiness', 'learner.pace'],
       scaling: { measure: 'update-rate', seconds: 15 },
       colour: 'part',
       pace: 1,
       duration: 40,
-      start: 3,
+      start: 5,
       window: 5,
     },
   },

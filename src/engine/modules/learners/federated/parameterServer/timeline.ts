@@ -80,15 +80,15 @@ export function timelineScene(state: ParameterServerState, host: Host, values: S
   };
 }
 
-export const TRACE_NAMES: TraceNames = {
+const TRACE_NAMES: TraceNames = {
   label: 'Models over time',
-  caption: 'a push is some versions behind the global model',
+  caption: 'each worker trains a copy and pushes its change',
   moves: { train: 'Local training', merge: 'Change pushed and added', global: 'Global model' },
 };
 /** The trace is as long as this many computations at normal speed. */
 const TRACE_COMPUTATIONS = 5;
 
-/** Call it once `updates` have changed the global model, whose first weight was `before`, but not its version. */
+/** Call it once `updates` have changed the global model, whose first weight was `before`. */
 export function traceVersion(
   state: ParameterServerState,
   host: Host,
@@ -99,9 +99,7 @@ export function traceVersion(
   const to = [host.now, agentModel(state, SERVER)[0]] as const;
   for (const { from: agent } of updates) {
     const training = trace.findLast((move) => move.kind === 'train' && move.agent === agent);
-    const staleness = state.version - state.baseVersion[agent];
-    const note = staleness > 0 ? `${staleness} behind` : undefined;
-    if (training) traceMove(trace, host, { kind: 'merge', agent, from: training.to, to, note });
+    if (training) traceMove(trace, host, { kind: 'merge', agent, from: training.to, to });
   }
   traceMove(trace, host, {
     kind: 'global',

@@ -17,7 +17,8 @@ function poisonShare(state: ModelState, attack: number, agent: number): number {
 
 /**
  * Under attack, nodes show the size of their weights, and the server how far the poison has pulled it.
- * Otherwise they show their data. `server` is the agent that holds the global model, or -1.
+ * Otherwise they show their data, or a model of one number.
+ * `server` is the agent that holds the global model, or -1.
  */
 export const trainingGlyphs = (server = -1): Glyph<ModelState, { attack: number }>[] => [
   {
@@ -30,6 +31,12 @@ export const trainingGlyphs = (server = -1): Glyph<ModelState, { attack: number 
     },
     read: (state, { training }, _values, agent) =>
       agent === server ? training?.countPredictions(agentModel(state, agent)) : training?.countClasses(agent),
+  },
+  {
+    kind: 'number',
+    label: 'Model parameter x',
+    applies: ({ dimension }, host) => host.training !== null && dimension === 1 && !hasAttackers(host),
+    read: (state, _host, _values, agent) => Math.round(10 * agentModel(state, agent)[0]) / 10,
   },
   {
     kind: 'number',

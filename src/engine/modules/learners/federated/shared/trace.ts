@@ -24,8 +24,6 @@ export interface Move {
   agent: number;
   from: PlotPosition;
   to: PlotPosition;
-  /** Written where the agent's latest move with a note starts. */
-  note?: string;
 }
 
 export const isTraced = ({ log }: Host, agent: number): boolean => log !== null && agent < MAX_AGENTS_TRACED;
@@ -57,11 +55,6 @@ function roundAxis(trace: readonly Move[]): PlotScene['x'] {
   return { label: 'Round', range: [end - ROUNDS_SHOWN, end] };
 }
 
-/** The last of each agent's moves. */
-const listLatest = (moves: readonly Move[]): Move[] => [
-  ...new Map(moves.map((move) => [move.agent, move])).values(),
-];
-
 function measureWeights(moves: readonly Move[]): [number, number] {
   const weights = moves.flatMap(({ from, to }) => [from[1], to[1]]);
   return weights.length > 0 ? [Math.min(...weights), Math.max(...weights)] : [0, 0];
@@ -69,7 +62,7 @@ function measureWeights(moves: readonly Move[]): [number, number] {
 
 /** A point after each training. An agent's latest one has its number. */
 function markTraining(trainings: readonly Move[]): PlotPoint[] {
-  const latest = new Set(listLatest(trainings));
+  const latest = new Set(new Map(trainings.map((move) => [move.agent, move])).values());
   return trainings.map((move) => ({
     name: `Agent ${move.agent}`,
     at: move.to,
@@ -90,7 +83,6 @@ export function traceScene(
   const [lowest, highest] = measureWeights(finite);
   const span = Math.max(most - least, MIN_SPAN_SHARE * (highest - lowest)) || 1;
   const middle = (least + most) / 2;
-  const noted = listLatest(moves.filter(({ note, from }) => note && from[0] > x.range[0]));
   return {
     kind: 'plot',
     label,
@@ -110,9 +102,5 @@ export function traceScene(
         })),
     ),
     points: markTraining(moves.filter(({ kind }) => kind === 'train')),
-    landmarks: noted.map(({ from: [at, weight], note = '' }) => ({
-      at: [at, weight + 0.05 * span],
-      text: note,
-    })),
   };
 }
