@@ -3,7 +3,7 @@ import { defineLearner } from '../../../contract/learner.ts';
 import { number, type ValuesOf } from '../../../contract/params.ts';
 import type { Scene } from '../../../contract/scene.ts';
 import { formatValue, textCell, workingsScene } from '../shared/workings.ts';
-import { RULES, TRACE_NAMES } from './clientServer/explanation.ts';
+import { nameTrace, RULES } from './clientServer/explanation.ts';
 import { agentName, clientChannels, clientMetrics } from './clientServer/metrics.ts';
 import { clientParams, clientWarnings, firstClient } from './clientServer/params.ts';
 import { clientServerHooks } from './clientServer/rounds.ts';
@@ -25,7 +25,7 @@ import {
   runLocalSgd,
 } from './shared/models.ts';
 import { modelScenes } from './shared/scenes.ts';
-import { type TraceNames, traceScene } from './shared/trace.ts';
+import { traceScene } from './shared/trace.ts';
 import { clientScaling } from './clientServer/scaling.ts';
 
 const { weights: _unused, ...unweightedParams } = clientParams;
@@ -124,12 +124,6 @@ function* train(state: State, host: Host, values: Values, client: number, reques
     extra: sentDelta,
   };
 }
-
-const CORRECTED_TRACE: TraceNames = {
-  ...TRACE_NAMES,
-  caption: 'from the second round on, corrections counter the drift',
-  moves: { ...TRACE_NAMES.moves, train: 'Local training, with the correction' },
-};
 
 const MAX_CLIENTS_SHOWN = 5;
 const MAX_DIMENSIONS_SHOWN = 2;
@@ -234,7 +228,11 @@ export const scaffold = defineLearner<typeof params, State>({
         ...scene,
         main: false,
       })),
-      { ...traceScene(state, host, CORRECTED_TRACE), main: true },
+      {
+        ...traceScene(state, host, nameTrace(values)),
+        caption: 'from the second round on, corrections counter the drift',
+        main: true,
+      },
       controlScene(state, host, values),
     ];
   },

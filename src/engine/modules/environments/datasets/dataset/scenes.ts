@@ -159,6 +159,7 @@ export function partitionScenes(
       label: 'Who holds the data',
       caption: agents.length < count ? `the first ${agents.length} of ${count}` : 'training samples',
       main: true,
+      yields: true,
       minWidth: Math.min(260, 90 + 25 * classNames.length),
       valueLabel: isEstimated ? 'Estimated samples' : 'Samples',
       columnTitle: 'Class',

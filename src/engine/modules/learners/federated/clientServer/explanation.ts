@@ -15,11 +15,14 @@ export const RULES = {
   },
 } satisfies Record<string, AlgorithmRule>;
 
-export const TRACE_NAMES: TraceNames = {
-  label: 'Models in each round',
-  caption: 'clients train apart, and the server averages',
-  moves: { train: 'Local training', merge: 'Averaging', global: 'Global model' },
-};
+export function nameTrace({ merging }: { merging: string }): TraceNames {
+  const isMean = merging === 'mean';
+  return {
+    label: 'Models in each round',
+    caption: `clients train apart, and the server ${isMean ? 'averages' : 'aggregates'}`,
+    moves: { train: 'Local training', merge: isMean ? 'Averaging' : 'Aggregation', global: 'Global model' },
+  };
+}
 
 /** Only updates are poisoned. A client that lies some of the time is recognized by what it sends. */
 export function isWrongMessage(

@@ -15,7 +15,7 @@ import {
 import { addGaussianNoise } from '../shared/privacy.ts';
 import { modelScenes, withTrace } from '../shared/scenes.ts';
 import { MID_ROUND, traceMove } from '../shared/trace.ts';
-import { isWrongMessage, RULES, TRACE_NAMES } from './explanation.ts';
+import { isWrongMessage, nameTrace, RULES } from './explanation.ts';
 import { measureSpread } from './metrics.ts';
 import { type ClientValues, countSampled, firstClient } from './params.ts';
 import {
@@ -221,7 +221,7 @@ export function clientServerHooks<S extends ClientServerState, V extends Pick<Cl
         modelScenes(state, host, SERVER, firstClient(host, toClientValues(values))),
         state,
         host,
-        TRACE_NAMES,
+        nameTrace(toClientValues(values)),
       ),
     isWrongMessage,
     roundSeconds: ({ periodSeconds }: V) => periodSeconds,

@@ -36,7 +36,7 @@ export const trainingGlyphs = (server = -1): Glyph<ModelState, { attack: number 
     kind: 'number',
     label: 'Model parameter x',
     applies: ({ dimension }, host) => host.training !== null && dimension === 1 && !hasAttackers(host),
-    read: (state, _host, _values, agent) => Math.round(10 * agentModel(state, agent)[0]) / 10,
+    read: (state, _host, _values, agent) => agentModel(state, agent)[0],
   },
   {
     kind: 'number',

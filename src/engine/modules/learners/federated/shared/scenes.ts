@@ -20,6 +20,7 @@ export function withTrace(
   names: TraceNames,
 ): Scene[] {
   if (!host.training) return [];
-  const main = scenes.filter((scene) => scene.main).length < 2;
-  return [...scenes, { ...traceScene(state, host, names), main }];
+  const shown = scenes.filter(({ main }) => main);
+  const trace = traceScene(state, host, names);
+  return [...scenes, { ...trace, main: shown.length < 2, yields: shown.some(({ yields }) => !yields) }];
 }
