@@ -1,6 +1,6 @@
 import { atOnce } from '../../../../src/engine/contract/resumable.ts';
 import type { Scenario } from '../../../../src/engine/contract/scenario.ts';
-import type { Scene } from '../../../../src/engine/contract/scene.ts';
+import type { MatrixScene, PlotScene, Scene } from '../../../../src/engine/contract/scene.ts';
 import { DEFAULT_WORK_LIMIT } from '../../../../src/engine/open.ts';
 import { readScenes } from '../../../../src/engine/session/inspect.ts';
 import { afterChoosing, startRecorder, stateOf } from '../../../helpers/demos.ts';
@@ -24,9 +24,20 @@ export const watchLearner = (
 export const runDemo = async (id: string, time: number): Promise<Scene[]> =>
   watch((await afterChoosing(stateOf(), 'learner', id)).document.scenario)(time);
 
-export function findScene<S extends Scene>(scenes: readonly Scene[], label: string): S {
-  const scene = scenes.find((one) => one.label === label);
-  if (!scene)
-    throw new RangeError(`scene: "${label}"; expected one of ${scenes.map((one) => one.label).join(', ')}`);
-  return scene as S;
+function findScene<K extends Scene['kind']>(
+  scenes: readonly Scene[],
+  kind: K,
+  label: string,
+): Extract<Scene, { kind: K }> {
+  const scene = scenes.find(
+    (one): one is Extract<Scene, { kind: K }> => one.kind === kind && one.label === label,
+  );
+  if (!scene) throw new RangeError(`scene: no ${kind} is called "${label}"`);
+  return scene;
 }
+
+export const findPlot = (scenes: readonly Scene[], label: string): PlotScene =>
+  findScene(scenes, 'plot', label);
+
+export const findMatrix = (scenes: readonly Scene[], label: string): MatrixScene =>
+  findScene(scenes, 'matrix', label);

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import type { MatrixScene, PlotScene } from '../../../../../src/engine/contract/scene.ts';
-import { findScene, runDemo, watchLearner } from '../sceneHelpers.ts';
+import type { MatrixScene } from '../../../../../src/engine/contract/scene.ts';
+import { findMatrix, findPlot, runDemo, watchLearner } from '../sceneHelpers.ts';
 
 const BANDIT = { id: 'bandit', arms: [[0.2, 0.5, 0.8]] };
 const ESTIMATES = 'Agent 0’s estimates';
@@ -18,10 +18,8 @@ const sum = (numbers: readonly number[]): number => numbers.reduce((total, value
 it.each(['ucb1', 'discounted-ucb'])('shows the bounds by which %s chooses its next arm', (id) => {
   const run = watchLearner(BANDIT, { id }, 1);
   for (let time = 10; time < 40; time++) {
-    const tops = findScene<PlotScene>(run(time), ESTIMATES).points.map(
-      ({ interval }) => interval?.[1] ?? NaN,
-    );
-    const pulled = listPulls(findScene(run(time + 1), PULLS)).at(-1) ?? -1;
+    const tops = findPlot(run(time), ESTIMATES).points.map(({ interval }) => interval?.[1] ?? NaN);
+    const pulled = listPulls(findMatrix(run(time + 1), PULLS)).at(-1) ?? -1;
     expect(tops[pulled]).toBe(Math.max(...tops));
   }
 });
@@ -32,20 +30,18 @@ it.each(['beta', 'normal'])(
     const run = watchLearner(BANDIT, { id: 'thompson', belief }, 1);
     for (let time = 1; time < 20; time++) {
       const scenes = run(time);
-      const samples = findScene<PlotScene>(scenes, ESTIMATES).points.map(({ at }) => at[1]);
-      expect(samples.indexOf(Math.max(...samples))).toBe(listPulls(findScene(scenes, PULLS)).at(-1));
+      const samples = findPlot(scenes, ESTIMATES).points.map(({ at }) => at[1]);
+      expect(samples.indexOf(Math.max(...samples))).toBe(listPulls(findMatrix(scenes, PULLS)).at(-1));
     }
     // The belief about the best arm is widest near its true mean.
-    const [, peak] = findScene<PlotScene>(run(300), ESTIMATES).lines[2].positions.reduce((a, b) =>
-      b[0] > a[0] ? b : a,
-    );
+    const [, peak] = findPlot(run(300), ESTIMATES).lines[2].positions.reduce((a, b) => (b[0] > a[0] ? b : a));
     expect(peak).toBeCloseTo(0.8, 1);
   },
 );
 
 it('marks pulls as explored only if ε is positive', () => {
   const countExplored = (epsilon: number): number =>
-    findScene<MatrixScene>(watchLearner(BANDIT, { id: 'epsilon-greedy', epsilon }, 1)(39), PULLS)
+    findMatrix(watchLearner(BANDIT, { id: 'epsilon-greedy', epsilon }, 1)(39), PULLS)
       .rows.flatMap(({ cells }) => cells)
       .filter((cell) => cell?.style?.label === 'Explored').length;
   expect(countExplored(0)).toBe(0);
@@ -53,12 +49,12 @@ it('marks pulls as explored only if ε is positive', () => {
 });
 
 it('splits the chances of ε-greedy into parts that add up to 100%', async () => {
-  const chances = readNumbers(findScene(await runDemo('epsilon-greedy', 40), 'Chance of each choice'));
+  const chances = readNumbers(findMatrix(await runDemo('epsilon-greedy', 40), 'Chance of each choice'));
   expect(chances.map(sum)).toEqual([80, 20]);
 });
 
 it('shows that an arm pays EXP3 nothing while the adversary blocks it', async () => {
-  const { columns, rows } = findScene<MatrixScene>(await runDemo('exp3', 100), PULLS);
+  const { columns, rows } = findMatrix(await runDemo('exp3', 100), PULLS);
   // The block is hidden only by a pull of the blocked arm.
   const hidden = columns
     .map((_, pull) => rows.map(({ cells }) => cells[pull]))
@@ -75,21 +71,21 @@ it('shows weights and a bonus of LinUCB that add up to its bound, and the best a
   ];
   const run = watchLearner({ id: 'bandit', contexts: 'bits', arms }, { id: 'lin-ucb' }, 1);
   for (let time = 20; time < 30; time++) {
-    const { rows } = findScene<MatrixScene>(run(time), 'Agent 0’s linear model');
+    const { rows } = findMatrix(run(time), 'Agent 0’s linear model');
     const terms = rows.map(({ cells: [, cell] }) =>
       cell?.style?.colour === 'grey' ? 0 : (cell?.value ?? NaN),
     );
     expect(sum(terms.slice(0, -1))).toBeCloseTo(terms[3], 5);
   }
   for (const label of ['True means', ESTIMATES]) {
-    const { rows } = findScene<MatrixScene>(run(400), label);
+    const { rows } = findMatrix(run(400), label);
     expect(rows.map(({ cells }) => cells.findIndex((cell) => cell?.mark))).toEqual([0, 1]);
   }
 });
 
 it('shows that a cooperating agent knows of the pulls of all 16', async () => {
   const [own, pooled] = readNumbers(
-    findScene(await runDemo('coop-ucb', 30), 'Pulls that agent 0 knows of'),
+    findMatrix(await runDemo('coop-ucb', 30), 'Pulls that agent 0 knows of'),
   ).map(sum);
   expect(pooled / own).toBeGreaterThan(14);
   expect(pooled / own).toBeLessThan(17);

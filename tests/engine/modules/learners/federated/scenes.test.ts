@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import type { MatrixScene, PlotLine, PlotScene } from '../../../../../src/engine/contract/scene.ts';
-import { findScene, runDemo, watchLearner } from '../sceneHelpers.ts';
+import type { PlotLine, PlotScene } from '../../../../../src/engine/contract/scene.ts';
+import { findMatrix, findPlot, runDemo, watchLearner } from '../sceneHelpers.ts';
 
 const ROUNDS = 'Models in each round';
 const mean = (numbers: readonly number[]): number =>
@@ -13,7 +13,7 @@ const listSources = (lines: PlotLine['positions'][], [x, y]: readonly number[]):
   lines.filter(([, to]) => to[0] === x && to[1] === y).map(([from]) => from[1]);
 
 it('draws each global model of FedAvg as the mean of the sampled clients’ models', async () => {
-  const scene = findScene<PlotScene>(await runDemo('fedavg', 6), ROUNDS);
+  const scene = findPlot(await runDemo('fedavg', 6), ROUNDS);
   const rounds = inColour(scene, 'ink');
   expect(rounds).toHaveLength(6);
   for (const [from, to] of rounds) {
@@ -27,7 +27,7 @@ it('draws each global model of FedAvg as the mean of the sampled clients’ mode
 it.each(['decentralized-sgd', 'gossip-learning'])(
   'starts each training of %s at the mean of the models drawn into it',
   async (id) => {
-    const scene = findScene<PlotScene>(await runDemo(id, 10), ROUNDS);
+    const scene = findPlot(await runDemo(id, 10), ROUNDS);
     const merged = [...inColour(scene, 'ochre'), ...inColour(scene, 'grey')];
     const trainings = inColour(scene, 'blue');
     expect(trainings).toHaveLength(5 * 6);
@@ -37,7 +37,7 @@ it.each(['decentralized-sgd', 'gossip-learning'])(
 );
 
 it('moves the model of a parameter server by the change that a worker made', async () => {
-  const scene = findScene<PlotScene>(await runDemo('parameter-server', 4), 'Models over time');
+  const scene = findPlot(await runDemo('parameter-server', 4), 'Models over time');
   const pushes = inColour(scene, 'ochre');
   expect(pushes.length).toBeGreaterThan(5);
   for (const [trained, applied] of pushes) {
@@ -49,7 +49,7 @@ it('moves the model of a parameter server by the change that a worker made', asy
 
 it('shows every sample of each client in the partition, and leaves out the server', () => {
   const scenes = watchLearner({ id: 'dataset', samples: 50 }, { id: 'fedavg' }, 4)(1);
-  const { rows } = findScene<MatrixScene>(scenes, 'Who holds the data');
+  const { rows } = findMatrix(scenes, 'Who holds the data');
   expect(
     rows.map(({ agent, cells }) => [agent, cells.reduce((sum, cell) => sum + (cell?.value ?? 0), 0)]),
   ).toEqual([
