@@ -20,13 +20,24 @@ function declarationsOf(scenario: Scenario): Scaling[] {
   const rank = ({ path }: { path: string }): number =>
     PRECEDENCE.includes(path) ? PRECEDENCE.indexOf(path) : PRECEDENCE.length;
   const modules = modulesOf(scenario);
-  const environment = modules.find(({ path }) => path === 'environment')?.module.profile;
+  const environment = modules.find(({ path }) => path === 'environment')?.module;
+  // A protocol's measures may set up a workload that is absent, as when it only carries a learner's models.
+  const fitsEnvironment = ({ set = {} }: ScalingMeasure): boolean =>
+    Object.keys(set)
+      .map((path) => path.split('.'))
+      .every(([family, key]) => family !== 'environment' || !key || environment?.params[key] !== undefined);
   return modules
     .sort((a, b) => rank(a) - rank(b))
     .flatMap(
       ({ module, values, path }) =>
-        (module as Learner).scaling?.(values as Record<string, Value>, scenario, path, environment) ?? [],
-    );
+        (module as Learner).scaling?.(
+          values as Record<string, Value>,
+          scenario,
+          path,
+          environment?.profile,
+        ) ?? [],
+    )
+    .filter(({ measures = [] }) => measures.length === 0 || measures.some(fitsEnvironment));
 }
 
 /** Merges the refinements of each id. The mechanisms of all modules are kept, in their order. */
