@@ -14,7 +14,7 @@ export const describe = (): FamilyDescription[] =>
   sections.map((section) => ({ ...section, parts: [...catalog[section.family].values()].map(partOf) }));
 
 const partOf = (entry: Entry): PartDescription => {
-  const { id, label, summary, words = '', params, profile, demo } = entry;
+  const { id, label, summary, words = '', params, profile, demo, listing } = entry;
   const metrics = ((entry as Partial<Module>).metrics ?? []).map((metric) => describeMetric(metric));
   const plain = Object.entries(params).map(([key, param]) => [key, plainParam(param)]);
   const actions = (entry as Partial<Module>).actions?.map(describeAction);
@@ -29,6 +29,7 @@ const partOf = (entry: Entry): PartDescription => {
     metrics,
     ...(profile && { profile }),
     ...(demo && { demo }),
+    ...(listing && { listing }),
     ...(messages && { messages }),
     ...(actions && { actions }),
     ...(timing && { timing }),

@@ -1,30 +1,7 @@
 import type { Command } from './command.ts';
+import type { Listing } from './listing.ts';
 import type { Value } from './params.ts';
 import type { Scenario } from './scenario.ts';
-
-/** The groups of the module menus, in their order. */
-export const moduleTopics = {
-  dissemination: 'Spreading information',
-  aggregation: 'Averaging',
-  opinions: 'Opinions',
-  epidemics: 'Epidemics',
-  membership: 'Failure detection and membership',
-  consensus: 'Consensus',
-  byzantine: 'Byzantine agreement',
-  replication: 'Replication',
-  bandits: 'Bandits',
-  values: 'Learning values',
-  policies: 'Policy gradients',
-  games: 'Games',
-  cooperation: 'Learning to cooperate',
-  training: 'Distributed training',
-  teams: 'Agent teams',
-  services: 'Services',
-  workloads: 'Workloads',
-  control: 'Single-agent problems',
-  industries: 'Industries',
-} as const;
-export type ModuleTopic = keyof typeof moduleTopics;
 
 /** The families whose modules have demos. */
 export const demoFamilies = ['protocol', 'learner', 'architecture', 'environment'] as const;
@@ -76,10 +53,7 @@ export interface DemoView {
  * How a module is best shown. The page applies it when the user chooses the module, and keeps the settings that
  * the user has made. It is plain data, and changes no default of a link, file, command or library call.
  */
-export interface Demo {
-  topic: ModuleTopic;
-  /** What it does, for its line in a menu: at most 60 characters, without a full stop. */
-  tagline: string;
+export interface Demo extends Required<Listing> {
   /** Its own parameters, where other values than the defaults are easier to watch. */
   values?: Readonly<Record<string, Value>>;
   /** Its companions and the number of agents. The rest is that of `plainScenario`. */

@@ -2,6 +2,7 @@ import type { ActionInfo } from './action.ts';
 import type { Demo } from './demo.ts';
 import type { Fault } from './fault.ts';
 import type { MetricInfo } from './frame.ts';
+import type { Listing } from './listing.ts';
 import type { Param } from './params.ts';
 import type { FindModule, Profile } from './profile.ts';
 import { PROGRAM_ID, sourceOf } from './program.ts';
@@ -18,6 +19,7 @@ export interface PartDescription {
   params: Readonly<Record<string, Param>>;
   profile?: Profile;
   demo?: Demo;
+  listing?: Listing;
   metrics: readonly MetricInfo[];
   /** The names of its message types. */
   messages?: readonly string[];

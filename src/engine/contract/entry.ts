@@ -1,4 +1,5 @@
 import type { Demo } from './demo.ts';
+import type { Listing } from './listing.ts';
 import type { Params } from './params.ts';
 import type { Profile } from './profile.ts';
 
@@ -19,6 +20,8 @@ export interface Entry<P extends Params = Params> {
   profile?: Profile;
   /** For a protocol, learner, architecture or environment: the setting and view in which the page opens it. */
   demo?: Demo;
+  /** For a module without a demo: its entry in the menu. The default is the first clause of its summary. */
+  listing?: Listing;
   params: P;
 }
 

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import { type FamilyDescription, finderOf } from '../../../engine/contract/description.ts';
 import type { Scenario } from '../../../engine/contract/scenario.ts';
-import { groupModules, taglineOf } from '../store/moduleMenu.ts';
+import { groupModules, listingOf } from '../store/moduleMenu.ts';
 import { type Catalog, unavailableReason } from '../store/parameters.ts';
 import './moduleOptions.css';
 
@@ -30,7 +30,7 @@ export function ModuleOptions({ catalog, section, scenario, current }: ModuleOpt
     );
   }
   const groups = groupModules(catalog, section, scenario).map(({ label, modules }) => {
-    const options = modules.map((module) => option(module.id, module.label, taglineOf(module)));
+    const options = modules.map((module) => option(module.id, module.label, listingOf(module).tagline));
     return label ? (
       <optgroup key={label} label={label}>
         {options}

@@ -1,5 +1,6 @@
 import { number } from '../../contract/params.ts';
 import type { Fault } from '../../contract/fault.ts';
+import type { Listing } from '../../contract/listing.ts';
 import { defineNetworkFault } from './schedule/network.ts';
 
 const params = {
@@ -25,6 +26,7 @@ export const defineBurstFault = (
   }: {
     label: string;
     summary: string;
+    listing: Listing;
     words?: string;
     source: string;
     startNote: string;

@@ -4,6 +4,7 @@ import { defineBurstFault } from './burst.ts';
 export const duplication = defineBurstFault('duplication', {
   label: 'Duplication bursts',
   summary: 'During a burst, many messages are delivered twice.',
+  listing: { topic: 'networkFaults', tagline: 'Many messages arrive twice for a while' },
   words: 'duplicate packets, at-least-once, idempotence',
   source: 'Fair-loss links with finite duplication; Cachin, Guerraoui & Rodrigues 2011, section 2.4.',
   startNote: 'Duplication burst started.',

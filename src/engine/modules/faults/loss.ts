@@ -13,6 +13,7 @@ import {
 const networkWide = defineBurstFault('loss', {
   label: 'Packet loss bursts',
   summary: 'During a burst, many messages are dropped.',
+  listing: { topic: 'networkFaults', tagline: 'Many messages are dropped for a while' },
   words: 'burst loss, message loss, omission fault, Gilbert-Elliott',
   source:
     'The two-state channel of Gilbert, Bell System Technical Journal 39, 1960, and Elliott, ibid. 42, 1963.',

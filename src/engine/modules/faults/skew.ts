@@ -18,6 +18,7 @@ export const skew = defineFault<typeof params, null>({
   id: 'skew',
   label: 'Clock skew',
   summary: 'Clocks run fast or slow, so timers fire early on some agents and late on others.',
+  listing: { topic: 'agentFaults', tagline: 'Timers fire early or late' },
   words: 'clock drift, time synchronization, NTP',
   source:
     'Drifting clocks; Lamport & Melliar-Smith, Synchronizing clocks in the presence of faults, JACM 32(1), 1985.',

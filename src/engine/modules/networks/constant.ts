@@ -7,6 +7,7 @@ export const constant: Network<typeof params> = {
   id: 'constant',
   label: 'Constant latency',
   summary: 'Every message has the same latency, so messages sent together arrive together.',
+  listing: { tagline: 'Every message takes the same time' },
   words: 'fixed delay, lag, ping, synchronous network',
   source: 'The synchronous model; N. Lynch, Distributed Algorithms, 1996, chapter 2.',
   params,

@@ -27,6 +27,7 @@ export const distance: Network<typeof params> = {
   id: 'distance',
   label: 'Distance-based latency',
   summary: 'Latency grows linearly with the distance between agents.',
+  listing: { tagline: 'Messages take longer between agents that are far apart' },
   words: 'propagation delay, geographic, WAN, planet, satellite',
   source: 'Waxman, Routing of multipoint connections, IEEE JSAC 6(9), 1988.',
   params,

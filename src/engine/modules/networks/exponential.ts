@@ -8,6 +8,7 @@ export const exponential: Network<typeof params> = {
   id: 'exponential',
   label: 'Exponential latency',
   summary: 'Latency is exponentially distributed, so messages often arrive out of order.',
+  listing: { tagline: 'Widely varying delays, so messages overtake each other' },
   words: 'random delay, asynchronous network, internet, lag, wifi',
   source: 'The memoryless delay of asynchronous analyses; Boyd et al., IEEE Trans. IT 52(6), 2006.',
   params,

@@ -21,6 +21,7 @@ export const logNormal: Network<typeof params> = {
   id: 'log-normal',
   label: 'Log-normal latency',
   summary: 'Latency is log-normally distributed, with the heavy tail seen on real networks.',
+  listing: { tagline: 'Mostly short delays with a heavy tail, as on real networks' },
   words: 'lognormal delay, heavy tail, internet, lag',
   source: 'Antoniou et al., On the log-normal distribution of network traffic, Physica D 167, 2002.',
   params,

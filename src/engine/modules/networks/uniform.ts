@@ -24,6 +24,7 @@ export const uniform: Network<typeof params> = {
   id: 'uniform',
   label: 'Uniform latency',
   summary: 'Latency is uniformly distributed around the mean.',
+  listing: { tagline: 'Delays spread evenly around the mean' },
   words: 'bounded delay, lag',
   source: 'Uniform distribution.',
   params,

@@ -20,6 +20,7 @@ export const alike = definePopulation<typeof params, null>({
   id: 'alike',
   label: 'Homogeneous',
   summary: 'All agents have the same skill at every type of work.',
+  listing: { tagline: 'Everyone has the same skill and speed' },
   words: 'identical agents, uniform population',
   source: 'The homogeneous team; the baseline of arXiv:2512.08296.',
   params,

@@ -60,6 +60,7 @@ export const classes = definePopulation<typeof params, Uint8Array>({
   id: 'classes',
   label: 'Experts and novices',
   summary: 'A few experts among novices: two classes of skill and speed.',
+  listing: { tagline: 'A few skilled agents among many weaker ones' },
   words: 'junior, senior, strong and weak models, mixed team',
   source:
     'Juries of unequal competence: Nitzan & Paroush, Optimal decision rules in uncertain dichotomous choice situations, 1982.',

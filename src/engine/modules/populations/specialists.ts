@@ -48,6 +48,7 @@ export const specialists = definePopulation<typeof params, null>({
   id: 'specialists',
   label: 'Specialists',
   summary: 'Each agent is good at one kind of work and poor at the others.',
+  listing: { tagline: 'Each is good at one kind of work only' },
   words: 'specialization, experts, roles, professions, division of labour',
   source:
     'Division of labour by competence; Gerkey & Matarić, A formal analysis of task allocation, IJRR 23(9), 2004.',

@@ -55,6 +55,7 @@ export const spread = definePopulation<typeof params, null>({
   id: 'spread',
   label: 'Heterogeneous',
   summary: 'Skill and speed vary randomly between agents, and optionally between types of work.',
+  listing: { tagline: 'Skill and speed vary at random' },
   words: 'heterogeneity, skill diversity, unequal, talent',
   source:
     'Normal ability and log-normal speed; van der Linden, A hierarchical framework for modeling speed and accuracy, Psychometrika 72, 2007.',

@@ -93,6 +93,7 @@ export const checkpoints = defineRemedy<typeof params, State>({
   id: 'checkpoints',
   label: 'Checkpointing',
   summary: 'Work is saved periodically and resumes from the last checkpoint after a crash.',
+  listing: { topic: 'redundancy', tagline: 'Resume from saved work after a crash' },
   words: 'checkpoints, restart, rollback recovery, Young-Daly, snapshot, autosave, backup, training run',
   source: 'Young, A first order approximation to the optimum checkpoint interval, CACM 17(9), 1974.',
   profile: { needs: ['architecture', 'team'] },

@@ -54,6 +54,7 @@ export const hedge = defineRemedy<typeof params, State>({
   id: 'hedge',
   label: 'Hedged requests',
   summary: 'If a request is slow or fails, the caller sends another copy and uses the first response.',
+  listing: { topic: 'redundancy', tagline: 'Send a second copy of a slow request' },
   words: 'hedging, backup requests, speculative execution, straggler, tail latency, failover, redundancy',
   source:
     'Dean & Barroso, The tail at scale, Communications of the ACM 56(2), 2013; backup tasks: Dean & Ghemawat 2004.',

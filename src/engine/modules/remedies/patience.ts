@@ -34,6 +34,7 @@ export const patience = defineRemedy<typeof params, State>({
   id: 'patience',
   label: 'Adaptive timeouts',
   summary: 'Agents estimate timeouts from observed response times instead of using a fixed value.',
+  listing: { topic: 'containment', tagline: 'Learn timeouts from response times' },
   words: 'Jacobson, RTO, RTT estimation, learned timeouts, adaptation',
   source:
     'Jacobson, Congestion avoidance and control, SIGCOMM 1988; RFC 6298; for heartbeats Bertier, Marin & Sens, DSN 2002.',

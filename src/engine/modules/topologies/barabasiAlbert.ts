@@ -21,6 +21,7 @@ export const barabasiAlbert: Topology<typeof params> = {
   id: 'barabasi-albert',
   label: 'Scale-free (Barabási–Albert)',
   summary: 'Preferential attachment produces a power-law degree distribution with a few large hubs.',
+  listing: { topic: 'realistic', tagline: 'A few large hubs, grown by preferential attachment' },
   words:
     'BA, Barabasi-Albert, scale-free, preferential attachment, power law, hubs, internet, web, influencers, social network',
   source:

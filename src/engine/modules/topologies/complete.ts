@@ -17,6 +17,7 @@ export const complete: Topology<typeof params> = {
   id: 'complete',
   label: 'Complete graph',
   summary: 'Every agent links to every other, as most analyses of gossip and consensus assume.',
+  listing: { topic: 'lattices', tagline: 'Everyone is linked to everyone' },
   words: 'fully connected, full mesh, clique, all-to-all',
   source: 'Bollobás, Modern Graph Theory (1998), section I.1.',
   params,

@@ -10,6 +10,7 @@ export const grid: Topology<typeof params> = {
   id: 'grid',
   label: 'Grid',
   summary: 'A two-dimensional lattice in which agents link to adjacent cells, without wraparound.',
+  listing: { topic: 'lattices', tagline: 'A square lattice with borders' },
   words: 'lattice, 2D mesh, city streets',
   source: 'Kleinberg, Nature 406 (2000) 845, the lattice without long-range links.',
   params,

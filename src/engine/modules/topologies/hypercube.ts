@@ -11,6 +11,7 @@ export const hypercube: Topology<typeof params> = {
   id: 'hypercube',
   label: 'Hypercube',
   summary: 'Agents whose indices differ in one bit are linked, so degree and diameter are both log₂ n.',
+  listing: { topic: 'lattices', tagline: 'Degree and diameter are both log₂ n' },
   words: 'n-cube, structured overlay, peer-to-peer, P2P',
   source: 'Harary, Hayes & Wu, Computers & Mathematics with Applications 15 (1988) 277.',
   params,

@@ -20,6 +20,7 @@ export const randomRegular: Topology<typeof params> = {
   label: 'Random regular',
   summary:
     'A random graph in which every agent has the same degree. Information spreads quickly over few edges.',
+  listing: { topic: 'random', tagline: 'Random links, the same number for everyone' },
   words: 'k-regular, d-regular, expander',
   source: 'Steger & Wormald, Combinatorics, Probability and Computing 8 (1999) 377.',
   params,

@@ -10,6 +10,7 @@ export const ring: Topology<typeof params> = {
   id: 'ring',
   label: 'Ring',
   summary: 'Agents form a cycle and link to their nearest neighbours, so information spreads slowly.',
+  listing: { topic: 'lattices', tagline: 'A cycle of nearest neighbours' },
   words: 'cycle, circle, ring lattice',
   source: 'Watts & Strogatz, Nature 393 (1998) 440, the regular ring of figure 1.',
   params,

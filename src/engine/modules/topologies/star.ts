@@ -9,6 +9,7 @@ export const star: Topology<typeof params> = {
   id: 'star',
   label: 'Star',
   summary: 'One hub links to all other agents. It is both a bottleneck and a single point of failure.',
+  listing: { topic: 'trees', tagline: 'One hub, which is a single point of failure' },
   words: 'hub and spoke, client-server, centre, SPOF',
   source:
     'Baran, On distributed communications networks, IEEE Trans. Communications Systems 12 (1964), figure 1a.',

@@ -18,6 +18,7 @@ export const tree: Topology<typeof params> = {
   id: 'tree',
   label: 'Tree',
   summary: 'A balanced tree. It has no redundant edges, so any cut disconnects it.',
+  listing: { topic: 'trees', tagline: 'A balanced tree, which any cut disconnects' },
   words: 'binary tree, k-ary tree, hierarchical topology',
   source: 'Knuth, The Art of Computer Programming 1, section 2.3.4.5 (complete t-ary trees).',
   params,

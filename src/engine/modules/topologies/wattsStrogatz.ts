@@ -29,6 +29,7 @@ export const wattsStrogatz: Topology<typeof params> = {
   label: 'Small world (Watts–Strogatz)',
   summary:
     'A ring lattice with some edges rewired at random. A few shortcuts give short paths while clustering stays high.',
+  listing: { topic: 'realistic', tagline: 'A ring with some links rewired into shortcuts' },
   words: 'WS, Watts-Strogatz, small-world, six degrees, shortcuts, clustering coefficient',
   source: 'Watts & Strogatz, Nature 393 (1998) 440, figure 1; their k is twice the neighbours each side.',
   params,

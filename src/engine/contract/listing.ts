@@ -1,0 +1,40 @@
+/** The groups of the module menus, in their order. */
+export const moduleTopics = {
+  dissemination: 'Spreading information',
+  aggregation: 'Averaging',
+  opinions: 'Opinions',
+  epidemics: 'Epidemics',
+  membership: 'Failure detection and membership',
+  consensus: 'Consensus',
+  byzantine: 'Byzantine agreement',
+  replication: 'Replication',
+  bandits: 'Bandits',
+  values: 'Learning values',
+  policies: 'Policy gradients',
+  games: 'Games',
+  cooperation: 'Learning to cooperate',
+  training: 'Distributed training',
+  teams: 'Agent teams',
+  services: 'Services',
+  workloads: 'Workloads',
+  control: 'Single-agent problems',
+  industries: 'Industries',
+  lattices: 'Lattices and cliques',
+  trees: 'Trees and hubs',
+  random: 'Random graphs',
+  realistic: 'Models of real networks',
+  agentFaults: 'Agent faults',
+  networkFaults: 'Network faults',
+  delivery: 'Reliable messages',
+  redundancy: 'Redundant work',
+  containment: 'Containing failures',
+} as const;
+export type ModuleTopic = keyof typeof moduleTopics;
+
+/** A module's entry in its menu. */
+export interface Listing {
+  /** Entries without one come last, under no heading. */
+  topic?: ModuleTopic;
+  /** What it does: at most 60 characters, without a full stop. */
+  tagline: string;
+}
