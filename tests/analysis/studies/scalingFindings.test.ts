@@ -134,7 +134,7 @@ describe('the cause', () => {
       ...fields,
     };
     const samples = rows.map(([value, a, b], i) => {
-      const at = [2, 32][i];
+      const at = [2, 32, 512][i];
       const means = { 'world.a': a, 'world.b': b };
       return deriveSample(measure, { design: '', at, outcomes: [value, value], means }, at);
     });
@@ -183,6 +183,15 @@ describe('the cause', () => {
     const capacity = { ...breakdown, isCapacity: true };
     expect(causeOf(rows, { breakdown: 'parts' }, capacity)).toBe('“B” grows from 10% to 70% of team time.');
     expect(causeOf(rows, {}, capacity)).toBe('');
+  });
+
+  it('is not a share of the capacity that rises and falls again', () => {
+    const rows = [
+      [10, 7, 3],
+      [20, 50, 50],
+      [40, 62, 38],
+    ];
+    expect(causeOf(rows, { breakdown: 'parts' }, { ...breakdown, isCapacity: true })).toBe('');
   });
 
   it('is not stated if the parts do not add up, or if the curve is flat', () => {

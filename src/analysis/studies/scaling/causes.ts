@@ -125,6 +125,12 @@ export function countBreakdowns(
 const describeMove = (from: number, to: number, format: Subject['format']): string =>
   `from ${format(from)} to ${format(to)}`;
 
+/** Whether values rise from first to last, apart from small steps back. */
+function risesSteadily(values: readonly number[]): boolean {
+  const change = values[values.length - 1] - values[0];
+  return values.slice(1).every((value, i) => values[i] - value <= MAX_REVERSAL * change);
+}
+
 /** Names the part with the largest absolute change, over the stretch in which the curve changes. */
 export function describeParts(breakdown: Parts, { trend, turn }: Shape, { format }: Subject): string {
   const { total, sum, sizes } = breakdown;
@@ -144,7 +150,8 @@ export function describeParts(breakdown: Parts, { trend, turn }: Shape, { format
   const verb = change > 0 ? 'grows' : 'falls';
   const percent = (value: number): string => `${Math.round(value)}%`;
   if (sum === 'capacity')
-    return Math.abs(change) < MIN_POINTS
+    return Math.abs(change) < MIN_POINTS ||
+      !risesSteadily(named.amounts.map((amount) => Math.sign(change) * amount))
       ? ''
       : `“${named.label}” ${verb} ${describeMove(from, to, percent)} of ${total}.`;
   if (sum === 'complement') {
@@ -171,8 +178,7 @@ function isShown({ shows }: Mechanism, values: readonly number[]): boolean {
   const margin = MIN_CHANGE * Math.max(...values.map(Math.abs));
   if (shows === 'flat') return Math.max(...values) - Math.min(...values) <= 2 * margin;
   const rising = values.map((value) => (shows === 'rises' ? value : -value));
-  const change = rising[rising.length - 1] - rising[0];
-  return change > margin && rising.slice(1).every((value, i) => rising[i] - value <= MAX_REVERSAL * change);
+  return rising[rising.length - 1] - rising[0] > margin && risesSteadily(rising);
 }
 
 const EXPLAINED: Record<Shape['trend'], Mechanism['explains'] | null> = {

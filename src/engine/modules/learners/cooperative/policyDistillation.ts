@@ -108,7 +108,15 @@ export const policyDistillation = defineRlLearner<typeof params, DistillationMem
       STEP_COST_MAZE,
       {
         controls: ['learner.students', 'learner.shareEvery', 'learner.studentStep'],
-        scaling: { measure: 'steps-to-route', seeds: 4 },
+        scaling: {
+          measure: 'steps-to-route',
+          against: 'learner.shareEvery',
+          from: 5,
+          to: 320,
+          steps: 4,
+          spacing: 'log',
+          seeds: 4,
+        },
         pace: 400,
       },
       4,

@@ -67,8 +67,8 @@ export const actorCritic = defineRlLearner<typeof params, ActorCriticMemory>({
       scaling: {
         measure: 'steps-to-route',
         against: 'learner.actorStep',
-        from: 0.1,
-        to: 0.8,
+        from: 0.05,
+        to: 0.4,
         steps: 4,
         spacing: 'log',
       },

@@ -79,7 +79,7 @@ export const decentralizedDemo = teamDemo('Peers take steps and debate, with no 
     // A few seconds before the peers share their results.
     start: 238.95,
     charts: ['environment.allRight', 'architecture.onErrors'],
-    scaling: { measure: 'tokens-per-task', from: 4, to: 32 },
+    scaling: { measure: 'tokens-per-task', from: 12, to: 64 },
     controls: ['agents', 'architecture.yields', 'environment.parallelShare', 'environment.difficulty'],
   },
 });
@@ -109,7 +109,7 @@ export const hierarchyDemo = teamDemo('Managers pass work down a tree and review
   task: { steps: 18 },
   view: {
     start: 249.6,
-    scaling: { measure: 'time-per-task', from: 2, to: 32 },
+    scaling: { measure: 'time-per-task', from: 4, to: 40 },
     controls: ['agents', 'architecture.levels', 'environment.steps', 'architecture.catches'],
   },
 });

@@ -104,6 +104,8 @@ export const foraging = defineEnvironment<typeof params, ForagingState>({
         help: 'Share of the food that a team collects on the same field, including the time spent learning.',
         kind: 'score',
         metric: 'environment.gathered',
+        // A team either learns to load together or collects almost nothing, so runs differ widely.
+        seeds: 16,
         laws: [],
       },
     ],
