@@ -101,6 +101,10 @@ export function findDullParts(document: PlaygroundDocument): string[] {
   });
   if (charts.length < 2) problems.push(`it has only the chart ${charts.join()}`);
   if (!recording.complete) problems.push(`it takes too much work to reach ${time} s`);
+  const rules = recording.rules.find(({ path }) => path === 'protocol')?.rules ?? [];
+  const { ruleTimes } = recorder.rules.save();
+  if (view.subject === 'protocol' && rules.every(({ index }) => Number.isNaN(ruleTimes[index])))
+    problems.push('none of the protocol’s rules has fired');
 
   const data = new RunData(recording);
   const channels = [...nodeChannels(data).map(({ id }) => id), NO_CHANNEL, undefined];

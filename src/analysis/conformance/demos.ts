@@ -15,6 +15,8 @@ const MAX_TAGLINE_LENGTH = 60;
 const MIN_CONTROLS = 3;
 const MAX_CONTROLS = 5;
 const MIN_RULES = 2;
+/** The theme has no more hues. A channel with more categories names kinds, such as specialties, and not states. */
+const MAX_STATES = 11;
 /** Words that name a quantity with a dimension. A label that only counts things, such as "Elections", needs no unit. */
 const DIMENSION =
   /\b(time|latency|delay|timeout|period|interval|duration|deadline|throughput|bandwidth|memory|price|cost)\b/i;
@@ -26,6 +28,12 @@ interface Subject {
   /** Its demo at time 0. */
   open(this: void): World;
 }
+
+/** A check of every family. */
+const moduleCheck = (says: string, check: (module: AnyModule) => void): ConformanceCheck => ({
+  says,
+  check: (_family, entry) => check(entry as AnyModule),
+});
 
 /** A check of protocols, learners, architectures and environments. The other families have no demos. */
 function demoCheck(says: string, check: (subject: Subject) => void): ConformanceCheck {
@@ -63,12 +71,13 @@ function ownLayer(world: World, family: DemoFamily): Layer {
 }
 
 export const demoChecks: readonly ConformanceCheck[] = [
-  demoCheck('has a tagline for the menus', ({ demo: { tagline } }) =>
+  moduleCheck('has a tagline for the menus', ({ demo, listing }) => {
+    const tagline = (demo ?? listing)?.tagline ?? 'nothing';
     expectThat(
       tagline.length <= MAX_TAGLINE_LENGTH && /^[\p{Lu}\d].*[^.\s]$/u.test(tagline),
       `tagline: ${tagline}; expected at most ${MAX_TAGLINE_LENGTH} characters, a capital first letter and no full stop`,
-    ),
-  ),
+    );
+  }),
   demoCheck('has a demo that runs without warnings', ({ open }) =>
     expectSame(open().warnings, [], 'warnings'),
   ),
@@ -111,9 +120,9 @@ export const demoChecks: readonly ConformanceCheck[] = [
       expectThat(glyphs.length > 0, 'glyphs: none; expected at least one');
     },
   ),
-  demoCheck('says how it scales', ({ family, demo, open }) => {
+  demoCheck('says how it scales', ({ family, module, demo, open }) => {
     const world = open();
-    const { module, values } = ownLayer(world, family);
+    const { values } = ownLayer(world, family);
     const environment = ownLayer(world, 'environment').module.profile;
     const scaling = (module as Learner).scaling?.(
       values as Record<string, Value>,
@@ -130,9 +139,10 @@ export const demoChecks: readonly ConformanceCheck[] = [
       'scaling: nothing; expected a measure in `scaling` or in the demo, a refinement of one, or a reason why size means nothing',
     );
   }),
-  demoCheck('has a fixed colour for each state', ({ module: { channels = [] } }) => {
+  moduleCheck('has a fixed colour for each state', ({ channels = [] }) => {
     const wrong = channels.filter(
-      ({ categories, colours }) => categories && colours?.length !== categories.length,
+      ({ categories, colours }) =>
+        categories && categories.length <= MAX_STATES && colours?.length !== categories.length,
     );
     expectSame(
       wrong.map(({ id }) => id),
@@ -140,7 +150,7 @@ export const demoChecks: readonly ConformanceCheck[] = [
       'channels without one colour for each category',
     );
   }),
-  demoCheck('has units', ({ module: { params, metrics = [] } }) => {
+  moduleCheck('has units', ({ params, metrics = [] }) => {
     const parameters = Object.entries(params).filter(
       ([key, param]) =>
         param.kind === 'number' &&

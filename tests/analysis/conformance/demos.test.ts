@@ -1,16 +1,30 @@
 import { describe, expect, it } from 'vitest';
 import { demoChecks } from '../../../src/analysis/conformance/demos.ts';
+import { setUpScaling } from '../../../src/app/playground/scaling/store/setup.ts';
 import { number } from '../../../src/engine/contract/params.ts';
 import { moduleOf } from '../../../src/worker/playground/compatibility.ts';
-import { afterChoosing, demoModules, findDullParts, stateOf } from '../../helpers/demos.ts';
+import { scenarioService } from '../../../src/worker/studies/scenarioService.ts';
+import { afterChoosing, catalog, demoModules, findDullParts, stateOf } from '../../helpers/demos.ts';
 
-describe.each(demoModules)('$name', ({ family, id }) => {
+const modules = catalog.flatMap(({ family, parts }) => parts.map(({ id }) => ({ family, id })));
+
+describe.each(modules)('$family $id', ({ family, id }) => {
   const entry = moduleOf(family, id);
   for (const { says, check } of demoChecks) it(says, () => expect(() => check(family, entry)).not.toThrow());
+});
 
+describe.each(demoModules)('$name', ({ family, id }) => {
   it('has two moving charts within five seconds of being chosen', async () => {
     const { document } = await afterChoosing(stateOf(), family, id);
     expect(findDullParts(document)).toEqual([]);
+  });
+
+  it('opens the Scaling tab on the measure and axis that it names', async () => {
+    const { document } = await afterChoosing(stateOf(), family, id);
+    const { measure, axis, problem } = await setUpScaling(scenarioService, catalog, document, 30);
+    const opened = { measure: measure.id, against: axis.path };
+    expect(problem).toBeUndefined();
+    expect({ ...opened, ...document.view.scaling }).toMatchObject(opened);
   });
 });
 
@@ -27,7 +41,9 @@ describe('the checks of a built-in module reject one without', () => {
     });
 
   it.each([
+    ['a tagline', { demo: undefined }, /tagline: nothing/],
     ['a demo', { demo: undefined }, /demo: nothing/],
+    ['a scaling measure', { scaling: undefined }, /scaling: nothing/],
     ['rules', { rules: undefined }, /rules: 0/],
     ['a glyph', { glyphs: [] }, /glyphs: none/],
     ['state colours', { channels: voter.channels?.map((one) => ({ ...one, colours: undefined })) }, /colour/],

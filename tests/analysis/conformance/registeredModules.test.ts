@@ -1,7 +1,12 @@
-// Checks that the built-in questions accept modules that a user registers.
+// Checks that the Playground and the built-in questions accept modules that a user registers.
 import { afterAll, beforeAll, expect, it } from 'vitest';
+import { setUpScaling } from '../../../src/app/playground/scaling/store/setup.ts';
+import { groupModules, listingOf } from '../../../src/app/playground/store/moduleMenu.ts';
+import { blankDocument, chartsOf, metricOfChart } from '../../../src/app/playground/store/presentation.ts';
+import { reviseDocument } from '../../../src/app/playground/store/revise.ts';
 import { add, catalog } from '../../../src/engine/catalog.ts';
 import { degree, neighbour } from '../../../src/engine/contract/graph.ts';
+import type { FullName } from '../../../src/engine/contract/metric.ts';
 import type { Task } from '../../../src/engine/contract/task.ts';
 import { describe as describeAll } from '../../../src/engine/describe.ts';
 import { metricValues } from '../../../src/engine/kernel/outcome.ts';
@@ -12,6 +17,8 @@ import { questions } from '../../../src/content/questions/index.ts';
 import type { Question, Setting } from '../../../src/content/questions/question.ts';
 import { baseScenario, settingPatch, defaultSetting } from '../../../src/content/questions/setting.ts';
 import { findQuestion } from '../../../src/content/documents/questionLookup.ts';
+import { chooseModule } from '../../../src/worker/playground/chooseModule.ts';
+import { scenarioService } from '../../../src/worker/studies/scenarioService.ts';
 
 const common = { source: 'A test', params: {} };
 
@@ -82,6 +89,23 @@ beforeAll(() => {
 afterAll(() => {
   for (const { id } of [relay, oracle, taskSource])
     for (const family of Object.values(catalog)) (family as Map<string, unknown>).delete(id);
+});
+
+it('a module without a demo, rules, glyph or scaling is listed, can be chosen, and has a Scaling tab', async () => {
+  const described = describeAll();
+  const [section] = described.filter(({ family }) => family === 'protocol');
+  const [listed] = groupModules(described, section, blankDocument.scenario).flatMap(({ label, modules }) =>
+    label ? [] : modules,
+  );
+  expect(listingOf(listed)).toEqual({ tagline: 'The origin of an item sends it to its neighbours' });
+
+  const scenario = chooseModule(blankDocument.scenario, 'protocol', relay.id, 30);
+  const document = reviseDocument(described, blankDocument, scenario);
+  const world = openWorld(scenario);
+  world.advance(5);
+  expect(metricValues(world)[metricOfChart(chartsOf(described, document)[0]) as FullName]).toBe(100);
+  const { measure, problem } = await setUpScaling(scenarioService, described, document, 30);
+  expect([measure.id, problem]).toEqual(['messages', undefined]);
 });
 
 const runSetting = (question: Question, setting: Setting): number => {

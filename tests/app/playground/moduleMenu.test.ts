@@ -1,12 +1,10 @@
 import { expect, it } from 'vitest';
 import { groupModules } from '../../../src/app/playground/store/moduleMenu.ts';
+import type { Family } from '../../../src/app/playground/store/parameters.ts';
 import type { DemoFamily } from '../../../src/engine/contract/demo.ts';
 import { afterChoosing, catalog, stateOf } from '../../helpers/demos.ts';
 
-async function topicsAfter(
-  chosen: [DemoFamily, string],
-  family: DemoFamily,
-): Promise<(string | undefined)[]> {
+async function topicsAfter(chosen: [DemoFamily, string], family: Family): Promise<(string | undefined)[]> {
   const { document } = await afterChoosing(stateOf(), ...chosen);
   const section = catalog.find((one) => one.family === family);
   if (!section) throw new Error(`There is no family ${family}`);
@@ -21,4 +19,14 @@ it('lists every module once, and first the topics that suit the scenario', async
   expect(await topicsAfter(['protocol', 'voter'], 'protocol')).toHaveProperty('0', 'Opinions');
   expect(await topicsAfter(['environment', 'requests'], 'architecture')).toHaveProperty('0', 'Services');
   expect(await topicsAfter(['environment', 'tasks'], 'architecture')).toHaveProperty('0', 'Agent teams');
+});
+
+it('groups topologies, faults and mitigations, and leaves short menus whole', async () => {
+  expect(await topicsAfter(['protocol', 'opinion-dynamics'], 'topology')).toHaveProperty(
+    '0',
+    'Models of real networks',
+  );
+  expect(await topicsAfter(['protocol', 'raft'], 'faults')).toEqual(['Network faults', 'Agent faults']);
+  expect(await topicsAfter(['protocol', 'raft'], 'remedies')).toHaveProperty('2', 'Redundant work');
+  expect(await topicsAfter(['protocol', 'raft'], 'network')).toEqual([undefined]);
 });

@@ -65,7 +65,15 @@ export const classes = definePopulation<typeof params, Uint8Array>({
   source:
     'Juries of unequal competence: Nitzan & Paroush, Optimal decision rules in uncertain dichotomous choice situations, 1982.',
   params,
-  channels: [{ id: 'class', label: 'Class', categories: ['novice', 'expert'], read: (isExpert) => isExpert }],
+  channels: [
+    {
+      id: 'class',
+      label: 'Class',
+      categories: ['novice', 'expert'],
+      colours: ['grey', 'blue'],
+      read: (isExpert) => isExpert,
+    },
+  ],
   init(host, values) {
     const { n, dice } = host;
     const { kinds } = values;

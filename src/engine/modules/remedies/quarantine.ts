@@ -22,6 +22,7 @@ const params = {
     min: 1,
     max: 10_000,
     scale: 'log',
+    unit: 'tasks',
     live: true,
   }),
   most: number({
@@ -42,6 +43,7 @@ const params = {
     min: 2,
     max: 1000,
     scale: 'log',
+    unit: 'results',
     live: true,
   }),
 };

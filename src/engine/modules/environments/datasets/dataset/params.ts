@@ -176,6 +176,7 @@ export const params = {
     min: 0,
     max: 10,
     step: 0.001,
+    unit: 'σ/s',
     when: { key: 'drift', is: ['centres'] },
   }),
   driftSeconds: number({
