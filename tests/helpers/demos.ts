@@ -21,6 +21,7 @@ import { Recorder } from '../../src/engine/kernel/recording/recorder.ts';
 import { DEFAULT_WORK_LIMIT, partsOf } from '../../src/engine/open.ts';
 import { readScenes } from '../../src/engine/session/inspect.ts';
 import { chooseDemo } from '../../src/worker/playground/chooseDemo.ts';
+import { trialRun } from '../../src/worker/playground/trialRun.ts';
 
 /** Seconds of playback within which a demo must show something. */
 export const WATCHED_SECONDS = 5;
@@ -62,7 +63,7 @@ export async function afterChoosing(
   family: DemoFamily,
   id: string,
 ): Promise<PlaygroundState> {
-  const { document, options } = await prepareDemo(state, family, id, chooseDemo);
+  const { document, options } = await prepareDemo(state, family, id, { chooseDemo, trialRun });
   return { ...state, ...options.origin, document, report: options.report ?? null };
 }
 
@@ -101,7 +102,7 @@ export function findDullParts(document: PlaygroundDocument): string[] {
   });
   if (charts.length < 2) problems.push(`it has only the chart ${charts.join()}`);
   if (!recording.complete) problems.push(`it takes too much work to reach ${time} s`);
-  const rules = recording.rules.find(({ path }) => path === 'protocol')?.rules ?? [];
+  const rules = recording.rules?.find(({ path }) => path === 'protocol')?.rules ?? [];
   const { ruleTimes } = recorder.rules.save();
   if (view.subject === 'protocol' && rules.every(({ index }) => Number.isNaN(ruleTimes[index])))
     problems.push('none of the protocol’s rules has fired');

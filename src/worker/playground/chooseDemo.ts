@@ -1,5 +1,6 @@
 /** Combines a module's demo with the settings that the user has made. */
 import { type Demo, type DemoFamily, demoScenario } from '../../engine/contract/demo.ts';
+import { exercisesProtocol } from '../../engine/contract/profile.ts';
 import {
   type Choice,
   type Scenario,
@@ -13,14 +14,19 @@ import {
   chooseModule,
   fits,
   MAX_CONSENSUS_LATENCY,
+  MIN_GROUP,
   removeUnusedModules,
   replaceChoice,
   shrinkUntilValid,
   trafficLimit,
   workloadDefaults,
 } from './chooseModule.ts';
-import { moduleOf, moduleProfile, workloadOf } from './compatibility.ts';
+import { moduleOf, moduleProfile, spreadsUpdates, workloadOf } from './compatibility.ts';
 import { findUserSettings } from './userSettings.ts';
+
+/** How far a size or latency that was chosen for another kind of system may be from a demo's own. */
+const MAX_SIZE_RATIO = 3;
+const MAX_LATENCY_RATIO = 2;
 
 export interface DemoRequest {
   family: DemoFamily;
@@ -61,20 +67,31 @@ function withUserValues({ scenario, settings }: Source, family: SingleFamily): C
   return { ...Object.fromEntries(values.filter(([, value]) => value !== undefined)), id: choice.id };
 }
 
+function sharesThroughProtocol({ learner }: Scenario): boolean {
+  if (!learner) return false;
+  const { params, profile } = moduleOf('learner', learner.id);
+  return (
+    profile?.sharesThroughProtocol ?? (learner.shares ?? params.shares?.default ?? 'nothing') !== 'nothing'
+  );
+}
+
 /** Whether the user has settled on a problem that the module can work on, other than that of its demo. */
 function keepsEnvironment({ scenario, settings }: Source, family: DemoFamily, demo: Scenario): boolean {
   const isUsers = (name: SingleFamily): boolean => [...settings].some((one) => one.split('.')[0] === name);
   if (family === 'environment' || scenario.environment.id === demo.environment.id) return false;
   // A protocol's workload is only its companion, unless the protocol carries what learners share.
   if (family === 'protocol')
-    return scenario.learner !== undefined && (isUsers('learner') || isUsers('environment'));
+    return sharesThroughProtocol(scenario) && (isUsers('learner') || isUsers('environment'));
   return isUsers('environment');
 }
 
 /** Whether a module that the user chose earlier still has a part to play in the demo. */
 function canStay(draft: Scenario, demo: Demo, family: SingleFamily, id: string): boolean {
   if (family === 'environment') return false;
-  if (family === 'protocol') return demo.scenario.protocol !== undefined && fits(draft, family, id);
+  if (family === 'protocol') {
+    const doesTheWork = workloadOf(draft.environment.id) === 'commands' || spreadsUpdates(id);
+    return demo.scenario.protocol !== undefined && fits(draft, family, id) && doesTheWork;
+  }
   if (family === 'learner' || family === 'architecture')
     return draft[family] !== undefined && fits(draft, family, id);
   return missingPrerequisite(findInCatalog, draft, family, id) === null;
@@ -109,11 +126,25 @@ function carryModules(draft: Scenario, source: Source, subject: DemoFamily, demo
   }
 }
 
+/** Whether the user's agents are enough to show a demo. Any number is, if it was chosen for a module on its topic. */
+function hasEnoughAgents(
+  draft: Scenario,
+  { scenario }: Source,
+  family: DemoFamily,
+  { topic }: Demo,
+): boolean {
+  const previous = family === 'protocol' && !exercisesProtocol(scenario) ? undefined : scenario[family];
+  const isSameTopic = previous !== undefined && moduleOf(family, previous.id).demo?.topic === topic;
+  return isSameTopic || scenario.agents >= Math.max(MIN_GROUP, draft.agents / MAX_SIZE_RATIO);
+}
+
 /** Whether a number of agents that was chosen for another scenario lets this one run smoothly. */
 function suitsDemo(draft: Scenario, { scenario }: Source): boolean {
   const workload = workloadOf(draft.environment.id);
   const limit = Math.min(
-    workload === workloadOf(scenario.environment.id) ? Infinity : workloadDefaults[workload].maxAgents,
+    workload === workloadOf(scenario.environment.id)
+      ? Infinity
+      : Math.min(workloadDefaults[workload].maxAgents, MAX_SIZE_RATIO * draft.agents),
     moduleProfile('protocol', draft.protocol.id).maxAgentsWhenChosen ?? Infinity,
     moduleProfile('environment', draft.environment.id).maxAgents ?? Infinity,
     workload === 'updates' ? trafficLimit(draft) : Infinity,
@@ -123,16 +154,25 @@ function suitsDemo(draft: Scenario, { scenario }: Source): boolean {
   );
 }
 
+const latencyOf = ({ network }: Scenario): number =>
+  Number(network.meanSeconds ?? moduleOf('network', network.id).params.meanSeconds?.default);
+
+/** A demo's pace and timeouts suit its own latency, and one that was chosen for another problem can stall it. */
+function latencyLimit(demo: Scenario, { scenario }: Source): number {
+  const own = MAX_LATENCY_RATIO * latencyOf(demo);
+  if (demo.environment.id !== scenario.environment.id) return own;
+  return workloadOf(demo.environment.id) === 'commands' ? Math.max(own, MAX_CONSENSUS_LATENCY) : Infinity;
+}
+
 function withUserSettings(plain: Scenario, source: Source, family: DemoFamily, demo: Demo): Scenario {
   const { scenario, settings } = source;
   const draft = { ...plain };
   carryModules(draft, source, family, demo);
   if (settings.has('seed')) draft.seed = scenario.seed;
-  if (settings.has('agents') && suitsDemo(draft, source)) draft.agents = scenario.agents;
-  const startsConsensus =
-    workloadOf(draft.environment.id) === 'commands' && workloadOf(scenario.environment.id) !== 'commands';
-  if (startsConsensus && Number(draft.network.meanSeconds) > MAX_CONSENSUS_LATENCY)
-    draft.network = { ...draft.network, ...plain.network, id: draft.network.id };
+  if (settings.has('agents') && hasEnoughAgents(draft, source, family, demo) && suitsDemo(draft, source))
+    draft.agents = scenario.agents;
+  if (latencyOf(draft) > latencyLimit(plain, source))
+    draft.network = { ...draft.network, meanSeconds: latencyOf(plain) };
   removeUnusedModules(draft);
   try {
     shrinkUntilValid(draft);

@@ -28,7 +28,7 @@ export const workloadDefaults: Record<Workload, { maxAgents: number; agents: num
 
 /** Above this latency, in seconds, the default timeouts of consensus protocols expire before a round trip ends. */
 export const MAX_CONSENSUS_LATENCY = 0.1;
-const MIN_GROUP = 4;
+export const MIN_GROUP = 4;
 const MIN_AGENTS_IN_CLUSTERS = 24;
 const MAX_AGENTS_ALL_TO_ALL = 300;
 

@@ -5,6 +5,7 @@ import { chooseModule } from './chooseModule.ts';
 import { withCurrentNames } from './currentNames.ts';
 import { openFile, readPastedText } from './openFile.ts';
 import { previewFile } from './previewFile.ts';
+import { trialRun } from './trialRun.ts';
 
 export const editor = {
   chooseDemo,
@@ -16,6 +17,7 @@ export const editor = {
   openFile,
   previewFile,
   readPastedText,
+  trialRun,
 };
 
 export type Editor = typeof editor;

@@ -1,3 +1,4 @@
+import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { withValue } from '../../../src/app/playground/store/parameters.ts';
 import { applySettings, headingOf } from '../../../src/app/playground/store/presentation.ts';
@@ -9,7 +10,14 @@ import { examples } from '../../../src/content/examples/index.ts';
 import { type DemoFamily, demoScenario } from '../../../src/engine/contract/demo.ts';
 import type { Value } from '../../../src/engine/contract/params.ts';
 import type { Scenario } from '../../../src/engine/contract/scenario.ts';
-import { afterChoosing, catalog, selectModules, stateOf } from '../../helpers/demos.ts';
+import {
+  afterChoosing,
+  catalog,
+  demoModules,
+  findDullParts,
+  selectModules,
+  stateOf,
+} from '../../helpers/demos.ts';
 
 function plainDemo(family: DemoFamily, id: string): Scenario {
   const [{ demo }] = selectModules([`${family}.${id}`]);
@@ -114,5 +122,80 @@ describe('choosing a module with a demo', () => {
     expect({ ...document.scenario, architecture: scenario.architecture }).toEqual(scenario);
     expect(document.scenario.architecture?.id).toBe('chain');
     expect(document.pinned).toEqual([{ scenario, commands }]);
+  });
+});
+
+describe('choosing one module after another', () => {
+  async function afterChoices(names: readonly string[], from = stateOf()): Promise<PlaygroundState> {
+    let state = from;
+    for (const name of names) {
+      const [{ family, id }] = selectModules([name]);
+      state = await afterChoosing(state, family, id);
+    }
+    return state;
+  }
+
+  it.each([
+    ['a protocol that spreads no updates', 'protocol.swim', 'environment', 'facts'],
+    ['a learner that shares nothing', 'learner.hysteretic-q', 'protocol', 'flooding'],
+  ] as const)('leaves %s behind', async (_what, first, family, id) => {
+    const { document } = await afterChoices([first, `${family}.${id}`]);
+    expect(document.scenario).toEqual(plainDemo(family, id));
+  });
+
+  it('lets a protocol carry what a learner shares', async () => {
+    const { document } = await afterChoices(['learner.policy-distillation', 'protocol.gossip']);
+    expect(document.scenario).toMatchObject({
+      learner: { id: 'policy-distillation' },
+      protocol: { id: 'gossip' },
+    });
+  });
+
+  it.each([
+    ['protocol.pbft', 'agents', 7, 'sir'],
+    ['architecture.microservices', 'network.meanSeconds', 0.09, 'raft'],
+    ['protocol.multi-paxos', 'network.meanSeconds', 0.5, 'hotstuff'],
+  ])('leaves out a value that would stall the next demo: %s, %s', async (first, path, value, id) => {
+    const { document, report } = await afterChoosing(
+      set(await afterChoices([first]), path, value),
+      'protocol',
+      id,
+    );
+    expect(document.scenario).toEqual(plainDemo('protocol', id));
+    expect(report?.lines.join()).toContain('Undo brings them back');
+  });
+
+  it.each([
+    ['environment.two-step-game', 'learner.actor-critic'],
+    ['architecture.chain', 'environment.attempts'],
+    ['environment.fraud-review', 'architecture.pool'],
+  ])('finds moving charts for %s and %s', async (...names) => {
+    const { document } = await afterChoices(names);
+    expect(findDullParts(document)).toEqual([]);
+  });
+
+  it('keeps the charts that the user chose', async () => {
+    const game = await afterChoices(['environment.two-step-game']);
+    const view = { ...game.document.view, charts: ['environment.coordinationValue', 'world.alive'] };
+    const { document } = await afterChoices(['learner.actor-critic'], edit(game, { view }));
+    expect(document.view.charts).toEqual(view.charts);
+  });
+
+  it('drops a Scaling range whose parameter has gone', async () => {
+    const maze = await afterChoices(['environment.grid-world']);
+    const scaling = { measure: 'steps-to-route', against: 'learner.planning', from: 0, to: 4 };
+    const state = edit(maze, { view: { ...maze.document.view, scaling } });
+    expect((await afterChoices(['learner.sarsa'], state)).document.view.scaling).toBeUndefined();
+  });
+
+  const anyModule = fc.constantFrom(...demoModules.map(({ name }) => name));
+  const pairs = fc.sample(fc.tuple(anyModule, anyModule), { seed: 1, numRuns: 30, unbiased: true });
+  it.each(pairs)('has a moving chart and little work after %s and %s', async (...names) => {
+    const { document } = await afterChoices(names);
+    // The first chart may stay flat, as it does for a learner that never finds the goal.
+    const problems = findDullParts(document).filter(
+      (text) => !text.startsWith(`${document.view.charts?.[0]} `),
+    );
+    expect(problems).toEqual([]);
   });
 });

@@ -43,9 +43,10 @@ export function showModule(controller: PlaygroundController, family: Family, id:
   const demo = subject && findDemo(controller.state.catalog, subject, id);
   if (!demo) return chooseModule(controller, family, id);
   return controller.queueChoice(async () => {
-    const work = prepareDemo(controller.state, subject, id, (request) =>
-      callEditor((editor) => editor.chooseDemo(request)),
-    );
+    const work = prepareDemo(controller.state, subject, id, {
+      chooseDemo: (request) => callEditor((editor) => editor.chooseDemo(request)),
+      trialRun: (...args) => callEditor((editor) => editor.trialRun(...args)),
+    });
     const opening = await awaitLatest(controller, work);
     if (opening) await controller.open(opening.document, opening.options);
   });

@@ -2,11 +2,13 @@
 import type { PlaygroundDocument, ViewSettings } from '../../../content/documents/document.ts';
 import { type DemoFamily, type DemoView, demoFamilies, demoScenario } from '../../../engine/contract/demo.ts';
 import type { Scenario } from '../../../engine/contract/scenario.ts';
-import type { DemoChoice, DemoRequest } from '../../../worker/playground/chooseDemo.ts';
+import type { DemoChoice } from '../../../worker/playground/chooseDemo.ts';
+import type { Editor } from '../../../worker/playground/editor.ts';
 import { formatParamValue } from '../../common/store/quantity.ts';
 import { carryCommands } from './carriedCommands.ts';
 import type { OpenOptions } from './controller.ts';
 import { commandsWithout, countAgents } from './differences.ts';
+import { findMovingCharts } from './movingCharts.ts';
 import { type Catalog, findParameter, modulesOf, ownerOf } from './parameters.ts';
 import {
   applySettings,
@@ -24,6 +26,13 @@ import { singlePicture } from './views.ts';
 
 const MAX_CONTROLS = 5;
 const MAX_NAMED_SETTINGS = 5;
+
+/** The operations that need the engine, in this thread or in a worker. */
+type DemoService = {
+  [Name in 'chooseDemo' | 'trialRun']: (
+    ...args: Parameters<Editor[Name]>
+  ) => ReturnType<Editor[Name]> | Promise<ReturnType<Editor[Name]>>;
+};
 
 /** The runs whose settings and actions the user did not choose. */
 function presetsOf({
@@ -76,6 +85,12 @@ function withOwnSliders(
   return { ...document.view, controls: [...own, ...others].slice(0, MAX_CONTROLS) };
 }
 
+/** A team that takes over an industry's work needs the time that the slower of the two does. */
+function timingOf(industry: ViewSettings, team: DemoView): ViewSettings {
+  const { pace, duration, window } = (industry.pace ?? 0) > (team.pace ?? 0) ? industry : team;
+  return { pace, duration, window };
+}
+
 function describeSetting(catalog: Catalog, scenario: Scenario, name: string): string[] {
   if (name === 'agents') return [countAgents(scenario.agents)];
   if (name === 'seed') return [`seed ${scenario.seed}`];
@@ -115,12 +130,12 @@ function describeChoice(
   ];
 }
 
-/** The document that shows a module, and how to open it. `choose` works out the scenario, which needs the engine. */
+/** The document that shows a module, and how to open it. */
 export async function prepareDemo(
   state: PlaygroundState,
   family: DemoFamily,
   id: string,
-  choose: (request: DemoRequest) => Promise<DemoChoice> | DemoChoice,
+  service: DemoService,
 ): Promise<{ document: PlaygroundDocument; options: OpenOptions }> {
   const { catalog, opened, draft } = state;
   const demo = findDemo(catalog, family, id);
@@ -129,7 +144,7 @@ export async function prepareDemo(
   const before = currentSettings(state);
   const presets = presetsOf(state);
   const isComparing = current.pinned.some(({ linked }) => !linked || opened.example === undefined);
-  const choice = await choose({
+  const choice = await service.chooseDemo({
     family,
     id,
     scenario: before,
@@ -159,7 +174,16 @@ export async function prepareDemo(
       };
   if (main === 'compare' && revised.pinned.length === 0 && isInPlace)
     view.main = singlePicture(catalog, current);
+  if (isInPlace && !before[family]) Object.assign(view, timingOf(current.view, demo.view));
+  // Its range is that of a parameter which has gone with a replaced module.
+  const { against = 'agents' } = view.scaling ?? {};
+  if (against !== 'agents' && !findParameter(catalog, scenario, against)) delete view.scaling;
   const document = { scenario, commands, pinned: revised.pinned, view: { ...view, subject: family } };
+  const hasUsersCharts = isInPlace && (isComparing || current.view.charts !== opened.view.charts);
+  if (choice.kept.length > 0 && !hasUsersCharts)
+    document.view.charts = await findMovingCharts(catalog, document, (seconds) =>
+      service.trialRun(scenario, commands, seconds),
+    );
   const lines = describeChoice(catalog, before, family, choice);
   return {
     document,
