@@ -1,19 +1,23 @@
 import { number } from '../../../contract/params.ts';
+import type { MatrixScene, SceneStyle } from '../../../contract/scene.ts';
+import { changeCell } from '../games/cells.ts';
+import { showCoordination } from '../games/demos.ts';
+import { addSample, createRunningMean, meanMetric, type RunningMean } from '../games/runningMean.ts';
 import { maxValue } from '../shared/actionSelection.ts';
-import { showCoordination } from '../shared/demos.ts';
 import { rlParams, sharingParam } from '../shared/params.ts';
-import {
-  createQTable,
-  learningRateAt,
-  qRow,
-  type QTable,
-  qTableHooks,
-  qTableParams,
-  tables,
-} from '../shared/qTable.ts';
+import { createQTable, learningRateAt, qRow, qTableHooks, qTableParams, tables } from '../shared/qTable.ts';
 import { defineRlLearner } from '../shared/rlLearner.ts';
 import { GREEDY_RULES } from '../shared/rules.ts';
 import { agentDiscount, agentLearningRate } from '../shared/traits.ts';
+import { numberCell, textCell, workingsScene } from '../shared/workings.ts';
+import {
+  GOOD_OUTCOME,
+  isOneStepGame,
+  type TracedTable,
+  type TracedUpdate,
+  traceScene,
+  traceUpdate,
+} from './valueTrace.ts';
 
 const params = {
   ...qTableParams,
@@ -31,11 +35,18 @@ const params = {
   shares: sharingParam('experience'),
 };
 
+interface Memory extends TracedTable {
+  optimism: RunningMean;
+}
+
+const TRACE_LENGTH = 160;
+const DAMPED: SceneStyle = { label: 'Bad reward, damped', colour: 'wrong' };
+
 /**
  * Hysteretic Q-learning. Positive TD errors use the learning rate α and negative ones a smaller rate β,
  * because a low reward may only mean that a teammate was exploring.
  */
-export const hystereticQ = defineRlLearner<typeof params, QTable>({
+export const hystereticQ = defineRlLearner<typeof params, Memory>({
   ...qTableHooks,
   id: 'hysteretic-q',
   label: 'Hysteretic Q-learning',
@@ -46,10 +57,11 @@ export const hystereticQ = defineRlLearner<typeof params, QTable>({
   demo: {
     topic: 'cooperation',
     tagline: 'Learn fast from good outcomes and slowly from bad ones',
-    values: { alpha: 0.4, epsilon: 1, decay: 0.993, beta: 0.004 },
+    values: { alpha: 0.4, epsilon: 1, decay: 0.99, least: 0.1, beta: 0.01 },
     ...showCoordination('climbing', {
+      charts: ['environment.optimal', 'learner.optimism'],
       controls: ['learner.beta', 'learner.alpha', 'learner.decay'],
-      pace: 60,
+      pace: 30,
     }),
   },
   params,
@@ -60,7 +72,17 @@ export const hystereticQ = defineRlLearner<typeof params, QTable>({
       action: 'Raise the value quickly after a good outcome, and lower it slowly after a bad one.',
     },
   },
-  init: createQTable,
+  metrics: [
+    meanMetric({
+      id: 'optimism',
+      label: 'Optimism',
+      unit: '',
+      help: 'How far a value lay above the outcome that followed, on average. Plain Q-learning brings this to 0.',
+    }),
+  ],
+  *init(context) {
+    return { ...(yield* createQTable(context)), trace: [], optimism: createRunningMean() };
+  },
   update(table, context, agent, { state, action, reward, next, terminal }) {
     const { values } = context;
     const index = qRow(table, agent, state) + action;
@@ -68,11 +90,58 @@ export const hystereticQ = defineRlLearner<typeof params, QTable>({
       ? 0
       : agentDiscount(context, agent, values.gamma) *
         maxValue(table.q, qRow(table, agent, next), table.actions);
-    const tdError = reward + futureValue - table.q[index];
+    const target = reward + futureValue;
+    const before = table.q[index];
+    const tdError = target - before;
     table.q[index] +=
       (tdError >= 0
         ? learningRateAt(table, values, index, agent)
         : agentLearningRate(context, agent, values.beta)) * tdError;
+    addSample(table.optimism, -tdError);
+    if (agent === 0)
+      traceUpdate(table.trace, TRACE_LENGTH, {
+        step: context.time,
+        index,
+        target,
+        before,
+        after: table.q[index],
+      });
     return table.q[index];
   },
+  scene(table, { play }) {
+    const updates = updatesScene(table.trace);
+    if (!isOneStepGame(play)) return updates;
+    const styleOf = ({ target, before }: TracedUpdate): SceneStyle =>
+      target < before ? DAMPED : GOOD_OUTCOME;
+    return [traceScene(table, play, 'the value rises fast and falls slowly', styleOf), updates];
+  },
 });
+
+/** The largest surprise of each sign among the traced updates, and how much of it was learned. */
+function updatesScene(trace: readonly TracedUpdate[]): MatrixScene {
+  const surprise = ({ target, before }: TracedUpdate): number => target - before;
+  const sorted = trace.toSorted((a, b) => surprise(a) - surprise(b));
+  const extremes = [
+    { label: 'Good', update: sorted.findLast((update) => surprise(update) > 0) },
+    { label: 'Bad', update: sorted.find((update) => surprise(update) < 0) },
+  ];
+  return workingsScene({
+    label: 'Agent 0’s largest recent surprises',
+    caption: 'good ones are learned at rate α, bad ones at β',
+    columns: ['Expected', 'Outcome', 'Learning rate', 'Change in value'],
+    rows: extremes.map(({ label, update }) => {
+      if (!update) return { label, cells: [] };
+      const change = update.after - update.before;
+      const rate = Number((change / surprise(update)).toPrecision(2));
+      return {
+        label,
+        cells: [
+          numberCell(update.before),
+          numberCell(update.target),
+          textCell(String(rate)),
+          changeCell(change),
+        ],
+      };
+    }),
+  });
+}

@@ -1,6 +1,9 @@
 import { filled } from '../../../contract/resumable.ts';
+import type { SceneStyle } from '../../../contract/scene.ts';
+import { formatShare } from '../games/cells.ts';
+import { showCoordination } from '../games/demos.ts';
+import { addSample, createRunningMean, meanMetric, type RunningMean } from '../games/runningMean.ts';
 import type { Context } from '../shared/algorithm.ts';
-import { showCoordination } from '../shared/demos.ts';
 import {
   actionProbabilities,
   agentExploration,
@@ -13,10 +16,12 @@ import { qTableParams } from '../shared/qTable.ts';
 import { defineRlLearner } from '../shared/rlLearner.ts';
 import { clearAgentRows, rowIndex } from '../shared/tableLayout.ts';
 import { agentDiscount, agentLearningRate } from '../shared/traits.ts';
-import { MAX_ACTIONS_SHOWN, nameActions, numberCell, workingsScene } from '../shared/workings.ts';
+import { actionNames, formatValue, MAX_ACTIONS_SHOWN, numberCell, textCell } from '../shared/workings.ts';
 
 const { alpha, gamma, firstValue } = qTableParams;
 const params = { alpha, gamma, firstValue, ...explorationParams, ...rlParams };
+
+const PARTNER_SHARE: SceneStyle = { label: 'Partner’s past actions', colour: 'ochre', pale: true };
 
 export interface JointActionMemory {
   states: number;
@@ -29,6 +34,13 @@ export interface JointActionMemory {
   /** Scratch space for one state. */
   expected: Float64Array;
   probabilities: Float64Array;
+  prediction: RunningMean;
+}
+
+function totalCount({ counts, actions }: Pick<JointActionMemory, 'counts' | 'actions'>, row: number): number {
+  let sum = 0;
+  for (let b = 0; b < actions; b++) sum += counts[row + b];
+  return sum;
 }
 
 /**
@@ -41,8 +53,7 @@ export function expectedValues(
   into: Float64Array,
 ): void {
   const row = rowIndex({ states, actions }, agent, state);
-  let sum = 0;
-  for (let b = 0; b < actions; b++) sum += counts[row + b];
+  const sum = totalCount({ counts, actions }, row);
   for (let a = 0; a < actions; a++) {
     let value = 0;
     for (let b = 0; b < actions; b++) value += q[(row + a) * actions + b] * counts[row + b];
@@ -65,7 +76,11 @@ export const jointAction = defineRlLearner<typeof params, JointActionMemory>({
     topic: 'cooperation',
     tagline: 'Value pairs of actions and predict the partner’s',
     values: { exploration: 'boltzmann', temperature: 16, decay: 0.98 },
-    ...showCoordination('penalty', { controls: ['learner.temperature', 'learner.decay', 'learner.alpha'] }),
+    ...showCoordination('penalty', {
+      charts: ['environment.optimal', 'learner.prediction'],
+      controls: ['learner.temperature', 'learner.decay', 'learner.alpha'],
+      pace: 30,
+    }),
   },
   quantityName: 'Q',
   params,
@@ -79,6 +94,14 @@ export const jointAction = defineRlLearner<typeof params, JointActionMemory>({
       action: 'Count the partner’s action, and update the value of the pair of actions.',
     },
   },
+  metrics: [
+    meanMetric({
+      id: 'prediction',
+      label: 'Partner predicted',
+      unit: '%',
+      help: 'Probability that an agent’s counts gave to the action that its partner then took.',
+    }),
+  ],
   *init({ play, host, values }) {
     const states = play.stateCount();
     const actions = play.actionCount();
@@ -90,6 +113,7 @@ export const jointAction = defineRlLearner<typeof params, JointActionMemory>({
       explorationRate: scheduledExploration(values, 0),
       expected: new Float64Array(actions),
       probabilities: new Float64Array(actions),
+      prediction: createRunningMean(),
     };
   },
   beforeStep(memory, { values, time }) {
@@ -120,6 +144,7 @@ export const jointAction = defineRlLearner<typeof params, JointActionMemory>({
     const index = (row + action) * memory.actions + other;
     memory.q[index] +=
       agentLearningRate(context, agent, values.alpha) * (reward + futureValue - memory.q[index]);
+    addSample(memory.prediction, (100 * memory.counts[row + other]) / totalCount(memory, row));
     memory.counts[row + other] += 1;
     return memory.q[index];
   },
@@ -135,25 +160,35 @@ export const jointAction = defineRlLearner<typeof params, JointActionMemory>({
     if (actions > MAX_ACTIONS_SHOWN || play.partner === null) return null;
     const row = rowIndex(memory, agent, observations[agent]);
     const counts = [...memory.counts.subarray(row, row + actions)];
-    const total = counts.reduce((sum, count) => sum + count, 0);
+    const total = totalCount(memory, row);
     const expected = new Float64Array(actions);
     expectedValues(memory, agent, observations[agent], expected);
     const best = Math.max(...expected);
-    return workingsScene({
+    const names = actionNames(play);
+    return {
+      kind: 'matrix',
       label: `Agent ${agent}’s joint-action values`,
       caption: 'weighted by how often its partner takes each action',
-      columns: [
-        ...counts.map((count, other) => `With ${other + 1} (${Math.round((100 * count) / total)}%)`),
-        'Expected',
+      main: true,
+      minWidth: 60 + 65 * (actions + 1),
+      rowTitle: 'It plays',
+      columnTitle: 'Its partner plays',
+      columns: [...names, 'Expected'],
+      rows: [
+        ...names.map((label, action) => ({
+          label,
+          cells: [
+            ...counts.map((_, other) => textCell(formatValue(q[(row + action) * actions + other], 1))),
+            numberCell(expected[action], expected[action] === best),
+          ],
+        })),
+        {
+          label: 'So far',
+          cells: counts.map((count) => textCell(formatShare(count / total), PARTNER_SHARE)),
+          isSummary: true,
+        },
       ],
-      rows: nameActions(actions).map((label, action) => ({
-        label,
-        cells: [
-          ...counts.map((_, other) => numberCell(q[(row + action) * actions + other])),
-          numberCell(expected[action], expected[action] === best),
-        ],
-      })),
-    });
+    };
   },
   reset(memory, { values }, agent) {
     const width = memory.states * memory.actions;

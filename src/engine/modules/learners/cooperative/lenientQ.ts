@@ -1,23 +1,27 @@
 import { choice, number, type ValuesOf } from '../../../contract/params.ts';
 import { filled } from '../../../contract/resumable.ts';
+import type { SceneStyle } from '../../../contract/scene.ts';
 import { exp } from '../../../math/index.ts';
+import { formatShare } from '../games/cells.ts';
+import { showCoordination } from '../games/demos.ts';
+import { addSample, createRunningMean, meanMetric, type RunningMean } from '../games/runningMean.ts';
 import { epsilonGreedyProbabilities, maxValue, sampleIndex, softmax } from '../shared/actionSelection.ts';
 import type { Context } from '../shared/algorithm.ts';
-import { showCoordination } from '../shared/demos.ts';
 import { actionProbabilities, agentExploration } from '../shared/exploration.ts';
 import { rlParams } from '../shared/params.ts';
-import {
-  createQTable,
-  qRow,
-  type QTable,
-  qTableHooks,
-  qTableParams,
-  tables,
-  updateQ,
-} from '../shared/qTable.ts';
+import { createQTable, qRow, qTableHooks, qTableParams, tables, updateQ } from '../shared/qTable.ts';
 import { defineRlLearner } from '../shared/rlLearner.ts';
 import { GREEDY_RULES } from '../shared/rules.ts';
 import { agentDiscount } from '../shared/traits.ts';
+import { actionNames, MAX_ACTIONS_SHOWN, numberCell, textCell, workingsScene } from '../shared/workings.ts';
+import {
+  GOOD_OUTCOME,
+  isOneStepGame,
+  type TracedTable,
+  type TracedUpdate,
+  traceScene,
+  traceUpdate,
+} from './valueTrace.ts';
 
 const params = {
   ...qTableParams,
@@ -105,11 +109,22 @@ const params = {
   ...rlParams,
 };
 
-export interface LenientQMemory extends QTable {
+export interface LenientQMemory extends TracedTable {
   /** The temperature T of each state–action pair, laid out like `q`. */
   temperatures: Float64Array;
   /** 0 while an action still has LMRL2's infinite initial value. All 1 if a finite initial value is used. */
   tried: Uint8Array;
+  leniency: RunningMean;
+}
+
+/** Long enough to keep the lenient phase in view after it has ended. */
+const TRACE_LENGTH = 600;
+const IGNORED: SceneStyle = { label: 'Bad reward, ignored', colour: 'grey' };
+const ACCEPTED: SceneStyle = { label: 'Bad reward, learned', colour: 'wrong' };
+
+function styleUpdate({ target, before, after }: TracedUpdate): SceneStyle {
+  if (target >= before) return GOOD_OUTCOME;
+  return after === before ? IGNORED : ACCEPTED;
 }
 
 /** The mean temperature of the state whose entries start at `row`. */
@@ -145,8 +160,9 @@ export const lenientQ = defineRlLearner<typeof params, LenientQMemory>({
   demo: {
     topic: 'cooperation',
     tagline: 'Forgive a partner’s early mistakes, then less and less',
-    values: { alpha: 0.3, cooling: 0.97, moderation: 1e4 },
-    ...showCoordination('climbing', {
+    values: { cooling: 0.94, moderation: 30, cool: 0.7 },
+    ...showCoordination('stag-hunt', {
+      charts: ['environment.optimal', 'learner.leniency'],
       controls: ['learner.cooling', 'learner.moderation', 'learner.alpha'],
       scaling: {
         measure: 'payoff',
@@ -157,8 +173,8 @@ export const lenientQ = defineRlLearner<typeof params, LenientQMemory>({
         spacing: 'log',
         seeds: 6,
       },
-      pace: 100,
-      window: 50,
+      pace: 35,
+      duration: 700,
     }),
   },
   params,
@@ -171,11 +187,21 @@ export const lenientQ = defineRlLearner<typeof params, LenientQMemory>({
     },
   },
   quantityName: 'Q',
+  metrics: [
+    meanMetric({
+      id: 'leniency',
+      label: 'Leniency',
+      unit: '%',
+      help: 'Probability of ignoring a bad outcome, averaged over the actions taken. It falls as they cool.',
+    }),
+  ],
   *init(context) {
     const table = yield* createQTable(context);
     const { warmth, untried } = context.values;
     return {
       ...table,
+      trace: [],
+      leniency: createRunningMean(),
       temperatures: yield* filled(new Float64Array(table.q.length), warmth),
       tried: yield* filled(new Uint8Array(table.q.length), Number(untried === 'value')),
     };
@@ -196,14 +222,16 @@ export const lenientQ = defineRlLearner<typeof params, LenientQMemory>({
         ? 0
         : agentDiscount(context, agent, values.gamma) * maxValue(q, nextRow, actions);
     const target = reward + futureValue;
+    const before = tried[index] ? q[index] : target;
+    const strictness = negativeUpdateProbability(values.moderation, temperatures[index]);
     if (tried[index] === 0) {
       tried[index] = 1;
       q[index] = target;
-    } else if (
-      q[index] <= target ||
-      host.chance.at(agent).flip(negativeUpdateProbability(values.moderation, temperatures[index]))
-    )
+    } else if (q[index] <= target || host.chance.at(agent).flip(strictness))
       updateQ(memory, values, index, target, agent);
+    addSample(memory.leniency, 100 * (1 - strictness));
+    if (agent === 0)
+      traceUpdate(memory.trace, TRACE_LENGTH, { step: context.time, index, target, before, after: q[index] });
     const diffused = terminal
       ? temperatures[index]
       : (1 - values.diffusion) * temperatures[index] + values.diffusion * meanTemperature(memory, nextRow);
@@ -212,6 +240,26 @@ export const lenientQ = defineRlLearner<typeof params, LenientQMemory>({
   },
   policy: (memory, context, agent, state, into) => lenientProbabilities(memory, context, agent, state, into),
   actionValues: qTableHooks.actionValues,
+  scene(memory, { play, values }, agent, observations) {
+    const { q, temperatures, actions } = memory;
+    if (actions > MAX_ACTIONS_SHOWN) return null;
+    const row = qRow(memory, agent, observations[agent]);
+    const leniency = workingsScene({
+      label: `Agent ${agent}’s leniency`,
+      caption: 'each try cools an action, and a cold one forgives less',
+      columns: ['Value', 'Temperature', 'Chance to ignore'],
+      rows: actionNames(play).map((label, action) => ({
+        label,
+        cells: [
+          numberCell(q[row + action], q[row + action] === maxValue(q, row, actions)),
+          numberCell(temperatures[row + action]),
+          textCell(formatShare(1 - negativeUpdateProbability(values.moderation, temperatures[row + action]))),
+        ],
+      })),
+    });
+    if (!isOneStepGame(play)) return leniency;
+    return [traceScene(memory, play, 'bad ones are ignored while it is lenient', styleUpdate), leniency];
+  },
   reset(memory, context, agent) {
     qTableHooks.reset(memory, context, agent);
     if (memory.isShared) return;

@@ -1,40 +1,157 @@
-import type { Scene } from '../../../contract/scene.ts';
+/** Pictures of how the members' own values make up a team's value. */
+import type { Play } from '../../../contract/play.ts';
+import type { MatrixScene, PlotPosition, PlotScene } from '../../../contract/scene.ts';
+import { meanMetric } from '../games/runningMean.ts';
 import { maxValue } from '../shared/actionSelection.ts';
-import type { Context } from '../shared/algorithm.ts';
 import { qRow, type QTable } from '../shared/qTable.ts';
-import { MAX_ACTIONS_SHOWN, nameActions, numberCell, workingsScene } from '../shared/workings.ts';
+import {
+  actionNames,
+  formatValue,
+  MAX_ACTIONS_SHOWN,
+  numberCell,
+  stateName,
+  workingsScene,
+} from '../shared/workings.ts';
+
+/** Two partners with two actions each, in one state. */
+export interface PairValues {
+  agents: readonly [number, number];
+  state: number;
+  /** By member and action. */
+  own: readonly (readonly number[])[];
+}
+
+/** With more states, the picture follows the pair's present one. */
+const MAX_STATES_COMPARED = 3;
+const CURVE_POINTS = 24;
+/** The distance of a point's label from its curve, as a share of the plot's height. */
+const LABEL_OFFSET = 0.1;
+const CURVE_COLOURS = ['ochre', 'purple'] as const;
+
+export const teamErrorMetric = meanMetric({
+  id: 'teamError',
+  label: 'Error of the team value',
+  short: 'Team value error',
+  unit: '',
+  help: 'Mean size of the team’s TD error. It stays high if the members’ values cannot be combined to fit the payoffs.',
+});
 
 /**
- * The values that a pair's team value is made from. They cover all states if those fit, and otherwise each
- * agent's latest state.
+ * The agent's pair in the state in which its second member's action matters most. Null unless the two have two
+ * actions each and observe the same state.
  */
+export function readPair(
+  table: QTable,
+  play: Play,
+  agent: number,
+  observations: Int32Array,
+): PairValues | null {
+  const partner = play.partner?.(agent) ?? -1;
+  if (table.actions !== 2 || observations[partner] !== observations[agent]) return null;
+  const agents = [Math.min(agent, partner), Math.max(agent, partner)] as const;
+  const states = table.states > MAX_STATES_COMPARED ? [observations[agent]] : [...Array(table.states).keys()];
+  const pairs = states.map((state) => ({
+    agents,
+    state,
+    own: agents.map((member) => [0, 1].map((action) => table.q[qRow(table, member, state) + action])),
+  }));
+  const stake = ({ own: [, second] }: PairValues): number => Math.abs(second[1] - second[0]);
+  return pairs.reduce((best, pair) => (stake(pair) > stake(best) ? pair : best));
+}
+
+const nameState = (play: Play, state: number): string =>
+  play.stateCount() > 1 ? ` in ${stateName(play, state)}` : '';
+
+/** A column for each joint action, which adds up to the team's value. */
+export function sumScene({ agents, state, own }: PairValues, play: Play): MatrixScene {
+  const names = actionNames(play);
+  const joints = [0, 1].flatMap((first) => [0, 1].map((second) => [first, second]));
+  const sums = joints.map(([first, second]) => own[0][first] + own[1][second]);
+  return workingsScene({
+    label: `Value decomposition${nameState(play, state)}`,
+    caption: 'the team’s value is the sum of two own values',
+    columns: joints.map(([first, second]) => `${names[first]} and ${names[second]}`),
+    rows: [
+      ...agents.map((agent, member) => ({
+        label: `${member > 0 ? '+ ' : ''}Agent ${agent}`,
+        cells: joints.map((joint) => numberCell(own[member][joint[member]])),
+      })),
+      {
+        label: '= Team',
+        cells: sums.map((sum) => numberCell(sum, sum === Math.max(...sums))),
+        isSummary: true,
+      },
+    ],
+  });
+}
+
+/** The mixer's output against the first member's value, with a curve for each action of the second. */
+export function mixerScene(
+  { agents, state, own: [first, second] }: PairValues,
+  play: Play,
+  mix: (first: number, second: number) => number,
+): PlotScene {
+  const names = actionNames(play);
+  const margin = Math.max(0.1, 0.4 * Math.abs(first[1] - first[0]));
+  const [left, right] = [Math.min(...first) - margin, Math.max(...first) + margin];
+  const styles = CURVE_COLOURS.map((colour, action) => ({
+    label: `Agent ${agents[1]}’s action: ${names[action]}`,
+    colour,
+  }));
+  const lines = second.map((other, action) => ({
+    positions: Array.from({ length: CURVE_POINTS + 1 }, (_, i): PlotPosition => {
+      const value = left + ((right - left) * i) / CURVE_POINTS;
+      return [value, mix(value, other)];
+    }),
+    style: styles[action],
+  }));
+  const points = second.flatMap((other, action) =>
+    first.map((value) => ({
+      name: `mix(${formatValue(value, 1)}, ${formatValue(other, 1)}) = ${formatValue(mix(value, other), 1)}`,
+      at: [value, mix(value, other)] as const,
+      style: { ...styles[action], label: '' },
+    })),
+  );
+  const heights = lines.flatMap(({ positions }) => positions.map(([, height]) => height));
+  const [low, high] = [Math.floor(Math.min(...heights)) - 2, Math.ceil(Math.max(...heights)) + 1];
+  const upper = Number(second[1] > second[0]);
+  return {
+    kind: 'plot',
+    label: `Mixing network${nameState(play, state)}`,
+    caption: 'it can bend, but always rises with an agent’s own value',
+    main: true,
+    yields: true,
+    x: { label: `Agent ${agents[0]}’s own value`, range: [left, right] },
+    y: { label: 'Team value', range: [low, high] },
+    lines,
+    points,
+    landmarks: points.map(({ name, at: [x, y] }, point) => ({
+      at: [x, y + (Math.floor(point / 2) === upper ? LABEL_OFFSET : -LABEL_OFFSET) * (high - low)],
+      text: name,
+    })),
+  };
+}
+
+/** The values of the agent and its partner, each in its latest state. */
 export function memberValuesScene(
   table: QTable,
-  { play }: Context<unknown>,
+  play: Play,
   shown: number,
   observations: Int32Array,
-): Scene | null {
-  const { q, states, actions } = table;
+): MatrixScene | null {
+  const { q, actions } = table;
   if (actions > MAX_ACTIONS_SHOWN) return null;
   const agents = [shown, play.partner?.(shown) ?? -1].filter((agent) => observations[agent] >= 0);
-  const showsAll = states > 1 && states * actions <= MAX_ACTIONS_SHOWN;
-  const statesOf = (agent: number): number[] =>
-    showsAll ? Array.from({ length: states }, (_, state) => state) : [observations[agent]];
-  const names = nameActions(actions);
+  const names = actionNames(play);
   return workingsScene({
     label: 'Each agent’s own Q-values',
-    caption: 'the best action in each state is shaded',
-    columns: showsAll
-      ? statesOf(shown).flatMap((state) => names.map((_, action) => `Q(s${state + 1}, a${action + 1})`))
-      : names,
-    rows: agents.map((agent) => ({
-      label: `Agent ${agent}`,
-      agent,
-      cells: statesOf(agent).flatMap((state) => {
-        const row = qRow(table, agent, state);
-        const best = maxValue(q, row, actions);
-        return names.map((_, action) => numberCell(q[row + action], q[row + action] === best));
-      }),
-    })),
+    caption: 'the best action is shaded',
+    columns: names,
+    rows: agents.map((agent) => {
+      const row = qRow(table, agent, observations[agent]);
+      const best = maxValue(q, row, actions);
+      const cells = names.map((_, action) => numberCell(q[row + action], q[row + action] === best));
+      return { label: `Agent ${agent}`, agent, cells };
+    }),
   });
 }

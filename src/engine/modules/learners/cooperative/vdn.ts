@@ -1,5 +1,6 @@
+import { showTwoStepGame } from '../games/demos.ts';
+import { addSample, createRunningMean, type RunningMean } from '../games/runningMean.ts';
 import { maxValue } from '../shared/actionSelection.ts';
-import { showTwoStepGame } from '../shared/demos.ts';
 import { rlParams, shareEvery, sharingParam } from '../shared/params.ts';
 import { tabulateJointActions } from '../shared/policyView.ts';
 import {
@@ -14,7 +15,7 @@ import {
 import { defineRlLearner } from '../shared/rlLearner.ts';
 import { GREEDY_RULES } from '../shared/rules.ts';
 import { agentDiscount } from '../shared/traits.ts';
-import { memberValuesScene } from './memberValues.ts';
+import { memberValuesScene, readPair, sumScene, teamErrorMetric } from './memberValues.ts';
 import { activeTeams, teamReward } from './teams.ts';
 
 const params = { ...qTableParams, tables, ...rlParams, shares: sharingParam('policy'), shareEvery };
@@ -23,7 +24,7 @@ const params = { ...qTableParams, tables, ...rlParams, shares: sharingParam('pol
  * Value decomposition (VDN). The team's value is the sum of the agents' Q-values, and is trained on the
  * team's reward by Q-learning. Each agent acts on its own values. Unlike in the paper, these are tables.
  */
-export const vdn = defineRlLearner<typeof params, QTable>({
+export const vdn = defineRlLearner<typeof params, QTable & { teamError: RunningMean }>({
   ...qTableHooks,
   id: 'vdn',
   label: 'Value decomposition (VDN)',
@@ -39,7 +40,8 @@ export const vdn = defineRlLearner<typeof params, QTable>({
     ...showTwoStepGame({
       controls: ['learner.epsilon', 'learner.alpha', 'learner.gamma'],
       scaling: { measure: 'greedy', seconds: 1000, seeds: 4 },
-      pace: 60,
+      pace: 100,
+      window: 100,
     }),
   },
   params,
@@ -52,7 +54,10 @@ export const vdn = defineRlLearner<typeof params, QTable>({
     },
     finalUpdate: { when: 'The episode ends', action: 'Move the sum towards the team’s reward alone.' },
   },
-  init: createQTable,
+  metrics: [teamErrorMetric],
+  *init(context) {
+    return { ...(yield* createQTable(context)), teamError: createRunningMean() };
+  },
   updateJoint(table, context, { state, action, reward, next }, checkValue) {
     const { play, values, frozen } = context;
     for (const { members } of activeTeams(play, { action }, frozen)) {
@@ -64,6 +69,7 @@ export const vdn = defineRlLearner<typeof params, QTable>({
         const futureValue = maxValue(table.q, qRow(table, agent, next[agent]), table.actions);
         target += agentDiscount(context, agent, values.gamma) * futureValue;
       }
+      addSample(table.teamError, Math.abs(target - teamValue));
       const errorPerMember = (target - teamValue) / members.length;
       for (const agent of members) {
         if (frozen[agent]) continue;
@@ -80,6 +86,9 @@ export const vdn = defineRlLearner<typeof params, QTable>({
       (own, other) => table.q[qRow(table, first, state) + own] + table.q[qRow(table, second, state) + other],
     ),
   }),
-  scene: memberValuesScene,
+  scene(table, { play }, agent, observations) {
+    const pair = readPair(table, play, agent, observations);
+    return pair ? sumScene(pair, play) : memberValuesScene(table, play, agent, observations);
+  },
   sharedTable: ({ q }) => q,
 });

@@ -7,10 +7,12 @@ import {
   softmax,
 } from '../shared/actionSelection.ts';
 import type { Context } from '../shared/algorithm.ts';
-import { showStrategies } from '../shared/demos.ts';
 import { rlParams } from '../shared/params.ts';
 import { defineRlLearner } from '../shared/rlLearner.ts';
 import { rowIndex } from '../shared/tableLayout.ts';
+import { actionNames, MAX_ACTIONS_SHOWN, numberCell, textCell, workingsScene } from '../shared/workings.ts';
+import { formatShare } from './cells.ts';
+import { showStrategies } from './demos.ts';
 
 const params = {
   weight: number({
@@ -40,6 +42,8 @@ export interface FictitiousPlayMemory {
   counts: Float64Array;
   expected: Float64Array;
   probabilities: Float64Array;
+  /** Agent 0’s latest action, and how many times in a row it has taken it. */
+  streak: { action: number; length: number };
 }
 
 /**
@@ -63,7 +67,11 @@ export const fictitiousPlay = defineRlLearner<typeof params, FictitiousPlayMemor
     tagline: 'Play the best response to the opponent’s history',
     ...showStrategies(
       { game: 'rock-paper-scissors' },
-      { controls: ['learner.temperature', 'learner.weight', 'environment.game'], pace: 15 },
+      {
+        charts: ['environment.exploitability', 'learner.streak'],
+        controls: ['learner.temperature', 'learner.weight', 'environment.game'],
+        pace: 12,
+      },
     ),
   },
   strategy: 'frequencies',
@@ -73,6 +81,15 @@ export const fictitiousPlay = defineRlLearner<typeof params, FictitiousPlayMemor
     select: { when: 'Choosing', action: 'Play the best response to the opponent’s past actions.' },
     update: { when: 'After a step', action: 'Count the opponent’s action.' },
   },
+  metrics: [
+    {
+      id: 'streak',
+      label: 'Repeats of one action',
+      unit: '',
+      help: 'How many times in a row agent 0 has taken its latest action. The more it has counted, the longer a best response lasts.',
+      read: ({ streak }) => streak.length,
+    },
+  ],
   *init({ play, host, values }) {
     const states = play.stateCount();
     const actions = play.actionCount();
@@ -82,6 +99,7 @@ export const fictitiousPlay = defineRlLearner<typeof params, FictitiousPlayMemor
       counts: yield* filled(new Float64Array(host.n * states * actions), values.weight),
       expected: new Float64Array(actions),
       probabilities: new Float64Array(actions),
+      streak: { action: -1, length: 0 },
     };
   },
   selectAction(memory, context, agent, state) {
@@ -93,7 +111,9 @@ export const fictitiousPlay = defineRlLearner<typeof params, FictitiousPlayMemor
     softmax(memory.expected, 0, memory.actions, values.temperature, memory.probabilities);
     return sampleIndex(memory.probabilities, memory.actions, chance);
   },
-  update(memory, { play, actions }, agent, { state }) {
+  update(memory, { play, actions }, agent, { state, action }) {
+    if (agent === 0)
+      memory.streak = { action, length: action === memory.streak.action ? memory.streak.length + 1 : 1 };
     const partner = play.partner?.(agent) ?? -1;
     const other = partner < 0 ? -1 : actions[partner];
     if (other < 0) return 0;
@@ -108,6 +128,30 @@ export const fictitiousPlay = defineRlLearner<typeof params, FictitiousPlayMemor
     if (context.values.temperature === 0 || context.exploiting[agent])
       epsilonGreedyProbabilities(expected, 0, memory.actions, 0, into);
     else softmax(expected, 0, memory.actions, context.values.temperature, into);
+  },
+  scene(memory, context, agent, observations) {
+    const { actions } = memory;
+    if (actions > MAX_ACTIONS_SHOWN || context.play.payoff === null) return null;
+    const row = rowIndex(memory, agent, observations[agent]);
+    const counts = [...memory.counts.subarray(row, row + actions)];
+    const total = counts.reduce((sum, count) => sum + count, 0);
+    const expected = new Float64Array(actions);
+    expectedPayoffs(memory, context, agent, observations[agent], expected);
+    const best = Math.max(...expected);
+    return workingsScene({
+      label: `Agent ${agent}’s reasoning`,
+      caption: 'count the opponent’s moves, and play what pays most',
+      columns: ['Opponent’s count', 'Predicted', 'Own payoff'],
+      rows: actionNames(context.play).map((label, action) => ({
+        label,
+        cells: [
+          textCell(String(Number(counts[action].toFixed(1)))),
+          textCell(formatShare(counts[action] / total)),
+          numberCell(expected[action], expected[action] === best),
+        ],
+        note: expected[action] === best ? 'Best response' : '',
+      })),
+    });
   },
   reset(memory, { values }, agent) {
     const width = memory.states * memory.actions;

@@ -1,10 +1,12 @@
 import { choice, number } from '../../../contract/params.ts';
 import type { Play } from '../../../contract/play.ts';
 import { sampleIndex } from '../shared/actionSelection.ts';
-import { showStrategies } from '../shared/demos.ts';
 import { initialStrategyParam, rlParams } from '../shared/params.ts';
 import { defineRlLearner } from '../shared/rlLearner.ts';
 import { agentLearningRate } from '../shared/traits.ts';
+import { actionNames, MAX_ACTIONS_SHOWN, numberCell, workingsScene } from '../shared/workings.ts';
+import { changeCell } from './cells.ts';
+import { showStrategies } from './demos.ts';
 import { initialStrategy, projectOntoSimplex } from './mixedStrategies.ts';
 import { solveZeroSum } from './zeroSum.ts';
 
@@ -72,17 +74,19 @@ export const gradientPlay = defineRlLearner<typeof params, GradientPlayMemory>({
         [0.8, 0.2],
         [0.5, 0.5],
       ],
-      step: 0.005,
+      step: 0.002,
     },
     ...showStrategies(
       { game: 'matching-pennies' },
       {
+        charts: ['environment.exploitability', 'learner.gradient'],
         controls: ['learner.step', 'learner.pace', 'environment.game'],
         scaling: { measure: 'payoff' },
-        pace: 80,
+        pace: 150,
       },
     ),
   },
+  strategy: 'gradient',
   quantityName: 'the probability',
   params,
   rules: {
@@ -92,6 +96,15 @@ export const gradientPlay = defineRlLearner<typeof params, GradientPlayMemory>({
       action: 'Shift the probabilities in the direction that earns more against the opponent’s strategy.',
     },
   },
+  metrics: [
+    {
+      id: 'gradient',
+      label: 'Row player’s gradient',
+      unit: '',
+      help: 'Payoff of agent 0’s first action, less the mean of its other actions, against its opponent’s strategy.',
+      read: (memory, { play }) => firstActionGradient(payoffsAgainstPartner(memory, play, 0)),
+    },
+  ],
   init({ play, host, values }) {
     const actions = play.actionCount();
     const strategies = new Float64Array(host.n * actions);
@@ -131,6 +144,25 @@ export const gradientPlay = defineRlLearner<typeof params, GradientPlayMemory>({
   update: (memory, _context, agent, { action }) => memory.strategies[agent * memory.actions + action],
   policy: (memory, _context, agent, _state, into) =>
     into.set(memory.strategies.subarray(agent * memory.actions, (agent + 1) * memory.actions)),
+  scene(memory, { play }, shown) {
+    const partner = play.partner?.(shown) ?? -1;
+    if (partner < 0 || play.payoff === null || memory.actions > MAX_ACTIONS_SHOWN) return null;
+    const names = actionNames(play);
+    return workingsScene({
+      label: 'Gradient',
+      caption: 'each shifts towards what pays more against the other’s strategy',
+      columns: [...names.map((name) => `${name} pays`), `Shift to ${names[0]}`],
+      rows: [shown, partner].map((agent) => {
+        const payoffs = payoffsAgainstPartner(memory, play, agent);
+        const cells = Array.from(payoffs, (payoff) => numberCell(payoff));
+        return {
+          label: `Agent ${agent}`,
+          agent,
+          cells: [...cells, changeCell(firstActionGradient(payoffs))],
+        };
+      }),
+    });
+  },
   reset({ strategies, actions }, { values, host }, agent) {
     strategies.set(initialStrategy(values.start, agent, actions, host.chance.at(agent)), agent * actions);
   },
@@ -143,6 +175,22 @@ const expectedPayoffs = (play: Play, agent: number, other: Float64Array): Float6
   other.map((_, a) =>
     other.reduce((sum, probability, b) => sum + probability * (play.payoff?.(agent, a, b) ?? 0), 0),
   );
+
+/** Empty if the agent has no opponent. */
+function payoffsAgainstPartner(
+  { strategies, actions }: GradientPlayMemory,
+  play: Play,
+  agent: number,
+): Float64Array {
+  const partner = play.partner?.(agent) ?? -1;
+  if (partner < 0) return new Float64Array(0);
+  return expectedPayoffs(play, agent, strategies.subarray(partner * actions, (partner + 1) * actions));
+}
+
+/** The change that `ascendGradient` makes in the first action's probability, per unit of step size. */
+function firstActionGradient([first, ...others]: Float64Array): number {
+  return others.length > 0 ? first - others.reduce((sum, payoff) => sum + payoff) / others.length : 0;
+}
 
 const dot = (x: Float64Array, y: Float64Array): number => x.reduce((sum, value, i) => sum + value * y[i], 0);
 

@@ -2,13 +2,14 @@ import { number, type ValuesOf } from '../../../contract/params.ts';
 import { filled } from '../../../contract/resumable.ts';
 import { sampleIndex } from '../shared/actionSelection.ts';
 import { type Context, stepsSinceReset } from '../shared/algorithm.ts';
-import { showStrategies } from '../shared/demos.ts';
 import { updateLearningRates } from '../shared/learningRate.ts';
 import { rlParams } from '../shared/params.ts';
 import { qTableParams } from '../shared/qTable.ts';
 import { defineRlLearner } from '../shared/rlLearner.ts';
 import { explorationDecayParams, scheduledValue } from '../shared/schedule.ts';
 import { agentDiscount } from '../shared/traits.ts';
+import { BIASED_PENNIES, showStrategies } from './demos.ts';
+import { worstCaseScene } from './worstCase.ts';
 import { solveZeroSum } from './zeroSum.ts';
 
 const { alpha, gamma, firstValue, stepSize, stepDecay, stepSpan, leastStep } = qTableParams;
@@ -73,11 +74,12 @@ export const minimaxQ = defineRlLearner<typeof params, MinimaxQMemory>({
   demo: {
     topic: 'games',
     tagline: 'Learn the strategy that is safest against any opponent',
-    values: { alpha: 0.05 },
-    ...showStrategies(
-      { game: 'rock-paper-scissors' },
-      { controls: ['learner.alpha', 'learner.epsilon', 'environment.game'] },
-    ),
+    values: { alpha: 0.05, epsilon: 0.4, decay: 0.995 },
+    ...showStrategies(BIASED_PENNIES, {
+      charts: ['learner.worstCase', 'environment.exploitability'],
+      controls: ['learner.alpha', 'learner.epsilon', 'environment.game'],
+      pace: 25,
+    }),
   },
   strategy: 'policy',
   quantityName: 'Q',
@@ -89,6 +91,16 @@ export const minimaxQ = defineRlLearner<typeof params, MinimaxQMemory>({
       action: 'Update the value of the pair of actions, and solve for the policy with the best worst case.',
     },
   },
+  metrics: [
+    {
+      id: 'worstCase',
+      label: 'Learned worst-case payoff',
+      short: 'Worst-case payoff',
+      unit: '',
+      help: 'What agent 0 expects in its present state against the opponent’s most harmful action: the minimax value V.',
+      read: ({ value }, { play }) => value[Math.max(0, play.sense(0))],
+    },
+  ],
   *init(context) {
     const { play, host, values } = context;
     const states = play.stateCount();
@@ -152,6 +164,15 @@ export const minimaxQ = defineRlLearner<typeof params, MinimaxQMemory>({
     }
   },
   stateValue: ({ states, value }, _context, agent, state) => value[agent * states + state],
+  scene({ states, actions, q, policy, value }, { play }, agent, observations) {
+    if (play.partner === null) return null;
+    const state = agent * states + observations[agent];
+    return worstCaseScene(play, agent, {
+      q: q.subarray(state * actions * actions, (state + 1) * actions * actions),
+      policy: [...policy.subarray(state * actions, (state + 1) * actions)],
+      value: value[state],
+    });
+  },
   reset(memory, { values }, agent) {
     const { states, actions, opponentActions } = memory;
     memory.q.fill(

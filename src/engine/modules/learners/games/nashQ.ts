@@ -2,15 +2,16 @@ import { choice, type ValuesOf } from '../../../contract/params.ts';
 import { filled } from '../../../contract/resumable.ts';
 import { sampleIndex } from '../shared/actionSelection.ts';
 import type { Context } from '../shared/algorithm.ts';
-import { showStrategies } from '../shared/demos.ts';
 import { agentExploration, explorationParams, scheduledExploration } from '../shared/exploration.ts';
 import { updateLearningRates } from '../shared/learningRate.ts';
 import { rlParams } from '../shared/params.ts';
 import { qTableParams } from '../shared/qTable.ts';
 import { defineRlLearner } from '../shared/rlLearner.ts';
 import { agentDiscount } from '../shared/traits.ts';
-import { formatValue, MAX_ACTIONS_SHOWN, nameActions, textCell, workingsScene } from '../shared/workings.ts';
+import { actionNames, formatValue, MAX_ACTIONS_SHOWN, textCell, workingsScene } from '../shared/workings.ts';
 import { chooseEquilibrium, type Equilibrium, type Selection } from './bimatrix.ts';
+import { formatShare } from './cells.ts';
+import { showStrategies } from './demos.ts';
 
 const { alpha, gamma, firstValue, stepSize, stepDecay, stepSpan, leastStep } = qTableParams;
 const {
@@ -120,19 +121,27 @@ export const nashQ = defineRlLearner<typeof params, Memory>({
   demo: {
     topic: 'games',
     tagline: 'Learn both players’ payoffs and play an equilibrium',
-    values: { alpha: 0.05, epsilon: 0.2 },
+    values: { alpha: 0.05, epsilon: 0.5, decay: 0.99 },
+    // A general-sum game whose only equilibrium is mixed.
     ...showStrategies(
       {
         game: 'own',
         payoffs: [
-          [3, -1],
-          [-1, 1],
+          [3, 0],
+          [0, 2],
         ],
-        column: 'opposite',
-        actions: 'Heads, Tails',
+        column: 'separate',
+        columnPayoffs: [
+          [1, 2],
+          [3, 0],
+        ],
+        actions: 'Left, Right',
       },
-      { controls: ['learner.alpha', 'learner.epsilon', 'learner.selection'] },
-      16,
+      {
+        charts: ['learner.equilibriumPayoff', 'environment.exploitability'],
+        controls: ['learner.alpha', 'learner.epsilon', 'learner.selection'],
+        pace: 30,
+      },
     ),
   },
   strategy: 'policy',
@@ -145,6 +154,17 @@ export const nashQ = defineRlLearner<typeof params, Memory>({
       action: 'Move both players’ values towards their rewards plus the next state’s equilibrium values.',
     },
   },
+  metrics: [
+    {
+      id: 'equilibriumPayoff',
+      label: 'Learned equilibrium payoff',
+      short: 'Equilibrium payoff',
+      unit: '',
+      help: 'What agent 0 expects from the equilibrium of the game that it has learned for its present state.',
+      read: (memory, context) =>
+        stageEquilibrium(memory, context, 0, Math.max(0, context.play.sense(0))).rowPayoff,
+    },
+  ],
   *init(context) {
     const { play, host, values } = context;
     const states = play.stateCount();
@@ -214,20 +234,19 @@ export const nashQ = defineRlLearner<typeof params, Memory>({
   scene(memory, context, agent, observations) {
     const { states, actions, own, other } = memory;
     if (actions > MAX_ACTIONS_SHOWN || context.play.partner === null) return null;
-    const { row } = stageEquilibrium(memory, context, agent, observations[agent]);
-    const columns = nameActions(actions);
+    const { row, column } = stageEquilibrium(memory, context, agent, observations[agent]);
+    const names = actionNames(context.play);
     return workingsScene({
-      label: `Agent ${agent}’s Q-values`,
-      caption: 'its own and its opponent’s, with its equilibrium play',
-      columns,
-      rows: columns.map((label, action) => {
+      label: `The game as agent ${agent} has learned it`,
+      caption: 'both payoffs, and the equilibrium mix',
+      columns: names.map((name, action) => `${name} ${formatShare(column[action])}`),
+      rows: names.map((name, action) => {
         const offset = ((agent * states + observations[agent]) * actions + action) * actions;
         return {
-          label,
-          cells: columns.map((_, i) =>
+          label: `${name} ${formatShare(row[action])}`,
+          cells: names.map((_, i) =>
             textCell(`${formatValue(own[offset + i], 1)}, ${formatValue(other[offset + i], 1)}`),
           ),
-          note: `plays ${Math.round(100 * row[action])}%`,
         };
       }),
     });

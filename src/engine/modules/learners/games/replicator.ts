@@ -1,9 +1,12 @@
-import { choice, integer } from '../../../contract/params.ts';
+import { choice, integer, type ValuesOf } from '../../../contract/params.ts';
 import type { Play } from '../../../contract/play.ts';
 import { sampleIndex } from '../shared/actionSelection.ts';
-import { showStrategies } from '../shared/demos.ts';
+import type { Context } from '../shared/algorithm.ts';
 import { initialStrategyParam, rlParams } from '../shared/params.ts';
 import { defineRlLearner } from '../shared/rlLearner.ts';
+import { actionNames, MAX_ACTIONS_SHOWN, numberCell, textCell, workingsScene } from '../shared/workings.ts';
+import { changeCell, formatShare } from './cells.ts';
+import { showStrategies } from './demos.ts';
 import { initialStrategy } from './mixedStrategies.ts';
 
 const params = {
@@ -54,19 +57,31 @@ export const replicator = defineRlLearner<typeof params, ReplicatorMemory>({
     topic: 'games',
     tagline: 'Strategies that earn more than average spread',
     values: {
+      population: 'one',
       start: [
-        [0.6, 0.25, 0.15],
-        [0.2, 0.5, 0.3],
+        [0.85, 0.1, 0.05],
+        [0.1, 0.45, 0.45],
       ],
       roundSeconds: 0.05,
       substeps: 2,
     },
+    // A win pays more than a loss costs, so the population spirals into the equilibrium.
     ...showStrategies(
-      { game: 'rock-paper-scissors' },
       {
+        game: 'own',
+        payoffs: [
+          [0, -1, 1.3],
+          [1.3, 0, -1],
+          [-1, 1.3, 0],
+        ],
+        column: 'symmetric',
+        actions: 'Rock, Paper, Scissors',
+      },
+      {
+        charts: ['learner.fitness', 'environment.firstAction'],
         controls: ['environment.game', 'learner.population', 'agents'],
         scaling: { measure: 'payoff' },
-        pace: 3,
+        pace: 4,
       },
     ),
   },
@@ -79,6 +94,15 @@ export const replicator = defineRlLearner<typeof params, ReplicatorMemory>({
       action: 'Grow the share of actions that earn more than the mean, and shrink the others.',
     },
   },
+  metrics: [
+    {
+      id: 'fitness',
+      label: 'Mean fitness',
+      unit: '',
+      help: 'Mean payoff in the population of agent 0. Actions that earn more than this spread.',
+      read: (memory, context) => readPopulation(memory, context, 0)?.mean ?? 0,
+    },
+  ],
   init({ play, host, values }) {
     const actions = play.actionCount();
     const strategies = new Float64Array(host.n * actions);
@@ -87,11 +111,12 @@ export const replicator = defineRlLearner<typeof params, ReplicatorMemory>({
     }
     return { actions, strategies, initial: strategies.slice(), probabilities: new Float64Array(actions) };
   },
-  *beforeStep(memory, { play, host, values, time, frozen }) {
+  *beforeStep(memory, context) {
+    const { play, host, values, time, frozen } = context;
     if (time === 0) return;
     const step = values.roundSeconds / values.substeps;
     for (let agent = 0; agent < host.n; agent++) {
-      const partner = values.population === 'one' ? agent : (play.partner?.(agent) ?? -1);
+      const partner = findOpponent(context, agent);
       // A pair is integrated together, when its lower id comes up.
       if (partner >= agent)
         for (let substep = 0; substep < values.substeps; substep++) {
@@ -109,6 +134,25 @@ export const replicator = defineRlLearner<typeof params, ReplicatorMemory>({
   update: (memory, _context, agent, { action }) => memory.strategies[agent * memory.actions + action],
   policy: (memory, _context, agent, _state, into) =>
     into.set(memory.strategies.subarray(agent * memory.actions, (agent + 1) * memory.actions)),
+  scene(memory, context, agent) {
+    const population = readPopulation(memory, context, agent);
+    if (!population || memory.actions > MAX_ACTIONS_SHOWN) return null;
+    const { shares, payoffs, mean } = population;
+    return workingsScene({
+      label: `Population ${agent}`,
+      caption: 'a share grows while its fitness is above the mean',
+      columns: ['Share', 'Fitness', 'Mean fitness', 'Growth rate'],
+      rows: actionNames(context.play).map((label, action) => ({
+        label,
+        cells: [
+          textCell(formatShare(shares[action])),
+          numberCell(payoffs[action]),
+          numberCell(mean),
+          changeCell(payoffs[action] - mean),
+        ],
+      })),
+    });
+  },
   reset(memory, _context, agent) {
     const [from, to] = [agent * memory.actions, (agent + 1) * memory.actions];
     memory.strategies.set(memory.initial.subarray(from, to), from);
@@ -119,8 +163,13 @@ export const replicator = defineRlLearner<typeof params, ReplicatorMemory>({
       : [],
 });
 
-/** ẋ for the agent's population x playing against y. */
-function growthRates(play: Play, agent: number, x: Float64Array, y: Float64Array): Float64Array {
+interface Fitness {
+  /** The payoff of each action, and their mean over the population. */
+  payoffs: Float64Array;
+  mean: number;
+}
+
+function measureFitness(play: Play, agent: number, x: Float64Array, y: Float64Array): Fitness {
   const payoffs = Float64Array.from(x, (_, a) => {
     let value = 0;
     for (let b = 0; b < y.length; b++) value += (play.payoff?.(agent, a, b) ?? 0) * y[b];
@@ -128,7 +177,31 @@ function growthRates(play: Play, agent: number, x: Float64Array, y: Float64Array
   });
   let mean = 0;
   for (let a = 0; a < x.length; a++) mean += x[a] * payoffs[a];
+  return { payoffs, mean };
+}
+
+/** ẋ for the agent's population x playing against y. */
+function growthRates(play: Play, agent: number, x: Float64Array, y: Float64Array): Float64Array {
+  const { payoffs, mean } = measureFitness(play, agent, x, y);
   return payoffs.map((value, a) => x[a] * (value - mean));
+}
+
+/** The agent whose population this one plays against, or -1. */
+const findOpponent = ({ play, values }: Context<ValuesOf<typeof params>>, agent: number): number =>
+  values.population === 'one' ? agent : (play.partner?.(agent) ?? -1);
+
+/** Null without an opponent or a payoff matrix. */
+function readPopulation(
+  { strategies, actions }: ReplicatorMemory,
+  context: Context<ValuesOf<typeof params>>,
+  agent: number,
+): (Fitness & { shares: Float64Array }) | null {
+  const opponent = findOpponent(context, agent);
+  if (opponent < 0 || context.play.payoff === null) return null;
+  const [shares, other] = [agent, opponent].map((one) =>
+    strategies.subarray(one * actions, (one + 1) * actions),
+  );
+  return { shares, ...measureFitness(context.play, agent, shares, other) };
 }
 
 const eulerStep = (x: Float64Array, rate: Float64Array, step: number): Float64Array =>

@@ -1,12 +1,14 @@
 import { number } from '../../../contract/params.ts';
 import { filled } from '../../../contract/resumable.ts';
 import { argmax, maxValue, sampleIndex } from '../shared/actionSelection.ts';
-import { showStrategies } from '../shared/demos.ts';
 import { discountParam, rlParams } from '../shared/params.ts';
 import { defineRlLearner } from '../shared/rlLearner.ts';
 import { rowIndex } from '../shared/tableLayout.ts';
 import { agentDiscount, agentLearningRate } from '../shared/traits.ts';
-import { numberCell, textCell, workingsScene } from '../shared/workings.ts';
+import { actionNames, numberCell, textCell, workingsScene } from '../shared/workings.ts';
+import { BIASED_PENNIES, showStrategies } from './demos.ts';
+import { addSample, createRunningMean, meanMetric, type RunningMean } from './runningMean.ts';
+import { climbScene, recordClimb, type Stretch } from './wolfClimb.ts';
 
 const params = {
   alpha: number({
@@ -62,6 +64,9 @@ export interface WolfPhcMemory {
   /** Visit counts by agent and state. */
   visits: Float64Array;
   probabilities: Float64Array;
+  losingSteps: RunningMean;
+  /** For scenes: how agent 0's policy has moved, oldest first. */
+  climb: Stretch[];
 }
 
 /**
@@ -82,19 +87,12 @@ export const wolfPhc = defineRlLearner<typeof params, WolfPhcMemory>({
     topic: 'games',
     tagline: 'Change strategy slowly when winning, fast when losing',
     values: { alpha: 0.05, winning: 0.0002, losing: 0.0008 },
-    ...showStrategies(
-      {
-        game: 'own',
-        payoffs: [
-          [3, -1],
-          [-1, 1],
-        ],
-        column: 'opposite',
-        actions: 'Heads, Tails',
-      },
-      { controls: ['learner.winning', 'learner.losing', 'learner.alpha'], pace: 1200, start: 12_000 },
-      8,
-    ),
+    ...showStrategies(BIASED_PENNIES, {
+      charts: ['environment.exploitability', 'learner.losingSteps'],
+      controls: ['learner.winning', 'learner.losing', 'learner.alpha'],
+      pace: 1500,
+      window: 600,
+    }),
   },
   strategy: 'policy',
   quantityName: 'Q',
@@ -107,6 +105,15 @@ export const wolfPhc = defineRlLearner<typeof params, WolfPhcMemory>({
         'Update the Q-value. Move the policy towards the best action: slowly if winning, quickly if losing.',
     },
   },
+  metrics: [
+    meanMetric({
+      id: 'losingSteps',
+      label: 'Losing, so learning fast',
+      short: 'Learning fast',
+      unit: '%',
+      help: 'Share of the updates in which an agent did no better than its average policy, and took the larger step.',
+    }),
+  ],
   *init({ play, host }) {
     const states = play.stateCount();
     const actions = play.actionCount();
@@ -119,6 +126,8 @@ export const wolfPhc = defineRlLearner<typeof params, WolfPhcMemory>({
       average: yield* filled(new Float64Array(size), 1 / actions),
       visits: new Float64Array(host.n * states),
       probabilities: new Float64Array(actions),
+      losingSteps: createRunningMean(),
+      climb: [],
     };
   },
   selectAction(memory, { host, values, exploiting }, agent, state) {
@@ -142,7 +151,9 @@ export const wolfPhc = defineRlLearner<typeof params, WolfPhcMemory>({
     for (let i = 0; i < actions; i++)
       average[row + i] += (policy[row + i] - average[row + i]) / visits[agent * states + state];
     const isWinning = expectedValue(memory, policy, row) > expectedValue(memory, average, row);
+    addSample(memory.losingSteps, isWinning ? 0 : 100);
     updatePolicy(memory, row, agentLearningRate(context, agent, isWinning ? values.winning : values.losing));
+    if (row === 0) recordClimb(memory.climb, [context.time, 100 * policy[0]], isWinning);
     return q[row + action];
   },
   actionValues(memory, _context, agent, state, into) {
@@ -157,7 +168,7 @@ export const wolfPhc = defineRlLearner<typeof params, WolfPhcMemory>({
   },
   scene(memory, { play }, shown, observations) {
     const agents = [shown, play.partner?.(shown) ?? -1].filter((agent) => observations[agent] >= 0);
-    return workingsScene({
+    const steps = workingsScene({
       label: 'Win or learn fast',
       caption: 'winning means beating your own average policy',
       columns: ['Value of policy', 'Value of average', 'Policy step'],
@@ -169,6 +180,9 @@ export const wolfPhc = defineRlLearner<typeof params, WolfPhcMemory>({
         return { label: `Agent ${agent}`, agent, cells: [numberCell(present), numberCell(usual), step] };
       }),
     });
+    return memory.states === 1 && play.partner
+      ? [climbScene(memory.climb, actionNames(play)[0]), steps]
+      : steps;
   },
   reset(memory, _context, agent) {
     const width = memory.states * memory.actions;

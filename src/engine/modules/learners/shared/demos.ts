@@ -41,26 +41,3 @@ export const showCliff = (view: View): Setting =>
     { charts: ['environment.steps', 'learner.meanReward'], pace: 800, window: 400, ...view },
     2,
   );
-
-/** A game in which the players' mixed strategies circle or approach an equilibrium. */
-export const showStrategies = (values: Values, view: View, agents = 2): Setting =>
-  showScene(
-    agents,
-    { id: 'matrix-game', ...values },
-    { charts: ['environment.firstAction', 'environment.exploitability'], pace: 40, ...view },
-  );
-
-/** A game with a common payoff, in which pairs must find the best joint action. */
-export const showCoordination = (game: string, view: View): Setting =>
-  showScene(
-    64,
-    { id: 'matrix-game', game },
-    { charts: ['environment.optimal', 'learner.meanReward'], pace: 40, window: 20, smoothing: 8, ...view },
-  );
-
-export const showTwoStepGame = (view: View): Setting =>
-  showScene(
-    16,
-    { id: 'two-step-game' },
-    { charts: ['environment.coordinationValue', 'environment.greedy'], pace: 300, ...view },
-  );

@@ -46,6 +46,7 @@ describe('the COMA critic', () => {
       reward: new Float64Array(1),
       discount: new Float64Array(1),
       probabilities: new Float64Array(actions),
+      creditSize: { sum: 0, count: 0 },
     };
     const probability = (agent: number, action: number): number => {
       const [a, b] = memory.preference.subarray(agent * 2, agent * 2 + 2);

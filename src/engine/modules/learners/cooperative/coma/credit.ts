@@ -1,3 +1,4 @@
+import { addSample, type RunningMean } from '../../games/runningMean.ts';
 import { argmaxRandomTies, sampleIndex, softmax } from '../../shared/actionSelection.ts';
 import type { Context, JointTransition, ValueCheck } from '../../shared/algorithm.ts';
 import { rowIndex } from '../../shared/tableLayout.ts';
@@ -20,6 +21,7 @@ export interface ComaMemory {
   reward: Float64Array;
   discount: Float64Array;
   probabilities: Float64Array;
+  creditSize: RunningMean;
 }
 
 /** Index of an actor’s first preference in a state. */
@@ -162,6 +164,7 @@ export const updateCounterfactual: TeamUpdate = (memory, context, joint, members
       state,
       action,
     });
+    addSample(memory.creditSize, Math.abs(credit));
     const step = agentLearningRate(context, agent, values.actorStep) * credit;
     checkValue(agent, updatePolicy(memory, actorRow(memory, agent, state), action, step));
   }
@@ -179,6 +182,7 @@ export const updateCentralV: TeamUpdate = (memory, context, joint, members, team
     target += teamDiscount(context, members) * critic.value[next];
   }
   const tdError = target - critic.value[current];
+  addSample(memory.creditSize, Math.abs(tdError));
   critic.value[current] += values.criticStep * tdError;
   checkValue(members[0], critic.value[current]);
   for (const agent of members) {

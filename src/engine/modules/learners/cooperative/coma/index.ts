@@ -1,6 +1,7 @@
 import { choice, number } from '../../../../contract/params.ts';
+import { showCoordination } from '../../games/demos.ts';
+import { createRunningMean, meanMetric } from '../../games/runningMean.ts';
 import { epsilonGreedyProbabilities, softmax } from '../../shared/actionSelection.ts';
-import { showCoordination } from '../../shared/demos.ts';
 import { discountParam, rlParams } from '../../shared/params.ts';
 import { tables } from '../../shared/qTable.ts';
 import { defineRlLearner } from '../../shared/rlLearner.ts';
@@ -73,7 +74,9 @@ export const coma = defineRlLearner<typeof params, ComaMemory>({
     topic: 'cooperation',
     tagline: 'Credit each agent with the difference that it made',
     ...showCoordination('coordination', {
+      charts: ['environment.optimal', 'learner.creditSize'],
       controls: ['learner.actorStep', 'learner.criticStep', 'learner.credit'],
+      pace: 40,
     }),
   },
   quantityName: 'the preference',
@@ -85,6 +88,15 @@ export const coma = defineRlLearner<typeof params, ComaMemory>({
       action: 'Train the team’s critic. Credit your action with how much it beat your alternatives.',
     },
   },
+  metrics: [
+    meanMetric({
+      id: 'creditSize',
+      label: 'Credit or blame per action',
+      short: 'Credit or blame',
+      unit: '',
+      help: 'Mean size of the signal that scales an agent’s policy gradient. It fades once the team has settled.',
+    }),
+  ],
   init({ play, host, values }) {
     const states = play.stateCount();
     const actions = play.actionCount();
@@ -100,6 +112,7 @@ export const coma = defineRlLearner<typeof params, ComaMemory>({
       reward: new Float64Array(teams),
       discount: new Float64Array(teams),
       probabilities: new Float64Array(actions),
+      creditSize: createRunningMean(),
     };
   },
   selectAction: sampleActor,

@@ -1,6 +1,6 @@
 import type { Scene } from '../../../../contract/scene.ts';
 import type { Context } from '../../shared/algorithm.ts';
-import { formatValue, numberCell, textCell, workingsScene } from '../../shared/workings.ts';
+import { actionNames, formatValue, numberCell, textCell, workingsScene } from '../../shared/workings.ts';
 import { activeTeams, positionInTeam } from '../teams.ts';
 import { advantage, type ComaMemory, jointKey, type Values } from './credit.ts';
 import { valueIndex } from './critic.ts';
@@ -40,6 +40,7 @@ export function creditScene(
       return {
         label: `Agent ${agent}`,
         agent,
+        note: `for ${actionNames(play)[actions[agent]]}`,
         cells: [
           numberCell(value),
           numberCell(value - credit),

@@ -1,9 +1,10 @@
 import { integer, type ValuesOf } from '../../../../contract/params.ts';
 import type { Play } from '../../../../contract/play.ts';
 import { atOnce, type Resumable } from '../../../../contract/resumable.ts';
+import { showTwoStepGame } from '../../games/demos.ts';
+import { addSample, createRunningMean, type RunningMean } from '../../games/runningMean.ts';
 import { maxValue } from '../../shared/actionSelection.ts';
 import type { Context } from '../../shared/algorithm.ts';
-import { showTwoStepGame } from '../../shared/demos.ts';
 import { rlParams } from '../../shared/params.ts';
 import { tabulateJointActions } from '../../shared/policyView.ts';
 import {
@@ -18,7 +19,7 @@ import {
 import { defineRlLearner } from '../../shared/rlLearner.ts';
 import { GREEDY_RULES } from '../../shared/rules.ts';
 import { agentDiscount } from '../../shared/traits.ts';
-import { memberValuesScene } from '../memberValues.ts';
+import { memberValuesScene, mixerScene, readPair, teamErrorMetric } from '../memberValues.ts';
 import { activeTeams, positionInTeam, teamCount, teamReward, teamSize } from '../teams.ts';
 import {
   type Activations,
@@ -56,6 +57,7 @@ export interface QmixMemory extends QTable {
   activations: Activations;
   agentValues: Float64Array;
   gradient: Gradient;
+  teamError: RunningMean;
 }
 
 /** The global state is encoded as one active feature per member: its position and observation. */
@@ -81,6 +83,7 @@ function* createMemory(context: Context<ValuesOf<typeof params>>): Resumable<Qmi
     activations: createActivations(mixers[0]),
     agentValues: new Float64Array(size),
     gradient: createGradient(mixers[0]),
+    teamError: createRunningMean(),
   };
 }
 
@@ -117,6 +120,19 @@ function loadMixerInputs(
   });
 }
 
+/** A pair's mixer in one state, for views. `team` is the id of its first member. */
+function bindMixer(
+  memory: QmixMemory,
+  team: number,
+  state: number,
+): (first: number, second: number) => number {
+  const mixer = memory.mixers[team];
+  const features = [stateFeature(memory, 0, state), stateFeature(memory, 1, state)];
+  // The scratch space in `memory` is part of the simulation's state, which a view must not change.
+  const activations = createActivations(mixer);
+  return (first, second) => atOnce(forward(mixer, features, Float64Array.of(first, second), activations));
+}
+
 /**
  * QMIX. A mixing network combines the agents' Q-values into a team value Q_tot, and both are trained on the
  * team's TD error. The network is monotonic in each input, so agents that act greedily on their own values
@@ -136,11 +152,13 @@ export const qmix = defineRlLearner<typeof params, QmixMemory>({
   demo: {
     topic: 'cooperation',
     tagline: 'Mix the agents’ values with a monotonic network',
-    values: { epsilon: 1, gamma: 0.99, alpha: 0.2 },
+    values: { epsilon: 1, gamma: 0.99, alpha: 0.3 },
     ...showTwoStepGame({
       controls: ['learner.epsilon', 'learner.alpha', 'learner.gamma'],
       scaling: { measure: 'greedy', seconds: 2500, seeds: 2 },
-      pace: 400,
+      pace: 350,
+      window: 200,
+      ranges: { 'learner.teamError': { y: 'all' } },
     }),
   },
   params,
@@ -156,6 +174,7 @@ export const qmix = defineRlLearner<typeof params, QmixMemory>({
       action: 'Train the mixer and the members’ values on the team’s reward alone.',
     },
   },
+  metrics: [teamErrorMetric],
   init: createMemory,
   *updateJoint(memory, context, { state, action, reward, next }, checkValue) {
     const { play, values, frozen } = context;
@@ -171,6 +190,7 @@ export const qmix = defineRlLearner<typeof params, QmixMemory>({
       const { agentValues, gradient, activations } = memory;
       const features = loadMixerInputs(memory, play, team, members, state, action);
       const tdError = target - (yield* forward(memory.mixers[team], features, agentValues, activations));
+      addSample(memory.teamError, Math.abs(tdError));
       const squaredNorm = backpropagate(memory.mixers[team], features, agentValues, activations, gradient);
       // Dividing by the squared gradient norm moves Q_tot by α × tdError to first order, however steep the
       // mixer is.
@@ -188,19 +208,17 @@ export const qmix = defineRlLearner<typeof params, QmixMemory>({
       checkValue(members[0], activations.value);
     }
   },
-  scene: memberValuesScene,
+  scene(memory, { play }, agent, observations) {
+    const pair = readPair(memory, play, agent, observations);
+    return pair
+      ? mixerScene(pair, play, bindMixer(memory, pair.agents[0], pair.state))
+      : memberValuesScene(memory, play, agent, observations);
+  },
   jointValues(memory, _context, first, second, state) {
-    const mixer = memory.mixers[first];
-    const features = [stateFeature(memory, 0, state), stateFeature(memory, 1, state)];
-    // The scratch space in `memory` is part of the simulation's state, which a view must not change.
-    const activations = createActivations(mixer);
-    const values = tabulateJointActions(memory.actions, (own, other) => {
-      const q = Float64Array.of(
-        memory.q[qRow(memory, first, state) + own],
-        memory.q[qRow(memory, second, state) + other],
-      );
-      return atOnce(forward(mixer, features, q, activations));
-    });
+    const mix = bindMixer(memory, first, state);
+    const values = tabulateJointActions(memory.actions, (own, other) =>
+      mix(memory.q[qRow(memory, first, state) + own], memory.q[qRow(memory, second, state) + other]),
+    );
     return { method: 'as a nonlinear mix of a pair’s two values', values };
   },
 });

@@ -1,0 +1,66 @@
+/** The latest updates of agent 0, which show how a learner treats good and bad outcomes. */
+import type { Play } from '../../../contract/play.ts';
+import type { PlotPosition, PlotScene, SceneStyle } from '../../../contract/scene.ts';
+import { argmax } from '../shared/actionSelection.ts';
+import type { QTable } from '../shared/qTable.ts';
+import { actionNames } from '../shared/workings.ts';
+
+export interface TracedUpdate {
+  step: number;
+  /** The entry of the Q-table. */
+  index: number;
+  target: number;
+  /** The entry's value before and after the update. */
+  before: number;
+  after: number;
+}
+
+export interface TracedTable extends QTable {
+  /** Oldest first. */
+  trace: TracedUpdate[];
+}
+
+const MIN_STEPS_SHOWN = 50;
+
+export const GOOD_OUTCOME: SceneStyle = { label: 'Good reward', colour: 'green' };
+
+export function traceUpdate(trace: TracedUpdate[], length: number, update: TracedUpdate): void {
+  if (trace.push(update) > length) trace.shift();
+}
+
+/** The rewards of agent 0's best action, and the value that it has learned from them. */
+export function traceScene(
+  { trace, q, actions }: TracedTable,
+  play: Play,
+  caption: string,
+  styleOf: (update: TracedUpdate) => SceneStyle,
+): PlotScene {
+  const action = argmax(q, 0, actions);
+  const updates = trace.filter(({ index }) => index === action);
+  const [first, last] = [trace.at(0)?.step ?? 0, trace.at(-1)?.step ?? 0];
+  const numbers = trace.flatMap(({ target, after }) => [target, after]);
+  const [low, high] = [Math.min(0, ...numbers), Math.max(1, ...numbers)];
+  const margin = 0.08 * (high - low);
+  const path = updates.flatMap(({ step, before, after }): PlotPosition[] => [
+    [step, before],
+    [step, after],
+  ]);
+  return {
+    kind: 'plot',
+    label: `Agent 0’s rewards for ${actionNames(play)[action]}`,
+    caption,
+    main: true,
+    x: { label: 'Step', range: [first, Math.max(last, first + MIN_STEPS_SHOWN)] },
+    y: { label: 'Reward', range: [low - margin, high + margin] },
+    lines: [{ positions: [...path, [last, q[action]]], style: { label: 'Learned value', colour: 'ink' } }],
+    points: updates.map((update) => ({
+      name: styleOf(update).label,
+      at: [update.step, update.target],
+      style: styleOf(update),
+      size: 'small',
+    })),
+  };
+}
+
+/** In a game of one step, the target of an update is its reward, and all updates concern one state. */
+export const isOneStepGame = (play: Play): boolean => play.payoff !== null && play.stateCount() === 1;

@@ -1,0 +1,13 @@
+import type { MatrixCell } from '../../../contract/scene.ts';
+import { formatValue, textCell } from '../shared/workings.ts';
+
+export const formatShare = (share: number): string => `${Math.round(100 * share)}%`;
+
+/** A number with an arrow and a colour for its sign. */
+export function changeCell(change: number): MatrixCell {
+  const text = formatValue(Math.abs(change));
+  if (Number(text) === 0) return textCell(text);
+  return change > 0
+    ? textCell(`↑ ${text}`, { label: '', colour: 'green', pale: true })
+    : textCell(`↓ ${text}`, { label: '', colour: 'wrong', pale: true });
+}
