@@ -75,7 +75,7 @@ export const games = {
   },
   climbing: {
     label: 'Climbing game',
-    actions: '',
+    actions: 'A, B, C',
     payoffs: common([
       [11, -30, 0],
       [-30, 7, 6],
@@ -85,7 +85,7 @@ export const games = {
   },
   penalty: {
     label: 'Penalty game',
-    actions: '',
+    actions: 'A, B, C',
     payoffs: common([
       [10, 0, -10],
       [0, 2, 0],

@@ -119,8 +119,8 @@ describe('editing a payoff matrix', () => {
     const { columns } = matrix();
     const expected = texts();
     type(0, 1, 0, '42');
-    const other = { common: 42, opposite: -42, symmetric: payoffs.column[0][1] }[payoffs.symmetry];
-    expected[0][1] = `42, ${other}`.replace('-', '−');
+    const edited = { common: '42', opposite: '42, −42', symmetric: `42, ${payoffs.column[0][1]}` };
+    expected[0][1] = edited[payoffs.symmetry];
     if (payoffs.symmetry === 'symmetric') expected[1][0] = `${payoffs.row[1][0]}, 42`;
     expect(texts()).toEqual(expected);
     expect(matrix().columns).toEqual(columns);

@@ -4,22 +4,16 @@
  * summary (see observation.ts), so that tabular learners can be used.
  */
 import { defineEnvironment } from '../../../../contract/environment.ts';
-import type { SceneStyle } from '../../../../contract/scene.ts';
 import { type Field, createField, loadFood, resetField, moveAgents } from './field.ts';
 import { params, type Values } from './params.ts';
 import { countFeatures, observe, countStates, writeFeatures } from './observation.ts';
-import { DIRECTIONS } from '../../rl/gridMap.ts';
+import { ACTIVITIES, type Attempt, attemptsScene, fieldScene, recordAttempts } from './scenes.ts';
+import { DIRECTION_NAMES, DIRECTIONS } from '../../rl/gridMap.ts';
 import { recordStep, returnMetrics, type Returns, createReturns } from '../../rl/episodeReturns.ts';
 
 /** Actions after the four moves. */
 const STAY = DIRECTIONS.length;
 const LOAD = STAY + 1;
-
-const ACTIVITIES: readonly SceneStyle[] = [
-  { label: 'Moving', colour: 'blue' },
-  { label: 'Tried to load', colour: 'ochre' },
-  { label: 'Loaded food', colour: 'purple' },
-];
 
 export interface ForagingState extends Returns {
   field: Field;
@@ -31,6 +25,8 @@ export interface ForagingState extends Returns {
   collectedThisEpisode: number;
   /** Last step of each agent: 0 moved, 1 failed to load, 2 loaded. */
   activity: Uint8Array;
+  /** For scenes: the latest attempts to load food, oldest first. */
+  attempts: Attempt[];
   /** Each agent's last observation of an episode that hit the step limit, or -1 if all food was collected. */
   truncatedAt: Int32Array;
 }
@@ -123,11 +119,13 @@ export const foraging = defineEnvironment<typeof params, ForagingState>({
       spawned: 0,
       collectedThisEpisode: 0,
       activity: new Uint8Array(host.n),
+      attempts: [],
       truncatedAt: new Int32Array(host.n).fill(-1),
     };
   },
 
   actionCount: () => LOAD + 1,
+  actionNames: () => [...DIRECTION_NAMES, 'Stay', 'Load'],
   stateCount: (_state, _host, values) => countStates(values),
   sense: ({ field }, _host, values, agent) => observe(field, values, agent, field.cell[agent]),
   truncatedState: ({ truncatedAt }, _host, _values, agent) => truncatedAt[agent],
@@ -144,6 +142,7 @@ export const foraging = defineEnvironment<typeof params, ForagingState>({
       if (actions[agent] >= 0 && actions[agent] < STAY) moves[agent] = actions[agent];
       loads[agent] = actions[agent] === LOAD ? 1 : 0;
     }
+    if (host.log) recordAttempts(state.attempts, field, values.size, loads);
     // Loading is resolved before movement, from the positions at which it was chosen.
     state.collectedThisEpisode += loadFood(field, values.size, loads, rewards, values.penalty);
     moveAgents(field, values.size, moves);
@@ -172,35 +171,10 @@ export const foraging = defineEnvironment<typeof params, ForagingState>({
     },
   ],
 
-  scenes({ field, activity }, _host, { size }) {
-    const cells = new Uint8Array(size * size);
-    const levels = new Int32Array(size * size);
-    field.food.forEach((cell, item) => {
-      if (cell < 0) return;
-      cells[cell] = 1;
-      levels[cell] = field.foodLevel[item];
-    });
-    return [
-      {
-        kind: 'grid',
-        label: 'Foraging grid',
-        caption: 'the levels of adjacent loaders must add up to the food’s',
-        main: true,
-        width: size,
-        height: size,
-        cells,
-        cellKinds: ['floor', 'food'],
-        styles: { food: { label: 'Food', colour: 'green' } },
-        counts: { label: 'Level', values: levels },
-        places: field.cell.slice(),
-        agentStyles: Array.from(field.level, (level, agent) => ({
-          ...ACTIVITIES[activity[agent]],
-          glyph: String(level),
-        })),
-        placeable: [],
-      },
-    ];
-  },
+  scenes: ({ field, activity, attempts }, _host, { size }) => [
+    fieldScene(field, activity, size),
+    attemptsScene(attempts),
+  ],
 });
 
 function finishEpisode(state: ForagingState, { food }: Values): void {

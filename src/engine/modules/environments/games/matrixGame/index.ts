@@ -27,7 +27,8 @@ const EXPLOITABILITY: ScalingMeasure = {
 export const matrixGame = defineEnvironment<typeof params, MatrixGameState>({
   id: 'matrix-game',
   label: 'Matrix game',
-  summary: 'Pairs of agents repeatedly play a normal-form game, such as the prisoner’s dilemma.',
+  summary:
+    'Pairs of agents repeatedly play a normal-form game, such as a coordination game or the prisoner’s dilemma.',
   words:
     "game theory, prisoner's dilemma, IPD, stag hunt, matching pennies, Nash equilibrium, social dilemma, cooperation",
   source: 'Claus & Boutilier, AAAI 1998; Fudenberg & Levine, The Theory of Learning in Games, 1998.',

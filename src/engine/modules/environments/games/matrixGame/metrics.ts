@@ -88,8 +88,8 @@ export const metrics: readonly Metric<MatrixGameState, Values>[] = [
   },
   {
     id: 'firstAction',
-    label: 'Agent 0’s use of action 1',
-    short: 'Use of action 1',
+    label: 'Share of the first action',
+    short: 'First action',
     unit: '%',
     help: 'The share of the first action, such as Heads or Rock, in the strategy of agent 0, if pairs are fixed.',
     read: (_state, host, values) => 100 * (readPairs(host, values, 1).at(0)?.[0][0] ?? NaN),

@@ -1,28 +1,37 @@
 import type { Host } from '../../../../contract/host.ts';
-import type { MatrixScene, Scene, TableScene } from '../../../../contract/scene.ts';
+import type { MatrixScene, Scene, SceneStyle, TableScene } from '../../../../contract/scene.ts';
 import type { Values } from './params.ts';
-import { describeAsCustom, listFields, nameActions } from './payoffs.ts';
+import { describeAsCustom, findSymmetry, listFields, nameActions } from './payoffs.ts';
 import type { MatrixGameState } from './state.ts';
 import { strategyScenes } from './strategies.ts';
 
+const JUST_PLAYED: SceneStyle = { label: 'Just played', colour: 'blue', pale: true };
+
 function payoffScene(state: MatrixGameState, values: Values, names: readonly string[]): MatrixScene {
-  const { row, column, actionCount, latestJointCounts } = state;
+  const { row, column, actionCount, latestJointCounts, partner } = state;
   const games = latestJointCounts.reduce((sum, count) => sum + count, 0);
+  const isShared = findSymmetry(values) === 'common';
   return {
     kind: 'matrix',
     label: 'Payoffs',
-    caption: 'row player, column player',
-    valueLabel: 'Share of the latest games (%)',
+    caption: isShared ? 'the same for both players' : 'row player, column player',
+    valueLabel: 'Pairs that just played it (%)',
     valueRange: [0, 100],
-    minWidth: 60 + 55 * row[0].length,
+    minWidth: 60 + (isShared ? 36 : 55) * row[0].length,
     columns: names.slice(0, row[0].length),
     rows: row.map((payoffs, i) => ({
       label: names[i],
-      cells: payoffs.map((payoff, j) => ({
-        text: `${payoff}, ${column[i][j]}`.replaceAll('-', '−'),
-        value: games > 0 ? (100 * latestJointCounts[i * actionCount + j]) / games : 0,
-        fields: listFields(values, i, j),
-      })),
+      cells: payoffs.map((payoff, j) => {
+        const played = latestJointCounts[i * actionCount + j];
+        return {
+          text: (isShared ? `${payoff}` : `${payoff}, ${column[i][j]}`).replaceAll('-', '−'),
+          // A single pair needs no colour scale.
+          ...(partner.length > 3
+            ? { value: (100 * played) / Math.max(1, games) }
+            : played > 0 && { style: JUST_PLAYED }),
+          fields: listFields(values, i, j),
+        };
+      }),
     })),
     settings: describeAsCustom(state, values),
   };

@@ -9,8 +9,11 @@ import type {
   Scene,
   SceneStyle,
 } from '../../../../contract/scene.ts';
+import { gradientLines } from './gradient.ts';
 import type { Values } from './params.ts';
 import type { MatrixGameState } from './state.ts';
+
+type Strategy = NonNullable<PolicyView['strategy']>;
 
 const MAX_PAIRS = 16;
 const MAX_AGENTS_LISTED = 6;
@@ -23,11 +26,11 @@ const PLAYERS: readonly SceneStyle[] = [
   { label: 'Row player', colour: 'purple' },
   { label: 'Column player', colour: 'ochre' },
 ];
-const FIRST_PAIR: SceneStyle = { label: 'First pair and its path', colour: 'purple' };
+const FIRST_PAIR: SceneStyle = { label: 'Agents 0 and 1', colour: 'purple' };
 const OTHER_PAIR: SceneStyle = { label: 'Other pairs', colour: 'purple', pale: true };
 const PREFERRED: SceneStyle = { label: 'Preferred action', colour: 'purple' };
 const OTHER_ACTION: SceneStyle = { label: '', colour: 'grey', pale: true };
-const EQUILIBRIUM: SceneStyle = { label: 'Mixed equilibrium', colour: 'ink', glyph: '+' };
+const EQUILIBRIUM: SceneStyle = { label: 'Nash equilibrium', colour: 'ink', glyph: '+' };
 
 const readPolicy = (host: Host, agent: number): PolicyView | null => host.policy(agent, Int32Array.of(0));
 
@@ -68,14 +71,23 @@ function isUniformEquilibrium({ row, column }: MatrixGameState): boolean {
 }
 
 const markEquilibrium = (at: PlotPosition | null): PlotPoint[] =>
-  at ? [{ name: EQUILIBRIUM.label, at, style: EQUILIBRIUM }] : [];
+  at ? [{ name: EQUILIBRIUM.label, at, style: EQUILIBRIUM, size: 'large' }] : [];
+
+/** The corners of the square from which neither player gains by switching. */
+const markPureEquilibria = ({ row, column }: MatrixGameState): PlotPoint[] =>
+  [0, 1].flatMap((i) =>
+    [0, 1].flatMap((j) => {
+      const isStable = row[i][j] >= row[1 - i][j] && column[i][j] >= column[i][1 - j];
+      return markEquilibrium(isStable ? [100 * (1 - i), 100 * (1 - j)] : null);
+    }),
+  );
 
 /** With two actions each, a pair is one point in a square. */
 function squareScene(
   state: MatrixGameState,
   strategies: readonly number[][][],
   names: readonly string[],
-  shareLabel: string,
+  { label: shareLabel, followsGradient }: Strategy,
 ): PlotScene {
   const locate = ([first, second]: number[][]): PlotPosition => [100 * first[0], 100 * second[0]];
   const pairs = strategies.map(
@@ -91,17 +103,23 @@ function squareScene(
     label: 'Mixed strategies',
     caption: `${shareLabel.toLowerCase()} of ${names[0]}`,
     main: true,
+    isFallback: true,
     aspect: 1,
     x: { label: 'Row player', unit: '%', range: [0, 100] },
     y: { label: 'Column player', unit: '%', range: [0, 100] },
     lines: [
+      ...(followsGradient ? gradientLines(state, pairs[0].at, PLAYERS) : []),
       {
         positions: [...state.trail.map(locate), pairs[0].at],
         style: { ...FIRST_PAIR, label: '' },
         look: 'thin',
       },
     ],
-    points: [...markEquilibrium(findMixedEquilibrium(state)), ...pairs.reverse()],
+    points: [
+      ...markPureEquilibria(state),
+      ...markEquilibrium(findMixedEquilibrium(state)),
+      ...pairs.reverse(),
+    ],
   };
 }
 
@@ -125,8 +143,9 @@ function triangleScene(
   return {
     kind: 'plot',
     label: 'Mixed strategies',
-    caption: `first pair, by ${shareLabel.toLowerCase()}`,
+    caption: `agents 0 and 1, by ${shareLabel.toLowerCase()}`,
     main: true,
+    isFallback: true,
     aspect: 1,
     x: { range: [-0.06, 1.06] },
     y: { range: [-0.13, 0.99] },
@@ -171,6 +190,7 @@ function actionsScene(host: Host, names: readonly string[], shareLabel?: string)
     label: shareLabel ? 'Mixed strategies' : 'Learned values',
     ...(rows.length < host.n && { caption: `first ${rows.length} of ${host.n} agents` }),
     main: true,
+    isFallback: true,
     rowTitle: 'Agent',
     columns: names,
     minWidth: 60 + 50 * names.length,
@@ -188,7 +208,7 @@ export function strategyScenes(
   if (!view?.strategy) return view?.values ? [actionsScene(host, names)] : [];
   const { label } = view.strategy;
   const size = state.row.length === state.row[0].length ? state.actionCount : 0;
-  if (size === 2) return [squareScene(state, readPairs(host, values), names, label)];
+  if (size === 2) return [squareScene(state, readPairs(host, values), names, view.strategy)];
   return [
     size === 3
       ? triangleScene(state, readPairs(host, values), names, label)

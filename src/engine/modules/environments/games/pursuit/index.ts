@@ -7,7 +7,7 @@ import { perAgent } from '../../../../contract/channel.ts';
 import { defineEnvironment } from '../../../../contract/environment.ts';
 import { DIRECTIONS } from '../../rl/gridMap.ts';
 import { recordStep, returnMetrics, createReturns } from '../../rl/episodeReturns.ts';
-import { countKnowledge, knowledgeMetrics } from './knowledge.ts';
+import { countKnowledge, knowledgeMetrics, reportsMetric } from './knowledge.ts';
 import { countStates, nearestVisiblePrey, observe, observeWithReport } from './observation.ts';
 import { params } from './params.ts';
 import { countHunters, markCaptors, nextCell, repositionAll, repositionCaptors } from './rules.ts';
@@ -27,21 +27,27 @@ export const pursuit = defineEnvironment<typeof params, PursuitState>({
   demo: {
     topic: 'cooperation',
     tagline: 'Hunters that see only nearby cells chase a prey',
-    values: { size: 7, depth: 2 },
+    values: { size: 7, depth: 2, captors: 'two', senses: 'shared' },
     scenario: {
-      agents: 3,
-      learner: { id: 'q-learning', alpha: 0.5, gamma: 0.9, exploration: 'boltzmann', temperature: 0.1 },
+      agents: 4,
+      learner: {
+        id: 'q-learning',
+        alpha: 0.5,
+        gamma: 0.9,
+        exploration: 'boltzmann',
+        temperature: 0.1,
+        tables: 'common',
+      },
     },
     view: {
       main: 'environment',
-      panel: 'Pursuit',
-      charts: ['environment.meanSteps', 'environment.episodes'],
-      controls: ['environment.depth', 'environment.size', 'environment.captors'],
+      charts: ['environment.meanSteps', 'environment.reports'],
+      controls: ['environment.senses', 'environment.depth', 'environment.size', 'environment.captors'],
       xAxis: 'learner.rounds',
-      pace: 6,
+      pace: 4,
       start: 3000,
-      duration: 3500,
-      window: 500,
+      duration: 3400,
+      window: 1000,
     },
   },
   params,
@@ -84,6 +90,7 @@ export const pursuit = defineEnvironment<typeof params, PursuitState>({
       read: ({ episodes, totalSteps }) => (episodes[0] > 0 ? totalSteps[0] / episodes[0] : 0),
     },
     ...knowledgeMetrics,
+    reportsMetric,
   ],
   warnings: ({ n }, values) => {
     const warnings: string[] = [];

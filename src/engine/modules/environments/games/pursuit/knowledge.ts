@@ -30,3 +30,17 @@ export const knowledgeMetrics = PHASES.map(
     read: ({ episodes, totalKnowledge }) => (episodes[0] > 0 ? totalKnowledge[source] / episodes[0] : 0),
   }),
 );
+
+const countSteps = ({ totalKnowledge }: PursuitState): number =>
+  totalKnowledge.reduce((sum, steps) => sum + steps);
+
+export const reportsMetric: Metric<PursuitState> = {
+  id: 'reports',
+  label: 'Hunting on a partner’s report',
+  short: 'Following reports',
+  unit: '%',
+  help: 'Share of the steps of completed episodes in which a hunter knew of the prey only from another hunter.',
+  count: ({ episodes }) => episodes[0],
+  weight: countSteps,
+  read: (state) => (100 * state.totalKnowledge[TOLD]) / Math.max(1, countSteps(state)),
+};

@@ -20,7 +20,7 @@ import {
   STAND,
 } from './rules.ts';
 import { recordStep, returnMetrics, type Returns, createReturns } from '../../rl/episodeReturns.ts';
-import { fieldScene } from './scenes.ts';
+import { fieldScene, scoreScene } from './scenes.ts';
 
 const params = {
   draw: number({
@@ -165,9 +165,10 @@ export const soccer = defineEnvironment<typeof params, SoccerState>({
   }),
   warnings: ({ n }) => (n % 2 === 1 ? ['agents: the number is odd, so one agent has no opponent.'] : []),
 
-  scenes({ games, won, lost }, { n }, _values, agent) {
+  scenes({ games, won, lost, drawn }, host, _values, agent) {
     const pair = agent >> 1;
-    return games[pair] ? [fieldScene(games[pair], n, 2 * pair, `${won[pair]}–${lost[pair]}`)] : [];
+    if (!games[pair]) return [];
+    return [fieldScene(games[pair], host, 2 * pair), scoreScene([won[pair], lost[pair]], drawn[pair])];
   },
 
   init(host) {
@@ -182,6 +183,7 @@ export const soccer = defineEnvironment<typeof params, SoccerState>({
   },
 
   actionCount: () => MOVES.length,
+  actionNames: () => ['Up', 'Right', 'Down', 'Left', 'Stand'],
   stateCount: () => STATE_COUNT,
   sense: ({ games }, host, _values, agent) =>
     agent < 2 * countPairs(host.n) ? encodeState(games[agent >> 1], agent % 2 === 0 ? 0 : 1) : -1,

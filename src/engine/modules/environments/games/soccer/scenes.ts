@@ -1,17 +1,23 @@
-import type { GridScene, SceneStyle } from '../../../../contract/scene.ts';
-import { COLUMNS, type Game, GOAL_ROWS, ROWS } from './rules.ts';
+import type { Host } from '../../../../contract/host.ts';
+import type { BarsScene, GridArrow, GridScene, SceneStyle } from '../../../../contract/scene.ts';
+import { COLUMNS, encodeState, type Game, GOAL_ROWS, MOVES, type Player, ROWS } from './rules.ts';
 
 /** The field has a column for the goal at each end. */
 const WIDTH = COLUMNS + 2;
 const CELL_KINDS = ['floor', 'outside', 'left goal', 'right goal'];
 
+/** A move has an arrow if it is likelier than in an even mix, allowing for rounding. */
+const MIN_MOVE_CHANCE = 1 / MOVES.length + 0.01;
+
 const PLAYERS: readonly SceneStyle[] = [
-  { label: 'Player 1', colour: 'purple' },
-  { label: 'Player 2', colour: 'ochre' },
+  { label: 'Player 1, attacking left', colour: 'purple' },
+  { label: 'Player 2, attacking right', colour: 'ochre' },
 ];
-const GOALS: Readonly<Record<string, SceneStyle>> = {
-  'left goal': { ...PLAYERS[0], label: 'Player 1 scores here', pale: true },
-  'right goal': { ...PLAYERS[1], label: 'Player 2 scores here', pale: true },
+const LIKELY_MOVE: SceneStyle = { label: 'Likely move', colour: 'ink' };
+const CELL_STYLES: Readonly<Record<string, SceneStyle>> = {
+  floor: { label: '', colour: 'green', pale: true },
+  'left goal': { label: '', colour: 'grey', pale: true, glyph: 'Goal' },
+  'right goal': { label: '', colour: 'grey', pale: true, glyph: 'Goal' },
 };
 
 function findCellKind(cell: number): string {
@@ -21,26 +27,53 @@ function findCellKind(cell: number): string {
   return column === 0 ? 'left goal' : 'right goal';
 }
 
+const placeOf = (cell: number): number => Math.floor(cell / COLUMNS) * WIDTH + (cell % COLUMNS) + 1;
+
+function likelyMoves(game: Game, host: Host, first: number, player: Player): GridArrow[] {
+  const chances = host.policy(first + player, Int32Array.of(encodeState(game, player)))?.chances;
+  const from = placeOf(game.cells[player]);
+  return MOVES.flatMap(([dx, dy], action) => {
+    const to = from + dy * WIDTH + dx;
+    const isOnField = to >= 0 && to < WIDTH * ROWS && findCellKind(to) !== 'outside';
+    return chances && chances[action] > MIN_MOVE_CHANCE && isOnField
+      ? [{ from, to, style: LIKELY_MOVE }]
+      : [];
+  });
+}
+
 /** Every pair has its own field, so only one pair is placed. `first` is its first agent. */
-export function fieldScene(game: Game, n: number, first: number, score: string): GridScene {
-  const places = new Int32Array(n).fill(-1);
+export function fieldScene(game: Game, host: Host, first: number): GridScene {
+  const places = new Int32Array(host.n).fill(-1);
   const agentStyles = new Array<SceneStyle | undefined>(first).fill(undefined);
   game.cells.forEach((cell, player) => {
-    places[first + player] = Math.floor(cell / COLUMNS) * WIDTH + (cell % COLUMNS) + 1;
-    agentStyles[first + player] = { ...PLAYERS[player], glyph: game.ball === player ? '●' : '' };
+    places[first + player] = placeOf(cell);
+    agentStyles[first + player] = { ...PLAYERS[player], glyph: game.ball === player ? 'Ball' : '' };
   });
   return {
     kind: 'grid',
     label: 'Field',
-    caption: `score ${score}, and ● has the ball`,
+    caption: 'running into the opponent loses the ball',
     main: true,
     width: WIDTH,
     height: ROWS,
     cells: Uint8Array.from({ length: WIDTH * ROWS }, (_, cell) => CELL_KINDS.indexOf(findCellKind(cell))),
     cellKinds: CELL_KINDS,
-    styles: GOALS,
+    styles: CELL_STYLES,
     places,
     agentStyles,
+    arrows: [...likelyMoves(game, host, first, 0), ...likelyMoves(game, host, first, 1)],
     placeable: [],
   };
 }
+
+export const scoreScene = (goals: readonly [number, number], draws: number): BarsScene => ({
+  kind: 'bars',
+  label: 'Score',
+  main: true,
+  yields: true,
+  isFooter: true,
+  bars: [
+    ...PLAYERS.map(({ colour }, player) => ({ label: `Player ${player + 1}`, value: goals[player], colour })),
+    { label: 'Draws', value: draws, colour: 'grey' },
+  ],
+});

@@ -26,6 +26,8 @@ export interface JunctionState extends Returns {
   finished: number;
   failed: number;
   collisions: number;
+  /** For scenes: the steps since the latest collision, by cell. */
+  sinceCollision: Float64Array;
   /** Cars that have left the grid, and their total time on it. */
   trips: number;
   travelSteps: number;
@@ -53,8 +55,8 @@ export const trafficJunction = defineEnvironment<typeof params, JunctionState>({
       controls: ['environment.arrival', 'agents', 'environment.senses'],
       xAxis: 'learner.rounds',
       pace: 4,
-      start: 1500,
-      duration: 1800,
+      start: 1000,
+      duration: 1400,
       window: 300,
     },
   },
@@ -150,6 +152,7 @@ export const trafficJunction = defineEnvironment<typeof params, JunctionState>({
     finished: 0,
     failed: 0,
     collisions: 0,
+    sinceCollision: new Float64Array(Number(values.size) * Number(values.size)).fill(Infinity),
     trips: 0,
     travelSteps: 0,
     truncatedAt: new Int32Array(host.n).fill(-1),
@@ -157,6 +160,7 @@ export const trafficJunction = defineEnvironment<typeof params, JunctionState>({
   begin: (state, host, values) => spawnCars(state.cars, host, values),
 
   actionCount: () => 2,
+  actionNames: () => ['Brake', 'Drive'],
   stateCount: ({ cars }, _host, values) => countStates(cars.size, values),
   sense: ({ cars }, _host, values, agent) => observeCar(cars, values, agent),
   truncatedState: ({ truncatedAt }, _host, _values, agent) => truncatedAt[agent],
@@ -179,6 +183,7 @@ export const trafficJunction = defineEnvironment<typeof params, JunctionState>({
       state.travelSteps += cars.age[agent];
     }
     const collisions = markCollisions(cars);
+    ageCollisions(state);
     state.collisions += collisions;
     state.hadCollision ||= collisions > 0;
     state.episodeStep += 1;
@@ -204,7 +209,7 @@ export const trafficJunction = defineEnvironment<typeof params, JunctionState>({
     ];
   },
 
-  scenes: ({ cars }) => [junctionScene(cars)],
+  scenes: ({ cars, sinceCollision }) => [junctionScene(cars, sinceCollision)],
 });
 
 /** Spawns a car at each free entry with the arrival probability, driven by a random waiting agent. */
@@ -224,6 +229,13 @@ function spawnCars(cars: Cars, host: Host, values: Values): void {
     cars.age[agent] = 0;
     cars.braked[agent] = 0;
   }
+}
+
+function ageCollisions({ cars, sinceCollision }: JunctionState): void {
+  for (let cell = 0; cell < sinceCollision.length; cell++) sinceCollision[cell] += 1;
+  cars.collided.forEach((hasCollided, agent) => {
+    if (hasCollided) sinceCollision[cellOf(cars, pathsFor(cars.size), agent)] = 0;
+  });
 }
 
 function finishEpisode(state: JunctionState): void {

@@ -7,6 +7,7 @@ export const FIRST_STEP = 0;
 export const GAME_A = 1;
 export const GAME_B = 2;
 export const STAGES = 3;
+export const STAGE_NAMES = ['step 1', 'game A', 'game B'];
 
 const payoffTable = (label: string, help: string, defaults: readonly (readonly number[])[]) =>
   table({

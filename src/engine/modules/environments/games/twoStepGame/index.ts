@@ -16,6 +16,7 @@ import {
   listPayoffs,
   params,
   payoff,
+  STAGE_NAMES,
   STAGES,
   type Values,
 } from './game.ts';
@@ -45,6 +46,7 @@ export const twoStepGame = defineEnvironment<typeof params, State>({
     scenario: { agents: 16, learner: { id: 'qmix', alpha: 0.2, epsilon: 1, gamma: 0.99 } },
     view: {
       main: 'environment',
+      panel: 'Game tree',
       charts: ['environment.coordinationValue', 'environment.greedy'],
       controls: ['learner.epsilon', 'learner.alpha', 'environment.risky'],
       scaling: { measure: 'greedy', seconds: 2500, seeds: 2 },
@@ -121,7 +123,9 @@ export const twoStepGame = defineEnvironment<typeof params, State>({
   }),
 
   actionCount: () => ACTIONS,
+  actionNames: () => ['1', '2'],
   stateCount: () => STAGES,
+  stateName: (_state, _host, _values, stage) => STAGE_NAMES[stage],
   sense: (state, host, _values, agent) => (findPartner(agent, host.n) < 0 ? -1 : state.stage[agent]),
   partner: (_state, host, _values, agent) => findPartner(agent, host.n),
 

@@ -1,6 +1,7 @@
 import type { Host } from '../../../../contract/host.ts';
-import type { MatrixCell, MatrixScene } from '../../../../contract/scene.ts';
+import type { MatrixCell, MatrixScene, Scene } from '../../../../contract/scene.ts';
 import { ACTIONS, findGreedyOutcome, GAME_A, GAME_B, payoff, type Values } from './game.ts';
+import { treeScene } from './tree.ts';
 
 /** Learned values are averaged over at most this many pairs, because they are read in every frame. */
 const MAX_PAIRS = 16;
@@ -40,14 +41,18 @@ function truePayoffScene(values: Values): MatrixScene {
   const actions = Array.from({ length: ACTIONS }, (_, action) => action);
   const tabulate = (stage: number): number[][] =>
     actions.map((row) => actions.map((column) => payoff(values, stage, row, column)));
-  return { ...scene, settings: Object.fromEntries(GAMES.map(({ stage, path }) => [path, tabulate(stage)])) };
+  return {
+    ...scene,
+    caption: 'step 1 picks a game, step 2 a cell',
+    settings: Object.fromEntries(GAMES.map(({ stage, path }) => [path, tabulate(stage)])),
+  };
 }
 
 /** The true payoffs, and the learner's estimates of them with the outcome that most pairs would choose. */
-export function payoffScenes(host: Host, values: Values): MatrixScene[] {
+export function payoffScenes(host: Host, values: Values): Scene[] {
   const truth = truePayoffScene(values);
   const method = host.n > 1 ? host.jointValues(0, 1, GAME_A)?.method : undefined;
-  if (!method) return [truth];
+  if (!method) return [truth, treeScene(truth)];
   const pairs = Math.min(MAX_PAIRS, Math.floor(host.n / 2));
   const offsetOf = (stage: number): number => (stage - GAME_A) * JOINT_ACTIONS.length;
   const sums = new Float64Array(GAMES.length * JOINT_ACTIONS.length);
@@ -80,5 +85,5 @@ export function payoffScenes(host: Host, values: Values): MatrixScene[] {
       ...(isChosen && { mark: 'Chosen by most pairs' }),
     };
   });
-  return [truth, { ...learned, caption: method }];
+  return [truth, { ...learned, caption: method }, treeScene(truth, learned)];
 }

@@ -1,0 +1,56 @@
+/** The payoff gradient of a 2 × 2 game, in the square of the two players' probabilities of their first actions. */
+import type { PlotLine, PlotPosition, SceneStyle } from '../../../../contract/scene.ts';
+import type { MatrixGameState } from './state.ts';
+
+const FIELD: SceneStyle = { label: 'Payoff gradient', colour: 'grey' };
+/** Positions and lengths are in percentage points. */
+const FIELD_POSITIONS = [8, 22, 36, 50, 64, 78, 92];
+const FIELD_LENGTH = 9;
+const PLAYER_LENGTH = 45;
+const HEAD_LENGTH = 2.5;
+
+/** What each player gains by its first action over its second. */
+function findGradient({ row, column }: MatrixGameState, [x, y]: PlotPosition): PlotPosition {
+  const [p, q] = [x / 100, y / 100];
+  return [
+    q * (row[0][0] - row[1][0]) + (1 - q) * (row[0][1] - row[1][1]),
+    p * (column[0][0] - column[0][1]) + (1 - p) * (column[1][0] - column[1][1]),
+  ];
+}
+
+/** A shaft and two barbs, as one line. */
+function traceArrow([x, y]: PlotPosition, dx: number, dy: number): PlotPosition[] {
+  const head = HEAD_LENGTH / Math.max(HEAD_LENGTH, Math.sqrt(dx * dx + dy * dy));
+  const tip = [x + dx, y + dy] as const;
+  const barb = (side: number): PlotPosition => [
+    tip[0] - head * (dx + side * dy),
+    tip[1] - head * (dy - side * dx),
+  ];
+  return [[x, y], tip, barb(0.6), tip, barb(-0.6)];
+}
+
+/** The whole field, and each player's own part of it at the pair's position. */
+export function gradientLines(
+  state: MatrixGameState,
+  pair: PlotPosition,
+  players: readonly SceneStyle[],
+): PlotLine[] {
+  const steepest = Math.max(
+    ...[0, 100].flatMap((corner) => findGradient(state, [corner, corner]).map(Math.abs)),
+  );
+  if (steepest === 0) return [];
+  const scaled = (at: PlotPosition, length: number): number[] =>
+    findGradient(state, at).map((slope) => (length * slope) / steepest);
+  const field = FIELD_POSITIONS.flatMap((x) =>
+    FIELD_POSITIONS.map((y): PlotLine => {
+      const [dx, dy] = scaled([x, y], FIELD_LENGTH);
+      return { positions: traceArrow([x - dx / 2, y - dy / 2], dx, dy), style: FIELD, look: 'thin' };
+    }),
+  );
+  const [dx, dy] = scaled(pair, PLAYER_LENGTH);
+  const own = [traceArrow(pair, dx, 0), traceArrow(pair, 0, dy)].map((positions, player) => ({
+    positions,
+    style: { ...players[player], label: `${players[player].label}’s part` },
+  }));
+  return [...field, ...own];
+}
