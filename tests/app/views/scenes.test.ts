@@ -17,6 +17,7 @@ import type { Size } from '../../../src/app/views/drawing/draw/surface.ts';
 import { textWidth } from '../../../src/app/views/drawing/draw/text.ts';
 import { drawPanels, overviewPanels } from '../../../src/app/views/environment/draw/layout.ts';
 import { environmentPanels } from '../../../src/app/views/environment/draw/panels.ts';
+import { SteadyLegend } from '../../../src/app/views/environment/draw/steadyLegend.ts';
 import { gossip } from '../session/helpers.ts';
 import { capture, palette } from './helpers.ts';
 
@@ -203,9 +204,24 @@ describe('scenes', () => {
     expect(result.legend).toContainEqual(expect.objectContaining({ label: 'Wrong', mark: 'arrow' }));
   });
 
+  it('leaves out the panels that yield one by one, from the first', () => {
+    const scenes = ['First', 'Second', 'Third'].map((label, i) => ({
+      ...payoffs(label, 8),
+      minWidth: 300,
+      yields: i !== 1,
+    }));
+    const titles = (height: number) =>
+      draw(scenes, [], { width: 300, height }).panels.map(({ title }) => title);
+    expect([220, 150, 80].map(titles)).toEqual([
+      ['First', 'Second', 'Third'],
+      ['Second', 'Third'],
+      ['Second'],
+    ]);
+  });
+
   it('shades the matrices of compared runs on one scale', () => {
     const { legend } = draw([payoffs('Learned', 3)], [payoffs('True', 8)]).result;
-    expect(legend.map(({ label }) => label)).toEqual(['Payoff: 0 to 8', 'Chosen']);
+    expect(legend.map(({ label }) => label)).toEqual(['Chosen', 'Payoff: 0 to 8']);
   });
 
   it('scales items, schedules and bars to the largest of the compared runs', () => {
@@ -224,5 +240,32 @@ describe('scenes', () => {
     const running = { ...schedule(5), schedules: [{ ...unfinished, finish: undefined }] };
     const dashes = (other: Scene) => draw([running], [other]).paths.filter(({ dash }) => dash).length;
     expect([dashes(running), dashes(schedule(4))]).toEqual([0, 1]);
+  });
+});
+
+describe('the legend of scenes', () => {
+  /** Each picture is a string with a letter per entry, and so is the result. */
+  function play(pictures: string[], isPlaying: boolean, times = range(pictures.length)): string | undefined {
+    const legend = new SteadyLegend();
+    const shown = pictures.map((picture, i) => {
+      const items = Array.from(picture, (label) => ({ label, mark: 'box', colour: 'blue' }) as const);
+      return legend.update(items, times[i], isPlaying).map(({ label }) => label);
+    });
+    return shown.at(-1)?.join('');
+  }
+
+  it('puts a new entry in its place among the others', () => {
+    expect(play(['ac', 'abc'], true)).toBe('abc');
+  });
+
+  it('drops an entry whose marks have gone, at once if paused and otherwise after a while', () => {
+    expect(play(['ab', 'a'], false)).toBe('a');
+    expect(play(['ab', 'a'], true)).toBe('ab');
+    expect(play(['ab', ...range(20).map(() => 'a')], true)).toBe('a');
+  });
+
+  it('keeps an entry whose marks come and go, but not one that a rewind brought back', () => {
+    expect(play(['ab', 'a', 'ab', ...range(20).map(() => 'a')], true)).toBe('ab');
+    expect(play(['ab', 'a', 'ab', 'a'], false, [0, 5, 0, 5])).toBe('a');
   });
 });

@@ -1,14 +1,14 @@
 import { type ReactNode, useRef, useState } from 'react';
 import { explainFailure, type Failure, findPreviousFailure } from '../../session/failures.ts';
 import { CanvasSurface } from '../drawing/draw/canvasSurface.ts';
-import { LegendHistory } from '../drawing/draw/legend.ts';
 import { Memo } from '../drawing/draw/memo.ts';
-import { blankSurface, contains, type Point } from '../drawing/draw/surface.ts';
+import { blankSurface, contains, type Point, type Size } from '../drawing/draw/surface.ts';
 import { measureMinHeight } from './draw/arrange.ts';
 import { drawPanels, overviewPanels } from './draw/layout.ts';
 import type { HitArea, Panel } from './draw/panel.ts';
 import { hasTimeAxis } from './draw/availability.ts';
 import { environmentPanels, playbackSecondsShown } from './draw/panels.ts';
+import { SteadyLegend } from './draw/steadyLegend.ts';
 import { type ExportableFigure, exportSize } from '../export/draw/figure.ts';
 import { explanationPanels } from '../failure/panels.ts';
 import { describeFailure } from '../failure/sentences.ts';
@@ -27,6 +27,8 @@ import type { SceneEditors } from './editorProps.ts';
 import { useSceneEditor } from './useSceneEditor.tsx';
 
 const OVERVIEW = 'Overview';
+/** On a phone, the view grows up to this height to hold its main panels. */
+const MAX_PHONE_HEIGHT = 380;
 
 interface EnvironmentViewProps extends RunViewProps {
   /** The title of the one panel to show, where the run has it. It replaces the view's own choice. */
@@ -54,7 +56,7 @@ export function EnvironmentView(props: EnvironmentViewProps): ReactNode {
     null,
   );
   const [announcement, announce] = useState('');
-  const [legend] = useState(() => new Memo<LegendHistory>());
+  const [legend] = useState(() => new Memo<SteadyLegend>());
 
   const timeWindow = useTimeWindow(props, canvas, playbackSecondsShown(data), hasTimeAxis(data));
 
@@ -65,11 +67,10 @@ export function EnvironmentView(props: EnvironmentViewProps): ReactNode {
     const context = { ...timeWindow.read(), data, peers, palette, agent: selectedAgent(selection, data.n) };
     return failure ? explanationPanels(context, failure, size) : environmentPanels(context);
   };
-  const shownPanels = (): Panel[] => {
-    const panels = allPanels();
+  const shownPanels = (panels = allPanels(), room: Size = size): Panel[] => {
     if (failure) return panels;
     const chosen = panels.find((panel) => panel.title === choice);
-    const shown = chosen ? [chosen] : overviewPanels(panels, size);
+    const shown = chosen ? [chosen] : overviewPanels(panels, room);
     const edited = panels.find((panel) => panel.title === editor.edited?.label);
     // A map or a workflow is painted alone, so that its cells are large and stay in place.
     return edited && (editor.edited?.kind !== 'matrix' || !shown.includes(edited)) ? [edited] : shown;
@@ -80,26 +81,30 @@ export function EnvironmentView(props: EnvironmentViewProps): ReactNode {
     clock,
     size,
     paint(element, ratio) {
-      const panels = shownPanels();
+      const all = allPanels();
+      const panels = shownPanels(all);
       const { areas: drawn, ...rest } = drawPanels(
         new CanvasSurface(element, size, ratio),
         palette,
         panels,
         size,
       );
-      element.parentElement?.style.setProperty(
-        '--stack-height',
-        `${measureMinHeight(panels, size.width) * size.scale}px`,
-      );
+      const setHeight = (name: string, some: readonly Panel[]): void =>
+        element.parentElement?.style.setProperty(
+          name,
+          `${measureMinHeight(some, size.width) * size.scale}px`,
+        );
+      setHeight('--stack-height', panels);
+      setHeight('--phone-height', shownPanels(all, { ...size, height: MAX_PHONE_HEIGHT }));
       areas.current = drawn;
       editor.track(drawn, size.scale);
-      return () =>
-        legend
-          .get(
-            [data, palette, choice, failure, editor.edited?.label, panels.length],
-            () => new LegendHistory(),
-          )
-          .extend(rest);
+      return () => {
+        const steady = legend.get(
+          [data, palette, choice, failure, editor.edited?.label],
+          () => new SteadyLegend(),
+        );
+        return { ...rest, legend: steady.update(rest.legend, clock.time, clock.status.getState().playing) };
+      };
     },
   });
 

@@ -138,6 +138,12 @@ export interface PictureSummary {
   note?: string;
 }
 
+/** Groups the entries by mark. Boxes are in alphabetical order, since that of their appearance changes. */
+export const sortLegend = (items: readonly LegendItem[]): LegendItem[] =>
+  items.toSorted(
+    (a, b) => a.mark.localeCompare(b.mark) || (a.mark === 'box' ? a.label.localeCompare(b.label) : 0),
+  );
+
 /** Keeps legend items once they have appeared, so that the legend and the picture above it do not keep resizing. */
 export class LegendHistory {
   private readonly items = new Map<string, LegendItem>();
@@ -146,11 +152,6 @@ export class LegendHistory {
     // A ramp's label changes with its range.
     for (const item of summary.legend)
       this.items.set(item.mark === 'ramp' ? 'ramp' : `${item.mark} ${item.label}`, item);
-    return {
-      ...summary,
-      legend: [...this.items.values()].sort(
-        (a, b) => a.mark.localeCompare(b.mark) || (a.mark === 'box' ? a.label.localeCompare(b.label) : 0),
-      ),
-    };
+    return { ...summary, legend: sortLegend([...this.items.values()]) };
   }
 }

@@ -7,7 +7,7 @@ import type { Panel } from './panel.ts';
 const PANEL_GAP = 8;
 const MAX_PANEL_GAP = 28;
 const COLUMN_GAP = 20;
-/** The shares of the height that a footer always has, and that it may have if the other panels leave room. */
+/** The shares of the height that a footer usually has, and that it may have if the other panels leave room. */
 const FOOTER_SHARE = 0.2;
 const MAX_FOOTER_SHARE = 0.32;
 /** Panels that could stand side by side are stacked only if they then cover this many times the area. */
@@ -87,13 +87,14 @@ function sizeRows(panels: readonly Panel[], size: Size): [rows: Row[], heights: 
   }
   const [footer] = stack(panels.slice(-1), size);
   const heightAt = (share: number): number => clamp(share * size.height, footer.minHeight, footer.maxHeight);
-  const height = size.height - footer.headingHeight - heightAt(FOOTER_SHARE) - PANEL_GAP;
-  const rows = chooseRows(panels.slice(0, -1), { ...size, height });
-  const spare = Math.max(0, height - measureRows(rows, 'maxHeight') - MAX_PANEL_GAP);
-  const footerHeight = Math.min(heightAt(FOOTER_SHARE) + spare, heightAt(MAX_FOOTER_SHARE));
+  const room = size.height - footer.headingHeight - PANEL_GAP;
+  const rows = chooseRows(panels.slice(0, -1), { ...size, height: room - heightAt(FOOTER_SHARE) });
+  const usual = Math.min(heightAt(FOOTER_SHARE), room - measureRows(rows, 'minHeight'));
+  const spare = Math.min(heightAt(MAX_FOOTER_SHARE), room - measureRows(rows, 'maxHeight') - MAX_PANEL_GAP);
+  const footerHeight = Math.max(footer.minHeight, usual, spare);
   return [
     [...rows, footer],
-    [...shareHeight(rows, height), footerHeight],
+    [...shareHeight(rows, room - footerHeight), footerHeight],
   ];
 }
 

@@ -41,7 +41,7 @@ function scaleEnd(bars: readonly Bar[], unit?: string): number {
 function drawBars(surface: Surface, rect: Rect, context: PanelContext, scene: BarsScene): DrawnPanel {
   const { palette } = context;
   const everyBar = counterparts(context, scene).flatMap((one) => one.bars);
-  const bars = scene.bars.slice(0, Math.max(1, Math.floor(rect.height / MIN_ROW_HEIGHT)));
+  const bars = scene.bars.slice(0, Math.max(1, Math.round(rect.height / MIN_ROW_HEIGHT)));
   const rowHeight = Math.min(limitRowHeight(rect.width), rect.height / bars.length);
   const isStacked = rect.width < MIN_INLINE_WIDTH && rowHeight >= LABEL_HEIGHT + 10;
   const labelWidth = Math.min(0.4 * rect.width, max(bars, ({ label }) => textWidth(label, LABEL_FONT)) ?? 0);

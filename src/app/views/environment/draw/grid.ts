@@ -136,10 +136,10 @@ function drawAgents(
   return groups(present, (agent) => scene.places[agent]).map(([cell, agents]) => {
     const size = boxes[cell].width;
     const style = scene.agentStyles?.[agents[0]];
-    const share = style ? 0.44 : (scene.policy ? 0.13 : 0.22) * (agents.length > 1 ? 1.35 : 1);
+    const share = style ? 0.44 : (scene.moves ? 0.13 : 0.22) * (agents.length > 1 ? 1.35 : 1);
     const radius = Math.max(2, size * share);
-    // The dot moves to a corner to leave the policy arrow visible.
-    const offset = size * (scene.policy ? 0.77 : 0.5);
+    // The dot moves to a corner to leave the arrows visible.
+    const offset = size * (scene.moves ? 0.77 : 0.5);
     const [x, y] = [boxes[cell].x + offset, boxes[cell].y + offset];
     const isSelected = agents.includes(context.agent);
     const outline = { stroke: isSelected ? palette.ink : palette.paper, width: isSelected ? 2.5 : 1 };
@@ -185,7 +185,7 @@ function drawGrid(surface: Surface, rect: Rect, context: PanelContext, scene: Gr
       ...painter.legend.map(({ label, colour }): LegendItem => ({ label, colour, mark: 'symbol' })),
     );
   else {
-    // Without a policy, the dots are large enough for their counts.
+    // Beside the entries of a policy, this one would be clutter.
     const isCounted = !scene.policy && agents.length < scene.places.filter((cell) => cell >= 0).length;
     const { live: colour, paper: secondColour } = context.palette;
     legend.push({ label: agentLabel, mark: 'symbol', colour });

@@ -8,49 +8,47 @@ import { clamp, type Rect, type Surface } from '../../drawing/draw/surface.ts';
 
 const findCentre = ({ x, y, width, height }: Rect): [number, number] => [x + width / 2, y + height / 2];
 
-/** A narrower band would have no room for arrows, and is drawn as a line. */
-const MIN_BAND_WIDTH = 4;
+/** In smaller cells, a band would have no room for arrows, and a route is a plain line. */
+const MIN_BAND_CELL = 16;
+const BAND_EDGE = 1.25;
 
 /**
  * Routes are light bands, on which the cells' arrows stay visible. The width of each step shows the share of the
- * routes that take it. Returns the cells whose middle a band covers.
+ * routes that take it. `covered` has the cells whose arrows lie on a band.
  */
 export function drawRoutes(
   surface: Surface,
-  palette: Palette,
+  { ink, paper }: Palette,
   { routes = [], places }: GridScene,
   boxes: readonly Rect[],
 ): { covered: Set<number>; legend: LegendItem[] } {
-  const fullWidth = boxes[0].width / 4;
+  const size = boxes[0].width;
   const ends = new Set(routes.map((route) => route.at(-1)));
   const steps = rollups(
     routes.flatMap((route) => pairs(route)),
-    (alike) => ({ cells: alike[0], width: fullWidth * (alike.length / routes.length) ** 0.75 }),
+    (alike) => ({ cells: alike[0], share: alike.length / routes.length }),
     String,
   ).map(([, step]) => step);
-  const drawStep = ({ cells, width }: (typeof steps)[number], stroke: string, edge: number): void => {
-    const [[x0, y0], [x1, y1]] = cells.map((cell) => findCentre(boxes[cell]));
-    // A step fills the corner that it makes with the next. The last stops short of the glyph in its cell.
-    const overhang = (width / 2 + edge) / (Math.hypot(x1 - x0, y1 - y0) || 1);
-    const [from, to] = [-overhang, (ends.has(cells[1]) ? 0.5 : 1) + overhang];
-    surface.path({ stroke, width: Math.max(0.75, width + 2 * edge) }, (path) =>
-      segment(path, x0 + from * (x1 - x0), y0 + from * (y1 - y0), x0 + to * (x1 - x0), y0 + to * (y1 - y0)),
-    );
+  const drawSteps = (stroke: string, fullWidth: number): void => {
+    for (const { cells, share } of steps) {
+      const [[x0, y0], [x1, y1]] = cells.map((cell) => findCentre(boxes[cell]));
+      const width = Math.max(0.75, share * fullWidth);
+      // A step fills the corner that it makes with the next. The last stops short of the glyph in its cell.
+      const overhang = width / 2 / (Math.hypot(x1 - x0, y1 - y0) || 1);
+      const [from, to] = [-overhang, (ends.has(cells[1]) ? 0.5 : 1) + overhang];
+      surface.path({ stroke, width }, (path) =>
+        segment(path, x0 + from * (x1 - x0), y0 + from * (y1 - y0), x0 + to * (x1 - x0), y0 + to * (y1 - y0)),
+      );
+    }
   };
-  const bands = steps.filter(({ width }) => width >= MIN_BAND_WIDTH);
-  for (const step of steps) {
-    if (step.width >= MIN_BAND_WIDTH) drawStep(step, palette.soft, 1);
-    else drawStep({ ...step, width: 0.6 * step.width }, palette.ink, 0);
-  }
-  for (const step of bands) drawStep(step, palette.paper, 0);
+  const isBand = size >= MIN_BAND_CELL;
+  drawSteps(ink, isBand ? size / 4 + 2 * BAND_EDGE : 2);
+  if (isBand) drawSteps(paper, size / 4);
   const label = places.length > 1 ? 'Learned routes' : 'Learned route';
-  const item: LegendItem =
-    fullWidth >= MIN_BAND_WIDTH
-      ? { label, mark: 'band', colour: palette.soft, secondColour: palette.paper }
-      : { label, mark: 'line', colour: palette.ink };
   return {
-    covered: new Set(bands.flatMap(({ cells }) => cells)),
-    legend: routes.length > 0 ? [item] : [],
+    covered: new Set(isBand ? steps.flatMap(({ cells, share }) => (share >= 0.5 ? cells : [])) : []),
+    legend:
+      routes.length > 0 ? [{ label, mark: isBand ? 'band' : 'line', colour: ink, secondColour: paper }] : [],
   };
 }
 

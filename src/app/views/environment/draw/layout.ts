@@ -1,4 +1,5 @@
 /** Chooses the panels of the environment view, and draws them under their headings. */
+import { type LegendItem, sortLegend } from '../../drawing/draw/legend.ts';
 import type { Palette } from '../../drawing/draw/palette.ts';
 import type { Size, Surface } from '../../drawing/draw/surface.ts';
 import { guardLabels } from '../../drawing/draw/labels.ts';
@@ -6,12 +7,25 @@ import { arrangePanels, canFit } from './arrange.ts';
 import { drawHeading } from './heading.ts';
 import type { DrawnPanel, Panel } from './panel.ts';
 
+/** The first panel to yield is the earliest, since a learner's own panels follow the environment's. */
+function yieldUntilFitting(panels: Panel[], size: Size): Panel[] {
+  const first = panels.findIndex(({ yields }) => yields);
+  if (first < 0 || panels.length === 1 || canFit(panels, size)) return panels;
+  return yieldUntilFitting(panels.toSpliced(first, 1), size);
+}
+
 /** The main panels, or else as many as fit. A footer does not displace the others. */
 export function overviewPanels(panels: readonly Panel[], size: Size): Panel[] {
   const mainPanels = panels.filter(({ main }) => main);
-  if (mainPanels.some(({ isFooter }) => !isFooter))
-    return canFit(mainPanels, size) ? mainPanels : mainPanels.filter(({ yields }) => !yields);
+  if (mainPanels.some(({ isFooter }) => !isFooter)) return yieldUntilFitting(mainPanels, size);
   return panels.filter((_, i) => i === 0 || canFit(panels.slice(0, i + 1), size));
+}
+
+/** In the order of the panels. An arrow needs no entry if a box already explains its colour. */
+function joinLegends(drawn: readonly DrawnPanel[]): LegendItem[] {
+  const items = drawn.flatMap(({ legend }) => sortLegend(legend));
+  const boxes = new Set(items.filter(({ mark }) => mark === 'box').map(({ label }) => label));
+  return items.filter(({ mark, label }) => mark !== 'arrow' || !boxes.has(label));
 }
 
 export function drawPanels(
@@ -38,7 +52,7 @@ export function drawPanels(
   });
   return {
     areas: drawn.flatMap(({ areas }) => areas),
-    legend: drawn.flatMap(({ legend }) => legend),
+    legend: joinLegends(drawn),
     description: panels
       .map(({ title, caption }, i) => [title, caption, drawn[i].description].filter(Boolean).join('. '))
       .join(' '),

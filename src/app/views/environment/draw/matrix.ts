@@ -19,6 +19,9 @@ import {
 
 const MIN_ROW_HEIGHT = 2;
 const MIN_SUMMARY_HEIGHT = 20;
+const TEXT_ROW_HEIGHT = 19;
+/** With more rows or columns, a matrix is read by its colours if there is no room for its text. */
+const SMALL_MATRIX = 8;
 const MAX_ROW_HEIGHT = 88;
 const MAX_CELL_WIDTH = 120;
 /** What the row labels are assumed to take, so that the layout does not change with their text. */
@@ -237,24 +240,28 @@ function drawMatrix(surface: Surface, rect: Rect, context: PanelContext, scene: 
   };
 }
 
-/** Rows may shrink to a few pixels, unless they are grouped, in which case each needs its label. */
+const measureHeader = ({ columns, columnTitle, rowTitle }: MatrixScene): number =>
+  HEADER_LINE * Math.max(Number(columns.some(Boolean)) + (columnTitle ? 1 : 0), rowTitle ? 1 : 0);
+
+/** Rows may shrink to a few pixels, unless they are grouped or the matrix is small. */
 function measureMinHeight(scene: MatrixScene): number {
-  const { length } = scene.rows;
+  const { rows, columns, isDense } = scene;
+  const { length } = rows;
   const gaps = measureGroupGaps(scene);
+  if (!isDense && Math.max(length, columns.length) <= SMALL_MATRIX)
+    return measureHeader(scene) + gaps + TEXT_ROW_HEIGHT * length;
   return (
     MIN_SUMMARY_HEIGHT + (gaps > 0 ? gaps + 16 * length : clamp(4 * length, Math.min(60, 16 * length), 120))
   );
 }
 
 function measureFill(scene: MatrixScene, { width, height }: Size): Size {
-  const { columns, rows, columnTitle, rowTitle } = scene;
-  const header =
-    HEADER_LINE * Math.max(Number(columns.some(Boolean)) + (columnTitle ? 1 : 0), rowTitle ? 1 : 0);
+  const { columns, rows } = scene;
   const gaps = measureGroupGaps(scene) + SUMMARY_GAP * rows.filter(({ isSummary }) => isSummary).length;
   const rowHeight = limitRowHeight(scene, width);
   return {
     width: Math.min(width, LABEL_WIDTH + MAX_CELL_WIDTH * columns.length),
-    height: Math.min(height, header + gaps + rowHeight * rows.length),
+    height: Math.min(height, measureHeader(scene) + gaps + rowHeight * rows.length),
   };
 }
 

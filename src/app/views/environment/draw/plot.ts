@@ -14,6 +14,8 @@ import { countStyles, ScenePainter } from './scenePainter.ts';
 const Y_TITLE_HEIGHT = 24;
 const X_AXIS_HEIGHT = 38;
 const TICKS_WIDTH = 26;
+const MIN_PLOT_HEIGHT = 96;
+const MIN_PLOT_WIDTH = 150;
 const MAX_HEIGHT = 640;
 /** Leaves room for a point on the edge. */
 const MARGIN = 12;
@@ -203,7 +205,7 @@ function drawPlot(surface: Surface, rect: Rect, context: PanelContext, scene: Pl
 
 export const plotPanel = (context: PanelContext, scene: PlotScene): Panel => ({
   title: scene.label,
-  minHeight: 130,
+  minHeight: measureFrame(scene) + Math.max(MIN_PLOT_HEIGHT, MIN_PLOT_WIDTH / (scene.aspect ?? Infinity)),
   maxHeight: MAX_HEIGHT,
   minWidth: (scene.aspect ?? 1) < WIDE_ASPECT ? 270 : undefined,
   fill: (room) => measureFill(scene, room),

@@ -40,6 +40,9 @@ export function findCommonTextSize(texts: readonly (string | undefined)[], box: 
   return Math.min(MAX_TEXT_SIZE, ...sizes.filter((size) => size >= MIN_TEXT_SIZE));
 }
 
+/** "12" for "Task 12". */
+export const keepNumber = (text: string): string => text.replace(/^\p{Lu}\p{Ll}+ (?=\d+$)/u, '');
+
 /** Writes text in the middle of a box, as large as fits, or not at all. */
 export function drawFittedText(
   surface: Surface,
@@ -49,6 +52,8 @@ export function drawFittedText(
   maxSize = Infinity,
 ): void {
   const size = text === '' ? 0 : Math.min(maxSize, fitTextSize(text, box));
+  if (size < MIN_TEXT_SIZE && keepNumber(text) !== text)
+    return drawFittedText(surface, keepNumber(text), box, fill, maxSize);
   if (size < MIN_TEXT_SIZE) return;
   const style = { fill, size, bold: true, anchor: 'middle' } as const;
   surface.text(text, box.x + box.width / 2, box.y + box.height / 2, style);

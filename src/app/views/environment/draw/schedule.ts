@@ -10,7 +10,7 @@ import { textWidth, truncate } from '../../drawing/draw/text.ts';
 import { formatCount, formatQuantity } from '../../../common/format.ts';
 import { barOf, type Lanes, timeTicks } from '../../timeline/lanes.ts';
 import type { DrawnPanel, HitArea, Panel, PanelContext } from './panel.ts';
-import { counterparts, ScenePainter } from './scenePainter.ts';
+import { counterparts, keepNumber, ScenePainter } from './scenePainter.ts';
 
 /** The line above each schedule, for its label and that of its finish line. */
 const HEADER_HEIGHT = 18;
@@ -20,9 +20,8 @@ const OTHER_FINISH_DASH = [4, 3];
 const HEADER_FONT = { size: 13, bold: true };
 const BAR_FONT = { size: 12, bold: true };
 
-/** "Task 12" or, in a short bar, "12". */
 const shortenBarText = (text: string | undefined, width: number): string | undefined =>
-  text && textWidth(text, BAR_FONT) > width - 12 ? text.replace(/^\p{L}+ (?=\d+$)/u, '') : text;
+  text && textWidth(text, BAR_FONT) > width - 12 ? keepNumber(text) : text;
 
 const endOf = ({ schedules, horizon }: ScheduleScene): number =>
   Math.max(horizon, max(schedules, ({ bars, finish }) => finish ?? max(bars, ({ to }) => to)) ?? 0);
