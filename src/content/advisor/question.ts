@@ -98,7 +98,7 @@ export function advisorQuestion(inputs: AdvisorInputs, task = formatInputs(input
     subtitle: howMany.subtitle,
     description: `The agents model LLMs. A task has ${inputs.steps} ${inputs.steps === 1 ? 'step' : 'steps'} of ${inputs.minutes} min, and all designs have the same token budget. An orchestrator counts as an agent.`,
     notes:
-      'This is a model estimate. One turn stands for one step. Teams make at most 3 attempts per step. An orchestrator does no steps.',
+      'This is a model estimate. One turn stands for one step. Teams make at most 3 attempts per step. An orchestrator does no steps. Independent agents get equal shares of the budget and cannot spend a remainder too small for an attempt, so their results dip at some sizes.',
     scenario,
     axis: { ...howMany.axis, values: [1, ...TEAM_SIZES] },
     // With tests nobody reviews, and Hybrid is the same as Centralized.

@@ -52,6 +52,8 @@ export interface Candidate extends TradeOff {
   label: string;
   /** In %. */
   stepsCorrect: number;
+  /** Spent per task. */
+  tokens: number;
   /** Tasks on which each limit prevented further work, in %. */
   stoppedByDeadline: number;
   stoppedByBudget: number;
@@ -108,6 +110,7 @@ export function listCandidates(sweep: Sweep, samples: readonly Sample[], inputs:
               success: Number(mean.toFixed(1)),
               margin: half,
               stepsCorrect: means['environment.stepsRight'],
+              tokens: means['environment.tokens'],
               failures: Object.fromEntries(
                 Object.entries(FAILURE_CAUSES).map(([metric, cause]) => [cause, means[metric] ?? 0]),
               ),

@@ -77,6 +77,7 @@ describe('the recommendation', () => {
       agents: 2,
       label: '',
       stepsCorrect: 90,
+      tokens: 1000,
       stoppedByBudget: 0,
       stoppedByDeadline: 0,
     };
@@ -102,6 +103,7 @@ describe('one agent against a team', () => {
     design: id,
     agents: 1,
     label: id,
+    tokens: 1000,
     stepsCorrect: 90,
     stoppedByBudget: 0,
     stoppedByDeadline: 0,

@@ -5,9 +5,9 @@ import { examples } from '../../../content/examples/index.ts';
 import { openSeries } from '../../session/client.ts';
 import { prefersReducedMotion } from '../../common/store/motion.ts';
 import type { PlaygroundController } from './controller.ts';
-import { isSameValue } from './parameters.ts';
+import { findParameter, isSameValue } from './parameters.ts';
 import { applySettings } from './presentation.ts';
-import { currentSettings } from './state.ts';
+import { currentSettings, type PlaygroundState } from './state.ts';
 
 async function computeSeries(spec: RunSpec, seconds: number): Promise<MetricSeries> {
   const run = openSeries(spec);

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import type { Candidate } from '../../../content/advisor/recommend.ts';
-import { type Advice, costPerSuccess, explainLoss, fails } from './store/advice.ts';
+import { type Advice, costPerSuccess, explainLoss, explainUnspentShares, fails } from './store/advice.ts';
 import { formatDollars, formatNumber, formatPercent } from '../../common/format.ts';
 import { ReportTable } from '../../evidence/ReportTable.tsx';
 
@@ -22,6 +22,8 @@ export function CandidateTable({
   const listed = failure ? all.slice(0, MAX_FAILED_ROWS) : front;
   const statusOf = (one: Candidate): string => {
     if (one === recommended) return 'Best in the model';
+    if (recommendation && explainUnspentShares(one, all))
+      return 'Fails more, with part of its budget unspent';
     if (recommendation) return explainLoss(one, recommendation);
     return failure ? 'Fails' : '';
   };
@@ -29,39 +31,45 @@ export function CandidateTable({
   const shown = all
     .filter((one) => listed.includes(one) || isBestOfDesign(one) || one === selected)
     .toSorted((a, b) => Number(b === recommended) - Number(a === recommended));
+  // One explanation serves all such rows: that of the least successful.
+  const unspentShares =
+    recommendation && shown.map((one) => explainUnspentShares(one, all)).findLast(Boolean);
   return (
-    <ReportTable
-      caption={`${failure ? 'Closest' : 'Pareto-optimal'} teams, and the best size of each design`}
-      headers={[
-        'Design',
-        'Task success (± 95% CI)',
-        'Steps correct',
-        'Time',
-        'Cost',
-        'Cost per success',
-        'Verdict',
-      ]}
-      rows={shown.map((one) => ({
-        key: one.label,
-        header: (
-          <button
-            type="button"
-            className="link advisor-design"
-            aria-pressed={one === selected}
-            onClick={() => onSelect(one)}
-          >
-            {one.label}
-          </button>
-        ),
-        cells: [
-          `${formatPercent(one.success, 1)} ± ${one.margin.toFixed(1)}`,
-          formatPercent(one.stepsCorrect, 1),
-          `${formatNumber(one.minutes)} min`,
-          formatDollars(one.dollars),
-          fails(one) ? '–' : formatDollars(costPerSuccess(one)),
-          statusOf(one),
-        ],
-      }))}
-    />
+    <>
+      <ReportTable
+        caption={`${failure ? 'Closest' : 'Pareto-optimal'} teams, and the best size of each design`}
+        headers={[
+          'Design',
+          'Task success (± 95% CI)',
+          'Steps correct',
+          'Time',
+          'Cost',
+          'Cost per success',
+          'Verdict',
+        ]}
+        rows={shown.map((one) => ({
+          key: one.label,
+          header: (
+            <button
+              type="button"
+              className="link advisor-design"
+              aria-pressed={one === selected}
+              onClick={() => onSelect(one)}
+            >
+              {one.label}
+            </button>
+          ),
+          cells: [
+            `${formatPercent(one.success, 1)} ± ${one.margin.toFixed(1)}`,
+            formatPercent(one.stepsCorrect, 1),
+            `${formatNumber(one.minutes)} min`,
+            formatDollars(one.dollars),
+            fails(one) ? '–' : formatDollars(costPerSuccess(one)),
+            statusOf(one),
+          ],
+        }))}
+      />
+      {unspentShares && <p>{unspentShares}</p>}
+    </>
   );
 }

@@ -19,6 +19,7 @@ export {
   MIN_SUCCESS,
   TIE_PERCENT,
 } from '../../../../content/advisor/recommend.ts';
+export { explainUnspentShares } from '../../../../content/advisor/unspentShares.ts';
 
 export interface Advice {
   all: Candidate[];
