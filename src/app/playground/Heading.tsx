@@ -1,4 +1,4 @@
-import { Play, Redo2, Undo2 } from 'lucide-react';
+import { Check, Play, Redo2, Undo2 } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { useCommand } from '../common/commands.ts';
@@ -12,7 +12,7 @@ import { WithTerms } from '../help/WithTerms.tsx';
 import { useController, usePlayground } from './context.ts';
 import { scenarioDifferences } from './store/differences.ts';
 import { exampleOf, headingOf } from './store/presentation.ts';
-import { tryAction } from './store/tryAction.ts';
+import { isApplied, tryAction } from './store/tryAction.ts';
 
 /** Undo and Redo. An example that has not been edited leaves them to the keyboard and Search. */
 function History(): ReactNode {
@@ -86,15 +86,18 @@ export function Heading(): ReactNode {
 export function Suggestion(): ReactNode {
   const controller = useController();
   const { suggestion, action } = headingOf(usePlayground('catalog'), usePlayground('document'));
+  const isDone = useStore(controller.store, (state) => action !== undefined && isApplied(state, action));
   if (!suggestion) return null;
   if (!action) return <p className="playground-try muted">Try: {suggestion}</p>;
+  // It stays a button, so that it keeps the focus.
   return (
     <button
       type="button"
       className="playground-try"
-      onClick={() => tryAction(controller, action).catch(showError)}
+      aria-disabled={isDone}
+      onClick={isDone ? undefined : () => tryAction(controller, action).catch(showError)}
     >
-      <Play /> Try: {suggestion.replace(/\.$/, '')}
+      {isDone ? <Check /> : <Play />} {isDone ? 'Applied' : 'Try'}: {suggestion.replace(/\.$/, '')}
     </button>
   );
 }

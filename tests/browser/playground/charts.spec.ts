@@ -38,6 +38,7 @@ test('a baseline plays side by side, and Try leaves the old run in grey', async 
 
   await playground.click(/^Try:/);
   await expect(playground.field('Retries')).toHaveValue('0');
+  await expect(page.getByRole('button', { name: /^Applied:/ })).toBeDisabled();
   await expect(panes.last()).toContainText('Follows your change: Retries = 0');
   await playground.seek(0.5);
   await expect

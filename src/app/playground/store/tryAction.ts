@@ -71,6 +71,24 @@ function needsOriginalNetwork(
   );
 }
 
+/** Whether the run already has the change. Crashing the agent of the latest event can always be repeated. */
+export function isApplied(state: PlaygroundState, { set = {}, replace, crash }: TryAction): boolean {
+  if (crash) {
+    const commands = state.document.commands.slice(0, state.appliedCommands);
+    const isCrashed = (agent: number): boolean =>
+      commands.findLast((one) => one.agent === agent && ['crash', 'restart'].includes(one.do))?.do ===
+      'crash';
+    return !('latest' in crash) && crash.every(isCrashed);
+  }
+  const scenario = currentSettings(state);
+  return (
+    isSameValue(scenario, { ...scenario, ...replace }) &&
+    Object.entries(set).every(([path, value]) =>
+      isSameValue(findParameter(state.catalog, scenario, path)?.value, value),
+    )
+  );
+}
+
 /** Makes the change that an example suggests, and plays on. */
 export function tryAction(controller: PlaygroundController, action: TryAction): Promise<void> {
   if (needsOriginalNetwork(controller.state.document, action))

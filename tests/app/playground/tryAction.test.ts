@@ -1,0 +1,33 @@
+import { expect, it } from 'vitest';
+import { applySettings } from '../../../src/app/playground/store/presentation.ts';
+import { initialState } from '../../../src/app/playground/store/state.ts';
+import { isApplied } from '../../../src/app/playground/store/tryAction.ts';
+import { examples } from '../../../src/content/examples/index.ts';
+import type { Command } from '../../../src/engine/contract/command.ts';
+import { describe as describeCatalog } from '../../../src/engine/describe.ts';
+
+const opened = { ...initialState, catalog: describeCatalog() };
+
+it('every example offers its change until it has been made', () => {
+  for (const { id, document, action = {} } of examples) {
+    expect(isApplied({ ...opened, document }, action), id).toBe(false);
+    if (action.crash) continue;
+    const scenario = applySettings(document.scenario, action);
+    expect(isApplied({ ...opened, document: { ...document, scenario } }, action), id).toBe(true);
+  }
+});
+
+it('a crash is applied while all of its agents are down', () => {
+  const commands: Command[] = [
+    { time: 1, do: 'crash', agent: 1 },
+    { time: 1, do: 'crash', agent: 2 },
+    { time: 2, do: 'restart', agent: 0 },
+    { time: 3, do: 'restart', agent: 2 },
+  ];
+  const document = { ...opened.document, commands };
+  expect(
+    [1, 2, 3, 4].map((appliedCommands) =>
+      isApplied({ ...opened, document, appliedCommands }, { crash: [1, 2] }),
+    ),
+  ).toEqual([false, true, true, false]);
+});
