@@ -20,7 +20,10 @@ const RUNS_PER_RESAMPLE = 500;
 const FULL_RUNS_UP_TO_CALLS = 100;
 const MIN_RUN_SHARE = 0.05;
 
-/** Each figure has a 95% interval, which covers the sampling of the recorded runs but not a wrong law. */
+/**
+ * Each figure has a 95% interval, which covers the sampling of the recorded runs but not a wrong law. With
+ * `work=total` it also reaches to the result of `work=each`, since one width cannot show how much every copy repeats.
+ */
 export interface WorkflowPrediction {
   medianSeconds: Bounded;
   p95Seconds: Bounded;
@@ -59,6 +62,12 @@ function resample(pilot: Pilot, chance: Chance): Pilot {
   return { ...pilot, runs };
 }
 
+/** Whether a prediction takes everything that a copy reads as shared, at a width where the runs cannot show that. */
+export const assumesSharing = (
+  { work, widths }: Pick<LearnedWorkflow, 'work' | 'widths'>,
+  width: number,
+): boolean => work === 'total' && !widths.includes(width);
+
 export function predictWorkflow(
   pilot: Pilot,
   learned: LearnedWorkflow,
@@ -71,13 +80,16 @@ export function predictWorkflow(
     const { workflow } = fitWorkflow(resample(pilot, chance), learned.work);
     return simulateWorkflow(withPrices(workflow, prices), settings, RUNS_PER_RESAMPLE);
   });
+  const ifRepeated = assumesSharing(learned, settings.width)
+    ? simulateWorkflow(withPrices(fitWorkflow(pilot, 'each').workflow, prices), settings)
+    : figures;
   const estimate = (key: keyof Figures): Bounded => {
     const value = figures[key];
     const at = (share: number): number => quantile(resampled, share, (one) => one[key]) ?? value;
     return {
       value: round(value, 4),
-      low: round(Math.min(value, at(0.025)), 4),
-      high: round(Math.max(value, at(0.975)), 4),
+      low: round(Math.min(value, ifRepeated[key], at(0.025)), 4),
+      high: round(Math.max(value, ifRepeated[key], at(0.975)), 4),
     };
   };
   return {

@@ -111,6 +111,13 @@ describe('the width', () => {
     expect(tokens('each')).toBe(8 * 450 + 230);
   });
 
+  it('covers instructions that every copy repeats, which one width cannot tell from shared work', () => {
+    const tokens = (width: number) => learnWorkflow(oneWidth, { width, work: 'total' }).prediction.meanTokens;
+    expect(tokens(8)).toMatchObject({ low: 4 * 450 + 230, high: 8 * 450 + 230 });
+    expect(tokens(2)).toMatchObject({ low: 2 * 450 + 230, high: 4 * 450 + 230 });
+    expect(tokens(4)).toMatchObject({ low: 4 * 450 + 230, high: 4 * 450 + 230 });
+  });
+
   it('is refused for a graph without a fan-out', () => {
     expect(() =>
       learnWorkflow(graphRuns(repeat(5, [['agent'], [{ node: 'tools', copies: 2 }]])), { width: 8 }),

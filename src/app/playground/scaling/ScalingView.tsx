@@ -26,6 +26,8 @@ function LearnedWorkflowNote({ work }: Pick<MeasuredData, 'work'>): ReactNode {
       use <code>murmuration trace --predict</code>.
       {work &&
         ` Only one width was recorded, so the work is assumed to be fixed ${work === 'total' ? 'in total' : 'per copy'}.`}
+      {work === 'total' &&
+        ' Tokens and cost at larger widths are too low by whatever every copy repeats, such as its instructions.'}
     </p>
   );
 }
