@@ -21,6 +21,7 @@ const MIN_NOTED_HEIGHT = 26;
 const MIN_WRAPPED_HEIGHT = 36;
 const WRAPPED_HEADER_HEIGHT = 28;
 const LOW_NAME_SIZE = 11;
+const WAITING: readonly CopyState[] = ['queued', 'rejected', 'retryWait'];
 
 /** Fills a rectangle with equal cells, column by column. */
 function stack(count: number, rect: Rect): Rect[] {
@@ -52,11 +53,13 @@ function drawCopies(
   });
   for (const [i, { state, progress = 1, isCritical, waitShare = 0 }] of copies.entries()) {
     if (state === 'idle') continue;
-    const { x, width } = cells[i];
+    const { x, width, height } = cells[i];
+    // A full bar would look finished.
+    const length = WAITING.includes(state) ? Math.min(height, width / 2) : progress * width;
     const waited = waitShare * width;
     if (waited > 0) painter.drawTile({ ...cells[i], width: waited }, copyStyles[waitsAs]);
     painter.drawTile(
-      { ...cells[i], x: x + waited, width: Math.max(1, progress * width - waited) },
+      { ...cells[i], x: x + waited, width: Math.max(1, length - waited) },
       copyStyles[isCritical ? 'critical' : state],
     );
   }

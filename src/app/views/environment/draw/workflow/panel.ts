@@ -2,7 +2,7 @@
 import { max, sum } from 'd3';
 import type { WorkflowScene } from '../../../../../engine/contract/scene.ts';
 import { LabelPlacer, listShorterForms } from '../../../drawing/draw/labels.ts';
-import { BLUE, type Palette } from '../../../drawing/draw/palette.ts';
+import type { Palette } from '../../../drawing/draw/palette.ts';
 import { arrow, circle } from '../../../drawing/draw/shapes.ts';
 import { clamp, type Point, type Rect, type Surface } from '../../../drawing/draw/surface.ts';
 import type { DrawnPanel, HitArea, Panel, PanelContext } from '../panel.ts';
@@ -92,7 +92,7 @@ function drawHandOffs(
   for (const [index, { secondsAgo = Infinity }] of scene.edges.entries()) {
     if (secondsAgo >= flight) continue;
     const { x, y } = pointAlong(lines[index], secondsAgo / flight);
-    surface.path({ fill: palette.series[BLUE], stroke: palette.paper }, (path) => circle(path, x, y, 6));
+    surface.path({ fill: palette.soft, stroke: palette.paper }, (path) => circle(path, x, y, 5));
   }
 }
 
@@ -142,7 +142,7 @@ function drawWorkflow(
   }
   return {
     areas,
-    legend: painter.legend,
+    legend: [...painter.legend, { label: 'Handoff', mark: 'symbol', symbol: 'circle', colour: palette.soft }],
     description: areas.map((area) => `${area.describe().join('. ')}.`).join(' '),
   };
 }

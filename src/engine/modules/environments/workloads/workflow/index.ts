@@ -96,13 +96,16 @@ export const workflow = defineEnvironment<typeof params, WorkflowState>({
   demo: {
     topic: 'workloads',
     tagline: 'A graph of model calls under a provider’s limits',
-    values: { variation: 0.5, concurrency: 4 },
+    values: { variation: 0.5, concurrency: 4, periodSeconds: 10 },
     scenario: { agents: 6 },
     view: {
       main: 'environment',
       charts: ['environment.seconds', 'environment.time-queueing'],
       controls: ['agents', 'environment.concurrency', 'environment.pattern', 'environment.variation'],
-      pace: 5,
+      // In real time, from the start of a run, with about twenty in the charts.
+      pace: 1,
+      start: 200,
+      duration: 260,
     },
   },
   params,

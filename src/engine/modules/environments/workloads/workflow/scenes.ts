@@ -196,11 +196,11 @@ function ganttScene(state: WorkflowState, moment: Moment, width: number): Schedu
 export function scenes(state: WorkflowState, host: Host, values: Values): Scene[] {
   const { n: width } = host;
   const moment = momentOf(state, host.now);
-  const status = !moment.isOver ? '' : state.run.hasFailed ? 'failed after ' : 'finished in ';
+  const status = !moment.isOver ? 'at' : state.run.hasFailed ? 'failed after' : 'finished in';
   const graph: WorkflowScene = {
     kind: 'workflow',
     label: 'Workflow',
-    caption: `run ${state.serial + 1}, ${status}${moment.time.toFixed(1)} s${usesWidth(state.plan) ? '' : '; no node depends on the width'}`,
+    caption: `run ${state.serial + 1} ${status} ${moment.time.toFixed(1)} s${usesWidth(state.plan) ? '' : '; no node depends on the width'}`,
     main: true,
     nodes: describeNodes(state, moment, width),
     edges: describeEdges(state, moment, host.now),
