@@ -42,6 +42,7 @@ export function fittedModelLink(report: ModelReport): string {
     pinned: [],
     view: {
       main: 'scaling',
+      panel: 'Votes',
       controls: ['agents', 'architecture.strategy', 'environment.accuracy', 'environment.correlation'],
       measured: {
         name: model === UNNAMED_MODEL ? 'your evaluation' : model,

@@ -147,6 +147,7 @@ export const overviewSystems: readonly OverviewSystem[] = [
     view: {
       subject: 'architecture',
       main: 'environment',
+      panel: 'Votes',
       charts: ['environment.success'],
       controls: ['agents', 'environment.preset', 'environment.equalTasks'],
       window: 0,

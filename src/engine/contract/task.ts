@@ -44,6 +44,9 @@ export interface AttemptSummary {
   cost: number;
   /** Whether any attempt was correct. */
   isFound: boolean;
+  /** The attempts among the calls, which excludes debate replies, and how many of them were correct. */
+  count?: number;
+  correct?: number;
 }
 
 /**

@@ -64,15 +64,15 @@ export const tasksDemo: Demo = {
 export const attemptsDemo: Demo = {
   topic: 'workloads',
   tagline: 'Questions with errors measured on real LLMs',
-  scenario: { agents: 5, network: { id: 'constant', meanSeconds: 0.0001 }, architecture: { id: 'sampling' } },
+  scenario: { agents: 9, network: { id: 'constant', meanSeconds: 0.0001 }, architecture: { id: 'sampling' } },
   view: {
     main: 'environment',
-    panel: 'Votes',
-    charts: ['environment.success', 'environment.notChosen'],
-    controls: ['agents', 'environment.preset', 'environment.model', 'environment.equalTasks'],
-    pace: 3,
-    start: 60,
-    duration: 300,
+    panel: 'Task difficulty',
+    charts: ['environment.success', 'environment.notFound'],
+    controls: ['environment.preset', 'environment.equalTasks', 'environment.model', 'agents'],
+    pace: 2,
+    start: 150,
+    duration: 260,
     window: 0,
   },
 };

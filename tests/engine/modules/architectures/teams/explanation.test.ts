@@ -61,12 +61,16 @@ it('the votes on a benchmark mark the hard tasks, and name the models of a casca
   expect(Number.parseInt(hard.note ?? '', 10)).toBeGreaterThan(25);
   expect(rowsOf(3, { equalTasks: true })[0].note).toBe('0%');
   expect(rowsOf(1, { model: 'strong' }).map(({ label }) => label)).toEqual(['Hard tasks', 'Strong 0']);
-  expect(rowsOf(3, {}, { strategy: 'cascade' }).map(({ label }) => label)).toEqual([
-    'Cheap 0',
-    'Cheap 1',
-    'Strong 2',
-    'Submitted',
-  ]);
+  const cascade = rowsOf(3, {}, { strategy: 'cascade' });
+  expect(cascade[2].note).toMatch(/^\d+% of \d+$/);
+  expect(cascade.map(({ label }) => label)).toEqual(['Cheap 0', 'Cheap 1', 'Strong 2', 'Submitted']);
+  // Two voters either agree or tie.
+  const [, first, second, vote] = rowsOf(2, { preset: 'custom', accuracy: 0.5, correlation: 0 });
+  const agreements = first.cells.map(
+    (cell, task) => JSON.stringify(cell) === JSON.stringify(second.cells[task]),
+  );
+  expect(agreements).toContain(false);
+  expect(vote.cells.map((cell) => cell?.mark === undefined)).toEqual(agreements);
 });
 
 it('assigned steps are marked exactly when they are outside the worker’s specialty', () => {

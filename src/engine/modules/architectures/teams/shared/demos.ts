@@ -136,11 +136,11 @@ export const samplingDemo: Demo = {
   view: {
     main: 'environment',
     panel: 'Votes',
-    charts: ['environment.success', 'environment.found'],
-    controls: ['agents', 'architecture.strategy', 'environment.preset', 'environment.price'],
-    pace: 3,
-    start: 60,
-    duration: 300,
+    charts: ['environment.success', 'environment.notChosen'],
+    controls: ['agents', 'architecture.strategy', 'environment.preset'],
+    pace: 2,
+    start: 150,
+    duration: 260,
     window: 0,
   },
 };

@@ -1,7 +1,7 @@
 /** Recent votes and assignments, kept in recorded runs only, for the scenes. */
 import type { StepModels } from '../../../../contract/task.ts';
 import { OPEN, RIGHT } from '../../../../contract/work.ts';
-import { mostCommon } from '../../../remedies/shared/vote.ts';
+import { mostCommon, topCounts } from '../../../remedies/shared/vote.ts';
 import { combineVotes } from './aggregation.ts';
 import { oddsOf } from './modelAttempts.ts';
 import { resultIndex, type Team } from './state.ts';
@@ -16,8 +16,10 @@ export interface Ballot {
   name: string;
   byAgent: readonly number[];
   winner: number;
+  isTie: boolean;
   /** False if tests or a stronger model can overrule the most common answer. */
   isPlurality: boolean;
+  isCascade: boolean;
   /** For a benchmark's task, by agent: whether it has the strong model, and whether that is usually wrong here. */
   models?: readonly { isStrong: boolean; isHard: boolean }[];
 }
@@ -67,13 +69,17 @@ export function addToHistory(history: History, team: Team): void {
   const hasVoters = !run.isSolo || steps[0].models !== undefined;
   if (values.aggregation !== undefined && values.aggregation !== 'concatenate' && hasVoters) {
     const votes = combineVotes(team);
+    const isCascade = run.strongAgent > 0;
     const isPlurality = !values.hasTests && run.strongAgent < 0;
     for (let step = 0; step < steps.length; step++) {
       const byAgent = assignments.map((_, agent) => run.results[resultIndex(run, agent, step)]);
       const name = steps.length === 1 ? `Task ${serial + 1}` : `Task ${serial + 1}, step ${step + 1}`;
       const odds = steps[step].models;
       const models = odds && byAgent.map((_, agent) => describeModel(team, odds, agent));
-      append(ballots, { name, byAgent, winner: mostCommon(votes, step), isPlurality, models }, MAX_BALLOTS);
+      const winner = mostCommon(votes, step);
+      const [most, second] = topCounts(votes, step);
+      const isTie = most > 0 && most === second;
+      append(ballots, { name, byAgent, winner, isTie, isPlurality, isCascade, models }, MAX_BALLOTS);
     }
   }
   if (host.traits.skills === 1) return;

@@ -15,7 +15,7 @@ export function oddsOf({ run }: Team, models: StepModels, agent: number): Attemp
 
 /** Charges one call of the agent's model to the task, and returns the task's account. */
 export function chargeCall(team: Team, models: StepModels, agent: number): ModelAttempts {
-  team.run.modelAttempts ??= { calls: 0, cost: 0, isFound: false, wrongAnswers: [] };
+  team.run.modelAttempts ??= { calls: 0, cost: 0, isFound: false, count: 0, correct: 0, wrongAnswers: [] };
   const made = team.run.modelAttempts;
   made.calls += 1;
   made.cost += oddsOf(team, models, agent).price;
@@ -32,7 +32,9 @@ export function drawModelResult(
   const { success, noAnswer, sameError } = oddsOf(team, models, agent);
   const made = chargeCall(team, models, agent);
   const random = team.host.chance.at(agent);
+  made.count += 1;
   if (random.uniform() < success) {
+    made.correct += 1;
     made.isFound = true;
     return RIGHT;
   }

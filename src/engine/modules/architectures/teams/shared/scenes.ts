@@ -17,6 +17,7 @@ const WRONG: SceneStyle = {
   glyph: 'a',
 };
 const MISSING: SceneStyle = { label: 'No answer', colour: 'grey', pale: true, glyph: '–' };
+const NOT_ASKED: SceneStyle = { label: 'Not asked', colour: 'grey', pale: true, glyph: '·' };
 const HARD: SceneStyle = {
   label: 'Hard task: every copy of the model is usually wrong',
   colour: 'ink',
@@ -42,8 +43,9 @@ const padStart = (cells: (MatrixCell | null)[], length: number): (MatrixCell | n
 ];
 
 /** A wrong answer gets a letter, which it shares with the equal answers in its column. */
-function voteCell({ byAgent, winner }: Ballot, result: number): MatrixCell {
+function voteCell({ byAgent, winner, models }: Ballot, result: number): MatrixCell {
   if (result === RIGHT) return { style: CORRECT };
+  if (result === OPEN && models) return { style: NOT_ASKED };
   if (result === OPEN || result === NO_ANSWER) return { style: MISSING };
   const errors = [...new Set([...byAgent, winner])].filter((one) => ![OPEN, RIGHT, NO_ANSWER].includes(one));
   return { style: WRONG, text: toLetter(errors.indexOf(result)).toLowerCase() };
@@ -52,11 +54,26 @@ function voteCell({ byAgent, winner }: Ballot, result: number): MatrixCell {
 function voteRow(label: string, ballots: readonly Ballot[], read: (ballot: Ballot) => number): MatrixRow {
   const cells = ballots.slice(-SHOWN_BALLOTS).map((ballot) => voteCell(ballot, read(ballot)));
   const results = ballots.map(read).filter((result) => result !== OPEN);
+  const flags = results.map((result) => result === RIGHT);
+  // An agent that is asked only when others disagree gets the harder tasks, so its rate is not its model's.
+  const isSelected = ballots[0].models !== undefined && flags.length > 0 && flags.length < ballots.length;
   return {
     label,
     cells: padStart(cells, SHOWN_BALLOTS),
-    note: describeAccuracy(results.map((result) => result === RIGHT)),
+    note: isSelected ? `${percent(flags)} of ${flags.length}` : describeAccuracy(flags),
   };
+}
+
+/** The answers that the team submitted, with the tied votes on a benchmark marked. */
+function resultRow(ballots: readonly Ballot[], isVote: boolean): MatrixRow {
+  const row = voteRow(isVote ? 'Group vote' : 'Submitted', ballots, ({ winner }) => winner);
+  const cells = row.cells.map((cell, column) => {
+    const ballot = ballots.at(column - SHOWN_BALLOTS);
+    return cell && isVote && ballot?.models && ballot.isTie
+      ? { ...cell, mark: 'Tie: the earliest answer wins' }
+      : cell;
+  });
+  return { ...row, cells, isSummary: true };
 }
 
 function hardTasksRow(ballots: readonly Ballot[]): MatrixRow {
@@ -73,7 +90,7 @@ function hardTasksRow(ballots: readonly Ballot[]): MatrixRow {
 /** Each agent's latest answers above the results of the votes. If all have one model, its hard tasks are marked. */
 function votesScene({ ballots }: History, host: Host, nameAgent: NameAgent): MatrixScene {
   const names = ballots.slice(-SHOWN_BALLOTS).map(({ name }) => name);
-  const { isPlurality, models } = ballots[ballots.length - 1];
+  const { isPlurality, isCascade, models } = ballots[ballots.length - 1];
   const isMixed = models?.some(({ isStrong }) => isStrong !== models[0].isStrong);
   const nameVoter = (agent: number): string => {
     if (models?.[agent].isStrong) return `Strong ${agent}`;
@@ -84,10 +101,12 @@ function votesScene({ ballots }: History, host: Host, nameAgent: NameAgent): Mat
     agent,
   }));
   const isVote = isPlurality && host.n > 1;
+  const benchmarkCaption = isCascade
+    ? 'Strong gets only the disputed, harder tasks'
+    : `one column per task; percentages over ${ballots.length} tasks`;
   const caption = models
-    ? `one column per task; rates of the last ${ballots.length}`
+    ? benchmarkCaption
     : `one column per step${isVote ? '; the most common answer wins' : ''}`;
-  const result = voteRow(isVote ? 'Group vote' : 'Submitted', ballots, ({ winner }) => winner);
   return {
     kind: 'matrix',
     label: 'Votes',
@@ -96,7 +115,7 @@ function votesScene({ ballots }: History, host: Host, nameAgent: NameAgent): Mat
     rows: [
       ...(models && !isMixed ? [hardTasksRow(ballots)] : []),
       ...rows,
-      ...(host.n > 1 ? [{ ...result, isSummary: true }] : []),
+      ...(host.n > 1 ? [resultRow(ballots, isVote)] : []),
     ],
   };
 }

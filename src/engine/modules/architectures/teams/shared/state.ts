@@ -71,7 +71,7 @@ export interface CommonDraws {
   overlook: number;
 }
 
-export interface ModelAttempts extends AttemptSummary {
+export interface ModelAttempts extends Required<AttemptSummary> {
   /** One entry per wrong attempt so far, whichever model made it. */
   wrongAnswers: number[];
 }

@@ -13,14 +13,8 @@ import { metrics, type Totals } from './metrics.ts';
 import { modelsOf, params, type Values } from './params.ts';
 import { presets } from './presets.ts';
 import { attemptScaling } from './scaling.ts';
-
-interface AttemptsState extends Totals {
-  cheapTable: Float64Array;
-  strongTable: Float64Array;
-  /** The current task's rank in difficulty for the cheap model, from 0 (hardest) to 1. */
-  rank: number;
-  arrivedAt: number;
-}
+import { rememberTask, scenes } from './scenes.ts';
+import type { AttemptsState } from './state.ts';
 
 const ARRIVAL_TIMER = 0;
 /** Steps of this size spread the ranks evenly, so that a short run has its share of hard tasks. */
@@ -34,6 +28,7 @@ function drawStep(state: AttemptsState, host: Host, values: Values): Step {
   const { cheap, strong, modelCorrelation: shared } = modelsOf(values);
   state.rank = (state.rank + GOLDEN_RATIO) % 1;
   const strongScore = shared * normalQuantile(state.rank) + host.dice.normal(0, sqrt(1 - shared * shared));
+  state.strongRank = normalCdf(strongScore);
   const oddsOf = (model: AttemptModel, table: Float64Array, rank: number, price: number): AttemptOdds => ({
     success: successAt(model, table, rank),
     sameError: model.sameError,
@@ -43,7 +38,7 @@ function drawStep(state: AttemptsState, host: Host, values: Values): Step {
   const models = {
     use: values.model,
     cheap: oddsOf(cheap, state.cheapTable, state.rank, values.price),
-    strong: oddsOf(strong, state.strongTable, normalCdf(strongScore), values.strongPrice),
+    strong: oddsOf(strong, state.strongTable, state.strongRank, values.strongPrice),
   };
   return { needs: [], skill: 0, difficulty: 0.5, work: 1, tools: 1, evidence: 1, models };
 }
@@ -69,6 +64,7 @@ export const attempts = defineEnvironment<typeof params, AttemptsState>({
   params,
   timers: ['arrival'],
   metrics,
+  scenes,
   scaling: attemptScaling,
 
   init(host, values) {
@@ -83,18 +79,22 @@ export const attempts = defineEnvironment<typeof params, AttemptsState>({
       cheapTable: tabulateDifficulty(cheap),
       strongTable: tabulateDifficulty(strong),
       rank: host.dice.uniform(),
+      strongRank: 0,
       arrivedAt: 0,
+      recent: [],
     };
   },
   begin: offerTask,
   wake: offerTask,
-  answered(state, host, values, { right, attempts: made }) {
+  answered(state, host, values, answer) {
+    const { right, attempts: made } = answer;
     state.answered += 1;
     state.solved += Number(right);
     state.found += Number(right || (made?.isFound ?? false));
     state.calls += made?.calls ?? 0;
     state.cost += made?.cost ?? 0;
     state.seconds += host.now - state.arrivedAt;
+    if (host.log) rememberTask(state, values, answer);
     if (!isFinished(state, values))
       host.after(-1, ARRIVAL_TIMER, host.now > state.arrivedAt ? 0 : IDLE_SECONDS);
   },
