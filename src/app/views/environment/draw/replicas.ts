@@ -15,7 +15,7 @@ import { callDepths, describeCalls, listFlights, shortestFlight } from './servic
 type Service = ServicesScene['services'][number];
 
 const HEADING_HEIGHT = 20;
-const MIN_ROW_HEIGHT = 17;
+export const MIN_REPLICA_HEIGHT = 17;
 const MAX_ROW_HEIGHT = 130;
 const MAX_PROCESS_HEIGHT = 64;
 const MIN_COLUMN_WIDTH = 76;
@@ -51,7 +51,7 @@ export function measureReplicas(scene: ServicesScene, rowHeight = MAX_ROW_HEIGHT
 }
 
 export function haveRoomForReplicas(scene: ServicesScene, rect: Rect): boolean {
-  const height = measureReplicas(scene, MIN_ROW_HEIGHT);
+  const height = measureReplicas(scene, MIN_REPLICA_HEIGHT);
   const width = clientsWidth(rect) + MIN_COLUMN_WIDTH * Math.max(...callDepths(scene));
   return height > 0 && height <= rect.height && width <= rect.width;
 }

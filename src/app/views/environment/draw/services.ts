@@ -6,7 +6,7 @@ import { clamp, type Point, type Rect, type Surface } from '../../drawing/draw/s
 import { writeWithin } from '../../drawing/draw/labels.ts';
 import { formatCount, formatNumber } from '../../../common/format.ts';
 import type { DrawnPanel, HitArea, Panel, PanelContext } from './panel.ts';
-import { drawReplicas, haveRoomForReplicas, measureReplicas } from './replicas.ts';
+import { drawReplicas, haveRoomForReplicas, measureReplicas, MIN_REPLICA_HEIGHT } from './replicas.ts';
 import { counterparts } from './scenePainter.ts';
 import { callDepths, describeCalls, listFlights } from './serviceCalls.ts';
 
@@ -14,6 +14,8 @@ type Service = ServicesScene['services'][number];
 
 const BOX_HEIGHT = 76;
 const MIN_COLUMN_WIDTH = 72;
+/** More replicas than fit in this height are drawn one by one only in a view with room to spare. */
+const MAX_RESERVED_HEIGHT = 130;
 
 /** Callers stand to the left of their callees. A chain that is too long continues backwards on the next line. */
 function layOutServices(scene: ServicesScene, rect: Rect): Rect[] {
@@ -149,10 +151,15 @@ export function servicesPanel(context: PanelContext, scene: ServicesScene): Pane
   );
   // Compared runs take the same form and height.
   const scenes = counterparts(context, scene);
+  const replicasHeight = (rowHeight?: number): number =>
+    Math.max(...scenes.map((one) => measureReplicas(one, rowHeight)));
   return {
     title: scene.label,
-    minHeight: Math.min(220, 30 + 45 * rows),
-    maxHeight: Math.max(130 * rows, ...scenes.map((one) => measureReplicas(one))),
+    minHeight: Math.max(
+      Math.min(220, 30 + 45 * rows),
+      Math.min(MAX_RESERVED_HEIGHT, replicasHeight(MIN_REPLICA_HEIGHT + 1)),
+    ),
+    maxHeight: Math.max(130 * rows, replicasHeight()),
     draw: (surface, rect) =>
       (scenes.every((one) => haveRoomForReplicas(one, rect)) ? drawReplicas : drawServices)(
         surface,

@@ -2,7 +2,15 @@ import type { Host } from '../../../../contract/host.ts';
 import type { QueueItem, Scene, SceneStyle } from '../../../../contract/scene.ts';
 import { abbreviate, MAX_ROW_ITEMS, suspicionHeight } from '../shared/scene.ts';
 import type { Values } from './params.ts';
-import { harmLogOdds, IN_REVIEW, type ModerationState, QUEUED, REMOVED, UNFLAGGED } from './state.ts';
+import {
+  CLEARED,
+  harmLogOdds,
+  IN_REVIEW,
+  type ModerationState,
+  QUEUED,
+  REMOVED,
+  UNFLAGGED,
+} from './state.ts';
 
 /** The axis spans an item's mean time in the catalogue, up to this limit. */
 const MAX_AXIS_SECONDS = 3600;
@@ -12,8 +20,13 @@ const MAX_POSTS = 500;
 
 const HARMFUL: SceneStyle = { label: 'Harmful, still online', colour: 'wrong', glyph: '!' };
 const HARMFUL_REMOVED: SceneStyle = { label: 'Harmful, removed', colour: 'blue', glyph: '×' };
+const HARMFUL_CLEARED: SceneStyle = { label: 'Harmful, cleared by mistake', colour: 'ochre', glyph: '!' };
 const BENIGN: SceneStyle = { label: 'Benign post', colour: 'grey', pale: true };
 const EXPIRED: SceneStyle = { label: 'Expired post', colour: 'grey' };
+const REVIEWED_HARM: Record<number, SceneStyle | undefined> = {
+  [REMOVED]: HARMFUL_REMOVED,
+  [CLEARED]: HARMFUL_CLEARED,
+};
 const IN_REVIEW_MARK = 'In review now';
 
 const CAPTIONS: Record<Values['order'], string> = {
@@ -37,7 +50,7 @@ export function scenes(state: ModerationState, { now }: Host, values: Values): S
     at: now - uploadedAt[item],
     size: itemViews[item],
     height: suspicionHeight(harmLogOdds(state, values, item)),
-    style: !isHarmful[item] ? BENIGN : status[item] === REMOVED ? HARMFUL_REMOVED : HARMFUL,
+    style: !isHarmful[item] ? BENIGN : (REVIEWED_HARM[status[item]] ?? HARMFUL),
     text:
       isHarmful[item] && itemViews[item] > fullSize / 5 ? `${abbreviate(itemViews[item])} views` : undefined,
   });
