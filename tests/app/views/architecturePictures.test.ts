@@ -54,6 +54,36 @@ describe('the service diagram', () => {
   });
 });
 
+describe.each(['monolith', 'microservices'])('every picture of %s', (id) => {
+  it.each([
+    ['one agent', { agents: 1 }],
+    ['many agents', { agents: 60 }],
+    ['overload', { environment: { id: 'requests', rate: 200 } }],
+    ['parallel calls', { environment: { id: 'requests', shape: 'parallel' } }],
+    ['requests without work', { environment: { id: 'requests', services: [[0, 0, 0]] } }],
+    ['team tasks', { environment: { id: 'tasks' } }],
+  ])('is drawn with %s, from the start and after a crash', (_, changes) => {
+    const scenario = { ...demoScenario('architecture', id, monolithDemo), ...changes };
+    const { data, seek } = drive(scenario, [{ time: 1, do: 'crash', agent: 0 }]);
+    for (const time of [0, 2]) {
+      seek(time);
+      const panels = environmentPanels({
+        data,
+        palette,
+        time,
+        until: time,
+        range: { from: 0, to: 2 },
+        agent: 0,
+      });
+      // Capturing throws on a position or a text that is not a number.
+      const { texts } = capture((surface) =>
+        drawPanels(surface, palette, panels, { width: 600, height: 1400 }),
+      );
+      expect(texts.map(({ text }) => text)).toContain('Clients');
+    }
+  });
+});
+
 describe('the picture of requests', () => {
   it('gives an answered request all its services, and calls it late exactly if it ended after its deadline', () => {
     const { data, seek } = drive(demoScenario('environment', 'requests', requestsDemo));
