@@ -5,6 +5,7 @@ import { headingHeight } from './heading.ts';
 import type { Panel } from './panel.ts';
 
 const PANEL_GAP = 8;
+const ROOMY_PANEL_GAP = 16;
 const MAX_PANEL_GAP = 28;
 const COLUMN_GAP = 20;
 /** The shares of the height that a footer usually has, and that it may have if the other panels leave room. */
@@ -105,12 +106,15 @@ export function arrangePanels(panels: readonly Panel[], size: Size): PanelBox[] 
   const gap = clamp(free / Math.max(1, rows.length - 1), PANEL_GAP, MAX_PANEL_GAP);
   let y = Math.max(0, Math.floor((free - gap * (rows.length - 1)) / 2));
   return rows.flatMap((row, index) => {
-    const height = row.headingHeight + heights[index];
+    // A row that is above its minimum gives up a little to set the next one apart.
+    const surplus = index < rows.length - 1 ? heights[index] - row.minHeight : 0;
+    const padding = Math.max(0, Math.min(surplus / 4, ROOMY_PANEL_GAP - gap));
+    const height = row.headingHeight + heights[index] - padding;
     const boxes = row.widths.map((width, i) => {
       const x = sum(row.widths.slice(0, i)) + i * COLUMN_GAP;
       return { x, y, width, height, headingHeight: row.headingHeight };
     });
-    y += height + gap;
+    y += height + padding + gap;
     return boxes;
   });
 }

@@ -10,7 +10,7 @@ import { type TileStyle, tileLegendItem } from '../../timeline/activities.ts';
 import { drawArrows, drawRoutes } from './gridLines.ts';
 import { drawMarks, highlight } from './gridMarks.ts';
 import type { DrawnPanel, HitArea, Panel, PanelContext } from './panel.ts';
-import { ScenePainter } from './scenePainter.ts';
+import { MAX_GLYPH_SIZE, MAX_TEXT_SIZE, ScenePainter } from './scenePainter.ts';
 
 const MAX_CELL_SIZE = 112;
 const MIN_ARROW_CELL = 12;
@@ -90,9 +90,14 @@ function drawCells(
     const kind = kinds[scene.cells[cell]];
     const [x, y] = [box.x + size / 2, box.y + size / 2];
     if (!ink || size < MIN_ARROW_CELL) return;
-    const font = { size: clamp(0.36 * size, 9, 24), bold: true, anchor: 'middle' } as const;
+    const font = { size: clamp(0.36 * size, 9, MAX_GLYPH_SIZE), bold: true, anchor: 'middle' } as const;
     const text = String(scene.counts?.values[cell] || (kind?.glyph ?? ''));
-    if (kind && text) surface.text(text, x, y, { ...font, fill: kind.secondColour ?? palette.paper });
+    if (kind && text)
+      surface.text(text, x, y, {
+        ...font,
+        size: text.length > 2 ? Math.min(font.size, MAX_TEXT_SIZE) : font.size,
+        fill: kind.secondColour ?? palette.paper,
+      });
     if (scene.cellKinds[scene.cells[cell]] === 'start')
       surface.text('S', x - 0.36 * size, y - 0.33 * size, {
         ...font,
@@ -136,10 +141,10 @@ function drawAgents(
   return groups(present, (agent) => scene.places[agent]).map(([cell, agents]) => {
     const size = boxes[cell].width;
     const style = scene.agentStyles?.[agents[0]];
-    const share = style ? 0.44 : (scene.moves ? 0.13 : 0.22) * (agents.length > 1 ? 1.35 : 1);
+    const share = style ? 0.44 : (scene.policy ? 0.13 : 0.22) * (agents.length > 1 ? 1.35 : 1);
     const radius = Math.max(2, size * share);
-    // The dot moves to a corner to leave the arrows visible.
-    const offset = size * (scene.moves ? 0.77 : 0.5);
+    // The dot moves to a corner to leave the policy arrow visible.
+    const offset = size * (scene.policy ? 0.77 : 0.5);
     const [x, y] = [boxes[cell].x + offset, boxes[cell].y + offset];
     const isSelected = agents.includes(context.agent);
     const outline = { stroke: isSelected ? palette.ink : palette.paper, width: isSelected ? 2.5 : 1 };
@@ -185,7 +190,7 @@ function drawGrid(surface: Surface, rect: Rect, context: PanelContext, scene: Gr
       ...painter.legend.map(({ label, colour }): LegendItem => ({ label, colour, mark: 'symbol' })),
     );
   else {
-    // Beside the entries of a policy, this one would be clutter.
+    // Only without a policy are the dots large enough for their counts to need a key.
     const isCounted = !scene.policy && agents.length < scene.places.filter((cell) => cell >= 0).length;
     const { live: colour, paper: secondColour } = context.palette;
     legend.push({ label: agentLabel, mark: 'symbol', colour });

@@ -13,15 +13,18 @@ import { countStyles, ScenePainter } from './scenePainter.ts';
 
 const Y_TITLE_HEIGHT = 24;
 const X_AXIS_HEIGHT = 38;
-const TICKS_WIDTH = 26;
+/** The least left margin of a plot with axes, so that stacked plots line up. */
+const TICKS_WIDTH = 38;
 const MIN_PLOT_HEIGHT = 96;
 const MIN_PLOT_WIDTH = 150;
 const MAX_HEIGHT = 640;
 /** Leaves room for a point on the edge. */
 const MARGIN = 12;
 const RADII = { small: 0.35, medium: 0.7, large: 1 };
-/** A plot with at least this aspect takes the whole width of the view. */
+/** A plot with at least this aspect takes the whole width of the view, and is flattened if the view is low. */
 const WIDE_ASPECT = 2;
+/** In a narrow view, such a plot is stretched to this height. */
+const WIDE_PLOT_HEIGHT = 180;
 const DASH = [5, 4];
 /** With more points, the description counts them by style. */
 const MAX_DESCRIBED_POINTS = 12;
@@ -39,26 +42,35 @@ function layOutAxis(axis: PlotAxis, pixels: [number, number], side: 'x' | 'y'): 
 }
 
 const measureTop = ({ y }: PlotScene): number => (y.label ? Y_TITLE_HEIGHT : MARGIN);
+const measureLeft = ({ x, y }: PlotScene): number => (x.label || y.label ? TICKS_WIDTH : MARGIN);
 const measureFrame = (scene: PlotScene): number =>
   measureTop(scene) + (scene.x.label ? X_AXIS_HEIGHT : MARGIN);
 
+/** The size of the area within the axes. */
+function fitShape({ aspect }: PlotScene, room: Size): Size {
+  if (!aspect) return room;
+  if (aspect >= WIDE_ASPECT)
+    return { ...room, height: Math.min(room.height, Math.max(room.width / aspect, WIDE_PLOT_HEIGHT)) };
+  const width = Math.min(room.width, room.height * aspect);
+  return { width, height: width / aspect };
+}
+
 /** It does not measure the tick labels, so that the layout does not change with them. */
 function measureFill(scene: PlotScene, room: Size): Size {
-  const height = Math.min(room.height, MAX_HEIGHT);
-  if (!scene.aspect) return { width: room.width, height };
-  const [sides, frame] = [MARGIN + (scene.y.label ? TICKS_WIDTH : MARGIN), measureFrame(scene)];
-  const width = Math.min(room.width - sides, (height - frame) * scene.aspect);
-  return { width: width + sides, height: width / scene.aspect + frame };
+  const [sides, frame] = [MARGIN + measureLeft(scene), measureFrame(scene)];
+  const inner = { width: room.width - sides, height: Math.min(room.height, MAX_HEIGHT) - frame };
+  const { width, height } = fitShape(scene, inner);
+  return { width: width + sides, height: height + frame };
 }
 
 function layOut(scene: PlotScene, rect: Rect): PlotLayout {
   const top = measureTop(scene);
   const fullHeight = Math.max(1, rect.height - measureFrame(scene));
   const { labels } = layOutAxis(scene.y, [fullHeight, 0], 'y');
-  const left = scene.y.label ? (max(labels, (label) => textWidth(label)) ?? 0) + TICK_PADDING + 2 : MARGIN;
+  const ticksWidth = scene.y.label ? (max(labels, (label) => textWidth(label)) ?? 0) + TICK_PADDING + 2 : 0;
+  const left = Math.max(measureLeft(scene), ticksWidth);
   const fullWidth = Math.max(1, rect.width - left - MARGIN);
-  const width = Math.min(fullWidth, fullHeight * (scene.aspect ?? Infinity));
-  const height = scene.aspect ? width / scene.aspect : fullHeight;
+  const { width, height } = fitShape(scene, { width: fullWidth, height: fullHeight });
   const plot = { x: rect.x + left + (fullWidth - width) / 2, y: rect.y + top, width, height };
   return {
     plot,

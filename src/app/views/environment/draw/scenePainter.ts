@@ -9,9 +9,9 @@ import { tileLegendItem } from '../../timeline/activities.ts';
 import type { PanelContext } from './panel.ts';
 
 const MIN_TEXT_SIZE = 9;
-const MAX_TEXT_SIZE = 16;
+export const MAX_TEXT_SIZE = 16;
 /** A single character is a mark, which may be larger than text. */
-const MAX_GLYPH_SIZE = 20;
+export const MAX_GLYPH_SIZE = 20;
 
 /** The scenes of the same kind in this run and in those beside it, including `scene`. */
 export function relatedScenes<S extends Scene>({ data, peers = [], time }: PanelContext, scene: S): S[] {
