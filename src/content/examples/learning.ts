@@ -74,6 +74,7 @@ export const learningExamples: Example[] = defineExamples([
     scenario: { agents: 1, protocol: { id: 'broadcast' }, environment: stepCostMaze, learner: qLearning },
     view: {
       main: 'environment',
+      panel: 'Gridworld',
       charts: ['environment.steps'],
       xAxis: 'environment.episodes',
       controls: ['learner.alpha', 'learner.epsilon', 'learner.gamma', 'environment.slip'],

@@ -132,12 +132,4 @@ describe('a learner’s table of workings', () => {
       expect(credit).toBeCloseTo(joint - counterfactual, 1);
     }
   });
-
-  it('gives the mean of Expected SARSA’s values under its policy', () => {
-    const [values, percents] = readRows(
-      train({ id: 'grid-world', board: 'cliff' }, { id: 'expected-sarsa', epsilon: 0.2 }, 1, 2000),
-    );
-    const mean = values.slice(0, -1).reduce((sum, value, i) => sum + (value * percents[i]) / 100, 0);
-    expect(values.at(-1)).toBeCloseTo(mean, 1);
-  });
 });

@@ -8,9 +8,11 @@ import { clamp, type Rect, type Surface } from '../../drawing/draw/surface.ts';
 /** The share of its own colour in a highlight and in a pale arrow. The rest is the paper's. */
 const HIGHLIGHT_TINT = 0.38;
 const ARROW_TINT = 0.7;
+/** Arrows begin this share of a cell from its centre, so that those of different actions stay apart. */
+const CENTRE_GAP = 0.06;
 const MIN_TEXT_CELL = 30;
 /** A shorter arrow, in pixels, would be a speck. */
-const MIN_ARROW_LENGTH = 2;
+const MIN_ARROW_LENGTH = 3;
 
 const tint = (palette: Palette, { style }: GridMark, share = 1): string =>
   mix(palette.paper, resolveColour(palette, hueColours[style.colour]), share);
@@ -27,7 +29,7 @@ function drawOutline(surface: Surface, palette: Palette, mark: GridMark, box: Re
   return { label: mark.style.label, mark: 'box', colour: tint(palette, mark, HIGHLIGHT_TINT) };
 }
 
-/** The arrow runs from the centre of the cell, and reaches the edge at full weight. */
+/** The arrow points away from the centre of the cell. Its area is in proportion to its weight. */
 function drawAction(
   surface: Surface,
   palette: Palette,
@@ -36,17 +38,21 @@ function drawAction(
   move: readonly number[],
 ): LegendItem {
   const { style, weight = 1 } = mark;
-  const size = box.width;
   const colour = tint(palette, mark, style.pale ? ARROW_TINT : 1);
-  const length = 0.47 * size * weight;
-  const head = Math.min(length, (style.pale ? 0.26 : 0.17) * size);
-  const [x, y] = [box.x + size / 2, box.y + size / 2];
+  const scale = box.width * Math.sqrt(weight);
   const [dx, dy] = move.map(Math.sign);
-  const shaft = length - 0.9 * head;
-  if (length >= MIN_ARROW_LENGTH) {
-    const width = style.pale ? size / 7 : clamp(size / 24, 1, 3);
-    surface.path({ stroke: colour, width }, (path) => segment(path, x, y, x + shaft * dx, y + shaft * dy));
-    surface.path({ fill: colour }, (path) => arrow(path, x, y, x + length * dx, y + length * dy, head));
+  const locate = (distance: number): [number, number] => [
+    box.x + box.width / 2 + (CENTRE_GAP * box.width + distance) * dx,
+    box.y + box.width / 2 + (CENTRE_GAP * box.width + distance) * dy,
+  ];
+  const [length, head, width] = style.pale ? [0.44, 0.26, 0.15] : [0.41, 0.16, 0.045];
+  if (length * scale >= MIN_ARROW_LENGTH) {
+    surface.path({ stroke: colour, width: Math.max(1, width * scale) }, (path) =>
+      segment(path, ...locate(0), ...locate((length - 0.9 * head) * scale)),
+    );
+    surface.path({ fill: colour }, (path) =>
+      arrow(path, ...locate(0), ...locate(length * scale), head * scale),
+    );
   }
   return { label: style.label, mark: 'arrow', colour };
 }

@@ -11,6 +11,7 @@ import { EPISODE_LENGTH, recordStep, returnMetrics, type Returns, createReturns 
 
 const NON_TERMINAL_STATES = 3;
 const SWITCHED_STATE = 1;
+const ACTION_LEFT = 0;
 const ACTION_RIGHT = 1;
 const MAX_AGENTS_READ = 24;
 
@@ -109,7 +110,16 @@ const corridorScene = (position: Int32Array): GridScene => ({
   height: 1,
   cells: Uint8Array.of(0, 1, 2, 3),
   cellKinds: ['start', 'switched', 'floor', 'goal'],
-  styles: { switched: { label: 'Swaps left and right', colour: 'ochre', pale: true } },
+  styles: { switched: { label: 'Swaps left and right', colour: 'purple', pale: true } },
+  moves: [
+    [-1, 0],
+    [1, 0],
+  ],
+  marks: Array.from({ length: NON_TERMINAL_STATES }, (_, cell) => ({
+    cell,
+    action: cell === SWITCHED_STATE ? ACTION_LEFT : ACTION_RIGHT,
+    style: { label: 'Where Right leads', colour: 'ink' },
+  })),
   places: position.slice(),
   placeable: [],
 });
@@ -138,15 +148,23 @@ function policyScenes(host: Host): PlotScene[] {
       label: 'Policies',
       main: true,
       x: { label: 'Probability of going right', unit: '%', range: [0, 100] },
-      y: { label: 'Expected episode length', unit: 'steps', range: [0, 100] },
+      y: { label: 'Expected episode length', unit: 'steps', range: [0, 60] },
       lines: [
         {
           positions: Array.from({ length: 99 }, (_, percent) => locate((percent + 1) / 100)),
           style: { label: '', colour: 'ink' },
         },
+        {
+          positions: [
+            [best, 0],
+            [best, fewest + 15],
+          ],
+          style: { label: '', colour: 'green' },
+          look: 'dashed',
+        },
       ],
       points,
-      landmarks: [{ at: [best, fewest + 20], text: `Best: ${Math.round(best)}%` }],
+      landmarks: [{ at: [best, fewest + 21], text: `Best: ${Math.round(best)}%` }],
     },
   ];
 }

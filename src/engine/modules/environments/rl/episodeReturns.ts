@@ -71,6 +71,9 @@ function meanOfLastEpisodes(
 
 const sum = (perAgent: Float64Array): number => perAgent.reduce((total, value) => total + value, 0);
 
+export const meanReturn = ({ episodes, totalReturn }: Returns): number =>
+  sum(episodes) > 0 ? sum(totalReturn) / sum(episodes) : 0;
+
 export const meanReturnMetric: Metric<Returns> = {
   id: 'meanReturn',
   label: 'Mean episode return',
@@ -79,7 +82,7 @@ export const meanReturnMetric: Metric<Returns> = {
   help: 'Total reward of an episode, averaged over the completed episodes of all agents.',
   better: 'more',
   count: ({ episodes }) => sum(episodes),
-  read: ({ episodes, totalReturn }) => (sum(episodes) > 0 ? sum(totalReturn) / sum(episodes) : 0),
+  read: meanReturn,
 };
 
 export const returnMetrics: readonly Metric<Returns>[] = [

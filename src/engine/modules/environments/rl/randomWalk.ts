@@ -7,7 +7,7 @@ import { integer } from '../../../contract/params.ts';
 import { defineEnvironment } from '../../../contract/environment.ts';
 import type { Host } from '../../../contract/host.ts';
 import type { GridScene, PlotScene } from '../../../contract/scene.ts';
-import { recordStep, returnMetrics, type Returns, createReturns } from './episodeReturns.ts';
+import { meanReturn, recordStep, returnMetrics, type Returns, createReturns } from './episodeReturns.ts';
 
 /** The error is averaged over this many agents at most, because it is read at every sample. */
 const MAX_AGENTS_MEASURED = 8;
@@ -43,7 +43,7 @@ export const randomWalk = defineEnvironment<typeof params, State>({
     scenario: { agents: 1, learner: { id: 'q-learning', gamma: 1, alpha: 0.1, firstValue: 0.5 } },
     view: {
       main: 'environment',
-      charts: ['environment.error', 'environment.episodes'],
+      charts: ['environment.error', 'environment.endsRight'],
       controls: ['environment.states', 'learner.alpha', 'agents'],
       xAxis: 'learner.rounds',
       pace: 40,
@@ -61,6 +61,15 @@ export const randomWalk = defineEnvironment<typeof params, State>({
       help: 'Root mean square difference between the first agents’ state values and the true ones without discounting. A learner without values counts as estimating 0.',
       better: 'less',
       read: (_state, host, { states }) => measureError(host, states),
+    },
+    {
+      id: 'endsRight',
+      label: 'Walks ending on the right',
+      short: 'Ending on the right',
+      unit: '%',
+      help: 'Share of all completed walks that earned the reward. It approaches the true value of the start state.',
+      sinceStartOnly: true,
+      read: (state) => (state.episodes.some(Boolean) ? 100 * meanReturn(state) : NaN),
     },
   ],
 
@@ -142,9 +151,15 @@ function chainScene(position: Int32Array, states: number): GridScene {
     cells,
     cellKinds: ['floor', 'left end', 'right end'],
     styles: {
-      'left end': { label: 'Ends with reward 0', colour: 'grey', glyph: '0' },
-      'right end': { label: 'Ends with reward 1', colour: 'green', glyph: '1' },
+      'left end': { label: 'Ends with reward 0', colour: 'grey', glyph: '+0' },
+      'right end': { label: 'Ends with reward 1', colour: 'green', glyph: '+1' },
     },
+    marks: Array.from({ length: states }, (_, state) => ({
+      cell: state + 1,
+      style: { label: '', colour: 'grey' },
+      weight: 0,
+      text: String(state + 1),
+    })),
     places: position.map((state) => state + 1),
     placeable: [],
   };

@@ -1,4 +1,5 @@
 import { integer, number } from '../../../contract/params.ts';
+import type { SceneStyle } from '../../../contract/scene.ts';
 import { log } from '../../../math/index.ts';
 import {
   argmaxRandomTies,
@@ -9,11 +10,14 @@ import {
 } from '../shared/actionSelection.ts';
 import type { Context } from '../shared/algorithm.ts';
 import { showMaze, STEP_COST_MAZE } from '../shared/demos.ts';
+import { fitsTable, markPolicy, percentCell } from '../shared/latestUpdate.ts';
 import { negate } from '../shared/lies.ts';
 import { rlParams, shareEvery, sharingParam } from '../shared/params.ts';
 import { createQTable, qRow, type QTable, qTableHooks, qTableParams, updateQ } from '../shared/qTable.ts';
 import { defineRlLearner } from '../shared/rlLearner.ts';
+import { addSample, createMean, meanMetric, type RunningMean } from '../shared/runningMean.ts';
 import { agentDiscount, agentLearningRate } from '../shared/traits.ts';
+import { actionNames, stateName, workingsScene } from '../shared/workings.ts';
 
 /** A teacher sends its policy for at most this many recently visited states. */
 const MAX_SHARED_STATES = 64;
@@ -50,12 +54,29 @@ const params = {
   shareEvery,
 };
 
+const TAUGHT: SceneStyle = { label: 'Just taught', colour: 'cyan', pale: true };
+const TEACHER: SceneStyle = { label: 'Teacher’s probabilities', colour: 'ochre', pale: true };
+const STUDENT: SceneStyle = { label: 'Student’s probabilities', colour: 'ink' };
+
+/** A student's step towards a teacher's probabilities in one state. */
+interface Lesson {
+  student: number;
+  state: number;
+  loss: number;
+  target: number[];
+  before: number[];
+  after: number[];
+}
+
 /** The table holds Q-values for teachers and softmax preferences for students. */
 export interface DistillationMemory extends QTable {
   /** Distinct states that each agent has visited since it last shared, most recent last. */
   visited: number[][];
   /** KL divergence at each agent’s latest update, in nats; NaN before the first. */
   loss: Float64Array;
+  divergence: RunningMean;
+  /** In a recorded run: the largest correction in the latest message that a student received. */
+  lesson: Lesson | null;
 }
 
 const isStudent = ({ host, values }: Context<{ students: number }>, agent: number): boolean =>
@@ -103,11 +124,11 @@ export const policyDistillation = defineRlLearner<typeof params, DistillationMem
   demo: {
     topic: 'cooperation',
     tagline: 'Students copy the policies that teachers learn',
-    values: { alpha: 0.5, students: 2 },
+    values: { alpha: 0.5 },
     ...showMaze(
       STEP_COST_MAZE,
       {
-        controls: ['learner.students', 'learner.shareEvery', 'learner.studentStep'],
+        controls: ['learner.studentStep', 'learner.sharpness', 'learner.shareEvery'],
         scaling: {
           measure: 'steps-to-route',
           against: 'learner.shareEvery',
@@ -117,9 +138,13 @@ export const policyDistillation = defineRlLearner<typeof params, DistillationMem
           spacing: 'log',
           seeds: 4,
         },
-        pace: 400,
+        charts: ['learner.divergence', 'environment.steps'],
+        pace: 20,
+        start: 1900,
+        duration: 3100,
+        window: 200,
       },
-      4,
+      2,
     ),
     // With those of the protocol, the rules would crowd out a chart.
     opensRules: false,
@@ -133,6 +158,15 @@ export const policyDistillation = defineRlLearner<typeof params, DistillationMem
     },
     update: { when: 'After a step', action: 'A teacher updates its Q-values. A student ignores the reward.' },
   },
+  metrics: [
+    meanMetric({
+      id: 'divergence',
+      label: 'KL divergence',
+      unit: 'nats',
+      help: 'Kullback–Leibler divergence Σ p ln(p/q) of a student’s probabilities q from a teacher’s p, averaged over all states taught.',
+      better: 'less',
+    }),
+  ],
   *init(context) {
     const table = yield* createQTable(context);
     const { n } = context.host;
@@ -140,6 +174,8 @@ export const policyDistillation = defineRlLearner<typeof params, DistillationMem
       ...table,
       visited: Array.from({ length: n }, () => []),
       loss: new Float64Array(n).fill(Number.NaN),
+      divergence: createMean(),
+      lesson: null,
     };
   },
   selectAction(memory, context, agent, state) {
@@ -183,16 +219,28 @@ export const policyDistillation = defineRlLearner<typeof params, DistillationMem
     if (!isStudent(context, agent)) return 0;
     const step = agentLearningRate(context, agent, context.values.studentStep);
     let largestValue = 0;
+    let lesson: Lesson | null = null;
     for (let index = 0; index < message.length; index += memory.actions + 1) {
       const row = qRow(memory, agent, message[index]);
       const target = message.slice(index + 1, index + 1 + memory.actions);
-      memory.loss[agent] = distill(memory.q, row, target, step, memory.probabilities);
-      largestValue = Math.max(
-        largestValue,
-        memory.loss[agent],
-        ...memory.q.subarray(row, row + memory.actions),
-      );
+      const loss = distill(memory.q, row, target, step, memory.probabilities);
+      memory.loss[agent] = loss;
+      addSample(memory.divergence, loss);
+      if (context.host.log && (lesson === null || loss > lesson.loss)) {
+        const before = [...memory.probabilities];
+        softmax(memory.q, row, memory.actions, 1, memory.probabilities);
+        lesson = {
+          student: agent,
+          state: message[index],
+          loss,
+          target,
+          before,
+          after: [...memory.probabilities],
+        };
+      }
+      largestValue = Math.max(largestValue, loss, ...memory.q.subarray(row, row + memory.actions));
     }
+    memory.lesson = lesson ?? memory.lesson;
     return largestValue;
   },
   policy(memory, context, agent, state, into) {
@@ -201,6 +249,41 @@ export const policyDistillation = defineRlLearner<typeof params, DistillationMem
       epsilonGreedyProbabilities(memory.q, row, memory.actions, 0, into);
     else if (isStudent(context, agent)) softmax(memory.q, row, memory.actions, 1, into);
     else qTableHooks.policy(memory, context, agent, state, into);
+  },
+  scene({ lesson, actions }, { play }) {
+    if (!lesson || !fitsTable(actions)) return null;
+    const { student, state, target, before, after } = lesson;
+    const best = target.indexOf(Math.max(...target));
+    const listCells = (probabilities: number[], style?: SceneStyle) =>
+      probabilities.map((p, action) => percentCell(p, action === best ? style : undefined));
+    return workingsScene({
+      label: `Student ${student} moves towards a teacher`,
+      caption: stateName(play, state).toLowerCase(),
+      columns: actionNames(play),
+      rows: [
+        { label: 'Student before', cells: listCells(before) },
+        { label: 'Student after', cells: listCells(after, TAUGHT) },
+        { label: 'Teacher', cells: listCells(target, { ...TEACHER, label: '' }) },
+      ],
+    });
+  },
+  /** Compares the agent with the first teacher or the last student. */
+  annotateGrid(memory, context, agent) {
+    const [teacher, student] = isStudent(context, agent) ? [0, agent] : [agent, context.host.n - 1];
+    if (!isStudent(context, student)) return null;
+    const markSoftmax = (owner: number, temperature: number, style: SceneStyle) =>
+      markPolicy(memory, style, (state, into) =>
+        softmax(memory.q, qRow(memory, owner, state), memory.actions, temperature, into),
+      );
+    return {
+      marks: [
+        ...(memory.lesson?.student === student ? [{ state: memory.lesson.state, style: TAUGHT }] : []),
+        ...markSoftmax(teacher, context.values.sharpness, TEACHER),
+        ...markSoftmax(student, 1, STUDENT),
+      ],
+      caption: `student ${student} copies teacher ${teacher}`,
+      valueLabel: agent === teacher ? 'Teacher’s value' : 'Student’s preference',
+    };
   },
   agentName: (context, agent) => `${isStudent(context, agent) ? 'Student' : 'Teacher'} ${agent}`,
   reset(memory, context, agent) {

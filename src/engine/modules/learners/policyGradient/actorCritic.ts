@@ -1,15 +1,28 @@
 import { number } from '../../../contract/params.ts';
+import type { SceneStyle } from '../../../contract/scene.ts';
 import {
   argmaxRandomTies,
   epsilonGreedyProbabilities,
   sampleIndex,
   softmax,
 } from '../shared/actionSelection.ts';
+import type { Context } from '../shared/algorithm.ts';
 import { showMaze, STEP_COST_MAZE } from '../shared/demos.ts';
+import {
+  fitsTable,
+  formatTarget,
+  isRecorded,
+  markPolicy,
+  percentCell,
+  type Update,
+} from '../shared/latestUpdate.ts';
 import { discountParam, rlParams } from '../shared/params.ts';
 import { defineRlLearner } from '../shared/rlLearner.ts';
+import { addSample, createMean, type RunningMean, tdErrorMetric } from '../shared/runningMean.ts';
 import { clearAgentRows, rowIndex } from '../shared/tableLayout.ts';
 import { agentDiscount, agentLearningRate } from '../shared/traits.ts';
+import { actionNames, formatValue, workingsScene } from '../shared/workings.ts';
+import { formatSigned, styleOfChange } from './policyChange.ts';
 import { softmaxScore } from './reinforce.ts';
 
 const params = {
@@ -35,6 +48,15 @@ const params = {
   ...rlParams,
 };
 
+const ACTOR: SceneStyle = { label: 'Actor’s probabilities', colour: 'ink' };
+
+/** The critic's update, and the actor's probabilities before and after its own. */
+interface ActorCriticUpdate extends Update {
+  tdError: number;
+  policyBefore: number[];
+  policyAfter: number[];
+}
+
 export interface ActorCriticMemory {
   states: number;
   actions: number;
@@ -43,6 +65,21 @@ export interface ActorCriticMemory {
   /** V: values by agent and state. */
   value: Float64Array;
   probabilities: Float64Array;
+  tdError: RunningMean;
+  /** The latest update of each recorded agent. */
+  latest: (ActorCriticUpdate | undefined)[];
+}
+
+function readPolicy(
+  memory: ActorCriticMemory,
+  { exploiting }: Context<unknown>,
+  agent: number,
+  state: number,
+  into: Float64Array,
+): void {
+  const row = rowIndex(memory, agent, state);
+  if (exploiting[agent]) epsilonGreedyProbabilities(memory.preference, row, memory.actions, 0, into);
+  else softmax(memory.preference, row, memory.actions, 1, into);
 }
 
 /**
@@ -64,6 +101,11 @@ export const actorCritic = defineRlLearner<typeof params, ActorCriticMemory>({
     values: { actorStep: 0.5, criticStep: 0.5 },
     ...showMaze(STEP_COST_MAZE, {
       controls: ['learner.actorStep', 'learner.criticStep', 'learner.gamma'],
+      charts: ['environment.steps', 'learner.tdError'],
+      pace: 15,
+      start: 600,
+      duration: 1500,
+      window: 100,
       scaling: {
         measure: 'steps-to-route',
         against: 'learner.actorStep',
@@ -84,6 +126,7 @@ export const actorCritic = defineRlLearner<typeof params, ActorCriticMemory>({
         'Update the critic. Make the action more likely if the outcome beat its estimate, and less likely if not.',
     },
   },
+  metrics: [{ ...tdErrorMetric, label: 'Critic’s mean TD error' }],
   init({ play, host }) {
     const states = play.stateCount();
     const actions = play.actionCount();
@@ -93,6 +136,8 @@ export const actorCritic = defineRlLearner<typeof params, ActorCriticMemory>({
       preference: new Float64Array(host.n * states * actions),
       value: new Float64Array(host.n * states),
       probabilities: new Float64Array(actions),
+      tdError: createMean(),
+      latest: [],
     };
   },
   selectAction(memory, { host, exploiting }, agent, state) {
@@ -106,27 +151,58 @@ export const actorCritic = defineRlLearner<typeof params, ActorCriticMemory>({
     softmax(memory.preference, rowIndex(memory, agent, state), memory.actions, 1, memory.probabilities);
     return sampleIndex(memory.probabilities, memory.actions, host.chance.at(agent));
   },
-  update(memory, context, agent, { state, action, reward, next, terminal }) {
+  update(memory, context, agent, step) {
+    const { state, action, reward, next, terminal } = step;
     const { values } = context;
     const { preference, value, probabilities, actions, states } = memory;
     const row = rowIndex(memory, agent, state);
     const stateIndex = agent * states + state;
-    const tdError =
-      reward +
-      (terminal ? 0 : agentDiscount(context, agent, values.gamma) * value[agent * states + next]) -
-      value[stateIndex];
+    const discount = agentDiscount(context, agent, values.gamma);
+    const nextValue = terminal ? 0 : value[agent * states + next];
+    const before = value[stateIndex];
+    const tdError = reward + discount * nextValue - before;
+    addSample(memory.tdError, Math.abs(tdError));
     value[stateIndex] += agentLearningRate(context, agent, values.criticStep) * tdError;
     softmax(preference, row, actions, 1, probabilities);
     const actorStep = agentLearningRate(context, agent, values.actorStep);
     for (let i = 0; i < actions; i++)
       preference[row + i] += actorStep * tdError * softmaxScore(probabilities, action, i);
+    if (isRecorded(context, agent)) {
+      const policyBefore = [...probabilities];
+      softmax(preference, row, actions, 1, probabilities);
+      const critic = { ...step, discount, nextValue, before, after: value[stateIndex] };
+      memory.latest[agent] = { ...critic, tdError, policyBefore, policyAfter: [...probabilities] };
+    }
     return preference[row + action];
   },
   stateValue: (memory, _context, agent, state) => memory.value[agent * memory.states + state],
-  policy(memory, { exploiting }, agent, state, into) {
-    const row = rowIndex(memory, agent, state);
-    if (exploiting[agent]) epsilonGreedyProbabilities(memory.preference, row, memory.actions, 0, into);
-    else softmax(memory.preference, row, memory.actions, 1, into);
+  policy: readPolicy,
+  scene({ latest, actions }, { play }, agent) {
+    const update = latest[agent];
+    if (!update || !fitsTable(actions)) return null;
+    const { action, tdError, before, policyBefore, policyAfter } = update;
+    return workingsScene({
+      label: 'Critic’s TD error',
+      caption: `${formatSigned(tdError)}: it expected ${formatValue(before)}, and ${actionNames(play)[action]} gave ${formatTarget(update)}`,
+      columns: actionNames(play),
+      rows: [
+        { label: 'Actor before', cells: policyBefore.map((p) => percentCell(p)) },
+        {
+          label: 'Actor after',
+          cells: policyAfter.map((p, i) => percentCell(p, i === action ? styleOfChange(tdError) : undefined)),
+        },
+      ],
+    });
+  },
+  annotateGrid(memory, context, agent) {
+    const update = memory.latest[agent];
+    return {
+      marks: [
+        ...(update ? [{ state: update.state, style: styleOfChange(update.tdError) }] : []),
+        ...markPolicy(memory, ACTOR, (state, into) => readPolicy(memory, context, agent, state, into)),
+      ],
+      valueLabel: context.host.n > 1 ? `Agent ${agent}’s critic` : 'Critic’s value',
+    };
   },
   reset(memory, _context, agent) {
     clearAgentRows(agent, memory.states * memory.actions, memory.preference);

@@ -15,9 +15,11 @@ import {
   readFeatures,
   sumWeights,
 } from '../shared/features.ts';
+import { isRecorded } from '../shared/latestUpdate.ts';
 import { discountParam, rlParams } from '../shared/params.ts';
 import { defineRlLearner } from '../shared/rlLearner.ts';
 import { agentDiscount, agentLearningRate } from '../shared/traits.ts';
+import { episodeScene, type EpisodeUpdate, MAX_STEPS_SHOWN } from './policyChange.ts';
 
 const params = {
   actorStep: number({
@@ -84,6 +86,8 @@ export interface ReinforceMemory {
   baseline: Float64Array;
   /** Each agent's current episode, flattened as state, action, reward, state, … */
   episode: number[][];
+  /** The latest update of each recorded agent. */
+  latest: (EpisodeUpdate | undefined)[];
   /** Scratch space for one state. */
   active: ActiveFeatures;
   preference: Float64Array;
@@ -147,7 +151,9 @@ export const reinforce = defineRlLearner<typeof params, ReinforceMemory>({
           spacing: 'log',
           seeds: 12,
         },
-        pace: 150,
+        pace: 50,
+        start: 400,
+        duration: 3400,
         smoothing: 10,
       },
     ),
@@ -171,6 +177,7 @@ export const reinforce = defineRlLearner<typeof params, ReinforceMemory>({
       theta: new Float64Array(host.n * features * actions),
       baseline: new Float64Array(host.n * features),
       episode: Array.from({ length: host.n }, () => []),
+      latest: [],
       active: createFeatureBuffer(play),
       preference: new Float64Array(actions),
       probabilities: new Float64Array(actions),
@@ -204,6 +211,10 @@ export const reinforce = defineRlLearner<typeof params, ReinforceMemory>({
     readFeatures(play, state, memory.active);
     return baselineValue(memory, agent);
   },
+  scene({ latest }, { play }, agent) {
+    const update = latest[agent];
+    return update ? episodeScene(play, agent, update) : null;
+  },
   interrupt(memory, agent) {
     memory.episode[agent] = [];
   },
@@ -215,6 +226,13 @@ export const reinforce = defineRlLearner<typeof params, ReinforceMemory>({
     setInitialBias(memory, values.lean, agent);
   },
 });
+
+/** The probability of the stored episode's first action in its first state. */
+function firstActionProbability(memory: ReinforceMemory, context: Context<unknown>, agent: number): number {
+  const [state, action] = memory.episode[agent];
+  softmax(computePreferences(memory, context, agent, state), 0, memory.actions, 1, memory.probabilities);
+  return memory.probabilities[action];
+}
 
 /**
  * Applies θ ← θ + α γᵗ (G − v̂) ∇ ln π for each step of the stored episode, then clears it. Returns the
@@ -238,15 +256,27 @@ function updateFromEpisode(
   }
   const actorStep = agentLearningRate(context, agent, values.actorStep);
   const criticStep = agentLearningRate(context, agent, values.criticStep);
+  const hasBaseline = values.baseline === 'state';
+  const recorded: EpisodeUpdate | null = isRecorded(context, agent)
+    ? {
+        length: steps,
+        hasBaseline,
+        steps: [],
+        before: firstActionProbability(memory, context, agent),
+        after: 0,
+      }
+    : null;
   let cumulativeDiscount = 1;
   let largestPreference = 0;
   for (let t = 0; t < steps; t++) {
     const preference = computePreferences(memory, context, agent, episode[3 * t]);
     let advantage = returns[t];
-    if (values.baseline === 'state') {
+    if (hasBaseline) {
       advantage -= baselineValue(memory, agent);
       addToWeights(baseline, agent * features, 1, 0, active, (criticStep * advantage) / active.count);
     }
+    if (t < MAX_STEPS_SHOWN)
+      recorded?.steps.push({ action: episode[3 * t + 1], return: returns[t], advantage });
     softmax(preference, 0, actions, 1, probabilities);
     for (let i = 0; i < actions; i++)
       addToWeights(
@@ -261,6 +291,7 @@ function updateFromEpisode(
     for (const value of preference)
       if (!(Math.abs(value) <= Math.abs(largestPreference))) largestPreference = value;
   }
+  if (recorded) memory.latest[agent] = { ...recorded, after: firstActionProbability(memory, context, agent) };
   memory.episode[agent] = [];
   return largestPreference;
 }

@@ -34,10 +34,3 @@ export const showMaze = (values: Values, view: View, agents = 1): Setting =>
     { id: 'grid-world', ...values },
     { charts: ['environment.steps', 'environment.routed'], pace: 250, ...view },
   );
-
-export const showCliff = (view: View): Setting =>
-  showMaze(
-    { board: 'cliff' },
-    { charts: ['environment.steps', 'learner.meanReward'], pace: 800, window: 400, ...view },
-    2,
-  );

@@ -17,11 +17,8 @@ export const textCell = (text: string, style = PLAIN): MatrixCell => ({ text, st
 export const formatValue = (value: number, digits = 2): string =>
   Number(value.toFixed(digits)).toFixed(digits).replace('-', '−');
 
-export const nameActions = (actions: number): string[] =>
-  Array.from({ length: actions }, (_, action) => `Action ${action + 1}`);
-
 export const actionNames = (play: Play): readonly string[] =>
-  play.actionNames?.() ?? nameActions(play.actionCount());
+  play.actionNames?.() ?? Array.from({ length: play.actionCount() }, (_, action) => `Action ${action + 1}`);
 
 export const stateName = (play: Play, state: number): string =>
   play.stateName?.(state) ?? `State ${state + 1}`;

@@ -1,6 +1,8 @@
 import { filled } from '../../../contract/resumable.ts';
+import type { SceneStyle } from '../../../contract/scene.ts';
 import { argmax } from '../shared/actionSelection.ts';
 import { showMaze, STEP_COST_MAZE } from '../shared/demos.ts';
+import { describeUpdate, fitsTable, isRecorded, sourceStyle, valueCells } from '../shared/latestUpdate.ts';
 import { rlParams, sharingParam } from '../shared/params.ts';
 import {
   createQTable,
@@ -13,15 +15,29 @@ import {
 } from '../shared/qTable.ts';
 import { defineRlLearner } from '../shared/rlLearner.ts';
 import { Q_LEARNING_RULES } from '../shared/rules.ts';
+import { addSample, createMean, meanMetric, type RunningMean } from '../shared/runningMean.ts';
 import { agentDiscount } from '../shared/traits.ts';
-import { MAX_ACTIONS_SHOWN, nameActions, numberCell, workingsScene } from '../shared/workings.ts';
+import { actionNames, workingsScene } from '../shared/workings.ts';
+import { type Backup, blankCells, markBackup, readRow } from './backup.ts';
 
 const params = { ...qTableParams, tables, ...rlParams, shares: sharingParam('experience', 'episode') };
+
+const PICKED: SceneStyle = { label: 'One table picks', colour: 'cyan', pale: true };
+const VALUED = sourceStyle('The other values it');
+
+interface DoubleBackup extends Backup {
+  updatesFirst: boolean;
+  /** The updated table's values in the next state. `nextValues` are the other table's. */
+  pickedFrom: number[];
+}
 
 interface Memory extends QTable {
   /** The two estimates. Actions are selected by their mean, which is kept in `q`. */
   q1: Float64Array;
   q2: Float64Array;
+  tableGap: RunningMean;
+  /** The latest update of each recorded agent. */
+  backups: (DoubleBackup | undefined)[];
 }
 
 /**
@@ -40,7 +56,14 @@ export const doubleQ = defineRlLearner<typeof params, Memory>({
     values: { alpha: 0.5 },
     ...showMaze(
       { ...STEP_COST_MAZE, slip: 0.1 },
-      { controls: ['learner.alpha', 'environment.slip', 'learner.epsilon'], pace: 900 },
+      {
+        controls: ['learner.alpha', 'environment.slip', 'learner.epsilon'],
+        charts: ['environment.steps', 'learner.tableGap'],
+        pace: 15,
+        start: 3925,
+        duration: 4800,
+        window: 300,
+      },
     ),
   },
   quantityName: 'Q',
@@ -53,47 +76,73 @@ export const doubleQ = defineRlLearner<typeof params, Memory>({
         'Update one of two tables at random. It picks the best next action, and the other table values it.',
     },
   },
+  metrics: [
+    meanMetric({
+      id: 'tableGap',
+      label: 'Gap between the tables',
+      unit: '',
+      help: 'Absolute difference between the two tables’ values of the updated action, averaged over all updates.',
+    }),
+  ],
   *init(context) {
     const table = yield* createQTable(context);
     const createEstimate = () => filled(new Float64Array(table.q.length), context.values.firstValue);
-    return { ...table, q1: yield* createEstimate(), q2: yield* createEstimate() };
+    return {
+      ...table,
+      q1: yield* createEstimate(),
+      q2: yield* createEstimate(),
+      tableGap: createMean(),
+      backups: [],
+    };
   },
   beforeStep: qTableHooks.beforeStep,
   selectAction: qTableHooks.selectAction,
-  update(memory, context, agent, { state, action, reward, next, terminal }) {
+  update(memory, context, agent, step) {
+    const { state, action, reward, next, terminal } = step;
     const { values, host } = context;
     const updatesFirst = host.chance.at(agent).flip(0.5);
     const updated = updatesFirst ? memory.q1 : memory.q2;
     const other = updatesFirst ? memory.q2 : memory.q1;
     const index = qRow(memory, agent, state) + action;
-    let futureValue = 0;
-    if (!terminal) {
-      const row = qRow(memory, agent, next);
-      futureValue =
-        agentDiscount(context, agent, values.gamma) * other[row + argmax(updated, row, memory.actions)];
+    const row = qRow(memory, agent, next);
+    const nextAction = terminal ? -1 : argmax(updated, row, memory.actions);
+    const nextValue = terminal ? 0 : other[row + nextAction];
+    const discount = agentDiscount(context, agent, values.gamma);
+    const before = updated[index];
+    const after =
+      before + learningRateAt(memory, values, index, agent) * (reward + discount * nextValue - before);
+    if (isRecorded(context, agent)) {
+      const [pickedFrom, nextValues] = [updated, other].map((table) =>
+        terminal ? [] : readRow(memory, table, row),
+      );
+      const update = { ...step, discount, nextValue, before, after };
+      memory.backups[agent] = { ...update, nextAction, nextValues, pickedFrom, updatesFirst };
     }
-    updated[index] += learningRateAt(memory, values, index, agent) * (reward + futureValue - updated[index]);
-    memory.q[index] = (updated[index] + other[index]) / 2;
-    return updated[index];
+    updated[index] = after;
+    memory.q[index] = (after + other[index]) / 2;
+    addSample(memory.tableGap, Math.abs(after - other[index]));
+    return after;
   },
   policy: qTableHooks.policy,
   actionValues: qTableHooks.actionValues,
-  scene(memory, _context, agent, observations) {
-    if (memory.actions > MAX_ACTIONS_SHOWN) return null;
-    const row = qRow(memory, agent, observations[agent]);
-    const columns = nameActions(memory.actions);
+  scene({ backups, actions }, { play }, agent) {
+    const backup = backups[agent];
+    if (!backup || !fitsTable(actions)) return null;
+    const { updatesFirst, pickedFrom, nextValues, nextAction, terminal } = backup;
+    const cells = [valueCells(pickedFrom, nextAction, PICKED), valueCells(nextValues, nextAction, VALUED)];
     return workingsScene({
-      label: 'Two tables',
-      caption: `in agent ${agent}’s last state; each picks its best, and the other values it`,
-      columns,
-      rows: [memory.q1, memory.q2].map((table, index) => {
-        const best = argmax(table, row, memory.actions);
-        return {
-          label: `Table ${index + 1}`,
-          cells: columns.map((_, i) => numberCell(table[row + i], i === best)),
-        };
-      }),
+      label: `Update of table ${updatesFirst ? 1 : 2}`,
+      caption: describeUpdate(play, backup),
+      columns: actionNames(play),
+      rows: (updatesFirst ? cells : cells.toReversed()).map((row, table) => ({
+        label: `Next Q, table ${table + 1}`,
+        cells: terminal ? blankCells(actions) : row,
+      })),
     });
+  },
+  annotateGrid({ backups }, _context, agent) {
+    const backup = backups[agent];
+    return backup ? markBackup(backup, PICKED) : null;
   },
   reset(memory, { values }, agent) {
     if (memory.isShared) return;

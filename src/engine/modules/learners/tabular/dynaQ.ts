@@ -1,8 +1,10 @@
 import { integer, number } from '../../../contract/params.ts';
 import { filled } from '../../../contract/resumable.ts';
+import type { SceneStyle } from '../../../contract/scene.ts';
 import { maxValue } from '../shared/actionSelection.ts';
 import type { Context, Transition } from '../shared/algorithm.ts';
 import { MAZE, showMaze } from '../shared/demos.ts';
+import { isRecorded, markAction } from '../shared/latestUpdate.ts';
 import { rlParams, sharingParam } from '../shared/params.ts';
 import {
   createQTable,
@@ -14,7 +16,7 @@ import {
 } from '../shared/qTable.ts';
 import { defineRlLearner } from '../shared/rlLearner.ts';
 import { GREEDY_RULES } from '../shared/rules.ts';
-import { rowIndex } from '../shared/tableLayout.ts';
+import { locateEntry, rowIndex } from '../shared/tableLayout.ts';
 import { agentDiscount } from '../shared/traits.ts';
 
 const params = {
@@ -43,6 +45,9 @@ const params = {
 const UNTRIED = -2;
 const TERMINAL = -1;
 
+const REAL: SceneStyle = { label: 'Real step', colour: 'ochre' };
+const REPLAYED: SceneStyle = { label: 'Replayed from the model', colour: 'cyan' };
+
 interface Memory extends QTable {
   /** The model, laid out like `q`: the latest next state (or TERMINAL or UNTRIED), reward and time. */
   modelNext: Int32Array;
@@ -50,6 +55,8 @@ interface Memory extends QTable {
   lastTriedAt: Float64Array;
   /** The indices of each agent's model entries, in order of insertion. Planning samples from these. */
   modelEntries: number[][];
+  /** The entries of each recorded agent's latest step: the real one, then those that it replayed. */
+  latestEntries: (number[] | undefined)[];
 }
 
 /**
@@ -70,6 +77,10 @@ export const dynaQ = defineRlLearner<typeof params, Memory>({
     values: { alpha: 0.5, planning: 5 },
     ...showMaze(MAZE, {
       controls: ['learner.planning', 'learner.alpha', 'learner.epsilon'],
+      charts: ['environment.routed', 'learner.modelSize'],
+      pace: 10,
+      start: 240,
+      duration: 800,
       scaling: {
         measure: 'steps-to-route',
         against: 'learner.planning',
@@ -89,6 +100,16 @@ export const dynaQ = defineRlLearner<typeof params, Memory>({
       action: 'Update the value as in Q-learning, remember the step, and replay remembered steps.',
     },
   },
+  metrics: [
+    {
+      id: 'modelSize',
+      label: 'Steps in the model',
+      unit: '',
+      help: 'State–action pairs that an agent’s model holds and planning can replay, averaged over agents.',
+      read: ({ modelEntries }) =>
+        modelEntries.reduce((sum, { length }) => sum + length, 0) / modelEntries.length,
+    },
+  ],
   *init(context) {
     const table = yield* createQTable(context);
     const size = table.q.length;
@@ -98,6 +119,7 @@ export const dynaQ = defineRlLearner<typeof params, Memory>({
       modelReward: new Float64Array(size),
       lastTriedAt: new Float64Array(size),
       modelEntries: Array.from({ length: context.host.n }, () => []),
+      latestEntries: [],
     };
   },
   beforeStep: qTableHooks.beforeStep,
@@ -108,18 +130,31 @@ export const dynaQ = defineRlLearner<typeof params, Memory>({
     const newValue = updateFromModel(memory, context, agent, index, 0);
     const chance = context.host.chance.at(agent);
     const modelEntries = memory.modelEntries[agent];
+    const recorded = isRecorded(context, agent) ? [index] : null;
     for (let k = 0; k < context.values.planning; k++) {
       const entry = modelEntries[chance.below(modelEntries.length)];
       const kappa = context.values.curiosity;
       const bonus = kappa > 0 ? kappa * Math.sqrt(context.time - memory.lastTriedAt[entry]) : 0;
       updateFromModel(memory, context, agent, entry, bonus);
+      recorded?.push(entry);
     }
+    if (recorded) memory.latestEntries[agent] = recorded;
     return newValue;
   },
   updateFromPeer: (memory, context, agent, step) =>
     updateFromModel(memory, context, agent, updateModel(memory, agent, step, context.time), 0),
   policy: qTableHooks.policy,
   actionValues: qTableHooks.actionValues,
+  annotateGrid(memory, _context, agent) {
+    const entries = memory.latestEntries[agent];
+    if (!entries) return null;
+    const [real, ...replayed] = entries;
+    const mark = (index: number, style: SceneStyle) => markAction(...locateEntry(memory, index), style);
+    return {
+      marks: [...[...new Set(replayed)].flatMap((index) => mark(index, REPLAYED)), ...mark(real, REAL)],
+      caption: `1 real step, then ${replayed.length} replayed from the model`,
+    };
+  },
   reset(memory, context, agent) {
     qTableHooks.reset(memory, context, agent);
     const width = memory.states * memory.actions;

@@ -1,24 +1,34 @@
-import { showCliff } from '../shared/demos.ts';
-import { actionProbabilities, agentExploration } from '../shared/exploration.ts';
-import { rlParams, shareEvery, sharingParam } from '../shared/params.ts';
+import { showMaze } from '../shared/demos.ts';
 import {
-  createQTable,
-  qRow,
-  type QTable,
-  qTableHooks,
-  qTableParams,
-  tables,
-  updateQ,
-} from '../shared/qTable.ts';
+  describeUpdate,
+  fitsTable,
+  isRecorded,
+  markAction,
+  markProbabilities,
+  percentCell,
+  sourceStyle,
+  UPDATED,
+  valueCells,
+} from '../shared/latestUpdate.ts';
+import { rlParams, shareEvery, sharingParam } from '../shared/params.ts';
+import { qRow, qTableHooks, qTableParams, tables } from '../shared/qTable.ts';
 import { defineRlLearner } from '../shared/rlLearner.ts';
 import { Q_LEARNING_RULES } from '../shared/rules.ts';
-import { agentDiscount } from '../shared/traits.ts';
-import { MAX_ACTIONS_SHOWN, nameActions, numberCell, textCell, workingsScene } from '../shared/workings.ts';
+import { tdErrorMetric } from '../shared/runningMean.ts';
+import { actionNames, workingsScene } from '../shared/workings.ts';
+import { backUp, type BackupTable, blankCells, createBackupTable } from './backup.ts';
 
 const params = { ...qTableParams, tables, ...rlParams, shares: sharingParam('policy'), shareEvery };
 
+const AVERAGED = sourceStyle('Averaged over next actions');
+
+interface Memory extends BackupTable {
+  /** The probabilities of the next actions in each recorded agent's latest update. */
+  nextProbabilities: number[][];
+}
+
 /** Expected SARSA: Q(S, A) ← Q(S, A) + α [R + γ Σ π(a|S′) Q(S′, a) − Q(S, A)]. */
-export const expectedSarsa = defineRlLearner<typeof params, QTable>({
+export const expectedSarsa = defineRlLearner<typeof params, Memory>({
   ...qTableHooks,
   id: 'expected-sarsa',
   label: 'Expected SARSA',
@@ -30,7 +40,17 @@ export const expectedSarsa = defineRlLearner<typeof params, QTable>({
     topic: 'values',
     tagline: 'Average over next moves, which allows large steps',
     values: { alpha: 0.9, gamma: 1 },
-    ...showCliff({ controls: ['learner.alpha', 'learner.epsilon', 'learner.gamma'], pace: 600 }),
+    ...showMaze(
+      { board: 'cliff' },
+      {
+        controls: ['learner.alpha', 'learner.epsilon', 'learner.gamma'],
+        charts: ['environment.steps', 'learner.tdError'],
+        pace: 15,
+        start: 1925,
+        duration: 2800,
+        window: 400,
+      },
+    ),
   },
   params,
   rules: {
@@ -40,49 +60,49 @@ export const expectedSarsa = defineRlLearner<typeof params, QTable>({
       action: 'Move the action’s value towards the reward plus the next state’s mean value under the policy.',
     },
   },
-  init: createQTable,
-  update(table, context, agent, { state, action, reward, next, terminal }) {
-    const { values } = context;
-    let futureValue = 0;
-    if (!terminal) {
-      const row = qRow(table, agent, next);
-      actionProbabilities(
-        values,
-        agentExploration(table.explorationRate, context, agent),
-        table.q,
-        row,
-        table.actions,
-        table.probabilities,
-      );
-      for (let i = 0; i < table.actions; i++) futureValue += table.probabilities[i] * table.q[row + i];
-    }
-    return updateQ(
-      table,
-      values,
-      qRow(table, agent, state) + action,
-      reward + agentDiscount(context, agent, values.gamma) * futureValue,
-      agent,
-    );
+  metrics: [tdErrorMetric],
+  *init(context) {
+    return { ...(yield* createBackupTable(context)), nextProbabilities: [] };
   },
-  scene(table, context, agent, observations) {
-    if (table.actions > MAX_ACTIONS_SHOWN) return null;
-    const row = qRow(table, agent, observations[agent]);
-    const q = [...table.q.subarray(row, row + table.actions)];
-    const chances = new Float64Array(table.actions);
-    qTableHooks.policy(table, context, agent, observations[agent], chances);
-    const expected = q.reduce((sum, value, i) => sum + chances[i] * value, 0);
+  update(memory, context, agent, step) {
+    if (step.terminal) return backUp(memory, context, agent, step, 0);
+    const { q, probabilities } = memory;
+    const row = qRow(memory, agent, step.next);
+    qTableHooks.policy(memory, context, agent, step.next, probabilities);
+    if (isRecorded(context, agent)) memory.nextProbabilities[agent] = [...probabilities];
+    let expected = 0;
+    for (let i = 0; i < memory.actions; i++) expected += probabilities[i] * q[row + i];
+    return backUp(memory, context, agent, step, expected);
+  },
+  scene({ backups, nextProbabilities, actions }, { play }, agent) {
+    const backup = backups[agent];
+    if (!backup || !fitsTable(actions)) return null;
+    const { terminal, nextValues, nextValue } = backup;
+    const blank = blankCells(actions + 1);
     return workingsScene({
-      label: 'Expected value',
-      caption: `of agent ${agent}’s last state: each action’s value × its probability`,
-      columns: [...nameActions(table.actions), 'Expected'],
+      label: 'Update from the expected value',
+      caption: describeUpdate(play, backup),
+      columns: [...actionNames(play), 'Expected'],
       rows: [
-        { label: 'Value', cells: [...q.map((value) => numberCell(value)), numberCell(expected, true)] },
         {
           label: 'Probability',
-          cells: [...q.map((_, i) => textCell(`${Math.round(100 * chances[i])}%`)), null],
+          cells: terminal ? blank : [...nextProbabilities[agent], 1].map((p) => percentCell(p)),
+        },
+        {
+          label: 'Q in next state',
+          cells: terminal ? blank : valueCells([...nextValues, nextValue], actions, AVERAGED),
         },
       ],
     });
+  },
+  annotateGrid({ backups, nextProbabilities }, _context, agent) {
+    const backup = backups[agent];
+    if (!backup) return null;
+    const { state, action, next, terminal } = backup;
+    const updated = markAction(state, action, UPDATED);
+    if (terminal) return { marks: updated };
+    const arrows = markProbabilities(next, nextProbabilities[agent], { label: '', colour: AVERAGED.colour });
+    return { marks: [{ state: next, style: AVERAGED }, ...arrows, ...updated] };
   },
   sharedTable: ({ q }) => q,
 });

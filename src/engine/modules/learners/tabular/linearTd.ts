@@ -16,12 +16,14 @@ import {
   readFeatures,
   sumWeights,
 } from '../shared/features.ts';
+import { describeUpdate, isRecorded, type Update } from '../shared/latestUpdate.ts';
 import { updateLearningRates } from '../shared/learningRate.ts';
 import { rlParams, sharingParam } from '../shared/params.ts';
 import { qTableParams } from '../shared/qTable.ts';
 import { defineRlLearner } from '../shared/rlLearner.ts';
 import { GREEDY_RULES } from '../shared/rules.ts';
 import { agentDiscount } from '../shared/traits.ts';
+import { numberCell, workingsScene } from '../shared/workings.ts';
 
 const { alpha, gamma, firstValue: _unused, stepSize, ...otherParams } = qTableParams;
 const params = {
@@ -56,6 +58,9 @@ const params = {
 };
 type Values = ExplorationValues & { gamma: number };
 
+/** With more active features, a table has no room for their weights. */
+const MAX_FEATURES_SHOWN = 8;
+
 export interface LinearTdMemory {
   actions: number;
   features: number;
@@ -66,6 +71,8 @@ export interface LinearTdMemory {
   learningRates: Float64Array;
   explorationRate: number;
   active: ActiveFeatures;
+  /** The latest update of each recorded agent, with the active features' weights after it. */
+  latest: ((Update & { weights: number[] }) | undefined)[];
   /** Scratch space for one state. */
   actionValues: Float64Array;
   probabilities: Float64Array;
@@ -120,10 +127,10 @@ export const linearTd = defineRlLearner<typeof params, LinearTdMemory>({
     tagline: 'Share values between similar states through features',
     values: { alpha: 0.5, gamma: 1, epsilon: 0 },
     ...showScene(
-      2,
+      1,
       { id: 'mountain-car' },
       {
-        charts: ['environment.steps', 'environment.return'],
+        charts: ['environment.steps', 'learner.trainedWeights'],
         controls: ['learner.alpha', 'learner.epsilon', 'learner.target'],
         scaling: {
           measure: 'episode-length',
@@ -133,9 +140,9 @@ export const linearTd = defineRlLearner<typeof params, LinearTdMemory>({
           steps: 4,
           spacing: 'log',
         },
-        pace: 100,
+        pace: 60,
         start: 5000,
-        duration: 9000,
+        duration: 8600,
       },
     ),
   },
@@ -148,6 +155,17 @@ export const linearTd = defineRlLearner<typeof params, LinearTdMemory>({
       action: 'Shift the weights of the active features towards the reward plus the next value.',
     },
   },
+  metrics: [
+    {
+      id: 'trainedWeights',
+      label: 'Weights trained',
+      unit: '%',
+      help: 'Share of the first agent’s weights that updates have moved from 0. Each serves all states that have its feature.',
+      read: ({ weights, features, actions }) =>
+        (100 * weights.subarray(0, features * actions).filter((weight) => weight !== 0).length) /
+        (features * actions),
+    },
+  ],
   init(context) {
     const { play, host, values } = context;
     const actions = play.actionCount();
@@ -162,6 +180,7 @@ export const linearTd = defineRlLearner<typeof params, LinearTdMemory>({
       learningRates,
       explorationRate: scheduledExploration(values, 0),
       active: createFeatureBuffer(play),
+      latest: [],
       actionValues: new Float64Array(actions),
       probabilities: new Float64Array(actions),
     };
@@ -198,6 +217,17 @@ export const linearTd = defineRlLearner<typeof params, LinearTdMemory>({
   actionValues(memory, context, agent, state, into) {
     into.set(computeActionValues(memory, context, agent, state));
   },
+  scene({ latest }, { play }, agent) {
+    const update = latest[agent];
+    if (!update || update.weights.length > MAX_FEATURES_SHOWN) return null;
+    const { weights, after } = update;
+    return workingsScene({
+      label: 'Weights of the active features',
+      caption: describeUpdate(play, update),
+      columns: [...weights.map((_, k) => `w${k + 1}`), 'Sum'],
+      rows: [{ label: '', cells: [...weights.map((weight) => numberCell(weight)), numberCell(after, true)] }],
+    });
+  },
   interrupt(memory, agent) {
     memory.nextAction[agent] = -1;
   },
@@ -218,9 +248,10 @@ function semiGradientUpdate(
   memory: LinearTdMemory,
   context: Context<Values & { target: string }>,
   agent: number,
-  { state, action, reward, next, terminal }: Transition,
+  step: Transition,
   nextAction: number,
 ): number {
+  const { state, action, reward, next, terminal } = step;
   const { values, play } = context;
   let futureValue = 0;
   if (!terminal) {
@@ -237,13 +268,25 @@ function semiGradientUpdate(
       );
       for (let i = 0; i < memory.actions; i++) futureValue += memory.probabilities[i] * actionValues[i];
     } else futureValue = Math.max(...actionValues);
-    futureValue *= agentDiscount(context, agent, values.gamma);
   }
+  const discount = agentDiscount(context, agent, values.gamma);
   const { weights, features, actions, active } = memory;
   const offset = agent * features * actions;
   readFeatures(play, state, active);
   const estimate = sumWeights(weights, offset, actions, action, active);
-  const change = memory.learningRates[agent] * (reward + futureValue - estimate);
+  const change = memory.learningRates[agent] * (reward + discount * futureValue - estimate);
   addToWeights(weights, offset, actions, action, active, change / active.count);
+  if (isRecorded(context, agent))
+    memory.latest[agent] = {
+      ...step,
+      discount,
+      nextValue: futureValue,
+      before: estimate,
+      after: estimate + change,
+      weights: Array.from(
+        active.indices.subarray(0, active.count),
+        (feature) => weights[offset + feature * actions + action],
+      ),
+    };
   return estimate + change;
 }

@@ -1,6 +1,7 @@
 import { integer } from '../../../contract/params.ts';
 import type { Context, Transition } from '../shared/algorithm.ts';
 import { MAZE, showMaze } from '../shared/demos.ts';
+import { isRecorded } from '../shared/latestUpdate.ts';
 import { rlParams } from '../shared/params.ts';
 import {
   createQTable,
@@ -14,8 +15,10 @@ import {
 } from '../shared/qTable.ts';
 import { defineRlLearner } from '../shared/rlLearner.ts';
 import { GREEDY_RULES } from '../shared/rules.ts';
+import { addSample, createMean, meanMetric, type RunningMean } from '../shared/runningMean.ts';
+import { locateEntry } from '../shared/tableLayout.ts';
 import { agentDiscount } from '../shared/traits.ts';
-import { numberCell, textCell, workingsScene } from '../shared/workings.ts';
+import { markWindow, type StepWindow, windowScene } from './nStepWindow.ts';
 
 const params = {
   ...qTableParams,
@@ -32,8 +35,6 @@ const params = {
   ...rlParams,
 };
 
-const MAX_STEPS_SHOWN = 8;
-
 interface Memory extends QTable {
   /** A′, which was selected during the last update, or -1. */
   nextAction: Int32Array;
@@ -43,6 +44,9 @@ interface Memory extends QTable {
   /** The number of steps in each buffer, and the position of the oldest. */
   buffered: Int32Array;
   oldest: Int32Array;
+  nStepReturn: RunningMean;
+  /** The latest window of each recorded agent. */
+  windows: (StepWindow | undefined)[];
 }
 
 /**
@@ -61,6 +65,11 @@ export const nStepSarsa = defineRlLearner<typeof params, Memory>({
     values: { alpha: 0.5 },
     ...showMaze(MAZE, {
       controls: ['learner.stepsBack', 'learner.alpha', 'learner.epsilon'],
+      charts: ['environment.steps', 'learner.nStepReturn'],
+      pace: 10,
+      start: 1050,
+      duration: 1600,
+      window: 100,
       scaling: {
         measure: 'steps-to-route',
         against: 'learner.stepsBack',
@@ -84,6 +93,14 @@ export const nStepSarsa = defineRlLearner<typeof params, Memory>({
       action: 'Update the remaining actions from the rewards that followed them.',
     },
   },
+  metrics: [
+    meanMetric({
+      id: 'nStepReturn',
+      label: 'Mean n-step return',
+      unit: '',
+      help: 'The target of an update: n discounted rewards plus the value that follows them, averaged over all updates.',
+    }),
+  ],
   *init(context) {
     const { host, values } = context;
     const bufferSize = host.n * values.stepsBack;
@@ -94,6 +111,8 @@ export const nStepSarsa = defineRlLearner<typeof params, Memory>({
       rewards: new Float64Array(bufferSize),
       buffered: new Int32Array(host.n),
       oldest: new Int32Array(host.n),
+      nStepReturn: createMean(),
+      windows: [],
     };
   },
   beforeStep: qTableHooks.beforeStep,
@@ -106,9 +125,11 @@ export const nStepSarsa = defineRlLearner<typeof params, Memory>({
   },
   update(memory, context, agent, step) {
     bufferStep(memory, context.values.stepsBack, agent, step);
+    const window = isRecorded(context, agent) ? recordWindow(memory, context, agent) : null;
     if (step.terminal) return flushBuffer(memory, context, agent, 0);
     const nextAction = qTableHooks.selectAction(memory, context, agent, step.next);
     const futureValue = memory.q[qRow(memory, agent, step.next) + nextAction];
+    if (window) window.next = { state: step.next, action: nextAction, value: futureValue };
     // After a truncation, the shorter returns all bootstrap from the last state.
     if (step.done) return flushBuffer(memory, context, agent, futureValue);
     memory.nextAction[agent] = nextAction;
@@ -117,24 +138,13 @@ export const nStepSarsa = defineRlLearner<typeof params, Memory>({
   },
   policy: qTableHooks.policy,
   actionValues: qTableHooks.actionValues,
-  scene({ q, qIndices, rewards, buffered, oldest }, { values }, agent) {
-    const n = values.stepsBack;
-    const steps = Array.from({ length: Math.min(n, MAX_STEPS_SHOWN) }, (_, k) => k);
-    const cells = (read: (index: number) => number) =>
-      steps.map((k) =>
-        k < buffered[agent]
-          ? numberCell(read(agent * n + ((oldest[agent] + k) % n)), k === 0)
-          : textCell('to come'),
-      );
-    return workingsScene({
-      label: `The ${n}-step return`,
-      caption: `step 1 is updated once step ${n} has its reward`,
-      columns: steps.map((k) => `Step ${k + 1}`),
-      rows: [
-        { label: 'Reward', cells: cells((index) => rewards[index]) },
-        { label: 'Q-value', cells: cells((index) => q[qIndices[index]]) },
-      ],
-    });
+  scene({ windows }, { play, values }, agent) {
+    const window = windows[agent];
+    return window ? windowScene(play, values.stepsBack, window) : null;
+  },
+  annotateGrid({ windows }, _context, agent) {
+    const window = windows[agent];
+    return window ? markWindow(window) : null;
   },
   reset(memory, context, agent) {
     qTableHooks.reset(memory, context, agent);
@@ -154,6 +164,22 @@ function bufferStep(memory: Memory, n: number, agent: number, { state, action, r
   memory.buffered[agent] += 1;
 }
 
+function recordWindow(
+  memory: Memory,
+  context: Context<{ gamma: number; stepsBack: number }>,
+  agent: number,
+): StepWindow {
+  const { gamma, stepsBack: n } = context.values;
+  const steps = Array.from({ length: memory.buffered[agent] }, (_, k) => {
+    const slot = agent * n + ((memory.oldest[agent] + k) % n);
+    const [state, action] = locateEntry(memory, memory.qIndices[slot]);
+    return { state, action, reward: memory.rewards[slot] };
+  });
+  const window = { steps, discount: agentDiscount(context, agent, gamma) };
+  memory.windows[agent] = window;
+  return window;
+}
+
 /** Updates the oldest buffered step from the buffered rewards and `futureValue`, and removes it. */
 function updateOldest(
   memory: Memory,
@@ -171,7 +197,13 @@ function updateOldest(
   const qIndex = qIndices[agent * n + oldest[agent]];
   oldest[agent] = (oldest[agent] + 1) % n;
   buffered[agent] -= 1;
-  return updateQ(memory, values, qIndex, target, agent);
+  addSample(memory.nStepReturn, target);
+  const before = memory.q[qIndex];
+  const after = updateQ(memory, values, qIndex, target, agent);
+  const window = memory.windows[agent];
+  // At the end of an episode, the updates of the later steps follow at once.
+  if (window) window.update ??= { target, before, after };
+  return after;
 }
 
 function flushBuffer(

@@ -1,12 +1,15 @@
 import { number } from '../../../contract/params.ts';
+import type { SceneStyle } from '../../../contract/scene.ts';
 import { maxValue } from '../shared/actionSelection.ts';
 import { MAZE, showMaze } from '../shared/demos.ts';
+import { isRecorded, markAction } from '../shared/latestUpdate.ts';
 import { rlParams } from '../shared/params.ts';
 import { createQTable, learningRateAt, type QTable, qTableHooks, qTableParams } from '../shared/qTable.ts';
 import { defineRlLearner } from '../shared/rlLearner.ts';
 import { GREEDY_RULES } from '../shared/rules.ts';
-import { clearAgentRows, rowIndex } from '../shared/tableLayout.ts';
+import { clearAgentRows, locateEntry, rowIndex } from '../shared/tableLayout.ts';
 import { agentDiscount } from '../shared/traits.ts';
+import { formatValue } from '../shared/workings.ts';
 
 const params = {
   ...qTableParams,
@@ -25,12 +28,27 @@ const params = {
 
 /** Smaller traces are set to 0, which keeps the list of active traces short. */
 const MIN_TRACE = 1e-4;
+/** A smaller one would be written as 0.00. */
+const MIN_TRACE_SHOWN = 0.005;
+
+const TRACE: SceneStyle = { label: 'Eligibility trace', colour: 'ochre' };
+const CUT: SceneStyle = { label: 'Exploring cut the trace', colour: 'cyan' };
+
+interface TraceUpdate {
+  /** The entries that the TD error reached, each with its eligibility at the time. */
+  applied: [index: number, trace: number][];
+  /** The state in which exploring last cut the trace in this episode, or -1. */
+  cutAt: number;
+  done: boolean;
+}
 
 interface Memory extends QTable {
   /** Eligibility traces, laid out like `q`. */
   traces: Float64Array;
   /** The indices of each agent's non-zero traces. */
   activeTraces: number[][];
+  /** The latest update of each recorded agent. */
+  latest: (TraceUpdate | undefined)[];
 }
 
 /**
@@ -50,6 +68,10 @@ export const qLambda = defineRlLearner<typeof params, Memory>({
     values: { alpha: 0.5 },
     ...showMaze(MAZE, {
       controls: ['learner.lambda', 'learner.alpha', 'learner.epsilon'],
+      charts: ['environment.routed', 'learner.traceLength'],
+      pace: 8,
+      start: 480,
+      duration: 900,
       scaling: {
         measure: 'steps-to-route',
         against: 'learner.lambda',
@@ -69,12 +91,23 @@ export const qLambda = defineRlLearner<typeof params, Memory>({
       action: 'Apply the prediction error to all recent actions, most strongly to the latest.',
     },
   },
+  metrics: [
+    {
+      id: 'traceLength',
+      label: 'Actions in the trace',
+      unit: '',
+      help: 'State–action pairs with an eligibility trace, averaged over agents. Exploring or ending an episode clears them.',
+      read: ({ activeTraces }) =>
+        activeTraces.reduce((sum, { length }) => sum + length, 0) / activeTraces.length,
+    },
+  ],
   *init(context) {
     const table = yield* createQTable(context);
     return {
       ...table,
       traces: new Float64Array(table.q.length),
       activeTraces: Array.from({ length: context.host.n }, () => []),
+      latest: [],
     };
   },
   beforeStep: qTableHooks.beforeStep,
@@ -85,13 +118,15 @@ export const qLambda = defineRlLearner<typeof params, Memory>({
     const row = rowIndex(memory, agent, state);
     const index = row + action;
     // A non-greedy action cuts the traces, because what follows it is not a return of the greedy policy.
-    if (memory.q[index] < maxValue(memory.q, row, memory.actions)) clearTraces(memory, agent);
+    const isCut = memory.q[index] < maxValue(memory.q, row, memory.actions);
+    if (isCut) clearTraces(memory, agent);
     const futureValue = terminal
       ? 0
       : discount * maxValue(memory.q, rowIndex(memory, agent, next), memory.actions);
     const tdError = reward + futureValue - memory.q[index];
     if (memory.traces[index] === 0) memory.activeTraces[agent].push(index);
     memory.traces[index] = 1;
+    if (isRecorded(context, agent)) recordUpdate(memory, agent, isCut ? state : -1, done);
     const learningRate = learningRateAt(memory, values, index, agent);
     const kept: number[] = [];
     for (const entry of memory.activeTraces[agent]) {
@@ -106,6 +141,27 @@ export const qLambda = defineRlLearner<typeof params, Memory>({
   },
   policy: qTableHooks.policy,
   actionValues: qTableHooks.actionValues,
+  annotateGrid(memory, _context, agent) {
+    const update = memory.latest[agent];
+    if (!update) return null;
+    // A state shows only the strongest of its actions' traces.
+    const strongest = new Map(
+      update.applied
+        .filter(([, trace]) => trace >= MIN_TRACE_SHOWN)
+        .toSorted((a, b) => a[1] - b[1])
+        .map(([index, weight]) => {
+          const [state, action] = locateEntry(memory, index);
+          return [state, markAction(state, action, TRACE, { weight, text: formatValue(weight) })];
+        }),
+    );
+    return {
+      marks: [
+        ...[...strongest.values()].flat(),
+        ...(update.cutAt < 0 ? [] : [{ state: update.cutAt, style: CUT }]),
+      ],
+      caption: 'each TD error updates the whole fading trace',
+    };
+  },
   reset(memory, context, agent) {
     qTableHooks.reset(memory, context, agent);
     clearAgentRows(agent, memory.states * memory.actions, memory.traces);
@@ -113,6 +169,20 @@ export const qLambda = defineRlLearner<typeof params, Memory>({
   },
   interrupt: clearTraces,
 });
+
+function recordUpdate(
+  { traces, activeTraces, latest }: Memory,
+  agent: number,
+  cutAt: number,
+  done: boolean,
+): void {
+  const previous = latest[agent];
+  latest[agent] = {
+    applied: activeTraces[agent].map((index) => [index, traces[index]]),
+    cutAt: cutAt < 0 && previous && !previous.done ? previous.cutAt : cutAt,
+    done,
+  };
+}
 
 function clearTraces({ traces, activeTraces }: Memory, agent: number): void {
   for (const entry of activeTraces[agent]) traces[entry] = 0;

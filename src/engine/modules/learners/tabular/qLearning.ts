@@ -1,18 +1,12 @@
-import { maxValue } from '../shared/actionSelection.ts';
+import { argmax } from '../shared/actionSelection.ts';
 import { showMaze, STEP_COST_MAZE } from '../shared/demos.ts';
+import { sourceStyle, valueCells } from '../shared/latestUpdate.ts';
 import { rlParams, shareEvery, sharingParam } from '../shared/params.ts';
-import {
-  createQTable,
-  qRow,
-  type QTable,
-  qTableHooks,
-  qTableParams,
-  tables,
-  updateQ,
-} from '../shared/qTable.ts';
+import { qRow, qTableHooks, qTableParams, tables } from '../shared/qTable.ts';
 import { defineRlLearner } from '../shared/rlLearner.ts';
 import { Q_LEARNING_RULES } from '../shared/rules.ts';
-import { agentDiscount } from '../shared/traits.ts';
+import { tdErrorMetric } from '../shared/runningMean.ts';
+import { backUp, backupScene, type BackupTable, createBackupTable, markBackup } from './backup.ts';
 
 const params = {
   ...qTableParams,
@@ -22,11 +16,13 @@ const params = {
   shareEvery,
 };
 
+const BEST = sourceStyle('Best next action (max)');
+
 /**
  * One-step Q-learning: Q(S, A) ← Q(S, A) + α [R + γ max Q(S′, ·) − Q(S, A)]. In a one-shot matrix game every
  * step is terminal, which gives the stateless variant.
  */
-export const qLearning = defineRlLearner<typeof params, QTable>({
+export const qLearning = defineRlLearner<typeof params, BackupTable>({
   ...qTableHooks,
   id: 'q-learning',
   label: 'Q-learning',
@@ -41,19 +37,31 @@ export const qLearning = defineRlLearner<typeof params, QTable>({
     values: { alpha: 0.5 },
     ...showMaze(STEP_COST_MAZE, {
       controls: ['learner.alpha', 'learner.epsilon', 'learner.gamma'],
-      pace: 450,
+      charts: ['environment.steps', 'learner.tdError'],
+      pace: 15,
+      start: 1525,
+      duration: 2400,
+      window: 100,
     }),
   },
   params,
   rules: Q_LEARNING_RULES,
-  init: createQTable,
-  update(table, context, agent, { state, action, reward, next, terminal }) {
-    const { values } = context;
-    const futureValue = terminal
-      ? 0
-      : agentDiscount(context, agent, values.gamma) *
-        maxValue(table.q, qRow(table, agent, next), table.actions);
-    return updateQ(table, values, qRow(table, agent, state) + action, reward + futureValue, agent);
+  metrics: [tdErrorMetric],
+  init: createBackupTable,
+  update(table, context, agent, step) {
+    if (step.terminal) return backUp(table, context, agent, step, 0);
+    const row = qRow(table, agent, step.next);
+    const best = argmax(table.q, row, table.actions);
+    return backUp(table, context, agent, step, table.q[row + best], best);
   },
+  // With several agents, the picture is about the group.
+  scene: (table, context, agent) =>
+    context.host.n > 1
+      ? null
+      : backupScene(table, context, agent, 'Update from the max', ({ nextValues, nextAction }) =>
+          valueCells(nextValues, nextAction, BEST),
+        ),
+  annotateGrid: ({ backups: [backup] }, { host }) =>
+    backup && host.n === 1 ? markBackup(backup, BEST) : null,
   sharedTable: ({ q }) => q,
 });

@@ -1,21 +1,25 @@
-import { showCliff } from '../shared/demos.ts';
+import type { MatrixCell } from '../../../contract/scene.ts';
+import { showMaze } from '../shared/demos.ts';
+import { sourceStyle, valueCells } from '../shared/latestUpdate.ts';
 import { rlParams, shareEvery, sharingParam } from '../shared/params.ts';
-import {
-  createQTable,
-  qRow,
-  type QTable,
-  qTableHooks,
-  qTableParams,
-  tables,
-  updateQ,
-} from '../shared/qTable.ts';
+import { qRow, qTableHooks, qTableParams, tables } from '../shared/qTable.ts';
 import { defineRlLearner } from '../shared/rlLearner.ts';
 import { Q_LEARNING_RULES } from '../shared/rules.ts';
-import { agentDiscount } from '../shared/traits.ts';
+import { tdErrorMetric } from '../shared/runningMean.ts';
+import {
+  type Backup,
+  backUp,
+  backupScene,
+  type BackupTable,
+  createBackupTable,
+  markBackup,
+} from './backup.ts';
 
 const params = { ...qTableParams, tables, ...rlParams, shares: sharingParam('policy'), shareEvery };
 
-interface Memory extends QTable {
+const CHOSEN = sourceStyle('Action chosen next');
+
+interface Memory extends BackupTable {
   /** A′, which was selected during the last update, or -1. */
   nextAction: Int32Array;
 }
@@ -34,7 +38,17 @@ export const sarsa = defineRlLearner<typeof params, Memory>({
     topic: 'values',
     tagline: 'Learn values that allow for its own random moves',
     values: { alpha: 0.4, gamma: 1 },
-    ...showCliff({ controls: ['learner.epsilon', 'learner.alpha', 'learner.gamma'] }),
+    ...showMaze(
+      { board: 'cliff' },
+      {
+        controls: ['learner.epsilon', 'learner.alpha', 'learner.gamma'],
+        charts: ['environment.steps', 'learner.tdError'],
+        pace: 15,
+        start: 4200,
+        duration: 5100,
+        window: 400,
+      },
+    ),
   },
   quantityName: 'Q',
   params,
@@ -45,8 +59,9 @@ export const sarsa = defineRlLearner<typeof params, Memory>({
       action: 'Move the action’s value towards the reward plus the value of the action taken next.',
     },
   },
+  metrics: [tdErrorMetric],
   *init(context) {
-    return { ...(yield* createQTable(context)), nextAction: new Int32Array(context.host.n).fill(-1) };
+    return { ...(yield* createBackupTable(context)), nextAction: new Int32Array(context.host.n).fill(-1) };
   },
   beforeStep: qTableHooks.beforeStep,
   selectAction(memory, context, agent, state) {
@@ -54,18 +69,21 @@ export const sarsa = defineRlLearner<typeof params, Memory>({
     memory.nextAction[agent] = -1;
     return nextAction >= 0 ? nextAction : qTableHooks.selectAction(memory, context, agent, state);
   },
-  update(memory, context, agent, { state, action, reward, next, terminal, done }) {
-    const { values } = context;
-    let futureValue = 0;
-    if (!terminal) {
-      const nextAction = qTableHooks.selectAction(memory, context, agent, next);
-      // After a truncation, A′ is sampled only for the target.
-      if (!done) memory.nextAction[agent] = nextAction;
-      futureValue =
-        agentDiscount(context, agent, values.gamma) * memory.q[qRow(memory, agent, next) + nextAction];
-    }
-    return updateQ(memory, values, qRow(memory, agent, state) + action, reward + futureValue, agent);
+  update(memory, context, agent, step) {
+    if (step.terminal) return backUp(memory, context, agent, step, 0);
+    const nextAction = qTableHooks.selectAction(memory, context, agent, step.next);
+    // After a truncation, A′ is sampled only for the target.
+    if (!step.done) memory.nextAction[agent] = nextAction;
+    const nextValue = memory.q[qRow(memory, agent, step.next) + nextAction];
+    return backUp(memory, context, agent, step, nextValue, nextAction);
   },
+  // With several agents, the picture is about the group.
+  scene: (memory, context, agent) =>
+    context.host.n > 1
+      ? null
+      : backupScene(memory, context, agent, 'Update from the next action', listNextCells),
+  annotateGrid: ({ backups: [backup] }, { host }) =>
+    backup && host.n === 1 ? markBackup(backup, CHOSEN) : null,
   policy: qTableHooks.policy,
   actionValues: qTableHooks.actionValues,
   reset(memory, context, agent) {
@@ -77,3 +95,10 @@ export const sarsa = defineRlLearner<typeof params, Memory>({
   },
   sharedTable: ({ q }) => q,
 });
+
+function listNextCells({ nextValues, nextAction }: Backup): MatrixCell[] {
+  const max = Math.max(...nextValues);
+  return valueCells(nextValues, nextAction, CHOSEN).map((cell, action) =>
+    nextValues[action] === max ? { ...cell, mark: 'Max, which Q-learning uses' } : cell,
+  );
+}

@@ -64,6 +64,11 @@ export function gridWorldScenes(state: GridWorldState, host: Host, values: Value
       warning: UNREACHABLE_GOAL,
     }),
   };
-  const known = knownRouteScenes(map, episodes, host).map((scene) => ({ ...scene, main: !hasCliff }));
-  return [grid, ...(hasCliff ? [riskScene(state, routes)] : []), ...known];
+  // Two rows would say too little to deserve half of the view.
+  const known = knownRouteScenes(map, episodes, host).map((scene) => ({
+    ...scene,
+    main: !hasCliff && host.n > 2,
+  }));
+  const risk = hasCliff ? [{ ...riskScene(state, routes), yields: host.n === 1 }] : [];
+  return [grid, ...risk, ...known];
 }

@@ -1,6 +1,9 @@
+import { cos } from '../../../../math/index.ts';
+
 export const MIN_POSITION = -1.2;
 export const GOAL_POSITION = 0.5;
 export const MAX_SPEED = 0.07;
+export const GRAVITY = 0.0025;
 
 /** Arrays are indexed by agent. */
 export interface Cars {
@@ -11,3 +14,15 @@ export interface Cars {
   /** For scenes: the latest positions and velocities of the first car in its current episode. */
   trail: [position: number, velocity: number][];
 }
+
+/** sin 3x, whose slope gives the pull of gravity. */
+export const heightAt = (position: number): number => cos(3 * position - Math.PI / 2);
+
+/** Kinetic plus potential energy. It is 0 at rest at the bottom of the valley. */
+const energy = (position: number, velocity: number): number =>
+  (velocity * velocity) / 2 + (GRAVITY / 3) * (heightAt(position) + 1);
+
+/** The cars' mean energy, as a percentage of that of a car at rest at the goal. */
+export const percentOfGoalEnergy = ({ position, velocity }: Cars): number =>
+  (100 * position.reduce((sum, at, agent) => sum + energy(at, velocity[agent]), 0)) /
+  (position.length * energy(GOAL_POSITION, 0));

@@ -9,12 +9,11 @@ import type { Host } from '../../../../contract/host.ts';
 import { cos } from '../../../../math/index.ts';
 import { EPISODE_LENGTH, recordStep, returnMetrics, type Returns, createReturns } from '../episodeReturns.ts';
 import { countTiles, writeActiveTiles } from '../tiles.ts';
-import { type Cars, GOAL_POSITION, MAX_SPEED, MIN_POSITION } from './cars.ts';
+import { type Cars, GOAL_POSITION, GRAVITY, MAX_SPEED, MIN_POSITION, percentOfGoalEnergy } from './cars.ts';
 import { BINS, discretize, tiling } from './observation.ts';
 import { mountainCarScenes, recordTrail, THROTTLES } from './scenes.ts';
 
 const ENGINE_FORCE = 0.001;
-const GRAVITY = 0.0025;
 
 const params = {
   longest: integer({
@@ -49,10 +48,10 @@ export const mountainCar = defineEnvironment<typeof params, State>({
   demo: {
     topic: 'control',
     tagline: 'Swing back and forth to climb out of a valley',
-    scenario: { agents: 2, learner: { id: 'linear-td', alpha: 0.5, gamma: 1, epsilon: 0 } },
+    scenario: { agents: 1, learner: { id: 'linear-td', alpha: 0.5, gamma: 1, epsilon: 0 } },
     view: {
       main: 'environment',
-      charts: ['environment.steps', 'environment.episodes'],
+      charts: ['environment.steps', 'environment.energy'],
       controls: ['learner.alpha', 'agents', 'environment.longest'],
       scaling: {
         measure: 'episode-length',
@@ -63,9 +62,9 @@ export const mountainCar = defineEnvironment<typeof params, State>({
         spacing: 'log',
       },
       xAxis: 'learner.rounds',
-      pace: 100,
-      start: 5000,
-      duration: 9000,
+      pace: 60,
+      start: 3050,
+      duration: 6800,
     },
   },
   params,
@@ -73,7 +72,16 @@ export const mountainCar = defineEnvironment<typeof params, State>({
     { id: 'position', label: 'Position', read: ({ position }) => position },
     { id: 'speed', label: 'Velocity', read: ({ velocity }) => velocity },
   ],
-  metrics: returnMetrics,
+  metrics: [
+    ...returnMetrics,
+    {
+      id: 'energy',
+      label: 'Energy for the climb',
+      unit: '%',
+      help: 'A car’s kinetic plus potential energy, as a share of what it needs to coast to the goal, averaged over cars.',
+      read: percentOfGoalEnergy,
+    },
+  ],
   scaling: () => ({ sizes: [1, 16], measures: [EPISODE_LENGTH] }),
   scenes: mountainCarScenes,
   init(host) {

@@ -1,8 +1,7 @@
 import type { Host } from '../../../../contract/host.ts';
 import type { PlotLine, PlotPoint, PlotPosition, PlotScene, SceneStyle } from '../../../../contract/scene.ts';
-import { cos } from '../../../../math/index.ts';
 import { listActiveTiles } from '../tiles.ts';
-import { type Cars, GOAL_POSITION, MAX_SPEED, MIN_POSITION } from './cars.ts';
+import { type Cars, GOAL_POSITION, heightAt, MAX_SPEED, MIN_POSITION } from './cars.ts';
 import { discretize, locateCorner, tiling } from './observation.ts';
 
 const MAX_CARS_SHOWN = 24;
@@ -19,9 +18,6 @@ export const THROTTLES: readonly SceneStyle[] = [
   { label: 'Coast', colour: 'grey' },
   { label: 'Forward', colour: 'blue', glyph: '→' },
 ];
-
-/** sin 3x, whose slope gives the pull of gravity. */
-const heightAt = (position: number): number => cos(3 * position - Math.PI / 2);
 
 export function recordTrail({ trail, position, velocity }: Cars, isOver: boolean): void {
   if (isOver) trail.length = 0;
@@ -60,9 +56,8 @@ function hillScene(cars: Cars, n: number): PlotScene {
     label: 'Hill',
     caption: 'too steep to climb without a run-up',
     main: true,
-    x: { label: 'Position', range: [MIN_POSITION, MAX_POSITION] },
+    x: { range: [MIN_POSITION, MAX_POSITION] },
     y: { range: [-1.15, 1.6] },
-    aspect: 2.8,
     lines: [
       { positions: hill, style: { label: '', colour: 'ink' }, look: 'ground' },
       { positions: flag, style: { label: '', colour: 'green' } },
@@ -90,6 +85,7 @@ const outlineTiles = ({ position, velocity }: Cars, agent: number): PlotLine[] =
       style: {
         label: index === 0 ? `Agent ${agent}’s ${tiling.tilings} active features (tiles)` : '',
         colour: 'ink',
+        pale: true,
       },
       look: 'thin',
     }),
@@ -126,7 +122,7 @@ const momentumScene = (cars: Cars, host: Host, shown: number): PlotScene => ({
   regions: shadePolicy(host, shown),
   lines: [
     ...outlineTiles(cars, shown),
-    { positions: cars.trail, style: { label: 'The first car’s path', colour: 'purple' }, look: 'thin' },
+    { positions: cars.trail, style: { label: 'Agent 0’s path', colour: 'purple' }, look: 'thin' },
     {
       positions: [
         [GOAL_POSITION, -MAX_SPEED],

@@ -1,0 +1,83 @@
+/** What learners of values share in showing an agent's latest update, on a grid and in a table under it. */
+import type { Play } from '../../../contract/play.ts';
+import type { GridAnnotation, MatrixCell, SceneStyle } from '../../../contract/scene.ts';
+import type { Context, Transition } from './algorithm.ts';
+import { actionNames, formatValue, MAX_ACTIONS_SHOWN, numberCell, textCell } from './workings.ts';
+
+/** Recording costs time in every step, so only the first agents do it. */
+const MAX_AGENTS_RECORDED = 8;
+/** On a larger grid, the cells have no room for several arrows. */
+const MAX_STATES_MARKED = 300;
+
+export type StateMark = GridAnnotation['marks'][number];
+
+/** A step, and how it moved an estimate towards reward + discount × nextValue. */
+export interface Update extends Transition {
+  discount: number;
+  nextValue: number;
+  before: number;
+  after: number;
+}
+
+/** Whether to keep the agent's latest update for scenes. Results must be the same either way. */
+export const isRecorded = ({ host }: Context<unknown>, agent: number): boolean =>
+  host.log !== null && agent < MAX_AGENTS_RECORDED;
+
+/** Whether there is a choice of actions, and a table has room for them. */
+export const fitsTable = (actions: number): boolean => actions > 1 && actions <= MAX_ACTIONS_SHOWN;
+
+export const UPDATED: SceneStyle = { label: 'Updated', colour: 'ochre', pale: true };
+/** The look of what a target is taken from. */
+export const sourceStyle = (label: string): SceneStyle => ({ label, colour: 'purple', pale: true });
+
+/** Highlights a state, and draws an action in it. */
+export const markAction = (
+  state: number,
+  action: number,
+  style: SceneStyle,
+  extra: Pick<StateMark, 'text' | 'weight'> = {},
+): StateMark[] => [
+  { state, style, ...extra },
+  { state, action, style: { label: '', colour: style.colour } },
+];
+
+/** An arrow for each action, sized by its probability. */
+export const markProbabilities = (
+  state: number,
+  probabilities: ArrayLike<number>,
+  style: SceneStyle,
+): StateMark[] => Array.from(probabilities, (weight, action) => ({ state, action, style, weight }));
+
+/** The same in every state. */
+export function markPolicy(
+  { states, actions }: { states: number; actions: number },
+  style: SceneStyle,
+  readPolicy: (state: number, into: Float64Array) => void,
+): StateMark[] {
+  if (states > MAX_STATES_MARKED) return [];
+  const probabilities = new Float64Array(actions);
+  return Array.from({ length: states }, (_, state) => {
+    readPolicy(state, probabilities);
+    return markProbabilities(state, probabilities, style);
+  }).flat();
+}
+
+/** A row of values, one of which may stand out. */
+export const valueCells = (values: ArrayLike<number>, stressed = -1, style?: SceneStyle): MatrixCell[] =>
+  Array.from(values, (value, i) =>
+    i === stressed ? textCell(formatValue(value), style) : numberCell(value),
+  );
+
+export const percentCell = (probability: number, style?: SceneStyle): MatrixCell =>
+  textCell(`${(100 * probability).toFixed(1)}%`, style);
+
+/** A reward without trailing zeros: "−1". */
+export const formatReward = (reward: number): string => String(Number(reward.toFixed(2))).replace('-', '−');
+
+/** "−1 + 0.95 × −4.86", or the reward alone after a terminal step. */
+export const formatTarget = ({ reward, discount, nextValue, terminal }: Update): string =>
+  formatReward(reward) + (terminal ? '' : ` + ${formatReward(discount)} × ${formatValue(nextValue)}`);
+
+export const describeUpdate = (play: Play, update: Update): string =>
+  `${actionNames(play)[update.action]}: ${formatValue(update.before)} → ${formatValue(update.after)}, ` +
+  `towards ${update.terminal ? 'the final reward ' : ''}${formatTarget(update)}`;

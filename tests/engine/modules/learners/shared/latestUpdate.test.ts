@@ -1,0 +1,163 @@
+import { describe, expect, it } from 'vitest';
+import { atOnce } from '../../../../../src/engine/contract/resumable.ts';
+import type { Choice } from '../../../../../src/engine/contract/scenario.ts';
+import type { GridMark, MatrixCell } from '../../../../../src/engine/contract/scene.ts';
+import { plainScenario } from '../../../../../src/engine/contract/demo.ts';
+import { metricValues } from '../../../../../src/engine/kernel/outcome.ts';
+import { Recorder } from '../../../../../src/engine/kernel/recording/recorder.ts';
+import { STEP_COST_MAZE } from '../../../../../src/engine/modules/learners/shared/demos.ts';
+import { DEFAULT_WORK_LIMIT, openWorld, partsOf } from '../../../../../src/engine/open.ts';
+import { readScenes } from '../../../../../src/engine/session/inspect.ts';
+
+const FIRST_STEP = 600;
+const LAST_STEP = 680;
+const MAZE = { id: 'grid-world', ...STEP_COST_MAZE };
+
+interface Picture {
+  marks: readonly GridMark[];
+  rows: (readonly (MatrixCell | null)[])[];
+  /** The numbers in the table's caption. */
+  captioned: number[];
+}
+
+const numbersIn = (text = ''): number[] =>
+  (text.replaceAll('−', '-').match(/-?\d+(\.\d+)?/g) ?? []).map(Number);
+const readRow = (cells: Picture['rows'][number]): number[] => cells.flatMap((cell) => numbersIn(cell?.text));
+const findStressed = (cells: Picture['rows'][number]): number =>
+  cells.findIndex((cell) => cell?.style?.colour !== 'grey');
+const dot = (a: number[], b: number[]): number => a.reduce((sum, value, i) => sum + value * b[i], 0);
+
+/** The picture after each of some steps. The run must give the same results as one that is not recorded. */
+function watch(learner: Choice, environment: Choice = MAZE, agents = 1): Picture[] {
+  const scenario = { ...plainScenario, agents, environment, learner };
+  const recorder = new Recorder(partsOf(scenario), []);
+  const pictures: Picture[] = [];
+  for (let time = FIRST_STEP; time <= LAST_STEP; time++) {
+    atOnce(recorder.record(time, DEFAULT_WORK_LIMIT));
+    const scenes = readScenes(recorder.world, 0);
+    const table = scenes.filter((scene) => scene.kind === 'matrix').find(({ isFooter }) => isFooter);
+    pictures.push({
+      marks: scenes.find((scene) => scene.kind === 'grid')?.marks ?? [],
+      rows: table?.rows.map(({ cells }) => cells) ?? [],
+      captioned: numbersIn(table?.caption),
+    });
+  }
+  const unrecorded = openWorld(scenario);
+  unrecorded.advance(LAST_STEP, DEFAULT_WORK_LIMIT);
+  expect(metricValues(recorder.world)).toEqual(metricValues(unrecorded));
+  return pictures;
+}
+
+/** The pictures of one-step updates that bootstrap, after checking the sum in each caption. */
+function watchBackups(id: string): Picture[] {
+  const pictures = watch({ id, alpha: 0.5, epsilon: 0.3 }).filter(({ captioned }) => captioned.length === 5);
+  expect(pictures.length).toBeGreaterThan(50);
+  for (const [before, after, reward, discount, next] of pictures.map(({ captioned }) => captioned))
+    expect(after).toBeCloseTo((before + reward + discount * next) / 2, 1);
+  return pictures;
+}
+
+describe('the target of a one-step update', () => {
+  it('is the highest next value in Q-learning', () => {
+    for (const { rows, captioned } of watchBackups('q-learning')) {
+      expect(readRow(rows[0])[findStressed(rows[0])]).toBe(captioned[1]);
+      expect(Math.max(...readRow(rows[1]))).toBe(captioned[4]);
+    }
+  });
+
+  it('is the value of the action that SARSA then takes, which is not always the highest', () => {
+    const pictures = watchBackups('sarsa');
+    const chosen = pictures.map(({ rows }) => findStressed(rows[1]));
+    const taken = pictures.map(({ rows }) => findStressed(rows[0]));
+    expect(chosen.slice(0, 10)).toEqual(taken.slice(1, 11));
+    expect(pictures.some(({ rows }, i) => !rows[1][chosen[i]]?.mark)).toBe(true);
+  });
+
+  it('is the mean under the policy in Expected SARSA', () => {
+    for (const { rows, captioned } of watchBackups('expected-sarsa')) {
+      const [percents, values] = rows.map((row) => readRow(row).slice(0, -1));
+      expect(dot(percents, values) / 100).toBeCloseTo(captioned[4], 1);
+    }
+  });
+
+  it('is one table’s value of the other’s best action in Double Q-learning', () => {
+    for (const { rows, captioned } of watchBackups('double-q')) {
+      const picks = rows.findIndex((row) => row.some((cell) => cell?.style?.label === 'One table picks'));
+      const best = findStressed(rows[picks]);
+      expect(readRow(rows[picks])[best]).toBe(Math.max(...readRow(rows[picks])));
+      expect(readRow(rows[1 - picks])[best]).toBe(captioned[4]);
+    }
+  });
+
+  it('is left out of the picture of a group', () => {
+    expect(watch({ id: 'q-learning' }, MAZE, 2).at(-1)).toMatchObject({ marks: [], rows: [] });
+  });
+});
+
+it('weights n rewards and the next value into the n-step return', () => {
+  const pictures = watch({ id: 'n-step-sarsa' }).filter(({ rows }) => readRow(rows[0]).length === 5);
+  expect(pictures.length).toBeGreaterThan(50);
+  for (const { rows, captioned, marks } of pictures) {
+    expect(dot(readRow(rows[0]), readRow(rows[1]))).toBeCloseTo(captioned[3], 1);
+    expect(marks.find(({ style }) => style.label === 'Updated')?.text).toMatch(/^1/);
+  }
+});
+
+it('marks one real step of Dyna-Q and the steps that it replayed', () => {
+  const counts = watch({ id: 'dyna-q', planning: 3 }).map(({ marks }) =>
+    ['Real step', 'Replayed from the model'].map(
+      (label) => marks.filter(({ style }) => style.label === label).length,
+    ),
+  );
+  expect(new Set(counts.map(([real]) => real))).toEqual(new Set([1]));
+  expect(Math.max(...counts.map(([, replayed]) => replayed))).toBe(3);
+});
+
+it('fades the trace of Q(λ) by γλ, and starts it again where exploring cut it', () => {
+  const traces = watch({ id: 'q-lambda', gamma: 1, lambda: 0.5, epsilon: 0.3 }).map(({ marks }) => ({
+    weights: marks.flatMap(({ weight }) => weight ?? []),
+    isCutHere: marks.some(({ style, cell }) => style.label.includes('cut') && cell === marks[0].cell),
+  }));
+  for (const { weights } of traces) {
+    expect(weights).toContain(1);
+    expect(weights.every((weight) => Number.isInteger(Math.log2(weight)))).toBe(true);
+  }
+  expect(traces.some(({ weights }) => weights.length > 3)).toBe(true);
+  expect(traces.some(({ weights, isCutHere }) => weights.length === 1 && isCutHere)).toBe(true);
+});
+
+it('shows linear weights that add up to the value', () => {
+  for (const { rows } of watch({ id: 'linear-td' }, { id: 'mountain-car' })) {
+    const weights = readRow(rows[0]);
+    const value = weights.pop() ?? NaN;
+    expect(weights.reduce((sum, weight) => sum + weight)).toBeCloseTo(value, 1);
+  }
+});
+
+it('moves the actor with the sign of the TD error, and draws its new probabilities', () => {
+  for (const { rows, captioned, marks } of watch({ id: 'actor-critic', actorStep: 0.5 })) {
+    const [before, after] = rows.map(readRow);
+    const action = findStressed(rows[1]);
+    expect((after[action] - before[action]) * captioned[0]).toBeGreaterThanOrEqual(-0);
+    const arrows = marks.slice(1).filter(({ cell }) => cell === marks[0].cell);
+    expect(arrows.map(({ weight = 0 }) => Number((100 * weight).toFixed(1)))).toEqual(after);
+  }
+});
+
+it('shows the returns of REINFORCE’s last episode', () => {
+  for (const { rows, captioned } of watch(
+    { id: 'reinforce', gamma: 1, actorStep: 0.002 },
+    { id: 'corridor' },
+  )) {
+    const [length] = captioned;
+    expect(readRow(rows[1])).toEqual(Array.from({ length: Math.min(8, length) }, (_, t) => t - length));
+  }
+});
+
+it('moves a student’s probabilities towards the teacher’s', () => {
+  for (const { rows } of watch({ id: 'policy-distillation' }, MAZE, 2)) {
+    const [before, after, teacher] = rows.map(readRow);
+    const distance = (row: number[]): number => Math.hypot(...row.map((p, i) => p - teacher[i]));
+    expect(distance(after)).toBeLessThan(distance(before));
+  }
+});
