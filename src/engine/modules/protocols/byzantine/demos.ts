@@ -27,8 +27,9 @@ export const pbftDemo: Demo = {
     main: 'network',
     charts: ['protocol.committed', 'rate:world.sent'],
     controls: ['agents', 'faults.0.liars', 'protocol.batch', 'network.meanSeconds', 'network.loss'],
-    pace: 0.04,
-    duration: 2,
+    pace: 0.03,
+    start: 0.08,
+    duration: 1.5,
   },
 };
 
@@ -99,7 +100,7 @@ export const brachaAgreementDemo: Demo = {
     controls: ['protocol.coin', 'agents', 'faults.0.liars', 'protocol.ones'],
     pace: 0.6,
     start: 4.4,
-    duration: 15,
+    duration: 18,
   },
 };
 

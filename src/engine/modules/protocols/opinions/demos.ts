@@ -26,7 +26,7 @@ export const opinionDynamicsDemo: Demo = {
 export const voterDemo: Demo = {
   topic: 'opinions',
   tagline: 'Copy a random neighbour until one opinion is left',
-  scenario: { agents: 64, topology: { id: 'grid' }, network: latency(0.4), environment: noUpdates },
+  scenario: { agents: 36, topology: { id: 'grid' }, network: latency(0.4), environment: noUpdates },
   view: {
     main: 'network',
     charts: ['protocol.share-a', 'rate:protocol.changes'],

@@ -5,7 +5,7 @@ import { reversibleByzantineActions } from '../shared/byzantineActions.ts';
 import { forEachAlive } from '../shared/forEachAlive.ts';
 import { schedulePoissonTick } from '../shared/gossipTiming.ts';
 import { voterDemo } from './demos.ts';
-import { pollGlyph, VOTER_RULES } from './polling/explanation.ts';
+import { pollGlyph, switchGlyph, VOTER_RULES } from './polling/explanation.ts';
 import { pollParams } from './polling/params.ts';
 import { POLL, pollHooks, pollMessages, receivePollMessage, startPoll, wipeAgent } from './polling/poll.ts';
 import { createPollState, opinionChannel, pollMetrics, type PollState } from './polling/state.ts';
@@ -47,7 +47,7 @@ export const voter = defineProtocol<typeof params, PollState>({
   messages: pollMessages,
   timers: ['clock'],
   channels: [opinionChannel],
-  glyphs: [pollGlyph],
+  glyphs: [pollGlyph, switchGlyph],
   rules: VOTER_RULES,
   metrics: pollMetrics,
   paceSeconds: (values) => values.periodSeconds,

@@ -68,6 +68,7 @@ function chainScene({ replica, blocks }: Chain): RowScene {
     label: 'Chain of blocks',
     caption: 'each block carries the certificate of its parent',
     main: true,
+    yields: true,
     aboveLabel: 'Certificate',
     belowLabel: 'Block',
     isLinked: true,
@@ -104,7 +105,6 @@ function pipelineScene({ replica, blocks }: Chain): MatrixScene {
     label: 'Pipeline',
     caption: 'one round of votes moves every unfinished block on by a phase',
     main: true,
-    yields: true,
     columns: columns.map((block) => (block ? `View ${block.view}` : '')),
     rows: columns.map((block, i) => ({
       label: block ? `Block ${block.height}` : '',
@@ -145,7 +145,6 @@ function phasesScene({ replicas }: State, host: Host, values: Values, block: Blo
     label: `Votes on block ${Math.max(1, height)}`,
     caption: `the leader needs ${quorum} votes in each of three phases`,
     main: true,
-    yields: true,
     columns: STAGES.map(({ phase }) => phase),
     rows: [...rows, { label: 'Certificate', isSummary: true, cells: certificates }],
   };

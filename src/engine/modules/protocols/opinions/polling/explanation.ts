@@ -24,3 +24,14 @@ export const pollGlyph: Glyph<PollState> = {
     return pendingPeers.subarray(first, first + pendingReplies[agent]);
   },
 };
+
+/** The share of a polling interval for which a switch stays marked. */
+const MARKED_SHARE = 0.5;
+
+export const switchGlyph: Glyph<PollState, { periodSeconds: number }> = {
+  kind: 'arc',
+  label: 'Just copied the other opinion',
+  colour: 'ink',
+  read: ({ switchedAt }, { now }, { periodSeconds }, agent) =>
+    now - switchedAt[agent] < MARKED_SHARE * periodSeconds ? 1 : undefined,
+};

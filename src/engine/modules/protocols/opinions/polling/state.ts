@@ -1,4 +1,5 @@
 import type { Channel } from '../../../../contract/channel.ts';
+import { MAX_GLYPH_AGENTS } from '../../../../contract/explanation.ts';
 import type { Host } from '../../../../contract/host.ts';
 import type { Metric } from '../../../../contract/metric.ts';
 import { createSeenSet, type SeenSet } from '../../shared/seenSet.ts';
@@ -51,6 +52,8 @@ export interface PollState {
   seen: SeenSet;
   /** The latest poll of each of the first agents, kept in recorded runs only, for the scene. */
   records: PollRecord[];
+  /** For the picture: when each agent last changed its opinion. Empty in large runs. */
+  switchedAt: Float64Array;
 }
 
 /** A random subset of the agents starts with opinion A, and the rest with B. */
@@ -77,6 +80,7 @@ export function createPollState(host: Host, fractionA: number, maxSampleSize: nu
       before,
       replies: [],
     })),
+    switchedAt: new Float64Array(host.n <= MAX_GLYPH_AGENTS ? host.n : 0).fill(-Infinity),
   };
 }
 
@@ -90,6 +94,7 @@ export function adoptOpinion(state: PollState, host: Host, agent: number, opinio
   if (state.opinion[agent] === opinion) return;
   state.opinion[agent] = opinion;
   state.opinionChanges += 1;
+  if (agent < state.switchedAt.length) state.switchedAt[agent] = host.now;
   state.countA += opinion === A ? 1 : -1;
   if (state.agreedAt < Infinity || (state.countA > 0 && state.countA < host.n)) return;
   state.agreedAt = host.now;
