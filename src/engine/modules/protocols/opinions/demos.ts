@@ -34,7 +34,6 @@ export const voterDemo: Demo = {
     pace: 2,
     duration: 90,
     window: 10,
-    ranges: { 'protocol.share-a': { y: [0, 100] } },
   },
 };
 
