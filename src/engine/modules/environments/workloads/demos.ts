@@ -23,19 +23,20 @@ export const factsDemo: Demo = {
 export const recordsDemo: Demo = {
   topic: 'workloads',
   tagline: 'Replicas apply clients’ commands in one order',
-  values: { rate: 20 },
+  values: { rate: 10, keys: 3, writeShare: 0.7 },
   scenario: { agents: 5, network: { id: 'uniform', meanSeconds: 0.03 }, protocol: { id: 'raft' } },
   // A replica falls behind, and then applies the same commands in the same order.
   commands: [
-    { time: 0.6, do: 'crash', agent: 4 },
-    { time: 1.2, do: 'restart', agent: 4 },
+    { time: 1, do: 'crash', agent: 4 },
+    { time: 1.7, do: 'restart', agent: 4 },
   ],
   view: {
     main: 'environment',
-    panel: 'Replicated log',
+    panel: 'Key-value store',
     charts: ['environment.answered', 'environment.waiting'],
     controls: ['environment.rate', 'agents', 'environment.writeShare', 'network.meanSeconds'],
     pace: 0.2,
+    start: 0.3,
     duration: 6,
   },
 };
