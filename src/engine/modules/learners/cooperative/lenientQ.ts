@@ -119,7 +119,7 @@ export interface LenientQMemory extends TracedTable {
 
 /** Long enough to keep the lenient phase in view after it has ended. */
 const TRACE_LENGTH = 600;
-const IGNORED: SceneStyle = { label: 'Bad reward, ignored', colour: 'grey' };
+const IGNORED: SceneStyle = { label: 'Bad reward, ignored', colour: 'purple' };
 const ACCEPTED: SceneStyle = { label: 'Bad reward, learned', colour: 'wrong' };
 
 function styleUpdate({ target, before, after }: TracedUpdate): SceneStyle {

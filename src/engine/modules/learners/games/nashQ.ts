@@ -139,7 +139,7 @@ export const nashQ = defineRlLearner<typeof params, Memory>({
       },
       {
         charts: ['learner.equilibriumPayoff', 'environment.exploitability'],
-        controls: ['learner.alpha', 'learner.epsilon', 'learner.selection'],
+        controls: ['learner.alpha', 'learner.epsilon', 'environment.game'],
         pace: 30,
       },
     ),
