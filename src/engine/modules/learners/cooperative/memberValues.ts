@@ -1,6 +1,7 @@
 /** Pictures of how the members' own values make up a team's value. */
+import type { Host } from '../../../contract/host.ts';
 import type { Play } from '../../../contract/play.ts';
-import type { MatrixScene, PlotPosition, PlotScene } from '../../../contract/scene.ts';
+import type { MatrixScene, PlotPosition, PlotScene, Scene } from '../../../contract/scene.ts';
 import { meanMetric } from '../games/runningMean.ts';
 import { maxValue } from '../shared/actionSelection.ts';
 import { qRow, type QTable } from '../shared/qTable.ts';
@@ -62,6 +63,9 @@ export function readPair(
 const nameState = (play: Play, state: number): string =>
   play.stateCount() > 1 ? ` in ${stateName(play, state)}` : '';
 
+/** With several pairs, a game shows their mean values, which one pair's would seem to contradict. */
+export const showIfOnlyPair = (scene: Scene, { n }: Host): Scene => ({ ...scene, main: n < 4 });
+
 /** A column for each joint action, which adds up to the team's value. */
 export function sumScene({ agents, state, own }: PairValues, play: Play): MatrixScene {
   const names = actionNames(play);
@@ -119,7 +123,6 @@ export function mixerScene(
     kind: 'plot',
     label: `Mixing network${nameState(play, state)}`,
     caption: 'it can bend, but always rises with an agent’s own value',
-    main: true,
     yields: true,
     x: { label: `Agent ${agents[0]}’s own value`, range: [left, right] },
     y: { label: 'Team value', range: [low, high] },

@@ -15,7 +15,7 @@ import {
 import { defineRlLearner } from '../shared/rlLearner.ts';
 import { GREEDY_RULES } from '../shared/rules.ts';
 import { agentDiscount } from '../shared/traits.ts';
-import { memberValuesScene, readPair, sumScene, teamErrorMetric } from './memberValues.ts';
+import { memberValuesScene, readPair, showIfOnlyPair, sumScene, teamErrorMetric } from './memberValues.ts';
 import { activeTeams, teamReward } from './teams.ts';
 
 const params = { ...qTableParams, tables, ...rlParams, shares: sharingParam('policy'), shareEvery };
@@ -86,9 +86,11 @@ export const vdn = defineRlLearner<typeof params, QTable & { teamError: RunningM
       (own, other) => table.q[qRow(table, first, state) + own] + table.q[qRow(table, second, state) + other],
     ),
   }),
-  scene(table, { play }, agent, observations) {
+  scene(table, { play, host }, agent, observations) {
     const pair = readPair(table, play, agent, observations);
-    return pair ? sumScene(pair, play) : memberValuesScene(table, play, agent, observations);
+    return pair
+      ? showIfOnlyPair(sumScene(pair, play), host)
+      : memberValuesScene(table, play, agent, observations);
   },
   sharedTable: ({ q }) => q,
 });

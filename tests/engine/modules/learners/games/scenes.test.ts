@@ -121,3 +121,8 @@ it('draws rising QMIX curves through the team values of game B, and the path to 
   const path = tree.points.filter(({ style }) => style.colour === 'purple').map(({ name }) => name);
   expect(path).toEqual(['Start', 'Game B', 'Game B, actions 2 and 2: 8']);
 });
+
+it.each(['vdn', 'qmix'])('does not open one pair’s %s values beside the mean of several', (id) => {
+  const labels = mainScenes(train({ id: 'two-step-game' }, { id }, 4, 10)).map(({ label }) => label);
+  expect(labels).toEqual(['True payoff', 'Learned']);
+});

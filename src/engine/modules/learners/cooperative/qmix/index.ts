@@ -19,7 +19,7 @@ import {
 import { defineRlLearner } from '../../shared/rlLearner.ts';
 import { GREEDY_RULES } from '../../shared/rules.ts';
 import { agentDiscount } from '../../shared/traits.ts';
-import { memberValuesScene, mixerScene, readPair, teamErrorMetric } from '../memberValues.ts';
+import { memberValuesScene, mixerScene, readPair, showIfOnlyPair, teamErrorMetric } from '../memberValues.ts';
 import { activeTeams, positionInTeam, teamCount, teamReward, teamSize } from '../teams.ts';
 import {
   type Activations,
@@ -208,10 +208,10 @@ export const qmix = defineRlLearner<typeof params, QmixMemory>({
       checkValue(members[0], activations.value);
     }
   },
-  scene(memory, { play }, agent, observations) {
+  scene(memory, { play, host }, agent, observations) {
     const pair = readPair(memory, play, agent, observations);
     return pair
-      ? mixerScene(pair, play, bindMixer(memory, pair.agents[0], pair.state))
+      ? showIfOnlyPair(mixerScene(pair, play, bindMixer(memory, pair.agents[0], pair.state)), host)
       : memberValuesScene(memory, play, agent, observations);
   },
   jointValues(memory, _context, first, second, state) {
