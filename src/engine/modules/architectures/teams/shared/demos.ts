@@ -99,6 +99,8 @@ export const chainDemo = teamDemo('Each agent does one stage and hands it on', 4
   task: { steps: 4, parallelShare: 0, difficulty: 0.2 },
   view: {
     main: 'environment',
+    // At this pace, the Gantt chart spans a whole task.
+    pace: 2,
     charts: ['environment.allRight', 'architecture.failedByStateLost'],
     scaling: { measure: 'success' },
     controls: ['agents', 'architecture.stateLoss', 'environment.steps', 'architecture.checks'],

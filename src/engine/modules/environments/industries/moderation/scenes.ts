@@ -35,6 +35,12 @@ const CAPTIONS: Record<Values['order'], string> = {
   reach: 'moderators take the fastest-spreading harm first',
 };
 
+/** As much text as a disc of this size has room for. */
+function describeViews(views: number, fullSize: number): string | undefined {
+  if (views > fullSize / 2) return `${abbreviate(views)} views`;
+  return views > fullSize / 10 ? abbreviate(views) : undefined;
+}
+
 export function scenes(state: ModerationState, { now }: Host, values: Values): Scene[] {
   const { status, itemViews, isHarmful, serial, uploadedAt } = state;
   const span = Math.min(MAX_AXIS_SECONDS, values.catalogue / values.uploads);
@@ -51,8 +57,7 @@ export function scenes(state: ModerationState, { now }: Host, values: Values): S
     size: itemViews[item],
     height: suspicionHeight(harmLogOdds(state, values, item)),
     style: !isHarmful[item] ? BENIGN : (REVIEWED_HARM[status[item]] ?? HARMFUL),
-    text:
-      isHarmful[item] && itemViews[item] > fullSize / 5 ? `${abbreviate(itemViews[item])} views` : undefined,
+    text: isHarmful[item] ? describeViews(itemViews[item], fullSize) : undefined,
   });
   // A large catalogue shows its large posts and an even sample of the others, chosen by serial number so that it holds still.
   const sample = (items: number[]): QueueItem[] => {
