@@ -20,7 +20,10 @@ const MAX_ROW_HEIGHT = 130;
 const MAX_PROCESS_HEIGHT = 64;
 const MIN_COLUMN_WIDTH = 76;
 const TWO_LINE_HEIGHT = 30;
-const QUEUE_SHARE = 0.4;
+/** A queue gives up some of its share of a column, so that the names in the process fit. */
+const MIN_QUEUE_SHARE = 0.25;
+const MAX_QUEUE_SHARE = 0.4;
+const MODULE_WIDTH = 58;
 const QUEUE_PLACES = 6;
 const NUMBER_FONT = { size: 11, anchor: 'middle' } as const;
 
@@ -61,7 +64,9 @@ function layOut(scene: ServicesScene, rect: Rect): ServiceBox[] {
   const depths = callDepths(scene);
   const pitch = (rect.width - clientsWidth(rect) - 1) / Math.max(...depths);
   const gutter = clamp(0.26 * pitch, 16, 90);
-  const queueWidth = QUEUE_SHARE * (pitch - gutter);
+  const room = pitch - gutter;
+  const moduleCount = max(scene.services, ({ modules }) => modules?.length) ?? 1;
+  const queueWidth = clamp(room - MODULE_WIDTH * moduleCount, MIN_QUEUE_SHARE * room, MAX_QUEUE_SHARE * room);
   let rowHeight = MAX_ROW_HEIGHT;
   while (measureReplicas(scene, rowHeight) > rect.height) rowHeight -= 1;
   const processHeight = Math.min(MAX_PROCESS_HEIGHT, 0.84 * rowHeight);
@@ -74,7 +79,7 @@ function layOut(scene: ServicesScene, rect: Rect): ServiceBox[] {
     const x = rect.x + clientsWidth(rect) + (depth - 1) * pitch + gutter;
     const rows = (service.replicas ?? []).map((replica, row) => {
       const y = top + (row + 0.5) * rowHeight - processHeight / 2;
-      const process = { x: x + queueWidth, y, width: pitch - gutter - queueWidth, height: processHeight };
+      const process = { x: x + queueWidth, y, width: room - queueWidth, height: processHeight };
       const height = clamp(0.5 * rowHeight, 12, 26);
       const queue = { x, y: y + (process.height - height) / 2, width: queueWidth - 2, height };
       return { replica, queue, process };
