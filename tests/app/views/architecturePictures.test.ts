@@ -94,7 +94,7 @@ describe('the picture of requests', () => {
     const answered = lanes
       .map((_, lane) => bars.filter((bar) => bar.lane === lane))
       .filter((own) => own.some(({ style }) => style.glyph));
-    expect(new Set(answered.map((own) => own[4].style.glyph))).toEqual(new Set(['✓', 'late']));
+    expect(new Set(answered.map((own) => own[4].style.glyph))).toEqual(new Set(['✓', '!']));
     for (const [whole, orders, inventory, payments, outcome] of answered) {
       expect([orders, inventory, payments].map(({ style }) => style.label)).toEqual([
         'Orders',
@@ -102,7 +102,7 @@ describe('the picture of requests', () => {
         'Payments',
       ]);
       expect(payments.to).toBeCloseTo(whole.to, 9);
-      expect(outcome.style.glyph === 'late').toBe(whole.to - whole.from > 0.8);
+      expect(outcome.style.glyph === '!').toBe(whole.to - whole.from > 0.8);
     }
   });
 });

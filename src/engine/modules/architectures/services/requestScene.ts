@@ -25,7 +25,7 @@ const WAITING: SceneStyle = { label: 'Waiting', colour: 'purple', pale: true };
 const DEADLINE: SceneStyle = { label: 'Deadline', colour: 'ink' };
 const OUTCOMES: Record<number, SceneStyle> = {
   [RIGHT]: { label: 'Answered', colour: 'grey', pale: true, glyph: '✓' },
-  [LATE]: { label: '', colour: 'wrong', glyph: 'late' },
+  [LATE]: { label: 'Late', colour: 'wrong', glyph: '!' },
   [WRONG]: { label: 'Failed', colour: 'wrong', glyph: '×' },
 };
 
