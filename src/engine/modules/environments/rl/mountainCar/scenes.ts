@@ -114,7 +114,7 @@ function shadePolicy(host: Host, agent: number): PlotScene['regions'] {
 const momentumScene = (cars: Cars, host: Host, shown: number): PlotScene => ({
   kind: 'plot',
   label: 'Momentum',
-  caption: `shaded by agent ${shown}’s learned action; nearby states share tiles`,
+  caption: `shaded by agent ${shown}’s learned action`,
   main: true,
   yields: true,
   x: { label: 'Position', range: [MIN_POSITION, MAX_POSITION] },
