@@ -103,7 +103,8 @@ export function RunView({
       : undefined;
   const drop = (message: number): Promise<void> => controller.send({ do: 'drop', message }).catch(showError);
   const inspect: LiveSession['inspect'] = (target) => session.inspect(target);
-  const firstPanel = view.subject && view.panel;
+  // A panel that was chosen for a comparison is not meant for a single run.
+  const firstPanel = view.subject || !view.compared ? view.panel : undefined;
   if (picture !== 'network')
     return (
       <WholeRunContext key={picture} value={isShowingCounterexample(controller)}>

@@ -105,7 +105,7 @@ export interface ViewSettings {
   subject?: DemoFamily;
   /** The picture in each pane of the Compare view, or "rows" for one row of bars per run. */
   compared?: ComparedPicture;
-  /** The title of the one environment panel that Compare shows, such as "Gantt chart". Absent: the overview. */
+  /** The title of the one environment panel to open, such as "Gantt chart". Absent: the overview. */
   panel?: string;
   /** Full metric ids, one chart each: "environment.informed". "agents:value" draws a channel with a line per agent. */
   charts?: readonly string[];
