@@ -218,10 +218,12 @@ function drawGrid(surface: Surface, rect: Rect, context: PanelContext, scene: Gr
   };
 }
 
+const isWide = ({ width, height }: GridScene): boolean => width >= WIDE_RATIO * height;
+
 export const gridPanel = (context: PanelContext, scene: GridScene): Panel => ({
   title: scene.label,
-  minHeight: Math.min(240, 28 * scene.height),
-  minWidth: scene.width < WIDE_RATIO * scene.height ? 20 * scene.width : undefined,
+  minHeight: Math.min(240, (isWide(scene) ? 40 : 28) * scene.height),
+  minWidth: isWide(scene) ? undefined : 20 * scene.width,
   maxHeight: MAX_CELL_SIZE * scene.height,
   fill(room) {
     const pitch = measurePitch(scene, room);

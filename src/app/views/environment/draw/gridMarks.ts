@@ -72,9 +72,9 @@ export function drawMarks(
       : drawOutline(surface, palette, mark, box);
     if (item.label && !legend.has(item.label)) legend.set(item.label, item);
     if (mark.text && box.width >= MIN_TEXT_CELL)
-      surface.text(mark.text, box.x + 0.92 * box.width, box.y + 0.2 * box.height, {
+      surface.text(mark.text, box.x + 0.95 * box.width, box.y + 0.2 * box.height, {
         fill: palette.ink,
-        size: clamp(0.2 * box.width, 10, 16),
+        size: clamp(0.16 * box.width, 10, 14),
         bold: true,
         anchor: 'end',
       });
