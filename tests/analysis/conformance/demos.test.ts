@@ -1,10 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import { demoChecks } from '../../../src/analysis/conformance/demos.ts';
-import { setUpScaling } from '../../../src/app/playground/scaling/store/setup.ts';
+import { simulatedCurves } from '../../../src/app/playground/scaling/store/reading.ts';
+import { scalingStudies, setUpScaling } from '../../../src/app/playground/scaling/store/setup.ts';
 import { number } from '../../../src/engine/contract/params.ts';
+import { computeSamples } from '../../../src/node/tools/answerFiles.ts';
 import { moduleOf } from '../../../src/worker/playground/compatibility.ts';
 import { scenarioService } from '../../../src/worker/studies/scenarioService.ts';
-import { afterChoosing, catalog, demoModules, findDullParts, stateOf } from '../../helpers/demos.ts';
+import { afterChoosing, catalog, demoModules, findDullParts, stateOf, timesOf } from '../../helpers/demos.ts';
 
 const modules = catalog.flatMap(({ family, parts }) => parts.map(({ id }) => ({ family, id })));
 
@@ -19,12 +21,16 @@ describe.each(demoModules)('$name', ({ family, id }) => {
     expect(findDullParts(document)).toEqual([]);
   });
 
-  it('opens the Scaling tab on the measure and axis that it names', async () => {
+  it('opens the Scaling tab on the measure and axis that it names, with a first point', async () => {
     const { document } = await afterChoosing(stateOf(), family, id);
-    const { measure, axis, problem } = await setUpScaling(scenarioService, catalog, document, 30);
+    const setup = await setUpScaling(scenarioService, catalog, document, timesOf(document).horizon);
+    const { measure, axis, problem } = setup;
     const opened = { measure: measure.id, against: axis.path };
     expect(problem).toBeUndefined();
     expect({ ...opened, ...document.view.scaling }).toMatchObject(opened);
+    const [study] = scalingStudies({ ...setup, seeds: 1 }, axis.values.slice(0, 1));
+    const [curve] = simulatedCurves(setup, [{ samples: computeSamples(study, 1), progress: 1 }]);
+    expect(curve.points).toHaveLength(1);
   });
 });
 

@@ -140,6 +140,15 @@ export const nashQ = defineRlLearner<typeof params, Memory>({
       {
         charts: ['learner.equilibriumPayoff', 'environment.exploitability'],
         controls: ['learner.alpha', 'learner.epsilon', 'environment.game'],
+        scaling: {
+          measure: 'environment.exploitability',
+          against: 'learner.rounds',
+          from: 30,
+          to: 1000,
+          steps: 5,
+          spacing: 'log',
+          seconds: 1000,
+        },
         pace: 30,
       },
     ),

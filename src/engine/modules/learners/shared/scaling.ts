@@ -48,6 +48,15 @@ function learningCurve(values: Values): Partial<ScalingMeasure> {
   return { set: { 'learner.rounds': rounds }, until: 'verdict', against: STEPS_AXIS };
 }
 
+/**
+ * SARSA's target depends on its next, possibly random, action. A high learning rate then makes some runs far longer,
+ * so the steps do not fall as 1/α.
+ */
+function learningRateCurve({ learner }: Scenario): Partial<ScalingMeasure> {
+  const isSampled = learner?.id === 'sarsa';
+  return { against: LEARNING_RATE_AXIS, ...(isSampled && { lawsAgainst: {} }) };
+}
+
 const SHARED_SEARCH: Mechanism = {
   text: 'Agents share the search, although each still tries every option once',
   explains: 'falls',
@@ -146,7 +155,7 @@ export function reinforcementScaling(values: Values, scenario: Scenario, couplin
     ...(sizeless && {
       sizeless,
       refine: {
-        'steps-to-route': 'alpha' in values ? { against: LEARNING_RATE_AXIS } : {},
+        'steps-to-route': 'alpha' in values ? learningRateCurve(scenario) : {},
         'episode-length': { ...curve, against: LONG_STEPS_AXIS },
         goals: { ...curve, against: LONG_STEPS_AXIS },
         'value-error': curve,

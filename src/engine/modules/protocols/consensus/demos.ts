@@ -61,6 +61,8 @@ export const twoPhaseCommitDemo: Demo = {
     main: 'network',
     charts: ['protocol.committed', 'protocol.in-doubt'],
     controls: ['agents', 'protocol.refusal', 'faults.0.lastsSeconds', 'network.meanSeconds'],
+    // With more participants, so many transactions are refused that a run may not finish.
+    scaling: { measure: 'messages-per-commit', from: 4, to: 24 },
     pace: 0.6,
     start: 1.5,
     duration: 24,

@@ -15,7 +15,7 @@ import {
   type PairwiseState,
 } from '../shared/pairwise/state.ts';
 import { majorityGossipDemo } from './demos.ts';
-import { majorityScaling } from './scaling.ts';
+import { exactMajorityScaling } from './scaling.ts';
 
 const STRONG_A = 0;
 const WEAK_A = 1;
@@ -100,7 +100,7 @@ export const majorityGossip = defineProtocol<typeof params, PairwiseState>({
   demo: majorityGossipDemo,
   params,
   actions: byzantineActions,
-  scaling: majorityScaling,
+  scaling: exactMajorityScaling,
   messages: pairwiseMessages,
   describeMessage: (kind, vote, payload) => describeExchange(kind, voteNames[vote] ?? vote, payload),
   timers: pairwiseTimers,

@@ -40,9 +40,30 @@ function consensusScaling(
 export const majorityScaling = (_values: unknown, scenario: Scenario): Scaling =>
   consensusScaling(scenario, 18, { laws: ['constant', 'log', 'linear', 'quadratic'] });
 
+/** An even number of votes can tie, and then there is no majority to find. */
+export const exactMajorityScaling = (values: unknown, scenario: Scenario): Scaling => ({
+  ...majorityScaling(values, scenario),
+  sizeForm: { step: 2, offset: 1 },
+});
+
 /** Averaging opinions takes as long as the graph needs to mix, which is bounded if it is well connected. */
-export const opinionScaling = (_values: unknown, scenario: Scenario): Scaling =>
-  consensusScaling(scenario, 3, { laws: ['constant', 'diminishing', 'linear', 'quadratic'] });
+export function opinionScaling({ openness }: { openness: number }, scenario: Scenario): Scaling {
+  const scaling = consensusScaling(scenario, 3, { laws: ['constant', 'diminishing', 'linear', 'quadratic'] });
+  const range: ScalingMeasure = {
+    id: 'opinion-range',
+    label: 'Remaining opinion range',
+    unit: '',
+    help: 'Difference between the highest and lowest opinion at the end of a run.',
+    kind: 'score',
+    better: 'less',
+    metric: 'protocol.extent',
+    set: withoutUpdates(scenario),
+    laws: [],
+  };
+  const { measures = [] } = scaling;
+  // Agents that are anchored to their initial opinions never agree.
+  return { ...scaling, measures: openness < 1 ? [range, ...measures] : [...measures, range] };
+}
 
 export const voterScaling = (_values: unknown, scenario: Scenario): Scaling =>
   consensusScaling(scenario, 24, {
