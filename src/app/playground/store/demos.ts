@@ -85,10 +85,11 @@ function withOwnSliders(
   return { ...document.view, controls: [...own, ...others].slice(0, MAX_CONTROLS) };
 }
 
-/** A team that takes over an industry's work needs the time that the slower of the two does. */
+/** A team that takes over an industry's work starts as in its own demo, and plays at the faster of the two paces. */
 function timingOf(industry: ViewSettings, team: DemoView): ViewSettings {
   const { pace, duration, window } = (industry.pace ?? 0) > (team.pace ?? 0) ? industry : team;
-  return { pace, duration, window };
+  const { start = 0 } = team;
+  return { pace, start, duration: duration && start + duration, window };
 }
 
 function describeSetting(catalog: Catalog, scenario: Scenario, name: string): string[] {

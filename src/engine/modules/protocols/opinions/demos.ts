@@ -19,7 +19,15 @@ export const opinionDynamicsDemo: Demo = {
     layout: 'force',
     pace: 0.7,
     duration: 15,
-    scaling: { measure: 'consensus-time', against: 'topology.outside', from: 1, to: 5, steps: 5, seeds: 6 },
+    scaling: {
+      measure: 'opinion-range',
+      against: 'topology.outside',
+      from: 0.5,
+      to: 4,
+      steps: 5,
+      seeds: 6,
+      seconds: 100,
+    },
   },
 };
 
