@@ -25,12 +25,19 @@ export interface Backup extends Update {
 
 export interface BackupTable extends QTable {
   tdError: RunningMean;
+  /** False by default for several agents, whose picture is about the group. */
+  keepsBackups: boolean;
   /** The latest update of each recorded agent. */
   backups: (Backup | undefined)[];
 }
 
 export function* createBackupTable(context: Context<QTableValues>): Resumable<BackupTable> {
-  return { ...(yield* createQTable(context)), tdError: createMean(), backups: [] };
+  return {
+    ...(yield* createQTable(context)),
+    tdError: createMean(),
+    keepsBackups: context.host.n === 1,
+    backups: [],
+  };
 }
 
 export const readRow = ({ actions }: QTable, values: Float64Array, row: number): number[] => [
@@ -52,7 +59,7 @@ export function backUp(
   const target = step.reward + discount * nextValue;
   addSample(table.tdError, Math.abs(target - before));
   const after = updateQ(table, context.values, index, target, agent);
-  if (isRecorded(context, agent))
+  if (table.keepsBackups && isRecorded(context, agent))
     recordBackup(table, agent, { ...step, discount, nextValue, before, after }, nextAction);
   return after;
 }

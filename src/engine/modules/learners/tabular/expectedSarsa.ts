@@ -62,7 +62,7 @@ export const expectedSarsa = defineRlLearner<typeof params, Memory>({
   },
   metrics: [tdErrorMetric],
   *init(context) {
-    return { ...(yield* createBackupTable(context)), nextProbabilities: [] };
+    return { ...(yield* createBackupTable(context)), keepsBackups: true, nextProbabilities: [] };
   },
   update(memory, context, agent, step) {
     if (step.terminal) return backUp(memory, context, agent, step, 0);

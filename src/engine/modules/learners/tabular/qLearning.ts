@@ -54,14 +54,10 @@ export const qLearning = defineRlLearner<typeof params, BackupTable>({
     const best = argmax(table.q, row, table.actions);
     return backUp(table, context, agent, step, table.q[row + best], best);
   },
-  // With several agents, the picture is about the group.
   scene: (table, context, agent) =>
-    context.host.n > 1
-      ? null
-      : backupScene(table, context, agent, 'Update from the max', ({ nextValues, nextAction }) =>
-          valueCells(nextValues, nextAction, BEST),
-        ),
-  annotateGrid: ({ backups: [backup] }, { host }) =>
-    backup && host.n === 1 ? markBackup(backup, BEST) : null,
+    backupScene(table, context, agent, 'Update from the max', ({ nextValues, nextAction }) =>
+      valueCells(nextValues, nextAction, BEST),
+    ),
+  annotateGrid: ({ backups: [backup] }) => (backup ? markBackup(backup, BEST) : null),
   sharedTable: ({ q }) => q,
 });

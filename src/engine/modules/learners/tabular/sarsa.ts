@@ -77,13 +77,9 @@ export const sarsa = defineRlLearner<typeof params, Memory>({
     const nextValue = memory.q[qRow(memory, agent, step.next) + nextAction];
     return backUp(memory, context, agent, step, nextValue, nextAction);
   },
-  // With several agents, the picture is about the group.
   scene: (memory, context, agent) =>
-    context.host.n > 1
-      ? null
-      : backupScene(memory, context, agent, 'Update from the next action', listNextCells),
-  annotateGrid: ({ backups: [backup] }, { host }) =>
-    backup && host.n === 1 ? markBackup(backup, CHOSEN) : null,
+    backupScene(memory, context, agent, 'Update from the next action', listNextCells),
+  annotateGrid: ({ backups: [backup] }) => (backup ? markBackup(backup, CHOSEN) : null),
   policy: qTableHooks.policy,
   actionValues: qTableHooks.actionValues,
   reset(memory, context, agent) {
