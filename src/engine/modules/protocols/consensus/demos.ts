@@ -49,7 +49,7 @@ export const paxosDemo: Demo = {
 export const twoPhaseCommitDemo: Demo = {
   topic: 'consensus',
   tagline: 'Commit only if every participant votes yes',
-  values: { refusal: 0.03, timeoutSeconds: 1.5 },
+  values: { timeoutSeconds: 1.5 },
   scenario: {
     agents: 4,
     network: latency(0.4),
@@ -61,8 +61,6 @@ export const twoPhaseCommitDemo: Demo = {
     main: 'network',
     charts: ['protocol.committed', 'protocol.in-doubt'],
     controls: ['agents', 'protocol.refusal', 'faults.0.lastsSeconds', 'network.meanSeconds'],
-    // With more participants, so many transactions are refused that a run may not finish.
-    scaling: { measure: 'messages-per-commit', from: 4, to: 24 },
     pace: 0.6,
     start: 1.5,
     duration: 24,

@@ -62,7 +62,7 @@ export const majorityDynamicsDemo: Demo = {
 export const majorityGossipDemo: Demo = {
   topic: 'opinions',
   tagline: 'Opposite votes cancel, so the exact majority wins',
-  values: { periodSeconds: 6 },
+  values: { share: 0.6, periodSeconds: 6 },
   scenario: { agents: 9, topology: { id: 'grid' }, network: latency(0.2), environment: noUpdates },
   view: {
     main: 'network',
