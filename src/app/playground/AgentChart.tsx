@@ -27,6 +27,7 @@ export function AgentChart({ channel, actions }: { channel: number; actions?: Re
         label: data.agentName(agent),
         x,
         y,
+        mark: 'step',
         colour: BLUE,
         dashed: false,
         faint: true,
