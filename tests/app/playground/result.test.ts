@@ -184,19 +184,19 @@ describe('the result sentence', () => {
 
   it('states the first chart of a scenario without an example', () => {
     const view = { charts: ['environment.spread'] };
-    expect(stateAt({ ...blankDocument, view }, 5)).toMatch(/^Coverage: [\d.]+% after 5\u00a0s\.$/);
+    expect(stateAt({ ...blankDocument, view }, 5)).toMatch(/^Coverage: [\d.]+% at 5\u00a0s\.$/);
   });
 
   it('counts rounds where the charts do', () => {
     const { example: _example, ...document } = findExample('fedavg').document;
-    expect(stateAt({ ...document, pinned: [] }, 10)).toMatch(/ after \d+\u00a0rounds\.$/);
+    expect(stateAt({ ...document, pinned: [] }, 10)).toMatch(/ at round\u00a0\d+\.$/);
   });
 
   it('reads a single run at the playhead, between two samples', () => {
     const document = { ...blankDocument, view: { charts: ['environment.spread'] } };
     const run = new MetricRun(partsOf(document.scenario), [], { now: () => 0, isLate: () => false });
     const input = { catalog, document, runs: [[atOnce(run.advance(4, Infinity))]], time: 4.4, horizon: 10 };
-    expect(stateResult({ ...input, readCurrent: () => 83 })).toBe('Coverage: 83% after 4.4\u00a0s.');
+    expect(stateResult({ ...input, readCurrent: () => 83 })).toBe('Coverage: 83% at 4.4\u00a0s.');
   });
 
   it('names the best of several runs only if it leads clearly', () => {

@@ -94,6 +94,6 @@ test('the clock, the sentence and the charts count the same steps', async ({ pla
   await playground.seek(0.25);
   await expect(playground.clock).toHaveText(/^Step [1-9]/);
   const steps = (await playground.clock.innerText()).replace('Step ', '');
-  await expect(page.locator('.playground-result').first()).toContainText(`after ${steps} steps`);
+  await expect(page.locator('.playground-result').first()).toContainText(`at step ${steps}.`);
   await expect(playground.chart('Episode length')).toContainText('Step');
 });

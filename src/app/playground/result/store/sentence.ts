@@ -10,7 +10,7 @@ import {
 } from '../../../../content/examples/results.ts';
 import type { MetricInfo } from '../../../../engine/contract/frame.ts';
 import type { MetricSeries } from '../../../../engine/contract/session.ts';
-import { formatCount, formatReading, formatTime } from '../../../common/format.ts';
+import { formatCount, formatNumber, formatReading, formatTime } from '../../../common/format.ts';
 import { chartMetric, combineSeeds, countedNoun, curveUntil } from '../../store/curves.ts';
 import { runLabels } from '../../store/differences.ts';
 import type { Catalog } from '../../store/parameters.ts';
@@ -40,10 +40,16 @@ function findExampleStatement(catalog: Catalog, document: PlaygroundDocument): R
   return (...runs) => resultStatements[example.id](...order.map((index) => runs[index]));
 }
 
-/** States one metric: its value in a single run, or which of several runs is best. Its label need not be a noun. */
-function createGenericStatement({ id, label, better }: MetricInfo): ResultStatement {
+/**
+ * States one metric: its value in a single run, or which of several runs is best. Its label need not be a noun.
+ * The value is "at" a moment, since "after" would suggest that a trailing window covers the whole run.
+ */
+function createGenericStatement({ id, label, better }: MetricInfo, counter?: MetricInfo): ResultStatement {
+  const noun = counter && countedNoun(counter);
+  const describeMoment = (run: Reading): string =>
+    noun ? keepTogether(`${noun} ${formatNumber(Math.floor(run.value(counter.id)))}`) : run.time;
   return (...runs) => {
-    if (runs.length === 1) return `${label}: ${runs[0].text(id)} after ${runs[0].time}.`;
+    if (runs.length === 1) return `${label}: ${runs[0].text(id)} at ${describeMoment(runs[0])}.`;
     if (!better) return undefined;
     const sign = better === 'more' ? -1 : 1;
     const [best, next] = runs.toSorted((a, b) => sign * (a.value(id) - b.value(id)));
@@ -72,13 +78,13 @@ export function stateResult(input: ResultInput): string {
   const leading = chartsOf(catalog, document)
     .flatMap((chart) => chartMetric(metrics, chart) ?? [])
     .at(0);
+  // Several runs reach different counts at one time.
+  const counter = runs.length === 1 ? metrics.find(({ id }) => id === document.view.xAxis) : undefined;
   const statement =
     findExampleStatement(catalog, document) ??
     (runs.length === 1 ? environmentStatements : comparisonStatements)[document.scenario.environment.id] ??
-    (leading && createGenericStatement(leading));
+    (leading && createGenericStatement(leading, counter));
   const labels = runLabels(catalog, document);
-  // Several runs reach different counts at one time.
-  const counter = runs.length === 1 ? metrics.find(({ id }) => id === document.view.xAxis) : undefined;
   const noun = counter && countedNoun(counter);
   let isComplete = true;
   const readings = runs.map((seeds, index): Reading => {
