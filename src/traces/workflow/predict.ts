@@ -33,9 +33,11 @@ export interface WorkflowPrediction {
   meanDollars: Bounded | null;
   /** The share of runs that exhaust their retries. They count with their time and tokens until then. */
   failedShare: Bounded;
+  /** If true, the values hold only if the copies repeat nothing, and the ranges are wider than 95% intervals. */
+  assumesSharing: boolean;
 }
 
-type Figures = Record<keyof WorkflowPrediction, number>;
+type Figures = Record<Exclude<keyof WorkflowPrediction, 'assumesSharing'>, number>;
 
 export function simulateWorkflow(workflow: Workflow, settings: Settings, fullRuns = RUNS): Figures {
   const plan = planWorkflow(workflow);
@@ -62,12 +64,6 @@ function resample(pilot: Pilot, chance: Chance): Pilot {
   return { ...pilot, runs };
 }
 
-/** Whether a prediction takes everything that a copy reads as shared, at a width where the runs cannot show that. */
-export const assumesSharing = (
-  { work, widths }: Pick<LearnedWorkflow, 'work' | 'widths'>,
-  width: number,
-): boolean => work === 'total' && !widths.includes(width);
-
 export function predictWorkflow(
   pilot: Pilot,
   learned: LearnedWorkflow,
@@ -80,7 +76,9 @@ export function predictWorkflow(
     const { workflow } = fitWorkflow(resample(pilot, chance), learned.work);
     return simulateWorkflow(withPrices(workflow, prices), settings, RUNS_PER_RESAMPLE);
   });
-  const ifRepeated = assumesSharing(learned, settings.width)
+  // Everything that a copy reads is taken as shared, at a width where the runs cannot show that.
+  const assumesSharing = learned.work === 'total' && !learned.widths.includes(settings.width);
+  const ifRepeated = assumesSharing
     ? simulateWorkflow(withPrices(fitWorkflow(pilot, 'each').workflow, prices), settings)
     : figures;
   const estimate = (key: keyof Figures): Bounded => {
@@ -98,5 +96,6 @@ export function predictWorkflow(
     meanTokens: learned.hasTokens ? estimate('meanTokens') : null,
     meanDollars: learned.hasTokens && prices.isComplete ? estimate('meanDollars') : null,
     failedShare: estimate('failedShare'),
+    assumesSharing,
   };
 }

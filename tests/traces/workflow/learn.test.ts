@@ -116,6 +116,9 @@ describe('the width', () => {
     expect(tokens(8)).toMatchObject({ low: 4 * 450 + 230, high: 8 * 450 + 230 });
     expect(tokens(2)).toMatchObject({ low: 2 * 450 + 230, high: 4 * 450 + 230 });
     expect(tokens(4)).toMatchObject({ low: 4 * 450 + 230, high: 4 * 450 + 230 });
+    const isMarked = (width: number) =>
+      learnWorkflow(oneWidth, { width, work: 'total' }).prediction.assumesSharing;
+    expect([4, 8].map(isMarked)).toEqual([false, true]);
   });
 
   it('is refused for a graph without a fan-out', () => {

@@ -6,7 +6,6 @@ import {
   LIMITS_OF_PREDICTION,
   listLawColumns,
 } from '../../../traces/workflow/describe.ts';
-import { assumesSharing } from '../../../traces/workflow/predict.ts';
 import type { WorkflowReport } from '../../package/workflow.ts';
 import { formatColumns } from './columns.ts';
 
@@ -18,17 +17,18 @@ function predictionTable({ prediction, settings, widths }: WorkflowReport): stri
   const stated = Object.entries(settings)
     .filter(([key]) => key !== 'width' || widths.length > 0)
     .map(([key, value]) => `${key}=${value}`);
-  const isUncertain = assumesSharing({ work: settings.work, widths }, settings.width ?? widths[0]);
   const table = formatColumns([
     [
       'Per run',
-      ...(isUncertain ? ['If copies repeat nothing', 'Possible range'] : ['Predicted', '95% interval']),
+      ...(prediction.assumesSharing
+        ? ['If copies repeat nothing', 'Possible range']
+        : ['Predicted', '95% interval']),
     ],
     row('Median time', prediction.medianSeconds, formatDuration),
     row('95th percentile', prediction.p95Seconds, formatDuration),
     row('Mean tokens', prediction.meanTokens, formatInteger),
     row('Mean cost', prediction.meanDollars, formatCost),
-    ...(prediction.failedShare.value > 0 ? [row('Failed runs', prediction.failedShare, formatPercent)] : []),
+    ...(prediction.failedShare.high > 0 ? [row('Failed runs', prediction.failedShare, formatPercent)] : []),
   ]);
   return `Prediction for ${stated.join(', ') || 'the recorded settings'}\n${table}`;
 }
