@@ -10,6 +10,7 @@ import { examples } from '../../../src/content/examples/index.ts';
 import { type DemoFamily, demoScenario } from '../../../src/engine/contract/demo.ts';
 import type { Value } from '../../../src/engine/contract/params.ts';
 import type { Scenario } from '../../../src/engine/contract/scenario.ts';
+import { trialRun } from '../../../src/worker/playground/trialRun.ts';
 import {
   afterChoosing,
   catalog,
@@ -177,15 +178,33 @@ describe('choosing one module after another', () => {
   it('keeps the charts that the user chose', async () => {
     const game = await afterChoices(['environment.two-step-game']);
     const view = { ...game.document.view, charts: ['environment.coordinationValue', 'world.alive'] };
-    const { document } = await afterChoices(['learner.actor-critic'], edit(game, { view }));
-    expect(document.view.charts).toEqual(view.charts);
+    const edited = edit(game, { view });
+    for (const state of [edited, stateOf({ ...game.document, view: { ...view, subject: undefined } })]) {
+      const { document } = await afterChoices(['learner.actor-critic', 'learner.sarsa'], state);
+      expect(document.view.charts).toEqual(view.charts);
+    }
   });
 
   it('drops a Scaling range whose parameter has gone', async () => {
-    const maze = await afterChoices(['environment.grid-world']);
-    const scaling = { measure: 'steps-to-route', against: 'learner.planning', from: 0, to: 4 };
-    const state = edit(maze, { view: { ...maze.document.view, scaling } });
-    expect((await afterChoices(['learner.sarsa'], state)).document.view.scaling).toBeUndefined();
+    const game = await afterChoices(['environment.two-step-game', 'learner.dyna-q']);
+    const scaling = { seeds: 7, against: 'learner.planning', from: 0, to: 4 };
+    const state = edit(game, { view: { ...game.document.view, scaling } });
+    expect((await afterChoices(['learner.sarsa'], state)).document.view.scaling).toEqual({
+      seeds: 7,
+    });
+  });
+
+  it('keeps a Scaling curve against a cost metric', async () => {
+    const attempts = await afterChoices(['environment.attempts']);
+    const scaling = { against: 'environment.cost', to: 9 };
+    const state = edit(attempts, { view: { ...attempts.document.view, scaling } });
+    expect((await afterChoices(['architecture.chain'], state)).document.view.scaling).toEqual(scaling);
+  });
+
+  it('tries a run without the actions that no longer fit it', () => {
+    const scenario = plainDemo('protocol', 'raft');
+    expect(trialRun(scenario, [{ time: 0.1, do: 'crash', agent: 40 }], 1)).toEqual(trialRun(scenario, [], 1));
+    expect(trialRun(scenario, [], 1)?.seconds).toBe(1);
   });
 
   const anyModule = fc.constantFrom(...demoModules.map(({ name }) => name));

@@ -1,5 +1,5 @@
 /** Chooses, adds and removes modules. */
-import { demoFamilies } from '../../../engine/contract/demo.ts';
+import { type DemoFamily, demoFamilies } from '../../../engine/contract/demo.ts';
 import type { Scenario } from '../../../engine/contract/scenario.ts';
 import type { PlaygroundController } from './controller.ts';
 import { prepareDemo } from './demos.ts';
@@ -37,19 +37,25 @@ export function chooseModule(controller: PlaygroundController, family: Family, i
   return controller.queueChoice(() => applyChoice(controller, family, id));
 }
 
+async function openDemo(controller: PlaygroundController, family: DemoFamily, id: string): Promise<void> {
+  const { state } = controller;
+  const work = prepareDemo(state, family, id, {
+    chooseDemo: (request) => callEditor((editor) => editor.chooseDemo(request)),
+    trialRun: (...args) => callEditor((editor) => editor.trialRun(...args)),
+  });
+  const opening = await awaitLatest(controller, work);
+  if (!opening) return;
+  // A run pinned or an action taken during the trial would be lost. A draft exists only in the earlier state.
+  if (!state.draft && controller.state.document !== state.document) return openDemo(controller, family, id);
+  await controller.open(opening.document, opening.options);
+}
+
 /** Chooses a module, and opens its demo if it has one. */
 export function showModule(controller: PlaygroundController, family: Family, id: string): Promise<void> {
   const subject = demoFamilies.find((name) => name === family);
   const demo = subject && findDemo(controller.state.catalog, subject, id);
   if (!demo) return chooseModule(controller, family, id);
-  return controller.queueChoice(async () => {
-    const work = prepareDemo(controller.state, subject, id, {
-      chooseDemo: (request) => callEditor((editor) => editor.chooseDemo(request)),
-      trialRun: (...args) => callEditor((editor) => editor.trialRun(...args)),
-    });
-    const opening = await awaitLatest(controller, work);
-    if (opening) await controller.open(opening.document, opening.options);
-  });
+  return controller.queueChoice(() => openDemo(controller, subject, id));
 }
 
 export function removeModule(

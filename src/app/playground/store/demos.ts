@@ -1,5 +1,9 @@
 /** Turns the choice of a module into the document that shows its demo. */
-import type { PlaygroundDocument, ViewSettings } from '../../../content/documents/document.ts';
+import type {
+  PlaygroundDocument,
+  ScalingSettings,
+  ViewSettings,
+} from '../../../content/documents/document.ts';
 import { type DemoFamily, type DemoView, demoFamilies, demoScenario } from '../../../engine/contract/demo.ts';
 import type { Scenario } from '../../../engine/contract/scenario.ts';
 import type { DemoChoice } from '../../../worker/playground/chooseDemo.ts';
@@ -9,7 +13,7 @@ import { carryCommands } from './carriedCommands.ts';
 import type { OpenOptions } from './controller.ts';
 import { commandsWithout, countAgents } from './differences.ts';
 import { findMovingCharts } from './movingCharts.ts';
-import { type Catalog, findParameter, modulesOf, ownerOf } from './parameters.ts';
+import { type Catalog, findParameter, isSameValue, modulesOf, ownerOf } from './parameters.ts';
 import {
   applySettings,
   blankDocument,
@@ -56,6 +60,20 @@ function presetsOf({
   const demo = subject && findDemo(catalog, subject, id);
   if (!demo || !id) return [blankDocument];
   return [{ scenario: demoScenario(subject, id, demo), commands: demo.commands ?? [] }];
+}
+
+/** As with settings, the charts of a link or a file are the user's. */
+function hasUsersCharts({ document, draft, opened, chosen }: PlaygroundState): boolean {
+  const isPreset = chosen !== null || exampleOf(opened) !== undefined;
+  return !isPreset || !isSameValue((draft ?? document).view.charts, opened.view.charts);
+}
+
+/** Drops the range of a parameter or cost metric that has gone with a replaced module. */
+function fitScaling(catalog: Catalog, scenario: Scenario, scaling: ScalingSettings): ScalingSettings {
+  const { against = 'agents', from: _from, to: _to, steps: _steps, spacing: _spacing, ...rest } = scaling;
+  const remains =
+    against === 'agents' || findParameter(catalog, scenario, against) || hasChart(catalog, scenario, against);
+  return remains ? scaling : rest;
 }
 
 /** A demo's view. Where the user's module has replaced a companion, it brings its own sliders and charts. */
@@ -176,21 +194,24 @@ export async function prepareDemo(
   if (main === 'compare' && revised.pinned.length === 0 && isInPlace)
     view.main = singlePicture(catalog, current);
   if (isInPlace && !before[family]) Object.assign(view, timingOf(current.view, demo.view));
-  // Its range is that of a parameter which has gone with a replaced module.
-  const { against = 'agents' } = view.scaling ?? {};
-  if (against !== 'agents' && !findParameter(catalog, scenario, against)) delete view.scaling;
+  if (view.scaling) view.scaling = fitScaling(catalog, scenario, view.scaling);
   const document = { scenario, commands, pinned: revised.pinned, view: { ...view, subject: family } };
-  const hasUsersCharts = isInPlace && (isComparing || current.view.charts !== opened.view.charts);
-  if (choice.kept.length > 0 && !hasUsersCharts)
+  const keepsCharts = isInPlace && view.charts !== undefined && (isComparing || hasUsersCharts(state));
+  if (choice.kept.length > 0 && !keepsCharts)
     document.view.charts = await findMovingCharts(catalog, document, (seconds) =>
       service.trialRun(scenario, commands, seconds),
     );
   const lines = describeChoice(catalog, before, family, choice);
+  // Charts that the preset lacks are still the user's at the next choice.
+  const presetView = keepsCharts ? { ...document.view, charts: undefined } : document.view;
   return {
     document,
     options: {
       isRevision: isInPlace,
-      origin: { opened: { ...document, commands: scripted }, chosen: [...choice.kept, family] },
+      origin: {
+        opened: { ...document, commands: scripted, view: presetView },
+        chosen: [...choice.kept, family],
+      },
       report: lines.length > 0 ? { lines } : null,
       carriedFrom: [...scripted, ...actions],
     },
