@@ -1,13 +1,24 @@
 import { expect, it } from 'vitest';
-import type { GridScene } from '../../../../../src/engine/contract/scene.ts';
+import { type Demo, demoScenario } from '../../../../../src/engine/contract/demo.ts';
+import type { BarsScene, GridScene, MatrixScene } from '../../../../../src/engine/contract/scene.ts';
 import { createField } from '../../../../../src/engine/modules/environments/games/foraging/field.ts';
 import {
   type Attempt,
   attemptsScene,
+  fieldScene,
   recordAttempts,
 } from '../../../../../src/engine/modules/environments/games/foraging/scenes.ts';
-import { readScenes } from '../../../../../src/engine/session/inspect.ts';
-import { train } from '../../learners/helpers.ts';
+import { soccer } from '../../../../../src/engine/modules/environments/games/soccer/index.ts';
+import { trafficJunction } from '../../../../../src/engine/modules/environments/games/trafficJunction/index.ts';
+import { drive } from '../../../../app/session/helpers.ts';
+
+function openDemo({ id, demo }: { id: string; demo?: Demo }, changes = {}) {
+  const { data, seek } = drive({ ...demoScenario('environment', id, demo as Demo), ...changes });
+  return (time: number) => {
+    seek(time);
+    return data.scenesAt(time);
+  };
+}
 
 it('lists attempts to load food, without repeated failures or distant agents', () => {
   const field = createField(3, 1);
@@ -26,13 +37,35 @@ it('lists attempts to load food, without repeated failures or distant agents', (
   expect(attemptsScene(attempts).rows[0].cells.map((cell) => cell?.text)).toEqual(['1 < 3', '1+2 ≥ 3']);
 });
 
+it('tells an agent that tries to load out of reach from one next to the food', () => {
+  const field = createField(2, 1);
+  field.cell.set([3, 0]);
+  field.food[0] = 4;
+  const { agentStyles = [] } = fieldScene(field, Uint8Array.of(1, 1), 3);
+  expect(agentStyles.map((style) => style?.label)).toEqual(['Tried to load', 'Tried out of reach']);
+});
+
+it('gives each soccer player chances that add up to 100%', () => {
+  const { rows } = openDemo(soccer)(50)[1] as MatrixScene;
+  const totals = rows.map(({ cells }) => cells.reduce((sum, cell) => sum + (cell?.value ?? 0), 0));
+  expect(totals.map(Math.round)).toEqual([100, 100]);
+});
+
+it('shows that trained cars give way to one that arrived first', () => {
+  const { bars } = openDemo(trafficJunction)(trafficJunction.demo?.view.start ?? 0)[1] as BarsScene;
+  const [free, , first, later] = bars.map(({ value }) => value);
+  expect(later).toBeGreaterThan(2 * Math.max(free, first));
+});
+
 it('keeps the site of a collision marked after the cars have left', () => {
-  const world = train({ id: 'traffic-junction', arrival: 0.5 }, { id: 'q-learning', epsilon: 1 }, 8, 0);
+  const scenesAt = openDemo(trafficJunction, {
+    environment: { id: 'traffic-junction', arrival: 0.5 },
+    learner: { id: 'q-learning', epsilon: 1 },
+  });
   const collisions = new Set<number>();
   let sites: number[] = [];
-  for (let step = 0; step < 30; step++) {
-    world.advance(step + 0.5);
-    const [{ cells, cellKinds, places, agentStyles = [] }] = readScenes(world, 0) as GridScene[];
+  for (let step = 0; step < 20; step++) {
+    const [{ cells, cellKinds, places, agentStyles = [] }] = scenesAt(step + 0.5) as GridScene[];
     for (const [agent, style] of agentStyles.entries())
       if (style?.label === 'Collision') collisions.add(places[agent]);
     sites = [...cells.keys()].filter((cell) => cellKinds[cells[cell]] === 'collision site');

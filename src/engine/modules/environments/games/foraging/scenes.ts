@@ -7,10 +7,12 @@ export interface Attempt {
   needed: number;
 }
 
+const TRYING: SceneStyle = { label: 'Tried to load', colour: 'ochre' };
+const TOO_FAR: SceneStyle = { label: 'Tried out of reach', colour: 'grey' };
 /** By an agent's last step. */
 export const ACTIVITIES: readonly SceneStyle[] = [
   { label: 'Moving', colour: 'blue' },
-  { label: 'Tried to load', colour: 'ochre' },
+  TRYING,
   { label: 'Just loaded', colour: 'purple' },
 ];
 const TOO_WEAK: SceneStyle = { label: 'Too heavy', colour: 'ochre', pale: true };
@@ -43,6 +45,10 @@ export function fieldScene(field: Field, activity: Uint8Array, size: number): Gr
     if (food.includes(cell)) return 'food';
     return food.some((item) => distance(size, cell, item) === 1) ? 'within reach' : 'floor';
   };
+  const styleAgent = (agent: number): SceneStyle => {
+    const style = ACTIVITIES[activity[agent]];
+    return style === TRYING && findKind(field.cell[agent]) === 'floor' ? TOO_FAR : style;
+  };
   const levels = new Int32Array(size * size);
   for (const cell of food) levels[cell] = field.foodLevel[field.food.indexOf(cell)];
   return {
@@ -58,10 +64,10 @@ export function fieldScene(field: Field, activity: Uint8Array, size: number): Gr
       food: { label: 'Food', colour: 'green' },
       'within reach': { label: 'Within reach', colour: 'green', pale: true },
     },
-    counts: { label: 'Level', values: levels },
+    counts: { label: 'Level of food or agent', values: levels },
     places: field.cell.slice(),
     agentStyles: Array.from(field.level, (level, agent) => ({
-      ...ACTIVITIES[activity[agent]],
+      ...styleAgent(agent),
       glyph: String(level),
     })),
     placeable: [],

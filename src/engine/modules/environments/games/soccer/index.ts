@@ -12,6 +12,7 @@ import {
   encodeState,
   type Game,
   kickOff,
+  MOVE_NAMES,
   MOVES,
   type Player,
   playStep,
@@ -20,11 +21,11 @@ import {
   STAND,
 } from './rules.ts';
 import { recordStep, returnMetrics, type Returns, createReturns } from '../../rl/episodeReturns.ts';
-import { fieldScene, scoreScene } from './scenes.ts';
+import { fieldScene, movesScene } from './scenes.ts';
 
 const params = {
   draw: number({
-    label: 'Draw probability',
+    label: 'Draw chance per step',
     help: 'Probability that a game ends in a draw after each step, equivalent to a discount factor of 1 minus this value.',
     default: 0.1,
     min: 0,
@@ -165,10 +166,13 @@ export const soccer = defineEnvironment<typeof params, SoccerState>({
   }),
   warnings: ({ n }) => (n % 2 === 1 ? ['agents: the number is odd, so one agent has no opponent.'] : []),
 
-  scenes({ games, won, lost, drawn }, host, _values, agent) {
+  scenes({ games, won, lost }, host, _values, agent) {
     const pair = agent >> 1;
     if (!games[pair]) return [];
-    return [fieldScene(games[pair], host, 2 * pair), scoreScene([won[pair], lost[pair]], drawn[pair])];
+    return [
+      fieldScene(games[pair], host, 2 * pair),
+      movesScene(games[pair], host, 2 * pair, [won[pair], lost[pair]]),
+    ];
   },
 
   init(host) {
@@ -183,7 +187,7 @@ export const soccer = defineEnvironment<typeof params, SoccerState>({
   },
 
   actionCount: () => MOVES.length,
-  actionNames: () => ['Up', 'Right', 'Down', 'Left', 'Stand'],
+  actionNames: () => MOVE_NAMES,
   stateCount: () => STATE_COUNT,
   sense: ({ games }, host, _values, agent) =>
     agent < 2 * countPairs(host.n) ? encodeState(games[agent >> 1], agent % 2 === 0 ? 0 : 1) : -1,

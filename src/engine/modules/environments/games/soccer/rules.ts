@@ -12,6 +12,7 @@ export const MOVES: readonly (readonly [number, number])[] = [
   [-1, 0],
   [0, 0],
 ];
+export const MOVE_NAMES: readonly string[] = ['Up', 'Right', 'Down', 'Left', 'Stand'];
 export const STAND = 4;
 
 /** Player 0 scores on the left and player 1 on the right. */

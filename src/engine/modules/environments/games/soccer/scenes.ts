@@ -1,6 +1,6 @@
 import type { Host } from '../../../../contract/host.ts';
-import type { BarsScene, GridArrow, GridScene, SceneStyle } from '../../../../contract/scene.ts';
-import { COLUMNS, encodeState, type Game, GOAL_ROWS, MOVES, type Player, ROWS } from './rules.ts';
+import type { GridArrow, GridScene, MatrixScene, SceneStyle } from '../../../../contract/scene.ts';
+import { COLUMNS, encodeState, type Game, GOAL_ROWS, MOVE_NAMES, MOVES, type Player, ROWS } from './rules.ts';
 
 /** The field has a column for the goal at each end. */
 const WIDTH = COLUMNS + 2;
@@ -29,8 +29,11 @@ function findCellKind(cell: number): string {
 
 const placeOf = (cell: number): number => Math.floor(cell / COLUMNS) * WIDTH + (cell % COLUMNS) + 1;
 
+const chancesOf = (game: Game, host: Host, first: number, player: Player): Float32Array | undefined =>
+  host.policy(first + player, Int32Array.of(encodeState(game, player)))?.chances ?? undefined;
+
 function likelyMoves(game: Game, host: Host, first: number, player: Player): GridArrow[] {
-  const chances = host.policy(first + player, Int32Array.of(encodeState(game, player)))?.chances;
+  const chances = chancesOf(game, host, first, player);
   const from = placeOf(game.cells[player]);
   return MOVES.flatMap(([dx, dy], action) => {
     const to = from + dy * WIDTH + dx;
@@ -47,12 +50,12 @@ export function fieldScene(game: Game, host: Host, first: number): GridScene {
   const agentStyles = new Array<SceneStyle | undefined>(first).fill(undefined);
   game.cells.forEach((cell, player) => {
     places[first + player] = placeOf(cell);
-    agentStyles[first + player] = { ...PLAYERS[player], glyph: game.ball === player ? 'Ball' : '' };
+    agentStyles[first + player] = { ...PLAYERS[player], glyph: game.ball === player ? '●' : '' };
   });
   return {
     kind: 'grid',
     label: 'Field',
-    caption: 'running into the opponent loses the ball',
+    caption: 'the dot is the ball; running into the opponent loses it',
     main: true,
     width: WIDTH,
     height: ROWS,
@@ -66,14 +69,25 @@ export function fieldScene(game: Game, host: Host, first: number): GridScene {
   };
 }
 
-export const scoreScene = (goals: readonly [number, number], draws: number): BarsScene => ({
-  kind: 'bars',
-  label: 'Score',
+export const movesScene = (game: Game, host: Host, first: number, goals: readonly number[]): MatrixScene => ({
+  kind: 'matrix',
+  label: 'Next move',
+  caption: 'each player’s chances in this position; goals since the start',
   main: true,
   yields: true,
   isFooter: true,
-  bars: [
-    ...PLAYERS.map(({ colour }, player) => ({ label: `Player ${player + 1}`, value: goals[player], colour })),
-    { label: 'Draws', value: draws, colour: 'grey' },
-  ],
+  columns: MOVE_NAMES,
+  valueLabel: 'Chance (%)',
+  valueRange: [0, 100],
+  rows: ([0, 1] as const).map((player) => {
+    const chances = chancesOf(game, host, first, player);
+    return {
+      label: `Player ${player + 1}`,
+      cells: MOVES.map((_, action) =>
+        chances ? { value: 100 * chances[action], text: `${Math.round(100 * chances[action])}%` } : null,
+      ),
+      note: `${goals[player]} ${goals[player] === 1 ? 'goal' : 'goals'}`,
+      agent: first + player,
+    };
+  }),
 });

@@ -36,7 +36,7 @@ export const cellOf = (cars: Cars, paths: readonly Int32Array[], agent: number):
   cars.path[agent] < 0 ? -1 : paths[cars.path[agent]][cars.position[agent]];
 
 /** The next cell on the path, or -1 if the car is leaving or outside. */
-const nextCell = (cars: Cars, paths: readonly Int32Array[], agent: number): number => {
+export const nextCell = (cars: Cars, paths: readonly Int32Array[], agent: number): number => {
   if (cars.path[agent] < 0) return -1;
   return paths[cars.path[agent]][cars.position[agent] + 1] ?? -1;
 };
@@ -66,6 +66,17 @@ function trafficFlags(cars: Cars, agent: number): number {
     if (ageDifference < 0 || (ageDifference === 0 && other < agent)) flags &= ~HAS_PRIORITY;
   }
   return (flags & CONTESTED) === 0 ? flags & OCCUPIED : flags;
+}
+
+/** The next cell is free or occupied, or else another car could enter it and this one arrived first or later. */
+export const SITUATIONS = ['free', 'occupied', 'first', 'later'] as const;
+export type Situation = (typeof SITUATIONS)[number];
+
+export function findSituation(cars: Cars, agent: number): Situation {
+  const flags = trafficFlags(cars, agent);
+  if (flags & OCCUPIED) return 'occupied';
+  if (flags & CONTESTED) return flags & HAS_PRIORITY ? 'first' : 'later';
+  return 'free';
 }
 
 const pathCache = new Map<number, Int32Array[]>();

@@ -8,9 +8,10 @@ import type { Host } from '../../../../contract/host.ts';
 import { defineEnvironment } from '../../../../contract/environment.ts';
 import { recordStep, returnMetrics, type Returns, createReturns } from '../../rl/episodeReturns.ts';
 import { type Cars, createCars, cellOf, markCollisions, pathsFor, observeCar, countStates } from './cars.ts';
+import { createHistory, type History, recordCollisions, recordDecision } from './history.ts';
 import { params, type Values } from './params.ts';
 import { ARMS, ROUTES } from './roads.ts';
-import { junctionScene } from './scenes.ts';
+import { brakingScene, junctionScene } from './scenes.ts';
 
 const BRAKE = 0;
 const STRAIGHT = 1;
@@ -26,8 +27,7 @@ export interface JunctionState extends Returns {
   finished: number;
   failed: number;
   collisions: number;
-  /** For scenes: the steps since the latest collision, by cell. */
-  sinceCollision: Float64Array;
+  history: History;
   /** Cars that have left the grid, and their total time on it. */
   trips: number;
   travelSteps: number;
@@ -54,9 +54,10 @@ export const trafficJunction = defineEnvironment<typeof params, JunctionState>({
       charts: ['environment.collisions', 'environment.through'],
       controls: ['environment.arrival', 'agents', 'environment.senses'],
       xAxis: 'learner.rounds',
-      pace: 4,
-      start: 1000,
-      duration: 1400,
+      // Slow enough to see who gives way, from a moment of dense traffic.
+      pace: 2,
+      start: 1070,
+      duration: 1200,
       window: 300,
     },
   },
@@ -97,7 +98,7 @@ export const trafficJunction = defineEnvironment<typeof params, JunctionState>({
     ...returnMetrics,
     {
       id: 'collisions',
-      label: 'Collision rate',
+      label: 'Collisions per car',
       unit: '/step',
       help: 'Collisions per car and step on the road.',
       count: (state) => totalSteps(state),
@@ -152,7 +153,7 @@ export const trafficJunction = defineEnvironment<typeof params, JunctionState>({
     finished: 0,
     failed: 0,
     collisions: 0,
-    sinceCollision: new Float64Array(Number(values.size) * Number(values.size)).fill(Infinity),
+    history: createHistory(Number(values.size)),
     trips: 0,
     travelSteps: 0,
     truncatedAt: new Int32Array(host.n).fill(-1),
@@ -169,6 +170,10 @@ export const trafficJunction = defineEnvironment<typeof params, JunctionState>({
     const { cars } = state;
     const paths = pathsFor(cars.size);
     const hasExited = new Uint8Array(host.n);
+    if (host.log)
+      for (let agent = 0; agent < host.n; agent++)
+        if (cars.path[agent] >= 0 && actions[agent] >= 0)
+          recordDecision(state.history, cars, agent, actions[agent] === BRAKE);
     for (let agent = 0; agent < host.n; agent++) {
       if (cars.path[agent] < 0) continue;
       cars.age[agent] += 1;
@@ -183,7 +188,7 @@ export const trafficJunction = defineEnvironment<typeof params, JunctionState>({
       state.travelSteps += cars.age[agent];
     }
     const collisions = markCollisions(cars);
-    ageCollisions(state);
+    if (host.log) recordCollisions(state.history, cars);
     state.collisions += collisions;
     state.hadCollision ||= collisions > 0;
     state.episodeStep += 1;
@@ -209,7 +214,7 @@ export const trafficJunction = defineEnvironment<typeof params, JunctionState>({
     ];
   },
 
-  scenes: ({ cars, sinceCollision }) => [junctionScene(cars, sinceCollision)],
+  scenes: ({ cars, history }, _host, values) => [junctionScene(cars, history, values), brakingScene(history)],
 });
 
 /** Spawns a car at each free entry with the arrival probability, driven by a random waiting agent. */
@@ -229,13 +234,6 @@ function spawnCars(cars: Cars, host: Host, values: Values): void {
     cars.age[agent] = 0;
     cars.braked[agent] = 0;
   }
-}
-
-function ageCollisions({ cars, sinceCollision }: JunctionState): void {
-  for (let cell = 0; cell < sinceCollision.length; cell++) sinceCollision[cell] += 1;
-  cars.collided.forEach((hasCollided, agent) => {
-    if (hasCollided) sinceCollision[cellOf(cars, pathsFor(cars.size), agent)] = 0;
-  });
 }
 
 function finishEpisode(state: JunctionState): void {

@@ -1,0 +1,31 @@
+/** Recent decisions and collisions, kept in recorded runs only, for the scenes. */
+import { type Cars, cellOf, findSituation, pathsFor, SITUATIONS } from './cars.ts';
+
+export const KEPT_DECISIONS = 50;
+
+export interface History {
+  steps: number;
+  /** By cell: the step of the latest collision. */
+  collidedAt: Float64Array;
+  /** By situation: 1 for each of the latest decisions to brake, and 0 for each to drive. */
+  decisions: number[][];
+}
+
+export const createHistory = (size: number): History => ({
+  steps: 0,
+  collidedAt: new Float64Array(size * size).fill(-Infinity),
+  decisions: SITUATIONS.map(() => []),
+});
+
+/** Call it before any car moves. */
+export function recordDecision({ decisions }: History, cars: Cars, agent: number, brakes: boolean): void {
+  const latest = decisions[SITUATIONS.indexOf(findSituation(cars, agent))];
+  if (latest.push(Number(brakes)) > KEPT_DECISIONS) latest.shift();
+}
+
+export function recordCollisions(history: History, cars: Cars): void {
+  history.steps += 1;
+  cars.collided.forEach((hasCollided, agent) => {
+    if (hasCollided) history.collidedAt[cellOf(cars, pathsFor(cars.size), agent)] = history.steps;
+  });
+}
