@@ -38,7 +38,6 @@ export interface TileStyle {
 }
 
 export const WORKING_STYLE: TileStyle = { label: 'Working', colour: BLUE };
-export const IN_PROGRESS_STYLE: TileStyle = { label: 'In progress', colour: 'live' };
 const NOT_DONE_STYLE: TileStyle = { label: resultLabels[0], colour: 'muted', pale: true };
 
 const ACCOUNT_STYLES: Record<number, TileStyle> = {

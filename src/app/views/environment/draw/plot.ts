@@ -21,10 +21,6 @@ const MAX_HEIGHT = 640;
 /** Leaves room for a point on the edge. */
 const MARGIN = 12;
 const RADII = { small: 0.35, medium: 0.7, large: 1 };
-/** A plot with at least this aspect takes the whole width of the view, and is flattened if the view is low. */
-const WIDE_ASPECT = 2;
-/** In a narrow view, such a plot is stretched to this height. */
-const WIDE_PLOT_HEIGHT = 180;
 const DASH = [5, 4];
 /** With more points, the description counts them by style. */
 const MAX_DESCRIBED_POINTS = 12;
@@ -49,8 +45,6 @@ const measureFrame = (scene: PlotScene): number =>
 /** The size of the area within the axes. */
 function fitShape({ aspect }: PlotScene, room: Size): Size {
   if (!aspect) return room;
-  if (aspect >= WIDE_ASPECT)
-    return { ...room, height: Math.min(room.height, Math.max(room.width / aspect, WIDE_PLOT_HEIGHT)) };
   const width = Math.min(room.width, room.height * aspect);
   return { width, height: width / aspect };
 }
@@ -219,7 +213,7 @@ export const plotPanel = (context: PanelContext, scene: PlotScene): Panel => ({
   title: scene.label,
   minHeight: measureFrame(scene) + Math.max(MIN_PLOT_HEIGHT, MIN_PLOT_WIDTH / (scene.aspect ?? Infinity)),
   maxHeight: MAX_HEIGHT,
-  minWidth: (scene.aspect ?? 1) < WIDE_ASPECT ? 270 : undefined,
+  minWidth: 270,
   fill: (room) => measureFill(scene, room),
   draw: (surface, rect) => drawPlot(surface, rect, context, scene),
   table: () => ({

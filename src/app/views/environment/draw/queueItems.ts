@@ -133,7 +133,7 @@ function drawLimit(
 ): void {
   const top = plot.y - LINE_HEIGHT;
   surface.path({ stroke: colour, width: 1.5, dash: LIMIT_DASH }, (path) =>
-    segment(path, x, top, x, plot.y + plot.height),
+    segment(path, x, top + LINE_HEIGHT / 4, x, plot.y + plot.height),
   );
   writeWithin(surface, right - x - 5, `${label} →`, x + 5, top + LINE_HEIGHT / 2 - 1, {
     ...NOTE_FONT,

@@ -8,7 +8,7 @@ import { arrow, roundedRect } from '../../drawing/draw/shapes.ts';
 import { clamp, type Rect, type Surface } from '../../drawing/draw/surface.ts';
 import { textWidth } from '../../drawing/draw/text.ts';
 import { failureLabels } from '../../failure/roles.ts';
-import { IN_PROGRESS_STYLE, resultStyle, TilePainter, type TileStyle } from '../../timeline/activities.ts';
+import { resultStyle, TilePainter, type TileStyle, WORKING_STYLE } from '../../timeline/activities.ts';
 import type { DrawnPanel, HitArea, Panel, PanelContext } from './panel.ts';
 
 const ROW_HEIGHT = 22;
@@ -16,6 +16,8 @@ const LABEL_WIDTH = 60;
 const OUTCOME_WIDTH = 110;
 const HEADER_HEIGHT = 14;
 const ARC_HEIGHT = 12;
+/** For dependencies that skip steps, in a panel of at least eight rows. */
+const TALL_ARC_HEIGHT = 34;
 const MAX_TILES = 2000;
 /** Narrower columns have no room for an arrow between tiles. */
 const MIN_HANDOFF_PITCH = 30;
@@ -53,7 +55,7 @@ export function recentTasks(
     const [piece, agent] = [activities.piece[row], activities.agent[row]];
     authors.set(piece, (authors.get(piece) ?? agent) === agent ? agent : SEVERAL_AUTHORS);
     if (activities.from[row] <= until) attempts.set(piece, (attempts.get(piece) ?? 0) + 1);
-    if (activities.to[row] > until) styles.set(piece, IN_PROGRESS_STYLE);
+    if (activities.to[row] > until) styles.set(piece, WORKING_STYLE);
     else if (activities.result[row] !== OPEN) styles.set(piece, resultStyle(activities.result[row]));
   });
   const submitted = new Set<number>();
@@ -89,7 +91,7 @@ function isHandoff(data: RunData, task: TaskSteps, step: number): boolean {
 
 const abbreviate = (name: string): string => name.replace(NUMBERED_NAME, '$1$2');
 
-/** The result's glyph and the author, as far as they fit. An agent that is alone has its retries instead. */
+/** The result's glyph and the author, as far as they fit. With one agent or several authors, it counts the tries. */
 function tileText(
   data: RunData,
   { steps, authors, attempts }: TaskSteps,
@@ -98,13 +100,14 @@ function tileText(
 ): string | undefined {
   const { glyph } = steps[step];
   const author = authors[step] ?? SEVERAL_AUTHORS;
-  if (author < 0) return glyph;
-  if (data.n === 1 && attempts[step] < 2) return glyph;
-  const name = data.agentName(author);
-  const forms = data.n === 1 ? [`${attempts[step]} tries`, `${attempts[step]}`] : [name, abbreviate(name)];
-  const texts = forms.map((text) => (glyph ? `${glyph} ${text}` : text));
-  // Room for a glyph is always kept, so that a column abbreviates all its names or none.
-  return texts.find((text) => textWidth(glyph ? text : `× ${text}`) < width - 4) ?? glyph;
+  const hasName = data.n > 1 && author >= 0;
+  if (!hasName && attempts[step] < 2) return glyph;
+  const forms = hasName
+    ? [data.agentName(author), abbreviate(data.agentName(author))]
+    : [`${attempts[step]} tries`, `${attempts[step]}`];
+  // Room for the same glyph is always kept, so that a column abbreviates all its names or none.
+  const text = forms.find((form) => textWidth(`× ${form}`) < width - 4);
+  return glyph && text ? `${glyph} ${text}` : (text ?? glyph);
 }
 
 function describeOutcome({ isSubmitted, failure }: TaskSteps): string {
@@ -167,6 +170,29 @@ function drawTask(
   return [...areas, { rect, failure, describe: () => [`Task ${task.serial + 1}: ${outcome}`, ...hint] }];
 }
 
+/** An arrow from each input to the step that needs it. Longer ones are higher, and end further right. */
+function drawDependencies(
+  surface: Surface,
+  colour: string,
+  arcs: readonly number[][],
+  { left, pitch, count }: Columns,
+  base: number,
+  height: number,
+): void {
+  for (const [input, step] of arcs) {
+    const reach = Math.abs(step - input) / count;
+    const [from, to] = [left + (input + 0.6) * pitch, left + (step + 0.15 + 0.8 * reach) * pitch];
+    const top = base - height * (0.55 + 0.8 * reach);
+    const bend = Math.min(height / 2, pitch / 5);
+    surface.path({ stroke: colour }, (path) => {
+      path.moveTo(from, base);
+      path.bezierCurveTo(from + bend, top, to - bend, top, to, base);
+    });
+    if (pitch >= MIN_HANDOFF_PITCH)
+      surface.path({ fill: colour }, (path) => arrow(path, to - 1.6 * bend, top, to, base, 6));
+  }
+}
+
 function drawSteps(surface: Surface, rect: Rect, context: PanelContext): DrawnPanel {
   const { palette, data } = context;
   const [latest] = recentTasks(context, 1);
@@ -174,7 +200,9 @@ function drawSteps(surface: Surface, rect: Rect, context: PanelContext): DrawnPa
   const arcs = latest.steps.flatMap((_, step) =>
     listInputs(data, latest, step).map((input) => [input, step]),
   );
-  const arcBase = rect.y + (arcs.length > 0 ? ARC_HEIGHT : 0);
+  const isTall = rect.height >= 8 * ROW_HEIGHT && arcs.some(([input, step]) => step - input > 1);
+  const arcHeight = isTall ? TALL_ARC_HEIGHT : ARC_HEIGHT;
+  const arcBase = rect.y + (arcs.length > 0 ? arcHeight : 0);
   const top = arcBase + HEADER_HEIGHT;
   const rows = Math.floor(
     clamp((rect.y + rect.height - top + 3) / ROW_HEIGHT, 1, MAX_TILES / latest.steps.length),
@@ -186,18 +214,7 @@ function drawSteps(surface: Surface, rect: Rect, context: PanelContext): DrawnPa
   const count = Math.max(...tasks.map(({ steps }) => steps.length));
   const left = rect.x + LABEL_WIDTH;
   const pitch = clamp((rect.width - LABEL_WIDTH - OUTCOME_WIDTH) / count, 0.1, 96);
-  surface.path({ stroke: palette.soft }, (path) => {
-    for (const [input, step] of arcs) {
-      const rise = Math.min(2 * ARC_HEIGHT, 10 + 4 * Math.abs(step - input));
-      path.moveTo(left + (input + 0.6) * pitch, arcBase);
-      path.quadraticCurveTo(
-        left + ((input + step + 1) / 2) * pitch,
-        arcBase - rise,
-        left + (step + 0.4) * pitch,
-        arcBase,
-      );
-    }
-  });
+  drawDependencies(surface, palette.soft, arcs, { left, pitch, count }, arcBase, arcHeight);
   const heading = { fill: palette.soft, size: 11, anchor: 'middle' } as const;
   if (pitch >= 16)
     for (const step of range(count))
@@ -212,7 +229,7 @@ function drawSteps(surface: Surface, rect: Rect, context: PanelContext): DrawnPa
     drawTask(surface, context, tiles, task, { left, pitch, count }, top + row * ROW_HEIGHT),
   );
   const { legend } = tiles;
-  if (arcs.length > 0) legend.push({ label: 'Dependency', mark: 'line', colour: palette.soft });
+  if (arcs.length > 0) legend.push({ label: 'Dependency', mark: 'arrow', colour: palette.soft });
   if (
     pitch >= MIN_HANDOFF_PITCH &&
     tasks.some((task) => task.steps.some((_, step) => isHandoff(data, task, step)))
@@ -234,10 +251,8 @@ function drawSteps(surface: Surface, rect: Rect, context: PanelContext): DrawnPa
 }
 
 function describeSteps({ data, until, failure }: PanelContext): string {
-  const name = data.agentName(Math.min(1, data.n - 1));
-  const hint = !failure && data.recording.causes.at[0] <= until ? '; click × to see why' : '';
-  if (data.n === 1) return `one agent does them all${hint}`;
-  return `who did each step (${abbreviate(name)} is ${name})${hint}`;
+  const hint = !failure && data.recording.causes.at[0] <= until ? '; click a failure to see why' : '';
+  return `${data.n === 1 ? 'one agent does them all' : 'who did each step'}${hint}`;
 }
 
 export const stepsPanel = (context: PanelContext): Panel => ({
