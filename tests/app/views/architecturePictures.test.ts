@@ -102,6 +102,7 @@ describe('the picture of requests', () => {
         'Payments',
       ]);
       expect(payments.to).toBeCloseTo(whole.to, 9);
+      expect(outcome.from).toBeGreaterThan(12);
       expect(outcome.style.glyph === '!').toBe(whole.to - whole.from > 0.8);
     }
   });
@@ -117,6 +118,13 @@ describe('a team', () => {
     });
     expect(checks.length).toBeGreaterThan(5);
     for (const { text, agent } of checks) expect(text).not.toContain(`Agent ${agent}`);
+  });
+
+  it('says that a peer checked a step, and that only its owner reported it', () => {
+    const { data, seek } = open('hybrid', hybridDemo);
+    seek(250.6);
+    const texts = data.glyphs.find(({ kind }) => kind === 'caption')?.texts ?? [];
+    expect(texts.slice(1, 3)).toEqual(['checked step 3', 'step 3 of Agent 3']);
   });
 
   it('counts the tries of a lone agent, up to its limit', () => {

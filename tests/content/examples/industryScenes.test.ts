@@ -75,6 +75,16 @@ describe('industry scenes', () => {
     expect((100 * done.length) / cells.length).toBeCloseTo(data.metricAt('environment.operations', 1500));
   });
 
+  it('counts down the work of a job during an operation, and not while it waits', () => {
+    const { sceneAt } = open('manufacturing');
+    // Operations take whole minutes, so none starts or ends in between.
+    const [before, after] = [1510, 1550].map((time) => sceneAt('matrix', time).rows);
+    const drops = before.map(
+      ({ note = '' }, job) => Number.parseFloat(note) - Number.parseFloat(after[job].note ?? ''),
+    );
+    expect(drops).toEqual(before.map(({ cells }) => Number(cells.some((cell) => cell?.mark))));
+  });
+
   it('draws as many unreviewed payments before the deadline as are waiting', () => {
     const { queues, limit } = open('finance', 1).sceneAt('queues', 60);
     const { items = [], length } = queues[0];

@@ -129,7 +129,13 @@ export const industries: BuiltInLesson = {
         challenge: {
           seconds: 900,
           goals: [
-            { label: 'Fraud stopped', kind: 'metric', id: 'environment.stopped', unit: '%', atLeast: 60 },
+            {
+              label: 'Fraud value stopped',
+              kind: 'metric',
+              id: 'environment.stopped',
+              unit: '%',
+              atLeast: 60,
+            },
             { label: 'Reviewers', kind: 'parameter', id: 'agents', atMost: 2 },
           ],
           hint: 'Fraud is counted in money. Is the most suspicious payment the most important one?',

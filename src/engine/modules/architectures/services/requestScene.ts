@@ -16,9 +16,10 @@ import type {
 const SHOWN_REQUESTS = 16;
 /** Under overload, the other rows still show how requests end. */
 const MAX_OPEN_REQUESTS = 11;
-/** The widths of a deadline's mark and of an outcome's tile, as shares of the axis. */
+/** The widths of a deadline's mark, of the column of outcomes and of the gap before it, as shares of the axis. */
 const DEADLINE_SHARE = 0.005;
-const OUTCOME_SHARE = 0.07;
+const OUTCOME_SHARE = 0.06;
+const GAP_SHARE = 0.04;
 
 const SERVICE_HUES: readonly Hue[] = ['blue', 'cyan', 'green', 'ochre', 'pink'];
 const WAITING: SceneStyle = { label: 'Waiting', colour: 'purple', pale: true };
@@ -92,7 +93,8 @@ export function requestScene(deployment: Deployment): ScheduleScene {
   const { host, values } = deployment;
   const traces = listTraces(deployment);
   const start = traces.at(0)?.task.arrivedAt ?? 0;
-  const span = (host.now - start) / (1 - OUTCOME_SHARE) || 1;
+  const span = (host.now - start) / (1 - OUTCOME_SHARE - GAP_SHARE) || 1;
+  const horizon = start + span;
   const bars = traces.flatMap(({ task: { arrivedAt, deadline }, work, end }, lane): Schedule['bars'] => [
     { lane, from: arrivedAt, to: end?.at ?? host.now, style: WAITING },
     ...work.map(({ service, from, to }) => ({
@@ -101,8 +103,10 @@ export function requestScene(deployment: Deployment): ScheduleScene {
       to,
       style: { label: serviceName(values, service), colour: SERVICE_HUES[service % SERVICE_HUES.length] },
     })),
-    ...(end ? [{ lane, from: end.at, to: end.at + OUTCOME_SHARE * span, style: OUTCOMES[end.result] }] : []),
-    ...(deadline < start + (1 - DEADLINE_SHARE) * span
+    ...(end
+      ? [{ lane, from: horizon - OUTCOME_SHARE * span, to: horizon, style: OUTCOMES[end.result] }]
+      : []),
+    ...(deadline <= host.now
       ? [{ lane, from: deadline, to: deadline + DEADLINE_SHARE * span, style: DEADLINE }]
       : []),
   ]);
@@ -110,9 +114,9 @@ export function requestScene(deployment: Deployment): ScheduleScene {
   return {
     kind: 'schedule',
     label: 'Requests',
-    caption: 'each from its arrival to its response',
+    caption: 'the oldest open ones and the last to end, with outcomes on the right',
     schedules: [{ label: '', lanes, bars }],
     start,
-    horizon: start + span,
+    horizon,
   };
 }

@@ -102,7 +102,7 @@ function addReplicas(deployment: Deployment, graph: ServicesScene): ServicesScen
   });
   const caption = isMonolith
     ? 'each replica is one process that runs them all'
-    : 'each replica runs one, and calls go over the network';
+    : 'each replica runs one service; calls go over the network';
   return { ...graph, caption, services };
 }
 
@@ -154,7 +154,7 @@ function latencyScene({ state, values }: Deployment, main: boolean): BarsScene {
   return {
     kind: 'bars',
     label: 'Where a request’s time goes',
-    caption: `mean of the last ${RECENT_REQUESTS}`,
+    caption: count > 1 ? `mean of the last ${count} requests` : undefined,
     main,
     bars: canFail ? bars : bars.slice(0, -1),
   };

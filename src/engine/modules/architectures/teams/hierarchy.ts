@@ -18,7 +18,7 @@ import type { Team } from './shared/state.ts';
 const params = {
   ...orchestratorParams,
   levels: integer({
-    label: 'Levels',
+    label: 'Levels below the top',
     help: 'Levels below the orchestrator; 1 is a centralized team. The fan-out is the smallest that fits all agents.',
     default: 2,
     min: 1,

@@ -36,8 +36,7 @@ export const hybrid = defineTeam<typeof params>(
   },
   {
     ...createOrchestratedDesign({ chooseReviewer: ({ run }) => run.orchestrator, rules: ['peerCheck'] }),
-    isPeerCheck({ currentStep, groups, owners }, { tests, peerChecks }, agent) {
-      const step = currentStep[agent];
+    isPeerCheck({ currentStep, groups, owners }, { tests, peerChecks }, agent, step = currentStep[agent]) {
       return (
         !tests && step >= 0 && owners[step] !== agent && groups[0].attemptsStarted[step] <= 1 + peerChecks
       );

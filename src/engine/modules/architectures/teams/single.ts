@@ -15,7 +15,7 @@ export const single = defineTeam(
     label: 'Single agent',
     words: 'SAS, single-agent system, solo, baseline, LLM',
     summary:
-      'One simulated LLM agent does every step in order. It can stop after one pass or spend its remaining budget on retries.',
+      'One simulated LLM agent does every step in order, and retries a step if tests catch its error. It can stop after one pass or use its whole budget.',
     source:
       'Single-agent system of arXiv:2512.08296; as a baseline it may retry until a test passes, or sample and vote.',
     profile: { worksAlone: true, caveat: LATER_BENCHMARKS_MISS },

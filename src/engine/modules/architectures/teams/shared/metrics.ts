@@ -37,7 +37,7 @@ const failures: { cause: FailureCause; id: string; label: string; help: string }
 const perTaskMetrics: readonly Metric<MetricSource>[] = [
   ...activities.map(({ types, id, label, help }) => ({
     id: `tokens${id}`,
-    label: `Tokens for ${label}`,
+    label: `Tokens for ${label} per task`,
     short: `Tokens, ${label}`,
     unit: '',
     help: `Mean tokens per task spent on ${help}.`,
@@ -45,7 +45,7 @@ const perTaskMetrics: readonly Metric<MetricSource>[] = [
   })),
   ...activities.map(({ types, id, label, help }) => ({
     id: `time${id}`,
-    label: `Time for ${label}`,
+    label: `Time for ${label} per task`,
     short: `Time, ${label}`,
     unit: 's',
     help: `Mean time per task spent on ${help}, summed over all agents.`,

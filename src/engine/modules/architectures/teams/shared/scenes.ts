@@ -19,7 +19,7 @@ const WRONG: SceneStyle = {
 const MISSING: SceneStyle = { label: 'No answer', colour: 'grey', pale: true, glyph: '–' };
 const NOT_ASKED: SceneStyle = { label: 'Not asked', colour: 'grey', pale: true, glyph: '·' };
 const HARD: SceneStyle = {
-  label: 'Hard task: every copy of the model is usually wrong',
+  label: 'Hard task: an attempt is more likely wrong than correct',
   colour: 'ink',
   glyph: '!',
 };
@@ -101,12 +101,10 @@ function votesScene({ ballots }: History, host: Host, nameAgent: NameAgent): Mat
     agent,
   }));
   const isVote = isPlurality && host.n > 1;
-  const benchmarkCaption = isCascade
-    ? 'Strong gets only the disputed, harder tasks'
-    : `one column per task; percentages over ${ballots.length} tasks`;
-  const caption = models
-    ? benchmarkCaption
-    : `one column per step${isVote ? '; the most common answer wins' : ''}`;
+  const unit = models ? 'task' : 'step';
+  const rule = isVote && !models ? 'the most common answer wins' : `one column per ${unit}`;
+  const period = ballots.length > 1 ? `; percentages over the last ${ballots.length} ${unit}s` : '';
+  const caption = models && isCascade ? 'Strong gets only the disputed, harder tasks' : rule + period;
   return {
     kind: 'matrix',
     label: 'Votes',

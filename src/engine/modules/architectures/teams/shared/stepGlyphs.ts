@@ -8,11 +8,17 @@ interface TaskInProgress {
   run: TaskRun | null;
 }
 
-/** Whether an agent's current attempt checks the result of a peer. */
-export type PeerCheckTest<V> = (run: TaskRun, values: V, agent: number) => boolean;
+/** Whether an agent's attempt at a step, by default its current one, checks the result of a peer. */
+export type PeerCheckTest<V> = (run: TaskRun, values: V, agent: number, step?: number) => boolean;
+
+type IsCheck = (step: number) => boolean;
 
 /** The latest thing that an agent has finished in this task. */
-function describeLatest({ trail, groups, orchestrator }: TaskRun, agent: number): string | undefined {
+function describeLatest(
+  { trail, groups, orchestrator, owners }: TaskRun,
+  agent: number,
+  isCheck: IsCheck,
+): string | undefined {
   const review = trail?.reviews.findLast((one) => one.agent === agent);
   if (review) return `${review.isRejected ? 'rejected' : 'accepted'} step ${review.step + 1}`;
   const attempt = trail?.attempts.findLast((one) => one.agent === agent);
@@ -20,16 +26,18 @@ function describeLatest({ trail, groups, orchestrator }: TaskRun, agent: number)
   const step = `step ${attempt.step + 1}`;
   if (attempt.cause === 'copied') return `adopted a peer’s ${step}`;
   if (orchestrator < 0) return `did ${step}`;
-  return groups.at(0)?.accepted[attempt.step] ? `${step} accepted` : `reported ${step}`;
+  if (isCheck(attempt.step)) return `checked ${step}`;
+  if (groups.at(0)?.accepted[attempt.step]) return `${step} accepted`;
+  return `${owners[attempt.step] === agent ? 'reported' : 'redid'} ${step}`;
 }
 
-function describeWork(run: TaskRun, agent: number, isPeerCheck: boolean): string | undefined {
+function describeWork(run: TaskRun, agent: number, isCheck: IsCheck): string | undefined {
   const step = run.currentStep[agent];
-  if (isPeerCheck) return `step ${step + 1} of Agent ${run.owners[step]}`;
+  if (isCheck(step)) return `step ${step + 1} of Agent ${run.owners[step]}`;
   if (step >= 0) return `step ${step + 1}${run.attemptsEnded[step] > 0 ? ' again' : ''}`;
   if (run.reviewing[agent] >= 0) return `reviews step ${run.reviewing[agent] + 1}`;
   if (agent === run.orchestrator && run.busy[agent]) return `plans task ${run.task.serial + 1}`;
-  return describeLatest(run, agent);
+  return describeLatest(run, agent, isCheck);
 }
 
 /** Selfish agents show their effort instead. */
@@ -41,7 +49,7 @@ export const stepCaption = <V>(isPeerCheck?: PeerCheckTest<V>): Glyph<TaskInProg
   label: 'Current step',
   applies: isCooperative,
   read: ({ run }, _host, values, agent) =>
-    run ? describeWork(run, agent, isPeerCheck?.(run, values, agent) ?? false) : undefined,
+    run ? describeWork(run, agent, (step) => isPeerCheck?.(run, values, agent, step) ?? false) : undefined,
 });
 
 /** For a tree, whose leaves have no room for captions. */

@@ -53,7 +53,7 @@ function describeSpans(state: AnalystsState, { order }: Values): RowScene['spans
   if (speakers.length === 0) return [];
   if (order === 'sequence') {
     const isCorrect = forecast[speakers[0]] === toForecast(state.truth);
-    const label = `${isCorrect ? 'Correct' : 'Wrong'} cascade: ${speakers.length} copied, ${overruled} against their own signal`;
+    const label = `${isCorrect ? 'Correct' : 'Wrong'} cascade: ${speakers.length} copied, ${overruled} of them against their signal`;
     return [{ from, to: Math.min(state.turn, sequence.length) - 1, label }];
   }
   const label = overruled > 0 ? `${overruled} misreported their signal` : 'Each follows its own signal';
@@ -63,12 +63,13 @@ function describeSpans(state: AnalystsState, { order }: Values): RowScene['spans
 function currentDecision(state: AnalystsState, values: Values): RowScene {
   const truth = toForecast(state.truth);
   const isSequential = values.order === 'sequence';
+  const ties = values.evidence === 'binary' && values.tie === 'coin' ? '; a coin breaks ties' : '';
   const outcome = state.isOpen ? undefined : state.pastDecisions.at(-1);
   return {
     kind: 'row',
     label: 'Analysts',
     caption: isSequential
-      ? 'speak in turn, and each hears the earlier forecasts'
+      ? `speak in turn, and each hears the earlier forecasts${ties}`
       : 'do not hear one another; their reports are pooled',
     main: true,
     aboveLabel: 'Own signal',

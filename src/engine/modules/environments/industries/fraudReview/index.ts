@@ -81,7 +81,7 @@ export const fraudReview = defineEnvironment<typeof params, FraudReviewState>({
     },
     {
       id: 'stopped',
-      label: 'Fraud stopped',
+      label: 'Fraud value stopped',
       unit: '%',
       help: 'Percentage of fraudulent value that was declined or is still held.',
       better: 'more',

@@ -59,13 +59,13 @@ export function scenes(state: FraudReviewState, { now }: Host, values: Values): 
         {
           name: 'Not reviewed',
           length: state.waiting,
-          note: `€${abbreviate(state.expiredLoss)} fraud missed`,
+          note: `€${abbreviate(state.expiredLoss)} missed so far`,
           items: unreviewed,
         },
         {
           name: 'Reviewed',
           length: 0,
-          note: `€${abbreviate(state.declinedFraud)} fraud stopped`,
+          note: `€${abbreviate(state.declinedFraud)} stopped so far`,
           items: reviewed,
         },
       ],

@@ -80,8 +80,12 @@ const formatWork = (seconds: number): string =>
   seconds < 60 ? `${Number(seconds.toPrecision(2))} s` : `${Math.round(seconds / 60)} min`;
 
 /** The machines that each job has yet to visit. */
-function routesScene(state: JobShopState, { unitSeconds }: Values): MatrixScene {
-  const { shop, progress, currentJob, remainingWork, maxOperations } = state;
+function routesScene(state: JobShopState, { now }: Host, { unitSeconds }: Values): MatrixScene {
+  const { shop, progress, currentJob, startedAt, remainingWork, maxOperations } = state;
+  const secondsLeft = (job: number): number => {
+    const machine = currentJob.indexOf(job);
+    return Math.max(0, remainingWork[job] * unitSeconds - (machine < 0 ? 0 : now - startedAt[machine]));
+  };
   const styles = styleJobs(state, measureWork(state).longestJob);
   const rows = shop.jobs.map((operations, job) => ({
     label: `Job ${job + 1}`,
@@ -90,7 +94,7 @@ function routesScene(state: JobShopState, { unitSeconds }: Values): MatrixScene 
       const isRunning = index === progress[job] && currentJob[machine] === job;
       return { style: styles[job], text: `M${machine + 1}`, mark: isRunning ? 'On its machine' : undefined };
     }),
-    note: remainingWork[job] > 0 ? `${formatWork(remainingWork[job] * unitSeconds)} left` : 'finished',
+    note: remainingWork[job] > 0 ? `${formatWork(secondsLeft(job))} left` : 'finished',
   }));
   return {
     kind: 'matrix',
@@ -171,4 +175,4 @@ const queuesScene = ({ queues, currentJob }: JobShopState, host: Host): QueuesSc
 export const scenes = (state: JobShopState, host: Host, values: Values): Scene[] =>
   state.usesArchitecture
     ? []
-    : [scheduleScene(state, host, values), routesScene(state, values), queuesScene(state, host)];
+    : [scheduleScene(state, host, values), routesScene(state, host, values), queuesScene(state, host)];

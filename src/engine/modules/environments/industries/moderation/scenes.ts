@@ -18,7 +18,7 @@ const MAX_AXIS_SECONDS = 3600;
 const FULL_SIZE_SHARE = 0.4;
 const MAX_POSTS = 500;
 
-const HARMFUL: SceneStyle = { label: 'Harmful, still online', colour: 'wrong', glyph: '!' };
+const HARMFUL: SceneStyle = { label: 'Harmful, not yet reviewed', colour: 'wrong', glyph: '!' };
 const HARMFUL_REMOVED: SceneStyle = { label: 'Harmful, removed', colour: 'blue', glyph: '×' };
 const HARMFUL_CLEARED: SceneStyle = { label: 'Harmful, cleared by mistake', colour: 'ochre', glyph: '!' };
 const BENIGN: SceneStyle = { label: 'Benign post', colour: 'grey', pale: true };
@@ -60,10 +60,13 @@ export function scenes(state: ModerationState, { now }: Host, values: Values): S
     text: isHarmful[item] ? describeViews(itemViews[item], fullSize) : undefined,
   });
   // A large catalogue shows its large posts and an even sample of the others, chosen by serial number so that it holds still.
-  const sample = (items: number[]): QueueItem[] => {
-    const stride = Math.ceil(status.length / MAX_POSTS);
-    return items.filter((item) => serial[item] % stride === 0 || itemViews[item] > fullSize / 50).map(toItem);
-  };
+  const stride = Math.ceil(status.length / MAX_POSTS);
+  const sample = (items: number[]): QueueItem[] =>
+    items.filter((item) => serial[item] % stride === 0 || itemViews[item] > fullSize / 50).map(toItem);
+  const clauses = [
+    !state.usesArchitecture && CAPTIONS[values.order],
+    stride > 1 && `1 in ${stride} small posts shown`,
+  ];
   // A newer upload can replace a post while it is being reviewed.
   const inReview = [...state.currentSerial.subarray(0, MAX_ROW_ITEMS)]
     .filter((id) => id >= 0)
@@ -77,7 +80,7 @@ export function scenes(state: ModerationState, { now }: Host, values: Values): S
     {
       kind: 'queues',
       label: 'Flagged posts',
-      caption: state.usesArchitecture ? undefined : CAPTIONS[values.order],
+      caption: clauses.filter(Boolean).join('; '),
       main: !state.usesArchitecture,
       axis: { label: 'Time since upload', unit: 's', max: span },
       size: { label: 'Views', unit: '', max: fullSize },
@@ -86,7 +89,7 @@ export function scenes(state: ModerationState, { now }: Host, values: Values): S
         {
           name: 'Reviewed',
           length: 0,
-          note: `${state.correctRemovals} harmful removed`,
+          note: `${state.correctRemovals} harmful removed so far`,
           items: [...sample(reviewed), ...inReview],
         },
         { name: 'Not reviewed', length: state.waiting, items: sample(waiting) },

@@ -73,7 +73,7 @@ export function scenes(state: TriageState, host: Host, values: Values): Scene[] 
     {
       kind: 'queues',
       label: 'Waiting room',
-      caption: usesArchitecture ? undefined : CAPTIONS[values.order],
+      caption: usesArchitecture ? undefined : `${CAPTIONS[values.order]}; mean waits are since the start`,
       main: !usesArchitecture,
       axis: { label: 'Time waited so far', unit: 's', max: AXIS_SECONDS },
       queues,

@@ -40,7 +40,8 @@ function modelCurve(state: AttemptsState, values: Values, role: 'cheap' | 'stron
   const model = modelsOf(values)[role];
   const table = isCheap ? state.cheapTable : state.strongTable;
   const recorded = values.preset === 'custom' ? undefined : presets[values.preset];
-  const name = (recorded?.[role] ?? recorded?.cheap)?.name ?? `The ${role} model`;
+  const title = (recorded?.[role] ?? recorded?.cheap)?.name ?? `The ${role} model`;
+  const name = recorded?.strong ? `${title} (${role})` : title;
   const price = formatCents(isCheap ? values.price : values.strongPrice);
   return {
     positions: Array.from({ length: CURVE_POINTS }, (_, i) => {
@@ -48,7 +49,7 @@ function modelCurve(state: AttemptsState, values: Values, role: 'cheap' | 'stron
       return [100 * rank, 100 * successAt(model, table, rank)];
     }),
     style: {
-      label: `${name}: ${Number((100 * model.accuracy).toFixed(1))}% correct, ${price} per attempt`,
+      label: `${name}: ${Number((100 * model.accuracy).toFixed(1))}% correct, ${price} a try`,
       colour: isCheap ? 'ink' : 'purple',
     },
     look: values.model === role || values.model === 'mixed' ? undefined : 'dashed',
@@ -77,7 +78,10 @@ export function scenes(state: AttemptsState, _host: Host, values: Values): PlotS
     {
       kind: 'plot',
       label: 'Task difficulty',
-      caption: `one dot per task; ${describeTask(latest)}`,
+      caption:
+        points.length > 1
+          ? `the last ${points.length} tasks; the large dot is ${describeTask(latest)}`
+          : describeTask(latest),
       x: { label: 'Tasks, from hardest to easiest (percentile)', range: [0, 100] },
       y: { label: 'Correct attempts', unit: '%', range: [0, 100] },
       lines: roles.map((role) => modelCurve(state, values, role)),

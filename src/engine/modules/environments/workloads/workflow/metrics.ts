@@ -66,7 +66,7 @@ export const metrics: readonly Metric<WorkflowState>[] = [
   timePart('slowest', 'Wait for slowest copy', 'the lag of the slowest copy behind the average one'),
   timePart(
     'queueing',
-    'Queueing time',
+    'Time added by queueing',
     'added by the provider’s limits, in its queue or in backoff after a 429',
   ),
   timePart('retries', 'Retry time', 'added by failed attempts and the waits after them'),
