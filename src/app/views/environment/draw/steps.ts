@@ -182,14 +182,15 @@ function drawDependencies(
   for (const [input, step] of arcs) {
     const reach = Math.abs(step - input) / count;
     const [from, to] = [left + (input + 0.6) * pitch, left + (step + 0.15 + 0.8 * reach) * pitch];
-    const top = base - height * (0.55 + 0.8 * reach);
-    const bend = Math.min(height / 2, pitch / 5);
+    const [middle, top] = [(from + to) / 2, base - height * (0.45 + 0.55 * reach)];
+    const bend = Math.min(height, (middle - from) / 2);
     surface.path({ stroke: colour }, (path) => {
       path.moveTo(from, base);
-      path.bezierCurveTo(from + bend, top, to - bend, top, to, base);
+      path.quadraticCurveTo(from + bend, top, middle, top);
+      path.quadraticCurveTo(to - bend, top, to, base);
     });
     if (pitch >= MIN_HANDOFF_PITCH)
-      surface.path({ fill: colour }, (path) => arrow(path, to - 1.6 * bend, top, to, base, 6));
+      surface.path({ fill: colour }, (path) => arrow(path, to - bend, top, to, base, 6));
   }
 }
 
