@@ -29,6 +29,8 @@ export interface GlyphInfo {
   colour?: Hue;
   /** The colours of a pie's parts. */
   colours?: readonly Hue[];
+  /** Draws links as arrows, which point from the agents that `read` lists to the agent that lists them. */
+  isDirected?: boolean;
 }
 
 /**
@@ -50,7 +52,7 @@ export interface GlyphValues extends GlyphInfo {
   parts?: readonly string[];
   /** The same count of numbers for each agent, one agent after another. NaN if the agent has no value. */
   values: Float64Array;
-  /** For links: pairs of agents: a, b, a, b, … */
+  /** For links: pairs of agents: a, b, a, b, … An arrow points from a to b. */
   pairs?: Int32Array;
   /** For a caption: each agent's text, or an empty one. */
   texts?: readonly string[];

@@ -2,9 +2,9 @@ import { type Glyph, type GlyphValues, MAX_GLYPH_AGENTS } from '../contract/expl
 import type { Layer } from '../kernel/host/layer.ts';
 import type { World } from '../kernel/world.ts';
 
-/** Each link once, whichever end lists it. An agent's value is the length of its list. */
+/** Each link once, whichever end lists it, or once per direction. An agent's value is the length of its list. */
 function readLinks({ state, host, values }: Layer, glyph: Glyph): GlyphValues {
-  const { kind, label, colour } = glyph;
+  const { kind, label, colour, isDirected } = glyph;
   const { n } = host;
   const counts = new Float64Array(n);
   const keys = new Set<number>();
@@ -13,10 +13,10 @@ function readLinks({ state, host, values }: Layer, glyph: Glyph): GlyphValues {
     const peers = typeof reading === 'object' ? Array.from(reading) : [];
     counts[agent] = peers.length;
     for (const peer of peers)
-      if (peer >= 0 && peer < n) keys.add(Math.min(agent, peer) * n + Math.max(agent, peer));
+      if (peer >= 0 && peer < n) keys.add(isDirected || peer < agent ? peer * n + agent : agent * n + peer);
   }
   const pairs = Int32Array.from([...keys].flatMap((key) => [Math.floor(key / n), key % n]));
-  return { kind, label, colour, values: counts, pairs };
+  return { kind, label, colour, isDirected, values: counts, pairs };
 }
 
 function readGlyph({ state, host, values }: Layer, glyph: Glyph): GlyphValues {

@@ -7,6 +7,7 @@ import { cutStyle, slowStyle, strokeEdges } from './drawEdges.ts';
 import { markSegment, type NetworkFrame } from './frame.ts';
 import { type MessageStyle, messageStyles } from './messageStyles.ts';
 import { findGlyph, glyphColour } from './glyphs.ts';
+import { edgeLength, pointOnEdge } from './projection.ts';
 import { listPairs } from './traffic.ts';
 
 /** With more messages in view, or smaller nodes, their names are left to the legend. */
@@ -120,5 +121,12 @@ function drawLinkGlyph(surface: Surface, frame: NetworkFrame): void {
   if (!glyph?.pairs) return;
   const links = listPairs(glyph.pairs).filter(([a, b]) => alive[a] && alive[b]);
   const stroke = glyphColour(glyph, palette, palette.soft);
-  strokeEdges(surface, frame, links, { stroke, width: clamp(0.3 * projection.radius, 1.5, 4) });
+  const width = clamp(0.3 * projection.radius, 1.5, 4);
+  strokeEdges(surface, frame, links, { stroke, width: glyph.isDirected ? width / 2 : width });
+  if (!glyph.isDirected) return;
+  for (const [from, to] of links) {
+    const end = 1 - outerRadius(frame, to) / edgeLength(projection, from, to);
+    const [tail, tip] = [end - 0.01, end].map((share) => pointOnEdge(projection, from, to, share));
+    surface.path({ fill: stroke }, (path) => arrow(path, tail.x, tail.y, tip.x, tip.y, 3.2 * width));
+  }
 }

@@ -198,7 +198,9 @@ export function drawNames(surface: Surface, frame: NetworkFrame, agents: number[
       if (!options.some(([form, heading]) => beside(heading, form)))
         headings.some((heading) => beside(heading));
     } else if (!needsFullName(name, data.n)) {
-      const isIdentified = writeInside(surface, frame, agent, short);
+      // An index would be read as one of the numbers in the other nodes.
+      const isAmbiguous = findGlyph(frame.glyphs, 'number') && frame.alive[agent] && /^\d+$/.test(short);
+      const isIdentified = !isAmbiguous && writeInside(surface, frame, agent, short);
       if (
         !isIdentified &&
         ((data.graph.names && !/^Agent \d+$/.test(name)) ||

@@ -66,9 +66,10 @@ export function glyphLegend(glyphs: readonly GlyphValues[], palette: Palette): L
     const { kind, label, parts = [] } = glyph;
     if (kind === 'caption') return [];
     const colours = partColours(glyph, palette);
+    const line = glyph.isDirected ? 'arrow' : 'line';
     const listed = parts.length <= MAX_LISTED_PARTS ? parts : [];
     return [
-      { label, mark: kind === 'links' ? 'line' : kind, colour: glyphColour(glyph, palette, palette.soft) },
+      { label, mark: kind === 'links' ? line : kind, colour: glyphColour(glyph, palette, palette.soft) },
       ...listed.map(
         (part, index): LegendItem => ({
           label: part,
