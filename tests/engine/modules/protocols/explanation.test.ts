@@ -75,11 +75,11 @@ describe('glyphs', () => {
 
 describe('the notes of the spreading workload', () => {
   it.each([
-    ['sir', 6],
-    ['sis', 6],
-    ['reed-frost', 3],
+    ['sir', '6 agents'],
+    ['sis', '6 agents'],
+    ['reed-frost', 'agent 24'],
   ])('speak of an infection in %s, and count its carriers', (id, carriers) => {
-    expect(record(scenarioOf(id), [], 1).notes[0].text).toBe(`The infection appears at ${carriers} agents.`);
+    expect(record(scenarioOf(id), [], 1).notes[0].text).toBe(`The infection appears at ${carriers}.`);
   });
 
   it('number updates, which can arrive at regular times', () => {

@@ -38,7 +38,7 @@ export function runUntilFullCoverage(world: World, seconds: number): number {
   return world.items.reached[0];
 }
 
-/** The name of an agent's category in a channel, such as "removed". */
+/** The name of an agent's category in a channel, such as "recovered". */
 export function channelCategory(world: World, agent: number, id: string): string | undefined {
   const channel = channelReaders(world).find(({ info }) => info.id === id);
   return channel?.info.categories?.[atOnce(channel.read())[agent]];

@@ -15,7 +15,6 @@ export const pushSumDemo: Demo = {
     charts: ['agents:value', 'protocol.error'],
     controls: ['agents', 'topology.degree', 'network.loss', 'protocol.initial'],
     layout: 'ring',
-    size: 'weight',
     pace: 0.7,
     duration: 20,
   },
@@ -40,7 +39,7 @@ export const linearConsensusDemo: Demo = {
   tagline: 'Average with all neighbours in every round',
   values: { periodSeconds: 1 },
   scenario: {
-    agents: 16,
+    agents: 8,
     topology: { id: 'ring' },
     network: { id: 'constant', meanSeconds: 0.8 },
     environment: noUpdates,
@@ -49,7 +48,7 @@ export const linearConsensusDemo: Demo = {
     main: 'network',
     charts: ['agents:value', 'protocol.error'],
     controls: ['agents', 'topology.eachSide', 'protocol.stubborn', 'network.loss'],
-    pace: 0.7,
-    duration: 30,
+    pace: 0.55,
+    duration: 20,
   },
 };

@@ -22,6 +22,7 @@ import {
   type RoundState,
   valueGlyph,
 } from '../shared/averaging/rounds.ts';
+import { updateScenes } from '../shared/averaging/scene.ts';
 import { byzantineActions } from '../shared/byzantineActions.ts';
 import { fields } from '../shared/details.ts';
 import { linearConsensusDemo } from './demos.ts';
@@ -99,6 +100,7 @@ export const linearConsensus = defineProtocol<typeof params, LinearConsensusStat
   describeMessage: (_kind, value) => fields({ Value: value }),
   channels: [{ id: 'value', label: 'Value', read: ({ x }) => x }],
   glyphs: [valueGlyph('Current value')],
+  scenes: (state, _host, _values, agent) => updateScenes(state, agent),
   rules: RULES,
   metrics: [...errorMetrics, ...roundMetrics],
 

@@ -110,7 +110,7 @@ export const pushSum = defineProtocol<typeof params, PushSumState>({
   glyphs: [
     {
       kind: 'number',
-      label: 'Sum held ÷ weight held',
+      label: 'Sum kept ÷ weight kept',
       read: ({ s, w }, _host, _values, agent) => s[agent] / w[agent],
     },
     {
@@ -231,7 +231,7 @@ export const pushSum = defineProtocol<typeof params, PushSumState>({
   verdict: (state, host) => averagingVerdict(computeEstimates(state), state.truth, host),
 });
 
-const shorten = (value: number): number => Number(value.toPrecision(3));
+const shorten = (value: number): number => Number(value.toPrecision(4));
 
 const readWeight = (payload: PushPayload): number => (typeof payload === 'number' ? payload : payload.w);
 

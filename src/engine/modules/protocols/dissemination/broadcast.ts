@@ -8,17 +8,19 @@ import {
   clearAgent,
   clearSlot,
   createSeenSet,
+  hasPlainUpdate,
   informedChannel,
   informedStates,
   markSeen,
+  newestSlot,
   type SeenSet,
 } from '../shared/seenSet.ts';
 import { broadcastDemo } from './demos.ts';
 import { broadcastScaling } from './scaling.ts';
 
 interface BroadcastState extends SeenSet {
-  /** For the picture: the copies of updates that each agent has sent. Empty in large networks. */
-  copiesSent: Float64Array;
+  /** For the picture: the serial number of the last update that each agent sent, or -1. Empty in large networks. */
+  lastSent: Float64Array;
 }
 
 const UPDATE = 0;
@@ -47,9 +49,10 @@ export const broadcast = defineProtocol<Params, BroadcastState>({
   glyphs: [
     {
       kind: 'number',
-      label: 'Copies sent',
-      applies: ({ copiesSent }) => copiesSent.some((count) => count > 0),
-      read: ({ copiesSent }, _host, _values, agent) => copiesSent[agent],
+      label: 'Copies sent of the latest update',
+      applies: ({ lastSent }, host) => lastSent.length > 0 && hasPlainUpdate(host),
+      read: ({ lastSent }, host, _values, agent) =>
+        lastSent[agent] === host.items.serial[newestSlot(host)] ? host.n - 1 : 0,
     },
   ],
   scaling: broadcastScaling,
@@ -59,7 +62,7 @@ export const broadcast = defineProtocol<Params, BroadcastState>({
   inspect: inspectUpdates,
 
   init: (host) => ({
-    copiesSent: new Float64Array(host.n <= MAX_NUMBERED_AGENTS ? host.n : 0),
+    lastSent: new Float64Array(host.n <= MAX_NUMBERED_AGENTS ? host.n : 0).fill(-1),
     ...createSeenSet(host),
   }),
 
@@ -69,8 +72,7 @@ export const broadcast = defineProtocol<Params, BroadcastState>({
     host.learned(agent, slot, -1);
     const { n, graph } = host;
     const bytes = host.items.bytes[slot];
-    // Items with contents belong to another module, which has its own picture.
-    if (n <= MAX_NUMBERED_AGENTS && host.items.bodies[slot] === null) seen.copiesSent[agent] += n - 1;
+    if (agent < seen.lastSent.length) seen.lastSent[agent] = host.items.serial[slot];
     if (graph.complete) {
       const receivers = Int32Array.from({ length: n - 1 }, (_, k) => neighbour(graph, agent, k));
       host.sendMany(new Int32Array(n - 1).fill(agent), receivers, n - 1, UPDATE, slot, bytes);

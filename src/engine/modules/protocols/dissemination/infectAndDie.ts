@@ -1,8 +1,7 @@
-import { MAX_GLYPH_AGENTS } from '../../../contract/explanation.ts';
+import { type Glyph, MAX_GLYPH_AGENTS } from '../../../contract/explanation.ts';
 import type { Host } from '../../../contract/host.ts';
 import { integer } from '../../../contract/params.ts';
 import { defineProtocol } from '../../../contract/protocol.ts';
-import { copiesGlyph, type CopyCounts, countCopy, createCopyCounts } from '../shared/copyCounts.ts';
 import { sampleNeighbours } from '../shared/gossipTiming.ts';
 import { describeUpdate, inspectUpdates } from '../shared/inspectUpdates.ts';
 import {
@@ -14,6 +13,7 @@ import {
   hasSeen,
   HEADER_BYTES,
   informedChannel,
+  isCurrent,
   markSeen,
   newestSlot,
   type SeenSet,
@@ -33,11 +33,43 @@ const RULES = {
   ignore: { when: 'It arrives again', action: 'Ignore it.' },
 };
 
-interface InfectAndDieState extends SeenSet {
-  copies: CopyCounts;
-  /** For the picture: the peers to which each agent has sent the latest update. Empty in large runs. */
-  sentTo: number[][];
+/** What an agent did with an update, and from whom it got copies. */
+interface Turn {
+  forwardedAt: number;
+  senders: number[];
 }
+
+interface InfectAndDieState extends SeenSet {
+  /** For the picture: each agent's turn with the last update that it got while that was the newest. */
+  turns: Turn[];
+}
+
+const readTurn = (state: InfectAndDieState, host: Host, agent: number): Turn | undefined =>
+  hasSeen(state, agent, newestSlot(host)) ? state.turns[agent] : undefined;
+
+const isDrawn = (host: Host, slot: number): boolean =>
+  Boolean(host.log) && host.n <= MAX_GLYPH_AGENTS && slot === newestSlot(host);
+
+const glyphs: Glyph<InfectAndDieState>[] = [
+  {
+    kind: 'arc',
+    label: 'Forwarding, once only',
+    colour: 'pink',
+    applies: (_state, host) => hasPlainUpdate(host),
+    read(state, host, _values, agent) {
+      const turn = readTurn(state, host, agent);
+      return turn && host.now < turn.forwardedAt + host.expectedLatencySeconds ? 1 : undefined;
+    },
+  },
+  {
+    kind: 'links',
+    label: 'Delivered',
+    colour: 'blue',
+    isDirected: true,
+    applies: (_state, host) => hasPlainUpdate(host),
+    read: (state, host, _values, agent) => readTurn(state, host, agent)?.senders,
+  },
+];
 
 const params = {
   fanout: integer({
@@ -74,29 +106,17 @@ export const infectAndDie = defineProtocol<typeof params, InfectAndDieState>({
       id: 'role',
       label: 'State',
       categories: ['susceptible', 'removed'],
+      categoryLabels: () => ['Not reached', 'Informed'],
       colours: ['grey', 'blue'],
       read: informedChannel,
     },
   ],
-  glyphs: [
-    copiesGlyph,
-    {
-      kind: 'links',
-      label: 'Link used, once',
-      colour: 'blue',
-      read: (state, host, _values, agent) =>
-        hasPlainUpdate(host) && hasSeen(state, agent, newestSlot(host)) ? state.sentTo[agent] : [],
-    },
-  ],
+  glyphs,
   rules: RULES,
 
   inspect: inspectUpdates,
 
-  init: (host) => ({
-    copies: createCopyCounts(host),
-    sentTo: Array.from({ length: host.n <= MAX_GLYPH_AGENTS ? host.n : 0 }, () => []),
-    ...createSeenSet(host),
-  }),
+  init: (host) => ({ turns: [], ...createSeenSet(host) }),
 
   share(seen, host, values, agent, slot) {
     if (hasSeen(seen, agent, slot)) return;
@@ -106,9 +126,9 @@ export const infectAndDie = defineProtocol<typeof params, InfectAndDieState>({
   },
 
   receive(seen, host, values, to, from, _kind, slot) {
-    countCopy(seen.copies, host, to, slot);
     if (acceptIfNew(seen, host, to, from, slot)) forward(seen, host, values.fanout, to, slot);
     else host.log?.followed(to, RULES.ignore);
+    if (isDrawn(host, slot) && isCurrent(host, slot)) seen.turns[to]?.senders.push(from);
   },
 
   restart(seen, host, _values, agent, wiped) {
@@ -131,7 +151,7 @@ export const infectAndDie = defineProtocol<typeof params, InfectAndDieState>({
 });
 
 function forward(
-  { sentTo }: InfectAndDieState,
+  { turns }: InfectAndDieState,
   host: Host,
   fanout: number,
   agent: number,
@@ -139,7 +159,7 @@ function forward(
 ): void {
   host.log?.followed(agent, RULES.forward);
   const bytes = HEADER_BYTES + host.items.bytes[slot];
-  const peers = sampleNeighbours(host, agent, fanout);
-  if (host.log && agent < sentTo.length && slot === newestSlot(host)) sentTo[agent] = Array.from(peers);
-  for (const peer of peers) host.send(agent, peer, UPDATE, slot, undefined, bytes);
+  if (isDrawn(host, slot)) turns[agent] = { forwardedAt: host.now, senders: [] };
+  for (const peer of sampleNeighbours(host, agent, fanout))
+    host.send(agent, peer, UPDATE, slot, undefined, bytes);
 }

@@ -44,16 +44,16 @@ export const sisDemo: Demo = {
 export const reedFrostDemo: Demo = {
   topic: 'epidemics',
   tagline: 'One chance to infect each neighbour',
-  values: { chance: 0.35 },
+  values: { chance: 0.6 },
   scenario: {
-    agents: 144,
-    topology: { id: 'grid', neighbourhood: 'moore' },
-    network: { id: 'constant', meanSeconds: 0.3 },
-    environment: { id: 'facts', limit: 1, witnesses: 0.02 },
+    agents: 49,
+    topology: { id: 'grid' },
+    network: { id: 'constant', meanSeconds: 0.4 },
+    environment: { id: 'facts', limit: 1, origin: 24, witnesses: 0.02 },
   },
   view: {
     main: 'network',
-    charts: ['protocol.generation', 'protocol.removed'],
+    charts: ['protocol.generation', 'protocol.susceptible'],
     controls: ['protocol.chance', 'agents', 'environment.witnesses'],
     pace: 0.5,
     duration: 15,

@@ -37,6 +37,7 @@ export const glyphs: Glyph<EpidemicState>[] = [
     kind: 'links',
     label: 'Who infected whom',
     colour: 'ochre',
+    isDirected: true,
     applies: ({ infectedBy }) => infectedBy.length > 0,
     read: ({ compartment, infectedBy }, _host, _values, agent) =>
       compartment[agent] === SUSCEPTIBLE ? [] : [infectedBy[agent]],

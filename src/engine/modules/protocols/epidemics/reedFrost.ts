@@ -1,3 +1,4 @@
+import type { Glyph } from '../../../contract/explanation.ts';
 import { degree, neighbour } from '../../../contract/graph.ts';
 import { number } from '../../../contract/params.ts';
 import { defineProtocol } from '../../../contract/protocol.ts';
@@ -46,8 +47,36 @@ const params = {
 
 interface ReedFrostState extends EpidemicState {
   lastGenerationAt: number;
-  /** The number of agents that were infective when the current round began. */
+  /** The number of infective agents. It keeps its value while their contacts are in flight. */
   generationSize: number;
+  /** For the picture: the links of infection between each agent and a first case. Empty in large populations. */
+  generation: Int32Array;
+}
+
+const generationGlyphs: Glyph<ReedFrostState>[] = [
+  {
+    kind: 'number',
+    label: 'Generation',
+    applies: ({ generation }) => generation.length > 0,
+    read: ({ compartment, generation }, _host, _values, agent) =>
+      compartment[agent] === SUSCEPTIBLE ? undefined : generation[agent],
+  },
+  {
+    kind: 'pips',
+    label: 'One try per neighbour, filled if it infected',
+    applies: ({ infectedBy }) => infectedBy.length > 0,
+    read: ({ compartment, infectedBy }, { graph }, _values, agent) =>
+      compartment[agent] === REMOVED
+        ? [infectedBy.filter((source) => source === agent).length, degree(graph, agent)]
+        : undefined,
+  },
+];
+
+/** `from` is -1 for a first case. */
+function countCase(state: ReedFrostState, agent: number, from: number): void {
+  const { generation } = state;
+  state.generationSize = state.infective;
+  if (agent < generation.length) generation[agent] = from < 0 ? 0 : generation[from] + 1;
 }
 
 /**
@@ -67,7 +96,7 @@ export const reedFrost = defineProtocol<typeof params, ReedFrostState>({
   scaling: reedFrostScaling,
   messages: [{ id: 'infection', label: 'Contact', glyph: 'alarm', colour: 'ink' }],
   rules: REED_FROST_RULES,
-  glyphs,
+  glyphs: [...generationGlyphs, ...glyphs],
   inspect: ({ seen }, host, values, agent) => inspectUpdates(seen, host, values, agent),
   describeMessage: describeUpdate,
   actions: epidemicActions,
@@ -97,19 +126,23 @@ export const reedFrost = defineProtocol<typeof params, ReedFrostState>({
     },
     {
       id: 'generation',
-      label: 'Cases per generation',
+      label: 'New cases',
       unit: '',
-      help: 'Agents that had their one chance to infect others in the latest round.',
+      help: 'Agents in the latest generation of the infection.',
       read: ({ generationSize }) => generationSize,
     },
   ],
   paceSeconds: (values) => values.periodSeconds,
   roundSeconds: (values) => values.periodSeconds,
 
-  init: (host) => ({ ...createEpidemicState(host), lastGenerationAt: 0, generationSize: 0 }),
+  init(host) {
+    const state = createEpidemicState(host);
+    const generation = new Int32Array(state.infectedBy.length);
+    return { ...state, lastGenerationAt: 0, generationSize: 0, generation };
+  },
 
   share(state, host, _values, agent, slot) {
-    infect(state, host, agent, slot, -1);
+    if (infect(state, host, agent, slot, -1)) countCase(state, agent, -1);
   },
 
   *round(state, host, values) {
@@ -131,6 +164,7 @@ export const reedFrost = defineProtocol<typeof params, ReedFrostState>({
 
   receive(state, host, _values, to, from, _kind, slot) {
     const isInfected = receiveInfection(state, host, to, from, slot);
+    if (isInfected) countCase(state, to, from);
     host.log?.followed(to, isInfected ? REED_FROST_RULES.infect : REED_FROST_RULES.ignore);
   },
 

@@ -5,20 +5,20 @@ import { latency, noUpdates } from '../shared/demos.ts';
 export const opinionDynamicsDemo: Demo = {
   topic: 'opinions',
   tagline: 'Move towards the opinions of your neighbours',
-  values: { initial: 'index', periodSeconds: 1, openness: 0.9 },
+  values: { initial: 'given', given: [[10, 40, 0, 25, 60, 100, 75, 90]], periodSeconds: 1, openness: 0.8 },
   scenario: {
-    agents: 12,
-    topology: { id: 'stochastic-block', clusters: 2, inside: 3, outside: 0.3 },
-    network: { id: 'constant', meanSeconds: 0.3 },
+    agents: 8,
+    topology: { id: 'stochastic-block', clusters: 2, inside: 2.5, outside: 0.5 },
+    network: { id: 'constant', meanSeconds: 0.9 },
     environment: noUpdates,
   },
   view: {
     main: 'network',
     charts: ['agents:value', 'protocol.extent'],
     controls: ['protocol.openness', 'protocol.stubborn', 'protocol.self', 'agents'],
-    layout: 'force',
-    pace: 0.7,
-    duration: 15,
+    layout: 'ring',
+    pace: 0.56,
+    duration: 12,
     scaling: {
       measure: 'opinion-range',
       against: 'topology.outside',
@@ -66,7 +66,7 @@ export const majorityGossipDemo: Demo = {
   scenario: { agents: 9, topology: { id: 'grid' }, network: latency(0.2), environment: noUpdates },
   view: {
     main: 'network',
-    charts: ['protocol.share-a', 'protocol.strong'],
+    charts: ['protocol.share-a', 'protocol.uncancelled'],
     controls: ['protocol.share', 'agents', 'protocol.periodSeconds', 'network.loss'],
     pace: 1.5,
     duration: 80,

@@ -8,6 +8,7 @@ import { describeExchange, pairwiseMessages } from '../shared/pairwise/messages.
 import { pairwiseParams } from '../shared/pairwise/params.ts';
 import { exchangesScene } from '../shared/pairwise/scene.ts';
 import {
+  awaitedValue,
   createPairwiseMetrics,
   createPairwiseState,
   type Exchange,
@@ -77,6 +78,7 @@ function describeVote(vote: number): MatrixCell {
 }
 
 function nameOutcome({ before }: Exchange): string {
+  if (before[0] === before[1]) return 'same';
   const response = rule.explain(...before);
   if (response === RESPONSES.cancel) return 'cancel';
   return response === RESPONSES.convert ? 'convert' : 'swap';
@@ -113,7 +115,17 @@ export const majorityGossip = defineProtocol<typeof params, PairwiseState>({
       read: ({ x }) => x,
     },
   ],
-  glyphs: [exchangeGlyph],
+  glyphs: [
+    exchangeGlyph,
+    {
+      kind: 'caption',
+      label: 'Vote in the reply',
+      read(state, _host, _values, agent) {
+        const vote = awaitedValue(state, agent);
+        return vote === undefined ? undefined : `awaits ${describeVote(vote).style?.label}`;
+      },
+    },
+  ],
   scenes: (state) => [exchangesScene(state, describeVote, nameOutcome)],
   rules: listExchangeRules(RESPONSES),
   metrics: [
@@ -129,9 +141,20 @@ export const majorityGossip = defineProtocol<typeof params, PairwiseState>({
       id: 'strong',
       label: 'Strong votes',
       unit: '',
-      help: 'Agents whose vote has not been cancelled.',
+      help: 'Agents that hold a strong vote. It is off by one for each exchange that has moved or cancelled one at only one end.',
       primary: true,
       read: ({ x }) => x.reduce((count, vote) => count + Math.abs(rule.mass(vote)), 0),
+    },
+    {
+      id: 'uncancelled',
+      label: 'Uncancelled votes',
+      unit: '',
+      help: 'Strong votes, counting the vote in an awaited reply in place of the one that it will replace.',
+      read: (state) =>
+        state.x.reduce(
+          (count, vote, agent) => count + Math.abs(rule.mass(awaitedValue(state, agent) ?? vote)),
+          0,
+        ),
     },
     ...createPairwiseMetrics(rule),
   ],

@@ -15,6 +15,7 @@ import {
   type RoundState,
   valueGlyph,
 } from '../shared/averaging/rounds.ts';
+import { updateScenes } from '../shared/averaging/scene.ts';
 import { byzantineActions } from '../shared/byzantineActions.ts';
 import { opinionDynamicsDemo } from './demos.ts';
 import { opinionScaling } from './scaling.ts';
@@ -49,6 +50,8 @@ const params = {
 interface OpinionDynamicsState extends RoundState {
   /** The DeGroot consensus value: the degree-weighted mean of the initial opinions. */
   predicted: number;
+  /** The susceptibility with which the last round was computed. */
+  openness: number;
 }
 
 /**
@@ -84,10 +87,10 @@ export const opinionDynamics = defineProtocol<typeof params, OpinionDynamicsStat
     {
       kind: 'caption',
       label: 'Initial opinion',
-      read: ({ initial }, _host, { openness }, agent) =>
-        `${openness < 1 ? 'anchored to' : 'began at'} ${Number(initial[agent].toPrecision(3))}`,
+      read: ({ initial }, _host, _values, agent) => `began at ${Number(initial[agent].toPrecision(3))}`,
     },
   ],
+  scenes: (state, _host, _values, agent) => updateScenes(state, agent, state.openness),
   rules: RULES,
   metrics: [
     {
@@ -128,7 +131,11 @@ export const opinionDynamics = defineProtocol<typeof params, OpinionDynamicsStat
 
   *init(host, values) {
     const x = yield* createInitialValues(host, values);
-    return { ...createRoundState(host, x), predicted: degreeWeightedMean(host, x) };
+    return {
+      ...createRoundState(host, x),
+      predicted: degreeWeightedMean(host, x),
+      openness: values.openness,
+    };
   },
 
   receive(state, host, values, to, from, _kind, value, payload) {
@@ -137,6 +144,7 @@ export const opinionDynamics = defineProtocol<typeof params, OpinionDynamicsStat
 
   *round(state, host, values, round) {
     const { initial } = state;
+    state.openness = values.openness;
     yield* advanceRound(
       state,
       host,

@@ -5,7 +5,7 @@ import { reversibleByzantineActions } from '../shared/byzantineActions.ts';
 import { forEachAlive } from '../shared/forEachAlive.ts';
 import { schedulePoissonTick } from '../shared/gossipTiming.ts';
 import { voterDemo } from './demos.ts';
-import { pollGlyph, switchGlyph, VOTER_RULES } from './polling/explanation.ts';
+import { switchGlyph, VOTER_RULES } from './polling/explanation.ts';
 import { pollParams } from './polling/params.ts';
 import { POLL, pollHooks, pollMessages, receivePollMessage, startPoll, wipeAgent } from './polling/poll.ts';
 import { createPollState, opinionChannel, pollMetrics, type PollState } from './polling/state.ts';
@@ -47,7 +47,7 @@ export const voter = defineProtocol<typeof params, PollState>({
   messages: pollMessages,
   timers: ['clock'],
   channels: [opinionChannel],
-  glyphs: [pollGlyph, switchGlyph],
+  glyphs: [switchGlyph],
   rules: VOTER_RULES,
   metrics: pollMetrics,
   paceSeconds: (values) => values.periodSeconds,
@@ -84,8 +84,10 @@ export const voter = defineProtocol<typeof params, PollState>({
   receive(state, host, values, to, from, kind, value, payload) {
     // Without rounds, an agent replies with its current opinion.
     if (values.timing !== 'rounds' && kind === POLL) state.published[to] = state.opinion[to];
-    if (receivePollMessage(state, host, to, from, kind, value, payload))
-      host.log?.followed(to, VOTER_RULES.adopt);
+    const before = state.opinion[to];
+    if (!receivePollMessage(state, host, to, from, kind, value, payload)) return;
+    host.log?.followed(to, VOTER_RULES.adopt);
+    if (to < state.copiedFrom.length && state.opinion[to] !== before) state.copiedFrom[to] = from;
   },
 });
 

@@ -67,14 +67,14 @@ describe('rumour mongering', () => {
     const verdict = protocolVerdict(world);
     expect(verdict?.state).toBe('stalled');
     expect(verdict?.text).toMatch(/^Rumour 1 died out at \d+% coverage: \d+ never received it\.$/);
-    expect(channelCategory(world, 0, 'role')).toBe('removed');
+    expect(channelCategory(world, 0, 'role')).toBe('Lost interest');
   });
 
   it('moves an infective agent that crashes to the removed state', () => {
     const world = worldWith({ id: 'rumour', k: 5 }, { agents: 40 });
     world.advance(3);
     world.crash(0);
-    expect(channelCategory(world, 0, 'role')).toBe('removed');
+    expect(channelCategory(world, 0, 'role')).toBe('Lost interest');
   });
 });
 

@@ -102,7 +102,7 @@ export const antiEntropy = defineProtocol<typeof params, AntiEntropyState>({
     },
     {
       id: 'repaired',
-      label: 'Updates repaired',
+      label: 'Total repairs',
       unit: '',
       help: 'Missing updates received through a digest exchange.',
       read: ({ repaired }) => repaired,

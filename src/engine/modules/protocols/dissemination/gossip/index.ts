@@ -62,7 +62,7 @@ const exchangeHooks = createExchangeHooks<GossipState, Values>((state, host, val
 export const gossip = defineProtocol<typeof params, GossipState>({
   id: 'gossip',
   label: 'Gossip',
-  summary: 'Each round, every agent contacts random neighbours to push or pull updates.',
+  summary: 'Each round, agents push the updates they know to random neighbours, or pull updates from them.',
   words: 'epidemic protocol, push-pull, rumor spreading, dissemination, peer-to-peer, P2P',
   source:
     'Demers et al., PODC 1987; Karp, Schindelhauer, Shenker & Vöcking, FOCS 2000; Boyd et al. 2006 (random clocks).',

@@ -69,6 +69,7 @@ export const rumour = defineProtocol<typeof params, RumourState>({
       id: 'role',
       label: 'State',
       categories: ['susceptible', 'infective', 'removed'],
+      categoryLabels: () => ['Not reached', 'Spreading', 'Lost interest'],
       colours: ['grey', 'ochre', 'blue'],
       read(state, host) {
         const slot = newestSlot(host);
@@ -93,8 +94,12 @@ export const rumour = defineProtocol<typeof params, RumourState>({
       kind: 'number',
       label: 'Unnecessary contacts',
       applies: (_state, host, { tiring }) => tiring === 'counter' && hasPlainUpdate(host),
-      read: ({ unnecessaryContacts }, host, _values, agent) =>
-        unnecessaryContacts[agent * host.items.capacity + newestSlot(host)],
+      read({ seen, unnecessaryContacts }, host, _values, agent) {
+        const slot = newestSlot(host);
+        return hasSeen(seen, agent, slot)
+          ? unnecessaryContacts[agent * host.items.capacity + slot]
+          : undefined;
+      },
     },
   ],
   rules: RULES,

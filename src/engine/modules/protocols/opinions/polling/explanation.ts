@@ -29,9 +29,10 @@ export const pollGlyph: Glyph<PollState> = {
 const MARKED_SHARE = 0.5;
 
 export const switchGlyph: Glyph<PollState, { periodSeconds: number }> = {
-  kind: 'arc',
-  label: 'Just copied the other opinion',
+  kind: 'links',
+  label: 'Opinion just copied',
   colour: 'ink',
-  read: ({ switchedAt }, { now }, { periodSeconds }, agent) =>
-    now - switchedAt[agent] < MARKED_SHARE * periodSeconds ? 1 : undefined,
+  isDirected: true,
+  read: ({ switchedAt, copiedFrom }, { now }, { periodSeconds }, agent) =>
+    now - switchedAt[agent] < MARKED_SHARE * periodSeconds ? [copiedFrom[agent]] : [],
 };

@@ -36,13 +36,23 @@ function pollRow({ before, replies, after }: PollRecord, agent: number, samples:
   };
 }
 
+/** The first agents alone can move against the trend. */
+function totalRow({ published, countA }: PollState, n: number, samples: number): MatrixRow {
+  const [before, after] = [published.reduce((sum, opinion) => sum + opinion, 0), countA].map(
+    (count): MatrixCell => ({ style: { label: '', colour: 'grey', pale: true }, text: `${count} for A` }),
+  );
+  const cells = [before, ...Array<null>(samples).fill(null), after];
+  return { label: `All ${n}`, cells, isSummary: true, startsGroup: true };
+}
+
 /** The latest poll of each of the first agents, from its old opinion through its sample to its new opinion. */
-export function pollScene({ records }: PollState, { n }: Host, samples: number): MatrixScene {
+export function pollScene(state: PollState, { n }: Host, samples: number): MatrixScene {
+  const { records } = state;
   return {
     kind: 'matrix',
     label: 'This round',
     caption: `each agent adopts the majority of its sample${n > records.length ? `; first ${records.length} of ${n} agents` : ''}`,
     columns: ['Before', ...Array.from({ length: samples }, (_, index) => `Sample ${index + 1}`), 'After'],
-    rows: records.map((record, agent) => pollRow(record, agent, samples)),
+    rows: [...records.map((record, agent) => pollRow(record, agent, samples)), totalRow(state, n, samples)],
   };
 }

@@ -54,6 +54,8 @@ export interface PollState {
   records: PollRecord[];
   /** For the picture: when each agent last changed its opinion. Empty in large runs. */
   switchedAt: Float64Array;
+  /** In the voter model, whom it copied then. */
+  copiedFrom: Int32Array;
 }
 
 /** A random subset of the agents starts with opinion A, and the rest with B. */
@@ -61,6 +63,7 @@ export function createPollState(host: Host, fractionA: number, maxSampleSize: nu
   const opinion = new Uint8Array(host.n);
   for (const agent of host.dice.sample(host.n, Math.round(fractionA * host.n))) opinion[agent] = A;
   const countA = opinion.reduce((sum, value) => sum + value, 0);
+  const drawn = host.n <= MAX_GLYPH_AGENTS ? host.n : 0;
   return {
     opinion,
     initial: opinion.slice(),
@@ -80,7 +83,8 @@ export function createPollState(host: Host, fractionA: number, maxSampleSize: nu
       before,
       replies: [],
     })),
-    switchedAt: new Float64Array(host.n <= MAX_GLYPH_AGENTS ? host.n : 0).fill(-Infinity),
+    switchedAt: new Float64Array(drawn).fill(-Infinity),
+    copiedFrom: new Int32Array(drawn).fill(-1),
   };
 }
 

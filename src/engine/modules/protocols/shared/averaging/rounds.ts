@@ -57,6 +57,18 @@ export const valueGlyph = (label: string): Glyph<RoundState> => ({
 /** Unstable weights make values diverge. They are clamped here, so that their squares stay finite. */
 const MAX_MAGNITUDE = 1e100;
 
+/** Scenes beside the network need a small run. */
+const MAX_EXPLAINED_AGENTS = 12;
+
+/** The terms of one agent's weighted mean, and the value that it took. */
+export interface RoundUpdate {
+  own: number;
+  /** Σ weight × value and Σ weight over the values received. */
+  weightedSum: number;
+  totalWeight: number;
+  next: number;
+}
+
 export interface RoundState {
   /** Each agent's current value. */
   x: Float64Array;
@@ -83,6 +95,8 @@ export interface RoundState {
   maxChange: number;
   /** Whether every message of the last round arrived in time and all agents were honest. */
   wasComplete: boolean;
+  /** For the picture: the updates of the last round, by agent. Null unless the run is small and recorded. */
+  updates: Map<number, RoundUpdate> | null;
   seen: SeenSet;
 }
 
@@ -103,6 +117,7 @@ export function createRoundState(host: Host, x: Float64Array): RoundState {
     deliveredLinks: new Set(),
     maxChange: Infinity,
     wasComplete: true,
+    updates: host.log && host.n <= MAX_EXPLAINED_AGENTS ? new Map() : null,
     seen: createSeenSet(host),
   };
 }
@@ -147,12 +162,19 @@ export function* advanceRound(
 ): Resumable {
   const { x, weightedSum, totalWeight } = state;
   state.maxChange = 0;
+  state.updates?.clear();
   for (let agent = 0; agent < host.n; agent++) {
     if (host.alive[agent] && agent >= stubborn && round > 1) {
       host.log?.followed(agent, rule);
       const updated = update(agent, weightedSum[agent] + (1 - totalWeight[agent]) * x[agent]);
       const next = Math.max(-MAX_MAGNITUDE, Math.min(MAX_MAGNITUDE, updated));
       state.maxChange = Math.max(state.maxChange, Math.abs(next - x[agent]));
+      state.updates?.set(agent, {
+        own: x[agent],
+        weightedSum: weightedSum[agent],
+        totalWeight: totalWeight[agent],
+        next,
+      });
       x[agent] = next;
     }
     weightedSum[agent] = 0;

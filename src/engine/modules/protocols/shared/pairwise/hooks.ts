@@ -69,6 +69,8 @@ export function createPairwiseHooks(rule: ExchangeRule): PairwiseHooks {
         host.log?.followed(to, EXCHANGE_RULES.adopt);
         state.outstandingMass -= rule.mass(value) - rule.mass(state.x[to]);
         state.x[to] = value;
+        for (const exchange of state.recent)
+          if (exchange.openRequest === requestId) exchange.openRequest = undefined;
       }
     },
 
@@ -128,6 +130,7 @@ function sendRequest(state: PairwiseState, host: Host, values: PairwiseValues, i
   state.lastRequestId += 1;
   state.requestId[initiator] = state.lastRequestId;
   state.waitingFor[initiator] = responder;
+  state.replyValue[initiator] = Number.NaN;
   host.after(initiator, REPLY_TIMER, replyTimeout);
   send(state, host, initiator, responder, REQUEST, state.x[initiator], state.lastRequestId);
 }
@@ -160,11 +163,13 @@ function receiveRequest(
       agents: [responder, initiator],
       before: [state.x[responder], value],
       after: [responderValue, initiatorValue],
+      openRequest: requestId,
     });
     state.recent.splice(SHOWN_EXCHANGES);
   }
   state.outstandingMass += rule.mass(initiatorValue) - rule.mass(value);
   state.x[responder] = responderValue;
+  if (state.requestId[initiator] === requestId) state.replyValue[initiator] = initiatorValue;
   send(state, host, responder, initiator, REPLY, initiatorValue, requestId);
 }
 

@@ -22,6 +22,8 @@ export interface Exchange {
   agents: readonly [number, number];
   before: readonly [number, number];
   after: readonly [number, number];
+  /** The id of the request, until the initiator has taken its new value from the reply. */
+  openRequest?: number;
 }
 
 export interface PairwiseState {
@@ -39,6 +41,8 @@ export interface PairwiseState {
   waitingFor: Int32Array;
   requestId: Float64Array;
   lastRequestId: number;
+  /** The value in the reply to that request, or NaN until one is sent. No agent reads this. */
+  replyValue: Float64Array;
   /**
    * The mass missing from the agents' sum because replies have not been applied. It stays here if a reply is
    * lost. The effect of wiped disks is recorded here too.
@@ -76,6 +80,7 @@ export function createPairwiseState(host: Host, x: Float64Array, { mass }: Excha
     waitingFor: new Int32Array(host.n).fill(-1),
     requestId: new Float64Array(host.n),
     lastRequestId: 0,
+    replyValue: new Float64Array(host.n),
     outstandingMass: 0,
     lastHandled: new Map(),
     recent: [],
@@ -86,6 +91,10 @@ export function createPairwiseState(host: Host, x: Float64Array, { mass }: Excha
     timeouts: 0,
   };
 }
+
+/** The value in a reply that has been sent to an agent which is still waiting for it. */
+export const awaitedValue = ({ waitingFor, replyValue }: PairwiseState, agent: number): number | undefined =>
+  waitingFor[agent] < 0 || Number.isNaN(replyValue[agent]) ? undefined : replyValue[agent];
 
 /** The agents' total mass minus its initial value. */
 export function massDrift({ x, initialMass }: PairwiseState, { mass }: ExchangeRule): number {

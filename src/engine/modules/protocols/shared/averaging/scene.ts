@@ -1,0 +1,45 @@
+import type { Hue } from '../../../../contract/frame.ts';
+import type { MatrixCell, MatrixRow, Scene } from '../../../../contract/scene.ts';
+import type { RoundState, RoundUpdate } from './rounds.ts';
+
+const toCell = (value: number, digits: number, colour: Hue = 'grey'): MatrixCell | null =>
+  Number.isNaN(value)
+    ? null
+    : {
+        value,
+        text: String(Number(value.toPrecision(digits))),
+        style: { label: '', colour, pale: colour === 'grey' },
+      };
+
+const termRow = (label: string, value: number, weight: number): MatrixRow => ({
+  label,
+  cells: [toCell(value, 4), toCell(weight, 3), toCell(value * weight, 4)],
+});
+
+/** It leaves the cells empty, so that the table keeps its size. */
+const NO_UPDATE: RoundUpdate = { own: NaN, weightedSum: NaN, totalWeight: NaN, next: NaN };
+
+/**
+ * One agent's latest update as a weighted sum. `openness` is the weight of the mean against the agent's
+ * initial value.
+ */
+export function updateScenes({ updates, initial }: RoundState, agent: number, openness = 1): Scene[] {
+  if (!updates) return [];
+  const { own, weightedSum, totalWeight, next } = updates.get(agent) ?? NO_UPDATE;
+  const rows: MatrixRow[] = [
+    termRow('Its own', own, openness * (1 - totalWeight)),
+    termRow('Neighbours’ mean', weightedSum / totalWeight, openness * totalWeight),
+    ...(openness < 1 ? [termRow('Its initial one', initial[agent], 1 - openness)] : []),
+    { label: 'New value', isSummary: true, cells: [null, null, toCell(next, 4, 'blue')] },
+  ];
+  return [
+    {
+      kind: 'matrix',
+      label: `Latest update of agent ${agent}`,
+      main: true,
+      minor: true,
+      columns: ['Value', '× weight', '= part'],
+      rows,
+    },
+  ];
+}
