@@ -15,8 +15,8 @@ export const swimDemo: Demo = {
     charts: ['protocol.aware', 'protocol.failed-probes'],
     controls: ['agents', 'protocol.periodSeconds', 'protocol.indirect', 'network.loss'],
     colour: 'belief',
-    pace: 1,
-    start: 10.5,
+    pace: 1.5,
+    start: 14,
     duration: 60,
   },
 };
@@ -24,7 +24,7 @@ export const swimDemo: Demo = {
 export const hyparviewDemo: Demo = {
   topic: 'membership',
   tagline: 'Keep a few links, and replace those that fail',
-  values: { active: 3, passive: 3, timeoutSeconds: 3, shuffleSeconds: 10, joinSeconds: 3 },
+  values: { active: 3, passive: 4, timeoutSeconds: 3, shuffleSeconds: 10, joinSeconds: 3 },
   scenario: {
     agents: 8,
     network: latency(0.3),
@@ -64,7 +64,7 @@ export const phiAccrualDemo: Demo = {
       spacing: 'log',
     },
     pace: 1,
-    start: 4.2,
+    start: 4.5,
     duration: 36,
   },
 };

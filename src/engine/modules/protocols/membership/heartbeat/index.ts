@@ -1,7 +1,7 @@
 import type { Host } from '../../../../contract/host.ts';
 import { number, type ValuesOf } from '../../../../contract/params.ts';
 import { defineProtocol } from '../../../../contract/protocol.ts';
-import { isPauseDue } from '../../../../contract/resumable.ts';
+import { isPauseDue, type Resumable } from '../../../../contract/resumable.ts';
 import { formatAgent, tableOf } from '../../shared/details.ts';
 import { describePiggyback } from '../../shared/inspectUpdates.ts';
 import {
@@ -72,8 +72,6 @@ interface HeartbeatState extends DetectorStats {
   /** When agent a last received a heartbeat from agent b, and whether it suspects b, at index a × n + b. */
   lastHeartbeatAt: Float64Array;
   suspects: Uint8Array;
-  /** When any agent last received a heartbeat from each agent. */
-  lastHeardAt: Float64Array;
   seen: SeenSet;
   heartbeatRounds: number;
 }
@@ -120,7 +118,7 @@ export const heartbeat = defineProtocol<typeof params, HeartbeatState>({
   ],
   channels: [detectorChannel],
   glyphs: [
-    { kind: 'arc', label: 'Longest silence, towards the timeout', colour: 'ochre', read: measureSilence },
+    { kind: 'arc', label: 'Next timeout of a trusted peer', colour: 'ochre', read: measureNextTimeout },
     {
       kind: 'caption',
       label: 'Suspicions',
@@ -138,8 +136,8 @@ export const heartbeat = defineProtocol<typeof params, HeartbeatState>({
       id: 'silence',
       label: 'Longest silence',
       unit: 's',
-      help: 'The longest that any agent has now gone without one of its heartbeats arriving anywhere.',
-      read: ({ lastHeardAt }, { now }) => now - Math.min(...lastHeardAt),
+      help: 'The longest that any running agent has now gone without a heartbeat from one of its peers.',
+      read: measureLongestSilence,
     },
     {
       id: 'load',
@@ -169,7 +167,6 @@ export const heartbeat = defineProtocol<typeof params, HeartbeatState>({
       ...createDetectorStats(host),
       lastHeartbeatAt: new Float64Array(host.n * host.n),
       suspects: new Uint8Array(host.n * host.n),
-      lastHeardAt: new Float64Array(host.n),
       seen: createSeenSet(host),
       heartbeatRounds: 0,
     };
@@ -202,7 +199,6 @@ export const heartbeat = defineProtocol<typeof params, HeartbeatState>({
     // Lets an adaptive-timeout mitigation observe the interval.
     host.waited(to, from, host.now - state.lastHeartbeatAt[index], true);
     state.lastHeartbeatAt[index] = host.now;
-    state.lastHeardAt[from] = host.now;
     host.log?.followed(to, state.suspects[index] ? RULES.withdraw : RULES.reset);
     if (state.suspects[index]) {
       state.suspects[index] = 0;
@@ -236,8 +232,22 @@ export const heartbeat = defineProtocol<typeof params, HeartbeatState>({
   verdict: detectorVerdict,
 });
 
+function* measureLongestSilence(
+  { lastHeartbeatAt }: HeartbeatState,
+  { alive, n, now }: Host,
+): Resumable<number> {
+  let earliest = now;
+  for (let agent = 0; agent < n; agent++) {
+    if (isPauseDue(agent)) yield;
+    if (!alive[agent]) continue;
+    for (let peer = 0; peer < n; peer++)
+      if (peer !== agent) earliest = Math.min(earliest, lastHeartbeatAt[agent * n + peer]);
+  }
+  return now - earliest;
+}
+
 /** The longest silence of a peer that the agent does not yet suspect, as a share of its timeout. */
-function measureSilence(
+function measureNextTimeout(
   { lastHeartbeatAt, suspects }: HeartbeatState,
   host: Host,
   { timeoutSeconds }: ValuesOf<typeof params>,

@@ -24,8 +24,10 @@ export const glyphs: Glyph<HyParViewState>[] = [
   },
   {
     kind: 'caption',
-    label: 'Passive view',
-    read({ passive, pendingPeer }, _host, _values, agent) {
+    label: 'Views',
+    read({ active, passive, pendingPeer }, { alive }, _values, agent) {
+      const crashed = active[agent].find((peer) => !alive[peer]);
+      if (crashed !== undefined) return `still counts on ${crashed}`;
       if (pendingPeer[agent] >= 0) return `asks spare ${pendingPeer[agent]} for a link`;
       const spares = passive[agent];
       if (spares.length === 0) return undefined;

@@ -97,7 +97,7 @@ export const hyparview = defineProtocol<typeof params, HyParViewState>({
     },
     {
       id: 'neighbours',
-      label: 'Mean active neighbours',
+      label: 'Mean live neighbours',
       unit: '',
       help: 'Mean number of live active neighbours.',
       primary: true,
@@ -119,7 +119,7 @@ export const hyparview = defineProtocol<typeof params, HyParViewState>({
     },
     {
       id: 'repairs',
-      label: 'Repair requests',
+      label: 'Requests to spares',
       unit: '',
       help: 'Neighbour requests sent to refill an active view.',
       read: ({ counts }) => counts.repairs,

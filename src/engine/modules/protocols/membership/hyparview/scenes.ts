@@ -29,7 +29,11 @@ export function scenes(
       const member = members.at(i);
       if (member === undefined) return null;
       const mark = member === asked ? 'Asked' : undefined;
-      return { style: host.alive[member] ? style : CRASHED, text: String(member), mark };
+      return {
+        style: host.alive[member] ? style : { ...CRASHED, pale: style.pale },
+        text: String(member),
+        mark,
+      };
     });
   return [
     {

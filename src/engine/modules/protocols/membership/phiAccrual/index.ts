@@ -91,7 +91,7 @@ export const phiAccrual = defineProtocol<typeof params, PhiAccrualState>({
     detectorChannel,
     {
       id: 'phi',
-      label: 'Max suspicion φ',
+      label: 'Highest φ against each agent',
       *read(state, host, values) {
         const maxPhi = new Float32Array(host.n);
         for (let agent = 0; agent < host.n; agent++) {

@@ -23,6 +23,13 @@ const SUSPECTED: SceneStyle = { label: 'Suspected neighbour', colour: 'ochre' };
 const CURVE: SceneStyle = { label: 'φ, from a neighbour’s past intervals', colour: 'blue', pale: true };
 const THRESHOLD: SceneStyle = { label: '', colour: 'ochre' };
 
+function describeSuspicion({ suspectedBy }: PhiAccrualState, suspect?: number): string {
+  if (suspect === undefined) return 'φ rises with silence, and a heartbeat resets it';
+  const others = suspectedBy[suspect] - 1;
+  if (others === 0) return `it alone suspects agent ${suspect}`;
+  return `it and ${others} ${others === 1 ? 'other' : 'others'} suspect agent ${suspect}`;
+}
+
 /** One monitor's neighbours. Each climbs its own curve while it is silent, and drops back at a heartbeat. */
 export function scenes(state: PhiAccrualState, host: Host, values: Values, agent: number): Scene[] {
   const { threshold, periodSeconds } = values;
@@ -60,12 +67,13 @@ export function scenes(state: PhiAccrualState, host: Host, values: Values, agent
       at: [Math.min(x, right) - 0.08 * right, Math.min(y, top)] as const,
       text: name,
     }));
+  const suspect = curves.find(({ link }) => state.suspects[link]);
   const level = (x: number): PlotPosition => [x, threshold];
   return [
     {
       kind: 'plot',
       label: `Agent ${agent}’s neighbours`,
-      caption: host.alive[agent] ? 'φ rises with silence, and a heartbeat resets it' : 'it has crashed',
+      caption: host.alive[agent] ? describeSuspicion(state, suspect?.peer) : 'it has crashed',
       x: { label: 'Time since the last heartbeat', unit: 's', range: [0, right] },
       y: { label: 'Suspicion φ', range: [0, top] },
       lines: [...lines, { positions: [level(0), level(right)], style: THRESHOLD, look: 'dashed' }],

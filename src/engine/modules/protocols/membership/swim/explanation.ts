@@ -34,13 +34,11 @@ export const glyphs: Glyph<SwimState>[] = [
     label: 'Probe',
     applies: (_state, { n }) => n <= MAX_CAPTIONED_MEMBERS,
     read({ target, acked, relays, suspicions }, _host, _values, agent) {
-      const isWaiting = target[agent] >= 0 && !acked[agent];
-      if (isWaiting && relays[agent].length > 0) return `asks others to ping ${target[agent]}`;
+      if (target[agent] >= 0 && !acked[agent])
+        return `${relays[agent].length > 0 ? 'asked others to ping' : 'pinged'} ${target[agent]}`;
       const oldest = suspicions[agent].at(0);
-      if (!oldest) return isWaiting ? `pings ${target[agent]}` : undefined;
-      return oldest.suspectors[0] === agent
-        ? `got no Ack from ${oldest.member}`
-        : `was told about ${oldest.member}`;
+      if (!oldest) return undefined;
+      return `${oldest.suspectors[0] === agent ? 'suspects' : 'was told about'} ${oldest.member}`;
     },
   },
 ];

@@ -76,8 +76,8 @@ export const metrics: readonly Metric<SwimState, Values>[] = [
   },
   {
     id: 'aware',
-    label: 'Suspect or know of the crash',
-    short: 'Suspect or know',
+    label: 'Members aware of the crash',
+    short: 'Members aware',
     unit: '%',
     help: 'Percentage of running members that suspect the member that crashed last, or have marked it dead.',
     better: 'more',

@@ -6,8 +6,8 @@ import { DEAD, type SwimState } from './state.ts';
 const WAITING: SceneStyle = { label: 'No Ack yet', colour: 'grey' };
 const ACKED: SceneStyle = { label: 'Acked', colour: 'blue', pale: true };
 const INDIRECT: SceneStyle = { label: '', colour: 'green' };
-const OWN_SUSPICION: SceneStyle = { label: '', colour: 'ochre' };
-const HEARD_SUSPICION: SceneStyle = { label: 'Piggybacked', colour: 'ochre', pale: true };
+const OWN_SUSPICION: SceneStyle = { label: 'Own probe', colour: 'ochre' };
+const HEARD_SUSPICION: SceneStyle = { label: 'Told', colour: 'ochre', pale: true };
 const DECLARED_DEAD: SceneStyle = { label: '', colour: 'blue' };
 
 /** The agent's oldest suspicion, or else a member that it has marked dead. */
@@ -27,7 +27,7 @@ export const scenes = (state: SwimState, host: Host): Scene[] => [
     kind: 'matrix',
     label: 'Probes',
     main: true,
-    columns: ['Ping to', 'Ping-req via', 'Belief'],
+    columns: ['Latest Ping', 'Ping-req via', 'Belief'],
     rows: agentRows(host, (agent) => {
       if (!host.alive[agent]) return { cells: [] };
       const [target, relays] = [state.target[agent], state.relays[agent]];
