@@ -7,7 +7,7 @@ export const brachaBroadcastDemo: Demo = {
   scenario: { agents: 4, network: latency(1.2), environment: updatesEvery(5.5), faults: [traitors(1)] },
   view: {
     main: 'network',
-    charts: ['protocol.echoQuorums', 'protocol.readyQuorums'],
+    charts: ['protocol.readyQuorums', 'protocol.echoQuorums'],
     controls: ['agents', 'faults.0.liars', 'network.meanSeconds', 'network.loss'],
     pace: 0.7,
     duration: 22,
@@ -20,15 +20,16 @@ export const pbftDemo: Demo = {
   scenario: {
     agents: 4,
     network: latency(0.02),
-    environment: { id: 'records', rate: 25 },
+    // One request at a time, so that the three phases do not overlap.
+    environment: { id: 'records', rate: 100, outstanding: 1 },
     faults: [traitors(1)],
   },
   view: {
     main: 'network',
     charts: ['protocol.committed', 'rate:world.sent'],
-    controls: ['agents', 'faults.0.liars', 'protocol.batch', 'network.meanSeconds', 'network.loss'],
+    controls: ['agents', 'faults.0.liars', 'network.meanSeconds', 'network.loss'],
     pace: 0.03,
-    start: 0.08,
+    start: 0.095,
     duration: 1.5,
   },
 };
@@ -44,7 +45,7 @@ export const chainedHotstuffDemo: Demo = {
   },
   view: {
     main: 'environment',
-    charts: ['protocol.certificatesEach', 'protocol.committed'],
+    charts: ['protocol.certificates', 'protocol.committed'],
     controls: ['agents', 'faults.0.liars', 'protocol.tenure', 'network.meanSeconds'],
     pace: 0.04,
     start: 0.1,
@@ -63,7 +64,7 @@ export const basicHotstuffDemo: Demo = {
   },
   view: {
     main: 'environment',
-    charts: ['protocol.certificatesEach', 'protocol.committed'],
+    charts: ['protocol.certificates', 'protocol.committed'],
     controls: ['agents', 'faults.0.liars', 'protocol.tenure', 'network.meanSeconds'],
     pace: 0.03,
     start: 0.6,
@@ -98,8 +99,8 @@ export const brachaAgreementDemo: Demo = {
     main: 'environment',
     charts: ['protocol.agreement', 'protocol.flips'],
     controls: ['protocol.coin', 'agents', 'faults.0.liars', 'protocol.ones'],
-    pace: 0.6,
-    start: 4.4,
+    pace: 0.45,
+    start: 11,
     duration: 18,
   },
 };

@@ -43,7 +43,7 @@ function broadcastsScene(bracha: Bracha): MatrixScene {
     main: true,
     yields: true,
     minWidth: 420,
-    columns: origins.map((origin) => `From ${origin}${host.byzantine[origin] === HONEST ? '' : ', traitor'}`),
+    columns: origins.map((origin) => `From ${origin}`),
     rows: rows.filter((_, agent) => host.byzantine[agent] === HONEST),
   };
 }

@@ -110,14 +110,16 @@ export const bracha = defineProtocol<Record<string, never>, State>({
     },
     {
       id: 'echoQuorums',
-      label: 'Echoes collected',
+      label: 'Progress to Echo quorums',
+      short: 'Echo progress',
       unit: '%',
       help: 'Matching Echoes for the latest update, as a percentage of those that the agents need to send Ready.',
       read: ({ echoes }, host) => measureQuorums(echoes, host, thresholds(host.n).echo),
     },
     {
       id: 'readyQuorums',
-      label: 'Readies collected',
+      label: 'Progress to Ready quorums',
+      short: 'Ready progress',
       unit: '%',
       help: 'Matching Readies for the latest update, as a percentage of those that the agents need to deliver it.',
       read: ({ readies }, host) => measureQuorums(readies, host, thresholds(host.n).deliver),

@@ -8,6 +8,7 @@ import type { Request } from '../shared/requests.ts';
 import { pruneSignatures } from '../shared/signatures.ts';
 import type { Block, QuorumCertificate } from './messages.ts';
 import type { HotStuff } from './rules.ts';
+import { certificateKey } from './state.ts';
 
 function recordViolation({ state }: HotStuff, invariant: string, text: string): void {
   state.violation ??= { invariant, text };
@@ -17,7 +18,7 @@ function recordViolation({ state }: HotStuff, invariant: string, text: string): 
 export function checkQC(hotstuff: HotStuff, agent: number, { phase, view, block }: QuorumCertificate): void {
   const { state, host } = hotstuff;
   if (host.byzantine[agent] !== HONEST || view === 0) return;
-  const key = view * 4 + phase;
+  const key = certificateKey(view, phase);
   const other = state.certifiedBlocks.get(key);
   if (other === undefined) {
     state.certifiedBlocks.set(key, block);

@@ -50,13 +50,12 @@ export const metrics: HotStuffProtocol['metrics'] = [
     read: ({ highestView }) => highestView,
   },
   {
-    id: 'certificatesEach',
-    label: 'Certificates per block',
+    id: 'certificates',
+    label: 'Certificates formed',
     unit: '',
-    help: 'Quorum certificates formed, divided by blocks executed. It tends to 3 in the basic protocol and to 1 in the chained one.',
-    better: 'less',
-    sinceStartOnly: true,
-    read: ({ certificates, history }) => certificates / Math.max(1, history.length),
+    help: 'Quorum certificates that honest replicas have accepted: three for a block in the basic protocol, and one in the chained one.',
+    cumulative: true,
+    read: ({ certificates }) => certificates,
   },
   {
     id: 'timeouts',

@@ -2,31 +2,32 @@ import { HONEST, type Host } from '../../../../contract/host.ts';
 import type { MatrixCell, MatrixScene, RowScene, Scene, SceneStyle } from '../../../../contract/scene.ts';
 import { agentRows } from '../../shared/agentRows.ts';
 import { historyAt } from '../../shared/replicatedLog/history.ts';
+import { isMalicious } from '../shared/adversary.ts';
 import { hasAgent } from '../shared/agentSet.ts';
 import { byzantineQuorum } from '../shared/quorums.ts';
 import { type Block, COMMIT_PHASE, PRE_COMMIT_PHASE, PREPARE_PHASE } from './messages.ts';
 import type { Values } from './params.ts';
 import { leaderOfView, standardRules } from './rules.ts';
-import { GENESIS, type Replica, type State } from './state.ts';
+import { certificateKey, GENESIS, type Replica, type State } from './state.ts';
 
 const SHOWN_BLOCKS = 6;
 const VOTING_PHASES = [PREPARE_PHASE, PRE_COMMIT_PHASE, COMMIT_PHASE];
 
-/** A block's stages, each named after the phase that it is in. The colours are those of the phases' messages. */
-const STAGES = [
-  { phase: 'Prepare', label: 'Proposed', colour: 'pink' },
-  { phase: 'Pre-commit', label: 'Certified', colour: 'ochre' },
-  { phase: 'Commit', label: 'Locked', colour: 'purple' },
-  { phase: 'Decide', label: 'Executed', colour: 'blue' },
-] as const;
+/** The stages that a block passes through. */
+const STAGES: readonly SceneStyle[] = [
+  { label: 'Proposed', colour: 'pink' },
+  { label: 'Certified', colour: 'ochre' },
+  { label: 'Locked', colour: 'purple' },
+  { label: 'Executed', colour: 'blue' },
+];
 const EXECUTED = 3;
-const CERTIFICATE: SceneStyle = { label: 'A quorum has voted', colour: 'green', glyph: '✓' };
+const CERTIFICATE: SceneStyle = { label: '', colour: 'green', glyph: '✓' };
+const COUNTED: SceneStyle = { label: 'Counted by the leader', colour: 'green', pale: true };
+const SENT: SceneStyle = { label: 'Not counted yet', colour: 'grey' };
 const DELAYED: SceneStyle = { label: 'Needs three views in a row', colour: 'grey' };
 
-function stageStyle(stage: number): SceneStyle {
-  const { label, colour } = STAGES[stage];
-  return { label, colour };
-}
+/** The brackets under the chain name the colours, so they need no legend entries. */
+const stageStyle = (stage: number): SceneStyle => ({ ...STAGES[stage], label: '' });
 
 /** The end of the branch with the latest proposal, oldest first, and the honest replica that knows most of it. */
 interface Chain {
@@ -61,31 +62,36 @@ function stageOf({ lastExecuted, lockedQC, highQC }: Replica, { height, view }: 
   return view <= highQC.view ? 1 : 0;
 }
 
-function chainScene({ replica, blocks }: Chain): RowScene {
+function describeCertificates({ certifiedBlocks }: State, { view, id }: Block): SceneStyle | undefined {
+  const { length } = VOTING_PHASES.filter((phase) => certifiedBlocks.get(certificateKey(view, phase)) === id);
+  return length > 0 ? { ...CERTIFICATE, glyph: String(length) } : undefined;
+}
+
+function chainScene(state: State, { replica, blocks }: Chain): RowScene {
   const stages = blocks.map((block) => stageOf(replica, block));
   return {
     kind: 'row',
     label: 'Chain of blocks',
-    caption: 'each block carries the certificate of its parent',
+    caption: 'a certificate is a quorum of votes on a block',
     main: true,
     yields: true,
-    aboveLabel: 'Certificate',
+    aboveLabel: 'Certificates',
     belowLabel: 'Block',
     isLinked: true,
-    items: blocks.map(({ height }, i) => ({
-      name: `Block ${height}`,
-      above: stages[i] > 0 ? CERTIFICATE : undefined,
-      below: { ...stageStyle(stages[i]), label: '', glyph: String(height) },
+    items: blocks.map((block, i) => ({
+      name: `Block ${block.height}`,
+      above: describeCertificates(state, block),
+      below: { ...stageStyle(stages[i]), glyph: String(block.height) },
     })),
     spans: [...new Set(stages)].map((stage) => ({
       from: stages.indexOf(stage),
       to: stages.lastIndexOf(stage),
-      ...stageStyle(stage),
+      ...STAGES[stage],
     })),
   };
 }
 
-/** The phase that each view's proposal starts for the blocks before it, as in Figure 1 of the paper. */
+/** The stage to which each view's proposal takes the blocks before it, as in Figure 1 of the paper. */
 function pipelineScene({ replica, blocks }: Chain): MatrixScene {
   const columns = Array.from({ length: SHOWN_BLOCKS }, (_, i) => blocks.at(i));
   const endsThreeChain = (i: number): boolean =>
@@ -97,13 +103,13 @@ function pipelineScene({ replica, blocks }: Chain): MatrixScene {
       if (i < first || (decidedAt >= 0 && i > decidedAt)) return null;
       if (i >= first + EXECUTED && i !== decidedAt) return { style: DELAYED, text: 'Waits' };
       const stage = Math.min(EXECUTED, i - first);
-      return { style: stageStyle(stage), text: STAGES[stage].phase };
+      return { style: stageStyle(stage), text: STAGES[stage].label };
     });
   };
   return {
     kind: 'matrix',
     label: 'Pipeline',
-    caption: 'one round of votes moves every unfinished block on by a phase',
+    caption: 'one round of votes moves every unfinished block on by a stage',
     main: true,
     columns: columns.map((block) => (block ? `View ${block.view}` : '')),
     rows: columns.map((block, i) => ({
@@ -122,19 +128,16 @@ function phasesScene({ replicas }: State, host: Host, values: Values, block: Blo
     replicas[leader].tallies.find((tally) => tally.phase === phase && tally.block === id),
   );
   const rows = agentRows(host, (agent) => {
-    const { lastVotedView, lastExecuted } = replicas[agent];
+    const { lastVotedView } = replicas[agent];
     const isHonest = host.byzantine[agent] === HONEST;
     const votes = tallies.map((tally, stage): MatrixCell | null => {
-      if (tally && hasAgent(tally.signers, agent)) return { style: stageStyle(stage), text: 'Voted' };
+      if (tally && hasAgent(tally.signers, agent)) return { style: COUNTED, text: 'Voted' };
       const isSent = isHonest && view > 0 && lastVotedView[VOTING_PHASES[stage]] === view;
-      return isSent ? { style: { ...stageStyle(stage), label: '', pale: true }, text: 'Sent' } : null;
+      return isSent ? { style: SENT, text: 'Sent' } : null;
     });
-    const hasExecuted = height > 0 && lastExecuted.height >= height;
     const roles = [isHonest ? '' : 'Byzantine', agent === leader ? 'leader' : ''];
-    return {
-      cells: [...votes, hasExecuted ? { style: stageStyle(EXECUTED), text: 'Executed' } : null],
-      note: roles.filter(Boolean).join(' '),
-    };
+    const isEager = agent !== leader && isMalicious(host, agent);
+    return { cells: votes, note: isEager ? 'Byzantine: votes early' : roles.filter(Boolean).join(' ') };
   });
   const certificates = tallies.map((tally): MatrixCell | null => {
     if (!tally) return null;
@@ -145,7 +148,7 @@ function phasesScene({ replicas }: State, host: Host, values: Values, block: Blo
     label: `Votes on block ${Math.max(1, height)}`,
     caption: `the leader needs ${quorum} votes in each of three phases`,
     main: true,
-    columns: STAGES.map(({ phase }) => phase),
+    columns: ['Prepare', 'Pre-commit', 'Commit'],
     rows: [...rows, { label: 'Certificate', isSummary: true, cells: certificates }],
   };
 }
@@ -155,5 +158,5 @@ export const createScenes =
   (state: State, host: Host, values: Values): Scene[] => {
     const chain = findChain(state, host);
     const tip = chain.blocks.at(-1) ?? GENESIS;
-    return [chainScene(chain), chained ? pipelineScene(chain) : phasesScene(state, host, values, tip)];
+    return [chainScene(state, chain), chained ? pipelineScene(chain) : phasesScene(state, host, values, tip)];
   };

@@ -111,6 +111,9 @@ export const GENESIS: Block = Object.freeze({
   justify: GENESIS_QC,
 });
 
+/** The key of a view and phase in `certifiedBlocks`. */
+export const certificateKey = (view: number, phase: number): number => view * 4 + phase;
+
 export function createReplica(n: number): Replica {
   return {
     view: 1,

@@ -84,8 +84,8 @@ export const metrics: OralProtocol['metrics'] = [
   },
   {
     id: 'agreement',
-    label: 'Loyal lieutenants that agree',
-    short: 'Agreement',
+    label: 'Loyal lieutenants with the same order',
+    short: 'Same order',
     unit: '%',
     help: 'Percentage of loyal lieutenants with the more common order: the commander’s at first, and then their decision.',
     better: 'more',

@@ -3,7 +3,7 @@ import { type Host, LYING } from '../../../../contract/host.ts';
 import { isMalicious } from '../shared/adversary.ts';
 import { byzantineQuorum } from '../shared/quorums.ts';
 import * as kinds from './messages.ts';
-import { isPrimary, type Replica, type State, type VoteTally } from './state.ts';
+import { acceptedTally, isPrimary, type Replica, type State, type VoteTally } from './state.ts';
 
 export const RULES = {
   propose: { when: 'The primary has a request', action: 'Pre-prepare it.' },
@@ -16,11 +16,8 @@ export const RULES = {
   viewChange: { when: 'A request waits too long', action: 'Change primary.' },
 } satisfies Record<string, AlgorithmRule>;
 
-/** The votes that match what the replica has accepted for its next sequence number. */
-function currentTally({ log, lastExecuted }: Replica): VoteTally | undefined {
-  const entry = log.get(lastExecuted + 1);
-  return entry?.tallies.find(({ view, digest }) => view === entry.view && digest === entry.batch?.digest);
-}
+const currentTally = (replica: Replica): VoteTally | undefined =>
+  acceptedTally(replica, replica.lastExecuted + 1);
 
 export const glyphs: Glyph<State>[] = [
   {

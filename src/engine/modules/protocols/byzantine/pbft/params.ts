@@ -3,7 +3,7 @@ import { integer, number, type ValuesOf } from '../../../../contract/params.ts';
 /** Timeouts are in multiples of the mean message latency, so that the defaults suit any network. */
 export const params = {
   batch: integer({
-    label: 'Batch size',
+    label: 'Max batch size',
     help: 'Maximum number of requests per sequence number. 1 disables batching.',
     default: 16,
     min: 1,

@@ -1,8 +1,11 @@
 import { HONEST, type Host } from '../../../../contract/host.ts';
 import type { MatrixCell, MatrixScene, Scene, SceneStyle } from '../../../../contract/scene.ts';
+import { agentRows } from '../../shared/agentRows.ts';
 import { historyAt } from '../../shared/replicatedLog/history.ts';
+import { isMalicious } from '../shared/adversary.ts';
+import { byzantineQuorum } from '../shared/quorums.ts';
 import type { Batch } from '../shared/requests.ts';
-import type { Replica, State } from './state.ts';
+import { acceptedTally, type Replica, type State } from './state.ts';
 
 const SHOWN_ENTRIES = 12;
 const MAX_SHOWN_REPLICAS = 50;
@@ -12,8 +15,46 @@ const GENUINE: SceneStyle = { label: 'Version A', colour: 'ink', glyph: 'A' };
 const CONFLICTING: SceneStyle = { label: 'Version B', colour: 'wrong', glyph: 'B' };
 const EMPTY: SceneStyle = { label: 'Null request', colour: 'grey', glyph: '–' };
 
+/** The colours are those of the phases' messages. */
+const PRE_PREPARED: SceneStyle = { label: '', colour: 'pink', glyph: '✓' };
+const PREPARED: SceneStyle = { label: '', colour: 'green', glyph: '✓' };
+const COMMITTED: SceneStyle = { label: '', colour: 'purple', glyph: '✓' };
+
+/** How far each replica has got with one batch. The next is shown once no running replica is just behind. */
+function phasesScene({ replicas, history }: State, host: Host): MatrixScene {
+  const quorum = byzantineQuorum(host.n);
+  const isFinishing = replicas.some(
+    ({ lastExecuted }, agent) => host.alive[agent] && lastExecuted === history.length - 1,
+  );
+  const sequence = isFinishing ? history.length : history.length + 1;
+  const describeVotes = (count: number, style: SceneStyle): MatrixCell | null => {
+    if (count >= quorum) return { style };
+    return count > 0
+      ? { style: { ...style, glyph: undefined, pale: true }, text: `${count} of ${quorum}` }
+      : null;
+  };
+  const listCells = (replica: Replica): (MatrixCell | null)[] => {
+    if (replica.lastExecuted >= sequence)
+      return [PRE_PREPARED, PREPARED, COMMITTED].map((style) => ({ style }));
+    const tally = acceptedTally(replica, sequence);
+    if (!tally) return [];
+    return [
+      { style: PRE_PREPARED },
+      describeVotes(tally.prepareCount, PREPARED),
+      describeVotes(tally.commitCount, COMMITTED),
+    ];
+  };
+  return {
+    kind: 'matrix',
+    label: `Phases of batch ${sequence}`,
+    main: true,
+    columns: ['Pre-prepare', 'Prepare', 'Commit'],
+    rows: agentRows(host, (agent) => ({ cells: listCells(replicas[agent]) })),
+  };
+}
+
 /** For the latest sequence numbers, what each honest replica was first proposed and what it has executed. */
-export function scenes({ replicas, history, fakeDigests }: State, { byzantine }: Host): Scene[] {
+function versionScenes({ replicas, history, fakeDigests }: State, { byzantine }: Host): MatrixScene[] {
   const honest = [...replicas.keys()]
     .filter((agent) => byzantine[agent] === HONEST)
     .slice(0, MAX_SHOWN_REPLICAS);
@@ -46,4 +87,10 @@ export function scenes({ replicas, history, fakeDigests }: State, { byzantine }:
       return log.get(sequence)?.commitCertificate?.batch ?? historyAt(history, sequence - 1)?.batch;
     }),
   ];
+}
+
+/** Only a malicious primary can make versions differ. Until there has been one, the phases are shown. */
+export function scenes(state: State, host: Host): Scene[] {
+  const mayDiffer = state.replicas.some((_, agent) => agent <= state.highestView && isMalicious(host, agent));
+  return mayDiffer ? versionScenes(state, host) : [phasesScene(state, host)];
 }

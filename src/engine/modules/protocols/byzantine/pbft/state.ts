@@ -175,3 +175,9 @@ export const primaryOfView = (n: number, view: number): number => view % n;
 
 export const isPrimary = (n: number, agent: number, { view, active }: Replica): boolean =>
   active && view % n === agent;
+
+/** The votes that match the batch that the replica has accepted for a sequence number. */
+export function acceptedTally({ log }: Replica, sequence: number): VoteTally | undefined {
+  const entry = log.get(sequence);
+  return entry?.tallies.find(({ view, digest }) => view === entry.view && digest === entry.batch?.digest);
+}

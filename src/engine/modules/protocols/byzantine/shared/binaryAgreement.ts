@@ -69,7 +69,7 @@ export interface Decisions {
   decided: Int8Array;
   /** 0 if the agent has not decided. */
   decidedInRound: Float64Array;
-  /** For the picture: each agent's latest rounds, up to the one in which it decided. */
+  /** Each agent's latest rounds, up to the one in which it decided. */
   roundEnds: RoundEnd[][];
   coinSeed: number;
   /** When any agent last completed a step. */

@@ -45,19 +45,15 @@ type Reporting<S, V> = Pick<Protocol<Params, S>, 'channels' | 'metrics'> & {
 const honestAgents = ({ n, byzantine }: Host): number[] =>
   Array.from({ length: n }, (_, agent) => agent).filter((agent) => byzantine[agent] === HONEST);
 
+function shareOfOnes(host: Host, readValue: (agent: number) => number): number {
+  const agents = honestAgents(host);
+  return agents.filter((agent) => readValue(agent) === 1).length / Math.max(1, agents.length);
+}
+
 /** The channels, glyphs, metrics, verdict and warnings of a binary agreement protocol. */
 export function binaryAgreementReporting<S, V extends CommonValues & ValuesOf<Params>>(
   adapter: ProtocolAdapter<S, V>,
 ): Reporting<S, V> {
-  function shareOfOnes(state: S, host: Host): number {
-    const { decided } = adapter.getDecisions(state);
-    const agents = honestAgents(host);
-    const ones = agents.filter(
-      (agent) => (decided[agent] >= 0 ? decided[agent] : adapter.getAgent(state, agent).value) === 1,
-    );
-    return agents.length === 0 ? 0 : ones.length / agents.length;
-  }
-
   return {
     channels: [
       {
@@ -134,17 +130,23 @@ export function binaryAgreementReporting<S, V extends CommonValues & ValuesOf<Pa
         label: 'Fraction preferring 1',
         unit: '',
         help: 'Fraction of honest agents that prefer or have decided 1.',
-        read: shareOfOnes,
+        read(state, host) {
+          const { decided } = adapter.getDecisions(state);
+          return shareOfOnes(host, (agent) =>
+            decided[agent] >= 0 ? decided[agent] : adapter.getAgent(state, agent).value,
+          );
+        },
       },
       {
         id: 'agreement',
         label: 'Honest agents that agree',
         short: 'Agreement',
         unit: '%',
-        help: 'Percentage of honest agents that prefer or have decided the more common value.',
+        help: 'Percentage of honest agents that ended their latest round with the more common value.',
         better: 'more',
         read(state, host) {
-          const ones = shareOfOnes(state, host);
+          const { inputs, roundEnds } = adapter.getDecisions(state);
+          const ones = shareOfOnes(host, (agent) => roundEnds[agent].at(-1)?.value ?? inputs[agent]);
           return 100 * Math.max(ones, 1 - ones);
         },
       },

@@ -21,7 +21,7 @@ function describeEnd({ how, value }: RoundEnd): MatrixCell {
     : { style, text: `Adopt ${value}` };
 }
 
-/** Each honest agent's input, and how it came by its value in each of the latest rounds. */
+/** Each agent's input, and how it came by its value in each of the latest rounds. */
 export function roundsScene({ inputs, roundEnds }: Decisions, host: Host): MatrixScene {
   const last = Math.max(...roundEnds.map((ends) => ends.at(-1)?.round ?? 0));
   const rounds = latestIndices(last, SHOWN_ROUNDS).map((index) => index + 1);
@@ -33,6 +33,7 @@ export function roundsScene({ inputs, roundEnds }: Decisions, host: Host): Matri
         return end ? describeEnd(end) : null;
       }),
     ],
+    note: host.byzantine[agent] === HONEST ? undefined : 'Byzantine',
   }));
   return {
     kind: 'matrix',
@@ -40,6 +41,6 @@ export function roundsScene({ inputs, roundEnds }: Decisions, host: Host): Matri
     caption: 'an inconclusive vote is left to a coin',
     main: true,
     columns: ['Input', ...rounds.map((round) => `Round ${round}`)],
-    rows: rows.filter((_, agent) => host.byzantine[agent] === HONEST),
+    rows,
   };
 }
