@@ -1,7 +1,9 @@
 import { describe, expect, it } from 'vitest';
+import { demoScenario } from '../../../src/engine/contract/demo.ts';
 import type { Note } from '../../../src/engine/contract/frame.ts';
 import type { MatrixScene } from '../../../src/engine/contract/scene.ts';
 import type { Scenario } from '../../../src/engine/contract/scenario.ts';
+import { twoPhaseCommitDemo } from '../../../src/engine/modules/protocols/consensus/demos.ts';
 import { examples } from '../../../src/content/examples/index.ts';
 import { MAX_AGENT_LINES, readAgentLines } from '../../../src/app/playground/store/agentLines.ts';
 import { eventMarkers } from '../../../src/app/playground/store/markers.ts';
@@ -32,8 +34,15 @@ describe('consensus', () => {
       const { frame } = show(one, 3);
       return capture((surface) => drawNetwork(surface, frame)).words;
     });
-    expect(paxos).toContain('3 of 5 votes: a majority');
+    expect(paxos).toContain('3 of 5 answer: a majority');
     expect(twoPhase.some((text) => /needs all/.test(text))).toBe(true);
+  });
+
+  it('counts only the votes that have reached the coordinator from others', () => {
+    const { frame } = show(demoScenario('protocol', 'two-phase-commit', twoPhaseCommitDemo), 4.5);
+    expect(capture((surface) => drawNetwork(surface, frame)).words).toContain(
+      'received 0 of 3 votes: needs all',
+    );
   });
 
   it('shows as many committed commands in a Raft log as the server has', () => {

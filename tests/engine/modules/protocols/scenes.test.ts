@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { demoScenario } from '../../../../src/engine/contract/demo.ts';
 import { atOnce } from '../../../../src/engine/contract/resumable.ts';
 import type { Scenario } from '../../../../src/engine/contract/scenario.ts';
-import type { MatrixRow, MatrixScene, PlotScene } from '../../../../src/engine/contract/scene.ts';
+import type { MatrixRow, MatrixScene, PlotScene, RowScene } from '../../../../src/engine/contract/scene.ts';
 import { Recorder } from '../../../../src/engine/kernel/recording/recorder.ts';
 import { DEFAULT_WORK_LIMIT, partsOf } from '../../../../src/engine/open.ts';
 import { readScenes } from '../../../../src/engine/session/inspect.ts';
@@ -29,20 +29,25 @@ const readMetric = ({ world }: ReturnType<typeof runDemo>, id: string): number =
   metricValues(world)[`protocol.${id}`];
 
 describe('HotStuff', () => {
-  it('moves four chained blocks on by a phase in each view', () => {
+  it('moves four chained blocks on by a stage in each view', () => {
     const { rows } = runDemo('hotstuff', 0.3, { faults: [] });
-    expect(textsOf(rows[0])).toEqual(['Prepare', 'Pre-commit', 'Commit', 'Decide']);
+    expect(textsOf(rows[0])).toEqual(['Proposed', 'Certified', 'Locked', 'Executed']);
     expect(rows.flatMap(({ cells }) => cells.at(5)?.text ?? [])).toEqual([
-      'Decide',
-      'Commit',
-      'Pre-commit',
-      'Prepare',
+      'Executed',
+      'Locked',
+      'Certified',
+      'Proposed',
     ]);
   });
 
-  it('needs three certificates for a block, or one if chained', () => {
-    expect(readMetric(runDemo('basic-hotstuff', 5, { faults: [] }), 'certificatesEach')).toBeCloseTo(3, 0);
-    expect(readMetric(runDemo('hotstuff', 5, { faults: [] }), 'certificatesEach')).toBeCloseTo(1, 0);
+  it.each([
+    ['basic-hotstuff', 0.75, [3, 3, 3, 3, 1]],
+    ['hotstuff', 0.3, [1, 1, 1, 1, 1, 0]],
+  ])('draws as many certificates on the chain of %s as it counts', (id, time, expected) => {
+    const run = runDemo(id, time);
+    const counts = (run.scenes[0] as RowScene).items.map(({ above }) => Number(above?.glyph ?? 0));
+    expect(counts).toEqual(expected);
+    expect(readMetric(run, 'certificates')).toBe(counts.reduce((sum, count) => sum + count));
   });
 
   it('shows a certificate exactly where three votes are counted', () => {
@@ -56,10 +61,33 @@ describe('HotStuff', () => {
 
 it.each(['ben-or', 'bracha-agreement'])('shows the coins of %s, and then one decision', (id) => {
   const run = runDemo(id, 20);
-  const rounds = run.matrices[1].rows.map(textsOf);
+  const rounds = run.matrices[1].rows.filter(({ note }) => note !== 'Byzantine').map(textsOf);
   expect(rounds.flat().some((text) => text.startsWith('Coin'))).toBe(true);
   expect([...new Set(rounds.map((texts) => texts.at(-1)))]).toEqual([expect.stringMatching(/^Decide [01]$/)]);
   expect(readMetric(run, 'agreement')).toBe(100);
+});
+
+it.each([
+  ['ben-or', 2.7],
+  ['bracha-agreement', 4],
+  ['bracha-agreement', 13],
+])('charts the coins and the agreement in the table of %s at %f s', (id, time) => {
+  const run = runDemo(id, time);
+  const { rows } = run.matrices[1];
+  const coins = rows.flatMap(textsOf).filter((text) => text.startsWith('Coin'));
+  expect(readMetric(run, 'flips')).toBe(coins.length);
+  const honest = rows.filter(({ note }) => note !== 'Byzantine');
+  const ones = honest.filter((row) => textsOf(row).at(-1)?.endsWith('1')).length / honest.length;
+  expect(readMetric(run, 'agreement')).toBeCloseTo(100 * Math.max(ones, 1 - ones), 9);
+});
+
+it('shows PBFT’s phases in order, or the versions once a traitor has been primary', () => {
+  const rows = runDemo('pbft', 0.24).rows.map((row) => textsOf(row).join(', '));
+  expect(rows).toEqual(['✓, 2 of 3', '✓, 2 of 3', '✓, ✓, 1 of 3', '✓, ✓, 1 of 3']);
+  const { matrices } = runDemo('pbft', 0.24, {
+    faults: [{ id: 'byzantine', liars: 1, behaviour: 'equivocating', who: 'first' }],
+  });
+  expect(matrices[0].label).toBe('Batches proposed to each replica');
 });
 
 it('shows lieutenants outvoting a commander who gave different orders', () => {
@@ -91,6 +119,18 @@ it('shows a timed-out peer only in the column of the crashed agent', () => {
   const { rows, world } = runDemo('heartbeat', 7.5);
   const columns = rows.flatMap(({ cells }) => cells.flatMap((cell, peer) => (cell?.style ? peer : [])));
   expect(columns).toEqual(Array(5).fill(world.alive.indexOf(0)));
+});
+
+it.each([3, 7.5, 13])('charts the longest silence in the table of heartbeats at %f s', (time) => {
+  const run = runDemo('heartbeat', time);
+  const silences = run.rows.flatMap(({ cells }) => cells.flatMap((cell) => cell?.value ?? []));
+  expect(readMetric(run, 'silence')).toBe(Math.max(...silences));
+});
+
+it('accounts for the suspicions of the monitors that the plot of φ leaves out', () => {
+  const run = runDemo('phi-accrual', 10);
+  expect(run.scenes[0].caption).toBe('it and 4 others suspect agent 5');
+  expect(readMetric(run, 'suspecting')).toBe(5);
 });
 
 it('draws a neighbour as suspected only above the threshold of φ', () => {
@@ -138,6 +178,17 @@ it('shows the same commands at every replica, and the last write as each key’s
   expect(commands.map(({ length }) => length)).toEqual(Array(6).fill(1));
   const value = Number(commands[5][0].split(' ').at(-1));
   expect(rows[6].cells.map((cell) => cell?.value)).toEqual(Array(5).fill(value));
+});
+
+it('marks the commands that replicas have applied but whose clients still wait', () => {
+  const { matrices, world } = runDemo('records', 1.3, {
+    faults: [{ id: 'crash', law: 'once', atSeconds: 1, who: 'last' }],
+  });
+  const completed = metricValues(world)['environment.answered'];
+  const rows = matrices[1].rows.slice(0, 6);
+  const applied = Number(rows.at(-1)?.label.replace(/\D/g, ''));
+  expect(applied).toBeGreaterThan(completed);
+  expect(rows.filter(({ label }) => label.endsWith('pending'))).toHaveLength(applied - completed);
 });
 
 it('leaves the picture to the learner that a protocol serves', () => {

@@ -15,7 +15,7 @@ export const crdtDemo: Demo = {
         how: 'named',
         named: '2,3',
         law: 'regular',
-        atSeconds: 5,
+        atSeconds: 3.5,
         betweenSeconds: 16,
         lastsSeconds: 8,
       },
@@ -26,6 +26,7 @@ export const crdtDemo: Demo = {
     charts: ['protocol.values', 'protocol.operations'],
     controls: ['protocol.kind', 'faults.0.lastsSeconds', 'protocol.periodSeconds', 'agents'],
     pace: 1,
+    start: 2.5,
     duration: 30,
   },
 };

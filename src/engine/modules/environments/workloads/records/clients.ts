@@ -7,6 +7,9 @@ export const TIMEOUT_TIMER = 1;
 
 const commandKey = (client: number, sequence: number): number => client * 4294967296 + sequence;
 
+export const isPending = ({ pending }: State, { client, sequence }: RecordCommand): boolean =>
+  pending.has(commandKey(client, sequence));
+
 /** A client arrives at an agent and submits a random command. */
 export function submit(state: State, host: Host, values: Values, agent: number): void {
   if (state.pending.size >= values.outstanding) {

@@ -1,6 +1,7 @@
 import type { Hue } from '../../../../contract/frame.ts';
 import type { Host } from '../../../../contract/host.ts';
 import type { MatrixCell, MatrixRow, Scene } from '../../../../contract/scene.ts';
+import { isPending } from './clients.ts';
 import type { Values } from './params.ts';
 import { type AppliedCommand, SHOWN_COMMANDS, type State } from './state.ts';
 
@@ -18,13 +19,16 @@ function describeCommand({ command: { key, write }, result }: AppliedCommand): M
 }
 
 /** A column per replica: the latest commands as it applied them, above the values that it now holds. */
-export function scenes({ recent, registers, lastIndex }: State, host: Host, { keys }: Values): Scene[] {
+export function scenes(state: State, host: Host, { keys }: Values): Scene[] {
+  const { recent, registers, lastIndex } = state;
   const replicas = Array.from({ length: Math.min(host.n, MAX_SHOWN_REPLICAS) }, (_, agent) => agent);
   const first = Math.max(0, ...replicas.map((agent) => lastIndex[agent] + 1 - SHOWN_COMMANDS));
   const commands = Array.from({ length: SHOWN_COMMANDS }, (_, i): MatrixRow => {
     const applied = replicas.map((agent) => recent[agent].find(({ index }) => index === first + i));
+    const command = applied.find(Boolean)?.command;
+    const status = command ? (isPending(state, command) ? ' pending' : ' done') : '';
     return {
-      label: `Command ${first + i + 1}`,
+      label: `#${first + i + 1}${status}`,
       cells: applied.map((one) => (one ? describeCommand(one) : null)),
     };
   });
@@ -51,6 +55,7 @@ export function scenes({ recent, registers, lastIndex }: State, host: Host, { ke
       kind: 'matrix',
       label: 'Key-value store',
       caption: 'each replica applies the same writes and reads in the same order',
+      rowTitle: 'Command',
       columns: replicas.map((agent) => `Agent ${agent}${host.alive[agent] ? '' : ', down'}`),
       rows: [...commands, ...store],
     },

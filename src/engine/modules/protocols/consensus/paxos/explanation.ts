@@ -55,7 +55,7 @@ export const glyphs: Glyph<State, Values>[] = [
   },
   {
     kind: 'pips',
-    label: 'Votes',
+    label: 'Answers',
     read(state, host, values, agent) {
       const count = countAnswering(state, host, values, agent);
       return count === undefined ? undefined : [count, state.acceptors];
@@ -70,8 +70,7 @@ export const glyphs: Glyph<State, Values>[] = [
       const { role, electionTimeout } = state.servers[agent];
       if (role === PREPARING && electionTimeout < roundTripSeconds(host, values))
         return 'no time for replies';
-      const tally = `${count} of ${state.acceptors}`;
-      return 2 * count > state.acceptors ? `${tally} votes: a majority` : `${tally}: no majority`;
+      return `${count} of ${state.acceptors} answer: ${2 * count > state.acceptors ? 'a' : 'no'} majority`;
     },
   },
   {

@@ -38,7 +38,7 @@ function createCell(state: State, agent: number, index: number, prefix: string):
     entryAt(log, index)?.kind === NO_OP_ENTRY
       ? NO_OP
       : {
-          label: isCommitted ? 'Solid: committed' : 'Faint: uncommitted',
+          label: isCommitted ? 'Solid: committed' : 'Faint: awaits commit',
           colour: TERM_HUES[(term - 1) % TERM_HUES.length],
           pale: !isCommitted,
         };

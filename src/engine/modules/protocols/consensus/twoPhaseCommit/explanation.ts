@@ -10,10 +10,16 @@ export const RULES = {
   inDoubt: { when: 'The decision is overdue', action: 'Keep asking the coordinator. Never decide alone.' },
 } satisfies Record<string, AlgorithmRule>;
 
-function describeCoordinator({ active, participants }: State, { n }: Host): string {
+/** The votes that have reached the coordinator for its oldest open transaction, without its own. */
+function countVotes({ active }: State): number | undefined {
   const [oldest] = active.values();
-  if (oldest) return `${oldest.prepared.size} of ${n} votes: needs all`;
-  return participants[COORDINATOR].hasJustAborted ? 'lacked a vote: aborted' : `needs all ${n} votes`;
+  return oldest && oldest.prepared.size - Number(oldest.prepared.has(COORDINATOR));
+}
+
+function describeCoordinator(state: State, { n }: Host): string {
+  const votes = countVotes(state);
+  if (votes !== undefined) return `received ${votes} of ${n - 1} votes: needs all`;
+  return state.participants[COORDINATOR].hasJustAborted ? 'lacked a vote: aborted' : 'needs all votes';
 }
 
 function describeParticipant({ participants }: State, { alive }: Host, agent: number): string | undefined {
@@ -30,10 +36,10 @@ export const glyphs: Glyph<State>[] = [
   },
   {
     kind: 'pips',
-    label: 'Votes',
-    read({ active }, { n }, _values, agent) {
-      const [oldest] = agent === COORDINATOR ? active.values() : [];
-      return oldest && [oldest.prepared.size, n];
+    label: 'Votes received',
+    read(state, { n }, _values, agent) {
+      const votes = agent === COORDINATOR && n > 1 ? countVotes(state) : undefined;
+      return votes === undefined ? undefined : [votes, n - 1];
     },
   },
   {

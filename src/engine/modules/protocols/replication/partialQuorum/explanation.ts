@@ -60,7 +60,7 @@ export function scenes({ recent }: QuorumState, { n }: Host, { write, read }: Va
   const results = operations.map((operation) =>
     operation?.isStale === undefined ? null : { style: operation.isStale ? STALE : FRESH },
   );
-  const sum = `${write} + ${read}`;
+  const sum = `W + R = ${write} + ${read}`;
   return [
     {
       kind: 'matrix',

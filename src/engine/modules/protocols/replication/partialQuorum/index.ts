@@ -95,7 +95,7 @@ export const partialQuorum = defineProtocol<typeof params, QuorumState>({
     },
     {
       id: 'overlap',
-      label: 'Replicas in both quorums',
+      label: 'Mean replicas in both quorums',
       short: 'Overlap',
       unit: '',
       help: 'Mean number of replicas that a read has in common with the write before it.',
