@@ -27,7 +27,7 @@ export const pbftDemo: Demo = {
   view: {
     main: 'network',
     charts: ['protocol.committed', 'rate:world.sent'],
-    controls: ['agents', 'faults.0.liars', 'network.meanSeconds', 'network.loss'],
+    controls: ['agents', 'faults.0.liars', 'network.meanSeconds', 'network.loss', 'protocol.timeoutDelays'],
     pace: 0.03,
     start: 0.095,
     duration: 1.5,
