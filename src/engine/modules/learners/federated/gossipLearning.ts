@@ -6,6 +6,7 @@ import type { Resumable } from '../../../contract/resumable.ts';
 import { canSend, createSendWindow, requiredSlots, sendItem, type SendWindow } from '../shared/sendWindow.ts';
 import { selectCompressor } from './compression/index.ts';
 import { keptCount, topKIndices } from './compression/topK.ts';
+import { HOPS_LABEL, hopsScene, type Journeys, recordArrival, recordTraining } from './gossipHops.ts';
 import { trainingActions } from './shared/actions.ts';
 import { trainingChannels } from './shared/channels.ts';
 import { SPREAD_OPTIMA } from './shared/demos.ts';
@@ -37,13 +38,13 @@ const RULES = {
   collect: { when: 'A model arrives', action: 'Keep it until the next round.' },
   merge: { when: 'A round starts with models waiting', action: 'Aggregate them with your own.' },
   train: { when: 'In each round', action: 'Train your model on your own data.' },
-  share: { when: 'Training is done', action: 'Share your model through the protocol.' },
+  share: { when: 'Training is done', action: 'Send the model, or drop out.' },
 } satisfies Record<string, AlgorithmRule>;
 
 const TRACE_NAMES: TraceNames = {
   label: 'Models in each round',
   caption: 'merge whichever models gossip has brought, then train',
-  moves: { merge: 'A peer’s model, merged in', keep: 'Own model', train: 'Local training' },
+  moves: { merge: 'A peer’s model, direct or relayed', keep: 'Own model', train: 'Local training' },
 };
 
 /** A full model, or some of its coordinates. */
@@ -59,7 +60,9 @@ interface ReceivedModel extends SharedModel {
   round: number;
 }
 
-interface State extends ModelState {
+interface State extends ModelState, Journeys {
+  /** When the latest round began. */
+  roundAt: number;
   /** Models that have reached each agent since its last step. */
   inbox: ReceivedModel[][];
   sendWindow: SendWindow;
@@ -72,8 +75,7 @@ interface State extends ModelState {
 export const gossipLearning = defineLearner<typeof params, State>({
   id: 'gossip-learning',
   label: 'Gossip learning',
-  summary:
-    'Agents train locally, share their models through the selected protocol and merge the models they receive.',
+  summary: 'Agents train locally, pass their models from peer to peer, and merge the models they receive.',
   words: 'decentralized federated learning, peer-to-peer learning, model averaging',
   source:
     'Ormándi, Hegedűs & Jelasity, Gossip learning with linear models, Concurrency and Computation 25(4), 2013; model subsampling as in Hegedűs, Danner & Jelasity, Decentralized learning works, JPDC 148, 2021.',
@@ -81,7 +83,7 @@ export const gossipLearning = defineLearner<typeof params, State>({
   demo: {
     topic: 'training',
     tagline: 'Merge the models that gossip brings, with no server',
-    values: { rate: 0.03, dropout: 0.6 },
+    values: { rate: 0.03, dropout: 0.5 },
     scenario: {
       agents: 5,
       network: { id: 'constant', meanSeconds: 0.2 },
@@ -91,7 +93,7 @@ export const gossipLearning = defineLearner<typeof params, State>({
     opensRules: true,
     view: {
       main: 'environment',
-      panel: TRACE_NAMES.label,
+      panel: HOPS_LABEL,
       charts: ['learner.off-optimum', 'learner.consensus'],
       controls: ['learner.localSteps', 'learner.dropout', 'protocol.fanout', 'agents'],
       scaling: {
@@ -115,12 +117,17 @@ export const gossipLearning = defineLearner<typeof params, State>({
   rules: RULES,
   actions: trainingActions(),
   glyphs: trainingGlyphs(),
-  scenes: (state, host) => withTrace(modelScenes(state, host), state, host, TRACE_NAMES),
+  scenes: (state, host) =>
+    host.training
+      ? [...withTrace(modelScenes(state, host), state, host, TRACE_NAMES), hopsScene(state, host)]
+      : [],
   metrics: trainingMetrics(),
   scaling: federatedScaling,
 
   init: (host) => ({
     ...createModelState(host),
+    roundAt: 0,
+    journeys: [],
     sendWindow: createSendWindow(host),
     inbox: Array.from({ length: host.n }, () => []),
   }),
@@ -129,6 +136,7 @@ export const gossipLearning = defineLearner<typeof params, State>({
   *round(state, host, values) {
     if (!host.training) return;
     state.rounds += 1;
+    state.roundAt = host.now;
     const window = state.sendWindow;
     const { firstSender } = window;
     let isWindowFull = false;
@@ -156,16 +164,22 @@ export const gossipLearning = defineLearner<typeof params, State>({
     }
   },
 
-  learned(state, host, _values, agent, slot) {
+  learned(state, host, { periodSeconds }, agent, slot, from) {
     const body = host.items.bodies[slot] as Partial<ReceivedModel> | null;
     const origin = host.items.origin[slot];
-    if (origin === agent || !body?.model) return;
+    if (!body?.model) return;
+    const round = body.round ?? 0;
+    if (host.log) {
+      const at = state.rounds + (host.now - state.roundAt) / periodSeconds;
+      recordArrival(state, origin, round, { agent, from, at });
+    }
+    if (origin === agent) return;
     host.log?.followed(agent, RULES.collect);
     state.inbox[agent].push({
       model: body.model,
       indices: body.indices ?? null,
       origin,
-      round: body.round ?? 0,
+      round,
     });
   },
   restart(state, host, _values, agent, wiped) {
@@ -191,6 +205,8 @@ function* mergeAndTrain(state: State, host: Host, values: Values, agent: number)
   yield* train(state, host, values, agent);
   if (!isTraced(host, agent)) return;
   const { trace, rounds } = state;
+  const sources = received.map(({ origin, round }) => ({ origin, round }));
+  recordTraining(state, host, { agent, round: rounds, firstWeight: own[0], merged: sources });
   const to = [rounds - 1 + MID_ROUND, merged] as const;
   traceMove(trace, host, { kind: 'keep', agent, from: [rounds - 1, kept], to });
   for (const [i, { origin, round }] of received.entries())

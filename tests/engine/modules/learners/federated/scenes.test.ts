@@ -58,3 +58,21 @@ it('shows every sample of each client in the partition, and leaves out the serve
     [3, 50],
   ]);
 });
+
+it('draws a gossiped model hop by hop, and merges it where it arrived', async () => {
+  const scene = findPlot(await runDemo('gossip-learning', 5), 'How the models travel');
+  const { points } = scene;
+  const lines = scene.lines.filter(({ look }) => look !== 'dashed');
+  const starts = lines.map(({ positions, style }) => `${style.colour} ${positions[0].join()}`);
+  // With a fanout of 1, no agent passes a model to more than one other.
+  expect(new Set(starts).size).toBe(lines.length);
+  expect(lines.some(({ positions: [[round]] }) => !Number.isInteger(round))).toBe(true);
+  const unsent = points.filter(({ style }) => style.label.includes('dropout'));
+  expect(unsent).not.toHaveLength(0);
+  for (const { at } of unsent) expect(lines.map(({ positions }) => positions[0])).not.toContainEqual(at);
+  const copies = points.filter(({ at, size }) => size === 'small' && at[0] < 6);
+  expect(copies).not.toHaveLength(0);
+  expect(inColour(scene, 'ink').map(String).sort()).toEqual(
+    copies.map(({ at }) => String([at, [Math.ceil(at[0]), at[1]]])).sort(),
+  );
+});
