@@ -5,6 +5,7 @@ import type { World } from '../../../../../src/engine/kernel/world.ts';
 import { BIASED_PENNIES } from '../../../../../src/engine/modules/learners/games/demos.ts';
 import { readScenes } from '../../../../../src/engine/session/inspect.ts';
 import { train } from '../helpers.ts';
+import { findMatrix, runDemo } from '../sceneHelpers.ts';
 
 const play = (game: string | object, learner: object, steps: number): World =>
   train({ id: 'matrix-game', ...(typeof game === 'string' ? { game } : game) }, learner, 2, steps);
@@ -125,4 +126,17 @@ it('draws rising QMIX curves through the team values of game B, and the path to 
 it.each(['vdn', 'qmix'])('does not open one pair’s %s values beside the mean of several', (id) => {
   const labels = mainScenes(train({ id: 'two-step-game' }, { id }, 4, 10)).map(({ label }) => label);
   expect(labels).toEqual(['True payoff', 'Learned']);
+});
+
+it('counts the agents that imitation moved between strategies', async () => {
+  const [before, after] = [await runDemo('imitation', 15), await runDemo('imitation', 25)];
+  const readShares = (scenes: Scene[]): number[] =>
+    scenes.flatMap((scene) => (scene.kind === 'bars' ? scene.bars.map(({ value }) => value) : []));
+  const [, gained, lost] = findMatrix(after, 'Copying').rows.map(({ cells }) =>
+    cells.map((cell) => Number(cell?.text)),
+  );
+  expect(Math.max(...gained)).toBeGreaterThan(0);
+  // Shares of the 300 agents are rounded to whole percentages.
+  for (const [i, share] of readShares(after).entries())
+    expect(Math.abs(share - readShares(before)[i] - (gained[i] - lost[i]) / 3)).toBeLessThan(1);
 });

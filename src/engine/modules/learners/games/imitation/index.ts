@@ -100,6 +100,19 @@ function countMutualMatches(memory: ImitationMemory, play: Play): void {
   }
 }
 
+function recordResults(memory: ImitationMemory, next: readonly number[]): void {
+  const results = STRATEGIES.map(() => ({ points: 0, rounds: 0, copied: 0, dropped: 0 }));
+  memory.strategy.forEach((own, agent) => {
+    if (!memory.hasFinished[agent]) return;
+    results[own].points += memory.matches[agent].points;
+    results[own].rounds += memory.matches[agent].rounds;
+    if (next[agent] === own) return;
+    results[own].dropped += 1;
+    results[next[agent]].copied += 1;
+  });
+  memory.results = results;
+}
+
 /** All agents whose match has ended compare at once, so each copies the strategy that earned the points. */
 function finishMatches(memory: ImitationMemory, { host, play, values, frozen }: Context<Values>): void {
   const { matches, hasFinished } = memory;
@@ -118,6 +131,7 @@ function finishMatches(memory: ImitationMemory, { host, play, values, frozen }: 
     host.log?.followed(agent, RULES.imitate);
     if (rng.flip(Math.min(1, values.imitation * lead))) next[agent] = memory.strategy[model];
   }
+  if (host.log) recordResults(memory, next);
   memory.strategy = next;
   for (let agent = 0; agent < host.n; agent++) if (hasFinished[agent]) clearMatch(matches[agent]);
   hasFinished.fill(0);
@@ -140,7 +154,7 @@ const learner = defineRlLearner<typeof params, ImitationMemory>({
       { id: 'matrix-game', game: 'prisoners-dilemma', pairs: 'matches', remembers: true },
       {
         charts: ['learner.cooperation', 'learner.defectors'],
-        controls: ['environment.matchRounds', 'learner.titForTat', 'learner.mistakes', 'learner.imitation'],
+        controls: ['environment.matchRounds', 'learner.imitation', 'learner.mistakes'],
         scaling: {
           measure: 'intended-cooperation',
           against: 'environment.matchRounds',
@@ -167,6 +181,7 @@ const learner = defineRlLearner<typeof params, ImitationMemory>({
       matches: strategy.map(createMatchRecord),
       hasFinished: new Uint8Array(host.n),
       latestMatches: new Map(),
+      results: [],
       moves: 0,
       cooperativeMoves: 0,
       exploitations: 0,

@@ -1,4 +1,5 @@
 import type { BarsScene, MatrixRow, MatrixScene, Scene, SceneStyle } from '../../../../contract/scene.ts';
+import { numberCell, textCell, workingsScene } from '../../shared/workings.ts';
 import type { ImitationMemory } from './state.ts';
 import { DEFECTOR, STRATEGIES } from './strategies.ts';
 
@@ -28,7 +29,7 @@ function matchesScene({ latestMatches }: ImitationMemory, used: readonly number[
   const rounds = Math.max(0, ...rows.map(({ cells }) => cells.length));
   return {
     kind: 'matrix',
-    label: 'Latest match of each kind',
+    label: 'Sample matches',
     caption: 'moves by round, then points earned',
     main: true,
     columns: Array.from({ length: rounds }, (_, round) => String(round + 1)),
@@ -41,7 +42,6 @@ function sharesScene(memory: ImitationMemory, used: readonly number[]): BarsScen
   return {
     kind: 'bars',
     label: 'Share of agents',
-    caption: 'each copies higher earners',
     main: true,
     bars: used.map((strategy) => {
       const { label, colour } = STRATEGIES[strategy];
@@ -50,7 +50,24 @@ function sharesScene(memory: ImitationMemory, used: readonly number[]): BarsScen
   };
 }
 
+function copyingScene({ results }: ImitationMemory, used: readonly number[]): MatrixScene {
+  const shown = results.length > 0 ? used.map((strategy) => results[strategy]) : [];
+  return workingsScene({
+    label: 'Copying',
+    caption: 'after the latest matches, agents copied higher earners',
+    columns: used.map((strategy) => STRATEGIES[strategy].label),
+    rows: [
+      {
+        label: 'Points per round',
+        cells: shown.map(({ points, rounds }) => (rounds > 0 ? numberCell(points / rounds) : textCell('–'))),
+      },
+      { label: 'Agents gained', cells: shown.map(({ copied }) => textCell(String(copied))) },
+      { label: 'Agents lost', cells: shown.map(({ dropped }) => textCell(String(dropped))) },
+    ],
+  });
+}
+
 export function imitationScenes(memory: ImitationMemory): Scene[] {
   const used = [...STRATEGIES.keys()].filter((strategy) => memory.initialStrategy.includes(strategy));
-  return [matchesScene(memory, used), sharesScene(memory, used)];
+  return [matchesScene(memory, used), sharesScene(memory, used), copyingScene(memory, used)];
 }

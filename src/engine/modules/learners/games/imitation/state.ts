@@ -9,6 +9,14 @@ export interface MatchRecord {
   points: number;
 }
 
+/** What the players of one strategy earned in the latest matches, and how many agents then changed to or from it. */
+export interface StrategyResult {
+  points: number;
+  rounds: number;
+  copied: number;
+  dropped: number;
+}
+
 export interface ImitationMemory {
   /** Each agent's index into `STRATEGIES`, now and at the start. */
   strategy: number[];
@@ -19,6 +27,8 @@ export interface ImitationMemory {
   hasFinished: Uint8Array;
   /** The latest match between two strategies, by the first strategy × their number + the second. */
   latestMatches: Map<number, [MatchRecord, MatchRecord]>;
+  /** By strategy. Empty unless the run is recorded. */
+  results: StrategyResult[];
   moves: number;
   cooperativeMoves: number;
   /** Intended defections: by agents that always defect, and by the others in answer to a defection. */
