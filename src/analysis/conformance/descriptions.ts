@@ -80,8 +80,12 @@ export const descriptionChecks: readonly ConformanceCheck[] = [
           param.min < param.max,
           `${key}: from ${param.min} to ${param.max}; expected min below max`,
         );
-        const fits = param.scale !== 'log' || param.min > 0;
-        expectThat(fits, `${key}: from ${param.min} on a log scale; expected a value above 0`);
+        // From 0, a slider is logarithmic in the value plus one step.
+        const fits = param.scale !== 'log' || param.min > 0 || (param.min === 0 && param.step !== undefined);
+        expectThat(
+          fits,
+          `${key}: from ${param.min} on a log scale; expected a value above 0, or 0 and a step`,
+        );
       }
     },
   },

@@ -1,5 +1,7 @@
 import { describe, expect, it } from 'vitest';
+import { plainScenario } from '../../../src/engine/contract/demo.ts';
 import type { Value } from '../../../src/engine/contract/params.ts';
+import { STEP_COST_MAZE } from '../../../src/engine/modules/learners/shared/demos.ts';
 import { completeScenario } from '../../../src/engine/scenario/parse.ts';
 import { examples } from '../../../src/content/examples/index.ts';
 import { patched } from '../../../src/analysis/studies/patched.ts';
@@ -35,6 +37,24 @@ it('never reports exploration when ε is 0', () => {
   const silent = rules.filter(({ index }) => !data.ruleActivity?.latest[index]);
   expect(silent.map(({ when }) => when)).toContain('Exploring');
   expect(silent.map(({ when }) => when)).not.toContain('Exploiting');
+});
+
+it.each([
+  ['linear-td', 0, 'Exploring'],
+  ['sarsa', 0, 'Exploring'],
+  ['n-step-sarsa', 0, 'Exploring'],
+  ['q-learning', 1, 'Exploiting'],
+])('with %s at ε = %d, never reports the rule %s', (id, epsilon, trigger) => {
+  const environment = { id: 'grid-world', ...STEP_COST_MAZE };
+  const { data, seek } = drive(
+    completeScenario({ ...plainScenario, agents: 1, environment, learner: { id, epsilon } }),
+  );
+  seek(200);
+  const fired = (data.recording.rules ?? [])
+    .flatMap(({ rules }) => rules)
+    .filter(({ when, index }) => when.startsWith('Expl') && data.ruleActivity?.latest[index]);
+  expect(fired).toHaveLength(1);
+  expect(fired[0].when).not.toBe(trigger);
 });
 
 it('shows that sharing gives every agent the whole route', () => {

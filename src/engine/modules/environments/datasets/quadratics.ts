@@ -5,7 +5,8 @@ import type { PlotLine, PlotPoint, PlotPosition, PlotScene } from '../../../cont
 import type { TrainedModels } from '../../../contract/training.ts';
 
 const MAX_AGENTS_PLOTTED = 16;
-const AGENT_COLOURS: readonly Hue[] = ['cyan', 'blue', 'purple', 'pink', 'ochre'];
+/** Not blue or ochre, which mean training and averaging in the learners' pictures. */
+const AGENT_COLOURS: readonly Hue[] = ['cyan', 'purple', 'pink', 'grey'];
 const CURVE_SEGMENTS = 60;
 
 const params = {

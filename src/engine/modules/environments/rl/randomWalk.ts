@@ -151,7 +151,7 @@ function chainScene(position: Int32Array, states: number): GridScene {
     cells,
     cellKinds: ['floor', 'left end', 'right end'],
     styles: {
-      'left end': { label: 'Ends with reward 0', colour: 'grey', glyph: '+0' },
+      'left end': { label: 'Ends with reward 0', colour: 'grey', glyph: '0' },
       'right end': { label: 'Ends with reward 1', colour: 'green', glyph: '+1' },
     },
     marks: Array.from({ length: states }, (_, state) => ({

@@ -84,9 +84,9 @@ const RULES = {
   select: { when: 'The favourite has the highest bound', action: 'Take the option with the best estimate.' },
   explore: { when: 'An uncertain option has the highest bound', action: 'Try it: it might be better.' },
   update: { when: 'The reward arrives', action: 'Add it to the option’s estimate.' },
-  send: { when: 'After each try', action: 'Send your estimates to your neighbours.' },
+  send: { when: 'After each try', action: 'Send your counts and rewards to your neighbours.' },
   average: {
-    when: 'Estimates have arrived',
+    when: 'Theirs have arrived',
     action: 'Average them with your own, so their tries count as yours.',
   },
 } satisfies RlRules;

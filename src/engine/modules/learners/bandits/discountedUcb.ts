@@ -202,7 +202,7 @@ export const discountedUcb = defineRlLearner<typeof params, Memory>({
           cells: counts.map((count) => numberCell(count)),
         },
         {
-          label: 'Recent mean',
+          label: isWindow ? 'Mean in window' : 'Discounted mean',
           cells: counts.map((count, arm) =>
             count > MIN_WEIGHT ? numberCell(memory.sum[row + arm] / count) : textCell('untried'),
           ),

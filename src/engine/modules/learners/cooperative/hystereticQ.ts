@@ -2,7 +2,7 @@ import { number } from '../../../contract/params.ts';
 import type { MatrixScene, SceneStyle } from '../../../contract/scene.ts';
 import { changeCell } from '../games/cells.ts';
 import { showCoordination } from '../games/demos.ts';
-import { addSample, createRunningMean, meanMetric, type RunningMean } from '../games/runningMean.ts';
+import { addSample, createMean, meanMetric, type RunningMean } from '../shared/runningMean.ts';
 import { maxValue } from '../shared/actionSelection.ts';
 import { rlParams, sharingParam } from '../shared/params.ts';
 import { createQTable, learningRateAt, qRow, qTableHooks, qTableParams, tables } from '../shared/qTable.ts';
@@ -22,7 +22,7 @@ import {
 const params = {
   ...qTableParams,
   beta: number({
-    label: 'Negative learning rate β',
+    label: 'Downward learning rate β',
     help: 'Learning rate for negative TD errors. Setting it below α tolerates teammates’ exploration.',
     default: 0.01,
     min: 0,
@@ -81,7 +81,7 @@ export const hystereticQ = defineRlLearner<typeof params, Memory>({
     }),
   ],
   *init(context) {
-    return { ...(yield* createQTable(context)), trace: [], optimism: createRunningMean() };
+    return { ...(yield* createQTable(context)), trace: [], optimism: createMean() };
   },
   update(table, context, agent, { state, action, reward, next, terminal }) {
     const { values } = context;
@@ -126,7 +126,7 @@ function updatesScene(trace: readonly TracedUpdate[]): MatrixScene {
     { label: 'Bad', update: sorted.find((update) => surprise(update) < 0) },
   ];
   return workingsScene({
-    label: 'Agent 0’s largest recent surprises',
+    label: 'Agent 0’s largest surprises',
     caption: 'good ones are learned at rate α, bad ones at β',
     columns: ['Expected', 'Outcome', 'Learning rate', 'Change in value'],
     rows: extremes.map(({ label, update }) => {

@@ -2,7 +2,7 @@ import { filled } from '../../../contract/resumable.ts';
 import type { SceneStyle } from '../../../contract/scene.ts';
 import { formatShare } from '../games/cells.ts';
 import { showCoordination } from '../games/demos.ts';
-import { addSample, createRunningMean, meanMetric, type RunningMean } from '../games/runningMean.ts';
+import { addSample, createMean, meanMetric, type RunningMean } from '../shared/runningMean.ts';
 import type { Context } from '../shared/algorithm.ts';
 import {
   actionProbabilities,
@@ -113,7 +113,7 @@ export const jointAction = defineRlLearner<typeof params, JointActionMemory>({
       explorationRate: scheduledExploration(values, 0),
       expected: new Float64Array(actions),
       probabilities: new Float64Array(actions),
-      prediction: createRunningMean(),
+      prediction: createMean(),
     };
   },
   beforeStep(memory, { values, time }) {

@@ -4,7 +4,7 @@ import type { SceneStyle } from '../../../contract/scene.ts';
 import { exp } from '../../../math/index.ts';
 import { formatShare } from '../games/cells.ts';
 import { showCoordination } from '../games/demos.ts';
-import { addSample, createRunningMean, meanMetric, type RunningMean } from '../games/runningMean.ts';
+import { addSample, createMean, meanMetric, type RunningMean } from '../shared/runningMean.ts';
 import { epsilonGreedyProbabilities, maxValue, sampleIndex, softmax } from '../shared/actionSelection.ts';
 import type { Context } from '../shared/algorithm.ts';
 import { actionProbabilities, agentExploration } from '../shared/exploration.ts';
@@ -201,7 +201,7 @@ export const lenientQ = defineRlLearner<typeof params, LenientQMemory>({
     return {
       ...table,
       trace: [],
-      leniency: createRunningMean(),
+      leniency: createMean(),
       temperatures: yield* filled(new Float64Array(table.q.length), warmth),
       tried: yield* filled(new Uint8Array(table.q.length), Number(untried === 'value')),
     };

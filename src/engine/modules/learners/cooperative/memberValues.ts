@@ -2,7 +2,7 @@
 import type { Host } from '../../../contract/host.ts';
 import type { Play } from '../../../contract/play.ts';
 import type { MatrixScene, PlotPosition, PlotScene, Scene } from '../../../contract/scene.ts';
-import { meanMetric } from '../games/runningMean.ts';
+import { meanMetric } from '../shared/runningMean.ts';
 import { maxValue } from '../shared/actionSelection.ts';
 import { qRow, type QTable } from '../shared/qTable.ts';
 import {

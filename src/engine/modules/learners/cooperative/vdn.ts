@@ -1,5 +1,5 @@
 import { showTwoStepGame } from '../games/demos.ts';
-import { addSample, createRunningMean, type RunningMean } from '../games/runningMean.ts';
+import { addSample, createMean, type RunningMean } from '../shared/runningMean.ts';
 import { maxValue } from '../shared/actionSelection.ts';
 import { rlParams, shareEvery, sharingParam } from '../shared/params.ts';
 import { tabulateJointActions } from '../shared/policyView.ts';
@@ -56,7 +56,7 @@ export const vdn = defineRlLearner<typeof params, QTable & { teamError: RunningM
   },
   metrics: [teamErrorMetric],
   *init(context) {
-    return { ...(yield* createQTable(context)), teamError: createRunningMean() };
+    return { ...(yield* createQTable(context)), teamError: createMean() };
   },
   updateJoint(table, context, { state, action, reward, next }, checkValue) {
     const { play, values, frozen } = context;

@@ -24,7 +24,7 @@ export const showStrategies = (values: Values, view: View): Setting =>
 
 /** A game with a common payoff, in which pairs must find the best joint action. */
 export const showCoordination = (game: string, view: View): Setting =>
-  showScene(64, { id: 'matrix-game', game }, { window: 20, smoothing: 8, ...view });
+  showScene(64, { id: 'matrix-game', game }, { window: 20, ...view });
 
 /** There is one pair, so that the table of learned team values is made from the values shown under it. */
 export const showTwoStepGame = (view: Omit<View, 'charts'>): Setting =>

@@ -151,7 +151,7 @@ export const gradientPlay = defineRlLearner<typeof params, GradientPlayMemory>({
     return workingsScene({
       label: 'Gradient',
       caption: 'each shifts towards what pays more against the other’s strategy',
-      columns: [...names.map((name) => `${name} pays`), `Shift to ${names[0]}`],
+      columns: [...names.map((name) => `${name} pays`), `Gradient for ${names[0]}`],
       rows: [shown, partner].map((agent) => {
         const payoffs = payoffsAgainstPartner(memory, play, agent);
         const cells = Array.from(payoffs, (payoff) => numberCell(payoff));

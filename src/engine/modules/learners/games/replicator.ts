@@ -58,10 +58,7 @@ export const replicator = defineRlLearner<typeof params, ReplicatorMemory>({
     tagline: 'Strategies that earn more than average spread',
     values: {
       population: 'one',
-      start: [
-        [0.85, 0.1, 0.05],
-        [0.1, 0.45, 0.45],
-      ],
+      start: [[0.85, 0.1, 0.05]],
       roundSeconds: 0.05,
       substeps: 2,
     },
@@ -78,7 +75,7 @@ export const replicator = defineRlLearner<typeof params, ReplicatorMemory>({
         actions: 'Rock, Paper, Scissors',
       },
       {
-        charts: ['learner.fitness', 'environment.firstAction'],
+        charts: ['learner.fitness', 'environment.exploitability'],
         controls: ['environment.game', 'learner.population', 'agents'],
         scaling: { measure: 'payoff' },
         pace: 4,

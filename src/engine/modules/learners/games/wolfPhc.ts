@@ -7,7 +7,7 @@ import { rowIndex } from '../shared/tableLayout.ts';
 import { agentDiscount, agentLearningRate } from '../shared/traits.ts';
 import { actionNames, numberCell, textCell, workingsScene } from '../shared/workings.ts';
 import { BIASED_PENNIES, showStrategies } from './demos.ts';
-import { addSample, createRunningMean, meanMetric, type RunningMean } from './runningMean.ts';
+import { addSample, createMean, meanMetric, type RunningMean } from '../shared/runningMean.ts';
 import { climbScene, recordClimb, type Stretch } from './wolfClimb.ts';
 
 const params = {
@@ -22,21 +22,23 @@ const params = {
   }),
   gamma: discountParam,
   winning: number({
-    label: 'Policy step when winning',
+    label: 'Step when winning',
     help: 'Step size while the policy outperforms the agent’s average policy.',
     default: 0.0025,
     min: 0,
     max: 1,
-    step: 0.0005,
+    step: 0.0001,
+    scale: 'log',
     live: true,
   }),
   losing: number({
-    label: 'Policy step when losing',
+    label: 'Step when losing',
     help: 'Step size while the policy does no better than the average policy. It should exceed the winning step.',
     default: 0.01,
     min: 0,
     max: 1,
-    step: 0.0005,
+    step: 0.0001,
+    scale: 'log',
     live: true,
   }),
   epsilon: number({
@@ -80,7 +82,7 @@ export const wolfPhc = defineRlLearner<typeof params, WolfPhcMemory>({
   id: 'wolf-phc',
   label: 'WoLF-PHC',
   summary:
-    'Win or Learn Fast: policy hill-climbing that adapts slowly when winning and quickly when losing, so it converges where other learners cycle.',
+    'Win or Learn Fast: policy hill-climbing that adapts slowly when winning and quickly when losing, which damps cycles around an equilibrium.',
   words: 'win or learn fast, policy hill-climbing, mixed strategy, game theory, MARL',
   source: 'Bowling & Veloso, Artificial Intelligence 136, 2002, table 4 (WoLF-PHC).',
   demo: {
@@ -126,7 +128,7 @@ export const wolfPhc = defineRlLearner<typeof params, WolfPhcMemory>({
       average: yield* filled(new Float64Array(size), 1 / actions),
       visits: new Float64Array(host.n * states),
       probabilities: new Float64Array(actions),
-      losingSteps: createRunningMean(),
+      losingSteps: createMean(),
       climb: [],
     };
   },

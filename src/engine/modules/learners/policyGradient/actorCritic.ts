@@ -21,8 +21,8 @@ import { defineRlLearner } from '../shared/rlLearner.ts';
 import { addSample, createMean, type RunningMean, tdErrorMetric } from '../shared/runningMean.ts';
 import { clearAgentRows, rowIndex } from '../shared/tableLayout.ts';
 import { agentDiscount, agentLearningRate } from '../shared/traits.ts';
-import { actionNames, formatValue, workingsScene } from '../shared/workings.ts';
-import { formatSigned, styleOfChange } from './policyChange.ts';
+import { actionNames, formatSigned, formatValue, workingsScene } from '../shared/workings.ts';
+import { styleOfChange } from './policyChange.ts';
 import { softmaxScore } from './reinforce.ts';
 
 const params = {

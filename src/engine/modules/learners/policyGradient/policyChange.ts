@@ -2,7 +2,7 @@
 import type { Play } from '../../../contract/play.ts';
 import type { MatrixCell, MatrixScene, SceneStyle } from '../../../contract/scene.ts';
 import { percentCell } from '../shared/latestUpdate.ts';
-import { actionNames, formatValue, textCell, workingsScene } from '../shared/workings.ts';
+import { actionNames, formatSigned, formatValue, textCell, workingsScene } from '../shared/workings.ts';
 
 /** A table shows the start of an episode, up to this many steps. */
 export const MAX_STEPS_SHOWN = 8;
@@ -13,9 +13,6 @@ const UNCHANGED: SceneStyle = { label: '', colour: 'grey', pale: true };
 
 export const styleOfChange = (advantage: number): SceneStyle =>
   advantage === 0 ? UNCHANGED : advantage > 0 ? BETTER : WORSE;
-
-export const formatSigned = (value: number, digits?: number): string =>
-  (value > 0 ? '+' : '') + formatValue(value, digits);
 
 /** REINFORCE's update from one episode. */
 export interface EpisodeUpdate {
@@ -37,7 +34,7 @@ export function episodeScene(play: Play, agent: number, update: EpisodeUpdate): 
   const [from, to] = [before, after].map((probability) => percentCell(probability).text);
   return workingsScene({
     label: `Agent ${agent}’s last episode`,
-    caption: `${length} ${length === 1 ? 'step' : 'steps'}${length > steps.length ? ` (${steps.length} shown)` : ''}, which moved ${names[steps[0].action]} from ${from} to ${to}`,
+    caption: `${length} ${length === 1 ? 'step' : 'steps'}${length > steps.length ? ` (${steps.length} shown)` : ''}, after which the chance of ${names[steps[0].action]} went from ${from} to ${to}`,
     columns,
     rows: [
       {

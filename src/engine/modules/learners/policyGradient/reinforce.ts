@@ -165,7 +165,7 @@ export const reinforce = defineRlLearner<typeof params, ReinforceMemory>({
     update: { when: 'After a step', action: 'Remember the action and the reward.' },
     finalUpdate: {
       when: 'The episode ends',
-      action: 'Make each action more likely in proportion to the return that followed it.',
+      action: 'Shift each action’s probability in proportion to its return, less any baseline.',
     },
   },
   *init({ play, host, values }) {

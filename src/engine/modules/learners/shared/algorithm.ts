@@ -95,6 +95,8 @@ export interface RlAlgorithm<P extends RlParams & Params, M, C = Context<ValuesO
   beforeStep?(memory: M, context: C): void | Resumable;
   /** Must not explore if the agent is `exploiting`. */
   selectAction(memory: M, context: C, agent: number, state: number): number;
+  /** Whether the action just selected was exploratory, where the present `actionValues` would mislead. */
+  hasExplored?(memory: M, context: C, agent: number): boolean | undefined;
   /** Learns from the agent's own transition. */
   update?(memory: M, context: C, agent: number, step: Transition): number;
   /** Learns from the transitions of all agents, for centralized training with decentralized execution. */

@@ -20,7 +20,10 @@ export function reportSelection<P extends RlParams & Params, M>(
 ): void {
   const { select, explore } = algorithm.rules;
   if (explore) algorithm.actionValues?.(memory, context, agent, state, scratch);
-  const isExploring = explore && scratch[context.actions[agent]] < maxValue(scratch, 0, scratch.length);
+  const isExploring =
+    explore &&
+    (algorithm.hasExplored?.(memory, context, agent) ??
+      scratch[context.actions[agent]] < maxValue(scratch, 0, scratch.length));
   context.host.log?.followed(agent, isExploring ? explore : select);
 }
 

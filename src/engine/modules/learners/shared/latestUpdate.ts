@@ -74,10 +74,16 @@ export const percentCell = (probability: number, style?: SceneStyle): MatrixCell
 /** A reward without trailing zeros: "−1". */
 export const formatReward = (reward: number): string => String(Number(reward.toFixed(2))).replace('-', '−');
 
-/** "−1 + 0.95 × −4.86", or the reward alone after a terminal step. */
+/** A factor of a product, in brackets if it is negative. */
+export const formatFactor = (value: number): string => formatValue(value).replace(/^−.*/, '($&)');
+
+/** "−1 + 0.95 × (−4.86)", or the reward alone after a terminal step. */
 export const formatTarget = ({ reward, discount, nextValue, terminal }: Update): string =>
-  formatReward(reward) + (terminal ? '' : ` + ${formatReward(discount)} × ${formatValue(nextValue)}`);
+  formatReward(reward) + (terminal ? '' : ` + ${formatReward(discount)} × ${formatFactor(nextValue)}`);
+
+export const describeChange = (play: Play, action: number, before: number, after: number): string =>
+  `Q(${actionNames(play)[action]}) goes from ${formatValue(before)} to ${formatValue(after)}`;
 
 export const describeUpdate = (play: Play, update: Update): string =>
-  `${actionNames(play)[update.action]}: ${formatValue(update.before)} → ${formatValue(update.after)}, ` +
-  `towards ${update.terminal ? 'the final reward ' : ''}${formatTarget(update)}`;
+  `${describeChange(play, update.action, update.before, update.after)}, ` +
+  `towards ${update.terminal ? 'the final reward' : 'reward + γ × next Q ='} ${formatTarget(update)}`;

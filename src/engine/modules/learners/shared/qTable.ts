@@ -142,6 +142,11 @@ export const qTableHooks = {
       table.probabilities,
     );
   },
+  /** At ε = 1, even the best action is taken by chance. */
+  hasExplored(table: QTable, context: Context<QTableValues>, agent: number): true | undefined {
+    const rate = agentExploration(table.explorationRate, context, agent);
+    return (context.values.exploration === 'epsilon' && rate === 1) || undefined;
+  },
   policy(
     table: QTable,
     context: Context<QTableValues>,

@@ -20,7 +20,7 @@ export const SHARING_RULES = {
 /** The rules of choosing from action values, for algorithms that explore at random. */
 export const GREEDY_RULES = {
   select: { when: 'Exploiting', action: 'Take the action with the highest value.' },
-  explore: { when: 'Exploring', action: 'By chance, try an action that looks worse.' },
+  explore: { when: 'Exploring', action: 'Try an action at random.' },
 } satisfies Partial<RlRules>;
 
 /** The rules of Q-learning. Its variants replace the updates. */

@@ -25,7 +25,7 @@ export const meanMetric = <Id extends string>(
 
 export const tdErrorMetric = meanMetric({
   id: 'tdError',
-  label: 'Mean TD error',
+  label: 'Absolute TD error',
   unit: '',
   help: 'Absolute difference between an update’s target and the estimate that it corrects, averaged over all updates.',
 });

@@ -17,6 +17,9 @@ export const textCell = (text: string, style = PLAIN): MatrixCell => ({ text, st
 export const formatValue = (value: number, digits = 2): string =>
   Number(value.toFixed(digits)).toFixed(digits).replace('-', '−');
 
+export const formatSigned = (value: number, digits = 2): string =>
+  (Number(value.toFixed(digits)) > 0 ? '+' : '') + formatValue(value, digits);
+
 export const actionNames = (play: Play): readonly string[] =>
   play.actionNames?.() ?? Array.from({ length: play.actionCount() }, (_, action) => `Action ${action + 1}`);
 

@@ -59,17 +59,28 @@ export function backUp(
   const target = step.reward + discount * nextValue;
   addSample(table.tdError, Math.abs(target - before));
   const after = updateQ(table, context.values, index, target, agent);
-  if (table.keepsBackups && isRecorded(context, agent))
-    recordBackup(table, agent, { ...step, discount, nextValue, before, after }, nextAction);
+  if (table.keepsBackups) recordBackup(table, context, agent, step, before, nextValue, nextAction);
   return after;
 }
 
-function recordBackup(table: BackupTable, agent: number, update: Update, nextAction: number): void {
-  const { state, action, next, terminal, before } = update;
+/** Kept out of `backUp`, which must stay small enough to be inlined. */
+function recordBackup(
+  table: BackupTable,
+  context: Context<QTableValues>,
+  agent: number,
+  step: Transition,
+  before: number,
+  nextValue: number,
+  nextAction: number,
+): void {
+  if (!isRecorded(context, agent)) return;
+  const { state, action, next, terminal } = step;
   const nextValues = terminal ? [] : readRow(table, table.q, qRow(table, agent, next));
   // A step that stays in its state has just changed one of them.
   if (next === state) nextValues[action] = before;
-  table.backups[agent] = { ...update, nextAction, nextValues };
+  const discount = agentDiscount(context, agent, context.values.gamma);
+  const after = table.q[qRow(table, agent, state) + action];
+  table.backups[agent] = { ...step, discount, nextValue, before, after, nextAction, nextValues };
 }
 
 /** Marks the updated action, and the next action that gave it its target. */
@@ -89,18 +100,17 @@ export function backupScene(
   table: BackupTable,
   { play }: Context<unknown>,
   agent: number,
-  label: string,
   listNextCells: (backup: Backup) => MatrixRow['cells'],
 ): MatrixScene | null {
   const backup = table.backups[agent];
   if (!backup || !fitsTable(table.actions) || table.states < 2) return null;
   const lastValues = readRow(table, table.q, qRow(table, agent, backup.state));
   return workingsScene({
-    label,
+    label: 'Latest update',
     caption: describeUpdate(play, backup),
     columns: actionNames(play),
     rows: [
-      { label: 'Q in last state', cells: valueCells(lastValues, backup.action, UPDATED) },
+      { label: 'Q in state just left', cells: valueCells(lastValues, backup.action, UPDATED) },
       {
         label: 'Q in next state',
         cells: backup.terminal ? blankCells(table.actions) : listNextCells(backup),

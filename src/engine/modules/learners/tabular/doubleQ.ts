@@ -131,7 +131,7 @@ export const doubleQ = defineRlLearner<typeof params, Memory>({
     const { updatesFirst, pickedFrom, nextValues, nextAction, terminal } = backup;
     const cells = [valueCells(pickedFrom, nextAction, PICKED), valueCells(nextValues, nextAction, VALUED)];
     return workingsScene({
-      label: `Update of table ${updatesFirst ? 1 : 2}`,
+      label: `Table ${updatesFirst ? 1 : 2}`,
       caption: describeUpdate(play, backup),
       columns: actionNames(play),
       rows: (updatesFirst ? cells : cells.toReversed()).map((row, table) => ({

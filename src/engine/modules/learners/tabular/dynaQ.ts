@@ -18,6 +18,7 @@ import { defineRlLearner } from '../shared/rlLearner.ts';
 import { GREEDY_RULES } from '../shared/rules.ts';
 import { locateEntry, rowIndex } from '../shared/tableLayout.ts';
 import { agentDiscount } from '../shared/traits.ts';
+import { formatSigned } from '../shared/workings.ts';
 
 const params = {
   ...qTableParams,
@@ -46,7 +47,7 @@ const UNTRIED = -2;
 const TERMINAL = -1;
 
 const REAL: SceneStyle = { label: 'Real step', colour: 'ochre' };
-const REPLAYED: SceneStyle = { label: 'Replayed from the model', colour: 'cyan' };
+const REPLAYED: SceneStyle = { label: 'Replayed, with any change in Q', colour: 'cyan' };
 
 interface Memory extends QTable {
   /** The model, laid out like `q`: the latest next state (or TERMINAL or UNTRIED), reward and time. */
@@ -55,8 +56,8 @@ interface Memory extends QTable {
   lastTriedAt: Float64Array;
   /** The indices of each agent's model entries, in order of insertion. Planning samples from these. */
   modelEntries: number[][];
-  /** The entries of each recorded agent's latest step: the real one, then those that it replayed. */
-  latestEntries: (number[] | undefined)[];
+  /** The entry of each recorded agent's latest step, and what its replays added to each entry. */
+  latest: ({ real: number; changes: Map<number, number>; replays: number } | undefined)[];
 }
 
 /**
@@ -79,7 +80,7 @@ export const dynaQ = defineRlLearner<typeof params, Memory>({
       controls: ['learner.planning', 'learner.alpha', 'learner.epsilon'],
       charts: ['environment.routed', 'learner.modelSize'],
       pace: 10,
-      start: 240,
+      start: 260,
       duration: 800,
       scaling: {
         measure: 'steps-to-route',
@@ -103,7 +104,7 @@ export const dynaQ = defineRlLearner<typeof params, Memory>({
   metrics: [
     {
       id: 'modelSize',
-      label: 'Steps in the model',
+      label: 'Moves remembered',
       unit: '',
       help: 'State–action pairs that an agent’s model holds and planning can replay, averaged over agents.',
       read: ({ modelEntries }) =>
@@ -119,7 +120,7 @@ export const dynaQ = defineRlLearner<typeof params, Memory>({
       modelReward: new Float64Array(size),
       lastTriedAt: new Float64Array(size),
       modelEntries: Array.from({ length: context.host.n }, () => []),
-      latestEntries: [],
+      latest: [],
     };
   },
   beforeStep: qTableHooks.beforeStep,
@@ -130,15 +131,16 @@ export const dynaQ = defineRlLearner<typeof params, Memory>({
     const newValue = updateFromModel(memory, context, agent, index, 0);
     const chance = context.host.chance.at(agent);
     const modelEntries = memory.modelEntries[agent];
-    const recorded = isRecorded(context, agent) ? [index] : null;
+    const changes = isRecorded(context, agent) ? new Map<number, number>() : null;
     for (let k = 0; k < context.values.planning; k++) {
       const entry = modelEntries[chance.below(modelEntries.length)];
       const kappa = context.values.curiosity;
       const bonus = kappa > 0 ? kappa * Math.sqrt(context.time - memory.lastTriedAt[entry]) : 0;
-      updateFromModel(memory, context, agent, entry, bonus);
-      recorded?.push(entry);
+      const before = memory.q[entry];
+      const after = updateFromModel(memory, context, agent, entry, bonus);
+      changes?.set(entry, (changes.get(entry) ?? 0) + after - before);
     }
-    if (recorded) memory.latestEntries[agent] = recorded;
+    if (changes) memory.latest[agent] = { real: index, changes, replays: context.values.planning };
     return newValue;
   },
   updateFromPeer: (memory, context, agent, step) =>
@@ -146,13 +148,23 @@ export const dynaQ = defineRlLearner<typeof params, Memory>({
   policy: qTableHooks.policy,
   actionValues: qTableHooks.actionValues,
   annotateGrid(memory, _context, agent) {
-    const entries = memory.latestEntries[agent];
-    if (!entries) return null;
-    const [real, ...replayed] = entries;
-    const mark = (index: number, style: SceneStyle) => markAction(...locateEntry(memory, index), style);
+    const latest = memory.latest[agent];
+    if (!latest) return null;
+    const [realState, realAction] = locateEntry(memory, latest.real);
+    const labelled = new Set([realState]);
+    // A state has room for one number, that of its largest change.
+    const replayed = [...latest.changes]
+      .sort((a, b) => Math.abs(b[1]) - Math.abs(a[1]))
+      .flatMap(([index, change]) => {
+        const [state, action] = locateEntry(memory, index);
+        const text = formatSigned(change);
+        const extra = labelled.has(state) || text === formatSigned(0) ? {} : { text };
+        labelled.add(state);
+        return markAction(state, action, REPLAYED, extra);
+      });
     return {
-      marks: [...[...new Set(replayed)].flatMap((index) => mark(index, REPLAYED)), ...mark(real, REAL)],
-      caption: `1 real step, then ${replayed.length} replayed from the model`,
+      marks: [...replayed, ...markAction(realState, realAction, REAL)],
+      caption: `1 real step, then ${latest.replays} replayed from the model`,
     };
   },
   reset(memory, context, agent) {

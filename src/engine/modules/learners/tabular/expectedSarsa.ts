@@ -80,13 +80,13 @@ export const expectedSarsa = defineRlLearner<typeof params, Memory>({
     const { terminal, nextValues, nextValue } = backup;
     const blank = blankCells(actions + 1);
     return workingsScene({
-      label: 'Update from the expected value',
+      label: 'Latest update',
       caption: describeUpdate(play, backup),
       columns: [...actionNames(play), 'Expected'],
       rows: [
         {
           label: 'Probability',
-          cells: terminal ? blank : [...nextProbabilities[agent], 1].map((p) => percentCell(p)),
+          cells: terminal ? blank : [...Array.from(nextProbabilities[agent], (p) => percentCell(p)), null],
         },
         {
           label: 'Q in next state',

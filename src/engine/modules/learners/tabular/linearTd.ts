@@ -1,4 +1,5 @@
 import { choice } from '../../../contract/params.ts';
+import { maxValue } from '../shared/actionSelection.ts';
 import type { Context, Transition } from '../shared/algorithm.ts';
 import { showScene } from '../shared/demos.ts';
 import {
@@ -24,6 +25,7 @@ import { defineRlLearner } from '../shared/rlLearner.ts';
 import { GREEDY_RULES } from '../shared/rules.ts';
 import { agentDiscount } from '../shared/traits.ts';
 import { numberCell, workingsScene } from '../shared/workings.ts';
+import { createSelections } from './onPolicy.ts';
 
 const { alpha, gamma, firstValue: _unused, stepSize, ...otherParams } = qTableParams;
 const params = {
@@ -68,6 +70,8 @@ export interface LinearTdMemory {
   weights: Float64Array;
   /** A′, which SARSA selected during the last update, or -1. */
   nextAction: Int32Array;
+  /** 1 if an agent's latest selection was not greedy at the time. Kept only in recorded runs. */
+  explored: Uint8Array;
   learningRates: Float64Array;
   explorationRate: number;
   active: ActiveFeatures;
@@ -100,7 +104,7 @@ function sampleFromPolicy(
 ): number {
   const actionValues = computeActionValues(memory, context, agent, state);
   const explorationRate = agentExploration(memory.explorationRate, context, agent);
-  return sampleAction(
+  const action = sampleAction(
     context.values,
     explorationRate,
     actionValues,
@@ -109,6 +113,9 @@ function sampleFromPolicy(
     context.host.chance.at(agent),
     memory.probabilities,
   );
+  if (context.host.log)
+    memory.explored[agent] = Number(actionValues[action] < maxValue(actionValues, 0, memory.actions));
+  return action;
 }
 
 /**
@@ -176,7 +183,7 @@ export const linearTd = defineRlLearner<typeof params, LinearTdMemory>({
       actions,
       features,
       weights: new Float64Array(host.n * features * actions),
-      nextAction: new Int32Array(host.n).fill(-1),
+      ...createSelections(host.n),
       learningRates,
       explorationRate: scheduledExploration(values, 0),
       active: createFeatureBuffer(play),
@@ -194,6 +201,7 @@ export const linearTd = defineRlLearner<typeof params, LinearTdMemory>({
     memory.nextAction[agent] = -1;
     return nextAction >= 0 ? nextAction : sampleFromPolicy(memory, context, agent, state);
   },
+  hasExplored: ({ explored }, _context, agent) => explored[agent] === 1,
   update(memory, context, agent, step) {
     const isSampled = context.values.target === 'sarsa' && !step.terminal;
     const nextAction = isSampled ? sampleFromPolicy(memory, context, agent, step.next) : -1;
@@ -222,9 +230,9 @@ export const linearTd = defineRlLearner<typeof params, LinearTdMemory>({
     if (!update || update.weights.length > MAX_FEATURES_SHOWN) return null;
     const { weights, after } = update;
     return workingsScene({
-      label: 'Weights of the active features',
+      label: 'Active weights',
       caption: describeUpdate(play, update),
-      columns: [...weights.map((_, k) => `w${k + 1}`), 'Sum'],
+      columns: [...weights.map((_, k) => `w${k + 1}`), 'Sum: Q'],
       rows: [{ label: '', cells: [...weights.map((weight) => numberCell(weight)), numberCell(after, true)] }],
     });
   },

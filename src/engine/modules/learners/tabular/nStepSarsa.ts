@@ -6,7 +6,6 @@ import { rlParams } from '../shared/params.ts';
 import {
   createQTable,
   qRow,
-  type QTable,
   qTableHooks,
   qTableParams,
   type QTableValues,
@@ -19,6 +18,7 @@ import { addSample, createMean, meanMetric, type RunningMean } from '../shared/r
 import { locateEntry } from '../shared/tableLayout.ts';
 import { agentDiscount } from '../shared/traits.ts';
 import { markWindow, type StepWindow, windowScene } from './nStepWindow.ts';
+import { createSelections, hasExplored, type OnPolicyTable, selectOnPolicy } from './onPolicy.ts';
 
 const params = {
   ...qTableParams,
@@ -35,9 +35,7 @@ const params = {
   ...rlParams,
 };
 
-interface Memory extends QTable {
-  /** A′, which was selected during the last update, or -1. */
-  nextAction: Int32Array;
+interface Memory extends OnPolicyTable {
   /** A ring buffer of each agent's last n steps: their indices in `q` and their rewards. */
   qIndices: Int32Array;
   rewards: Float64Array;
@@ -106,7 +104,7 @@ export const nStepSarsa = defineRlLearner<typeof params, Memory>({
     const bufferSize = host.n * values.stepsBack;
     return {
       ...(yield* createQTable(context)),
-      nextAction: new Int32Array(host.n).fill(-1),
+      ...createSelections(host.n),
       qIndices: new Int32Array(bufferSize),
       rewards: new Float64Array(bufferSize),
       buffered: new Int32Array(host.n),
@@ -121,13 +119,14 @@ export const nStepSarsa = defineRlLearner<typeof params, Memory>({
     memory.nextAction[agent] = -1;
     // No pending action means that a new trajectory starts here.
     if (nextAction < 0) memory.buffered[agent] = 0;
-    return nextAction >= 0 ? nextAction : qTableHooks.selectAction(memory, context, agent, state);
+    return nextAction >= 0 ? nextAction : selectOnPolicy(memory, context, agent, state);
   },
+  hasExplored,
   update(memory, context, agent, step) {
     bufferStep(memory, context.values.stepsBack, agent, step);
     const window = isRecorded(context, agent) ? recordWindow(memory, context, agent) : null;
     if (step.terminal) return flushBuffer(memory, context, agent, 0);
-    const nextAction = qTableHooks.selectAction(memory, context, agent, step.next);
+    const nextAction = selectOnPolicy(memory, context, agent, step.next);
     const futureValue = memory.q[qRow(memory, agent, step.next) + nextAction];
     if (window) window.next = { state: step.next, action: nextAction, value: futureValue };
     // After a truncation, the shorter returns all bootstrap from the last state.

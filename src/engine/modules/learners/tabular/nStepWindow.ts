@@ -1,8 +1,8 @@
 /** Pictures of the steps whose rewards n-step SARSA sums into a return. */
 import type { Play } from '../../../contract/play.ts';
 import type { GridAnnotation, MatrixCell, MatrixScene, SceneStyle } from '../../../contract/scene.ts';
-import { formatReward, markAction, sourceStyle, UPDATED } from '../shared/latestUpdate.ts';
-import { actionNames, formatValue, numberCell, textCell, workingsScene } from '../shared/workings.ts';
+import { describeChange, formatReward, markAction, sourceStyle, UPDATED } from '../shared/latestUpdate.ts';
+import { formatValue, numberCell, textCell, workingsScene } from '../shared/workings.ts';
 
 const MAX_STEPS_SHOWN = 6;
 
@@ -26,10 +26,10 @@ export function markWindow(window: StepWindow): GridAnnotation {
   const { steps, next, update } = window;
   const marks = steps.flatMap(({ state, action }, k) => {
     const visits = steps.flatMap((step, index) => (step.state === state ? index + 1 : []));
-    // Where the path crosses itself, a state has the look of its oldest step.
-    if (visits[0] !== k + 1) return [];
     const text = visits.length > 2 ? `${visits[0]}, …` : visits.join(', ');
-    return markAction(state, action, styleOfStep(window, k), { text });
+    const [highlight, arrow] = markAction(state, action, styleOfStep(window, k), { text });
+    // Where the path crosses itself, a state has the look of its oldest step.
+    return visits[0] === k + 1 ? [highlight, arrow] : [arrow];
   });
   const isBootstrapShown = next && update && steps.every(({ state }) => state !== next.state);
   return {
@@ -50,19 +50,19 @@ export function windowScene(play: Play, n: number, window: StepWindow): MatrixSc
   return workingsScene({
     label: `The ${n}-step return`,
     caption: update
-      ? `${actionNames(play)[steps[0].action]} in step 1: ${formatValue(update.before)} → ${formatValue(update.after)}, towards the weighted sum ${formatValue(update.target)}`
+      ? `step 1’s ${describeChange(play, steps[0].action, update.before, update.after)}, towards the discounted sum ${formatValue(update.target)}`
       : `step 1 is updated once step ${n} has its reward`,
     columns: [...shown.map((k) => `Step ${k + 1}`), ...(n > shown.length ? [''] : []), 'Next Q'],
     rows: [
       {
-        label: 'Reward',
+        label: 'Reward or Q',
         cells: listCells(
           (k) => textCell(formatReward(steps[k].reward), styleOfStep(window, k)),
           next && textCell(formatValue(next.value), BOOTSTRAPPED),
         ),
       },
       {
-        label: 'Weight',
+        label: 'Discount',
         cells: listCells((k) => numberCell(weights[k]), next && numberCell(weights[steps.length])),
       },
     ],

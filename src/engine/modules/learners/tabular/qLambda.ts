@@ -1,15 +1,14 @@
 import { number } from '../../../contract/params.ts';
-import type { SceneStyle } from '../../../contract/scene.ts';
 import { maxValue } from '../shared/actionSelection.ts';
-import { MAZE, showMaze } from '../shared/demos.ts';
-import { isRecorded, markAction } from '../shared/latestUpdate.ts';
+import { showMaze, STEP_COST_MAZE } from '../shared/demos.ts';
+import { isRecorded } from '../shared/latestUpdate.ts';
 import { rlParams } from '../shared/params.ts';
 import { createQTable, learningRateAt, type QTable, qTableHooks, qTableParams } from '../shared/qTable.ts';
 import { defineRlLearner } from '../shared/rlLearner.ts';
 import { GREEDY_RULES } from '../shared/rules.ts';
 import { clearAgentRows, locateEntry, rowIndex } from '../shared/tableLayout.ts';
 import { agentDiscount } from '../shared/traits.ts';
-import { formatValue } from '../shared/workings.ts';
+import { markTrace, traceScene, type TraceUpdate } from './traceUpdate.ts';
 
 const params = {
   ...qTableParams,
@@ -28,19 +27,6 @@ const params = {
 
 /** Smaller traces are set to 0, which keeps the list of active traces short. */
 const MIN_TRACE = 1e-4;
-/** A smaller one would be written as 0.00. */
-const MIN_TRACE_SHOWN = 0.005;
-
-const TRACE: SceneStyle = { label: 'Eligibility trace', colour: 'ochre' };
-const CUT: SceneStyle = { label: 'Exploring cut the trace', colour: 'cyan' };
-
-interface TraceUpdate {
-  /** The entries that the TD error reached, each with its eligibility at the time. */
-  applied: [index: number, trace: number][];
-  /** The state in which exploring last cut the trace in this episode, or -1. */
-  cutAt: number;
-  done: boolean;
-}
 
 interface Memory extends QTable {
   /** Eligibility traces, laid out like `q`. */
@@ -66,11 +52,11 @@ export const qLambda = defineRlLearner<typeof params, Memory>({
     topic: 'values',
     tagline: 'Credit a reward to a fading trace of earlier steps',
     values: { alpha: 0.5 },
-    ...showMaze(MAZE, {
+    ...showMaze(STEP_COST_MAZE, {
       controls: ['learner.lambda', 'learner.alpha', 'learner.epsilon'],
-      charts: ['environment.routed', 'learner.traceLength'],
+      charts: ['environment.steps', 'learner.traceLength'],
       pace: 8,
-      start: 480,
+      start: 580,
       duration: 900,
       scaling: {
         measure: 'steps-to-route',
@@ -86,9 +72,10 @@ export const qLambda = defineRlLearner<typeof params, Memory>({
   params,
   rules: {
     ...GREEDY_RULES,
+    explore: { when: 'Exploring', action: 'Try an action that looks worse, and cut the trace.' },
     update: {
       when: 'After a step',
-      action: 'Apply the prediction error to all recent actions, most strongly to the latest.',
+      action: 'Apply the TD error to all recent actions, most strongly to the latest.',
     },
   },
   metrics: [
@@ -126,8 +113,9 @@ export const qLambda = defineRlLearner<typeof params, Memory>({
     const tdError = reward + futureValue - memory.q[index];
     if (memory.traces[index] === 0) memory.activeTraces[agent].push(index);
     memory.traces[index] = 1;
-    if (isRecorded(context, agent)) recordUpdate(memory, agent, isCut ? state : -1, done);
     const learningRate = learningRateAt(memory, values, index, agent);
+    if (isRecorded(context, agent))
+      recordUpdate(memory, agent, { tdError, learningRate, cutAt: isCut ? state : -1, done });
     const kept: number[] = [];
     for (const entry of memory.activeTraces[agent]) {
       memory.q[entry] += learningRate * tdError * memory.traces[entry];
@@ -141,26 +129,13 @@ export const qLambda = defineRlLearner<typeof params, Memory>({
   },
   policy: qTableHooks.policy,
   actionValues: qTableHooks.actionValues,
-  annotateGrid(memory, _context, agent) {
-    const update = memory.latest[agent];
-    if (!update) return null;
-    // A state shows only the strongest of its actions' traces.
-    const strongest = new Map(
-      update.applied
-        .filter(([, trace]) => trace >= MIN_TRACE_SHOWN)
-        .toSorted((a, b) => a[1] - b[1])
-        .map(([index, weight]) => {
-          const [state, action] = locateEntry(memory, index);
-          return [state, markAction(state, action, TRACE, { weight, text: formatValue(weight) })];
-        }),
-    );
-    return {
-      marks: [
-        ...[...strongest.values()].flat(),
-        ...(update.cutAt < 0 ? [] : [{ state: update.cutAt, style: CUT }]),
-      ],
-      caption: 'each TD error updates the whole fading trace',
-    };
+  scene({ latest, states }, { play }, agent) {
+    const update = latest[agent];
+    return update && states > 1 ? traceScene(play, update) : null;
+  },
+  annotateGrid({ latest }, _context, agent) {
+    const update = latest[agent];
+    return update ? markTrace(update) : null;
   },
   reset(memory, context, agent) {
     qTableHooks.reset(memory, context, agent);
@@ -170,17 +145,15 @@ export const qLambda = defineRlLearner<typeof params, Memory>({
   interrupt: clearTraces,
 });
 
-function recordUpdate(
-  { traces, activeTraces, latest }: Memory,
-  agent: number,
-  cutAt: number,
-  done: boolean,
-): void {
-  const previous = latest[agent];
-  latest[agent] = {
-    applied: activeTraces[agent].map((index) => [index, traces[index]]),
-    cutAt: cutAt < 0 && previous && !previous.done ? previous.cutAt : cutAt,
-    done,
+function recordUpdate(memory: Memory, agent: number, update: Omit<TraceUpdate, 'applied'>): void {
+  const previous = memory.latest[agent];
+  memory.latest[agent] = {
+    ...update,
+    applied: memory.activeTraces[agent].map((index) => {
+      const [state, action] = locateEntry(memory, index);
+      return { state, action, trace: memory.traces[index] };
+    }),
+    cutAt: update.cutAt < 0 && previous && !previous.done ? previous.cutAt : update.cutAt,
   };
 }
 

@@ -1,4 +1,4 @@
-import { argmax } from '../shared/actionSelection.ts';
+import { maxValue } from '../shared/actionSelection.ts';
 import { showMaze, STEP_COST_MAZE } from '../shared/demos.ts';
 import { sourceStyle, valueCells } from '../shared/latestUpdate.ts';
 import { rlParams, shareEvery, sharingParam } from '../shared/params.ts';
@@ -49,15 +49,14 @@ export const qLearning = defineRlLearner<typeof params, BackupTable>({
   metrics: [tdErrorMetric],
   init: createBackupTable,
   update(table, context, agent, step) {
-    if (step.terminal) return backUp(table, context, agent, step, 0);
-    const row = qRow(table, agent, step.next);
-    const best = argmax(table.q, row, table.actions);
-    return backUp(table, context, agent, step, table.q[row + best], best);
+    const best = step.terminal ? 0 : maxValue(table.q, qRow(table, agent, step.next), table.actions);
+    return backUp(table, context, agent, step, best);
   },
   scene: (table, context, agent) =>
-    backupScene(table, context, agent, 'Update from the max', ({ nextValues, nextAction }) =>
-      valueCells(nextValues, nextAction, BEST),
+    backupScene(table, context, agent, ({ nextValues, nextValue }) =>
+      valueCells(nextValues, nextValues.indexOf(nextValue), BEST),
     ),
-  annotateGrid: ({ backups: [backup] }) => (backup ? markBackup(backup, BEST) : null),
+  annotateGrid: ({ backups: [backup] }) =>
+    backup ? markBackup({ ...backup, nextAction: backup.nextValues.indexOf(backup.nextValue) }, BEST) : null,
   sharedTable: ({ q }) => q,
 });

@@ -14,15 +14,13 @@ import {
   createBackupTable,
   markBackup,
 } from './backup.ts';
+import { createSelections, hasExplored, type OnPolicyTable, selectOnPolicy } from './onPolicy.ts';
 
 const params = { ...qTableParams, tables, ...rlParams, shares: sharingParam('policy'), shareEvery };
 
 const CHOSEN = sourceStyle('Action chosen next');
 
-interface Memory extends BackupTable {
-  /** A′, which was selected during the last update, or -1. */
-  nextAction: Int32Array;
-}
+type Memory = BackupTable & OnPolicyTable;
 
 /**
  * SARSA: Q(S, A) ← Q(S, A) + α [R + γ Q(S′, A′) − Q(S, A)], where A′ is the action that the agent takes next.
@@ -61,24 +59,23 @@ export const sarsa = defineRlLearner<typeof params, Memory>({
   },
   metrics: [tdErrorMetric],
   *init(context) {
-    return { ...(yield* createBackupTable(context)), nextAction: new Int32Array(context.host.n).fill(-1) };
+    return { ...(yield* createBackupTable(context)), ...createSelections(context.host.n) };
   },
   beforeStep: qTableHooks.beforeStep,
   selectAction(memory, context, agent, state) {
     const nextAction = memory.nextAction[agent];
     memory.nextAction[agent] = -1;
-    return nextAction >= 0 ? nextAction : qTableHooks.selectAction(memory, context, agent, state);
+    return nextAction >= 0 ? nextAction : selectOnPolicy(memory, context, agent, state);
   },
+  hasExplored,
   update(memory, context, agent, step) {
-    if (step.terminal) return backUp(memory, context, agent, step, 0);
-    const nextAction = qTableHooks.selectAction(memory, context, agent, step.next);
+    const nextAction = step.terminal ? -1 : selectOnPolicy(memory, context, agent, step.next);
     // After a truncation, A′ is sampled only for the target.
     if (!step.done) memory.nextAction[agent] = nextAction;
-    const nextValue = memory.q[qRow(memory, agent, step.next) + nextAction];
+    const nextValue = step.terminal ? 0 : memory.q[qRow(memory, agent, step.next) + nextAction];
     return backUp(memory, context, agent, step, nextValue, nextAction);
   },
-  scene: (memory, context, agent) =>
-    backupScene(memory, context, agent, 'Update from the next action', listNextCells),
+  scene: (memory, context, agent) => backupScene(memory, context, agent, listNextCells),
   annotateGrid: ({ backups: [backup] }) => (backup ? markBackup(backup, CHOSEN) : null),
   policy: qTableHooks.policy,
   actionValues: qTableHooks.actionValues,

@@ -75,7 +75,7 @@ describe('the target of a one-step update', () => {
 
   it('is the mean under the policy in Expected SARSA', () => {
     for (const { rows, captioned } of watchBackups('expected-sarsa')) {
-      const [percents, values] = rows.map((row) => readRow(row).slice(0, -1));
+      const [percents, values] = rows.map((row) => readRow(row.slice(0, -1)));
       expect(dot(percents, values) / 100).toBeCloseTo(captioned[4], 1);
     }
   });
@@ -105,7 +105,7 @@ it('weights n rewards and the next value into the n-step return', () => {
 
 it('marks one real step of Dyna-Q and the steps that it replayed', () => {
   const counts = watch({ id: 'dyna-q', planning: 3 }).map(({ marks }) =>
-    ['Real step', 'Replayed from the model'].map(
+    ['Real step', 'Replayed, with any change in Q'].map(
       (label) => marks.filter(({ style }) => style.label === label).length,
     ),
   );
@@ -124,6 +124,24 @@ it('fades the trace of Q(λ) by γλ, and starts it again where exploring cut it
   }
   expect(traces.some(({ weights }) => weights.length > 3)).toBe(true);
   expect(traces.some(({ weights, isCutHere }) => weights.length === 1 && isCutHere)).toBe(true);
+});
+
+it('changes each value in the trace of Q(λ) by α × TD error × trace', () => {
+  const pictures = watch({ id: 'q-lambda', alpha: 0.5, epsilon: 0.3 });
+  for (const { rows, captioned } of pictures) {
+    const [alpha, tdError] = captioned;
+    const [traces, changes] = rows.map(readRow);
+    expect(alpha).toBe(0.5);
+    for (const [i, trace] of traces.entries()) expect(changes[i]).toBeCloseTo(alpha * tdError * trace, 1);
+  }
+  expect(pictures.some(({ rows }) => rows[0].some((cell) => cell?.text === 'Cut'))).toBe(true);
+});
+
+it('draws the action of each of the n steps, also where the path crosses itself', () => {
+  for (const { marks, rows } of watch({ id: 'n-step-sarsa', epsilon: 1 })) {
+    const arrows = marks.filter(({ action, style }) => action !== undefined && style.colour !== 'purple');
+    expect(arrows).toHaveLength(readRow(rows[0].slice(0, -1)).length);
+  }
 });
 
 it('shows linear weights that add up to the value', () => {

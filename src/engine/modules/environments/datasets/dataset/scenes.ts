@@ -122,10 +122,10 @@ export function testSetScenes(
   const heading = { kind: 'plot', label: 'Test samples' } as const;
   if (data.classes === 0) return [{ ...heading, ...regressionScene(samples) }];
   const plot = classificationScene(data, samples, predict);
+  const total = data.samples - first;
+  const subset = samples.length < total ? `${samples.length} of ${total}, ` : '';
   if (plot.regions)
-    return [
-      { ...heading, ...plot, main: true, caption: 'shaded by the class that the global model predicts' },
-    ];
+    return [{ ...heading, ...plot, main: true, caption: `${subset}shaded by predicted class` }];
   return [
     {
       ...heading,

@@ -46,7 +46,6 @@ export const matrixGame = defineEnvironment<typeof params, MatrixGameState>({
       xAxis: 'learner.rounds',
       pace: 100,
       duration: 4000,
-      smoothing: 10,
     },
   },
   params,

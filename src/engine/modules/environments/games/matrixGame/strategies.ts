@@ -111,7 +111,8 @@ function squareScene(
       ...(followsGradient ? gradientLines(state, pairs[0].at, PLAYERS) : []),
       {
         positions: [...state.trail.map(locate), pairs[0].at],
-        style: { ...FIRST_PAIR, label: '' },
+        // The gradient's arrows have the players' colours.
+        style: followsGradient ? { label: 'Path so far', colour: 'blue' } : { ...FIRST_PAIR, label: '' },
         look: 'thin',
       },
     ],

@@ -1,7 +1,7 @@
 import type { Host } from '../../../../contract/host.ts';
 import type { MatrixCell, MatrixScene, Scene } from '../../../../contract/scene.ts';
 import { ACTIONS, findGreedyOutcome, GAME_A, GAME_B, payoff, type Values } from './game.ts';
-import { treeScene } from './tree.ts';
+import { GREEDY_CHOICE, treeScene } from './tree.ts';
 
 /** Learned values are averaged over at most this many pairs, because they are read in every frame. */
 const MAX_PAIRS = 16;
@@ -82,7 +82,7 @@ export function payoffScenes(host: Host, values: Values): Scene[] {
         .toFixed(1)
         .replace(/^-(?=0\.0$)/, '')
         .replace('-', '−'),
-      ...(isChosen && { mark: 'Chosen by most pairs' }),
+      ...(isChosen && { mark: GREEDY_CHOICE }),
     };
   });
   return [truth, { ...learned, caption: method }, treeScene(truth, learned)];

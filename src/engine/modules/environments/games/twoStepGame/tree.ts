@@ -7,8 +7,11 @@ import type {
   SceneStyle,
 } from '../../../../contract/scene.ts';
 
+/** What most pairs would do if they did not explore. */
+export const GREEDY_CHOICE = 'Greedy choice';
+
 const BRANCH: SceneStyle = { label: '', colour: 'grey' };
-const CHOSEN: SceneStyle = { label: 'Chosen by most pairs', colour: 'purple' };
+const CHOSEN: SceneStyle = { label: GREEDY_CHOICE, colour: 'purple' };
 
 /** The columns of the picture, in percent of its width. */
 const [ROOT_X, GAME_X, FORK_X, ACTIONS_X, PAYOFF_X, LEARNED_X] = [4, 30, 46, 57, 75, 92];

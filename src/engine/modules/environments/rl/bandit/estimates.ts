@@ -50,7 +50,7 @@ function markBounds(
   { label, low, high }: NonNullable<PolicyView['intervals']>,
   [bottom, top]: Range,
 ): Marks {
-  const points = placePoints(estimates, 'Estimate', high, 'Highest bound').map(
+  const points = placePoints(estimates, 'Estimate', high, 'Has highest bound').map(
     (point, arm): PlotPoint =>
       Number.isFinite(high[arm]) ? { ...point, interval: [low[arm], high[arm]] } : point,
   );
@@ -87,7 +87,9 @@ function markPosteriors(posterior: NonNullable<PolicyView['posterior']>, [bottom
     const left = side.map(({ height, reach }): PlotPosition => [arm - reach, height]).reverse();
     return { positions: [...right, ...left, ...right.slice(0, 1)], style: BELIEF, look: 'thin' };
   });
-  const points = samples.every(Number.isFinite) ? placePoints(samples, 'Sample', samples, 'Highest') : [];
+  const points = samples.every(Number.isFinite)
+    ? placePoints(samples, 'Sample', samples, 'Highest sample')
+    : [];
   return { caption: 'one sample from each belief; the highest wins', lines, points };
 }
 
@@ -125,7 +127,7 @@ export function estimatesScene(
       range: [-0.5, means.length - 0.5],
       categories: means.map((_, arm) => String(arm + 1)),
     },
-    y: { label: 'Mean reward', range },
+    y: { label: hasBonus ? 'Mean reward and its bound' : 'Mean reward', range },
     ...marks,
     lines: [...marks.lines, ...truth],
   };

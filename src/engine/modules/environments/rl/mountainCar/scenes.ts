@@ -113,8 +113,8 @@ function shadePolicy(host: Host, agent: number): PlotScene['regions'] {
 
 const momentumScene = (cars: Cars, host: Host, shown: number): PlotScene => ({
   kind: 'plot',
-  label: 'Momentum',
-  caption: `shaded by agent ${shown}’s learned action`,
+  label: 'States',
+  caption: `agent ${shown}’s policy: blue forward, brown reverse`,
   main: true,
   yields: true,
   x: { label: 'Position', range: [MIN_POSITION, MAX_POSITION] },

@@ -1,4 +1,4 @@
-import { addSample, type RunningMean } from '../../games/runningMean.ts';
+import { addSample, type RunningMean } from '../../shared/runningMean.ts';
 import { argmaxRandomTies, sampleIndex, softmax } from '../../shared/actionSelection.ts';
 import type { Context, JointTransition, ValueCheck } from '../../shared/algorithm.ts';
 import { rowIndex } from '../../shared/tableLayout.ts';

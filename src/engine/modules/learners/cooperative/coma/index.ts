@@ -1,6 +1,6 @@
 import { choice, number } from '../../../../contract/params.ts';
 import { showCoordination } from '../../games/demos.ts';
-import { createRunningMean, meanMetric } from '../../games/runningMean.ts';
+import { createMean, meanMetric } from '../../shared/runningMean.ts';
 import { epsilonGreedyProbabilities, softmax } from '../../shared/actionSelection.ts';
 import { discountParam, rlParams } from '../../shared/params.ts';
 import { tables } from '../../shared/qTable.ts';
@@ -112,7 +112,7 @@ export const coma = defineRlLearner<typeof params, ComaMemory>({
       reward: new Float64Array(teams),
       discount: new Float64Array(teams),
       probabilities: new Float64Array(actions),
-      creditSize: createRunningMean(),
+      creditSize: createMean(),
     };
   },
   selectAction: sampleActor,

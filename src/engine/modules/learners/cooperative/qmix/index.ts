@@ -2,7 +2,7 @@ import { integer, type ValuesOf } from '../../../../contract/params.ts';
 import type { Play } from '../../../../contract/play.ts';
 import { atOnce, type Resumable } from '../../../../contract/resumable.ts';
 import { showTwoStepGame } from '../../games/demos.ts';
-import { addSample, createRunningMean, type RunningMean } from '../../games/runningMean.ts';
+import { addSample, createMean, type RunningMean } from '../../shared/runningMean.ts';
 import { maxValue } from '../../shared/actionSelection.ts';
 import type { Context } from '../../shared/algorithm.ts';
 import { rlParams } from '../../shared/params.ts';
@@ -83,7 +83,7 @@ function* createMemory(context: Context<ValuesOf<typeof params>>): Resumable<Qmi
     activations: createActivations(mixers[0]),
     agentValues: new Float64Array(size),
     gradient: createGradient(mixers[0]),
-    teamError: createRunningMean(),
+    teamError: createMean(),
   };
 }
 
