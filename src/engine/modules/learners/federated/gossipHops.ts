@@ -105,7 +105,7 @@ export function hopsScene(
     caption:
       n > count
         ? `among the first ${count} of ${n} agents`
-        : 'each agent’s model hops from peer to peer in its colour',
+        : `each model hops from peer to peer${dimension === 1 ? '; its value x is beside it' : ''}`,
     x: { label: 'Round', range: [end - ROUNDS_SHOWN - 0.45, end] },
     y: {
       label: 'Agent',
@@ -115,8 +115,8 @@ export function hopsScene(
     lines: [...linkMerges(journeys, lane), ...lines],
     points,
     landmarks: (dimension === 1 ? journeys : []).map(({ agent, round, firstWeight }) => ({
-      at: [round - 0.15, lane(agent) + 0.05 * count],
-      text: `x = ${formatValue(firstWeight, 1)}`,
+      at: [round - 0.22, lane(agent) + 0.05 * count],
+      text: formatValue(firstWeight, 1),
     })),
   };
 }

@@ -63,7 +63,6 @@ export function backUp(
   return after;
 }
 
-/** Kept out of `backUp`, which must stay small enough to be inlined. */
 function recordBackup(
   table: BackupTable,
   context: Context<QTableValues>,
