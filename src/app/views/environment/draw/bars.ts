@@ -9,7 +9,7 @@ import { formatCount, formatQuantity } from '../../../common/format.ts';
 import type { DrawnPanel, Panel, PanelContext } from './panel.ts';
 import { counterparts } from './scenePainter.ts';
 
-const MIN_ROW_HEIGHT = 16;
+const MIN_ROW_HEIGHT = 20;
 const MAX_ROW_HEIGHT = 56;
 const MAX_STACKED_ROW_HEIGHT = 76;
 const LABEL_HEIGHT = 18;

@@ -141,7 +141,7 @@ export const fictitiousPlay = defineRlLearner<typeof params, FictitiousPlayMemor
     return workingsScene({
       label: `Agent ${agent}’s reasoning`,
       caption: 'count the opponent’s moves, and play what pays most',
-      columns: ['Count with prior', 'Predicted', 'Own payoff'],
+      columns: ['Count + prior', 'Predicted', 'Own payoff'],
       rows: actionNames(context.play).map((label, action) => ({
         label,
         cells: [

@@ -42,7 +42,7 @@ export function treeScene(truth: MatrixScene, learned?: MatrixScene): PlotScene 
   const lines: PlotLine[] = [];
   const points = [node('Start', ROOT, learned !== undefined)];
   const landmarks = HEADINGS.slice(0, learned ? undefined : -1).flatMap(([x, ...words]) =>
-    words.map((text, line) => ({ at: [x, 10.7 - 0.55 * line] as PlotPosition, text })),
+    words.map((text, line) => ({ at: [x, 11 - 0.75 * line] as PlotPosition, text })),
   );
   truth.rows.forEach(({ label, cells }, game) => {
     const estimates = learned?.rows[game].cells ?? [];
@@ -71,7 +71,7 @@ export function treeScene(truth: MatrixScene, learned?: MatrixScene): PlotScene 
     kind: 'plot',
     label: 'Game tree',
     x: { range: [0, 100] },
-    y: { range: [0.7, 10.8] },
+    y: { range: [0.7, 11.1] },
     lines,
     points,
     landmarks,
