@@ -18,8 +18,8 @@ it('lets a new sentence through after a pause or a jump', () => {
   expect(held.offer('Sharing is ahead.', 1)).toBe('Sharing is ahead.');
 });
 
-it('holds the numbers of a sentence that names its time', () => {
+it('updates a sentence that names its time, even when a unit or sign changes', () => {
   const held = new HeldSentence();
-  held.offer('After 2 s, 5 agents knew.', 0);
-  expect(held.offer('After 3 s, 9 agents knew.', 1000)).toBe('After 2 s, 5 agents knew.');
+  held.offer('Drift: 167\u00a0ms at 0.2\u00a0s.', 0);
+  expect(held.offer('Drift: −1.9\u00a0s at 2\u00a0s.', 500)).toBe('Drift: −1.9\u00a0s at 2\u00a0s.');
 });

@@ -3,10 +3,8 @@ const WORDING_MS = 2000;
 /** Numbers follow sooner, so that they agree with those of the runs below. */
 const NUMBERS_MS = 400;
 
-/** A sentence that names its time stays true, so all of it is held. */
-const DATED = /\b(?:after|at) \d/i;
-
-const wordingOf = (text: string): string => (DATED.test(text) ? text : text.replaceAll(/\d[\d.,]*/g, '0'));
+/** A number's sign and its unit, which follows a non-breaking space, change with it. */
+const wordingOf = (text: string): string => text.replaceAll(/−?\d[\d.,]*(\u00a0\w+)?/g, '0');
 
 /** Steadies a sentence that is computed anew while a run plays. Times are in milliseconds. */
 export class HeldSentence {
