@@ -32,7 +32,7 @@ describe('HotStuff', () => {
   it('moves four chained blocks on by a stage in each view', () => {
     const { rows } = runDemo('hotstuff', 0.3, { faults: [] });
     expect(textsOf(rows[0])).toEqual(['Proposed', 'Certified', 'Locked', 'Executed']);
-    expect(rows.flatMap(({ cells }) => cells.at(5)?.text ?? [])).toEqual([
+    expect(rows.slice(0, 6).flatMap(({ cells }) => cells.at(5)?.text ?? [])).toEqual([
       'Executed',
       'Locked',
       'Certified',
@@ -40,12 +40,24 @@ describe('HotStuff', () => {
     ]);
   });
 
+  it('shows the leader of each chained view, and the quorum that certified its block', () => {
+    const agents = runDemo('hotstuff', 0.3).rows.slice(6);
+    const findAgents = (view: number, text: RegExp) =>
+      agents.filter(({ cells }) => text.test(cells[view - 1]?.text ?? '')).map(({ agent }) => agent);
+    const views = [1, 2, 3, 4, 5];
+    expect(views.map((view) => findAgents(view, /Led/))).toEqual([[0], [0], [0], [0], [1]]);
+    expect(views.map((view) => findAgents(view, /voted/i).length)).toEqual([3, 3, 3, 3, 3]);
+    expect(agents.filter(({ note }) => note === 'Byzantine')).toHaveLength(1);
+  });
+
   it.each([
     ['basic-hotstuff', 0.75, [3, 3, 3, 3, 1]],
     ['hotstuff', 0.3, [1, 1, 1, 1, 1, 0]],
   ])('draws as many certificates on the chain of %s as it counts', (id, time, expected) => {
     const run = runDemo(id, time);
-    const counts = (run.scenes[0] as RowScene).items.map(({ above }) => Number(above?.glyph ?? 0));
+    const counts = (run.scenes[0] as RowScene).items.map(({ above }) =>
+      Number(above?.glyph?.replace('✓', '1') ?? 0),
+    );
     expect(counts).toEqual(expected);
     expect(readMetric(run, 'certificates')).toBe(counts.reduce((sum, count) => sum + count));
   });

@@ -1,5 +1,12 @@
 import { HONEST, type Host } from '../../../../contract/host.ts';
-import type { MatrixCell, MatrixScene, RowScene, Scene, SceneStyle } from '../../../../contract/scene.ts';
+import type {
+  MatrixCell,
+  MatrixRow,
+  MatrixScene,
+  RowScene,
+  Scene,
+  SceneStyle,
+} from '../../../../contract/scene.ts';
 import { agentRows } from '../../shared/agentRows.ts';
 import { historyAt } from '../../shared/replicatedLog/history.ts';
 import { isMalicious } from '../shared/adversary.ts';
@@ -11,6 +18,8 @@ import { leaderOfView, standardRules } from './rules.ts';
 import { certificateKey, GENESIS, type Replica, type State } from './state.ts';
 
 const SHOWN_BLOCKS = 6;
+/** They share a table with the blocks. */
+const SHOWN_VOTERS = 40;
 const VOTING_PHASES = [PREPARE_PHASE, PRE_COMMIT_PHASE, COMMIT_PHASE];
 
 /** The stages that a block passes through. */
@@ -23,6 +32,7 @@ const STAGES: readonly SceneStyle[] = [
 const EXECUTED = 3;
 const CERTIFICATE: SceneStyle = { label: '', colour: 'green', glyph: '✓' };
 const COUNTED: SceneStyle = { label: 'Counted by the leader', colour: 'green', pale: true };
+const LEADER: SceneStyle = { label: 'Leader of the view', colour: 'pink', pale: true };
 const SENT: SceneStyle = { label: 'Not counted yet', colour: 'grey' };
 const DELAYED: SceneStyle = { label: 'Needs three views in a row', colour: 'grey' };
 
@@ -62,12 +72,17 @@ function stageOf({ lastExecuted, lockedQC, highQC }: Replica, { height, view }: 
   return view <= highQC.view ? 1 : 0;
 }
 
-function describeCertificates({ certifiedBlocks }: State, { view, id }: Block): SceneStyle | undefined {
+function describeCertificates(
+  { certifiedBlocks }: State,
+  { view, id }: Block,
+  chained: boolean,
+): SceneStyle | undefined {
   const { length } = VOTING_PHASES.filter((phase) => certifiedBlocks.get(certificateKey(view, phase)) === id);
-  return length > 0 ? { ...CERTIFICATE, glyph: String(length) } : undefined;
+  if (length === 0) return undefined;
+  return chained ? CERTIFICATE : { ...CERTIFICATE, glyph: String(length) };
 }
 
-function chainScene(state: State, { replica, blocks }: Chain): RowScene {
+function chainScene(state: State, { replica, blocks }: Chain, chained: boolean): RowScene {
   const stages = blocks.map((block) => stageOf(replica, block));
   return {
     kind: 'row',
@@ -80,7 +95,7 @@ function chainScene(state: State, { replica, blocks }: Chain): RowScene {
     isLinked: true,
     items: blocks.map((block, i) => ({
       name: `Block ${block.height}`,
-      above: describeCertificates(state, block),
+      above: describeCertificates(state, block, chained),
       below: { ...stageStyle(stages[i]), glyph: String(block.height) },
     })),
     spans: [...new Set(stages)].map((stage) => ({
@@ -91,8 +106,30 @@ function chainScene(state: State, { replica, blocks }: Chain): RowScene {
   };
 }
 
+/** Who proposed each chained block, and whose votes for it the next leader has counted. */
+function voterRows({ replicas }: State, host: Host, values: Values, blocks: Block[]): MatrixRow[] {
+  const leaderOf = (view: number): number => leaderOfView({ n: host.n, values }, view);
+  const voters = blocks.map(({ id, view }, i) => {
+    const certificate = blocks.at(i + 1)?.justify;
+    if (certificate?.block === id) return certificate.signers;
+    return replicas[leaderOf(view + 1)].tallies.find((tally) => tally.block === id)?.signers;
+  });
+  return agentRows(host, (agent) => {
+    const isHonest = host.byzantine[agent] === HONEST;
+    const cells = blocks.map(({ view }, i): MatrixCell | null => {
+      const signers = voters[i];
+      const isCounted = signers !== undefined && hasAgent(signers, agent);
+      if (agent === leaderOf(view)) return { style: LEADER, text: isCounted ? 'Led, voted' : 'Led' };
+      if (isCounted) return { style: COUNTED, text: 'Voted' };
+      const isSent = i === blocks.length - 1 && replicas[agent].lastVotedView[PREPARE_PHASE] === view;
+      return isHonest && isSent ? { style: SENT, text: 'Sent' } : null;
+    });
+    return { cells, note: isHonest ? '' : 'Byzantine' };
+  }).map((row, i) => ({ ...row, startsGroup: i === 0 }));
+}
+
 /** The stage to which each view's proposal takes the blocks before it, as in Figure 1 of the paper. */
-function pipelineScene({ replica, blocks }: Chain): MatrixScene {
+function pipelineScene(state: State, host: Host, values: Values, { replica, blocks }: Chain): MatrixScene {
   const columns = Array.from({ length: SHOWN_BLOCKS }, (_, i) => blocks.at(i));
   const endsThreeChain = (i: number): boolean =>
     standardRules.isThreeChain(blocks[i - 3], blocks[i - 2], blocks[i - 1]);
@@ -106,16 +143,17 @@ function pipelineScene({ replica, blocks }: Chain): MatrixScene {
       return { style: stageStyle(stage), text: STAGES[stage].label };
     });
   };
+  const blockRows = columns.map((block, i) => ({
+    label: block ? `Block ${block.height}` : '',
+    cells: block ? listCells(block, i) : [],
+  }));
   return {
     kind: 'matrix',
     label: 'Pipeline',
-    caption: 'one round of votes moves every unfinished block on by a stage',
+    caption: `the first ${byzantineQuorum(host.n)} votes of a view move every unfinished block on by a stage`,
     main: true,
     columns: columns.map((block) => (block ? `View ${block.view}` : '')),
-    rows: columns.map((block, i) => ({
-      label: block ? `Block ${block.height}` : '',
-      cells: block ? listCells(block, i) : [],
-    })),
+    rows: [...blockRows, ...voterRows(state, host, values, blocks).slice(0, SHOWN_VOTERS)],
   };
 }
 
@@ -158,5 +196,8 @@ export const createScenes =
   (state: State, host: Host, values: Values): Scene[] => {
     const chain = findChain(state, host);
     const tip = chain.blocks.at(-1) ?? GENESIS;
-    return [chainScene(state, chain), chained ? pipelineScene(chain) : phasesScene(state, host, values, tip)];
+    return [
+      chainScene(state, chain, chained),
+      chained ? pipelineScene(state, host, values, chain) : phasesScene(state, host, values, tip),
+    ];
   };
