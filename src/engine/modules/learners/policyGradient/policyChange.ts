@@ -1,11 +1,17 @@
 /** How policy gradient learners show whether an action did better or worse than expected. */
 import type { Play } from '../../../contract/play.ts';
 import type { MatrixCell, MatrixScene, SceneStyle } from '../../../contract/scene.ts';
-import { percentCell } from '../shared/latestUpdate.ts';
-import { actionNames, formatSigned, formatValue, textCell, workingsScene } from '../shared/workings.ts';
+import {
+  actionNames,
+  formatSigned,
+  formatValue,
+  MAX_ACTIONS_SHOWN,
+  textCell,
+  workingsScene,
+} from '../shared/workings.ts';
 
-/** A table shows the start of an episode, up to this many steps. */
-export const MAX_STEPS_SHOWN = 8;
+/** Percentages get the fewest of these decimals that show the change to two figures. */
+const DECIMALS = [2, 3, 4];
 
 const BETTER: SceneStyle = { label: 'Better than expected', colour: 'cyan', pale: true };
 const WORSE: SceneStyle = { label: 'Worse than expected', colour: 'ochre', pale: true };
@@ -14,44 +20,77 @@ const UNCHANGED: SceneStyle = { label: '', colour: 'grey', pale: true };
 export const styleOfChange = (advantage: number): SceneStyle =>
   advantage === 0 ? UNCHANGED : advantage > 0 ? BETTER : WORSE;
 
+/** What the steps that took one action added to an update. */
+interface ActionTotals {
+  times: number;
+  advantage: number;
+  /** The sum of 1 − π(action), the factor by which ∇ ln π scales each advantage. */
+  weight: number;
+  /** The change that they made to the probability of the watched action. */
+  push: number;
+}
+
 /** REINFORCE's update from one episode. */
 export interface EpisodeUpdate {
-  length: number;
   hasBaseline: boolean;
-  /** Its first steps. */
-  steps: { action: number; return: number; advantage: number }[];
-  /** The probability of its first action in its first state. */
+  /** Whether the policy can differ between states. */
+  hasStates: boolean;
+  byAction: ActionTotals[];
+  /** The likeliest action in the episode's first state, and its probability there. */
+  watched: number;
   before: number;
   after: number;
 }
 
+/** Adds a step that left the watched action with the probability `after`. */
+export function recordStep(
+  update: EpisodeUpdate,
+  action: number,
+  advantage: number,
+  weight: number,
+  after: number,
+): void {
+  const totals = update.byAction[action];
+  totals.times += 1;
+  totals.advantage += advantage;
+  totals.weight += weight;
+  totals.push += after - update.after;
+  update.after = after;
+}
+
 export function episodeScene(play: Play, agent: number, update: EpisodeUpdate): MatrixScene {
-  const { length, hasBaseline, steps, before, after } = update;
+  const { hasBaseline, hasStates, byAction, watched, before, after } = update;
   const names = actionNames(play);
-  const columns = Array.from({ length: MAX_STEPS_SHOWN }, (_, t) => `Step ${t + 1}`);
-  const listCells = (read: (step: EpisodeUpdate['steps'][number]) => MatrixCell): (MatrixCell | null)[] =>
-    columns.map((_, t) => (t < steps.length ? read(steps[t]) : null));
-  const [from, to] = [before, after].map((probability) => percentCell(probability).text);
+  const shown = byAction
+    .map((totals, action) => ({ ...totals, name: names[action] }))
+    .filter(({ times }) => times > 0 || byAction.length <= MAX_ACTIONS_SHOWN);
+  const change = 100 * (after - before);
+  const digits =
+    DECIMALS.find((count) => Math.abs(change) >= Number(`1e${1 - count}`)) ?? Math.max(...DECIMALS);
+  const [from, to] = [before, after].map((probability) => formatValue(100 * probability, digits));
+  const pushCell = (points: number): MatrixCell => textCell(formatSigned(points, digits));
+  const length = shown.reduce((sum, { times }) => sum + times, 0);
   return workingsScene({
     label: `Agent ${agent}’s last episode`,
-    caption: `${length} ${length === 1 ? 'step' : 'steps'}${length > steps.length ? ` (${steps.length} shown)` : ''}, after which the chance of ${names[steps[0].action]} went from ${from} to ${to}`,
-    columns,
+    caption: `${names[watched]}${hasStates ? ' in its first state' : ''} went from ${from}% to ${to}%; each action pulls by ${hasBaseline ? 'advantage' : 'return'} × weight`,
+    columns: [...shown.map(({ name }) => name), 'Whole episode'],
     rows: [
       {
-        label: 'Action',
-        cells: listCells(({ action, advantage }) => textCell(names[action], styleOfChange(advantage))),
+        label: 'Times taken',
+        cells: [...shown.map(({ times }) => times), length].map((times) => textCell(String(times))),
       },
-      { label: 'Return', cells: listCells((step) => textCell(formatValue(step.return, 1))) },
-      ...(hasBaseline
-        ? [
-            {
-              label: 'Advantage',
-              cells: listCells(({ advantage }) =>
-                textCell(formatSigned(advantage, 1), styleOfChange(advantage)),
-              ),
-            },
-          ]
-        : []),
+      {
+        label: hasBaseline ? 'Summed advantage' : 'Summed return',
+        cells: shown.map(({ advantage }) => textCell(formatSigned(advantage, 1), styleOfChange(advantage))),
+      },
+      {
+        label: 'Weight (1 − its chance)',
+        cells: shown.map(({ weight, times }) => (times > 0 ? textCell(formatValue(weight / times)) : null)),
+      },
+      {
+        label: `Push on ${names[watched]} (points)`,
+        cells: [...shown.map(({ push }) => pushCell(100 * push)), pushCell(change)],
+      },
     ],
   });
 }

@@ -19,7 +19,7 @@ import { isRecorded } from '../shared/latestUpdate.ts';
 import { discountParam, rlParams } from '../shared/params.ts';
 import { defineRlLearner } from '../shared/rlLearner.ts';
 import { agentDiscount, agentLearningRate } from '../shared/traits.ts';
-import { episodeScene, type EpisodeUpdate, MAX_STEPS_SHOWN } from './policyChange.ts';
+import { episodeScene, type EpisodeUpdate, recordStep } from './policyChange.ts';
 
 const params = {
   actorStep: number({
@@ -151,8 +151,8 @@ export const reinforce = defineRlLearner<typeof params, ReinforceMemory>({
           spacing: 'log',
           seeds: 12,
         },
-        pace: 50,
-        start: 400,
+        pace: 80,
+        start: 150,
         duration: 3400,
         smoothing: 10,
       },
@@ -227,11 +227,29 @@ export const reinforce = defineRlLearner<typeof params, ReinforceMemory>({
   },
 });
 
-/** The probability of the stored episode's first action in its first state. */
-function firstActionProbability(memory: ReinforceMemory, context: Context<unknown>, agent: number): number {
-  const [state, action] = memory.episode[agent];
+/** The policy in the stored episode's first state. Overwrites the scratch space. */
+function firstStatePolicy(memory: ReinforceMemory, context: Context<unknown>, agent: number): Float64Array {
+  const [state] = memory.episode[agent];
   softmax(computePreferences(memory, context, agent, state), 0, memory.actions, 1, memory.probabilities);
-  return memory.probabilities[action];
+  return memory.probabilities;
+}
+
+function startRecord(
+  memory: ReinforceMemory,
+  context: Context<unknown>,
+  agent: number,
+  hasBaseline: boolean,
+): EpisodeUpdate {
+  const policy = firstStatePolicy(memory, context, agent);
+  const before = Math.max(...policy);
+  return {
+    hasBaseline,
+    hasStates: memory.features > 1,
+    byAction: Array.from(policy, () => ({ times: 0, advantage: 0, weight: 0, push: 0 })),
+    watched: Math.max(0, policy.indexOf(before)),
+    before,
+    after: before,
+  };
 }
 
 /**
@@ -257,15 +275,7 @@ function updateFromEpisode(
   const actorStep = agentLearningRate(context, agent, values.actorStep);
   const criticStep = agentLearningRate(context, agent, values.criticStep);
   const hasBaseline = values.baseline === 'state';
-  const recorded: EpisodeUpdate | null = isRecorded(context, agent)
-    ? {
-        length: steps,
-        hasBaseline,
-        steps: [],
-        before: firstActionProbability(memory, context, agent),
-        after: 0,
-      }
-    : null;
+  const recorded = isRecorded(context, agent) ? startRecord(memory, context, agent, hasBaseline) : null;
   let cumulativeDiscount = 1;
   let largestPreference = 0;
   for (let t = 0; t < steps; t++) {
@@ -275,8 +285,6 @@ function updateFromEpisode(
       advantage -= baselineValue(memory, agent);
       addToWeights(baseline, agent * features, 1, 0, active, (criticStep * advantage) / active.count);
     }
-    if (t < MAX_STEPS_SHOWN)
-      recorded?.steps.push({ action: episode[3 * t + 1], return: returns[t], advantage });
     softmax(preference, 0, actions, 1, probabilities);
     for (let i = 0; i < actions; i++)
       addToWeights(
@@ -290,8 +298,19 @@ function updateFromEpisode(
     cumulativeDiscount *= discount;
     for (const value of preference)
       if (!(Math.abs(value) <= Math.abs(largestPreference))) largestPreference = value;
+    if (recorded) {
+      const action = episode[3 * t + 1];
+      const weight = softmaxScore(probabilities, action, action);
+      recordStep(
+        recorded,
+        action,
+        advantage,
+        weight,
+        firstStatePolicy(memory, context, agent)[recorded.watched],
+      );
+    }
   }
-  if (recorded) memory.latest[agent] = { ...recorded, after: firstActionProbability(memory, context, agent) };
+  if (recorded) memory.latest[agent] = recorded;
   memory.episode[agent] = [];
   return largestPreference;
 }

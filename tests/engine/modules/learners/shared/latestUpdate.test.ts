@@ -162,13 +162,18 @@ it('moves the actor with the sign of the TD error, and draws its new probabiliti
   }
 });
 
-it('shows the returns of REINFORCE’s last episode', () => {
-  for (const { rows, captioned } of watch(
-    { id: 'reinforce', gamma: 1, actorStep: 0.002 },
-    { id: 'corridor' },
-  )) {
-    const [length] = captioned;
-    expect(readRow(rows[1])).toEqual(Array.from({ length: Math.min(8, length) }, (_, t) => t - length));
+it('accounts for the change in REINFORCE’s policy by the actions of the whole episode', () => {
+  const learner = { id: 'reinforce', gamma: 1, actorStep: 0.0002, baseline: 'none' };
+  for (const { rows, captioned } of watch(learner, { id: 'corridor' })) {
+    const [before, after] = captioned;
+    const [[left, right, length], returns, weights, pushes] = rows.map(readRow);
+    expect(left + right).toBe(length);
+    // Every step costs 1, so the returns are −length, …, −1.
+    expect(returns[0] + returns[1]).toBe((-length * (length + 1)) / 2);
+    expect(weights[0] + weights[1]).toBeCloseTo(1, 1);
+    expect(pushes[0] * pushes[1]).toBeLessThan(0);
+    expect(Math.abs(pushes[0] + pushes[1] - pushes[2])).toBeLessThan(0.011);
+    expect(Math.abs(after - before - pushes[2])).toBeLessThan(0.011);
   }
 });
 
