@@ -66,8 +66,8 @@ export const basicHotstuffDemo: Demo = {
     main: 'environment',
     charts: ['protocol.certificates', 'protocol.committed'],
     controls: ['agents', 'faults.0.liars', 'protocol.tenure', 'network.meanSeconds'],
-    pace: 0.03,
-    start: 0.6,
+    pace: 0.045,
+    start: 0.24,
     duration: 2,
   },
 };
@@ -99,9 +99,9 @@ export const brachaAgreementDemo: Demo = {
     main: 'environment',
     charts: ['protocol.agreement', 'protocol.flips'],
     controls: ['protocol.coin', 'agents', 'faults.0.liars', 'protocol.ones'],
-    pace: 0.45,
-    start: 11,
-    duration: 18,
+    pace: 0.75,
+    start: 8.5,
+    duration: 25,
   },
 };
 

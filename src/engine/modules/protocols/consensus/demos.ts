@@ -61,8 +61,8 @@ export const twoPhaseCommitDemo: Demo = {
     main: 'network',
     charts: ['protocol.committed', 'protocol.in-doubt'],
     controls: ['agents', 'protocol.refusal', 'faults.0.lastsSeconds', 'network.meanSeconds'],
-    pace: 0.6,
-    start: 1.5,
+    pace: 0.8,
+    start: 3.4,
     duration: 24,
   },
 };

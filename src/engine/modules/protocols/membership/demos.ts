@@ -16,7 +16,7 @@ export const swimDemo: Demo = {
     controls: ['agents', 'protocol.periodSeconds', 'protocol.indirect', 'network.loss'],
     colour: 'belief',
     pace: 1.5,
-    start: 14,
+    start: 12,
     duration: 60,
   },
 };
@@ -36,7 +36,7 @@ export const hyparviewDemo: Demo = {
     charts: ['protocol.neighbours', 'protocol.repairs'],
     controls: ['agents', 'protocol.active', 'protocol.passive', 'faults.0.many', 'protocol.timeoutSeconds'],
     pace: 1,
-    start: 4,
+    start: 1.5,
     duration: 40,
   },
 };
