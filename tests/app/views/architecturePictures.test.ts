@@ -122,7 +122,7 @@ describe('a team', () => {
 
   it('says that a peer checked a step, and that only its owner reported it', () => {
     const { data, seek } = open('hybrid', hybridDemo);
-    seek(250.6);
+    seek(6.4);
     const texts = data.glyphs.find(({ kind }) => kind === 'caption')?.texts ?? [];
     expect(texts.slice(1, 3)).toEqual(['checked step 3', 'step 3 of Agent 3']);
   });

@@ -12,9 +12,9 @@ const view = {
   charts: ['environment.sojourn', 'architecture.utilisation'],
   // Slow enough to follow a request through its services.
   pace: 0.25,
-  start: 10,
-  duration: 25,
-  window: 4,
+  start: 4,
+  duration: 12,
+  window: 2,
 } as const;
 
 export const monolithDemo: Demo = {

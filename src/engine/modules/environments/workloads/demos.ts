@@ -55,10 +55,10 @@ export const tasksDemo: Demo = {
     main: 'environment',
     charts: ['environment.allRight', 'environment.seconds'],
     controls: ['environment.parallelShare', 'environment.difficulty', 'environment.steps', 'agents'],
-    pace: 2,
-    start: 140,
-    duration: 260,
-    window: 80,
+    pace: 4,
+    start: 76,
+    duration: 200,
+    window: 30,
   },
 };
 
@@ -72,8 +72,8 @@ export const attemptsDemo: Demo = {
     charts: ['environment.success', 'environment.notFound'],
     controls: ['environment.preset', 'environment.equalTasks', 'environment.model', 'agents'],
     pace: 2,
-    start: 150,
-    duration: 260,
+    start: 15,
+    duration: 100,
     window: 0,
   },
 };
@@ -93,8 +93,8 @@ export const requestsDemo: Demo = {
     charts: ['environment.missed', 'environment.in-system'],
     controls: ['environment.rate', 'agents', 'environment.deadlineSeconds', 'environment.distribution'],
     pace: 0.2,
-    start: 10.8,
-    duration: 24,
-    window: 4,
+    start: 3.8,
+    duration: 10,
+    window: 2,
   },
 };

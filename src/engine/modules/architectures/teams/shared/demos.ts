@@ -2,21 +2,20 @@
 import type { Demo, DemoView } from '../../../../contract/demo.ts';
 import type { Choice } from '../../../../contract/scenario.ts';
 
-const network = { id: 'constant', meanSeconds: 0.2 };
+/** A faster message would be drawn for longer than it takes, and overlap its sender's turn. */
+const network = { id: 'constant', meanSeconds: 0.4 };
 const population = { id: 'alike', skill: 0.9 };
 /** The next task starts when the last one is done, so the team is never idle. */
 const tasks = { id: 'tasks', arrivals: 'one', steps: 8, parallelShare: 1 };
 /** Without tests, it is the design that finds errors. */
 const untested = { budget: 1000, tests: false };
 
-/** Slow enough to follow a turn. Playback starts once the charts have enough tasks behind them. */
+/** Slow enough to follow a turn. Means over tasks stand still at this pace, so the charts show the traffic. */
 const view = {
   main: 'network',
-  charts: ['environment.allRight', 'environment.seconds'],
+  charts: ['rate:world.sent', 'world.busiest'],
   pace: 1,
-  start: 240,
-  duration: 360,
-  window: 120,
+  duration: 60,
 } as const satisfies Partial<DemoView>;
 
 function teamDemo(
@@ -39,11 +38,15 @@ function teamDemo(
 
 export const singleDemo = teamDemo('One agent does every step, and retries failures', 1, {
   values: { tests: true },
-  task: { parallelShare: 0, steps: 5, difficulty: 0.55 },
+  task: { parallelShare: 0, steps: 4, difficulty: 0.65 },
   view: {
     main: 'environment',
     panel: 'Step results',
     charts: ['environment.allRight', 'architecture.timeRework'],
+    pace: 5,
+    start: 100,
+    duration: 250,
+    window: 0,
     scaling: { measure: 'success', against: 'architecture.attempts', from: 1, to: 6, steps: 6 },
     controls: [
       'architecture.attempts',
@@ -61,6 +64,10 @@ export const independentDemo = teamDemo('Everyone solves the whole task, then th
     main: 'environment',
     panel: 'Votes',
     charts: ['environment.stepsRight', 'environment.allRight'],
+    pace: 4,
+    start: 64,
+    duration: 200,
+    window: 30,
     scaling: { measure: 'error' },
     controls: ['agents', 'architecture.correlation', 'environment.difficulty', 'architecture.voting'],
   },
@@ -68,7 +75,6 @@ export const independentDemo = teamDemo('Everyone solves the whole task, then th
 
 export const centralizedDemo = teamDemo('An orchestrator assigns steps and reviews them', 6, {
   view: {
-    start: 242.6,
     scaling: { measure: 'time-per-task', from: 2, to: 32 },
     controls: ['agents', 'environment.parallelShare', 'architecture.catches', 'environment.difficulty'],
   },
@@ -76,9 +82,6 @@ export const centralizedDemo = teamDemo('An orchestrator assigns steps and revie
 
 export const decentralizedDemo = teamDemo('Peers take steps and debate, with no leader', 5, {
   view: {
-    // A few seconds before the peers share their results.
-    start: 238.95,
-    charts: ['environment.allRight', 'architecture.onErrors'],
     scaling: { measure: 'tokens-per-task', from: 12, to: 64 },
     controls: ['agents', 'architecture.yields', 'environment.parallelShare', 'environment.difficulty'],
   },
@@ -87,9 +90,6 @@ export const decentralizedDemo = teamDemo('Peers take steps and debate, with no 
 export const hybridDemo = teamDemo('Peers check each other, then an orchestrator', 4, {
   task: { steps: 4, difficulty: 0.45 },
   view: {
-    // A few seconds before a peer check.
-    start: 245.6,
-    charts: ['environment.allRight', 'architecture.tokensRework'],
     scaling: { measure: 'success' },
     controls: ['agents', 'architecture.peerChecks', 'architecture.catches', 'environment.difficulty'],
   },
@@ -99,8 +99,10 @@ export const chainDemo = teamDemo('Each agent does one stage and hands it on', 4
   task: { steps: 4, parallelShare: 0, difficulty: 0.2 },
   view: {
     main: 'environment',
-    // At this pace, the Gantt chart spans a whole task.
-    pace: 2,
+    pace: 5,
+    start: 100,
+    duration: 250,
+    window: 40,
     charts: ['environment.allRight', 'architecture.failedByStateLost'],
     scaling: { measure: 'success' },
     controls: ['agents', 'architecture.stateLoss', 'environment.steps', 'architecture.checks'],
@@ -110,7 +112,6 @@ export const chainDemo = teamDemo('Each agent does one stage and hands it on', 4
 export const hierarchyDemo = teamDemo('Managers pass work down a tree and review it', 13, {
   task: { steps: 18 },
   view: {
-    start: 249.6,
     scaling: { measure: 'time-per-task', from: 4, to: 40 },
     controls: ['agents', 'architecture.levels', 'environment.steps', 'architecture.catches'],
   },
@@ -125,9 +126,9 @@ export const poolDemo = teamDemo('Each task goes to one free agent from a queue'
     controls: ['agents', 'environment.meanSeconds', 'architecture.dispatch', 'architecture.signOffSeconds'],
     scaling: { measure: 'time-per-task', from: 2, to: 16 },
     pace: 2,
-    start: 76,
-    duration: 180,
-    window: 25,
+    start: 12,
+    duration: 100,
+    window: 12,
   },
 });
 
@@ -141,8 +142,8 @@ export const samplingDemo: Demo = {
     charts: ['environment.success', 'environment.notChosen'],
     controls: ['agents', 'architecture.strategy', 'environment.preset'],
     pace: 2,
-    start: 150,
-    duration: 260,
+    start: 10,
+    duration: 100,
     window: 0,
   },
 };

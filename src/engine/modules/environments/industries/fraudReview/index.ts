@@ -46,7 +46,7 @@ export const fraudReview = defineEnvironment<typeof params, FraudReviewState>({
       charts: ['environment.stopped', 'environment.waiting'],
       controls: ['agents', 'environment.rate', 'environment.reviewSeconds', 'environment.order'],
       pace: 4,
-      start: 60,
+      start: 28,
       duration: 200,
     },
   },

@@ -102,10 +102,10 @@ export const workflow = defineEnvironment<typeof params, WorkflowState>({
       main: 'environment',
       charts: ['environment.seconds', 'environment.time-queueing'],
       controls: ['agents', 'environment.concurrency', 'environment.pattern', 'environment.variation'],
-      // In real time, from the start of a run, with about twenty in the charts.
-      pace: 1,
-      start: 200,
-      duration: 260,
+      // Just before the second run, so that the charts have a value.
+      pace: 2,
+      start: 8,
+      duration: 100,
     },
   },
   params,
