@@ -102,8 +102,8 @@ export const actorCritic = defineRlLearner<typeof params, ActorCriticMemory>({
     ...showMaze(STEP_COST_MAZE, {
       controls: ['learner.actorStep', 'learner.criticStep', 'learner.gamma'],
       charts: ['environment.steps', 'learner.tdError'],
-      pace: 15,
-      start: 600,
+      pace: 25,
+      start: 450,
       duration: 1500,
       window: 100,
       scaling: {

@@ -59,8 +59,8 @@ export const doubleQ = defineRlLearner<typeof params, Memory>({
       {
         controls: ['learner.alpha', 'environment.slip', 'learner.epsilon'],
         charts: ['environment.steps', 'learner.tableGap'],
-        pace: 15,
-        start: 3925,
+        pace: 80,
+        start: 1400,
         duration: 4800,
         window: 300,
       },

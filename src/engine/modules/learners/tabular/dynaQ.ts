@@ -79,8 +79,8 @@ export const dynaQ = defineRlLearner<typeof params, Memory>({
     ...showMaze(MAZE, {
       controls: ['learner.planning', 'learner.alpha', 'learner.epsilon'],
       charts: ['environment.routed', 'learner.modelSize'],
-      pace: 10,
-      start: 260,
+      pace: 15,
+      start: 230,
       duration: 800,
       scaling: {
         measure: 'steps-to-route',

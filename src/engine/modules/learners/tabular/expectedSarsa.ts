@@ -44,9 +44,9 @@ export const expectedSarsa = defineRlLearner<typeof params, Memory>({
       { board: 'cliff' },
       {
         controls: ['learner.alpha', 'learner.epsilon', 'learner.gamma'],
-        charts: ['environment.steps', 'learner.tdError'],
-        pace: 15,
-        start: 1925,
+        charts: ['environment.steps', 'environment.routed'],
+        pace: 60,
+        start: 1000,
         duration: 2800,
         window: 400,
       },

@@ -137,7 +137,7 @@ export const linearTd = defineRlLearner<typeof params, LinearTdMemory>({
       1,
       { id: 'mountain-car' },
       {
-        charts: ['environment.steps', 'learner.trainedWeights'],
+        charts: ['environment.steps', 'environment.energy'],
         controls: ['learner.alpha', 'learner.epsilon', 'learner.target'],
         scaling: {
           measure: 'episode-length',
@@ -147,9 +147,9 @@ export const linearTd = defineRlLearner<typeof params, LinearTdMemory>({
           steps: 4,
           spacing: 'log',
         },
-        pace: 60,
-        start: 5000,
-        duration: 8600,
+        pace: 100,
+        start: 1800,
+        duration: 7500,
       },
     ),
   },

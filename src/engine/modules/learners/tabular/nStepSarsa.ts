@@ -64,9 +64,9 @@ export const nStepSarsa = defineRlLearner<typeof params, Memory>({
     ...showMaze(MAZE, {
       controls: ['learner.stepsBack', 'learner.alpha', 'learner.epsilon'],
       charts: ['environment.steps', 'learner.nStepReturn'],
-      pace: 10,
-      start: 1050,
-      duration: 1600,
+      pace: 45,
+      start: 850,
+      duration: 2200,
       window: 100,
       scaling: {
         measure: 'steps-to-route',

@@ -55,9 +55,9 @@ export const qLambda = defineRlLearner<typeof params, Memory>({
     ...showMaze(STEP_COST_MAZE, {
       controls: ['learner.lambda', 'learner.alpha', 'learner.epsilon'],
       charts: ['environment.steps', 'learner.traceLength'],
-      pace: 8,
-      start: 580,
-      duration: 900,
+      pace: 20,
+      start: 350,
+      duration: 1000,
       scaling: {
         measure: 'steps-to-route',
         against: 'learner.lambda',

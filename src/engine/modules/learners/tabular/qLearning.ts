@@ -38,9 +38,9 @@ export const qLearning = defineRlLearner<typeof params, BackupTable>({
     ...showMaze(STEP_COST_MAZE, {
       controls: ['learner.alpha', 'learner.epsilon', 'learner.gamma'],
       charts: ['environment.steps', 'learner.tdError'],
-      pace: 15,
-      start: 1525,
-      duration: 2400,
+      pace: 50,
+      start: 950,
+      duration: 2950,
       window: 100,
     }),
   },

@@ -40,9 +40,9 @@ export const sarsa = defineRlLearner<typeof params, Memory>({
       { board: 'cliff' },
       {
         controls: ['learner.epsilon', 'learner.alpha', 'learner.gamma'],
-        charts: ['environment.steps', 'learner.tdError'],
-        pace: 15,
-        start: 4200,
+        charts: ['environment.steps', 'environment.routed'],
+        pace: 100,
+        start: 1900,
         duration: 5100,
         window: 400,
       },

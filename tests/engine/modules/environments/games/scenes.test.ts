@@ -52,7 +52,8 @@ it('gives each soccer player chances that add up to 100%', () => {
 });
 
 it('shows that trained cars give way to one that arrived first', () => {
-  const { bars } = openDemo(trafficJunction)(trafficJunction.demo?.view.start ?? 0)[1] as BarsScene;
+  const { start = 0, pace = 1 } = trafficJunction.demo?.view ?? {};
+  const { bars } = openDemo(trafficJunction)(start + 5 * pace)[1] as BarsScene;
   const [free, , first, later] = bars.map(({ value }) => value);
   expect(later).toBeGreaterThan(2 * Math.max(free, first));
 });

@@ -27,7 +27,7 @@ export const pursuit = defineEnvironment<typeof params, PursuitState>({
   demo: {
     topic: 'cooperation',
     tagline: 'Hunters that see only nearby cells chase a prey',
-    values: { size: 7, depth: 2, captors: 'two', senses: 'shared' },
+    values: { size: 6, depth: 2, captors: 'two', senses: 'shared' },
     scenario: {
       agents: 4,
       learner: {
@@ -44,10 +44,10 @@ export const pursuit = defineEnvironment<typeof params, PursuitState>({
       charts: ['environment.meanSteps', 'environment.reports'],
       controls: ['environment.senses', 'environment.depth', 'environment.size', 'environment.captors'],
       xAxis: 'learner.rounds',
-      pace: 4,
-      start: 3000,
-      duration: 3400,
-      window: 1000,
+      pace: 25,
+      start: 450,
+      duration: 1500,
+      window: 250,
     },
   },
   params,
