@@ -19,6 +19,9 @@ describe.each(demoModules)('$name', ({ family, id }) => {
   it('has two moving charts within five seconds of being chosen', async () => {
     const { document } = await afterChoosing(stateOf(), family, id);
     expect(findDullParts(document)).toEqual([]);
+    // After a long skipped history, five seconds add too little to a line to be seen.
+    const { start = 0 } = document.view;
+    expect(start / timesOf(document).time).toBeLessThan(0.85);
   });
 
   it('opens the Scaling tab on the measure and axis that it names, with a first point', async () => {
