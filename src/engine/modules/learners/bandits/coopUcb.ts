@@ -13,6 +13,14 @@ import { defineRlLearner } from '../shared/rlLearner.ts';
 import { BONUS_LABEL } from '../shared/sampleAverages.ts';
 import { clearAgentRows, rowIndex } from '../shared/tableLayout.ts';
 import { actionNames, MAX_ACTIONS_SHOWN, textCell, workingsScene } from '../shared/workings.ts';
+import {
+  type Averaging,
+  averagingScene,
+  MAX_AGENTS_RECORDED,
+  MAX_MESSAGES_SHOWN,
+  MAX_NEIGHBOURS_SHOWN,
+  type ReceivedCounts,
+} from './averagingScene.ts';
 
 const MAX_ESTIMATES_SHOWN = 50;
 
@@ -78,6 +86,9 @@ export interface CoopUcbMemory {
   groupSize: Int32Array;
   /** Scratch space for one agent's upper bounds or mean rewards. */
   scores: Float64Array;
+  /** For the scene, by agent: the messages that await the next consensus step, and the latest step. */
+  inboxes: ReceivedCounts[][];
+  averagings: (Averaging | null)[];
 }
 
 const RULES = {
@@ -115,6 +126,11 @@ export function explorationBonus(
   return sigma * Math.sqrt((((factor * (count + Math.sqrt(logTime))) / (agents * count)) * logTime) / count);
 }
 
+function copyCounts(memory: CoopUcbMemory, agent: number): Float64Array {
+  const row = rowIndex(memory, agent, 0);
+  return memory.count.slice(row, row + memory.actions);
+}
+
 /**
  * One step of running consensus: x ← (1 − w·k) x + w Σ x(neighbour) over the k estimates received, with w =
  * κ/d. The weight of a missing neighbour stays with the agent.
@@ -125,9 +141,17 @@ function applyConsensusStep(memory: CoopUcbMemory, agent: number, weight: number
   const peersWeight = Math.min(1, weight * memory.receivedMessages[agent]);
   const ownWeight = 1 - peersWeight;
   const messageWeight = peersWeight / memory.receivedMessages[agent];
+  const before = agent < MAX_AGENTS_RECORDED ? copyCounts(memory, agent) : null;
   for (let index = agent * width; index < (agent + 1) * width; index++) {
     memory.count[index] = ownWeight * memory.count[index] + messageWeight * memory.receivedCount[index];
     memory.sum[index] = ownWeight * memory.sum[index] + messageWeight * memory.receivedSum[index];
+  }
+  if (before) {
+    const received = memory.inboxes[agent].splice(0);
+    memory.averagings[agent] =
+      received.length === memory.receivedMessages[agent]
+        ? { before, received, after: copyCounts(memory, agent), ownWeight, messageWeight }
+        : null;
   }
   clearAgentRows(agent, width, memory.receivedCount, memory.receivedSum);
   memory.receivedMessages[agent] = 0;
@@ -169,8 +193,8 @@ export const coopUcb = defineRlLearner<typeof params, CoopUcbMemory>({
     tagline: 'Pool reward estimates with neighbours',
     scenario: {
       agents: 16,
-      topology: { id: 'watts-strogatz', eachSide: 2, rewired: 0.15 },
-      network: { id: 'uniform', meanSeconds: 0.6 },
+      topology: { id: 'ring', eachSide: 1 },
+      network: { id: 'uniform', meanSeconds: 0.3 },
       environment: { id: 'bandit', arms: [[0.2, 0.5, 0.8, 0.35]] },
     },
     opensRules: true,
@@ -205,6 +229,7 @@ export const coopUcb = defineRlLearner<typeof params, CoopUcbMemory>({
     const states = play.stateCount();
     const actions = play.actionCount();
     const size = host.n * states * actions;
+    const recorded = Math.min(host.n, MAX_AGENTS_RECORDED);
     const groups = components(host.graph);
     return {
       states,
@@ -217,6 +242,8 @@ export const coopUcb = defineRlLearner<typeof params, CoopUcbMemory>({
       stateVisits: new Float64Array(host.n * states),
       groupSize: groups.of.map((component) => groups.sizes[component]),
       scores: new Float64Array(actions),
+      inboxes: Array.from({ length: recorded }, () => []),
+      averagings: Array.from({ length: recorded }, () => null),
     };
   },
   *beforeStep(memory, { host, values }) {
@@ -284,6 +311,8 @@ export const coopUcb = defineRlLearner<typeof params, CoopUcbMemory>({
       );
     }
     memory.receivedMessages[to] += 1;
+    if (to < MAX_AGENTS_RECORDED && memory.receivedMessages[to] <= MAX_MESSAGES_SHOWN)
+      memory.inboxes[to].push({ from, counts: estimates.slice(0, memory.actions) });
   },
   actionValues(memory, _context, agent, state, into) {
     const row = rowIndex(memory, agent, state);
@@ -302,6 +331,9 @@ export const coopUcb = defineRlLearner<typeof params, CoopUcbMemory>({
   scene(memory, { host, play, values }, agent) {
     const own = host.policy(agent, Int32Array.of(0))?.counts;
     if (!own || memory.actions > MAX_ACTIONS_SHOWN) return null;
+    const averaging = memory.averagings.at(agent);
+    if (averaging && values.mixing > 0 && degree(host.graph, agent) <= MAX_NEIGHBOURS_SHOWN)
+      return averagingScene(averaging, agent, actionNames(play));
     const neighbours = values.mixing === 0 ? 0 : degree(host.graph, agent);
     const row = rowIndex(memory, agent, 0);
     const group = memory.groupSize[agent];
@@ -321,5 +353,8 @@ export const coopUcb = defineRlLearner<typeof params, CoopUcbMemory>({
     clearAgentRows(agent, width, memory.count, memory.sum, memory.receivedCount, memory.receivedSum);
     clearAgentRows(agent, memory.states, memory.stateVisits);
     memory.receivedMessages[agent] = 0;
+    if (agent >= MAX_AGENTS_RECORDED) return;
+    memory.inboxes[agent] = [];
+    memory.averagings[agent] = null;
   },
 });

@@ -83,10 +83,16 @@ it('shows weights and a bonus of LinUCB that add up to its bound, and the best a
   }
 });
 
-it('shows that a cooperating agent knows of the pulls of all 16', async () => {
-  const [own, pooled] = readNumbers(
-    findMatrix(await runDemo('coop-ucb', 30), 'Pulls that agent 0 knows of'),
-  ).map(sum);
-  expect(pooled / own).toBeGreaterThan(14);
-  expect(pooled / own).toBeLessThan(17);
+it('shows the counts of a cooperating agent and its neighbours, and their weighted average', async () => {
+  const table = findMatrix(await runDemo('coop-ucb', 30), 'Agent 0 averages with its neighbours');
+  expect(table.rows.map(({ label }) => label)).toEqual([
+    'Its own × 0.40',
+    '+ from agent 1 × 0.30',
+    '+ from agent 15 × 0.30',
+    '= its new count',
+  ]);
+  const [own, next, previous, result] = readNumbers(table);
+  expect(next).not.toEqual(own);
+  for (const [arm, count] of result.entries())
+    expect(Math.abs(0.4 * own[arm] + 0.3 * (next[arm] + previous[arm]) - count)).toBeLessThan(0.011);
 });
