@@ -104,6 +104,7 @@ export const broadcastDemo: Demo = {
   view: {
     main: 'network',
     charts: ['environment.spread', 'world.sent'],
+    layout: 'ring',
     controls: ['agents', 'network.loss', 'environment.meanSeconds'],
     pace: 1,
     duration: 30,
