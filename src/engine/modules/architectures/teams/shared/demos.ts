@@ -90,6 +90,14 @@ export const decentralizedDemo = teamDemo('Peers take steps and debate, with no 
 export const hybridDemo = teamDemo('Peers check each other, then an orchestrator', 4, {
   task: { steps: 4, difficulty: 0.45 },
   view: {
+    main: 'environment',
+    layout: 'ring',
+    charts: ['environment.unnoticed', 'environment.stepsRight'],
+    pace: 7,
+    // A mean needs ten tasks, which take 126 s.
+    start: 128,
+    duration: 340,
+    window: 40,
     scaling: { measure: 'success' },
     controls: ['agents', 'architecture.peerChecks', 'architecture.catches', 'environment.difficulty'],
   },
@@ -125,8 +133,8 @@ export const poolDemo = teamDemo('Each task goes to one free agent from a queue'
     charts: ['environment.open', 'environment.seconds'],
     controls: ['agents', 'environment.meanSeconds', 'architecture.dispatch', 'architecture.signOffSeconds'],
     scaling: { measure: 'time-per-task', from: 2, to: 16 },
-    pace: 2,
-    start: 12,
+    pace: 1.5,
+    start: 16,
     duration: 100,
     window: 12,
   },
