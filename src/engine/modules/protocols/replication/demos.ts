@@ -4,20 +4,20 @@ import { latency, noUpdates, regularCrashes, updatesEvery } from '../shared/demo
 export const crdtDemo: Demo = {
   topic: 'replication',
   tagline: 'Replicas update freely, and merge without conflict',
-  values: { kind: 'g-counter' },
+  values: { kind: 'g-counter', periodSeconds: 0.5 },
   scenario: {
     agents: 4,
     network: latency(0.3),
-    environment: updatesEvery(2),
+    environment: updatesEvery(2.5),
     faults: [
       {
         id: 'partition',
         how: 'named',
         named: '2,3',
         law: 'regular',
-        atSeconds: 3.5,
-        betweenSeconds: 16,
-        lastsSeconds: 8,
+        atSeconds: 1,
+        betweenSeconds: 6,
+        lastsSeconds: 4,
       },
     ],
   },
@@ -26,7 +26,7 @@ export const crdtDemo: Demo = {
     charts: ['protocol.values', 'protocol.operations'],
     controls: ['protocol.kind', 'faults.0.lastsSeconds', 'protocol.periodSeconds', 'agents'],
     pace: 1,
-    start: 2.5,
+    start: 1.5,
     duration: 30,
   },
 };

@@ -3,6 +3,8 @@ import { describe, expect, it } from 'vitest';
 import { metricValues } from '../../../../../src/engine/kernel/outcome.ts';
 import { Chance } from '../../../../../src/engine/math/chance.ts';
 import { dataTypes } from '../../../../../src/engine/modules/protocols/replication/crdt/dataTypes.ts';
+import { scenes } from '../../../../../src/engine/modules/protocols/replication/crdt/explanation.ts';
+import type { Values } from '../../../../../src/engine/modules/protocols/replication/crdt/params.ts';
 import type { CrdtState } from '../../../../../src/engine/modules/protocols/replication/crdt/replicas.ts';
 import { openWorld } from '../../../../../src/engine/open.ts';
 import { createRandomReplicas } from '../../../../../src/evidence/cases/crdt.ts';
@@ -126,4 +128,22 @@ it('a counter keeps an increment that a wiped replica makes before its first mer
   // The environment makes one update of its own.
   expect(operations).toBe(4);
   expect(replicas.map(({ data }) => dataTypes['g-counter'].format(data))).toEqual(new Array(5).fill('4'));
+});
+
+it('shows the latest merge as the entry-wise maximum of the own and the received state', () => {
+  const world = worldWith(
+    { id: 'crdt', kind: 'g-counter' },
+    { agents: 4, environment: { limit: 20, meanSeconds: 0.2 } },
+  );
+  const readMerge = () => {
+    const { state, host, values } = world.layer('protocol')!;
+    const [scene] = scenes(state as CrdtState, host, values as Values);
+    const rows = scene.kind === 'matrix' ? scene.rows : [];
+    return rows.map(({ cells }) => cells.map((cell) => Number(cell?.text)));
+  };
+  expect(readMerge().flat()).toEqual(new Array(12).fill(NaN));
+  world.advance(3);
+  const [own, received, merged] = readMerge();
+  expect(merged).toEqual(own.map((count, origin) => Math.max(count, received[origin])));
+  expect(merged).not.toEqual(own);
 });

@@ -148,6 +148,7 @@ export const crdt = defineProtocol<typeof params, CrdtState>({
       applied: new Int32Array(host.n),
       operations: 0,
       merges: 0,
+      latestMerge: null,
     };
   },
 

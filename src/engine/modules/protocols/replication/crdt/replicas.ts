@@ -27,6 +27,16 @@ export interface Replica {
   readonly versionVector: CounterVector;
 }
 
+/** A merge that changed the replica of `agent`. */
+export interface Merge {
+  time: number;
+  agent: number;
+  from: number;
+  local: Replica;
+  remote: Replica;
+  merged: Replica;
+}
+
 export interface CrdtState {
   replicas: Replica[];
   /** The actor under which each agent makes its updates. */
@@ -43,6 +53,7 @@ export interface CrdtState {
   operations: number;
   /** Merges that changed a replica. */
   merges: number;
+  latestMerge: Merge | null;
 }
 
 export const operationKey = (actor: number, serial: number): string => `${actor}:${serial}`;
@@ -115,6 +126,7 @@ export function mergeReplica(
   if (data === local.data && versionVector === local.versionVector) return;
   state.merges += 1;
   state.replicas[agent] = Object.freeze({ data, versionVector });
+  state.latestMerge = { time: host.now, agent, from, local, remote, merged: state.replicas[agent] };
   if (state.commands.size > 0) commitNewCommands(state, host, agent, local.versionVector, versionVector);
   const { items } = host;
   for (let slot = 0; slot < items.capacity; slot++) {
