@@ -90,14 +90,7 @@ export const decentralizedDemo = teamDemo('Peers take steps and debate, with no 
 export const hybridDemo = teamDemo('Peers check each other, then an orchestrator', 4, {
   task: { steps: 4, difficulty: 0.45 },
   view: {
-    main: 'environment',
     layout: 'ring',
-    charts: ['environment.unnoticed', 'environment.stepsRight'],
-    pace: 7,
-    // A mean needs ten tasks, which take 126 s.
-    start: 128,
-    duration: 340,
-    window: 40,
     scaling: { measure: 'success' },
     controls: ['agents', 'architecture.peerChecks', 'architecture.catches', 'environment.difficulty'],
   },
