@@ -66,7 +66,10 @@ function mergeScene(merge: Merge | null, n: number, kind: Values['kind']): Scene
   };
 }
 
-/** The latest merge in a small group, and each replica's version vector. For a G-Counter of unit increments, this is its whole state. */
+/**
+ * The latest merge in a small group, and each replica's version vector.
+ * For a G-Counter of unit increments, that vector is its whole state.
+ */
 export function scenes({ replicas, actors, latestMerge }: CrdtState, { n }: Host, { kind }: Values): Scene[] {
   const shown = replicas.slice(0, MAX_SHOWN_REPLICAS);
   const type = dataTypes[kind];
