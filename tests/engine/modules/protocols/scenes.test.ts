@@ -94,9 +94,11 @@ it.each([
 });
 
 it('shows PBFT’s phases in order, or the versions once a traitor has been primary', () => {
-  const rows = runDemo('pbft', 0.24).rows.map((row) => textsOf(row).join(', '));
+  const environment = { id: 'records', rate: 100, outstanding: 1 };
+  const rows = runDemo('pbft', 0.24, { environment }).rows.map((row) => textsOf(row).join(', '));
   expect(rows).toEqual(['✓, 2 of 3', '✓, 2 of 3', '✓, ✓, 1 of 3', '✓, ✓, 1 of 3']);
   const { matrices } = runDemo('pbft', 0.24, {
+    environment,
     faults: [{ id: 'byzantine', liars: 1, behaviour: 'equivocating', who: 'first' }],
   });
   expect(matrices[0].label).toBe('Batches proposed to each replica');

@@ -20,17 +20,16 @@ export const pbftDemo: Demo = {
   scenario: {
     agents: 4,
     network: latency(0.02),
-    // One request at a time, so that the three phases do not overlap.
-    environment: { id: 'records', rate: 100, outstanding: 1 },
+    // A client that waits for each answer would stall at a silent replica.
+    environment: { id: 'records', rate: 25 },
     faults: [traitors(1)],
   },
   view: {
     main: 'network',
     charts: ['protocol.committed', 'rate:world.sent'],
     controls: ['agents', 'faults.0.liars', 'network.meanSeconds', 'network.loss', 'protocol.timeoutDelays'],
-    pace: 0.03,
-    start: 0.095,
-    duration: 1.5,
+    pace: 0.04,
+    duration: 2,
   },
 };
 
