@@ -97,7 +97,7 @@ const RULES = {
   update: { when: 'The reward arrives', action: 'Add it to the option’s estimate.' },
   send: { when: 'After each try', action: 'Send your counts and rewards to your neighbours.' },
   average: {
-    when: 'Theirs have arrived',
+    when: 'Neighbours’ counts have arrived',
     action: 'Average them with your own, so their tries count as yours.',
   },
 } satisfies RlRules;
