@@ -10,6 +10,7 @@ import { turnsToSeconds } from './shared/context.ts';
 import { planSubtasks } from './shared/coverage.ts';
 import { defineTeam } from './shared/defineTeam.ts';
 import { chainDemo } from './shared/demos.ts';
+import { drawHandoffLoss, relayParams } from './shared/handoff.ts';
 import { canAfford, passLimits } from './shared/limits.ts';
 import { RESULT, REVIEW } from './shared/messages.ts';
 import { passParams, teamParams } from './shared/params.ts';
@@ -24,13 +25,13 @@ import {
 import { addGroup, type Group, type Team } from './shared/state.ts';
 import { logCommunication, reportTokens, scheduleTurnEnd, sendResults } from './shared/turn.ts';
 
-const params = { ...teamParams, ...passParams, ...pipelineParams, ...incentiveParams };
+const params = { ...teamParams, ...relayParams, ...passParams, ...pipelineParams, ...incentiveParams };
 
 export const chain = defineTeam<typeof params>(
   {
     id: 'chain',
     label: 'Pipeline',
-    words: 'chain, sequential, prompt chaining, assembly line, handoff, ChatDev',
+    words: 'chain, sequential, prompt chaining, assembly line, handoff, relay, ChatDev',
     summary: 'Each simulated LLM agent does one stage of the task and hands all results to the next.',
     source:
       'Sequential pipelines of agents; Qian et al., ChatDev, 2023; chain topology in MacNet, Qian et al. 2024.',
@@ -44,6 +45,7 @@ export const chain = defineTeam<typeof params>(
       const { budget, deadline } = passLimits(team);
       // The group's only member is the agent whose stage is running.
       const group = addGroup(team, [first], budget, deadline);
+      drawHandoffLoss(team, team.designValues.handoffVariation);
       planSubtasks(team, group, [first]);
       advancePipeline(team, group);
     },

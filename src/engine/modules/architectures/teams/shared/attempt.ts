@@ -57,7 +57,8 @@ export function drawResult(
     return FIRST_ERROR + step;
   }
   const random = host.chance.at(agent);
-  const lacksInput = (isSecondHand && random.uniform() < values.handoffLoss) || factSource === 'missing';
+  const handoffLoss = run.handoffLoss ?? values.handoffLoss;
+  const lacksInput = (isSecondHand && random.uniform() < handoffLoss) || factSource === 'missing';
   const sharedDraw =
     commonDrawsFor(team, step)?.success ??
     (run.attemptShare < 1 && run.roles[step] !== 'sequential'

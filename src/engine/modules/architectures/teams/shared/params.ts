@@ -88,7 +88,7 @@ export const teamParams = {
     label: 'Handoff loss',
     words: 'handoff, information loss',
     percent: true,
-    help: 'Probability that a step fails because one of its inputs came from another agent (measured: 2% to 30%).',
+    help: 'Probability that a step fails because one of its inputs came from another agent. The default is an assumption, and too high for coding agents that share files.',
     default: 0.1,
     min: 0,
     max: 1,

@@ -107,6 +107,8 @@ export interface TaskRun extends AgentState {
   owners: number[];
   /** Per step: whether its handoff lost the state; null until drawn. */
   stateLost: (boolean | null)[];
+  /** In a pipeline, the task's own handoff loss; null if it has the team's. */
+  handoffLoss: number | null;
   /** Per step: the result code that explains its latest wrong result. */
   causes: number[];
   /** The orchestrating agent, or -1. */
@@ -225,6 +227,7 @@ export function createTaskRun(
     attemptShare: 1,
     roles: classifySteps(task.steps),
     stateLost: new Array<boolean | null>(task.steps.length).fill(null),
+    handoffLoss: null,
     owners: new Array<number>(task.steps.length).fill(-1),
     causes: new Array<number>(task.steps.length).fill(WRONG),
     orchestrator: -1,
