@@ -6,7 +6,6 @@ import type { Route } from '../common/store/route.ts';
 import { usePageTitle } from '../common/usePageTitle.ts';
 import { EvidenceList } from './EvidenceList.tsx';
 import { ReportTable } from './ReportTable.tsx';
-import { LATER_BENCHMARKS_MISS } from './TeamModelNote.tsx';
 import { ValidationChart } from './ValidationChart.tsx';
 
 export function EvidencePage({ hash, visit }: Route): ReactNode {
@@ -31,14 +30,17 @@ export function EvidencePage({ hash, visit }: Route): ReactNode {
           </p>
           <h2>What the team model can show</h2>
           <p>
-            The direction and rough size of large effects: teams gain on divisible research and lose on
-            sequential planning. <a href="#architecture">Explore one possible explanation</a>.
+            The direction and rough size of that paper’s large effects: its teams gained on one benchmark of
+            divisible research, and lost on one of sequential planning.{' '}
+            <a href="#architecture">Explore one possible explanation</a>.
           </p>
           <h2>What it cannot predict</h2>
           <p>
             Changes under about 20%, the ranking of Centralized, Decentralized and Hybrid, the turns that real
             teams take, or the best design for your task. The fit has only four benchmarks, and their
-            decomposability was assigned after the results were known. {LATER_BENCHMARKS_MISS}
+            decomposability was assigned after the results were known. On SWE-bench Verified and
+            Terminal-Bench, which the authors added later, it misses the change in success by 23 points on
+            average. Assuming that a team changes nothing misses by 8.
           </p>
           <ReportTable
             caption="Mean absolute error over the 16 changes (percentage points)"

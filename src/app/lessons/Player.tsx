@@ -18,6 +18,7 @@ import { PlaygroundController } from '../playground/store/controller.ts';
 import { presentingStore } from '../common/store/presentation.ts';
 import { showNotice } from '../common/store/notices.ts';
 import { navigate, replaceHash } from '../common/store/route.ts';
+import { CaveatOnce } from '../evidence/Caveat.tsx';
 import { RelatedMenu } from '../gallery/RelatedMenu.tsx';
 import type { PendingGuess } from '../questions/pendingGuess.ts';
 import { ErrorBoundary } from '../common/ErrorBoundary.tsx';
@@ -174,35 +175,37 @@ export function Player(props: PlayerProps): ReactNode {
         </span>
         <LessonActions id={id} lesson={lesson} step={step && index + 1} />
       </nav>
-      <div key={stepKey} className="lesson-body" data-concealed={isConcealed}>
-        <ErrorBoundary name="This step">
-          <MeasuredContext value={verdict.onMeasured}>
-            {!step && <Summary id={id} lesson={lesson} progress={progress} onRestart={restart} />}
-            {step?.playground && (
-              <PlaygroundStep
-                controller={controller}
-                step={step}
-                stepId={`${key}-${index}`}
-                document={step.playground}
-                isConcealed={isConcealed}
-                isWaiting={isWaiting}
-                attempts={progress.attempts?.[index]}
-                onAttempts={setAttempts}
-                wasSolved={progress.solved[index] === true}
-                ownSolution={progress.solutions?.[index]}
-                onSolved={markSolved}
-              >
-                {text}
-              </PlaygroundStep>
-            )}
-            {step?.question !== undefined && (
-              <QuestionStep step={step} isConcealed={isConcealed} onPendingGuess={setPendingGuess}>
-                {text}
-              </QuestionStep>
-            )}
-          </MeasuredContext>
-        </ErrorBoundary>
-      </div>
+      <CaveatOnce page={index}>
+        <div key={stepKey} className="lesson-body" data-concealed={isConcealed}>
+          <ErrorBoundary name="This step">
+            <MeasuredContext value={verdict.onMeasured}>
+              {!step && <Summary id={id} lesson={lesson} progress={progress} onRestart={restart} />}
+              {step?.playground && (
+                <PlaygroundStep
+                  controller={controller}
+                  step={step}
+                  stepId={`${key}-${index}`}
+                  document={step.playground}
+                  isConcealed={isConcealed}
+                  isWaiting={isWaiting}
+                  attempts={progress.attempts?.[index]}
+                  onAttempts={setAttempts}
+                  wasSolved={progress.solved[index] === true}
+                  ownSolution={progress.solutions?.[index]}
+                  onSolved={markSolved}
+                >
+                  {text}
+                </PlaygroundStep>
+              )}
+              {step?.question !== undefined && (
+                <QuestionStep step={step} isConcealed={isConcealed} onPendingGuess={setPendingGuess}>
+                  {text}
+                </QuestionStep>
+              )}
+            </MeasuredContext>
+          </ErrorBoundary>
+        </div>
+      </CaveatOnce>
     </div>
   );
 }

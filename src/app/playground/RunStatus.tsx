@@ -8,6 +8,7 @@ import { describeMessagesAt } from './store/events.ts';
 import { formatCount, formatNumber } from '../common/format.ts';
 import { Lazy } from '../common/Lazy.tsx';
 import { Menu } from '../common/Menu.tsx';
+import { Caveat } from '../evidence/Caveat.tsx';
 import { useController, usePlayground, useRunLabels, useRunSuffix, useSession } from './context.ts';
 import { withAgentNames } from '../session/agentNames.ts';
 
@@ -69,7 +70,7 @@ function Caveats(): ReactNode {
   const caveats = [document, ...document.pinned].flatMap(
     ({ scenario }) => profileOf(find, scenario, 'architecture').caveat ?? [],
   );
-  return [...new Set(caveats)].map((text) => <p key={text}>{text}</p>);
+  return [...new Set(caveats)].map((text) => <Caveat key={text} text={text} />);
 }
 
 /** Says when a run has ended, hit a limit or cannot keep up, and lists the engine's warnings. */

@@ -7,7 +7,7 @@ import { describeSeeds } from '../../analysis/studies/sweep/summary.ts';
 import { interactiveStudy } from '../../content/questions/study.ts';
 import { openLink } from './store/openLink.ts';
 import { presentingStore } from '../common/store/presentation.ts';
-import { LATER_BENCHMARKS_MISS } from '../evidence/TeamModelNote.tsx';
+import { Caveat } from '../evidence/Caveat.tsx';
 import { WithTerms } from '../help/WithTerms.tsx';
 import { SlideLegend, SlideLegendScope } from '../playground/present/SlideLegend.tsx';
 import { SweepStatus } from '../views/sweep/SweepStatus.tsx';
@@ -56,8 +56,7 @@ function Layout({ views = allViews, controls: named, shortcuts = true }: Questio
   const usesTeamModel = question.topic === 'LLM agent teams' && question.scenario.environment.id === 'tasks';
   const status = (
     <SweepStatus measuring={measuring}>
-      {describeSeeds(comparison)}
-      {usesTeamModel && ` ${LATER_BENCHMARKS_MISS}`}
+      {describeSeeds(comparison)} {usesTeamModel && <Caveat />}
     </SweepStatus>
   );
   const isPresenting = useStore(presentingStore);

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { LATER_BENCHMARKS_MISS } from '../../../src/app/evidence/TeamModelNote.tsx';
+import { LATER_BENCHMARKS_MISS } from '../../../src/app/evidence/Caveat.tsx';
 import { agentLimit } from '../../../src/app/playground/store/agentLimit.ts';
 import { catalog, findInCatalog } from '../../../src/engine/catalog.ts';
 import { finderOf } from '../../../src/engine/contract/description.ts';
