@@ -39,6 +39,8 @@ export interface Example {
   menu?: SingleFamily;
   /** Paths of parameters that join the sliders while their condition holds, such as those of a custom preset. */
   conditionalControls?: readonly string[];
+  /** By path, the ends of a main slider within which the example makes sense. A typed value may go beyond them. */
+  sliderRanges?: Readonly<Record<string, readonly [min: number, max: number]>>;
   /** Offers to import the user's own evaluation. */
   offersEvaluation?: boolean;
   /** Opens with the Rules panel. */

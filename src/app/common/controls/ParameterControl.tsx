@@ -16,6 +16,8 @@ interface ParameterControlProps<P extends Param = Param> {
   /** Small text after the label, such as "restarts". */
   note?: string;
   commitOnRelease?: boolean;
+  /** Narrows a number's slider. */
+  range?: readonly [min: number, max: number];
   /** For text and tables, a rejected promise keeps the draft and shows the error under the field. */
   onChange(value: Value): void | Promise<void>;
 }
@@ -62,6 +64,7 @@ export function ParameterControl(props: ParameterControlProps): ReactNode {
         {...param}
         value={Number(value)}
         note={note}
+        range={props.range}
         commitOnRelease={commitOnRelease}
         onChange={onChange}
       />

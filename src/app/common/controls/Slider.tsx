@@ -1,6 +1,6 @@
 import { type CSSProperties, type KeyboardEvent, type ReactNode, useId, useState } from 'react';
 import { formatSetting, parseQuantity, type Quantity } from '../store/quantity.ts';
-import { createSliderScale, SLIDER_POSITIONS } from '../store/sliderScale.ts';
+import { createSliderScale, narrowRange, SLIDER_POSITIONS } from '../store/sliderScale.ts';
 import { ControlLabel, type ControlText } from './ControlLabel.tsx';
 import { DraftInput } from './DraftInput.tsx';
 
@@ -19,6 +19,8 @@ export const filledTo = (share: number): CSSProperties =>
 
 export interface SliderProps extends Quantity, ControlText {
   value: number;
+  /** Narrows the slider, but not what may be typed. It stretches to include the value. */
+  range?: readonly [min: number, max: number];
   disabled?: boolean;
   /** Report only the value at which a drag ends, for changes that are expensive. */
   commitOnRelease?: boolean;
@@ -31,7 +33,10 @@ export function Slider(props: SliderProps): ReactNode {
   const id = useId();
   const [dragged, setDragged] = useState<number | null>(null);
   const shown = dragged ?? value;
-  const scale = createSliderScale(props);
+  // A drag keeps the range that it began with, so that the thumb does not jump.
+  const [valueBeforeDrag, setValueBeforeDrag] = useState(value);
+  if (dragged === null && !Object.is(valueBeforeDrag, value)) setValueBeforeDrag(value);
+  const scale = createSliderScale(narrowRange(props, props.range, valueBeforeDrag));
   const text = formatSetting(shown, props);
 
   function slideTo(next: number): void {

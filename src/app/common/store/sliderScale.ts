@@ -11,6 +11,18 @@ export interface SliderScale {
   move(value: number, positions: number): number;
 }
 
+/** The part of a quantity's range that lies within `range` or between it and `value`. */
+export function narrowRange(
+  quantity: Quantity,
+  range: readonly [min: number, max: number] | undefined,
+  value: number,
+): Quantity {
+  if (!range) return quantity;
+  const min = Math.max(quantity.min, Math.min(range[0], value));
+  const max = Math.min(quantity.max, Math.max(range[1], value));
+  return { ...quantity, min, max };
+}
+
 /** Maps slider positions to round values. */
 export function createSliderScale({ min, max, step, integer, scale }: Quantity): SliderScale {
   const isLogarithmic = min >= 0 && (scale === 'log' || (scale === undefined && max >= WIDE_RANGE));

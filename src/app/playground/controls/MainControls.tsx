@@ -35,7 +35,8 @@ export function NamedControl({ path }: { path: string }): ReactNode {
   const section = state.catalog.find(({ family }) => family === path);
   if (!section) {
     const parameter = findParameter(state.catalog, scenario, path);
-    return parameter && <ParameterField {...parameter} />;
+    const range = exampleOf(state.draft ?? state.document)?.sliderRanges?.[path];
+    return parameter && <ParameterField {...parameter} range={range} />;
   }
   const listed = modulesOf(state.catalog, scenario).filter(
     ({ family }) => family === path && isListFamily(family),

@@ -26,13 +26,20 @@ function keepInView(controller: PlaygroundController, path: string): void {
   if (!controls.includes(path)) controller.setView({ controls: [...controls, path] });
 }
 
+interface ParameterFieldProps extends Parameter {
+  /** Narrows a number's slider. */
+  range?: readonly [min: number, max: number];
+  joinsSliders?: boolean;
+}
+
 /** One parameter's control, connected to the running simulation. */
 export const ParameterField = memo(function ParameterField({
   path,
   param,
   value,
+  range,
   joinsSliders,
-}: Parameter & { joinsSliders?: boolean }): ReactNode {
+}: ParameterFieldProps): ReactNode {
   const controller = useController();
   const takesFile = param.kind === 'text' && fileParameters.has(path);
   const change = async (next: Value): Promise<void> => {
@@ -55,6 +62,7 @@ export const ParameterField = memo(function ParameterField({
       <ParameterControl
         param={param}
         value={value}
+        range={range}
         note={param.live ? undefined : 'restarts'}
         commitOnRelease={!param.live}
         onChange={change}
