@@ -1,29 +1,26 @@
 import { use } from 'react';
 import { useStore } from 'zustand';
 import type { MetricSeries } from '../../engine/contract/session.ts';
-import { type Curve, type CurveOptions, combineSeeds, curveOf, curveUntil } from './store/curves.ts';
+import {
+  type Curve,
+  type CurveOptions,
+  changeTimes,
+  combineSeeds,
+  curveOf,
+  curveUntil,
+} from './store/curves.ts';
 import { chartOfRun, RATE_PREFIX } from './store/presentation.ts';
 import { ChartOverridesContext, useController, usePlayground, useSession } from './context.ts';
 
 export interface RunCurves {
   /** The current run and then each pinned run, up to the playhead. With several seeds, their means. */
   shown: (Curve | null)[];
-  /** For each of `shown`, whether it has been computed as far as the playhead. */
-  isUpToDate: boolean[];
   /** The current run's own seed, up to the playhead. */
   live: Curve;
   previous: Curve | null;
   /** Everything that is known, also beyond the playhead. Axes that cover it hold still. */
   known: Curve[];
 }
-
-/** A playing run trails the clock slightly. Up to this share of the time axis, it counts as up to date. */
-const MAX_LAG = 0.03;
-
-type Progress = Pick<MetricSeries, 'seconds' | 'finished'>;
-
-export const hasReached = ({ seconds, finished }: Progress, time: number, horizon: number): boolean =>
-  finished || seconds >= time - MAX_LAG * horizon;
 
 /** By a run's last seed, so that the curves are freed with the run. */
 const cache = new WeakMap<MetricSeries, Map<string, Curve | null>>();
@@ -66,14 +63,15 @@ export function useRunCurves(charts: readonly string[]): RunCurves[] {
   const { time } = useStore(clock.status);
   const { runs } = useStore(background.store);
   const xAxis = data.recording.metrics.find(({ id }) => id === view.xAxis)?.id;
-  const hasCaughtUp = (seeds: readonly Progress[]): boolean =>
-    seeds.every((seed) => hasReached(seed, time, horizon));
+  const changes = changeTimes(document);
   return charts.map((chart) => {
-    const options: CurveOptions = { chart, xAxis, horizon, window: view.window, minSamples };
+    const options: CurveOptions = { chart, xAxis, horizon, window: view.window, minSamples, changes };
     const complete = runs.map(({ seeds }, run) =>
       combineCached(seeds, { ...options, chart: chartOfRun(document, run, chart) }),
     );
-    const before = previousRun && combineCached(previousRun.seeds, options);
+    const before =
+      previousRun &&
+      combineCached(previousRun.seeds, { ...options, changes: changeTimes({ ...previousRun, pinned: [] }) });
     const own = curveOf(data.recording, options) ?? { x: [], y: [], times: [] };
     const live = curveUntil(own, time);
     // Samples get sparse in a long run, so the line ends at the current value.
@@ -90,10 +88,6 @@ export function useRunCurves(charts: readonly string[]): RunCurves[] {
     });
     return {
       shown: [mean?.low ? mean : live, ...pinned],
-      isUpToDate: [
-        mean?.low ? runs[0].seeds : [{ seconds: data.end, finished: data.finished }],
-        ...runs.slice(1).map(({ seeds }) => seeds),
-      ].map(hasCaughtUp),
       live,
       previous: before && curveUntil(before, Math.max(time, previousRun.until)),
       known: [...(mean?.low ? [] : [own]), before, ...complete].filter((curve) => curve !== null),

@@ -47,7 +47,8 @@ export class PlaybackClock {
   private readonly frames = new Listeners<number>();
   /** Calls the listener with the time on each frame in which time or data changed. Returns an unsubscribe function. */
   readonly onFrame = this.frames.subscribe;
-  private sources: RunSource[] = [];
+  /** The runs that are attached. */
+  sources: readonly RunSource[] = [];
   private frameRequested = false;
   private lastFrameAt: number | null = null;
   private sinceStatus = 0;

@@ -30,6 +30,8 @@ export interface OpenOptions {
 /** The page's handle on a simulation in the worker. After `close`, its methods do nothing. */
 export class LiveSession implements RunSource {
   readonly data: LiveData;
+  /** What it was opened with. */
+  readonly spec: RunSpec;
   readonly warnings: string[];
   /** The modules' actions that apply in this scenario. */
   readonly actions: readonly ActionInfo[];
@@ -62,7 +64,7 @@ export class LiveSession implements RunSource {
         service.open(id, { scenario, commands }, seconds, skipsInvalidCommands),
       );
       signal?.throwIfAborted();
-      return new LiveSession(connection, id, opened);
+      return new LiveSession(connection, id, { scenario, commands }, opened);
     } catch (error) {
       cancel();
       throw signal?.aborted ? signal.reason : error;
@@ -74,10 +76,12 @@ export class LiveSession implements RunSource {
   private constructor(
     connection: Connection,
     id: number,
+    spec: RunSpec,
     { recording, warnings, actions, update }: OpenedSession,
   ) {
     this.connection = connection;
     this.id = id;
+    this.spec = spec;
     this.warnings = warnings;
     this.actions = actions;
     this.data = new LiveData(recording);

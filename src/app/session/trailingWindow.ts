@@ -1,5 +1,5 @@
 /** Turns a mean, rate or percentile since time 0 into its value over a trailing window. */
-import { tickStep } from 'd3';
+import { bisectLeft, bisectRight, tickStep } from 'd3';
 import type { MetricInfo } from '../../engine/contract/frame.ts';
 import type { SampledHistogram, Series } from '../../engine/contract/series.ts';
 import type { TimeSeries } from './series.ts';
@@ -21,6 +21,8 @@ export interface WindowOptions {
   runs?: number;
   /** Replaces `MIN_SAMPLES`. */
   minSamples?: number;
+  /** The times of live changes of a parameter, in order. No window reaches back across one. */
+  changes?: readonly number[];
 }
 
 /** What a line's points are computed from. */
@@ -29,6 +31,27 @@ export interface Span {
   seconds: number;
   /** True if some windows reached further back to find enough samples. */
   widened: boolean;
+  /** True if the latest window begins at a live change. */
+  restarted?: boolean;
+}
+
+export interface WindowReading {
+  /** NaN if the samples are too few. */
+  value: number;
+  /** The row at which the window begins, or -1 if it holds everything since the start. */
+  from: number;
+  span: Span;
+}
+
+/** One metric of one run, by the row of a sample. The totals count from time 0, and are 0 at row -1. */
+export interface TrailingWindow {
+  at(row: number): WindowReading;
+  count(row: number): number;
+  weight(row: number): number;
+  sum(row: number): number;
+  /** False for a metric that only exists as a mean since the start. */
+  canRestart: boolean;
+  isPercentile: boolean;
 }
 
 /** The quantile of the samples that were added between two states of a histogram. */
@@ -48,48 +71,84 @@ function quantileBetween(
   return NaN;
 }
 
-/** A metric over a trailing window, with gaps where samples are too few. Null for a current value or a total. */
-export function windowedSeries(
+/** The first sample that follows every change before `row`, or -1 if there has been no change. */
+export function firstRowAfterChange(
+  times: Float64Array,
+  row: number,
+  changes: readonly number[] = [],
+): number {
+  const change = changes.findLast((time) => time < times[row]);
+  return change === undefined ? -1 : bisectLeft(times, change);
+}
+
+/** Null for a current value or a total, which have no window. */
+export function trailingWindow(
   { metrics, series: { times, values, totals } }: SampledRun,
   id: string,
   options: WindowOptions,
-): (TimeSeries & { span: Span }) | null {
+): TrailingWindow | null {
   const column = metrics.findIndex((metric) => metric.id === id);
   if (!totals || column < 0 || times.length === 0) return null;
   const cell = (row: number): number => row * metrics.length + column;
-  const count = (row: number): number => totals.counts[cell(row)];
-  const weight = (row: number): number => totals.weights[cell(row)];
+  const count = (row: number): number => (row < 0 ? 0 : totals.counts[cell(row)]);
+  const weight = (row: number): number => (row < 0 ? 0 : totals.weights[cell(row)]);
   const sum = (row: number): number => (weight(row) === 0 ? 0 : values[cell(row)] * weight(row));
   if (Number.isNaN(count(0)) && Number.isNaN(weight(0)) && !metrics[column].sinceStartOnly) return null;
 
   const rank = totals.histograms[0][column]?.rank ?? 0;
   const { runs = 1, minSamples = MIN_SAMPLES } = options;
   const required = Math.max(Math.ceil(minSamples / runs), Math.round(1 / (1 - rank)));
-  const span = { seconds: Number.isNaN(weight(0)) ? 0 : options.seconds, widened: false };
+  const canRestart = !Number.isNaN(weight(0));
+  const seconds = canRestart ? options.seconds : 0;
   // A rate per unit of time has no count, and so never has too few samples.
-  const hasTooFew = (from: number, to: number): boolean =>
-    count(to) - (from < 0 ? 0 : count(from)) < required;
-  let first = -1;
-  const windowed = times.map((time, row) => {
-    if (span.seconds > 0) while (times[first + 1] <= time - span.seconds) first++;
-    let from = first;
-    while (from >= 0 && hasTooFew(from, row) && time - times[from] < MAX_WIDENING * span.seconds) from--;
-    if (hasTooFew(from, row)) return NaN;
-    span.widened ||= from < first;
-    if (from < 0) return weight(row) === 0 ? NaN : values[cell(row)];
-    const histogram = totals.histograms[row][column];
+  const hasTooFew = (from: number, to: number): boolean => count(to) - count(from) < required;
+
+  function valueBetween(from: number, to: number): number {
+    if (hasTooFew(from, to) || weight(to) === weight(from)) return NaN;
+    if (from < 0) return values[cell(to)];
+    const histogram = totals?.histograms[to][column];
     if (histogram)
       return quantileBetween(
         histogram,
         totals.histograms[from][column]?.pairs ?? [],
-        count(row) - count(from),
+        count(to) - count(from),
       );
     // Recovering the sums from the means leaves rounding noise, which would show as -0.000000001%.
-    const mean = (sum(row) - sum(from)) / (weight(row) - weight(from));
-    const noise = (1e-12 * Math.abs(sum(row))) / (weight(row) - weight(from));
+    const mean = (sum(to) - sum(from)) / (weight(to) - weight(from));
+    const noise = (1e-12 * Math.abs(sum(to))) / (weight(to) - weight(from));
     return Math.abs(mean) < noise ? 0 : Number(mean.toPrecision(9));
-  });
-  return { times, values: windowed, span };
+  }
+
+  function at(row: number): WindowReading {
+    const earliest = canRestart ? firstRowAfterChange(times, row, options.changes) : -1;
+    const first = Math.max(earliest, seconds > 0 ? bisectRight(times, times[row] - seconds) - 1 : -1);
+    let from = first;
+    while (from > earliest && hasTooFew(from, row) && times[row] - times[from] < MAX_WIDENING * seconds)
+      from--;
+    const value = valueBetween(from, row);
+    const widened = from < first && !Number.isNaN(value);
+    return {
+      value,
+      from,
+      span: { seconds, widened, ...(from >= 0 && from === earliest && { restarted: true }) },
+    };
+  }
+
+  return { at, count, weight, sum, canRestart, isPercentile: rank > 0 };
+}
+
+/** A metric over a trailing window, with gaps where samples are too few. Null for a current value or a total. */
+export function windowedSeries(
+  run: SampledRun,
+  id: string,
+  options: WindowOptions,
+): (TimeSeries & { span: Span }) | null {
+  const window = trailingWindow(run, id, options);
+  if (!window) return null;
+  const { times } = run.series;
+  const readings = Array.from(times, (_, row) => window.at(row));
+  const span = { ...readings[readings.length - 1].span, widened: readings.some(({ span }) => span.widened) };
+  return { times, values: Float64Array.from(readings, ({ value }) => value), span };
 }
 
 /** The trailing window unless the user chooses one: a round length near a tenth of the time axis. */

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { stateResult } from '../../../src/app/playground/result/store/sentence.ts';
+import { takeSnapshot } from '../../../src/app/playground/result/store/snapshot.ts';
 import { followCommands } from '../../../src/app/playground/store/linkedRuns.ts';
 import { applySettings, blankDocument, headingOf } from '../../../src/app/playground/store/presentation.ts';
 import { reviseDocument } from '../../../src/app/playground/store/revise.ts';
@@ -24,11 +25,14 @@ function findExample(id: string): Example {
 /** Only the first `ready` runs have been computed. */
 function stateAt(document: PlaygroundDocument, time: number, ready = Infinity): string {
   const runs = [document, ...document.pinned].map(({ scenario, commands }, index) => {
-    if (index >= ready) return [];
+    if (index >= ready) return { seeds: [] };
     const run = new MetricRun(partsOf(scenario), commands, { now: () => 0, isLate: () => false });
-    return [atOnce(run.advance(time, Infinity))];
+    return { seeds: [atOnce(run.advance(time, Infinity))] };
   });
-  return stateResult({ catalog, document, runs, time, horizon: document.view.duration ?? time });
+  return (
+    stateResult(catalog, takeSnapshot({ document, runs, time, horizon: document.view.duration ?? time })) ??
+    ''
+  );
 }
 
 /** A metric's value in each run, from simulations of their own. */
@@ -195,8 +199,11 @@ describe('the result sentence', () => {
   it('reads a single run at the playhead, between two samples', () => {
     const document = { ...blankDocument, view: { charts: ['environment.spread'] } };
     const run = new MetricRun(partsOf(document.scenario), [], { now: () => 0, isLate: () => false });
-    const input = { catalog, document, runs: [[atOnce(run.advance(4, Infinity))]], time: 4.4, horizon: 10 };
-    expect(stateResult({ ...input, readCurrent: () => 83 })).toBe('Coverage: 83% at 4.4\u00a0s.');
+    const series = atOnce(run.advance(4, Infinity));
+    const runs = [{ seeds: [{ ...series, current: series.metrics.map(() => 83) }] }];
+    expect(stateResult(catalog, takeSnapshot({ document, runs, time: 4.4, horizon: 10 }))).toBe(
+      'Coverage: 83% at 4.4\u00a0s.',
+    );
   });
 
   it('names the best of several runs only if it leads clearly', () => {

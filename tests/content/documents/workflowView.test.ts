@@ -5,6 +5,7 @@ import type { Scenario } from '../../../src/engine/contract/scenario.ts';
 import { partsOf } from '../../../src/engine/open.ts';
 import { MetricRun } from '../../../src/engine/session/metricRun.ts';
 import { stateResult } from '../../../src/app/playground/result/store/sentence.ts';
+import { takeSnapshot } from '../../../src/app/playground/result/store/snapshot.ts';
 import { describe as describeCatalog } from '../../../src/engine/describe.ts';
 import { scenarioWithData } from '../../../src/input/dataScenario.ts';
 import { importData } from '../../../src/input/importData.ts';
@@ -15,13 +16,13 @@ function openingSentence(scenario: Scenario): string {
   const view = workflowView(scenario);
   const { start = 0, duration = 0 } = view;
   const run = new MetricRun(partsOf(scenario), [], { now: () => 0, isLate: () => false });
-  return stateResult({
-    catalog: describeCatalog(),
+  const snapshot = takeSnapshot({
     document: { scenario, commands: [], pinned: [], view },
-    runs: [[atOnce(run.advance(start, Infinity))]],
+    runs: [{ seeds: [atOnce(run.advance(start, Infinity))] }],
     time: start,
     horizon: duration,
   });
+  return stateResult(describeCatalog(), snapshot) ?? '';
 }
 
 it('opens a flowchart after enough runs for a mean, without a cost or a width', () => {

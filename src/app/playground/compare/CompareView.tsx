@@ -50,12 +50,12 @@ function RunPane({ index, picture, peers, session, error, editable }: PaneProps)
       ) : (
         <h2 className="playground-run-name">{label}</h2>
       )}
-      <LiveNumber run={index} colour={colour} data={session?.data} />
+      <LiveNumber run={index} colour={colour} />
       <span className="playground-pane-edit" ref={setEditTarget} />
       {followed.length > 0 && (
         <p className="playground-figure muted">Follows your change: {followed.join('; ')}</p>
       )}
-      <LiveFigures run={index} colour={colour} data={session?.data} />
+      <LiveFigures run={index} colour={colour} />
     </>
   );
   return (

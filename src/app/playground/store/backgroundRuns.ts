@@ -19,12 +19,17 @@ interface Job {
   /** Simulated seconds that `run` has been asked for. */
   seconds: number;
   result?: MetricSeries;
+  /** The result before the latest command, which charts show until this job has caught up with it. */
+  outdated?: MetricSeries;
   error?: string;
 }
 
+const shownResult = ({ result, outdated }: Job): MetricSeries | undefined =>
+  outdated && outdated.seconds > (result?.seconds ?? 0) ? outdated : result;
+
 export interface BackgroundResults {
-  /** For the current run and then each pinned run, the seeds computed so far. */
-  runs: readonly { seeds: readonly MetricSeries[]; error?: string }[];
+  /** For the current run and then each pinned run, the seeds computed so far. `current` leaves out outdated ones. */
+  runs: readonly { seeds: readonly MetricSeries[]; current: readonly MetricSeries[]; error?: string }[];
   remaining: number;
 }
 
@@ -55,8 +60,8 @@ export class BackgroundRuns {
         const key = scenarioKey + cacheKey(commands);
         // While a slider is dragged, the previous curve stays until the new one is complete.
         const before = this.rows.at(row)?.at(offset);
-        const result = before?.scenarioKey === scenarioKey ? before.result : undefined;
-        const job = this.jobs.get(key) ?? previous.get(key) ?? { spec, scenarioKey, seconds: 0, result };
+        const outdated = before?.scenarioKey === scenarioKey ? shownResult(before) : undefined;
+        const job = this.jobs.get(key) ?? previous.get(key) ?? { spec, scenarioKey, seconds: 0, outdated };
         this.jobs.set(key, job);
         return job;
       }),
@@ -108,6 +113,7 @@ export class BackgroundRuns {
       job.error = errorText(error);
       if (job.seconds === 0) job.result = undefined;
     }
+    job.outdated = undefined;
     if (this.active !== job) return;
     this.active = null;
     this.startNext();
@@ -115,7 +121,8 @@ export class BackgroundRuns {
 
   private publish(): void {
     const runs = this.rows.map((row) => ({
-      seeds: row.flatMap(({ result }) => result ?? []),
+      seeds: row.flatMap((job) => shownResult(job) ?? []),
+      current: row.flatMap(({ result }) => result ?? []),
       error: row.find(({ error }) => error !== undefined)?.error,
     }));
     this.store.setState({ runs, remaining: this.waiting.length });

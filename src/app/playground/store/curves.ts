@@ -1,8 +1,15 @@
 import { bisectLeft, bisectRight, deviation, mean } from 'd3';
+import type { PlaygroundDocument } from '../../../content/documents/document.ts';
 import type { MetricInfo } from '../../../engine/contract/frame.ts';
 import { studentQuantile } from '../../../analysis/statistics/tDistribution.ts';
 import { seriesOf, type TimeSeries } from '../../session/series.ts';
-import { defaultWindow, type SampledRun, type Span, windowedSeries } from '../../session/trailingWindow.ts';
+import {
+  defaultWindow,
+  firstRowAfterChange,
+  type SampledRun,
+  type Span,
+  windowedSeries,
+} from '../../session/trailingWindow.ts';
 import type { ChartAxis } from '../../views/charts/draw/types.ts';
 import { metricOfChart, RATE_PREFIX } from './presentation.ts';
 
@@ -10,7 +17,7 @@ import { metricOfChart, RATE_PREFIX } from './presentation.ts';
 const RATE_WINDOWS = 20;
 
 /** A window without enough samples leaves a gap in one seed's line. The mean needs this share of the seeds. */
-const MIN_SEED_SHARE = 2 / 3;
+export const MIN_SEED_SHARE = 2 / 3;
 
 export interface Curve {
   x: number[];
@@ -33,7 +40,16 @@ export interface CurveOptions {
   /** Seconds of the trailing window, or 0 for since the start. Default: `defaultWindow`. */
   window?: number;
   minSamples?: number;
+  /** See `changeTimes`. */
+  changes?: readonly number[];
 }
+
+/** When a parameter of any run changed during playback. All runs restart their windows then, so that they stay comparable. */
+export const changeTimes = (document: Pick<PlaygroundDocument, 'commands' | 'pinned'>): number[] =>
+  [document, ...document.pinned]
+    .flatMap(({ commands }) => commands.filter((command) => command.do === 'set' && command.time > 0))
+    .map(({ time }) => time)
+    .sort((a, b) => a - b);
 
 /** The metric that a chart shows, with the label and unit of its rate where the id asks for one. */
 export function chartMetric(metrics: readonly MetricInfo[], chart: string): MetricInfo | undefined {
@@ -65,11 +81,16 @@ export const areComparable = (a: MetricInfo, b: MetricInfo): boolean =>
   a.unit === b.unit && quantityOf(a) === quantityOf(b);
 
 /** The window is a multiple of four samples, because rounds are sampled four times and their bursts would alias. */
-function rateOf({ times, values }: TimeSeries, horizon: number): Float64Array {
+export function rateOf(
+  { times, values }: TimeSeries,
+  horizon: number,
+  changes?: readonly number[],
+): Float64Array {
   const interval = times[2] - times[1];
   const width = 4 * Math.max(1, Math.round(horizon / RATE_WINDOWS / interval / 4));
   return values.map((value, row) => {
-    const start = row - Math.min(width, row - (row % 4));
+    const available = row - Math.max(0, firstRowAfterChange(times, row, changes));
+    const start = row - Math.min(width, available - (available % 4));
     return (value - values[start]) / (times[row] - times[start]);
   });
 }
@@ -77,14 +98,22 @@ function rateOf({ times, values }: TimeSeries, horizon: number): Float64Array {
 /** One run's line. Against a counter, it has a point wherever the counter has advanced. */
 export function curveOf(
   run: SampledRun,
-  { chart, xAxis, horizon, until = horizon, window = defaultWindow(horizon), minSamples }: CurveOptions,
+  {
+    chart,
+    xAxis,
+    horizon,
+    until = horizon,
+    window = defaultWindow(horizon),
+    minSamples,
+    changes,
+  }: CurveOptions,
   seedCount = 1,
 ): Curve | null {
-  const windowed = windowedSeries(run, chart, { seconds: window, runs: seedCount, minSamples });
+  const windowed = windowedSeries(run, chart, { seconds: window, runs: seedCount, minSamples, changes });
   const series = windowed ?? seriesOf(run, metricOfChart(chart));
   const positions = xAxis ? seriesOf(run, xAxis)?.values : series?.times;
   if (!series || !positions) return null;
-  const values = chart.startsWith(RATE_PREFIX) ? rateOf(series, horizon) : series.values;
+  const values = chart.startsWith(RATE_PREFIX) ? rateOf(series, horizon, changes) : series.values;
   const curve: Curve = { x: [], y: [], times: [], ...(windowed && { span: windowed.span }) };
   const count = bisectRight(series.times, until);
   for (let row = 0; row < count; row++) {

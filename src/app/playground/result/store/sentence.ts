@@ -1,4 +1,3 @@
-import { bisectRight } from 'd3';
 import type { PlaygroundDocument } from '../../../../content/documents/document.ts';
 import {
   comparisonStatements,
@@ -9,23 +8,12 @@ import {
   TIE_FACTOR,
 } from '../../../../content/examples/results.ts';
 import type { MetricInfo } from '../../../../engine/contract/frame.ts';
-import type { MetricSeries } from '../../../../engine/contract/session.ts';
 import { formatCount, formatNumber, formatReading, formatTime } from '../../../common/format.ts';
-import { chartMetric, combineSeeds, countedNoun, curveUntil } from '../../store/curves.ts';
+import { countedNoun } from '../../store/curves.ts';
 import { runLabels } from '../../store/differences.ts';
 import type { Catalog } from '../../store/parameters.ts';
-import { chartsOf, exampleOf, findExampleRuns, RATE_PREFIX } from '../../store/presentation.ts';
-
-export interface ResultInput {
-  catalog: Catalog;
-  document: PlaygroundDocument;
-  /** The seeds of the current run and then of each pinned run, which may have none yet. */
-  runs: readonly (readonly MetricSeries[])[];
-  time: number;
-  horizon: number;
-  /** Reads a metric of the current run at exactly `time`, which its latest sample can lag behind. */
-  readCurrent?(metric: string): number;
-}
+import { chartsOf, exampleOf, findExampleRuns } from '../../store/presentation.ts';
+import type { Snapshot } from './snapshot.ts';
 
 /** Keeps a number and its unit on one line. */
 const keepTogether = (quantity: string): string => quantity.replace(' ', '\u00a0');
@@ -59,27 +47,14 @@ function createGenericStatement({ id, label, better }: MetricInfo, counter?: Met
   };
 }
 
-/** The latest time up to `time` for which every run has a sample, so that none is read ahead of another. */
-function findCommonTime({ runs, time }: ResultInput): number {
-  const latest = runs
-    .flat()
-    .filter(({ finished, seconds }) => !finished || seconds > time)
-    .map(({ series: { times } }) => times[bisectRight(times, time) - 1] ?? 0);
-  return Math.min(time, ...latest);
-}
-
-/** The result at a time in one sentence, or an empty text if there is nothing sound to say. */
-export function stateResult(input: ResultInput): string {
-  const { catalog, document, runs, horizon } = input;
-  const readCurrent = runs.length === 1 && runs[0].length === 1 ? input.readCurrent : undefined;
-  const time = readCurrent ? input.time : findCommonTime(input);
+/** The result in one sentence. It is empty if there is nothing sound to say, and null while a figure in it is stale. */
+export function stateResult(catalog: Catalog, snapshot: Snapshot): string | null {
+  const { document, time, horizon, runs } = snapshot;
   if (time === 0) return '';
-  const { metrics } = runs[0][0];
-  const leading = chartsOf(catalog, document)
-    .flatMap((chart) => chartMetric(metrics, chart) ?? [])
-    .at(0);
+  const charts = chartsOf(catalog, document);
+  const leading = charts.flatMap((chart) => snapshot.describe(0, chart) ?? []).at(0);
   // Several runs reach different counts at one time.
-  const counter = runs.length === 1 ? metrics.find(({ id }) => id === document.view.xAxis) : undefined;
+  const counter = runs.length === 1 ? snapshot.describe(0, document.view.xAxis ?? '') : undefined;
   const statement =
     findExampleStatement(catalog, document) ??
     (runs.length === 1 ? environmentStatements : comparisonStatements)[document.scenario.environment.id] ??
@@ -87,11 +62,12 @@ export function stateResult(input: ResultInput): string {
   const labels = runLabels(catalog, document);
   const noun = counter && countedNoun(counter);
   let isComplete = true;
-  const readings = runs.map((seeds, index): Reading => {
+  let isStale = runs[0].isRecomputing;
+  const readings = runs.map((_, run): Reading => {
     const read = (chart: string): number => {
-      const curve = combineSeeds(seeds, { chart, horizon, until: time, window: document.view.window });
-      if (readCurrent && curve && !curve.span && !chart.startsWith(RATE_PREFIX)) return readCurrent(chart);
-      return (curve && curveUntil(curve, time).y.at(-1)) ?? NaN;
+      const figure = snapshot.read(run, chart);
+      isStale ||= figure.isStale;
+      return figure.value;
     };
     const value = (chart: string): number => {
       const result = read(chart);
@@ -100,15 +76,15 @@ export function stateResult(input: ResultInput): string {
     };
     const moment = noun ? formatCount(Math.floor(value(counter.id)), noun) : formatTime(time, horizon, 2);
     return {
-      label: labels[index],
+      label: labels[run],
       time: keepTogether(moment),
       has: (chart) => Number.isFinite(read(chart)),
-      isCharted: (chart) => chartsOf(catalog, document).includes(chart),
+      isCharted: (chart) => charts.includes(chart),
       value,
-      text: (chart) =>
-        keepTogether(formatReading(value(chart), chartMetric(seeds.at(0)?.metrics ?? [], chart)?.unit, 2)),
+      text: (chart) => keepTogether(formatReading(value(chart), snapshot.describe(run, chart)?.unit, 2)),
     };
   });
   const sentence = statement?.(...readings);
+  if (isStale) return null;
   return isComplete && sentence ? sentence : '';
 }

@@ -45,7 +45,7 @@ export function describeWindow(
 export function describeSpan(lines: readonly Line[], axis: WindowAxis): string {
   const spans = lines.flatMap(({ span }) => span ?? []);
   if (spans.length === 0) return '';
-  if (spans[0].seconds === 0) return 'since start';
+  if (spans[0].seconds === 0) return spans[0].restarted ? 'since the last change' : 'since start';
   const length = describeWindow(spans[0].seconds, lines, axis);
   const suffix = spans.some(({ widened }) => widened) ? ' or more' : '';
   return length ? `trailing window of ${length}${suffix}` : 'trailing window';

@@ -1,0 +1,122 @@
+/** One metric of one run at one moment, with its noise. */
+import { bisectRight, mean, range, sum } from 'd3';
+import { estimate, wilson } from '../../../../analysis/statistics/interval.ts';
+import { quantile95 } from '../../../../analysis/statistics/tDistribution.ts';
+import { seriesOf } from '../../../session/series.ts';
+import {
+  type SampledRun,
+  type Span,
+  type TrailingWindow,
+  trailingWindow,
+} from '../../../session/trailingWindow.ts';
+import { chartMetric, MIN_SEED_SHARE, rateOf } from '../../store/curves.ts';
+import { metricOfChart, RATE_PREFIX } from '../../store/presentation.ts';
+
+/** The noise of one run's mean is estimated from this many consecutive parts of its window. */
+const BATCHES = 8;
+
+export interface Figure {
+  /** The mean over the seeds, or NaN if there is none. */
+  value: number;
+  /** Half of the 95% interval, or NaN if it is unknown. */
+  margin: number;
+  /** The samples in the window over all seeds, such as tasks. NaN if the metric does not count them. */
+  count: number;
+  seeds: number;
+  /** Present for a rate, mean or percentile. */
+  span?: Span;
+  /** True for a mean since the start that cannot leave out the time before a live change. */
+  spansChange?: boolean;
+  /** True if it is being recomputed. It then holds the last value that was shown, if any. */
+  isStale: boolean;
+}
+
+export const missingFigure: Figure = { value: NaN, margin: NaN, count: NaN, seeds: 0, isStale: false };
+
+export interface SeedSource extends SampledRun {
+  /** A live run's metrics at the playhead, which its latest sample can lag behind. */
+  current?: readonly number[];
+}
+
+export interface FigureOptions {
+  time: number;
+  horizon: number;
+  /** Seconds of the trailing window, or 0 for since the start. */
+  window: number;
+  changes: readonly number[];
+  minSamples?: number;
+}
+
+interface SeedReading extends Pick<Figure, 'value' | 'margin' | 'count' | 'span' | 'spansChange'> {
+  /** True for a percentage of counted samples. */
+  isShare?: boolean;
+}
+
+/** The method of batch means, which allows for samples that depend on their predecessors. */
+function batchMargin(window: TrailingWindow, from: number, to: number): number {
+  const ends = range(BATCHES + 1).map((batch) => from + Math.round(((to - from) * batch) / BATCHES));
+  const batches = range(BATCHES)
+    .map((i) => ({
+      total: window.sum(ends[i + 1]) - window.sum(ends[i]),
+      weight: window.weight(ends[i + 1]) - window.weight(ends[i]),
+    }))
+    .filter(({ weight }) => weight > 0);
+  const { length } = batches;
+  if (length < 3 || window.isPercentile) return NaN;
+  const weight = sum(batches, (batch) => batch.weight);
+  const overall = sum(batches, ({ total }) => total) / weight;
+  const squares = sum(batches, (batch) => (batch.total - overall * batch.weight) ** 2);
+  return (quantile95(length - 1) * Math.sqrt((squares * length) / (length - 1))) / weight;
+}
+
+function readSeed(seed: SeedSource, chart: string, options: FigureOptions, runs: number): SeedReading {
+  const { time, horizon, changes, minSamples } = options;
+  const { metrics, series, current } = seed;
+  const row = bisectRight(series.times, time) - 1;
+  const column = metrics.findIndex(({ id }) => id === metricOfChart(chart));
+  if (row < 0 || column < 0) return missingFigure;
+  const totals = chart.startsWith(RATE_PREFIX) && seriesOf(seed, metricOfChart(chart));
+  if (totals) return { ...missingFigure, value: rateOf(totals, horizon, changes)[row] };
+  const window = trailingWindow(seed, chart, { seconds: options.window, runs, minSamples, changes });
+  if (!window)
+    return { ...missingFigure, value: current?.[column] ?? series.values[row * metrics.length + column] };
+  const { value, from, span } = window.at(row);
+  const count = window.count(row) - window.count(from);
+  // A weighted mean is not a share of its samples.
+  const isCounted = !window.canRestart || window.weight(row) === window.count(row);
+  return {
+    value,
+    count,
+    span,
+    margin: batchMargin(window, from, row),
+    isShare: metrics[column].unit === '%' && isCounted,
+    spansChange: !window.canRestart && changes.some((change) => change < time),
+  };
+}
+
+/** Wilson's interval is right for independent yes-or-no outcomes, and too wide for other percentages. */
+function shareMargin(percent: number, count: number): number {
+  if (!(count >= 1 && percent >= 0 && percent <= 100)) return NaN;
+  const { low, high } = wilson(percent / 100, count);
+  return (100 * (high - low)) / 2;
+}
+
+/**
+ * The value at which a chart's line ends. The margin is Student's over the seeds, or that of batch means in a
+ * single run. A share's margin is never below Wilson's, since ten successes in ten do not imply certainty.
+ */
+export function measureFigure(seeds: readonly SeedSource[], chart: string, options: FigureOptions): Figure {
+  if (seeds.length === 0 || !chartMetric(seeds[0].metrics, chart)) return missingFigure;
+  const readings = seeds.map((seed) => readSeed(seed, chart, options, seeds.length));
+  const [{ span, spansChange, isShare }] = readings;
+  const values = readings.map(({ value }) => value).filter((value) => !Number.isNaN(value));
+  const count = readings.reduce((total, reading) => total + reading.count, 0);
+  const figure = { ...missingFigure, count, seeds: seeds.length, span, spansChange };
+  if (values.length < (span ? Math.ceil(MIN_SEED_SHARE * seeds.length) : seeds.length)) return figure;
+  const value = mean(values) ?? NaN;
+  const margins = [
+    values.length > 1 ? estimate(values).half : readings[0].margin,
+    isShare ? shareMargin(value, count) : NaN,
+  ].filter(Number.isFinite);
+  return { ...figure, value, margin: margins.length > 0 ? Math.max(...margins) : NaN };
+}

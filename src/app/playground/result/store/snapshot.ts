@@ -1,0 +1,89 @@
+/** All compared runs at one instant and over one window. The sentence and every large figure read the same one. */
+import { bisectRight } from 'd3';
+import type { PlaygroundDocument } from '../../../../content/documents/document.ts';
+import type { MetricInfo } from '../../../../engine/contract/frame.ts';
+import type { MetricSeries } from '../../../../engine/contract/session.ts';
+import { defaultWindow } from '../../../session/trailingWindow.ts';
+import { changeTimes, chartMetric } from '../../store/curves.ts';
+import { chartOfRun } from '../../store/presentation.ts';
+import { type Figure, measureFigure, missingFigure, type SeedSource } from './figure.ts';
+
+export interface RunInput {
+  /** The seeds that have reached the instant with the present settings. None while the run is recomputed. */
+  seeds: readonly (SeedSource & MetricSeries)[];
+  /** Why the run stopped early or could not start. */
+  error?: string;
+}
+
+export interface SnapshotInput {
+  document: PlaygroundDocument;
+  /** The current run and then each pinned run. */
+  runs: readonly RunInput[];
+  time: number;
+  horizon: number;
+}
+
+export interface Snapshot {
+  document: PlaygroundDocument;
+  /** Simulated seconds: the playhead, or the latest sample before it that all runs have. */
+  time: number;
+  horizon: number;
+  runs: readonly { isRecomputing: boolean; error?: string }[];
+  /** `run` is 0 for the current run. `chart` is a full metric id, or its rate. */
+  read(run: number, chart: string, minSamples?: number): Figure;
+  describe(run: number, chart: string): MetricInfo | undefined;
+}
+
+/** The latest time up to the playhead for which every run has a value, so that none is read ahead of another. */
+function findCommonTime({ runs, time }: SnapshotInput): number {
+  const latest = runs
+    .flatMap(({ seeds }) => seeds)
+    .filter(({ current, finished, seconds }) => !current && (!finished || seconds > time))
+    .map(({ series: { times } }) => times[bisectRight(times, time) - 1] ?? 0);
+  return Math.min(time, ...latest);
+}
+
+/** `shown` keeps the last figures that were up to date, which stand in for stale ones. Pass it to each snapshot. */
+export function takeSnapshot(input: SnapshotInput, shown = new Map<string, Figure>()): Snapshot {
+  const { document, horizon } = input;
+  const time = findCommonTime(input);
+  const seedsOf = (run: number): readonly SeedSource[] =>
+    (input.runs.at(run)?.seeds ?? []).map((seed) =>
+      time === input.time ? seed : { ...seed, current: undefined },
+    );
+  const runs = input.runs.map(({ seeds, error }) => ({ isRecomputing: seeds.length === 0 && !error, error }));
+  const changes = changeTimes(document).filter((change) => change <= input.time);
+  const window = document.view.window ?? defaultWindow(horizon);
+  const sinceChange = time - (changes.at(-1) ?? -Infinity);
+  const figures = new Map<string, Figure>();
+
+  function measure(run: number, chart: string, minSamples?: number): Figure {
+    const options = { time, horizon, window, changes, minSamples };
+    const figure = measureFigure(seedsOf(run), chartOfRun(document, run, chart), options);
+    const key = `${run} ${chart}`;
+    const last = shown.get(key) ?? missingFigure;
+    // After a change, a window holds only old samples at first, and then too few new ones.
+    const isRefilling = Number.isNaN(figure.value)
+      ? sinceChange < defaultWindow(horizon) && !Number.isNaN(last.value)
+      : figure.span !== undefined && sinceChange <= 0;
+    if (runs.at(run)?.isRecomputing || isRefilling)
+      return { ...(Number.isNaN(figure.value) ? last : figure), isStale: true };
+    shown.set(key, figure);
+    return figure;
+  }
+
+  return {
+    document,
+    time,
+    horizon,
+    runs,
+    read(run, chart, minSamples) {
+      const key = `${run} ${chart} ${minSamples}`;
+      const figure = figures.get(key) ?? measure(run, chart, minSamples);
+      figures.set(key, figure);
+      return figure;
+    },
+    describe: (run, chart) =>
+      chartMetric(seedsOf(run).at(0)?.metrics ?? [], chartOfRun(document, run, chart)),
+  };
+}

@@ -1,0 +1,122 @@
+import type { RunSpec } from '../../../../content/documents/document.ts';
+import { cacheKey } from '../../../../content/documents/longTexts.ts';
+import type { MetricSeries } from '../../../../engine/contract/session.ts';
+import { Listeners } from '../../../session/listeners.ts';
+import { LiveSession } from '../../../session/liveSession.ts';
+import type { PlaygroundController } from '../../store/controller.ts';
+import type { Figure } from './figure.ts';
+import { type RunInput, type Snapshot, takeSnapshot } from './snapshot.ts';
+
+/** During playback, figures stay this long, so that they can be read. */
+const INTERVAL_MS = 300;
+/** A playing run trails the clock slightly. Up to this share of the time axis, it counts as up to date. */
+const MAX_LAG = 0.03;
+
+const keys = new WeakMap<RunSpec, string>();
+
+function keyOf(run: RunSpec): string {
+  const key = keys.get(run) ?? cacheKey([run.scenario, run.commands]);
+  keys.set(run, key);
+  return key;
+}
+
+function readSession({ data }: LiveSession, time: number): RunInput['seeds'][number] {
+  const { metrics, series } = data.recording;
+  const current = metrics.map(({ id }) => data.metricAt(id, time));
+  return { metrics, series, current, seconds: data.end, finished: data.finished };
+}
+
+/** Takes a Playground's snapshots while anything listens. */
+export class SnapshotFeed {
+  private readonly controller: PlaygroundController;
+  private readonly listeners = new Listeners();
+  private listenerCount = 0;
+  private subscriptions: (() => void)[] = [];
+  private snapshot: Snapshot | undefined;
+  private latest = { at: -Infinity, time: 0 };
+  private shown = new Map<string, Figure>();
+
+  constructor(controller: PlaygroundController) {
+    this.controller = controller;
+  }
+
+  readonly getSnapshot = (): Snapshot | undefined => this.snapshot;
+
+  readonly subscribe = (listener: () => void): (() => void) => {
+    const unsubscribe = this.listeners.subscribe(listener);
+    if (this.listenerCount++ === 0) this.connect();
+    return () => {
+      unsubscribe();
+      if (--this.listenerCount > 0) return;
+      for (const disconnect of this.subscriptions) disconnect();
+      this.snapshot = undefined;
+    };
+  };
+
+  private connect(): void {
+    const { clock, background, store } = this.controller;
+    const updateIfDue = (): void => {
+      const { playing } = clock.status.getState();
+      const { at, time } = this.latest;
+      if (!playing || clock.time < time || performance.now() >= at + INTERVAL_MS) this.update();
+    };
+    this.shown = new Map();
+    this.subscriptions = [
+      clock.onFrame(updateIfDue),
+      clock.status.subscribe(updateIfDue),
+      background.store.subscribe(updateIfDue),
+      store.subscribe(({ document, draft, opened, session }, previous) => {
+        const isOtherComparison =
+          opened !== previous.opened || document.pinned.length !== previous.document.pinned.length;
+        if (isOtherComparison || session !== previous.session) this.shown = new Map();
+        if (document !== previous.document || draft !== previous.draft) this.update();
+      }),
+    ];
+    this.update();
+  }
+
+  /** Several seeds come from the background. A single one comes from the session behind the picture, if it has one. */
+  private collectRuns(time: number): RunInput[] {
+    const { clock, background, state } = this.controller;
+    const { document, draft, session, horizon } = state;
+    const hasReached = ({ seconds, finished }: Pick<MetricSeries, 'seconds' | 'finished'>): boolean =>
+      finished || seconds >= time - MAX_LAG * horizon;
+    const others = clock.sources
+      .filter((source) => source instanceof LiveSession)
+      .filter((other) => other !== session);
+    const sessions = [
+      session,
+      ...document.pinned.map((run) => others.find(({ spec }) => keyOf(spec) === keyOf(run))),
+    ];
+    if (draft) return sessions.map(() => ({ seeds: [] }));
+    const results = background.store.getState().runs;
+    const computed = sessions.map((_, run) => results.at(run)?.current.filter(hasReached) ?? []);
+    // Every run is read over the same seeds.
+    const seedCount = Math.min(
+      ...computed.filter((_, run) => !results.at(run)?.error).map(({ length }) => length),
+    );
+    return sessions.map((live, run): RunInput => {
+      const error = live?.error ?? results.at(run)?.error;
+      if (seedCount > 1 && computed[run].length > 0)
+        return { seeds: computed[run].slice(0, seedCount), error };
+      const own = live ? [readSession(live, time)].filter(hasReached) : [];
+      return { seeds: own.length > 0 ? own : computed[run].slice(0, 1), error };
+    });
+  }
+
+  private update(): void {
+    const { document, horizon } = this.controller.state;
+    const { time } = this.controller.clock;
+    this.latest = { at: performance.now(), time };
+    this.snapshot = takeSnapshot({ document, horizon, time, runs: this.collectRuns(time) }, this.shown);
+    this.listeners.notify();
+  }
+}
+
+const feeds = new WeakMap<PlaygroundController, SnapshotFeed>();
+
+export function feedOf(controller: PlaygroundController): SnapshotFeed {
+  const feed = feeds.get(controller) ?? new SnapshotFeed(controller);
+  feeds.set(controller, feed);
+  return feed;
+}
