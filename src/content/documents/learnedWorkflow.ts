@@ -2,6 +2,7 @@
 import { quantile } from 'd3';
 import type { Value } from '../../engine/contract/params.ts';
 import type { Workflow } from '../../engine/contract/workflow.ts';
+import { serverValues } from '../../engine/modules/environments/workloads/workflow/server.ts';
 import { WORKFLOW_SCENARIO } from '../../input/workflow/scenario.ts';
 import { MAX_MEASUREMENT_ROWS } from '../../input/measurements/table.ts';
 import { round } from '../../traces/values.ts';
@@ -45,7 +46,12 @@ export function learnedWorkflowDocument(
     ...WORKFLOW_SCENARIO,
     title: 'Your workflow',
     agents: Number(width),
-    environment: { ...WORKFLOW_SCENARIO.environment, ...limits, graph: JSON.stringify(priced) },
+    environment: {
+      ...WORKFLOW_SCENARIO.environment,
+      ...serverValues(learned.server),
+      ...limits,
+      graph: JSON.stringify(priced),
+    },
   };
   return {
     scenario,

@@ -45,19 +45,28 @@ export interface PicturedEdge {
   isCritical: boolean;
 }
 
+export interface BucketLevel {
+  tokens: number;
+  size: number;
+}
+
 export interface ProviderLoad {
   /** The limit on concurrent calls, or 0. */
   slots: number;
   running: number;
   waiting: number;
   waitsAs: 'queued' | 'rejected';
-  bucket?: { tokens: number; size: number };
+  bucket?: BucketLevel;
+  /** Its tokens are requests. */
+  requestBucket?: BucketLevel;
+  /** On a shared server: how fast each call now writes, as a share of its speed alone. */
+  speed?: number;
 }
 
 export interface WorkflowPicture {
   nodes: readonly PicturedNode[];
   edges: readonly PicturedEdge[];
-  /** Present if it has a limit. */
+  /** Present if it has a limit, or is a shared server. */
   provider?: ProviderLoad;
   /** The workflow as JSON, for the node editor. */
   source: string;

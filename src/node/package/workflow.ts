@@ -3,8 +3,10 @@ import { defaultsOf, integer, type Param } from '../../engine/contract/params.ts
 import type { Scenario } from '../../engine/contract/scenario.ts';
 import { checkValue, show } from '../../engine/contract/values.ts';
 import { MAX_COPIES } from '../../engine/contract/workflow.ts';
+import { warnOfExtrapolation } from '../../engine/modules/environments/workloads/workflow/crowding.ts';
 import { params } from '../../engine/modules/environments/workloads/workflow/params.ts';
 import { checkSize, planWorkflow } from '../../engine/modules/environments/workloads/workflow/plan.ts';
+import { type ServerLaw, serverValues } from '../../engine/modules/environments/workloads/workflow/server.ts';
 import { rejectValue } from '../../input/json.ts';
 import { listSome } from '../../input/report.ts';
 import type { Price } from '../../traces/analysis/cost.ts';
@@ -16,10 +18,12 @@ import { WORK_RULES, type WorkRule } from '../../traces/workflow/nodes.ts';
 import { predictWorkflow, type WorkflowPrediction } from '../../traces/workflow/predict.ts';
 import { priceNodes, withPrices } from '../../traces/workflow/prices.ts';
 
-const { concurrency, tokensPerMinute, burst, whenFull, backoffSeconds, maxRetries } = params;
+const { concurrency, tokensPerMinute, burst, requestsPerMinute, requestBurst } = params;
+const { whenFull, backoffSeconds, maxRetries } = params;
 const SETTINGS = {
   width: integer({ label: 'Width', help: '', default: 1, min: 1, max: MAX_COPIES }),
-  ...{ concurrency, tokensPerMinute, burst, whenFull, backoffSeconds, maxRetries },
+  ...{ concurrency, tokensPerMinute, burst, requestsPerMinute, requestBurst },
+  ...{ whenFull, backoffSeconds, maxRetries },
 };
 
 /** The width and the provider's limits. Default: the largest recorded width, and no limits. */
@@ -28,6 +32,8 @@ export interface WorkflowSettings {
   concurrency?: number;
   tokensPerMinute?: number;
   burst?: number;
+  requestsPerMinute?: number;
+  requestBurst?: number;
   whenFull?: 'queue' | 'reject';
   backoffSeconds?: number;
   maxRetries?: number;
@@ -48,6 +54,8 @@ export interface WorkflowReport {
   /** The settings of the prediction and the scenario. */
   settings: WorkflowSettings;
   nodes: NodeLaws[];
+  /** Set if the calls slow each other. The nodes' seconds are then those of a call alone. */
+  server?: ServerLaw;
   prediction: WorkflowPrediction;
   /** For `run` and `study`. Its number of agents is the width. */
   scenario: Scenario;
@@ -92,7 +100,9 @@ export function learnWithDocument(
   const { widths, recorded } = learned;
   const defined = Object.entries(stated).filter(([, value]) => value !== undefined);
   const settings = { width: widths.at(-1) ?? 1, ...Object.fromEntries(defined) };
-  checkSize(planWorkflow(learned.workflow), settings.width);
+  const plan = planWorkflow(learned.workflow);
+  checkSize(plan, settings.width);
+  const values = { ...defaultsOf(params), ...serverValues(learned.server), ...settings };
   const nodePrices = priceNodes(learned, createPricing(prices, modelPrices));
   const document = learnedWorkflowDocument(learned, withPrices(learned.workflow, nodePrices), settings);
   const report: WorkflowReport = {
@@ -100,9 +110,10 @@ export function learnWithDocument(
     widths,
     settings: { ...settings, ...(learned.work && { work: learned.work }) },
     nodes: describeNodes(learned.workflow),
-    prediction: predictWorkflow(pilot, learned, nodePrices, { ...defaultsOf(params), ...settings }),
+    ...(learned.server && { server: learned.server }),
+    prediction: predictWorkflow(pilot, learned, nodePrices, values),
     scenario: document.scenario,
-    warnings: [...learned.warnings, ...nodePrices.warnings],
+    warnings: [...learned.warnings, ...warnOfExtrapolation(plan, values), ...nodePrices.warnings],
   };
   return { report, document };
 }

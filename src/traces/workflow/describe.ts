@@ -1,5 +1,6 @@
 /** The wording of a learned workflow, which the page and the command line share. */
 import { type Amount, type Branch, START, type Workflow } from '../../engine/contract/workflow.ts';
+import type { ServerLaw } from '../../engine/modules/environments/workloads/workflow/server.ts';
 import { listSome } from '../../input/report.ts';
 import { formatInteger } from '../display.ts';
 import { round } from '../values.ts';
@@ -73,6 +74,14 @@ export function describeNodes({ nodes }: Workflow): NodeLaws[] {
     failures: failure ? formatPercent(failure.p) : '',
     next: next.map(formatBranch).join(' or '),
   }));
+}
+
+export function describeServer({ prefillMs, slowdownMs }: ServerLaw): string {
+  const effects = [
+    prefillMs > 0 && `${numbers.format(prefillMs)} ms per token of its own input`,
+    slowdownMs > 0 && `${numbers.format(slowdownMs)} ms per token that both write`,
+  ].filter(Boolean);
+  return `The seconds are those of a call alone. Each call beside it adds ${effects.join(', and ') || 'nothing'}.`;
 }
 
 export function describePilot(runCount: number, widths: readonly number[], work?: WorkRule): string {

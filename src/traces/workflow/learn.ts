@@ -8,6 +8,7 @@ import {
   type WorkflowNode,
 } from '../../engine/contract/workflow.ts';
 import { planWorkflow } from '../../engine/modules/environments/workloads/workflow/plan.ts';
+import type { ServerLaw } from '../../engine/modules/environments/workloads/workflow/server.ts';
 import { countOf, listSome, withContext } from '../../input/report.ts';
 import { type Bill, createBill } from '../analysis/cost.ts';
 import type { Trace } from '../model.ts';
@@ -22,6 +23,7 @@ import {
   recordRuns,
   visitsOf,
 } from './runs.ts';
+import { describeSharing, findSharedServers, fitServer, type SharedServer } from './sharing.ts';
 import { learnStructure } from './structure.ts';
 
 /** A width with fewer runs than this does not show the effect of the width. */
@@ -38,12 +40,16 @@ export interface Pilot {
   wideNodes: Set<string>;
   /** Whether the runs have enough widths to learn their effect. */
   variesWidth: boolean;
+  /** Set if the calls slow each other. */
+  server?: SharedServer;
   warnings: string[];
 }
 
 export interface LearnedWorkflow {
   /** Without prices. */
   workflow: Workflow;
+  /** Set if the calls slow each other. */
+  server?: ServerLaw;
   /** The recorded widths in ascending order. Empty if no node has a fan-out. */
   widths: number[];
   /** Set if the runs have one width, so that a prediction for another rests on `work`. */
@@ -54,6 +60,20 @@ export interface LearnedWorkflow {
   /** The model calls of each node, with their recorded costs and without. */
   bills: Map<string, { paid: Bill; listed: Bill }>;
   warnings: string[];
+}
+
+/** A simulated workflow has one server, so the slowdown of one model among several is only reported. */
+function readServer(traces: readonly Trace[]): Pick<Pilot, 'server' | 'warnings'> {
+  const servers = findSharedServers(traces);
+  const calls = traces.flatMap(({ spans }) => spans.filter(({ kind, usage }) => kind === 'llm' && usage));
+  const isOneServer = new Set(calls.map(({ model }) => model)).size === 1;
+  const consequence = isOneServer
+    ? 'The prediction includes this, for one run at a time. A full KV cache is not predicted: give the server’s slots as the concurrency.'
+    : 'With several models, the prediction leaves this out, and is too low at a larger width.';
+  return {
+    server: isOneServer ? servers.at(0) : undefined,
+    warnings: servers.map((server) => `${describeSharing(server)} ${consequence}`),
+  };
 }
 
 /** Throws a RangeError unless the traces hold enough runs of a LangGraph graph. */
@@ -73,11 +93,14 @@ export function readPilot(traces: readonly Trace[]): Pilot {
     ({ width }) => width,
   );
   const omitted = traces.length - runs.length;
+  const { server, warnings } = readServer(traces);
+  if (omitted > 0) warnings.push(`Traces without a finished LangGraph run, which are left out: ${omitted}.`);
   return {
     runs,
     wideNodes: findWideNodes(runs),
     variesWidth: [...counts.values()].filter((count) => count >= MIN_RUNS_PER_WIDTH).length > 1,
-    warnings: omitted > 0 ? [`Traces without a finished LangGraph run, which are left out: ${omitted}.`] : [],
+    server,
+    warnings,
   };
 }
 
@@ -99,12 +122,18 @@ function describeDoubts(name: string, observations: readonly Observation[], isWi
 }
 
 /** The part of learning that is repeated for each resample. */
-export function fitWorkflow({ runs, wideNodes, variesWidth }: Pilot, work?: WorkRule) {
+export function fitWorkflow({ runs, wideNodes, variesWidth, server: shared }: Pilot, work?: WorkRule) {
+  const server =
+    shared &&
+    fitServer(
+      shared,
+      attemptsOf(runs.flatMap(visitsOf)).flatMap(({ modelCalls }) => modelCalls),
+    );
   const { next, joins, ambiguous } = learnStructure(runs);
   const observations = observeNodes(runs);
   const nodes = Array.from(observations, ([name, own]): [string, WorkflowNode] => {
     const isWide = wideNodes.has(name);
-    const node = learnNode(own, { runCount: runs.length, isWide, variesWidth, work });
+    const node = learnNode(own, { runCount: runs.length, isWide, variesWidth, work, server });
     // A source whose only visits ended failed runs has no recorded successors.
     const join = joins.get(name)?.filter((source) => next.has(source));
     const assumed: AssumableField[] = node.tool ? ['seconds'] : ['input', 'output'];
@@ -122,13 +151,13 @@ export function fitWorkflow({ runs, wideNodes, variesWidth }: Pilot, work?: Work
     schedule: 'steps',
     nodes: { [START]: { next: next.get(START) }, ...Object.fromEntries(nodes) },
   };
-  return { workflow, observations, ambiguous };
+  return { workflow, server: server?.law, observations, ambiguous };
 }
 
 /** Throws a RangeError if the engine cannot run the result. */
 export function learnFromPilot(pilot: Pilot, work?: WorkRule): LearnedWorkflow {
   const { runs, wideNodes, variesWidth } = pilot;
-  const { workflow, observations, ambiguous } = fitWorkflow(pilot, work);
+  const { workflow, server, observations, ambiguous } = fitWorkflow(pilot, work);
   withContext('the learned workflow', () => planWorkflow(workflow));
   const callsByNode = Array.from(observations, ([name, own]) => ({
     name,
@@ -154,6 +183,7 @@ export function learnFromPilot(pilot: Pilot, work?: WorkRule): LearnedWorkflow {
   ];
   return {
     workflow,
+    server,
     widths: wideNodes.size > 0 ? [...new Set(runs.map(({ width }) => width))].toSorted((a, b) => a - b) : [],
     needsWork,
     work: needsWork ? work : undefined,

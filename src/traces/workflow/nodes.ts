@@ -7,8 +7,9 @@ import {
   type WorkflowNode,
 } from '../../engine/contract/workflow.ts';
 import { getOrCreate, round } from '../values.ts';
-import { evaluate, fitLaw, type LinearFit, type Sample } from './regression.ts';
+import { evaluate, fitLaw, type LinearFit, type Sample, thin } from './regression.ts';
 import { type Attempt, attemptsOf, type RecordedRun, type Visit } from './runs.ts';
+import type { ServerFit } from './sharing.ts';
 
 const ASSUMED_ATTEMPTS = 3;
 /** Residuals are thinned to these numbers, because a link holds them. */
@@ -38,6 +39,8 @@ export interface NodeContext {
   variesWidth: boolean;
   /** Stands in for that effect otherwise. */
   work?: WorkRule;
+  /** Set if calls slow each other. The node's time is then that of a call alone. */
+  server?: ServerFit;
 }
 
 type CallSample = Sample & { run: number };
@@ -63,12 +66,6 @@ export function observeNodes(runs: readonly RecordedRun[]): Map<string, Observat
   }
   return observations;
 }
-
-/** At most `limit` evenly spaced items. */
-const thin = <T>(items: readonly T[], limit: number): T[] =>
-  items.length <= limit
-    ? [...items]
-    : Array.from({ length: limit }, (_, i) => items[Math.floor(((i + 0.5) * items.length) / limit)]);
 
 const pool = (values: readonly number[], limit = MAX_NOISE): number[] =>
   thin(
@@ -123,9 +120,15 @@ function learnFailure(visits: readonly Visit[]): FailureRule | undefined {
   };
 }
 
+/** All nodes on a server have its speed, and differ only in the time that they spend outside it. */
+function shiftTo({ per }: LinearFit, samples: readonly Sample[]): LinearFit {
+  const base = median(samples, ({ value, terms }) => value - evaluate({ base: 0, per }, terms)) ?? 0;
+  return { base: round(Math.max(0, base), 4), per, isRelative: false };
+}
+
 function learnLaws(
   observations: readonly Observation[],
-  { runCount, isWide, variesWidth, work }: NodeContext,
+  { runCount, isWide, variesWidth, work, server }: NodeContext,
 ): Pick<WorkflowNode, 'input' | 'output' | 'seconds' | 'tool'> {
   const widthTerms = ({ width }: Observation): [string, number][] =>
     variesWidth
@@ -151,11 +154,11 @@ function learnLaws(
   const isTool = observations.every(({ visit }) =>
     attemptsOf([visit]).every(({ modelCalls }) => modelCalls.length === 0),
   );
-  const times = sampleCalls(({ start, end, input, output }, seen) => ({
-    value: end - start + seen.visit.delay,
+  const times = sampleCalls(({ start, end, input, output, modelCalls }, seen) => ({
+    value: end - start + seen.visit.delay - sum(modelCalls, (call) => server?.slowdownOf(call)),
     terms: new Map(isTool ? widthTerms(seen) : Object.entries({ output, input })),
   }));
-  const timeFit = fitLaw(times, true);
+  const timeFit = server && !isTool ? shiftTo(server.alone, times) : fitLaw(times, true);
   const isShared = isWide && !variesWidth && work === 'total';
   const scale = (law: Law): Law =>
     isShared ? shareAmongCopies(law, median(observations, ({ width }) => width) ?? 1) : law;

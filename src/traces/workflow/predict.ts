@@ -5,6 +5,7 @@ import type { Workflow } from '../../engine/contract/workflow.ts';
 import { Chance } from '../../engine/math/chance.ts';
 import type { Settings } from '../../engine/modules/environments/workloads/workflow/params.ts';
 import { maxCalls, planWorkflow } from '../../engine/modules/environments/workloads/workflow/plan.ts';
+import { serverValues } from '../../engine/modules/environments/workloads/workflow/server.ts';
 import { simulateRun } from '../../engine/modules/environments/workloads/workflow/simulate.ts';
 import { round } from '../values.ts';
 import { fitWorkflow, type LearnedWorkflow, type Pilot } from './learn.ts';
@@ -23,6 +24,7 @@ const MIN_RUN_SHARE = 0.05;
 /**
  * Each figure has a 95% interval, which covers the sampling of the recorded runs but not a wrong law. With
  * `work=total` it also reaches to the result of `work=each`, since one width cannot show how much every copy repeats.
+ * On a shared server it also reaches to the result of a slowdown that grows with the square root of the calls.
  */
 export interface WorkflowPrediction {
   medianSeconds: Bounded;
@@ -70,24 +72,30 @@ export function predictWorkflow(
   prices: NodePrices,
   settings: Settings,
 ): WorkflowPrediction {
-  const figures = simulateWorkflow(withPrices(learned.workflow, prices), settings);
+  const simulate = (
+    { workflow, server }: Pick<LearnedWorkflow, 'workflow' | 'server'>,
+    runs?: number,
+  ): Figures =>
+    simulateWorkflow(withPrices(workflow, prices), { ...settings, ...serverValues(server) }, runs);
+  const figures = simulate(learned);
   const chance = new Chance(SEED, 'resampled runs');
-  const resampled = Array.from({ length: RESAMPLES }, () => {
-    const { workflow } = fitWorkflow(resample(pilot, chance), learned.work);
-    return simulateWorkflow(withPrices(workflow, prices), settings, RUNS_PER_RESAMPLE);
-  });
+  const resampled = Array.from({ length: RESAMPLES }, () =>
+    simulate(fitWorkflow(resample(pilot, chance), learned.work), RUNS_PER_RESAMPLE),
+  );
   // Everything that a copy reads is taken as shared, at a width where the runs cannot show that.
   const assumesSharing = learned.work === 'total' && !learned.widths.includes(settings.width);
-  const ifRepeated = assumesSharing
-    ? simulateWorkflow(withPrices(fitWorkflow(pilot, 'each').workflow, prices), settings)
+  const ifRepeated = assumesSharing ? simulate(fitWorkflow(pilot, 'each')) : figures;
+  // Noisy traces cannot choose the exponent of a server's slowdown.
+  const ifSublinear = pilot.server
+    ? simulate(fitWorkflow({ ...pilot, server: { ...pilot.server, exponent: 0.5 } }, learned.work))
     : figures;
   const estimate = (key: keyof Figures): Bounded => {
     const value = figures[key];
     const at = (share: number): number => quantile(resampled, share, (one) => one[key]) ?? value;
     return {
       value: round(value, 4),
-      low: round(Math.min(value, ifRepeated[key], at(0.025)), 4),
-      high: round(Math.max(value, ifRepeated[key], at(0.975)), 4),
+      low: round(Math.min(value, ifRepeated[key], ifSublinear[key], at(0.025)), 4),
+      high: round(Math.max(value, ifRepeated[key], ifSublinear[key], at(0.975)), 4),
     };
   };
   return {

@@ -41,6 +41,12 @@ interface Candidate {
   bic: number;
 }
 
+/** At most `limit` evenly spaced items. */
+export const thin = <T>(items: readonly T[], limit: number): T[] =>
+  items.length <= limit
+    ? [...items]
+    : Array.from({ length: limit }, (_, i) => items[Math.floor(((i + 0.5) * items.length) / limit)]);
+
 export const evaluate = ({ base, per }: Omit<LinearFit, 'isRelative'>, terms: Sample['terms']): number =>
   base + sum(Object.entries(per), ([term, coefficient]) => coefficient * (terms.get(term) ?? 0));
 

@@ -20,11 +20,11 @@ export interface Task {
 /** The steps of one run. A name stands for a node with one call of a second. */
 export type Steps = (string | Task)[][];
 
-function runSpans(steps: Steps, traceId: string): object[] {
+function runSpans(steps: Steps, traceId: string, begin: number): object[] {
   const spans: object[] = [];
   const error = (message = 'Overloaded'): object => ({ status: { code: 2, message } });
   let hasFailed = false;
-  let stepStart = 0;
+  let stepStart = begin;
   for (const [step, tasks] of steps.entries()) {
     let stepEnd = stepStart;
     for (const given of tasks) {
@@ -67,12 +67,13 @@ function runSpans(steps: Steps, traceId: string): object[] {
     }
     stepStart = stepEnd;
   }
-  spans.push(span('graph', 0, stepStart, {}, hasFailed ? error() : {}));
+  spans.push(span('graph', begin, stepStart, {}, hasFailed ? error() : {}));
   return spans.map((one) => ({ ...one, traceId }));
 }
 
-export const graphRunsText = (runs: readonly Steps[]): string =>
-  lines(...runs.map((steps, index) => request(runSpans(steps, `run${index}`))));
+/** The runs are numbered from `first`, and start a minute apart. */
+export const graphRunsText = (runs: readonly Steps[], first = 0): string =>
+  lines(...runs.map((steps, index) => request(runSpans(steps, `run${first + index}`, 60 * (first + index)))));
 
 export const graphRuns = (runs: readonly Steps[]) =>
   parseTraces([{ name: 'runs.jsonl', content: graphRunsText(runs) }]);

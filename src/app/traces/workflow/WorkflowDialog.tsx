@@ -3,6 +3,7 @@ import { useStore } from 'zustand';
 import {
   describeNodes,
   describePilot,
+  describeServer,
   LIMITS_OF_PREDICTION,
   listLawColumns,
 } from '../../../traces/workflow/describe.ts';
@@ -85,7 +86,7 @@ function LawTable({ workflow }: Pick<LearnedWorkflow, 'workflow'>): ReactNode {
 export function WorkflowDialog(): ReactNode {
   const shown = useStore(workflowStore);
   if (!shown) return null;
-  const { workflow, recorded, widths, needsWork, work } = shown.learned;
+  const { workflow, server, recorded, widths, needsWork, work } = shown.learned;
   return (
     <Dialog title={TITLE} className="traces-dialog workflow-dialog" onClose={closeWorkflow}>
       <p>
@@ -94,6 +95,7 @@ export function WorkflowDialog(): ReactNode {
       </p>
       {needsWork && <WorkQuestion {...shown} />}
       <LawTable workflow={workflow} />
+      {server && <p>{describeServer(server)}</p>}
       {shown.warnings.map((warning) => (
         <p key={warning}>{warning}</p>
       ))}

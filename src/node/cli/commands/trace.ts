@@ -70,7 +70,7 @@ export function addTrace(program: Command): void {
     .option('--task-key <key>', 'the attribute by which runs are paired')
     .option(
       '--predict <list>',
-      'learn the workflow of LangGraph runs and predict it, as in width=16,concurrency=4; also tokensPerMinute, burst, whenFull, backoffSeconds, maxRetries, and work=total or work=each',
+      'learn the workflow of LangGraph runs and predict it, as in width=16,concurrency=4; also tokensPerMinute, burst, requestsPerMinute, requestBurst, whenFull, backoffSeconds, maxRetries, and work=total or work=each',
       parseSettings,
     )
     .option('--workflow <file>', 'save the learned workflow as a scenario')

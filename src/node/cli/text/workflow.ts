@@ -2,6 +2,7 @@ import type { Bounded } from '../../../analysis/statistics/regression.ts';
 import { formatCost, formatDuration, formatInteger, UNKNOWN } from '../../../traces/display.ts';
 import {
   describePilot,
+  describeServer,
   formatPercent,
   LIMITS_OF_PREDICTION,
   listLawColumns,
@@ -9,7 +10,7 @@ import {
 import type { WorkflowReport } from '../../package/workflow.ts';
 import { formatColumns } from './columns.ts';
 
-function predictionTable({ prediction, settings, widths }: WorkflowReport): string {
+function predictionTable({ prediction, settings, widths, server }: WorkflowReport): string {
   const row = (label: string, figure: Bounded | null, format: (value: number) => string): string[] =>
     figure
       ? [label, format(figure.value), `${format(figure.low)} to ${format(figure.high)}`]
@@ -22,7 +23,7 @@ function predictionTable({ prediction, settings, widths }: WorkflowReport): stri
       'Per run',
       ...(prediction.assumesSharing
         ? ['If copies repeat nothing', 'Possible range']
-        : ['Predicted', '95% interval']),
+        : ['Predicted', server ? 'Possible range' : '95% interval']),
     ],
     row('Median time', prediction.medianSeconds, formatDuration),
     row('95th percentile', prediction.p95Seconds, formatDuration),
@@ -34,13 +35,14 @@ function predictionTable({ prediction, settings, widths }: WorkflowReport): stri
 }
 
 export function formatWorkflow(report: WorkflowReport): string {
-  const { nodes, runs, widths, settings } = report;
+  const { nodes, runs, widths, settings, server } = report;
   const columns = listLawColumns(nodes);
   const rows = nodes.map((node) => columns.map(({ key }) => node[key]));
   const laws = formatColumns([columns.map(({ label }) => label), ...rows], false);
   return [
     predictionTable(report),
     `${describePilot(runs, widths, settings.work)} The laws are per call; check that their terms make sense.\n${laws}`,
+    ...(server ? [describeServer(server)] : []),
     LIMITS_OF_PREDICTION,
   ].join('\n\n');
 }

@@ -1,6 +1,6 @@
 /** The strip under a workflow: the calls that wait, and the limits that they wait for. */
 import { copyStyles, type ProviderLoad } from '../../../../../engine/contract/workflowPicture.ts';
-import { formatCompact } from '../../../../common/format.ts';
+import { formatCompact, formatCount } from '../../../../common/format.ts';
 import { writeWithin } from '../../../drawing/draw/labels.ts';
 import { GREEN, type Palette } from '../../../drawing/draw/palette.ts';
 import { arrow, roundedRect } from '../../../drawing/draw/shapes.ts';
@@ -16,19 +16,31 @@ const MAX_TILES = 200;
 const describeWaiting = ({ waiting, waitsAs }: ProviderLoad): string =>
   waitsAs === 'queued' ? `${waiting} in the queue` : `${waiting} backing off (429)`;
 
-function describeLimits({ slots, running, bucket }: ProviderLoad): { slots?: string; bucket?: string } {
-  return {
-    slots: slots > 0 ? `${running} of ${slots} slots busy` : undefined,
-    bucket:
-      bucket && `${formatCompact(Math.round(bucket.tokens))} tokens left (of ${formatCompact(bucket.size)})`,
-  };
+/** Undefined if the calls have neither a limit nor a shared server. */
+function describeCalls({ slots, running, speed }: ProviderLoad): string | undefined {
+  const busy = slots > 0 ? `${running} of ${slots} slots busy` : undefined;
+  if (speed === undefined) return busy;
+  const calls = busy ?? `${formatCount(running, 'call')} on the server`;
+  return running > 1 ? `${calls}, at ${Math.round(100 * speed)}% speed` : calls;
 }
 
-export const describeProvider = (load: ProviderLoad): string[] => [
-  'Provider',
-  describeWaiting(load),
-  ...Object.values(describeLimits(load)).filter((text) => text !== undefined),
-];
+const listBuckets = ({ bucket, requestBucket }: ProviderLoad): { label: string; share: number }[] =>
+  Object.entries({ tokens: bucket, requests: requestBucket }).flatMap(([unit, level]) => {
+    if (!level) return [];
+    const left = unit === 'tokens' ? Math.round(level.tokens) : Math.floor(level.tokens);
+    const label = `${formatCompact(left)} ${unit} left (of ${formatCompact(level.size)})`;
+    return { label, share: level.tokens / level.size };
+  });
+
+const hasLimit = (load: ProviderLoad): boolean => load.slots > 0 || listBuckets(load).length > 0;
+
+export const describeProvider = (load: ProviderLoad): string[] =>
+  [
+    load.speed === undefined ? 'Provider' : 'Shared server',
+    hasLimit(load) ? describeWaiting(load) : undefined,
+    describeCalls(load),
+    ...listBuckets(load).map(({ label }) => label),
+  ].filter((text) => text !== undefined);
 
 /** Tiles in a row, which narrow so that `count` of them fit. */
 function tilesIn(rect: Rect, count: number): Rect[] {
@@ -44,42 +56,47 @@ export function drawProvider(
   load: ProviderLoad,
   rect: Rect,
 ): void {
-  const { slots, running, waiting, waitsAs, bucket } = load;
-  const labels = describeLimits(load);
+  const { slots, running, waiting, waitsAs } = load;
+  const calls = describeCalls(load);
+  const buckets = listBuckets(load);
   const style = { fill: palette.ink, size: 13 };
   const labelY = rect.y + LABEL_HEIGHT / 2 + 2;
   const row = { y: rect.y + LABEL_HEIGHT, height: TILE_SIZE };
-  const limitCount = Number(slots > 0) + Number(bucket !== undefined);
-  const width = (rect.width - ARROW_WIDTH) / (1 + limitCount);
+  const columns = Number(hasLimit(load)) + Number(calls !== undefined) + buckets.length;
+  const width = (rect.width - ARROW_WIDTH) / columns;
 
-  // The head of the queue is at the right, next to the provider.
-  const head = rect.x + width;
-  writeWithin(surface, width, describeWaiting(load), head, labelY, {
-    ...style,
-    anchor: 'end',
-    bold: waiting > 0,
-  });
-  for (const tile of tilesIn({ ...row, x: 0, width }, waiting))
-    painter.drawTile({ ...tile, x: head - tile.x - tile.width }, copyStyles[waitsAs]);
-  const middle = row.y + row.height / 2;
-  surface.path({ fill: palette.soft, stroke: palette.soft, width: 1.4 }, (path) =>
-    arrow(path, head + 5, middle, head + ARROW_WIDTH - 5, middle, 7),
-  );
-
-  let x = head + ARROW_WIDTH;
-  if (labels.slots) {
-    writeWithin(surface, width - 8, labels.slots, x, labelY, style);
-    const tiles = tilesIn({ ...row, x, width: width - 8 }, slots);
+  let { x } = rect;
+  if (hasLimit(load)) {
+    // The head of the queue is at the right, next to the provider.
+    const head = x + width;
+    writeWithin(surface, width, describeWaiting(load), head, labelY, {
+      ...style,
+      anchor: 'end',
+      bold: waiting > 0,
+    });
+    for (const tile of tilesIn({ ...row, x: 0, width }, waiting))
+      painter.drawTile({ ...tile, x: head - tile.x - tile.width }, copyStyles[waitsAs]);
+    const middle = row.y + row.height / 2;
+    surface.path({ fill: palette.soft, stroke: palette.soft, width: 1.4 }, (path) =>
+      arrow(path, head + 5, middle, head + ARROW_WIDTH - 5, middle, 7),
+    );
+    x = head + ARROW_WIDTH;
+  }
+  if (calls) {
+    writeWithin(surface, width - 8, calls, x, labelY, style);
+    const count = slots || running;
+    const tiles = tilesIn({ ...row, x, width: width - 8 }, count);
     for (const [i, tile] of tiles.entries())
-      painter.drawTile(tile, i * slots < running * tiles.length ? copyStyles.running : undefined);
+      painter.drawTile(tile, i * count < running * tiles.length ? copyStyles.running : undefined);
     x += width;
   }
-  if (bucket && labels.bucket) {
-    const bar = { ...row, x, width: Math.min(width - 1, 200) };
-    writeWithin(surface, width, labels.bucket, x, labelY, style);
+  for (const { label, share } of buckets) {
+    const bar = { ...row, x, width: Math.min(width - 8, 200) };
+    writeWithin(surface, width - 4, label, x, labelY, style);
     surface.path({ fill: palette.series[GREEN] }, (path) =>
-      roundedRect(path, { ...bar, width: (bar.width * bucket.tokens) / bucket.size }, 3),
+      roundedRect(path, { ...bar, width: bar.width * share }, 3),
     );
     surface.path({ stroke: palette.muted }, (path) => roundedRect(path, bar, 3));
+    x += width;
   }
 }

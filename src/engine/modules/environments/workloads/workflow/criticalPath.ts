@@ -9,13 +9,22 @@ export interface TimeParts {
   slowest: number;
   /** What failed attempts and their waits add to that. */
   retries: number;
+  /** What other calls on a shared server add to that. */
+  sharing: number;
   /** What the provider's limits add to that. */
   queueing: number;
   /** The mean copy of each later visit. */
   repeats: number;
 }
 
-export const noTime = (): TimeParts => ({ calls: 0, slowest: 0, retries: 0, queueing: 0, repeats: 0 });
+export const noTime = (): TimeParts => ({
+  calls: 0,
+  slowest: 0,
+  retries: 0,
+  sharing: 0,
+  queueing: 0,
+  repeats: 0,
+});
 
 /** From the start to `last`, each visit followed by the one that it held up. */
 export function criticalPath({ blockers }: Run, last: number): number[] {
@@ -32,8 +41,11 @@ export function splitTime(run: Run): TimeParts {
   const { visits, calls, spans, readyAt, endedAt, failure } = run;
   const parts = noTime();
   const ownSeconds = calls.map(() => 0);
-  for (const { call, kind, from, to } of spans)
-    if (kind === 'attempt' || kind === 'retryWait') ownSeconds[call] += to - from;
+  const slowdowns = calls.map(() => 0);
+  for (const { call, kind, from, to, slowedBy = 0 } of spans) {
+    if (kind === 'attempt' || kind === 'retryWait') ownSeconds[call] += to - from - slowedBy;
+    slowdowns[call] += slowedBy;
+  }
 
   for (const visit of criticalPath(run, run.lastVisit).slice(1)) {
     const { firstCall, copies, repeat } = visits[visit];
@@ -42,16 +54,18 @@ export function splitTime(run: Run): TimeParts {
       parts.queueing += dropRounding(run.seconds - readyAt[visit] - ownSeconds[failure.call], run);
       break;
     }
-    let [sum, slowest, withRetries] = [0, 0, 0];
+    let [sum, slowest, withRetries, withSharing] = [0, 0, 0, 0];
     for (let call = firstCall; call < firstCall + copies; call++) {
       sum += calls[call].seconds;
       slowest = Math.max(slowest, calls[call].seconds);
       withRetries = Math.max(withRetries, ownSeconds[call]);
+      withSharing = Math.max(withSharing, ownSeconds[call] + slowdowns[call]);
     }
     parts[repeat > 0 ? 'repeats' : 'calls'] += sum / copies;
     parts.slowest += dropRounding(slowest - sum / copies, run);
     parts.retries += dropRounding(withRetries - slowest, run);
-    parts.queueing += dropRounding(endedAt[visit] - readyAt[visit] - withRetries, run);
+    parts.sharing += dropRounding(withSharing - withRetries, run);
+    parts.queueing += dropRounding(endedAt[visit] - readyAt[visit] - withSharing, run);
   }
   return parts;
 }

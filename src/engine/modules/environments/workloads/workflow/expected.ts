@@ -31,12 +31,13 @@ function visitSeconds(node: PlannedNode, settings: Settings): number {
 
 /**
  * NaN unless one node runs at a time, call times are constant or exponential wherever copies overlap, no call fails
- * or is rejected, and tokens are not limited.
+ * or is rejected, no rate is limited, and no server is shared.
  */
 export function expectedSeconds({ nodes }: Plan, settings: Settings): number {
   const branches = nodes.flatMap((node) => node.branches);
   const isParallel = branches.some(({ to }) => to.length > 1) || nodes.some(({ join }) => join.length > 1);
-  if (isParallel || settings.tokensPerMinute > 0) return Number.NaN;
+  const { tokensPerMinute, requestsPerMinute, server } = settings;
+  if (isParallel || tokensPerMinute + requestsPerMinute > 0 || server !== 'provider') return Number.NaN;
   const bounded = branches.filter(({ atMost }) => atMost < Infinity);
   if (bounded.reduce((states, { atMost }) => states * (atMost + 1), nodes.length) > MAX_STATES)
     return Number.NaN;

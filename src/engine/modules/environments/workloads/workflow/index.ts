@@ -10,6 +10,7 @@ import { expectedSeconds } from './expected.ts';
 import { metrics } from './metrics.ts';
 import { params, planOf, type Values } from './params.ts';
 import { maxWidth, type Plan } from './plan.ts';
+import { warnOfExtrapolation } from './crowding.ts';
 import { workflowScaling } from './scaling.ts';
 import { nameCopy, scenes } from './scenes.ts';
 import { type Run, simulateRun } from './simulate.ts';
@@ -76,7 +77,7 @@ export const workflow = defineEnvironment<typeof params, WorkflowState>({
   id: 'workflow',
   label: 'LLM workflow',
   words:
-    'LangGraph, DAG, pipeline, agent graph, fan-out, width, rate limit, 429, critical path, latency, cost',
+    'LangGraph, DAG, pipeline, agent graph, fan-out, width, rate limit, 429, own GPU, critical path, latency, cost',
   summary:
     'A graph of simulated model calls with copies, branches, loops and retries, under a provider’s limits. It predicts time and cost, not quality.',
   source:
@@ -147,13 +148,14 @@ export const workflow = defineEnvironment<typeof params, WorkflowState>({
     isFinished(state, values)
       ? { state: 'done', text: `${state.runs - state.failed} of ${state.runs} runs succeeded.` }
       : null,
-  warnings(_host, _values, scenario) {
+  warnings(host, values, scenario) {
     const { faults = [], remedies = [], architecture } = scenario ?? {};
-    return architecture || faults.length + remedies.length > 0
-      ? [
-          'Architectures, faults and mitigations do not affect a workflow. Its calls fail by their failure rate.',
-        ]
-      : [];
+    const warnings = warnOfExtrapolation(planOf(values), { ...values, width: host.n });
+    if (architecture || faults.length + remedies.length > 0)
+      warnings.push(
+        'Architectures, faults and mitigations do not affect a workflow. Its calls fail by their failure rate.',
+      );
+    return warnings;
   },
   paceSeconds(values) {
     const plan = planOf(values);

@@ -69,6 +69,7 @@ export const metrics: readonly Metric<WorkflowState>[] = [
     'Time added by queueing',
     'added by the provider’s limits, in its queue or in backoff after a 429',
   ),
+  timePart('sharing', 'Time added by sharing', 'added by other calls on the same server'),
   timePart('retries', 'Retry time', 'added by failed attempts and the waits after them'),
   timePart('repeats', 'Time in repeats', 'the average copy of each node that runs again'),
   meanPerRun(

@@ -5,6 +5,8 @@ import { patterns } from './patterns.ts';
 import { type Plan, planWorkflow } from './plan.ts';
 
 const whenRejecting = { key: 'whenFull', is: ['reject'] };
+const whenCustom = { key: 'server', is: ['custom'] };
+const perToken = { min: 0, max: 10_000, step: 0.001, unit: 'ms', when: whenCustom };
 const price = { min: 0, max: 200, step: 0.05, unit: '$/M' };
 
 function* checkGraph(graph: string): Resumable<string | null> {
@@ -78,6 +80,24 @@ export const params = {
     unit: 'tokens',
     zeroLabel: '1 minute',
   }),
+  requestsPerMinute: integer({
+    label: 'Request limit',
+    help: 'The rate at which a run’s request bucket refills. Each attempt takes one request from it.',
+    words: 'requests per minute, RPM, rate limit, quota',
+    default: 0,
+    min: 0,
+    max: 1_000_000,
+    unit: 'RPM',
+    zeroLabel: 'No limit',
+  }),
+  requestBurst: integer({
+    label: 'Request burst',
+    help: 'The size of the request bucket, which is full when a run starts; 0 is one minute’s requests.',
+    default: 0,
+    min: 0,
+    max: 1_000_000,
+    zeroLabel: '1 minute',
+  }),
   whenFull: choice({
     label: 'At the limit',
     help: 'What happens to a call that would exceed a limit.',
@@ -105,6 +125,59 @@ export const params = {
     min: 0,
     max: 12,
     when: whenRejecting,
+  }),
+  server: choice({
+    label: 'Server',
+    help: 'On your own server, concurrent calls slow each other. A preset computes each call’s time from its tokens.',
+    words: 'own GPU, self-hosted, local model, vLLM, llama.cpp, Ollama, continuous batching',
+    default: 'provider',
+    options: [
+      { value: 'provider', label: 'Provider', help: 'Calls do not slow each other.' },
+      { value: 'b200', label: 'B200, 120B', help: 'gpt-oss-120b on one B200, with vLLM.' },
+      { value: 'h100', label: '4 H100, 70B', help: 'Llama 3.1 70B in FP8 on four H100s, with vLLM.' },
+      { value: 'spark', label: 'DGX Spark, 7B', help: 'Qwen2.5-Coder 7B in Q8_0, with llama.cpp.' },
+      { value: 'mac', label: 'M2 Ultra, 20B', help: 'gpt-oss-20b on a Mac, with llama.cpp.' },
+      { value: 'custom', label: 'Custom', help: 'Your own figures. A node’s time is that of a call alone.' },
+    ],
+  }),
+  prefillMs: number({
+    label: 'Time per input token',
+    help: 'All calls pause while the server reads a new prompt.',
+    words: 'prefill, prompt processing',
+    default: 0.05,
+    ...perToken,
+  }),
+  stepMs: number({
+    label: 'Time per output token',
+    help: 'The time of a decoding step with one call. A step gives every call one token.',
+    words: 'decode, TPOT, inter-token latency',
+    default: 4,
+    ...perToken,
+  }),
+  slowdownMs: number({
+    label: 'Slowdown per call',
+    help: 'What each further call adds to a decoding step, with an exponent of 1.',
+    default: 0.2,
+    ...perToken,
+  }),
+  slowdownExponent: number({
+    label: 'Slowdown exponent',
+    help: 'A step grows with the number of calls to this power. Mixtures of experts lie nearer to 0.5.',
+    default: 1,
+    min: 0.5,
+    max: 1,
+    step: 0.05,
+    when: whenCustom,
+  }),
+  measuredCalls: integer({
+    label: 'Measured up to',
+    help: 'The most concurrent calls with which the server was measured. Four times as many get a warning.',
+    default: 0,
+    min: 0,
+    max: 1_000_000,
+    unit: 'calls',
+    zeroLabel: 'Unknown',
+    when: whenCustom,
   }),
   variation: number({
     label: 'Call time variation',

@@ -1,8 +1,9 @@
-/** Runs the calls of one run through a provider that limits concurrent calls and tokens per minute. */
+/** Runs the calls of one run through a provider that limits concurrent calls, tokens and requests. */
 import type { Chance } from '../../../../contract/chance.ts';
 import { createTimeQueue, dequeue, earliestTime, enqueue } from '../../../../math/timeQueue.ts';
 import type { Settings } from './params.ts';
 import type { Plan } from './plan.ts';
+import { divideWork, Server, serverOf } from './server.ts';
 import type { Unrolled } from './unroll.ts';
 
 /** An event's key is its call × `EVENT_KINDS` + its kind. */
@@ -10,8 +11,8 @@ const REQUEST = 0;
 const FINISH = 1;
 const REFILL = 2;
 const EVENT_KINDS = 3;
-/** Allows for rounding in the bucket's level. */
-const TOKEN_TOLERANCE = 1e-6;
+/** Allows for rounding in a bucket's level. */
+const LEVEL_TOLERANCE = 1e-6;
 
 /** A period in the life of a call. */
 export interface Span {
@@ -20,9 +21,12 @@ export interface Span {
   kind: 'queued' | 'rejected' | 'attempt' | 'retryWait';
   from: number;
   to: number;
-  /** For an attempt: whether it fails, and the tokens left in the bucket once it has started. */
+  /** For an attempt: whether it fails, and what is left in the buckets once it has started. */
   fails?: boolean;
   tokensLeft?: number;
+  requestsLeft?: number;
+  /** For an attempt on a shared server: the seconds that other calls added to it. */
+  slowedBy?: number;
 }
 
 export interface Execution {
@@ -39,11 +43,23 @@ export interface Execution {
   failure: { call: number; cause: 'attempts' | 'rejections' } | null;
 }
 
-/** The bucket's capacity. */
-export const burstOf = ({ burst, tokensPerMinute }: Settings): number => burst || tokensPerMinute;
+export interface Bucket {
+  size: number;
+  perMinute: number;
+}
 
-export const refill = (settings: Settings, tokens: number, seconds: number): number =>
-  Math.min(burstOf(settings), tokens + (seconds * settings.tokensPerMinute) / 60);
+export const tokenBucket = ({ burst, tokensPerMinute }: Settings): Bucket => ({
+  size: burst || tokensPerMinute,
+  perMinute: tokensPerMinute,
+});
+
+export const requestBucket = ({ requestBurst, requestsPerMinute }: Settings): Bucket => ({
+  size: requestBurst || requestsPerMinute,
+  perMinute: requestsPerMinute,
+});
+
+export const refill = ({ size, perMinute }: Bucket, level: number, seconds: number): number =>
+  Math.min(size, level + (seconds * perMinute) / 60);
 
 class Provider {
   private readonly plan: Plan;
@@ -56,6 +72,10 @@ class Provider {
   private queueHead = 0;
   private running = 0;
   private tokens: number;
+  private requests: number;
+  private readonly server?: Server;
+  /** The attempts on the server, by call. */
+  private readonly served: Span[] = [];
   private now = 0;
   private isRefillPending = false;
   /** By call. */
@@ -72,7 +92,10 @@ class Provider {
     this.run = run;
     this.settings = settings;
     this.chance = chance;
-    this.tokens = burstOf(settings);
+    this.tokens = tokenBucket(settings).size;
+    this.requests = requestBucket(settings).size;
+    const law = serverOf(settings);
+    this.server = law && new Server(law);
     this.failedAttempts = calls.map(() => 0);
     this.rejections = calls.map(() => 0);
     this.openCalls = visits.map(({ copies }) => copies);
@@ -92,24 +115,33 @@ class Provider {
   }
 
   execute(): Execution {
-    const { events, result } = this;
+    const { events, result, server } = this;
     this.endVisit(0);
-    while (result.failure === null && events.times.length > 0) {
-      const time = earliestTime(events);
-      this.tokens = refill(this.settings, this.tokens, time - this.now);
-      this.now = time;
-      const key = dequeue(events);
-      const call = Math.floor(key / EVENT_KINDS);
-      if (key % EVENT_KINDS === REQUEST) this.request(call);
-      else if (key % EVENT_KINDS === FINISH) this.finish(call);
-      else {
-        this.isRefillPending = false;
-        // The event was timed for this, and rounding must not defer it again.
-        this.tokens = Math.max(this.tokens, this.tokensNeeded(call));
-      }
-      if (result.failure === null) this.serveQueue();
+    while (result.failure === null) {
+      if (server && server.nextEnd() < earliestTime(events)) this.release(server);
+      else if (events.times.length > 0) this.handleEvent();
+      else break;
     }
+    if (server) while (server.nextEnd() < Infinity) this.release(server);
     return result;
+  }
+
+  private handleEvent(): void {
+    const time = earliestTime(this.events);
+    this.tokens = refill(tokenBucket(this.settings), this.tokens, time - this.now);
+    this.requests = refill(requestBucket(this.settings), this.requests, time - this.now);
+    this.now = time;
+    const key = dequeue(this.events);
+    const call = Math.floor(key / EVENT_KINDS);
+    if (key % EVENT_KINDS === REQUEST) this.request(call);
+    else if (key % EVENT_KINDS === FINISH) this.finish(call);
+    else {
+      this.isRefillPending = false;
+      // The event was timed for this, and rounding must not defer it again.
+      this.tokens = Math.max(this.tokens, this.tokensNeeded(call));
+      this.requests = Math.max(this.requests, this.requestsNeeded());
+    }
+    if (this.result.failure === null) this.serveQueue();
   }
 
   private after(seconds: number, call: number, kind: number): void {
@@ -138,20 +170,32 @@ class Provider {
 
   /** A call that is larger than the bucket starts when the bucket is full. */
   private tokensNeeded(call: number): number {
-    return Math.min(this.charge(call), burstOf(this.settings));
+    return Math.min(this.charge(call), tokenBucket(this.settings).size);
   }
 
   private hasSlot(): boolean {
     return this.settings.concurrency === 0 || this.running < this.settings.concurrency;
   }
 
-  private hasTokens(call: number): boolean {
-    return this.tokens + TOKEN_TOLERANCE >= this.tokensNeeded(call);
+  private requestsNeeded(): number {
+    return Number(this.settings.requestsPerMinute > 0);
+  }
+
+  /** 0 if both buckets hold enough for the call. */
+  private secondsToRefill(call: number): number {
+    const { tokensPerMinute, requestsPerMinute } = this.settings;
+    const wait = (level: number, needed: number, perMinute: number): number =>
+      level + LEVEL_TOLERANCE >= needed ? 0 : (60 * (needed - level)) / perMinute;
+    return Math.max(
+      wait(this.tokens, this.tokensNeeded(call), tokensPerMinute),
+      wait(this.requests, this.requestsNeeded(), requestsPerMinute),
+    );
   }
 
   private request(call: number): void {
     const { whenFull, maxRetries, backoffSeconds } = this.settings;
-    const isAdmitted = this.queueHead === this.queue.length && this.hasSlot() && this.hasTokens(call);
+    const isAdmitted =
+      this.queueHead === this.queue.length && this.hasSlot() && this.secondsToRefill(call) === 0;
     if (isAdmitted || !this.isLimited(call)) this.start(call);
     else if (whenFull === 'queue') {
       const span: Span = { call, kind: 'queued', from: this.now, to: Infinity };
@@ -169,14 +213,14 @@ class Provider {
   private serveQueue(): void {
     while (this.queueHead < this.queue.length && this.hasSlot() && !this.isRefillPending) {
       const span = this.queue[this.queueHead];
-      if (this.hasTokens(span.call)) {
+      const seconds = this.secondsToRefill(span.call);
+      if (seconds === 0) {
         span.to = this.now;
         this.queueHead++;
         this.start(span.call);
       } else {
-        const missing = this.tokensNeeded(span.call) - this.tokens;
         this.isRefillPending = true;
-        this.after((60 * missing) / this.settings.tokensPerMinute, span.call, REFILL);
+        this.after(seconds, span.call, REFILL);
       }
     }
   }
@@ -188,11 +232,35 @@ class Provider {
     if (this.isLimited(call)) {
       this.running++;
       this.tokens -= this.charge(call);
+      this.requests -= this.requestsNeeded();
     }
     this.rejections[call] = 0;
-    const { now, tokens: tokensLeft } = this;
-    this.result.spans.push({ call, kind: 'attempt', from: now, to: now + seconds, fails, tokensLeft });
-    this.after(seconds, call, FINISH);
+    const { now, server, tokens: tokensLeft, requests: requestsLeft } = this;
+    const span: Span = {
+      call,
+      kind: 'attempt',
+      from: now,
+      to: now + seconds,
+      fails,
+      tokensLeft,
+      requestsLeft,
+    };
+    this.result.spans.push(span);
+    if (server && !fails && this.isLimited(call)) {
+      this.served[call] = span;
+      server.admit(call, divideWork(this.settings, this.run.calls[call]), now);
+    } else this.after(seconds, call, FINISH);
+  }
+
+  /** An attempt's end is known only once it has left the server. */
+  private release(server: Server): void {
+    const time = server.nextEnd();
+    const call = server.release();
+    const span = this.served[call];
+    const end = time + divideWork(this.settings, this.run.calls[call]).ownSeconds;
+    span.slowedBy = Math.max(0, end - span.to);
+    span.to = end;
+    enqueue(this.events, end, call * EVENT_KINDS + FINISH);
   }
 
   private finish(call: number): void {
@@ -228,6 +296,6 @@ class Provider {
   }
 }
 
-/** The limits apply to this run alone, and the token bucket starts full. `chance` draws the backoff. */
+/** The limits apply to this run alone, and the buckets start full. `chance` draws the backoff. */
 export const execute = (plan: Plan, run: Unrolled, settings: Settings, chance: Chance): Execution =>
   new Provider(plan, run, settings, chance).execute();

@@ -1,7 +1,8 @@
 import type { Breakdown, Scaling, ScalingMeasure } from '../../../../contract/scaling.ts';
+import { findDoubling } from './crowding.ts';
 import { expectedSeconds } from './expected.ts';
 import { planOf, type Values } from './params.ts';
-import { dividesWork, maxWidth, usesWidth } from './plan.ts';
+import { dividesWork, maxWidth, type Plan, usesWidth } from './plan.ts';
 
 const RUNS = 60;
 const MAX_SHOWN_WIDTH = 64;
@@ -62,7 +63,7 @@ const measures: readonly ScalingMeasure[] = [
   },
 ];
 
-const breakdownOf = ({ whenFull }: Values): Breakdown => ({
+const breakdownOf = ({ whenFull, server }: Values): Breakdown => ({
   id: 'run-time',
   label: 'Where the time goes',
   total: 'time per run',
@@ -71,6 +72,9 @@ const breakdownOf = ({ whenFull }: Values): Breakdown => ({
     { metric: 'environment.time-calls', label: 'Calls', colour: 'blue' },
     { metric: 'environment.time-repeats', label: 'Repeats', colour: 'cyan' },
     { metric: 'environment.time-slowest', label: 'Waiting for the slowest copy', colour: 'grey' },
+    ...(server === 'provider'
+      ? []
+      : ([{ metric: 'environment.time-sharing', label: 'Slowed by other calls', colour: 'pink' }] as const)),
     whenFull === 'queue'
       ? { metric: 'environment.time-queueing', label: 'Queueing', colour: 'ochre' }
       : { metric: 'environment.time-queueing', label: 'Backoff after a 429', colour: 'purple' },
@@ -78,8 +82,16 @@ const breakdownOf = ({ whenFull }: Values): Breakdown => ({
   ],
 });
 
+/** A limit that keeps the latency from doubling is marked instead. */
+function thresholdsOf(plan: Plan, values: Values, widest: number): Scaling['thresholds'] {
+  const { concurrency } = values;
+  const at = findDoubling(plan, values, Math.min(widest, concurrency || widest));
+  if (at !== undefined) return { agents: { at, label: `Latency doubles at ${at} calls` } };
+  return concurrency > 0 ? { agents: { at: concurrency, label: 'Concurrency limit' } } : {};
+}
+
 export function workflowScaling(values: Values): Scaling {
-  const { concurrency, tokensPerMinute } = values;
+  const { concurrency, tokensPerMinute, requestsPerMinute, server } = values;
   const plan = planOf(values);
   const common = { isExclusive: true, breakdowns: [breakdownOf(values)] };
   if (!usesWidth(plan)) {
@@ -93,14 +105,16 @@ export function workflowScaling(values: Values): Scaling {
   const widest = Math.max(2, Math.min(MAX_SHOWN_WIDTH, maxWidth(plan)));
   const at = (width: number): number => expectedSeconds(plan, { ...values, width });
   // A limit makes the time linear in the width, which would look exponential over a logarithmic axis.
-  const axes = concurrency + tokensPerMinute > 0 ? 'linear' : 'log-x';
+  const isShared = server !== 'provider';
+  const axes = isShared || concurrency + tokensPerMinute + requestsPerMinute > 0 ? 'linear' : 'log-x';
   // Divided work has no law: Amdahl's would promise a limit, but the wait for the slowest copy keeps growing.
-  const laws: ScalingMeasure['laws'] = dividesWork(plan) ? [] : ['constant', 'log', 'linear'];
+  // On a shared server, a power of the width adds to a linear term.
+  const laws: ScalingMeasure['laws'] = isShared || dividesWork(plan) ? [] : ['constant', 'log', 'linear'];
   return {
     ...common,
     measures: measures.map((measure) => (measure.kind === 'time' ? { ...measure, axes, laws } : measure)),
     sizes: [1, widest],
     formulas: Number.isNaN(at(widest)) ? {} : { time: { label: 'the closed form', at } },
-    thresholds: concurrency > 0 ? { agents: { at: concurrency, label: 'Concurrency limit' } } : {},
+    thresholds: thresholdsOf(plan, values, widest),
   };
 }

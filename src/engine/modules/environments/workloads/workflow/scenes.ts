@@ -1,11 +1,12 @@
 /** The current run up to the present: as a graph, and as a Gantt chart with a lane for each copy. */
 import type { Host } from '../../../../contract/host.ts';
 import type { Scene, ScheduleScene, WorkflowScene } from '../../../../contract/scene.ts';
-import { type CopyState, copyStyles } from '../../../../contract/workflowPicture.ts';
+import { type BucketLevel, type CopyState, copyStyles } from '../../../../contract/workflowPicture.ts';
 import { criticalPath } from './criticalPath.ts';
 import type { Settings, Values } from './params.ts';
 import { copiesOf, type PlannedBranch, type PlannedNode, usesWidth } from './plan.ts';
-import { burstOf, refill, type Span } from './provider.ts';
+import { type Bucket, refill, requestBucket, type Span, tokenBucket } from './provider.ts';
+import { serverOf, stepSeconds } from './server.ts';
 import type { Run } from './simulate.ts';
 import type { WorkflowState } from './state.ts';
 
@@ -133,24 +134,30 @@ function describeProvider(
   moment: Moment,
   settings: Settings,
 ): WorkflowScene['provider'] {
-  const { concurrency, tokensPerMinute, whenFull } = settings;
-  if (concurrency === 0 && tokensPerMinute === 0) return undefined;
+  const { concurrency, tokensPerMinute, requestsPerMinute, whenFull } = settings;
+  const server = serverOf(settings);
+  if (!server && concurrency + tokensPerMinute + requestsPerMinute === 0) return undefined;
   const { run, time, spans, isOver } = moment;
   const isTool = ({ call }: Span): boolean =>
     plan.nodes[run.visits[run.calls[call].visit].node].written.tool === true;
   const current = isOver ? [] : spans.filter((span) => span.to > time && !isTool(span));
   const count = (kind: Span['kind']): number => current.filter((span) => span.kind === kind).length;
-  const { tokensLeft = burstOf(settings), from = 0 } = spans.findLast(({ kind }) => kind === 'attempt') ?? {};
+  const { tokensLeft, requestsLeft, from = 0 } = spans.findLast(({ kind }) => kind === 'attempt') ?? {};
+  const describeBucket = (bucket: Bucket, level = bucket.size): BucketLevel | undefined =>
+    bucket.perMinute > 0
+      ? { tokens: Math.max(0, refill(bucket, level, time - from)), size: bucket.size }
+      : undefined;
+  const running = count('attempt');
   const waitsAs = whenFull === 'queue' ? 'queued' : 'rejected';
   return {
     slots: concurrency,
-    running: count('attempt'),
+    running,
     waitsAs,
     waiting: count(waitsAs),
-    bucket:
-      tokensPerMinute > 0
-        ? { tokens: Math.max(0, refill(settings, tokensLeft, time - from)), size: burstOf(settings) }
-        : undefined,
+    bucket: describeBucket(tokenBucket(settings), tokensLeft),
+    requestBucket: describeBucket(requestBucket(settings), requestsLeft),
+    // Steps that take no time are not slowed.
+    speed: server && (stepSeconds(server, 1) / stepSeconds(server, Math.max(1, running)) || 1),
   };
 }
 

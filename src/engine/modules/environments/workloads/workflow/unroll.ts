@@ -1,9 +1,10 @@
 /** Draws one run's branches, loops, tokens and failures, which leaves an acyclic graph of calls. */
 import type { Chance } from '../../../../contract/chance.ts';
 import { DEFAULT_ATTEMPTS } from '../../../../contract/workflow.ts';
-import { drawLaw, type Inputs } from './laws.ts';
+import { drawLaw, type Inputs, type PlannedLaw } from './laws.ts';
 import type { Settings } from './params.ts';
 import { copiesOf, type Plan, type PlannedBranch, type PlannedNode } from './plan.ts';
+import { presetOf } from './server.ts';
 
 /** Branches have a stream of their own, so that a run takes the same ones at every width. */
 const BRANCH_STREAM = 0;
@@ -16,7 +17,7 @@ export interface Call {
   copy: number;
   input: number;
   output: number;
-  /** The duration of the successful attempt. */
+  /** The duration of the successful attempt, if no other call slows it. */
   seconds: number;
   /** The attempts that fail first, each with the wait after it. */
   failures: { seconds: number; wait: number }[];
@@ -44,6 +45,14 @@ export interface Unrolled {
   calls: Call[];
 }
 
+/** On a preset server, the time of a call with tokens follows from them. */
+function timeLawOf(node: PlannedNode, { input, output }: Inputs, settings: Settings): PlannedLaw {
+  const preset = presetOf(settings);
+  if (!preset || node.written.tool || input + output === 0) return node.seconds;
+  const base = (preset.prefillMs * input + preset.stepMs * output) / 1000;
+  return { base, terms: [], noise: [], noiseByRun: [], isRelative: false };
+}
+
 function drawCall(
   node: PlannedNode,
   inputs: Inputs,
@@ -52,12 +61,13 @@ function drawCall(
 ): Omit<Call, 'visit' | 'copy'> {
   inputs.input = drawLaw(node.input, inputs, chance);
   inputs.output = drawLaw(node.output, inputs, chance);
-  const seconds = drawLaw(node.seconds, inputs, chance, settings.variation);
+  const timeLaw = timeLawOf(node, inputs, settings);
+  const seconds = drawLaw(timeLaw, inputs, chance, settings.variation);
   const { p = settings.failureRate, attempts = DEFAULT_ATTEMPTS, backoff = 2 } = node.written.failure ?? {};
   const failures: Call['failures'] = [];
   for (let factor = 1; p > 0 && failures.length < attempts && chance.flip(p); factor *= backoff)
     failures.push({
-      seconds: drawLaw(node.failedSeconds ?? node.seconds, inputs, chance, settings.variation),
+      seconds: drawLaw(node.failedSeconds ?? timeLaw, inputs, chance, settings.variation),
       wait: factor * drawLaw(node.retryWait, inputs, chance),
     });
   const { input, output } = inputs;

@@ -1,0 +1,47 @@
+/** What a shared server means for a workflow: when its calls take twice as long, and how far that can be trusted. */
+import type { Settings, Values } from './params.ts';
+import { copiesOf, type Plan } from './plan.ts';
+import { MAX_EXTRAPOLATION, serverOf } from './server.ts';
+import { simulateRun } from './simulate.ts';
+
+const SAMPLED_RUNS = 12;
+
+/** The time of the widened nodes' calls, divided by what they would take alone. NaN if none was made. */
+function slowdownAt(plan: Plan, values: Values, width: number): number {
+  const unlimited = { ...values, width, concurrency: 0, tokensPerMinute: 0, requestsPerMinute: 0 };
+  let [shared, alone] = [0, 0];
+  for (let serial = 0; serial < SAMPLED_RUNS; serial++) {
+    const { spans, calls, visits } = simulateRun(plan, unlimited, 1, serial);
+    for (const { call, from, to, slowedBy } of spans) {
+      if (slowedBy === undefined || plan.nodes[visits[calls[call].visit].node].written.copies !== 'width')
+        continue;
+      shared += to - from;
+      alone += calls[call].seconds;
+    }
+  }
+  return shared / alone;
+}
+
+/** The least width, up to `widest`, at which the copies take twice as long as each would alone. */
+export function findDoubling(plan: Plan, values: Values, widest: number): number | undefined {
+  const isDoubled = (width: number): boolean => slowdownAt(plan, values, width) >= 2 - 1e-9;
+  if (!serverOf(values) || !isDoubled(widest)) return undefined;
+  let [below, at] = [0, widest];
+  while (at - below > 1) {
+    const middle = (below + at) >> 1;
+    if (isDoubled(middle)) at = middle;
+    else below = middle;
+  }
+  return at;
+}
+
+/** The list has one warning if some node makes far more concurrent calls than the server was measured with. */
+export function warnOfExtrapolation({ nodes }: Plan, settings: Settings): string[] {
+  const measured = serverOf(settings)?.measuredCalls;
+  const copies = nodes.map((node) => (node.written.tool ? 0 : copiesOf(node, settings.width)));
+  const calls = Math.min(settings.concurrency || Infinity, Math.max(...copies));
+  if (!measured || calls <= MAX_EXTRAPOLATION * measured) return [];
+  return [
+    `The server was measured with at most ${measured} concurrent calls. At ${calls}, over ${MAX_EXTRAPOLATION} times as many, the time is unreliable, and a full KV cache is not predicted.`,
+  ];
+}

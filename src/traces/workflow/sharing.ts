@@ -1,0 +1,180 @@
+/**
+ * Detects model calls that slow each other, and learns the law of their server:
+ * seconds = c + p·input + a·output + P·(the others' input) + b·crowd.
+ */
+import { bisectLeft, group, max, median, sum } from 'd3';
+import type { ServerLaw } from '../../engine/modules/environments/workloads/workflow/server.ts';
+import type { Span, Trace } from '../model.ts';
+import { round } from '../values.ts';
+import { evaluate, fitLaw, type LinearFit, type Sample, thin } from './regression.ts';
+
+/** Calls that overlap by less than this many seconds did not share the server. */
+const MIN_OVERLAP = 0.003;
+/** Calls slow each other if the shared terms lengthen those that had companions by this share. */
+const MIN_SLOWDOWN = 0.1;
+const SPEED_FITS = 8;
+/** Fewer calls with companions than this show nothing. */
+const MIN_ACCOMPANIED = 8;
+/** This many calls without companions show the speed of a file. */
+const MIN_LONE = 5;
+const MAX_FITTED_CALLS = 2000;
+
+/** A model call in Unix seconds. */
+interface Call {
+  span: Span;
+  file: string;
+  start: number;
+  end: number;
+  input: number;
+  output: number;
+}
+
+/** What a model call met on its server. */
+export interface Load {
+  seconds: number;
+  input: number;
+  output: number;
+  /** The input tokens of its companions: the calls that overlap it. */
+  others: number;
+  /** The sum over its output tokens of n − 1, and of √n − 1, if it started together with its companions. */
+  crowd: number;
+  rootCrowd: number;
+}
+
+export interface SharedServer {
+  model: string;
+  /** The share by which calls with companions took longer. */
+  slowdown: number;
+  /** The most calls that were in progress at once. */
+  peak: number;
+  loads: Map<Span, Load>;
+  /** 1, or 0.5 for the lower figure. */
+  exponent: number;
+}
+
+function listCalls(traces: readonly Trace[]): Call[] {
+  const calls = traces.flatMap(({ spans, file }) =>
+    spans.flatMap((span): Call[] => {
+      const { kind, calledAt: start, usage, error, unfinished } = span;
+      if (kind !== 'llm' || start === undefined || !usage || error || unfinished) return [];
+      const end = start + (span.end - span.start);
+      return [{ span, file: file ?? '', start, end, input: usage.input ?? 0, output: usage.output ?? 0 }];
+    }),
+  );
+  return calls.toSorted((a, b) => a.start - b.start);
+}
+
+/** `calls` is in order of start. */
+function createLoadFinder(calls: readonly Call[]): (call: Call) => Load {
+  const starts = calls.map(({ start }) => start);
+  const longest = max(calls, ({ start, end }) => end - start) ?? 0;
+  return (call) => {
+    const { start, end, input, output } = call;
+    const companions = calls
+      .slice(bisectLeft(starts, start - longest), bisectLeft(starts, end))
+      .filter(
+        (other) => other !== call && Math.min(end, other.end) - Math.max(start, other.start) > MIN_OVERLAP,
+      );
+    // The companion with the k-th longest output raises n from k to k + 1 for as long as both write.
+    const overlaps = companions.map((other) => Math.min(output, other.output)).toSorted((a, b) => b - a);
+    return {
+      seconds: end - start,
+      input,
+      output,
+      others: sum(companions, (other) => other.input),
+      crowd: sum(overlaps),
+      rootCrowd: sum(overlaps, (tokens, k) => tokens * (Math.sqrt(k + 2) - Math.sqrt(k + 1))),
+    };
+  };
+}
+
+function findPeak(calls: readonly Call[]): number {
+  const ends = calls.map(({ end }) => end).toSorted((a, b) => a - b);
+  return max(calls, ({ start }, index) => index + 1 - bisectLeft(ends, start + MIN_OVERLAP)) ?? 1;
+}
+
+const toSample = ({ seconds, input, output, others, crowd, rootCrowd }: Load, exponent = 1): Sample => ({
+  value: seconds,
+  terms: new Map(Object.entries({ output, input, others, crowd: exponent === 1 ? crowd : rootCrowd })),
+});
+
+const hasCompanions = ({ terms }: Sample): boolean => Boolean(terms.get('others') || terms.get('crowd'));
+
+const sharedPart = ({ per }: LinearFit, { terms }: Sample): number =>
+  evaluate({ base: 0, per: { others: per.others ?? 0, crowd: per.crowd ?? 0 } }, terms);
+
+/**
+ * Each file gets a speed factor, so that a slow spell during one width is not taken for sharing. The factors serve
+ * detection only, because they make the law itself unstable.
+ */
+function measureSlowdown(calls: readonly Call[], loadOf: (call: Call) => Load): number {
+  const samples = thin(calls, MAX_FITTED_CALLS).map((call) => ({
+    ...toSample(loadOf(call)),
+    file: call.file,
+  }));
+  const accompanied = samples.filter(hasCompanions);
+  if (accompanied.length < MIN_ACCOMPANIED) return 0;
+  const files = [...group(samples, ({ file }) => file).values()];
+  let fit = fitLaw(samples, true);
+  for (let pass = 0; pass < SPEED_FITS && files.length > 1; pass++) {
+    const previous = fit;
+    const adjusted = files.flatMap((own) => {
+      const lone = own.filter((sample) => !hasCompanions(sample));
+      const speed =
+        median(
+          lone.length >= MIN_LONE ? lone : own,
+          ({ value, terms }) => value / evaluate(previous, terms),
+        ) || 1;
+      return own.map(({ value, terms }) => ({ value: value / speed, terms }));
+    });
+    fit = fitLaw(adjusted, true);
+  }
+  const shared = sum(accompanied, (sample) => sharedPart(fit, sample));
+  return shared / (sum(accompanied, ({ terms }) => evaluate(fit, terms)) - shared);
+}
+
+/** The models whose calls slow each other, also across runs that overlap in time. */
+export function findSharedServers(traces: readonly Trace[]): SharedServer[] {
+  return [...group(listCalls(traces), ({ span }) => span.model ?? '')].flatMap(([model, calls]) => {
+    const loadOf = createLoadFinder(calls);
+    const slowdown = measureSlowdown(calls, loadOf);
+    if (!(slowdown >= MIN_SLOWDOWN && Number.isFinite(slowdown))) return [];
+    const loads = new Map(calls.map((call) => [call.span, loadOf(call)]));
+    return { model, slowdown, peak: findPeak(calls), loads, exponent: 1 };
+  });
+}
+
+export interface ServerFit {
+  law: ServerLaw;
+  /** The time of a call alone. */
+  alone: LinearFit;
+  /** The seconds that its companions added to a call. */
+  slowdownOf(span: Span): number;
+}
+
+export function fitServer({ loads, peak, exponent }: SharedServer, spans: readonly Span[]): ServerFit {
+  const known = spans.flatMap((span) => loads.get(span) ?? []);
+  const fit = fitLaw(
+    thin(known, MAX_FITTED_CALLS).map((load) => toSample(load, exponent)),
+    true,
+  );
+  const { others = 0, crowd = 0, ...per } = fit.per;
+  const toMs = (seconds = 0): number => round(1000 * seconds, 4);
+  return {
+    law: {
+      prefillMs: toMs(others),
+      stepMs: toMs(per.output),
+      slowdownMs: toMs(crowd),
+      slowdownExponent: exponent,
+      measuredCalls: peak,
+    },
+    alone: { ...fit, per },
+    slowdownOf(span) {
+      const load = loads.get(span);
+      return load ? sharedPart(fit, toSample(load, exponent)) : 0;
+    },
+  };
+}
+
+export const describeSharing = ({ model, slowdown, peak }: SharedServer): string =>
+  `Calls${model && ` to ${model}`} slow each other, as on a shared server: with up to ${peak} at once, they took ${Math.round(100 * slowdown)}% longer than alone.`;
