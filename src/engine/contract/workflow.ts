@@ -6,6 +6,7 @@ export const START = 'start';
 export const END = 'end';
 
 export const MAX_NODES = 50;
+export const MAX_NAME_LENGTH = 60;
 export const MAX_COPIES = 1000;
 export const MAX_ATTEMPTS = 10;
 export const DEFAULT_ATTEMPTS = 3;
@@ -42,6 +43,8 @@ export interface Branch {
   p?: number;
   /** How often one run may take it. Every cycle needs such a branch. */
   atMost?: number;
+  /** The text on its arrow. It has no effect on a run. */
+  label?: string;
 }
 
 export interface FailureRule {
@@ -57,7 +60,17 @@ export interface FailureRule {
   backoff?: number;
 }
 
-export const assumableFields = ['seconds', 'input', 'output', 'failure', 'copies', 'next'] as const;
+/** "kind" stands for `tool` and `instant`, and "routing" for how the targets are divided into branches. */
+export const assumableFields = [
+  'seconds',
+  'input',
+  'output',
+  'failure',
+  'copies',
+  'next',
+  'kind',
+  'routing',
+] as const;
 export type AssumableField = (typeof assumableFields)[number];
 
 export interface WorkflowNode {
@@ -72,16 +85,20 @@ export interface WorkflowNode {
   price?: { input: number; output: number };
   /** It calls no model, so the provider's limits do not apply. */
   tool?: boolean;
+  /** It stands for no work, as a terminal or a store does: it takes no time, never fails and counts as no call. */
+  instant?: boolean;
   /** It runs only once each of these nodes has led to it. */
   join?: readonly string[];
   /** One is drawn after each visit. Default: the end. */
   next?: readonly Branch[];
-  /** The fields whose numbers were neither measured nor given by the user. */
+  /** The fields that were neither measured nor given by the user. */
   assumed?: readonly AssumableField[];
 }
 
 export interface Workflow {
   /** "steps" (the default): each step waits for the whole previous step. "eager": only for the nodes that led to it. */
   schedule?: 'steps' | 'eager';
+  /** "strict" (the default): a join waits for all of its nodes. "inclusive": only while a path can still reach it. */
+  joins?: 'strict' | 'inclusive';
   nodes: Readonly<Record<string, WorkflowNode>>;
 }

@@ -30,6 +30,8 @@ export interface PicturedNode {
   copies: readonly PicturedCopy[];
   visits: number;
   isCritical: boolean;
+  /** It stands for no work. */
+  isInstant?: boolean;
   /** Some of its numbers are neither measured nor given by the user. */
   isAssumed: boolean;
 }

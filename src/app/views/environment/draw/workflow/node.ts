@@ -20,6 +20,7 @@ const MIN_COPY_HEIGHT = 6;
 const MIN_NOTED_HEIGHT = 26;
 const MIN_WRAPPED_HEIGHT = 36;
 const WRAPPED_HEADER_HEIGHT = 28;
+const MIN_TEXT_HEIGHT = 9;
 const LOW_NAME_SIZE = 11;
 const WAITING: readonly CopyState[] = ['queued', 'rejected', 'retryWait'];
 
@@ -73,7 +74,7 @@ export function drawNode(
   box: Rect,
   waitsAs: CopyState = 'queued',
 ): void {
-  const { name, copies, visits, isCritical, isAssumed } = node;
+  const { name, copies, visits, isCritical, isAssumed, isInstant } = node;
   surface.path(
     {
       fill: palette.paper,
@@ -107,29 +108,22 @@ export function drawNode(
         anchor: 'middle',
       },
     );
-  if (note > 0)
-    writeWithin(surface, room, 'Assumed', centre, box.y + box.height - note / 2 - 3, {
-      fill: palette.soft,
-      size: 11,
-      anchor: 'middle',
-    });
-  drawCopies(
-    surface,
-    palette,
-    painter,
-    node,
-    {
-      x: box.x + padding,
-      y: box.y + header,
-      width: box.width - 2 * padding,
-      height: Math.max(1, box.height - header - padding - note),
-    },
-    waitsAs,
-  );
+  const noteStyle = { fill: palette.soft, size: 11, anchor: 'middle' } as const;
+  if (note > 0) writeWithin(surface, room, 'Assumed', centre, box.y + box.height - note / 2 - 3, noteStyle);
+  const inner = {
+    x: box.x + padding,
+    y: box.y + header,
+    width: box.width - 2 * padding,
+    height: Math.max(1, box.height - header - padding - note),
+  };
+  if (!isInstant) drawCopies(surface, palette, painter, node, inner, waitsAs);
+  else if (inner.height >= MIN_TEXT_HEIGHT)
+    writeWithin(surface, room, 'No work', centre, inner.y + inner.height / 2, noteStyle);
 }
 
 /** A heading followed by details. */
-export function describeNode({ name, copies, visits, isCritical, isAssumed }: PicturedNode): string[] {
+export function describeNode(node: PicturedNode): string[] {
+  const { name, copies, visits, isCritical, isAssumed, isInstant } = node;
   const states = rollups(
     copies,
     ({ length }) => length,
@@ -138,6 +132,7 @@ export function describeNode({ name, copies, visits, isCritical, isAssumed }: Pi
   return [
     copies.length > 1 ? `${name}, ${copies.length} copies` : name,
     states.map(([label, count]) => (copies.length > 1 ? `${label}: ${count}` : label)).join(', '),
+    ...(isInstant ? ['Stands for no work'] : []),
     ...(visits > 1 ? [`Pass ${visits}`] : []),
     ...(isCritical ? ['On the critical path'] : []),
     ...(isAssumed ? ['Some of its numbers are assumed'] : []),

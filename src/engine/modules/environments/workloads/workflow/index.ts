@@ -55,8 +55,9 @@ function endRun(state: WorkflowState, host: Host, values: Values): void {
   recordLatency(state.times, run.seconds);
   for (const [part, seconds] of Object.entries(splitTime(run)))
     state.parts[part as keyof TimeParts] += seconds;
-  for (const { kind } of run.spans) {
-    state.calls += Number(kind === 'attempt');
+  for (const { call, kind } of run.spans) {
+    const { instant } = state.plan.nodes[run.visits[run.calls[call].visit].node].written;
+    state.calls += Number(kind === 'attempt' && !instant);
     state.rejections += Number(kind === 'rejected');
   }
   state.rejections += Number(run.failure?.cause === 'rejections');

@@ -63,7 +63,13 @@ function planBranches(names: readonly string[], name: string, { next = [] }: Wor
   }));
 }
 
-function planNode(names: readonly string[], name: string, written: WorkflowNode): PlannedNode {
+/** An instant node is a tool that takes no time and cannot fail, whatever numbers it has. */
+function withoutWork({ join, next, assumed }: WorkflowNode): WorkflowNode {
+  return { instant: true, tool: true, failure: { p: 0 }, join, next, assumed };
+}
+
+function planNode(names: readonly string[], name: string, node: WorkflowNode): PlannedNode {
+  const written = node.instant ? withoutWork(node) : node;
   const plan = (field: string, amount: Amount | undefined, ...own: ('input' | 'output')[]): PlannedLaw =>
     planLaw(amount ?? 0, `${name}.${field}`, names, own, field === 'output');
   const { failure, join = [] } = written;
@@ -78,7 +84,9 @@ function planNode(names: readonly string[], name: string, written: WorkflowNode)
         ? undefined
         : plan('failure.seconds', failure.seconds, 'input', 'output'),
     retryWait: plan('failure.wait', failure?.wait),
-    join: [...new Set(join)].map((source) => findNode(names, source, `${name}.join`)),
+    join: [...new Set(join)].map((source) =>
+      source === START ? 0 : findNode(names, source, `${name}.join`),
+    ),
     branches: planBranches(names, name, written),
   };
 }
@@ -90,7 +98,7 @@ function checkJoins(nodes: readonly PlannedNode[]): void {
         refuse(`${name}.join`, nodes[source].name, `a node that has "${name}" in its next`);
 }
 
-const unboundedTargets = ({ branches }: PlannedNode): number[] =>
+export const unboundedTargets = ({ branches }: PlannedNode): number[] =>
   branches.flatMap(({ to, atMost }) => (atMost === Infinity ? to : []));
 
 function checkCycles(nodes: readonly PlannedNode[]): void {

@@ -6,12 +6,12 @@ import {
   MAX_ATTEMPTS,
   MAX_CALLS,
   MAX_COPIES,
+  MAX_NAME_LENGTH,
   MAX_NODES,
   START,
   type Workflow,
 } from '../../../../contract/workflow.ts';
 
-const MAX_NAME_LENGTH = 60;
 const MAX_AMOUNT = 1e9;
 const MAX_VARIATION = 3;
 
@@ -79,7 +79,7 @@ const law = objectOf({
 const amount: Check = (value, path) => (isObject(value) ? law : size)(value, path);
 
 const next = listOf(
-  objectOf({ to: listOf(name, 1), p: probability, atMost: numberIn(0, MAX_CALLS, true) }, 'to'),
+  objectOf({ to: listOf(name, 1), p: probability, atMost: numberIn(0, MAX_CALLS, true), label: name }, 'to'),
 );
 const assumed = listOf(oneOf(...assumableFields));
 
@@ -104,6 +104,7 @@ const node = objectOf({
   ),
   price: objectOf({ input: size, output: size }, 'input', 'output'),
   tool: oneOf(true, false),
+  instant: oneOf(true, false),
   join: listOf(name),
   next,
   assumed,
@@ -126,6 +127,7 @@ function checkNodes(nodes: JsonObject): void {
 const workflow = objectOf(
   {
     schedule: oneOf('steps', 'eager'),
+    joins: oneOf('strict', 'inclusive'),
     nodes: (value, path) => (isObject(value) ? checkNodes(value) : refuse(path, value, 'an object of nodes')),
   },
   'nodes',

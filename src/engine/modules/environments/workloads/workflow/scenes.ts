@@ -76,6 +76,7 @@ function describeNodes({ plan }: WorkflowState, moment: Moment, width: number): 
       isCritical: criticalVisits.some(
         (visit) => run.visits[visit].node === index + 1 && (moment.isOver || run.endedAt[visit] <= time),
       ),
+      ...(node.written.instant && { isInstant: true }),
       isAssumed: Boolean(node.written.assumed?.length),
     };
   });

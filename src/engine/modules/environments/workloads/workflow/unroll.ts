@@ -3,7 +3,7 @@ import type { Chance } from '../../../../contract/chance.ts';
 import { DEFAULT_ATTEMPTS } from '../../../../contract/workflow.ts';
 import { drawLaw, type Inputs, type PlannedLaw } from './laws.ts';
 import type { Settings } from './params.ts';
-import { copiesOf, type Plan, type PlannedBranch, type PlannedNode } from './plan.ts';
+import { copiesOf, type Plan, type PlannedBranch, type PlannedNode, unboundedTargets } from './plan.ts';
 import { presetOf } from './server.ts';
 
 /** Branches have a stream of their own, so that a run takes the same ones at every width. */
@@ -98,6 +98,13 @@ function drawTargets(
   return branch.to;
 }
 
+/** The nodes that can follow `pending` without another round of a loop. */
+function findAhead(nodes: readonly PlannedNode[], pending: readonly number[]): Set<number> {
+  const ahead = new Set(pending.flatMap((node) => unboundedTargets(nodes[node])));
+  for (const node of ahead) for (const target of unboundedTargets(nodes[node])) ahead.add(target);
+  return ahead;
+}
+
 /** Proceeds in steps, as LangGraph does: a node runs once per step, however many nodes led to it. */
 export function unroll({ nodes, workflow }: Plan, settings: Settings, chance: Chance): Unrolled {
   const { width } = settings;
@@ -121,6 +128,16 @@ export function unroll({ nodes, workflow }: Plan, settings: Settings, chance: Ch
     if (arrived.size < join.length) return [];
     joined.delete(target);
     return [...arrived.values()];
+  }
+
+  /** Adds the inclusive joins that no path can reach any more. */
+  function release(triggered: Map<number, number[]>): void {
+    const ahead = findAhead(nodes, [...triggered.keys(), ...joined.keys()]);
+    for (const [node, arrived] of joined) {
+      if (ahead.has(node)) continue;
+      triggered.set(node, [...(triggered.get(node) ?? []), ...arrived.values()]);
+      joined.delete(node);
+    }
   }
 
   function addVisit(node: number, sources: number[], step: number[]): number {
@@ -154,6 +171,7 @@ export function unroll({ nodes, workflow }: Plan, settings: Settings, chance: Ch
         if (sources.length > 0) triggered.set(target, [...(triggered.get(target) ?? []), ...sources]);
       }
     }
+    if (workflow.joins === 'inclusive' && joined.size > 0) release(triggered);
     const previous = step;
     step = Array.from(triggered, ([node, sources]) => addVisit(node, sources, previous));
   }
