@@ -1,6 +1,11 @@
 import { area, curveMonotoneX, line, max, scaleLinear } from 'd3';
 import type { CSSProperties, ReactNode } from 'react';
-import { type CurvePoint, findLandmarks, valueAt } from '../../content/overview/curves.ts';
+import {
+  type CurvePoint,
+  findLandmarks,
+  type RecordedCurve,
+  valueAt,
+} from '../../content/overview/curves.ts';
 import { MAX_AGENTS, type Measure } from '../../content/overview/systems.ts';
 import { formatCount } from '../common/format.ts';
 
@@ -12,7 +17,7 @@ const LABELLED_SIZES = [5, 31];
 interface SizeCurveProps {
   measure: Measure;
   curve: readonly CurvePoint[];
-  recorded: { name: string; points: readonly CurvePoint[] } | null;
+  recorded: RecordedCurve | null;
   agents: number;
 }
 
@@ -24,7 +29,13 @@ export function SizeCurve({ measure, curve, recorded, agents }: SizeCurveProps):
   const x = scaleLinear([1, MAX_AGENTS], [0, 100]);
   const best = max(curve, ({ value }) => value) ?? 1;
   const y = scaleLinear([0, HEADROOM * (measure.unit === '%' ? 100 : best)], [100, 0]);
-  const points = curve.map((point): [number, number] => [x(point.agents), y(point.value)]);
+  const toXY = (point: CurvePoint): [number, number] => [x(point.agents), y(point.value)];
+  const points = curve.map(toXY);
+  const lastSolid = Math.min(MAX_AGENTS, recorded?.largest ?? MAX_AGENTS);
+  const solid = curve.filter((point) => point.agents <= lastSolid);
+  const dashed = curve.slice(solid.length - 1);
+  const pathOf = (part: readonly CurvePoint[]): string => line().curve(curveMonotoneX)(part.map(toXY)) ?? '';
+  const [noun, offset] = measure.countsRewrites ? ['rewrite', 1] : ['agent', 0];
   const place = (point: CurvePoint): CSSProperties => ({
     left: `${x(point.agents)}%`,
     top: `${y(point.value)}%`,
@@ -33,7 +44,7 @@ export function SizeCurve({ measure, curve, recorded, agents }: SizeCurveProps):
   const isRising = agents < findLandmarks(curve).plateau;
   const side = !isRising && agents < 38 ? 'right' : agents < 6 ? 'above' : 'left';
   const readings = [...new Set([1, agents, MAX_AGENTS])].map(
-    (size) => `${formatValue(valueAt(curve, size), measure)} with ${formatCount(size, 'agent')}`,
+    (size) => `${formatValue(valueAt(curve, size), measure)} with ${formatCount(size - offset, noun)}`,
   );
   return (
     <div className="overview-curve" role="img" aria-label={`${measure.label}: ${readings.join(', ')}.`}>
@@ -50,9 +61,10 @@ export function SizeCurve({ measure, curve, recorded, agents }: SizeCurveProps):
             }
           />
           <path className="overview-guide" d={`M${x(agents)},${y(value)}V100`} />
-          <path className="overview-line" d={line().curve(curveMonotoneX)(points) ?? ''} />
+          <path className="overview-line" d={pathOf(solid)} />
+          {dashed.length > 1 && <path className="overview-line extrapolated" d={pathOf(dashed)} />}
         </svg>
-        {measure.unit === '%' && best < 90 && (
+        {measure.unit === '%' && (
           <span className="overview-ceiling" style={{ top: `${y(100)}%` }}>
             100%
           </span>
@@ -71,11 +83,11 @@ export function SizeCurve({ measure, curve, recorded, agents }: SizeCurveProps):
         </strong>
       </div>
       <div className="overview-axis">
-        <span>1</span>
+        <span>{1 - offset}</span>
         {agents >= LABELLED_SIZES[0] && agents <= LABELLED_SIZES[1] && (
-          <b style={{ left: `${x(agents)}%` }}>{agents}</b>
+          <b style={{ left: `${x(agents)}%` }}>{agents - offset}</b>
         )}
-        <span>{MAX_AGENTS} agents</span>
+        <span>{formatCount(MAX_AGENTS - offset, noun)}</span>
       </div>
     </div>
   );

@@ -10,7 +10,7 @@ import { TeamModelNote } from '../evidence/TeamModelNote.tsx';
 import { useAsync } from '../common/useAsync.ts';
 import { useQuestion } from './context.ts';
 
-const teamFamilies = ['paper', 'prediction', 'calibration', 'teams', 'tasks'];
+const teamFamilies = ['paper', 'prediction', 'calibration', 'handoffs', 'teams', 'tasks'];
 
 /** The evidence families that test the models of each topic. */
 const families: Record<Question['topic'], readonly string[]> = {

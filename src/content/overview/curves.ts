@@ -1,6 +1,7 @@
 import { mean, pairs } from 'd3';
 import type { Study } from '../../analysis/studies/study.ts';
 import type { Sample } from '../../analysis/studies/sweep/sweep.ts';
+import { RECORDED_REWRITES, relayModels } from '../../engine/modules/architectures/teams/relayModels.ts';
 import { presets } from '../../engine/modules/environments/workloads/attempts/presets.ts';
 import { type Landmarks, MAX_AGENTS, type OverviewSystem, scenarioAt } from './systems.ts';
 
@@ -17,6 +18,13 @@ export type OverviewSamples = Readonly<Record<string, readonly Sample[]>>;
 export interface CurvePoint {
   agents: number;
   value: number;
+}
+
+export interface RecordedCurve {
+  name: string;
+  points: CurvePoint[];
+  /** The largest recorded size. Beyond it, the simulated curve is an extrapolation. */
+  largest: number;
 }
 
 export function overviewStudy(system: OverviewSystem): Study {
@@ -54,9 +62,17 @@ export function findLandmarks(curve: readonly CurvePoint[]): Landmarks {
 }
 
 /** What a real model did, if the system simulates one. */
-export function recordedCurve({ scenario }: OverviewSystem): { name: string; points: CurvePoint[] } | null {
+export function recordedCurve({ scenario }: OverviewSystem): RecordedCurve | null {
   const [, preset] = Object.entries(presets).find(([id]) => id === scenario.environment.preset) ?? [];
-  if (!preset) return null;
-  const points = preset.sizes.map((agents, i) => ({ agents, value: preset.cheap.vote[i] }));
-  return { name: preset.cheap.name, points: points.filter(({ agents }) => agents <= MAX_AGENTS) };
+  const [, relay] =
+    Object.entries(relayModels).find(([id]) => id === scenario.architecture?.handoffModel) ?? [];
+  if (preset) return toRecordedCurve(preset.cheap.name, preset.sizes, preset.cheap.vote);
+  if (!relay) return null;
+  const sizes = RECORDED_REWRITES.map((rewrites) => rewrites + 1);
+  return toRecordedCurve(relay.name, sizes, relay.intact);
+}
+
+function toRecordedCurve(name: string, sizes: readonly number[], values: readonly number[]): RecordedCurve {
+  const points = sizes.map((agents, i) => ({ agents, value: values[i] }));
+  return { name, points: points.filter(({ agents }) => agents <= MAX_AGENTS), largest: Math.max(...sizes) };
 }

@@ -22,6 +22,8 @@ export interface Measure {
   seconds?: number;
   /** Without `seconds`, a measured run ends after this many tasks. */
   tasks?: number;
+  /** Whether the axis counts rewrites, of which there is one fewer than agents. */
+  countsRewrites?: boolean;
 }
 
 /** The measured sizes at which a curve has its best value, and first comes close to it. */
@@ -41,7 +43,7 @@ export interface OverviewSystem {
   caveat?: { label: string; text: string };
   scenario: Partial<Scenario> & Pick<Scenario, 'environment'>;
   measure: Measure;
-  picture: 'lanes' | 'lock' | 'updates' | 'sharing' | 'votes' | 'chain';
+  picture: 'lanes' | 'lock' | 'updates' | 'sharing' | 'votes' | 'relay';
   /** The picture plays from `start` at `pace`, and so does the Playground. */
   view: ViewSettings & { start: number; pace: number };
   /** Replaces `start` for the picture, which needs a shorter warm-up than the Playground's chart. */
@@ -168,40 +170,47 @@ export const overviewSystems: readonly OverviewSystem[] = [
   {
     id: 'handoffs',
     trend: 'worsens',
-    cause: 'each step needs the last',
-    describe: () => 'Every handoff between LLM agents can lose context.',
+    cause: 'work is rewritten unchecked',
+    describe: () => 'A relay of LLMs loses content, fastest at the start.',
     caveat: {
-      label: 'assumed rate',
-      text: 'The agents divide one sequential task, and one handoff in ten is assumed to go wrong. Nobody checks the work.',
+      label: 'fitted model',
+      text: 'Each agent rewrites the last one’s work. The circles are recorded edits of documents by GPT 5 Chat (DELEGATE-52), and the fit saw only the first six edits. The dashed part goes beyond the record. Agents that share files lose far less.',
     },
-    picture: 'chain',
+    picture: 'relay',
     scenario: {
-      title: 'LLM agents that hand a task along',
-      // Its first task fails at the fourth agent, so the picture needs no search for a failure. Curves use all seeds.
-      seed: 7,
+      title: 'LLMs that rewrite one another’s work',
+      // At the default size, it opens on a typical picture: half of the items arrive. Curves use all seeds.
+      seed: 3,
       network: teamNetwork,
       population: { id: 'alike', skill: 1, memory: 1000 },
-      environment: {
-        id: 'tasks',
-        arrivals: 'one',
-        shape: 'chain',
-        steps: MAX_AGENTS,
-        difficulty: 0,
-        spread: 0,
+      environment: { id: 'tasks', arrivals: 'one', shape: 'relay', difficulty: 0, spread: 0, tools: 1 },
+      architecture: {
+        id: 'chain',
+        handoffModel: 'gpt-5-chat',
+        budget: 100_000,
+        tests: false,
+        stateLoss: 0,
+        firstTurn: 0,
       },
-      architecture: { id: 'chain', budget: 100_000, tests: false, stateLoss: 0, handoffLoss: 0.1 },
     },
-    measure: { metric: 'environment.allRight', label: 'Tasks solved', unit: '%', tasks: 100 },
+    measure: {
+      metric: 'architecture.intact',
+      label: 'Content intact',
+      unit: '%',
+      tasks: 400,
+      countsRewrites: true,
+    },
     view: {
       subject: 'architecture',
       main: 'environment',
       colour: 'lastResult',
-      charts: ['environment.allRight'],
-      controls: ['agents', 'architecture.handoffLoss', 'architecture.stateLoss'],
+      charts: ['architecture.intact'],
+      controls: ['agents', 'architecture.handoffModel'],
       window: 0,
-      start: 30,
-      pace: 16,
-      duration: 2000,
+      // By then, the largest relay has filled its picture.
+      start: 620,
+      pace: 10,
+      duration: 6000,
     },
     replaySeconds: 120,
   },

@@ -6,6 +6,7 @@ import { domainCases } from './industries/index.ts';
 import { federatedOwnCases } from './federated/index.ts';
 import { marlCases } from './cooperative/index.ts';
 import { gameOwnCases } from './games/index.ts';
+import { handoffCases } from './handoffs.ts';
 import { learningCases } from './learning/index.ts';
 import { paperCases } from './paper.ts';
 import { rumourOwnCases } from './rumour.ts';
@@ -20,6 +21,7 @@ export const experiments: readonly Experiment[] = [
   ...domainCases,
   ...teamCases,
   ...attemptCases,
+  ...handoffCases,
   ...workflowCases,
   ...turnCases,
   ...rumourOwnCases,

@@ -17,6 +17,7 @@ import {
   type Trend,
 } from '../../../src/content/overview/systems.ts';
 import { loadLink } from '../../../src/content/documents/load.ts';
+import { keptShare, relayModels } from '../../../src/engine/modules/architectures/teams/relayModels.ts';
 import { computeSamples } from '../../../src/node/tools/answerFiles.ts';
 
 const samples: OverviewSamples = shipped;
@@ -25,7 +26,7 @@ const samples: OverviewSamples = shipped;
 const follows: Record<Trend, (one: number, some: number, many: number) => boolean> = {
   improves: (one, some, many) => some > one && many > (4 / 3) * some,
   levels: (one, some, many) => many > one && Math.abs(many - some) < 0.1 * some,
-  worsens: (_, some, many) => many < (2 / 3) * some,
+  worsens: (one, some, many) => many < some && many < (2 / 3) * Math.max(one, some),
 };
 
 describe.each(overviewSystems)('$cause', (system) => {
@@ -64,6 +65,24 @@ it('stays within two points of the recorded votes', () => {
   const points = recordedCurve(system)?.points ?? [];
   expect(points.map(({ agents }) => agents)).toEqual([1, 2, 4, 8, 16, 32]);
   for (const { agents, value } of points) expect(Math.abs(valueAt(curve, agents) - value)).toBeLessThan(2);
+});
+
+describe('the relay', () => {
+  const [system] = overviewSystems.filter(({ id }) => id === 'handoffs');
+  const curve = curveOf(system, samples.handoffs);
+
+  it('stays within two points of its formula at every size', () => {
+    for (let agents = 1; agents <= MAX_AGENTS; agents++) {
+      const expected = 100 * keptShare(relayModels['gpt-5-chat'], agents - 1);
+      expect(Math.abs(valueAt(curve, agents) - expected)).toBeLessThan(2);
+    }
+  });
+
+  it('draws each recorded point at one more agent than rewrites', () => {
+    const recorded = recordedCurve(system);
+    expect(recorded).toMatchObject({ name: 'GPT 5 Chat', largest: 21 });
+    expect(recorded?.points[0]).toEqual({ agents: 3, value: 83.3 });
+  });
 });
 
 it('reads values and landmarks from a curve', () => {

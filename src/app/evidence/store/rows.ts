@@ -36,6 +36,7 @@ export const familyLabels: Record<string, string> = {
   paper: 'LLM teams: scaling paper',
   prediction: 'LLM teams: other studies',
   calibration: 'LLM teams: calibration',
+  handoffs: 'LLM teams: relays and coding agents',
   attempts: 'Repeated attempts',
   teams: 'Voting and incentives',
   tasks: 'Scheduling and coordination',
@@ -88,7 +89,7 @@ export const metricName = ({ metric }: EvidenceRow): string =>
 
 /** Whether the reference was measured on teams of LLM agents. */
 const isTeamStudy = ({ id, family }: EvidenceRow): boolean =>
-  ['paper', 'prediction', 'calibration'].includes(family) || id.startsWith('ARCHPUB');
+  ['paper', 'prediction', 'calibration', 'handoffs'].includes(family) || id.startsWith('ARCHPUB');
 
 export function mismatchesFirst(rows: readonly EvidenceRow[]): EvidenceRow[] {
   const rank = (row: EvidenceRow): number =>

@@ -1,6 +1,9 @@
 /** Generators of task dependency graphs. */
 import type { Chance } from '../../contract/chance.ts';
 
+/** The most steps in a generated task. */
+export const MAX_STEPS = 200;
+
 /** Each step's dependencies. Step i depends only on earlier steps, so there are no cycles. */
 type Dependencies = number[][];
 

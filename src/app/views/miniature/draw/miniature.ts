@@ -1,6 +1,6 @@
 import { range } from 'd3';
 import type { RunData } from '../../../session/runData.ts';
-import { BLUE, mix, ORANGE, type Palette } from '../../drawing/draw/palette.ts';
+import { BLUE, mix, type Palette } from '../../drawing/draw/palette.ts';
 import { circle, drawComet } from '../../drawing/draw/shapes.ts';
 import { clamp, type Point, type Size, type Surface } from '../../drawing/draw/surface.ts';
 import { strokeEdges } from '../../network/draw/drawEdges.ts';
@@ -35,12 +35,9 @@ export interface Placement {
 }
 
 /** The states that all miniatures share, in the order of `stateFills`. */
-export const [WAITING, PRODUCTIVE, WRONG, EARLIER_PRODUCTIVE, EARLIER_WRONG] = [0, 1, 2, 3, 4];
+export const [WAITING, PRODUCTIVE] = [0, 1];
 
-function stateFills({ muted, paper, series }: Palette): string[] {
-  const strong = [series[BLUE], series[ORANGE]];
-  return [mix(paper, muted, 0.8), ...strong, ...strong.map((fill) => mix(paper, fill, 0.35))];
-}
+const stateFills = ({ muted, paper, series }: Palette): string[] => [mix(paper, muted, 0.8), series[BLUE]];
 
 export function drawAgents(
   surface: Surface,

@@ -5,16 +5,18 @@
 import { OPEN } from '../../../contract/work.ts';
 import { mostCommon } from '../../remedies/shared/vote.ts';
 import { incentiveParams } from './incentives/params.ts';
+import { contentIntact, drawHandoffLoss, lossOf, relayParams, relayScaling } from './relay.ts';
 import { eligibleAgents } from './shared/availableAgents.ts';
 import { turnsToSeconds } from './shared/context.ts';
 import { planSubtasks } from './shared/coverage.ts';
 import { defineTeam } from './shared/defineTeam.ts';
 import { chainDemo } from './shared/demos.ts';
-import { drawHandoffLoss, relayParams } from './shared/handoff.ts';
 import { canAfford, passLimits } from './shared/limits.ts';
 import { RESULT, REVIEW } from './shared/messages.ts';
+import { teamMetrics } from './shared/metrics.ts';
 import { passParams, teamParams } from './shared/params.ts';
 import { listRules, RULES } from './shared/rules.ts';
+import { teamScaling } from './shared/scaling.ts';
 import { finishSoloAttempt, startNextAttempt } from './shared/singleAgent.ts';
 import {
   finishStageReview,
@@ -27,7 +29,7 @@ import { logCommunication, reportTokens, scheduleTurnEnd, sendResults } from './
 
 const params = { ...teamParams, ...relayParams, ...passParams, ...pipelineParams, ...incentiveParams };
 
-export const chain = defineTeam<typeof params>(
+const pipeline = defineTeam<typeof params>(
   {
     id: 'chain',
     label: 'Pipeline',
@@ -41,11 +43,12 @@ export const chain = defineTeam<typeof params>(
   {
     messages: [RESULT, REVIEW],
     rules: listRules('read', 'attempt', 'retry', 'stageReview', 'handoff', 'submit'),
+    toTeamValues: (values) => ({ ...values, handoffLoss: lossOf(values).loss }),
     start(team, [first]) {
       const { budget, deadline } = passLimits(team);
       // The group's only member is the agent whose stage is running.
       const group = addGroup(team, [first], budget, deadline);
-      drawHandoffLoss(team, team.designValues.handoffVariation);
+      drawHandoffLoss(team, lossOf(team.designValues));
       planSubtasks(team, group, [first]);
       advancePipeline(team, group);
     },
@@ -61,6 +64,13 @@ export const chain = defineTeam<typeof params>(
     },
   },
 );
+
+export const chain: typeof pipeline = {
+  ...pipeline,
+  metrics: [...teamMetrics, contentIntact],
+  scaling: (values, scenario) =>
+    scenario.environment.shape === 'relay' ? relayScaling(values, scenario) : teamScaling(values, scenario),
+};
 
 /** Runs the current stage and any steps that earlier stages skipped, then hands off. */
 function advancePipeline(team: Team<PipelineValues>, group: Group): void {

@@ -45,27 +45,6 @@ describe('state loss', () => {
   });
 });
 
-describe('a handoff loss that varies between tasks', () => {
-  const relay = (handoffLoss: number, handoffVariation: number) =>
-    runChain('chain', 6, { stateLoss: 0, handoffLoss, handoffVariation })['environment.allRight'] / 100;
-
-  it.each([
-    // Uniform on 0 to 1, so five rewrites keep 1/2 × 2/3 × 3/4 × 4/5 × 5/6.
-    [0.5, 1 / 3, 1 / 6],
-    // Beta(1, 4): 4/5 × 5/6 × 6/7 × 7/8 × 8/9.
-    [0.2, 1 / 6, 4 / 9],
-    [0.2, 0, 0.8 ** 5],
-  ])('with mean %f and variation %f keeps the share that the formula gives', (loss, variation, kept) => {
-    const standardError = Math.sqrt((kept * (1 - kept)) / TASKS);
-    expect(Math.abs(relay(loss, variation) - kept)).toBeLessThanOrEqual(3 * standardError);
-  });
-
-  it('changes nothing if every handoff or none is lost', () => {
-    expect(relay(0, 0.5)).toBe(relay(0, 0));
-    expect(relay(1, 0.5)).toBe(0);
-  });
-});
-
 describe('a split reasoning budget', () => {
   it('costs independent agents one attempt per step between them', () => {
     expect(runChain('independent', 3)['architecture.timeWork']).toBeCloseTo(6, 9);

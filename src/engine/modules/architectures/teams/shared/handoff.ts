@@ -2,7 +2,7 @@
  * Handoffs. The agent that first attempts a step owns the state that it leaves. A sequential step is handed
  * off if another agent continues from that state, and each handoff has one chance of losing it.
  */
-import { number, toggle } from '../../../../contract/params.ts';
+import { toggle } from '../../../../contract/params.ts';
 import type { Team } from './state.ts';
 
 export const stageParams = {
@@ -14,31 +14,6 @@ export const stageParams = {
     live: true,
   }),
 };
-
-export const relayParams = {
-  handoffVariation: number({
-    label: 'Variation in handoff loss',
-    words: 'relay, rewriting, telephone game, fragile content',
-    help: 'How much the handoff loss differs between tasks. At 0% it is the same for all; above, fragile tasks are lost early and the loss slows down (8% to 43% in the relay’s presets).',
-    default: 0,
-    min: 0,
-    max: 0.95,
-    step: 0.01,
-    percent: true,
-    live: true,
-  }),
-};
-
-/**
- * Gives the task its own handoff loss, once for all its passes. The distribution is Beta(a, b), with the
- * team's handoff loss as its mean and `variation` = 1 / (a + b + 1).
- */
-export function drawHandoffLoss({ host, values, run }: Team, variation: number): void {
-  const mean = values.handoffLoss;
-  if (run.pass > 0 || variation === 0 || mean === 0 || mean === 1) return;
-  const sum = 1 / variation - 1;
-  run.handoffLoss = host.dice.beta(sum * mean, sum * (1 - mean));
-}
 
 /**
  * The position in `workers` of the one that should take a sequential step, or -1 for any other step. The task

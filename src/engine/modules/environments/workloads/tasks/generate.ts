@@ -2,7 +2,7 @@ import type { ValuesOf } from '../../../../contract/params.ts';
 import { Chance } from '../../../../math/chance.ts';
 import type { Host } from '../../../../contract/host.ts';
 import { givenTasks } from '../../../tasks/given.ts';
-import { shapes } from '../../../tasks/shapes.ts';
+import { MAX_STEPS, shapes } from '../../../tasks/shapes.ts';
 import type { Step } from '../../../../contract/task.ts';
 import type { params } from './params.ts';
 import { atOnce } from '../../../../contract/resumable.ts';
@@ -17,7 +17,11 @@ export function drawSteps(host: Host, values: Values, serial: number): readonly 
   const difficulty = Math.max(0, values.difficulty + values.spread * (2 * random.uniform() - 1));
   // Not `map`: its result changes layout once V8 optimizes the caller, and all code that reads steps is recompiled.
   const steps: Step[] = [];
-  for (const needs of shapes[values.shape](values, random))
+  const graph =
+    values.shape === 'relay'
+      ? shapes.chain({ ...values, steps: Math.min(host.n, MAX_STEPS) }, random)
+      : shapes[values.shape](values, random);
+  for (const needs of graph)
     steps.push({
       needs,
       skill: random.below(host.traits.skills),

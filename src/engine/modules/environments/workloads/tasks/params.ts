@@ -1,5 +1,6 @@
 import { choice, integer, number, text } from '../../../../contract/params.ts';
 import { exampleTasks, givenTasks } from '../../../tasks/given.ts';
+import { MAX_STEPS } from '../../../tasks/shapes.ts';
 
 export const params = {
   shape: choice({
@@ -14,6 +15,11 @@ export const params = {
       },
       { value: 'apart', label: 'Parallel subtasks' },
       { value: 'chain', label: 'Sequential' },
+      {
+        value: 'relay',
+        label: 'Relay',
+        help: `One sequential step per agent, up to ${MAX_STEPS}. In a Pipeline, each agent rewrites the last one’s work.`,
+      },
       { value: 'fork-join', label: 'Fork-join' },
       { value: 'layered', label: 'Layered' },
       { value: 'random', label: 'Random DAG' },
@@ -50,7 +56,7 @@ export const params = {
     help: 'Number of steps in each task.',
     default: 8,
     min: 1,
-    max: 200,
+    max: MAX_STEPS,
     live: true,
     when: { key: 'shape', is: ['mixed', 'apart', 'chain', 'fork-join', 'layered', 'random'] },
   }),
@@ -110,7 +116,7 @@ export const params = {
     max: 100,
     scale: 'log',
     live: true,
-    when: { key: 'shape', is: ['mixed', 'apart', 'chain', 'fork-join', 'layered', 'random'] },
+    when: { key: 'shape', is: ['mixed', 'apart', 'chain', 'relay', 'fork-join', 'layered', 'random'] },
   }),
   workLaw: choice({
     label: 'Step length distribution',
@@ -121,7 +127,7 @@ export const params = {
       { value: 'exponential', label: 'Exponential' },
     ],
     live: true,
-    when: { key: 'shape', is: ['mixed', 'apart', 'chain', 'fork-join', 'layered', 'random'] },
+    when: { key: 'shape', is: ['mixed', 'apart', 'chain', 'relay', 'fork-join', 'layered', 'random'] },
   }),
   evidence: integer({
     label: 'Result size',
@@ -130,7 +136,7 @@ export const params = {
     min: 1,
     max: 20,
     live: true,
-    when: { key: 'shape', is: ['mixed', 'apart', 'chain', 'fork-join', 'layered', 'random'] },
+    when: { key: 'shape', is: ['mixed', 'apart', 'chain', 'relay', 'fork-join', 'layered', 'random'] },
   }),
   valueLaw: choice({
     label: 'Task value distribution',

@@ -21,9 +21,9 @@ const errorMeasure = (tasks: number): ScalingMeasure => ({
 });
 
 /** A team is measured on a fixed number of tasks, and a run is done when all are answered. */
-export const taskScaling = ({ steps }: { steps: number }): Scaling => ({
+export const taskScaling = ({ steps, shape }: { steps: number; shape: string }): Scaling => ({
   sizes: [1, 32],
-  work: { path: 'environment.steps', isPerAgent: false },
+  work: shape === 'relay' ? undefined : { path: 'environment.steps', isPerAgent: false },
   measures: [
     {
       id: 'success',

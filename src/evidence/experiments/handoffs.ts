@@ -1,0 +1,136 @@
+/** Losses at handoffs against real LLM agents: relays that rewrite a document, and coding teams that share files. */
+import { metricValues, verdictOf } from '../../engine/kernel/outcome.ts';
+import {
+  RECORDED_REWRITES,
+  RELAY_SOURCE,
+  type RelayLoss,
+  relayModels,
+} from '../../engine/modules/architectures/teams/relayModels.ts';
+import { openWorld } from '../../engine/open.ts';
+import type { Experiment } from '../types.ts';
+
+type Settings = Record<string, unknown>;
+
+const ITEMS = 10_000;
+const CODING_TASKS = 1000;
+/** All lie beyond the edits that the fit saw. */
+const COMPARED_REWRITES = [8, 12, 16, 20];
+const common = { family: 'handoffs', how: 'engine', kind: 'published' } as const;
+
+/** Agents that almost never get a step wrong, so that only handoffs lose anything. */
+const scenarioOf = (
+  agents: number,
+  environment: Settings,
+  architecture: Settings,
+  seed: number,
+): Settings => ({
+  version: 1,
+  seed,
+  agents,
+  topology: { id: 'complete' },
+  network: { id: 'constant', meanSeconds: 0.0001 },
+  protocol: { id: 'flooding' },
+  population: { id: 'alike', skill: 1, memory: 1000 },
+  environment: { id: 'tasks', arrivals: 'one', difficulty: 0, spread: 0, tools: 1, ...environment },
+  architecture: { budget: 100_000, tests: false, ...architecture },
+});
+
+function measureSuccess(scenario: Settings): number {
+  const world = openWorld(scenario, [], { checks: false });
+  world.advance(1e7, Infinity, () => verdictOf(world).state !== 'running');
+  return metricValues(world)['environment.allRight'];
+}
+
+/** Least-squares fits to the first six edits, for the presets that were fitted to all twenty. */
+const EARLY_FITS: Record<string, RelayLoss | undefined> = {
+  'gemini-3.1-pro': { loss: 0.0178, variation: 0.0734 },
+  'gpt-5.4': { loss: 0.0304, variation: 0.0674 },
+  'gpt-4.1': { loss: 0.0559, variation: 0.0033 },
+  'gpt-4o': { loss: 0.3855, variation: 0.3184 },
+};
+
+const relayCases = Object.entries(relayModels).map(
+  ([id, { name, intact, ...preset }]): Experiment => ({
+    ...common,
+    id: `RELAY-${id}`,
+    scenario: { model: name, points: COMPARED_REWRITES.map((rewrites) => `${rewrites} rewrites`) },
+    metric: 'content intact after a relay of unchecked rewrites (%)',
+    expected: COMPARED_REWRITES.map((rewrites) => intact[RECORDED_REWRITES.indexOf(rewrites)]),
+    tol: { type: 'abs', value: 3 },
+    source: RELAY_SOURCE,
+    run({ seed }) {
+      const { loss, variation } = EARLY_FITS[id] ?? preset;
+      const architecture = { id: 'chain', handoffLoss: loss, handoffVariation: variation, stateLoss: 0 };
+      const scenarios = COMPARED_REWRITES.map((rewrites) =>
+        scenarioOf(rewrites + 1, { shape: 'relay', limit: ITEMS }, architecture, seed),
+      );
+      return {
+        value: scenarios.map(measureSuccess),
+        reps: ITEMS,
+        scenario: scenarios.at(-1),
+        reading:
+          'A prediction from the first six edits only. Such fits tend to predict too much loss for the last edits.',
+      };
+    },
+  }),
+);
+
+/** Runs solved by teams of each size, as [agents, solved, runs]. */
+const CODING_TEAMS = [
+  {
+    steps: 4,
+    teams: [
+      [2, 55, 60],
+      [4, 59, 60],
+      [8, 58, 60],
+    ],
+  },
+  {
+    steps: 8,
+    teams: [
+      [2, 9, 10],
+      [4, 19, 20],
+      [8, 0, 10],
+    ],
+  },
+  {
+    steps: 16,
+    teams: [
+      [4, 20, 20],
+      [8, 19, 20],
+      [16, 30, 30],
+    ],
+  },
+];
+
+const codingCases = CODING_TEAMS.map(
+  ({ steps, teams }): Experiment => ({
+    ...common,
+    id: `CODING-${steps}-steps`,
+    scenario: {
+      model: 'Claude Sonnet 4.6',
+      steps,
+      points: teams.map(([agents, solved, runs]) => `${agents} agents (${solved} of ${runs} runs)`),
+    },
+    metric: 'chains of functions solved by coding agents that share files (%)',
+    expected: teams.map(([, solved, runs]) => Number(((100 * solved) / runs).toFixed(1))),
+    // Each measured rate rests on 10 to 60 runs.
+    tol: { type: 'abs', value: 15 },
+    source: 'Destefanis and Aste, arXiv:2608.16801 (giuseppedestefanis/when-agents-coordinate, CC BY 4.0)',
+    run({ seed }) {
+      const environment = { shape: 'chain', steps, limit: CODING_TASKS };
+      const scenarios = teams.map(([agents]) =>
+        scenarioOf(agents, environment, { id: 'decentralized' }, seed),
+      );
+      return {
+        value: scenarios.map(measureSuccess),
+        reps: CODING_TASKS,
+        scenario: scenarios.at(-1),
+        reading:
+          'A Decentralized team with the default losses at handoffs, and no other errors. The real agents wrote their steps side by side and could ask each other, which the model lacks. Its defaults do not describe such teams.',
+      };
+    },
+  }),
+);
+
+export const handoffCases: readonly Experiment[] = [...relayCases, ...codingCases];
