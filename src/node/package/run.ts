@@ -83,7 +83,7 @@ export function runWithReport(scenario: unknown, options: RunOptions): RunReport
   const commands = [...document.commands, ...(options.commands ?? [])];
   const main = runOne({ scenario: document.scenario, commands }, { ...options, set });
   const pinned = document.pinned.map((spec, i) => ({
-    ...runOne(spec, { ...options, set }),
+    ...runOne(spec, { ...options, set: applicableOverrides(spec.scenario, set) }),
     label: spec.label ?? `Pinned run ${i + 1}`,
   }));
   const warnings = [...(main.outcome.warnings ?? []), ...overrideWarnings(document, set, design)];
@@ -94,6 +94,16 @@ export function runWithReport(scenario: unknown, options: RunOptions): RunReport
     ...(pinned.length > 0 && { pinned: pinned.map((pin) => ({ label: pin.label, ...pin.outcome })) }),
   };
   return { outcome, runs: [{ ...main, label: document.label }, ...pinned], source };
+}
+
+/** Leaves out the parameters of a module that a pinned run lacks, unless the overrides also choose that module. */
+function applicableOverrides(scenario: RunSpec['scenario'], overrides: ByPath): ByPath {
+  const target = patched(scenario, overrides);
+  const applies = (path: string): boolean => {
+    const owner = path.split('.').slice(0, -1).join('.');
+    return owner === '' || valueAt(target, `${owner}.id`) !== undefined;
+  };
+  return Object.fromEntries(Object.entries(overrides).filter(([path]) => applies(path)));
 }
 
 function runOne({ scenario: written, commands }: RunSpec, options: RunOptions): RunDetails {
@@ -130,8 +140,10 @@ function overrideWarnings(
 ): string[] {
   const differ = (a: unknown, b: unknown): boolean => JSON.stringify(a) !== JSON.stringify(b);
   return Object.entries(overrides).flatMap(([path, value]) => {
-    if (pinned.some((pin) => differ(valueAt(pin.scenario, path), valueAt(scenario, path))))
-      return `Setting ${path} applies to all ${pinned.length + 1} runs, so they no longer differ in it, whatever their labels say.`;
+    const reached = pinned.filter((pin) => path in applicableOverrides(pin.scenario, overrides));
+    const runs = `${reached.length === pinned.length ? 'all ' : ''}${reached.length + 1} runs`;
+    if (reached.some((pin) => differ(valueAt(pin.scenario, path), valueAt(scenario, path))))
+      return `Setting ${path} applies to ${runs}, so they no longer differ in it, whatever their labels say.`;
     if (design && Object.hasOwn(design.patch, path) && differ(design.patch[path], value))
       return `Setting ${path} changes the design "${design.label}", so its label may no longer apply.`;
     return [];

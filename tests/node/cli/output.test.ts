@@ -33,6 +33,13 @@ it('warns when an override contradicts a label', () => {
   expect(outcome.warnings?.join()).toContain('changes the design "Broadcast"');
 });
 
+it('sets a parameter only in the runs that have its module', () => {
+  const { outcome, runs } = runWithReport('trust', { set: { 'remedies.0.below': 0.05 }, seconds: 1 });
+  expect(runs.map(({ scenario }) => scenario.remedies?.[0]?.below)).toEqual([0.05, undefined]);
+  expect(outcome.warnings).toBeUndefined();
+  expect(() => runWithReport('trust', { set: { 'remedies.1.below': 0.05 } })).toThrow('remedies.1.id');
+});
+
 it('reports an import and its warnings once for all pinned runs', () => {
   const set = parseAssignment(`topology.graph=@${file('graph.csv', 'src,dst,note\na,b,x\nb,c,y\n')}`);
   const { notices, warnings } = runMessages(runWithReport('large-gossip', { set, seconds: 1 }));
