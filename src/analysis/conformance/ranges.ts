@@ -1,6 +1,7 @@
 import { catalog } from '../../engine/catalog.ts';
 import type { Value } from '../../engine/contract/params.ts';
 import type { Scenario } from '../../engine/contract/scenario.ts';
+import { metricReaders } from '../../engine/kernel/outcome.ts';
 import { expectSame, expectThat, type ConformanceCheck } from './check.ts';
 import { base, boundaryValues, type Family, scenarioWith } from './scenarios.ts';
 import { MAX_WORK, readOutputs, openCheckedWorld } from './worlds.ts';
@@ -9,13 +10,14 @@ import { MAX_WORK, readOutputs, openCheckedWorld } from './worlds.ts';
 function findProblem(scenario: Scenario, events = MAX_WORK): string | null {
   try {
     const world = openCheckedWorld(scenario);
+    const canLapse = metricReaders(world).map(({ source }) => source?.metric.intermittent);
     let before: number[] = [];
     for (let stop = 1; stop <= 3; stop++) {
       world.advance(10 * stop, events / 3);
       const { channels: shown, metrics: measured } = readOutputs(world);
       if (shown.some(Number.isNaN)) return 'a channel is NaN';
-      // A metric may start as NaN, but must not return to it.
-      if (measured.some((now, i) => Number.isNaN(now) && !Number.isNaN(before[i] ?? now)))
+      // A metric may start as NaN, but only an intermittent one may return to it.
+      if (measured.some((now, i) => !canLapse[i] && Number.isNaN(now) && !Number.isNaN(before[i] ?? now)))
         return 'a metric became NaN';
       before = measured;
     }

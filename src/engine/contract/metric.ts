@@ -19,6 +19,8 @@ export interface Metric<S = unknown, V = unknown> extends MetricInfo {
   weight?(state: S, host: Host, values: V): number;
   /** For a percentile: its rank from 0 to 1, and how often each value has occurred since time 0. */
   percentile?: { rank: number; histogram(state: S): Iterable<readonly [value: number, count: number]> };
+  /** For a mean or share of what exists now, such as the running agents: it can become NaN again. */
+  intermittent?: true;
   /** Replaces `label` if the environment's training task is regression. */
   regressionLabel?: string;
 }
@@ -31,6 +33,7 @@ export function describeMetric(metric: Metric | WorldMetric, isRegression = fals
     count: _count,
     weight: _weight,
     percentile: _percentile,
+    intermittent: _intermittent,
     regressionLabel,
     ...info
   } = declared;

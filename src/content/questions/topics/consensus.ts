@@ -235,7 +235,7 @@ const whoIsStillThere: Question = {
   keywords: 'membership, failure detection, timeout, suspicion',
   description: 'One node crashes. Every detector has a period of 2 s.',
   notes:
-    'SWIM probes one peer per period, while the others send heartbeats to all peers and so use far more messages. The fixed heartbeat timeout is 6 s; phi accrual learns its own. Faster detection risks more false suspicions.',
+    'SWIM probes one peer per period, while the others send heartbeats to all peers and so use far more messages. The fixed heartbeat timeout is 6 s; phi accrual learns its own. Faster detection risks more false suspicions. Phi accrual never suspects a node that crashes before three of its heartbeats have arrived, and a detector that misses a crash in any run ranks last.',
   scenario: {
     version: 1,
     seed: 1,

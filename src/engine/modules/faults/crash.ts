@@ -46,6 +46,7 @@ export const crash = defineAgentFault({
       unit: '%',
       help: 'Percentage of running agents in the largest group that links between running agents connect.',
       better: 'more',
+      intermittent: true,
       read: (_state, host) => connectedPercent(host),
     },
   ],

@@ -1,4 +1,5 @@
 import type { WorldMetric } from '../../contract/metric.ts';
+import { percent, ratio } from '../../math/ratio.ts';
 
 /** The metrics that every simulation has, in display order. */
 export const metrics: readonly WorldMetric[] = [
@@ -54,7 +55,7 @@ export const metrics: readonly WorldMetric[] = [
     help: 'Percentage of delivered messages that carried no new information.',
     sinceStartOnly: true,
     better: 'less',
-    read: ({ wire, redundant }) => (wire.delivered === 0 ? 0 : (100 * redundant) / wire.delivered),
+    read: ({ wire, redundant }) => percent(redundant, wire.delivered),
   },
   {
     id: 'bytes',
@@ -101,8 +102,7 @@ export const metrics: readonly WorldMetric[] = [
     help: 'Uptime as a percentage of total time, over all agents.',
     sinceStartOnly: true,
     better: 'more',
-    read: ({ outages, now, alive }) =>
-      now === 0 ? 100 : 100 * (1 - outages.secondsUntil(now) / (now * alive.length)),
+    read: ({ outages, now, alive }) => 100 * (1 - ratio(outages.secondsUntil(now), now * alive.length)),
   },
   {
     id: 'timeToFailure',
@@ -111,10 +111,7 @@ export const metrics: readonly WorldMetric[] = [
     help: 'MTTF: total uptime divided by the number of crashes.',
     sinceStartOnly: true,
     better: 'more',
-    read({ outages, now, alive }) {
-      const crashes = outages.falls;
-      return crashes === 0 ? Number.NaN : (now * alive.length - outages.secondsUntil(now)) / crashes;
-    },
+    read: ({ outages, now, alive }) => ratio(now * alive.length - outages.secondsUntil(now), outages.falls),
   },
   {
     id: 'timeToRepair',
@@ -123,9 +120,6 @@ export const metrics: readonly WorldMetric[] = [
     help: 'MTTR: total downtime divided by the number of recoveries.',
     sinceStartOnly: true,
     better: 'less',
-    read({ outages, now }) {
-      const restarts = outages.returns;
-      return restarts === 0 ? Number.NaN : outages.secondsUntil(now) / restarts;
-    },
+    read: ({ outages, now }) => ratio(outages.secondsUntil(now), outages.returns),
   },
 ];

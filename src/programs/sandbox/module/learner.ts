@@ -3,6 +3,7 @@ import type { Metric } from '../../../engine/contract/metric.ts';
 import type { Play } from '../../../engine/contract/play.ts';
 import type { ProgramModule } from '../../../engine/contract/program.ts';
 import type { Resumable } from '../../../engine/contract/resumable.ts';
+import { ratio } from '../../../engine/math/ratio.ts';
 import { rlParams } from '../../../engine/modules/learners/shared/params.ts';
 import { reinforcementScaling } from '../../../engine/modules/learners/shared/scaling.ts';
 import { sharingSlots } from '../../../engine/modules/learners/shared/sharing.ts';
@@ -40,7 +41,7 @@ const builtInMetrics: readonly Metric<LearnerState>[] = [
     better: 'more',
     primary: true,
     count: ({ actionCount }) => actionCount,
-    read: ({ totalReward, actionCount }) => (actionCount > 0 ? totalReward / actionCount : 0),
+    read: ({ totalReward, actionCount }) => ratio(totalReward, actionCount),
   },
   {
     id: 'rounds',

@@ -1,3 +1,4 @@
+import { percent } from '../../../math/ratio.ts';
 import { countJobs, type Deployment, isAutoscaled, SPARE, STARTING } from './state.ts';
 
 /** With fewer requests, the estimate of the offered load is too noisy to report an overload. */
@@ -38,7 +39,7 @@ export function utilisation(deployment: Deployment): number {
       station.busySeconds +
       Math.min(station.workers, station.running.length) * (host.now - station.updatedAt);
   const available = billedSeconds(deployment) * Math.max(1, values.workers);
-  return available === 0 ? 0 : (100 * busy) / available;
+  return percent(busy, available);
 }
 
 /** Replica-seconds so far. */

@@ -1,5 +1,6 @@
 import type { Metric } from '../../../contract/metric.ts';
 import type { Host } from '../../../contract/host.ts';
+import { percent, ratio } from '../../../math/ratio.ts';
 import { billedSeconds, offeredLoad, utilisation } from './load.ts';
 import type { DeploymentValues } from './params.ts';
 import type { Deployment, DeploymentState } from './state.ts';
@@ -29,6 +30,7 @@ export const deploymentMetrics = (
     sinceStartOnly: true,
     read(...args) {
       const deployment = toDeployment(...args);
+      if (billedSeconds(deployment) === 0) return Number.NaN;
       let load = 0;
       for (let service = 0; service < deployment.state.serviceCount; service++)
         load = Math.max(load, offeredLoad(deployment, service));
@@ -42,7 +44,7 @@ export const deploymentMetrics = (
     help: 'Mean time from joining a queue to the start of service.',
     better: 'less',
     count: ({ served }) => served,
-    read: ({ served, waitSeconds }) => (served === 0 ? 0 : waitSeconds / served),
+    read: ({ served, waitSeconds }) => ratio(waitSeconds, served),
   },
   {
     id: 'waited',
@@ -51,7 +53,7 @@ export const deploymentMetrics = (
     help: 'Percentage of served requests that found all workers busy.',
     better: 'less',
     count: ({ served }) => served,
-    read: ({ served, queued }) => (served === 0 ? 0 : (100 * queued) / served),
+    read: ({ served, queued }) => percent(queued, served),
   },
   {
     id: 'attempts',
@@ -61,7 +63,7 @@ export const deploymentMetrics = (
     better: 'less',
     primary: true,
     count: ({ completed }) => completed,
-    read: ({ completed, attempts }) => (completed === 0 ? 0 : attempts / completed),
+    read: ({ completed, attempts }) => ratio(attempts, completed),
   },
   {
     id: 'retried',
@@ -120,8 +122,7 @@ export const deploymentMetrics = (
     help: 'Replica running time divided by completed requests.',
     better: 'less',
     count: ({ completed }) => completed,
-    read: (state, ...args) =>
-      state.completed === 0 ? 0 : billedSeconds(toDeployment(state, ...args)) / state.completed,
+    read: (state, ...args) => ratio(billedSeconds(toDeployment(state, ...args)), state.completed),
   },
   {
     id: 'replicas',
@@ -147,7 +148,7 @@ export const deploymentMetrics = (
     help: 'Mean percentage of open requests affected by one agent failure.',
     better: 'less',
     sinceStartOnly: true,
-    read: ({ crashes, blastRadiusSum }) => (crashes === 0 ? 0 : (100 * blastRadiusSum) / crashes),
+    read: ({ crashes, blastRadiusSum }) => percent(blastRadiusSum, crashes),
   },
   {
     id: 'deploy-disruption',
@@ -156,7 +157,6 @@ export const deploymentMetrics = (
     help: 'Percentage of requests completed during a deploy that failed.',
     better: 'less',
     count: ({ completedInDeploy }) => completedInDeploy,
-    read: ({ completedInDeploy, failedInDeploy }) =>
-      completedInDeploy === 0 ? 0 : (100 * failedInDeploy) / completedInDeploy,
+    read: ({ completedInDeploy, failedInDeploy }) => percent(failedInDeploy, completedInDeploy),
   },
 ];

@@ -3,13 +3,14 @@ import type { Host } from '../../../contract/host.ts';
 import type { Metric } from '../../../contract/metric.ts';
 import type { Formula, Mechanism, Scaling } from '../../../contract/scaling.ts';
 import type { Scenario } from '../../../contract/scenario.ts';
+import { percent } from '../../../math/ratio.ts';
 import { billedSeconds, utilisation } from './load.ts';
 import type { DeploymentValues } from './params.ts';
 import type { Deployment, DeploymentState } from './state.ts';
 
 function percentOfCapacity(deployment: Deployment, seconds: number): number {
   const capacity = billedSeconds(deployment) * Math.max(1, deployment.values.workers);
-  return capacity === 0 ? 0 : (100 * seconds) / capacity;
+  return percent(seconds, capacity);
 }
 
 function lockWaitPercent(deployment: Deployment): number {

@@ -1,6 +1,7 @@
 import type { Host } from '../../../contract/host.ts';
 import type { Metric } from '../../../contract/metric.ts';
 import type { ScalingMeasure } from '../../../contract/scaling.ts';
+import { ratio } from '../../../math/ratio.ts';
 
 /** Episode returns and lengths, indexed by agent. */
 export interface Returns {
@@ -72,7 +73,7 @@ function meanOfLastEpisodes(
 const sum = (perAgent: Float64Array): number => perAgent.reduce((total, value) => total + value, 0);
 
 export const meanReturn = ({ episodes, totalReturn }: Returns): number =>
-  sum(episodes) > 0 ? sum(totalReturn) / sum(episodes) : 0;
+  ratio(sum(totalReturn), sum(episodes));
 
 export const meanReturnMetric: Metric<Returns> = {
   id: 'meanReturn',

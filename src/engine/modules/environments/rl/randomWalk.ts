@@ -69,7 +69,7 @@ export const randomWalk = defineEnvironment<typeof params, State>({
       unit: '%',
       help: 'Share of all completed walks that earned the reward. It approaches the true value of the start state.',
       sinceStartOnly: true,
-      read: (state) => (state.episodes.some(Boolean) ? 100 * meanReturn(state) : NaN),
+      read: (state) => 100 * meanReturn(state),
     },
   ],
 

@@ -1,6 +1,7 @@
 import type { Host } from '../../../contract/host.ts';
 import type { Metric } from '../../../contract/metric.ts';
 import { log2 } from '../../../math/index.ts';
+import { ratio } from '../../../math/ratio.ts';
 import type { RlState } from './state.ts';
 
 const sum = (numbers: ArrayLike<number>): number => Array.from(numbers).reduce((total, x) => total + x, 0);
@@ -18,9 +19,10 @@ export const createRlMetrics = <M, V>(
     unit: '',
     help: 'Mean reward of the agents that acted in the latest step.',
     better: 'more',
+    intermittent: true,
     read({ actions, rewards }) {
       const acted = rewards.filter((_, agent) => actions[agent] >= 0);
-      return acted.length > 0 ? sum(acted) / acted.length : 0;
+      return ratio(sum(acted), acted.length);
     },
   },
   {
@@ -31,16 +33,14 @@ export const createRlMetrics = <M, V>(
     better: 'more',
     primary: true,
     count: ({ stepCounts }) => sum(stepCounts),
-    read({ totalReward, stepCounts }) {
-      const steps = sum(stepCounts);
-      return steps > 0 ? sum(totalReward) / steps : 0;
-    },
+    read: ({ totalReward, stepCounts }) => ratio(sum(totalReward), sum(stepCounts)),
   },
   {
     id: 'entropy',
     label: 'Policy entropy',
     unit: 'bit',
     help: 'Mean of −Σ p log₂ p over agents’ action probabilities, or over their action frequencies if the learner has no explicit policy.',
+    intermittent: true,
     read(state, host, values) {
       const policy = createPolicyReader(state, host, values);
       const probabilities = new Float64Array(state.actionCounts.length / host.n);
@@ -55,7 +55,7 @@ export const createRlMetrics = <M, V>(
             probabilities[i] = state.actionCounts[agent * probabilities.length + i] / state.stepCounts[agent];
         entropy += entropyBits(probabilities);
       }
-      return acted > 0 ? entropy / acted : 0;
+      return ratio(entropy, acted);
     },
   },
   {

@@ -152,12 +152,12 @@ export function defineRlLearner<P extends RlParams & Params, M>(
     return [algorithm.scene?.(memory, context, agent, observations) ?? []].flat();
   }
 
-  /** Without an environment to learn in, the result is 0. */
+  /** Without an environment to learn in, the result is `absent`. */
   const bindReader =
-    (read: (memory: M, context: Context<V>) => number) =>
+    (read: (memory: M, context: Context<V>) => number, absent: number) =>
     (state: RlState<M>, host: Host, values: V): number => {
       const context = createContext(state, host, values);
-      return context === null || state.memory === null ? 0 : read(state.memory, context);
+      return context === null || state.memory === null ? absent : read(state.memory, context);
     };
 
   function resetAgent(state: RlState<M>, memory: M, context: Context<V>, agent: number): void {
@@ -187,8 +187,8 @@ export function defineRlLearner<P extends RlParams & Params, M>(
       ...createRlMetrics(createPolicyReader),
       ...(algorithm.metrics ?? []).map(({ read, count, ...info }) => ({
         ...info,
-        read: bindReader(read),
-        ...(count && { count: bindReader(count) }),
+        read: bindReader(read, Number.NaN),
+        ...(count && { count: bindReader(count, 0) }),
       })),
     ],
     agentName(state, host, values, agent) {

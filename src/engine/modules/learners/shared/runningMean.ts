@@ -1,4 +1,5 @@
 import type { MetricInfo } from '../../../contract/frame.ts';
+import { ratio } from '../../../math/ratio.ts';
 import type { AlgorithmMetric } from './algorithm.ts';
 
 /** The samples of all agents since the start. */
@@ -19,7 +20,7 @@ export const meanMetric = <Id extends string>(
   info: MetricInfo & { id: Id },
 ): AlgorithmMetric<Record<Id, RunningMean>, unknown> => ({
   ...info,
-  read: (memory) => memory[info.id].sum / Math.max(1, memory[info.id].count),
+  read: (memory) => ratio(memory[info.id].sum, memory[info.id].count),
   count: (memory) => memory[info.id].count,
 });
 

@@ -123,6 +123,7 @@ export const pushSum = defineProtocol<typeof params, PushSumState>({
   metrics: [
     ...errorMetrics.map((metric) => ({
       ...describeMetric(metric),
+      intermittent: metric.intermittent,
       read: (state: PushSumState, host: Host) =>
         metric.read({ x: computeEstimates(state), truth: state.truth }, host, null),
     })),

@@ -3,6 +3,7 @@ import type { Host } from '../../../contract/host.ts';
 import type { Metric } from '../../../contract/metric.ts';
 import { number, type ValuesOf } from '../../../contract/params.ts';
 import { defineProtocol, type Protocol } from '../../../contract/protocol.ts';
+import { percent } from '../../../math/ratio.ts';
 import { randomNeighbour } from '../shared/gossipTiming.ts';
 import { describeUpdate, inspectUpdates } from '../shared/inspectUpdates.ts';
 import { clearAgent, clearSlot } from '../shared/seenSet.ts';
@@ -63,7 +64,7 @@ const reinfectionsMetric: Metric<EpidemicState> = {
   unit: '%',
   help: 'Percentage of infections that struck an agent that had recovered before.',
   count: ({ infections }) => infections,
-  read: ({ infections, reinfections }) => (100 * reinfections) / Math.max(1, infections),
+  read: ({ infections, reinfections }) => percent(reinfections, infections),
 };
 
 interface Variant extends Omit<Entry, 'params'> {

@@ -1,3 +1,5 @@
+import { ratio } from '../../../math/ratio.ts';
+
 /** Accumulates delays, such as the times from crashes to their detection, to report their mean. */
 export interface MeanDelay {
   totalSeconds: number;
@@ -11,6 +13,5 @@ export function addDelay(delays: MeanDelay, seconds: number): void {
   delays.count += 1;
 }
 
-/** The mean in seconds, or 0 before the first delay. */
-export const readMeanDelay = ({ totalSeconds, count }: MeanDelay): number =>
-  count === 0 ? 0 : totalSeconds / count;
+/** The mean in seconds, or NaN before the first delay. */
+export const readMeanDelay = ({ totalSeconds, count }: MeanDelay): number => ratio(totalSeconds, count);

@@ -99,6 +99,7 @@ export const opinionDynamics = defineProtocol<typeof params, OpinionDynamicsStat
       unit: '',
       help: 'Difference between the highest and lowest opinion of running agents.',
       primary: true,
+      intermittent: true,
       read: (state, host) => summarize(state, host).range,
     },
     {
@@ -107,6 +108,7 @@ export const opinionDynamics = defineProtocol<typeof params, OpinionDynamicsStat
       unit: '',
       help: 'Mean over running agents.',
       primary: true,
+      intermittent: true,
       read: (state, host) => summarize(state, host).mean,
     },
     {
@@ -114,6 +116,7 @@ export const opinionDynamics = defineProtocol<typeof params, OpinionDynamicsStat
       label: 'Variance',
       unit: '',
       help: 'Variance of the opinions of running agents, a measure of polarization.',
+      intermittent: true,
       read: (state, host) => summarize(state, host).variance,
     },
     ...roundMetrics,
@@ -160,6 +163,7 @@ export const opinionDynamics = defineProtocol<typeof params, OpinionDynamicsStat
 
   verdict(state, host, values) {
     const { range, mean } = summarize(state, host);
+    if (Number.isNaN(range)) return null;
     const scale = state.high - state.low || 1;
     if (range <= 1e-6 * scale) {
       const isDeGroot = values.stubborn === 0 && values.openness === 1;
@@ -196,7 +200,7 @@ function summarize({ x }: RoundState, { alive }: Host): { range: number; mean: n
     sum += x[agent];
     count += 1;
   }
-  if (count === 0) return { range: 0, mean: 0, variance: 0 };
+  if (count === 0) return { range: Number.NaN, mean: Number.NaN, variance: Number.NaN };
   const mean = sum / count;
   let squares = 0;
   for (let agent = 0; agent < x.length; agent++)

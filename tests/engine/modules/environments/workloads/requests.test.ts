@@ -56,7 +56,7 @@ describe('percentiles', () => {
     }
   });
 
-  it('are 0 without samples', () => expect(percentile(new Map(), 0.5)).toBe(0));
+  it('have no value without samples', () => expect(percentile(new Map(), 0.5)).toBeNaN());
 });
 
 describe('requests', () => {

@@ -1,10 +1,14 @@
 import { describe, expect, it } from 'vitest';
 import { catalog } from '../../../../../src/engine/catalog.ts';
 import type { Value } from '../../../../../src/engine/contract/params.ts';
+import { metricValues } from '../../../../../src/engine/kernel/outcome.ts';
 import { sampled } from '../../../../helpers/sample.ts';
 import { boundaryValues } from '../../../../../src/analysis/conformance/scenarios.ts';
 import { readOutputs } from '../../../../../src/analysis/conformance/worlds.ts';
 import { federatedLearners, federatedWorld } from './helpers.ts';
+
+/** The first needs an optimum with a closed form, and the others need an update to have arrived. */
+const MAY_BE_MISSING = ['learner.off-optimum', 'learner.in-time', 'learner.drift', 'learner.staleness'];
 
 /** Runs for ten seconds and describes any error, NaN or unexpected verdict. Divergence is allowed. */
 function findProblem(learner: object, environment: object): string | null {
@@ -12,11 +16,13 @@ function findProblem(learner: object, environment: object): string | null {
     const world = federatedWorld(learner, { agents: 5, environment });
     for (const seconds of [1.5, 10]) {
       world.advance(seconds, 2000);
-      // Skip the simulation's general metrics, such as the time to failure, which can be NaN.
-      const { channels, metrics } = readOutputs(world);
-      const moduleMetrics = metrics.slice(0, metrics.length - world.parts.metrics.length);
-      if (world.verdict === null && [...channels, ...moduleMetrics].some(Number.isNaN))
-        return 'a channel or metric is NaN';
+      const { channels } = readOutputs(world);
+      if (world.verdict !== null) continue;
+      if (channels.some(Number.isNaN)) return 'a channel is NaN';
+      const invalid = Object.entries(metricValues(world)).find(
+        ([id, value]) => Number.isNaN(value) && !id.startsWith('world.') && !MAY_BE_MISSING.includes(id),
+      );
+      if (invalid) return `${invalid[0]} is NaN`;
     }
     return world.verdict === null || world.verdict.text.startsWith('Divergence') ? null : world.verdict.text;
   } catch (error) {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { metricValues } from '../../../../../src/engine/kernel/outcome.ts';
+import { metricReaders } from '../../../../../src/engine/kernel/outcome.ts';
 import { save } from '../../../../../src/engine/kernel/snapshot.ts';
 import { environments } from '../../../../../src/engine/modules/environments/index.ts';
 import type { QTable } from '../../../../../src/engine/modules/learners/shared/qTable.ts';
@@ -56,7 +56,14 @@ describe.each(rlLearners)('%s', (id) => {
       world.advance(40);
       expect(world.verdict, environmentId).toBeNull();
       expect(rlState(world).time, environmentId).toBe(41);
-      const metrics = Object.entries(metricValues(world)).filter(([id]) => id.startsWith('learner.'));
+      // A mean has no value while no agent acts, or before its first sample.
+      const isIdle = rlState(world).actions.every((action) => action < 0);
+      const metrics = metricReaders(world).flatMap(({ info, read, source }) => {
+        if (source?.layer.path !== 'learner') return [];
+        const { metric, layer } = source;
+        const isEmpty = metric.count?.(layer.state, layer.host, layer.values) === 0;
+        return isEmpty || (metric.intermittent && isIdle) ? [] : [[info.id, read()]];
+      });
       expect(
         metrics.filter(([, value]) => Number.isNaN(value)),
         environmentId,

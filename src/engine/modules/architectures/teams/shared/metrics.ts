@@ -1,5 +1,6 @@
 import type { Metric } from '../../../../contract/metric.ts';
 import { LISTENING, UNDERSTANDING, WORKING } from '../../../../contract/work.ts';
+import { percent, ratio } from '../../../../math/ratio.ts';
 import type { EffortLearner } from '../incentives/effort.ts';
 import { busySeconds, type FailureCause, REWORK, type Totals } from './totals.ts';
 
@@ -158,7 +159,7 @@ const perTaskMetrics: readonly Metric<MetricSource>[] = [
     help: 'Messages between agents per agent turn, counted once per recipient.',
     weight: ({ totals }) => totals.agentTurns,
     read: ({ totals }) =>
-      totals.submittedTasks === 0 ? Number.NaN : totals.messages / (totals.agentTurns || 1),
+      totals.submittedTasks === 0 ? Number.NaN : ratio(totals.messages, totals.agentTurns),
   },
   {
     id: 'redundantWork',
@@ -169,7 +170,7 @@ const perTaskMetrics: readonly Metric<MetricSource>[] = [
     read: ({ totals }) =>
       totals.submittedTasks === 0
         ? Number.NaN
-        : (100 * Math.max(0, totals.attempts - totals.stepsDone)) / (totals.attempts || 1),
+        : percent(Math.max(0, totals.attempts - totals.stepsDone), totals.attempts),
   },
 ];
 

@@ -4,6 +4,7 @@
  * summary (see observation.ts), so that tabular learners can be used.
  */
 import { defineEnvironment } from '../../../../contract/environment.ts';
+import { percent } from '../../../../math/ratio.ts';
 import { type Field, createField, loadFood, resetField, moveAgents } from './field.ts';
 import { params, type Values } from './params.ts';
 import { countFeatures, observe, countStates, writeFeatures } from './observation.ts';
@@ -82,7 +83,7 @@ export const foraging = defineEnvironment<typeof params, ForagingState>({
       help: 'Share of the food in completed episodes that was collected.',
       primary: true,
       count: ({ spawned }) => spawned,
-      read: ({ collected, spawned }) => (spawned > 0 ? (100 * collected) / spawned : 0),
+      read: ({ collected, spawned }) => percent(collected, spawned),
     },
   ],
   warnings: ({ n }, values) =>

@@ -1,4 +1,5 @@
 import type { Metric } from '../../../../contract/metric.ts';
+import { ratio } from '../../../../math/ratio.ts';
 import { lookUpPayoff, type MatrixGameState } from './state.ts';
 import type { Values } from './params.ts';
 import { readPairs } from './strategies.ts';
@@ -7,7 +8,7 @@ import { readPairs } from './strategies.ts';
 const welfare = ({ row, column }: MatrixGameState, i: number, j: number): number =>
   lookUpPayoff(row, i, j) + lookUpPayoff(column, i, j);
 
-/** The mean of a function of the joint action over the games of the latest step, or 0 if there were none. */
+/** The mean of a function of the joint action over the games of the latest step, or NaN if there were none. */
 function meanOverLatestGames(
   { actionCount, latestJointCounts }: MatrixGameState,
   score: (i: number, j: number) => number,
@@ -19,7 +20,7 @@ function meanOverLatestGames(
       games += latestJointCounts[i * actionCount + j];
       sum += latestJointCounts[i * actionCount + j] * score(i, j);
     }
-  return games > 0 ? sum / games : 0;
+  return ratio(sum, games);
 }
 
 /** What the two players together would gain if each switched alone to a best response (NashConv). */
@@ -46,15 +47,16 @@ export const metrics: readonly Metric<MatrixGameState, Values>[] = [
     better: 'more',
     help: 'Percentage of the latest games with the highest possible total payoff. 0 in constant-sum games.',
     period: 'latest games',
+    intermittent: true,
     primary: true,
     read(state) {
       const sums = state.row.flatMap((payoffs, i) => payoffs.map((x, j) => x + state.column[i][j]));
       const maxWelfare = Math.max(...sums);
       // In a constant-sum game every joint action has the same welfare, so none is counted as optimal.
       const isConstantSum = maxWelfare - Math.min(...sums) <= 1e-12 * Math.abs(maxWelfare);
-      return isConstantSum
-        ? 0
-        : meanOverLatestGames(state, (i, j) => (welfare(state, i, j) === maxWelfare ? 100 : 0));
+      return meanOverLatestGames(state, (i, j) =>
+        !isConstantSum && welfare(state, i, j) === maxWelfare ? 100 : 0,
+      );
     },
   },
   {
@@ -63,6 +65,7 @@ export const metrics: readonly Metric<MatrixGameState, Values>[] = [
     unit: '',
     help: 'Total payoff of a pair, averaged over the latest games.',
     period: 'latest games',
+    intermittent: true,
     primary: true,
     better: 'more',
     read: (state) => meanOverLatestGames(state, (i, j) => welfare(state, i, j)),
@@ -73,6 +76,7 @@ export const metrics: readonly Metric<MatrixGameState, Values>[] = [
     unit: '%',
     help: 'Percentage of the latest games in which both players chose the same action.',
     period: 'latest games',
+    intermittent: true,
     read: (state) => meanOverLatestGames(state, (i, j) => (i === j ? 100 : 0)),
   },
   {

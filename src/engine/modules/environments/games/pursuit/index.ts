@@ -5,6 +5,7 @@
  */
 import { perAgent } from '../../../../contract/channel.ts';
 import { defineEnvironment } from '../../../../contract/environment.ts';
+import { ratio } from '../../../../math/ratio.ts';
 import { DIRECTIONS } from '../../rl/gridMap.ts';
 import { recordStep, returnMetrics, createReturns } from '../../rl/episodeReturns.ts';
 import { countKnowledge, knowledgeMetrics, reportsMetric } from './knowledge.ts';
@@ -87,7 +88,7 @@ export const pursuit = defineEnvironment<typeof params, PursuitState>({
       better: 'less',
       primary: true,
       count: ({ episodes }) => episodes[0],
-      read: ({ episodes, totalSteps }) => (episodes[0] > 0 ? totalSteps[0] / episodes[0] : 0),
+      read: ({ episodes, totalSteps }) => ratio(totalSteps[0], episodes[0]),
     },
     ...knowledgeMetrics,
     reportsMetric,

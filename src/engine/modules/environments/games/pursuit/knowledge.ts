@@ -1,5 +1,6 @@
 /** How the steps of an episode divide by what the hunters knew of the prey. */
 import type { Metric } from '../../../../contract/metric.ts';
+import { percent, ratio } from '../../../../math/ratio.ts';
 import { BLIND, HISTORY_STEPS, type PursuitState, SEES, TOLD } from './state.ts';
 
 export const PHASES = [
@@ -27,7 +28,7 @@ export const knowledgeMetrics = PHASES.map(
     unit: '',
     help: 'Mean steps of a completed episode that a hunter spent in this way.',
     count: ({ episodes }) => episodes[0],
-    read: ({ episodes, totalKnowledge }) => (episodes[0] > 0 ? totalKnowledge[source] / episodes[0] : 0),
+    read: ({ episodes, totalKnowledge }) => ratio(totalKnowledge[source], episodes[0]),
   }),
 );
 
@@ -42,5 +43,5 @@ export const reportsMetric: Metric<PursuitState> = {
   help: 'Share of the steps of completed episodes in which a hunter knew of the prey only from another hunter.',
   count: ({ episodes }) => episodes[0],
   weight: countSteps,
-  read: (state) => (100 * state.totalKnowledge[TOLD]) / Math.max(1, countSteps(state)),
+  read: (state) => percent(state.totalKnowledge[TOLD], countSteps(state)),
 };

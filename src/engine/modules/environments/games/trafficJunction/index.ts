@@ -6,6 +6,7 @@
 import { perAgent } from '../../../../contract/channel.ts';
 import type { Host } from '../../../../contract/host.ts';
 import { defineEnvironment } from '../../../../contract/environment.ts';
+import { ratio } from '../../../../math/ratio.ts';
 import { recordStep, returnMetrics, type Returns, createReturns } from '../../rl/episodeReturns.ts';
 import { type Cars, createCars, cellOf, markCollisions, pathsFor, observeCar, countStates } from './cars.ts';
 import { createHistory, type History, recordCollisions, recordDecision } from './history.ts';
@@ -101,10 +102,7 @@ export const trafficJunction = defineEnvironment<typeof params, JunctionState>({
       unit: '/step',
       help: 'Collisions per car and step on the road.',
       count: (state) => totalSteps(state),
-      read(state) {
-        const steps = totalSteps(state);
-        return steps > 0 ? state.collisions / steps : 0;
-      },
+      read: (state) => ratio(state.collisions, totalSteps(state)),
     },
     {
       id: 'failed',

@@ -6,6 +6,7 @@
 import { perAgent } from '../../../../contract/channel.ts';
 import { defineEnvironment } from '../../../../contract/environment.ts';
 import type { Host } from '../../../../contract/host.ts';
+import { percent } from '../../../../math/ratio.ts';
 import { recordStep, returnMetrics, type Returns, createReturns } from '../../rl/episodeReturns.ts';
 import {
   ACTIONS,
@@ -77,7 +78,7 @@ export const twoStepGame = defineEnvironment<typeof params, State>({
       count: countEpisodes,
       read(state) {
         const [safe, risky] = countGames(state);
-        return safe + risky > 0 ? (100 * risky) / (safe + risky) : 0;
+        return percent(risky, safe + risky);
       },
     },
     {
@@ -89,7 +90,7 @@ export const twoStepGame = defineEnvironment<typeof params, State>({
       count: countEpisodes,
       read(state) {
         const [safe, risky] = countGames(state);
-        return safe + risky > 0 ? (100 * state.optimalEpisodes) / (safe + risky) : 0;
+        return percent(state.optimalEpisodes, safe + risky);
       },
     },
     {

@@ -7,8 +7,8 @@
 import type { Host } from '../../../../contract/host.ts';
 import { defineEnvironment } from '../../../../contract/environment.ts';
 import type { Step } from '../../../../contract/task.ts';
+import { percent, ratio } from '../../../../math/ratio.ts';
 import { honestyActions } from '../../../actions/traitActions.ts';
-import { percent } from '../shared/percent.ts';
 import { params, type Values } from './params.ts';
 import {
   ANALYSIS_TIMER,
@@ -133,7 +133,7 @@ export const analysts = defineEnvironment<typeof params, AnalystsState>({
       help: 'Mean of (group estimate − true value)², for Gaussian signals.',
       better: 'less',
       count: ({ decisions }) => decisions,
-      read: ({ squaredError, decisions }) => (decisions === 0 ? 0 : squaredError / decisions),
+      read: ({ squaredError, decisions }) => ratio(squaredError, decisions),
     },
     {
       id: 'questions',
@@ -149,7 +149,7 @@ export const analysts = defineEnvironment<typeof params, AnalystsState>({
       help: 'Mean time to reach a group forecast.',
       better: 'less',
       count: ({ decisions }) => decisions,
-      read: ({ decisionSeconds, decisions }) => (decisions === 0 ? 0 : decisionSeconds / decisions),
+      read: ({ decisionSeconds, decisions }) => ratio(decisionSeconds, decisions),
     },
     {
       id: 'signals-used',
@@ -159,7 +159,7 @@ export const analysts = defineEnvironment<typeof params, AnalystsState>({
       help: 'Mean number of private signals behind a group forecast. Those of analysts in a cascade are lost.',
       better: 'more',
       count: ({ decisions }) => decisions,
-      read: ({ signalsUsed, decisions }) => (decisions === 0 ? 0 : signalsUsed / decisions),
+      read: ({ signalsUsed, decisions }) => ratio(signalsUsed, decisions),
     },
   ],
 

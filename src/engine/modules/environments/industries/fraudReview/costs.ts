@@ -1,5 +1,6 @@
 import type { Metric } from '../../../../contract/metric.ts';
 import type { Scaling } from '../../../../contract/scaling.ts';
+import { ratio } from '../../../../math/ratio.ts';
 import { staffScaling } from '../shared/scaling.ts';
 import type { Values } from './params.ts';
 import type { FraudReviewState } from './state.ts';
@@ -22,7 +23,7 @@ const costMetric = (
   help: `${what}, per 1,000 payments.`,
   better: 'less',
   count: ({ payments }) => payments,
-  read: (state, _host, values) => (state.payments === 0 ? 0 : (1000 * euros(state, values)) / state.payments),
+  read: (state, _host, values) => ratio(1000 * euros(state, values), state.payments),
 });
 
 /** The parts of the cost per 1,000 payments. */

@@ -7,8 +7,8 @@ import { perAgent } from '../../../../contract/channel.ts';
 import type { Host } from '../../../../contract/host.ts';
 import { defineEnvironment } from '../../../../contract/environment.ts';
 import type { Step } from '../../../../contract/task.ts';
+import { percent, ratio } from '../../../../math/ratio.ts';
 import { setSkill } from '../../../actions/traitActions.ts';
-import { percent } from '../shared/percent.ts';
 import { markIdle, utilizationPercent } from '../shared/serverPool.ts';
 import {
   abortReview,
@@ -76,8 +76,7 @@ export const fraudReview = defineEnvironment<typeof params, FraudReviewState>({
       better: 'less',
       primary: true,
       count: ({ payments }) => payments,
-      read: (state, _host, values) =>
-        state.payments === 0 ? 0 : (1000 * totalCost(state, values)) / state.payments,
+      read: (state, _host, values) => ratio(1000 * totalCost(state, values), state.payments),
     },
     {
       id: 'stopped',
@@ -89,7 +88,7 @@ export const fraudReview = defineEnvironment<typeof params, FraudReviewState>({
       count: ({ frauds }) => frauds,
       // A fraud is counted when it arrives, and its loss only when it settles.
       sinceStartOnly: true,
-      read: (state) => (state.fraudAmount === 0 ? 100 : 100 - percent(fraudLoss(state), state.fraudAmount)),
+      read: (state) => 100 - percent(fraudLoss(state), state.fraudAmount),
     },
     {
       id: 'settled',

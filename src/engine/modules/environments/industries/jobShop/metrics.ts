@@ -1,4 +1,5 @@
 import type { Metric } from '../../../../contract/metric.ts';
+import { ratio } from '../../../../math/ratio.ts';
 import { forRun, referenceMakespan } from './instances.ts';
 import type { Values } from './params.ts';
 import type { JobShopState } from './state.ts';
@@ -38,6 +39,7 @@ export const metrics: readonly Metric<JobShopState, Values>[] = [
     primary: true,
     weight: (_state, { now }) => now,
     read(state, { now }) {
+      if (now === 0) return Number.NaN;
       const { machines } = state.shop;
       let busy = 0;
       for (let machine = 0; machine < machines; machine++) busy += machineUtilization(state, now, machine);
@@ -52,8 +54,7 @@ export const metrics: readonly Metric<JobShopState, Values>[] = [
     better: 'less',
     // Few jobs finish in a run, and later ones always have longer flow times.
     sinceStartOnly: true,
-    read: ({ jobsDone, flowSeconds }, _host, { unitSeconds }) =>
-      jobsDone === 0 ? 0 : flowSeconds / jobsDone / unitSeconds,
+    read: ({ jobsDone, flowSeconds }, _host, { unitSeconds }) => ratio(flowSeconds, jobsDone) / unitSeconds,
   },
   {
     id: 'interrupted',

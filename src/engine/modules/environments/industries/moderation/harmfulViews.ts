@@ -1,6 +1,6 @@
 import type { Metric } from '../../../../contract/metric.ts';
 import type { Scaling } from '../../../../contract/scaling.ts';
-import { percent } from '../shared/percent.ts';
+import { percent } from '../../../../math/ratio.ts';
 import { staffScaling } from '../shared/scaling.ts';
 import { CLEARED, IN_REVIEW, type ModerationState, QUEUED, UNFLAGGED } from './state.ts';
 

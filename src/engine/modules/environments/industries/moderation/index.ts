@@ -7,7 +7,7 @@ import { perAgent } from '../../../../contract/channel.ts';
 import type { Host } from '../../../../contract/host.ts';
 import { defineEnvironment } from '../../../../contract/environment.ts';
 import type { Resumable } from '../../../../contract/resumable.ts';
-import { percent } from '../shared/percent.ts';
+import { percent, ratio } from '../../../../math/ratio.ts';
 import { markIdle, utilizationPercent } from '../shared/serverPool.ts';
 import { rankFeed, simulateVisit } from './feed.ts';
 import { harmfulViewMetrics, moderationScaling } from './harmfulViews.ts';
@@ -96,7 +96,7 @@ export const moderation = defineEnvironment<typeof params, ModerationState>({
       better: 'more',
       primary: true,
       count: ({ visits }) => visits,
-      read: ({ visits, clicks }) => (visits === 0 ? 0 : clicks / visits),
+      read: ({ visits, clicks }) => ratio(clicks, visits),
     },
     {
       id: 'views-before',
@@ -106,8 +106,7 @@ export const moderation = defineEnvironment<typeof params, ModerationState>({
       better: 'less',
       primary: true,
       count: ({ correctRemovals }) => correctRemovals,
-      read: ({ correctRemovals, viewsBeforeRemoval }) =>
-        correctRemovals === 0 ? 0 : viewsBeforeRemoval / correctRemovals,
+      read: ({ correctRemovals, viewsBeforeRemoval }) => ratio(viewsBeforeRemoval, correctRemovals),
     },
     {
       id: 'waiting',
@@ -124,6 +123,7 @@ export const moderation = defineEnvironment<typeof params, ModerationState>({
       unit: '%',
       help: 'Percentage of available items that are harmful.',
       better: 'less',
+      intermittent: true,
       read({ status, isHarmful }) {
         let [available, harmful] = [0, 0];
         for (let item = 0; item < isHarmful.length; item++) {

@@ -1,5 +1,6 @@
 import type { Host } from '../../../../contract/host.ts';
 import { createTimeQueue, dequeue, enqueue, type TimeQueue } from '../../../../math/timeQueue.ts';
+import { percent } from '../../../../math/ratio.ts';
 
 /**
  * One priority queue served by many agents. The job with the lowest rank is served first (FIFO on a tie), by
@@ -59,7 +60,7 @@ function accumulateBusyTime(pool: ServerPool, now: number): void {
 }
 
 export const utilizationPercent = (pool: ServerPool, n: number, now: number): number =>
-  now === 0 ? 0 : (100 * (pool.busySeconds + pool.busy * (now - pool.updatedAt))) / (n * now);
+  percent(pool.busySeconds + pool.busy * (now - pool.updatedAt), n * now);
 
 /**
  * Dequeues the next idle server and the next job, or returns null if either is missing. `isCurrent` says

@@ -1,6 +1,6 @@
 import type { Metric } from '../../../../contract/metric.ts';
 import type { Host } from '../../../../contract/host.ts';
-import { percent } from '../shared/percent.ts';
+import { percent, ratio } from '../../../../math/ratio.ts';
 import { utilizationPercent } from '../shared/serverPool.ts';
 import { isWithinTarget } from './care.ts';
 import type { Values } from './params.ts';
@@ -89,7 +89,7 @@ export const metrics: readonly Metric<TriageState, Values>[] = [
     help: `Mean wait of patients who arrived at acuity level ${i + 1}.`,
     better: 'less' as const,
     count: ({ seen }: TriageState) => seen[i],
-    read: ({ seen, waitSeconds }: TriageState) => (seen[i] === 0 ? 0 : waitSeconds[i] / seen[i] / 60),
+    read: ({ seen, waitSeconds }: TriageState) => ratio(waitSeconds[i], seen[i]) / 60,
   })),
   {
     id: 'helped',
@@ -100,6 +100,7 @@ export const metrics: readonly Metric<TriageState, Values>[] = [
     count: (state, host, values) => state.timelyAndCorrect + countFailures(state, host, values),
     // An overdue patient leaves the count while being seen, so differences of it mean nothing.
     sinceStartOnly: true,
+    intermittent: true,
     read: (state, host, values) => successPercent(state.timelyAndCorrect, countFailures(state, host, values)),
   },
 ];

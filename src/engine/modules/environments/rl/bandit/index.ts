@@ -5,6 +5,7 @@
  */
 import type { Host } from '../../../../contract/host.ts';
 import { defineEnvironment } from '../../../../contract/environment.ts';
+import { percent } from '../../../../math/ratio.ts';
 import {
   applyNonStationarity,
   type Arms,
@@ -110,7 +111,7 @@ export const bandit = defineEnvironment<typeof params, BanditState>({
       help: 'Percentage of all pulls that chose an optimal arm.',
       primary: true,
       count: ({ pulls }) => pulls,
-      read: ({ pulls, optimalPulls }) => (pulls > 0 ? (100 * optimalPulls) / pulls : 0),
+      read: ({ pulls, optimalPulls }) => percent(optimalPulls, pulls),
     },
     {
       id: 'weakRegret',

@@ -1,6 +1,7 @@
 import type { Host } from '../../../../contract/host.ts';
 import type { Metric } from '../../../../contract/metric.ts';
 import { log } from '../../../../math/index.ts';
+import { ratio } from '../../../../math/ratio.ts';
 import type { FactsState } from './state.ts';
 
 function doublingSeconds({ newestSlot, halfSeconds }: FactsState, { items, now, n }: Host): number {
@@ -60,7 +61,7 @@ export const metrics: readonly Metric<FactsState>[] = [
     better: 'less',
     help: 'Mean time from an update’s creation until an agent receives it.',
     count: ({ delayCount }) => delayCount,
-    read: ({ delayCount, delaySum }) => (delayCount === 0 ? 0 : delaySum / delayCount),
+    read: ({ delayCount, delaySum }) => ratio(delaySum, delayCount),
   },
   {
     id: 'allKnow',

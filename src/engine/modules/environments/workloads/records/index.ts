@@ -4,6 +4,7 @@
 // The calls and replies are recorded, so that tests can check them for linearizability.
 
 import { defineEnvironment } from '../../../../contract/environment.ts';
+import { percent, ratio } from '../../../../math/ratio.ts';
 import { recordsDemo } from '../demos.ts';
 import {
   acceptReply,
@@ -59,7 +60,7 @@ export const records = defineEnvironment<typeof params, State>({
       help: 'Completed commands per second since the start.',
       better: 'more',
       weight: (_state, { now }) => now,
-      read: ({ completed }, { now }) => (now > 0 ? completed / now : 0),
+      read: ({ completed }, { now }) => ratio(completed, now),
     },
     {
       id: 'median',
@@ -69,7 +70,7 @@ export const records = defineEnvironment<typeof params, State>({
       period: 'last 1,024 commands',
       better: 'less',
       primary: true,
-      read: (state) => latencyQuantile(state, 0.5) || 0,
+      read: (state) => latencyQuantile(state, 0.5),
     },
     {
       id: 'slow',
@@ -78,7 +79,7 @@ export const records = defineEnvironment<typeof params, State>({
       help: '99th percentile of client latency over the last 1,024 commands.',
       period: 'last 1,024 commands',
       better: 'less',
-      read: (state) => latencyQuantile(state, 0.99) || 0,
+      read: (state) => latencyQuantile(state, 0.99),
     },
     {
       id: 'waiting',
@@ -101,10 +102,11 @@ export const records = defineEnvironment<typeof params, State>({
       unit: '',
       help: 'Mean number of commands by which a running replica trails the most advanced one.',
       better: 'less',
+      intermittent: true,
       read({ applied }, { alive }) {
         const running = applied.filter((_, agent) => alive[agent] === 1);
-        if (running.length === 0) return 0;
-        return maxApplied(applied) - running.reduce((sum, count) => sum + count, 0) / running.length;
+        const total = running.reduce((sum, count) => sum + count, 0);
+        return maxApplied(applied) - ratio(total, running.length);
       },
     },
     {
@@ -122,7 +124,7 @@ export const records = defineEnvironment<typeof params, State>({
       help: 'Percentage of commands that every honest running replica has applied in the same order.',
       better: 'more',
       read: (state, host, { limit }) =>
-        (100 * countFullyReplicated(state, host)) / Math.max(1, state.arrived, limit),
+        percent(countFullyReplicated(state, host), Math.max(state.arrived, limit)),
     },
   ],
 

@@ -2,6 +2,7 @@ import type { Metric } from '../../../../contract/metric.ts';
 import type { Host } from '../../../../contract/host.ts';
 import type { Task } from '../../../../contract/task.ts';
 import type { TimeQueue } from '../../../../math/timeQueue.ts';
+import { percent, ratio } from '../../../../math/ratio.ts';
 import { totalArrivalRate, type Values } from './params.ts';
 import { binSeconds, type Histogram, percentile } from './percentiles.ts';
 
@@ -53,7 +54,7 @@ export const requestMetrics: readonly Metric<RequestState, Values>[] = [
     help: 'Responses per second since the start, including failures.',
     better: 'more',
     weight: (_state, { now }) => now,
-    read: ({ answered }, { now }) => (now > 0 ? answered / now : 0),
+    read: ({ answered }, { now }) => ratio(answered, now),
   },
   {
     id: 'goodput',
@@ -73,7 +74,7 @@ export const requestMetrics: readonly Metric<RequestState, Values>[] = [
     better: 'less',
     primary: true,
     count: ({ answered }) => answered,
-    read: ({ sojournSeconds, answered }) => sojournSeconds / Math.max(1, answered),
+    read: ({ sojournSeconds, answered }) => ratio(sojournSeconds, answered),
   },
   {
     id: 'p50',
@@ -111,7 +112,7 @@ export const requestMetrics: readonly Metric<RequestState, Values>[] = [
     better: 'more',
     primary: true,
     count: ({ answered }) => answered,
-    read: ({ answered, succeeded, late }) => (answered === 0 ? 100 : (100 * (succeeded - late)) / answered),
+    read: ({ answered, succeeded, late }) => percent(succeeded - late, answered),
   },
   {
     id: 'in-system',
@@ -144,7 +145,7 @@ export const requestMetrics: readonly Metric<RequestState, Values>[] = [
     help: 'Percentage of responses that succeeded without an optional service.',
     better: 'less',
     count: ({ answered }) => answered,
-    read: ({ degraded, answered }) => (100 * degraded) / Math.max(1, answered),
+    read: ({ degraded, answered }) => percent(degraded, answered),
   },
   {
     id: 'latency-service',
@@ -153,7 +154,7 @@ export const requestMetrics: readonly Metric<RequestState, Values>[] = [
     help: 'The part of the mean latency spent working, along the slowest path of each request.',
     better: 'less',
     count: ({ answered }) => answered,
-    read: ({ serviceSeconds, answered }) => serviceSeconds / Math.max(1, answered),
+    read: ({ serviceSeconds, answered }) => ratio(serviceSeconds, answered),
   },
   {
     id: 'latency-queueing',
@@ -162,7 +163,7 @@ export const requestMetrics: readonly Metric<RequestState, Values>[] = [
     help: 'The part of the mean latency spent waiting for a worker or the lock, or slowed by processor sharing.',
     better: 'less',
     count: ({ answered }) => answered,
-    read: ({ queueingSeconds, answered }) => queueingSeconds / Math.max(1, answered),
+    read: ({ queueingSeconds, answered }) => ratio(queueingSeconds, answered),
   },
   {
     id: 'latency-network',
@@ -171,7 +172,7 @@ export const requestMetrics: readonly Metric<RequestState, Values>[] = [
     help: 'The part of the mean latency spent in transit between services.',
     better: 'less',
     count: ({ answered }) => answered,
-    read: ({ networkSeconds, answered }) => networkSeconds / Math.max(1, answered),
+    read: ({ networkSeconds, answered }) => ratio(networkSeconds, answered),
   },
   {
     id: 'latency-retries',
@@ -181,7 +182,7 @@ export const requestMetrics: readonly Metric<RequestState, Values>[] = [
     better: 'less',
     count: ({ answered }) => answered,
     read: ({ sojournSeconds, serviceSeconds, queueingSeconds, networkSeconds, answered }) =>
-      Math.max(0, sojournSeconds - serviceSeconds - queueingSeconds - networkSeconds) / Math.max(1, answered),
+      ratio(Math.max(0, sojournSeconds - serviceSeconds - queueingSeconds - networkSeconds), answered),
   },
 ];
 
@@ -189,10 +190,11 @@ export const requestMetrics: readonly Metric<RequestState, Values>[] = [
 export const windowSeconds = (values: Values, n: number): number =>
   Math.max(WINDOW_SECONDS, WINDOW_REQUESTS / totalArrivalRate(values, n));
 
-/** Good responses per second over the last complete window. Does not change the state. */
+/** Good responses per second over the last complete window, or NaN before the first. Does not change the state. */
 function goodput(state: RequestState, host: Pick<Host, 'n' | 'now'>, values: Values): number {
   const length = windowSeconds(values, host.n);
   const elapsedWindows = Math.floor((host.now - state.windowStart) / length);
+  if (state.windowStart === 0 && elapsedWindows < 1) return Number.NaN;
   return (
     (elapsedWindows < 1 ? state.goodInPreviousWindow : elapsedWindows === 1 ? state.goodInWindow : 0) / length
   );
@@ -206,6 +208,5 @@ function countDue({ open, answered, refused }: RequestState, host: Host): number
 }
 
 function failedOrLatePercent(state: RequestState, host: Host): number {
-  const due = countDue(state, host);
-  return due === 0 ? 0 : 100 * (1 - (state.succeeded - state.late) / due);
+  return 100 * (1 - ratio(state.succeeded - state.late, countDue(state, host)));
 }

@@ -18,7 +18,7 @@ export function recordLatency(histogram: Histogram, seconds: number): void {
 }
 
 /**
- * The p-quantile in seconds, or 0 without samples. `baseline` is an earlier copy of the histogram whose
+ * The p-quantile in seconds, or NaN without samples. `baseline` is an earlier copy of the histogram whose
  * samples are excluded.
  */
 export function percentile(histogram: Histogram, p: number, baseline?: Histogram): number {
@@ -32,5 +32,5 @@ export function percentile(histogram: Histogram, p: number, baseline?: Histogram
     cumulative += count;
     if (count > 0 && cumulative >= p * total) return binSeconds(bin);
   }
-  return 0;
+  return Number.NaN;
 }

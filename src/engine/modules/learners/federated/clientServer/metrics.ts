@@ -36,7 +36,7 @@ export const clientMetrics = <V extends Sampling>(
     label: 'Disagreement between client updates',
     short: 'Client drift',
     unit: '',
-    help: 'Client drift: root mean square distance of the models that clients returned in the previous round from their mean. 0 with fewer than two.',
+    help: 'Client drift: root mean square distance of the models that clients returned in the previous round from their mean. 0 with only one.',
     better: 'less',
     read: ({ updateSpread }) => updateSpread,
   },

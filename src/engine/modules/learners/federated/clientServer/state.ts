@@ -55,8 +55,8 @@ export const createClientServerState = (host: Host, models: ModelState): ClientS
   received: [],
   lastReplyRound: new Int32Array(host.n).fill(-1),
   sampledCount: 0,
-  onTimeFraction: 1,
-  updateSpread: 0,
+  onTimeFraction: Number.NaN,
+  updateSpread: Number.NaN,
   activeRequests: new Array<TrainingRequest | null>(host.n).fill(null),
 });
 

@@ -1,5 +1,6 @@
 import { perAgent } from '../../../../contract/channel.ts';
 import { defineLearner } from '../../../../contract/learner.ts';
+import { percent, ratio } from '../../../../math/ratio.ts';
 import { trainingActions } from '../shared/actions.ts';
 import { trainingChannels } from '../shared/channels.ts';
 import { hasAttackers, trainingGlyphs } from '../shared/glyphs.ts';
@@ -115,18 +116,17 @@ export const parameterServer = defineLearner<typeof params, ParameterServerState
       better: 'less',
       primary: true,
       count: ({ acceptedPushes }) => acceptedPushes,
-      read: ({ acceptedPushes, stalenessSum }) => (acceptedPushes > 0 ? stalenessSum / acceptedPushes : 0),
+      read: ({ acceptedPushes, stalenessSum }) => ratio(stalenessSum, acceptedPushes),
     },
     {
       id: 'idle',
       label: 'Idle workers',
       unit: '%',
       help: 'Percentage of running workers currently waiting for the server.',
+      intermittent: true,
       read({ waiting }, { alive }) {
         const running = waiting.filter((_, agent) => alive[agent] === 1);
-        return running.length === 0
-          ? 0
-          : (100 * running.filter((isWaiting) => isWaiting !== 0).length) / running.length;
+        return percent(running.filter((isWaiting) => isWaiting !== 0).length, running.length);
       },
     },
     {
@@ -137,7 +137,7 @@ export const parameterServer = defineLearner<typeof params, ParameterServerState
       better: 'more',
       count: ({ acceptedPushes }) => acceptedPushes,
       weight: (_state, { now }) => now,
-      read: ({ acceptedPushes }, { now }) => (now > 0 ? acceptedPushes / now : 0),
+      read: ({ acceptedPushes }, { now }) => ratio(acceptedPushes, now),
     },
     ...timeMetrics,
   ],

@@ -3,6 +3,7 @@ import type { Host } from '../../../../contract/host.ts';
 import type { Metric } from '../../../../contract/metric.ts';
 import type { Scaling } from '../../../../contract/scaling.ts';
 import type { Scenario } from '../../../../contract/scenario.ts';
+import { percent } from '../../../../math/ratio.ts';
 import { federatedScaling } from '../shared/scaling.ts';
 import type { ServerValues } from './params.ts';
 import type { ParameterServerState } from './state.ts';
@@ -39,11 +40,11 @@ function divideTime(state: ParameterServerState, host: Host) {
     computeSeconds -= remaining;
     usefulSeconds -= remaining * state.computeSpeed[agent];
   }
-  const percent = (seconds: number): number => (100 * Math.max(0, seconds)) / (host.n * host.now);
+  const share = (seconds: number): number => percent(Math.max(0, seconds), host.n * host.now);
   return {
-    efficiency: percent(usefulSeconds),
-    slowed: percent(computeSeconds - usefulSeconds),
-    waiting: percent(host.n * host.now - computeSeconds),
+    efficiency: share(usefulSeconds),
+    slowed: share(computeSeconds - usefulSeconds),
+    waiting: share(host.n * host.now - computeSeconds),
   };
 }
 
@@ -58,7 +59,7 @@ const timeMetric = (
   help,
   better: id === 'efficiency' ? 'more' : 'less',
   weight: (_state, { now }) => now,
-  read: (state, host) => (host.now > 0 ? divideTime(state, host)[id] : 0),
+  read: (state, host) => divideTime(state, host)[id],
 });
 
 const EFFICIENCY_HELP =

@@ -53,9 +53,9 @@ export const trainingMetrics = <V extends object>(
     regressionLabel: 'Test R²',
     unit: '%',
     better: 'more',
-    help: 'Accuracy of the global model on the test set (for regression R², which can be negative). 0 without a test set.',
+    help: 'Accuracy of the global model on the test set (for regression R², which can be negative). Missing without a test set.',
     primary: true,
-    read: (state, { n, training }) => 100 * (training?.accuracy(globalModel(state, n, server)) || 0),
+    read: (state, { n, training }) => 100 * (training?.accuracy(globalModel(state, n, server)) ?? Number.NaN),
   },
   {
     id: 'rounds',
@@ -77,7 +77,7 @@ export const trainingMetrics = <V extends object>(
       let accuracy = 0;
       let count = 0;
       for (let agent = 0; agent < n; agent += stride) {
-        accuracy += training?.accuracy(agentModel(state, agent)) || 0;
+        accuracy += training?.accuracy(agentModel(state, agent)) ?? Number.NaN;
         count += 1;
         yield;
       }
@@ -96,13 +96,15 @@ export const trainingMetrics = <V extends object>(
     id: 'off-optimum',
     label: 'Distance to optimum',
     unit: '',
-    help: 'Distance from the global model to the minimizer of the mean loss. 0 if there is no closed form.',
+    help: 'Distance from the global model to the minimizer of the mean loss. Missing if that has no closed form.',
     better: 'less',
     *read(state, host, values) {
       const { n, training } = host;
       const optimum =
         training && (yield* training.optimum(hasUniformWeights(values), firstTrainer(host, values)));
-      return optimum === null ? 0 : Math.sqrt(squaredDistance(globalModel(state, n, server), optimum));
+      return optimum === null
+        ? Number.NaN
+        : Math.sqrt(squaredDistance(globalModel(state, n, server), optimum));
     },
   },
   {

@@ -2,6 +2,7 @@ import type { Metric } from '../../../../contract/metric.ts';
 import type { Value } from '../../../../contract/params.ts';
 import type { Mechanism, Scaling, ScalingMeasure } from '../../../../contract/scaling.ts';
 import type { Scenario } from '../../../../contract/scenario.ts';
+import { percent, ratio } from '../../../../math/ratio.ts';
 import { reinforcementScaling } from '../../shared/scaling.ts';
 import type { RlState } from '../../shared/state.ts';
 import { percentWithStrategy } from './scenes.ts';
@@ -15,7 +16,7 @@ const shareOfMoves = (
 ): Pick<ImitationMetric, 'unit' | 'count' | 'read'> => ({
   unit: '%',
   count: ({ memory }) => memory?.moves ?? 0,
-  read: ({ memory }) => (memory?.moves ? (100 * countMoves(memory)) / memory.moves : 0),
+  read: ({ memory }) => (memory ? percent(countMoves(memory), memory.moves) : Number.NaN),
 });
 
 export const imitationMetrics: readonly ImitationMetric[] = [
@@ -32,7 +33,7 @@ export const imitationMetrics: readonly ImitationMetric[] = [
     unit: '%',
     help: 'Percentage of agents whose strategy is always to defect.',
     better: 'less',
-    read: ({ memory }) => (memory ? percentWithStrategy(memory, DEFECTOR) : 0),
+    read: ({ memory }) => (memory ? percentWithStrategy(memory, DEFECTOR) : Number.NaN),
   },
   {
     id: 'intended',
@@ -63,7 +64,7 @@ export const imitationMetrics: readonly ImitationMetric[] = [
     help: 'Mean points per round in finished matches between two agents that play tit for tat.',
     better: 'more',
     count: ({ memory }) => memory?.mutualMoves ?? 0,
-    read: ({ memory }) => (memory?.mutualMoves ? memory.mutualPoints / memory.mutualMoves : 0),
+    read: ({ memory }) => (memory ? ratio(memory.mutualPoints, memory.mutualMoves) : Number.NaN),
   },
 ];
 

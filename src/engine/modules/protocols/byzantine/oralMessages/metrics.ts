@@ -1,6 +1,7 @@
 import { perAgent } from '../../../../contract/channel.ts';
 import { HONEST, type Host } from '../../../../contract/host.ts';
 import type { Protocol } from '../../../../contract/protocol.ts';
+import { percent } from '../../../../math/ratio.ts';
 import { COMMANDER_PATH, countMessages } from './paths.ts';
 import { ATTACK, ORDER_NAMES, type params, recursionDepth, type State, type Values } from './state.ts';
 
@@ -26,7 +27,7 @@ function measureAgreement(state: State, host: Host): number {
     const order = state.done ? state.decided[agent] : state.received[agent].get(COMMANDER_PATH.code);
     if (order !== undefined && order >= 0) counts[order] += 1;
   }
-  return (100 * Math.max(...counts)) / Math.max(1, countLoyal(state, host).loyal);
+  return percent(Math.max(...counts), countLoyal(state, host).loyal);
 }
 
 function countContradictions({ received }: State, { n }: Host): number {
@@ -89,6 +90,7 @@ export const metrics: OralProtocol['metrics'] = [
     unit: '%',
     help: 'Percentage of loyal lieutenants with the more common order: the commander’s at first, and then their decision.',
     better: 'more',
+    intermittent: true,
     read: measureAgreement,
   },
   {

@@ -3,6 +3,7 @@ import type { Glyph } from '../../../../contract/explanation.ts';
 import { HONEST, type Host } from '../../../../contract/host.ts';
 import type { Params, ValuesOf } from '../../../../contract/params.ts';
 import type { Protocol } from '../../../../contract/protocol.ts';
+import { ratio } from '../../../../math/ratio.ts';
 import { countDecided, type Decisions } from './binaryAgreement.ts';
 
 /** Agreement is reported as stalled after this many retransmission timeouts without progress. */
@@ -47,7 +48,7 @@ const honestAgents = ({ n, byzantine }: Host): number[] =>
 
 function shareOfOnes(host: Host, readValue: (agent: number) => number): number {
   const agents = honestAgents(host);
-  return agents.filter((agent) => readValue(agent) === 1).length / Math.max(1, agents.length);
+  return ratio(agents.filter((agent) => readValue(agent) === 1).length, agents.length);
 }
 
 /** The channels, glyphs, metrics, verdict and warnings of a binary agreement protocol. */
@@ -120,9 +121,8 @@ export function binaryAgreementReporting<S, V extends CommonValues & ValuesOf<Pa
         read(state, host) {
           const { decided, decidedInRound } = adapter.getDecisions(state);
           const done = honestAgents(host).filter((agent) => decided[agent] >= 0);
-          return done.length === 0
-            ? 0
-            : done.reduce((sum, agent) => sum + decidedInRound[agent], 0) / done.length;
+          const rounds = done.reduce((sum, agent) => sum + decidedInRound[agent], 0);
+          return ratio(rounds, done.length);
         },
       },
       {

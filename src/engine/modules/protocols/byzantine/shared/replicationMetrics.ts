@@ -3,6 +3,7 @@
 import { HONEST, type Host } from '../../../../contract/host.ts';
 import type { Metric } from '../../../../contract/metric.ts';
 import { components } from '../../../../math/graphs/components.ts';
+import { ratio } from '../../../../math/ratio.ts';
 import { type History, historyAt } from '../../shared/replicatedLog/history.ts';
 import type { Clients } from './clients.ts';
 import { byzantineQuorum, maxFaulty } from './quorums.ts';
@@ -39,7 +40,7 @@ export const replicationMetrics = (messagesHelpSuffix = ''): readonly Metric<Rep
     better: 'less',
     primary: true,
     count: ({ clients }) => clients.completed,
-    read: ({ clients }) => (clients.completed === 0 ? 0 : clients.latencySum / clients.completed),
+    read: ({ clients }) => ratio(clients.latencySum, clients.completed),
   },
   {
     id: 'messagesEach',
@@ -49,8 +50,8 @@ export const replicationMetrics = (messagesHelpSuffix = ''): readonly Metric<Rep
     help: `Protocol and client messages divided by commands executed${messagesHelpSuffix}.`,
     count: (state) => countCommands(state),
     read(state) {
-      const commands = countCommands(state);
-      return commands === 0 ? 0 : Array.from(state.sent).reduce((sum, count) => sum + count, 0) / commands;
+      const messages = Array.from(state.sent).reduce((sum, count) => sum + count, 0);
+      return ratio(messages, countCommands(state));
     },
   },
 ];

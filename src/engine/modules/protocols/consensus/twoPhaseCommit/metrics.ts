@@ -1,4 +1,5 @@
 import type { Protocol } from '../../../../contract/protocol.ts';
+import { ratio } from '../../../../math/ratio.ts';
 import type { params } from './params.ts';
 import { COORDINATOR, type State } from './state.ts';
 
@@ -55,7 +56,7 @@ export const metrics: TwoPhaseProtocol['metrics'] = [
     better: 'less',
     primary: true,
     count: ({ committed }) => committed,
-    read: ({ committed, latencySum }) => (committed === 0 ? 0 : latencySum / committed),
+    read: ({ committed, latencySum }) => ratio(latencySum, committed),
   },
   {
     id: 'blocked',

@@ -135,7 +135,7 @@ export const rumour = defineProtocol<typeof params, RumourState>({
       sinceStartOnly: true,
       read({ rumoursSent }, host) {
         const slot = newestSlot(host);
-        return slot < 0 ? 0 : rumoursSent / host.n / (host.items.serial[slot] + 1);
+        return slot < 0 ? Number.NaN : rumoursSent / host.n / (host.items.serial[slot] + 1);
       },
     },
     {

@@ -93,6 +93,7 @@ export const hyparview = defineProtocol<typeof params, HyParViewState>({
       unit: '%',
       help: 'Share of running agents in the largest connected component of the overlay.',
       primary: true,
+      intermittent: true,
       read: (state, host) => 100 * measureOverlay(state, host).largest,
     },
     {
@@ -101,6 +102,7 @@ export const hyparview = defineProtocol<typeof params, HyParViewState>({
       unit: '',
       help: 'Mean number of live active neighbours.',
       primary: true,
+      intermittent: true,
       read: (state, host) => measureOverlay(state, host).mean,
     },
     {
@@ -108,6 +110,7 @@ export const hyparview = defineProtocol<typeof params, HyParViewState>({
       label: 'Symmetric links',
       unit: '%',
       help: 'Share of active links that are in the views of both ends.',
+      intermittent: true,
       read: (state, host) => 100 * measureOverlay(state, host).mutual,
     },
     {
@@ -216,7 +219,8 @@ export const hyparview = defineProtocol<typeof params, HyParViewState>({
   verdict(state, host) {
     if (state.joined.includes(0)) return null;
     const { largest, mutual } = measureOverlay(state, host);
-    if (largest < 1 || mutual < 1) return null;
+    // A lone agent has no links, and so none that is one-sided.
+    if (largest !== 1 || mutual < 1) return null;
     return {
       state: 'converged',
       text: 'All running agents are connected and every link is symmetric.',

@@ -1,4 +1,5 @@
 import type { Host } from '../../../../contract/host.ts';
+import { ratio } from '../../../../math/ratio.ts';
 import { createSeenSet, type SeenSet } from '../../shared/seenSet.ts';
 import { DISCONNECT, MESSAGE_BYTES } from './messages.ts';
 import type { Values } from './params.ts';
@@ -162,8 +163,8 @@ export function measureOverlay(
     largest = Math.max(largest, queue.length);
   }
   return {
-    largest: running === 0 ? 0 : largest / running,
-    mutual: links === 0 ? 1 : mutual / links,
-    mean: running === 0 ? 0 : links / running,
+    largest: ratio(largest, running),
+    mutual: ratio(mutual, links),
+    mean: ratio(links, running),
   };
 }

@@ -1,6 +1,7 @@
 import { degree, neighbour } from '../../../../contract/graph.ts';
 import { defineProtocol } from '../../../../contract/protocol.ts';
 import { isPauseDue } from '../../../../contract/resumable.ts';
+import { percent } from '../../../../math/ratio.ts';
 import { formatAgent, tableOf } from '../../shared/details.ts';
 import { describePiggyback } from '../../shared/inspectUpdates.ts';
 import {
@@ -119,7 +120,7 @@ export const phiAccrual = defineProtocol<typeof params, PhiAccrualState>({
       help: 'Percentage of heartbeat intervals in which φ crossed the threshold before the heartbeat arrived.',
       better: 'less',
       count: ({ intervals }) => intervals,
-      read: ({ intervals, mistakes }) => (intervals === 0 ? 0 : (100 * mistakes) / intervals),
+      read: ({ intervals, mistakes }) => percent(mistakes, intervals),
     },
   ],
   paceSeconds: (values) => values.periodSeconds,

@@ -1,6 +1,7 @@
 import type { Verdict } from '../../../../contract/frame.ts';
 import type { Host } from '../../../../contract/host.ts';
 import type { Metric } from '../../../../contract/metric.ts';
+import { percent, ratio } from '../../../../math/ratio.ts';
 import { readMeanDelay } from '../meanDelay.ts';
 import { readBeliefs } from './channels.ts';
 import type { Values } from './params.ts';
@@ -57,7 +58,7 @@ export const metrics: readonly Metric<SwimState, Values>[] = [
     unit: '%',
     help: 'Percentage of probes with no direct or indirect Ack.',
     count: ({ counts }) => counts.probes,
-    read: ({ counts }) => (counts.probes === 0 ? 0 : (100 * counts.failedProbes) / counts.probes),
+    read: ({ counts }) => percent(counts.failedProbes, counts.probes),
   },
   {
     id: 'load',
@@ -65,7 +66,7 @@ export const metrics: readonly Metric<SwimState, Values>[] = [
     unit: '',
     help: 'Messages sent per probe: 2 in a healthy cluster of any size.',
     count: ({ counts }) => counts.probes,
-    read: ({ counts }) => (counts.probes === 0 ? 0 : counts.sent / counts.probes),
+    read: ({ counts }) => ratio(counts.sent, counts.probes),
   },
   {
     id: 'refutations',
@@ -81,9 +82,10 @@ export const metrics: readonly Metric<SwimState, Values>[] = [
     unit: '%',
     help: 'Percentage of running members that suspect the member that crashed last, or have marked it dead.',
     better: 'more',
+    intermittent: true,
     read(state, host) {
       const aware = readBeliefs(state, host).filter((belief, agent) => host.alive[agent] && belief !== ALIVE);
-      return (100 * aware.length) / Math.max(1, countRunning(host));
+      return percent(aware.length, countRunning(host));
     },
   },
 ];

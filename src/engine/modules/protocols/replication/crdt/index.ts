@@ -1,6 +1,7 @@
 import type { Host } from '../../../../contract/host.ts';
 import type { Detail } from '../../../../contract/inspection.ts';
 import { defineProtocol } from '../../../../contract/protocol.ts';
+import { percent } from '../../../../math/ratio.ts';
 import { fields, tableOf } from '../../shared/details.ts';
 import { forEachAlive } from '../../shared/forEachAlive.ts';
 import { roundSeconds, schedulePoissonTick } from '../../shared/gossipTiming.ts';
@@ -86,16 +87,15 @@ export const crdt = defineProtocol<typeof params, CrdtState>({
       id: 'divergence',
       label: 'Divergence',
       unit: '%',
-      help: 'Percentage of replicas whose value differs from the merge of all replicas.',
+      help: 'Percentage of running replicas whose value differs from the merge of all replicas.',
       better: 'less',
       primary: true,
+      intermittent: true,
       *read({ replicas }, host, values) {
         const type = dataTypes[values.kind];
         const mergedValue = type.format((yield* mergeAllReplicas(replicas, host, type)).data);
         const current = readValues(replicas, host, type);
-        return current.length === 0
-          ? 0
-          : (100 * current.filter((value) => value !== mergedValue).length) / current.length;
+        return percent(current.filter((value) => value !== mergedValue).length, current.length);
       },
     },
     {

@@ -1,6 +1,7 @@
 import { perAgent } from '../../../../contract/channel.ts';
 import type { Host } from '../../../../contract/host.ts';
 import { defineProtocol } from '../../../../contract/protocol.ts';
+import { percent, ratio } from '../../../../math/ratio.ts';
 import { fields } from '../../shared/details.ts';
 import { partialQuorumDemo } from '../demos.ts';
 import { glyphs, RULES, scaling, scenes, SHOWN_OPERATIONS } from './explanation.ts';
@@ -76,7 +77,7 @@ export const partialQuorum = defineProtocol<typeof params, QuorumState>({
       better: 'less',
       primary: true,
       count: ({ reads }) => reads,
-      read: ({ reads, staleReads }) => (reads === 0 ? 0 : (100 * staleReads) / reads),
+      read: ({ reads, staleReads }) => percent(staleReads, reads),
     },
     {
       id: 'reads',
@@ -101,7 +102,7 @@ export const partialQuorum = defineProtocol<typeof params, QuorumState>({
       help: 'Mean number of replicas that a read has in common with the write before it.',
       better: 'more',
       count: ({ reads }) => reads,
-      read: ({ reads, overlap }) => (reads === 0 ? 0 : overlap / reads),
+      read: ({ reads, overlap }) => ratio(overlap, reads),
     },
   ],
   paceSeconds: (values) => values.periodSeconds / 4,

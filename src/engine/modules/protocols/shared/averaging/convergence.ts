@@ -62,8 +62,7 @@ function maxError({ x, truth }: Estimates, { alive }: Host): number {
 
 export const flooredLog10 = (value: number): number => log(Math.max(value, LOG_FLOOR)) / LN_10;
 
-/** The metrics common to all protocols that compute the mean. */
-export const errorMetrics: readonly Metric<Estimates>[] = [
+const errors: readonly Metric<Estimates>[] = [
   {
     id: 'disagreement',
     label: 'Disagreement',
@@ -98,12 +97,18 @@ export const errorMetrics: readonly Metric<Estimates>[] = [
     label: 'Variance',
     unit: '',
     help: 'Mean of (x − mean)² over running agents.',
-    read(state, host) {
-      const running = host.alive.reduce((sum, isAlive) => sum + isAlive, 0);
-      return running > 0 ? sumSquaredErrors(state, host) / running : 0;
-    },
+    read: (state, host) => sumSquaredErrors(state, host) / (host.n - host.down),
   },
 ];
+
+/** The metrics common to all protocols that compute the mean. They have no value while no agent runs. */
+export const errorMetrics = errors.map(
+  (metric): Metric<Estimates> => ({
+    ...metric,
+    intermittent: true,
+    read: (state, host, values) => (host.down < host.n ? metric.read(state, host, values) : Number.NaN),
+  }),
+);
 
 /** Once all running agents agree, reports whether they agree on the true mean. */
 export function averagingVerdict(

@@ -1,6 +1,7 @@
 // The parameters and metrics that Raft and Multi-Paxos share. Each protocol explains them in its own terms.
 
 import { integer, number } from '../../../../contract/params.ts';
+import { ratio } from '../../../../math/ratio.ts';
 
 const interval = { max: 1000, step: 0.001, scale: 'log', unit: 's', live: true } as const;
 
@@ -45,5 +46,5 @@ export const commitLatencyMetric = (help: string) =>
     better: 'less',
     primary: true,
     count: ({ committed }: Commits) => committed,
-    read: ({ committed, latencySum }: Commits) => (committed === 0 ? 0 : latencySum / committed),
+    read: ({ committed, latencySum }: Commits) => ratio(latencySum, committed),
   }) as const;
