@@ -1,8 +1,10 @@
 import { Gunzip } from 'fflate';
+import { Decompress } from 'fzstd';
 import { withContext } from './report.ts';
 
 const MAX_DECOMPRESSED_BYTES = 100e6;
-const GZIP_STEP = 16_384;
+/** A step of Zstandard can expand far more than one of gzip. */
+const STEP_BYTES = { gzip: 16_384, Zstandard: 2048 };
 
 export type Encoding = 'utf-8' | 'utf-16le' | 'utf-16be' | 'windows-1252';
 
@@ -61,19 +63,8 @@ export function normalizeText(text: string): string {
     .normalize('NFC');
 }
 
-/** Decompresses in small steps, so that an oversized file is refused before it fills memory. */
-function gunzip(bytes: Uint8Array, maxBytes: number): Uint8Array {
-  const chunks: Uint8Array[] = [];
-  let size = 0;
-  const stream = new Gunzip((chunk) => {
-    size += chunk.length;
-    if (size > maxBytes)
-      throw new RangeError(`too large; expected at most ${maxBytes / 1e6} MB after decompression`);
-    chunks.push(chunk);
-  });
-  for (let at = 0; at < bytes.length; at += GZIP_STEP)
-    stream.push(bytes.subarray(at, at + GZIP_STEP), at + GZIP_STEP >= bytes.length);
-  const result = new Uint8Array(size);
+export function joinChunks(chunks: readonly Uint8Array[]): Uint8Array<ArrayBuffer> {
+  const result = new Uint8Array(chunks.reduce((size, { length }) => size + length, 0));
   let offset = 0;
   for (const chunk of chunks) {
     result.set(chunk, offset);
@@ -82,10 +73,36 @@ function gunzip(bytes: Uint8Array, maxBytes: number): Uint8Array {
   return result;
 }
 
+/** Decompresses in small steps, so that an oversized file is refused before it fills memory. */
+export function decompress(
+  bytes: Uint8Array,
+  format: keyof typeof STEP_BYTES,
+  maxBytes: number,
+): Uint8Array<ArrayBuffer> {
+  const chunks: Uint8Array[] = [];
+  let size = 0;
+  const keep = (chunk: Uint8Array): void => {
+    size += chunk.length;
+    if (size > maxBytes)
+      throw new RangeError(`too large; expected at most ${maxBytes / 1e6} MB after decompression`);
+    chunks.push(chunk);
+  };
+  const stream = format === 'gzip' ? new Gunzip(keep) : new Decompress(keep);
+  const step = STEP_BYTES[format];
+  for (let at = 0; at < bytes.length; at += step)
+    stream.push(bytes.subarray(at, at + step), at + step >= bytes.length);
+  return joinChunks(chunks);
+}
+
+function detectCompression(bytes: Uint8Array): keyof typeof STEP_BYTES | null {
+  if (bytes[0] === 0x1f && bytes[1] === 0x8b) return 'gzip';
+  return [0x28, 0xb5, 0x2f, 0xfd].every((byte, i) => bytes[i] === byte) ? 'Zstandard' : null;
+}
+
 /** Like `decodeText` without the normalization, which is slow on very large files. */
 export function decodeVerbatim(file: Uint8Array, maxUnpackedBytes = MAX_DECOMPRESSED_BYTES): string {
-  const bytes =
-    file[0] === 0x1f && file[1] === 0x8b ? withContext('gzip', () => gunzip(file, maxUnpackedBytes)) : file;
+  const format = detectCompression(file);
+  const bytes = format ? withContext(format, () => decompress(file, format, maxUnpackedBytes)) : file;
   if (detectEncoding(bytes.subarray(0, 512), false) === 'utf-8') {
     // Valid UTF-8, the usual case, needs only one pass.
     const text = new TextDecoder().decode(bytes);
@@ -94,5 +111,5 @@ export function decodeVerbatim(file: Uint8Array, maxUnpackedBytes = MAX_DECOMPRE
   return createDecoder(detectEncoding(bytes))(bytes);
 }
 
-/** Decodes a UTF-8, UTF-16 or Windows-1252 file, optionally gzipped, to normalized text. Throws a RangeError for binary files. */
+/** Decodes a UTF-8, UTF-16 or Windows-1252 file, optionally compressed, to normalized text. Throws a RangeError for binary files. */
 export const decodeText = (file: Uint8Array): string => normalizeText(decodeVerbatim(file));

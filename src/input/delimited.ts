@@ -20,7 +20,8 @@ export interface TextRow {
 }
 
 const SAMPLE_LINES = 60;
-const MAX_LINES_PER_RECORD = 100;
+/** A quoted cell with more lines than this is taken for a stray quote, unless a delimiter follows its end. */
+const MAX_LOOSE_LINES = 100;
 
 /** Splits a record as in RFC 4180, allowing spaces before a quote. Returns null if a quote is left open. */
 export function splitRecord(record: string, delimiter: Delimiter): string[] | null {
@@ -84,6 +85,17 @@ export function detectDelimiter(lines: readonly string[]): Delimiter {
 export const cleanCell = (cell: string): string =>
   /[\s\u200b]/.test(cell) ? cell.replaceAll('\u200b', '').replace(/\s+/g, ' ').trim() : cell;
 
+/** The position of the line on which an open quote closes, or -1. */
+function findClosingLine(lines: readonly string[], from: number, delimiter: Delimiter): number {
+  for (let at = from; at < lines.length; at++) {
+    const text = lines[at].replaceAll('""', '');
+    const close = text.indexOf('"');
+    if (close < 0) continue;
+    return at - from < MAX_LOOSE_LINES || (text[close + 1] ?? delimiter) === delimiter ? at : -1;
+  }
+  return -1;
+}
+
 /** Reads every row that is not blank or a comment. Quoted cells may span lines. */
 export function readRows(text: string, delimiter: Delimiter, shouldSkip = isComment): TextRow[] {
   const lines = text.split('\n');
@@ -93,11 +105,13 @@ export function readRows(text: string, delimiter: Delimiter, shouldSkip = isComm
     const line = i + 1;
     let record = lines[i];
     let cells = splitRecord(record, delimiter);
+    let openCells = 0;
     while (cells === null) {
-      i += 1;
-      if (i >= lines.length || i - line > MAX_LINES_PER_RECORD)
+      const end = findClosingLine(lines, i + 1, delimiter);
+      if (end < 0 || ++openCells > MAX_LOOSE_LINES)
         throw new RangeError(`line ${line}: unclosed quote; expected a matching "`);
-      record += `\n${lines[i]}`;
+      record += `\n${lines.slice(i + 1, end + 1).join('\n')}`;
+      i = end;
       cells = splitRecord(record, delimiter);
     }
     cells = cells.map(cleanCell);

@@ -57,18 +57,23 @@ const KEY_SETS = [
   ['type', 'thread_id'],
   ['agent_states'],
   ['llm_context'],
-  ['role', 'content'],
   ['history', 'content'],
   ['source', 'models_usage'],
   ['source', 'type', 'content'],
   ['source', 'timestamp', 'action'],
 ];
 
-/** A quick guess from the start of a file, for sending a dropped file to the right section. */
-export function looksLikeTrace(head: string): boolean {
+/** The results of an evaluation often quote such messages too. */
+const CHAT_KEYS = ['role', 'content'];
+
+/**
+ * A quick guess from the start of a file, for sending a dropped file to the right section. With `isSure`, chat messages
+ * alone do not count.
+ */
+export function looksLikeTrace(head: string, { isSure = false } = {}): boolean {
   const hasKey = (key: string): boolean => head.includes(`"${key}":`) || head.includes(`"${key}" :`);
   const isOtherDocument = /^\s*\{\s*"(?:\$schema|version|scenario|directed|nodes|tasks)"/.test(head);
   // An Inspect log starts with a version, as a saved scenario does.
-  if (/"eval"\s*:\s*\{/.test(head.slice(0, 200))) return true;
-  return !isOtherDocument && KEY_SETS.some((keys) => keys.every(hasKey));
+  if (/"eval"\s*:\s*\{\s*"[a-z_]+"\s*:\s*[^\s[]/.test(head.slice(0, 300))) return true;
+  return !isOtherDocument && [...KEY_SETS, ...(isSure ? [] : [CHAT_KEYS])].some((keys) => keys.every(hasKey));
 }

@@ -28,5 +28,5 @@ export const isTableFileName = (name: string): boolean => /\.[ct]sv$/i.test(name
 export const isReadFromFolder = (name: string, bytes = 0): boolean =>
   !name.startsWith('.') &&
   !name.endsWith('.meta.json') &&
-  (/\.(?:jsonl?|ndjson|traj|eval|log|gz)$/i.test(name) ||
+  (/\.(?:jsonl?|ndjson|traj|eval|log|gz|zst)$/i.test(name) ||
     (isTableFileName(name) && bytes <= MAX_SCORE_BYTES));

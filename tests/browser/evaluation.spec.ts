@@ -14,8 +14,11 @@ test('a dropped table of attempts gives a forecast, and opens in the Playground'
   const dialog = page.getByRole('dialog', { name: 'Attempts: results.csv' });
   await dialog.getByRole('combobox', { name: 'Task' }).selectOption('ref');
   await dialog.getByRole('combobox', { name: 'Correct' }).selectOption('graded');
-  await expect(dialog).toContainText('Wrong answers were not recorded');
-  await dialog.getByRole('combobox', { name: 'Answer' }).selectOption('reply');
+  await dialog.getByRole('combobox', { name: 'Answer', exact: true }).selectOption('reply');
+  await dialog.getByRole('textbox', { name: 'Attempts to report' }).fill('15');
+  await dialog.getByRole('textbox', { name: 'Wrong attempts that the checker rejects' }).fill('90');
+  await page.keyboard.press('Enter');
+  await expect(dialog).toContainText(/With 15 attempts.*Your checker rejects 90%/);
   await expect(dialog).toContainText('a vote of 64 is forecast to solve');
   expect(await findings(page)).toEqual([]);
   const [, forecast] = /a vote of 64 is forecast to solve ([\d.]+%)/.exec(await dialog.innerText()) ?? [];
@@ -44,5 +47,5 @@ test('the epochs of an Inspect log give a forecast', { tag: '@all' }, async ({ l
   );
   await lab.button('Forecast attempts').click();
   await expect(page.getByRole('dialog')).toContainText('24 attempts at 8 tasks');
-  await expect(page.getByRole('dialog')).toContainText('a vote of 64');
+  await expect(page.getByRole('dialog')).toContainText('needs at least 30 tasks');
 });

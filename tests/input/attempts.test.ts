@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
-import type { AttemptColumns } from '../../src/input/attempts/columns.ts';
-import { holdsAttempts, readAttempts, readAttemptTable } from '../../src/input/attempts/read.ts';
+import type { AttemptColumns } from '../../src/input/attempts/names.ts';
+import { holdsAttempts, readAttempts } from '../../src/input/attempts/read.ts';
+import { readAttemptTable } from '../../src/input/attempts/table.ts';
 
 const read = (text: string, columns?: AttemptColumns) => readAttempts(readAttemptTable(text), columns);
 
@@ -44,8 +45,8 @@ it('warns of skipped rows, partial credit and later rounds of a debate', () => {
   const { attempts, warnings } = read('task,score,agent,round\na,1,0,0\na,,1,0\na,0.5,2,0\na,1,0,1');
   expect(attempts.map(({ correct }) => correct)).toEqual([true, false]);
   expect(warnings).toEqual([
-    expect.stringContaining('without a task or a result (line 3)'),
     expect.stringContaining('later rounds'),
+    expect.stringContaining('without a task or a result (line 3)'),
     expect.stringContaining('partial credit'),
   ]);
 });

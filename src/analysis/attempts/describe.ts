@@ -2,7 +2,7 @@
 import { countOf } from '../../input/report.ts';
 import type { CurvePoint } from './curve.ts';
 import type { ForecastValue } from './forecast.ts';
-import type { ModelReport } from './report.ts';
+import { type ModelReport, TESTED_PILOT } from './report.ts';
 
 /** A further gain is little if it is inside the forecast's interval, taken as at least and at most this many points. */
 const LITTLE_GAIN = { min: 1, max: 3 };
@@ -15,6 +15,9 @@ export const FORECAST_LIMITS =
 export const SUSPECT_KEYS_TITLE = 'Every attempt gave the same “wrong” answer, so check the key';
 
 export const formatScore = (percent: number): string => `${percent.toFixed(1)}%`;
+
+const formatSpan = ({ low, high }: ForecastValue['newTasks']): string =>
+  `${low.toFixed(1)}–${high.toFixed(1)}`;
 
 /** How one answer is chosen from several attempts. */
 export type Selection = 'vote' | 'pass';
@@ -36,25 +39,36 @@ export function describeCost({ cost, tokens }: ModelReport, attempts: number): s
   return tokens ? ` for ${formatTokens(attempts * tokens)} tokens` : '';
 }
 
-/** Where more attempts stop paying, and what the most would solve. `recorded` has a point for each n from 1. */
-function describeOutlook(report: ModelReport, kind: Selection, recorded: readonly CurvePoint[]): string {
-  const most = recorded.length;
+export const hasEnoughTasks = ({ tasks }: ModelReport): boolean => tasks >= TESTED_PILOT.tasks;
+
+type Curve = Selection | 'checked';
+
+const nameCurve = (kind: Curve, attempts: number): string =>
+  kind === 'checked' ? `a limit of ${attempts}` : nameSelection(kind, attempts);
+
+/**
+ * Where more attempts stop paying. It compares recorded values if they reach the largest size, and otherwise only
+ * forecasts, since the difference between the two kinds is no gain.
+ */
+function describeOutlook(report: ModelReport, kind: Curve, recorded: readonly CurvePoint[]): string {
   const forecast = report.forecast.flatMap(({ n, [kind]: value }) => (value ? { n, ...value } : []));
-  const points = [
-    ...recorded
-      .filter(({ n }) => n === most || forecast.some((point) => point.n === n))
-      .map(({ n, [kind]: value }) => ({ n, value: value ?? 0, low: value ?? 0 })),
-    ...forecast.filter(({ n }) => n > most),
-  ];
+  const isRecorded = kind !== 'checked' && recorded.length >= forecast[forecast.length - 1].n;
+  const points = forecast.map(({ n, value, low }) => ({
+    n,
+    value: isRecorded ? (recorded[n - 1][kind] ?? 0) : value,
+    margin: isRecorded ? 0 : value - low,
+  }));
   const last = points[points.length - 1];
-  const little = Math.min(LITTLE_GAIN.max, Math.max(LITTLE_GAIN.min, last.value - last.low));
+  const little = Math.min(LITTLE_GAIN.max, Math.max(LITTLE_GAIN.min, last.margin));
   const enough = points.find(({ value }) => value >= last.value - little) ?? last;
-  const resultOf = ({ n, value }: typeof last): string => formatScore(value) + describeCost(report, n);
-  const outlook = `${nameSelection(kind, last.n)} is forecast to solve ${resultOf(last)}`;
-  if (enough === last) return last.n > most ? `More keep helping: ${outlook}.` : '';
-  const isStated = enough.n === 1 || enough.n === most;
-  const figures = isStated ? '' : ` (${enough.n > most ? 'forecast: ' : ''}${resultOf(enough)})`;
-  return `Going beyond ${enough.n}${figures} gains little${last.n > most ? `: ${outlook}` : ''}.`;
+  const resultOf = ({ n, value }: typeof last): string =>
+    formatScore(value) + (kind === 'checked' ? '' : describeCost(report, n));
+  const outlook = `${nameCurve(kind, last.n)} ${isRecorded ? 'solves' : 'is forecast to solve'} ${resultOf(last)}`;
+  const before =
+    enough === last ? (points.findLast(({ n }) => n <= recorded.length && n < last.n) ?? points[0]) : enough;
+  const baseline = `${resultOf(before)} with ${before.n}`;
+  const advice = enough === last ? 'More keep helping' : `Going beyond ${enough.n} gains little`;
+  return `${advice}: ${outlook}, against ${isRecorded ? '' : 'a forecast of '}${baseline}.`;
 }
 
 /** The result in a few sentences: what was recorded, and then how many attempts are worth paying for. */
@@ -67,21 +81,45 @@ export function describeGains(report: ModelReport): string {
   const { n, vote, pass } = recorded[recorded.length - 1];
   const cost = describeCost(report, n);
   const checked = n > 1 && `With a perfect checker, the best of ${n} solves ${formatScore(pass)}`;
+  const advice = hasEnoughTasks(report)
+    ? describeOutlook(report, vote === null ? 'pass' : 'vote', recorded)
+    : `Advice on the number of attempts needs at least ${TESTED_PILOT.tasks} tasks.`;
   const sentences =
     vote === null
-      ? [checked && `${checked}${cost}.`, describeOutlook(report, 'pass', recorded)]
-      : [
-          n > 1 && `A vote of ${n} solves ${formatScore(vote)}${cost}.`,
-          describeOutlook(report, 'vote', recorded),
-          checked && `${checked}.`,
-        ];
+      ? [checked && `${checked}${cost}.`, advice]
+      : [n > 1 && `A vote of ${n} solves ${formatScore(vote)}${cost}.`, advice, checked && `${checked}.`];
   return [single, ...sentences].filter(Boolean).join(' ');
 }
 
-/** How far the result may be off on other tasks. Empty without a forecast. */
-export function describeNewTasks({ forecast }: ModelReport): string {
-  const last = forecast.at(-1);
-  if (!last) return '';
+/** The result with the number of attempts that was asked for. Empty if none was. */
+export function describeAskedSize(report: ModelReport): string {
+  const point = report.forecast.find(({ n }) => n === report.at);
+  if (!point) return '';
+  const recorded = representativeCurve(report).at(point.n - 1);
+  const subjects = { vote: 'a vote', pass: 'a perfect checker', checked: 'your checker' };
+  const results = (['vote', 'pass', 'checked'] as const).flatMap((kind) => {
+    const [known, forecast] = [kind === 'checked' ? undefined : recorded?.[kind], point[kind]];
+    if (typeof known === 'number') return `${subjects[kind]} solves ${formatScore(known)}`;
+    return forecast
+      ? `${subjects[kind]} is forecast to solve ${formatScore(forecast.value)} (${formatSpan(forecast)})`
+      : [];
+  });
+  return `With ${countOf(point.n, 'attempts')}${describeCost(report, point.n)}, ${results.join('; ')}.`;
+}
+
+/** How many attempts to allow the checker that the options describe. Empty without one, or with too few tasks. */
+export function describeChecker(report: ModelReport): string {
+  const { checker, forecast } = report;
+  if (!checker || forecast.length < 2 || !hasEnoughTasks(report)) return '';
+  const percent = (share: number): string => `${Number((100 * share).toFixed(1))}%`;
+  const outlook = describeOutlook(report, 'checked', representativeCurve(report));
+  return `Your checker rejects ${percent(checker.catches)} of wrong attempts and ${percent(checker.alarms)} of correct ones, and attempts go on until it accepts one. ${outlook} A checker that repeats its mistakes gains less.`;
+}
+
+/** How far the result may be off on other tasks. Empty without a forecast, or with too few tasks. */
+export function describeNewTasks(report: ModelReport): string {
+  const last = report.forecast.at(-1);
+  if (!last || !hasEnoughTasks(report)) return '';
   const { low, high } = (last.vote ?? last.pass).newTasks;
   const subject = nameSelection(last.vote ? 'vote' : 'pass', last.n);
   return `This holds for these tasks only. On new ones, ${subject} may solve ${Math.round(low)}% to ${Math.round(high)}%.`;
@@ -111,7 +149,6 @@ export function tabulateGains(report: ModelReport): string[][] {
   const curve = representativeCurve(report);
   const kinds = curve[0].vote === null ? (['pass'] as const) : (['vote', 'pass'] as const);
   const names = { vote: 'Vote', pass: 'Pass@n' };
-  const span = ({ low, high }: ForecastValue['newTasks']): string => `${low.toFixed(1)}–${high.toFixed(1)}`;
   const header = kinds.flatMap((kind) => [
     `${names[kind]}, recorded`,
     `${names[kind]}, forecast (90%)`,
@@ -125,10 +162,12 @@ export function tabulateGains(report: ModelReport): string[][] {
       const forecast = point[kind];
       return [
         recorded === null ? '–' : formatScore(recorded),
-        forecast ? `${formatScore(forecast.value)} (${span(forecast)})` : '–',
-        forecast ? span(forecast.newTasks) : '–',
+        forecast ? `${formatScore(forecast.value)} (${formatSpan(forecast)})` : '–',
+        forecast ? formatSpan(forecast.newTasks) : '–',
       ];
     }),
+    ...(point.checked ? [`${formatScore(point.checked.value)} (${formatSpan(point.checked)})`] : []),
   ]);
-  return [['Attempts', ...(report.cost ? ['Cost per task'] : []), ...header], ...rows];
+  const checked = report.checker ? ['Your checker, forecast (90%)'] : [];
+  return [['Attempts', ...(report.cost ? ['Cost per task'] : []), ...header, ...checked], ...rows];
 }

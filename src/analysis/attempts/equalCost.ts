@@ -1,7 +1,14 @@
 /** Compares models at the price of one attempt of the most expensive. */
 import { scaleLog } from 'd3';
 import { quote } from '../../input/report.ts';
-import { describeCost, formatScore, nameSelection, representativeCurve, type Selection } from './describe.ts';
+import {
+  describeCost,
+  formatScore,
+  hasEnoughTasks,
+  nameSelection,
+  representativeCurve,
+  type Selection,
+} from './describe.ts';
 import { Z_90 } from './forecast.ts';
 import type { AttemptsReport, ModelReport } from './report.ts';
 
@@ -45,10 +52,11 @@ function enter(report: ModelReport, kind: Selection, affordable: number): Entry 
   };
 }
 
-/** The verdict between the best two. Empty unless all models have costs, the same tasks and enough attempts. */
+/** The verdict between the best two. Empty unless all models have costs, and enough attempts at enough of the same tasks. */
 export function describeEqualCost({ models, sharesTasks }: AttemptsReport): string {
   const costs = models.flatMap(({ cost }) => cost || []);
-  if (!sharesTasks || models.length < 2 || costs.length < models.length) return '';
+  if (!sharesTasks || models.length < 2 || costs.length < models.length || !models.every(hasEnoughTasks))
+    return '';
   const affordable = costs.map((cost) => Math.floor((OVERSPEND * Math.max(...costs)) / cost));
   const canVote = models.every(({ curve }, i) => affordable[i] === 1 || curve[0].vote !== null);
   const kind = canVote ? 'vote' : 'pass';

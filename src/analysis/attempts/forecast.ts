@@ -6,6 +6,7 @@ import { groups, mean, range, sum, variance } from 'd3';
 import { Chance } from '../../engine/math/chance.ts';
 import { exp, lgamma } from '../../engine/math/index.ts';
 import { scoreInterval } from '../statistics/interval.ts';
+import { type Checker, chancesOfPicking, expectPicked } from './checker.ts';
 import { type BetaNode, fitBeta } from './posterior.ts';
 import { shareOfMatches, type TaskTally } from './tally.ts';
 
@@ -22,6 +23,8 @@ export interface ForecastPoint {
   n: number;
   vote: ForecastValue | null;
   pass: ForecastValue;
+  /** With the checker that the options describe, if they do. */
+  checked?: ForecastValue;
 }
 
 /** Of a share of tasks. */
@@ -71,23 +74,35 @@ function toForecastValue(moments: Moments, tasks: number): ForecastValue {
   };
 }
 
+/** The chance of solving a task whose chance per attempt has a Beta distribution. */
+type Solver = (task: Pick<BetaNode, 'a' | 'b'>) => number;
+
 /** For c of k correct, pass@n = 1 − B(a + c, b + k − c + n) / B(a + c, b + k − c). */
-function forecastPass(
+function solveWithPerfectChecker(n: number): Solver {
+  const logRise = (x: number): number => lgamma(x + n) - lgamma(x);
+  return ({ a, b }) => 1 - exp(logRise(b) - logRise(a + b));
+}
+
+function solveWithChecker(checker: Checker, n: number): Solver {
+  const chances = chancesOfPicking(checker, n);
+  return (task) => expectPicked(chances, task);
+}
+
+function forecastSolved(
   tasks: readonly TaskTally[],
   posterior: readonly BetaNode[],
-  sizes: readonly number[],
+  solvers: readonly Solver[],
 ): Moments[] {
   const patterns = groups(tasks, ({ attempts, correct }) => `${correct}/${attempts}`);
-  const logRise = (x: number, n: number): number => lgamma(x + n) - lgamma(x);
-  return sizes.map((n) => {
+  return solvers.map((solve) => {
     let [first, second] = [0, 0];
     for (const { a, b, weight } of posterior) {
       let [share, noise] = [0, 0];
       for (const [, alike] of patterns) {
         const { attempts, correct } = alike[0];
-        const miss = exp(logRise(b + attempts - correct, n) - logRise(a + b + attempts, n));
-        share += (alike.length * (1 - miss)) / tasks.length;
-        noise += (alike.length * miss * (1 - miss)) / (tasks.length * tasks.length);
+        const solved = solve({ a: a + correct, b: b + attempts - correct });
+        share += (alike.length * solved) / tasks.length;
+        noise += (alike.length * solved * (1 - solved)) / (tasks.length * tasks.length);
       }
       first += weight * share;
       second += weight * (share * share + noise);
@@ -182,16 +197,29 @@ function simulateVotes(
   });
 }
 
-/** The forecast at 1, 3, 5, the powers of two from 8, and `last`. The same tasks always give the same result. */
+/** 1, 2, 3, 5, the powers of two from 8, `last`, and the sizes that were asked for. */
+export const listSizes = (last: number, asked: readonly number[]): number[] =>
+  [...new Set([...[1, 2, 3, 5, 8, 16, 32, 64, 128, 256, 512].filter((n) => n < last), last, ...asked])].sort(
+    (a, b) => a - b,
+  );
+
+/** The same tasks always give the same result. */
 export function forecastAttempts(
   tasks: readonly TaskTally[],
   hasAnswers: boolean,
-  last: number,
+  sizes: readonly number[],
+  checker?: Checker,
 ): ForecastPoint[] {
-  const sizes = [1, 2, 3, 5, 8, 16, 32, 64, 128, 256, 512].filter((n) => n < last).concat(last);
   const posterior = fitBeta(tasks.map(({ attempts, correct }) => [correct, attempts - correct]));
   const runs = hasAnswers ? simulateVotes(tasks, posterior, sizes) : [];
-  return forecastPass(tasks, posterior, sizes).map((pass, at) => {
+  const checked =
+    checker &&
+    forecastSolved(
+      tasks,
+      posterior,
+      sizes.map((n) => solveWithChecker(checker, n)),
+    );
+  return forecastSolved(tasks, posterior, sizes.map(solveWithPerfectChecker)).map((pass, at) => {
     // Subtracting from the exact pass@n removes part of the simulation's noise, and keeps the vote below it.
     const outvoted = mean(runs, ({ found, won }) => found[at] - won[at]) ?? 0;
     const vote = { mean: pass.mean - outvoted, variance: variance(runs, ({ won }) => won[at]) ?? 0 };
@@ -199,6 +227,7 @@ export function forecastAttempts(
       n: sizes[at],
       vote: hasAnswers ? toForecastValue(vote, tasks.length) : null,
       pass: toForecastValue(pass, tasks.length),
+      ...(checked && { checked: toForecastValue(checked[at], tasks.length) }),
     };
   });
 }

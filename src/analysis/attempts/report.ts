@@ -1,10 +1,12 @@
 /** What recorded attempts say about voting and about taking the best of several, for each model. */
 import { extent, groups, mean } from 'd3';
-import type { AttemptColumns } from '../../input/attempts/columns.ts';
+import type { Doubt } from '../../input/attempts/columns.ts';
+import type { AttemptColumns } from '../../input/attempts/names.ts';
 import type { Attempt, AttemptSet } from '../../input/attempts/read.ts';
-import { countOf, listSome, quote } from '../../input/report.ts';
+import { countOf, describeOption, listSome, quote } from '../../input/report.ts';
+import type { Checker } from './checker.ts';
 import { type CurvePoint, recordedCurve } from './curve.ts';
-import { type ForecastPoint, forecastAttempts } from './forecast.ts';
+import { type ForecastPoint, forecastAttempts, listSizes } from './forecast.ts';
 import {
   type AttemptParameters,
   estimateParameters,
@@ -15,13 +17,13 @@ import {
 
 export const UNNAMED_MODEL = 'unnamed';
 const DEFAULT_FORECAST = 64;
-const MAX_FORECAST = 1024;
+export const MAX_FORECAST = 1024;
 const MAX_MODELS = 100;
 /** Answers are free text if fewer pairs of correct ones, and of wrong ones, match than this. */
 const MIN_CORRECT_MATCHES = 0.5;
 const MIN_WRONG_MATCHES = 0.02;
 /** The smallest pilot on which the forecast was tested. */
-const TESTED_PILOT = { tasks: 30, attempts: 5 };
+export const TESTED_PILOT = { tasks: 30, attempts: 5 };
 
 export interface AnalysisOptions {
   /** Only this model. */
@@ -30,6 +32,12 @@ export interface AnalysisOptions {
   first?: number;
   /** The largest number of attempts to forecast. Default: 64. */
   forecast?: number;
+  /** A number of attempts to report besides the usual ones. */
+  at?: number;
+  /** The share of wrong attempts that a checker rejects. With it or `alarms`, the forecast covers that checker. Default: 1. */
+  catches?: number;
+  /** The share of correct attempts that the checker rejects. Default: 0. */
+  alarms?: number;
 }
 
 export interface ModelReport {
@@ -43,6 +51,9 @@ export interface ModelReport {
   curve: CurvePoint[];
   /** Empty if no task has two attempts. */
   forecast: ForecastPoint[];
+  /** As the options gave them. */
+  at?: number;
+  checker?: Checker;
   /** Tasks on which every attempt gave the same answer, and it was marked wrong. */
   suspectKeys: { task: string; answer: string; attempts: number }[];
   /** What limits this model's figures. */
@@ -117,6 +128,10 @@ function reportModel(model: string, all: readonly Attempt[], options: AnalysisOp
   const missingVote = explainMissingVote(tasks);
   const hasAnswers = missingVote === null;
   const isRepeated = used.length > tasks.length;
+  const { at, catches, alarms } = options;
+  const sizes = listSizes(options.forecast ?? DEFAULT_FORECAST, at === undefined ? [] : [at]);
+  const checker =
+    (catches ?? alarms) === undefined ? undefined : { catches: catches ?? 1, alarms: alarms ?? 0 };
   return {
     model,
     tasks: tasks.length,
@@ -125,7 +140,9 @@ function reportModel(model: string, all: readonly Attempt[], options: AnalysisOp
     tokens: mean(used, ({ tokens }) => tokens) ?? null,
     cost: mean(used, ({ cost }) => cost) ?? null,
     curve: recordedCurve(tasks, hasAnswers),
-    forecast: isRepeated ? forecastAttempts(tasks, hasAnswers, options.forecast ?? DEFAULT_FORECAST) : [],
+    forecast: isRepeated ? forecastAttempts(tasks, hasAnswers, sizes, checker) : [],
+    ...(at !== undefined && { at }),
+    ...(checker && { checker }),
     suspectKeys: hasAnswers ? findSuspectKeys(tasks) : [],
     notes: [...describePilot(tasks), ...(hasAnswers ? describeSplitAnswers(tasks) : [missingVote])],
   };
@@ -137,19 +154,36 @@ function checkCount(field: string, value: number | undefined, limit = Infinity):
   throw new RangeError(`${field}: ${value}; expected a whole number ${range}`);
 }
 
+function checkShare(field: string, value: number | undefined): void {
+  if (value !== undefined && !(value >= 0 && value <= 1))
+    throw new RangeError(`${field}: ${value}; expected a share from 0 to 1`);
+}
+
+const describeDoubt = ({ reason, role, alternatives }: Doubt): string =>
+  describeOption(reason, role, alternatives);
+
 /** Throws a RangeError if there are no attempts or an option is invalid. */
 export function analyzeAttempts(
-  { attempts, columns, warnings }: AttemptSet,
+  { attempts, columns, doubts = [], warnings: gaps }: AttemptSet,
   options: AnalysisOptions = {},
 ): AttemptsReport {
   checkCount('first', options.first);
   checkCount('forecast', options.forecast, MAX_FORECAST);
+  checkCount('at', options.at, MAX_FORECAST);
+  checkShare('catches', options.catches);
+  checkShare('alarms', options.alarms);
+  const warnings = [...doubts.map(describeDoubt), ...gaps];
   if (attempts.length === 0)
     throw new RangeError(
       ['no attempts; expected at least one with a task and a result.', ...warnings].join(' '),
     );
   const all = groups(attempts, ({ model }) => model ?? UNNAMED_MODEL);
-  const chosen = all.filter(([model]) => options.model === undefined || model === options.model);
+  const chosen = all.filter(
+    ([model]) =>
+      options.model === undefined ||
+      model === options.model ||
+      (!all.some(([name]) => name === options.model) && model.startsWith(`${options.model}, `)),
+  );
   if (chosen.length === 0)
     throw new RangeError(
       `model: ${quote(options.model ?? '')}; expected one of ${listSome(

@@ -24,7 +24,7 @@ export function DatasetColumns({ fields, target, features, onChange }: DatasetCo
   const toggle = (name: string, isUsed: boolean): void =>
     onChange({ target, columns: isUsed ? [...selected, name] : selected.filter((other) => other !== name) });
   return (
-    <div className="import-preview">
+    <div className="table-preview">
       <table aria-label="Columns">
         <thead>
           <tr>

@@ -8,6 +8,7 @@ import type { ImportPreview } from '../../worker/playground/previewFile.ts';
 import { Dialog } from '../common/Dialog.tsx';
 import { useController } from './context.ts';
 import { DatasetColumns, EndpointColumns } from './ImportColumns.tsx';
+import '../common/tablePreview.css';
 import './import.css';
 
 const KIND_LABELS: Record<DataKind, string> = {
@@ -98,7 +99,7 @@ export function ImportDialog({ request }: { request: ImportRequest }): ReactNode
         />
       ) : (
         <textarea
-          className="import-preview"
+          className="table-preview"
           readOnly
           rows={8}
           wrap="off"

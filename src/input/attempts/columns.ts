@@ -1,124 +1,249 @@
-/** Finds the columns of a table of attempts under the names that people and evaluation tools give them. */
-import { columnKey, findColumn } from '../delimited.ts';
-import type { CellTable } from '../measurements/cells.ts';
+/** Chooses the columns with the mark and the answer from their names and contents, and lists other plausible ones. */
+import { columnKey, findColumn, splitColumnNames } from '../delimited.ts';
+import { quote } from '../report.ts';
+import { type CellTable, cellsOf } from '../tables/cells.ts';
+import { combine, divides, type Levels, levelsOf } from './levels.ts';
+import { canCompare, createGrader, isShortText, isUnmarked, profileMarks } from './marks.ts';
+import {
+  type AttemptColumns,
+  type AttemptRole,
+  findCandidates,
+  isRepeatName,
+  isReplyName,
+  isRequestStatusName,
+  NO_COLUMN,
+  wordsOf,
+} from './names.ts';
 
-export const ATTEMPT_ROLES = ['task', 'correct', 'answer', 'group', 'tokens', 'cost'] as const;
-export type AttemptRole = (typeof ATTEMPT_ROLES)[number];
-
-/** A column's name or position from 1 for each role. "none" leaves a role unused. `group` separates models. */
-export type AttemptColumns = Partial<Record<AttemptRole, string>>;
-
-export const NO_COLUMN = 'none';
-
-const TASK_NOUNS = ['task', 'question', 'problem', 'instance', 'doc', 'item', 'example', 'testcase', 'case'];
-
-/** Names that can only mean a task, unlike "id" or "input". */
-export const TASK_NAMES = [
-  ...['id', 'idx', 'index', 'no', 'number', 'name'].flatMap((suffix) =>
-    [...TASK_NOUNS, 'prompt', 'puzzle'].map((noun) => noun + suffix),
-  ),
-  'qid',
-  ...TASK_NOUNS,
-];
-
-/** The likeliest first. A plain "answer" comes late, because it often holds the key. */
-const NAMES: Record<AttemptRole, readonly string[]> = {
-  task: [...TASK_NAMES, 'uniqueid', 'prompt', 'query', 'input', 'sampleid', 'id', 'idx'],
-  correct: [
-    ...['correct', 'iscorrect', 'correctness', 'passed', 'pass', 'ispass', 'success', 'issuccess'],
-    ...['resolved', 'solved', 'exactmatch', 'em', 'acc', 'accuracy', 'ok', 'right', 'score', 'reward'],
-    ...['grade', 'verdict', 'outcome', 'result', 'status'],
-  ],
-  answer: [
-    ...['extractedanswer', 'parsedanswer', 'predictedanswer', 'modelanswer', 'finalanswer', 'extracted'],
-    ...['prediction', 'predicted', 'pred', 'answer', 'choice', 'modeloutput', 'output', 'response'],
-    'completion',
-  ],
-  group: ['model', 'modelname', 'modelid', 'modelnameorpath', 'llm', 'system', 'engine', 'config', 'variant'],
-  tokens: [
-    'totaltokens',
-    'tokens',
-    'tokensused',
-    'numtokens',
-    'tokencount',
-    'outputtokens',
-    'completiontokens',
-  ],
-  cost: ['cost', 'costusd', 'totalcost', 'totalcostusd', 'usd', 'dollars', 'price'],
-};
-
-/** The positions of the columns that may have a role, the likeliest first. "usage.total_tokens" counts as "total_tokens". */
-export function findCandidates(names: readonly string[], role: AttemptRole): number[] {
-  const keys = names.map((name) => [columnKey(name), columnKey(name.slice(name.lastIndexOf('.') + 1))]);
-  return NAMES[role].flatMap((wanted) => keys.flatMap((own, column) => (own.includes(wanted) ? column : [])));
+/** A guess about a column, and the values of its option that would change it. */
+export interface Doubt {
+  reason: string;
+  role: AttemptRole;
+  alternatives: string[];
 }
 
-/**
- * For other names: one of a role's nouns, and besides it only its qualifiers. Any other word may change the meaning,
- * as in "gold_answer" or "cost_cents".
- */
-const WORDS: Record<AttemptRole, { nouns: readonly string[]; qualifiers: readonly string[] }> = {
-  task: { nouns: TASK_NOUNS, qualifiers: ['id', 'uid', 'uuid', 'ref', 'key', 'num', 'slug', 'eval', 'test'] },
-  correct: {
-    nouns: ['correct', 'ok', 'pass', 'passed', 'success', 'solved', 'resolved'],
-    qualifiers: ['is', 'was', 'graded', 'judged', 'marked', 'flag', 'test', 'tests', 'all', 'eval'],
-  },
-  answer: {
-    nouns: ['answer', 'ans', 'prediction', 'pred'],
-    qualifiers: ['final', 'model', 'llm', 'extracted', 'parsed', 'predicted', 'given', 'submitted', 'text'],
-  },
-  group: { nouns: ['model', 'llm'], qualifiers: ['name', 'id', 'ref', 'slug', 'used'] },
-  tokens: { nouns: ['tokens', 'toks'], qualifiers: ['total', 'n', 'num', 'used', 'spent'] },
-  cost: { nouns: ['cost', 'usd', 'dollars'], qualifiers: ['total', 'spent', 'spend', 'price', 'api', 'in'] },
-};
+/** A table whose columns are being given their roles. */
+export class ColumnFinder {
+  readonly doubts: Doubt[] = [];
+  readonly table: CellTable;
+  readonly chosen: AttemptColumns;
+  private readonly known = new Map<number, Levels>();
 
-/** The only column whose words give it the role, or -1. */
-function findByWords(names: readonly string[], role: AttemptRole): number {
-  const { nouns, qualifiers } = WORDS[role];
-  const matches = names.flatMap((name, column) => {
-    const words = name
-      .split(/[^\p{L}\p{N}]+|(?<=\p{Ll})(?=\p{Lu})/u)
-      .map(columnKey)
-      .filter(Boolean);
-    const others = words.filter((word) => !nouns.includes(word));
-    return others.length < words.length && others.every((word) => qualifiers.includes(word)) ? column : [];
+  constructor(table: CellTable, chosen: AttemptColumns) {
+    this.table = table;
+    this.chosen = chosen;
+  }
+
+  /** Of the combinations of these columns. Without any, all rows have one level. */
+  levels(...columns: readonly number[]): Levels {
+    const [first, ...others] = (columns.length > 0 ? columns : [-1]).map((column) => {
+      const levels = this.known.get(column) ?? levelsOf(cellsOf(this.table, column));
+      this.known.set(column, levels);
+      return levels;
+    });
+    return combine(first, ...others);
+  }
+
+  /** The columns that the user chose, or undefined. Throws a RangeError if one does not exist. */
+  given(role: AttemptRole): number[] | undefined {
+    const { names } = this.table;
+    const value = this.chosen[role];
+    if (value === undefined) return undefined;
+    if (value === NO_COLUMN) return [];
+    const isList = (role === 'task' || role === 'group') && !names.includes(value);
+    return (isList ? splitColumnNames(value) : [value]).map((name) => findColumn(names, name, role));
+  }
+
+  /** The columns with a suitable name and any value. */
+  candidates(role: AttemptRole): number[] {
+    const { names, rows } = this.table;
+    return findCandidates(names, role).filter((column) => rows.some(({ cells }) => cells[column]));
+  }
+
+  /** As the value of an option. */
+  name(...columns: readonly number[]): string {
+    return columns.map((column) => this.table.names[column] || String(column + 1)).join() || NO_COLUMN;
+  }
+
+  doubt(role: AttemptRole, reason: string, alternatives: readonly (readonly number[])[]): void {
+    if (alternatives.length > 0)
+      this.doubts.push({ role, reason, alternatives: alternatives.map((columns) => this.name(...columns)) });
+  }
+}
+
+/** A name with one of these words may be a mark, although it is not read as one unasked. */
+const MARK_WORD =
+  /^(?:correct|correctness|pass|passed|resolved|solved|success|match|acc|accuracy|score|reward|grade|verdict)$/;
+
+/** Either the column of marks, or those of the answer and the key that are compared instead. -1 for none. */
+export interface Marking {
+  correct: number;
+  answer: number;
+  key: number;
+}
+
+function findComparison(finder: ColumnFinder): Marking | undefined {
+  const { table } = finder;
+  const keys = finder.given('key') ?? finder.candidates('key');
+  const answers = finder.given('answer') ?? finder.candidates('answer');
+  const pairs = answers.flatMap((answer) =>
+    keys.flatMap((key) => (key === answer ? [] : { correct: -1, answer, key })),
+  );
+  // Two columns that are equal in every row both hold the key.
+  return pairs.find(
+    ({ answer, key }) =>
+      finder.chosen.key !== undefined ||
+      (table.rows.some(({ cells }) => cells[answer] !== cells[key]) &&
+        canCompare(cellsOf(table, answer), cellsOf(table, key))),
+  );
+}
+
+/** The other columns of marks that disagree with this one. */
+function findRivalMarks({ table }: ColumnFinder, column: number): number[] {
+  const gradesOf = (at: number): number[] => {
+    const cells = cellsOf(table, at);
+    return cells.map(createGrader(cells));
+  };
+  const grades = gradesOf(column);
+  const named = findCandidates(table.names, 'correct');
+  return [...table.names.keys()].filter((other) => {
+    if (
+      other === column ||
+      !(named.includes(other) || wordsOf(table.names[other]).some((word) => MARK_WORD.test(word)))
+    )
+      return false;
+    const { isBinary, isAlwaysRight } = profileMarks(cellsOf(table, other));
+    if (!isBinary || (isAlwaysRight && isRequestStatusName(table.names[other]))) return false;
+    return gradesOf(other).some((grade, row) => grade >= 0 && grade !== grades[row]);
   });
-  return matches.length === 1 ? matches[0] : -1;
 }
 
-const RIGHT = /^(?:true|t|yes|y|c|correct|right|pass(?:ed)?|success|resolved|solved|ok|100%|[✓✔✅])$/iu;
-const WRONG =
-  /^(?:false|f|no|n|i|incorrect|wrong|fail(?:ed|ure)?|unresolved|unsolved|error|timeout|timed out|0%|[✗✘❌])$|^failed:/iu;
-
-/** 1 if a cell says that the attempt was correct, 0 if it was wrong, or partial credit. NaN for anything else. */
-export function parseGrade(cell: string): number {
-  if (RIGHT.test(cell)) return 1;
-  if (WRONG.test(cell)) return 0;
-  const number = cell === '' ? Number.NaN : Number(cell.replace(',', '.'));
-  return number >= 0 && number <= 1 ? number : Number.NaN;
+export function chooseMarking(finder: ColumnFinder): Marking {
+  const { table } = finder;
+  const byColumn = (correct = -1): Marking => ({ correct, answer: -1, key: -1 });
+  const given = finder.given('correct');
+  if (given?.length) return byColumn(given[0]);
+  if (given || finder.given('key')?.length) return findComparison(finder) ?? byColumn();
+  const named = finder
+    .candidates('correct')
+    .map((column) => ({ column, ...profileMarks(cellsOf(table, column)) }));
+  const fullest = Math.max(0, ...named.map(({ isMarks, filled }) => (isMarks ? filled : 0)));
+  const isStatus = ({ column, isAlwaysRight }: (typeof named)[number]): boolean =>
+    isRequestStatusName(table.names[column]) &&
+    (isAlwaysRight ||
+      !table.rows.some(({ cells }) => /^(?:false|fail|0|no|incorrect|wrong|un)/i.test(cells[column] ?? '')));
+  const marks = named.filter(({ isMarks }) => isMarks);
+  const usable = marks.filter((one) => !isStatus(one) && 2 * one.filled > fullest);
+  const best = usable.find(({ isBinary }) => isBinary) ?? usable.at(0);
+  const comparison = best?.isBinary ? undefined : findComparison(finder);
+  if (comparison && !best) return comparison;
+  // A column that is named like a mark and holds something else is refused with its first such cell.
+  const { column = -1 } = best ?? marks.find((one) => !isStatus(one)) ?? marks.at(0) ?? named.at(0) ?? {};
+  if (column < 0) return byColumn();
+  const name = quote(finder.name(column));
+  const rivals = findRivalMarks(finder, column);
+  finder.doubt(
+    'correct',
+    `${name} was read as the mark, but other columns mark the attempts differently.`,
+    rivals.map((rival) => [rival]),
+  );
+  if (comparison)
+    finder.doubt('key', `${name} gives partial credit. Answers can be compared with a key instead.`, [
+      [comparison.key],
+    ]);
+  if (
+    rivals.length === 0 &&
+    table.rows.length > 1 &&
+    marks.some((one) => one.column === column && isStatus(one))
+  )
+    finder.doubts.push({
+      role: 'correct',
+      reason: `${name} marks no attempt wrong, so it may only say that the request worked.`,
+      alternatives: [],
+    });
+  return byColumn(column);
 }
 
-/** The position of each role's column, or -1. Throws a RangeError if a chosen column does not exist. */
-export function chooseColumns(
-  { names, rows }: CellTable,
-  chosen: AttemptColumns,
-): Record<AttemptRole, number> {
-  const find = (role: AttemptRole, fits: (column: number) => boolean = () => true): number => {
-    const name = chosen[role];
-    if (name !== undefined) return name === NO_COLUMN ? -1 : findColumn(names, name, role);
-    const candidates = findCandidates(names, role);
-    return candidates.find(fits) ?? candidates.at(0) ?? findByWords(names, role);
+/** Whether, within each task, the correct attempts agree and no value is both right and wrong. */
+function behavesLikeAnswers(finder: ColumnFinder, column: number, tasks: Levels, marks: Levels): boolean {
+  const values = finder.levels(column);
+  const pairs = combine(tasks, values);
+  const { rows } = finder.table;
+  if (values.count < 3 || pairs.count > 0.8 * rows.length || divides(marks, pairs)) return false;
+  const outcomes = combine(tasks, marks);
+  if (outcomes.count === tasks.count) return false;
+  const rightAnswers = new Set(pairs.codes.filter((_, row) => marks.codes[row] === 1));
+  const solved = new Set(tasks.codes.filter((_, row) => marks.codes[row] === 1));
+  const acrossTasks = new Set(values.codes.filter((_, row) => marks.codes[row] === 1));
+  return rightAnswers.size === solved.size && acrossTasks.size > 1;
+}
+
+/** `tasks` divides the rows by model and task. */
+export function chooseAnswer(
+  finder: ColumnFinder,
+  correct: number,
+  tasks: Levels,
+  taken: readonly number[],
+): number {
+  const { table } = finder;
+  const given = finder.given('answer');
+  if (given) return given.at(0) ?? -1;
+  const cells = cellsOf(table, correct);
+  const marks = {
+    codes: Int32Array.from(cells.map(createGrader(cells)), (grade) => Number(grade === 1)),
+    count: 2,
   };
-  return {
-    // A column "task" with one value names the benchmark.
-    task: find('task', (column) => rows.some(({ cells }) => cells[column] !== rows[0].cells[column])),
-    correct: find('correct', (column) => rows.some(({ cells }) => parseGrade(cells[column] ?? '') >= 0)),
-    answer: find('answer'),
-    group: find('group'),
-    tokens: find('tokens'),
-    cost: find('cost'),
-  };
+  const named = finder.candidates('answer').filter((column) => !taken.includes(column));
+  const varies = (column: number): boolean => divides(finder.levels(column), tasks);
+  const isRepeated = tasks.count < table.rows.length;
+  const keys = finder.candidates('key');
+  const isKey = (column: number): boolean =>
+    isRepeated &&
+    columnKey(table.names[column].split('.').at(-1) ?? '') === 'answer' &&
+    !varies(column) &&
+    (divides(marks, tasks) ||
+      !keys.some(
+        (key) =>
+          key !== column &&
+          cellsOf(table, key).some(
+            (cell, row) => !isUnmarked(cell) && cell !== table.rows[row].cells[column],
+          ),
+      ));
+  const key = named.find(isKey);
+  const usable = named.filter((column) => !isKey(column));
+  const best = usable.find(
+    (column) => key === undefined || !isReplyName(table.names[column]) || isShortText(cellsOf(table, column)),
+  );
+  const others = [...table.names.keys()].filter(
+    (column) =>
+      column !== best &&
+      !taken.includes(column) &&
+      !isRepeatName(table.names[column]) &&
+      behavesLikeAnswers(finder, column, tasks, marks),
+  );
+  if (best !== undefined) {
+    const differs = (column: number): boolean =>
+      table.rows.some((row) => row.cells[column] !== row.cells[best]);
+    const rivals = [...new Set([...usable, ...others])].filter(
+      (column) =>
+        differs(column) &&
+        varies(column) &&
+        !isReplyName(table.names[column]) &&
+        isShortText(cellsOf(table, column)),
+    );
+    finder.doubt(
+      'answer',
+      `${quote(finder.name(best))} was read as the answer, but other columns may hold it.`,
+      rivals.map((column) => [column]),
+    );
+    return best;
+  }
+  if (key !== undefined && others.length === 0) {
+    const reason = `${quote(finder.name(key))} is the same in all attempts at a task, so it seems to hold the key and was not read as the answer.`;
+    finder.doubt('answer', reason, [[key], ...usable.map((column) => [column])]);
+  }
+  if (others.length === 0) return -1;
+  const reason = `${quote(finder.name(others[0]))} was read as the answer, because it agrees with the marks.`;
+  finder.doubt('answer', reason, [...others.slice(1).map((column) => [column]), []]);
+  return others[0];
 }
-
-export const nameColumns = (names: readonly string[], at: Record<AttemptRole, number>): AttemptColumns =>
-  Object.fromEntries(ATTEMPT_ROLES.filter((role) => at[role] >= 0).map((role) => [role, names[at[role]]]));

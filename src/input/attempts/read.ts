@@ -1,32 +1,43 @@
-/** Reads an evaluation's results, one row per attempt at a task, from delimited text, JSON or JSON Lines. */
+/** Turns a table of an evaluation's results into attempts, and reports every guess and every row that it leaves out. */
+import { columnKey, type TextRow } from '../delimited.ts';
+import { detectDecimalMark, isMissing, isNumeric, parseNumber } from '../numbers.ts';
+import { countOf, createReport, type ImportReport, listSome, quote, reportSkipped } from '../report.ts';
+import { type CellTable, cellsOf } from '../tables/cells.ts';
+import { parseQuantity } from '../tables/quantity.ts';
+import { ColumnFinder, chooseAnswer, chooseMarking, type Doubt, type Marking } from './columns.ts';
+import { type Design, findDesign } from './design.ts';
+import { isBalanced } from './levels.ts';
 import {
-  cleanCell,
-  columnKey,
-  countFilled,
-  detectDelimiter,
-  isComment,
-  padHeader,
-  readRows,
-  splitRecord,
-  type TextRow,
-} from '../delimited.ts';
-import { type CellTable, tableOfRecords } from '../measurements/cells.ts';
-import { flatten, objectsIn, parseJsonOrLines } from '../measurements/json.ts';
-import { isMissing, parseNumber } from '../numbers.ts';
-import { countOf, createReport, listSome, quote, reportSkipped } from '../report.ts';
+  createGrader,
+  isErrorMark,
+  isNoAnswerMarker,
+  isUnmarked,
+  normalizeAnswer,
+  profileMarks,
+} from './marks.ts';
 import {
+  ADDED,
+  ATTEMPT_ROLES,
   type AttemptColumns,
-  chooseColumns,
-  findCandidates,
-  nameColumns,
-  parseGrade,
+  type AttemptRole,
+  isCrashName,
+  isErrorName,
+  isRepeatName,
   TASK_NAMES,
-} from './columns.ts';
+} from './names.ts';
+import { dropLaterRounds, dropReruns, dropRetries } from './repeats.ts';
+import { expandAttempts } from './reshape.ts';
 
-const MAX_ATTEMPTS = 1_000_000;
-const MAX_TITLE_LINES = 10;
 /** A table under unknown names is taken for an evaluation only within these limits. */
 const UNNAMED = { minTasks: 8, minAttempts: 3, maxColumns: 15 };
+/** The value of one unit in dollars. */
+const DOLLARS = new Map([
+  ['', 1],
+  ['$', 1],
+  ['usd', 1],
+  ['dollars', 1],
+  ['cents', 0.01],
+]);
 
 /** One attempt at a task. */
 export interface Attempt {
@@ -45,143 +56,233 @@ export interface AttemptSet {
   /** The names of the columns that were used. */
   columns: AttemptColumns;
   warnings: string[];
+  doubts?: Doubt[];
 }
 
-function readJsonTable(text: string): CellTable {
-  const records = objectsIn([parseJsonOrLines(text)].flat()).map((object, i) => {
-    const fields = flatten(object);
-    // An answer may be a list.
-    for (const [key, value] of Object.entries(object))
-      if (Array.isArray(value)) fields.set(key, JSON.stringify(value));
-    for (const [key, value] of fields) fields.set(key, cleanCell(value));
-    return { line: i + 1, fields };
-  });
-  return tableOfRecords(records);
+/** A table with one row per attempt, and the roles of its columns. */
+export interface AttemptLayout {
+  table: CellTable;
+  at: Marking & Design & { tokens: number; cost: number };
+  columns: AttemptColumns;
+  doubts: Doubt[];
 }
 
-/** The delimiter comes from the header alone, since answers may hold any character. */
-function readDelimitedTable(text: string): CellTable {
-  const headers = text.split('\n', MAX_TITLE_LINES).flatMap((line, index) => {
-    const delimiter = detectDelimiter([line]);
-    const names = (splitRecord(line, delimiter) ?? []).map(cleanCell);
-    return delimiter !== ' ' && names.filter(Boolean).length > 1 ? { line: index + 1, delimiter, names } : [];
-  });
-  const header =
-    headers.find(({ names }) => findCandidates(names, 'task').length > 0) ??
-    headers.find(({ names }) => !isComment(names[0]));
-  if (!header) throw new RangeError('no table; expected a header and one row per attempt');
-  // A task's id may start with "#", so only a line that fills one cell is a comment.
-  const rows = readRows(text, header.delimiter, () => false).filter(
-    (row) => row.line > header.line && !(countFilled(row) === 1 && isComment(row.cells[0])),
+/** Throws a RangeError if a chosen column does not exist. */
+export function findLayout(written: CellTable, chosen: AttemptColumns = {}): AttemptLayout {
+  const expanded = expandAttempts(written, chosen);
+  const report = createReport();
+  const rows = dropLaterRounds(expanded, report);
+  const table = { ...expanded, rows, warnings: [...expanded.warnings, ...report.warnings] };
+  const finder = new ColumnFinder(table, chosen);
+  const marking = chooseMarking(finder);
+  const design = findDesign(finder, [marking.correct, marking.answer, marking.key]);
+  const [tokens, cost] = (['tokens', 'cost'] as const).map(
+    (role) => (finder.given(role) ?? finder.candidates(role)).at(0) ?? -1,
   );
-  // Files that were joined repeat the header.
-  const body = rows.filter(({ cells }) => header.names.some((name, i) => name !== cells[i]));
-  return { names: padHeader(header.names, body), rows: body, warnings: [] };
-}
-
-export function readAttemptTable(text: string): CellTable {
-  const table = /^\s*[{[]/.test(text) ? readJsonTable(text) : readDelimitedTable(text);
-  if (table.rows.length > MAX_ATTEMPTS)
-    throw new RangeError(
-      `${countOf(table.rows.length, 'rows')}; expected at most ${MAX_ATTEMPTS.toLocaleString('en-US')}`,
-    );
-  return table;
+  const identity = [...design.task, ...design.group];
+  const answer =
+    marking.key >= 0
+      ? marking.answer
+      : chooseAnswer(finder, marking.correct, finder.levels(...identity), [
+          ...identity,
+          marking.correct,
+          tokens,
+          cost,
+        ]);
+  const at = { ...marking, ...design, answer, tokens, cost };
+  const columns = Object.fromEntries(
+    ATTEMPT_ROLES.flatMap((role) => {
+      const own = [at[role]].flat().filter((column) => column >= 0);
+      return own.length > 0 ? [[role, finder.name(...own)]] : [];
+    }),
+  );
+  return { table, at, columns, doubts: finder.doubts };
 }
 
 /** Whether one column marks every row right or wrong, and another repeats each of its ids equally often. */
-function isShapedLikeAttempts({ names, rows }: CellTable): boolean {
+function isShapedLikeAttempts(table: CellTable): boolean {
+  const { names, rows } = table;
   if (names.length > UNNAMED.maxColumns) return false;
-  const columns = names.map((_, column) => rows.map(({ cells }) => cells[column] ?? ''));
-  const isMarks = (cells: readonly string[]): boolean => {
-    const grades = new Set(cells.map(parseGrade));
-    return grades.size === 2 && grades.has(0) && grades.has(1);
-  };
-  const isTasks = (cells: readonly string[], column: number): boolean => {
+  const finder = new ColumnFinder(table, {});
+  const isMarks = (_: string, column: number): boolean =>
+    finder.levels(column).count === 2 && profileMarks(cellsOf(table, column)).isBinary;
+  const isTasks = (name: string, column: number): boolean =>
     // Repeated numbers are more often sizes or nodes.
-    if (!TASK_NAMES.includes(columnKey(names[column])) && !Number.isNaN(Number(cells[0]))) return false;
-    const counts = new Map<string, number>();
-    for (const id of cells) counts.set(id, (counts.get(id) ?? 0) + 1);
-    const [repeats, ...others] = new Set(counts.values());
-    return counts.size >= UNNAMED.minTasks && repeats >= UNNAMED.minAttempts && others.length === 0;
-  };
-  return columns.some(isMarks) && columns.some(isTasks);
+    (TASK_NAMES.includes(columnKey(name)) || Number.isNaN(Number(rows[0]?.cells[column]))) &&
+    finder.levels(column).count >= UNNAMED.minTasks &&
+    isBalanced(finder.levels(column), UNNAMED.minAttempts);
+  return names.some(isMarks) && names.some(isTasks);
 }
 
 /** Whether a table names tasks and marks each row right or wrong. With ids of traces or sizes, it is another kind. */
-export function holdsAttempts(table: CellTable): boolean {
-  const keys = table.names.map(columnKey);
-  const { task, correct } = chooseColumns(table, {});
-  if (keys.some((key) => /^(?:traceid|(?:n|num)?(?:agents|workers|threads))$/.test(key))) return false;
-  const isNamed = (['task', 'correct'] as const).every(
-    (role) => findCandidates(table.names, role).length > 0,
-  );
-  if (!isNamed) return isShapedLikeAttempts(table);
-  const isTask = TASK_NAMES.includes(keys[task]) || keys.some((key) => /^(?:epoch|attempt|trial)$/.test(key));
-  const marks = table.rows.filter(({ cells }) => [0, 1].includes(parseGrade(cells[correct] ?? '')));
-  return isTask && 2 * marks.length > table.rows.length;
+export function holdsAttempts(written: CellTable): boolean {
+  if (
+    written.names.some((name) => /^(?:traceid|(?:n|num)?(?:agents|workers|threads))$/.test(columnKey(name)))
+  )
+    return false;
+  const { table, at } = findLayout(written);
+  if (at.task.length === 0 || (at.correct < 0 && at.key < 0)) return isShapedLikeAttempts(table);
+  const isTask =
+    table.rows.length > written.rows.length ||
+    table.names.some(
+      (name) =>
+        isRepeatName(name) ||
+        name === ADDED.entry ||
+        TASK_NAMES.includes(columnKey(name.split('.').at(-1) ?? '')),
+    );
+  if (at.key >= 0) return isTask;
+  const cells = cellsOf(table, at.correct);
+  const marked = cells.map(createGrader(cells)).filter((grade) => grade === 0 || grade === 1);
+  return isTask && 2 * marked.length > cells.length;
 }
 
-/** In a debate, only the first round is independent of the other agents. */
-function splitOffLaterRounds({ names, rows }: CellTable): [first: TextRow[], later: TextRow[]] {
-  const keys = names.map(columnKey);
-  const round = keys.indexOf('round');
-  if (round < 0 || !keys.includes('agent')) return [rows, []];
-  const first = rows.reduce((min, { cells }) => Math.min(min, Number(cells[round])), Infinity);
-  const isLater = ({ cells }: TextRow): boolean => Number(cells[round]) > first;
-  return [rows.filter((row) => !isLater(row)), rows.filter(isLater)];
-}
-
-function parseAmount(cell: string | undefined): number | undefined {
-  const amount = cell === undefined ? Number.NaN : parseNumber(cell.replace('$', '').trim());
-  return amount >= 0 ? amount : undefined;
-}
-
-/** Throws a RangeError if the table has no column of tasks or of results, or a result cannot be read. */
-export function readAttempts(table: CellTable, chosen: AttemptColumns = {}): AttemptSet {
-  const { names } = table;
-  const at = chooseColumns(table, chosen);
-  const required = { task: 'names the task', correct: 'says whether an attempt was correct' };
-  for (const role of ['task', 'correct'] as const)
-    if (at[role] < 0)
-      throw new RangeError(
-        `${role}: found no column that ${required[role]}; choose one of ${listSome(names.map(quote), 20)}`,
-      );
-  const [rows, laterRounds] = splitOffLaterRounds(table);
-  const attempts: Attempt[] = [];
-  const incomplete: TextRow[] = [];
-  let partial = 0;
-  for (const row of rows) {
-    const valueAt = (column: number): string | undefined =>
-      column < 0 || isMissing(row.cells[column] ?? '') ? undefined : row.cells[column];
-    const [task, mark] = [row.cells[at.task], valueAt(at.correct)];
-    if (!task || mark === undefined) {
-      incomplete.push(row);
-      continue;
-    }
-    const grade = parseGrade(mark);
-    if (Number.isNaN(grade))
-      throw new RangeError(
-        `line ${row.line}, column ${quote(names[at.correct])}: ${quote(mark)}; expected 1 or 0, true or false, or pass or fail`,
-      );
-    if (grade > 0 && grade < 1) partial += 1;
-    attempts.push({
-      task,
-      correct: grade === 1,
-      answer: valueAt(at.answer),
-      model: valueAt(at.group),
-      tokens: parseAmount(valueAt(at.tokens)),
-      cost: parseAmount(valueAt(at.cost)),
-    });
+/** Returns a function that reads a row's tokens, or its cost in dollars. */
+function createAmountReader({ table, at }: AttemptLayout, role: 'tokens' | 'cost', report: ImportReport) {
+  const quantitiesOf = (column: number) =>
+    new Map([...new Set(cellsOf(table, column))].map((cell) => [cell, parseQuantity(cell)]));
+  const digits = [at.tokens, at.cost].map((column) => ({
+    cells: [...quantitiesOf(column).values()].map((one) => one?.digits ?? ''),
+  }));
+  const mark = table.delimiter === undefined ? '.' : detectDecimalMark(digits, table.delimiter);
+  const amounts = new Map<string, number>();
+  const unreadable: string[] = [];
+  for (const [cell, quantity] of quantitiesOf(at[role])) {
+    const { digits: written = '', scale = 1, unit = '' } = quantity ?? {};
+    // Tokens are whole numbers, so a mark before three digits separates thousands.
+    const isGrouped =
+      role === 'tokens' &&
+      scale === 1 &&
+      table.delimiter !== undefined &&
+      /^[1-9]\d{0,2}[.,]\d{3}$/.test(written);
+    const number = isGrouped
+      ? Number(written.replace(/[.,]/, ''))
+      : parseNumber(written, mark === 'unknown' ? '.' : mark);
+    const amount = number * scale * (role === 'cost' ? (DOLLARS.get(unit.toLowerCase()) ?? Number.NaN) : 1);
+    if (amount >= 0) amounts.set(cell, amount);
+    else if (!isUnmarked(cell)) unreadable.push(cell);
   }
-  const report = createReport();
-  reportSkipped(report, incomplete, 'without a task or a result');
-  reportSkipped(report, laterRounds, 'of later rounds, which are not independent attempts');
-  return {
-    attempts,
-    columns: nameColumns(names, at),
-    warnings: [...report.warnings, ...describePartialCredit(partial)],
+  if (unreadable.length > 0)
+    report.warnings.push(
+      `Left out cells of ${quote(table.names[at[role]])} such as ${quote(unreadable[0])}; expected ${role === 'cost' ? 'dollars' : 'a number'}.`,
+    );
+  return ({ cells }: TextRow): number | undefined => amounts.get(cells[at[role]]);
+}
+
+/** Returns a function that gives a row's grade, or undefined if it has none. */
+function createRowGrader({ table, at }: AttemptLayout): (row: TextRow) => number | undefined {
+  if (at.key >= 0)
+    return ({ cells }) =>
+      isMissing(cells[at.key] ?? '')
+        ? undefined
+        : Number(normalizeAnswer(cells[at.answer] ?? '') === normalizeAnswer(cells[at.key]));
+  const gradeOf = createGrader(cellsOf(table, at.correct));
+  const crashes = [...table.names.keys()].filter((column) => isCrashName(table.names[column]));
+  return ({ line, cells }) => {
+    const mark = cells[at.correct] ?? '';
+    if (isUnmarked(mark)) return crashes.some((column) => cells[column]) ? 0 : undefined;
+    if (Number.isNaN(gradeOf(mark)))
+      throw new RangeError(
+        `line ${line}, column ${quote(table.names[at.correct])}: ${quote(mark)}; expected 1 or 0, true or false, or pass or fail`,
+      );
+    return gradeOf(mark);
   };
 }
 
+/** "small, temperature = 0.7". A number alone would not say what it is. */
+function nameModel({ table, at }: AttemptLayout, { cells }: TextRow): string | undefined {
+  const parts = at.group.flatMap((column, i) => {
+    const cell = cells[column] ?? '';
+    if (isMissing(cell)) return [];
+    const isPlain =
+      (isNumeric(cell) || /^(?:true|false)$/i.test(cell)) && (i > 0 || !/model/i.test(table.names[column]));
+    return isPlain ? `${table.names[column]} = ${cell}` : cell;
+  });
+  return parts.join(', ') || undefined;
+}
+
+function describeErrors({ table, at }: AttemptLayout, wrong: readonly TextRow[]): string[] {
+  const columns = [...table.names.keys()].filter((column) => isErrorName(table.names[column]));
+  const hasError = ({ cells }: TextRow): boolean =>
+    isErrorMark(cells[at.correct] ?? '') ||
+    columns.some((column) => !isUnmarked(cells[column] ?? '') && !/^(?:unset|false|0)$/i.test(cells[column]));
+  return describeCountedErrors(wrong.filter(hasError).length);
+}
+
+/** A marker such as "None" casts no vote, unless it is also a correct answer. */
+function dropNoAnswerMarkers(attempts: readonly Attempt[], report: ImportReport): void {
+  const right = new Set(attempts.flatMap(({ correct, answer }) => (correct ? [answer] : [])));
+  const marked = attempts.filter(
+    ({ answer }) => answer !== undefined && !right.has(answer) && isNoAnswerMarker(answer),
+  );
+  if (marked.length === 0) return;
+  const markers = listSome([...new Set(marked.map(({ answer }) => quote(answer ?? '')))], 3);
+  report.warnings.push(
+    `${markers} in ${countOf(marked.length, 'attempts')} was read as no answer, which casts no vote.`,
+  );
+  for (const attempt of marked) attempt.answer = undefined;
+}
+
+/** Throws a RangeError if the table has no column of tasks or of results, or a result cannot be read. */
+export function readLayout(layout: AttemptLayout): AttemptSet {
+  const { table, at, columns, doubts } = layout;
+  const refuse = (role: AttemptRole, purpose: string): never => {
+    throw new RangeError(
+      `${role}: found no column that ${purpose}; choose one of ${listSome(table.names.map(quote), 20)}`,
+    );
+  };
+  if (at.task.length === 0) refuse('task', 'names the task');
+  if (at.correct < 0 && at.key < 0)
+    refuse('correct', 'says whether an attempt was correct, and no answer and key to compare');
+  const report = createReport();
+  const gradeOf = createRowGrader(layout);
+  const isComplete = (row: TextRow): boolean => Boolean(row.cells[at.task[0]]) && gradeOf(row) !== undefined;
+  reportSkipped(
+    report,
+    table.rows.filter((row) => !isComplete(row)),
+    'without a task or a result',
+  );
+  const rows = dropReruns({ ...table, rows: table.rows.filter(isComplete) }, at, report);
+  const grades = rows.map((row) => gradeOf(row) ?? 0);
+  const [tokensOf, costOf] = (['tokens', 'cost'] as const).map((role) =>
+    createAmountReader(layout, role, report),
+  );
+  const all = rows.map((row, i): Attempt => {
+    const answer = row.cells[at.answer] ?? '';
+    return {
+      task: at.task.map((column) => row.cells[column]).join(' '),
+      correct: grades[i] === 1,
+      answer: isMissing(answer) ? undefined : at.key >= 0 ? normalizeAnswer(answer) : answer,
+      model: nameModel(layout, row),
+      tokens: tokensOf(row),
+      cost: costOf(row),
+    };
+  });
+  dropNoAnswerMarkers(all, report);
+  const attempts = dropRetries(all, report);
+  const comparison =
+    at.key >= 0
+      ? [
+          `An attempt counts as correct if ${quote(columns.answer ?? '')} equals ${quote(columns.key ?? '')}, apart from case, spacing and the form of a number.`,
+        ]
+      : [];
+  const warnings = [
+    ...comparison,
+    ...table.warnings,
+    ...report.warnings,
+    ...describeErrors(
+      layout,
+      rows.filter((_, i) => grades[i] === 0),
+    ),
+    ...describePartialCredit(grades.filter((grade) => grade > 0 && grade < 1).length),
+  ];
+  return { attempts, columns, warnings, doubts };
+}
+
+export const readAttempts = (table: CellTable, chosen?: AttemptColumns): AttemptSet =>
+  readLayout(findLayout(table, chosen));
+
 export const describePartialCredit = (count: number): string[] =>
   count > 0 ? [`Attempts with partial credit, which count as wrong: ${count}.`] : [];
+
+export const describeCountedErrors = (count: number): string[] =>
+  count > 0 ? [`Attempts that ended in an error or ran out of time, which count as wrong: ${count}.`] : [];

@@ -2,9 +2,9 @@
 import { isIndexName } from '../delimited.ts';
 import { type DecimalMark, detectDecimalMark, isMissing, parseNumber } from '../numbers.ts';
 import { quote } from '../report.ts';
-import type { CellTable } from './cells.ts';
+import type { CellTable } from '../tables/cells.ts';
 import { isLabelName, kindFromName, sizeNameScore } from './names.ts';
-import { conversionFactor, parseQuantity, type Quantity, unitInName } from './quantity.ts';
+import { conversionFactor, parseQuantity, type Quantity, unitInName } from '../tables/quantity.ts';
 import type { ColumnDetail } from './table.ts';
 
 export interface Column extends ColumnDetail {

@@ -1,8 +1,8 @@
 /** Takes sizes out of names such as "BM_Queue/threads:4" or "./pack -j 4", so that the rest names a curve. */
-import type { CellTable } from './cells.ts';
-import { checkWidth } from './cells.ts';
+import type { CellTable } from '../tables/cells.ts';
+import { checkWidth } from '../tables/cells.ts';
 import { isLabelName, sizeNameScore } from './names.ts';
-import { parseQuantity } from './quantity.ts';
+import { parseQuantity } from '../tables/quantity.ts';
 
 const MAX_NAME_LENGTH = 500;
 const NUMBER = /(?<![\d.])\d{1,15}(?:\.\d{1,15})?(?![\d])/g;

@@ -1,6 +1,6 @@
 /** What the name of a column says about its role. */
 import { columnKey } from '../delimited.ts';
-import { classifyUnit, unitInName } from './quantity.ts';
+import { classifyUnit, unitInName } from '../tables/quantity.ts';
 import type { MeasuredKind } from './table.ts';
 
 const COUNTED =

@@ -2,11 +2,11 @@
 import { columnKey, sampleLines } from '../delimited.ts';
 import { isObject } from '../../engine/contract/values.ts';
 import { countOf, quote } from '../report.ts';
-import type { CellTable } from './cells.ts';
+import type { CellTable } from '../tables/cells.ts';
 import { type Choice, chooseReading } from './choose.ts';
 import { type Column, readColumns } from './columns.ts';
 import { separateEmbeddedSizes } from './embeddedSizes.ts';
-import { objectsIn, parseJsonOrLines, tableOfObjects } from './json.ts';
+import { objectsIn, parseJsonOrLines, tableOfObjects } from '../tables/json.ts';
 import { kindFromName, sizeNameScore } from './names.ts';
 import {
   type Ambiguity,
@@ -15,7 +15,7 @@ import {
   type MeasurementTable,
   type Reading,
 } from './table.ts';
-import { readTextTable } from './textTable.ts';
+import { readTextTable } from '../tables/textTable.ts';
 import { extraP } from './tools/extraP.ts';
 import { goBenchmark } from './tools/goBenchmark.ts';
 import { googleBenchmark } from './tools/googleBenchmark.ts';

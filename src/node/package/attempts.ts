@@ -1,59 +1,87 @@
-import { statSync } from 'node:fs';
 import {
   type AnalysisOptions,
   analyzeAttempts,
   type AttemptsReport,
 } from '../../analysis/attempts/report.ts';
-import type { AttemptColumns } from '../../input/attempts/columns.ts';
-import {
-  type Attempt,
-  type AttemptSet,
-  holdsAttempts,
-  readAttempts,
-  readAttemptTable,
-} from '../../input/attempts/read.ts';
+import { isObject } from '../../engine/contract/values.ts';
+import { tabulateJson } from '../../input/attempts/jsonRows.ts';
+import { type AttemptColumns, NO_COLUMN } from '../../input/attempts/names.ts';
+import { type Attempt, type AttemptSet, holdsAttempts, readAttempts } from '../../input/attempts/read.ts';
+import { type AttemptTable, readAttemptFiles } from '../../input/attempts/table.ts';
+import { rejectValue } from '../../input/json.ts';
 import { withContext } from '../../input/report.ts';
 import { listPrice } from '../../traces/analysis/priceTable.ts';
 import { attemptsOfRuns } from '../../traces/groups/attempts.ts';
 import { checkGroupOptions, reportGroups } from '../../traces/groups/report.ts';
 import { runRow } from '../../traces/groups/runs.ts';
 import type { TraceSet } from '../../traces/model.ts';
-import { readTextFile } from './source.ts';
-import { readTraces } from './traces.ts';
+import { parseTraces, type TraceFile } from '../../traces/read.ts';
+import { readFiles } from './traces.ts';
 
-/** For traces, `task`, `correct` and `group` name attributes. */
+/** For traces, `task`, `correct`, `answer` and `group` name attributes. */
 export interface AttemptsOptions extends AnalysisOptions, AttemptColumns {}
 
-function readRuns({ traces, warnings }: TraceSet, { task, correct, group }: AttemptColumns): AttemptSet {
+function readRuns({ traces, warnings }: TraceSet, columns: AttemptColumns): AttemptSet {
+  const { task, correct, group } = columns;
   const rows = traces.map(runRow);
   const pricing = { listPrice, userPrice: () => ({}) };
-  const options = { taskKey: task, scoreKey: correct, groupBy: group };
+  const options = { taskKey: task, scoreKey: correct, groupBy: group === NO_COLUMN ? undefined : group };
   checkGroupOptions(rows, pricing, options);
-  const set = attemptsOfRuns(reportGroups(rows, pricing, options));
+  const set = attemptsOfRuns(reportGroups(rows, pricing, options), columns);
   return { ...set, warnings: [...warnings, ...set.warnings] };
 }
 
-async function readPath(path: string, columns: AttemptColumns): Promise<AttemptSet> {
-  const isFolder = statSync(path, { throwIfNoEntry: false })?.isDirectory();
-  if (isFolder || path.endsWith('.eval')) return readRuns(await readTraces(path), columns);
-  const text = readTextFile(path);
-  const table = withContext(path, () => readAttemptTable(text));
-  const mayBeLog = /^\s*[{[]/.test(text) && !holdsAttempts(table);
-  const traces = mayBeLog ? await readTraces(path).catch(() => null) : null;
-  return withContext(path, () => (traces ? readRuns(traces, columns) : readAttempts(table, columns)));
+function tryReading<T>(read: () => T): T | RangeError {
+  try {
+    return read();
+  } catch (error) {
+    if (error instanceof RangeError) return error;
+    throw error;
+  }
+}
+
+const holdsRows = (table: AttemptTable | RangeError): table is AttemptTable =>
+  !(table instanceof RangeError) && holdsAttempts(table);
+
+/** A plain table comes first. A log has rows too, but its own reader also knows the models, tokens and prices. */
+function readEvaluation(path: string, files: readonly TraceFile[], columns: AttemptColumns): AttemptSet {
+  const table = tryReading(() => readAttemptFiles(files));
+  const readTable = (): AttemptSet => {
+    if (table instanceof RangeError) throw table;
+    return withContext(path, () => readAttempts(table, columns));
+  };
+  const isTooLarge = table instanceof RangeError && table.message.includes('too many rows');
+  if (isTooLarge || (holdsRows(table) && !table.isNested)) return readTable();
+  const traces = tryReading(() => parseTraces(files));
+  if (traces instanceof RangeError) {
+    if (path.endsWith('.eval')) throw traces;
+    return readTable();
+  }
+  const runs = tryReading(() => withContext(path, () => readRuns(traces, columns)));
+  if (!(runs instanceof RangeError)) return runs;
+  if (traces.format === 'inspect' || !holdsRows(table)) throw runs;
+  return readTable();
+}
+
+function readList(list: readonly unknown[], columns: AttemptColumns): AttemptSet {
+  for (const [i, item] of list.entries())
+    if (!isObject(item)) rejectValue(`attempt ${i + 1}`, item, 'an object');
+  return list.length > 0
+    ? readAttempts(tabulateJson(list), columns)
+    : { attempts: [], columns: {}, warnings: [] };
 }
 
 /**
- * The success of voting and of the best of n attempts, recorded and forecast. `source` is a table with one row per
- * attempt, an Inspect log, a folder of traces, or a list of attempts. Rejects with a RangeError if it cannot be read.
+ * The success of voting and of the best of n attempts, recorded and forecast. `source` is a file or a folder with an
+ * evaluation's results, Inspect logs or traces, or a list of rows. Rejects with a RangeError if it cannot be read.
  */
 export async function attempts(
-  source: string | readonly Attempt[],
+  source: string | readonly Attempt[] | readonly Record<string, unknown>[],
   options: AttemptsOptions = {},
 ): Promise<AttemptsReport> {
   const set =
     typeof source === 'string'
-      ? await readPath(source, options)
-      : { attempts: [...source], columns: {}, warnings: [] };
+      ? readEvaluation(source, await readFiles(source), options)
+      : readList(source, options);
   return analyzeAttempts(set, options);
 }

@@ -1,6 +1,6 @@
 /** Reads the output of `murmuration trace --json` as measurements against the number of agents. */
 import { isObject } from '../../engine/contract/values.ts';
-import { parseJsonOrLines } from '../../input/measurements/json.ts';
+import { parseJsonOrLines } from '../../input/tables/json.ts';
 import type { MeasurementTable } from '../../input/measurements/table.ts';
 import type { TraceSummary } from '../../traces/analysis/summary.ts';
 import { hasCalls } from '../../traces/groups/runs.ts';

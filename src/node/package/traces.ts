@@ -33,11 +33,8 @@ async function readStream(path: string): Promise<Uint8Array> {
   return Buffer.concat(chunks);
 }
 
-/** Reads agent traces from files and folders; "-" is standard input. Rejects with a RangeError if none can be read. */
-export async function readTraces(
-  paths: string | readonly string[],
-  options?: ReadOptions,
-): Promise<TraceSet> {
+/** The files, and the traces and tables in the folders; "-" is standard input. */
+export async function readFiles(paths: string | readonly string[]): Promise<TraceFile[]> {
   const found = new Map<string, [string, number]>();
   let total = 0;
   for (const path of [paths].flat())
@@ -53,5 +50,13 @@ export async function readTraces(
       name: name === '-' ? 'standard input' : name,
       content: await (size > 0 ? readFile(name) : readStream(name)),
     });
-  return parseTraces(files, undefined, options);
+  return files;
+}
+
+/** Reads agent traces from files and folders; "-" is standard input. Rejects with a RangeError if none can be read. */
+export async function readTraces(
+  paths: string | readonly string[],
+  options?: ReadOptions,
+): Promise<TraceSet> {
+  return parseTraces(await readFiles(paths), undefined, options);
 }

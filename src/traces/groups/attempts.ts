@@ -1,7 +1,20 @@
 /** Reads runs that repeat tasks as attempts. */
-import { type Attempt, type AttemptSet, describePartialCredit } from '../../input/attempts/read.ts';
+import type { Doubt } from '../../input/attempts/columns.ts';
+import { type AttemptColumns, NO_COLUMN } from '../../input/attempts/names.ts';
+import {
+  type Attempt,
+  type AttemptSet,
+  describeCountedErrors,
+  describePartialCredit,
+} from '../../input/attempts/read.ts';
+import { quote } from '../../input/report.ts';
 import { type GroupReport, splitRuns } from './report.ts';
 import { attributeOf, type Run } from './runs.ts';
+import { parseScore } from './scores.ts';
+
+/** The attributes of an Inspect log under which attempts are no repeats of each other. */
+const SETTING =
+  /^inspect\.(?:model|task|solver)$|^(?:task|solver)_args\.(?!.*(?:seed|epochs|limit)$)|^generate_config\.(?:temperature|top_[pk]|max_tokens|reasoning_\w+|effort|system_message)$/;
 
 /** Each group is one model. Ungrouped runs are separated by the models that they call. */
 function nameGroups({ runs, grouping }: GroupReport): Map<Run, string> {
@@ -14,34 +27,106 @@ function nameGroups({ runs, grouping }: GroupReport): Map<Run, string> {
   return new Map(groups.flatMap(({ name, runs: own }) => own.map((run) => [run, name])));
 }
 
-/** Throws a RangeError unless the runs have tasks and scores from 0 to 1. */
-export function attemptsOfRuns(report: GroupReport): AttemptSet {
-  const { taskKey, scoreKey, scoreIsShare, by } = report.grouping;
+const isInspect = ({ row }: Run): boolean => row.format === 'inspect';
+
+/** `inspect eval-retry` copies the finished samples to a new log, under the same id of the task. */
+function dropRetriedCopies(runs: readonly Run[]): Run[] {
+  const latest = new Map<unknown, Run>();
+  for (const run of runs) {
+    const { 'inspect.task_id': id, task, epoch } = run.attributes;
+    latest.set(id === undefined ? run : `${id}\n${task}\n${epoch}`, run);
+  }
+  return [...latest.values()];
+}
+
+/** Adds to the names of the groups each setting that differs within one, and returns those settings. */
+function separateSettings(runs: readonly Run[], names: Map<Run, string>): string[] {
+  const keys = new Set(
+    runs.flatMap(({ attributes }) => Object.keys(attributes).filter((key) => SETTING.test(key))),
+  );
+  return [...keys].filter((key) => {
+    const labels = runs.map((run) => {
+      const value = run.attributes[key] ?? 'default';
+      return `${names.get(run)}, ${key.startsWith('inspect.') ? value : `${key.split('.').at(-1)} = ${value}`}`;
+    });
+    if (new Set(labels).size === new Set(runs.map((run) => names.get(run))).size) return false;
+    for (const [i, run] of runs.entries()) names.set(run, labels[i]);
+    return true;
+  });
+}
+
+/** In Inspect, each scorer extracts an answer of its own. */
+function findAnswerKey(runs: readonly Run[], scoreKey: string): string {
+  const has = (prefix: string): boolean =>
+    runs.some(({ attributes }) => Object.keys(attributes).some((key) => key.startsWith(prefix)));
+  if (has('inspect.answer.')) return `inspect.answer.${scoreKey.replace(/^score\./, '')}`;
+  return has('inspect.answer') ? 'inspect.answer' : 'answer';
+}
+
+/** `chosen` holds what the user chose beyond the report's options. Throws a RangeError unless the runs have tasks and scores from 0 to 1. */
+export function attemptsOfRuns(report: GroupReport, chosen: AttemptColumns = {}): AttemptSet {
+  const { taskKey, scoreKey, scoreKeys, scoreIsShare, by } = report.grouping;
   if (taskKey === null)
     throw new RangeError('task: the traces name no tasks; expected an attribute such as task_id');
   if (scoreKey === null || !scoreIsShare)
     throw new RangeError(
       `correct: ${scoreKey ?? 'the traces have no score'}; expected a score of 1 for success and 0 for failure`,
     );
-  const models = nameGroups(report);
-  const attempts = report.runs.flatMap((run): Attempt[] => {
+  const scoreOf = (run: Run, key = scoreKey): number | null => parseScore(attributeOf(run.attributes, key));
+  const hasCrashed = (run: Run): boolean => run.row.failed && scoreOf(run) === null;
+  // Inspect leaves a sample that ended in an error out of its metrics.
+  const finished = report.runs.filter((run) => !(isInspect(run) && hasCrashed(run)));
+  const scored = finished.filter(({ task, score }) => task !== null && score !== null);
+  const runs = dropRetriedCopies(scored);
+  const isPooled = chosen.group === NO_COLUMN;
+  const models = isPooled ? new Map<Run, string>() : nameGroups({ ...report, runs });
+  const settings = by === null && !isPooled ? separateSettings(runs, models) : [];
+  const answerKey = chosen.answer ?? findAnswerKey(runs, scoreKey);
+  const hasSeveralTasks =
+    taskKey === 'task' && new Set(runs.map(({ attributes }) => attributes['inspect.task'])).size > 1;
+  const attempts = runs.map((run): Attempt => {
     const { task, score, attributes, tokens, dollars } = run;
-    if (task === null || score === null) return [];
-    const answer = attributeOf(attributes, 'inspect.answer') ?? attributeOf(attributes, 'answer');
-    const model = models.get(run);
-    return [
-      { task, correct: score === 1, answer, model, tokens: tokens ?? undefined, cost: dollars ?? undefined },
-    ];
+    // The samples of a data set without a name are numbered from 1 in every task.
+    const isAmbiguous = hasSeveralTasks && isInspect(run) && !attributes['inspect.dataset'];
+    return {
+      task: isAmbiguous ? `${attributes['inspect.task']} ${task}` : (task ?? ''),
+      correct: score === 1,
+      answer: attributeOf(attributes, answerKey),
+      model: models.get(run),
+      tokens: chosen.tokens === NO_COLUMN ? undefined : (tokens ?? undefined),
+      cost: chosen.cost === NO_COLUMN ? undefined : (dollars ?? undefined),
+    };
   });
-  const skipped = report.runs.length - attempts.length;
+  const counts = {
+    'Attempts that ended in an error, which are left out as in Inspect’s own metrics':
+      report.runs.length - finished.length,
+    'Runs without a task or a score, which are left out': finished.length - scored.length,
+    'Samples that a retry of the evaluation holds again, which count once': scored.length - runs.length,
+  };
+  const rivals = scoreKeys.filter((key) =>
+    runs.some((run) => [0, 1].includes(scoreOf(run, key) ?? -1) && scoreOf(run, key) !== run.score),
+  );
+  const doubts: Doubt[] = [];
+  if (settings.length > 0)
+    doubts.push({
+      role: 'group',
+      reason: `Attempts that differ in ${settings.map(quote).join(' or ')} were kept apart.`,
+      alternatives: ['model'],
+    });
+  if (rivals.length > 0 && chosen.correct === undefined)
+    doubts.push({
+      role: 'correct',
+      reason: `${quote(scoreKey)} was read as the mark, but other scores mark the attempts differently.`,
+      alternatives: rivals,
+    });
   return {
     attempts,
-    columns: { task: taskKey, correct: scoreKey, group: by ?? 'model' },
+    columns: { task: taskKey, correct: scoreKey, group: by ?? chosen.group ?? ['model', ...settings].join() },
+    doubts,
     warnings: [
-      ...(skipped > 0 ? [`Runs without a task or a score, which are left out: ${skipped}.`] : []),
-      ...describePartialCredit(
-        report.runs.filter(({ score }) => score !== null && score > 0 && score < 1).length,
-      ),
+      ...Object.entries(counts).flatMap(([what, count]) => (count > 0 ? `${what}: ${count}.` : [])),
+      ...describeCountedErrors(runs.filter(hasCrashed).length),
+      ...describePartialCredit(runs.filter(({ score }) => score !== null && score > 0 && score < 1).length),
     ],
   };
 }

@@ -1,12 +1,9 @@
-import {
-  cleanCell,
-  columnKey,
-  countFilled,
-  detectDelimiter,
-  readRows,
-  sampleLines,
-  type TextRow,
-} from '../../input/delimited.ts';
+import { cleanCell, columnKey } from '../../input/delimited.ts';
+import type { CellTable } from '../../input/tables/cells.ts';
+import { parseQuantity } from '../../input/tables/quantity.ts';
+import { parseNumber } from '../../input/numbers.ts';
+import { readTextTable } from '../../input/tables/textTable.ts';
+import { withContext } from '../../input/report.ts';
 import { asLabel } from '../values.ts';
 
 /** The attribute under which the score of a table is kept. */
@@ -15,7 +12,6 @@ export const TABLE_SCORE = 'score';
 /** Attributes to add to traces, by trace id or file name in lower case. */
 export type ScoreTable = ReadonlyMap<string, Record<string, string>>;
 
-const MAX_TITLE_ROWS = 5;
 const ID_COLUMNS = ['traceid', 'trace', 'id', 'runid', 'run', 'file'];
 const SCORE_COLUMNS = ['score', 'reward', 'success', 'passed', 'resolved', 'correct', 'outcome'];
 
@@ -24,8 +20,10 @@ export function parseScore(text: string | undefined): number | null {
   if (!text) return null;
   if (/^(?:true|yes|pass(?:ed)?|success|correct)$/i.test(text)) return 1;
   if (/^(?:false|no|fail(?:ed|ure)?|incorrect)$/i.test(text)) return 0;
-  const number = text.endsWith('%') ? Number(text.slice(0, -1)) / 100 : Number(text.replace(',', '.'));
-  return Number.isFinite(number) ? number : null;
+  const { digits = '', scale = 1, unit = '' } = parseQuantity(text) ?? {};
+  // A score has no thousands, so its only mark is the decimal one.
+  const number = (scale * parseNumber(digits.replace(',', '.'))) / (unit === '%' ? 100 : 1);
+  return Number.isFinite(number) && (unit === '' || unit === '%') ? number : null;
 }
 
 function findColumn(header: readonly string[], names: readonly string[], otherwise: number): number {
@@ -48,39 +46,31 @@ export function lookUpScore(
   return [id, ...files].map((key) => scores.get(key.toLowerCase())).find(Boolean);
 }
 
-/** The rows below any title. A title fills one cell, or stands above a header that names the ids' column. */
-function readTable(text: string): TextRow[] {
-  const lines = sampleLines(text);
-  const delimited = lines.findIndex((line) => /[\t;,|]/.test(line));
-  const rows = readRows(text, detectDelimiter(lines.slice(Math.max(0, delimited))));
-  const header = rows
-    .slice(0, MAX_TITLE_ROWS + 1)
-    .findIndex(
-      (row) => countFilled(row) > 1 && row.cells.some((name) => ID_COLUMNS.includes(columnKey(name))),
-    );
-  return rows.slice(Math.max(0, header >= 0 ? header : rows.findIndex((row) => countFilled(row) > 1)));
-}
+const readTable = (text: string): CellTable =>
+  readTextTable(text, {
+    isIdName: (name) => ID_COLUMNS.includes(columnKey(name)),
+    isData: ([, second]) => second === '' || parseScore(second) !== null,
+  });
 
 /** Whether a table says that it holds scores, by its file's name or a column's. */
 export function declaresScores(fileName: string, text: string): boolean {
   if (/score/i.test(fileName)) return true;
-  const header = readTable(text).at(0)?.cells ?? [];
-  return header.some((name) => SCORE_COLUMNS.includes(columnKey(name)));
+  try {
+    return readTable(text).names.some((name) => SCORE_COLUMNS.includes(columnKey(name)));
+  } catch (error) {
+    if (error instanceof RangeError) return false;
+    throw error;
+  }
 }
 
 /** Reads a CSV of trace id and score. The header is optional; with one, further columns become attributes. */
 export function parseScoreTable(text: string): ScoreTable {
-  const rows = readTable(text);
-  if (rows.length === 0 || rows[0].cells.length < 2)
-    throw new RangeError('scores: too few columns; expected a trace id and a score on each line');
-  const [first, second] = rows[0].cells;
-  // "passed" and "success" are both scores and names of columns.
-  const hasHeader = ID_COLUMNS.includes(columnKey(first)) || (second !== '' && parseScore(second) === null);
-  const header = hasHeader ? rows[0].cells : [];
+  const { names, rows, hasHeader } = withContext('scores', () => readTable(text));
+  const header = hasHeader ? names : [];
   const idColumn = findColumn(header, ID_COLUMNS, 0);
   const scoreColumn = findColumn(header, SCORE_COLUMNS, idColumn === 1 ? 0 : 1);
   const table = new Map<string, Record<string, string>>();
-  for (const { line, cells } of rows.slice(Number(hasHeader))) {
+  for (const { line, cells } of rows) {
     const id = cleanCell(cells[idColumn] ?? '').toLowerCase();
     const score = cells[scoreColumn] ?? '';
     if (score !== '' && parseScore(score) === null)

@@ -1,30 +1,56 @@
-import { unzipSync } from 'fflate';
-import { checkSize } from '../limits.ts';
+import { type AsyncFlateStreamHandler, Unzip, UnzipInflate } from 'fflate';
+import { decompress, joinChunks } from '../../input/decode.ts';
+import { checkSize, MAX_TRACE_BYTES } from '../limits.ts';
 
-const STORED = 0;
-const DEFLATE = 8;
+/** The reader recurses for each file in a step, and must not inflate much at once. */
+const STEP_BYTES = 16_384;
 
 export const isZip = (bytes: Uint8Array): boolean =>
   bytes[0] === 0x50 && bytes[1] === 0x4b && bytes[2] === 0x03;
 
+/** Inspect's default compression. */
+class UnzipZstandard {
+  static compression = 93;
+  ondata!: AsyncFlateStreamHandler;
+  private readonly chunks: Uint8Array[] = [];
+
+  push(chunk: Uint8Array, isLast: boolean): void {
+    this.chunks.push(chunk);
+    if (isLast) this.ondata(null, decompress(joinChunks(this.chunks), 'Zstandard', MAX_TRACE_BYTES), true);
+  }
+}
+
+/** The header and the samples, by name. A sample that was written again replaces the earlier one. */
+function readEntries(bytes: Uint8Array): Map<string, string> {
+  const entries = new Map<string, string>();
+  const decoder = new TextDecoder();
+  let size = 0;
+  const archive = new Unzip((file) => {
+    if (!/^(?:header|_journal\/start|samples\/.+)\.json$/.test(file.name)) return;
+    if (![0, UnzipInflate.compression, UnzipZstandard.compression].includes(file.compression))
+      throw new RangeError('this compression is not supported; run "inspect log convert --to json" first');
+    const chunks: Uint8Array[] = [];
+    file.ondata = (error, chunk, isLast) => {
+      if (error) throw error;
+      size += chunk.length;
+      checkSize(size);
+      chunks.push(chunk);
+      if (isLast) entries.set(file.name, decoder.decode(joinChunks(chunks.splice(0))));
+    };
+    file.start();
+  });
+  archive.register(UnzipInflate);
+  archive.register(UnzipZstandard);
+  for (let at = 0; at < bytes.length; at += STEP_BYTES)
+    archive.push(bytes.subarray(at, at + STEP_BYTES), at + STEP_BYTES >= bytes.length);
+  return entries;
+}
+
 /** Converts one of Inspect's `.eval` archives, which has a file per sample, to the text of a JSON log. */
 export function readEvalArchive(bytes: Uint8Array): string {
-  let size = 0;
-  const entries = unzipSync(bytes, {
-    filter({ name, originalSize, compression }) {
-      if (!/^(?:header|_journal\/start|samples\/.+)\.json$/.test(name)) return false;
-      if (compression !== STORED && compression !== DEFLATE)
-        throw new RangeError('this compression is not supported; run "inspect log convert --to json" first');
-      size += originalSize;
-      checkSize(size);
-      return true;
-    },
-  });
-  const decoder = new TextDecoder();
-  const header = entries['header.json'] ?? entries['_journal/start.json'];
+  const entries = readEntries(bytes);
+  const header = entries.get('header.json') ?? entries.get('_journal/start.json');
   if (!header) throw new RangeError('the zip archive is not an Inspect log; unpack it and open the folder');
-  const samples = Object.entries(entries).flatMap(([name, content]) =>
-    name.startsWith('samples/') ? decoder.decode(content) : [],
-  );
-  return `${decoder.decode(header).trimEnd().slice(0, -1)},"samples":[${samples.join()}]}`;
+  const samples = [...entries].flatMap(([name, text]) => (name.startsWith('samples/') ? text : []));
+  return `${header.trimEnd().slice(0, -1)},"samples":[${samples.join()}]}`;
 }

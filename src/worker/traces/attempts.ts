@@ -1,40 +1,78 @@
 /** Reads and analyzes an evaluation's attempts off the main thread. */
-import { analyzeAttempts, type AttemptsReport } from '../../analysis/attempts/report.ts';
-import { type AttemptColumns, chooseColumns, nameColumns } from '../../input/attempts/columns.ts';
-import { type AttemptSet, holdsAttempts, readAttempts, readAttemptTable } from '../../input/attempts/read.ts';
-import { decodeText } from '../../input/decode.ts';
-import type { CellTable } from '../../input/measurements/cells.ts';
+import {
+  type AnalysisOptions,
+  analyzeAttempts,
+  type AttemptsReport,
+} from '../../analysis/attempts/report.ts';
+import type { Doubt } from '../../input/attempts/columns.ts';
+import type { AttemptColumns } from '../../input/attempts/names.ts';
+import { type AttemptSet, findLayout, holdsAttempts, readLayout } from '../../input/attempts/read.ts';
+import { type AttemptTable, readAttemptFiles, type TableFile } from '../../input/attempts/table.ts';
+import { type TablePreview, previewTable } from '../../input/tables/cells.ts';
 import { checkSize } from '../../traces/limits.ts';
+import { readRecords } from '../../traces/read.ts';
+import { compareNames } from '../../traces/values.ts';
 
 /** It has either a report or an error. The columns are known even after most errors, so that the user can correct them. */
 export interface AttemptsResult {
-  columnNames: string[];
+  preview?: TablePreview;
   /** The column of each role that has one. */
   found?: AttemptColumns;
+  /** The report's warnings leave these out, since they name options of the command line. */
+  doubts?: Doubt[];
   report?: AttemptsReport;
   error?: string;
 }
 
-async function readTable(file: File): Promise<CellTable> {
-  checkSize(file.size);
-  return readAttemptTable(decodeText(new Uint8Array(await file.arrayBuffer())));
+async function readContents(files: readonly File[]): Promise<TableFile[]> {
+  checkSize(
+    files.reduce((sum, { size }) => sum + size, 0),
+    files.length,
+  );
+  const contents: TableFile[] = [];
+  for (const file of files.toSorted((a, b) => compareNames(a.name, b.name)))
+    contents.push({ name: file.name, content: new Uint8Array(await file.arrayBuffer()) });
+  return contents;
 }
 
-export const isAttemptsFile = (file: File): Promise<boolean> =>
-  readTable(file).then(holdsAttempts, () => false);
-
-export async function reportAttempts(
-  source: File | AttemptSet,
-  columns: AttemptColumns,
-): Promise<AttemptsResult> {
-  if (!(source instanceof File)) return { columnNames: [], report: analyzeAttempts(source) };
-  const table = await readTable(source);
-  const columnNames = table.names.filter(Boolean);
-  const found = nameColumns(table.names, chooseColumns(table, columns));
+function succeeds(read: () => unknown): boolean {
   try {
-    return { columnNames, found, report: analyzeAttempts(readAttempts(table, columns)) };
+    return read() !== false;
+  } catch {
+    return false;
+  }
+}
+
+/** A log of agents may mark its runs too, and opens in Traces. */
+export async function holdsEvaluation(files: readonly File[]): Promise<boolean> {
+  const contents = await readContents(files).catch(() => []);
+  return succeeds(() => holdsAttempts(readAttemptFiles(contents))) && !succeeds(() => readRecords(contents));
+}
+
+function analyze({ doubts, ...set }: AttemptSet, options: AnalysisOptions): AttemptsResult {
+  return { doubts, report: analyzeAttempts(set, options) };
+}
+
+function analyzeTable(
+  table: AttemptTable,
+  columns: AttemptColumns,
+  options: AnalysisOptions,
+): AttemptsResult {
+  const layout = findLayout(table, columns);
+  const known = { preview: previewTable(layout.table), found: layout.columns };
+  try {
+    return { ...known, ...analyze(readLayout(layout), options) };
   } catch (error) {
     if (!(error instanceof RangeError)) throw error;
-    return { columnNames, found, error: error.message };
+    return { ...known, error: error.message };
   }
+}
+
+export async function reportAttempts(
+  source: readonly File[] | AttemptSet,
+  columns: AttemptColumns,
+  options: AnalysisOptions,
+): Promise<AttemptsResult> {
+  if ('attempts' in source) return analyze(source, options);
+  return analyzeTable(readAttemptFiles(await readContents(source)), columns, options);
 }

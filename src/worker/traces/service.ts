@@ -1,5 +1,6 @@
+import type { AnalysisOptions } from '../../analysis/attempts/report.ts';
 import type { Recording } from '../../engine/contract/recording.ts';
-import type { AttemptColumns } from '../../input/attempts/columns.ts';
+import type { AttemptColumns } from '../../input/attempts/names.ts';
 import type { AttemptSet } from '../../input/attempts/read.ts';
 import { type ExampleId, exampleFile } from '../../traces/examples.ts';
 import { type RunRow, runRow } from '../../traces/groups/runs.ts';
@@ -20,7 +21,7 @@ import { type LearnedWorkflow, learnFromPilot, readPilot } from '../../traces/wo
 import type { WorkRule } from '../../traces/workflow/nodes.ts';
 import { hasWorkflow } from '../../traces/workflow/runs.ts';
 import { createWorkload, type Workload } from '../../traces/workload.ts';
-import { type AttemptsResult, isAttemptsFile, reportAttempts } from './attempts.ts';
+import { type AttemptsResult, holdsEvaluation, reportAttempts } from './attempts.ts';
 
 const MIN_UPDATE_MS = 300;
 const PROGRESS_STEP = 0.05;
@@ -130,12 +131,16 @@ export class TraceService {
     return new Map(Array.from(this.traces, ([id, trace]) => [id, splitDuration(trace)]));
   }
 
-  isAttemptsFile(file: File): Promise<boolean> {
-    return isAttemptsFile(file);
+  holdsEvaluation(files: readonly File[]): Promise<boolean> {
+    return holdsEvaluation(files);
   }
 
-  reportAttempts(source: File | AttemptSet, columns: AttemptColumns): Promise<AttemptsResult> {
-    return reportAttempts(source, columns);
+  reportAttempts(
+    source: readonly File[] | AttemptSet,
+    columns: AttemptColumns,
+    options: AnalysisOptions,
+  ): Promise<AttemptsResult> {
+    return reportAttempts(source, columns, options);
   }
 
   workload(id: string): Workload {

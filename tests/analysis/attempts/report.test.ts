@@ -1,6 +1,13 @@
 import { mean, range, rollup } from 'd3';
 import { expect, it } from 'vitest';
-import { describeGains, describeNewTasks, tabulateGains } from '../../../src/analysis/attempts/describe.ts';
+import { chancesOfPicking } from '../../../src/analysis/attempts/checker.ts';
+import {
+  describeAskedSize,
+  describeChecker,
+  describeGains,
+  describeNewTasks,
+  tabulateGains,
+} from '../../../src/analysis/attempts/describe.ts';
 import { describeEqualCost } from '../../../src/analysis/attempts/equalCost.ts';
 import { type AnalysisOptions, analyzeAttempts } from '../../../src/analysis/attempts/report.ts';
 import type { Attempt } from '../../../src/input/attempts/read.ts';
@@ -94,13 +101,46 @@ it('states the cost of each result, and the range on new tasks', () => {
 });
 
 it.each([
-  [{ value: 52, low: 48 }, 'Going beyond 1 gains little'],
-  [{ value: 52, low: 51.5 }, 'More keep helping'],
-  [{ value: 60, low: 40 }, 'More keep helping'],
-])('from a recorded 50%% and a forecast of %o, says "%s"', (figures, advice) => {
-  const report = analyze(spell('RRR', 'aaa'), { forecast: 5 });
-  Object.assign(report.forecast.at(-1)?.vote ?? {}, figures);
+  [{ value: 62, low: 58 }, 'Going beyond 1 gains little'],
+  [{ value: 62, low: 61.5 }, 'More keep helping'],
+  [{ value: 70, low: 50 }, 'More keep helping'],
+])('compares a forecast of %o with the forecast of 60%%, not the recorded 50%%: "%s"', (figures, advice) => {
+  const report = analyze(spell(...range(30).map((task) => (task % 2 ? 'RRR' : 'aaa'))), { forecast: 5 });
+  for (const { n, vote } of report.forecast) Object.assign(vote ?? {}, n < 5 ? { value: 60 } : figures);
   expect(describeGains(report)).toContain(`A vote of 3 solves 50.0%. ${advice}: a vote of 5 is forecast`);
+  expect(describeGains(report)).toContain('against a forecast of 60.0%');
+});
+
+it('gives no advice on few tasks', () => {
+  const report = analyze(spell('RRa'), { catches: 0.9 });
+  expect(describeGains(report)).toContain('needs at least 30 tasks');
+  expect(describeGains(report) + describeChecker(report) + describeNewTasks(report)).not.toMatch(
+    /gains little|keep helping|new ones/,
+  );
+});
+
+it('reports any size, and leaves the others as they were', () => {
+  const [usual, asked] = [{}, { at: 15 }].map((options) => analyze(sampleAttempts({}), options));
+  expect(asked.forecast.filter(({ n }) => n !== 15)).toEqual(usual.forecast);
+  expect(describeAskedSize(asked)).toMatch(/^With 15 attempts, a vote is forecast to solve/);
+});
+
+it('forecasts a checker between a single attempt and pass@n', () => {
+  const forecastWith = (options: AnalysisOptions) =>
+    analyze(sampleAttempts({}), { forecast: 8, ...options }).forecast;
+  for (const { checked, pass } of forecastWith({ catches: 1 }))
+    expect(checked?.value).toBeCloseTo(pass.value, 6);
+  const blind = forecastWith({ catches: 0.3, alarms: 0.3 });
+  for (const { checked } of blind) expect(checked?.value).toBeCloseTo(blind[0].pass.value, 6);
+  // Right first: accepted, 0.9. Wrong first: rejected with 0.8, and then the last is handed in.
+  expect(chancesOfPicking({ catches: 0.8, alarms: 0.1 }, 2)[1]).toBeCloseTo((0.9 + 0.8) / 2);
+  expect(describeChecker(analyze(sampleAttempts({}), { catches: 0.5 }))).toMatch(
+    /rejects 50% .* Going beyond \d gains little/,
+  );
+});
+
+it('divides missing answers by the failed attempts', () => {
+  expect(analyze(spell('RRRRa-', 'RRRRaa')).parameters.noAnswer).toBe(1 / 4);
 });
 
 it('compares models on the same budget, if they have costs and the same tasks', () => {
@@ -116,6 +156,10 @@ it('compares models on the same budget, if they have costs and the same tasks', 
     /"small" does best: "small" is forecast to solve/,
   );
   expect(verdictWith(() => ({ cost: 0.01 }))).toContain('too close to call');
+  // A lead of one task in 40 is inside the margins.
+  expect(
+    verdictWith(({ task, correct }) => ({ cost: 0.01, correct: correct !== (task === 'q0') })),
+  ).toContain('too close to call');
   expect(verdictWith(() => ({ cost: undefined }))).toBe('');
   expect(verdictWith(({ task }) => ({ task: `other ${task}` }))).toBe('');
 });

@@ -1,5 +1,6 @@
 import { analyzeAttempts } from '../../../src/analysis/attempts/report.ts';
-import { readAttempts, readAttemptTable } from '../../../src/input/attempts/read.ts';
+import { readAttempts } from '../../../src/input/attempts/read.ts';
+import { readAttemptTable } from '../../../src/input/attempts/table.ts';
 import { formatCsv } from '../../../src/input/csv.ts';
 import { sampleAttempts } from '../../helpers/attempts.ts';
 import { cpuTime, type Result } from '../measure.ts';

@@ -11,7 +11,7 @@ export interface HelpLocation {
 export interface AttemptsRequest {
   name: string;
   /** Absent: the dialog asks for a file. */
-  source?: File | AttemptSet;
+  source?: readonly File[] | AttemptSet;
 }
 
 /** The dialog that is open over every section. */
@@ -33,6 +33,9 @@ let openings = 0;
 /** A file that is dropped on the open dialog starts it afresh. */
 export const openAttempts = (request: AttemptsRequest): void =>
   dialogStore.setState({ dialog: { name: 'attempts', request, opening: ++openings } });
+
+export const openEvaluation = (files: readonly File[]): void =>
+  openAttempts({ name: files.length > 1 ? `${files.length} files` : files[0].name, source: files });
 
 export const askForEvaluation = (): void => openAttempts({ name: 'your own evaluation' });
 

@@ -39,6 +39,14 @@ export function GainChart({ report }: { report: ModelReport }): ReactNode {
       ];
     },
   );
+  if (report.checker)
+    series.push({
+      label: 'Your checker, forecast',
+      colour: KINDS.length,
+      dashed: true,
+      x: forecast.map(({ n }) => n),
+      y: forecast.map(({ checked }) => checked?.value ?? Number.NaN),
+    });
   return (
     <div className="report-figure">
       <Chart
@@ -64,10 +72,10 @@ export function CostChart({ models }: { models: readonly ModelReport[] }): React
         subtitle="forecast, from 1 attempt upwards"
         x={{ label: 'Cost per task', unit: '$', log: true }}
         y={{ ...SUCCESS_AXIS, domain: [0, 100] }}
-        series={priced.map(({ model, cost, forecast }, index) => ({
+        series={priced.map(({ model, cost, forecast, checker }, index) => ({
           label: model,
-          // The first colours stand for the vote and pass@n in the chart beside this one.
-          colour: KINDS.length + index,
+          // The first colours stand for the curves in the chart beside this one.
+          colour: KINDS.length + Number(checker !== undefined) + index,
           mark: 'line+points',
           x: forecast.map(({ n }) => n * (cost ?? 0)),
           y: forecast.map((point) => point[kind]?.value ?? Number.NaN),

@@ -1,82 +1,74 @@
 import { type ReactNode, useState } from 'react';
+import { describeGains, describeNewTasks } from '../../../analysis/attempts/describe.ts';
 import { describeEqualCost } from '../../../analysis/attempts/equalCost.ts';
-import {
-  ATTEMPT_ROLES,
-  type AttemptColumns,
-  type AttemptRole,
-  NO_COLUMN,
-} from '../../../input/attempts/columns.ts';
+import type { AnalysisOptions } from '../../../analysis/attempts/report.ts';
+import type { AttemptColumns } from '../../../input/attempts/names.ts';
 import { Picker } from '../../common/controls/Picker.tsx';
 import type { AttemptsRequest } from '../../common/store/dialogs.ts';
 import { useAsync } from '../../common/useAsync.ts';
 import { callTraceWorker } from '../store/connection.ts';
 import { CostChart } from './AttemptCharts.tsx';
+import { ColumnChooser, describeDoubt } from './ColumnChooser.tsx';
 import { EvaluationPrompt } from './EvaluationPrompt.tsx';
 import { ModelResults } from './ModelResults.tsx';
+import { QuestionFields } from './QuestionFields.tsx';
 import './attempts.css';
-
-const ROLE_LABELS: Record<AttemptRole, string> = {
-  task: 'Task',
-  correct: 'Correct',
-  answer: 'Answer',
-  group: 'Model column',
-  tokens: 'Tokens',
-  cost: 'Cost ($)',
-};
 
 function Results({ source }: Pick<Required<AttemptsRequest>, 'source'>): ReactNode {
   const [columns, setColumns] = useState<AttemptColumns>({});
-  const [needsColumns, setNeedsColumns] = useState(false);
+  const [options, setOptions] = useState<AnalysisOptions>({});
   const [chosen, setChosen] = useState('');
-  const { value, error, isCurrent } = useAsync(JSON.stringify(columns), () =>
-    callTraceWorker((remote) => remote.reportAttempts(source, columns)),
+  const { value, error, isCurrent } = useAsync(JSON.stringify([columns, options]), () =>
+    callTraceWorker((remote) => remote.reportAttempts(source, columns, options)),
   );
-  const { columnNames = [], found, report } = value ?? {};
+  const { doubts = [], report } = value ?? {};
   const problem = error ?? value?.error;
   const models = report?.models ?? [];
   const shown = models.find(({ model }) => model === chosen) ?? models.at(0);
   const verdict = report && describeEqualCost(report);
-  const asOptions = (names: readonly string[]) => names.map((name) => ({ value: name, label: name }));
-  // Once columns were missing, the chooser stays on top, where the optional ones can be chosen too.
-  if (value?.error && !needsColumns && Object.keys(columns).length === 0) setNeedsColumns(true);
-  const chooser = columnNames.length > 0 && (
-    <fieldset className="report-row attempts-columns">
-      <legend>Columns</legend>
-      {ATTEMPT_ROLES.map((role) => (
-        <Picker
-          key={role}
-          label={ROLE_LABELS[role]}
-          value={columns[role] ?? found?.[role] ?? NO_COLUMN}
-          options={[{ value: NO_COLUMN, label: 'None' }, ...asOptions(columnNames)]}
-          onChange={(name) => setColumns({ ...found, ...columns, [role]: name })}
-        />
-      ))}
-    </fieldset>
-  );
+  const notes = [
+    ...doubts.map((doubt) => (value?.preview ? describeDoubt(doubt) : doubt.reason)),
+    ...(report?.warnings ?? []),
+  ];
   return (
     <div className="report-stack attempts" aria-busy={!isCurrent}>
-      {needsColumns && chooser}
       {verdict && <output className="report-answer">{verdict}</output>}
-      <div className="report-row">
-        {models.length > 1 && shown && (
-          <Picker
-            inline
-            label="Model"
-            value={shown.model}
-            options={asOptions(models.map(({ model }) => model))}
-            onChange={setChosen}
-          />
-        )}
-        {!isCurrent && <output className="muted">Computing…</output>}
-      </div>
+      {models.length > 1 && shown && (
+        <Picker
+          inline
+          label="Model"
+          value={shown.model}
+          options={models.map(({ model }) => ({ value: model, label: model }))}
+          onChange={setChosen}
+        />
+      )}
+      {!value && !problem && <output className="muted">Computing…</output>}
       {problem && <p role="alert">{problem}</p>}
-      {shown && <ModelResults report={shown} beside={<CostChart models={models} />} />}
-      {report?.warnings.map((warning) => (
-        <p key={warning} className="report-note">
-          {warning}
+      {shown && (
+        <output className="report-answer">
+          {describeGains(shown)} {describeNewTasks(shown)}
+        </output>
+      )}
+      {[...new Set(notes)].map((note) => (
+        <p key={note} className="report-note">
+          {note}
         </p>
       ))}
-      {!needsColumns && chooser}
+      {value && (
+        <ColumnChooser
+          result={value}
+          chosen={columns}
+          showsRows={!report || Object.keys(columns).length > 0}
+          onChange={setColumns}
+        />
+      )}
+      {shown && (
+        <ModelResults
+          report={shown}
+          beside={<CostChart models={models} />}
+          questions={<QuestionFields options={options} onChange={setOptions} />}
+        />
+      )}
     </div>
   );
 }

@@ -1,5 +1,5 @@
 import { type ReactNode, useRef } from 'react';
-import { openAttempts, openHelp } from '../../common/store/dialogs.ts';
+import { openEvaluation, openHelp } from '../../common/store/dialogs.ts';
 
 const SAMPLE = `task,model,answer,correct,cost
 q1,small,42,true,0.004
@@ -12,9 +12,9 @@ export function EvaluationPrompt(): ReactNode {
   return (
     <div className="report-stack attempts-prompt">
       <p>
-        Run each of your tasks about five times, and save a CSV or JSON Lines table with one row per attempt.
-        It needs the task and whether the attempt was correct; a vote also needs the answer. The file stays on
-        your computer.
+        Run each of your tasks about five times, and open the results as your tool wrote them: CSV or JSON, in
+        one file or one per run. They need the task, and a mark or the right answer; a vote also needs the
+        answer. The files stay on your computer.
       </p>
       <pre>{SAMPLE}</pre>
       <div className="report-row">
@@ -29,9 +29,9 @@ export function EvaluationPrompt(): ReactNode {
         ref={input}
         type="file"
         hidden
+        multiple
         onChange={({ target }) => {
-          const source = target.files?.[0];
-          if (source) openAttempts({ name: source.name, source });
+          if (target.files?.length) openEvaluation([...target.files]);
         }}
       />
       <p className="report-note">Drop Inspect logs and traces on the page instead.</p>

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import {
-  describeGains,
-  describeNewTasks,
+  describeAskedSize,
+  describeChecker,
   FORECAST_LIMITS,
   listFigures,
   SUSPECT_KEYS_TITLE,
@@ -42,15 +42,19 @@ function openFittedModel(report: ModelReport): void {
   navigate(fittedModelLink(report));
 }
 
-/** `beside` is a second chart. */
-export function ModelResults({ report, beside }: { report: ModelReport; beside: ReactNode }): ReactNode {
+interface ModelResultsProps {
+  report: ModelReport;
+  /** A second chart. */
+  beside: ReactNode;
+  /** The fields in which the user asks about a size and a checker. */
+  questions: ReactNode;
+}
+
+export function ModelResults({ report, beside, questions }: ModelResultsProps): ReactNode {
   const [headers, ...rows] = tabulateGains(report);
   const hasForecast = rows.length > 0;
   return (
     <>
-      <output className="report-answer">
-        {describeGains(report)} {describeNewTasks(report)}
-      </output>
       <div className="report-row">
         <dl className="report-row attempts-figures">
           {listFigures(report).map(([label, value]) => (
@@ -71,6 +75,8 @@ export function ModelResults({ report, beside }: { report: ModelReport; beside: 
       ))}
       {hasForecast && (
         <>
+          {questions}
+          <output>{`${describeAskedSize(report)} ${describeChecker(report)}`.trim()}</output>
           <div className="report-columns">
             <GainChart report={report} />
             {beside}

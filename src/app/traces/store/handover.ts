@@ -1,12 +1,13 @@
-import { findCandidates } from '../../../input/attempts/columns.ts';
+import { type AttemptRole, findCandidates } from '../../../input/attempts/names.ts';
 import { looksLikeTrace } from '../../../traces/formats.ts';
-import { openAttempts } from '../../common/store/dialogs.ts';
+import { openEvaluation } from '../../common/store/dialogs.ts';
 import { navigate } from '../../common/store/route.ts';
 
 const HEAD_BYTES = 262_144;
 const MAX_SNIFFED_FILES = 10;
 /** Enough for a header, or for the keys of a first record with a long prompt. */
 const HEADER_CHARACTERS = 50_000;
+const MAX_NAME_LENGTH = 60;
 const MAX_UNNAMED_BYTES = 2_000_000;
 
 /** The start of a file, unpacked. Zero bytes are dropped, which is enough to find ASCII keys in UTF-16. */
@@ -23,27 +24,40 @@ async function readHead(file: File): Promise<string> {
   return head.replaceAll('\0', '');
 }
 
-/** Opens a table with one row per attempt at a task in a dialog. Returns whether the files were one. */
+const readHeads = (files: readonly File[]): Promise<string[]> =>
+  Promise.all(files.slice(0, MAX_SNIFFED_FILES).map((file) => readHead(file).catch(() => '')));
+
+/** Rules out most large files by their words, so that they are not read twice. */
+function namesAttempts(head: string): boolean {
+  const words = [...new Set(head.slice(0, HEADER_CHARACTERS).split(/[",;|\t\n]/))].filter(
+    ({ length }) => length < MAX_NAME_LENGTH,
+  );
+  const has = (role: AttemptRole): boolean => findCandidates(words, role).length > 0;
+  return has('task') && (has('correct') || has('key'));
+}
+
+/** Opens an evaluation's results, in one file or one per run, in a dialog. Returns whether the files were such. */
 export async function offerToAttempts(files: readonly File[]): Promise<boolean> {
-  if (files.length !== 1 || !/\.(?:[ct]sv|jsonl?|ndjson)(?:\.gz)?$/i.test(files[0].name)) return false;
-  const [file] = files;
-  const head = await readHead(file).catch(() => '');
-  // Most large files are ruled out by their words, without being read twice.
-  const words = [...new Set(head.slice(0, HEADER_CHARACTERS).split(/[",;|\t\n]/))];
-  const isNamed = (['task', 'correct'] as const).every((role) => findCandidates(words, role).length > 0);
-  if ((!isNamed && file.size > MAX_UNNAMED_BYTES) || looksLikeTrace(head)) return false;
+  if (
+    files.length === 0 ||
+    !files.some(({ name }) => /\.(?:[ct]sv|jsonl?|ndjson)(?:\.gz|\.zst)?$/i.test(name))
+  )
+    return false;
+  const heads = await readHeads(files);
+  if (heads.some((head) => looksLikeTrace(head, { isSure: true }))) return false;
+  const isOpaque = files.some(({ name }) => name.endsWith('.zst'));
+  const size = files.reduce((sum, file) => sum + file.size, 0);
+  if (size > MAX_UNNAMED_BYTES && !isOpaque && !heads.some(namesAttempts)) return false;
   const { callTraceWorker } = await import('./connection.ts');
-  if (!(await callTraceWorker((remote) => remote.isAttemptsFile(file)))) return false;
-  openAttempts({ name: file.name, source: file });
+  if (!(await callTraceWorker((remote) => remote.holdsEvaluation(files)))) return false;
+  openEvaluation(files);
   return true;
 }
 
 /** Opens the files if they look like agent traces or recorded attempts. Returns whether it did. */
 export async function offerToTraces(files: readonly File[]): Promise<boolean> {
-  const heads = await Promise.all(
-    files.slice(0, MAX_SNIFFED_FILES).map((file) => readHead(file).catch(() => '')),
-  );
-  if (!heads.some(looksLikeTrace)) return offerToAttempts(files);
+  if (await offerToAttempts(files)) return true;
+  if (!(await readHeads(files)).some((head) => looksLikeTrace(head))) return false;
   const { openDroppedTraces } = await import('./workflow.ts');
   navigate('traces');
   void openDroppedTraces(files);

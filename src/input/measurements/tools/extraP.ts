@@ -1,6 +1,6 @@
 import { isObject } from '../../../engine/contract/values.ts';
-import { type CellRecord, type CellTable, tableOfRecords } from '../cells.ts';
-import { objectsIn } from '../json.ts';
+import { type CellRecord, type CellTable, tableOfRecords } from '../../tables/cells.ts';
+import { objectsIn } from '../../tables/json.ts';
 import type { Tool } from './tool.ts';
 
 /** The repeats of one metric in one region at one point. */

@@ -1,4 +1,4 @@
-import { type CellRecord, tableOfRecords } from '../cells.ts';
+import { type CellRecord, tableOfRecords } from '../../tables/cells.ts';
 import type { Tool } from './tool.ts';
 
 /** `go test -bench`: "BenchmarkGet/workers=4-8  1000  123 ns/op  45 B/op". */

@@ -1,6 +1,6 @@
 import { isObject } from '../../../engine/contract/values.ts';
-import { type CellTable, describeFailures, recordsOf, tableOfRecords } from '../cells.ts';
-import { objectsIn, tableOfObjects } from '../json.ts';
+import { type CellTable, describeFailures, recordsOf, tableOfRecords } from '../../tables/cells.ts';
+import { objectsIn, tableOfObjects } from '../../tables/json.ts';
 import type { Tool } from './tool.ts';
 
 interface Run {

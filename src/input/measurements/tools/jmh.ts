@@ -1,7 +1,7 @@
 import { isObject } from '../../../engine/contract/values.ts';
 import { listSome } from '../../report.ts';
-import { type CellRecord, type CellTable, recordsOf, tableOfRecords } from '../cells.ts';
-import { flatten, objectsIn } from '../json.ts';
+import { type CellRecord, type CellTable, recordsOf, tableOfRecords } from '../../tables/cells.ts';
+import { flatten, objectsIn } from '../../tables/json.ts';
 import type { Tool } from './tool.ts';
 
 type Result = { line: number; fields: CellRecord };

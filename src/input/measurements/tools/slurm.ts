@@ -1,4 +1,4 @@
-import { describeFailures, recordsOf, tableOfRecords } from '../cells.ts';
+import { describeFailures, recordsOf, tableOfRecords } from '../../tables/cells.ts';
 import type { Tool } from './tool.ts';
 
 /** Where a job ran says nothing about its size, and would separate repeats. */

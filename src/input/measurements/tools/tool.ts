@@ -1,4 +1,4 @@
-import type { CellTable } from '../cells.ts';
+import type { CellTable } from '../../tables/cells.ts';
 
 /** Reads the output of one benchmark tool. Each method returns null for any other input. */
 export interface Tool {

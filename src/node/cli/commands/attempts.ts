@@ -1,5 +1,7 @@
 import type { Command } from 'commander';
 import {
+  describeAskedSize,
+  describeChecker,
   describeGains,
   describeNewTasks,
   FORECAST_LIMITS,
@@ -19,12 +21,14 @@ const HELP = `
 Examples:
   murmuration attempts results.csv
   murmuration attempts results.jsonl.gz --model small --first 5 --forecast 32 --json
+  murmuration attempts seeds/ --at 15 --catches 0.9 --alarms 0.05
   murmuration attempts logs/gpqa.eval`;
 
 function formatModel(report: ModelReport): string {
   const suspects = report.suspectKeys.map(({ task, answer }) => `${quote(task)} (${quote(answer)})`);
   return [
     `${report.model}\n${describeGains(report)} ${describeNewTasks(report)}`.trimEnd(),
+    ...[describeAskedSize(report), describeChecker(report)].filter(Boolean),
     formatColumns(listFigures(report).map(([label, value]) => [label, ` ${value}`])),
     ...(report.forecast.length > 0 ? [formatColumns(tabulateGains(report))] : []),
     ...(suspects.length > 0 ? [`${SUSPECT_KEYS_TITLE}: ${listSome(suspects, 10)}.`] : []),
@@ -50,15 +54,23 @@ export function addAttempts(program: Command): void {
     .description('measure and forecast what voting and more attempts add to your own evaluation')
     .argument(
       '<file>',
-      'a CSV or JSON Lines table with one row per attempt, an Inspect log, or a folder of traces',
+      'an evaluation’s results as CSV or JSON, an Inspect log, or a folder of results or traces',
     )
     .option('--model <name>', 'only this model')
     .option('--first <k>', 'use only the first k attempts at each task', parseNumber)
     .option('--forecast <n>', 'forecast up to n attempts (default: 64)', parseNumber)
-    .option('--task <column>', 'the column that names the task (default: guessed, like the next five)')
+    .option('--at <n>', 'also report exactly n attempts', parseNumber)
+    .option(
+      '--catches <share>',
+      'advise for a checker that rejects this share of wrong attempts',
+      parseNumber,
+    )
+    .option('--alarms <share>', 'the share of correct attempts that the checker rejects', parseNumber)
+    .option('--task <columns>', 'the columns that name the task (default: guessed, like the next six)')
     .option('--correct <column>', 'the column that says whether an attempt was correct')
     .option('--answer <column>', 'the column with the final answer, or none')
-    .option('--group <column>', 'the column that separates models, or none')
+    .option('--key <column>', 'the column with the right answer, to compare the answers with')
+    .option('--group <columns>', 'the columns that separate models and settings, or none')
     .option('--tokens <column>', 'the column with the tokens, or none')
     .option('--cost <column>', 'the column with the cost in dollars, or none')
     .option('--json', 'print JSON')

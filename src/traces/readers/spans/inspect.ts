@@ -136,10 +136,11 @@ class Transcript {
 
 function sampleLabels(spec: JsonObject, sample: JsonObject): Label[] {
   const scores = Object.entries(asObject(sample.scores)).flatMap(([scorer, score]) => {
-    const { value } = asObject(score);
-    const values = isObject(value) ? Object.entries(value) : [[scorer, value]];
-    return values.map(([name, grade]) => [name, GRADES.get(grade) ?? grade]);
+    const { value, answer } = asObject(score);
+    const values: [string, unknown][] = isObject(value) ? Object.entries(value) : [[scorer, value]];
+    return values.map(([name, grade]) => ({ name, grade: GRADES.get(grade) ?? grade, answer }));
   });
+  const answers = scores.length > 1 ? scores.map(({ name, answer }) => [name, answer]) : [];
   return [
     ...toLabels({ ...asObject(spec.metadata), ...asObject(sample.metadata) }, 'metadata.'),
     ...toLabels(spec.task_args, 'task_args.'),
@@ -147,11 +148,16 @@ function sampleLabels(spec: JsonObject, sample: JsonObject): Label[] {
       task: [asString(asObject(spec.dataset).name), asString(sample.id)].filter(Boolean).join(' '),
       epoch: sample.epoch,
       'inspect.task': spec.task,
+      'inspect.task_id': spec.task_id,
+      'inspect.dataset': asObject(spec.dataset).name,
+      'inspect.model': spec.model,
       'inspect.solver': spec.solver,
-      'inspect.answer': asObjects(Object.values(asObject(sample.scores))).find(({ answer }) => answer)
-        ?.answer,
+      'inspect.answer': scores.find(({ answer }) => answer)?.answer,
     }),
-    ...toLabels(Object.fromEntries(scores), 'score.'),
+    ...toLabels(spec.solver_args, 'solver_args.'),
+    ...toLabels(spec.model_generate_config, 'generate_config.'),
+    ...toLabels(Object.fromEntries(scores.map(({ name, grade }) => [name, grade])), 'score.'),
+    ...toLabels(Object.fromEntries(answers), 'inspect.answer.'),
   ];
 }
 

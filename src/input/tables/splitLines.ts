@@ -95,7 +95,19 @@ function chooseSpaceSplitter(lines: readonly string[], sample: readonly string[]
   };
 }
 
-export function splitLines(text: string): SplitText {
+const splitDelimited = (
+  text: string,
+  delimiter: Delimiter,
+  shouldSkip: (line: string) => boolean,
+): SplitText => ({
+  rows: readRows(text, delimiter, shouldSkip),
+  delimiter,
+  split: (line) => (splitRecord(line, delimiter) ?? []).map(cleanCell),
+});
+
+/** With the `known` delimiter of a header, lines that look like comments are kept, since an id may start with "#". */
+export function splitLines(text: string, known?: Delimiter): SplitText {
+  if (known && known !== '|') return splitDelimited(text, known, () => false);
   const lines = text.split('\n');
   const hasBar = (line = ''): boolean => BAR.test(line);
   if (
@@ -104,6 +116,7 @@ export function splitLines(text: string): SplitText {
     )
   )
     return { rows: dropEmptyColumns(rowsOf(lines, splitAtBars, hasBar)), delimiter: '|', split: splitAtBars };
+  if (known) return splitDelimited(text, known, isRule);
   const sample = sampleLines(text).filter((line) => !isRule(line));
   const hasOnlyDigitCommas = sample.every((line) => /\S\s/.test(line.trim()) && !/\D,|,\D/.test(line));
   const detected = detectDelimiter(sample);
@@ -112,10 +125,6 @@ export function splitLines(text: string): SplitText {
     const split = chooseSpaceSplitter(lines, sample);
     return { rows: rowsOf(lines, split, (line) => !isComment(line)), delimiter, split };
   }
-  const rows = readRows(text, delimiter, (line) => isComment(line) || isRule(line));
-  return {
-    rows: dropEmptyColumns(rows),
-    delimiter,
-    split: (line) => (splitRecord(line, delimiter) ?? []).map(cleanCell),
-  };
+  const { rows, ...rest } = splitDelimited(text, delimiter, (line) => isComment(line) || isRule(line));
+  return { ...rest, rows: dropEmptyColumns(rows) };
 }

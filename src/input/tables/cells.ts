@@ -1,12 +1,14 @@
-/** Measurements as text, between a format's reader and the typed table. */
+/** A table as text, between a format's reader and the reader of its kind. */
 import type { TextRow } from '../delimited.ts';
 import { countOf, listSome, quote } from '../report.ts';
-import type { Ambiguity, MeasuredKind } from './table.ts';
+import type { Ambiguity, MeasuredKind } from '../measurements/table.ts';
 
 export interface CellTable {
   names: string[];
   rows: TextRow[];
   warnings: string[];
+  /** False if the names of a table in text were generated. */
+  hasHeader?: boolean;
   /** Absent unless people wrote the numbers, who may use a decimal comma. */
   delimiter?: string;
   /** By column name. */
@@ -33,7 +35,28 @@ export function tableOfRecords(records: readonly { line: number; fields: CellRec
 export const recordsOf = ({ names, rows }: CellTable): { line: number; fields: CellRecord }[] =>
   rows.map(({ line, cells }) => ({ line, fields: new Map(names.map((name, i) => [name, cells[i] ?? ''])) }));
 
-const MAX_COLUMNS = 200;
+export const cellsOf = ({ rows }: Pick<CellTable, 'rows'>, column: number): string[] =>
+  rows.map(({ cells }) => cells[column] ?? '');
+
+/** The rows of several tables under the columns of all. */
+export function joinTables(tables: readonly CellTable[]): CellTable {
+  const names = [...new Set(tables.flatMap((table) => table.names))];
+  checkWidth(names.length);
+  const rows = tables.flatMap((table) => {
+    const positions = names.map((name) => table.names.indexOf(name));
+    return table.rows.map(({ line, cells }) => ({ line, cells: positions.map((at) => cells[at] ?? '') }));
+  });
+  return { ...tables[0], names, rows, warnings: tables.flatMap(({ warnings }) => warnings) };
+}
+
+/** Adds a column in front of the others. */
+export const withColumn = (table: CellTable, name: string, cellAt: (row: number) => string): CellTable => ({
+  ...table,
+  names: [name, ...table.names],
+  rows: table.rows.map(({ line, cells }, row) => ({ line, cells: [cellAt(row), ...cells] })),
+});
+
+export const MAX_COLUMNS = 200;
 
 export function checkWidth(width: number): void {
   if (width > MAX_COLUMNS) throw new RangeError(`${width} columns; expected at most ${MAX_COLUMNS}`);
@@ -44,3 +67,20 @@ export const describeFailures = (names: readonly string[], what: string): string
   names.length === 0
     ? []
     : [`Left out ${countOf(names.length, what)} that did not succeed: ${listSome(names.map(quote), 3)}.`];
+
+/** The start of a table, for showing it. */
+export interface TablePreview {
+  names: string[];
+  rows: string[][];
+  rowCount: number;
+}
+
+const PREVIEW = { rows: 5, cellLength: 60 };
+
+export const previewTable = ({ names, rows }: Pick<CellTable, 'names' | 'rows'>): TablePreview => ({
+  names,
+  rows: rows
+    .slice(0, PREVIEW.rows)
+    .map(({ cells }) => names.map((_, column) => (cells[column] ?? '').slice(0, PREVIEW.cellLength))),
+  rowCount: rows.length,
+});

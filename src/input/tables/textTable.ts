@@ -1,12 +1,31 @@
-/** Finds the header, the row of units and the data in a table that was written as text. */
-import { countFilled, isComment, mostFrequent, padHeader, type TextRow } from '../delimited.ts';
+/** Finds the header, the row of units and the data in a table of measurements, attempts or scores that was written as text. */
+import {
+  cleanCell,
+  countFilled,
+  type Delimiter,
+  detectDelimiter,
+  isComment,
+  mostFrequent,
+  padHeader,
+  splitRecord,
+  type TextRow,
+} from '../delimited.ts';
 import { isMissing } from '../numbers.ts';
 import { createReport, reportSkipped } from '../report.ts';
 import { type CellTable, checkWidth } from './cells.ts';
 import { isKnownUnit, parseQuantity } from './quantity.ts';
 import { isRule, type SplitText, splitLines } from './splitLines.ts';
 
+/** Describes a table whose rows may be all text, so that its header is found by a name and not by the numbers below it. */
+export interface NamedRows {
+  /** Whether a column of this name identifies the rows. */
+  isIdName(name: string): boolean;
+  /** Whether a first row without such a name is already data. */
+  isData?(cells: readonly string[]): boolean;
+}
+
 const SAMPLE_ROWS = 200;
+const MAX_TITLE_LINES = 20;
 const NO_TABLE = 'no row has two numbers; expected a column of sizes and a column of values';
 
 const isQuantity = (cell = ''): boolean => parseQuantity(cell) !== null;
@@ -97,34 +116,84 @@ function transpose(rows: readonly TextRow[]): Pick<CellTable, 'names' | 'rows'> 
 function titleAbove(lines: readonly string[], line: number, dataLines: ReadonlySet<number>): string {
   let at = line - 1;
   while (at >= 1 && (!/[\p{L}\p{N}]/u.test(lines[at - 1]) || isRule(lines[at - 1]))) at -= 1;
-  if (at < 1 || dataLines.has(at)) return '';
+  // An odd number of quotes ends a cell of several lines.
+  if (at < 1 || dataLines.has(at) || lines[at - 1].split('"').length % 2 === 0) return '';
   return lines[at - 1]
     .replace(/[#*",;:]/g, ' ')
     .replace(/\s+/g, ' ')
     .trim();
 }
 
-/** Reads the first table, and further ones with the same header. Their titles become a column, "table". */
-export function readTextTable(text: string): CellTable {
+/** Where a table starts, and which of the rows from there on are data. */
+interface Layout {
+  split: SplitText;
+  header: Header | null;
+  /** The position of the first row of data. */
+  first: number;
+  isData(row: TextRow, next?: TextRow): boolean;
+}
+
+function locateByNumbers(text: string): Layout {
   const split = splitLines(text);
-  const { rows: all, delimiter } = split;
-  const first = findFirstData(all);
+  const first = findFirstData(split.rows);
   if (first < 0) throw new RangeError(NO_TABLE);
+  const isData = (row: TextRow): boolean => hasQuantity(row) && countFilled(row) > 1;
+  return { split, header: findHeader(split.rows, first), first, isData };
+}
+
+/** The header alone gives the delimiter, since text in the cells may hold any character. */
+function findHeaderLine(
+  text: string,
+  { isIdName }: NamedRows,
+): { line: number; delimiter: Delimiter } | undefined {
+  const lines = text.split('\n', MAX_TITLE_LINES).flatMap((line, index) => {
+    const delimiter = detectDelimiter([line]);
+    const names = (splitRecord(line, delimiter) ?? []).map(cleanCell).filter(Boolean);
+    return delimiter !== ' ' && names.length > 1 ? { line: index + 1, delimiter, names } : [];
+  });
+  const plain = lines.filter(({ names }) => !isComment(names[0]));
+  // A row such as "Task,GSM8K" above the table is narrower than the header.
+  const named = lines.filter(({ names }) => names.some(isIdName));
+  const isFullWidth = ({ line, names }: (typeof lines)[number]): boolean =>
+    !named.some((other) => other.line > line && other.line <= line + 5 && other.names.length > names.length);
+  return named.find(isFullWidth) ?? plain.at(0);
+}
+
+function locateByName(text: string, kind: NamedRows): Layout {
+  const start = findHeaderLine(text, kind);
+  const split = splitLines(text, start?.delimiter);
+  const at = split.rows.findIndex((row) =>
+    start
+      ? row.line >= start.line
+      : countFilled(row) > 1 && (row.cells.some(kind.isIdName) || !!kind.isData?.(row.cells)),
+  );
+  if (at < 0) throw new RangeError('too few columns; expected a table of at least two');
+  const { cells: names } = split.rows[at];
+  checkWidth(names.length);
+  const below = split.rows.at(at + 1);
+  const hasUnits = below?.cells.every((cell) => /^(?:-*|[[(][^\d]{0,20}[\])])$/.test(cell));
+  const first = at + (hasUnits ? 2 : 1);
+  const isData = (row: TextRow, next?: TextRow): boolean => {
+    if (countFilled(row) > 1) return row.cells.length === names.length || !isComment(row.cells[0]);
+    return !isComment(row.cells[0]) && !names.every((name, i) => next?.cells[i] === name);
+  };
+  if (!names.some(kind.isIdName) && kind.isData?.(names)) return { split, header: null, first: at, isData };
+  return { split, header: { names, units: [], end: first }, first, isData };
+}
+
+/** Reads the first table, and further ones with the same header. Their titles become a column, "table". */
+export function readTextTable(text: string, named?: NamedRows): CellTable {
+  const { split, header, first, isData } = named ? locateByName(text, named) : locateByNumbers(text);
+  const { rows: all, delimiter } = split;
   const lines = text.split('\n');
-  const header = findHeader(all, first);
   const rest = all.slice(header?.end ?? first);
-  if (!header && hasSizesAcross(rest))
+  if (!named && !header && hasSizesAcross(rest))
     return { ...transpose(rest.filter(hasQuantity)), delimiter, warnings: [] };
 
-  const written = header?.names ?? findCommentedHeader(lines, split, all[first]);
+  const written = header?.names ?? (named ? [] : findCommentedHeader(lines, split, all[first]));
   const isSameHeader = ({ cells }: TextRow): boolean =>
     written.length > 0 && written.every((name, i) => (cells[i] ?? '') === name);
-  const dataLines = new Set(
-    rest
-      .filter(hasQuantity)
-      .filter((row) => countFilled(row) > 1)
-      .map(({ line }) => line),
-  );
+  const dataLines = new Set(rest.filter((row, i) => isData(row, rest[i + 1])).map(({ line }) => line));
   const headerLine = all.slice(0, first).findLast(isSameHeader)?.line ?? all[first].line;
   let title = titleAbove(lines, headerLine, dataLines);
   const [rows, titles, otherTables]: [TextRow[], string[], TextRow[]] = [[], [], []];
@@ -136,17 +205,17 @@ export function readTextTable(text: string): CellTable {
     } else if (dataLines.has(row.line)) {
       (isOtherTable ? otherTables : rows).push(row);
       if (!isOtherTable) titles.push(title);
-    } else if (header && !hasQuantity(row) && !isUnitRow(row)) {
+    } else if (!named && header && !hasQuantity(row) && !isUnitRow(row)) {
       const startsBlock = row.line - (rest[i - 1]?.line ?? row.line) > 1;
       isOtherTable ||= startsBlock && row.cells.filter((cell) => !isMissing(cell)).length > 1;
     }
   }
-  if (rows.length === 0) throw new RangeError(NO_TABLE);
+  if (rows.length === 0 && !named) throw new RangeError(NO_TABLE);
   const report = createReport();
   reportSkipped(report, otherTables, 'of other tables', 'To fit one, put it in a file of its own.');
 
   const padded = written.length > 0 ? padHeader(written, rows) : [];
-  const names = Array.from({ length: Math.max(padded.length, all[first].cells.length) }, (_, i) =>
+  const names = Array.from({ length: Math.max(padded.length, all.at(first)?.cells.length ?? 0) }, (_, i) =>
     i === 0 && padded[0] === '' ? '' : padded[i] || `Column ${i + 1}`,
   );
   const units = new Map(
@@ -154,7 +223,7 @@ export function readTextTable(text: string): CellTable {
       isKnownUnit(unit) ? [[names[i], unit]] : [],
     ),
   );
-  const table = { names, rows, units, delimiter, warnings: report.warnings };
+  const table = { names, hasHeader: written.length > 0, rows, units, delimiter, warnings: report.warnings };
   if (new Set(titles).size < 2) return table;
   const titled = rows.map(({ line, cells }, i) => ({
     line,

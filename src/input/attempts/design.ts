@@ -1,0 +1,214 @@
+/** Finds what counts as the same task and the same system, so that only true repeats are pooled. */
+import { columnKey } from '../delimited.ts';
+import { quote } from '../report.ts';
+import { cellsOf } from '../tables/cells.ts';
+import type { ColumnFinder } from './columns.ts';
+import { combine, countRows, divides, isBalanced, type Levels } from './levels.ts';
+import { profileMarks } from './marks.ts';
+import {
+  ADDED,
+  isCollectionName,
+  isErrorName,
+  isQuestionName,
+  isRepeatName,
+  isReplyName,
+  isSettingName,
+  maskRunNumbers,
+  suitsRole,
+} from './names.ts';
+
+/** Positions of columns. */
+export interface Design {
+  task: number[];
+  group: number[];
+  /** They number the attempts at a task. */
+  repeat: number[];
+}
+
+const MAX_SETTING_LEVELS = 100;
+/** A column under an unknown name is a setting if each of its values was tried on this share of the tasks. */
+const MIN_CROSSED_SHARE = 0.9;
+const MIN_CROSSED_TASKS = 3;
+
+const isDebate = (names: readonly string[]): boolean =>
+  ['agent', 'round'].every((key) => names.map(columnKey).includes(key));
+
+function findRepeatColumns(finder: ColumnFinder): number[] {
+  const { names } = finder.table;
+  return [...names.keys()].filter(
+    (column) =>
+      names[column] === ADDED.file ||
+      (isDebate(names) && columnKey(names[column]) === 'agent') ||
+      (isRepeatName(names[column]) && !isReplyName(names[column])),
+  );
+}
+
+/** The first column by name, unless it names a whole collection of tasks or each row. */
+function chooseTask(finder: ColumnFinder, models: readonly number[], taken: readonly number[]): number {
+  const { names, rows } = finder.table;
+  const named = finder.candidates('task').filter((column) => !taken.includes(column));
+  // A column "task" with one value names the benchmark.
+  const varying = named.filter((column) => finder.levels(column).count > 1);
+  const [first = named.at(0) ?? -1, ...others] = varying;
+  if (others.length === 0) return first;
+  const tasks = finder.levels(first, ...models);
+  const name = quote(finder.name(first));
+  if (tasks.count === rows.length) {
+    const repeated = others.filter((column) => isBalanced(finder.levels(column, ...models), 2));
+    const text = repeated.find(
+      (column) => isQuestionName(names[column]) || /^(?:prompt|input)$/i.test(names[column]),
+    );
+    if (text === undefined) {
+      finder.doubt(
+        'task',
+        `${name} was read as the task, and never repeats.`,
+        repeated.map((column) => [column]),
+      );
+      return first;
+    }
+    finder.doubt(
+      'task',
+      `${quote(finder.name(text))} was read as the task, because ${name} differs in every row.`,
+      [[first]],
+    );
+    return text;
+  }
+  const finer = others.filter(
+    (column) => divides(finder.levels(column), tasks) && !isSettingName(names[column]),
+  );
+  const repeats = findRepeatColumns(finder).filter((column) => !finer.includes(column));
+  const isNumbered = repeats.length > 0 && finder.levels(first, ...models, ...repeats).count === rows.length;
+  if (isNumbered || finer.length === 0) return first;
+  const count = finder.levels(first).count;
+  const mayBeCollection =
+    isCollectionName(names[first]) || names[first] === ADDED.entry || /^(?:prompt|test)/i.test(names[first]);
+  const within = finer.find((column) => {
+    const own = finder.levels(column, first, ...models);
+    const isRepeated = own.count < rows.length && finder.levels(column).count > count;
+    return (
+      isRepeated ||
+      (rows.length > 4 * count * count &&
+        !isRepeatName(names[column]) &&
+        finder.levels(column).count > count &&
+        !/\d/.test(rows[0].cells[first]))
+    );
+  });
+  if (mayBeCollection && within !== undefined) {
+    finder.doubt(
+      'task',
+      `${quote(finder.name(within))} was read as the task, and ${name} as a kind of task.`,
+      [[first]],
+    );
+    return within;
+  }
+  const plausible = finer.filter(
+    (column) => mayBeCollection || finder.levels(column, first, ...models).count < rows.length,
+  );
+  finder.doubt(
+    'task',
+    `${name} was read as the task, but other columns tell its rows apart.`,
+    plausible
+      .filter((column) => !isRepeatName(names[column]) || tasks.count < finder.levels(column).count)
+      .map((column) => [column]),
+  );
+  return first;
+}
+
+/** Whether a column's values only count or date runs. */
+function countsRuns(finder: ColumnFinder, column: number): boolean {
+  const values = [...new Set(cellsOf(finder.table, column))];
+  return (
+    new Set(maskRunNumbers(values)).size === 1 ||
+    /date|time|created|^job|^batch/i.test(finder.table.names[column])
+  );
+}
+
+/** Whether nearly all tasks were attempted under each value, equally often, as no outcome would be by chance. */
+function isCrossed(values: Levels, tasks: Levels): boolean {
+  const cells = combine(tasks, values);
+  if (tasks.count < MIN_CROSSED_TASKS || cells.count < MIN_CROSSED_SHARE * tasks.count * values.count)
+    return false;
+  const rows = countRows(cells);
+  const usual = new Map<number, number>();
+  const alike = cells.codes.filter((cell, row) => {
+    if (!usual.has(values.codes[row])) usual.set(values.codes[row], rows[cell]);
+    return usual.get(values.codes[row]) === rows[cell];
+  });
+  return alike.length >= MIN_CROSSED_SHARE * cells.codes.length;
+}
+
+const isOutcomeName = (name: string): boolean =>
+  isErrorName(name) ||
+  (['correct', 'answer', 'key', 'tokens', 'cost'] as const).some((role) => suitsRole(name, role));
+
+/** `taken` are the columns of the mark, the answer and the key. */
+export function findDesign(finder: ColumnFinder, taken: readonly number[]): Design {
+  const { table } = finder;
+  const { names, rows } = table;
+  const [givenTask, givenGroup] = [finder.given('task'), finder.given('group')];
+  const group =
+    givenGroup ??
+    finder
+      .candidates('group')
+      .filter((column) => !givenTask?.includes(column))
+      .slice(0, 1);
+  const task = givenTask ?? [chooseTask(finder, group, taken)].filter((column) => column >= 0);
+  const repeat = findRepeatColumns(finder).filter(
+    (column) => !task.includes(column) && !group.includes(column),
+  );
+  if (task.length === 0) return { task, group, repeat };
+  const isFree = (column: number): boolean => ![...taken, ...task, ...group, ...repeat].includes(column);
+  let pooled = finder.levels(...task, ...group);
+  const splits = (column: number): boolean =>
+    isFree(column) && pooled.count < rows.length && divides(finder.levels(column), pooled);
+  const separate = (role: 'task' | 'group', column: number, subject: string): void => {
+    const columns = role === 'task' ? task : group;
+    const name = quote(finder.name(column));
+    if (finder.chosen[role] === undefined) {
+      finder.doubt(role, `${subject} that differ in ${name} were kept apart.`, [[...columns]]);
+      columns.push(column);
+    } else finder.doubt(role, `${subject} that differ in ${name} were pooled.`, [[...columns, column]]);
+    pooled = combine(pooled, finder.levels(column));
+  };
+  const columns = [...names.keys()];
+  const fewLevels = (column: number): boolean =>
+    finder.levels(column).count <= Math.min(MAX_SETTING_LEVELS, rows.length / 2);
+  const isSeries = (column: number): boolean => names[column] === ADDED.series;
+  // The agents of one team are repeats.
+  const isSetting = (column: number): boolean =>
+    isSettingName(names[column]) &&
+    fewLevels(column) &&
+    !(/^agent/i.test(names[column]) && countsRuns(finder, column));
+
+  for (const column of columns)
+    if (isCollectionName(names[column]) && splits(column)) separate('task', column, 'Tasks with the same id');
+  for (const column of columns.toSorted((a, b) => Number(isSeries(a)) - Number(isSeries(b))))
+    if (splits(column) && isSetting(column)) separate('group', column, 'Attempts');
+  for (const column of columns) {
+    if (isOutcomeName(names[column]) || !splits(column) || !fewLevels(column)) continue;
+    if (!isCrossed(finder.levels(column), finder.levels(...task))) continue;
+    const isFlag = finder.levels(column).count === 2 && profileMarks(cellsOf(table, column)).isBinary;
+    const isOnlyIndex = combine(pooled, finder.levels(column)).count === rows.length;
+    if (isOnlyIndex && countsRuns(finder, column)) repeat.push(column);
+    else if (isOnlyIndex || isFlag || !countsRuns(finder, column) || repeat.length === 0)
+      separate('group', column, 'Attempts');
+    else {
+      finder.doubt('group', `Attempts that differ in ${quote(finder.name(column))} were pooled.`, [
+        [...group, column],
+      ]);
+      repeat.push(column);
+    }
+  }
+  for (const column of columns)
+    if (isQuestionName(names[column]) && splits(column)) separate('task', column, 'Tasks with the same id');
+  const key = finder
+    .candidates('key')
+    .find((column) => !/^(?:answer|correct|solution|label)$/i.test(names[column]));
+  if (key !== undefined && !task.includes(key) && divides(finder.levels(key), pooled))
+    finder.doubt(
+      'task',
+      `Attempts at one task differ in ${quote(finder.name(key))}, so they may be different tasks, or have their options in another order.`,
+      [[...task, key]],
+    );
+  return { task, group, repeat };
+}

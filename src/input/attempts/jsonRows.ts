@@ -1,0 +1,163 @@
+/** Finds the attempts in a JSON document: at its top, under a key, by task, or nested in the row of their task. */
+import { isObject, type JsonObject } from '../../engine/contract/values.ts';
+import { cleanCell } from '../delimited.ts';
+import { type CellRecord, type CellTable, cellsOf, MAX_COLUMNS } from '../tables/cells.ts';
+import { isScalar } from '../tables/json.ts';
+import { findRowSets, type JsonRow, type RowSet } from '../tables/rowSets.ts';
+import { profileMarks } from './marks.ts';
+import { ADDED, findCandidates, isErrorName, REPEAT_WORDS, suitsRole, wordsOf } from './names.ts';
+import { parseList } from './reshape.ts';
+
+const SAMPLE_ROWS = 200;
+const MAX_FIELD_DEPTH = 3;
+/** A nested field that fewer of the rows have, such as the name of one test, is no column. */
+const MIN_FIELD_SHARE = 0.1;
+/** Room for the columns that are added later. */
+const SPARE_COLUMNS = 10;
+
+const ATTEMPT_WORDS = [
+  ...REPEAT_WORDS,
+  'trie',
+  'completion',
+  'response',
+  'output',
+  'prediction',
+  'candidate',
+  'solution',
+];
+/** The parts of one attempt, which have marks of their own. */
+const PART_WORDS =
+  /^(?:assertion|check|step|turn|criteria|rubric|component|message|event|traj|trajectory|parser|call)s?$/;
+
+const namesAttempts = (path: readonly string[]): boolean =>
+  wordsOf(path.at(-1) ?? '').some((word) => ATTEMPT_WORDS.includes(word.replace(/s$/, '')));
+
+function addFields(fields: CellRecord, object: JsonObject, prefix: string, depth: number): void {
+  for (const [key, written] of Object.entries(object)) {
+    let value = written;
+    while (Array.isArray(value) && value.length === 1 && !isObject(value[0])) [value] = value;
+    if (isScalar(value)) fields.set(prefix + key, cleanCell(String(value)));
+    else if (Array.isArray(value)) {
+      // Of the lists of objects, only a prompt's messages are of use.
+      if (!value.some(isObject) || suitsRole(key, 'task')) fields.set(prefix + key, JSON.stringify(value));
+    } else if (!isObject(value)) fields.set(prefix + key, '');
+    else if (isErrorName(key)) fields.set(prefix + key, Object.keys(value).length > 0 ? 'error' : '');
+    else if (depth > 1) addFields(fields, value, `${prefix}${key}.`, depth - 1);
+  }
+}
+
+function ownFields(object: JsonObject, depth = MAX_FIELD_DEPTH): CellRecord {
+  const fields: CellRecord = new Map();
+  addFields(fields, object, '', depth);
+  return fields;
+}
+
+/** What the rows inside a row inherit from it. Its marks, answers and costs sum them up, and are left out. */
+function inheritedFields(
+  row: JsonRow,
+  { path, parent }: RowSet,
+  isKeyed: boolean,
+  cache: Map<JsonRow, CellRecord>,
+): CellRecord {
+  const known = cache.get(row);
+  if (known) return known;
+  const { [path[0]]: _, ...rest } = isKeyed && path.length === 0 ? {} : row.object;
+  const fields: CellRecord = new Map();
+  const isOnly = parent?.rows.length === 1;
+  for (const [name, cell] of ownFields(rest, isOnly ? 1 : 2)) {
+    if (name === 'answer') fields.set('task answer', cell);
+    else if (!(['correct', 'answer', 'tokens', 'cost'] as const).some((role) => suitsRole(name, role)))
+      fields.set(name, cell);
+  }
+  const all = parent ? withContext(row, parent, fields, cache) : fields;
+  cache.set(row, all);
+  return all;
+}
+
+/** Adds a row's key and what it inherits. An inherited field whose name is taken, such as "id", becomes "task id". */
+function withContext(
+  row: JsonRow,
+  set: RowSet,
+  fields: CellRecord,
+  cache: Map<JsonRow, CellRecord>,
+): CellRecord {
+  if (!row.parent) return fields;
+  const outer = inheritedFields(row.parent, set, row.entry !== undefined, cache);
+  for (const [name, cell] of outer)
+    if (!fields.has(name)) fields.set(name, cell);
+    else if (/^(?:id|idx|index|name)$/.test(name) && namesAttempts(set.path))
+      fields.set(`task ${name}`, cell);
+  const free = ['', ' 2', ' 3'].map((suffix) => ADDED.entry + suffix).find((name) => !fields.has(name));
+  if (row.entry !== undefined && free) fields.set(free, cleanCell(row.entry));
+  return fields;
+}
+
+function tabulate(records: readonly CellRecord[]): CellTable {
+  const counts = new Map<string, number>();
+  for (const fields of records)
+    for (const name of fields.keys()) counts.set(name, (counts.get(name) ?? 0) + 1);
+  const depthOf = (name: string): number => name.split('.').length;
+  const common = [...counts].flatMap(([name, count]) =>
+    depthOf(name) === 1 || count >= MIN_FIELD_SHARE * records.length ? name : [],
+  );
+  const kept = new Set(
+    common.toSorted((a, b) => depthOf(a) - depthOf(b)).slice(0, MAX_COLUMNS - SPARE_COLUMNS),
+  );
+  const names = common.filter((name) => kept.has(name));
+  const rows = records.map((fields, i) => ({
+    line: i + 1,
+    cells: names.map((name) => fields.get(name) ?? ''),
+  }));
+  return { names, rows, warnings: [] };
+}
+
+function profileSet({ rows }: RowSet, depth: number) {
+  const step = Math.ceil(rows.length / SAMPLE_ROWS);
+  const table = tabulate(rows.filter((_, i) => i % step === 0).map(({ object }) => ownFields(object, depth)));
+  const has = (role: 'task' | 'answer' | 'key'): boolean => findCandidates(table.names, role).length > 0;
+  const marks = findCandidates(table.names, 'correct').map((column) =>
+    profileMarks(cellsOf(table, column).flatMap((cell) => parseList(cell) ?? cell)),
+  );
+  return {
+    hasTask: has('task'),
+    hasAnswer: has('answer'),
+    hasKey: has('key'),
+    hasMarks: marks.some(({ isMarks }) => isMarks),
+    hasBinaryMarks: marks.some(({ isBinary }) => isBinary),
+  };
+}
+
+/** False for the tests or steps of one attempt. */
+function mayBeAttempts({ path, parent }: RowSet): boolean {
+  if (!parent || namesAttempts(path)) return true;
+  const words = path.flatMap(wordsOf);
+  const isNested = parent.rows.length > 1;
+  const own = profileSet(parent, 1);
+  if ((isNested || own.hasTask) && words.some((word) => PART_WORDS.test(word))) return false;
+  if (isNested && own.hasTask && words.some((word) => /^tests?$/.test(word))) return false;
+  if (own.hasBinaryMarks) return !isNested && !(own.hasTask && words.some((word) => /^tests?$/.test(word)));
+  return !(isNested && own.hasTask && profileSet(parent, MAX_FIELD_DEPTH).hasBinaryMarks);
+}
+
+/** Marks of its own count most, then answers. */
+function rateSet(set: RowSet): number {
+  const { hasBinaryMarks, hasMarks, hasAnswer, hasKey } = profileSet(set, MAX_FIELD_DEPTH);
+  if (set.rows.length === 1 && !profileSet(set, 1).hasTask && !set.parent) return 0;
+  const isRepeats = hasAnswer && set.parent !== undefined && namesAttempts(set.path);
+  const hasOuterKey = set.parent && isRepeats && profileSet(set.parent, 1).hasKey;
+  if (hasBinaryMarks || (hasMarks && set.rows.length > 1) || (hasAnswer && (hasKey || hasOuterKey))) return 2;
+  return Number(hasMarks || hasAnswer);
+}
+
+/** Of the sets of rows that have marks, the largest. `isNested` says that they are not at the top of the document. */
+export function tabulateJson(json: unknown): CellTable & { isNested: boolean } {
+  const rated = findRowSets(json, mayBeAttempts).map((set) => ({ set, rating: rateSet(set) }));
+  const [top] = rated;
+  const [best] = rated.toSorted((a, b) => b.rating - a.rating || b.set.rows.length - a.set.rows.length);
+  // Without any marks, the user chooses among the columns of the outermost list.
+  const outermost = top.set.rows.length > 1 ? top : (rated.find(({ set }) => set.rows.length > 1) ?? top);
+  const { set } = best.rating > 0 ? best : outermost;
+  const cache = new Map<JsonRow, CellRecord>();
+  const records = set.rows.map((row) => withContext(row, set, ownFields(row.object), cache));
+  return { ...tabulate(records), isNested: set.parent !== undefined };
+}

@@ -1,0 +1,48 @@
+/** Columns as whole numbers, one for each distinct value, for asking how they divide the rows. */
+
+export interface Levels {
+  /** By row. */
+  codes: Int32Array;
+  count: number;
+}
+
+export function levelsOf(values: readonly (string | number)[]): Levels {
+  const known = new Map<string | number, number>();
+  const codes = Int32Array.from(values, (value) => {
+    if (!known.has(value)) known.set(value, known.size);
+    return known.get(value) ?? 0;
+  });
+  return { codes, count: known.size };
+}
+
+/** One level for each combination that occurs. */
+export const combine = (first: Levels, ...others: readonly Levels[]): Levels =>
+  others.reduce(
+    (outer, inner) =>
+      inner.count < 2
+        ? outer
+        : levelsOf(Array.from(outer.codes, (code, row) => code * inner.count + inner.codes[row])),
+    first,
+  );
+
+/** Whether some rows that agree in `outer` differ in `inner`. */
+export function divides(inner: Levels, outer: Levels): boolean {
+  const seen = new Int32Array(outer.count).fill(-1);
+  return outer.codes.some((code, row) => {
+    if (seen[code] < 0) seen[code] = inner.codes[row];
+    return seen[code] !== inner.codes[row];
+  });
+}
+
+/** The number of rows at each level. */
+export function countRows({ codes, count }: Levels): Int32Array {
+  const rows = new Int32Array(count);
+  for (const code of codes) rows[code] += 1;
+  return rows;
+}
+
+/** Whether every level has equally many rows, and at least `minRows`. */
+export function isBalanced(levels: Levels, minRows: number): boolean {
+  const rows = countRows(levels);
+  return rows.every((count) => count === rows[0] && count >= minRows);
+}

@@ -1,0 +1,96 @@
+/** Reads marks and answers from cells. */
+import { isMissing, parseNumber } from '../numbers.ts';
+
+const RIGHT =
+  /^(?:true|t|yes|y|c|correct|right|pass(?:ed)?|success|succeeded|accepted|resolved|solved|ok|100%|(?:judge?ment: )yes|[✓✔✅]\uFE0F?(?: ?(?:pass(?:ed)?|correct|yes))?)$/iu;
+const WRONG =
+  /^(?:false|f|no|n|i|incorrect|wrong(?:[ _]answer)?|fail(?:ed|ure)?|unresolved|unsolved|not[ _]attempted|0%|(?:judge?ment: )no|[✗✘❌]\uFE0F?(?: ?(?:fail(?:ed)?|incorrect|wrong|no))?)$|^failed:/iu;
+const ERROR =
+  /^(?:(?:[a-z]{1,12}[ _]?)?(?:error|exception)|errored|time[ _]?out|timed[ _]out|time limit exceeded)$/i;
+const UNMARKED = /^(?:None|skip(?:ped)?|pending|ungraded|unscored|[-–—])$/i;
+/** What scripts write where they found no answer. */
+const NO_ANSWER =
+  /^[[<(]?(?:none|null|nan|n\/a|invalid(?:answer)?|no[ _]answer(?: found)?|unparse?able|parse[ _](?:error|failed)|error)?[\]>)]?$/i;
+
+/** A column holds marks if this share of its filled cells are. */
+const MIN_MARKED_SHARE = 0.8;
+/** Longer texts, at the median, are prose that no comparison can grade. */
+const MAX_ANSWER_LENGTH = 40;
+
+export const isUnmarked = (cell: string): boolean => isMissing(cell) || UNMARKED.test(cell);
+export const isErrorMark = (cell: string): boolean => ERROR.test(cell);
+export const isNoAnswerMarker = (cell: string): boolean => NO_ANSWER.test(cell);
+
+/** 1 if a cell says that the attempt was correct, 0 if it was wrong, or partial credit. NaN for anything else. */
+export function parseGrade(cell: string): number {
+  if (RIGHT.test(cell)) return 1;
+  if (WRONG.test(cell) || ERROR.test(cell)) return 0;
+  if (/^partial(?:ly[ _]correct)?$/i.test(cell)) return 0.5;
+  const number = cell === '' ? Number.NaN : Number(cell.replace(',', '.'));
+  return number >= 0 && number <= 1 ? number : Number.NaN;
+}
+
+/** Reads the cells of one column, whose other values show whether it is scored 0 and 100, −1 and 1, or C, P and I. */
+export function createGrader(cells: readonly string[]): (cell: string) => number {
+  const values = [...new Set(cells)].filter((cell) => !isUnmarked(cell));
+  const hasOnly = (wrong: number, right: number): boolean =>
+    values.every((cell) => Number(cell) === wrong || Number(cell) === right);
+  const right = (hasOnly(0, 100) && 100) || (hasOnly(-1, 1) && 1);
+  const hasLetterGrades = values.includes('C') || values.includes('I');
+  const gradeOf = (cell: string): number => {
+    if (right) return Number(Number(cell) === right);
+    return hasLetterGrades && cell === 'P' ? 0.5 : parseGrade(cell);
+  };
+  const grades = new Map(values.map((cell) => [cell, gradeOf(cell)]));
+  return (cell) => grades.get(cell) ?? Number.NaN;
+}
+
+export interface MarkProfile {
+  isMarks: boolean;
+  /** All of its marks are right or wrong, without partial credit. */
+  isBinary: boolean;
+  isAlwaysRight: boolean;
+  filled: number;
+}
+
+export function profileMarks(cells: readonly string[]): MarkProfile {
+  const filled = cells.filter((cell) => !isUnmarked(cell));
+  const grades = filled.map(createGrader(filled)).filter((grade) => grade >= 0);
+  const isMarks = grades.length > 0 && grades.length >= MIN_MARKED_SHARE * filled.length;
+  return {
+    isMarks,
+    isBinary: isMarks && grades.every((grade) => grade === 0 || grade === 1),
+    isAlwaysRight: isMarks && grades.every((grade) => grade === 1),
+    filled: filled.length,
+  };
+}
+
+/** The form in which an answer is compared with its key: "\boxed{1,000}" equals "1000.0", and "(b)" equals "B". */
+export function normalizeAnswer(cell: string): string {
+  const text = (cell.split('#### ').at(-1) ?? cell)
+    .replace(/^\$|\$?\.?$/g, '')
+    .replace(/^\\boxed\{(.*)\}$/, '$1')
+    .replace(/^\(([a-z])\)$/i, '$1')
+    .toLowerCase();
+  const number =
+    /^[+-]?[\d.,]{1,15}$/.test(text) && !/^\d+,\d\d?$/.test(text) ? parseNumber(text) : Number.NaN;
+  return Number.isNaN(number) ? text.replaceAll(' ', '') : String(number);
+}
+
+/** Whether the cells are final answers, and not prose or code. */
+export function isShortText(cells: readonly string[]): boolean {
+  const filled = cells.filter(Boolean);
+  return (
+    2 * filled.filter((cell) => normalizeAnswer(cell).length <= MAX_ANSWER_LENGTH).length > filled.length
+  );
+}
+
+/** Whether equality with the keys can mark the answers: some are equal, and few hold their key inside a sentence. */
+export function canCompare(answers: readonly string[], keys: readonly string[]): boolean {
+  const pairs = answers.map((answer, row) => [normalizeAnswer(answer), normalizeAnswer(keys[row])]);
+  const equal = pairs.filter(([answer, key]) => key !== '' && answer === key).length;
+  const inside = pairs.filter(
+    ([answer, key]) => key !== '' && answer.length > key.length + 5 && answer.includes(key),
+  );
+  return equal > 2 * inside.length && isShortText(keys) && isShortText(answers);
+}

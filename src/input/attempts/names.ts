@@ -1,0 +1,226 @@
+/** What the name of a column in a table of attempts says about its role. */
+import { columnKey } from '../delimited.ts';
+
+export const ATTEMPT_ROLES = ['task', 'correct', 'answer', 'key', 'group', 'tokens', 'cost'] as const;
+export type AttemptRole = (typeof ATTEMPT_ROLES)[number];
+
+/**
+ * A column's name or position from 1 for each role. "none" leaves a role unused. `group` separates models and
+ * settings. It and `task` may list several columns with commas. `key` is the right answer, for a table without marks.
+ */
+export type AttemptColumns = Partial<Record<AttemptRole, string>>;
+
+export const NO_COLUMN = 'none';
+
+/** The columns that the reader adds: an object's key in JSON, a row's position, and a file's path with and without its run number. */
+export const ADDED = { entry: 'entry', row: 'row number', file: 'source file', series: 'file series' };
+
+const TASK_NOUNS = ['task', 'question', 'problem', 'instance', 'doc', 'item', 'example', 'testcase', 'case'];
+
+/** Names that can only mean a task, unlike "id" or "input". */
+export const TASK_NAMES = [
+  ...['id', 'idx', 'index', 'no', 'number', 'name'].flatMap((suffix) =>
+    [...TASK_NOUNS, 'prompt', 'puzzle'].map((noun) => noun + suffix),
+  ),
+  'qid',
+  ...TASK_NOUNS,
+];
+
+const list = (words: string): string[] => words.split(' ');
+
+/** The likeliest first. A plain "answer" comes late, because it often holds the key. */
+const NAMES: Record<AttemptRole, readonly string[]> = {
+  task: [...TASK_NAMES, ...list('uniqueid prompt query input sampleid id idx')],
+  correct: [
+    ...list('correct iscorrect correctness passed pass ispass resolved isresolved solved exactmatch em acc'),
+    ...list('success issuccess accuracy ok right score reward grade graded verdict outcome result'),
+    ...list('plusstatus basestatus status'),
+  ],
+  answer: [
+    ...list('extractedanswer parsedanswer predictedanswer modelanswer finalanswer extracted filteredresp'),
+    ...list('prediction predicted pred picked answer choice modeloutput output modelresponse response'),
+    'completion',
+  ],
+  key: [
+    ...list('gold goldanswer groundtruth gt gtanswer expectedanswer correctanswer answerkey referenceanswer'),
+    ...list('trueanswer expected expectedoutput target reference truth ideal label key taskanswer'),
+  ],
+  group: list('model modelname modelid modelnameorpath llm system engine config variant'),
+  tokens: [
+    ...list('totaltokens tokens tokensused numtokens tokencount outputtokens completiontokens'),
+    ...list('numgeneratedtokens totaloutputtokens'),
+  ],
+  cost: list('cost costusd totalcost totalcostusd usd dollars price'),
+};
+
+/** Tried after all other names. */
+const LAST_NAMES: Partial<Record<AttemptRole, readonly string[]>> = {
+  task: list(
+    'testname testid test scenario scenarioid uid uuid pid name title index entry entry2 entry3 rownumber',
+  ),
+  correct: list('pass1 judgement judgment'),
+  key: list('answer correct solution'),
+};
+
+/**
+ * For other names: one of a role's nouns, and besides it only its qualifiers. Any other word may change the meaning,
+ * as in "gold_answer" or "cost_cents".
+ */
+const WORDS: Record<AttemptRole, { nouns: readonly string[]; qualifiers: readonly string[] }> = {
+  task: {
+    nouns: [...TASK_NOUNS, 'query'],
+    qualifiers: list('id uid uuid ref key num slug eval test text title statement idx index hash'),
+  },
+  correct: {
+    nouns: list(
+      'correct correctness ok pass passed success successful solved resolved match matches acc em score reward',
+    ),
+    qualifiers: [
+      ...list(
+        'is was graded judged judge marked flag test tests all eval answer final task overall llm model',
+      ),
+      ...list(
+        'symbolic exact strict flexible extractive math verify norm prompt level loose execution exec ex binary',
+      ),
+    ],
+  },
+  answer: {
+    nouns: list('answer ans prediction pred predicted extracted'),
+    qualifiers: list(
+      'final model llm parsed given submitted text generated letter label option choice agent',
+    ),
+  },
+  key: {
+    nouns: list('gold golden gt truth expected reference target correct true'),
+    qualifiers: list('ground answer ans label letter option choice value final'),
+  },
+  group: { nouns: list('model llm'), qualifiers: list('name id ref slug used') },
+  tokens: { nouns: list('tokens toks'), qualifiers: list('total n num used spent') },
+  cost: { nouns: list('cost usd dollars'), qualifiers: list('total spent spend price api in') },
+};
+
+export const wordsOf = (name: string): string[] =>
+  name
+    .split(/[^\p{L}\p{N}]+|(?<=\p{Ll})(?=\p{Lu})/u)
+    .map(columnKey)
+    .filter(Boolean);
+
+/** "usage.total_tokens" counts as "total_tokens", and "scores.match.value" as "match". */
+const leafOf = (name: string): string =>
+  name
+    .replace(/\.value$/, '')
+    .split('.')
+    .at(-1) || name;
+
+/** The forms under which a name is looked up. A list is named like its items: "graded_list", "predictions". */
+function keysOf(name: string): string[] {
+  const leaf = columnKey(leafOf(name));
+  return [columnKey(name), leaf, leaf.replace(/^all|list$/g, '').replace(/s$/, '')];
+}
+
+function findByNames(names: readonly string[], wanted: readonly string[]): number[] {
+  const keys = names.map(keysOf);
+  const depthOf = (column: number): number => names[column].split('.').length;
+  const found = wanted.flatMap((key) =>
+    [...keys.keys()].filter((column) => keys[column].includes(key)).sort((a, b) => depthOf(a) - depthOf(b)),
+  );
+  return [...new Set(found)];
+}
+
+function findByWords(names: readonly string[], role: AttemptRole): number[] {
+  const { nouns, qualifiers } = WORDS[role];
+  return [...names.keys()].filter((column) => {
+    // "answer_correct" is a mark, and "correct_answer" the key.
+    if (role === 'correct' && NAMES.key.includes(keysOf(names[column])[2])) return false;
+    const words = wordsOf(leafOf(names[column])).filter((word) => word !== 'list');
+    const others = words.filter((word) => !nouns.includes(word) && !nouns.includes(word.replace(/s$/, '')));
+    return others.length < words.length && others.every((word) => qualifiers.includes(word));
+  });
+}
+
+/** The "id" or "name" of a model or a run names no task. */
+const isOfOtherObject = (name: string): boolean =>
+  /(?:^|\.)(?:model|provider|agent|run|response|config|judge|grader)\w{0,12}\.(?:\w{1,30}\.)?(?:id|name|index|uid|uuid)$/i.test(
+    name,
+  );
+
+/** The positions of the columns whose names suit a role, the likeliest first. */
+export function findCandidates(names: readonly string[], role: AttemptRole): number[] {
+  const byWords = findByWords(names, role);
+  // Marks and tasks are then told apart by their contents.
+  const isDecidable = byWords.length === 1 || role === 'correct' || role === 'task' || role === 'key';
+  const all = [
+    ...findByNames(names, NAMES[role]),
+    ...(isDecidable ? byWords : []),
+    ...findByNames(names, LAST_NAMES[role] ?? []),
+  ];
+  return [...new Set(all)].filter((column) => role !== 'task' || !isOfOtherObject(names[column]));
+}
+
+export const suitsRole = (name: string, role: AttemptRole): boolean =>
+  findCandidates([name], role).length > 0;
+
+const matchesLeaf =
+  (pattern: RegExp) =>
+  (name: string): boolean =>
+    pattern.test(columnKey(leafOf(name)));
+
+/** These may only say that the request went through. */
+export const isRequestStatusName = matchesLeaf(/^(?:success|issuccess|successful|ok|status|result|outcome)$/);
+
+/** The text of a task, which does not change between its attempts as a prompt may. */
+export const isQuestionName = matchesLeaf(
+  /^(?:question|problem|query|questiontext|problemstatement|dochash)$/,
+);
+
+/** The model's whole reply, and not an answer that was extracted from it. */
+export const isReplyName = matchesLeaf(
+  /^(?:model)?(?:output|response|completion|generation|solution|code)s?(?:list)?$/,
+);
+
+export const isErrorName = matchesLeaf(
+  /^(?:error|errormessage|errortype|exception|exceptioninfo|exceptiontype|failuremode)$/,
+);
+
+/** Terminal-Bench and Harbor give a trial that crashed no mark, and count it as failed. */
+export const isCrashName = matchesLeaf(/^(?:failuremode|exceptioninfo)$/);
+
+export const REPEAT_WORDS = list(
+  'run try trial attempt sample seed rs rep repeat repetition replicate epoch rollout iter iteration generation gen',
+);
+
+/** Numbers the attempts at a task. */
+export function isRepeatName(name: string): boolean {
+  const words = wordsOf(leafOf(name)).filter(
+    (word) => !/^(?:id|idx|index|no|nr|num|number|random|i)$/.test(word),
+  );
+  return words.length === 1 && [...REPEAT_WORDS, 'completion', 'response', 'voter'].includes(words[0]);
+}
+
+/** A setting under which a task was attempted. */
+export const isSettingName = matchesLeaf(
+  /^(?:filter|arm|condition|treatment|variant|config|configuration|setting|setup|method|approach|strategy|technique|mode|system|agent|scaffold|harness|solver|provider|model|llm|engine|checkpoint|experiment|policy|pipeline|temp|temperature|topp|topk|maxtokens|(?:reasoning|thinking)?(?:effort|budget)|(?:n|num)?(?:few)?shots?|prompt(?:type|style|variant|version|template|label)|template|quantization|table|fileseries)(?:name|id)?$/,
+);
+
+/** A collection of tasks, within which ids may start again. */
+export const isCollectionName = matchesLeaf(
+  /^(?:dataset|datasource|benchmark|bench|suite|subset|split|subject|category|domain|topic|env|environment|task|tasktype|source|year|exam|contest|competition|language|lang|level|difficulty|db)(?:name|id)?$/,
+);
+
+const RUN_NUMBER = new RegExp(
+  `(?<![a-z])(${[...REPEAT_WORDS, 'shard', 'part', 'chunk', 'rank'].join('|')})[ _=-]?\\d{1,12}(?:[_-]of[_-]\\d{1,6})?`,
+  'gi',
+);
+const TIMESTAMP =
+  /\d{4}-?\d\d-?\d\d[T_ -]{1,2}\d\d[:_-]?\d\d(?:[:_-]?\d\d(?:\.\d{1,9})?)?|(?<!\d)1\d{9}(?!\d)/g;
+
+/** The names without the parts that only count or date runs, so that the runs of one system are equal. */
+export function maskRunNumbers(names: readonly string[]): string[] {
+  const masked = names.map((name) => name.replace(TIMESTAMP, '*').replace(RUN_NUMBER, '$1*'));
+  // Any other number counts runs if it starts from 0 or 1 without gaps, unlike a version or a temperature.
+  const counter = /(?<!\d|\d\.|(?:temp|temperature|\bt|_t|\bv|_v|shots?)[ _=-]?)\d{1,4}(?=$|\/|\.[a-z])/i;
+  const numbers = [...new Set(masked.map((name) => Number(counter.exec(name)?.[0])))].filter((n) => n >= 0);
+  const lowest = numbers.includes(0) ? 0 : 1;
+  const counts = numbers.length > 1 && numbers.every((n) => n < lowest + numbers.length);
+  return counts ? masked.map((name) => name.replace(counter, '*')) : masked;
+}

@@ -1,0 +1,65 @@
+/** Rewrites the few results whose meaning their shape does not show as plain rows. */
+import { isObject, type JsonObject } from '../../engine/contract/values.ts';
+import { objectsIn } from '../tables/json.ts';
+
+const objectAt = (value: unknown): JsonObject => (isObject(value) ? value : {});
+
+/** promptfoo's value of `failureReason` if the provider failed. Its `error` also holds failed assertions. */
+const PROVIDER_ERROR = 2;
+
+/** Each repeat of a test has an index of its own, so a test is known by what it asks and asserts. */
+function readPromptfoo(json: unknown): JsonObject[] | null {
+  const { results } = objectAt(json);
+  const rows = objectsIn([json, results, objectAt(results).results].find(Array.isArray));
+  if (rows.length === 0 || !rows.every((row) => 'success' in row && 'vars' in row && 'provider' in row))
+    return null;
+  const tasks = new Map<string, string>();
+  return rows.map((row) => {
+    const [test, provider, response, prompt] = [row.testCase, row.provider, row.response, row.prompt].map(
+      objectAt,
+    );
+    const variables = Object.entries(objectAt(test.vars ?? row.vars)).filter(
+      ([name]) => !name.startsWith('__'),
+    );
+    const identity = JSON.stringify([test.description, variables, test.assert]);
+    if (!tasks.has(identity)) tasks.set(identity, `test ${tasks.size + 1}`);
+    return {
+      task: tasks.get(identity),
+      model: provider.label || provider.id,
+      prompt_label: prompt.label ?? prompt.display,
+      success: row.success,
+      output: isObject(response.output) ? JSON.stringify(response.output) : response.output,
+      total_tokens: objectAt(response.tokenUsage).total,
+      cost: row.cost || undefined,
+      error: row.failureReason === PROVIDER_ERROR ? row.error : undefined,
+    };
+  });
+}
+
+/** SWE-bench's report lists ids by outcome. An empty patch and an error are unresolved. */
+function readSweBenchReport(json: unknown): JsonObject[] | null {
+  const { submitted_ids: submitted, resolved_ids: resolved, error_ids: errors } = objectAt(json);
+  if (!Array.isArray(submitted) || !Array.isArray(resolved)) return null;
+  const [solved, failed] = [resolved, errors].map((ids) => new Set([ids].flat()));
+  return submitted.map((id) => ({
+    instance_id: id,
+    resolved: solved.has(id),
+    error: failed.has(id) || undefined,
+  }));
+}
+
+/** OpenAI's evals log several events for each sample, of which one has the mark. */
+function readEvalEvents(json: unknown): JsonObject[] | null {
+  const events = objectsIn(json);
+  const matches = events.filter(({ type, sample_id: id }) => type === 'match' && id !== undefined);
+  if (matches.length === 0 || !matches.every((event) => 'event_id' in event)) return null;
+  const specs = events.map(({ spec }) => objectAt(spec));
+  const models = new Map(specs.map((spec) => [spec.run_id, spec.completion_fns]));
+  return matches.map(({ run_id: run, sample_id: task, data }) => {
+    const { correct, picked, sampled } = objectAt(data);
+    return { task, model: models.get(run), correct, prediction: picked ?? sampled };
+  });
+}
+
+export const rewriteKnownResults = (json: unknown): unknown =>
+  readPromptfoo(json) ?? readSweBenchReport(json) ?? readEvalEvents(json) ?? json;

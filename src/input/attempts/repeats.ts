@@ -1,0 +1,83 @@
+/** Leaves out the rows that are no independent attempts: later rounds of a debate, reruns and retries. */
+import { columnKey, type TextRow } from '../delimited.ts';
+import { countOf, type ImportReport, quote, reportSkipped } from '../report.ts';
+import type { CellTable } from '../tables/cells.ts';
+import type { Design } from './design.ts';
+
+/** With fewer failed first attempts than this, the pattern of retries can arise by chance. */
+const MIN_RETRIED_TASKS = 3;
+
+const keyOf = ({ cells }: TextRow, columns: readonly number[]): string =>
+  columns.map((column) => cells[column]).join('\n');
+
+/** In a debate, only the first round is independent of the other agents. */
+export function dropLaterRounds({ names, rows }: CellTable, report: ImportReport): TextRow[] {
+  const keys = names.map(columnKey);
+  const round = keys.indexOf('round');
+  if (round < 0 || !keys.includes('agent')) return rows;
+  const first = rows.reduce((min, { cells }) => Math.min(min, Number(cells[round])), Infinity);
+  const isLater = ({ cells }: TextRow): boolean => Number(cells[round]) > first;
+  reportSkipped(report, rows.filter(isLater), 'of later rounds, which are not independent attempts');
+  return rows.filter((row) => !isLater(row));
+}
+
+/** Of rows with the same number of the attempt, the last replaces the others, as when a run was resumed. */
+export function dropReruns(
+  { names, rows }: CellTable,
+  { task, group, repeat }: Design,
+  report: ImportReport,
+): TextRow[] {
+  const numbers = repeat.filter((column) =>
+    rows.some(({ cells }) => cells[column] !== rows[0].cells[column]),
+  );
+  if (numbers.length === 0) return rows;
+  const columns = [...task, ...group, ...numbers];
+  const latest = new Map(rows.map((row) => [keyOf(row, columns), row]));
+  if (latest.size === rows.length) return rows;
+  const kept = new Set(latest.values());
+  const replaced = rows.filter((row) => !kept.has(row));
+  const name = numbers.map((column) => quote(names[column])).join(' and ');
+  // If most numbers occur again, they start afresh in each of several runs.
+  if (2 * new Set(replaced.map((row) => keyOf(row, columns))).size > latest.size) {
+    report.warnings.push(
+      `Most tasks have several rows with the same ${name}. They were read as further attempts.`,
+    );
+    return rows;
+  }
+  reportSkipped(
+    report,
+    replaced,
+    `whose task and ${name} occur again, as in a rerun`,
+    'The last of each counts.',
+  );
+  return rows.filter((row) => kept.has(row));
+}
+
+/** If a model's attempts always end at the first success, only each task's first attempt is a fair sample. */
+export function dropRetries<T extends { task: string; model?: string; correct: boolean }>(
+  attempts: T[],
+  report: ImportReport,
+): T[] {
+  const models = new Map<string | undefined, Map<string, T[]>>();
+  for (const attempt of attempts) {
+    const tasks = models.get(attempt.model) ?? new Map<string, T[]>();
+    const own = tasks.get(attempt.task) ?? [];
+    own.push(attempt);
+    models.set(attempt.model, tasks.set(attempt.task, own));
+  }
+  const retries = new Set(
+    [...models.values()].flatMap((byTask) => {
+      const tasks = [...byTask.values()];
+      const isRetried =
+        tasks.every((own) => own.slice(0, -1).every(({ correct }) => !correct)) &&
+        tasks.some((own) => own.length === 1 && own[0].correct) &&
+        tasks.filter(({ length }) => length > 1).length >= MIN_RETRIED_TASKS;
+      return isRetried ? tasks.flatMap((own) => own.slice(1)) : [];
+    }),
+  );
+  if (retries.size > 0)
+    report.warnings.push(
+      `Tasks were only attempted again after a failure, so first attempts alone count. Left out ${countOf(retries.size, 'later attempts')}.`,
+    );
+  return attempts.filter((attempt) => !retries.has(attempt));
+}

@@ -1,0 +1,221 @@
+/** Gives each attempt a row, where a table has one row per task: with lists, with a column per run, or with counts. */
+import { cleanCell, columnKey } from '../delimited.ts';
+import { listSome, quote } from '../report.ts';
+import { type CellTable, cellsOf, withColumn } from '../tables/cells.ts';
+import { checkRowCount } from '../tables/rowLimit.ts';
+import { profileMarks } from './marks.ts';
+import {
+  ADDED,
+  type AttemptColumns,
+  findCandidates,
+  isReplyName,
+  REPEAT_WORDS,
+  suitsRole,
+  wordsOf,
+} from './names.ts';
+
+export const MAX_ATTEMPTS = 1_000_000;
+
+const PYTHON_LITERAL = /'(?:[^'\\]|\\.)*'?|"(?:[^"\\]|\\.)*"?|True|False|None|nan/g;
+const JSON_WORDS: Record<string, string> = { True: 'true', False: 'false', None: 'null', nan: 'null' };
+const MAX_PYTHON_LIST_LENGTH = 100_000;
+/** These lists mark the parts of one attempt. */
+const PART_WORD = /^(?:tests?|cases?|steps?|turns?|inst)$/;
+
+function parseArray(text: string): unknown[] | null {
+  try {
+    const value: unknown = JSON.parse(text);
+    return Array.isArray(value) ? value : null;
+  } catch {
+    return null;
+  }
+}
+
+function toJsonLiteral(literal: string): string {
+  if (!literal.startsWith("'")) return JSON_WORDS[literal] ?? literal;
+  return JSON.stringify(literal.slice(1, -1).replace(/\\(['\\])/g, '$1'));
+}
+
+/** The items of a cell that holds a list, as JSON or as Python prints it. */
+export function parseList(cell: string): string[] | null {
+  if (!cell.startsWith('[') || !cell.endsWith(']')) return null;
+  const items =
+    parseArray(cell) ??
+    (cell.length > MAX_PYTHON_LIST_LENGTH ? null : parseArray(cell.replace(PYTHON_LITERAL, toJsonLiteral)));
+  const asCell = (item: unknown): string =>
+    typeof item === 'object' && item !== null ? JSON.stringify(item) : cleanCell(String(item ?? ''));
+  return items?.map(asCell) ?? null;
+}
+
+/** Columns that take one value per attempt, by row. */
+interface Expansion {
+  columns: { name: string; values: string[][] }[];
+  /** The positions of the columns that they replace. */
+  replaced: number[];
+  note: string;
+}
+
+const hasBinaryMark = (table: CellTable): boolean =>
+  findCandidates(table.names, 'correct').some((column) => profileMarks(cellsOf(table, column)).isBinary);
+
+/** A list of marks, or of answers beside a key, with the other lists that are as long in every row. */
+function findLists(table: CellTable, chosen: AttemptColumns): Expansion | null {
+  const { names, rows } = table;
+  const lists = names.flatMap((name, column) => {
+    if (!rows.some(({ cells }) => cells[column]?.startsWith('['))) return [];
+    const values = cellsOf(table, column).map((cell) => parseList(cell) ?? (cell ? [cell] : []));
+    return 2 * values.filter(({ length }) => length > 1).length >= rows.length
+      ? { name, column, values }
+      : [];
+  });
+  const parallelTo = (lead: (typeof lists)[number]) =>
+    lists.filter(({ values }) => values.every(({ length }, row) => length === lead.values[row].length));
+  const suited = (role: 'correct' | 'answer') =>
+    lists.filter(({ name }) => (chosen[role] === undefined ? suitsRole(name, role) : name === chosen[role]));
+  const isAnswers = ({ name }: { name: string }): boolean => suitsRole(name, 'answer') || isReplyName(name);
+  const isMarkedOnce = hasBinaryMark(table);
+  const marks = suited('correct').find(
+    (one) =>
+      profileMarks(one.values.flat()).isMarks &&
+      (one.name === chosen.correct ||
+        (!wordsOf(one.name).some((word) => PART_WORD.test(word)) &&
+          (!isMarkedOnce || parallelTo(one).some(isAnswers)))),
+  );
+  const hasKey = findCandidates(names, 'key').some((column) => !lists.some((one) => one.column === column));
+  // Beside a single prediction, "answers" are the accepted ones. Lists of lists are log-likelihoods.
+  const answers = suited('answer').find(
+    ({ name, values }) =>
+      hasKey &&
+      !values[0][0]?.startsWith('[') &&
+      (name === chosen.answer ||
+        (!isMarkedOnce && !/^(?:choices|answers?)$/i.test(name.split('.').at(-1) ?? ''))),
+  );
+  const lead = marks ?? answers;
+  if (!lead) return null;
+  const columns = parallelTo(lead);
+  return {
+    columns,
+    replaced: columns.map(({ column }) => column),
+    note: `Each item of the lists in ${quote(lead.name)} was read as one attempt.`,
+  };
+}
+
+/** "run_1", "Try B", "answer 3" or "seed2_correct" as what it holds and which run it is. */
+function splitRunName(name: string): { stem: string; run: string } | null {
+  const words = wordsOf(name.replace(/(?<=\p{L})(?=\d)/gu, ' '));
+  const at = words.findIndex(
+    (word, i) => /^\d+$/.test(word) || (/^[a-z]$/.test(word) && REPEAT_WORDS.includes(words[i - 1])),
+  );
+  if (at < 0 || /[@^]|pass.?(?:at.?)?\d/i.test(name)) return null;
+  const stem = words.filter((word, i) => i !== at && !REPEAT_WORDS.includes(word)).join(' ');
+  const isKnown = (['correct', 'answer', 'tokens', 'cost'] as const).some((role) => suitsRole(stem, role));
+  return stem === '' || (isKnown && !/choice|option|test|judge/.test(stem)) ? { stem, run: words[at] } : null;
+}
+
+function findRunColumns(table: CellTable, chosen: AttemptColumns): Expansion | null {
+  const { names, rows } = table;
+  const members = names.flatMap((name, column) => {
+    const parts = splitRunName(name);
+    return parts ? { ...parts, name, column } : [];
+  });
+  const runs = [...new Set(members.map(({ run }) => run))];
+  if (runs.length < 2 || members.some(({ name }) => name === chosen.correct || name === chosen.answer))
+    return null;
+  const keys = findCandidates(names, 'key')
+    .slice(0, 1)
+    .flatMap((column) => cellsOf(table, column));
+  const columns = [...new Set(members.map(({ stem }) => stem))].flatMap((stem) => {
+    const own = runs.map((run) => members.find((one) => one.stem === stem && one.run === run)?.column ?? -1);
+    if (own.filter((column) => column >= 0).length < 2) return [];
+    const values = rows.map(({ cells }) => own.map((column) => cells[column] ?? ''));
+    const isMarks = profileMarks(values.flat()).isMarks && !profileMarks(keys).isMarks;
+    return { name: stem || (isMarks ? 'correct' : 'prediction'), values };
+  });
+  const holds = (role: 'correct' | 'answer'): boolean => columns.some(({ name }) => suitsRole(name, role));
+  if (!holds('correct') && !(holds('answer') && keys.length > 0)) return null;
+  return {
+    columns,
+    replaced: members.map(({ column }) => column),
+    note: `The columns ${listSome(
+      members.map(({ name }) => quote(name)),
+      3,
+    )} were read as repeated attempts.`,
+  };
+}
+
+/** How many attempts a task had, and how many of them were correct. */
+function findCounts(table: CellTable, chosen: AttemptColumns): Expansion | null {
+  const find = (pattern: RegExp): number => table.names.findIndex((name) => pattern.test(columnKey(name)));
+  const total = find(
+    /^(?:n|num|total)(?:samples|attempts|trials|runs|rollouts)?$|^(?:samples|attempts|trials|runs)$/,
+  );
+  const right = find(
+    /^(?:n|num)(?:correct|passed|pass|success(?:es)?|solved)$|^(?:correct|pass|success)count$|^(?:c|successes|passes|correct)$/,
+  );
+  if (total < 0 || right < 0 || chosen.correct !== undefined || hasBinaryMark(table)) return null;
+  const counts = table.rows.map(({ cells }) =>
+    [total, right].map((column) => Number(cells[column] || Number.NaN)),
+  );
+  if (!counts.every(([n, c]) => Number.isInteger(n) && Number.isInteger(c) && c >= 0 && c <= n)) return null;
+  if (
+    !findCandidates(table.names, 'task').some((column) =>
+      /id|idx|question|problem/i.test(table.names[column]),
+    )
+  )
+    return null;
+  checkRowCount(
+    counts.reduce((sum, [n]) => sum + n, 0),
+    MAX_ATTEMPTS,
+  );
+  // Correct attempts are spread evenly, so that the first few of a task are a fair sample.
+  const spread = ([n, c]: number[]): string[] =>
+    Array.from({ length: n }, (_, i) => String(Math.round(((i + 1) * c) / n) - Math.round((i * c) / n)));
+  return {
+    columns: [{ name: 'correct', values: counts.map(spread) }],
+    replaced: [total, right],
+    note: `Each task was read as ${quote(table.names[total])} attempts, of which ${quote(table.names[right])} were correct.`,
+  };
+}
+
+/** A task's own mark, answer and cost sum up its attempts, and would be taken for theirs. */
+function isSummary(name: string, { columns }: Expansion): boolean {
+  if (columnKey(name) === 'answer' || columnKey(name) === 'correct')
+    return columns.some((one) => one.name === name);
+  return (['correct', 'answer', 'tokens', 'cost'] as const).some((role) => suitsRole(name, role));
+}
+
+/** Returns the table itself if it already has one row per attempt. */
+export function expandAttempts(written: CellTable, chosen: AttemptColumns = {}): CellTable {
+  const expansion =
+    findLists(written, chosen) ?? findRunColumns(written, chosen) ?? findCounts(written, chosen);
+  if (!expansion) return written;
+  const { columns, replaced, note } = expansion;
+  const lengths = columns[0].values.map(({ length }) => Math.max(1, length));
+  checkRowCount(
+    lengths.reduce((sum, length) => sum + length, 0),
+    MAX_ATTEMPTS,
+  );
+  const isTaskMark = (column: number): boolean =>
+    suitsRole(written.names[column], 'correct') && profileMarks(cellsOf(written, column)).isMarks;
+  const kept = [...written.names.keys()].filter(
+    (column) =>
+      !replaced.includes(column) && !isSummary(written.names[column], expansion) && !isTaskMark(column),
+  );
+  const origins = lengths.flatMap((length, row) =>
+    Array.from({ length }, (_, attempt) => ({ row, attempt })),
+  );
+  const keptName = (column: number): string =>
+    columnKey(written.names[column]) === 'answer' ? 'task answer' : written.names[column];
+  const table = {
+    ...written,
+    names: [...kept.map(keptName), ...columns.map(({ name }) => name)],
+    rows: origins.map(({ row, attempt }) => {
+      const { line, cells } = written.rows[row];
+      const own = columns.map(({ values }) => values[row][attempt] ?? '');
+      return { line, cells: [...kept.map((column) => cells[column] ?? ''), ...own] };
+    }),
+    warnings: [...written.warnings, note],
+  };
+  if (findCandidates(table.names, 'task').length > 0) return table;
+  return withColumn(table, ADDED.row, (at) => String(table.rows[at].line));
+}

@@ -1,0 +1,104 @@
+/** Reads an evaluation's results, from one file or from one per run, as a table. */
+import { decodeVerbatim, normalizeText } from '../decode.ts';
+import { countOf, listSome, withContext } from '../report.ts';
+import { type CellTable, joinTables, withColumn } from '../tables/cells.ts';
+import { parseJsonOrLines } from '../tables/json.ts';
+import { checkRowCount, checkTextRows, isJsonText, TooManyRowsError } from '../tables/rowLimit.ts';
+import { readTextTable } from '../tables/textTable.ts';
+import { tabulateJson } from './jsonRows.ts';
+import { ADDED, findCandidates, maskRunNumbers, suitsRole } from './names.ts';
+import { rewriteKnownResults } from './producers.ts';
+import { expandAttempts, MAX_ATTEMPTS } from './reshape.ts';
+
+export interface AttemptTable extends CellTable {
+  /** The rows were found inside a document or among other files, as those of a log would be. */
+  isNested?: boolean;
+}
+
+export interface TableFile {
+  name: string;
+  content: string | Uint8Array;
+}
+
+/** Throws a RangeError if the text holds no table, or one of too many rows. */
+export function readAttemptTable(written: string): AttemptTable {
+  checkTextRows(written, MAX_ATTEMPTS);
+  const text = normalizeText(written);
+  const warnings: string[] = [];
+  const table = isJsonText(text)
+    ? { ...tabulateJson(rewriteKnownResults(parseJsonOrLines(text, warnings))), warnings }
+    : readTextTable(text, { isIdName: (name) => suitsRole(name, 'task') });
+  checkRowCount(table.rows.length, MAX_ATTEMPTS);
+  return table;
+}
+
+const readFile = ({ name, content }: TableFile): AttemptTable =>
+  withContext(name, () => readAttemptTable(typeof content === 'string' ? content : decodeVerbatim(content)));
+
+/** The paths without the folders that all share. */
+export function relativePaths(paths: readonly string[]): string[] {
+  const parts = paths.map((path) => path.split(/[\\/]/));
+  let shared = 0;
+  while (parts.every((own) => own.length > shared + 1 && own[shared] === parts[0][shared])) shared += 1;
+  return parts.map((own) => own.slice(shared).join('/'));
+}
+
+/** 2 for attempts at named tasks, 1 for several attempts without a task, and 0 for a summary or a configuration. */
+function rateTable(written: CellTable): number {
+  const { names, rows } = expandAttempts(written);
+  const has = (role: 'task' | 'correct' | 'answer' | 'key'): boolean =>
+    findCandidates(names, role).length > 0;
+  if (!has('correct') && !(has('answer') && has('key'))) return 0;
+  return has('task') ? 2 : Number(rows.length > 1);
+}
+
+/** Joins the files that hold attempts. Their paths become columns, so that runs are pooled and systems are not. */
+export function readAttemptFiles(files: readonly TableFile[]): AttemptTable {
+  if (files.length === 0) throw new RangeError('no files; expected CSV, JSON or JSON Lines');
+  if (files.length === 1) return readFile(files[0]);
+  const paths = relativePaths(files.map(({ name }) => name));
+  const problems: RangeError[] = [];
+  let rowCount = 0;
+  const read = files.flatMap((file, i) => {
+    try {
+      const table = readFile(file);
+      const rating = rateTable(table);
+      rowCount += rating > 0 ? table.rows.length : 0;
+      checkRowCount(rowCount, MAX_ATTEMPTS);
+      return { path: paths[i], table, rating };
+    } catch (error) {
+      if (
+        !(error instanceof RangeError) ||
+        [error, error.cause].some((one) => one instanceof TooManyRowsError)
+      )
+        throw error;
+      problems.push(error);
+      return [];
+    }
+  });
+  if (read.length === 0) throw problems[0];
+  const best = Math.max(...read.map(({ rating }) => rating));
+  const used = read.filter(({ rating }) => rating === best);
+  const series = maskRunNumbers(used.map(({ path }) => path));
+  const isOnePerAttempt = used.every(({ table }) => table.rows.length === 1);
+  const joined = joinTables(
+    used.map(({ path, table }, i) => {
+      const numbered = best === 1 ? withColumn(table, ADDED.row, (row) => String(row + 1)) : table;
+      const named = withColumn(numbered, ADDED.file, () => path);
+      return isOnePerAttempt ? named : withColumn(named, ADDED.series, () => series[i]);
+    }),
+  );
+  const others = read.filter(({ rating }) => rating < best).map(({ path }) => path);
+  const warnings = [
+    ...joined.warnings,
+    ...problems.map(({ message }) => `Skipped ${message}.`),
+    ...(others.length > 0
+      ? [`Skipped ${countOf(others.length, 'files')} without attempts: ${listSome(others, 3)}.`]
+      : []),
+    ...(best === 1
+      ? ['No column names the task, so the rows of each file were taken to be in the same order.']
+      : []),
+  ];
+  const isNested = isOnePerAttempt || used.length < files.length || used.some(({ table }) => table.isNested);
+  return { ...joined, warnings, isNested };
+}

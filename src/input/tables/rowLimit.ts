@@ -1,0 +1,55 @@
+/** Refuses a table with too many rows before its text is split or parsed, which takes many times its size in memory. */
+
+const [NEWLINE, RETURN, QUOTE, COMMA, BACKSLASH] = [0x0a, 0x0d, 0x22, 0x2c, 0x5c];
+const [OPEN_LIST, CLOSE_LIST, OPEN_OBJECT, CLOSE_OBJECT] = [0x5b, 0x5d, 0x7b, 0x7d];
+/** Titles and headers, which are no rows. */
+const SPARE_LINES = 1000;
+
+export const isJsonText = (text: string): boolean => /^\s*(?:\{|\[\s*(?:[[{\]]|$))/.test(text);
+
+/** Counts the lines with text, except those inside a quoted cell. */
+function hasMoreLines(text: string, limit: number): boolean {
+  let lines = 0;
+  let previous = NEWLINE;
+  for (let at = 0; at < text.length && lines <= limit; at++) {
+    const code = text.charCodeAt(at);
+    if (code === QUOTE) at = Math.max(at, text.indexOf('"', at + 1));
+    else if ((code === NEWLINE || code === RETURN) && previous !== NEWLINE && previous !== RETURN) lines += 1;
+    previous = code;
+  }
+  return lines > limit;
+}
+
+/** Counts the values at the top level, and the items of each list and object. */
+function hasMoreItems(text: string, limit: number): boolean {
+  const outer: number[] = [];
+  let items = 0;
+  for (let at = 0; at < text.length && items <= limit; at++) {
+    const code = text.charCodeAt(at);
+    if (code === QUOTE) {
+      for (at += 1; at < text.length && text.charCodeAt(at) !== QUOTE; at++)
+        if (text.charCodeAt(at) === BACKSLASH) at += 1;
+    } else if (code === COMMA) items += 1;
+    else if (code === OPEN_LIST || code === OPEN_OBJECT) {
+      if (outer.push(outer.length === 0 ? items + 1 : items) > limit) return true;
+      items = 0;
+    } else if (code === CLOSE_LIST || code === CLOSE_OBJECT) items = outer.pop() ?? 0;
+  }
+  return items > limit;
+}
+
+export class TooManyRowsError extends RangeError {
+  constructor(limit: number) {
+    super(`too many rows; expected at most ${limit.toLocaleString('en-US')}`);
+  }
+}
+
+export function checkRowCount(rows: number, limit: number): void {
+  if (rows > limit) throw new TooManyRowsError(limit);
+}
+
+/** The count is rough, so the reader also calls `checkRowCount` on what it finds. */
+export function checkTextRows(text: string, limit: number): void {
+  if (text.length > limit && (isJsonText(text) ? hasMoreItems : hasMoreLines)(text, limit + SPARE_LINES))
+    throw new TooManyRowsError(limit);
+}

@@ -1,0 +1,111 @@
+/** Lists the places in a JSON document where the rows of a table may be: lists of objects, and objects keyed by an id. */
+import { isObject, type JsonObject } from '../../engine/contract/values.ts';
+import { isScalar, objectsIn } from './json.ts';
+
+export interface JsonRow {
+  object: JsonObject;
+  /** The row in which this one is nested. */
+  parent?: JsonRow;
+  /** Its key in an object that is keyed by an id. */
+  entry?: string;
+}
+
+export interface RowSet {
+  rows: JsonRow[];
+  /** The keys that lead from a row of `parent` to these rows. */
+  path: string[];
+  parent?: RowSet;
+}
+
+interface Place {
+  path: string[];
+  isKeyed: boolean;
+}
+
+const SAMPLE_ROWS = 30;
+const MAX_NESTING = 3;
+const MAX_PATH = 3;
+const MAX_SETS = 300;
+/** An object with more keys than this is taken to be keyed by an id, and no single key is followed. */
+const MAX_FIELDS = 60;
+
+const itemsOf = (value: unknown): JsonObject[] => {
+  if (isObject(value)) return [value];
+  return Array.isArray(value) ? objectsIn(value.flat()) : [];
+};
+
+/** Whether the values of an object are alike, as the rows of a table are and the fields of a row are not. */
+function isKeyed(object: JsonObject): boolean {
+  const values = Object.values(object).slice(0, SAMPLE_ROWS);
+  const isFlags = (value: unknown): boolean =>
+    [value].flat().every((one) => one === true || one === false || one === 0 || one === 1);
+  if (values.length > 2 && values.every(isFlags)) return true;
+  if (values.length === 0 || values.some(isScalar)) return false;
+  const shapes = values.flatMap((value) => itemsOf(value).slice(0, 1)).map((item) => Object.keys(item));
+  if (
+    shapes.length === 0 ||
+    (shapes.length === 1 && Array.isArray(Object.values(object).find((value) => itemsOf(value).length > 0)))
+  )
+    return false;
+  const first = new Set(shapes[0]);
+  const alike = shapes.filter(
+    (keys) => 2 * keys.filter((key) => first.has(key)).length > Math.min(first.size, keys.length),
+  );
+  return alike.length > 0.75 * shapes.length;
+}
+
+function findPlaces(object: JsonObject, path: string[] = []): Place[] {
+  const entries = Object.entries(object);
+  const own = isKeyed(object) ? [{ path, isKeyed: true }] : [];
+  if (entries.length > MAX_FIELDS || path.length >= MAX_PATH) return own;
+  return own.concat(
+    entries.flatMap(([key, value]) => {
+      if (isObject(value)) return findPlaces(value, [...path, key]);
+      const isRows = Array.isArray(value) && itemsOf(value.slice(0, SAMPLE_ROWS)).length > 0;
+      return isRows ? { path: [...path, key], isKeyed: false } : [];
+    }),
+  );
+}
+
+function rowsAt(parent: JsonRow, { path, isKeyed: hasEntries }: Place): JsonRow[] {
+  const value = path.reduce<unknown>(
+    (outer, key) => (isObject(outer) ? outer[key] : undefined),
+    parent.object,
+  );
+  if (!hasEntries) return Array.isArray(value) ? itemsOf(value).map((object) => ({ object, parent })) : [];
+  return Object.entries(isObject(value) ? value : {}).flatMap(([entry, inner]) => {
+    const items = itemsOf(inner);
+    const isPlain = items.length === 0 && [inner].flat().some(isScalar);
+    return (isPlain ? [{ result: inner }] : items).map((object) => ({ object, parent, entry }));
+  });
+}
+
+/** The rows of a data frame that pandas wrote by column, or as a header and lists of values. */
+function readFrame(json: JsonObject): JsonObject[] | null {
+  const { columns, data } = json;
+  if (Array.isArray(columns) && Array.isArray(data) && data.every(Array.isArray))
+    return data.map((cells) => Object.fromEntries(columns.map((name, i) => [name, cells[i]])));
+  const byColumn = Object.entries(json).flatMap(([name, cells]) =>
+    isObject(cells) && '0' in cells && isScalar(cells[0] ?? '') ? { name, cells } : [],
+  );
+  if (byColumn.length < 2 || byColumn.length < Object.keys(json).length) return null;
+  const indices = Object.keys(byColumn[0].cells);
+  return indices.map((index) => Object.fromEntries(byColumn.map(({ name, cells }) => [name, cells[index]])));
+}
+
+/** The outermost first. `descends` says whether to look at a set, and further inside it. */
+export function findRowSets(json: unknown, descends: (set: RowSet) => boolean = () => true): RowSet[] {
+  const top = (isObject(json) && readFrame(json)) || itemsOf(json);
+  const sets: RowSet[] = [{ rows: top.map((object) => ({ object })), path: [] }];
+  const depthOf = ({ parent }: RowSet): number => (parent ? 1 + depthOf(parent) : 0);
+  for (const parent of sets) {
+    if (depthOf(parent) >= MAX_NESTING) break;
+    const places = parent.rows.slice(0, SAMPLE_ROWS).flatMap(({ object }) => findPlaces(object));
+    for (const place of new Map(places.map((one) => [JSON.stringify(one), one])).values()) {
+      if (sets.length >= MAX_SETS) return sets;
+      const set = { rows: parent.rows.flatMap((row) => rowsAt(row, place)), path: place.path, parent };
+      if (descends(set)) sets.push(set);
+    }
+  }
+  return sets;
+}
