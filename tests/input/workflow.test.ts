@@ -1,26 +1,15 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import type { Workflow } from '../../src/engine/contract/workflow.ts';
 import { scenarioWithData } from '../../src/input/dataScenario.ts';
 import { importData } from '../../src/input/importData.ts';
 import { importFile } from '../../src/input/importFile.ts';
 import { run } from '../../src/node/package/run.ts';
 import { openFile } from '../../src/worker/playground/openFile.ts';
+import { nodesOf, outline, warningsOf } from './flowchartHelpers.ts';
 
 const readExport = (path: string): string => readFileSync(new URL(path, import.meta.url), 'utf8');
 const fromJavaScript = readExport('../traces/workflow/recording/workflow.mmd');
 const fromPython = readExport('./flowcharts/langGraphPython.mmd');
-
-const nodesOf = (text: string): Workflow['nodes'] => JSON.parse(importData(text, 'workflow').text).nodes;
-
-/** Each node's branches, as "a+b | c". */
-const outline = (text: string): Record<string, string | undefined> =>
-  Object.fromEntries(
-    Object.entries(nodesOf(text)).map(([name, { next }]) => [
-      name,
-      next?.map(({ to, atMost }) => `${to.join('+')}${atMost ? ` ×${atMost}` : ''}`).join(' | '),
-    ]),
-  );
 
 describe('an export of LangGraph', () => {
   it('from JavaScript keeps its branch, fan-out and join, with assumed numbers', () => {
@@ -35,7 +24,7 @@ describe('an export of LangGraph', () => {
       report: 'end',
     });
     const { triage, reader, report } = nodesOf(fromJavaScript);
-    expect(triage.assumed).toEqual(['seconds', 'input', 'output', 'next']);
+    expect(triage.assumed).toEqual(['kind', 'seconds', 'input', 'output', 'next', 'routing']);
     expect(reader).toMatchObject({ copies: 'width', assumed: expect.arrayContaining(['copies']) });
     expect(report.join).toEqual(['lookup', 'merge']);
   });
@@ -135,13 +124,15 @@ it('opens a directed flowchart as a workflow in the page only', async () => {
   expect(await open(fromJavaScript)).toMatchObject({ scenario: { environment: { id: 'workflow' } } });
   expect(await open(fromJavaScript, 'graph')).toMatchObject(network);
   expect(await open('graph TD\na --- b')).toMatchObject(network);
+  expect(await open('graph TD\na --> b --> c -.- note')).toMatchObject({
+    scenario: { environment: { id: 'workflow' } },
+  });
   expect(await open(longChain)).toMatchObject(network);
   expect(importFile(fromJavaScript, 'flow.mmd')?.kind).toBe('graph');
   expect(importFile(importData(fromJavaScript, 'workflow').text, 'flow.json')?.kind).toBe('workflow');
 });
 
 it('reports a loop without an exit, and decisions that count as calls', () => {
-  const warningsOf = (text: string): string => importData(text, 'workflow').report.warnings.join(' ');
   const endless = 'flowchart TD\n__start__ --> a\na --> b\nb --> a';
   expect(warningsOf(endless)).toContain('the run is assumed to end after 2 repeats: b.');
   const bounded = warningsOf('flowchart TD\n__start__ --> a\na --> b{Good?}\nb --> a\nb --> __end__');

@@ -26,7 +26,7 @@ export const openDropped = (transfer: DataTransfer): void =>
 export function openPasted({ target, clipboardData }: ClipboardEvent): void {
   const text = clipboardData?.getData('text') ?? '';
   const isTyping = target instanceof Element && target.closest('input, textarea, dialog, [contenteditable]');
-  if (isTyping || sectionOf(location.hash) === 'traces' || !/graph|flowchart/.test(text)) return;
+  if (isTyping || sectionOf(location.hash) === 'traces' || !/graph|flowchart|stateDiagram/.test(text)) return;
   import('../traces/store/flowcharts.ts')
     .then(({ offerFlowchart }) => offerFlowchart([new File([text], 'pasted text')]))
     .catch(showError);

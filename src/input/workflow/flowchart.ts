@@ -1,154 +1,152 @@
-/** Reduces a Mermaid flowchart to named nodes and their outgoing links, from `START` to `END`. */
+/** Reduces a Mermaid diagram to named nodes and their outgoing links, from `START` to `END`. */
 import { END, MAX_NODES, START } from '../../engine/contract/workflow.ts';
 import { detectGraphFormat } from '../graph/formats.ts';
-import { type FlowchartLink, type FlowchartListener, readFlowchart } from '../graph/mermaid.ts';
+import type { NodeShape } from '../graph/mermaidSyntax.ts';
 import { listSome } from '../report.ts';
-import { createNamer } from './shape.ts';
+import {
+  type Box,
+  bypassJunction,
+  collectDiagram,
+  type Diagram,
+  type Link,
+  listAncestors,
+  OpenLabelError,
+  resolveGroupLinks,
+  tooManyNodes,
+} from './diagram.ts';
+import { createNamer, reachableAlong } from './shape.ts';
+import { END_WORD, MANY_COPIES, SEND, START_WORD, toWords } from './vocabulary.ts';
 
-const MAX_LINKS = 1000;
-const START_LABEL = /^(?:__start__|start|begin)$/i;
-const END_LABEL = /^(?:__end__|end|stop|done)$/i;
-/** LangGraph's entry and exit of a nested graph. */
-const INNER_MARKER = /__(?:start|end)__$/;
-
-interface Box {
-  label?: string;
-  isDecision: boolean;
-  groups: Set<string>;
-}
-
-interface Link extends FlowchartLink {
-  source: string;
-  target: string;
-}
+/** The entry or exit of the whole diagram, in LangGraph's export or as a state diagram's "[*]". */
+const OUTER_MARKER = /^(?:__start__|__end__| entry| exit)$/i;
 
 export interface ChartNode {
-  isDecision: boolean;
-  /** It stands for no work. */
-  isMarker: boolean;
-  links: (FlowchartLink & { target: string })[];
+  /** Its whole label, as lower-case words. */
+  words: string;
+  shape: NodeShape;
+  /** How many of its arrows a visit takes, if the notation says so. */
+  takes?: 'one' | 'all';
+  /** It has as many copies as the width. */
+  isWide: boolean;
 }
 
 export interface Chart {
   /** By name, from `START` on. */
   nodes: Map<string, ChartNode>;
-  /** In LangGraph's export, only dotted links are conditional. */
+  links: Link[];
+  /** In LangGraph's export, dotted links are conditional and the others are not. */
   isLangGraph: boolean;
-  /** It has links, and all of them are arrows. */
+  /** Most of its links are arrows. */
   isDirected: boolean;
-}
-
-class OpenLabelError extends RangeError {}
-
-function collect(text: string, warnings: string[]): { boxes: Map<string, Box>; links: Link[] } {
-  const boxes = new Map<string, Box>();
-  const groups = new Set<string>();
-  const links: Link[] = [];
-  const listener: FlowchartListener = {
-    onGroup: (id) => groups.add(id),
-    onNode({ id, label, isDecision, groups: around }) {
-      const box = boxes.get(id) ?? { isDecision, groups: new Set() };
-      box.label = label ?? box.label;
-      box.isDecision ||= isDecision;
-      if (box.groups.size === 0) box.groups = new Set(around);
-      // Markers and subgraphs are taken out later.
-      if (boxes.set(id, box).size > 2 * MAX_NODES) throw tooManyNodes();
-    },
-    onLink(source, target, link) {
-      if (links.push({ ...link, source, target }) > MAX_LINKS)
-        throw new RangeError(`too many links; expected at most ${MAX_LINKS} in a workflow`);
-    },
-    onOpenLabel(problem) {
-      throw new OpenLabelError(problem);
-    },
-  };
-  readFlowchart(text, listener, warnings);
-  for (const id of groups) boxes.delete(id);
-  return { boxes, links: links.flatMap((link) => expandGroups(link, boxes, links)) };
-}
-
-const tooManyNodes = (): RangeError =>
-  new RangeError(`too many nodes; expected at most ${MAX_NODES} in a workflow`);
-
-/** A link to a subgraph goes to its first nodes, and one from it leaves its last nodes. */
-function expandGroups(link: Link, boxes: ReadonlyMap<string, Box>, links: readonly Link[]): Link[] {
-  const resolve = (id: string, innerEnd: 'source' | 'target'): string[] => {
-    if (boxes.has(id)) return [id];
-    const members = [...boxes].flatMap(([member, { groups }]) => (groups.has(id) ? member : []));
-    const inner = links.filter(({ source, target }) => members.includes(source) && members.includes(target));
-    const outermost = members.filter((member) => !inner.some((one) => one[innerEnd] === member));
-    if (outermost.length > 0) return outermost;
-    return innerEnd === 'target' ? members.slice(0, 1) : members.slice(-1);
-  };
-  const targets = resolve(link.target, 'target');
-  return resolve(link.source, 'source').flatMap((source) =>
-    targets.map((target) => ({ ...link, source, target })),
-  );
 }
 
 /** LangGraph for Python writes other characters than letters and digits as in "team\3awriter". */
 const unescapeId = (id: string): string =>
   id.replace(/\\([2-7][\da-f])/g, (_, code: string) => String.fromCharCode(Number.parseInt(code, 16)));
 
-/** A node goes by its label, or by its id if several have that label. */
-function nameNodes(boxes: ReadonlyMap<string, Box>, links: readonly Link[]): Map<string, string> {
-  const isLangGraph = boxes.has('__start__');
-  const labels = new Map(
-    Array.from(boxes, ([id, { label }]) => [id, label?.replace(/\s+/g, ' ') || unescapeId(id)]),
-  );
-  const createName = createNamer();
-  function nameOf(id: string, label: string): string {
-    if (id === '__start__') return START;
-    if (id === '__end__') return END;
-    if (!isLangGraph && START_LABEL.test(label) && links.every(({ target }) => target !== id)) return START;
-    if (!isLangGraph && END_LABEL.test(label) && links.every(({ source }) => source !== id)) return END;
-    const isShared = [...labels].some(([other, text]) => other !== id && text === label);
-    return createName(isShared && isLangGraph ? unescapeId(id) : label);
+const labelOf = ({ id, label }: Box): string => label?.replace(/\s+/g, ' ') || unescapeId(id);
+
+/**
+ * LangGraph draws `Send` as a dotted link without a label or an alternative, and so also a `Command`. That is likelier
+ * if the link goes back, or if its target can hand control back.
+ */
+function isSend(links: readonly Link[], link: Link): boolean {
+  const others = links.filter((other) => other !== link);
+  if (!link.isDotted || link.label || others.some((other) => other.isDotted && other.source === link.source))
+    return false;
+  if (
+    others.some(
+      ({ source, target, isDotted }) => isDotted && source === link.target && target === link.source,
+    )
+  )
+    return false;
+  const goesBack = reachableAlong(links, [link.target]).has(link.source);
+  return !(goesBack && reachableAlong(others, ['__start__']).has(link.target));
+}
+
+/** The ids of the boxes with copies. A link into a subgraph copies all of it. */
+function findWideBoxes(diagram: Diagram, isLangGraph: boolean): Set<string> {
+  const { boxes, groups, links } = diagram;
+  const copied = [...boxes.values(), ...groups.values()]
+    .filter((box) => box.shape === 'copies' || MANY_COPIES.test(box.label ?? ''))
+    .map(({ id }) => id);
+  for (const link of links) {
+    const around = listAncestors(diagram, link.source);
+    if (isLangGraph && isSend(links, link))
+      copied.push(listAncestors(diagram, link.target).findLast((id) => !around.includes(id)) ?? '');
+    else if (MANY_COPIES.test(link.label) || SEND.test(link.label)) copied.push(link.target);
   }
-  return new Map(Array.from(labels, ([id, label]) => [id, nameOf(id, label)]));
+  return new Set(
+    [...boxes.keys()].filter((id) => listAncestors(diagram, id).some((one) => copied.includes(one))),
+  );
+}
+
+/** `START` or `END`, if the box only marks one of them. */
+function findTerminal(box: Box, links: readonly Link[], isLangGraph: boolean): string | undefined {
+  if (OUTER_MARKER.test(box.id)) return box.marks === 'entry' ? START : END;
+  if (isLangGraph || box.marks) return undefined;
+  const words = toWords(labelOf(box));
+  if (START_WORD.test(words) && links.every(({ target }) => target !== box.id)) return START;
+  return END_WORD.test(words) && links.every(({ source }) => source !== box.id) ? END : undefined;
+}
+
+/** A node goes by its label. In LangGraph's export, it goes by its id if several have that label. */
+function nameBoxes({ boxes, links }: Diagram, isLangGraph: boolean): Map<string, string> {
+  const createName = createNamer();
+  const all = [...boxes.values()];
+  function nameOf(box: Box): string {
+    const label = labelOf(box);
+    const isShared = isLangGraph && all.some((other) => other !== box && labelOf(other) === label);
+    return findTerminal(box, links, isLangGraph) ?? createName(isShared ? unescapeId(box.id) : label);
+  }
+  return new Map(all.map((box) => [box.id, nameOf(box)]));
+}
+
+function simplify(diagram: Diagram): void {
+  resolveGroupLinks(diagram);
+  for (const box of diagram.boxes.values()) {
+    if (box.marks || box.label === '') box.shape = 'junction';
+    if (box.shape === 'decision' || diagram.hasStates) box.takes ??= 'one';
+  }
+  for (const box of diagram.boxes.values())
+    if (box.shape === 'junction' && !OUTER_MARKER.test(box.id)) bypassJunction(diagram, box);
 }
 
 export function readChart(text: string, warnings: string[]): Chart {
-  const { boxes, links } = collect(text, warnings);
-  const names = nameNodes(boxes, links);
-  const start: ChartNode = { isDecision: false, isMarker: true, links: [] };
-  const nodes = new Map([[START, start]]);
-  for (const [id, { isDecision }] of boxes) {
+  const diagram = collectDiagram(text, warnings);
+  const isLangGraph = diagram.boxes.has('__start__');
+  const isDirected =
+    2 * diagram.links.filter(({ arrowheads }) => arrowheads === 1).length > diagram.links.length;
+  const wide = findWideBoxes(diagram, isLangGraph);
+  simplify(diagram);
+  const names = nameBoxes(diagram, isLangGraph);
+  const nodes = new Map<string, ChartNode>([[START, { words: '', shape: 'junction', isWide: false }]]);
+  for (const box of diagram.boxes.values()) {
+    const { id, shape = 'box', takes } = box;
     const name = names.get(id) ?? id;
-    if (name !== START && name !== END)
-      nodes.set(name, { isDecision, isMarker: INNER_MARKER.test(id), links: [] });
+    if (name === START) nodes.set(START, { words: '', shape: 'junction', takes, isWide: false });
+    else if (name !== END)
+      nodes.set(name, { words: toWords(labelOf(box)), shape, takes, isWide: wide.has(id) });
   }
   if (nodes.size === 1) throw new RangeError('the flowchart has no nodes; expected at least one');
   if (nodes.size - 1 > MAX_NODES) throw tooManyNodes();
-  const named = links.map(({ source, target, ...link }) => ({
+  const links = diagram.links.map((link) => ({
     ...link,
-    source: names.get(source) ?? source,
-    target: names.get(target) ?? target,
+    source: names.get(link.source) ?? link.source,
+    target: names.get(link.target) ?? link.target,
   }));
-  const intoStart = named.find(({ target }) => target === START);
+  const intoStart = links.find(({ target }) => target === START);
   if (intoStart)
     throw new RangeError(`${intoStart.source} links to __start__; expected a link to a node after it`);
-  for (const link of named) nodes.get(link.source)?.links.push(link);
-  if (start.links.length === 0) {
-    const all = [...nodes].slice(1);
-    const sources = all.filter(
-      ([name, { links: own }]) =>
-        (own.length > 0 || named.length === 0) && named.every(({ target }) => target !== name),
-    );
-    for (const [target] of sources.length > 0 ? sources : all.slice(0, 1))
-      start.links.push({ target, label: '', isDotted: false, isArrow: true });
-  }
-  const undirected = named.filter(({ isArrow }) => !isArrow).map((link) => `${link.source} → ${link.target}`);
+  const undirected = links
+    .filter(({ arrowheads }) => arrowheads !== 1)
+    .map((link) => `${link.source} → ${link.target}`);
   if (undirected.length > 0)
     warnings.push(`Links without one arrowhead run in the order written: ${listSome(undirected)}.`);
-  return {
-    nodes,
-    isLangGraph: boxes.has('__start__'),
-    isDirected: links.length > 0 && undirected.length === 0,
-  };
+  return { nodes, links: links.filter(({ source }) => source !== END), isLangGraph, isDirected };
 }
 
-/** Whether the text is a flowchart that shows an order of work: it is directed, and small enough for a workflow. */
+/** Whether the text is a diagram that shows an order of work: it is directed, and small enough for a workflow. */
 export function isDirectedFlowchart(text: string): boolean {
   try {
     return detectGraphFormat(text)?.name === 'Mermaid' && readChart(text, []).isDirected;

@@ -1,4 +1,5 @@
 /** What importers need to turn a directed graph into a workflow that the engine accepts. */
+import { least, rollup } from 'd3';
 import { END, START } from '../../engine/contract/workflow.ts';
 
 const MAX_NAME_LENGTH = 56;
@@ -31,19 +32,67 @@ export function reachableFrom(
   return reached;
 }
 
+/** Like `reachableFrom`, for a list of links. */
+export function reachableAlong(
+  links: readonly { source: string; target: string }[],
+  first: readonly string[],
+): Set<string> {
+  const successors = rollup(
+    links,
+    (own) => [own.map(({ target }) => target)],
+    ({ source }) => source,
+  );
+  return reachableFrom(successors, first);
+}
+
+/** The nodes from which a run can reach its end without a skipped branch, or where no branch is left. */
+function findFinishers(successors: Successors, skipped: ReadonlySet<readonly string[]>): Set<string> {
+  const finishers = new Set<string>();
+  const finishes = (node: string): boolean => finishers.has(node) || !successors.has(node);
+  for (let known = -1; known < finishers.size; ) {
+    known = finishers.size;
+    for (const [node, branches] of successors) {
+      const open = branches.filter((targets) => !skipped.has(targets));
+      if (open.length === 0 || open.some((targets) => targets.every(finishes))) finishers.add(node);
+    }
+  }
+  return finishers;
+}
+
 /**
- * Branches that together lie on every cycle, and so can carry the bounds. Those of a node that decides whether to
- * leave its loop come first, because a program counts its rounds there. Next come the latest nodes.
+ * Branches that together lie on every cycle, and so can carry the bounds. A node whose bounded branch has run out
+ * keeps a way to the end, unless its loop has none. Nodes that decide whether to leave their loop come first,
+ * because a program counts its rounds there. Next come the latest nodes.
  */
 export function findLoopBranches(successors: Successors): Set<readonly string[]> {
   const loops = new Set<readonly string[]>();
+  const branchesOf = (node: string): readonly (readonly string[])[] => successors.get(node) ?? [];
   const returnsTo = (node: string, targets: readonly string[]): boolean =>
-    reachableFrom(successors, targets, loops).has(node);
+    !loops.has(targets) && reachableFrom(successors, targets, loops).has(node);
   const latestFirst = [...reachableFrom(successors, [START])].toReversed();
+
+  // A loop without a way out is cut at its last node. The innermost comes first, as it may block others.
+  for (;;) {
+    const finishers = findFinishers(successors, loops);
+    const last = least(
+      latestFirst.filter(
+        (node) => !finishers.has(node) && branchesOf(node).some((to) => returnsTo(node, to)),
+      ),
+      (node) => reachableFrom(successors, [node], loops).size,
+    );
+    if (last === undefined) break;
+    for (const targets of branchesOf(last)) if (returnsTo(last, targets)) loops.add(targets);
+  }
+
   const deciders = latestFirst.filter((node) =>
-    successors.get(node)?.some((targets) => !returnsTo(node, targets)),
+    branchesOf(node).some((targets) => !returnsTo(node, targets)),
   );
-  for (const node of [...deciders, ...latestFirst])
-    for (const targets of successors.get(node) ?? []) if (returnsTo(node, targets)) loops.add(targets);
+  for (const node of new Set([...deciders, ...latestFirst]))
+    for (const targets of branchesOf(node)) {
+      const hasOther = branchesOf(node).some((other) => other !== targets && !loops.has(other));
+      if (!hasOther || !returnsTo(node, targets)) continue;
+      loops.add(targets);
+      if (!findFinishers(successors, loops).has(node)) loops.delete(targets);
+    }
   return loops;
 }

@@ -1,161 +1,137 @@
-/** Turns a flowchart into a workflow. It has no numbers, so all are assumed and marked as such. */
+/** Turns a chart into a workflow. It has no numbers, so all are assumed, and each guess is marked and reported. */
 import {
   type AssumableField,
-  type Branch,
-  END,
   START,
   type Workflow,
   type WorkflowNode,
 } from '../../engine/contract/workflow.ts';
-import { listSome } from '../report.ts';
+import { listSome, quote } from '../report.ts';
+import type { Link } from './diagram.ts';
+import { type Flow, findFlow } from './flow.ts';
 import type { Chart, ChartNode } from './flowchart.ts';
-import { findLoopBranches, reachableFrom, type Successors } from './shape.ts';
+import { ASSUMED_TIME, ASSUMED_TOKENS, guessKinds, isWork, type NodeKind } from './kinds.ts';
+import { guessRouting, type Routing } from './routing.ts';
+import { REPEAT_LIMIT, toWords } from './vocabulary.ts';
+import { ASSUMED_REPEATS, boundLoops, findJoins, mapNodes, runsOut } from './wiring.ts';
 
-const ASSUMED_CALL = { input: 1000, output: 300, seconds: { base: 3, variation: 0.3 } };
-const ASSUMED_REPEATS = 2;
-const TOOL_NODE = /^tools?$/i;
-const PERCENTAGE = /\b(\d{1,3}(?:\.\d{1,6})?) ?%/;
+const LISTED_NAMES = 12;
 
-type Link = ChartNode['links'][number];
-
-/** The links of which a visit takes one. The others always run. */
-function findAlternatives(name: string, { nodes, isLangGraph }: Chart, everyLink: Successors): Link[] {
-  const { links = [], isDecision = false } = nodes.get(name) ?? {};
-  const dotted = links.filter(({ isDotted }) => isDotted);
-  if (isLangGraph) return dotted;
-  const loopsBack = ({ target }: Link): boolean => reachableFrom(everyLink, [target]).has(name);
-  const leavesLoop = links.some(loopsBack) && !links.every(loopsBack);
-  const hasDistinctLabels = new Set(links.map(({ label }) => label)).size > 1;
-  const isChoice =
-    isDecision || leavesLoop || hasDistinctLabels || links.some(({ target }) => target === END);
-  return isChoice || dotted.length > 0 ? links : [];
+interface Reading extends ChartNode, Routing {
+  name: string;
+  kind: NodeKind;
 }
 
-function createBranches(links: readonly Link[], alternatives: readonly Link[]): Branch[] {
-  const always = links.filter((link) => !alternatives.includes(link));
-  const targetsOf = (taken: readonly Link[]): string[] => {
-    const targets = [...new Set(taken.map(({ target }) => target))].filter((target) => target !== END);
-    return targets.length > 0 ? targets : [END];
-  };
-  if (alternatives.length < 2) return [{ to: targetsOf(links) }];
-  const stated = alternatives.map(({ label }) => Number(PERCENTAGE.exec(label)?.[1]) / 100);
-  const total = stated.reduce((sum, p) => sum + (p || 0), 0);
-  const isUsable = stated.some(Number.isNaN) ? total <= 1 : Math.abs(total - 1) <= 0.015;
-  return alternatives.map((link, i) => ({
-    to: targetsOf([...always, link]),
-    ...(isUsable && stated[i] >= 0 && { p: stated[i] }),
-  }));
-}
-
-/** The nodes that certainly run after `node`, whichever branches are drawn, with itself. Loops are not followed. */
-function createCertainty(forward: Successors): (node: string) => Set<string> {
-  const known = new Map<string, Set<string>>();
-  return function certainAfter(node: string): Set<string> {
-    let certain = known.get(node);
-    if (certain) return certain;
-    const [first = [], ...others] = (forward.get(node) ?? []).map((targets) =>
-      targets.flatMap((target) => [...certainAfter(target)]),
-    );
-    certain = new Set([node, ...first.filter((later) => others.every((other) => other.includes(later)))]);
-    known.set(node, certain);
-    return certain;
-  };
-}
-
-/** A node joins its predecessors if one fork is certain to run them all. Otherwise it might wait forever. */
-function findJoins(forward: Successors): Map<string, string[]> {
-  const certainAfter = createCertainty(forward);
-  const forks = [...forward.values()]
-    .flat()
-    .filter((targets) => targets.length > 1)
-    .map((targets) => new Set(targets.flatMap((target) => [...certainAfter(target)])));
-  const joins = new Map<string, string[]>();
-  for (const node of forward.keys()) {
-    const sources = [...forward].flatMap(([source, branches]) =>
-      branches.length > 0 && branches.every((targets) => targets.includes(node)) && source !== START
-        ? source
-        : [],
-    );
-    if (sources.length > 1 && forks.some((fork) => sources.every((source) => fork.has(source))))
-      joins.set(node, sources);
-  }
-  return joins;
-}
-
-/** LangGraph draws `Send` as a dotted link without a label or an alternative. */
-function findSendTargets({ nodes, isLangGraph }: Chart): string[] {
-  return [...nodes].flatMap(([name, { links }]) => {
-    const [link, other] = links.filter(({ isDotted }) => isDotted);
-    const isSend = isLangGraph && link && !other && !link.label && ![END, name].includes(link.target);
-    return isSend ? link.target : [];
-  });
-}
-
-const successorsOf = (next: ReadonlyMap<string, readonly Branch[]>): Successors =>
-  new Map(Array.from(next, ([name, branches]) => [name, branches.map(({ to }) => to)]));
-
-function describeCall(name: string, isMarker: boolean, isWide: boolean): WorkflowNode {
+function describeWork({ name, kind, isWide }: Reading): WorkflowNode {
   if (name === START) return {};
-  if (isMarker) return { tool: true };
-  const call: WorkflowNode = TOOL_NODE.test(name)
-    ? { tool: true, seconds: ASSUMED_CALL.seconds, assumed: ['seconds'] }
-    : { ...ASSUMED_CALL, assumed: ['seconds', 'input', 'output'] };
-  return isWide ? { copies: 'width', ...call, assumed: [...(call.assumed ?? []), 'copies'] } : call;
+  if (kind === 'junction') return { instant: true };
+  if (!isWork(kind)) return { instant: true, assumed: ['kind'] };
+  const assumed: AssumableField[] =
+    kind === 'tool' ? ['kind', 'seconds'] : ['kind', 'seconds', 'input', 'output'];
+  if (isWide) assumed.push('copies');
+  return {
+    ...(isWide && { copies: 'width' }),
+    ...(kind === 'tool' ? { tool: true } : ASSUMED_TOKENS),
+    ...ASSUMED_TIME,
+    assumed,
+  };
+}
+
+function createNode(reading: Reading): WorkflowNode {
+  const { next, guess, sideEffects } = reading;
+  const { assumed: own = [], ...work } = describeWork(reading);
+  const assumed = [...own];
+  if (next.length > 1 && next.some(({ p }) => p === undefined)) assumed.push('next');
+  if (guess || sideEffects.length > 0) assumed.push('routing');
+  return { ...work, next, ...(assumed.length > 0 && { assumed }) };
+}
+
+/** A label such as "retry, max 3" replaces the assumed bound. */
+const withStatedBounds = ({ next = [], ...node }: WorkflowNode): WorkflowNode => ({
+  ...node,
+  next: next.map((branch) => {
+    const stated = REPEAT_LIMIT.exec(toWords(branch.label ?? ''))?.[1];
+    return branch.atMost !== undefined && stated ? { ...branch, atMost: Number(stated) } : branch;
+  }),
+});
+
+function listGuesses(
+  chart: Chart,
+  flow: Flow,
+  readings: readonly Reading[],
+  nodes: Workflow['nodes'],
+): string[] {
+  const line = (text: string, items: readonly string[]): string[] =>
+    items.length > 0 ? [`${text}: ${listSome(items, LISTED_NAMES)}.`] : [];
+  const named = (text: string, holds: (reading: Reading, node: WorkflowNode) => unknown): string[] =>
+    line(
+      text,
+      readings.filter((reading) => holds(reading, nodes[reading.name])).map(({ name }) => name),
+    );
+  const linked = (text: string, links: readonly Link[]): string[] =>
+    line(
+      text,
+      links.map(({ source, target }) => `${source} → ${target}`),
+    );
+  const hasCopies = Object.values(nodes).some(({ copies }) => copies);
+  return [
+    'Each node is assumed to be a model call, unless it is listed below. Select a node to change what is marked “Assumed”.',
+    ...line(
+      'Left out, because no path from the start leads there',
+      [...chart.nodes.keys()].filter((name) => !Object.hasOwn(nodes, name)),
+    ),
+    ...line('Assumed to be the first node', flow.guessedEntry === undefined ? [] : [flow.guessedEntry]),
+    ...named(
+      `No link leaves its loop, so the run is assumed to end after ${ASSUMED_REPEATS} repeats`,
+      (_, node) => runsOut(node),
+    ),
+    ...named('Assumed to take one arrow, not all', ({ guess }) => guess === 'one'),
+    ...named('Assumed to take all arrows in parallel', ({ guess }) => guess === 'all'),
+    ...named('Assumed to go on when the nodes that it calls return', ({ guess }) => guess === 'calls'),
+    ...linked(
+      'Assumed to be side effects, which always run',
+      readings.flatMap(({ sideEffects }) => sideEffects),
+    ),
+    ...linked('Assumed to be reads, which start nothing', flow.reads),
+    ...linked('Assumed to be replies, which end the run', flow.replies),
+    ...line(
+      'Percentages that are assumed to be no probabilities',
+      readings.flatMap(({ thresholds }) => thresholds.map(quote)),
+    ),
+    ...named('Assumed to be terminals, without work', ({ kind }) => kind === 'terminal'),
+    ...named('Assumed to be stores or notes, without work', ({ kind }) => kind === 'store'),
+    ...named('Assumed to be tools, without tokens', ({ kind }) => kind === 'tool'),
+    ...named('Decisions that are assumed to be model calls', ({ shape }) => shape === 'decision'),
+    ...named('Assumed to wait for the paths that meet there', (_, { join }) => join),
+    ...named('Assumed to run as many copies as the width', (_, { copies }) => copies),
+    ...(hasCopies
+      ? []
+      : [
+          'No node has copies, so the width changes nothing. To choose one, select it and set Fan-out to Width.',
+        ]),
+  ];
 }
 
 export function createSkeleton(chart: Chart, warnings: string[]): Workflow {
-  const everyLink: Successors = new Map(
-    Array.from(chart.nodes, ([name, { links }]) => [name, [links.map(({ target }) => target)]]),
-  );
-  const reached = reachableFrom(everyLink, [START]);
-  const kept = [...chart.nodes].filter(([name]) => reached.has(name));
-  if (kept.length === 1) throw new RangeError('no node follows the start; expected a link from it');
-  const next = new Map(
-    kept.map(([name, { links }]) => [name, createBranches(links, findAlternatives(name, chart, everyLink))]),
-  );
-  const loops = findLoopBranches(successorsOf(next));
-  const forward = new Map(
-    Array.from(next, ([name, branches]) => [name, branches.filter(({ to }) => !loops.has(to))]),
-  );
-  const joins = findJoins(successorsOf(forward));
-  const wide = findSendTargets(chart).filter((name) => reached.has(name));
-
-  const nodes = kept.map(([name, { isMarker }]): [string, WorkflowNode] => {
-    const branches = next.get(name) ?? [];
-    const { assumed = [], ...call } = describeCall(name, isMarker, wide.includes(name));
-    const isOpen = ({ to, p }: Branch): boolean => loops.has(to) || (branches.length > 1 && p === undefined);
-    const marks: AssumableField[] = branches.some(isOpen) ? [...assumed, 'next'] : [...assumed];
-    const bounded = branches.map((branch) =>
-      loops.has(branch.to) ? { ...branch, atMost: ASSUMED_REPEATS } : branch,
+  const kinds = guessKinds(chart);
+  const flow = findFlow(chart, kinds);
+  const reached = new Set([START, ...flow.links.map(({ target }) => target)]);
+  const context = { ...chart, links: flow.links, kinds };
+  const readings = [...chart.nodes]
+    .filter(([name]) => reached.has(name))
+    .map(
+      ([name, node]): Reading => ({
+        name,
+        ...node,
+        kind: kinds.get(name) ?? 'call',
+        ...guessRouting(context, name, node),
+      }),
     );
-    return [
-      name,
-      { ...call, join: joins.get(name), next: bounded, assumed: marks.length > 0 ? marks : undefined },
-    ];
-  });
-
-  const listed = (text: string, names: readonly string[]): string[] =>
-    names.length > 0 ? [`${text}: ${listSome(names)}.`] : [];
-  const endless = [...forward].flatMap(([name, branches]) => {
-    const canEnd = [...reachableFrom(everyLink, [name])].some(
-      (later) => later === END || chart.nodes.get(later)?.links.length === 0,
-    );
-    return branches.length === 0 && !canEnd ? name : [];
-  });
-  const decisions = kept.flatMap(([name, { isDecision }]) => (isDecision ? name : []));
-  warnings.unshift(
-    'The numbers are marked “Assumed”; select a node to enter your own.',
-    ...listed('Assumed to run as many copies as the width', wide),
-    ...listed('Assumed to wait for all predecessors', [...joins.keys()]),
-    ...listed('Decisions that are assumed to be model calls', decisions),
-    ...listed(
-      `No link leaves its loop, so the run is assumed to end after ${ASSUMED_REPEATS} repeats`,
-      endless,
-    ),
-    ...listed(
-      'Left out, because no path from the start leads there',
-      [...chart.nodes.keys()].filter((name) => !reached.has(name)),
-    ),
+  if (readings.length === 1) throw new RangeError('no node follows the start; expected a link from it');
+  const bounded = boundLoops(
+    Object.fromEntries(readings.map((reading) => [reading.name, createNode(reading)])),
   );
-  return { schedule: 'steps', nodes: Object.fromEntries(nodes) };
+  const joins = findJoins(bounded);
+  const nodes = mapNodes(bounded, (node, name) => ({ ...withStatedBounds(node), join: joins.get(name) }));
+  warnings.unshift(...listGuesses(chart, flow, readings, nodes));
+  return { schedule: 'steps', joins: 'inclusive', nodes };
 }

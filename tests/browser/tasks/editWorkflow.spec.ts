@@ -1,3 +1,4 @@
+import { dropFile } from '../dropFile.ts';
 import { expect, test } from '../playground/fixture.ts';
 
 test('a workflow’s node is selected in the picture, edited and undone', async ({ playground, page }) => {
@@ -20,4 +21,21 @@ test('a workflow’s node is selected in the picture, edited and undone', async 
   await playground.click('Undo');
   await expect(field('Copies')).toHaveValue('width');
   await expect(playground.button('Undo')).toBeDisabled();
+});
+
+test('a flowchart’s guesses change with one click each', async ({ playground, page }) => {
+  const picture = page.getByRole('img', { name: /^Workflow/ });
+  await playground.open();
+  await dropFile(page, 'flow.mmd', 'flowchart LR\nTriage --> Billing & Repair --> Reply([Reply])');
+  await expect(playground.report).toContainText('take one arrow, not all: Triage.');
+  await expect(picture).toHaveAccessibleName(/Leads to Billing \(50%, assumed\).*Stands for no work/);
+  await playground.click('Edit nodes');
+  const all = page.getByRole('group', { name: /^Arrows taken/ }).getByRole('button', { name: 'All' });
+  await all.click();
+  await expect(picture).toHaveAccessibleName(/Leads to Billing, Repair\./);
+  await expect(all).toBeFocused();
+
+  await page.getByRole('group', { name: 'Fan-out' }).getByRole('button', { name: 'Width' }).click();
+  await expect(picture).toHaveAccessibleName(/Triage, 4 copies/);
+  await expect(page.getByRole('slider', { name: 'Width' })).toBeVisible();
 });

@@ -7,9 +7,33 @@ import { Picker } from '../../common/controls/Picker.tsx';
 import { announce } from '../../common/store/announce.ts';
 import type { NodeEditorProps } from '../../views/environment/editorProps.ts';
 import { useController } from '../context.ts';
-import { listNodeFields, type NodeField } from '../store/nodeEdits.ts';
+import { cautionAt, listNodeChoices, type NodeChoice } from '../store/nodeChoices.ts';
+import { listNodeFields } from '../store/nodeEdits.ts';
 import { currentSettings } from '../store/state.ts';
 import '../../views/environment/editors.css';
+
+function Choice({ choice, onChoose }: { choice: NodeChoice; onChoose(option: string): void }): ReactNode {
+  const { label, isAssumed, options } = choice;
+  return (
+    <div className="node-field">
+      <span aria-hidden>
+        {label} {isAssumed && <em>Assumed</em>}
+      </span>
+      <div className="segments" role="group" aria-label={`${label}${isAssumed ? ' (assumed)' : ''}`}>
+        {options.map((option) => (
+          <button
+            key={option.label}
+            type="button"
+            aria-pressed={option.isChosen}
+            onClick={() => onChoose(option.label)}
+          >
+            {option.label}
+          </button>
+        ))}
+      </div>
+    </div>
+  );
+}
 
 /** The fields of a workflow's selected node. An edit restarts the run with a custom workflow, as one undo step. */
 export function NodeEditor({ scene, cells, bar, row, onSelect }: NodeEditorProps): ReactNode {
@@ -19,32 +43,59 @@ export function NodeEditor({ scene, cells, bar, row, onSelect }: NodeEditorProps
   const failureRate = Number(currentSettings(controller.state).environment.failureRate ?? 0);
   const options = [{ name: START }, ...scene.nodes]
     .map(({ name }, index) => ({ value: index - 1, label: name }))
-    .filter(({ label }) => listNodeFields(workflow, label, failureRate).length > 0);
+    .filter(
+      ({ label }) =>
+        label !== START ||
+        listNodeChoices(workflow, START).length + listNodeFields(workflow, START, 0).length > 0,
+    );
   const selected = options.find(({ value }) => value === row) ?? options[0];
   const name = selected.label;
   const outline = cells.find((cell) => cell.row === selected.value)?.rect;
 
-  async function commit({ label }: NodeField, index: number, text: string): Promise<void> {
+  async function commit(edit: (latest: Workflow) => Workflow, label: string, value: string): Promise<void> {
     const settings = currentSettings(controller.state);
     const { pattern, graph } = settings.environment;
     // An edit that is still restarting the run is in the settings, but not yet in the scene.
     const latest: Workflow = pattern === 'custom' && graph ? JSON.parse(String(graph)) : workflow;
     try {
-      const edited = listNodeFields(latest, name, failureRate)[index].set(text);
+      const edited = edit(latest);
       const environment = { ...settings.environment, pattern: 'custom', graph: JSON.stringify(edited) };
       await controller.restart({ ...settings, environment });
+      if (edited.nodes[name].copies === 'width') showWidthSlider();
       setError({ name, text: '' });
-      announce(`${name}: ${label} set to ${text}.`);
+      announce(`${name}: ${label} set to ${value}.`);
     } catch (problem) {
       setError({ name, text: errorText(problem) });
       throw problem;
     }
   }
 
+  function showWidthSlider(): void {
+    const { controls } = controller.state.document.view;
+    if (controls && !controls.includes('agents')) controller.setView({ controls: ['agents', ...controls] });
+  }
+
+  function choose(choiceLabel: string, optionLabel: string): void {
+    const edit = (latest: Workflow): Workflow =>
+      listNodeChoices(latest, name)
+        .find(({ label }) => label === choiceLabel)
+        ?.options.find(({ label }) => label === optionLabel)
+        ?.choose() ?? latest;
+    // The editor shows the error.
+    commit(edit, choiceLabel, optionLabel).catch(() => undefined);
+  }
+
   const problem = error.name === name && error.text;
   const fields = (
     <fieldset className="node-editor" aria-label="Node">
       <Picker label="Node" value={selected.value} options={options} onChange={onSelect} />
+      {listNodeChoices(workflow, name).map((choice) => (
+        <Choice
+          key={`${name} ${choice.label}`}
+          choice={choice}
+          onChoose={(option) => choose(choice.label, option)}
+        />
+      ))}
       {listNodeFields(workflow, name, failureRate).map((field, index) => (
         <div key={`${name} ${index}`} className="node-field">
           <span aria-hidden>
@@ -54,13 +105,21 @@ export function NodeEditor({ scene, cells, bar, row, onSelect }: NodeEditorProps
             name={`${field.label}${field.isAssumed ? ' (assumed)' : ''}`}
             className="input"
             text={field.text}
-            onCommit={(text) => commit(field, index, text)}
+            onCommit={(text) =>
+              commit(
+                (latest) => listNodeFields(latest, name, failureRate)[index].set(text),
+                field.label,
+                text,
+              )
+            }
           />{' '}
           <span className="muted">{field.suffix}</span>
         </div>
       ))}
       <p className={problem ? 'control-error' : 'muted'}>
-        {problem || 'Select a node, type a number and press Enter.'}
+        {problem ||
+          cautionAt(workflow, name) ||
+          'Select a node, then choose, or type a number and press Enter.'}
       </p>
     </fieldset>
   );

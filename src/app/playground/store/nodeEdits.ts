@@ -67,7 +67,7 @@ function probabilitiesOf(next: readonly Branch[]): number[] {
 }
 
 /** The other branches share the rest in their present proportions. */
-function withProbability(next: readonly Branch[], index: number, p: number): Branch[] {
+export function withProbability(next: readonly Branch[], index: number, p: number): Branch[] {
   const before = probabilitiesOf(next);
   const others = before.reduce((sum, one, i) => (i === index ? sum : sum + one), 0);
   const shareOf = (i: number): number => (others > 0 ? before[i] / others : 1 / (next.length - 1));
@@ -87,7 +87,7 @@ function branchFields(next: readonly Branch[]): FieldSpec[] {
         key: 'next',
         label: `To ${targets}`,
         value: 100 * probabilitiesOf(next)[index],
-        suffix: '%',
+        suffix: branch.label ? `% (${branch.label})` : '%',
         max: 100,
         change: (percent) => ({ next: withProbability(next, index, percent / 100) }),
       });
@@ -152,7 +152,8 @@ function readChange(
 /** `failureRate` is the scenario's, which applies to a node without its own. */
 export function listNodeFields(workflow: Workflow, name: string, failureRate: number): NodeField[] {
   const { assumed = [], ...node } = workflow.nodes[name];
-  const specs = [...(name === START ? [] : callFields(node, failureRate)), ...branchFields(node.next ?? [])];
+  const isWork = name !== START && !node.instant;
+  const specs = [...(isWork ? callFields(node, failureRate) : []), ...branchFields(node.next ?? [])];
   return specs.map((spec) => {
     const { key, label, value, suffix = '' } = spec;
     const stillAssumed = assumed.filter((other) => other !== key);

@@ -1,0 +1,213 @@
+/** Reads the statements of a Mermaid flowchart. */
+import { quote } from '../report.ts';
+import {
+  type DiagramLink,
+  type DiagramListener,
+  type DiagramNode,
+  type NodeShape,
+  toPlainText,
+} from './mermaidSyntax.ts';
+
+const SEPARATORS = /[\s;]*/y;
+const SPACES = /[ \t]*/y;
+const STATEMENT_END = /[ \t]*(?:[;\n]|(?=%%)|$)/y;
+/** Comments, styles and other statements that do not affect the graph. */
+const IGNORED =
+  /%%\{[^]*?\}%%|%%.*|accDescr\s*\{[^}]*\}|(?:accTitle|accDescr)\s*:.*|(?:classDef|class|style|linkStyle|click|direction)[ \t]+(?![-=&])(?:"[^"\n]*"|[^;\n])*/y;
+const SUBGRAPH_END = /end(?=[ \t]*(?:[;\n]|%%|$))/y;
+const SUBGRAPH = /subgraph(?![^\s;])[ \t]*((?:"[^"]*"|[#&]\w{1,10};|[^;\n]){0,2000})/y;
+/** A hyphen belongs to an id unless it starts a link. LangGraph escapes other characters, as in "a\3ab". */
+const NODE_ID = /(?:[^\s[\](){}<>|&;:@"=~%-]|-(?![-.>])|:(?!::)){1,500}/y;
+const QUOTED_SHAPE = /(?:[[({]{1,3}|>)[ \t]*"([^"]*)"[ \t]*[\])}]{1,3}/y;
+const SHAPES = [
+  /\(\[([^\n]*?)\]\)/y,
+  /\[\(([^\n]*?)\)\]/y,
+  /(?:\[{1,2}|>)[/\\]?([^\]]*?)[/\\]?\]{1,2}/y,
+  /\({1,3}([^)]*)\){1,3}/y,
+  /\{{1,2}([^}]*)\}{1,2}/y,
+];
+const CLOSING_BRACKETS: Readonly<Record<string, string | undefined>> = { '[': ']', '(': ')', '{': '}' };
+const METADATA = /@\{((?:"[^"]*"|[^}"]){0,2000})\}/y;
+const METADATA_ENTRY = /\b(\w{1,20})"?:[ \t]*(?:"([^"]*)"|'([^']*)'|([^,\n]*))/g;
+const CLASS_NAME = /:::\w+(?:-\w+)*/y;
+const EDGE_ID = /\w+@(?=[-=<~])/y;
+const LINK = /[<ox]?(?:-{2,}[->ox]|={2,}[=>ox]|-\.+-[>ox]?|~{3,})/y;
+const LABELLED_LINK =
+  /[<ox]?(?:--|==|-\.)((?:"[^"]*"|[^"\n]){1,1000}?)(?:-{2,}[->ox]|={2,}[=>ox]|\.+-[>ox]?)/y;
+const LINK_LABEL = /[ \t]*\|((?:"[^"]*"|[^|"]){0,1000})\|/y;
+const AMPERSAND = /[ \t]*&/y;
+
+/** By the opening brackets of a label. */
+const SHAPES_BY_BRACKETS: readonly (readonly [RegExp, NodeShape])[] = [
+  [/^\{(?!\{)/, 'decision'],
+  [/^\([[(]/, 'terminal'],
+  [/^\[\(/, 'store'],
+  [/^\[[/\\]/, 'data'],
+];
+/** Mermaid's names and aliases, as in "a@{ shape: diamond }". */
+const SHAPES_BY_NAME: readonly (readonly [RegExp, NodeShape])[] = [
+  [/^(?:diam|diamond|decision|question)$/, 'decision'],
+  [
+    /^(?:stadium|terminal|pill|circ|circle|start|stop|(?:sm|fr|dbl)-circ|(?:small|framed|double)-circle)$/,
+    'terminal',
+  ],
+  [
+    /(?:cyl|cylinder|store|storage)$|^(?:db|database|das|disk|win-pane|window-pane|stored-data|bow-.*)$/,
+    'store',
+  ],
+  [/^(?:lean-.*|in-out|out-in|manual-input)$|(?:^|-)(?:docs?|documents?)$/, 'data'],
+  [/^(?:comment|text|brace.*)$/, 'note'],
+  [/^(?:procs|processes|st-rect|stacked-rectangle)$/, 'copies'],
+  [/^(?:fork|join|junction|f-circ|filled-circle)$/, 'junction'],
+];
+
+const findShape = (shapes: typeof SHAPES_BY_NAME, text: string): NodeShape =>
+  shapes.find(([pattern]) => pattern.test(text))?.[1] ?? 'box';
+
+/** The entries of "@{ … }", which is YAML on one line or several. */
+const readEntries = (metadata: string): Map<string, string> =>
+  new Map(
+    Array.from(metadata.matchAll(METADATA_ENTRY), ([, key, double, single, plain]) => [
+      key,
+      (double ?? single ?? plain).trim(),
+    ]),
+  );
+
+/** "id [Title]", or a title alone. That is also the id, so no link can name a title with a space. */
+function readSubgraphHeading(heading: string): DiagramNode {
+  const [, id = '', title] = /^("[^"]*"|[^[]*)\s*(?:\[([^]*)\])?/.exec(heading) ?? [];
+  const unquote = (text: string): string => text.split('%%')[0].replaceAll('"', '').trim();
+  return { id: unquote(id), label: toPlainText(unquote(title ?? id)) };
+}
+
+/**
+ * Whether a label without quotes has run on to the closing bracket of a later node. A line break, a link or an
+ * opening bracket can each be meant as text, but hardly two of them.
+ */
+const runsOn = (label: string, bracket: string): boolean =>
+  [label.includes('\n'), /--[->]|==>|\.->/.test(label), label.includes(bracket)].filter(Boolean).length > 1;
+
+class FlowchartReader {
+  private readonly text: string;
+  private readonly listener: DiagramListener;
+  private readonly edgeIds = new Set<string>();
+  private readonly groupIds = new Set<string>();
+  private readonly openGroups: string[] = [];
+  private position: number;
+  private hasOpenLabel = false;
+
+  constructor(text: string, start: number, listener: DiagramListener) {
+    this.text = text;
+    this.position = start;
+    this.listener = listener;
+  }
+
+  readStatements(): void {
+    while (this.match(SEPARATORS) && this.position < this.text.length) {
+      const heading = this.match(SUBGRAPH)?.[1];
+      if (heading !== undefined) {
+        const group = readSubgraphHeading(heading);
+        this.groupIds.add(group.id);
+        this.listener.onGroup(group, this.openGroups);
+        this.openGroups.push(group.id);
+      } else if (this.match(SUBGRAPH_END)) this.openGroups.pop();
+      else if (!this.match(IGNORED)) this.readChain();
+    }
+  }
+
+  /** "a & b --> c -.-> d". */
+  private readChain(): void {
+    let sources = this.readNodes();
+    while (!this.match(STATEMENT_END)) {
+      const link = this.readLink();
+      const targets = this.readNodes();
+      if (link)
+        for (const source of sources)
+          for (const target of targets) this.listener.onLink(source, target, link);
+      sources = targets;
+    }
+  }
+
+  /** Null for an invisible link, which only affects the layout. */
+  private readLink(): DiagramLink | null {
+    this.match(SPACES);
+    const edgeId = this.match(EDGE_ID);
+    if (edgeId) this.edgeIds.add(edgeId[0].slice(0, -1));
+    const [link, inner = ''] =
+      this.match(LINK) ?? this.match(LABELLED_LINK) ?? this.fail('a link such as -->');
+    const label = this.match(LINK_LABEL)?.[1] ?? inner;
+    // The target may be on the next line.
+    this.match(/\s*/y);
+    if (link.startsWith('~')) return null;
+    return {
+      label: label && toPlainText(label.replaceAll('"', '')),
+      isDotted: /^[<ox]?-\./.test(link),
+      arrowheads: link.endsWith('>') ? 1 + Number(link.startsWith('<')) : 0,
+    };
+  }
+
+  private readNodes(): string[] {
+    const ids = [this.readNode()];
+    while (this.match(AMPERSAND)) ids.push(this.readNode());
+    return ids;
+  }
+
+  private readNode(): string {
+    this.match(SPACES);
+    const [id] = this.match(NODE_ID) ?? this.fail('a node id');
+    const brackets = this.text.slice(this.position, this.position + 2);
+    const written = this.readLabel();
+    this.match(CLASS_NAME);
+    const entries = readEntries(this.match(METADATA)?.[1] ?? '');
+    this.match(CLASS_NAME);
+    const label = entries.get('label') ?? written;
+    const shapeName = entries.get('shape');
+    let shape = written === undefined ? undefined : findShape(SHAPES_BY_BRACKETS, brackets);
+    if (shapeName) shape = findShape(SHAPES_BY_NAME, shapeName);
+    const takes = shapeName === 'fork' ? 'all' : undefined;
+    if (!this.edgeIds.has(id) && !this.groupIds.has(id))
+      this.listener.onNode({ id, label: label && toPlainText(label), shape, takes }, this.openGroups);
+    return id;
+  }
+
+  private readLabel(): string | undefined {
+    const start = this.position;
+    const quoted = this.match(QUOTED_SHAPE)?.[1];
+    if (quoted !== undefined) return quoted;
+    let label: string | undefined;
+    for (const shape of SHAPES) label ??= this.match(shape)?.[1];
+    const bracket = this.text[start];
+    const closing = CLOSING_BRACKETS[bracket];
+    if (!closing) return label;
+    const expected = `a closing "${closing}"`;
+    if (label === undefined) this.fail(expected);
+    if (!this.hasOpenLabel && runsOn(label, bracket)) {
+      this.hasOpenLabel = true;
+      this.listener.onOpenLabel(this.describeProblem(start, expected));
+    }
+    return label;
+  }
+
+  private match(pattern: RegExp): RegExpExecArray | null {
+    pattern.lastIndex = this.position;
+    const match = pattern.exec(this.text);
+    if (match) this.position = pattern.lastIndex;
+    return match;
+  }
+
+  private describeProblem(position: number, expected: string): string {
+    const { text } = this;
+    const before = position < text.length ? text.slice(0, position) : text.trimEnd();
+    const line = before.split('\n').length;
+    const found = text.slice(position, position + 30).split('\n')[0];
+    return `line ${line}: found ${found ? quote(found) : 'nothing'}; expected ${expected}`;
+  }
+
+  private fail(expected: string): never {
+    throw new RangeError(this.describeProblem(this.position, expected));
+  }
+}
+
+/** `start` is the position after the header. */
+export const readFlowchart = (text: string, start: number, listener: DiagramListener): void =>
+  new FlowchartReader(text, start, listener).readStatements();

@@ -1,0 +1,68 @@
+/** What Mermaid's flowcharts and state diagrams have in common: their labels, and what a reader reports. */
+
+/** What a shape conventionally stands for. A junction only connects arrows. */
+export type NodeShape = 'box' | 'decision' | 'terminal' | 'data' | 'store' | 'note' | 'copies' | 'junction';
+
+export interface DiagramNode {
+  id: string;
+  label?: string;
+  shape?: NodeShape;
+  /** How many of its arrows a visit takes, if the notation says so. */
+  takes?: 'one' | 'all';
+  /** For a state diagram's "[*]". */
+  marks?: 'entry' | 'exit';
+}
+
+export interface DiagramLink {
+  label: string;
+  isDotted: boolean;
+  /** A single arrowhead is at the target. */
+  arrowheads: number;
+}
+
+/** Receives a diagram's statements in order. A node is reported at each mention. */
+export interface DiagramListener {
+  /** `around` lists the subgraphs or composite states that are open, the innermost last. */
+  onGroup(group: DiagramNode, around: readonly string[]): void;
+  onNode(node: DiagramNode, around: readonly string[]): void;
+  onLink(source: string, target: string, link: DiagramLink): void;
+  /** A label lacks its closing bracket and has taken in what follows. Only the first is reported. */
+  onOpenLabel(problem: string): void;
+}
+
+const MAX_CODE_POINT = 0x10ffff;
+const ENTITIES = new Map(
+  Object.entries({
+    lt: '<',
+    gt: '>',
+    le: '≤',
+    ge: '≥',
+    ne: '≠',
+    amp: '&',
+    quot: '"',
+    apos: "'",
+    nbsp: ' ',
+    times: '×',
+    rarr: '→',
+    larr: '←',
+    middot: '·',
+    ndash: '–',
+    mdash: '—',
+    hellip: '…',
+  }),
+);
+
+/** Mermaid writes HTML's "&lt;" as "#lt;", and accepts both. */
+const decodeEntities = (text: string): string =>
+  text.replace(/(?:&#?|#)(\w{1,10});/g, (entity, name: string) => {
+    const code = Number(name.replace(/^x/i, '0x'));
+    return code > 0 && code <= MAX_CODE_POINT && Number.isInteger(code)
+      ? String.fromCodePoint(code)
+      : (ENTITIES.get(name) ?? entity);
+  });
+
+/** The visible text of a label, without HTML, Markdown or LangGraph's metadata below the rule. */
+export const toPlainText = (label: string): string =>
+  decodeEntities(
+    label.split(/<hr\b/)[0].replace(/<\/?[a-z][^<>]*>|\\n|\bfa[a-z]?:fa-[\w-]+|\*\*|`/gi, ' '),
+  ).trim();

@@ -1,0 +1,181 @@
+/** The boxes and links of a Mermaid diagram, with links to and from subgraphs resolved. */
+import { MAX_NODES } from '../../engine/contract/workflow.ts';
+import { readDiagram } from '../graph/mermaid.ts';
+import type { DiagramLink, DiagramListener, DiagramNode } from '../graph/mermaidSyntax.ts';
+
+const MAX_LINKS = 1000;
+/** Markers and subgraphs are taken out later. */
+const MAX_BOXES = 4 * MAX_NODES;
+/** LangGraph's entry or exit, of the whole graph or of a nested one. */
+const LANGGRAPH_MARKER = /__(?:(start)|end)__$/i;
+
+export interface Box extends DiagramNode {
+  /** The innermost subgraph that it stands in. */
+  parent?: string;
+}
+
+export interface Link extends DiagramLink {
+  source: string;
+  target: string;
+}
+
+export interface Diagram {
+  boxes: Map<string, Box>;
+  groups: Map<string, Box>;
+  links: Link[];
+  /** In a state diagram, a state takes one of its transitions. */
+  hasStates: boolean;
+}
+
+export class OpenLabelError extends RangeError {}
+
+export const tooManyNodes = (): RangeError =>
+  new RangeError(`too many nodes; expected at most ${MAX_NODES} in a workflow`);
+
+export const plainLink = (source: string, target: string): Link => ({
+  source,
+  target,
+  label: '',
+  isDotted: false,
+  arrowheads: 1,
+});
+
+function addLink(links: Link[], link: Link): void {
+  if (links.push(link) > MAX_LINKS)
+    throw new RangeError(`too many links; expected at most ${MAX_LINKS} in a workflow`);
+}
+
+export function collectDiagram(text: string, warnings: string[]): Diagram {
+  const boxes = new Map<string, Box>();
+  const groupIds = new Set<string>();
+  const links: Link[] = [];
+  function mention({ id, label, shape, takes, marks }: DiagramNode): Box {
+    const box = boxes.get(id) ?? { id, marks };
+    box.label = label ?? box.label;
+    box.shape = shape ?? box.shape;
+    box.takes = takes ?? box.takes;
+    if (boxes.set(id, box).size > MAX_BOXES) throw tooManyNodes();
+    return box;
+  }
+  const listener: DiagramListener = {
+    onGroup(group, around) {
+      const box = mention(group);
+      if (!groupIds.has(group.id)) box.parent = around.at(-1);
+      groupIds.add(group.id);
+    },
+    onNode(node, around) {
+      const marker = LANGGRAPH_MARKER.exec(node.id);
+      const box = mention(marker ? { ...node, marks: marker[1] ? 'entry' : 'exit' } : node);
+      // As in Mermaid, a node belongs to the first subgraph that ends after mentioning it.
+      const isPlaced = groupIds.has(box.id) || (box.parent !== undefined && !around.includes(box.parent));
+      if (!isPlaced) box.parent = around.at(-1);
+    },
+    onLink: (source, target, link) => addLink(links, { ...link, source, target }),
+    onOpenLabel(problem) {
+      throw new OpenLabelError(problem);
+    },
+  };
+  const hasStates = readDiagram(text, listener, warnings) === 'states';
+  const diagram = { boxes, groups: new Map<string, Box>(), links, hasStates };
+  separateGroups(diagram, groupIds);
+  return diagram;
+}
+
+/** The box itself, and then the subgraphs around it from the inside out. */
+export function listAncestors(diagram: Diagram, id: string): string[] {
+  const parent = (diagram.boxes.get(id) ?? diagram.groups.get(id))?.parent;
+  return parent === undefined ? [id] : [id, ...listAncestors(diagram, parent)];
+}
+
+/** Mermaid draws an empty subgraph as a node. A box that is linked with its own subgraph is meant to be outside. */
+function separateGroups(diagram: Diagram, groupIds: ReadonlySet<string>): void {
+  const { boxes, groups, links } = diagram;
+  for (const { source, target } of links)
+    for (const [inner, outer] of [
+      [source, target],
+      [target, source],
+    ]) {
+      const box = boxes.get(inner);
+      if (box && listAncestors(diagram, inner).indexOf(outer) > 0) box.parent = boxes.get(outer)?.parent;
+    }
+  const parents = new Set(Array.from(boxes.values(), ({ parent }) => parent));
+  const linked = new Set(links.flatMap(({ source, target }) => [source, target]));
+  for (const [id, box] of boxes) {
+    if (parents.has(id)) groups.set(id, box);
+    if (parents.has(id) || (groupIds.has(id) && !linked.has(id))) boxes.delete(id);
+  }
+}
+
+/** A subgraph's marked entries or exits, or else the members that no other member leads to, or follows. */
+function findOutermost(diagram: Diagram, group: string, side: 'entry' | 'exit'): string[] {
+  const members = [...diagram.boxes.values(), ...diagram.groups.values()].filter(
+    ({ parent }) => parent === group,
+  );
+  const marked = members.filter(({ marks }) => marks === side);
+  if (marked.length > 0) return marked.map(({ id }) => id);
+  const ids = members.map(({ id }) => id);
+  const memberAround = (id: string): string | undefined =>
+    listAncestors(diagram, id).find((one) => ids.includes(one));
+  const covered = new Set(
+    diagram.links.flatMap((link) => {
+      const [source, target] = [memberAround(link.source), memberAround(link.target)];
+      if (source === undefined || target === undefined || source === target) return [];
+      return side === 'entry' ? target : source;
+    }),
+  );
+  const outermost = ids.filter((id) => !covered.has(id));
+  if (outermost.length > 0) return outermost;
+  return side === 'entry' ? ids.slice(0, 1) : ids.slice(-1);
+}
+
+/** Gives each linked subgraph a junction before its first nodes, or after its last, so that links do not multiply. */
+export function resolveGroupLinks(diagram: Diagram): void {
+  const junctions = new Map<string, Box>();
+  const links: Link[] = [];
+  function resolve(id: string, side: 'entry' | 'exit'): string {
+    const group = diagram.groups.get(id);
+    if (!group) return id;
+    const junction = `${id}\n${side}`;
+    if (junctions.has(junction)) return junction;
+    const title = group.label || id;
+    const stateTakes = side === 'entry' ? 'all' : 'one';
+    junctions.set(junction, {
+      id: junction,
+      label: side === 'entry' ? title : `After ${title}`,
+      shape: 'junction',
+      takes: diagram.hasStates ? stateTakes : undefined,
+    });
+    for (const member of findOutermost(diagram, id, side)) {
+      const inner = resolve(member, side);
+      addLink(links, side === 'entry' ? plainLink(junction, inner) : plainLink(inner, junction));
+    }
+    return junction;
+  }
+  for (const link of diagram.links)
+    addLink(links, { ...link, source: resolve(link.source, 'exit'), target: resolve(link.target, 'entry') });
+  for (const [id, junction] of junctions) diagram.boxes.set(id, junction);
+  diagram.links = links;
+}
+
+/** Takes out a junction that has one way on, or that is the only way on from its one predecessor. */
+export function bypassJunction(diagram: Diagram, { id, takes }: Box): void {
+  const { boxes, links } = diagram;
+  const into = links.filter(({ target }) => target === id);
+  const onward = links.filter(({ source }) => source === id);
+  if (into.length === 0 || onward.some(({ target }) => target === id)) return;
+  const predecessor = boxes.get(into[0].source);
+  if (onward.length === 1) {
+    const [{ target, label }] = onward;
+    for (const link of into) Object.assign(link, { target, label: link.label || label });
+    diagram.links = links.filter((link) => link !== onward[0]);
+  } else if (
+    predecessor &&
+    into.length === 1 &&
+    links.filter(({ source }) => source === predecessor.id).length === 1
+  ) {
+    for (const link of onward) link.source = predecessor.id;
+    predecessor.takes = takes;
+    diagram.links = links.filter((link) => link !== into[0]);
+  } else return;
+  boxes.delete(id);
+}

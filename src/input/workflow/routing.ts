@@ -1,0 +1,178 @@
+/** Guesses whether a node takes one of its arrows or all of them. */
+import { group, sum } from 'd3';
+import { type Branch, END, MAX_NAME_LENGTH, START } from '../../engine/contract/workflow.ts';
+import type { Link } from './diagram.ts';
+import type { Chart, ChartNode } from './flowchart.ts';
+import type { NodeKind } from './kinds.ts';
+import { reachableAlong } from './shape.ts';
+import { goRoundOnce } from './wiring.ts';
+import {
+  CHOOSER_NAME,
+  CONDITION,
+  comparesValue,
+  MERGER_NAME,
+  namesMeasure,
+  ROUTER_NAME,
+  readShare,
+  SPLITTER_NAME,
+  toWords,
+  UNCONDITIONAL,
+} from './vocabulary.ts';
+
+/** Rounded percentages may miss 100 by this share. */
+const ROUNDING = 0.015;
+
+export interface Routing {
+  next: Branch[];
+  /** Set if the notation does not say how many arrows are taken. */
+  guess?: 'one' | 'all' | 'calls';
+  /** Links that are taken besides the main flow. */
+  sideEffects: Link[];
+  /** Labels with a percentage that is not taken for a probability. */
+  thresholds: string[];
+}
+
+/** `links` are those of the whole flow. */
+interface Context extends Chart {
+  kinds: ReadonlyMap<string, NodeKind>;
+}
+
+const isConditional = ({ label }: Link): boolean =>
+  CONDITION.test(toWords(label)) || comparesValue(label) || readShare(label) >= 0;
+
+const loopsBack = ({ links }: Context, { source, target }: Link): boolean =>
+  reachableAlong(links, [target]).has(source);
+
+/** A link to a store that leads nowhere, or a faint one beside a solid arrow that neither decides nor returns. */
+function isSideEffect(context: Context, link: Link, own: readonly Link[], node: ChartNode): boolean {
+  if (link.target === END || isConditional(link)) return false;
+  const isLeaf = context.links.every(({ source }) => source !== link.target);
+  if (node.takes === 'one' && !link.isDotted && link.arrowheads === 1) return false;
+  if (isLeaf && context.kinds.get(link.target) === 'store') return true;
+  const isMain = ({ isDotted, arrowheads }: Link): boolean => !isDotted && arrowheads === 1;
+  if (isMain(link) || !own.some(isMain) || loopsBack(context, link)) return false;
+  return node.takes !== 'one' || own.filter(isMain).length > 1;
+}
+
+/** Whether all of the links' paths first meet at a node such as "Merge". */
+function meetAtMerger({ nodes, links }: Context, own: readonly Link[]): boolean {
+  const onward = links.filter(({ source }) => source !== own[0].source);
+  const [first, ...others] = own.map(({ target }) => reachableAlong(onward, [target]));
+  const meeting = [...first].find((name) => others.every((reached) => reached.has(name)));
+  return MERGER_NAME.test(nodes.get(meeting ?? END)?.words ?? '');
+}
+
+/** The links to nodes that only this one calls and that return to it, if one other link then goes on. */
+function findCalls({ links, kinds }: Context, own: readonly Link[], { words, takes }: ChartNode): Link[] {
+  const labels = new Set(own.map(({ label }) => label).filter(Boolean));
+  if (takes || labels.size > 1 || own.some(isConditional) || ROUTER_NAME.test(words)) return [];
+  const others = links.filter((link) => !own.includes(link));
+  const earlier = reachableAlong(others, [START]);
+  const calls = own.filter(
+    ({ source, target }) =>
+      !earlier.has(target) && others.some((link) => link.source === target && link.target === source),
+  );
+  // An agent chooses among its workers, and decides whether to use its tools.
+  const isChosen = CHOOSER_NAME.test(words) && calls.length > 1;
+  const isToolLoop = calls.some(
+    ({ target }) =>
+      kinds.get(target) === 'tool' && others.filter(({ source }) => source === target).length === 1,
+  );
+  return calls.length === own.length - 1 && !isChosen && !isToolLoop ? calls : [];
+}
+
+/** The strongest sign decides. */
+function guessTaken(context: Context, own: readonly Link[], { words }: ChartNode): 'one' | 'all' {
+  const looping = own.filter((link) => loopsBack(context, link));
+  if (own.some((link) => isConditional(link) || link.target === END)) return 'one';
+  if (looping.length > 0 && looping.length < own.length) return 'one';
+  if (SPLITTER_NAME.test(words)) return 'all';
+  const labels = new Set(
+    own.map(({ label }) => toWords(label)).filter((label) => label && !UNCONDITIONAL.test(label)),
+  );
+  if (labels.size === 0 && own.some(({ label }) => label)) return 'all';
+  if (ROUTER_NAME.test(words)) return 'one';
+  if (meetAtMerger(context, own)) return 'all';
+  if (labels.size > 1 || own.every(({ isDotted }) => isDotted)) return 'one';
+  // Outcomes such as "Success" and "Failure" exclude each other, and so do a call and a return.
+  if (own.every(({ target }) => context.kinds.get(target) === 'terminal')) return 'one';
+  const returns = ({ source, target }: Link): boolean =>
+    context.links.some((link) => link.source === target && link.target === source);
+  return own.some(returns) ? 'one' : 'all';
+}
+
+/** Arrows with the same label are taken together, if another label is the alternative. */
+function groupAlternatives(links: readonly Link[]): Link[][] {
+  const byLabel = group(links, (link) => link.label || link);
+  const hasSeveralLabels = [...byLabel.keys()].filter((key) => typeof key === 'string').length > 1;
+  return hasSeveralLabels ? [...byLabel.values()] : links.map((link) => [link]);
+}
+
+/** The probabilities that the labels state, or NaN where one states none. */
+function readProbabilities(labels: readonly string[]): number[] {
+  const shares = labels.map(readShare);
+  if (!labels.some(comparesValue) && Math.abs(sum(shares) - 1) <= ROUNDING && !shares.some(Number.isNaN))
+    return shares;
+  const stated = labels.map((label, i) =>
+    comparesValue(label) || namesMeasure(label) ? Number.NaN : shares[i],
+  );
+  return stated.some(Number.isNaN) && sum(stated) <= 1 ? stated : labels.map(() => Number.NaN);
+}
+
+function targetsOf(links: readonly Link[]): string[] {
+  const targets = [...new Set(links.map(({ target }) => target))].filter((target) => target !== END);
+  return targets.length > 0 ? targets : [END];
+}
+
+function createBranches(
+  own: readonly Link[],
+  alternatives: readonly Link[],
+): Pick<Routing, 'next' | 'thresholds'> {
+  if (new Set(alternatives.map(({ target }) => target)).size < 2)
+    return { next: [{ to: targetsOf(own) }], thresholds: [] };
+  const always = own.filter((link) => !alternatives.includes(link));
+  const groups = groupAlternatives(alternatives);
+  const labels = groups.map(([{ label }]) => label.replace(/\s+/g, ' '));
+  const stated = readProbabilities(labels);
+  return {
+    next: groups.map((links, i) => ({
+      to: targetsOf([...links, ...always]),
+      ...(stated[i] >= 0 && { p: stated[i] }),
+      ...(labels[i] && { label: labels[i].slice(0, MAX_NAME_LENGTH) }),
+    })),
+    thresholds: labels.filter((label, i) => readShare(label) >= 0 && Number.isNaN(stated[i])),
+  };
+}
+
+export function guessRouting(context: Context, name: string, node: ChartNode): Routing {
+  const own = context.links.filter(({ source }) => source === name);
+  const dotted = own.filter(({ isDotted }) => isDotted);
+  // People also write "__start__" by hand, and then label solid arrows or let them end the run.
+  const isExported =
+    context.isLangGraph &&
+    !node.takes &&
+    (dotted.length > 0 || own.every(({ label, target }) => !label && target !== END));
+  if (isExported)
+    return { ...createBranches(own, dotted), guess: dotted.length > 1 ? 'one' : undefined, sideEffects: [] };
+
+  const aside = own.filter((link) => isSideEffect(context, link, own, node));
+  const main = own.filter((link) => !aside.includes(link));
+  const sideEffects = main.length > 0 ? aside : [];
+  if (new Set(main.map(({ target }) => target)).size < 2) return { ...createBranches(own, []), sideEffects };
+  const calls = findCalls(context, main, node);
+  if (calls.length > 0) {
+    const onward = own.filter((link) => !calls.includes(link));
+    return {
+      next: goRoundOnce(targetsOf(calls), targetsOf(onward)),
+      guess: 'calls',
+      sideEffects,
+      thresholds: [],
+    };
+  }
+  const taken = node.takes ?? guessTaken(context, main, node);
+  return {
+    ...createBranches(own, taken === 'one' ? main : []),
+    guess: node.takes ? undefined : taken,
+    sideEffects,
+  };
+}

@@ -1,0 +1,66 @@
+/** Makes a workflow's branches safe to run: loops get bounds, and paths that run together get joins. */
+import { type Branch, END, type Workflow, type WorkflowNode } from '../../engine/contract/workflow.ts';
+import { findLoopBranches, reachableFrom, type Successors } from './shape.ts';
+
+type Nodes = Workflow['nodes'];
+
+export const ASSUMED_REPEATS = 2;
+
+export const isUnbounded = ({ atMost }: Branch): boolean => atMost === undefined;
+
+export const successorsOf = (
+  nodes: Nodes,
+  isFollowed: (branch: Branch) => boolean = () => true,
+): Successors =>
+  new Map(
+    Object.entries(nodes).map(([name, { next = [] }]) => [name, next.filter(isFollowed).map(({ to }) => to)]),
+  );
+
+export const mapNodes = (nodes: Nodes, change: (node: WorkflowNode, name: string) => WorkflowNode): Nodes =>
+  Object.fromEntries(Object.entries(nodes).map(([name, node]) => [name, change(node, name)]));
+
+/** The branches of a node that takes its looping arrows once, and the others when they have returned. */
+export const goRoundOnce = (looping: readonly string[], leaving: readonly string[]): Branch[] => [
+  { to: looping, p: 1, atMost: 1 },
+  { to: leaving, p: 0 },
+];
+
+/** Bounds each cycle that has no bound yet. */
+export function boundLoops(nodes: Nodes): Nodes {
+  const loops = findLoopBranches(successorsOf(nodes, isUnbounded));
+  return mapNodes(nodes, (node) => {
+    const { next = [], assumed = [] } = node;
+    if (!next.some(({ to }) => loops.has(to))) return node;
+    return {
+      ...node,
+      next: next.map((branch) => (loops.has(branch.to) ? { ...branch, atMost: ASSUMED_REPEATS } : branch)),
+      assumed: [...new Set([...assumed, 'next' as const])],
+    };
+  });
+}
+
+/** Whether a run can stop at this node because all of its branches have reached their bounds. */
+export const runsOut = ({ next = [] }: WorkflowNode): boolean => next.length > 0 && !next.some(isUnbounded);
+
+/** For each node at which paths from one fork meet, its predecessors on them. They suit inclusive joins only. */
+export function findJoins(nodes: Nodes): Map<string, string[]> {
+  const forward = successorsOf(nodes, isUnbounded);
+  const later = new Map(Array.from(forward.keys(), (name) => [name, reachableFrom(forward, [name])]));
+  const forks = Object.entries(nodes).flatMap(([name, { next = [] }]) =>
+    next.filter(({ to }) => to.length > 1).map(({ to }) => ({ name, to })),
+  );
+  const joins = new Map<string, string[]>();
+  for (const node of forward.keys()) {
+    const meeting = forks.filter(
+      ({ to }) => to.filter((one) => one !== END && later.get(one)?.has(node)).length > 1,
+    );
+    const sources = [...forward].flatMap(([source, branches]) => {
+      const isOnPath = meeting.some(
+        ({ name, to }) => name === source || to.some((one) => later.get(one)?.has(source)),
+      );
+      return isOnPath && branches.some((targets) => targets.includes(node)) ? source : [];
+    });
+    if (sources.length > 1) joins.set(node, sources);
+  }
+  return joins;
+}

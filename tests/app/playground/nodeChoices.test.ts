@@ -1,0 +1,82 @@
+import { expect, it } from 'vitest';
+import { cautionAt, listNodeChoices } from '../../../src/app/playground/store/nodeChoices.ts';
+import { listNodeFields } from '../../../src/app/playground/store/nodeEdits.ts';
+import type { Workflow } from '../../../src/engine/contract/workflow.ts';
+import { patterns } from '../../../src/engine/modules/environments/workloads/workflow/patterns.ts';
+import { importWorkflow, listPaths, outline } from '../../input/flowchartHelpers.ts';
+
+const imported = (body: string): Workflow => importWorkflow(`flowchart TD\n${body}`);
+
+function choiceOf(workflow: Workflow, name: string, label: string) {
+  const choice = listNodeChoices(workflow, name).find((one) => one.label === label);
+  if (!choice) throw new Error(`${name} has no choice "${label}"`);
+  return { ...choice, chosen: choice.options.filter(({ isChosen }) => isChosen).map((one) => one.label) };
+}
+
+/** Also checks that the option then shows as chosen. */
+function choose(workflow: Workflow, name: string, label: string, option: string): Workflow {
+  const chosen = choiceOf(workflow, name, label).options.find((one) => one.label === option);
+  if (!chosen) throw new Error(`"${label}" has no option "${option}"`);
+  const edited: Workflow = JSON.parse(JSON.stringify(chosen.choose()));
+  expect(choiceOf(edited, name, label).chosen).toEqual([option]);
+  return edited;
+}
+
+it('switches between one arrow and all, and the joins follow', () => {
+  const one = imported('n{n} --> a & b\na --> c --> z\nb --> z');
+  const all = choose(one, 'n', 'Arrows taken', 'All');
+  expect(listPaths(all)).toEqual(['n a b c z']);
+  expect(listPaths(choose(all, 'n', 'Arrows taken', 'One'))).toEqual(['n a c z', 'n b z']);
+});
+
+it('goes round a loop once for all arrows, and bounds it again for one', () => {
+  const all = choose(imported('n{n} --> a & b & z\na & b --> n'), 'n', 'Arrows taken', 'All');
+  expect(listPaths(all)).toEqual(['n a b n z']);
+  expect(outline(choose(all, 'n', 'Arrows taken', 'One')).n).toBe('a ×2 | b ×2 | z');
+});
+
+it('keeps a store as a side effect, or makes it an alternative', () => {
+  const mixed = choose(imported('n --> a & b & s[(s)]'), 'n', 'Arrows taken', 'One, plus s');
+  expect(listPaths(mixed)).toEqual(['n a s', 'n b s']);
+  expect(listPaths(choose(mixed, 'n', 'Arrows taken', 'One'))).toEqual(['n a', 'n b', 'n s']);
+});
+
+it('confirms a guess without changing it', () => {
+  const guessed = imported('n --> a & b');
+  expect(choiceOf(guessed, 'n', 'Arrows taken').isAssumed).toBe(true);
+  const confirmed = choose(guessed, 'n', 'Arrows taken', 'All');
+  expect(choiceOf(confirmed, 'n', 'Arrows taken').isAssumed).toBe(false);
+  expect(outline(confirmed)).toEqual(outline(guessed));
+});
+
+it('gives a terminal assumed numbers when it becomes a call, and takes them away again', () => {
+  const terminal = imported('a --> r([r])');
+  expect(listNodeFields(terminal, 'r', 0)).toEqual([]);
+  const call = choose(terminal, 'r', 'Kind', 'Model call');
+  expect(call.nodes.r).toMatchObject({ input: 1000, output: 300, assumed: ['seconds', 'input', 'output'] });
+  const tool = choose(call, 'r', 'Kind', 'Tool');
+  expect(tool.nodes.r).toEqual({
+    tool: true,
+    seconds: call.nodes.r.seconds,
+    next: [{ to: ['end'] }],
+    assumed: ['seconds'],
+  });
+  expect(choose(tool, 'r', 'Kind', 'No work').nodes.r).toEqual({ instant: true, next: [{ to: ['end'] }] });
+});
+
+it('takes a threshold for a probability on request', () => {
+  const oddsOf = ({ nodes }: Workflow) => nodes.n.next?.map(({ p }) => p);
+  const used = choose(imported('n -->|above 95%| a\nn -->|else| b'), 'n', '“above 95%”', 'Probability');
+  expect(oddsOf(used)).toEqual([0.95, 0.05]);
+  const unused = choose(used, 'n', '“above 95%”', 'Threshold');
+  expect(oddsOf(unused)).toEqual([undefined, undefined]);
+  expect(unused.nodes.n.assumed).toContain('next');
+});
+
+it('says that the width changes nothing until a node has copies, and where a loop has no way out', () => {
+  const plain = imported('a --> b');
+  expect(cautionAt(plain, 'a')).toContain('width changes nothing');
+  expect(cautionAt(choose(plain, 'b', 'Fan-out', 'Width'), 'a')).toBeUndefined();
+  expect(cautionAt(patterns.parallel, 'start')).toBeUndefined();
+  expect(cautionAt(imported('a --> b --> a'), 'b')).toContain('the run ends here');
+});

@@ -1,0 +1,157 @@
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { importWorkflow, listPaths, nodesOf, outline, warningsOf } from './flowchartHelpers.ts';
+
+const chart = (body: string): string => `flowchart TD\n${body}`;
+const pathsOf = (body: string): string[] => listPaths(importWorkflow(chart(body)));
+
+describe('one arrow or all', () => {
+  it.each([
+    ['n[Router] --> a & b', 'a | b', 'take one arrow, not all: Router.'],
+    ['n -->|billing| a\nn -->|repair| b', 'a | b', 'take one arrow, not all: n.'],
+    ['n --> a\nn -.->|on error| b', 'a | b', 'take one arrow, not all: n.'],
+    ['n --> a & b', 'a+b', 'take all arrows in parallel: n.'],
+    ['n -->|tables| a\nn -->|prose| b\na & b --> Merge', 'a+b', 'take all arrows in parallel: n.'],
+    ['n -->|1. ask| a\nn -->|2. tell| b', 'a+b', 'take all arrows in parallel: n.'],
+    ['n --> a\nn -.-> b', 'a+b', 'side effects, which always run: n → b.'],
+    ['n{n} --> a & b\nn -.-> s[(s)]', 'a+s | b+s', 'side effects, which always run: n → s.'],
+  ])('is guessed, marked and reported for %j', (body, branches, notice) => {
+    const [, [name, node]] = Object.entries(nodesOf(chart(body)));
+    expect(outline(chart(body))[name]).toBe(branches);
+    expect(node.assumed).toContain('routing');
+    expect(warningsOf(chart(body))).toContain(notice);
+  });
+
+  it('is no guess at a decision, whose arrows with the same label go together', () => {
+    const text = chart('n{n} -->|yes| a & b\nn -->|no| c');
+    expect(outline(text).n).toBe('a+b | c');
+    expect(nodesOf(text).n.assumed).not.toContain('routing');
+  });
+
+  it('makes each call that returns once', () => {
+    const body = 'Start --> a --> b --> c --> b --> a --> End';
+    expect(pathsOf(body)).toEqual(['a b c b a']);
+    expect(warningsOf(chart(body))).toContain('the nodes that it calls return: a, b.');
+  });
+
+  it('reads labelled arrows as a choice if "__start__" was written by hand', () => {
+    expect(outline(chart('__start__ --> n\nn -->|yes| a\nn -->|no| b')).n).toBe('a | b');
+  });
+});
+
+describe('a percentage', () => {
+  const oddsOf = (first: string, second: string) =>
+    nodesOf(chart(`n -->|"${first}"| a\nn -->|"${second}"| b`)).n.next?.map(({ p }) => p);
+
+  it.each([
+    ['2,5%', '97,5 %', [0.025, 0.975]],
+    ['no, 30%', 'yes', [0.3, undefined]],
+    ['low confidence 20%', 'high confidence 80%', [0.2, 0.8]],
+  ])('in %j is a probability', (first, second, odds) => expect(oddsOf(first, second)).toEqual(odds));
+
+  it.each([
+    ['score above 95%', 'otherwise'],
+    ['#lt; 50%', '≥ 50%'],
+    ['confidence 80%', 'else'],
+    ['60-80%', 'else'],
+    ['70%', '70%.'],
+  ])('in %j is none, and is reported', (first, second) => {
+    expect(oddsOf(first, second)).toEqual([undefined, undefined]);
+    expect(warningsOf(chart(`n -->|"${first}"| a\nn -->|"${second}"| b`))).toMatch(
+      /no probabilities: "[^"]*%"/,
+    );
+  });
+});
+
+describe('terminals and stores', () => {
+  it('are left out if they only say start or end', () => {
+    expect(pathsOf('S(["🚀 Start"]) --> a --> E(["🏁 END"])')).toEqual(['a']);
+  });
+
+  it('stay as nodes without work otherwise, and are reported', () => {
+    const text = chart('q[User query] --> a --> v[Vector store] --> u[Update the cache] --> r([Summary])');
+    const nodes = nodesOf(text);
+    for (const name of ['User query', 'Vector store', 'Summary'])
+      expect(nodes[name]).toMatchObject({ instant: true, assumed: ['kind'] });
+    expect(nodes['Update the cache'].tool).toBe(true);
+    expect(warningsOf(text)).toMatch(
+      /terminals, without work: User query, Summary\.[^]*stores.*: Vector store\./,
+    );
+  });
+
+  it('do not start the branch that reads them', () => {
+    expect(pathsOf('n{n} --> a & b\ns[(s)] --> b')).toEqual(['n a', 'n b']);
+    expect(pathsOf('a --> b --> c\nb --> s[(s)] --> a')).toEqual(['a b c s']);
+  });
+
+  it('end the run with the reply to the user', () => {
+    const body = 'a --> b --> User --> a';
+    expect(pathsOf(body)).toEqual(['User a b']);
+    expect(warningsOf(chart(body))).toContain('replies, which end the run: b → User.');
+  });
+});
+
+it('runs the largest part of a chart, even if it starts in a cycle', () => {
+  const text = chart('a --> b\nb -->|look| c --> a\nb -->|done| d\nx --> y');
+  expect(outline(text).start).toBe('a');
+  expect(warningsOf(text)).toMatch(/Left out.*: x, y\.\n.*first node: a\./);
+});
+
+describe('copies', () => {
+  const wideIn = (text: string): string[] =>
+    Object.entries(nodesOf(text)).flatMap(([name, { copies }]) => (copies === 'width' ? name : []));
+
+  it.each([
+    ['__start__ --> p\np -.-> a\nsubgraph w\na --> b\nend\nb --> m', ['a', 'b']],
+    ['p -->|for each topic| a --> m', ['a']],
+    ['p --> a[Worker ×N] --> m', ['Worker ×N']],
+  ])('are found in %j', (body, wide) => {
+    expect(wideIn(chart(body))).toEqual(wide);
+    expect(warningsOf(chart(body))).not.toContain('width changes nothing');
+  });
+
+  it.each([
+    '__start__ --> p\np -.-> __end__\np -.-> a',
+    '__start__ --> p\np -.-> a\np -.-> __end__\na -.-> p',
+    '__start__ --> p\np -.-> a\na -.-> p\na -.-> __end__',
+  ])('are absent from %j, which is reported', (body) => {
+    expect(wideIn(chart(body))).toEqual([]);
+    expect(warningsOf(chart(body))).toContain('No node has copies, so the width changes nothing.');
+  });
+});
+
+describe('a loop', () => {
+  it('is bounded where it has a way out', () => {
+    const body = 'f --> s{s}\ns --> r & a\nr --> f\na --> g{g}\ng --> r & z';
+    expect(outline(chart(body))).toMatchObject({ s: 'r ×2 | a', g: 'r ×2 | z', r: 'f' });
+  });
+
+  it('takes its bound from a label', () => {
+    expect(outline(chart('a --> b\nb -->|retry, max 5| a\nb -->|ok| c')).b).toBe('a ×5 | c');
+  });
+
+  it('that repeats one of two parallel paths does not wait for the other', () => {
+    const paths = pathsOf('p --> a & b --> w --> k{k}\nk --> a & z');
+    expect(paths).toEqual(['p a b w k a w k a w k z', 'p a b w k a w k z', 'p a b w k z']);
+  });
+
+  it('never stops a run without a warning, in any chart', () => {
+    const node = fc.integer({ min: 0, max: 6 });
+    const links = fc.array(fc.tuple(node, node, fc.constantFrom('-->', '-.->', '-->|yes|')), {
+      minLength: 2,
+      maxLength: 12,
+    });
+    const stopsOnlyAtEnds = fc.property(links, fc.subarray([0, 1, 2, 3]), (drawn, decisions) => {
+      const lines = drawn.map(([from, to, arrow]) => `n${from} ${arrow} n${to}`);
+      const text = chart([...lines, ...decisions.map((one) => `n${one}{n${one}}`)].join('\n'));
+      const workflow = importWorkflow(text);
+      const warned = /No link leaves.*/.exec(warningsOf(text))?.[0] ?? '';
+      for (const path of listPaths(workflow)) {
+        const last = path.split(' ').at(-1) ?? '';
+        const canEnd = workflow.nodes[last].next?.some(({ to }) => to[0] === 'end');
+        expect(canEnd || warned.includes(last), `${text}\n${path}`).toBe(true);
+      }
+    });
+    fc.assert(stopsOnlyAtEnds, { seed: 1, numRuns: 60 });
+  });
+});
