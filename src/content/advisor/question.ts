@@ -7,39 +7,39 @@ import { advisorEntry } from '../questions/customPages.ts';
 import { decomposability, howMany, singleAgents } from '../questions/howMany.ts';
 import type { Design, Question } from '../questions/question.ts';
 
-const TOOLS = 4;
+export const TOOLS = 4;
 const MAX_DEADLINE_TURNS = 100_000;
 /** Long tasks are simulated less often, so that a run has about this many steps at most. */
 const STEPS_PER_RUN = 800;
 
 /** As `ease` goes from 0 to 3, first difficulty falls, then skill rises, then the spread of difficulty shrinks. */
-function settingAt(ease: number): Workload & { skill: number } {
+function settingAt(ease: number, spread: number): Workload & { skill: number } {
   const stage = (index: number): number => Math.min(1, Math.max(0, ease - index));
   const round = (value: number): number => Number(value.toFixed(4));
   return {
     difficulty: round(1 - stage(0)),
     skill: round(0.6 + 0.4 * stage(1)),
-    spread: round(0.45 * (1 - stage(2))),
+    spread: round(spread * (1 - stage(2))),
   };
 }
 
 /** The workload and skill with a given first-try step accuracy, in %. */
-function fitAccuracy(accuracy: number): Workload & { skill: number } {
+export function fitAccuracy({ accuracy, spread }: AdvisorInputs): Workload & { skill: number } {
   let low = 0;
   let high = 3;
   while (high - low > 1e-5) {
     const middle = (low + high) / 2;
-    const setting = settingAt(middle);
+    const setting = settingAt(middle, spread);
     if (meanErrorRate(setting, TOOLS, setting.skill) > 1 - accuracy / 100) low = middle;
     else high = middle;
   }
-  return settingAt(high);
+  return settingAt(high, spread);
 }
 
 /** One turn, and so one simulated second, stands for the time of one step. */
 function advisorScenario(inputs: AdvisorInputs): Scenario {
   const { steps, tokens } = inputs;
-  const { skill, ...workload } = fitAccuracy(inputs.accuracy);
+  const { skill, ...workload } = fitAccuracy(inputs);
   const baseTokens = Math.max(1, Math.round((tokens * inputs.outputShare) / 100));
   // On average a step reads the task and half of the other results.
   const contextTokens = Number((Math.max(0, tokens - baseTokens) / ((steps + 1) / 2)).toPrecision(4));

@@ -63,6 +63,8 @@ export interface Candidate extends TradeOff {
 
 export interface Recommendation<T> {
   design: T;
+  /** The design with the highest success rate. */
+  best: T;
   /** The lowest success rate that is tied with the best. */
   minSuccess: number;
   /** The lowest cost per success at that rate or above. */
@@ -169,16 +171,17 @@ export function recommend<T extends TradeOff>(all: readonly T[]): Recommendation
   const reliable = front.filter(({ success }) => success >= minSuccess);
   const finalists = nearLowest(nearLowest(reliable, costPerSuccess), ({ minutes }) => minutes);
   const [design] = finalists.toSorted((a, b) => costPerSuccess(a) - costPerSuccess(b));
-  return { design, minSuccess, minCost: lowest(reliable, costPerSuccess) };
+  return { design, best: front[0], minSuccess, minCost: lowest(reliable, costPerSuccess) };
 }
 
 /** The step of `recommend` at which a design drops out, with the cause of its extra failures. */
 export function explainLoss(
   loser: Candidate,
-  { design, minSuccess, minCost }: Recommendation<Candidate>,
+  { design, best, minSuccess, minCost }: Recommendation<Candidate>,
 ): string {
   const excess = (value: number, best: number): string => `${Math.round(100 * (value / best - 1))}%`;
-  if (loser.success < minSuccess) {
+  if (loser.success < minSuccess && !isTied(loser, best)) {
+    if (isTied(loser, design)) return 'Fails more than the most successful design';
     const extra = (cause: string): number => loser.failures[cause] - design.failures[cause];
     const [cause] = Object.keys(loser.failures).toSorted((a, b) => extra(b) - extra(a));
     return extra(cause) > 0 ? `Fails more, mainly from ${cause}` : 'Fails more';

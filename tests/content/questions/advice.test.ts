@@ -58,7 +58,12 @@ describe('the recommendation', () => {
       fast,
       design(99.83, 2110, 1050, 0.074),
     ];
-    expect(recommend(all)).toEqual({ design: fast, minSuccess: 99.96, minCost: 106_000 / 99.96 });
+    expect(recommend(all)).toEqual({
+      design: fast,
+      best: all[0],
+      minSuccess: 99.96,
+      minCost: 106_000 / 99.96,
+    });
   });
 
   it('ranks tied designs by cost per success, not per task', () => {
@@ -71,6 +76,7 @@ describe('the recommendation', () => {
     ['50% over the lowest cost per success', design(60, 10, 1.5), {}],
     ['Takes 100% longer', design(60, 20, 1), {}],
     ['About as good', design(60, 10.1, 1.01), {}],
+    ['About as good', design(59.4, 10.1, 1.01, 3.6), { 'wrong steps': 40.6 }],
   ])('says of a loser "%s"', (text, tradeOff, failures) => {
     const rest = {
       design: 'lead',
@@ -181,7 +187,7 @@ describe('failing designs', () => {
     ['5 min deadline is too short', { quality: 0 }, { deadline: 5 }, { deadline: 0 }],
     ['1.4× token budget', { deadline: 10, budget: 90 }, {}, { passes: 2.8 }],
     ['10× token budget', { budget: 90 }, { passes: 10 }, undefined],
-    ['70% step accuracy', {}, { tests: false }, { tests: true }],
+    ['70% step accuracy', {}, { accuracy: 70, tests: false }, { tests: true }],
     ['all 200 steps', { deadline: 100 }, { steps: 200, deadline: 80 }, { deadline: 0 }],
   ])('are explained with "%s"', (cause, result, inputs, changes) => {
     const { recommendation, failure } = adviceFor([sample(result)], inputs);

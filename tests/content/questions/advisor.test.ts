@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { loadLink } from '../../../src/content/documents/load.ts';
 import { runTasks } from '../../../src/evidence/paper/runTasks.ts';
+import { describeOnePass, expectOnePass } from '../../../src/content/advisor/onePass.ts';
 import { costOf } from '../../../src/content/advisor/recommend.ts';
 import {
   type AdvisorInputs,
@@ -19,6 +20,34 @@ const onePass = (changes: Partial<AdvisorInputs>, tasks: number) => {
 it.each([20, 70, 97])('simulates a step accuracy of %d percent', (accuracy) => {
   expect(Math.abs(onePass({ accuracy, steps: 4 }, 1500)['environment.stepsRight'] - accuracy)).toBeLessThan(
     2,
+  );
+});
+
+it.each([
+  [0, 0],
+  [0.45, 0],
+  [0.45, 100],
+])('predicts one pass with spread %d and decomposability %d', (spread, parallel) => {
+  const inputs = { ...defaultInputs, steps: 20, accuracy: 90, spread, parallel };
+  const { scenario } = loadLink(`my-task?task=${formatInputs(inputs)}&agents=1&side=stops`).document;
+  const expected = expectOnePass(inputs).withOverlooked;
+  const standardError = Math.sqrt((expected * (100 - expected)) / 1000);
+  const simulated = runTasks(scenario, 1000, 1)['environment.allRight'];
+  expect(Math.abs(simulated - expected)).toBeLessThan(3 * standardError);
+});
+
+it('shows the plain arithmetic first, and what a spread makes of it', () => {
+  const inputs = { ...defaultInputs, steps: 20, accuracy: 90, parallel: 0 };
+  expect(expectOnePass(inputs).withSpread).toBeCloseTo(100 * 0.9 ** 20, 1);
+  expect(describeOnePass(inputs)).toMatch(/solves 12% of tasks\. The designs/);
+  expect(describeOnePass({ ...inputs, spread: 0.45 })).toMatch(/solves 12% .* which gives 4\d%/);
+});
+
+it('keeps the spread of a link that states none', () => {
+  const { scenario } = loadLink('my-task?task=12_100_10_70_80_3000_3_1.4_tests_15_0.3_25_50').document;
+  expect(scenario.environment.spread).toBe(0.45);
+  expect(scenario).toEqual(
+    loadLink('my-task?task=12_100_10_70_80_3000_3_1.4_tests_15_0.3_25_50_0.45').document.scenario,
   );
 });
 

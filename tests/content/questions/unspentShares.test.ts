@@ -7,7 +7,7 @@ import { defaultInputs, formatInputs } from '../../../src/content/questions/advi
 import { runTasks } from '../../../src/evidence/paper/runTasks.ts';
 
 function simulate(design: string, passes: number) {
-  const inputs = { ...defaultInputs, passes };
+  const inputs = { ...defaultInputs, accuracy: 70, spread: 0.45, passes };
   const samples = [12, 16, 24].map((at) => {
     const { scenario } = loadLink(
       `my-task?task=${formatInputs(inputs)}&agents=${at}&side=${design}`,

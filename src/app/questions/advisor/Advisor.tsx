@@ -1,4 +1,5 @@
 import { type ReactNode, useEffect, useState } from 'react';
+import { describeOnePass } from '../../../content/advisor/onePass.ts';
 import type { Candidate, Recommendation } from '../../../content/advisor/recommend.ts';
 import { advisorEntry } from '../../../content/questions/customPages.ts';
 import {
@@ -39,8 +40,8 @@ function describeAdvice({ recommendation, failure }: Advice): string {
   return `A hypothesis to test: ${design.label}. In the model it solves ${formatPercent(design.success)} of tasks, in ${formatNumber(design.minutes)} min for ${formatDollars(design.dollars)} per task (${formatDollars(costPerSuccess(design))} per success).`;
 }
 
-const describeRule = ({ minSuccess }: Recommendation<Candidate>): string =>
-  `Designs that solve at least ${minSuccess}% of tasks count as tied for best. Among them, the lowest cost per success decides, then the shortest time; differences within ${TIE_PERCENT}% count as ties.`;
+const describeRule = ({ best }: Recommendation<Candidate>): string =>
+  `Designs within the noise of the highest success rate, ${best.success}%, count as tied. Among them, the lowest cost per success decides, then the shortest time; differences within ${TIE_PERCENT}% count as ties.`;
 
 export function Advisor({ link }: { link: string }): ReactNode {
   usePageTitle(advisorEntry.title);
@@ -92,6 +93,7 @@ export function Advisor({ link }: { link: string }): ReactNode {
       </div>
       <AdvisorForm inputs={state.inputs} onChange={(inputs) => setState(withInputs(state, inputs))} />
       <div className="report-stack">
+        {Object.keys(state.changes ?? {}).length === 0 && <p>{describeOnePass(state.inputs)}</p>}
         <HeadToHead state={state} onSelect={select} />
         <TradeOffCharts advice={advice} selected={selected} onSelect={select} />
         <div className="report-row">
@@ -113,6 +115,7 @@ export function Advisor({ link }: { link: string }): ReactNode {
           A task succeeds if every step is correct, and a design fails if that happens in under {MIN_SUCCESS}%
           of tasks. A team can cost less than one agent because each of its agents reads a shorter context.
           Teams lose information in handoffs at the model’s default rates, however accurate their agents are.
+          Real coding agents that shared files lost far less.
         </p>
       </div>
     </div>

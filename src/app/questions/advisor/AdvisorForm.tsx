@@ -25,7 +25,7 @@ export function AdvisorForm({ inputs, onChange }: AdvisorFormProps): ReactNode {
   return (
     <section className="advisor-form" aria-label="Your task">
       <h2>Task</h2>
-      {sliders('steps', 'parallel', 'accuracy', 'minutes', 'deadline')}
+      {sliders('steps', 'parallel', 'accuracy', 'spread', 'minutes', 'deadline')}
       <label>
         <input
           type="checkbox"

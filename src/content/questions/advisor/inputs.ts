@@ -84,6 +84,13 @@ export const advisorFields = {
     step: 5,
     unit: '%',
   },
+  spread: {
+    label: 'Difficulty spread',
+    help: 'How much tasks differ in difficulty, at the same mean accuracy. At 0, errors are independent. Above that, they cluster in hard tasks, so more tasks have none.',
+    min: 0,
+    max: 0.45,
+    step: 0.05,
+  },
 } satisfies Record<string, Field>;
 
 export type AdvisorField = keyof typeof advisorFields;
@@ -93,7 +100,7 @@ export const defaultInputs: AdvisorInputs = {
   steps: 12,
   parallel: 100,
   minutes: 10,
-  accuracy: 70,
+  accuracy: 90,
   deadline: 0,
   tokens: 3000,
   inputPrice: 3,
@@ -102,17 +109,28 @@ export const defaultInputs: AdvisorInputs = {
   cachePrice: 0.3,
   outputShare: 25,
   cacheHits: 50,
+  spread: 0,
   tests: true,
 };
 
+/** The spread of a link that states none. */
+const IMPLIED_SPREAD = 0.45;
+
 /** What a link or command without `task` stands for. */
-export const impliedInputs: AdvisorInputs = { ...defaultInputs, deadline: 80 };
+export const impliedInputs: AdvisorInputs = {
+  ...defaultInputs,
+  accuracy: 70,
+  deadline: 80,
+  spread: IMPLIED_SPREAD,
+};
 
 const keys = Object.keys(advisorFields) as AdvisorField[];
 /** Position of "tests" or "none". Links with a single price end there. */
 const TESTS_AT = 8;
+/** How many numbers a link may have: with a single price, without the spread, or all. */
+const LINK_LENGTHS = [TESTS_AT, keys.indexOf('spread'), keys.length];
 
-/** The `task` key of a link: "12_100_10_70_80_3000_3_1.4_tests_15_0.3_25_50". */
+/** The `task` key of a link: "12_100_10_70_80_3000_3_1.4_tests_15_0.3_25_50_0". */
 export const formatInputs = (inputs: AdvisorInputs): string =>
   keys
     .map((key) => String(inputs[key]))
@@ -123,8 +141,7 @@ export const formatInputs = (inputs: AdvisorInputs): string =>
 export function parseInputs(text: string): AdvisorInputs | null {
   const parts = text.split('_');
   const [tests] = parts.splice(TESTS_AT, 1);
-  if ((tests !== 'tests' && tests !== 'none') || (parts.length !== TESTS_AT && parts.length !== keys.length))
-    return null;
+  if ((tests !== 'tests' && tests !== 'none') || !LINK_LENGTHS.includes(parts.length)) return null;
   const numbers = Object.fromEntries(
     parts.map((part, i) => [keys[i], part === '' ? Number.NaN : Number(part)]),
   );
@@ -134,6 +151,7 @@ export function parseInputs(text: string): AdvisorInputs | null {
     // The engine's default: 400 tokens written, and 200 read for the task and for each earlier result.
     outputShare: Number((400 / (numbers.steps + 5)).toFixed(3)),
     cacheHits: 0,
+    spread: IMPLIED_SPREAD,
     ...numbers,
     steps: Math.round(numbers.steps),
     tests: tests === 'tests',

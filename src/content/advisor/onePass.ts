@@ -1,0 +1,59 @@
+/** The arithmetic behind the advisor's success rates, so that none of them comes as a surprise. */
+import { formatNumber } from '../../analysis/studies/sweep/format.ts';
+import { overlookProbability } from '../../engine/modules/architectures/teams/shared/coverage.ts';
+import { teamParams } from '../../engine/modules/architectures/teams/shared/params.ts';
+import { classifySteps } from '../../engine/modules/architectures/teams/shared/structure.ts';
+import { mixedGraph } from '../../engine/modules/tasks/shapes.ts';
+import { successProbability } from '../../engine/modules/tasks/success.ts';
+import type { AdvisorInputs } from '../questions/advisor/inputs.ts';
+import { fitAccuracy, TOOLS } from './question.ts';
+
+const DIFFICULTY_NODES = 400;
+
+/** One agent's task success in one pass without limits, in %. Each figure includes the effects before it. */
+export interface OnePass {
+  independent: number;
+  withSpread: number;
+  withOverlooked: number;
+}
+
+export function expectOnePass(inputs: AdvisorInputs): OnePass {
+  const { steps, accuracy, parallel } = inputs;
+  const { skill, ...workload } = fitAccuracy(inputs);
+  let withSpread = 0;
+  for (let i = 0; i < DIFFICULTY_NODES; i++) {
+    const offset = workload.spread * ((2 * i + 1) / DIFFICULTY_NODES - 1);
+    const step = { difficulty: Math.max(0, workload.difficulty + offset), tools: TOOLS };
+    withSpread += (100 * successProbability(step, skill, 0) ** steps) / DIFFICULTY_NODES;
+  }
+  const graph = mixedGraph({ steps, parallelShare: parallel / 100 }).map((needs) => ({ needs }));
+  const subtasks = classifySteps(graph).filter((role) => role === 'parallel').length;
+  const noticed = 1 - overlookProbability(teamParams.overlook.default, workload, TOOLS, skill);
+  return {
+    independent: 100 * (accuracy / 100) ** steps,
+    withSpread,
+    withOverlooked: withSpread * noticed ** subtasks,
+  };
+}
+
+const formatShare = (percent: number): string =>
+  percent < 0.1
+    ? 'under 0.1%'
+    : `${formatNumber(Number(percent.toFixed(percent < 10 || percent > 99 ? 1 : 0)))}%`;
+
+/** Leads from the accuracy to the power of the steps to what the model expects of one pass. */
+export function describeOnePass(inputs: AdvisorInputs): string {
+  const { steps, accuracy } = inputs;
+  const expected = expectOnePass(inputs);
+  const independent = formatShare(expected.independent);
+  const withSpread = inputs.spread > 0 ? formatShare(expected.withSpread) : independent;
+  const withOverlooked = formatShare(expected.withOverlooked);
+  const sentences = [
+    `With independent errors, one pass over ${steps} ${steps === 1 ? 'step' : 'steps'} at ${accuracy}% solves ${independent} of tasks.`,
+  ];
+  if (withSpread !== independent)
+    sentences.push(`The difficulty spread puts the errors into the hard tasks, which gives ${withSpread}.`);
+  if (expected.withOverlooked < expected.withSpread && withOverlooked !== withSpread)
+    sentences.push(`Overlooked subtasks, a fitted assumption, lower that to ${withOverlooked}.`);
+  return `${sentences.join(' ')} The designs below add retries, any tests and your limits.`;
+}
