@@ -18,7 +18,7 @@ export const topics: readonly Topic[] = [
   {
     title: 'LLM agent teams',
     finding:
-      'Votes level off because attempts share mistakes, so a checker or a stronger model gains more; teams help on tasks that divide and hurt on sequential ones, according to a fitted model that later benchmarks did not confirm.',
+      'Votes level off because attempts share mistakes, so a good checker or a stronger model gains more; when dividing a task pays is still a hypothesis, fitted to one paper that later benchmarks did not confirm.',
     examples: [
       ['team-designs', 'architecture', 'more-agents'],
       ['sequential-task', 'how-many', 'more-agents'],
@@ -43,7 +43,7 @@ export const topics: readonly Topic[] = [
   {
     title: 'Gossip and communication',
     finding:
-      'Gossip scales well: many more agents need only a few more rounds, as long as some links join distant parts of the network.',
+      'On a well-mixed network, gossip reaches many more agents in only a few more rounds; it is slower where it must pass through a few hubs, or where links are only local.',
     examples: [
       ['scale-free-gossip', 'hubs', 'gossip'],
       ['small-world-gossip', 'four-villages', 'gossip'],
@@ -98,7 +98,7 @@ export const topics: readonly Topic[] = [
   {
     title: 'Heterogeneity and incentives',
     finding:
-      'Differences in skill help when each step goes to the agent that is good at it; selfish agents work only if paid for their own contribution, and dishonest ones must be found out by their results.',
+      'Differences in skill help when each step goes to the agent that is good at it; selfish agents work less the more of them share one reward, and dishonest ones must be found out by their results.',
     examples: [
       ['specialists', 'experts', 'trust'],
       ['incentives', 'pay', 'trust'],
@@ -108,7 +108,7 @@ export const topics: readonly Topic[] = [
   {
     title: 'Fault tolerance',
     finding:
-      'Redundancy helps only if the copies fail independently; error-correcting codes replace lost messages without resending them, and a network that forms new links survives the loss of its hubs.',
+      'Redundancy helps most if the copies fail independently; error-correcting codes replace lost messages without resending them, and a network that forms new links survives the loss of its hubs.',
     examples: [
       ['majority-vote', 'redundancy', 'robustness'],
       ['erasure-coding', 'repeat-or-correct', 'robustness'],

@@ -2,11 +2,11 @@ import type { QuestionEntry } from './question.ts';
 
 export const architectureEntry: QuestionEntry = {
   id: 'architecture',
-  title: 'Which architecture fits which task?',
+  title: 'Where did real LLM teams gain and lose?',
   subtitle: 'Five LLM agent architectures on four benchmarks, measured and simulated',
   topic: 'LLM agent teams',
   keywords:
-    'Towards a Science of Scaling Agent Systems, arXiv 2512.08296, scaling paper, decomposability, capability saturation, tool-coordination trade-off, error amplification, coordination metrics, Finance-Agent, BrowseComp-Plus, PlanCraft, Workbench',
+    'which architecture fits which task, Towards a Science of Scaling Agent Systems, arXiv 2512.08296, scaling paper, decomposability, capability saturation, tool-coordination trade-off, error amplification, coordination metrics, Finance-Agent, BrowseComp-Plus, PlanCraft, Workbench',
 };
 
 export const advisorEntry: QuestionEntry = {

@@ -127,6 +127,8 @@ it('opens an ambiguous parameter in the module where an example features it', ()
 it.each([
   ['One agent, or an orchestrator with four workers?', 'Which team fits your own task?'],
   ['one agent or orchestrator', 'Which team fits your own task?'],
+  ['coding agents on one repository', 'Coding agents on one repository'],
+  ['coding agents same repo', 'Coding agents on one repository'],
   ['single agent vs multi-agent', 'Which team fits your own task?'],
   ['my own evaluation csv', 'Import your own evaluation'],
   ['upload eval results', 'Import your own evaluation'],

@@ -68,7 +68,7 @@ export const attempts: BuiltInLesson = {
           options: ['Far better', 'About the same', 'Far worse'],
           answer: 1,
           explanation:
-            'Agents favour a correct answer only slightly. The point or so that a debate gains is what its calls would gain as further voters.',
+            'In recorded debates of GPT-3.5, agents favoured a correct answer only slightly. The point or so that a debate gains is what its calls would gain as further voters.',
         },
         notes:
           'The rule is fitted to one-round debates of GPT-3.5, which Evidence lists. Raise the persuasiveness of a correct answer to 3 to see what debate would need in order to pay.',

@@ -17,10 +17,10 @@ export const teams: BuiltInLesson = {
   keywords: 'LLM agent teams, scaling, decomposability, coordination overhead, orchestrator, team size',
   lesson: {
     title: 'When do more agents help?',
-    goal: 'Tell from the structure of a task whether a team will beat a single agent, and how large it should be.',
+    goal: 'Name what a team can gain and lose against a single agent, and find how large it should be.',
     minutes: 9,
     notes:
-      'No prior knowledge is needed. The agents are a statistical model of LLM agents, fitted to the study in step 3; no LLM runs in the page. Treat the direction of each effect as the result, and the numbers as model estimates.',
+      'No prior knowledge is needed. The agents are a statistical model of LLM agents, fitted to the study in step 3; no LLM runs in the page. Treat each effect as a hypothesis: the model did not predict two later benchmarks.',
     steps: [
       {
         title: 'A task that divides',
@@ -56,20 +56,20 @@ export const teams: BuiltInLesson = {
           view: comparison,
         }),
         prediction: {
-          prompt: 'Who succeeds more often now?',
+          prompt: 'Who succeeds more often in this model?',
           options: ['Still the team', 'Neither: they tie', 'The single agent'],
           answer: 2,
           picture: 'network',
           verdictAt: 1200,
           explanation:
-            'Nothing can run in parallel, and each handoff may lose state that the next step needs. The team spends more tokens and solves fewer tasks. The loss rate is fitted to one study: set State loss per handoff to 0 and reset, and most of the gap closes.',
+            'Nothing can run in parallel, and the model lets each handoff lose state. That rate is fitted to one planning benchmark: set State loss per handoff to 0 and reset, and most of the gap closes. Sixteen real coding agents that shared files solved a 16-step chain in 30 of 30 runs.',
         },
         notes:
           'Many expect a tie, reasoning that extra agents can at worst stand idle. Ask for examples of work that gets worse when it changes hands. Under Step results, “!” marks a step whose handoff lost the state. Turn off Divide sequential steps: one worker does everything, and no state is lost.',
       },
       {
         title: 'What real LLM teams did',
-        text: 'Kim et al. measured four team designs against a single agent.\n\nEvery design gained on Finance-Agent, whose research tasks divide. Every design lost on PlanCraft, whose steps depend on each other.\n\nThe task mattered more than the design.',
+        text: 'Kim et al. measured four team designs against a single agent.\n\nEvery design gained on Finance-Agent, whose research tasks divide. Every design lost on PlanCraft, whose steps depend on each other.\n\nOn two later benchmarks, SWE-bench Verified and Terminal-Bench, teams changed success far less, and mostly lowered it.',
         question: 'architecture?view=benchmarks',
         notes:
           'Keep measured and simulated values apart. The model was fitted to these measurements, so its agreement with them is not independent evidence. Point out the last row, and ask whether a team should be compared with one pass of a single agent or with one that may spend as much.',
@@ -125,7 +125,11 @@ export const teams: BuiltInLesson = {
       },
     ],
     takeaway:
-      'More agents help when the task divides and one agent would run out of time or attention. Every added agent costs coordination, and on a sequential task every handoff is a risk. Use the smallest team that covers the work.',
-    sources: ['Kim et al., Towards a Science of Scaling Agent Systems, arXiv:2512.08296v2.'],
+      'More agents can help when the task divides and one agent would run out of time or attention. Every added agent costs coordination. Unchecked rewriting loses content, but agents that share files can lose little. Start with the smallest team that covers the work, and measure it against one agent.',
+    sources: [
+      'Kim et al., Towards a Science of Scaling Agent Systems, arXiv:2512.08296v2.',
+      'Destefanis and Aste, arXiv:2608.16801 (coding agents that share files).',
+      'Laban, Schnabel and Neville, DELEGATE-52, arXiv:2604.15597 (unchecked rewriting).',
+    ],
   },
 };

@@ -88,7 +88,7 @@ const redundancy: Question = {
 
 const price: Question = {
   id: 'price',
-  title: 'What is the best use of a token budget?',
+  title: 'Retry, review or vote on one token budget?',
   subtitle: 'Retries vs. restarts vs. handoff review vs. majority voting for LLM agents',
   topic: 'LLM agent teams',
   keywords: 'cost, benefit, test-time compute, Pareto, trade-off, self-consistency',
@@ -255,7 +255,7 @@ const storm: Question = {
 
 const turned: Question = {
   id: 'turned',
-  title: 'Which team best resists prompt injection?',
+  title: 'How do team designs cope with prompt injection?',
   subtitle: 'Prompt injection in Independent, Decentralized and Centralized LLM teams',
   topic: 'LLM agent teams',
   keywords: 'jailbreak, worm, infection, security, Byzantine, trust',
