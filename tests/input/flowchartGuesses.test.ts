@@ -8,6 +8,7 @@ const pathsOf = (body: string): string[] => listPaths(importWorkflow(chart(body)
 describe('one arrow or all', () => {
   it.each([
     ['n[Router] --> a & b', 'a | b', 'take one arrow, not all: Router.'],
+    ['n[LLMRouter] --> a & b', 'a | b', 'take one arrow, not all: LLMRouter.'],
     ['n -->|billing| a\nn -->|repair| b', 'a | b', 'take one arrow, not all: n.'],
     ['n --> a\nn -.->|on error| b', 'a | b', 'take one arrow, not all: n.'],
     ['n --> a & b', 'a+b', 'take all arrows in parallel: n.'],
@@ -79,6 +80,22 @@ describe('terminals and stores', () => {
     );
   });
 
+  it('include markers within the flow, and a server is a tool', () => {
+    const nodes = nodesOf(chart('a[Agent start] --> b[Front end] --> c[Supervisor end] --> d[MCP server]'));
+    expect(Object.keys(nodes).filter((name) => nodes[name].instant)).toEqual([
+      'Agent start',
+      'Supervisor end',
+    ]);
+    expect(nodes['MCP server'].tool).toBe(true);
+  });
+
+  it('that are taken for calls are named as doubtful', () => {
+    const text = chart('d[Depth parameter] --> a --> l((Learnings)) --> b --> m[Markdown report]');
+    expect(warningsOf(text)).toContain(
+      'may be inputs or outputs: Depth parameter, Learnings, Markdown report.',
+    );
+  });
+
   it('do not start the branch that reads them', () => {
     expect(pathsOf('n{n} --> a & b\ns[(s)] --> b')).toEqual(['n a', 'n b']);
     expect(pathsOf('a --> b --> c\nb --> s[(s)] --> a')).toEqual(['a b c s']);
@@ -95,6 +112,10 @@ it('runs the largest part of a chart, even if it starts in a cycle', () => {
   const text = chart('a --> b\nb -->|look| c --> a\nb -->|done| d\nx --> y');
   expect(outline(text).start).toBe('a');
   expect(warningsOf(text)).toMatch(/Left out.*: x, y\.\n.*first node: a\./);
+});
+
+it('starts a cycle at the node that is written first', () => {
+  expect(outline(chart('a --> s[Start talking] --> a')).start).toBe('a');
 });
 
 describe('copies', () => {

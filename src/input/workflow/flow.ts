@@ -5,7 +5,7 @@ import { type Link, plainLink } from './diagram.ts';
 import type { Chart } from './flowchart.ts';
 import { isWork, type NodeKind } from './kinds.ts';
 import { reachableAlong } from './shape.ts';
-import { ENTRY_NAME, REQUEST_WORD } from './vocabulary.ts';
+import { PERSON_NAME, REQUEST_WORD, START_WORD } from './vocabulary.ts';
 
 type Kinds = ReadonlyMap<string, NodeKind>;
 
@@ -37,11 +37,14 @@ function isRead(link: Link, links: readonly Link[], kinds: Kinds): boolean {
   return runsWithout && (link.isDotted || !isOnlyWayOn);
 }
 
-/** One node of each part of the chart that nothing else leads to. In a cycle, it is an input or the first written. */
+/** One node of each part of the chart that nothing else leads to. In a cycle, it is a user or the first written. */
 function findSources({ nodes }: Chart, links: readonly Link[]): Map<string, Set<string>> {
   const names = [...nodes].filter(([name]) => name !== START);
   const later = new Map(names.map(([name]) => [name, reachableAlong(links, [name])]));
-  const inputsFirst = [...names.filter(([, { words }]) => ENTRY_NAME.test(words)), ...names];
+  const inputsFirst = [
+    ...names.filter(([, { words }]) => PERSON_NAME.test(words) || START_WORD.test(words)),
+    ...names,
+  ];
   const sources = new Map<string, Set<string>>();
   for (const [name] of inputsFirst) {
     const own = later.get(name) ?? new Set();

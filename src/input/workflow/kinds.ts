@@ -6,6 +6,7 @@ import {
   END_WORD,
   ENTRY_NAME,
   EXIT_NAME,
+  MARKER_NAME,
   MODEL_WORK,
   PERSON_NAME,
   START_WORD,
@@ -28,6 +29,7 @@ export function guessKinds({ nodes, links, isLangGraph }: Chart): Map<string, No
   function guess(name: string, { words, shape }: ChartNode): NodeKind {
     if (name === START || shape === 'junction') return 'junction';
     if (shape === 'store' || shape === 'note') return 'store';
+    if (!isLangGraph && shape !== 'decision' && MARKER_NAME.test(words)) return 'terminal';
     if (shape === 'decision' || MODEL_WORK.test(words)) return 'call';
     if (TOOL_NAME.test(words)) return 'tool';
     if (isLangGraph) return 'call';

@@ -1,6 +1,7 @@
 /** Turns a chart into a workflow. It has no numbers, so all are assumed, and each guess is marked and reported. */
 import {
   type AssumableField,
+  END,
   START,
   type Workflow,
   type WorkflowNode,
@@ -11,7 +12,7 @@ import { type Flow, findFlow } from './flow.ts';
 import type { Chart, ChartNode } from './flowchart.ts';
 import { ASSUMED_TIME, ASSUMED_TOKENS, guessKinds, isWork, type NodeKind } from './kinds.ts';
 import { guessRouting, type Routing } from './routing.ts';
-import { REPEAT_LIMIT, toWords } from './vocabulary.ts';
+import { AGENT_NAME, REPEAT_LIMIT, toWords } from './vocabulary.ts';
 import { ASSUMED_REPEATS, boundLoops, findJoins, mapNodes, runsOut } from './wiring.ts';
 
 const LISTED_NAMES = 12;
@@ -72,6 +73,16 @@ function listGuesses(
       text,
       links.map(({ source, target }) => `${source} → ${target}`),
     );
+  const stores = readings.filter(({ kind }) => kind === 'store').map(({ name }) => name);
+  // No list of words can tell every input or output from a step, so the doubtful ones are named.
+  const isOuter = (name: string): boolean =>
+    flow.links.every(({ source, target }) => target !== name || source === START) ||
+    flow.links.every(({ source, target }) => source !== name || target === END || stores.includes(target));
+  const mayBeData = ({ name, kind, shape, words }: Reading): boolean =>
+    kind === 'call' &&
+    !chart.isLangGraph &&
+    !AGENT_NAME.test(words) &&
+    (isOuter(name) || shape === 'terminal' || shape === 'data');
   const hasCopies = Object.values(nodes).some(({ copies }) => copies);
   return [
     'Each node is assumed to be a model call, unless it is listed below. Select a node to change what is marked “Assumed”.',
@@ -86,7 +97,10 @@ function listGuesses(
     ),
     ...named('Assumed to take one arrow, not all', ({ guess }) => guess === 'one'),
     ...named('Assumed to take all arrows in parallel', ({ guess }) => guess === 'all'),
-    ...named('Assumed to go on when the nodes that it calls return', ({ guess }) => guess === 'calls'),
+    ...named(
+      'Assumed to call once per run, and to go on when the nodes that it calls return',
+      ({ guess }) => guess === 'calls',
+    ),
     ...linked(
       'Assumed to be side effects, which always run',
       readings.flatMap(({ sideEffects }) => sideEffects),
@@ -100,6 +114,7 @@ function listGuesses(
     ...named('Assumed to be terminals, without work', ({ kind }) => kind === 'terminal'),
     ...named('Assumed to be stores or notes, without work', ({ kind }) => kind === 'store'),
     ...named('Assumed to be tools, without tokens', ({ kind }) => kind === 'tool'),
+    ...named('Assumed to be model calls, though they may be inputs or outputs', mayBeData),
     ...named('Decisions that are assumed to be model calls', ({ shape }) => shape === 'decision'),
     ...named('Assumed to wait for the paths that meet there', (_, { join }) => join),
     ...named('Assumed to run as many copies as the width', (_, { copies }) => copies),

@@ -7,7 +7,7 @@ const contains = (words: string): RegExp => new RegExp(`(?:^| )${anyOf(words)}(?
 /** Lower-case words with single spaces, from "🚀 Start!", "web_search" or "WebSearch". */
 export const toWords = (label: string): string =>
   label
-    .replace(/(?<=\p{Ll})(?=\p{Lu})/gu, ' ')
+    .replace(/(?<=\p{Ll})(?=\p{Lu})|(?<=\p{Lu}{2})(?=\p{Lu}\p{Ll}{2})/gu, ' ')
     .replace(/[^\p{L}\p{N}]+/gu, ' ')
     .trim()
     .toLowerCase();
@@ -22,6 +22,8 @@ const STORE = anyOf(`databases? db store storage cache memory logs? checkpointer
 
 export const START_WORD = isExactly(STARTS);
 export const END_WORD = isExactly(ENDS);
+/** As in "Agent start" or "Supervisor end", but not "Front end". */
+export const MARKER_NAME = /^(?!front |back )\S+ (?:start|end)$/;
 export const PERSON_NAME = isExactly(PERSON);
 /** Names of what a run begins with, and of what it ends with. */
 export const ENTRY_NAME = isExactly(
@@ -29,11 +31,12 @@ export const ENTRY_NAME = isExactly(
 );
 export const EXIT_NAME = isExactly(
   `(?:${ENDS}|return|display|exit)(?: .*)?|finish(?:ed)?|completed?|success|fail(?:ed|ure)|error|${PERSON}` +
-    `|(?:.* )?(?:reached|exceeded|aborted)|(?:final )?${OUTPUT}(?: to (?:the )?${PERSON})?|final (?:answer|report)`,
+    `|(?:.* )?(?:reached|exceeded|aborted|completed?)|(?:(?:final|user|output) )?${OUTPUT}(?: to (?:the )?${PERSON})?|final (?:\\S+ )?(?:answer|report|readme|document)`,
 );
 export const REQUEST_WORD = contains('query question request user');
+export const AGENT_NAME = /(?:^| )(?:agent|llm)$/;
 export const STORE_NAME = new RegExp(`(?:^| )${STORE}$`);
-export const TOOL_NAME = /(?:^| )(?:tools?(?: node| executor| execution| calls?)?|api)$/;
+export const TOOL_NAME = /(?:^| )(?:tools?(?: node| executor| execution| calls?)?|api)$|^mcp server/;
 /** "Update the cache" is a step, whereas "Cache" is a store. */
 export const ACTION = new RegExp(
   `^${anyOf('add check clear fetch get load persist query read retrieve save search store update write')} `,
