@@ -49,3 +49,18 @@ test('the epochs of an Inspect log give a forecast', { tag: '@all' }, async ({ l
   await expect(page.getByRole('dialog')).toContainText('24 attempts at 8 tasks');
   await expect(page.getByRole('dialog')).toContainText('needs at least 30 tasks');
 });
+
+test('a table can be read as another kind', { tag: '@all' }, async ({ lab, page }) => {
+  await lab.open('evidence');
+  await dropFile(page, 'runs.csv', 'task,users,seconds,ok\na,1,8,1\nb,2,4,0\nc,4,2,1');
+  await lab.button('Read as another kind…').click();
+  const dialog = page.getByRole('dialog', { name: 'Import runs.csv' });
+  await expect(dialog).toContainText('3 attempts');
+  await dialog.getByRole('combobox', { name: 'Kind of file' }).selectOption('Measurements');
+  await expect(dialog).toContainText('users · size');
+  expect(await findings(page)).toEqual([]);
+  await dialog.getByRole('button', { name: 'Import', exact: true }).click();
+  await expect(page.getByRole('group', { name: 'Measured data: runs.csv' })).toBeVisible();
+  await lab.button('Import options…').first().click();
+  await expect(dialog).toContainText('3 measurements');
+});

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { compareSpeedups } from '../../src/analysis/statistics/scaling/compareGroups.ts';
 import { looksLikeMeasurements, readMeasurements } from '../../src/input/measurements/read.ts';
 import { groupsOf } from '../../src/input/measurements/table.ts';
 
@@ -265,4 +266,38 @@ describe('Extra-P', () => {
       '2 DATA lines end here; expected 3',
     );
   });
+});
+
+describe('LLM serving benchmarks', () => {
+  const run = (n: number, load: string) =>
+    JSON.stringify({
+      num_prompts: 10 * n,
+      request_rate: 'inf',
+      max_concurrency: null,
+      [load]: n,
+      output_throughput: 50 + n,
+    });
+
+  it.each(['max_concurrency', 'request_rate'])('take %s for the size, in one file or in several', (load) => {
+    const reading = { x: load, y: 'output_throughput', kind: 'rate', group: [] };
+    expect(read(lines(SIZES.map((n) => run(n, load))))).toMatchObject(reading);
+    expect(readMeasurements(SIZES.map((n) => ({ name: `c${n}.json`, text: run(n, load) }))).reading).toEqual(
+      reading,
+    );
+  });
+});
+
+it('separates commands whose size is attached to a flag, and says which scales better', () => {
+  const rows = SIZES.flatMap((n) => [`pack -p ${n},${n},${80 / n}`, `zip -T${n},${n},${4 + 4 / n}`]);
+  const { table, reading } = readMeasurements(lines('command,threads,seconds', rows));
+  const [pack, zip] = groupsOf(table, reading);
+  expect(compareSpeedups([zip, pack], 'time', 'threads')).toBe(
+    '"pack -p N" scales better than "zip -TN": from threads = 1 to 4, their speedups are 4 and 1.6. At 4, "zip -TN" is still the faster.',
+  );
+  expect(compareSpeedups([pack, { ...pack, name: 'copy' }], 'time', 'threads')).toContain('about equally');
+});
+
+it('guesses no groups that are too small to fit', () => {
+  const rows = [1, 2, 4, 8].flatMap((n, day) => [`d${day},${n},${n}.5`, `d${day},${2 * n},${2 * n}.5`]);
+  expect(readMeasurements(lines('day,users,throughput', rows)).reading.group).toEqual([]);
 });

@@ -8,17 +8,23 @@ import type { ImportPreview } from '../../worker/playground/previewFile.ts';
 import { Dialog } from '../common/Dialog.tsx';
 import { useController } from './context.ts';
 import { DatasetColumns, EndpointColumns } from './ImportColumns.tsx';
+import type { TableKind } from '../common/store/handover.ts';
+import { TableImport } from './TableImport.tsx';
 import '../common/tablePreview.css';
 import './import.css';
 
-const KIND_LABELS: Record<DataKind, string> = {
+const KIND_LABELS: Record<DataKind | TableKind, string> = {
   graph: 'Graph',
   dataset: 'Dataset',
   patients: 'Patient table',
   jobShop: 'Job shop',
   tasks: 'Task list',
   workflow: 'Workflow',
+  evaluation: 'Evaluation',
+  measurements: 'Measurements',
 };
+
+const TABLE_KINDS: readonly TableKind[] = ['evaluation', 'measurements'];
 
 /** The latest preview. It stays on screen while the next one is computed. */
 function usePreview(file: File, options: ImportOptions): { preview?: ImportPreview; isCurrent: boolean } {
@@ -53,6 +59,7 @@ function Outcome({ report, error }: ImportPreview): ReactNode {
 export function ImportDialog({ request }: { request: ImportRequest }): ReactNode {
   const controller = useController();
   const [options, setOptions] = useState(request.options);
+  const [tableKind, setTableKind] = useState(request.tableKind);
   const [failure, setFailure] = useState('');
   const { preview, isCurrent } = usePreview(request.file, options);
   const kind = options.kind ?? preview?.kind;
@@ -61,8 +68,13 @@ export function ImportDialog({ request }: { request: ImportRequest }): ReactNode
     setFailure('');
     setOptions(next);
   };
+  const chooseKind = (chosen: string): void => {
+    const table = TABLE_KINDS.find((one) => one === chosen);
+    setTableKind(table);
+    if (!table) change({ kind: chosen as DataKind });
+  };
   const apply = (): void =>
-    void openDataFile(controller, { ...request, options }).then(close, (error) =>
+    void openDataFile(controller, { ...request, options, tableKind }).then(close, (error) =>
       setFailure(errorText(error)),
     );
   return (
@@ -72,58 +84,64 @@ export function ImportDialog({ request }: { request: ImportRequest }): ReactNode
         <select
           className="select"
           data-autofocus
-          value={kind ?? ''}
-          onChange={({ target }) => change({ kind: target.value as DataKind })}
+          value={tableKind ?? kind ?? ''}
+          onChange={({ target }) => chooseKind(target.value)}
         >
-          {!kind && <option value="">Choose…</option>}
-          {DATA_KINDS.map((value) => (
+          {!kind && !tableKind && <option value="">Choose…</option>}
+          {[...DATA_KINDS, ...TABLE_KINDS].map((value) => (
             <option key={value} value={value}>
               {KIND_LABELS[value]}
             </option>
           ))}
         </select>
       </label>
-      {kind === 'graph' && preview?.endpoints && (
-        <EndpointColumns
-          {...preview.endpoints}
-          options={options}
-          onChange={(columns) => change({ kind, columns })}
-        />
-      )}
-      {kind === 'dataset' && preview?.fields ? (
-        <DatasetColumns
-          fields={preview.fields}
-          target={options.target ?? preview.report?.target}
-          features={options.columns}
-          onChange={(choice) => change({ kind, ...choice })}
-        />
+      {tableKind ? (
+        <TableImport file={request.file} kind={tableKind} onClose={close} />
       ) : (
-        <textarea
-          className="table-preview"
-          readOnly
-          rows={8}
-          wrap="off"
-          aria-label="First lines of the file"
-          value={preview?.lines.join('\n') ?? ''}
-        />
+        <>
+          {kind === 'graph' && preview?.endpoints && (
+            <EndpointColumns
+              {...preview.endpoints}
+              options={options}
+              onChange={(columns) => change({ kind, columns })}
+            />
+          )}
+          {kind === 'dataset' && preview?.fields ? (
+            <DatasetColumns
+              fields={preview.fields}
+              target={options.target ?? preview.report?.target}
+              features={options.columns}
+              onChange={(choice) => change({ kind, ...choice })}
+            />
+          ) : (
+            <textarea
+              className="table-preview"
+              readOnly
+              rows={8}
+              wrap="off"
+              aria-label="First lines of the file"
+              value={preview?.lines.join('\n') ?? ''}
+            />
+          )}
+          <div className="import-outcome" role="status" aria-busy={!isCurrent}>
+            {preview ? <Outcome {...preview} /> : <p className="muted">Reading…</p>}
+            {failure && <p className="control-error">{failure}</p>}
+          </div>
+          <div className="import-actions">
+            <button type="button" className="button" onClick={close}>
+              Cancel
+            </button>
+            <button
+              type="button"
+              className="button primary"
+              disabled={!isCurrent || !preview?.report}
+              onClick={apply}
+            >
+              Import
+            </button>
+          </div>
+        </>
       )}
-      <div className="import-outcome" role="status" aria-busy={!isCurrent}>
-        {preview ? <Outcome {...preview} /> : <p className="muted">Reading…</p>}
-        {failure && <p className="control-error">{failure}</p>}
-      </div>
-      <div className="import-actions">
-        <button type="button" className="button" onClick={close}>
-          Cancel
-        </button>
-        <button
-          type="button"
-          className="button primary"
-          disabled={!isCurrent || !preview?.report}
-          onClick={apply}
-        >
-          Import
-        </button>
-      </div>
     </Dialog>
   );
 }

@@ -29,6 +29,8 @@ export interface Choice {
 
 /** A value that changes by less than this factor over the sizes has no clear direction. */
 const CLEAR_CHANGE = 1.2;
+/** A guess must not leave every curve with fewer sizes than a law needs. */
+const MIN_GROUP_SIZES = 3;
 
 const numbersOf = (table: MeasurementTable, name: string): number[] =>
   valuesOf(table, name).filter((value) => value !== null);
@@ -151,11 +153,15 @@ function chooseKind(
 }
 
 function chooseGroup(table: MeasurementTable, x: string, y: string, ambiguities: Ambiguity[]): string[] {
-  const group = findGroupColumns(
+  const factors = findGroupColumns(
     table,
     table.columns.filter((name) => name !== x && name !== y),
     x,
   );
+  const canBeFitted = groupsOf(table, { x, y, group: factors }).some(
+    ({ pairs }) => new Map(pairs).size >= MIN_GROUP_SIZES,
+  );
+  const group = canBeFitted ? factors : [];
   const pooled = findPooledColumns(table, [x, ...group], y);
   if (pooled.length > 0)
     ambiguities.push({

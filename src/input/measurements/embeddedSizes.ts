@@ -21,8 +21,9 @@ function findSlots(text: string): Slot[] {
       /([A-Za-z][A-Za-z_]{0,30}?)([ :=_-]?)$/.exec(text.slice(Math.max(0, at - 32), at)) ?? [];
     const after = /^[ _-]?([A-Za-z]+)/.exec(text.slice(at + digits.length))?.[1] ?? '';
     const sizeWord = [before, before.split('_').at(-1) ?? '', after].find((word) => sizeNameScore(word) > 0);
-    // The digits of "Sha256" belong to the name.
-    if (before && !separator && !sizeWord) continue;
+    // The digits of "Sha256" belong to the name, and those of "-T4" to a flag.
+    const isFlag = /\s-[A-Za-z]$/.test(text.slice(Math.max(0, at - 3), at));
+    if (before && !separator && !sizeWord && !isFlag) continue;
     const base = sizeWord ?? (/[:= ]/.test(separator) ? before : 'argument');
     const earlier = slots.filter(({ name }) => name.replace(/ \d+$/, '') === base).length;
     slots.push({ name: earlier > 0 ? `${base} ${earlier + 1}` : base, digits, at });

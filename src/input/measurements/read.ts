@@ -1,8 +1,9 @@
 /** Reads a table or a benchmark tool's output, and chooses what to fit. */
 import { columnKey, sampleLines } from '../delimited.ts';
 import { isObject } from '../../engine/contract/values.ts';
-import { countOf, quote } from '../report.ts';
-import type { CellTable } from '../tables/cells.ts';
+import { countOf, quote, withContext } from '../report.ts';
+import { maskRunNumbers } from '../attempts/names.ts';
+import { type CellTable, cellsOf, joinTables, withColumn } from '../tables/cells.ts';
 import { type Choice, chooseReading } from './choose.ts';
 import { type Column, readColumns } from './columns.ts';
 import { separateEmbeddedSizes } from './embeddedSizes.ts';
@@ -21,6 +22,7 @@ import { goBenchmark } from './tools/goBenchmark.ts';
 import { googleBenchmark } from './tools/googleBenchmark.ts';
 import { hyperfine } from './tools/hyperfine.ts';
 import { jmh } from './tools/jmh.ts';
+import { serving } from './tools/serving.ts';
 import { slurm } from './tools/slurm.ts';
 import type { Tool } from './tools/tool.ts';
 
@@ -30,7 +32,7 @@ export interface Measurements extends Choice {
   warnings: string[];
 }
 
-const tools: readonly Tool[] = [hyperfine, googleBenchmark, goBenchmark, jmh, slurm, extraP];
+const tools: readonly Tool[] = [hyperfine, googleBenchmark, goBenchmark, jmh, slurm, extraP, serving];
 const MAX_SNIFFED_COLUMNS = 8;
 
 function readWithTool(read: (tool: Tool) => CellTable | null | undefined): CellTable | undefined {
@@ -66,6 +68,28 @@ function readCells(text: string): CellTable {
     : table;
 }
 
+/** A file of a folder of runs. */
+export interface RunFile {
+  name: string;
+  text: string;
+}
+
+/** A file may be one run's record. Its name becomes a column, since it may hold the size or name the system. */
+function readRunFiles(files: readonly RunFile[]): CellTable {
+  const labels = maskRunNumbers(files.map(({ name }) => name));
+  const tables = files.map(({ name, text }, i) =>
+    withContext(name, () => {
+      const json = isJson(text) ? parseJsonOrLines(text) : undefined;
+      const isRecord = isObject(json) && Object.values(json).every((value) => objectsIn(value).length === 0);
+      const table = readCells(isRecord ? JSON.stringify([json]) : withoutColours(text));
+      // Without a column of sizes, a number in the name is one.
+      const hasSize = table.sizes !== undefined || table.names.some((column) => sizeNameScore(column) > 0);
+      return withColumn(table, 'source file', () => (hasSize ? labels[i] : name));
+    }),
+  );
+  return joinTables(tables);
+}
+
 /** A column such as "Unit" gives the unit of the numbers to its left. */
 function applyUnitColumn(table: CellTable): CellTable {
   const at = table.names.findIndex((name) => /^(?:time)?units?$/.test(columnKey(name)));
@@ -91,12 +115,15 @@ function describeGaps({ rows }: CellTable, size: Column, value: Column): string[
 }
 
 /** Throws a RangeError unless the text holds sizes and values. `given` overrides what is guessed. */
-export function readMeasurements(text: string, given: Partial<Reading> = {}): Measurements {
-  if (text.length > MAX_MEASUREMENT_BYTES)
-    throw new RangeError(
-      `${Math.ceil(text.length / 1e6)} MB; expected at most ${MAX_MEASUREMENT_BYTES / 1e6} MB`,
-    );
-  const written = readCells(withoutColours(text));
+export function readMeasurements(
+  source: string | readonly RunFile[],
+  given: Partial<Reading> = {},
+): Measurements {
+  const length =
+    typeof source === 'string' ? source.length : source.reduce((sum, { text }) => sum + text.length, 0);
+  if (length > MAX_MEASUREMENT_BYTES)
+    throw new RangeError(`${Math.ceil(length / 1e6)} MB; expected at most ${MAX_MEASUREMENT_BYTES / 1e6} MB`);
+  const written = typeof source === 'string' ? readCells(withoutColours(source)) : readRunFiles(source);
   if (written.rows.length > MAX_MEASUREMENT_ROWS)
     throw new RangeError(`${written.rows.length} rows; expected at most ${MAX_MEASUREMENT_ROWS}`);
   const cells = separateEmbeddedSizes(applyUnitColumn(written));
@@ -118,9 +145,18 @@ export function readMeasurements(text: string, given: Partial<Reading> = {}): Me
       ...(name === cells.value?.name && { kind: cells.value.kind }),
     })),
   };
+  const swept = cells.sizes?.find(
+    (name) =>
+      name !== given.y &&
+      new Set(
+        cellsOf(cells, cells.names.indexOf(name)).filter(
+          (cell) => Number(cell) > 0 && Number(cell) < Infinity,
+        ),
+      ).size > 1,
+  );
   const { reading, ambiguities } = chooseReading(
     table,
-    given,
+    { ...given, x: given.x ?? swept },
     columns.filter(({ isTwin }) => isTwin).map(({ name }) => name),
   );
   const [size, value] = [reading.x, reading.y].map((name) => columns[table.columns.indexOf(name)]);

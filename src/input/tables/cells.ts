@@ -15,6 +15,8 @@ export interface CellTable {
   units?: Map<string, string>;
   /** The main measurement, where the format defines one. */
   value?: { name: string; kind: MeasuredKind; ambiguity?: Ambiguity };
+  /** The columns that the format lets a user sweep. The first that varies is the size. */
+  sizes?: readonly string[];
   /** The column whose text holds the sizes, as "BM_Queue/threads:4" does. */
   sizesIn?: string;
 }

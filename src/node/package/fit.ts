@@ -1,10 +1,12 @@
-import { statSync } from 'node:fs';
+import { readdirSync, statSync } from 'node:fs';
+import { join } from 'node:path';
+import { compareSpeedups } from '../../analysis/statistics/scaling/compareGroups.ts';
 import { splitColumnNames } from '../../input/delimited.ts';
 import { chooseReading } from '../../input/measurements/choose.ts';
 import { guessKind } from '../../input/measurements/names.ts';
-import { readMeasurements } from '../../input/measurements/read.ts';
-import { type Ambiguity, groupsOf } from '../../input/measurements/table.ts';
-import { listSome, withContext } from '../../input/report.ts';
+import { type RunFile, readMeasurements } from '../../input/measurements/read.ts';
+import { type Ambiguity, groupsOf, MAX_MEASUREMENT_BYTES } from '../../input/measurements/table.ts';
+import { describeOption, listSome, withContext } from '../../input/report.ts';
 import {
   type FitOptions as LawOptions,
   fitScaling,
@@ -51,6 +53,8 @@ export interface Fitted extends CurveFit {
   y: string;
   kind: ValueKind;
   groups?: GroupFit[];
+  /** Which group scales better, as a sentence, if their throughputs or times can be compared. */
+  comparison?: string;
   warnings: string[];
 }
 
@@ -92,14 +96,14 @@ function selectFromStudy({ header: { study }, rows }: Table, options: FitOptions
   };
 }
 
-function describeAmbiguity({ reason, option, alternatives }: Ambiguity): string {
-  const asArgument = (value: string): string =>
-    /^[\w.,/:-]+$/.test(value) ? value : `'${value.replaceAll("'", "'\\''")}'`;
-  return `${reason} To change that, use --${option} with one of: ${listSome(alternatives.map(asArgument), 4)}.`;
-}
+const describeAmbiguity = ({ reason, option, alternatives }: Ambiguity): string =>
+  describeOption(reason, option, alternatives);
 
-function selectFromText(text: string, { x, y, kind, group, design }: FitOptions): Selected {
-  const traces = readTraceMeasurements(text);
+function selectFromText(
+  text: string | readonly RunFile[],
+  { x, y, kind, group, design }: FitOptions,
+): Selected {
+  const traces = typeof text === 'string' ? readTraceMeasurements(text) : null;
   if (traces) {
     const [size, first] = traces.columns;
     const { reading } = chooseReading(traces, { x: x ?? size, y: y ?? first, kind, group: [] });
@@ -118,6 +122,11 @@ function selectFromText(text: string, { x, y, kind, group, design }: FitOptions)
         )
       : undefined;
   const groups = all.filter(({ name }) => chosen === undefined || name === chosen);
+  if (groups.length > MAX_GROUPS && group === undefined) {
+    const pooled = selectFromText(text, { x, y, kind, group: 'none' });
+    const note = `The ${groups.length} groups by ${reading.group?.join(' and ')} were pooled. Choose one with --design.`;
+    return { ...pooled, warnings: [note, ...pooled.warnings] };
+  }
   if (groups.length > MAX_GROUPS)
     throw new RangeError(
       `${groups.length} groups by ${reading.group?.join(', ')}; expected at most ${MAX_GROUPS} (choose one with --design, or other columns with --group)`,
@@ -129,10 +138,21 @@ function selectFromText(text: string, { x, y, kind, group, design }: FitOptions)
   return { ...reading, groups, warnings: [...ambiguities.map(describeAmbiguity), ...warnings] };
 }
 
+function readFolder(path: string): RunFile[] {
+  const names = readdirSync(path, { recursive: true, encoding: 'utf8' })
+    .filter((name) => /\.(?:jsonl?|[ct]sv|txt|md|out|log)$/i.test(name) && !/(?:^|[\\/])\./.test(name))
+    .toSorted();
+  if (names.length === 0) throw new RangeError('no tables');
+  if (names.reduce((sum, name) => sum + statSync(join(path, name)).size, 0) > MAX_MEASUREMENT_BYTES)
+    throw new RangeError(`too large; expected at most ${MAX_MEASUREMENT_BYTES / 1e6} MB`);
+  return names.map((name) => ({ name, text: readTextFile(join(path, name)) }));
+}
+
 function selectFromFile(path: string, options: FitOptions): Selected {
   if (statSync(path, { throwIfNoEntry: false })?.isDirectory())
-    throw new RangeError(
-      `${path}: this is a folder; expected a file (for traces, the output of "${TRACE_SUMMARY_COMMAND}")`,
+    return withContext(
+      `${path}, read as a folder of measurements (for traces, fit the output of "${TRACE_SUMMARY_COMMAND}")`,
+      () => selectFromText(readFolder(path), options),
     );
   if (looksLikeTable(path)) return withContext(path, () => selectFromStudy(read(path), options));
   const text = readTextFile(path);
@@ -173,9 +193,15 @@ export function fit(source: string | Table | readonly Measurement[], options: Fi
       if (!(error instanceof RangeError)) throw error;
       failures.push(name ? `${name}: ${error.message}` : error.message);
     }
+  if (fits.length === 0 && groups.length > 1 && options.group === undefined && typeof source === 'string') {
+    const pooled = fit(source, { ...options, group: 'none' });
+    const note = `No group such as ${groups[0].name} could be fitted alone, so all rows were pooled.`;
+    return { ...pooled, warnings: [note, ...pooled.warnings] };
+  }
   // Cells that were left out are often why too few sizes remain.
   if (fits.length === 0) throw new RangeError([failures[0], ...warnings].join('\n'));
   warnings.push(...failures.map((failure) => `Not fitted: ${failure}.`));
   const { name, ...first } = fits[0];
-  return { x, y, kind, ...first, ...(name && { groups: fits }), warnings };
+  const comparison = compareSpeedups(groups, kind, x);
+  return { x, y, kind, ...first, ...(name && { groups: fits }), ...(comparison && { comparison }), warnings };
 }

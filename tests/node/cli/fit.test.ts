@@ -77,7 +77,7 @@ it('fits a summary of traces, and points from a folder to that summary', () => {
     traces: summary.traces.map((run) => ({ ...run, score: 1 / run.agents })),
   };
   expect(fit(file('scored.json', JSON.stringify(scored)), { y: 'score' }).kind).toBe('cost');
-  expect(() => fit(dirname(path))).toThrow(/this is a folder.*trace FOLDER --group-by agents --json/);
+  expect(() => fit(dirname(path))).toThrow(/a folder of measurements.*trace FOLDER --group-by agents --json/);
 });
 
 const twoLocks = [
@@ -96,7 +96,7 @@ it('fits each group, and says which it could not fit', () => {
     ['sharded', expect.closeTo(0.02, 4)],
   ]);
   expect(warnings).toEqual([
-    expect.stringContaining('use --y with one of: latency'),
+    expect.stringContaining('use --y latency'),
     expect.stringContaining('3 groups by lock'),
     expect.stringMatching(/^Not fitted: spin: /),
   ]);

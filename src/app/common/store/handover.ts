@@ -21,6 +21,17 @@ export function openInPlayground(file: File): void {
   pendingFileStore.setState(file, true);
 }
 
+/** The kinds of table that do not become part of a scenario. */
+export type TableKind = 'evaluation' | 'measurements';
+
+/** Pending files whose kind the user is to choose, with the kind to show first. */
+export const filesToAskAbout = new WeakMap<File, { tableKind?: TableKind }>();
+
+export function askForKind(file: File, tableKind?: TableKind): void {
+  filesToAskAbout.set(file, { tableKind });
+  openInPlayground(file);
+}
+
 export function registerFileHandler(section: SectionId, handler: FileHandler): void {
   handlers.set(section, handler);
 }

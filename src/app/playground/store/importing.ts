@@ -3,7 +3,7 @@ import { AUTOMATIC_COLUMNS, type ImportOptions, kindOfPath } from '../../../inpu
 import { type ImportReport, summarizeReport } from '../../../input/report.ts';
 import { isProgramFile } from '../../../programs/file.ts';
 import type { ImportPreview } from '../../../worker/playground/previewFile.ts';
-import { offerToSections } from '../../common/store/handover.ts';
+import { filesToAskAbout, offerToSections } from '../../common/store/handover.ts';
 import type { PlaygroundController } from './controller.ts';
 import { awaitLatest, openLoaded } from './editing.ts';
 import { callEditor } from './editorClient.ts';
@@ -53,6 +53,9 @@ export async function openDataFile(controller: PlaygroundController, request: Im
  * to read a data file differently.
  */
 export async function openFile(controller: PlaygroundController, file: File, path?: string): Promise<void> {
+  const asked = filesToAskAbout.get(file);
+  if (filesToAskAbout.delete(file))
+    return controller.store.setState({ importRequest: { file, options: {}, ...asked } });
   if (path === undefined) {
     if (isProgramFile(file.name))
       return (await import('../code/store/programFile.ts')).openProgramFile(controller, file);
@@ -66,7 +69,7 @@ export async function openFile(controller: PlaygroundController, file: File, pat
     await openDataFile(controller, request);
   } catch (error) {
     const run = (): void => controller.store.setState({ importRequest: request });
-    showError(error, /\.json$/i.test(file.name) ? undefined : { label: 'Import options', run });
+    showError(error, { label: 'Import options', run });
   }
 }
 

@@ -1,9 +1,15 @@
 import { decodeText } from '../../../input/decode.ts';
-import { looksLikeMeasurements, readMeasurements } from '../../../input/measurements/read.ts';
+import {
+  looksLikeMeasurements,
+  type Measurements,
+  readMeasurements,
+} from '../../../input/measurements/read.ts';
 import { MAX_MEASUREMENT_BYTES } from '../../../input/measurements/table.ts';
 import { withContext } from '../../../input/report.ts';
 import { describeAmbiguity } from '../scaling/store/readingLabels.ts';
+import { showError } from '../../common/store/errors.ts';
 import type { PlaygroundController } from './controller.ts';
+import type { ImportRequest } from './state.ts';
 
 async function readText(file: File): Promise<string> {
   if (file.size > MAX_MEASUREMENT_BYTES)
@@ -14,10 +20,20 @@ async function readText(file: File): Promise<string> {
   return withContext(file.name, () => decodeText(bytes));
 }
 
-/** Shows a table of sizes and values in the Scaling view. */
-export async function openMeasurements(controller: PlaygroundController, file: File): Promise<void> {
+export async function readMeasurementFile(file: File): Promise<Measurements> {
   const text = await readText(file);
-  const { table, reading, ambiguities, warnings } = withContext(file.name, () => readMeasurements(text));
+  return withContext(file.name, () => readMeasurements(text));
+}
+
+/** Shows a table of sizes and values in the Scaling view. Both the result and a refusal offer to read it as another kind. */
+export async function openMeasurements(controller: PlaygroundController, file: File): Promise<void> {
+  const request: ImportRequest = { file, options: {}, tableKind: 'measurements' };
+  const run = (): void => controller.store.setState({ importRequest: request });
+  const read = await readMeasurementFile(file).catch((error: unknown) =>
+    showError(error, { label: 'Import options', run }),
+  );
+  if (!read) return;
+  const { table, reading, ambiguities, warnings } = read;
   const { scaling, measured } = controller.state.document.view;
   controller.setView({
     main: 'scaling',
@@ -28,7 +44,7 @@ export async function openMeasurements(controller: PlaygroundController, file: F
   if (measured?.alone ?? true) controller.clock.pause();
   const lines = [...ambiguities.map(describeAmbiguity), ...warnings];
   controller.store.setState({
-    report: lines.length > 0 ? { title: `Opened ${file.name}.`, lines } : null,
+    report: { title: `Opened ${file.name}.`, lines, request },
   });
 }
 

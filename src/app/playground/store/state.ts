@@ -1,6 +1,7 @@
 import type { PlaygroundDocument } from '../../../content/documents/document.ts';
 import type { InspectTarget } from '../../../engine/contract/inspection.ts';
 import type { Scenario } from '../../../engine/contract/scenario.ts';
+import type { TableKind } from '../../common/store/handover.ts';
 import type { ImportOptions } from '../../../input/kinds.ts';
 import type { LiveCommand } from '../../../engine/contract/session.ts';
 import type { LiveSession } from '../../session/liveSession.ts';
@@ -12,6 +13,8 @@ import type { PreviousRun } from './previousRun.ts';
 export interface ImportRequest {
   file: File;
   options: ImportOptions;
+  /** Takes the place of the kind in `options`. */
+  tableKind?: TableKind;
   path?: string;
 }
 

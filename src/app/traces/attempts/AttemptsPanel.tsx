@@ -4,7 +4,8 @@ import { describeEqualCost } from '../../../analysis/attempts/equalCost.ts';
 import type { AnalysisOptions } from '../../../analysis/attempts/report.ts';
 import type { AttemptColumns } from '../../../input/attempts/names.ts';
 import { Picker } from '../../common/controls/Picker.tsx';
-import type { AttemptsRequest } from '../../common/store/dialogs.ts';
+import { type AttemptsRequest, closeDialog } from '../../common/store/dialogs.ts';
+import { askForKind } from '../../common/store/handover.ts';
 import { useAsync } from '../../common/useAsync.ts';
 import { callTraceWorker } from '../store/connection.ts';
 import { CostChart } from './AttemptCharts.tsx';
@@ -13,6 +14,18 @@ import { EvaluationPrompt } from './EvaluationPrompt.tsx';
 import { ModelResults } from './ModelResults.tsx';
 import { QuestionFields } from './QuestionFields.tsx';
 import './attempts.css';
+
+function OtherKindButton({ file }: { file: File }): ReactNode {
+  const reopen = (): void => {
+    closeDialog();
+    askForKind(file, 'evaluation');
+  };
+  return (
+    <button type="button" className="link attempts-other-kind" onClick={reopen}>
+      Read as another kind…
+    </button>
+  );
+}
 
 function Results({ source }: Pick<Required<AttemptsRequest>, 'source'>): ReactNode {
   const [columns, setColumns] = useState<AttemptColumns>({});
@@ -62,6 +75,7 @@ function Results({ source }: Pick<Required<AttemptsRequest>, 'source'>): ReactNo
           onChange={setColumns}
         />
       )}
+      {!('attempts' in source) && source.length === 1 && <OtherKindButton file={source[0]} />}
       {shown && (
         <ModelResults
           report={shown}

@@ -1,4 +1,6 @@
 /** Folders that are opened one after another form one import, with a group for each. */
+import { isTableFileName } from '../../../traces/limits.ts';
+import { askForKind } from '../../common/store/handover.ts';
 import { offerToAttempts } from './handover.ts';
 import { withPath } from './droppedFiles.ts';
 import { offerFlowchart } from './flowcharts.ts';
@@ -50,6 +52,8 @@ export const joinsFolders = ({ sources, choosing }: ReturnType<typeof library.ge
 
 export async function openOrJoin(files: readonly File[]): Promise<void> {
   if ((await offerFlowchart(files)) || (await offerToAttempts(files))) return;
+  // A table on its own is never a trace.
+  if (files.length === 1 && isTableFileName(files[0].name)) return askForKind(files[0]);
   const state = library.getState();
   if (!joinsFolders(state) || foldersOf(files).length === 0) return openFiles(files);
   const [source] = state.sources;

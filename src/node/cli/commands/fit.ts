@@ -40,7 +40,7 @@ function formatFits(fitted: Fitted): string {
   const curves = fitted.groups?.map((group) => `${group.name}\n${formatCurve(group, fitted)}`) ?? [
     formatCurve(fitted, fitted),
   ];
-  return [...curves, RANKING_NOTE].join('\n\n');
+  return [...(fitted.comparison ? [fitted.comparison] : []), ...curves, RANKING_NOTE].join('\n\n');
 }
 
 export function addFit(program: Command): void {
@@ -49,7 +49,7 @@ export function addFit(program: Command): void {
     .description('fit scaling laws to measurements or to the results of a study')
     .argument(
       '<file>',
-      'a table of sizes and values, a benchmark tool’s output, a results table, or the output of trace --json',
+      'a table of sizes and values, a benchmark tool’s output, a folder of either, a results table, or the output of trace --json',
     )
     .option('--x <column>', 'the column with the sizes (default: guessed from the names)')
     .option('--y <column>', 'the column with the values (default: guessed from the names)')

@@ -1,0 +1,88 @@
+import type { ReactNode } from 'react';
+import { countOf } from '../../input/report.ts';
+import { previewTable, type TablePreview as Preview } from '../../input/tables/cells.ts';
+import { openEvaluation } from '../common/store/dialogs.ts';
+import type { TableKind } from '../common/store/handover.ts';
+import { showError } from '../common/store/errors.ts';
+import { TablePreview } from '../common/TablePreview.tsx';
+import { useAsync } from '../common/useAsync.ts';
+import { useController } from './context.ts';
+import { openMeasurements, readMeasurementFile } from './store/measurements.ts';
+
+interface Outcome {
+  preview?: Preview;
+  roles: Map<string, string>;
+  summary: string;
+}
+
+async function previewMeasurements(file: File): Promise<Outcome> {
+  const { table, reading } = await readMeasurementFile(file);
+  const rows = table.rows.map((values, line) => ({
+    line,
+    cells: values.map((value, column) =>
+      value === null ? '' : (table.details?.[column].categories?.[value] ?? String(value)),
+    ),
+  }));
+  return {
+    preview: previewTable({ names: table.columns, rows }),
+    roles: new Map([
+      [reading.x, 'size'],
+      [reading.y, 'value'],
+    ]),
+    summary: `${countOf(rows.length, 'measurements')}.`,
+  };
+}
+
+async function previewEvaluation(file: File): Promise<Outcome> {
+  const { callTraceWorker } = await import('../traces/store/connection.ts');
+  const {
+    preview,
+    found = {},
+    error,
+  } = await callTraceWorker((remote) => remote.reportAttempts([file], {}, { forecast: 1 }));
+  return {
+    preview,
+    roles: new Map(Object.entries(found).map(([role, name]) => [name, role])),
+    summary: error ? 'Some columns were not found.' : `${countOf(preview?.rowCount ?? 0, 'attempts')}.`,
+  };
+}
+
+/** The import dialog's preview and actions for a table that does not become part of a scenario. */
+export function TableImport({
+  file,
+  kind,
+  onClose,
+}: {
+  file: File;
+  kind: TableKind;
+  onClose(): void;
+}): ReactNode {
+  const controller = useController();
+  const { value, error, isCurrent } = useAsync(kind, () =>
+    (kind === 'evaluation' ? previewEvaluation : previewMeasurements)(file),
+  );
+  const outcome = isCurrent && !error ? value : undefined;
+  const apply = (): void => {
+    onClose();
+    if (kind === 'evaluation') openEvaluation([file]);
+    else openMeasurements(controller, file).catch(showError);
+  };
+  return (
+    <>
+      {outcome?.preview && <TablePreview preview={outcome.preview} roles={outcome.roles} />}
+      <div className="import-outcome" role="status" aria-busy={!isCurrent}>
+        {!isCurrent && <p className="muted">Reading…</p>}
+        {isCurrent && error && <p className="control-error">{error}</p>}
+        {outcome && <p>{outcome.summary} You can choose other columns after the import.</p>}
+      </div>
+      <div className="import-actions">
+        <button type="button" className="button" onClick={onClose}>
+          Cancel
+        </button>
+        <button type="button" className="button primary" disabled={!outcome} onClick={apply}>
+          Import
+        </button>
+      </div>
+    </>
+  );
+}

@@ -1,0 +1,25 @@
+/** The benchmarks of LLM servers: vLLM's and SGLang's `bench_serving`, and `llama-batched-bench`. */
+import { objectsIn, tableOfObjects } from '../../tables/json.ts';
+import type { Tool } from './tool.ts';
+
+/** What a sweep may vary, the likeliest first. The number of prompts often grows along with either. */
+const SERVING_LOADS = ['max_concurrency', 'request_rate'];
+
+export const serving: Tool = {
+  readJson(json) {
+    const runs = objectsIn([json].flat());
+    if (
+      runs.length === 0 ||
+      !runs.every((run) => 'output_throughput' in run && SERVING_LOADS.some((load) => load in run))
+    )
+      return null;
+    // SGLang adds the several hundred settings of its server.
+    const table = tableOfObjects(runs.map(({ server_info: _, ...run }) => run));
+    return { ...table, sizes: SERVING_LOADS, value: { name: 'output_throughput', kind: 'rate' } };
+  },
+
+  readTable(table) {
+    const isBatchedBench = ['B', 'N_KV', 'S_TG t/s'].every((name) => table.names.includes(name));
+    return isBatchedBench ? { ...table, sizes: ['B'], value: { name: 'S_TG t/s', kind: 'rate' } } : null;
+  },
+};
