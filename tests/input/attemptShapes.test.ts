@@ -235,3 +235,32 @@ describe('columns', () => {
     expect(said).toMatch(/"3 €"[^]*ended in an error/);
   });
 });
+
+describe('fields that only look like a task or a setting', () => {
+  it('takes keys that count runs for no tasks', () => {
+    const runs = { 'run-1': { success: true }, 'run-2': { success: false } };
+    expect(read(JSON.stringify({ task: 'a', runs })).marks).toBe('a+ a-');
+  });
+
+  it('does not split numbered attempts by an outcome', () => {
+    const list = rows.map(({ task, run, ok }) => ({ task, run, ok, info: { source: ok ? 'user' : 'tool' } }));
+    expect(read(jsonLines(list)).marks).toBe(EXPECTED);
+  });
+
+  it('does not split runs by their totals', () => {
+    const files = [0, 1].map((run) => ({
+      name: `run${run}/results.json`,
+      content: JSON.stringify({ n_resolved: 7 + 2 * run, results: rows.filter((row) => row.run === run) }),
+    }));
+    expect(summarize(readAttempts(readAttemptFiles(files))).models).toEqual([undefined]);
+  });
+
+  it('takes the messages of a reply for no attempts', () => {
+    const output = [
+      { call_id: 'c', output: '4' },
+      { role: 'assistant', content: '4' },
+    ];
+    const list = rows.map(({ task, ok }) => ({ task, gold: '4', reward: Number(ok), response: { output } }));
+    expect(read(jsonLines(list)).marks).toBe(EXPECTED);
+  });
+});

@@ -1,4 +1,6 @@
 import type { ReactNode } from 'react';
+import { findLayout } from '../../input/attempts/read.ts';
+import { readAttemptFiles } from '../../input/attempts/table.ts';
 import { countOf } from '../../input/report.ts';
 import { previewTable, type TablePreview as Preview } from '../../input/tables/cells.ts';
 import { openEvaluation } from '../common/store/dialogs.ts';
@@ -8,6 +10,9 @@ import { TablePreview } from '../common/TablePreview.tsx';
 import { useAsync } from '../common/useAsync.ts';
 import { useController } from './context.ts';
 import { openMeasurements, readMeasurementFile } from './store/measurements.ts';
+
+/** The preview is read on the main thread. */
+const MAX_PREVIEW_BYTES = 500_000;
 
 interface Outcome {
   preview?: Preview;
@@ -34,16 +39,15 @@ async function previewMeasurements(file: File): Promise<Outcome> {
 }
 
 async function previewEvaluation(file: File): Promise<Outcome> {
-  const { callTraceWorker } = await import('../traces/store/connection.ts');
-  const {
-    preview,
-    found = {},
-    error,
-  } = await callTraceWorker((remote) => remote.reportAttempts([file], {}, { forecast: 1 }));
+  if (file.size > MAX_PREVIEW_BYTES)
+    return { roles: new Map(), summary: 'The file is too large for a preview.' };
+  const content = new Uint8Array(await file.arrayBuffer());
+  const { table, columns } = findLayout(readAttemptFiles([{ name: file.name, content }]));
+  const isComplete = columns.task && (columns.correct ?? columns.key);
   return {
-    preview,
-    roles: new Map(Object.entries(found).map(([role, name]) => [name, role])),
-    summary: error ? 'Some columns were not found.' : `${countOf(preview?.rowCount ?? 0, 'attempts')}.`,
+    preview: previewTable(table),
+    roles: new Map(Object.entries(columns).map(([role, name]) => [name, role])),
+    summary: isComplete ? `${countOf(table.rows.length, 'attempts')}.` : 'Some columns were not found.',
   };
 }
 

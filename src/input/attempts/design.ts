@@ -46,7 +46,10 @@ function findRepeatColumns(finder: ColumnFinder): number[] {
 /** The first column by name, unless it names a whole collection of tasks or each row. */
 function chooseTask(finder: ColumnFinder, models: readonly number[], taken: readonly number[]): number {
   const { names, rows } = finder.table;
-  const named = finder.candidates('task').filter((column) => !taken.includes(column));
+  const free = finder.candidates('task').filter((column) => !taken.includes(column));
+  const keysRuns = (column: number): boolean =>
+    names[column].startsWith(ADDED.entry) && isRepeatName(rows[0].cells[column].replace(/\d/g, ''));
+  const named = free.every(keysRuns) ? free : free.filter((column) => !keysRuns(column));
   // A column "task" with one value names the benchmark.
   const varying = named.filter((column) => finder.levels(column).count > 1);
   const [first = named.at(0) ?? -1, ...others] = varying;
@@ -119,6 +122,7 @@ function countsRuns(finder: ColumnFinder, column: number): boolean {
   const values = [...new Set(cellsOf(finder.table, column))];
   return (
     new Set(maskRunNumbers(values)).size === 1 ||
+    values.every((value) => /^[\da-f]{8}-[\da-f-]{27}$/i.test(value)) ||
     /date|time|created|^job|^batch/i.test(finder.table.names[column])
   );
 }
@@ -137,7 +141,9 @@ function isCrossed(values: Levels, tasks: Levels): boolean {
   return alike.length >= MIN_CROSSED_SHARE * cells.codes.length;
 }
 
+/** Also the totals of a whole run, such as "n_resolved". */
 const isOutcomeName = (name: string): boolean =>
+  /resolved|correct|passed|failed|accuracy|success|_ids$/i.test(name) ||
   isErrorName(name) ||
   (['correct', 'answer', 'key', 'tokens', 'cost'] as const).some((role) => suitsRole(name, role));
 
@@ -174,6 +180,12 @@ export function findDesign(finder: ColumnFinder, taken: readonly number[]): Desi
   const fewLevels = (column: number): boolean =>
     finder.levels(column).count <= Math.min(MAX_SETTING_LEVELS, rows.length / 2);
   const isSeries = (column: number): boolean => names[column] === ADDED.series;
+  // Where the attempts at an id are numbered without a clash, uneven values are an outcome and no data set.
+  const numbers = repeat.filter((column) => names[column] !== ADDED.file && fewLevels(column));
+  const variesByChance = (column: number): boolean =>
+    numbers.length > 0 &&
+    combine(pooled, finder.levels(...numbers)).count === rows.length &&
+    !isBalanced(combine(pooled, finder.levels(column)), 1);
   // The agents of one team are repeats.
   const isSetting = (column: number): boolean =>
     isSettingName(names[column]) &&
@@ -181,7 +193,8 @@ export function findDesign(finder: ColumnFinder, taken: readonly number[]): Desi
     !(/^agent/i.test(names[column]) && countsRuns(finder, column));
 
   for (const column of columns)
-    if (isCollectionName(names[column]) && splits(column)) separate('task', column, 'Tasks with the same id');
+    if (isCollectionName(names[column]) && splits(column) && !variesByChance(column))
+      separate('task', column, 'Tasks with the same id');
   for (const column of columns.toSorted((a, b) => Number(isSeries(a)) - Number(isSeries(b))))
     if (splits(column) && isSetting(column)) separate('group', column, 'Attempts');
   for (const column of columns) {

@@ -127,8 +127,11 @@ function profileSet({ rows }: RowSet, depth: number) {
   };
 }
 
-/** False for the tests or steps of one attempt. */
-function mayBeAttempts({ path, parent }: RowSet): boolean {
+/** False for the messages, tests or steps of one attempt. */
+function mayBeAttempts({ path, parent, rows }: RowSet): boolean {
+  const isMessage = ({ object }: JsonRow): boolean =>
+    'call_id' in object || ('role' in object && 'content' in object);
+  if (rows.slice(0, SAMPLE_ROWS).some(isMessage)) return false;
   if (!parent || namesAttempts(path)) return true;
   const words = path.flatMap(wordsOf);
   const isNested = parent.rows.length > 1;

@@ -69,7 +69,7 @@ const LAST_NAMES: Partial<Record<AttemptRole, readonly string[]>> = {
 const WORDS: Record<AttemptRole, { nouns: readonly string[]; qualifiers: readonly string[] }> = {
   task: {
     nouns: [...TASK_NOUNS, 'query'],
-    qualifiers: list('id uid uuid ref key num slug eval test text title statement idx index hash'),
+    qualifiers: list('id uid uuid ref key num slug eval test text title statement idx index hash ng'),
   },
   correct: {
     nouns: list(
@@ -77,7 +77,7 @@ const WORDS: Record<AttemptRole, { nouns: readonly string[]; qualifiers: readonl
     ),
     qualifiers: [
       ...list(
-        'is was graded judged judge marked flag test tests all eval answer final task overall llm model',
+        'is was graded judged judge marked flag test tests all eval answer final task total overall llm model',
       ),
       ...list(
         'symbolic exact strict flexible extractive math verify norm prompt level loose execution exec ex binary',

@@ -14,7 +14,7 @@ export const serving: Tool = {
     )
       return null;
     // SGLang adds the several hundred settings of its server.
-    const table = tableOfObjects(runs.map(({ server_info: _, ...run }) => run));
+    const table = tableOfObjects(runs.map((run) => ({ ...run, server_info: undefined })));
     return { ...table, sizes: SERVING_LOADS, value: { name: 'output_throughput', kind: 'rate' } };
   },
 
