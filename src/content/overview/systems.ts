@@ -174,7 +174,7 @@ export const overviewSystems: readonly OverviewSystem[] = [
     describe: () => 'A relay of LLMs loses content, fastest at the start.',
     caveat: {
       label: 'fitted model',
-      text: 'Each agent rewrites the last one’s work. The circles are recorded edits of documents by GPT 5 Chat (DELEGATE-52), and the fit saw only the first six edits. The dashed part goes beyond the record. Agents that share files lose far less.',
+      text: 'Each agent rewrites the last one’s work. The circles are recorded edits of documents by GPT 5 Chat (DELEGATE-52), and the fit saw only the first six edits. The dashed part goes beyond the record. Coding agents that shared files mostly lost far less.',
     },
     picture: 'relay',
     scenario: {
