@@ -1,0 +1,132 @@
+/** What release 0.4 added must still be accepted. Its files are frozen in corpus/release-0.4. */
+import { describe, expect, it } from 'vitest';
+import { loadLink } from '../../../src/content/documents/load.ts';
+import * as library from '../../../src/node/package/index.ts';
+import { flagsOf, murmuration } from '../../helpers/command.ts';
+import { read } from '../../helpers/source.ts';
+import { BUILD_TIMEOUT_MS, expectModules, listKeys, openRelease } from './releases.ts';
+
+const { file, pathTo, readText, readJson } = openRelease('0.4');
+const [names, keys, links] = ['names', 'keys', 'links'].map(readJson);
+
+async function runJson(command: string, name: string, options = '') {
+  const flags = options.split(' ').filter(Boolean);
+  const { out, error } = await murmuration(command, name, ...flags, '--json');
+  expect(out, error).not.toBe('');
+  return JSON.parse(out);
+}
+
+const expectNear = (found: number, expected: number, share: number): void =>
+  expect(Math.abs(found / expected - 1), `${found}, against ${expected}`).toBeLessThanOrEqual(share);
+
+describe('names', { timeout: BUILD_TIMEOUT_MS }, () => {
+  it('all modules keep their parameters and metrics', () => expectModules(readJson('parts')));
+
+  it('the library keeps its exports and types', () => {
+    expect(Object.keys(library)).toEqual(expect.arrayContaining(names.library));
+    const declarations = read('tests/reference/__snapshots__/index.declarations.txt');
+    expect(declarations.match(/(?<=^export )\w+/gm)).toEqual(expect.arrayContaining(names.types));
+  });
+
+  it.each<string>(names.examples)('the example %s keeps its id', (id) =>
+    expect(loadLink(`#playground?example=${id}`).document.scenario.agents).toBeGreaterThan(0),
+  );
+
+  it.each(Object.entries<string[]>(names.flags))('"%s" keeps its flags', async (command, flags) => {
+    expect(await flagsOf(command)).toEqual(expect.arrayContaining(flags));
+  });
+});
+
+describe('saved work', () => {
+  const documents = {
+    mermaid: 100,
+    workflow: 30,
+    learned: 30,
+    evaluation: 300,
+    demo: 5,
+    groups: 1,
+    map: 300,
+  };
+
+  it.each(Object.entries(documents))('the %s file and its link give their results', (name, seconds) => {
+    const saved = readJson(`saved-${name}`);
+    const expected = [saved, ...(saved.pinned ?? [])].map(
+      ({ scenario, commands }) => library.run(scenario, { seconds, commands }).measures,
+    );
+    for (const source of [pathTo(`saved-${name}.json`), links[name]]) {
+      const outcome = library.run(source, { seconds });
+      expect([outcome, ...(outcome.pinned ?? [])].map(({ measures }) => measures)).toEqual(expected);
+    }
+  });
+
+  it.each(Object.keys(documents))('the %s link keeps its scenario and view', (name) => {
+    const { scenario, commands = [], view } = readJson(`saved-${name}`);
+    const kept = Object.entries(view).filter(([key]) =>
+      /^(charts|scaling|measured|subject|panel)$/.test(key),
+    );
+    expect(loadLink(links[name]).document).toMatchObject({
+      scenario,
+      commands,
+      view: Object.fromEntries(kept),
+    });
+  });
+});
+
+describe('workflows', { timeout: BUILD_TIMEOUT_MS }, () => {
+  const measure = (source: unknown, set: library.ByPath) =>
+    library.run(source, { set, seconds: 1e5 }).measures;
+
+  it('every field gives the time, tokens and calls that follow by hand', () => {
+    const measures = measure(pathTo('workflow.json'), { agents: 4, 'environment.limit': 3 });
+    // Readers take 2.5 s and the lookup 3 s; then the writer 1 s, and the critic three times 0.5 s.
+    expect(measures['environment.seconds']).toBeCloseTo(5.5);
+    expect(measures).toMatchObject({ 'environment.tokens': 4660, 'environment.calls': 10 });
+  });
+
+  it.each([
+    ['langgraph.mmd', { agents: 9 }, (2 + 14) / 2, 0.12],
+    ['by-hand.mmd', {}, 4 + 2 * (1 + 1 / 4 + 1 / 16), 0.04],
+  ])('%s keeps its branches and loops', (name, set, calls, share) => {
+    const measures = measure({ file: pathTo(name), kind: 'workflow' }, { ...set, 'environment.limit': 600 });
+    expectNear(measures['environment.calls'], calls, share);
+  });
+});
+
+describe('data and programs', { timeout: BUILD_TIMEOUT_MS }, () => {
+  const recorded: library.ModelReport[] = readJson('attempts');
+  const serialShare = ({ fits }: Pick<ReturnType<typeof library.fit>, 'fits'>): number =>
+    fits.find(({ law }) => law === 'amdahl')?.parameters.alpha.value ?? Number.NaN;
+
+  it.each([
+    ['evaluation.csv', '', 2],
+    ['evaluation.jsonl.gz', '', 2],
+    ['evaluation-unnamed.tsv', '--task aa --group 2 --answer cc --correct dd --tokens ee --cost ff', 2],
+    ['inspect-log.json', '', 1],
+  ])('attempts reads the same curves from %s', async (name, options, count) => {
+    const { models }: library.AttemptsReport = await runJson('attempts', pathTo(name), options);
+    expect(models).toHaveLength(count);
+    for (const [i, { curve, parameters }] of models.entries()) {
+      expect(parameters.accuracy).toBeCloseTo(recorded[i].parameters.accuracy, 9);
+      expect(curve.map(({ pass }) => pass)).toEqual(
+        recorded[i].curve.map(({ pass }) => expect.closeTo(pass, 7)),
+      );
+    }
+  });
+
+  it('fit finds groups and reads units', async () => {
+    const result = await runJson('fit', pathTo('two-builds.csv'));
+    expect(listKeys(result)).toEqual(expect.arrayContaining(keys.fit));
+    for (const [i, share] of [0.2, 0.05].entries()) expectNear(serialShare(result.groups[i]), share, 0.03);
+  });
+
+  it.each(['hyperfine.json', 'go-bench.txt', 'table.md'])('fit reads %s', (name) =>
+    expect(Math.abs(serialShare(library.fit(pathTo(name))) - 0.1)).toBeLessThanOrEqual(0.002),
+  );
+
+  it('a program that uses me.request and me.reply passes check', async () => {
+    const options = '--goal replication --faults delay --runs 6 --threads 1';
+    const result = await runJson('check', file('register.js', readText('register.txt')), options);
+    expect(listKeys(result)).toEqual(expect.arrayContaining(keys.check));
+    expect(result.passed).toBe(true);
+  });
+});
