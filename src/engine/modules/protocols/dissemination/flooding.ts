@@ -66,7 +66,7 @@ export const flooding = defineProtocol<Params, FloodingState>({
   inspect: inspectUpdates,
   describeMessage: describeUpdate,
 
-  // Optional: formulas and causes for the Scaling view. They hold for flooding only, so remove them from a copy.
+  // Formulas and causes for the Scaling view. They hold for flooding only, so replace them in a copy.
   scaling: floodingScaling,
 
   // Creates the state of all agents, which is the first argument of the other hooks. Here it is one bit per
