@@ -1,6 +1,7 @@
 /**
  * `npm test`: runs the types, format, lint, unit, build, browser and firefox steps, even if one fails, and prints the totals.
- * `npm test -- unit browser` selects steps; `--all` adds the webkit step and runs every case of the sampled suites.
+ * `npm test -- unit browser` selects steps; `--all` adds the webkit step, the tests that quick.mjs leaves out,
+ * and every case of the sampled suites.
  */
 import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
@@ -10,6 +11,7 @@ import { chromiumOrInstall } from './chromium.mjs';
 import { browsers } from './crossBrowser/browsers.mjs';
 import { runSmokeTest } from './crossBrowser/smoke.mjs';
 import { compareDigests, prepareDigests } from './digest/compare.mjs';
+import { browserPass, slowUnitTests } from './quick.mjs';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 const output = join(root, 'tests', 'output');
@@ -44,6 +46,7 @@ function unit() {
     '--reporter=default',
     '--reporter=json',
     `--outputFile.json=${file}`,
+    ...(runsAll ? [] : slowUnitTests.map((path) => `--exclude=${path}`)),
   ]);
   if (!existsSync(file)) return check(false);
   const report = JSON.parse(readFileSync(file, 'utf8'));
@@ -77,7 +80,9 @@ function browser() {
   }
   const file = join(output, 'playwright.json');
   rmSync(file, { force: true });
-  const succeeded = runTool('@playwright/test/cli.js', ['test', '-c', 'tests/browser/playwright.config.ts'], {
+  const selection = runsAll ? [] : ['--grep', browserPass.map(([, title]) => title).join('|')];
+  const options = ['test', '-c', 'tests/browser/playwright.config.ts', ...selection];
+  const succeeded = runTool('@playwright/test/cli.js', options, {
     MURMURATION_CHROMIUM: chromium,
     PLAYWRIGHT_JSON_OUTPUT_FILE: file,
   });
