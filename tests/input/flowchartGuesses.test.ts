@@ -147,6 +147,11 @@ describe('a loop', () => {
     expect(outline(chart(body))).toMatchObject({ s: 'r ×2 | a', g: 'r ×2 | z', r: 'f' });
   });
 
+  it('is bounded inside a node that is called', () => {
+    const body = 'Start --> a --> b\nb -->|ask| c --> b\nb -->|report| a --> End';
+    expect(outline(chart(body))).toMatchObject({ a: 'b ×1 | end', b: 'c ×2 | a' });
+  });
+
   it('takes its bound from a label', () => {
     expect(outline(chart('a --> b\nb -->|retry, max 5| a\nb -->|ok| c')).b).toBe('a ×5 | c');
   });

@@ -69,7 +69,10 @@ export function findLoopBranches(successors: Successors): Set<readonly string[]>
   const branchesOf = (node: string): readonly (readonly string[])[] => successors.get(node) ?? [];
   const returnsTo = (node: string, targets: readonly string[]): boolean =>
     !loops.has(targets) && reachableFrom(successors, targets, loops).has(node);
-  const latestFirst = [...reachableFrom(successors, [START])].toReversed();
+  // Branches that already have a bound may be left out, and the nodes behind them still count.
+  const latestFirst = [
+    ...new Set([...reachableFrom(successors, [START]), ...successors.keys()]),
+  ].toReversed();
 
   // A loop without a way out is cut at its last node. The innermost comes first, as it may block others.
   for (;;) {
