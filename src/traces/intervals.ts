@@ -6,6 +6,19 @@ export interface Interval {
 export const totalLength = (intervals: readonly Interval[]): number =>
   intervals.reduce((sum, { start, end }) => sum + (end - start), 0);
 
+/** The most intervals that overlap by more than `tolerance`. */
+export function countPeak(intervals: readonly Interval[], tolerance: number): number {
+  const long = intervals.filter(({ start, end }) => end - start > tolerance);
+  const starts = Float64Array.from(long, ({ start }) => start).toSorted();
+  const ends = Float64Array.from(long, ({ end }) => end).toSorted();
+  let [peak, ended] = [0, 0];
+  for (const [index, start] of starts.entries()) {
+    while (ends[ended] <= start + tolerance) ended += 1;
+    peak = Math.max(peak, index + 1 - ended);
+  }
+  return peak;
+}
+
 /** The same periods, sorted and without overlap. */
 export function union(intervals: readonly Interval[]): Interval[] {
   const merged: Interval[] = [];

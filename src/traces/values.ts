@@ -50,6 +50,15 @@ export function asTime(value: unknown): number {
 /** To a number of significant digits. */
 export const round = (value: number, digits = 3): number => Number(value.toPrecision(digits));
 
+/** Drops a trailing number or id, as in "worker-3", "Reader (2)" or "task 9f3ac2e1". */
+export function withoutSerial(name: string): string {
+  const stem = name.replace(
+    /(?:[ _:#.-]\(?(?=[a-f-]{0,35}\d)[\da-f][\da-f-]{5,35}|[ _:#.-]{0,2}[([]?\d{1,20})[)\]]?$/i,
+    '',
+  );
+  return stem || name;
+}
+
 export const shorten = (text: string, length: number): string =>
   text.length > length ? `${text.slice(0, length - 1)}…` : text;
 

@@ -17,6 +17,7 @@ import {
   slowestQuestions,
   teamRun,
 } from './rows/questions.ts';
+import { rankSavings } from './rows/replay.ts';
 import { rewind } from './rows/rewind.ts';
 import { workflowCurve } from './rows/workflow.ts';
 
@@ -35,6 +36,7 @@ const headline: Rows = {
   questions: slowestQuestions,
   attempts: attemptsTable,
   workflow: workflowCurve,
+  replay: rankSavings,
 };
 
 const extra: Rows = {

@@ -40,8 +40,9 @@ test('the focus follows the user, and Back returns through choosers and examples
 
   await page.getByRole('link', { name: 'Traces' }).press('Enter');
   await expect(playground.title).toBeFocused();
-  await playground.button('Team of four').press('Enter');
-  await expect(page).toHaveURL(/example=team/);
+  await playground.button('Open another').press('Enter');
+  await playground.button('Single agent').press('Enter');
+  await expect(page).toHaveURL(/example=single/);
   await expect(playground.title).toBeFocused();
   await page.goBack();
   await expect(playground.title).toHaveText('See what your agents did');

@@ -101,7 +101,7 @@ for (const keeps of ['nothing', 'anything'] as const) {
         await expect(page.getByRole('alert')).toContainText('The site has been updated');
         await page.getByRole('alert').getByRole('button', { name: 'Reload' }).click();
       }
-      await expect(page.getByRole('heading', { level: 1 })).toHaveText('See what your agents did');
+      await expect(page.getByRole('heading', { level: 1 })).toHaveText('Team of four (synthetic)');
     },
   );
 

@@ -16,7 +16,7 @@ const inspector = (page: Page) => page.getByRole('region', { name: 'Inspector' }
 const upload = (page: Page, text: string) =>
   page.getByLabel('Trace files').setInputFiles({ name: 'run.json', mimeType: '', buffer: Buffer.from(text) });
 
-test('a trace dropped on the Playground can be inspected, priced and simulated', async ({ lab, page }) => {
+test('a trace dropped on the Playground can be inspected and priced', async ({ lab, page }) => {
   await lab.open();
   await expect(page.getByRole('img', { name: /^Network of/ }).first()).toBeVisible();
   await page.evaluate(
@@ -42,12 +42,24 @@ test('a trace dropped on the Playground can be inspected, priced and simulated',
   await page.keyboard.press('Enter');
   await lab.button('Close').click();
   await expect(page.getByRole('table', { name: 'Summary' })).toContainText('$2.00');
+});
 
-  await lab.button('Simulate this workload').click();
-  await page.getByRole('link', { name: 'Open in Playground' }).click();
-  await expect(page.getByText('Centralized, 6 agents').first()).toBeVisible();
-  await page.goBack();
-  await expect(lab.headline).toHaveText('Trip');
+test('the section opens on a sample, which is replayed after each change', async ({ lab, page }) => {
+  await lab.open('traces');
+  const result = page.getByRole('status', { name: 'Result of the replay' });
+  await expect(result).toHaveText('Making search_logs twice as fast saves 7.1 s of 40.8 s.');
+  await expect(page.getByRole('img', { name: /^Replayed timeline of 4 agents/ })).toBeVisible();
+  expect(await findings(page)).toEqual([]);
+  await lab.button(/^Log analyst/).click();
+  await expect(result).toHaveText('Making Log analyst twice as fast saves 6.98 s of 40.8 s.');
+  await lab.button('Undo all').click();
+  await page.getByLabel('Concurrent calls value').fill('1');
+  await page.keyboard.press('Enter');
+  await expect(result).toContainText('A limit of 1 call lengthens');
+  await upload(page, team);
+  await expect(result).toHaveText('Making search twice as fast saves 1.5 s of 7 s.');
+  await lab.button('Open another').click();
+  await expect(page.getByRole('table', { name: 'Traces' }).getByRole('row')).toHaveCount(2);
 });
 
 test('a folder gives a sortable list whose traces can be compared', async ({ lab, page }, info) => {
@@ -133,6 +145,7 @@ test('pasted markup stays text, and a failed or cancelled import loses nothing',
   await lab.button('Cancel').click();
   await expect(page.getByRole('progressbar')).toBeHidden();
   await lab.button('Back to the trace').click();
+  await page.getByRole('tab', { name: 'Calls' }).click();
   await lab.button(markup).click();
   await expect(inspector(page).getByRole('heading', { level: 2 })).toHaveText(markup);
 });

@@ -32,10 +32,6 @@ const features = [
   'shell',
 ];
 
-/** The one upward import: a trace becomes a workload in the shape of a Playground document. */
-const isException = ({ from, to, typeOnly }: Import): boolean =>
-  typeOnly && from === 'src/traces/workload.ts' && to === 'src/content/documents/document.ts';
-
 const isReact = (name: string): boolean => /^react(-dom)?($|\/)/.test(name);
 
 /** The engine uses no package, React stays in the page's components, and Node's modules stay out of browser code. */
@@ -90,7 +86,7 @@ describe.each([
     const later = order.slice(order.indexOf(folder) + 1);
     const imports = sources.filter((path) => folderOf(path) === folder).flatMap(listImports);
     expect(imports.length).toBeGreaterThan(0);
-    const upward = imports.filter((one) => later.includes(folderOf(one.to) ?? '') && !isException(one));
+    const upward = imports.filter((one) => later.includes(folderOf(one.to) ?? ''));
     expect(upward.map(describeImport)).toEqual([]);
   });
 });

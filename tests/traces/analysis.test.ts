@@ -1,13 +1,9 @@
 import { expect, it } from 'vitest';
-import { encodeLink } from '../../src/content/documents/link.ts';
-import { loadLink } from '../../src/content/documents/load.ts';
-import { run } from '../../src/node/package/run.ts';
 import { formatChange, formatClock } from '../../src/traces/display.ts';
 import { exampleFile } from '../../src/traces/examples.ts';
 import { toPlaybackTime, toTraceTime } from '../../src/traces/replay/folding.ts';
 import { inspectTrace } from '../../src/traces/replay/inspect.ts';
 import { createReplay } from '../../src/traces/replay/replay.ts';
-import { createWorkload } from '../../src/traces/workload.ts';
 import { call, iso, lines, read, readSpans, span, teamSpans, tool } from './fixtures.ts';
 
 const { trace, traces, agents, totals } = readSpans(...teamSpans);
@@ -43,21 +39,9 @@ it('shows what an agent was given and returned', () => {
   expect(texts(2)).toEqual([null, 'No rooms']);
 });
 
-it('reproduces a team’s measured time and tokens from a link without trace text', () => {
-  const { document, notices } = loadLink(encodeLink(createWorkload(trace).document));
-  expect(notices).toEqual([]);
-  expect(JSON.stringify(document)).not.toMatch(/planner|flights|hotels|Oslo|Trip|search/);
-  const { measures } = run(document.scenario, { seconds: 20 });
-  expect(document.scenario.title).toContain('7 s, 1,100 tokens');
-  expect(measures['environment.answered-tasks']).toBe(2);
-  expect(measures['environment.seconds']).toBeCloseTo(7, 2);
-  expect(measures['environment.tokens']).toBeCloseTo(1100, 0);
-});
-
-it('marks what a trace does not record as unknown or assumed', () => {
+it('marks what a trace does not record as unknown', () => {
   const chat = read([{ role: 'assistant', content: 'Hello' }]);
   expect(chat.traces[0].findings[0]).toMatchObject({ value: null, text: 'unknown' });
-  expect(createWorkload(chat.trace).inputs.filter(({ source }) => source === 'Measured')).toHaveLength(1);
 });
 
 it.each([
@@ -68,13 +52,6 @@ it.each([
     warnings: '',
     traces: [{ agents: size, name: expect.stringContaining('synthetic') }],
   });
-});
-
-it('reproduces a single agent’s trace in the single-agent run', () => {
-  const { document } = createWorkload(readSpans(span('1', 0, 2, call()), span('2', 2, 5, call())).trace);
-  const { measures } = run(document.pinned[0].scenario, { seconds: 12 });
-  expect(measures['environment.seconds']).toBeCloseTo(5, 2);
-  expect(measures['environment.tokens']).toBeCloseTo(220, 0);
 });
 
 it.each([

@@ -7,7 +7,8 @@ import { looksLikeTrace } from '../../src/traces/formats.ts';
 import { MAX_TRACE_BYTES } from '../../src/traces/limits.ts';
 import { inspectTrace } from '../../src/traces/replay/inspect.ts';
 import { createReplay } from '../../src/traces/replay/replay.ts';
-import { createWorkload } from '../../src/traces/workload.ts';
+import { Replayer } from '../../src/traces/whatIf/replayer.ts';
+import { drawReplay } from '../../src/traces/whatIf/timeline.ts';
 import { agent, call, lines, read, readSpans, request, span, teamSpans, tool } from './fixtures.ts';
 
 const requests = teamSpans.map((one) => request([one]));
@@ -133,7 +134,11 @@ it('builds consistent steps and views from arbitrary span graphs', () => {
       expect(createReplay(trace).bars.to.every(Number.isFinite)).toBe(true);
       if (totals.llmCalls === 0) return;
       expect(inspectTrace(trace, { kind: 'agent', agent: 0 })?.title).toBe(agents[0].name);
-      expect(JSON.stringify(createWorkload(trace).document)).not.toContain('null');
+      const replayer = new Replayer(trace);
+      const changes = { speeds: new Map(), concurrency: 0, parallel: [] };
+      expect(replayer.replay(changes).seconds.value).toBeCloseTo(trace.length, 6);
+      const changed = drawReplay(replayer, { speeds: new Map([[0, 2]]), concurrency: 1, parallel: [[0, 1]] });
+      expect(changed.replay.bars.to.every(Number.isFinite)).toBe(true);
     },
   );
   fc.assert(isConsistent, { seed: 1, numRuns: 300 });

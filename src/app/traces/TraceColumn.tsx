@@ -13,9 +13,15 @@ import { AgentTable } from './AgentTable.tsx';
 import { CallTable } from './CallTable.tsx';
 import { type Focus, LETTERS } from './focus.ts';
 import { TraceTimeline } from './TraceTimeline.tsx';
+import type { WhatIf } from './whatIf/useWhatIf.ts';
+import { WhatIfView } from './whatIf/WhatIfView.tsx';
 
-const VIEWS = ['network', 'sequence', 'tokens', 'agents', 'calls'] as const;
+const VIEWS = ['what if', 'network', 'sequence', 'tokens', 'agents', 'calls'] as const;
 export type TraceView = (typeof VIEWS)[number];
+
+/** A replay needs one trace with times. */
+export const listViews = (traces: readonly ShownTrace[]): TraceView[] =>
+  VIEWS.filter((view) => view !== 'what if' || (traces.length === 1 && traces[0].replay.canReplay));
 
 interface ColumnContext {
   /** All shown traces, which share their scales. */
@@ -27,6 +33,7 @@ interface ColumnContext {
 interface TraceColumnProps extends ColumnContext {
   view: TraceView;
   focus: Focus | null;
+  whatIf: WhatIf | null;
   onView(view: TraceView): void;
   onSelect(target: TraceTarget | null): void;
 }
@@ -58,6 +65,7 @@ export function TraceColumn({
   clock,
   view,
   focus,
+  whatIf,
   onView,
   onSelect,
 }: TraceColumnProps): ReactNode {
@@ -92,33 +100,39 @@ export function TraceColumn({
         </h2>
       )}
       <div className="traces-tabs">
-        <ViewTabs views={VIEWS} current={view} onChange={onView} />
+        <ViewTabs views={listViews(traces)} current={view} onChange={onView} />
         <div ref={setToolbarTarget} />
       </div>
-      <div className="traces-view">
-        {view === 'network' && <NetworkView {...shared} edges={replay.edges} />}
-        {view === 'sequence' && <SequenceDiagram {...shared} />}
-        {view === 'tokens' && <TokenChart {...figure} traces={traces} index={index} clock={clock} />}
-        {view === 'calls' && (
-          <CallTable
+      {view === 'what if' ? (
+        <WhatIfView trace={traces[index]} whatIf={whatIf} clock={clock} focus={focus} onSelect={onSelect} />
+      ) : (
+        <>
+          <div className="traces-view">
+            {view === 'network' && <NetworkView {...shared} edges={replay.edges} />}
+            {view === 'sequence' && <SequenceDiagram {...shared} />}
+            {view === 'tokens' && <TokenChart {...figure} traces={traces} index={index} clock={clock} />}
+            {view === 'calls' && (
+              <CallTable
+                replay={replay}
+                selected={target?.kind === 'span' ? target.span : undefined}
+                onSelect={(span) => onSelect({ kind: 'span', span })}
+              />
+            )}
+            {view === 'agents' && (
+              <AgentTable replay={replay} onSelect={(agent) => onSelect({ kind: 'agent', agent })} />
+            )}
+          </div>
+          <TraceTimeline
             replay={replay}
-            selected={target?.kind === 'span' ? target.span : undefined}
-            onSelect={(span) => onSelect({ kind: 'span', span })}
+            nameWidth={Math.max(...traces.map((trace) => widestName(trace.replay)))}
+            scaleOf={longest.run.data}
+            clock={clock}
+            selection={target}
+            highlightedSpans={focus?.finding?.spans}
+            onSelect={onSelect}
           />
-        )}
-        {view === 'agents' && (
-          <AgentTable replay={replay} onSelect={(agent) => onSelect({ kind: 'agent', agent })} />
-        )}
-      </div>
-      <TraceTimeline
-        replay={replay}
-        nameWidth={Math.max(...traces.map((trace) => widestName(trace.replay)))}
-        scaleOf={longest.run.data}
-        clock={clock}
-        selection={target}
-        highlightedSpans={focus?.finding?.spans}
-        onSelect={onSelect}
-      />
+        </>
+      )}
     </div>
   );
 }

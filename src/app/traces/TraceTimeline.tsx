@@ -26,6 +26,8 @@ import { pointerPosition, usePlotSize } from '../views/drawing/usePlotSize.ts';
 import { PaintScheduler, useRunCanvas } from '../views/drawing/useRunCanvas.ts';
 import { useTimeWindow } from '../views/drawing/useTimeWindow.tsx';
 
+type TimeWindow = ReturnType<typeof useTimeWindow>;
+
 interface TraceTimelineProps {
   replay: Replay;
   /** The run that sets the time scale: the longer one in a comparison. */
@@ -34,6 +36,12 @@ interface TraceTimelineProps {
   clock: PlaybackClock;
   selection: TraceTarget | null;
   highlightedSpans?: readonly number[];
+  heading?: string;
+  subheading?: string;
+  /** Renders a replay, which zooms and pans with this timeline. */
+  below?(timeWindow: TimeWindow): ReactNode;
+  /** For a replay: the recording's window, its end in playback time, and the seconds saved. */
+  replayOf?: { timeWindow: TimeWindow; end: number; saved: number };
   onSelect(target: TraceTarget | null): void;
 }
 
@@ -45,6 +53,10 @@ export function TraceTimeline({
   clock,
   selection,
   highlightedSpans,
+  heading = 'Timeline',
+  subheading,
+  below,
+  replayOf,
   onSelect,
 }: TraceTimelineProps): ReactNode {
   const { bars, rows, totals } = replay;
@@ -54,7 +66,9 @@ export function TraceTimeline({
   const scroller = useRef<HTMLDivElement>(null);
   const [scheduler] = useState(() => new PaintScheduler());
   const [hover, setHover] = useState<{ lines: string[]; at: Point } | null>(null);
-  const timeWindow = useTimeWindow({ data: scaleOf, clock }, canvas, Infinity);
+  const ownWindow = useTimeWindow({ data: scaleOf, clock }, canvas, Infinity, !replayOf);
+  const timeWindow = replayOf?.timeWindow ?? ownWindow;
+  const name = replayOf ? 'Replayed timeline' : 'Timeline';
   const legend = useMemo(() => timelineLegend(replay, palette), [replay, palette]);
   const highlighted = useMemo(() => {
     const spans = new Set(highlightedSpans);
@@ -74,7 +88,14 @@ export function TraceTimeline({
       (scroller.current?.scrollTop ?? 0) / size.scale,
     );
   const draw = (surface: Surface, frameSize: Size): void =>
-    drawTimeline(surface, getFrame(frameSize), { palette, time: clock.time, span, agent, highlighted });
+    drawTimeline(surface, getFrame(frameSize), {
+      palette,
+      time: clock.time,
+      span,
+      agent,
+      highlighted,
+      recorded: replayOf,
+    });
   const { description } = useRunCanvas({
     canvas,
     clock,
@@ -89,7 +110,7 @@ export function TraceTimeline({
       const calls = `${formatCount(totals.llmCalls, 'model call')} and ${tools}`;
       return () => ({
         legend: [],
-        description: `Timeline of ${formatCount(totals.agents, 'agent')} with ${calls}.`,
+        description: `${name} of ${formatCount(totals.agents, 'agent')} with ${calls}.`,
       });
     },
   });
@@ -116,7 +137,7 @@ export function TraceTimeline({
     setHover(at && bar >= 0 ? { lines: describeBar(replay, bar), at } : null);
   };
   const getFigure = (): ExportableFigure => ({
-    title: 'Timeline',
+    title: heading,
     caption: totals.name,
     palette,
     legend,
@@ -127,19 +148,20 @@ export function TraceTimeline({
 
   const { plot } = timelineFrame(replay, size, timeWindow.read().range, nameWidth);
   const scrolls = rows.length * MIN_ROW_HEIGHT > plot.height + 1;
-  return (
+  const figure = (
     <FigureFrame
       className="traces-timeline"
-      name="Timeline"
-      heading="Timeline"
+      name={name}
+      heading={heading}
+      subheading={subheading}
       controls={
         <>
           {scrolls && <span className="muted traces-hint">Scroll the names for more</span>}
-          {timeWindow.controls}
+          {ownWindow.controls}
         </>
       }
-      legend={legend}
-      announcement={selectedBar < 0 ? '' : describeBar(replay, selectedBar).join('. ')}
+      legend={below ? [] : legend}
+      announcement={selectedBar < 0 || replayOf ? '' : describeBar(replay, selectedBar).join('. ')}
       plotRef={plotRef}
       getFigure={getFigure}
     >
@@ -157,7 +179,7 @@ export function TraceTimeline({
         ref={scroller}
         className="traces-rows"
         role="group"
-        aria-label="Timeline rows"
+        aria-label={`${name} rows`}
         // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- a scrolling area must be reachable by keyboard
         tabIndex={scrolls ? 0 : undefined}
         style={{ top: plot.y * size.scale, width: plot.x * size.scale, height: plot.height * size.scale }}
@@ -178,5 +200,11 @@ export function TraceTimeline({
         </PlotTooltip>
       )}
     </FigureFrame>
+  );
+  return (
+    <>
+      {figure}
+      {below?.(timeWindow)}
+    </>
   );
 }

@@ -5,7 +5,7 @@ import { droppedFiles } from './store/droppedFiles.ts';
 import { openOrJoin, openText } from './store/folders.ts';
 import { addScores, findRunSource } from './store/grouping.ts';
 import { markEntry } from './store/history.ts';
-import { followHistory, library, openExamples, openFiles, reportError } from './store/library.ts';
+import { followHistory, library, openExamples, openFiles, openSample, reportError } from './store/library.ts';
 import { startListening } from './store/live.ts';
 import { closeWorkflow, showLatestWorkflow } from './store/workflow.ts';
 import { isTableFileName } from '../../traces/limits.ts';
@@ -20,7 +20,11 @@ import './traces.css';
 function openLink({ hash }: Route): void {
   const query = new URLSearchParams(hash.split('?')[1]);
   const ids = query.get('example')?.split(',', 2);
-  if (!ids) {
+  const { isUnused, loading } = library.getState();
+  if (!ids && isUnused && !loading && !query.has('live')) {
+    markEntry(false);
+    void openSample();
+  } else if (!ids) {
     followHistory();
     markEntry(library.getState().choosing === 'open');
   }
@@ -40,7 +44,8 @@ function openDropped(files: File[]): Promise<void> {
 
 /** The traces that are open: as an overview if the latest import has several runs. */
 function Library(): ReactNode {
-  const { sources, choosing } = useStore(library);
+  const { sources, choosing, isUnused } = useStore(library);
+  if (isUnused) return null;
   const source = choosing === 'open' ? findRunSource(sources) : undefined;
   return source ? <RunsPage source={source} earlier={sources.slice(1)} /> : <Chooser />;
 }

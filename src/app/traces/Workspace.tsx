@@ -7,18 +7,28 @@ import { formatLabels } from '../../traces/formats.ts';
 import { AgentKeyPicker } from './AgentKeyPicker.tsx';
 import type { Focus } from './focus.ts';
 import { ImportWarnings } from './ImportWarnings.tsx';
-import { SimulateButton } from './SimulateButton.tsx';
+import { OpenButtons } from './OpenButtons.tsx';
 import { Summary } from './Summary.tsx';
-import { TraceColumn, type TraceView } from './TraceColumn.tsx';
+import { listViews, TraceColumn, type TraceView } from './TraceColumn.tsx';
 import { TraceInspector } from './TraceInspector.tsx';
 import { TraceTransport } from './TraceTransport.tsx';
+import { useWhatIf } from './whatIf/useWhatIf.ts';
+import { Savings, WhatIfControls } from './whatIf/WhatIfControls.tsx';
 import { WorkflowButton } from './workflow/WorkflowDialog.tsx';
+
+/** A live trace is still growing, so it does not open on a replay. */
+function defaultView(traces: readonly ShownTrace[]): TraceView {
+  if (listViews(traces).includes('what if') && traces[0].source.origin !== 'live') return 'what if';
+  return traces.some(({ replay }) => replay.edges.length > 0) ? 'network' : 'calls';
+}
 
 /** One trace, or two side by side on one clock. */
 export function Workspace({ traces }: { traces: readonly ShownTrace[] }): ReactNode {
   const [clock] = useState(() => new PlaybackClock());
   const [chosenView, setView] = useState<TraceView | null>(null);
-  const view = chosenView ?? (traces.some(({ replay }) => replay.edges.length > 0) ? 'network' : 'calls');
+  const view = chosenView && listViews(traces).includes(chosenView) ? chosenView : defaultView(traces);
+  const changes = useWhatIf(traces[0], view === 'what if');
+  const whatIf = view === 'what if' ? changes : null;
   const [chosen, setFocus] = useState<Focus | null>(null);
   const isShown = ({ id, source }: ShownTrace): boolean =>
     traces.some(
@@ -31,6 +41,7 @@ export function Workspace({ traces }: { traces: readonly ShownTrace[] }): ReactN
   const compares = traces.length > 1;
   const hasOverview = useStore(library, ({ sources }) => findRunSource(sources) !== undefined);
   const [{ source }] = traces;
+  const isSample = !compares && source.origin !== 'file' && source.origin !== 'live';
   const { name, format, file, agentSources } = traces[0].replay.totals;
   return (
     <>
@@ -38,11 +49,12 @@ export function Workspace({ traces }: { traces: readonly ShownTrace[] }): ReactN
         <h1>{compares ? 'Comparison' : name}</h1>
         {!compares && (
           <span className="muted">
-            {formatLabels[format]}
+            {isSample ? 'A sample. Drop your own here; it is never uploaded.' : formatLabels[format]}
             {hasOverview && file && `, ${file.split('/').slice(-2).join('/')}`}
           </span>
         )}
         <div className="traces-actions">
+          {isSample && <OpenButtons />}
           <button type="button" className="button" onClick={() => choose('open')}>
             {hasOverview ? 'All runs' : 'Open another'}
           </button>
@@ -53,8 +65,7 @@ export function Workspace({ traces }: { traces: readonly ShownTrace[] }): ReactN
           >
             {compares ? 'End comparison' : 'Compare'}
           </button>
-          {!compares &&
-            (source.hasWorkflow ? <WorkflowButton source={source} /> : <SimulateButton trace={traces[0]} />)}
+          {!compares && source.hasWorkflow && <WorkflowButton source={source} />}
         </div>
       </div>
       <div className="traces-body">
@@ -65,12 +76,14 @@ export function Workspace({ traces }: { traces: readonly ShownTrace[] }): ReactN
             index={index}
             clock={clock}
             view={view}
+            whatIf={whatIf}
             onView={setView}
             focus={focus?.trace === trace ? focus : null}
             onSelect={(target) => setFocus(target && { trace, target })}
           />
         ))}
         <div className="traces-side">
+          {whatIf && <WhatIfControls {...whatIf} />}
           {focus && (
             <TraceInspector
               focus={focus}
@@ -79,6 +92,7 @@ export function Workspace({ traces }: { traces: readonly ShownTrace[] }): ReactN
               onFocus={setFocus}
             />
           )}
+          {whatIf && <Savings {...whatIf} />}
           <ImportWarnings sources={traces.map(({ source }) => source)} />
           <Summary traces={traces} onFocus={setFocus} />
           {!compares && <AgentKeyPicker source={source} used={agentSources} />}

@@ -30,6 +30,7 @@ export type { Scenario, Choice } from '../../engine/contract/scenario.ts';
 export { readTraces } from './traces.ts';
 export { parseTraces, type TraceFile } from '../../traces/read.ts';
 export { summarizeTraces, type TraceSummary } from '../../traces/analysis/summary.ts';
+export { type ReplayChanges, type ReplayReport, replayTrace } from './replay.ts';
 export {
   learnWorkflow,
   type WorkflowOptions,

@@ -14,8 +14,11 @@ export interface Fold extends Interval {
   to: number;
 }
 
-export function findFolds(active: readonly Interval[], length: number): Fold[] {
-  const activeTime = totalLength(active);
+export function findFolds(
+  active: readonly Interval[],
+  length: number,
+  activeTime = totalLength(active),
+): Fold[] {
   if (activeTime === 0) return [];
   const threshold = Math.max(MIN_GAP_SECONDS, MIN_GAP_SHARE * activeTime);
   const gaps = subtract([{ start: 0, end: length }], active).filter(

@@ -12,6 +12,7 @@ const STATED_KINDS: MessageKind[] = [
   { id: 'result', label: 'Result', glyph: 'reply' },
   { id: 'message', label: 'Handoff', glyph: 'payload' },
 ];
+const STATE_COLOURS = ['grey', 'blue', 'ochre', 'grey', 'purple', 'cyan'] as const;
 const MESSAGE_KINDS = STATED_KINDS.flatMap((kind) => [
   kind,
   { ...kind, id: `inferred-${kind.id}`, label: `${kind.label} (inferred)` },
@@ -83,7 +84,7 @@ export function toRecording(trace: Trace, { rows, bars }: TimelineBars, folds: r
     ),
     messages: messages.take(),
     messageKinds: MESSAGE_KINDS,
-    channels: [{ id: 'state', label: 'Activity', categories: ['Idle', ...traceActivities] }],
+    channels: [{ id: 'state', label: 'Activity', categories: ['Idle', ...traceActivities], colours: STATE_COLOURS }],
     states: activityStates(participants.length, activities),
   };
 }

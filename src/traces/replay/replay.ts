@@ -6,6 +6,7 @@ import { type TraceRow, traceRow } from '../analysis/totals.ts';
 import type { Participant, Span, Trace } from '../model.ts';
 import { totalTokens } from '../usage.ts';
 import { getOrCreate } from '../values.ts';
+import { canReplay } from '../whatIf/replayer.ts';
 import { layOutBars, type TimelineBars } from './bars.ts';
 import { type Fold, findFolds, toPlaybackTime } from './folding.ts';
 import { toRecording } from './recording.ts';
@@ -17,6 +18,8 @@ const MAX_POINTS = 500;
 export interface Replay extends TimelineBars {
   totals: TraceRow;
   outputIsLowerBound: boolean;
+  /** Whether its calls have the durations that a what-if needs. */
+  canReplay: boolean;
   participants: Participant[];
   agents: AgentSummary[];
   findings: Finding[];
@@ -73,10 +76,11 @@ function tokenSeries(
   });
 }
 
-export function createReplay(trace: Trace): Replay {
+/** Gaps are folded in proportion to `activeTime`, so that a changed trace can keep the scale of its recording. */
+export function createReplay(trace: Trace, activeTime?: number): Replay {
   const timed = trace.startedAt !== null;
   const timing = analyzeTiming(trace);
-  const folds = timed ? findFolds(timing.active, trace.length) : [];
+  const folds = timed ? findFolds(timing.active, trace.length, activeTime) : [];
   const timeline = layOutBars(trace, timing, folds);
   const agents = summarizeAgents([trace], [timing]);
   const findings = listFindings(trace, timing);
@@ -85,6 +89,7 @@ export function createReplay(trace: Trace): Replay {
     ...timeline,
     totals: traceRow(trace),
     outputIsLowerBound: trace.outputIsLowerBound,
+    canReplay: canReplay(trace),
     participants: trace.participants,
     agents,
     findings,

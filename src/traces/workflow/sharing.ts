@@ -4,6 +4,7 @@
  */
 import { bisectLeft, group, max, median, sum } from 'd3';
 import type { ServerLaw } from '../../engine/modules/environments/workloads/workflow/server.ts';
+import { countPeak } from '../intervals.ts';
 import type { Span, Trace } from '../model.ts';
 import { round } from '../values.ts';
 import { evaluate, fitLaw, type LinearFit, type Sample, thin } from './regression.ts';
@@ -88,11 +89,6 @@ function createLoadFinder(calls: readonly Call[]): (call: Call) => Load {
   };
 }
 
-function findPeak(calls: readonly Call[]): number {
-  const ends = calls.map(({ end }) => end).toSorted((a, b) => a - b);
-  return max(calls, ({ start }, index) => index + 1 - bisectLeft(ends, start + MIN_OVERLAP)) ?? 1;
-}
-
 const toSample = ({ seconds, input, output, others, crowd, rootCrowd }: Load, exponent = 1): Sample => ({
   value: seconds,
   terms: new Map(Object.entries({ output, input, others, crowd: exponent === 1 ? crowd : rootCrowd })),
@@ -140,7 +136,7 @@ export function findSharedServers(traces: readonly Trace[]): SharedServer[] {
     const slowdown = measureSlowdown(calls, loadOf);
     if (!(slowdown >= MIN_SLOWDOWN && Number.isFinite(slowdown))) return [];
     const loads = new Map(calls.map((call) => [call.span, loadOf(call)]));
-    return { model, slowdown, peak: findPeak(calls), loads, exponent: 1 };
+    return { model, slowdown, peak: countPeak(calls, MIN_OVERLAP), loads, exponent: 1 };
   });
 }
 

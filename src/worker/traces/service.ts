@@ -17,10 +17,16 @@ import {
 } from '../../traces/replay/inspect.ts';
 import { createReplay, type Replay } from '../../traces/replay/replay.ts';
 import { compareNames } from '../../traces/values.ts';
+import { type Changes, Replayer } from '../../traces/whatIf/replayer.ts';
+import {
+  drawReplay,
+  listOptions,
+  type WhatIfOptions,
+  type WhatIfResult,
+} from '../../traces/whatIf/timeline.ts';
 import { type LearnedWorkflow, learnFromPilot, readPilot } from '../../traces/workflow/learn.ts';
 import type { WorkRule } from '../../traces/workflow/nodes.ts';
 import { hasWorkflow } from '../../traces/workflow/runs.ts';
-import { createWorkload, type Workload } from '../../traces/workload.ts';
 import { type AttemptsResult, holdsEvaluation, reportAttempts } from './attempts.ts';
 
 const MIN_UPDATE_MS = 300;
@@ -32,7 +38,7 @@ export interface TraceListing {
   /** The attribute that the user chose to identify agents, and those that could. */
   agentKey?: string;
   agentKeys: string[];
-  /** Whether there are enough LangGraph runs to learn their workflow. */
+  /** Whether there are enough runs to learn their workflow. */
   hasWorkflow: boolean;
   warnings: string[];
 }
@@ -143,8 +149,12 @@ export class TraceService {
     return reportAttempts(source, columns, options);
   }
 
-  workload(id: string): Workload {
-    return createWorkload(this.trace(id));
+  whatIfOptions(id: string): WhatIfOptions {
+    return listOptions(new Replayer(this.trace(id)));
+  }
+
+  whatIf(id: string, changes: Changes): WhatIfResult {
+    return drawReplay(new Replayer(this.trace(id)), changes);
   }
 
   learnWorkflow(work?: WorkRule): LearnedWorkflow {

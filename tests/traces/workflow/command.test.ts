@@ -29,3 +29,10 @@ it('does not save over a trace', async () => {
   expect(code).not.toBe(0);
   expect(error).toContain('one of the traces');
 }, 60_000);
+
+it('replays an input of one run', async () => {
+  const one = createTempFolder()('run.jsonl', graphRunsText([[['plan'], [{ node: 'work', copies: 4 }]]]));
+  const { out, error } = await murmuration('trace', one, '--predict', 'work.speed=2,concurrency=2', '--json');
+  expect(JSON.parse(out).prediction).toEqual({ medianSeconds: { value: 2, low: 2, high: 2 } });
+  expect(error).toContain('shared server');
+}, 60_000);

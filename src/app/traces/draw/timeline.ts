@@ -1,10 +1,11 @@
+import { formatDuration } from '../../../traces/display.ts';
 import type { Replay } from '../../../traces/replay/replay.ts';
 import type { LegendItem } from '../../views/drawing/draw/legend.ts';
 import { truncateName } from '../../views/drawing/draw/names.ts';
-import { ORANGE, type Palette } from '../../views/drawing/draw/palette.ts';
+import { GREEN, ORANGE, type Palette } from '../../views/drawing/draw/palette.ts';
 import { cross, segment } from '../../views/drawing/draw/shapes.ts';
 import type { PathStyle, Surface } from '../../views/drawing/draw/surface.ts';
-import { truncate } from '../../views/drawing/draw/text.ts';
+import { textWidth, truncate } from '../../views/drawing/draw/text.ts';
 import { tileLegendItem } from '../../views/timeline/activities.ts';
 import { TRACE_STYLES } from '../../views/timeline/traceStyles.ts';
 import { drawTimeAxis } from './axis.ts';
@@ -23,6 +24,8 @@ export interface TimelineMarks {
   agent: number;
   /** By bar: 1 if it belongs to the chosen finding. The others are dimmed. */
   highlighted: Uint8Array | null;
+  /** For a replay: where the recording ended, and the seconds saved. */
+  recorded?: { end: number; saved: number };
 }
 
 /** Horizontal extents in one style. Those that touch are merged, so drawing cost is bounded by the width. */
@@ -130,12 +133,36 @@ function drawErrors(
   }
 }
 
+/** Shades the time that a replay saves, and marks the end of its recording. */
+function drawSaving(
+  surface: Surface,
+  { replay, plot, scale }: TimelineFrame,
+  { palette, recorded }: TimelineMarks,
+): void {
+  if (!recorded) return;
+  const colour = palette.series[GREEN];
+  const [left, right] = [replay.recording.seconds, recorded.end].map((time) => Math.max(plot.x, scale(time)));
+  if (right > plot.x)
+    surface.path({ stroke: palette.soft, dash: [4, 3] }, (path) =>
+      segment(path, right - 0.5, plot.y, right - 0.5, plot.y + plot.height),
+    );
+  if (recorded.saved <= 0 || right - left < 1) return;
+  surface.path({ fill: colour, opacity: 0.14 }, (path) => path.rect(left, plot.y, right - left, plot.height));
+  const style = { fill: colour, bold: true, anchor: 'middle' } as const;
+  const duration = formatDuration(recorded.saved);
+  const label = [`${duration} saved`, `−${duration}`].find(
+    (text) => textWidth(text, style) < right - left - 4,
+  );
+  if (label) surface.text(label, (left + right) / 2, plot.y + plot.height / 2, style);
+}
+
 export function drawTimeline(surface: Surface, frame: TimelineFrame, marks: TimelineMarks): void {
   const { replay, plot, scale, range } = frame;
   const { palette, time } = marks;
   const styles = TRACE_STYLES.map((style) => tileLegendItem(style, palette));
   drawTimeAxis(surface, frame, palette);
   surface.clip({ ...plot, x: 0, width: plot.x + plot.width }, () => {
+    drawSaving(surface, frame, marks);
     const lanes = new Map<number, number>();
     for (let row = frame.firstRow; row < frame.endRow; row++) {
       const { participant } = replay.rows[row];

@@ -39,6 +39,8 @@ interface Library {
   live: LiveStatus | null;
   /** Whether the newest live trace is shown as it arrives. */
   following: boolean;
+  /** Nothing has been opened or tried yet, so the section opens on a sample. */
+  isUnused: boolean;
 }
 
 export const library = createStore<Library>(() => ({
@@ -49,20 +51,24 @@ export const library = createStore<Library>(() => ({
   error: null,
   live: null,
   following: false,
+  isUnused: true,
 }));
 
 let pending = new AbortController();
+/** The trace that the section opened on. The user's first import replaces it. */
+let sample: TraceSource | undefined;
 
-export const reportError = (error: unknown): void => library.setState({ error: errorText(error) });
+export const reportError = (error: unknown): void =>
+  library.setState({ error: errorText(error), isUnused: false });
 
 export function cancelLoading(): void {
   pending.abort();
-  library.setState({ loading: null });
+  library.setState({ loading: null, isUnused: false });
 }
 
 /** Only examples and the live view have an address of their own. */
 function update(change: Partial<Library>): void {
-  library.setState(change);
+  library.setState({ ...change, isUnused: false });
   const { shown, live, choosing } = library.getState();
   const origins = shown.map(({ source }) => source.origin);
   const showsList = choosing === 'open';
@@ -124,6 +130,10 @@ async function load(label: string, loader: Loader): Promise<void> {
         choosing: null,
         shown: choosing === 'compare' && traces.length === 1 ? [shown[0], ...traces] : traces,
       });
+    if (sample && sources.some(({ origin }) => origin === 'file')) {
+      if (choosing !== 'compare') closeSource(sample);
+      sample = undefined;
+    }
   } catch (error) {
     if (signal.aborted) return;
     cancelLoading();
@@ -201,4 +211,9 @@ export function openExamples(ids: readonly ExampleId[]): Promise<void> {
       traces: await Promise.all(sources.map((source) => fetchTrace(source, source.rows[0].id))),
     };
   });
+}
+
+export async function openSample(): Promise<void> {
+  await openExamples(['team']);
+  sample = library.getState().sources.find(({ origin }) => origin === 'team');
 }

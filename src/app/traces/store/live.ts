@@ -50,7 +50,7 @@ export function setFollowing(following: boolean): void {
 /** Connects to the receiver that serves this page. */
 export function startListening(): void {
   if (library.getState().live !== null) return;
-  library.setState({ live: 'connecting', following: true });
+  library.setState({ live: 'connecting', following: true, isUnused: false });
   const connection = connectTraceWorker();
   const onListing = (listing: TraceListing): void => {
     const others = library.getState().sources.filter(({ origin }) => origin !== 'live');

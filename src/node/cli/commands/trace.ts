@@ -4,6 +4,7 @@ import { type Command, InvalidArgumentError, Option } from 'commander';
 import { encodeFile } from '../../../content/documents/savedFile.ts';
 import { decodeText } from '../../../input/decode.ts';
 import { withContext } from '../../../input/report.ts';
+import { replayTrace } from '../../package/replay.ts';
 import { readTraces } from '../../package/traces.ts';
 import type { WorkflowReport } from '../../package/workflow.ts';
 import { startReceiver } from '../../server/otlp/receiver.ts';
@@ -12,19 +13,22 @@ import { SCORE_DIRECTIONS, type ScoreDirection } from '../../../traces/groups/ru
 import { parseScoreTable, type ScoreTable } from '../../../traces/groups/scores.ts';
 import type { TraceSet } from '../../../traces/model.ts';
 import { asLabel, asNumber } from '../../../traces/values.ts';
+import { canReplay } from '../../../traces/whatIf/replayer.ts';
 import { hasWorkflow } from '../../../traces/workflow/runs.ts';
 import { parseList, parseNumber } from '../arguments.ts';
 import { watchInterrupt } from '../interrupt.ts';
 import { printWarning } from '../text/messages.ts';
+import { formatReplay, formatSavings } from '../text/replay.ts';
 import { formatTraceSummary } from '../text/traceSummary.ts';
 import { formatWorkflow } from '../text/workflow.ts';
 import { appFolder } from './open.ts';
+import { findOnlyRun, findRunToReplay, toChanges } from './traceReplay.ts';
 
 const OTLP_PORT = 4318;
 
 const ALL_MODELS = '';
-const PREDICT_HINT =
-  'These are LangGraph runs: --predict width=16,concurrency=4 predicts them under other settings.';
+const PREDICT_HINT = '--predict width=16,concurrency=4 learns the workflow of these runs, and predicts it.';
+const REPLAY_HINT = '--predict NAME.speed=2,concurrency=2 replays this run after a change.';
 
 type PricesByModel = ReadonlyMap<string, Partial<Price>>;
 
@@ -48,7 +52,9 @@ interface TraceOptions {
 export function addTrace(program: Command): void {
   program
     .command('trace')
-    .description('summarize traces of a real agent system, predict its workflow, or receive traces live')
+    .description(
+      'summarize traces of a real agent system, predict the effect of a change, or receive traces live',
+    )
     .argument('[files...]', 'trace files or folders, optionally gzipped; - reads standard input')
     .option('--json', 'print the summary as JSON')
     .option(
@@ -70,7 +76,7 @@ export function addTrace(program: Command): void {
     .option('--task-key <key>', 'the attribute by which runs are paired')
     .option(
       '--predict <list>',
-      'learn the workflow of LangGraph runs and predict it, as in width=16,concurrency=4; also tokensPerMinute, burst, requestsPerMinute, requestBurst, whenFull, backoffSeconds, maxRetries, and work=total or work=each',
+      'replay one run, as in writer.speed=2,concurrency=2; also NAME.parallel=true or NAME.parallel=OTHER. With five or more runs, learn their workflow and predict it, as in width=16,concurrency=4; also tokensPerMinute, burst, requestsPerMinute, requestBurst, whenFull, backoffSeconds, maxRetries, and work=total or work=each',
       parseSettings,
     )
     .option('--workflow <file>', 'save the learned workflow as a scenario')
@@ -181,9 +187,24 @@ async function summarize(files: string[], options: TraceOptions): Promise<void> 
         600,
       ),
     );
+  const { predict = {} } = options;
   if (options.predict === undefined && options.workflow === undefined) {
-    const hint = hasWorkflow(traces.traces) ? `\n${PREDICT_HINT}` : '';
-    return console.log(json ? JSON.stringify(summary, null, 2) : formatTraceSummary(summary) + hint);
+    const only = findOnlyRun(traces.traces);
+    const savings = only && canReplay(only) ? replayTrace(only).savings : undefined;
+    const ranking = savings ? `\n\n${formatSavings(savings)}\n${REPLAY_HINT}` : '';
+    const hint = hasWorkflow(traces.traces) ? `\n${PREDICT_HINT}` : ranking;
+    return console.log(
+      json ? JSON.stringify({ ...summary, savings }, null, 2) : formatTraceSummary(summary) + hint,
+    );
+  }
+  const run =
+    options.workflow === undefined && withContext('--predict', () => findRunToReplay(traces.traces, predict));
+  if (run) {
+    const replay = withContext('--predict', () => replayTrace(run, toChanges(predict)));
+    for (const warning of replay.warnings) printWarning(warning);
+    const { prediction, savings, recordedSeconds, warnings } = replay;
+    const result = { ...summary, savings, replay: { recordedSeconds, warnings }, prediction };
+    return console.log(json ? JSON.stringify(result, null, 2) : formatReplay(replay));
   }
   const report = await learn(traces, options);
   const { prediction, scenario: _scenario, ...workflow } = report;

@@ -1,0 +1,114 @@
+import type { CSSProperties, ReactNode } from 'react';
+import { formatSpread } from '../../../traces/whatIf/describe.ts';
+import type { Changes } from '../../../traces/whatIf/replayer.ts';
+import { Slider } from '../../common/controls/Slider.tsx';
+import { NO_CHANGES, twiceAsFast, type WhatIf } from './useWhatIf.ts';
+import { listChanges } from './wording.ts';
+
+const SHOWN_SAVINGS = 5;
+const MAX_PARTNERS = 50;
+
+/** A group is the selected target alone, or that and one partner. */
+function ParallelPicker({ options: { targets }, selected, changes, update }: WhatIf): ReactNode {
+  const others = changes.parallel.filter(([first]) => first !== selected);
+  const choose = (partner: number): void => {
+    const parallel = partner < 0 ? others : [...others, [...new Set([selected, partner])]];
+    update({ changes: { ...changes, parallel } });
+  };
+  return (
+    <label className="what-if-parallel" title="Marks steps as independent. Only you know whether they need each other’s results">
+      Runs
+      <select
+        className="input"
+        value={changes.parallel.find(([first]) => first === selected)?.at(-1) ?? -1}
+        onChange={(event) => choose(Number(event.target.value))}
+      >
+        <option value={-1}>As recorded</option>
+        <option value={selected}>In parallel</option>
+        {targets.slice(0, MAX_PARTNERS).map(
+          ({ name, kind }, target) =>
+            target !== selected && (
+              <option key={target} value={target}>
+                In parallel with {kind === 'tool' ? `${name} (tool)` : name}
+              </option>
+            ),
+        )}
+      </select>
+    </label>
+  );
+}
+
+export function WhatIfControls(whatIf: WhatIf): ReactNode {
+  const { options, selected, changes, problem, update } = whatIf;
+  const { name, kind } = options.targets[selected];
+  const change = (part: Partial<Changes>): void => update({ changes: { ...changes, ...part } });
+  return (
+    <section className="what-if-controls" aria-label="Changes">
+      <div className="traces-actions">
+        <h2>
+          {name} <span className="muted">{kind === 'tool' ? 'tool' : 'model calls'}</span>
+        </h2>
+        <button
+          type="button"
+          className="link"
+          disabled={listChanges(changes, options.targets).length === 0}
+          onClick={() => change(NO_CHANGES)}
+        >
+          Undo all
+        </button>
+      </div>
+      <Slider
+        label="Speed"
+        help="How many times as fast it would be. Select an agent or a call in the timeline to change another."
+        value={changes.speeds.get(selected) ?? 1}
+        min={0.1}
+        max={100}
+        range={[0.5, 5]}
+        step={0.1}
+        unit="×"
+        onChange={(speed) => change({ speeds: new Map(changes.speeds).set(selected, speed) })}
+      />
+      <ParallelPicker {...whatIf} />
+      <Slider
+        label="Concurrent calls"
+        help="The most model calls in progress, over all agents. The rest queue in order of arrival."
+        value={changes.concurrency}
+        min={0}
+        max={1000}
+        range={[0, 16]}
+        step={1}
+        integer
+        zeroLabel="No limit"
+        onChange={(concurrency) => change({ concurrency })}
+      />
+      {problem && <p role="alert">Not replayed: {problem}.</p>}
+    </section>
+  );
+}
+
+export function Savings({ options: { savings }, selected, update }: WhatIf): ReactNode {
+  const shown = savings.slice(0, SHOWN_SAVINGS);
+  const largest = Math.max(...shown.map(({ atMost }) => atMost)) || 1;
+  return (
+    <section className="what-if-savings" aria-label="What would save most">
+      <h2>
+        What would save most <span className="muted">if twice as fast</span>
+      </h2>
+      {shown.map(({ target, name, kind, seconds, atMost }) => (
+        <button
+          key={target}
+          type="button"
+          aria-current={target === selected}
+          style={{ '--sure': seconds / largest, '--possible': atMost / largest } as CSSProperties}
+          onClick={() => update(twiceAsFast(target))}
+        >
+          <span title={name}>
+            {name} {kind === 'tool' && <span className="muted">tool</span>}
+          </span>
+          <span className="what-if-bar" />
+          <strong>{formatSpread(seconds, atMost)}</strong>
+        </button>
+      ))}
+    </section>
+  );
+}

@@ -1,0 +1,75 @@
+import type { ReactNode } from 'react';
+import { formatDuration } from '../../../traces/display.ts';
+import type { TraceTarget } from '../../../traces/replay/inspect.ts';
+import { IGNORES_SHARING, ONE_RUN, UNKNOWN_WAITS } from '../../../traces/whatIf/describe.ts';
+import type { PlaybackClock } from '../../session/clock.ts';
+import { widestName } from '../draw/frame.ts';
+import type { Focus } from '../focus.ts';
+import type { ShownTrace } from '../store/library.ts';
+import { TraceTimeline } from '../TraceTimeline.tsx';
+import type { WhatIf } from './useWhatIf.ts';
+import { describeResult, listChanges } from './wording.ts';
+import './whatIf.css';
+
+interface WhatIfViewProps {
+  trace: ShownTrace;
+  whatIf: WhatIf | null;
+  clock: PlaybackClock;
+  focus: Focus | null;
+  onSelect(target: TraceTarget | null): void;
+}
+
+/** The recorded timeline above its replay, on one scale. */
+export function WhatIfView({ trace, whatIf, clock, focus, onSelect }: WhatIfViewProps): ReactNode {
+  const { replay, run } = trace;
+  const result = whatIf?.result;
+  const { targets = [], humanSeconds = 0 } = whatIf?.options ?? {};
+  const recorded = replay.totals.durationSeconds ?? 0;
+  const saved = recorded - (result?.seconds.value ?? recorded);
+
+  function select(target: TraceTarget | null): void {
+    const { targetOfAgent = [], targetOfSpan = [] } = whatIf?.options ?? {};
+    const ofSpan = target?.kind === 'span' ? targetOfSpan[target.span] : -1;
+    const selected = target?.kind === 'agent' ? targetOfAgent[target.agent] : ofSpan;
+    if (selected >= 0) whatIf?.update({ selected });
+    onSelect(target);
+  }
+
+  const shared = {
+    clock,
+    nameWidth: widestName(replay),
+    scaleOf: result && result.run.data.end > run.data.end ? result.run.data : run.data,
+    selection: focus?.target ?? null,
+    highlightedSpans: focus?.finding?.spans,
+    onSelect: select,
+  };
+  return (
+    <div className="what-if">
+      <p className="what-if-result" role="status" aria-label="Result of the replay">
+        {result && describeResult(result, targets, recorded, recorded - humanSeconds)}
+      </p>
+      <TraceTimeline
+        {...shared}
+        replay={replay}
+        heading={`Recorded: ${formatDuration(recorded - humanSeconds)}`}
+        subheading={
+          humanSeconds > 0 ? `without ${formatDuration(humanSeconds)} of waiting for a human` : undefined
+        }
+        below={(timeWindow) =>
+          result && (
+            <TraceTimeline
+              {...shared}
+              replay={result.replay}
+              heading={`Replayed: ${formatDuration(result.seconds.value - humanSeconds)}`}
+              subheading={listChanges(result.changes, targets).join(', ')}
+              replayOf={{ timeWindow, end: run.data.end, saved }}
+            />
+          )
+        }
+      />
+      <p className="what-if-note muted">
+        {ONE_RUN} {IGNORES_SHARING} {result?.isAmbiguous && UNKNOWN_WAITS}
+      </p>
+    </div>
+  );
+}

@@ -1,0 +1,73 @@
+import { useEffect, useState } from 'react';
+import type { Changes } from '../../../traces/whatIf/replayer.ts';
+import type { WhatIfOptions, WhatIfResult } from '../../../traces/whatIf/timeline.ts';
+import { errorText } from '../../../engine/contract/values.ts';
+import { RecordedRun } from '../../session/recordedRun.ts';
+import { reportError, type ShownTrace } from '../store/library.ts';
+
+export const NO_CHANGES: Changes = { speeds: new Map(), concurrency: 0, parallel: [] };
+
+interface WhatIfState {
+  trace: ShownTrace;
+  options: WhatIfOptions;
+  /** The agent or tool that the controls change. */
+  selected: number;
+  changes: Changes;
+  /** The latest valid replay, which stays while the next is computed. */
+  result?: WhatIfResult & { run: RecordedRun };
+  /** Why the changes cannot be replayed. */
+  problem?: string;
+}
+
+export interface WhatIf extends WhatIfState {
+  update(change: Partial<Pick<WhatIfState, 'selected' | 'changes'>>): void;
+}
+
+/** Selects a target, and shows the saving by which it is ranked. */
+export const twiceAsFast = (target: number): Pick<WhatIfState, 'selected' | 'changes'> => ({
+  selected: target,
+  changes: { ...NO_CHANGES, speeds: new Map([[target, 2]]) },
+});
+
+/** The changes to a trace, starting with the one that saves most, and their replay. Null until they are known. */
+export function useWhatIf(trace: ShownTrace, isShown: boolean): WhatIf | null {
+  const [latest, setState] = useState<WhatIfState | null>(null);
+  const state = latest?.trace === trace ? latest : null;
+  const needsOptions = isShown && state === null;
+  useEffect(() => {
+    if (!needsOptions) return;
+    let isWanted = true;
+    const { connection } = trace.source;
+    const begin = (options: WhatIfOptions): void => {
+      if (isWanted) setState({ trace, options, ...twiceAsFast(options.savings[0].target) });
+    };
+    connection
+      .guard(connection.remote.whatIfOptions(trace.id))
+      .then(begin, (error) => isWanted && reportError(error));
+    return () => {
+      isWanted = false;
+    };
+  }, [trace, needsOptions]);
+
+  // One replay is computed at a time, so that a dragged slider does not queue up work.
+  const [job, setJob] = useState<{ trace: ShownTrace; changes: Changes; isDone?: boolean } | null>(null);
+  if (state && (job?.trace !== trace || (job.isDone && job.changes !== state.changes)))
+    setJob({ trace, changes: state.changes });
+  useEffect(() => {
+    if (!job || job.isDone) return;
+    const { connection } = job.trace.source;
+    const finish = (change: Partial<WhatIfState>): void => {
+      setState((current) => (current?.trace === job.trace ? { ...current, ...change } : current));
+      setJob((current) => (current === job ? { ...job, isDone: true } : current));
+    };
+    connection.guard(connection.remote.whatIf(job.trace.id, job.changes)).then(
+      (result) =>
+        finish({ result: { ...result, run: new RecordedRun(result.replay.recording) }, problem: undefined }),
+      (error) => finish({ problem: errorText(error) }),
+    );
+  }, [job]);
+
+  return (
+    state && { ...state, update: (change) => setState((current) => current && { ...current, ...change }) }
+  );
+}

@@ -1,0 +1,51 @@
+import { formatDuration } from '../../../traces/display.ts';
+import { formatSpread } from '../../../traces/whatIf/describe.ts';
+import type { Changes } from '../../../traces/whatIf/replayer.ts';
+import type { Target } from '../../../traces/whatIf/targets.ts';
+import type { WhatIfResult } from '../../../traces/whatIf/timeline.ts';
+import { formatCount } from '../../common/format.ts';
+
+/** Differences below this many seconds are within the precision of the clocks. */
+const PRECISION = 0.002;
+
+export function listChanges(
+  { speeds, concurrency, parallel }: Changes,
+  targets: readonly Target[],
+): string[] {
+  const faster = [...speeds]
+    .filter(([, speed]) => speed !== 1)
+    .map(
+      ([target, speed]) => `making ${targets[target].name} ${speed === 2 ? 'twice' : `${speed}×`} as fast`,
+    );
+  const together = parallel.map(
+    (group) => `running ${group.map((target) => targets[target].name).join(' and ')} in parallel`,
+  );
+  return [
+    ...faster,
+    ...together,
+    ...(concurrency > 0 ? [`a limit of ${formatCount(concurrency, 'call')}`] : []),
+  ];
+}
+
+/** `recorded` is the length of the trace, and `shown` that length without waits for a human. */
+export function describeResult(
+  { changes, seconds: { low, high } }: WhatIfResult,
+  targets: readonly Target[],
+  recorded: number,
+  shown: number,
+): string {
+  const listed = listChanges(changes, targets);
+  const total = formatDuration(shown);
+  if (listed.length === 0) return `Without a change, the replay takes the recorded ${total}.`;
+  const subject =
+    listed.length > 1 ? 'Together, the changes' : listed[0].replace(/^./, (first) => first.toUpperCase());
+  const verb = (stem: string): string => (listed.length > 1 ? stem : `${stem}s`);
+  const [least, most] = [recorded - high, recorded - low].map((saved) =>
+    Math.abs(saved) < PRECISION ? 0 : saved,
+  );
+  if (least === 0 && most === 0) return `${subject} ${verb('leave')} the time at ${total}.`;
+  if (least >= 0) return `${subject} ${verb('save')} ${formatSpread(least, most)} of ${total}.`;
+  if (most <= 0)
+    return `${subject} ${verb('lengthen')} the ${total} by ${formatSpread(Math.abs(most), -least)}.`;
+  return `${subject} could save ${formatDuration(most)} of ${total}, or add ${formatDuration(-least)}.`;
+}

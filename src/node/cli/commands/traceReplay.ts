@@ -1,0 +1,43 @@
+/** Decides whether `trace --predict` replays one run, and reads its changes. */
+import { show } from '../../../engine/contract/values.ts';
+import type { Trace } from '../../../traces/model.ts';
+import { MIN_RUNS, recordRuns } from '../../../traces/workflow/runs.ts';
+import type { ReplayChanges } from '../../package/replay.ts';
+
+type Settings = Readonly<Record<string, string | number>>;
+
+const CHANGE_KEY = /^(.+)\.(speed|parallel)$/;
+
+/** Traces without calls, such as those of a health check, do not count. */
+export function findOnlyRun(traces: readonly Trace[]): Trace | undefined {
+  const runs = traces.filter(({ steps }) => steps.length > 0);
+  return runs.length === 1 ? runs[0] : undefined;
+}
+
+/** Undefined if a workflow is to be learned instead, which one trace with several runs of a graph allows. */
+export function findRunToReplay(traces: readonly Trace[], settings: Settings): Trace | undefined {
+  const only = findOnlyRun(traces);
+  const change = Object.keys(settings).find((key) => CHANGE_KEY.test(key));
+  if (change && !only)
+    throw new RangeError(
+      `${show(change)} applies to the replay of one run; expected one trace, not ${traces.length}`,
+    );
+  return only && (change || recordRuns(traces).length < MIN_RUNS) ? only : undefined;
+}
+
+export function toChanges({ concurrency, ...named }: Settings): ReplayChanges {
+  const speed = new Map<string, number>();
+  const parallel: string[][] = [];
+  // `replayTrace` names a value that is no number in its error.
+  const asGiven = (value: string | number): number => value as number;
+  for (const [key, value] of Object.entries(named)) {
+    const [, name, change] = CHANGE_KEY.exec(key) ?? [];
+    if (change === 'speed') speed.set(name, asGiven(value));
+    else if (change === undefined)
+      throw new RangeError(
+        `${show(key)} is no change to one run; expected NAME.speed, NAME.parallel or concurrency. A workflow is learned from at least ${MIN_RUNS} runs`,
+      );
+    else if (value !== 'false') parallel.push(value === 'true' ? [name] : [name, String(value)]);
+  }
+  return { speed: Object.fromEntries(speed), concurrency: asGiven(concurrency), parallel };
+}

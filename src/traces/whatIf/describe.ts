@@ -1,0 +1,13 @@
+/** The wording of a replay, which the page and the command line share. */
+import { formatDuration } from '../display.ts';
+
+export const ONE_RUN =
+  'The replay describes this one run: the same calls, with dependencies inferred from timing.';
+export const IGNORES_SHARING = 'A replay ignores that calls on a shared server slow each other.';
+export const UNKNOWN_WAITS = 'The trace does not show whether a step waited for all that ended before it.';
+
+/** One figure if both ends read the same. */
+export function formatSpread(low: number, high: number): string {
+  const [from, to] = [low, high].map(formatDuration);
+  return from === to ? from : `${from} to ${to}`;
+}

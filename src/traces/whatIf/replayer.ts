@@ -1,0 +1,131 @@
+/** What one recorded run would have taken after a change, with the same calls and the same results. */
+import { max, min, range } from 'd3';
+import type { Bounded } from '../../analysis/statistics/regression.ts';
+import { Chance } from '../../engine/math/chance.ts';
+import { CLOCK_TOLERANCE } from '../build/sequence.ts';
+import { countPeak } from '../intervals.ts';
+import type { Trace } from '../model.ts';
+import { createScheduler, loosenNeeds, type Needs, runInParallel, type Schedule } from './schedule.ts';
+import { findRuns, findTargets, type Target, type Targets } from './targets.ts';
+
+/** Orders of arrival that are tried under a limit. A long trace gets fewer. */
+const MAX_ORDERS = 41;
+const MIN_ORDERS = 3;
+const MAX_PLAYED_STEPS = 200_000;
+/** A ranking replays this many targets: those with the most time on the critical path. */
+const MAX_RANKED = 40;
+export const RANKED_SPEED = 2;
+
+/** Numbers that stand for agents and tools are indices into `Targets.list`. */
+export interface Changes {
+  /** How many times as fast each target is. */
+  speeds: ReadonlyMap<number, number>;
+  /** The most model calls in progress, or 0. */
+  concurrency: number;
+  /** The runs of the targets in each group do not depend on one another. */
+  parallel: readonly (readonly number[])[];
+}
+
+export interface Outcome {
+  /** The range covers the order of simultaneous calls, and whether steps waited for all that ended before them. */
+  seconds: Bounded;
+  /** The result depends on waits that the trace does not show. */
+  isAmbiguous: boolean;
+  /** The most model calls in progress. */
+  peak: number;
+  /** The one that takes `seconds.value`. */
+  schedule: Schedule;
+}
+
+/** The seconds that a target would save if it were twice as fast. */
+export interface Saving extends Target {
+  /** If each step waited for all that ended just before it. */
+  seconds: number;
+  /** If it waited only for the last of them and its copies. */
+  atMost: number;
+}
+
+export const canReplay = ({ startedAt, steps }: Trace): boolean =>
+  startedAt !== null &&
+  steps.some(({ kind, start, end }) => (kind === 'llm' || kind === 'tool') && end > start);
+
+export class Replayer {
+  readonly trace: Trace;
+  readonly targets: Targets;
+  /** The most that each step can have waited for, and the least. */
+  private readonly readings: Needs[];
+
+  constructor(trace: Trace) {
+    this.trace = trace;
+    this.targets = findTargets(trace);
+    this.readings = [trace.steps.map(({ needs }) => needs), loosenNeeds(trace, this.targets.ofStep)];
+  }
+
+  private peakOf({ starts, ends }: Schedule): number {
+    const calls = this.trace.steps.flatMap(({ kind }, step) =>
+      kind === 'llm' ? { start: starts[step], end: ends[step] } : [],
+    );
+    return countPeak(calls, CLOCK_TOLERANCE);
+  }
+
+  /** One schedule, or under a limit that is reached, one per order of arrival, from the quickest. */
+  private play(recorded: Needs, { speeds, concurrency, parallel }: Changes): Schedule[] {
+    const { trace, targets } = this;
+    const needs = parallel.reduce(
+      (all, group) => runInParallel(all, findRuns(trace, targets, group)),
+      recorded,
+    );
+    const schedule = createScheduler(trace, needs);
+    const speedOf = (step: number): number => speeds.get(targets.ofStep[step]) ?? 1;
+    const unlimited = schedule({ speedOf });
+    if (concurrency === 0 || this.peakOf(unlimited) <= concurrency) return [unlimited];
+    const limit = { calls: concurrency, chance: new Chance(1, 'order of arrival') };
+    const orders = Math.min(MAX_ORDERS, Math.max(MIN_ORDERS, Math.floor(MAX_PLAYED_STEPS / needs.length)));
+    return range(orders)
+      .map(() => schedule({ speedOf, limit }))
+      .toSorted((a, b) => a.seconds - b.seconds);
+  }
+
+  replay(changes: Changes): Outcome {
+    const readings = this.readings.map((needs) => this.play(needs, changes));
+    const [schedule, loose] = readings.map((own) => own[own.length >> 1]);
+    const times = readings.flat().map(({ seconds }) => seconds);
+    const { seconds: value } = schedule;
+    return {
+      seconds: { value, low: min(times) ?? value, high: max(times) ?? value },
+      isAmbiguous: Math.abs(loose.seconds - value) > Math.max(CLOCK_TOLERANCE, 0.001 * value),
+      peak: this.peakOf(schedule),
+      schedule,
+    };
+  }
+
+  /** The largest saving first. Only time on the critical path can be saved. */
+  rank(): (Saving & { target: number })[] {
+    const { trace, targets } = this;
+    const schedulers = this.readings.map((needs) => createScheduler(trace, needs));
+    const { ends, blockers } = schedulers[0]({ speedOf: () => 1 });
+    const total = targets.list.map(() => 0);
+    const critical = targets.list.map(() => 0);
+    const add = (sums: number[], step: number): void => {
+      if (targets.ofStep[step] >= 0)
+        sums[targets.ofStep[step]] += trace.steps[step].end - trace.steps[step].start;
+    };
+    for (const step of trace.steps.keys()) add(total, step);
+    for (let step = ends.lastIndexOf(max(ends) ?? 0); step >= 0; step = blockers[step]) add(critical, step);
+    const negligible = 0.001 * (max(total) ?? 0);
+    return [...targets.list.keys()]
+      .filter((target) => total[target] > negligible)
+      .toSorted((a, b) => critical[b] - critical[a] || total[b] - total[a])
+      .slice(0, MAX_RANKED)
+      .map((target) => {
+        const speedOf = (step: number): number => (targets.ofStep[step] === target ? RANKED_SPEED : 1);
+        const [seconds, atMost] = schedulers.map((schedule) =>
+          critical[target] > 0
+            ? Number(Math.max(0, trace.length - schedule({ speedOf }).seconds).toFixed(3))
+            : 0,
+        );
+        return { ...targets.list[target], target, seconds, atMost };
+      })
+      .toSorted((a, b) => b.seconds - a.seconds || b.atMost - a.atMost);
+  }
+}
