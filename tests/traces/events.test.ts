@@ -36,3 +36,19 @@ it('counts Claude Code’s events as calls only if no span records them', () => 
   expect(read(events)).toMatchObject({ counts: [1, 0, 8, 2, 0.5], names: ['main'] });
   expect(read(events, spans)).toMatchObject({ counts: [1, 0, 8, 2, 1], totals: { cost: { dollars: 2 } } });
 });
+
+it.each([
+  ['hallucination', { 'gen_ai.evaluation.score.label': 'fail' }],
+  ['Violence', { 'gen_ai.evaluation.score.value': 1 }],
+  ['SelfHarm', { 'gen_ai.evaluation.score.value': 1 }],
+])('does not read an evaluation that found %s as a success', (name, result) => {
+  const event = logRecord(
+    'gen_ai.evaluation.result',
+    { 'gen_ai.evaluation.name': name, ...result },
+    { traceId: 't' },
+  );
+  expect(read(lines(logsRequest(event), request([span('1', 0, 1, call())])))).toMatchObject({
+    grouping: { scoreDirection: 'lower', scoreIsShare: false },
+    traces: [{ score: 1 }],
+  });
+});

@@ -11,8 +11,9 @@ import { lookUpScore, parseScore, type ScoreTable, TABLE_SCORE, withoutExtension
 const SCORE_KEY = /^score\.|^(?:metadata\.|eval\.)?(?:score|reward|resolved|passed|correct)$/;
 /** Scores that measure a fault or an expense, unless their name negates it, as in "hallucination_free". */
 const FAULT_SCORE =
-  /hallucinat|toxic|harmful|unsafe|jailbreak|violation|perplexity|latency|(?<![a-z])(?:bias|errors?|loss|cost|distance|refusal|fail(?:ed|ures?)|[cw]er|r?mse|mae)(?![a-z])/i;
-const NEGATION = /(?<![a-z])(?:no|non|not|free|without)(?![a-z])|nontoxic/i;
+  /hallucinat|toxic|harmful|unsafe|jailbreak|violation|violen|sexual|profan|decepti|injection|malicious|leak|vulnerab|ungrounded|incorrect|perplexity|latency|(?<![a-z])(?:harms?|hate(?:ful)?|pii|attack|risk|abuse|bias(?:ed)?|errors?|loss|cost|distance|refusal|fail(?:ed|ures?)|[cw]er|r?mse|mae)(?![a-z])/i;
+const NEGATION = /(?<![a-z])(?:no|non|not|free|without|resistance)(?![a-z])|nontoxic/i;
+const VERDICT = /^(?:pass|fail)(?:ed)?$/i;
 const TASK_KEY =
   /^(?:metadata\.)?(?:task|task[._]id|instance_id|sample_id|question_id)$|experiment\.item\.id$/i;
 
@@ -67,8 +68,16 @@ export function attributeOf(attributes: Record<string, string>, key: string): st
   return found && attributes[found];
 }
 
-const guessDirection = (key: string): ScoreDirection =>
-  FAULT_SCORE.test(key) && !NEGATION.test(key) ? 'lower' : 'higher';
+function guessDirection(key: string): ScoreDirection {
+  const words = key.replaceAll(/(?<=[a-z])(?=[A-Z])/g, ' ');
+  return FAULT_SCORE.test(words) && !NEGATION.test(words) ? 'lower' : 'higher';
+}
+
+/** "pass" is the better result in either direction, whereas "true" says that the named fault occurred. */
+function readScore(text: string | undefined, direction: ScoreDirection): number | null {
+  const score = parseScore(text);
+  return score !== null && direction === 'lower' && VERDICT.test(text ?? '') ? 1 - score : score;
+}
 
 function countBy<T>(items: readonly T[]): Map<T, number> {
   const counts = new Map<T, number>();
@@ -130,7 +139,8 @@ export function describeRuns(rows: readonly RunRow[], pricing: Pricing, options:
     const path = paths[index];
     const ownFile = path && tracesPerFile.get(row.file) === 1 ? path : undefined;
     const task = taskKey === undefined ? undefined : attributeOf(attributes, taskKey);
-    const recorded = scoreKey === undefined ? null : parseScore(attributeOf(attributes, scoreKey));
+    const recorded =
+      scoreKey === undefined ? null : readScore(attributeOf(attributes, scoreKey), scoreDirection);
     // Leaving out the runs that crashed before they were scored would flatter a system.
     const score = recorded ?? (zeroIsFailure && row.failed ? 0 : null);
     const folder = path && path.length > 1 ? path[0] : row.file?.split('/').at(-2);

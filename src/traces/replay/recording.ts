@@ -84,7 +84,9 @@ export function toRecording(trace: Trace, { rows, bars }: TimelineBars, folds: r
     ),
     messages: messages.take(),
     messageKinds: MESSAGE_KINDS,
-    channels: [{ id: 'state', label: 'Activity', categories: ['Idle', ...traceActivities], colours: STATE_COLOURS }],
+    channels: [
+      { id: 'state', label: 'Activity', categories: ['Idle', ...traceActivities], colours: STATE_COLOURS },
+    ],
     states: activityStates(participants.length, activities),
   };
 }

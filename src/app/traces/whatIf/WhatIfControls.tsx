@@ -16,7 +16,10 @@ function ParallelPicker({ options: { targets }, selected, changes, update }: Wha
     update({ changes: { ...changes, parallel } });
   };
   return (
-    <label className="what-if-parallel" title="Marks steps as independent. Only you know whether they need each other’s results">
+    <label
+      className="what-if-parallel"
+      title="Marks steps as independent. Only you know whether they need each other’s results"
+    >
       Runs
       <select
         className="input"

@@ -18,6 +18,8 @@ import { MISSING_SUBAGENTS } from './threads.ts';
 const MAIN = 'main';
 /** A background result that waits longer than this was held up at the prompt. */
 const MAX_NOTIFICATION_DELAY = 30;
+/** The id of a side question or a compaction. Its log may begin with a copy of the conversation. */
+const FORK_ID = /^(?:aside_question|acompact)-/;
 const SIDE_CALLS = new Map<unknown, string>([
   ['advisor_message', 'Advisor'],
   ['compaction', 'Compaction'],
@@ -211,7 +213,10 @@ export class Session {
         this.launchByPrompt.get(span.input);
       span.kind = 'agent';
       span.parentId = launch?.id;
-      span.name = asString(asObject(launch?.input).description) ?? `Subagent ${agentId.slice(0, 8)}`;
+      const unnamed = agentId.startsWith('aside_question')
+        ? 'Side question'
+        : `Subagent ${agentId.slice(0, 8)}`;
+      span.name = asString(asObject(launch?.input).description) ?? unnamed;
       span.agent = agentId;
       span.agentName = span.name;
     }
@@ -249,6 +254,18 @@ function dropCopiedHistory(lines: readonly JsonObject[], warnings: Warnings): Js
   );
 }
 
+const isFork = ({ agentId }: JsonObject): boolean => FORK_ID.test(asString(agentId) ?? '');
+
+/** Drops a fork's lines up to its last copy of a reply, which keeps its message id but not its other ids. */
+function dropForkedHistory(lines: readonly JsonObject[]): JsonObject[] {
+  const replyOf = ({ type, message }: JsonObject): unknown => type === 'assistant' && asObject(message).id;
+  const replies = new Set(lines.filter((line) => !isFork(line)).map(replyOf));
+  const lastCopies = new Map<unknown, number>();
+  for (const [index, line] of lines.entries())
+    if (isFork(line) && replyOf(line) && replies.has(replyOf(line))) lastCopies.set(line.agentId, index);
+  return lines.filter(({ agentId }, index) => index > (lastCopies.get(agentId) ?? -1));
+}
+
 export const claudeCode: Reader = {
   format: 'claude-code',
   matches: (line) => typeof line.sessionId === 'string' && typeof line.uuid === 'string' && 'type' in line,
@@ -257,7 +274,7 @@ export const claudeCode: Reader = {
     const lines = new Map<unknown, JsonObject>();
     const paths = new Map<unknown, string>();
     for (const [line, { path }] of matchingObjects(files, claudeCode)) {
-      lines.set(line.uuid, line);
+      if (!isFork(line) || !lines.has(line.uuid)) lines.set(line.uuid, line);
       if (!line.isSidechain || !paths.has(line.sessionId)) paths.set(line.sessionId, path);
     }
     let previous = 0;
@@ -267,7 +284,7 @@ export const claudeCode: Reader = {
     });
     const sessions = new Map<string, Session>();
     const ordered = timed.toSorted((a, b) => a.time - b.time).map(({ line }) => line);
-    for (const line of dropCopiedHistory(ordered, warnings))
+    for (const line of dropCopiedHistory(dropForkedHistory(ordered), warnings))
       getOrCreate(sessions, String(line.sessionId), () => new Session()).add(line);
     for (const [id, session] of sessions) yield { ...session.finish(id, warnings), file: paths.get(id) };
   },
