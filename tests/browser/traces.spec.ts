@@ -136,6 +136,7 @@ test('pasted markup stays text, and a failed or cancelled import loses nothing',
     .getByLabel('Trace text')
     .fill(lines(request([span('1', 0, 1, { ...agent(markup), ...call() }, { name: markup })])));
   await lab.button('Open trace').click();
+  await expect(lab.headline).toHaveText(markup);
   await lab.button('Open another').click();
   await upload(page, '{"a":1}');
   await expect(page.getByRole('alert').filter({ hasText: 'Supported formats' })).toBeVisible();

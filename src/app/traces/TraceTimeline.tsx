@@ -39,7 +39,7 @@ interface TraceTimelineProps {
   heading?: string;
   subheading?: string;
   /** Renders a replay, which zooms and pans with this timeline. */
-  below?(timeWindow: TimeWindow): ReactNode;
+  renderReplay?(timeWindow: TimeWindow): ReactNode;
   /** For a replay: the recording's window, its end in playback time, and the seconds saved. */
   replayOf?: { timeWindow: TimeWindow; end: number; saved: number };
   onSelect(target: TraceTarget | null): void;
@@ -55,7 +55,7 @@ export function TraceTimeline({
   highlightedSpans,
   heading = 'Timeline',
   subheading,
-  below,
+  renderReplay,
   replayOf,
   onSelect,
 }: TraceTimelineProps): ReactNode {
@@ -160,7 +160,7 @@ export function TraceTimeline({
           {ownWindow.controls}
         </>
       }
-      legend={below ? [] : legend}
+      legend={renderReplay ? [] : legend}
       announcement={selectedBar < 0 || replayOf ? '' : describeBar(replay, selectedBar).join('. ')}
       plotRef={plotRef}
       getFigure={getFigure}
@@ -204,7 +204,7 @@ export function TraceTimeline({
   return (
     <>
       {figure}
-      {below?.(timeWindow)}
+      {renderReplay?.(timeWindow)}
     </>
   );
 }

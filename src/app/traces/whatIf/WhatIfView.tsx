@@ -55,7 +55,7 @@ export function WhatIfView({ trace, whatIf, clock, focus, onSelect }: WhatIfView
         subheading={
           humanSeconds > 0 ? `without ${formatDuration(humanSeconds)} of waiting for a human` : undefined
         }
-        below={(timeWindow) =>
+        renderReplay={(timeWindow) =>
           result && (
             <TraceTimeline
               {...shared}
