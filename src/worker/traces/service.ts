@@ -38,7 +38,7 @@ export interface TraceListing {
   /** The attribute that the user chose to identify agents, and those that could. */
   agentKey?: string;
   agentKeys: string[];
-  /** Whether there are enough runs to learn their workflow. */
+  /** Whether there are enough LangGraph runs to learn their workflow. */
   hasWorkflow: boolean;
   warnings: string[];
 }

@@ -35,7 +35,7 @@ export function toChanges({ concurrency, ...named }: Settings): ReplayChanges {
     if (change === 'speed') speed.set(name, asGiven(value));
     else if (change === undefined)
       throw new RangeError(
-        `${show(key)} is no change to one run; expected NAME.speed, NAME.parallel or concurrency. A workflow is learned from at least ${MIN_RUNS} runs`,
+        `${show(key)} is no change to one run; expected NAME.speed, NAME.parallel or concurrency. A workflow is learned from at least ${MIN_RUNS} LangGraph runs`,
       );
     else if (value !== 'false') parallel.push(value === 'true' ? [name] : [name, String(value)]);
   }
