@@ -17,7 +17,7 @@ import { LawChart, sizeAxis } from '../playground/scaling/LawChart.tsx';
 import { LawTable } from '../playground/scaling/LawTable.tsx';
 import { QuantityChart } from '../playground/scaling/QuantityChart.tsx';
 import { explain } from '../playground/scaling/store/explanation.ts';
-import { fitOptionsOf, withFit } from '../playground/scaling/store/fits.ts';
+import { fitOptionsOf, withWeighedFit } from '../playground/scaling/store/fits.ts';
 import { Menu } from '../common/Menu.tsx';
 import { SweepStatus } from '../views/sweep/SweepStatus.tsx';
 import { useAsync } from '../common/useAsync.ts';
@@ -71,7 +71,7 @@ export function QuestionLaws({
         label,
         results.flatMap(({ at, values }) => values.map((value) => [at, value] as const)),
       );
-      return { ...withFit(curve, options), id, colour: designColour(question, id) };
+      return { ...withWeighedFit(curve, options), id, colour: designColour(question, id) };
     })
     .filter(({ points }) => points.length > 0);
   const selected = curves.findIndex(({ id }) => id === design.id);

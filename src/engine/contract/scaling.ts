@@ -47,6 +47,11 @@ export interface Quantity {
   subtractFrom?: number;
 }
 
+export interface Limits {
+  atLeast?: number;
+  atMost?: number;
+}
+
 /** A reason for a curve's shape, with the quantity that shows it. It is stated only if the runs bear it out. */
 export interface Mechanism extends Quantity {
   /** The reason as a clause without a full stop: "A round lasts as long as its slowest worker". */
@@ -54,7 +59,9 @@ export interface Mechanism extends Quantity {
   /** What the measure must do along the axis. */
   explains: 'rises' | 'falls' | 'flat' | 'turns';
   /** What the quantity must do along the axis, or the limits that it must keep at every point. */
-  shows: 'rises' | 'falls' | 'flat' | { atLeast?: number; atMost?: number };
+  shows: 'rises' | 'falls' | 'flat' | Limits;
+  /** When it applies: the limits that another quantity must keep at the curve's last point. Default: always. */
+  when?: Omit<Quantity, 'label' | 'unit'> & Limits;
   /** The path of the axis to which it applies. Default: "agents". */
   against?: string;
 }
@@ -101,6 +108,11 @@ export interface ScalingMeasure extends Quantity {
   bounds?: { min?: number; max?: number };
   /** The id of the breakdown to show first. A breakdown is shown only if its parts add up to the measure. */
   breakdown?: string;
+  /**
+   * The percentage of work that fails but still counts in the measure, with the plural of that work as its label:
+   * "runs". Nothing is concluded from a point at which it exceeds 5%.
+   */
+  failures?: Omit<Quantity, 'unit'>;
   /** The first that the runs support is named as the cause, in preference to a breakdown. */
   mechanisms?: readonly Mechanism[];
   /** For a percentage that should be high: the metric for what it costs, against which it can then be plotted. */
@@ -127,8 +139,17 @@ export interface Breakdown extends Partial<Pick<Quantity, 'per' | 'factor'>> {
    * for a measure that names this breakdown.
    */
   isCapacity?: boolean;
-  /** From the most useful part to the least. `plus` names further metrics that count towards a part. */
-  parts: readonly { metric: FullName; plus?: readonly FullName[]; label: string; colour?: Hue }[];
+  /**
+   * From the most useful part to the least. `plus` names further metrics that count towards a part. A part of a
+   * capacity that `isSpare` can explain why more agents do not help, but not why they do harm.
+   */
+  parts: readonly {
+    metric: FullName;
+    plus?: readonly FullName[];
+    label: string;
+    colour?: Hue;
+    isSpare?: boolean;
+  }[];
 }
 
 /** A closed form for the scenario that the module was given, with `n` agents. NaN where it does not apply. */

@@ -147,6 +147,17 @@ describe('the shape', () => {
     expect(findShape(exact(curve))).toEqual(shape);
   });
 
+  it('has no peak that one of many sizes could show by chance', () => {
+    // Two means differ with a standard error of about 4, so one comparison alone would accept 8.2.
+    const trendWith = (bump: number) =>
+      findShape(
+        [1, 2, 3, 4, 5, 6, 7, 8, 9].flatMap((n) =>
+          [-8, -4, 0, 4, 8].map((noise): Measurement => [n, 100 + noise + (n === 5 ? bump : 0)]),
+        ),
+      ).trend;
+    expect([trendWith(10), trendWith(14)]).toEqual(['flat', 'peaks']);
+  });
+
   it('includes a measurement at 0', () => {
     expect(findShape(exact((x) => (x > 0 ? 5 : 1), [0, 1, 2, 3]))).toEqual({ trend: 'rises', levelFrom: 1 });
   });

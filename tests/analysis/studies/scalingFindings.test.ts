@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import type { Breakdown, Mechanism, ScalingMeasure } from '../../../src/engine/contract/scaling.ts';
 import { type FitOptions, fitScaling } from '../../../src/analysis/statistics/scaling/fit.ts';
-import { describeMechanism } from '../../../src/analysis/studies/scaling/causes.ts';
 import { createCurve, measurementsOf } from '../../../src/analysis/studies/scaling/curve.ts';
 import {
+  conjugate,
   describeDesigns,
   describeShape,
+  describeShortfalls,
   describeTest,
-  findCrossings,
 } from '../../../src/analysis/studies/scaling/findings.ts';
 import { matchFormula } from '../../../src/analysis/studies/scaling/formula.ts';
 import { predictByFormula, predictLevel } from '../../../src/analysis/studies/scaling/prediction.ts';
@@ -27,6 +27,13 @@ function curve(label: string, at: (n: number) => number, options?: FitOptions) {
   return { ...createCurve(label, measurements), fit: fitScaling(measurements, options) };
 }
 
+/** Four seeds around each mean. */
+const noisy = (label: string, at: (n: number) => number) =>
+  createCurve(
+    label,
+    sizes.flatMap((n) => [-1, 1, -1, 1].map((noise) => [n, at(n) + noise] as const)),
+  );
+
 describe('the headline', () => {
   it.each([
     ['Throughput grows linearly', (n: number) => 10 * n],
@@ -41,14 +48,18 @@ describe('the headline', () => {
       'Throughput grows from 5 and levels off at 100 from 16 agents on',
       (n: number) => (n < 16 ? 5 * Math.sqrt(n) : 100),
     ],
+    [
+      'Throughput stays at 40 up to 8 agents, then grows to 320 with 64 agents',
+      (n: number) => 5 * Math.max(8, n),
+    ],
     ['Throughput falls from 99 to 36 between 1 and 64 agents', (n: number) => 100 - n],
   ])('%s', (sentence, at) => {
     expect(describeShape(curve('', at), subject)).toBe(sentence);
   });
 
   it('states no trend that the noise could have made', () => {
-    const noisy = sizes.flatMap((n, i) => [20 + i, 80 + i].map((value) => [n, value] as const));
-    expect(describeShape(createCurve('', noisy), subject)).toMatch(/^Throughput shows no clear trend/);
+    const scattered = sizes.flatMap((n, i) => [20 + i, 80 + i].map((value) => [n, value] as const));
+    expect(describeShape(createCurve('', scattered), subject)).toMatch(/^Throughput shows no clear trend/);
   });
 
   it('describes a curve against a parameter that starts at 0', () => {
@@ -63,12 +74,43 @@ describe('the headline', () => {
   });
 
   it('finds where one design overtakes another', () => {
-    const curves = [curve('Flat', () => 60), curve('Rising', (size) => 10 * size)];
-    expect(findCrossings(curves[0], curves[1], 'more')).toHaveLength(1);
+    const curves = [noisy('Flat', () => 60), noisy('Rising', (size) => 10 * size)];
     expect(describeDesigns(curves, subject)).toBe(
       'With 64 agents: 640 for “Rising”, 60 for “Flat”. “Rising” overtakes “Flat” near 6 agents.',
     );
   });
+});
+
+describe('the comparison', () => {
+  it('says where the gap is widest, and from where the designs tie', () => {
+    const curves = [noisy('A', () => 80), noisy('B', (n) => (n < 8 ? 70 - 10 * n : 80))];
+    expect(describeDesigns(curves, subject)).toBe(
+      'The gap is widest with 4 agents: 80 for “A”, 30 for “B”. With 8 to 64 agents, they tie within the noise.',
+    );
+  });
+
+  it('names the designs that tie', () => {
+    const curves = [noisy('A', () => 80), noisy('B', () => 81), noisy('C', () => 20)];
+    expect(describeDesigns(curves, subject)).toBe(
+      'With 64 agents: a tie at 80 to 81 for “B” and “A”; 20 for “C”.',
+    );
+  });
+});
+
+it.each([
+  ['With 8 to 16 agents, none of the 6 seeds has a result.', [8, 16], [6, 6]],
+  ['With 2 agents and 8 agents, 1 to 4 of 6 seeds have no result.', [2, 8], [1, 4]],
+])('%s', (sentence, places, counts) => {
+  const missing = places.map((n, i) => ({ n, count: counts[i], seeds: 6 }));
+  expect(describeShortfalls({ missing, failing: [] }, sizes, subject)).toBe(sentence);
+});
+
+it('does not take the unit of a column for a plural', () => {
+  expect(['Latency_s', 'Time_ms', 'Requests'].map((label) => conjugate(label, 'grow'))).toEqual([
+    'grows',
+    'grows',
+    'grow',
+  ]);
 });
 
 describe('a formula', () => {
@@ -99,7 +141,9 @@ describe('a formula', () => {
     const prediction = predictByFormula({ ...line, miss: 2, isInPoints: false }, points, 128, {});
     const test = (mean: number) =>
       prediction && describeTest(prediction, { n: 128, mean, low: mean, high: mean }, subject);
-    expect(test(1.015 * 128 ** 2)).toBe('Simulated: 16630, as predicted.');
+    expect(test(1.015 * 128 ** 2)).toBe(
+      'Simulated: 16630, within the predicted interval. One more point does not prove a law.',
+    );
     expect(test(0)).toBe('Simulated: 0, below the predicted interval.');
   });
 });
@@ -185,6 +229,29 @@ describe('the cause', () => {
     expect(causeOf(rows, {}, capacity)).toBe('');
   });
 
+  it('is not spare capacity where more agents do harm', () => {
+    const capacity = { ...breakdown, isCapacity: true, parts: [parts[0], { ...parts[1], isSpare: true }] };
+    const causeAt = (last: number): string =>
+      causeOf(
+        [
+          [10, 9, 1],
+          [last, 30, 70],
+        ],
+        { breakdown: 'parts' },
+        capacity,
+      );
+    expect([causeAt(40), causeAt(5)]).toEqual(['“B” grows from 10% to 70% of team time.', '']);
+  });
+
+  it('has no rounding error in its amounts', () => {
+    expect(
+      causeOf([
+        [10, 10, 1e-17],
+        [20, 10, 10],
+      ]),
+    ).toMatch(/going from 0 to 10\.$/);
+  });
+
   it('is not a share of the capacity that rises and falls again', () => {
     const rows = [
       [10, 7, 3],
@@ -228,12 +295,18 @@ describe('the cause', () => {
         fields,
       ),
     ).toBe('Agents queue: waiting grows from 1 s to 3 s.');
-    expect(describeMechanism(mechanism, [3, 20, 15], String)).toBe(
-      'Agents queue: waiting grows from 3 to 20, and ends at 15.',
+    const causeWith = (waits: number[], changes: Partial<Mechanism> = {}): string =>
+      causeOf(
+        waits.map((wait, i) => [10 * (i + 1), 0, wait]),
+        { mechanisms: [{ ...mechanism, ...changes }] },
+      );
+    expect(causeWith([3, 20, 17])).toBe('Agents queue: waiting grows from 3 s to 20 s, and ends at 17 s.');
+    expect(causeWith([3, 20, 8])).toBe('');
+    expect(causeWith([34, 15, 10], { shows: { atLeast: 5 } })).toBe(
+      'Agents queue: waiting falls from 34 s, but only to 10 s.',
     );
-    expect(describeMechanism({ ...mechanism, shows: { atLeast: 5 } }, [34, 15, 10], String)).toBe(
-      'Agents queue: waiting falls from 34, but only to 10.',
-    );
+    expect(causeWith([3, 10, 20], { when: { metric: 'world.b', atLeast: 20 } })).toMatch(/^Agents queue/);
+    expect(causeWith([3, 10, 20], { when: { metric: 'world.a', atLeast: 1 } })).toBe('');
     expect(
       causeOf(
         [

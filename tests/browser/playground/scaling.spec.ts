@@ -16,7 +16,7 @@ test('messages and time grow by different laws for flooding and gossip', async (
   await playground.choose('Measure', 'Messages until all know');
   await expect(answer).toContainText('grow as n². “Redundant” makes up');
   await playground.click('Test this prediction');
-  await expect(playground.view).toContainText('Simulated: 261,121, as predicted.');
+  await expect(playground.view).toContainText('Simulated: 261,121, within the predicted interval.');
 
   await playground.chart('Messages until all know').getByRole('img').first().press('Home');
   await page.keyboard.press('Home');

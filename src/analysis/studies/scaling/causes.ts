@@ -1,11 +1,19 @@
-/** Explains a curve in its own unit: by parts that add up to it, or by a mechanism that the runs bear out. */
-import type { Breakdown, Mechanism, Quantity, ScalingMeasure } from '../../../engine/contract/scaling.ts';
+/**
+ * Decides what explains a curve: parts that add up to it, or a mechanism that the runs bear out.
+ * `causeSentences.ts` puts that into words.
+ */
+import type {
+  Breakdown,
+  Limits,
+  Mechanism,
+  Quantity,
+  ScalingMeasure,
+} from '../../../engine/contract/scaling.ts';
 import { meanOf } from '../../statistics/interval.ts';
 import type { Shape } from '../../statistics/scaling/shape.ts';
-import { inSentence } from '../sweep/format.ts';
-import { finishedSamples } from './curve.ts';
-import { conjugate, type Subject } from './findings.ts';
+import type { CurveShape } from './curveShape.ts';
 import { type MeasuredSample, meanOfQuantity, recordedName } from './quantity.ts';
+import { soundSamples } from './shortfalls.ts';
 
 export const MESSAGES_BY_TYPE = 'messages';
 export const MESSAGES_BY_OUTCOME = 'message-outcomes';
@@ -18,6 +26,8 @@ const SUM_TOLERANCE = 0.03;
 const MINOR_SHARE = 0.04;
 /** A part below this fraction of the largest total is left out. */
 const NEGLIGIBLE = 1e-4;
+/** An amount below this fraction of the largest total is a rounding error. */
+const ROUNDING = 1e-9;
 /** A share of capacity, or a loss, must come to this many percentage points to be named. */
 const MIN_POINTS = 5;
 /** A mechanism's quantity changes if it moves by more than this fraction of its largest value. */
@@ -37,10 +47,35 @@ export interface Parts {
   sum: 'measure' | 'complement' | 'capacity';
   sizes: number[];
   /** `index` is the part's position among all declared parts, including those that are left out. */
-  parts: { label: string; index: number; amounts: number[] }[];
+  parts: { label: string; index: number; amounts: number[]; isSpare?: boolean }[];
   /** For messages: the amount that the busiest agent sends. */
   busiest?: number[];
 }
+
+/** The part of a breakdown that leads a curve's change. */
+export interface PartCause {
+  kind: 'part';
+  breakdown: Parts;
+  label: string;
+  from: number;
+  to: number;
+  /** The change of the total over the same stretch. */
+  change: number;
+  /** The stretch starts at the curve's peak or dip. */
+  isAfterTurn: boolean;
+  /** For a loss that shrinks: another part that is the largest at the end. */
+  largestLoss?: { label: string; amount: number };
+}
+
+export interface MechanismCause {
+  kind: 'mechanism';
+  mechanism: Mechanism;
+  /** Its quantity at each point of the curve, and what that does. */
+  values: number[];
+  course: 'moves' | 'turnsBack' | 'fallsToFloor' | 'ranges' | 'stays';
+}
+
+export type Cause = PartCause | MechanismCause;
 
 const sumOf = (values: readonly number[]): number => values.reduce((all, value) => all + (value || 0), 0);
 
@@ -53,8 +88,9 @@ export function collectParts(
   rows: readonly { n: number; values: readonly number[] }[],
 ): Pick<Parts, 'sizes' | 'parts'> {
   const largest = Math.max(...rows.map(({ values }) => sumOf(values)));
+  const amountOf = (value: number): number => (Math.abs(value) > ROUNDING * largest ? value : 0);
   const occurring = labels
-    .map((label, index) => ({ label, index, amounts: rows.map(({ values }) => values[index] || 0) }))
+    .map((label, index) => ({ label, index, amounts: rows.map(({ values }) => amountOf(values[index])) }))
     .filter(({ amounts }) => amounts.some((amount) => amount > NEGLIGIBLE * largest));
   const sizes = rows.map(({ n }) => n);
   const totals = totalsOf({ sizes, parts: occurring });
@@ -76,11 +112,12 @@ function termsOf(breakdown: Breakdown, measure: ScalingMeasure): Omit<Quantity, 
 const applicable = (breakdowns: readonly Breakdown[], measure: ScalingMeasure): Breakdown[] =>
   breakdowns.filter(({ id, isCapacity }) => !isCapacity || id === measure.breakdown);
 
-/** What a study must record besides the measure, so that a cause can be found. */
+/** What a study must record besides the measure, so that failures and a cause can be found. */
 export const causeMetrics = (breakdowns: readonly Breakdown[], measure: ScalingMeasure): string[] => [
   ...new Set([
     ...applicable(breakdowns, measure).flatMap((one) => termsOf(one, measure).flat().map(recordedName)),
-    ...(measure.mechanisms ?? []).map(recordedName),
+    ...(measure.mechanisms ?? []).flatMap((one) => [one, one.when ?? one].map(recordedName)),
+    ...(measure.failures ? [recordedName(measure.failures)] : []),
     BUSIEST_SHARE,
   ]),
 ];
@@ -98,7 +135,7 @@ export function countBreakdowns(
   measure: ScalingMeasure,
   samples: readonly MeasuredSample[],
 ): Parts[] {
-  const finished = finishedSamples(samples);
+  const finished = soundSamples(measure, samples);
   const means = finished.map(({ outcomes }) => meanOf(outcomes.map(Number)));
   const counted = applicable(breakdowns, measure).flatMap((breakdown): Parts[] => {
     const { id, label, total, isCapacity } = breakdown;
@@ -117,13 +154,11 @@ export function countBreakdowns(
       id === MESSAGES_BY_TYPE || id === MESSAGES_BY_OUTCOME
         ? finished.map((sample, i) => totals[i] * sample.means[BUSIEST_SHARE])
         : undefined;
-    return [{ id, label, total, sum, ...collected, busiest }];
+    const parts = collected.parts.map((part) => ({ ...part, isSpare: breakdown.parts[part.index]?.isSpare }));
+    return [{ id, label, total, sum, sizes: collected.sizes, parts, busiest }];
   });
   return counted.toSorted((a, b) => Number(b.id === measure.breakdown) - Number(a.id === measure.breakdown));
 }
-
-const describeMove = (from: number, to: number, format: Subject['format']): string =>
-  `from ${format(from)} to ${format(to)}`;
 
 /** Whether values rise from first to last, apart from small steps back. */
 function risesSteadily(values: readonly number[]): boolean {
@@ -131,106 +166,111 @@ function risesSteadily(values: readonly number[]): boolean {
   return values.slice(1).every((value, i) => values[i] - value <= MAX_REVERSAL * change);
 }
 
-/** Names the part with the largest absolute change, over the stretch in which the curve changes. */
-export function describeParts(breakdown: Parts, { trend, turn }: Shape, { format }: Subject): string {
-  const { total, sum, sizes } = breakdown;
-  if (sizes.length < 2 || (sum !== 'capacity' && (trend === 'flat' || trend === 'unclear'))) return '';
-  const start = sum === 'capacity' ? 0 : Math.max(0, sizes.indexOf(turn?.n ?? Number.NaN));
+/** Whether the curve ends by moving in the wrong direction. */
+const getsWorse = ({ trend }: Shape, better: 'more' | 'less'): boolean =>
+  (better === 'more' ? ['falls', 'peaks'] : ['rises', 'dips']).includes(trend);
+
+/** The part with the largest absolute change, over the stretch in which the curve changes. */
+export function findLeadingPart(
+  breakdown: Parts,
+  shape: CurveShape,
+  better: 'more' | 'less',
+): PartCause | undefined {
+  const { sum, sizes } = breakdown;
+  const isCapacity = sum === 'capacity';
+  if (sizes.length < 2 || shape.trend === 'unclear' || shape.rebound) return undefined;
+  if (shape.trend === 'flat' && !isCapacity) return undefined;
+  const start = isCapacity ? 0 : Math.max(0, sizes.indexOf(shape.turn?.n ?? Number.NaN));
   const end = sizes.length - 1;
   const changeOf = (amounts: readonly number[]): number => amounts[end] - amounts[start];
-  // The first part of a capacity is the measure itself, so the cause is among the others.
-  const parts = breakdown.parts.filter(({ index }) => sum !== 'capacity' || index > 0);
+  // The first part of a capacity is the measure itself. Spare agents gain nothing, but do no harm either.
+  const parts = breakdown.parts.filter(
+    ({ index, isSpare }) => !isCapacity || (index > 0 && !(isSpare && getsWorse(shape, better))),
+  );
   const change = changeOf(totalsOf({ sizes, parts }));
+  if (change === 0) return undefined;
   const gain = ({ amounts }: Parts['parts'][number]): number => Math.sign(change) * changeOf(amounts);
-  if (change === 0) return '';
-  const named = parts.reduce((a, b) => (gain(b) > gain(a) ? b : a));
+  const leading = parts.reduce((a, b) => (gain(b) > gain(a) ? b : a));
+  const { label, index, amounts } = leading;
   // That more useful messages are sent only restates the measure.
-  if (breakdown.id === MESSAGES_BY_OUTCOME && named.index === 0) return '';
-  const [from, to] = [named.amounts[start], named.amounts[end]];
-  const verb = change > 0 ? 'grows' : 'falls';
-  const percent = (value: number): string => `${Math.round(value)}%`;
-  if (sum === 'capacity')
-    return Math.abs(change) < MIN_POINTS ||
-      !risesSteadily(named.amounts.map((amount) => Math.sign(change) * amount))
-      ? ''
-      : `“${named.label}” ${verb} ${describeMove(from, to, percent)} of ${total}.`;
-  if (sum === 'complement') {
-    const largest = parts.reduce((a, b) => (b.amounts[end] > a.amounts[end] ? b : a));
-    const remainder =
-      change < 0 && largest !== named && largest.amounts[end] >= MIN_POINTS
-        ? `; ${percent(largest.amounts[end])} is still lost to “${largest.label}”`
-        : '';
-    return `The loss to “${named.label}” ${verb} ${describeMove(from, to, percent)}${remainder}.`;
-  }
-  const share = (100 * (to - from)) / change;
-  const stretch = `${change > 0 ? 'rise' : 'fall'}${start > 0 ? ' after that' : ''}`;
-  return share > 100.5
-    ? `The largest change${start > 0 ? ' after that' : ''} is in “${named.label}”, ${describeMove(from, to, format)}.`
-    : `“${named.label}” makes up ${percent(share)} of the ${stretch}, going ${describeMove(from, to, format)}.`;
+  if (breakdown.id === MESSAGES_BY_OUTCOME && index === 0) return undefined;
+  if (sum !== 'measure' && gain(leading) < MIN_POINTS) return undefined;
+  if (isCapacity && getsWorse(shape, better) && change < 0) return undefined;
+  if (isCapacity && !risesSteadily(amounts.map((amount) => Math.sign(change) * amount))) return undefined;
+  const largest = parts.reduce((a, b) => (b.amounts[end] > a.amounts[end] ? b : a));
+  const remains =
+    sum === 'complement' && change < 0 && largest !== leading && largest.amounts[end] >= MIN_POINTS;
+  return {
+    kind: 'part',
+    breakdown,
+    label,
+    from: amounts[start],
+    to: amounts[end],
+    change,
+    isAfterTurn: start > 0,
+    largestLoss: remains ? { label: largest.label, amount: largest.amounts[end] } : undefined,
+  };
 }
 
-function isShown({ shows }: Mechanism, values: readonly number[]): boolean {
-  if (values.length < 2 || !values.every(Number.isFinite)) return false;
-  if (typeof shows === 'object')
-    return values.every(
-      (value) => value >= (shows.atLeast ?? -Infinity) && value <= (shows.atMost ?? Infinity),
-    );
-  const margin = MIN_CHANGE * Math.max(...values.map(Math.abs));
-  if (shows === 'flat') return Math.max(...values) - Math.min(...values) <= 2 * margin;
-  const rising = values.map((value) => (shows === 'rises' ? value : -value));
-  return rising[rising.length - 1] - rising[0] > margin && risesSteadily(rising);
+const isWithin = (value: number, { atLeast = -Infinity, atMost = Infinity }: Limits): boolean =>
+  value >= atLeast && value <= atMost;
+
+/** What a mechanism's quantity does, or undefined if that is not what the mechanism declares. */
+function findCourse({ shows }: Mechanism, values: readonly number[]): MechanismCause['course'] | undefined {
+  if (values.length < 2 || !values.every(Number.isFinite)) return undefined;
+  const [first, last] = [values[0], values[values.length - 1]];
+  const [low, high] = [Math.min(...values), Math.max(...values)];
+  if (typeof shows === 'object') {
+    if (!values.every((value) => isWithin(value, shows))) return undefined;
+    if (high - low <= MAX_STEADY * Math.abs(high)) return 'stays';
+    return first === high && last === low && shows.atMost === undefined ? 'fallsToFloor' : 'ranges';
+  }
+  const margin = MIN_CHANGE * Math.max(Math.abs(low), Math.abs(high));
+  if (shows === 'flat') return high - low <= 2 * margin ? 'stays' : undefined;
+  const [sign, furthest] = shows === 'rises' ? [1, high] : [-1, low];
+  if (sign * (last - first) <= margin || !risesSteadily(values.map((value) => sign * value)))
+    return undefined;
+  return Math.abs(furthest - last) > MIN_CHANGE * Math.abs(furthest - first) ? 'turnsBack' : 'moves';
 }
 
 const EXPLAINED: Record<Shape['trend'], Mechanism['explains'] | null> = {
   rises: 'rises',
   falls: 'falls',
   flat: 'flat',
-  unclear: 'flat',
+  unclear: null,
   peaks: 'turns',
   dips: 'turns',
 };
 
-/** The first declared mechanism that these runs support along the axis `path`, with its values. */
-export function findMechanism(
-  { mechanisms = [] }: ScalingMeasure,
-  path: string,
-  shape: Shape,
-  samples: readonly MeasuredSample[],
-): { mechanism: Mechanism; values: number[] } | undefined {
-  return mechanisms
-    .filter(({ against = 'agents', explains }) => against === path && explains === EXPLAINED[shape.trend])
-    .map((mechanism) => ({
-      mechanism,
-      values: finishedSamples(samples).map((sample) => meanOfQuantity(mechanism, sample)),
-    }))
-    .find(({ mechanism, values }) => isShown(mechanism, values));
+/** One design's runs along an axis. */
+export interface DesignRuns {
+  measure: ScalingMeasure;
+  shape: CurveShape;
+  samples: readonly MeasuredSample[];
 }
 
-/** "A round lasts as long as its slowest worker: waiting grows from 10% to 70%." */
-export function describeMechanism(
-  { text, label, shows }: Mechanism,
-  values: readonly number[],
-  format: Subject['format'],
-): string {
-  const says = (verb: string, rest: string): string =>
-    `${text}: ${inSentence(label)} ${conjugate(label, verb)} ${rest}.`;
-  const [first, last] = [values[0], values[values.length - 1]];
-  const [low, high] = [Math.min(...values), Math.max(...values)];
-  if (shows === 'rises' || shows === 'falls') {
-    const furthest = shows === 'rises' ? high : low;
-    const turnsBack = Math.abs(furthest - last) > MIN_CHANGE * Math.abs(furthest - first);
-    return says(
-      shows === 'rises' ? 'grow' : 'fall',
-      turnsBack
-        ? `${describeMove(first, furthest, format)}, and ${conjugate(label, 'end')} at ${format(last)}`
-        : describeMove(first, last, format),
-    );
-  }
-  if (format(low) === format(high)) return says('stay', `at ${format(low)}`);
-  if (shows !== 'flat' && high - low > MAX_STEADY * Math.abs(high)) {
-    if (first === high && last === low && shows.atMost === undefined)
-      return says('fall', `from ${format(high)}, but only to ${format(low)}`);
-    return says('range', describeMove(low, high, format));
-  }
-  return says('stay', `between ${format(low)} and ${format(high)}`);
+/** The declared mechanisms that are at work in these runs along the axis `path`. */
+function mechanismsAtWork({ measure, shape, samples }: DesignRuns, path: string): MechanismCause[] {
+  const sound = soundSamples(measure, samples);
+  const applies = ({ against = 'agents', explains, when }: Mechanism): boolean =>
+    against === path &&
+    explains === EXPLAINED[shape.trend] &&
+    (!when || sound.slice(-1).every((last) => isWithin(meanOfQuantity(when, last), when)));
+  return (measure.mechanisms ?? []).filter(applies).flatMap((mechanism): MechanismCause[] => {
+    const values = sound.map((sample) => meanOfQuantity(mechanism, sample));
+    const course = findCourse(mechanism, values);
+    return course ? [{ kind: 'mechanism', mechanism, values, course }] : [];
+  });
+}
+
+/** The first mechanism at work, unless one of the designs that behave `alike` does so without it. */
+export function findMechanism(
+  runs: DesignRuns,
+  path: string,
+  alike: readonly DesignRuns[] = [],
+): MechanismCause | undefined {
+  if (runs.shape.rebound) return undefined;
+  return mechanismsAtWork(runs, path).find(({ mechanism: { text } }) =>
+    alike.every((other) => mechanismsAtWork(other, path).some(({ mechanism }) => mechanism.text === text)),
+  );
 }

@@ -1,8 +1,8 @@
 import { estimate, meanOf } from '../../statistics/interval.ts';
-import type { LawFit, Prediction, ScalingFit } from '../../statistics/scaling/fit.ts';
-import { findShape, type Shape } from '../../statistics/scaling/shape.ts';
+import type { Prediction, ScalingFit } from '../../statistics/scaling/fit.ts';
 import { groupByValue, type Measurement } from '../../statistics/scaling/sizes.ts';
 import type { Sample } from '../sweep/sweep.ts';
+import { type CurveShape, findCurveShape } from './curveShape.ts';
 
 /** The mean at one size. The limits of its 95% interval are NaN for a single measurement. */
 export interface CurvePoint {
@@ -31,31 +31,19 @@ export interface ScalingCurve {
   label: string;
   measurements: readonly Measurement[];
   points: readonly CurvePoint[];
-  shape: Shape;
+  shape: CurveShape;
+  /** The axis value at which a module declares that the behaviour changes. */
+  threshold?: number;
   fit?: ScalingFit | null;
   /** A declared formula that the points agree with. The curve then has no fit. */
   formula?: MatchedFormula;
   prediction?: Prediction;
 }
 
-/** A limit may miss the level that the points have reached by this fraction, besides their noise. */
-const LIMIT_TOLERANCE = 0.03;
-
 /** The mean of the points from which a rising or falling curve no longer changes, if it has such points. */
 export function levelOf({ points, shape: { levelFrom } }: ScalingCurve): number | undefined {
   if (levelFrom === undefined) return undefined;
   return meanOf(points.filter(({ n }) => n >= levelFrom).map(({ mean }) => mean));
-}
-
-/** The law that may be stated for a curve, if there is one. Its limit must be the level that the points reach. */
-export function clearLaw(curve: ScalingCurve): LawFit | undefined {
-  const law = curve.fit?.verdict === 'clear' ? curve.fit.fits[0] : undefined;
-  const level = levelOf(curve);
-  if (law?.plateau === undefined || level === undefined) return law;
-  const { mean, high } = curve.points[curve.points.length - 1];
-  return Math.abs(law.plateau - level) <= Math.max(LIMIT_TOLERANCE * Math.abs(level), high - mean || 0)
-    ? law
-    : undefined;
 }
 
 export function createCurve(label: string, measurements: readonly Measurement[]): ScalingCurve {
@@ -65,7 +53,7 @@ export function createCurve(label: string, measurements: readonly Measurement[])
     const floor = values.every((value) => value >= 0) ? 0 : -Infinity;
     return { n, mean, low: Math.max(floor, mean - reach), high: mean + reach };
   });
-  return { label, measurements, points, shape: findShape(measurements) };
+  return { label, measurements, points, shape: findCurveShape(measurements) };
 }
 
 /** A size with an unfinished run is left out, because the mean of the others would be too optimistic. */

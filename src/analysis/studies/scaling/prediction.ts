@@ -50,3 +50,9 @@ export function predictLevel(
   if (miss > Math.max(reachOf(last), MAX_LEVEL_MISS * Math.abs(last.mean))) return undefined;
   return bounded(n, meanOf(means), miss + meanOf(level.map(reachOf)), bounds);
 }
+
+/** Whether a simulated mean lies in a prediction's interval, apart from rounding. */
+export function isPredicted({ low, high }: Prediction, { mean }: CurvePoint): boolean {
+  const rounding = 1e-9 * Math.abs(mean);
+  return low - rounding <= mean && mean <= high + rounding;
+}

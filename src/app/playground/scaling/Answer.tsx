@@ -8,34 +8,27 @@ interface AnswerProps extends HeadlineStyle {
   curve?: ScalingCurve;
   subject: Subject;
   cause?: string;
-  /** Shown if there are too few points. */
-  whyMissing?: string;
+  /** Where runs fail or have no result. It is said first. */
+  shortfalls?: string;
   /** The curve belongs to earlier settings, and a new one is being measured. */
   isOutdated?: boolean;
 }
 
 /** The result in one sentence, and its cause in another. */
-export function Answer({
-  curve,
-  subject,
-  cause,
-  whyMissing = '',
-  isOutdated,
-  ...style
-}: AnswerProps): ReactNode {
-  if (!curve || curve.points.length < 2)
-    return (
-      <p className="scaling-answer muted">
-        {curve ? `Too few points for a curve. ${whyMissing}`.trim() : 'Measuring…'}
-      </p>
-    );
+export function Answer({ curve, subject, cause, shortfalls, isOutdated, ...style }: AnswerProps): ReactNode {
+  if (!curve) return <p className="scaling-answer muted">Measuring…</p>;
+  const remains = shortfalls ? 'Too few points remain for a conclusion.' : 'Too few points for a curve.';
+  // The first sentence has already named the design.
+  const named = style.named && !shortfalls;
   return (
     <p
       className={isOutdated ? 'scaling-answer muted' : 'scaling-answer'}
       role="status"
       aria-busy={isOutdated}
     >
-      {describeCurve(curve, subject, style)} {cause && <span className="scaling-cause">{cause}</span>}
+      {shortfalls && `${shortfalls} `}
+      {curve.points.length < 2 ? remains : describeCurve(curve, subject, { ...style, named })}{' '}
+      {cause && <span className="scaling-cause">{cause}</span>}
     </p>
   );
 }

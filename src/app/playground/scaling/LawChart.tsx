@@ -8,6 +8,8 @@ import {
   type ColouredCurve,
   type CurveStyle,
   describeLaw,
+  type FailingPoints,
+  failingSeries,
   formulaPoints,
   idealSpeedUp,
   lawSeries,
@@ -32,6 +34,8 @@ export interface ReferenceLine extends FormulaLine {
 
 interface LawChartProps extends CurveStyle, Pick<ChartSpec, 'x' | 'markers'> {
   curves: readonly ColouredCurve[];
+  /** Drawn only as values, because a speed-up would be a conclusion. */
+  failing?: readonly FailingPoints[];
   axes: Axes;
   reference?: ReferenceLine;
   /** For each curve, measurements of the real system that it simulates. */
@@ -56,12 +60,16 @@ export function LawChart(props: LawChartProps): ReactNode {
     props;
   const points = curves.map((curve) => pointSeries(curve, props));
   const laws = curves.flatMap((curve) => lawSeries(curve, props));
+  const isAbsolute = show === 'value' || show === 'per-agent';
+  const failing = (isAbsolute ? (props.failing ?? []) : []).map((one) =>
+    failingSeries(one, show === 'per-agent'),
+  );
   const smallest = Math.min(...curves.map((curve) => curve.points[0].n));
   const largest = Math.max(...[...points, ...laws].flatMap((series) => Array.from(series.x)));
   const highest = Math.max(...points.flatMap(({ y }) => Array.from(y)));
   const references: ChartSeries[] = [];
   if (show === 'speed-up' && highest > 1.2) references.push(idealSpeedUp(smallest, largest, highest));
-  if (reference && (show === 'value' || show === 'per-agent')) {
+  if (reference && isAbsolute) {
     const pairs = formulaPoints(reference, smallest, largest)
       .map(([n, value]): [number, number] => [n, value / (show === 'value' ? 1 : n)])
       .filter(([, value]) => value <= 100 * highest);
@@ -91,6 +99,7 @@ export function LawChart(props: LawChartProps): ReactNode {
         series={[
           ...points,
           ...references.map((line) => ({ ...line, colour: referenceColour })),
+          ...failing,
           ...recorded,
           ...laws,
         ]}

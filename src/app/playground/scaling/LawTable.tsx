@@ -1,11 +1,11 @@
 import type { ReactNode } from 'react';
 import {
   describeParameters,
-  describeVerdict,
   formatBounded,
   RANKING_NOTE,
 } from '../../../analysis/statistics/scaling/describe.ts';
 import type { ScalingCurve } from '../../../analysis/studies/scaling/curve.ts';
+import { describeFit } from '../../../analysis/studies/scaling/findings.ts';
 import { MenuGroup } from '../../common/MenuItems.tsx';
 import { ViewMenuItems } from '../../common/ViewMenuItems.tsx';
 
@@ -22,12 +22,12 @@ export function LawTable({ curves, format }: LawTableProps): ReactNode {
   return (
     <div className="scaling-laws">
       {curves.map(
-        ({ label, fit }) =>
-          fit && (
-            <table key={label}>
+        (curve) =>
+          curve.fit && (
+            <table key={curve.label}>
               <caption>
-                <strong>{label}.</strong>{' '}
-                {[describeVerdict(fit), ...describeParameters(fit, format)].join('; ')}.
+                <strong>{curve.label}.</strong>{' '}
+                {[describeFit(curve, curve.fit), ...describeParameters(curve.fit, format)].join('; ')}.
               </caption>
               <thead>
                 <tr>
@@ -37,21 +37,23 @@ export function LawTable({ curves, format }: LawTableProps): ReactNode {
                 </tr>
               </thead>
               <tbody>
-                {fit.fits.slice(0, SHOWN_LAWS).map(({ law, label: name, formula, error, parameters }) => (
-                  <tr key={law}>
-                    <td>
-                      {name} <span className="muted">{formula}</span>
-                    </td>
-                    <td>{(100 * error).toFixed(1)}%</td>
-                    <td>
-                      {Object.entries(parameters).map(([key, bounded]) => (
-                        <div key={key}>
-                          {key} {formatBounded(bounded)}
-                        </div>
-                      ))}
-                    </td>
-                  </tr>
-                ))}
+                {curve.fit.fits
+                  .slice(0, SHOWN_LAWS)
+                  .map(({ law, label: name, formula, error, parameters }) => (
+                    <tr key={law}>
+                      <td>
+                        {name} <span className="muted">{formula}</span>
+                      </td>
+                      <td>{(100 * error).toFixed(1)}%</td>
+                      <td>
+                        {Object.entries(parameters).map(([key, bounded]) => (
+                          <div key={key}>
+                            {key} {formatBounded(bounded)}
+                          </div>
+                        ))}
+                      </td>
+                    </tr>
+                  ))}
               </tbody>
             </table>
           ),

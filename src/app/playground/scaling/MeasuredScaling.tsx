@@ -1,7 +1,7 @@
 import { type ReactNode, useMemo } from 'react';
 import type { MeasuredData, ScalingSettings } from '../../../content/documents/document.ts';
 import { MIN_SIZES } from '../../../analysis/statistics/scaling/fit.ts';
-import { describeParts } from '../../../analysis/studies/scaling/causes.ts';
+import { describeParts } from '../../../analysis/studies/scaling/causeSentences.ts';
 import { describePrediction, type Subject } from '../../../analysis/studies/scaling/findings.ts';
 import { inSentence } from '../../../analysis/studies/sweep/format.ts';
 import { detailOf } from '../../../input/measurements/table.ts';

@@ -34,7 +34,9 @@ export function PredictionTest({
       {measuring ? (
         <SweepStatus measuring={measuring}>
           <span role="status">
-            {tested ? describeTest(prediction, tested, subject) : 'Some of those runs did not finish.'}
+            {tested
+              ? describeTest(prediction, tested, subject)
+              : 'Some of those runs failed or had no result.'}
           </span>
         </SweepStatus>
       ) : (

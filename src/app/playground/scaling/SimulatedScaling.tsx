@@ -4,7 +4,6 @@ import type { MeasuredData } from '../../../content/documents/document.ts';
 import { cacheKey } from '../../../content/documents/longTexts.ts';
 import { isFinished } from '../../../analysis/studies/scaling/curve.ts';
 import { measureOfMetric } from '../../../analysis/studies/scaling/experiment.ts';
-import { describeDesigns } from '../../../analysis/studies/scaling/findings.ts';
 import { scaledValues } from '../../../analysis/studies/scaling/scaledParameter.ts';
 import { formatTick } from '../../../analysis/studies/sweep/format.ts';
 import { presentingStore } from '../../common/store/presentation.ts';
@@ -26,6 +25,7 @@ import { runPoint } from './runPoint.ts';
 import { useChangeSettings } from './ScalingControls.tsx';
 import { presentationFor } from './store/axis.ts';
 import {
+  describeCompared,
   describeMethod,
   describeMissing,
   explainCurve,
@@ -55,13 +55,14 @@ function SimulatedAnswer(props: SimulatedAnswerProps): ReactNode {
   const { scaling, curves = [], run, isOutdated, isBesideForecast } = props;
   const { settings, measure, range } = scaling;
   const curve = curves.length > 0 ? withLaw(scaling, choose(curves, run), false) : undefined;
+  const named = curves.length > 1 || isBesideForecast;
   return (
     <Answer
       curve={curve}
       subject={subjectOf(scaling)}
-      cause={curve && explainCurve(scaling, curve).cause}
-      whyMissing={curve && describeMissing(scaling, [curve])}
-      named={curves.length > 1 || isBesideForecast}
+      cause={curve && explainCurve(scaling, curve, curves).cause}
+      shortfalls={curve && describeMissing(scaling, curve, named)}
+      named={named}
       show={presentationFor(settings, measure, range).show}
       kind={measure.kind}
       isOutdated={isOutdated}
@@ -110,10 +111,13 @@ export function SimulatedScaling(props: { scaling: Scaling; measured?: MeasuredD
   );
   const drawn = all.filter(({ points }) => points.length > 0);
   const curves = [...drawn, ...(overlay?.points.length ? [overlay] : [])];
+  const failing = all
+    .filter((curve) => curve.failing.length > 0)
+    .map((curve) => ({ label: curve.label, points: curve.failing }));
   const isAnswered =
     measured && hasForecast && (!lastFinal || agreesWithForecast(measured, choose(lastFinal.curves, run)));
   const cost = findCost(chosen.variant.plan, settings);
-  const { quantity: evidence, breakdown, breakdowns } = explainCurve(scaling, chosen);
+  const { quantity: evidence, breakdown, breakdowns } = explainCurve(scaling, chosen, all);
   const quantity = cost ? measureOfMetric(cost) : evidence;
   const predicted = drawn.flatMap(({ prediction }) => prediction?.n ?? []);
   const x = {
@@ -121,11 +125,15 @@ export function SimulatedScaling(props: { scaling: Scaling; measured?: MeasuredD
     include: [...axis.values, ...predicted, ...(overlay?.points.map(({ n }) => n) ?? [])],
     ...(axis.path !== 'agents' && { format: (at: number) => formatTick(axis, at) }),
   };
+  const thresholds = all.flatMap(({ variant }) => variant.plan.thresholds[axis.path] ?? []);
   const markers = [
-    ...[chosen.variant.plan.thresholds[axis.path] ?? []].flat(),
+    // Where the designs have the same threshold at different values, the explained one's is marked.
+    ...new Map(
+      thresholds.concat(chosen.variant.plan.thresholds[axis.path] ?? []).map((one) => [one.label, one]),
+    ).values(),
     ...chosen.samples
       .filter((one) => !isFinished(one))
-      .map(({ at }) => ({ at: at ?? 0, label: 'Unfinished' })),
+      .map(({ at }) => ({ at: at ?? 0, label: 'No result' })),
   ].filter(({ at }) => at >= axis.values[0] && at <= axis.values[axis.values.length - 1]);
   const method = describeMethod(scaling, shown.curves);
   const current = axis.path === 'agents' ? scenario.agents : Number(parameter.value);
@@ -155,9 +163,9 @@ export function SimulatedScaling(props: { scaling: Scaling; measured?: MeasuredD
       )}
       {measured && overlay && !measured.measures && <TooFewPoints curve={overlay} data={measured} />}
       <div className="scaling-charts" aria-busy={!isDrawn}>
-        {curves.length > 0 && (
+        {curves.length + failing.length > 0 && (
           <LawChart
-            {...{ curves, x, axes, show, subject }}
+            {...{ curves, failing, x, axes, show, subject }}
             kind={measure.kind}
             unit={measure.unit}
             caption={`${method} Dashes in a curve’s colour are predicted.`}
@@ -188,7 +196,7 @@ export function SimulatedScaling(props: { scaling: Scaling; measured?: MeasuredD
       <LawTableRow curves={curves} format={subject.format} />
       <div className="scaling-footer">
         {all.every(({ isFinal }) => isFinal) && (
-          <span>{describeDesigns([chosen, ...drawn.filter((one) => one !== chosen)], subject)}</span>
+          <span>{describeCompared(scaling, chosen, all, current)}</span>
         )}
         {chosen.prediction && (
           <PredictionTest

@@ -186,9 +186,9 @@ export const parity = defineRemedy<typeof params, State>({
   scaling(_values, _scenario, path) {
     const delivery = { label: 'Delivery per hop', unit: '%', metric: `${path}.arrived` as FullName } as const;
     const text = 'Parity fragments make up for nearly every loss';
-    return {
-      refine: { coverage: { mechanisms: [{ text, explains: 'flat', shows: { atLeast: 98 }, ...delivery }] } },
-    };
+    const when = { metric: `${path}.mended` as FullName, atLeast: 1 };
+    const mechanism = { text, explains: 'flat', shows: { atLeast: 98 }, when, ...delivery } as const;
+    return { refine: { coverage: { mechanisms: [mechanism] } } };
   },
 
   init: ({ n }) => ({

@@ -5,15 +5,15 @@ import type { Prediction } from '../../../../analysis/statistics/scaling/fit.ts'
 import type { LawId } from '../../../../analysis/statistics/scaling/laws.ts';
 import type { Parts } from '../../../../analysis/studies/scaling/causes.ts';
 import {
-  clearLaw,
   type CurvePoint,
   type FormulaLine,
   present,
   type Presentation,
   type ScalingCurve,
 } from '../../../../analysis/studies/scaling/curve.ts';
-import type { Subject } from '../../../../analysis/studies/scaling/findings.ts';
+import { describeFit, type Subject } from '../../../../analysis/studies/scaling/findings.ts';
 import { describeAgreement } from '../../../../analysis/studies/scaling/formula.ts';
+import { clearLaw } from '../../../../analysis/studies/scaling/lawEvidence.ts';
 import type { ChartSeries } from '../../../views/charts/draw/types.ts';
 import {
   BLUE,
@@ -71,7 +71,7 @@ export function describeLaw(curve: ColouredCurve, { format, parameter }: Subject
       describeAgreement(formula),
     ];
   const law = clearLaw(curve);
-  if (!fit || !law) return fit && explainsNoLaw ? [describeVerdict(fit)] : [];
+  if (!fit || !law) return fit && explainsNoLaw ? [describeFit(curve, fit)] : [];
   if (parameter) return [PARAMETER_LAWS[law.law] ?? law.label];
   return [describeVerdict(fit), ...describeParameters(fit, format)];
 }
@@ -99,6 +99,20 @@ export function pointSeries(
     notes: describeLaw(curve, subject).slice(0, hidesParameters ? 1 : undefined),
   };
 }
+
+/** Means that include much failed work, which continue the curve with this label. */
+export interface FailingPoints {
+  label: string;
+  points: readonly CurvePoint[];
+}
+
+export const failingSeries = ({ label, points }: FailingPoints, isPerAgent: boolean): ChartSeries => ({
+  label: `${label}, with failures`,
+  colour: 'muted',
+  mark: 'line+points',
+  x: points.map(({ n }) => n),
+  y: points.map(({ n, mean }) => (isPerAgent ? mean / n : mean)),
+});
 
 /** A formula between two axis values, as pairs. */
 export const formulaPoints = ({ x, y }: FormulaLine, from: number, to: number): [number, number][] =>

@@ -1,19 +1,21 @@
-import type { Breakdown, Quantity, ScalingMeasure } from '../../../../engine/contract/scaling.ts';
-import type { Shape } from '../../../../analysis/statistics/scaling/shape.ts';
+import type { Breakdown, Quantity } from '../../../../engine/contract/scaling.ts';
 import {
+  type Cause,
   countBreakdowns,
-  describeMechanism,
-  describeParts,
+  type DesignRuns,
+  findLeadingPart,
   findMechanism,
   type Parts,
 } from '../../../../analysis/studies/scaling/causes.ts';
+import { describeMechanism, describePart } from '../../../../analysis/studies/scaling/causeSentences.ts';
 import type { Subject } from '../../../../analysis/studies/scaling/findings.ts';
-import type { MeasuredSample } from '../../../../analysis/studies/scaling/quantity.ts';
 import { formatQuantity } from '../../../common/format.ts';
 
 /** Why a curve has its shape, and what the second chart shows. */
 export interface Explanation {
-  /** Empty if the runs support no cause. */
+  /** Absent if the runs support no cause. */
+  found?: Cause;
+  /** The same in words, or else empty. */
   cause: string;
   /** What shows the mechanism, unless that is a part of `breakdown`. */
   quantity?: Quantity;
@@ -22,32 +24,33 @@ export interface Explanation {
   breakdowns: Parts[];
 }
 
-interface ExplainedRuns {
-  measure: ScalingMeasure;
+interface ExplainedRuns extends DesignRuns {
   declared: readonly Breakdown[];
   /** The path of the axis. */
   path: string;
-  shape: Shape;
-  samples: readonly MeasuredSample[];
+  /** The compared designs that tie with this one at every point. */
+  alike?: readonly DesignRuns[];
 }
 
 /** A supported mechanism is preferred, unless the breakdown `wanted` adds up. */
-export function explain(
-  { measure, declared, path, shape, samples }: ExplainedRuns,
-  subject: Subject,
-  wanted?: string,
-): Explanation {
+export function explain(runs: ExplainedRuns, { format, better }: Subject, wanted?: string): Explanation {
+  const { measure, declared, path, shape, samples, alike } = runs;
   const breakdowns = countBreakdowns(declared, measure, samples);
   const chosen = breakdowns.find(({ id }) => id === wanted);
-  const found = chosen ? undefined : findMechanism(measure, path, shape, samples);
+  const found = chosen ? undefined : findMechanism(runs, path, alike);
   if (found) {
-    const { mechanism, values } = found;
-    const cause = describeMechanism(mechanism, values, (value) => formatQuantity(value, mechanism.unit));
+    const { mechanism } = found;
+    const cause = describeMechanism(found, (value) => formatQuantity(value, mechanism.unit));
     const whole = declared.find(({ parts }) => parts.some(({ metric }) => metric === mechanism.metric));
     const breakdown = breakdowns.find(({ id }) => id === whole?.id);
-    return breakdown ? { cause, breakdown, breakdowns } : { cause, quantity: mechanism, breakdowns };
+    return { found, cause, breakdowns, ...(breakdown ? { breakdown } : { quantity: mechanism }) };
   }
-  const breakdown =
-    chosen ?? breakdowns.find((one) => describeParts(one, shape, subject)) ?? breakdowns.at(0);
-  return { cause: breakdown ? describeParts(breakdown, shape, subject) : '', breakdown, breakdowns };
+  const offered = chosen ? [chosen] : breakdowns;
+  const part = offered.flatMap((one) => findLeadingPart(one, shape, better) ?? []).at(0);
+  return {
+    found: part,
+    cause: part ? describePart(part, format) : '',
+    breakdown: part?.breakdown ?? offered.at(0),
+    breakdowns,
+  };
 }

@@ -7,7 +7,7 @@ import {
 import { describeShape, type Subject } from '../../../../analysis/studies/scaling/findings.ts';
 import { inSentence } from '../../../../analysis/studies/sweep/format.ts';
 import { formatQuantity } from '../../../common/format.ts';
-import { withFit } from './fits.ts';
+import { withWeighedFit } from './fits.ts';
 
 export interface HeadlineStyle {
   /** Names the curve, for charts with several. */
@@ -29,13 +29,16 @@ function describeSpeedUp(
     measurements.map(([n, value]) => [n, value * (factors.get(n) ?? Number.NaN)]),
   );
   const format = (value: number): string => formatQuantity(value, '×', 2);
-  return describeShape(withFit(curve, { kind: 'rate' }), {
+  return describeShape(withWeighedFit(curve, { kind: 'rate' }), {
     ...subject,
     label: 'Speed-up',
     better: 'more',
     format,
   });
 }
+
+export const withDesignName = (label: string, sentence: string): string =>
+  `${label.includes(':') ? `For “${label}”,` : `${label}:`} ${inSentence(sentence)}`;
 
 /** The result in one sentence. The curve must have at least two points. */
 export function describeCurve(
@@ -44,6 +47,5 @@ export function describeCurve(
   { named, show, kind }: HeadlineStyle,
 ): string {
   const shape = show === 'speed-up' ? describeSpeedUp(curve, subject, kind) : describeShape(curve, subject);
-  if (!named) return `${shape}.`;
-  return `${curve.label.includes(':') ? `For “${curve.label}”,` : `${curve.label}:`} ${inSentence(shape)}.`;
+  return named ? withDesignName(curve.label, `${shape}.`) : `${shape}.`;
 }

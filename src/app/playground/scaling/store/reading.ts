@@ -1,18 +1,25 @@
 /** What the Scaling view says about the results of its studies. */
 import { type Bounds, clamp } from '../../../../analysis/statistics/scaling/sizes.ts';
 import {
-  clearLaw,
   createCurve,
+  type CurvePoint,
   describeViolations,
   isFinished,
   measurementsOf,
   type ScalingCurve,
 } from '../../../../analysis/studies/scaling/curve.ts';
 import { betterOf, boundsOf } from '../../../../analysis/studies/scaling/experiment.ts';
-import type { Subject } from '../../../../analysis/studies/scaling/findings.ts';
+import {
+  describeDesigns,
+  describeShortfalls,
+  type Subject,
+} from '../../../../analysis/studies/scaling/findings.ts';
 import { matchFormula } from '../../../../analysis/studies/scaling/formula.ts';
+import { clearLaw } from '../../../../analysis/studies/scaling/lawEvidence.ts';
 import { predictByFormula, predictLevel } from '../../../../analysis/studies/scaling/prediction.ts';
 import { deriveSample, type MeasuredSample } from '../../../../analysis/studies/scaling/quantity.ts';
+import { findShortfalls, isFailing, soundSamples } from '../../../../analysis/studies/scaling/shortfalls.ts';
+import { behaveAlike } from '../../../../analysis/studies/scaling/standings.ts';
 import { inSentence } from '../../../../analysis/studies/sweep/format.ts';
 import { type Sample, withSample } from '../../../../analysis/studies/sweep/sweep.ts';
 import { finderOf } from '../../../../engine/contract/description.ts';
@@ -21,13 +28,16 @@ import { formatNumber, formatQuantity } from '../../../common/format.ts';
 import { type Colour, runColour } from '../../../views/drawing/draw/palette.ts';
 import type { Measurement } from '../../../views/sweep/store/measurements.ts';
 import { type Explanation, explain } from './explanation.ts';
-import { fitOptionsOf, withFit } from './fits.ts';
+import { fitOptionsOf, withWeighedFit } from './fits.ts';
+import { withDesignName } from './headline.ts';
 import type { PlannedVariant, ScalingSetup } from './setup.ts';
 
 export interface SimulatedCurve extends ScalingCurve {
   colour: Colour;
   variant: PlannedVariant;
   samples: readonly MeasuredSample[];
+  /** Means that include much failed work. They are drawn, but are not among `points`. */
+  failing: readonly CurvePoint[];
   isFinal: boolean;
 }
 
@@ -79,8 +89,12 @@ export function simulatedCurves(setup: ScalingSetup, results: readonly Measureme
         sample.at === null ? setup.axis.values.map((at) => ({ ...sample, at })) : sample,
       );
     const samples = deriveSamples(setup, variant, spread);
+    const { label, measure, plan } = variant;
+    const failing = samples.filter((sample) => isFailing(measure, sample));
     return {
-      ...createCurve(variant.label, measurementsOf(samples)),
+      ...createCurve(label, measurementsOf(soundSamples(measure, samples))),
+      failing: createCurve(label, measurementsOf(failing)).points,
+      threshold: plan.thresholds[setup.axis.path]?.at,
       colour: runColour(variant.index),
       variant,
       samples,
@@ -117,23 +131,35 @@ export function withLaw(
   const formula = along.formula && matchFormula(along.formula, curve.points, measure.unit);
   const modelled = formula
     ? { ...curve, formula }
-    : withWiderLimit(withFit(curve, fitOptionsOf(measure, axis.path)), boundsOf(measure));
+    : withWiderLimit(withWeighedFit(curve, fitOptionsOf(measure, axis.path)), boundsOf(measure));
   // What stopped runs from finishing would also apply to a larger size.
   if (!predicts || beyond === undefined || curve.points.at(-1)?.n !== axis.values.at(-1)) return modelled;
   const bounds = boundsOf(measure) ?? {};
   if (formula) return { ...modelled, prediction: predictByFormula(formula, curve.points, beyond, bounds) };
-  const isRejected = modelled.fit?.verdict === 'clear' && !clearLaw(modelled);
-  const byLaw = isRejected ? null : modelled.fit?.forecast(beyond);
+  const byLaw = clearLaw(modelled) && modelled.fit?.forecast(beyond);
   const mayBeLevel = axis.path === 'agents' && (measure.laws?.includes('constant') ?? true);
   return { ...modelled, prediction: byLaw ?? (mayBeLevel ? predictLevel(curve, beyond, bounds) : undefined) };
 }
 
-export const explainCurve = (setup: ScalingSetup, { variant, shape, samples }: SimulatedCurve): Explanation =>
-  explain(
-    { measure: variant.measure, declared: variant.plan.breakdowns, path: setup.axis.path, shape, samples },
+/** `compared` are the other designs, which may show that a mechanism makes no difference. */
+export function explainCurve(
+  setup: ScalingSetup,
+  curve: SimulatedCurve,
+  compared: readonly SimulatedCurve[] = [],
+): Explanation {
+  const runsOf = ({ variant: { measure }, shape, samples }: SimulatedCurve) => ({ measure, shape, samples });
+  const alike = compared.filter((other) => other.variant !== curve.variant && behaveAlike(curve, other));
+  return explain(
+    {
+      ...runsOf(curve),
+      declared: curve.variant.plan.breakdowns,
+      path: setup.axis.path,
+      alike: alike.map(runsOf),
+    },
     subjectOf(setup),
     setup.settings.breakdown,
   );
+}
 
 /** The axis values of some samples: "3, 5, 9 agents". */
 function listValues(setup: ScalingSetup, samples: readonly Sample[]): string {
@@ -144,20 +170,29 @@ function listValues(setup: ScalingSetup, samples: readonly Sample[]): string {
     : `${values.join(', ')} ${nameSize(setup, values.at(-1))}`;
 }
 
-/** Why points are missing. Empty if none is. */
-export function describeMissing(setup: ScalingSetup, curves: readonly SimulatedCurve[]): string {
-  const list = (samples: readonly Sample[]): string => listValues(setup, samples);
-  const unfinished = curves.flatMap(({ label, samples }) => {
-    const own = samples.filter((sample) => !isFinished(sample));
-    return own.length === 0 ? [] : [curves.length > 1 ? `${list(own)} (${label})` : list(own)];
-  });
-  const violations = describeViolations(
-    curves.flatMap(({ samples }) => samples),
-    list,
-  );
-  return unfinished.length === 0
-    ? violations
-    : `${violations} Some runs did not finish with ${unfinished.join(' and ')}; those points are not drawn or fitted.`.trim();
+/** Where a curve's runs fail or have no result. Empty if they do so nowhere. */
+export function describeMissing(setup: ScalingSetup, curve: SimulatedCurve, isNamed: boolean): string {
+  const { measure } = curve.variant;
+  const shortfalls = findShortfalls(measure, curve.samples);
+  const text = describeShortfalls(shortfalls, setup.axis.values, subjectOf(setup), measure.failures?.label);
+  return text && isNamed ? withDesignName(curve.label, text) : text;
+}
+
+/** Where the other designs fall short, and how all compare elsewhere. `current` is the run's own axis value. */
+export function describeCompared(
+  setup: ScalingSetup,
+  chosen: SimulatedCurve,
+  all: readonly SimulatedCurve[],
+  current: number,
+): string {
+  const others = all.filter(({ variant }) => variant !== chosen.variant);
+  const ranked = [chosen, ...others].filter(({ points }) => points.length > 0);
+  return [
+    ...others.map((curve) => describeMissing(setup, curve, true)),
+    describeDesigns(ranked, subjectOf(setup), current),
+  ]
+    .filter(Boolean)
+    .join(' ');
 }
 
 /** How the points were obtained, and which are missing. */
@@ -174,7 +209,14 @@ export function describeMethod(setup: ScalingSetup, curves: readonly SimulatedCu
     typeof measure.until === 'object' &&
       `Target: ${measure.until.label} of ${formatNumber(target ?? Number.NaN)}.`,
     fixed && `Kept fixed: ${fixed.label}.`,
-    describeMissing(setup, curves),
+    describeViolations(
+      curves.flatMap(({ samples }) => samples),
+      (samples) => listValues(setup, samples),
+    ),
+    curves.some(({ samples }) => !samples.every(isFinished)) &&
+      'A point is left out if any seed has no result.',
+    curves.some(({ failing }) => failing.length > 0) &&
+      'Points with many failures are drawn in grey, and nothing is concluded from them.',
     omitted > 0 && 'Pinned runs without this measure are left out.',
     variants.some(({ commands }) => commands.some((command) => command.do !== 'set')) &&
       'Parameter changes apply from the start; manual actions are left out.',

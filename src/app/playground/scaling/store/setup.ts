@@ -169,8 +169,8 @@ export function scalingStudies(
       ),
       scaled: scaleWork(plan, current.agents, isPerAgent),
       bySize: fixed && Object.fromEntries(values.map((n) => [n, fixed.bySize[n]])),
-      // A Map counts the runs without a result, whereas a curve leaves their point out.
-      skipsUnfinished: !settings.mapBy,
+      // A run that waits in vain for its end takes long. A Map counts such runs, but a curve leaves their point out.
+      skipsUnfinished: !settings.mapBy && !['undefined', 'number'].includes(typeof measure.until),
       seeds,
       seconds,
       target,

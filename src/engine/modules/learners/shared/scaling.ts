@@ -4,6 +4,7 @@ import type {
   Mechanism,
   Scaling,
   ScalingAxis,
+  ScalingLaw,
   ScalingMeasure,
   ScalingTarget,
 } from '../../../contract/scaling.ts';
@@ -83,7 +84,16 @@ const exploresForever = ({ epsilon, exploration = 'epsilon', fading, decay }: Va
   Number(epsilon) > 0 &&
   (fading === 'constant' || (fading === 'exponential' && decay === 1));
 
-const regret = (values: Values, { usesNeighbours }: Coupling): ScalingMeasure => ({
+/**
+ * Lai & Robbins 1985: regret is logarithmic at best, and linear if a fixed share of the pulls is wasted. UCB1 reaches
+ * the logarithm if the arms do not change (Auer, Cesa-Bianchi & Fischer 2002).
+ */
+function regretLaws(values: Values, { learner, environment }: Scenario): ScalingLaw[] {
+  if (exploresForever(values)) return ['linear'];
+  return learner?.id === 'ucb1' && environment.change === 'none' ? ['log'] : ['log', 'linear'];
+}
+
+const regret = (values: Values, scenario: Scenario, { usesNeighbours }: Coupling): ScalingMeasure => ({
   id: 'regret',
   label: 'Lost reward (regret) per agent',
   unit: '',
@@ -94,8 +104,7 @@ const regret = (values: Values, { usesNeighbours }: Coupling): ScalingMeasure =>
   seeds: 8,
   // Every agent pays for its own first pulls, and gains little from agents that are many hops away.
   laws: usesNeighbours ? ['constant', 'inverse'] : ['constant'],
-  // Lai & Robbins 1985: regret is logarithmic at best, and linear if a fixed share of the pulls is wasted.
-  lawsAgainst: { 'learner.rounds': ['log', 'linear'] },
+  lawsAgainst: { 'learner.rounds': regretLaws(values, scenario) },
   mechanisms: [
     ...(usesNeighbours ? [SHARED_SEARCH] : []),
     ...(exploresForever(values) ? [endlessExploration(Number(values.epsilon))] : []),
@@ -151,7 +160,7 @@ export function reinforcementScaling(values: Values, scenario: Scenario, couplin
   const payoff = scenario.environment.id === 'matrix-game' ? [{ ...PAYOFF, ...curve }] : [];
   return {
     sizes: [2, coupling.usesNeighbours ? 128 : 64],
-    measures: [{ ...regret(values, coupling), ...curve }, ...payoff, EPISODES, ...TARGET_MEASURES],
+    measures: [{ ...regret(values, scenario, coupling), ...curve }, ...payoff, EPISODES, ...TARGET_MEASURES],
     ...(sizeless && {
       sizeless,
       refine: {

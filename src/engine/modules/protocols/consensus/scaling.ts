@@ -9,6 +9,7 @@ const majorityCommits: Mechanism = {
   text: 'The majority side commits without waiting for the others',
   explains: 'flat',
   shows: 'flat',
+  when: { metric: 'environment.answered', atLeast: 1 },
   label: 'Median latency',
   unit: 's',
   metric: 'environment.median',

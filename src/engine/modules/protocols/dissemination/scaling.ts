@@ -34,6 +34,11 @@ const longerPaths: Mechanism = {
   metric: 'environment.delay',
 };
 
+/** Whether the number of agents within r hops grows exponentially, so that spreading takes logarithmic time. */
+const isWellMixed = ({ topology }: Scenario): boolean =>
+  ['complete', 'random-regular', 'erdos-renyi'].includes(topology.id) ||
+  (topology.id === 'watts-strogatz' && Number(topology.rewired) > 0);
+
 function explainTime({ topology }: Scenario): Mechanism {
   return LATTICES.includes(topology.id)
     ? { text: 'The update advances only along a front', explains: 'rises', shows: 'rises', ...doubling }
@@ -97,6 +102,7 @@ export function floodingScaling(_values: unknown, scenario: Scenario): Scaling {
       time: { mechanisms: [explainTime(scenario)] },
       coverage: { mechanisms: isFromRoot ? [longerPaths] : [] },
       bytes: {
+        ...(SPARSE.includes(topology.id) && { laws: ['linear'] }),
         mechanisms: [
           { ...everyLink, shows: 'flat' },
           { ...everyLink, shows: 'rises' },
@@ -111,6 +117,7 @@ export function gossipScaling(
   { mode, fanout, periodSeconds }: { mode: string; fanout: number; periodSeconds: number },
   scenario: Scenario,
 ): Scaling {
+  // A hub picks each of its neighbours rarely, and its degree grows as a power of n, so the wait does too.
   const waitsForHubs = mode === 'push' && WITH_HUBS.includes(scenario.topology.id);
   const waiting: Mechanism = {
     text: waitsForHubs
@@ -126,8 +133,10 @@ export function gossipScaling(
   return {
     textbook: isIdeal(scenario) && mode === 'push' && fanout === 1 ? { time: pittel } : {},
     refine: {
-      messages: { mechanisms: [waiting], seeds: 12, ...(waitsForHubs && { laws: ['nlogn', 'power'] }) },
-      time: { mechanisms: waitsForHubs ? [] : [explainTime(scenario)] },
+      messages: { mechanisms: [waiting], seeds: 12, ...(waitsForHubs && { laws: ['power'] }) },
+      time: waitsForHubs
+        ? { laws: ['power'] }
+        : { mechanisms: [explainTime(scenario)], ...(isWellMixed(scenario) && { laws: ['log'] }) },
     },
   };
 }

@@ -21,7 +21,7 @@ export const teamBreakdowns: readonly Breakdown[] = [
     label: 'Where the time goes',
     total: 'team time',
     isCapacity: true,
-    parts: [...activityParts('time'), { metric: 'architecture.timeWaiting', label: 'Idle' }],
+    parts: [...activityParts('time'), { metric: 'architecture.timeWaiting', label: 'Idle', isSpare: true }],
   },
   {
     id: 'team-tokens',

@@ -44,8 +44,9 @@ const MAX_SIGNALS_BEFORE_CASCADE = 5;
 const CASCADE = {
   ...SIGNALS_USED,
   text: 'Once two forecasts agree, all later analysts copy them',
-  shows: { atMost: MAX_SIGNALS_BEFORE_CASCADE },
-};
+  shows: { atLeast: 2, atMost: MAX_SIGNALS_BEFORE_CASCADE },
+  when: { metric: 'environment.against', atLeast: 1 },
+} as const;
 
 const POOLING: Mechanism = {
   ...SIGNALS_USED,

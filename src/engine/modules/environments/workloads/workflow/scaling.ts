@@ -14,14 +14,18 @@ const experiment = {
   seeds: 8,
 } as const;
 
+/** A run that fails ends early, and so looks fast and cheap. */
+const failures = { label: 'runs', metric: 'environment.failed' } as const;
+
 const time = {
   unit: 's',
   kind: 'time',
   laws: [],
+  failures,
   ...experiment,
 } as const;
 /** Copies that each read a plan for all copies add a quadratic term to the linear one, and no single law fits. */
-const cost = { kind: 'cost', laws: [], ...experiment } as const;
+const cost = { kind: 'cost', laws: [], failures, ...experiment } as const;
 
 const measures: readonly ScalingMeasure[] = [
   {
@@ -108,13 +112,15 @@ export function workflowScaling(values: Values): Scaling {
   const isShared = server !== 'provider';
   const axes = isShared || concurrency + tokensPerMinute + requestsPerMinute > 0 ? 'linear' : 'log-x';
   // Divided work has no law: Amdahl's would promise a limit, but the wait for the slowest copy keeps growing.
-  // On a shared server, a power of the width adds to a linear term.
-  const laws: ScalingMeasure['laws'] = isShared || dividesWork(plan) ? [] : ['constant', 'log', 'linear'];
+  // On a shared server, a power of the width adds to a linear term. Nor does one law hold on both sides of a limit.
+  const hasNoLaw = dividesWork(plan) || isShared || (concurrency > 1 && concurrency < widest);
+  const laws: ScalingMeasure['laws'] = hasNoLaw ? [] : ['constant', 'log', 'linear'];
+  const label = `the formula for ${concurrency > 0 ? `n calls, ${concurrency} at a time` : 'the slowest of n calls'}`;
   return {
     ...common,
     measures: measures.map((measure) => (measure.kind === 'time' ? { ...measure, axes, laws } : measure)),
     sizes: [1, widest],
-    formulas: Number.isNaN(at(widest)) ? {} : { time: { label: 'the closed form', at } },
+    formulas: Number.isNaN(at(widest)) ? {} : { time: { label, at } },
     thresholds: thresholdsOf(plan, values, widest),
   };
 }

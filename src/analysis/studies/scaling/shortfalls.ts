@@ -1,0 +1,42 @@
+/** Decides at which points runs have no result or fail, so that nothing may be concluded from them. */
+import type { ScalingMeasure } from '../../../engine/contract/scaling.ts';
+import { isFinished } from './curve.ts';
+import { type MeasuredSample, meanOfQuantity } from './quantity.ts';
+
+/** More failed work than this percentage distorts a measure, because what fails ends early. */
+const MAX_FAILED = 5;
+
+export interface Shortfalls {
+  /** Axis values at which `count` of the `seeds` that were run have no result. */
+  missing: { n: number; count: number; seeds: number }[];
+  /** Axis values with results, at which too much of the work failed. */
+  failing: { n: number; percent: number }[];
+}
+
+const failedPercent = ({ failures }: ScalingMeasure, sample: MeasuredSample): number =>
+  failures ? meanOfQuantity(failures, sample) : 0;
+
+export const isFailing = (measure: ScalingMeasure, sample: MeasuredSample): boolean =>
+  isFinished(sample) && failedPercent(measure, sample) > MAX_FAILED;
+
+/** The samples that conclusions may rest on, in ascending order. */
+export const soundSamples = (measure: ScalingMeasure, samples: readonly MeasuredSample[]): MeasuredSample[] =>
+  ascending(samples).filter((sample) => isFinished(sample) && !isFailing(measure, sample));
+
+const ascending = (samples: readonly MeasuredSample[]): MeasuredSample[] =>
+  samples.toSorted((a, b) => (a.at ?? 0) - (b.at ?? 0));
+
+export function findShortfalls(measure: ScalingMeasure, samples: readonly MeasuredSample[]): Shortfalls {
+  return {
+    missing: ascending(samples)
+      .filter((sample) => !isFinished(sample))
+      .map(({ at, outcomes }) => ({
+        n: at ?? 0,
+        count: outcomes.filter((outcome) => outcome === null).length,
+        seeds: outcomes.length,
+      })),
+    failing: ascending(samples)
+      .filter((sample) => isFailing(measure, sample))
+      .map((sample) => ({ n: sample.at ?? 0, percent: failedPercent(measure, sample) })),
+  };
+}

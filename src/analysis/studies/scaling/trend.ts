@@ -1,0 +1,109 @@
+/** Decides what a curve does along its axis. `findings.ts` puts that into words. */
+import { meanOf } from '../../statistics/interval.ts';
+import type { LawFit } from '../../statistics/scaling/fit.ts';
+import type { LawId } from '../../statistics/scaling/laws.ts';
+import { levelOf, type ScalingCurve } from './curve.ts';
+import { valueAt } from './formula.ts';
+import { clearLaw } from './lawEvidence.ts';
+
+/** All but the first three rise or fall, as the curve's shape says. */
+export type Trend =
+  | { kind: 'steady'; level: number }
+  | { kind: 'unclear' }
+  | { kind: 'turns'; n: number; value: number }
+  | { kind: 'law'; law: LawFit }
+  /** Steady at `level` up to `n`. */
+  | { kind: 'knee'; n: number; level: number; end?: Level }
+  /** Slow up to `n`, the last size within a declared threshold, and faster beyond it. */
+  | { kind: 'steepens'; n: number; value: number }
+  | ({ kind: 'levelsOff' } & Level)
+  | { kind: 'approaches'; limit: number }
+  | { kind: 'rebounds'; n: number; value: number }
+  | { kind: 'moves' };
+
+interface Level {
+  level: number;
+  from: number;
+}
+
+/** A limit that the points have not reached is stated only if its interval is narrower than this fraction of it. */
+const SURE_LIMIT = 0.25;
+/** A formula is level while it changes by no more than this fraction of the largest value. */
+const MAX_LEVEL_CHANGE = 0.03;
+/** Beyond a threshold, the values must change this many times as fast as before it. */
+const MIN_STEEPENING = 1.5;
+/** These laws have a name in terms of n only. */
+const LAWS_OF_SIZE: readonly LawId[] = ['nlogn', 'quadratic', 'cubic', 'power'];
+
+/** The highest or lowest point: of the formula or law if that lies among the points, or else as measured. */
+function locateTurn(curve: ScalingCurve, measured: { n: number; value: number }): typeof measured {
+  const { points, shape, formula } = curve;
+  const sign = shape.trend === 'peaks' ? 1 : -1;
+  const modelled = formula
+    ? formula.x
+        .map((n, i) => ({ n, value: formula.y[i] }))
+        .filter(({ value }) => Number.isFinite(value))
+        .reduce((a, b) => (sign * b.value > sign * a.value ? b : a))
+    : clearLaw(curve)?.peak;
+  const isInside = modelled && modelled.n > points[0].n && modelled.n < points[points.length - 1].n;
+  return isInside ? { n: modelled.n, value: modelled.value } : measured;
+}
+
+function isLawOfGrowth({ law }: LawFit, { shape }: ScalingCurve, isAgainstSize: boolean): boolean {
+  // A falling line or logarithm must bend before it reaches zero.
+  if (law === 'linear' || law === 'log') return shape.trend === 'rises';
+  return law === 'exponential' || (isAgainstSize && LAWS_OF_SIZE.includes(law));
+}
+
+function findLevel(curve: ScalingCurve, isBottleneck: boolean): Level | undefined {
+  const { points, formula, shape } = curve;
+  const [from, level] = [shape.levelFrom, levelOf(curve)];
+  if (from === undefined || level === undefined) return undefined;
+  // Without a hard limit, two equal points may be a pause in slow growth.
+  if (!isBottleneck && points.filter(({ n }) => n >= from).length <= 2) return undefined;
+  // A formula may still change where the points, within their noise, look level.
+  const change = formula ? valueAt(formula, points[points.length - 1].n) - valueAt(formula, from) : 0;
+  const largest = Math.max(...points.map(({ mean }) => Math.abs(mean)));
+  return Math.abs(change) > MAX_LEVEL_CHANGE * largest ? undefined : { level, from };
+}
+
+function findLimit({ points }: ScalingCurve, { plateau, plateauInterval }: LawFit): number | undefined {
+  if (plateau === undefined || !plateauInterval) return undefined;
+  const isAhead = (plateau - points[points.length - 1].mean) / (plateau - points[0].mean) > 0;
+  const isSure = plateauInterval.high - plateauInterval.low <= SURE_LIMIT * Math.abs(plateau);
+  return isAhead && isSure ? plateau : undefined;
+}
+
+function findSteepening({ points, threshold = -Infinity }: ScalingCurve): Trend | undefined {
+  const knee = points.findLastIndex(({ n }) => n <= threshold);
+  const end = points.length - 1;
+  if (knee < 1 || knee === end) return undefined;
+  const slopeOf = (from: number, to: number): number =>
+    (points[to].mean - points[from].mean) / (points[to].n - points[from].n);
+  return slopeOf(knee, Math.min(end, knee + 2)) / slopeOf(0, knee) >= MIN_STEEPENING
+    ? { kind: 'steepens', n: points[knee].n, value: points[knee].mean }
+    : undefined;
+}
+
+/** The curve must have at least two points. */
+export function decideTrend(curve: ScalingCurve, isAgainstSize: boolean): Trend {
+  const { points, shape } = curve;
+  const meanUpTo = (end: number): number =>
+    meanOf(points.filter(({ n }) => n <= end).map(({ mean }) => mean));
+  if (shape.trend === 'flat') return { kind: 'steady', level: meanUpTo(Infinity) };
+  if (shape.trend === 'unclear') return { kind: 'unclear' };
+  if (shape.turn) return { kind: 'turns', ...locateTurn(curve, shape.turn) };
+  if (shape.rebound) return { kind: 'rebounds', ...shape.rebound };
+
+  const law = clearLaw(curve);
+  if (law && isLawOfGrowth(law, curve, isAgainstSize)) return { kind: 'law', law };
+  // A parameter may end long before a law reaches its limit.
+  const limited = isAgainstSize && law?.plateau !== undefined ? law : undefined;
+  const end = findLevel(curve, limited?.law === 'plateau');
+  if (shape.steadyUntil !== undefined)
+    return { kind: 'knee', n: shape.steadyUntil, level: meanUpTo(shape.steadyUntil), end };
+  if (end) return { kind: 'levelsOff', ...end };
+  const limit = limited && findLimit(curve, limited);
+  if (limit !== undefined) return { kind: 'approaches', limit };
+  return findSteepening(curve) ?? { kind: 'moves' };
+}

@@ -1,0 +1,121 @@
+import { describe, expect, it } from 'vitest';
+import type { LawId } from '../../../src/analysis/statistics/scaling/laws.ts';
+import { findMechanism } from '../../../src/analysis/studies/scaling/causes.ts';
+import { createCurve, type ScalingCurve } from '../../../src/analysis/studies/scaling/curve.ts';
+import { deriveSample } from '../../../src/analysis/studies/scaling/quantity.ts';
+import { findShortfalls, soundSamples } from '../../../src/analysis/studies/scaling/shortfalls.ts';
+import { behaveAlike, compareDesigns } from '../../../src/analysis/studies/scaling/standings.ts';
+import { decideTrend } from '../../../src/analysis/studies/scaling/trend.ts';
+import { withWeighedFit } from '../../../src/app/playground/scaling/store/fits.ts';
+import type { ScalingMeasure } from '../../../src/engine/contract/scaling.ts';
+
+const NOISE = [-1.5, -0.5, 0.5, 1.5];
+
+/** Four seeds at each of the sizes 2, 4, 8 and so on. The seeds swap their noise from size to size. */
+const curveOf = (means: readonly number[], noise = 0.1, label = ''): ScalingCurve =>
+  createCurve(
+    label,
+    means.flatMap((mean, i) =>
+      NOISE.map((_, seed) => [2 << i, mean + noise * NOISE[(seed + i + label.length) % 4]] as const),
+    ),
+  );
+
+const measure: ScalingMeasure = { id: '', label: '', help: '', unit: '', kind: 'cost', metric: 'world.sent' };
+
+describe('a law', () => {
+  const lawOf = (means: number[], laws: LawId[]) => {
+    const trend = decideTrend(withWeighedFit(curveOf(means), { kind: 'cost', laws }), true);
+    return trend.kind === 'law' ? trend.law.law : trend.kind;
+  };
+
+  it('needs five sizes', () => {
+    expect(lawOf([20, 40, 80, 160], ['linear'])).toBe('moves');
+    expect(lawOf([20, 40, 80, 160, 320], ['linear'])).toBe('linear');
+  });
+
+  it('is not named if a rival fits about as well, unless theory leaves no other', () => {
+    const means = [20, 23, 31, 46, 70, 110];
+    expect(lawOf(means, ['linear', 'quadratic'])).toBe('moves');
+    expect(lawOf(means, ['linear'])).toBe('linear');
+  });
+});
+
+describe('the trend', () => {
+  it.each([
+    [{ kind: 'levelsOff', from: 16 }, [64, 66, 69, 71, 71.2, 71.1], 0.5],
+    [{ kind: 'moves' }, [64, 69, 72, 76, 78, 79.4, 80], 1],
+    [{ kind: 'moves' }, [95, 93, 90, 88, 86, 84], 0.3],
+    [{ kind: 'knee', n: 8, level: 10 }, [10, 10, 10, 20, 40, 80], 0.1],
+    [{ kind: 'knee', n: 8, end: { from: 16 } }, [25, 25, 25, 5, 5, 5], 0.1],
+    [{ kind: 'rebounds', n: 16 }, [120, 74, 48, 34, 60], 12],
+    [{ kind: 'turns', n: 16 }, [120, 74, 48, 34, 80], 1],
+  ])('is %j for %j', (trend, means, noise) => {
+    expect(decideTrend(curveOf(means, noise), true)).toMatchObject(trend);
+  });
+
+  it('steepens only at a declared threshold, beyond which the slope is larger', () => {
+    const kindOf = (means: number[], threshold?: number) =>
+      decideTrend({ ...curveOf(means), threshold }, true).kind;
+    expect(kindOf([10, 11, 12, 20, 36], 8)).toBe('steepens');
+    expect(kindOf([10, 11, 12, 20, 36])).toBe('moves');
+    expect(kindOf([2, 4, 8, 16, 32], 8)).toBe('moves');
+  });
+});
+
+describe('the standings', () => {
+  const median = curveOf([84, 84, 84, 84, 36], 3, 'Median');
+  const mean = curveOf([84, 50, 38, 55, 38], 3, 'Mean');
+
+  it('are taken at the run’s own value if the designs differ there, and otherwise where they differ most', () => {
+    expect(compareDesigns([median, mean], 'more', 16)).toMatchObject({ n: 16, place: 'current' });
+    expect(compareDesigns([median, mean], 'more', 2)).toMatchObject({
+      n: 8,
+      place: 'widest',
+      ranks: [[{ label: 'Median' }], [{ label: 'Mean' }]],
+      tiesFrom: 32,
+    });
+  });
+
+  it('name no winner within the noise', () => {
+    const other = curveOf([81, 82, 81, 82, 38], 3, 'Mean');
+    expect(compareDesigns([median, other], 'more')).toMatchObject({
+      place: 'nowhere',
+      ranks: [{ length: 2 }],
+    });
+    expect([behaveAlike(median, other), behaveAlike(median, mean)]).toEqual([true, false]);
+  });
+});
+
+it('leaves out points at which a seed has no result or much work fails', () => {
+  const failing = { ...measure, failures: { label: 'runs', metric: 'environment.failed' } } as const;
+  const samples = [
+    { at: 2, outcomes: [1, 2], failed: 4 },
+    { at: 4, outcomes: [1, 2], failed: 6 },
+    { at: 8, outcomes: [1, null], failed: 0 },
+  ].map(({ at, outcomes, failed }) =>
+    deriveSample(failing, { design: '', at, outcomes, means: { 'environment.failed': failed } }, at),
+  );
+  expect(soundSamples(failing, samples).map(({ at }) => at)).toEqual([2]);
+  expect(findShortfalls(failing, samples)).toEqual({
+    failing: [{ n: 4, percent: 6 }],
+    missing: [{ n: 8, count: 1, seeds: 2 }],
+  });
+});
+
+it('names no mechanism if a design without it behaves alike', () => {
+  const mechanism = {
+    label: '',
+    unit: '',
+    metric: measure.metric,
+    text: 'Links are repaired',
+    explains: 'flat',
+    shows: 'flat',
+  } as const;
+  const samples = [2, 4].map((at) =>
+    deriveSample(measure, { design: '', at, outcomes: [1, 1], means: {} }, at),
+  );
+  const plain = { measure, shape: { trend: 'flat' }, samples } as const;
+  const healing = { ...plain, measure: { ...measure, mechanisms: [mechanism] } };
+  expect(findMechanism(healing, 'agents', [healing])).toMatchObject({ mechanism, course: 'stays' });
+  expect(findMechanism(healing, 'agents', [plain])).toBeUndefined();
+});

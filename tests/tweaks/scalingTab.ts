@@ -1,0 +1,103 @@
+/** Computes the Scaling tab of a document as the page does, without a browser. */
+import { plan } from '../../src/analysis/studies/plan.ts';
+import { pointOf } from '../../src/analysis/studies/point.ts';
+import { runOf } from '../../src/analysis/studies/progress.ts';
+import type { Study } from '../../src/analysis/studies/study.ts';
+import { type Sample, toSample } from '../../src/analysis/studies/sweep/sweep.ts';
+import { describeCurve } from '../../src/app/playground/scaling/store/headline.ts';
+import {
+  describeCompared,
+  describeMissing,
+  explainCurve,
+  type SimulatedCurve,
+  simulatedCurves,
+  subjectOf,
+  withLaw,
+} from '../../src/app/playground/scaling/store/reading.ts';
+import {
+  type ScalingSetup,
+  scalingStudies,
+  setUpScaling,
+} from '../../src/app/playground/scaling/store/setup.ts';
+import type { PlaygroundDocument } from '../../src/content/documents/document.ts';
+import { rowOf } from '../../src/node/tools/rowOf.ts';
+import { scenarioService } from '../../src/worker/studies/scenarioService.ts';
+import { catalog, timesOf } from '../helpers/demos.ts';
+
+/** Fresh seeds start this far after the scenario's. */
+const FRESH_SEEDS = 1000;
+/** Recorded wherever a scenario has it, so that the checks do not rely on a measure to declare its failures. */
+export const FAILED_RUNS = 'environment.failed';
+
+export interface ScalingTab {
+  document: PlaygroundDocument;
+  setup: ScalingSetup;
+  curves: SimulatedCurve[];
+}
+
+function runStudy(study: Study, firstSeed: number): Sample[] {
+  const { cells, shares } = plan(study);
+  return cells.map((_, cell) => {
+    const rows = [rowOf(study, runOf(cells, cell, 0, firstSeed))];
+    const isSkipped = study.skipsUnfinished && Number.isNaN(rows[0].measures[study.measure[0]]);
+    while (!isSkipped && rows.length < study.seeds)
+      rows.push(rowOf(study, runOf(cells, cell, rows.length, firstSeed)));
+    return toSample(pointOf(study, rows, shares));
+  });
+}
+
+function simulate(setup: ScalingSetup, values: readonly number[], firstSeed: number): SimulatedCurve[] {
+  const results = scalingStudies(setup, values).map((study, i) => {
+    const canFail = setup.variants[i].plan.metrics.some(({ id }) => id === FAILED_RUNS);
+    const measure = canFail ? [...new Set([...study.measure, FAILED_RUNS])] : study.measure;
+    return { samples: runStudy({ ...study, measure }, firstSeed), progress: 1 };
+  });
+  return simulatedCurves(setup, results);
+}
+
+const setUp = (document: PlaygroundDocument): Promise<ScalingSetup> =>
+  setUpScaling(scenarioService, catalog, document, document.view.duration ?? timesOf(document).horizon);
+
+/** Undefined if the tab only says why it has no curve. */
+export async function openScalingTab(document: PlaygroundDocument): Promise<ScalingTab | undefined> {
+  const setup = await setUp(document);
+  const { problem, sizeless, axis, settings } = setup;
+  if (problem || (sizeless && axis.path === 'agents' && settings.against === undefined)) return undefined;
+  const curves = simulate(setup, axis.values, document.scenario.seed);
+  return { document, setup, curves: curves.map((curve) => withLaw(setup, curve)) };
+}
+
+/** One design on fresh seeds at the axis value `at`, or at the largest that is allowed. */
+export async function simulateFresh(
+  { document, setup }: ScalingTab,
+  { variant }: SimulatedCurve,
+  at: number,
+  seeds: number,
+): Promise<SimulatedCurve> {
+  const { settings, measure, axis, target } = setup;
+  const scaling = {
+    ...settings,
+    measure: measure.id,
+    against: axis.path,
+    from: axis.values[0],
+    to: at,
+    target,
+    seeds,
+  };
+  const wider = await setUp({ ...document, view: { ...document.view, scaling } });
+  const alone = { ...wider, variants: wider.variants.filter(({ index }) => index === variant.index) };
+  return simulate(alone, wider.axis.values.slice(-1), document.scenario.seed + FRESH_SEEDS)[0];
+}
+
+/** What the tab says while it explains one of its curves. */
+export function readSentences({ setup, curves }: ScalingTab, curve: SimulatedCurve): string {
+  const style = { named: curves.length > 1, kind: setup.measure.kind };
+  return [
+    describeMissing(setup, curve, style.named),
+    curve.points.length > 1 && describeCurve(curve, subjectOf(setup), style),
+    explainCurve(setup, curve, curves).cause,
+    describeCompared(setup, curve, curves, Number(setup.parameter.value)),
+  ]
+    .filter(Boolean)
+    .join(' ');
+}
