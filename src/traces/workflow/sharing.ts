@@ -104,10 +104,11 @@ const sharedPart = ({ per }: LinearFit, { terms }: Sample): number =>
  * detection only, because they make the law itself unstable.
  */
 function measureSlowdown(calls: readonly Call[], loadOf: (call: Call) => Load): number {
-  const samples = thin(calls, MAX_FITTED_CALLS).map((call) => ({
-    ...toSample(loadOf(call)),
-    file: call.file,
-  }));
+  const samples = thin(calls, MAX_FITTED_CALLS).map((call) => {
+    const { value, terms } = toSample(loadOf(call));
+    // Each node has a constant of its own, so that a fan-out that is simply slower is not taken for sharing.
+    return { value, terms: new Map(terms).set(`node ${call.span.graphTask?.node}`, 1), file: call.file };
+  });
   const accompanied = samples.filter(hasCompanions);
   if (accompanied.length < MIN_ACCOMPANIED) return 0;
   const files = [...group(samples, ({ file }) => file).values()];

@@ -39,6 +39,11 @@ it('takes neither independent calls nor one slow recording for sharing', () => {
   expect(findSharedServers(record(slowSpell).traces)).toEqual([]);
 });
 
+it('does not take a node that is slower at every width for sharing', () => {
+  const byNode: Timing = (input) => (input === 50 ? 1 : 2);
+  expect(findSharedServers(record(byNode).traces)).toEqual([]);
+});
+
 it('only reports the slowdown of one model among several', () => {
   const { server, warnings } = learnWorkflow(record(shared, 'gpt-4o'));
   expect(server).toBeUndefined();
