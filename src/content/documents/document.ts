@@ -89,6 +89,10 @@ export interface MeasuredData extends MeasurementTable, Reading {
   alone?: boolean;
 }
 
+/** Whether measurements are records of the very system that is simulated, and so say nothing about another. */
+export const recordsScenario = (measured?: MeasuredData): boolean =>
+  measured?.forecast !== undefined || measured?.measures !== undefined;
+
 /** Axis limits chosen by the user. A `y` of "all" also covers early values that dwarf the rest. */
 export interface ChartRange {
   x?: readonly [number, number];

@@ -1,11 +1,17 @@
 import { defineExamples } from './define.ts';
-import type { Example } from './example.ts';
+import type { Example, ReadSetting } from './example.ts';
 import { commitScript, overwriteScript } from './figure8.ts';
 
 const network = { id: 'uniform', meanSeconds: 0.015 };
 const environment = { id: 'records', rate: 10 };
 
 const crashAfterPrepare = { id: 'crash', who: 'named', law: 'once', lastsSeconds: 9 };
+
+/** The shortest and the longest election timeout. A maximum below the minimum has no effect. */
+function timeoutsOf(setting: ReadSetting): [number, number] {
+  const shortest = Number(setting('protocol.timeoutMin'));
+  return [shortest, Math.max(shortest, Number(setting('protocol.timeoutMax')))];
+}
 
 export const consensusExamples: Example[] = defineExamples([
   {
@@ -20,6 +26,13 @@ export const consensusExamples: Example[] = defineExamples([
     menu: 'protocol',
     opensRules: true,
     showsState: true,
+    sliderRanges: {
+      agents: [3, 25],
+      'protocol.electionTimeoutMax': [0.15, 1],
+      'protocol.heartbeatSeconds': [0.01, 0.5],
+      'network.meanSeconds': [0.001, 0.2],
+      'network.loss': [0, 0.6],
+    },
     keywords: 'consensus, log replication, state machine replication, quorum, split vote',
     scenario: { agents: 5, network, protocol: { id: 'raft' }, environment },
     view: {
@@ -46,6 +59,7 @@ export const consensusExamples: Example[] = defineExamples([
       'An entry from an old term can be overwritten even on a majority, until an entry of the leader’s own term commits it.',
     suggestion: 'turn on No-op on election.',
     action: { set: { 'protocol.noOp': true }, from: 0.5 },
+    sliderRanges: { 'network.meanSeconds': [0.001, 0.02], 'network.loss': [0, 0.3] },
     keywords: 'commit rule, leader completeness, election restriction, overwritten log entry, no-op, safety',
     scenario: {
       agents: 5,
@@ -83,6 +97,22 @@ export const consensusExamples: Example[] = defineExamples([
     action: { set: { 'protocol.timeoutMax': 1 } },
     figures: ['protocol.timeout', 'protocol.roundTrip'],
     menu: 'protocol',
+    sliderRanges: {
+      agents: [3, 15],
+      'protocol.timeoutMin': [0.05, 2],
+      'protocol.timeoutMax': [0.15, 2],
+      'network.meanSeconds': [0.01, 0.5],
+    },
+    nameRun(setting, others) {
+      const [shortest, longest] = timeoutsOf(setting);
+      if (longest < 2 * Number(setting('network.meanSeconds')))
+        return others.some((other) => timeoutsOf(other)[1] < longest)
+          ? 'Longer, but under a round trip'
+          : 'Timeout under a round trip';
+      if (longest > shortest && others.every((other) => timeoutsOf(other)[1] < longest))
+        return 'Longer, random timeout';
+      return `Timeout of ${[...new Set([shortest, longest])].join(' to ')} s`;
+    },
     keywords: 'livelock, dueling proposers, FLP, liveness, randomized backoff, ballot, pre-emption',
     scenario: {
       agents: 3,
@@ -114,19 +144,25 @@ export const consensusExamples: Example[] = defineExamples([
     title: 'PBFT with a Byzantine replica',
     question: 'Can servers agree when one of them lies?',
     description:
-      'Replicas vote on each command in three phases. A Byzantine replica sends conflicting messages.',
+      'Replicas vote on each command in three phases. Any Byzantine replica sends conflicting messages.',
     summary: 'Four replicas agree in three phases although the primary sends conflicting messages.',
     suggestion: 'crash two honest replicas, so that no quorum is left.',
     action: { crash: [1, 2] },
     menu: 'protocol',
     showsState: true,
+    sliderRanges: {
+      agents: [4, 22],
+      'faults.0.liars': [0, 3],
+      'network.meanSeconds': [0.002, 0.1],
+      'network.loss': [0, 0.5],
+    },
     keywords: 'Byzantine fault tolerance, BFT, consensus, equivocation, 3f+1',
     scenario: {
       agents: 4,
       network,
       protocol: { id: 'pbft' },
       environment: { ...environment, rate: 25 },
-      faults: [{ id: 'byzantine', liars: 1, behaviour: 'equivocating', who: 'named', named: '0' }],
+      faults: [{ id: 'byzantine', liars: 1, behaviour: 'equivocating', who: 'first' }],
     },
     view: {
       charts: ['protocol.committed'],
@@ -148,6 +184,12 @@ export const consensusExamples: Example[] = defineExamples([
     suggestion: 'restart the crashed agent after 1 s.',
     action: { set: { 'faults.0.lastsSeconds': 1 } },
     menu: 'protocol',
+    sliderRanges: {
+      agents: [3, 25],
+      'faults.0.atSeconds': [0, 3],
+      'faults.0.lastsSeconds': [0.5, 14],
+      'protocol.timeoutSeconds': [0.5, 10],
+    },
     keywords: '2PC, atomic commit, blocking, in doubt, coordinator failure, distributed transaction, locks',
     scenario: {
       agents: 5,
@@ -176,6 +218,12 @@ export const consensusExamples: Example[] = defineExamples([
     suggestion: 'crash three of the five servers.',
     action: { crash: [0, 1, 2] },
     menu: 'protocol',
+    sliderRanges: {
+      agents: [4, 25],
+      'faults.0.lastsSeconds': [0.5, 6],
+      'network.meanSeconds': [0.002, 0.2],
+      'network.loss': [0, 0.5],
+    },
     keywords: 'network partition, CAP theorem, 2PC, availability, consensus, split brain',
     scenario: {
       agents: 5,

@@ -16,6 +16,9 @@ export interface TryAction {
   pauseAt?: string;
 }
 
+/** A run's present value of a parameter, by its path. Undefined if the run has no such parameter. */
+export type ReadSetting = (path: string) => Value | undefined;
+
 /** A ready-made Playground scenario. `gallery/topics.ts` gives it a topic, a question and a lesson. */
 export interface Example {
   /** Appears in links and on the command line; must differ from every question id. */
@@ -35,6 +38,11 @@ export interface Example {
   figures?: readonly string[];
   /** How each compared run works, in a few words, by its label. It is shown under the name. */
   runNotes?: Readonly<Record<string, string>>;
+  /**
+   * Names a compared run from its settings, where a name says something about their values. Without a name from
+   * here, a run keeps its own until a setting changes that sets it apart and is not a main slider.
+   */
+  nameRun?(setting: ReadSetting, others: readonly ReadSetting[]): string | undefined;
   /** The one module menu that is shown with the sliders. */
   menu?: SingleFamily;
   /** Paths of parameters that join the sliders while their condition holds, such as those of a custom preset. */

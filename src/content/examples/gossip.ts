@@ -19,6 +19,7 @@ export const gossipExamples: Example[] = defineExamples([
     action: { set: { 'protocol.fanout': 3 } },
     menu: 'topology',
     showsState: true,
+    sliderRanges: { agents: [10, 2000], 'protocol.fanout': [1, 8], 'network.meanSeconds': [0.05, 5] },
     keywords: 'push gossip, epidemic protocol, hubs, Barabási–Albert, rumour spreading, flooding, broadcast',
     scenario: {
       agents: 200,
@@ -46,6 +47,8 @@ export const gossipExamples: Example[] = defineExamples([
     suggestion: 'raise Rewiring probability to 80%.',
     action: { set: { 'topology.rewired': 0.8 } },
     menu: 'topology',
+    sliderRanges: { agents: [20, 500], 'topology.rewired': [0.01, 1], 'protocol.fanout': [1, 4] },
+    nameRun: (setting) => (setting('topology.rewired') === 0 ? 'Nothing rewired' : undefined),
     keywords: 'Watts–Strogatz, ring lattice, topology, diameter',
     scenario: {
       agents: 100,
@@ -76,6 +79,14 @@ export const gossipExamples: Example[] = defineExamples([
     action: { set: { 'protocol.fanout': 3 } },
     figures: ['environment.doubling', 'environment.allKnow'],
     menu: 'protocol',
+    sliderRanges: {
+      agents: [2000, 100_000],
+      'protocol.fanout': [1, 6],
+      'network.meanSeconds': [0.05, 3],
+      'network.loss': [0, 0.8],
+    },
+    nameRun: (setting) =>
+      `${setting('agents')?.toLocaleString('en-US')} agent${setting('agents') === 1 ? '' : 's'}`,
     keywords: 'scalability, large scale, logarithmic scaling',
     scenario: {
       agents: 10_000,
@@ -105,6 +116,19 @@ export const gossipExamples: Example[] = defineExamples([
     suggestion: 'cut the infectious period to 1.2 s, so that R₀ is below 1.',
     action: { set: { 'protocol.recoverySeconds': 1.2 } },
     figures: ['protocol.peak'],
+    sliderRanges: {
+      agents: [50, 5000],
+      'protocol.contactRate': [0.1, 3],
+      'protocol.recoverySeconds': [0.5, 20],
+      'environment.witnesses': [0.01, 0.3],
+    },
+    nameRun(setting, others) {
+      const rate = Number(setting('protocol.contactRate'));
+      const contacts = Number((rate * Number(setting('protocol.recoverySeconds'))).toPrecision(3));
+      const isHalf = rate > 0 && others.some((other) => other('protocol.contactRate') === 2 * rate);
+      const name = isHalf ? 'Half the contacts' : `${contacts} contact${contacts === 1 ? '' : 's'} per case`;
+      return `${name} (R₀ = ${contacts})`;
+    },
     keywords:
       'susceptible, infected, recovered, herd immunity, flatten the curve, R0, reproduction number, contagion, disease',
     scenario: {
@@ -136,6 +160,12 @@ export const gossipExamples: Example[] = defineExamples([
     suggestion: 'crash two agents in the middle, and watch the tree mend.',
     action: { crash: [10, 17] },
     menu: 'protocol',
+    sliderRanges: {
+      agents: [21, 140],
+      'protocol.graftDelays': [1, 50],
+      'environment.meanSeconds': [0.2, 5],
+      'network.loss': [0, 0.6],
+    },
     keywords:
       'epidemic broadcast tree, spanning tree, eager push, lazy push, graft, prune, gossipsub, flooding',
     scenario: {
@@ -173,6 +203,12 @@ export const gossipExamples: Example[] = defineExamples([
     action: { set: { 'network.loss': 0.3 }, from: 20 },
     menu: 'topology',
     showsState: true,
+    sliderRanges: {
+      agents: [8, 500],
+      'topology.degree': [2, 20],
+      'network.meanSeconds': [0.05, 5],
+      'network.loss': [0, 0.6],
+    },
     keywords: 'average consensus, gossip aggregation, mass conservation',
     scenario: {
       agents: 24,
@@ -199,6 +235,12 @@ export const gossipExamples: Example[] = defineExamples([
     suggestion: 'lose 30% of the packets to cause false suspicions.',
     action: { set: { 'network.loss': 0.3 } },
     menu: 'protocol',
+    sliderRanges: {
+      agents: [4, 100],
+      'protocol.periodSeconds': [1, 15],
+      'protocol.indirect': [0, 8],
+      'network.loss': [0, 0.6],
+    },
     keywords: 'membership, failure detector, ping',
     scenario: {
       agents: 12,

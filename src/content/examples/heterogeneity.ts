@@ -59,6 +59,7 @@ export const heterogeneityExamples: Example[] = defineExamples([
       'Selfish workers learn to shirk when the reward is split equally, and to work when paid for their own contribution.',
     suggestion: 'set Reward scheme to “Difference reward”.',
     action: { set: { 'architecture.incentive': 'difference' }, from: 200 },
+    sliderRanges: { agents: [2, 40], 'architecture.effortCost': [0, 1] },
     keywords: 'objective heterogeneity, incentives, mechanism design, social loafing, alignment',
     scenario: {
       agents: 7,
@@ -92,6 +93,7 @@ export const heterogeneityExamples: Example[] = defineExamples([
       'Dishonest agents give wrong results, so their trust scores fall and they are quarantined until their next chance.',
     suggestion: 'raise Dishonest agents to 40%.',
     action: { set: { 'population.dishonest': 0.4 }, pauseAt: 'quarantine' },
+    sliderRanges: { agents: [5, 40], 'population.dishonest': [0.1, 0.8], 'population.skill': [0.4, 1] },
     keywords: 'trust score, trust heterogeneity, malicious agents, reputation-weighted voting, quarantine',
     scenario: {
       agents: 10,

@@ -27,6 +27,11 @@ const clientData = {
 };
 const poisonedFedAvg = { id: 'fedavg', rate: 0.02, attack: 10, liars: 3 };
 
+/** Up to this Dirichlet α, about three of the ten classes make up most of a client's data. */
+const FEW_CLASSES_ALPHA = 0.3;
+/** From this α on, a class's share of a client's data is typically within a third of the even share. */
+const EVEN_ALPHA = 10;
+
 export const learningExamples: Example[] = defineExamples([
   {
     id: 'shared-learning',
@@ -38,6 +43,7 @@ export const learningExamples: Example[] = defineExamples([
       'Agents search for the best of five options in a multi-armed bandit and share estimates with their neighbours.',
     suggestion: 'raise Packet loss to 90%.',
     action: { set: { 'network.loss': 0.9 }, from: 8 },
+    sliderRanges: { agents: [6, 300], 'network.meanSeconds': [0.1, 10] },
     keywords: 'cooperative bandit, UCB, distributed learning, multi-agent learning, regret',
     scenario: {
       agents: 36,
@@ -70,6 +76,7 @@ export const learningExamples: Example[] = defineExamples([
     suggestion: 'lower Learning rate to 0.1.',
     action: { set: { 'learner.alpha': 0.1 }, from: 200 },
     menu: 'learner',
+    sliderRanges: { 'learner.alpha': [0.05, 1], 'learner.gamma': [0.5, 1], 'environment.slip': [0, 0.6] },
     keywords: 'reinforcement learning, RL, single-agent learning, grid world, Q-values, learning curve',
     scenario: { agents: 1, protocol: { id: 'broadcast' }, environment: stepCostMaze, learner: qLearning },
     view: {
@@ -92,6 +99,7 @@ export const learningExamples: Example[] = defineExamples([
     suggestion: 'raise Sharing interval to 1,000 steps.',
     action: { set: { 'learner.shareEvery': 1000 }, from: 30 },
     menu: 'learner',
+    sliderRanges: { agents: [3, 64], 'learner.shareEvery': [5, 1000] },
     keywords: 'multi-agent reinforcement learning, distributed reinforcement learning, policy sharing',
     scenario: {
       agents: 16,
@@ -122,6 +130,7 @@ export const learningExamples: Example[] = defineExamples([
     suggestion: 'lower Exploration rate to 0.5.',
     action: { set: { 'learner.epsilon': 0.5 } },
     menu: 'learner',
+    sliderRanges: { agents: [2, 64], 'learner.alpha': [0.01, 1] },
     keywords:
       'MARL, multi-agent reinforcement learning, independent Q-learning, value decomposition, credit assignment, CTDE',
     scenario: {
@@ -158,6 +167,12 @@ export const learningExamples: Example[] = defineExamples([
     suggestion: 'raise Client participation to 100%.',
     action: { set: { 'learner.participation': 1 } },
     menu: 'learner',
+    sliderRanges: { agents: [3, 50], 'learner.localSteps': [1, 30], 'learner.participation': [0.08, 1] },
+    nameRun(setting) {
+      const alpha = Number(setting('environment.alpha'));
+      if (setting('environment.split') !== 'labels' || alpha <= FEW_CLASSES_ALPHA) return undefined;
+      return `${alpha < EVEN_ALPHA ? 'Uneven' : 'Nearly even'} classes (α = ${alpha})`;
+    },
     keywords:
       'FedAvg, federated averaging, distributed learning, label skew, client drift, data heterogeneity',
     scenario: {
@@ -200,6 +215,7 @@ export const learningExamples: Example[] = defineExamples([
     summary: 'A few Byzantine clients ruin a model that is averaged, while the median ignores them.',
     suggestion: 'set Aggregation rule to “Mean”.',
     action: { set: { 'learner.merging': 'mean' } },
+    sliderRanges: { agents: [8, 40], 'faults.0.liars': [1, 8], 'learner.attack': [-20, 20] },
     keywords: 'Byzantine-robust federated learning, Krum, trimmed mean, adversarial',
     scenario: {
       agents: 13,

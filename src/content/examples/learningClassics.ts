@@ -25,6 +25,12 @@ export const classicLearningExamples: Example[] = defineExamples([
     suggestion: 'lower Exploration rate to 0.',
     action: { set: { 'learner.epsilon': 0 }, from: 400 },
     menu: 'learner',
+    sliderRanges: {
+      agents: [1, 64],
+      'learner.epsilon': [0, 0.5],
+      'learner.alpha': [0.05, 1],
+      'learner.gamma': [0.8, 1],
+    },
     keywords:
       'cliff, on-policy, off-policy, temporal difference, TD control, grid world, reinforcement learning',
     scenario: {
@@ -71,6 +77,8 @@ export const classicLearningExamples: Example[] = defineExamples([
       Thompson: 'Explores only arms that may be best',
     },
     menu: 'learner',
+    sliderRanges: { agents: [5, 200], 'learner.epsilon': [0.01, 1] },
+    nameRun: (setting) => (setting('learner.epsilon') === 0 ? 'Greedy' : undefined),
     keywords:
       'multi-armed bandit, epsilon-greedy, UCB1, Thompson sampling, exploration, exploitation, regret',
     scenario: {
@@ -106,6 +114,11 @@ export const classicLearningExamples: Example[] = defineExamples([
     suggestion: 'shorten matches to 2 rounds.',
     action: { set: { 'environment.matchRounds': 2 } },
     menu: 'learner',
+    sliderRanges: { agents: [30, 1000], 'environment.matchRounds': [1, 50], 'learner.titForTat': [0, 10] },
+    nameRun(setting) {
+      const rounds = Number(setting('environment.matchRounds'));
+      return `${rounds === 1 ? 'One round' : `${rounds === 10 ? 'Ten' : rounds} rounds`} with each partner`;
+    },
     keywords:
       'IPD, game theory, repeated game, reciprocity, tit for tat, Axelrod, evolution of cooperation, payoff matrix',
     scenario: {
@@ -144,6 +157,7 @@ export const classicLearningExamples: Example[] = defineExamples([
     suggestion: 'raise Packet loss to 90%.',
     action: { set: { 'network.loss': 0.9 } },
     menu: 'learner',
+    sliderRanges: { agents: [2, 12], 'environment.size': [5, 12], 'environment.depth': [1, 3] },
     keywords: 'pursuit, hunters, partial observability, shared observations, cooperative MARL, communication',
     scenario: {
       agents: 5,
@@ -183,6 +197,7 @@ export const classicLearningExamples: Example[] = defineExamples([
     summary: 'One slow worker holds up a synchronous round. Asynchronous updates go on, but are stale.',
     suggestion: 'lower Slowdown factor to 1.',
     action: { set: { 'faults.0.times': 1 } },
+    sliderRanges: { agents: [3, 64], 'faults.0.times': [1, 20], 'faults.0.betweenSeconds': [2, 60] },
     keywords: 'parameter server, synchronous SGD, asynchronous SGD, BSP, barrier, staleness, slow workers',
     scenario: {
       agents: 8,

@@ -15,6 +15,14 @@ export const replicationExamples: Example[] = defineExamples([
       'A read finds the latest write only if their quorums share a replica, which is certain when W + R exceeds the replicas.',
     suggestion: 'raise Agents to 9, so that 3 + 3 is too few as well.',
     action: { set: { agents: 9 } },
+    sliderRanges: {
+      agents: [5, 15],
+      'protocol.write': [1, 5],
+      'protocol.read': [1, 5],
+      'network.loss': [0, 0.5],
+    },
+    nameRun: (setting) =>
+      `Write to ${Number(setting('protocol.write'))}, read from ${Number(setting('protocol.read'))}`,
     keywords:
       'Dynamo, Cassandra, tunable consistency, stale reads, R + W > N, quorum intersection, replication',
     scenario: {
@@ -46,6 +54,11 @@ export const replicationExamples: Example[] = defineExamples([
     suggestion: 'shorten the partition to 1 s.',
     action: { set: { 'faults.0.lastsSeconds': 1 } },
     figures: ['protocol.operations'],
+    sliderRanges: {
+      agents: [3, 16],
+      'faults.0.lastsSeconds': [0.5, 20],
+      'protocol.periodSeconds': [0.05, 3],
+    },
     keywords:
       'conflict-free replicated data types, G-Counter, eventual consistency, lost update, LWW, version vector, merge',
     scenario: {

@@ -19,6 +19,8 @@ const voters = {
   sameError: 0.1,
 };
 
+const percent = (share: unknown): string => `${Number((100 * Number(share)).toPrecision(3))}%`;
+
 export const robustnessExamples: Example[] = defineExamples([
   {
     id: 'majority-vote',
@@ -30,6 +32,13 @@ export const robustnessExamples: Example[] = defineExamples([
       'A vote is far more accurate than any one agent if their mistakes differ, and no better if they all err together.',
     suggestion: 'lower Agents to 3.',
     action: { set: { agents: 3 } },
+    sliderRanges: { agents: [1, 31], 'environment.difficulty': [0.3, 0.9] },
+    nameRun(setting) {
+      const correlation = percent(setting('architecture.correlation'));
+      return correlation === '0%'
+        ? 'Independent errors (correlation 0%)'
+        : `Correlated errors (${correlation})`;
+    },
     keywords:
       'N-modular redundancy, ensemble, self-consistency, Condorcet jury theorem, correlated errors, robustness',
     scenario: {
@@ -63,6 +72,12 @@ export const robustnessExamples: Example[] = defineExamples([
       'A Reed–Solomon code adds parity fragments, so that an update crosses a lossy tree without retransmission.',
     suggestion: 'lower Parity fragments to 1.',
     action: { set: { 'remedies.0.spares': 1 } },
+    sliderRanges: {
+      agents: [7, 255],
+      'network.loss': [0, 0.7],
+      'remedies.0.parts': [1, 16],
+      'remedies.0.spares': [1, 16],
+    },
     keywords: 'forward error correction, FEC, erasure coding, robustness',
     scenario: {
       agents: 31,
@@ -92,6 +107,7 @@ export const robustnessExamples: Example[] = defineExamples([
     suggestion: 'remove the mitigation.',
     action: { replace: { remedies: [] }, from: 4 },
     menu: 'topology',
+    sliderRanges: { agents: [20, 500], 'topology.links': [1, 5], 'remedies.0.noticeSeconds': [0, 12] },
     keywords: 'adaptation, self-healing, targeted attack, single point of failure, resilience, robustness',
     scenario: {
       agents: 100,
@@ -131,6 +147,16 @@ export const robustnessExamples: Example[] = defineExamples([
     summary: 'A two-second traffic spike ends, but retries keep the services overloaded.',
     suggestion: 'set Retries to 0.',
     action: { set: { 'architecture.retries': 0 }, from: 8 },
+    sliderRanges: {
+      'environment.rate': [4, 40],
+      'environment.spikeFactor': [1, 20],
+      'architecture.retries': [0, 8],
+      'architecture.retryBudget': [0, 2],
+    },
+    nameRun(setting) {
+      const budget = percent(setting('architecture.retryBudget'));
+      return budget === '0%' ? 'No retry budget' : `Retry budget of ${budget}`;
+    },
     keywords: 'metastable failure, cascading failure, retry budget, backoff, overload',
     scenario: {
       agents: 12,

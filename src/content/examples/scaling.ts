@@ -14,6 +14,16 @@ export const scalingExamples: Example[] = defineExamples([
       'More servers add throughput until they queue for a shared lock, and lose it if the lock holder must update every other server.',
     suggestion: 'set Coherency cost to 0%.',
     action: { set: { 'architecture.coherency': 0 } },
+    sliderRanges: {
+      agents: [1, 64],
+      'architecture.lockShare': [0, 0.5],
+      'architecture.coherency': [0, 0.02],
+    },
+    nameRun(setting) {
+      const hasLock = setting('architecture.lockShare') !== 0;
+      if (setting('architecture.coherency') === 0) return hasLock ? 'Shared lock' : 'Nothing shared';
+      return hasLock ? 'Lock and updates' : 'Updates only';
+    },
     keywords: 'Amdahl, Universal Scalability Law, USL, contention, coherency, plateau, peak, speed-up',
     scenario: {
       agents: 16,

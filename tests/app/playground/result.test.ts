@@ -50,10 +50,11 @@ const expectedNumbers: Record<string, (read: ReadRuns, time: number) => number[]
     ...extent(read('environment.allRight').toSpliced(1, 1)),
     read('environment.allRight')[1],
   ],
-  'sequential-task': (read) => [inverse(read('environment.allRight'))],
+  'sequential-task': (read) => [...read('environment.allRight'), ratio(read('environment.tokens'))],
   'workflow-patterns': (read) =>
     ['seconds', 'expected', 'time-slowest'].flatMap((id) => read(`environment.${id}`)),
-  'rate-limit': (read) => read('environment.seconds').toSpliced(1, 0, read('environment.expected')[0]),
+  'rate-limit': (read) =>
+    read('environment.seconds').slice(0, 2).toSpliced(1, 0, read('environment.expected')[0]),
   'votes-level-off': successAndCost,
   'finding-and-choosing': (read) => read('environment.success'),
   'cheap-or-strong': successAndCost,
@@ -96,7 +97,8 @@ const expectedNumbers: Record<string, (read: ReadRuns, time: number) => number[]
   'erasure-coding': (read, time) => [time, ...read('environment.spread')],
   'self-healing': (read) => read('faults.0.connected'),
   'retry-storm': (read) => read('environment.missed'),
-  healthcare: (read) => [100 * ratio(read('environment.wait-2')), ratio(read('environment.wait-4'))],
+  // With one seed, a level's waits are within the noise, so the sentence gives no ratios.
+  healthcare: (read) => read('environment.wait-2'),
   finance: (read) => [inverse(read('environment.losses'))],
   herding: (read) => read('environment.right'),
   manufacturing: (read) => [ratio(read('environment.makespan'))],
@@ -104,8 +106,8 @@ const expectedNumbers: Record<string, (read: ReadRuns, time: number) => number[]
 };
 
 const numbersIn = (sentence: string): number[] =>
-  (sentence.match(/\d+(?:[.,]\d+)*|\bno\b/g) ?? []).map((text) =>
-    text === 'no' ? 0 : Number(text.replaceAll(',', '')),
+  (sentence.match(/\d+(?:[.,]\d+)*|\bno(?:ne)?\b/g) ?? []).map((text) =>
+    text.startsWith('no') ? 0 : Number(text.replaceAll(',', '')),
   );
 
 describe.each(examples)('example $id', (example) => {
@@ -152,7 +154,7 @@ describe('the result sentence', () => {
   it('compares the retries of a storm until the budget has ended the overload', () => {
     const { document } = findExample('retry-storm');
     const { start = 0, pace = 0 } = document.view;
-    expect(stateAt(document, 20)).toMatch(/^Both are overloaded.* [\d.]+ times as often\.$/);
+    expect(stateAt(document, 20)).toMatch(/^Most requests fail.* [\d.]+ times as frequent\.$/);
     expect(stateAt(document, start + 15 * pace)).toMatch(/^100% of requests .* and 0% with one\.$/);
   });
 
@@ -166,7 +168,7 @@ describe('the result sentence', () => {
   it('drops the example’s wording once the runs no longer differ as it says', () => {
     const { document, action = {} } = findExample('incentives');
     const edited = reviseDocument(catalog, document, applySettings(document.scenario, action));
-    expect(stateAt(edited, 300)).toBe('Effort: no run is clearly best now.');
+    expect(stateAt(edited, 300)).toMatch(/^Effort: \d+% in both runs\.$/);
     expect(headingOf(catalog, document).description).toContain('One team splits its reward');
     expect(headingOf(catalog, edited).description).not.toContain('One team splits its reward');
   });
@@ -175,7 +177,7 @@ describe('the result sentence', () => {
     const { document } = findExample('debate-or-vote');
     const edited = reviseDocument(catalog, document, { ...document.scenario, agents: 7 });
     expect(stateAt(edited, 300)).toMatch(
-      /^In order, the runs solve \d+% for [\d.]+\s¢ and \d+% for 4\s¢ a task\.$/,
+      /^In order, the runs solve \d+% for [\d.]+\s¢ and \d+% for 4\s¢ a task/,
     );
   });
 
@@ -206,9 +208,11 @@ describe('the result sentence', () => {
     );
   });
 
-  it('names the best of several runs only if it leads clearly', () => {
+  it('states both values of two runs without an example', () => {
     const { example: _example, ...document } = findExample('small-world-gossip').document;
-    expect(stateAt(document, 25)).toBe('Coverage: “Small world” now does best.');
-    expect(stateAt(document, 80)).toBe('Coverage: no run is clearly best now.');
+    expect(stateAt(document, 25)).toMatch(
+      /^Coverage: \d+% for “Small world”, and \d+% for “No shortcuts”\.$/,
+    );
+    expect(stateAt(document, 80)).toBe('Coverage: 100% in both runs.');
   });
 });

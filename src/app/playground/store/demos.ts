@@ -1,8 +1,9 @@
 /** Turns the choice of a module into the document that shows its demo. */
-import type {
-  PlaygroundDocument,
-  ScalingSettings,
-  ViewSettings,
+import {
+  type PlaygroundDocument,
+  recordsScenario,
+  type ScalingSettings,
+  type ViewSettings,
 } from '../../../content/documents/document.ts';
 import { type DemoFamily, type DemoView, demoFamilies, demoScenario } from '../../../engine/contract/demo.ts';
 import type { Scenario } from '../../../engine/contract/scenario.ts';
@@ -44,7 +45,8 @@ function presetsOf({
   opened,
   chosen,
 }: PlaygroundState): Pick<PlaygroundDocument, 'scenario' | 'commands'>[] {
-  if (chosen) return [opened];
+  // A model that was fitted to recorded runs got its settings from them.
+  if (chosen || recordsScenario(opened.view.measured)) return [opened];
   const example = exampleOf(opened);
   if (example) {
     const { document, action = {} } = example;
@@ -183,7 +185,8 @@ export async function prepareDemo(
   const scripted = isInPlace ? [] : (demo.commands ?? []);
   const commands = [...scripted, ...carried].sort((a, b) => a.time - b.time);
   const revised = reviseDocument(catalog, source, scenario, commands);
-  const { main = 'network', measured } = current.view;
+  const { main = 'network' } = current.view;
+  const { measured } = revised.view;
   const view: ViewSettings = isInPlace
     ? withOwnSliders(catalog, revised, family, demo.view)
     : {

@@ -1,4 +1,6 @@
-import type { PlaygroundDocument, RunSpec } from '../../../content/documents/document.ts';
+import type { PinnedRun, PlaygroundDocument, RunSpec } from '../../../content/documents/document.ts';
+import type { Example, ReadSetting } from '../../../content/examples/example.ts';
+import { examples } from '../../../content/examples/index.ts';
 import type { Command } from '../../../engine/contract/command.ts';
 import type { Scenario } from '../../../engine/contract/scenario.ts';
 import { formatParamValue } from '../../common/store/quantity.ts';
@@ -13,6 +15,7 @@ import {
   type Parameter,
   parametersOf,
   type ScenarioModule,
+  withLiveValues,
 } from './parameters.ts';
 
 const MAX_LABEL_PARTS = 4;
@@ -132,18 +135,98 @@ export function describePrevious(catalog: Catalog, previous: RunSpec, current: R
   return differences.length === 1 ? `Before: ${differences[0].text}` : 'Before your changes';
 }
 
-/** Distinct names for the current run and then each pinned run. */
-export function runLabels(catalog: Catalog, document: PlaygroundDocument): string[] {
+const exampleRuns = ({ document }: Example): PinnedRun[] => [document, ...document.pinned];
+
+/** The example, if a run is one of those that it compares and the user has not named it. */
+function exampleOfRun(document: PlaygroundDocument, run: PinnedRun): Example | undefined {
+  const example = examples.find(({ id }) => id === document.example);
+  if (!example?.document.pinned.length || (run !== document && !run.linked)) return undefined;
+  const isOwnName = run.label === undefined || exampleRuns(example).some(({ label }) => label === run.label);
+  return isOwnName ? example : undefined;
+}
+
+/** The paths of the settings in which an example's run differs from its first, or any of its runs if it has no name. */
+export function contrastOf(catalog: Catalog, document: PlaygroundDocument, run: PinnedRun): string[] {
+  const original = exampleOfRun(document, run)?.document;
+  if (!original) return [];
+  const named = original.pinned.filter(({ label }) => label === run.label);
+  return (named.length > 0 ? named : original.pinned)
+    .flatMap(({ scenario }) => [
+      ...scenarioDifferences(catalog, scenario, original.scenario),
+      ...scenarioDifferences(catalog, original.scenario, scenario),
+    ])
+    .map(({ path }) => path);
+}
+
+export function settingsOf(catalog: Catalog, { scenario, commands }: RunSpec): ReadSetting {
+  const settings = withLiveValues(scenario, commands);
+  return (path) => findParameter(catalog, settings, path)?.value;
+}
+
+/** The true name of one of an example's runs, or undefined if it is not one or only its differences can name it. */
+function nameExampleRun(catalog: Catalog, document: PlaygroundDocument, run: PinnedRun): string | undefined {
+  const example = exampleOfRun(document, run);
+  if (!example) return undefined;
+  const others = [document, ...document.pinned].filter((other) => other !== run);
+  const name = example.nameRun?.(
+    settingsOf(catalog, run),
+    others.map((other) => settingsOf(catalog, other)),
+  );
+  if (name) return name;
+  // A run that lost its name gets it back with its settings.
+  const original = exampleRuns(example).find(({ label }) =>
+    run.label === undefined ? others.every((other) => other.label !== label) : label === run.label,
+  );
+  if (original?.label === undefined) return undefined;
+  const settings = withLiveValues(run.scenario, run.commands);
+  const contrast = contrastOf(catalog, document, { ...original, linked: true });
+  const isSlider = (path: string): boolean =>
+    example.document.view.controls?.includes(path) === true &&
+    findParameter(catalog, settings, path)?.param.kind === 'number';
+  const changes = scenarioDifferences(catalog, settings, original.scenario);
+  const defining = changes.filter(({ path }) => contrast.includes(path) && !isSlider(path));
+  if (defining.length > 0) return summarize(defining);
+  const numbers = original.label.replace(/\p{L}/gu, '');
+  const isTrue = labelAfterChange(catalog, numbers, original.scenario, settings) !== undefined;
+  return isTrue ? original.label : summarize(changes);
+}
+
+/**
+ * The label to store with a run of a revised document. An example's own label stays while it is true, and is
+ * otherwise left to `runLabels`. Any other run gets `fallback`.
+ */
+export function reviseLabel(
+  catalog: Catalog,
+  document: PlaygroundDocument,
+  run: PinnedRun,
+  fallback: string | undefined,
+): string | undefined {
+  const example = exampleOfRun(document, run);
+  if (!example) return fallback;
+  const name = nameExampleRun(catalog, document, run);
+  return exampleRuns(example).find(({ label }) => label === name)?.label;
+}
+
+/** The current run's given name, or else what sets it apart from every pinned run. */
+function nameCurrentRun(catalog: Catalog, document: PlaygroundDocument): string {
   const [first = [], ...rest] = document.pinned.map((run) => runDifferences(catalog, document, run));
   const distinctive = first.filter(({ path }) =>
     rest.every((list) => list.some((other) => other.path === path)),
   );
   // A live change of a distinctive setting is listed later, and makes a given name untrue.
   const latest = [...new Map(distinctive.map((difference) => [difference.path, difference])).values()];
-  const name = (latest[0] === distinctive[0] ? document.label : undefined) ?? summarize(latest);
+  return ((latest[0] === distinctive[0] ? document.label : undefined) ?? summarize(latest)) || 'This run';
+}
+
+/** Distinct names for the current run and then each pinned run. */
+export function runLabels(catalog: Catalog, document: PlaygroundDocument): string[] {
   const pinned = document.pinned.map(
-    (run) => run.label ?? `Pinned: ${summarize(runDifferences(catalog, run, document)) || 'same settings'}`,
+    (run) =>
+      nameExampleRun(catalog, document, run) ??
+      run.label ??
+      `Pinned: ${summarize(runDifferences(catalog, run, document)) || 'same settings'}`,
   );
-  const labels = [name || 'This run', ...pinned];
+  const name = nameExampleRun(catalog, document, document) ?? nameCurrentRun(catalog, document);
+  const labels = [pinned.includes(name) ? `${name} (this run)` : name, ...pinned];
   return labels.map((label, index) => (labels.indexOf(label) === index ? label : `${label} (${index})`));
 }

@@ -4,7 +4,14 @@ import { type Command, namesMessage } from '../../../engine/contract/command.ts'
 import type { Value } from '../../../engine/contract/params.ts';
 import { type Scenario, several, single } from '../../../engine/contract/scenario.ts';
 import { checkValue } from '../../../engine/contract/values.ts';
-import { commandsWithout, labelAfterChange, runDifferences, scenarioDifferences } from './differences.ts';
+import {
+  commandsWithout,
+  contrastOf,
+  labelAfterChange,
+  reviseLabel,
+  runDifferences,
+  scenarioDifferences,
+} from './differences.ts';
 import {
   type Catalog,
   findParameter,
@@ -27,13 +34,22 @@ function canFollow(
   return isSameValue(own.value, other.value) && checkValue(own.param, value, path) === null;
 }
 
-function followScenario(catalog: Catalog, run: PinnedRun, before: Scenario, after: Scenario): PinnedRun {
+/** The settings in `contrast` define the run, so they stay even after the current run has had the same value. */
+function followScenario(
+  catalog: Catalog,
+  run: PinnedRun,
+  before: Scenario,
+  after: Scenario,
+  contrast: readonly string[],
+): PinnedRun {
   let { scenario, label } = run;
   for (const field of ['agents', 'seed'] as const)
-    if (scenario[field] === before[field]) scenario = { ...scenario, [field]: after[field] };
+    if (scenario[field] === before[field] && !contrast.includes(field))
+      scenario = { ...scenario, [field]: after[field] };
   for (const family of [...single, ...several]) {
     if (isSameValue(before[family], after[family])) continue;
     const isShared =
+      !contrast.some((path) => path.split('.')[0] === family) &&
       scenarioDifferences(catalog, { ...before, [family]: scenario[family] }, before).length === 0;
     const idsIn = (source: Scenario): string =>
       [source[family] ?? []]
@@ -44,7 +60,7 @@ function followScenario(catalog: Catalog, run: PinnedRun, before: Scenario, afte
     else if (idsIn(before) === idsIn(after)) {
       const modules = modulesOf(catalog, after).filter((module) => module.family === family);
       for (const { path, value } of modules.flatMap(parametersOf))
-        if (canFollow(catalog, run.scenario, before, path, value))
+        if (!contrast.includes(path) && canFollow(catalog, run.scenario, before, path, value))
           scenario = withValue(scenario, path, value);
     } else if (idsIn(before) === idsIn(scenario)) {
       // The label named a setting of a module that the current run no longer has.
@@ -52,6 +68,21 @@ function followScenario(catalog: Catalog, run: PinnedRun, before: Scenario, afte
     }
   }
   return { ...run, scenario, label: labelAfterChange(catalog, label, run.scenario, scenario) };
+}
+
+/** The revised pinned runs. Those of an example keep their labels exactly as long as these are true. */
+function withTrueLabels(
+  catalog: Catalog,
+  before: PlaygroundDocument,
+  revised: PlaygroundDocument,
+): PinnedRun[] {
+  if (revised.pinned.length !== before.pinned.length) return [...revised.pinned];
+  const pinned = revised.pinned.map((run, index) => ({ ...run, label: before.pinned[index].label }));
+  return revised.pinned.map((run, index) =>
+    run.linked
+      ? { ...run, label: reviseLabel(catalog, { ...revised, pinned }, pinned[index], run.label) }
+      : run,
+  );
 }
 
 /** The pinned runs after the current run restarts with another scenario, and of its commands only those `kept`. */
@@ -62,15 +93,17 @@ export function followRestart(
   kept: readonly Command[] = [],
 ): PinnedRun[] {
   const removed = commandsWithout(document.commands, kept);
-  return document.pinned.flatMap((run) => {
+  const pinned = document.pinned.flatMap((run): PinnedRun[] => {
     if (!run.linked) return [run];
+    const contrast = contrastOf(catalog, document, run);
     if (scenario.environment.id !== document.scenario.environment.id) return [];
     // Nothing tells which settings define a run that equals the current one, so it is frozen.
-    if (runDifferences(catalog, run, document).length === 0)
+    if (contrast.length === 0 && runDifferences(catalog, run, document).length === 0)
       return [{ scenario: run.scenario, commands: run.commands }];
-    const followed = followScenario(catalog, run, document.scenario, scenario);
+    const followed = followScenario(catalog, run, document.scenario, scenario, contrast);
     return [{ ...followed, commands: commandsWithout(run.commands, removed) }];
   });
+  return withTrueLabels(catalog, document, { ...document, scenario, commands: kept, pinned });
 }
 
 function appliesTo(catalog: Catalog, pinned: Scenario, current: Scenario, command: Command): boolean {
@@ -100,9 +133,12 @@ export function followCommands(
 ): PinnedRun[] {
   const added = commandsWithout(commands, document.commands);
   const removed = commandsWithout(document.commands, commands);
-  return document.pinned.map((run) => {
+  const pinned = document.pinned.map((run) => {
     if (!run.linked) return run;
-    const shared = added.filter((command) => appliesTo(catalog, run.scenario, document.scenario, command));
+    const contrast = contrastOf(catalog, document, run);
+    const shared = added
+      .filter(({ path = '' }) => !contrast.includes(path))
+      .filter((command) => appliesTo(catalog, run.scenario, document.scenario, command));
     let settings = run.scenario;
     for (const { path, value } of shared)
       if (path !== undefined && value !== undefined) settings = withValue(settings, path, value);
@@ -112,4 +148,5 @@ export function followCommands(
       commands: [...commandsWithout(run.commands, removed), ...shared].sort((a, b) => a.time - b.time),
     };
   });
+  return withTrueLabels(catalog, document, { ...document, commands, pinned });
 }

@@ -1,7 +1,11 @@
-import type { PlaygroundDocument, ViewSettings } from '../../../content/documents/document.ts';
+import {
+  type PlaygroundDocument,
+  recordsScenario,
+  type ViewSettings,
+} from '../../../content/documents/document.ts';
 import type { Command } from '../../../engine/contract/command.ts';
 import { type Scenario, several, single } from '../../../engine/contract/scenario.ts';
-import { labelAfterChange, scenarioDifferences } from './differences.ts';
+import { labelAfterChange, reviseLabel, scenarioDifferences } from './differences.ts';
 import { followRestart } from './linkedRuns.ts';
 import { type Catalog, isListFamily, modulesOf, ownerOf, parametersOf } from './parameters.ts';
 import {
@@ -53,7 +57,7 @@ function reviseView(catalog: Catalog, document: PlaygroundDocument, scenario: Sc
   if (scenario.environment.id !== before.environment.id)
     return {
       main: main === 'scaling' ? main : defaultPicture(catalog, scenario),
-      ...(measured && { measured }),
+      ...(measured && !recordsScenario(measured) && { measured }),
     };
   const { time: _time, agent: _agent, ...view } = document.view;
   view.controls = reviseControls(catalog, document, scenario);
@@ -106,7 +110,8 @@ export function reviseDocument(
     contrast(scenario, pinned) === contrast(document.scenario, document.pinned)
       ? labelAfterChange(catalog, document.label, document.scenario, scenario)
       : undefined;
-  return { example: document.example, label, scenario, commands, pinned, view };
+  const revised = { example: document.example, label: document.label, scenario, commands, pinned, view };
+  return { ...revised, label: reviseLabel(catalog, revised, revised, label) };
 }
 
 /** What changed besides the chosen family, as a sentence; empty if nothing did. */

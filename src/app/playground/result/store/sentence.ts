@@ -1,19 +1,29 @@
 import type { PlaygroundDocument } from '../../../../content/documents/document.ts';
 import {
-  comparisonStatements,
-  environmentStatements,
+  endWithTie,
+  inRuns,
+  isWithinNoise,
   type Reading,
   type ResultStatement,
-  resultStatements,
   TIE_FACTOR,
+} from '../../../../content/examples/resultPhrases.ts';
+import {
+  comparisonStatements,
+  environmentStatements,
+  resultStatements,
+  unorderedStatements,
 } from '../../../../content/examples/results.ts';
 import type { MetricInfo } from '../../../../engine/contract/frame.ts';
 import { formatCount, formatNumber, formatReading, formatTime } from '../../../common/format.ts';
+import { defaultWindow } from '../../../session/trailingWindow.ts';
 import { countedNoun } from '../../store/curves.ts';
-import { runLabels } from '../../store/differences.ts';
+import { runLabels, settingsOf } from '../../store/differences.ts';
 import type { Catalog } from '../../store/parameters.ts';
 import { chartsOf, exampleOf, findExampleRuns } from '../../store/presentation.ts';
+import type { Figure } from './figure.ts';
 import type { Snapshot } from './snapshot.ts';
+
+const SAFETY_VIOLATED = 'world.broken';
 
 /** Keeps a number and its unit on one line. */
 const keepTogether = (quantity: string): string => quantity.replace(' ', '\u00a0');
@@ -22,69 +32,129 @@ const keepTogether = (quantity: string): string => quantity.replace(' ', '\u00a0
 function findExampleStatement(catalog: Catalog, document: PlaygroundDocument): ResultStatement | undefined {
   const example = exampleOf(document);
   if (!example || !document.pinned.every(({ linked }) => linked)) return undefined;
+  const statement = resultStatements[example.id];
+  if (!statement) return document.pinned.length > 0 ? unorderedStatements[example.id] : undefined;
   // Editing a pinned run makes it the first.
   const order = findExampleRuns(catalog, document);
   if (order.length !== 1 + document.pinned.length || order.includes(-1)) return undefined;
-  return (...runs) => resultStatements[example.id](...order.map((index) => runs[index]));
+  return (...runs) => statement(...order.map((index) => runs[index]));
+}
+
+/** Which of several runs is best, if it leads by a tenth and by more than the noise. */
+function describeBest({ id, label, better }: MetricInfo, runs: readonly Reading[]): string | undefined {
+  if (!better) return undefined;
+  const sign = better === 'more' ? -1 : 1;
+  const [best, next] = runs.toSorted((a, b) => sign * (a.value(id) - b.value(id)));
+  const [first, second] = [best.value(id), next.value(id)];
+  const isLarge = Math.abs(first - second) > (TIE_FACTOR - 1) * Math.min(Math.abs(first), Math.abs(second));
+  return isLarge && !isWithinNoise(id, best, next)
+    ? `${label}: “${best.label}” now does best.`
+    : `${label}: no run is clearly best now.`;
 }
 
 /**
- * States one metric: its value in a single run, or which of several runs is best. Its label need not be a noun.
+ * States one metric: its value in one or two runs, or which of more is best. Its label need not be a noun.
  * The value is "at" a moment, since "after" would suggest that a trailing window covers the whole run.
  */
-function createGenericStatement({ id, label, better }: MetricInfo, counter?: MetricInfo): ResultStatement {
+function createGenericStatement(metric: MetricInfo, counter?: MetricInfo): ResultStatement {
+  const { id, label } = metric;
   const noun = counter && countedNoun(counter);
   const describeMoment = (run: Reading): string =>
     noun ? keepTogether(`${noun} ${formatNumber(Math.floor(run.value(counter.id)))}`) : run.time;
   return (...runs) => {
-    if (runs.length === 1) return `${label}: ${runs[0].text(id)} at ${describeMoment(runs[0])}.`;
-    if (!better) return undefined;
-    const sign = better === 'more' ? -1 : 1;
-    const [best, next] = runs.toSorted((a, b) => sign * (a.value(id) - b.value(id)));
-    const [first, second] = [best.value(id), next.value(id)];
-    const isClear = Math.abs(first - second) > (TIE_FACTOR - 1) * Math.min(Math.abs(first), Math.abs(second));
-    return isClear ? `${label}: “${best.label}” now does best.` : `${label}: no run is clearly best now.`;
+    const short = runs.filter((run) => run.shortage(id));
+    if (short.length > 0)
+      return `${label}: too little has completed lately${inRuns(short, runs)} for a result.`;
+    const [first, second] = runs;
+    if (runs.length === 1) return `${label}: ${first.text(id)} at ${describeMoment(first)}.`;
+    if (runs.length > 2) return describeBest(metric, runs);
+    if (first.text(id) === second.text(id)) return `${label}: ${first.text(id)} in both runs.`;
+    const values = runs.map((run) => `${run.text(id)} for “${run.label}”`);
+    return `${label}: ${values.join(', and ')}${endWithTie(id, first, second)}`;
   };
 }
 
-/** The result in one sentence. It is empty if there is nothing sound to say, and null while a figure in it is stale. */
-export function stateResult(catalog: Catalog, snapshot: Snapshot): string | null {
-  const { document, time, horizon, runs } = snapshot;
-  if (time === 0) return '';
-  const charts = chartsOf(catalog, document);
-  const leading = charts.flatMap((chart) => snapshot.describe(0, chart) ?? []).at(0);
-  // Several runs reach different counts at one time.
-  const counter = runs.length === 1 ? snapshot.describe(0, document.view.xAxis ?? '') : undefined;
-  const statement =
-    findExampleStatement(catalog, document) ??
-    (runs.length === 1 ? environmentStatements : comparisonStatements)[document.scenario.environment.id] ??
-    (leading && createGenericStatement(leading, counter));
+/** Says that a run has stopped, since its figures then no longer compare with those of the others. */
+function describeStop(snapshot: Snapshot, labels: readonly string[]): string | undefined {
+  const isAlone = labels.length === 1;
+  for (const [run, label] of labels.entries()) {
+    const { value, isStale } = snapshot.read(run, SAFETY_VIOLATED);
+    if (value === 100 && !isStale)
+      return `Safety was violated${isAlone ? '' : ` in “${label}”`}, which stopped the run.`;
+    if (snapshot.runs[run].error)
+      return isAlone ? 'The run stopped early.' : `“${label}” stopped early, so the runs cannot be compared.`;
+  }
+  return undefined;
+}
+
+/** Lets a statement read the runs. `onRead` gets each figure, and whether the sentence depends on its value. */
+function createReadings(
+  catalog: Catalog,
+  snapshot: Snapshot,
+  counter: MetricInfo | undefined,
+  onRead: (figure: Figure, isQuoted: boolean) => void,
+): Reading[] {
+  const { document, time, horizon } = snapshot;
   const labels = runLabels(catalog, document);
   const noun = counter && countedNoun(counter);
-  let isComplete = true;
-  let isStale = runs[0].isRecomputing;
-  const readings = runs.map((_, run): Reading => {
-    const read = (chart: string): number => {
+  return [document, ...document.pinned].map((spec, run): Reading => {
+    const read = (chart: string, isQuoted = false): Figure => {
       const figure = snapshot.read(run, chart);
-      isStale ||= figure.isStale;
-      return figure.value;
+      onRead(figure, isQuoted);
+      return figure;
     };
-    const value = (chart: string): number => {
-      const result = read(chart);
-      isComplete &&= Number.isFinite(result);
-      return result;
-    };
+    const value = (chart: string): number => read(chart, true).value;
     const moment = noun ? formatCount(Math.floor(value(counter.id)), noun) : formatTime(time, horizon, 2);
     return {
       label: labels[run],
       time: keepTogether(moment),
-      has: (chart) => Number.isFinite(read(chart)),
-      isCharted: (chart) => charts.includes(chart),
+      setting: settingsOf(catalog, { ...spec, commands: spec.commands.filter((one) => one.time <= time) }),
+      architecture: spec.scenario.architecture?.id,
+      has: (chart) => Number.isFinite(read(chart).value),
+      isCharted: (chart) => chartsOf(catalog, document).includes(chart),
       value,
+      margin: (chart) => read(chart).margin,
+      shortage(chart) {
+        const figure = read(chart);
+        if (!Number.isNaN(figure.value) || Number.isNaN(figure.count) || time < defaultWindow(horizon))
+          return undefined;
+        return figure.count === 0 ? 'none' : 'few';
+      },
       text: (chart) => keepTogether(formatReading(value(chart), snapshot.describe(run, chart)?.unit, 2)),
     };
   });
-  const sentence = statement?.(...readings);
-  if (isStale) return null;
-  return isComplete && sentence ? sentence : '';
+}
+
+/** The result in one sentence. It is empty if there is nothing sound to say, and null while a figure in it is stale. */
+export function stateResult(catalog: Catalog, snapshot: Snapshot): string | null {
+  const { document, runs } = snapshot;
+  if (snapshot.time === 0) return '';
+  if (runs[0].isRecomputing) return null;
+  const stop = describeStop(snapshot, runLabels(catalog, document));
+  if (stop) return stop;
+  const leading = chartsOf(catalog, document)
+    .flatMap((chart) => snapshot.describe(0, chart) ?? [])
+    .at(0);
+  // Several runs reach different counts at one time.
+  const counter = runs.length === 1 ? snapshot.describe(0, document.view.xAxis ?? '') : undefined;
+  const statements = [
+    findExampleStatement(catalog, document),
+    (runs.length === 1 ? environmentStatements : comparisonStatements)[document.scenario.environment.id],
+    leading && createGenericStatement(leading, counter),
+  ];
+  for (const statement of statements) {
+    const seen: Figure[] = [];
+    const quoted: Figure[] = [];
+    const readings = createReadings(catalog, snapshot, counter, (figure, isQuoted) => {
+      seen.push(figure);
+      if (isQuoted) quoted.push(figure);
+    });
+    const sentence = statement?.(...readings);
+    if (seen.some(({ isStale }) => isStale)) return null;
+    if (!sentence || !quoted.every(({ value }) => Number.isFinite(value))) continue;
+    return quoted.some(({ spansChange }) => spansChange)
+      ? `${sentence} This includes the time before your change.`
+      : sentence;
+  }
+  return '';
 }

@@ -1,0 +1,116 @@
+/** The result sentences of LLM teams, votes and workflows. */
+import {
+  compare,
+  count,
+  endWithTie,
+  isWithinNoise,
+  listOf,
+  NOTABLE_FAILURES,
+  range,
+  type Reading,
+  type ResultStatement,
+  unlessShort,
+} from './resultPhrases.ts';
+
+const TASK_SUCCESS = 'environment.allRight';
+const SUCCESS = 'environment.success';
+const COST = 'environment.cost';
+
+/** Completes "for …": "1.6 times the tokens", "about as many tokens" or "60% of the tokens". */
+function compareTokens(team: Reading, single: Reading): string | undefined {
+  const ratio = compare('environment.tokens', team, single);
+  if (ratio === 'about as' || isWithinNoise('environment.tokens', team, single))
+    return 'about as many tokens';
+  return ratio && `${ratio.replace(/% as$/, '% of').replace(/ as$/, '')} the tokens`;
+}
+
+/** Any number of teams against one agent. */
+export const describeTeams = unlessShort(TASK_SUCCESS, 'tasks', (...runs) => {
+  const teams = runs.filter(({ architecture }) => architecture !== 'single');
+  const single = runs.find(({ architecture }) => architecture === 'single');
+  if (!single || teams.length === 0 || teams.length !== runs.length - 1) return undefined;
+  const alone = single.text(TASK_SUCCESS);
+  if (teams.length > 1) return `Teams solve ${range(TASK_SUCCESS, teams)} of tasks, and one agent ${alone}.`;
+  const [team] = teams;
+  const tokens = compareTokens(team, single);
+  const cost = tokens ? `, for ${tokens}` : '';
+  return isWithinNoise(TASK_SUCCESS, team, single)
+    ? `The team (${team.text(TASK_SUCCESS)}) ties with one agent (${alone}) within the noise${cost}.`
+    : `The team solves ${team.text(TASK_SUCCESS)} of tasks and one agent ${alone}${cost}.`;
+});
+
+const successAndCost = (run: Reading): string => `${run.text(SUCCESS)} for ${run.text(COST)}`;
+
+/** What two ways to answer solve and cost. `first` begins the sentence. */
+export const describeAttempts = (first: string, second: string): ResultStatement =>
+  unlessShort(SUCCESS, 'tasks', (a, b) =>
+    isWithinNoise(SUCCESS, a, b)
+      ? `${first} (${successAndCost(a)} a task) ties with ${second} (${successAndCost(b)}).`
+      : `${first} solves ${successAndCost(a)} a task, and ${second} ${successAndCost(b)}.`,
+  );
+
+/** For compared attempts that are not an example's, where naming the best would hide what it costs. */
+export const listAttempts = unlessShort(SUCCESS, 'tasks', (...runs) => {
+  if (runs.length > 3) return undefined;
+  const end = runs.length === 2 ? endWithTie(SUCCESS, runs[0], runs[1]) : '.';
+  return `In order, the runs solve ${listOf(runs.map(successAndCost))} a task${end}`;
+});
+
+const RUN_TIME = 'environment.seconds';
+const RUN_COST = 'environment.dollars';
+const FORMULA_TIME = 'environment.expected';
+const FAILED_RUNS = 'environment.failed';
+const FINISHED_RUNS = 'environment.runs';
+
+/** Fewer runs may not have taken every branch. */
+const ENOUGH_RUNS = 20;
+
+/** What a workflow's time is spent on besides its first calls, by metric. */
+const workflowDelays: Readonly<Record<string, string>> = {
+  'environment.time-slowest': 'waiting for the slowest copy',
+  'environment.time-queueing': 'waiting at the limit',
+  'environment.time-retries': 'on retries',
+  'environment.time-repeats': 'on repeats',
+};
+
+const timeAndFormula = (run: Reading): string =>
+  run.text(RUN_TIME) + (run.has(FORMULA_TIME) ? ` (formula: ${run.text(FORMULA_TIME)})` : '');
+
+const hasNoRuns = (run: Reading): boolean => run.value(FINISHED_RUNS) === 0;
+const isFailing = (run: Reading): boolean => !hasNoRuns(run) && run.value(FAILED_RUNS) >= NOTABLE_FAILURES;
+
+function describeFailures(run: Reading): string {
+  if (run.value(FAILED_RUNS) === 100) return 'every run has failed';
+  return `${run.text(FAILED_RUNS)} of the runs have failed`;
+}
+
+export function describeWorkflow(run: Reading): string {
+  if (hasNoRuns(run)) return 'No run has finished yet.';
+  if (isFailing(run))
+    return `So far, ${describeFailures(run)}. Counting failures, runs end after ${run.text(RUN_TIME)} on average.`;
+  if (run.value(FINISHED_RUNS) < ENOUGH_RUNS)
+    return `After only ${count(run, FINISHED_RUNS, 'run')}, the mean time is ${run.text(RUN_TIME)}.`;
+  const [largest] = Object.keys(workflowDelays).sort((a, b) => run.value(b) - run.value(a));
+  const share =
+    run.value(largest) > 0 ? `${run.text(largest)} of it ${workflowDelays[largest]}` : 'all of it in calls';
+  // Prices may be mere defaults, so the cost is stated only beside its chart.
+  const cost = run.isCharted(RUN_COST) ? `, and cost ${run.text(RUN_COST)} each` : '';
+  return `Runs average ${timeAndFormula(run)}, ${share}${cost}.`;
+}
+
+/** For compared workflows, whose times say nothing while some of their runs fail. */
+export function describeFailingWorkflows(...runs: Reading[]): string | undefined {
+  const failing = runs.filter(isFailing).map((run) => `in “${run.label}”, ${describeFailures(run)}`);
+  return failing.length > 0 ? `So far, ${failing.slice(0, 2).join('; ')}.` : undefined;
+}
+
+export function describeRateLimit(queue: Reading, reject: Reading): string {
+  if ([queue, reject].some((run) => hasNoRuns(run) || isFailing(run))) {
+    const describe = (run: Reading): string => {
+      if (hasNoRuns(run)) return 'no run has finished yet';
+      return isFailing(run) ? describeFailures(run) : `runs average ${run.text(RUN_TIME)}`;
+    };
+    return `With rejection, ${describe(reject)}. With a queue, ${describe(queue)}.`;
+  }
+  return `Runs average ${timeAndFormula(queue)} with a queue, and ${reject.text(RUN_TIME)} with rejection${endWithTie(RUN_TIME, queue, reject)}`;
+}

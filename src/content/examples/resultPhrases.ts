@@ -1,0 +1,112 @@
+/** The decisions and phrases that the result sentences share: failures first, and ties within the noise. */
+import type { ReadSetting } from './example.ts';
+
+/** One run at one moment. A sentence that reads a metric without a value is not shown. */
+export interface Reading {
+  label: string;
+  /** The moment, with its unit. */
+  time: string;
+  setting: ReadSetting;
+  /** The id of the run's architecture, if it has one. */
+  architecture?: string;
+  has(metric: string): boolean;
+  isCharted(metric: string): boolean;
+  /** The value that the metric's chart shows. */
+  value(metric: string): number;
+  /** Half of the value's 95% interval, or NaN if it is unknown. */
+  margin(metric: string): number;
+  /** Why a mean is missing although the run has had time to measure it. */
+  shortage(metric: string): 'none' | 'few' | undefined;
+  /** The value, rounded and with its unit. */
+  text(metric: string): string;
+}
+
+/** Takes the current run and then each pinned run. Undefined leaves the sentence to the general wording. */
+export type ResultStatement = (...runs: Reading[]) => string | undefined;
+
+/** Values within this factor of each other are called about equal. */
+export const TIE_FACTOR = 1.1;
+
+/** A failed run ends early, so from this percentage on, a time alone would mislead. */
+export const NOTABLE_FAILURES = 5;
+
+export const listOf = (items: readonly string[]): string => new Intl.ListFormat('en-GB').format(items);
+
+/** Whether two runs differ by no more than the 95% margin of their difference. False if a margin is unknown. */
+export const isWithinNoise = (metric: string, a: Reading, b: Reading): boolean =>
+  Math.abs(a.value(metric) - b.value(metric)) <= Math.hypot(a.margin(metric), b.margin(metric));
+
+/** Ends a sentence that quotes one metric of two runs. Equal figures need no remark. */
+export const endWithTie = (metric: string, a: Reading, b: Reading): string =>
+  a.text(metric) !== b.text(metric) && isWithinNoise(metric, a, b) ? ': a tie within the noise.' : '.';
+
+/** Completes "… often as": "2.4 times as", "about as" or "60% as". Undefined unless both values are positive. */
+export function compare(metric: string, run: Reading, base: Reading): string | undefined {
+  const ratio = run.value(metric) / base.value(metric);
+  if (!(ratio >= 0.01 && ratio < 1000)) return undefined;
+  if (ratio >= TIE_FACTOR) return `${ratio.toFixed(ratio < 10 ? 1 : 0)} times as`;
+  return ratio > 1 / TIE_FACTOR ? 'about as' : `${Math.round(100 * ratio)}% as`;
+}
+
+/** A sentence on the ratio of the first run to the second. `write` leaves out the full stop. */
+export const ratioOf =
+  (metric: string, write: (ratio: string) => string): ResultStatement =>
+  (run, base) => {
+    const ratio = compare(metric, run, base);
+    const isNoise = ratio !== 'about as' && isWithinNoise(metric, run, base);
+    return ratio && write(ratio) + (isNoise ? ', which is within the noise.' : '.');
+  };
+
+/** A sentence on the ratio of the second run to the first. */
+export const inverseRatioOf =
+  (metric: string, write: (ratio: string) => string): ResultStatement =>
+  (run, base) =>
+    ratioOf(metric, write)(base, run);
+
+/** A sentence on one metric's value in two runs. `write` leaves out the full stop. */
+export const valuesOf =
+  (metric: string, write: (values: string[], time: string) => string): ResultStatement =>
+  (first, second) =>
+    write([first.text(metric), second.text(metric)], first.time) + endWithTie(metric, first, second);
+
+/** Names some of the runs: " in either run", " in “Queue”", or nothing if there is only one. */
+export function inRuns(some: readonly Reading[], all: readonly Reading[]): string {
+  if (all.length === 1) return '';
+  if (some.length === all.length) return all.length === 2 ? ' in either run' : ' in any run';
+  return ` in ${listOf(some.map(({ label }) => `“${label}”`))}`;
+}
+
+/** Says that a mean has too few samples, such as "reads", or undefined if every run has enough. */
+export function describeShortage(
+  metric: string,
+  samples: string,
+  runs: readonly Reading[],
+): string | undefined {
+  const empty = runs.filter((run) => run.shortage(metric) === 'none');
+  if (empty.length > 0) return `No ${samples} have completed lately${inRuns(empty, runs)}.`;
+  const sparse = runs.filter((run) => run.shortage(metric) === 'few');
+  if (sparse.length > 0)
+    return `Too few ${samples} have completed lately${inRuns(sparse, runs)} for a result.`;
+  return undefined;
+}
+
+/** Says first that nothing completes, which the statement's own metric would hide. */
+export const unlessShort =
+  (metric: string, samples: string, statement: ResultStatement): ResultStatement =>
+  (...runs) =>
+    describeShortage(metric, samples, runs) ?? statement(...runs);
+
+export function count(run: Reading, metric: string, one: string, many = `${one}s`): string {
+  const value = run.value(metric);
+  return `${value === 0 ? 'no' : run.text(metric)} ${value === 1 ? one : many}`;
+}
+
+/** A count whose noun has been said. */
+export const bareCount = (run: Reading, metric: string): string =>
+  run.value(metric) === 0 ? 'none' : run.text(metric);
+
+/** The lowest and the highest value among some runs: "51% to 79%". */
+export function range(metric: string, runs: readonly Reading[]): string {
+  const texts = runs.toSorted((a, b) => a.value(metric) - b.value(metric)).map((run) => run.text(metric));
+  return [...new Set([texts[0], texts.at(-1)])].join(' to ');
+}

@@ -1,0 +1,49 @@
+/** Applies a main control's value to an example as the page does, and reads its runs. */
+import { type Snapshot, takeSnapshot } from '../../../src/app/playground/result/store/snapshot.ts';
+import { findParameter, withValue } from '../../../src/app/playground/store/parameters.ts';
+import { reviseDocument } from '../../../src/app/playground/store/revise.ts';
+import type { PlaygroundDocument, RunSpec } from '../../../src/content/documents/document.ts';
+import type { Example } from '../../../src/content/examples/example.ts';
+import { examples } from '../../../src/content/examples/index.ts';
+import type { Value } from '../../../src/engine/contract/params.ts';
+import { atOnce } from '../../../src/engine/contract/resumable.ts';
+import type { MetricSeries } from '../../../src/engine/contract/session.ts';
+import { describe as describeCatalog } from '../../../src/engine/describe.ts';
+import { partsOf } from '../../../src/engine/open.ts';
+import { MetricRun } from '../../../src/engine/session/metricRun.ts';
+
+export const catalog = describeCatalog();
+
+export function findExample(id: string): Example {
+  const example = examples.find((candidate) => candidate.id === id);
+  if (!example) throw new Error(`There is no example "${id}"`);
+  return example;
+}
+
+export const tweak = (document: PlaygroundDocument, path: string, value: Value): PlaygroundDocument =>
+  reviseDocument(catalog, document, withValue(document.scenario, path, value), document.commands);
+
+/** A control's other options, or the ends of its slider. */
+export function otherValues({ document, sliderRanges }: Example, path: string): Value[] {
+  const parameter = findParameter(catalog, document.scenario, path);
+  if (!parameter) throw new Error(`There is no parameter "${path}"`);
+  const { param, value } = parameter;
+  if (param.kind === 'toggle') return [!value];
+  if (param.kind === 'choice')
+    return param.options.map((option) => option.value).filter((other) => other !== value);
+  if (param.kind !== 'number') throw new Error(`"${path}" is no slider, menu or switch`);
+  return (sliderRanges?.[path] ?? [param.min, param.max]).filter((other) => other !== value);
+}
+
+export function simulate({ scenario, commands }: RunSpec, seconds: number): MetricSeries {
+  const run = new MetricRun(partsOf(scenario), commands, { now: () => 0, isLate: () => false });
+  return atOnce(run.advance(seconds, Infinity));
+}
+
+/** One seed of each run. Only the first `ready` runs have been computed. */
+export function snapshotAt(document: PlaygroundDocument, time: number, ready = Infinity): Snapshot {
+  const runs = [document, ...document.pinned].map((run, index) => ({
+    seeds: index < ready ? [simulate(run, time)] : [],
+  }));
+  return takeSnapshot({ document, runs, time, horizon: document.view.duration ?? time });
+}
