@@ -90,6 +90,23 @@ describe('workflows', { timeout: BUILD_TIMEOUT_MS }, () => {
     const measures = measure({ file: pathTo(name), kind: 'workflow' }, { ...set, 'environment.limit': 600 });
     expectNear(measures['environment.calls'], calls, share);
   });
+
+  it('trace --predict keeps its keys, and is within 2% of the true values', async () => {
+    const options = `--predict width=8,concurrency=2 --price input=1,output=2 --workflow ${file('learned.json')}`;
+    const summary = await runJson('trace', pathTo('pilot'), options);
+    expect(listKeys(summary)).toEqual(expect.arrayContaining(keys.predict));
+    for (const [name, value] of Object.entries({
+      medianSeconds: 10.5,
+      meanTokens: 3780,
+      meanDollars: 0.00462,
+    }))
+      expectNear(summary.prediction[name].value, value, 0.02);
+    expectNear(
+      library.run(file('learned.json'), { seconds: 100 }).measures['environment.seconds'],
+      10.5,
+      0.02,
+    );
+  });
 });
 
 describe('data and programs', { timeout: BUILD_TIMEOUT_MS }, () => {
