@@ -67,7 +67,7 @@ describe('the laws and the cause of an example', () => {
     ['sir-epidemic', ['formula'], /more than one contact/, {}],
     ['plumtree', ['linear', 'linear'], /only ids/, { to: 98, seeds: 3 }],
     ['swim', ['constant'], /probes just one other/, { to: 32 }],
-    ['raft', ['linear'], /^“Heartbeat traffic” makes up 5\d%/, {}],
+    ['raft', ['none'], /^“Heartbeat traffic” makes up 5\d%/, {}],
     ['pbft', ['quadratic'], /^“All-to-all Prepare and Commit”/, { to: 19 }],
     ['quorums', ['formula', 'formula'], /fixed size/, {}],
     ['crdts', ['linear', 'constant'], /every agent that has written/, { to: 24, seeds: 2 }],

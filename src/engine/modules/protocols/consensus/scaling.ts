@@ -30,13 +30,17 @@ function majorityScaling(
   };
 }
 
-export const raftScaling = (): Scaling =>
-  majorityScaling({
+export function raftScaling(): Scaling {
+  const scaling = majorityScaling({
     Replication: ['appendEntries', 'appendReply', 'installSnapshot', 'snapshotReply'],
     'Heartbeat traffic': ['heartbeat', 'heartbeatReply'],
     Elections: ['requestVote', 'vote', 'preVote', 'preVoteReply'],
     Forwarding: ['command'],
   });
+  // Replication is linear, but elections grow faster, so a line through small clusters is too low for large ones.
+  const messages = { ...scaling.refine?.['messages-per-commit'], laws: [] };
+  return { ...scaling, refine: { ...scaling.refine, 'messages-per-commit': messages } };
+}
 
 export function paxosScaling({
   timeoutMin,
