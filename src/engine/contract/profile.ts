@@ -89,6 +89,8 @@ export interface Profile {
   isDeployment?: boolean;
   /** Whether one agent is enough for it. */
   worksAlone?: boolean;
+  /** Whether it reports its tasks to `host.log.finished`, so that the stage can replay them. */
+  hasStage?: boolean;
   /** One sentence on how far its results can be trusted. The page shows it under them. */
   caveat?: string;
 

@@ -1,5 +1,6 @@
 import type { Cause } from './causes.ts';
 import type { AlgorithmRule, MessageKind } from './frame.ts';
+import type { TaskReplay } from './replay.ts';
 
 /**
  * The activity log that task views are drawn from. In its names, a "piece" is a task step and an "account" is
@@ -64,6 +65,8 @@ export interface WorkLog {
   handedIn(piece: number, result: number): void;
   /** Records why a task failed, root cause first. `firstPiece` is the number of the task's first step. */
   failed(firstPiece: number, causes: readonly Cause[]): void;
+  /** Records all that a team did on a task, for the stage. Only a live run keeps it. */
+  finished(replay: TaskReplay): void;
   /** Records a new leader, or -1 for none. */
   leads(agent: number): void;
   /** Records an agent's move to a grid cell. A cell that is not adjacent means a reset. */

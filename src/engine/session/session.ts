@@ -20,6 +20,7 @@ import { type Checkpoint, Checkpoints, estimateBytes } from './checkpoints.ts';
 import { readGlyphs } from './glyphs.ts';
 import { readScenes } from './inspect.ts';
 import { MessageContents } from './messageContents.ts';
+import { ReplayLog } from './replayLog.ts';
 
 const MAX_RECORDED_IN_FLIGHT = 12_000;
 const MAX_AGENTS_WITH_HISTORY = 1000;
@@ -55,6 +56,7 @@ interface SavedSession {
 export class Session {
   readonly world: World;
   readonly contents: MessageContents;
+  readonly replays = new ReplayLog();
   readonly checkpoints = new Checkpoints<SavedSession>();
   private readonly recorder: Recorder;
   private readonly changes: Changes;
@@ -91,6 +93,7 @@ export class Session {
     this.contents = new MessageContents(this.world);
     this.recorder.messages.onRecorded = (message) => this.contents.keep(message);
     this.recorder.messages.onText = (serial, text) => this.contents.keepText(serial, text);
+    this.recorder.log.onFinished = (replay) => this.replays.add(replay);
   }
 
   /** Runs time 0. Returns the empty recording that updates are added to. */
@@ -143,6 +146,7 @@ export class Session {
 
     const previous = world.commands.slice();
     this.checkpoints.discardAfter(world.now);
+    this.replays.discardAfter(world.now);
     this.end = world.now;
     this.finished = false;
     this.error = null;

@@ -2,6 +2,7 @@ import type { RunSpec } from '../../content/documents/document.ts';
 import type { FamilyDescription, PartDescription } from '../../engine/contract/description.ts';
 import type { Detail, Inspection } from '../../engine/contract/inspection.ts';
 import type { Resumable } from '../../engine/contract/resumable.ts';
+import type { TaskReplay } from '../../engine/contract/replay.ts';
 import type { Recording } from '../../engine/contract/recording.ts';
 import {
   type LiveCommand,
@@ -134,6 +135,12 @@ export class SessionService {
 
   inspectMessage(id: number, serial: number): Detail[] {
     return lookUp(this.sessions, id).session.contents.describe(serial);
+  }
+
+  /** The latest task up to `maxSerial` that has finished by the session's time. */
+  readReplay(id: number, maxSerial: number): TaskReplay | null {
+    const { replays, world } = lookUp(this.sessions, id).session;
+    return replays.find(world.now, maxSerial);
   }
 
   async openSeries(id: number, { scenario, commands }: RunSpec): Promise<void> {

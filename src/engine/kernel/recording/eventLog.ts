@@ -3,6 +3,7 @@ import { Table } from '../../contract/columns.ts';
 import type { AlgorithmRule } from '../../contract/explanation.ts';
 import type { MessageKind } from '../../contract/frame.ts';
 import type { LinkState, Recording } from '../../contract/recording.ts';
+import type { TaskReplay } from '../../contract/replay.ts';
 import { OPEN, type WorkLog } from '../../contract/work.ts';
 import type { MessageLog } from './messageLog.ts';
 import type { RuleLog } from './ruleLog.ts';
@@ -59,6 +60,7 @@ export class EventLog implements WorkLog, KernelLog {
   /** Only ever appended to or replaced. */
   steps: TaskStep[] = [];
   links: readonly LinkState[] = [];
+  onFinished: ((replay: TaskReplay) => void) | null = null;
   private readonly owner: Owner;
   private stepCount = 0;
   private openActivities = new Map<number, readonly number[]>();
@@ -127,6 +129,10 @@ export class EventLog implements WorkLog, KernelLog {
   failed(first: number, causes: readonly Cause[]): void {
     for (const { kind, agent, source, step, from, to } of causes)
       this.tables.causes.add(first, causeKinds.indexOf(kind), agent, source, step, from, to, this.now);
+  }
+
+  finished(replay: TaskReplay): void {
+    this.onFinished?.(replay);
   }
 
   stands(agent: number, cell: number): void {

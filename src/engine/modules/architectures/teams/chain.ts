@@ -41,6 +41,7 @@ const pipeline = defineTeam<typeof params>(
     params,
   },
   {
+    structure: () => ({ links: 'line' }),
     messages: [RESULT, REVIEW],
     rules: listRules('read', 'attempt', 'retry', 'stageReview', 'handoff', 'submit'),
     toTeamValues: (values) => ({ ...values, handoffLoss: lossOf(values).loss }),

@@ -83,6 +83,7 @@ export const decentralized = defineTeam<typeof params>(
     params,
   },
   {
+    structure: () => ({ links: 'mesh', rule: 'vote' }),
     namesSteps: true,
     messages: [RESULT],
     rules: listRules('read', 'attempt', 'broadcast', 'conform', 'submit'),

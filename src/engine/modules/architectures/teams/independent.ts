@@ -34,6 +34,7 @@ export const independent = defineTeam(
     params: { ...teamParams, ...aggregationParams, ...incentiveParams },
   },
   {
+    structure: ({ voting }) => ({ rule: voting === 'concatenate' ? 'join' : 'vote' }),
     messages: [RESULT],
     rules: listRules('read', 'attempt', 'retry', 'aggregate', 'submit'),
     start(team, available) {

@@ -93,6 +93,7 @@ export const pool = defineArchitecture<typeof params, PoolState>({
   summary: 'Each task goes to one simulated LLM agent, from a shared queue or through a load balancer.',
   source:
     'Multi-server queues (Kendall 1953); d choices: Azar, Broder, Karlin & Upfal 1994; machine repair: M/M/1//N.',
+  profile: { hasStage: true },
   demo: poolDemo,
   params,
   timers: ['turn', 'sign'],
@@ -155,6 +156,7 @@ export const pool = defineArchitecture<typeof params, PoolState>({
     if (agent === APPROVER) for (const answer of state.approvalQueue.splice(0)) host.answer(answer);
     if (state.runs[agent] !== null) {
       const team = bindTeam(state, host, values, agent);
+      team.run.trail?.crashes.push({ agent, at: host.now });
       trimLoggedTime(team, agent);
       abortAttempt(team, team.run.groups[0], agent);
       team.run.activeTurns = 0;
@@ -257,7 +259,7 @@ function startTask(state: PoolState, host: Host, values: Values, agent: number, 
 function submitIfFinished(state: PoolState, team: Team<Values>, agent: number): void {
   if (team.run.activeTurns > 0) return;
   const { host, designValues: values } = team;
-  const answer = submitAnswer(team);
+  const answer = submitAnswer(team, soloDesign);
   state.runs[agent] = null;
   recordFinish(state.dispatches, host, agent);
   if (values.signOffSeconds === 0 || !host.alive[APPROVER] || host.n === 1) return host.answer(answer);

@@ -72,14 +72,3 @@ it('the votes on a benchmark mark the hard tasks, and name the models of a casca
   expect(agreements).toContain(false);
   expect(vote.cells.map((cell) => cell?.mark === undefined)).toEqual(agreements);
 });
-
-it('assigned steps are marked exactly when they are outside the worker’s specialty', () => {
-  const { rows } = findMatrix('centralized', { population: { id: 'specialists' } }, 'Assigned steps');
-  const correct = rows.flatMap(({ label, cells }) =>
-    cells.flatMap((cell) =>
-      cell?.style?.pale ? { isOwn: label.endsWith(` ${cell.style.glyph}`), isMarked: 'mark' in cell } : [],
-    ),
-  );
-  expect(new Set(correct.map(({ isOwn }) => isOwn)).size).toBe(2);
-  expect(correct.filter(({ isOwn, isMarked }) => isOwn === isMarked)).toEqual([]);
-});

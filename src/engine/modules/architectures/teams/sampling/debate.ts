@@ -28,6 +28,7 @@ export function startDebate(team: Team, group: Group, agents: readonly number[],
     longest = Math.max(longest, seconds);
   }
   run.isDebating = true;
+  run.trail?.debates.push({ step, from: host.now, to: host.now + longest });
   return longest;
 }
 

@@ -30,6 +30,7 @@ export const sampling = defineTeam<typeof params>(
     params,
   },
   {
+    structure: ({ strategy, lead }) => ({ rule: strategy === 'checker' ? 'check' : strategy, lead }),
     messages: [RESULT],
     rules: listRules('attempt', 'askAnother', 'escalate', 'debate', 'submit'),
     toTeamValues,

@@ -1,4 +1,4 @@
-import { choice, defaultsOf, integer, number, type ValuesOf } from '../../../../contract/params.ts';
+import { choice, defaultsOf, integer, number, toggle, type ValuesOf } from '../../../../contract/params.ts';
 import { teamParams, type TeamValues } from '../shared/params.ts';
 
 const forChecker = { when: { key: 'strategy', is: ['checker'] } };
@@ -59,6 +59,13 @@ export const params = {
     label: 'Checker false positive rate',
     help: 'Percentage of correct answers that the checker rejects.',
     default: 0,
+    ...forChecker,
+  }),
+  sameAnswers: toggle({
+    label: 'Same answers as a vote',
+    words: 'common random numbers, paired comparison',
+    help: 'The checker has a random stream of its own, so the agents answer exactly as in a vote with the same seed.',
+    default: false,
     ...forChecker,
   }),
   persuasion: number({

@@ -27,6 +27,7 @@ export const copyCommonValues = (values: TeamValues) => ({
   hasTests: values.tests,
   testDetectionRate: values.testCatches,
   testFalsePositiveRate: values.testAlarms,
+  testsUseModuleStream: values.sameAnswers,
   passes: values.again,
   aggregation: values.voting,
   contamination: values.contamination,

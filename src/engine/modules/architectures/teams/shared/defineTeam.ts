@@ -165,7 +165,7 @@ export function defineTeam<P extends Params>(
       state.run = null;
       state.agents = run;
       addToHistory(state.history, team);
-      host.answer(submitAnswer(team));
+      host.answer(submitAnswer(team, design));
     }
   };
 
@@ -182,6 +182,7 @@ export function defineTeam<P extends Params>(
 
   const module = {
     ...description,
+    profile: { ...description.profile, hasStage: true },
     timers: ['turn', 'report'],
     messages: design.messages ?? [],
     rules: design.rules,
@@ -198,7 +199,7 @@ export function defineTeam<P extends Params>(
       reputation: createReputation(host),
       effort: createEffortLearner(host),
       common: commonValuesOf(values),
-      history: createHistory(host.n),
+      history: createHistory(),
     }),
     changed(state: TeamState, _host: Host, values: V) {
       state.common = commonValuesOf(values);
@@ -226,6 +227,7 @@ export function defineTeam<P extends Params>(
       const team = bindTeam(state, host, values, run);
       run.activeTurns -= run.busy[agent];
       run.busy[agent] = 0;
+      run.trail?.crashes.push({ agent, at: host.now });
       trimLoggedTime(team, agent);
       const step = run.currentStep[agent];
       if (step >= 0) abortAttempt(team, run.groups[run.groupOf[agent]], agent);

@@ -1,4 +1,5 @@
 import type { AlgorithmRule, MessageKind } from '../../../../contract/frame.ts';
+import type { TeamStructure } from '../../../../contract/replay.ts';
 import type { Resumable } from '../../../../contract/resumable.ts';
 import type { TeamValues } from './params.ts';
 import type { Team } from './state.ts';
@@ -16,6 +17,8 @@ export interface Design<V extends TeamValues = TeamValues> {
   onCrash?(team: Team<V>, agent: number, step: number): void;
   /** For a design that does not offer all parameters of a team: supplies the others. */
   toTeamValues?(values: V): TeamValues;
+  /** How the stage arranges the agents. Without it, they stand side by side and each works alone. */
+  structure?(values: V): TeamStructure;
   agentName?(agent: number): string | undefined;
   /** The agent that another one reports to, where the agents form a tree under agent 0. */
   managerOf?(agent: number, n: number, values: V): number;

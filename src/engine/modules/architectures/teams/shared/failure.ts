@@ -1,11 +1,17 @@
 /** Follows a failed task's trail back from its first failed step. */
 import type { Cause, CauseKind } from '../../../../contract/causes.ts';
+import type { ReplayAttempt, ReplayEvent } from '../../../../contract/replay.ts';
 import { CONTAMINATED, OVERLOOKED } from '../../../../contract/results.ts';
 import { OPEN, RIGHT } from '../../../../contract/work.ts';
 import type { Team } from './state.ts';
-import type { Attempt, Trail, TrailEvent } from './trail.ts';
+import type { Trail } from './trail.ts';
 
-const createCause = (kind: CauseKind, step: number, { agent, from, to }: TrailEvent, source = -1): Cause => ({
+const createCause = (
+  kind: CauseKind,
+  step: number,
+  { agent, from, to }: ReplayEvent,
+  source = -1,
+): Cause => ({
   kind,
   agent,
   source,
@@ -14,7 +20,7 @@ const createCause = (kind: CauseKind, step: number, { agent, from, to }: TrailEv
   to,
 });
 
-const firstPerAgent = <T extends TrailEvent>(events: readonly T[]): T[] => {
+const firstPerAgent = <T extends ReplayEvent>(events: readonly T[]): T[] => {
   const seen = new Set<number>();
   return events.filter(({ agent }) => !seen.has(agent) && seen.add(agent));
 };
@@ -35,7 +41,11 @@ function findOrigin({ attempts, reviews }: Trail, error: number): number {
 }
 
 /** The latest author of a wrong input to an attempt, preferring the attempt's own agent. */
-function findInputAuthor({ run }: Team, earlier: readonly Attempt[], { agent, step }: Attempt): number {
+function findInputAuthor(
+  { run }: Team,
+  earlier: readonly ReplayAttempt[],
+  { agent, step }: ReplayAttempt,
+): number {
   const inputs = earlier.filter((attempt) => run.task.steps[step].needs.includes(attempt.step));
   return inputs.some((input) => input.agent === agent) ? agent : (inputs.at(-1)?.agent ?? -1);
 }

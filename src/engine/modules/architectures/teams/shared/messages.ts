@@ -1,5 +1,6 @@
 import type { MessageKind } from '../../../../contract/frame.ts';
 import type { Team } from './state.ts';
+import { addMessage } from './trail.ts';
 
 export const ASSIGNMENT: MessageKind = {
   id: 'assignment',
@@ -44,6 +45,8 @@ export function recordMessage(
   const isLie = kind.id === RESULT.id && host.traits.honesty[from] === 0 && !run.isSolo;
   const text = `Task ${run.task.serial + 1}${subject}`;
   host.log.told(from, to, sentAt, sentAt + seconds, kind, text, isLie);
+  if (run.trail)
+    addMessage(run.trail, to, { kind: kind.id, sender: from, steps, from: sentAt, to: sentAt + seconds });
 }
 
 /** Records a message that is passed along `path` and takes `totalSeconds` in all. */

@@ -186,6 +186,7 @@ export function createOrchestratedDesign<V extends OrchestratorValues>(
   };
 
   return {
+    structure: () => ({ links: 'tree' }),
     namesSteps: true,
     messages: [ASSIGNMENT, REPORT, REVIEW, BID],
     rules: listRules('read', 'assign', 'attempt', ...(organization.rules ?? []), 'check', 'submit'),

@@ -174,6 +174,7 @@ export const passParams = {
 /** Parameters that shared code reads but only some architectures have. */
 interface OptionalValues {
   again?: number;
+  sameAnswers?: boolean;
   voting?: Aggregation;
   contamination?: number;
   splitLoss?: number;

@@ -1,14 +1,10 @@
-import type { Hue } from '../../../../contract/frame.ts';
 import type { Host } from '../../../../contract/host.ts';
 import type { MatrixCell, MatrixRow, MatrixScene, SceneStyle } from '../../../../contract/scene.ts';
 import { OPEN, RIGHT } from '../../../../contract/work.ts';
-import { agentSkill } from '../../../tasks/success.ts';
-import { type Assignment, type Ballot, type History, MAX_SCENE_AGENTS } from './history.ts';
+import { type Ballot, type History, MAX_SCENE_AGENTS } from './history.ts';
 import { NO_ANSWER } from './modelAttempts.ts';
 
 const SHOWN_BALLOTS = 14;
-const SHOWN_ASSIGNMENTS = 14;
-const SKILL_HUES: readonly Hue[] = ['blue', 'green', 'purple', 'cyan', 'ochre', 'pink'];
 
 const CORRECT: SceneStyle = { label: 'Correct answer', colour: 'blue', pale: true, glyph: '✓' };
 const WRONG: SceneStyle = {
@@ -118,67 +114,5 @@ function votesScene({ ballots }: History, host: Host, nameAgent: NameAgent): Mat
   };
 }
 
-/** The skill type at which an agent is best, or -1 if it is equally good at all. */
-function findSpecialty({ traits }: Host, agent: number): number {
-  const skills = Array.from({ length: traits.skills }, (_, type) => agentSkill(traits, agent, type));
-  const best = Math.max(...skills);
-  return skills.every((skill) => skill === best) ? -1 : skills.indexOf(best);
-}
-
-function assignmentCell({ skillType, isCorrect }: Assignment, specialty: number): MatrixCell {
-  const letter = toLetter(skillType);
-  const colour = SKILL_HUES[skillType % SKILL_HUES.length];
-  return {
-    style: isCorrect
-      ? { label: `Correct step of type ${letter}`, colour, pale: true, glyph: letter }
-      : { label: 'Wrong step', colour: 'wrong', glyph: '×' },
-    ...(specialty >= 0 && skillType !== specialty && { mark: 'Outside the agent’s specialty' }),
-  };
-}
-
-/** The latest steps that each agent attempted, by the skill that they needed. */
-function assignmentsScene(
-  { assignments, orchestrator }: History,
-  host: Host,
-  nameAgent: NameAgent,
-): MatrixScene {
-  const inside: boolean[] = [];
-  const outside: boolean[] = [];
-  const rows = assignments.flatMap((own, agent): MatrixRow[] => {
-    if (own.length === 0 && agent === orchestrator) return [];
-    const specialty = findSpecialty(host, agent);
-    for (const { skillType, isCorrect } of own) (skillType === specialty ? inside : outside).push(isCorrect);
-    const cells = own.slice(-SHOWN_ASSIGNMENTS).map((assignment) => assignmentCell(assignment, specialty));
-    return [
-      {
-        label: `${nameAgent(agent)}, ${specialty < 0 ? 'no specialty' : `expert in ${toLetter(specialty)}`}`,
-        cells: padStart(cells, SHOWN_ASSIGNMENTS),
-        note: describeAccuracy(own.map(({ isCorrect }) => isCorrect)) ?? 'not needed',
-        agent,
-      },
-    ];
-  });
-  const rates = [
-    inside.length > 0 && `${percent(inside)} correct in the specialty`,
-    outside.length > 0 &&
-      `${percent(outside)} ${inside.length > 0 ? 'outside it' : 'correct without a specialty'}`,
-  ];
-  return {
-    kind: 'matrix',
-    label: 'Assigned steps',
-    caption: rates.filter(Boolean).join(', ') + describeOmitted(host),
-    columns: Array.from(
-      { length: SHOWN_ASSIGNMENTS },
-      (_, i) => `Attempt ${i + 1} of the latest ${SHOWN_ASSIGNMENTS}`,
-    ),
-    rows,
-  };
-}
-
-export function teamScenes(history: History, host: Host, nameAgent: NameAgent): MatrixScene[] {
-  const scenes: MatrixScene[] = [];
-  if (history.ballots.length > 0) scenes.push(votesScene(history, host, nameAgent));
-  if (history.assignments.some((own) => own.length > 0))
-    scenes.push(assignmentsScene(history, host, nameAgent));
-  return scenes;
-}
+export const teamScenes = (history: History, host: Host, nameAgent: NameAgent): MatrixScene[] =>
+  history.ballots.length > 0 ? [votesScene(history, host, nameAgent)] : [];

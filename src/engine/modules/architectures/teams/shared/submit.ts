@@ -6,7 +6,10 @@ import { payRewards } from '../incentives/payout.ts';
 import { combineVotes } from './aggregation.ts';
 import { resultCode } from './attempt.ts';
 import { overlookedByAll } from './coverage.ts';
+import type { Design } from './design.ts';
 import { traceFailure } from './failure.ts';
+import type { TeamValues } from './params.ts';
+import { createReplay } from './replay.ts';
 import { recordResult } from './reputation.ts';
 import { RULES } from './rules.ts';
 import { BUDGET, DEADLINE, resultIndex, type Team } from './state.ts';
@@ -23,7 +26,7 @@ const findSubmitter = ({ run }: Team): number =>
   run.orchestrator >= 0 ? run.orchestrator : (run.groups[0]?.members[0] ?? -1);
 
 /** Builds the answer from the most common result of each step, and adds the task to the totals. */
-export function submitAnswer(team: Team): Answer {
+export function submitAnswer<V extends TeamValues>(team: Team<V>, design: Design<V>): Answer {
   const { host, values, run, totals } = team;
   const { task, blockedBy } = run;
   const stepCount = task.steps.length;
@@ -60,10 +63,13 @@ export function submitAnswer(team: Team): Answer {
   totals.agentTurns += busySeconds(run.usage) / values.turnSeconds;
   if (!inTime(host.now, task.deadline)) firstFailure ??= 'deadline';
   if (firstFailure) totals.failures[firstFailure] += 1;
-  if (firstFailure && run.trail) {
+  if (run.trail) {
     const step = results.findIndex((result) => result !== RIGHT);
     const failure = { step, result: results[step], code: codeOf(step), limit } as const;
-    host.log?.failed(run.logOffset, traceFailure(team, run.trail, failure));
+    const causes = firstFailure ? traceFailure(team, run.trail, failure) : [];
+    const steps = results.map((result, i) => ({ skill: task.steps[i].skill, result, code: codeOf(i) }));
+    host.log?.failed(run.logOffset, causes);
+    host.log?.finished(createReplay(team, design, run.trail, { steps, causes }));
   }
   host.log?.followed(findSubmitter(team), RULES.submit);
   totals.submittedTasks += 1;

@@ -1,42 +1,24 @@
-/** What happened during one task, kept in recorded runs only, so that a failure can be explained. */
+/** What happened during one task, kept in recorded runs only, so that it can be replayed and a failure explained. */
 import type { CauseKind } from '../../../../contract/causes.ts';
-
-export interface TrailEvent {
-  agent: number;
-  from: number;
-  to: number;
-}
-
-export interface Attempt extends TrailEvent {
-  step: number;
-  /** The reported result. Equal numbers are the same error, also when it has propagated to another step. */
-  result: number;
-  /** Why the result is wrong, if it is. */
-  cause: CauseKind;
-  /** The agent from which the step was handed off or the result was copied, or -1. */
-  source: number;
-  /** Null if there are no tests. */
-  hasPassedTests: boolean | null;
-}
-
-export interface Review extends TrailEvent {
-  step: number;
-  /** The result under review. */
-  result: number;
-  isRejected: boolean;
-  isByTests: boolean;
-  /** The number of attempts that had ended, which orders reviews among them. */
-  attemptsBefore: number;
-}
+import {
+  MAX_REPLAY_RECIPIENTS,
+  type ReplayAttempt,
+  type ReplayEvent,
+  type ReplayMessage,
+  type ReplayReview,
+} from '../../../../contract/replay.ts';
 
 export interface Trail {
-  readings: TrailEvent[];
+  readings: ReplayEvent[];
   /** The agents that read the task in time to point out a missing subtask. */
   planners: number[];
-  attempts: Attempt[];
-  reviews: Review[];
+  attempts: ReplayAttempt[];
+  reviews: ReplayReview[];
   /** Attempts that a crash cut short. */
-  aborted: (TrailEvent & { step: number })[];
+  aborted: (ReplayEvent & { step: number })[];
+  debates: { step: number; from: number; to: number }[];
+  messages: ReplayMessage[];
+  crashes: { agent: number; at: number }[];
   /** By step: the agent that handed it off. */
   handoffSources: number[];
   /** By agent: when its current review started. */
@@ -51,7 +33,27 @@ export const createTrail = (steps: number): Trail => ({
   attempts: [],
   reviews: [],
   aborted: [],
+  debates: [],
+  messages: [],
+  crashes: [],
   handoffSources: new Array<number>(steps).fill(-1),
   reviewStarts: new Map(),
   latestCause: 'error',
 });
+
+/** The messages of a broadcast share one entry, so that the trail does not grow with the square of the team. */
+export function addMessage(
+  { messages }: Trail,
+  recipient: number,
+  message: Omit<ReplayMessage, 'recipients'>,
+): void {
+  const last = messages.at(-1);
+  const isSameBroadcast =
+    last?.sender === message.sender &&
+    last.kind === message.kind &&
+    last.from === message.from &&
+    last.to === message.to &&
+    last.steps.join() === message.steps.join();
+  if (!isSameBroadcast) messages.push({ ...message, recipients: [recipient] });
+  else if (last.recipients.length < MAX_REPLAY_RECIPIENTS) last.recipients.push(recipient);
+}

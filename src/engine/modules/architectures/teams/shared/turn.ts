@@ -91,7 +91,7 @@ export function finishAttempt(team: Team, group: Group, agent: number, isAssigne
   const hasPassed =
     values.hasTests &&
     !isRejected(
-      host.chance.at(agent),
+      values.testsUseModuleStream ? host.dice : host.chance.at(agent),
       result === RIGHT,
       values.testDetectionRate,
       values.testFalsePositiveRate,

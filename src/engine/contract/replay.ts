@@ -1,0 +1,91 @@
+/** Everything that a team did on one finished task. The stage is drawn from this alone. Times are simulated seconds. */
+import type { Cause, CauseKind } from './causes.ts';
+
+export interface ReplayEvent {
+  agent: number;
+  from: number;
+  to: number;
+}
+
+export interface ReplayAttempt extends ReplayEvent {
+  step: number;
+  /** The reported result. Equal numbers are the same error, also when it has propagated to another step. */
+  result: number;
+  /** Why the result is wrong, if it is. With "copied", the agent adopted it without any work. */
+  cause: CauseKind;
+  /** The agent from which the step was handed off or the result was copied, or -1. */
+  source: number;
+  /** Null if there are no tests. */
+  hasPassedTests: boolean | null;
+}
+
+export interface ReplayReview extends ReplayEvent {
+  step: number;
+  /** The result under review. */
+  result: number;
+  isRejected: boolean;
+  isByTests: boolean;
+  /** The number of attempts that had ended, which orders reviews among them. */
+  attemptsBefore: number;
+}
+
+export interface ReplayMessage {
+  /** The id of its `MessageKind`. */
+  kind: string;
+  sender: number;
+  /** Of a broadcast, the first MAX_REPLAY_RECIPIENTS. */
+  recipients: number[];
+  steps: readonly number[];
+  from: number;
+  to: number;
+}
+
+export const MAX_REPLAY_RECIPIENTS = 64;
+
+export interface ReplayStep {
+  /** The skill type that it needs. */
+  skill: number;
+  /** The submitted result, numbered like those of the attempts. */
+  result: number;
+  /** The same as a code of `results.ts`, which names its cause. */
+  code: number;
+}
+
+/** How a team is connected, and what decides between several results. */
+export interface TeamStructure {
+  /** Under an orchestrator, all to all, or one after another. Absent: the agents do not talk to each other. */
+  links?: 'tree' | 'mesh' | 'line';
+  rule?: 'vote' | 'lead' | 'check' | 'cascade' | 'debate' | 'join';
+  /** The lead at which the rule "lead" stops. */
+  lead?: number;
+}
+
+export interface TaskReplay extends TeamStructure {
+  serial: number;
+  startedAt: number;
+  endedAt: number;
+  agents: number;
+  /** -1 if there is none. */
+  orchestrator: number;
+  /** By agent: whom it reports to, in a tree with managers. */
+  managers?: readonly number[];
+  /** By agent: the skill type at which it is best, or -1. Only for small teams whose tasks need several. */
+  specialties?: readonly number[];
+  /** On a benchmark: the agents that have the strong model, and the price of a call in cents. */
+  models?: { strong: readonly number[]; cheapPrice: number; strongPrice: number };
+  dishonest: readonly number[];
+  /** An agent that was down from the start has a crash at `startedAt`. */
+  crashes: readonly { agent: number; at: number }[];
+  steps: readonly ReplayStep[];
+  readings: readonly ReplayEvent[];
+  /** In the order in which they ended. */
+  attempts: readonly ReplayAttempt[];
+  /** Attempts that a crash cut short. */
+  aborted: readonly (ReplayEvent & { step: number })[];
+  reviews: readonly ReplayReview[];
+  /** Rounds in which the agents read each other's answers to a step. */
+  debates: readonly { step: number; from: number; to: number }[];
+  messages: readonly ReplayMessage[];
+  /** Why the task failed, root cause first. Empty if it was solved. */
+  causes: readonly Cause[];
+}

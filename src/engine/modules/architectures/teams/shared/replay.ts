@@ -1,0 +1,64 @@
+/** Turns the trail of a finished task into what the stage replays. */
+import type { Cause } from '../../../../contract/causes.ts';
+import { EQUIVOCATING, type Host, LYING } from '../../../../contract/host.ts';
+import type { ReplayStep, TaskReplay } from '../../../../contract/replay.ts';
+import { agentSkill } from '../../../tasks/success.ts';
+import type { Design } from './design.ts';
+import { oddsOf } from './modelAttempts.ts';
+import type { TeamValues } from './params.ts';
+import type { Team } from './state.ts';
+import type { Trail } from './trail.ts';
+
+/** The stage has no room for a letter on more agents. */
+const MAX_SPECIALISTS = 64;
+
+/** The skill type at which an agent is best, or -1 if it is equally good at all. */
+function findSpecialty({ traits }: Host, agent: number): number {
+  const skills = Array.from({ length: traits.skills }, (_, type) => agentSkill(traits, agent, type));
+  const best = Math.max(...skills);
+  return skills.every((skill) => skill === best) ? -1 : skills.indexOf(best);
+}
+
+const isDishonest = ({ traits, byzantine }: Host, agent: number): boolean =>
+  traits.honesty[agent] < 1 || byzantine[agent] === LYING || byzantine[agent] === EQUIVOCATING;
+
+export function createReplay<V extends TeamValues>(
+  team: Team<V>,
+  design: Design<V>,
+  trail: Trail,
+  outcome: { steps: ReplayStep[]; causes: readonly Cause[] },
+): TaskReplay {
+  const { host, designValues, run } = team;
+  const { readings, attempts, aborted, reviews, debates, messages } = trail;
+  const { models } = run.task.steps[0];
+  const agents = Array.from({ length: host.n }, (_, agent) => agent);
+  const crashed = new Set(trail.crashes.map(({ agent }) => agent));
+  const downThroughout = agents.filter((agent) => !host.alive[agent] && !crashed.has(agent));
+  const hasSpecialties = host.traits.skills > 1 && host.n <= MAX_SPECIALISTS;
+  return {
+    ...(!run.isSolo && design.structure?.(designValues)),
+    ...outcome,
+    serial: run.task.serial,
+    startedAt: run.startedAt,
+    endedAt: host.now,
+    agents: host.n,
+    orchestrator: run.isSolo ? -1 : run.orchestrator,
+    managers:
+      design.managerOf &&
+      agents.map((agent) => (agent && design.managerOf?.(agent, host.n, designValues)) ?? 0),
+    specialties: hasSpecialties ? agents.map((agent) => findSpecialty(host, agent)) : undefined,
+    models: models && {
+      strong: agents.filter((agent) => oddsOf(team, models, agent) === models.strong),
+      cheapPrice: models.cheap.price,
+      strongPrice: models.strong.price,
+    },
+    dishonest: run.isSolo ? [] : agents.filter((agent) => isDishonest(host, agent)),
+    crashes: [...downThroughout.map((agent) => ({ agent, at: run.startedAt })), ...trail.crashes],
+    readings,
+    attempts,
+    aborted,
+    reviews,
+    debates,
+    messages,
+  };
+}
