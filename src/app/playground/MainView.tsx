@@ -3,9 +3,10 @@ import { ErrorBoundary } from '../common/ErrorBoundary.tsx';
 import { Lazy } from '../common/Lazy.tsx';
 import { useFailure } from '../views/drawing/useFailure.ts';
 import { ChartList } from './ChartList.tsx';
-import { CompareView } from './compare/CompareView.tsx';
+import { CompareView, StageFrame } from './compare/CompareView.tsx';
 import { usePlayground, useSession } from './context.ts';
 import { RunView } from './RunView.tsx';
+import { comparedPicture } from './store/presentation.ts';
 import { isPicture, tabOf } from './store/views.ts';
 import type { Panels } from './usePanels.ts';
 import type { Views } from './useViews.ts';
@@ -15,12 +16,12 @@ const loadCode = async () => (await import('./code/CodeView.tsx')).CodeView;
 const loadCodeSide = async () => (await import('./code/CodeSide.tsx')).CodeSide;
 const loadRules = async () => (await import('./RulesPanel.tsx')).RulesPanel;
 
-/** Its simulations wait until the page has started moving. */
-const TILE_DELAY_MS = 1000;
-async function loadScalingTile(): Promise<() => ReactNode> {
-  await new Promise((resolve) => setTimeout(resolve, TILE_DELAY_MS));
-  return (await import('./scaling/ScalingTile.tsx')).ScalingTile;
-}
+/** The simulations of a small curve wait until the page has started moving. */
+const CURVE_DELAY_MS = 1000;
+const awaitStart = (): Promise<void> => new Promise((resolve) => setTimeout(resolve, CURVE_DELAY_MS));
+const loadScalingTile = () =>
+  awaitStart().then(async () => (await import('./scaling/ScalingTile.tsx')).ScalingTile);
+const loadCurves = () => awaitStart().then(async () => (await import('./stage/StageCurves.tsx')).StageCurves);
 
 /** The charts that accompany a picture, and the small scaling curve if the document asks for it. */
 function SmallCharts({ offered }: Pick<Views, 'offered'>): ReactNode {
@@ -39,6 +40,17 @@ function SmallCharts({ offered }: Pick<Views, 'offered'>): ReactNode {
   );
 }
 
+/** Under the stage: the curves against agents or, where Scaling is not on offer, the charts over time. */
+export function StageCharts({ offered, limit }: Pick<Views, 'offered'> & { limit?: number }): ReactNode {
+  return offered.includes('scaling') ? (
+    <ErrorBoundary name="Scaling">
+      <Lazy load={loadCurves} props={{ limit }} />
+    </ErrorBoundary>
+  ) : (
+    <ChartList limit={limit ?? 2} />
+  );
+}
+
 interface LayoutProps {
   views: Views;
   panels: Panels;
@@ -49,7 +61,8 @@ interface LayoutProps {
 export function MainView(props: LayoutProps & { isEditor: boolean; toolbar: HTMLElement | null }): ReactNode {
   const { views, panels, isNarrow, isEditor: editable, toolbar: toolbarTarget } = props;
   const { offered, main } = views;
-  const { example } = usePlayground('document');
+  const catalog = usePlayground('catalog');
+  const document = usePlayground('document');
   const isEnlarged = panels.enlarged.isOn;
   if (isPicture(main)) return <RunView picture={main} toolbarTarget={toolbarTarget} />;
   if (main === 'scaling') return <Lazy load={loadScaling} props={{ editable }} />;
@@ -63,15 +76,19 @@ export function MainView(props: LayoutProps & { isEditor: boolean; toolbar: HTML
         <ChartList />
       </div>
     );
+  const isStage = main === 'stage' || comparedPicture(catalog, document) === 'stage';
+  const charts = !isEnlarged && !isNarrow && offered.includes('charts') && (
+    <div className="playground-compare-charts">
+      {isStage ? <StageCharts offered={offered} /> : <SmallCharts offered={offered} />}
+    </div>
+  );
+  const frame = { toolbarTarget, editable, children: charts };
   // Panes keep their old run until a changed one has caught up, but not that of another example.
-  return (
-    <CompareView key={example} toolbarTarget={toolbarTarget} editable={editable}>
-      {!isEnlarged && !isNarrow && offered.includes('charts') && (
-        <div className="playground-compare-charts">
-          <SmallCharts offered={offered} />
-        </div>
-      )}
-    </CompareView>
+  const key = document.example;
+  return main === 'stage' ? (
+    <StageFrame key={key} {...frame} isCompared={false} />
+  ) : (
+    <CompareView key={key} {...frame} />
   );
 }
 

@@ -9,7 +9,7 @@ import { emptyViewMenu, ViewMenuContext } from '../common/ViewMenuItems.tsx';
 import { ChartList } from './ChartList.tsx';
 import { useController, usePlayground } from './context.ts';
 import { type ColumnOptions, ControlColumn, useAllParameters } from './controls/ControlColumn.tsx';
-import { MainView, SidePanels } from './MainView.tsx';
+import { MainView, SidePanels, StageCharts } from './MainView.tsx';
 import { CompareMenu } from './menus/CompareMenu.tsx';
 import { FaultsMenu, HealButton } from './menus/FaultsMenu.tsx';
 import { ViewMenu } from './menus/ViewMenu.tsx';
@@ -79,10 +79,11 @@ export function Workspace(props: WorkspaceOptions & { isNarrow: boolean }): Reac
   const { offered, main } = views;
   const tab = tabOf(main);
   const picture = main === 'compare' ? comparedPicture(catalog, document) : main;
+  const isStage = picture === 'stage';
   const isSheetOpen = isNarrow && allParameters.isOn;
   const hasCharts = offered.includes('charts');
   const isCovered = isSheetOpen || selection !== null || panels.rules?.isOn;
-  const showsCurve = isNarrow && hasCharts && isPicture(picture) && !isCovered;
+  const showsCurve = isNarrow && hasCharts && (isPicture(picture) || isStage) && !isCovered;
   const isCardBeside = !isNarrow && picture === 'network';
 
   const keys: Record<string, () => void> = { f: () => panels.enlarged.set(!panels.enlarged.isOn) };
@@ -117,13 +118,14 @@ export function Workspace(props: WorkspaceOptions & { isNarrow: boolean }): Reac
       <div className="playground-bar">
         {!hasColumn && text}
         <Tabs {...views} tabPerView={props.tabPerView} />
-        {!isNarrow && result}
+        {!isNarrow && !isStage && result}
         <div className="playground-toolbar" ref={setToolbar} />
         {!hasColumn && <FaultsMenu canAddModules={false} />}
         <ViewMenu {...{ views, panels, isEditor, isNarrow }} slotRefs={menuSlotRefs} />
         {isEditor && !isNarrow && tab === 'run' && <CompareMenu main={main} />}
       </div>
       <div className="playground-centre">
+        {!isNarrow && isStage && result}
         <EditReport />
         <div className="playground-view" role="tabpanel" aria-label={capitalize(main)}>
           <ErrorBoundary key={main} name={capitalize(main)}>
@@ -134,7 +136,7 @@ export function Workspace(props: WorkspaceOptions & { isNarrow: boolean }): Reac
         {isCardBeside && card}
         {showsCurve && (
           <div className="playground-curve">
-            <ChartList limit={1} />
+            {isStage ? <StageCharts offered={offered} limit={1} /> : <ChartList limit={1} />}
           </div>
         )}
         <RunStatus hasCharts={hasCharts} />

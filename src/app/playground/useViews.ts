@@ -5,6 +5,7 @@ import { programsOf } from '../../engine/contract/program.ts';
 import { useShortcuts } from '../common/controls/useShortcuts.ts';
 import { useController, usePlayground } from './context.ts';
 import { useHasEnvironment } from './RunView.tsx';
+import { hasStage } from './store/presentation.ts';
 import { mainView } from './store/views.ts';
 
 export interface Views {
@@ -30,6 +31,7 @@ export function useViews({ allowed = viewNames, canWriteCode, shortcuts }: Views
     network: hasNetwork,
     sequence: hasNetwork,
     environment: useHasEnvironment(),
+    stage: hasStage(catalog, document.scenario),
     compare: document.pinned.length > 0,
     code: canWriteCode || programsOf(document.scenario).length > 0,
   };

@@ -47,6 +47,9 @@ export class PlaybackClock {
   private readonly frames = new Listeners<number>();
   /** Calls the listener with the time on each frame in which time or data changed. Returns an unsubscribe function. */
   readonly onFrame = this.frames.subscribe;
+  private readonly jumps = new Listeners();
+  /** Calls the listener once the runs have followed a seek to another time. Returns an unsubscribe function. */
+  readonly onJump = this.jumps.subscribe;
   /** The runs that are attached. */
   sources: readonly RunSource[] = [];
   private frameRequested = false;
@@ -55,6 +58,7 @@ export class PlaybackClock {
   /** Moving average of simulated seconds per real second. */
   private recentRate = 0;
   private measured = { real: 0, simulated: 0 };
+  private ownStep: ((direction: 1 | -1) => Promise<void>) | null = null;
   private stepping: Promise<void> = Promise.resolve();
 
   /** Adds a run and brings it to the clock's time. Returns a function that removes it. */
@@ -107,15 +111,26 @@ export class PlaybackClock {
 
   /** Jumps to a time, which may be beyond `end`. Resolves when every run is there. */
   async seek(time: number): Promise<void> {
+    const isJump = time !== this.time;
     this.time = Math.max(0, Math.min(time, this.finalTime));
     this.publish();
     await Promise.all(this.sources.map((source) => source.seek(this.time)));
     this.time = Math.min(this.time, this.finalTime);
     this.publish();
+    if (isJump) this.jumps.notify();
+  }
+
+  /** Lets a picture with a clock of its own do the stepping. Returns a function that ends this. */
+  takeSteps(step: (direction: 1 | -1) => Promise<void>): () => void {
+    this.ownStep = step;
+    return () => {
+      if (this.ownStep === step) this.ownStep = null;
+    };
   }
 
   /** Pauses and moves to the next or previous event of any run. Simultaneous events are one step. */
   step(direction: 1 | -1): Promise<void> {
+    if (this.ownStep) return this.ownStep(direction);
     this.publish({ playing: false, achievedSpeed: null });
     this.stepping = this.stepping.then(async () => {
       const found = await Promise.all(this.sources.map((source) => source.eventTime(this.time, direction)));

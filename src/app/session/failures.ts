@@ -51,6 +51,12 @@ export function findFailure(recording: Recording, piece: number, until: number):
   return { serial: tasks.serial[task], first, startedAt: tasks.at[task], endedAt, causes, otherSteps };
 }
 
+/** Why the task with a serial number failed, if it has failed by `until`. */
+export function findFailureOfTask(recording: Recording, serial: number, until: number): Failure | undefined {
+  const { tasks } = recording;
+  return findFailure(recording, tasks.first[tasks.serial.lastIndexOf(serial)] ?? -1, until);
+}
+
 /** The latest failure up to `until`, or the one before `later`. */
 export function findPreviousFailure(
   recording: Recording,

@@ -2,6 +2,7 @@ import type { RunSpec } from '../../content/documents/document.ts';
 import type { ActionInfo } from '../../engine/contract/action.ts';
 import type { Inspection, InspectTarget } from '../../engine/contract/inspection.ts';
 import type { LogLine, ProgramFamily } from '../../engine/contract/program.ts';
+import type { TaskReplay } from '../../engine/contract/replay.ts';
 import type { LiveCommand, SessionUpdate } from '../../engine/contract/session.ts';
 import { errorText } from '../../engine/contract/values.ts';
 import type { Connection } from '../../worker/session/connection.ts';
@@ -175,9 +176,24 @@ export class LiveSession implements RunSource {
     return this.enqueue(() => this.connection.call((service) => service.readLog(this.id, family)));
   }
 
+  /** The latest task up to `maxSerial` that is finished, once the run has caught up with a seek. */
+  readReplay(maxSerial: number): Promise<TaskReplay | null> {
+    return this.enqueue(async () => {
+      await this.reachTarget();
+      return this.connection.call((service) => service.readReplay(this.id, maxSerial));
+    });
+  }
+
   close(): void {
     this.isClosed = true;
     this.connection.close(this.id);
+  }
+
+  /** Playback keeps moving the target, so this goes only to where it is now, or to an earlier one. */
+  private async reachTarget(): Promise<void> {
+    const { time } = this.target;
+    const goal = (): number => Math.min(time, this.target.time);
+    while (!this.isAt(goal())) await this.moveTowards({ ...this.target, time: goal() });
   }
 
   private hasAgent(agent: number): boolean {
@@ -218,10 +234,7 @@ export class LiveSession implements RunSource {
   }
 
   private async send(command: LiveCommand): Promise<void> {
-    // Playback keeps moving the target, so catch up only to where it is now, or to an earlier one.
-    const { time } = this.target;
-    const goal = (): number => Math.min(time, this.target.time);
-    while (!this.isAt(goal())) await this.moveTowards({ ...this.target, time: goal() });
+    await this.reachTarget();
     this.apply(await this.connection.call((service) => service.command(this.id, command)));
   }
 

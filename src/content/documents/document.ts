@@ -29,10 +29,11 @@ export const viewNames = [
   'compare',
   'scaling',
   'code',
+  'stage',
 ] as const;
 export type ViewName = (typeof viewNames)[number];
 
-export const comparedPictures = ['network', 'sequence', 'rows', 'environment'] as const;
+export const comparedPictures = ['network', 'sequence', 'rows', 'environment', 'stage'] as const;
 export type ComparedPicture = (typeof comparedPictures)[number];
 
 /** The choices in the Scaling view. */
@@ -107,7 +108,7 @@ export interface ViewSettings {
   main?: ViewName;
   /** The family of the module that the user chose last, which the heading and the first menu are about. */
   subject?: DemoFamily;
-  /** The picture in each pane of the Compare view, or "rows" for one row of bars per run. */
+  /** The picture in each pane of the Compare view, or "rows" or "stage" for one row per run. */
   compared?: ComparedPicture;
   /** The title of the one environment panel to open, such as "Gantt chart". Absent: the overview. */
   panel?: string;

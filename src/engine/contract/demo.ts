@@ -9,8 +9,8 @@ export type DemoFamily = (typeof demoFamilies)[number];
 
 /** How a demo opens. The fields are those of a saved file's `view`. */
 export interface DemoView {
-  /** "environment" is the scene that the modules' `scenes` hooks draw. */
-  main: 'network' | 'sequence' | 'environment';
+  /** "environment" is the scene that the modules' `scenes` hooks draw. "stage" replays a team's tasks. */
+  main: 'network' | 'sequence' | 'environment' | 'stage';
   /** Full metric ids. "rate:world.sent" is a total's increase per second, and "agents:value" a line per agent. */
   charts: readonly [string, string];
   /** Three to five parameter paths, the most telling first: "protocol.fanout", "agents". */

@@ -1,9 +1,7 @@
-import { type ReactNode, use, useCallback, useEffect, useRef, useState } from 'react';
-import type { RunSpec } from '../../../content/documents/document.ts';
+import { type ReactNode, use, useCallback, useRef, useState } from 'react';
 import { examples } from '../../../content/examples/index.ts';
 import { editPin } from '../store/pinning.ts';
 import { chartsOf } from '../store/presentation.ts';
-import type { RunData } from '../../session/runData.ts';
 import { measureColumn } from './draw/measures.ts';
 import { type Comparison, describeRows, drawRows, rowsTable } from './draw/rows.ts';
 import { CanvasSurface } from '../../views/drawing/draw/canvasSurface.ts';
@@ -28,30 +26,12 @@ import {
   useRunLabels,
   useSession,
 } from '../context.ts';
-import { usePinnedSession } from '../usePinnedSession.ts';
+import { type PinnedResult, PinnedSource } from './PinnedSource.tsx';
 
 const MAX_COLUMNS = 4;
 /** Seconds of playback for which a link stays in a diagram after carrying a message. */
 const TRAFFIC_WINDOW = 12;
 const UPDATES_PER_SECOND = 4;
-
-interface PinnedResult {
-  data?: RunData;
-  error?: string;
-}
-
-interface PinnedSourceProps {
-  run: RunSpec;
-  index: number;
-  onChange(index: number, result: PinnedResult): void;
-}
-
-/** Keeps one pinned run going, and reports its data. */
-function PinnedSource({ run, index, onChange }: PinnedSourceProps): ReactNode {
-  const { session, error } = usePinnedSession(run);
-  useEffect(() => onChange(index, { data: session?.data, error }), [index, session, error, onChange]);
-  return null;
-}
 
 /** One row per run, with a diagram of its traffic and a bar for each chart. */
 export function CompareRows({ toolbarTarget }: { toolbarTarget: HTMLElement | null }): ReactNode {
@@ -97,7 +77,10 @@ export function CompareRows({ toolbarTarget }: { toolbarTarget: HTMLElement | nu
 
   const measure = (): Comparison => {
     const { time } = clock;
-    const sources: PinnedResult[] = [{ data }, ...pinned.map((_, index) => results[index] ?? {})];
+    const sources = [
+      { data, error: undefined },
+      ...pinned.map((_, i) => ({ data: results[i]?.session?.data, error: results[i]?.error })),
+    ];
     const runs = sources.map((source, index) => ({
       label: labels[index],
       remark: source.error ?? (followed[index - 1]?.join('; ') || undefined),

@@ -16,6 +16,7 @@ import { usePinnedSession } from '../usePinnedSession.ts';
 import { Pane, SideBySide } from './SideBySide.tsx';
 
 const loadRows = async () => (await import('./CompareRows.tsx')).CompareRows;
+const loadStage = async () => (await import('../stage/Stage.tsx')).Stage;
 const loadPanelPicker = async () => (await import('./PanelPicker.tsx')).PanelPicker;
 const loadPinnedRun = async () => (await import('./PinnedRuns.tsx')).PinnedRun;
 
@@ -98,6 +99,19 @@ interface CompareViewProps {
   children?: ReactNode;
 }
 
+/** The stage above its charts. */
+export function StageFrame({
+  children,
+  ...props
+}: Omit<CompareViewProps, 'maxPanes'> & { isCompared: boolean }): ReactNode {
+  return (
+    <div className="playground-staged">
+      <Lazy load={loadStage} props={props} />
+      {children}
+    </div>
+  );
+}
+
 /** The current run and the pinned runs side by side, with one clock, legend and colour scale. */
 export function CompareView({
   toolbarTarget,
@@ -118,6 +132,7 @@ export function CompareView({
   const peers = useMemo(() => [session.data, ...others], [session, others]);
   const picture = comparedPicture(catalog, document);
   const shown = pinned.slice(0, maxPanes - 1);
+  if (picture === 'stage') return <StageFrame isCompared {...{ toolbarTarget, editable, children }} />;
   if (picture === 'rows')
     return (
       <div className="playground-compare">

@@ -10,7 +10,7 @@ import { ExportGroup, type ViewMenuSlots } from '../../common/ViewMenuItems.tsx'
 import { EditableContext, useController, usePlayground } from '../context.ts';
 import { startEditing } from '../editNetwork/store/editMode.ts';
 import { useHasEnvironment } from '../RunView.tsx';
-import { comparedPicture } from '../store/presentation.ts';
+import { comparedPicture, hasStage } from '../store/presentation.ts';
 import { canCompare, type RunChoice, runChoiceLabels, tabOf, viewForChoice } from '../store/views.ts';
 import type { Panels, Switch } from '../usePanels.ts';
 import type { Views } from '../useViews.ts';
@@ -19,7 +19,7 @@ import { CompareItems, loadPinnedRuns } from './CompareMenu.tsx';
 const loadAgentPicker = async () => (await import('./AgentPicker.tsx')).AgentPicker;
 const loadChartSettings = async () => (await import('./ChartSettings.tsx')).AllChartSettings;
 
-const runChoices: readonly RunChoice[] = ['network', 'sequence', 'environment', 'rows', 'charts'];
+const runChoices: readonly RunChoice[] = ['stage', 'network', 'sequence', 'environment', 'rows', 'charts'];
 
 function ChoiceItems({ offered, current }: Pick<Views, 'offered'> & { current: string }): ReactNode {
   const controller = useController();
@@ -28,6 +28,7 @@ function ChoiceItems({ offered, current }: Pick<Views, 'offered'> & { current: s
   const hasEnvironment = useHasEnvironment();
   const { hasNetwork = true } = profileOf(finderOf(catalog), document.scenario, 'environment');
   const exists = {
+    stage: hasStage(catalog, document.scenario),
     network: hasNetwork,
     sequence: hasNetwork,
     environment: hasEnvironment,

@@ -3,9 +3,10 @@ import type { ViewName } from '../../../content/documents/document.ts';
 import { comparedPicture, controlsOf, fewControls } from '../store/presentation.ts';
 import { capitalize } from '../../common/format.ts';
 import { ChartList } from '../ChartList.tsx';
-import { CompareView } from '../compare/CompareView.tsx';
+import { CompareView, StageFrame } from '../compare/CompareView.tsx';
 import { NamedControls } from '../controls/MainControls.tsx';
 import { EditableContext, useController, usePlayground } from '../context.ts';
+import { StageCharts } from '../MainView.tsx';
 import { FaultsMenu } from '../menus/FaultsMenu.tsx';
 import { ResultSentence } from '../result/ResultSentence.tsx';
 import { SelectionCard } from '../SelectionCard.tsx';
@@ -40,6 +41,7 @@ function MainView({ view }: { view: ViewName }): ReactNode {
   if (view === 'charts') return <ChartList limit={1} />;
   if (view === 'scaling') return <Lazy load={loadScaling} props={{ editable: false }} />;
   if (view === 'code') return <CodeSlide />;
+  if (view === 'stage') return <StageFrame isCompared={false} toolbarTarget={null} editable={false} />;
   if (view !== 'compare') return <RunView picture={view} />;
   return (
     <CompareView toolbarTarget={null} editable={false}>
@@ -62,10 +64,8 @@ export function PresentedWorkspace(props: WorkspaceOptions): ReactNode {
   const show = (name: ViewName): void => controller.setView({ main: name });
   const controls =
     props.controls ?? fewControls(document, controlsOf(catalog, document), MAX_DEFAULT_CONTROLS);
-  const isChart =
-    main === 'charts' ||
-    main === 'scaling' ||
-    (main === 'compare' && comparedPicture(catalog, document) === 'rows');
+  const picture = main === 'compare' ? comparedPicture(catalog, document) : main;
+  const isChart = picture === 'charts' || picture === 'scaling' || picture === 'rows';
   return (
     <EditableContext value={false}>
       <section className="present-column" aria-label="Controls">
@@ -88,7 +88,7 @@ export function PresentedWorkspace(props: WorkspaceOptions): ReactNode {
           <SlideLegend />
           {views.includes('charts') && !isChart && main !== 'code' && (
             <div className="present-chart">
-              <ChartList limit={1} />
+              {picture === 'stage' ? <StageCharts offered={views} limit={1} /> : <ChartList limit={1} />}
             </div>
           )}
         </SlideLegendScope>

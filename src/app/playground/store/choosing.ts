@@ -14,7 +14,7 @@ import {
   type ScenarioModule,
   withValue,
 } from './parameters.ts';
-import { controlsOf, findDemo } from './presentation.ts';
+import { controlsOf, findDemo, offersDesign } from './presentation.ts';
 import { describeAdjustments } from './revise.ts';
 import { currentSettings } from './state.ts';
 
@@ -50,8 +50,20 @@ async function openDemo(controller: PlaygroundController, family: DemoFamily, id
   await controller.open(opening.document, opening.options);
 }
 
+/** Puts another architecture into the example, with the present values of the parameters that it shares. */
+function swapDesign(controller: PlaygroundController, id: string): Promise<void> {
+  const settings = currentSettings(controller.state);
+  const swapped = { ...settings, architecture: { id } };
+  const shared = Object.entries(settings.architecture ?? {}).filter(([key]) =>
+    findParameter(controller.state.catalog, swapped, `architecture.${key}`),
+  );
+  return controller.restart({ ...swapped, architecture: { ...Object.fromEntries(shared), id } });
+}
+
 /** Chooses a module, and opens its demo if it has one. */
 export function showModule(controller: PlaygroundController, family: Family, id: string): Promise<void> {
+  if (family === 'architecture' && offersDesign(controller.state.document, id))
+    return controller.queueChoice(() => swapDesign(controller, id));
   const subject = demoFamilies.find((name) => name === family);
   const demo = subject && findDemo(controller.state.catalog, subject, id);
   if (!demo) return chooseModule(controller, family, id);

@@ -88,16 +88,25 @@ export const findDemo = (catalog: Catalog, family: Family, id?: string): Demo | 
 export const defaultPicture = (catalog: Catalog, scenario: Scenario): 'environment' | 'network' =>
   profileOf(finderOf(catalog), scenario, 'environment').hasOwnPicture ? 'environment' : 'network';
 
+export const hasStage = (catalog: Catalog, scenario: Scenario): boolean =>
+  profileOf(finderOf(catalog), scenario, 'architecture').hasStage === true;
+
 /** What Compare shows: the chosen picture, that which the example opens with, or else the scenario's default. */
 export function comparedPicture(catalog: Catalog, document: PlaygroundDocument): ComparedPicture {
   const { scenario, view } = document;
   const { main, compared } = exampleOf(document)?.document.view ?? {};
   const own = main === 'environment' || main === 'sequence' ? main : compared;
-  return view.compared ?? own ?? defaultPicture(catalog, scenario);
+  const chosen = view.compared ?? own;
+  return chosen && (chosen !== 'stage' || hasStage(catalog, scenario))
+    ? chosen
+    : defaultPicture(catalog, scenario);
 }
 
 export const exampleOf = ({ example }: PlaygroundDocument): Example | undefined =>
   examples.find(({ id }) => id === example);
+
+export const offersDesign = (document: PlaygroundDocument, architecture = ''): boolean =>
+  exampleOf(document)?.designs?.includes(architecture) ?? false;
 
 export function applySettings(scenario: Scenario, { set = {}, replace }: TryAction): Scenario {
   return Object.entries(set).reduce<Scenario>((changed, [path, value]) => withValue(changed, path, value), {

@@ -14,6 +14,7 @@ import {
   defaultPicture,
   hasChart,
   leadingControls,
+  offersDesign,
   subjectOf,
 } from './presentation.ts';
 
@@ -82,9 +83,12 @@ function reviseView(catalog: Catalog, document: PlaygroundDocument, scenario: Sc
 }
 
 /** An example's text still holds after parameters change or faults are added, but not once one of its modules is gone. */
-function keepsModules(before: Scenario, after: Scenario): boolean {
+function keepsModules(document: PlaygroundDocument, after: Scenario): boolean {
+  const before = document.scenario;
+  const isFree = (family: string): boolean =>
+    family === 'network' || (family === 'architecture' && offersDesign(document, after.architecture?.id));
   return (
-    single.every((family) => family === 'network' || before[family]?.id === after[family]?.id) &&
+    single.every((family) => isFree(family) || before[family]?.id === after[family]?.id) &&
     several.every((family) =>
       (before[family] ?? []).every(({ id }) => after[family]?.some((choice) => choice.id === id)),
     )
@@ -100,7 +104,7 @@ export function reviseDocument(
 ): PlaygroundDocument {
   const pinned = followRestart(catalog, document, scenario, commands);
   const view = withSecondChart(catalog, document.scenario, scenario, reviseView(catalog, document, scenario));
-  if (!keepsModules(document.scenario, scenario)) {
+  if (!keepsModules(document, scenario)) {
     const { title: _title, ...untitled } = scenario;
     return { scenario: untitled, commands, pinned, view };
   }

@@ -8,14 +8,15 @@ import {
 import type { PlaygroundController } from './controller.ts';
 import type { Catalog } from './parameters.ts';
 import { pinRun } from './pinning.ts';
-import { comparedPicture, defaultPicture } from './presentation.ts';
+import { comparedPicture, defaultPicture, hasStage } from './presentation.ts';
 
 export type Tab = 'run' | 'scaling' | 'code';
-export type Picture = Exclude<ComparedPicture, 'rows'>;
+export type Picture = Exclude<ComparedPicture, 'rows' | 'stage'>;
 /** What the Run tab can show. */
 export type RunChoice = ComparedPicture | 'charts';
 
 export const runChoiceLabels: Record<RunChoice, string> = {
+  stage: 'Stage',
   network: 'Network',
   sequence: 'Sequence',
   environment: 'Environment',
@@ -28,8 +29,11 @@ export const tabOf = (view: ViewName): Tab => (view === 'scaling' || view === 'c
 export const isPicture = (view: string): view is Picture =>
   view === 'network' || view === 'sequence' || view === 'environment';
 
+/** Whether a view shows one run, and has a form for several. */
+const isOneRun = (view: string): view is Picture | 'stage' => isPicture(view) || view === 'stage';
+
 /** The picture of a comparison, for one run on its own. */
-export function singlePicture(catalog: Catalog, document: PlaygroundDocument): Picture {
+export function singlePicture(catalog: Catalog, document: PlaygroundDocument): Picture | 'stage' {
   const picture = comparedPicture(catalog, document);
   return picture === 'rows' ? defaultPicture(catalog, document.scenario) : picture;
 }
@@ -41,6 +45,8 @@ export function mainView(
   offered: readonly ViewName[],
 ): ViewName {
   const main = offered.find((name) => name === document.view.main) ?? offered.at(0) ?? 'network';
+  if (main === 'stage' && !hasStage(catalog, document.scenario))
+    return defaultPicture(catalog, document.scenario);
   return main === 'compare' && document.pinned.length === 0 ? singlePicture(catalog, document) : main;
 }
 
@@ -56,7 +62,7 @@ export function viewForChoice(
 ): Partial<ViewSettings> {
   if (choice === 'charts') return { main: choice };
   const staysSingle =
-    isPicture(mainView(catalog, document, offered)) && offered.some((name) => name === choice);
+    isOneRun(mainView(catalog, document, offered)) && offered.some((name) => name === choice);
   if (choice !== 'rows' && (staysSingle || !canCompare(document, offered))) return { main: choice };
   return { main: 'compare', compared: choice, panel: undefined };
 }
@@ -76,7 +82,7 @@ export function firstRunView(
 /** Puts the runs side by side, in the picture that is on screen. */
 export function showSideBySide(controller: PlaygroundController): void {
   const { main = 'network' } = controller.state.document.view;
-  controller.setView(isPicture(main) ? { main: 'compare', compared: main } : { main: 'compare' });
+  controller.setView(isOneRun(main) ? { main: 'compare', compared: main } : { main: 'compare' });
 }
 
 export function showAlone(controller: PlaygroundController): void {
@@ -87,5 +93,5 @@ export function showAlone(controller: PlaygroundController): void {
 /** Keeps the current run, and shows it beside whatever the user changes it to. */
 export function keepRun(controller: PlaygroundController): void {
   pinRun(controller);
-  if (isPicture(controller.state.document.view.main ?? 'network')) showSideBySide(controller);
+  if (isOneRun(controller.state.document.view.main ?? 'network')) showSideBySide(controller);
 }

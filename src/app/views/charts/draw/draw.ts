@@ -191,6 +191,17 @@ export function drawChart(
   const labels = new LabelPlacer(surface, namesEnds ? room : plot);
   if (layout.hasDirectLabels && namesEnds) drawEndLabels(palette, layout, styles, labels);
   drawAnnotations(surface, palette, layout, labels);
+  series.forEach((one, i) => {
+    const at = one.valueLabel && positionOf(layout, { series: i, index: lastDefined(layout, one) });
+    const style = {
+      fill: styles[i].colour,
+      size: 14,
+      bold: true,
+      anchor: 'middle',
+      halo: palette.paper,
+    } as const;
+    if (at) [-14, 15].some((dy) => labels.place(one.valueLabel ?? '', at.x, at.y + dy, style));
+  });
   if (layout.hasDirectLabels && !namesEnds) drawDirectLabels(surface, palette, layout, styles);
   const selected = spec.selected && positionOf(layout, spec.selected);
   if (selected)

@@ -47,6 +47,8 @@ export interface ChartSeries {
   faint?: boolean;
   /** Marks the last point as still growing. */
   live?: boolean;
+  /** Written above the point of a `live` series. */
+  valueLabel?: string;
   /** Names of the points of a scatter plot: in the tooltip, and beside the points where there is room. */
   pointLabels?: readonly string[];
 }

@@ -1,0 +1,96 @@
+/** A run's score and cost on the stage, each with the parts that its bar shows. */
+import { sum } from 'd3';
+import { formatNumber, formatQuantity, formatReading } from '../../common/format.ts';
+import type { Snapshot } from '../result/store/snapshot.ts';
+
+/** The scores that count solved tasks, and the failures that leave a part missing instead of wrong. */
+const SUCCESS = ['environment.allRight', 'environment.success'];
+/** In a relay, a task is an item of the content. */
+const INTACT = 'architecture.intact';
+const MISSING = ['Overlooked', 'Deadline', 'Budget', 'Crash'].map((cause) => `architecture.failedBy${cause}`);
+const TOKENS = 'environment.tokens';
+const TOKEN_PARTS = [
+  { kind: 'work', metrics: ['architecture.tokensFirstAttempts', 'architecture.tokensUnderstanding'] },
+  { kind: 'messages', metrics: ['architecture.tokensListening'] },
+  { kind: 'redo', metrics: ['architecture.tokensRework'] },
+] as const;
+
+export interface BarPart {
+  kind: 'solved' | 'kept' | 'lost' | 'right' | 'wrong' | 'missing' | 'work' | 'messages' | 'redo' | 'cost';
+  /** From 0 to 1. */
+  share: number;
+}
+
+export interface StageFigure {
+  value: string;
+  /** Follows the value: "solved", "a task". */
+  noun: string;
+  /** "± 3 points", for a percentage whose 95% interval is known. */
+  margin?: string;
+  help: string;
+  isStale: boolean;
+  parts: BarPart[];
+}
+
+function splitPercentage(read: (id: string) => number, id: string, isBetterHigh: boolean): BarPart[] {
+  const share = read(id) / 100;
+  if (id === INTACT)
+    return [
+      { kind: 'kept', share },
+      { kind: 'lost', share: 1 - share },
+    ];
+  if (!SUCCESS.includes(id)) return [{ kind: isBetterHigh ? 'right' : 'cost', share }];
+  const missing = sum(MISSING, read) / 100;
+  return [
+    { kind: 'solved', share },
+    { kind: 'wrong', share: 1 - share - missing },
+    { kind: 'missing', share: missing },
+  ];
+}
+
+/** Bars of amounts share one scale across the first `runs` runs. */
+export function readFigure(
+  snapshot: Snapshot,
+  run: number,
+  runs: number,
+  id: string,
+): StageFigure | undefined {
+  const metric = snapshot.describe(run, id) ?? snapshot.describe(0, id);
+  if (!metric) return undefined;
+  const { unit, label, short = label, help, better } = metric;
+  const { value, margin, isStale } = snapshot.read(run, id);
+  const read = (other: string): number => snapshot.read(run, other).value;
+  const largest = Math.max(
+    ...Array.from({ length: runs }, (_, other) => snapshot.read(other, id).value || 0),
+  );
+  const amounts: BarPart[] =
+    id === TOKENS
+      ? TOKEN_PARTS.map(({ kind, metrics }) => ({ kind, share: sum(metrics, read) / largest }))
+      : [{ kind: 'cost', share: value / largest }];
+  const perTask = /^(Tokens|Cost|Time) per task$/.test(label) && (id === TOKENS ? 'tokens a task' : 'a task');
+  const points = Math.max(1, Math.round(margin));
+  return {
+    value:
+      unit === '%'
+        ? formatReading(value, unit)
+        : id === TOKENS
+          ? formatNumber(Number(value.toPrecision(3)))
+          : formatQuantity(value, unit, 2),
+    noun: SUCCESS.includes(id) ? 'solved' : perTask || short.toLowerCase(),
+    margin: unit === '%' && margin > 0 ? `± ${points} ${points === 1 ? 'point' : 'points'}` : undefined,
+    help,
+    isStale,
+    parts: (unit === '%' ? splitPercentage(read, id, better === 'more') : amounts).filter(
+      ({ share }) => share > 1e-6,
+    ),
+  };
+}
+
+/** What the figures are counted over. */
+export function describeSample(snapshot: Snapshot | undefined, id: string): string {
+  const { seeds = 1, span } = snapshot?.read(0, id) ?? {};
+  const recent = span?.seconds
+    ? `Tasks of the last ${formatQuantity(span.seconds, 's', 2)}`
+    : 'All tasks so far';
+  return `${span?.restarted ? 'Since your change' : recent}${seeds > 1 ? `, ${seeds} seeds` : ''}`;
+}

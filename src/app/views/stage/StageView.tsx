@@ -1,0 +1,274 @@
+import { least } from 'd3';
+import { type CSSProperties, type ReactNode, useMemo, useRef, useState } from 'react';
+import { useStore } from 'zustand';
+import { MenuItem } from '../../common/MenuItems.tsx';
+import { ViewMenuItems } from '../../common/ViewMenuItems.tsx';
+import type { PlaybackClock } from '../../session/clock.ts';
+import {
+  explainFailure,
+  type Failure,
+  findFailureOfTask,
+  findPreviousFailure,
+} from '../../session/failures.ts';
+import { CanvasSurface } from '../drawing/draw/canvasSurface.ts';
+import type { Point, Rect } from '../drawing/draw/surface.ts';
+import { FigureFrame, type FigureProps } from '../drawing/FigureFrame.tsx';
+import { PlotCanvas } from '../drawing/PlotCanvas.tsx';
+import { PlotTooltip, TooltipLines } from '../drawing/PlotTooltip.tsx';
+import { usePalette } from '../drawing/usePalette.ts';
+import { usePlotSize } from '../drawing/usePlotSize.ts';
+import { PaintScheduler, useRunCanvas } from '../drawing/useRunCanvas.ts';
+import type { ExportableFigure } from '../export/draw/figure.ts';
+import { describeFailure } from '../failure/sentences.ts';
+import { attemptTable, describeReplay, listMarks, nameTasks, type StageMark } from './draw/describe.ts';
+import { stageLegend } from './draw/paint.ts';
+import { figuresWidth, isNarrowStage, minStageHeight } from './draw/rows.ts';
+import { paintCaptions, paintStage, planStage } from './draw/stage.ts';
+import type { ReplaySource } from './store/player.ts';
+import { useStagePlayer } from './useStagePlayer.ts';
+import './stage.css';
+
+const MAX_FRAME_SECONDS = 0.25;
+const EXPORT_WIDTH = 960;
+/** From these heights, a row's figures have room for a second bar, and for captions under the bars. */
+const [MEDIUM_ROW, TALL_ROW] = [96, 136];
+
+export interface StageRun {
+  name: string;
+  agents: number;
+  /** Undefined while the run starts, and if it cannot be shown. */
+  source?: ReplaySource;
+  /** Why it cannot be shown. */
+  problem?: string;
+  /** The page's elements beside the scene. */
+  heading: ReactNode;
+  figures: ReactNode;
+  /** The figures as text, for an exported picture. */
+  figureLines: readonly string[];
+}
+
+interface StageViewProps extends FigureProps {
+  clock: PlaybackClock;
+  runs: readonly StageRun[];
+  /** What the figures are counted over. */
+  figuresTitle: string;
+  /** Called for an agent of the first run. */
+  onSelectAgent(agent: number): void;
+}
+
+type RowMark = StageMark & { row: number };
+
+/** Teams at work on one task, a row each, beside their figures over all tasks. */
+export function StageView({
+  clock,
+  runs,
+  figuresTitle,
+  onSelectAgent,
+  ...figure
+}: StageViewProps): ReactNode {
+  const palette = usePalette();
+  const [plotRef, size] = usePlotSize();
+  const canvas = useRef<HTMLCanvasElement>(null);
+  const { player, explained } = useStagePlayer(
+    clock,
+    runs.map(({ source }) => source),
+  );
+  const { replays, isEmpty } = useStore(player.store);
+  const [cursor, setCursor] = useState<{ index: number; mark: RowMark } | null>(null);
+  const [announcement, announce] = useState('');
+  const [scheduler] = useState(() => new PaintScheduler());
+  const paintedAt = useRef(0);
+  const sizes = runs.map(({ agents }) => agents).join();
+  const agents = useMemo(() => sizes.split(',').map(Number), [sizes]);
+  const plan = useMemo(() => planStage(agents, replays, size), [agents, replays, size]);
+  const isNarrow = isNarrowStage(size.width);
+  const staged = runs.flatMap(({ name, source }, row) => {
+    const replay = replays[row];
+    return source && replay && !isEmpty ? { row, name, names: source.data, replay } : [];
+  });
+  const time = (): number => (isEmpty ? -1 : Math.min(player.position, plan.duration));
+  const notices = runs.map(({ problem }) => problem ?? (isEmpty ? '' : 'Has not finished this task yet'));
+
+  const summary = useRunCanvas({
+    canvas,
+    clock,
+    size,
+    scheduler,
+    paint(element, ratio) {
+      const now = performance.now() / 1000;
+      player.plan = plan;
+      player.advance(Math.min(MAX_FRAME_SECONDS, now - paintedAt.current));
+      paintedAt.current = now;
+      paintStage(new CanvasSurface(element, size, ratio), palette, plan, time(), notices);
+      if (player.isReplaying) scheduler.request();
+      return () => ({
+        legend: stageLegend(palette),
+        description:
+          staged.map(({ name, names, replay }) => `${name}: ${describeReplay(names, replay)}`).join(' ') ||
+          'No task is finished yet.',
+      });
+    },
+  });
+
+  const explain = (row: number, failure: Failure | undefined): void => {
+    for (const { source } of runs) if (source) explainFailure(source.data, clock, null);
+    const data = runs[row].source?.data;
+    if (data && failure) explainFailure(data, clock, failure);
+    setCursor(null);
+  };
+  const explainEarlier = (): void => {
+    const row = explained?.row ?? 0;
+    const data = runs[row].source?.data;
+    const failure = data && findPreviousFailure(data.recording, clock.time, explained?.failure);
+    if (failure) explain(row, failure);
+    else announce('No earlier task has failed.');
+  };
+  const findMarks = (): RowMark[] =>
+    staged.flatMap(({ row, names, replay }) => {
+      const { script } = plan.rows[row];
+      return script ? listMarks(names, replay, script, time()).map((mark) => ({ ...mark, row })) : [];
+    });
+  const findMarkAt = (at: Point): typeof cursor => {
+    const marks = findMarks();
+    const gap = ({ x, y, radius }: RowMark): number => Math.hypot(x - at.x, y - at.y) - radius;
+    const mark = least(marks, gap);
+    return mark && gap(mark) < 4 ? { index: marks.indexOf(mark), mark } : null;
+  };
+  const failureAt = ({ row, isFault }: RowMark): Failure | undefined => {
+    const [data, replay] = [runs[row].source?.data, replays[row]];
+    return isFault && data && replay
+      ? findFailureOfTask(data.recording, replay.serial, clock.time)
+      : undefined;
+  };
+  const pick = (mark?: RowMark): void => {
+    const failure = mark && failureAt(mark);
+    if (failure) explain(mark.row, failure);
+    else if (mark?.agent !== undefined && mark.row === 0) onSelectAgent(mark.agent);
+  };
+  const moveCursor = (by: 1 | -1): void => {
+    const marks = findMarks();
+    const index = ((cursor?.index ?? (by > 0 ? -1 : 0)) + by + marks.length) % marks.length;
+    const mark = marks.at(index);
+    setCursor(mark ? { index, mark } : null);
+    if (mark) announce([runs[mark.row].name, ...mark.lines].join('. '));
+  };
+  const onKey = (key: string): boolean => {
+    if (key === 'ArrowRight' || key === 'ArrowLeft') moveCursor(key === 'ArrowRight' ? 1 : -1);
+    else if (key === 'Enter' && cursor) pick(cursor.mark);
+    else if (key.toLowerCase() === 'w') explainEarlier();
+    else if (key === 'Escape' && (explained || cursor)) explain(0, undefined);
+    else return false;
+    return true;
+  };
+
+  const getFigure = (): ExportableFigure => {
+    const full = { width: EXPORT_WIDTH, height: Math.round(1.7 * minStageHeight(agents, EXPORT_WIDTH)) };
+    const exported = planStage(agents, replays, full);
+    const captions = runs.map(({ name, figureLines }) => ({ name, figures: figureLines }));
+    return {
+      title: 'Stage',
+      caption: isEmpty ? '' : `${nameTasks(replays)}. Figures: ${figuresTitle.toLowerCase()}.`,
+      palette,
+      legend: summary.legend,
+      size: full,
+      draw(surface) {
+        paintStage(surface, palette, exported, time(), notices);
+        paintCaptions(surface, palette, exported, captions);
+      },
+      tables: { Attempts: () => attemptTable(staged) },
+    };
+  };
+
+  const toBox = ({ x, y, width, height }: Rect): CSSProperties => ({
+    left: x * size.scale,
+    top: y * size.scale,
+    width: width * size.scale,
+    height: height * size.scale,
+  });
+  const explainedData = explained && runs[explained.row].source?.data;
+  const banner = (
+    <div className="stage-titles">
+      <p role={explained ? 'status' : undefined}>
+        {explainedData ? (
+          <>
+            <strong>
+              {runs[explained.row].name} failed task {explained.failure.serial + 1}.
+            </strong>{' '}
+            {describeFailure(explainedData, explained.failure)}{' '}
+            <button type="button" className="link" onClick={explainEarlier}>
+              Earlier failure
+            </button>{' '}
+            <button type="button" className="link" onClick={() => explain(0, undefined)}>
+              Close
+            </button>
+          </>
+        ) : isEmpty ? (
+          replays.length > 0 ? (
+            'No task is finished yet'
+          ) : (
+            'Starting…'
+          )
+        ) : (
+          `${nameTasks(replays, isNarrow)}, slowed down`
+        )}
+      </p>
+      {!(isNarrow && explained) && (
+        <p style={isNarrow ? undefined : { width: figuresWidth(size.width) * size.scale }}>{figuresTitle}</p>
+      )}
+    </div>
+  );
+  const style = { '--stage-height': `${minStageHeight(agents, size.width) * size.scale}px` } as CSSProperties;
+  return (
+    <div className={isNarrow ? 'stage narrow' : 'stage'} style={style}>
+      <FigureFrame
+        {...figure}
+        className="viz-stage"
+        name="Stage"
+        legend={summary.legend}
+        {...{ banner, announcement, plotRef, getFigure }}
+        animated
+      >
+        <PlotCanvas
+          ref={canvas}
+          size={size}
+          description={summary.description}
+          keyboardHelp="Left and right: read each agent and tile. Enter: select it. W: replay a failed task."
+          clickable={
+            cursor !== null &&
+            (cursor.mark.agent === undefined ? failureAt(cursor.mark) !== undefined : cursor.mark.row === 0)
+          }
+          onHover={(at) => setCursor(at && findMarkAt(at))}
+          onPick={(at) => pick(findMarkAt(at)?.mark)}
+          onKey={onKey}
+        />
+        {plan.rows.map(({ name, figures }, row) => (
+          <section key={row} className="stage-row" aria-label={runs[row].name}>
+            <header style={toBox(name)}>{runs[row].heading}</header>
+            <div
+              className="stage-figures"
+              data-room={
+                figures.height >= TALL_ROW ? 'tall' : figures.height >= MEDIUM_ROW ? 'medium' : 'low'
+              }
+              style={toBox(figures)}
+            >
+              {runs[row].figures}
+            </div>
+          </section>
+        ))}
+        {cursor && (
+          <PlotTooltip at={cursor.mark} size={size}>
+            <TooltipLines lines={cursor.mark.lines} />
+          </PlotTooltip>
+        )}
+      </FigureFrame>
+      <ViewMenuItems>
+        <MenuItem
+          label="Replay a failed task"
+          help="Why did it fail? (W)"
+          keywords="cause, error"
+          onSelect={explainEarlier}
+        />
+      </ViewMenuItems>
+    </div>
+  );
+}

@@ -1,0 +1,52 @@
+import { range } from 'd3';
+import { type Cast, columnBox, labelModel, placeAgents } from '../cast.ts';
+import { bow, shift } from '../routes.ts';
+import { addLabel, addLink, type Draft, moveFrom, since } from '../script.ts';
+import { addPill, type Ends, submitTile } from '../trays.ts';
+import { addAttempts, addNote, addVoters, BEAT_SECONDS, deskOf, portOf, sendToPill } from './voters.ts';
+
+/** The cheap agents answer first, and the strong one only if they differ. Returns the cheap ones. */
+export function addCascade(draft: Draft, ends: Ends): Cast {
+  const { replay, script, axis, area, isNarrow, when } = draft;
+  const strongAgent = replay.agents - 1;
+  const cheap = addVoters(draft, ends, range(strongAgent), 0.14, replay.attempts);
+  const answers = addAttempts(draft, cheap, replay.attempts);
+  const pill = addPill(draft, ends.xAt(isNarrow ? 0.58 : 0.52));
+  const compared = Math.max(0, ...sendToPill(draft, cheap, answers, pill));
+  const strong = placeAgents(draft, [strongAgent], columnBox(draft, ends.xAt(isNarrow ? 0.75 : 0.79), 40));
+  labelModel(draft, strong);
+  const [escalated] = addAttempts(draft, strong, replay.attempts);
+  const rise = Math.min(42, (axis - area.y - 8) / 0.75);
+  const bypass = bow(shift(pill, 0, -13), shift(ends.answer.cells[0], 0, -ends.answer.height / 2), {
+    x: 0,
+    y: -rise + 12,
+  });
+  const route = [pill.exit, strong.entry(strongAgent)];
+  addLink(draft, 'solid', route);
+  addLink(draft, 'dotted', bypass);
+  addLink(draft, 'dotted', [portOf(strong, strongAgent), ends.end]);
+  const between = { x: (route[0].x + route[1].x) / 2, y: axis };
+  if (escalated) {
+    const asked = Math.max(compared, when(escalated.attempt.from));
+    script.dots.push({ route, ...moveFrom(asked, 0.4) });
+    script.links.push({ kind: 'used', route, ...since(asked + 0.4) });
+    addLabel(draft, isNarrow ? 'no' : 'no: escalate', shift(between, 0, -11), { tone: 'ink', from: asked });
+  } else addNote(draft, 'yes: no strong model', 'ink', compared, bypass[bypass.length >> 1]);
+  const way = escalated ? [deskOf(strong, strongAgent)] : bypass;
+  const arrived = submitTile(
+    draft,
+    ends.answer,
+    0,
+    way,
+    Math.max(compared, escalated?.readyAt ?? 0) + BEAT_SECONDS,
+  );
+  if (replay.causes.length > 0)
+    addNote(
+      draft,
+      escalated ? 'strong model is wrong' : 'agreed on a mistake',
+      'wrong',
+      arrived,
+      escalated ? way[0] : ends.answer.cells[0],
+    );
+  return cheap;
+}

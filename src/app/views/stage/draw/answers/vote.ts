@@ -1,0 +1,120 @@
+/** Equal answers pile up, and the longest pile wins. */
+import { groups, max, sort } from 'd3';
+import { RIGHT } from '../../../../../engine/contract/work.ts';
+import type { Point } from '../../../drawing/draw/surface.ts';
+import type { Cast } from '../cast.ts';
+import { curve, shift } from '../routes.ts';
+import { addLink, type Draft, isAnswer, since } from '../script.ts';
+import { addPill, type Ends, submitTile } from '../trays.ts';
+import { addPiles, type Pile } from './piles.ts';
+import { addNote, type Answer, BEAT_SECONDS, deliver, MAX_BAND, portOf } from './voters.ts';
+
+const MAX_PILES = 5;
+
+/** The winner comes first. The rarest share the last pile if there are too many. */
+function groupAnswers(answers: readonly Answer[], winner: number, limit: number): Answer[][] {
+  const equal = groups(
+    answers.filter(({ attempt }) => isAnswer(attempt.result)),
+    ({ attempt }) => attempt.result,
+  );
+  const ranked = sort(
+    equal,
+    ([result]) => result !== winner,
+    ([, pile]) => -pile.length,
+  ).map(([, pile]) => pile);
+  if (ranked.length <= limit) return ranked;
+  const right = ranked.slice(limit - 1).find(([{ attempt }]) => attempt.result === RIGHT);
+  const kept = right ? [...ranked.slice(0, limit - 2), right] : ranked.slice(0, limit - 1);
+  return [...kept, sort(ranked.filter((pile) => !kept.includes(pile)).flat(), ({ readyAt }) => readyAt)];
+}
+
+function addVoteNotes(
+  draft: Draft,
+  groupsOfAnswers: readonly Answer[][],
+  places: readonly Point[],
+  from: number,
+): void {
+  const results = groupsOfAnswers.map(([{ attempt }]) => attempt.result);
+  const [top, second] = groupsOfAnswers;
+  const right = results.indexOf(RIGHT);
+  const isTie =
+    second?.length === top?.length && second?.every(({ attempt }) => attempt.result === results[1]);
+  if (!top) return;
+  if (isTie) addNote(draft, 'a tie: the first answer wins', 'ink', from, places[0]);
+  else if (right !== 0 && top.length > 1)
+    addNote(draft, `${top.length} share one mistake`, 'wrong', from, places[0]);
+  if (right > 0)
+    addNote(draft, isTie ? 'right, but lost the tie' : 'right, but outvoted', 'right', from, places[right]);
+  else if (right < 0) addNote(draft, 'nobody had it right', 'wrong', from, places[places.length - 1]);
+  else if (second && !isTie) addNote(draft, 'wrong, and outvoted', 'wrong', from, places[1]);
+}
+
+/** Returns when the winner reaches the answer. */
+export function addVote(
+  draft: Draft,
+  ends: Ends,
+  cast: Cast,
+  answers: readonly Answer[],
+  pileShare: number,
+): number {
+  const { replay, area, axis, script, when, isNarrow } = draft;
+  const pill = addPill(draft, ends.end.x - (isNarrow ? 10 : 36), ends.end);
+  const tileSize = Math.min(isNarrow ? 16 : 19, Math.max(cast.tileSize, 17));
+  const limit = Math.max(3, Math.min(MAX_PILES, Math.floor((area.height - 20) / (tileSize + 5))));
+  const grouped = groupAnswers(answers, replay.steps[0].result, limit);
+  const pitch = Math.min(tileSize + 10, (area.height - 8) / Math.max(1, grouped.length));
+  const x = ends.xAt(pileShare);
+  const bandOf = (count: number): number =>
+    Math.max(1.5, (MAX_BAND * 1.6 * count) / Math.max(cast.agents.length, 16));
+  let bandTop = axis - grouped.reduce((sum, { length }) => sum + bandOf(length), 0) / 2;
+  const piles = grouped.map((pile, i): Pile => {
+    const at = { x, y: axis + (i - (grouped.length - 1) / 2) * pitch };
+    const band = curve({ x: pile[0].port.x + 2, y: bandTop + bandOf(pile.length) / 2 }, shift(at, -2));
+    bandTop += bandOf(pile.length);
+    const deliveries = pile.map((answer) =>
+      deliver(draft, answer, cast.isCrowd ? band : curve(answer.port, shift(at, -2))),
+    );
+    for (const [count, { route, from, to }] of deliveries.entries()) {
+      const next = deliveries[count + 1]?.from ?? Infinity;
+      if (cast.isCrowd && next > from)
+        script.links.push({ kind: 'band', route, width: bandOf(count + 1), from, to: next });
+      if (!cast.isCrowd)
+        script.links.push({ kind: 'solid', route, ...since(from) }, { kind: 'used', route, ...since(to) });
+    }
+    const isMixed = pile.some(({ attempt }) => attempt.result !== pile[0].attempt.result);
+    return { at, deliveries, look: isMixed ? { state: 'wrong', text: '…' } : deliveries[0].look };
+  });
+  const width = pill.entry.x - x - (isNarrow ? 6 : 20);
+  const edges = addPiles(draft, piles, {
+    width,
+    tileSize,
+    capacity: cast.agents.length,
+    asBars: cast.isCrowd,
+  });
+  const linkedUntil = Math.min(
+    ...piles.map(({ deliveries }) => deliveries[0].from),
+    ...replay.debates.map(({ from }) => when(from)),
+  );
+  const ports = cast.isCrowd
+    ? [{ x: portOf(cast, 0).x, y: axis }]
+    : cast.agents.map((agent) => portOf(cast, agent));
+  for (const port of ports)
+    addLink(draft, 'solid', curve(port, pill.entry), { from: -Infinity, to: linkedUntil });
+  for (const [i, edge] of edges.entries())
+    addLink(draft, 'solid', curve(edge, pill.entry), since(piles[i].deliveries[0].to));
+  const counted = Math.max(
+    when(replay.endedAt),
+    max(
+      piles.flatMap(({ deliveries }) => deliveries),
+      ({ to }) => to,
+    ) ?? 0,
+  );
+  addVoteNotes(
+    draft,
+    grouped,
+    piles.map(({ at }, i) => ({ x: (at.x + edges[i].x) / 2, y: at.y })),
+    counted,
+  );
+  const route = edges.length > 0 ? curve(shift(edges[0], -tileSize / 2), pill.entry) : [];
+  return submitTile(draft, ends.answer, 0, route, counted + BEAT_SECONDS);
+}

@@ -1,0 +1,234 @@
+/** Places agents as a column of discs, a crowd of dots or a ring, and says what each is doing when. */
+import { group, range, sort } from 'd3';
+import type { ReplayAttempt } from '../../../../engine/contract/replay.ts';
+import { RIGHT } from '../../../../engine/contract/work.ts';
+import { formatNumber, formatQuantity } from '../../../common/format.ts';
+import { clamp, type Point, type Rect } from '../../drawing/draw/surface.ts';
+import { shift } from './routes.ts';
+import { addLabel, type Disc, type Draft, isAnswer, since, skillLetter } from './script.ts';
+import { MAX_TILE } from './trays.ts';
+
+const MAX_DISCS = 12;
+const MAX_DOTS = 64;
+/** Closer together, the tiles beside the discs could not be read. */
+const MIN_DISC_PITCH = 15;
+const MAX_DISC_PITCH = 58;
+const MAX_RADIUS = 16;
+const MAX_DOT_PITCH = 17;
+const CAPTION_HEIGHT = 15;
+
+export interface Cast {
+  agents: readonly number[];
+  isCrowd: boolean;
+  bounds: Rect;
+  tileSize: number;
+  /** An agent without a dot of its own shares that of another. */
+  centre(agent: number): Point;
+  /** Where links reach an agent from the left, and leave it to the right. */
+  entry(agent: number): Point;
+  exit(agent: number): Point;
+}
+
+export interface CastOptions {
+  /** They assign and review work instead of doing it. */
+  decides?: boolean;
+  /** Gives each disc a short name, such as W1. */
+  prefix?: string;
+  /** The attempts that colour the dots of a crowd. Default: all. */
+  attempts?: readonly ReplayAttempt[];
+  /** The height of each disc, where even spacing would not suit. */
+  heightOf?(agent: number): number;
+  maxRadius?: number;
+}
+
+export const fitsColumn = (count: number, height: number): boolean =>
+  count <= MAX_DISCS && height / count >= MIN_DISC_PITCH;
+
+/** Up to MAX_DOTS agents whose last results are in proportion to those of all, with each one's stand-in. */
+function chooseShown(agents: readonly number[], attempts: readonly ReplayAttempt[]) {
+  if (agents.length <= MAX_DOTS) return { shown: agents, places: new Map(agents.map((one, i) => [one, i])) };
+  const results = new Map(attempts.map(({ agent, result }) => [agent, result === RIGHT ? 0 : 1]));
+  const ordered = sort(agents, (agent) => results.get(agent) ?? 2);
+  const each = agents.length / MAX_DOTS;
+  return {
+    shown: range(MAX_DOTS).map((i) => ordered[Math.floor((i + 0.5) * each)]),
+    places: new Map(ordered.map((agent, i) => [agent, Math.floor(i / each)])),
+  };
+}
+
+function addDiscs(
+  draft: Draft,
+  placed: readonly (Point & { agent: number; radius: number })[],
+  isDot: boolean,
+  { decides = false, prefix, attempts = draft.replay.attempts }: CastOptions,
+): void {
+  const { replay, when, script } = draft;
+  const { readings, aborted, reviews, debates, specialties, crashes, dishonest } = replay;
+  const work = group([...readings, ...attempts, ...aborted, ...reviews], ({ agent }) => agent);
+  const results = group(attempts, ({ agent }) => agent);
+  for (const { agent, x, y, radius } of placed) {
+    const own = results.get(agent) ?? [];
+    const phases: Disc['phases'] = (isDot ? own : []).map(({ to, result }) => ({
+      ...since(when(to)),
+      state: result === RIGHT ? 'right' : isAnswer(result) ? 'wrong' : 'waiting',
+    }));
+    for (const { from, to } of [...(work.get(agent) ?? []), ...(isDot || own.length === 0 ? [] : debates)])
+      phases.push({ from: when(from), to: when(to), state: 'working' });
+    for (const { at } of crashes.filter((crash) => crash.agent === agent)) {
+      const resumed = work.get(agent)?.find(({ from }) => from > at);
+      const from = at > replay.startedAt ? when(at) : -Infinity;
+      phases.push({ from, to: resumed ? when(resumed.from) : Infinity, state: 'crashed' });
+    }
+    const specialty = decides ? -1 : (specialties?.[agent] ?? -1);
+    const name = prefix && radius >= 12 ? `${prefix}${agent}` : '';
+    const text = specialty >= 0 && radius >= 6 ? skillLetter(specialty) : name;
+    const isDishonest = dishonest.includes(agent);
+    script.discs.push({ agent, x, y, radius, text, decides, isDot, isDishonest, phases });
+  }
+}
+
+/** On a benchmark, an agent with the strong model is larger than one with the cheap model. */
+function sizeByModel({ replay: { models } }: Draft, agent: number, radius: number): number {
+  return models?.strong.includes(agent) ? Math.min(21, radius * 1.3) : models ? Math.min(radius, 11) : radius;
+}
+
+function placeColumn(draft: Draft, agents: readonly number[], box: Rect, options: CastOptions): Cast {
+  const pitch = Math.min(draft.replay.steps.length > 1 ? MAX_DISC_PITCH : 40, box.height / agents.length);
+  const radius = clamp(pitch / 2 - 1.5, 6, options.maxRadius ?? (draft.isNarrow ? 13 : MAX_RADIUS));
+  const x = box.x + box.width / 2;
+  const top = clamp(
+    draft.axis - (pitch * agents.length) / 2,
+    box.y,
+    box.y + box.height - pitch * agents.length,
+  );
+  const placed = agents.map((agent, i) => ({
+    agent,
+    x,
+    y: agents.length === 1 ? draft.axis : (options.heightOf?.(agent) ?? top + (i + 0.5) * pitch),
+    radius:
+      agents.length === 1
+        ? sizeByModel(draft, agent, radius)
+        : Math.min(pitch / 2, sizeByModel(draft, agent, radius)),
+  }));
+  addDiscs(draft, placed, false, options);
+  const find = (agent: number) => placed[Math.max(0, agents.indexOf(agent))];
+  const [y, bottom] = [placed[0].y - placed[0].radius, placed[placed.length - 1].y + placed[0].radius];
+  return {
+    agents,
+    isCrowd: false,
+    bounds: { x: x - radius, y, width: 2 * radius, height: bottom - y },
+    tileSize: Math.min(draft.isNarrow ? 19 : MAX_TILE, pitch - 1.5),
+    centre: find,
+    entry: (agent) => shift(find(agent), -find(agent).radius),
+    exit: (agent) => shift(find(agent), find(agent).radius),
+  };
+}
+
+/** Says how many agents a dot stands for. Returns the box that is left for the dots. */
+function captionCrowd(draft: Draft, count: number, box: Rect): Rect {
+  if (count <= MAX_DOTS) return box;
+  const at = { x: box.x + box.width / 2, y: box.y + box.height - CAPTION_HEIGHT / 2 };
+  const each = `${count % MAX_DOTS ? '≈' : '='} ${formatNumber(count / MAX_DOTS, 2)}`;
+  addLabel(draft, draft.isNarrow ? `dot ${each}` : `1 dot ${each} agents`, at);
+  return { ...box, height: box.height - CAPTION_HEIGHT };
+}
+
+function placeCrowd(draft: Draft, agents: readonly number[], room: Rect, options: CastOptions): Cast {
+  const { shown, places } = chooseShown(agents, options.attempts ?? draft.replay.attempts);
+  const box = captionCrowd(draft, agents.length, room);
+  const pitchFor = (columns: number): number =>
+    Math.min(MAX_DOT_PITCH, box.width / columns, box.height / Math.ceil(shown.length / columns));
+  const columns = range(2, shown.length + 1).reduce(
+    (best, one) => (pitchFor(one) > pitchFor(best) ? one : best),
+    1,
+  );
+  const pitch = pitchFor(columns);
+  const [width, height] = [columns * pitch, Math.ceil(shown.length / columns) * pitch];
+  const y = clamp(draft.axis - height / 2, box.y, box.y + box.height - height);
+  const bounds = { x: box.x + (box.width - width) / 2, y, width, height };
+  const placed = shown.map((agent, i) => ({
+    agent,
+    x: bounds.x + ((i % columns) + 0.5) * pitch,
+    y: y + (Math.floor(i / columns) + 0.5) * pitch,
+    radius: pitch * 0.43,
+  }));
+  addDiscs(draft, placed, true, options);
+  const centre = (agent: number): Point => placed[places.get(agent) ?? 0];
+  return {
+    agents,
+    isCrowd: true,
+    bounds,
+    tileSize: 17,
+    centre,
+    entry: (agent) => ({ x: bounds.x - 2, y: centre(agent).y }),
+    exit: (agent) => ({ x: bounds.x + width + 2, y: centre(agent).y }),
+  };
+}
+
+/** The whole height of the stage, around `x`. */
+export const columnBox = ({ area }: Draft, x: number, width: number): Rect => ({
+  x: x - width / 2,
+  y: area.y,
+  width,
+  height: area.height,
+});
+
+/** Discs if they fit into the box, and otherwise dots. */
+export function placeAgents(
+  draft: Draft,
+  agents: readonly number[],
+  box: Rect,
+  options: CastOptions = {},
+): Cast {
+  const place = agents.length === 1 || fitsColumn(agents.length, box.height) ? placeColumn : placeCrowd;
+  return place(draft, agents, box, options);
+}
+
+/** Peers on a ring. Discs alternate between its sides, so that each has a height of its own for its results. */
+export function placeRing(draft: Draft, agents: readonly number[], room: Rect): Cast {
+  const isCrowd = !fitsColumn(agents.length, room.height);
+  const { shown, places } = chooseShown(agents, draft.replay.attempts);
+  const box = captionCrowd(draft, agents.length, room);
+  const count = shown.length;
+  const pitch = Math.min(MAX_DISC_PITCH, box.height / count);
+  const girth = Math.min(box.height, box.width);
+  const radius = isCrowd
+    ? clamp((1.3 * girth) / count, 2.2, 7)
+    : clamp(pitch * 0.6, 7, draft.isNarrow ? 11 : 14);
+  const halfHeight = isCrowd
+    ? box.height / 2 - radius
+    : Math.min((pitch * count) / 2, box.height / 2) - Math.max(radius, 10);
+  const halfWidth = Math.min(box.width / 2 - radius, Math.max(halfHeight, 30));
+  const middle = { x: box.x + box.width / 2, y: box.y + box.height / 2 };
+  const placed = shown.map((agent, i) => {
+    const angle = isCrowd
+      ? (2 * Math.PI * i) / count
+      : (i % 2 ? 1 : -1) * Math.acos(1 - (2 * i) / (count - 1));
+    return { agent, radius, ...shift(middle, halfWidth * Math.sin(angle), -halfHeight * Math.cos(angle)) };
+  });
+  addDiscs(draft, placed, isCrowd, {});
+  const centre = (agent: number): Point => placed[places.get(agent) ?? 0];
+  const [left, width] = [middle.x - halfWidth - radius, 2 * (halfWidth + radius)];
+  return {
+    agents,
+    isCrowd,
+    bounds: { x: left, y: middle.y - halfHeight - radius, width, height: 2 * (halfHeight + radius) },
+    tileSize: isCrowd ? 17 : Math.min(MAX_TILE, (2 * halfHeight) / (count - 1) - 1.5),
+    centre,
+    entry: () => ({ x: left, y: middle.y }),
+    exit: (agent) => (isCrowd ? { x: left + width, y: middle.y } : shift(centre(agent), radius)),
+  };
+}
+
+/** Names the model and price under agents that all have the same, where there is room. */
+export function labelModel(draft: Draft, { agents, bounds }: Cast): void {
+  const { models } = draft.replay;
+  const y = bounds.y + bounds.height + 12;
+  if (!models || y + 6 > draft.area.y + draft.area.height || agents.length > MAX_DOTS) return;
+  const strong = agents.filter((agent) => models.strong.includes(agent)).length;
+  if (strong > 0 && strong < agents.length) return;
+  const price = formatQuantity(strong > 0 ? models.strongPrice : models.cheapPrice, '¢');
+  const model = strong > 0 ? 'strong, ' : draft.replay.rule === 'cascade' ? 'cheap, ' : '';
+  const at = { x: bounds.x + bounds.width / 2, y: agents.length === 1 ? y : y - 2 };
+  addLabel(draft, `${model}${price}${agents.length > 1 ? ' each' : ''}`, at);
+}

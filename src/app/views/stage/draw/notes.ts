@@ -1,0 +1,186 @@
+/** The few words that say what went wrong, and where they go. */
+import { least, range } from 'd3';
+import type { CauseKind } from '../../../../engine/contract/causes.ts';
+import { RIGHT } from '../../../../engine/contract/work.ts';
+import { clamp, contains, overlaps, type Point, type Rect } from '../../drawing/draw/surface.ts';
+import { textWidth } from '../../drawing/draw/text.ts';
+import { shift } from './routes.ts';
+import { type Draft, type Label, type Note, since, skillLetter, stepText } from './script.ts';
+import { type Ends, planningEnd } from './trays.ts';
+
+const MAX_NOTES = 2;
+const LINE_HEIGHT = 14;
+/** A note that is further than this from its mark gets a line to it. */
+const NEAR = 24;
+
+/** What an agent did, where that was more than a plain error. */
+const ORIGINS: Partial<Record<CauseKind, string>> = {
+  lie: 'lied',
+  stateLost: 'state lost at the handoff',
+  misreadInput: 'content lost at the handoff',
+  missingFact: 'was not told a fact',
+};
+
+const LIMITS: Partial<Record<CauseKind, string>> = {
+  deadline: 'out of time',
+  budget: 'out of tokens',
+  crash: 'left undone by a crash',
+  late: 'right, but late',
+};
+
+/** How a wrong result got into the answer, by the first of these that its chain of causes has. */
+const FATES: readonly [CauseKind, string][] = [
+  ['spoiled', 'spoils the right one'],
+  ['outvoted', 'outvotes the right one'],
+  ['reviewMissed', 'the check missed it'],
+  ['testsMissed', 'the tests missed it'],
+  ['reviewRejected', 'caught, not repaired'],
+  ['testsRejected', 'caught, not repaired'],
+];
+
+const UNCHECKED = 'nobody checks';
+
+/** The start of a note about a step, with its space. A task of one step needs none. */
+export const namePart = ({ replay }: Draft, step: number): string =>
+  replay.steps.length === 1 ? '' : `part ${stepText(replay, step)} `;
+
+function describeFate({ replay }: Draft, step: number): string {
+  const fate = FATES.find(([kind]) => replay.causes.some((cause) => cause.kind === kind));
+  if (fate) return fate[1];
+  if (replay.reviews.some((review) => review.step === step)) return 'redo not checked';
+  const hasRivals = replay.attempts.filter((attempt) => attempt.step === step).length > 1;
+  return hasRivals ? 'nobody had it right' : UNCHECKED;
+}
+
+export function addCrashNote({ replay, when, notes }: Draft, placeOf: (agent: number) => Point): void {
+  const crash = replay.crashes.findLast(({ at }) => at > replay.startedAt) ?? replay.crashes.at(0);
+  if (crash) notes.push({ text: 'crashed', tone: 'ink', from: when(crash.at), at: placeOf(crash.agent) });
+}
+
+/** Notes on a failed task's first cause, and then on a crash. `arrivals` has when each step reaches the answer. */
+export function addFailureNotes(
+  draft: Draft,
+  { task, answer }: Pick<Ends, 'task' | 'answer'>,
+  arrivals: ReadonlyMap<number, number>,
+  placeOf: (agent: number) => Point,
+): void {
+  const { replay, when, notes } = draft;
+  const root = replay.causes.at(0);
+  const add = (text: string, from: number, at: Point): void =>
+    void notes.push({ text, tone: 'wrong', from, at });
+  if (root) {
+    const { kind, step, agent } = root;
+    const [origin, limit] = [ORIGINS[kind], LIMITS[kind]];
+    if (kind === 'overlooked')
+      add(`nobody noticed part ${stepText(replay, step)}`, planningEnd(draft), task.cells[step]);
+    else if (limit) add(limit, when(replay.endedAt), answer.cells[step]);
+    else {
+      if (origin) add(origin, when(root.to), placeOf(agent));
+      const from = arrivals.get(step) ?? when(replay.endedAt);
+      const fate = describeFate(draft, step);
+      if (!origin || fate !== UNCHECKED)
+        add(`${namePart(draft, step)}wrong: ${fate}`, from, answer.cells[step]);
+    }
+  }
+  addCrashNote(draft, placeOf);
+}
+
+/** Notes one step that went to a specialist in something else, by preference one that failed. */
+export function addMismatchNote({ replay, when, notes }: Draft, placeOf: (agent: number) => Point): void {
+  const { attempts, specialties, steps } = replay;
+  const mismatches = attempts.filter(({ agent, step }) => {
+    const specialty = specialties?.[agent] ?? -1;
+    return specialty >= 0 && specialty !== steps[step].skill;
+  });
+  const shown = mismatches.find(({ result }) => result !== RIGHT) ?? mismatches.at(0);
+  if (!shown || !specialties) return;
+  const text = `expert in ${skillLetter(specialties[shown.agent])} gets part ${skillLetter(steps[shown.step].skill)}`;
+  notes.push({ text, tone: 'ink', from: when(shown.from), at: placeOf(shown.agent) });
+}
+
+export function boundsOfLabel({ text, x, y, anchor, tone }: Omit<Label, 'from' | 'to'>): Rect {
+  const width = textWidth(text, { bold: tone !== 'soft' });
+  const left = anchor === 'middle' ? x - width / 2 : anchor === 'end' ? x - width : x;
+  return { x: left, y: y - LINE_HEIGHT / 2, width, height: LINE_HEIGHT };
+}
+
+const square = ({ x, y }: Point, size: number): Rect => ({
+  x: x - size / 2,
+  y: y - size / 2,
+  width: size,
+  height: size,
+});
+
+function listObstacles({ script }: Draft, from: number): Rect[] {
+  const resting = script.tiles.filter(({ route, to }) => route.length === 1 && to > from);
+  return [
+    ...script.trays,
+    ...script.pills,
+    ...script.discs.map((disc) => square(disc, 2 * disc.radius + 2)),
+    ...resting.map(({ route: [at], size }) => square(at, size + 4)),
+    ...script.bars.map(({ x, y, lengthPerTile, arrivals }) => ({
+      x,
+      y: y - 8,
+      width: lengthPerTile * arrivals.length + 34,
+      height: 16,
+    })),
+    ...script.labels.map(boundsOfLabel),
+  ];
+}
+
+/** The free place that is nearest to the note's mark and crosses the fewest links and other marks. */
+function findPlace(
+  draft: Draft,
+  { text, tone, from, at }: Note,
+  room: Rect,
+  reserved: readonly Rect[],
+): Rect | undefined {
+  const { width } = boundsOfLabel({ text, tone, anchor: 'start', ...at });
+  const obstacles = [...reserved, ...listObstacles(draft, from)];
+  const others = obstacles.filter((obstacle) => !contains(obstacle, at));
+  const linkPoints = draft.script.links.flatMap(({ route, to }) => (to > from ? route : []));
+  const candidates = range(-16, 17).flatMap((row) =>
+    range(-8, 9).map((column) => ({
+      x: clamp(at.x - width / 2 + column * (width / 12 + 4), room.x, room.x + room.width - width),
+      y: clamp(at.y - LINE_HEIGHT / 2 + row * 5, room.y, room.y + room.height - LINE_HEIGHT),
+      width,
+      height: LINE_HEIGHT,
+    })),
+  );
+  const cost = (place: Rect): number => {
+    const crossed = linkPoints.filter((point) => overlaps(place, square(point, 2))).length;
+    const offCentre = Math.abs(place.x + width / 2 - at.x);
+    const nearest = nearestPoint(place, at);
+    const leader = [0.1, 0.3, 0.5, 0.7].map((share) =>
+      shift(nearest, share * (at.x - nearest.x), share * (at.y - nearest.y)),
+    );
+    const isCut = leader.some((point) => others.some((other) => contains(other, point)));
+    return distanceTo(place, at) + 0.08 * offCentre + 2 * Math.min(crossed, 8) + (isCut ? 40 : 0);
+  };
+  return least(
+    candidates.filter((place) => !obstacles.some((obstacle) => overlaps(place, obstacle))),
+    cost,
+  );
+}
+
+export const nearestPoint = ({ x, y, width, height }: Rect, at: Point): Point => ({
+  x: clamp(at.x, x, x + width),
+  y: clamp(at.y, y, y + height),
+});
+
+function distanceTo(place: Rect, at: Point): number {
+  const { x, y } = nearestPoint(place, at);
+  return Math.hypot(at.x - x, at.y - y);
+}
+
+/** Turns the first notes into labels within `room` and outside `reserved`. One that finds no place is left out. */
+export function placeNotes(draft: Draft, room: Rect, reserved: readonly Rect[]): void {
+  for (const note of draft.notes.slice(0, MAX_NOTES)) {
+    const place = findPlace(draft, note, room, reserved);
+    if (!place) continue;
+    const { text, tone, from, at } = note;
+    const [x, y] = [place.x + place.width / 2, place.y + LINE_HEIGHT / 2];
+    const pointsTo = distanceTo(place, at) > NEAR ? at : undefined;
+    draft.script.labels.push({ text, tone, x, y, anchor: 'middle', pointsTo, ...since(from) });
+  }
+}

@@ -1,0 +1,221 @@
+/** Draws a script at one moment. */
+import { easeSinInOut, range } from 'd3';
+import type { LegendItem } from '../../drawing/draw/legend.ts';
+import { BLUE, mix, ORANGE, type Palette, resolveColour } from '../../drawing/draw/palette.ts';
+import { circle, cross, roundedRect, segment } from '../../drawing/draw/shapes.ts';
+import type { PathBuilder, Point, Surface } from '../../drawing/draw/surface.ts';
+import { formatNumber } from '../../../common/format.ts';
+import { boundsOfLabel, nearestPoint } from './notes.ts';
+import { measureRoute, type Route } from './routes.ts';
+import type { Bar, Disc, DiscState, Label, Link, Script, Span, TileLook, Tone, Tray } from './script.ts';
+import { PILL_FONT } from './trays.ts';
+
+const TRAIL_LENGTH = 80;
+const TRAIL_SEGMENTS = 10;
+/** Smaller tiles have no room for their text. */
+const MIN_TEXT_TILE = 11;
+
+export const isShown = ({ from, to }: Span, time: number): boolean => from <= time && time < to;
+
+export const stateOf = ({ phases }: Disc, time: number): DiscState =>
+  phases.findLast((phase) => isShown(phase, time))?.state ?? 'waiting';
+
+const lineColour = ({ paper, soft }: Palette): string => mix(paper, soft, 0.38);
+
+function tileColour(palette: Palette, state: TileLook['state']): string {
+  if (state === 'waiting') return palette.muted;
+  if (state === 'working' || state === 'redoing')
+    return resolveColour(palette, { tintOf: state === 'working' ? BLUE : ORANGE });
+  return palette.series[state === 'right' ? BLUE : ORANGE];
+}
+
+const toneColour = (palette: Palette, tone: Tone): string =>
+  tone === 'right' || tone === 'wrong' ? tileColour(palette, tone) : palette[tone];
+
+function trace(path: PathBuilder, [first, ...rest]: Route): void {
+  path.moveTo(first.x, first.y);
+  for (const { x, y } of rest) path.lineTo(x, y);
+}
+
+/** A wedge along the route that widens towards the share `head`. */
+function drawTrail(surface: Surface, palette: Palette, route: Route, head: number, width: number): void {
+  const { length, pointAt } = measureRoute(route);
+  const tail = Math.max(0, head - TRAIL_LENGTH / length);
+  const points = range(TRAIL_SEGMENTS + 1).map((i) => pointAt(tail + ((head - tail) * i) / TRAIL_SEGMENTS));
+  const side = (way: number): Point[] =>
+    points.map(({ x, y }, i) => {
+      const [a, b] = [points[Math.max(0, i - 1)], points[Math.min(TRAIL_SEGMENTS, i + 1)]];
+      const scale = (way * width * i) / TRAIL_SEGMENTS / 2 / (Math.hypot(b.x - a.x, b.y - a.y) || 1);
+      return { x: x - (b.y - a.y) * scale, y: y + (b.x - a.x) * scale };
+    });
+  surface.path({ fill: palette.live, opacity: 0.62 }, (path) =>
+    trace(path, [...side(1), ...side(-1).reverse()]),
+  );
+}
+
+function drawLink(surface: Surface, palette: Palette, { kind, route, width }: Link): void {
+  if (kind === 'used') return drawTrail(surface, palette, route, 1, 3.5);
+  const styles = {
+    solid: { stroke: lineColour(palette), width: width ?? 1.2 },
+    dotted: { stroke: lineColour(palette), width: 1.3, dash: [2, 3.5] },
+    read: { stroke: palette.live, width: width ?? 1, opacity: width ? 0.7 : 0.4 },
+    band: { stroke: palette.live, width, opacity: 0.35 },
+  };
+  surface.path(styles[kind], (path) => trace(path, route));
+}
+
+function tilePath(path: PathBuilder, { x, y }: Point, size: number): void {
+  roundedRect(path, { x: x - size / 2, y: y - size / 2, width: size, height: size }, Math.min(4.5, size / 5));
+}
+
+function drawTray(surface: Surface, palette: Palette, tray: Tray): void {
+  surface.path({ fill: palette.paper, stroke: lineColour(palette) }, (path) => roundedRect(path, tray, 7));
+  surface.path({ stroke: mix(palette.paper, palette.soft, 0.2) }, (path) => {
+    for (const cell of tray.cells) tilePath(path, cell, Math.max(1, tray.cellSize - 1));
+  });
+}
+
+function drawTile(surface: Surface, palette: Palette, look: TileLook, at: Point, size: number): void {
+  const { state, text, isRinged } = look;
+  const { x, y } = at;
+  const colour = tileColour(palette, state);
+  if (isRinged)
+    surface.path({ fill: palette.paper, stroke: palette.ink, width: 1.4 }, (path) =>
+      tilePath(path, at, size + 5),
+    );
+  if (state === 'missing')
+    surface.path({ fill: palette.paper, stroke: colour, width: 1.4, dash: [3, 2] }, (path) =>
+      tilePath(path, at, size - 1),
+    );
+  else surface.path({ fill: colour }, (path) => tilePath(path, at, size));
+  const isSolid = state === 'right' || state === 'wrong';
+  const ink = isSolid ? palette.paper : state === 'missing' ? colour : palette.ink;
+  if (size < MIN_TEXT_TILE) {
+    if (state === 'wrong' && size >= 6) surface.path({ stroke: ink }, (path) => cross(path, x, y, size / 5));
+    return;
+  }
+  if (text === '✓')
+    return surface.path({ stroke: ink, width: size / 10 }, (path) =>
+      trace(path, [
+        { x: x - size * 0.24, y },
+        { x: x - size * 0.07, y: y + size * 0.18 },
+        { x: x + size * 0.25, y: y - size * 0.19 },
+      ]),
+    );
+  const fontSize = Math.min(13, size * (text.length > 2 ? 0.48 : text.length > 1 ? 0.62 : 0.74));
+  surface.text(text, x, y - (/[a-z]/.test(text) ? 0.8 : 0), {
+    fill: ink,
+    size: fontSize,
+    bold: true,
+    anchor: 'middle',
+  });
+  // A letter already marks a wrong answer. A wrong step has its number, and so needs a badge.
+  if (state !== 'wrong' || !/[\dA-Z]/.test(text)) return;
+  const [badgeX, badgeY, radius] = [x + size * 0.44, y - size * 0.44, size * 0.24];
+  surface.path({ fill: palette.paper, stroke: colour }, (path) => circle(path, badgeX, badgeY, radius));
+  surface.path({ stroke: colour, width: 1.2 }, (path) => cross(path, badgeX, badgeY, radius * 0.42));
+}
+
+function drawDisc(surface: Surface, palette: Palette, disc: Disc, time: number): void {
+  const { x, y, radius, text, decides, isDot, isDishonest } = disc;
+  const state = stateOf(disc, time);
+  const ring = (stroke: string, gap: number): void =>
+    surface.path({ stroke, width: isDot ? 1 : 2 }, (path) => circle(path, x, y, radius + gap));
+  if (state === 'crashed')
+    return surface.path({ fill: palette.paper, stroke: palette.soft, width: 1.2 }, (path) => {
+      circle(path, x, y, radius - 0.6);
+      cross(path, x, y, radius * 0.42);
+    });
+  const isBusy = state === 'working';
+  const fill = decides ? palette.ink : tileColour(palette, isBusy && !isDot ? 'right' : state);
+  surface.path({ fill }, (path) => circle(path, x, y, radius));
+  if (decides && isBusy && !isDot) ring(palette.series[BLUE], 3);
+  if (isDishonest) ring(palette.series[ORANGE], isDot ? 0.8 : 1.8);
+  if (text) {
+    const isPale = state === 'waiting' || (isBusy && isDot);
+    surface.text(text, x, y, {
+      fill: isPale ? palette.ink : palette.paper,
+      size: Math.min(12, radius * 1.5),
+      bold: true,
+      anchor: 'middle',
+    });
+  } else if (state === 'wrong' && radius >= 3)
+    surface.path({ stroke: palette.paper, width: 1.1 }, (path) => cross(path, x, y, radius * 0.36));
+}
+
+function drawBar(
+  surface: Surface,
+  palette: Palette,
+  { x, y, look, lengthPerTile, arrivals }: Bar,
+  time: number,
+): void {
+  const count = arrivals.filter((at) => at <= time).length;
+  if (count === 0) return;
+  const width = Math.max(2, count * lengthPerTile);
+  surface.path({ fill: tileColour(palette, look.state) }, (path) =>
+    roundedRect(path, { x, y: y - 6, width, height: 12 }, 2),
+  );
+  surface.text(formatNumber(count), x + width + 4, y, { fill: palette.ink, bold: true });
+}
+
+function drawLabel(surface: Surface, palette: Palette, label: Label): void {
+  const { text, x, y, tone, anchor, pointsTo } = label;
+  const fill = toneColour(palette, tone);
+  if (pointsTo) {
+    const near = nearestPoint(boundsOfLabel(label), pointsTo);
+    const { length, pointAt } = measureRoute([near, pointsTo]);
+    const tip = pointAt(1 - 12 / length);
+    surface.path({ stroke: fill }, (path) => segment(path, near.x, near.y, tip.x, tip.y));
+  }
+  surface.text(text, x, y, { fill, anchor, bold: tone !== 'soft', halo: palette.paper });
+}
+
+const progressOf = ({ from, to }: Span, time: number): number => easeSinInOut((time - from) / (to - from));
+
+/** At a time before 0, it draws the team without its task. */
+export function paintScript(surface: Surface, palette: Palette, script: Script, time: number): void {
+  const shown = <T extends Span>(marks: readonly T[]): T[] => marks.filter((mark) => isShown(mark, time));
+  const tiles = shown(script.tiles);
+  for (const link of shown(script.links)) drawLink(surface, palette, link);
+  for (const tray of script.trays) drawTray(surface, palette, tray);
+  for (const tile of tiles)
+    if (tile.isSent) drawTrail(surface, palette, tile.route, progressOf(tile, time), tile.size / 3);
+  const dots = shown(script.dots);
+  for (const dot of dots) {
+    const share = progressOf(dot, time);
+    const { x, y } = measureRoute(dot.route).pointAt(share);
+    if (dots.length <= 24) drawTrail(surface, palette, dot.route, share, 4);
+    surface.path({ fill: palette.live }, (path) => circle(path, x, y, dots.length <= 24 ? 3.5 : 2));
+  }
+  for (const disc of script.discs) drawDisc(surface, palette, disc, time);
+  for (const bar of script.bars) drawBar(surface, palette, bar, time);
+  for (const { look, route, size } of tiles)
+    if (route.length === 1) drawTile(surface, palette, look, route[0], size);
+  for (const label of shown(script.labels)) drawLabel(surface, palette, label);
+  for (const tile of tiles)
+    if (tile.route.length > 1)
+      drawTile(
+        surface,
+        palette,
+        tile.look,
+        measureRoute(tile.route).pointAt(progressOf(tile, time)),
+        tile.size,
+      );
+  for (const { text, ...rect } of script.pills) {
+    surface.path({ fill: palette.ink }, (path) => roundedRect(path, rect, rect.height / 2));
+    surface.text(text, rect.x + rect.width / 2, rect.y + rect.height / 2, {
+      ...PILL_FONT,
+      fill: palette.paper,
+      anchor: 'middle',
+    });
+  }
+}
+
+/** The same five entries for every design and moment. */
+export const stageLegend = (palette: Palette): LegendItem[] => [
+  { label: 'At work or right', mark: 'symbol', colour: palette.series[BLUE] },
+  { label: 'Waiting', mark: 'symbol', colour: palette.muted },
+  { label: 'Wrong', mark: 'box', colour: palette.series[ORANGE], secondColour: palette.paper, glyph: '×' },
+  { label: 'Missing', mark: 'outline', symbol: 'square', colour: palette.series[ORANGE], dash: [2.5, 1.5] },
+  { label: 'Message', mark: 'comet', colour: palette.live },
+];

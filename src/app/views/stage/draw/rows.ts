@@ -1,0 +1,66 @@
+/** Divides the stage into one row per run: its name, its scene and its figures. */
+import { sum } from 'd3';
+import { clamp, type Rect, type Size } from '../../drawing/draw/surface.ts';
+import type { StageRoom } from './writeScript.ts';
+
+/** Below this width, the name and the figures share a line above the scene. */
+const MIN_WIDE = 560;
+const NAME_WIDTH = 104;
+const NAME_HEIGHT = 52;
+const NARROW_HEADER = 22;
+const COLUMN_GAP = 28;
+const PADDING = 4;
+/** A row gains nothing from more height than this multiple of its wish. */
+const MAX_GROWTH = 1.9;
+
+export interface StageRow extends StageRoom {
+  bounds: Rect;
+  name: Rect;
+  figures: Rect;
+}
+
+/** The height at which a run of this many agents looks best. A crowd of dots needs less than a column of discs. */
+const wishFor = (agents: number): number =>
+  agents === 1 ? 84 : agents > 9 ? 140 : 76 + 20 * Math.min(agents, 6);
+
+export const isNarrowStage = (width: number): boolean => width < MIN_WIDE;
+
+export const figuresWidth = (width: number): number => clamp(width * 0.24, 150, 236);
+
+export const minStageHeight = (agents: readonly number[], width: number): number =>
+  sum(agents, (n) =>
+    isNarrowStage(width)
+      ? NARROW_HEADER + clamp(wishFor(n) * 0.76, 70, 132)
+      : Math.max(66, wishFor(n) * 0.62),
+  );
+
+/** `agents` has each run's number of agents. */
+export function layOutRows(agents: readonly number[], { width, height }: Size): StageRow[] {
+  const isNarrow = isNarrowStage(width);
+  const header = isNarrow ? NARROW_HEADER : 0;
+  const growth = Math.min(MAX_GROWTH, (height - header * agents.length) / sum(agents, wishFor));
+  let y = 0;
+  return agents.map((n): StageRow => {
+    const bounds = { x: 0, y, width, height: header + wishFor(n) * growth };
+    y += bounds.height;
+    const inner = { y: bounds.y + header + PADDING, height: bounds.height - header - 2 * PADDING };
+    if (isNarrow) {
+      const [line, area] = [
+        { ...bounds, height: header },
+        { ...inner, x: 1, width: width - 2 },
+      ];
+      return { bounds, isNarrow, area, noteArea: area, reserved: [], name: line, figures: line };
+    }
+    const right = width - figuresWidth(width) - COLUMN_GAP;
+    const name = { x: 0, y: bounds.y, width: NAME_WIDTH - 6, height: NAME_HEIGHT };
+    return {
+      bounds,
+      isNarrow,
+      name,
+      area: { ...inner, x: NAME_WIDTH, width: right - NAME_WIDTH },
+      noteArea: { y: bounds.y + 2, height: bounds.height - 4, x: 0, width: right + COLUMN_GAP / 2 },
+      reserved: [name],
+      figures: { ...bounds, x: right + COLUMN_GAP, width: figuresWidth(width) },
+    };
+  });
+}

@@ -1,0 +1,156 @@
+/** A task as marks with a place and a time. Times are seconds on stage, and a mark shows from `from` until `to`. */
+import type { TaskReplay } from '../../../../engine/contract/replay.ts';
+import { OPEN, RIGHT, WRONG } from '../../../../engine/contract/work.ts';
+import type { Point, Rect } from '../../drawing/draw/surface.ts';
+import type { Route } from './routes.ts';
+
+export interface Span {
+  from: number;
+  to: number;
+}
+
+export const ALWAYS: Span = { from: -Infinity, to: Infinity };
+export const since = (from: number): Span => ({ from, to: Infinity });
+/** For a move that takes no simulated time, such as that of a tile into its tray. */
+export const MOVE_SECONDS = 0.55;
+export const moveFrom = (from: number, seconds = MOVE_SECONDS): Span => ({ from, to: from + seconds });
+
+export interface TileLook {
+  state: 'waiting' | 'working' | 'redoing' | 'right' | 'wrong' | 'missing';
+  text: string;
+  /** A result that was rejected, or adopted from another agent. */
+  isRinged?: boolean;
+}
+
+export interface Tile extends Span {
+  route: Route;
+  size: number;
+  look: TileLook;
+  step: number;
+  /** It travels in a message, and so has a trail. */
+  isSent?: boolean;
+}
+
+/** A message that carries no tile. */
+export interface Dot extends Span {
+  route: Route;
+}
+
+export interface Link extends Span {
+  route: Route;
+  /** A dotted link carries no messages. The others that are not solid mark messages that were sent. */
+  kind: 'solid' | 'dotted' | 'used' | 'read' | 'band';
+  width?: number;
+}
+
+export type DiscState = 'waiting' | 'working' | 'right' | 'wrong' | 'crashed';
+
+export interface Disc extends Point {
+  agent: number;
+  radius: number;
+  text: string;
+  /** An orchestrator or a manager. */
+  decides: boolean;
+  /** One of a crowd, which takes the colour of its result. */
+  isDot: boolean;
+  isDishonest: boolean;
+  /** The last one that has begun and not ended holds. */
+  phases: (Span & { state: DiscState })[];
+}
+
+export type Tone = 'soft' | 'ink' | 'right' | 'wrong';
+
+export interface Label extends Span, Point {
+  text: string;
+  tone: Tone;
+  anchor: 'start' | 'middle' | 'end';
+  /** The mark that a distant note is about. */
+  pointsTo?: Point;
+}
+
+export interface Tray extends Rect {
+  cells: readonly Point[];
+  cellSize: number;
+}
+
+/** A pile of too many tiles to draw. It grows to the right from its point. */
+export interface Bar extends Point {
+  look: TileLook;
+  lengthPerTile: number;
+  arrivals: readonly number[];
+}
+
+/** Says what happened, from the moment it did. It is placed near `at` once everything else is. */
+export interface Note {
+  text: string;
+  tone: Tone;
+  from: number;
+  at: Point;
+}
+
+export interface Script {
+  links: Link[];
+  trays: Tray[];
+  discs: Disc[];
+  pills: (Rect & { text: string })[];
+  tiles: Tile[];
+  dots: Dot[];
+  bars: Bar[];
+  labels: Label[];
+}
+
+/** What a layout reads and writes. */
+export interface Draft {
+  replay: TaskReplay;
+  area: Rect;
+  /** The height of the line from the task to the answer. */
+  axis: number;
+  isNarrow: boolean;
+  /** Converts a simulated time to seconds on stage. */
+  when(time: number): number;
+  script: Script;
+  /** The most important first. */
+  notes: Note[];
+  /** The wrong results in order of appearance, which gives them their letters. */
+  errors: readonly number[];
+}
+
+export const skillLetter = (skill: number): string => String.fromCharCode(65 + (skill % 26));
+
+/** A step is known by its number, or by its skill where agents have specialties. */
+export function stepText({ steps, specialties }: TaskReplay, step: number): string {
+  if (steps.length === 1) return '?';
+  return specialties ? skillLetter(steps[step].skill) : String(step + 1);
+}
+
+export const isAnswer = (result: number): boolean => result !== OPEN && result !== WRONG;
+
+/** In a task of one step, a tile is an answer, and equal letters are equal mistakes. */
+export function resultLook({ replay, errors }: Draft, step: number, result: number): TileLook {
+  const state = result === RIGHT ? 'right' : isAnswer(result) ? 'wrong' : 'missing';
+  if (replay.steps.length > 1) return { state, text: stepText(replay, step) };
+  if (state !== 'wrong') return { state, text: state === 'right' ? '✓' : '' };
+  const index = errors.indexOf(result);
+  return { state, text: index >= 0 && index < 26 ? String.fromCharCode(97 + index) : '×' };
+}
+
+export function addLabel(
+  { script }: Draft,
+  text: string,
+  { x, y }: Point,
+  style: Partial<Pick<Label, 'tone' | 'anchor' | 'from' | 'to'>> = {},
+): void {
+  script.labels.push({ text, x, y, tone: 'soft', anchor: 'middle', ...ALWAYS, ...style });
+}
+
+/** Adds a link unless an equal one exists, as it does for the agents in one row of a crowd. */
+export function addLink({ script }: Draft, kind: Link['kind'], route: Route, span: Span = ALWAYS): void {
+  const isNear = (a: Point, b: Point): boolean => Math.abs(a.x - b.x) + Math.abs(a.y - b.y) < 1;
+  const exists = script.links.some(
+    (link) =>
+      link.kind === kind &&
+      isNear(link.route[0], route[0]) &&
+      isNear(link.route[link.route.length - 1], route[route.length - 1]),
+  );
+  if (!exists) script.links.push({ kind, route, ...span });
+}

@@ -1,0 +1,130 @@
+/** The task on the left, the answer on the right, and the rule that decides between results. */
+import { min, range } from 'd3';
+import type { TaskReplay } from '../../../../engine/contract/replay.ts';
+import { OVERLOOKED } from '../../../../engine/contract/results.ts';
+import { OPEN } from '../../../../engine/contract/work.ts';
+import type { Point, Size } from '../../drawing/draw/surface.ts';
+import { textWidth } from '../../drawing/draw/text.ts';
+import { type Route, shift } from './routes.ts';
+import {
+  addLabel,
+  addLink,
+  ALWAYS,
+  type Draft,
+  moveFrom,
+  resultLook,
+  since,
+  stepText,
+  type Tray,
+} from './script.ts';
+
+export const MAX_TILE = 22;
+const CAPTION_OFFSET = 11;
+export const PILL_FONT = { size: 13, bold: true };
+const PILL_HEIGHT = 26;
+
+/** The largest grid of `count` cells within `room`, with its left edge at `x`. */
+export function layOutTray(count: number, x: number, middle: number, room: Size, largest = MAX_TILE): Tray {
+  const padding = room.width < 50 ? 3 : 5;
+  const pitchFor = (columns: number): number =>
+    Math.min(
+      largest + 4,
+      (room.width - 2 * padding) / columns,
+      (room.height - 2 * padding) / Math.ceil(count / columns),
+    );
+  // Of the grids with the largest cells, the one that is nearest to a square and no taller than wide.
+  const options = range(Math.ceil(Math.sqrt(count)), count + 1).concat(range(1, Math.sqrt(count)).reverse());
+  const columns = options.reduce((best, one) => (pitchFor(one) > pitchFor(best) + 0.5 ? one : best));
+  const pitch = pitchFor(columns);
+  const height = Math.ceil(count / columns) * pitch + 2 * padding;
+  const y = middle - height / 2;
+  const cells = range(count).map((i) => ({
+    x: x + padding + ((i % columns) + 0.5) * pitch,
+    y: y + padding + (Math.floor(i / columns) + 0.5) * pitch,
+  }));
+  return { x, y, width: columns * pitch + 2 * padding, height, cells, cellSize: pitch * 0.85 };
+}
+
+export const captionPoint = ({ x, y, width, height }: Tray): Point => ({
+  x: x + width / 2,
+  y: y + height + CAPTION_OFFSET,
+});
+
+export interface Ends {
+  task: Tray;
+  answer: Tray;
+  /** Where links leave the task and reach the answer. */
+  start: Point;
+  end: Point;
+  /** The x at a share of the way between them. */
+  xAt(share: number): number;
+}
+
+export function addTrays(draft: Draft, room?: Size): Ends {
+  const { area, axis, replay, script, isNarrow } = draft;
+  const count = replay.steps.length;
+  const size = room ?? { width: area.width * (isNarrow ? 0.21 : 0.2), height: area.height - 26 };
+  const task = layOutTray(count, area.x, axis, size);
+  const answer = layOutTray(count, area.x + area.width - task.width - (count > 1 ? 1 : 4), axis, size);
+  script.trays.push(task, answer);
+  addLabel(
+    draft,
+    count > 1 && task.width > 80 && !isNarrow ? `Task in ${count} parts` : 'Task',
+    captionPoint(task),
+  );
+  addLabel(draft, 'Answer', captionPoint(answer));
+  const [start, end] = [task.x + task.width, answer.x].map((x) => ({ x, y: axis }));
+  return { task, answer, start, end, xAt: (share) => start.x + share * (end.x - start.x) };
+}
+
+/** When it shows that a step is in nobody's plan: as the work begins. */
+export const planningEnd = ({ replay, when }: Draft): number =>
+  when(min(replay.attempts, ({ from }) => from) ?? replay.endedAt);
+
+/** Each step waits in the task's tray until `leavesAt`. A single question stays there. */
+export function addWaitingTiles(draft: Draft, tray: Tray, leavesAt: ReadonlyMap<number, number>): void {
+  const { replay, script } = draft;
+  for (const [step, { code }] of replay.steps.entries()) {
+    const tile = { route: [tray.cells[step]], size: tray.cellSize, step };
+    const text = stepText(replay, step);
+    const left = replay.steps.length > 1 ? leavesAt.get(step) : undefined;
+    const to = code === OVERLOOKED ? planningEnd(draft) : (left ?? Infinity);
+    script.tiles.push({ ...tile, from: -Infinity, to, look: { state: 'waiting', text } });
+    if (code === OVERLOOKED) script.tiles.push({ ...tile, ...since(to), look: { state: 'missing', text } });
+  }
+}
+
+/** Moves a step's submitted result into the answer, by way of `route`. Returns when it arrives. */
+export function submitTile(draft: Draft, answer: Tray, step: number, route: Route, at: number): number {
+  const { replay, script } = draft;
+  const { result } = replay.steps[step];
+  const tile = { size: answer.cellSize, step, look: resultLook(draft, step, result) };
+  const cell = answer.cells[step];
+  const isFar = route.length > 0 && cell.x - route[0].x > 220;
+  const move = result === OPEN ? { from: at, to: at } : moveFrom(at, isFar ? 0.8 : undefined);
+  if (result !== OPEN) script.tiles.push({ ...tile, ...move, route: [...route, cell] });
+  script.tiles.push({ ...tile, ...since(move.to), route: [cell] });
+  return move.to;
+}
+
+function nameRule({ rule, lead }: TaskReplay): string {
+  if (rule === 'lead') return `Lead of ${lead}`;
+  if (rule === 'cascade') return 'Agree?';
+  return rule === 'check' ? 'Check' : rule === 'join' ? 'Join' : 'Vote';
+}
+
+export interface Pill extends Point {
+  entry: Point;
+  exit: Point;
+}
+
+/** The team's rule, with its right edge at `right`. With `end`, a dotted line leads there. */
+export function addPill(draft: Draft, right: number, end?: Point): Pill {
+  const { replay, axis, script, isNarrow } = draft;
+  const text = nameRule(replay);
+  const width = textWidth(text, PILL_FONT) + (isNarrow ? 16 : 26);
+  script.pills.push({ text, x: right - width, y: axis - PILL_HEIGHT / 2, width, height: PILL_HEIGHT });
+  const exit = { x: right, y: axis };
+  if (end) addLink(draft, 'dotted', [exit, end], ALWAYS);
+  return { ...shift(exit, -width / 2), entry: shift(exit, -width), exit };
+}

@@ -1,0 +1,54 @@
+import { max } from 'd3';
+import type { TaskReplay } from '../../../../engine/contract/replay.ts';
+import { RIGHT } from '../../../../engine/contract/work.ts';
+import type { Rect } from '../../drawing/draw/surface.ts';
+import { stageAnswers } from './answers/index.ts';
+import { stageDelegation } from './delegation/index.ts';
+import { placeNotes } from './notes.ts';
+import { stagePipeline } from './pipeline.ts';
+import { type Draft, isAnswer, type Script } from './script.ts';
+import { stageShelves } from './shelves.ts';
+import type { Timing } from './timing.ts';
+
+/** The part of a row that a task is drawn in. */
+export interface StageRoom {
+  area: Rect;
+  /** Notes may also use this larger box, except for its `reserved` parts. */
+  noteArea: Rect;
+  reserved: readonly Rect[];
+  isNarrow: boolean;
+}
+
+/** The layout follows from how the team is connected, never from which architecture it is. */
+function chooseLayout({ links, rule, steps }: TaskReplay): (draft: Draft) => void {
+  if (links === 'line') return stagePipeline;
+  if (rule === undefined) return stageDelegation;
+  return links === 'mesh' || rule === 'join' || steps.length > 1 ? stageShelves : stageAnswers;
+}
+
+export function writeScript(replay: TaskReplay, timing: Timing, room: StageRoom): Script {
+  const { area, noteArea, reserved, isNarrow } = room;
+  const results = new Set(replay.attempts.map(({ result }) => result));
+  const draft: Draft = {
+    replay,
+    area,
+    isNarrow,
+    // A low row leaves room for the captions under its trays.
+    axis: area.y + area.height / 2 - (area.height < 110 ? 6 : 0),
+    when: (time) => timing(replay, time),
+    script: { links: [], trays: [], discs: [], pills: [], tiles: [], dots: [], bars: [], labels: [] },
+    notes: [],
+    errors: [...results].filter((result) => result !== RIGHT && isAnswer(result)),
+  };
+  chooseLayout(replay)(draft);
+  placeNotes(draft, noteArea, reserved);
+  return draft.script;
+}
+
+/** When the last mark has come to rest. */
+export const durationOf = ({ tiles, labels }: Script): number =>
+  max([...tiles, ...labels], ({ from }) => from) ?? 0;
+
+/** The moments at which stepping stops, unsorted: where a tile has come to rest, and in the middle of each flight. */
+export const listMoments = ({ tiles, dots }: Script): number[] =>
+  [...tiles, ...dots].map(({ route, from, to }) => (route.length > 1 ? (from + to) / 2 : from));

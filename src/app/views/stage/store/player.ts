@@ -1,0 +1,187 @@
+/** The stage's own clock. It replays finished tasks slowly, while the run and its statistics go on at their pace. */
+import { max, min } from 'd3';
+import { createStore } from 'zustand/vanilla';
+import type { TaskReplay } from '../../../../engine/contract/replay.ts';
+import type { PlaybackClock } from '../../../session/clock.ts';
+import type { RunData } from '../../../session/runData.ts';
+import { clamp } from '../../drawing/draw/surface.ts';
+
+/** The last moment of a task stays for this long, and a short task for at least MIN_TASK_SECONDS in all. */
+const HOLD_SECONDS = 1.8;
+const MIN_TASK_SECONDS = 5.5;
+/** While the stage waits for a task, it asks this often. */
+const POLL_SECONDS = 0.25;
+/** The stage follows the playback speed only as far as one can still watch it. */
+const [MIN_SPEED, MAX_SPEED] = [0.25, 2];
+/** Moments closer than this are one step. */
+const STEP_SECONDS = 0.2;
+/** A step beyond the latest task simulates on for at most this many tasks' time. */
+const MAX_SEEKS = 24;
+
+export interface ReplaySource {
+  readonly data: RunData;
+  readReplay(maxSerial: number): Promise<TaskReplay | null>;
+}
+
+export interface Staged {
+  /** By row. Null while a run has finished no task. */
+  replays: readonly (TaskReplay | null)[];
+  /** After a rewind to before the first answer, the earlier tasks only lend their teams to the picture. */
+  isEmpty: boolean;
+}
+
+/** The time of the latest command, crash or restart. A task that began earlier would not show it. */
+function lastChange({ commands, recording: { alive } }: RunData, time: number): number {
+  const times = [commands.findLast((one) => one.time <= time)?.time, alive.at.findLast((at) => at <= time)];
+  return max(times, (at) => at) ?? 0;
+}
+
+export class StagePlayer {
+  readonly store = createStore<Staged>(() => ({ replays: [], isEmpty: true }));
+  /** Seconds into the task on stage. Infinity is its last moment. */
+  position = Infinity;
+  /** What the view made of the task: its length, and where stepping stops. */
+  plan: { duration: number; moments: readonly number[] } = { duration: 0, moments: [] };
+  /** Whether a chosen task plays although the run is paused. */
+  isReplaying = false;
+  private readonly clock: PlaybackClock;
+  private readonly isStill: () => boolean;
+  private sources: readonly (ReplaySource | undefined)[] = [];
+  private request = 0;
+  private isLoading = false;
+  private sincePoll = 0;
+  private isStepping = false;
+  private stepping: Promise<void> = Promise.resolve();
+
+  /** While `isStill`, as with reduced motion, the stage shows last moments and changes only when asked to. */
+  constructor(clock: PlaybackClock, isStill: () => boolean) {
+    this.clock = clock;
+    this.isStill = isStill;
+  }
+
+  /** A source is undefined while its run starts, and for a run without a stage. */
+  async setSources(sources: readonly (ReplaySource | undefined)[]): Promise<void> {
+    const isSame =
+      sources.length === this.sources.length && sources.every((one, i) => one === this.sources[i]);
+    this.sources = sources;
+    if (!isSame) await this.select();
+  }
+
+  /** Shows the task that belongs to the clock's time, as after a seek. It is never chosen by its outcome. */
+  async select(): Promise<void> {
+    if (!this.isStepping) await this.load(() => this.readLatest());
+  }
+
+  /** Plays one task from its start. A run that has not got that far keeps its team and shows no task. */
+  async replay(serial: number): Promise<void> {
+    await this.load(() => this.read(serial), 0);
+    this.isReplaying = !this.isStill();
+  }
+
+  /** Lets `seconds` of real time pass. */
+  advance(seconds: number): void {
+    const { playing, speed } = this.clock.status.getState();
+    if (!playing && !this.isReplaying) return;
+    const { duration } = this.plan;
+    const { replays, isEmpty } = this.store.getState();
+    this.position =
+      Math.min(this.position, duration + MIN_TASK_SECONDS) + seconds * clamp(speed, MIN_SPEED, MAX_SPEED);
+    this.isReplaying &&= !playing && this.position <= duration;
+    this.sincePoll += seconds;
+    if (!playing || this.isLoading || this.sincePoll < POLL_SECONDS) return;
+    const isIncomplete = isEmpty || this.sources.some((source, row) => source && !replays[row]);
+    const isOver = this.position > Math.max(duration + HOLD_SECONDS, MIN_TASK_SECONDS);
+    if (!isIncomplete && (this.isStill() || !(isOver || !this.showsPresent(replays)))) return;
+    this.sincePoll = 0;
+    void this.load(async () => {
+      const latest = await this.readLatest();
+      const isNew = latest.some(
+        (replay, row) => replay && (isEmpty || replay.serial !== replays[row]?.serial),
+      );
+      return isNew && (isIncomplete || isOver || this.showsPresent(latest)) ? latest : null;
+    });
+  }
+
+  /** Goes to the next or previous moment, and at the ends of a task to its neighbour. */
+  step(direction: 1 | -1): Promise<void> {
+    this.clock.pause();
+    this.isReplaying = false;
+    this.stepping = this.stepping.then(async () => {
+      const { duration, moments } = this.plan;
+      const { replays, isEmpty } = this.store.getState();
+      const now = Math.min(this.position, duration);
+      const ahead = moments.filter((at) => at >= 0 && direction * (at - now) > STEP_SECONDS);
+      const next = direction > 0 ? (min(ahead) ?? (now < duration ? duration : undefined)) : max(ahead);
+      if (next !== undefined && !isEmpty && !this.isStill()) return this.show(replays, next);
+      const serial = isEmpty ? -1 : (min(replays, (replay) => replay?.serial) ?? -1);
+      if (direction < 0 && serial > 0) return this.load(() => this.read(serial - 1), Infinity);
+      this.isStepping = true;
+      await (direction > 0 ? this.showTaskAfter(serial) : undefined);
+      this.isStepping = false;
+    });
+    return this.stepping;
+  }
+
+  /** Simulates on until every run has finished the next task. */
+  private async showTaskAfter(serial: number): Promise<void> {
+    const { clock } = this;
+    const { replays } = this.store.getState();
+    const seconds =
+      max(replays, (replay) => replay && replay.endedAt - replay.startedAt) || clock.status.getState().pace;
+    for (let i = 0; i < MAX_SEEKS; i++) {
+      const next = await this.read(serial + 1);
+      if (next.every((replay, row) => replay || !this.sources[row]))
+        return this.show(next, this.isStill() ? Infinity : 0);
+      if (clock.status.getState().ended) return;
+      await clock.seek(clock.time + seconds / 2);
+    }
+  }
+
+  private showsPresent(replays: Staged['replays']): boolean {
+    return this.sources.every((source, row) => {
+      const replay = replays[row];
+      return !source || !replay || replay.startedAt >= lastChange(source.data, this.clock.time);
+    });
+  }
+
+  private async read(serial: number): Promise<Staged['replays']> {
+    const found = await this.readUpTo(serial);
+    return found.map((replay) => (replay?.serial === serial ? replay : null));
+  }
+
+  private readUpTo(serial: number): Promise<Staged['replays']> {
+    return Promise.all(this.sources.map(async (source) => (await source?.readReplay(serial)) ?? null));
+  }
+
+  /** The latest task that all runs have finished, unless a faster run did it before a change. Then each run's own. */
+  private async readLatest(): Promise<Staged['replays']> {
+    const own = await this.readUpTo(Infinity);
+    const serial = min(own, (replay) => replay?.serial);
+    if (own.every((replay) => !replay || replay.serial === serial)) return own;
+    const shared = await this.read(serial ?? 0);
+    return shared.every((replay, row) => replay || !own[row]) && this.showsPresent(shared) ? shared : own;
+  }
+
+  /** Only the latest request is shown. By default, a task plays from its start unless the run is paused. */
+  private async load(read: () => Promise<Staged['replays'] | null>, position?: number): Promise<void> {
+    const request = ++this.request;
+    this.isLoading = true;
+    const replays = await read().catch(() => null);
+    if (request !== this.request) return;
+    this.isLoading = false;
+    const start = position ?? (this.clock.status.getState().playing ? 0 : Infinity);
+    if (replays) this.show(replays, this.isStill() ? Infinity : start);
+  }
+
+  private show(replays: Staged['replays'], position: number): void {
+    const isEmpty = replays.every((replay) => replay === null);
+    const earlier = this.store.getState().replays;
+    const keepsTeam = (row: number): boolean => earlier[row]?.agents === this.sources[row]?.data.n;
+    this.position = position;
+    this.isReplaying = false;
+    this.store.setState({
+      isEmpty,
+      replays: isEmpty ? replays.map((_, row) => (keepsTeam(row) ? earlier[row] : null)) : replays,
+    });
+  }
+}

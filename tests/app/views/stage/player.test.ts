@@ -1,0 +1,82 @@
+import { expect, it } from 'vitest';
+import { PlaybackClock } from '../../../../src/app/session/clock.ts';
+import { LiveSession } from '../../../../src/app/session/liveSession.ts';
+import { StagePlayer } from '../../../../src/app/views/stage/store/player.ts';
+import { connect } from '../../session/helpers.ts';
+import { attempts } from './cases.ts';
+
+/** A vote takes 1.25 s a task, and stopping at a lead at least 3.75 s. */
+async function open(isStill = false) {
+  const clock = new PlaybackClock();
+  const connection = connect();
+  const sessions = await Promise.all(
+    ['vote', 'lead'].map((strategy) => {
+      const scenario = { ...attempts(strategy, 5), environment: { id: 'attempts' } };
+      return LiveSession.open(connection, { scenario, commands: [] });
+    }),
+  );
+  for (const session of sessions) clock.attach(session);
+  const player = new StagePlayer(clock, () => isStill);
+  player.plan = { duration: 4, moments: [0, 1, 2, 3] };
+  await clock.seek(60);
+  await player.setSources(sessions);
+  const serials = () => player.store.getState().replays.map((replay) => replay?.serial);
+  const finished = (row: number) =>
+    sessions[row].data.recording.submissions.at.filter((at) => at <= clock.time).length;
+  return { clock, sessions, player, serials, finished };
+}
+
+it('shows the latest task that all runs have finished, also after a rewind', async () => {
+  const { clock, player, serials, finished } = await open();
+  for (const time of [60, 20, 90]) {
+    await clock.seek(time);
+    await player.select();
+    expect(finished(0)).toBeGreaterThan(finished(1));
+    expect(serials()).toEqual([finished(1) - 1, finished(1) - 1]);
+  }
+  await clock.seek(0);
+  await player.select();
+  expect(player.store.getState().isEmpty).toBe(true);
+});
+
+it('shows each run’s own latest task after a change that the shared one would miss', async () => {
+  const { clock, sessions, player, serials, finished } = await open();
+  await sessions[0].command({ do: 'crash', agent: 2 });
+  await clock.seek(70);
+  await player.select();
+  expect(serials()).toEqual([finished(0) - 1, finished(1) - 1]);
+  expect(player.store.getState().replays[0]?.crashes.map(({ agent }) => agent)).toEqual([2]);
+});
+
+it('stands still while paused, and steps through moments and tasks', async () => {
+  const { clock, player, serials } = await open();
+  const [first = 0] = serials();
+  await player.step(1);
+  expect([serials()[0], player.position]).toEqual([first + 1, 0]);
+  expect(clock.time).toBeGreaterThan(60);
+  player.advance(1);
+  await player.step(1);
+  expect(player.position).toBe(1);
+  await player.step(-1);
+  await player.step(-1);
+  expect([serials()[0], player.position]).toEqual([first, Infinity]);
+});
+
+it('with reduced motion, shows last moments and changes only on a step', async () => {
+  const { clock, player, serials } = await open(true);
+  const [first = 0] = serials();
+  clock.play();
+  await clock.seek(80);
+  player.advance(30);
+  await new Promise((resolve) => setTimeout(resolve));
+  expect(serials()[0]).toBe(first);
+  await player.step(1);
+  expect([serials()[0], player.position]).toEqual([first + 1, Infinity]);
+});
+
+it('replays a chosen task although the run is paused', async () => {
+  const { player, serials } = await open();
+  await player.replay(3);
+  player.advance(1);
+  expect([...serials(), player.position]).toEqual([3, 3, 1]);
+});

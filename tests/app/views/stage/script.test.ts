@@ -1,0 +1,169 @@
+import { describe, expect, it } from 'vitest';
+import type { TaskReplay } from '../../../../src/engine/contract/replay.ts';
+import { RIGHT } from '../../../../src/engine/contract/work.ts';
+import { boundsOfLabel } from '../../../../src/app/views/stage/draw/notes.ts';
+import { isShown, stateOf } from '../../../../src/app/views/stage/draw/paint.ts';
+import type { Script } from '../../../../src/app/views/stage/draw/script.ts';
+import { paintStage, planStage } from '../../../../src/app/views/stage/draw/stage.ts';
+import { createTiming } from '../../../../src/app/views/stage/draw/timing.ts';
+import { overlaps } from '../../../../src/app/views/drawing/draw/surface.ts';
+import { capture, palette } from '../helpers.ts';
+import { attempts, everyDesign, runTasks, TASKS, team } from './cases.ts';
+
+const WIDE = { width: 948, height: 170 };
+const PHONE = { width: 358, height: 150 };
+
+function stage(replay: TaskReplay, size = WIDE) {
+  const plan = planStage([replay.agents], [replay], size);
+  const script = plan.rows[0].script as Script;
+  const wordsAt = (time: number) => capture((surface) => paintStage(surface, palette, plan, time)).words;
+  return { plan, script, wordsAt, lastWords: wordsAt(plan.duration) };
+}
+
+const answerAt = ({ trays, tiles }: Script, time: number) =>
+  trays[1].cells.map((cell) =>
+    tiles
+      .filter((tile) => isShown(tile, time) && tile.route.length === 1 && tile.route[0] === cell)
+      .map(({ look }) => look.state),
+  );
+
+describe.each([1, 2, 5, 16, 150])('with %i agents', (agents) => {
+  it.each(everyDesign(agents))('%s ends with the submitted answer, inside its row', (_, scenario) => {
+    const { replays } = runTasks(scenario);
+    expect(replays).toHaveLength(TASKS);
+    for (const [i, replay] of replays.slice(0, agents > 5 ? 2 : 4).entries()) {
+      const size = i % 2 ? PHONE : WIDE;
+      const { plan, script, wordsAt } = stage(replay, size);
+      const states = answerAt(script, plan.duration);
+      expect(states.map(({ length }) => length)).toEqual(replay.steps.map(() => 1));
+      expect(states.map(([state]) => state === 'right')).toEqual(
+        replay.steps.map(({ result }) => result === RIGHT),
+      );
+      expect(answerAt(script, -1).flat()).toEqual([]);
+      for (const share of [0.3, 0.6]) expect(wordsAt(share * plan.duration)).toContain('Answer');
+      expect(script.discs.length).toBeLessThanOrEqual(
+        replay.links === 'tree' || replay.rule === 'debate' ? 130 : 65,
+      );
+      const outside = script.discs.filter(
+        ({ x, y, radius }) => x < radius || y < radius || x + radius > size.width || y + radius > size.height,
+      );
+      expect(outside).toEqual([]);
+      const boxes = script.labels.map(boundsOfLabel);
+      expect(
+        script.labels.filter((_, a) => boxes.some((box, b) => b < a && overlaps(box, boxes[a]))),
+      ).toEqual([]);
+    }
+  });
+});
+
+it.each(everyDesign(5))('%s shows a wrong tile exactly if an agent gave a wrong result', (_, scenario) => {
+  for (const replay of runTasks(scenario).replays) {
+    const { tiles } = stage(replay).script;
+    const drawn = new Set(tiles.filter(({ look }) => look.state === 'wrong').map(({ step }) => step));
+    const made = new Set(replay.attempts.filter(({ result }) => result > RIGHT).map(({ step }) => step));
+    expect(drawn).toEqual(made);
+  }
+});
+
+it('a rejected result travels back, and is noted only from its review on', () => {
+  const replays = runTasks(team('centralized', 4)).replays;
+  const rejected = replays.filter(({ reviews }) => reviews.some(({ isRejected }) => isRejected));
+  expect(rejected.length).toBeGreaterThan(0);
+  for (const replay of rejected) {
+    const { script, wordsAt, lastWords } = stage(replay);
+    const returning = script.tiles.filter(
+      ({ isSent, route }) => isSent && route[0].x > route[route.length - 1].x,
+    );
+    expect(returning).toHaveLength(replay.reviews.filter(({ isRejected }) => isRejected).length);
+    expect(lastWords.join()).toContain('sent back');
+    expect(wordsAt(1).join()).not.toContain('sent back');
+  }
+});
+
+it('equal mistakes share a letter and a pile, and an outvoted answer is named', () => {
+  const { replays } = runTasks({ ...attempts('vote', 7), seed: 1 });
+  for (const replay of replays) {
+    const { script, plan, lastWords } = stage(replay);
+    const letters = script.tiles.filter(
+      (tile) => tile.look.state === 'wrong' && isShown(tile, plan.duration),
+    );
+    const errors = new Set(replay.attempts.map(({ result }) => result).filter((result) => result > RIGHT));
+    expect(new Set(letters.map(({ look }) => look.text)).size).toBe(errors.size);
+    const isOutvoted = replay.causes.some(({ kind }) => kind === 'outvoted');
+    expect(lastWords.some((text) => text.startsWith('right, but'))).toBe(isOutvoted);
+  }
+  expect(replays.some(({ causes }) => causes.length > 0)).toBe(true);
+});
+
+it('a debate rings exactly the agents that switched', () => {
+  const debated = runTasks(attempts('debate', 3)).replays.filter(({ debates }) => debates.length > 0);
+  expect(debated.length).toBeGreaterThan(0);
+  for (const replay of debated)
+    expect(stage(replay).script.tiles.filter(({ look }) => look.isRinged)).toHaveLength(
+      replay.attempts.filter(({ cause }) => cause === 'copied').length,
+    );
+});
+
+it('a crowd has exact counts, and dots in proportion', () => {
+  for (const replay of runTasks(attempts('vote', 300)).replays.slice(0, 3)) {
+    const { script, plan, lastWords } = stage(replay);
+    const right = replay.attempts.filter(({ result }) => result === RIGHT).length;
+    const dots = script.discs.filter((disc) => stateOf(disc, plan.duration) === 'right').length;
+    expect(Math.abs(dots - (64 * right) / 300)).toBeLessThan(1);
+    expect(lastWords).toContain(String(right));
+  }
+});
+
+it('a crash shows from its moment on, and a dishonest agent is marked', () => {
+  const [crashed, next] = runTasks(team('centralized', 4), [{ time: 2, do: 'crash', agent: 2 }]).replays;
+  const stateOfCrashed = (replay: TaskReplay, time: number) =>
+    stage(replay)
+      .script.discs.filter(({ agent }) => agent === 2)
+      .map((disc) => stateOf(disc, time));
+  expect(stateOfCrashed(crashed, 0)).toEqual(['waiting']);
+  expect(stateOfCrashed(crashed, 99)).toEqual(['crashed']);
+  expect(stateOfCrashed(next, 0)).toEqual(['crashed']);
+  const [replay] = runTasks(team('centralized', 5, { population: { dishonest: 0.4 } })).replays;
+  expect(stage(replay).script.discs.filter(({ isDishonest }) => isDishonest)).toHaveLength(2);
+});
+
+it('only a part outside its worker’s specialty is noted', () => {
+  const notes = ['turn', 'skill'].map((giving) => {
+    const overrides = {
+      population: { id: 'specialists', kinds: 4 },
+      architecture: { giving, tries: 'once' },
+    };
+    return runTasks(team('centralized', 9, overrides)).replays.map((replay) => {
+      const { attempts: made, specialties = [], steps } = replay;
+      const hasMismatch = made.some(({ agent, step }) => specialties[agent] !== steps[step].skill);
+      expect(stage(replay).lastWords.some((text) => text.startsWith('expert in'))).toBe(hasMismatch);
+      return hasMismatch;
+    });
+  });
+  expect(new Set(notes.flat()).size).toBe(2);
+});
+
+it('rows share a scale that keeps the order of events and gives each flight 300 ms', () => {
+  const replays = [team('centralized', 4), team('single', 1)].map(
+    (scenario) => runTasks(scenario).replays[0],
+  );
+  const when = createTiming(replays);
+  const events = replays.flatMap((replay) =>
+    replay.attempts.map(({ to }) => ({ at: to - replay.startedAt, shown: when(replay, to) })),
+  );
+  const shown = events.toSorted((a, b) => a.at - b.at).map((event) => event.shown);
+  expect(shown).toEqual(shown.toSorted((a, b) => a - b));
+  const [{ messages }] = replays;
+  expect(messages.length).toBeGreaterThan(0);
+  for (const { from, to } of messages)
+    expect(when(replays[0], to) - when(replays[0], from)).toBeGreaterThan(0.3);
+});
+
+it('a checker with a stream of its own judges the answers of the plain vote', () => {
+  const answersOf = (strategy: string, values = {}) =>
+    runTasks(attempts(strategy, 5, values)).replays.map((replay) =>
+      replay.attempts.map(({ result }) => result),
+    );
+  expect(answersOf('checker', { sameAnswers: true })).toEqual(answersOf('vote'));
+  expect(answersOf('checker')).not.toEqual(answersOf('vote'));
+});
