@@ -20,7 +20,8 @@ interface Framing {
 }
 
 const framings: Record<string, Framing> = {
-  'team-designs': { width: 720, time: 1500 },
+  // Moments at which the task on stage shows the example's mechanism.
+  'team-designs': { time: 560 },
   'rate-limit': { time: 103.8 },
   'sir-epidemic': { time: 9 },
   plumtree: { time: 2.2 },

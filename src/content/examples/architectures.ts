@@ -8,26 +8,30 @@ const effort = { budget: 1000, tests: false };
 const team = { agents: 4, network, population, architecture: { id: 'centralized', ...effort } };
 const singleAgent = { agents: 1, architecture: { id: 'single', ...effort, tries: 'once' } };
 const teamView = {
-  controls: [
-    'agents',
-    'environment.parallelShare',
-    'environment.difficulty',
-    'architecture.overlook',
-    'architecture.stateLoss',
-  ],
-  pace: 8,
+  main: 'stage',
+  charts: ['environment.allRight', 'environment.tokens'],
+  scaling: { from: 1, to: 16, steps: 5, seeds: 36 },
+  start: 400,
+  pace: 20,
   duration: 2400,
-};
+  window: 0,
+  seeds: 4,
+} as const;
+const designs = ['independent', 'centralized', 'decentralized', 'hybrid', 'hierarchy', 'chain'];
+/** Beside one agent, the team keeps its name whichever design it has. */
+const nameTeam: Example['nameRun'] = (setting, [other, ...more]) =>
+  more.length === 0 && other?.('agents') === 1 && setting('agents') !== 1 ? 'Team' : undefined;
+const teamControls = ['agents', 'environment.parallelShare', 'environment.difficulty'];
 
 export const architectureExamples: Example[] = defineExamples([
   {
     id: 'team-designs',
     title: 'Five team designs on a divisible task',
-    question: 'Which team design works best?',
+    question: 'Where does a team gain, and what does it cost?',
     description:
-      'Simulated LLM agents split a task into subtasks. A single agent overlooks some, which is a fitted assumption.',
+      'Simulated LLM agents split a task into parts. The model assumes that one agent alone overlooks some of them.',
     summary:
-      'Teams of simulated LLM agents spend more tokens and find subtasks that a single agent overlooks, which is a fitted assumption.',
+      'In a model fitted to one paper, teams spend more tokens and find subtasks that a single agent overlooks. It does not say which design suits your task.',
     suggestion: 'set Decomposability to 0%.',
     action: { set: { 'environment.parallelShare': 0 } },
     runNotes: {
@@ -38,52 +42,40 @@ export const architectureExamples: Example[] = defineExamples([
       Hybrid: 'two checks, by peers and the orchestrator',
     },
     menu: 'architecture',
+    designs,
+    nameRun: nameTeam,
+    sliderRanges: { agents: [2, 64] },
     keywords:
       'single agent, independent, centralized, decentralized, hybrid, orchestrator, LLM multi-agent architectures',
     scenario: { ...team, environment: { ...tasks, parallelShare: 1 } },
-    label: 'Centralized',
-    pinned: {
-      'Single agent': singleAgent,
-      Independent: { architecture: { id: 'independent', ...effort } },
-      Decentralized: { architecture: { id: 'decentralized', ...effort } },
-      Hybrid: { architecture: { id: 'hybrid', ...effort } },
-    },
-    view: {
-      ...teamView,
-      main: 'compare',
-      compared: 'rows',
-      scaling: { from: 1, to: 16, steps: 5, seeds: 8 },
-      start: 300,
-      pace: 40,
-      window: 0,
-      charts: ['environment.allRight', 'architecture.failedByOverlooked', 'environment.tokens'],
-    },
+    label: 'Team',
+    pinned: { 'Single agent': singleAgent },
+    view: { ...teamView, controls: [...teamControls, 'architecture.overlook'] },
   },
   {
     id: 'sequential-task',
-    title: 'A team on a sequential task',
-    question: 'Does a team help when steps depend on each other?',
+    title: 'A team that loses state at handoffs',
+    question: 'What if handoffs lose track of the task?',
     description:
-      'Simulated LLM agents hand a task on from step to step. Each handoff may lose state, at a fitted rate.',
+      'The loss is fitted to one planning benchmark. Real coding agents that shared files solved a 16-step chain in 30 of 30 runs.',
     summary:
-      'When each step depends on the last, simulated LLM agents lose state at handoffs (a fitted rate) and a single agent does better.',
+      'If handoffs lose state, as fitted to one planning benchmark (PlanCraft), one agent beats a team. Sixteen coding agents that shared files showed no such loss.',
     suggestion: 'set State loss per handoff to 0%.',
     action: { set: { 'architecture.stateLoss': 0 } },
     menu: 'architecture',
+    designs,
+    nameRun: nameTeam,
+    sliderRanges: { agents: [2, 64] },
     keywords: 'handoff, error propagation, context loss, planning, Gantt chart, LLM',
-    scenario: { ...team, environment: { ...tasks, parallelShare: 0, difficulty: 0.3, spread: 0.1 } },
+    scenario: {
+      ...team,
+      agents: 3,
+      architecture: { id: 'chain', ...effort },
+      environment: { ...tasks, parallelShare: 0, difficulty: 0.3, spread: 0.1 },
+    },
     label: 'Team',
     pinned: { 'Single agent': singleAgent },
-    view: {
-      ...teamView,
-      main: 'environment',
-      panel: 'Step results',
-      colour: 'lastResult',
-      scaling: { seeds: 36 },
-      start: 500,
-      window: 1200,
-      charts: ['environment.allRight', 'architecture.failedByStateLost'],
-    },
+    view: { ...teamView, colour: 'lastResult', controls: [...teamControls, 'architecture.stateLoss'] },
   },
   {
     id: 'microservices',

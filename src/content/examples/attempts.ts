@@ -8,8 +8,8 @@ const vote = { id: 'sampling' };
 const ownNumbers = ['environment.accuracy', 'environment.correlation', 'environment.sameError'];
 const ownModel = { offersEvaluation: true, conditionalControls: ownNumbers };
 const view = {
-  main: 'environment',
-  panel: 'Votes',
+  main: 'stage',
+  charts: ['environment.success', 'environment.cost'],
   pace: 3,
   duration: 3000,
   start: 750,
@@ -37,9 +37,7 @@ export const attemptExamples: Example[] = defineExamples([
     pinned: { 'Stop at a lead of 3': { architecture: { ...vote, strategy: 'lead' } } },
     view: {
       ...view,
-      charts: ['environment.success', 'environment.cost'],
       controls: ['agents', 'environment.price', 'environment.equalTasks', 'environment.preset'],
-      scaling: { tile: true },
     },
   },
   {
@@ -47,7 +45,7 @@ export const attemptExamples: Example[] = defineExamples([
     title: 'Finding an answer is easier than choosing it',
     question: 'Is a checker worth more than a vote?',
     description:
-      'Two groups of LLMs answer the same questions. One votes, and the other has a checker that rejects wrong answers.',
+      'Both groups of LLMs give the same answers. One has a checker that rejects wrong answers, and the other votes.',
     summary:
       'Some attempt is usually correct, but a vote often picks another. A good checker keeps gaining long after the vote has stopped.',
     suggestion: 'lower Checker detection rate to 50%.',
@@ -56,16 +54,15 @@ export const attemptExamples: Example[] = defineExamples([
       'best of N, pass@k, verifier, unit tests, reward model, LLM judge, coverage, generation-verification gap',
     ...ownModel,
     scenario: {
-      agents: 8,
+      agents: 5,
       network: teamNetwork,
       environment: benchmark,
-      architecture: { ...vote, strategy: 'checker' },
+      architecture: { ...vote, strategy: 'checker', sameAnswers: true },
     },
     label: 'Checker',
     pinned: { Vote: { architecture: vote } },
     view: {
       ...view,
-      charts: ['environment.success', 'environment.notChosen'],
       controls: ['agents', 'architecture.testCatches', 'architecture.testAlarms', 'environment.preset'],
     },
   },
@@ -76,7 +73,7 @@ export const attemptExamples: Example[] = defineExamples([
     description:
       'GPT-3.5 (cheap) and GPT-4 (strong) answer questions about code. Their error rates are measured; prices are assumed.',
     summary:
-      'Ten votes of GPT-3.5 fall well short of one GPT-4 attempt at the same price. A cascade gets most of the gain for less.',
+      'Ten votes of GPT-3.5 fall well short of one GPT-4 attempt at the same price. At these prices, a cascade gets most of the gain for less.',
     suggestion: 'raise Strong model’s price to 30¢.',
     action: { set: { 'environment.strongPrice': 30 } },
     figures: ['environment.cost'],
@@ -97,7 +94,6 @@ export const attemptExamples: Example[] = defineExamples([
     },
     view: {
       ...view,
-      charts: ['environment.success', 'environment.cost'],
       scaling: { against: 'environment.cost', from: 1, to: 32, steps: 7 },
       // No choice of benchmark: the others have different models, and one has no strong model.
       controls: ['environment.strongPrice', 'environment.price', 'agents'],
@@ -125,7 +121,6 @@ export const attemptExamples: Example[] = defineExamples([
     pinned: { Vote: { agents: 4, architecture: vote } },
     view: {
       ...view,
-      charts: ['environment.success', 'environment.cost', 'environment.notChosen'],
       scaling: { against: 'environment.cost', from: 1, to: 7, steps: 7, spacing: 'linear', seeds: 12 },
       // No slider for agents: the costs are equal only at these two sizes. Scaling compares the others.
       controls: ['architecture.persuasion', 'environment.price', 'environment.preset'],

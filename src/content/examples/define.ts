@@ -21,7 +21,7 @@ interface ExampleSpec extends Omit<Example, 'document'> {
 
 function sideBySide(view: ViewSettings): ViewSettings {
   const { main = 'network' } = view;
-  if (main !== 'network' && main !== 'sequence' && main !== 'environment') return view;
+  if (main !== 'network' && main !== 'sequence' && main !== 'environment' && main !== 'stage') return view;
   return { ...view, main: 'compare', compared: main };
 }
 

@@ -45,6 +45,8 @@ export interface Example {
   nameRun?(setting: ReadSetting, others: readonly ReadSetting[]): string | undefined;
   /** The one module menu that is shown with the sliders. */
   menu?: SingleFamily;
+  /** The architectures that its text holds for. Choosing one of them keeps the example and its other runs. */
+  designs?: readonly string[];
   /** Paths of parameters that join the sliders while their condition holds, such as those of a custom preset. */
   conditionalControls?: readonly string[];
   /** By path, the ends of a main slider within which the example makes sense. A typed value may go beyond them. */

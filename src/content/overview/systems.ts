@@ -202,7 +202,7 @@ export const overviewSystems: readonly OverviewSystem[] = [
     },
     view: {
       subject: 'architecture',
-      main: 'environment',
+      main: 'stage',
       colour: 'lastResult',
       charts: ['architecture.intact'],
       controls: ['agents', 'architecture.handoffModel'],

@@ -2,6 +2,9 @@ import { expect, test } from './fixture.ts';
 
 test('a failed team task is explained on a click or a key', async ({ playground, page }) => {
   await playground.openExample('sequential-task');
+  await playground.choose('Architecture', 'Centralized');
+  await playground.type('Agents', '4');
+  await playground.show('Environment');
   await playground.showAlone();
   await playground.choose('Show', 'Step results');
   await playground.seek(0.05);

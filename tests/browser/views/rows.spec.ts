@@ -1,7 +1,9 @@
+import { encodeLink } from '../../../src/content/documents/link.ts';
+import { fiveDesigns } from '../../helpers/fiveDesigns.ts';
 import { expect, test } from '../playground/fixture.ts';
 
 test('a click on a row of a comparison shows that run alone', async ({ playground, page }) => {
-  await playground.openExample('team-designs');
+  await playground.open(`#${encodeLink(fiveDesigns)}`);
   const rows = page.getByRole('figure', { name: 'Comparison' }).getByRole('img');
   await expect(rows).toHaveAccessibleName(/Hybrid, 4 agents/);
   const { width = 0, height = 0 } = (await rows.boundingBox()) ?? {};

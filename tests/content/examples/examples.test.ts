@@ -21,17 +21,22 @@ const effects: Record<string, (read: ReadMetric) => void> = {
   ...protocolEffects,
   ...workflowEffects,
   'team-designs'(read) {
-    const gain = (pinned?: string, set = {}) =>
-      read('environment.allRight', { pinned, set }) -
+    const design = (id: string) => ({
+      'architecture.id': id,
+      'architecture.budget': 1000,
+      'architecture.tests': false,
+    });
+    const gain = (id = 'centralized', set = {}) =>
+      read('environment.allRight', { set: { ...design(id), ...set } }) -
       read('environment.allRight', { pinned: 'Single agent', set });
-    for (const pinned of [undefined, 'Independent', 'Decentralized', 'Hybrid']) {
-      expect(gain(pinned), pinned).toBeGreaterThan(10);
-      expect(read('environment.tokens', { pinned })).toBeGreaterThan(
+    for (const id of ['centralized', 'independent', 'decentralized', 'hybrid']) {
+      expect(gain(id), id).toBeGreaterThan(10);
+      expect(read('environment.tokens', { set: design(id) })).toBeGreaterThan(
         read('environment.tokens', { pinned: 'Single agent' }),
       );
     }
-    for (const pinned of [undefined, 'Independent', 'Decentralized'])
-      expect(gain('Hybrid'), pinned).toBeGreaterThan(gain(pinned));
+    for (const id of ['centralized', 'independent', 'decentralized'])
+      expect(gain('hybrid'), id).toBeGreaterThan(gain(id));
     expect(Math.abs(gain(undefined, { 'architecture.overlook': 0 }))).toBeLessThan(gain() / 3);
     expect(gain(undefined, { 'environment.parallelShare': 0 })).toBeLessThan(-10);
   },

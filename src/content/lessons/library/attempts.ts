@@ -1,7 +1,10 @@
 import type { BuiltInLesson } from '../lesson.ts';
 import { fromExample } from './fromExample.ts';
 
-const views = ['scaling', 'environment', 'charts'] as const;
+const views = ['compare', 'stage', 'scaling', 'environment', 'charts'] as const;
+/** Fast enough for some hundred tasks to be answered by the verdict. */
+const view = { pace: 100, window: 0 };
+const verdictAt = 1000;
 
 export const attempts: BuiltInLesson = {
   id: 'attempts',
@@ -17,28 +20,38 @@ export const attempts: BuiltInLesson = {
         title: 'Sixty-four voters',
         text: 'One LLM answers 64% of these science questions correctly. We ask it each question many times, and take the most common answer.',
         ...fromExample('votes-level-off', {
-          pinned: {},
-          views,
+          changes: { agents: 64 },
+          views: views.slice(1),
+          view,
           controls: ['environment.preset', 'environment.equalTasks'],
         }),
         prediction: {
           prompt: 'How many questions does a vote of 64 get right?',
           options: ['About 70%', 'About 85%', 'Nearly all'],
           answer: 0,
+          verdictAt,
           explanation:
             'The model is not 64% sure of every question. It knows some well, and on others it keeps giving the same wrong answer. More voters only confirm that answer.',
         },
         notes:
-          'Switch on Independent errors: with the same accuracy on every question, the vote approaches 100%. The real model’s recorded votes are drawn beside the simulated ones.',
+          'Switch on Independent errors: with the same accuracy on every question, the vote approaches 100%. Under Scaling, the real model’s recorded votes are drawn beside the simulated ones.',
       },
       {
         title: 'Finding and choosing',
         text: 'The model stays the same, but now a perfect checker, such as a complete test suite, picks a correct one if there is any.',
-        ...fromExample('finding-and-choosing', { views, controls: ['architecture.testCatches'] }),
+        ...fromExample('finding-and-choosing', {
+          changes: { agents: 64 },
+          label: 'Checker',
+          pinned: { Vote: { architecture: { strategy: 'vote' } } },
+          views,
+          view,
+          controls: ['architecture.testCatches'],
+        }),
         prediction: {
           prompt: 'How many questions do 64 attempts solve now?',
           options: ['About 70%', 'About 85%', 'Nearly all'],
           answer: 2,
+          verdictAt,
           explanation:
             'Some attempt is correct on nearly every question, so the vote’s failures were failures to choose. A checker that misses half of the wrong answers loses most of this gain.',
         },
@@ -48,11 +61,12 @@ export const attempts: BuiltInLesson = {
       {
         title: 'Ten cheap or one strong',
         text: 'A cheap model answers 57% of these questions about code correctly, and a strong one 77%. Suppose that the strong one costs ten times as much.',
-        ...fromExample('cheap-or-strong', { views, controls: ['environment.strongPrice'] }),
+        ...fromExample('cheap-or-strong', { views, view, controls: ['environment.strongPrice'] }),
         prediction: {
           prompt: 'Which is better for 10 cents?',
           options: ['A vote of ten cheap attempts', 'One strong attempt', 'They are about equal'],
           answer: 1,
+          verdictAt,
           explanation:
             'The cheap vote levels off near 65%, because voting adds no knowledge. A cascade asks the strong model only when two cheap answers differ, and gets most of its gain for about 6 cents.',
         },
@@ -62,11 +76,12 @@ export const attempts: BuiltInLesson = {
       {
         title: 'Debate or vote',
         text: 'When the agents disagree, they read each other’s answers and reply once more. Each reply costs as much as an attempt.',
-        ...fromExample('debate-or-vote', { views, controls: ['architecture.persuasion'] }),
+        ...fromExample('debate-or-vote', { views, view, controls: ['architecture.persuasion'] }),
         prediction: {
           prompt: 'At equal cost, how does debate compare with a plain vote?',
           options: ['Far better', 'About the same', 'Far worse'],
           answer: 1,
+          verdictAt,
           explanation:
             'In recorded debates of GPT-3.5, agents favoured a correct answer only slightly. The point or so that a debate gains is what its calls would gain as further voters.',
         },
@@ -78,7 +93,7 @@ export const attempts: BuiltInLesson = {
         text: 'On these maths problems, 32 voters cost 32 cents a task. Solve at least 86.5% of the tasks for at most 5 cents.',
         ...fromExample('votes-level-off', {
           changes: { agents: 32, environment: { preset: 'aime' } },
-          views: ['charts', 'environment'],
+          views: ['stage', 'charts', 'environment'],
           controls: ['agents', 'architecture.strategy', 'architecture.lead'],
           view: { charts: ['environment.success', 'environment.cost'], pace: 400, duration: 6000, window: 0 },
         }),

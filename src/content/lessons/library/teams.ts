@@ -8,7 +8,7 @@ const equalBudgetAgent = {
   architecture: { id: 'single', budget: 11, tests: false, tries: 'all' },
 };
 const charts = ['environment.allRight', 'environment.tokens'];
-const comparisonViews = ['compare', 'environment', 'network', 'charts'] as const;
+const comparisonViews = ['compare', 'stage', 'environment', 'network', 'charts'] as const;
 /** The prediction is made during the first task, before any step has a result. */
 const comparison = { time: 2, charts, pace: 80, window: 0 };
 
@@ -48,7 +48,11 @@ export const teams: BuiltInLesson = {
         title: 'A task that does not',
         text: 'The agents are the same, but now each of the six steps needs the result of the one before, as in a plan or a proof. Each worker takes two steps, so the work changes hands twice.',
         ...fromExample('sequential-task', {
-          changes: { environment: { difficulty: 0.45, spread: 0.45 } },
+          changes: {
+            agents: 4,
+            architecture: { id: 'centralized', budget: 1000, tests: false },
+            environment: { difficulty: 0.45, spread: 0.45 },
+          },
           label: 'Team',
           pinned: { 'Single agent': singleAgent },
           views: comparisonViews,
@@ -65,7 +69,7 @@ export const teams: BuiltInLesson = {
             'Nothing can run in parallel, and the model lets each handoff lose state. That rate is fitted to one planning benchmark: set State loss per handoff to 0 and reset, and most of the gap closes. Sixteen real coding agents that shared files solved a 16-step chain in 30 of 30 runs.',
         },
         notes:
-          'Many expect a tie, reasoning that extra agents can at worst stand idle. Ask for examples of work that gets worse when it changes hands. Under Step results, “!” marks a step whose handoff lost the state. Turn off Divide sequential steps: one worker does everything, and no state is lost.',
+          'Many expect a tie, reasoning that extra agents can at worst stand idle. Ask for examples of work that gets worse when it changes hands. Click the team’s wrong share to replay a failed task. Turn off Divide sequential steps: one worker does everything, and no state is lost.',
       },
       {
         title: 'What real LLM teams did',
@@ -100,7 +104,7 @@ export const teams: BuiltInLesson = {
             environment: { steps: 12, deadlineSeconds: 8, difficulty: 0.3 },
             architecture: { budget: 30 },
           },
-          views: ['environment', 'network', 'charts'],
+          views: ['stage', 'environment', 'network', 'charts'],
           controls: ['agents'],
           view: { charts, duration: 600, pace: 8, window: 0 },
         }),

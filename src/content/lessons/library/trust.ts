@@ -30,9 +30,9 @@ export const trust: BuiltInLesson = {
             'Specialists, first free': { architecture: { giving: 'turn' } },
             Generalists: { population: { generalists: 1 } },
           },
-          views: ['compare', 'environment', 'network', 'charts'],
+          views: ['compare', 'stage', 'environment', 'network', 'charts'],
           controls: ['population.foreign'],
-          view: { time: 5, pace: 15, window: 0, compared: 'rows' },
+          view: { time: 5, pace: 15, duration: 300, window: 0, charts: ['environment.stepsRight'] },
         }),
         prediction: {
           prompt: 'How much of the specialists’ lead survives without assignment by skill?',
@@ -51,9 +51,9 @@ export const trust: BuiltInLesson = {
         ...fromExample('specialists', {
           changes: busyTeam('turn'),
           pinned: { 'Skills known': { architecture: { giving: 'skill' } } },
-          views: ['environment', 'network', 'charts'],
+          views: ['compare', 'stage', 'environment', 'network', 'charts'],
           controls: ['architecture.giving'],
-          view: { pace: 30, duration: 1800, window: 300 },
+          view: { charts: ['environment.stepsRight'], pace: 30, duration: 1800, window: 300 },
         }),
         notes:
           'Bidding relies on workers reporting honestly. Ask what happens if they have interests of their own.',

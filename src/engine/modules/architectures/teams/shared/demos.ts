@@ -10,12 +10,14 @@ const tasks = { id: 'tasks', arrivals: 'one', steps: 8, parallelShare: 1 };
 /** Without tests, it is the design that finds errors. */
 const untested = { budget: 1000, tests: false };
 
-/** Slow enough to follow a turn. Means over tasks stand still at this pace, so the charts show the traffic. */
+/** The stage has a pace of its own, so the run can go fast enough for its score to settle. */
 const view = {
-  main: 'network',
-  charts: ['rate:world.sent', 'world.busiest'],
-  pace: 1,
-  duration: 60,
+  main: 'stage',
+  charts: ['environment.allRight', 'environment.tokens'],
+  pace: 20,
+  start: 200,
+  duration: 1500,
+  window: 0,
 } as const satisfies Partial<DemoView>;
 
 function teamDemo(
@@ -40,13 +42,6 @@ export const singleDemo = teamDemo('One agent does every step, and retries failu
   values: { tests: true },
   task: { parallelShare: 0, steps: 4, difficulty: 0.65 },
   view: {
-    main: 'environment',
-    panel: 'Step results',
-    charts: ['environment.allRight', 'architecture.timeRework'],
-    pace: 5,
-    start: 100,
-    duration: 250,
-    window: 0,
     scaling: { measure: 'success', against: 'architecture.attempts', from: 1, to: 6, steps: 6 },
     controls: [
       'architecture.attempts',
@@ -61,13 +56,6 @@ export const independentDemo = teamDemo('Everyone solves the whole task, then th
   values: { voting: 'alike' },
   task: { steps: 4, difficulty: 0.5 },
   view: {
-    main: 'environment',
-    panel: 'Votes',
-    charts: ['environment.stepsRight', 'environment.allRight'],
-    pace: 4,
-    start: 64,
-    duration: 200,
-    window: 30,
     scaling: { measure: 'error' },
     controls: ['agents', 'architecture.correlation', 'environment.difficulty', 'architecture.voting'],
   },
@@ -99,12 +87,6 @@ export const hybridDemo = teamDemo('Peers check each other, then an orchestrator
 export const chainDemo = teamDemo('Each agent does one stage and hands it on', 4, {
   task: { steps: 4, parallelShare: 0, difficulty: 0.2 },
   view: {
-    main: 'environment',
-    pace: 5,
-    start: 100,
-    duration: 250,
-    window: 40,
-    charts: ['environment.allRight', 'architecture.failedByStateLost'],
     scaling: { measure: 'success' },
     controls: ['agents', 'architecture.stateLoss', 'environment.steps', 'architecture.checks'],
   },
@@ -138,13 +120,12 @@ export const samplingDemo: Demo = {
   tagline: 'Several attempts at one question, then a vote',
   scenario: { agents: 7, network: { id: 'constant', meanSeconds: 0.0001 }, environment: { id: 'attempts' } },
   view: {
-    main: 'environment',
-    panel: 'Votes',
+    main: 'stage',
     charts: ['environment.success', 'environment.notChosen'],
     controls: ['agents', 'architecture.strategy', 'environment.preset'],
-    pace: 2,
-    start: 10,
-    duration: 100,
+    pace: 8,
+    start: 100,
+    duration: 600,
     window: 0,
   },
 };

@@ -1,0 +1,30 @@
+import { expect, test } from './fixture.ts';
+
+test('the stage replays a failed task, steps, and keeps its example across designs', async ({
+  playground,
+  page,
+}) => {
+  await playground.openExample('team-designs');
+  const stage = page.getByRole('figure', { name: 'Stage' });
+  const picture = stage.getByRole('img').first();
+  await expect(picture).toHaveAccessibleName(
+    /^Team: 4 agents made \d+ attempts at task (\d+):.* Single agent: 1 agent .* at task \1:/,
+  );
+  await expect(stage.getByRole('region', { name: 'Team' })).toContainText(/\d+% solved.*tokens a task/);
+
+  await stage.getByRole('button', { name: 'Replay a failed task: Single agent' }).click();
+  await expect(stage.getByRole('status')).toContainText(/^Single agent failed task \d+\. Agent 0 /);
+  const [task] = /\d+/.exec(await stage.getByRole('status').innerText()) ?? [];
+  await expect(picture).toHaveAccessibleName(
+    new RegExp(`Single agent: .* at task ${task}: .* The task failed`),
+  );
+  await picture.press('Escape');
+  await expect(stage).toContainText(`Task ${task}, the same in both rows`);
+  await picture.press('ArrowRight');
+  await expect(stage.getByRole('tooltip')).toContainText('Worker 1');
+
+  await playground.choose('Architecture', 'Decentralized');
+  await expect(stage.getByRole('region', { name: 'Team' })).toContainText('Decentralized, 4 agents');
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText(/Where does a team gain/);
+  await expect(stage.getByRole('region', { name: 'Single agent' })).toBeVisible();
+});
