@@ -37,17 +37,24 @@ export const workflowExamples: Example[] = defineExamples([
     title: 'Hitting a rate limit',
     question: 'What does a rate limit cost my workflow?',
     description:
-      'Workers make more calls than the provider allows at once. The rest wait in a queue, or get a 429 and back off.',
+      'Calls beyond a provider’s limit queue, or get a 429. Its call times are assumed, and the GPU’s are published.',
     summary:
       'Past the limit, each further wave of calls adds a full call time. Backing off after a 429 is slower than a queue, because slots stand empty.',
     suggestion: 'raise Concurrent calls to 6.',
     action: { set: { 'environment.concurrency': 6 } },
-    runNotes: { Queue: 'calls wait for a free slot', Reject: 'calls retry after a growing delay' },
+    runNotes: {
+      Queue: 'calls wait for a free slot',
+      Reject: 'calls retry after a growing delay',
+      'Own GPU': 'one B200, where calls slow each other',
+    },
     keywords:
-      '429, too many requests, throttling, tokens per minute, TPM, concurrency limit, semaphore, exponential backoff, LangGraph',
+      '429, too many requests, throttling, tokens per minute, TPM, concurrency limit, semaphore, exponential backoff, LangGraph, requests per minute, RPM, own GPU, self-hosted, vLLM',
     scenario: { agents: 12, environment: limited },
     label: 'Queue',
-    pinned: { Reject: { environment: { ...limited, whenFull: 'reject' } } },
+    pinned: {
+      Reject: { environment: { ...limited, whenFull: 'reject' } },
+      'Own GPU': { environment: { ...limited, concurrency: 0, server: 'b200' } },
+    },
     view: {
       main: 'environment',
       panel: 'Workflow',
