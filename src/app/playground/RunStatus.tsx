@@ -83,6 +83,10 @@ export function RunStatus({ hasCharts }: { hasCharts: boolean }): ReactNode {
   const isBusy = useStore(store, ({ draft, loading }) => draft !== null || loading);
   const reachedDuration = usePlayground('reachedDuration');
   const showsRun = useStore(store, ({ document }) => document.view.main !== 'scaling');
+  const isStage = useStore(
+    store,
+    ({ document: { view } }) => (view.main === 'compare' ? view.compared : view.main) === 'stage',
+  );
   const labels = useRunLabels();
   const suffix = useRunSuffix();
   const { verdict, notes, names } = session.data.recording;
@@ -101,7 +105,8 @@ export function RunStatus({ hasCharts }: { hasCharts: boolean }): ReactNode {
     progress = `Running below real time: ${formatNumber(achievedSpeed, 2)}× instead of ${speed}×.`;
   if (!playing && session.readyUntil < time) progress = 'Simulating up to this time…';
   if (isBusy) progress = 'Starting…';
-  let outcome = playing || time === 0 ? '' : describeMessagesAt(session.data, time);
+  // The stage shows an earlier task, not the messages of this instant.
+  let outcome = playing || time === 0 || isStage ? '' : describeMessagesAt(session.data, time);
   if (callout) outcome = `Paused: ${withAgentNames(callout.text, names)}`;
   if (reachedDuration) outcome = 'Paused at the end of the timeline. Play continues; Reset starts again.';
   if (ended && !session.error) {

@@ -38,7 +38,7 @@ function Curves({ scaling, limit }: { scaling: Scaling; limit: number }): ReactN
   const price = costAxisOf(scaling.variants[0]);
   // A measure with a price has it beside each row, and its one curve gets the full width.
   const cost = plan.metrics.find(({ id }) => id === secondChart && !price && id !== scaling.measure.metric);
-  const { shown, isDrawn } = useSimulatedCurves(
+  const { shown, isDrawn, lastFinal } = useSimulatedCurves(
     cost ? { ...scaling, settings: { ...scaling.settings, cost: cost.id } } : scaling,
   );
   const { measure, axis, settings, seeds } = shown.scaling;
@@ -57,7 +57,7 @@ function Curves({ scaling, limit }: { scaling: Scaling; limit: number }): ReactN
     ofRun: (run) => read(run, id),
   });
   const swept: Quantity = {
-    axis: { label: axis.label, ticks: axis.values },
+    axis: { label: axis.label, ticks: axis.values, include: axis.values },
     ofCurve: ({ points }) => points.map(({ n }) => n),
     ofRun(run) {
       const scenario = run > 0 ? document.pinned.at(run - 1)?.scenario : currentSettings(controller.state);
@@ -68,13 +68,15 @@ function Curves({ scaling, limit }: { scaling: Scaling; limit: number }): ReactN
     },
   };
   const lowest = Math.min(...curves.flatMap(({ points }) => points.map(({ mean }) => mean)));
-  const hasLines = Number.isFinite(lowest);
+  // A line through the first few points would show a shape that the curve does not have.
+  const hasLines = Number.isFinite(lowest) && (isDrawn || lastFinal !== undefined);
   const isShare = measure.unit === '%' && measure.kind === 'score';
+  const floor = hasLines && lowest > HIGH_PERCENTAGE ? 50 : 0;
   const score: Quantity = {
     axis: {
       label: measure.label,
       unit: measure.unit,
-      domain: isShare ? [hasLines && lowest > HIGH_PERCENTAGE ? 50 : 0, 100] : undefined,
+      ...(isShare && { domain: [floor, 100], ticks: [floor, (floor + 100) / 2, 100] }),
     },
     ofCurve: ({ points }) => points.map(({ mean }) => mean),
     ofRun(run) {
@@ -115,7 +117,7 @@ function Curves({ scaling, limit }: { scaling: Scaling; limit: number }): ReactN
           x={{ ...x.axis, log: isLogX(presentationFor(settings, measure).axes) && axis.values[0] > 0 }}
           y={y.axis}
           subtitle={!hasLines ? 'measuring…' : axis.path === 'agents' ? 'as agents are added' : undefined}
-          series={hasLines ? [...lines, ...dots] : lines}
+          series={hasLines ? [...lines, ...dots] : []}
           labels={lines.length > 1 ? 'ends' : 'none'}
           caption={`Lines: means of ${seeds} complete simulated runs. Points: the runs on the stage so far.`}
           onSelect={({ series, index }) =>

@@ -30,7 +30,7 @@ export const figuresWidth = (width: number): number => clamp(width * 0.24, 150, 
 export const minStageHeight = (agents: readonly number[], width: number): number =>
   sum(agents, (n) =>
     isNarrowStage(width)
-      ? NARROW_HEADER + clamp(wishFor(n) * 0.76, 70, 132)
+      ? NARROW_HEADER + clamp(wishFor(n) * 0.72, 82, 124)
       : Math.max(66, wishFor(n) * 0.62),
   );
 
