@@ -15,7 +15,7 @@ const teamView = {
   pace: 20,
   duration: 2400,
   window: 0,
-  seeds: 4,
+  seeds: 8,
 } as const;
 const designs = ['independent', 'centralized', 'decentralized', 'hybrid', 'hierarchy', 'chain'];
 /** Beside one agent, the team keeps its name whichever design it has. */

@@ -14,6 +14,8 @@ import { metricOfChart, RATE_PREFIX } from '../../store/presentation.ts';
 
 /** The noise of one run's mean is estimated from this many consecutive parts of its window. */
 const BATCHES = 8;
+/** Student's interval over fewer seeds is so wide that 66% would tie with 36%. */
+const MIN_SEEDS_FOR_STUDENT = 4;
 
 export interface Figure {
   /** The mean over the seeds, or NaN if there is none. */
@@ -102,8 +104,8 @@ function shareMargin(percent: number, count: number): number {
 }
 
 /**
- * The value at which a chart's line ends. The margin is Student's over the seeds, or that of batch means in a
- * single run. A share's margin is never below Wilson's, since ten successes in ten do not imply certainty.
+ * The value at which a chart's line ends. The margin is Student's over the seeds, or for a few seeds that of
+ * their batch means. A share's margin is never below Wilson's, since ten successes in ten do not imply certainty.
  */
 export function measureFigure(seeds: readonly SeedSource[], chart: string, options: FigureOptions): Figure {
   if (seeds.length === 0 || !chartMetric(seeds[0].metrics, chart)) return missingFigure;
@@ -114,8 +116,11 @@ export function measureFigure(seeds: readonly SeedSource[], chart: string, optio
   const figure = { ...missingFigure, count, seeds: seeds.length, span, spansChange };
   if (values.length < (span ? Math.ceil(MIN_SEED_SHARE * seeds.length) : seeds.length)) return figure;
   const value = mean(values) ?? NaN;
+  const pooled = Math.hypot(...readings.map(({ margin }) => margin)) / readings.length;
   const margins = [
-    values.length > 1 ? estimate(values).half : readings[0].margin,
+    values.length >= MIN_SEEDS_FOR_STUDENT || (values.length > 1 && Number.isNaN(pooled))
+      ? estimate(values).half
+      : pooled,
     isShare ? shareMargin(value, count) : NaN,
   ].filter(Number.isFinite);
   return { ...figure, value, margin: margins.length > 0 ? Math.max(...margins) : NaN };
