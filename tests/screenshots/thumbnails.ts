@@ -21,7 +21,13 @@ interface Framing {
 
 const framings: Record<string, Framing> = {
   // Moments at which the task on stage shows the example's mechanism.
-  'team-designs': { time: 560 },
+  'team-designs': { time: 176.1 },
+  'sequential-task': { time: 114.1 },
+  'votes-level-off': { time: 207.6 },
+  'finding-and-choosing': { time: 18.9 },
+  'cheap-or-strong': { width: 540, time: 45.1 },
+  'debate-or-vote': { time: 31.1 },
+  specialists: { width: 540, time: 39.1 },
   'rate-limit': { time: 103.8 },
   'sir-epidemic': { time: 9 },
   plumtree: { time: 2.2 },
@@ -33,13 +39,13 @@ const framings: Record<string, Framing> = {
   'shared-q-learning': { time: 60 },
 };
 
-/** A comparison is reduced to its first run, which then fills the thumbnail. */
+/** Runs that stand side by side are reduced to the first, which then fills the thumbnail. */
 function frameDocument({ document }: Example, framing: Framing): PlaygroundDocument {
   const { start = 0, pace = 1, main, compared } = document.view;
   const time = framing.time ?? start + pace * WATCHED_SECONDS;
   const view = { ...document.view, start: time, seeds: undefined };
   if (main !== 'scaling') delete view.scaling;
-  const showsAllRuns = main === 'scaling' || compared === 'rows';
+  const showsAllRuns = main === 'scaling' || compared === 'rows' || compared === 'stage';
   return { ...document, pinned: showsAllRuns ? document.pinned : [], view };
 }
 
@@ -59,7 +65,7 @@ async function takeThumbnails(example: Example, page: Page, address: string): Pr
       element.style.cssText = `position: fixed; inset: ${box.margin}px auto auto ${box.margin}px;
         width: ${box.width}px; height: ${box.height}px; min-height: 0; margin: 0; padding: 0; border: 0;
         overflow: hidden; color: inherit; background: var(--paper); outline: ${box.margin}px solid var(--paper)`;
-      for (const note of element.querySelectorAll<HTMLElement>('.viz-note, .on-hover'))
+      for (const note of element.querySelectorAll<HTMLElement>('.viz-note, .on-hover, .stage-figures'))
         note.style.visibility = 'hidden';
     },
     { width: width - 2 * MARGIN, height: height - 2 * MARGIN, margin: MARGIN },
