@@ -87,7 +87,9 @@ export function StageView({
     return source && replay && !isEmpty ? { row, name, names: source.data, replay } : [];
   });
   const time = (): number => (isEmpty ? -1 : Math.min(player.position, plan.duration));
-  const notices = runs.map(({ problem }) => problem ?? (isEmpty ? '' : 'Has not finished this task yet'));
+  const notices = runs.map(
+    ({ problem, source }) => problem ?? (isEmpty || !source ? '' : 'Has not finished this task yet'),
+  );
 
   const summary = useRunCanvas({
     canvas,

@@ -7,7 +7,19 @@ import type { PathBuilder, Point, Surface } from '../../drawing/draw/surface.ts'
 import { formatNumber } from '../../../common/format.ts';
 import { boundsOfLabel, nearestPoint } from './notes.ts';
 import { measureRoute, type Route } from './routes.ts';
-import type { Bar, Disc, DiscState, Label, Link, Script, Span, TileLook, Tone, Tray } from './script.ts';
+import {
+  type Bar,
+  type Disc,
+  type DiscState,
+  type Label,
+  type Link,
+  MIXED,
+  type Script,
+  type Span,
+  type TileLook,
+  type Tone,
+  type Tray,
+} from './script.ts';
 import { PILL_FONT } from './trays.ts';
 
 const TRAIL_LENGTH = 80;
@@ -151,6 +163,9 @@ function drawBar(
 ): void {
   const count = arrivals.filter((at) => at <= time).length;
   if (count === 0) return;
+  // Different answers make no pile, and a bar would look like one that should have won.
+  if (look.text === MIXED)
+    return surface.text(`${formatNumber(count)} others`, x + 1, y, { fill: palette.soft });
   const width = Math.max(2, count * lengthPerTile);
   surface.path({ fill: tileColour(palette, look.state) }, (path) =>
     roundedRect(path, { x, y: y - 6, width, height: 12 }, 2),

@@ -22,6 +22,9 @@ export interface TileLook {
   isRinged?: boolean;
 }
 
+/** The text of a tile that stands for several different answers. */
+export const MIXED = '…';
+
 export interface Tile extends Span {
   route: Route;
   size: number;

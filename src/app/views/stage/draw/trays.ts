@@ -20,6 +20,7 @@ import {
 
 export const MAX_TILE = 22;
 const CAPTION_OFFSET = 11;
+const MIN_CAPTION_WIDTH = 44;
 export const PILL_FONT = { size: 13, bold: true };
 const PILL_HEIGHT = 26;
 
@@ -65,7 +66,12 @@ export function addTrays(draft: Draft, room?: Size): Ends {
   const count = replay.steps.length;
   const size = room ?? { width: area.width * (isNarrow ? 0.21 : 0.2), height: area.height - 26 };
   const task = layOutTray(count, area.x, axis, size);
-  const answer = layOutTray(count, area.x + area.width - task.width - (count > 1 ? 1 : 4), axis, size);
+  const answer = layOutTray(
+    count,
+    area.x + area.width - task.width - Math.max(1, (MIN_CAPTION_WIDTH - task.width) / 2),
+    axis,
+    size,
+  );
   script.trays.push(task, answer);
   addLabel(
     draft,

@@ -176,7 +176,7 @@ export class StagePlayer {
   private show(replays: Staged['replays'], position: number): void {
     const isEmpty = replays.every((replay) => replay === null);
     const earlier = this.store.getState().replays;
-    const keepsTeam = (row: number): boolean => earlier[row]?.agents === this.sources[row]?.data.n;
+    const keepsTeam = (row: number): boolean => earlier[row]?.agents === (this.sources[row]?.data.n ?? 0);
     this.position = position;
     this.isReplaying = false;
     this.store.setState({

@@ -2,7 +2,7 @@
 import { max } from 'd3';
 import type { Point } from '../../../drawing/draw/surface.ts';
 import { type Route, shift } from '../routes.ts';
-import { type Draft, since, type Span, type TileLook } from '../script.ts';
+import { type Draft, MIXED, since, type Span, type TileLook } from '../script.ts';
 
 const COUNT_WIDTH = 30;
 
@@ -54,6 +54,7 @@ export function addPiles({ script }: Draft, piles: readonly Pile[], room: PileRo
       lengthPerTile,
       arrivals: deliveries.map(({ to }) => to),
     });
-    return shift(at, size + deliveries.length * lengthPerTile + COUNT_WIDTH + 3);
+    const length = look.text === MIXED ? COUNT_WIDTH : deliveries.length * lengthPerTile;
+    return shift(at, size + length + COUNT_WIDTH + 3);
   });
 }

@@ -4,7 +4,7 @@ import { RIGHT } from '../../../../../engine/contract/work.ts';
 import type { Point } from '../../../drawing/draw/surface.ts';
 import type { Cast } from '../cast.ts';
 import { curve, shift } from '../routes.ts';
-import { addLink, type Draft, isAnswer, since } from '../script.ts';
+import { addLink, type Draft, isAnswer, MIXED, since } from '../script.ts';
 import { addPill, type Ends, submitTile } from '../trays.ts';
 import { addPiles, type Pile } from './piles.ts';
 import { addNote, type Answer, BEAT_SECONDS, deliver, MAX_BAND, portOf } from './voters.ts';
@@ -82,7 +82,7 @@ export function addVote(
         script.links.push({ kind: 'solid', route, ...since(from) }, { kind: 'used', route, ...since(to) });
     }
     const isMixed = pile.some(({ attempt }) => attempt.result !== pile[0].attempt.result);
-    return { at, deliveries, look: isMixed ? { state: 'wrong', text: '…' } : deliveries[0].look };
+    return { at, deliveries, look: isMixed ? { state: 'wrong', text: MIXED } : deliveries[0].look };
   });
   const width = pill.entry.x - x - (isNarrow ? 6 : 20);
   const edges = addPiles(draft, piles, {
