@@ -1,4 +1,5 @@
-import { lgamma } from '../../engine/math/index.ts';
+// Through the index, the start page would load the other elementary functions too.
+import { lgamma } from '../../engine/math/gamma.ts';
 
 /**
  * Quantile of Student's t by bisection of its distribution function; good to 1e-9 for one degree of freedom or more.

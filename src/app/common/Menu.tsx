@@ -1,6 +1,6 @@
 import { type ReactNode, useEffect, useId, useLayoutEffect, useRef, useState } from 'react';
 import { type PageCommand, useCommand } from './commands.ts';
-import { placePopover } from './placePopover.ts';
+import { loadPlacement, placeOnDemand } from './placeOnDemand.ts';
 
 interface MenuProps {
   /** Content of the button. */
@@ -40,7 +40,7 @@ export function Menu({ label, name, className = 'button', command, rows, childre
   );
   useLayoutEffect(() => {
     if (isOpen && button.current && panel.current)
-      return placePopover(button.current, panel.current, 'bottom-end');
+      return placeOnDemand(button.current, panel.current, 'bottom-end');
   }, [isOpen]);
   // React would not report clicks on rows that arrive through a portal.
   useEffect(() => {
@@ -60,6 +60,8 @@ export function Menu({ label, name, className = 'button', command, rows, childre
         aria-label={name}
         title={name}
         popoverTarget={id}
+        onPointerEnter={() => void loadPlacement()}
+        onFocus={() => void loadPlacement()}
       >
         {label}
       </button>

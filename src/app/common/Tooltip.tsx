@@ -1,5 +1,5 @@
 import { type ReactNode, useEffect, useId, useRef, useState } from 'react';
-import { placePopover } from './placePopover.ts';
+import { loadPlacement, placeOnDemand } from './placeOnDemand.ts';
 
 const SHOW_DELAY_MS = 300;
 
@@ -28,11 +28,12 @@ export function Tooltip({ text, term = false, className = '', children }: Toolti
       textContent: text,
     });
     (anchor.closest('dialog, main') ?? document.body).append(tooltip);
+    void loadPlacement();
     let stopTracking: (() => void) | undefined;
     const timer = setTimeout(() => {
       if (!tooltip.isConnected) return;
       tooltip.showPopover();
-      stopTracking = placePopover(anchor, tooltip, 'top-start');
+      stopTracking = placeOnDemand(anchor, tooltip, 'top-start');
     }, SHOW_DELAY_MS);
     return () => {
       clearTimeout(timer);
