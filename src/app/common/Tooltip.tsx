@@ -8,14 +8,26 @@ interface TooltipProps {
   /** Marks plain text as a term: underlined and focusable. Leave it off around a control. */
   term?: boolean;
   className?: string;
+  /** Called on hover and on focus, for a text that is not loaded before. */
+  onActivate?: () => void;
   children: ReactNode;
 }
 
 /** Explains its children on hover and on keyboard focus. */
-export function Tooltip({ text, term = false, className = '', children }: TooltipProps): ReactNode {
+export function Tooltip({
+  text,
+  term = false,
+  className = '',
+  onActivate,
+  children,
+}: TooltipProps): ReactNode {
   const anchorRef = useRef<HTMLSpanElement>(null);
   const id = useId();
   const [isActive, setActive] = useState(false);
+  const activate = (isOn: boolean): void => {
+    if (isOn) onActivate?.();
+    setActive(isOn);
+  };
   useEffect(() => {
     const anchor = anchorRef.current;
     if (!isActive || !anchor || text === '') return;
@@ -48,10 +60,10 @@ export function Tooltip({ text, term = false, className = '', children }: Toolti
       // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- keyboard users reach a definition by focusing its term
       tabIndex={term ? 0 : undefined}
       aria-describedby={isActive ? id : undefined}
-      onPointerEnter={() => setActive(true)}
+      onPointerEnter={() => activate(true)}
       onPointerLeave={() => setActive(false)}
-      onPointerDown={() => setActive(term)}
-      onFocus={(event) => setActive(term || event.target.matches(':focus-visible'))}
+      onPointerDown={() => activate(term)}
+      onFocus={(event) => activate(term || event.target.matches(':focus-visible'))}
       onBlur={() => setActive(false)}
       onKeyDown={() => setActive(false)}
     >
