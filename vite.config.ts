@@ -87,17 +87,28 @@ export default defineConfig({
       output: {
         entryFileNames: ({ name }) => (name === 'offline' ? worker : 'assets/[name]-[hash].js'),
         codeSplitting: {
+          // A group also takes its modules' imports, unless one of higher priority has them.
           groups: [
             // Small helpers that the start page needs compress better together than in a chunk each.
             {
               name: 'helpers',
-              test: /src\/(app\/common\/(useAsync|usePageTitle|download|store\/storedRecords)|content\/documents\/(fragment|longTexts)|engine\/contract\/(scenario|command|profile|graph|demo))\.ts$/,
-              priority: -1,
+              test: /idb-keyval|src\/(app\/common\/(useAsync|usePageTitle|download|store\/storedRecords)|content\/(documents\/(document|fragment|longTexts|savedFile)|examples\/teamSettings)|engine\/contract\/(scenario|command|profile|graph|demo|description))\.ts$/,
+              priority: 2,
+            },
+            // So do the basics of drawing, which every section with a figure needs, and the code around the examples.
+            {
+              name: 'drawing',
+              test: /d3-(array|color|format|interpolate|path|scale|shape)\/|src\/app\/(common\/(format|store\/quantity)|views\/drawing\/(usePalette|usePlotSize|draw\/(canvasSurface|labels|shapes)))\.ts$/,
+              priority: 1,
+            },
+            {
+              name: 'documents',
+              test: /src\/(content\/(examples\/index|documents\/exampleLink)|app\/playground\/(context|store\/(differences|editing|editorClient|markers|pinning|presentation|revise)))\.ts$/,
             },
             // The price table is larger than the rest of the Traces page, and stays cached when that changes.
             { name: 'prices', test: /genai-prices/ },
             // Every section needs the shell's modules, which compress better together than as a dozen chunks.
-            { name: 'index', tags: ['$initial'], test: (id) => !id.includes('worker/offline/') },
+            { name: 'index', tags: ['$initial'], priority: 3, test: (id) => !id.includes('worker/offline/') },
           ],
         },
       },
