@@ -1,7 +1,8 @@
 import type { Placement } from '@floating-ui/dom';
+import type * as Positioning from './placePopover.ts';
 
 /** The positioning library loads when somebody first reaches for a menu or a tooltip. Undefined if it cannot be loaded. */
-export const loadPlacement = (): Promise<typeof import('./placePopover.ts') | undefined> =>
+export const loadPlacement = (): Promise<typeof Positioning | undefined> =>
   import('./placePopover.ts').catch(() => undefined);
 
 /**
