@@ -92,13 +92,13 @@ export default defineConfig({
             // Small helpers that the start page needs compress better together than in a chunk each.
             {
               name: 'helpers',
-              test: /idb-keyval|src\/(app\/common\/(useAsync|usePageTitle|download|store\/storedRecords)|content\/(documents\/(document|fragment|longTexts|savedFile)|examples\/teamSettings)|engine\/contract\/(scenario|command|profile|graph|demo|description))\.ts$/,
+              test: /idb-keyval|d3-format|src\/(app\/common\/(format|useAsync|usePageTitle|download|store\/storedRecords)|content\/(documents\/(document|fragment|longTexts|savedFile)|examples\/teamSettings)|engine\/contract\/(scenario|command|profile|graph|demo|description))\.ts$/,
               priority: 2,
             },
             // So do the basics of drawing, which every section with a figure needs, and the code around the examples.
             {
               name: 'drawing',
-              test: /d3-(array|color|format|interpolate|path|scale|shape)\/|src\/app\/(common\/(format|store\/quantity)|views\/drawing\/(usePalette|usePlotSize|draw\/(canvasSurface|labels|shapes)))\.ts$/,
+              test: /d3-(array|color|interpolate|path|scale|shape)\/|src\/app\/(common\/store\/quantity|views\/drawing\/(usePalette|usePlotSize|draw\/(canvasSurface|labels|shapes)))\.ts$/,
               priority: 1,
             },
             {
