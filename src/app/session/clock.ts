@@ -48,7 +48,7 @@ export class PlaybackClock {
   /** Calls the listener with the time on each frame in which time or data changed. Returns an unsubscribe function. */
   readonly onFrame = this.frames.subscribe;
   private readonly jumps = new Listeners();
-  /** Calls the listener once the runs have followed a seek to another time. Returns an unsubscribe function. */
+  /** Calls the listener when the runs set out for another time. Returns an unsubscribe function. */
   readonly onJump = this.jumps.subscribe;
   /** The runs that are attached. */
   sources: readonly RunSource[] = [];
@@ -114,10 +114,11 @@ export class PlaybackClock {
     const isJump = time !== this.time;
     this.time = Math.max(0, Math.min(time, this.finalTime));
     this.publish();
-    await Promise.all(this.sources.map((source) => source.seek(this.time)));
+    const arrivals = this.sources.map((source) => source.seek(this.time));
+    if (isJump) this.jumps.notify();
+    await Promise.all(arrivals);
     this.time = Math.min(this.time, this.finalTime);
     this.publish();
-    if (isJump) this.jumps.notify();
   }
 
   /** Lets a picture with a clock of its own do the stepping. Returns a function that ends this. */
