@@ -1,0 +1,47 @@
+/** Where tiles rest: beside the worker that has them, or above the agent that received them. */
+import { range } from 'd3';
+import type { Point } from '../../../drawing/draw/surface.ts';
+import { shift } from '../routes.ts';
+import type { Draft, Span } from '../script.ts';
+import type { Tree } from './tree.ts';
+
+const MIN_TILE = 15;
+const DESK_PLACES = 5;
+const INBOX_COLUMNS = [0, -1, 1, -2, 2, -3];
+
+/** Each call takes the first place that no other tile has during the span. */
+export interface Places {
+  tileSize: number;
+  atDesk(agent: number, span: Span): Point;
+  inInbox(agent: number, span: Span): Point;
+}
+
+export function createPlaces({ area }: Draft, { workers, castOf }: Tree): Places {
+  const size = Math.max(workers.tileSize, MIN_TILE);
+  const taken: (Point & Span)[] = [];
+  const take = (candidates: readonly Point[], span: Span): Point => {
+    const busy = taken.filter(({ from, to }) => from < span.to && span.from < to);
+    const isFree = (at: Point): boolean =>
+      busy.every(({ x, y }) => Math.max(Math.abs(x - at.x), Math.abs(y - at.y)) >= size - 2);
+    const place = candidates.find(isFree) ?? candidates[0];
+    taken.push({ x: place.x, y: place.y, ...span });
+    return place;
+  };
+  const deskOf = (agent: number): Point[] =>
+    range(DESK_PLACES).map((i) => shift(workers.exit(agent), size / 2 + 4 + i * (size + 2)));
+  return {
+    tileSize: size,
+    atDesk: (agent, span) => take(deskOf(agent), span),
+    inInbox(agent, span) {
+      const cast = castOf(agent);
+      if (cast === workers) return take(deskOf(agent).slice(1), span);
+      const { x, y } = cast.centre(agent);
+      const radius = x - cast.entry(agent).x;
+      const above = Math.max(area.y + size / 2, y - radius - size / 2 - 5);
+      return take(
+        INBOX_COLUMNS.map((i) => ({ x: x + i * (size + 4), y: above })),
+        span,
+      );
+    },
+  };
+}
