@@ -57,9 +57,9 @@ export const architectureExamples: Example[] = defineExamples([
     title: 'A team that loses state at handoffs',
     question: 'What if handoffs lose track of the task?',
     description:
-      'The loss is fitted to one planning benchmark. Real coding agents that shared files solved a 16-step chain in 30 of 30 runs.',
+      'The loss is fitted to one planning benchmark. Real coding agents that shared files solved a 16-step chain in 30 of 30 runs, and most other chains too.',
     summary:
-      'If handoffs lose state, as fitted to one planning benchmark (PlanCraft), one agent beats a team. Sixteen coding agents that shared files showed no such loss.',
+      'If handoffs lose state, as fitted to one planning benchmark (PlanCraft), one agent beats a team. Coding agents that shared files mostly lost far less.',
     suggestion: 'set State loss per handoff to 0%.',
     action: { set: { 'architecture.stateLoss': 0 } },
     menu: 'architecture',

@@ -11,7 +11,7 @@ export const architectureEntry: QuestionEntry = {
 
 export const advisorEntry: QuestionEntry = {
   id: 'my-task',
-  title: 'Which team fits your own task?',
+  title: 'What might a team cost on your own task?',
   subtitle: 'Advisor: one agent or an orchestrator with workers, by estimated success, time and cost',
   topic: 'LLM agent teams',
   keywords:

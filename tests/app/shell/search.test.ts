@@ -125,11 +125,11 @@ it('opens an ambiguous parameter in the module where an example features it', ()
 });
 
 it.each([
-  ['One agent, or an orchestrator with four workers?', 'Which team fits your own task?'],
-  ['one agent or orchestrator', 'Which team fits your own task?'],
+  ['One agent, or an orchestrator with four workers?', 'What might a team cost on your own task?'],
+  ['one agent or orchestrator', 'What might a team cost on your own task?'],
   ['coding agents on one repository', 'Coding agents on one repository'],
   ['coding agents same repo', 'Coding agents on one repository'],
-  ['single agent vs multi-agent', 'Which team fits your own task?'],
+  ['single agent vs multi-agent', 'What might a team cost on your own task?'],
   ['my own evaluation csv', 'Import your own evaluation'],
   ['upload eval results', 'Import your own evaluation'],
   ['debate vs voting at equal cost', 'Debate against voting at equal cost'],

@@ -113,9 +113,10 @@ export function Advisor({ link }: { link: string }): ReactNode {
         {wastedBudget && <p>{wastedBudget}</p>}
         <p className="report-note">
           A task succeeds if every step is correct, and a design fails if that happens in under {MIN_SUCCESS}%
-          of tasks. A team can cost less than one agent because each of its agents reads a shorter context.
-          Teams lose information in handoffs at the model’s default rates, however accurate their agents are.
-          Real coding agents that shared files mostly lost far less.
+          of tasks. In the model, a team can cost less than one agent because each of its agents reads a
+          shorter context; measured teams took more turns. Teams lose information in handoffs at the model’s
+          default rates, however accurate their agents are. Real coding agents that shared files mostly lost
+          far less.
         </p>
       </div>
     </div>

@@ -92,8 +92,8 @@ function SimulatedTask({ state }: { state: ArchitectureState }): ReactNode {
       />
       <p className="report-note">
         {describeSeeds(comparison)} A task has 5 steps and a final merge, so 80% and 100% decomposability give
-        the same task graph. Hybrid differs from Centralized only in who reviews a step, so their results are
-        close or equal.
+        the same task graph. With tests, Hybrid and Centralized are identical. Without, the model favours
+        Hybrid more than the measurements do.
       </p>
     </>
   );

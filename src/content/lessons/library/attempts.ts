@@ -53,7 +53,7 @@ export const attempts: BuiltInLesson = {
           answer: 2,
           verdictAt,
           explanation:
-            'Some attempt is correct on nearly every question, so the vote’s failures were failures to choose. A checker that misses half of the wrong answers loses most of this gain.',
+            'Some attempt is correct on nearly every question, so the vote’s failures were failures to choose, though with four options many finds are lucky guesses. A checker that misses half of the wrong answers loses most of this gain.',
         },
         notes:
           'Lower the detection rate to 50%. On multiple-choice questions many of the finds are lucky guesses, which only a checker that knows the answer could recognize.',
@@ -83,7 +83,7 @@ export const attempts: BuiltInLesson = {
           answer: 1,
           verdictAt,
           explanation:
-            'In recorded debates of GPT-3.5, agents favoured a correct answer only slightly. The point or so that a debate gains is what its calls would gain as further voters.',
+            'In recorded debates of GPT-3.5, one round added 0.3 to 1.3 points. That is about what its calls would add as further voters.',
         },
         notes:
           'The rule is fitted to one-round debates of GPT-3.5, which Evidence lists. Raise the persuasiveness of a correct answer to 3 to see what debate would need in order to pay.',

@@ -66,10 +66,10 @@ export const teams: BuiltInLesson = {
           picture: 'network',
           verdictAt: 1200,
           explanation:
-            'Nothing can run in parallel, and the model lets each handoff lose state. That rate is fitted to one planning benchmark: set State loss per handoff to 0 and reset, and most of the gap closes. Sixteen real coding agents that shared files solved a 16-step chain in 30 of 30 runs.',
+            'Nothing can run in parallel, and the model lets each handoff lose state. That rate is fitted to one planning benchmark: set State loss per handoff to 0 and reset, and most of the gap closes. Sixteen real coding agents that shared files solved a 16-step chain in 30 of 30 runs, though eight solved an 8-step chain in none of 10.',
         },
         notes:
-          'Many expect a tie, reasoning that extra agents can at worst stand idle. Ask for examples of work that gets worse when it changes hands. Click the team’s wrong share to replay a failed task. Turn off Divide sequential steps: one worker does everything, and no state is lost.',
+          'Many expect a tie, reasoning that extra agents can at worst stand idle. Ask for examples of work that gets worse when it changes hands. Click the bar of the team’s score to replay a failed task. Turn off Divide sequential steps: one worker does everything, and no state is lost.',
       },
       {
         title: 'What real LLM teams did',
@@ -129,7 +129,7 @@ export const teams: BuiltInLesson = {
       },
     ],
     takeaway:
-      'More agents can help when the task divides and one agent would run out of time or attention. Every added agent costs coordination. Unchecked rewriting loses content, but agents that share files can lose little. Start with the smallest team that covers the work, and measure it against one agent.',
+      'More agents can help when the task divides and one agent would run out of time. Every added agent costs coordination. Unchecked rewriting loses content, but agents that share files can lose little. Start with the smallest team that covers the work, and measure it against one agent.',
     sources: [
       'Kim et al., Towards a Science of Scaling Agent Systems, arXiv:2512.08296v2.',
       'Destefanis and Aste, arXiv:2608.16801 (coding agents that share files).',

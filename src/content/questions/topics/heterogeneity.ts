@@ -17,7 +17,7 @@ const colleagues: Question = {
   keywords: 'diversity, heterogeneity, mixture of agents, trust, reputation',
   description: 'The agents model LLMs. All do the same 12 steps without tests and vote on each result.',
   notes:
-    'Different models differ in skill by subject, and their errors coincide less often: 72% against 79% for copies (arXiv:2506.07962). Weighted voting needs feedback on who was right.',
+    'Different models differ in skill by subject, and their errors coincide less often: 72% against 79% for copies (arXiv:2506.07962). Weighted voting needs feedback on who was right. Recorded mixed trios beat their average member by 2 to 8 points, but trailed their best by 1 to 6 at equal tokens.',
   // The spreads match measured success correlations: 0.47 between runs of one model (arXiv:2406.12045)
   // and 0.415 between models (arXiv:2506.07962).
   scenario: {

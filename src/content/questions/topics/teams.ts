@@ -95,7 +95,7 @@ const price: Question = {
   description:
     'The agents model LLMs. A task has 12 steps and no automated tests. Every design has the same token budget.',
   notes:
-    'A single agent either retries steps, or restarts for 3 full passes and votes. Handoff review uses a pipeline of 4, and voting 5 independent agents. The pipeline reviews each step once, so it cannot use a large budget, and it may lose state at each of its handoffs (a fitted rate). Retrying a step cannot find an overlooked subtask, but another pass or voter can. On sequential work, a final vote comes after errors have spread to later steps.',
+    'A single agent either retries steps, or restarts for 3 full passes and votes. Handoff review uses a pipeline of 4, and voting 5 independent agents. The pipeline reviews each step once, so it cannot use a large budget, and it may lose state at each of its handoffs (a fitted rate). By assumption, retrying a step cannot find an overlooked subtask, but another pass or voter can. On sequential work, a final vote comes after errors have spread to later steps.',
   scenario: {
     ...howMany.scenario,
     environment: { ...howMany.scenario.environment, deadlineSeconds: 0, parallelShare: 0 },
@@ -152,14 +152,14 @@ const price: Question = {
 
 const check: Question = {
   id: 'check',
-  title: 'Where should a pipeline verify its work?',
+  title: 'What do reviews catch in a simulated pipeline?',
   subtitle: 'No review vs. handoff review vs. final review in an LLM pipeline',
   topic: 'LLM agent teams',
   keywords: 'verification, quality control, testing, error propagation, chain, rework',
   description:
     'The agents model LLMs. They pass a 12-step task down a pipeline. A step that fails review is redone once.',
   notes:
-    'A step that builds on an error is wrong too, so early reviews prevent more damage. Reviews cost tokens. Single agents have no handoffs and other retry rules, so they are shown but not ranked. The full-budget one has 22,000 tokens, about what 6 agents spend with handoff review, and gets automated tests whenever the pipeline does. Its retries can use up the budget before the last steps. Each handoff of sequential work loses its state 28% of the time, a fitted rate. Automated tests reveal the loss and reviewers cannot.',
+    'A step that builds on an error is wrong too, so early reviews prevent more damage. Reviews cost tokens. Single agents have no handoffs and other retry rules, so they are shown but not ranked. The full-budget one has 22,000 tokens, about what 6 agents spend with handoff review, and gets automated tests whenever the pipeline does. Its retries can use up the budget before the last steps. Each handoff of sequential work loses its state 28% of the time, a fitted rate. The model assumes that automated tests reveal the loss and reviewers cannot.',
   scenario: {
     ...howMany.scenario,
     environment: { ...howMany.scenario.environment, limit: 100, deadlineSeconds: 0, parallelShare: 0 },
@@ -216,7 +216,7 @@ const storm: Question = {
   description:
     'The agents model LLMs. Each crashes at random and restarts later. The team shares 30,000 tokens and has no deadline.',
   notes:
-    'Every agent has the same crash rate, so a larger team sees more crashes. A crash ends a single agent’s task. Part of a team’s lead exists without crashes, because a single agent makes one pass and overlooks some subtasks.',
+    'Every agent has the same crash rate, so a larger team sees more crashes. A crash ends a single agent’s task. Part of a team’s lead exists without crashes, because a single agent makes one pass and is assumed to overlook some subtasks.',
   scenario: {
     ...howMany.scenario,
     environment: { ...howMany.scenario.environment, deadlineSeconds: 0 },
@@ -313,14 +313,14 @@ const turned: Question = {
 
 const recording: Question = {
   id: 'recording',
-  title: 'Would another team have solved it?',
+  title: 'How do simulated teams do on a task this long?',
   subtitle: 'An example agent log beside simulated Independent, Centralized and Decentralized LLM teams',
   topic: 'LLM agent teams',
   keywords: 'log, transcript, failure attribution, debugging, counterfactual',
   description:
     'In the example log, 3 LLM agents look for a museum’s busiest Saturday and get it wrong. Simulated teams get as many steps and turns.',
   notes:
-    'One log shows how a run went, not how often it goes that way. The simulation takes only the numbers of steps and turns from it and assumes 1,000 tokens per turn. A single agent makes one pass, so on parallel work it overlooks subtasks that a team finds. Teams may retry steps, so they can beat the one-try agent even on sequential work. Every agent spends tokens on reading the task, so a large team can use up the budget before it finishes.',
+    'One log shows how a run went, not how often it goes that way. The simulation takes only the numbers of steps and turns from it and assumes 1,000 tokens per turn. A single agent makes one pass, so on parallel work it is assumed to overlook subtasks that a team finds. Teams may retry steps, so they can beat the one-try agent even on sequential work. Every agent spends tokens on reading the task, so a large team can use up the budget before it finishes.',
   scenario: {
     ...howMany.scenario,
     agents: 3,
