@@ -17,16 +17,18 @@ interface Framing {
   time?: number;
   /** The width in CSS pixels at which the view is laid out, for pictures that need more room. */
   width?: number;
+  /** Leaves out the further rows of a stage, where they look like those of another example. */
+  isAlone?: boolean;
 }
 
 const framings: Record<string, Framing> = {
   // Moments at which the task on stage shows the example's mechanism.
   'team-designs': { time: 176.1 },
   'sequential-task': { time: 114.1 },
-  'votes-level-off': { time: 207.6 },
-  'finding-and-choosing': { time: 18.9 },
+  'votes-level-off': { width: 560, time: 207.6 },
+  'finding-and-choosing': { width: 400, time: 18.9, isAlone: true },
   'cheap-or-strong': { width: 540, time: 45.1 },
-  'debate-or-vote': { time: 31.1 },
+  'debate-or-vote': { width: 400, time: 31.1, isAlone: true },
   specialists: { width: 540, time: 39.1 },
   'rate-limit': { time: 103.8 },
   'sir-epidemic': { time: 9 },
@@ -45,7 +47,8 @@ function frameDocument({ document }: Example, framing: Framing): PlaygroundDocum
   const time = framing.time ?? start + pace * WATCHED_SECONDS;
   const view = { ...document.view, start: time, seeds: undefined };
   if (main !== 'scaling') delete view.scaling;
-  const showsAllRuns = main === 'scaling' || compared === 'rows' || compared === 'stage';
+  const showsAllRuns =
+    main === 'scaling' || compared === 'rows' || (compared === 'stage' && !framing.isAlone);
   return { ...document, pinned: showsAllRuns ? document.pinned : [], view };
 }
 

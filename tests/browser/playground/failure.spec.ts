@@ -1,12 +1,14 @@
+import { encodeLink } from '../../../src/content/documents/link.ts';
+import { fiveDesigns } from '../../helpers/fiveDesigns.ts';
 import { expect, test } from './fixture.ts';
 
 test('a failed team task is explained on a click or a key', async ({ playground, page }) => {
-  await playground.openExample('sequential-task');
-  await playground.choose('Architecture', 'Centralized');
-  await playground.type('Agents', '4');
-  await playground.show('Environment');
-  await playground.showAlone();
-  await playground.choose('Show', 'Step results');
+  const { scenario } = fiveDesigns;
+  const environment = { ...scenario.environment, parallelShare: 0, difficulty: 0.3, spread: 0.1 };
+  const view = { main: 'environment', panel: 'Step results', pace: 8, duration: 2400 } as const;
+  await playground.open(
+    encodeLink({ scenario: { ...scenario, environment }, commands: [], pinned: [], view }),
+  );
   await playground.seek(0.05);
   const picture = playground.view.getByRole('img').first();
   await expect(picture).toHaveAccessibleName(/Task \d+: Lost at handoff/);

@@ -145,7 +145,7 @@ test('8. more load raises the p99 latency of both monolith and microservices', {
 });
 
 test('9. five architectures run side by side under their names', { tag: '@all' }, async ({ playground }) => {
-  await playground.open(`#${encodeLink(fiveDesigns)}`);
+  await playground.open(encodeLink(fiveDesigns));
   await playground.seek(0.3);
   const names = ['Centralized', 'Single agent', 'Independent', 'Decentralized', 'Hybrid'];
   const rows = names.map(

@@ -3,7 +3,7 @@ import { fiveDesigns } from '../../helpers/fiveDesigns.ts';
 import { expect, test } from '../playground/fixture.ts';
 
 test('a click on a row of a comparison shows that run alone', async ({ playground, page }) => {
-  await playground.open(`#${encodeLink(fiveDesigns)}`);
+  await playground.open(encodeLink(fiveDesigns));
   const rows = page.getByRole('figure', { name: 'Comparison' }).getByRole('img');
   await expect(rows).toHaveAccessibleName(/Hybrid, 4 agents/);
   const { width = 0, height = 0 } = (await rows.boundingBox()) ?? {};

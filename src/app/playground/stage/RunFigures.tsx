@@ -2,24 +2,8 @@ import { RotateCcw } from 'lucide-react';
 import type { ReactNode } from 'react';
 import type { BarPart, StageFigure } from './figures.ts';
 
-/** A narrower part has no room for its caption. */
-const CAPTION_SHARE_PER_LETTER = 0.03;
-
-const isFailure = ({ kind }: BarPart): boolean => ['wrong', 'missing', 'lost'].includes(kind);
-
-function Part({ kind, share, total = 1, icon }: BarPart & { total?: number; icon?: ReactNode }): ReactNode {
-  return (
-    <span className="stage-part" data-kind={kind} style={{ width: `${(100 * share) / total}%` }}>
-      <span>
-        {share >= CAPTION_SHARE_PER_LETTER * Math.min(kind.length, 5) &&
-          kind !== 'cost' &&
-          kind !== 'right' &&
-          kind}{' '}
-        {icon}
-      </span>
-    </span>
-  );
-}
+/** The parts of a cost that are named under the bar, with the least share that has room for it. */
+const CAPTIONS: Partial<Record<BarPart['kind'], number>> = { work: 0.15, messages: 0.03, redo: 0.12 };
 
 interface RunFiguresProps {
   name: string;
@@ -29,41 +13,39 @@ interface RunFiguresProps {
   onReplayFailure(): void;
 }
 
-/** One run's figures over all its tasks. The failed part of its score replays a failed task. */
+/** One run's figures over all its tasks. The bar of its score replays a failed task. */
 export function RunFigures({ name, figures, colour, onReplayFailure }: RunFiguresProps): ReactNode {
-  return figures.map(({ value, noun, margin, help, isStale, parts }, index) => {
-    const failures = parts.filter(isFailure);
-    const failed = failures.reduce((total, { share }) => total + share, 0);
+  return figures.map(({ value, noun, margin, help, isStale, parts, failures }, index) => {
+    const bar = (
+      <span className="stage-bar">
+        {parts.map(({ kind, share }) => (
+          <span key={kind} className="stage-part" data-kind={kind} style={{ width: `${100 * share}%` }}>
+            {share >= (CAPTIONS[kind] ?? Infinity) && <span className="stage-caption">{kind}</span>}
+          </span>
+        ))}
+      </span>
+    );
     return (
       <div key={index} className="stage-figure" data-stale={isStale}>
         <p title={margin ? `${help} The margin is that of the 95% interval.` : help}>
           <strong style={{ color: colour }}>{value}</strong> {noun}
           {margin && <span className="stage-margin">, {margin}</span>}
         </p>
-        <div className="stage-bar">
-          {parts.map((part) => !isFailure(part) && <Part key={part.kind} {...part} />)}
-          {failed > 0 && (
-            <button
-              type="button"
-              aria-label={`Replay a failed task: ${name}`}
-              title="Replay a failed task"
-              style={{ width: `${100 * failed}%` }}
-              onClick={onReplayFailure}
-            >
-              {failures.map((part, i) => (
-                <Part
-                  key={part.kind}
-                  {...part}
-                  total={failed}
-                  icon={
-                    i === 0 &&
-                    (failures.length === 1 || part.share > 0.24) && <RotateCcw aria-hidden="true" />
-                  }
-                />
-              ))}
-            </button>
-          )}
-        </div>
+        {parts.some(({ kind }) => kind === 'wrong' || kind === 'missing') ? (
+          <button
+            type="button"
+            title="Replay a failed task"
+            aria-label={`${failures}. Replay a failed task: ${name}`}
+            onClick={onReplayFailure}
+          >
+            {bar}
+            <span className="stage-caption">
+              <span>{failures}</span> <RotateCcw aria-hidden="true" />
+            </span>
+          </button>
+        ) : (
+          bar
+        )}
       </div>
     );
   });

@@ -1,13 +1,36 @@
 /** A run's score and cost on the stage, each with the parts that its bar shows. */
-import { sum } from 'd3';
+import { sort, sum } from 'd3';
 import { formatNumber, formatQuantity, formatReading } from '../../common/format.ts';
 import type { Snapshot } from '../result/store/snapshot.ts';
 
-/** The scores that count solved tasks, and the failures that leave a part missing instead of wrong. */
-const SUCCESS = ['environment.allRight', 'environment.success'];
 /** In a relay, a task is an item of the content. */
 const INTACT = 'architecture.intact';
-const MISSING = ['Overlooked', 'Deadline', 'Budget', 'Crash'].map((cause) => `architecture.failedBy${cause}`);
+
+interface FailureKind {
+  metric: string;
+  label: string;
+  /** It leaves a part missing instead of wrong. */
+  isMissing?: boolean;
+}
+
+const teamFailures: readonly FailureKind[] = [
+  { metric: 'architecture.failedByError', label: 'wrong part' },
+  { metric: 'architecture.failedByStateLost', label: 'lost at handoff' },
+  { metric: 'architecture.failedByOverlooked', label: 'overlooked', isMissing: true },
+  { metric: 'architecture.failedByDeadline', label: 'out of time', isMissing: true },
+  { metric: 'architecture.failedByBudget', label: 'out of tokens', isMissing: true },
+  { metric: 'architecture.failedByCrash', label: 'crash', isMissing: true },
+];
+
+/** The scores that count solved tasks, with the disjoint ways in which the other tasks fail. */
+const FAILURES: Readonly<Record<string, readonly FailureKind[] | undefined>> = {
+  'environment.allRight': teamFailures,
+  'environment.success': [
+    { metric: 'environment.notChosen', label: 'not chosen' },
+    { metric: 'environment.notFound', label: 'none right' },
+  ],
+};
+const MAX_CAUSES = 2;
 const TOKENS = 'environment.tokens';
 const TOKEN_PARTS = [
   { kind: 'work', metrics: ['architecture.tokensFirstAttempts', 'architecture.tokensUnderstanding'] },
@@ -16,7 +39,7 @@ const TOKEN_PARTS = [
 ] as const;
 
 export interface BarPart {
-  kind: 'solved' | 'kept' | 'lost' | 'right' | 'wrong' | 'missing' | 'work' | 'messages' | 'redo' | 'cost';
+  kind: 'right' | 'wrong' | 'missing' | 'work' | 'messages' | 'redo' | 'cost';
   /** From 0 to 1. */
   share: number;
 }
@@ -30,22 +53,30 @@ export interface StageFigure {
   help: string;
   isStale: boolean;
   parts: BarPart[];
+  /** Why the other tasks failed, for a score that counts tasks. */
+  failures: string;
 }
 
 function splitPercentage(read: (id: string) => number, id: string, isBetterHigh: boolean): BarPart[] {
   const share = read(id) / 100;
-  if (id === INTACT)
-    return [
-      { kind: 'kept', share },
-      { kind: 'lost', share: 1 - share },
-    ];
-  if (!SUCCESS.includes(id)) return [{ kind: isBetterHigh ? 'right' : 'cost', share }];
-  const missing = sum(MISSING, read) / 100;
+  const failures = id === INTACT ? [] : FAILURES[id];
+  if (!failures) return [{ kind: isBetterHigh ? 'right' : 'cost', share }];
+  const missing = sum(failures, ({ metric, isMissing }) => (isMissing ? read(metric) : 0)) / 100;
   return [
-    { kind: 'solved', share },
+    { kind: 'right', share },
     { kind: 'wrong', share: 1 - share - missing },
     { kind: 'missing', share: missing },
   ];
+}
+
+/** The most common reasons, as shares of all tasks: "18% not chosen, 14% none right". */
+function describeFailures(read: (id: string) => number, id: string): string {
+  if (id === INTACT) return `${formatReading(100 - read(id), '%')} lost`;
+  const present = (FAILURES[id] ?? []).filter(({ metric }) => read(metric) >= 0.5);
+  return sort(present, ({ metric }) => -read(metric))
+    .slice(0, MAX_CAUSES)
+    .map(({ metric, label }) => `${Math.round(read(metric))}% ${label}`)
+    .join(', ');
 }
 
 /** Bars of amounts share one scale across the first `runs` runs. */
@@ -76,10 +107,11 @@ export function readFigure(
         : id === TOKENS
           ? formatNumber(Number(value.toPrecision(3)))
           : formatQuantity(value, unit, 2),
-    noun: SUCCESS.includes(id) ? 'solved' : perTask || short.toLowerCase(),
+    noun: FAILURES[id] ? 'solved' : perTask || short.toLowerCase(),
     margin: unit === '%' && margin > 0 ? `± ${points} ${points === 1 ? 'point' : 'points'}` : undefined,
     help,
     isStale,
+    failures: describeFailures(read, id),
     parts: (unit === '%' ? splitPercentage(read, id, better === 'more') : amounts).filter(
       ({ share }) => share > 1e-6,
     ),

@@ -31,7 +31,7 @@ import './stage.css';
 const MAX_FRAME_SECONDS = 0.25;
 const EXPORT_WIDTH = 960;
 /** From these heights, a row's figures have room for a second bar, and for captions under the bars. */
-const [MEDIUM_ROW, TALL_ROW] = [96, 136];
+const [MEDIUM_ROW, TALL_ROW] = [92, 128];
 
 export interface StageRun {
   name: string;

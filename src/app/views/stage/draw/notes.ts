@@ -16,8 +16,8 @@ const NEAR = 24;
 /** What an agent did, where that was more than a plain error. */
 const ORIGINS: Partial<Record<CauseKind, string>> = {
   lie: 'lied',
-  stateLost: 'state lost at the handoff',
-  misreadInput: 'content lost at the handoff',
+  stateLost: 'input lost at the handoff',
+  misreadInput: 'input lost at the handoff',
   missingFact: 'was not told a fact',
 };
 
@@ -75,7 +75,7 @@ export function addFailureNotes(
       add(`nobody noticed part ${stepText(replay, step)}`, planningEnd(draft), task.cells[step]);
     else if (limit) add(limit, when(replay.endedAt), answer.cells[step]);
     else {
-      if (origin) add(origin, when(root.to), placeOf(agent));
+      if (origin) add(`${namePart(draft, step).replace(/ $/, ': ')}${origin}`, when(root.to), placeOf(agent));
       const from = arrivals.get(step) ?? when(replay.endedAt);
       const fate = describeFate(draft, step);
       if (!origin || fate !== UNCHECKED)

@@ -12,6 +12,8 @@ import { addTrays, addWaitingTiles, captionPoint, layOutTray } from './trays.ts'
 
 /** The least room for an agent and its links between two trays. */
 const GAP = 50;
+/** From this room on, an agent has its name and not only its number. */
+const NAMED_GAP = 72;
 const FILE_SECONDS = 0.3;
 /** The results of a handoff travel as tiles up to this many, and otherwise as one message. */
 const MAX_CARRIED = 8;
@@ -93,7 +95,11 @@ export function stagePipeline(draft: Draft): void {
     centres.set(agent, cast.centre(agent));
     addLink(draft, i === 0 ? 'dotted' : 'solid', [start, cast.entry(agent)]);
     addLink(draft, 'dotted', [cast.exit(agent), end]);
-    addLabel(draft, `${skipped > 0 ? '… ' : ''}${agent}`, shift(cast.centre(agent), 0, 24));
+    addLabel(
+      draft,
+      `${skipped > 0 ? '… ' : ''}${pitch - width >= NAMED_GAP ? 'Agent ' : ''}${agent}`,
+      shift(cast.centre(agent), 0, 24),
+    );
     addWork(draft, cast, tray);
     const handoffs = replay.messages.filter(
       ({ kind, recipients }) => kind === 'report' && recipients[0] === agent,

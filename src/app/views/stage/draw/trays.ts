@@ -116,7 +116,7 @@ export function submitTile(draft: Draft, answer: Tray, step: number, route: Rout
 function nameRule({ rule, lead }: TaskReplay): string {
   if (rule === 'lead') return `Lead of ${lead}`;
   if (rule === 'cascade') return 'Agree?';
-  return rule === 'check' ? 'Check' : rule === 'join' ? 'Join' : 'Vote';
+  return rule === 'check' ? 'Checker' : rule === 'join' ? 'Join' : 'Vote';
 }
 
 export interface Pill extends Point {

@@ -101,7 +101,7 @@ export function addVote(
   for (const port of ports)
     addLink(draft, 'solid', curve(port, pill.entry), { from: -Infinity, to: linkedUntil });
   for (const [i, edge] of edges.entries())
-    addLink(draft, 'solid', curve(edge, pill.entry), since(piles[i].deliveries[0].to));
+    addLink(draft, 'solid', curve(edge, pill.entry), since(max(piles[i].deliveries, ({ to }) => to) ?? 0));
   const counted = Math.max(
     when(replay.endedAt),
     max(

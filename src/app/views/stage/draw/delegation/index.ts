@@ -25,7 +25,8 @@ interface Scene extends Tree, Places {
   leavesAt: Map<number, number>;
   /** By redo: the rejected tile that travels with its assignment. */
   returning: Map<Job, { look: TileLook; place: Point }>;
-  rejections: Note[];
+  /** By step: its first rejection. */
+  rejections: Map<number, Note>;
 }
 
 function addTile(
@@ -108,7 +109,8 @@ const verdictTimeOf = (draft: Draft, job: Job): number =>
 function noteRejection({ draft, between, rejections }: Scene, job: Job, redo: Job, place: Point): void {
   const { step, result } = job.attempt;
   const way = redo.assignment.at(-1);
-  rejections.push({
+  if (rejections.has(step)) return;
+  rejections.set(step, {
     text: `${namePart(draft, step)}${result === RIGHT ? 'right, but' : 'wrong:'} ${way ? 'sent back' : 'redone'}`,
     tone: result === RIGHT ? 'right' : 'wrong',
     from: verdictTimeOf(draft, job),
@@ -183,7 +185,7 @@ export function stageDelegation(draft: Draft): void {
     ends,
     leavesAt: new Map(),
     returning: new Map(),
-    rejections: [],
+    rejections: new Map(),
   };
   const unused = new Set(replay.messages);
   const jobs = listJobs(draft, unused);
@@ -208,6 +210,6 @@ export function stageDelegation(draft: Draft): void {
   const placeOf = (agent: number): Point => tree.castOf(agent).centre(agent);
   addMismatchNote(draft, placeOf);
   addFailureNotes(draft, ends, arrivals, placeOf);
-  const byTime = sort(scene.rejections, ({ from }) => from);
+  const byTime = sort(scene.rejections.values(), ({ from }) => from);
   draft.notes.push(...sort(byTime, ({ tone }) => tone !== 'wrong'));
 }
