@@ -3,10 +3,10 @@ import { finderOf } from '../../../engine/contract/description.ts';
 import { formatCount } from '../../common/format.ts';
 import { Lazy } from '../../common/Lazy.tsx';
 import { Menu } from '../../common/Menu.tsx';
-import { explainedFailure, explainFailure, findPreviousFailure } from '../../session/failures.ts';
 import { resolveColour, runColour } from '../../views/drawing/draw/palette.ts';
 import { usePalette } from '../../views/drawing/usePalette.ts';
 import { type StageRun, StageView } from '../../views/stage/StageView.tsx';
+import { explainEarlierFailure } from '../../views/stage/store/failures.ts';
 import { type PinnedResult, PinnedSource } from '../compare/PinnedSource.tsx';
 import { useCaption, useCharts, useController, usePlayground, useRunLabels, useSession } from '../context.ts';
 import { useSnapshot } from '../result/useSnapshot.ts';
@@ -42,19 +42,13 @@ export function Stage({ isCompared, editable, toolbarTarget }: StageProps): Reac
   );
   const sessions = [session, ...pinned.map((_, index) => results[index]?.session)];
 
-  const replayFailure = (run: number): void => {
-    const data = sessions[run]?.data;
-    const failure =
-      data && findPreviousFailure(data.recording, clock.time, explainedFailure(data).getState());
-    for (const other of sessions)
-      if (other && failure) explainFailure(other.data, clock, other.data === data ? failure : null);
-  };
+  const data = sessions.map((one) => one?.data);
 
   const runs = [document, ...pinned].map(({ scenario }, run): StageRun => {
     const design = catalog
       .find(({ family }) => family === 'architecture')
       ?.parts.find(({ id }) => id === scenario.architecture?.id);
-    const name = document.pinned.length > 0 ? labels[run] : (design?.label ?? labels[run]);
+    const name = document.pinned.length > 0 || document.label ? labels[run] : (design?.label ?? labels[run]);
     const agents = sessions[run]?.data.n ?? scenario.agents;
     const isStaged = hasStage(catalog, scenario);
     const isOneDesign = [document, ...pinned].every(
@@ -93,7 +87,7 @@ export function Stage({ isCompared, editable, toolbarTarget }: StageProps): Reac
         <RunFigures
           {...{ name, figures }}
           colour={resolveColour(palette, runColour(run))}
-          onReplayFailure={() => replayFailure(run)}
+          onReplayFailure={() => explainEarlierFailure(data, clock, run)}
         />
       ),
       figureLines: figures.map(({ value, noun }) => `${value} ${noun}`),

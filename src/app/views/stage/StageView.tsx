@@ -4,12 +4,7 @@ import { useStore } from 'zustand';
 import { MenuItem } from '../../common/MenuItems.tsx';
 import { ViewMenuItems } from '../../common/ViewMenuItems.tsx';
 import type { PlaybackClock } from '../../session/clock.ts';
-import {
-  explainFailure,
-  type Failure,
-  findFailureOfTask,
-  findPreviousFailure,
-} from '../../session/failures.ts';
+import { type Failure, findFailureOfTask } from '../../session/failures.ts';
 import { CanvasSurface } from '../drawing/draw/canvasSurface.ts';
 import type { Point, Rect } from '../drawing/draw/surface.ts';
 import { FigureFrame, type FigureProps } from '../drawing/FigureFrame.tsx';
@@ -24,6 +19,7 @@ import { attemptTable, describeReplay, listMarks, nameTasks, type StageMark } fr
 import { stageLegend } from './draw/paint.ts';
 import { figuresWidth, isNarrowStage, minStageHeight } from './draw/rows.ts';
 import { paintCaptions, paintStage, planStage } from './draw/stage.ts';
+import { explainEarlierFailure, explainInRow } from './store/failures.ts';
 import type { ReplaySource } from './store/player.ts';
 import { useStagePlayer } from './useStagePlayer.ts';
 import './stage.css';
@@ -98,7 +94,7 @@ export function StageView({
     scheduler,
     paint(element, ratio) {
       const now = performance.now() / 1000;
-      player.plan = plan;
+      player.setPlan(plan);
       player.advance(Math.min(MAX_FRAME_SECONDS, now - paintedAt.current));
       paintedAt.current = now;
       paintStage(new CanvasSurface(element, size, ratio), palette, plan, time(), notices);
@@ -112,18 +108,13 @@ export function StageView({
     },
   });
 
+  const data = runs.map(({ source }) => source?.data);
   const explain = (row: number, failure: Failure | undefined): void => {
-    for (const { source } of runs) if (source) explainFailure(source.data, clock, null);
-    const data = runs[row].source?.data;
-    if (data && failure) explainFailure(data, clock, failure);
+    explainInRow(data, clock, row, failure);
     setCursor(null);
   };
   const explainEarlier = (): void => {
-    const row = explained?.row ?? 0;
-    const data = runs[row].source?.data;
-    const failure = data && findPreviousFailure(data.recording, clock.time, explained?.failure);
-    if (failure) explain(row, failure);
-    else announce('No earlier task has failed.');
+    if (!explainEarlierFailure(data, clock, explained?.row ?? 0)) announce('No earlier task has failed.');
   };
   const findMarks = (): RowMark[] =>
     staged.flatMap(({ row, names, replay }) => {
@@ -137,10 +128,8 @@ export function StageView({
     return mark && gap(mark) < 4 ? { index: marks.indexOf(mark), mark } : null;
   };
   const failureAt = ({ row, isFault }: RowMark): Failure | undefined => {
-    const [data, replay] = [runs[row].source?.data, replays[row]];
-    return isFault && data && replay
-      ? findFailureOfTask(data.recording, replay.serial, clock.time)
-      : undefined;
+    const [run, replay] = [data[row], replays[row]];
+    return isFault && run && replay ? findFailureOfTask(run.recording, replay.serial, clock.time) : undefined;
   };
   const pick = (mark?: RowMark): void => {
     const failure = mark && failureAt(mark);
@@ -187,7 +176,7 @@ export function StageView({
     width: width * size.scale,
     height: height * size.scale,
   });
-  const explainedData = explained && runs[explained.row].source?.data;
+  const explainedData = explained && data[explained.row];
   const banner = (
     <div className="stage-titles">
       <p role={explained ? 'status' : undefined}>

@@ -25,11 +25,10 @@ export function useStagePlayer(
 ): { player: StagePlayer; explained: ReturnType<typeof useExplained> } {
   const [player] = useState(() => new StagePlayer(clock, prefersReducedMotion));
   const explained = useExplained(sources);
-  const serial = explained?.failure.serial;
-  const row = explained?.row;
+  const failure = explained?.failure;
   useEffect(() => void player.setSources(sources));
   useEffect(() => clock.onJump(() => void player.select()), [clock, player]);
   useEffect(() => clock.takeSteps((direction) => player.step(direction)), [clock, player]);
-  useEffect(() => void (serial === undefined || player.replay(serial)), [player, serial, row]);
+  useEffect(() => void player.replay(failure?.serial), [player, failure]);
   return { player, explained };
 }

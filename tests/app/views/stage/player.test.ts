@@ -17,7 +17,7 @@ async function open(isStill = false) {
   );
   for (const session of sessions) clock.attach(session);
   const player = new StagePlayer(clock, () => isStill);
-  player.plan = { duration: 4, moments: [0, 1, 2, 3] };
+  player.setPlan({ duration: 4, moments: [0, 1, 2, 3] });
   await clock.seek(60);
   await player.setSources(sessions);
   const serials = () => player.store.getState().replays.map((replay) => replay?.serial);
@@ -79,4 +79,9 @@ it('replays a chosen task although the run is paused', async () => {
   await player.replay(3);
   player.advance(1);
   expect([...serials(), player.position]).toEqual([3, 3, 1]);
+  await player.select();
+  expect(serials()).toEqual([3, 3]);
+  await player.replay(undefined);
+  await player.select();
+  expect(serials()[0]).toBeGreaterThan(3);
 });

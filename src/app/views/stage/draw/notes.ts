@@ -45,7 +45,9 @@ export const namePart = ({ replay }: Draft, step: number): string =>
   replay.steps.length === 1 ? '' : `part ${stepText(replay, step)} `;
 
 function describeFate({ replay }: Draft, step: number): string {
-  const fate = FATES.find(([kind]) => replay.causes.some((cause) => cause.kind === kind));
+  const fate = FATES.find(([kind]) =>
+    replay.causes.some((cause) => cause.kind === kind && cause.step === step),
+  );
   if (fate) return fate[1];
   if (replay.reviews.some((review) => review.step === step)) return 'redo not checked';
   const hasRivals = replay.attempts.filter((attempt) => attempt.step === step).length > 1;

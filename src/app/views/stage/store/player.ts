@@ -41,12 +41,14 @@ export class StagePlayer {
   /** Seconds into the task on stage. Infinity is its last moment. */
   position = Infinity;
   /** What the view made of the task: its length, and where stepping stops. */
-  plan: { duration: number; moments: readonly number[] } = { duration: 0, moments: [] };
+  private plan: { duration: number; moments: readonly number[] } = { duration: 0, moments: [] };
   /** Whether a chosen task plays although the run is paused. */
   isReplaying = false;
   private readonly clock: PlaybackClock;
   private readonly isStill: () => boolean;
   private sources: readonly (ReplaySource | undefined)[] = [];
+  /** The serial of the task that the user chose, which stays on stage until it is released. */
+  private chosen: number | undefined;
   private request = 0;
   private isLoading = false;
   private sincePoll = 0;
@@ -69,13 +71,20 @@ export class StagePlayer {
 
   /** Shows the task that belongs to the clock's time, as after a seek. It is never chosen by its outcome. */
   async select(): Promise<void> {
+    if (this.chosen !== undefined) return this.replay(this.chosen);
     if (!this.isStepping) await this.load(() => this.readLatest());
   }
 
-  /** Plays one task from its start. A run that has not got that far keeps its team and shows no task. */
-  async replay(serial: number): Promise<void> {
+  /** Plays one task from its start, in the runs that have finished it. Undefined releases it. */
+  async replay(serial: number | undefined): Promise<void> {
+    this.chosen = serial;
+    if (serial === undefined) return;
     await this.load(() => this.read(serial), 0);
     this.isReplaying = !this.isStill();
+  }
+
+  setPlan(plan: StagePlayer['plan']): void {
+    this.plan = plan;
   }
 
   /** Lets `seconds` of real time pass. */
@@ -113,6 +122,8 @@ export class StagePlayer {
       const ahead = moments.filter((at) => at >= 0 && direction * (at - now) > STEP_SECONDS);
       const next = direction > 0 ? (min(ahead) ?? (now < duration ? duration : undefined)) : max(ahead);
       if (next !== undefined && !isEmpty && !this.isStill()) return this.show(replays, next);
+      // A chosen task is explained beside the stage, so a step does not leave it.
+      if (this.chosen !== undefined) return;
       const serial = isEmpty ? -1 : (min(replays, (replay) => replay?.serial) ?? -1);
       if (direction < 0 && serial > 0) return this.load(() => this.read(serial - 1), Infinity);
       this.isStepping = true;
