@@ -26,7 +26,7 @@ export const attemptExamples: Example[] = defineExamples([
     description:
       'Copies of one LLM answer and vote. In real runs of gpt-oss-20b on GPQA and AIME, 8 votes came within 2 points of 64.',
     summary:
-      'A vote of LLM attempts gains little beyond eight voters, and stays far below 100%. Stopping once an answer leads does as well for less.',
+      'Eight voters get most of a vote’s gain, which levels off below 100%. Stopping once an answer leads by three does as well for less.',
     suggestion: 'raise Agents to 32.',
     action: { set: { agents: 32 } },
     keywords:

@@ -73,8 +73,9 @@ function splitPercentage(read: (id: string) => number, id: string, isBetterHigh:
 function describeFailures(read: (id: string) => number, id: string): string {
   if (id === INTACT) return `${formatReading(100 - read(id), '%')} lost`;
   const present = (FAILURES[id] ?? []).filter(({ metric }) => read(metric) >= 0.5);
-  return sort(present, ({ metric }) => -read(metric))
-    .slice(0, MAX_CAUSES)
+  const common = sort(present, ({ metric }) => -read(metric)).slice(0, MAX_CAUSES);
+  return present
+    .filter((kind) => common.includes(kind))
     .map(({ metric, label }) => `${Math.round(read(metric))}% ${label}`)
     .join(', ');
 }

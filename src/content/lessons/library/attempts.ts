@@ -113,7 +113,7 @@ export const attempts: BuiltInLesson = {
       },
     ],
     takeaway:
-      'Votes level off early, because tasks differ and a model repeats its mistakes. Stop when one answer leads, and spend the rest on a good checker or a stronger model.',
+      'Votes level off early, because tasks differ and a model repeats its mistakes. Stop when one answer leads by a few votes, and spend the rest on a good checker or a stronger model.',
     sources: [
       'Wang et al., Self-consistency, 2022 (voting over answers).',
       'Brown et al., Large language monkeys, arXiv:2407.21787, 2024 (finding against choosing).',

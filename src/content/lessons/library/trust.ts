@@ -132,7 +132,7 @@ export const trust: BuiltInLesson = {
       },
     ],
     takeaway:
-      'Differences between agents help only if the system takes them into account. Route work by skill, reward each agent for its own contribution, and base trust on a record, knowing that suspicion has a cost too.',
+      'In this model, differences between agents help most when the system takes them into account. Route work by skill, reward each agent for its own contribution, and base trust on a record, knowing that suspicion has a cost too.',
     sources: [
       'Gerkey & Matarić, IJRR 23(9), 2004 (task allocation).',
       'Jøsang & Ismail, The beta reputation system, 2002.',

@@ -54,7 +54,7 @@ const colleagues: Question = {
   ],
   metric: correctSteps,
   details: [tokensPerTask],
-  guess: { kind: 'design', at: 9, prompt: 'Which ensemble of 9 gets the most steps right?' },
+  guess: { kind: 'design', at: 9, prompt: 'Which simulated ensemble of 9 gets the most steps right?' },
   run: { view: 'environment', pace: 2.5 },
   seeds: 30,
 };
@@ -163,7 +163,11 @@ const assign: Question = {
   ],
   metric: correctSteps,
   details: [communicationTokens, outOfTokens],
-  guess: { kind: 'design', at: 17, prompt: 'Which design gets the most steps right with 17 agents?' },
+  guess: {
+    kind: 'design',
+    at: 17,
+    prompt: 'Which simulated design gets the most steps right with 17 agents?',
+  },
   run: { pace: 2.5 },
   seeds: 40,
 };

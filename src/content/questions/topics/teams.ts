@@ -144,7 +144,7 @@ const price: Question = {
   guess: {
     kind: 'design',
     at: 60,
-    prompt: 'Each step builds on the last. Which design gets most from 60,000 tokens?',
+    prompt: 'Each step builds on the last. Which simulated design gets most from 60,000 tokens?',
   },
   run: { pace: 3 },
   seeds: 20,
@@ -247,7 +247,8 @@ const storm: Question = {
   guess: {
     kind: 'design',
     at: 6,
-    prompt: 'Each agent crashes every 10 turns and is down for 4. Which design does best with 6 agents?',
+    prompt:
+      'Each agent crashes every 10 turns and is down for 4. Which simulated design does best with 6 agents?',
   },
   run: { pace: 2.5 },
   seeds: 20,
@@ -305,7 +306,7 @@ const turned: Question = {
   ],
   metric: correctSteps,
   details: [tokensPerTask],
-  guess: { kind: 'design', at: 9, prompt: 'Which team of 9 gets the most steps right?' },
+  guess: { kind: 'design', at: 9, prompt: 'Which simulated team of 9 gets the most steps right?' },
   run: { pace: 4, seconds: 120 },
   seconds: 3000,
   seeds: 20,
@@ -350,7 +351,11 @@ const recording: Question = {
   ],
   metric: percentMetric('environment.allRight', 'Task success rate', 5),
   details: [tokensPerTask, outOfTokens],
-  guess: { kind: 'design', at: 3, prompt: 'Which design would solve the most such tasks with 3 agents?' },
+  guess: {
+    kind: 'design',
+    at: 3,
+    prompt: 'Which simulated design would solve the most such tasks with 3 agents?',
+  },
   startAt: 3,
   run: { pace: 0.7, view: 'sequence', recording: 'museum-visitors' },
   seeds: 30,

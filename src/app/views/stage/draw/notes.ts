@@ -11,13 +11,13 @@ import { type Ends, planningEnd } from './trays.ts';
 const MAX_NOTES = 2;
 const LINE_HEIGHT = 14;
 /** A note that is further than this from its mark gets a line to it. */
-const NEAR = 24;
+const NEAR = 20;
 
 /** What an agent did, where that was more than a plain error. */
 const ORIGINS: Partial<Record<CauseKind, string>> = {
   lie: 'lied',
   stateLost: 'input lost at the handoff',
-  misreadInput: 'input lost at the handoff',
+  misreadInput: 'misread its input',
   missingFact: 'was not told a fact',
 };
 

@@ -61,10 +61,8 @@ export function addDebate(draft: Draft, ends: Ends, before: Cast, answers: reado
   const earlier = new Map(answers.map(({ attempt }) => [attempt.agent, attempt.result]));
   const misled = [...switches.values()].find(({ agent }) => earlier.get(agent) === RIGHT);
   const convinced = [...switches.values()].find(({ result }) => result === RIGHT);
-  const isSolved = replay.causes.length === 0;
-  if (misled && !(isSolved && convinced))
-    addNote(draft, 'talked out of a right answer', 'wrong', end, placeOf(misled.agent));
-  else if (convinced) addNote(draft, 'talked into the right answer', 'right', end, placeOf(convinced.agent));
+  if (misled) addNote(draft, 'talked out of a right answer', 'wrong', end, placeOf(misled.agent));
+  if (convinced) addNote(draft, 'talked into the right answer', 'right', end, placeOf(convinced.agent));
   return attempts.map((attempt) => ({
     attempt,
     port: after?.exit(attempt.agent) ?? shift(placeOf(attempt.agent), size / 2 + 3),

@@ -4,7 +4,7 @@ import { RIGHT } from '../../../../../engine/contract/work.ts';
 import type { Point } from '../../../drawing/draw/surface.ts';
 import type { Cast } from '../cast.ts';
 import { curve, shift } from '../routes.ts';
-import { addLink, type Draft, isAnswer, MIXED, since } from '../script.ts';
+import { addLink, type Draft, isAnswer, MIXED, resultLook, since } from '../script.ts';
 import { addPill, type Ends, submitTile } from '../trays.ts';
 import { addPiles, type Pile } from './piles.ts';
 import { addNote, type Answer, BEAT_SECONDS, deliver, MAX_BAND, portOf } from './voters.ts';
@@ -40,11 +40,26 @@ function addVoteNotes(
   const isTie =
     second?.length === top?.length && second?.every(({ attempt }) => attempt.result === results[1]);
   if (!top) return;
-  if (isTie) addNote(draft, 'a tie: the first answer wins', 'ink', from, places[0]);
+  const { rule, lead = 0 } = draft.replay;
+  if (rule === 'lead' && top.length - (second?.length ?? 0) < lead && !isTie)
+    addNote(draft, 'all asked: most votes win', 'ink', from, places[0]);
+  else if (isTie) addNote(draft, 'a tie: the first answer wins', 'ink', from, places[0]);
   else if (right !== 0 && top.length > 1)
-    addNote(draft, `${top.length} share one mistake`, 'wrong', from, places[0]);
+    addNote(
+      draft,
+      `${top.length} share mistake “${resultLook(draft, 0, results[0]).text}”`,
+      'wrong',
+      from,
+      places[0],
+    );
   if (right > 0)
-    addNote(draft, isTie ? 'right, but lost the tie' : 'right, but outvoted', 'right', from, places[right]);
+    addNote(
+      draft,
+      groupsOfAnswers[right].length === top.length ? 'right, but lost the tie' : 'right, but outvoted',
+      'right',
+      from,
+      places[right],
+    );
   else if (right < 0) addNote(draft, 'nobody had it right', 'wrong', from, places[places.length - 1]);
   else if (second && !isTie) addNote(draft, 'wrong, and outvoted', 'wrong', from, places[1]);
 }
@@ -112,7 +127,7 @@ export function addVote(
   addVoteNotes(
     draft,
     grouped,
-    piles.map(({ at }, i) => ({ x: (at.x + edges[i].x) / 2, y: at.y })),
+    edges.map((edge) => shift(edge, -8)),
     counted,
   );
   const route = edges.length > 0 ? curve(shift(edges[0], -tileSize / 2), pill.entry) : [];
