@@ -57,7 +57,7 @@ export const architectureExamples: Example[] = defineExamples([
     title: 'A team that loses state at handoffs',
     question: 'What if handoffs lose track of the task?',
     description:
-      'The loss is fitted to one planning benchmark. Real coding agents that shared files solved a 16-step chain in 30 of 30 runs, and most other chains too.',
+      'The loss is fitted to one planning benchmark. Real coding agents sharing files solved a 16-step chain in 30 of 30 runs.',
     summary:
       'If handoffs lose state, as fitted to one planning benchmark (PlanCraft), one agent beats a team. Coding agents that shared files mostly lost far less.',
     suggestion: 'set State loss per handoff to 0%.',

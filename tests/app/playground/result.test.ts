@@ -13,6 +13,7 @@ import { partsOf } from '../../../src/engine/open.ts';
 import { MetricRun } from '../../../src/engine/session/metricRun.ts';
 import { experiment } from '../../content/examples/experiment.ts';
 import { describe as describeCatalog } from '../../../src/engine/describe.ts';
+import { fiveDesigns } from '../../helpers/fiveDesigns.ts';
 
 const catalog = describeCatalog();
 
@@ -46,11 +47,9 @@ const successAndCost = (read: ReadRuns): number[] =>
 
 /** The numbers that each sentence must contain, in order. */
 const expectedNumbers: Record<string, (read: ReadRuns, time: number) => number[]> = {
-  'team-designs': (read) => [
-    ...extent(read('environment.allRight').toSpliced(1, 1)),
-    read('environment.allRight')[1],
-  ],
-  'sequential-task': (read) => [...read('environment.allRight'), ratio(read('environment.tokens'))],
+  'team-designs': (read) => [...read('environment.allRight'), ratio(read('environment.tokens'))],
+  // Both spend about as many tokens.
+  'sequential-task': (read) => read('environment.allRight'),
   'workflow-patterns': (read) =>
     ['seconds', 'expected', 'time-slowest'].flatMap((id) => read(`environment.${id}`)),
   'rate-limit': (read) =>
@@ -171,6 +170,10 @@ describe('the result sentence', () => {
     expect(stateAt(edited, 300)).toMatch(/^Effort: \d+% in both runs\.$/);
     expect(headingOf(catalog, document).description).toContain('One team splits its reward');
     expect(headingOf(catalog, edited).description).not.toContain('One team splits its reward');
+  });
+
+  it('gives the range of several teams, as in a link of release 0.4', () => {
+    expect(stateAt(fiveDesigns, 600)).toMatch(/^Teams solve \d+% to \d+% of tasks, and one agent \d+%\.$/);
   });
 
   it('keeps stating the costs of attempts once they are no longer equal', () => {
