@@ -121,6 +121,7 @@ export const attemptExamples: Example[] = defineExamples([
     pinned: { Vote: { agents: 4, architecture: vote } },
     view: {
       ...view,
+      charts: [...view.charts, 'environment.notChosen'],
       scaling: { against: 'environment.cost', from: 1, to: 7, steps: 7, spacing: 'linear', seeds: 12 },
       // No slider for agents: the costs are equal only at these two sizes. Scaling compares the others.
       controls: ['architecture.persuasion', 'environment.price', 'environment.preset'],

@@ -7,13 +7,21 @@ import {
   viewNames,
 } from '../../../src/content/documents/document.ts';
 import { examples } from '../../../src/content/examples/index.ts';
+import { describe as describeCatalog } from '../../../src/engine/describe.ts';
 
 const single = (view: ViewSettings): PlaygroundDocument => ({ ...blankDocument, view });
 const compared = (view: ViewSettings): PlaygroundDocument => ({ ...single(view), pinned: [blankDocument] });
 
 describe('the view on screen', () => {
-  it.each(viewNames)('is the %s that a link names', (main) => {
+  it.each(viewNames.filter((name) => name !== 'stage'))('is the %s that a link names', (main) => {
     expect(mainView([], compared({ main }), viewNames)).toBe(main);
+  });
+
+  it('is the stage only for a team', () => {
+    const [team] = examples.filter(({ id }) => id === 'team-designs');
+    const view = { main: 'stage' } as const;
+    expect(mainView(describeCatalog(), { ...team.document, view }, viewNames)).toBe('stage');
+    expect(mainView(describeCatalog(), single(view), viewNames)).toBe('network');
   });
 
   it('is a single picture once nothing is left to compare', () => {

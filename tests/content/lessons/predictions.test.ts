@@ -11,6 +11,7 @@ type Read = (metric: string, pinned?: string) => number;
 
 const success = 'environment.allRight';
 const correct = 'environment.stepsRight';
+const solved = 'environment.success';
 const coverage = 'environment.spread';
 
 /** Whether the runs show a prediction's answer at some moment, by the step's title. */
@@ -19,6 +20,10 @@ const showsAnswer: Record<string, (read: Read) => boolean> = {
     read(success) > read(success, 'Single agent') + 10 &&
     read('environment.tokens') > read('environment.tokens', 'Single agent'),
   'A task that does not': (read) => read(success, 'Single agent') > read(success) + 10,
+  'Sixty-four voters': (read) => Math.abs(read(solved) - 70) < 5,
+  'Finding and choosing': (read) => read(solved) > 95,
+  'Ten cheap or one strong': (read) => read(solved, 'Strong model') > read(solved) + 10,
+  'Debate or vote': (read) => Math.abs(read(solved) - read(solved, 'Vote')) < 3,
   'Six machines, two designs': (read) =>
     read('environment.sojourn') > 1.2 * read('environment.sojourn', 'Monolith'),
   'A two-second spike': (read) => read('environment.in-system') > 50,

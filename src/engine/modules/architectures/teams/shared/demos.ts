@@ -20,6 +20,9 @@ const view = {
   window: 0,
 } as const satisfies Partial<DemoView>;
 
+/** For a design that spends the same tokens on every task. */
+const scores = ['environment.allRight', 'environment.stepsRight'] as const;
+
 function teamDemo(
   tagline: string,
   agents: number,
@@ -70,6 +73,7 @@ export const centralizedDemo = teamDemo('An orchestrator assigns steps and revie
 
 export const decentralizedDemo = teamDemo('Peers take steps and debate, with no leader', 5, {
   view: {
+    charts: scores,
     scaling: { measure: 'tokens-per-task', from: 12, to: 64 },
     controls: ['agents', 'architecture.yields', 'environment.parallelShare', 'environment.difficulty'],
   },
@@ -87,6 +91,7 @@ export const hybridDemo = teamDemo('Peers check each other, then an orchestrator
 export const chainDemo = teamDemo('Each agent does one stage and hands it on', 4, {
   task: { steps: 4, parallelShare: 0, difficulty: 0.2 },
   view: {
+    charts: scores,
     scaling: { measure: 'success' },
     controls: ['agents', 'architecture.stateLoss', 'environment.steps', 'architecture.checks'],
   },
