@@ -23,7 +23,7 @@ interface Framing {
 
 const framings: Record<string, Framing> = {
   // Moments at which the task on stage shows the example's mechanism.
-  'team-designs': { time: 176.1 },
+  'team-designs': { time: 255.1 },
   'sequential-task': { time: 114.1 },
   'votes-level-off': { width: 560, time: 207.6 },
   'finding-and-choosing': { time: 18.9, isAlone: true },
@@ -67,7 +67,7 @@ async function takeThumbnails(example: Example, page: Page, address: string): Pr
       element.showPopover();
       element.style.cssText = `position: fixed; inset: ${box.margin}px auto auto ${box.margin}px;
         width: ${box.width}px; height: ${box.height}px; min-height: 0; margin: 0; padding: 0; border: 0;
-        overflow: hidden; color: inherit; background: var(--paper); outline: ${box.margin}px solid var(--paper)`;
+        overflow: hidden; color: inherit; background: var(--paper); outline: ${2 * box.margin}px solid var(--paper)`;
       for (const note of element.querySelectorAll<HTMLElement>('.viz-note, .on-hover, .stage-figures'))
         note.style.visibility = 'hidden';
     },

@@ -4,7 +4,7 @@ import type { CauseKind } from '../../../../engine/contract/causes.ts';
 import { RIGHT } from '../../../../engine/contract/work.ts';
 import { clamp, contains, overlaps, type Point, type Rect } from '../../drawing/draw/surface.ts';
 import { textWidth } from '../../drawing/draw/text.ts';
-import { shift } from './routes.ts';
+import { measureRoute, type Route, shift } from './routes.ts';
 import { type Draft, type Label, type Note, since, skillLetter, stepText } from './script.ts';
 import { type Ends, planningEnd } from './trays.ts';
 
@@ -130,6 +130,11 @@ function listObstacles({ script }: Draft, from: number): Rect[] {
   ];
 }
 
+/** A straight link has only its ends, which a note across it would not touch. */
+function samplePoints(route: Route): Route {
+  return route.length > 2 ? route : range(0, 1, 0.05).map(measureRoute(route).pointAt);
+}
+
 /** The free place that is nearest to the note's mark and crosses the fewest links and other marks. */
 function findPlace(
   draft: Draft,
@@ -140,7 +145,7 @@ function findPlace(
   const { width } = boundsOfLabel({ text, tone, anchor: 'start', ...at });
   const obstacles = [...reserved, ...listObstacles(draft, from)];
   const others = obstacles.filter((obstacle) => !contains(obstacle, at));
-  const linkPoints = draft.script.links.flatMap(({ route, to }) => (to > from ? route : []));
+  const linkPoints = draft.script.links.flatMap(({ route, to }) => (to > from ? samplePoints(route) : []));
   const candidates = range(-16, 17).flatMap((row) =>
     range(-8, 9).map((column) => ({
       x: clamp(at.x - width / 2 + column * (width / 12 + 4), room.x, room.x + room.width - width),
