@@ -24,11 +24,11 @@ interface Framing {
 const framings: Record<string, Framing> = {
   // Moments at which the task on stage shows the example's mechanism.
   'team-designs': { time: 255.1 },
-  'sequential-task': { time: 114.1 },
+  'sequential-task': { time: 114.1, isAlone: true },
   'votes-level-off': { width: 560, time: 207.6 },
   'finding-and-choosing': { time: 18.9, isAlone: true },
   'cheap-or-strong': { width: 540, time: 45.1 },
-  'debate-or-vote': { time: 31.1, isAlone: true },
+  'debate-or-vote': { time: 31.1 },
   specialists: { width: 540, time: 39.1 },
   'rate-limit': { time: 103.8 },
   'sir-epidemic': { time: 9 },

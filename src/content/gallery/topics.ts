@@ -18,7 +18,7 @@ export const topics: readonly Topic[] = [
   {
     title: 'LLM agent teams',
     finding:
-      'Votes level off because attempts share mistakes, so a good checker gains more; when dividing a task pays is still a hypothesis, fitted to one paper that later benchmarks did not confirm.',
+      'Votes level off because attempts share mistakes, so a near-perfect checker gains more; when dividing a task pays is still a hypothesis, fitted to one paper that later benchmarks did not confirm.',
     examples: [
       ['team-designs', 'architecture', 'more-agents'],
       ['sequential-task', 'how-many', 'more-agents'],

@@ -24,7 +24,6 @@ import type { ReplaySource } from './store/player.ts';
 import { useStagePlayer } from './useStagePlayer.ts';
 import './stage.css';
 
-const MAX_FRAME_SECONDS = 0.25;
 const EXPORT_WIDTH = 960;
 /** From these heights, a row's figures have room for a second bar, and for captions under the bars. */
 const [MEDIUM_ROW, TALL_ROW] = [92, 128];
@@ -73,7 +72,6 @@ export function StageView({
   const [cursor, setCursor] = useState<{ index: number; mark: RowMark } | null>(null);
   const [announcement, announce] = useState('');
   const [scheduler] = useState(() => new PaintScheduler());
-  const paintedAt = useRef(0);
   const sizes = runs.map(({ agents }) => agents).join();
   const agents = useMemo(() => sizes.split(',').map(Number), [sizes]);
   const plan = useMemo(() => planStage(agents, replays, size), [agents, replays, size]);
@@ -93,10 +91,8 @@ export function StageView({
     size,
     scheduler,
     paint(element, ratio) {
-      const now = performance.now() / 1000;
       player.setPlan(plan);
-      player.advance(Math.min(MAX_FRAME_SECONDS, now - paintedAt.current));
-      paintedAt.current = now;
+      player.catchUp();
       paintStage(new CanvasSurface(element, size, ratio), palette, plan, time(), notices);
       if (player.isReplaying) scheduler.request();
       return () => ({

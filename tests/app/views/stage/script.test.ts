@@ -68,16 +68,26 @@ it.each(everyDesign(5))('%s shows a wrong tile exactly if an agent gave a wrong 
 it('a rejected result travels back, and is noted only from its review on', () => {
   const replays = runTasks(team('centralized', 4)).replays;
   const rejected = replays.filter(({ reviews }) => reviews.some(({ isRejected }) => isRejected));
-  expect(rejected.length).toBeGreaterThan(0);
+  expect(rejected.filter(({ causes }) => causes.length === 0).length).toBeGreaterThan(0);
   for (const replay of rejected) {
     const { script, wordsAt, lastWords } = stage(replay);
     const returning = script.tiles.filter(
       ({ isSent, route }) => isSent && route[0].x > route[route.length - 1].x,
     );
     expect(returning).toHaveLength(replay.reviews.filter(({ isRejected }) => isRejected).length);
-    expect(lastWords.join()).toContain('sent back');
+    // The notes of a failed task are about its failure.
+    if (replay.causes.length === 0) expect(lastWords.join()).toContain('sent back');
     expect(wordsAt(1).join()).not.toContain('sent back');
   }
+});
+
+it('says when parts are wrong only because they build on an error', () => {
+  const spreads = runTasks(team('chain', 3)).replays.map((replay) => {
+    const hasSpread = replay.attempts.some(({ cause, result }) => cause === 'passedOn' && result !== RIGHT);
+    expect(stage(replay).lastWords.some((text) => text.endsWith('on an error'))).toBe(hasSpread);
+    return hasSpread;
+  });
+  expect(spreads).toContain(true);
 });
 
 it('equal mistakes share a letter and a pile, and an outvoted answer is named', () => {

@@ -1,11 +1,12 @@
 /** The few words that say what went wrong, and where they go. */
 import { least, range } from 'd3';
 import type { CauseKind } from '../../../../engine/contract/causes.ts';
+import { PROPAGATED } from '../../../../engine/contract/results.ts';
 import { RIGHT } from '../../../../engine/contract/work.ts';
 import { clamp, contains, overlaps, type Point, type Rect } from '../../drawing/draw/surface.ts';
 import { textWidth } from '../../drawing/draw/text.ts';
 import { measureRoute, type Route, shift } from './routes.ts';
-import { type Draft, type Label, type Note, since, skillLetter, stepText } from './script.ts';
+import { type Draft, type Label, type Note, since, skillLetter, stepText, type Tray } from './script.ts';
 import { type Ends, planningEnd } from './trays.ts';
 
 const MAX_NOTES = 2;
@@ -59,7 +60,7 @@ export function addCrashNote({ replay, when, notes }: Draft, placeOf: (agent: nu
   if (crash) notes.push({ text: 'crashed', tone: 'ink', from: when(crash.at), at: placeOf(crash.agent) });
 }
 
-/** Notes on a failed task's first cause, and then on a crash. `arrivals` has when each step reaches the answer. */
+/** Notes on a failed task's first cause, then on a crash, then on what the error spoiled. `arrivals` has when each step reaches the answer. */
 export function addFailureNotes(
   draft: Draft,
   { task, answer }: Pick<Ends, 'task' | 'answer'>,
@@ -85,6 +86,22 @@ export function addFailureNotes(
     }
   }
   addCrashNote(draft, placeOf);
+  addSpreadNote(draft, answer, arrivals);
+}
+
+/** Names the parts that are wrong only because they use a wrong one. */
+function addSpreadNote({ replay, notes }: Draft, answer: Tray, arrivals: ReadonlyMap<number, number>): void {
+  const spoiled = [...replay.steps.keys()].filter((step) => replay.steps[step].code === PROPAGATED);
+  const last = spoiled.at(-1);
+  if (last === undefined) return;
+  const subject =
+    spoiled.length > 1 ? `${spoiled.length} later parts build` : `part ${stepText(replay, last)} builds`;
+  notes.push({
+    text: `${subject} on an error`,
+    tone: 'wrong',
+    from: arrivals.get(last) ?? 0,
+    at: answer.cells[last],
+  });
 }
 
 /** Notes one step that went to a specialist in something else, by preference one that failed. */

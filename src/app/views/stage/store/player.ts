@@ -13,6 +13,8 @@ const MIN_TASK_SECONDS = 5.5;
 const POLL_SECONDS = 0.25;
 /** The stage follows the playback speed only as far as one can still watch it. */
 const [MIN_SPEED, MAX_SPEED] = [0.25, 2];
+/** Longer gaps between frames, as after a pause, are not caught up. */
+const MAX_FRAME_SECONDS = 0.25;
 /** Moments closer than this are one step. */
 const STEP_SECONDS = 0.2;
 /** A step beyond the latest task simulates on for at most this many tasks' time. */
@@ -52,6 +54,7 @@ export class StagePlayer {
   private request = 0;
   private isLoading = false;
   private sincePoll = 0;
+  private lastFrameAt = 0;
   private isStepping = false;
   private stepping: Promise<void> = Promise.resolve();
 
@@ -85,6 +88,13 @@ export class StagePlayer {
 
   setPlan(plan: StagePlayer['plan']): void {
     this.plan = plan;
+  }
+
+  /** Call it once for each frame. */
+  catchUp(): void {
+    const now = performance.now() / 1000;
+    this.advance(Math.min(MAX_FRAME_SECONDS, now - this.lastFrameAt));
+    this.lastFrameAt = now;
   }
 
   /** Lets `seconds` of real time pass. */

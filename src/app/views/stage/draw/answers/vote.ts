@@ -43,7 +43,7 @@ function addVoteNotes(
   const { rule, lead = 0 } = draft.replay;
   if (rule === 'lead' && top.length - (second?.length ?? 0) < lead && !isTie)
     addNote(draft, 'all asked: most votes win', 'ink', from, places[0]);
-  else if (isTie) addNote(draft, 'a tie: the first answer wins', 'ink', from, places[0]);
+  else if (isTie) addNote(draft, 'a tie: the earlier one wins', 'ink', from, places[0]);
   else if (right !== 0 && top.length > 1)
     addNote(
       draft,
@@ -60,7 +60,7 @@ function addVoteNotes(
       from,
       places[right],
     );
-  else if (right < 0) addNote(draft, 'nobody had it right', 'wrong', from, places[places.length - 1]);
+  else if (right < 0) addNote(draft, 'no right answer given', 'wrong', from, places[places.length - 1]);
   else if (second && !isTie) addNote(draft, 'wrong, and outvoted', 'wrong', from, places[1]);
 }
 
