@@ -15,7 +15,7 @@ test('a failed team task is explained on a click or a key', async ({ playground,
   const outcomes = [...((await picture.getAttribute('aria-label')) ?? '').matchAll(/Task (\d+): ([\w ]+)/g)];
   const row = outcomes.findIndex(([, , outcome]) => outcome === 'Lost at handoff');
   // Rows are 22 px high, and follow the headings and the task in progress.
-  await picture.click({ position: { x: 100, y: 60 + 22 * (row + 1) } });
+  await picture.click({ position: { x: 100, y: 68 + 22 * (row + 1) } });
   const sentence = 'State was lost at the handoff from Worker \\d to Worker \\d, which made step [35] wrong';
   await expect(picture).toHaveAccessibleName(
     new RegExp(`^Why did task ${outcomes[row][1]} fail\\?\\W+${sentence}`),

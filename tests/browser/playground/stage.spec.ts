@@ -26,5 +26,5 @@ test('the stage replays a failed task, steps, and keeps its example across desig
   await playground.choose('Architecture', 'Decentralized');
   await expect(stage.getByRole('region', { name: 'Team' })).toContainText('Decentralized, 4 agents');
   await expect(page.getByRole('heading', { level: 1 })).toHaveText(/Where does a team gain/);
-  await expect(stage.getByRole('region', { name: 'Single agent' })).toBeVisible();
+  await expect(stage.getByRole('region', { name: 'Single agent' })).toContainText('solved');
 });

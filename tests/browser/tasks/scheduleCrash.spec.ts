@@ -66,6 +66,8 @@ test.describe('on a phone', () => {
     const pin = await marker.boundingBox();
     if (!pin) throw new Error('The fault has no marker.');
     const touch = await page.context().newCDPSession(page);
+    // The finger rests before it lifts. A flick would start a fling, and Chromium gives no click for a tap that ends one.
+    const began = Date.now() / 1000 - 1;
     for (const [type, shift] of [
       ['touchStart', 0],
       ['touchMove', 20],
@@ -73,6 +75,7 @@ test.describe('on a phone', () => {
     ] as const)
       await touch.send('Input.dispatchTouchEvent', {
         type,
+        timestamp: began + shift / 100,
         touchPoints: [{ x: pin.x + 12 + shift, y: pin.y + 8 }],
       });
     await touch.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
