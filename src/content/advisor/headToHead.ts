@@ -28,9 +28,9 @@ export function adviseOnPair(fitted: Pair, lossless: Pair): string {
   if (fails(fitted.team) && fails(fitted.single)) return 'In the model, neither solves this task.';
   const [lead, losslessLead] = [fitted, lossless].map(teamLead);
   if (lead > losslessLead)
-    return 'It depends on whether your agent skips subtasks. Count how often it does before you pay for a team.';
+    return 'In the model, it depends on whether your agent skips subtasks. Count how often it does before you pay for a team.';
   if (lead < losslessLead)
-    return 'It depends on whether handoffs lose track of the task. Check that on a few tasks before you pay for a team.';
+    return 'In the model, it depends on whether handoffs lose track of the task. Check that on a few tasks before you pay for a team.';
   if (lead === 0) return 'In the model their success is tied, so choose by time and cost.';
   return `In the model, ${lead > 0 ? 'the team' : 'one agent'} solves more. Compare both on your own tasks before you pay for a team.`;
 }

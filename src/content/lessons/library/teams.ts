@@ -129,7 +129,7 @@ export const teams: BuiltInLesson = {
       },
     ],
     takeaway:
-      'More agents can help when the task divides and one agent would run out of time. Every added agent costs coordination. Unchecked rewriting loses content, but agents that share files can lose little. Start with the smallest team that covers the work, and measure it against one agent.',
+      'More agents can help when the task divides and one agent would run out of time. Added agents usually cost coordination. Unchecked rewriting loses content, but agents that share files can lose little. Start with the smallest team that covers the work, and measure it against one agent.',
     sources: [
       'Kim et al., Towards a Science of Scaling Agent Systems, arXiv:2512.08296v2.',
       'Destefanis and Aste, arXiv:2608.16801 (coding agents that share files).',

@@ -166,7 +166,7 @@ const assign: Question = {
   guess: {
     kind: 'design',
     at: 17,
-    prompt: 'Which simulated design gets the most steps right with 17 agents?',
+    prompt: 'Which design gets the most steps right with 17 agents in the model?',
   },
   run: { pace: 2.5 },
   seeds: 40,

@@ -144,7 +144,7 @@ const price: Question = {
   guess: {
     kind: 'design',
     at: 60,
-    prompt: 'Each step builds on the last. Which simulated design gets most from 60,000 tokens?',
+    prompt: 'Each step builds on the last. Which design gets most from 60,000 tokens in the model?',
   },
   run: { pace: 3 },
   seeds: 20,
@@ -209,7 +209,7 @@ const check: Question = {
 
 const storm: Question = {
   id: 'storm',
-  title: 'Does a team beat one agent when agents crash?',
+  title: 'Does a simulated team beat one agent when agents crash?',
   subtitle: 'Single agent vs. Independent, Centralized and Decentralized LLM teams under crashes',
   topic: 'LLM agent teams',
   keywords: 'crash, churn, MTBF, MTTR, fault tolerance, resilience, robustness',
@@ -248,7 +248,7 @@ const storm: Question = {
     kind: 'design',
     at: 6,
     prompt:
-      'Each agent crashes every 10 turns and is down for 4. Which simulated design does best with 6 agents?',
+      'Each agent crashes every 10 turns and is down for 4. Which design does best with 6 agents in the model?',
   },
   run: { pace: 2.5 },
   seeds: 20,
@@ -256,7 +256,7 @@ const storm: Question = {
 
 const turned: Question = {
   id: 'turned',
-  title: 'How do team designs cope with prompt injection?',
+  title: 'How do simulated teams cope with prompt injection?',
   subtitle: 'Prompt injection in Independent, Decentralized and Centralized LLM teams',
   topic: 'LLM agent teams',
   keywords: 'jailbreak, worm, infection, security, Byzantine, trust',
@@ -354,7 +354,7 @@ const recording: Question = {
   guess: {
     kind: 'design',
     at: 3,
-    prompt: 'Which simulated design would solve the most such tasks with 3 agents?',
+    prompt: 'Which design would solve the most such tasks with 3 agents in the model?',
   },
   startAt: 3,
   run: { pace: 0.7, view: 'sequence', recording: 'museum-visitors' },
