@@ -1,4 +1,5 @@
 import type { Page } from 'playwright';
+import { applySettings } from '../../src/app/playground/store/presentation.ts';
 import type { PlaygroundDocument } from '../../src/content/documents/document.ts';
 import { encodeLink } from '../../src/content/documents/link.ts';
 import type { Example } from '../../src/content/examples/example.ts';
@@ -19,13 +20,15 @@ interface Framing {
   width?: number;
   /** Leaves out the further rows of a stage, where they look like those of another example. */
   isAlone?: boolean;
+  /** Shows the example as its Try button leaves it. */
+  isTried?: boolean;
 }
 
 const framings: Record<string, Framing> = {
   // Moments at which the task on stage shows the example's mechanism.
   'team-designs': { time: 255.1 },
   'sequential-task': { time: 114.1, isAlone: true },
-  'votes-level-off': { width: 560, time: 207.6 },
+  'votes-level-off': { time: 31.3, isAlone: true, isTried: true },
   'finding-and-choosing': { time: 18.9, isAlone: true },
   'cheap-or-strong': { width: 540, time: 45.1 },
   'debate-or-vote': { time: 31.1 },
@@ -42,14 +45,15 @@ const framings: Record<string, Framing> = {
 };
 
 /** Runs that stand side by side are reduced to the first, which then fills the thumbnail. */
-function frameDocument({ document }: Example, framing: Framing): PlaygroundDocument {
+function frameDocument({ document, action = {} }: Example, framing: Framing): PlaygroundDocument {
   const { start = 0, pace = 1, main, compared } = document.view;
   const time = framing.time ?? start + pace * WATCHED_SECONDS;
   const view = { ...document.view, start: time, seeds: undefined };
   if (main !== 'scaling') delete view.scaling;
   const showsAllRuns =
     main === 'scaling' || compared === 'rows' || (compared === 'stage' && !framing.isAlone);
-  return { ...document, pinned: showsAllRuns ? document.pinned : [], view };
+  const scenario = framing.isTried ? applySettings(document.scenario, action) : document.scenario;
+  return { ...document, scenario, pinned: showsAllRuns ? document.pinned : [], view };
 }
 
 async function takeThumbnails(example: Example, page: Page, address: string): Promise<void> {

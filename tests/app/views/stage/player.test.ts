@@ -74,6 +74,22 @@ it('with reduced motion, shows last moments and changes only on a step', async (
   expect([serials()[0], player.position]).toEqual([first + 1, Infinity]);
 });
 
+it('plays a task to its end although another run never finishes one', async () => {
+  const { clock, sessions, player, serials } = await open();
+  clock.play();
+  await player.setSources([sessions[0], { data: sessions[1].data, readReplay: async () => null }]);
+  const [first = 0] = serials();
+  await clock.seek(80);
+  const watch = async (seconds: number) => {
+    player.advance(seconds);
+    await sessions[0].readReplay(0);
+  };
+  await watch(1);
+  expect(serials()).toEqual([first, undefined]);
+  await watch(6);
+  expect(serials()[0]).toBeGreaterThan(first);
+});
+
 it('replays a chosen task although the run is paused', async () => {
   const { player, serials } = await open();
   await player.replay(3);

@@ -5,13 +5,13 @@ import { PROPAGATED } from '../../../../engine/contract/results.ts';
 import { RIGHT } from '../../../../engine/contract/work.ts';
 import { clamp, contains, overlaps, type Point, type Rect } from '../../drawing/draw/surface.ts';
 import { textWidth } from '../../drawing/draw/text.ts';
-import { measureRoute, type Route, shift } from './routes.ts';
+import { measureRoute, type Route } from './routes.ts';
 import { type Draft, type Label, type Note, since, skillLetter, stepText, type Tray } from './script.ts';
 import { type Ends, planningEnd } from './trays.ts';
 
 const MAX_NOTES = 2;
 const LINE_HEIGHT = 14;
-/** A note that is further than this from its mark gets a line to it. */
+/** A note that is further than this from its mark gets a line to it, if that crosses no other mark. */
 const NEAR = 20;
 
 /** What an agent did, where that was more than a plain error. */
@@ -152,6 +152,12 @@ function samplePoints(route: Route): Route {
   return route.length > 2 ? route : range(0, 1, 0.05).map(measureRoute(route).pointAt);
 }
 
+/** Whether a line from a note to its mark would cross another mark. */
+function isLeaderCut(place: Rect, at: Point, obstacles: readonly Rect[]): boolean {
+  const points = [0.1, 0.3, 0.5, 0.7].map(measureRoute([nearestPoint(place, at), at]).pointAt);
+  return obstacles.some((other) => !contains(other, at) && points.some((point) => contains(other, point)));
+}
+
 /** The free place that is nearest to the note's mark and crosses the fewest links and other marks. */
 function findPlace(
   draft: Draft,
@@ -161,7 +167,6 @@ function findPlace(
 ): Rect | undefined {
   const { width } = boundsOfLabel({ text, tone, anchor: 'start', ...at });
   const obstacles = [...reserved, ...listObstacles(draft, from)];
-  const others = obstacles.filter((obstacle) => !contains(obstacle, at));
   const linkPoints = draft.script.links.flatMap(({ route, to }) => (to > from ? samplePoints(route) : []));
   const candidates = range(-16, 17).flatMap((row) =>
     range(-8, 9).map((column) => ({
@@ -174,11 +179,7 @@ function findPlace(
   const cost = (place: Rect): number => {
     const crossed = linkPoints.filter((point) => overlaps(place, square(point, 2))).length;
     const offCentre = Math.abs(place.x + width / 2 - at.x);
-    const nearest = nearestPoint(place, at);
-    const leader = [0.1, 0.3, 0.5, 0.7].map((share) =>
-      shift(nearest, share * (at.x - nearest.x), share * (at.y - nearest.y)),
-    );
-    const isCut = leader.some((point) => others.some((other) => contains(other, point)));
+    const isCut = isLeaderCut(place, at, obstacles);
     return distanceTo(place, at) + 0.08 * offCentre + 2 * Math.min(crossed, 8) + (isCut ? 40 : 0);
   };
   return least(
@@ -204,7 +205,8 @@ export function placeNotes(draft: Draft, room: Rect, reserved: readonly Rect[]):
     if (!place) continue;
     const { text, tone, from, at } = note;
     const [x, y] = [place.x + place.width / 2, place.y + LINE_HEIGHT / 2];
-    const pointsTo = distanceTo(place, at) > NEAR ? at : undefined;
+    const hasLeader = distanceTo(place, at) > NEAR && !isLeaderCut(place, at, listObstacles(draft, from));
+    const pointsTo = hasLeader ? at : undefined;
     draft.script.labels.push({ text, tone, x, y, anchor: 'middle', pointsTo, ...since(from) });
   }
 }

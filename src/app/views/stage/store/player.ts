@@ -108,16 +108,16 @@ export class StagePlayer {
     this.isReplaying &&= !playing && this.position <= duration;
     this.sincePoll += seconds;
     if (!playing || this.isLoading || this.sincePoll < POLL_SECONDS) return;
-    const isIncomplete = isEmpty || this.sources.some((source, row) => source && !replays[row]);
+    const lacks = (row: number): boolean => isEmpty || !replays[row];
     const isOver = this.position > Math.max(duration + HOLD_SECONDS, MIN_TASK_SECONDS);
-    if (!isIncomplete && (this.isStill() || !(isOver || !this.showsPresent(replays)))) return;
+    const wantsNext = !this.isStill() && (isOver || !this.showsPresent(replays));
+    if (!wantsNext && !this.sources.some((source, row) => source && lacks(row))) return;
     this.sincePoll = 0;
     void this.load(async () => {
       const latest = await this.readLatest();
-      const isNew = latest.some(
-        (replay, row) => replay && (isEmpty || replay.serial !== replays[row]?.serial),
-      );
-      return isNew && (isIncomplete || isOver || this.showsPresent(latest)) ? latest : null;
+      if (latest.some((replay, row) => replay && lacks(row))) return latest;
+      const isNew = latest.some((replay, row) => replay && replay.serial !== replays[row]?.serial);
+      return wantsNext && isNew && (isOver || this.showsPresent(latest)) ? latest : null;
     });
   }
 
