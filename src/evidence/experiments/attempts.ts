@@ -1,8 +1,7 @@
 /** The model of repeated attempts against the recorded votes, cascades and debates of real LLMs. */
-import { metricValues, verdictOf } from '../../engine/kernel/outcome.ts';
 import { presets } from '../../engine/modules/environments/workloads/attempts/presets.ts';
-import { openWorld } from '../../engine/open.ts';
 import type { Experiment } from '../types.ts';
+import { finalMetric } from './finalMetric.ts';
 
 type Settings = Record<string, unknown>;
 
@@ -20,11 +19,7 @@ const scenarioOf = (agents: number, environment: Settings, strategy: string, see
   architecture: { id: 'sampling', strategy },
 });
 
-function measureSuccess(scenario: Settings): number {
-  const world = openWorld(scenario, [], { checks: false });
-  world.advance(1e7, Infinity, () => verdictOf(world).state !== 'running');
-  return metricValues(world)['environment.success'];
-}
+const measureSuccess = (scenario: Settings): number => finalMetric(scenario, 'environment.success');
 
 const RECORDS: Record<string, string> = {
   gpqa: 'Best-of-Infinity, recorded attempts on GPQA (jkomiyama/BoInf-code-publish)',

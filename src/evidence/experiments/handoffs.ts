@@ -1,13 +1,12 @@
 /** Losses at handoffs against real LLM agents: relays that rewrite a document, and coding teams that share files. */
-import { metricValues, verdictOf } from '../../engine/kernel/outcome.ts';
 import {
   RECORDED_REWRITES,
   RELAY_SOURCE,
   type RelayLoss,
   relayModels,
 } from '../../engine/modules/architectures/teams/relayModels.ts';
-import { openWorld } from '../../engine/open.ts';
 import type { Experiment } from '../types.ts';
+import { finalMetric } from './finalMetric.ts';
 
 type Settings = Record<string, unknown>;
 
@@ -35,11 +34,7 @@ const scenarioOf = (
   architecture: { budget: 100_000, tests: false, ...architecture },
 });
 
-function measureSuccess(scenario: Settings): number {
-  const world = openWorld(scenario, [], { checks: false });
-  world.advance(1e7, Infinity, () => verdictOf(world).state !== 'running');
-  return metricValues(world)['environment.allRight'];
-}
+const measureSuccess = (scenario: Settings): number => finalMetric(scenario, 'environment.allRight');
 
 /** Least-squares fits to the first six edits, for the presets that were fitted to all twenty. */
 const EARLY_FITS: Record<string, RelayLoss | undefined> = {
