@@ -6,6 +6,7 @@ import type { Metric } from '../../../contract/metric.ts';
 import { choice, number, type Value, type ValuesOf } from '../../../contract/params.ts';
 import type { Scaling, ScalingMeasure } from '../../../contract/scaling.ts';
 import type { Scenario } from '../../../contract/scenario.ts';
+import { percent } from '../../../math/ratio.ts';
 import { MAX_STEPS } from '../../tasks/shapes.ts';
 import {
   keptShare,
@@ -73,7 +74,7 @@ export const contentIntact: Metric<{ totals: Totals }> = {
   count: ({ totals }) => totals.submittedTasks,
   read({ totals: { submittedTasks, failures } }) {
     const lost = Object.values(failures).reduce((sum, count) => sum + count, 0);
-    return (100 * (submittedTasks - lost)) / submittedTasks;
+    return percent(submittedTasks - lost, submittedTasks);
   },
 };
 
