@@ -56,6 +56,8 @@ test('a question can be presented and shared with fewer views from a phone', asy
   address,
 }) => {
   await page.setViewportSize({ width: 390, height: 844 });
+  // The run then starts paused, so that it is known what the clicker's key toggles.
+  await page.emulateMedia({ reducedMotion: 'reduce' });
   await lab.open('gossip?agents=16&side=gossip&scale=run');
   expect(await sidewaysOverflow(page)).toBe(0);
   expect((await page.getByRole('banner').boundingBox())?.height).toBeLessThan(80);
@@ -64,8 +66,10 @@ test('a question can be presented and shared with fewer views from a phone', asy
   await app.press('QR code');
   expect(await app.scanQrCode()).toContain(`${address}#gossip?agents=16`);
   await app.press('Close');
+  await expect(app.button('Play')).toBeVisible();
+  await expect(page.getByRole('timer')).not.toHaveText(/[1-9]/);
   await page.keyboard.press('PageDown');
-  await expect(app.button('Pause')).toBeVisible();
+  await expect(page.getByRole('timer')).toHaveText(/[1-9]/);
   await page.keyboard.press('Escape');
 
   await app.press('Share');
