@@ -90,8 +90,9 @@ export function MenuGroup({ children, ...text }: RowText & { children: ReactNode
       revealInMenu(button);
     },
   });
+  // Groups arrive through portals, where only a common parent keeps the controls under their own row.
   return (
-    <>
+    <div>
       <button
         ref={button}
         type="button"
@@ -104,6 +105,6 @@ export function MenuGroup({ children, ...text }: RowText & { children: ReactNode
         {isOpen ? <ChevronDown /> : <ChevronRight />}
       </button>
       {isOpen && <div className="menu-group">{children}</div>}
-    </>
+    </div>
   );
 }

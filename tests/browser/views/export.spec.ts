@@ -117,3 +117,21 @@ test('a run is recorded as a video that plays', { tag: '@all' }, async ({ playgr
   );
   expect(width).toBe(1280);
 });
+
+test('compared pictures are exported as one figure, with its formats under their own row', async ({
+  playground,
+  page,
+}) => {
+  await playground.openExample('paxos-duel');
+  const names = await page.locator('.playground-pane .playground-run-name').allInnerTexts();
+  expect(names).toHaveLength(2);
+  await expect(page.locator('.playground-pane figure')).toHaveCount(2);
+  await page.getByRole('button', { name: /^View/ }).click();
+  await playground.button('Export').click();
+  const row = playground.button('All runs in one figure');
+  await row.click();
+  const saved = page.waitForEvent('download');
+  await row.locator('+ .menu-group').getByRole('button', { name: 'SVG image' }).click();
+  const svg = await readFile(await (await saved).path(), 'utf8');
+  expect(svg).toMatch(new RegExp(names.map((name) => `>${name}<`).join('.*')));
+});

@@ -1,7 +1,7 @@
 import { type ReactNode, useCallback, useEffect, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import type { RunSpec } from '../../../content/documents/document.ts';
-import { comparedPicture } from '../store/presentation.ts';
+import { comparedPicture, headingOf } from '../store/presentation.ts';
 import type { LiveSession } from '../../session/liveSession.ts';
 import type { RunData } from '../../session/runData.ts';
 import { resolveColour, runColour } from '../../views/drawing/draw/palette.ts';
@@ -145,6 +145,7 @@ export function CompareView({
       <SideBySide
         count={shown.length + 1}
         picture={picture}
+        caption={`${headingOf(catalog, document).title}. Simulated.`}
         note={
           pinned.length > shown.length &&
           `Showing the first ${maxPanes === 1 ? 'run' : `${maxPanes} runs`}. The charts show all ${pinned.length + 1}.`

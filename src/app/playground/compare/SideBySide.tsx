@@ -1,8 +1,14 @@
 /** Runs side by side under one legend. */
 import { type ReactNode, useState } from 'react';
+import { Lazy } from '../../common/Lazy.tsx';
+import { MenuGroup } from '../../common/MenuItems.tsx';
+import { ViewMenuItems } from '../../common/ViewMenuItems.tsx';
 import { createLegendStore, LegendStoreContext, SharedLegend } from '../../views/drawing/SharedLegend.tsx';
+import { type FigureGroup, FigureGroupContext } from '../../views/export/figureGroup.ts';
 import type { Picture } from '../store/views.ts';
 import './compare.css';
+
+const loadExport = async () => (await import('../../views/export/GroupExportItems.tsx')).GroupExportItems;
 
 interface PaneProps {
   /** The accessible name. */
@@ -31,21 +37,33 @@ interface SideBySideProps {
   picture: Picture;
   /** Shown under the legend. */
   note?: ReactNode;
+  /** Printed under the exported comparison. */
+  caption?: string;
   /** A `Pane` for each run. */
   children: ReactNode;
 }
 
-export function SideBySide({ count, picture, note, children }: SideBySideProps): ReactNode {
+export function SideBySide({ count, picture, note, caption = '', children }: SideBySideProps): ReactNode {
   const [legends] = useState(createLegendStore);
+  const [group] = useState((): FigureGroup => new Map());
   return (
     <>
       <div className="playground-panes" data-runs={count} data-picture={picture}>
-        <LegendStoreContext value={legends}>{children}</LegendStoreContext>
+        <LegendStoreContext value={legends}>
+          <FigureGroupContext value={group}>{children}</FigureGroupContext>
+        </LegendStoreContext>
       </div>
       <div className="playground-legend">
         <SharedLegend store={legends} />
         {note && <p className="muted">{note}</p>}
       </div>
+      {count > 1 && (
+        <ViewMenuItems slot="exports">
+          <MenuGroup label="All runs in one figure">
+            <Lazy load={loadExport} props={{ group, caption }} />
+          </MenuGroup>
+        </ViewMenuItems>
+      )}
     </>
   );
 }

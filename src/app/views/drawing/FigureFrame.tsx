@@ -3,6 +3,7 @@ import { createPortal } from 'react-dom';
 import type { LegendItem } from './draw/legend.ts';
 import type { ExportableFigure } from '../export/draw/figure.ts';
 import { ExportMenu } from '../export/ExportMenu.tsx';
+import { FigureGroupContext } from '../export/figureGroup.ts';
 import { ViewLegend } from './SharedLegend.tsx';
 import { FigureCornerContext } from './ToolbarControls.tsx';
 import { ViewMenuContext } from '../../common/ViewMenuItems.tsx';
@@ -51,18 +52,21 @@ interface FigureFrameProps extends FigureProps {
 
 /** The heading, toolbar, legend and export menu around a picture. */
 export function FigureFrame(props: FigureFrameProps): ReactNode {
-  const { name, heading, note, noteInLegend, toolbarTarget, plotRef } = props;
+  const { name, runName, heading, note, noteInLegend, toolbarTarget, plotRef } = props;
   const figure = useLatest((): ExportableFigure => {
     const own = props.getFigure();
     const sentences = [props.caption?.replace(/[^.!?]$/, '$&.'), own.caption, own.note ?? note];
     return { ...own, caption: sentences.filter(Boolean).join(' ') };
   });
+  const group = use(FigureGroupContext);
+  const joinGroup = (element: HTMLElement): (() => void) => {
+    if (runName !== undefined) group?.set(element, { runName, figure });
+    return () => group?.delete(element);
+  };
   const [corner, setCorner] = useState<HTMLElement | null>(null);
   // With a View menu, which repeats them, zoom and export wait in the picture's corner.
   const hasCorner = use(ViewMenuContext) !== null && Boolean(toolbarTarget);
-  const exportMenu = (
-    <ExportMenu name={name} runName={props.runName} animated={props.animated} figure={figure} />
-  );
+  const exportMenu = <ExportMenu name={name} runName={runName} animated={props.animated} figure={figure} />;
   const toolbar = props.toolbar !== false && (
     <div className="viz-toolbar">
       <FigureCornerContext value={corner}>{props.controls}</FigureCornerContext>
@@ -71,7 +75,7 @@ export function FigureFrame(props: FigureFrameProps): ReactNode {
     </div>
   );
   return (
-    <figure className={`viz ${props.className}`} aria-label={name}>
+    <figure ref={joinGroup} className={`viz ${props.className}`} aria-label={name}>
       <div className="viz-header">
         {heading && (
           <span className="viz-heading">

@@ -35,7 +35,7 @@ async function tableToCsv({ headers, rows }: DataTable): Promise<Blob> {
 }
 
 export function ExportItems(
-  props: ExportMenuProps & { onRecording(recording: VideoRecording | null): void },
+  props: ExportMenuProps & { onRecording?(recording: VideoRecording | null): void },
 ): ReactNode {
   const { name, figure, onRecording } = props;
   const [tables] = useState(() => Object.keys(figure.current().tables));
@@ -43,8 +43,8 @@ export function ExportItems(
   const record = (type: string): Promise<void> =>
     save(name, type.startsWith('video/mp4') ? 'mp4' : 'webm', () => {
       const recording = recordVideo(() => figure.current(), type);
-      onRecording(recording);
-      return recording.video.finally(() => onRecording(null));
+      onRecording?.(recording);
+      return recording.video.finally(() => onRecording?.(null));
     });
   return (
     <>

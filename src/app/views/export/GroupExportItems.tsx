@@ -1,0 +1,19 @@
+import type { ReactNode } from 'react';
+import { useLatest } from '../drawing/useLatest.ts';
+import { joinFigures } from './draw/sideBySide.ts';
+import { ExportItems } from './ExportItems.tsx';
+import type { FigureGroup } from './figureGroup.ts';
+
+const inPageOrder = (a: Element, b: Element): number =>
+  a.compareDocumentPosition(b) & Node.DOCUMENT_POSITION_FOLLOWING ? -1 : 1;
+
+/** The formats of all compared pictures as one image. */
+export function GroupExportItems({ group, caption }: { group: FigureGroup; caption: string }): ReactNode {
+  const joined = useLatest(() => {
+    const runs = [...group]
+      .sort(([a], [b]) => inPageOrder(a, b))
+      .map(([, { runName, figure }]) => ({ runName, figure: figure.current() }));
+    return joinFigures(runs, caption);
+  });
+  return group.size > 0 && <ExportItems name="Comparison" figure={joined} />;
+}

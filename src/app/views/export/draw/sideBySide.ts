@@ -1,0 +1,50 @@
+import { groups, max } from 'd3';
+import type { Surface } from '../../drawing/draw/surface.ts';
+import { truncate } from '../../drawing/draw/text.ts';
+import type { ExportableFigure } from './figure.ts';
+
+const GAP = 24;
+const NAME_HEIGHT = 28;
+const NAME_FONT = { size: 15, bold: true };
+const MAX_COLUMNS = 3;
+
+export interface NamedFigure {
+  runName: string;
+  figure: ExportableFigure;
+}
+
+/** The pictures of compared runs as one figure, each under its run's name and all under one legend. */
+export function joinFigures(runs: readonly NamedFigure[], caption: string): ExportableFigure {
+  const { palette } = runs[0].figure;
+  const columns = runs.length === 4 ? 2 : Math.min(runs.length, MAX_COLUMNS);
+  const cell = {
+    width: (max(runs, ({ figure }) => figure.size.width) ?? 0) + GAP,
+    height: (max(runs, ({ figure }) => figure.size.height) ?? 0) + NAME_HEIGHT + GAP,
+  };
+  const draw = (surface: Surface): void => {
+    for (const [index, { runName, figure }] of runs.entries()) {
+      const x = (index % columns) * cell.width;
+      const y = Math.floor(index / columns) * cell.height;
+      const name = truncate(runName, figure.size.width, NAME_FONT);
+      surface.text(name, x, y + NAME_HEIGHT / 2, { ...NAME_FONT, fill: palette.ink });
+      surface.clip({ x, y: y + NAME_HEIGHT, ...figure.size }, () => figure.draw(surface), { x: 0, y: 0 });
+    }
+  };
+  const legends = runs.flatMap(({ figure }) => figure.legend);
+  // A figure's caption starts with its run's name. What only one of them says is attributed to that run.
+  const details = runs.map(({ runName, figure }) => figure.caption.replace(runName, '').replace(/^\.? /, ''));
+  const remarks = details.every((text) => text === details[0])
+    ? [details[0]]
+    : details.map((text, index) => text && `${runs[index].runName}: ${text}`);
+  return {
+    title: [...new Set(runs.map(({ figure }) => figure.title))].join('; '),
+    caption: [caption, ...remarks].filter(Boolean).join(' '),
+    palette,
+    legend: groups(legends, ({ label, mark, colour }) => `${label} ${mark} ${colour}`).map(
+      ([, [item]]) => item,
+    ),
+    size: { width: columns * cell.width - GAP, height: Math.ceil(runs.length / columns) * cell.height - GAP },
+    draw,
+    tables: {},
+  };
+}
