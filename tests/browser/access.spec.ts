@@ -1,3 +1,4 @@
+import { readFile } from 'node:fs/promises';
 import { expect, test } from './playground/fixture.ts';
 
 test('a screen reader hears the user’s actions and the election that follows', async ({
@@ -15,6 +16,34 @@ test('a screen reader hears the user’s actions and the election that follows',
   await playground.choose('Speed', '4×');
   await playground.click('Play');
   await expect(region).toContainText(/Agent \d is elected leader/);
+});
+
+test('a screen reader hears the result after a change and on pause, and Ctrl+S saves a typed value', async ({
+  playground,
+  page,
+}) => {
+  const region = page.locator('.live-region');
+  await playground.openExample('raft');
+  await playground.field('Agents').fill('7');
+  const download = page.waitForEvent('download');
+  await playground.field('Agents').press('Control+s');
+  expect(await readFile(await (await download).path(), 'utf8')).toMatch(/"agents": ?7/);
+
+  const sentence = page.locator('.playground-result');
+  await playground.click('Play');
+  await expect(region).toContainText(/^No server has called an election|servers have committed/);
+  await playground.click('Pause');
+  await expect
+    .poll(async () => (await region.innerText()) === `Paused. ${await sentence.innerText()}`)
+    .toBe(true);
+
+  await playground.button('Undo').press('Enter');
+  await expect(playground.button('Undo')).toBeDisabled();
+  await expect(playground.button('Undo')).toBeFocused();
+
+  await page.getByRole('link', { name: 'Overview' }).press('Enter');
+  await page.getByRole('slider').press('Home');
+  await expect(region).toContainText('When work is rewritten unchecked. Content intact: 100%.');
 });
 
 test('the focus follows the user, and Back returns through choosers and examples', async ({

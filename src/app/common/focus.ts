@@ -1,6 +1,9 @@
 /** Moves the keyboard focus where the browser would drop it to the top of the page. */
 import { routeStore } from './store/route.ts';
 
+/** Panels and notices that hold the focus when the user closes them. */
+const CLOSABLE = '.inspector, .shell-notice, .traces-status, .question-changes, [aria-label^=Dismiss]';
+
 const findHeading = (): HTMLElement | null => document.querySelector('main h1');
 
 function focusElement(element: HTMLElement | null): void {
@@ -20,13 +23,13 @@ export function focusMainView(): void {
 function readFocus() {
   const element = document.activeElement;
   const heading = findHeading();
-  const isInInspector = Boolean(element?.closest('.inspector'));
-  return { element, isInInspector, heading, title: heading?.textContent, visit: routeStore.getState().visit };
+  const isClosable = Boolean(element?.closest(CLOSABLE));
+  return { element, isClosable, heading, title: heading?.textContent, visit: routeStore.getState().visit };
 }
 
 /**
- * Focuses the heading of a page that has just opened, and the main view after the inspector has closed. It never
- * takes the focus from a control inside the page. Returns a function that stops it.
+ * Focuses the heading of a page that has just opened, and the main view after a panel or notice has closed. It
+ * never takes the focus from a control inside the page. Returns a function that stops it.
  */
 export function manageFocus(root: Element): () => void {
   let last = readFocus();
@@ -44,7 +47,7 @@ export function manageFocus(root: Element): () => void {
     const heading = findHeading();
     if (!heading) return;
     if (heading !== last.heading || heading.textContent !== last.title) focusElement(heading);
-    else if (isLost && last.isInInspector) focusMainView();
+    else if (isLost && last.isClosable) focusMainView();
     else if (hasNavigated) return;
     remember();
   });

@@ -12,12 +12,13 @@ import {
 import { Slider } from '../common/controls/Slider.tsx';
 import { useShortcuts } from '../common/controls/useShortcuts.ts';
 import { HeaderAction } from '../common/HeaderActions.tsx';
+import { announce } from '../common/store/announce.ts';
 import { openHelp } from '../common/store/dialogs.ts';
 import { prefersReducedMotion } from '../common/store/motion.ts';
 import { startPresenting } from '../common/store/presentation.ts';
 import { type Route, replaceHash } from '../common/store/route.ts';
 import { usePageTitle } from '../common/usePageTitle.ts';
-import { SystemCard } from './SystemCard.tsx';
+import { describeFigure, SystemCard } from './SystemCard.tsx';
 import '../views/transport/transport.css';
 import './overview.css';
 
@@ -62,6 +63,10 @@ function Overview({ firstAgents }: { firstAgents: number }): ReactNode {
   const [agents, setAgents] = useState(firstAgents);
   const [isPlaying, setPlaying] = useState(() => !prefersReducedMotion());
   const toggle = (): void => setPlaying(!isPlaying);
+  const resize = (size: number): void => {
+    setAgents(size);
+    announce(overviewSystems.map((system) => describeFigure(system, size)).join(' '));
+  };
   usePageTitle('Overview');
   useShortcuts({ ' ': toggle });
   useEffect(() => {
@@ -89,7 +94,7 @@ function Overview({ firstAgents }: { firstAgents: number }): ReactNode {
           min={1}
           max={MAX_AGENTS}
           integer
-          onChange={setAgents}
+          onChange={resize}
         />
       </div>
       {trends.map(({ id, heading }) => (

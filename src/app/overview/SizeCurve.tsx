@@ -3,6 +3,7 @@ import type { CSSProperties, ReactNode } from 'react';
 import {
   type CurvePoint,
   findLandmarks,
+  formatValue,
   type RecordedCurve,
   valueAt,
 } from '../../content/overview/curves.ts';
@@ -20,9 +21,6 @@ interface SizeCurveProps {
   recorded: RecordedCurve | null;
   agents: number;
 }
-
-const formatValue = (value: number, { unit }: Measure): string =>
-  `${value.toFixed(unit === '×' && value < 10 ? 1 : 0)}${unit}`;
 
 /** A measure against the number of agents, with a dot at the current number. Positions are percentages. */
 export function SizeCurve({ measure, curve, recorded, agents }: SizeCurveProps): ReactNode {

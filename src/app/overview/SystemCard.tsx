@@ -4,8 +4,10 @@ import { encodeLink } from '../../content/documents/link.ts';
 import {
   curveOf,
   findLandmarks,
+  formatValue,
   type OverviewSamples,
   recordedCurve,
+  valueAt,
 } from '../../content/overview/curves.ts';
 import shippedSamples from '../../content/overview/samples.json';
 import { documentAt, type OverviewSystem } from '../../content/overview/systems.ts';
@@ -16,6 +18,12 @@ import { SizeCurve } from './SizeCurve.tsx';
 import { SystemPlayer } from './store/systemPlayer.ts';
 
 const samples: OverviewSamples = shippedSamples;
+
+/** The figure that a system's card shows at a size, for screen readers. */
+export function describeFigure(system: OverviewSystem, agents: number): string {
+  const value = valueAt(curveOf(system, samples[system.id]), agents);
+  return `When ${system.cause}. ${system.measure.label}: ${formatValue(value, system.measure)}.`;
+}
 
 interface SystemCardProps {
   system: OverviewSystem;

@@ -32,8 +32,9 @@ function History(): ReactNode {
       className="icon-button"
       aria-label={capitalize(direction)}
       title={capitalize(direction)}
-      disabled={!isEnabled[direction]}
-      onClick={() => controller.moveInHistory(direction)}
+      // A disabled button would lose the focus.
+      aria-disabled={!isEnabled[direction]}
+      onClick={() => isEnabled[direction] && controller.moveInHistory(direction)}
     >
       {icon}
     </button>

@@ -1,5 +1,6 @@
 import { encodeFile } from '../../content/documents/savedFile.ts';
 import type { PlaygroundController } from './store/controller.ts';
+import type { PlaygroundState } from './store/state.ts';
 import { showError } from '../common/store/errors.ts';
 import { showNotice } from '../common/store/notices.ts';
 import { editors } from './code/store/editors.ts';
@@ -13,8 +14,19 @@ function downloadDocument({ state }: PlaygroundController): void {
   );
 }
 
-/** Edits in the Code tab are run first, so that the file contains them. */
+const isApplyingChange = ({ draft, pendingCommands }: PlaygroundState): boolean =>
+  draft !== null || pendingCommands.length > 0;
+
+/** A change that is under way and edits in the Code tab are applied first, so that the file contains them. */
 export function saveDocument(controller: PlaygroundController): void {
+  if (isApplyingChange(controller.state)) {
+    const unsubscribe = controller.store.subscribe((state) => {
+      if (isApplyingChange(state)) return;
+      unsubscribe();
+      saveDocument(controller);
+    });
+    return;
+  }
   const editor = editors.get(controller);
   const source = editor?.unrunSource ?? null;
   if (!editor || source === null) return downloadDocument(controller);
@@ -38,7 +50,7 @@ export async function importFile(controller: PlaygroundController, file: File, p
   await openFile(controller, file, path);
 }
 
-/** Shows the browser's file picker  and imports the chosen file. */
+/** Shows the browser's file picker and imports the chosen file. */
 export function pickFile(controller: PlaygroundController, path?: string): void {
   const input = Object.assign(document.createElement('input'), { type: 'file', hidden: true });
   input.addEventListener('cancel', () => input.remove());

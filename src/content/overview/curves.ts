@@ -3,7 +3,7 @@ import type { Study } from '../../analysis/studies/study.ts';
 import type { Sample } from '../../analysis/studies/sweep/sweep.ts';
 import { RECORDED_REWRITES, relayModels } from '../../engine/modules/architectures/teams/relayModels.ts';
 import { presets } from '../../engine/modules/environments/workloads/attempts/presets.ts';
-import { type Landmarks, MAX_AGENTS, type OverviewSystem, scenarioAt } from './systems.ts';
+import { type Landmarks, MAX_AGENTS, type Measure, type OverviewSystem, scenarioAt } from './systems.ts';
 
 const SIZES = [1, 2, 3, 4, 6, 8, 10, 12, 16, 20, 24, 32, MAX_AGENTS];
 export const OVERVIEW_SEEDS = 20;
@@ -54,6 +54,9 @@ export function valueAt(curve: readonly CurvePoint[], agents: number): number {
   const [from, to] = segment;
   return from.value + ((to.value - from.value) * (agents - from.agents)) / (to.agents - from.agents);
 }
+
+export const formatValue = (value: number, { unit }: Measure): string =>
+  `${value.toFixed(unit === '×' && value < 10 ? 1 : 0)}${unit}`;
 
 export function findLandmarks(curve: readonly CurvePoint[]): Landmarks {
   const best = Math.max(...curve.map(({ value }) => value));

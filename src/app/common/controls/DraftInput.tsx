@@ -6,6 +6,8 @@ interface DraftInputProps {
   /** Accessible name. */
   name: string;
   text: string;
+  /** The id of an element that gives the unit. */
+  describedBy?: string;
   className?: string;
   placeholder?: string;
   disabled?: boolean;
@@ -15,8 +17,9 @@ interface DraftInputProps {
   onCommit(text: string): void | Promise<void>;
 }
 
-/** A text field whose edits apply on Enter or blur and are discarded by Escape. */
-export function DraftInput({ name, text, rows = 1, onCommit, ...attributes }: DraftInputProps): ReactNode {
+/** A text field whose edits apply on Enter, blur or Ctrl+S, and are discarded by Escape. */
+export function DraftInput(props: DraftInputProps): ReactNode {
+  const { name, text, describedBy, rows = 1, onCommit, ...attributes } = props;
   const errorId = useId();
   const [edit, setEdit] = useState<{ base: string; text: string; error?: string } | null>(null);
   const draft = edit?.base === text ? edit : null;
@@ -35,14 +38,16 @@ export function DraftInput({ name, text, rows = 1, onCommit, ...attributes }: Dr
     ...attributes,
     'aria-label': name,
     'aria-invalid': draft?.error !== undefined,
-    'aria-describedby': draft?.error && errorId,
+    'aria-describedby': draft?.error ? errorId : describedBy,
     'data-draft': draft !== null,
     value: draft?.text ?? text,
     spellCheck: false,
     onChange: (event: { target: { value: string } }) => setEdit({ base: text, text: event.target.value }),
     onKeyDown(event: KeyboardEvent): void {
       if (event.key === 'Escape') setEdit(null);
-      if (event.key === 'Enter' && (rows === 1 || event.ctrlKey || event.metaKey)) void commit();
+      const hasModifier = event.ctrlKey || event.metaKey;
+      const isSaving = event.key === 's' && hasModifier;
+      if (isSaving || (event.key === 'Enter' && (rows === 1 || hasModifier))) void commit();
     },
   };
   return (

@@ -19,8 +19,8 @@ export function useShortcuts(shortcuts: Readonly<Record<string, () => void>> | n
     const isInside = (selector: string): boolean =>
       event.target instanceof Element && event.target.closest(selector) !== null;
     if (isInside('dialog') || (!hasModifier && isInside('select'))) return;
-    // A text field has no use for Ctrl+O, and the browser would open the file in place of the app.
-    const isPageKey = name === 'mod+o' || (/^mod\+(shift\+)?z$/.test(name) && isInside(HAS_NO_DRAFT));
+    // A text field has no use for Ctrl+O and Ctrl+S, and the browser would apply them to the web page.
+    const isPageKey = /^mod\+[os]$/.test(name) || (/^mod\+(shift\+)?z$/.test(name) && isInside(HAS_NO_DRAFT));
     if (isInside(TAKES_TEXT) && !isPageKey) return;
     if (event.key === ' ' && isInside(TAKES_SPACE)) return;
     // Escape closes an open menu, and does nothing else.

@@ -1,4 +1,4 @@
-import { type ReactNode, useMemo, useState } from 'react';
+import { type ReactNode, useId, useMemo, useState } from 'react';
 import { createPortal } from 'react-dom';
 import { errorText } from '../../../engine/contract/values.ts';
 import { START, type Workflow } from '../../../engine/contract/workflow.ts';
@@ -38,6 +38,7 @@ function Choice({ choice, onChoose }: { choice: NodeChoice; onChoose(option: str
 /** The fields of a workflow's selected node. An edit restarts the run with a custom workflow, as one undo step. */
 export function NodeEditor({ scene, cells, bar, row, onSelect }: NodeEditorProps): ReactNode {
   const controller = useController();
+  const unitId = useId();
   const [error, setError] = useState({ name: '', text: '' });
   const workflow = useMemo((): Workflow => JSON.parse(scene.source), [scene.source]);
   const failureRate = Number(currentSettings(controller.state).environment.failureRate ?? 0);
@@ -103,6 +104,7 @@ export function NodeEditor({ scene, cells, bar, row, onSelect }: NodeEditorProps
           </span>
           <DraftInput
             name={`${field.label}${field.isAssumed ? ' (assumed)' : ''}`}
+            describedBy={`${unitId}-${index}`}
             className="input"
             text={field.text}
             onCommit={(text) =>
@@ -113,7 +115,9 @@ export function NodeEditor({ scene, cells, bar, row, onSelect }: NodeEditorProps
               )
             }
           />{' '}
-          <span className="muted">{field.suffix}</span>
+          <span id={`${unitId}-${index}`} className="muted">
+            {field.suffix}
+          </span>
         </div>
       ))}
       <p className={problem ? 'control-error' : 'muted'}>

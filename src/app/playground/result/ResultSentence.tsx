@@ -1,10 +1,12 @@
-import { type ReactNode, useState } from 'react';
+import { type ReactNode, useEffect, useState } from 'react';
 import { useAsync } from '../../common/useAsync.ts';
-import { usePlayground } from '../context.ts';
+import { useController, usePlayground } from '../context.ts';
+import { shownResults } from '../store/announcements.ts';
 import { useSnapshot } from './useSnapshot.ts';
 
 /** The result of the runs at the playhead. It is empty while there is nothing sound to say, and dimmed while stale. */
 export function ResultSentence({ className = '' }: { className?: string }): ReactNode {
+  const controller = useController();
   const catalog = usePlayground('catalog');
   const session = usePlayground('session');
   const snapshot = useSnapshot();
@@ -12,6 +14,10 @@ export function ResultSentence({ className = '' }: { className?: string }): Reac
   const text = snapshot && module ? module.stateResult(catalog, snapshot) : '';
   const [last, setLast] = useState({ session, text: '' });
   if (text !== null && (text !== last.text || session !== last.session)) setLast({ session, text });
+  useEffect(() => {
+    if (text) shownResults.set(controller, text);
+    return () => void shownResults.delete(controller);
+  }, [controller, text]);
   return (
     <p className={`playground-result ${className}`} data-stale={text === null}>
       {text ?? (session === last.session && last.text)}

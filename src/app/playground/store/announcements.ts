@@ -1,6 +1,6 @@
-/** Describes a Playground's changes and the notable events of its run to screen readers. */
+/** Describes a Playground's changes, their result and the notable events of its run to screen readers. */
 import { withAgentNames } from '../../session/agentNames.ts';
-import { announceIfQuiet } from '../../common/store/announce.ts';
+import { announce, announceIfQuiet } from '../../common/store/announce.ts';
 import type { PlaygroundController } from './controller.ts';
 import { scenarioDifferences } from './differences.ts';
 import { EventSummary } from './eventSummary.ts';
@@ -12,7 +12,12 @@ import type { PlaygroundState } from './state.ts';
 const POLL_MS = 250;
 /** Time for reading the user's action before any event. */
 const ACTION_READING_MS = 2000;
+/** A changed run plays this long before its result is read, since its first figures say little. */
+const RESULT_DELAY_MS = 4000;
 const MAX_LISTED_CHANGES = 3;
+
+/** The result that each Playground shows. There is none while it is stale, or hidden as in a lesson. */
+export const shownResults = new WeakMap<PlaygroundController, string>();
 
 /** A sentence about what the user changed between two states. Empty if nothing worth reading. */
 function describeChange(state: PlaygroundState, previous: PlaygroundState): string {
@@ -36,17 +41,25 @@ function describeChange(state: PlaygroundState, previous: PlaygroundState): stri
     : '';
 }
 
+const changesResult = (state: PlaygroundState, previous: PlaygroundState): boolean =>
+  previous.session !== null &&
+  (state.session !== previous.session || state.document.commands !== previous.document.commands);
+
 /** Announces until the returned function is called. */
-export function announcePlayground({ store, clock, keyEvents }: PlaygroundController): () => void {
+export function announcePlayground(controller: PlaygroundController): () => void {
+  const { store, clock, keyEvents } = controller;
   const events = new EventSummary();
   let { playing: wasPlaying } = clock.status.getState();
   let readUntil = clock.time;
+  let resultDueAt = Infinity;
 
   const unsubscribe = store.subscribe((state, previous) => {
     const text = describeChange(state, previous);
     if (text) announceIfQuiet(text);
     if (!text && state.session === previous.session) return;
     events.reset(Date.now() + ACTION_READING_MS);
+    if (state.opened !== previous.opened) resultDueAt = Infinity;
+    else if (changesResult(state, previous)) resultDueAt = Date.now() + RESULT_DELAY_MS;
     // A new run has its start time and plays only after this notification.
     queueMicrotask(() => {
       wasPlaying = clock.status.getState().playing;
@@ -75,6 +88,14 @@ export function announcePlayground({ store, clock, keyEvents }: PlaygroundContro
     // The status line explains a pause that the user did not ask for.
     const isToggled = playing !== wasPlaying && !ended && !reachedDuration && !callout;
     wasPlaying = playing;
+    const result = shownResults.get(controller) ?? '';
+    const isResultRead = result !== '' && (isToggled ? !playing : Date.now() >= resultDueAt);
+    if (isResultRead) {
+      resultDueAt = Infinity;
+      events.reset(Date.now() + RESULT_DELAY_MS);
+      announce(isToggled ? `Paused. ${result}` : result);
+      return;
+    }
     const text = isToggled ? (playing ? 'Playing.' : 'Paused.') : events.read(Date.now());
     if (text) announceIfQuiet(withAgentNames(text, names));
   }, POLL_MS);
