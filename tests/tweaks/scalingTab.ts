@@ -35,7 +35,7 @@ export interface ScalingTab {
   curves: SimulatedCurve[];
 }
 
-function runStudy(study: Study, firstSeed: number): Sample[] {
+export function runStudy(study: Study, firstSeed: number): Sample[] {
   const { cells, shares } = plan(study);
   return cells.map((_, cell) => {
     const rows = [rowOf(study, runOf(cells, cell, 0, firstSeed))];

@@ -5,13 +5,15 @@ interface LazyProps<P> {
   /** Must keep its identity between renders. */
   load(): Promise<ComponentType<P>>;
   props: P;
+  /** Shown until the code has arrived. */
+  placeholder?: ReactNode;
 }
 
 /**
  * Renders a component once its code has arrived, and throws to the nearest error boundary if it does not.
  * React.lazy is avoided because Suspense holds content back for 300 ms after showing a fallback.
  */
-export function Lazy<P extends object>({ load, props }: LazyProps<P>): ReactNode {
+export function Lazy<P extends object>({ load, props, placeholder }: LazyProps<P>): ReactNode {
   const [{ Component, error }, setResult] = useState<{ Component?: ComponentType<P>; error?: Error }>({});
   useEffect(() => {
     load().then(
@@ -25,5 +27,5 @@ export function Lazy<P extends object>({ load, props }: LazyProps<P>): ReactNode
     );
   }, [load]);
   if (error) throw error;
-  return Component ? <Component {...props} /> : null;
+  return Component ? <Component {...props} /> : placeholder;
 }

@@ -11,6 +11,7 @@ import type { Challenge, Step } from '../../content/lessons/lesson.ts';
 import { type CheckedAttempt, readAttempts, withAttempt } from './store/attempts.ts';
 import { type PlaygroundController } from '../playground/store/controller.ts';
 import { type ChartGoals, ChartGoalsContext } from '../playground/chartGoals.ts';
+import { type ChartOverrides, ChartOverridesContext } from '../playground/context.ts';
 import { Playground } from '../playground/Playground.tsx';
 import { useAsync } from '../common/useAsync.ts';
 import { prefersReducedMotion } from '../common/store/motion.ts';
@@ -37,6 +38,9 @@ interface PlaygroundStepProps {
   /** The step's text. */
   children: ReactNode;
 }
+
+const WITH_CURVES: ChartOverrides = {};
+const WITHOUT_CURVES: ChartOverrides = { hidesCurves: true };
 
 /** A view that shows the setup and gives no result away. Views with a time axis are empty at time 0. */
 function setupView({ view: { main, compared, time }, scenario }: PlaygroundDocument): ViewName {
@@ -111,14 +115,16 @@ export function PlaygroundStep(props: PlaygroundStepProps): ReactNode {
   const views = viewNames.filter((view) => step.views?.includes(view) ?? true);
   return (
     <ChartGoalsContext value={step.challenge && !isLocked ? toChartGoals(step.challenge, attempts) : null}>
-      <Playground
-        controller={controller}
-        sidebar={panel}
-        views={isConcealed ? [step.prediction?.picture ?? setupView(document)] : views}
-        controls={isLocked ? [] : step.controls && [...new Set([...step.controls, ...sliders])]}
-        actions={!isLocked && step.actions !== false}
-        shortcuts={!isConcealed}
-      />
+      <ChartOverridesContext value={isLocked ? WITHOUT_CURVES : WITH_CURVES}>
+        <Playground
+          controller={controller}
+          sidebar={panel}
+          views={isConcealed ? [step.prediction?.picture ?? setupView(document)] : views}
+          controls={isLocked ? [] : step.controls && [...new Set([...step.controls, ...sliders])]}
+          actions={!isLocked && step.actions !== false}
+          shortcuts={!isConcealed}
+        />
+      </ChartOverridesContext>
     </ChartGoalsContext>
   );
 }

@@ -12,8 +12,8 @@ const loadAgentChart = async () => (await import('./AgentChart.tsx')).AgentChart
 const loadSettings = async () => (await import('./menus/ChartSettings.tsx')).OneChartSettings;
 const loadAddChart = async () => (await import('./menus/ChartSettings.tsx')).AddChart;
 
-/** The document's charts, or the first `limit` of them. */
-export function ChartList({ limit }: { limit?: number }): ReactNode {
+/** The document's charts, or at most `limit` of them after the first `from`. */
+export function ChartList({ from = 0, limit = Infinity }: { from?: number; limit?: number }): ReactNode {
   const { metrics, channels } = useSession().data.recording;
   const charts = useCharts();
   const goals = use(ChartGoalsContext);
@@ -59,5 +59,5 @@ export function ChartList({ limit }: { limit?: number }): ReactNode {
       {goals.plot}
     </div>
   );
-  return [attempts, ...tiles].filter((tile) => tile !== null).slice(0, limit);
+  return [attempts, ...tiles].filter((tile) => tile !== null).slice(from, from + limit);
 }

@@ -5,8 +5,8 @@ import { useFailure } from '../views/drawing/useFailure.ts';
 import { ChartList } from './ChartList.tsx';
 import { CompareView, StageFrame } from './compare/CompareView.tsx';
 import { usePlayground, useSession } from './context.ts';
+import { FrameCharts } from './FrameCharts.tsx';
 import { RunView } from './RunView.tsx';
-import { comparedPicture } from './store/presentation.ts';
 import { isPicture, tabOf } from './store/views.ts';
 import type { Panels } from './usePanels.ts';
 import type { Views } from './useViews.ts';
@@ -15,41 +15,6 @@ const loadScaling = async () => (await import('./scaling/ScalingView.tsx')).Scal
 const loadCode = async () => (await import('./code/CodeView.tsx')).CodeView;
 const loadCodeSide = async () => (await import('./code/CodeSide.tsx')).CodeSide;
 const loadRules = async () => (await import('./RulesPanel.tsx')).RulesPanel;
-
-/** The simulations of a small curve wait until the page has started moving. */
-const CURVE_DELAY_MS = 1000;
-const awaitStart = (): Promise<void> => new Promise((resolve) => setTimeout(resolve, CURVE_DELAY_MS));
-const loadScalingTile = () =>
-  awaitStart().then(async () => (await import('./scaling/ScalingTile.tsx')).ScalingTile);
-const loadCurves = () => awaitStart().then(async () => (await import('./stage/StageCurves.tsx')).StageCurves);
-
-/** The charts that accompany a picture, and the small scaling curve if the document asks for it. */
-function SmallCharts({ offered }: Pick<Views, 'offered'>): ReactNode {
-  const hasScalingTile = usePlayground('document').view.scaling?.tile === true && offered.includes('scaling');
-  return (
-    <>
-      <ChartList />
-      {hasScalingTile && (
-        <div className="playground-tile">
-          <ErrorBoundary name="Scaling">
-            <Lazy load={loadScalingTile} props={{}} />
-          </ErrorBoundary>
-        </div>
-      )}
-    </>
-  );
-}
-
-/** Under the stage: the curves against agents or, where Scaling is not on offer, the charts over time. */
-export function StageCharts({ offered, limit }: Pick<Views, 'offered'> & { limit?: number }): ReactNode {
-  return offered.includes('scaling') ? (
-    <ErrorBoundary name="Scaling">
-      <Lazy load={loadCurves} props={{ limit }} />
-    </ErrorBoundary>
-  ) : (
-    <ChartList limit={limit ?? 2} />
-  );
-}
 
 interface LayoutProps {
   views: Views;
@@ -61,7 +26,6 @@ interface LayoutProps {
 export function MainView(props: LayoutProps & { isEditor: boolean; toolbar: HTMLElement | null }): ReactNode {
   const { views, panels, isNarrow, isEditor: editable, toolbar: toolbarTarget } = props;
   const { offered, main } = views;
-  const catalog = usePlayground('catalog');
   const document = usePlayground('document');
   const isEnlarged = panels.enlarged.isOn;
   if (isPicture(main)) return <RunView picture={main} toolbarTarget={toolbarTarget} />;
@@ -76,10 +40,9 @@ export function MainView(props: LayoutProps & { isEditor: boolean; toolbar: HTML
         <ChartList />
       </div>
     );
-  const isStage = main === 'stage' || comparedPicture(catalog, document) === 'stage';
   const charts = !isEnlarged && !isNarrow && offered.includes('charts') && (
     <div className="playground-compare-charts">
-      {isStage ? <StageCharts offered={offered} /> : <SmallCharts offered={offered} />}
+      <FrameCharts offered={offered} />
     </div>
   );
   const frame = { toolbarTarget, editable, children: charts };
@@ -138,7 +101,7 @@ export function SidePanels({
             props={{ isComparing: main === 'compare', offersCode: offered.includes('code') }}
           />
         )}
-        {showsCharts && <SmallCharts offered={offered} />}
+        {showsCharts && <FrameCharts offered={offered} limit={showsState && showsRules ? 1 : undefined} />}
       </div>
     </section>
   );

@@ -6,14 +6,15 @@ import { capitalize } from '../common/format.ts';
 import { Lazy } from '../common/Lazy.tsx';
 import { useSlots } from '../common/useSlots.ts';
 import { emptyViewMenu, ViewMenuContext } from '../common/ViewMenuItems.tsx';
-import { ChartList } from './ChartList.tsx';
 import { useController, usePlayground } from './context.ts';
 import { type ColumnOptions, ControlColumn, useAllParameters } from './controls/ControlColumn.tsx';
-import { MainView, SidePanels, StageCharts } from './MainView.tsx';
+import { FrameCharts } from './FrameCharts.tsx';
+import { MainView, SidePanels } from './MainView.tsx';
 import { CompareMenu } from './menus/CompareMenu.tsx';
 import { FaultsMenu, HealButton } from './menus/FaultsMenu.tsx';
 import { ViewMenu } from './menus/ViewMenu.tsx';
 import { PlaybackBar } from './PlaybackBar.tsx';
+import { FindingRow } from './result/FindingRow.tsx';
 import { ResultSentence } from './result/ResultSentence.tsx';
 import { EditReport, RunStatus } from './RunStatus.tsx';
 import { comparedPicture } from './store/presentation.ts';
@@ -95,7 +96,7 @@ export function Workspace(props: WorkspaceOptions & { isNarrow: boolean }): Reac
   const text = heading ?? sidebar;
   // An embed without controls gives their column to the picture.
   const hasColumn = isNarrow || sidebar !== undefined || (controls?.some((path) => path !== 'seed') ?? true);
-  const result = heading !== undefined && tab === 'run' && <ResultSentence />;
+  const statesResult = heading !== undefined && tab === 'run';
   const card = selection && tab !== 'scaling' && (
     <Lazy load={loadCard} props={{ selection, isBeside: isCardBeside }} />
   );
@@ -104,7 +105,7 @@ export function Workspace(props: WorkspaceOptions & { isNarrow: boolean }): Reac
       {isNarrow && (
         <div className="playground-intro">
           {text}
-          {result}
+          {statesResult && <ResultSentence />}
         </div>
       )}
       <div className="playground-column" data-all={allParameters.isOn}>
@@ -118,14 +119,13 @@ export function Workspace(props: WorkspaceOptions & { isNarrow: boolean }): Reac
       <div className="playground-bar">
         {!hasColumn && text}
         <Tabs {...views} tabPerView={props.tabPerView} />
-        {!isNarrow && !isStage && result}
         <div className="playground-toolbar" ref={setToolbar} />
         {!hasColumn && <FaultsMenu canAddModules={false} />}
         <ViewMenu {...{ views, panels, isEditor, isNarrow }} slotRefs={menuSlotRefs} />
         {isEditor && !isNarrow && tab === 'run' && <CompareMenu main={main} />}
       </div>
+      {!isNarrow && statesResult && <FindingRow key={document.example} />}
       <div className="playground-centre">
-        {!isNarrow && isStage && result}
         <EditReport />
         <div className="playground-view" role="tabpanel" aria-label={capitalize(main)}>
           <ErrorBoundary key={main} name={capitalize(main)}>
@@ -136,7 +136,7 @@ export function Workspace(props: WorkspaceOptions & { isNarrow: boolean }): Reac
         {isCardBeside && card}
         {showsCurve && (
           <div className="playground-curve">
-            {isStage ? <StageCharts offered={offered} limit={1} /> : <ChartList limit={1} />}
+            <FrameCharts offered={offered} limit={1} />
           </div>
         )}
         <RunStatus hasCharts={hasCharts} />

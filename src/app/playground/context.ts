@@ -28,6 +28,8 @@ export interface ChartOverrides {
   minSamples?: number;
   /** By chart. */
   titles?: Readonly<Record<string, string>>;
+  /** Leaves out the scaling curves, which would give a lesson's answer away. */
+  hidesCurves?: boolean;
 }
 
 export const ChartOverridesContext = createContext<ChartOverrides>({});

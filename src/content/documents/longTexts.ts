@@ -20,6 +20,17 @@ export function isLongText(value: unknown): value is string {
 export const isTextReference = (value: unknown): value is string =>
   typeof value === 'string' && /^kept-\d+-\w+$/.test(value);
 
+export function hashText(text: string): string {
+  // FNV-1a, and a rotating sum that lets its high bits affect low ones.
+  let hash = 0x811c9dc5 | 0;
+  let sum = 0;
+  for (let i = 0; i < text.length; i++) {
+    hash = Math.imul(hash ^ text.charCodeAt(i), 0x01000193);
+    sum = (((sum << 7) | (sum >>> 25)) + hash) | 0;
+  }
+  return `${(hash >>> 0).toString(36)}${(sum >>> 0).toString(36)}`;
+}
+
 /** Names a text by its length and hash, and adds it to `recentTexts`. Stored links depend on the result. */
 export function textReference(text: string): string {
   for (const [reference, known] of recentTexts) {
@@ -28,14 +39,7 @@ export function textReference(text: string): string {
     recentTexts.set(reference, text);
     return reference;
   }
-  // FNV-1a, and a rotating sum that lets its high bits affect low ones.
-  let hash = 0x811c9dc5 | 0;
-  let sum = 0;
-  for (let i = 0; i < text.length; i++) {
-    hash = Math.imul(hash ^ text.charCodeAt(i), 0x01000193);
-    sum = (((sum << 7) | (sum >>> 25)) + hash) | 0;
-  }
-  const reference = `kept-${text.length}-${(hash >>> 0).toString(36)}${(sum >>> 0).toString(36)}`;
+  const reference = `kept-${text.length}-${hashText(text)}`;
   recentTexts.set(reference, text);
   for (const old of [...recentTexts.keys()].slice(0, -MAX_RECENT_TEXTS)) recentTexts.delete(old);
   return reference;

@@ -13,7 +13,7 @@ interface ExampleSpec extends Omit<Example, 'document'> {
   label?: string;
   /** Pinned runs by label. Each replaces whole fields of the scenario, or the commands. */
   pinned?: Readonly<Record<string, Partial<Scenario> & Pick<ExampleSpec, 'commands'>>>;
-  /** With pinned runs, a picture in `main` opens side by side. */
+  /** With pinned runs, a picture in `main` opens side by side. The scaling curve is shown unless `scaling.tile` is false. */
   view: ViewSettings;
   /** Shows the first run alone, where the pinned ones are only there for Scaling. */
   opensAlone?: boolean;
@@ -28,7 +28,16 @@ function sideBySide(view: ViewSettings): ViewSettings {
 /** Expands examples into complete Playground documents. */
 export function defineExamples(specs: readonly ExampleSpec[]): Example[] {
   return specs.map((spec) => {
-    const { scenario: fields, commands = [], label, pinned = {}, view, opensAlone, ...description } = spec;
+    const {
+      scenario: fields,
+      commands = [],
+      label,
+      pinned = {},
+      view: own,
+      opensAlone,
+      ...description
+    } = spec;
+    const view = { ...own, scaling: { tile: true, ...own.scaling } };
     const scenario: Scenario = { ...plainScenario, ...fields };
     const runs = Object.entries(pinned).map(([label, { commands: own = commands, ...changes }]) => ({
       label,

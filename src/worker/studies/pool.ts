@@ -10,6 +10,13 @@ const MAX_CACHED_STUDIES = 64;
 /** Workers that have not returned this long after a cancellation are terminated. */
 const CANCEL_TIMEOUT_MS = 2000;
 
+export interface PoolOptions {
+  /** Stops when every point has one seed. */
+  isFirstSeedOnly?: boolean;
+  /** Uses half of the workers, so that a run can play meanwhile. */
+  isBackground?: boolean;
+}
+
 /** Runs studies on workers that start on demand. A cancelled study resumes where it stopped. */
 export class StudyPool {
   private connections: WorkerConnection<Runner>[] = [];
@@ -22,27 +29,25 @@ export class StudyPool {
     this.size = size;
   }
 
-  /**
-   * Reports each point as it gains seeds, starting with one. Resolves when the study is finished or cancelled, or
-   * with `isFirstSeedOnly` when every point has one seed.
-   */
+  /** Reports each point as it gains seeds, starting with one. Resolves when the study is finished or cancelled. */
   async run(
     study: Study,
     onPoint: (point: Point) => void,
     signal: AbortSignal,
-    isFirstSeedOnly = false,
+    { isFirstSeedOnly = false, isBackground = false }: PoolOptions = {},
   ): Promise<void> {
     const options = { onPoint, signal, isFirstSeedOnly, provisional: true };
+    const count = isBackground ? Math.ceil(this.size / 2) : this.size;
     let timer: ReturnType<typeof setTimeout> | undefined;
     const closeIfStuck = (): void => {
       timer = setTimeout(() => this.close(), CANCEL_TIMEOUT_MS);
     };
     signal.addEventListener('abort', closeIfStuck);
     try {
-      await this.attempt(study, options).catch((error: unknown) => {
+      await this.attempt(study, options, count).catch((error: unknown) => {
         // Another study may have caused the workers to stop, so this one gets a second attempt.
         if (!(error instanceof WorkerStoppedError) || signal.aborted) throw error;
-        return this.attempt(study, options);
+        return this.attempt(study, options, count);
       });
     } catch (error) {
       if (!signal.aborted) throw error;
@@ -53,20 +58,20 @@ export class StudyPool {
   }
 
   /** Starts the workers, so that they can load the engine while a study is still being prepared. */
-  connect(): void {
+  connect(count = this.size): void {
     if (this.connections.some(({ isClosed }) => isClosed)) this.close();
-    while (this.connections.length < this.size) this.connections.push(new WorkerConnection(this.start()));
+    while (this.connections.length < count) this.connections.push(new WorkerConnection(this.start()));
   }
 
-  private async attempt(study: Study, options: RunStudyOptions): Promise<void> {
-    this.connect();
+  private async attempt(study: Study, options: RunStudyOptions, count: number): Promise<void> {
+    this.connect(count);
     const key = cacheKey(study);
     const known = this.cache.get(key);
     // Two callers sharing one Progress would wait for each other's runs.
     this.cache.delete(key);
     const work = runStudy(
       study,
-      this.connections.map(({ remote }) => remote),
+      this.connections.slice(0, count).map(({ remote }) => remote),
       { ...options, known },
     );
     this.cache.set(key, await this.connections.reduce((call, connection) => connection.guard(call), work));

@@ -41,11 +41,13 @@ test('a baseline plays side by side, and Try leaves the old run in grey', async 
   await expect(page.getByRole('button', { name: /^Applied:/ })).toBeDisabled();
   await expect(panes.last()).toContainText('Follows your change: Retries = 0');
   await playground.seek(0.5);
+  expect(await findings(page)).toEqual([]);
+  await expect(playground.chart('Retries per second')).toBeHidden();
+  await playground.show('Charts');
   await expect
     .poll(() => playground.lastValue('Retries per second', 'Before: Retries = 3'))
     .toBeGreaterThan(50);
   expect(await playground.lastValue('Retries per second')).toBe(0);
-  expect(await findings(page)).toEqual([]);
 });
 
 test('Try crashes the leader and pauses at the next election', async ({ playground, page }) => {

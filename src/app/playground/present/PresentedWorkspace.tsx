@@ -6,7 +6,7 @@ import { ChartList } from '../ChartList.tsx';
 import { CompareView, StageFrame } from '../compare/CompareView.tsx';
 import { NamedControls } from '../controls/MainControls.tsx';
 import { EditableContext, useController, usePlayground } from '../context.ts';
-import { StageCharts } from '../MainView.tsx';
+import { FrameCharts } from '../FrameCharts.tsx';
 import { FaultsMenu } from '../menus/FaultsMenu.tsx';
 import { ResultSentence } from '../result/ResultSentence.tsx';
 import { SelectionCard } from '../SelectionCard.tsx';
@@ -88,7 +88,7 @@ export function PresentedWorkspace(props: WorkspaceOptions): ReactNode {
           <SlideLegend />
           {views.includes('charts') && !isChart && main !== 'code' && (
             <div className="present-chart">
-              {picture === 'stage' ? <StageCharts offered={views} limit={1} /> : <ChartList limit={1} />}
+              <FrameCharts offered={views} limit={1} />
             </div>
           )}
         </SlideLegendScope>

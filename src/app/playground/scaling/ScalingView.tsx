@@ -1,6 +1,7 @@
-import type { ReactNode } from 'react';
+import { type ReactNode, useEffect } from 'react';
 import type { MeasuredData } from '../../../content/documents/document.ts';
 import { ViewMenuItems } from '../../common/ViewMenuItems.tsx';
+import { studyPool } from '../../views/sweep/store/workers.ts';
 import { usePlayground } from '../context.ts';
 import { CostScaling } from './CostScaling.tsx';
 import { besideMeasure } from './measured.ts';
@@ -37,6 +38,11 @@ export function ScalingView({ editable }: ScalingViewProps): ReactNode {
   const { scenario, view } = usePlayground('document');
   const { measured, scaling: chosen = {} } = view;
   const { scaling, error = scaling?.problem } = useScaling();
+  // With a shipped curve on screen, this readies the workers for the first change.
+  const isSetUp = scaling !== undefined;
+  useEffect(() => {
+    if (isSetUp) studyPool.connect();
+  }, [isSetUp]);
   if (measured?.alone)
     return (
       <div className="scaling">

@@ -1,13 +1,50 @@
-import { useEffect, useState } from 'react';
+import { useState } from 'react';
+import type { PlaygroundDocument } from '../../../content/documents/document.ts';
 import { cacheKey } from '../../../content/documents/longTexts.ts';
-import { scalingService, studyPool } from '../../views/sweep/store/workers.ts';
+import { provideSamples } from '../../views/sweep/store/measurements.ts';
+import { scalingService } from '../../views/sweep/store/workers.ts';
 import { useAsync } from '../../common/useAsync.ts';
 import { usePlayground } from '../context.ts';
-import { type ScalingSetup, setUpScaling } from './store/setup.ts';
+import type { Catalog } from '../store/parameters.ts';
+import {
+  costChartOf,
+  furtherStudies,
+  type ScalingService,
+  type ScalingSetup,
+  scalingStudies,
+  setUpScaling,
+} from './store/setup.ts';
+import { type ShippedCurves, shippedKey } from './store/shippedCurves.ts';
 
 export interface Scaling extends ScalingSetup {
   /** False while it belongs to an earlier scenario. */
   isCurrent: boolean;
+}
+
+const shippedFiles = import.meta.glob<ShippedCurves>('../../../content/examples/curves/*.json', {
+  import: 'default',
+});
+
+/** Sets the studies up, and supplies the results that ship with the document's example. Others are computed. */
+async function prepare(
+  catalog: Catalog,
+  document: PlaygroundDocument,
+  horizon: number,
+): Promise<ScalingSetup> {
+  const path = `../../../content/examples/curves/${document.example}.json`;
+  const loading = path in shippedFiles ? shippedFiles[path]().catch(() => undefined) : undefined;
+  const service: ScalingService = {
+    ...scalingService,
+    findTarget: async (...args) =>
+      (await loading)?.targets[shippedKey(args)] ?? scalingService.findTarget(...args),
+  };
+  const setup = await setUpScaling(service, catalog, document, horizon);
+  const shipped = await loading;
+  for (const study of [...scalingStudies(setup), ...furtherStudies(setup)]) {
+    const samples = shipped?.samples[shippedKey(study)];
+    if (samples) provideSamples(study, samples);
+  }
+  return setup;
 }
 
 /** What to measure for the Playground's document. Undefined until the worker has answered. */
@@ -17,9 +54,7 @@ export function useScaling(): { scaling?: Scaling; error?: string } {
   // The timeline grows during playback, which must not restart the studies.
   const [horizon] = useState(usePlayground('horizon'));
   const { view, ...runs } = document;
-  const { value, error, isCurrent } = useAsync(cacheKey([runs, view.scaling, view.duration]), () =>
-    setUpScaling(scalingService, catalog, document, horizon),
-  );
-  useEffect(() => studyPool.connect(), []);
+  const key = cacheKey([runs, view.scaling, view.duration, costChartOf(catalog, document)]);
+  const { value, error, isCurrent } = useAsync(key, () => prepare(catalog, document, horizon));
   return { scaling: value && { ...value, isCurrent: isCurrent && error === undefined }, error };
 }

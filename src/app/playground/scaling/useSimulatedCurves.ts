@@ -8,6 +8,7 @@ import type { Scaling } from './useScaling.ts';
 interface Shown {
   /** What the curves were measured for, which may be an earlier scenario. */
   scaling: Scaling;
+  results: readonly Measurement[];
   curves: SimulatedCurve[];
 }
 
@@ -24,16 +25,21 @@ interface Simulation {
 }
 
 /** Simulates every variant at every axis value. */
-export function useSimulatedCurves(scaling: Scaling): Simulation {
-  const measuring = useMeasurements(scalingStudies(scaling), scaling.isCurrent);
+export function useSimulatedCurves(
+  scaling: Scaling,
+  { isEnabled = true, isBackground = false } = {},
+): Simulation {
+  const measuring = useMeasurements(scalingStudies(scaling), isEnabled && scaling.isCurrent, {
+    isBackground,
+  });
   const { results, progress } = measuring;
   const [kept, keep] = useState<{ scaling: Scaling; results: readonly Measurement[] }>();
   if (progress === 1 && kept?.results !== results) keep({ scaling, results });
-  const current = { scaling, curves: simulatedCurves(scaling, results) };
+  const current = { scaling, results, curves: simulatedCurves(scaling, results) };
   if (progress === 1) return { shown: current, isDrawn: scaling.isCurrent, lastFinal: current, measuring };
   const lastFinal =
     kept && plotOf(kept.scaling) === plotOf(scaling)
-      ? { scaling: kept.scaling, curves: simulatedCurves(kept.scaling, kept.results) }
+      ? { ...kept, curves: simulatedCurves(kept.scaling, kept.results) }
       : undefined;
   const isDrawn = current.curves.every(
     ({ samples, isFinal }) => isFinal || samples.length === scaling.axis.values.length,

@@ -43,6 +43,8 @@ export interface ChartProps extends ChartSpec, FigureProps {
   footer?(geometry: ChartGeometry): ReactNode;
   /** Replaces the generated description for screen readers. */
   description?: string;
+  /** The accessible name, where another chart on the screen may have the same title. */
+  name?: string;
 }
 
 function geometryOf({ x, y, plot }: ChartLayout, scale: number): ChartGeometry {
@@ -132,7 +134,7 @@ export function Chart(props: ChartProps): ReactNode {
     <FigureFrame
       {...props}
       className={props.title ? 'viz-chart titled' : 'viz-chart'}
-      name={props.title ?? props.y.label}
+      name={props.name ?? props.title ?? props.y.label}
       heading={title}
       subheading={props.subtitle}
       legend={props.labels === 'none' ? [] : chartLegend(layout, palette, namesSeries)}

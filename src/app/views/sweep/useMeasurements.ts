@@ -14,8 +14,12 @@ export interface Measuring {
   toggle(): void;
 }
 
-/** Runs studies in the background for as long as the component needs them. */
-export function useMeasurements(studies: readonly Study[], enabled = true): Measuring {
+/** Runs studies for as long as the component needs them. `isBackground` leaves processor time for playback. */
+export function useMeasurements(
+  studies: readonly Study[],
+  enabled = true,
+  { isBackground = false } = {},
+): Measuring {
   const keys = studies.map(cacheKey);
   const request = keys.join();
   const [stoppedRequest, setStoppedRequest] = useState<string | null>(null);
@@ -24,7 +28,7 @@ export function useMeasurements(studies: readonly Study[], enabled = true): Meas
     measurementStore,
     useShallow((known) => keys.map((key) => known.get(key) ?? notMeasured)),
   );
-  const start = useEffectEvent((signal: AbortSignal) => measure(studies, signal));
+  const start = useEffectEvent((signal: AbortSignal) => measure(studies, signal, isBackground));
   useEffect(() => {
     if (isStopped || !enabled) return;
     const controller = new AbortController();

@@ -19,6 +19,9 @@ const GRID_STEPS = 48;
 /** A prediction is for this multiple of the largest size. Less on a linear axis, where it takes more room. */
 const EXTRAPOLATION = { linear: 1.5, log: 2 };
 
+/** Unless the slider is further out, a small curve goes at most this many times as far as the Scaling tab's. */
+const MAX_EXTENSION = 4;
+
 export type Axes = NonNullable<ScalingSettings['axes']>;
 
 export const isLogX = (axes: Axes): boolean => axes === 'log-x' || axes === 'log-log';
@@ -106,6 +109,31 @@ function axisOf(range: SweepRange, param: NumberParam): Axis {
     : parameterAxis(range, param);
 }
 
+/** The nearest number of agents that the scenario allows. */
+function nearestSize({ sizeForm }: ScalingPlan, { min, max }: NumberParam, n: number): number {
+  const { step, offset } = sizeForm ?? { step: 1, offset: 0 };
+  const size = offset + step * Math.round((n - offset) / step);
+  return size < min ? size + step : size > max ? size - step : size;
+}
+
+/** Values that continue an axis to the parameter's present value, and towards the ends of its slider. */
+export function furtherValues(
+  { axis, range, parameter: { param, value } }: SweptAxis,
+  plan: ScalingPlan,
+  slider?: readonly [number, number],
+): number[] {
+  const [first, last] = [axis.values[0], axis.values[axis.values.length - 1]];
+  const [least, most] = slider ?? [first, last];
+  const lowest = Math.max(param.min, Math.min(least, Number(value)));
+  const needed = Math.max(Number(value), Math.min(most, MAX_EXTENSION * last));
+  const end = Math.min(param.max, needed <= most ? most : Infinity);
+  const values = lowest === 0 && (range.log || param.zeroLabel) ? [] : [lowest];
+  for (let at = last; at > 0 && at < Math.min(needed, end); at *= 2) values.push(Math.min(end, 2 * at));
+  return ascending(axis.path === 'agents' ? values.map((n) => nearestSize(plan, param, n)) : values).filter(
+    (at) => at < first || at > last,
+  );
+}
+
 export function sweptAxis(
   settings: ScalingSettings,
   plan: ScalingPlan,
@@ -140,11 +168,7 @@ export function sweptAxis(
     };
   }
 
-  const { step, offset } = plan.sizeForm ?? { step: 1, offset: 0 };
-  function toForm(n: number): number {
-    const size = offset + step * Math.round((n - offset) / step);
-    return size < param.min ? size + step : size > param.max ? size - step : size;
-  }
+  const toForm = (n: number): number => nearestSize(plan, param, n);
   const values = ascending(axis.values.map(toForm));
   const largest = values[values.length - 1];
   const factor = EXTRAPOLATION[isLogX(presentationFor(settings, measure).axes) ? 'log' : 'linear'];

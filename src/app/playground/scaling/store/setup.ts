@@ -15,9 +15,11 @@ import type { ByPath, Study } from '../../../../analysis/studies/study.ts';
 import type { SweepMetric } from '../../../../analysis/studies/sweep/sweep.ts';
 import type { ScenarioService } from '../../../../worker/studies/scenarioService.ts';
 import { runLabels } from '../../store/differences.ts';
+import { hasSettledMeans } from '../../store/frame.ts';
+import { chartsOf, exampleOf, hasStage } from '../../store/presentation.ts';
 import type { Catalog } from '../../store/parameters.ts';
 import type { ScenarioParameter } from '../../../views/sweep/store/parameters.ts';
-import { type SweptAxis, sweptAxis } from './axis.ts';
+import { furtherValues, type SweptAxis, sweptAxis } from './axis.ts';
 import { applicableValues, finalValues, sweepableParameters, type Variant } from './variants.ts';
 
 /** Comparing designs on a Map sets a third of the seeds aside, so it needs more. */
@@ -58,7 +60,21 @@ export interface ScalingSetup extends SweptAxis {
   omitted: number;
   /** Why the number of agents means nothing here, if that is so. */
   sizeless?: string;
+  /** Axis values that only the Run tab's curves have, so that they reach as far as the slider. */
+  further: readonly number[];
+  /** What the Run tab plots in a second curve, where a live chart would be flat. */
+  plottedCost?: SweepMetric;
 }
+
+/** False where the Scaling tab only says why it has no curve. */
+export const hasCurve = ({ problem, sizeless, axis, settings }: ScalingSetup): boolean =>
+  !problem && !(sizeless && axis.path === 'agents' && settings.against === undefined);
+
+/** The chart whose metric is a candidate for `plottedCost`. */
+export const costChartOf = (catalog: Catalog, document: PlaygroundDocument): string | undefined =>
+  hasStage(catalog, document.scenario) || hasSettledMeans(document)
+    ? chartsOf(catalog, document).at(1)
+    : undefined;
 
 /** Runs that differ only in what the experiment sets would give the same curve. */
 function distinct(variants: readonly PlannedVariant[]): PlannedVariant[] {
@@ -106,6 +122,7 @@ export async function setUpScaling(
   const parameters = sweepableParameters(catalog, document);
   const swept = sweptAxis(settings, current.plan, measure, parameters);
   const { path, values } = swept.axis;
+  const further = furtherValues(swept, current.plan, exampleOf(document)?.sliderRanges?.[path]);
   const planned = await Promise.all(
     runs.map(async (run) => {
       const own = findMeasure(run.plan, measure.id);
@@ -113,7 +130,7 @@ export async function setUpScaling(
       const isSwept = path in applicableValues(catalog, run, { [path]: 0 });
       const request = {
         path: isSwept ? path : null,
-        values: values.concat(swept.beyond ?? []),
+        values: values.concat(swept.beyond ?? [], further),
         grid: swept.grid,
       };
       const along = await service.axisPlan(run.scenario, finalValues(run), own, request);
@@ -121,8 +138,12 @@ export async function setUpScaling(
     }),
   );
   const seconds = settings.seconds ?? document.view.duration ?? duration;
+  // A measure with a price has it beside each row of the stage, and its one curve gets the full width.
+  const costChart = measure.cost ? undefined : costChartOf(catalog, document);
   return {
     ...swept,
+    further,
+    plottedCost: current.plan.metrics.find(({ id }) => id === costChart && id !== measure.metric),
     catalog,
     parameters,
     variants: distinct(planned.flat()),
@@ -151,7 +172,7 @@ export function scalingStudies(
   values: readonly number[] = setup.axis.values,
   row: ByPath = {},
 ): Study[] {
-  const { catalog, variants, settings, seeds, seconds, target, axis } = setup;
+  const { catalog, variants, settings, seeds, seconds, target, axis, plottedCost } = setup;
   const [{ scenario: current }] = variants;
   const isPerAgent =
     settings.work === undefined || axis.path !== 'agents' ? undefined : settings.work === 'per-agent';
@@ -166,6 +187,7 @@ export function scalingStudies(
       details: causeMetrics(plan.breakdowns, measure).concat(
         findCost(plan, settings)?.id ?? [],
         measure.cost ?? [],
+        findCost(plan, { cost: plottedCost?.id })?.id ?? [],
       ),
       scaled: scaleWork(plan, current.agents, isPerAgent),
       bySize: fixed && Object.fromEntries(values.map((n) => [n, fixed.bySize[n]])),
@@ -177,3 +199,7 @@ export function scalingStudies(
     });
   });
 }
+
+/** One study for each further value and swept variant, so that moving the slider reuses the others. */
+export const furtherStudies = (setup: ScalingSetup): Study[] =>
+  setup.further.flatMap((at) => scalingStudies(setup, [at]).filter((_, i) => setup.variants[i].isSwept));

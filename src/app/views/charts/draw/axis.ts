@@ -114,8 +114,14 @@ export function layOutTicks(axis: FittedAxis, range: [number, number], side: 'x'
       .filter((value) => !axis.integer || Number.isInteger(value));
   const result: Ticks = { scale, values: [], labels: [] };
   let previous = { position: -Infinity, extent: 0 };
+  // An axis that ends in "20k" has "5k" too.
+  const countsThousands = candidates.some((value) => formatCompact(value / factor).endsWith('k'));
+  const formatTick = (value: number): string =>
+    countsThousands && Math.abs(value) >= 1e3 && Math.abs(value) < 1e4
+      ? `${formatCompact(value / 1e3)}k`
+      : formatCompact(value);
   for (const value of candidates) {
-    const label = axis.format?.(value) ?? formatCompact(value / factor);
+    const label = axis.format?.(value) ?? formatTick(value / factor);
     const tick = { position: scale(value), extent: side === 'y' ? 13 : textWidth(label) + 7 };
     if (Math.abs(tick.position - previous.position) < (tick.extent + previous.extent) / 2) continue;
     result.values.push(value);

@@ -4,6 +4,7 @@ import type { Point } from '../../../../analysis/studies/point.ts';
 import type { Study } from '../../../../analysis/studies/study.ts';
 import { type Sample, toSample, withSample } from '../../../../analysis/studies/sweep/sweep.ts';
 import { errorText } from '../../../../engine/contract/values.ts';
+import type { PoolOptions } from '../../../../worker/studies/pool.ts';
 import { studyPool } from './workers.ts';
 
 const MAX_CACHED = 300;
@@ -32,7 +33,8 @@ function publish(key: string, measurement: Measurement): void {
 
 /** Supplies precomputed results, so that the study need not run. */
 export function provideSamples(study: Study, samples: readonly Sample[]): void {
-  publish(cacheKey(study), { samples, progress: 1 });
+  const key = cacheKey(study);
+  if (measurementStore.getState().get(key)?.samples !== samples) publish(key, { samples, progress: 1 });
 }
 
 function estimateProgress({ vary, designs, seeds }: Study, samples: readonly Sample[]): number {
@@ -48,15 +50,22 @@ function describeError(error: unknown): string {
 }
 
 /** Runs one seed of every unfinished study, then finishes them in order, and publishes results as they arrive. */
-export async function measure(studies: readonly Study[], signal: AbortSignal): Promise<void> {
-  if (studies.length > 1) await Promise.all(studies.map((study) => measureStudy(study, signal, true)));
+export async function measure(
+  studies: readonly Study[],
+  signal: AbortSignal,
+  isBackground = false,
+): Promise<void> {
+  if (studies.length > 1)
+    await Promise.all(
+      studies.map((study) => measureStudy(study, signal, { isBackground, isFirstSeedOnly: true })),
+    );
   for (const study of studies) {
     if (signal.aborted) return;
-    await measureStudy(study, signal);
+    await measureStudy(study, signal, { isBackground });
   }
 }
 
-async function measureStudy(study: Study, signal: AbortSignal, isFirstSeedOnly = false): Promise<void> {
+async function measureStudy(study: Study, signal: AbortSignal, options: PoolOptions): Promise<void> {
   const key = cacheKey(study);
   const known = measurementStore.getState().get(key) ?? notMeasured;
   if (known.progress === 1 && !known.error) return;
@@ -80,9 +89,9 @@ async function measureStudy(study: Study, signal: AbortSignal, isFirstSeedOnly =
   };
   signal.addEventListener('abort', onAbort);
   try {
-    await studyPool.run(study, onPoint, signal, isFirstSeedOnly);
+    await studyPool.run(study, onPoint, signal, options);
     if (signal.aborted) return;
-    if (isFirstSeedOnly) publishProgress();
+    if (options.isFirstSeedOnly) publishProgress();
     else publish(key, { samples, progress: 1 });
   } catch (error) {
     publish(key, { samples, progress: 1, error: describeError(error) });

@@ -1,0 +1,43 @@
+import { type ReactNode, use } from 'react';
+import { ErrorBoundary } from '../common/ErrorBoundary.tsx';
+import { Lazy } from '../common/Lazy.tsx';
+import { ChartList } from './ChartList.tsx';
+import { ChartOverridesContext, usePlayground } from './context.ts';
+import { planFrame } from './store/frame.ts';
+import type { Views } from './useViews.ts';
+
+/** The code of the curves waits until the page has started moving. */
+const FIRST_LOAD_DELAY_MS = 1000;
+let start: Promise<void> | undefined;
+
+async function loadCurves() {
+  start ??= new Promise((resolve) => setTimeout(resolve, FIRST_LOAD_DELAY_MS));
+  await start;
+  return (await import('./scaling/SmallCurves.tsx')).SmallCurves;
+}
+
+/** The charts that accompany a picture: the live ones, then the scaling curves, as far as `limit` leaves room. */
+export function FrameCharts(props: Pick<Views, 'offered'> & { limit?: number }): ReactNode {
+  const { offered, limit = Infinity } = props;
+  const document = usePlayground('document');
+  const { hidesCurves } = use(ChartOverridesContext);
+  const plan = planFrame(usePlayground('catalog'), document, offered.includes('scaling') && !hidesCurves);
+  const live = Math.min(plan.live, limit);
+  const curves = live === limit && limit < Infinity ? 0 : Math.min(plan.curves, limit);
+  const placeholder = <div className="playground-tile" aria-busy="true" />;
+  const fallback = <ChartList from={live} limit={curves} />;
+  return (
+    <>
+      <ChartList limit={live} />
+      {curves > 0 && (
+        <ErrorBoundary key={document.example} name="Scaling">
+          <Lazy
+            load={loadCurves}
+            props={{ limit: curves, placeholder, fallback }}
+            placeholder={placeholder}
+          />
+        </ErrorBoundary>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,22 @@
+import type { ReactNode } from 'react';
+import { ResultSentence } from './ResultSentence.tsx';
+
+/** The longest sentence so far sets the size of the letters, which would otherwise change with every digit. */
+function countLetters(row: HTMLElement): () => void {
+  let longest = 1;
+  const observer = new MutationObserver(() => {
+    longest = Math.max(longest, row.textContent.length);
+    row.style.setProperty('--letters', String(longest));
+  });
+  observer.observe(row, { childList: true, characterData: true, subtree: true });
+  return () => observer.disconnect();
+}
+
+/** The result in a row of its own. A long sentence gets smaller letters, so that the row keeps its height. */
+export function FindingRow(): ReactNode {
+  return (
+    <div className="playground-finding" ref={countLetters}>
+      <ResultSentence />
+    </div>
+  );
+}

@@ -1,0 +1,184 @@
+import { extent, scaleLinear } from 'd3';
+import type { ReactNode } from 'react';
+import { useStore } from 'zustand';
+import { withCosts } from '../../../analysis/studies/scaling/costCurves.ts';
+import { formatTick } from '../../../analysis/studies/sweep/format.ts';
+import type { SweepMetric } from '../../../analysis/studies/sweep/sweep.ts';
+import { formatQuantity, formatReading } from '../../common/format.ts';
+import { Chart } from '../../views/charts/Chart.tsx';
+import type { ChartAxis, ChartSeries } from '../../views/charts/draw/types.ts';
+import { useController } from '../context.ts';
+import { useSnapshot } from '../result/useSnapshot.ts';
+import { isStaged } from '../store/frame.ts';
+import { findParameter } from '../store/parameters.ts';
+import { currentSettings } from '../store/state.ts';
+import { runPoint } from './runPoint.ts';
+import { isLogX, isLogY, presentationFor } from './store/axis.ts';
+import { type SimulatedCurve, subjectOf } from './store/reading.ts';
+import { costAxisOf, hasCurve } from './store/setup.ts';
+import { type Scaling, useScaling } from './useScaling.ts';
+import { useSmallCurves } from './useSmallCurves.ts';
+
+/** A percentage that stays above this is plotted from half-way up, so that a few points can be seen. */
+const HIGH_PERCENTAGE = 53;
+/** Values that span less than this ratio are easier to read on a linear axis. */
+const LOG_RATIO = 30;
+
+interface Quantity {
+  axis: ChartAxis;
+  /** Of a complete run, by its position on a curve. */
+  ofCurve(curve: SimulatedCurve): number[];
+  /** Of a run on the stage, now. */
+  ofRun(run: number): number;
+}
+
+/** A line's value between its points, as it is drawn. NaN beyond its ends. */
+function interpolate(
+  x: readonly number[],
+  y: readonly number[],
+  at: number,
+  log: [boolean, boolean],
+): number {
+  if (!(at >= x[0] && at <= x[x.length - 1])) return NaN;
+  const [toX, toY] = log.map((isLog) => (isLog ? Math.log : Number));
+  const value = x.length > 1 ? scaleLinear(x.map(toX), y.map(toY))(toX(at)) : toY(y[0]);
+  return log[1] ? Math.exp(value) : value;
+}
+
+function Curves({ scaling, limit }: { scaling: Scaling; limit: number }): ReactNode {
+  const controller = useController();
+  const state = useStore(controller.store);
+  const { catalog, document } = state;
+  const snapshot = useSnapshot();
+  const { setup, curves, isStale, isMeasuring } = useSmallCurves(scaling);
+  const { measure, axis, range, settings, seeds, plottedCost, parameter } = setup;
+  const subject = subjectOf(setup);
+  const { axes } = presentationFor(settings, measure, range);
+  const hasStage = isStaged(catalog, document);
+  const read = (run: number, id: string): number => {
+    const figure = snapshot?.read(run, id);
+    return figure && !figure.isStale ? figure.value : NaN;
+  };
+
+  const ofMetric = ({ id, label, unit }: SweepMetric): Quantity => ({
+    axis: { label, unit },
+    ofCurve: (curve) => {
+      const costs = withCosts(curve, id);
+      return curve.points.map(({ n }) => costs.find((point) => point.n === n)?.cost ?? NaN);
+    },
+    ofRun: (run) => read(run, id),
+  });
+  const swept: Quantity = {
+    axis:
+      axis.path === 'agents'
+        ? { label: axis.label, ticks: axis.values }
+        : { label: axis.label, include: axis.values, format: (at) => formatTick(axis, at) },
+    ofCurve: ({ points }) => points.map(({ n }) => n),
+    ofRun(run) {
+      const scenario = run > 0 ? document.pinned.at(run - 1)?.scenario : currentSettings(state);
+      if (!scenario) return NaN;
+      if (axis.path === 'agents') return scenario.agents;
+      const value = Number(findParameter(catalog, scenario, axis.path)?.value);
+      return value === 0 && parameter.param.zeroLabel && axis.values[0] > 0 ? NaN : value;
+    },
+  };
+  const [lowest = 0, highest = 0] = extent(curves.flatMap(({ points }) => points.map(({ mean }) => mean)));
+  const isShare = measure.unit === '%' && measure.kind === 'score' && subject.better === 'more';
+  const floor = lowest > HIGH_PERCENTAGE ? 50 : 0;
+  const score: Quantity = {
+    axis: {
+      label: measure.label,
+      unit: measure.unit,
+      log: !isShare && isLogY(axes) && lowest > 0 && highest > LOG_RATIO * lowest,
+      ...(isShare && { domain: [floor, 100], ticks: [floor, (floor + 100) / 2, 100] }),
+    },
+    ofCurve: ({ points }) => points.map(({ mean }) => mean),
+    ofRun(run) {
+      const value = measure.metric ? read(run, measure.metric) : NaN;
+      return measure.subtractFrom === undefined ? value : measure.subtractFrom - value;
+    },
+  };
+  const price = costAxisOf(setup.variants[0]);
+  const x = price && settings.against === price.id ? ofMetric(price) : swept;
+  const logX = isLogX(axes) && axis.values[0] > 0;
+  const direction = axis.path === 'agents' ? `with more ${subject.formatSize(2).slice(2)}` : undefined;
+
+  /** The stage's own figures, which are the curve's measure. Other runs show their place on the line. */
+  function markRun(curve: SimulatedCurve, y: Quantity): Pick<ChartSeries, 'x' | 'y' | 'valueLabel'> {
+    const run = curve.variant.index;
+    if (hasStage) {
+      const { unit } = y.axis;
+      const value = y.ofRun(run);
+      const text =
+        unit === '%' ? formatReading(value, unit) : formatQuantity(Number(value.toPrecision(3)), unit);
+      return { x: [x.ofRun(run)], y: [value], valueLabel: run === 0 ? text : undefined };
+    }
+    const at = swept.ofRun(run);
+    const sizes = swept.ofCurve(curve);
+    const along = ({ ofCurve, axis: { log = false } }: Quantity): number =>
+      interpolate(sizes, ofCurve(curve), at, [logX, log]);
+    return { x: [x === swept ? at : along(x)], y: [along(y)] };
+  }
+
+  return [score, ...(plottedCost ? [ofMetric(plottedCost)] : [])].slice(0, limit).map((y) => {
+    const lines = curves.map(
+      (curve): ChartSeries => ({
+        label: curve.label,
+        colour: curve.colour,
+        x: x.ofCurve(curve),
+        y: y.ofCurve(curve),
+      }),
+    );
+    const dots = curves
+      .map((curve): ChartSeries => {
+        const { label, colour } = curve;
+        return { label, colour, decoration: true, live: true, ...markRun(curve, y) };
+      })
+      .filter((dot) => Number.isFinite(dot.y[0]));
+    const here = swept.ofRun(0);
+    const isMarked = !hasStage && x === swept && dots.length > 0 && Number.isFinite(here);
+    const isLowerBetter = y === score && subject.better === 'less' && measure.kind !== 'time';
+    return (
+      <div key={y.axis.label} className="playground-tile" aria-busy={isMeasuring} data-stale={isStale}>
+        <Chart
+          name={`${y.axis.label} against ${x.axis.label}`}
+          x={{ ...x.axis, log: logX }}
+          y={y.axis}
+          subtitle={isMeasuring ? 'measuring…' : isLowerBetter ? 'lower is better' : direction}
+          series={[...lines, ...dots]}
+          markers={isMarked ? [{ x: here, label: subject.formatSize(here) }] : []}
+          labels={lines.length > 1 ? 'ends' : 'none'}
+          caption={`Lines: means of ${seeds} complete simulated runs. Points: ${hasStage ? 'the runs on the stage so far' : 'the present setting'}.`}
+          actions={
+            !hasStage &&
+            y === score && (
+              <button type="button" className="link" onClick={() => controller.setView({ main: 'scaling' })}>
+                Why?
+              </button>
+            )
+          }
+          onSelect={({ series, index }) =>
+            runPoint(controller, curves[series].variant.index, {
+              [axis.path]: curves[series].points[index].n,
+            })
+          }
+        />
+      </div>
+    );
+  });
+}
+
+interface SmallCurvesProps {
+  limit: number;
+  /** Shown until it is known whether there is a curve. */
+  placeholder: ReactNode;
+  /** Shown if there is none. */
+  fallback: ReactNode;
+}
+
+/** The Scaling tab's measure, and a cost, along its axis. The runs on screen are points on the lines. */
+export function SmallCurves({ limit, placeholder, fallback }: SmallCurvesProps): ReactNode {
+  const { scaling, error } = useScaling();
+  if (!scaling) return error ? fallback : placeholder;
+  return hasCurve(scaling) && !scaling.settings.mapBy ? <Curves scaling={scaling} limit={limit} /> : fallback;
+}

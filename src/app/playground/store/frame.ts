@@ -1,0 +1,36 @@
+/** Which charts accompany the picture. */
+import type { PlaygroundDocument } from '../../../content/documents/document.ts';
+import type { Catalog } from './parameters.ts';
+import { comparedPicture, exampleOf } from './presentation.ts';
+
+const MAX_CHARTS = 2;
+
+export interface FramePlan {
+  /** How many of the document's charts are drawn as the run plays. */
+  live: number;
+  /** The most curves on the Scaling tab's axis: its measure, then a cost. */
+  curves: number;
+}
+
+export const isStaged = (catalog: Catalog, document: PlaygroundDocument): boolean =>
+  (document.view.main === 'compare' ? comparedPicture(catalog, document) : document.view.main) === 'stage';
+
+/** Whether an example plots means since the start, which soon become flat lines. A learner's keep moving. */
+export const hasSettledMeans = (document: PlaygroundDocument): boolean =>
+  !document.scenario.learner && exampleOf(document)?.document.view.window === 0;
+
+/**
+ * An example has one live chart and its scaling curve, or two curves where the live chart would be flat. Charts that
+ * the user or a lesson chose are all shown.
+ */
+export function planFrame(catalog: Catalog, document: PlaygroundDocument, allowsCurve: boolean): FramePlan {
+  const { charts, scaling, window } = document.view;
+  if (isStaged(catalog, document))
+    return allowsCurve && scaling?.tile !== false
+      ? { live: 0, curves: MAX_CHARTS }
+      : { live: MAX_CHARTS, curves: 0 };
+  if (!allowsCurve || !scaling?.tile) return { live: Infinity, curves: 0 };
+  const original = exampleOf(document)?.document.view;
+  if (!original || String(charts) !== String(original.charts)) return { live: Infinity, curves: 1 };
+  return hasSettledMeans(document) && window === 0 ? { live: 0, curves: MAX_CHARTS } : { live: 1, curves: 1 };
+}
