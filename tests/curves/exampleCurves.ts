@@ -33,9 +33,9 @@ export async function planCurves(
   const targets: ShippedCurves['targets'] = {};
   const service: ScalingService = {
     ...scenarioService,
-    async findTarget(...args) {
+    findTarget(...args) {
       const key = shippedKey(args);
-      targets[key] = known[key] ?? (await scenarioService.findTarget(...args));
+      targets[key] = known[key] ?? scenarioService.findTarget(...args);
       return targets[key];
     },
   };

@@ -2,7 +2,8 @@ import type { ReactNode } from 'react';
 import { ResultSentence } from './ResultSentence.tsx';
 
 /** The longest sentence so far sets the size of the letters, which would otherwise change with every digit. */
-function countLetters(row: HTMLElement): () => void {
+function countLetters(row: HTMLElement | null): (() => void) | undefined {
+  if (!row) return undefined;
   let longest = 1;
   const observer = new MutationObserver(() => {
     longest = Math.max(longest, row.textContent.length);

@@ -139,7 +139,7 @@ function Curves({ scaling, limit }: { scaling: Scaling; limit: number }): ReactN
     const isMarked = !hasStage && x === swept && dots.length > 0 && Number.isFinite(here);
     const isLowerBetter = y === score && subject.better === 'less' && measure.kind !== 'time';
     return (
-      <div key={y.axis.label} className="playground-tile" aria-busy={isMeasuring} data-stale={isStale}>
+      <div key={y.axis.label} className="playground-tile" aria-busy={isMeasuring} data-outdated={isStale}>
         <Chart
           name={`${y.axis.label} against ${x.axis.label}`}
           x={{ ...x.axis, log: logX }}
