@@ -32,7 +32,7 @@ test('designs are compared where they differ most, within the costs that they sh
     'At an equal cost of 10¢: 77% for “Strong”, 64% for “Cheap” (interpolated).',
   );
   expect(compare(cheap, curve('Strong', [20, 77], [40, 80]))).toBe(
-    'The designs have no cost in common. At their most costly: 66% at 16¢ for “Cheap”, 80% at 40¢ for “Strong”.',
+    'No cost is common to all designs. At their most costly: 66% at 16¢ for “Cheap”, 80% at 40¢ for “Strong”.',
   );
 });
 

@@ -1,7 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import type { LawId } from '../../../src/analysis/statistics/scaling/laws.ts';
+import { findShape } from '../../../src/analysis/statistics/scaling/shape.ts';
 import { findMechanism } from '../../../src/analysis/studies/scaling/causes.ts';
 import { createCurve, type ScalingCurve } from '../../../src/analysis/studies/scaling/curve.ts';
+import { findDoubt } from '../../../src/analysis/studies/scaling/lawEvidence.ts';
 import { deriveSample } from '../../../src/analysis/studies/scaling/quantity.ts';
 import { findShortfalls, soundSamples } from '../../../src/analysis/studies/scaling/shortfalls.ts';
 import { behaveAlike, compareDesigns } from '../../../src/analysis/studies/scaling/standings.ts';
@@ -38,6 +40,13 @@ describe('a law', () => {
     expect(lawOf(means, ['linear', 'quadratic'])).toBe('moves');
     expect(lawOf(means, ['linear'])).toBe('linear');
   });
+
+  it('has no limit that the curve has passed and still moves away from', () => {
+    const curve = withWeighedFit(curveOf([69, 58, 40, 28, 22, 20]), { kind: 'score', laws: ['saturating'] });
+    const law = curve.fit?.fits[0];
+    if (!law) throw new Error('no law was fitted');
+    expect([21, 19].map((plateau) => findDoubt(curve, { ...law, plateau }))).toEqual(['shape', undefined]);
+  });
 });
 
 describe('the trend', () => {
@@ -49,8 +58,33 @@ describe('the trend', () => {
     [{ kind: 'knee', n: 8, end: { from: 16 } }, [25, 25, 25, 5, 5, 5], 0.1],
     [{ kind: 'rebounds', n: 16 }, [120, 74, 48, 34, 60], 12],
     [{ kind: 'turns', n: 16 }, [120, 74, 48, 34, 80], 1],
+    [{ kind: 'detours', n: 4 }, [40, 58, 20, 5, 2], 8],
   ])('is %j for %j', (trend, means, noise) => {
     expect(decideTrend(curveOf(means, noise), true)).toMatchObject(trend);
+  });
+
+  /** `seeds` has each seed's value at the sizes 2, 4, 8 and so on. */
+  const measurementsOf = (seeds: number[][]) =>
+    seeds.flatMap((values) => values.map((value, i) => [2 << i, value] as const));
+  const trendOfSeeds = (seeds: number[][]) => decideTrend(createCurve('', measurementsOf(seeds)), true).kind;
+
+  it('is not taken from a few lucky seeds', () => {
+    const [lucky, other] = [
+      [3, 3, 3, 3, 0, 0, 0, 0, 0],
+      [0, 0, 0, 0, 0, 0, 0, 0, 0],
+    ];
+    const few = [lucky, lucky, other, other, other, other];
+    expect([findShape(measurementsOf(few)).trend, trendOfSeeds(few)]).toEqual(['falls', 'unclear']);
+    expect(trendOfSeeds([lucky, lucky, lucky, lucky, lucky, other])).not.toBe('unclear');
+  });
+
+  it('is steady if every seed is, however much the seeds differ', () => {
+    expect(trendOfSeeds([5, 10, 20, 40].map((value) => [value, value, value, value]))).toBe('steady');
+  });
+
+  it('is steep only as far as the steps are', () => {
+    const curve = { ...curveOf([10, 11, 12, 40, 80, 82, 83]), threshold: 8 };
+    expect(decideTrend(curve, true)).toMatchObject({ kind: 'steepens', n: 8, until: { n: 32 } });
   });
 
   it('steepens only at a declared threshold, beyond which the slope is larger', () => {
@@ -74,6 +108,16 @@ describe('the standings', () => {
       ranks: [[{ label: 'Median' }], [{ label: 'Mean' }]],
       tiesFrom: 32,
     });
+  });
+
+  it('call no gap the widest if the means of a tie lie further apart', () => {
+    const withNoisyEnd = (curve: ScalingCurve) =>
+      createCurve(
+        curve.label,
+        curve.measurements.map(([n, value], i) => [n, n === 16 ? value + 60 * NOISE[i % 4] : value]),
+      );
+    const [ahead, behind] = [curveOf([50, 60, 50, 120], 0.1, 'A'), curveOf([50, 50, 50, 100], 0.1, 'B')];
+    expect(compareDesigns([withNoisyEnd(ahead), behind], 'more')).toMatchObject({ n: 4, place: 'clearest' });
   });
 
   it('name no winner within the noise', () => {

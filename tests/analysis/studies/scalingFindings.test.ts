@@ -76,7 +76,7 @@ describe('the headline', () => {
   it('finds where one design overtakes another', () => {
     const curves = [noisy('Flat', () => 60), noisy('Rising', (size) => 10 * size)];
     expect(describeDesigns(curves, subject)).toBe(
-      'With 64 agents: 640 for “Rising”, 60 for “Flat”. “Rising” overtakes “Flat” near 6 agents.',
+      'With 64 agents: 640 for “Rising”, 60 for “Flat”. “Rising” overtakes “Flat” between 4 and 8 agents.',
     );
   });
 });

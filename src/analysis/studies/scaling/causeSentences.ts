@@ -20,7 +20,7 @@ export function describePart(cause: PartCause, format: Format): string {
     const remainder = largestLoss
       ? `; ${percent(largestLoss.amount)} is still lost to “${largestLoss.label}”`
       : '';
-    return `The loss to “${label}” ${verb} ${describeMove(from, to, percent)}${remainder}.`;
+    return `${isAfterTurn ? 'After that, the' : 'The'} loss to “${label}” ${verb} ${describeMove(from, to, percent)}${remainder}.`;
   }
   const share = (100 * (to - from)) / change;
   const after = isAfterTurn ? ' after that' : '';

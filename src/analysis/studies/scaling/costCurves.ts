@@ -84,7 +84,7 @@ export function describeAtEqualCost(
     const ends = curves.map(
       (curve) => `${describePoint(curve.points[curve.points.length - 1])} for “${curve.label}”`,
     );
-    return `The designs have no cost in common. At their most costly: ${ends.join(', ')}.`;
+    return `No cost is common to all designs. At their most costly: ${ends.join(', ')}.`;
   }
   const clear = columns.filter(({ ranked }) => isAhead(ranked[0], ranked[ranked.length - 1]));
   if (clear.length === 0) {

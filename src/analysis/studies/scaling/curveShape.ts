@@ -8,6 +8,8 @@ export interface CurveShape extends Shape {
   steadyUntil?: number;
   /** The furthest mean, if the values then go much of the way back, although not beyond their noise. */
   rebound?: { n: number; value: number };
+  /** The furthest mean in the other direction, if the values first go well that way, although not beyond their noise. */
+  detour?: { n: number; value: number };
 }
 
 /** A level stretch may drift by the smaller of these fractions of its level and of the change before it. */
@@ -23,6 +25,10 @@ const MIN_BEND = 3;
 const MIN_REBOUND = 0.25;
 /** Ends that differ by this fraction, and beyond their noise, show a trend whatever lies between them. */
 const MIN_END_CHANGE = 0.1;
+/** Noisy values are still flat if no size can differ from the first, seed by seed, by more than this fraction. */
+const MAX_PAIRED_CHANGE = 0.1;
+/** From this many seeds on, it is hardly chance if all of them move the same way. */
+const MIN_UNANIMOUS = 6;
 
 const meansOf = (sizes: readonly Size[]): number[] => sizes.map(({ mean }) => mean);
 
@@ -91,6 +97,38 @@ function findRebound(sizes: readonly Size[], sign: number): CurveShape['rebound'
     : undefined;
 }
 
+function findDetour(sizes: readonly Size[], sign: number): CurveShape['detour'] {
+  const [first, last] = [sizes[0], sizes[sizes.length - 1]];
+  const furthest = sizes.reduce((a, b) => (sign * b.mean < sign * a.mean ? b : a));
+  return Math.abs(furthest.mean - first.mean) > MIN_REBOUND * Math.abs(last.mean - first.mean)
+    ? { n: furthest.n, value: furthest.mean }
+    : undefined;
+}
+
+const shareSeeds = (sizes: readonly Size[]): boolean =>
+  sizes.every(({ values }) => values.length > 2 && values.length === sizes[0].values.length);
+
+/** The line through all sizes takes their noise as independent and alike, so the seeds must confirm its trend. */
+function isConfirmed(sizes: readonly Size[], sign: number): boolean {
+  const [first] = sizes;
+  const movesTo = (size: Size): boolean =>
+    sign * (size.mean - first.mean) >
+    Math.min(
+      difference(size.values, first.values).half,
+      Math.hypot(estimate(size.values).half, estimate(first.values).half),
+    );
+  const { values } = sizes[sizes.length - 1];
+  const isUnanimous = values.every((value, seed) => sign * (value - first.values[seed]) > 0);
+  return sizes.slice(-2).some(movesTo) || (isUnanimous && values.length >= MIN_UNANIMOUS);
+}
+
+function isFlatBySeed([first, ...others]: readonly Size[]): boolean {
+  return others.every(({ values }) => {
+    const { mean, half } = difference(values, first.values);
+    return Math.abs(mean) + half <= MAX_PAIRED_CHANGE * Math.abs(first.mean);
+  });
+}
+
 function findTrendOfEnds(sizes: readonly Size[]): Shape['trend'] | undefined {
   const [first, last] = [sizes[0], sizes[sizes.length - 1]];
   const change = last.mean - first.mean;
@@ -106,11 +144,15 @@ export function findCurveShape(measurements: readonly Measurement[]): CurveShape
   if (sizes.length < 2 || shape.turn) return shape;
   const isSteady = shape.trend === 'flat' || shape.trend === 'unclear';
   const trend = isSteady ? findTrendOfEnds(sizes) : shape.trend;
-  if (trend === undefined) return shape;
-  const rebound = findRebound(sizes, trend === 'rises' ? 1 : -1);
+  const sign = trend === 'rises' ? 1 : -1;
+  const isPaired = shareSeeds(sizes);
+  if (trend === undefined || (isPaired && !isConfirmed(sizes, sign)))
+    return { trend: shape.trend === 'flat' || (isPaired && isFlatBySeed(sizes)) ? 'flat' : 'unclear' };
+  const rebound = findRebound(sizes, sign);
   if (rebound) return { trend, rebound };
   return {
     trend,
+    detour: findDetour(sizes, sign),
     levelFrom: findLevelSize(sizes, shape.levelFrom ?? Infinity),
     steadyUntil: findKnee(sizes),
   };

@@ -34,13 +34,13 @@ export function conjugate(label: string, verb: string): string {
 }
 
 /** "8 agents", "8 to 64 agents" or "latency 20 ms to 80 ms". */
-function describeRange(from: number, to: number, { formatSize, parameter }: Subject): string {
+function describeRange(from: number, to: number, { formatSize, parameter }: Subject, link = 'to'): string {
   if (from === to) return formatSize(to);
   const format = parameter?.format ?? ((n: number) => n.toLocaleString('en-US'));
   const end = formatSize(to);
   return end.includes(format(to))
-    ? end.replace(format(to), () => `${format(from)} to ${format(to)}`)
-    : `${formatSize(from)} to ${end}`;
+    ? end.replace(format(to), () => `${format(from)} ${link} ${format(to)}`)
+    : `${formatSize(from)} ${link} ${end}`;
 }
 
 /** Some of an axis' values: as a range if no other lies between them, and otherwise one by one. */
@@ -119,7 +119,9 @@ export function describeShape(curve: ScalingCurve, subject: Subject): string {
   };
   const moves = does(shape.trend === 'rises' ? 'grow' : 'fall');
   const starts = `${label} ${moves} from ${format(first.mean)}`;
-  const ends = `to ${format(last.mean)} with ${formatSize(last.n)}`;
+  const settled = points[points.findLastIndex(({ mean }) => mean !== last.mean) + 1];
+  const ends = `to ${format(last.mean)} ${settled === last ? `with ${formatSize(last.n)}` : `from ${formatSize(settled.n)} on`}`;
+  const endsAt = `${does('end')} at ${format(last.mean)} with ${formatSize(last.n)}`;
   const following = formula ? `, following ${formula.label}` : '';
   const trend = decideTrend(curve, !parameter);
   switch (trend.kind) {
@@ -132,7 +134,7 @@ export function describeShape(curve: ScalingCurve, subject: Subject): string {
     }
     case 'turns': {
       const turns = shape.trend === 'peaks' ? does('peak') : `${does('bottom')} out`;
-      return `${label} ${turns} at ${format(trend.value)} near ${formatSize(isWhole(curve) ? Math.round(trend.n) : trend.n)}`;
+      return `${label} ${turns} at ${format(trend.value)} near ${formatSize(isWhole(curve) ? Math.round(trend.n) : trend.n)}${following}`;
     }
     case 'law':
       return `${label} ${moves} ${describeGrowth(curve, trend.law, subject)}`;
@@ -141,8 +143,12 @@ export function describeShape(curve: ScalingCurve, subject: Subject): string {
       const after = end ? `to ${format(end.level)} from ${formatSize(end.from)} on` : ends;
       return `${stays(trend.level, trend.n)} up to ${formatSize(trend.n)}, then ${moves} ${after}`;
     }
-    case 'steepens':
-      return `${starts} to ${format(trend.value)} up to ${formatSize(trend.n)}, then faster, ${ends}`;
+    case 'steepens': {
+      const { until } = trend;
+      const steep = `to ${format(until.mean)} with ${formatSize(until.n)}`;
+      const rest = until === last ? '' : `, and ${does('end')} at ${format(last.mean)}`;
+      return `${starts} to ${format(trend.value)} up to ${formatSize(trend.n)}, then faster, ${steep}${rest}`;
+    }
     case 'levelsOff':
       return trend.level === 0
         ? `${label} ${moves} to ${format(0)} from ${formatSize(trend.from)} on`
@@ -150,7 +156,9 @@ export function describeShape(curve: ScalingCurve, subject: Subject): string {
     case 'approaches':
       return `${starts} to ${format(last.mean)}, towards a limit of ${format(trend.limit)}`;
     case 'rebounds':
-      return `${starts} to ${format(trend.value)} with ${formatSize(trend.n)}, but ${does('end')} at ${format(last.mean)} with ${formatSize(last.n)}`;
+      return `${starts} to ${format(trend.value)} with ${formatSize(trend.n)}, but ${endsAt}`;
+    case 'detours':
+      return `${label} ${does('move')} from ${format(first.mean)} to ${format(trend.value)} with ${formatSize(trend.n)}, then ${moves} ${ends}`;
     case 'moves':
       return `${starts} to ${format(last.mean)} ${span}${following}`;
   }
@@ -182,8 +190,8 @@ export function describeDesigns(curves: readonly ScalingCurve[], subject: Subjec
   const separator = ranks.length < curves.length ? '; ' : ', ';
   const standing = `${place === 'widest' ? 'The gap is widest with' : 'With'} ${formatSize(n)}: ${values.join(separator)}.`;
   if (crossing) {
-    const near = formatSize(isWhole(curves[0]) ? Math.round(crossing.n) : Number(crossing.n.toPrecision(2)));
-    return `${standing} “${crossing.ahead}” overtakes “${crossing.behind}” near ${near}.`;
+    const between = describeRange(crossing.from, crossing.to, subject, 'and');
+    return `${standing} “${crossing.ahead}” overtakes “${crossing.behind}” between ${between}.`;
   }
   return tiesFrom === undefined ? standing : `${standing} ${tie(tiesFrom, 'they')}`;
 }

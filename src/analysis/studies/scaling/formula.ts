@@ -30,5 +30,6 @@ export function matchFormula(
 export function describeAgreement({ miss, isInPoints }: MatchedFormula): string {
   if (miss < 1e-6) return 'Matches the simulation exactly';
   const rounded = miss < 10 ? Math.ceil(10 * miss) / 10 : Math.ceil(miss);
-  return `Matches the simulation within ${rounded}${isInPoints ? ' points' : '%'}`;
+  const points = rounded === 1 ? ' point' : ' points';
+  return `Matches the simulation within ${rounded}${isInPoints ? points : '%'}`;
 }

@@ -57,10 +57,16 @@ export function findDoubt(curve: ScalingCurve, law: LawFit): 'few sizes' | 'shap
   if (points.length < MIN_LAW_SIZES) return 'few sizes';
   if (law.law === 'constant')
     return shape.trend === 'flat' && points.some(({ mean }) => mean !== 0) ? undefined : 'shape';
-  if (shape.steadyUntil !== undefined || shape.rebound) return 'shape';
+  const hasTrend = shape.trend !== 'flat' && shape.trend !== 'unclear';
+  if (!hasTrend || shape.steadyUntil !== undefined || shape.rebound || shape.detour) return 'shape';
   const level = levelOf(curve);
-  if (law.plateau === undefined || level === undefined) return undefined;
-  const { mean, high } = points[points.length - 1];
+  if (law.plateau === undefined) return undefined;
+  const [before, { mean, high }] = points.slice(-2);
+  if (level === undefined) {
+    const step = mean - before.mean;
+    // A curve that has passed the limit and still moves does not approach it.
+    return Math.abs(step) > high - mean && step * (mean - law.plateau) > 0 ? 'shape' : undefined;
+  }
   const tolerance = Math.max(LIMIT_TOLERANCE * Math.abs(level), high - mean || 0);
   return Math.abs(law.plateau - level) <= tolerance ? undefined : 'shape';
 }

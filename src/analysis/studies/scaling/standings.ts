@@ -17,8 +17,10 @@ interface Entry {
 }
 
 export interface Crossing {
-  n: number;
-  /** The design that is better above `n`, and the one that it overtakes. */
+  /** The nearest axis values on either side at which the two do not tie. */
+  from: number;
+  to: number;
+  /** The design that is better at `to`, and the one that it overtakes. */
   ahead: string;
   behind: string;
 }
@@ -26,8 +28,11 @@ export interface Crossing {
 export interface Standings {
   /** The axis value at which the designs are compared. */
   n: number;
-  /** Why there: it is the run's own value, the last shared one, or they differ most there, or nowhere. */
-  place: 'current' | 'last' | 'widest' | 'nowhere';
+  /**
+   * Why there: it is the run's own value, the last shared one, or they differ most there, or nowhere. At the
+   * "clearest" value they differ most among those without a tie, and the means of some tie lie further apart.
+   */
+  place: 'current' | 'last' | 'widest' | 'clearest' | 'nowhere';
   /** Best first. The designs within a rank tie. */
   ranks: Pick<Entry, 'label' | 'mean'>[][];
   /** The axis values at which every design has a result. */
@@ -93,12 +98,8 @@ export function findCrossings(a: ScalingCurve, b: ScalingCurve, better: Better):
   const clear = gaps.filter(({ gap, isClear }) => isClear && Math.abs(gap) > MIN_GAP * widest);
   return clear.slice(1).flatMap((after, i) => {
     if (after.gap > 0 === clear[i].gap > 0) return [];
-    const end = gaps.findIndex(({ n, gap }) => n > clear[i].n && gap > 0 === after.gap > 0);
-    const [left, right] = [gaps[end - 1], gaps[end]];
-    const share = left.gap / (left.gap - right.gap);
-    const n = left.n > 0 ? left.n * (right.n / left.n) ** share : left.n + share * (right.n - left.n);
     const [ahead, behind] = after.gap > 0 === (better === 'more') ? [a, b] : [b, a];
-    return [{ n, ahead: ahead.label, behind: behind.label }];
+    return [{ from: clear[i].n, to: after.n, ahead: ahead.label, behind: behind.label }];
   });
 }
 
@@ -122,7 +123,8 @@ export function compareDesigns(
   const columns = columnsOf(curves).map(({ n, entries }, _, all) => {
     const ranks = rank(entries, better, all.length);
     const means = entries.map(({ mean }) => mean);
-    return { n, ranks, gap: ranks.length > 1 ? Math.max(...means) - Math.min(...means) : 0 };
+    const spread = Math.max(...means) - Math.min(...means);
+    return { n, ranks, spread, gap: ranks.length > 1 ? spread : 0 };
   });
   const last = columns.at(-1);
   if (curves.length < 2 || !last) return undefined;
@@ -131,9 +133,10 @@ export function compareDesigns(
   if (widest.gap === 0) return { n: last.n, place: 'nowhere', ranks: last.ranks, shared };
   const own = columns.find(({ n, gap }) => n === current && gap >= WIDE_ENOUGH.current * widest.gap);
   const chosen = own ?? (last.gap >= WIDE_ENOUGH.last * widest.gap ? last : widest);
+  const otherwise = columns.some(({ spread }) => spread > widest.gap) ? 'clearest' : 'widest';
   return {
     n: chosen.n,
-    place: chosen === last ? 'last' : own ? 'current' : 'widest',
+    place: chosen === last ? 'last' : own ? 'current' : otherwise,
     ranks: chosen.ranks,
     shared,
     tiesFrom: shared.at(columns.findLastIndex(({ gap }) => gap > 0) + 1),

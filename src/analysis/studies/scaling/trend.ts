@@ -2,7 +2,7 @@
 import { meanOf } from '../../statistics/interval.ts';
 import type { LawFit } from '../../statistics/scaling/fit.ts';
 import type { LawId } from '../../statistics/scaling/laws.ts';
-import { levelOf, type ScalingCurve } from './curve.ts';
+import { type CurvePoint, levelOf, type ScalingCurve } from './curve.ts';
 import { valueAt } from './formula.ts';
 import { clearLaw } from './lawEvidence.ts';
 
@@ -14,11 +14,11 @@ export type Trend =
   | { kind: 'law'; law: LawFit }
   /** Steady at `level` up to `n`. */
   | { kind: 'knee'; n: number; level: number; end?: Level }
-  /** Slow up to `n`, the last size within a declared threshold, and faster beyond it. */
-  | { kind: 'steepens'; n: number; value: number }
+  /** Slow up to `n`, the last size within a declared threshold, and faster from there up to `until`. */
+  | { kind: 'steepens'; n: number; value: number; until: CurvePoint }
   | ({ kind: 'levelsOff' } & Level)
   | { kind: 'approaches'; limit: number }
-  | { kind: 'rebounds'; n: number; value: number }
+  | { kind: 'rebounds' | 'detours'; n: number; value: number }
   | { kind: 'moves' };
 
 interface Level {
@@ -80,9 +80,11 @@ function findSteepening({ points, threshold = -Infinity }: ScalingCurve): Trend 
   if (knee < 1 || knee === end) return undefined;
   const slopeOf = (from: number, to: number): number =>
     (points[to].mean - points[from].mean) / (points[to].n - points[from].n);
-  return slopeOf(knee, Math.min(end, knee + 2)) / slopeOf(0, knee) >= MIN_STEEPENING
-    ? { kind: 'steepens', n: points[knee].n, value: points[knee].mean }
-    : undefined;
+  const isSteep = (from: number, to: number): boolean =>
+    slopeOf(from, to) / slopeOf(0, knee) >= MIN_STEEPENING;
+  if (!isSteep(knee, Math.min(end, knee + 2))) return undefined;
+  const until = points.findLast((_, i) => i > knee && isSteep(i - 1, i)) ?? points[end];
+  return { kind: 'steepens', n: points[knee].n, value: points[knee].mean, until };
 }
 
 /** The curve must have at least two points. */
@@ -94,6 +96,7 @@ export function decideTrend(curve: ScalingCurve, isAgainstSize: boolean): Trend 
   if (shape.trend === 'unclear') return { kind: 'unclear' };
   if (shape.turn) return { kind: 'turns', ...locateTurn(curve, shape.turn) };
   if (shape.rebound) return { kind: 'rebounds', ...shape.rebound };
+  if (shape.detour) return { kind: 'detours', ...shape.detour };
 
   const law = clearLaw(curve);
   if (law && isLawOfGrowth(law, curve, isAgainstSize)) return { kind: 'law', law };
