@@ -15,30 +15,59 @@ export interface Reading {
   value(metric: string): number;
   /** Half of the value's 95% interval, or NaN if it is unknown. */
   margin(metric: string): number;
+  /** The value in each seed. Compared runs have the same seeds. */
+  bySeed(metric: string): readonly number[];
   /** Why a mean is missing although the run has had time to measure it. */
   shortage(metric: string): 'none' | 'few' | undefined;
   /** The value, rounded and with its unit. */
   text(metric: string): string;
 }
 
+type Sampled = Pick<Reading, 'value' | 'margin' | 'bySeed'>;
+
 /** Takes the current run and then each pinned run. Undefined leaves the sentence to the general wording. */
 export type ResultStatement = (...runs: Reading[]) => string | undefined;
 
 /** Values within this factor of each other are called about equal. */
-export const TIE_FACTOR = 1.1;
+const TIE_FACTOR = 1.1;
+
+/** The sign test's score, in standard deviations, from which 6 seeds of 6 or 9 of 10 count as a difference. */
+const MIN_SIGN_SCORE = 2.4;
 
 /** A failed run ends early, so from this percentage on, a time alone would mislead. */
 export const NOTABLE_FAILURES = 5;
 
 export const listOf = (items: readonly string[]): string => new Intl.ListFormat('en-GB').format(items);
 
-/** Whether two runs differ by no more than the 95% margin of their difference. False if a margin is unknown. */
-export const isWithinNoise = (metric: string, a: Reading, b: Reading): boolean =>
-  Math.abs(a.value(metric) - b.value(metric)) <= Math.hypot(a.margin(metric), b.margin(metric));
+/** Whether two values lie further apart than those that are called about equal. */
+export const areFarApart = (a: number, b: number): boolean =>
+  Math.abs(a - b) > (TIE_FACTOR - 1) * Math.min(Math.abs(a), Math.abs(b));
+
+/** The sign test, which shows a difference that a few extreme seeds hide in a wide margin. */
+function differSeedBySeed(metric: string, a: Sampled, b: Sampled): boolean {
+  const direction = Math.sign(a.value(metric) - b.value(metric));
+  const others = b.bySeed(metric);
+  const signs = a.bySeed(metric).map((value, seed) => Math.sign(value - others[seed]));
+  const [agreeing, opposing] = [direction, -direction].map(
+    (wanted) => signs.filter((sign) => sign === wanted).length,
+  );
+  return agreeing - opposing > MIN_SIGN_SCORE * Math.sqrt(agreeing + opposing);
+}
+
+/** Whether neither the 95% margin of two runs' difference nor their seeds tell them apart. False if a margin is unknown. */
+export function isWithinNoise(metric: string, a: Sampled, b: Sampled): boolean {
+  const [first, second] = [a.value(metric), b.value(metric)];
+  const isInMargin = Math.abs(first - second) <= Math.hypot(a.margin(metric), b.margin(metric));
+  return isInMargin && !(areFarApart(first, second) && differSeedBySeed(metric, a, b));
+}
 
 /** Ends a sentence that quotes one metric of two runs. Equal figures need no remark. */
-export const endWithTie = (metric: string, a: Reading, b: Reading): string =>
-  a.text(metric) !== b.text(metric) && isWithinNoise(metric, a, b) ? ': a tie within the noise.' : '.';
+export function endWithTie(metric: string, a: Reading, b: Reading): string {
+  if (a.text(metric) === b.text(metric) || !isWithinNoise(metric, a, b)) return '.';
+  return areFarApart(a.value(metric), b.value(metric))
+    ? ', but that gap is within the noise.'
+    : ': a tie within the noise.';
+}
 
 /** Completes "… often as": "2.4 times as", "about as" or "60% as". Undefined unless both values are positive. */
 export function compare(metric: string, run: Reading, base: Reading): string | undefined {

@@ -137,10 +137,10 @@ export const resultStatements: Readonly<Partial<Record<string, ResultStatement>>
       : `After ${run.time}, the worst estimate was off by ${run.text('protocol.error')}.`,
   swim(run) {
     if (!run.has('protocol.aware')) return undefined;
-    const aware = `After ${run.time}, ${run.text('protocol.aware')} of the members suspected`;
+    const aware = `After ${run.time}, ${run.text('protocol.aware')} of the members suspected or knew of the crash`;
     return run.value('protocol.false-suspicions') > 0
-      ? `${aware} the crash, with ${count(run, 'protocol.false-suspicions', 'false alarm')}.`
-      : `${aware} or knew of the crash.`;
+      ? `${aware}, with ${count(run, 'protocol.false-suspicions', 'false alarm')}.`
+      : `${aware}.`;
   },
   raft: (run) =>
     run.value('protocol.elections') === 0
@@ -245,7 +245,7 @@ export const resultStatements: Readonly<Partial<Record<string, ResultStatement>>
   healthcare: describeTriage,
   finance: inverseRatioOf(
     'environment.losses',
-    (as) => `Checking the oldest first loses ${as} much to fraud`,
+    (as) => `Checking the oldest first has lost ${as} much to fraud`,
   ),
   herding: unlessShort(
     'environment.right',

@@ -1,12 +1,22 @@
 import { describe, expect, it } from 'vitest';
+import { estimate } from '../../../src/analysis/statistics/interval.ts';
 import { stateResult } from '../../../src/app/playground/result/store/sentence.ts';
+import { sweepableParameters } from '../../../src/app/playground/scaling/store/variants.ts';
 import { runLabels } from '../../../src/app/playground/store/differences.ts';
+import { followCommands } from '../../../src/app/playground/store/linkedRuns.ts';
 import type { PlaygroundDocument } from '../../../src/content/documents/document.ts';
+import { isWithinNoise } from '../../../src/content/examples/resultPhrases.ts';
 import type { Value } from '../../../src/engine/contract/params.ts';
 import { catalog, findExample, otherValues, simulate, snapshotAt, tweak } from './tweaks.ts';
 
 const tweaked = (id: string, path: string, value: Value): PlaygroundDocument =>
   tweak(findExample(id).document, path, value);
+
+function changedLive(id: string, path: string, value: Value, time: number): PlaygroundDocument {
+  const { document } = findExample(id);
+  const commands = [{ do: 'set', path, value, time } as const];
+  return { ...document, commands, pinned: followCommands(catalog, document, commands) };
+}
 
 describe('after a tweak', () => {
   it.each<[string, string, Value, string]>([
@@ -32,6 +42,31 @@ describe('after a tweak', () => {
     expect(state(tweaked('workflow-patterns', 'environment.failureRate', 0.5), 600)).toMatch(
       /^So far, .* failed/,
     );
+  });
+
+  it('a total under a new name says that it includes the time before the change', () => {
+    const state = (path: string, value: Value): string | null =>
+      stateResult(catalog, snapshotAt(changedLive('sir-epidemic', path, value, 13), 25));
+    expect(state('protocol.recoverySeconds', 2)).toMatch(
+      /R₀ = 0\.75.* includes the time before your change\.$/,
+    );
+    expect(state('protocol.recoverySeconds', 4)).toMatch(/^With half the contacts, .* as high\.$/);
+  });
+
+  it('Scaling marks the value that a live change has set', () => {
+    const parameters = sweepableParameters(catalog, changedLive('cliff', 'learner.epsilon', 0.05, 300));
+    expect(parameters.find(({ path }) => path === 'learner.epsilon')?.value).toBe(0.05);
+  });
+
+  it('a gap that nearly every seed shows is no tie, however wide its margin', () => {
+    const readingOf = (values: number[]) => {
+      const { mean, half } = estimate(values);
+      return { value: () => mean, margin: () => half, bySeed: () => values };
+    };
+    const short = readingOf([3, 4, 3, 4, 3, 4, 3, 4]);
+    const isTie = (values: number[]): boolean => isWithinNoise('wait', readingOf(values), short);
+    expect(isTie([6, 9, 5, 200, 7, 12, 8, 20])).toBe(false);
+    expect(isTie([2, 9, 1, 200, 7, 3, 8, 20])).toBe(true);
   });
 
   it('the number of PBFT’s liars changes its run', () => {

@@ -25,6 +25,8 @@ export interface Figure {
   /** The samples in the window over all seeds, such as tasks. NaN if the metric does not count them. */
   count: number;
   seeds: number;
+  /** Each seed's own value, or NaN. */
+  bySeed?: readonly number[];
   /** Present for a rate, mean or percentile. */
   span?: Span;
   /** True for a mean since the start that cannot leave out the time before a live change. */
@@ -111,9 +113,10 @@ export function measureFigure(seeds: readonly SeedSource[], chart: string, optio
   if (seeds.length === 0 || !chartMetric(seeds[0].metrics, chart)) return missingFigure;
   const readings = seeds.map((seed) => readSeed(seed, chart, options, seeds.length));
   const [{ span, spansChange, isShare }] = readings;
-  const values = readings.map(({ value }) => value).filter((value) => !Number.isNaN(value));
+  const bySeed = readings.map(({ value }) => value);
+  const values = bySeed.filter((value) => !Number.isNaN(value));
   const count = readings.reduce((total, reading) => total + reading.count, 0);
-  const figure = { ...missingFigure, count, seeds: seeds.length, span, spansChange };
+  const figure = { ...missingFigure, count, seeds: seeds.length, bySeed, span, spansChange };
   if (values.length < (span ? Math.ceil(MIN_SEED_SHARE * seeds.length) : seeds.length)) return figure;
   const value = mean(values) ?? NaN;
   const pooled = Math.hypot(...readings.map(({ margin }) => margin)) / readings.length;

@@ -1,11 +1,11 @@
-import type { PlaygroundDocument } from '../../../../content/documents/document.ts';
+import type { PlaygroundDocument, RunSpec } from '../../../../content/documents/document.ts';
 import {
+  areFarApart,
   endWithTie,
   inRuns,
   isWithinNoise,
   type Reading,
   type ResultStatement,
-  TIE_FACTOR,
 } from '../../../../content/examples/resultPhrases.ts';
 import {
   comparisonStatements,
@@ -16,7 +16,7 @@ import {
 import type { MetricInfo } from '../../../../engine/contract/frame.ts';
 import { formatCount, formatNumber, formatReading, formatTime } from '../../../common/format.ts';
 import { defaultWindow } from '../../../session/trailingWindow.ts';
-import { countedNoun } from '../../store/curves.ts';
+import { changeTimes, countedNoun } from '../../store/curves.ts';
 import { runLabels, settingsOf } from '../../store/differences.ts';
 import type { Catalog } from '../../store/parameters.ts';
 import { chartsOf, exampleOf, findExampleRuns } from '../../store/presentation.ts';
@@ -45,9 +45,7 @@ function describeBest({ id, label, better }: MetricInfo, runs: readonly Reading[
   if (!better) return undefined;
   const sign = better === 'more' ? -1 : 1;
   const [best, next] = runs.toSorted((a, b) => sign * (a.value(id) - b.value(id)));
-  const [first, second] = [best.value(id), next.value(id)];
-  const isLarge = Math.abs(first - second) > (TIE_FACTOR - 1) * Math.min(Math.abs(first), Math.abs(second));
-  return isLarge && !isWithinNoise(id, best, next)
+  return areFarApart(best.value(id), next.value(id)) && !isWithinNoise(id, best, next)
     ? `${label}: “${best.label}” now does best.`
     : `${label}: no run is clearly best now.`;
 }
@@ -114,6 +112,7 @@ function createReadings(
       isCharted: (chart) => chartsOf(catalog, document).includes(chart),
       value,
       margin: (chart) => read(chart).margin,
+      bySeed: (chart) => read(chart).bySeed ?? [],
       shortage(chart) {
         const figure = read(chart);
         if (!Number.isNaN(figure.value) || Number.isNaN(figure.count) || time < defaultWindow(horizon))
@@ -123,6 +122,17 @@ function createReadings(
       text: (chart) => keepTogether(formatReading(value(chart), snapshot.describe(run, chart)?.unit, 2)),
     };
   });
+}
+
+/** Whether a change during playback has given a run another name than the one that it started under. */
+function isRenamed(catalog: Catalog, { document, time }: Snapshot): boolean {
+  const atStart = <Run extends RunSpec>(run: Run): Run => ({
+    ...run,
+    commands: run.commands.filter((command) => command.do !== 'set' || command.time === 0),
+  });
+  if (document.pinned.length === 0 || !changeTimes(document).some((change) => change < time)) return false;
+  const before = runLabels(catalog, { ...atStart(document), pinned: document.pinned.map(atStart) });
+  return runLabels(catalog, document).some((label, run) => label !== before[run]);
 }
 
 /** The result in one sentence. It is empty if there is nothing sound to say, and null while a figure in it is stale. */
@@ -152,7 +162,8 @@ export function stateResult(catalog: Catalog, snapshot: Snapshot): string | null
     const sentence = statement?.(...readings);
     if (seen.some(({ isStale }) => isStale)) return null;
     if (!sentence || !quoted.every(({ value }) => Number.isFinite(value))) continue;
-    return quoted.some(({ spansChange }) => spansChange)
+    // A total or a state has no window to restart, so under a new name it still owes much to the old setting.
+    return quoted.some(({ span, spansChange }) => spansChange || (!span && isRenamed(catalog, snapshot)))
       ? `${sentence} This includes the time before your change.`
       : sentence;
   }

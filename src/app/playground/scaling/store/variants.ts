@@ -5,6 +5,7 @@ import { profileOf } from '../../../../engine/contract/profile.ts';
 import { MAX_STUDY_AGENTS } from '../../../../engine/contract/session.ts';
 import type { ByPath } from '../../../../analysis/studies/study.ts';
 import { isNumeric, listParameters, type ScenarioParameter } from '../../../views/sweep/store/parameters.ts';
+import { withLiveValues } from '../../store/parameters.ts';
 
 type Catalog = readonly FamilyDescription[];
 
@@ -22,10 +23,9 @@ const agents = integer({
   scale: 'log',
 });
 
-export function sweepableParameters(
-  catalog: Catalog,
-  { scenario }: RunSpec,
-): ScenarioParameter<NumberParam>[] {
+/** Each with the value that it has after the changes made during the run. */
+export function sweepableParameters(catalog: Catalog, run: RunSpec): ScenarioParameter<NumberParam>[] {
+  const scenario = withLiveValues(run.scenario, run.commands);
   const { label, help } = profileOf(finderOf(catalog), scenario, 'environment').size ?? agents;
   return [
     {
