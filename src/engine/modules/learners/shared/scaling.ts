@@ -107,7 +107,10 @@ const regret = (values: Values, scenario: Scenario, { usesNeighbours }: Coupling
   lawsAgainst: { 'learner.rounds': regretLaws(values, scenario) },
   mechanisms: [
     ...(usesNeighbours ? [SHARED_SEARCH] : []),
-    ...(exploresForever(values) ? [endlessExploration(Number(values.epsilon))] : []),
+    // If the arms change, outdated estimates cost far more than random pulls do.
+    ...(exploresForever(values) && scenario.environment.change === 'none'
+      ? [endlessExploration(Number(values.epsilon))]
+      : []),
   ],
 });
 

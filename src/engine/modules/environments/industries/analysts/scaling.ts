@@ -65,6 +65,8 @@ export function analystsScaling(values: Values, scenario: Scenario): Scaling {
     formulas: formula ? { 'environment.right': formula } : undefined,
     refine: {
       'environment.right': {
+        // Independent signals lead to certainty, so a fitted limit below 100% would be false.
+        ...(!canCascade && values.shared === 0 && { laws: ['constant'] }),
         mechanisms: canCascade
           ? [
               { ...CASCADE, explains: 'flat' },

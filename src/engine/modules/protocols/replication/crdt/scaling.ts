@@ -1,5 +1,6 @@
-import type { Scaling, ScalingMeasure } from '../../../../contract/scaling.ts';
+import type { Mechanism, Scaling, ScalingMeasure } from '../../../../contract/scaling.ts';
 import type { Scenario } from '../../../../contract/scenario.ts';
+import type { Values } from './params.ts';
 
 const stateSize: ScalingMeasure = {
   id: 'state-size',
@@ -11,17 +12,20 @@ const stateSize: ScalingMeasure = {
   set: { 'environment.own': 1, 'environment.memory': 1024 },
   until: 'verdict',
   laws: ['constant', 'linear'],
-  mechanisms: [
-    {
-      text: 'A replica keeps an entry for every agent that has written',
-      explains: 'rises',
-      shows: 'rises',
-      label: 'Writers',
-      unit: '',
-      metric: 'protocol.operations',
-    },
-  ],
 };
 
-export const crdtScaling = (_values: unknown, { environment }: Scenario): Scaling =>
-  environment.id === 'facts' && environment.updates ? { sizes: [4, 64], measures: [stateSize] } : {};
+const entryPerWriter: Mechanism = {
+  text: 'A replica keeps an entry for every agent that has written',
+  explains: 'rises',
+  shows: 'rises',
+  label: 'Writers',
+  unit: '',
+  metric: 'protocol.operations',
+};
+
+export function crdtScaling({ kind }: Values, { environment }: Scenario): Scaling {
+  if (environment.id !== 'facts' || !environment.updates) return {};
+  // A G-Set keeps only its elements, whoever has added them.
+  const mechanisms = kind === 'g-set' ? [] : [entryPerWriter];
+  return { sizes: [4, 64], measures: [{ ...stateSize, mechanisms }] };
+}
