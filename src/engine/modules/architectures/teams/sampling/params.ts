@@ -56,7 +56,7 @@ export const params = {
   }),
   testAlarms: number({
     ...teamParams.testAlarms,
-    label: 'Checker false positive rate',
+    label: 'Checker false rejection rate',
     help: 'Percentage of correct answers that the checker rejects.',
     default: 0,
     ...forChecker,

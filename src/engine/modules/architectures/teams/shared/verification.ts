@@ -28,7 +28,8 @@ export const testParams = {
     ...probability,
   }),
   testAlarms: number({
-    label: 'Test false positive rate',
+    label: 'Test false rejection rate',
+    words: 'false positive rate',
     help: 'Percentage of correct results that fail their tests (0% to 15% measured).',
     percent: true,
     default: 0.05,
@@ -47,7 +48,8 @@ export const reviewParams = {
     ...probability,
   }),
   falseAlarms: number({
-    label: 'Review false positive rate',
+    label: 'Review false rejection rate',
+    words: 'false positive rate',
     help: 'Percentage of correct results that a reviewer rejects (0% to 35% measured).',
     percent: true,
     default: 0.2,
