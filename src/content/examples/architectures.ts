@@ -88,6 +88,13 @@ export const architectureExamples: Example[] = defineExamples([
     suggestion: 'raise Request rate to 19 per second.',
     action: { set: { 'environment.rate': 19 }, from: 20 },
     menu: 'architecture',
+    sliderRanges: {
+      agents: [3, 60],
+      'environment.rate': [1, 40],
+      'architecture.workers': [1, 16],
+      'architecture.failing': [0, 0.3],
+      'network.meanSeconds': [0.001, 0.2],
+    },
     keywords: 'p99, tail latency, service-oriented architecture, load, queueing',
     scenario: {
       agents: 6,

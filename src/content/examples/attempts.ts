@@ -6,7 +6,12 @@ const benchmark = { id: 'attempts' };
 const code = { ...benchmark, preset: 'cruxeval' };
 const vote = { id: 'sampling' };
 const ownNumbers = ['environment.accuracy', 'environment.correlation', 'environment.sameError'];
-const ownModel = { offersEvaluation: true, conditionalControls: ownNumbers };
+const sliderRanges = {
+  agents: [1, 128],
+  'environment.price': [0.01, 100],
+  'environment.strongPrice': [0.1, 100],
+} as const;
+const ownModel = { offersEvaluation: true, conditionalControls: ownNumbers, sliderRanges };
 const view = {
   main: 'stage',
   charts: ['environment.success', 'environment.cost'],

@@ -14,6 +14,7 @@ export const workflowExamples: Example[] = defineExamples([
       'Workers run side by side, but the next step waits for the slowest. Time grows with the logarithm of the width, and tokens in proportion.',
     suggestion: 'raise Width to 32.',
     action: { set: { agents: 32 } },
+    sliderRanges: { 'environment.concurrency': [0, 16], 'environment.failureRate': [0, 0.3] },
     keywords:
       'LangGraph, prompt chaining, router, parallelization, fan-out, map-reduce, orchestrator-workers, evaluator-optimizer, writer and critic, stragglers, critical path',
     scenario: { agents: 6, environment: { id: 'workflow', variation: 1 } },
@@ -42,6 +43,7 @@ export const workflowExamples: Example[] = defineExamples([
       'Past the limit, each further wave of calls adds a full call time. Backing off after a 429 is slower than a queue, because slots stand empty.',
     suggestion: 'raise Concurrent calls to 6.',
     action: { set: { 'environment.concurrency': 6 } },
+    sliderRanges: { 'environment.concurrency': [1, 32], 'environment.tokensPerMinute': [0, 1_000_000] },
     runNotes: {
       Queue: 'calls wait for a free slot',
       Reject: 'calls retry after a growing delay',

@@ -1,4 +1,9 @@
 /** Applies a main control's value to an example as the page does, and reads its runs. */
+import {
+  createSliderScale,
+  narrowRange,
+  SLIDER_POSITIONS,
+} from '../../../src/app/common/store/sliderScale.ts';
 import { type Snapshot, takeSnapshot } from '../../../src/app/playground/result/store/snapshot.ts';
 import { findParameter, withValue } from '../../../src/app/playground/store/parameters.ts';
 import { reviseDocument } from '../../../src/app/playground/store/revise.ts';
@@ -23,7 +28,7 @@ export function findExample(id: string): Example {
 export const tweak = (document: PlaygroundDocument, path: string, value: Value): PlaygroundDocument =>
   reviseDocument(catalog, document, withValue(document.scenario, path, value), document.commands);
 
-/** A control's other options, or the ends of its slider. */
+/** A control's other options, or its slider's values at both ends and after a quarter of the way. */
 export function otherValues({ document, sliderRanges }: Example, path: string): Value[] {
   const parameter = findParameter(catalog, document.scenario, path);
   if (!parameter) throw new Error(`There is no parameter "${path}"`);
@@ -32,7 +37,9 @@ export function otherValues({ document, sliderRanges }: Example, path: string): 
   if (param.kind === 'choice')
     return param.options.map((option) => option.value).filter((other) => other !== value);
   if (param.kind !== 'number') throw new Error(`"${path}" is no slider, menu or switch`);
-  return (sliderRanges?.[path] ?? [param.min, param.max]).filter((other) => other !== value);
+  const scale = createSliderScale(narrowRange(param, sliderRanges?.[path], Number(value)));
+  const values = [0, 0.25, 1].map((share) => scale.valueAt(share * SLIDER_POSITIONS));
+  return [...new Set(values)].filter((other) => other !== value);
 }
 
 export function simulate({ scenario, commands }: RunSpec, seconds: number): MetricSeries {
