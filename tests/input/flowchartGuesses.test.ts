@@ -11,6 +11,14 @@ describe('one arrow or all', () => {
     ['n[LLMRouter] --> a & b', 'a | b', 'take one arrow, not all: LLMRouter.'],
     ['n -->|billing| a\nn -->|repair| b', 'a | b', 'take one arrow, not all: n.'],
     ['n --> a\nn -.->|on error| b', 'a | b', 'take one arrow, not all: n.'],
+    ['n{n} --> a & b', 'a | b', 'take one arrow, not all: n.'],
+    ['n{Fan out} --> a & b', 'a+b', 'take all arrows in parallel: Fan out.'],
+    ['n[Router] --> p\nsubgraph p [In parallel]\na\nb\nend', 'a+b', 'take all arrows in parallel: Router.'],
+    ['n --> Approved & Rejected', 'Approved | Rejected', 'take one arrow, not all: n.'],
+    ['n -->|rows| x[CRM API]\nn -->|text| b', 'CRM API+b', 'take all arrows in parallel: n.'],
+    ['n --> a\nn -.->|optional| b', 'a | a+b', 'conditional arrow only sometimes: n.'],
+    ['n -->|on error| a', 'a | end', 'conditional arrow only sometimes: n.'],
+    ['n{n} -->|yes| a', 'a', 'its only arrow always: n.'],
     ['n --> a & b', 'a+b', 'take all arrows in parallel: n.'],
     ['n -->|tables| a\nn -->|prose| b\na & b --> Merge', 'a+b', 'take all arrows in parallel: n.'],
     ['n -->|1. ask| a\nn -->|2. tell| b', 'a+b', 'take all arrows in parallel: n.'],
@@ -89,16 +97,39 @@ describe('terminals and stores', () => {
     expect(nodes['MCP server'].tool).toBe(true);
   });
 
-  it('that are taken for calls are named as doubtful', () => {
+  it('are named, and so is every model call', () => {
     const text = chart('d[Depth parameter] --> a --> l((Learnings)) --> b --> m[Markdown report]');
-    expect(warningsOf(text)).toContain(
-      'may be inputs or outputs: Depth parameter, Learnings, Markdown report.',
+    expect(warningsOf(text)).toMatch(
+      /model calls: a, Learnings, b\.\n.*: Depth parameter, Markdown report\./,
     );
+  });
+
+  it.each([
+    ['Draft the report', 'call'],
+    ['LLM response', 'call'],
+    ['Good enough?', 'call'],
+    ['2. Fetch pages (cached)', 'tool'],
+    ['Code sandbox<br>isolated', 'tool'],
+    ['Human review', 'tool'],
+    ['Score > 0.8?', 'none'],
+    ['Retrieved documents', 'none'],
+    ['Vector store<br>top 5', 'none'],
+    ['plan.md', 'none'],
+    ['Task queue', 'none'],
+  ])('are told from work by the words of %j', (label, kind) => {
+    const { instant, tool } = Object.values(nodesOf(chart(`a --> n["${label}"] --> b`)))[2];
+    expect(instant ? 'none' : tool ? 'tool' : 'call').toBe(kind);
   });
 
   it('do not start the branch that reads them', () => {
     expect(pathsOf('n{n} --> a & b\ns[(s)] --> b')).toEqual(['n a', 'n b']);
     expect(pathsOf('a --> b --> c\nb --> s[(s)] --> a')).toEqual(['a b c s']);
+  });
+
+  it('keep the indexing of documents out of a request', () => {
+    const body = 'User --> a --> b --> User\nx --> y --> z --> s[(s)] --> a';
+    expect(pathsOf(body)).toEqual(['User a b']);
+    expect(warningsOf(chart(body))).toMatch(/Left out.*: x, y, z, s\./);
   });
 
   it('end the run with the reply to the user', () => {
@@ -152,8 +183,22 @@ describe('a loop', () => {
     expect(outline(chart(body))).toMatchObject({ a: 'b ×1 | end', b: 'c ×2 | a' });
   });
 
-  it('takes its bound from a label', () => {
-    expect(outline(chart('a --> b\nb -->|retry, max 5| a\nb -->|ok| c')).b).toBe('a ×5 | c');
+  it.each([
+    'b -->|retry, max 5| a\nb -->|ok| c',
+    'b -->|attempts < 5| a\nb -->|else| c',
+    'b -->|no| f\nb -->|yes| c\nf -->|up to 5 times| a',
+  ])('takes its bound from a label in %j', (body) => {
+    expect(outline(chart(`a --> b\n${body}`)).b).toMatch(/^\w ×5 \| c$/);
+  });
+
+  it('inside another loop is a choice, though all of its arrows return', () => {
+    expect(outline(chart('a --> b --> c --> b\nc --> d --> a\nd --> z')).c).toBe('b ×2 | d');
+  });
+
+  it('is not closed by a dotted remark', () => {
+    const body = 'a --> b --> c\nc -.->|insights| a\nb -.->|"ids, spans"| b';
+    expect(pathsOf(body)).toEqual(['a b c']);
+    expect(warningsOf(chart(body))).toContain('only data, and to start nothing: b → b, c → a.');
   });
 
   it('that repeats one of two parallel paths does not wait for the other', () => {

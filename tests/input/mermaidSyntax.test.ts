@@ -24,6 +24,11 @@ describe('a subgraph', () => {
     expect(listPaths(importWorkflow(text))).toEqual(['a b c d']);
   });
 
+  it('is nested where it is first mentioned', () => {
+    const text = 'graph TB\nsubgraph all\nb --> inner --> d\nend\nsubgraph inner\nc\nend\na --> all';
+    expect(listPaths(importWorkflow(text))).toEqual(['a b c d']);
+  });
+
   it('is one alternative of a decision, and makes one decision at its end', () => {
     const text = 'graph TB\na{a} --> team & z\nsubgraph team\nb\nc\nend\nteam -->|yes| d\nteam -->|no| e';
     expect(listPaths(importWorkflow(text))).toEqual([

@@ -5,7 +5,7 @@ import { importData } from '../../src/input/importData.ts';
 import { importFile } from '../../src/input/importFile.ts';
 import { run } from '../../src/node/package/run.ts';
 import { openFile } from '../../src/worker/playground/openFile.ts';
-import { nodesOf, outline, warningsOf } from './flowchartHelpers.ts';
+import { listPaths, nodesOf, outline, warningsOf } from './flowchartHelpers.ts';
 
 const readExport = (path: string): string => readFileSync(new URL(path, import.meta.url), 'utf8');
 const fromJavaScript = readExport('../traces/workflow/recording/workflow.mmd');
@@ -86,7 +86,7 @@ describe('a hand-written flowchart', () => {
 
   it('starts at its first node if all lie on a loop, and says which nodes are left out', () => {
     const { text, report } = importData('graph TD\na --> b --> a\nnote', 'workflow');
-    expect(Object.keys(JSON.parse(text).nodes)).toEqual(['start', 'a', 'b']);
+    expect(listPaths(JSON.parse(text))).toEqual(['a b a b a b']);
     expect(report.warnings).toContain('Left out, because no path from the start leads there: note.');
   });
 });
@@ -134,8 +134,8 @@ it('opens a directed flowchart as a workflow in the page only', async () => {
 
 it('reports a loop without an exit, and decisions that count as calls', () => {
   const endless = 'flowchart TD\n__start__ --> a\na --> b\nb --> a';
-  expect(warningsOf(endless)).toContain('the run is assumed to end after 2 repeats: b.');
+  expect(warningsOf(endless)).toContain('the run is assumed to end after the last repeat: b.');
   const bounded = warningsOf('flowchart TD\n__start__ --> a\na --> b{Good?}\nb --> a\nb --> __end__');
-  expect(bounded).toContain('Decisions that are assumed to be model calls: Good?.');
+  expect(bounded).toContain('Assumed to be model calls: a, Good?.');
   expect(bounded).not.toContain('No link leaves');
 });

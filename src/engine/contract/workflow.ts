@@ -60,7 +60,10 @@ export interface FailureRule {
   backoff?: number;
 }
 
-/** "kind" stands for `tool` and `instant`, and "routing" for how the targets are divided into branches. */
+/**
+ * "kind" stands for `tool` and `instant`, "routing" for how the targets are divided into branches, "entry" for whether
+ * the start leads to the node, and "loop" for `atMost`.
+ */
 export const assumableFields = [
   'seconds',
   'input',
@@ -70,6 +73,10 @@ export const assumableFields = [
   'next',
   'kind',
   'routing',
+  'entry',
+  'loop',
+  'join',
+  'optional',
 ] as const;
 export type AssumableField = (typeof assumableFields)[number];
 
@@ -91,6 +98,8 @@ export interface WorkflowNode {
   join?: readonly string[];
   /** One is drawn after each visit. Default: the end. */
   next?: readonly Branch[];
+  /** Targets of arrows that may only carry data, which the editor adds to `next` or takes out. It has no effect on a run. */
+  optional?: readonly string[];
   /** The fields that were neither measured nor given by the user. */
   assumed?: readonly AssumableField[];
 }

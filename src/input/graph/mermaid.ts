@@ -36,7 +36,7 @@ export function readMermaid(text: string, graph: GraphBuilder): void {
     onGroup: ({ id }) => graph.addGroup(id),
     onNode({ id, label, marks }) {
       if (marks) omitted.add(id);
-      else graph.addNode(id, label === undefined ? undefined : { label });
+      else graph.addNode(id, label === undefined ? undefined : { label: label.replaceAll('\n', ' ') });
     },
     onLink(source, target, { arrowheads }) {
       if (!omitted.has(source) && !omitted.has(target)) graph.addEdge(source, target);

@@ -61,8 +61,11 @@ const decodeEntities = (text: string): string =>
       : (ENTITIES.get(name) ?? entity);
   });
 
-/** The visible text of a label, without HTML, Markdown or LangGraph's metadata below the rule. */
+/** The visible lines of a label, without HTML, Markdown or LangGraph's metadata below the rule. */
 export const toPlainText = (label: string): string =>
   decodeEntities(
-    label.split(/<hr\b/)[0].replace(/<\/?[a-z][^<>]*>|\\n|\bfa[a-z]?:fa-[\w-]+|\*\*|`/gi, ' '),
+    label
+      .split(/<hr\b/)[0]
+      .replace(/<br\s*\/?>|\\n/gi, '\n')
+      .replace(/<\/?[a-z][^<>]*>|\bfa[a-z]?:fa-[\w-]+|\*\*|`/gi, ' '),
   ).trim();

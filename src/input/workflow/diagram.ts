@@ -60,7 +60,7 @@ export function collectDiagram(text: string, warnings: string[]): Diagram {
   const listener: DiagramListener = {
     onGroup(group, around) {
       const box = mention(group);
-      if (!groupIds.has(group.id)) box.parent = around.at(-1);
+      if (!groupIds.has(group.id)) box.parent = around.at(-1) ?? box.parent;
       groupIds.add(group.id);
     },
     onNode(node, around) {

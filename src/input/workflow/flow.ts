@@ -4,8 +4,8 @@ import { END, START } from '../../engine/contract/workflow.ts';
 import { type Link, plainLink } from './diagram.ts';
 import type { Chart } from './flowchart.ts';
 import { isWork, type NodeKind } from './kinds.ts';
-import { reachableAlong } from './shape.ts';
-import { PERSON_NAME, REQUEST_WORD, START_WORD } from './vocabulary.ts';
+import { goesBack, reachableAlong } from './shape.ts';
+import { isCondition, PERSON_NAME, REQUEST_WORD, START_WORD } from './vocabulary.ts';
 
 type Kinds = ReadonlyMap<string, NodeKind>;
 
@@ -13,17 +13,19 @@ type Kinds = ReadonlyMap<string, NodeKind>;
 const MARGIN = 1.5;
 
 export interface Flow {
-  /** Only those that a run can take. */
+  /** The links that are followed. Some may be out of the start's reach. */
   links: Link[];
   /** Links from a store that start nothing. */
   reads: Link[];
   /** Links back to the person or input that started the run. They end it. */
   replies: Link[];
-  /** The first node, if the chart does not show which it is. */
-  guessedEntry?: string;
+  /** Dotted links that would close a loop without a way out. They only carry a remark or data. */
+  remarks: Link[];
+  /** Whether the chart marks its start. */
+  hasStart: boolean;
 }
 
-/** A store's link is a read if its target runs without it, unless it is how the store's writer goes on. */
+/** A store's link is a read if its target runs without it, unless it is how a writer in the same flow goes on. */
 function isRead(link: Link, links: readonly Link[], kinds: Kinds): boolean {
   if (kinds.get(link.source) !== 'store') return false;
   const steps = links.filter(({ source }) => kinds.get(source) !== 'store');
@@ -31,8 +33,15 @@ function isRead(link: Link, links: readonly Link[], kinds: Kinds): boolean {
   const before = reachableAlong(steps, [link.target]);
   const runsWithout =
     steps.some(({ target }) => target === link.target) || writers.some((one) => before.has(one));
-  const isOnlyWayOn = writers.some((writer) =>
-    links.every(({ source, target }) => source !== writer || target === link.source),
+  const backwards = steps.map(({ source, target }) => ({ source: target, target: source }));
+  const upstream = reachableAlong(backwards, [link.target]);
+  // Documents are often indexed by a flow of their own, which no request runs.
+  const isInSameFlow = (writer: string): boolean =>
+    [...reachableAlong(backwards, [writer])].some((one) => upstream.has(one));
+  const isOnlyWayOn = writers.some(
+    (writer) =>
+      isInSameFlow(writer) &&
+      links.every(({ source, target }) => source !== writer || target === link.source),
   );
   return runsWithout && (link.isDotted || !isOnlyWayOn);
 }
@@ -56,16 +65,28 @@ function findSources({ nodes }: Chart, links: readonly Link[]): Map<string, Set<
   return sources;
 }
 
-/** The source that leads to the most nodes, and those that do work of their own before they meet its paths. */
+/** Whether the link returns to a person who is written before all else in that loop, and so begins it. */
+function returnsToPerson({ nodes }: Chart, links: readonly Link[], { source, target }: Link): boolean {
+  if (!PERSON_NAME.test(nodes.get(target)?.words ?? '')) return false;
+  const later = reachableAlong(links, [target]);
+  return later.has(source) && [...nodes.keys()].find((name) => later.has(name)) === target;
+}
+
+/** The user's request, or else the source that leads to the most nodes, and those that do work of their own before they meet its paths. */
 function findEntries(chart: Chart, links: readonly Link[], kinds: Kinds): string[] {
-  const sources = findSources(chart, links);
+  const sources = findSources(
+    chart,
+    links.filter((link) => !returnsToPerson(chart, links, link)),
+  );
   if (links.length === 0) return [...sources.keys()];
   const isAside = (name: string): boolean =>
     kinds.get(name) === 'store' || links.every(({ source, isDotted }) => source !== name || isDotted);
   const takesRequest = (name: string): boolean => REQUEST_WORD.test(chart.nodes.get(name)?.words ?? '');
+  const isAsker = (name: string): boolean => takesRequest(name) && kinds.get(name) === 'terminal';
+  const askers = [...sources].filter(([name, { size }]) => isAsker(name) && size > 2);
   const [main, reached] =
     greatest(
-      sources,
+      askers.length > 0 ? askers : sources,
       ([name, { size }]) => size + MARGIN * (Number(takesRequest(name)) - Number(isAside(name))),
     ) ?? [];
   return [...sources].flatMap(([name, own]) => {
@@ -75,25 +96,24 @@ function findEntries(chart: Chart, links: readonly Link[], kinds: Kinds): string
   });
 }
 
+function isRemark(link: Link, links: readonly Link[]): boolean {
+  if (!link.isDotted || isCondition(link.label) || !goesBack(links, link)) return false;
+  if (link.source === link.target) return link.label !== '';
+  const goesOn = (name: string): boolean => links.some(({ source }) => source === name);
+  return [...reachableAlong(links, [link.target])].every(goesOn);
+}
+
 export function findFlow(chart: Chart, kinds: Kinds): Flow {
   const reads = chart.links.filter((link) => isRead(link, chart.links, kinds));
   let links = chart.links.filter((link) => !reads.includes(link));
   const hasStart = links.some(({ source }) => source === START);
   const entries = hasStart ? [] : findEntries(chart, links, kinds);
-  const isReturnedTo = (name: string): boolean => links.some(({ target }) => target === name);
-  const guessedEntry = entries.find(isReturnedTo);
   const people = entries.filter((name) => kinds.get(name) === 'terminal');
   const replies = links.filter(({ target }) => people.includes(target));
   links = [
     ...entries.map((name) => plainLink(START, name)),
     ...links.map((link) => (replies.includes(link) ? { ...link, target: END } : link)),
   ];
-  const reached = reachableAlong(links, [START]);
-  const isReached = ({ source }: Link): boolean => reached.has(source);
-  return {
-    links: links.filter(isReached),
-    reads: reads.filter(isReached),
-    replies: replies.filter(isReached),
-    guessedEntry,
-  };
+  const remarks = chart.isLangGraph ? [] : links.filter((link) => isRemark(link, links));
+  return { links: links.filter((link) => !remarks.includes(link)), reads, replies, remarks, hasStart };
 }

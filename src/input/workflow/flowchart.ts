@@ -2,7 +2,6 @@
 import { END, MAX_NODES, START } from '../../engine/contract/workflow.ts';
 import { detectGraphFormat } from '../graph/formats.ts';
 import type { NodeShape } from '../graph/mermaidSyntax.ts';
-import { listSome } from '../report.ts';
 import {
   type Box,
   bypassJunction,
@@ -15,7 +14,7 @@ import {
   tooManyNodes,
 } from './diagram.ts';
 import { createNamer, reachableAlong } from './shape.ts';
-import { END_WORD, MANY_COPIES, SEND, START_WORD, toWords } from './vocabulary.ts';
+import { END_WORD, FAN_OUT, MANY_COPIES, SEND, START_WORD, toTitle, toWords } from './vocabulary.ts';
 
 /** The entry or exit of the whole diagram, in LangGraph's export or as a state diagram's "[*]". */
 const OUTER_MARKER = /^(?:__start__|__end__| entry| exit)$/i;
@@ -23,6 +22,12 @@ const OUTER_MARKER = /^(?:__start__|__end__| entry| exit)$/i;
 export interface ChartNode {
   /** Its whole label, as lower-case words. */
   words: string;
+  /** The same for the label's first line, without a number before it or a remark after it. */
+  title: string;
+  /** The same for the title of the subgraph around it. */
+  area: string;
+  /** As it is drawn. */
+  label: string;
   shape: NodeShape;
   /** How many of its arrows a visit takes, if the notation says so. */
   takes?: 'one' | 'all';
@@ -39,6 +44,8 @@ export interface Chart {
   /** Most of its links are arrows. */
   isDirected: boolean;
 }
+
+const START_NODE: ChartNode = { words: '', title: '', area: '', label: '', shape: 'junction', isWide: false };
 
 /** LangGraph for Python writes other characters than letters and digits as in "team\3awriter". */
 const unescapeId = (id: string): string =>
@@ -70,11 +77,14 @@ function findWideBoxes(diagram: Diagram, isLangGraph: boolean): Set<string> {
   const copied = [...boxes.values(), ...groups.values()]
     .filter((box) => box.shape === 'copies' || MANY_COPIES.test(box.label ?? ''))
     .map(({ id }) => id);
+  const fansOut = ({ source }: Link): boolean =>
+    FAN_OUT.test(toWords(boxes.get(source)?.label ?? source)) &&
+    links.filter((link) => link.source === source).length === 1;
   for (const link of links) {
     const around = listAncestors(diagram, link.source);
     if (isLangGraph && isSend(links, link))
       copied.push(listAncestors(diagram, link.target).findLast((id) => !around.includes(id)) ?? '');
-    else if (MANY_COPIES.test(link.label) || SEND.test(link.label)) copied.push(link.target);
+    else if (MANY_COPIES.test(link.label) || SEND.test(link.label) || fansOut(link)) copied.push(link.target);
   }
   return new Set(
     [...boxes.keys()].filter((id) => listAncestors(diagram, id).some((one) => copied.includes(one))),
@@ -83,11 +93,13 @@ function findWideBoxes(diagram: Diagram, isLangGraph: boolean): Set<string> {
 
 /** `START` or `END`, if the box only marks one of them. */
 function findTerminal(box: Box, links: readonly Link[], isLangGraph: boolean): string | undefined {
-  if (OUTER_MARKER.test(box.id)) return box.marks === 'entry' ? START : END;
+  const isLast = links.every(({ source }) => source !== box.id);
+  if (OUTER_MARKER.test(box.id) && box.marks === 'entry') return START;
+  if (OUTER_MARKER.test(box.id) && isLast) return END;
   if (isLangGraph || box.marks) return undefined;
   const words = toWords(labelOf(box));
   if (START_WORD.test(words) && links.every(({ target }) => target !== box.id)) return START;
-  return END_WORD.test(words) && links.every(({ source }) => source !== box.id) ? END : undefined;
+  return END_WORD.test(words) && isLast ? END : undefined;
 }
 
 /** A node goes by its label. In LangGraph's export, it goes by its id if several have that label. */
@@ -106,6 +118,7 @@ function simplify(diagram: Diagram): void {
   resolveGroupLinks(diagram);
   for (const box of diagram.boxes.values()) {
     if (box.marks || box.label === '') box.shape = 'junction';
+    if (box.label?.endsWith('?') && (box.shape ?? 'box') === 'box') box.shape = 'decision';
     if (box.shape === 'decision' || diagram.hasStates) box.takes ??= 'one';
   }
   for (const box of diagram.boxes.values())
@@ -120,13 +133,21 @@ export function readChart(text: string, warnings: string[]): Chart {
   const wide = findWideBoxes(diagram, isLangGraph);
   simplify(diagram);
   const names = nameBoxes(diagram, isLangGraph);
-  const nodes = new Map<string, ChartNode>([[START, { words: '', shape: 'junction', isWide: false }]]);
+  const nodes = new Map([[START, START_NODE]]);
   for (const box of diagram.boxes.values()) {
-    const { id, shape = 'box', takes } = box;
+    const { id, shape = 'box', takes, parent = '' } = box;
     const name = names.get(id) ?? id;
-    if (name === START) nodes.set(START, { words: '', shape: 'junction', takes, isWide: false });
+    if (name === START) nodes.set(START, { ...START_NODE, takes });
     else if (name !== END)
-      nodes.set(name, { words: toWords(labelOf(box)), shape, takes, isWide: wide.has(id) });
+      nodes.set(name, {
+        words: toWords(labelOf(box)),
+        title: toTitle(box.label || unescapeId(id)),
+        area: toWords(diagram.groups.get(parent)?.label ?? ''),
+        label: labelOf(box),
+        shape,
+        takes,
+        isWide: wide.has(id),
+      });
   }
   if (nodes.size === 1) throw new RangeError('the flowchart has no nodes; expected at least one');
   if (nodes.size - 1 > MAX_NODES) throw tooManyNodes();
@@ -138,12 +159,7 @@ export function readChart(text: string, warnings: string[]): Chart {
   const intoStart = links.find(({ target }) => target === START);
   if (intoStart)
     throw new RangeError(`${intoStart.source} links to __start__; expected a link to a node after it`);
-  const undirected = links
-    .filter(({ arrowheads }) => arrowheads !== 1)
-    .map((link) => `${link.source} → ${link.target}`);
-  if (undirected.length > 0)
-    warnings.push(`Links without one arrowhead run in the order written: ${listSome(undirected)}.`);
-  return { nodes, links: links.filter(({ source }) => source !== END), isLangGraph, isDirected };
+  return { nodes, links, isLangGraph, isDirected };
 }
 
 /** Whether the text is a diagram that shows an order of work: it is directed, and small enough for a workflow. */

@@ -1,14 +1,18 @@
 /** Guesses whether a node takes one of its arrows or all of them. */
 import { group, sum } from 'd3';
 import { type Branch, END, MAX_NAME_LENGTH, START } from '../../engine/contract/workflow.ts';
-import type { Link } from './diagram.ts';
+import { type Link, plainLink } from './diagram.ts';
 import type { Chart, ChartNode } from './flowchart.ts';
 import type { NodeKind } from './kinds.ts';
-import { reachableAlong } from './shape.ts';
+import { goesBack, reachableAlong } from './shape.ts';
 import { goRoundOnce } from './wiring.ts';
 import {
   CHOOSER_NAME,
-  CONDITION,
+  EXCEPTION,
+  isCondition,
+  OPTIONAL,
+  OUTCOME,
+  PARALLEL,
   comparesValue,
   MERGER_NAME,
   namesMeasure,
@@ -25,7 +29,7 @@ const ROUNDING = 0.015;
 export interface Routing {
   next: Branch[];
   /** Set if the notation does not say how many arrows are taken. */
-  guess?: 'one' | 'all' | 'calls';
+  guess?: 'one' | 'all' | 'calls' | 'always' | 'sometimes';
   /** Links that are taken besides the main flow. */
   sideEffects: Link[];
   /** Labels with a percentage that is not taken for a probability. */
@@ -37,8 +41,7 @@ interface Context extends Chart {
   kinds: ReadonlyMap<string, NodeKind>;
 }
 
-const isConditional = ({ label }: Link): boolean =>
-  CONDITION.test(toWords(label)) || comparesValue(label) || readShare(label) >= 0;
+const isConditional = ({ label }: Link): boolean => isCondition(label);
 
 const loopsBack = ({ links }: Context, { source, target }: Link): boolean =>
   reachableAlong(links, [target]).has(source);
@@ -81,21 +84,34 @@ function findCalls({ links, kinds }: Context, own: readonly Link[], { words, tak
   return calls.length === own.length - 1 && !isChosen && !isToolLoop ? calls : [];
 }
 
+/** Whether the links lead into a subgraph with a title such as "Parallel research". */
+const entersParallelArea = ({ nodes }: Context, own: readonly Link[]): boolean =>
+  own.every(({ target }) => PARALLEL.test(nodes.get(target)?.area ?? ''));
+
 /** The strongest sign decides. */
-function guessTaken(context: Context, own: readonly Link[], { words }: ChartNode): 'one' | 'all' {
+function guessTaken(context: Context, own: readonly Link[], { words, takes }: ChartNode): 'one' | 'all' {
   const looping = own.filter((link) => loopsBack(context, link));
   if (own.some((link) => isConditional(link) || link.target === END)) return 'one';
   if (looping.length > 0 && looping.length < own.length) return 'one';
-  if (SPLITTER_NAME.test(words)) return 'all';
+  const backward = own.filter((link) => goesBack(context.links, link));
+  if (backward.length > 0 && backward.length < own.length) return 'one';
+  if (SPLITTER_NAME.test(words) || entersParallelArea(context, own)) return 'all';
+  if (takes) return takes;
   const labels = new Set(
     own.map(({ label }) => toWords(label)).filter((label) => label && !UNCONDITIONAL.test(label)),
   );
   if (labels.size === 0 && own.some(({ label }) => label)) return 'all';
   if (ROUTER_NAME.test(words)) return 'one';
   if (meetAtMerger(context, own)) return 'all';
+  // Services that lead nowhere are all used, and their labels say for what.
+  const isService = ({ target }: Link): boolean =>
+    ['tool', 'store'].includes(context.kinds.get(target) ?? '') &&
+    context.links.every(({ source }) => source !== target);
+  if (!CHOOSER_NAME.test(words) && own.filter((link) => !isService(link)).length < 2) return 'all';
   if (labels.size > 1 || own.every(({ isDotted }) => isDotted)) return 'one';
   // Outcomes such as "Success" and "Failure" exclude each other, and so do a call and a return.
-  if (own.every(({ target }) => context.kinds.get(target) === 'terminal')) return 'one';
+  const outcomes = own.filter(({ target }) => OUTCOME.test(context.nodes.get(target)?.title ?? ''));
+  if (2 * outcomes.length >= own.length) return 'one';
   const returns = ({ source, target }: Link): boolean =>
     context.links.some((link) => link.source === target && link.target === source);
   return own.some(returns) ? 'one' : 'all';
@@ -124,6 +140,8 @@ function targetsOf(links: readonly Link[]): string[] {
   return targets.length > 0 ? targets : [END];
 }
 
+const toBranchLabel = ({ label }: Link): string => label.replace(/\s+/g, ' ').slice(0, MAX_NAME_LENGTH);
+
 function createBranches(
   own: readonly Link[],
   alternatives: readonly Link[],
@@ -138,11 +156,39 @@ function createBranches(
     next: groups.map((links, i) => ({
       to: targetsOf([...links, ...always]),
       ...(stated[i] >= 0 && { p: stated[i] }),
-      ...(labels[i] && { label: labels[i].slice(0, MAX_NAME_LENGTH) }),
+      ...(labels[i] && { label: toBranchLabel(links[0]) }),
     })),
     thresholds: labels.filter((label, i) => readShare(label) >= 0 && Number.isNaN(stated[i])),
   };
 }
+
+/** In "Test -->|fails| Fix -->|retry| Test", the first label is an exception, and the second only follows from it. */
+function isException({ nodes, links }: Context, { source, label }: Link): boolean {
+  const { shape, takes } = nodes.get(source) ?? {};
+  if (!EXCEPTION.test(toWords(label))) return false;
+  // A state waits until its only transition fires.
+  if (takes) return shape === 'decision';
+  return !links.filter(({ target }) => target === source).every(isConditional);
+}
+
+/** The only arrow of a node may have a condition, and the chart then does not say what happens otherwise. */
+function routeOneWay(
+  context: Context,
+  own: readonly Link[],
+  main: readonly Link[],
+): Omit<Routing, 'sideEffects'> {
+  const [link] = main;
+  const always = createBranches(own, []);
+  if (main.length !== 1 || link.target === END || !isConditional(link)) return always;
+  if (isException(context, link)) {
+    const otherwise = plainLink(link.source, END);
+    return { ...createBranches([...own, otherwise], [link, otherwise]), guess: 'sometimes' };
+  }
+  return { next: [{ ...always.next[0], label: toBranchLabel(link) }], guess: 'always', thresholds: [] };
+}
+
+const hasAlternatives = ({ shape }: ChartNode, links: readonly Link[]): boolean =>
+  shape === 'junction' || new Set(links.map(({ label }) => label)).size > 1;
 
 export function guessRouting(context: Context, name: string, node: ChartNode): Routing {
   const own = context.links.filter(({ source }) => source === name);
@@ -155,10 +201,20 @@ export function guessRouting(context: Context, name: string, node: ChartNode): R
   if (isExported)
     return { ...createBranches(own, dotted), guess: dotted.length > 1 ? 'one' : undefined, sideEffects: [] };
 
-  const aside = own.filter((link) => isSideEffect(context, link, own, node));
-  const main = own.filter((link) => !aside.includes(link));
-  const sideEffects = main.length > 0 ? aside : [];
-  if (new Set(main.map(({ target }) => target)).size < 2) return { ...createBranches(own, []), sideEffects };
+  const aside = own.filter(({ target }) =>
+    own.every((link) => link.target !== target || isSideEffect(context, link, own, node)),
+  );
+  const sideEffects = aside.length < own.length ? aside : [];
+  const main = own.filter((link) => !sideEffects.includes(link));
+  if (new Set(main.map(({ target }) => target)).size < 2)
+    return { ...routeOneWay(context, own, main), sideEffects };
+  const detours = main.filter(({ label }) => OPTIONAL.test(toWords(label)));
+  const usual = main.filter((link) => !detours.includes(link));
+  if (detours.length > 0 && usual.length > 0 && !node.takes && !usual.some(({ label }) => label)) {
+    const { next } = createBranches(own, []);
+    const without = targetsOf(own.filter((link) => !detours.includes(link)));
+    return { next: [{ to: without }, ...next], guess: 'sometimes', sideEffects, thresholds: [] };
+  }
   const calls = findCalls(context, main, node);
   if (calls.length > 0) {
     const onward = own.filter((link) => !calls.includes(link));
@@ -169,10 +225,12 @@ export function guessRouting(context: Context, name: string, node: ChartNode): R
       thresholds: [],
     };
   }
-  const taken = node.takes ?? guessTaken(context, main, node);
+  // Authors also draw a diamond or a state before work in parallel, and then leave its arrows without conditions.
+  const isSettled = node.takes === 'all' || (node.takes === 'one' && hasAlternatives(node, main));
+  const taken = isSettled ? node.takes : guessTaken(context, main, node);
   return {
     ...createBranches(own, taken === 'one' ? main : []),
-    guess: node.takes ? undefined : taken,
+    guess: isSettled ? undefined : taken,
     sideEffects,
   };
 }

@@ -45,6 +45,15 @@ export function reachableAlong(
   return reachableFrom(successors, first);
 }
 
+/** Whether every path from the start to the link has passed its target, so that the link closes a loop. */
+export function goesBack(
+  links: readonly { source: string; target: string }[],
+  { source, target }: { source: string; target: string },
+): boolean {
+  const reaches = (along: typeof links): boolean => reachableAlong(along, [START]).has(source);
+  return source === target || (reaches(links) && !reaches(links.filter((link) => link.target !== target)));
+}
+
 /** The nodes from which a run can reach its end without a skipped branch, or where no branch is left. */
 function findFinishers(successors: Successors, skipped: ReadonlySet<readonly string[]>): Set<string> {
   const finishers = new Set<string>();

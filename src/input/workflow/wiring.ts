@@ -1,5 +1,5 @@
 /** Makes a workflow's branches safe to run: loops get bounds, and paths that run together get joins. */
-import { type Branch, END, type Workflow, type WorkflowNode } from '../../engine/contract/workflow.ts';
+import { type Branch, END, START, type Workflow, type WorkflowNode } from '../../engine/contract/workflow.ts';
 import { findLoopBranches, reachableFrom, type Successors } from './shape.ts';
 
 type Nodes = Workflow['nodes'];
@@ -19,6 +19,25 @@ export const successorsOf = (
 export const mapNodes = (nodes: Nodes, change: (node: WorkflowNode, name: string) => WorkflowNode): Nodes =>
   Object.fromEntries(Object.entries(nodes).map(([name, node]) => [name, change(node, name)]));
 
+export const findReached = (nodes: Nodes): Set<string> => reachableFrom(successorsOf(nodes), [START]);
+
+export const listTargets = ({ next = [] }: WorkflowNode): string[] => [
+  ...new Set(next.flatMap(({ to }) => to)),
+];
+
+/** The nodes at which a run might as well begin: the first ones, those in a loop with them, and those never reached. */
+export function listEntryCandidates(nodes: Nodes): string[] {
+  const successors = successorsOf(nodes);
+  const reached = findReached(nodes);
+  const first = listTargets(nodes[START]);
+  const candidates = Object.keys(nodes).filter(
+    (name) =>
+      name !== START &&
+      (!reached.has(name) || first.some((one) => reachableFrom(successors, [name]).has(one))),
+  );
+  return candidates.length > 1 ? candidates : [];
+}
+
 /** The branches of a node that takes its looping arrows once, and the others when they have returned. */
 export const goRoundOnce = (looping: readonly string[], leaving: readonly string[]): Branch[] => [
   { to: looping, p: 1, atMost: 1 },
@@ -34,7 +53,7 @@ export function boundLoops(nodes: Nodes): Nodes {
     return {
       ...node,
       next: next.map((branch) => (loops.has(branch.to) ? { ...branch, atMost: ASSUMED_REPEATS } : branch)),
-      assumed: [...new Set([...assumed, 'next' as const])],
+      assumed: [...new Set([...assumed, 'next' as const, 'loop' as const])],
     };
   });
 }
@@ -46,8 +65,9 @@ export const runsOut = ({ next = [] }: WorkflowNode): boolean => next.length > 0
 export function findJoins(nodes: Nodes): Map<string, string[]> {
   const forward = successorsOf(nodes, isUnbounded);
   const later = new Map(Array.from(forward.keys(), (name) => [name, reachableFrom(forward, [name])]));
+  const reached = findReached(nodes);
   const forks = Object.entries(nodes).flatMap(([name, { next = [] }]) =>
-    next.filter(({ to }) => to.length > 1).map(({ to }) => ({ name, to })),
+    next.filter(({ to }) => to.length > 1 && reached.has(name)).map(({ to }) => ({ name, to })),
   );
   const joins = new Map<string, string[]>();
   for (const node of forward.keys()) {

@@ -41,6 +41,31 @@ it('keeps a store as a side effect, or makes it an alternative', () => {
   expect(listPaths(choose(mixed, 'n', 'Arrows taken', 'One'))).toEqual(['n a', 'n b', 'n s']);
 });
 
+it('starts the run at a part that was left out, alone or with the others', () => {
+  const parts = imported('a --> b --> c\nx --> y');
+  expect(cautionAt(parts, 'x')).toContain('never runs');
+  expect(listPaths(choose(parts, 'x', 'Runs first', 'Alone'))).toEqual(['x y']);
+  expect(listPaths(choose(parts, 'x', 'Runs first', 'With others'))).toEqual(['a x b y c']);
+});
+
+it('follows a reply, and ignores a side effect', () => {
+  const chat = choose(imported('User --> a --> User'), 'a', 'Arrow to User', 'Followed');
+  expect(listPaths(choose(chat, 'a', 'Repeats at most', '1'))).toEqual(['User a User a']);
+  expect(listPaths(choose(imported('a --> b\na -.-> c'), 'a', 'Arrow to c', 'Ignored'))).toEqual(['a b']);
+});
+
+it('runs a node for each path that reaches it, or once', () => {
+  const each = choose(imported('n --> a & z\na --> z'), 'z', 'Paths that meet', 'Run for each');
+  expect(listPaths(each)).toEqual(['n a z z']);
+  expect(listPaths(choose(each, 'z', 'Paths that meet', 'Wait for all'))).toEqual(['n a z']);
+});
+
+it('takes the only arrow always, or sometimes', () => {
+  const sometimes = choose(imported('n{n} -->|yes| a'), 'n', 'Arrows taken', 'Sometimes');
+  expect(listPaths(sometimes)).toEqual(['n', 'n a']);
+  expect(listPaths(choose(sometimes, 'n', 'Arrows taken', 'Always'))).toEqual(['n a']);
+});
+
 it('confirms a guess without changing it', () => {
   const guessed = imported('n --> a & b');
   expect(choiceOf(guessed, 'n', 'Arrows taken').isAssumed).toBe(true);

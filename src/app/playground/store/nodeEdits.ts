@@ -93,7 +93,7 @@ function branchFields(next: readonly Branch[]): FieldSpec[] {
       });
     if (branch.atMost !== undefined)
       fields.push({
-        key: 'next',
+        key: 'loop',
         label: `To ${targets} at most`,
         value: branch.atMost,
         suffix: 'times',

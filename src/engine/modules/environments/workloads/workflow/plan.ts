@@ -73,6 +73,7 @@ function planNode(names: readonly string[], name: string, node: WorkflowNode): P
   const plan = (field: string, amount: Amount | undefined, ...own: ('input' | 'output')[]): PlannedLaw =>
     planLaw(amount ?? 0, `${name}.${field}`, names, own, field === 'output');
   const { failure, join = [] } = written;
+  for (const target of node.optional ?? []) findNode(names, target, `${name}.optional`);
   return {
     name,
     written,

@@ -107,6 +107,7 @@ const node = objectOf({
   instant: oneOf(true, false),
   join: listOf(name),
   next,
+  optional: listOf(name),
   assumed,
 });
 

@@ -1,0 +1,243 @@
+/** The choices of a workflow's node that decide where a run goes. */
+import {
+  type AssumableField,
+  type Branch,
+  END,
+  START,
+  type Workflow,
+  type WorkflowNode,
+} from '../../../engine/contract/workflow.ts';
+import { reachableFrom } from '../../../input/workflow/shape.ts';
+import { readShare } from '../../../input/workflow/vocabulary.ts';
+import {
+  boundLoops,
+  findJoins,
+  goRoundOnce,
+  isUnbounded,
+  listEntryCandidates,
+  listTargets,
+  mapNodes,
+  successorsOf,
+} from '../../../input/workflow/wiring.ts';
+import { withProbability } from './nodeEdits.ts';
+
+const OFFERED_REPEATS = [1, 2, 5, 10];
+
+export interface OptionSpec {
+  label: string;
+  isChosen: boolean;
+  apply(): Workflow;
+}
+
+export interface ChoiceSpec {
+  key: AssumableField;
+  label: string;
+  options: OptionSpec[];
+}
+
+export const withNode = (workflow: Workflow, name: string, node: WorkflowNode): Workflow => ({
+  ...workflow,
+  nodes: { ...workflow.nodes, [name]: node },
+});
+
+/** Replaces a node whose branches have changed. Its loops need bounds, and the paths after it other joins. */
+function rewire(workflow: Workflow, name: string, changed: WorkflowNode): Workflow {
+  const nodes = boundLoops(withNode(workflow, name, changed).nodes);
+  const joins = findJoins(nodes);
+  const later = new Set(
+    [workflow.nodes, nodes].flatMap((one) => [...reachableFrom(successorsOf(one), [name])]),
+  );
+  return {
+    ...workflow,
+    joins: 'inclusive',
+    nodes: mapNodes(nodes, (node, other) => (later.has(other) ? { ...node, join: joins.get(other) } : node)),
+  };
+}
+
+/** To take all arrows of a node that can leave its loop is to go round once, and then to leave. */
+function takeAll({ nodes }: Workflow, name: string, targets: readonly string[]): Branch[] {
+  const forward = successorsOf(nodes, isUnbounded);
+  const looping = targets.filter((target) => reachableFrom(forward, [target]).has(name));
+  const leaving = targets.filter((target) => !looping.includes(target));
+  return looping.length > 0 && leaving.length > 0 ? goRoundOnce(looping, leaving) : [{ to: targets }];
+}
+
+/** Equal for branches that divide the same targets in the same way. */
+function describeDivision(next: readonly Branch[]): string {
+  const goesRoundOnce = next.length === 2 && next[0].p === 1 && next[0].atMost === 1;
+  const groups = new Set(next.map(({ to }) => JSON.stringify(to.toSorted())));
+  return JSON.stringify([goesRoundOnce, [...groups].sort()]);
+}
+
+/** Whether one labelled arrow goes on, and at most an unlabelled one ends the run. */
+const isConditionOnly = ([first, ...others]: readonly Branch[]): boolean =>
+  Boolean(first?.label) && first.to[0] !== END && others.length < 2 && others.every(({ label }) => !label);
+
+/** The only arrow of a node may have a condition. Where that does not hold, the run ends. */
+function conditionChoice(workflow: Workflow, name: string): ChoiceSpec[] {
+  const node = workflow.nodes[name];
+  const { next = [] } = node;
+  if (!isConditionOnly(next)) return [];
+  const { p: _p, ...arrow } = next[0];
+  const option = (label: string, branches: Branch[]): OptionSpec => ({
+    label,
+    isChosen: branches.length === next.length,
+    apply: () => rewire(workflow, name, { ...node, next: branches }),
+  });
+  const options = [option('Always', [arrow]), option('Sometimes', [arrow, { to: [END] }])];
+  return [{ key: 'routing', label: 'Arrows taken', options }];
+}
+
+function routingChoice(workflow: Workflow, name: string): ChoiceSpec[] {
+  const node = workflow.nodes[name];
+  const { next = [], assumed = [] } = node;
+  const targets = listTargets(node);
+  if (targets.length < 2) return conditionChoice(workflow, name);
+  if (targets.length === 2 && next.at(-1)?.to[0] === END && isConditionOnly(next))
+    return conditionChoice(workflow, name);
+  const isStore = (target: string): boolean =>
+    target !== END &&
+    workflow.nodes[target].instant === true &&
+    (workflow.nodes[target].next ?? []).every(({ to }) => to[0] === END);
+  const always = targets.filter((target) => next.every(({ to }) => to.includes(target)));
+  const aside = next.length > 1 ? always : always.filter(isStore);
+  const others = targets.filter((target) => !aside.includes(target));
+  const divisions = new Map([
+    ['One', targets.map((target): Branch => ({ to: [target] }))],
+    ['All', takeAll(workflow, name, targets)],
+  ]);
+  if (aside.length > 0 && others.length > 1)
+    divisions.set(
+      `One, plus ${aside.join(' and ')}`,
+      others.map((target) => ({ to: [target, ...aside] })),
+    );
+  const present = describeDivision(next);
+  if (![...divisions.values()].some((one) => describeDivision(one) === present))
+    divisions.set('One group', [...next]);
+  const options = Array.from(divisions, ([label, branches]): OptionSpec => {
+    const marks = assumed.filter((key) => key !== 'next' && key !== 'loop');
+    return {
+      label,
+      isChosen: describeDivision(branches) === present,
+      apply: () =>
+        rewire(workflow, name, {
+          ...node,
+          next: branches,
+          assumed: branches.length > 1 ? [...marks, 'next'] : marks,
+        }),
+    };
+  });
+  return [{ key: 'routing', label: 'Arrows taken', options }];
+}
+
+/** A percentage on an arrow is its probability, or else part of its condition. */
+function percentageChoices(workflow: Workflow, name: string): ChoiceSpec[] {
+  const node = workflow.nodes[name];
+  const { next = [] } = node;
+  const open = next.map(({ p: _p, ...branch }) => branch);
+  return next.flatMap(({ label = '', p }, index): ChoiceSpec[] => {
+    const share = readShare(label);
+    if (next.length < 2 || !(share <= 1)) return [];
+    const isUsed = p !== undefined && Math.abs(p - share) < 1e-6;
+    const options: OptionSpec[] = [
+      {
+        label: 'Threshold',
+        isChosen: !isUsed,
+        apply: () => withNode(workflow, name, { ...node, next: open }),
+      },
+      {
+        label: 'Probability',
+        isChosen: isUsed,
+        apply: () => withNode(workflow, name, { ...node, next: withProbability(next, index, share) }),
+      },
+    ];
+    return [{ key: 'next', label: `“${label}”`, options }];
+  });
+}
+
+/** The target takes the place of the end, if a branch only ends. Otherwise it runs besides every branch. */
+function withTarget(next: readonly Branch[], target: string): Branch[] {
+  const ending = next.findIndex(({ to }) => to[0] === END);
+  if (ending >= 0) return next.with(ending, { ...next[ending], to: [target] });
+  return next.length > 0
+    ? next.map((branch) => ({ ...branch, to: [...branch.to, target] }))
+    : [{ to: [target] }];
+}
+
+const withoutTarget = (next: readonly Branch[], target: string): Branch[] =>
+  next.map(({ atMost, ...branch }) => {
+    const to = branch.to.filter((other) => other !== target);
+    return to.length > 0 ? { ...branch, to, atMost } : { ...branch, to: [END] };
+  });
+
+function optionalChoices(workflow: Workflow, name: string): ChoiceSpec[] {
+  const node = workflow.nodes[name];
+  const { next = [], optional = [] } = node;
+  return optional.map((target) => {
+    const isFollowed = listTargets(node).includes(target);
+    const apply = (): Workflow =>
+      rewire(workflow, name, { ...node, next: (isFollowed ? withoutTarget : withTarget)(next, target) });
+    const options = [
+      { label: 'Followed', isChosen: isFollowed, apply },
+      { label: 'Ignored', isChosen: !isFollowed, apply },
+    ];
+    return { key: 'optional', label: `Arrow to ${target}`, options };
+  });
+}
+
+function entryChoice(workflow: Workflow, name: string): ChoiceSpec[] {
+  const candidates = listEntryCandidates(workflow.nodes);
+  if (!candidates.includes(name)) return [];
+  const first = listTargets(workflow.nodes[START]).filter((target) => target !== END);
+  const others = first.filter((other) => other !== name);
+  const option = (label: string, to: readonly string[]): OptionSpec => ({
+    label,
+    isChosen: to.length === first.length && to.every((one) => first.includes(one)),
+    apply: () => rewire(workflow, START, { next: [{ to }] }),
+  });
+  const instead = others.length > 0 ? others : candidates.filter((other) => other !== name).slice(0, 1);
+  const options = [
+    option('No', instead),
+    ...(others.length > 0 ? [option('With others', [...others, name])] : []),
+    option('Alone', [name]),
+  ];
+  return [{ key: 'entry', label: 'Runs first', options }];
+}
+
+function loopChoice(workflow: Workflow, name: string): ChoiceSpec[] {
+  const node = workflow.nodes[name];
+  const { next = [] } = node;
+  const bounds = next.flatMap(({ atMost }) => atMost ?? []);
+  if (bounds.length === 0) return [];
+  const options = [...new Set([...OFFERED_REPEATS, bounds[0]])]
+    .sort((a, b) => a - b)
+    .map((atMost): OptionSpec => {
+      const branches = next.map((branch) => (isUnbounded(branch) ? branch : { ...branch, atMost }));
+      return {
+        label: String(atMost),
+        isChosen: bounds.every((bound) => bound === atMost),
+        apply: () => withNode(workflow, name, { ...node, next: branches }),
+      };
+    });
+  return [{ key: 'loop', label: 'Repeats at most', options }];
+}
+
+function joinChoice(workflow: Workflow, name: string): ChoiceSpec[] {
+  const { join, ...node } = workflow.nodes[name];
+  const sources = findJoins(workflow.nodes).get(name);
+  if (!sources || workflow.joins !== 'inclusive') return [];
+  const options = [
+    {
+      label: 'Wait for all',
+      isChosen: Boolean(join),
+      apply: () => withNode(workflow, name, { ...node, join: sources }),
+    },
+    { label: 'Run for each', isChosen: !join, apply: () => withNode(workflow, name, node) },
+  ];
+  return [{ key: 'join', label: 'Paths that meet', options }];
+}
+
+export const listFlowChoices = (workflow: Workflow, name: string): ChoiceSpec[] =>
+  [routingChoice, percentageChoices, loopChoice, optionalChoices, joinChoice, entryChoice].flatMap((list) =>
+    list(workflow, name),
+  );

@@ -1,0 +1,102 @@
+/** Lists every guess that an import has marked in a workflow. The lists are complete, as a workflow is small. */
+import type { AssumableField, Workflow, WorkflowNode } from '../../engine/contract/workflow.ts';
+import { quote } from '../report.ts';
+import type { Flow } from './flow.ts';
+import type { ChartNode } from './flowchart.ts';
+import type { NodeKind } from './kinds.ts';
+import type { Routing } from './routing.ts';
+import { findReached, listTargets, runsOut } from './wiring.ts';
+
+export interface Reading extends Routing {
+  name: string;
+  node: ChartNode;
+  kind: NodeKind;
+}
+
+const line = (text: string, items: readonly string[]): string[] =>
+  items.length > 0 ? [`${text}: ${[...new Set(items)].join(', ')}.`] : [];
+
+const isMarked = ({ assumed = [] }: WorkflowNode, key: AssumableField): boolean => assumed.includes(key);
+
+function describeArrows(nodes: Workflow['nodes'], flow: Flow, running: readonly Reading[]): string[] {
+  let arrows = running.flatMap(({ name }) =>
+    (nodes[name].optional ?? []).map((target) => ({ source: name, target })),
+  );
+  /** Each arrow is listed under the first text that fits. */
+  function take(text: string, links: typeof arrows): string[] {
+    const taken = arrows.filter(({ source, target }) =>
+      links.some((link) => link.source === source && link.target === target),
+    );
+    arrows = arrows.filter((arrow) => !taken.includes(arrow));
+    return line(
+      text,
+      taken.map(({ source, target }) => `${source} → ${target}`),
+    );
+  }
+  const followed = arrows.filter(({ source, target }) => listTargets(nodes[source]).includes(target));
+  return [
+    ...take(
+      'Assumed to be side effects, which always run',
+      running.flatMap(({ sideEffects }) => sideEffects),
+    ),
+    ...take('Dotted or undirected links that are assumed to be followed', followed),
+    ...take('Assumed to be reads, which start nothing', flow.reads),
+    ...take('Assumed to be replies, which end the run', flow.replies),
+    ...take('Assumed to carry only data, and to start nothing', arrows),
+  ];
+}
+
+export function listGuesses(nodes: Workflow['nodes'], flow: Flow, readings: readonly Reading[]): string[] {
+  const reached = findReached(nodes);
+  const running = readings.filter(({ name }) => reached.has(name));
+  const named = (text: string, holds: (reading: Reading, node: WorkflowNode) => unknown): string[] =>
+    line(
+      text,
+      running.filter((reading) => holds(reading, nodes[reading.name])).map(({ name }) => name),
+    );
+  const loops = running.flatMap(({ name }) =>
+    (isMarked(nodes[name], 'loop') ? (nodes[name].next ?? []) : [])
+      .filter(({ atMost }) => atMost !== undefined)
+      .map(({ to, atMost }) => `${name} → ${to.join(' and ')} (${atMost})`),
+  );
+  return [
+    'The chart leaves the following open. Select a node to change what is marked “Assumed”.',
+    ...line(
+      'Left out, because no path from the start leads there',
+      Object.keys(nodes).filter((name) => !reached.has(name)),
+    ),
+    ...named('Assumed to be the first node', (_, node) => isMarked(node, 'entry')),
+    ...named('Assumed to take one arrow, not all', ({ guess }) => guess === 'one'),
+    ...named('Assumed to take all arrows in parallel', ({ guess }) => guess === 'all'),
+    ...named(
+      'Assumed to call once per run, and to go on when the nodes that it calls return',
+      ({ guess }) => guess === 'calls',
+    ),
+    ...named('Assumed to meet the condition on its only arrow always', ({ guess }) => guess === 'always'),
+    ...named('Assumed to take its conditional arrow only sometimes', ({ guess }) => guess === 'sometimes'),
+    ...named(
+      'Assumed to choose with equal probability',
+      ({ next }) => next.length > 1 && next.some(({ p }) => p === undefined),
+    ),
+    ...line(
+      'Percentages that are assumed to be no probabilities',
+      running.flatMap(({ thresholds }) => thresholds.map(quote)),
+    ),
+    ...line('Loops, with the most repeats that are assumed', loops),
+    ...named('No link leaves its loop, so the run is assumed to end after the last repeat', (_, node) =>
+      runsOut(node),
+    ),
+    ...describeArrows(nodes, flow, running),
+    ...named('Assumed to wait for the paths that meet there', (_, { join }) => join),
+    ...named('Assumed to be model calls', ({ kind }) => kind === 'call'),
+    ...named('Assumed to be tools or people, without tokens', ({ kind }) => kind === 'tool'),
+    ...named('Assumed to be data, tests or terminals, without work', ({ kind }) => kind === 'terminal'),
+    ...named('Assumed to be stores or notes, without work', ({ kind }) => kind === 'store'),
+    ...named('Assumed to run as many copies as the width', (_, { copies }) => copies),
+    ...(running.some(({ name }) => nodes[name].copies)
+      ? []
+      : [
+          'No node has copies, so the width changes nothing. To choose one, select it and set Fan-out to Width.',
+        ]),
+  ];
+}
