@@ -19,3 +19,9 @@ export const formatCsvRow = (cells: readonly CsvCell[]): string =>
 /** A CSV file that is safe to open in a spreadsheet. */
 export const formatCsv = (rows: readonly (readonly CsvCell[])[]): string =>
   rows.map((row) => `${formatCsvRow(row)}\n`).join('');
+
+/** CSV for a download. The byte order mark makes spreadsheets read labels such as "ε" as UTF-8. */
+export function encodeCsv(rows: readonly (readonly CsvCell[])[]): string {
+  const text = formatCsv(rows);
+  return /\P{ASCII}/u.test(text) ? `\uFEFF${text}` : text;
+}

@@ -1,3 +1,4 @@
+import { groups } from 'd3';
 import type { ReactNode } from 'react';
 import type { Goal } from '../../content/lessons/lesson.ts';
 import type { CheckedAttempt } from './store/attempts.ts';
@@ -14,16 +15,20 @@ const MIN_LABELLED_HEIGHT = 36;
 interface AttemptPlotProps {
   goals: readonly Goal[];
   attempts: readonly CheckedAttempt[];
+  /** The attempts of many students, which are too many to label. */
+  isClass?: boolean;
 }
 
 /** Takes the place of a second goal where there is only one. */
 function fitAttemptAxis(attempts: readonly CheckedAttempt[]): GoalAxis {
   const numbers = attempts.map(({ number }) => number);
-  return fitGoalAxis({ label: 'Attempt', kind: 'action', id: '' }, [numbers[0] ?? 1, 3, ...numbers]);
+  return fitGoalAxis({ label: 'Attempt', kind: 'action', id: '' }, [numbers[0] ?? 1, 3, ...new Set(numbers)]);
 }
 
-function describePlot({ goals, attempts }: AttemptPlotProps): string {
+function describePlot({ goals, attempts, isClass }: AttemptPlotProps): string {
   const bounds = goals.map((goal) => `${goal.label}: ${describeBounds(goal)}.`);
+  const solved = attempts.filter(({ isSolved }) => isSolved).length;
+  if (isClass) return [...bounds, `Attempts that met the goals: ${solved} of ${attempts.length}.`].join(' ');
   const results = attempts.map(({ number, settings, values, isSolved }) => {
     const measured = goals.map(({ unit }, index) => {
       const value = values[index];
@@ -50,7 +55,7 @@ function renderGoalRegion(x: GoalAxis, y: GoalAxis, scales: ChartGeometry): Reac
 }
 
 /** Each attempt as a numbered point, against the first two goals. The region that meets both is shaded. */
-export function AttemptPlot({ goals, attempts }: AttemptPlotProps): ReactNode {
+export function AttemptPlot({ goals, attempts, isClass }: AttemptPlotProps): ReactNode {
   const fit = (index: number): GoalAxis =>
     fitGoalAxis(
       goals[index],
@@ -58,20 +63,25 @@ export function AttemptPlot({ goals, attempts }: AttemptPlotProps): ReactNode {
     );
   const hasSecondGoal = goals.length > 1;
   const [x, y] = [hasSecondGoal ? fit(1) : fitAttemptAxis(attempts), fit(0)];
-  const series = attempts.map(
-    ({ number, settings, values, isSolved }): ChartSeries => ({
-      label: settings,
-      mark: 'points',
-      colour: isSolved ? GREEN : 'ink',
-      x: [hasSecondGoal ? (values[1] ?? Number.NaN) : number],
-      y: [values[0] ?? Number.NaN],
-      pointLabels: [`#${number}`],
-    }),
-  );
+  const toSeries = (label: string, group: readonly CheckedAttempt[]): ChartSeries => ({
+    label,
+    mark: 'points',
+    colour: group[0].isSolved ? GREEN : 'ink',
+    x: group.map(({ number, values }) => (hasSecondGoal ? (values[1] ?? Number.NaN) : number)),
+    y: group.map(({ values }) => values[0] ?? Number.NaN),
+  });
+  const series = isClass
+    ? groups(attempts, ({ isSolved }) => (isSolved ? 'Solved' : 'Not solved')).map((group) =>
+        toSeries(...group),
+      )
+    : attempts.map((attempt) => ({
+        ...toSeries(attempt.settings, [attempt]),
+        pointLabels: [`#${attempt.number}`],
+      }));
   return (
     <Chart
       subtitle={attempts.length === 0 ? 'each Check adds a point' : 'by attempt'}
-      description={describePlot({ goals, attempts })}
+      description={describePlot({ goals, attempts, isClass })}
       labels="none"
       overlay={(scales) => renderGoalRegion(x, y, scales)}
       {...{ x, y, series }}

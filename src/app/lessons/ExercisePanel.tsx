@@ -7,6 +7,7 @@ import { EXERCISE_PREFIX } from '../playground/code/store/drafts.ts';
 import { useCode, useCodeEditor } from '../playground/code/useCodeEditor.ts';
 import { useController } from '../playground/context.ts';
 import { Passage } from './Passage.tsx';
+import { programOf, type WorkEvent } from './store/work.ts';
 
 interface ExercisePanelProps {
   exercise: Exercise;
@@ -15,6 +16,7 @@ interface ExercisePanelProps {
   stepId: string;
   wasSolved: boolean;
   onSolved(run: RunSpec): void;
+  onWork(event: WorkEvent): void;
 }
 
 /** Connects the Code tab to an exercise, and offers its hint and solution. */
@@ -24,6 +26,7 @@ export function ExercisePanel({
   stepId,
   wasSolved,
   onSolved,
+  onWork,
 }: ExercisePanelProps): ReactNode {
   const controller = useController();
   const editor = useCodeEditor();
@@ -33,7 +36,9 @@ export function ExercisePanel({
   /** The reader's own program, while the starter or the solution has replaced it. */
   const [own, setOwn] = useState<string | null>(null);
   const markSolved = useEffectEvent((scenario: Scenario) => {
-    if (source !== exercise.solution || own === null) onSolved({ scenario, commands: [] });
+    if (source === exercise.solution && own !== null) return;
+    onWork({ kind: 'passed', program: programOf(scenario) });
+    onSolved({ scenario, commands: [] });
   });
   useEffect(() => {
     editor.setExercise({
@@ -50,6 +55,7 @@ export function ExercisePanel({
   const isOwn = source !== starter && source !== exercise.solution;
   function show(program: string): void {
     if (isOwn || own === null) setOwn(source);
+    if (program === exercise.solution) onWork({ kind: 'sawSolution' });
     editor.show(program);
     controller.setView({ main: 'code' });
   }

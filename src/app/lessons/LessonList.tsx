@@ -4,7 +4,7 @@ import { useStore } from 'zustand';
 import { findTopic, listRelated } from '../../content/gallery/contents.ts';
 import type { BuiltInLesson } from '../../content/lessons/lesson.ts';
 import { builtInLessons } from '../../content/lessons/library/index.ts';
-import { editorLink, lessonLink, packLesson } from '../../content/lessons/links.ts';
+import { editorLink, lessonLink, packLesson, RESULTS_ID } from '../../content/lessons/links.ts';
 import { errorText } from '../../engine/contract/values.ts';
 import { deleteDraft, draftOf, draftStore, emptyLesson } from './store/drafts.ts';
 import { openLessonFile } from './store/openLesson.ts';
@@ -103,6 +103,9 @@ export function LessonList({ problem }: { problem?: string }): ReactNode {
             Predict what a system will do, watch it run, then solve a challenge that the simulation checks.
           </p>
         </div>
+        <a className="button" href={`#${lessonLink(RESULTS_ID)}`}>
+          Class results
+        </a>
         <button type="button" className="button" onClick={() => fileInput.current?.click()}>
           Open lesson file
         </button>

@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { splitFragment } from '../../content/documents/fragment.ts';
+import { RESULTS_ID } from '../../content/lessons/links.ts';
 import { openLesson } from './store/openLesson.ts';
 import { presentingStore } from '../common/store/presentation.ts';
 import type { Route } from '../common/store/route.ts';
@@ -13,6 +14,7 @@ import './lessons.css';
 
 const loadPlayer = async () => (await import('./Player.tsx')).Player;
 const loadEditor = async () => (await import('./editor/LessonEditor.tsx')).LessonEditor;
+const loadResults = async () => (await import('./results/ResultsPage.tsx')).ResultsPage;
 
 function OpenedLesson({ id, page }: { id: string; page?: string }): ReactNode {
   const { value: lesson, error } = useAsync(id, () => openLesson(id));
@@ -35,13 +37,15 @@ export function LessonsPage({ hash }: Route): ReactNode {
   const isPresenting = useStore(presentingStore);
   const [, id, page] = splitFragment(hash).name.split('/');
   const isEditor = id === 'edit';
-  const isPlayer = Boolean(id) && !isEditor && page !== 'notes';
+  const isLesson = Boolean(id) && !isEditor && id !== RESULTS_ID;
+  const isPlayer = isLesson && page !== 'notes';
   return (
     <>
       {isPresenting && !isPlayer && <PresenterBar />}
       {!id && <LessonList />}
       {isEditor && <Lazy key={page} load={loadEditor} props={{ id: page }} />}
-      {id && !isEditor && <OpenedLesson key={id} id={id} page={page} />}
+      {id === RESULTS_ID && <Lazy load={loadResults} props={{}} />}
+      {isLesson && <OpenedLesson key={id} id={id} page={page} />}
     </>
   );
 }

@@ -14,6 +14,7 @@ import {
   updateProgress,
   withSolution,
 } from './store/progress.ts';
+import { withEvent, type WorkEvent, workOf } from './store/work.ts';
 import { PlaygroundController } from '../playground/store/controller.ts';
 import { presentingStore } from '../common/store/presentation.ts';
 import { showNotice } from '../common/store/notices.ts';
@@ -24,6 +25,7 @@ import type { PendingGuess } from '../questions/pendingGuess.ts';
 import { ErrorBoundary } from '../common/ErrorBoundary.tsx';
 import { usePageTitle } from '../common/usePageTitle.ts';
 import { MeasuredContext } from '../views/sweep/measuredSignal.ts';
+import { HandIn } from './HandIn.tsx';
 import { LessonActions } from './LessonActions.tsx';
 import { PlaygroundStep } from './PlaygroundStep.tsx';
 import { QuestionStep } from './QuestionStep.tsx';
@@ -88,9 +90,17 @@ export function Player(props: PlayerProps): ReactNode {
   const verdict = useVerdict(controller, step, `${index} ${isPresenting}`);
   const isWaiting = answer !== undefined && verdict.isPending;
   const isPlaying = useStore(controller.clock.status, ({ playing }) => playing);
+  const record = (event: WorkEvent): void =>
+    update((current) => ({ work: withEvent(workOf(lesson, current), index, event) }));
   function setAnswer(choice: number | undefined): void {
-    if (choice !== undefined) verdict.withhold();
-    update(({ answers }) => ({ answers: { ...answers, [index]: choice } }));
+    if (choice !== undefined) {
+      verdict.withhold();
+      record({ kind: 'answered', answer: choice });
+    }
+    update((current) => ({
+      answers: { ...current.answers, [index]: choice },
+      work: workOf(lesson, current),
+    }));
   }
   const setAttempts = (checked: readonly CheckedAttempt[]): void =>
     update(({ attempts }) => ({ attempts: { ...attempts, [index]: checked } }));
@@ -111,7 +121,10 @@ export function Player(props: PlayerProps): ReactNode {
     else goTo(index + 1);
   }
   function restart(): void {
-    update(() => noProgress);
+    update((current) => {
+      const { steps, restarts } = workOf(lesson, current);
+      return { ...noProgress, work: { steps, restarts: restarts + 1 } };
+    });
     goTo(0);
   }
   useClicker(back, next);
@@ -179,7 +192,13 @@ export function Player(props: PlayerProps): ReactNode {
         <div key={stepKey} className="lesson-body" data-concealed={isConcealed}>
           <ErrorBoundary name="This step">
             <MeasuredContext value={verdict.onMeasured}>
-              {!step && <Summary id={id} lesson={lesson} progress={progress} onRestart={restart} />}
+              {!step && (
+                <Summary id={id} lesson={lesson} progress={progress} onRestart={restart}>
+                  {!isPresenting && (
+                    <HandIn lesson={lesson} progressKey={key} work={workOf(lesson, progress)} />
+                  )}
+                </Summary>
+              )}
               {step?.playground && (
                 <PlaygroundStep
                   controller={controller}
@@ -193,6 +212,7 @@ export function Player(props: PlayerProps): ReactNode {
                   wasSolved={progress.solved[index] === true}
                   ownSolution={progress.solutions?.[index]}
                   onSolved={markSolved}
+                  onWork={record}
                 >
                   {text}
                 </PlaygroundStep>

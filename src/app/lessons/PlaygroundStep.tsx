@@ -9,9 +9,10 @@ import {
 import { programsOf } from '../../engine/contract/program.ts';
 import type { Challenge, Step } from '../../content/lessons/lesson.ts';
 import { type CheckedAttempt, readAttempts, withAttempt } from './store/attempts.ts';
+import type { WorkEvent } from './store/work.ts';
 import { type PlaygroundController } from '../playground/store/controller.ts';
 import { type ChartGoals, ChartGoalsContext } from '../playground/chartGoals.ts';
-import { type ChartOverrides, ChartOverridesContext } from '../playground/context.ts';
+import { type ChartOverrides, ChartOverridesContext, FixedScenarioContext } from '../playground/context.ts';
 import { Playground } from '../playground/Playground.tsx';
 import { useAsync } from '../common/useAsync.ts';
 import { prefersReducedMotion } from '../common/store/motion.ts';
@@ -35,6 +36,7 @@ interface PlaygroundStepProps {
   wasSolved: boolean;
   ownSolution?: RunSpec;
   onSolved(run: RunSpec): void;
+  onWork(event: WorkEvent): void;
   /** The step's text. */
   children: ReactNode;
 }
@@ -60,11 +62,12 @@ function toChartGoals({ goals }: Challenge, attempts: readonly CheckedAttempt[])
 }
 
 export function PlaygroundStep(props: PlaygroundStepProps): ReactNode {
-  const { controller, step, document, isConcealed, wasSolved, onSolved, children } = props;
+  const { controller, step, document, isConcealed, wasSolved, onSolved, onWork, children } = props;
   const isLocked = isConcealed || props.isWaiting;
   const attempts = step.challenge ? readAttempts(props.attempts, step.challenge) : [];
-  const challenge = useChallenge(controller, document, {
+  const challenge = useChallenge(controller, step, document, {
     onSolved,
+    onWork,
     onChecked: (settings, result) => props.onAttempts(withAttempt(attempts, settings, result)),
   });
   const { value: isOpen, error } = useAsync(String(isConcealed), async () => {
@@ -97,6 +100,7 @@ export function PlaygroundStep(props: PlaygroundStepProps): ReactNode {
           stepId={props.stepId}
           wasSolved={wasSolved}
           onSolved={onSolved}
+          onWork={onWork}
         />
       )}
     </div>
@@ -116,14 +120,16 @@ export function PlaygroundStep(props: PlaygroundStepProps): ReactNode {
   return (
     <ChartGoalsContext value={step.challenge && !isLocked ? toChartGoals(step.challenge, attempts) : null}>
       <ChartOverridesContext value={isLocked ? WITHOUT_CURVES : WITH_CURVES}>
-        <Playground
-          controller={controller}
-          sidebar={panel}
-          views={isConcealed ? [step.prediction?.picture ?? setupView(document)] : views}
-          controls={isLocked ? [] : step.controls && [...new Set([...step.controls, ...sliders])]}
-          actions={!isLocked && step.actions !== false}
-          shortcuts={!isConcealed}
-        />
+        <FixedScenarioContext value={step.challenge !== undefined && step.controls !== undefined}>
+          <Playground
+            controller={controller}
+            sidebar={panel}
+            views={isConcealed ? [step.prediction?.picture ?? setupView(document)] : views}
+            controls={isLocked ? [] : step.controls && [...new Set([...step.controls, ...sliders])]}
+            actions={!isLocked && step.actions !== false}
+            shortcuts={!isConcealed}
+          />
+        </FixedScenarioContext>
       </ChartOverridesContext>
     </ChartGoalsContext>
   );

@@ -1,12 +1,10 @@
 import { Check, X } from 'lucide-react';
 import { type ReactNode, useEffect, useRef } from 'react';
-import type { Prediction, Step } from '../../content/lessons/lesson.ts';
+import { letterOf, type Prediction, type Step } from '../../content/lessons/lesson.ts';
 import { SKIPPED } from './store/progress.ts';
 import { WithTerms } from '../help/WithTerms.tsx';
 import { PageHeading } from './PageHeading.tsx';
 import { Passage } from './Passage.tsx';
-
-const letterOf = (index: number): string => String.fromCharCode(65 + index);
 
 interface StepTextProps {
   step: Step;

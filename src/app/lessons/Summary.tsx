@@ -13,10 +13,12 @@ interface SummaryProps {
   lesson: Lesson;
   progress: Progress;
   onRestart(): void;
+  /** The form for handing in. */
+  children?: ReactNode;
 }
 
 /** The last page of a lesson. */
-export function Summary({ id, lesson, progress, onRestart }: SummaryProps): ReactNode {
+export function Summary({ id, lesson, progress, onRestart, children }: SummaryProps): ReactNode {
   const next = builtInLessons.find((_, index) => builtInLessons[index - 1]?.id === originalId(id));
   return (
     <div className="lesson-page lesson-document lesson-summary">
@@ -39,6 +41,7 @@ export function Summary({ id, lesson, progress, onRestart }: SummaryProps): Reac
           Start over
         </button>
       </div>
+      {children}
       <RelatedLinks kind="lesson" id={originalId(id)} />
       <Sources sources={lesson.sources} />
     </div>

@@ -1,9 +1,11 @@
 import { useEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import type { PlaygroundDocument, RunSpec } from '../../content/documents/document.ts';
-import type { Challenge } from '../../content/lessons/lesson.ts';
-import { applySolution, attemptOf, type ChallengeResult } from './store/challenge.ts';
+import type { Challenge, Step } from '../../content/lessons/lesson.ts';
+import { applySolution, type Attempt, attemptOf, type ChallengeResult } from './store/challenge.ts';
+import { applyChanges, type Changes, changesOf } from './store/changes.ts';
 import { runCheck } from './store/runCheck.ts';
+import type { WorkEvent } from './store/work.ts';
 import { type PlaygroundController } from '../playground/store/controller.ts';
 import { scenarioDifferences } from '../playground/store/differences.ts';
 import { showError } from '../common/store/errors.ts';
@@ -26,13 +28,16 @@ interface ChallengeListeners {
   onSolved(run: RunSpec): void;
   /** Called for every check, with how its settings differ from the step's. */
   onChecked(settings: string, result: ChallengeResult): void;
+  /** Called for what the learner hands in. */
+  onWork(event: WorkEvent): void;
 }
 
 /** Checks the learner's run, and puts the run that was checked on the screen. */
 export function useChallenge(
   controller: PlaygroundController,
+  step: Step,
   start: PlaygroundDocument,
-  { onSolved, onChecked }: ChallengeListeners,
+  { onSolved, onChecked, onWork }: ChallengeListeners,
 ): ChallengeState {
   const [checked, setChecked] = useState<{ run: RunSpec; result: ChallengeResult }>();
   const [isChecking, setChecking] = useState(false);
@@ -40,12 +45,12 @@ export function useChallenge(
   const document = useStore(controller.store, (state) => state.document);
   useEffect(() => () => request.current?.abort(), []);
 
-  async function evaluate(challenge: Challenge, run: RunSpec, onSuccess?: typeof onSolved): Promise<void> {
+  /** `own` is given for the learner's own attempt. */
+  async function evaluate(challenge: Challenge, attempt: Attempt, own?: Changes): Promise<void> {
     request.current?.abort();
     request.current = new AbortController();
     const { signal } = request.current;
     const { catalog } = controller.state;
-    const attempt = attemptOf(start, run);
     const shown = {
       ...reviseDocument(catalog, controller.state.document, attempt.scenario),
       commands: attempt.commands,
@@ -65,8 +70,10 @@ export function useChallenge(
       setChecked({ run: attempt, result });
       const changes = scenarioDifferences(catalog, attempt.scenario, start.scenario).map(({ text }) => text);
       if (attempt.actions.length > 0) changes.push(formatCount(attempt.actions.length, 'action'));
-      onChecked(changes.join('; ') || 'No changes', result);
-      if (result.isSolved) onSuccess?.({ scenario: attempt.scenario, commands: attempt.commands });
+      const settings = changes.join('; ') || 'No changes';
+      if (own) onWork({ kind: 'checked', settings, result, changes: own });
+      onChecked(settings, result);
+      if (own && result.isSolved) onSolved({ scenario: attempt.scenario, commands: attempt.commands });
       if (result.isSolved && isActing && !prefersReducedMotion()) controller.clock.play();
     } catch (error) {
       if (!signal.aborted) showError(error);
@@ -83,14 +90,25 @@ export function useChallenge(
     return draft ?? { scenario: running.scenario, commands: [...running.commands, ...pending] };
   }
 
+  /** Whatever the learner changed by other routes than the step's controls is put back. */
+  function check(challenge: Challenge): void {
+    const changes = changesOf(step, start, attemptOf(start, currentRun()));
+    void evaluate(challenge, applyChanges(step, start, changes), changes);
+  }
+
+  function showSolution(challenge: Challenge): void {
+    onWork({ kind: 'sawSolution' });
+    void evaluate(challenge, attemptOf(start, applySolution(start, challenge.solution ?? {})));
+  }
+
   const isCurrent =
     checked?.run.scenario === document.scenario && isSameValue(checked.run.commands, document.commands);
   return {
     result: isCurrent && !isChecking ? checked.result : undefined,
     isChecking,
     hasTried: checked !== undefined,
-    check: (challenge) => void evaluate(challenge, currentRun(), onSolved),
-    restore: (challenge, run) => void evaluate(challenge, run),
-    showSolution: (challenge) => void evaluate(challenge, applySolution(start, challenge.solution ?? {})),
+    check,
+    restore: (challenge, run) => void evaluate(challenge, attemptOf(start, run)),
+    showSolution,
   };
 }

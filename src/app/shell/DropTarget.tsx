@@ -21,7 +21,8 @@ export function DropTarget({ showsHint }: { showsHint: boolean }): ReactNode {
     isDragging &&
     showsHint && (
       <div className="shell-drop">
-        Drop a scenario, lesson, agent trace, evaluation, workflow, graph, data table, job shop or task list
+        Drop a scenario, lesson, result file, agent trace, evaluation, workflow, graph, data table, job shop
+        or task list
       </div>
     )
   );

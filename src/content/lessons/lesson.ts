@@ -130,3 +130,8 @@ export interface BuiltInLesson {
 export function toStudentCopy({ notes: _notes, steps, ...lesson }: Lesson): Lesson {
   return { ...lesson, teacherNotes: false, steps: steps.map(({ notes: _stepNotes, ...step }) => step) };
 }
+
+/** The letter by which a prediction's option is shown. */
+export const letterOf = (option: number): string => String.fromCharCode(65 + option);
+
+export const RESULT_FORMAT = 'murmuration-result';

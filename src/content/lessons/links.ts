@@ -44,3 +44,6 @@ export const lessonLink = (id: string, page?: number | 'summary' | 'notes'): str
   page === undefined ? `lessons/${id}` : `lessons/${id}/${page}`;
 
 export const editorLink = (draftId: string): string => `lessons/edit/${draftId}`;
+
+/** In place of a lesson's id, it names the page of a class's result files. */
+export const RESULTS_ID = 'results';

@@ -30,7 +30,7 @@ import {
   setupPictures,
 } from './lesson.ts';
 
-const optional = (rule: FieldRule): FieldRule => ({
+export const optional = (rule: FieldRule): FieldRule => ({
   ...rule,
   accepts: (value) => value === undefined || rule.accepts(value),
 });
@@ -40,7 +40,7 @@ const list = (min: number, max: number, noun: string): FieldRule => ({
   expected: `a list of ${min} to ${max} ${noun}`,
 });
 
-const title: FieldRule = {
+export const title: FieldRule = {
   accepts: (value) => typeof value === 'string' && value.trim() !== '' && value.length <= MAX_TITLE_LENGTH,
   expected: `text of 1 to ${MAX_TITLE_LENGTH} characters`,
 };
@@ -49,11 +49,11 @@ const prose = optional({
   expected: `text of at most ${MAX_TEXT_LENGTH} characters`,
 });
 const texts = optional(listOf(shortText, 'a list of short texts'));
-const flag = optional(oneOf([true, false]));
-const object = optional({ accepts: isObject, expected: 'an object' });
+export const flag = optional(oneOf([true, false]));
+export const object = optional({ accepts: isObject, expected: 'an object' });
 const bound = optional({ accepts: Number.isFinite, expected: 'a number' });
 
-function readFields<T>(json: JsonObject, prefix: string, rules: Record<keyof T, FieldRule>): T {
+export function readFields<T>(json: JsonObject, prefix: string, rules: Record<keyof T, FieldRule>): T {
   const unknown = Object.keys(json).find((key) => !Object.hasOwn(rules, key));
   if (unknown !== undefined)
     throw new RangeError(
@@ -64,7 +64,7 @@ function readFields<T>(json: JsonObject, prefix: string, rules: Record<keyof T, 
   return json as T;
 }
 
-const readObject = <T>(json: unknown, path: string, rules: Record<keyof T, FieldRule>): T =>
+export const readObject = <T>(json: unknown, path: string, rules: Record<keyof T, FieldRule>): T =>
   readFields<T>(requireObject(json, path), `${path}.`, rules);
 
 function checkPrediction(json: unknown): void {

@@ -3,7 +3,7 @@ import { isObject } from '../../../engine/contract/values.ts';
 import type { ChallengeResult } from './challenge.ts';
 
 /** More points would hide each other in the plot. */
-const MAX_ATTEMPTS = 20;
+export const MAX_ATTEMPTS = 20;
 
 /** One press of Check, as it is stored and plotted. */
 export interface CheckedAttempt {

@@ -9,7 +9,7 @@ import { storedRecords } from '../../common/store/storedRecords.ts';
 export const SKIPPED = -1;
 
 /** A run that embeds a large graph or data set would crowd drafts out of browser storage. */
-const MAX_SOLUTION_LENGTH = 50_000;
+export const MAX_SOLUTION_LENGTH = 50_000;
 
 export interface Progress {
   /** Index of the latest step. The number of steps stands for the summary. */
@@ -21,6 +21,8 @@ export interface Progress {
   solutions?: Readonly<Record<number, RunSpec | undefined>>;
   /** The results of Check, by step index. */
   attempts?: Readonly<Record<number, readonly CheckedAttempt[] | undefined>>;
+  /** What is handed in. Read it with `workOf`. */
+  work?: unknown;
 }
 
 export const noProgress: Progress = { step: 0, answers: {}, solved: {}, solutions: {}, attempts: {} };
@@ -34,12 +36,16 @@ let hasWarned = false;
 
 export const progressStore = records.store;
 
+export function hashText(text: string): string {
+  let hash = 0;
+  for (let index = 0; index < text.length; index++)
+    hash = (Math.imul(hash, 31) + text.charCodeAt(index)) >>> 0;
+  return `${text.length}-${hash}`;
+}
+
 /** A shared lesson is known by a hash of its content, so an edited one starts afresh. */
 export function progressKey(id: string): string {
-  if (!id.startsWith(PACKED_PREFIX)) return originalId(id);
-  let hash = 0;
-  for (let index = 0; index < id.length; index++) hash = (Math.imul(hash, 31) + id.charCodeAt(index)) >>> 0;
-  return `${id.length}-${hash}`;
+  return id.startsWith(PACKED_PREFIX) ? hashText(id) : originalId(id);
 }
 
 export function withSolution({ solved, solutions }: Progress, step: number, run: RunSpec): Partial<Progress> {

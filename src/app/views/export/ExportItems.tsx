@@ -26,12 +26,11 @@ async function save(name: string, extension: string, create: () => Blob | Promis
   }
 }
 
-/** Missing values become empty cells. The byte order mark makes spreadsheets read labels such as "ε" as UTF-8. */
+/** Missing values become empty cells. */
 async function tableToCsv({ headers, rows }: DataTable): Promise<Blob> {
   const cells = rows.map((row) => row.map((cell) => (Number.isNaN(cell) ? '' : cell)));
-  const { formatCsv } = await import('../../../input/csv.ts');
-  const text = formatCsv([headers, ...cells]);
-  return new Blob([/\P{ASCII}/u.test(text) ? '\uFEFF' : '', text], { type: 'text/csv' });
+  const { encodeCsv } = await import('../../../input/csv.ts');
+  return new Blob([encodeCsv([headers, ...cells])], { type: 'text/csv' });
 }
 
 export function ExportItems(

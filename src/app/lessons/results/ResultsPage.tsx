@@ -1,0 +1,140 @@
+import { type ReactNode, useRef } from 'react';
+import { useStore } from 'zustand';
+import { encodeCsv } from '../../../input/csv.ts';
+import { downloadFile } from '../../common/download.ts';
+import { formatCount } from '../../common/format.ts';
+import { HeaderAction } from '../../common/HeaderActions.tsx';
+import { showError } from '../../common/store/errors.ts';
+import { presentingStore, startPresenting } from '../../common/store/presentation.ts';
+import { usePageTitle } from '../../common/usePageTitle.ts';
+import { StepResults } from './StepResults.tsx';
+import {
+  addResultFiles,
+  cancelVerifying,
+  classStore,
+  closeResults,
+  listUnverified,
+  verifyAll,
+} from './store/classResults.ts';
+import { toGradebook } from './store/grades.ts';
+import { StudentTable } from './StudentTable.tsx';
+import '../player.css';
+import './results.css';
+
+function Verifying(): ReactNode {
+  const state = useStore(classStore);
+  const { progress } = state;
+  if (progress)
+    return (
+      <div className="share-row">
+        <label>
+          Running solutions again <progress value={progress.done} max={progress.total} />
+        </label>
+        <button type="button" className="button" onClick={cancelVerifying}>
+          Cancel
+        </button>
+      </div>
+    );
+  const { size } = listUnverified(state, true);
+  return (
+    size > 0 && (
+      <div className="share-row">
+        <button type="button" className="button primary" onClick={() => void verifyAll(true)}>
+          Verify {formatCount(size, 'solution')}
+        </button>
+        <span className="muted">Students’ code runs in the sandbox.</span>
+      </div>
+    )
+  );
+}
+
+function Actions(): ReactNode {
+  const { roster, verifications, progress, files, unread } = useStore(classStore);
+  const { lesson, students } = roster;
+  const fileInput = useRef<HTMLInputElement>(null);
+  return (
+    <>
+      <button type="button" className="button" onClick={() => fileInput.current?.click()}>
+        Add files
+      </button>
+      <input
+        ref={fileInput}
+        type="file"
+        multiple
+        hidden
+        onChange={({ target }) => {
+          addResultFiles([...(target.files ?? [])]).catch(showError);
+          target.value = '';
+        }}
+      />
+      {lesson && (
+        <button
+          type="button"
+          className="button"
+          disabled={progress !== null}
+          onClick={() =>
+            downloadFile('results.csv', 'text/csv', encodeCsv(toGradebook(lesson, students, verifications)))
+          }
+        >
+          Download CSV
+        </button>
+      )}
+      {files.length + unread.length > 0 && (
+        <button type="button" className="button" onClick={closeResults}>
+          Close files
+        </button>
+      )}
+    </>
+  );
+}
+
+/** A class's result files. A presentation shows no names. */
+export function ResultsPage(): ReactNode {
+  const { roster, unread, verifications } = useStore(classStore);
+  const showsNames = !useStore(presentingStore);
+  const { lesson, students } = roster;
+  const results = students.map(({ result }) => result);
+  const problems = [...unread, ...roster.problems];
+  usePageTitle('Results');
+  return (
+    <div className="lesson-page">
+      {lesson && <HeaderAction label="Present" onSelect={startPresenting} />}
+      <div className="lesson-page-heading">
+        <div>
+          <h1>{lesson?.title ?? 'Results'}</h1>
+          <p className="muted">
+            {lesson
+              ? `First answers and attempts of ${formatCount(students.length, 'student')}.`
+              : 'Drop your students’ result files here, or a zip archive of them. Nothing is uploaded.'}
+          </p>
+        </div>
+        {showsNames && <Actions />}
+      </div>
+      {showsNames && problems.length > 0 && (
+        <ul className="lesson-error results-problems" aria-label="Files with problems">
+          {problems.map(({ fileName, text }, index) => (
+            <li key={index}>
+              <strong>{fileName}</strong>: {text}
+            </li>
+          ))}
+        </ul>
+      )}
+      {showsNames && <Verifying />}
+      <div className="results-steps">
+        {lesson?.steps.map((step, index) => (
+          <StepResults key={index} {...{ step, index, results, verifications, showsNames }} />
+        ))}
+      </div>
+      {lesson && showsNames && (
+        <>
+          <StudentTable {...{ lesson, results, verifications }} />
+          <p className="muted">
+            “Solved” means that the solution was run again here, with only the settings and actions that the
+            step allows. Everything else is as the files state it. Files can be edited or copied, so this is
+            not an exam tool.
+          </p>
+        </>
+      )}
+    </div>
+  );
+}

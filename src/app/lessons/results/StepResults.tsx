@@ -1,0 +1,94 @@
+/** What a class did in one step. */
+import { Check } from 'lucide-react';
+import type { ReactNode } from 'react';
+import { letterOf, type Prediction, type Step } from '../../../content/lessons/lesson.ts';
+import { sourceOf } from '../../../engine/contract/program.ts';
+import { formatCount } from '../../common/format.ts';
+import { AttemptPlot } from '../AttemptPlot.tsx';
+import { SKIPPED } from '../store/progress.ts';
+import type { StudentResult } from '../store/resultFile.ts';
+import { gradeTask, hasTask, type Verifications } from './store/grades.ts';
+
+interface HistogramProps {
+  prediction: Prediction;
+  answers: readonly (number | undefined)[];
+}
+
+function Histogram({ prediction, answers }: HistogramProps): ReactNode {
+  const countOf = (choice: number | undefined): number => answers.filter((one) => one === choice).length;
+  const counts = prediction.options.map((_, option) => countOf(option));
+  const others = countOf(SKIPPED) + countOf(undefined);
+  return (
+    <>
+      <p>{prediction.prompt}</p>
+      <ol className="results-histogram" aria-label="First answers">
+        {prediction.options.map((option, index) => (
+          <li key={index} data-correct={index === prediction.answer}>
+            <span>
+              <strong>{letterOf(index)}</strong> {option}{' '}
+              {index === prediction.answer && <Check role="img" aria-hidden={false} aria-label="Correct" />}
+            </span>
+            <b>{counts[index]}</b>
+            <i style={{ width: `${(100 * counts[index]) / answers.length}%` }} />
+          </li>
+        ))}
+      </ol>
+      {others > 0 && <p className="muted">{formatCount(others, 'student')} gave no answer.</p>}
+    </>
+  );
+}
+
+interface StepResultsProps {
+  step: Step;
+  index: number;
+  results: readonly StudentResult[];
+  verifications: Verifications;
+  showsNames: boolean;
+}
+
+function describeTask({ index, results, verifications }: StepResultsProps): string {
+  const grades = results.map((result) => gradeTask(result, index, verifications).label);
+  const counts = [...new Set(grades)]
+    .map((label) => ({ label, count: grades.filter((other) => other === label).length }))
+    .sort((a, b) => b.count - a.count)
+    .map(({ label, count }) => `${label}: ${count}.`);
+  const aided = results.filter(({ steps }) => steps[index].sawSolution === 'before solving').length;
+  return [...counts, ...(aided > 0 ? [`Looked at the solution first: ${aided}.`] : [])].join(' ');
+}
+
+export function StepResults(props: StepResultsProps): ReactNode {
+  const { step, index, results, verifications, showsNames } = props;
+  const { title, prediction, challenge } = step;
+  if (!prediction && !hasTask(step)) return null;
+  const attempts = results.flatMap(({ steps }) => steps[index].attempts ?? []);
+  return (
+    <section className="lesson-card" aria-label={`Step ${index + 1}`}>
+      <h2>
+        {index + 1}. {title}
+      </h2>
+      {prediction && (
+        <Histogram prediction={prediction} answers={results.map(({ steps }) => steps[index].answer)} />
+      )}
+      {hasTask(step) && <p>{describeTask(props)}</p>}
+      {challenge && attempts.length > 0 && (
+        <div className="results-plot">
+          <AttemptPlot goals={challenge.goals} attempts={attempts} isClass />
+        </div>
+      )}
+      {showsNames &&
+        results.map((result, row) => {
+          const { program } = result.steps[index];
+          return (
+            program && (
+              <details key={row}>
+                <summary>
+                  {result.name}: {gradeTask(result, index, verifications).label}
+                </summary>
+                <pre>{sourceOf(program)}</pre>
+              </details>
+            )
+          );
+        })}
+    </section>
+  );
+}

@@ -1,0 +1,113 @@
+/** The result files that are open in this tab. They are not stored. */
+import { createStore } from 'zustand/vanilla';
+import type { Lesson, Step } from '../../../../content/lessons/lesson.ts';
+import { builtInLessons } from '../../../../content/lessons/library/index.ts';
+import { packLesson } from '../../../../content/lessons/links.ts';
+import { errorText } from '../../../../engine/contract/values.ts';
+import { callEditor } from '../../../playground/store/editorClient.ts';
+import { draftStore } from '../../store/drafts.ts';
+import { solutionKey, type Verifications } from './grades.ts';
+import { type Problem, readFiles, type ResultFile } from './readFiles.ts';
+import { buildRoster, type Roster } from './roster.ts';
+import { verifySolution } from './verify.ts';
+
+interface ClassResults {
+  files: readonly ResultFile[];
+  /** Lessons that were dropped with the files. */
+  lessons: readonly Lesson[];
+  unread: readonly Problem[];
+  roster: Roster;
+  verifications: Verifications;
+  /** While solutions are run again. */
+  progress: { done: number; total: number } | null;
+}
+
+const noResults: ClassResults = {
+  files: [],
+  lessons: [],
+  unread: [],
+  roster: { students: [], problems: [] },
+  verifications: new Map(),
+  progress: null,
+};
+
+export const classStore = createStore<ClassResults>(() => noResults);
+
+let verifying = new AbortController();
+
+export function cancelVerifying(): void {
+  verifying.abort();
+  classStore.setState({ progress: null });
+}
+
+export function closeResults(): void {
+  cancelVerifying();
+  classStore.setState(noResults);
+}
+
+type Verify = (cancel: AbortSignal) => ReturnType<typeof verifySolution>;
+
+/** The distinct solutions of challenges, or of exercises too, that have not been run yet. */
+export function listUnverified(
+  { roster, verifications }: ClassResults,
+  withExercises: boolean,
+): Map<string, Verify> {
+  const pending = new Map<string, Verify>();
+  const isWanted = ({ challenge, exercise }: Step): boolean =>
+    Boolean(challenge ?? (withExercises && exercise));
+  for (const [index, step] of roster.lesson?.steps.entries() ?? [])
+    for (const { result } of isWanted(step) ? roster.students : []) {
+      const key = solutionKey(result, index);
+      if (result.steps[index].isSolved && !verifications.has(key))
+        pending.set(key, (cancel) => verifySolution(step, result.steps[index], result.models, cancel));
+    }
+  return pending;
+}
+
+export async function verifyAll(withExercises: boolean): Promise<void> {
+  cancelVerifying();
+  const { signal } = (verifying = new AbortController());
+  const pending = [...listUnverified(classStore.getState(), withExercises)];
+  for (const [done, [key, verify]] of pending.entries()) {
+    classStore.setState({ progress: { done, total: pending.length } });
+    const verification = await verify(signal).catch(() => undefined);
+    if (!verification || signal.aborted) return;
+    classStore.setState(({ verifications }) => ({
+      verifications: new Map(verifications).set(key, verification),
+    }));
+  }
+  classStore.setState({ progress: null });
+}
+
+/** The drafts that some file names, as students received them. An incomplete draft was never handed out. */
+async function loadDrafts(files: readonly ResultFile[]): Promise<Lesson[]> {
+  const titles = new Set(files.map(({ result }) => result.lesson.title));
+  const drafts = [...draftStore.getState().values()].filter(({ title }) => titles.has(title));
+  const loaded = await Promise.allSettled(
+    drafts.map((draft) => callEditor(async (editor) => editor.loadPackedLesson(packLesson(draft)))),
+  );
+  return loaded.flatMap((outcome) => (outcome.status === 'fulfilled' ? outcome.value.lesson : []));
+}
+
+/** Adds files to those that are open, and starts to verify their challenges. */
+export async function addResultFiles(dropped: readonly File[]): Promise<void> {
+  const { results, lessonFiles, problems } = await readFiles(dropped);
+  const added: Lesson[] = [];
+  for (const file of lessonFiles) {
+    try {
+      added.push((await callEditor((editor) => editor.loadLessonFile(file))).lesson);
+    } catch (error) {
+      problems.push({ fileName: file.name, text: errorText(error).replace(`${file.name}: `, '') });
+    }
+  }
+  const drafts = await loadDrafts([...classStore.getState().files, ...results]);
+  cancelVerifying();
+  classStore.setState((before) => {
+    const files = [...before.files, ...results];
+    const lessons = [...before.lessons, ...added];
+    const roster = buildRoster(files, [...lessons, ...builtInLessons.map(({ lesson }) => lesson), ...drafts]);
+    const verifications = roster.lesson === before.roster.lesson ? before.verifications : new Map();
+    return { files, lessons, unread: [...before.unread, ...problems], roster, verifications };
+  });
+  void verifyAll(false);
+}

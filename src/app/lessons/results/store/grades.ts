@@ -1,0 +1,107 @@
+/** Scores from result files, for the table of students and the gradebook. */
+import { type Lesson, letterOf, type Step } from '../../../../content/lessons/lesson.ts';
+import type { CsvCell } from '../../../../input/csv.ts';
+import { SKIPPED } from '../../store/progress.ts';
+import type { StudentResult } from '../../store/resultFile.ts';
+import type { StepWork } from '../../store/work.ts';
+import type { ResultFile } from './readFiles.ts';
+
+export interface Verification {
+  outcome: 'verified' | 'failed' | 'not verified';
+  reason?: string;
+}
+
+/** By `solutionKey`. */
+export type Verifications = ReadonlyMap<string, Verification>;
+
+/** Students who hand in the same solution share one run. */
+export function solutionKey({ models, steps }: StudentResult, index: number): string {
+  return JSON.stringify([models, index, steps[index].solution, steps[index].program]);
+}
+
+export const hasTask = ({ challenge, exercise }: Step): boolean => Boolean(challenge ?? exercise);
+
+export const countAttempts = ({ attempts }: StepWork): number => attempts?.at(-1)?.number ?? 0;
+
+const outcomeLabels = {
+  verified: 'Solved',
+  failed: 'Fails when run again',
+  'not verified': 'Not verified',
+} as const;
+
+export interface TaskGrade {
+  label: string;
+  isVerified: boolean;
+  reason?: string;
+}
+
+export function gradeTask(result: StudentResult, index: number, verifications: Verifications): TaskGrade {
+  const work = result.steps[index];
+  if (!work.isSolved)
+    return { label: work.attempts?.length || work.program ? 'Not solved' : 'Not tried', isVerified: false };
+  const { outcome = 'not verified', reason } = verifications.get(solutionKey(result, index)) ?? {};
+  return { label: outcomeLabels[outcome], isVerified: outcome === 'verified', reason };
+}
+
+export interface Score {
+  correct: number;
+  /** Verified solutions, without those that followed Show a solution. */
+  solved: number;
+}
+
+export function scoreOf({ steps }: Lesson, result: StudentResult, verifications: Verifications): Score {
+  const isCorrect = ({ prediction }: Step, index: number): boolean =>
+    prediction !== undefined && result.steps[index].answer === prediction.answer;
+  const isSolved = (step: Step, index: number): boolean =>
+    hasTask(step) &&
+    gradeTask(result, index, verifications).isVerified &&
+    result.steps[index].sawSolution !== 'before solving';
+  return { correct: steps.filter(isCorrect).length, solved: steps.filter(isSolved).length };
+}
+
+export function describeAnswer({ answer }: StepWork): string {
+  if (answer === undefined) return '';
+  return answer === SKIPPED ? 'Revealed' : letterOf(answer);
+}
+
+type Column = [header: string, read: (result: StudentResult) => CsvCell];
+
+function stepColumns({ prediction, challenge, exercise }: Step, at: number, checks: Verifications): Column[] {
+  const columns: Column[] = [];
+  if (prediction)
+    columns.push(
+      ['answer', ({ steps }) => describeAnswer(steps[at])],
+      ['correct', ({ steps }) => Number(steps[at].answer === prediction.answer)],
+    );
+  if (challenge ?? exercise)
+    columns.push(
+      ['result', (result) => gradeTask(result, at, checks).label],
+      ['saw the solution', ({ steps }) => steps[at].sawSolution],
+    );
+  if (challenge) columns.push(['attempts', ({ steps }) => countAttempts(steps[at])]);
+  return columns.map(([header, read]) => [`Step ${at + 1} ${header}`, read]);
+}
+
+/** A header, then one row per student. */
+export function toGradebook(
+  lesson: Lesson,
+  students: readonly ResultFile[],
+  checks: Verifications,
+): CsvCell[][] {
+  const { steps } = lesson;
+  const predictions = steps.filter(({ prediction }) => prediction).length;
+  const columns: Column[] = [
+    ['Name', ({ name }) => name],
+    [`Correct predictions (of ${predictions})`, (result) => scoreOf(lesson, result, checks).correct],
+    [
+      `Solved unaided (of ${steps.filter(hasTask).length})`,
+      (result) => scoreOf(lesson, result, checks).solved,
+    ],
+    ['Times started over', ({ restarts }) => restarts],
+    ...steps.flatMap((step, index) => stepColumns(step, index, checks)),
+  ];
+  return [
+    [...columns.map(([header]) => header), 'File'],
+    ...students.map(({ result, fileName }) => [...columns.map(([, read]) => read(result)), fileName]),
+  ];
+}

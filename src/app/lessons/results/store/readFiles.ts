@@ -1,0 +1,95 @@
+/** Reads what a lecturer drops: result files, zip archives of them, and the lesson that they answer. */
+import { unzipSync } from 'fflate';
+import { checkNesting } from '../../../../content/documents/fields.ts';
+import { isLessonText } from '../../../../content/lessons/lesson.ts';
+import { errorText } from '../../../../engine/contract/values.ts';
+import { decodeText } from '../../../../input/decode.ts';
+import { readResult, type StudentResult } from '../../store/resultFile.ts';
+
+export const MAX_FILES = 2000;
+const MAX_RESULT_BYTES = 2e6;
+const MAX_TOTAL_BYTES = 200e6;
+/** What archivers and file managers add. */
+const SYSTEM_FILE = /(?:^|\/)(?:__MACOSX\/|\.[^/]*$|Thumbs\.db$|desktop\.ini$)|\/$/;
+
+export interface ResultFile {
+  fileName: string;
+  result: StudentResult;
+}
+
+export interface Problem {
+  fileName: string;
+  text: string;
+}
+
+export interface DroppedFiles {
+  results: ResultFile[];
+  lessonFiles: File[];
+  problems: Problem[];
+}
+
+function checkLimits(count: number, bytes: number): void {
+  if (count > MAX_FILES)
+    throw new RangeError(`Too many files; expected at most ${MAX_FILES.toLocaleString('en-US')}.`);
+  if (bytes > MAX_TOTAL_BYTES)
+    throw new RangeError(`Too much data; expected at most ${MAX_TOTAL_BYTES / 1e6} MB, once unpacked.`);
+}
+
+function parseResult(text: string): StudentResult {
+  if (text.trim() === '') throw new RangeError('the file is empty');
+  if (!text.trimStart().startsWith('{')) throw new RangeError('not a result file');
+  if (text.length > MAX_RESULT_BYTES)
+    throw new RangeError(`too large; expected at most ${MAX_RESULT_BYTES / 1e6} MB`);
+  let json: unknown;
+  try {
+    json = JSON.parse(text);
+  } catch (error) {
+    throw new RangeError('damaged or cut off; expected the file as it was downloaded', { cause: error });
+  }
+  checkNesting(json);
+  return readResult(json);
+}
+
+const isZip = (bytes: Uint8Array): boolean => bytes[0] === 0x50 && bytes[1] === 0x4b;
+
+/** A file that cannot be read becomes a problem. Only input past the limits is refused as a whole. */
+export async function readFiles(files: readonly File[]): Promise<DroppedFiles> {
+  const dropped: DroppedFiles = { results: [], lessonFiles: [], problems: [] };
+  const total = { count: files.length, bytes: files.reduce((sum, { size }) => sum + size, 0) };
+  checkLimits(total.count, total.bytes);
+
+  function read(fileName: string, bytes: Uint8Array): void {
+    try {
+      const text = decodeText(bytes);
+      if (isLessonText(text)) dropped.lessonFiles.push(new File([text], fileName));
+      else dropped.results.push({ fileName, result: parseResult(text) });
+    } catch (error) {
+      dropped.problems.push({ fileName, text: errorText(error) });
+    }
+  }
+
+  function unpack(fileName: string, bytes: Uint8Array): Record<string, Uint8Array> {
+    total.count -= 1;
+    try {
+      return unzipSync(bytes, {
+        filter({ name, originalSize }) {
+          if (SYSTEM_FILE.test(name)) return false;
+          total.count += 1;
+          total.bytes += originalSize;
+          return total.count <= MAX_FILES && total.bytes <= MAX_TOTAL_BYTES;
+        },
+      });
+    } catch (error) {
+      dropped.problems.push({ fileName, text: `the archive cannot be unpacked: ${errorText(error)}` });
+      return {};
+    }
+  }
+
+  for (const file of files) {
+    const bytes = new Uint8Array(await file.arrayBuffer());
+    const entries = isZip(bytes) ? unpack(file.name, bytes) : { [file.name]: bytes };
+    checkLimits(total.count, total.bytes);
+    for (const [name, content] of Object.entries(entries)) read(name, content);
+  }
+  return dropped;
+}

@@ -1,0 +1,72 @@
+/** Decides which lesson a set of result files answers, and which of them count. */
+import { greatest } from 'd3';
+import { MODEL_REVISION } from '../../../../content/documents/savedFile.ts';
+import type { Lesson } from '../../../../content/lessons/lesson.ts';
+import { identifyLesson, type LessonIdentity, type StudentResult } from '../../store/resultFile.ts';
+import type { Problem, ResultFile } from './readFiles.ts';
+
+export interface Roster {
+  /** Absent if no file answers a known lesson. */
+  lesson?: Lesson;
+  /** In the order of their names. */
+  students: ResultFile[];
+  problems: Problem[];
+}
+
+/** Another model revision has other scenarios, so its files count but are not verified. */
+const answers = ({ lesson, models }: StudentResult, own: LessonIdentity): boolean =>
+  lesson.title === own.title &&
+  lesson.tasks === own.tasks &&
+  (lesson.runs === own.runs || models !== MODEL_REVISION);
+
+function describeMismatch(title: string, chosen: Lesson | undefined, known: readonly Lesson[]): string {
+  if (title !== chosen?.title && chosen) return `from another lesson, “${title}”`;
+  return known.some((lesson) => lesson.title === title)
+    ? `from another version of “${title}”`
+    : `from “${title}”, which is not in this browser. Add its lesson file`;
+}
+
+/** Only an edited file can contradict the lesson whose identity it has. */
+function findMisfit({ steps }: StudentResult, lesson: Lesson): string | undefined {
+  if (steps.length !== lesson.steps.length) return `${steps.length} steps; expected ${lesson.steps.length}`;
+  const index = lesson.steps.findIndex(
+    ({ prediction, challenge }, at) =>
+      (steps[at].answer ?? -1) >= (prediction?.options.length ?? 0) ||
+      steps[at].attempts?.some(({ values }) => values.length !== challenge?.goals.length),
+  );
+  return index < 0 ? undefined : `step ${index + 1} does not fit the lesson`;
+}
+
+/** The lesson is that of the known ones which most files answer. */
+export function buildRoster(files: readonly ResultFile[], known: readonly Lesson[]): Roster {
+  const candidates = known.map((lesson) => {
+    const identity = identifyLesson(lesson);
+    return { lesson, matching: new Set(files.filter(({ result }) => answers(result, identity))) };
+  });
+  const best = greatest(candidates, ({ matching }) => matching.size);
+  const lesson = best?.matching.size ? best.lesson : undefined;
+  const students: ResultFile[] = [];
+  const problems: Problem[] = [];
+  const seen = new Map<string, string>();
+  const names = new Map<string, string>();
+  for (const file of files) {
+    const { fileName, result } = file;
+    const content = JSON.stringify(result);
+    const original = seen.get(content);
+    const refusal =
+      lesson && best?.matching.has(file)
+        ? (findMisfit(result, lesson) ?? (original && `a duplicate of ${original}`))
+        : describeMismatch(result.lesson.title, lesson, known);
+    if (refusal) {
+      problems.push({ fileName, text: `${refusal}. It is left out.` });
+      continue;
+    }
+    const namesake = names.get(result.name.toLowerCase());
+    if (namesake) problems.push({ fileName, text: `the same name as in ${namesake}. Both are listed.` });
+    else names.set(result.name.toLowerCase(), fileName);
+    seen.set(content, fileName);
+    students.push(file);
+  }
+  students.sort((a, b) => a.result.name.localeCompare(b.result.name, 'en', { numeric: true }));
+  return { lesson, students, problems };
+}

@@ -1,0 +1,60 @@
+/** Runs a student's solution again, on the lecturer's own lesson. */
+import type { PlaygroundDocument } from '../../../../content/documents/document.ts';
+import { MODEL_REVISION } from '../../../../content/documents/savedFile.ts';
+import type { Challenge, Step } from '../../../../content/lessons/lesson.ts';
+import { PROGRAM_ID, programsOf, sourceOf } from '../../../../engine/contract/program.ts';
+import type { Choice } from '../../../../engine/contract/scenario.ts';
+import { errorText } from '../../../../engine/contract/values.ts';
+import { checkInWorkers } from '../../../playground/code/store/checkPool.ts';
+import { withProgram } from '../../../playground/code/store/programRun.ts';
+import { completeCatalog } from '../../../playground/store/programCatalog.ts';
+import type { Attempt } from '../../store/challenge.ts';
+import { applyChanges } from '../../store/changes.ts';
+import { runCheck } from '../../store/runCheck.ts';
+import type { StepWork } from '../../store/work.ts';
+import type { Verification } from './grades.ts';
+
+const TIME_LIMIT_SECONDS = 60;
+
+async function meetsGoals(challenge: Challenge, attempt: Attempt, signal: AbortSignal): Promise<boolean> {
+  const catalog = await completeCatalog([], [attempt]);
+  return (await runCheck(challenge, attempt, catalog, signal)).isSolved;
+}
+
+async function passesCheck(
+  start: PlaygroundDocument,
+  program: Choice,
+  signal: AbortSignal,
+): Promise<boolean> {
+  const [{ family }] = programsOf(start.scenario);
+  const own = { ...start.scenario, [family]: { ...program, id: PROGRAM_ID } };
+  const catalog = await completeCatalog([], [start, { scenario: own, commands: [] }]);
+  const scenario = withProgram(catalog, own, { family, source: sourceOf(program) });
+  signal.throwIfAborted();
+  return (await checkInWorkers({ scenario, settings: start.view.check ?? {} }, () => {}, signal)).passed;
+}
+
+const notVerified = (reason: string): Verification => ({ outcome: 'not verified', reason });
+
+/** Only a run that ends and misses the goals counts against a student. Rejects once `cancel` is aborted. */
+export async function verifySolution(
+  step: Step,
+  { solution, program }: StepWork,
+  models: number,
+  cancel: AbortSignal,
+): Promise<Verification> {
+  const { playground, challenge, exercise } = step;
+  if (models !== MODEL_REVISION) return notVerified('The file was made with another revision of the models.');
+  const signal = AbortSignal.any([cancel, AbortSignal.timeout(1000 * TIME_LIMIT_SECONDS)]);
+  try {
+    let isSolved: boolean;
+    if (playground && challenge && solution)
+      isSolved = await meetsGoals(challenge, applyChanges(step, playground, solution), signal);
+    else if (playground && exercise && program) isSolved = await passesCheck(playground, program, signal);
+    else return notVerified('The file does not hold the solution.');
+    return { outcome: isSolved ? 'verified' : 'failed' };
+  } catch (error) {
+    cancel.throwIfAborted();
+    return notVerified(signal.aborted ? `It ran for more than ${TIME_LIMIT_SECONDS} s.` : errorText(error));
+  }
+}

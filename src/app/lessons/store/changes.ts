@@ -1,0 +1,63 @@
+/** A learner's run as changes to the step's own. Only the step's listed controls and its actions count. */
+import type { RunSpec } from '../../../content/documents/document.ts';
+import type { Stage } from '../../../content/lessons/lesson.ts';
+import type { Command } from '../../../engine/contract/command.ts';
+import type { Value } from '../../../engine/contract/params.ts';
+import { type Scenario, several, single } from '../../../engine/contract/scenario.ts';
+import { isObject } from '../../../engine/contract/values.ts';
+import { isSameValue, withValue } from '../../playground/store/parameters.ts';
+import type { Attempt } from './challenge.ts';
+
+export interface Changes {
+  /** By parameter path, or by family for a whole module. Null removes a module. */
+  set: Readonly<Record<string, unknown>>;
+  actions: readonly Command[];
+}
+
+type Permissions = Pick<Stage, 'controls' | 'actions'>;
+
+const ALL_CONTROLS = ['agents', 'seed', ...single, ...several];
+
+const readPath = (scenario: Scenario, path: string): unknown =>
+  path
+    .split('.')
+    .reduce<unknown>(
+      (owner, key) => (isObject(owner) || Array.isArray(owner) ? Reflect.get(owner, key) : undefined),
+      scenario,
+    );
+
+function isAllowed({ controls = ALL_CONTROLS }: Permissions, path: string): boolean {
+  return controls.includes(path) || controls.includes(path.split('.')[0]);
+}
+
+export function changesOf(step: Permissions, start: RunSpec, attempt: Attempt): Changes {
+  const { controls = ALL_CONTROLS } = step;
+  const differing = controls.filter(
+    (path) => !isSameValue(readPath(attempt.scenario, path), readPath(start.scenario, path)),
+  );
+  // The learner can override a captured slider change with the value that the parameter starts from.
+  const overridden = start.commands.flatMap((own) =>
+    attempt.commands.includes(own) ? [] : (own.path ?? []),
+  );
+  const paths = [...differing, ...overridden.filter((path) => isAllowed(step, path))];
+  return {
+    set: Object.fromEntries(paths.map((path) => [path, readPath(attempt.scenario, path) ?? null])),
+    actions: attempt.actions,
+  };
+}
+
+/** The step's own run with those of the changes that it allows. */
+export function applyChanges(step: Permissions, start: RunSpec, changes: Changes): Attempt {
+  const set = Object.entries(changes.set).filter(([path]) => isAllowed(step, path));
+  const actions = step.actions === false ? [] : changes.actions.filter(({ path }) => path === undefined);
+  const kept = start.commands.filter((own) => !set.some(([path]) => path === own.path));
+  return {
+    // The engine validates the values when it opens the run.
+    scenario: set.reduce(
+      (scenario, [path, value]) => withValue(scenario, path, (value ?? undefined) as Value),
+      start.scenario,
+    ),
+    commands: [...kept, ...actions].toSorted((a, b) => a.time - b.time),
+    actions,
+  };
+}

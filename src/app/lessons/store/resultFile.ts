@@ -1,0 +1,132 @@
+/** The file that a student hands in. */
+import { readCommands } from '../../../content/documents/commands.ts';
+import {
+  type FieldRule,
+  invalidField,
+  listOf,
+  oneOf,
+  optionalList,
+  requireObject,
+  shortText,
+  wholeNumber,
+} from '../../../content/documents/fields.ts';
+import { MODEL_REVISION } from '../../../content/documents/savedFile.ts';
+import { type Lesson, MAX_STEPS, RESULT_FORMAT } from '../../../content/lessons/lesson.ts';
+import { flag, object, optional, readFields, readObject, title } from '../../../content/lessons/schema.ts';
+import { isObject } from '../../../engine/contract/values.ts';
+import { type CheckedAttempt, MAX_ATTEMPTS } from './attempts.ts';
+import type { Changes } from './changes.ts';
+import { hashText, SKIPPED } from './progress.ts';
+import type { StepWork, Work } from './work.ts';
+
+const RESULT_VERSION = 1;
+
+/** A lesson and its copy for students have the same identity. */
+export interface LessonIdentity {
+  title: string;
+  /** A hash of the predictions, the goals and what may be changed. */
+  tasks: string;
+  /** A hash of the scenarios of challenges and exercises, which a new model revision may migrate. */
+  runs: string;
+}
+
+export interface StudentResult {
+  format: string;
+  version: number;
+  models: number;
+  name: string;
+  lesson: LessonIdentity;
+  restarts: number;
+  /** One per step. */
+  steps: readonly StepWork[];
+}
+
+const sortKeys = (_: string, value: unknown): unknown =>
+  isObject(value) ? Object.fromEntries(Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1))) : value;
+
+const hashJson = (value: unknown): string => hashText(JSON.stringify(value, sortKeys));
+
+/** Texts, hints and notes are left out, so that correcting them does not orphan the files of a class. */
+export function identifyLesson(lesson: Lesson): LessonIdentity {
+  const tasks = lesson.steps.map(({ prediction, challenge, exercise, controls, actions }) => [
+    prediction && [prediction.prompt, prediction.options, prediction.answer],
+    challenge && [challenge.seconds, challenge.goals, controls, actions !== false],
+    exercise !== undefined,
+  ]);
+  const runs = lesson.steps.map(
+    ({ playground, challenge, exercise }) =>
+      (challenge ?? exercise) && [playground?.scenario, playground?.commands, playground?.view.check],
+  );
+  return { title: lesson.title, tasks: hashJson(tasks), runs: hashJson(runs) };
+}
+
+export function encodeResultFile(name: string, lesson: Lesson, { restarts, steps }: Work): string {
+  const result: StudentResult = {
+    format: RESULT_FORMAT,
+    version: RESULT_VERSION,
+    models: MODEL_REVISION,
+    name: name.trim(),
+    lesson: identifyLesson(lesson),
+    restarts,
+    steps,
+  };
+  return `${JSON.stringify(result, null, 2)}\n`;
+}
+
+const list: FieldRule = { accepts: Array.isArray, expected: 'a list' };
+const text: FieldRule = { accepts: (value) => typeof value === 'string', expected: 'text' };
+const measured: FieldRule = {
+  accepts: (value) => value === null || Number.isFinite(value),
+  expected: 'a number or null',
+};
+
+function checkStep(json: unknown, path: string): void {
+  const { attempts, solution } = readObject<StepWork>(json, path, {
+    answer: optional({
+      accepts: (value) => value === SKIPPED || wholeNumber.accepts(value),
+      expected: `the index of an option, or ${SKIPPED}`,
+    }),
+    attempts: optional(list),
+    isSolved: flag,
+    solution: object,
+    program: optional({
+      accepts: (value) => isObject(value) && text.accepts(value.source),
+      expected: 'an object with a source',
+    }),
+    sawSolution: optional(oneOf(['before solving', 'after solving'])),
+  });
+  for (const [index, attempt] of optionalList(attempts, `${path}.attempts`, MAX_ATTEMPTS).entries())
+    readObject<CheckedAttempt>(attempt, `${path}.attempts.${index}`, {
+      number: wholeNumber,
+      settings: text,
+      values: listOf(measured, 'a list of numbers'),
+      isSolved: flag,
+    });
+  if (!solution) return;
+  const { actions } = readObject<Changes>(solution, `${path}.solution`, {
+    set: { accepts: isObject, expected: 'an object' },
+    actions: list,
+  });
+  readCommands(actions, `${path}.solution.actions`);
+}
+
+/** Throws a RangeError that names the invalid field. */
+export function readResult(json: unknown): StudentResult {
+  const fields = requireObject(json, 'file');
+  if (fields.format !== RESULT_FORMAT) throw invalidField('format', fields.format, `"${RESULT_FORMAT}"`);
+  if (fields.version !== RESULT_VERSION)
+    throw invalidField('version', fields.version, `${RESULT_VERSION}. A later version needs a newer app`);
+  const result = readFields<StudentResult>(fields, '', {
+    format: shortText,
+    version: wholeNumber,
+    models: wholeNumber,
+    name: title,
+    lesson: object,
+    restarts: wholeNumber,
+    steps: list,
+  });
+  readObject<LessonIdentity>(result.lesson, 'lesson', { title, tasks: shortText, runs: shortText });
+  for (const [index, step] of optionalList(result.steps, 'steps', MAX_STEPS).entries())
+    checkStep(step, `steps.${index}`);
+  return result;
+}

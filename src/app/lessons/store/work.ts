@@ -1,0 +1,98 @@
+/** What a reader did in a lesson, as it is handed in. Unlike the rest of the progress, it survives Start over. */
+import type { Lesson, Step } from '../../../content/lessons/lesson.ts';
+import { programsOf } from '../../../engine/contract/program.ts';
+import type { Choice, Scenario } from '../../../engine/contract/scenario.ts';
+import { isObject } from '../../../engine/contract/values.ts';
+import { type CheckedAttempt, readAttempts, withAttempt } from './attempts.ts';
+import { attemptOf, type ChallengeResult } from './challenge.ts';
+import { type Changes, changesOf } from './changes.ts';
+import { MAX_SOLUTION_LENGTH, type Progress } from './progress.ts';
+
+export interface StepWork {
+  /** The first answer to the prediction. */
+  answer?: number;
+  /** The reader's own presses of Check. */
+  attempts?: readonly CheckedAttempt[];
+  isSolved?: boolean;
+  /** The changes with which the challenge was first solved. */
+  solution?: Changes;
+  /** The program that first solved the exercise, with its sliders, or else the latest one. */
+  program?: Choice;
+  /** When Show a solution was first pressed. */
+  sawSolution?: 'before solving' | 'after solving';
+}
+
+export interface Work {
+  /** One per step. */
+  steps: readonly StepWork[];
+  /** How often Start over was pressed. */
+  restarts: number;
+}
+
+export type WorkEvent =
+  | { kind: 'answered'; answer: number }
+  | { kind: 'checked'; settings: string; result: ChallengeResult; changes: Changes }
+  | { kind: 'passed'; program?: Choice }
+  | { kind: 'sawSolution' };
+
+/** An exercise's program with the values of its sliders. */
+export function programOf(scenario: Scenario): Choice | undefined {
+  const program = programsOf(scenario).at(0);
+  return program && scenario[program.family];
+}
+
+/** Progress from before result files holds only the latest answer and solution. */
+function migrateStep(step: Step, index: number, progress: Progress): StepWork {
+  const { playground, challenge, exercise } = step;
+  const run = progress.solutions?.[index];
+  return {
+    answer: progress.answers[index],
+    attempts: progress.attempts?.[index],
+    isSolved: progress.solved[index],
+    solution: challenge && playground && run && changesOf(step, playground, attemptOf(playground, run)),
+    program: exercise && run && programOf(run.scenario),
+  };
+}
+
+const isWork = (json: unknown): json is Work =>
+  isObject(json) && Array.isArray(json.steps) && Number.isInteger(json.restarts);
+
+/** The reader's work, without what does not fit the lesson. Storage may be damaged, or older than the lesson. */
+export function workOf(lesson: Lesson, progress: Progress): Work {
+  const stored = isWork(progress.work) ? progress.work : undefined;
+  const steps = lesson.steps.map((step, index): StepWork => {
+    const work = stored ? stored.steps.at(index) : migrateStep(step, index, progress);
+    const isOption = work?.answer !== undefined && work.answer < (step.prediction?.options.length ?? -1);
+    return {
+      ...work,
+      answer: isOption ? work.answer : undefined,
+      attempts: step.challenge && readAttempts(work?.attempts, step.challenge),
+    };
+  });
+  return { steps, restarts: stored?.restarts ?? 0 };
+}
+
+function afterEvent(step: StepWork, event: WorkEvent): StepWork {
+  switch (event.kind) {
+    case 'answered':
+      return { ...step, answer: step.answer ?? event.answer };
+    case 'checked': {
+      const attempts = withAttempt(step.attempts ?? [], event.settings, event.result);
+      if (step.isSolved || !event.result.isSolved) return { ...step, attempts };
+      const fits = JSON.stringify(event.changes).length <= MAX_SOLUTION_LENGTH;
+      return { ...step, attempts, isSolved: true, solution: fits ? event.changes : undefined };
+    }
+    case 'passed':
+      return step.isSolved ? step : { ...step, isSolved: true, program: event.program };
+    case 'sawSolution':
+      return {
+        ...step,
+        sawSolution: step.sawSolution ?? (step.isSolved ? 'after solving' : 'before solving'),
+      };
+  }
+}
+
+export const withEvent = (work: Work, index: number, event: WorkEvent): Work => ({
+  ...work,
+  steps: work.steps.with(index, afterEvent(work.steps[index], event)),
+});

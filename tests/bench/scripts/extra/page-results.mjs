@@ -1,0 +1,49 @@
+/** Sixty result files for each built-in lesson with a challenge, from choosing them until all are verified. */
+import { readFileSync } from 'node:fs';
+import '../../../helpers/registerTypeScript.mjs';
+import { newPage, printRow, withBrowser } from '../../browser/harness.mjs';
+
+const { builtInLessons } = await import('../../../../src/content/lessons/library/index.ts');
+
+const STUDENTS = 60;
+
+/**
+ * The lesson's own solution. An unused setting makes every student's differ, so that no two share a run.
+ * @param {import('../../../../src/content/lessons/lesson.ts').Step} step @param {number} student
+ */
+function workOf({ challenge }, student) {
+  if (!challenge) return {};
+  const { set, commands = [] } = challenge.solution ?? {};
+  return { isSolved: true, solution: { set: { ...set, unused: student }, actions: commands } };
+}
+
+await withBrowser(async (bench) => {
+  const times = [];
+  for (const { id, lesson } of builtInLessons) {
+    if (!lesson.steps.some(({ challenge }) => challenge)) continue;
+    const page = await newPage(bench);
+    await page.goto(`${bench.address}#lessons/${id}/summary`);
+    await page.getByLabel('Your name').fill('Student');
+    const [download] = await Promise.all([page.waitForEvent('download'), page.keyboard.press('Enter')]);
+    const blank = JSON.parse(readFileSync(await download.path(), 'utf8'));
+    const files = Array.from({ length: STUDENTS }, (_, student) => {
+      const steps = lesson.steps.map((step) => workOf(step, student));
+      const text = JSON.stringify({ ...blank, name: `Student ${student}`, steps });
+      return { name: `${student}.json`, mimeType: 'application/json', buffer: Buffer.from(text) };
+    });
+    await page.goto(`${bench.address}#lessons/results`);
+    await page.getByRole('button', { name: 'Add files' }).waitFor();
+    const start = performance.now();
+    await page.locator('input[type=file]').setInputFiles(files);
+    await page.getByText(`Solved: ${STUDENTS}.`).last().waitFor({ timeout: 300_000 });
+    times.push({ id, seconds: (performance.now() - start) / 1000 });
+    await page.close();
+  }
+  times.sort((a, b) => b.seconds - a.seconds);
+  const [slowest, median] = [times[0], times[times.length >> 1]];
+  printRow(
+    `Page: ${STUDENTS} result files with different solutions, verified`,
+    `median ${median.seconds.toFixed(1)} s, slowest ${slowest.seconds.toFixed(1)} s (${slowest.id})`,
+    '≤ 10 s',
+  );
+});

@@ -1,0 +1,45 @@
+import { readFileSync } from 'node:fs';
+import { findings } from '../axe.ts';
+import { expect, test } from './fixture.ts';
+
+const NAME = '<img src=x> & Student 1';
+
+test('a student hands in a file, and the lecturer verifies it', async ({ app, lab, page }) => {
+  await lab.open('lessons/student.gossip/1');
+  await app.group('Prediction').getByRole('button').first().click();
+  await lab.open('lessons/student.gossip/5');
+  await app.check('Not solved yet.');
+  await app.press('Show a solution');
+  await expect(app.group('Challenge')).toContainText('Solved.');
+  await app.check('Solved.');
+  await expect(app.button('Check')).toBeVisible();
+  await app.press('Next');
+  await app.input('Your name').fill(NAME);
+  const text = readFileSync(await app.save('Download result file'), 'utf8');
+  const own = JSON.parse(text);
+  const forged = { ...own, name: 'Student 2' };
+  forged.steps = own.steps.with(4, { isSolved: true, solution: { set: { agents: 2 }, actions: [] } });
+
+  await lab.open('lessons');
+  await page.getByRole('link', { name: 'Class results' }).click();
+  await expect(app.button('Add files')).toBeVisible();
+  const files = { 'own.json': text, 'forged.json': JSON.stringify(forged), 'cut.json': text.slice(0, 99) };
+  await page
+    .locator('input[type=file]')
+    .setInputFiles(
+      Object.entries(files).map(([name, content]) => ({ name, mimeType: '', buffer: Buffer.from(content) })),
+    );
+  const rowOf = (name: string) => page.getByRole('row').filter({ hasText: name });
+  await expect(rowOf(NAME)).toContainText(/Solved.*2 attempts; saw the solution before solving/);
+  await expect(rowOf('Student 2')).toContainText('Fails when run again');
+  await expect(page.getByRole('list', { name: 'Files with problems' })).toContainText('cut.json: damaged');
+  await expect(page.getByRole('list', { name: 'First answers' }).first().locator('b').first()).toHaveText(
+    '2',
+  );
+  expect(await findings(page)).toEqual([]);
+  expect(readFileSync(await app.save('Download CSV'), 'utf8')).toContain(`\n${NAME},`);
+
+  await app.press('Present');
+  await expect(page.getByRole('main')).not.toContainText('Student 1');
+  await expect(page.getByRole('list', { name: 'First answers' }).first()).toBeVisible();
+});

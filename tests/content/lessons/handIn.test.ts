@@ -1,0 +1,199 @@
+import { strToU8, zipSync } from 'fflate';
+import { describe, expect, it, vi } from 'vitest';
+import {
+  gradeTask,
+  scoreOf,
+  solutionKey,
+  toGradebook,
+} from '../../../src/app/lessons/results/store/grades.ts';
+import { MAX_FILES, readFiles } from '../../../src/app/lessons/results/store/readFiles.ts';
+import { buildRoster } from '../../../src/app/lessons/results/store/roster.ts';
+import { verifySolution } from '../../../src/app/lessons/results/store/verify.ts';
+import { applySolution, attemptOf } from '../../../src/app/lessons/store/challenge.ts';
+import { applyChanges, type Changes, changesOf } from '../../../src/app/lessons/store/changes.ts';
+import { noProgress } from '../../../src/app/lessons/store/progress.ts';
+import { encodeResultFile, identifyLesson, readResult } from '../../../src/app/lessons/store/resultFile.ts';
+import { describeScore } from '../../../src/app/lessons/store/score.ts';
+import { withEvent, type WorkEvent, workOf } from '../../../src/app/lessons/store/work.ts';
+import { MODEL_REVISION } from '../../../src/content/documents/savedFile.ts';
+import type { RunSpec } from '../../../src/content/documents/document.ts';
+import { type Lesson, type Solution, type Step, toStudentCopy } from '../../../src/content/lessons/lesson.ts';
+import { builtInLessons } from '../../../src/content/lessons/library/index.ts';
+import { encodeLessonFile, packLesson } from '../../../src/content/lessons/links.ts';
+import { loadPackedLesson } from '../../../src/content/lessons/load.ts';
+import type { Command } from '../../../src/engine/contract/command.ts';
+import { encodeCsv } from '../../../src/input/csv.ts';
+import { challengeOf, crash } from './helpers.ts';
+
+vi.hoisted(() => vi.stubGlobal('window', { addEventListener() {} }));
+vi.mock('../../../src/app/session/client.ts', async () => {
+  const { connect } = await import('../../app/session/helpers.ts');
+  const { SeriesRun } = await import('../../../src/app/session/seriesRun.ts');
+  return { openSeries: (run: RunSpec) => new SeriesRun(connect(), run) };
+});
+vi.mock('../../../src/app/playground/store/programCatalog.ts', async () => {
+  const engine = await import('../../../src/engine/describe.ts');
+  return { completeCatalog: async () => engine.describe() };
+});
+
+type Task = Required<Step> & { challenge: { solution: Required<Solution> } };
+
+const task = challengeOf('gossip') as Task;
+const start = task.playground;
+const guess = {
+  title: 'Guess',
+  playground: start,
+  prediction: { prompt: 'Which?', options: ['a', 'b'], answer: 1 },
+};
+const lesson: Lesson = { title: 'Homework', notes: 'Private', steps: [guess, task] };
+const solution = { set: task.challenge.solution.set, actions: [] };
+
+const checked = (isSolved: boolean, changes = solution): WorkEvent => ({
+  kind: 'checked',
+  settings: JSON.stringify(changes),
+  result: { goals: task.challenge.goals.map(() => ({ value: 1, isMet: isSolved })), isSolved },
+  changes,
+});
+const answered = (answer: number): WorkEvent => ({ kind: 'answered', answer });
+const workAfter = (...events: WorkEvent[]) =>
+  events.reduce(
+    (work, event) => withEvent(work, event.kind === 'answered' ? 0 : 1, event),
+    workOf(lesson, noProgress),
+  );
+const textOf = (name: string, ...events: WorkEvent[]) => encodeResultFile(name, lesson, workAfter(...events));
+const resultOf = (name: string, ...events: WorkEvent[]) => readResult(JSON.parse(textOf(name, ...events)));
+const verify = (changes?: Changes, models = MODEL_REVISION, step = task) =>
+  verifySolution(step, { solution: changes }, models, new AbortController().signal);
+
+describe('a student’s work', () => {
+  it('keeps the first answer, whatever is answered later', () => {
+    const work = workAfter(answered(0), answered(1));
+    expect(describeScore(lesson, { ...noProgress, answers: { 0: 1 }, work })).toBe(
+      'Correct predictions: 0 of 1 answered.',
+    );
+  });
+
+  it('tells a solution that was shown before solving from one shown afterwards', () => {
+    const saw: WorkEvent = { kind: 'sawSolution' };
+    const results = [resultOf('A', saw, checked(true)), resultOf('B', checked(true), saw)];
+    const verified = new Map([[solutionKey(results[0], 1), { outcome: 'verified' as const }]]);
+    expect(results.map((result) => scoreOf(lesson, result, verified).solved)).toEqual([0, 1]);
+  });
+
+  it('is recovered from progress that an earlier release stored', () => {
+    const solutions = { 1: applySolution(start, task.challenge.solution) };
+    const { steps } = workOf(lesson, { step: 2, answers: { 0: 1 }, solved: { 1: true }, solutions });
+    expect(steps).toMatchObject([{ answer: 1 }, { isSolved: true, solution }]);
+  });
+
+  it('leaves out stored answers and attempts that no longer fit the lesson', () => {
+    const steps = [{ answer: 5 }, { attempts: [{ number: 1, settings: '', values: [], isSolved: false }] }];
+    const work = workOf(lesson, { ...noProgress, work: { steps, restarts: 2 } });
+    expect(work).toEqual({ steps: [{}, { attempts: [] }], restarts: 2 });
+  });
+});
+
+describe('a challenge', () => {
+  const challenges = builtInLessons.flatMap(({ lesson: { steps } }) =>
+    steps.filter((step) => step.challenge),
+  );
+
+  it.each(challenges as Task[])('“$title” allows its own solution', (step) => {
+    const attempt = attemptOf(step.playground, applySolution(step.playground, step.challenge.solution));
+    expect(applyChanges(step, step.playground, changesOf(step, step.playground, attempt))).toEqual(attempt);
+  });
+
+  it('ignores settings and actions that it does not list', () => {
+    const step = { controls: ['protocol.fanout'], actions: false };
+    const set = { agents: 3, 'protocol.fanout': 7, protocol: { id: 'flooding' }, seed: 9 };
+    const { scenario, actions } = applyChanges(step, start, { set, actions: crash(1, 0) });
+    expect(scenario).toEqual({ ...start.scenario, protocol: { ...start.scenario.protocol, fanout: 7 } });
+    expect(actions).toEqual([]);
+  });
+
+  it('ignores a change of a parameter that is passed as an action', () => {
+    const actions: Command[] = [{ time: 0, do: 'set', path: 'network.loss', value: 0 }, ...crash(1, 0)];
+    expect(applyChanges({ controls: [] }, start, { set: {}, actions }).actions).toEqual(crash(1, 0));
+  });
+});
+
+describe('verifying', () => {
+  it('runs the solution again, and does not trust the file', async () => {
+    expect(await verify(solution)).toEqual({ outcome: 'verified' });
+    expect(await verify({ set: {}, actions: [] })).toEqual({ outcome: 'failed' });
+    expect(await verify(solution, MODEL_REVISION, { ...task, controls: [] })).toEqual({ outcome: 'failed' });
+  });
+
+  it('never fails a solution that it could not run', async () => {
+    const invalid = { set: { [task.controls[0]]: 'many' }, actions: [] };
+    for (const outcome of [verify(solution, MODEL_REVISION - 1), verify(undefined), verify(invalid)])
+      expect(await outcome).toEqual({ outcome: 'not verified', reason: expect.any(String) });
+  });
+
+  it('never fails a solution that ran out of time', async () => {
+    vi.spyOn(AbortSignal, 'timeout').mockReturnValueOnce(AbortSignal.abort());
+    expect(await verify(solution)).toEqual({ outcome: 'not verified', reason: 'It ran for more than 60 s.' });
+  });
+
+  it('counts a claim as solved only once it is verified', () => {
+    expect(gradeTask(resultOf('A', checked(true)), 1, new Map()).label).toBe('Not verified');
+  });
+});
+
+describe('a class’s files', () => {
+  it.each(builtInLessons)(
+    'answer the student’s copy of $id as they do the lesson',
+    ({ lesson: original }) => {
+      const copy = loadPackedLesson(packLesson(toStudentCopy(original))).lesson;
+      expect(identifyLesson(copy)).toEqual(identifyLesson(original));
+    },
+  );
+
+  it('open from an archive, and each that cannot is named', async () => {
+    const ada = textOf('Student 10', answered(1));
+    const revised = {
+      ...lesson,
+      steps: [{ ...guess, prediction: { ...guess.prediction, answer: 0 } }, task],
+    };
+    const entries = {
+      'a.json': ada,
+      'copy.json': ada.replaceAll('\n', '\r\n'),
+      'folder/b.json': `\uFEFF${textOf('Student 9', answered(0))}`,
+      'cut.json': ada.slice(0, 100),
+      'edited.json': ada.replace('"answer": 1', '"answer": 7'),
+      'old.json': encodeResultFile('Student 3', revised, workAfter()),
+      'other.json': encodeResultFile('Student 4', { ...lesson, title: 'Other' }, workAfter()),
+      'lesson.json': encodeLessonFile(lesson),
+      '__MACOSX/._a.json': 'x',
+    };
+    const zip = zipSync(
+      Object.fromEntries(Object.entries(entries).map(([name, text]) => [name, strToU8(text)])),
+    );
+    const { results, problems, lessonFiles } = await readFiles([new File([zip], 'class.zip')]);
+    const roster = buildRoster(results, [lesson]);
+    expect(lessonFiles.map(({ name }) => name)).toEqual(['lesson.json']);
+    expect(roster.students.map(({ result }) => result.name)).toEqual(['Student 9', 'Student 10']);
+    expect([...problems, ...roster.problems].map(({ fileName, text }) => `${fileName}: ${text}`)).toEqual([
+      expect.stringMatching(/^cut.json: damaged/),
+      expect.stringMatching(/^copy.json: a duplicate of a.json/),
+      expect.stringMatching(/^edited.json: step 1 does not fit/),
+      expect.stringMatching(/^old.json: from another version/),
+      expect.stringMatching(/^other.json: from another lesson/),
+    ]);
+  });
+
+  it('are refused past the limit', async () => {
+    const files = Array.from({ length: MAX_FILES + 1 }, () => new File([''], 'a.json'));
+    await expect(readFiles(files)).rejects.toThrow('at most 2,000');
+  });
+
+  it('give a gradebook in which a name stays text', () => {
+    const result = resultOf('=1+1, é', answered(1), checked(false));
+    expect(encodeCsv(toGradebook(lesson, [{ fileName: 'a.json', result }], new Map())).split('\n')).toEqual([
+      '\uFEFFName,Correct predictions (of 1),Solved unaided (of 1),Times started over,Step 1 answer,Step 1 correct,' +
+        'Step 2 result,Step 2 saw the solution,Step 2 attempts,File',
+      `"'=1+1, é",1,0,0,B,1,Not solved,,1,a.json`,
+      '',
+    ]);
+  });
+});
