@@ -83,6 +83,17 @@ export async function checkLaw(tab: ScalingTab, curve: SimulatedCurve, law: LawI
   );
 }
 
+/** Fresh seeds beyond the curve must not pass a stated limit. */
+async function checkLimit(tab: ScalingTab, curve: SimulatedCurve, limit: number): Promise<string[]> {
+  const fresh = await measureBeyond(tab, curve, tab.setup.seeds);
+  if (!fresh) return [];
+  const change = limit - curve.points[0].mean;
+  const excess = Math.sign(change) * (fresh.mean - limit);
+  return excess > Math.max(MIN_MISS * Math.abs(change), fresh.high - fresh.mean)
+    ? [`the runs give ${fresh.mean} at ${fresh.n}, beyond the limit ${limit}`]
+    : [];
+}
+
 /** A clear trend must be described, and a curve that is called level must not move in its last steps. */
 export function checkTrend(curve: SimulatedCurve, trend: Trend): string[] {
   const { points } = curve;
@@ -131,6 +142,7 @@ async function checkCurve(tab: ScalingTab, curve: SimulatedCurve): Promise<strin
     ...checkFailedRuns(tab, curve),
     ...(trend ? checkTrend(curve, trend) : []),
     ...(trend?.kind === 'law' ? await checkLaw(tab, curve, trend.law.law) : []),
+    ...(trend?.kind === 'approaches' ? await checkLimit(tab, curve, trend.limit) : []),
     ...checkCause(tab, curve),
     ...(wording ? [`it says “${wording}”`] : []),
   ].map((objection) => `${curve.label}: ${objection}`);

@@ -41,11 +41,12 @@ describe('a law', () => {
     expect(lawOf(means, ['linear'])).toBe('linear');
   });
 
-  it('has no limit that the curve has passed and still moves away from', () => {
+  it('has no limit that a curve has passed or only just reached while it still moves', () => {
     const curve = withWeighedFit(curveOf([69, 58, 40, 28, 22, 20]), { kind: 'score', laws: ['saturating'] });
     const law = curve.fit?.fits[0];
     if (!law) throw new Error('no law was fitted');
-    expect([21, 19].map((plateau) => findDoubt(curve, { ...law, plateau }))).toEqual(['shape', undefined]);
+    const doubts = [21, 19.9, 19].map((plateau) => findDoubt(curve, { ...law, plateau }));
+    expect(doubts).toEqual(['shape', 'shape', undefined]);
   });
 });
 
@@ -61,6 +62,12 @@ describe('the trend', () => {
     [{ kind: 'detours', n: 4 }, [40, 58, 20, 5, 2], 8],
   ])('is %j for %j', (trend, means, noise) => {
     expect(decideTrend(curveOf(means, noise), true)).toMatchObject(trend);
+  });
+
+  it('has its knee where a matching formula has it, between the points', () => {
+    const formula = { label: '', x: [2, 4, 8, 10, 12, 16, 32], y: [10, 10, 10, 10, 10, 20, 40] };
+    const curve = { ...curveOf([10, 10, 10, 20, 40]), formula: { ...formula, miss: 0, isInPoints: false } };
+    expect(decideTrend(curve, true)).toMatchObject({ kind: 'knee', n: 12 });
   });
 
   /** `seeds` has each seed's value at the sizes 2, 4, 8 and so on. */

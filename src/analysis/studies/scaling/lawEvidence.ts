@@ -17,7 +17,9 @@ const REACH = 4;
 /** Predictions within this fraction of each other agree. */
 const SAME_PREDICTION = 0.15;
 /** A limit may miss the level that the points have reached by this fraction, besides their noise. */
-const LIMIT_TOLERANCE = 0.03;
+const LIMIT_TOLERANCE = 0.015;
+/** The limit of a curve that still moves lies at least this fraction of its last step ahead. */
+const MIN_REMAINDER = 0.2;
 
 /**
  * Makes a clear verdict ambiguous if one of the `references` predicts otherwise and does not fit clearly worse.
@@ -64,8 +66,7 @@ export function findDoubt(curve: ScalingCurve, law: LawFit): 'few sizes' | 'shap
   const [before, { mean, high }] = points.slice(-2);
   if (level === undefined) {
     const step = mean - before.mean;
-    // A curve that has passed the limit and still moves does not approach it.
-    return Math.abs(step) > high - mean && step * (mean - law.plateau) > 0 ? 'shape' : undefined;
+    return Math.abs(step) > high - mean && (law.plateau - mean) / step < MIN_REMAINDER ? 'shape' : undefined;
   }
   const tolerance = Math.max(LIMIT_TOLERANCE * Math.abs(level), high - mean || 0);
   return Math.abs(law.plateau - level) <= tolerance ? undefined : 'shape';

@@ -87,6 +87,14 @@ function findSteepening({ points, threshold = -Infinity }: ScalingCurve): Trend 
   return { kind: 'steepens', n: points[knee].n, value: points[knee].mean, until };
 }
 
+/** A formula that stays exactly level beyond the last steady point has its knee between the points. */
+function locateKnee({ formula }: ScalingCurve, measured: number): number {
+  if (!formula) return measured;
+  const level = valueAt(formula, measured);
+  const change = formula.x.findIndex((n, i) => n > measured && formula.y[i] !== level);
+  return change > 0 ? formula.x[change - 1] : measured;
+}
+
 /** The curve must have at least two points. */
 export function decideTrend(curve: ScalingCurve, isAgainstSize: boolean): Trend {
   const { points, shape } = curve;
@@ -104,7 +112,7 @@ export function decideTrend(curve: ScalingCurve, isAgainstSize: boolean): Trend 
   const limited = isAgainstSize && law?.plateau !== undefined ? law : undefined;
   const end = findLevel(curve, limited?.law === 'plateau');
   if (shape.steadyUntil !== undefined)
-    return { kind: 'knee', n: shape.steadyUntil, level: meanUpTo(shape.steadyUntil), end };
+    return { kind: 'knee', n: locateKnee(curve, shape.steadyUntil), level: meanUpTo(shape.steadyUntil), end };
   if (end) return { kind: 'levelsOff', ...end };
   const limit = limited && findLimit(curve, limited);
   if (limit !== undefined) return { kind: 'approaches', limit };
