@@ -46,7 +46,7 @@ function cliniciansScene({ activity, servers }: TriageState, { n }: Host): Matri
 }
 
 export function scenes(state: TriageState, host: Host, values: Values): Scene[] {
-  const { patients, seen, waitSeconds, usesArchitecture } = state;
+  const { patients, seen, seenInTarget, usesArchitecture } = state;
   const waiting = [...patients.values()].filter(({ agent }) => agent < 0);
   const toItem = (patient: Patient): QueueItem => ({
     id: patient.id,
@@ -57,23 +57,22 @@ export function scenes(state: TriageState, host: Host, values: Values): Scene[] 
   });
   const queues = ACUITY_NAMES.map((name, level): Queue => {
     const queued = waiting.filter((patient) => patient.level === level);
-    // Unfinished waits count too. Otherwise a level that is never reached would seem not to wait.
-    const unseen = waiting.filter(({ arrivalLevel }) => arrivalLevel === level);
-    const seconds = unseen.reduce((sum, { arrivedAt }) => sum + host.now - arrivedAt, waitSeconds[level]);
-    const count = seen[level] + unseen.length;
+    // Overdue patients count too. Otherwise a level that is no longer reached would seem to be on time.
+    const overdue = waiting.filter((one) => one.arrivalLevel === level && !isWithinTarget(host, values, one));
+    const count = seen[level] + overdue.length;
     return {
       name,
       length: queued.length,
       target: 60 * Math.max(1, valueAtLevel(values.targets, level)),
       items: queued.slice(0, MAX_ROW_ITEMS).map(toItem),
-      note: count > 0 ? `mean ${(seconds / count / 60).toFixed(0)} min` : 'none yet',
+      note: count > 0 ? `${Math.round((100 * seenInTarget[level]) / count)}% in time` : 'none yet',
     };
   });
   return [
     {
       kind: 'queues',
       label: 'Waiting room',
-      caption: usesArchitecture ? undefined : `${CAPTIONS[values.order]}; mean waits are since the start`,
+      caption: usesArchitecture ? undefined : `${CAPTIONS[values.order]}; shares are since the start`,
       main: !usesArchitecture,
       axis: { label: 'Time waited so far', unit: 's', max: AXIS_SECONDS },
       queues,
