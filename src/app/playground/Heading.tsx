@@ -12,7 +12,7 @@ import { WithTerms } from '../help/WithTerms.tsx';
 import { useController, usePlayground } from './context.ts';
 import { scenarioDifferences } from './store/differences.ts';
 import { exampleOf, headingOf } from './store/presentation.ts';
-import { isApplied, tryAction } from './store/tryAction.ts';
+import { isApplied, tryAction, wordSuggestion } from './store/tryAction.ts';
 
 /** Undo and Redo. An example that has not been edited leaves them to the keyboard and Search. */
 function History(): ReactNode {
@@ -88,6 +88,10 @@ export function Suggestion(): ReactNode {
   const controller = useController();
   const { suggestion, action } = headingOf(usePlayground('catalog'), usePlayground('document'));
   const isDone = useStore(controller.store, (state) => action !== undefined && isApplied(state, action));
+  const text = useStore(
+    controller.store,
+    (state) => suggestion && action && wordSuggestion(state, suggestion, action),
+  );
   if (!suggestion) return null;
   if (!action) return <p className="playground-try muted">Try: {suggestion}</p>;
   // It stays a button, so that it keeps the focus.
@@ -98,7 +102,7 @@ export function Suggestion(): ReactNode {
       aria-disabled={isDone}
       onClick={isDone ? undefined : () => tryAction(controller, action).catch(showError)}
     >
-      {isDone ? <Check /> : <Play />} {isDone ? 'Applied' : 'Try'}: {suggestion.replace(/\.$/, '')}
+      {isDone ? <Check /> : <Play />} {isDone ? 'Applied' : 'Try'}: {text}
     </button>
   );
 }

@@ -29,7 +29,7 @@ export const architectureExamples: Example[] = defineExamples([
     title: 'Five team designs on a divisible task',
     question: 'Where does a team gain, and what does it cost?',
     description:
-      'Simulated LLM agents split a task into parts. The model assumes that one agent alone overlooks some of them.',
+      'Simulated LLM agents split a task into parts. The model assumes that one agent alone can overlook some.',
     summary:
       'In a model fitted to one paper, teams spend more tokens and find subtasks that a single agent overlooks. It does not say which design suits your task.',
     suggestion: 'set Decomposability to 0%.',
@@ -57,7 +57,7 @@ export const architectureExamples: Example[] = defineExamples([
     title: 'A team that loses state at handoffs',
     question: 'What if handoffs lose track of the task?',
     description:
-      'The loss is fitted to one planning benchmark. Real coding agents sharing files solved a 16-step chain in 30 of 30 runs.',
+      'The default loss fits one planning benchmark. Real coding agents sharing files solved a 16-step chain in 30 of 30 runs.',
     summary:
       'If handoffs lose state, as fitted to one planning benchmark (PlanCraft), one agent beats a team. Coding agents that shared files mostly lost far less.',
     suggestion: 'set State loss per handoff to 0%.',

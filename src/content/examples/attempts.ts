@@ -6,11 +6,7 @@ const benchmark = { id: 'attempts' };
 const code = { ...benchmark, preset: 'cruxeval' };
 const vote = { id: 'sampling' };
 const ownNumbers = ['environment.accuracy', 'environment.correlation', 'environment.sameError'];
-const sliderRanges = {
-  agents: [1, 128],
-  'environment.price': [0.01, 100],
-  'environment.strongPrice': [0.1, 100],
-} as const;
+const sliderRanges = { agents: [1, 128], 'environment.price': [0.01, 100] } as const;
 const ownModel = { offersEvaluation: true, conditionalControls: ownNumbers, sliderRanges };
 const view = {
   main: 'stage',
@@ -50,7 +46,7 @@ export const attemptExamples: Example[] = defineExamples([
     title: 'Finding an answer is easier than choosing it',
     question: 'Is a checker worth more than a vote?',
     description:
-      'Both groups of LLMs give the same answers. One has a checker that rejects wrong answers, and the other votes.',
+      'Both groups of LLMs give the same answers. One has a checker that looks for wrong ones, and the other votes.',
     summary:
       'Some attempt is usually correct, but a vote often picks another. A good checker keeps gaining long after the vote has stopped.',
     suggestion: 'lower Checker detection rate to 50%.',
@@ -90,6 +86,8 @@ export const attemptExamples: Example[] = defineExamples([
     keywords:
       'cheap vs strong model, small model, large model, weak, expensive, cost, price, budget, cascade, routing, CRUXEval',
     ...ownModel,
+    // The cheap model stays the cheaper one.
+    sliderRanges: { ...sliderRanges, 'environment.price': [0.01, 5], 'environment.strongPrice': [2, 100] },
     conditionalControls: [...ownNumbers, 'environment.strongAccuracy'],
     scenario: { agents: 10, network: teamNetwork, environment: code, architecture: vote },
     label: 'Cheap vote',
@@ -109,7 +107,7 @@ export const attemptExamples: Example[] = defineExamples([
     title: 'Debate against voting at equal cost',
     question: 'Is debate better than voting at equal cost?',
     description:
-      'Three LLMs debate when they disagree, by a rule fitted to real debates of GPT-3.5 on MMLU. Four others only vote.',
+      'Three LLMs debate when they disagree, with defaults fitted to real debates of GPT-3.5 on MMLU. Four others only vote.',
     summary: 'One round of debate adds about a point, as much as its calls would add as further voters.',
     suggestion: 'raise Persuasiveness to 3.',
     action: { set: { 'architecture.persuasion': 3 } },

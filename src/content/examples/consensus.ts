@@ -215,7 +215,7 @@ export const consensusExamples: Example[] = defineExamples([
       'Some servers are cut off for a while. Multi-Paxos needs a majority, and two-phase commit needs everyone.',
     summary:
       'When a minority is cut off, Multi-Paxos keeps committing, while two-phase commit has to wait for everyone.',
-    suggestion: 'crash three of the five servers.',
+    suggestion: 'crash three servers, so that no majority is left.',
     action: { crash: [0, 1, 2] },
     menu: 'protocol',
     sliderRanges: {

@@ -12,7 +12,7 @@ export const gossipExamples: Example[] = defineExamples([
     title: 'Gossip on a scale-free graph',
     question: 'How does a rumour cross a network with hubs?',
     description:
-      'Every round, each agent that knows the rumour tells a random neighbour. Hubs have many neighbours.',
+      'Every round, each agent that knows the rumour tells neighbours at random. Hubs have many neighbours.',
     summary:
       'Every round, each informed agent tells one random neighbour. Hubs have many neighbours, so they hear first.',
     suggestion: 'raise Fanout to 3.',

@@ -129,7 +129,7 @@ export const industryExamples: Example[] = defineExamples([
     title: 'Entertainment: feed moderation',
     question: 'Which posts should moderators review first?',
     description:
-      'A feed ranked by clicks favours harmful posts. Moderators can review only some of the posts.',
+      'Harmful posts draw more clicks, and clicks lift a post in the feed. Flagged posts wait for a moderator.',
     summary:
       'A feed ranked by clicks makes harmful posts go viral, unless moderators review the worst first.',
     suggestion: 'turn on “Downrank risky items”.',

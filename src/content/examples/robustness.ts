@@ -143,13 +143,13 @@ export const robustnessExamples: Example[] = defineExamples([
     title: 'Retry storm',
     question: 'Why does an overload outlast its cause?',
     description:
-      'Traffic spikes briefly, and calls that time out are sent again. One system limits these retries to a budget.',
+      'Traffic spikes briefly, and calls that time out may be sent again. One system limits these retries to a budget.',
     summary: 'A two-second traffic spike ends, but retries keep the services overloaded.',
     suggestion: 'set Retries to 0.',
     action: { set: { 'architecture.retries': 0 }, from: 8 },
     sliderRanges: {
       'environment.rate': [4, 40],
-      'environment.spikeFactor': [1, 20],
+      'environment.spikeFactor': [1.5, 20],
       'architecture.retries': [0, 8],
       'architecture.retryBudget': [0, 2],
     },

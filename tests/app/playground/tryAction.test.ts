@@ -1,10 +1,11 @@
 import { expect, it } from 'vitest';
 import { applySettings } from '../../../src/app/playground/store/presentation.ts';
 import { initialState } from '../../../src/app/playground/store/state.ts';
-import { isApplied } from '../../../src/app/playground/store/tryAction.ts';
+import { isApplied, wordSuggestion } from '../../../src/app/playground/store/tryAction.ts';
 import { examples } from '../../../src/content/examples/index.ts';
 import type { Command } from '../../../src/engine/contract/command.ts';
 import { describe as describeCatalog } from '../../../src/engine/describe.ts';
+import { findExample } from './tweaks.ts';
 
 const opened = { ...initialState, catalog: describeCatalog() };
 
@@ -15,6 +16,17 @@ it('every example offers its change until it has been made', () => {
     const scenario = applySettings(document.scenario, action);
     expect(isApplied({ ...opened, document: { ...document, scenario } }, action), id).toBe(true);
   }
+});
+
+it.each([
+  [{}, 'cut the infectious period to 1.2 s, so that R₀ is below 1'],
+  [{ 'protocol.recoverySeconds': 1.2 }, 'cut the infectious period to 1.2 s, so that R₀ is below 1'],
+  [{ 'protocol.recoverySeconds': 0.5 }, 'set the infectious period to 1.2 s, so that R₀ is below 1'],
+  [{ 'protocol.contactRate': 3 }, 'cut the infectious period to 1.2 s'],
+])('after the change %j, the suggestion is to %s', (set, expected) => {
+  const { document, suggestion, action = {} } = findExample('sir-epidemic');
+  const state = { ...opened, document: { ...document, scenario: applySettings(document.scenario, { set }) } };
+  expect(wordSuggestion(state, suggestion, action)).toBe(expected);
 });
 
 it('a crash is applied while all of its agents are down', () => {

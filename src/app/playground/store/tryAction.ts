@@ -5,8 +5,9 @@ import { examples } from '../../../content/examples/index.ts';
 import { openSeries } from '../../session/client.ts';
 import { prefersReducedMotion } from '../../common/store/motion.ts';
 import type { PlaygroundController } from './controller.ts';
+import { scenarioDifferences } from './differences.ts';
 import { findParameter, isSameValue } from './parameters.ts';
-import { applySettings } from './presentation.ts';
+import { applySettings, exampleOf } from './presentation.ts';
 import { currentSettings, type PlaygroundState } from './state.ts';
 
 async function computeSeries(spec: RunSpec, seconds: number): Promise<MetricSeries> {
@@ -87,6 +88,17 @@ export function isApplied(state: PlaygroundState, { set = {}, replace, crash }: 
       isSameValue(findParameter(state.catalog, scenario, path)?.value, value),
     )
   );
+}
+
+/** A suggestion is written for the example's settings. Under others, it keeps only what is still sure. */
+export function wordSuggestion(state: PlaygroundState, suggestion: string, action: TryAction): string {
+  const original = exampleOf(state.document)?.document.scenario;
+  const changes = original ? scenarioDifferences(state.catalog, currentSettings(state), original) : [];
+  const isTried = ({ path }: { path: string }): boolean => path in (action.set ?? {});
+  const text = suggestion.replace(changes.every(isTried) ? /\.$/ : /(, so that .*|\.)$/, '');
+  return changes.some(isTried) && !isApplied(state, action)
+    ? text.replace(/^(raise|lower|cut|shorten) /, 'set ')
+    : text;
 }
 
 /** Makes the change that an example suggests, and plays on. */
