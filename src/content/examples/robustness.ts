@@ -92,8 +92,8 @@ export const robustnessExamples: Example[] = defineExamples([
       charts: ['environment.spread', 'world.bytes'],
       scaling: { measure: 'coverage', to: 128 },
       controls: ['agents', 'network.loss', 'remedies.0.parts', 'remedies.0.spares'],
-      pace: 0.25,
-      duration: 3,
+      pace: 0.42,
+      duration: 3.5,
     },
   },
   {

@@ -7,6 +7,9 @@ export type { AlgorithmRule };
 /** Glyphs are read only in runs with at most this many agents. Larger networks have no room for them. */
 export const MAX_GLYPH_AGENTS = 400;
 
+/** With more agents, the nodes have no captions. */
+export const MAX_CAPTIONED_AGENTS = 12;
+
 /**
  * How a glyph is drawn, and what its `read` returns:
  *
@@ -29,6 +32,8 @@ export interface GlyphInfo {
   colour?: Hue;
   /** The colours of a pie's parts. */
   colours?: readonly Hue[];
+  /** A pie's weights count pieces. In a run too large for captions, the first agent that has one is enlarged. */
+  isCounted?: boolean;
   /** Draws links as arrows, which point from the agents that `read` lists to the agent that lists them. */
   isDirected?: boolean;
 }

@@ -1,8 +1,9 @@
 /** Descriptions for views, which know channels, message kinds and metrics but no specific module. */
 
 /**
- * A colour of the theme. `wrong` is reserved for errors and malicious behaviour, and `grey` recedes. A pale hue is
- * for a weaker or provisional form of the state that has the full one.
+ * A colour of the theme, which means the same in every picture: `blue` works or is right, `grey` waits, `wrong` is
+ * an error, malicious or overdue, `pink` is a message, and `ink` decides. A pale hue is for a weaker or provisional
+ * form of the state that has the full one. The manual's Views page has the whole table.
  */
 export type Hue =
   | 'grey'
@@ -15,7 +16,9 @@ export type Hue =
   | 'ink'
   | 'wrong'
   | 'paleBlue'
-  | 'paleOchre';
+  | 'paleOchre'
+  | 'paleGrey'
+  | 'paleWrong';
 
 /** Describes a per-agent value. It is categorical if it has `categories`. */
 export interface ChannelInfo {
@@ -32,7 +35,12 @@ export interface MessageKind {
   label: string;
   /** The message's role, which selects its default colour. */
   glyph: 'payload' | 'request' | 'reply' | 'vote' | 'control' | 'alarm';
+  /** Tells it from other kinds in the sequence diagram and in charts. In the network, messages are pink. */
   colour?: Hue;
+  /** The colour stands for what the message says, such as an opinion, so the network shows it too. */
+  showsValue?: boolean;
+  /** The letters of its genuine and its forged version. From a Byzantine agent, it travels as a tile with one. */
+  versions?: readonly [genuine: string, forged: string];
   /**
    * The id of the kind that this one answers. It is drawn as a hollow version of that kind. A `reply` without
    * a colour answers the kind listed before it by default.

@@ -9,8 +9,8 @@ export const copyStyles = {
   running: { label: 'Running', colour: 'blue' },
   done: { label: 'Done', colour: 'blue', pale: true },
   critical: { label: 'On the critical path', colour: 'ink' },
-  queued: { label: 'Queued', colour: 'ochre', pale: true },
-  rejected: { label: 'Backing off after a 429', colour: 'purple', pale: true },
+  queued: { label: 'Queued', colour: 'grey' },
+  rejected: { label: 'Backing off after a 429', colour: 'grey', glyph: '↻' },
   failed: { label: 'Failed', colour: 'wrong', glyph: '×' },
   retryWait: { label: 'Waiting to retry', colour: 'wrong', pale: true },
 } as const;

@@ -20,7 +20,7 @@ function readLinks({ state, host, values }: Layer, glyph: Glyph): GlyphValues {
 }
 
 function readGlyph({ state, host, values }: Layer, glyph: Glyph): GlyphValues {
-  const { kind, label, colour, colours } = glyph;
+  const { kind, label, colour, colours, isCounted } = glyph;
   const parts = glyph.parts?.(state, host, values);
   const width = kind === 'pie' ? (parts?.length ?? 1) : kind === 'pips' ? 2 : 1;
   const numbers = new Float64Array(host.n * width).fill(NaN);
@@ -31,7 +31,7 @@ function readGlyph({ state, host, values }: Layer, glyph: Glyph): GlyphValues {
     else if (typeof reading === 'string') texts?.fill(reading, agent, agent + 1);
     else if (reading) for (let i = 0; i < width; i++) numbers[agent * width + i] = reading[i] ?? 0;
   }
-  return { kind, label, colour, colours, parts, values: numbers, texts };
+  return { kind, label, colour, colours, isCounted, parts, values: numbers, texts };
 }
 
 /** The current glyphs of all modules: at most one of each kind, and not both a pie and a fill. */

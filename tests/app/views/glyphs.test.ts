@@ -32,8 +32,9 @@ describe('glyphs', () => {
     expect(words.filter((word) => word === String(term)).length).toBeGreaterThanOrEqual(5);
     expect(words.filter((word) => /^(Agent )?\d · (leader|follower)$/.test(word))).toHaveLength(5);
     expect(summary.legend.map(({ mark }) => mark)).toEqual(
-      expect.arrayContaining(['number', 'arc', 'pips', 'badge']),
+      expect.arrayContaining(['number', 'arc', 'badge']),
     );
+    expect(words).toContain('won 3 of 5 votes');
     expect(summary.description).toMatch(new RegExp(`Term: ${term}\\..*Votes: 3 of 5\\.`));
   });
 
@@ -64,9 +65,9 @@ describe('glyphs', () => {
     expect(new Set(readings.map(([data, parity, missing]) => data + parity + missing))).toEqual(new Set([4]));
     expect(readings.some(([, parity, missing]) => parity > 0 && missing === 0)).toBe(true);
     expect(summary.legend.map(({ label }) => label)).toEqual(
-      expect.arrayContaining(['Data fragment', 'Parity fragment']),
+      expect.arrayContaining(['Message', 'Parity fragment']),
     );
-    expect(capture((surface) => drawNetwork(surface, frame)).paths.some(({ fill }) => fill === 'brown')).toBe(
+    expect(capture((surface) => drawNetwork(surface, frame)).paths.some(({ fill }) => fill === 'teal')).toBe(
       true,
     );
   });

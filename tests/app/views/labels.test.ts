@@ -8,6 +8,8 @@ import type { LegendItem } from '../../../src/app/views/drawing/draw/legend.ts';
 import { shortName } from '../../../src/app/views/drawing/draw/names.ts';
 import { splitLegend } from '../../../src/app/views/drawing/draw/slideLegend.ts';
 import { textWidth } from '../../../src/app/views/drawing/draw/text.ts';
+import { drawNetwork } from '../../../src/app/views/network/draw/painter.ts';
+import { REQUEST_VOTE } from '../../../src/engine/modules/protocols/consensus/raft/messages.ts';
 import { examples } from '../../../src/content/examples/index.ts';
 import { raft } from '../session/helpers.ts';
 import { capture, palette } from './helpers.ts';
@@ -84,11 +86,19 @@ it('a long legend folds its minor entries, and a chart’s keeps them all', () =
   expect(splitLegend(items.map((item, i) => ({ ...item, minor: i === 0 }))).rest).toEqual([]);
 });
 
-it('a wide network lists its types of message under the picture', () => {
-  const { shown } = splitLegend(show(raft, 2).summary.legend);
-  expect(shown.map(({ label }) => label)).toEqual(
-    expect.arrayContaining(['RequestVote', 'AppendEntries', 'Hollow: reply']),
-  );
+it('a small network names its types of message in the picture, and a large one under it', () => {
+  const labelsOf = (agents: number): string[] =>
+    splitLegend(show({ ...raft, agents }, 2).summary.legend).shown.map(({ label }) => label);
+  expect(labelsOf(5).toSorted()).toEqual([
+    'Committed commands',
+    'Message',
+    'Term',
+    'Time to election timeout',
+  ]);
+  expect(labelsOf(40)).toEqual(expect.arrayContaining(['RequestVote', 'AppendEntries', 'Hollow: reply']));
+  const { sentAt, kind } = show(raft, 2).data.recording.messages;
+  const { frame } = show(raft, sentAt[kind.indexOf(REQUEST_VOTE)] + 0.002);
+  expect(capture((surface) => drawNetwork(surface, frame)).words).toContain('RequestVote');
 });
 
 it('compared runs put each agent in the same place', () => {

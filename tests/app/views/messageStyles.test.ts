@@ -4,7 +4,11 @@ import type { Scenario } from '../../../src/engine/contract/scenario.ts';
 import { protocols } from '../../../src/engine/modules/protocols/index.ts';
 import { BLUE, CYAN, GREEN, ORANGE, PURPLE } from '../../../src/app/views/drawing/draw/palette.ts';
 import { categoryColour } from '../../../src/app/views/network/draw/encoding.ts';
-import { messageStyles, styleModuleMessages } from '../../../src/app/views/network/draw/messageStyles.ts';
+import {
+  messageLegendItem,
+  messageStyles,
+  styleModuleMessages,
+} from '../../../src/app/views/network/draw/messageStyles.ts';
 import { findPartLooks } from '../../../src/app/playground/scaling/draw/partColours.ts';
 import { partSeries } from '../../../src/app/playground/scaling/draw/series.ts';
 import { seriesStyle } from '../../../src/app/views/charts/draw/series.ts';
@@ -48,35 +52,13 @@ describe('message styles', () => {
     }
   });
 
-  it('lets a message share its hue only with the state that it belongs to', () => {
-    const shared = [...protocols.values()].flatMap(({ messages = [], channels = [] }) => {
-      const states = channels
-        .slice(0, 1)
-        .flatMap((channel) =>
-          (channel.categories ?? []).map((name, index) => ({ name, colour: categoryColour(channel, index) })),
-        );
-      return styleModuleMessages(messages)
-        .filter(({ hollow, colour }) => !hollow && colour !== 'muted')
-        .flatMap(({ label, colour }) =>
-          states.filter((state) => state.colour === colour).map(({ name }) => `${name}: ${label}`),
-        );
-    });
-    expect([...new Set(shared)].toSorted()).toEqual([
-      'A: Reply A',
-      'B: Reply B',
-      'candidate: RequestVote',
-      'changing view: View-change',
-      'coordinator: Commit',
-      'echoed: Echo',
-      'leader: Accept (2a)',
-      'leader: AppendEntries',
-      'learner: Catch-up request',
-      'pre-candidate: PreVote',
-      'prepared: Prepare',
-      'preparing: Prepare (1a)',
-      'ready: Ready',
-      'up to date: Write',
-    ]);
+  it('tells the first kinds of a protocol apart by their heads, where all are pink', () => {
+    for (const { id, messages = [] } of protocols.values()) {
+      const heads = styleModuleMessages(messages)
+        .filter(({ hollow, keepsColour, colour }) => !hollow && !keepsColour && colour !== 'muted')
+        .map(({ networkHead }) => networkHead);
+      expect(new Set(heads).size, id).toBe(Math.min(4, heads.length));
+    }
   });
 
   it('gives different heads to the hues that red-green colour blindness merges', () => {
@@ -112,13 +94,14 @@ describe('message styles', () => {
   });
 });
 
-it('counts message types in Scaling in the colours that they have in the network', () => {
+it('counts message types in Scaling in the colours that they have in the sequence diagram', () => {
   const [{ document }] = examples.filter(({ id }) => id === 'pbft');
-  const { data, summary } = show(document.scenario, 0.5);
+  const { data } = show(document.scenario, 0.5);
   const labels = ['Pre-prepare', 'Prepare', 'Commit'];
+  const legend = messageStyles(data).used.map((style) => messageLegendItem(style, palette));
   const parts = labels.map((label, index) => ({ label, index, amounts: [1] }));
   const bars = partSeries({ sizes: [4], parts }, [], findPartLooks(data.recording));
   expect(bars.map((bar, i) => seriesStyle(bar, i, palette).colour)).toEqual(
-    labels.map((label) => summary.legend.find((item) => item.label === label)?.colour),
+    labels.map((label) => legend.find((item) => item.label === label)?.colour),
   );
 });

@@ -5,6 +5,7 @@ import { drawEdges } from '../../../src/app/views/network/draw/drawEdges.ts';
 import { markSegment } from '../../../src/app/views/network/draw/frame.ts';
 import { MarkSpacing } from '../../../src/app/views/network/draw/markSpacing.ts';
 import { collectMarks } from '../../../src/app/views/network/draw/messageMarks.ts';
+import { drawNetwork } from '../../../src/app/views/network/draw/painter.ts';
 import { pick, selectByKey } from '../../../src/app/views/network/draw/pick.ts';
 import { pointOnEdge } from '../../../src/app/views/network/draw/projection.ts';
 import { gossip, raft } from '../session/helpers.ts';
@@ -28,20 +29,20 @@ describe('network view', () => {
     expect(new Set(frame.traffic.map((edge) => `${edge.from}>${edge.to}`))).toEqual(used);
   });
 
-  it('explains crashes, drops and partitions in the legend', () => {
-    const { summary } = show(raft, 2, [
+  it('explains crashes, drops and partitions in the picture, or in the legend where the nodes are small', () => {
+    const faults = (agents: number): Command[] => [
       { time: 1, do: 'crash', agent: 0 },
-      { time: 1, do: 'partition', groups: [0, 0, 1, 1, 1] },
-    ]);
-    const expected = [
-      'Leader',
-      'Crashed',
-      'Dropped, or receiver down',
-      'Cut off',
-      'Partition 2',
-      'RequestVote',
+      { time: 1, do: 'partition', groups: Array.from({ length: agents }, (_, agent) => agent % 2) },
     ];
-    expect(summary.legend.map(({ label }) => label)).toEqual(expect.arrayContaining(expected));
+    const { summary, data } = show(raft, 2, faults(5));
+    const { lost, sentAt, endedAt } = data.recording.messages;
+    const row = [...lost.keys()].findLast((one) => lost[one] && endedAt[one] < 2) ?? -1;
+    const { frame } = show(raft, sentAt[row] + 0.9 * (endedAt[row] - sentAt[row]), faults(5));
+    const { words } = capture((surface) => drawNetwork(surface, frame));
+    expect(words).toEqual(expect.arrayContaining(['Agent 0 · crashed', 'dropped']));
+    const crowded = show({ ...raft, agents: 40 }, 2, faults(40), { layout: 'grid' }).summary;
+    const expected = ['Follower', 'Crashed', 'Dropped', 'Partition 2', 'RequestVote'];
+    expect(crowded.legend.map(({ label }) => label)).toEqual(expect.arrayContaining(expected));
     expect(summary.description).toContain('Crashed: 1 agent.');
   });
 

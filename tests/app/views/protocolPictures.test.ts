@@ -38,6 +38,19 @@ describe('consensus', () => {
     expect(twoPhase.some((text) => /needs all/.test(text))).toBe(true);
   });
 
+  it('says of each side of a partition whether it commits, once that shows', () => {
+    const { scenario, pinned } = exampleDocument('partition');
+    const verdictsAt = (one: Scenario, time: number): string[] => {
+      const { frame } = show(one, time);
+      return capture((surface) => drawNetwork(surface, frame)).words.filter((word) =>
+        /^(commits|blocked)$/.test(word),
+      );
+    };
+    expect(verdictsAt(scenario, 3)).toEqual(['commits', 'blocked']);
+    expect(verdictsAt(pinned[0].scenario, 3)).toEqual(['blocked', 'blocked']);
+    expect([1.05, 6].flatMap((time) => verdictsAt(scenario, time))).toEqual([]);
+  });
+
   it('counts only the votes that have reached the coordinator from others', () => {
     const { frame } = show(demoScenario('protocol', 'two-phase-commit', twoPhaseCommitDemo), 4.5);
     expect(capture((surface) => drawNetwork(surface, frame)).words).toContain(
@@ -80,6 +93,13 @@ describe('links', () => {
       .map((row) => `${from[row]},${to[row]}`);
     expect(used.length).toBeGreaterThan(0);
     expect(used.filter((link) => !drawn.includes(link))).toEqual([]);
+  });
+
+  it('enlarges a message that needed parity', () => {
+    const { frame } = show(exampleScenario('erasure-coding'), 3);
+    const text = capture((surface) => drawNetwork(surface, frame)).words.join(' ');
+    const [, data, parity] = /Rebuilt from (\d) data \+ (\d) parity/.exec(text) ?? [];
+    expect([Number(data) + Number(parity), Number(parity) > 0]).toEqual([4, true]);
   });
 
   it('counts each lost fragment on its link', () => {

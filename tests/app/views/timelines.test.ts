@@ -71,7 +71,7 @@ describe('sequence diagram', () => {
 describe('environment view', () => {
   it.each([
     ['q-learning', 200, ['Wall', 'Goal', 'Greedy action']],
-    ['microservices', 5, ['Calls', 'Replica', 'Waiting', 'Succeeded']],
+    ['microservices', 5, ['Message', 'Replica', 'Waiting', 'Succeeded']],
     ['manufacturing', 3000, ['Job 2, the longest', 'Longest job waits']],
     ['sequential-task', 100, ['Working', 'Dependency', 'Handoff to another agent']],
     ['raft', 1, ['Committed command']],

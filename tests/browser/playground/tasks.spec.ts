@@ -58,7 +58,7 @@ test('3. Raft elects another leader after a crash, event by event', async ({ pla
     /from Agent \d to Agent \d/,
   );
   await playground.seek(0.33);
-  await expect(playground.view.getByRole('list', { name: 'Legend' }).first()).toContainText('RequestVote');
+  await expect(playground.view.getByRole('img', { name: /Messages: .*RequestVote/ })).toBeVisible();
   await playground.seek(0.6);
   await findLeader(playground, servers.toSpliced(leader, 1));
   expect(Number(await playground.detail('Term').innerText())).toBeGreaterThan(term);
@@ -82,7 +82,7 @@ test('4. PBFT replaces Raft and tolerates one Byzantine replica of four, but not
   await playground.choose('Behaviour', 'Silent');
   await playground.seek(1);
   expect(await playground.lastValue('Committed commands')).toBeGreaterThan(10);
-  await expect(playground.view.getByRole('list', { name: 'Legend' }).first()).toContainText(/pre-?prepare/i);
+  await expect(playground.view.getByRole('img', { name: /Messages: .*Pre-prepare/ })).toBeVisible();
   await playground.type('Byzantine agents', '2');
   await playground.seek(1);
   expect(await playground.lastValue('Committed commands')).toBe(0);

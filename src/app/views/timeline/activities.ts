@@ -13,9 +13,7 @@ import {
   BLUE,
   type Colour,
   CYAN,
-  GREEN,
   mix,
-  OCHRE,
   ORANGE,
   type Palette,
   PURPLE,
@@ -42,13 +40,13 @@ const NOT_DONE_STYLE: TileStyle = { label: resultLabels[0], colour: 'muted', pal
 
 const ACCOUNT_STYLES: Record<number, TileStyle> = {
   [UNDERSTANDING]: { label: 'Reading the task', colour: 'muted' },
-  [LISTENING]: { label: 'Coordinating', colour: GREEN, pale: true },
+  [LISTENING]: { label: 'Coordinating', colour: 'live', pale: true },
 };
 
 const RESULT_STYLES: Record<number, TileStyle> = {
   [RIGHT]: { label: resultLabels[RIGHT], colour: BLUE, pale: true },
   [WRONG]: { label: resultLabels[WRONG], colour: ORANGE, glyph: '×' },
-  [LATE]: { label: resultLabels[LATE], colour: OCHRE, glyph: 'L' },
+  [LATE]: { label: resultLabels[LATE], colour: ORANGE, glyph: 'L' },
   [OVERLOOKED]: { label: resultLabels[OVERLOOKED], colour: 'ink', glyph: '?' },
   [STATE_LOST]: { label: resultLabels[STATE_LOST], colour: PURPLE, glyph: '!' },
   [PROPAGATED]: { label: resultLabels[PROPAGATED], colour: ORANGE, pale: true, glyph: '»' },

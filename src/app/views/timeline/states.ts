@@ -30,8 +30,10 @@ export function stateBands(
   const { channels, states } = data.recording;
   const categories = channels[channel]?.categories;
   if (!categories) return [];
+  // Where waiting is grey, the resting state is pale grey.
+  const resting = channels[channel].colours?.includes('paleGrey') ? 'grid' : 'muted';
   const colours = categories.map((name, index) =>
-    isByzantine(name) ? 'muted' : categoryColour(channels[channel], index),
+    isByzantine(name) ? resting : categoryColour(channels[channel], index),
   );
   const epoch = channels.findIndex(({ id }) => periodCounters[channels[channel].id]?.includes(id));
   const namesEpoch = epoch >= 0 && channels[channel].id === 'role';
@@ -39,7 +41,7 @@ export function stateBands(
   const bands: StateBand[] = [];
   const close = (agent: number, to: number): void => {
     const state = current.get(agent);
-    if (!state || to <= state.since || to < range.from || (colours[state.category] ?? 'muted') === 'muted')
+    if (!state || to <= state.since || to < range.from || (colours[state.category] ?? resting) === resting)
       return;
     const { category } = state;
     const name = capitalize(categories[category]);

@@ -1,8 +1,8 @@
 import type { Envelope } from '../../contract/envelope.ts';
-import type { Glyph } from '../../contract/explanation.ts';
+import { type Glyph, MAX_CAPTIONED_AGENTS } from '../../contract/explanation.ts';
 import type { Host } from '../../contract/host.ts';
 import type { FullName } from '../../contract/metric.ts';
-import { choice, integer, number } from '../../contract/params.ts';
+import { choice, integer, number, type ValuesOf } from '../../contract/params.ts';
 import { defineRemedy } from '../../contract/remedy.ts';
 import { type TimeQueue, createTimeQueue, enqueue } from '../../math/timeQueue.ts';
 import { decodeLt, robustSoliton } from '../../math/codes/lt.ts';
@@ -75,6 +75,8 @@ const params = {
   }),
 };
 
+type Values = ValuesOf<typeof params>;
+
 /** The payload of every fragment of one message. Decoding takes at least `needed` fragments. */
 interface Fragment {
   readonly messageId: number;
@@ -114,20 +116,43 @@ interface State {
   lastArrivalAt: number;
 }
 
-const fragmentGlyph: Glyph<State> = {
-  kind: 'pie',
-  label: 'Fragments received; a full disc rebuilds the message',
-  parts: () => ['Data', 'Parity', 'Missing'],
-  colours: ['cyan', 'ochre', 'grey'],
-  read({ received, latestMessage, latestNeeded, latestAt, lastArrivalAt }, host, _values, agent) {
-    const fragments = received.get(latestMessage[agent])?.fragments;
-    if (!fragments || lastArrivalAt - latestAt[agent] > SHOWN_LATENCIES * host.expectedLatencySeconds)
-      return undefined;
-    const needed = latestNeeded[agent];
-    const data = fragments.filter((index) => index < needed).length;
-    return [data, fragments.length - data, Math.max(0, needed - fragments.length)];
+/** The fragments that an agent has kept of its latest message, while that is recent. */
+function countFragments(
+  state: State,
+  host: Host,
+  agent: number,
+): [data: number, parity: number, missing: number] | undefined {
+  const { received, latestMessage, latestNeeded, latestAt, lastArrivalAt } = state;
+  const fragments = received.get(latestMessage[agent])?.fragments;
+  if (!fragments || lastArrivalAt - latestAt[agent] > SHOWN_LATENCIES * host.expectedLatencySeconds)
+    return undefined;
+  const needed = latestNeeded[agent];
+  const data = fragments.filter((index) => index < needed).length;
+  return [data, fragments.length - data, Math.max(0, needed - fragments.length)];
+}
+
+const glyphs: Glyph<State, Values>[] = [
+  {
+    kind: 'pie',
+    label: 'Fragments received',
+    isCounted: true,
+    parts: () => ['Data', 'Parity', 'Missing'],
+    colours: ['blue', 'cyan', 'grey'],
+    read: (state, host, _values, agent) => countFragments(state, host, agent),
   },
-};
+  {
+    kind: 'caption',
+    label: 'Decoding',
+    // Another module's captions matter more, and only an enlarged pie needs this one.
+    applies: (_state, { n }) => n > MAX_CAPTIONED_AGENTS,
+    read(state, host, { code }, agent) {
+      const [data = 0, parity = 0] = countFragments(state, host, agent) ?? [];
+      const fragments = state.received.get(state.latestMessage[agent])?.fragments ?? [];
+      const isRebuilt = parity > 0 && decoderOf(code)(fragments, state.latestNeeded[agent]);
+      return isRebuilt ? `Rebuilt from ${data} data + ${parity} parity` : undefined;
+    },
+  },
+];
 
 /**
  * Forward error correction against packet loss. A message is sent as k data fragments plus parity fragments,
@@ -147,12 +172,12 @@ export const parity = defineRemedy<typeof params, State>({
   params,
   timers: ['alarm'],
   messages: [
-    { id: 'part', label: 'Data fragment', glyph: 'payload', colour: 'cyan' },
-    { id: 'parity', label: 'Parity fragment', glyph: 'payload', colour: 'ochre' },
+    { id: 'part', label: 'Data fragment', glyph: 'payload', colour: 'pink' },
+    { id: 'parity', label: 'Parity fragment', glyph: 'payload', colour: 'cyan', showsValue: true },
   ],
   drawnKind: ({ value: index, payload }) =>
     index < (payload as Fragment).needed ? DATA_FRAGMENT : PARITY_FRAGMENT,
-  glyphs: [fragmentGlyph],
+  glyphs,
   rules: RULES,
   metrics: [
     {
@@ -233,7 +258,7 @@ export const parity = defineRemedy<typeof params, State>({
   receive(state, host, { code }, to, _from, _kind, index, payload) {
     const { messageId, needed, envelope } = payload as Fragment;
     const fragments = state.received.get(messageId)?.fragments ?? [];
-    const canDecode = code === 'lt' ? canDecodeLt : canDecodeReedSolomon;
+    const canDecode = decoderOf(code);
     if (fragments.includes(index) || canDecode(fragments, needed)) return host.redundant();
     host.log?.followed(to, RULES.collect);
     fragments.push(index);
@@ -269,6 +294,8 @@ function sendFragment(state: State, host: Host, fragment: Fragment, index: numbe
   if (envelope.routed) host.route(envelope.from, envelope.to, 0, index, fragment, bytes);
   else host.send(envelope.from, envelope.to, 0, index, fragment, bytes);
 }
+
+const decoderOf = (code: Values['code']) => (code === 'lt' ? canDecodeLt : canDecodeReedSolomon);
 
 const canDecodeReedSolomon = (fragments: readonly number[], needed: number): boolean =>
   fragments.length >= needed;

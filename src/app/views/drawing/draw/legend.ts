@@ -86,7 +86,8 @@ export function drawSwatch(surface: Surface, item: LegendItem, x: number, y: num
         arrow(path, x + 1, y, x + width - 2, y, 7.5, item.head),
       );
     case 'comet':
-      return drawComet(surface, colour, { x, y }, { x: x + width - 1, y }, 3);
+      drawComet(surface, colour, { x, y }, { x: x + width - 1, y }, 3);
+      return;
     case 'cross':
       return surface.path({ stroke: colour, width: 1.5 }, (path) => cross(path, centre, y, 3.2));
     case 'box':

@@ -18,7 +18,7 @@ export interface Palette {
 }
 
 /** An index into the categorical colours, a named colour, or a tint of a categorical colour. */
-export type Colour = number | 'ink' | 'soft' | 'muted' | 'live' | { readonly tintOf: number };
+export type Colour = number | 'ink' | 'soft' | 'muted' | 'grid' | 'live' | { readonly tintOf: number };
 
 const TINT_SHARE = 0.4;
 
@@ -43,6 +43,8 @@ export const hueColours: Readonly<Record<Hue, Colour>> = {
   wrong: ORANGE,
   paleBlue: { tintOf: BLUE },
   paleOchre: { tintOf: OCHRE },
+  paleGrey: 'grid',
+  paleWrong: { tintOf: ORANGE },
 };
 
 /** The first two runs are neutral, because the pictures above their charts use the hues for states. */

@@ -108,7 +108,10 @@ export function arrow(
   path.closePath();
 }
 
-/** A dot with a faint tail. Many of them stay apart where arrowheads would merge. */
+/**
+ * A dot with a faint tail. Many of them stay apart where arrowheads would merge. A `core` colour
+ * makes it a ring. Returns the centre of the dot.
+ */
 export function drawComet(
   surface: Surface,
   fill: string,
@@ -116,7 +119,8 @@ export function drawComet(
   tip: Point,
   radius: number,
   opacity = 1,
-): void {
+  core?: string,
+): Point {
   const scale = radius / (Math.hypot(tip.x - tail.x, tip.y - tail.y) || 1);
   const [dx, dy] = [(tip.x - tail.x) * scale, (tip.y - tail.y) * scale];
   const [x, y] = [tip.x - dx, tip.y - dy];
@@ -126,6 +130,8 @@ export function drawComet(
     path.lineTo(x + 0.8 * dy, y - 0.8 * dx);
   });
   surface.path({ fill, opacity }, (path) => circle(path, x, y, radius));
+  if (core) surface.path({ fill: core }, (path) => circle(path, x, y, 0.6 * radius));
+  return { x, y };
 }
 
 /** A clockwise arc from the top that covers a share of the circle. */

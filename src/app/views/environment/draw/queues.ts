@@ -1,5 +1,6 @@
 import type { Queue } from '../../../../engine/contract/scene.ts';
 import type { QueuesScene } from '../../../../engine/contract/scene.ts';
+import { BLUE } from '../../drawing/draw/palette.ts';
 import { circle, roundedRect } from '../../drawing/draw/shapes.ts';
 import type { Rect, Surface } from '../../drawing/draw/surface.ts';
 import { textWidth } from '../../drawing/draw/text.ts';
@@ -32,7 +33,7 @@ function drawWaiting(
   const pitch = track.width / slots;
   const right = track.x + track.width;
   surface.path({ fill: palette.grid }, (path) => roundedRect(path, track, 3));
-  surface.path({ fill: palette.soft }, (path) => {
+  surface.path({ fill: palette.muted }, (path) => {
     if (pitch < 4) return path.rect(right - length * pitch, track.y, length * pitch, track.height);
     for (let job = 1; job <= length; job++)
       roundedRect(path, { ...track, x: right - job * pitch + 1.5, width: pitch - 1.5 }, 2);
@@ -52,7 +53,7 @@ function drawServers(
       fill: palette.ink,
     });
   for (let server = 0; server < count; server++) {
-    const style = server < busy ? { fill: palette.ink } : { stroke: palette.soft };
+    const style = server < busy ? { fill: palette.series[BLUE] } : { stroke: palette.soft };
     surface.path(style, (path) => circle(path, box.x + (server + 0.5) * SERVER_PITCH, y, 5));
   }
 }

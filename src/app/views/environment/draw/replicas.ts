@@ -1,56 +1,54 @@
 /** The service diagram in detail: every replica with its queue and the requests that it serves. */
-import { max, sum } from 'd3';
+import { greatest, interpolateNumber, max, sum } from 'd3';
 import type { Replica, ServicesScene } from '../../../../engine/contract/scene.ts';
 import type { LegendItem } from '../../drawing/draw/legend.ts';
-import { BLUE, PURPLE } from '../../drawing/draw/palette.ts';
-import { circle, roundedRect, segment } from '../../drawing/draw/shapes.ts';
+import { BLUE } from '../../drawing/draw/palette.ts';
+import { drawComet, roundedRect, segment } from '../../drawing/draw/shapes.ts';
 import { clamp, type Point, type Rect, type Surface } from '../../drawing/draw/surface.ts';
 import { textWidth } from '../../drawing/draw/text.ts';
 import { writeWithin } from '../../drawing/draw/labels.ts';
 import { formatCount, formatNumber } from '../../../common/format.ts';
-import { textColourOn } from '../../network/draw/encoding.ts';
 import type { DrawnPanel, HitArea, PanelContext } from './panel.ts';
-import { callDepths, describeCalls, listFlights, shortestFlight } from './serviceCalls.ts';
+import { callDepths, describeCalls, listFlights } from './serviceCalls.ts';
 
 type Service = ServicesScene['services'][number];
 
-const HEADING_HEIGHT = 20;
-export const MIN_REPLICA_HEIGHT = 17;
-const MAX_ROW_HEIGHT = 130;
-const MAX_PROCESS_HEIGHT = 64;
+const HEADING_HEIGHT = 18;
+const NOTE_HEIGHT = 18;
+export const MIN_REPLICA_HEIGHT = 7;
+const MAX_ROW_HEIGHT = 72;
+const MAX_PROCESS_HEIGHT = 30;
 const MIN_COLUMN_WIDTH = 76;
-const TWO_LINE_HEIGHT = 30;
-/** A queue gives up some of its share of a column, so that the names in the process fit. */
-const MIN_QUEUE_SHARE = 0.25;
-const MAX_QUEUE_SHARE = 0.4;
-const MODULE_WIDTH = 58;
-const QUEUE_PLACES = 6;
-const NUMBER_FONT = { size: 11, anchor: 'middle' } as const;
+/** The share of a service's column that its processes take. Links and queues have the rest. */
+const PROCESS_SHARE = 0.46;
+const TILE_PITCH = 8;
+const QUEUE_PLACES = 5;
+const CURVE_STEPS = 12;
+const HEADING_FONT = { size: 13, bold: true, anchor: 'middle' } as const;
 
 interface ReplicaBox {
   replica: Replica;
-  queue: Rect;
   process: Rect;
 }
 
 interface ServiceBox {
   service: Service;
-  /** The load balancer, through which every call to the service passes. */
-  balancer: Point;
+  modules: readonly string[];
   rows: ReplicaBox[];
 }
 
 const leftOf = ({ x, y, height }: Rect): Point => ({ x, y: y + height / 2 });
 const rightOf = ({ x, y, width, height }: Rect): Point => ({ x: x + width, y: y + height / 2 });
-const clientsWidth = ({ width }: Rect): number => clamp(0.11 * width, 42, 70);
+const clientsWidth = ({ width }: Rect): number => clamp(0.12 * width, 46, 66);
 
-/** The height of the tallest column of services, or 0 if the scene has no replicas. */
+/** The height of the tallest column of services with the note under it, or 0 if the scene has no replicas. */
 export function measureReplicas(scene: ServicesScene, rowHeight = MAX_ROW_HEIGHT): number {
   const depths = callDepths(scene);
   const heights = scene.services.map(({ replicas }) =>
     replicas ? HEADING_HEIGHT + rowHeight * replicas.length : 0,
   );
-  return max(depths, (depth) => sum(heights.filter((_, index) => depths[index] === depth))) ?? 0;
+  const tallest = max(depths, (depth) => sum(heights.filter((_, index) => depths[index] === depth)));
+  return tallest ? tallest + NOTE_HEIGHT : 0;
 }
 
 export function haveRoomForReplicas(scene: ServicesScene, rect: Rect): boolean {
@@ -63,95 +61,82 @@ export function haveRoomForReplicas(scene: ServicesScene, rect: Rect): boolean {
 function layOut(scene: ServicesScene, rect: Rect): ServiceBox[] {
   const depths = callDepths(scene);
   const pitch = (rect.width - clientsWidth(rect) - 1) / Math.max(...depths);
-  const gutter = clamp(0.26 * pitch, 16, 90);
-  const room = pitch - gutter;
   const moduleCount = max(scene.services, ({ modules }) => modules?.length) ?? 1;
-  const queueWidth = clamp(room - MODULE_WIDTH * moduleCount, MIN_QUEUE_SHARE * room, MAX_QUEUE_SHARE * room);
+  // A monolith spans the columns that its modules would have as services.
+  const width = pitch * (1 - (1 - PROCESS_SHARE) / moduleCount);
   let rowHeight = MAX_ROW_HEIGHT;
   while (measureReplicas(scene, rowHeight) > rect.height) rowHeight -= 1;
-  const processHeight = Math.min(MAX_PROCESS_HEIGHT, 0.84 * rowHeight);
+  const height = Math.min(MAX_PROCESS_HEIGHT, 0.84 * rowHeight);
   const heightOf = ({ replicas = [] }: Service): number => HEADING_HEIGHT + rowHeight * replicas.length;
   return scene.services.slice(1).map((service, index) => {
     const depth = depths[index + 1];
     const column = scene.services.filter((_, other) => depths[other] === depth);
     const above = sum(column.slice(0, column.indexOf(service)), heightOf);
-    const top = rect.y + (rect.height - sum(column, heightOf)) / 2 + above + HEADING_HEIGHT;
-    const x = rect.x + clientsWidth(rect) + (depth - 1) * pitch + gutter;
-    const rows = (service.replicas ?? []).map((replica, row) => {
-      const y = top + (row + 0.5) * rowHeight - processHeight / 2;
-      const process = { x: x + queueWidth, y, width: room - queueWidth, height: processHeight };
-      const height = clamp(0.5 * rowHeight, 12, 26);
-      const queue = { x, y: y + (process.height - height) / 2, width: queueWidth - 2, height };
-      return { replica, queue, process };
-    });
-    return { service, rows, balancer: { x: x - 0.55 * gutter, y: top + (rowHeight * rows.length) / 2 } };
+    const top = rect.y + (rect.height - NOTE_HEIGHT - sum(column, heightOf)) / 2 + above + HEADING_HEIGHT;
+    const x = rect.x + clientsWidth(rect) + depth * pitch - width;
+    const rows = (service.replicas ?? []).map((replica, row) => ({
+      replica,
+      process: { x, y: top + (row + 0.5) * rowHeight - height / 2, width, height },
+    }));
+    return { service, modules: service.modules ?? [service.name], rows };
   });
 }
 
 /** Requests line up towards the process. A queue that is too long for its places is a bar with its length. */
-function drawQueue(surface: Surface, { palette }: PanelContext, { replica, queue: track }: ReplicaBox): void {
-  const fill = palette.series[PURPLE];
-  const style = { ...NUMBER_FONT, fill: textColourOn(fill, palette) };
-  const isFull = replica.queue > Math.min(QUEUE_PLACES, replica.waiting.length);
-  const pitch = track.width / QUEUE_PLACES;
-  const { y } = leftOf(track);
-  surface.path({ fill: isFull ? fill : palette.grid }, (path) => roundedRect(path, track, 3));
-  if (isFull)
-    return writeWithin(
-      surface,
-      track.width,
-      formatNumber(replica.queue) + (track.width < 70 ? '' : ' waiting'),
-      track.x + track.width / 2,
-      y,
-      style,
-    );
-  replica.waiting.forEach((request, place) => {
-    const tile = { ...track, x: track.x + track.width - (place + 1) * pitch + 1, width: pitch - 1 };
-    surface.path({ fill }, (path) => roundedRect(path, tile, 2));
-    if (textWidth(`${request}`, style) < tile.width)
-      surface.text(`${request}`, tile.x + tile.width / 2, y, style);
+function drawQueue(surface: Surface, { palette }: PanelContext, { replica, process }: ReplicaBox): void {
+  const { x, y } = leftOf(process);
+  const height = Math.min(15, process.height);
+  const boxOf = (from: number, places: number): Rect => ({
+    x: x - 1 - (from + places) * TILE_PITCH,
+    y: y - height / 2,
+    width: places * TILE_PITCH - 1.5,
+    height,
   });
+  const isLong = replica.queue > QUEUE_PLACES;
+  surface.path({ fill: palette.muted }, (path) => {
+    if (isLong) roundedRect(path, boxOf(0, QUEUE_PLACES), 2);
+    else for (let place = 0; place < replica.queue; place++) roundedRect(path, boxOf(place, 1), 2);
+  });
+  const style = { fill: palette.ink, size: 11, bold: true, anchor: 'middle' } as const;
+  if (isLong && height >= 11)
+    surface.text(formatNumber(replica.queue), x - 2 - (QUEUE_PLACES * TILE_PITCH) / 2, y, style);
 }
 
 function drawProcess(
   surface: Surface,
   context: PanelContext,
-  modules: readonly string[],
   { replica, process }: ReplicaBox,
   isAlive: boolean,
 ): void {
   const { palette } = context;
-  const inset = clamp(process.height / 10, 1.5, 4);
-  const pitch = (process.width - inset) / modules.length;
+  const inset = clamp(process.height / 9, 1, 3);
+  const pitch = (process.width - inset) / replica.serving.length;
+  const isSelected = replica.agent === context.agent;
   const outline = {
-    stroke: palette.ink,
-    width: replica.agent === context.agent ? 3 : 1.2,
+    stroke: isSelected ? palette.ink : palette.muted,
+    width: isSelected ? 2.5 : 1,
     dash: isAlive ? undefined : [3, 3],
   };
-  surface.path({ ...outline, fill: palette.paper }, (path) => roundedRect(path, process, 6));
-  (isAlive ? modules : []).forEach((name, index) => {
-    const requests = replica.serving[index];
+  surface.path({ ...outline, fill: palette.paper }, (path) =>
+    roundedRect(path, process, 0.499 * process.height),
+  );
+  const write = (text: string, box: Rect, fill: string): void => {
+    if (box.height >= 11)
+      writeWithin(surface, box.width, text, box.x + box.width / 2, leftOf(box).y, { fill, anchor: 'middle' });
+  };
+  if (!isAlive) return write('Crashed', process, palette.soft);
+  replica.serving.forEach(({ length }, index) => {
     const tile = {
       x: process.x + inset + index * pitch,
       y: process.y + inset,
       width: pitch - inset,
       height: process.height - 2 * inset,
     };
-    const fill = requests.length > 0 ? palette.series[BLUE] : palette.grid;
-    const style = { fill: textColourOn(fill, palette), anchor: 'middle' } as const;
-    const [x, y] = [tile.x + tile.width / 2, tile.y + tile.height / 2];
-    const hasTwoLines = requests.length > 0 && tile.height >= TWO_LINE_HEIGHT;
-    surface.path({ fill }, (path) => roundedRect(path, tile, 3));
-    if (textWidth(name, { size: 10 }) < tile.width)
-      writeWithin(surface, tile.width - 1, name, x, hasTwoLines ? y - 7 : y, style);
-    const text = requests.length === 1 ? `#${requests[0]}` : `×${requests.length}`;
-    if (hasTwoLines) writeWithin(surface, tile.width, text, x, y + 7, { ...style, bold: true });
+    surface.path({ fill: length > 0 ? palette.series[BLUE] : palette.grid }, (path) =>
+      roundedRect(path, tile, 0.499 * tile.height),
+    );
+    if (length > 1) write(`×${length}`, tile, palette.paper);
   });
-  if (!isAlive)
-    writeWithin(surface, process.width, 'Crashed', process.x + process.width / 2, leftOf(process).y, {
-      fill: palette.soft,
-      anchor: 'middle',
-    });
 }
 
 const describeReplica = ({ queue, serving }: Replica, modules: readonly string[]): string[] => [
@@ -161,7 +146,13 @@ const describeReplica = ({ queue, serving }: Replica, modules: readonly string[]
   `${formatNumber(queue)} waiting`,
 ];
 
-/** Lines from each caller through the callee's load balancer to its replicas, with the calls on them. */
+/** A link leaves and arrives level. `t` runs from 0 to 1. */
+const pointOnLink = (from: Point, to: Point, t: number): Point => ({
+  x: interpolateNumber(from.x, to.x)(t),
+  y: interpolateNumber(from.y, to.y)(t * t * (3 - 2 * t)),
+});
+
+/** Links from each caller to the replicas of its callee, with the calls on them. */
 function drawRoutes(
   surface: Surface,
   context: PanelContext,
@@ -169,34 +160,82 @@ function drawRoutes(
   clients: Rect,
   boxes: ServiceBox[],
 ): void {
-  const { palette, time } = context;
-  const line = (from: Point, to: Point, isNew = false): void =>
-    surface.path({ stroke: isNew ? palette.ink : palette.muted, width: isNew ? 2.5 : 1.2 }, (path) =>
-      segment(path, from.x, from.y, to.x, to.y),
-    );
+  const { palette } = context;
   for (const { from, to } of scene.calls) {
     const sources = from === 0 ? [clients] : boxes[from - 1].rows.map(({ process }) => process);
-    for (const source of sources) line(rightOf(source), boxes[to - 1].balancer);
-  }
-  for (const { balancer, rows } of boxes) {
-    for (const { replica, queue } of rows)
-      line(balancer, leftOf(queue), time - replica.latestArrival < shortestFlight(context));
-    surface.path({ fill: palette.paper, stroke: palette.ink, width: 1.5 }, (path) =>
-      circle(path, balancer.x, balancer.y, 5),
-    );
+    const targets = boxes[to - 1].rows.map(({ process }) => leftOf(process));
+    const opacity = clamp(3 / Math.sqrt(sources.length * targets.length), 0.25, 0.8);
+    for (const source of sources.map(rightOf))
+      surface.path({ stroke: palette.muted, opacity }, (path) => {
+        for (const target of targets) {
+          path.moveTo(source.x, source.y);
+          for (let step = 1; step <= CURVE_STEPS; step++) {
+            const { x, y } = pointOnLink(source, target, step / CURVE_STEPS);
+            path.lineTo(x, y);
+          }
+        }
+      });
   }
   for (const { call, from, to, progress } of listFlights(context, scene)) {
-    const [caller, callee] = [boxes[call.from - 1], boxes[call.to - 1]];
-    const source = caller.rows.find(({ replica }) => replica.agent === from);
-    const target = callee.rows.find(({ replica }) => replica.agent === to);
+    const source = boxes[call.from - 1].rows.find(({ replica }) => replica.agent === from);
+    const target = boxes[call.to - 1].rows.find(({ replica }) => replica.agent === to);
     if (!source || !target) continue;
-    const [tail, tip] =
-      progress < 0.5 ? [rightOf(source.process), callee.balancer] : [callee.balancer, leftOf(target.queue)];
-    const t = 2 * progress - Number(progress >= 0.5);
-    surface.path({ fill: palette.live }, (path) =>
-      circle(path, tail.x + t * (tip.x - tail.x), tail.y + t * (tip.y - tail.y), 4),
+    const [tail, tip] = [0.75 * progress, 0.25 + 0.75 * progress].map((t) =>
+      pointOnLink(rightOf(source.process), leftOf(target.process), t),
     );
+    drawComet(surface, palette.live, tail, tip, 4);
   }
+}
+
+/** Points at the service with the most waiting requests, while replicas of other services have nothing to do. */
+function drawImbalance(
+  surface: Surface,
+  { palette }: PanelContext,
+  rect: Rect,
+  boxes: ServiceBox[],
+  alive: Uint8Array,
+): void {
+  const fullest = greatest(boxes, ({ service }) => service.queue ?? 0);
+  const waiting = fullest?.service.queue ?? 0;
+  const free = boxes
+    .flatMap((box) => (box === fullest ? [] : box.rows))
+    .filter(
+      ({ replica }) => alive[replica.agent] && replica.serving.every(({ length }) => length === 0),
+    ).length;
+  const queued = fullest?.rows.findLast(({ replica }) => replica.queue > 0);
+  if (!queued || waiting < 2 || free === 0) return;
+  const text = `${formatNumber(waiting)} wait here while ${formatCount(free, 'machine')} ${free === 1 ? 'is' : 'are'} free`;
+  const style = { fill: palette.ink, bold: true, anchor: 'middle' } as const;
+  const half = textWidth(text, style) / 2;
+  const x = queued.process.x - TILE_PITCH / 2 - 2;
+  const bottom = rect.y + rect.height;
+  surface.path({ stroke: palette.ink }, (path) =>
+    segment(path, x, leftOf(queued.process).y + 9, x, bottom - NOTE_HEIGHT),
+  );
+  surface.text(text, clamp(x, rect.x + half, rect.x + rect.width - half), bottom - NOTE_HEIGHT / 2, style);
+}
+
+function drawHeadings(
+  surface: Surface,
+  { palette }: PanelContext,
+  { service, modules, rows }: ServiceBox,
+): void {
+  const { x, y, width } = rows[0].process;
+  const pitch = width / modules.length;
+  const sample = rows.length < service.agents.length ? `, ${rows.length} of ${service.agents.length}` : '';
+  const room = modules.length > 1 ? pitch : width / PROCESS_SHARE;
+  for (const [index, name] of modules.entries())
+    writeWithin(
+      surface,
+      room,
+      index === 0 ? name + sample : name,
+      x + (index + 0.5) * pitch,
+      y - HEADING_HEIGHT / 2 - 1,
+      {
+        ...HEADING_FONT,
+        fill: palette.ink,
+      },
+    );
 }
 
 export function drawReplicas(
@@ -208,51 +247,36 @@ export function drawReplicas(
   const { data, palette } = context;
   const alive = data.aliveAt(context.time);
   const boxes = layOut(scene, rect);
-  const middle = rect.y + (rect.height + HEADING_HEIGHT) / 2;
-  const clients = { x: rect.x, y: middle - 20, width: clientsWidth(rect), height: 40 };
-  const heading = { fill: palette.ink, size: 13, bold: true, anchor: 'middle' } as const;
+  const middle = rect.y + (rect.height + HEADING_HEIGHT - NOTE_HEIGHT) / 2;
+  const clients = { x: rect.x + 1, y: middle - 14, width: clientsWidth(rect), height: 28 };
   drawRoutes(surface, context, scene, clients, boxes);
-  surface.path({ fill: palette.grid }, (path) => roundedRect(path, clients, 8));
-  writeWithin(
-    surface,
-    clients.width - 2,
-    scene.services[0].name,
-    clients.x + clients.width / 2,
-    middle,
-    heading,
-  );
-  const areas = boxes.flatMap(({ service: { name, modules = [name], agents }, rows }) =>
-    rows.map((row, index): HitArea => {
-      const { replica, queue, process } = row;
-      const whole = { ...process, x: queue.x, width: rightOf(process).x - queue.x };
-      const title =
-        rows.length < agents.length ? `${name}, ${rows.length} of ${agents.length} replicas` : name;
-      if (index === 0)
-        writeWithin(
-          surface,
-          whole.width,
-          title,
-          whole.x + whole.width / 2,
-          whole.y - HEADING_HEIGHT / 2,
-          heading,
-        );
+  surface.path({ fill: palette.paper, stroke: palette.muted }, (path) => roundedRect(path, clients, 6));
+  writeWithin(surface, clients.width - 2, scene.services[0].name, clients.x + clients.width / 2, middle, {
+    fill: palette.ink,
+    size: 13,
+    anchor: 'middle',
+  });
+  const areas = boxes.flatMap((box) =>
+    box.rows.map((row, index): HitArea => {
+      const { replica, process } = row;
+      if (index === 0) drawHeadings(surface, context, box);
       drawQueue(surface, context, row);
-      drawProcess(surface, context, modules, row, alive[replica.agent] === 1);
+      drawProcess(surface, context, row, alive[replica.agent] === 1);
       const describe = (): string[] => [
         data.agentName(replica.agent),
-        ...(alive[replica.agent] ? describeReplica(replica, modules) : ['Crashed']),
+        ...(alive[replica.agent] ? describeReplica(replica, box.modules) : ['Crashed']),
       ];
-      return { rect: whole, agent: replica.agent, describe };
+      return { rect: process, agent: replica.agent, describe };
     }),
   );
+  drawImbalance(surface, context, rect, boxes, alive);
   const legend: LegendItem[] = [
-    { label: 'Load balancer', mark: 'outline', colour: palette.ink },
-    { label: 'New request', mark: 'line', colour: palette.ink },
-    { label: 'Waiting request', mark: 'box', colour: palette.series[PURPLE] },
-    { label: 'Serving a request', mark: 'box', colour: palette.series[BLUE] },
+    { label: 'At work', mark: 'box', colour: palette.series[BLUE] },
+    { label: 'Free', mark: 'box', colour: palette.grid },
+    { label: 'Waiting request', mark: 'box', colour: palette.muted },
   ];
   if (data.recording.messages.count > 0)
-    legend.push({ label: 'Call in flight', mark: 'symbol', colour: palette.live });
+    legend.push({ label: 'Message', mark: 'comet', colour: palette.live });
   return {
     areas,
     legend,

@@ -23,7 +23,7 @@ export function callDepths({ services, calls }: ServicesScene): number[] {
 export const describeCalls = ({ services, calls }: ServicesScene): string =>
   calls.map(({ from, to }) => `${services[from].name} calls ${services[to].name}.`).join(' ');
 
-export const shortestFlight = ({ range }: PanelContext): number => MIN_FLIGHT_SHARE * (range.to - range.from);
+const shortestFlight = ({ range }: PanelContext): number => MIN_FLIGHT_SHARE * (range.to - range.from);
 
 /** A message from the agent `from` to the agent `to`. `progress` runs from 0 to 1. */
 interface Flight {

@@ -1,7 +1,7 @@
 import type { ServicesScene } from '../../../../engine/contract/scene.ts';
 import type { LegendItem } from '../../drawing/draw/legend.ts';
-import { OCHRE } from '../../drawing/draw/palette.ts';
-import { arrow, circle, cross, roundedRect, symbol } from '../../drawing/draw/shapes.ts';
+import { BLUE } from '../../drawing/draw/palette.ts';
+import { arrow, circle, cross, roundedRect } from '../../drawing/draw/shapes.ts';
 import { clamp, type Point, type Rect, type Surface } from '../../drawing/draw/surface.ts';
 import { writeWithin } from '../../drawing/draw/labels.ts';
 import { formatCount, formatNumber } from '../../../common/format.ts';
@@ -78,7 +78,7 @@ function drawService(surface: Surface, context: PanelContext, service: Service, 
       `${formatNumber(queue)} waiting`,
       centre,
       lineAt(2),
-      queue > 0 ? { ...detail, fill: palette.series[OCHRE] } : detail,
+      queue > 0 ? { ...detail, fill: palette.ink, bold: true } : detail,
     );
   const pitch = Math.min(17, (box.width - 8) / agents.length);
   if (lines > 1 && pitch < 6)
@@ -91,8 +91,8 @@ function drawService(surface: Surface, context: PanelContext, service: Service, 
   if (lines < 2 || pitch < 6) return areas;
   agents.forEach((agent, i) => {
     const [x, y] = [centre + (i - (agents.length - 1) / 2) * pitch, lineAt(1)];
-    surface.path(alive[agent] ? { fill: palette.ink } : { stroke: palette.soft }, (path) => {
-      symbol(path, alive[agent] ? 'square' : 'circle', x, y, 0.33 * pitch);
+    surface.path(alive[agent] ? { fill: palette.series[BLUE] } : { stroke: palette.soft }, (path) => {
+      circle(path, x, y, 0.36 * pitch);
       if (!alive[agent]) cross(path, x, y, 0.15 * pitch);
     });
     if (agent === context.agent)
@@ -128,12 +128,9 @@ function drawServices(surface: Surface, rect: Rect, context: PanelContext, scene
     );
   }
   drawCalls(surface, context, scene, boxes);
-  const legend: LegendItem[] = [
-    { label: 'Calls', mark: 'arrow', colour: palette.soft },
-    { label: 'Replica', mark: 'symbol', symbol: 'square', colour: palette.ink },
-  ];
+  const legend: LegendItem[] = [{ label: 'Replica', mark: 'symbol', colour: palette.series[BLUE] }];
   if (data.recording.messages.count > 0)
-    legend.push({ label: 'Call in flight', mark: 'symbol', colour: palette.live });
+    legend.push({ label: 'Message', mark: 'symbol', colour: palette.live });
   if (data.aliveAt(context.time).includes(0))
     legend.push({ label: 'Crashed', mark: 'crashed', colour: palette.soft });
   return {

@@ -1,26 +1,29 @@
+import { MAX_CAPTIONED_AGENTS } from '../../../../engine/contract/explanation.ts';
+import type { Hue } from '../../../../engine/contract/frame.ts';
 import { degree, edgeCount } from '../../../../engine/contract/graph.ts';
 import type { RunData } from '../../../session/runData.ts';
 import type { LegendItem, PictureSummary } from '../../drawing/draw/legend.ts';
-import { ORANGE } from '../../drawing/draw/palette.ts';
+import { hueColours, ORANGE, type Palette, resolveColour } from '../../drawing/draw/palette.ts';
 import { capitalize, formatCount, formatNumber, formatQuantity } from '../../../common/format.ts';
 import {
   cutStyle,
   INDIRECT_DASH,
   listShortcuts,
   shortcutStyle,
-  partitionColour,
   repairStyle,
   slowStyle,
 } from './drawEdges.ts';
-import { isComet } from './drawMarks.ts';
-import { namesStates } from './drawNames.ts';
+import { isComet, namesMessages } from './drawMarks.ts';
+import { hasCaptions, namesStates } from './drawNames.ts';
+import { judgesSides, listSides, partitionColour } from './drawSides.ts';
 import { hasByzantineCategory } from './encoding.ts';
-import { blockedTest, linkSampling, type NetworkFrame } from './frame.ts';
-import { describeGlyph, glyphLegend, summarizeGlyph } from './glyphs.ts';
-import { type MessageStyle, messageLegendItem, messageStyles } from './messageStyles.ts';
+import { blockedTest, linkSampling, type NetworkFrame, usesRaster } from './frame.ts';
+import { describeGlyph, findGlyph, glyphLegend, summarizeGlyph } from './glyphs.ts';
+import { type MessageStyle, messageStyles, networkColour, UNTYPED } from './messageStyles.ts';
 import type { NetworkInputs } from './model.ts';
 import type { Selection } from './selection.ts';
 
+const MAX_PLAIN_ENTRIES = 5;
 const MAX_LISTED_PARTITIONS = 5;
 /** A narrower picture, on a phone or in a comparison, lists only a few types of message under it. */
 const MIN_WIDTH_FOR_ALL_MESSAGES = 480;
@@ -37,48 +40,71 @@ function countEqual(values: Uint8Array, wanted: number): number {
   return count;
 }
 
-/** Replies look like their requests, so several of them share one entry. */
-function messageLegend(frame: NetworkFrame): LegendItem[] {
+/** Types that are named in the picture share one entry. So do several replies, which look like their requests. */
+function messageLegend(frame: NetworkFrame, listed: readonly LegendItem[]): LegendItem[] {
   const { data, palette } = frame;
   const { used } = messageStyles(data);
+  const toItem = (style: MessageStyle): LegendItem => ({
+    label: style.label,
+    mark: isComet(frame, style) ? 'comet' : 'arrow',
+    colour: networkColour(style, palette),
+    secondColour: style.hollow ? palette.paper : undefined,
+    head: style.networkHead,
+  });
+  if (namesMessages(frame)) {
+    const values = used.filter(({ keepsColour }) => keepsColour).map(toItem);
+    const unexplained = values.filter(({ colour }) => !listed.some((item) => item.colour === colour));
+    return values.length < used.length ? [toItem(UNTYPED), ...unexplained] : unexplained;
+  }
+  const anyReply: MessageStyle = { ...UNTYPED, label: 'Hollow: reply', hollow: true };
   const replies = used.filter(({ hollow }) => hollow);
-  const anyReply: MessageStyle = { label: 'Hollow: reply', colour: 'muted', head: 'solid', hollow: true };
   const styles = replies.length > 1 ? [...used.filter(({ hollow }) => !hollow), anyReply] : used;
   const isNarrow = frame.projection.width < MIN_WIDTH_FOR_ALL_MESSAGES;
   return styles.map((style) => ({
-    ...messageLegendItem(style, { ...palette, muted: palette.soft }),
-    ...(isComet(frame, style) && { mark: 'comet' }),
+    ...toItem(style),
     minor: isNarrow && style.head !== 'burst' && (styles.length > MAX_MESSAGES_WHEN_NARROW || style.hollow),
   }));
+}
+
+/** The states and glyphs that no caption explains. */
+function nodeLegend(frame: NetworkFrame): LegendItem[] {
+  const { colours, palette } = frame;
+  const isCaptioned = hasCaptions(frame) && findGlyph(frame.glyphs, 'caption') !== undefined;
+  const isEnlarged = frame.data.n > MAX_CAPTIONED_AGENTS;
+  // A caption gives the count of the pips in words, and an enlarged pie names its parts.
+  const glyphs = frame.glyphs.filter(
+    ({ kind, isCounted }) => !(isCounted && isEnlarged) && !(isCaptioned && kind === 'pips'),
+  );
+  return [...(namesStates(frame) ? [] : colours.legend), ...glyphLegend(glyphs, palette)];
+}
+
+/** A tint reads as a weaker form of its colour, so it is the first to leave a long legend. */
+function dropTints(legend: LegendItem[], palette: Palette): LegendItem[] {
+  if (legend.length <= MAX_PLAIN_ENTRIES) return legend;
+  const isState = (hue: Hue) => (item: LegendItem) =>
+    item.mark === 'symbol' && item.colour === resolveColour(palette, hueColours[hue]);
+  return legend.some(isState('blue')) ? legend.filter((item) => !isState('paleBlue')(item)) : legend;
 }
 
 function linkLegend(frame: NetworkFrame, { run, edges }: NetworkInputs): LegendItem[] {
   const { palette, links, data } = frame;
   const items: LegendItem[] = [];
-  const addLine = (
-    label: string,
-    { stroke, dash }: { stroke: string; dash?: number[] },
-    minor = false,
-  ): void => {
-    items.push({ label, mark: 'line', colour: stroke, dash, minor });
+  const addLine = (label: string, { stroke, dash }: { stroke: string; dash?: number[] }): void => {
+    items.push({ label, mark: 'line', colour: stroke, dash });
   };
-  if (run.seen.traffic && data.graph.complete)
-    addLine(
-      edges ? `${capitalize(edges[0]?.unit ?? 'message')}s (width)` : 'Recent traffic',
-      {
-        stroke: palette.muted,
-      },
-      !edges,
-    );
-  else if (run.seen.traffic)
+  if (run.seen.traffic && !data.graph.complete)
     addLine('Traffic outside the topology', { stroke: palette.muted, dash: INDIRECT_DASH });
+  else if (run.seen.traffic && edges)
+    addLine(`${capitalize(edges[0]?.unit ?? 'message')}s (width)`, { stroke: palette.muted });
   if (listShortcuts(frame).length > 0) addLine('Long-range link', shortcutStyle(palette));
   if (frame.addedLinks.length > 0) addLine('Repair link', repairStyle(palette));
   if (edges?.some(({ inferred }) => inferred))
     addLine('Inferred link', { stroke: palette.muted, dash: INDIRECT_DASH });
   const changes = [...links.links, ...links.agents];
-  if (links.groups || changes.some(({ factor }) => factor === 0)) addLine('Cut off', cutStyle(palette));
+  if ((links.groups && !judgesSides(frame)) || changes.some(({ factor }) => factor === 0))
+    addLine('Cut off', cutStyle(palette));
   if (changes.some(({ factor }) => factor > 0)) addLine('Slowed', slowStyle(palette));
+  if (!usesRaster(frame.projection) && listSides(frame).every(({ isApart }) => isApart)) return items;
   for (const group of [...new Set(links.groups)].sort((a, b) => a - b).slice(0, MAX_LISTED_PARTITIONS))
     items.push({
       label: `Partition ${group + 1}`,
@@ -95,18 +121,15 @@ export function summarizeNetwork(frame: NetworkFrame, inputs: NetworkInputs): Pi
   const crashed = countEqual(frame.alive, 0);
   const byzantine = data.n - countEqual(frame.byzantine, 0);
   run.seen.crashes ||= crashed > 0;
-  const states = colours.legend.map((item) => ({ ...item, minor: namesStates(frame) }));
-  const legend = [...states, ...glyphLegend(frame.glyphs, palette)];
+  const legend = nodeLegend(frame);
   if (sizeScale) legend.push({ label: sizeScale.label, mark: 'sizes', colour: palette.muted });
-  if (run.seen.crashes) legend.push({ label: 'Crashed', mark: 'crashed', colour: palette.soft });
+  if (run.seen.crashes && !hasCaptions(frame))
+    legend.push({ label: 'Crashed', mark: 'crashed', colour: palette.soft });
   if (byzantine > 0 && !hasByzantineCategory(colours))
     legend.push({ label: 'Byzantine', mark: 'symbol', symbol: 'triangle', colour: palette.series[ORANGE] });
-  legend.push(...messageLegend(frame));
-  const dropped = run.seen.crashes ? 'Dropped, or receiver down' : 'Dropped';
-  if (run.seen.drops || frame.losses.length > 0)
-    legend.push({ label: dropped, mark: 'cross', colour: palette.ink });
-  if (frame.losses.some(({ weight }) => weight > 1))
-    legend.push({ label: '2: two dropped there', mark: 'cross', colour: palette.ink, minor: true });
+  legend.push(...messageLegend(frame, legend));
+  if ((run.seen.drops && !namesMessages(frame)) || frame.losses.length > 0)
+    legend.push({ label: 'Dropped', mark: 'cross', colour: palette.series[ORANGE] });
   legend.push(...linkLegend(frame, inputs));
 
   const running = crashed > 0 ? colours.classes.filter((_, agent) => frame.alive[agent]) : colours.classes;
@@ -118,17 +141,19 @@ export function summarizeNetwork(frame: NetworkFrame, inputs: NetworkInputs): Pi
   const links = data.graph.complete
     ? `${formatCount(frame.traffic.length, 'link')} in use`
     : formatCount(edgeCount(data.graph), 'link');
+  const types = messageStyles(data).used.map(({ label }) => label);
   const notes = [
     frame.showsLinks ? samplingNote(linkSampling(frame), 'links') : 'Computing the layout…',
     samplingNote(run.sampling * data.messageSampling, 'messages'),
     run.seen.crashes && data.n > MAX_COUNTABLE_AGENTS ? `Crashed agents: ${formatNumber(crashed)}.` : '',
   ];
   return {
-    legend,
+    legend: dropTints(legend, palette),
     description: [
       `Network of ${formatCount(data.n, 'agent')} and ${links}.`,
       ...new Set(counts),
       ...data.glyphs.flatMap((glyph) => summarizeGlyph(glyph, frame.alive)),
+      ...(types.length > 0 ? [`Messages: ${types.join(', ')}.`] : []),
       ...data.tags.map(({ agent, text }) => `${data.agentName(agent)}: ${text}.`),
       ...(frame.callout ? [frame.callout.text] : []),
     ].join(' '),

@@ -1,17 +1,19 @@
-import { groups as groupBy, max, polygonContains, polygonHull, range } from 'd3';
-import { BLUE, CYAN, GREEN, mix, OCHRE, ORANGE, type Palette, PURPLE } from '../../drawing/draw/palette.ts';
-import { arrow, circle, cross } from '../../drawing/draw/shapes.ts';
+import { max } from 'd3';
+import { GREEN, mix, OCHRE, ORANGE, type Palette } from '../../drawing/draw/palette.ts';
+import { arrow, cross } from '../../drawing/draw/shapes.ts';
 import { clamp, type PathStyle, type Surface } from '../../drawing/draw/surface.ts';
+import { drawSides } from './drawSides.ts';
 import { blockedTest, forEachLink, laneOffset, type NetworkFrame, nodeRadius } from './frame.ts';
 import { favoursNodes } from './glyphs.ts';
 import { DROP_PROGRESS } from './messageMarks.ts';
 import { edgeLength, pointOnEdge, traceEdge } from './projection.ts';
 import { listPairs } from './traffic.ts';
 
-const PARTITION_COLOURS = [CYAN, OCHRE, GREEN, PURPLE, BLUE];
 /** Canvas takes more than linear time over one path with many crossings, so edges are stroked in batches. */
 const EDGES_PER_PATH = 16;
-const MAX_SHORTCUTS = 60;
+const MAX_SHORTCUTS = 250;
+/** More shortcuts than this fade, so that the agents stay in front. */
+const MAX_STRONG_SHORTCUTS = 20;
 const MAX_ADDED_LINKS = 2000;
 
 export const cutStyle = (palette: Palette) => ({ stroke: palette.series[ORANGE], dash: [2, 4], width: 1.3 });
@@ -19,9 +21,6 @@ export const slowStyle = (palette: Palette) => ({ stroke: palette.series[OCHRE],
 export const repairStyle = (palette: Palette) => ({ stroke: palette.series[GREEN], width: 1.2 });
 export const shortcutStyle = (palette: Palette) => ({ stroke: palette.ink, width: 1.2 });
 export const INDIRECT_DASH = [4, 3];
-
-export const partitionColour = (palette: Palette, group: number): string =>
-  mix(palette.paper, palette.series[PARTITION_COLOURS[Math.abs(group) % PARTITION_COLOURS.length]], 0.17);
 
 export function strokeEdges(
   surface: Surface,
@@ -33,27 +32,6 @@ export function strokeEdges(
     surface.path(style, (path) => {
       for (const [a, b] of edges.slice(first, first + EDGES_PER_PATH))
         traceEdge(path, frame.projection, a, b);
-    });
-  }
-}
-
-/** Shades each side of a partition: as one region if no other agent lies inside it, otherwise agent by agent. */
-function drawPartition(surface: Surface, frame: NetworkFrame, groups: Int32Array): void {
-  const { x, y, radius, onScreen } = frame.projection;
-  const agents = range(groups.length).filter((agent) => onScreen[agent]);
-  const padding = clamp(0.8 * radius, 4, 11);
-  for (const [group, members] of groupBy(agents, (agent) => groups[agent])) {
-    const fill = partitionColour(frame.palette, group);
-    const points = members.map((agent): [number, number] => [x[agent], y[agent]]);
-    const hull = polygonHull(points) ?? points;
-    for (const agent of members)
-      surface.path({ fill }, (path) => circle(path, x[agent], y[agent], nodeRadius(frame, agent) + padding));
-    if (agents.some((agent) => groups[agent] !== group && polygonContains(hull, [x[agent], y[agent]])))
-      continue;
-    surface.path({ fill, stroke: fill, width: 2 * (radius + padding) }, (path) => {
-      path.moveTo(...hull[0]);
-      for (const corner of hull.slice(1)) path.lineTo(...corner);
-      path.closePath();
     });
   }
 }
@@ -131,9 +109,9 @@ export function drawAddedLinks(surface: Surface, frame: NetworkFrame): void {
 function drawLosses(surface: Surface, { losses, projection, palette }: NetworkFrame): void {
   for (const { from, to, weight } of losses) {
     const { x, y } = pointOnEdge(projection, from, to, DROP_PROGRESS);
-    surface.path({ stroke: palette.ink, width: 1.8 }, (path) => cross(path, x, y, 3.5));
+    surface.path({ stroke: palette.series[ORANGE], width: 1.8 }, (path) => cross(path, x, y, 3.5));
     const side = projection.x[to] < projection.x[from] ? -1 : 1;
-    const style = { fill: palette.ink, halo: palette.paper, size: 11, anchor: 'middle' } as const;
+    const style = { fill: palette.series[ORANGE], halo: palette.paper, size: 11, anchor: 'middle' } as const;
     if (weight > 1) surface.text(`${weight}`, x + 9 * side, y - 5, style);
   }
 }
@@ -149,7 +127,7 @@ export function drawChangedLinks(surface: Surface, frame: NetworkFrame): void {
 /** Everything under the nodes. It changes rarely, so the screen caches it. */
 export function drawEdges(surface: Surface, frame: NetworkFrame): void {
   const { palette, alive, links } = frame;
-  if (links.groups) drawPartition(surface, frame, links.groups);
+  drawSides(surface, frame);
   const isBlocked = blockedTest(links, frame.data.n);
   const open: [number, number][] = [];
   const unused: [number, number][] = [];
@@ -165,7 +143,8 @@ export function drawEdges(surface: Surface, frame: NetworkFrame): void {
   const opacity = edgeOpacity(frame, [...open, ...unused, ...blocked]);
   strokeEdges(surface, frame, unused, { stroke: palette.muted, opacity: 0.3 * opacity });
   strokeEdges(surface, frame, open, { stroke: palette.muted, opacity });
-  strokeEdges(surface, frame, shortcuts, { ...shortcutStyle(palette), opacity: 0.7 });
+  const strength = Math.min(1, Math.sqrt(MAX_STRONG_SHORTCUTS / shortcuts.length));
+  strokeEdges(surface, frame, shortcuts, { ...shortcutStyle(palette), opacity: 0.7 * strength });
   strokeEdges(surface, frame, blocked, { ...cutStyle(palette), opacity });
   drawTraffic(surface, frame);
   drawAddedLinks(surface, frame);

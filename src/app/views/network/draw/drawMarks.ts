@@ -1,95 +1,129 @@
-import { type Palette, resolveColour } from '../../drawing/draw/palette.ts';
-import { arrow, circle, cross, drawComet } from '../../drawing/draw/shapes.ts';
-import { clamp, type PathStyle, type Rect, type Surface } from '../../drawing/draw/surface.ts';
-import { LabelPlacer } from '../../drawing/draw/labels.ts';
+import { sort } from 'd3';
+import { BLUE, ORANGE } from '../../drawing/draw/palette.ts';
+import { arrow, circle, cross, drawComet, roundedRect } from '../../drawing/draw/shapes.ts';
+import { clamp, type PathStyle, type Point, type Surface } from '../../drawing/draw/surface.ts';
+import type { LabelPlacer } from '../../drawing/draw/labels.ts';
 import { outerRadius } from './drawGlyphs.ts';
 import { cutStyle, slowStyle, strokeEdges } from './drawEdges.ts';
 import { markSegment, type NetworkFrame } from './frame.ts';
-import { type MessageStyle, messageStyles } from './messageStyles.ts';
+import { textColourOn } from './encoding.ts';
+import type { MessageMark } from './messageMarks.ts';
+import { type MessageStyle, messageStyles, networkColour, UNTYPED } from './messageStyles.ts';
 import { findGlyph, glyphColour } from './glyphs.ts';
 import { edgeLength, pointOnEdge } from './projection.ts';
 import { listPairs } from './traffic.ts';
 
-/** With more messages in view, or smaller nodes, their names are left to the legend. */
+/** With more messages in view, their names would cover them. */
 const MAX_NAMED_MARKS = 40;
-const MIN_NAMING_RADIUS = 17;
+const MIN_NAMING_RADIUS = 11;
+const MAX_NAMING_AGENTS = 32;
+const LABEL_OFFSET = 14;
 
-/** Muted arrows would disappear against the edges. */
-const markColour = (palette: Palette, { colour }: MessageStyle): string =>
-  colour === 'muted' ? palette.soft : resolveColour(palette, colour);
+/** Whether the types of message are named in the picture. Otherwise their heads and the legend tell them apart. */
+export const namesMessages = ({ data, projection }: NetworkFrame): boolean =>
+  projection.radius >= MIN_NAMING_RADIUS && data.n <= MAX_NAMING_AGENTS;
 
-/** Names each type of message once, beside its oldest moving arrow, avoiding the `taken` areas. */
-export function drawMessageNames(surface: Surface, frame: NetworkFrame, taken: readonly Rect[]): void {
-  const { data, palette, projection, marks } = frame;
-  if (marks.length > MAX_NAMED_MARKS || projection.radius < MIN_NAMING_RADIUS || taken.length === 0) return;
-  const placer = new LabelPlacer(surface, { x: 0, y: 0, width: projection.width, height: projection.height });
-  for (const area of taken) placer.reserve(area);
+export const isComet = (frame: NetworkFrame, { networkHead, hollow }: MessageStyle): boolean =>
+  namesMessages(frame) || (networkHead === 'solid' && !hollow);
+
+/** The letter of the version that a Byzantine agent has sent, if its kind of message has versions. */
+function versionOf({ data, byzantine }: NetworkFrame, row: number): string | undefined {
+  const { from, wrong } = data.recording.messages;
+  return byzantine[from[row]] ? data.messageKind(row).versions?.[wrong[row]] : undefined;
+}
+
+/** Names each type of message once, beside the oldest one that has room, and likewise one that was dropped. */
+export function drawMessageNames(placer: LabelPlacer, frame: NetworkFrame): void {
+  const { data, palette, marks } = frame;
+  if (marks.length > MAX_NAMED_MARKS || !namesMessages(frame)) return;
   const { sentAt, serial } = data.recording.messages;
-  const moving = marks
-    .filter(({ state }) => state === 'moving')
-    .sort((a, b) => sentAt[a.row] - sentAt[b.row] || serial[a.row] - serial[b.row])
-    .map((mark) => ({ row: mark.row, tip: markSegment(frame, mark)[1] }));
-  for (const { x, y } of marks.flatMap((mark) => markSegment(frame, mark)))
-    placer.reserve({ x: x - 9, y: y - 9, width: 18, height: 18 });
-  const named = new Set<MessageStyle>();
-  for (const { row, tip } of moving) {
-    const style = messageStyles(data).of(row);
-    if (named.has(style) || style.hollow) continue;
-    const text = { fill: markColour(palette, style), halo: palette.paper };
+  for (const { x, y } of marks.map((mark) => markSegment(frame, mark)[1]))
+    placer.reserve({ x: x - 7, y: y - 7, width: 14, height: 14 });
+  const candidates = marks
+    .filter(({ state, row }) => state !== 'arrived' && !versionOf(frame, row))
+    .sort((a, b) => sentAt[a.row] - sentAt[b.row] || serial[a.row] - serial[b.row]);
+  const named = new Set<string>();
+  for (const mark of candidates) {
+    const style = messageStyles(data).of(mark.row);
+    const isDropped = mark.state === 'dropped';
+    const name = isDropped ? 'dropped' : style.label;
+    if (named.has(name)) continue;
+    const fill = isDropped
+      ? palette.series[ORANGE]
+      : networkColour(style.keepsColour ? style : UNTYPED, palette);
+    const text = { fill, halo: palette.paper };
+    const [, { x, y }] = markSegment(frame, mark);
     if (
-      placer.place(style.label, tip.x + 16, tip.y, text) ||
-      placer.place(style.label, tip.x - 16, tip.y, { ...text, anchor: 'end' })
+      placer.place(name, x + LABEL_OFFSET, y, text) ||
+      placer.place(name, x - LABEL_OFFSET, y, { ...text, anchor: 'end' }) ||
+      placer.place(name, x, y - LABEL_OFFSET, { ...text, anchor: 'middle' })
     )
-      named.add(style);
+      named.add(name);
   }
 }
 
-/** In larger graphs, messages come in crowds. */
-const MAX_AGENTS_WITH_ARROWS = 12;
+function drawVersion(
+  surface: Surface,
+  frame: NetworkFrame,
+  { x, y }: Point,
+  letter: string,
+  fill: string,
+): void {
+  const { palette, projection } = frame;
+  const size = clamp(0.6 * projection.radius, 13, 22);
+  surface.path({ fill, stroke: palette.paper }, (path) =>
+    roundedRect(path, { x: x - size / 2, y: y - size / 2, width: size, height: size }, 4),
+  );
+  const font = { size: Math.round(0.65 * size), bold: true, anchor: 'middle' } as const;
+  surface.text(letter, x, y, { ...font, fill: textColourOn(fill, palette) });
+}
 
-export const isComet = ({ data }: NetworkFrame, { head, hollow }: MessageStyle): boolean =>
-  data.n > MAX_AGENTS_WITH_ARROWS && head === 'solid' && !hollow;
+function drawMessage(surface: Surface, frame: NetworkFrame, mark: MessageMark): void {
+  const { data, palette, projection } = frame;
+  const headSize = clamp(2.2 + 0.42 * projection.radius, 3, 14);
+  const width = clamp(0.8 + 0.06 * projection.radius, 1, 2);
+  const [tail, tip] = markSegment(frame, mark);
+  if (mark.state === 'dropped')
+    return surface.path({ stroke: palette.series[ORANGE], width }, (path) =>
+      cross(path, tip.x, tip.y, Math.min(4.5, 0.6 * headSize)),
+    );
+  const style = messageStyles(data).of(mark.row);
+  const version = versionOf(frame, mark.row);
+  const colour = networkColour(version ? UNTYPED : style, palette);
+  const opacity = mark.state === 'arrived' ? 0.35 : undefined;
+  if (!version && !isComet(frame, style))
+    return surface.path(
+      { fill: style.hollow ? palette.paper : colour, stroke: colour, width, opacity },
+      (path) => arrow(path, tail.x, tail.y, tip.x, tip.y, headSize, style.networkHead),
+    );
+  const radius = clamp(1.2 + 0.15 * projection.radius, 1.8, 6);
+  const head = drawComet(
+    surface,
+    colour,
+    tail,
+    tip,
+    radius,
+    opacity,
+    style.hollow ? palette.paper : undefined,
+  );
+  // Not by colour alone.
+  if (!version && style.networkHead === 'burst')
+    surface.path({ stroke: palette.paper, width: 1.2 }, (path) => cross(path, head.x, head.y, 0.45 * radius));
+  if (version && mark.state === 'moving')
+    drawVersion(
+      surface,
+      frame,
+      tip,
+      version,
+      palette.series[data.recording.messages.wrong[mark.row] ? ORANGE : BLUE],
+    );
+}
 
 export function drawMessages(surface: Surface, frame: NetworkFrame): void {
   drawLinkGlyph(surface, frame);
-  const { palette, projection } = frame;
-  const styles = messageStyles(frame.data);
-  const headSize = clamp(2.2 + 0.42 * projection.radius, 3, 14);
-  const width = clamp(0.8 + 0.06 * projection.radius, 1, 2);
-  for (const mark of frame.marks) {
-    const [tail, tip] = markSegment(frame, mark);
-    if (mark.state === 'dropped') {
-      surface.path({ stroke: palette.ink, width }, (path) =>
-        cross(path, tip.x, tip.y, Math.min(5.5, 0.6 * headSize)),
-      );
-      continue;
-    }
-    const style = styles.of(mark.row);
-    const colour = markColour(palette, style);
-    const opacity = mark.state === 'arrived' ? 0.35 : undefined;
-    if (isComet(frame, style)) {
-      drawComet(surface, colour, tail, tip, clamp(1.2 + 0.15 * projection.radius, 1.8, 4), opacity);
-      continue;
-    }
-    surface.path(
-      {
-        fill: style.hollow ? palette.paper : colour,
-        stroke: colour,
-        width,
-        opacity,
-      },
-      (path) =>
-        arrow(
-          path,
-          tail.x,
-          tail.y,
-          tip.x,
-          tip.y,
-          style.colour === 'muted' ? 0.75 * headSize : headSize,
-          style.head,
-        ),
-    );
-  }
+  // Tiles lie on top.
+  for (const mark of sort(frame.marks, ({ row }) => versionOf(frame, row) !== undefined))
+    drawMessage(surface, frame, mark);
 }
 
 /** Rings around isolated, slowed and selected agents, and the selected edge or message. */
@@ -121,7 +155,7 @@ function drawLinkGlyph(surface: Surface, frame: NetworkFrame): void {
   if (!glyph?.pairs) return;
   const links = listPairs(glyph.pairs).filter(([a, b]) => alive[a] && alive[b]);
   const stroke = glyphColour(glyph, palette, palette.soft);
-  const width = clamp(0.3 * projection.radius, 1.5, 4);
+  const width = clamp(0.24 * projection.radius, 1.5, 4);
   strokeEdges(surface, frame, links, { stroke, width: glyph.isDirected ? width / 2 : width });
   if (!glyph.isDirected) return;
   for (const [from, to] of links) {

@@ -1,4 +1,5 @@
 import { cross, range, sort } from 'd3';
+import { MAX_CAPTIONED_AGENTS } from '../../../../engine/contract/explanation.ts';
 import type { RunData } from '../../../session/runData.ts';
 import { withAgentNames } from '../../../session/agentNames.ts';
 import { distinctShortNames, NUMBERED_NAME, shortName, truncateName } from '../../drawing/draw/names.ts';
@@ -13,6 +14,7 @@ import {
 import { LabelPlacer, listShorterForms } from '../../drawing/draw/labels.ts';
 import { textWidth } from '../../drawing/draw/text.ts';
 import { layOutBadge, outerRadius } from './drawGlyphs.ts';
+import { judgesSides } from './drawSides.ts';
 import { type NetworkFrame, nodeRadius } from './frame.ts';
 import { findGlyph, glyphReading } from './glyphs.ts';
 
@@ -26,7 +28,8 @@ const LABEL_GAP = 5;
 const MIN_NAMING_WIDTH = 240;
 /** Longer names of states, and all of them in a narrower picture, are left to the legend. */
 const MAX_STATE_LENGTH = 14;
-const MIN_STATE_NAMING_WIDTH = 400;
+const MIN_STATE_NAMING_WIDTH = 340;
+const MIN_WIDTH_BESIDE_SIDES = 560;
 const DIRECTIONS = [
   [1, 0],
   [-1, 0],
@@ -57,7 +60,7 @@ export const hasCaptions = ({
   glyphs,
   projection,
 }: Pick<NetworkFrame, 'data' | 'glyphs' | 'projection'>): boolean =>
-  glyphs.length > 0 && data.n <= MAX_FULLY_NAMED_AGENTS && projection.radius >= MIN_CAPTIONED_RADIUS;
+  glyphs.length > 0 && data.n <= MAX_CAPTIONED_AGENTS && projection.radius >= MIN_CAPTIONED_RADIUS;
 
 /** Whether the captions include the states, as in "Agent 3 · candidate". */
 export const namesStates = (frame: NetworkFrame): boolean =>
@@ -189,6 +192,9 @@ export function drawNames(surface: Surface, frame: NetworkFrame, agents: number[
     const kept = needsFullName(name, data.n) && frame.alive[agent] && keptTexts?.[agent];
     if (kept && beside(name, withAgentNames(kept, data.recording.names))) continue;
     if (captioned) {
+      // Beside the word on each side of a partition, a narrow picture has room only for those who seek a quorum.
+      const seeksQuorum = glyphReading(findGlyph(frame.glyphs, 'pips'), agent) !== undefined;
+      if (judgesSides(frame) && width < MIN_WIDTH_BESIDE_SIDES && !seeksQuorum) continue;
       const brief = NUMBERED_NAME.test(name) ? short : truncateName(name, names, 110, style);
       const full = data.n > MAX_UNCROWDED_AGENTS ? brief : truncateName(name, names, 150, style);
       const headings = width < MIN_NAMING_WIDTH ? [] : listHeadings(frame, agent, [full, brief]);

@@ -72,7 +72,7 @@ function nodeStyle(fill: string, palette: Palette, shape: SymbolName = 'circle')
 
 /** If the colours already mark Byzantine agents, the legend needs no second entry for them. */
 export const hasByzantineCategory = ({ legend }: NodeColours): boolean =>
-  legend.some(({ label }) => isByzantine(label));
+  legend.some(({ label }) => label.startsWith('Byzantine'));
 
 export function uniformColours(n: number, palette: Palette): NodeColours {
   return { classes: new Uint8Array(n), styles: [nodeStyle(palette.series[BLUE], palette)], legend: [] };

@@ -18,7 +18,7 @@ const MIN_RADIUS: Record<GlyphKind, number> = {
   caption: 14,
 };
 /** Neighbouring slices differ in lightness or on the blue-yellow axis. Further parts get tints of these. */
-const PIE_HUES: Hue[] = ['blue', 'ochre', 'cyan', 'green', 'purple', 'pink'];
+const PIE_HUES: Hue[] = ['blue', 'ochre', 'cyan', 'green', 'purple', 'ink'];
 const MAX_LISTED_PARTS = 12;
 const MAX_PROMINENT_PARTS = 4;
 

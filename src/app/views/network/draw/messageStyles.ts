@@ -1,8 +1,9 @@
+import { sort } from 'd3';
 import type { Hue, MessageKind } from '../../../../engine/contract/frame.ts';
 import type { Recording } from '../../../../engine/contract/recording.ts';
 import type { RunData } from '../../../session/runData.ts';
 import type { LegendItem } from '../../drawing/draw/legend.ts';
-import { type Colour, hueColours, type Palette, resolveColour } from '../../drawing/draw/palette.ts';
+import { type Colour, hueColours, mix, type Palette, resolveColour } from '../../drawing/draw/palette.ts';
 import type { ArrowHead } from '../../drawing/draw/shapes.ts';
 
 export interface MessageStyle {
@@ -11,6 +12,10 @@ export interface MessageStyle {
   head: ArrowHead;
   /** A reply has its request's colour and shape, in outline. */
   hollow: boolean;
+  /** In the network, where messages share one colour, only the head tells their kinds apart. */
+  networkHead: ArrowHead;
+  /** The colour says more than the kind, so it holds in the network too. */
+  keepsColour?: boolean;
 }
 
 /**
@@ -29,6 +34,8 @@ const HEADS: Record<Hue, ArrowHead> = {
   wrong: 'burst',
   paleBlue: 'dot',
   paleOchre: 'block',
+  paleGrey: 'dot',
+  paleWrong: 'kite',
 };
 const ROLE_HUES: Record<MessageKind['glyph'], Hue> = {
   payload: 'pink',
@@ -39,14 +46,23 @@ const ROLE_HUES: Record<MessageKind['glyph'], Hue> = {
   alarm: 'ochre',
 };
 const SPARE_HUES: Hue[] = ['pink', 'green', 'purple', 'cyan', 'ochre', 'blue', 'ink'];
+const NETWORK_HEADS: ArrowHead[] = ['solid', 'kite', 'block', 'dot'];
 const SPARE_HEADS: ArrowHead[] = ['dot', 'kite', 'block', 'solid'];
 
-const UNTYPED: MessageStyle = { label: 'Message', colour: 'live', head: 'solid', hollow: false };
+export const UNTYPED: MessageStyle = {
+  label: 'Message',
+  colour: 'live',
+  head: 'solid',
+  hollow: false,
+  networkHead: 'solid',
+};
 const WRONG: MessageStyle = {
   label: 'Wrong or malicious',
   colour: hueColours.wrong,
   head: 'burst',
   hollow: false,
+  networkHead: 'burst',
+  keepsColour: true,
 };
 /** Rows read for the legend, so that it also lists messages that a jump on the timeline has skipped. */
 const MAX_SCANNED_ROWS = 5000;
@@ -75,8 +91,15 @@ export function styleModuleMessages(kinds: readonly MessageKind[]): MessageStyle
     const colour = hueColours[hue];
     const taken = [...styles.values()].filter((other) => other.colour === colour).map(({ head }) => head);
     const head = [HEADS[hue], ...SPARE_HEADS].find((one) => !taken.includes(one)) ?? HEADS[hue];
-    styles.set(kind, { label, colour, head, hollow: false });
+    const keepsColour = kind.showsValue;
+    styles.set(kind, { label, colour, head, hollow: false, networkHead: 'solid', keepsColour });
   }
+  // Payloads come first, and so get the plain head.
+  const alike = sort(styles, ([{ glyph }]) => glyph !== 'payload')
+    .map(([, style]) => style)
+    .filter(({ keepsColour, colour }) => !keepsColour && colour !== 'muted');
+  for (const [index, style] of alike.entries())
+    style.networkHead = NETWORK_HEADS[index % NETWORK_HEADS.length];
   return kinds.map((kind, index) => ({
     ...(styles.get(requests[index] ?? kind) ?? UNTYPED),
     label: kind.label,
@@ -126,6 +149,12 @@ export function messageStyles(data: RunData): MessageStyles {
   const styles = stylesByRun.get(data) ?? new MessageStyles(data);
   stylesByRun.set(data, styles);
   return styles;
+}
+
+/** Background messages, such as heartbeats, are faint. */
+export function networkColour({ colour, keepsColour }: MessageStyle, palette: Palette): string {
+  if (keepsColour) return resolveColour(palette, colour);
+  return colour === 'muted' ? mix(palette.paper, palette.live, 0.45) : palette.live;
 }
 
 export const messageLegendItem = (

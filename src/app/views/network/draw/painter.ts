@@ -1,11 +1,14 @@
 import { CanvasSurface } from '../../drawing/draw/canvasSurface.ts';
+import { LabelPlacer } from '../../drawing/draw/labels.ts';
 import { Memo } from '../../drawing/draw/memo.ts';
 import type { Rect, Surface } from '../../drawing/draw/surface.ts';
 import { drawNetworkChain } from '../../failure/networkChain.ts';
 import { drawCallout } from './drawCallout.ts';
 import { drawAddedLinks, drawChangedLinks, drawEdges } from './drawEdges.ts';
+import { drawEnlarged } from './drawEnlarged.ts';
 import { drawHighlights, drawMessageNames, drawMessages } from './drawMarks.ts';
 import { drawNodes } from './drawNodes.ts';
+import { drawSideLabels } from './drawSides.ts';
 import { drawTags } from './drawTags.ts';
 import { type NetworkFrame, usesRaster } from './frame.ts';
 import { RasterRenderer } from './raster.ts';
@@ -13,6 +16,16 @@ import { RasterRenderer } from './raster.ts';
 const EXPORT_RATIO = 2;
 /** Drawing this many agents with their links takes less time than copying two cached layers. */
 const MAX_UNCACHED_AGENTS = 12;
+
+/** The labels that change with time, in the room that nodes and names have not `taken`. */
+function drawLabels(surface: Surface, frame: NetworkFrame, taken: readonly Rect[]): void {
+  const { width, height } = frame.projection;
+  const placer = new LabelPlacer(surface, { x: 0, y: 0, width, height });
+  for (const area of taken) placer.reserve(area);
+  drawSideLabels(placer, frame);
+  drawEnlarged(surface, placer, frame);
+  drawMessageNames(placer, frame);
+}
 
 /** Paints frames on a canvas, redrawing only the layers whose inputs changed. */
 export class NetworkPainter {
@@ -38,7 +51,7 @@ export class NetworkPainter {
       surface.copy(this.edgeLayer, 'copy');
       drawMessages(surface, frame);
       surface.copy(this.nodeLayer);
-      drawMessageNames(surface, frame, taken);
+      drawLabels(surface, frame, taken);
     }
     drawHighlights(surface, frame);
     drawTags(surface, frame);
@@ -73,7 +86,7 @@ export class NetworkPainter {
     );
     const { colours, sizes, byzantine, glyphs } = frame;
     return this.nodesDrawn.get(
-      [projection, palette, data, alive, ratio, colours, sizes, byzantine, glyphs],
+      [projection, palette, data, alive, links, ratio, colours, sizes, byzantine, glyphs],
       () => drawNodes(new CanvasSurface(this.nodeLayer, projection, ratio), frame),
     );
   }
@@ -84,7 +97,7 @@ export function drawNetwork(surface: Surface, frame: NetworkFrame): void {
   if (usesRaster(frame.projection)) return new NetworkPainter().paintImage(surface, frame);
   drawEdges(surface, frame);
   drawMessages(surface, frame);
-  drawMessageNames(surface, frame, drawNodes(surface, frame));
+  drawLabels(surface, frame, drawNodes(surface, frame));
   drawHighlights(surface, frame);
   drawTags(surface, frame);
   drawNetworkChain(surface, frame);

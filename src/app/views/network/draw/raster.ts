@@ -1,10 +1,10 @@
 import { range, rgb } from 'd3';
 import { Memo } from '../../drawing/draw/memo.ts';
-import { mix, ORANGE, resolveColour } from '../../drawing/draw/palette.ts';
+import { mix, ORANGE } from '../../drawing/draw/palette.ts';
 import { clamp } from '../../drawing/draw/surface.ts';
-import { partitionColour } from './drawEdges.ts';
+import { partitionColour } from './drawSides.ts';
 import { blockedTest, forEachLink, type NetworkFrame, nodeRadius } from './frame.ts';
-import { type MessageStyle, messageStyles } from './messageStyles.ts';
+import { type MessageStyle, messageStyles, networkColour } from './messageStyles.ts';
 
 /** Colours as they lie in an ImageData buffer on a little-endian machine. */
 function pack(colour: string): number {
@@ -102,7 +102,7 @@ export class RasterRenderer {
     const { x, y } = projection;
     const styles = messageStyles(data);
     const colours = new Map<MessageStyle, number>();
-    const ink = pack(palette.ink);
+    const dropped = pack(palette.series[ORANGE]);
     for (const { row, progress, state } of marks) {
       const dx = x[to[row]] - x[from[row]];
       const dy = y[to[row]] - y[from[row]];
@@ -110,15 +110,15 @@ export class RasterRenderer {
       const tipY = y[from[row]] + dy * progress;
       if (state === 'dropped') {
         for (let offset = -2; offset <= 2; offset++) {
-          this.disc(this.pixels, tipX + offset, tipY + offset, 0.5, ink);
-          this.disc(this.pixels, tipX + offset, tipY - offset, 0.5, ink);
+          this.disc(this.pixels, tipX + offset, tipY + offset, 0.5, dropped);
+          this.disc(this.pixels, tipX + offset, tipY - offset, 0.5, dropped);
         }
         continue;
       }
       const style = styles.of(row);
       let colour = colours.get(style);
       if (colour === undefined) {
-        colour = pack(resolveColour(palette, style.colour));
+        colour = pack(networkColour(style, palette));
         colours.set(style, colour);
       }
       const length = Math.sqrt(dx * dx + dy * dy) || 1;

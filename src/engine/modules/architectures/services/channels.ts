@@ -22,7 +22,7 @@ const serviceRole: DeploymentChannel = {
   categories: Array.from({ length: SERVICE_COLOURS }, (_, i) =>
     i < SERVICE_COLOURS - 1 ? `service ${i + 1}` : 'service 8, 16 …',
   ),
-  colours: ['blue', 'green', 'purple', 'cyan', 'ochre', 'pink', 'ink', 'grey'],
+  colours: ['blue', 'green', 'purple', 'cyan', 'ochre', 'paleBlue', 'ink', 'grey'],
   categoryLabels: serviceLegend,
   read: ({ serviceOf }, host) => perAgent(host, (agent) => Math.max(0, serviceOf[agent]) % SERVICE_COLOURS),
 };
@@ -33,7 +33,7 @@ const lockChannel: DeploymentChannel = {
   id: 'lock',
   label: 'Lock',
   categories: ['idle', 'working', 'has the lock', 'waits for the lock'],
-  colours: ['grey', 'blue', 'ink', 'ochre'],
+  colours: ['paleGrey', 'blue', 'ink', 'grey'],
   read({ stations, lockedBy, lockQueue }, host, { layout }) {
     const waiting = new Set(lockQueue);
     const stateOf = (job?: number): number =>

@@ -7,7 +7,7 @@ const MAX_TILES = 48;
 const ROWS: readonly { label: string; style: SceneStyle }[] = [
   { label: 'Working', style: { label: '', colour: 'blue' } },
   { label: 'Has the lock', style: { label: '', colour: 'ink' } },
-  { label: 'Waits for it', style: { label: '', colour: 'ochre' } },
+  { label: 'Waits for it', style: { label: '', colour: 'grey' } },
 ];
 
 const formatShare = (share: number): string => `${Math.round(1000 * share) / 10}%`;

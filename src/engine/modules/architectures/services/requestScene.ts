@@ -21,8 +21,8 @@ const DEADLINE_SHARE = 0.005;
 const OUTCOME_SHARE = 0.06;
 const GAP_SHARE = 0.04;
 
-const SERVICE_HUES: readonly Hue[] = ['blue', 'cyan', 'green', 'ochre', 'pink'];
-const WAITING: SceneStyle = { label: 'Waiting', colour: 'purple', pale: true };
+const SERVICE_HUES: readonly Hue[] = ['blue', 'cyan', 'green', 'ochre', 'purple'];
+const WAITING: SceneStyle = { label: 'Waiting', colour: 'grey' };
 const DEADLINE: SceneStyle = { label: 'Deadline', colour: 'ink' };
 const OUTCOMES: Record<number, SceneStyle> = {
   [RIGHT]: { label: 'Answered', colour: 'grey', pale: true, glyph: '✓' },

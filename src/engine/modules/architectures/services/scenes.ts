@@ -29,12 +29,12 @@ const MAX_WAITING_PER_REPLICA = 8;
 const MAX_MODULES = 6;
 
 const FIRST_ATTEMPT: SceneStyle = { label: 'First attempt', colour: 'grey' };
-const RETRY: SceneStyle = { label: 'Retry', colour: 'purple' };
+const RETRY: SceneStyle = { label: 'Retry', colour: 'wrong', pale: true };
 
 /** In the order of `recentLatencies`. */
 const PARTS: readonly { label: string; colour: Hue }[] = [
   { label: 'Doing the work', colour: 'blue' },
-  { label: 'Waiting in queues', colour: 'purple' },
+  { label: 'Waiting in queues', colour: 'grey' },
   { label: 'Network calls', colour: 'pink' },
   { label: 'Failed attempts', colour: 'wrong' },
 ];

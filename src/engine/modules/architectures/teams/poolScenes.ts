@@ -7,7 +7,7 @@ const SHOWN_AGENTS = 16;
 const SHOWN_PLACES = 8;
 const KEPT_TASKS_PER_AGENT = 6;
 
-const WAITING: SceneStyle = { label: 'Waiting', colour: 'ochre' };
+const WAITING: SceneStyle = { label: 'Waiting', colour: 'grey' };
 const IN_PROGRESS: SceneStyle = { label: 'In progress', colour: 'blue' };
 const FINISHED: SceneStyle = { label: 'Finished', colour: 'blue', pale: true };
 

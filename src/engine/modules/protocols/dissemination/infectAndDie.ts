@@ -54,7 +54,7 @@ const glyphs: Glyph<InfectAndDieState>[] = [
   {
     kind: 'arc',
     label: 'Forwarding, once only',
-    colour: 'pink',
+    colour: 'blue',
     applies: (_state, host) => hasPlainUpdate(host),
     read(state, host, _values, agent) {
       const turn = readTurn(state, host, agent);

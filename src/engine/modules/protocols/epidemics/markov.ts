@@ -90,7 +90,7 @@ export function createMarkovEpidemic(variant: Variant): Protocol<typeof params, 
   return defineProtocol<typeof params, EpidemicState>({
     ...entry,
     params,
-    messages: [{ id: 'infection', label: 'Contact', glyph: 'alarm', colour: 'ink' }],
+    messages: [{ id: 'infection', label: 'Contact', glyph: 'alarm', colour: 'ochre', showsValue: true }],
     rules,
     glyphs: nextCompartment === REMOVED ? glyphs : [...glyphs, timesInfectedGlyph],
     scaling: nextCompartment === REMOVED ? sirScaling : sisScaling,

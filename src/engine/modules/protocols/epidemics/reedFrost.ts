@@ -94,7 +94,7 @@ export const reedFrost = defineProtocol<typeof params, ReedFrostState>({
   demo: reedFrostDemo,
   params,
   scaling: reedFrostScaling,
-  messages: [{ id: 'infection', label: 'Contact', glyph: 'alarm', colour: 'ink' }],
+  messages: [{ id: 'infection', label: 'Contact', glyph: 'alarm', colour: 'ochre', showsValue: true }],
   rules: REED_FROST_RULES,
   glyphs: [...generationGlyphs, ...glyphs],
   inspect: ({ seen }, host, values, agent) => inspectUpdates(seen, host, values, agent),

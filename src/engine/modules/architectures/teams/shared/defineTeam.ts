@@ -63,7 +63,7 @@ const activityChannel = <V>(isPeerCheck?: PeerCheckTest<V>): Channel<TeamState, 
   id: 'doing',
   label: 'Activity',
   categories: ['idle', 'working', 'planning or reviewing', ...(isPeerCheck ? ['peer check'] : [])],
-  colours: isPeerCheck ? ['grey', 'blue', 'ochre', 'cyan'] : ['grey', 'blue', 'ochre'],
+  colours: isPeerCheck ? ['grey', 'blue', 'ink', 'cyan'] : ['grey', 'blue', 'ink'],
   read: ({ run }, host, values) =>
     perAgent(host, (agent) => {
       if (run === null) return 0;

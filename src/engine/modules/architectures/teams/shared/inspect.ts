@@ -12,7 +12,7 @@ export const lastResultChannel = {
   id: 'lastResult',
   label: 'Latest result',
   categories: attemptResults.map((code) => (code === OPEN ? 'none yet' : resultLabels[code].toLowerCase())),
-  colours: ['grey', 'blue', 'wrong', 'purple', 'ochre'] as const,
+  colours: ['grey', 'blue', 'wrong', 'purple', 'paleWrong'] as const,
   read: ({ totals }: { totals: Totals }): Uint8Array =>
     totals.lastResult.map((code) => attemptResults.indexOf(code)),
 };

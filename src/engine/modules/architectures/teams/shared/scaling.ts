@@ -8,10 +8,10 @@ import { voteError } from './voteError.ts';
 const LEARNING_TASKS = 200;
 
 const activityParts = (prefix: 'time' | 'tokens'): Breakdown['parts'] => [
-  { metric: `architecture.${prefix}FirstAttempts`, label: 'Work', colour: 'cyan' },
-  { metric: `architecture.${prefix}Understanding`, label: 'Reading the task', colour: 'grey' },
-  { metric: `architecture.${prefix}Listening`, label: 'Coordination', colour: 'green' },
-  { metric: `architecture.${prefix}Rework`, label: 'Rework', colour: 'ochre' },
+  { metric: `architecture.${prefix}FirstAttempts`, label: 'Work', colour: 'blue' },
+  { metric: `architecture.${prefix}Understanding`, label: 'Reading the task', colour: 'paleBlue' },
+  { metric: `architecture.${prefix}Listening`, label: 'Coordination', colour: 'pink' },
+  { metric: `architecture.${prefix}Rework`, label: 'Rework', colour: 'paleWrong' },
 ];
 
 /** Where a team's time and tokens go, and why its tasks fail. The parts of each breakdown are disjoint. */

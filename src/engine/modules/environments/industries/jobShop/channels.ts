@@ -8,7 +8,7 @@ export const channels: readonly Channel<JobShopState, Values>[] = [
     id: 'state',
     label: 'Machine state',
     categories: ['idle', 'busy', 'waiting for scheduled job', 'no machine'],
-    colours: ['grey', 'blue', 'ochre', 'grey'],
+    colours: ['paleGrey', 'blue', 'grey', 'paleGrey'],
     read: (state, host, { rule }) =>
       perAgent(host, (agent) => {
         const machines = agentMachines(state, host, agent);

@@ -20,8 +20,8 @@ const MAX_BARS = 3000;
 const MAX_NAMED_JOBS = 8;
 /** Dispatching rules typically finish within this multiple of the longest job's or busiest machine's work. */
 const HORIZON_FACTOR = 1.5;
-const JOB_COLOURS: readonly Hue[] = ['ochre', 'green', 'purple', 'cyan', 'grey'];
-const WAITING: SceneStyle = { label: 'Longest job waits', colour: 'pink' };
+const JOB_COLOURS: readonly Hue[] = ['ochre', 'green', 'purple', 'cyan', 'ink'];
+const WAITING: SceneStyle = { label: 'Longest job waits', colour: 'grey' };
 const DONE: SceneStyle = { label: '', colour: 'grey', pale: true };
 const BREAKDOWN: SceneStyle = { label: 'Breakdown', colour: 'wrong', glyph: '×' };
 
@@ -72,7 +72,7 @@ const styleJobs = ({ shop }: JobShopState, longestJob: number): SceneStyle[] =>
     return {
       label: shop.jobs.length <= MAX_NAMED_JOBS ? `Job ${job + 1}` : '',
       colour,
-      pale: colour !== 'grey',
+      pale: colour !== 'ink',
     };
   });
 

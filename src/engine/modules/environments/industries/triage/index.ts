@@ -64,7 +64,7 @@ export const triage = defineEnvironment<typeof params, TriageState>({
       id: 'doing',
       label: 'Activity',
       categories: ['idle', 'level 1', 'level 2', 'level 3', 'level 4', 'level 5', 'consulting'],
-      colours: ['grey', 'pink', 'ochre', 'green', 'blue', 'cyan', 'purple'],
+      colours: ['grey', 'ink', 'ochre', 'green', 'blue', 'cyan', 'purple'],
       read: ({ activity }) => activity,
     },
     { id: 'inbox', label: 'Pending consults', read: ({ inbox }) => inbox.map(({ length }) => length) },

@@ -13,9 +13,9 @@ import type { Values } from './params.ts';
 import { ACUITY_NAMES, CONSULTING, IDLE, type Patient, type TriageState } from './state.ts';
 
 const AXIS_SECONDS = 160 * 60;
-const IN_TIME: SceneStyle = { label: 'Patient within target', colour: 'blue', pale: true };
-const OVERDUE: SceneStyle = { label: 'Patient past target', colour: 'pink', glyph: '!' };
-const TREATING: SceneStyle = { label: 'Treating a patient', colour: 'green' };
+const IN_TIME: SceneStyle = { label: 'Patient within target', colour: 'grey' };
+const OVERDUE: SceneStyle = { label: 'Patient past target', colour: 'wrong', glyph: '!' };
+const TREATING: SceneStyle = { label: 'Treating a patient', colour: 'blue' };
 const GIVING_OPINION: SceneStyle = { label: 'Giving a second opinion', colour: 'purple' };
 const MAX_CLINICIANS = 32;
 

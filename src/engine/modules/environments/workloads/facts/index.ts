@@ -56,7 +56,7 @@ export const facts = defineEnvironment<typeof params, FactsState>({
       id: 'news',
       label: 'Latest update',
       categories: ['uninformed', 'newly informed', 'informed'],
-      colours: ['grey', 'ochre', 'blue'],
+      colours: ['grey', 'paleBlue', 'blue'],
       read(state, { now, expectedLatencySeconds }) {
         const recentSince = now - 2 * expectedLatencySeconds;
         const receivedAt = readReceivedAt(state);

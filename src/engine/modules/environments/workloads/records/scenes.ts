@@ -7,7 +7,7 @@ import { type AppliedCommand, SHOWN_COMMANDS, type State } from './state.ts';
 
 const MAX_SHOWN_REPLICAS = 16;
 const MAX_SHOWN_KEYS = 6;
-const KEY_HUES: readonly Hue[] = ['blue', 'ochre', 'green', 'purple', 'cyan', 'pink'];
+const KEY_HUES: readonly Hue[] = ['blue', 'ochre', 'green', 'purple', 'cyan', 'ink'];
 
 const hueOf = (key: number): Hue => KEY_HUES[key % KEY_HUES.length];
 

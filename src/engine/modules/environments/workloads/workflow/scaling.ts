@@ -75,13 +75,15 @@ const breakdownOf = ({ whenFull, server }: Values): Breakdown => ({
   parts: [
     { metric: 'environment.time-calls', label: 'Calls', colour: 'blue' },
     { metric: 'environment.time-repeats', label: 'Repeats', colour: 'cyan' },
-    { metric: 'environment.time-slowest', label: 'Waiting for the slowest copy', colour: 'grey' },
+    { metric: 'environment.time-slowest', label: 'Waiting for the slowest copy', colour: 'paleGrey' },
     ...(server === 'provider'
       ? []
-      : ([{ metric: 'environment.time-sharing', label: 'Slowed by other calls', colour: 'pink' }] as const)),
+      : ([
+          { metric: 'environment.time-sharing', label: 'Slowed by other calls', colour: 'paleBlue' },
+        ] as const)),
     whenFull === 'queue'
-      ? { metric: 'environment.time-queueing', label: 'Queueing', colour: 'ochre' }
-      : { metric: 'environment.time-queueing', label: 'Backoff after a 429', colour: 'purple' },
+      ? { metric: 'environment.time-queueing', label: 'Queueing', colour: 'grey' }
+      : { metric: 'environment.time-queueing', label: 'Backoff after a 429', colour: 'grey' },
     { metric: 'environment.time-retries', label: 'Retries', colour: 'wrong' },
   ],
 });

@@ -20,7 +20,7 @@ export const channels: HotStuffProtocol['channels'] = [
     id: 'role',
     label: 'Role',
     categories: ['replica', 'leader', 'Byzantine', 'Byzantine leader'],
-    colours: ['grey', 'blue', 'wrong', 'wrong'],
+    colours: ['grey', 'ink', 'wrong', 'wrong'],
     read: ({ replicas }, { n, byzantine }, values) =>
       replicas.map(
         ({ view }, agent) =>

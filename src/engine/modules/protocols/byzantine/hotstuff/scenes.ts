@@ -24,7 +24,7 @@ const VOTING_PHASES = [PREPARE_PHASE, PRE_COMMIT_PHASE, COMMIT_PHASE];
 
 /** The stages that a block passes through. */
 const STAGES: readonly SceneStyle[] = [
-  { label: 'Proposed', colour: 'pink' },
+  { label: 'Proposed', colour: 'paleBlue' },
   { label: 'Certified', colour: 'ochre' },
   { label: 'Locked', colour: 'purple' },
   { label: 'Executed', colour: 'blue' },
@@ -32,7 +32,7 @@ const STAGES: readonly SceneStyle[] = [
 const EXECUTED = 3;
 const CERTIFICATE: SceneStyle = { label: '', colour: 'green', glyph: '✓' };
 const COUNTED: SceneStyle = { label: 'Counted by the leader', colour: 'green', pale: true };
-const LEADER: SceneStyle = { label: 'Leader of the view', colour: 'pink', pale: true };
+const LEADER: SceneStyle = { label: 'Leader of the view', colour: 'ink', pale: true };
 const SENT: SceneStyle = { label: 'Not counted yet', colour: 'grey' };
 const DELAYED: SceneStyle = { label: 'Needs three views in a row', colour: 'grey' };
 

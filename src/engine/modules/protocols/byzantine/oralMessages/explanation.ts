@@ -19,10 +19,16 @@ function countOrders({ received }: State, agent: number): [attack: number, total
 
 export const glyphs: Glyph<State>[] = [
   {
-    kind: 'pips',
-    label: 'Orders to attack, of those received',
-    read: (state, _host, _values, agent) =>
-      state.received[agent].size > 0 ? countOrders(state, agent) : undefined,
+    kind: 'pie',
+    label: 'Orders received',
+    parts: () => ['Attack', 'Retreat'],
+    colours: ['blue', 'ochre'],
+    read(state, host, _values, agent) {
+      const [attack, total] = countOrders(state, agent);
+      // Once a lieutenant has decided, its colour is its decision.
+      const isCollecting = total > 0 && state.decided[agent] < 0 && !isMalicious(host, agent);
+      return isCollecting ? [attack, total - attack] : undefined;
+    },
   },
   {
     kind: 'caption',

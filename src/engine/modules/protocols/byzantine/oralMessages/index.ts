@@ -41,8 +41,8 @@ export const oralMessages: Protocol<typeof params, State> = defineProtocol<typeo
   messages: [
     { id: 'order', label: 'Order', glyph: 'payload' },
     { id: 'relayed', label: 'Relayed order', glyph: 'vote' },
-    { id: 'retreat', label: 'Order to retreat', glyph: 'vote', colour: 'ochre' },
-    { id: 'attack', label: 'Order to attack', glyph: 'vote', colour: 'blue' },
+    { id: 'retreat', label: 'Order to retreat', glyph: 'vote', colour: 'ochre', showsValue: true },
+    { id: 'attack', label: 'Order to attack', glyph: 'vote', colour: 'blue', showsValue: true },
   ],
   drawnKind,
   // The colours must show what a traitor tells to whom.

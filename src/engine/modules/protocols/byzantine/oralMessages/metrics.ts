@@ -46,7 +46,7 @@ export const channels: OralProtocol['channels'] = [
     id: 'role',
     label: 'Role',
     categories: ['lieutenant', 'commander', 'traitor', 'traitorous commander'],
-    colours: ['grey', 'purple', 'wrong', 'wrong'],
+    colours: ['grey', 'ink', 'wrong', 'wrong'],
     read: (_state, host) =>
       perAgent(host, (agent) => (host.byzantine[agent] !== HONEST ? 2 : 0) + (agent === 0 ? 1 : 0)),
   },

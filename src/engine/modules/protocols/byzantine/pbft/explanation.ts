@@ -3,7 +3,7 @@ import { type Host, LYING } from '../../../../contract/host.ts';
 import { isMalicious } from '../shared/adversary.ts';
 import { byzantineQuorum } from '../shared/quorums.ts';
 import * as kinds from './messages.ts';
-import { acceptedTally, isPrimary, type Replica, type State, type VoteTally } from './state.ts';
+import { acceptedTally, isPrimary, type Replica, type State } from './state.ts';
 
 export const RULES = {
   propose: { when: 'The primary has a request', action: 'Pre-prepare it.' },
@@ -16,29 +16,29 @@ export const RULES = {
   viewChange: { when: 'A request waits too long', action: 'Change primary.' },
 } satisfies Record<string, AlgorithmRule>;
 
-const currentTally = (replica: Replica): VoteTally | undefined =>
-  acceptedTally(replica, replica.lastExecuted + 1);
+/** The vote that a replica is collecting for the next batch that it will execute. */
+function currentPhase(replica: Replica, { n }: Host): { name: string; votes: number } | undefined {
+  const tally = acceptedTally(replica, replica.lastExecuted + 1);
+  const quorum = byzantineQuorum(n);
+  if (!tally) return undefined;
+  return tally.prepareCount < quorum
+    ? { name: 'Prepare', votes: tally.prepareCount }
+    : { name: 'Commit', votes: Math.min(quorum, tally.commitCount) };
+}
 
 export const glyphs: Glyph<State>[] = [
   {
-    kind: 'badge',
+    kind: 'number',
     label: 'Commands executed',
     read: ({ replicas }, _host, _values, agent) => replicas[agent].commandCount,
   },
   {
     kind: 'pips',
-    label: 'Prepares towards a quorum',
-    read({ replicas }, { n }, _values, agent) {
-      const quorum = byzantineQuorum(n);
-      return [Math.min(quorum, currentTally(replicas[agent])?.prepareCount ?? 0), quorum];
+    label: 'Matching votes in this phase',
+    read({ replicas }, host, _values, agent) {
+      const phase = isMalicious(host, agent) ? undefined : currentPhase(replicas[agent], host);
+      return phase && [phase.votes, byzantineQuorum(host.n)];
     },
-  },
-  {
-    kind: 'arc',
-    label: 'Commits towards a quorum',
-    colour: 'purple',
-    read: ({ replicas }, { n }, _values, agent) =>
-      (currentTally(replicas[agent])?.commitCount ?? 0) / byzantineQuorum(n),
   },
   {
     kind: 'caption',
@@ -49,11 +49,8 @@ export const glyphs: Glyph<State>[] = [
         return host.byzantine[agent] === LYING ? 'forges requests' : 'proposes both A and B';
       }
       if (!replicas[agent].active) return 'wants a new primary';
-      const tally = currentTally(replicas[agent]);
-      if (!tally) return undefined;
-      const quorum = byzantineQuorum(host.n);
-      if (tally.prepareCount < quorum) return `${tally.prepareCount} of ${quorum} Prepares match`;
-      return `${Math.min(quorum, tally.commitCount)} of ${quorum} Commits match`;
+      const phase = currentPhase(replicas[agent], host);
+      return phase && `${phase.name}: ${phase.votes} of ${byzantineQuorum(host.n)} match`;
     },
   },
 ];

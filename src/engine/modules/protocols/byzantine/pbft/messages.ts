@@ -16,7 +16,7 @@ export const STATE_TRANSFER = 11;
 
 export const messages: readonly MessageKind[] = [
   { id: 'request', label: 'Request', glyph: 'request', colour: 'ink' },
-  { id: 'pre-prepare', label: 'Pre-prepare', glyph: 'payload', colour: 'pink' },
+  { id: 'pre-prepare', label: 'Pre-prepare', glyph: 'payload', colour: 'pink', versions: ['A', 'B'] },
   { id: 'prepare', label: 'Prepare', glyph: 'vote', colour: 'green' },
   { id: 'commit', label: 'Commit', glyph: 'vote', colour: 'purple' },
   { id: 'reply', label: 'Reply', glyph: 'reply', replyTo: 'request' },

@@ -19,7 +19,7 @@ export const channels: PbftProtocol['channels'] = [
     id: 'role',
     label: 'Role',
     categories: ['backup', 'primary', 'changing view', 'Byzantine', 'Byzantine primary'],
-    colours: ['grey', 'blue', 'cyan', 'wrong', 'wrong'],
+    colours: ['grey', 'ink', 'paleBlue', 'wrong', 'wrong'],
     read: ({ replicas }, { n, byzantine }) =>
       replicas.map((replica, agent) => {
         const primary = isPrimary(n, agent, replica);

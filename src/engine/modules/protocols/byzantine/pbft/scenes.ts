@@ -7,18 +7,13 @@ import { byzantineQuorum } from '../shared/quorums.ts';
 import type { Batch } from '../shared/requests.ts';
 import { acceptedTally, type Replica, type State } from './state.ts';
 
-const SHOWN_ENTRIES = 12;
+const SHOWN_ENTRIES = 6;
 const MAX_SHOWN_REPLICAS = 50;
 
-/** A genuine batch has the colour of the requests in it. Blue is the primary's. */
-const GENUINE: SceneStyle = { label: 'Version A', colour: 'ink', glyph: 'A' };
+const GENUINE: SceneStyle = { label: 'Version A', colour: 'blue', glyph: 'A' };
 const CONFLICTING: SceneStyle = { label: 'Version B', colour: 'wrong', glyph: 'B' };
 const EMPTY: SceneStyle = { label: 'Null request', colour: 'grey', glyph: '–' };
-
-/** The colours are those of the phases' messages. */
-const PRE_PREPARED: SceneStyle = { label: '', colour: 'pink', glyph: '✓' };
-const PREPARED: SceneStyle = { label: '', colour: 'green', glyph: '✓' };
-const COMMITTED: SceneStyle = { label: '', colour: 'purple', glyph: '✓' };
+const DONE: SceneStyle = { label: '', colour: 'blue', glyph: '✓' };
 
 /** How far each replica has got with one batch. The next is shown once no running replica is just behind. */
 function phasesScene({ replicas, history }: State, host: Host): MatrixScene {
@@ -27,22 +22,17 @@ function phasesScene({ replicas, history }: State, host: Host): MatrixScene {
     ({ lastExecuted }, agent) => host.alive[agent] && lastExecuted === history.length - 1,
   );
   const sequence = isFinishing ? history.length : history.length + 1;
-  const describeVotes = (count: number, style: SceneStyle): MatrixCell | null => {
-    if (count >= quorum) return { style };
+  const describeVotes = (count: number): MatrixCell | null => {
+    if (count >= quorum) return { style: DONE };
     return count > 0
-      ? { style: { ...style, glyph: undefined, pale: true }, text: `${count} of ${quorum}` }
+      ? { style: { ...DONE, glyph: undefined, pale: true }, text: `${count} of ${quorum}` }
       : null;
   };
   const listCells = (replica: Replica): (MatrixCell | null)[] => {
-    if (replica.lastExecuted >= sequence)
-      return [PRE_PREPARED, PREPARED, COMMITTED].map((style) => ({ style }));
+    if (replica.lastExecuted >= sequence) return [{ style: DONE }, { style: DONE }, { style: DONE }];
     const tally = acceptedTally(replica, sequence);
     if (!tally) return [];
-    return [
-      { style: PRE_PREPARED },
-      describeVotes(tally.prepareCount, PREPARED),
-      describeVotes(tally.commitCount, COMMITTED),
-    ];
+    return [{ style: DONE }, describeVotes(tally.prepareCount), describeVotes(tally.commitCount)];
   };
   return {
     kind: 'matrix',
@@ -72,6 +62,7 @@ function versionScenes({ replicas, history, fakeDigests }: State, { byzantine }:
     kind: 'matrix',
     label,
     main: true,
+    rowTitle: 'Batch',
     columns: sequences.map(String),
     rows: honest.map((agent) => ({
       label: `Agent ${agent}`,
@@ -80,8 +71,8 @@ function versionScenes({ replicas, history, fakeDigests }: State, { byzantine }:
     })),
   });
   return [
-    toMatrix('Batches proposed to each replica', ({ log }, sequence) => log.get(sequence)?.firstBatch),
-    toMatrix('Batches executed, after a quorum', ({ log, lastExecuted }, sequence) => {
+    toMatrix('What the primary proposed', ({ log }, sequence) => log.get(sequence)?.firstBatch),
+    toMatrix('What a quorum then executed', ({ log, lastExecuted }, sequence) => {
       if (sequence > lastExecuted) return null;
       // Entries before the stable checkpoint have left the log.
       return log.get(sequence)?.commitCertificate?.batch ?? historyAt(history, sequence - 1)?.batch;

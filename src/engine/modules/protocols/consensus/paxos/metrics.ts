@@ -19,7 +19,7 @@ export const channels: PaxosProtocol['channels'] = [
     id: 'role',
     label: 'Role',
     categories: ROLES,
-    colours: ['grey', 'ochre', 'blue', 'cyan'],
+    colours: ['grey', 'paleBlue', 'ink', 'cyan'],
     read: ({ servers, acceptors }) =>
       servers.map(({ role }, agent) => (agent < acceptors ? role : ROLES.length - 1)),
   },

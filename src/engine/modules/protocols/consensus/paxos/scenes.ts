@@ -6,7 +6,7 @@ import type { Server, State } from './state.ts';
 const SHOWN_SLOTS = 6;
 
 const ACCEPTED: SceneStyle = { label: 'Accepted in ballot b', colour: 'blue', pale: true };
-const CHOSEN: SceneStyle = { label: 'Known to be chosen', colour: 'purple', glyph: '✓' };
+const CHOSEN: SceneStyle = { label: 'Known to be chosen', colour: 'blue', glyph: '✓' };
 
 function describeSlot({ slotOut, chosen, accepted }: Server, slot: number): MatrixCell | null {
   if (slot < slotOut || chosen.has(slot)) return { style: CHOSEN };

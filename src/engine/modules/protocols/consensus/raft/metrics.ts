@@ -19,7 +19,7 @@ export const channels: RaftProtocol['channels'] = [
     id: 'role',
     label: 'Role',
     categories: ['follower', 'pre-candidate', 'candidate', 'leader', 'observer'],
-    colours: ['grey', 'purple', 'ochre', 'blue', 'cyan'],
+    colours: ['grey', 'paleBlue', 'blue', 'ink', 'cyan'],
     read: ({ servers }) =>
       servers.map(({ role, log }, agent) =>
         role !== FOLLOWER || isVoter(latestConfiguration(log), agent) ? role : OBSERVER,

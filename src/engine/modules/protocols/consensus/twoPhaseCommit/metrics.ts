@@ -12,7 +12,7 @@ export const channels: TwoPhaseProtocol['channels'] = [
     id: 'state',
     label: 'State',
     categories: CATEGORIES,
-    colours: ['grey', 'ochre', 'purple', 'blue'],
+    colours: ['grey', 'paleBlue', 'wrong', 'ink'],
     read: ({ participants }, { alive }) =>
       participants.map(({ prepared }, agent) => {
         if (agent === COORDINATOR) return 3;

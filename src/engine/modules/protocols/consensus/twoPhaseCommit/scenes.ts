@@ -5,10 +5,10 @@ import { COORDINATOR, type State } from './state.ts';
 
 const SHOWN_TRANSACTIONS = 4;
 
-const PREPARED: SceneStyle = { label: 'Phase 1: vote', colour: 'ochre' };
+const PREPARED: SceneStyle = { label: 'Phase 1: vote', colour: 'paleBlue' };
 const COMMITTED: SceneStyle = { label: 'Phase 2: decision', colour: 'blue' };
 const ABORTED: SceneStyle = { label: '', colour: 'grey' };
-const BLOCKED: SceneStyle = { label: '', colour: 'purple' };
+const BLOCKED: SceneStyle = { label: '', colour: 'wrong' };
 
 function describePart(state: State, { alive }: Host, agent: number, transaction: number): MatrixCell | null {
   const { prepared, finished } = state.participants[agent];

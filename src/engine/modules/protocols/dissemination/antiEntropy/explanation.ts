@@ -9,7 +9,7 @@ import { type ExchangeState, listUpdates } from '../exchange.ts';
 const SHOWN_UPDATES = 6;
 
 const HELD: SceneStyle = { label: 'Has it', colour: 'blue', glyph: '✓' };
-const REPAIRED: SceneStyle = { label: 'New this round', colour: 'pink', glyph: '+' };
+const REPAIRED: SceneStyle = { label: 'New this round', colour: 'green', glyph: '+' };
 
 /** The slots of the latest updates, oldest first. */
 const listLatest = (host: Host): number[] =>

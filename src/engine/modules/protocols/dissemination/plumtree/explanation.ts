@@ -17,8 +17,8 @@ export const glyphs: Glyph<PlumtreeState>[] = [
   copiesGlyph,
   {
     kind: 'links',
-    label: 'Eager link',
-    colour: 'green',
+    label: 'Eager link (the tree)',
+    colour: 'ink',
     read({ overlay: { offsets, targets }, eager }, _host, _values, agent) {
       const start = offsets[agent];
       return targets.subarray(start, offsets[agent + 1]).filter((_, i) => eager[start + i] === 1);

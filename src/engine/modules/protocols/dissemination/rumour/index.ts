@@ -70,7 +70,7 @@ export const rumour = defineProtocol<typeof params, RumourState>({
       label: 'State',
       categories: ['susceptible', 'infective', 'removed'],
       categoryLabels: () => ['Not reached', 'Spreading', 'Lost interest'],
-      colours: ['grey', 'ochre', 'blue'],
+      colours: ['grey', 'blue', 'paleBlue'],
       read(state, host) {
         const slot = newestSlot(host);
         return perAgent(host, (agent) =>

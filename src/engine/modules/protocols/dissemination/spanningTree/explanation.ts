@@ -13,7 +13,7 @@ export const glyphs: Glyph<TreeState>[] = [
   {
     kind: 'links',
     label: 'Tree link',
-    colour: 'green',
+    colour: 'ink',
     read: ({ parent }, _host, _values, agent) => [parent[agent]],
   },
 ];

@@ -70,7 +70,7 @@ export const spanningTree = defineProtocol<typeof params, TreeState>({
       id: 'role',
       label: 'Tree role',
       categories: ['detached', 'leaf', 'internal', 'root'],
-      colours: ['grey', 'paleBlue', 'blue', 'ochre'],
+      colours: ['grey', 'paleBlue', 'blue', 'ink'],
       read: ({ root, parent, children }, host) =>
         perAgent(host, (agent) => {
           if (root[agent] === agent) return 3;

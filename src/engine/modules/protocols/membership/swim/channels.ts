@@ -41,7 +41,7 @@ export const channels: readonly Channel<SwimState>[] = [
     label: 'Crash belief',
     // In the order of the statuses ALIVE, SUSPECT and DEAD.
     categories: ['sees no crash', 'suspects a crash', 'knows of the crash'],
-    colours: ['grey', 'ochre', 'blue'],
+    colours: ['grey', 'paleBlue', 'blue'],
     read: readBeliefs,
   },
 ];

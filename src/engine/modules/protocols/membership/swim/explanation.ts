@@ -17,7 +17,7 @@ export const glyphs: Glyph<SwimState>[] = [
   {
     kind: 'arc',
     label: 'Time until its suspect is declared dead',
-    colour: 'ochre',
+    colour: 'blue',
     read({ suspicions }, { now }, _values, agent) {
       const [oldest] = suspicions[agent];
       return oldest && (oldest.deadline - now) / (oldest.deadline - oldest.since);

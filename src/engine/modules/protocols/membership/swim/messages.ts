@@ -7,7 +7,7 @@ export const PING_REQ = 2;
 export const NACK = 3;
 
 export const messages: readonly MessageKind[] = [
-  { id: 'ping', label: 'Ping', glyph: 'request', colour: 'grey' },
+  { id: 'ping', label: 'Ping', glyph: 'request', colour: 'pink' },
   { id: 'ack', label: 'Ack', glyph: 'reply' },
   { id: 'ping-req', label: 'Ping-req', glyph: 'control', colour: 'green' },
   { id: 'nack', label: 'Nack', glyph: 'alarm', replyTo: 'ping-req' },

@@ -6,8 +6,8 @@ import { DEAD, type SwimState } from './state.ts';
 const WAITING: SceneStyle = { label: 'No Ack yet', colour: 'grey' };
 const ACKED: SceneStyle = { label: 'Acked', colour: 'blue', pale: true };
 const INDIRECT: SceneStyle = { label: '', colour: 'green' };
-const OWN_SUSPICION: SceneStyle = { label: 'Own probe', colour: 'ochre' };
-const HEARD_SUSPICION: SceneStyle = { label: 'Told', colour: 'ochre', pale: true };
+const OWN_SUSPICION: SceneStyle = { label: 'Own probe', colour: 'blue' };
+const HEARD_SUSPICION: SceneStyle = { label: 'Told', colour: 'blue', pale: true };
 const DECLARED_DEAD: SceneStyle = { label: '', colour: 'blue' };
 
 /** The agent's oldest suspicion, or else a member that it has marked dead. */

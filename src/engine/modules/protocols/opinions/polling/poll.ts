@@ -23,8 +23,8 @@ export const pollMessages = [
   { id: 'ask', label: 'Poll', glyph: 'request', colour: 'grey' },
   { id: 'opinion', label: 'Opinion', glyph: 'vote' },
   // An opinion is drawn as one of these.
-  { id: 'opinion-b', label: 'Reply B', glyph: 'vote', colour: 'ochre' },
-  { id: 'opinion-a', label: 'Reply A', glyph: 'vote', colour: 'blue' },
+  { id: 'opinion-b', label: 'Reply B', glyph: 'vote', colour: 'ochre', showsValue: true },
+  { id: 'opinion-a', label: 'Reply A', glyph: 'vote', colour: 'blue', showsValue: true },
 ] as const;
 
 /** The poll id, on its own if no updates are piggybacked. */

@@ -10,9 +10,9 @@ const MAX_CAPTION_TERMS = 6;
 const MAX_SHOWN_REPLICAS = 16;
 
 const CURRENT: SceneStyle = { label: 'Has all of that agent’s updates', colour: 'blue' };
-const BEHIND: SceneStyle = { label: 'Lacks some', colour: 'ochre', pale: true };
+const BEHIND: SceneStyle = { label: 'Lacks some', colour: 'blue', pale: true };
 const KEPT: SceneStyle = { label: 'Nothing new', colour: 'grey', pale: true };
-const RECEIVED: SceneStyle = { label: 'Higher count wins', colour: 'pink' };
+const RECEIVED: SceneStyle = { label: 'Higher count wins', colour: 'blue' };
 
 /** The updates that a replica has heard of, but that a concurrent update has displaced from its value. */
 export function countLost({ data, versionVector }: Replica, { kind }: Values): number {

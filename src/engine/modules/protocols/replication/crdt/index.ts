@@ -69,7 +69,7 @@ export const crdt = defineProtocol<typeof params, CrdtState>({
       label: 'Replica state',
       categories: ['stale', 'up to date'],
       categoryLabels: () => ['Has not heard of every update', 'Has heard of every update'],
-      colours: ['ochre', 'blue'],
+      colours: ['paleBlue', 'blue'],
       *read({ replicas }, host, values) {
         const { versionVector } = yield* mergeAllReplicas(replicas, host, dataTypes[values.kind]);
         return replicas.map((replica) => (dominates(replica.versionVector, versionVector) ? 1 : 0));

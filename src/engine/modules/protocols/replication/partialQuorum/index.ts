@@ -62,7 +62,7 @@ export const partialQuorum = defineProtocol<typeof params, QuorumState>({
       id: 'role',
       label: 'Replica state',
       categories: ['never written', 'stale', 'up to date'],
-      colours: ['grey', 'ochre', 'blue'],
+      colours: ['grey', 'paleBlue', 'blue'],
       read: ({ version, acknowledged }, host) =>
         perAgent(host, (agent) => (version[agent] === 0 ? 0 : version[agent] < acknowledged ? 1 : 2)),
     },

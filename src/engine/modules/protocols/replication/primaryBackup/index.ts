@@ -68,7 +68,7 @@ export const primaryBackup = defineProtocol<typeof params, State>({
       id: 'role',
       label: 'Role',
       categories: ['backup', 'primary'],
-      colours: ['grey', 'blue'],
+      colours: ['grey', 'ink'],
       read: ({ replicas }, host) => perAgent(host, (agent) => (replicas[agent].primary === null ? 0 : 1)),
     },
   ],
