@@ -18,6 +18,16 @@ const MAX_NAMED_MARKS = 40;
 const MIN_NAMING_RADIUS = 11;
 const MAX_NAMING_AGENTS = 32;
 const LABEL_OFFSET = 14;
+const LABEL_PLACES = [
+  [1, 0, 'start'],
+  [-1, 0, 'end'],
+  [0, -1, 'middle'],
+  [0, 1, 'middle'],
+  [0, -1, 'start'],
+  [0, -1, 'end'],
+  [0, 1, 'start'],
+  [0, 1, 'end'],
+] as const;
 
 /** Whether the types of message are named in the picture. Otherwise their heads and the legend tell them apart. */
 export const namesMessages = ({ data, projection }: NetworkFrame): boolean =>
@@ -53,12 +63,10 @@ export function drawMessageNames(placer: LabelPlacer, frame: NetworkFrame): void
       : networkColour(style.keepsColour ? style : UNTYPED, palette);
     const text = { fill, halo: palette.paper };
     const [, { x, y }] = markSegment(frame, mark);
-    if (
-      placer.place(name, x + LABEL_OFFSET, y, text) ||
-      placer.place(name, x - LABEL_OFFSET, y, { ...text, anchor: 'end' }) ||
-      placer.place(name, x, y - LABEL_OFFSET, { ...text, anchor: 'middle' })
-    )
-      named.add(name);
+    const isPlaced = LABEL_PLACES.some(([dx, dy, anchor]) =>
+      placer.place(name, x + dx * LABEL_OFFSET, y + dy * LABEL_OFFSET, { ...text, anchor }),
+    );
+    if (isPlaced) named.add(name);
   }
 }
 
