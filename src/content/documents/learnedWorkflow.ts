@@ -49,6 +49,7 @@ export function learnedWorkflowDocument(
     environment: {
       ...WORKFLOW_SCENARIO.environment,
       ...serverValues(learned.server),
+      ...(learned.concurrency && { concurrency: learned.concurrency }),
       ...limits,
       graph: JSON.stringify(priced),
     },

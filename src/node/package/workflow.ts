@@ -12,9 +12,11 @@ import { listSome } from '../../input/report.ts';
 import type { Price } from '../../traces/analysis/cost.ts';
 import { createPricing } from '../../traces/analysis/summary.ts';
 import type { TraceSet } from '../../traces/model.ts';
+import { explainPercentile } from '../../traces/workflow/comparison.ts';
 import { describeNodes, type NodeLaws } from '../../traces/workflow/describe.ts';
-import { type LearnedWorkflow, learnFromPilot, readPilot } from '../../traces/workflow/learn.ts';
+import { type LearnedWorkflow, learnFromPilot } from '../../traces/workflow/learn.ts';
 import { WORK_RULES, type WorkRule } from '../../traces/workflow/nodes.ts';
+import { readPilot } from '../../traces/workflow/pilot.ts';
 import { predictWorkflow, type WorkflowPrediction } from '../../traces/workflow/predict.ts';
 import { priceNodes, withPrices } from '../../traces/workflow/prices.ts';
 
@@ -26,7 +28,7 @@ const SETTINGS = {
   ...{ whenFull, backoffSeconds, maxRetries },
 };
 
-/** The width and the provider's limits. Default: the largest recorded width, and no limits. */
+/** The width and the provider's limits. Default: the largest recorded width, and no limit but a recorded concurrency. */
 export interface WorkflowSettings {
   width?: number;
   concurrency?: number;
@@ -57,6 +59,8 @@ export interface WorkflowReport {
   /** Set if the calls slow each other. The nodes' seconds are then those of a call alone. */
   server?: ServerLaw;
   prediction: WorkflowPrediction;
+  /** Set if the settings put the 95th percentile far above every recorded run. */
+  p95Reason?: string;
   /** For `run` and `study`. Its number of agents is the width. */
   scenario: Scenario;
   warnings: string[];
@@ -75,10 +79,17 @@ function checkSettings(settings: WorkflowSettings): void {
   }
 }
 
-function checkWidth({ widths, needsWork, work }: LearnedWorkflow, width: number | undefined): void {
+function checkWidth(
+  { widths, needsWork, work, widthObstacle }: LearnedWorkflow,
+  width: number | undefined,
+): void {
   if (widths.length === 0 && width !== undefined && width !== 1)
     throw new RangeError(
-      `width: ${width}; expected none, because no node in these runs has a fan-out of steady width`,
+      `width: ${width}; expected none, because no node in these runs has a fan-out of steady width. Copies need the same name, and those that run in turn need two widths, each in a file or folder of its own`,
+    );
+  if (widthObstacle && width !== undefined && !widths.includes(width))
+    throw new RangeError(
+      `width: ${width}; expected a recorded one (${listSome(widths)}), because ${widthObstacle}`,
     );
   if (needsWork && !work)
     throw new RangeError(
@@ -99,12 +110,18 @@ export function learnWithDocument(
   checkWidth(learned, stated.width);
   const { widths, recorded } = learned;
   const defined = Object.entries(stated).filter(([, value]) => value !== undefined);
-  const settings = { width: widths.at(-1) ?? 1, ...Object.fromEntries(defined) };
+  const settings = {
+    width: widths.at(-1) ?? 1,
+    ...(learned.concurrency && { concurrency: learned.concurrency }),
+    ...Object.fromEntries(defined),
+  };
+  const isLimited = Boolean(stated.concurrency || stated.tokensPerMinute || stated.requestsPerMinute);
   const plan = planWorkflow(learned.workflow);
   checkSize(plan, settings.width);
   const values = { ...defaultsOf(params), ...serverValues(learned.server), ...settings };
   const nodePrices = priceNodes(learned, createPricing(prices, modelPrices));
   const document = learnedWorkflowDocument(learned, withPrices(learned.workflow, nodePrices), settings);
+  const p95Reason = explainPercentile(learned, values);
   const report: WorkflowReport = {
     runs: recorded.length,
     widths,
@@ -112,15 +129,21 @@ export function learnWithDocument(
     nodes: describeNodes(learned.workflow),
     ...(learned.server && { server: learned.server }),
     prediction: predictWorkflow(pilot, learned, nodePrices, values),
+    ...(p95Reason && { p95Reason }),
     scenario: document.scenario,
-    warnings: [...learned.warnings, ...warnOfExtrapolation(plan, values), ...nodePrices.warnings],
+    warnings: [
+      ...learned.warnings,
+      ...(isLimited ? learned.limitWarnings : []),
+      ...warnOfExtrapolation(plan, values),
+      ...nodePrices.warnings,
+    ],
   };
   return { report, document };
 }
 
 /**
- * Learns a workflow from traces of a LangGraph graph, and predicts its time, tokens and cost under other settings.
- * Throws a RangeError for other traces, too few runs or an invalid setting.
+ * Learns a workflow from traces of its runs, and predicts its time, tokens and cost under other settings.
+ * Throws a RangeError for too few runs, an invalid setting or a width that cannot be predicted.
  */
 export function learnWorkflow(
   traces: TraceSet,

@@ -4,7 +4,7 @@ import type { Warnings } from '../warnings.ts';
 import { type Agents, findEnclosingTools, type Owners } from './owners.ts';
 import type { SpanTree } from './tree.ts';
 
-const UNNAMED = 'Unnamed agent';
+export const UNNAMED = 'Unnamed agent';
 
 export const isTurn = ({ kind }: Span): boolean => kind !== 'agent' && kind !== 'other';
 

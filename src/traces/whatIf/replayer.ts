@@ -2,6 +2,7 @@
 import { max, min, range } from 'd3';
 import type { Bounded } from '../../analysis/statistics/regression.ts';
 import { Chance } from '../../engine/math/chance.ts';
+import { analyzeTiming, type Timing } from '../analysis/timing.ts';
 import { CLOCK_TOLERANCE } from '../build/sequence.ts';
 import { countPeak } from '../intervals.ts';
 import type { Trace } from '../model.ts';
@@ -54,11 +55,17 @@ export class Replayer {
   readonly targets: Targets;
   /** The most that each step can have waited for, and the least. */
   private readonly readings: Needs[];
+  private analyzed?: Timing;
 
   constructor(trace: Trace) {
     this.trace = trace;
     this.targets = findTargets(trace);
     this.readings = [trace.steps.map(({ needs }) => needs), loosenNeeds(trace, this.targets.ofStep)];
+  }
+
+  /** Of the recording. */
+  get timing(): Timing {
+    return (this.analyzed ??= analyzeTiming(this.trace));
   }
 
   private peakOf({ starts, ends }: Schedule): number {

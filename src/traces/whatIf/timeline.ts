@@ -1,6 +1,5 @@
 /** A replay as the page draws it. */
 import type { Bounded } from '../../analysis/statistics/regression.ts';
-import { analyzeTiming } from '../analysis/timing.ts';
 import { totalLength } from '../intervals.ts';
 import type { Trace } from '../model.ts';
 import { createReplay, type Replay } from '../replay/replay.ts';
@@ -34,7 +33,7 @@ export function listOptions(replayer: Replayer): WhatIfOptions {
     targetOfSpan[span] = targets.ofStep[step];
     if (kind === 'llm') targetOfAgent[trace.spans[span].participant] = targets.ofStep[step];
   }
-  const humanSeconds = analyzeTiming(trace).humanWait;
+  const humanSeconds = replayer.timing.humanWait;
   return { targets: targets.list, targetOfSpan, targetOfAgent, savings: replayer.rank(), humanSeconds };
 }
 
@@ -65,6 +64,6 @@ function retime(trace: Trace, { starts, ends, blockers, seconds }: Schedule): Tr
 export function drawReplay(replayer: Replayer, changes: Changes): WhatIfResult {
   const { trace } = replayer;
   const { seconds, isAmbiguous, schedule } = replayer.replay(changes);
-  const replay = createReplay(retime(trace, schedule), totalLength(analyzeTiming(trace).active));
+  const replay = createReplay(retime(trace, schedule), totalLength(replayer.timing.active));
   return { changes, seconds, isAmbiguous, replay };
 }

@@ -7,7 +7,7 @@ import { round } from '../values.ts';
 import type { WorkRule } from './nodes.ts';
 
 export const LIMITS_OF_PREDICTION =
-  'The method was checked with real LangGraph against a mock model, not a real one. It does not predict the quality of answers.';
+  'The method was checked with real frameworks against a mock model, not a real one. It does not predict the quality of answers.';
 
 /** What was learned about one node, as text. A law gives the typical value per call. */
 export interface NodeLaws {

@@ -156,7 +156,10 @@ function learnLaws(
   );
   const times = sampleCalls(({ start, end, input, output, modelCalls }, seen) => ({
     value: end - start + seen.visit.delay - sum(modelCalls, (call) => server?.slowdownOf(call)),
-    terms: new Map(isTool ? widthTerms(seen) : Object.entries({ output, input })),
+    terms: new Map([
+      ...(isTool ? [] : Object.entries({ output, input })),
+      ...(isTool || seen.visit.isSeries ? widthTerms(seen) : []),
+    ]),
   }));
   const timeFit = server && !isTool ? shiftTo(server.alone, times) : fitLaw(times, true);
   const isShared = isWide && !variesWidth && work === 'total';

@@ -8,7 +8,8 @@ import { maxCalls, planWorkflow } from '../../engine/modules/environments/worklo
 import { serverValues } from '../../engine/modules/environments/workloads/workflow/server.ts';
 import { simulateRun } from '../../engine/modules/environments/workloads/workflow/simulate.ts';
 import { round } from '../values.ts';
-import { fitWorkflow, type LearnedWorkflow, type Pilot } from './learn.ts';
+import { fitWorkflow, type LearnedWorkflow } from './learn.ts';
+import type { Pilot } from './pilot.ts';
 import { type NodePrices, withPrices } from './prices.ts';
 
 const SEED = 1;

@@ -30,6 +30,9 @@ interface Call {
   output: number;
 }
 
+/** The node that made each model call. */
+type CallNodes = ReadonlyMap<Span, string>;
+
 /** What a model call met on its server. */
 export interface Load {
   seconds: number;
@@ -103,11 +106,14 @@ const sharedPart = ({ per }: LinearFit, { terms }: Sample): number =>
  * Each file gets a speed factor, so that a slow spell during one width is not taken for sharing. The factors serve
  * detection only, because they make the law itself unstable.
  */
-function measureSlowdown(calls: readonly Call[], loadOf: (call: Call) => Load): number {
+function measureSlowdown(calls: readonly Call[], loadOf: (call: Call) => Load, nodes: CallNodes): number {
+  const names = [...new Set(calls.map(({ span }) => nodes.get(span)))];
   const samples = thin(calls, MAX_FITTED_CALLS).map((call) => {
     const { value, terms } = toSample(loadOf(call));
     // Each node has a constant of its own, so that a fan-out that is simply slower is not taken for sharing.
-    return { value, terms: new Map(terms).set(`node ${call.span.graphTask?.node}`, 1), file: call.file };
+    // The constants come first, because the first of several terms that fit equally well is chosen.
+    const constants = names.map((name) => [`node ${name}`, Number(name === nodes.get(call.span))] as const);
+    return { value, terms: new Map([...constants, ...terms]), file: call.file };
   });
   const accompanied = samples.filter(hasCompanions);
   if (accompanied.length < MIN_ACCOMPANIED) return 0;
@@ -131,10 +137,10 @@ function measureSlowdown(calls: readonly Call[], loadOf: (call: Call) => Load): 
 }
 
 /** The models whose calls slow each other, also across runs that overlap in time. */
-export function findSharedServers(traces: readonly Trace[]): SharedServer[] {
+export function findSharedServers(traces: readonly Trace[], nodes: CallNodes): SharedServer[] {
   return [...group(listCalls(traces), ({ span }) => span.model ?? '')].flatMap(([model, calls]) => {
     const loadOf = createLoadFinder(calls);
-    const slowdown = measureSlowdown(calls, loadOf);
+    const slowdown = measureSlowdown(calls, loadOf, nodes);
     if (!(slowdown >= MIN_SLOWDOWN && Number.isFinite(slowdown))) return [];
     const loads = new Map(calls.map((call) => [call.span, loadOf(call)]));
     return { model, slowdown, peak: countPeak(calls, MIN_OVERLAP), loads, exponent: 1 };

@@ -1,9 +1,9 @@
 /** Learns which nodes follow which, with the probabilities of branches and the bounds of loops. */
 import { group, max, rollup, sum } from 'd3';
-import { type Branch, END, START } from '../../engine/contract/workflow.ts';
-import { findLoopBranches } from '../../input/workflow/shape.ts';
+import { type Branch, END, START, type Workflow } from '../../engine/contract/workflow.ts';
+import { createNamer, findLoopBranches } from '../../input/workflow/shape.ts';
 import { getOrCreate, round } from '../values.ts';
-import { type RecordedRun, visitsOf } from './runs.ts';
+import { type RecordedRun, type Visit, visitsOf } from './runs.ts';
 
 const CHOICE_ITERATIONS = 200;
 
@@ -13,7 +13,11 @@ export interface Structure {
   joins: Map<string, string[]>;
   /** The nodes for which the traces allow several predecessors, with those. */
   ambiguous: Map<string, string[]>;
+  /** Nodes without work, each of which joins several others and then draws one branch for them all. */
+  junctions: string[];
 }
+
+type Edges = Omit<Structure, 'next'> & { choices: Choice[] };
 
 /** One visit's choice of a branch. */
 interface Choice {
@@ -59,7 +63,22 @@ function countSuccessions(paths: readonly string[][][]): (from: string, to: stri
     });
 }
 
-function listChoices(runs: readonly RecordedRun[], { joins, ambiguous }: Omit<Structure, 'next'>): Choice[] {
+/** Timing cannot show a join where every step waits for the whole previous one, but LangGraph's triggers name it. */
+function findStatedJoins(visits: readonly Visit[]): Map<string, string[]> {
+  const nodes = new Map(visits.map(({ stated, node }) => [stated?.node, node]));
+  const joins = new Map<string, string[]>();
+  for (const { stated, node } of visits) {
+    const trigger = stated?.triggers.find((one) => one.startsWith('join:'));
+    const named = trigger?.split(':')[1].split('+') ?? [];
+    const sources = named.flatMap((source) => nodes.get(source) ?? []);
+    if (named.length > 1 && sources.length === named.length) joins.set(node, sources);
+  }
+  return joins;
+}
+
+function findStepEdges(runs: readonly RecordedRun[]): Edges {
+  const joins = findStatedJoins(runs.flatMap(visitsOf));
+  const ambiguous = new Map<string, string[]>();
   // Nothing is known about what would have followed the last step of a failed run.
   const paths = runs.map((run) => (run.hasFailed ? stepNodes(run) : [...stepNodes(run), []]));
   const shareOf = countSuccessions(paths);
@@ -71,12 +90,13 @@ function listChoices(runs: readonly RecordedRun[], { joins, ambiguous }: Omit<St
     const likeliest = previous.filter((from) => shareOf(from, node) === best).toSorted();
     const withoutJoin = likeliest.filter((from) => joinsOf(from).length === 0);
     const candidates = withoutJoin.length > 0 ? withoutJoin : likeliest;
+    if (best === 1) return candidates;
     if (candidates.length > 1) ambiguous.set(node, candidates);
     // If several nodes each drew the same branch, it would be taken too often.
-    return best === 1 ? candidates : candidates.slice(0, 1);
+    return candidates.slice(0, 1);
   }
 
-  return paths.flatMap((path, run) =>
+  const choices = paths.flatMap((path, run) =>
     path.slice(0, -1).flatMap((step, index) => {
       const followers = path[index + 1]
         .filter((node) => !isJoined(node, joins.get(node), path, index + 1))
@@ -88,6 +108,59 @@ function listChoices(runs: readonly RecordedRun[], { joins, ambiguous }: Omit<St
       });
     }),
   );
+  return { choices, joins, ambiguous, junctions: [] };
+}
+
+/** Some visits, and the nodes that waited for exactly those. No sources stand for the start. */
+interface Link {
+  sources: Visit[];
+  targets: string[];
+}
+
+const namesOf = (visits: readonly Visit[]): string[] => visits.map(({ node }) => node).toSorted();
+
+function listLinks(run: RecordedRun): Link[] {
+  const visits = visitsOf(run);
+  const indices = new Map(visits.map((visit, index) => [visit, index]));
+  const together = group(visits, ({ after }) => after.map((source) => indices.get(source)).join());
+  const links = Array.from(together.values(), (own) => ({ sources: own[0].after, targets: namesOf(own) }));
+  const followed = new Set(visits.flatMap(({ after }) => after));
+  const last = visits.filter((visit) => !followed.has(visit));
+  return run.hasFailed ? links : [...links, { sources: last, targets: [END] }];
+}
+
+/** For runs in which each node waits only for those that lead to it. Several of those are a join. */
+function findEagerEdges(runs: readonly RecordedRun[]): Edges {
+  const linksByRun = runs.map(listLinks);
+  const joining = linksByRun.flat().filter(({ sources }) => sources.length > 1);
+  const createName = createNamer();
+  for (const node of new Set(namesOf(runs.flatMap(visitsOf)))) createName(node);
+  const junctionOf = new Map<Link, string>();
+  for (const same of group(joining, ({ sources }) => namesOf(sources).join('\n')).values()) {
+    if (new Set(same.map(({ targets }) => targets.join('\n'))).size === 1) continue;
+    const name = createName('join');
+    for (const link of same) junctionOf.set(link, name);
+  }
+  const entriesOf = (link: Link): string[] => [junctionOf.get(link) ?? link.targets].flat();
+  const joins = new Map<string, string[]>();
+  for (const link of joining)
+    for (const node of entriesOf(link))
+      if (node !== END) joins.set(node, [...new Set([...(joins.get(node) ?? []), ...namesOf(link.sources)])]);
+
+  const choices = linksByRun.flatMap((links, run) => {
+    const targetsOf = new Map<Visit | Link, Choice>();
+    const lead = (from: Visit | Link, node: string, targets: readonly string[]): void => {
+      getOrCreate(targetsOf, from, () => ({ node, run, targets: [] })).targets.push(...targets);
+    };
+    for (const link of links) {
+      const junction = junctionOf.get(link);
+      if (link.sources.length === 0) lead(link, START, link.targets);
+      for (const source of link.sources) lead(source, source.node, entriesOf(link));
+      if (junction) lead(link, junction, link.targets);
+    }
+    return Array.from(targetsOf.values(), (choice) => ({ ...choice, targets: choice.targets.toSorted() }));
+  });
+  return { choices, joins, ambiguous: new Map(), junctions: [...new Set(junctionOf.values())] };
 }
 
 /**
@@ -123,13 +196,9 @@ function estimateProbabilities(takenByRun: readonly number[][], bounds: readonly
 
 const keyOf = ({ targets }: Choice): string => targets.join('\n');
 
-export function learnStructure(runs: readonly RecordedRun[]): Structure {
-  const visits = runs.flatMap(visitsOf);
-  const visited = new Set(visits.map(({ node }) => node));
-  const joining = visits.filter(({ joins }) => joins.length > 1 && joins.every((node) => visited.has(node)));
-  const joins = new Map(joining.map((visit) => [visit.node, visit.joins]));
-  const ambiguous = new Map<string, string[]>();
-  const choicesByNode = group(listChoices(runs, { joins, ambiguous }), ({ node }) => node);
+export function learnStructure(runs: readonly RecordedRun[], schedule: Workflow['schedule']): Structure {
+  const { choices: all, ...edges } = schedule === 'eager' ? findEagerEdges(runs) : findStepEdges(runs);
+  const choicesByNode = group(all, ({ node }) => node);
   const successors = new Map(
     Array.from(choicesByNode, ([node, choices]) => [
       node,
@@ -158,5 +227,5 @@ export function learnStructure(runs: readonly RecordedRun[]): Structure {
       })),
     );
   }
-  return { next, joins, ambiguous };
+  return { next, ...edges };
 }

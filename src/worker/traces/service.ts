@@ -16,7 +16,7 @@ import {
   type TraceTarget,
 } from '../../traces/replay/inspect.ts';
 import { createReplay, type Replay } from '../../traces/replay/replay.ts';
-import { compareNames } from '../../traces/values.ts';
+import { compareNames, getOrCreate } from '../../traces/values.ts';
 import { type Changes, Replayer } from '../../traces/whatIf/replayer.ts';
 import {
   drawReplay,
@@ -24,9 +24,10 @@ import {
   type WhatIfOptions,
   type WhatIfResult,
 } from '../../traces/whatIf/timeline.ts';
-import { type LearnedWorkflow, learnFromPilot, readPilot } from '../../traces/workflow/learn.ts';
+import { type LearnedWorkflow, learnFromPilot } from '../../traces/workflow/learn.ts';
 import type { WorkRule } from '../../traces/workflow/nodes.ts';
-import { hasWorkflow } from '../../traces/workflow/runs.ts';
+import { readPilot } from '../../traces/workflow/pilot.ts';
+import { hasWorkflow } from '../../traces/workflow/trees.ts';
 import { type AttemptsResult, holdsEvaluation, reportAttempts } from './attempts.ts';
 
 const MIN_UPDATE_MS = 300;
@@ -38,7 +39,7 @@ export interface TraceListing {
   /** The attribute that the user chose to identify agents, and those that could. */
   agentKey?: string;
   agentKeys: string[];
-  /** Whether there are enough LangGraph runs to learn their workflow. */
+  /** Whether there are enough runs to learn their workflow. */
   hasWorkflow: boolean;
   warnings: string[];
 }
@@ -48,6 +49,7 @@ export type LiveStatus = 'connecting' | 'connected' | 'unavailable';
 /** Holds the traces of one import, with all their text, off the main thread. */
 export class TraceService {
   private traces = new Map<string, Trace>();
+  private replayers = new Map<string, Replayer>();
   private records: RecordSet = { records: [], warnings: [] };
   private agentKey?: string;
 
@@ -56,6 +58,7 @@ export class TraceService {
     const { traces, warnings } = buildTraces(records, { agentKey });
     this.records = records;
     this.traces = new Map();
+    this.replayers = new Map();
     for (const [index, trace] of traces.entries()) {
       if (this.traces.has(trace.id)) trace.id += ` #${index}`;
       this.traces.set(trace.id, trace);
@@ -74,6 +77,10 @@ export class TraceService {
     const trace = this.traces.get(id);
     if (!trace) throw new RangeError('The receiver no longer holds this trace.');
     return trace;
+  }
+
+  private replayer(id: string): Replayer {
+    return getOrCreate(this.replayers, id, () => new Replayer(this.trace(id)));
   }
 
   async openFiles(files: readonly File[], onProgress: (fraction: number) => void): Promise<TraceListing> {
@@ -150,11 +157,11 @@ export class TraceService {
   }
 
   whatIfOptions(id: string): WhatIfOptions {
-    return listOptions(new Replayer(this.trace(id)));
+    return listOptions(this.replayer(id));
   }
 
   whatIf(id: string, changes: Changes): WhatIfResult {
-    return drawReplay(new Replayer(this.trace(id)), changes);
+    return drawReplay(this.replayer(id), changes);
   }
 
   learnWorkflow(work?: WorkRule): LearnedWorkflow {

@@ -6,7 +6,8 @@ import { expect, it } from 'vitest';
 import { defaultsOf } from '../../../src/engine/contract/params.ts';
 import { params } from '../../../src/engine/modules/environments/workloads/workflow/params.ts';
 import { readTraces } from '../../../src/node/package/traces.ts';
-import { learnFromPilot, readPilot } from '../../../src/traces/workflow/learn.ts';
+import { learnFromPilot } from '../../../src/traces/workflow/learn.ts';
+import { readPilot } from '../../../src/traces/workflow/pilot.ts';
 import { simulateWorkflow } from '../../../src/traces/workflow/predict.ts';
 
 const folder = join(import.meta.dirname, 'recording');

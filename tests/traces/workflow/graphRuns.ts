@@ -1,11 +1,14 @@
 /** Small LangGraph runs in the form that OpenInference records. */
 import { parseTraces } from '../../../src/traces/read.ts';
-import { call, lines, request, span } from '../fixtures.ts';
+import { call, lines, request, span, tool } from '../fixtures.ts';
 
 export interface Task {
   node: string;
   model?: string;
   copies?: number;
+  isInTurn?: boolean;
+  /** The tool that it calls. */
+  tool?: string;
   seconds?: number;
   input?: number;
   output?: number;
@@ -20,7 +23,7 @@ export interface Task {
 /** The steps of one run. A name stands for a node with one call of a second. */
 export type Steps = (string | Task)[][];
 
-function runSpans(steps: Steps, traceId: string, begin: number): object[] {
+export function runSpans(steps: Steps, traceId: string, begin: number): object[] {
   const spans: object[] = [];
   const error = (message = 'Overloaded'): object => ({ status: { code: 2, message } });
   let hasFailed = false;
@@ -49,7 +52,8 @@ function runSpans(steps: Steps, traceId: string, begin: number): object[] {
         });
         for (let attempt = 0; attempt < failures + Number(!isExhausted); attempt++) {
           const id = `${node}-${step}-${copy}-${attempt}`;
-          const [start, end] = [stepStart + attempt * seconds, stepStart + (attempt + 1) * seconds];
+          const start = stepStart + (attempt + (task.isInTurn ? copy : 0)) * seconds;
+          const end = start + seconds;
           spans.push(
             span(`graph/${id}`, start, end, { metadata }, attempt < failures ? error(task.message) : {}),
           );
@@ -61,6 +65,7 @@ function runSpans(steps: Steps, traceId: string, begin: number): object[] {
                 metadata,
               }),
             );
+          if (task.tool) spans.push(span(`${id}/${id}-tool`, start, end, tool(task.tool)));
           stepEnd = Math.max(stepEnd, end);
         }
       }

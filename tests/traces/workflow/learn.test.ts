@@ -1,9 +1,12 @@
+import { range } from 'd3';
 import { describe, expect, it } from 'vitest';
 import { learnWorkflow } from '../../../src/node/package/workflow.ts';
-import { learnFromPilot, readPilot } from '../../../src/traces/workflow/learn.ts';
+import { parseTraces } from '../../../src/traces/read.ts';
+import { learnFromPilot } from '../../../src/traces/workflow/learn.ts';
+import { readPilot } from '../../../src/traces/workflow/pilot.ts';
 import { fitLaw } from '../../../src/traces/workflow/regression.ts';
-import { readSpans, teamSpans } from '../fixtures.ts';
-import { graphRuns, repeat, type Steps } from './graphRuns.ts';
+import { call, lines, readSpans, request, span, teamSpans } from '../fixtures.ts';
+import { graphRuns, repeat, runSpans, type Steps } from './graphRuns.ts';
 
 const learn = (runs: Steps[]) => learnFromPilot(readPilot(graphRuns(runs).traces));
 const nodesOf = (runs: Steps[]) => learn(runs).workflow.nodes;
@@ -102,6 +105,13 @@ describe('the width', () => {
     expect(scenario).toMatchObject({ agents: 12, environment: { concurrency: 5 } });
   });
 
+  it('is stated by a graph whose copies ran in turn, even if there is only one', () => {
+    const runs = graphRuns(repeat(5, [['plan'], [{ node: 'work', copies: 3, isInTurn: true }]]));
+    const predict = (concurrency?: number) =>
+      learnWorkflow(runs, { width: 8, work: 'each', concurrency }).prediction.medianSeconds.value;
+    expect([predict(), predict(4)]).toEqual([1 + 8, 1 + 2]);
+  });
+
   it('needs to be told what is fixed if there is only one', () => {
     expect(() => learnWorkflow(oneWidth, { width: 8 })).toThrow(/expected work=total .* work=each/);
     const tokens = (work: 'total' | 'each') =>
@@ -123,7 +133,10 @@ describe('the width', () => {
 
   it('is refused for a graph without a fan-out', () => {
     expect(() =>
-      learnWorkflow(graphRuns(repeat(5, [['agent'], [{ node: 'tools', copies: 2 }]])), { width: 8 }),
+      learnWorkflow(
+        graphRuns(repeat(5, [['agent'], [{ node: 'tools', copies: 2, input: 0, tool: 'search' }]])),
+        { width: 8 },
+      ),
     ).toThrow('no node in these runs has a fan-out');
   });
 
@@ -144,9 +157,38 @@ it('predicts no cost for a model without a price', () => {
   expect(warnings.join()).toContain('No price is known');
 });
 
-it('refuses other traces, and too few runs', () => {
-  expect(() => readPilot([readSpans(...teamSpans).trace])).toThrow('no graph metadata');
-  expect(() => learn(repeat(4, chain('a')))).toThrow('4 finished LangGraph runs; expected at least 5');
+describe('runs of a graph', () => {
+  const steps: Steps = [['plan'], [{ node: 'work', copies: 2 }]];
+  const learnSpans = (spans: object[]) =>
+    learnFromPilot(readPilot(parseTraces([{ name: 'runs.jsonl', content: lines(request(spans)) }]).traces));
+  const title = [span('session', 0, 600), span('session/title', 500, 501, call())];
+
+  it('are kept apart from other traces', () => {
+    const { recorded, warnings } = learnSpans(
+      range(5).flatMap((run) => [
+        ...runSpans(steps, `run${run}`, 60 * run),
+        ...title.map((one) => ({ ...one, traceId: `title${run}` })),
+      ]),
+    );
+    expect(recorded.map(({ seconds }) => seconds)).toEqual([2, 2, 2, 2, 2]);
+    expect(warnings.join()).toContain('left out: 5');
+  });
+
+  it('are found in one trace that has other calls too', () => {
+    const runs = range(5).flatMap((run) =>
+      runSpans(steps, 't', 60 * run).map((one) => {
+        const { spanId, parentSpanId } = one as Record<string, string | undefined>;
+        const parent = parentSpanId ? `${parentSpanId}-${run}` : 'session';
+        return { ...one, spanId: `${spanId}-${run}`, parentSpanId: parent };
+      }),
+    );
+    expect(learnSpans([...title, ...runs]).recorded.map(({ seconds }) => seconds)).toEqual([2, 2, 2, 2, 2]);
+  });
+});
+
+it('refuses too few runs', () => {
+  expect(() => readPilot([readSpans(...teamSpans).trace])).toThrow('1 finished run; expected at least 5');
+  expect(() => learn(repeat(4, chain('a')))).toThrow('4 finished runs; expected at least 5');
 });
 
 it('fits time without a stalled request or an idle term', () => {

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { learnWorkflow } from '../../../src/node/package/workflow.ts';
 import { parseTraces } from '../../../src/traces/read.ts';
-import { findSharedServers } from '../../../src/traces/workflow/sharing.ts';
+import { readPilot } from '../../../src/traces/workflow/pilot.ts';
 import { graphRunsText, type Steps } from './graphRuns.ts';
 
 type Timing = (input: number, output: number, calls: number, width: number) => number;
@@ -35,13 +35,13 @@ it('learns the law of a shared server, predicts with it and saves it', () => {
 
 it('takes neither independent calls nor one slow recording for sharing', () => {
   const slowSpell: Timing = (input, output, _calls, width) => alone(input, output) * (width === 4 ? 1.3 : 1);
-  expect(findSharedServers(record(alone).traces)).toEqual([]);
-  expect(findSharedServers(record(slowSpell).traces)).toEqual([]);
+  expect(readPilot(record(alone).traces)).toMatchObject({ server: undefined, warnings: [] });
+  expect(readPilot(record(slowSpell).traces)).toMatchObject({ server: undefined, warnings: [] });
 });
 
 it('does not take a node that is slower at every width for sharing', () => {
   const byNode: Timing = (input) => (input === 50 ? 1 : 2);
-  expect(findSharedServers(record(byNode).traces)).toEqual([]);
+  expect(readPilot(record(byNode).traces)).toMatchObject({ server: undefined, warnings: [] });
 });
 
 it('only reports the slowdown of one model among several', () => {

@@ -1,4 +1,4 @@
-/** Learns the workflow of an import of LangGraph runs, and opens it in the Playground. */
+/** Learns the workflow of an import of runs, and opens it in the Playground. */
 import { createStore } from 'zustand/vanilla';
 import { learnedWorkflowDocument } from '../../../content/documents/learnedWorkflow.ts';
 import { encodeLink } from '../../../content/documents/link.ts';
@@ -27,7 +27,12 @@ async function learn(connection: TraceConnection, work?: WorkRule): Promise<Show
   const learned = await connection.guard(connection.remote.learnWorkflow(work));
   const prices = priceNodes(learned, toPricing(priceStore.getState()));
   const link = encodeLink(learnedWorkflowDocument(learned, withPrices(learned.workflow, prices)));
-  return { connection, learned, link, warnings: [...learned.warnings, ...prices.warnings] };
+  return {
+    connection,
+    learned,
+    link,
+    warnings: [...learned.warnings, ...learned.limitWarnings, ...prices.warnings],
+  };
 }
 
 const showDialog = (shown: ShownWorkflow): void => workflowStore.setState(shown, true);
@@ -38,7 +43,7 @@ export const showWorkflow = (connection: TraceConnection, work?: WorkRule): void
   void learn(connection, work).then(showDialog, reportError);
 
 /**
- * Opens traces that were dropped on another section, and goes on to the Playground if they are runs of a workflow
+ * Opens traces that were dropped on another section, and goes on to the Playground if they are runs of one workflow
  * with a fan-out. The dialog comes first if it has a question or a warning.
  */
 export async function openDroppedTraces(files: readonly File[]): Promise<void> {
@@ -48,7 +53,8 @@ export async function openDroppedTraces(files: readonly File[]): Promise<void> {
   // The overview is still of use if nothing can be learned, and its button then gives the reason.
   const shown = await learn(source.connection).catch(() => null);
   if (!shown || shown.learned.widths.length === 0 || sectionOf(location.hash) !== 'traces') return;
-  const { needsWork, recorded, widths } = shown.learned;
+  const { needsWork, recorded, widths, isMixed } = shown.learned;
+  if (isMixed) return;
   if (needsWork || shown.warnings.length > 0) return showDialog(shown);
   const report = {
     title: describePilot(recorded.length, widths),

@@ -14,7 +14,7 @@ import { parseScoreTable, type ScoreTable } from '../../../traces/groups/scores.
 import type { TraceSet } from '../../../traces/model.ts';
 import { asLabel, asNumber } from '../../../traces/values.ts';
 import { canReplay } from '../../../traces/whatIf/replayer.ts';
-import { hasWorkflow } from '../../../traces/workflow/runs.ts';
+import { hasWorkflow } from '../../../traces/workflow/trees.ts';
 import { parseList, parseNumber } from '../arguments.ts';
 import { watchInterrupt } from '../interrupt.ts';
 import { printWarning } from '../text/messages.ts';
@@ -76,7 +76,7 @@ export function addTrace(program: Command): void {
     .option('--task-key <key>', 'the attribute by which runs are paired')
     .option(
       '--predict <list>',
-      'replay one run, as in writer.speed=2,concurrency=2; also NAME.parallel=true or NAME.parallel=OTHER. With five or more LangGraph runs, learn their workflow and predict it, as in width=16,concurrency=4; also tokensPerMinute, burst, requestsPerMinute, requestBurst, whenFull, backoffSeconds, maxRetries, and work=total or work=each',
+      'replay one run, as in writer.speed=2,concurrency=2; also NAME.parallel=true or NAME.parallel=OTHER. With five or more runs, learn their workflow and predict it, as in width=16,concurrency=4; also tokensPerMinute, burst, requestsPerMinute, requestBurst, whenFull, backoffSeconds, maxRetries, and work=total or work=each',
       parseSettings,
     )
     .option('--workflow <file>', 'save the learned workflow as a scenario')

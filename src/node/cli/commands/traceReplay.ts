@@ -1,7 +1,8 @@
 /** Decides whether `trace --predict` replays one run, and reads its changes. */
 import { show } from '../../../engine/contract/values.ts';
 import type { Trace } from '../../../traces/model.ts';
-import { MIN_RUNS, recordRuns } from '../../../traces/workflow/runs.ts';
+import { MIN_RUNS } from '../../../traces/workflow/runs.ts';
+import { hasWorkflow } from '../../../traces/workflow/trees.ts';
 import type { ReplayChanges } from '../../package/replay.ts';
 
 type Settings = Readonly<Record<string, string | number>>;
@@ -22,7 +23,7 @@ export function findRunToReplay(traces: readonly Trace[], settings: Settings): T
     throw new RangeError(
       `${show(change)} applies to the replay of one run; expected one trace, not ${traces.length}`,
     );
-  return only && (change || recordRuns(traces).length < MIN_RUNS) ? only : undefined;
+  return only && (change || !hasWorkflow(traces)) ? only : undefined;
 }
 
 export function toChanges({ concurrency, ...named }: Settings): ReplayChanges {
@@ -35,7 +36,7 @@ export function toChanges({ concurrency, ...named }: Settings): ReplayChanges {
     if (change === 'speed') speed.set(name, asGiven(value));
     else if (change === undefined)
       throw new RangeError(
-        `${show(key)} is no change to one run; expected NAME.speed, NAME.parallel or concurrency. A workflow is learned from at least ${MIN_RUNS} LangGraph runs`,
+        `${show(key)} is no change to one run; expected NAME.speed, NAME.parallel or concurrency. A workflow is learned from at least ${MIN_RUNS} runs`,
       );
     else if (value !== 'false') parallel.push(value === 'true' ? [name] : [name, String(value)]);
   }

@@ -35,12 +35,13 @@ function predictionTable({ prediction, settings, widths, server }: WorkflowRepor
 }
 
 export function formatWorkflow(report: WorkflowReport): string {
-  const { nodes, runs, widths, settings, server } = report;
+  const { nodes, runs, widths, settings, server, p95Reason } = report;
   const columns = listLawColumns(nodes);
   const rows = nodes.map((node) => columns.map(({ key }) => node[key]));
   const laws = formatColumns([columns.map(({ label }) => label), ...rows], false);
   return [
     predictionTable(report),
+    ...(p95Reason ? [p95Reason] : []),
     `${describePilot(runs, widths, settings.work)} The laws are per call; check that their terms make sense.\n${laws}`,
     ...(server ? [describeServer(server)] : []),
     LIMITS_OF_PREDICTION,

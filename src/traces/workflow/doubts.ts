@@ -1,0 +1,148 @@
+/** Recognizes in recorded runs what a workflow cannot express. */
+import { greatest, group, least, mean, median, sum } from 'd3';
+import { formatDuration } from '../display.ts';
+import { totalLength, union } from '../intervals.ts';
+import { round } from '../values.ts';
+import type { Observation } from './nodes.ts';
+import type { Pilot } from './pilot.ts';
+import {
+  attemptsOf,
+  countConcurrent,
+  endsBefore,
+  lengthOf,
+  MIN_RUNS_PER_WIDTH,
+  type RecordedRun,
+  type Visit,
+  visitsOf,
+} from './runs.ts';
+import { folderOf } from './widths.ts';
+
+/** Time that the simulation misplaces matters from this share of a run or a task. */
+const NOTABLE_SHARE = 0.1;
+/** Copies grow with the width if their mean does so by this share of the width's growth. */
+const MIN_GROWTH = 0.5;
+
+export interface Doubts {
+  warnings: string[];
+  /** These concern only a prediction under a provider's limits. */
+  limitWarnings: string[];
+  /** Why no width outside the recorded ones can be predicted. */
+  widthObstacle?: string;
+  /** The runs seem to be of different systems, as in a comparison of groups. */
+  isMixed: boolean;
+}
+
+const isUsual = <T>(items: readonly T[], test: (item: T) => boolean): boolean =>
+  2 * items.filter(test).length > items.length;
+
+/** Says how a node that does not have one copy per unit of width grows with it all the same. */
+function describeGrowth(name: string, observations: readonly Observation[]): string | undefined {
+  const means = [...group(observations, ({ width }) => width)]
+    .filter(([, own]) => own.length >= MIN_RUNS_PER_WIDTH)
+    .map(([width, own]) => ({ width, copies: mean(own, ({ visit }) => visit.copies.length) ?? 0 }));
+  const [narrow, wide] = [least(means, ({ width }) => width), greatest(means, ({ width }) => width)];
+  if (!narrow || !wide || narrow === wide) return undefined;
+  if (wide.copies / narrow.copies - 1 < MIN_GROWTH * (wide.width / narrow.width - 1)) return undefined;
+  return `the copies of ${name} grow at another multiple of the width (${round(narrow.copies, 2)} at width ${narrow.width}, ${round(wide.copies, 2)} at width ${wide.width}), which a workflow cannot express`;
+}
+
+/** Whether the run went on once some copies had answered: it cancelled the others, or left them running. */
+function isRace(visit: Visit, run: RecordedRun): boolean {
+  if (visit.copies.length < 2 || run.hasFailed) return false;
+  const attempts = attemptsOf([visit]);
+  const first = least(attempts, ({ end }) => end) ?? visit;
+  const isLeftRunning = (next: Visit): boolean =>
+    endsBefore(first, next) &&
+    !endsBefore(visit, next) &&
+    next.copies.length === 1 &&
+    next.delay > lengthOf(first) / 2;
+  const answered = attempts.filter(({ output }) => output > 0);
+  const wereCutOff = answered.length === 1 && visit.end - answered[0].end < NOTABLE_SHARE * lengthOf(visit);
+  return (
+    attempts.some(({ isAborted }) => isAborted) ||
+    wereCutOff ||
+    visit.end - run.end > NOTABLE_SHARE * lengthOf(visit) ||
+    run.steps.some((step) => step.some(isLeftRunning))
+  );
+}
+
+function hasWaitingCopies({ copies }: Visit): boolean {
+  const firstTries = copies.map(([first]) => first);
+  const first = least(firstTries, ({ end }) => end);
+  return firstTries.some(
+    (other) => first && other !== first && other.start >= first.end && other.modelCalls.length > 0,
+  );
+}
+
+function describeNode(name: string, observations: readonly Observation[], pilot: Pilot): string[] {
+  const { runs, wideNodes, concurrency } = pilot;
+  const visits = observations.map(({ visit }) => visit);
+  const fanned = observations.filter(({ visit }) => visit.copies.length > 1);
+  const waitShare = median(observations, ({ visit, run }) => visit.delay / lengthOf(runs[run])) ?? 0;
+  const wait = formatDuration(median(visits, ({ delay }) => delay) ?? 0);
+  return [
+    isUsual(fanned, ({ visit, run }) => isRace(visit, runs[run])) &&
+      `Runs went on before all copies of ${name} had finished, as when the first answer wins. A workflow cannot express that, so the predicted time is unreliable.`,
+    waitShare > NOTABLE_SHARE &&
+      `No span explains a wait of about ${wait} before ${name}. It counts as that node’s time, which is unreliable if the wait depends on the width.`,
+    !wideNodes.has(name) &&
+      visits.some(({ copies }) => copies.length !== visits[0].copies.length) &&
+      `The copies of ${name} vary apart from the width, and their mean is used.`,
+    concurrency === undefined &&
+      isUsual(visits, hasWaitingCopies) &&
+      `Copies of ${name} waited for one another. The simulation starts them together unless you set a limit.`,
+  ].filter((doubt) => doubt !== false);
+}
+
+/** A task is simulated as one call, which holds one slot from its start to its end. */
+function describeSlots(name: string, observations: readonly Observation[]): string[] {
+  const attempts = attemptsOf(observations.map(({ visit }) => visit)).filter(
+    ({ modelCalls }) => modelCalls.length > 0,
+  );
+  if (attempts.some(({ modelCalls }) => countConcurrent(modelCalls) > 1))
+    return [
+      `${name} has a nested fan-out, which is simulated as one call. Under a limit, the predicted time is too low.`,
+    ];
+  const calling = sum(attempts, ({ modelCalls }) => totalLength(union(modelCalls)));
+  const outside = 1 - calling / sum(attempts, lengthOf);
+  return [
+    outside > NOTABLE_SHARE &&
+      `${name} spends ${Math.round(100 * outside)}% of its time outside model calls, but holds a slot throughout. Under a limit on concurrent calls, the predicted time is too high.`,
+    attempts.some(({ modelCalls }) => modelCalls.length > 1) &&
+      `${name} makes several model calls, which a rate limit counts as one.`,
+  ].filter((doubt) => doubt !== false);
+}
+
+/** A node that every run of one folder visits, and no run of another. Within one folder, files are compared. */
+function findUnsharedNode(runs: readonly RecordedRun[], nodes: readonly string[]): string | undefined {
+  const folders = group(runs, ({ file }) => folderOf(file));
+  const groups = [...(folders.size > 1 ? folders : group(runs, ({ file }) => file)).values()]
+    .map((own) => own.filter(({ hasFailed }) => !hasFailed))
+    .filter(({ length }) => length >= MIN_RUNS_PER_WIDTH);
+  return nodes.find((name) => {
+    const visits = (run: RecordedRun): boolean => visitsOf(run).some(({ node }) => node === name);
+    return groups.some((own) => own.every(visits)) && groups.some((own) => !own.some(visits));
+  });
+}
+
+export function findDoubts(pilot: Pilot, observations: ReadonlyMap<string, Observation[]>): Doubts {
+  const nodes = [...observations];
+  const widthObstacle = nodes
+    .flatMap(([name, own]) => (pilot.wideNodes.has(name) ? [] : (describeGrowth(name, own) ?? [])))
+    .at(0);
+  const unshared = findUnsharedNode(pilot.runs, [...observations.keys()]);
+  return {
+    warnings: [
+      ...(unshared
+        ? [
+            `All runs of one file or folder have ${unshared}, and none of another. If they are of different systems, learn each alone: here they are simulated as branches of one.`,
+          ]
+        : []),
+      ...(widthObstacle ? [`Other widths cannot be predicted: ${widthObstacle}.`] : []),
+      ...nodes.flatMap(([name, own]) => describeNode(name, own, pilot)),
+    ],
+    limitWarnings: nodes.flatMap(([name, own]) => describeSlots(name, own)),
+    widthObstacle,
+    isMixed: unshared !== undefined,
+  };
+}

@@ -1,0 +1,49 @@
+/** Infers from timing which visits each visit waited for. */
+import { group, max, min, pairs } from 'd3';
+import { endsBefore, overlap, type RecordedRun, type Visit } from './runs.ts';
+
+type IsBeside = (a: Visit, b: Visit) => boolean;
+
+const keyOf = (a: Visit, b: Visit): string => `${a.node}\n${b.node}`;
+
+/** Under a limit, the nodes of one step of a graph can run in turn. */
+const shareStep = (a: Visit, b: Visit): boolean => a.stated !== undefined && a.stated.step === b.stated?.step;
+
+/** Two nodes that overlap in any run do not wait for each other. A graph states this for each visit. */
+export function findIndependence(runs: readonly Visit[][]): IsBeside {
+  const independent = new Set<string>();
+  for (const visits of runs) {
+    const latest = new Map<string, Visit>();
+    for (const visit of visits) {
+      for (const other of latest.values())
+        if (other.node !== visit.node && overlap(other, visit))
+          independent.add(keyOf(other, visit)).add(keyOf(visit, other));
+      latest.set(visit.node, visit);
+    }
+  }
+  return (a, b) => (a.stated && b.stated ? shareStep(a, b) || overlap(a, b) : independent.has(keyOf(a, b)));
+}
+
+/** Sets what each visit follows, and groups the visits by the length of the longest chain before them. */
+export function orderVisits(visits: readonly Visit[], begin: number, isBeside: IsBeside): Visit[][] {
+  const depths = new Map<Visit, number>();
+  const depthOf = (visit: Visit): number => depths.get(visit) ?? 0;
+  const precedes = (a: Visit, b: Visit): boolean => endsBefore(a, b) && !isBeside(a, b);
+  // A node's latest visit may run beside the next one, which then follows the visit before it.
+  const latest = new Map<string, Visit[]>();
+  for (const visit of visits) {
+    const recent = [...latest.values()].flat();
+    const ended = recent.filter((other) => precedes(other, visit));
+    visit.after = ended.filter((a) => !ended.some((b) => depthOf(a) < depthOf(b) && precedes(a, b)));
+    depths.set(visit, 1 + (max(visit.after, depthOf) ?? 0));
+    const together = recent.filter((other) => shareStep(other, visit));
+    const start = min([visit, ...together], (one) => one.start) ?? visit.start;
+    visit.delay = Math.max(0, start - (max(visit.after, ({ end }) => end) ?? begin));
+    latest.set(visit.node, [...(latest.get(visit.node)?.slice(-1) ?? []), visit]);
+  }
+  return [...group(visits, depthOf)].toSorted(([a], [b]) => a - b).map(([, step]) => step);
+}
+
+/** Whether each step began only after the whole step before it had ended. */
+export const runsInSteps = ({ steps }: RecordedRun): boolean =>
+  pairs(steps).every(([before, step]) => before.every((a) => step.every((b) => endsBefore(a, b))));

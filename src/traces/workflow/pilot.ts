@@ -1,0 +1,166 @@
+/** Reads the runs from which a workflow is learned, from the parents, names and times of spans. */
+import { group, max, rollup } from 'd3';
+import { MAX_CALLS, MAX_NODES, type Workflow } from '../../engine/contract/workflow.ts';
+import { countOf, listSome } from '../../input/report.ts';
+import type { Trace } from '../model.ts';
+import { findLimit } from './counts.ts';
+import { findIndependence, orderVisits, runsInSteps } from './order.ts';
+import {
+  attemptsOf,
+  callsOf,
+  combineAttempts,
+  countConcurrent,
+  MIN_RUNS,
+  MIN_RUNS_PER_WIDTH,
+  type RecordedRun,
+  type Visit,
+  visitsOf,
+} from './runs.ts';
+import { describeSharing, findSharedServers, type SharedServer } from './sharing.ts';
+import { findTasks } from './tasks.ts';
+import { findRunTrees } from './trees.ts';
+import { findVisits } from './visits.ts';
+import { assignWidths, findWideNodes } from './widths.ts';
+
+/** The runs to learn from, with what is decided once and holds for every resample of them. */
+export interface Pilot {
+  runs: RecordedRun[];
+  schedule: Workflow['schedule'];
+  /** In ascending order. Empty if no node has a fan-out. */
+  widths: number[];
+  /** The nodes whose copies follow the width. */
+  wideNodes: Set<string>;
+  /** Whether the runs have enough widths to learn their effect. */
+  variesWidth: boolean;
+  /** Set if the runs had a limit on concurrent calls. */
+  concurrency?: number;
+  /** Set if the calls slow each other. */
+  server?: SharedServer;
+  warnings: string[];
+}
+
+function recordRuns(traces: readonly Trace[]): RecordedRun[] {
+  const trees = findRunTrees(traces);
+  if (trees.length < MIN_RUNS)
+    throw new RangeError(
+      `${countOf(trees.length, 'finished runs')}; expected at least ${MIN_RUNS}, each a trace of timed spans with model calls. Session logs and chat histories give no workflow, but one with times can be replayed`,
+    );
+  const tasks = findTasks(trees);
+  const longest = max(tasks, ({ length }) => length) ?? 0;
+  if (longest > MAX_CALLS) throw new RangeError(`a run has ${longest} tasks; expected at most ${MAX_CALLS}`);
+  const visits = findVisits(tasks, trees);
+  const nodes = [...new Set(visits.flat().map(({ node }) => node))];
+  if (nodes.length > MAX_NODES)
+    throw new RangeError(
+      `${nodes.length} nodes (${listSome(nodes)}); expected at most ${MAX_NODES}, with names that recur from run to run`,
+    );
+  const isBeside = findIndependence(visits);
+  return assignWidths(
+    trees.map(({ start, end, hasFailed, file }, run) => {
+      const steps = orderVisits(visits[run], start, isBeside);
+      return { start, end, steps, width: 1, hasFailed, file };
+    }),
+  );
+}
+
+/** Throws a RangeError for unrelated traces, and warns if most nodes occur in one run only. */
+function checkRecurrence(runs: readonly RecordedRun[]): string[] {
+  const runCounts = rollup(
+    runs.flatMap((run) => [...new Set(visitsOf(run).map(({ node }) => node))]),
+    ({ length }) => length,
+    (node) => node,
+  );
+  const lone = [...runCounts.keys()].filter((node) => runCounts.get(node) === 1);
+  if (2 * lone.length <= runCounts.size) return [];
+  const finding = `${lone.length} of ${runCounts.size} nodes occur in one run only (${listSome(lone)})`;
+  if (2 * (max(runCounts.values()) ?? 0) <= runs.length)
+    throw new RangeError(`${finding}; expected runs of one workflow, whose span names recur`);
+  return [`${finding}, so the prediction is unreliable. Copies of a node need the same name in every run.`];
+}
+
+/** A simulated workflow has one server, so the slowdown of one model among several is only reported. */
+function readServer(traces: readonly Trace[], visits: readonly Visit[]): Pick<Pilot, 'server' | 'warnings'> {
+  const nodes = new Map(visits.flatMap((visit) => callsOf([visit]).map((call) => [call, visit.node])));
+  const servers = findSharedServers(traces, nodes);
+  const calls = traces.flatMap(({ spans }) => spans.filter(({ kind, usage }) => kind === 'llm' && usage));
+  const isOneServer = new Set(calls.map(({ model }) => model)).size === 1;
+  const consequence = isOneServer
+    ? 'The prediction includes this, for one run at a time. A full KV cache is not predicted: give the server’s slots as the concurrency.'
+    : 'With several models, the prediction leaves this out, and is too low at a larger width.';
+  return {
+    server: isOneServer ? servers.at(0) : undefined,
+    warnings: servers.map((server) => `${describeSharing(server)} ${consequence}`),
+  };
+}
+
+/** The wide nodes whose copies did not all start at once, with the most that did. */
+function findHeldNodes(visits: readonly Visit[], wideNodes: ReadonlySet<string>): Map<string, number> {
+  const limits = [...group(visits, ({ node }) => node)].flatMap(([node, own]): [string, number][] => {
+    const counts = own.map(({ copies }) => ({
+      copies: copies.length,
+      concurrent: countConcurrent(copies.flat()),
+    }));
+    const limit = wideNodes.has(node) && findLimit(counts);
+    return limit ? [[node, limit]] : [];
+  });
+  return new Map(limits);
+}
+
+/**
+ * Keeps copies that waited for one another waiting. A limit does that, if no more model calls ever ran at once.
+ * Otherwise copies in turn become one call that grows with the width.
+ */
+function keepWaiting(pilot: Pilot): Pilot {
+  const { runs, wideNodes, variesWidth, warnings } = pilot;
+  const visits = runs.flatMap(visitsOf);
+  const held = findHeldNodes(visits, wideNodes);
+  if (held.size === 0) return pilot;
+  const peak = max(runs, (run) => countConcurrent(callsOf(visitsOf(run))));
+  const callsModel = (name: string): boolean =>
+    callsOf(visits.filter(({ node }) => node === name)).length > 0;
+  if ([...held].every(([name, limit]) => limit === peak && callsModel(name))) {
+    const warning = `Copies of ${listSome([...held.keys()])} ran ${peak === 1 ? 'one' : `at most ${peak}`} at a time, so the concurrency is ${peak} unless you set another. With 0 they start together, and are assumed to be as fast as now.`;
+    return { ...pilot, concurrency: peak, warnings: [...warnings, warning] };
+  }
+  const series = [...held.keys()].filter((name) => variesWidth && held.get(name) === 1);
+  for (const visit of visits)
+    if (series.includes(visit.node)) {
+      visit.copies = [[combineAttempts(attemptsOf([visit]))]];
+      visit.isSeries = true;
+    }
+  return {
+    ...pilot,
+    wideNodes: new Set([...wideNodes].filter((name) => !series.includes(name))),
+    warnings: [
+      ...warnings,
+      ...series.map(
+        (name) => `Copies of ${name} ran in turn, and are simulated as one call that grows with the width.`,
+      ),
+    ],
+  };
+}
+
+/** Throws a RangeError unless the traces hold enough runs of one workflow. */
+export function readPilot(traces: readonly Trace[]): Pilot {
+  const runs = recordRuns(traces);
+  const counts = rollup(
+    runs,
+    ({ length }) => length,
+    ({ width }) => width,
+  );
+  const omitted = traces.length - runs.length;
+  const { server, warnings } = readServer(traces, runs.flatMap(visitsOf));
+  if (omitted > 0)
+    warnings.push(`Traces without a finished run of the workflow, which are left out: ${omitted}.`);
+  warnings.push(...checkRecurrence(runs));
+  const wideNodes = findWideNodes(runs);
+  return keepWaiting({
+    runs,
+    schedule: runs.every(runsInSteps) ? 'steps' : 'eager',
+    widths: wideNodes.size > 0 ? [...counts.keys()].toSorted((a, b) => a - b) : [],
+    wideNodes,
+    variesWidth: [...counts.values()].filter((count) => count >= MIN_RUNS_PER_WIDTH).length > 1,
+    server,
+    warnings,
+  });
+}

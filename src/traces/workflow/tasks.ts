@@ -1,0 +1,208 @@
+/** Chooses the spans that are the tasks of a workflow, by comparing the spans at each path of names across runs. */
+import { group, sum } from 'd3';
+import { subtract, totalLength, union } from '../intervals.ts';
+import type { GraphTask, Span } from '../model.ts';
+import { getOrCreate } from '../values.ts';
+import { type CopyCount, findLimit, isSetting } from './counts.ts';
+import { type Attempt, countConcurrent, lengthOf } from './runs.ts';
+import { hasCalls, type Part, type RunTree } from './trees.ts';
+
+/** Spans without calls are tasks if nothing else ran for this share of the recorded time. */
+const MIN_PLAIN_SHARE = 0.01;
+/** More teams than this are not told apart, because each adds its own nodes. */
+const MAX_TEAMS = 6;
+const ABORT = /abort|cancel/i;
+
+/** The spans of all runs that have the same names from the root down. */
+export interface Path {
+  name: string;
+  parent?: Path;
+  children: Map<string, Path>;
+  /** Each list holds those with one parent span. */
+  siblings: { run: number; parts: Part[] }[];
+  /** The time in which these ran and no sibling with calls did. */
+  secondsAlone: number;
+  /** Its spans are copies of one another. */
+  isCopied: boolean;
+  /** Its copies ran in turn or a few at a time, so they need not overlap. */
+  isQueued: boolean;
+  /** There are copies, or model calls side by side, within it. */
+  hasFanOut: boolean;
+}
+
+export interface Task {
+  path: Path;
+  /** The name for its node. */
+  label: string;
+  parent: Part | RunTree;
+  stated?: GraphTask;
+  attempt: Attempt;
+}
+
+const createPath = (name: string, parent?: Path): Path => ({
+  name,
+  parent,
+  children: new Map(),
+  siblings: [],
+  secondsAlone: 0,
+  isCopied: false,
+  isQueued: false,
+  hasFanOut: false,
+});
+
+const partsOf = ({ siblings }: Path): Part[] => siblings.flatMap(({ parts }) => parts);
+
+const withModelCalls = (parts: readonly Part[]): Part[] => parts.filter((part) => part.hasModelCalls);
+
+/** Parents come before their children, and the root is first. */
+function collectPaths(trees: readonly RunTree[]): Path[] {
+  const paths = [createPath('')];
+  for (const [run, tree] of trees.entries()) {
+    const pending: [Path, Part | RunTree][] = [[paths[0], tree]];
+    for (const [parent, { children }] of pending) {
+      const busy = union(children.filter(hasCalls));
+      parent.hasFanOut ||= countConcurrent(withModelCalls(children)) > 1;
+      for (const [name, parts] of group(children, (part) => part.name)) {
+        const path = getOrCreate(parent.children, name, () => createPath(name, parent));
+        if (path.siblings.length === 0) paths.push(path);
+        path.siblings.push({ run, parts });
+        path.secondsAlone += totalLength(subtract(union(parts), busy));
+        for (const part of parts) if (hasCalls(part)) pending.push([path, part]);
+      }
+    }
+  }
+  return paths;
+}
+
+/** By run, in the first span that holds any. A failed span is not counted, since a retry takes its place. */
+function countCopies({ siblings }: Path): Map<number, CopyCount> {
+  const counts = new Map<number, CopyCount>();
+  for (const { run, parts } of siblings) {
+    const done = withModelCalls(parts).filter(({ span }) => !span.error);
+    if (done.length > 0 && !counts.has(run))
+      counts.set(run, { copies: done.length, concurrent: countConcurrent(done) });
+  }
+  return counts;
+}
+
+const listCopies = (counts: ReadonlyMap<number, CopyCount>): number[] =>
+  Array.from(counts.values(), ({ copies }) => copies);
+
+/**
+ * Namesakes are copies if they overlap in any run. Those that never do could be the rounds of a loop, so they are
+ * copies only if a graph says so, or if their number is a setting or always that of a fan-out.
+ */
+function markCopies(paths: readonly Path[], trees: readonly RunTree[]): void {
+  const counts = new Map(paths.map((path) => [path, countCopies(path)]));
+  for (const [path, own] of counts) {
+    for (const run of own.keys()) if (trees[run].hasFailed) own.delete(run);
+    path.isCopied = path.siblings.some(
+      ({ parts }) =>
+        countConcurrent(withModelCalls(parts)) > 1 ||
+        [...group(parts, ({ stated }) => stated?.step).values()].some(
+          (step) => new Set(step.map(({ stated }) => stated?.id)).size > 1,
+        ),
+    );
+  }
+  const fanOuts = [...counts].flatMap(([path, own]) => (path.isCopied ? [own] : []));
+  for (const [path, own] of [...counts].toReversed()) {
+    const copies = listCopies(own);
+    const followsFanOut = (): boolean =>
+      new Set(copies).size > 1 &&
+      fanOuts.some(
+        (other) => other !== own && [...own].every(([run, count]) => other.get(run)?.copies === count.copies),
+      );
+    path.isQueued =
+      !partsOf(path).some(({ stated }) => stated) &&
+      findLimit([...own.values()]) !== undefined &&
+      (isSetting(copies) || followsFanOut());
+    path.isCopied ||= path.isQueued;
+    if (path.parent) path.parent.hasFanOut ||= path.isCopied || path.hasFanOut;
+  }
+}
+
+/** Numbers the copies of a fixed fan-out that has the width within it, so that each is opened. True if there are any. */
+function separateTeams(paths: readonly Path[]): boolean {
+  const holdsWidth = new Set<Path | undefined>();
+  for (const path of paths.toReversed())
+    if (holdsWidth.has(path) || (path.isCopied && isSetting(listCopies(countCopies(path)))))
+      holdsWidth.add(path.parent);
+  const teams = paths.filter((path) => {
+    if (!path.isCopied || !holdsWidth.has(path)) return false;
+    const sizes = new Set(path.siblings.map(({ parts }) => parts.length));
+    return sizes.size === 1 && Math.max(...sizes) <= MAX_TEAMS;
+  });
+  for (const { parts } of teams.flatMap(({ siblings }) => siblings))
+    for (const [index, part] of parts.entries()) part.name += ` ${index + 1}`;
+  return teams.length > 0;
+}
+
+/** The paths whose spans give way to those within them: wrappers of a fan-out, and wrappers of the whole run. */
+function findOpened(paths: readonly Path[]): Set<Path> {
+  const working = ({ children }: Path): Path[] =>
+    [...children.values()].filter((child) => partsOf(child).some(hasCalls));
+  const canOpen = (path: Path): boolean =>
+    !path.isCopied && partsOf(path).every(({ span }) => span.kind !== 'llm');
+  const opened = new Set(paths.filter((path) => path.hasFanOut && canOpen(path)));
+  const wrappers: Path[] = [];
+  for (let inner = working(paths[0]); inner.length === 1 && canOpen(inner[0]); inner = working(inner[0])) {
+    const isOnce = inner[0].siblings.every(({ parts }) => parts.length === 1);
+    if (!isOnce) break;
+    wrappers.push(inner[0]);
+  }
+  const innermost = wrappers.findLastIndex((path) =>
+    partsOf(path).some(({ children }) => children.filter(hasCalls).length > 1),
+  );
+  for (const path of wrappers.slice(0, innermost + 1)) opened.add(path);
+  return opened;
+}
+
+function toAttempt(part: Part): Attempt {
+  const within = [part];
+  for (const { children } of within) for (const child of children) within.push(child);
+  const modelCalls = within.flatMap(({ call }): Span | Span[] => call ?? []);
+  return {
+    start: part.start,
+    end: part.end,
+    hasFailed: Boolean(part.span.error),
+    isAborted: ABORT.test(part.span.error ?? ''),
+    input: sum(modelCalls, ({ usage }) => usage?.input),
+    output: sum(modelCalls, ({ usage }) => usage?.output),
+    modelCalls,
+    hasTools: part.hasTools,
+  };
+}
+
+/** The tasks of each run, in order of start. */
+export function findTasks(trees: readonly RunTree[]): Task[][] {
+  const survey = (): Path[] => {
+    const paths = collectPaths(trees);
+    markCopies(paths, trees);
+    return paths;
+  };
+  const first = survey();
+  const paths = separateTeams(first) ? survey() : first;
+  const opened = findOpened(paths);
+  const working = new Set(paths.filter((path) => partsOf(path).some(hasCalls)));
+  const minSeconds = MIN_PLAIN_SHARE * sum(trees, lengthOf);
+  // An attempt can fail before it makes its call.
+  const isTask = (part: Part, path: Path): boolean =>
+    hasCalls(part) || path.secondsAlone > minSeconds || (Boolean(part.span.error) && working.has(path));
+  return trees.map((tree) => {
+    const tasks: Task[] = [];
+    const pending: [Path, Part | RunTree][] = [[paths[0], tree]];
+    for (const [parentPath, parent] of pending)
+      for (const part of parent.children) {
+        const path = parentPath.children.get(part.name);
+        if (!path || !isTask(part, path)) continue;
+        if (opened.has(path) && hasCalls(part)) pending.push([path, part]);
+        else {
+          // The name of a model call's span says only which client made it.
+          const isAnonymous = part.span.kind === 'llm' && !part.isNamedByAgent;
+          const label = (isAnonymous && parentPath.name) || path.name;
+          tasks.push({ path, label, parent, stated: part.stated, attempt: toAttempt(part) });
+        }
+      }
+    return tasks.toSorted((a, b) => a.attempt.start - b.attempt.start);
+  });
+}

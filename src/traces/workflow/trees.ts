@@ -1,0 +1,188 @@
+/** Finds the runs in traces, and names their spans so that those of different runs can be matched. */
+import { group, max, min } from 'd3';
+import { UNNAMED } from '../build/participants.ts';
+import type { Interval } from '../intervals.ts';
+import type { GraphTask, Span, Trace, TraceFormat } from '../model.ts';
+import { withoutSerial } from '../values.ts';
+import { MIN_RUNS } from './runs.ts';
+
+/** The other formats are logs of interactive agents, whose runs have no structure in common. */
+const SPAN_FORMATS: ReadonlySet<TraceFormat> = new Set([
+  'otlp',
+  'otel-spans',
+  'langfuse',
+  'langsmith',
+  'openai-agents',
+  'mlflow',
+  'jaeger',
+  'phoenix',
+  'zipkin',
+]);
+
+/** A span with what lies below it. */
+export interface Part extends Interval {
+  span: Span;
+  name: string;
+  isNamedByAgent: boolean;
+  /** In order of start. */
+  children: Part[];
+  /** Set if it is a model call itself. */
+  call?: Span;
+  /** Whether it is or contains one. */
+  hasModelCalls: boolean;
+  hasTools: boolean;
+  /** Set on the span of a graph's node. */
+  stated?: GraphTask;
+}
+
+export interface RunTree extends Interval {
+  /** The spans directly within the run, in order of start. */
+  children: Part[];
+  hasFailed: boolean;
+  file: string;
+}
+
+interface RunSpan {
+  trace: Trace;
+  /** The index of the run's span, or -1 if it has none. */
+  root: number;
+}
+
+export const hasCalls = ({ hasModelCalls, hasTools }: Part): boolean => hasModelCalls || hasTools;
+
+const isModelCall = ({ kind, usage }: Span): boolean => kind === 'llm' || usage !== undefined;
+
+/** For each span, the outermost one at or above it that a graph marks as its node, or -1. */
+function findGraphNodes(spans: readonly Span[]): Int32Array {
+  const nodes = new Int32Array(spans.length);
+  for (const [index, { parent, graphTask, kind }] of spans.entries()) {
+    const isNode = graphTask !== undefined && kind !== 'llm' && kind !== 'tool';
+    nodes[index] = parent >= 0 && nodes[parent] >= 0 ? nodes[parent] : isNode ? index : -1;
+  }
+  return nodes;
+}
+
+/** A run's span is exported last, so a graph without one may be cut off. */
+function findGraphRuns(trace: Trace): RunSpan[] {
+  const nodes = findGraphNodes(trace.spans);
+  const roots = trace.spans.flatMap(({ parent }, index) =>
+    nodes[index] === index && parent >= 0 ? parent : [],
+  );
+  return Array.from(new Set(roots), (root) => ({ trace, root }));
+}
+
+/** A trace is one run, unless it holds nothing but runs of a graph. */
+function findRuns(trace: Trace): RunSpan[] {
+  const { spans } = trace;
+  const nodes = findGraphNodes(spans);
+  const calls = [...spans.keys()].filter((index) => isModelCall(spans[index]));
+  if (nodes.some((node) => node >= 0) && calls.every((index) => nodes[index] >= 0))
+    return findGraphRuns(trace);
+  if (calls.length === 0 || spans.length === 1) return [];
+  return [{ trace, root: spans.some(({ parent }, index) => parent < 0 && index > 0) ? -1 : 0 }];
+}
+
+function keepFinished(runs: readonly RunSpan[]): RunSpan[] {
+  const rooted = runs.filter(({ root }) => root >= 0);
+  // Where most runs have a span of their own, the others have lost theirs.
+  const whole = 2 * rooted.length > runs.length ? rooted : runs;
+  return whole.filter(({ trace, root }) => !trace.spans[root]?.unfinished);
+}
+
+/** Enough runs of a graph are the workflow, whatever other traces or calls were exported with them. */
+function findFinishedRuns(traces: readonly Trace[]): RunSpan[] {
+  const timed = traces.filter(({ startedAt, format }) => startedAt !== null && SPAN_FORMATS.has(format));
+  const graphRuns = keepFinished(timed.flatMap(findGraphRuns));
+  if (graphRuns.length < MIN_RUNS) return keepFinished(timed.flatMap(findRuns));
+  const runs = keepFinished([...new Set(graphRuns.map(({ trace }) => trace))].flatMap(findRuns));
+  return runs.length < MIN_RUNS ? graphRuns : runs;
+}
+
+export const hasWorkflow = (traces: readonly Trace[]): boolean => findFinishedRuns(traces).length >= MIN_RUNS;
+
+/** The model call of each span. Tokens that only an enclosing span records are divided among the calls in it. */
+function findModelCalls(spans: readonly Span[]): (Span | undefined)[] {
+  const calls = spans.map((span) => (isModelCall(span) ? span : undefined));
+  const holders = new Int32Array(spans.length);
+  for (const [index, { parent, usage }] of spans.entries())
+    holders[index] = usage ? index : parent < 0 ? -1 : holders[parent];
+  const bare = [...spans.keys()].filter(
+    (index) => calls[index] && !spans[index].usage && holders[index] >= 0,
+  );
+  for (const [holder, own] of group(bare, (index) => holders[index])) {
+    const { usage, cost, kind } = spans[holder];
+    if (!usage || kind === 'llm') continue;
+    const share = (total: number | null): number | null => total && total / own.length;
+    const divided = {
+      input: share(usage.input),
+      output: share(usage.output),
+      cacheRead: share(usage.cacheRead),
+      cacheWrite: share(usage.cacheWrite),
+    };
+    for (const index of own)
+      calls[index] = { ...spans[index], usage: divided, cost: cost && cost / own.length };
+    calls[holder] = undefined;
+  }
+  return calls;
+}
+
+/** A span goes by its agent, and a plain one by the only agent directly in it. Others keep their name. */
+function findAgentName({ participants }: Trace, span: Span, children: readonly Part[]): string | undefined {
+  if (span.kind === 'agent' || span.kind === 'llm') {
+    const name: string | undefined = participants[span.participant]?.name;
+    return name === UNNAMED ? undefined : name;
+  }
+  const working = children.filter(hasCalls);
+  const isOneAgent = working.every(
+    (child) => child.isNamedByAgent && child.span.kind !== 'llm' && child.name === working[0].name,
+  );
+  return span.kind === 'other' && isOneAgent ? working.at(0)?.name : undefined;
+}
+
+/** The children of each span, by its index plus one. The first entry holds the roots. */
+function buildParts(trace: Trace): Part[][] {
+  const { spans } = trace;
+  const nodes = findGraphNodes(spans);
+  const calls = findModelCalls(spans);
+  const childrenOf = Array.from({ length: spans.length + 1 }, (): Part[] => []);
+  const sortChildren = (at: number): Part[] =>
+    (childrenOf[at] = childrenOf[at].toReversed().toSorted((a, b) => a.start - b.start));
+  for (let index = spans.length - 1; index >= 0; index--) {
+    const span = spans[index];
+    const children = sortChildren(index + 1);
+    const stated = nodes[index] === index ? span.graphTask : undefined;
+    const agent = findAgentName(trace, span, children);
+    childrenOf[span.parent + 1].push({
+      span,
+      start: span.start,
+      end: span.end,
+      name: stated?.node ?? withoutSerial(agent ?? span.name),
+      isNamedByAgent: agent !== undefined,
+      children,
+      call: calls[index],
+      hasModelCalls: calls[index] !== undefined || children.some((child) => child.hasModelCalls),
+      hasTools: span.kind === 'tool' || children.some((child) => child.hasTools),
+      stated,
+    });
+  }
+  sortChildren(0);
+  return childrenOf;
+}
+
+/** The finished runs, in the order of the traces. */
+export function findRunTrees(traces: readonly Trace[]): RunTree[] {
+  return [...group(findFinishedRuns(traces), ({ trace }) => trace)].flatMap(([trace, runs]) => {
+    const childrenOf = buildParts(trace);
+    return runs.map(({ root }) => {
+      const span: Span | undefined = trace.spans[root];
+      const children = childrenOf[root + 1];
+      return {
+        start: span?.start ?? min(children, ({ start }) => start) ?? 0,
+        end: span?.end ?? max(children, ({ end }) => end) ?? 0,
+        children,
+        hasFailed: span ? Boolean(span.error) : trace.failed,
+        file: trace.file ?? '',
+      };
+    });
+  });
+}

@@ -1,0 +1,70 @@
+/** Finds the width of each recorded run, and the nodes whose copies follow it. */
+import { greatest, group, sum, variance } from 'd3';
+import { TOOL_NODE } from '../readers/attributes/names.ts';
+import { isSetting } from './counts.ts';
+import { attemptsOf, type RecordedRun, type Visit, visitsOf } from './runs.ts';
+
+/** A node's copies follow the width if they equal it in this share of its visits. */
+const WIDTH_AGREEMENT = 0.9;
+
+/** LangGraph's `Send` marks a fan-out even if it has one copy. A prebuilt agent also sends its tool calls. */
+const isSent = ({ stated }: Visit): boolean =>
+  stated !== undefined && stated.node !== TOOL_NODE && stated.triggers.includes('__pregel_push');
+
+/** Parallel tool calls are usually the model's choice, and no width that a user could set. */
+function isFanOut(visits: readonly Visit[]): boolean {
+  if (visits.some(isSent)) return true;
+  const counts = visits.map(({ copies }) => copies.length);
+  const attempts = attemptsOf(visits);
+  const isToolCall =
+    attempts.some(({ hasTools }) => hasTools) && attempts.every(({ modelCalls }) => modelCalls.length === 0);
+  return isToolCall ? isSetting(counts) : counts.some((count) => count > 1);
+}
+
+/** The nodes whose number of copies is the width of each run. */
+export function findWideNodes(runs: readonly RecordedRun[]): Set<string> {
+  const visits = runs.flatMap((run) => visitsOf(run).map((visit) => ({ visit, width: run.width })));
+  const wide = [...group(visits, ({ visit }) => visit.node)].filter(
+    ([, own]) =>
+      isFanOut(own.map(({ visit }) => visit)) &&
+      sum(own, ({ visit, width }) => Number(visit.copies.length === width)) >= WIDTH_AGREEMENT * own.length,
+  );
+  return new Set(wide.map(([node]) => node));
+}
+
+/** Each run's width if `node` sets it: its copies in the first visit, or NaN. */
+const withWidthsOf = (runs: readonly RecordedRun[], node: string): RecordedRun[] =>
+  runs.map((run) => ({
+    ...run,
+    width: visitsOf(run).find((visit) => visit.node === node)?.copies.length ?? Number.NaN,
+  }));
+
+export const folderOf = (file: string): string => file.split(/[/\\]/).slice(0, -1).join('/');
+
+/** A run that took a branch without the fan-out gets a width from the runs in its file, or else its folder. */
+function fillWidths(runs: readonly RecordedRun[]): void {
+  const known = runs.filter(({ width }) => width > 0);
+  const scopes = [(file: string) => file, folderOf, () => ''];
+  for (const scopeOf of scopes) {
+    const neighbours = group(known, ({ file }) => scopeOf(file));
+    const unknown = runs.filter(({ width }) => Number.isNaN(width));
+    for (const [scope, own] of group(unknown, ({ file }) => scopeOf(file))) {
+      const others = neighbours.get(scope) ?? [];
+      if (others.length === 0) continue;
+      for (const [i, run] of own.entries())
+        run.width = others[Math.floor(((i + 0.5) * others.length) / own.length)].width;
+    }
+  }
+}
+
+/** The width is the fan-out that is steady within a run and varies most between runs. Without one it is 1. */
+export function assignWidths(runs: RecordedRun[]): RecordedRun[] {
+  const candidates = [...group(runs.flatMap(visitsOf), ({ node }) => node)].flatMap(([node, visits]) => {
+    if (!isFanOut(visits)) return [];
+    const assigned = withWidthsOf(runs, node);
+    return findWideNodes(assigned).has(node) ? [assigned] : [];
+  });
+  const chosen = greatest(candidates, (assigned) => variance(assigned, ({ width }) => width) ?? 0);
+  if (chosen) fillWidths(chosen);
+  return chosen ?? runs;
+}
