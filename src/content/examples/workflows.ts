@@ -9,7 +9,7 @@ export const workflowExamples: Example[] = defineExamples([
     title: 'Workflow patterns',
     question: 'What happens if I widen my workflow?',
     description:
-      'Model calls with assumed times and tokens. Edit a node, or drop your own Mermaid file or LangGraph traces.',
+      'Model calls with assumed times and tokens. Edit a node, or drop your own Mermaid file or agent traces.',
     summary:
       'Workers run side by side, but the next step waits for the slowest. Time grows with the logarithm of the width, and tokens in proportion.',
     suggestion: 'raise Width to 32.',
