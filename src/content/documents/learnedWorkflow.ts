@@ -36,7 +36,7 @@ function recordedRuns({ recorded, widths, hasTokens, work }: LearnedWorkflow): M
   };
 }
 
-/** It opens in Scaling beside the recorded runs, unless there is no width to vary. */
+/** It opens in Scaling beside the recorded runs, unless there is no width to vary or none can be predicted. */
 export function learnedWorkflowDocument(
   learned: LearnedWorkflow,
   priced: Workflow,
@@ -54,13 +54,16 @@ export function learnedWorkflowDocument(
       graph: JSON.stringify(priced),
     },
   };
+  const view = workflowView(scenario);
+  if (learned.widthObstacle) view.controls = view.controls?.filter((control) => control !== 'agents');
+  const canScale = learned.widths.length > 0 && !learned.widthObstacle;
   return {
     scenario,
     commands: [],
     pinned: [],
     view: {
-      ...workflowView(scenario),
-      ...(learned.widths.length > 0 && { main: 'scaling', measured: recordedRuns(learned) }),
+      ...view,
+      ...(canScale && { main: 'scaling', measured: recordedRuns(learned) }),
     },
   };
 }

@@ -123,7 +123,7 @@ function mergeStages(
       if (!pairs) continue;
       for (const [a, b] of pairs) {
         a.copies = byEnd(a)
-          .map((tries, item) => tries.with(-1, combineAttempts([lastOf(tries), ...b.copies[item]])))
+          .map((tries, item) => [...tries.slice(0, -1), combineAttempts([lastOf(tries), ...b.copies[item]])])
           .toSorted((x, y) => x[0].start - y[0].start);
         a.end = b.end;
       }

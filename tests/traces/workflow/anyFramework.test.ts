@@ -1,5 +1,6 @@
 import { range } from 'd3';
 import { describe, expect, it } from 'vitest';
+import { learnedWorkflowDocument } from '../../../src/content/documents/learnedWorkflow.ts';
 import { learnWorkflow, type WorkflowSettings } from '../../../src/node/package/workflow.ts';
 import { defaultsOf } from '../../../src/engine/contract/params.ts';
 import { params } from '../../../src/engine/modules/environments/workloads/workflow/params.ts';
@@ -194,7 +195,11 @@ describe('where the method fails', () => {
   it('refuses other widths if fan-outs grow at different multiples', () => {
     const runs = recordProgram((width) => inTurn(fanOut(width), fanOut(2 * width, 'vote')));
     expect(() => learnWorkflow(runs, { width: 16 })).toThrow(/expected a recorded one.*another multiple/);
-    expect(learn(runs).warnings.join()).toContain('Other widths cannot be predicted');
+    const learned = learn(runs);
+    expect(learned.warnings.join()).toContain('Other widths cannot be predicted');
+    const { view } = learnedWorkflowDocument(learned, learned.workflow);
+    expect(view.main).toBe('environment');
+    expect(view.controls).not.toContain('agents');
   });
 
   const entrants = (width: number): Program[] => copies(width, (copy) => ask('try', 2 + copy));
