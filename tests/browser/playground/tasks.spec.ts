@@ -135,6 +135,7 @@ test('8. more load raises the p99 latency of both monolith and microservices', {
     );
   };
   await playground.openExample('microservices');
+  await playground.show('Charts');
   const [services, monolith] = await latencies();
   expect(services).toBeGreaterThan(monolith);
   await playground.click('Reset');
@@ -194,6 +195,7 @@ test('11. each of the four industries has its own view and results', { tag: '@al
     await playground.seek(0.5);
     await expect(playground.view.getByRole('figure', { name: 'Environment' })).toHaveCount(2);
     await expect(playground.view.getByRole('img').first()).toBeVisible();
+    await playground.show('Charts');
     expect(await playground.lastValue(chart)).toBeGreaterThan(0);
   }
 });
