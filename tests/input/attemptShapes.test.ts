@@ -1,30 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import type { AttemptColumns } from '../../src/input/attempts/names.ts';
 import { readAttempts } from '../../src/input/attempts/read.ts';
-import { readAttemptFiles, readAttemptTable } from '../../src/input/attempts/table.ts';
+import { readAttemptFiles } from '../../src/input/attempts/table.ts';
 import { checkTextRows } from '../../src/input/tables/rowLimit.ts';
-
-const MARKS = { a: [true, false], b: [false, false], c: [true, true] };
-const EXPECTED = 'a+ a- b- b- c+ c+';
-const tasks = Object.entries(MARKS);
-const rows = tasks.flatMap(([task, marks]) => marks.map((ok, run) => ({ task, run, ok })));
-const jsonLines = (list: readonly unknown[]): string => list.map((one) => JSON.stringify(one)).join('\n');
-const csv = (header: string, lines: readonly string[]): string => [header, ...lines].join('\n');
-
-function summarize({ attempts, warnings, doubts = [] }: ReturnType<typeof readAttempts>) {
-  return {
-    attempts,
-    marks: attempts.map(({ task, correct }) => task + (correct ? '+' : '-')).join(' '),
-    models: [...new Set(attempts.map(({ model }) => model))],
-    said: [
-      ...doubts.map(({ reason, role, alternatives }) => `${reason} ${role}: ${alternatives.join('|')}`),
-      ...warnings,
-    ].join('\n'),
-  };
-}
-
-const read = (text: string, columns?: AttemptColumns) =>
-  summarize(readAttempts(readAttemptTable(text), columns));
+import { csv, EXPECTED, jsonLines, MARKS, read, rows, summarize, tasks } from './attemptHelpers.ts';
 
 describe('shapes', () => {
   it.each(

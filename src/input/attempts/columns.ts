@@ -1,17 +1,28 @@
 /** Chooses the columns with the mark and the answer from their names and contents, and lists other plausible ones. */
+import { greatest, mean } from 'd3';
 import { columnKey, findColumn, splitColumnNames } from '../delimited.ts';
 import { quote } from '../report.ts';
 import { type CellTable, cellsOf } from '../tables/cells.ts';
 import { combine, divides, type Levels, levelsOf } from './levels.ts';
-import { canCompare, createGrader, isShortText, isUnmarked, profileMarks } from './marks.ts';
+import {
+  canCompare,
+  compareWithKeys,
+  createGrader,
+  isShortText,
+  isUnmarked,
+  isVerdict,
+  profileMarks,
+} from './marks.ts';
 import {
   type AttemptColumns,
   type AttemptRole,
   findCandidates,
+  isErrorName,
   isRepeatName,
   isReplyName,
   isRequestStatusName,
   NO_COLUMN,
+  suitsRole,
   wordsOf,
 } from './names.ts';
 
@@ -73,7 +84,14 @@ export class ColumnFinder {
 
 /** A name with one of these words may be a mark, although it is not read as one unasked. */
 const MARK_WORD =
-  /^(?:correct|correctness|pass|passed|resolved|solved|success|match|acc|accuracy|score|reward|grade|verdict)$/;
+  /^(?:correct|correctness|pass|passed|resolved|solved|success|match|acc|accuracy|score|reward|grade|verdict|ok)$/;
+/** As in "pass@4" or "best_score_idx", which sum up attempts or point at one. */
+const NO_MARK = /[@^]|(?:idx|index|count)$/i;
+/** A column is a producer's own mark if it agrees with the comparison of answers and keys in this share of the rows. */
+const MIN_AGREEMENT = 0.9;
+
+const hasMarkWord = (name: string): boolean =>
+  wordsOf(name).some((word) => MARK_WORD.test(word)) && !NO_MARK.test(name) && !suitsRole(name, 'key');
 
 /** Either the column of marks, or those of the answer and the key that are compared instead. -1 for none. */
 export interface Marking {
@@ -98,24 +116,80 @@ function findComparison(finder: ColumnFinder): Marking | undefined {
   );
 }
 
+function gradesOf(table: CellTable, column: number): number[] {
+  const cells = cellsOf(table, column);
+  return cells.map(createGrader(cells));
+}
+
+/** The columns that say right or wrong in most rows, whatever their names. */
+function findBinaryColumns({ table }: ColumnFinder): number[] {
+  return [...table.names.keys()].filter((column) => {
+    const { isBinary, filled } = profileMarks(cellsOf(table, column));
+    return isBinary && 2 * filled > table.rows.length && !isErrorName(table.names[column]);
+  });
+}
+
+/** Of these columns, the one that marks the attempts as their keys do. */
+function findAgreeing(finder: ColumnFinder, columns: readonly number[], { answer, key }: Marking) {
+  const { table } = finder;
+  const equal = compareWithKeys(cellsOf(table, answer), cellsOf(table, key));
+  const tasks = finder.levels(...finder.candidates('task').slice(0, 1));
+  const variesInTask = (grades: readonly number[]): boolean => divides(levelsOf(grades), tasks);
+  const rated = columns.flatMap((column) => {
+    const grades = gradesOf(table, column);
+    const agreement = mean(grades, (grade, row) => Number(grade === equal[row])) ?? 0;
+    // The mark of a task's vote is the same for all of its attempts.
+    const varies = grades.includes(0) && grades.includes(1) && (variesInTask(grades) || !variesInTask(equal));
+    return varies && column !== answer && column !== key && agreement >= MIN_AGREEMENT
+      ? { column, agreement }
+      : [];
+  });
+  return greatest(rated, ({ agreement }) => agreement)?.column;
+}
+
+/** A column of marks that no usual name announces. Its cells are verdicts, it agrees with the keys, or a word hints at it. */
+function findUnnamedMark(finder: ColumnFinder, comparison?: Marking): number | undefined {
+  const { table } = finder;
+  const binary = findBinaryColumns(finder).filter(
+    (column) => column !== comparison?.answer && column !== comparison?.key,
+  );
+  const column = comparison
+    ? findAgreeing(finder, binary, comparison)
+    : (binary.find((one) => 2 * cellsOf(table, one).filter(isVerdict).length > table.rows.length) ??
+      binary.find((one) => hasMarkWord(table.names[one]) && /correct/i.test(table.names[one])) ??
+      binary.find((one) => hasMarkWord(table.names[one])));
+  if (column === undefined) return undefined;
+  finder.doubts.push({
+    role: 'correct',
+    reason: `No column has the usual name of a mark, so ${quote(finder.name(column))} was read as one.`,
+    alternatives: [
+      ...findRivalMarks(finder, column).map((rival) => finder.name(rival)),
+      ...(comparison ? [NO_COLUMN] : []),
+    ],
+  });
+  return column;
+}
+
 /** The other columns of marks that disagree with this one. */
 function findRivalMarks({ table }: ColumnFinder, column: number): number[] {
-  const gradesOf = (at: number): number[] => {
-    const cells = cellsOf(table, at);
-    return cells.map(createGrader(cells));
-  };
-  const grades = gradesOf(column);
+  const grades = gradesOf(table, column);
   const named = findCandidates(table.names, 'correct');
   return [...table.names.keys()].filter((other) => {
-    if (
-      other === column ||
-      !(named.includes(other) || wordsOf(table.names[other]).some((word) => MARK_WORD.test(word)))
-    )
-      return false;
+    const name = table.names[other];
+    if (other === column || NO_MARK.test(name) || !(named.includes(other) || hasMarkWord(name))) return false;
     const { isBinary, isAlwaysRight } = profileMarks(cellsOf(table, other));
-    if (!isBinary || (isAlwaysRight && isRequestStatusName(table.names[other]))) return false;
-    return gradesOf(other).some((grade, row) => grade >= 0 && grade !== grades[row]);
+    if (!isBinary || (isAlwaysRight && isRequestStatusName(name))) return false;
+    return gradesOf(table, other).some((grade, row) => grade >= 0 && grade !== grades[row]);
   });
+}
+
+/** A mark of one part of a reply, such as "citation.exact_match", gives way to a rival that agrees with the keys. */
+function preferAgreeing(finder: ColumnFinder, column: number): number {
+  if (!finder.table.names[column].includes('.')) return column;
+  const rivals = findRivalMarks(finder, column);
+  const comparison = rivals.length > 0 ? findComparison(finder) : undefined;
+  if (!comparison || findAgreeing(finder, [column], comparison) !== undefined) return column;
+  return findAgreeing(finder, rivals, comparison) ?? column;
 }
 
 export function chooseMarking(finder: ColumnFinder): Marking {
@@ -136,10 +210,13 @@ export function chooseMarking(finder: ColumnFinder): Marking {
   const usable = marks.filter((one) => !isStatus(one) && 2 * one.filled > fullest);
   const best = usable.find(({ isBinary }) => isBinary) ?? usable.at(0);
   const comparison = best?.isBinary ? undefined : findComparison(finder);
+  const unnamed = best ? undefined : findUnnamedMark(finder, comparison);
+  if (unnamed !== undefined) return byColumn(unnamed);
   if (comparison && !best) return comparison;
   // A column that is named like a mark and holds something else is refused with its first such cell.
-  const { column = -1 } = best ?? marks.find((one) => !isStatus(one)) ?? marks.at(0) ?? named.at(0) ?? {};
-  if (column < 0) return byColumn();
+  const first = best ?? marks.find((one) => !isStatus(one)) ?? marks.at(0) ?? named.at(0);
+  if (!first) return byColumn();
+  const column = preferAgreeing(finder, first.column);
   const name = quote(finder.name(column));
   const rivals = findRivalMarks(finder, column);
   finder.doubt(
@@ -188,9 +265,8 @@ export function chooseAnswer(
   const { table } = finder;
   const given = finder.given('answer');
   if (given) return given.at(0) ?? -1;
-  const cells = cellsOf(table, correct);
   const marks = {
-    codes: Int32Array.from(cells.map(createGrader(cells)), (grade) => Number(grade === 1)),
+    codes: Int32Array.from(gradesOf(table, correct), (grade) => Number(grade === 1)),
     count: 2,
   };
   const named = finder.candidates('answer').filter((column) => !taken.includes(column));

@@ -13,8 +13,12 @@ import {
   isRepeatName,
   isReplyName,
   isSettingName,
+  isTaskTextName,
+  isVagueKeyName,
   maskRunNumbers,
+  namesModels,
   suitsRole,
+  wordsOf,
 } from './names.ts';
 
 /** Positions of columns. */
@@ -43,10 +47,68 @@ function findRepeatColumns(finder: ColumnFinder): number[] {
   );
 }
 
+/** The first column that is named like a model's, or else one that holds the names of models. */
+function findModelColumn(finder: ColumnFinder, taken: readonly number[]): number[] {
+  const { table } = finder;
+  const holdsModels = (column: number): boolean =>
+    !/judge|grader|file|path|id$/i.test(table.names[column]) &&
+    !isRepeatName(table.names[column]) &&
+    !isOutcomeName(table.names[column]) &&
+    !(finder.levels(column).count > 1 && countsRuns(finder, column)) &&
+    finder.levels(column).count <= Math.min(MAX_SETTING_LEVELS, table.rows.length / 2) &&
+    namesModels([...new Set(cellsOf(table, column))]);
+  const isFree = (column: number): boolean => !taken.includes(column);
+  const column =
+    finder.candidates('group').find(isFree) ?? [...table.names.keys()].filter(isFree).find(holdsModels);
+  return column === undefined ? [] : [column];
+}
+
+/** Without a usual name, the task is an id such as "financebench_id". */
+function findUnnamedTask(finder: ColumnFinder, taken: readonly number[]): number {
+  const { names } = finder.table;
+  const [first = -1, ...others] = [...names.keys()].filter(
+    (column) =>
+      /^(?:id|idx|index|uid)$/.test(wordsOf(names[column]).at(-1) ?? '') &&
+      !taken.includes(column) &&
+      !isRepeatName(names[column]) &&
+      !isSettingName(names[column]) &&
+      finder.levels(column).count > 1,
+  );
+  if (first >= 0)
+    finder.doubts.push({
+      role: 'task',
+      reason: `No column has the usual name of a task, so ${quote(finder.name(first))} was read as one.`,
+      alternatives: others.map((column) => finder.name(column)),
+    });
+  return first;
+}
+
+/** A few tasks may share a text, as "What does the picture show?". An id that never repeats then tells them apart. */
+function findIdOfText(finder: ColumnFinder, text: number, models: readonly number[]): number | undefined {
+  const { names, rows } = finder.table;
+  const counts = countRows(finder.levels(text, ...models));
+  const isSeldomShared =
+    counts.length < rows.length && 2 * counts.filter((n) => n === 1).length > counts.length;
+  if (!isTaskTextName(names[text]) || !isSeldomShared) return undefined;
+  const id = finder
+    .candidates('task')
+    .find(
+      (column) => !isTaskTextName(names[column]) && finder.levels(column, ...models).count === rows.length,
+    );
+  if (id !== undefined)
+    finder.doubt(
+      'task',
+      `${quote(finder.name(id))} was read as the task, although a few rows share their ${quote(finder.name(text))}.`,
+      [[text]],
+    );
+  return id;
+}
+
 /** The first column by name, unless it names a whole collection of tasks or each row. */
 function chooseTask(finder: ColumnFinder, models: readonly number[], taken: readonly number[]): number {
   const { names, rows } = finder.table;
-  const free = finder.candidates('task').filter((column) => !taken.includes(column));
+  const free = finder.candidates('task').filter((column) => ![...taken, ...models].includes(column));
+  if (free.length === 0) return findUnnamedTask(finder, [...taken, ...models]);
   const keysRuns = (column: number): boolean =>
     names[column].startsWith(ADDED.entry) && isRepeatName(rows[0].cells[column].replace(/\d/g, ''));
   const named = free.every(keysRuns) ? free : free.filter((column) => !keysRuns(column));
@@ -58,9 +120,7 @@ function chooseTask(finder: ColumnFinder, models: readonly number[], taken: read
   const name = quote(finder.name(first));
   if (tasks.count === rows.length) {
     const repeated = others.filter((column) => isBalanced(finder.levels(column, ...models), 2));
-    const text = repeated.find(
-      (column) => isQuestionName(names[column]) || /^(?:prompt|input)$/i.test(names[column]),
-    );
+    const text = repeated.find((column) => isTaskTextName(names[column]));
     if (text === undefined) {
       finder.doubt(
         'task',
@@ -82,6 +142,8 @@ function chooseTask(finder: ColumnFinder, models: readonly number[], taken: read
   const repeats = findRepeatColumns(finder).filter((column) => !finer.includes(column));
   const isNumbered = repeats.length > 0 && finder.levels(first, ...models, ...repeats).count === rows.length;
   if (isNumbered || finer.length === 0) return first;
+  const id = findIdOfText(finder, first, models);
+  if (id !== undefined) return id;
   const count = finder.levels(first).count;
   const mayBeCollection =
     isCollectionName(names[first]) || names[first] === ADDED.entry || /^(?:prompt|test)/i.test(names[first]);
@@ -97,6 +159,8 @@ function chooseTask(finder: ColumnFinder, models: readonly number[], taken: read
     );
   });
   if (mayBeCollection && within !== undefined) {
+    const own = findIdOfText(finder, within, models);
+    if (own !== undefined) return own;
     finder.doubt(
       'task',
       `${quote(finder.name(within))} was read as the task, and ${name} as a kind of task.`,
@@ -152,12 +216,7 @@ export function findDesign(finder: ColumnFinder, taken: readonly number[]): Desi
   const { table } = finder;
   const { names, rows } = table;
   const [givenTask, givenGroup] = [finder.given('task'), finder.given('group')];
-  const group =
-    givenGroup ??
-    finder
-      .candidates('group')
-      .filter((column) => !givenTask?.includes(column))
-      .slice(0, 1);
+  const group = givenGroup ?? findModelColumn(finder, [...taken, ...(givenTask ?? [])]);
   const task = givenTask ?? [chooseTask(finder, group, taken)].filter((column) => column >= 0);
   const repeat = findRepeatColumns(finder).filter(
     (column) => !task.includes(column) && !group.includes(column),
@@ -214,9 +273,18 @@ export function findDesign(finder: ColumnFinder, taken: readonly number[]): Desi
   }
   for (const column of columns)
     if (isQuestionName(names[column]) && splits(column)) separate('task', column, 'Tasks with the same id');
-  const key = finder
-    .candidates('key')
-    .find((column) => !/^(?:answer|correct|solution|label)$/i.test(names[column]));
+  // A setting that changes the prompt, or has ids of its own, divides no task.
+  for (const column of columns)
+    if (
+      isFree(column) &&
+      isSetting(column) &&
+      !isSeries(column) &&
+      divides(finder.levels(column), finder.levels(...group))
+    )
+      finder.doubt('group', `Tasks that differ in ${quote(finder.name(column))} were pooled.`, [
+        [...group, column],
+      ]);
+  const key = finder.candidates('key').find((column) => !isVagueKeyName(names[column]));
   if (key !== undefined && !task.includes(key) && divides(finder.levels(key), pooled))
     finder.doubt(
       'task',

@@ -1,11 +1,20 @@
 /** Finds the attempts in a JSON document: at its top, under a key, by task, or nested in the row of their task. */
+import { sum } from 'd3';
 import { isObject, type JsonObject } from '../../engine/contract/values.ts';
 import { cleanCell } from '../delimited.ts';
 import { type CellRecord, type CellTable, cellsOf, MAX_COLUMNS } from '../tables/cells.ts';
-import { isScalar } from '../tables/json.ts';
+import { isScalar, objectsIn } from '../tables/json.ts';
 import { findRowSets, type JsonRow, type RowSet } from '../tables/rowSets.ts';
 import { profileMarks } from './marks.ts';
-import { ADDED, findCandidates, isErrorName, REPEAT_WORDS, suitsRole, wordsOf } from './names.ts';
+import {
+  ADDED,
+  findCandidates,
+  isErrorName,
+  isTallyName,
+  REPEAT_WORDS,
+  suitsRole,
+  wordsOf,
+} from './names.ts';
 import { parseList } from './reshape.ts';
 
 const SAMPLE_ROWS = 200;
@@ -32,9 +41,33 @@ const PART_WORDS =
 const namesAttempts = (path: readonly string[]): boolean =>
   wordsOf(path.at(-1) ?? '').some((word) => ATTEMPT_WORDS.includes(word.replace(/s$/, '')));
 
+/** The most votes that a tally may hold. */
+const MAX_VOTES = 1024;
+
+/** Each answer of a tally, as often as it was given. */
+function listVotes(tally: JsonObject): string[] | undefined {
+  const counts = Object.entries(tally).map(([answer, count]) => ({ answer, count: Number(count) }));
+  if (
+    !counts.every(({ count }) => Number.isInteger(count) && count >= 0) ||
+    sum(counts, ({ count }) => count) > MAX_VOTES
+  )
+    return undefined;
+  return counts.flatMap(({ answer, count }) => Array.from({ length: count }, () => answer));
+}
+
+/** `[{"name": "exact_match", "score": 1}]` as `{"exact_match": 1}`. HELM wraps the name, and gives a mean. */
+function keyMetrics(key: string, value: unknown): unknown {
+  if (!/^(?:stats|metrics|scores|feedback)$/.test(key) || !Array.isArray(value)) return value;
+  const entries = objectsIn(value).flatMap((metric) => {
+    const name = isObject(metric.name) ? metric.name.name : (metric.name ?? metric.key);
+    return typeof name === 'string' ? [[name, metric.score ?? metric.value ?? metric.mean]] : [];
+  });
+  return entries.length > 0 ? Object.fromEntries(entries) : value;
+}
+
 function addFields(fields: CellRecord, object: JsonObject, prefix: string, depth: number): void {
   for (const [key, written] of Object.entries(object)) {
-    let value = written;
+    let value = (isObject(written) && isTallyName(key) && listVotes(written)) || keyMetrics(key, written);
     while (Array.isArray(value) && value.length === 1 && !isObject(value[0])) [value] = value;
     if (isScalar(value)) fields.set(prefix + key, cleanCell(String(value)));
     else if (Array.isArray(value)) {
@@ -42,6 +75,8 @@ function addFields(fields: CellRecord, object: JsonObject, prefix: string, depth
       if (!value.some(isObject) || suitsRole(key, 'task')) fields.set(prefix + key, JSON.stringify(value));
     } else if (!isObject(value)) fields.set(prefix + key, '');
     else if (isErrorName(key)) fields.set(prefix + key, Object.keys(value).length > 0 ? 'error' : '');
+    else if (key === 'value' && prefix !== '' && !prefix.endsWith('value.'))
+      addFields(fields, value, `${prefix}${key}.`, Math.max(1, depth - 1));
     else if (depth > 1) addFields(fields, value, `${prefix}${key}.`, depth - 1);
   }
 }
@@ -131,7 +166,7 @@ function profileSet({ rows }: RowSet, depth: number) {
 function mayBeAttempts({ path, parent, rows }: RowSet): boolean {
   const isMessage = ({ object }: JsonRow): boolean =>
     'call_id' in object || ('role' in object && 'content' in object);
-  if (rows.slice(0, SAMPLE_ROWS).some(isMessage)) return false;
+  if (rows.slice(0, SAMPLE_ROWS).some(isMessage) || path.some(isTallyName)) return false;
   if (!parent || namesAttempts(path)) return true;
   const words = path.flatMap(wordsOf);
   const isNested = parent.rows.length > 1;

@@ -2,11 +2,13 @@
 import { isMissing, parseNumber } from '../numbers.ts';
 
 const RIGHT =
-  /^(?:true|t|yes|y|c|correct|right|pass(?:ed)?|success|succeeded|accepted|resolved|solved|ok|100%|(?:judge?ment: )yes|[✓✔✅]\uFE0F?(?: ?(?:pass(?:ed)?|correct|yes))?)$/iu;
+  /^(?:true|t|yes|y|c|correct(?:[ _]answer)?|right|pass(?:ed)?|success|succeeded|accepted|resolved|solved|ok|100%|(?:judge?ment: )yes|[✓✔✅]\uFE0F?(?: ?(?:pass(?:ed)?|correct|yes))?)$/iu;
 const WRONG =
-  /^(?:false|f|no|n|i|incorrect|wrong(?:[ _]answer)?|fail(?:ed|ure)?|unresolved|unsolved|not[ _]attempted|0%|(?:judge?ment: )no|[✗✘❌]\uFE0F?(?: ?(?:fail(?:ed)?|incorrect|wrong|no))?)$|^failed:/iu;
+  /^(?:false|f|no|n|i|(?:incorrect|wrong)(?:[ _]answer)?|refus(?:al|ed)|fail(?:ed|ure)?|unresolved|unsolved|not[ _]attempted|0%|(?:judge?ment: )no|[✗✘❌]\uFE0F?(?: ?(?:fail(?:ed)?|incorrect|wrong|no))?)$|^failed:/iu;
 const ERROR =
   /^(?:(?:[a-z]{1,12}[ _]?)?(?:error|exception)|errored|time[ _]?out|timed[ _]out|time limit exceeded)$/i;
+/** These grade an attempt under any heading, unlike "true" or "yes". */
+const VERDICT = /^(?:(?:in)?correct|wrong|pass|fail|refus|(?:un)?(?:re)?solved)/i;
 const UNMARKED = /^(?:None|skip(?:ped)?|pending|ungraded|unscored|[-–—])$/i;
 /** What scripts write where they found no answer. */
 const NO_ANSWER =
@@ -18,6 +20,7 @@ const MIN_MARKED_SHARE = 0.8;
 const MAX_ANSWER_LENGTH = 40;
 
 export const isUnmarked = (cell: string): boolean => isMissing(cell) || UNMARKED.test(cell);
+export const isVerdict = (cell: string): boolean => VERDICT.test(cell);
 export const isErrorMark = (cell: string): boolean => ERROR.test(cell);
 export const isNoAnswerMarker = (cell: string): boolean => NO_ANSWER.test(cell);
 
@@ -65,11 +68,26 @@ export function profileMarks(cells: readonly string[]): MarkProfile {
   };
 }
 
+/** The ways in which prompts ask for a final answer, the most explicit first. */
+const STATED_ANSWERS = [
+  /\\boxed\{((?:[^{}]|\{(?:[^{}]|\{[^{}]*\})*\})*)\}/g,
+  /<answer>([^<]*)<\/answer>/gi,
+  /#### ?(\S+)$/g,
+  /\banswer(?: is\b:?|\**:)[ *]*(\([A-J]\)|[A-J](?=[.*)]|$)|\$?-?\d[\d,]*(?:\.\d+)?(?![\d/^])|[^*]{1,40}(?=\**\.?$))/gi,
+];
+/** A final answer is looked for in this many characters at the end of a reply. */
+const REPLY_END = 400;
+
+/** The last answer that a reply states as such, as in "The answer is 18." */
+export function findStatedAnswer(reply: string): string | undefined {
+  const end = reply.slice(-REPLY_END);
+  return STATED_ANSWERS.map((pattern) => [...end.matchAll(pattern)].at(-1)?.[1].trim()).find(Boolean);
+}
+
 /** The form in which an answer is compared with its key: "\boxed{1,000}" equals "1000.0", and "(b)" equals "B". */
 export function normalizeAnswer(cell: string): string {
-  const text = (cell.split('#### ').at(-1) ?? cell)
+  const text = (findStatedAnswer(cell) ?? cell)
     .replace(/^\$|\$?\.?$/g, '')
-    .replace(/^\\boxed\{(.*)\}$/, '$1')
     .replace(/^\(([a-z])\)$/i, '$1')
     .toLowerCase();
   const number =
@@ -80,10 +98,12 @@ export function normalizeAnswer(cell: string): string {
 /** Whether the cells are final answers, and not prose or code. */
 export function isShortText(cells: readonly string[]): boolean {
   const filled = cells.filter(Boolean);
-  return (
-    2 * filled.filter((cell) => normalizeAnswer(cell).length <= MAX_ANSWER_LENGTH).length > filled.length
-  );
+  return 2 * filled.filter(({ length }) => length <= MAX_ANSWER_LENGTH).length > filled.length;
 }
+
+/** 1 where an answer equals its key, and otherwise 0. */
+export const compareWithKeys = (answers: readonly string[], keys: readonly string[]): number[] =>
+  answers.map((answer, row) => Number(normalizeAnswer(answer) === normalizeAnswer(keys[row])));
 
 /** Whether equality with the keys can mark the answers: some are equal, and few hold their key inside a sentence. */
 export function canCompare(answers: readonly string[], keys: readonly string[]): boolean {
@@ -92,5 +112,5 @@ export function canCompare(answers: readonly string[], keys: readonly string[]):
   const inside = pairs.filter(
     ([answer, key]) => key !== '' && answer.length > key.length + 5 && answer.includes(key),
   );
-  return equal > 2 * inside.length && isShortText(keys) && isShortText(answers);
+  return equal > 2 * inside.length && [0, 1].every((side) => isShortText(pairs.map((pair) => pair[side])));
 }

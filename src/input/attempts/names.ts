@@ -37,9 +37,11 @@ const NAMES: Record<AttemptRole, readonly string[]> = {
     ...list('plusstatus basestatus status'),
   ],
   answer: [
-    ...list('extractedanswer parsedanswer predictedanswer modelanswer finalanswer extracted filteredresp'),
+    ...list(
+      'extractedanswer extractedprediction parsedanswer predictedanswer modelanswer finalanswer extracted filteredresp',
+    ),
     ...list('prediction predicted pred picked answer choice modeloutput output modelresponse response'),
-    'completion',
+    ...list('completion actualoutput actualanswer actual'),
   ],
   key: [
     ...list('gold goldanswer groundtruth gt gtanswer expectedanswer correctanswer answerkey referenceanswer'),
@@ -59,6 +61,7 @@ const LAST_NAMES: Partial<Record<AttemptRole, readonly string[]>> = {
     'testname testid test scenario scenarioid uid uuid pid name title index entry entry2 entry3 rownumber',
   ),
   correct: list('pass1 judgement judgment'),
+  answer: list('generation generatedtext rawoutput rawresponse llmoutput llmresponse reply'),
   key: list('answer correct solution'),
 };
 
@@ -87,7 +90,7 @@ const WORDS: Record<AttemptRole, { nouns: readonly string[]; qualifiers: readonl
   answer: {
     nouns: list('answer ans prediction pred predicted extracted'),
     qualifiers: list(
-      'final model llm parsed given submitted text generated letter label option choice agent',
+      'final model llm parsed given submitted text generated letter label option choice agent sampled all',
     ),
   },
   key: {
@@ -175,8 +178,26 @@ export const isQuestionName = matchesLeaf(
 
 /** The model's whole reply, and not an answer that was extracted from it. */
 export const isReplyName = matchesLeaf(
-  /^(?:model)?(?:output|response|completion|generation|solution|code)s?(?:list)?$/,
+  /^(?:model|raw|llm|actual)?(?:output|response|completion|generation|generatedtext|reply|solution|code)s?(?:list)?$/,
 );
+
+/** The text that a model was given, which several tasks may share. */
+export const isTaskTextName = (name: string): boolean =>
+  isQuestionName(name) || /^(?:prompt|input)$/i.test(name);
+
+const MODEL_FAMILY =
+  /(?<![a-z])(?:gpt|claude|sonnet|opus|haiku|gemini|gemma|llama|mistral|mixtral|qwen|deepseek|grok|kimi|glm|phi-?\d|o[134](?:-|$))/i;
+
+/** Whether the distinct values of a column are mostly the names of language models. */
+export const namesModels = (values: readonly string[]): boolean =>
+  values.every(({ length }) => length <= 100) &&
+  2 * values.filter((value) => MODEL_FAMILY.test(value)).length > values.length;
+
+/** These hold the key only at times. */
+export const isVagueKeyName = (name: string): boolean => /^(?:answer|correct|solution|label)$/i.test(name);
+
+/** How often each answer was given, as in `{"18": 3, "14": 1}`. */
+export const isTallyName = matchesLeaf(/^(?:votes|(?:vote|answer)s?(?:counts?|dist|distribution))$/);
 
 export const isErrorName = matchesLeaf(
   /^(?:error|errormessage|errortype|exception|exceptioninfo|exceptiontype|failuremode)$/,

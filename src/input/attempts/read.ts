@@ -9,6 +9,7 @@ import { type Design, findDesign } from './design.ts';
 import { isBalanced } from './levels.ts';
 import {
   createGrader,
+  findStatedAnswer,
   isErrorMark,
   isNoAnswerMarker,
   isUnmarked,
@@ -20,6 +21,7 @@ import {
   ATTEMPT_ROLES,
   type AttemptColumns,
   type AttemptRole,
+  findCandidates,
   isCrashName,
   isErrorName,
   isRepeatName,
@@ -121,7 +123,8 @@ export function holdsAttempts(written: CellTable): boolean {
   )
     return false;
   const { table, at } = findLayout(written);
-  if (at.task.length === 0 || (at.correct < 0 && at.key < 0)) return isShapedLikeAttempts(table);
+  const namesTask = findCandidates(table.names, 'task').length > 0;
+  if (!namesTask || (at.correct < 0 && at.key < 0)) return isShapedLikeAttempts(table);
   const isTask =
     table.rows.length > written.rows.length ||
     table.names.some(
@@ -208,6 +211,12 @@ function describeErrors({ table, at }: AttemptLayout, wrong: readonly TextRow[])
   return describeCountedErrors(wrong.filter(hasError).length);
 }
 
+function describeStatedAnswers(replies: readonly string[]): string[] {
+  const count = replies.filter(findStatedAnswer).length;
+  const text = `In ${count} of ${replies.length} replies, only the last stated answer was compared, as in \\boxed{18} or “The answer is 18”.`;
+  return count > 0 ? [text] : [];
+}
+
 /** A marker such as "None" casts no vote, unless it is also a correct answer. */
 function dropNoAnswerMarkers(attempts: readonly Attempt[], report: ImportReport): void {
   const right = new Set(attempts.flatMap(({ correct, answer }) => (correct ? [answer] : [])));
@@ -267,6 +276,7 @@ export function readLayout(layout: AttemptLayout): AttemptSet {
       : [];
   const warnings = [
     ...comparison,
+    ...(at.key >= 0 ? describeStatedAnswers(rows.map(({ cells }) => cells[at.answer] ?? '')) : []),
     ...table.warnings,
     ...report.warnings,
     ...describeErrors(

@@ -3,6 +3,7 @@ import { columnKey, type TextRow } from '../delimited.ts';
 import { countOf, type ImportReport, quote, reportSkipped } from '../report.ts';
 import type { CellTable } from '../tables/cells.ts';
 import type { Design } from './design.ts';
+import { ADDED } from './names.ts';
 
 /** With fewer failed first attempts than this, the pattern of retries can arise by chance. */
 const MIN_RETRIED_TASKS = 3;
@@ -39,9 +40,10 @@ export function dropReruns(
   const name = numbers.map((column) => quote(names[column])).join(' and ');
   // If most numbers occur again, they start afresh in each of several runs.
   if (2 * new Set(replaced.map((row) => keyOf(row, columns))).size > latest.size) {
-    report.warnings.push(
-      `Most tasks have several rows with the same ${name}. They were read as further attempts.`,
-    );
+    if (numbers.some((column) => names[column] !== ADDED.file))
+      report.warnings.push(
+        `Most tasks have several rows with the same ${name}. They were read as further attempts.`,
+      );
     return rows;
   }
   reportSkipped(

@@ -3,12 +3,15 @@ import { cleanCell, columnKey } from '../delimited.ts';
 import { listSome, quote } from '../report.ts';
 import { type CellTable, cellsOf, withColumn } from '../tables/cells.ts';
 import { checkRowCount } from '../tables/rowLimit.ts';
-import { profileMarks } from './marks.ts';
+import { canCompare, profileMarks } from './marks.ts';
 import {
   ADDED,
   type AttemptColumns,
   findCandidates,
   isReplyName,
+  isTallyName,
+  isVagueKeyName,
+  namesModels,
   REPEAT_WORDS,
   suitsRole,
   wordsOf,
@@ -58,6 +61,10 @@ interface Expansion {
 const hasBinaryMark = (table: CellTable): boolean =>
   findCandidates(table.names, 'correct').some((column) => profileMarks(cellsOf(table, column)).isBinary);
 
+/** In the singular, these would number the attempts. */
+const isReplyList = (name: string): boolean =>
+  /^(?:samples|attempts|rollouts|candidates|runs|trials)$/i.test(name) || isTallyName(name);
+
 /** A list of marks, or of answers beside a key, with the other lists that are as long in every row. */
 function findLists(table: CellTable, chosen: AttemptColumns): Expansion | null {
   const { names, rows } = table;
@@ -81,20 +88,30 @@ function findLists(table: CellTable, chosen: AttemptColumns): Expansion | null {
         (!wordsOf(one.name).some((word) => PART_WORD.test(word)) &&
           (!isMarkedOnce || parallelTo(one).some(isAnswers)))),
   );
-  const hasKey = findCandidates(names, 'key').some((column) => !lists.some((one) => one.column === column));
-  // Beside a single prediction, "answers" are the accepted ones. Lists of lists are log-likelihoods.
-  const answers = suited('answer').find(
-    ({ name, values }) =>
-      hasKey &&
-      !values[0][0]?.startsWith('[') &&
-      (name === chosen.answer ||
-        (!isMarkedOnce && !/^(?:choices|answers?)$/i.test(name.split('.').at(-1) ?? ''))),
+  // Beside a mark, "correct" is that mark.
+  const key = findCandidates(names, 'key').find(
+    (column) =>
+      !lists.some((one) => one.column === column) && !(isMarkedOnce && suitsRole(names[column], 'correct')),
   );
+  function holdsAttempts({ name, values }: (typeof lists)[number]): boolean {
+    // Lists of lists are log-likelihoods.
+    if (key === undefined || values[0][0]?.startsWith('[')) return false;
+    if (name === chosen.answer) return true;
+    // "answers" are the accepted ones, unless another column is clearly the key.
+    const leaf = name.split('.').at(-1) ?? '';
+    if (/^choices$/i.test(leaf) || (/^answers?$/i.test(leaf) && isVagueKeyName(names[key]))) return false;
+    // Beside answers that can be compared, a single mark is that of their vote.
+    const keys = values.flatMap((own, row) => own.map(() => rows[row].cells[key] ?? ''));
+    return !isMarkedOnce || (chosen.correct === undefined && canCompare(values.flat(), keys));
+  }
+  const replies = chosen.answer === undefined ? lists.filter(({ name }) => isReplyList(name)) : [];
+  const answers = [...suited('answer'), ...replies].find(holdsAttempts);
   const lead = marks ?? answers;
   if (!lead) return null;
   const columns = parallelTo(lead);
+  const isRenamed = lead === answers && replies.includes(lead);
   return {
-    columns,
+    columns: columns.map((one) => (isRenamed && one === lead ? { ...one, name: 'response' } : one)),
     replaced: columns.map(({ column }) => column),
     note: `Each item of the lists in ${quote(lead.name)} was read as one attempt.`,
   };
@@ -112,10 +129,18 @@ function splitRunName(name: string): { stem: string; run: string } | null {
   return stem === '' || (isKnown && !/choice|option|test|judge/.test(stem)) ? { stem, run: words[at] } : null;
 }
 
-function findRunColumns(table: CellTable, chosen: AttemptColumns): Expansion | null {
+/** "gpt-4o" or "Claude answer" as what it holds and which model it is. */
+function splitModelName(name: string): { stem: string; run: string } | null {
+  const [, run = name, stem = ''] =
+    /^(.+?)[ _.-]((?:is.)?correct|score|answer|prediction)$/i.exec(name) ?? [];
+  return namesModels([run]) ? { stem: stem.toLowerCase(), run } : null;
+}
+
+/** Columns that hold the same thing for each run, or for each model. */
+function findWideColumns(table: CellTable, chosen: AttemptColumns, per: 'run' | 'model'): Expansion | null {
   const { names, rows } = table;
   const members = names.flatMap((name, column) => {
-    const parts = splitRunName(name);
+    const parts = per === 'run' ? splitRunName(name) : splitModelName(name);
     return parts ? { ...parts, name, column } : [];
   });
   const runs = [...new Set(members.map(({ run }) => run))];
@@ -134,12 +159,12 @@ function findRunColumns(table: CellTable, chosen: AttemptColumns): Expansion | n
   const holds = (role: 'correct' | 'answer'): boolean => columns.some(({ name }) => suitsRole(name, role));
   if (!holds('correct') && !(holds('answer') && keys.length > 0)) return null;
   return {
-    columns,
+    columns: per === 'model' ? [...columns, { name: 'model', values: rows.map(() => runs) }] : columns,
     replaced: members.map(({ column }) => column),
     note: `The columns ${listSome(
       members.map(({ name }) => quote(name)),
       3,
-    )} were read as repeated attempts.`,
+    )} were read as ${per === 'run' ? 'repeated attempts' : 'the attempts of different models'}.`,
   };
 }
 
@@ -187,7 +212,10 @@ function isSummary(name: string, { columns }: Expansion): boolean {
 /** Returns the table itself if it already has one row per attempt. */
 export function expandAttempts(written: CellTable, chosen: AttemptColumns = {}): CellTable {
   const expansion =
-    findLists(written, chosen) ?? findRunColumns(written, chosen) ?? findCounts(written, chosen);
+    findLists(written, chosen) ??
+    findWideColumns(written, chosen, 'run') ??
+    findCounts(written, chosen) ??
+    (hasBinaryMark(written) ? null : findWideColumns(written, chosen, 'model'));
   if (!expansion) return written;
   const { columns, replaced, note } = expansion;
   const lengths = columns[0].values.map(({ length }) => Math.max(1, length));

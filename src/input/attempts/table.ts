@@ -1,5 +1,6 @@
 /** Reads an evaluation's results, from one file or from one per run, as a table. */
 import { decodeVerbatim, normalizeText } from '../decode.ts';
+import { relativePaths } from '../paths.ts';
 import { countOf, listSome, withContext } from '../report.ts';
 import { type CellTable, joinTables, withColumn } from '../tables/cells.ts';
 import { parseJsonOrLines } from '../tables/json.ts';
@@ -35,14 +36,6 @@ export function readAttemptTable(written: string): AttemptTable {
 const readFile = ({ name, content }: TableFile): AttemptTable =>
   withContext(name, () => readAttemptTable(typeof content === 'string' ? content : decodeVerbatim(content)));
 
-/** The paths without the folders that all share. */
-export function relativePaths(paths: readonly string[]): string[] {
-  const parts = paths.map((path) => path.split(/[\\/]/));
-  let shared = 0;
-  while (parts.every((own) => own.length > shared + 1 && own[shared] === parts[0][shared])) shared += 1;
-  return parts.map((own) => own.slice(shared).join('/'));
-}
-
 /** 2 for attempts at named tasks, 1 for several attempts without a task, and 0 for a summary or a configuration. */
 function rateTable(written: CellTable): number {
   const { names, rows } = expandAttempts(written);
@@ -56,7 +49,7 @@ function rateTable(written: CellTable): number {
 export function readAttemptFiles(files: readonly TableFile[]): AttemptTable {
   if (files.length === 0) throw new RangeError('no files; expected CSV, JSON or JSON Lines');
   if (files.length === 1) return readFile(files[0]);
-  const paths = relativePaths(files.map(({ name }) => name));
+  const paths = relativePaths(files.map(({ name }) => name)).map((parts) => parts?.join('/') ?? '');
   const problems: RangeError[] = [];
   let rowCount = 0;
   const read = files.flatMap((file, i) => {

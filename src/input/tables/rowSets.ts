@@ -29,10 +29,17 @@ const MAX_SETS = 300;
 /** An object with more keys than this is taken to be keyed by an id, and no single key is followed. */
 const MAX_FIELDS = 60;
 
+/** An object that is keyed by an id may also hold a total or a type for each this many rows. */
+const MIN_ROWS_PER_SCALAR = 5;
+
 const itemsOf = (value: unknown): JsonObject[] => {
   if (isObject(value)) return [value];
   return Array.isArray(value) ? objectsIn(value.flat()) : [];
 };
+
+const hasFewScalars = (values: readonly unknown[]): boolean =>
+  values.filter((value) => itemsOf(value).length > 0).length >=
+  MIN_ROWS_PER_SCALAR * values.filter(isScalar).length;
 
 /** Whether the values of an object are alike, as the rows of a table are and the fields of a row are not. */
 function isKeyed(object: JsonObject): boolean {
@@ -40,7 +47,7 @@ function isKeyed(object: JsonObject): boolean {
   const isFlags = (value: unknown): boolean =>
     [value].flat().every((one) => one === true || one === false || one === 0 || one === 1);
   if (values.length > 2 && values.every(isFlags)) return true;
-  if (values.length === 0 || values.some(isScalar)) return false;
+  if (values.length === 0 || (values.some(isScalar) && !hasFewScalars(values))) return false;
   const shapes = values.flatMap((value) => itemsOf(value).slice(0, 1)).map((item) => Object.keys(item));
   if (
     shapes.length === 0 ||
@@ -73,7 +80,10 @@ function rowsAt(parent: JsonRow, { path, isKeyed: hasEntries }: Place): JsonRow[
     parent.object,
   );
   if (!hasEntries) return Array.isArray(value) ? itemsOf(value).map((object) => ({ object, parent })) : [];
-  return Object.entries(isObject(value) ? value : {}).flatMap(([entry, inner]) => {
+  const entries = Object.entries(isObject(value) ? value : {});
+  const skipsScalars = hasFewScalars(entries.map(([, inner]) => inner));
+  return entries.flatMap(([entry, inner]) => {
+    if (skipsScalars && isScalar(inner)) return [];
     const items = itemsOf(inner);
     const isPlain = items.length === 0 && [inner].flat().some(isScalar);
     return (isPlain ? [{ result: inner }] : items).map((object) => ({ object, parent, entry }));

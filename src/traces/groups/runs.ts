@@ -1,4 +1,5 @@
 /** Reduces each trace to what a comparison needs: its name, task, score, time, tokens and cost. */
+import { relativePaths } from '../../input/paths.ts';
 import { computeCost, computeOutputCost, type Pricing } from '../analysis/cost.ts';
 import { type TraceRow, traceRow } from '../analysis/totals.ts';
 import type { Trace } from '../model.ts';
@@ -96,19 +97,6 @@ function findKeys(
   return [...countBy(keys)].toSorted((a, b) => b[1] - a[1]).map(([key]) => key);
 }
 
-/** Each file's path without the folders that all share. */
-function relativePaths(rows: readonly RunRow[]): (string[] | undefined)[] {
-  const paths = rows.map(({ file }) => file?.split('/'));
-  const known = paths.filter((path) => path !== undefined);
-  let shared = 0;
-  while (
-    known.length > 0 &&
-    known.every((path) => path.length > shared + 1 && path[shared] === known[0][shared])
-  )
-    shared += 1;
-  return paths.map((path) => path?.slice(shared));
-}
-
 export interface RunSet {
   runs: Run[];
   /** The attributes that hold a score. The first is in use, unless another was chosen. */
@@ -122,7 +110,7 @@ export interface RunSet {
 
 export function describeRuns(rows: readonly RunRow[], pricing: Pricing, options: RunOptions): RunSet {
   const { scores } = options;
-  const paths = relativePaths(rows);
+  const paths = relativePaths(rows.map(({ file }) => file ?? undefined));
   const listed = rows.map((row, index) => scores && lookUpScore(scores, row, paths[index]));
   const all = rows.map(({ attributes }, index) => ({ ...attributes, ...listed[index] }));
   const scoreKeys = findKeys(all, (key, value) => SCORE_KEY.test(key) && parseScore(value) !== null).toSorted(
