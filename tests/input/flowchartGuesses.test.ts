@@ -11,6 +11,9 @@ describe('one arrow or all', () => {
     ['n[LLMRouter] --> a & b', 'a | b', 'take one arrow, not all: LLMRouter.'],
     ['n -->|billing| a\nn -->|repair| b', 'a | b', 'take one arrow, not all: n.'],
     ['n --> a\nn -.->|on error| b', 'a | b', 'take one arrow, not all: n.'],
+    ['n[Conditional step] --> a & b', 'a | b', 'take one arrow, not all: Conditional step.'],
+    ['n[Orchestrator] -->|find facts| a\nn -->|draw charts| b', 'a+b', 'in parallel: Orchestrator.'],
+    ['n[Orchestrator] -->|billing| a\nn -->|repair| b', 'a | b', 'not all: Orchestrator.'],
     ['n{n} --> a & b', 'a | b', 'take one arrow, not all: n.'],
     ['n{Fan out} --> a & b', 'a+b', 'take all arrows in parallel: Fan out.'],
     ['n[Router] --> p\nsubgraph p [In parallel]\na\nb\nend', 'a+b', 'take all arrows in parallel: Router.'],
@@ -115,10 +118,23 @@ describe('terminals and stores', () => {
     ['Retrieved documents', 'none'],
     ['Vector store<br>top 5', 'none'],
     ['plan.md', 'none'],
+    ['Search results', 'none'],
+    ['HTTP request', 'tool'],
     ['Task queue', 'none'],
   ])('are told from work by the words of %j', (label, kind) => {
     const { instant, tool } = Object.values(nodesOf(chart(`a --> n["${label}"] --> b`)))[2];
     expect(instant ? 'none' : tool ? 'tool' : 'call').toBe(kind);
+  });
+
+  it('mark the ends of a parallel subgraph, all of whose steps have copies', () => {
+    const body =
+      'a --> f((Fan out parts))\nsubgraph p [In parallel]\nf --> b --> c --> d((Part done))\nend\nd --> e';
+    const nodes = Object.entries(nodesOf(chart(body)));
+    expect(nodes.filter(([, { copies }]) => copies).map(([name]) => name)).toEqual(['b', 'c']);
+    expect(nodes.filter(([, { instant }]) => instant).map(([name]) => name)).toEqual([
+      'Fan out parts',
+      'Part done',
+    ]);
   });
 
   it('do not start the branch that reads them', () => {

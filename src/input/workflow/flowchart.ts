@@ -14,7 +14,16 @@ import {
   tooManyNodes,
 } from './diagram.ts';
 import { createNamer, reachableAlong } from './shape.ts';
-import { END_WORD, FAN_OUT, MANY_COPIES, SEND, START_WORD, toTitle, toWords } from './vocabulary.ts';
+import {
+  END_WORD,
+  FAN_OUT,
+  MANY_COPIES,
+  PARALLEL,
+  SEND,
+  START_WORD,
+  toTitle,
+  toWords,
+} from './vocabulary.ts';
 
 /** The entry or exit of the whole diagram, in LangGraph's export or as a state diagram's "[*]". */
 const OUTER_MARKER = /^(?:__start__|__end__| entry| exit)$/i;
@@ -71,7 +80,7 @@ function isSend(links: readonly Link[], link: Link): boolean {
   return !(goesBack && reachableAlong(others, ['__start__']).has(link.target));
 }
 
-/** The ids of the boxes with copies. A link into a subgraph copies all of it. */
+/** The ids of the boxes with copies. A link to a subgraph, or into one that is called parallel, copies all of it. */
 function findWideBoxes(diagram: Diagram, isLangGraph: boolean): Set<string> {
   const { boxes, groups, links } = diagram;
   const copied = [...boxes.values(), ...groups.values()]
@@ -84,7 +93,10 @@ function findWideBoxes(diagram: Diagram, isLangGraph: boolean): Set<string> {
     const around = listAncestors(diagram, link.source);
     if (isLangGraph && isSend(links, link))
       copied.push(listAncestors(diagram, link.target).findLast((id) => !around.includes(id)) ?? '');
-    else if (MANY_COPIES.test(link.label) || SEND.test(link.label) || fansOut(link)) copied.push(link.target);
+    else if (MANY_COPIES.test(link.label) || SEND.test(link.label) || fansOut(link)) {
+      const area = groups.get(boxes.get(link.target)?.parent ?? '');
+      copied.push(area && PARALLEL.test(toWords(area.label ?? area.id)) ? area.id : link.target);
+    }
   }
   return new Set(
     [...boxes.keys()].filter((id) => listAncestors(diagram, id).some((one) => copied.includes(one))),

@@ -41,7 +41,7 @@ const OTHER_VERB =
 const TOOL =
   endsWith(`tools?(?:_(?:executor|execution|calls?))? apis? servers? services? gateway adapter endpoint ui
   app frontend backend cli sandbox browser parser loader retriever retrieval search scraper crawler embeddings?
-  embedder chunking chunker auth(?:entication)? logger`);
+  (?:http|api)_(?:request|call)s? embedder chunking chunker auth(?:entication)? logger`);
 const HUMAN_STEP = /^(?:human|manual) /;
 
 const PRODUCT =
@@ -52,12 +52,16 @@ const STORE = endsWith(`databases? db stores? storage cache memory logs? checkpo
 const QUEUE = /^(?:\S+ )?(?:queue|buffer)$/;
 const STORE_PRODUCT = startsWith(`${PRODUCT} prometheus grafana langfuse lang_smith`);
 const STORE_AREA = contains('storage stores? databases? persistence legend');
-const FILE_NAME = /^\S+\.(?:md|json|jsonl|ya?ml|csv|txt|pdf|html|toml|env|ipynb|db)$/i;
+const FILE_NAME = /^\S*\.(?:md|json|jsonl|ya?ml|csv|txt|pdf|html|toml|env|ipynb|db)$/i;
 
 /** These are hardly ever the name of a step. */
 const DATA =
   endsWith(`inputs? outputs? results? responses? requests? quer(?:y|ies) questions? parameters? config
   configuration files? json documents? docs data datasets? artifacts? events? chunks pdfs?`);
+/** As in "Tool response" or "Search results", whose first word is no verb. */
+const RETURNED = isExactly(
+  `${anyOf('tool api search retrieval query test execution evaluation')} ${anyOf('results? responses? outputs?')}`,
+);
 /** These name a step about as often as its product. */
 const PRODUCT_OF_STEP = endsWith(
   'answer report summary prompt message topic task goal objective problem readme text content',
@@ -74,6 +78,8 @@ const EXIT = isExactly(
 );
 /** As in "Agent start" or "Supervisor end", but not "Front end". */
 const MARKER = /^(?!front |back )\S+ (?:start|end)$|^(?:fan ?(?:out|in)|fork|join|idle)$/;
+/** As in "Section complete" or "Fan out sections". */
+const MILESTONE = /^fan ?(?:out|in) | (?:complete|done|ready)$/;
 /** A comparison, or the diamond that LangGraph4j draws for a conditional edge. */
 const TEST_IN_CODE = /[<>≤≥]|[=!]=|^check state$/;
 
@@ -108,6 +114,7 @@ function guessKind(node: ChartNode, place: Place): NodeKind {
     return 'terminal';
   if (PERSON_NAME.test(title)) return place.isFirst || place.isLast ? 'terminal' : 'tool';
   if (FILE_NAME.test(label)) return 'store';
+  if (RETURNED.test(words) || (place.isDrawnAsData && MILESTONE.test(title))) return 'terminal';
   const hasVerb = title.includes(' ') && [MODEL_VERB, TOOL_VERB, OTHER_VERB].some((verb) => verb.test(title));
   if (STORE.test(title)) return hasVerb ? 'tool' : 'store';
   if (MODEL.test(words) && !(place.isFirst && ENTRY.test(title))) return 'call';

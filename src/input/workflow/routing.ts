@@ -8,6 +8,7 @@ import { goesBack, reachableAlong } from './shape.ts';
 import { goRoundOnce } from './wiring.ts';
 import {
   CHOOSER_NAME,
+  COORDINATOR_NAME,
   EXCEPTION,
   isCondition,
   OPTIONAL,
@@ -108,6 +109,9 @@ function guessTaken(context: Context, own: readonly Link[], { words, takes }: Ch
     ['tool', 'store'].includes(context.kinds.get(target) ?? '') &&
     context.links.every(({ source }) => source !== target);
   if (!CHOOSER_NAME.test(words) && own.filter((link) => !isService(link)).length < 2) return 'all';
+  // Phrases on a coordinator's arrows describe the parts of the work, whereas single words name cases.
+  const namesParts = 2 * [...labels].filter((label) => label.includes(' ')).length > labels.size;
+  if (COORDINATOR_NAME.test(words) && namesParts && looping.length === 0) return 'all';
   if (labels.size > 1 || own.every(({ isDotted }) => isDotted)) return 'one';
   // Outcomes such as "Success" and "Failure" exclude each other, and so do a call and a return.
   const outcomes = own.filter(({ target }) => OUTCOME.test(context.nodes.get(target)?.title ?? ''));

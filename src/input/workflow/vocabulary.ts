@@ -27,13 +27,14 @@ export const PERSON = anyOf('users? customer client human caller developer opera
 
 export const START_WORD = isExactly(STARTS);
 export const END_WORD = isExactly(ENDS);
-export const PERSON_NAME = isExactly(`(?:(?:end|human) )?${PERSON}`);
+export const PERSON_NAME = isExactly(`(?:(?:end|human) )?${PERSON}|user browser`);
 export const REQUEST_WORD = contains('query question request user');
 
 export const ROUTER_NAME = contains(
-  'rout(?:e|er|es|ing) classif(?:y|ier|ication) triage switch decide decision select(?:or|ion$)? choose intent gate balancer 路由 判断 分类',
+  'rout(?:e|er|es|ing) classif(?:y|ier|ication) triage switch decide decision select(?:or|ion$)? choose intent gate balancer conditional 路由 判断 分类',
 );
 export const CHOOSER_NAME = contains('supervisor agent llm model');
+export const COORDINATOR_NAME = contains('orchestrator coordinator');
 export const SPLITTER_NAME = contains(
   'split(?:s|ter)? parallel fan_?out fork broadcast map scatter decompose spawns? concurrent(?:ly)? 并行',
 );
