@@ -45,12 +45,13 @@ function versionOf({ data, byzantine }: NetworkFrame, row: number): string | und
 /** Names each type of message once, beside the oldest one that has room, and likewise one that was dropped. */
 export function drawMessageNames(placer: LabelPlacer, frame: NetworkFrame): void {
   const { data, palette, marks } = frame;
-  if (marks.length > MAX_NAMED_MARKS || !namesMessages(frame)) return;
+  if (!namesMessages(frame)) return;
   const { sentAt, serial } = data.recording.messages;
   for (const { x, y } of marks.map((mark) => markSegment(frame, mark)[1]))
     placer.reserve({ x: x - 7, y: y - 7, width: 14, height: 14 });
   const candidates = marks
-    .filter(({ state, row }) => state !== 'arrived' && !versionOf(frame, row))
+    .filter(({ state }) => state === 'dropped' || (state === 'moving' && marks.length <= MAX_NAMED_MARKS))
+    .filter(({ row }) => !versionOf(frame, row))
     .sort((a, b) => sentAt[a.row] - sentAt[b.row] || serial[a.row] - serial[b.row]);
   const named = new Set<string>();
   for (const mark of candidates) {
