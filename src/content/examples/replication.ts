@@ -71,10 +71,12 @@ export const replicationExamples: Example[] = defineExamples([
     label: 'G-Counter: one count per replica',
     pinned: { 'One total: last writer wins': { protocol: { ...counter, kind: 'lww-counter' } } },
     view: {
+      main: 'environment',
+      panel: 'Updates',
       charts: ['protocol.lost', 'protocol.divergence'],
       events: ['heal'],
       controls: ['agents', 'faults.0.lastsSeconds', 'protocol.periodSeconds', 'protocol.kind'],
-      pace: 0.9,
+      pace: 1.5,
       duration: 24,
     },
   },

@@ -32,6 +32,8 @@ export interface SceneStyle {
   pale?: boolean;
   /** A character such as "✓" or "×", so that the meaning does not rest on colour. */
   glyph?: string;
+  /** A tile that stands for something lost is only a dashed outline. */
+  isMissing?: boolean;
 }
 
 /** An arrow between two cells of a grid. */
@@ -173,7 +175,7 @@ export interface QueueItem {
   /** Stays the same while the item is shown, so that it keeps its height in the row. */
   id: number;
   name: string;
-  /** Position on the scene's axis, such as the time waited. */
+  /** Position on the scene's axis, such as the time waited. Without an axis, its place in line, from 0. */
   at: number;
   /** From 0 at the bottom of its row to 1 at the top, as the scene's `heightLabel` explains. Default: scattered. */
   height?: number;
@@ -194,11 +196,13 @@ export interface Queue {
   busy?: number;
   servers?: number;
   agent?: number;
-  /** Drawn if the scene has an `axis`. Keep them to a few hundred. */
+  /** Drawn if the scene has an `axis` or a `size`. Keep them to a few hundred. */
   items?: readonly QueueItem[];
+  /** What each server holds, or null, in the first queue of a scene with a `size` and no `axis`. */
+  serving?: readonly (QueueItem | null)[];
   /** A position on the axis, marked in this row alone as its target. */
   target?: number;
-  /** Written beside the items in place of the length, if the scene has an `axis`. */
+  /** Written beside the items in place of the length. */
   note?: string;
 }
 
@@ -211,8 +215,13 @@ export interface QueuesScene extends SceneHeading {
   limit?: { at: number; label: string; queues?: number };
   /** What it means that an item is higher in its row, such as "More suspicious". */
   heightLabel?: string;
-  /** What `size` measures, and the size from which an item fills its row. */
+  /**
+   * What `size` measures, and the size from which an item fills its row. Without an `axis`, the first queue leads to
+   * its servers, and the others are trays of outcomes under it. Each `name` then continues the queue's `note`.
+   */
   size?: { label: string; unit: string; max: number };
+  /** What one server is called, such as "reviewer". With an `axis`, it heads a column with each queue's `busy` ones. */
+  serverLabel?: string;
 }
 
 export interface Schedule {

@@ -63,6 +63,31 @@ it('the Raft caption says whether the server with the conflicting entry can win'
   expect(look('raft-figure-8', 1, 1).scene.caption).toMatch(/^Agent 4 cannot win.* term 3 loses to term 4$/);
 });
 
+it('Figure 8 has a caption before the majority, and rings the entry that is then overwritten', () => {
+  const logsAt = (time: number) => look('raft-figure-8', time).scene as MatrixScene;
+  const listServers = (time: number, label: string): number[] =>
+    logsAt(time).rows.flatMap(({ cells }, agent) =>
+      cells.some((cell) => cell?.mark === label || cell?.style?.label === label) ? agent : [],
+    );
+  expect(logsAt(0.36).caption).toBe('Entry 2 is on only 2 of 5');
+  expect(logsAt(0.52).caption).toBe('The leaders of terms 2 and 3 each wrote an entry 2');
+  expect(listServers(0.52, 'On a majority')).toEqual([]);
+  expect(listServers(1, 'On a majority')).toEqual([0, 1, 2]);
+  expect(listServers(1.5, 'Overwritten')).toEqual([0, 1, 2]);
+});
+
+it('a replica has a tile for each update, and only the single total loses some', () => {
+  const updatesAt = (time: number, run: number) => look('crdts', time, run).scenes.at(-1) as MatrixScene;
+  const countTiles = (run: number, label: string): number =>
+    updatesAt(12, run).rows[0].cells.filter((cell) => cell?.style?.label === label).length;
+  const [total] = look('crdts', 12, 1).glyph('number').values;
+  expect(total).toBeLessThan(20);
+  expect([0, 1].map((run) => countTiles(run, 'Update in its value'))).toEqual([20, total]);
+  expect([0, 1].map((run) => countTiles(run, 'Update lost in a merge'))).toEqual([0, 20 - total]);
+  expect(updatesAt(4, 0).rows.map(({ startsGroup }) => startsGroup)).toEqual([false, false, true, false]);
+  expect(updatesAt(12, 0).rows.some(({ startsGroup }) => startsGroup)).toBe(false);
+});
+
 it('a case’s contacts infect in proportion to the susceptible share of the population', () => {
   const [population, contacts] = look('sir-epidemic', 12).scenes;
   const cells = (population as MatrixScene).rows.flatMap((row) => row.cells);

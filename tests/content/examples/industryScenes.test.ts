@@ -1,6 +1,7 @@
+import { pairs, range, sum } from 'd3';
 import { describe, expect, it } from 'vitest';
 import type { Command } from '../../../src/engine/contract/command.ts';
-import type { Scene } from '../../../src/engine/contract/scene.ts';
+import type { Queue, Scene } from '../../../src/engine/contract/scene.ts';
 import { industryExamples } from '../../../src/content/examples/industries.ts';
 import { drive } from '../../app/session/helpers.ts';
 
@@ -64,7 +65,9 @@ describe('industry scenes', () => {
   });
 
   it('draws the busy clinicians', () => {
-    const { caption, rows } = open('healthcare').sceneAt('matrix', 30_000);
+    const { sceneAt } = open('healthcare');
+    const { caption, rows } = sceneAt('matrix', 30_000);
+    expect(caption).toBe(`${sum(sceneAt('queues', 30_000).queues, ({ busy }) => busy)} of 8 busy`);
     expect(caption).toBe(`${rows[0].cells.filter(Boolean).length} of 8 busy`);
   });
 
@@ -85,16 +88,26 @@ describe('industry scenes', () => {
     expect(drops).toEqual(before.map(({ cells }) => Number(cells.some((cell) => cell?.mark))));
   });
 
-  it('draws as many unreviewed payments before the deadline as are waiting', () => {
-    const { queues, limit } = open('finance', 1).sceneAt('queues', 60);
-    const { items = [], length } = queues[0];
-    expect(items.filter(({ at }) => at < (limit?.at ?? 0))).toHaveLength(length);
-    expect(items.length).toBeGreaterThan(length);
+  it('draws every waiting payment in its place, with the oldest in front only if it is reviewed first', () => {
+    const [byLoss, byAge] = [0, 1].map((run) => open('finance', run).sceneAt('queues', 60).queues[0]);
+    for (const { items = [], length } of [byLoss, byAge]) {
+      expect(length).toBeGreaterThan(20);
+      expect(items.map(({ at }) => at)).toEqual(range(length));
+    }
+    const isByAge = ({ items = [] }: Queue): boolean => pairs(items).every(([a, b]) => a.id < b.id);
+    expect([isByAge(byLoss), isByAge(byAge)]).toEqual([false, true]);
   });
 
-  it('marks one post for each busy moderator', () => {
-    const { queues } = open('entertainment', 1).sceneAt('queues', 15);
-    expect(queues[0].items?.filter(({ mark }) => mark)).toHaveLength(4);
+  it('puts only fraud in the trays of missed and stopped payments', () => {
+    const [, missed, stopped] = open('finance', 1).sceneAt('queues', 300).queues;
+    const labelsOf = ({ items = [] }: Queue) => [...new Set(items.map(({ style }) => style.label))];
+    expect([labelsOf(missed), labelsOf(stopped)]).toEqual([['Fraudulent payment'], ['Fraud stopped']]);
+  });
+
+  it('gives each busy moderator a post that has left the queue', () => {
+    const [{ items = [], serving = [] }] = open('entertainment', 1).sceneAt('queues', 15).queues;
+    expect(serving.filter(Boolean)).toHaveLength(4);
+    expect(items.filter(({ id }) => serving.some((post) => post?.id === id))).toEqual([]);
   });
 
   it('draws a schedule up to the playhead, and its finish line at the makespan', () => {

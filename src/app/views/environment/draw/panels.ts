@@ -12,6 +12,7 @@ import { plotPanel } from './plot.ts';
 import { queueItemsPanel } from './queueItems.ts';
 import { queuesPanel } from './queues.ts';
 import { replicatedLogPanel } from './replicatedLog.ts';
+import { reviewLinePanel } from './reviewLine.ts';
 import { rowPanel } from './row.ts';
 import { schedulePanel } from './schedule.ts';
 import { servicesPanel } from './services.ts';
@@ -33,7 +34,10 @@ function scenePanel(context: PanelContext, scene: Scene): Panel {
     case 'row':
       return rowPanel(context, scene);
     case 'queues':
-      return scene.axis ? queueItemsPanel(context, scene, scene.axis) : queuesPanel(context, scene);
+      if (scene.axis) return queueItemsPanel(context, scene, scene.axis);
+      return scene.size && scene.queues[0]?.serving
+        ? reviewLinePanel(context, scene, scene.size)
+        : queuesPanel(context, scene);
     case 'schedule':
       return schedulePanel(context, scene);
     case 'bars':

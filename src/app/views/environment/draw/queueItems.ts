@@ -2,6 +2,7 @@ import { max, sort } from 'd3';
 import type { Queue, QueueItem, QueuesScene } from '../../../../engine/contract/scene.ts';
 import { drawXAxis } from '../../charts/draw/draw.ts';
 import { X_AXIS_HEIGHT } from '../../charts/draw/layout.ts';
+import { BLUE } from '../../drawing/draw/palette.ts';
 import { circle, roundedRect, segment } from '../../drawing/draw/shapes.ts';
 import { clamp, type Rect, type Surface } from '../../drawing/draw/surface.ts';
 import { textWidth, wrapText } from '../../drawing/draw/text.ts';
@@ -22,11 +23,17 @@ const MIN_RADIUS = 2.5;
 const MAX_RADIUS = 44;
 const PLAIN_RADIUS = 8;
 const RING_GAP = 4;
+const SERVERS_SHARE = 0.22;
+const SERVERS_GAP = 6;
+const MIN_SERVER_PLACES = 5;
 const LIMIT_DASH = [4, 3];
 /** Multiples of the golden ratio spread consecutive ids evenly over the height of a row. */
 const GOLDEN_RATIO = 0.618033988749895;
 const NAME_FONT = { size: 13 };
 const NOTE_FONT = { size: 13, bold: true };
+
+/** From 0 to 1. */
+export const scatter = ({ id }: QueueItem): number => (id * GOLDEN_RATIO) % 1;
 
 const itemsOf = ({ queues }: QueuesScene): QueueItem[] => queues.flatMap(({ items = [] }) => items);
 const noteOf = ({ note, length }: Queue): string => note ?? `${formatNumber(length)} waiting`;
@@ -42,11 +49,12 @@ function describeItem({ size }: QueuesScene, axis: Axis, item: QueueItem): strin
 }
 
 function describeQueue(queue: Queue, axis: Axis): string {
-  const { name, items = [] } = queue;
+  const { name, busy, items = [] } = queue;
   const furthest = max(items, ({ at }) => at);
   const parts = [
     name,
     noteOf(queue),
+    busy !== undefined && `${busy} in service`,
     countStyles(items.map(({ style }) => style)),
     furthest !== undefined && `${axis.label}: up to ${formatQuantity(furthest, axis.unit)}`,
   ];
@@ -63,13 +71,13 @@ interface QueueLayout {
   rows: { queue: Queue; row: Rect }[];
 }
 
-function layOut({ queues: all, limit }: QueuesScene, rect: Rect): QueueLayout {
-  const top = limit ? LINE_HEIGHT : 0;
+function layOut({ queues: all, limit, serverLabel }: QueuesScene, rect: Rect): QueueLayout {
+  const top = limit || serverLabel ? LINE_HEIGHT : 0;
   const height = rect.height - top - X_AXIS_HEIGHT;
   const queues = all.slice(0, Math.max(1, Math.floor(height / MIN_ROW_HEIGHT)));
   const pitch = clamp(height / queues.length, 1, MAX_ROW_HEIGHT);
   const isNarrow = rect.width < MIN_INLINE_WIDTH && pitch >= LINE_HEIGHT + MIN_ROW_HEIGHT;
-  const placement = isNarrow ? 'above' : pitch >= TWO_LINE_HEIGHT ? 'left' : 'ends';
+  const placement = isNarrow ? 'above' : pitch >= TWO_LINE_HEIGHT || serverLabel ? 'left' : 'ends';
   const nameWidth = Math.min(0.28 * rect.width, max(queues, ({ name }) => textWidth(name, NAME_FONT)) ?? 0);
   const margins = {
     left: { left: Math.max(nameWidth, Math.min(0.28 * rect.width, 84)) + 8, right: 10, top: 0, bottom: 5 },
@@ -99,7 +107,7 @@ function drawLabels(surface: Surface, rect: Rect, fill: string, { placement, row
       const lines = [
         ...wrapText(queue.name, leftRoom, NAME_FONT).map((text) => ({ text, font: NAME_FONT })),
         ...wrapText(noteOf(queue), leftRoom, NOTE_FONT).map((text) => ({ text, font: NOTE_FONT })),
-      ].slice(0, Math.floor(row.height / LINE_HEIGHT));
+      ].slice(0, Math.max(1, Math.floor(row.height / LINE_HEIGHT)));
       lines.forEach(({ text, font }, line) => {
         surface.text(text, rect.x, middle + (line - (lines.length - 1) / 2) * LINE_HEIGHT, { ...font, fill });
       });
@@ -116,7 +124,7 @@ function drawLabels(surface: Surface, rect: Rect, fill: string, { placement, row
 }
 
 /** Pale items are at the back and those with a text or a mark in front. Otherwise small ones cover large ones. */
-const inDrawingOrder = (items: readonly QueueItem[] = []): QueueItem[] =>
+export const inDrawingOrder = (items: readonly QueueItem[] = []): QueueItem[] =>
   sort(
     items,
     ({ style, text, mark }) => (text || mark ? 2 : style.pale ? 0 : 1),
@@ -141,6 +149,27 @@ function drawLimit(
   });
 }
 
+/** A disc for each server that is busy with an item of a queue, in a column after its row. */
+function drawServers(
+  surface: Surface,
+  { palette }: PanelContext,
+  { rows, plot }: QueueLayout,
+  width: number,
+  label: string,
+): void {
+  const left = plot.x + plot.width + SERVERS_GAP;
+  const room = width - SERVERS_GAP;
+  writeWithin(surface, room, `Busy ${label}s`, left, plot.y - LINE_HEIGHT / 2 - 1, { fill: palette.ink });
+  const most = Math.max(MIN_SERVER_PLACES, ...rows.map(({ queue }) => queue.busy ?? 0));
+  surface.path({ fill: palette.series[BLUE] }, (path) => {
+    for (const { queue, row } of rows) {
+      const pitch = Math.min(row.height, room / most);
+      for (let server = 0; server < (queue.busy ?? 0); server++)
+        circle(path, left + (server + 0.5) * pitch, row.y + row.height / 2, 0.44 * pitch);
+    }
+  });
+}
+
 function drawQueueItems(
   surface: Surface,
   rect: Rect,
@@ -154,7 +183,9 @@ function drawQueueItems(
   const end = max(scenes, (one) => one.axis?.max) ?? axis.max;
   const fullSize = max(scenes, (one) => one.size?.max) ?? 1;
 
-  const layout = layOut(scene, rect);
+  const serversWidth = scene.serverLabel ? SERVERS_SHARE * rect.width : 0;
+  const queuesRect = { ...rect, width: rect.width - serversWidth };
+  const layout = layOut(scene, queuesRect);
   const { plot, rows } = layout;
   const rowHeight = rows.at(0)?.row.height ?? 0;
   const hasHeightLabel = scene.heightLabel !== undefined && rowHeight >= TWO_LINE_HEIGHT;
@@ -168,7 +199,8 @@ function drawQueueItems(
   surface.path({ fill: palette.grid, opacity: 0.5 }, (path) => {
     for (const { row } of rows) roundedRect(path, row, 4);
   });
-  drawLabels(surface, rect, palette.ink, layout);
+  drawLabels(surface, queuesRect, palette.ink, layout);
+  if (scene.serverLabel) drawServers(surface, context, layout, serversWidth, scene.serverLabel);
   drawXAxis(surface, palette, track, ticks, ticks.title);
 
   const areas = rows.flatMap(({ queue, row }): HitArea[] => {
@@ -181,7 +213,7 @@ function drawQueueItems(
       const x = clamp(ticks.scale(clamp(item.at, 0, end)), row.x + margin, row.x + row.width - margin);
       const y =
         item.height === undefined
-          ? row.y + margin + ((item.id * GOLDEN_RATIO) % 1) * (row.height - 2 * margin)
+          ? row.y + margin + scatter(item) * (row.height - 2 * margin)
           : Math.min(bottom - margin, Math.max(top + margin, bottom - item.height * (bottom - top)));
       return { item, x, y, radius };
     });

@@ -8,6 +8,7 @@ import { textColourOn } from '../../network/draw/encoding.ts';
 import { tileLegendItem } from '../../timeline/activities.ts';
 import type { PanelContext } from './panel.ts';
 
+const MISSING_DASH = [3, 2];
 const MIN_TEXT_SIZE = 9;
 export const MAX_TEXT_SIZE = 16;
 /** A single character is a mark, which may be larger than text. */
@@ -82,7 +83,8 @@ export class ScenePainter {
   /** Without a style, the tile is an empty outline. */
   drawTile(box: Rect, style?: SceneStyle, text = style?.glyph ?? '', maxTextSize?: number): void {
     const item = style && this.legendItem(style);
-    this.surface.path(item ? { fill: item.colour } : { stroke: this.palette.muted }, (path) =>
+    const look = item?.dash ? { stroke: item.colour, dash: item.dash, width: 1.5 } : { fill: item?.colour };
+    this.surface.path(item ? look : { stroke: this.palette.muted }, (path) =>
       roundedRect(path, box, Math.min(4, box.height / 6)),
     );
     if (item) drawFittedText(this.surface, text, box, item.secondColour, maxTextSize);
@@ -106,7 +108,9 @@ export class ScenePainter {
     let item = this.items.get(key);
     if (!item) {
       const tile = tileLegendItem({ ...style, colour: hueColours[style.colour] }, this.palette);
-      item = { ...tile, secondColour: textColourOn(tile.colour, this.palette) };
+      item = style.isMissing
+        ? { ...tile, mark: 'outline', symbol: 'square', dash: MISSING_DASH, secondColour: tile.colour }
+        : { ...tile, secondColour: textColourOn(tile.colour, this.palette) };
       this.items.set(key, item);
     }
     return item;

@@ -120,7 +120,7 @@ export const oralMessagesDemo: Demo = {
     charts: ['protocol.agreement', 'protocol.contradictions'],
     controls: ['agents', 'faults.0.liars', 'protocol.traitorsProvidedFor', 'faults.0.who'],
     colour: 'decision',
-    pace: 1.05,
+    pace: 1.15,
     duration: 8,
   },
 };

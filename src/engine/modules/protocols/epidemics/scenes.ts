@@ -4,18 +4,19 @@ import { type EpidemicState, susceptibleContactShare, susceptiblePercent } from 
 
 /** The scenes are rebuilt in every frame. */
 const MAX_AGENTS = 900;
+const ASPECT_RATIO = 2.5;
 
 /** By compartment. */
 const STYLES: readonly SceneStyle[] = [
   { label: 'Susceptible', colour: 'grey', pale: true },
   { label: 'Infected', colour: 'ochre' },
-  { label: 'Recovered and immune', colour: 'blue' },
+  { label: 'Recovered and immune', colour: 'blue', pale: true },
 ];
 
 const roundToTenth = (value: number): number => Math.round(10 * value) / 10;
 
 function populationScene(state: EpidemicState, host: Host): MatrixScene {
-  const width = Math.ceil(Math.sqrt(host.n));
+  const width = Math.ceil(Math.sqrt(ASPECT_RATIO * host.n));
   const columns = Array.from({ length: width }, () => '');
   return {
     kind: 'matrix',

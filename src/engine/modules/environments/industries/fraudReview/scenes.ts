@@ -1,72 +1,75 @@
 import type { Host } from '../../../../contract/host.ts';
 import type { QueueItem, Scene, SceneStyle } from '../../../../contract/scene.ts';
 import { exp } from '../../../../math/index.ts';
-import { abbreviate, MAX_ROW_ITEMS, suspicionHeight } from '../shared/scene.ts';
+import { abbreviate, MAX_ROW_ITEMS, MAX_SERVERS } from '../shared/scene.ts';
 import type { Values } from './params.ts';
 import type { Alert, FraudReviewState, Outcome } from './state.ts';
 
-/** The axis spans this many deadlines, or this many mean review times if there is no deadline. */
-const AXIS_DEADLINES = 2;
-const AXIS_REVIEWS = 15;
-/** A payment fills its row at this many standard deviations above the median log amount. */
-const FULL_SIZE_SIGMAS = 3.25;
+/** A payment has the full size at this many standard deviations above the median log amount. */
+const FULL_SIZE_SIGMAS = 3;
 
 const FRAUD: SceneStyle = { label: 'Fraudulent payment', colour: 'wrong', glyph: '×' };
 const STOPPED: SceneStyle = { label: 'Fraud stopped', colour: 'blue', glyph: '✓' };
 const LEGITIMATE: SceneStyle = { label: 'Legitimate payment', colour: 'grey', pale: true };
 
-const CAPTIONS: Record<Values['order'], string> = {
-  first: 'reviewers take the oldest, whatever its size',
-  newest: 'reviewers take the newest, whatever its size',
-  chance: 'reviewers take the most suspicious',
-  loss: 'reviewers take large, suspicious ones first',
+const ORDERS: Record<Values['order'], string> = {
+  first: 'oldest in front',
+  newest: 'newest in front',
+  chance: 'most suspicious in front',
+  loss: 'large and suspicious in front',
 };
 
-export function scenes(state: FraudReviewState, { now }: Host, values: Values): Scene[] {
-  const { settleSeconds, reviewSeconds, median, sigma } = values;
-  const span = settleSeconds > 0 ? AXIS_DEADLINES * settleSeconds : AXIS_REVIEWS * reviewSeconds;
+export function scenes(state: FraudReviewState, { n }: Host, values: Values): Scene[] {
+  const { settleSeconds, median, sigma } = values;
   const fullSize = median * exp(FULL_SIZE_SIGMAS * Math.max(sigma, 1));
-  const toItem = ({ id, raisedAt, amount, isFraud, logOdds, rank }: Alert, outcome?: Outcome): QueueItem => ({
+  const toItem = ({ id, amount, isFraud }: Alert, at: number, fraudStyle = FRAUD): QueueItem => ({
     id,
     name: `Payment ${id + 1}`,
-    at: now - raisedAt,
+    at,
     size: amount,
-    height: suspicionHeight(logOdds),
-    style: !isFraud ? LEGITIMATE : outcome === 'declined' ? STOPPED : FRAUD,
-    mark: !outcome && Number.isNaN(rank) ? 'In review now' : undefined,
+    style: isFraud ? fraudStyle : LEGITIMATE,
     text: isFraud && amount > fullSize / 5 ? `€${abbreviate(amount)}` : undefined,
   });
-  const reviewed: QueueItem[] = [];
-  const unreviewed: QueueItem[] = [];
-  const add = (alert: Alert, outcome?: Outcome): void => {
-    const isTaken = outcome ? outcome !== 'expired' : Number.isNaN(alert.rank);
-    const items = isTaken ? reviewed : unreviewed;
-    if (now - alert.raisedAt <= span && items.length < MAX_ROW_ITEMS) items.push(toItem(alert, outcome));
-  };
-  for (const alert of state.alerts.values()) add(alert);
-  for (const { alert, outcome } of state.closedAlerts) add(alert, outcome);
+  const listFrauds = (wanted: Outcome, style: SceneStyle): QueueItem[] =>
+    state.closedAlerts
+      .filter(({ alert, outcome }) => alert.isFraud && outcome === wanted)
+      .sort((a, b) => b.alert.id - a.alert.id)
+      .map(({ alert }, place) => toItem(alert, place, style));
+  const waiting = [...state.alerts.values()]
+    .filter(({ rank }) => !Number.isNaN(rank))
+    .sort((a, b) => a.rank - b.rank);
+  // A long queue shows its frauds and an even sample of the others, chosen by id so that it holds still.
+  const stride = Math.ceil(waiting.length / MAX_ROW_ITEMS);
+  const serving = Array.from(state.currentAlert.subarray(0, MAX_SERVERS), (id) => state.alerts.get(id));
   return [
     {
       kind: 'queues',
       label: 'Held payments',
-      caption: state.usesArchitecture ? undefined : CAPTIONS[values.order],
+      caption: stride > 1 ? `1 in ${stride} legitimate ones shown` : undefined,
       main: !state.usesArchitecture,
-      axis: { label: 'Time since the alert', unit: 's', max: span },
       size: { label: 'Amount', unit: '€', max: fullSize },
-      heightLabel: 'More suspicious',
-      limit: settleSeconds > 0 ? { at: settleSeconds, label: 'Paid out unreviewed', queues: 1 } : undefined,
+      serverLabel: 'reviewer',
       queues: [
         {
-          name: 'Not reviewed',
+          name: state.usesArchitecture ? 'for the team' : `with the ${ORDERS[values.order]}`,
           length: state.waiting,
-          note: `€${abbreviate(state.expiredLoss)} missed so far`,
-          items: unreviewed,
+          items: waiting.flatMap((alert, place) =>
+            alert.isFraud || alert.id % stride === 0 ? toItem(alert, place) : [],
+          ),
+          servers: n,
+          serving: serving.map((alert) => (alert ? toItem(alert, 0) : null)),
         },
         {
-          name: 'Reviewed',
+          name: settleSeconds > 0 ? `missed the ${settleSeconds} s deadline` : 'missed',
           length: 0,
-          note: `€${abbreviate(state.declinedFraud)} stopped so far`,
-          items: reviewed,
+          note: `€${abbreviate(state.expiredLoss)}`,
+          items: listFrauds('expired', FRAUD),
+        },
+        {
+          name: 'of fraud stopped',
+          length: 0,
+          note: `€${abbreviate(state.declinedFraud)}`,
+          items: listFrauds('declined', STOPPED),
         },
       ],
     },

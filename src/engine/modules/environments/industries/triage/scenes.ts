@@ -38,15 +38,13 @@ function cliniciansScene({ activity, servers }: TriageState, { n }: Host): Matri
     kind: 'matrix',
     label: 'Clinicians',
     caption: `${servers.busy} of ${n} busy`,
-    main: true,
-    yields: true,
     columns: cells.map(() => ''),
     rows: [{ label: 'Patient’s level', cells }],
   };
 }
 
 export function scenes(state: TriageState, host: Host, values: Values): Scene[] {
-  const { patients, seen, seenInTarget, usesArchitecture } = state;
+  const { patients, seen, seenInTarget, activity, usesArchitecture } = state;
   const waiting = [...patients.values()].filter(({ agent }) => agent < 0);
   const toItem = (patient: Patient): QueueItem => ({
     id: patient.id,
@@ -65,6 +63,7 @@ export function scenes(state: TriageState, host: Host, values: Values): Scene[] 
       length: queued.length,
       target: 60 * Math.max(1, valueAtLevel(values.targets, level)),
       items: queued.slice(0, MAX_ROW_ITEMS).map(toItem),
+      busy: activity.filter((doing) => doing === 1 + level).length,
       note: count > 0 ? `${Math.round((100 * seenInTarget[level]) / count)}% in time` : 'none yet',
     };
   });
@@ -75,6 +74,7 @@ export function scenes(state: TriageState, host: Host, values: Values): Scene[] 
       caption: usesArchitecture ? undefined : `${CAPTIONS[values.order]}; shares are since the start`,
       main: !usesArchitecture,
       axis: { label: 'Time waited so far', unit: 's', max: AXIS_SECONDS },
+      serverLabel: usesArchitecture ? undefined : 'clinician',
       queues,
     },
     ...(usesArchitecture ? [] : [cliniciansScene(state, host)]),

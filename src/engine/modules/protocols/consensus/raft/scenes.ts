@@ -10,8 +10,9 @@ const MIN_SHOWN_ENTRIES = 4;
 const MAX_SHOWN_ENTRIES = 10;
 const MAX_SHOWN_SERVERS = 50;
 
-const TERM_HUES: readonly Hue[] = ['blue', 'ochre', 'purple', 'green', 'cyan'];
+const TERM_HUES: readonly Hue[] = ['blue', 'purple', 'cyan', 'green', 'ochre'];
 const NO_OP: SceneStyle = { label: 'No-op', colour: 'grey' };
+const OVERWRITTEN: SceneStyle = { label: 'Overwritten', colour: 'wrong' };
 const COMPACTED: SceneStyle = { label: 'In a snapshot', colour: 'ink' };
 
 /** A crash resets a server's commit index. Until it has caught up, the picture shows what is in fact committed. */
@@ -26,6 +27,13 @@ function isKnownCommitted(
     commandsApplied < commandsDelivered[agent] && historyAt(history, index - 1)?.term === termAt(log, index)
   );
 }
+
+const countCopies = ({ servers }: State, index: number, term: number): number =>
+  servers.filter(({ log }) => termAt(log, index) === term).length;
+
+/** Whether a server has an entry of another term at this index. */
+const isContested = ({ servers }: State, index: number, term: number): boolean =>
+  servers.some(({ log }) => termAt(log, index) >= 1 && termAt(log, index) !== term);
 
 function createCell(state: State, agent: number, index: number, prefix: string): MatrixCell | null {
   const { servers, lastOverwrite } = state;
@@ -42,9 +50,14 @@ function createCell(state: State, agent: number, index: number, prefix: string):
           colour: TERM_HUES[(term - 1) % TERM_HUES.length],
           pale: !isCommitted,
         };
-  return lastOverwrite?.index === index && lastOverwrite.servers.includes(agent)
-    ? { style, text: `${lastOverwrite.oldTerm}→${term}`, mark: 'Overwritten' }
-    : { style, text: `${prefix}${term}` };
+  if (lastOverwrite?.index === index && lastOverwrite.servers.includes(agent))
+    return { style: OVERWRITTEN, text: `${prefix}${lastOverwrite.oldTerm}→${term}` };
+  const isAtStake =
+    !isCommitted &&
+    lastOverwrite?.index !== index &&
+    isContested(state, index, term) &&
+    2 * countCopies(state, index, term) > servers.length;
+  return { style, text: `${prefix}${term}`, mark: isAtStake ? 'On a majority' : undefined };
 }
 
 /** Whether the agent is a candidate to which a majority must refuse its vote (section 5.4.1). */
@@ -88,6 +101,18 @@ function describeRival({ servers }: State): string | undefined {
   return undefined;
 }
 
+/** The first entry that is not committed, while no majority stores it. */
+function describeMinority(state: State): string | undefined {
+  const { servers } = state;
+  const index = Math.max(...servers.map((server) => server.commitIndex)) + 1;
+  const terms = [...new Set(servers.map(({ log }) => termAt(log, index)))].filter((term) => term >= 1);
+  if (terms.length > 1) return `The leaders of terms ${terms.join(' and ')} each wrote an entry ${index}`;
+  const copies = terms.length === 1 ? countCopies(state, index, terms[0]) : 0;
+  return copies > 0 && 2 * copies <= servers.length
+    ? `Entry ${index} is on only ${copies} of ${servers.length}`
+    : undefined;
+}
+
 /** The latest sign of Raft's safety rules at work among the entries from `firstIndex`, if there is one. */
 function describeLogs(state: State, { n, alive }: Host, firstIndex: number): string | undefined {
   const { servers, lastOverwrite, currentLeader } = state;
@@ -123,6 +148,8 @@ export function scenes(state: State, host: Host): Scene[] {
   const indices = Array.from({ length: count }, (_, i) => last - count + 1 + i);
   const hasRoom = count === MIN_SHOWN_ENTRIES;
   const hasSeveralTerms = shown.some(({ log }) => lastLogTerm(log) > 1);
+  // In a longer log, entries pass through this state too quickly to read about it.
+  const minority = hasRoom && hasSeveralTerms ? describeMinority(state) : undefined;
   const rows = shown.map((_, agent) => ({
     label: `Agent ${agent}`,
     agent,
@@ -133,7 +160,7 @@ export function scenes(state: State, host: Host): Scene[] {
     {
       kind: 'matrix',
       label: 'Logs by term',
-      caption: host.n <= MAX_SHOWN_SERVERS ? describeLogs(state, host, indices[0]) : undefined,
+      caption: host.n <= MAX_SHOWN_SERVERS ? (describeLogs(state, host, indices[0]) ?? minority) : undefined,
       main: true,
       rowTitle: 'Entry',
       columnTitle:
