@@ -53,9 +53,9 @@ export const channels: OralProtocol['channels'] = [
   {
     id: 'decision',
     label: 'Decision',
-    categories: ['undecided', 'retreat', 'attack'],
-    colours: ['grey', 'ochre', 'blue'],
-    read: ({ decided }, host) => perAgent(host, (agent) => decided[agent] + 1),
+    categories: ['undecided', 'retreat', 'attack', 'commander'],
+    colours: ['grey', 'ochre', 'blue', 'ink'],
+    read: ({ decided }, host) => perAgent(host, (agent) => (agent === 0 ? 3 : decided[agent] + 1)),
   },
   { id: 'heard', label: 'Messages stored', read: ({ received }) => received.map(({ size }) => size) },
   {
