@@ -37,9 +37,7 @@ const framings: Record<string, Framing> = {
   'sir-epidemic': { time: 9 },
   plumtree: { time: 2.2 },
   quorums: { time: 28 },
-  crdts: { time: 5 },
   'two-phase-commit': { time: 4.5 },
-  'raft-figure-8': { time: 1.7 },
   'paxos-duel': { time: 3.7 },
   'shared-q-learning': { time: 60 },
 };

@@ -82,7 +82,7 @@ function fillTray(box: Rect, items: readonly QueueItem[], radiusOf: (item: Queue
 
 function drawHeading(surface: Surface, fill: string, box: Rect, figure: string, name: string): void {
   const y = box.y - HEADING_HEIGHT / 2;
-  const indent = textWidth(figure, BOLD) + 5;
+  const indent = textWidth(figure, BOLD) + 7;
   writeWithin(surface, box.width, figure, box.x, y, { ...BOLD, fill });
   if (indent < box.width / 2 || indent + textWidth(name, FONT) < box.width)
     writeWithin(surface, box.width - indent, name, box.x + indent, y, { ...FONT, fill });

@@ -3,8 +3,10 @@ import type { BarsScene, MatrixScene, Scene, SceneStyle } from '../../../contrac
 import { type EpidemicState, susceptibleContactShare, susceptiblePercent } from './compartments.ts';
 
 /** The scenes are rebuilt in every frame. */
-const MAX_AGENTS = 900;
-const ASPECT_RATIO = 2.5;
+const MAX_AGENTS = 5000;
+/** A larger population is shown as an even sample. */
+const MAX_CELLS = 900;
+const ASPECT_RATIO = 25 / 16;
 
 /** By compartment. */
 const STYLES: readonly SceneStyle[] = [
@@ -16,18 +18,20 @@ const STYLES: readonly SceneStyle[] = [
 const roundToTenth = (value: number): number => Math.round(10 * value) / 10;
 
 function populationScene(state: EpidemicState, host: Host): MatrixScene {
-  const width = Math.ceil(Math.sqrt(ASPECT_RATIO * host.n));
+  const stride = Math.ceil(host.n / MAX_CELLS);
+  const shown = state.compartment.filter((_, agent) => agent % stride === 0);
+  const width = Math.ceil(Math.sqrt(ASPECT_RATIO * shown.length));
   const columns = Array.from({ length: width }, () => '');
   return {
     kind: 'matrix',
     label: 'Population',
-    caption: `${Math.round(susceptiblePercent(state, host))}% are still susceptible`,
+    caption: `${Math.round(susceptiblePercent(state, host))}% are still susceptible${stride > 1 ? `; 1 in ${stride} shown` : ''}`,
     main: true,
     minWidth: 120,
     columns,
-    rows: Array.from({ length: Math.ceil(host.n / width) }, (_, row) => ({
+    rows: Array.from({ length: Math.ceil(shown.length / width) }, (_, row) => ({
       label: '',
-      cells: Array.from(state.compartment.subarray(row * width, (row + 1) * width), (compartment) => ({
+      cells: Array.from(shown.subarray(row * width, (row + 1) * width), (compartment) => ({
         style: STYLES[compartment],
       })),
     })),

@@ -13,10 +13,10 @@ const STOPPED: SceneStyle = { label: 'Fraud stopped', colour: 'blue', glyph: 'âœ
 const LEGITIMATE: SceneStyle = { label: 'Legitimate payment', colour: 'grey', pale: true };
 
 const ORDERS: Record<Values['order'], string> = {
-  first: 'oldest in front',
-  newest: 'newest in front',
-  chance: 'most suspicious in front',
-  loss: 'large and suspicious in front',
+  first: 'oldest go first',
+  newest: 'newest go first',
+  chance: 'most suspicious go first',
+  loss: 'large and suspicious go first',
 };
 
 export function scenes(state: FraudReviewState, { n }: Host, values: Values): Scene[] {
@@ -51,7 +51,7 @@ export function scenes(state: FraudReviewState, { n }: Host, values: Values): Sc
       serverLabel: 'reviewer',
       queues: [
         {
-          name: state.usesArchitecture ? 'for the team' : `with the ${ORDERS[values.order]}`,
+          name: state.usesArchitecture ? 'for the team' : ORDERS[values.order],
           length: state.waiting,
           items: waiting.flatMap((alert, place) =>
             alert.isFraud || alert.id % stride === 0 ? toItem(alert, place) : [],

@@ -13,13 +13,14 @@ const HARMFUL_REMOVED: SceneStyle = { label: 'Harmful, removed', colour: 'blue',
 const BENIGN: SceneStyle = { label: 'Benign post', colour: 'grey', pale: true };
 
 const ORDERS: Record<Values['order'], string> = {
-  first: 'oldest in front',
-  chance: 'most suspicious in front',
-  reach: 'fastest-spreading harm in front',
+  first: 'oldest go first',
+  chance: 'most suspicious go first',
+  reach: 'fastest-spreading harm goes first',
 };
 
 /** As much text as a disc of this size has room for. */
 function describeViews(views: number, fullSize: number): string | undefined {
+  if (views > fullSize) return `${abbreviate(views)} views`;
   return views > fullSize / 6 ? abbreviate(views) : undefined;
 }
 
@@ -66,16 +67,16 @@ export function scenes(state: ModerationState, { n }: Host, values: Values): Sce
       serverLabel: 'moderator',
       queues: [
         {
-          name: state.usesArchitecture ? 'for the team' : `with the ${ORDERS[values.order]}`,
+          name: state.usesArchitecture ? 'for the team' : ORDERS[values.order],
           length: state.waiting,
           items: waiting.flatMap((item, place) => (isShown(item) ? toItem(item, place) : [])),
           servers: n,
           serving,
         },
         {
-          name: 'in the feed are harmful',
+          name: 'from the top',
           length: 0,
-          note: `${feed.filter((item) => isHarmful[item]).length} of ${feed.length}`,
+          note: 'The feed',
           items: feed.map(toItem),
         },
         {

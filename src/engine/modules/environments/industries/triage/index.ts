@@ -42,15 +42,15 @@ export const triage = defineEnvironment<typeof params, TriageState>({
   demo: {
     topic: 'industries',
     tagline: 'Clinicians see emergency patients by urgency',
-    values: { perHour: 22, worseMinutes: [[0, 0, 0, 0, 0]] },
+    values: { perHour: 18, worseMinutes: [[0, 0, 0, 0, 0]] },
     scenario: { agents: 8, network: { id: 'constant', meanSeconds: 10 } },
     view: {
       main: 'environment',
       charts: ['environment.waiting', 'environment.wait-4'],
       controls: ['agents', 'environment.perHour', 'environment.order'],
       pace: 900,
-      start: 6.5 * 3600,
-      duration: 20 * 3600,
+      start: 30 * 3600,
+      duration: 48 * 3600,
     },
   },
   params,

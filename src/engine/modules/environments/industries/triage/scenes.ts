@@ -21,7 +21,7 @@ const MAX_CLINICIANS = 32;
 
 const CAPTIONS: Record<Values['order'], string> = {
   acuity: 'the top row is seen first',
-  first: 'the longest wait is seen first, whatever the level',
+  first: 'the longest wait is seen first',
   target: 'the earliest deadline is seen first',
 };
 

@@ -100,7 +100,7 @@ function updatesScene({ replicas, operations }: CrdtState, { n, links }: Host, v
     };
   });
   const clauses = [
-    new Set(sideOf).size > 1 ? 'the network is split' : 'all are connected, and merge',
+    new Set(sideOf).size > 1 ? 'the network is split' : 'the network is connected',
     perTile > 1 && `${perTile} to a tile`,
     n > agents.length && `${agents.length} of ${n} replicas`,
   ];
