@@ -1,3 +1,4 @@
+import { formatNumber } from '../../analysis/studies/sweep/format.ts';
 import type { Workload } from '../../engine/contract/task.ts';
 import type { Scenario } from '../../engine/contract/scenario.ts';
 import { meanErrorRate } from '../../engine/modules/tasks/success.ts';
@@ -96,7 +97,7 @@ export function advisorQuestion(inputs: AdvisorInputs, task = formatInputs(input
     ...advisorEntry,
     task,
     subtitle: howMany.subtitle,
-    description: `The agents model LLMs. A task has ${inputs.steps} ${inputs.steps === 1 ? 'step' : 'steps'} of ${inputs.minutes} min, and all designs have the same token budget. An orchestrator counts as an agent.`,
+    description: `The agents model LLMs. A task has ${inputs.steps} ${inputs.steps === 1 ? 'step' : 'steps'} of ${formatNumber(inputs.minutes)} min, and all designs have the same token budget. An orchestrator counts as an agent.`,
     notes:
       'This is a model estimate. One turn stands for one step. Teams make at most 3 attempts per step. An orchestrator does no steps. Independent agents get equal shares of the budget and cannot spend a remainder too small for an attempt, so their results dip at some sizes.',
     scenario,

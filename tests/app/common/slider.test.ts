@@ -17,6 +17,14 @@ describe('typed values', () => {
     expect(['never', '0', '5'].map((text) => parseQuantity(text, end, 0))).toEqual([0, 0, 5]);
     expect(() => parseQuantity('soon', end, 0)).toThrow('from 0 s to 600 s');
   });
+
+  it('keep seconds that are no round number of minutes', () => {
+    const minutes = { min: 0, max: 60, unit: 'min' };
+    const typed = ['10 s', '30 s', '100 s'].map((text) => parseQuantity(text, minutes, 5));
+    expect(typed.map((value) => formatSetting(value, minutes))).toEqual(['10 s', '0.5 min', '100 s']);
+    expect(parseQuantity('30', minutes, typed[0])).toBe(0.5);
+  });
+
   const count = { min: 1, max: 100_000, integer: true };
 
   it.each([

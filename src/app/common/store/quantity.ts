@@ -19,14 +19,19 @@ const secondsPerUnit = new Map([
 /** Removes binary rounding noise: 0.1 × 3 becomes 0.3. */
 export const roundNoise = (value: number): number => Number(value.toPrecision(12));
 
-const isShownInMilliseconds = (value: number, unit?: string): boolean =>
-  unit === 's' && value > 0 && value < 1;
+/** The smaller unit of time in which a value reads better, if any: 200 ms, or 10 s for a sixth of a minute. */
+function findSubunit(value: number, unit?: string): { unit: string; perUnit: number } | undefined {
+  if (unit === 's' && value > 0 && value < 1) return { unit: 'ms', perUnit: 1000 };
+  const isRecurring = roundNoise(value) !== Number(value.toPrecision(6));
+  return unit === 'min' && isRecurring ? { unit: 's', perUnit: 60 } : undefined;
+}
 
 /** A value as it is typed: unrounded, and in a unit that `parseQuantity` reads back. */
 export function formatSetting(value: number, { unit, percent, zeroLabel }: Unit): string {
   if (value === 0 && zeroLabel) return zeroLabel;
   if (percent) return `${numberFormat.format(value * 100)}%`;
-  if (isShownInMilliseconds(value, unit)) return `${numberFormat.format(value * 1000)} ms`;
+  const subunit = findSubunit(value, unit);
+  if (subunit) return `${numberFormat.format(value * subunit.perUnit)} ${subunit.unit}`;
   const digits = numberFormat.format(value);
   if (!unit) return digits;
   return /^([×%]|1?\/)/.test(unit) ? digits + unit.replace(/^1/, '') : `${digits} ${unit}`;
@@ -35,7 +40,7 @@ export function formatSetting(value: number, { unit, percent, zeroLabel }: Unit)
 /** The factor that a typed suffix stands for, or NaN. No suffix means the unit in which `current` is shown. */
 function suffixFactor(suffix: string, { unit = '', percent }: Unit, current: number): number {
   if (percent) return suffix === '' || suffix === '%' ? 0.01 : NaN;
-  if (suffix === '') return isShownInMilliseconds(current, unit) ? 0.001 : 1;
+  if (suffix === '') return 1 / (findSubunit(current, unit)?.perUnit ?? 1);
   if (suffix === unit || `1${suffix}` === unit || (suffix === 'x' && unit === '×')) return 1;
   if (suffix === 'k') return unit.startsWith('k') ? 1 : 1000;
   if (suffix === 'M' && !unit.startsWith('k')) return 1e6;
