@@ -20,7 +20,9 @@ describe('a mark under an unusual name', () => {
   });
 
   it('is not made of any flag', () => {
-    expect(() => readRows(({ task, ok }) => ({ task, cached: ok }))).toThrow('found no column');
+    expect(() => readRows(({ task, ok }) => ({ task, cached: ok, request_ok: true }))).toThrow(
+      'found no column',
+    );
   });
 
   /** Twenty tasks with two answers each, which equal the key in the first ten tasks, except for one attempt. */
@@ -124,6 +126,7 @@ it.each([
   ['The answer is 5. No, the answer is 1,250 dollars in all.', '1,250'],
   ['**Answer:** (B) the bed', '(B)'],
   ['The answer is a cat.', 'a cat.'],
+  ['{ "reasoning": "The answer is 2", "answer": "[1, 2]" }', '[1, 2]'],
   ['The answer is 3/4', '3/4'],
   ['I cannot answer that.', undefined],
 ])('finds the stated answer in %j', (reply, answer) => expect(findStatedAnswer(reply)).toBe(answer));
@@ -137,6 +140,12 @@ it('finds marks in a list of metrics, and under a score’s value', () => {
   expect(readRows(({ task, ok }) => ({ task, review: { score: { value: { acc: ok } } } })).marks).toBe(
     EXPECTED,
   );
+});
+
+it('takes less than 100 of 100 for partial credit', () => {
+  const { marks, said } = read(csv('task,score', ['a,100', 'b,80', 'c,1', 'd,0']));
+  expect(marks).toBe('a+ b- c- d-');
+  expect(said).toContain('partial credit, which count as wrong: 2');
 });
 
 it('finds rows by task beside a total', () => {

@@ -124,8 +124,9 @@ function gradesOf(table: CellTable, column: number): number[] {
 /** The columns that say right or wrong in most rows, whatever their names. */
 function findBinaryColumns({ table }: ColumnFinder): number[] {
   return [...table.names.keys()].filter((column) => {
-    const { isBinary, filled } = profileMarks(cellsOf(table, column));
-    return isBinary && 2 * filled > table.rows.length && !isErrorName(table.names[column]);
+    const { isBinary, isAlwaysRight, filled } = profileMarks(cellsOf(table, column));
+    const isStatus = isAlwaysRight && isRequestStatusName(wordsOf(table.names[column]).at(-1) ?? '');
+    return isBinary && !isStatus && 2 * filled > table.rows.length && !isErrorName(table.names[column]);
   });
 }
 

@@ -33,15 +33,16 @@ export function parseGrade(cell: string): number {
   return number >= 0 && number <= 1 ? number : Number.NaN;
 }
 
-/** Reads the cells of one column, whose other values show whether it is scored 0 and 100, −1 and 1, or C, P and I. */
+/** Reads the cells of one column, whose other values show whether it is scored out of 100, −1 and 1, or C, P and I. */
 export function createGrader(cells: readonly string[]): (cell: string) => number {
   const values = [...new Set(cells)].filter((cell) => !isUnmarked(cell));
-  const hasOnly = (wrong: number, right: number): boolean =>
-    values.every((cell) => Number(cell) === wrong || Number(cell) === right);
-  const right = (hasOnly(0, 100) && 100) || (hasOnly(-1, 1) && 1);
+  const numbers = values.map(Number);
+  const isSigned = numbers.every((number) => Math.abs(number) === 1);
+  const isPercent = numbers.includes(100) && numbers.every((number) => number >= 0 && number <= 100);
   const hasLetterGrades = values.includes('C') || values.includes('I');
   const gradeOf = (cell: string): number => {
-    if (right) return Number(Number(cell) === right);
+    if (isSigned) return Number(Number(cell) === 1);
+    if (isPercent) return Number(cell) / 100;
     return hasLetterGrades && cell === 'P' ? 0.5 : parseGrade(cell);
   };
   const grades = new Map(values.map((cell) => [cell, gradeOf(cell)]));
@@ -72,6 +73,7 @@ export function profileMarks(cells: readonly string[]): MarkProfile {
 const STATED_ANSWERS = [
   /\\boxed\{((?:[^{}]|\{(?:[^{}]|\{[^{}]*\})*\})*)\}/g,
   /<answer>([^<]*)<\/answer>/gi,
+  /"(?:final_)?answer": ?"?((?:[^"\\]|\\.)*?)"? ?\}[ `]*$/g,
   /#### ?(\S+)$/g,
   /\banswer(?: is\b:?|\**:)[ *]*(\([A-J]\)|[A-J](?=[.*)]|$)|\$?-?\d[\d,]*(?:\.\d+)?(?![\d/^])|[^*]{1,40}(?=\**\.?$))/gi,
 ];
