@@ -99,7 +99,7 @@ export function drawDirectLabels(
         segment(path, x + 6, y, right + 6, y);
         path.lineTo(left - 4, row);
       });
-    const fill = colour === palette.muted ? palette.soft : colour;
+    const fill = colour === palette.muted || colour === palette.grid ? palette.soft : colour;
     writeWithin(surface, room, layout.series[series].label, left, row, { ...DIRECT_LABEL_FONT, fill });
     for (const [line, note] of notes.entries())
       writeWithin(surface, room, note, left, row + 1 + (line + 1) * NOTE_HEIGHT, { fill: palette.soft });
