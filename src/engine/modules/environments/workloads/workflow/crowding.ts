@@ -35,6 +35,17 @@ export function findDoubling(plan: Plan, values: Values, widest: number): number
   return at;
 }
 
+/** What limits a curve that goes up to `widest`. Undefined without a shared server. */
+export function describeServerLimits(values: Values, widest: number): string | undefined {
+  const server = serverOf(values);
+  if (!server) return undefined;
+  const reliable = MAX_EXTRAPOLATION * server.measuredCalls;
+  const caveat = 'A full KV cache is not predicted.';
+  return reliable > 0 && Math.min(values.concurrency || widest, widest) > reliable
+    ? `The server was measured with at most ${server.measuredCalls} concurrent calls, so times beyond ${reliable} are unreliable. ${caveat}`
+    : caveat;
+}
+
 /** The list has one warning if some node makes far more concurrent calls than the server was measured with. */
 export function warnOfExtrapolation({ nodes }: Plan, settings: Settings): string[] {
   const measured = serverOf(settings)?.measuredCalls;

@@ -1,5 +1,5 @@
 import type { Breakdown, Scaling, ScalingMeasure } from '../../../../contract/scaling.ts';
-import { findDoubling } from './crowding.ts';
+import { describeServerLimits, findDoubling } from './crowding.ts';
 import { expectedSeconds } from './expected.ts';
 import { planOf, type Values } from './params.ts';
 import { dividesWork, maxWidth, type Plan, usesWidth } from './plan.ts';
@@ -118,9 +118,14 @@ export function workflowScaling(values: Values): Scaling {
   const hasNoLaw = dividesWork(plan) || isShared || (concurrency > 1 && concurrency < widest);
   const laws: ScalingMeasure['laws'] = hasNoLaw ? [] : ['constant', 'log', 'linear'];
   const label = `the formula for ${concurrency > 0 ? `n calls, ${concurrency} at a time` : 'the slowest of n calls'}`;
+  const serverLimits = describeServerLimits(values, widest);
   return {
     ...common,
-    measures: measures.map((measure) => (measure.kind === 'time' ? { ...measure, axes, laws } : measure)),
+    measures: measures.map((measure) =>
+      measure.kind === 'time'
+        ? { ...measure, axes, laws, ...(serverLimits && { help: `${measure.help} ${serverLimits}` }) }
+        : measure,
+    ),
     sizes: [1, widest],
     formulas: Number.isNaN(at(widest)) ? {} : { time: { label, at } },
     thresholds: thresholdsOf(plan, values, widest),

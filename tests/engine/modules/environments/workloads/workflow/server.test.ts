@@ -68,6 +68,15 @@ describe('a shared server', () => {
     expect(thresholds(5)).toEqual({ agents: { at: 5, label: 'Concurrency limit' } });
   });
 
+  it('says under a curve from where its times are unreliable', () => {
+    const help = (values: object) =>
+      workflowScaling(settingsWith({ ...values, pattern: 'custom', graph: JSON.stringify(workers) }))
+        .measures?.[0].help;
+    expect(help({ ...server, measuredCalls: 4 })).toMatch(/beyond 16 are unreliable.*KV cache/);
+    expect(help({ ...server, measuredCalls: 4, concurrency: 16 })).toMatch(/fails\. A full KV cache/);
+    expect(help({})).not.toContain('KV cache');
+  });
+
   it('warns beyond four times the measured concurrency', () => {
     const warnings = (width: number, concurrency = 0) =>
       warnOfExtrapolation(
