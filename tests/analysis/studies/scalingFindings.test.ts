@@ -62,6 +62,17 @@ describe('the headline', () => {
     expect(describeShape(createCurve('', scattered), subject)).toMatch(/^Throughput shows no clear trend/);
   });
 
+  it.each([
+    [[40, 58, 20, 5, 2], 8, 'falls from 40 to 2 with 32 agents, after a noisy mean of 58 with 4 agents'],
+    [[120, 74, 48, 34, 60], 12, 'falls from 120 to 34 with 16 agents, but ends at 60 with 32 agents'],
+  ])('reports the furthest of the noisy means %j', (means, noise, course) => {
+    const offsets = [-1.5, -0.5, 0.5, 1.5];
+    const measurements = means.flatMap((mean, i) =>
+      offsets.map((_, seed) => [2 << i, mean + noise * offsets[(seed + i) % 4]] as const),
+    );
+    expect(describeShape(createCurve('', measurements), subject)).toBe(`Throughput ${course}`);
+  });
+
   it('describes a curve against a parameter that starts at 0', () => {
     const parameter = { name: 'packet loss', format: (at: number) => `${at}%` };
     const falling = createCurve(

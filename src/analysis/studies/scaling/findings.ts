@@ -121,6 +121,7 @@ export function describeShape(curve: ScalingCurve, subject: Subject): string {
   const starts = `${label} ${moves} from ${format(first.mean)}`;
   const settled = points[points.findLastIndex(({ mean }) => mean !== last.mean) + 1];
   const ends = `to ${format(last.mean)} ${settled === last ? `with ${formatSize(last.n)}` : `from ${formatSize(settled.n)} on`}`;
+  const endsAt = `${does('end')} at ${format(last.mean)} with ${formatSize(last.n)}`;
   const following = formula ? `, following ${formula.label}` : '';
   const trend = decideTrend(curve, !parameter);
   switch (trend.kind) {
@@ -155,9 +156,10 @@ export function describeShape(curve: ScalingCurve, subject: Subject): string {
     case 'approaches':
       return `${starts} to ${format(last.mean)}, towards a limit of ${format(trend.limit)}`;
     case 'rebounds':
+      return `${starts} to ${format(trend.value)} with ${formatSize(trend.n)}, but ${endsAt}`;
     case 'detours':
       // The turn is within the noise, so it is reported as a mean and not as a course.
-      return `${starts} to ${format(last.mean)} ${span}, with a noisy mean of ${format(trend.value)} at ${formatSize(trend.n)}`;
+      return `${starts} ${ends}, after a noisy mean of ${format(trend.value)} with ${formatSize(trend.n)}`;
     case 'moves':
       return `${starts} to ${format(last.mean)} ${span}${following}`;
   }
