@@ -85,7 +85,7 @@ export const learningExamples: Example[] = defineExamples([
       charts: ['environment.steps'],
       xAxis: 'environment.episodes',
       controls: ['learner.alpha', 'learner.epsilon', 'learner.gamma', 'environment.slip'],
-      pace: 40,
+      pace: 60,
       duration: 800,
     },
   },
@@ -115,8 +115,10 @@ export const learningExamples: Example[] = defineExamples([
       main: 'environment',
       charts: ['environment.episodes', 'environment.routed'],
       controls: ['agents', 'learner.epsilon', 'learner.shareEvery', 'network.loss'],
-      pace: 4,
+      pace: 7,
       duration: 200,
+      // Until then, every agent walks at random.
+      start: 12,
     },
   },
   {
@@ -147,6 +149,7 @@ export const learningExamples: Example[] = defineExamples([
     },
     view: {
       main: 'environment',
+      panel: 'Game tree',
       charts: ['environment.greedy'],
       ranges: { 'environment.greedy': { y: [6.5, 8.5] } },
       controls: ['agents', 'learner.alpha', 'learner.epsilon', 'learner.gamma'],
@@ -237,7 +240,6 @@ export const learningExamples: Example[] = defineExamples([
       xAxis: 'learner.rounds',
       controls: ['agents', 'faults.0.liars', 'learner.attack', 'learner.merging'],
       scaling: { seconds: 15, seeds: 4 },
-      layout: 'layered',
       size: 'none',
       pace: 1.5,
       duration: 40,

@@ -95,7 +95,7 @@ export const classicLearningExamples: Example[] = defineExamples([
     },
     view: {
       main: 'environment',
-      panel: 'Pulls of each arm',
+      panel: 'Agents on each arm',
       charts: ['environment.optimal', 'environment.regret'],
       xAxis: 'learner.rounds',
       controls: ['agents', 'learner.epsilon', 'environment.change'],
@@ -143,7 +143,7 @@ export const classicLearningExamples: Example[] = defineExamples([
         seeds: 6,
       },
       window: 2,
-      pace: 4,
+      pace: 6,
       duration: 100,
     },
   },
@@ -157,7 +157,7 @@ export const classicLearningExamples: Example[] = defineExamples([
     suggestion: 'raise Packet loss to 90%.',
     action: { set: { 'network.loss': 0.9 } },
     menu: 'learner',
-    sliderRanges: { agents: [2, 12], 'environment.size': [5, 12], 'environment.depth': [1, 3] },
+    sliderRanges: { agents: [3, 12], 'environment.size': [5, 12], 'environment.depth': [1, 3] },
     keywords: 'pursuit, hunters, partial observability, shared observations, cooperative MARL, communication',
     scenario: {
       agents: 5,
@@ -183,9 +183,9 @@ export const classicLearningExamples: Example[] = defineExamples([
       },
       window: 150,
       // The hunters have learned by then, and the pace is slow enough to follow a chase.
-      pace: 0.8,
+      pace: 0.3,
       duration: 900,
-      start: 800,
+      start: 808,
     },
   },
   {

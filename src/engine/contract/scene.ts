@@ -20,6 +20,8 @@ interface SceneHeading {
   isFallback?: boolean;
   /** As the last scene, it takes a low strip under the others, which may stand side by side. */
   isFooter?: boolean;
+  /** It changes too often to be read, so playback holds it for a moment, with the marks on the run's grids. */
+  isHeld?: boolean;
   /** Too small for a view of its own. It is shown beside the network, and adds no Environment view. */
   minor?: boolean;
 }
@@ -130,6 +132,8 @@ export interface MatrixScene extends SceneHeading {
   kind: 'matrix';
   /** Column names. They are left out of the picture if they do not fit. */
   columns: readonly string[];
+  /** Leaves the names to tooltips, even where they fit. */
+  hidesColumns?: boolean;
   rows: readonly MatrixRow[];
   /** What the rows and the columns are, such as "Agent 1's action". */
   rowTitle?: string;
@@ -268,6 +272,8 @@ export interface PlotAxis {
   label?: string;
   unit?: string;
   range: readonly [number, number];
+  /** Only whole numbers get a tick. */
+  isInteger?: boolean;
   /** Names for the positions 0, 1, 2, …, in place of numbers. */
   categories?: readonly string[];
 }
@@ -278,17 +284,31 @@ export interface PlotLine {
   positions: readonly PlotPosition[];
   style: SceneStyle;
   /** `ground` fills the area below the line. Default: a solid line. */
-  look?: 'thin' | 'dashed' | 'ground';
+  look?: 'thin' | 'thick' | 'dashed' | 'ground';
 }
 
 export interface PlotPoint {
   name: string;
   at: PlotPosition;
   style: SceneStyle;
-  size?: 'small' | 'large';
+  /** Written in the point if it fits, in place of the style's glyph. */
+  text?: string;
+  /** A `node` of a diagram is large enough for a number. */
+  size?: 'small' | 'large' | 'node';
   /** The ends of a vertical interval, which the scene's `intervalLabel` explains. */
   interval?: readonly [number, number];
   agent?: number;
+}
+
+/** Agents piled up on one category, as a dot each. */
+export interface PlotStack {
+  label: string;
+  /** A second line under the label. */
+  note?: string;
+  /** Colours the label and tints the column. */
+  colour?: Hue;
+  /** From the bottom up. */
+  groups: readonly { style: SceneStyle; count: number; isHollow?: boolean }[];
 }
 
 /** Curves and points in a plane, such as a hill with cars, a loss surface or a space of strategies. */
@@ -304,8 +324,14 @@ export interface PlotScene extends SceneHeading {
   /** A point beyond a range is drawn at its edge. Keep them to a few hundred. */
   points: readonly PlotPoint[];
   intervalLabel?: string;
-  /** Names of places, centred on their positions. */
-  landmarks?: readonly { at: PlotPosition; text: string }[];
+  /** Names of places, centred on their positions. One with a colour is bold. */
+  landmarks?: readonly { at: PlotPosition; text: string; colour?: Hue }[];
+  /** Columns of equal width, which take the place of axes, lines and points. */
+  stacks?: readonly PlotStack[];
+  /** A remark over the stacks `from` to `to`, inclusive. */
+  bracket?: { from: number; to: number; text: string };
+  /** Its own labels say what it shows, so it is drawn without its heading beside other runs. */
+  isLabelled?: boolean;
 }
 
 /** What one replica of a service holds now. */

@@ -198,9 +198,10 @@ describe('scenes', () => {
 
   it('draws a route under the arrows of its cells, and keys the arrows between cells', () => {
     const { paths, result } = draw([corridor]);
-    const band = paths.findLastIndex(({ stroke, width = 0 }) => stroke === palette.paper && width > 4);
+    const band = paths.findLastIndex(({ stroke, width = 0 }) => stroke === palette.series[0] && width > 4);
     expect(band).toBeGreaterThan(0);
-    expect(paths.slice(band).filter(({ stroke }) => stroke === palette.ink)).toHaveLength(8);
+    // The band stops at the edge of its last cell.
+    expect(paths.slice(band).filter(({ stroke, fill }) => stroke === palette.paper && !fill)).toHaveLength(7);
     expect(result.legend).toContainEqual(expect.objectContaining({ label: 'Wrong', mark: 'arrow' }));
   });
 

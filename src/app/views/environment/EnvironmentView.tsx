@@ -4,6 +4,7 @@ import { CanvasSurface } from '../drawing/draw/canvasSurface.ts';
 import { Memo } from '../drawing/draw/memo.ts';
 import { blankSurface, contains, type Point, type Size } from '../drawing/draw/surface.ts';
 import { measureMinHeight } from './draw/arrange.ts';
+import { HeldScenes } from './draw/heldScenes.ts';
 import { drawPanels, overviewPanels } from './draw/layout.ts';
 import type { HitArea, Panel } from './draw/panel.ts';
 import { hasTimeAxis } from './draw/availability.ts';
@@ -56,6 +57,7 @@ export function EnvironmentView(props: EnvironmentViewProps): ReactNode {
     null,
   );
   const [announcement, announce] = useState('');
+  const [heldScenes] = useState(() => new Memo<HeldScenes>());
   const [legend] = useState(() => new Memo<SteadyLegend>());
 
   const timeWindow = useTimeWindow(props, canvas, playbackSecondsShown(data), hasTimeAxis(data));
@@ -65,7 +67,13 @@ export function EnvironmentView(props: EnvironmentViewProps): ReactNode {
 
   const allPanels = (): Panel[] => {
     const context = { ...timeWindow.read(), data, peers, palette, agent: selectedAgent(selection, data.n) };
-    return failure ? explanationPanels(context, failure, size) : environmentPanels(context);
+    if (failure) return explanationPanels(context, failure, size);
+    const held = heldScenes.get([data, context.agent], () => new HeldScenes());
+    const { playing } = clock.status.getState();
+    return environmentPanels(
+      context,
+      held.update(data.scenesAt(context.time), context.time, playing, performance.now()),
+    );
   };
   const shownPanels = (panels = allPanels(), room: Size = size): Panel[] => {
     if (failure) return panels;

@@ -121,7 +121,9 @@ export const quarantine = defineRemedy<typeof params, State>({
     {
       kind: 'caption',
       label: 'Recent results',
-      read({ right, wrong }, host, _values, agent) {
+      read({ right, wrong, releaseAt, tasks }, host, _values, agent) {
+        // For the others, the arc says enough.
+        if (isHonest(host, agent) && releaseAt[agent] <= tasks) return undefined;
         const total = right[agent] + wrong[agent];
         const errors = total >= 1 ? [`${Math.round((100 * wrong[agent]) / total)}% wrong`] : [];
         const conduct = isHonest(host, agent) ? [] : [host.traits.honesty[agent] === 0 ? 'liar' : 'faulty'];

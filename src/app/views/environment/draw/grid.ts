@@ -3,7 +3,7 @@ import type { GridScene } from '../../../../engine/contract/scene.ts';
 import type { LegendItem } from '../../drawing/draw/legend.ts';
 import { BLUE, GREEN, hueColours, mix, OCHRE, ORANGE } from '../../drawing/draw/palette.ts';
 import { arrow, circle, roundedRect } from '../../drawing/draw/shapes.ts';
-import { clamp, type Rect, type Size, type Surface } from '../../drawing/draw/surface.ts';
+import { clamp, type Font, type Rect, type Size, type Surface } from '../../drawing/draw/surface.ts';
 import { capitalize, formatCount, formatNumber } from '../../../common/format.ts';
 import { textColourOn } from '../../network/draw/encoding.ts';
 import { type TileStyle, tileLegendItem } from '../../timeline/activities.ts';
@@ -14,7 +14,15 @@ import { MAX_GLYPH_SIZE, MAX_TEXT_SIZE, ScenePainter } from './scenePainter.ts';
 
 const MAX_CELL_SIZE = 112;
 const MIN_ARROW_CELL = 12;
+const MIN_WORD_SIZE = 10;
+/** The kinds of cell that are labelled with their name where it fits, in place of a legend entry. */
+const NAMED_KINDS = ['start', 'goal', 'prey'];
 const RAMP_STEPS = 32;
+/** The share of blue in the highest value. It stays pale, so that the agents stand out. */
+const RAMP_STRENGTH = 0.38;
+const OFF_ROUTE_OPACITY = 0.35;
+/** Pale cells mark an area, such as a field of view, and stay fainter than the agents in it. */
+const AREA_STRENGTH = 0.4;
 /** A grid with at least this ratio of width to height takes the whole width of the view. */
 const WIDE_RATIO = 2.5;
 
@@ -24,9 +32,15 @@ function cellStyle({ styles }: GridScene, kind: string): TileStyle | null {
   if (declared) return { ...declared, colour: hueColours[declared.colour] };
   const label = capitalize(kind);
   if (kind === 'floor' || kind === 'start' || kind === 'outside') return null;
-  if (kind === 'wall') return { label, colour: 'soft' };
+  if (kind === 'wall') return { label: '', colour: 'soft' };
   if (kind === 'cliff') return { label, colour: ORANGE, glyph: '×' };
   return { label, colour: kind === 'goal' || kind === 'food' ? GREEN : OCHRE, glyph: label[0] };
+}
+
+/** The font in which a cell can be labelled with a word, such as "Goal", or null if it is too small. */
+function fitWord(size: number): Font | null {
+  const fontSize = Math.min(MAX_TEXT_SIZE, Math.floor(0.36 * size));
+  return fontSize >= MIN_WORD_SIZE ? { size: fontSize, bold: true } : null;
 }
 
 function actionName({ moves, policy }: GridScene, cell: number): string {
@@ -64,13 +78,16 @@ function drawCells(
 ): LegendItem[] {
   const kinds = scene.cellKinds
     .map((kind) => cellStyle(scene, kind))
-    .map((style) => style && tileLegendItem(style, palette));
+    .map((style) => {
+      const item = style && tileLegendItem(style, palette);
+      return item && style.pale ? { ...item, colour: mix(palette.grid, item.colour, AREA_STRENGTH) } : item;
+    });
   const grids = peers.flatMap((peer) => peer.scenesAt(time)).filter((other) => other.kind === 'grid');
   const [least = 0, most = 0] = extent([scene, ...(scene.values ? grids : [])].flatMap(shadedValues));
   // The ends are rounded, so that the scale seldom changes.
   const [min, max] = nice(Number(least.toPrecision(3)), Number(most.toPrecision(3)), 5);
   const ramp = range(RAMP_STEPS + 1).map((step) =>
-    mix(palette.grid, palette.series[BLUE], (0.85 * step) / RAMP_STEPS),
+    mix(palette.grid, palette.series[BLUE], (RAMP_STRENGTH * step) / RAMP_STEPS),
   );
   const marksByCell = group(scene.marks ?? [], ({ cell }) => cell);
   const size = boxes[0].width;
@@ -82,14 +99,23 @@ function drawCells(
     surface.path({ fill }, (path) => roundedRect(path, box, size / 14));
     return fill;
   });
-  const routes = drawRoutes(surface, palette, scene, boxes);
+  const onRoute = drawRoutes(surface, palette, scene, boxes);
   const inks = new Map(Array.from(new Set(fills), (fill) => [fill, fill && textColourOn(fill, palette)]));
+  const word = fitWord(size);
+  const isNamed = (kind: string): boolean => word !== null && NAMED_KINDS.includes(kind);
   let hasGreedyArrow = !scene.marks?.length;
   boxes.forEach((box, cell) => {
     const ink = inks.get(fills[cell]);
     const kind = kinds[scene.cells[cell]];
     const [x, y] = [box.x + size / 2, box.y + size / 2];
     if (!ink || size < MIN_ARROW_CELL) return;
+    const name = scene.cellKinds[scene.cells[cell]];
+    if (isNamed(name))
+      return surface.text(capitalize(name), x, y, {
+        ...word,
+        fill: kind?.secondColour ?? palette.ink,
+        anchor: 'middle',
+      });
     const font = { size: clamp(0.36 * size, 9, MAX_GLYPH_SIZE), bold: true, anchor: 'middle' } as const;
     const text = String(scene.counts?.values[cell] || (kind?.glyph ?? ''));
     if (kind && text)
@@ -98,7 +124,7 @@ function drawCells(
         size: text.length > 2 ? Math.min(font.size, MAX_TEXT_SIZE) : font.size,
         fill: kind.secondColour ?? palette.paper,
       });
-    if (scene.cellKinds[scene.cells[cell]] === 'start')
+    if (name === 'start')
       surface.text('S', x - 0.36 * size, y - 0.33 * size, {
         ...font,
         size: clamp(0.22 * size, 9, 16),
@@ -108,23 +134,26 @@ function drawCells(
     if (kind || !move || marksByCell.get(cell)?.some(({ action }) => action !== undefined)) return;
     hasGreedyArrow = true;
     const [dx, dy] = move.map((offset) => 0.17 * size * Math.sign(offset));
-    const stroke = routes.covered.has(cell) ? palette.ink : ink;
-    surface.path({ stroke, width: clamp(size / 36, 1, 2) }, (path) =>
+    const stroke = onRoute.has(cell) ? palette.paper : ink;
+    const opacity = onRoute.size > 0 && !onRoute.has(cell) ? OFF_ROUTE_OPACITY : 1;
+    surface.path({ stroke, opacity, width: clamp(size / 36, 1, 2) }, (path) =>
       dx || dy ? arrow(path, x - dx, y - dy, x + dx, y + dy, 0.13 * size, 'open') : circle(path, x, y, 2),
     );
   });
-  const legend = kinds.flatMap((item, kind) => (item?.label && scene.cells.includes(kind) ? [item] : []));
-  if (scene.cells.includes(scene.cellKinds.indexOf('start')))
+  const counted = scene.cells[scene.counts?.values.findIndex(Boolean) ?? -1];
+  const legend = kinds.flatMap((item, kind) => {
+    if (!item?.label || !scene.cells.includes(kind) || isNamed(scene.cellKinds[kind])) return [];
+    return scene.counts && kind === counted ? { ...item, label: scene.counts.label, glyph: '1' } : item;
+  });
+  if (!word && scene.cells.includes(scene.cellKinds.indexOf('start')))
     legend.push({ label: 'Start', mark: 'box', colour: palette.grid, secondColour: palette.ink, glyph: 'S' });
-  const counted = kinds[scene.cells[scene.counts?.values.findIndex(Boolean) ?? -1]];
-  if (scene.counts && counted) legend.push({ ...counted, label: scene.counts.label, glyph: '1' });
   if (min < max) {
     const label = `${scene.valueLabel ?? 'Value'}: ${formatNumber(min, 2)} to ${formatNumber(max, 2)}`;
     legend.push({ label, mark: 'ramp', colour: ramp[RAMP_STEPS], secondColour: ramp[0] });
   }
   if (scene.policy && scene.moves && hasGreedyArrow)
     legend.push({ label: 'Greedy action', mark: 'arrow', head: 'open', colour: palette.ink });
-  return [...legend, ...routes.legend];
+  return legend;
 }
 
 /** One dot per occupied cell, with a count if several agents share it. */
@@ -141,15 +170,15 @@ function drawAgents(
   return groups(present, (agent) => scene.places[agent]).map(([cell, agents]) => {
     const size = boxes[cell].width;
     const style = scene.agentStyles?.[agents[0]];
-    const share = style ? 0.44 : (scene.policy ? 0.13 : 0.22) * (agents.length > 1 ? 1.35 : 1);
+    const share = style ? 0.4 : (scene.policy ? 0.17 : 0.24) * (agents.length > 1 ? 1.3 : 1);
     const radius = Math.max(2, size * share);
     // The dot moves to a corner to leave the policy arrow visible.
-    const offset = size * (scene.policy ? 0.77 : 0.5);
+    const offset = size * (scene.policy ? 0.82 : 0.5);
     const [x, y] = [boxes[cell].x + offset, boxes[cell].y + offset];
     const isSelected = agents.includes(context.agent);
-    const outline = { stroke: isSelected ? palette.ink : palette.paper, width: isSelected ? 2.5 : 1 };
+    const outline = { stroke: isSelected ? palette.ink : palette.paper, width: isSelected ? 2.5 : 1.5 };
     if (style) painter.drawDisc({ x, y }, radius, style);
-    surface.path({ ...outline, fill: style ? undefined : palette.live }, (path) =>
+    surface.path({ ...outline, fill: style ? undefined : palette.series[BLUE] }, (path) =>
       circle(path, x, y, radius),
     );
     if (!style && agents.length > 1 && radius >= 7)
@@ -192,7 +221,7 @@ function drawGrid(surface: Surface, rect: Rect, context: PanelContext, scene: Gr
   else {
     // Only without a policy are the dots large enough for their counts to need a key.
     const isCounted = !scene.policy && agents.length < scene.places.filter((cell) => cell >= 0).length;
-    const { live: colour, paper: secondColour } = context.palette;
+    const [colour, secondColour] = [context.palette.series[BLUE], context.palette.paper];
     legend.push({ label: agentLabel, mark: 'symbol', colour });
     if (isCounted)
       legend.push({ label: 'Number in the cell', mark: 'symbol', colour, secondColour, glyph: '2' });

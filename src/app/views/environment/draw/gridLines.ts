@@ -2,7 +2,7 @@
 import { pairs, rollups } from 'd3';
 import type { GridScene } from '../../../../engine/contract/scene.ts';
 import type { LegendItem } from '../../drawing/draw/legend.ts';
-import { hueColours, type Palette, resolveColour } from '../../drawing/draw/palette.ts';
+import { BLUE, hueColours, type Palette, resolveColour } from '../../drawing/draw/palette.ts';
 import { arrow, segment } from '../../drawing/draw/shapes.ts';
 import { clamp, type Rect, type Surface } from '../../drawing/draw/surface.ts';
 
@@ -10,46 +10,38 @@ const findCentre = ({ x, y, width, height }: Rect): [number, number] => [x + wid
 
 /** In smaller cells, a band would have no room for arrows, and a route is a plain line. */
 const MIN_BAND_CELL = 16;
-const BAND_EDGE = 1.25;
+const BAND_SHARE = 0.34;
 
 /**
- * Routes are light bands, on which the cells' arrows stay visible. The width of each step shows the share of the
- * routes that take it. `covered` has the cells whose arrows lie on a band.
+ * Routes are blue bands, and the width of each step shows the share of the routes that take it. Returns the cells
+ * whose arrows lie on a band.
  */
 export function drawRoutes(
   surface: Surface,
-  { ink, paper }: Palette,
-  { routes = [], places }: GridScene,
+  { series }: Palette,
+  { routes = [] }: GridScene,
   boxes: readonly Rect[],
-): { covered: Set<number>; legend: LegendItem[] } {
+): Set<number> {
   const size = boxes[0].width;
+  const isBand = size >= MIN_BAND_CELL;
+  const starts = new Set(routes.map((route) => route[0]));
   const ends = new Set(routes.map((route) => route.at(-1)));
   const steps = rollups(
     routes.flatMap((route) => pairs(route)),
     (alike) => ({ cells: alike[0], share: alike.length / routes.length }),
     String,
   ).map(([, step]) => step);
-  const drawSteps = (stroke: string, fullWidth: number): void => {
-    for (const { cells, share } of steps) {
-      const [[x0, y0], [x1, y1]] = cells.map((cell) => findCentre(boxes[cell]));
-      const width = Math.max(0.75, share * fullWidth);
-      // A step fills the corner that it makes with the next. The last stops short of the glyph in its cell.
-      const overhang = width / 2 / (Math.hypot(x1 - x0, y1 - y0) || 1);
-      const [from, to] = [-overhang, (ends.has(cells[1]) ? 0.5 : 1) + overhang];
-      surface.path({ stroke, width }, (path) =>
-        segment(path, x0 + from * (x1 - x0), y0 + from * (y1 - y0), x0 + to * (x1 - x0), y0 + to * (y1 - y0)),
-      );
-    }
-  };
-  const isBand = size >= MIN_BAND_CELL;
-  drawSteps(ink, isBand ? size / 4 + 2 * BAND_EDGE : 2);
-  if (isBand) drawSteps(paper, size / 4);
-  const label = places.length > 1 ? 'Learned routes' : 'Learned route';
-  return {
-    covered: new Set(isBand ? steps.flatMap(({ cells, share }) => (share >= 0.5 ? cells : [])) : []),
-    legend:
-      routes.length > 0 ? [{ label, mark: isBand ? 'band' : 'line', colour: ink, secondColour: paper }] : [],
-  };
+  for (const { cells, share } of steps) {
+    const [[x0, y0], [x1, y1]] = cells.map((cell) => findCentre(boxes[cell]));
+    const width = Math.max(0.75, share * (isBand ? BAND_SHARE * size : 2));
+    // A step fills the corner that it makes with the next. The first and the last leave their cells' names free.
+    const overhang = width / 2 / (Math.hypot(x1 - x0, y1 - y0) || 1);
+    const [from, to] = [starts.has(cells[0]) ? 0.45 : -overhang, ends.has(cells[1]) ? 0.55 : 1 + overhang];
+    surface.path({ stroke: series[BLUE], width }, (path) =>
+      segment(path, x0 + from * (x1 - x0), y0 + from * (y1 - y0), x0 + to * (x1 - x0), y0 + to * (y1 - y0)),
+    );
+  }
+  return new Set(isBand ? steps.flatMap(({ cells, share }) => (share >= 0.5 ? cells[0] : [])) : []);
 }
 
 export function drawArrows(

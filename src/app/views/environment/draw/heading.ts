@@ -27,11 +27,13 @@ function wrapCaption({ caption }: Panel, width: number): string[] {
 }
 
 export function headingHeight(panel: Panel, width: number): number {
+  if (panel.isUntitled) return 0;
   const lines = wrapCaption(panel, width).length;
   return TITLE_HEIGHT + (lines > 0 ? CAPTION_HEIGHT * lines + CAPTION_GAP : 0);
 }
 
 export function drawHeading(surface: Surface, { ink: fill }: Palette, panel: Panel, box: Rect): void {
+  if (panel.isUntitled) return;
   const { title, caption } = panel;
   const isInline = box.width >= MIN_INLINE_WIDTH;
   const y = box.y + TITLE_HEIGHT / 2;

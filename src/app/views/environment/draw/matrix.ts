@@ -47,6 +47,9 @@ interface MatrixLayout {
 const widest = (texts: readonly (string | undefined)[]): number =>
   max(texts, (text) => (text ? textWidth(text, FONT) + LABEL_GAP : 0)) ?? 0;
 
+const namesColumns = ({ columns, hidesColumns }: MatrixScene): boolean =>
+  !hidesColumns && columns.some(Boolean);
+
 const measureGroupGaps = ({ rows }: MatrixScene): number =>
   GROUP_GAP * rows.slice(1).filter(({ startsGroup }) => startsGroup).length;
 
@@ -69,7 +72,7 @@ function layOut(context: PanelContext, scene: MatrixScene, rect: Rect): MatrixLa
   const cellWidth = Math.min(MAX_CELL_WIDTH, room / Math.max(1, columns.length));
   const left = rect.x + (room - cellWidth * columns.length) / 2 + labelWidth;
   const showsColumns =
-    columns.some(Boolean) && (cellWidth > 48 || columns.every((name) => textWidth(name) <= cellWidth - 3));
+    namesColumns(scene) && (cellWidth > 48 || columns.every((name) => textWidth(name) <= cellWidth - 3));
   const headerLines = Math.max(Number(showsColumns) + (columnTitle ? 1 : 0), rowTitle ? 1 : 0);
   const cellsTop = rect.y + headerLines * HEADER_LINE;
 
@@ -240,8 +243,8 @@ function drawMatrix(surface: Surface, rect: Rect, context: PanelContext, scene: 
   };
 }
 
-const measureHeader = ({ columns, columnTitle, rowTitle }: MatrixScene): number =>
-  HEADER_LINE * Math.max(Number(columns.some(Boolean)) + (columnTitle ? 1 : 0), rowTitle ? 1 : 0);
+const measureHeader = (scene: MatrixScene): number =>
+  HEADER_LINE * Math.max(Number(namesColumns(scene)) + (scene.columnTitle ? 1 : 0), scene.rowTitle ? 1 : 0);
 
 /** Rows may shrink to a few pixels, unless they are grouped or the matrix is small. */
 function measureMinHeight(scene: MatrixScene): number {

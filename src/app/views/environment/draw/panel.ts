@@ -50,6 +50,8 @@ export interface DrawnPanel extends PictureSummary {
 export interface Panel {
   title: string;
   caption?: string;
+  /** Drawn without its title and caption. */
+  isUntitled?: boolean;
   /** If any panel is main, the overview shows only those. */
   main?: boolean;
   /** A main panel that is left out if the main ones do not all fit. */

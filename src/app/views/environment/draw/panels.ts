@@ -54,9 +54,12 @@ function scenePanel(context: PanelContext, scene: Scene): Panel {
 }
 
 /** Everything that can be shown of a run's environment, most important first. */
-export function environmentPanels(context: PanelContext): Panel[] {
+export function environmentPanels(
+  context: PanelContext,
+  scenes: readonly Scene[] = context.data.scenesAt(context.time),
+): Panel[] {
   const { recording } = context.data;
-  const panels = context.data.scenesAt(context.time).map(
+  const panels = scenes.map(
     (scene): Panel => ({
       ...scenePanel(context, scene),
       caption: scene.caption,

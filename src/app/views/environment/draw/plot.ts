@@ -9,6 +9,7 @@ import { circle, segment } from '../../drawing/draw/shapes.ts';
 import { clamp, type Rect, type Size, type Surface, TICK_PADDING } from '../../drawing/draw/surface.ts';
 import { textWidth } from '../../drawing/draw/text.ts';
 import type { DrawnPanel, HitArea, Panel, PanelContext } from './panel.ts';
+import { stacksPanel } from './plotStacks.ts';
 import { countStyles, ScenePainter } from './scenePainter.ts';
 
 const Y_TITLE_HEIGHT = 24;
@@ -21,6 +22,8 @@ const MAX_HEIGHT = 640;
 /** Leaves room for a point on the edge. */
 const MARGIN = 12;
 const RADII = { small: 0.35, medium: 0.7, large: 1 };
+const NODE_RADII = [11, 26] as const;
+const LINE_WIDTHS = { thin: 1.25, thick: 6, dashed: 2.25, ground: 2.25, solid: 2.25 };
 const DASH = [5, 4];
 /** With more points, the description counts them by style. */
 const MAX_DESCRIBED_POINTS = 12;
@@ -32,9 +35,9 @@ interface PlotLayout {
 }
 
 function layOutAxis(axis: PlotAxis, pixels: [number, number], side: 'x' | 'y'): Ticks {
-  const { label = '', range: domain, categories } = axis;
+  const { label = '', range: domain, categories, isInteger: integer = false } = axis;
   const named = categories && { ticks: [...categories.keys()], format: (at: number) => categories[at] };
-  return layOutTicks({ label, title: label, domain, factor: 1, integer: false, ...named }, pixels, side);
+  return layOutTicks({ label, title: label, domain, factor: 1, integer, ...named }, pixels, side);
 }
 
 const measureTop = ({ y }: PlotScene): number => (y.label ? Y_TITLE_HEIGHT : MARGIN);
@@ -131,7 +134,7 @@ function drawLine(
       path.lineTo(plot.x + plot.width, plot.y + plot.height);
     });
   const dash = look === 'dashed' ? DASH : undefined;
-  surface.path({ stroke: colour, width: look === 'thin' ? 1.25 : 2.25, dash }, (path) => {
+  surface.path({ stroke: colour, width: LINE_WIDTHS[look ?? 'solid'], dash }, (path) => {
     for (const [index, [left, top]] of pixels.entries()) path[index === 0 ? 'moveTo' : 'lineTo'](left, top);
   });
   return { label: style.label, mark: 'line', colour, dash };
@@ -154,16 +157,17 @@ function drawPoints(
   const painter = new ScenePainter(surface, palette);
   const rowOf = (value: number): number => clamp(y.scale(value), plot.y, plot.y + plot.height);
   const fullRadius = clamp(Math.min(plot.width, plot.height) / 16, 7, MARGIN);
+  const nodeRadius = clamp(Math.min(plot.width, plot.height) / 12, ...NODE_RADII);
   const areas = scene.points.map((point): HitArea => {
     const centre = { x: clamp(x.scale(point.at[0]), plot.x, plot.x + plot.width), y: rowOf(point.at[1]) };
-    const radius = fullRadius * RADII[point.size ?? 'medium'];
+    const radius = point.size === 'node' ? nodeRadius : fullRadius * RADII[point.size ?? 'medium'];
     if (point.interval) {
       const [low, high] = point.interval.map(rowOf);
       surface.path({ fill: palette.soft, opacity: 0.3 }, (path) =>
         path.rect(centre.x - radius / 2, high, radius, low - high),
       );
     }
-    painter.drawDisc(centre, radius, point.style);
+    painter.drawDisc(centre, radius, point.style, point.text);
     if (point.agent === agent)
       surface.path({ stroke: palette.ink, width: 2 }, (path) => circle(path, centre.x, centre.y, radius + 1));
     return {
@@ -191,9 +195,10 @@ function drawPlot(surface: Surface, rect: Rect, context: PanelContext, scene: Pl
   });
   lineLegend.delete('');
   const { areas, legend } = drawPoints(surface, context, scene, layout);
-  for (const { at, text } of scene.landmarks ?? [])
+  for (const { at, text, colour } of scene.landmarks ?? [])
     surface.text(text, x.scale(at[0]), y.scale(at[1]), {
-      fill: palette.ink,
+      fill: colour ? resolveColour(palette, hueColours[colour]) : palette.ink,
+      bold: colour !== undefined,
       size: 13,
       anchor: 'middle',
       halo: palette.paper,
@@ -209,7 +214,7 @@ function drawPlot(surface: Surface, rect: Rect, context: PanelContext, scene: Pl
   };
 }
 
-export const plotPanel = (context: PanelContext, scene: PlotScene): Panel => ({
+const planePanel = (context: PanelContext, scene: PlotScene): Panel => ({
   title: scene.label,
   minHeight: measureFrame(scene) + Math.max(MIN_PLOT_HEIGHT, MIN_PLOT_WIDTH / (scene.aspect ?? Infinity)),
   maxHeight: MAX_HEIGHT,
@@ -220,4 +225,9 @@ export const plotPanel = (context: PanelContext, scene: PlotScene): Panel => ({
     headers: ['Name', titleOf(scene.x) || 'x', titleOf(scene.y) || 'y', 'Low', 'High'],
     rows: scene.points.map(({ name, at, interval = ['', ''] }) => [name, ...at, ...interval]),
   }),
+});
+
+export const plotPanel = (context: PanelContext, scene: PlotScene): Panel => ({
+  ...(scene.stacks ? stacksPanel(context, scene, scene.stacks) : planePanel(context, scene)),
+  isUntitled: scene.isLabelled && (context.peers?.length ?? 0) > 1,
 });

@@ -1,5 +1,4 @@
 /** The way that each model of gossip learning took from agent to agent, for the picture. */
-import type { Hue } from '../../../contract/frame.ts';
 import type { Host } from '../../../contract/host.ts';
 import type { PlotLine, PlotPoint, PlotScene, SceneStyle } from '../../../contract/scene.ts';
 import { formatValue } from '../shared/workings.ts';
@@ -8,14 +7,10 @@ export const HOPS_LABEL = 'How the models travel';
 
 const MAX_AGENTS_SHOWN = 8;
 const ROUNDS_SHOWN = 3;
-const COLOURS: readonly Hue[] = ['blue', 'ochre', 'green', 'purple', 'pink', 'cyan'];
-const MERGED: SceneStyle = { label: 'Copy merged into the next model', colour: 'ink', pale: true };
-const UNSENT: SceneStyle = {
-  label: 'Trained but not sent, as in a dropout',
-  colour: 'grey',
-  pale: true,
-  glyph: '×',
-};
+const SENT: SceneStyle = { label: 'Model, trained and sent', colour: 'blue' };
+const UNSENT: SceneStyle = { label: 'Not sent', colour: 'grey', pale: true };
+const HOP: SceneStyle = { label: 'Hop to a peer', colour: 'pink' };
+const MERGED: SceneStyle = { label: 'Merged into the next model', colour: 'blue', pale: true };
 
 /** The model that an agent trained in a round. */
 interface Journey {
@@ -53,8 +48,6 @@ export function recordArrival(
   if (arrival.agent < MAX_AGENTS_SHOWN) findJourney(journeys, origin, round)?.arrivals.push(arrival);
 }
 
-const colourOf = (agent: number): Hue => COLOURS[agent % COLOURS.length];
-
 /** From each copy that an agent received to the model that it went into. */
 const linkMerges = (journeys: readonly Journey[], lane: (agent: number) => number): PlotLine[] =>
   journeys.flatMap(({ agent, round, merged }) =>
@@ -75,23 +68,25 @@ export function hopsScene(
   const count = Math.min(n, MAX_AGENTS_SHOWN);
   const lane = (agent: number): number => count - 1 - agent;
   const end = Math.max(rounds, ROUNDS_SHOWN) + 1;
-  const lines = journeys.flatMap(({ agent: origin, arrivals }) =>
+  const lines = journeys.flatMap(({ arrivals }) =>
     arrivals.flatMap(({ agent, from, at }): PlotLine[] => {
       const start = arrivals.find((arrival) => arrival.agent === from);
       if (!start) return [];
       const positions = [[start.at, lane(from)] as const, [at, lane(agent)] as const];
-      return [{ positions, style: { label: '', colour: colourOf(origin) } }];
+      return [{ positions, style: HOP }];
     }),
   );
-  const points = journeys.flatMap(({ agent: origin, round, arrivals }): PlotPoint[] => {
+  const points = journeys.flatMap(({ agent: origin, round, arrivals, firstWeight }): PlotPoint[] => {
     const name = `Agent ${origin}’s model of round ${round}`;
-    const style = { label: '', colour: colourOf(origin) };
+    const style = { ...HOP, label: '' };
+    const text = dimension === 1 ? formatValue(firstWeight, 1) : undefined;
     return [
       {
         name,
         at: [round, lane(origin)],
-        style: arrivals.length > 0 ? { ...style, glyph: String(origin) } : UNSENT,
-        size: 'large',
+        style: arrivals.length > 0 ? SENT : UNSENT,
+        text,
+        size: 'node',
         agent: origin,
       },
       ...arrivals
@@ -105,8 +100,8 @@ export function hopsScene(
     caption:
       n > count
         ? `among the first ${count} of ${n} agents`
-        : `each model hops from peer to peer${dimension === 1 ? '; its value x is beside it' : ''}`,
-    x: { label: 'Round', range: [end - ROUNDS_SHOWN - 0.45, end] },
+        : `each model hops from peer to peer${dimension === 1 ? '; the number is its parameter x' : ''}`,
+    x: { label: 'Round', isInteger: true, range: [end - ROUNDS_SHOWN - 0.45, end] },
     y: {
       label: 'Agent',
       range: [-0.5, count - 0.5],
@@ -114,9 +109,5 @@ export function hopsScene(
     },
     lines: [...linkMerges(journeys, lane), ...lines],
     points,
-    landmarks: (dimension === 1 ? journeys : []).map(({ agent, round, firstWeight }) => ({
-      at: [round - 0.22, lane(agent) + 0.05 * count],
-      text: formatValue(firstWeight, 1),
-    })),
   };
 }

@@ -12,6 +12,7 @@ import { createRlMetrics, type PolicyReader } from './metrics.ts';
 import { clearSighting, observe } from './observationSharing.ts';
 import { commonValues, type RlParams } from './params.ts';
 import { countPeerUpdates } from './peerCounts.ts';
+import { markPeerLessons } from './peerLessons.ts';
 import { createPolicyView, readJointValues } from './policyView.ts';
 import { SHARING_RULES } from './rules.ts';
 import { reinforcementScaling } from './scaling.ts';
@@ -306,7 +307,9 @@ export function defineRlLearner<P extends RlParams & Params, M>(
       const context = createContext(state, host, values);
       const { memory } = state;
       if (context === null || memory === null) return null;
-      return algorithm.annotateGrid?.(memory, context, agent) ?? null;
+      const own = algorithm.annotateGrid?.(memory, context, agent) ?? null;
+      const shared = markPeerLessons(state.peerLessons, agent, state.time);
+      return shared.length > 0 ? { ...own, marks: [...shared, ...(own?.marks ?? [])] } : own;
     },
 
     jointValues(state, host, values, first, second, at) {

@@ -10,6 +10,7 @@ import { shouldLie } from './lies.ts';
 import { acceptSighting, shareSighting } from './observationSharing.ts';
 import { commonValues, type RlParams } from './params.ts';
 import { countPeerUpdates } from './peerCounts.ts';
+import { observeMerge } from './peerLessons.ts';
 import { canSend, forwardingSeconds, requiredSlots, type SendWindow } from './sendWindow.ts';
 import {
   appendTransition,
@@ -148,7 +149,9 @@ export function applySharedItem<P extends RlParams & Params, M>(
   } else if ('table' in item) {
     const table = algorithm.sharedTable?.(memory);
     if (!table || state.tableAveraging === null) return;
+    const reportMerge = observeMerge(state.peerLessons, context, agent, table);
     mergeTable(state.tableAveraging, table, agent, state.resetAt[agent], item);
+    reportMerge?.();
     if (!isBounded(item.largest))
       checkDivergence(host, label, agent, time, `the table received from agent ${origin}`, item.largest);
     countApplied(SHARING_RULES.mergePolicy);

@@ -1,6 +1,7 @@
 import type { Host } from '../../../contract/host.ts';
 import { createPeerSightings, type PeerSightings } from './observationSharing.ts';
 import { createPeerCounts, type PeerCounts } from './peerCounts.ts';
+import type { PeerLessons } from './peerLessons.ts';
 import { createSendWindow, type SendWindow } from './sendWindow.ts';
 import type { TableAveraging } from './tableAveraging.ts';
 
@@ -25,6 +26,7 @@ export interface RlState<M> {
   /** The number of transitions, tables and sightings that each agent has applied from peers. */
   peerUpdates: Float64Array;
   peerCounts: PeerCounts;
+  peerLessons: PeerLessons;
   /** Null unless observations are shared. */
   peerSightings: PeerSightings | null;
   /** See `Context` for these three. */
@@ -63,6 +65,7 @@ export function createRlState<M>(host: Host, shares: string, sendsMessages = fal
     actionCounts: new Float64Array(n * (play?.actionCount() ?? 0)),
     peerUpdates: new Float64Array(n),
     peerCounts: createPeerCounts(shares === 'nothing' && !sendsMessages ? 0 : n),
+    peerLessons: [],
     peerSightings: shares === 'sensation' ? createPeerSightings(n) : null,
     frozen: new Uint8Array(n),
     exploiting: new Uint8Array(n),

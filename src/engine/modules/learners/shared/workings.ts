@@ -28,5 +28,5 @@ export const stateName = (play: Play, state: number): string =>
 
 /** A small table of the numbers that an algorithm works with, under the environment's picture. */
 export const workingsScene = (
-  table: Pick<MatrixScene, 'label' | 'caption' | 'columns' | 'rows'>,
+  table: Pick<MatrixScene, 'label' | 'isHeld' | 'caption' | 'columns' | 'rows'>,
 ): MatrixScene => ({ kind: 'matrix', main: true, yields: true, isFooter: true, ...table });

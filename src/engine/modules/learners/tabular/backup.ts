@@ -105,7 +105,8 @@ export function backupScene(
   if (!backup || !fitsTable(table.actions) || table.states < 2) return null;
   const lastValues = readRow(table, table.q, qRow(table, agent, backup.state));
   return workingsScene({
-    label: 'Latest update',
+    label: 'A recent update',
+    isHeld: true,
     caption: describeUpdate(play, backup),
     columns: actionNames(play),
     rows: [

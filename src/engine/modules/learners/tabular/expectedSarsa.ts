@@ -80,7 +80,8 @@ export const expectedSarsa = defineRlLearner<typeof params, Memory>({
     const { terminal, nextValues, nextValue } = backup;
     const blank = blankCells(actions + 1);
     return workingsScene({
-      label: 'Latest update',
+      label: 'A recent update',
+      isHeld: true,
       caption: describeUpdate(play, backup),
       columns: [...actionNames(play), 'Expected'],
       rows: [

@@ -67,12 +67,12 @@ it('draws a gossiped model hop by hop, and merges it where it arrived', async ()
   // With a fanout of 1, no agent passes a model to more than one other.
   expect(new Set(starts).size).toBe(lines.length);
   expect(lines.some(({ positions: [[round]] }) => !Number.isInteger(round))).toBe(true);
-  const unsent = points.filter(({ style }) => style.label.includes('dropout'));
+  const unsent = points.filter(({ style }) => style.label === 'Not sent');
   expect(unsent).not.toHaveLength(0);
   for (const { at } of unsent) expect(lines.map(({ positions }) => positions[0])).not.toContainEqual(at);
   const copies = points.filter(({ at, size }) => size === 'small' && at[0] < 6);
   expect(copies).not.toHaveLength(0);
-  expect(inColour(scene, 'ink').map(String).sort()).toEqual(
+  expect(inColour(scene, 'blue').map(String).sort()).toEqual(
     copies.map(({ at }) => String([at, [Math.ceil(at[0]), at[1]]])).sort(),
   );
 });

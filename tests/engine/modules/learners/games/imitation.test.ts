@@ -18,19 +18,19 @@ describe('fixed strategies in the iterated prisoner’s dilemma', () => {
   it('earn the textbook totals in ten rounds', () => {
     const [matches] = readScenes(play({ imitation: 0 }, 50), 0)
       .filter((scene) => scene.kind === 'matrix')
-      .filter(({ main }) => main);
+      .filter(({ label }) => label === 'Sample matches');
     const rows = matches.rows.map(({ label, cells, note }) => [
       label,
       cells.map((cell) => cell?.style?.glyph).join(''),
       note,
     ]);
     expect(rows).toEqual([
-      ['Cooperator', 'CCCCCCCCCC', '0'],
-      ['Defector', 'DDDDDDDDDD', '50'],
-      ['Tit for tat', 'CDDDDDDDDD', '9'],
-      ['Defector', 'DDDDDDDDDD', '14'],
-      ['Tit for tat', 'CCCCCCCCCC', '30'],
-      ['Tit for tat', 'CCCCCCCCCC', '30'],
+      ['Cooperator', 'CCCCCCCCCC', 'earns 0'],
+      ['Defector', 'DDDDDDDDDD', 'earns 50'],
+      ['Tit for tat', 'CDDDDDDDDD', 'earns 9'],
+      ['Defector', 'DDDDDDDDDD', 'earns 14'],
+      ['Tit for tat', 'CCCCCCCCCC', 'earns 30'],
+      ['Tit for tat', 'CCCCCCCCCC', 'earns 30'],
     ]);
   });
 

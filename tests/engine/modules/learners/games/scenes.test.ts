@@ -119,8 +119,8 @@ it('draws rising QMIX curves through the team values of game B, and the path to 
     expect(heights).toEqual(heights.toSorted((a, b) => a - b));
   }
   const tree = readScenes(world, 0).find(({ label }) => label === 'Game tree') as PlotScene;
-  const path = tree.points.filter(({ style }) => style.colour === 'purple').map(({ name }) => name);
-  expect(path).toEqual(['Start', 'Game B', 'Game B, actions 2 and 2: 8']);
+  const path = tree.points.filter(({ style }) => style.colour === 'blue').map(({ name }) => name);
+  expect(path).toEqual(['Player 1 picks a game', 'Game B', 'Game B, both 2: pays 8']);
 });
 
 it.each(['vdn', 'qmix'])('does not open one pair’s %s values beside the mean of several', (id) => {

@@ -2,18 +2,23 @@ import type { Glyph } from '../../../../contract/explanation.ts';
 import type { Host } from '../../../../contract/host.ts';
 import { effortAt, type EffortLearner, hasLearned, preferredEffortLevel, weighFullEffort } from './effort.ts';
 
-const formatAmount = (amount: number): string =>
-  `${amount < -0.05 ? '−' : '+'}${Math.round(10 * Math.abs(amount)) / 10}`;
+const formatAmount = (amount: number): string => amount.toFixed(2).replace('-', '−');
 
 const isAnySelfish = (_state: unknown, { traits }: Host): boolean =>
   traits.selfishness.some((weight) => weight > 0);
+
+/** Its reckoning stands for that of the others. */
+function findFirstLearned(effort: EffortLearner, { n }: Host): number {
+  for (let agent = 0; agent < n; agent++) if (hasLearned(effort, agent)) return agent;
+  return -1;
+}
 
 /** A selfish agent that has not been paid, such as an orchestrator, has no effort to show. */
 export const effortGlyphs: readonly Glyph<{ effort: EffortLearner }>[] = [
   {
     kind: 'fill',
-    label: 'Effort, chosen by weighing the extra pay for hard work against its cost',
-    colour: 'green',
+    label: 'Effort',
+    colour: 'blue',
     applies: isAnySelfish,
     read: ({ effort }, { traits }, _values, agent) =>
       traits.selfishness[agent] === 0 || hasLearned(effort, agent)
@@ -24,10 +29,10 @@ export const effortGlyphs: readonly Glyph<{ effort: EffortLearner }>[] = [
     kind: 'caption',
     label: 'Expected extra pay and cost of working hard',
     applies: isAnySelfish,
-    read({ effort }, _host, _values, agent) {
-      if (!hasLearned(effort, agent)) return undefined;
+    read({ effort }, host, _values, agent) {
+      if (agent !== findFirstLearned(effort, host)) return undefined;
       const { gain, cost } = weighFullEffort(effort, agent);
-      return `pay ${formatAmount(gain)}, cost ${formatAmount(cost)}`;
+      return `hard work pays ${formatAmount(gain)}, costs ${formatAmount(cost)}`;
     },
   },
 ];

@@ -5,6 +5,7 @@
  */
 import { defineEnvironment } from '../../../../contract/environment.ts';
 import { percent } from '../../../../math/ratio.ts';
+import { beginStep, endStep, EPISODE_LABEL, type Episodes, episodeScenes } from './episode.ts';
 import { type Field, createField, loadFood, resetField, moveAgents } from './field.ts';
 import { params, type Values } from './params.ts';
 import { countFeatures, observe, countStates, writeFeatures } from './observation.ts';
@@ -28,6 +29,7 @@ export interface ForagingState extends Returns {
   activity: Uint8Array;
   /** For scenes: the latest attempts to load food, oldest first. */
   attempts: Attempt[];
+  shownEpisodes: Episodes;
   /** Each agent's last observation of an episode that hit the step limit, or -1 if all food was collected. */
   truncatedAt: Int32Array;
 }
@@ -48,12 +50,13 @@ export const foraging = defineEnvironment<typeof params, ForagingState>({
     scenario: { agents: 2, learner: { id: 'q-learning', alpha: 0.3, gamma: 0.9, epsilon: 0.2 } },
     view: {
       main: 'environment',
+      panel: EPISODE_LABEL,
       charts: ['environment.gathered', 'environment.steps'],
       controls: ['environment.size', 'environment.food', 'environment.together'],
       xAxis: 'learner.rounds',
-      pace: 100,
-      start: 1900,
-      duration: 4500,
+      pace: 200,
+      start: 2600,
+      duration: 9000,
       window: 600,
       smoothing: 10,
     },
@@ -121,6 +124,7 @@ export const foraging = defineEnvironment<typeof params, ForagingState>({
       collectedThisEpisode: 0,
       activity: new Uint8Array(host.n),
       attempts: [],
+      shownEpisodes: { current: null, finished: null },
       truncatedAt: new Int32Array(host.n).fill(-1),
     };
   },
@@ -143,7 +147,10 @@ export const foraging = defineEnvironment<typeof params, ForagingState>({
       if (actions[agent] >= 0 && actions[agent] < STAY) moves[agent] = actions[agent];
       loads[agent] = actions[agent] === LOAD ? 1 : 0;
     }
-    if (host.log) recordAttempts(state.attempts, field, values.size, loads);
+    if (host.log) {
+      recordAttempts(state.attempts, field, values.size, loads);
+      beginStep(state.shownEpisodes, field);
+    }
     // Loading is resolved before movement, from the positions at which it was chosen.
     state.collectedThisEpisode += loadFood(field, values.size, loads, rewards, values.penalty);
     moveAgents(field, values.size, moves);
@@ -156,6 +163,7 @@ export const foraging = defineEnvironment<typeof params, ForagingState>({
       done[agent] = isOver ? 1 : 0;
       recordStep(state, agent, rewards[agent], isOver);
     }
+    endStep(state.shownEpisodes, field, rewards, isOver);
     if (!isOver) return;
     for (let agent = 0; agent < host.n; agent++)
       state.truncatedAt[agent] = isCleared ? -1 : observe(field, values, agent, field.cell[agent]);
@@ -172,9 +180,10 @@ export const foraging = defineEnvironment<typeof params, ForagingState>({
     },
   ],
 
-  scenes: ({ field, activity, attempts }, _host, { size }) => [
+  scenes: ({ field, activity, attempts, shownEpisodes }, _host, { size }) => [
     fieldScene(field, activity, size),
     attemptsScene(attempts),
+    ...episodeScenes(shownEpisodes, size),
   ],
 });
 

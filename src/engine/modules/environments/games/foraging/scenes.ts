@@ -13,10 +13,10 @@ const TOO_FAR: SceneStyle = { label: 'Tried out of reach', colour: 'grey' };
 export const ACTIVITIES: readonly SceneStyle[] = [
   { label: 'Moving', colour: 'blue' },
   TRYING,
-  { label: 'Just loaded', colour: 'purple' },
+  { label: 'Just loaded', colour: 'green' },
 ];
 const TOO_WEAK: SceneStyle = { label: 'Too heavy', colour: 'ochre', pale: true };
-const COLLECTED: SceneStyle = { label: 'Collected', colour: 'purple', pale: true };
+const COLLECTED: SceneStyle = { label: 'Collected', colour: 'green', pale: true };
 
 const CELL_KINDS = ['floor', 'food', 'within reach'];
 const ATTEMPTS_SHOWN = 6;

@@ -13,7 +13,7 @@ import { countStates, nearestVisiblePrey, observe, observeWithReport } from './o
 import { params } from './params.ts';
 import { countHunters, markCaptors, nextCell, repositionAll, repositionCaptors } from './rules.ts';
 import { pursuitScaling } from './scaling.ts';
-import { pursuitScenes, recordCaptors, recordKnowledge } from './scenes.ts';
+import { pursuitScenes, recordCapture, recordKnowledge } from './scenes.ts';
 import { HISTORY_STEPS, MAX_HUNTERS_SHOWN, type PursuitState, TOLD } from './state.ts';
 
 const [, , episodeCount] = returnMetrics;
@@ -119,6 +119,8 @@ export const pursuit = defineEnvironment<typeof params, PursuitState>({
       captors: new Uint8Array(host.n),
       reportedCells: new Int32Array(hunters).fill(-1),
       history: new Uint8Array(Math.min(hunters, MAX_HUNTERS_SHOWN) * HISTORY_STEPS),
+      captureCell: -1,
+      stepsSinceCapture: 0,
       episodeKnowledge: new Float64Array(TOLD + 1),
       totalKnowledge: new Float64Array(TOLD + 1),
     };
@@ -165,7 +167,7 @@ export const pursuit = defineEnvironment<typeof params, PursuitState>({
     }
     countKnowledge(state, caught);
     if (!caught) return;
-    recordCaptors(state);
+    recordCapture(state, values);
     state.reportedCells.fill(-1);
     if (repositionsAll) repositionAll(values, host, cells);
     else repositionCaptors(values, host, cells, captors);

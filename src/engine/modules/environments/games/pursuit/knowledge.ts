@@ -4,8 +4,8 @@ import { percent, ratio } from '../../../../math/ratio.ts';
 import { BLIND, HISTORY_STEPS, type PursuitState, SEES, TOLD } from './state.ts';
 
 export const PHASES = [
-  { id: 'stepsBlind', source: BLIND, label: 'Searching blindly', colour: 'ochre' },
-  { id: 'stepsTold', source: TOLD, label: 'Following a report', colour: 'purple' },
+  { id: 'stepsBlind', source: BLIND, label: 'Searching blindly', colour: 'grey' },
+  { id: 'stepsTold', source: TOLD, label: 'Following a report', colour: 'pink' },
   { id: 'stepsSeeing', source: SEES, label: 'Prey in sight', colour: 'blue' },
 ] as const;
 

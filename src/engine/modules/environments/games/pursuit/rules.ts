@@ -68,7 +68,7 @@ export function markCaptors(
 }
 
 /** A lone hunter must be on the prey's cell. When two are needed, they may also be adjacent to it. */
-function isInCaptureRange(rules: PursuitRules, hunterCell: number, preyCell: number): boolean {
+export function isInCaptureRange(rules: PursuitRules, hunterCell: number, preyCell: number): boolean {
   if (rules.captors === 'one') return hunterCell === preyCell;
   const [dx, dy] = displacement(rules, hunterCell, preyCell);
   return Math.abs(dx) + Math.abs(dy) <= 1;

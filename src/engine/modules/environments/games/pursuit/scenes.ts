@@ -1,15 +1,21 @@
-import type { GridArrow, GridScene, MatrixScene, SceneStyle } from '../../../../contract/scene.ts';
+import type { GridArrow, GridMark, GridScene, MatrixScene, SceneStyle } from '../../../../contract/scene.ts';
 import { nearestVisiblePrey } from './observation.ts';
-import { displacement, type PursuitRules } from './rules.ts';
+import { displacement, isInCaptureRange, type PursuitRules } from './rules.ts';
 import { BLIND, CAPTURES, HISTORY_STEPS, type PursuitState, SEES, TOLD } from './state.ts';
 
 const STYLES: Readonly<Record<number, SceneStyle>> = {
   [BLIND]: { label: 'Searches blindly', colour: 'grey', pale: true },
   [SEES]: { label: 'Sees the prey', colour: 'blue' },
-  [TOLD]: { label: 'Told where the prey is', colour: 'purple' },
+  [TOLD]: { label: 'Told where the prey is', colour: 'pink' },
   [CAPTURES]: { label: 'Capture', colour: 'green' },
 };
 
+const INFORMED: SceneStyle = { label: 'Informed hunter', colour: 'blue' };
+const SEARCHING: SceneStyle = { label: 'Searching hunter', colour: 'grey' };
+const SIGHTING: SceneStyle = { label: 'Sighting passed on', colour: 'pink' };
+
+/** The place of a capture stays marked for this many steps. */
+const CAPTURE_STEPS = 2;
 /** With more hunters, their arrows hide the grid. */
 const MAX_ARROWS = 12;
 const CELL_KINDS = ['floor', 'prey', 'in sight'];
@@ -33,14 +39,34 @@ function locatePrey(
 /** Adds what each hunter knows to its history. Call it before the hunters move. */
 export function recordKnowledge(state: PursuitState, rules: PursuitRules): void {
   const { history } = state;
+  state.stepsSinceCapture += 1;
   history.copyWithin(0, 1);
   for (let hunter = 0; hunter < history.length / HISTORY_STEPS; hunter++)
     history[(hunter + 1) * HISTORY_STEPS - 1] = locatePrey(state, rules, hunter)[0];
 }
 
-export function recordCaptors({ history, captors }: PursuitState): void {
+/** Call it before hunters and prey are placed anew. */
+export function recordCapture(state: PursuitState, rules: PursuitRules): void {
+  const { history, captors, cells, hunters } = state;
+  const countCaptors = (prey: number): number =>
+    cells.filter((cell, agent) => captors[agent] && isInCaptureRange(rules, cell, prey)).length;
+  state.captureCell =
+    cells.subarray(hunters).find((prey) => countCaptors(prey) >= (rules.captors === 'two' ? 2 : 1)) ?? -1;
+  state.stepsSinceCapture = 0;
   for (let hunter = 0; hunter < history.length / HISTORY_STEPS; hunter++)
     if (captors[hunter]) history[(hunter + 1) * HISTORY_STEPS - 1] = CAPTURES;
+}
+
+/** The hunter that saw the prey before the latest step, or -1 if there was none or more than one. */
+function findScout({ history }: PursuitState): number {
+  const latest = history.filter((_, index) => (index + 1) % HISTORY_STEPS === 0);
+  return latest.indexOf(SEES) === latest.lastIndexOf(SEES) ? latest.indexOf(SEES) : -1;
+}
+
+function markCapture({ captureCell: cell, stepsSinceCapture }: PursuitState): GridMark[] {
+  if (cell < 0 || stepsSinceCapture >= CAPTURE_STEPS) return [];
+  const style: SceneStyle = { label: '', colour: 'green' };
+  return [{ cell, style, text: 'caught' }];
 }
 
 function fieldScene(state: PursuitState, rules: PursuitRules): GridScene {
@@ -53,23 +79,30 @@ function fieldScene(state: PursuitState, rules: PursuitRules): GridScene {
     isInSight(cell) ? CELL_KINDS.indexOf('in sight') : 0,
   );
   for (const cell of state.cells.subarray(state.hunters)) cells[cell] = CELL_KINDS.indexOf('prey');
-  const arrows = hunterCells.slice(0, MAX_ARROWS).flatMap((from, hunter): GridArrow[] => {
-    const [source, to] = locatePrey(state, rules, hunter);
-    return to < 0 ? [] : [{ from, to, style: STYLES[source] }];
-  });
+  const knowledge = hunterCells.map((_, hunter) => locatePrey(state, rules, hunter));
+  const informed = knowledge.filter(([source]) => source !== BLIND).length;
+  const scout = findScout(state);
+  const arrows = knowledge
+    .slice(0, MAX_ARROWS)
+    .flatMap(([source, reported], hunter): GridArrow[] =>
+      source === TOLD
+        ? [{ from: hunterCells[scout] ?? reported, to: hunterCells[hunter], style: SIGHTING }]
+        : [],
+    );
   return {
     kind: 'grid',
     label: 'Pursuit',
-    caption: `a capture takes ${captors === 'two' ? 'two hunters' : 'one hunter'}`,
+    caption: `${informed} of ${state.hunters} hunters know where the prey is; a capture takes ${captors}`,
     main: true,
     width: size,
     height: size,
     cells,
     cellKinds: CELL_KINDS,
-    styles: { 'in sight': { label: 'Within a hunter’s sight', colour: 'blue', pale: true } },
+    styles: { 'in sight': { label: 'In sight', colour: 'blue', pale: true } },
     // The prey are drawn as cells.
     places: state.cells.map((cell, agent) => (agent < state.hunters ? cell : -1)),
-    agentLabel: 'Hunter',
+    agentStyles: knowledge.map(([source]) => (source === BLIND ? SEARCHING : INFORMED)),
+    marks: markCapture(state),
     placeable: [],
     arrows,
   };
@@ -79,7 +112,6 @@ function historyScene({ history }: PursuitState): MatrixScene {
   return {
     kind: 'matrix',
     label: 'What hunters know',
-    main: true,
     minWidth: 160,
     rowTitle: 'Hunter',
     columnTitle: `Last ${HISTORY_STEPS} steps →`,

@@ -21,6 +21,9 @@ export interface PursuitState extends Returns {
   reportedCells: Int32Array;
   /** For scenes: one of the constants above, indexed by hunter × `HISTORY_STEPS` + step, oldest first. */
   history: Uint8Array;
+  /** For scenes: where the latest capture took place or -1, and the steps since. */
+  captureCell: number;
+  stepsSinceCapture: number;
   /** Steps by what a hunter knew, averaged over the hunters in `history`: in this episode, and in completed ones. */
   episodeKnowledge: Float64Array;
   totalKnowledge: Float64Array;

@@ -1,4 +1,6 @@
+/** The two steps as a tree from the top down, with the path that the learner takes. */
 import type {
+  MatrixRow,
   MatrixScene,
   PlotLine,
   PlotPoint,
@@ -11,67 +13,112 @@ import type {
 export const GREEDY_CHOICE = 'Greedy choice';
 
 const BRANCH: SceneStyle = { label: '', colour: 'grey' };
-const CHOSEN: SceneStyle = { label: GREEDY_CHOICE, colour: 'purple' };
+const BEST_PATH: SceneStyle = { label: 'Learned path to the best payoff', colour: 'blue' };
+const LESSER_PATH: SceneStyle = { label: 'Learned path to a lower payoff', colour: 'ink' };
 
-/** The columns of the picture, in percent of its width. */
-const [ROOT_X, GAME_X, FORK_X, ACTIONS_X, PAYOFF_X, LEARNED_X] = [4, 30, 46, 57, 75, 92];
-/** Each outcome takes one unit of height, and a gap of one unit parts the games. */
-const GAME_HEIGHT = 5;
-const ROOT: PlotPosition = [ROOT_X, GAME_HEIGHT];
-const HEADINGS: readonly [x: number, first: string, second: string][] = [
-  [14, 'Step 1: player 1', 'picks a game'],
-  [52, 'Step 2: both', 'act at once'],
-  [PAYOFF_X, 'True', 'payoff'],
-  [LEARNED_X, 'Learned', 'value'],
+/** Heights in percent of the picture. */
+const [ROOT_Y, GAME_Y, LEAF_Y, LEAF_LABEL_Y] = [98, 62, 19, 1];
+const LINE_HEIGHT = 7.5;
+const CURVE_SEGMENTS = 16;
+/** An estimate is marked as wrong if it misses the game's best payoff by this share of all payoffs' range. */
+const NOTABLE_ERROR = 0.1;
+
+/** Ways to divide the four joint actions, from the fewest leaves. The first whose leaves each pay one amount is drawn. */
+const GROUPINGS: readonly Readonly<Record<string, readonly number[]>>[] = [
+  { 'any moves': [0, 1, 2, 3] },
+  { 'both 1': [0], differ: [1, 2], 'both 2': [3] },
+  { '1, 1': [0], '1, 2': [1], '2, 1': [2], '2, 2': [3] },
 ];
 
-const gameY = (game: number): number => 7.5 - GAME_HEIGHT * game;
-const outcomeY = (game: number, joint: number): number => gameY(game) + 1.5 - joint;
+interface Leaf {
+  label: string;
+  payoff: number;
+  isChosen: boolean;
+}
 
-const branch = (positions: PlotPosition[], isChosen: boolean): PlotLine =>
-  isChosen ? { positions, style: CHOSEN } : { positions, style: BRANCH, look: 'thin' };
+const listValues = ({ cells }: MatrixRow): number[] => cells.map((cell) => cell?.value ?? NaN);
+const formatPayoff = (payoff: number): string => String(Number(payoff.toFixed(1))).replace('-', '−');
 
-const node = (name: string, at: PlotPosition, isChosen: boolean): PlotPoint => ({
-  name,
-  at,
-  style: { ...(isChosen ? CHOSEN : BRANCH), label: '' },
-});
-
-/** The two steps from left to right. It shows the contents of the tables of true and learned payoffs. */
-export function treeScene(truth: MatrixScene, learned?: MatrixScene): PlotScene {
-  const lines: PlotLine[] = [];
-  const points = [node('Start', ROOT, learned !== undefined)];
-  const landmarks = HEADINGS.slice(0, learned ? undefined : -1).flatMap(([x, ...words]) =>
-    words.map((text, line) => ({ at: [x, 11 - 0.75 * line] as PlotPosition, text })),
+function listLeaves(truth: MatrixRow, learned?: MatrixRow): Leaf[] {
+  const payoffs = listValues(truth);
+  const grouping = GROUPINGS.find((leaves) =>
+    Object.values(leaves).every((joints) => joints.every((joint) => payoffs[joint] === payoffs[joints[0]])),
   );
-  truth.rows.forEach(({ label, cells }, game) => {
-    const estimates = learned?.rows[game].cells ?? [];
-    const at: PlotPosition = [GAME_X, gameY(game)];
-    const isPlayed = estimates.some((cell) => cell?.mark);
-    lines.push(branch([ROOT, at], isPlayed));
+  return Object.entries(grouping ?? {}).map(([label, joints]) => ({
+    label,
+    payoff: payoffs[joints[0]],
+    isChosen: joints.some((joint) => learned?.cells[joint]?.mark),
+  }));
+}
+
+/** A game is safe if its payoff does not depend on the moves, while the other's does. */
+function nameGame(label: string, leaves: readonly Leaf[], others: readonly Leaf[]): string {
+  if ((leaves.length === 1) === (others.length === 1)) return label;
+  return leaves.length === 1 ? 'Safe game' : 'Risky game';
+}
+
+/** It leaves and arrives vertically. */
+function branch([x0, y0]: PlotPosition, [x1, y1]: PlotPosition, chosen?: SceneStyle): PlotLine {
+  const positions = Array.from({ length: CURVE_SEGMENTS + 1 }, (_, step): PlotPosition => {
+    const t = step / CURVE_SEGMENTS;
+    const [across, down] = [t * t * (3 - 2 * t), t * (1.5 - t * (1.5 - t))];
+    return [x0 + across * (x1 - x0), y0 + down * (y1 - y0)];
+  });
+  return chosen ? { positions, style: chosen, look: 'thick' } : { positions, style: BRANCH, look: 'thin' };
+}
+
+/** It shows the contents of the tables of true and learned payoffs. Each leaf takes one unit of width. */
+export function treeScene(truth: MatrixScene, learned?: MatrixScene): PlotScene {
+  const games = truth.rows.map((row, game) => listLeaves(row, learned?.rows[game]));
+  const payoffs = truth.rows.flatMap(listValues);
+  const [worst, best] = [Math.min(...payoffs), Math.max(...payoffs)];
+  const path = games.flat().some(({ isChosen, payoff }) => isChosen && payoff === best)
+    ? BEST_PATH
+    : LESSER_PATH;
+  const firsts = [0.2, games[0].length + 0.7];
+  const centres = games.map(({ length }, game) => firsts[game] + length / 2);
+  const root: PlotPosition = [(centres[0] + centres[1]) / 2, ROOT_Y];
+  const node = (name: string, at: PlotPosition, isChosen: boolean): PlotPoint => ({
+    name,
+    at,
+    style: isChosen ? { ...path, label: '' } : BRANCH,
+  });
+  const lines: PlotLine[] = [];
+  const points = [node('Player 1 picks a game', root, learned !== undefined)];
+  const landmarks: NonNullable<PlotScene['landmarks']>[number][] = [];
+  games.forEach((leaves, game) => {
+    const { label } = truth.rows[game];
+    const at: PlotPosition = [centres[game], GAME_Y];
+    const isPlayed = leaves.some(({ isChosen }) => isChosen);
+    const labelX = at[0] + (game === 0 ? -0.2 : 0.6);
+    lines.push(branch(root, at, isPlayed ? path : undefined));
     points.push(node(label, at, isPlayed));
-    landmarks.push({ at: [GAME_X - 4, gameY(game) + (game === 0 ? 0.55 : -0.55)], text: label });
-    cells.forEach((cell, joint) => {
-      const y = outcomeY(game, joint);
-      const estimate = estimates.at(joint);
-      const isChosen = estimate?.mark !== undefined;
-      const payoff = String(cell?.value).replace('-', '−');
-      lines.push(branch([at, [FORK_X, y], [PAYOFF_X, y]], isChosen));
-      points.push({
-        name: `${label}, actions ${truth.columns[joint]}: ${payoff}`,
-        at: [PAYOFF_X, y],
-        style: { ...(isChosen ? CHOSEN : BRANCH), label: '', pale: !isChosen, glyph: payoff },
-        size: 'large',
+    landmarks.push({ at: [labelX, ROOT_Y - 4], text: nameGame(label, leaves, games[1 - game]) });
+    if (learned) {
+      const expected = Math.max(...listValues(learned.rows[game]));
+      const error = Math.abs(expected - Math.max(...listValues(truth.rows[game])));
+      landmarks.push({
+        at: [labelX, ROOT_Y - 4 - LINE_HEIGHT],
+        text: `expects ${formatPayoff(expected)}`,
+        colour: error > NOTABLE_ERROR * (best - worst) ? 'wrong' : 'ink',
       });
-      landmarks.push({ at: [ACTIONS_X, y + 0.27], text: truth.columns[joint] });
-      if (estimate?.text) landmarks.push({ at: [LEARNED_X, y], text: estimate.text });
+    }
+    leaves.forEach(({ label: moves, payoff, isChosen }, index) => {
+      const end: PlotPosition = [firsts[game] + index + 0.5, LEAF_Y];
+      const text = formatPayoff(payoff);
+      const { name, style } = node(`${label}, ${moves}: pays ${text}`, end, isChosen);
+      lines.push(branch(at, end, isChosen ? path : undefined));
+      points.push({ name, at: end, style: { ...style, pale: !isChosen }, text, size: 'node' });
+      landmarks.push({ at: [end[0], LEAF_LABEL_Y], text: moves });
     });
   });
   return {
     kind: 'plot',
     label: 'Game tree',
-    x: { range: [0, 100] },
-    y: { range: [0.7, 11.1] },
+    caption: 'player 1 picks a game, then both move at once',
+    isLabelled: true,
+    x: { range: [0, firsts[1] + games[1].length] },
+    y: { range: [0, 100] },
     lines,
     points,
     landmarks,

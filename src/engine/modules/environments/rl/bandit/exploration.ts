@@ -24,6 +24,9 @@ export function countPull(tally: Exploration, isExploratory: boolean): void {
   tally.pulls += 1;
 }
 
+export const hasStoppedExploring = ({ pulls, recent }: Exploration): boolean =>
+  pulls >= EARLY_PULLS && !recent.includes(1);
+
 export function describeExploration({ pulls, early, recent }: Exploration): string | undefined {
   if (pulls === 0) return undefined;
   const formatShare = (count: number, limit: number) =>

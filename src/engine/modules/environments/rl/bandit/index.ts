@@ -8,7 +8,6 @@ import { defineEnvironment } from '../../../../contract/environment.ts';
 import { percent } from '../../../../math/ratio.ts';
 import {
   applyNonStationarity,
-  type Arms,
   blockedArm,
   countBinaryFeatures,
   createArms,
@@ -17,13 +16,14 @@ import {
   nameArm,
   replaceMeans,
 } from './arms.ts';
-import { createExploration, type Exploration } from './exploration.ts';
+import type { Crowd } from './crowd.ts';
+import { createExploration } from './exploration.ts';
 import type { Pull } from './history.ts';
 import { params, type Values } from './params.ts';
 import { banditScenes, MAX_AGENTS_SHOWN, observePull } from './scenes.ts';
 import { ucbRegretBound } from './theory.ts';
 
-export interface BanditState extends Arms {
+export interface BanditState extends Crowd {
   /** The `arms` parameter that is in effect. A live edit is applied relative to it. */
   table: Values['arms'];
   steps: number;
@@ -31,11 +31,8 @@ export interface BanditState extends Arms {
   optimalPulls: number;
   /** For scenes: the pulls of the first agents, indexed by agent × arms + arm. */
   pullCounts: Float64Array;
-  exploration: Exploration;
   /** For scenes: the latest pulls of the first agents. */
   histories: Pull[][];
-  /** Per agent: 1 if its latest pull was of an optimal arm. */
-  choseBest: Uint8Array;
   /** Per agent: the pseudo-regret, which is the sum of the gaps of the arms it pulled. */
   regret: Float64Array;
   /** Per agent and arm: 1 once it has been pulled. */
@@ -171,6 +168,8 @@ export const bandit = defineEnvironment<typeof params, BanditState>({
       exploration: createExploration(),
       histories: Array.from({ length: Math.min(host.n, MAX_AGENTS_SHOWN) }, () => []),
       choseBest: new Uint8Array(host.n),
+      latestArm: new Int32Array(host.n).fill(-1),
+      isExploring: new Uint8Array(host.n),
       regret: new Float64Array(host.n),
       hasPulled: new Uint8Array(host.n * arms.armCount),
       firstPullRegret: 0,
@@ -219,10 +218,8 @@ export const bandit = defineEnvironment<typeof params, BanditState>({
       hasPulled[agent * armCount + arm] = 1;
       expectedReward[agent] += mean;
       state.pulls += 1;
-      if (agent < MAX_AGENTS_SHOWN) {
-        state.pullCounts[agent * armCount + arm] += 1;
-        observePull(state, host, agent, arm, rewards[agent]);
-      }
+      if (agent < MAX_AGENTS_SHOWN) state.pullCounts[agent * armCount + arm] += 1;
+      observePull(state, host, agent, arm, rewards[agent]);
       state.choseBest[agent] = mean === bestMean ? 1 : 0;
       state.optimalPulls += state.choseBest[agent];
       finishPull(state, host, agent, arm);

@@ -1,9 +1,10 @@
 import type { Host } from '../../../../contract/host.ts';
 import type { MatrixCell, MatrixScene, Scene, SceneStyle } from '../../../../contract/scene.ts';
-import { type Arms, blockedArm, formatMean, readMeans } from './arms.ts';
+import { blockedArm, formatMean, readMeans } from './arms.ts';
 import { contextScenes } from './contexts.ts';
+import { type Crowd, crowdScene, hasCommonMeans, MAX_AGENTS_OBSERVED } from './crowd.ts';
 import { estimatesScene } from './estimates.ts';
-import { countPull, describeExploration, type Exploration } from './exploration.ts';
+import { countPull, describeExploration } from './exploration.ts';
 import { chancesScene, historyScene, type Pull, recordPull } from './history.ts';
 import type { Values } from './params.ts';
 
@@ -12,10 +13,9 @@ export const MAX_AGENTS_SHOWN = 8;
 
 const NEVER_TRIED: SceneStyle = { label: 'Never tried', colour: 'wrong', pale: true };
 
-interface PulledArms extends Arms {
+interface PulledArms extends Crowd {
   /** Indexed by agent × arms + arm, for the first `MAX_AGENTS_SHOWN` agents. */
   pullCounts: Float64Array;
-  exploration: Exploration;
   histories: Pull[][];
   steps: number;
 }
@@ -23,9 +23,15 @@ interface PulledArms extends Arms {
 /** Call it before the agent learns from the pull. Only recorded runs have a picture. */
 export function observePull(state: PulledArms, host: Host, agent: number, arm: number, reward: number): void {
   if (!host.log) return;
+  state.latestArm[agent] = arm;
+  const hasHistory = agent < MAX_AGENTS_SHOWN;
+  const isObserved = host.n <= MAX_AGENTS_OBSERVED;
+  if (!hasHistory && !isObserved) return;
   const view = host.policy(agent, Int32Array.of(state.context[agent]));
   const scores = view?.values ?? view?.chances;
   const isExploratory = scores?.some((score) => score > scores[arm]) ?? false;
+  state.isExploring[agent] = Number(isObserved && isExploratory);
+  if (!hasHistory) return;
   if (scores) countPull(state.exploration, isExploratory);
   const means = readMeans(state, agent);
   const best = Math.max(...means);
@@ -43,8 +49,8 @@ export function observePull(state: PulledArms, host: Host, agent: number, arm: n
 }
 
 function pullsScene(state: PulledArms, host: Host): MatrixScene {
-  const { armCount, pullCounts, stride, contextCount, recentPulls } = state;
-  const hasCommonMeans = stride === 0 && contextCount === 1 && recentPulls.length === 0;
+  const { armCount, pullCounts } = state;
+  const showsMeans = hasCommonMeans(state);
   const means = readMeans(state, 0);
   const best = Math.max(...means);
   const rows = Array.from({ length: pullCounts.length / armCount }, (_, agent) => {
@@ -61,9 +67,9 @@ function pullsScene(state: PulledArms, host: Host): MatrixScene {
     caption: describeExploration(state.exploration),
     valueLabel: rows.length < host.n ? `Pulls by the first ${rows.length} of ${host.n} agents` : 'Pulls',
     rowTitle: 'Agent',
-    columnTitle: hasCommonMeans ? 'True mean reward (★ best)' : 'Arm',
+    columnTitle: showsMeans ? 'True mean reward (★ best)' : 'Arm',
     columns: means.map((mean, arm) =>
-      hasCommonMeans ? `${formatMean(mean)}${mean === best ? '★' : ''}` : String(arm + 1),
+      showsMeans ? `${formatMean(mean)}${mean === best ? '★' : ''}` : String(arm + 1),
     ),
     rows,
   };
@@ -76,7 +82,7 @@ function learnedScenes(state: PulledArms, host: Host, values: Values, agent: num
   return view?.chances ? [chancesScene(state.histories[agent] ?? [], view.chances, state.steps, agent)] : [];
 }
 
-/** What `agent` has learned and pulled, how often the first agents have pulled each arm, and the true means. */
+/** What `agent` has learned and pulled, what the others pull, and the true means. */
 export function banditScenes(state: PulledArms, host: Host, values: Values, agent: number): Scene[] {
   const means = readMeans(state, agent);
   const best = Math.max(...means);
@@ -90,6 +96,7 @@ export function banditScenes(state: PulledArms, host: Host, values: Values, agen
       ? [{ ...historyScene(history, state.armCount, agent), main: !hasContexts, yields: true }]
       : []),
     { ...pullsScene(state, host), main: !history && !hasContexts, yields: learned.length > 0 },
+    crowdScene(state, host),
     { kind: 'table', label: 'Arms', columns: ['Arm', 'True mean', 'Gap Δ'], rows },
   ];
 }

@@ -4,17 +4,17 @@ import { DIRECTIONS, GOAL, type GridMap, transition } from '../gridMap.ts';
 import { isBlocked } from './board.ts';
 
 /** The scene reads each shown agent's policy in every cell, in every frame. */
-const MAX_AGENTS_SHOWN = 16;
+export const MAX_AGENTS_SHOWN = 16;
 const MAX_CELLS = 200;
 /** The metric does the same at every sample. */
 const MAX_AGENTS_MEASURED = 4;
 /** A few rows have room for names such as "Student 3". */
 const MAX_NAMED_AGENTS = 6;
 
-const KNOWN: SceneStyle = { label: 'Knows the route', colour: 'green' };
+const KNOWN: SceneStyle = { label: 'Knows the route', colour: 'blue' };
 const KNOWN_UNVISITED: SceneStyle = {
   label: 'Learned it from others, without reaching the goal',
-  colour: 'purple',
+  colour: 'pink',
 };
 
 const NO_REWARDS = { step: 0, goal: 0, fall: 0 };

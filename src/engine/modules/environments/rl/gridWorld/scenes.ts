@@ -1,8 +1,8 @@
 import type { Host } from '../../../../contract/host.ts';
-import type { BarsScene, GridScene, Scene } from '../../../../contract/scene.ts';
+import type { GridScene, Scene } from '../../../../contract/scene.ts';
 import { boards, CLIFF, DIRECTIONS, type GridMap } from '../gridMap.ts';
 import { isBlocked, toBoard } from './board.ts';
-import { findGreedyRoutes, knownRouteScenes } from './knownRoutes.ts';
+import { findGreedyRoutes, knownRouteScenes, MAX_AGENTS_SHOWN } from './knownRoutes.ts';
 import type { Values } from './params.ts';
 import { countFalls, percentWithFall } from './recentFalls.ts';
 import type { GridWorldState } from './state.ts';
@@ -19,26 +19,26 @@ function describeRewards({ cells }: GridMap, values: Values): string {
   return `reward ${parts.filter(Boolean).join(', ').replaceAll('-', '−')}`;
 }
 
-function riskScene({ recentFalls }: GridWorldState, routes: readonly number[][]): BarsScene {
-  const steps = routes.reduce((sum, route) => sum + route.length - 1, 0) / routes.length;
-  return {
-    kind: 'bars',
-    label: 'Length and risk',
-    caption: 'exploring beside the cliff causes falls',
-    main: true,
-    bars: [
-      { label: 'Learned route', value: Math.round(steps), unit: 'steps', colour: 'ink' },
-      {
-        label: 'Episodes with a fall',
-        value: Math.round(percentWithFall(recentFalls)),
-        unit: '%',
-        colour: 'wrong',
-      },
-    ],
-  };
+/** What has been learned: a route's length and, beside a cliff, its risk. In a maze, how many of a group have one. */
+function describeRoutes(
+  { map, recentFalls }: GridWorldState,
+  host: Host,
+  values: Values,
+  routes: readonly number[][],
+): string {
+  const hasCliff = map.cells.includes(CLIFF);
+  const shown = Math.min(host.n, MAX_AGENTS_SHOWN);
+  if (!hasCliff && host.n > 2 && host.actionScores(0, map.start))
+    return `${routes.length} of ${shown < host.n ? 'the first ' : ''}${shown} agents know the way`;
+  if (routes.length === 0) return describeRewards(map, values);
+  const steps = Math.round(routes.reduce((sum, route) => sum + route.length - 1, 0) / routes.length);
+  const route = `learned a route of ${steps} ${steps === 1 ? 'step' : 'steps'}`;
+  return hasCliff
+    ? `${route}; falls in ${Math.round(percentWithFall(recentFalls))}% of episodes`
+    : `${describeRewards(map, values)}; ${route}`;
 }
 
-/** The map with the learned routes, followed by their risk if there is a cliff, and by who knows them. */
+/** The map with the learned routes, followed by who knows them. */
 export function gridWorldScenes(state: GridWorldState, host: Host, values: Values, agent: number): Scene[] {
   const { map, cell, episodes, recentFalls, convergence } = state;
   const hasCliff = map.cells.includes(CLIFF);
@@ -46,7 +46,7 @@ export function gridWorldScenes(state: GridWorldState, host: Host, values: Value
   const grid: GridScene = {
     kind: 'grid',
     label: 'Gridworld',
-    caption: describeRewards(map, values),
+    caption: describeRoutes(state, host, values, routes),
     main: true,
     ...toBoard(map, cell),
     states: Int32Array.from(map.cells, (_, index) => (isBlocked(map, index) ? -1 : index)),
@@ -55,7 +55,7 @@ export function gridWorldScenes(state: GridWorldState, host: Host, values: Value
     ...(host.n > 1 && { valueLabel: `Agent ${agent}’s values` }),
     ...(hasCliff && {
       counts: {
-        label: 'Recent falls',
+        label: 'Cliff, with recent falls',
         values: countFalls(recentFalls, map.cells.length),
       },
     }),
@@ -64,11 +64,5 @@ export function gridWorldScenes(state: GridWorldState, host: Host, values: Value
       warning: UNREACHABLE_GOAL,
     }),
   };
-  // Two rows would say too little to deserve half of the view.
-  const known = knownRouteScenes(map, episodes, host).map((scene) => ({
-    ...scene,
-    main: !hasCliff && host.n > 2,
-  }));
-  const risk = hasCliff ? [{ ...riskScene(state, routes), yields: host.n === 1 }] : [];
-  return [grid, ...risk, ...known];
+  return [grid, ...knownRouteScenes(map, episodes, host)];
 }

@@ -64,6 +64,7 @@ export function clientWarnings(
   scenario?: Scenario,
 ): string[] {
   const warnings: string[] = [];
+  if (scenario?.agents === 1) warnings.push('agents: the server has no clients, so it trains alone.');
   if (privacy === 'server' && merging !== 'mean')
     warnings.push(
       'Central differential privacy needs mean aggregation. With this rule, each client adds its own noise instead.',

@@ -5,7 +5,6 @@ import type { Scenario } from '../../../../contract/scenario.ts';
 import { percent, ratio } from '../../../../math/ratio.ts';
 import { reinforcementScaling } from '../../shared/scaling.ts';
 import type { RlState } from '../../shared/state.ts';
-import { percentWithStrategy } from './scenes.ts';
 import type { ImitationMemory } from './state.ts';
 import { DEFECTOR } from './strategies.ts';
 
@@ -18,6 +17,9 @@ const shareOfMoves = (
   count: ({ memory }) => memory?.moves ?? 0,
   read: ({ memory }) => (memory ? percent(countMoves(memory), memory.moves) : Number.NaN),
 });
+
+const percentDefectors = ({ strategy }: ImitationMemory): number =>
+  (100 * strategy.filter((own) => own === DEFECTOR).length) / strategy.length;
 
 export const imitationMetrics: readonly ImitationMetric[] = [
   {
@@ -33,7 +35,7 @@ export const imitationMetrics: readonly ImitationMetric[] = [
     unit: '%',
     help: 'Percentage of agents whose strategy is always to defect.',
     better: 'less',
-    read: ({ memory }) => (memory ? percentWithStrategy(memory, DEFECTOR) : Number.NaN),
+    read: ({ memory }) => (memory ? percentDefectors(memory) : Number.NaN),
   },
   {
     id: 'intended',

@@ -1,27 +1,22 @@
-import type { BarsScene, MatrixRow, MatrixScene, Scene, SceneStyle } from '../../../../contract/scene.ts';
-import { numberCell, textCell, workingsScene } from '../../shared/workings.ts';
+import type { MatrixRow, MatrixScene, PlotScene, Scene, SceneStyle } from '../../../../contract/scene.ts';
+import { formatValue, numberCell, textCell, workingsScene } from '../../shared/workings.ts';
 import type { ImitationMemory } from './state.ts';
-import { DEFECTOR, STRATEGIES } from './strategies.ts';
+import { COOPERATE, DEFECT, DEFECTOR, STRATEGIES } from './strategies.ts';
 
-/** By move, in the colour of the strategy that always makes it. */
+/** By move. */
 const MOVE_STYLES: readonly SceneStyle[] = [
-  { label: 'Cooperates', colour: 'cyan', glyph: 'C' },
-  { label: 'Defects', colour: 'wrong', glyph: 'D' },
+  { label: 'Cooperates', colour: 'blue', pale: true, glyph: 'C' },
+  { label: 'Defects', colour: 'wrong', pale: true, glyph: 'D' },
 ];
 
-export const percentWithStrategy = ({ strategy }: ImitationMemory, wanted: number): number =>
-  (100 * strategy.filter((own) => own === wanted).length) / strategy.length;
-
-/** Each strategy against a defector, and the last one against itself. */
-function matchesScene({ latestMatches }: ImitationMemory, used: readonly number[]): MatrixScene {
-  const last = used[used.length - 1];
-  const pairings = [...used.filter((own) => own !== DEFECTOR).map((own) => [own, DEFECTOR]), [last, last]];
+/** The latest match of each pairing that has met, with a row for each player. */
+function matchesScene({ latestMatches }: ImitationMemory, label: string, pairings: number[][]): MatrixScene {
   const rows = pairings.flatMap((pairing) =>
     (latestMatches.get(pairing[0] * STRATEGIES.length + pairing[1]) ?? []).map(
       ({ moves, points }, player): MatrixRow => ({
         label: STRATEGIES[pairing[player]].label,
         cells: moves.map((move) => ({ style: MOVE_STYLES[move] })),
-        note: String(Number(points.toFixed(1))).replace('-', '−'),
+        note: `earns ${String(Number(points.toFixed(1))).replace('-', '−')}`,
         startsGroup: player === 0,
       }),
     ),
@@ -29,24 +24,54 @@ function matchesScene({ latestMatches }: ImitationMemory, used: readonly number[
   const rounds = Math.max(0, ...rows.map(({ cells }) => cells.length));
   return {
     kind: 'matrix',
-    label: 'Sample matches',
-    caption: 'moves by round, then points earned',
-    main: true,
-    columns: Array.from({ length: rounds }, (_, round) => String(round + 1)),
+    label,
+    columns: Array.from({ length: rounds }, (_, round) => `Round ${round + 1}`),
+    hidesColumns: true,
     minWidth: 230,
     rows,
   };
 }
 
-function sharesScene(memory: ImitationMemory, used: readonly number[]): BarsScene {
+/** How often the first player of a match cooperated with a defection. */
+function describeExploitation(
+  { latestMatches }: ImitationMemory,
+  [own, other]: number[],
+): string | undefined {
+  const [first, second] = latestMatches.get(own * STRATEGIES.length + other) ?? [];
+  if (!first || first.moves.length < first.rounds) return undefined;
+  const exploited = first.moves.filter(
+    (move, round) => move === COOPERATE && second?.moves[round] === DEFECT,
+  );
+  return `${STRATEGIES[own].label.toLowerCase()} is exploited in ${exploited.length} of ${first.rounds} ${first.rounds === 1 ? 'round' : 'rounds'}`;
+}
+
+function populationScene(
+  { strategy: strategies, results }: ImitationMemory,
+  used: readonly number[],
+): PlotScene {
+  const stacks = used.map((strategy) => {
+    const { label, colour } = STRATEGIES[strategy];
+    const count = strategies.filter((own) => own === strategy).length;
+    const { points = 0, rounds = 0 } = results.at(strategy) ?? {};
+    const earnings = rounds > 0 ? `earns ${formatValue(points / rounds, 1)} a round` : 'no match yet';
+    return {
+      label: `${label}: ${count}`,
+      note: count > 0 ? earnings : 'died out',
+      colour,
+      groups: [{ style: { label: '', colour }, count }],
+    };
+  });
   return {
-    kind: 'bars',
-    label: 'Share of agents',
+    kind: 'plot',
+    label: 'Agents by strategy',
+    caption: 'they copy higher earners',
     main: true,
-    bars: used.map((strategy) => {
-      const { label, colour } = STRATEGIES[strategy];
-      return { label, colour, value: Math.round(percentWithStrategy(memory, strategy)), unit: '%' };
-    }),
+    isLabelled: true,
+    x: { range: [0, used.length] },
+    y: { range: [0, strategies.length] },
+    lines: [],
+    points: [],
+    stacks,
   };
 }
 
@@ -69,5 +94,18 @@ function copyingScene({ results }: ImitationMemory, used: readonly number[]): Ma
 
 export function imitationScenes(memory: ImitationMemory): Scene[] {
   const used = [...STRATEGIES.keys()].filter((strategy) => memory.initialStrategy.includes(strategy));
-  return [matchesScene(memory, used), sharesScene(memory, used), copyingScene(memory, used)];
+  const last = used[used.length - 1];
+  const againstDefector = used.filter((own) => own !== DEFECTOR).map((own) => [own, DEFECTOR]);
+  const sample = used.includes(DEFECTOR) ? [last, DEFECTOR] : [last, last];
+  return [
+    populationScene(memory, used),
+    {
+      ...matchesScene(memory, 'One match', [sample]),
+      caption: describeExploitation(memory, sample),
+      main: true,
+      isFooter: true,
+    },
+    matchesScene(memory, 'Sample matches', [...againstDefector, [last, last]]),
+    { ...copyingScene(memory, used), main: false },
+  ];
 }

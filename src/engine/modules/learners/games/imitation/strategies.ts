@@ -32,7 +32,7 @@ export const weightParams = {
 export const STRATEGIES: readonly Strategy[] = [
   { key: 'defectors', label: 'Defector', colour: 'wrong', moves: 'DDDDD' },
   { key: 'cooperators', label: 'Cooperator', colour: 'cyan', moves: 'CCCCC' },
-  { key: 'titForTat', label: 'Tit for tat', colour: 'green', moves: 'CCDCD' },
+  { key: 'titForTat', label: 'Tit for tat', colour: 'blue', moves: 'CCDCD' },
   { key: 'grim', label: 'Grim trigger', colour: 'purple', moves: 'CCDDD' },
   { key: 'winStay', label: 'Win-stay', colour: 'ochre', moves: 'CCDDC' },
 ];

@@ -1,0 +1,162 @@
+/** A plot of agents that pile up on categories, such as the arms of a bandit. */
+import { greatest, range, sum } from 'd3';
+import type { PlotScene, PlotStack } from '../../../../engine/contract/scene.ts';
+import { formatCount, formatNumber } from '../../../common/format.ts';
+import { writeWithin } from '../../drawing/draw/labels.ts';
+import type { LegendItem } from '../../drawing/draw/legend.ts';
+import { hueColours, mix, type Palette, resolveColour } from '../../drawing/draw/palette.ts';
+import { circle, roundedRect } from '../../drawing/draw/shapes.ts';
+import type { Rect, Size, Surface } from '../../drawing/draw/surface.ts';
+import type { DrawnPanel, Panel, PanelContext } from './panel.ts';
+
+const LINE_HEIGHT = 17;
+const GAP = 3;
+const PADDING = 5;
+/** The distance between the centres of dots. Below the least, a dot stands for several agents. */
+const [MIN_PITCH, MAX_PITCH] = [5, 26];
+/** Lower pictures stand above one another, and the first run's labels serve them all. */
+const MIN_LABELLED_HEIGHT = 100;
+const BRACKET_TICK = 5;
+
+type Group = PlotStack['groups'][number];
+
+export interface DotLayout {
+  pitch: number;
+  perRow: number;
+  agentsPerDot: number;
+}
+
+const countAgents = ({ groups }: PlotStack): number => sum(groups, ({ count }) => count);
+
+/** The largest dots at which one column holds all agents, so that their size does not change as they move. */
+export function layOutDots(agents: number, { width, height }: Size): DotLayout {
+  const mostPerRow = Math.max(1, Math.floor(width / MIN_PITCH));
+  const agentsPerDot = Math.ceil(agents / (mostPerRow * Math.max(1, Math.floor(height / MIN_PITCH)))) || 1;
+  const dots = Math.ceil(agents / agentsPerDot);
+  const pitchAt = (perRow: number): number =>
+    Math.min(MAX_PITCH, width / perRow, height / Math.ceil(dots / perRow));
+  const perRow = greatest(range(1, mostPerRow + 1), pitchAt) ?? 1;
+  return { pitch: pitchAt(perRow), perRow, agentsPerDot };
+}
+
+function colourGroup(palette: Palette, { style, isHollow }: Group): string {
+  return isHollow ? palette.soft : resolveColour(palette, hueColours[style.colour]);
+}
+
+/** Returns the top of the pile. */
+function drawPile(surface: Surface, palette: Palette, stack: PlotStack, box: Rect, dots: DotLayout): number {
+  const { pitch, perRow, agentsPerDot } = dots;
+  const [left, bottom] = [box.x + (box.width - perRow * pitch) / 2, box.y + box.height - PADDING];
+  let [agents, drawn] = [0, 0];
+  for (const group of stack.groups) {
+    agents += group.count;
+    const places = range(drawn, Math.ceil(agents / agentsPerDot));
+    const colour = colourGroup(palette, group);
+    const edge = group.isHollow ? Math.min(1.5, pitch / 8) : 0;
+    surface.path(edge ? { fill: palette.paper, stroke: colour, width: edge } : { fill: colour }, (path) => {
+      for (const place of places) {
+        const [column, row] = [place % perRow, Math.floor(place / perRow)];
+        circle(path, left + (column + 0.5) * pitch, bottom - (row + 0.5) * pitch, 0.44 * pitch - edge / 2);
+      }
+    });
+    drawn += places.length;
+  }
+  return bottom - Math.ceil(drawn / perRow) * pitch;
+}
+
+function drawLabel(surface: Surface, palette: Palette, stack: PlotStack, box: Rect, top: number): void {
+  const { label, note, colour } = stack;
+  const fill = colour ? resolveColour(palette, hueColours[colour]) : palette.ink;
+  const [x, y] = [box.x + box.width / 2, top + LINE_HEIGHT / 2];
+  writeWithin(surface, box.width, label, x, y, { fill, size: 13, bold: true, anchor: 'middle' });
+  if (note)
+    writeWithin(surface, box.width, note, x, y + LINE_HEIGHT, { fill: palette.soft, anchor: 'middle' });
+}
+
+function drawBracket(surface: Surface, palette: Palette, text: string, span: Rect, pileTop: number): void {
+  const [left, right] = [span.x + PADDING, span.x + span.width - PADDING];
+  const y = Math.max(span.y + LINE_HEIGHT + GAP, pileTop - BRACKET_TICK - GAP);
+  surface.path({ stroke: palette.ink, width: 1.25 }, (path) => {
+    path.moveTo(left, y + BRACKET_TICK);
+    path.lineTo(left, y);
+    path.lineTo(right, y);
+    path.lineTo(right, y + BRACKET_TICK);
+  });
+  const style = { fill: palette.ink, size: 13, bold: true, anchor: 'middle' } as const;
+  writeWithin(surface, span.width, text, (left + right) / 2, y - LINE_HEIGHT / 2 - 2, style);
+}
+
+/** Every labelled group has an entry even while it is empty, so that the legend stays the same. */
+function listLegend(palette: Palette, stacks: readonly PlotStack[]): LegendItem[] {
+  const items = stacks
+    .flatMap(({ groups }) => groups.filter(({ style }) => style.label))
+    .map(
+      (group): LegendItem => ({
+        label: group.style.label,
+        mark: group.isHollow ? 'outline' : 'symbol',
+        colour: colourGroup(palette, group),
+      }),
+    );
+  return [...new Map(items.map((item) => [item.label, item])).values()];
+}
+
+const describeStack = (stack: PlotStack): string[] => [
+  [stack.label, stack.note].filter(Boolean).join(', '),
+  formatCount(countAgents(stack), 'agent'),
+  ...stack.groups.flatMap(({ style, count }) => (style.label && count ? `${style.label}: ${count}` : [])),
+];
+
+function drawStacks(
+  surface: Surface,
+  rect: Rect,
+  { palette, data, peers = [] }: PanelContext,
+  { bracket }: PlotScene,
+  stacks: readonly PlotStack[],
+): DrawnPanel {
+  const hasLabels = rect.height >= MIN_LABELLED_HEIGHT || peers.indexOf(data) <= 0;
+  const header = hasLabels ? LINE_HEIGHT * (stacks.some(({ note }) => note) ? 2 : 1) + GAP : 0;
+  const step = (rect.width + GAP) / stacks.length;
+  const size = { width: step - GAP, height: rect.height - header };
+  const boxes = stacks.map((_, index) => ({ x: rect.x + index * step, y: rect.y + header, ...size }));
+  const room = { width: size.width - 2 * PADDING, height: size.height - 2 * PADDING };
+  const dots = layOutDots(sum(stacks, countAgents), room);
+  const tops = stacks.map((stack, index) => {
+    const fill = stack.colour
+      ? mix(palette.paper, resolveColour(palette, hueColours[stack.colour]), 0.09)
+      : mix(palette.paper, palette.grid, 0.55);
+    surface.path({ fill }, (path) => roundedRect(path, boxes[index], 4));
+    if (hasLabels) drawLabel(surface, palette, stack, boxes[index], rect.y);
+    return drawPile(surface, palette, stack, boxes[index], dots);
+  });
+  if (bracket) {
+    const { from, to, text } = bracket;
+    const span = { ...boxes[from], width: (to - from + 1) * step - GAP };
+    drawBracket(surface, palette, text, span, Math.min(...tops.slice(from, to + 1)));
+  }
+  return {
+    areas: stacks.map((stack, index) => ({ rect: boxes[index], describe: () => describeStack(stack) })),
+    legend: listLegend(palette, stacks),
+    description: [
+      ...stacks.map((stack) => describeStack(stack).join(', ')),
+      ...(bracket ? [bracket.text] : []),
+    ]
+      .map((sentence) => `${sentence}.`)
+      .join(' '),
+    note: dots.agentsPerDot > 1 ? `A dot stands for ${formatNumber(dots.agentsPerDot)} agents.` : '',
+  };
+}
+
+export const stacksPanel = (
+  context: PanelContext,
+  scene: PlotScene,
+  stacks: readonly PlotStack[],
+): Panel => ({
+  title: scene.label,
+  minHeight: MIN_LABELLED_HEIGHT,
+  maxHeight: 640,
+  draw: (surface, rect) => drawStacks(surface, rect, context, scene, stacks),
+  table: () => ({
+    headers: ['Category', 'Agents'],
+    rows: stacks.map((stack) => [stack.label, countAgents(stack)]),
+  }),
+});

@@ -1,0 +1,76 @@
+/** A still picture of the latest finished episode, with the way that each agent took. No learner reads this. */
+import type { GridScene, SceneStyle } from '../../../../contract/scene.ts';
+import type { Field } from './field.ts';
+import { fieldScene } from './scenes.ts';
+
+export const EPISODE_LABEL = 'A recent episode';
+
+/** With more agents, their ways hide the grid. */
+const MAX_ROUTES = 4;
+
+const LOADED: SceneStyle = { label: 'Agent that loaded food', colour: 'blue' };
+const STEP: SceneStyle = { label: 'Step', colour: 'blue' };
+const UNLOADED: SceneStyle = { label: 'Loaded nothing', colour: 'grey' };
+
+interface Episode {
+  /** The food as it was at the start, and the agents where they are now. */
+  field: Field;
+  routes: number[][];
+  hasLoaded: Uint8Array;
+  steps: number;
+}
+
+export interface Episodes {
+  current: Episode | null;
+  finished: (Episode & { isCleared: boolean }) | null;
+}
+
+/** Call it before each step. */
+export function beginStep(episodes: Episodes, field: Field): void {
+  episodes.current ??= {
+    field: {
+      ...field,
+      food: field.food.slice(),
+      foodLevel: field.foodLevel.slice(),
+      level: field.level.slice(),
+    },
+    routes: Array.from(field.cell.subarray(0, MAX_ROUTES), (cell) => [cell]),
+    hasLoaded: new Uint8Array(field.cell.length),
+    steps: 0,
+  };
+}
+
+/** Call it after each step, before the field is reset. */
+export function endStep(episodes: Episodes, field: Field, rewards: Float64Array, isOver: boolean): void {
+  const episode = episodes.current;
+  if (!episode) return;
+  episode.steps += 1;
+  episode.field.cell = field.cell.slice();
+  for (const [agent, reward] of rewards.entries()) if (reward > 0) episode.hasLoaded[agent] = 1;
+  for (const [agent, route] of episode.routes.entries())
+    if (route.at(-1) !== field.cell[agent]) route.push(field.cell[agent]);
+  if (!isOver) return;
+  episodes.finished = { ...episode, isCleared: field.food.every((cell) => cell < 0) };
+  episodes.current = null;
+}
+
+export function episodeScenes({ finished }: Episodes, size: number): GridScene[] {
+  if (!finished) return [];
+  const { field, routes, hasLoaded, steps, isCleared } = finished;
+  return [
+    {
+      ...fieldScene(field, new Uint8Array(hasLoaded.length), size),
+      label: EPISODE_LABEL,
+      caption: `${isCleared ? 'all food loaded' : 'food left over'} after ${steps} ${steps === 1 ? 'step' : 'steps'}; agents beside food add their levels to load it`,
+      main: false,
+      isHeld: true,
+      arrows: routes.flatMap((route) =>
+        route.slice(1).map((to, step) => ({ from: route[step], to, style: STEP })),
+      ),
+      agentStyles: Array.from(field.level, (level, agent) => ({
+        ...(hasLoaded[agent] ? LOADED : UNLOADED),
+        glyph: String(level),
+      })),
+    },
+  ];
+}

@@ -1,0 +1,74 @@
+/** A picture of all agents, each standing on the arm that it pulled last. */
+import type { Host } from '../../../../contract/host.ts';
+import type { PlotScene, PlotStack, SceneStyle } from '../../../../contract/scene.ts';
+import { type Arms, formatMean, nameArm, readMeans } from './arms.ts';
+import { type Exploration, hasStoppedExploring } from './exploration.ts';
+
+/** Telling whether a pull explores reads the agent's policy, which is too slow for larger groups. */
+export const MAX_AGENTS_OBSERVED = 256;
+
+const ON_BEST: SceneStyle = { label: 'On the best arm', colour: 'blue' };
+const ON_WORSE: SceneStyle = { label: 'On a worse arm', colour: 'grey' };
+const EXPLORING: SceneStyle = { label: 'Exploring', colour: 'grey' };
+
+export interface Crowd extends Arms {
+  /** Per agent: 1 if its latest pull was of an optimal arm. */
+  choseBest: Uint8Array;
+  /** For scenes, per agent: the arm of its latest pull or -1, and 1 if it rated another arm higher. */
+  latestArm: Int32Array;
+  isExploring: Uint8Array;
+  exploration: Exploration;
+}
+
+/** Whether an arm pays the same to every agent. */
+export const hasCommonMeans = ({ stride, contextCount, recentPulls }: Arms): boolean =>
+  stride === 0 && contextCount === 1 && recentPulls.length === 0;
+
+function labelArms(arms: Arms): Omit<PlotStack, 'groups'>[] {
+  const means = readMeans(arms, 0);
+  const best = Math.max(...means);
+  return means.map((mean, arm) => {
+    if (!hasCommonMeans(arms)) return { label: nameArm(arm) };
+    const label = `Pays ${formatMean(mean)}`;
+    return mean === best ? { label: `${label}: the best`, colour: 'blue' } : { label };
+  });
+}
+
+/** Spans the worse arms that agents stand on, unless the best arm lies among them. */
+function markStuckAgents(labels: ReturnType<typeof labelArms>, onWorse: number[]): PlotScene['bracket'] {
+  const [from, to] = [onWorse.findIndex(Boolean), onWorse.findLastIndex(Boolean)];
+  const count = onWorse.reduce((sum, agents) => sum + agents, 0);
+  if (count === 0 || labels.slice(from, to + 1).some(({ colour }) => colour)) return undefined;
+  return { from, to, text: `${count} ${count === 1 ? 'stays' : 'stay'} on a worse arm` };
+}
+
+export function crowdScene(crowd: Crowd, { n, alive }: Host): PlotScene {
+  const { latestArm, choseBest, isExploring, exploration } = crowd;
+  const labels = labelArms(crowd);
+  const [onBest, onWorse, exploring] = [ON_BEST, ON_WORSE, EXPLORING].map(() => labels.map(() => 0));
+  for (const [agent, arm] of latestArm.entries()) {
+    if (arm < 0 || !alive[agent]) continue;
+    const settled = choseBest[agent] ? onBest : onWorse;
+    (isExploring[agent] ? exploring : settled)[arm] += 1;
+  }
+  const isSettled = hasCommonMeans(crowd) && hasStoppedExploring(exploration) && !exploring.some(Boolean);
+  return {
+    kind: 'plot',
+    label: 'Agents on each arm',
+    caption: 'each stands on the arm that it pulled last',
+    isLabelled: true,
+    x: { range: [0, labels.length] },
+    y: { range: [0, n] },
+    lines: [],
+    points: [],
+    stacks: labels.map((label, arm) => ({
+      ...label,
+      groups: [
+        { style: ON_BEST, count: onBest[arm] },
+        { style: ON_WORSE, count: onWorse[arm] },
+        ...(n <= MAX_AGENTS_OBSERVED ? [{ style: EXPLORING, count: exploring[arm], isHollow: true }] : []),
+      ],
+    })),
+    bracket: isSettled ? markStuckAgents(labels, onWorse) : undefined,
+  };
+}

@@ -1,0 +1,52 @@
+// Observes where a peer's table changes an agent's best action, for the picture. No learner reads this.
+import type { GridAnnotation, SceneStyle } from '../../../contract/scene.ts';
+import type { Context } from './algorithm.ts';
+import { isRecorded } from './latestUpdate.ts';
+
+/** A mark fades over this many steps. */
+const STEPS_SHOWN = 80;
+
+const FROM_PEERS: SceneStyle = { label: 'Just learned from others', colour: 'pink' };
+
+/** By agent and state: the step at which a peer's table last changed the best action. */
+export type PeerLessons = (Map<number, number> | undefined)[];
+
+/** -1 in a state whose actions are rated equally. */
+function listBestActions(table: Float64Array, actions: number): number[] {
+  return Array.from({ length: table.length / actions }, (_, state) => {
+    const first = state * actions;
+    let [best, isTied] = [0, true];
+    for (let action = 1; action < actions; action++) {
+      if (table[first + action] !== table[first]) isTied = false;
+      if (table[first + action] > table[first + best]) best = action;
+    }
+    return isTied ? -1 : best;
+  });
+}
+
+/** Call it before a merge into `tables`, and its result afterwards. Null if the agent is not observed. */
+export function observeMerge(
+  lessons: PeerLessons,
+  context: Context<unknown>,
+  agent: number,
+  tables: Float64Array,
+): (() => void) | null {
+  if (!isRecorded(context, agent)) return null;
+  const { host, play, time } = context;
+  const width = play.stateCount() * play.actionCount();
+  if (tables.length !== host.n * width) return null;
+  const table = tables.subarray(agent * width, (agent + 1) * width);
+  const before = listBestActions(table, play.actionCount());
+  return () => {
+    const learnedAt = (lessons[agent] ??= new Map());
+    for (const [state, action] of listBestActions(table, play.actionCount()).entries())
+      if (action !== before[state]) learnedAt.set(state, time);
+  };
+}
+
+export const markPeerLessons = (lessons: PeerLessons, agent: number, time: number): GridAnnotation['marks'] =>
+  Array.from(lessons[agent] ?? [], ([state, step]) => ({
+    state,
+    style: FROM_PEERS,
+    weight: 1 - (time - step) / STEPS_SHOWN,
+  })).filter(({ weight }) => weight > 0);
