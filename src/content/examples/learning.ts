@@ -236,6 +236,8 @@ export const learningExamples: Example[] = defineExamples([
     label: 'Median of the updates',
     pinned: { 'Mean of the updates': { learner: poisonedFedAvg } },
     view: {
+      main: 'environment',
+      panel: 'Pull of the poison',
       charts: ['learner.accuracy'],
       xAxis: 'learner.rounds',
       controls: ['agents', 'faults.0.liars', 'learner.attack', 'learner.merging'],

@@ -70,7 +70,7 @@ describe('sequence diagram', () => {
 
 describe('environment view', () => {
   it.each([
-    ['q-learning', 200, ['Wall', 'Goal', 'Greedy action']],
+    ['q-learning', 200, ['Greedy action', 'Updated', 'Agent']],
     ['microservices', 5, ['Message', 'Replica', 'Waiting', 'Succeeded']],
     ['manufacturing', 3000, ['Job 2, the longest', 'Longest job waits']],
     ['sequential-task', 100, ['Working', 'Dependency', 'Handoff to another agent']],
@@ -84,6 +84,14 @@ describe('environment view', () => {
     expect(result.legend.map(({ label }) => label)).toEqual(expect.arrayContaining(legend));
     for (const { headers, rows } of panels.map((panel) => panel.table()))
       expect(rows[0]).toHaveLength(headers.length);
+  });
+
+  it('names the start and the goal of a maze in their cells', () => {
+    const { data, seek } = openExample('q-learning');
+    seek(200);
+    const [maze] = environmentPanels(contextAt(data, 200));
+    const { words } = capture((surface) => drawPanels(surface, palette, [maze], size));
+    expect(words).toEqual(expect.arrayContaining(['Start', 'Goal']));
   });
 
   it('shows each submitted step with the result that the engine recorded', () => {

@@ -81,6 +81,22 @@ it('marks the estimate that keeps independent learners from the risky game', () 
   expect(points.flatMap(({ text }) => text ?? [])).toEqual(['7', '0', '1', '8']);
 });
 
+it('shows the mean of the updates moving to the poison, and their median staying with the honest ones', () => {
+  const [median, mean] = [0, 1].map((run) =>
+    findPlot(watch('model-poisoning', run)(12), 'Pull of the poison'),
+  );
+  const readWeights = ({ points }: PlotScene, colour: string): number[] =>
+    points.filter(({ style }) => style.colour === colour).map(({ at }) => at[1]);
+  for (const { landmarks = [] } of [median, mean])
+    expect(landmarks.map(({ text }) => text)).toEqual(['3 poisoned updates', '9 honest updates']);
+  const [honest, poisoned] = [readWeights(mean, 'blue'), readWeights(mean, 'wrong')];
+  expect(mean.lines[0].positions.length).toBeGreaterThan(10);
+  for (const [round, weight] of mean.lines[0].positions)
+    expect(weight).toBeCloseTo((9 * honest[round - 1] + 3 * poisoned[round - 1]) / 12, 10);
+  expect(mean.lines[0].positions.at(-1)?.[1]).toBeGreaterThan(9);
+  expect(median.lines[0].positions.at(-1)?.[1]).toBeLessThan(1);
+});
+
 it('shows a finished foraging episode, with the agents that loaded the food beside it', async () => {
   const recorder = startRecorder((await afterChoosing(stateOf(), 'environment', 'foraging')).document);
   const episodes = Array.from({ length: 20 }, (_, sample) => {

@@ -16,6 +16,7 @@ const PADDING = 5;
 const [MIN_PITCH, MAX_PITCH] = [5, 26];
 /** Lower pictures stand above one another, and the first run's labels serve them all. */
 const MIN_LABELLED_HEIGHT = 100;
+const MIN_WIDE_COLUMN = 80;
 const BRACKET_TICK = 5;
 
 type Group = PlotStack['groups'][number];
@@ -67,8 +68,9 @@ function drawPile(surface: Surface, palette: Palette, stack: PlotStack, box: Rec
 function drawLabel(surface: Surface, palette: Palette, stack: PlotStack, box: Rect, top: number): void {
   const { label, note, colour } = stack;
   const fill = colour ? resolveColour(palette, hueColours[colour]) : palette.ink;
+  const font = { size: box.width < MIN_WIDE_COLUMN ? 12 : 13, bold: colour !== undefined };
   const [x, y] = [box.x + box.width / 2, top + LINE_HEIGHT / 2];
-  writeWithin(surface, box.width, label, x, y, { fill, size: 13, bold: true, anchor: 'middle' });
+  writeWithin(surface, box.width, label, x, y, { ...font, fill, anchor: 'middle' });
   if (note)
     writeWithin(surface, box.width, note, x, y + LINE_HEIGHT, { fill: palette.soft, anchor: 'middle' });
 }

@@ -25,19 +25,21 @@ export interface Episodes {
   finished: (Episode & { isCleared: boolean }) | null;
 }
 
+const startEpisode = (field: Field): Episode => ({
+  field: {
+    ...field,
+    food: field.food.slice(),
+    foodLevel: field.foodLevel.slice(),
+    level: field.level.slice(),
+  },
+  routes: Array.from(field.cell.subarray(0, MAX_ROUTES), (cell) => [cell]),
+  hasLoaded: new Uint8Array(field.cell.length),
+  steps: 0,
+});
+
 /** Call it before each step. */
 export function beginStep(episodes: Episodes, field: Field): void {
-  episodes.current ??= {
-    field: {
-      ...field,
-      food: field.food.slice(),
-      foodLevel: field.foodLevel.slice(),
-      level: field.level.slice(),
-    },
-    routes: Array.from(field.cell.subarray(0, MAX_ROUTES), (cell) => [cell]),
-    hasLoaded: new Uint8Array(field.cell.length),
-    steps: 0,
-  };
+  episodes.current ??= startEpisode(field);
 }
 
 /** Call it after each step, before the field is reset. */
@@ -54,23 +56,27 @@ export function endStep(episodes: Episodes, field: Field, rewards: Float64Array,
   episodes.current = null;
 }
 
-export function episodeScenes({ finished }: Episodes, size: number): GridScene[] {
-  if (!finished) return [];
-  const { field, routes, hasLoaded, steps, isCleared } = finished;
-  return [
-    {
-      ...fieldScene(field, new Uint8Array(hasLoaded.length), size),
-      label: EPISODE_LABEL,
-      caption: `${isCleared ? 'all food loaded' : 'food left over'} after ${steps} ${steps === 1 ? 'step' : 'steps'}; agents beside food add their levels to load it`,
-      main: false,
-      isHeld: true,
-      arrows: routes.flatMap((route) =>
-        route.slice(1).map((to, step) => ({ from: route[step], to, style: STEP })),
-      ),
-      agentStyles: Array.from(field.level, (level, agent) => ({
-        ...(hasLoaded[agent] ? LOADED : UNLOADED),
-        glyph: String(level),
-      })),
-    },
-  ];
+function describeOutcome(finished: Episodes['finished']): string {
+  if (!finished) return 'none has ended yet';
+  const { isCleared, steps } = finished;
+  return `${isCleared ? 'all food loaded' : 'food left over'} after ${steps} ${steps === 1 ? 'step' : 'steps'}`;
+}
+
+/** Until an episode has ended, it shows the present field. */
+export function episodeScene({ finished }: Episodes, present: Field, size: number): GridScene {
+  const { field, routes, hasLoaded } = finished ?? startEpisode(present);
+  return {
+    ...fieldScene(field, new Uint8Array(hasLoaded.length), size),
+    label: EPISODE_LABEL,
+    caption: `${describeOutcome(finished)}; agents beside food add their levels to load it`,
+    main: false,
+    isHeld: finished !== null,
+    arrows: routes.flatMap((route) =>
+      route.slice(1).map((to, step) => ({ from: route[step], to, style: STEP })),
+    ),
+    agentStyles: Array.from(field.level, (level, agent) => ({
+      ...(hasLoaded[agent] ? LOADED : UNLOADED),
+      glyph: String(level),
+    })),
+  };
 }

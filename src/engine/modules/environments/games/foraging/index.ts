@@ -5,7 +5,7 @@
  */
 import { defineEnvironment } from '../../../../contract/environment.ts';
 import { percent } from '../../../../math/ratio.ts';
-import { beginStep, endStep, EPISODE_LABEL, type Episodes, episodeScenes } from './episode.ts';
+import { beginStep, endStep, EPISODE_LABEL, type Episodes, episodeScene } from './episode.ts';
 import { type Field, createField, loadFood, resetField, moveAgents } from './field.ts';
 import { params, type Values } from './params.ts';
 import { countFeatures, observe, countStates, writeFeatures } from './observation.ts';
@@ -183,7 +183,7 @@ export const foraging = defineEnvironment<typeof params, ForagingState>({
   scenes: ({ field, activity, attempts, shownEpisodes }, _host, { size }) => [
     fieldScene(field, activity, size),
     attemptsScene(attempts),
-    ...episodeScenes(shownEpisodes, size),
+    episodeScene(shownEpisodes, field, size),
   ],
 });
 

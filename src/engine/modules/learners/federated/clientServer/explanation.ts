@@ -2,7 +2,7 @@ import type { AlgorithmRule, SentMessage } from '../../../../contract/explanatio
 import type { Host } from '../../../../contract/host.ts';
 import { isAlwaysLying } from '../shared/models.ts';
 import type { TraceNames } from '../shared/trace.ts';
-import { type ClientReply, UPDATE } from './state.ts';
+import { type ClientReply, type ClientUpdate, UPDATE } from './state.ts';
 
 export const RULES = {
   sample: { when: 'A round starts', action: 'The server sends the global model to a sample of clients.' },
@@ -24,14 +24,17 @@ export function nameTrace({ merging }: { merging: string }): TraceNames {
   };
 }
 
-/** Only updates are poisoned. A client that lies some of the time is recognized by what it sends. */
+/** A client that lies some of the time is recognized by what it sends. */
+export const isPoisoned = (host: Host, attack: number, client: number, { model }: ClientUpdate): boolean =>
+  isAlwaysLying(host, client) ||
+  (host.traits.honesty[client] < 1 && model.every((weight) => weight === attack));
+
+/** Only updates are poisoned. */
 export function isWrongMessage(
   _state: unknown,
   host: Host,
   { attack }: { attack: number },
   { from, kind, payload }: SentMessage,
 ): boolean {
-  if (kind !== UPDATE) return false;
-  if (isAlwaysLying(host, from)) return true;
-  return host.traits.honesty[from] < 1 && (payload as ClientReply).model.every((weight) => weight === attack);
+  return kind === UPDATE && isPoisoned(host, attack, from, payload as ClientReply);
 }

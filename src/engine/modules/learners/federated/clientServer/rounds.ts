@@ -1,9 +1,10 @@
 import type { Host } from '../../../../contract/host.ts';
 import type { Resumable } from '../../../../contract/resumable.ts';
+import type { Scene } from '../../../../contract/scene.ts';
 import { BYTES_PER_NUMBER } from '../compression/compressor.ts';
 import { trainingActions } from '../shared/actions.ts';
 import { noiseSource } from '../shared/encodeUpdate.ts';
-import { trainingGlyphs } from '../shared/glyphs.ts';
+import { hasAttackers, trainingGlyphs } from '../shared/glyphs.ts';
 import {
   agentModel,
   aggregateModels,
@@ -18,6 +19,7 @@ import { MID_ROUND, traceMove } from '../shared/trace.ts';
 import { isWrongMessage, nameTrace, RULES } from './explanation.ts';
 import { measureSpread } from './metrics.ts';
 import { type ClientValues, countSampled, firstClient } from './params.ts';
+import { poisoningScene, recordPoisoning } from './poisoning.ts';
 import {
   type ClientAlgorithm,
   type ClientReply,
@@ -47,6 +49,7 @@ function* serverRound(
     const [before] = agentModel(state, SERVER);
     aggregate(state, host, values, updates);
     traceAggregation(state, host, updates, before);
+    if (host.log && hasAttackers(host)) recordPoisoning(state, host, values.attack, updates);
     host.log?.followed(SERVER, RULES.aggregate);
     algorithm.afterAggregation?.(updates);
     state.rounds += 1;
@@ -203,6 +206,12 @@ function addServerNoise(host: Host, values: ClientValues, weight: number, model:
     addGaussianNoise(model, (values.noise ?? 0) * (values.clip ?? 1) * weight, host.dice);
 }
 
+function listScenes(state: ClientServerState, host: Host, values: ClientValues): Scene[] {
+  const models = modelScenes(state, host, SERVER, firstClient(host, values));
+  const scenes = withTrace(models, state, host, nameTrace(values));
+  return host.training && hasAttackers(host) ? [...scenes, poisoningScene(state, values.attack)] : scenes;
+}
+
 /**
  * The module hooks for synchronous federated rounds. Agent 0 is the server. `toClientValues` supplies any
  * common parameters that the learner does not declare.
@@ -216,13 +225,7 @@ export function clientServerHooks<S extends ClientServerState, V extends Pick<Cl
     rules: RULES,
     actions: trainingActions(SERVER),
     glyphs: trainingGlyphs(SERVER),
-    scenes: (state: S, host: Host, values: V) =>
-      withTrace(
-        modelScenes(state, host, SERVER, firstClient(host, toClientValues(values))),
-        state,
-        host,
-        nameTrace(toClientValues(values)),
-      ),
+    scenes: (state: S, host: Host, values: V) => listScenes(state, host, toClientValues(values)),
     isWrongMessage,
     roundSeconds: ({ periodSeconds }: V) => periodSeconds,
     round: (state: S, host: Host, values: V) =>

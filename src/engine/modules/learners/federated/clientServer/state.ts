@@ -32,6 +32,12 @@ export interface ReceivedUpdate {
   update: ClientUpdate;
 }
 
+/** A round under attack. `weight` and `global` are means over a model's weights, and a group's over its updates. */
+export interface PoisonedRound extends Record<'honest' | 'poisoned', { count: number; weight: number }> {
+  round: number;
+  global: number;
+}
+
 export interface ClientServerState extends ModelState {
   /** How often the server has sent requests. A round is repeated if no update arrives in time. */
   attempt: number;
@@ -47,6 +53,8 @@ export interface ClientServerState extends ModelState {
   updateSpread: number;
   /** The request that each client is training on, or null if it is idle. */
   activeRequests: (TrainingRequest | null)[];
+  /** The latest rounds, for the picture of a recorded run with attackers. */
+  poisonedRounds: PoisonedRound[];
 }
 
 export const createClientServerState = (host: Host, models: ModelState): ClientServerState => ({
@@ -58,6 +66,7 @@ export const createClientServerState = (host: Host, models: ModelState): ClientS
   onTimeFraction: Number.NaN,
   updateSpread: Number.NaN,
   activeRequests: new Array<TrainingRequest | null>(host.n).fill(null),
+  poisonedRounds: [],
 });
 
 /** What distinguishes FedAvg from SCAFFOLD: how clients train, and what is exchanged besides the model. */
