@@ -70,10 +70,7 @@ export function EnvironmentView(props: EnvironmentViewProps): ReactNode {
     if (failure) return explanationPanels(context, failure, size);
     const held = heldScenes.get([data, context.agent], () => new HeldScenes());
     const { playing } = clock.status.getState();
-    return environmentPanels(
-      context,
-      held.update(data.scenesAt(context.time), context.time, playing, performance.now()),
-    );
+    return environmentPanels(context, held.update(data.scenesAt(context.time), context.time, playing));
   };
   const shownPanels = (panels = allPanels(), room: Size = size): Panel[] => {
     if (failure) return panels;

@@ -10,7 +10,12 @@ export class HeldScenes {
   private heldTime = Infinity;
 
   /** `time` is the playhead in simulated seconds, and `now` the wall clock in milliseconds. */
-  update(scenes: readonly Scene[], time: number, isPlaying: boolean, now: number): readonly Scene[] {
+  update(
+    scenes: readonly Scene[],
+    time: number,
+    isPlaying: boolean,
+    now = performance.now(),
+  ): readonly Scene[] {
     const isDue = now - this.heldAt >= HOLD_MS || time < this.heldTime;
     if (!isPlaying || isDue || !this.held.some(({ isHeld }) => isHeld)) {
       [this.held, this.heldAt, this.heldTime] = [scenes, now, time];
