@@ -3,7 +3,7 @@ import type { RunSpec } from '../../content/documents/document.ts';
 import type { Challenge } from '../../content/lessons/lesson.ts';
 import { formatQuantity } from '../common/format.ts';
 import { GoalList } from './GoalList.tsx';
-import { Passage } from './Passage.tsx';
+import { bringIntoView, Passage } from './Passage.tsx';
 import type { ChallengeState } from './useChallenge.ts';
 
 interface ChallengePanelProps extends ChallengeState {
@@ -21,12 +21,12 @@ export function ChallengePanel(props: ChallengePanelProps): ReactNode {
       <div className="lesson-outcome" aria-live="polite">
         <GoalList goals={challenge.goals} result={result} />
         {result?.isSolved && (
-          <p className="lesson-text">
+          <p ref={bringIntoView} className="lesson-text">
             <strong>Solved.</strong> {challenge.explanation}
           </p>
         )}
         {result?.isSolved === false && (
-          <p>
+          <p ref={bringIntoView}>
             <strong>Not solved yet.</strong> {result.problem}
           </p>
         )}
@@ -37,7 +37,11 @@ export function ChallengePanel(props: ChallengePanelProps): ReactNode {
               : `Check runs your settings from 0 to ${formatQuantity(challenge.seconds, 's')}.`}
           </p>
         )}
-        {showsHint && needsHelp && <Passage label="Hint" text={challenge.hint} />}
+        {showsHint && needsHelp && (
+          <div ref={bringIntoView}>
+            <Passage label="Hint" text={challenge.hint} />
+          </div>
+        )}
       </div>
       <div className="share-row">
         <button type="button" className="button primary" onClick={() => props.check(challenge)}>

@@ -6,7 +6,7 @@ import type { Exercise } from '../../content/lessons/lesson.ts';
 import { EXERCISE_PREFIX } from '../playground/code/store/drafts.ts';
 import { useCode, useCodeEditor } from '../playground/code/useCodeEditor.ts';
 import { useController } from '../playground/context.ts';
-import { Passage } from './Passage.tsx';
+import { bringIntoView, Passage } from './Passage.tsx';
 import { programOf, type WorkEvent } from './store/work.ts';
 
 interface ExercisePanelProps {
@@ -68,7 +68,7 @@ export function ExercisePanel({
     <div className="lesson-challenge" role="group" aria-label="Exercise">
       <div className="lesson-outcome" aria-live="polite">
         {result?.passed ? (
-          <p className="lesson-text">
+          <p ref={bringIntoView} className="lesson-text">
             <strong>Solved.</strong> {exercise.explanation}
           </p>
         ) : (
@@ -78,7 +78,11 @@ export function ExercisePanel({
               : 'The exercise is solved when Check passes in the Code tab.'}
           </p>
         )}
-        {showsHint && !result?.passed && <Passage label="Hint" text={exercise.hint} />}
+        {showsHint && !result?.passed && (
+          <div ref={bringIntoView}>
+            <Passage label="Hint" text={exercise.hint} />
+          </div>
+        )}
       </div>
       <div className="share-row">
         {exercise.hint && !result?.passed && (

@@ -22,6 +22,7 @@ import { navigate, replaceHash } from '../common/store/route.ts';
 import { CaveatOnce } from '../evidence/Caveat.tsx';
 import { RelatedMenu } from '../gallery/RelatedMenu.tsx';
 import type { PendingGuess } from '../questions/pendingGuess.ts';
+import { turnSlide } from '../share/store/slideDeck.ts';
 import { ErrorBoundary } from '../common/ErrorBoundary.tsx';
 import { usePageTitle } from '../common/usePageTitle.ts';
 import { MeasuredContext } from '../views/sweep/measuredSignal.ts';
@@ -89,7 +90,6 @@ export function Player(props: PlayerProps): ReactNode {
   const isConcealed = step?.prediction !== undefined && answer === undefined;
   const verdict = useVerdict(controller, step, `${index} ${isPresenting}`);
   const isWaiting = answer !== undefined && verdict.isPending;
-  const isPlaying = useStore(controller.clock.status, ({ playing }) => playing);
   const record = (event: WorkEvent): void =>
     update((current) => ({ work: withEvent(workOf(lesson, current), index, event) }));
   function setAnswer(choice: number | undefined): void {
@@ -106,19 +106,18 @@ export function Player(props: PlayerProps): ReactNode {
     update(({ attempts }) => ({ attempts: { ...attempts, [index]: checked } }));
   const skip = (): void => (pendingGuess ? pendingGuess.reveal() : verdict.skip());
   const markSolved = (run: RunSpec): void => update((current) => withSolution(current, index, run));
-  const back = (): void => goTo(index - 1);
+  const back = (): void => (index > 0 ? goTo(index - 1) : turnSlide('prev'));
   let nextLabel = isWaiting ? 'Skip ahead' : 'Next';
   if (isConcealed || pendingGuess) nextLabel = 'Reveal';
-  let waitingText: string | undefined;
-  if (isWaiting) waitingText = isPlaying ? 'Watch the run for the answer.' : 'Press Play to find out.';
-  if (isWaiting && verdict.onMeasured) waitingText = 'The answer follows once the curve is complete.';
+  let waitingText = isWaiting ? verdict.waitingText : undefined;
   if (pendingGuess) waitingText = 'The answer follows your guess.';
   // A rehearsed challenge or question starts again for the class. Other steps keep their sliders.
   const stepKey = step?.challenge || step?.question ? `${index} ${isPresenting}` : index;
   function next(): void {
     if (isConcealed) setAnswer(SKIPPED);
     else if (pendingGuess || isWaiting) skip();
-    else goTo(index + 1);
+    else if (step) goTo(index + 1);
+    else turnSlide('next');
   }
   function restart(): void {
     update((current) => {
@@ -189,7 +188,7 @@ export function Player(props: PlayerProps): ReactNode {
         <LessonActions id={id} lesson={lesson} step={step && index + 1} />
       </nav>
       <CaveatOnce page={index}>
-        <div key={stepKey} className="lesson-body" data-concealed={isConcealed}>
+        <div key={stepKey} className="lesson-body" data-concealed={isConcealed} data-waiting={isWaiting}>
           <ErrorBoundary name="This step">
             <MeasuredContext value={verdict.onMeasured}>
               {!step && (

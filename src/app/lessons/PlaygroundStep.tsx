@@ -9,6 +9,7 @@ import {
 import { programsOf } from '../../engine/contract/program.ts';
 import type { Challenge, Step } from '../../content/lessons/lesson.ts';
 import { type CheckedAttempt, readAttempts, withAttempt } from './store/attempts.ts';
+import { isResultMeasured } from './store/verdict.ts';
 import type { WorkEvent } from './store/work.ts';
 import { type PlaygroundController } from '../playground/store/controller.ts';
 import { type ChartGoals, ChartGoalsContext } from '../playground/chartGoals.ts';
@@ -41,8 +42,8 @@ interface PlaygroundStepProps {
   children: ReactNode;
 }
 
-const WITH_CURVES: ChartOverrides = {};
-const WITHOUT_CURVES: ChartOverrides = { hidesCurves: true };
+const WITH_CURVES: ChartOverrides = { keepsNames: true };
+const WITHOUT_CURVES: ChartOverrides = { keepsNames: true, hidesCurves: true };
 
 /** A view that shows the setup and gives no result away. Views with a time axis are empty at time 0. */
 function setupView({ view: { main, compared, time }, scenario }: PlaygroundDocument): ViewName {
@@ -116,7 +117,9 @@ export function PlaygroundStep(props: PlaygroundStepProps): ReactNode {
         )}
       </div>
     );
-  const views = viewNames.filter((view) => step.views?.includes(view) ?? true);
+  // The Scaling tab would answer a prediction about the run before its verdict.
+  const hidden = isLocked && !isResultMeasured(step) ? 'scaling' : undefined;
+  const views = viewNames.filter((view) => view !== hidden && (step.views?.includes(view) ?? true));
   return (
     <ChartGoalsContext value={step.challenge && !isLocked ? toChartGoals(step.challenge, attempts) : null}>
       <ChartOverridesContext value={isLocked ? WITHOUT_CURVES : WITH_CURVES}>

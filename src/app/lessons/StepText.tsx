@@ -4,7 +4,7 @@ import { letterOf, type Prediction, type Step } from '../../content/lessons/less
 import { SKIPPED } from './store/progress.ts';
 import { WithTerms } from '../help/WithTerms.tsx';
 import { PageHeading } from './PageHeading.tsx';
-import { Passage } from './Passage.tsx';
+import { bringIntoView, Passage } from './Passage.tsx';
 
 interface StepTextProps {
   step: Step;
@@ -26,7 +26,7 @@ function Verdict({ prediction, answer }: { prediction: Prediction; answer: numbe
           <X /> You chose: {prediction.options[answer]}
         </p>
       )}
-      <p className="lesson-success">
+      <p ref={bringIntoView} className="lesson-success">
         <Check /> {isCorrect ? 'Correct' : 'Answer'}: {prediction.options[prediction.answer]}
       </p>
       <p className="lesson-text">

@@ -9,6 +9,8 @@ import { showError } from '../common/store/errors.ts';
 export interface Verdict {
   /** True from the reader's answer until the picture shows the result. */
   isPending: boolean;
+  /** What to watch while it is pending. */
+  waitingText: string;
   /** Call it when the reader answers. */
   withhold(): void;
   /** Goes straight to the result. */
@@ -32,8 +34,11 @@ export function useVerdict(controller: PlaygroundController, step: Step | undefi
   );
   // A question with a page of its own shows its results as soon as it opens.
   const isImmediate = step?.question !== undefined && questionControls(step.question) === null;
+  const isPlaying = useStore(controller.clock.status, ({ playing }) => playing);
+  const runText = isPlaying ? 'Watch the run for the answer.' : 'Press Play to find out.';
   return {
     isPending,
+    waitingText: isMeasured ? 'The answer follows once the curve is complete.' : runText,
     withhold: () => setPendingKey(isImmediate ? null : key),
     skip() {
       if (seconds === undefined) return release();

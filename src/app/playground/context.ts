@@ -30,6 +30,8 @@ export interface ChartOverrides {
   titles?: Readonly<Record<string, string>>;
   /** Leaves out the scaling curves, which would give a lesson's answer away. */
   hidesCurves?: boolean;
+  /** The runs' names stand as they were opened, even where a lesson's author changed the example. */
+  keepsNames?: boolean;
 }
 
 export const ChartOverridesContext = createContext<ChartOverrides>({});
@@ -71,7 +73,11 @@ export function useFollowedChanges(): string[][] {
   const catalog = usePlayground('catalog');
   const document = usePlayground('document');
   const opened = usePlayground('opened');
-  return useMemo(() => followedChanges(catalog, document, opened), [catalog, document, opened]);
+  const { keepsNames } = use(ChartOverridesContext);
+  return useMemo(
+    () => followedChanges(catalog, keepsNames ? { ...document, example: undefined } : document, opened),
+    [catalog, document, opened, keepsNames],
+  );
 }
 
 export function useMarkers(): Marker[] {

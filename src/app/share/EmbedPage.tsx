@@ -10,6 +10,7 @@ import { Playground } from '../playground/Playground.tsx';
 import { Lazy } from '../common/Lazy.tsx';
 import { usePageTitle } from '../common/usePageTitle.ts';
 import { useAsync } from '../common/useAsync.ts';
+import { passClickerKeys } from './store/slideDeck.ts';
 import './share.css';
 
 const loadQuestion = async () => (await import('./QuestionStage.tsx')).QuestionStage;
@@ -51,6 +52,7 @@ function EmbeddedPlayground({ link, views, ...options }: EmbedOptions & { link: 
 /** A Playground or question with only the views and controls that the URL's query names. */
 export function EmbedPage({ hash, visit }: Route): ReactNode {
   const options = sectionOf(hash) === embeddedSection ? parseEmbedQuery(location.search) : {};
+  useEffect(passClickerKeys, []);
   return (
     <div className="share-embed">
       <div key={visit}>

@@ -28,7 +28,7 @@ export interface Stage {
   actions?: boolean;
 }
 
-export const setupPictures = ['network', 'environment'] as const;
+export const setupPictures = ['network', 'environment', 'stage'] as const;
 
 /** A multiple-choice question. The run waits for the answer, and the verdict waits for the run. */
 export interface Prediction {

@@ -30,6 +30,11 @@ test('a lesson made in the UI opens from its exported HTML file offline', async 
   await app.picker('Add a goal').selectOption({ label: 'Coverage' });
   await app.input('At least (%)').fill('95');
   await expect(page.getByText('The challenge starts unsolved.')).toBeVisible();
+  await app.field('Fanout').fill('5');
+  await app.press('Check');
+  await app.button('Use these settings').waitFor();
+  await app.press('Use these settings');
+  await expect(page.getByText('Its solution meets every goal.')).toBeVisible();
   await app.press('2. Compare');
   await app.press('Add prediction');
   await app.input('Option 1').fill('Gossip wins');
@@ -49,11 +54,19 @@ test('a lesson made in the UI opens from its exported HTML file offline', async 
   await expect(offline.page.locator('img')).toHaveCount(0);
   await expect(offline.page.getByText('Edit', { exact: true })).toHaveCount(0);
   await offline.check('Not solved yet.');
+  await expect(offline.button('Show a solution')).toBeVisible();
   await offline.field('Fanout').fill('5');
   await offline.check('Solved.');
   await offline.press('Next');
   await offline.press('Gossip wins');
   await expect(offline.page.getByRole('status', { name: 'Answer' })).toContainText('Gossip');
+
+  await offline.picker('Lesson step').selectOption({ label: 'Summary' });
+  await offline.input('Your name').fill('Student 1');
+  expect(JSON.parse(readFileSync(await offline.save('Download result file'), 'utf8')).steps).toMatchObject([
+    { isSolved: true, solution: { set: { 'protocol.fanout': 5 } } },
+    { answer: 0 },
+  ]);
 
   await offline.page.getByRole('link', { name: 'Evidence' }).click();
   await expect(offline.page.locator('main details').first()).toBeVisible();

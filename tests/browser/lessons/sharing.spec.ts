@@ -38,6 +38,10 @@ test('an embed with hidden controls runs inside a page of another origin, and as
     await expect(frame.getByRole('tab')).toHaveText(['Network', 'Charts']);
     await expect(frame.getByRole('timer')).toHaveText(/[1-9]/);
     await expect(frame.getByText(/^(Packet loss|Faults|Questions)$/)).toHaveCount(0);
+    await course.evaluate(() => addEventListener('message', ({ data }) => (document.title = data)));
+    await frame.getByRole('slider', { name: 'Agents' }).press('PageDown');
+    await expect(course).toHaveTitle('{"method":"next","args":[]}');
+    await expect(frame.getByRole('textbox', { name: 'Agents value' })).toHaveValue('50');
     expect(problems).toEqual([`request to ${courseUrl}`]);
     await course.close();
   } finally {

@@ -1,11 +1,12 @@
 import { type ReactNode, type SyntheticEvent, useState } from 'react';
 import { useStore } from 'zustand';
 import { namesMessage } from '../../../engine/contract/command.ts';
-import { MAX_STEPS, MAX_TITLE_LENGTH, type Step } from '../../../content/lessons/lesson.ts';
+import { MAX_STEPS, type Step } from '../../../content/lessons/lesson.ts';
 import { editorLink, packLesson } from '../../../content/lessons/links.ts';
 import { errorText } from '../../../engine/contract/values.ts';
 import { withSettledSliders } from '../store/capture.ts';
 import { currentDraftId, draftOf, draftStore, emptyLesson, saveDraft } from '../store/drafts.ts';
+import { newStep } from '../store/newParts.ts';
 import type { Catalog } from '../../playground/store/parameters.ts';
 import { stageChoices } from '../../share/store/choices.ts';
 import { needsLocalData } from '../../share/store/links.ts';
@@ -20,7 +21,7 @@ import { LineField, SelectField, TextField } from './fields.tsx';
 /** A step with the captured state. One that replaces another keeps its texts, and whatever else still applies. */
 function stepFrom({ title, stage }: Capture, catalog: Catalog, replaced?: Step): Step {
   const choices = stageChoices(stage, catalog);
-  const fresh = { title: title.slice(0, MAX_TITLE_LENGTH), ...stage, controls: choices?.suggested };
+  const fresh = newStep(title, stage, catalog);
   if (!replaced) return fresh;
   const { playground, question: _question, views, controls, challenge, ...texts } = replaced;
   if (!choices || Boolean(playground) !== Boolean(stage.playground)) return { ...fresh, ...texts };

@@ -1,10 +1,11 @@
 import { X } from 'lucide-react';
 import { type ReactNode, useEffect, useState } from 'react';
-import type { PlaygroundDocument } from '../../../content/documents/document.ts';
-import { actionLabels, type Challenge, type Goal, MAX_GOALS } from '../../../content/lessons/lesson.ts';
-import { attemptOf, type ChallengeResult } from '../store/challenge.ts';
+import type { PlaygroundDocument, RunSpec } from '../../../content/documents/document.ts';
+import { type Challenge, type Goal, MAX_GOALS } from '../../../content/lessons/lesson.ts';
+import { applySolution, attemptOf, type ChallengeResult } from '../store/challenge.ts';
+import { listQuantities } from '../store/newParts.ts';
 import { runCheck } from '../store/runCheck.ts';
-import { type Catalog, modulesOf, parametersOf } from '../../playground/store/parameters.ts';
+import type { Catalog } from '../../playground/store/parameters.ts';
 import { computeSeries } from '../../session/client.ts';
 import { labelWithUnit } from '../../common/format.ts';
 import { Checkbox } from '../../share/Checkbox.tsx';
@@ -14,44 +15,43 @@ import { IconButton, LineField, NumberField, SelectField, TextField } from './fi
 
 /** The trial waits for a pause in typing. */
 const TRIAL_DELAY_MS = 300;
-const kindLabels = { metric: 'Metrics', parameter: 'Parameters', action: 'Actions' };
 
 interface ChallengeEditorProps {
   challenge: Challenge;
   document: PlaygroundDocument;
+  controls?: readonly string[];
   catalog: Catalog;
   onChange(challenge: Challenge | undefined): void;
 }
 
-/** Every quantity of a run that a goal can bound. */
-async function loadQuantities(document: PlaygroundDocument, catalog: Catalog): Promise<Goal[]> {
-  const { metrics } = await computeSeries(document, 0);
-  const parameters = modulesOf(catalog, document.scenario)
-    .flatMap(parametersOf)
-    .filter(({ value }) => typeof value === 'number');
-  return [
-    ...metrics.map(({ id, label, unit }): Goal => ({ label, kind: 'metric', id, unit })),
-    { label: 'Agents', kind: 'parameter', id: 'agents' },
-    ...parameters.map(
-      ({ path, param }): Goal => ({
-        label: param.label,
-        kind: 'parameter',
-        id: path,
-        unit: 'unit' in param ? param.unit : undefined,
-      }),
-    ),
-    ...Object.entries(actionLabels).map(([id, label]): Goal => ({ label, kind: 'action', id })),
-  ];
+interface TrialOutcome {
+  result?: ChallengeResult;
+  /** The result of the recorded solution. */
+  solved?: ChallengeResult;
+  error?: string;
 }
 
-/** What Check says about the step before a learner has changed anything. */
-function Trial({ challenge: { seconds, goals }, document, catalog }: ChallengeEditorProps): ReactNode {
-  const [{ result, error }, setOutcome] = useState<{ result?: ChallengeResult; error?: string }>({});
+function describeTrial({ result, solved, error }: TrialOutcome): string {
+  if (!result) return error ?? 'Simulating the step…';
+  if (result.isSolved) return 'The step already meets every goal. Tighten a bound.';
+  if (!solved) return 'The challenge starts unsolved. To record a solution, solve it in the preview.';
+  return `The challenge starts unsolved. Its solution ${solved.isSolved ? 'meets every' : 'misses a'} goal.`;
+}
+
+/** What Check says about the step before a learner has changed anything, and about its solution. */
+function Trial({
+  challenge: { seconds, goals, solution },
+  document,
+  catalog,
+}: ChallengeEditorProps): ReactNode {
+  const [outcome, setOutcome] = useState<TrialOutcome>({});
   useEffect(() => {
     const request = new AbortController();
+    const check = (run: RunSpec): Promise<ChallengeResult> =>
+      runCheck({ seconds, goals }, attemptOf(document, run), catalog, request.signal);
     const timer = setTimeout(() => {
-      runCheck({ seconds, goals }, attemptOf(document, document), catalog, request.signal).then(
-        (checked) => setOutcome({ result: checked }),
+      Promise.all([check(document), solution && check(applySolution(document, solution))]).then(
+        ([result, solved]) => setOutcome({ result, solved }),
         (cause: Error) => request.signal.aborted || setOutcome({ error: cause.message }),
       );
     }, TRIAL_DELAY_MS);
@@ -60,14 +60,11 @@ function Trial({ challenge: { seconds, goals }, document, catalog }: ChallengeEd
       request.abort();
       setOutcome({});
     };
-  }, [seconds, goals, document, catalog]);
-  const verdict = result?.isSolved
-    ? 'The step already meets every goal. Tighten a bound.'
-    : 'The challenge starts unsolved.';
+  }, [seconds, goals, solution, document, catalog]);
   return (
     <div className="share-field share-warning" role="status">
-      <p>{error ?? (result ? verdict : 'Simulating the step…')}</p>
-      <GoalList goals={goals} result={result} />
+      <p>{describeTrial(outcome)}</p>
+      <GoalList goals={goals} result={outcome.result} />
     </div>
   );
 }
@@ -97,9 +94,11 @@ function GoalEditor({ goal, onChange }: { goal: Goal; onChange(replacement: Goal
 }
 
 export function ChallengeEditor(props: ChallengeEditorProps): ReactNode {
-  const { challenge, document, catalog, onChange } = props;
+  const { challenge, document, controls, catalog, onChange } = props;
   const { goals } = challenge;
-  const { value: quantities = [], error } = useAsync('quantities', () => loadQuantities(document, catalog));
+  const { value: series, error } = useAsync('metrics', () => computeSeries(document, 0));
+  const groups = series ? listQuantities({ playground: document, controls }, series.metrics, catalog) : [];
+  const quantities = groups.flatMap(([, members]) => members);
   const update = (patch: Partial<Challenge>): void => onChange({ ...challenge, ...patch });
   return (
     <fieldset className="share-form lesson-editor-box">
@@ -123,16 +122,13 @@ export function ChallengeEditor(props: ChallengeEditorProps): ReactNode {
           onChange={(index) => update({ goals: [...goals, quantities[Number(index)]] })}
         >
           <option value="">{error ?? 'Choose a quantity'}</option>
-          {Object.entries(kindLabels).map(([kind, heading]) => (
-            <optgroup key={kind} label={heading}>
-              {quantities.map(
-                (quantity, index) =>
-                  quantity.kind === kind && (
-                    <option key={index} value={index}>
-                      {quantity.label}
-                    </option>
-                  ),
-              )}
+          {groups.map(([heading, members]) => (
+            <optgroup key={heading} label={heading}>
+              {members.map((quantity) => (
+                <option key={quantity.id} value={quantities.indexOf(quantity)}>
+                  {quantity.label}
+                </option>
+              ))}
             </optgroup>
           ))}
         </SelectField>

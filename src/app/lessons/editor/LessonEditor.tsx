@@ -1,6 +1,6 @@
 import { type ReactNode, useEffect, useState } from 'react';
 import { useStore } from 'zustand';
-import type { Lesson } from '../../../content/lessons/lesson.ts';
+import type { Lesson, Step } from '../../../content/lessons/lesson.ts';
 import { lessonLink } from '../../../content/lessons/links.ts';
 import { errorText } from '../../../engine/contract/values.ts';
 import { draftStore, saveDraft, selectDraft, unstoredDraftStore } from '../store/drafts.ts';
@@ -14,6 +14,7 @@ import { ShareLesson, saveLesson } from '../ShareLesson.tsx';
 import { LineField, NumberField, TextField } from './fields.tsx';
 import { DETAILS, Outline } from './Outline.tsx';
 import { StepEditor } from './StepEditor.tsx';
+import { StepPreview } from './StepPreview.tsx';
 import './editor.css';
 
 /** The selected step of each draft, so that returning from a preview continues there. */
@@ -65,6 +66,8 @@ export function LessonEditor({ id }: { id: string }): ReactNode {
 
   const step = lesson.steps[selected];
   const update = (patch: Partial<Lesson>): void => saveDraft(id, { ...lesson, ...patch });
+  const changeStep = (next: Step): void => update({ steps: lesson.steps.with(selected, next) });
+  const previewKey = `${selected} ${JSON.stringify(step?.playground ?? step?.question)}`;
   const publish = (onValid: (packedId: string) => void): void => {
     setError('');
     publishDraft(lesson).then(onValid, (cause: unknown) => setError(errorText(cause)));
@@ -111,14 +114,11 @@ export function LessonEditor({ id }: { id: string }): ReactNode {
       <div className="lesson-editor-columns">
         <Outline id={id} lesson={lesson} selected={selected} onSelect={setSelected} />
         {step ? (
-          <StepEditor
-            key={`${selected} of ${lesson.steps.length}`}
-            step={step}
-            onChange={(next) => update({ steps: lesson.steps.with(selected, next) })}
-          />
+          <StepEditor key={`${selected} of ${lesson.steps.length}`} step={step} onChange={changeStep} />
         ) : (
           <Details lesson={lesson} onChange={update} />
         )}
+        {step && <StepPreview key={previewKey} step={step} onChange={changeStep} />}
       </div>
       {sharedId && <ShareLesson id={sharedId} lesson={lesson} onClose={() => setSharedId('')} />}
     </div>

@@ -1,8 +1,12 @@
 import { ArrowDown, ArrowUp, Copy, Trash2 } from 'lucide-react';
 import type { ReactNode } from 'react';
+import type { Example } from '../../../content/examples/example.ts';
+import { examples } from '../../../content/examples/index.ts';
 import { type Lesson, MAX_STEPS } from '../../../content/lessons/lesson.ts';
 import { builtInLessons } from '../../../content/lessons/library/index.ts';
 import { deleteStep, saveDraft } from '../store/drafts.ts';
+import { newStep } from '../store/newParts.ts';
+import { useCatalog } from '../../share/useCatalog.ts';
 import { IconButton, SelectField } from './fields.tsx';
 
 /** The selection that stands for the lesson's own fields. */
@@ -19,6 +23,7 @@ interface OutlineProps {
 export function Outline({ id, lesson, selected, onSelect }: OutlineProps): ReactNode {
   const { steps } = lesson;
   const step = steps[selected];
+  const catalog = useCatalog();
   function arrange(patch: Partial<Lesson>, next: number): void {
     saveDraft(id, { ...lesson, ...patch });
     onSelect(next);
@@ -32,6 +37,13 @@ export function Outline({ id, lesson, selected, onSelect }: OutlineProps): React
   function append({ steps: added, sources = [] }: Lesson): void {
     arrange(
       { steps: [...steps, ...added], sources: [...new Set([...(lesson.sources ?? []), ...sources])] },
+      steps.length,
+    );
+  }
+  function addExample({ id: example, title, document }: Example): void {
+    if (!catalog) return;
+    arrange(
+      { steps: [...steps, newStep(title, { playground: { ...document, example } }, catalog)] },
       steps.length,
     );
   }
@@ -74,9 +86,21 @@ export function Outline({ id, lesson, selected, onSelect }: OutlineProps): React
           </button>
         ))}
       </nav>
+      <SelectField
+        label="Add a step from an example"
+        value=""
+        onChange={(index) => addExample(examples[Number(index)])}
+      >
+        <option value="">Choose an example</option>
+        {examples.map((example, index) => (
+          <option key={example.id} value={index} disabled={!catalog || steps.length >= MAX_STEPS}>
+            {example.title}
+          </option>
+        ))}
+      </SelectField>
       <p className="muted">
-        To add a step, set up the <a href="#playground">Playground</a> or a <a href="#questions">question</a>{' '}
-        and press Add to lesson.
+        For any other step, set up the <a href="#playground">Playground</a> or a{' '}
+        <a href="#questions">question</a> and press Add to lesson.
       </p>
       <SelectField
         label="Append a built-in lesson"

@@ -1,16 +1,24 @@
 import { X } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { MAX_OPTIONS, MAX_TITLE_LENGTH, type Prediction } from '../../../content/lessons/lesson.ts';
-import { IconButton, LineField, NumberField, TextField } from './fields.tsx';
+import { capitalize } from '../../common/format.ts';
+import { IconButton, LineField, NumberField, SelectField, TextField } from './fields.tsx';
 
 interface PredictionEditorProps {
   prediction: Prediction;
   /** False where the result is a measured curve, which has no time. */
   isTimed: boolean;
+  /** What can be shown until the answer. Absent for a question. */
+  pictures?: readonly NonNullable<Prediction['picture']>[];
   onChange(prediction: Prediction | undefined): void;
 }
 
-export function PredictionEditor({ prediction, isTimed, onChange }: PredictionEditorProps): ReactNode {
+export function PredictionEditor({
+  prediction,
+  isTimed,
+  pictures,
+  onChange,
+}: PredictionEditorProps): ReactNode {
   const { options, answer } = prediction;
   const update = (patch: Partial<Prediction>): void => onChange({ ...prediction, ...patch });
   const removeOption = (index: number): void =>
@@ -52,6 +60,20 @@ export function PredictionEditor({ prediction, isTimed, onChange }: PredictionEd
         value={prediction.explanation}
         onChange={(explanation) => update({ explanation })}
       />
+      {pictures && (
+        <SelectField
+          label="Picture until the answer"
+          value={prediction.picture ?? ''}
+          onChange={(name) => update({ picture: pictures.find((picture) => picture === name) })}
+        >
+          <option value="">Automatic</option>
+          {pictures.map((name) => (
+            <option key={name} value={name}>
+              {capitalize(name)}
+            </option>
+          ))}
+        </SelectField>
+      )}
       {isTimed && (
         <NumberField
           label="Verdict at (simulated seconds; empty for the end)"

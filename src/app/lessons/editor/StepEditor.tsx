@@ -1,7 +1,9 @@
 import type { ReactNode } from 'react';
 import { programsOf } from '../../../engine/contract/program.ts';
-import type { Step } from '../../../content/lessons/lesson.ts';
+import { setupPictures, type Step } from '../../../content/lessons/lesson.ts';
+import { newPrediction } from '../store/newParts.ts';
 import { isResultMeasured } from '../store/verdict.ts';
+import { hasStage } from '../../playground/store/presentation.ts';
 import { stageLink } from '../../share/store/links.ts';
 import { navigate } from '../../common/store/route.ts';
 import { StageOptions } from '../../share/StageOptions.tsx';
@@ -17,9 +19,9 @@ export function StepEditor({ step, onChange }: { step: Step; onChange(step: Step
   const { playground, prediction, challenge, exercise } = step;
   const hasProgram = playground !== undefined && programsOf(playground.scenario).length === 1;
   const catalog = useCatalog();
+  const isStaged = playground && catalog && hasStage(catalog, playground.scenario);
+  const pictures = setupPictures.filter((name) => name !== 'stage' || isStaged);
   const update = (patch: Partial<Step>): void => onChange({ ...step, ...patch });
-  const addPrediction = (): void =>
-    update({ prediction: { prompt: 'What will happen?', options: ['', ''], answer: 0 } });
   const addChallenge = (): void =>
     update({ challenge: { seconds: playground?.view.duration ?? DEFAULT_CHALLENGE_SECONDS, goals: [] } });
   return (
@@ -38,6 +40,7 @@ export function StepEditor({ step, onChange }: { step: Step; onChange(step: Step
         <PredictionEditor
           isTimed={!isResultMeasured(step)}
           prediction={prediction}
+          pictures={playground && pictures}
           onChange={(next) => update({ prediction: next })}
         />
       )}
@@ -45,14 +48,19 @@ export function StepEditor({ step, onChange }: { step: Step; onChange(step: Step
         <ChallengeEditor
           challenge={challenge}
           document={playground}
+          controls={step.controls}
           catalog={catalog}
           onChange={(next) => update({ challenge: next })}
         />
       )}
       {exercise && <ExerciseEditor exercise={exercise} onChange={(next) => update({ exercise: next })} />}
       <div className="share-row">
-        {!prediction && (
-          <button type="button" className="button" onClick={addPrediction}>
+        {!prediction && catalog && (
+          <button
+            type="button"
+            className="button"
+            onClick={() => update({ prediction: newPrediction(step, catalog) })}
+          >
             Add prediction
           </button>
         )}

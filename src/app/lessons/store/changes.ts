@@ -1,6 +1,6 @@
 /** A learner's run as changes to the step's own. Only the step's listed controls and its actions count. */
 import type { RunSpec } from '../../../content/documents/document.ts';
-import type { Stage } from '../../../content/lessons/lesson.ts';
+import type { Solution, Stage } from '../../../content/lessons/lesson.ts';
 import type { Command } from '../../../engine/contract/command.ts';
 import type { Value } from '../../../engine/contract/params.ts';
 import { type Scenario, several, single } from '../../../engine/contract/scenario.ts';
@@ -60,4 +60,9 @@ export function applyChanges(step: Permissions, start: RunSpec, changes: Changes
     commands: [...kept, ...actions].toSorted((a, b) => a.time - b.time),
     actions,
   };
+}
+
+/** The changes as a lesson stores its own solution, which cannot remove a module. */
+export function toSolution({ set, actions }: Changes): Solution | undefined {
+  return Object.values(set).includes(null) ? undefined : { set: set as Solution['set'], commands: actions };
 }

@@ -2,7 +2,7 @@ import { viewNames } from '../../../content/documents/document.ts';
 import { programsOf } from '../../../engine/contract/program.ts';
 import type { Stage } from '../../../content/lessons/lesson.ts';
 import { questionControls, questionViews } from '../../../content/lessons/questionControls.ts';
-import { type Catalog, modulesOf, parametersOf } from '../../playground/store/parameters.ts';
+import { agentsParameter, type Catalog, modulesOf, parametersOf } from '../../playground/store/parameters.ts';
 import { controlsOf } from '../../playground/store/presentation.ts';
 
 export interface ControlChoice {
@@ -25,7 +25,7 @@ export function stageChoices({ playground, question = '' }: Stage, catalog: Cata
     return controls ? { views: questionViews, controls, suggested: controls.map(({ id }) => id) } : null;
   }
   const controls = [
-    { id: 'agents', label: 'Agents', group: 'Scenario' },
+    { id: 'agents', label: agentsParameter(catalog, playground.scenario).param.label, group: 'Scenario' },
     { id: 'seed', label: 'Seed', group: 'Scenario' },
     ...modulesOf(catalog, playground.scenario).flatMap((module) =>
       parametersOf(module).map(({ path, param }) => ({

@@ -1,0 +1,103 @@
+import { type ReactNode, useState } from 'react';
+import type { Challenge, Solution, Step } from '../../../content/lessons/lesson.ts';
+import { ErrorBoundary } from '../../common/ErrorBoundary.tsx';
+import { PlaygroundController } from '../../playground/store/controller.ts';
+import { MeasuredContext } from '../../views/sweep/measuredSignal.ts';
+import { PlaygroundStep } from '../PlaygroundStep.tsx';
+import { QuestionStep } from '../QuestionStep.tsx';
+import { StepText } from '../StepText.tsx';
+import type { CheckedAttempt } from '../store/attempts.ts';
+import { toSolution } from '../store/changes.ts';
+import type { WorkEvent } from '../store/work.ts';
+import { useVerdict } from '../useVerdict.ts';
+import '../player.css';
+
+/** Keeps an exercise's preview apart from the code of any lesson. */
+const PREVIEW_ID = 'preview';
+
+const ignore = (): void => {};
+
+interface StepPreviewProps {
+  step: Step;
+  onChange(step: Step): void;
+}
+
+/** A challenge with those of its goals that are complete, if it can be checked yet. */
+function completePart(challenge: Challenge | undefined): Challenge | undefined {
+  const goals = challenge?.goals.filter(({ atLeast, atMost }) => (atLeast ?? atMost) !== undefined) ?? [];
+  return challenge && challenge.seconds > 0 && goals.length > 0 ? { ...challenge, goals } : undefined;
+}
+
+/** A draft's step as a student will see it. Nothing is stored, except a solution that the author chooses to keep. */
+export function StepPreview({ step, onChange }: StepPreviewProps): ReactNode {
+  const { playground, prediction, challenge } = step;
+  const [controller] = useState(() => new PlaygroundController());
+  const [answer, setAnswer] = useState<number>();
+  const [attempts, setAttempts] = useState<readonly CheckedAttempt[]>([]);
+  const [solution, setSolution] = useState<Solution>();
+  const verdict = useVerdict(controller, step, PREVIEW_ID);
+  const isConcealed = prediction !== undefined && answer === undefined;
+  const isWaiting = prediction !== undefined && !isConcealed && verdict.isPending;
+  const shown = { ...step, challenge: completePart(challenge) };
+
+  function choose(choice: number | undefined): void {
+    if (choice !== undefined) verdict.withhold();
+    setAnswer(choice);
+  }
+  function offerSolution(event: WorkEvent): void {
+    if (event.kind === 'checked') setSolution(event.result.isSolved ? toSolution(event.changes) : undefined);
+  }
+  const text = (
+    <StepText
+      step={step}
+      answer={answer}
+      waitingText={isWaiting ? verdict.waitingText : undefined}
+      onAnswer={choose}
+      onSkip={verdict.skip}
+    />
+  );
+  return (
+    <section className="lesson-preview" aria-label="Preview">
+      <div className="lesson-preview-bar">
+        <span className="muted" role="status">
+          {solution && solution === challenge?.solution
+            ? 'Recorded for Show a solution.'
+            : 'As a student sees it in a narrow window'}
+        </span>
+        {challenge && solution && solution !== challenge.solution && (
+          <button
+            type="button"
+            className="button primary"
+            onClick={() => onChange({ ...step, challenge: { ...challenge, solution } })}
+          >
+            Use these settings
+          </button>
+        )}
+      </div>
+      <div className="lesson-body" data-concealed={isConcealed} data-waiting={isWaiting}>
+        <ErrorBoundary name="This step">
+          <MeasuredContext value={verdict.onMeasured}>
+            {playground ? (
+              <PlaygroundStep
+                {...{ controller, isConcealed, isWaiting, attempts }}
+                step={shown}
+                stepId={PREVIEW_ID}
+                document={playground}
+                wasSolved={false}
+                onAttempts={setAttempts}
+                onSolved={ignore}
+                onWork={offerSolution}
+              >
+                {text}
+              </PlaygroundStep>
+            ) : (
+              <QuestionStep step={step} isConcealed={isConcealed} onPendingGuess={ignore}>
+                {text}
+              </QuestionStep>
+            )}
+          </MeasuredContext>
+        </ErrorBoundary>
+      </div>
+    </section>
+  );
+}

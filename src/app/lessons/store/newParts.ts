@@ -1,0 +1,67 @@
+/** What a step, a prediction and the list of goals start with in the editor. */
+import type { PlaygroundDocument } from '../../../content/documents/document.ts';
+import {
+  actionLabels,
+  type Goal,
+  MAX_TITLE_LENGTH,
+  type Prediction,
+  type Stage,
+  type Step,
+} from '../../../content/lessons/lesson.ts';
+import type { MetricInfo } from '../../../engine/contract/frame.ts';
+import { agentsParameter, type Catalog, modulesOf, parametersOf } from '../../playground/store/parameters.ts';
+import { chartsOf, comparedPicture, controlsOf, metricOfChart } from '../../playground/store/presentation.ts';
+import { stageChoices } from '../../share/store/choices.ts';
+
+/** Seconds of playback for which a class can wait. Every example makes its point sooner. */
+const VERDICT_WAIT_SECONDS = 10;
+
+export const newStep = (title: string, stage: Stage, catalog: Catalog): Step => ({
+  title: title.slice(0, MAX_TITLE_LENGTH),
+  ...stage,
+  controls: stageChoices(stage, catalog)?.suggested,
+});
+
+/** Absent where the end of the timeline comes first, or the pace is not known. */
+function suggestVerdictTime({ view }: PlaygroundDocument): number | undefined {
+  const { pace, speed = 1, time, start = 0, duration = Infinity } = view;
+  const seconds = pace && Number(((time ?? start) + VERDICT_WAIT_SECONDS * pace * speed).toPrecision(2));
+  return seconds && seconds < duration ? seconds : undefined;
+}
+
+/** A prediction that opens on the scenario's own picture. */
+export function newPrediction({ playground }: Step, catalog: Catalog): Prediction {
+  const blank = { prompt: 'What will happen?', options: ['', ''], answer: 0 };
+  if (!playground) return blank;
+  const { main } = playground.view;
+  const own = main === 'compare' ? comparedPicture(catalog, playground) : main;
+  const picture = own === 'environment' || own === 'stage' ? own : 'network';
+  return { ...blank, picture, verdictAt: suggestVerdictTime(playground) };
+}
+
+/** Every quantity of a run that a goal can bound, by heading. What the student sees comes first. */
+export function listQuantities(
+  step: Stage & { playground: PlaygroundDocument },
+  metrics: readonly MetricInfo[],
+  catalog: Catalog,
+): [heading: string, goals: Goal[]][] {
+  const { playground, controls = controlsOf(catalog, playground) } = step;
+  const measured = metrics.map(({ id, label, unit }): Goal => ({ label, kind: 'metric', id, unit }));
+  const parameters = [
+    agentsParameter(catalog, playground.scenario),
+    ...modulesOf(catalog, playground.scenario).flatMap(parametersOf),
+  ].flatMap(({ path, param }): Goal[] =>
+    param.kind === 'number' ? [{ label: param.label, kind: 'parameter', id: path, unit: param.unit }] : [],
+  );
+  const charted = chartsOf(catalog, playground).flatMap(
+    (chart) => measured.find(({ id }) => id === metricOfChart(chart)) ?? [],
+  );
+  const groups: [string, Goal[]][] = [
+    ['Charted', [...new Set(charted)]],
+    ['Controls', parameters.filter(({ id }) => controls.includes(id))],
+    ['Other metrics', measured.filter((goal) => !charted.includes(goal))],
+    ['Other parameters', parameters.filter(({ id }) => !controls.includes(id))],
+    ['Actions', Object.entries(actionLabels).map(([id, label]) => ({ label, kind: 'action', id }))],
+  ];
+  return groups.filter(([, goals]) => goals.length > 0);
+}
