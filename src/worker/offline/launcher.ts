@@ -6,6 +6,10 @@
 interface Archive {
   start: string;
   sizes: [path: string, bytes: number][];
+  /** The digits of base 85, in which `data` is written. */
+  digits: string;
+  /** In bytes. */
+  length: number;
   data: string;
 }
 
@@ -38,15 +42,24 @@ function blobUrl(path: string, content: BlobPart): string {
   return url;
 }
 
-async function unpack({ sizes, data }: Archive): Promise<Files> {
-  const binary = atob(data);
-  const bytes = new Uint8Array(binary.length).map((_, index) => binary.charCodeAt(index));
+function decode({ digits, length, data }: Archive): ArrayBuffer {
+  const values = new Uint8Array(128).map((_, code) => digits.indexOf(String.fromCharCode(code)));
+  const words = new DataView(new ArrayBuffer((4 * data.length) / 5));
+  for (let group = 0; group < data.length / 5; group++) {
+    let value = 0;
+    for (let digit = 0; digit < 5; digit++) value = 85 * value + values[data.charCodeAt(5 * group + digit)];
+    words.setUint32(4 * group, value);
+  }
+  return words.buffer.slice(0, length);
+}
+
+async function unpack(archive: Archive): Promise<Files> {
   const all = await new Response(
-    new Blob([bytes]).stream().pipeThrough(new DecompressionStream('gzip')),
+    new Blob([decode(archive)]).stream().pipeThrough(new DecompressionStream('gzip')),
   ).blob();
   const files: Files = {};
   let offset = 0;
-  for (const [path, size] of sizes) {
+  for (const [path, size] of archive.sizes) {
     files[path] = all.slice(offset, offset + size);
     offset += size;
   }

@@ -1,5 +1,4 @@
 /** Packs the built app into one HTML file, which `offline/launcher.ts` unpacks. Doing it on request keeps the build fast and small. */
-import { strFromU8 } from 'fflate';
 import { MAX_URL_LENGTH } from '../../../content/lessons/links.ts';
 import { escapeHtml, siteUrl } from './links.ts';
 
@@ -11,10 +10,26 @@ async function readBuiltFile(path: string): Promise<Blob> {
   throw new Error(`${path} could not be downloaded. Check the connection, reload the page and try again.`);
 }
 
-/** The files end to end, gzipped, in base64. */
-async function compress(files: Blob[]): Promise<string> {
+/** The 85 digits of Z85, with "_" for "<", which would need escaping in a script element. */
+const DIGITS = '0123456789abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ.-:+=^!/*?&_>()[]{}@%$#';
+
+/** Five digits for every four bytes, which is 6% shorter than base64. The last group is padded with zeros. */
+function toBase85(bytes: Uint8Array): string {
+  const text = new Uint8Array(5 * Math.ceil(bytes.length / 4));
+  for (let group = 0; group < text.length / 5; group++) {
+    let value = 0;
+    for (let byte = 0; byte < 4; byte++) value = 256 * value + (bytes[4 * group + byte] ?? 0);
+    for (let digit = 4; digit >= 0; digit--, value = Math.floor(value / 85))
+      text[5 * group + digit] = DIGITS.charCodeAt(value % 85);
+  }
+  return new TextDecoder().decode(text);
+}
+
+/** The files end to end, gzipped, as text. */
+async function compress(files: Blob[]): Promise<{ digits: string; length: number; data: string }> {
   const stream = new Blob(files).stream().pipeThrough(new CompressionStream('gzip'));
-  return btoa(strFromU8(new Uint8Array(await new Response(stream).arrayBuffer()), true));
+  const bytes = new Uint8Array(await new Response(stream).arrayBuffer());
+  return { digits: DIGITS, length: bytes.length, data: toBase85(bytes) };
 }
 
 /** As strict as the hosted app's policy, and without any network source. Its workers inherit it. */
@@ -47,7 +62,7 @@ export async function buildStandaloneHtml(title: string, start: string): Promise
   const paths = [MANIFEST, ...manifest.files];
   const files = await Promise.all(paths.map(readBuiltFile));
   const sizes = paths.map((path, index) => [path, files[index].size]);
-  const archive = JSON.stringify({ start, sizes, data: await compress(files) }).replaceAll('<', '\\u003c');
+  const archive = JSON.stringify({ start, sizes, ...(await compress(files)) }).replaceAll('<', '\\u003c');
   const launcher = await files[paths.indexOf(manifest.launcher)].text();
   const nonce = crypto.getRandomValues(new Uint32Array(4)).join('-');
   return `<!doctype html>
