@@ -8,7 +8,7 @@ import { editorLink, lessonLink, packLesson, RESULTS_ID } from '../../content/le
 import { errorText } from '../../engine/contract/values.ts';
 import { deleteDraft, draftOf, draftStore, emptyLesson } from './store/drafts.ts';
 import { openLessonFile } from './store/openLesson.ts';
-import { progressStore } from './store/progress.ts';
+import { progressStore } from './store/storedProgress.ts';
 import { navigate } from '../common/store/route.ts';
 import { formatCount } from '../common/format.ts';
 import { Thumbnail } from '../gallery/Thumbnail.tsx';

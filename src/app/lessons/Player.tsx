@@ -5,15 +5,8 @@ import type { RunSpec } from '../../content/documents/document.ts';
 import type { Lesson } from '../../content/lessons/lesson.ts';
 import { lessonLink, originalId, PACKED_PREFIX } from '../../content/lessons/links.ts';
 import type { CheckedAttempt } from './store/attempts.ts';
-import {
-  noProgress,
-  type Progress,
-  progressKey,
-  progressStore,
-  SKIPPED,
-  updateProgress,
-  withSolution,
-} from './store/progress.ts';
+import { noProgress, type Progress, progressKey, SKIPPED, withSolution } from './store/progress.ts';
+import { progressStore, updateProgress } from './store/storedProgress.ts';
 import { withEvent, type WorkEvent, workOf } from './store/work.ts';
 import { PlaygroundController } from '../playground/store/controller.ts';
 import { presentingStore } from '../common/store/presentation.ts';

@@ -1,5 +1,5 @@
 import { strToU8, zipSync } from 'fflate';
-import { describe, expect, it, vi } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import {
   gradeTask,
   scoreOf,
@@ -8,33 +8,33 @@ import {
 } from '../../../src/app/lessons/results/store/grades.ts';
 import { MAX_FILES, readFiles } from '../../../src/app/lessons/results/store/readFiles.ts';
 import { buildRoster } from '../../../src/app/lessons/results/store/roster.ts';
-import { verifySolution } from '../../../src/app/lessons/results/store/verify.ts';
-import { applySolution, attemptOf } from '../../../src/app/lessons/store/challenge.ts';
+import { type Runners, verifySolution } from '../../../src/app/lessons/results/store/verify.ts';
+import { applySolution, attemptOf, checkChallenge } from '../../../src/app/lessons/store/challenge.ts';
 import { applyChanges, type Changes, changesOf } from '../../../src/app/lessons/store/changes.ts';
 import { noProgress } from '../../../src/app/lessons/store/progress.ts';
 import { encodeResultFile, identifyLesson, readResult } from '../../../src/app/lessons/store/resultFile.ts';
 import { describeScore } from '../../../src/app/lessons/store/score.ts';
 import { withEvent, type WorkEvent, workOf } from '../../../src/app/lessons/store/work.ts';
 import { MODEL_REVISION } from '../../../src/content/documents/savedFile.ts';
-import type { RunSpec } from '../../../src/content/documents/document.ts';
+import { SeriesRun } from '../../../src/app/session/seriesRun.ts';
 import { type Lesson, type Solution, type Step, toStudentCopy } from '../../../src/content/lessons/lesson.ts';
 import { builtInLessons } from '../../../src/content/lessons/library/index.ts';
 import { encodeLessonFile, packLesson } from '../../../src/content/lessons/links.ts';
 import { loadPackedLesson } from '../../../src/content/lessons/load.ts';
 import type { Command } from '../../../src/engine/contract/command.ts';
+import { describe as describeCatalog } from '../../../src/engine/describe.ts';
 import { encodeCsv } from '../../../src/input/csv.ts';
+import { connect } from '../../app/session/helpers.ts';
 import { challengeOf, crash } from './helpers.ts';
 
-vi.hoisted(() => vi.stubGlobal('window', { addEventListener() {} }));
-vi.mock('../../../src/app/session/client.ts', async () => {
-  const { connect } = await import('../../app/session/helpers.ts');
-  const { SeriesRun } = await import('../../../src/app/session/seriesRun.ts');
-  return { openSeries: (run: RunSpec) => new SeriesRun(connect(), run) };
-});
-vi.mock('../../../src/app/playground/store/programCatalog.ts', async () => {
-  const engine = await import('../../../src/engine/describe.ts');
-  return { completeCatalog: async () => engine.describe() };
-});
+const runners: Runners = {
+  async meetsGoals(challenge, attempt, signal) {
+    signal.throwIfAborted();
+    const run = new SeriesRun(connect(), attempt);
+    return (await checkChallenge(challenge, attempt, run, describeCatalog())).isSolved;
+  },
+  passesCheck: () => Promise.reject(new Error('No exercise is run here.')),
+};
 
 type Task = Required<Step> & { challenge: { solution: Required<Solution> } };
 
@@ -63,7 +63,7 @@ const workAfter = (...events: WorkEvent[]) =>
 const textOf = (name: string, ...events: WorkEvent[]) => encodeResultFile(name, lesson, workAfter(...events));
 const resultOf = (name: string, ...events: WorkEvent[]) => readResult(JSON.parse(textOf(name, ...events)));
 const verify = (changes?: Changes, models = MODEL_REVISION, step = task) =>
-  verifySolution(step, { solution: changes }, models, new AbortController().signal);
+  verifySolution(step, { solution: changes }, models, runners, new AbortController().signal);
 
 describe('a student’s work', () => {
   it('keeps the first answer, whatever is answered later', () => {
@@ -131,7 +131,8 @@ describe('verifying', () => {
   });
 
   it('never fails a solution that ran out of time', async () => {
-    vi.spyOn(AbortSignal, 'timeout').mockReturnValueOnce(AbortSignal.abort());
+    const timeout = vi.spyOn(AbortSignal, 'timeout').mockReturnValueOnce(AbortSignal.abort());
+    onTestFinished(() => timeout.mockRestore());
     expect(await verify(solution)).toEqual({ outcome: 'not verified', reason: 'It ran for more than 60 s.' });
   });
 

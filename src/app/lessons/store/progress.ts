@@ -1,9 +1,6 @@
 import type { RunSpec } from '../../../content/documents/document.ts';
 import { originalId, PACKED_PREFIX } from '../../../content/lessons/links.ts';
-import { isObject } from '../../../engine/contract/values.ts';
-import { showNotice } from '../../common/store/notices.ts';
 import type { CheckedAttempt } from './attempts.ts';
-import { storedRecords } from '../../common/store/storedRecords.ts';
 
 /** The answer of a reader who revealed the result without choosing. */
 export const SKIPPED = -1;
@@ -27,15 +24,6 @@ export interface Progress {
 
 export const noProgress: Progress = { step: 0, answers: {}, solved: {}, solutions: {}, attempts: {} };
 
-const records = storedRecords<Progress>(
-  'murmuration.lesson-progress.',
-  ({ step, answers, solved }) =>
-    Number.isInteger(step) && Number(step) >= 0 && isObject(answers) && isObject(solved),
-);
-let hasWarned = false;
-
-export const progressStore = records.store;
-
 export function hashText(text: string): string {
   let hash = 0;
   for (let index = 0; index < text.length; index++)
@@ -51,14 +39,4 @@ export function progressKey(id: string): string {
 export function withSolution({ solved, solutions }: Progress, step: number, run: RunSpec): Partial<Progress> {
   const fits = JSON.stringify(run).length <= MAX_SOLUTION_LENGTH;
   return { solved: { ...solved, [step]: true }, solutions: { ...solutions, [step]: fits ? run : undefined } };
-}
-
-export function updateProgress(key: string, change: (progress: Progress) => Partial<Progress>): void {
-  const progress = progressStore.getState().get(key) ?? noProgress;
-  if (records.write(key, { ...progress, ...change(progress) }) || hasWarned) return;
-  hasWarned = true;
-  showNotice({
-    id: 'lesson-progress',
-    text: 'This browser cannot store your answers, so a reload will clear them.',
-  });
 }

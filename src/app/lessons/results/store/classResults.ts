@@ -9,6 +9,7 @@ import { draftStore } from '../../store/drafts.ts';
 import { solutionKey, type Verifications } from './grades.ts';
 import { type Problem, readFiles, type ResultFile } from './readFiles.ts';
 import { buildRoster, type Roster } from './roster.ts';
+import { pageRunners } from './runners.ts';
 import { verifySolution } from './verify.ts';
 
 interface ClassResults {
@@ -59,7 +60,9 @@ export function listUnverified(
     for (const { result } of isWanted(step) ? roster.students : []) {
       const key = solutionKey(result, index);
       if (result.steps[index].isSolved && !verifications.has(key))
-        pending.set(key, (cancel) => verifySolution(step, result.steps[index], result.models, cancel));
+        pending.set(key, (cancel) =>
+          verifySolution(step, result.steps[index], result.models, pageRunners, cancel),
+        );
     }
   return pending;
 }

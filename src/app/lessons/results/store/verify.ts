@@ -2,36 +2,18 @@
 import type { PlaygroundDocument } from '../../../../content/documents/document.ts';
 import { MODEL_REVISION } from '../../../../content/documents/savedFile.ts';
 import type { Challenge, Step } from '../../../../content/lessons/lesson.ts';
-import { PROGRAM_ID, programsOf, sourceOf } from '../../../../engine/contract/program.ts';
 import type { Choice } from '../../../../engine/contract/scenario.ts';
 import { errorText } from '../../../../engine/contract/values.ts';
-import { checkInWorkers } from '../../../playground/code/store/checkPool.ts';
-import { withProgram } from '../../../playground/code/store/programRun.ts';
-import { completeCatalog } from '../../../playground/store/programCatalog.ts';
 import type { Attempt } from '../../store/challenge.ts';
 import { applyChanges } from '../../store/changes.ts';
-import { runCheck } from '../../store/runCheck.ts';
 import type { StepWork } from '../../store/work.ts';
 import type { Verification } from './grades.ts';
 
 const TIME_LIMIT_SECONDS = 60;
 
-async function meetsGoals(challenge: Challenge, attempt: Attempt, signal: AbortSignal): Promise<boolean> {
-  const catalog = await completeCatalog([], [attempt]);
-  return (await runCheck(challenge, attempt, catalog, signal)).isSolved;
-}
-
-async function passesCheck(
-  start: PlaygroundDocument,
-  program: Choice,
-  signal: AbortSignal,
-): Promise<boolean> {
-  const [{ family }] = programsOf(start.scenario);
-  const own = { ...start.scenario, [family]: { ...program, id: PROGRAM_ID } };
-  const catalog = await completeCatalog([], [start, { scenario: own, commands: [] }]);
-  const scenario = withProgram(catalog, own, { family, source: sourceOf(program) });
-  signal.throwIfAborted();
-  return (await checkInWorkers({ scenario, settings: start.view.check ?? {} }, () => {}, signal)).passed;
+export interface Runners {
+  meetsGoals(challenge: Challenge, attempt: Attempt, signal: AbortSignal): Promise<boolean>;
+  passesCheck(start: PlaygroundDocument, program: Choice, signal: AbortSignal): Promise<boolean>;
 }
 
 const notVerified = (reason: string): Verification => ({ outcome: 'not verified', reason });
@@ -41,6 +23,7 @@ export async function verifySolution(
   step: Step,
   { solution, program }: StepWork,
   models: number,
+  { meetsGoals, passesCheck }: Runners,
   cancel: AbortSignal,
 ): Promise<Verification> {
   const { playground, challenge, exercise } = step;
