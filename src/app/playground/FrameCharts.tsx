@@ -3,7 +3,7 @@ import { ErrorBoundary } from '../common/ErrorBoundary.tsx';
 import { Lazy } from '../common/Lazy.tsx';
 import { ChartList } from './ChartList.tsx';
 import { ChartOverridesContext, usePlayground } from './context.ts';
-import { planFrame } from './store/frame.ts';
+import { fitFrame, planFrame } from './store/frame.ts';
 import type { Views } from './useViews.ts';
 
 /** The code of the curves waits until the page has started moving. */
@@ -16,14 +16,22 @@ async function loadCurves() {
   return (await import('./scaling/SmallCurves.tsx')).SmallCurves;
 }
 
-/** The charts that accompany a picture: the live ones, then the scaling curves, as far as `limit` leaves room. */
-export function FrameCharts(props: Pick<Views, 'offered'> & { limit?: number }): ReactNode {
-  const { offered, limit = Infinity } = props;
+interface FrameChartsProps extends Pick<Views, 'offered'> {
+  limit?: number;
+  /** Where the limit leaves no room for both, keeps an example's scaling curve rather than its live chart. */
+  prefersCurve?: boolean;
+}
+
+/** The charts that accompany a picture: the live ones, then the scaling curves. */
+export function FrameCharts({
+  offered,
+  limit = Infinity,
+  prefersCurve = false,
+}: FrameChartsProps): ReactNode {
   const document = usePlayground('document');
   const { hidesCurves } = use(ChartOverridesContext);
   const plan = planFrame(usePlayground('catalog'), document, offered.includes('scaling') && !hidesCurves);
-  const live = Math.min(plan.live, limit);
-  const curves = live === limit && limit < Infinity ? 0 : Math.min(plan.curves, limit);
+  const { live, curves } = fitFrame(plan, limit, prefersCurve);
   const placeholder = <div className="playground-tile" aria-busy="true" />;
   const fallback = <ChartList from={live} limit={curves} />;
   return (

@@ -55,13 +55,14 @@ export function MainView(props: LayoutProps & { isEditor: boolean; toolbar: HTML
   );
 }
 
-/** The right column: one run's charts, and the panels that are open. `allowsScenes` is false if a lesson or embed leaves the environment out. */
-export function SidePanels({
-  views,
-  panels,
-  isNarrow,
-  allowsScenes,
-}: LayoutProps & { allowsScenes: boolean }): ReactNode {
+interface SidePanelsProps extends LayoutProps {
+  /** False if a lesson or embed leaves the environment out. */
+  allowsScenes: boolean;
+  maxCharts?: number;
+}
+
+/** The right column: one run's charts, and the panels that are open. */
+export function SidePanels({ views, panels, isNarrow, allowsScenes, maxCharts }: SidePanelsProps): ReactNode {
   const { offered, main } = views;
   const { data } = useSession();
   const isExplaining = useFailure(data) !== undefined;
@@ -101,7 +102,7 @@ export function SidePanels({
             props={{ isComparing: main === 'compare', offersCode: offered.includes('code') }}
           />
         )}
-        {showsCharts && <FrameCharts offered={offered} limit={showsState && showsRules ? 1 : undefined} />}
+        {showsCharts && <FrameCharts offered={offered} limit={showsState && showsRules ? 1 : maxCharts} />}
       </div>
     </section>
   );

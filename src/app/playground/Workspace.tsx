@@ -136,7 +136,7 @@ export function Workspace(props: WorkspaceOptions & { isNarrow: boolean }): Reac
         {isCardBeside && card}
         {showsCurve && (
           <div className="playground-curve">
-            <FrameCharts offered={offered} limit={1} />
+            <FrameCharts offered={offered} limit={1} prefersCurve />
           </div>
         )}
         <RunStatus hasCharts={hasCharts} />

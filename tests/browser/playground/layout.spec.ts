@@ -100,14 +100,17 @@ test('a phone shows the picture, its curve and two sliders, with the rest in a s
   await page.setViewportSize({ width: 390, height: 844 });
   await page.emulateMedia({ colorScheme: 'dark' });
   await playground.open();
-  await expect(playground.chart('Optimal action rate')).toBeInViewport(whole);
+  const curve = page.getByRole('figure', { name: /against Agents$/ });
+  await expect(curve).toBeInViewport(whole);
+  await expect(playground.view.getByText('Optimal action rate').first()).toBeVisible();
+  await expect(page.getByText('Browse examples')).toBeInViewport(whole);
   await expect(page.getByRole('tab', { name: 'Code' })).toBeInViewport(whole);
   for (const name of ['Agents', 'Packet loss'])
     await expect(page.getByRole('slider', { name })).toBeInViewport(whole);
   expect(await page.evaluate(countControls)).toBeLessThanOrEqual(22);
   expect(await findings(page)).toEqual([]);
   await playground.showAlone();
-  await expect(playground.chart('Optimal action rate')).toBeInViewport(whole);
+  await expect(curve).toBeInViewport(whole);
   await playground.click('All parameters');
   await playground.type('Agents', '30');
   await expect(playground.view.getByRole('img', { name: /30 agents/ })).toBeInViewport(whole);

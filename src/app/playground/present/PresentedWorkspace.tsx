@@ -7,10 +7,13 @@ import { CompareView, StageFrame } from '../compare/CompareView.tsx';
 import { NamedControls } from '../controls/MainControls.tsx';
 import { EditableContext, useController, usePlayground } from '../context.ts';
 import { FrameCharts } from '../FrameCharts.tsx';
+import { SidePanels } from '../MainView.tsx';
 import { FaultsMenu } from '../menus/FaultsMenu.tsx';
 import { ResultSentence } from '../result/ResultSentence.tsx';
 import { SelectionCard } from '../SelectionCard.tsx';
-import { tabOf } from '../store/views.ts';
+import { MAX_CHARTS } from '../store/frame.ts';
+import { isPicture, tabOf } from '../store/views.ts';
+import { usePanels } from '../usePanels.ts';
 import { useViews } from '../useViews.ts';
 import { PlaybackBar } from '../PlaybackBar.tsx';
 import { RunStatus } from '../RunStatus.tsx';
@@ -50,7 +53,7 @@ function MainView({ view }: { view: ViewName }): ReactNode {
   );
 }
 
-/** The Playground as a slide: a column of text and controls, and one picture above one chart. */
+/** The Playground as a slide: a column of text and controls, and the normal view's picture, panels and charts. */
 export function PresentedWorkspace(props: WorkspaceOptions): ReactNode {
   const { heading, sidebar, shortcuts = true } = props;
   const controller = useController();
@@ -58,6 +61,7 @@ export function PresentedWorkspace(props: WorkspaceOptions): ReactNode {
   const document = usePlayground('document');
   const selection = usePlayground('selection');
   const { offered: views, main } = useViews({ allowed: props.views, canWriteCode: false, shortcuts });
+  const panels = usePanels(sidebar === undefined);
   // An inspector that was open while the slide was prepared would take width from the picture.
   useEffect(() => controller.select(null), [controller]);
 
@@ -66,6 +70,9 @@ export function PresentedWorkspace(props: WorkspaceOptions): ReactNode {
     props.controls ?? fewControls(document, controlsOf(catalog, document), MAX_DEFAULT_CONTROLS);
   const picture = main === 'compare' ? comparedPicture(catalog, document) : main;
   const isChart = picture === 'charts' || picture === 'scaling' || picture === 'rows';
+  // The inspector takes the place of the side column.
+  const hasSide = isPicture(main) && !selection;
+  const hasChartsBelow = views.includes('charts') && !isChart && main !== 'code' && !hasSide;
   return (
     <EditableContext value={false}>
       <section className="present-column" aria-label="Controls">
@@ -80,17 +87,28 @@ export function PresentedWorkspace(props: WorkspaceOptions): ReactNode {
       <div className="present-stage">
         {heading !== undefined && tabOf(main) === 'run' && <ResultSentence />}
         <SlideLegendScope key={main}>
-          <section className="present-picture" aria-label={capitalize(main)}>
-            <ErrorBoundary name={capitalize(main)}>
-              <MainView view={main} />
-            </ErrorBoundary>
-          </section>
-          <SlideLegend />
-          {views.includes('charts') && !isChart && main !== 'code' && (
-            <div className="present-chart">
-              <FrameCharts offered={views} limit={1} />
-            </div>
-          )}
+          <div className="present-frame">
+            <section className="present-picture" aria-label={capitalize(main)}>
+              <ErrorBoundary name={capitalize(main)}>
+                <MainView view={main} />
+              </ErrorBoundary>
+            </section>
+            <SlideLegend />
+            {hasSide && (
+              <SidePanels
+                views={{ offered: views, main }}
+                panels={panels}
+                isNarrow={false}
+                allowsScenes={props.views?.includes('environment') ?? true}
+                maxCharts={MAX_CHARTS}
+              />
+            )}
+            {hasChartsBelow && (
+              <div className="present-charts">
+                <FrameCharts offered={views} limit={MAX_CHARTS} />
+              </div>
+            )}
+          </div>
         </SlideLegendScope>
       </div>
       {selection && (

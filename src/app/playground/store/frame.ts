@@ -3,7 +3,7 @@ import type { PlaygroundDocument } from '../../../content/documents/document.ts'
 import type { Catalog } from './parameters.ts';
 import { comparedPicture, exampleOf } from './presentation.ts';
 
-const MAX_CHARTS = 2;
+export const MAX_CHARTS = 2;
 
 export interface FramePlan {
   /** How many of the document's charts are drawn as the run plays. */
@@ -33,4 +33,13 @@ export function planFrame(catalog: Catalog, document: PlaygroundDocument, allows
   const original = exampleOf(document)?.document.view;
   if (!original || String(charts) !== String(original.charts)) return { live: Infinity, curves: 1 };
   return hasSettledMeans(document) && window === 0 ? { live: 0, curves: MAX_CHARTS } : { live: 1, curves: 1 };
+}
+
+/** The plan for room that holds `limit` charts. Live charts come first, unless an example's curve `leads`. */
+export function fitFrame({ live, curves }: FramePlan, limit: number, leads: boolean): FramePlan {
+  if (limit === Infinity) return { live, curves };
+  const isExample = live < Infinity;
+  const reserved = leads && isExample ? Math.min(curves, limit) : 0;
+  const fitted = Math.min(live, limit - reserved);
+  return { live: fitted, curves: Math.min(curves, limit - fitted) };
 }

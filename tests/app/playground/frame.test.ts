@@ -1,0 +1,41 @@
+import { describe, expect, it } from 'vitest';
+import { fitFrame, MAX_CHARTS, planFrame } from '../../../src/app/playground/store/frame.ts';
+import type { PlaygroundDocument, ViewSettings } from '../../../src/content/documents/document.ts';
+import { examples } from '../../../src/content/examples/index.ts';
+import { catalog } from '../../helpers/demos.ts';
+
+function open(id: string, view: ViewSettings = {}): PlaygroundDocument {
+  const example = examples.find((one) => one.id === id);
+  if (!example) throw new Error(`There is no example "${id}".`);
+  return { ...example.document, view: { ...example.document.view, ...view } };
+}
+
+describe('the charts beside a picture', () => {
+  it.each(examples)('are at most two in $id', ({ document }) => {
+    const { live, curves } = planFrame(catalog, document, true);
+    expect(Math.min(live, document.view.charts?.length ?? live) + curves).toBeLessThanOrEqual(MAX_CHARTS);
+  });
+
+  it('include the learning curve of every learner', () => {
+    const learners = examples.filter(({ document }) => document.scenario.learner);
+    expect(learners.length).toBeGreaterThan(5);
+    for (const { id, document } of learners)
+      expect(planFrame(catalog, document, true).live, id).toBeGreaterThan(0);
+  });
+
+  it('are those that a link stored, without a curve that it did not ask for', () => {
+    const stored = open('microservices', { scaling: undefined });
+    expect(planFrame(catalog, stored, true)).toEqual({ live: Infinity, curves: 0 });
+  });
+
+  it('have no curve while a lesson withholds it', () => {
+    for (const id of ['microservices', 'team-designs'])
+      expect(planFrame(catalog, open(id), false).curves).toBe(0);
+  });
+
+  it('are on a phone the curve of an example, but the first of the charts that were chosen', () => {
+    const onPhone = (document: PlaygroundDocument) => fitFrame(planFrame(catalog, document, true), 1, true);
+    expect(onPhone(open('microservices'))).toEqual({ live: 0, curves: 1 });
+    expect(onPhone(open('microservices', { charts: ['world.sent'] }))).toEqual({ live: 1, curves: 0 });
+  });
+});
