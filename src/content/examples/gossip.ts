@@ -144,6 +144,7 @@ export const gossipExamples: Example[] = defineExamples([
       main: 'environment',
       panel: 'Population',
       charts: ['protocol.infective'],
+      scaling: { tile: false },
       controls: ['agents', 'protocol.contactRate', 'protocol.recoverySeconds', 'environment.witnesses'],
       layout: 'grid',
       pace: 1.6,

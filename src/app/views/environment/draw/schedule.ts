@@ -134,9 +134,13 @@ function drawSchedules(
       labels.place('Other run', ticks.scale(finish), headerY, { fill: palette.soft, anchor: 'middle' });
     return bars;
   });
+  // "Job 3" needs no entry if its bars say "3".
+  const texts = new Set(schedules.flatMap(({ bars }) => bars.map(({ text }) => text)));
+  const isOnBars = ({ label }: LegendItem): boolean =>
+    keepNumber(label) !== label && texts.has(keepNumber(label));
   return {
     areas,
-    legend: [...painter.legend, ...legend],
+    legend: [...painter.legend.filter((item) => !isOnBars(item)), ...legend],
     description: schedules.map(describeSchedule).join(' '),
   };
 }

@@ -140,9 +140,11 @@ function drawWorkflow(
     drawProvider(surface, palette, painter, provider, strip);
     areas.push({ rect: strip, describe: () => describeProvider(provider) });
   }
+  const handoff = { label: 'Handoff', mark: 'symbol', symbol: 'circle', colour: palette.soft } as const;
   return {
     areas,
-    legend: [...painter.legend, { label: 'Handoff', mark: 'symbol', symbol: 'circle', colour: palette.soft }],
+    // A provider's states fill the legend, and a dot on an arrow can be read without it.
+    legend: provider ? painter.legend : [...painter.legend, handoff],
     description: areas.map((area) => `${area.describe().join('. ')}.`).join(' '),
   };
 }

@@ -13,12 +13,12 @@ const CORRECT_FALL: SceneStyle = { label: 'Fall (correct)', colour: 'blue', pale
 const WRONG_RISE: SceneStyle = { label: 'Rise (wrong)', colour: 'wrong', glyph: '▲' };
 const WRONG_FALL: SceneStyle = { label: 'Fall (wrong)', colour: 'wrong', glyph: '▼' };
 const OVERRULED_CORRECT: SceneStyle = {
-  label: 'Against own signal (correct)',
+  label: 'Against own signal',
   colour: 'blue',
   pale: true,
   glyph: '!',
 };
-const OVERRULED_WRONG: SceneStyle = { label: 'Against own signal (wrong)', colour: 'wrong', glyph: '!' };
+const OVERRULED_WRONG: SceneStyle = { label: 'Against own signal', colour: 'wrong', glyph: '!' };
 
 const toForecast = (value: number): number => (value > 0 ? GOOD : BAD);
 
