@@ -3,6 +3,7 @@ import type { FamilyDescription, PartDescription } from '../../engine/contract/d
 import type { Program } from '../../engine/contract/program.ts';
 import type { MetricSeries } from '../../engine/contract/session.ts';
 import { Connection } from '../../worker/session/connection.ts';
+import type { SessionService } from '../../worker/session/service.ts';
 import { startEngineWorker } from '../../worker/startEngineWorker.ts';
 import { rememberNames } from './agentNames.ts';
 import { LiveSession, type OpenOptions } from './liveSession.ts';
@@ -37,6 +38,14 @@ export const describeCatalog = (): Promise<FamilyDescription[]> =>
 
 export const describeProgram = ({ family, source }: Program): Promise<PartDescription> =>
   connect('session').call((service) => service.describeProgram(family, source));
+
+/** Plans studies in the worker that is already running. Only for small scenarios, since playback waits meanwhile. */
+export const sessionPlanner = {
+  scalingPlan: (...args: Parameters<SessionService['scalingPlan']>) =>
+    connect('session').call((service) => service.scalingPlan(...args)),
+  axisPlan: (...args: Parameters<SessionService['axisPlan']>) =>
+    connect('session').call((service) => service.axisPlan(...args)),
+};
 
 export const openSeries = (spec: RunSpec): SeriesRun => new SeriesRun(connect('series'), spec);
 

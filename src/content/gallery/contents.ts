@@ -115,6 +115,7 @@ export function filterTopics(
   const searched = kinds.length > 0 ? kinds : itemKinds;
   const matches = topics.map((topic) => {
     const rate = (kind: ItemKind, { id, title, summary, keywords }: Item): number => {
+      if (words.length === 0) return 0;
       const modules = kind === 'example' ? listModuleNames(id, catalog) : [];
       const fields = [`${topic.title} ${summary}`, `${keywords} ${modules.join()}`, title].map(tokenize);
       const levels = words.map((word) =>

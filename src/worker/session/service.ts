@@ -1,3 +1,4 @@
+import type { AxisPlan, ScalingPlan } from '../../analysis/studies/scaling/experiment.ts';
 import type { RunSpec } from '../../content/documents/document.ts';
 import type { FamilyDescription, PartDescription } from '../../engine/contract/description.ts';
 import type { Detail, Inspection } from '../../engine/contract/inspection.ts';
@@ -24,6 +25,7 @@ import { MetricRun } from '../../engine/session/metricRun.ts';
 import { Session } from '../../engine/session/session.ts';
 import { DATA_SLOTS } from '../../input/kinds.ts';
 import { checkStateSize, PAGE_BUDGET } from '../../engine/stateSize.ts';
+import { type ScenarioService, scenarioService } from '../studies/scenarioService.ts';
 import { Scheduler } from './scheduler.ts';
 import { type SeekRequest, Updater } from './updater.ts';
 
@@ -78,6 +80,14 @@ export class SessionService {
 
   describeProgram(family: ProgramFamily, source: string): PartDescription {
     return describeProgram(family, source);
+  }
+
+  scalingPlan(...args: Parameters<ScenarioService['scalingPlan']>): ScalingPlan {
+    return scenarioService.scalingPlan(...args);
+  }
+
+  axisPlan(...args: Parameters<ScenarioService['axisPlan']>): AxisPlan {
+    return scenarioService.axisPlan(...args);
   }
 
   /** What the agents of a program have logged up to the session's time. */

@@ -28,6 +28,9 @@ export async function seekMechanism(
   }
 }
 
+/** Painting any system would take processor time from opening new runs, so all wait until the last is ready. */
+const players = new Set<SystemPlayer>();
+
 /** Plays one system in a loop. The last run stays on screen until that of a new size is ready. */
 export class SystemPlayer {
   readonly shown = createStore<ShownRun | null>(() => null);
@@ -44,38 +47,45 @@ export class SystemPlayer {
   /** Sizes that a dragged slider passes while a run opens are skipped. */
   setAgents(agents: number): void {
     this.agents = agents;
+    players.add(this);
     if (!this.isOpening) this.followAgents().catch(showError);
   }
 
   setPlaying(isPlaying: boolean): void {
     this.isPlaying = isPlaying;
-    this.shown.getState()?.clock[isPlaying ? 'play' : 'pause']();
+    SystemPlayer.updateClocks();
   }
 
   close(): void {
     this.agents = null;
+    players.delete(this);
     this.show(null);
+  }
+
+  private static updateClocks(): void {
+    const isWaiting = [...players].some(({ isOpening }) => isOpening);
+    for (const { shown, isPlaying } of players)
+      shown.getState()?.clock[isPlaying && !isWaiting ? 'play' : 'pause']();
   }
 
   private async followAgents(): Promise<void> {
     this.isOpening = true;
+    SystemPlayer.updateClocks();
     try {
       while (this.agents !== null && this.agents !== this.shown.getState()?.session.data.n) {
-        // Painting the old run would take processor time from opening the new one.
-        this.shown.getState()?.clock.pause();
         const run = await this.open(this.agents);
         if (this.agents === null) run.close();
         else this.show(run);
       }
     } finally {
       this.isOpening = false;
+      SystemPlayer.updateClocks();
     }
   }
 
   private show(run: ShownRun | null): void {
     this.shown.getState()?.close();
     this.shown.setState(run, true);
-    if (this.isPlaying) run?.clock.play();
   }
 
   private async open(agents: number): Promise<ShownRun> {

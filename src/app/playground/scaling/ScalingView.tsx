@@ -1,7 +1,7 @@
 import { type ReactNode, useEffect } from 'react';
 import type { MeasuredData } from '../../../content/documents/document.ts';
 import { ViewMenuItems } from '../../common/ViewMenuItems.tsx';
-import { studyPool } from '../../views/sweep/store/workers.ts';
+import { preloadWorkers } from '../../views/sweep/store/workers.ts';
 import { usePlayground } from '../context.ts';
 import { CostScaling } from './CostScaling.tsx';
 import { besideMeasure } from './measured.ts';
@@ -41,7 +41,7 @@ export function ScalingView({ editable }: ScalingViewProps): ReactNode {
   // With a shipped curve on screen, this readies the workers for the first change.
   const isSetUp = scaling !== undefined;
   useEffect(() => {
-    if (isSetUp) studyPool.connect();
+    if (isSetUp) preloadWorkers();
   }, [isSetUp]);
   if (measured?.alone)
     return (

@@ -1,5 +1,5 @@
 import { extent, scaleLinear } from 'd3';
-import type { ReactNode } from 'react';
+import { type ReactNode, useEffect } from 'react';
 import { useStore } from 'zustand';
 import { withCosts } from '../../../analysis/studies/scaling/costCurves.ts';
 import { formatTick } from '../../../analysis/studies/sweep/format.ts';
@@ -179,6 +179,11 @@ interface SmallCurvesProps {
 /** The Scaling tab's measure, and a cost, along its axis. The runs on screen are points on the lines. */
 export function SmallCurves({ limit, placeholder, fallback }: SmallCurvesProps): ReactNode {
   const { scaling, error } = useScaling();
+  const isSetUp = scaling !== undefined;
+  // The curve leads to the Scaling tab, which reports a failure to load when it opens.
+  useEffect(() => {
+    if (isSetUp) import('./ScalingView.tsx').catch(() => null);
+  }, [isSetUp]);
   if (!scaling) return error ? fallback : placeholder;
   return hasCurve(scaling) && !scaling.settings.mapBy ? <Curves scaling={scaling} limit={limit} /> : fallback;
 }

@@ -1,11 +1,13 @@
 import { useState } from 'react';
 import type { PlaygroundDocument } from '../../../content/documents/document.ts';
 import { cacheKey } from '../../../content/documents/longTexts.ts';
+import { sessionPlanner } from '../../session/client.ts';
 import { provideSamples } from '../../views/sweep/store/measurements.ts';
 import { scalingService } from '../../views/sweep/store/workers.ts';
 import { useAsync } from '../../common/useAsync.ts';
 import { usePlayground } from '../context.ts';
 import type { Catalog } from '../store/parameters.ts';
+import { exampleOf } from '../store/presentation.ts';
 import {
   costChartOf,
   furtherStudies,
@@ -33,8 +35,12 @@ async function prepare(
 ): Promise<ScalingSetup> {
   const path = `../../../content/examples/curves/${document.example}.json`;
   const loading = path in shippedFiles ? shippedFiles[path]().catch(() => undefined) : undefined;
+  // An example's shipped curves then need no further worker.
+  const original = exampleOf(document)?.document;
+  const isUnchanged = document.scenario === original?.scenario && document.pinned === original.pinned;
   const service: ScalingService = {
     ...scalingService,
+    ...(isUnchanged && sessionPlanner),
     findTarget: async (...args) =>
       (await loading)?.targets[shippedKey(args)] ?? scalingService.findTarget(...args),
   };

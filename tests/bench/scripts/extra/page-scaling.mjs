@@ -2,8 +2,10 @@
 import { framesPerSecond, NETWORK_CANVAS, newPage, printRow, withBrowser } from '../../browser/harness.mjs';
 
 /** Seconds until every design has a first curve, and until all are final. */
-const TARGETS = { opening: { first: 1, final: 3.5 }, change: { first: 0.4, final: 2.5 } };
+const TARGETS = { opening: { first: 0.3, final: 3.5 }, change: { first: 0.4, final: 2.5 } };
 const LISTED = 3;
+/** After a slider has moved, the Run tab's curve waits this long before it is measured. */
+const REST_MS = 600;
 
 /** @typedef {{ first: number, final: number, hasRuns: boolean }} Times */
 
@@ -23,13 +25,19 @@ async function timeAction(element, key) {
     const seconds = (performance.now() - start) / 1000;
     const isRunning = document.querySelector('.scaling progress') !== null;
     hasRuns ||= isRunning;
-    if (hasRuns && document.querySelector('.scaling-charts[aria-busy="false"]'))
+    // After a key press, the old curves are on screen until the runs begin.
+    const isNew = hasRuns || key === '';
+    if (
+      isNew &&
+      document.querySelector('.scaling-charts[aria-busy="false"], .scaling > .scaling-answer:last-child')
+    )
       first = Math.min(first, seconds);
-    if ((hasRuns && !isRunning) || seconds > 60) return { first, final: seconds, hasRuns };
+    const isFinal = !isRunning && (hasRuns || first < Infinity);
+    if (isFinal || seconds > 60) return { first, final: seconds, hasRuns };
     const isSettled =
       document.querySelector('.scaling-answer:not(.muted)') &&
       !document.querySelector('.scaling [aria-busy="true"]');
-    if (!hasRuns && isSettled && seconds > 1) return { first: 0, final: 0, hasRuns };
+    if (!isNew && isSettled && seconds > 1) return { first: 0, final: 0, hasRuns };
   }
 }
 
@@ -71,7 +79,7 @@ function printTimes(work, times, target) {
   for (const { id, first, final } of times.toSorted((a, b) => b.final - a.final).slice(0, LISTED))
     printRow(
       `Page: ${id} ${work}`,
-      `first curves ${first.toFixed(1)} s, final ${final.toFixed(1)} s`,
+      `first curves ${first.toFixed(2)} s, final ${final.toFixed(2)} s`,
       limits,
     );
 }
@@ -80,11 +88,14 @@ await withBrowser(async (bench) => {
   const page = await newPage(bench);
   await page.goto(bench.address);
   await page.locator('.playground-tile').getByRole('button', { name: 'Why?' }).waitFor();
+  await page.getByRole('slider', { name: 'Packet loss' }).press('PageUp');
+  await page.locator('.playground-tile[data-outdated="true"]').waitFor();
+  await page.waitForTimeout(REST_MS);
   const frames = await framesPerSecond(page, NETWORK_CANVAS, 1000);
   printRow(
-    'Page: the start page while its scaling curve is computed',
+    'Page: the start page while its scaling curve is recomputed',
     `${frames.toFixed(0)} frames/s`,
-    '≥ 30',
+    '≥ 50',
   );
   await page.getByRole('link', { name: 'Browse examples' }).click();
   const links = page.locator('.gallery-card a');

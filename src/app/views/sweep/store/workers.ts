@@ -27,6 +27,12 @@ function connect(): WorkerConnection<ScenarioService> {
   return connection;
 }
 
+/** Starts the workers that the next study will need. */
+export function preloadWorkers(): void {
+  connect();
+  studyPool.connect();
+}
+
 export async function loadCatalog(): Promise<readonly FamilyDescription[]> {
   catalog ??= await connect().guard(connect().remote.describe());
   return catalog;
