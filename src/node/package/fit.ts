@@ -19,11 +19,14 @@ import {
 import { allowsAnySign } from '../../analysis/statistics/scaling/laws.ts';
 import type { Measurement } from '../../analysis/statistics/scaling/sizes.ts';
 import { readTextFile } from './source.ts';
+import { readHead } from './table/lines.ts';
 import { read, type Table } from './table/read.ts';
 import { looksLikeTable } from './table/reader.ts';
 import { readTraceMeasurements, TRACE_SUMMARY_COMMAND } from './traceMeasurements.ts';
 
 const MAX_GROUPS = 100;
+/** The limit of a table counts the characters of its text. */
+const MAX_BYTES_PER_CHARACTER = 3;
 
 export interface FitOptions extends LawOptions {
   /** The column, or a study's varied parameter, that holds the size. Default: guessed from the names. */
@@ -148,6 +151,13 @@ function readFolder(path: string): RunFile[] {
   return names.map((name) => ({ name, text: readTextFile(join(path, name)) }));
 }
 
+/** Refuses a large table before it is read. A summary of traces, which is a JSON object, may be larger. */
+function checkTableSize(path: string): void {
+  const size = statSync(path, { throwIfNoEntry: false })?.size ?? 0;
+  if (size > MAX_BYTES_PER_CHARACTER * MAX_MEASUREMENT_BYTES && !/^\s*\{/.test(readHead(path)))
+    throw new RangeError(`${Math.ceil(size / 1e6)} MB; expected at most ${MAX_MEASUREMENT_BYTES / 1e6} MB`);
+}
+
 function selectFromFile(path: string, options: FitOptions): Selected {
   if (statSync(path, { throwIfNoEntry: false })?.isDirectory())
     return withContext(
@@ -155,6 +165,7 @@ function selectFromFile(path: string, options: FitOptions): Selected {
       () => selectFromText(readFolder(path), options),
     );
   if (looksLikeTable(path)) return withContext(path, () => selectFromStudy(read(path), options));
+  withContext(path, () => checkTableSize(path));
   const text = readTextFile(path);
   return withContext(path, () => selectFromText(text, options));
 }

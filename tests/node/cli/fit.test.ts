@@ -108,3 +108,7 @@ it('names the cells that were left out when too few sizes remain', () => {
   const path = file('gaps.csv', 'n,seconds\n1,9\n2,5\n4,timeout\n');
   expect(() => fit(path)).toThrow(/2 different sizes[^]*Line 4, seconds: "timeout"/);
 });
+
+it('refuses a large table by the size of its file, and not of its decoded text', () => {
+  expect(() => fit(file('large.csv', 'é'.repeat(8e6)))).toThrow('16 MB; expected at most 5 MB');
+});
