@@ -92,6 +92,13 @@ it.each([
   ['keyboard', 'shortcuts'],
   ['legend', 'legend'],
   ['Slurm', 'clusters'],
+  ['chicken', 'matrix-game'],
+  ['coding agent', 'coding-agents'],
+  ['GPU', 'rate-limit'],
+  ['generative AI', 'how-many'],
+  ['adaptive algorithms', 'mend-itself'],
+  ['different objectives', '"pay"'],
+  ['easier deployment', '"services"'],
 ])('"%s" has %s among the first three results', (query, target) => {
   expect(JSON.stringify(topThree(query).map((item) => item.target))).toContain(target);
 });
@@ -102,7 +109,7 @@ it('finds every example, question and module by its title', () => {
   expect(named.filter((item) => !topThree(item.title).includes(item)).map(({ title }) => title)).toEqual([]);
 });
 
-it.each(['', '  ', '(*', 'xqzzyv', 'chicken', 'banana', 'weather', 'pizza', 'horse'])(
+it.each(['', '  ', '(*', 'xqzzyv', 'banana', 'weather', 'pizza', 'horse'])(
   'finds nothing for "%s"',
   (query) => {
     expect(search(query)).toEqual([]);

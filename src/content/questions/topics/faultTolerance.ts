@@ -75,7 +75,7 @@ const selfRepair: Question = {
   title: 'Can a network repair itself?',
   subtitle: 'Self-healing links vs. retransmission for flooding on a scale-free graph',
   topic: 'Fault tolerance',
-  keywords: 'overlay repair, hub attack, churn, adaptation, rewiring',
+  keywords: 'overlay repair, hub attack, churn, adaptation, adaptive algorithms, rewiring',
   description: 'The best-connected 20% of nodes crash, so an update can reach at most 80%.',
   notes:
     'Self-healing links connect the neighbours of a crashed node. Retransmission recovers lost messages but cannot cross a gap in the graph.',

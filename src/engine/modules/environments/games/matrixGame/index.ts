@@ -30,7 +30,7 @@ export const matrixGame = defineEnvironment<typeof params, MatrixGameState>({
   summary:
     'Pairs of agents repeatedly play a normal-form game, such as a coordination game or the prisoner’s dilemma.',
   words:
-    "game theory, prisoner's dilemma, IPD, stag hunt, matching pennies, Nash equilibrium, social dilemma, cooperation",
+    "game theory, prisoner's dilemma, IPD, stag hunt, chicken, hawk-dove, matching pennies, Nash equilibrium, social dilemma, cooperation",
   source: 'Claus & Boutilier, AAAI 1998; Fudenberg & Levine, The Theory of Learning in Games, 1998.',
   profile: { separates: 'pairs' },
   demo: {
