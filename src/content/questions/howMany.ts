@@ -48,7 +48,8 @@ export const howMany: Question = {
   title: 'How many agents does it take?',
   subtitle: 'Single agent vs. Independent, Centralized and Decentralized LLM teams',
   topic: 'LLM agent teams',
-  keywords: 'team size, scaling, multi-agent, orchestrator, coordination overhead, token budget, deadline, generative AI, LLM agents',
+  keywords:
+    'team size, scaling, multi-agent, orchestrator, coordination overhead, token budget, deadline, generative AI, LLM agents',
   description:
     'The agents model LLMs. A task has 12 one-turn steps, and the whole team shares 30,000 tokens. Every design retries failed steps while it can.',
   notes:

@@ -170,3 +170,28 @@ it('names no mechanism if a design without it behaves alike', () => {
   expect(findMechanism(healing, 'agents', [healing])).toMatchObject({ mechanism, course: 'stays' });
   expect(findMechanism(healing, 'agents', [plain])).toBeUndefined();
 });
+
+it('names no mechanism whose quantity reverses on the way', () => {
+  const mechanism = {
+    label: '',
+    unit: '',
+    metric: 'world.dropped',
+    text: 'Messages are lost',
+    explains: 'rises',
+    shows: 'rises',
+  } as const;
+  const causeFor = (dropped: number[]) => {
+    const samples = dropped.map((value, i) => {
+      const sample = { design: '', at: 2 << i, outcomes: [i + 1, i + 1], means: { 'world.dropped': value } };
+      return deriveSample(measure, sample, sample.at);
+    });
+    const runs = {
+      measure: { ...measure, mechanisms: [mechanism] },
+      shape: { trend: 'rises' as const },
+      samples,
+    };
+    return findMechanism(runs, 'agents');
+  };
+  expect(causeFor([10, 40, 70, 100])).toMatchObject({ course: 'moves' });
+  expect(causeFor([10, 90, 20, 100])).toBeUndefined();
+});

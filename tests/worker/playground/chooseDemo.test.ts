@@ -71,6 +71,11 @@ describe('choosing a module with a demo', () => {
     expect(document.scenario).toEqual({ ...plainDemo('architecture', 'chain'), ...own });
   });
 
+  it('keeps the user’s seed', async () => {
+    const { document } = await afterChoosing(set(stateOf(), 'seed', 77), 'architecture', 'chain');
+    expect(document.scenario).toEqual({ ...plainDemo('architecture', 'chain'), seed: 77 });
+  });
+
   it('puts the user’s version of a fault in the place of the demo’s', async () => {
     const pbft = set(await afterChoosing(stateOf(), 'protocol', 'pbft'), 'faults.0.liars', 2);
     const { document } = await afterChoosing(pbft, 'protocol', 'hotstuff');

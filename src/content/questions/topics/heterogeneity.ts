@@ -177,7 +177,8 @@ const pay: Question = {
   title: 'Which reward gets the best work from selfish agents?',
   subtitle: 'Piece rate vs. equal team share vs. difference rewards',
   topic: 'Heterogeneity and incentives',
-  keywords: 'incentives, free riding, credit assignment, marginal contribution, mechanism design, different objectives',
+  keywords:
+    'incentives, free riding, credit assignment, marginal contribution, mechanism design, different objectives',
   description: 'The agents model LLMs. Effort is costly, and selfish agents learn how much of it pays.',
   notes:
     'A piece rate pays for every step, right or wrong. An equal share also pays free riders. A difference reward is the agent’s marginal contribution. The cost of effort, 15% of the reward for a correct step, is assumed and not measured. Single agents always work at full effort, so they are shown but not ranked; with the full budget, one votes over 3 passes.',

@@ -6,7 +6,8 @@ const services: Question = {
   title: 'Monolith or microservices?',
   subtitle: 'One application vs. 3 microservices on the same machines, behind the same load balancer',
   topic: 'Services',
-  keywords: 'deployment, rolling update, queueing, latency, p99, architecture, memory, fault isolation, easier deployment',
+  keywords:
+    'deployment, rolling update, queueing, latency, p99, architecture, memory, fault isolation, easier deployment',
   description:
     'Machines have 4 cores and get enough requests to keep them 68% busy. A request uses 3 services, of which the last is optional, and must be answered within 3 s.',
   notes:

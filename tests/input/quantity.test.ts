@@ -1,0 +1,20 @@
+import { expect, it } from 'vitest';
+import { conversionFactor } from '../../src/input/tables/quantity.ts';
+
+it.each([
+  ['ms', 's', 0.001],
+  ['KiB', 'B', 1024],
+  ['ms/op', 's/op', 0.001],
+  ['ops/ms', 'ops/s', 1000],
+  ['MB/min', 'kB/s', 1000 / 60],
+])('one %s in %s is %d', (from, to, factor) => {
+  expect(conversionFactor(from, to)).toBeCloseTo(factor, 9);
+});
+
+it.each([
+  ['ms', 'MB'],
+  ['ops/s', 's/op'],
+  ['MB/s', 'MB'],
+])('%s does not convert to %s', (from, to) => {
+  expect(conversionFactor(from, to)).toBeNaN();
+});
