@@ -38,6 +38,7 @@ export const industryExamples: Example[] = defineExamples([
       main: 'environment',
       panel: 'Waiting room',
       charts: ['environment.wait-2', 'environment.wait-4'],
+      ranges: { 'environment.wait-2': { y: [0, 40] } },
       controls: ['agents', 'environment.perHour', 'environment.readers', 'environment.order'],
       pace: 1200,
       duration: 3 * 86_400,

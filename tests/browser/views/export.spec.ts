@@ -73,7 +73,7 @@ test('every view exports SVG, PNG and CSV with axes, legend and caption', async 
   );
 
   await playground.show('Network');
-  expect(await exportImages(page, 'Network')).toMatch(/>Follower<.*>Leader</);
+  expect(await exportImages(page, 'Network')).toMatch(/· leader<.*· follower<.*>Term<.*>Message</);
   expect((await exportTable(page, 'Network', 'Agents')).filter((row) => row.Role === 'leader')).toHaveLength(
     1,
   );

@@ -26,6 +26,7 @@ export const industries: BuiltInLesson = {
             time: 28_800,
             pace: 7200,
             charts: ['environment.in-time', 'environment.busy'],
+            ranges: undefined,
             scaling: {
               measure: 'environment.in-time',
               cost: 'environment.busy',

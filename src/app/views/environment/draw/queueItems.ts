@@ -103,11 +103,15 @@ function drawLabels(surface: Surface, rect: Rect, fill: string, { placement, row
   for (const { queue, row } of rows) {
     const middle = row.y + row.height / 2;
     const leftRoom = row.x - rect.x - 7;
+    if (placement === 'left' && row.height < 2 * LINE_HEIGHT) {
+      writeWithin(surface, leftRoom, queue.name, rect.x, middle, { ...NAME_FONT, fill });
+      continue;
+    }
     if (placement === 'left') {
       const lines = [
         ...wrapText(queue.name, leftRoom, NAME_FONT).map((text) => ({ text, font: NAME_FONT })),
         ...wrapText(noteOf(queue), leftRoom, NOTE_FONT).map((text) => ({ text, font: NOTE_FONT })),
-      ].slice(0, Math.max(1, Math.floor(row.height / LINE_HEIGHT)));
+      ].slice(0, Math.floor(row.height / LINE_HEIGHT));
       lines.forEach(({ text, font }, line) => {
         surface.text(text, rect.x, middle + (line - (lines.length - 1) / 2) * LINE_HEIGHT, { ...font, fill });
       });

@@ -219,11 +219,13 @@ function drawHeadings(
   surface: Surface,
   { palette }: PanelContext,
   { service, modules, rows }: ServiceBox,
+  right: number,
 ): void {
   const { x, y, width } = rows[0].process;
   const pitch = width / modules.length;
   const sample = rows.length < service.agents.length ? `, ${rows.length} of ${service.agents.length}` : '';
-  const room = modules.length > 1 ? pitch : width / PROCESS_SHARE;
+  // A name that is wider than its box must still end inside the picture.
+  const room = modules.length > 1 ? pitch : Math.min(width / PROCESS_SHARE, 2 * (right - x - width / 2));
   for (const [index, name] of modules.entries())
     writeWithin(
       surface,
@@ -259,7 +261,7 @@ export function drawReplicas(
   const areas = boxes.flatMap((box) =>
     box.rows.map((row, index): HitArea => {
       const { replica, process } = row;
-      if (index === 0) drawHeadings(surface, context, box);
+      if (index === 0) drawHeadings(surface, context, box, rect.x + rect.width);
       drawQueue(surface, context, row);
       drawProcess(surface, context, row, alive[replica.agent] === 1);
       const describe = (): string[] => [

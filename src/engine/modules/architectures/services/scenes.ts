@@ -27,6 +27,8 @@ const MAX_REPLICAS_PER_SERVICE = 12;
 const MAX_WAITING_PER_REPLICA = 8;
 /** A monolith with more services is drawn as one block. */
 const MAX_MODULES = 6;
+/** A wait is a difference of times, so less than this is a rounding error. */
+const ROUNDING_SECONDS = 1e-9;
 
 const FIRST_ATTEMPT: SceneStyle = { label: 'First attempt', colour: 'grey' };
 const RETRY: SceneStyle = { label: 'Retry', colour: 'wrong', pale: true };
@@ -148,7 +150,7 @@ function latencyScene({ state, values }: Deployment, main: boolean): BarsScene {
   const bars = PARTS.map((part, index) => {
     let sum = 0;
     for (let row = 0; row < count; row++) sum += state.recentLatencies[row * LATENCY_PARTS + index];
-    return { ...part, value: sum / count, unit: 's' };
+    return { ...part, value: sum < ROUNDING_SECONDS && count > 0 ? 0 : sum / count, unit: 's' };
   });
   const canFail = values.retries > 0 || bars[LATENCY_PARTS - 1].value > 0;
   return {

@@ -80,9 +80,9 @@ export function scenes(state: ModerationState, { n }: Host, values: Values): Sce
           items: feed.map(toItem),
         },
         {
-          name: 'harmful posts removed',
+          name: 'removed',
           length: 0,
-          note: `${state.correctRemovals}`,
+          note: `${state.correctRemovals} harmful`,
           items: removed.slice(0, MAX_ROW_ITEMS).map(toItem),
         },
       ],
