@@ -31,7 +31,7 @@ const MAX_MODULES = 6;
 const ROUNDING_SECONDS = 1e-9;
 
 const FIRST_ATTEMPT: SceneStyle = { label: 'First attempt', colour: 'grey' };
-const RETRY: SceneStyle = { label: 'Retry', colour: 'wrong', pale: true };
+const RETRY: SceneStyle = { label: 'Retry', colour: 'wrong' };
 
 /** In the order of `recentLatencies`. */
 const PARTS: readonly { label: string; colour: Hue }[] = [
