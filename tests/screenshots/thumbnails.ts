@@ -40,6 +40,7 @@ const framings: Record<string, Framing> = {
   'two-phase-commit': { time: 4.5 },
   'paxos-duel': { time: 3.7 },
   'shared-q-learning': { time: 60 },
+  'model-poisoning': { isTried: true },
 };
 
 /** Runs that stand side by side are reduced to the first, which then fills the thumbnail. */

@@ -4,7 +4,7 @@ import { examples } from '../../../src/content/examples/index.ts';
 import { distanceLayout } from '../../../src/app/views/network/layout/layouts.ts';
 import { BreadthFirst } from '../../../src/engine/math/graphs/breadthFirst.ts';
 import { nodeChannels } from '../../../src/app/views/network/draw/channels.ts';
-import { ChannelScale } from '../../../src/app/views/network/draw/encoding.ts';
+import { ChannelScale, uniformColours } from '../../../src/app/views/network/draw/encoding.ts';
 import { findGlyph, formatGlyphNumber, glyphReading } from '../../../src/app/views/network/draw/glyphs.ts';
 import { drawNetwork } from '../../../src/app/views/network/draw/painter.ts';
 import { pointOnEdge } from '../../../src/app/views/network/draw/projection.ts';
@@ -70,6 +70,21 @@ describe('glyphs', () => {
     expect(capture((surface) => drawNetwork(surface, frame)).paths.some(({ fill }) => fill === 'teal')).toBe(
       true,
     );
+  });
+
+  it('greys the agents that have no fill level, where their colour would read as full', () => {
+    const { frame } = show({ ...exampleScenario('incentives'), agents: 12 }, 100);
+    const colours = uniformColours(12, palette);
+    const { paths } = capture((surface) => drawNetwork(surface, { ...frame, colours }));
+    const unpaid = findGlyph(frame.glyphs, 'fill')?.values.filter(Number.isNaN) ?? [];
+    expect(unpaid.length).toBeGreaterThan(1);
+    expect(paths.filter(({ fill }) => fill === palette.muted)).toHaveLength(unpaid.length);
+  });
+
+  it('leaves the ten classes of a pie to tooltips', () => {
+    const { frame, summary } = show(exampleScenario('fedavg'), 1);
+    expect(findGlyph(frame.glyphs, 'pie')?.parts).toHaveLength(10);
+    expect(summary.legend.filter(({ mark }) => mark === 'box')).toEqual([]);
   });
 
   it('writes numbers in about four characters', () => {

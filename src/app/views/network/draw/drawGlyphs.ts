@@ -70,6 +70,9 @@ export class GlyphPainter {
     const pips = glyphReading(findGlyph(glyphs, 'pips'), agent);
     const badge = layOutBadge(frame, agent);
     if (fill && level) this.drawFill(node, level[0], glyphColour(fill, palette, style.fill));
+    // An agent without a level must not look full.
+    else if (fill?.colour && glyphColour(fill, palette, style.fill) === style.fill)
+      this.surface.path({ fill: palette.muted }, (path) => circle(path, node.x, node.y, node.radius + 0.5));
     if (weights) this.drawPie(node, weights);
     if (arc && share) this.drawArc(node, share[0], arc);
     const ink = level || weights ? { fill: palette.ink, halo: palette.paper } : { fill: style.text };

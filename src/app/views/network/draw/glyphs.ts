@@ -20,7 +20,8 @@ const MIN_RADIUS: Record<GlyphKind, number> = {
 /** Neighbouring slices differ in lightness or on the blue-yellow axis. Further parts get tints of these. */
 const PIE_HUES: Hue[] = ['blue', 'ochre', 'cyan', 'green', 'purple', 'ink'];
 const MAX_LISTED_PARTS = 12;
-const MAX_PROMINENT_PARTS = 4;
+/** More parts of a pie are named only in tooltips. */
+const MAX_PARTS_IN_LEGEND = 4;
 
 export const glyphsThatFit = (glyphs: readonly GlyphValues[], radius: number): readonly GlyphValues[] =>
   glyphs.filter(({ kind }) => radius >= MIN_RADIUS[kind]);
@@ -67,17 +68,10 @@ export function glyphLegend(glyphs: readonly GlyphValues[], palette: Palette): L
     if (kind === 'caption') return [];
     const colours = partColours(glyph, palette);
     const line = glyph.isDirected ? 'arrow' : 'line';
-    const listed = parts.length <= MAX_LISTED_PARTS ? parts : [];
+    const listed = parts.length <= MAX_PARTS_IN_LEGEND ? parts : [];
     return [
       { label, mark: kind === 'links' ? line : kind, colour: glyphColour(glyph, palette, palette.soft) },
-      ...listed.map(
-        (part, index): LegendItem => ({
-          label: part,
-          mark: 'box',
-          colour: colours[index],
-          minor: parts.length > MAX_PROMINENT_PARTS,
-        }),
-      ),
+      ...listed.map((part, index): LegendItem => ({ label: part, mark: 'box', colour: colours[index] })),
     ];
   });
 }
