@@ -73,8 +73,8 @@ describe('glyphs', () => {
   });
 
   it('greys the agents that have no fill level, where their colour would read as full', () => {
-    const { frame } = show({ ...exampleScenario('incentives'), agents: 12 }, 100);
-    const colours = uniformColours(12, palette);
+    const { frame } = show({ ...exampleScenario('incentives'), agents: 40 }, 100);
+    const colours = uniformColours(40, palette);
     const { paths } = capture((surface) => drawNetwork(surface, { ...frame, colours }));
     const unpaid = findGlyph(frame.glyphs, 'fill')?.values.filter(Number.isNaN) ?? [];
     expect(unpaid.length).toBeGreaterThan(1);
