@@ -26,6 +26,7 @@ export const heterogeneityExamples: Example[] = defineExamples([
     suggestion: 'set Task allocation to “First available worker”.',
     action: { set: { 'architecture.giving': 'turn' } },
     menu: 'population',
+    sliderRanges: { agents: [2, 64], 'population.own': [0.35, 1], 'population.foreign': [0, 0.85] },
     keywords: 'capability heterogeneity, task allocation, routing, division of labour',
     scenario: {
       agents: 9,

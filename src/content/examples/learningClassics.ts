@@ -20,7 +20,7 @@ export const classicLearningExamples: Example[] = defineExamples([
     title: 'Cliff walking: SARSA and Q-learning',
     question: 'Is the shortest path the best one to learn?',
     description:
-      'Both learners sometimes move at random. SARSA allows for that, and Q-learning assumes its best moves.',
+      'To explore is to move at random. SARSA allows for such moves, and Q-learning assumes its best ones.',
     summary: 'Q-learning takes the edge and falls when it explores; SARSA keeps away and earns more.',
     suggestion: 'lower Exploration rate to 0.',
     action: { set: { 'learner.epsilon': 0 }, from: 400 },
@@ -152,7 +152,7 @@ export const classicLearningExamples: Example[] = defineExamples([
     title: 'Predators and prey',
     question: 'Do hunters gain from sharing what they see?',
     description:
-      'Hunters see only the cells near them. In one group, those that see the prey tell the others.',
+      'Hunters have a limited range of sight. In one group, those that see the prey tell the others.',
     summary: 'Hunters see only adjacent cells. Those that report the prey to each other catch it sooner.',
     suggestion: 'raise Packet loss to 90%.',
     action: { set: { 'network.loss': 0.9 } },
