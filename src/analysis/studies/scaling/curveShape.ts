@@ -19,6 +19,7 @@ const MAX_SPREAD = 0.25;
 /** Before a knee, the means stay within the smaller of these fractions of their level and of the later change. */
 const MAX_STEADY = { ofLevel: 0.03, ofChange: 0.05 };
 const MIN_STEADY_SIZES = 3;
+const MIN_DRIFT_SIZES = 5;
 /** After a knee, the slope is at least this many times as steep as before it. */
 const MIN_BEND = 3;
 /** Values rebound if they go back by this fraction of the way that they came. */
@@ -138,12 +139,24 @@ function findTrendOfEnds(sizes: readonly Size[]): Shape['trend'] | undefined {
   return change > 0 ? 'rises' : 'falls';
 }
 
+/** A small change is still a trend if every one of many steps goes the same way. The seeds must then confirm it. */
+function findDrift(sizes: readonly Size[]): Shape['trend'] | undefined {
+  const means = meansOf(sizes);
+  const change = means[means.length - 1] - means[0];
+  const isDrifting =
+    means.length >= MIN_DRIFT_SIZES &&
+    means.slice(1).every((mean, i) => (mean - means[i]) * change > 0) &&
+    Math.abs(change) > MAX_DRIFT.ofLevel * Math.abs(means[0]);
+  if (!isDrifting || !shareSeeds(sizes)) return undefined;
+  return change > 0 ? 'rises' : 'falls';
+}
+
 export function findCurveShape(measurements: readonly Measurement[]): CurveShape {
   const sizes = poolSizes(measurements);
   const shape = shapeOfSizes(sizes);
   if (sizes.length < 2 || shape.turn) return shape;
   const isSteady = shape.trend === 'flat' || shape.trend === 'unclear';
-  const trend = isSteady ? findTrendOfEnds(sizes) : shape.trend;
+  const trend = isSteady ? (findTrendOfEnds(sizes) ?? findDrift(sizes)) : shape.trend;
   const sign = trend === 'rises' ? 1 : -1;
   const isPaired = shareSeeds(sizes);
   if (trend === undefined || (isPaired && !isConfirmed(sizes, sign)))

@@ -6,6 +6,8 @@ import { dividesWork, maxWidth, type Plan, usesWidth } from './plan.ts';
 
 const RUNS = 60;
 const MAX_SHOWN_WIDTH = 64;
+/** Call times that vary less are nearly normal, and the slowest of n then grows more slowly than log n. */
+const MIN_LOG_VARIATION = 0.5;
 const experiment = {
   set: { 'environment.limit': RUNS, 'environment.periodSeconds': 0 },
   until: 'verdict',
@@ -97,7 +99,7 @@ function thresholdsOf(plan: Plan, values: Values, widest: number): Scaling['thre
 }
 
 export function workflowScaling(values: Values): Scaling {
-  const { concurrency, tokensPerMinute, requestsPerMinute, server } = values;
+  const { concurrency, tokensPerMinute, requestsPerMinute, server, variation } = values;
   const plan = planOf(values);
   const common = { isExclusive: true, breakdowns: [breakdownOf(values)] };
   if (!usesWidth(plan)) {
@@ -113,9 +115,11 @@ export function workflowScaling(values: Values): Scaling {
   // A limit makes the time linear in the width, which would look exponential over a logarithmic axis.
   const isShared = server !== 'provider';
   const axes = isShared || concurrency + tokensPerMinute + requestsPerMinute > 0 ? 'linear' : 'log-x';
+  const isNearlyNormal = axes === 'log-x' && variation > 0 && variation < MIN_LOG_VARIATION;
   // Divided work has no law: Amdahl's would promise a limit, but the wait for the slowest copy keeps growing.
   // On a shared server, a power of the width adds to a linear term. Nor does one law hold on both sides of a limit.
-  const hasNoLaw = dividesWork(plan) || isShared || (concurrency > 1 && concurrency < widest);
+  const hasNoLaw =
+    dividesWork(plan) || isShared || (concurrency > 1 && concurrency < widest) || isNearlyNormal;
   const laws: ScalingMeasure['laws'] = hasNoLaw ? [] : ['constant', 'log', 'linear'];
   const label = `the formula for ${concurrency > 0 ? `n calls, ${concurrency} at a time` : 'the slowest of n calls'}`;
   const serverLimits = describeServerLimits(values, widest);
