@@ -84,7 +84,7 @@ const INTENDED_COOPERATION: ScalingMeasure = {
   id: 'intended-cooperation',
   label: 'Intended cooperation',
   unit: '%',
-  help: 'Moves in which an agent meant to cooperate. A defector that cooperates by mistake does not count.',
+  help: 'Moves since the start in which an agent meant to cooperate. A defector that cooperates by mistake does not count.',
   kind: 'score',
   metric: 'learner.intended',
   breakdown: 'defections',
