@@ -163,7 +163,7 @@ export const gossipExamples: Example[] = defineExamples([
     action: { crash: [10, 17] },
     menu: 'protocol',
     sliderRanges: {
-      agents: [21, 140],
+      agents: [21, 63],
       'protocol.graftDelays': [1, 50],
       'environment.meanSeconds': [0.2, 5],
       'network.loss': [0, 0.6],

@@ -73,7 +73,7 @@ export const robustnessExamples: Example[] = defineExamples([
     suggestion: 'lower Parity fragments to 1.',
     action: { set: { 'remedies.0.spares': 1 } },
     sliderRanges: {
-      agents: [7, 255],
+      agents: [7, 127],
       'network.loss': [0, 0.7],
       'remedies.0.parts': [1, 16],
       'remedies.0.spares': [1, 16],
