@@ -9,6 +9,35 @@ import { csv, EXPECTED, jsonLines, read, rows, tasks } from './attemptHelpers.ts
 const answerOf = (ok: boolean): string => (ok ? '18' : '14');
 const readRows = (toRow: (row: (typeof rows)[number]) => object) => read(jsonLines(rows.map(toRow)));
 
+describe('EvalPlus', () => {
+  const statuses = { a: ['pass', 'pass'], b: ['fail', 'pass'], c: ['pass', 'fail'] };
+  const earlier = (status: string) => [[status === 'pass' ? 'success' : 'failed', []]];
+
+  it.each([
+    ['current', ([base, plus]: string[]) => [{ base_status: base, plus_status: plus }]],
+    ['earlier', ([base, plus]: string[]) => ({ nfiles: 1, base: earlier(base), plus: earlier(plus) })],
+  ])('needs both suites to pass in its %s layout', (_, toEntry) => {
+    const entries = Object.entries(statuses).map(([task, own]) => [task, toEntry(own)]);
+    const text = JSON.stringify({ eval: Object.fromEntries(entries) });
+    expect(read(text).marks).toBe('a+ b- c-');
+    expect(read(text, { correct: 'base_status' }).marks).toBe('a+ b- c+');
+  });
+});
+
+it.each([
+  ['generated_answer', 'solution'],
+  ['predicted_target', 'target'],
+])('compares %s with %s, beside a worked answer', (answer, key) => {
+  const worked = 'Half of the thirty-six eggs are sold, and the others are left over.';
+  const { marks } = readRows(({ task, ok }) => ({
+    task,
+    answer: worked,
+    [answer]: answerOf(ok),
+    [key]: '18',
+  }));
+  expect(marks).toBe(EXPECTED);
+});
+
 describe('a mark under an unusual name', () => {
   it.each([
     ['label', (ok: boolean) => (ok ? 'Correct Answer' : 'Refusal')],

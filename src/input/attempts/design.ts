@@ -191,22 +191,27 @@ function countsRuns(finder: ColumnFinder, column: number): boolean {
   );
 }
 
-/** Whether nearly all tasks were attempted under each value, equally often, as no outcome would be by chance. */
+/**
+ * Whether nearly all tasks were attempted under each value, as regularly as no outcome would be by chance: the number
+ * of attempts depends only on the value, or only on the task.
+ */
 function isCrossed(values: Levels, tasks: Levels): boolean {
   const cells = combine(tasks, values);
   if (tasks.count < MIN_CROSSED_TASKS || cells.count < MIN_CROSSED_SHARE * tasks.count * values.count)
     return false;
   const rows = countRows(cells);
-  const usual = new Map<number, number>();
-  const alike = cells.codes.filter((cell, row) => {
-    if (!usual.has(values.codes[row])) usual.set(values.codes[row], rows[cell]);
-    return usual.get(values.codes[row]) === rows[cell];
+  return [values, tasks].some(({ codes }) => {
+    const usual = new Map<number, number>();
+    const alike = cells.codes.filter((cell, row) => {
+      if (!usual.has(codes[row])) usual.set(codes[row], rows[cell]);
+      return usual.get(codes[row]) === rows[cell];
+    });
+    return alike.length >= MIN_CROSSED_SHARE * cells.codes.length;
   });
-  return alike.length >= MIN_CROSSED_SHARE * cells.codes.length;
 }
 
 /** Also the totals of a whole run, such as "n_resolved". */
-const isOutcomeName = (name: string): boolean =>
+export const isOutcomeName = (name: string): boolean =>
   /resolved|correct|passed|failed|accuracy|success|_ids$/i.test(name) ||
   isErrorName(name) ||
   (['correct', 'answer', 'key', 'tokens', 'cost'] as const).some((role) => suitsRole(name, role));

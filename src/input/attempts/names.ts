@@ -40,6 +40,7 @@ const NAMES: Record<AttemptRole, readonly string[]> = {
     ...list(
       'extractedanswer extractedprediction parsedanswer predictedanswer modelanswer finalanswer extracted filteredresp',
     ),
+    ...list('generatedanswer llmanswer predanswer predictedtarget'),
     ...list('prediction predicted pred picked answer choice modeloutput output modelresponse response'),
     ...list('completion actualoutput actualanswer actual'),
   ],
@@ -206,6 +207,14 @@ export const isErrorName = matchesLeaf(
 /** Terminal-Bench and Harbor give a trial that crashed no mark, and count it as failed. */
 export const isCrashName = matchesLeaf(/^(?:failuremode|exceptioninfo)$/);
 
+const MEASUREMENT_WORD =
+  /^(?:time|timestamp|date|created|started|ended|latency|duration|elapsed|seconds|secs?|ms|tokens?|cost|usage|length|len|chars|steps|turns|calls|count|reason|status|error|score|reward|confidence|logprobs?|feedback|explanation|reasoning|answer|output|response)$/;
+
+/** Something that is measured or written during an attempt, and so differs between true repeats. */
+export const isMeasurementName = (name: string): boolean =>
+  wordsOf(name).some((word) => MEASUREMENT_WORD.test(word)) &&
+  !/^max|limit|budget|format|style/i.test(leafOf(name));
+
 export const REPEAT_WORDS = list(
   'run try trial attempt sample seed rs rep repeat repetition replicate epoch rollout iter iteration generation gen',
 );
@@ -220,7 +229,7 @@ export function isRepeatName(name: string): boolean {
 
 /** A setting under which a task was attempted. */
 export const isSettingName = matchesLeaf(
-  /^(?:filter|arm|condition|treatment|variant|config|configuration|setting|setup|method|approach|strategy|technique|mode|system|agent|scaffold|harness|solver|provider|model|llm|engine|checkpoint|experiment|policy|pipeline|temp|temperature|topp|topk|maxtokens|(?:reasoning|thinking)?(?:effort|budget)|(?:n|num)?(?:few)?shots?|prompt(?:type|style|variant|version|template|label)|template|quantization|table|fileseries)(?:name|id)?$/,
+  /^(?:filter|arm|condition|treatment|variant|config|configuration|setting|setup|method|approach|strategy|technique|mode|system|agent|framework|scaffold|harness|solver|provider|model|llm|engine|checkpoint|experiment|policy|pipeline|temp|temperature|topp|topk|maxtokens|(?:reasoning|thinking)?(?:effort|budget)|(?:n|num)?(?:few)?shots?|prompt(?:type|style|variant|version|template|label)|template|quantization|table|fileseries)(?:name|id)?$/,
 );
 
 /** A collection of tasks, within which ids may start again. */

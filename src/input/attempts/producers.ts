@@ -61,5 +61,27 @@ function readEvalEvents(json: unknown): JsonObject[] | null {
   });
 }
 
+/** EvalPlus's earlier layout has one list of `[status, details]` for each suite of tests. */
+function listEvalPlusSamples(written: unknown): JsonObject[] {
+  if (Array.isArray(written)) return objectsIn(written);
+  const [base, plus] = [objectAt(written).base, objectAt(written).plus].map((suite): unknown[] =>
+    Array.isArray(suite) ? suite.map((result) => (Array.isArray(result) ? result[0] : undefined)) : [],
+  );
+  return base.map((status, i) => ({ base_status: status, plus_status: plus[i] }));
+}
+
+/** EvalPlus counts a sample as correct if it passes the base tests and, where they were run, the added ones. */
+function readEvalPlus(json: unknown): JsonObject[] | null {
+  const samples = Object.entries(objectAt(objectAt(json).eval)).flatMap(([task, written]) =>
+    listEvalPlusSamples(written).map((sample): JsonObject => ({ task_id: task, ...sample })),
+  );
+  if (samples.length === 0 || !samples.every((sample) => typeof sample.base_status === 'string')) return null;
+  const passes = (status: unknown): boolean => status === 'pass' || status === 'success';
+  return samples.map((sample) => ({
+    ...sample,
+    passed: passes(sample.base_status) && passes(sample.plus_status ?? 'pass'),
+  }));
+}
+
 export const rewriteKnownResults = (json: unknown): unknown =>
-  readPromptfoo(json) ?? readSweBenchReport(json) ?? readEvalEvents(json) ?? json;
+  readPromptfoo(json) ?? readSweBenchReport(json) ?? readEvalEvents(json) ?? readEvalPlus(json) ?? json;

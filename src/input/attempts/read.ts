@@ -27,6 +27,7 @@ import {
   isRepeatName,
   TASK_NAMES,
 } from './names.ts';
+import { doubtPooling } from './pooled.ts';
 import { dropLaterRounds, dropReruns, dropRetries } from './repeats.ts';
 import { expandAttempts } from './reshape.ts';
 
@@ -91,6 +92,7 @@ export function findLayout(written: CellTable, chosen: AttemptColumns = {}): Att
           tokens,
           cost,
         ]);
+  doubtPooling(finder, design, [marking.correct, marking.key, answer, tokens, cost]);
   const at = { ...marking, ...design, answer, tokens, cost };
   const columns = Object.fromEntries(
     ATTEMPT_ROLES.flatMap((role) => {

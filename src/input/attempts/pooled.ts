@@ -1,0 +1,62 @@
+/** Reports the signs that rows which were pooled as attempts at one task are no repeats. */
+import { quote } from '../report.ts';
+import { cellsOf } from '../tables/cells.ts';
+import type { ColumnFinder } from './columns.ts';
+import { type Design, isOutcomeName } from './design.ts';
+import { divides } from './levels.ts';
+import { isCollectionName, isMeasurementName, isReplyName } from './names.ts';
+
+/** With more values than this, a column "task" is taken to name single tasks. */
+const MAX_KINDS = 30;
+
+/** A column of recurring values that tells the rows of a task apart, and that no name marks as a result. */
+function doubtDividingColumns(finder: ColumnFinder, design: Design, taken: readonly number[]): void {
+  const { task, group, repeat } = design;
+  const { names, rows } = finder.table;
+  const pooled = finder.levels(...task, ...group);
+  const dividing = [...names.keys()].filter((column) => {
+    const name = finder.name(column);
+    return (
+      ![...taken, ...task, ...group, ...repeat].includes(column) &&
+      ![isOutcomeName, isReplyName, isMeasurementName].some((suits) => suits(name)) &&
+      !finder.doubts.some(
+        ({ reason, alternatives }) => reason.includes(quote(name)) || alternatives.includes(name),
+      ) &&
+      2 * finder.levels(column).count <= rows.length &&
+      divides(finder.levels(column), pooled)
+    );
+  });
+  // A setting is shared between tasks, whereas each value of a finer id belongs to one.
+  const settings = dividing.filter((column) => divides(finder.levels(...task), finder.levels(column)));
+  const ids = dividing.filter((column) => !settings.includes(column));
+  for (const [role, columns] of [
+    ['group', settings],
+    ['task', ids],
+  ] as const)
+    finder.doubt(
+      role,
+      `Attempts that differ in ${columns.map((column) => quote(finder.name(column))).join(', ')} were pooled.`,
+      columns.map((column) => [...design[role], column]),
+    );
+}
+
+/** A few names such as "date_understanding", without numbered attempts, may each stand for many questions. */
+function doubtKindsOfTask(finder: ColumnFinder, { task, repeat }: Design): void {
+  if (finder.chosen.task !== undefined || repeat.length > 0) return;
+  if (!task.every((column) => isCollectionName(finder.table.names[column]))) return;
+  const values = [...new Set(cellsOf(finder.table, task[0]))];
+  if (values.length > MAX_KINDS || !values.every((value) => /\p{L}{3}.*\D$/u.test(value.slice(-100)))) return;
+  finder.doubts.push({
+    role: 'task',
+    reason: `${quote(finder.name(task[0]))} may name kinds of task, such as ${quote(values[0])}. If its rows are different questions, only the accuracy holds: add a column of their ids.`,
+    alternatives: [],
+  });
+}
+
+/** `taken` are the columns of the mark, the answer, the key and the amounts. */
+export function doubtPooling(finder: ColumnFinder, design: Design, taken: readonly number[]): void {
+  const { task, group } = design;
+  if (task.length === 0 || finder.levels(...task, ...group).count === finder.table.rows.length) return;
+  doubtDividingColumns(finder, design, taken);
+  doubtKindsOfTask(finder, design);
+}

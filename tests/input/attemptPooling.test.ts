@@ -1,0 +1,42 @@
+/** Rows that share a task's name and are no repeats. */
+import { describe, expect, it } from 'vitest';
+import { csv, read } from './attemptHelpers.ts';
+
+/** The same number of rows under each of two stacks, which differs between the tasks. */
+const unevenRows = (tasks: readonly string[]): string[] =>
+  ['red', 'blue'].flatMap((stack) =>
+    tasks.flatMap((task, i) => Array.from({ length: i + 2 }, (_, n) => `${stack},${task},${(n + 1) % 2}`)),
+  );
+
+describe('a column under an unknown name', () => {
+  it('separates systems if each has all tasks, however often each task occurs', () => {
+    const { models, said } = read(csv('stack,task,correct', unevenRows(['q1', 'q2', 'q3'])));
+    expect(models).toEqual(['red', 'blue']);
+    expect(said).toBe('Attempts that differ in "stack" were kept apart. group: none');
+  });
+
+  const partial = ['q1,red,1', 'q1,blue,0', 'q2,red,1', 'q2,green,1', 'q3,red,0', 'q3,red,1'];
+
+  it('is named with its option if it tells only some attempts apart', () => {
+    const text = csv('task,stack,correct', partial);
+    expect(read(text).said).toBe('Attempts that differ in "stack" were pooled. group: stack');
+    expect(read(text, { group: 'stack' }).models).toEqual(['red', 'blue', 'green']);
+  });
+
+  it('is offered as part of the task if each of its values belongs to one', () => {
+    const lines = ['q1,fox', 'q1,owl', 'q2,elk', 'q2,bee'].flatMap((row) => [`${row},1`, `${row},0`]);
+    expect(read(csv('task,story,correct', lines)).said).toBe(
+      'Attempts that differ in "story" were pooled. task: task,story',
+    );
+  });
+
+  it('is not reported if it is named like a result', () => {
+    expect(read(csv('task,finish_reason,correct', partial)).said).toBe('');
+  });
+});
+
+it('warns that a few words under "task" may be categories, unless the user chose that column', () => {
+  const text = csv('model,task,correct', unevenRows(['algebra', 'geometry', 'logic']));
+  expect(read(text).said).toContain('"task" may name kinds of task, such as "algebra".');
+  expect(read(text, { task: 'task' }).said).toBe('');
+});
