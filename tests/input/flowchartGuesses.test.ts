@@ -121,9 +121,21 @@ describe('terminals and stores', () => {
     ['Search results', 'none'],
     ['HTTP request', 'tool'],
     ['Task queue', 'none'],
+    ['tool calls?', 'none'],
+    ['LLM: on topic?', 'call'],
+    ['Yes', 'none'],
+    ['should_continue', 'none'],
+    ['jira_send_comment', 'tool'],
+    ['web_search_writer', 'call'],
+    ['write_search_terms', 'call'],
   ])('are told from work by the words of %j', (label, kind) => {
     const { instant, tool } = Object.values(nodesOf(chart(`a --> n["${label}"] --> b`)))[2];
     expect(instant ? 'none' : tool ? 'tool' : 'call').toBe(kind);
+  });
+
+  it('include a question that the step before it has answered', () => {
+    expect(nodesOf(chart('g[Grade pages] --> q{Relevant?} --> a & b'))['Relevant?'].instant).toBe(true);
+    expect(nodesOf(chart('g[Fetch pages] --> q{Relevant?} --> a & b'))['Relevant?'].instant).toBeUndefined();
   });
 
   it('mark the ends of a parallel subgraph, all of whose steps have copies', () => {
@@ -173,6 +185,9 @@ describe('copies', () => {
     ['__start__ --> p\np -.-> a\nsubgraph w\na --> b\nend\nb --> m', ['a', 'b']],
     ['p -->|for each topic| a --> m', ['a']],
     ['p --> a[Worker ×N] --> m', ['Worker ×N']],
+    ['p --> e[For Each File] --> a --> m', ['a']],
+    ['p --> a[Draft For Each File] --> m', ['Draft For Each File']],
+    ['p[Lead<br>fan-out per region] --> a\nsubgraph w [Per-region work]\na --> b\nend\nb --> m', ['a', 'b']],
   ])('are found in %j', (body, wide) => {
     expect(wideIn(chart(body))).toEqual(wide);
     expect(warningsOf(chart(body))).not.toContain('width changes nothing');
@@ -185,6 +200,15 @@ describe('copies', () => {
   ])('are absent from %j, which is reported', (body) => {
     expect(wideIn(chart(body))).toEqual([]);
     expect(warningsOf(chart(body))).toContain('No node has copies, so the width changes nothing.');
+  });
+
+  it.each([
+    ['p --> a[Score each page] --> m', 'Score each page'],
+    ['p -->|one per region| a --> m', 'p → a'],
+    ['p --> e[For each file] --> a --> e\na -->|done| m', 'For each file'],
+  ])('are only suggested by %j, which is named', (body, named) => {
+    expect(wideIn(chart(body))).toEqual([]);
+    expect(warningsOf(chart(body))).toContain(`may ask for one per item: ${named}.`);
   });
 });
 
@@ -205,6 +229,25 @@ describe('a loop', () => {
     'b -->|no| f\nb -->|yes| c\nf -->|up to 5 times| a',
   ])('takes its bound from a label in %j', (body) => {
     expect(outline(chart(`a --> b\n${body}`)).b).toMatch(/^\w ×5 \| c$/);
+  });
+
+  it.each([
+    ['Work, max 5 steps', 5],
+    ['Work, max_turns=7', 7],
+    ['Read up to 5 pages', 2],
+  ])('that passes %j anywhere repeats at most %i times', (label, bound) => {
+    const body = `Start --> h["${label}"] --> a --> b\nb -->|no| f --> g --> h\nb -->|yes| c`;
+    expect(outline(chart(body)).b).toBe(`f ×${bound} | c`);
+  });
+
+  it('leaves a limit to the inner loop that states it', () => {
+    const body =
+      'Start --> a --> t[Try, max 5 attempts] --> k\nk -->|no| t\nk -->|yes| b\nb -->|no| f --> a\nb -->|yes| c';
+    expect(outline(chart(body))).toMatchObject({ k: 'Try, max 5 attempts ×5 | b', b: 'f ×2 | c' });
+  });
+
+  it('that begins with a question returns to it', () => {
+    expect(outline(chart('q{Work left?} -->|yes| a --> q\nq -->|no| z')).a).toBe('Work left?');
   });
 
   it('inside another loop is a choice, though all of its arrows return', () => {

@@ -108,7 +108,9 @@ export function findFlow(chart: Chart, kinds: Kinds): Flow {
   let links = chart.links.filter((link) => !reads.includes(link));
   const hasStart = links.some(({ source }) => source === START);
   const entries = hasStart ? [] : findEntries(chart, links, kinds);
-  const people = entries.filter((name) => kinds.get(name) === 'terminal');
+  const people = entries.filter(
+    (name) => kinds.get(name) === 'terminal' && chart.nodes.get(name)?.shape !== 'decision',
+  );
   const replies = links.filter(({ target }) => people.includes(target));
   links = [
     ...entries.map((name) => plainLink(START, name)),

@@ -17,8 +17,10 @@ import { createNamer, reachableAlong } from './shape.ts';
 import {
   END_WORD,
   FAN_OUT,
+  FOR_EACH,
   MANY_COPIES,
   PARALLEL,
+  PER_ITEM,
   SEND,
   START_WORD,
   toTitle,
@@ -80,22 +82,30 @@ function isSend(links: readonly Link[], link: Link): boolean {
   return !(goesBack && reachableAlong(others, ['__start__']).has(link.target));
 }
 
-/** The ids of the boxes with copies. A link to a subgraph, or into one that is called parallel, copies all of it. */
+/** The ids of the boxes with copies. A link to a subgraph, or into one that is called parallel or per item, copies all of it. */
 function findWideBoxes(diagram: Diagram, isLangGraph: boolean): Set<string> {
   const { boxes, groups, links } = diagram;
+  const says = (id: string, pattern: RegExp): boolean =>
+    boxes.has(id) && pattern.test(toWords(boxes.get(id)?.label ?? id));
+  const dispatches = (id: string): boolean => says(id, FAN_OUT) || says(id, FOR_EACH);
   const copied = [...boxes.values(), ...groups.values()]
-    .filter((box) => box.shape === 'copies' || MANY_COPIES.test(box.label ?? ''))
+    .filter(
+      ({ id, shape, label }) => shape === 'copies' || (MANY_COPIES.test(label ?? '') && !dispatches(id)),
+    )
     .map(({ id }) => id);
-  const fansOut = ({ source }: Link): boolean =>
-    FAN_OUT.test(toWords(boxes.get(source)?.label ?? source)) &&
-    links.filter((link) => link.source === source).length === 1;
+  // If an arrow returns to "For each", the chart already draws the repeats as a loop.
+  const fansOut = ({ source, target }: Link): boolean =>
+    dispatches(source) &&
+    links.filter((link) => link.source === source).length === 1 &&
+    !(says(source, FOR_EACH) && reachableAlong(links, [target]).has(source));
   for (const link of links) {
     const around = listAncestors(diagram, link.source);
     if (isLangGraph && isSend(links, link))
       copied.push(listAncestors(diagram, link.target).findLast((id) => !around.includes(id)) ?? '');
     else if (MANY_COPIES.test(link.label) || SEND.test(link.label) || fansOut(link)) {
       const area = groups.get(boxes.get(link.target)?.parent ?? '');
-      copied.push(area && PARALLEL.test(toWords(area.label ?? area.id)) ? area.id : link.target);
+      const title = toWords(area?.label ?? area?.id ?? '');
+      copied.push(area && (PARALLEL.test(title) || PER_ITEM.test(title)) ? area.id : link.target);
     }
   }
   return new Set(

@@ -5,6 +5,7 @@ import type { Flow } from './flow.ts';
 import type { ChartNode } from './flowchart.ts';
 import type { NodeKind } from './kinds.ts';
 import type { Routing } from './routing.ts';
+import { REPEATS_PER_ITEM, toWords } from './vocabulary.ts';
 import { findReached, listTargets, runsOut } from './wiring.ts';
 
 export interface Reading extends Routing {
@@ -44,6 +45,21 @@ function describeArrows(nodes: Workflow['nodes'], flow: Flow, running: readonly 
     ...take('Assumed to be replies, which end the run', flow.replies),
     ...take('Assumed to carry only data, and to start nothing', arrows),
   ];
+}
+
+/** The nodes and arrows whose words suggest copies, where neither they nor what follows have any. */
+function listUncopied(nodes: Workflow['nodes'], flow: Flow, running: readonly Reading[]): string[] {
+  const hasCopies = (name: string): boolean => Boolean(nodes[name]?.copies);
+  return running.flatMap(({ name, node }) => {
+    const own = flow.links.filter(({ source }) => source === name);
+    const arrows = own
+      .filter(({ label, target }) => REPEATS_PER_ITEM.test(toWords(label)) && !hasCopies(target))
+      .map(({ target }) => `${name} → ${target}`);
+    const isCopied = hasCopies(name) || own.some(({ target }) => hasCopies(target));
+    const isSuggested =
+      REPEATS_PER_ITEM.test(node.words) || (!nodes[name].instant && REPEATS_PER_ITEM.test(node.area));
+    return isSuggested && !isCopied ? [name, ...arrows] : arrows;
+  });
 }
 
 export function listGuesses(nodes: Workflow['nodes'], flow: Flow, readings: readonly Reading[]): string[] {
@@ -93,6 +109,10 @@ export function listGuesses(nodes: Workflow['nodes'], flow: Flow, readings: read
     ...named('Assumed to be data, tests or terminals, without work', ({ kind }) => kind === 'terminal'),
     ...named('Assumed to be stores or notes, without work', ({ kind }) => kind === 'store'),
     ...named('Assumed to run as many copies as the width', (_, { copies }) => copies),
+    ...line(
+      'Assumed to make no copies, although the label may ask for one per item',
+      listUncopied(nodes, flow, running),
+    ),
     ...(running.some(({ name }) => nodes[name].copies)
       ? []
       : [

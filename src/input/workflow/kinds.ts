@@ -6,6 +6,7 @@ import {
   contains,
   END_WORD,
   ENDS,
+  FOR_EACH,
   isExactly,
   PERSON,
   PERSON_NAME,
@@ -82,21 +83,43 @@ const MARKER = /^(?!front |back )\S+ (?:start|end)$|^(?:fan ?(?:out|in)|fork|joi
 const MILESTONE = /^fan ?(?:out|in) | (?:complete|done|ready)$/;
 /** A comparison, or the diamond that LangGraph4j draws for a conditional edge. */
 const TEST_IN_CODE = /[<>≤≥]|[=!]=|^check state$/;
+/** A question with one of these words needs a judgement, unless the step before it has made that. */
+const QUALITY =
+  contains(`good correct accurate (?:ir)?relevant grounded supported hallucinat\\w+ useful helpful
+  (?:in)?sufficient enough satisf\\w+ acceptable (?:un)?safe clear ambiguous complex`);
+const JUDGE = contains(
+  'grad(?:e|er|ing) evaluat\\w+ judge critic critique review(?:er)? verif\\w+ assess\\w* reflect\\w*',
+);
+/** The outcome of a decision, drawn as a node. */
+const ANSWER = isExactly('yes|no|true|false');
+const SNAKE_CASE = /^[a-z\d]+(?:_[a-z\d]+)+$/;
+/** As in "writer" or "analysis", which make "web_search_writer" a step of its own. */
+const ROLE_ENDING = /(?:er|or|ion|sis|ing|ary)$/;
 
 interface Place {
   isFirst: boolean;
   isLast: boolean;
   /** Its shape is that of a terminal or of data, and the other steps have another. */
   isDrawnAsData: boolean;
+  /** A step that grades or reviews leads to it. */
+  followsJudge: boolean;
 }
 
 /** Every node of an exported graph is a function, so the only question is whether it calls a model. */
-const guessFunction = ({ title }: ChartNode): NodeKind =>
-  !MODEL.test(title) &&
-  !MODEL_VERB.test(title) &&
-  [TOOL, TOOL_VERB, HUMAN_STEP].some((one) => one.test(title))
-    ? 'tool'
-    : 'call';
+function guessFunction({ title, label }: ChartNode): NodeKind {
+  if (MODEL.test(title) || MODEL_VERB.test(title)) return 'call';
+  if (title === 'should continue') return 'terminal';
+  if ([TOOL, TOOL_VERB, HUMAN_STEP].some((one) => one.test(title))) return 'tool';
+  // An identifier may name its service first, as in "slack_send_message".
+  const action = title.slice(title.indexOf(' ') + 1);
+  return SNAKE_CASE.test(label) && TOOL_VERB.test(action) && !ROLE_ENDING.test(action) ? 'tool' : 'call';
+}
+
+function guessDecision({ title, words, label }: ChartNode, { followsJudge }: Place): NodeKind {
+  if (TEST_IN_CODE.test(label) || FOR_EACH.test(words)) return 'terminal';
+  if (!label.includes('?') || MODEL.test(words) || JUDGE.test(title)) return 'call';
+  return QUALITY.test(words) && !followsJudge ? 'call' : 'terminal';
+}
 
 function namesData({ title, words }: ChartNode, { isFirst, isLast, isDrawnAsData }: Place): boolean {
   if ((isFirst && ENTRY.test(title)) || (isLast && EXIT.test(title))) return true;
@@ -109,8 +132,12 @@ function namesData({ title, words }: ChartNode, { isFirst, isLast, isDrawnAsData
 
 function guessKind(node: ChartNode, place: Place): NodeKind {
   const { title, words, label, area, shape } = node;
-  if (shape === 'decision') return TEST_IN_CODE.test(label) ? 'terminal' : 'call';
-  if ([START_WORD, END_WORD, PERSON_NAME, MARKER, QUEUE].some((pattern) => pattern.test(words)))
+  if (shape === 'decision') return guessDecision(node, place);
+  if (
+    [START_WORD, END_WORD, PERSON_NAME, MARKER, QUEUE, ANSWER, FOR_EACH].some((pattern) =>
+      pattern.test(words),
+    )
+  )
     return 'terminal';
   if (PERSON_NAME.test(title)) return place.isFirst || place.isLast ? 'terminal' : 'tool';
   if (FILE_NAME.test(label)) return 'store';
@@ -140,6 +167,9 @@ export function guessKinds({ nodes, links, isLangGraph }: Chart): Map<string, No
       isFirst: links.every(({ source, target }) => target !== name || source === START),
       isLast: links.every(({ source, target }) => source !== name || !nodes.has(target)),
       isDrawnAsData: (shape === 'terminal' || shape === 'data') && !isMostly(shape),
+      followsJudge: links.some(
+        ({ source, target }) => target === name && JUDGE.test(nodes.get(source)?.title ?? ''),
+      ),
     });
   }
   return new Map(Array.from(nodes, ([name, node]) => [name, guess(name, node)]));

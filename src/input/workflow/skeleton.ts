@@ -16,7 +16,7 @@ import { listGuesses, type Reading } from './guesses.ts';
 import { ASSUMED_TIME, ASSUMED_TOKENS, guessKinds, isWork, type NodeKind } from './kinds.ts';
 import { guessRouting } from './routing.ts';
 import { reachableAlong } from './shape.ts';
-import { REPEAT_LIMIT } from './vocabulary.ts';
+import { LOOP_LIMIT, REPEAT_LIMIT, toWords } from './vocabulary.ts';
 import { boundLoops, findJoins, findReached, listEntryCandidates, listTargets, mapNodes } from './wiring.ts';
 
 const marked = (node: WorkflowNode, key: AssumableField, isAssumed: boolean): WorkflowNode =>
@@ -63,12 +63,22 @@ function createNode(
   return optional.length > 0 ? marked({ ...created, optional }, 'optional', true) : created;
 }
 
+/** A limit such as "max 5 steps" on the way from `first` back to `name`. One inside another loop belongs to that. */
+function findLoopLimit({ nodes, links }: Chart, name: string, first: readonly string[]): string | undefined {
+  const onward = links.filter(({ source }) => source !== name);
+  const ahead = reachableAlong(onward, first);
+  for (const { source, target, label } of onward) {
+    const limit = LOOP_LIMIT.exec(`${nodes.get(source)?.words}\n${toWords(label)}`);
+    if (!limit || !ahead.has(source) || !reachableAlong(onward, [target]).has(name)) continue;
+    const next = onward.filter((link) => link.source === source).map((link) => link.target);
+    if (!reachableAlong(onward, next).has(source)) return limit[0].replace(/\D/g, '');
+  }
+  return undefined;
+}
+
 /** A label such as "retry, max 3", on the branch, on its node or further round the loop, replaces the assumed bound. */
-function withStatedBounds(
-  { nodes, links }: Chart,
-  name: string,
-  { next = [], ...node }: WorkflowNode,
-): WorkflowNode {
+function withStatedBounds(chart: Chart, name: string, { next = [], ...node }: WorkflowNode): WorkflowNode {
+  const { nodes, links } = chart;
   const onward = links.filter(({ source }) => source !== name);
   const isInLoop = ({ target }: Link): boolean => reachableAlong(onward, [target]).has(name);
   return {
@@ -82,7 +92,7 @@ function withStatedBounds(
         ...returning.map(({ label }) => label),
         ...branch.to,
       ];
-      const stated = REPEAT_LIMIT.exec(labels.join('\n'))?.[1];
+      const stated = REPEAT_LIMIT.exec(labels.join('\n'))?.[1] ?? findLoopLimit(chart, name, branch.to);
       return stated ? { ...branch, atMost: Number(stated) } : branch;
     }),
   };

@@ -38,7 +38,15 @@ export const COORDINATOR_NAME = contains('orchestrator coordinator');
 export const SPLITTER_NAME = contains(
   'split(?:s|ter)? parallel fan_?out fork broadcast map scatter decompose spawns? concurrent(?:ly)? 并行',
 );
-export const FAN_OUT = /^fan ?out\b/;
+export const FAN_OUT = /^fan ?out\b|\bfans? ?out (?:per|for each|over|across|by) /;
+/** As in "For each topic": a node that does no work itself, and repeats what follows. */
+export const FOR_EACH = /^(?:loop )?for ?each(?: \S+)?(?: loop| in \S+)?$/;
+/** As in "Per-topic research", the title of a subgraph. */
+export const PER_ITEM = /^per /;
+/** Words that may or may not stand for copies. */
+export const REPEATS_PER_ITEM = contains(
+  'each foreach every per fans?_?out map_?reduce (?:map|loop|iterate)s?_over',
+);
 export const PARALLEL = contains('parallel concurrent(?:ly)? fan_?out');
 export const MERGER_NAME =
   contains(`merge[rs]? aggregat(?:e|or|ion) synthesi(?:s|[sz]er?) combiner? join reducer?
@@ -62,12 +70,17 @@ export const UNCONDITIONAL = new RegExp(
   `^${anyOf('\\d+ uses? reads? writes? stores? saves? logs? updates? emits? always calls? fetch(?:es)? quer(?:y|ies) loads? persists? publish(?:es)? records? sends? traces? metrics get post https? sql')}(?: |$)|parallel|concurrent`,
 );
 /** As in "Worker ×N" or "for each topic". */
-export const MANY_COPIES = /(?:×|\bx) ?[NnKk]\b|\b[NnKk] ?×|\b[Ff]or each\b/;
+export const MANY_COPIES = /(?:×|\bx) ?[NnKk]\b|\b[NnKk] ?×|\b(?:[Ff]or [Ee]ach|FOR EACH)\b/;
 /** LangGraph's `Send`, as the label of an arrow. */
 export const SEND = /^Send(?:$|\(| API)/;
+const LOOP_UNIT = anyOf('steps iterations rounds loops cycles turns times retries attempts tries');
 /** As in "retry, max 3" or "attempts < 3". */
 export const REPEAT_LIMIT =
   /(?:\b(?:max(?:imum)?(?:[ _](?:retries|attempts|iterations|rounds))?|up to|at most)[ :=]*|(?:retr(?:y|ies)|attempts?|iter(?:ations?)?|rounds?|loops?|revisions?)(?:[ _]count)? ?(?:<=?|≤|>=|≥) ?)(\d{1,2})(?![\d%]|\.\d)/i;
+/** As in "max 5 steps", which says what it counts, unlike "max 5" or "up to 5 pages". */
+export const LOOP_LIMIT = new RegExp(
+  `\\b(?:max(?:imum)?|up to|at most) (?:\\d{1,2} ${LOOP_UNIT}|${LOOP_UNIT} \\d{1,2})\\b`,
+);
 
 const PERCENTAGE = /(?<![\d.,])(\d{1,3}(?:[.,]\d{1,6})?)\s?%/;
 const COMPARISON = /[<>≤≥]|% ?\+|\d ?%? ?[-–] ?\d/;
