@@ -48,7 +48,7 @@ function doubtKindsOfTask(finder: ColumnFinder, { task, repeat }: Design): void 
   if (values.length > MAX_KINDS || !values.every((value) => /\p{L}{3}.*\D$/u.test(value.slice(-100)))) return;
   finder.doubts.push({
     role: 'task',
-    reason: `${quote(finder.name(task[0]))} may name kinds of task, such as ${quote(values[0])}. If its rows are different questions, only the accuracy holds: add a column of their ids.`,
+    reason: `${quote(finder.name(task[0]))} may name kinds of task, such as ${quote(values[0])}. If its rows are different questions, they are no repeats: add a column of their ids.`,
     alternatives: [],
   });
 }
