@@ -94,4 +94,15 @@ test('the Paxos exercise is solved from its counterexample', { tag: '@all' }, as
   await page.keyboard.type(';\n');
   await lab.button('Check').click();
   await expect(page.getByRole('group', { name: 'Exercise' })).toContainText('Solved.', { timeout: 30_000 });
+
+  await page.getByRole('combobox', { name: 'Lesson step' }).selectOption({ label: 'Summary' });
+  await page.getByLabel('Your name').fill('Student 1');
+  const [download] = await Promise.all([page.waitForEvent('download'), page.keyboard.press('Enter')]);
+  await lab.open('lessons/results');
+  await expect(lab.button('Add files')).toBeVisible();
+  await page.locator('input[type=file]').setInputFiles(await download.path());
+  const row = page.getByRole('row').filter({ hasText: 'Student 1' });
+  await expect(row).toContainText('Not verified');
+  await lab.button('Verify 1 solution').click();
+  await expect(row).toContainText('Solved', { timeout: 30_000 });
 });
