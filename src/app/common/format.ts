@@ -44,6 +44,10 @@ export function displayUnit(magnitude: number, unit: string): DisplayUnit {
   return { unit, factor: 1 };
 }
 
+/** Changes regular plurals only: "steps", but not "entries" or "batches". */
+export const singularOf = (unit: string): string =>
+  /^[a-z]{3,}(?<![hi]e)s$/.test(unit) ? unit.slice(0, -1) : unit;
+
 /** A number with its unit: "200 ms", "20%", "1.5 MB", "40/s". Percentages are given from 0 to 100. */
 export function formatQuantity(value: number, baseUnit = '', digits = 3): string {
   const { unit, factor } = displayUnit(value, baseUnit);
@@ -51,9 +55,7 @@ export function formatQuantity(value: number, baseUnit = '', digits = 3): string
   if (unit === '' || Number.isNaN(value)) return number;
   if (unit === '€' || unit === '$') return number.replace(/^−?/, (sign) => sign + unit);
   if (unit.startsWith('1/')) return number + unit.slice(1);
-  // Regular plurals only: "steps", but not "entries" or "batches".
-  if (number === '1' && /^[a-z]{3,}(?<![hi]e)s$/.test(unit)) return `1 ${unit.slice(0, -1)}`;
-  return /^[%×/]/.test(unit) ? number + unit : `${number} ${unit}`;
+  return /^[%×/]/.test(unit) ? number + unit : `${number} ${number === '1' ? singularOf(unit) : unit}`;
 }
 
 /** A measured value for a headline. A percentage is whole from 10%, and reads 100% only if it is complete. */

@@ -18,6 +18,12 @@ describe('typed values', () => {
     expect(() => parseQuantity('soon', end, 0)).toThrow('from 0 s to 600 s');
   });
 
+  it('have a singular unit at 1, which reads back', () => {
+    const cells = { min: 1, max: 9, unit: 'cells' };
+    expect([1, 2].map((value) => formatSetting(value, cells))).toEqual(['1 cell', '2 cells']);
+    expect(['1 cell', '1 cells'].map((text) => parseQuantity(text, cells, 2))).toEqual([1, 1]);
+  });
+
   it('keep seconds that are no round number of minutes', () => {
     const minutes = { min: 0, max: 60, unit: 'min' };
     const typed = ['10 s', '30 s', '100 s'].map((text) => parseQuantity(text, minutes, 5));

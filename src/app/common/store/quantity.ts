@@ -1,4 +1,5 @@
 import type { NumberParam, Param, Value } from '../../../engine/contract/params.ts';
+import { singularOf } from '../format.ts';
 
 /** The range and unit of a number. With `percent`, a fraction is shown and typed as a percentage. */
 export type Quantity = Pick<
@@ -34,6 +35,7 @@ export function formatSetting(value: number, { unit, percent, zeroLabel }: Unit)
   if (subunit) return `${numberFormat.format(value * subunit.perUnit)} ${subunit.unit}`;
   const digits = numberFormat.format(value);
   if (!unit) return digits;
+  if (digits === '1' && singularOf(unit) !== unit) return `1 ${singularOf(unit)}`;
   return /^([×%]|1?\/)/.test(unit) ? digits + unit.replace(/^1/, '') : `${digits} ${unit}`;
 }
 
@@ -41,7 +43,8 @@ export function formatSetting(value: number, { unit, percent, zeroLabel }: Unit)
 function suffixFactor(suffix: string, { unit = '', percent }: Unit, current: number): number {
   if (percent) return suffix === '' || suffix === '%' ? 0.01 : NaN;
   if (suffix === '') return 1 / (findSubunit(current, unit)?.perUnit ?? 1);
-  if (suffix === unit || `1${suffix}` === unit || (suffix === 'x' && unit === '×')) return 1;
+  if (suffix === unit || suffix === singularOf(unit)) return 1;
+  if (`1${suffix}` === unit || (suffix === 'x' && unit === '×')) return 1;
   if (suffix === 'k') return unit.startsWith('k') ? 1 : 1000;
   if (suffix === 'M' && !unit.startsWith('k')) return 1e6;
   return (secondsPerUnit.get(suffix) ?? NaN) / (secondsPerUnit.get(unit) ?? NaN);
