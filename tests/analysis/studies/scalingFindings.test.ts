@@ -57,6 +57,13 @@ describe('the headline', () => {
     expect(describeShape(curve('', at), subject)).toBe(sentence);
   });
 
+  it('does not end a steady stretch short of a threshold that lies between two sizes', () => {
+    const bent = curve('', (n) => 5 * Math.max(12, n));
+    expect(describeShape({ ...bent, threshold: 12 }, subject)).toContain('up to at least 8 agents, then');
+    for (const threshold of [8, 16])
+      expect(describeShape({ ...bent, threshold }, subject)).toContain('up to 8 agents, then');
+  });
+
   it('states no trend that the noise could have made', () => {
     const scattered = sizes.flatMap((n, i) => [20 + i, 80 + i].map((value) => [n, value] as const));
     expect(describeShape(createCurve('', scattered), subject)).toMatch(/^Throughput shows no clear trend/);

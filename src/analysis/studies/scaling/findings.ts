@@ -141,7 +141,10 @@ export function describeShape(curve: ScalingCurve, subject: Subject): string {
     case 'knee': {
       const { end } = trend;
       const after = end ? `to ${format(end.level)} from ${formatSize(end.from)} on` : ends;
-      return `${stays(trend.level, trend.n)} up to ${formatSize(trend.n)}, then ${moves} ${after}`;
+      // The chart marks a threshold that may lie between the last steady size and the next one simulated.
+      const { threshold = -Infinity } = curve;
+      const isShort = trend.n < threshold && !points.some(({ n }) => n > trend.n && n <= threshold);
+      return `${stays(trend.level, trend.n)} up to ${isShort ? 'at least ' : ''}${formatSize(trend.n)}, then ${moves} ${after}`;
     }
     case 'steepens': {
       const { until } = trend;
