@@ -178,7 +178,7 @@ export const consensusExamples: Example[] = defineExamples([
     title: 'Two-phase commit blocks',
     question: 'What happens when the coordinator crashes?',
     description:
-      'A participant that has voted yes may neither commit nor abort until it hears from the coordinator.',
+      'A participant that voted yes must wait. A live coordinator can time out and abort; a crashed one leaves it blocked.',
     summary:
       'A participant that has voted yes may neither commit nor abort alone, so a crashed coordinator blocks everyone until it returns.',
     suggestion: 'restart the crashed agent after 1 s.',

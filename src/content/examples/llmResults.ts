@@ -36,7 +36,7 @@ export const describeTeams = unlessShort(TASK_SUCCESS, 'tasks', (...runs) => {
   const cost = tokens ? `, for ${tokens}` : '';
   return isWithinNoise(TASK_SUCCESS, team, single)
     ? `The team (${team.text(TASK_SUCCESS)}) ties with one agent (${alone}) within the noise${cost}.`
-    : `The team solves ${team.text(TASK_SUCCESS)} of tasks and one agent ${alone}${cost}.`;
+    : `One agent solves ${alone} of tasks. The team solves ${team.text(TASK_SUCCESS)}${cost}.`;
 });
 
 const successAndCost = (run: Reading): string => `${run.text(SUCCESS)} for ${run.text(COST)}`;

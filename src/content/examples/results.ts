@@ -154,10 +154,13 @@ export const resultStatements: Readonly<Partial<Record<string, ResultStatement>>
     short.value(COMMITTED) + long.value(COMMITTED) === 0
       ? `After ${short.time}, no command had been committed with either timeout.`
       : `After ${short.time}, short timeouts had committed ${count(short, COMMITTED, 'command')}, and longer ones ${bareCount(long, COMMITTED)}.`,
-  pbft: (run) =>
-    3 * Number(run.setting('faults.0.liars')) >= Number(run.setting('agents'))
-      ? 'A third or more of the replicas lie, so PBFT no longer guarantees agreement.'
-      : `After ${run.time}, the replicas had agreed on ${count(run, COMMITTED, 'command')}.`,
+  pbft(run) {
+    if (3 * Number(run.setting('faults.0.liars')) >= Number(run.setting('agents')))
+      return 'A third or more of the replicas lie, so PBFT no longer guarantees agreement.';
+    return run.value(COMMITTED) === 0
+      ? `After ${run.time}, no honest replica had executed a command.`
+      : `After ${run.time}, the fastest honest replica had executed ${count(run, COMMITTED, 'agreed command')}.`;
+  },
   'two-phase-commit': (coordinator, participant) =>
     `Blocked at ${coordinator.time}: ${coordinator.text('protocol.blocked')} if the coordinator crashes, ${participant.text('protocol.blocked')} if a participant does.`,
   partition: (paxos, twoPhase) =>
@@ -175,7 +178,7 @@ export const resultStatements: Readonly<Partial<Record<string, ResultStatement>>
   'shared-learning': ratioOf('environment.optimal', (as) => `Agents that share are right ${as} often`),
   'q-learning': (run) =>
     run.value('environment.episodes') > 0
-      ? `After ${count(run, 'environment.episodes', 'attempt')}, the way to the goal took ${run.text('environment.steps')}.`
+      ? `A recent trip to the goal took ${run.text('environment.steps')}, including any random moves.`
       : 'The agent has not reached the goal yet.',
   'shared-q-learning': ratioOf(
     'environment.episodes',
@@ -193,9 +196,9 @@ export const resultStatements: Readonly<Partial<Record<string, ResultStatement>>
     ACCURACY,
     (as) => `With the median, the model is right ${as} often as with the mean`,
   ),
-  cliff: inverseRatioOf(
-    'environment.falls',
-    (as) => `Q-learning has fallen off the cliff ${as} often as SARSA`,
+  cliff: valuesOf(
+    'environment.meanReturn',
+    ([sarsa, qLearning]) => `SARSA earns ${sarsa} per episode, and Q-learning ${qLearning}`,
   ),
   'bandit-strategies': (epsilon, greedy, ...others) =>
     `Greedy agents pull the best arm ${greedy.text('environment.optimal')} of the time, and the others ${range('environment.optimal', [epsilon, ...others])}.`,

@@ -47,9 +47,9 @@ const successAndCost = (read: ReadRuns): number[] =>
 
 /** The numbers that each sentence must contain, in order. */
 const expectedNumbers: Record<string, (read: ReadRuns, time: number) => number[]> = {
-  'team-designs': (read) => [...read('environment.allRight'), ratio(read('environment.tokens'))],
+  'team-designs': (read) => [...read('environment.allRight').toReversed(), ratio(read('environment.tokens'))],
   // Both spend about as many tokens.
-  'sequential-task': (read) => read('environment.allRight'),
+  'sequential-task': (read) => read('environment.allRight').toReversed(),
   'workflow-patterns': (read) =>
     ['seconds', 'expected', 'time-slowest'].flatMap((id) => read(`environment.${id}`)),
   'rate-limit': (read) =>
@@ -76,12 +76,13 @@ const expectedNumbers: Record<string, (read: ReadRuns, time: number) => number[]
   quorums: (read) => [read('protocol.stale')[0], 2, read('protocol.stale')[1], 3],
   crdts: (read) => read('protocol.lost'),
   'shared-learning': (read) => [ratio(read('environment.optimal'))],
-  'q-learning': (read) => [...read('environment.episodes'), ...read('environment.steps')],
+  'q-learning': (read) => read('environment.steps'),
   'shared-q-learning': (read) => [ratio(read('environment.episodes'))],
   'value-factorization': (read) => read('environment.greedy'),
   fedavg: (read) => [read('learner.rounds')[0], ...read('learner.accuracy')],
   'model-poisoning': (read) => [ratio(read('learner.accuracy'))],
-  cliff: (read) => [inverse(read('environment.falls'))],
+  // Returns are negative, and the numbers are read without their signs.
+  cliff: (read) => read('environment.meanReturn').map((value) => -value),
   'bandit-strategies': (read) => [
     read('environment.optimal')[1],
     ...extent(read('environment.optimal').toSpliced(1, 1)),

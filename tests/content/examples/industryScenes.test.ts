@@ -43,8 +43,12 @@ describe('industry scenes', () => {
     let cascades = 0;
     for (let time = 10; time < 200; time += 10) {
       const { items, spans = [] } = sceneAt('row', time);
-      for (const { from, to } of spans) {
-        expect(new Set(items.slice(from, to + 1).map(({ below }) => below?.label)).size).toBe(1);
+      for (const { from, to, label } of spans) {
+        const forecasts = items.slice(from, to + 1).map(({ below }) => below);
+        const marked = forecasts.filter((style) => style?.glyph === '!');
+        // The colour tells a correct forecast from a wrong one.
+        expect(new Set(forecasts.map((style) => style?.colour)).size).toBe(1);
+        expect(label).toContain(`, ${marked.length} of them against`);
         cascades += 1;
       }
     }

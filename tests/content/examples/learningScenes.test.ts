@@ -88,7 +88,10 @@ it('shows the mean of the updates moving to the poison, and their median staying
   const readWeights = ({ points }: PlotScene, colour: string): number[] =>
     points.filter(({ style }) => style.colour === colour).map(({ at }) => at[1]);
   for (const { landmarks = [] } of [median, mean])
-    expect(landmarks.map(({ text }) => text)).toEqual(['3 poisoned updates', '9 honest updates']);
+    expect(landmarks.map(({ text }) => text)).toEqual([
+      '3 poisoned updates per round',
+      '9 honest updates per round',
+    ]);
   const [honest, poisoned] = [readWeights(mean, 'blue'), readWeights(mean, 'wrong')];
   expect(mean.lines[0].positions.length).toBeGreaterThan(10);
   for (const [round, weight] of mean.lines[0].positions)

@@ -137,7 +137,7 @@ function waitingScene(deployment: Deployment, lengths: readonly Queue[]): Queues
   return {
     kind: 'queues',
     label: 'Queued calls',
-    caption: 'including abandoned ones',
+    caption: 'by time waited, including abandoned ones',
     main: true,
     axis: { label: 'Time waited', unit: 's', max },
     limit: { at: timeoutSeconds, label: 'The caller has timed out' },

@@ -28,6 +28,12 @@ function forecastStyle(forecast: number, truth: number): SceneStyle | undefined 
   return forecast === GOOD ? WRONG_RISE : WRONG_FALL;
 }
 
+/** Marks a forecast that goes against the analyst's own signal. */
+function reportStyle(forecast: number, truth: number, isOverruled: boolean): SceneStyle | undefined {
+  if (forecast === SILENT || !isOverruled) return forecastStyle(forecast, truth);
+  return forecast === truth ? OVERRULED_CORRECT : OVERRULED_WRONG;
+}
+
 /** Adds the round that has just ended to the history. An estimate of 0 means that the group gave no forecast. */
 export function rememberDecision(state: AnalystsState, estimate: number): void {
   const { pastDecisions, sequence, forecast } = state;
@@ -78,7 +84,7 @@ function currentDecision(state: AnalystsState, values: Values): RowScene {
     items: state.sequence.slice(0, MAX_ROW_ANALYSTS).map((agent) => ({
       name: `Analyst ${agent}`,
       above: forecastStyle(toForecast(state.signal[agent]), truth),
-      below: forecastStyle(state.forecast[agent], truth),
+      below: reportStyle(state.forecast[agent], truth, state.overruledSignal[agent] === 1),
       agent,
     })),
     spans: describeSpans(state, values),
@@ -93,10 +99,9 @@ function decisionHistory({ pastDecisions }: AnalystsState, { n }: Host): MatrixS
   const cellsFor = (read: (decision: PastDecision) => number, position = -1): MatrixRow['cells'] =>
     Array.from({ length: MAX_PAST_DECISIONS }, (_, column) => {
       const decision = pastDecisions.at(column);
-      const style = decision && forecastStyle(read(decision), decision.truth);
-      if (!style) return null;
-      if (!decision.overruled[position]) return { style };
-      return { style: read(decision) === decision.truth ? OVERRULED_CORRECT : OVERRULED_WRONG };
+      const style =
+        decision && reportStyle(read(decision), decision.truth, decision.overruled[position] === 1);
+      return style ? { style } : null;
     });
   const positions = Array.from({ length: Math.min(n, MAX_PAST_FORECASTS) }, (_, position) => ({
     label: `Speaker ${position + 1}`,

@@ -80,9 +80,9 @@ export function scenes(state: ModerationState, { n }: Host, values: Values): Sce
           items: feed.map(toItem),
         },
         {
-          name: 'removed',
+          name: 'removed lately',
           length: 0,
-          note: `${state.correctRemovals} harmful`,
+          note: `${removed.length} harmful`,
           items: removed.slice(0, MAX_ROW_ITEMS).map(toItem),
         },
       ],

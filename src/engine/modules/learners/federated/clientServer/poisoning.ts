@@ -62,7 +62,7 @@ function labelGroups(
   [honestSide, poisonedSide]: readonly number[],
 ): PlotScene['landmarks'] {
   const describe = (count: number, kind: string): string =>
-    `${count} ${kind} update${count === 1 ? '' : 's'}`;
+    `${count} ${kind} update${count === 1 ? '' : 's'} per round`;
   return [
     { at: [across, poisonedSide], text: describe(poisoned.count, 'poisoned'), colour: POISONED.colour },
     { at: [across, honestSide], text: describe(honest.count, 'honest'), colour: HONEST.colour },

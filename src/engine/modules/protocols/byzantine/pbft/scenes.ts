@@ -70,13 +70,15 @@ function versionScenes({ replicas, history, fakeDigests }: State, { byzantine }:
       cells: sequences.map((sequence) => toCell(read(replicas[agent], sequence))),
     })),
   });
+  const executed = toMatrix('What each has executed so far', ({ log, lastExecuted }, sequence) => {
+    if (sequence > lastExecuted) return null;
+    // Entries before the stable checkpoint have left the log.
+    return log.get(sequence)?.commitCertificate?.batch ?? historyAt(history, sequence - 1)?.batch;
+  });
   return [
     toMatrix('What the primary proposed', ({ log }, sequence) => log.get(sequence)?.firstBatch),
-    toMatrix('What a quorum then executed', ({ log, lastExecuted }, sequence) => {
-      if (sequence > lastExecuted) return null;
-      // Entries before the stable checkpoint have left the log.
-      return log.get(sequence)?.commitCertificate?.batch ?? historyAt(history, sequence - 1)?.batch;
-    }),
+    // The tables share their columns, and a second header would leave the rows too low for their labels.
+    { ...executed, rowTitle: undefined, hidesColumns: true },
   ];
 }
 
