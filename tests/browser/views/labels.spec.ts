@@ -27,8 +27,9 @@ for (const { id, document } of examples) {
       await page.evaluate(
         () => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))),
       );
-      const { count, faults } = await page.evaluate(checkDrawnLabels);
-      expect(count).toBeGreaterThan(5);
+      // On a phone the chart arrives after the picture, and a maze alone has only four labels.
+      await expect.poll(async () => (await page.evaluate(checkDrawnLabels)).count).toBeGreaterThan(5);
+      const { faults } = await page.evaluate(checkDrawnLabels);
       expect.soft(faults, `${size.width} px wide`).toEqual([]);
     }
   });
