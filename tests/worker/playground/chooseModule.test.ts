@@ -4,10 +4,12 @@ import { finderOf } from '../../../src/engine/contract/description.ts';
 import { atOnce } from '../../../src/engine/contract/resumable.ts';
 import { describe as describeCatalog } from '../../../src/engine/describe.ts';
 import { metricReaders } from '../../../src/engine/kernel/outcome.ts';
+import { channelReaders } from '../../../src/engine/kernel/recording/descriptions.ts';
 import { sampleSeconds } from '../../../src/engine/kernel/recording/pace.ts';
 import { openWorld } from '../../../src/engine/open.ts';
 import { examples } from '../../../src/content/examples/index.ts';
 import {
+  agentChartId,
   blankDocument,
   chartsOf,
   headingOf,
@@ -35,7 +37,12 @@ function chartsMove(document: PlaygroundDocument): boolean {
   const world = openWorld(document.scenario);
   const charts = chartsOf(catalog, document).map(metricOfChart);
   const metrics = metricReaders(world).filter(({ info }) => charts.includes(info.id));
-  const read = (): string => metrics.map((metric) => atOnce(metric.read())).join();
+  const channels = channelReaders(world).filter(({ info }) => charts.includes(agentChartId(info)));
+  const read = (): string =>
+    [
+      ...metrics.map((metric) => atOnce(metric.read())),
+      ...channels.map((channel) => atOnce(channel.read())),
+    ].join();
   const initial = read();
   const interval = sampleSeconds(world.layers, Number(world.scenario.network.meanSeconds));
   for (let samples = 4; samples < 50_000 && world.handled < MAX_EVENTS; samples *= 1.5) {

@@ -94,7 +94,7 @@ export const scaling = (values: Values): Scaling => ({
       id: 'stale-reads',
       label: 'Stale reads',
       unit: '%',
-      help: `Percentage of about ${MEASURED_READS} reads that miss the latest write, with W and R fixed.`,
+      help: `Percentage of completed reads that miss the latest write, over ${MEASURED_READS} write intervals with W and R fixed.`,
       kind: 'score',
       better: 'less',
       metric: 'protocol.stale',
