@@ -55,7 +55,9 @@ test('the section opens on a sample, which is replayed after each change', async
   await lab.button('Undo all').click();
   await page.getByLabel('Concurrent calls value').fill('1');
   await page.keyboard.press('Enter');
-  await expect(result).toContainText('A limit of 1 call lengthens');
+  await expect(result).toContainText('A limit of 1 model call lengthens');
+  await lab.button(/^Log analyst/).click();
+  await expect(result).toContainText('Together, the changes');
   await upload(page, team);
   await expect(result).toHaveText('Making search twice as fast saves 1.5 s of 7 s.');
   await lab.button('Open another').click();

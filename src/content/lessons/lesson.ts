@@ -131,6 +131,8 @@ export function toStudentCopy({ notes: _notes, steps, ...lesson }: Lesson): Less
   return { ...lesson, teacherNotes: false, steps: steps.map(({ notes: _stepNotes, ...step }) => step) };
 }
 
+export const hasBound = ({ atLeast, atMost }: Goal): boolean => (atLeast ?? atMost) !== undefined;
+
 /** The letter by which a prediction's option is shown. */
 export const letterOf = (option: number): string => String.fromCharCode(65 + option);
 

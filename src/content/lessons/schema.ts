@@ -16,6 +16,7 @@ import {
   type Challenge,
   type Exercise,
   type Goal,
+  hasBound,
   LESSON_FORMAT,
   LESSON_VERSION,
   type Lesson,
@@ -87,7 +88,7 @@ function checkPrediction(json: unknown): void {
 }
 
 function checkGoal(json: unknown, path: string, seconds: number): void {
-  const { kind, atLeast, atMost, since } = readObject<Goal>(json, path, {
+  const goal = readObject<Goal>(json, path, {
     label: title,
     kind: oneOf(['metric', 'parameter', 'action']),
     id: title,
@@ -97,8 +98,8 @@ function checkGoal(json: unknown, path: string, seconds: number): void {
     since: optional(nonNegative),
     secret: flag,
   });
-  if (atLeast === undefined && atMost === undefined)
-    throw new RangeError(`${path}: no bound; expected atLeast, atMost or both`);
+  const { kind, atLeast, atMost, since } = goal;
+  if (!hasBound(goal)) throw new RangeError(`${path}: no bound; expected atLeast, atMost or both`);
   if ((atLeast ?? -Infinity) > (atMost ?? Infinity))
     throw invalidField(`${path}.atMost`, atMost, `${atLeast} (atLeast) or more`);
   if (since !== undefined && (kind !== 'metric' || since >= seconds))

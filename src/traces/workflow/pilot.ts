@@ -85,7 +85,7 @@ function readServer(traces: readonly Trace[], visits: readonly Visit[]): Pick<Pi
   const calls = traces.flatMap(({ spans }) => spans.filter(({ kind, usage }) => kind === 'llm' && usage));
   const isOneServer = new Set(calls.map(({ model }) => model)).size === 1;
   const consequence = isOneServer
-    ? 'The prediction includes this, for one run at a time. A full KV cache is not predicted: give the server’s slots as the concurrency.'
+    ? 'The prediction includes this, for one run at a time. A full KV cache is not predicted: in the simulation, limit the concurrent calls to the server’s slots.'
     : 'With several models, the prediction leaves this out, and is too low at a larger width.';
   return {
     server: isOneServer ? servers.at(0) : undefined,

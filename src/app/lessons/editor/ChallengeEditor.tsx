@@ -1,7 +1,7 @@
 import { X } from 'lucide-react';
 import { type ReactNode, useEffect, useState } from 'react';
 import type { PlaygroundDocument, RunSpec } from '../../../content/documents/document.ts';
-import { type Challenge, type Goal, MAX_GOALS } from '../../../content/lessons/lesson.ts';
+import { type Challenge, type Goal, hasBound, MAX_GOALS } from '../../../content/lessons/lesson.ts';
 import { applySolution, attemptOf, type ChallengeResult } from '../store/challenge.ts';
 import { listQuantities } from '../store/newParts.ts';
 import { runCheck } from '../store/runCheck.ts';
@@ -63,7 +63,11 @@ function Trial({
   }, [seconds, goals, solution, document, catalog]);
   return (
     <div className="share-field share-warning" role="status">
-      <p>{describeTrial(outcome)}</p>
+      <p>
+        {goals.every(hasBound)
+          ? describeTrial(outcome)
+          : 'Give each goal a bound: At least, At most or both.'}
+      </p>
       <GoalList goals={goals} result={outcome.result} />
     </div>
   );

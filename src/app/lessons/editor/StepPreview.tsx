@@ -1,5 +1,5 @@
 import { type ReactNode, useState } from 'react';
-import type { Challenge, Solution, Step } from '../../../content/lessons/lesson.ts';
+import { type Challenge, hasBound, type Solution, type Step } from '../../../content/lessons/lesson.ts';
 import { ErrorBoundary } from '../../common/ErrorBoundary.tsx';
 import { PlaygroundController } from '../../playground/store/controller.ts';
 import { MeasuredContext } from '../../views/sweep/measuredSignal.ts';
@@ -24,7 +24,7 @@ interface StepPreviewProps {
 
 /** A challenge with those of its goals that are complete, if it can be checked yet. */
 function completePart(challenge: Challenge | undefined): Challenge | undefined {
-  const goals = challenge?.goals.filter(({ atLeast, atMost }) => (atLeast ?? atMost) !== undefined) ?? [];
+  const goals = challenge?.goals.filter(hasBound) ?? [];
   return challenge && challenge.seconds > 0 && goals.length > 0 ? { ...challenge, goals } : undefined;
 }
 

@@ -2,7 +2,7 @@ import type { CSSProperties, ReactNode } from 'react';
 import { formatSpread } from '../../../traces/whatIf/describe.ts';
 import type { Changes } from '../../../traces/whatIf/replayer.ts';
 import { Slider } from '../../common/controls/Slider.tsx';
-import { NO_CHANGES, twiceAsFast, type WhatIf } from './useWhatIf.ts';
+import { NO_CHANGES, type WhatIf, withRanked } from './useWhatIf.ts';
 import { listChanges } from './wording.ts';
 
 const SHOWN_SAVINGS = 5;
@@ -20,7 +20,7 @@ function ParallelPicker({ options: { targets }, selected, changes, update }: Wha
       className="what-if-parallel"
       title="Marks steps as independent. Only you know whether they need each other’s results"
     >
-      Runs
+      If independent
       <select
         className="input"
         value={changes.parallel.find(([first]) => first === selected)?.at(-1) ?? -1}
@@ -89,7 +89,7 @@ export function WhatIfControls(whatIf: WhatIf): ReactNode {
   );
 }
 
-export function Savings({ options: { savings }, selected, update }: WhatIf): ReactNode {
+export function Savings({ options: { savings }, selected, changes, update }: WhatIf): ReactNode {
   const shown = savings.slice(0, SHOWN_SAVINGS);
   const largest = Math.max(...shown.map(({ atMost }) => atMost)) || 1;
   return (
@@ -103,7 +103,7 @@ export function Savings({ options: { savings }, selected, update }: WhatIf): Rea
           type="button"
           aria-current={target === selected}
           style={{ '--sure': seconds / largest, '--possible': atMost / largest } as CSSProperties}
-          onClick={() => update(twiceAsFast(target))}
+          onClick={() => update(withRanked(changes, target))}
         >
           <span title={name}>
             {name} {kind === 'tool' && <span className="muted">tool</span>}

@@ -24,10 +24,18 @@ export interface WhatIf extends WhatIfState {
 }
 
 /** Selects a target, and shows the saving by which it is ranked. */
-export const twiceAsFast = (target: number): Pick<WhatIfState, 'selected' | 'changes'> => ({
+const twiceAsFast = (target: number): Pick<WhatIfState, 'selected' | 'changes'> => ({
   selected: target,
   changes: { ...NO_CHANGES, speeds: new Map([[target, 2]]) },
 });
+
+/** A click in the ranking replaces an earlier one, and otherwise adds to the user's own changes. */
+export function withRanked(changes: Changes, target: number): Pick<WhatIfState, 'selected' | 'changes'> {
+  const { speeds, concurrency, parallel } = changes;
+  const isRanked = concurrency === 0 && parallel.length === 0 && [...speeds.values()].join() === '2';
+  if (isRanked) return twiceAsFast(target);
+  return { selected: target, changes: { ...changes, speeds: new Map([[target, 2], ...speeds]) } };
+}
 
 /** The changes to a trace, starting with the one that saves most, and their replay. Null until they are known. */
 export function useWhatIf(trace: ShownTrace, isShown: boolean): WhatIf | null {

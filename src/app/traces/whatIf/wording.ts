@@ -23,7 +23,7 @@ export function listChanges(
   return [
     ...faster,
     ...together,
-    ...(concurrency > 0 ? [`a limit of ${formatCount(concurrency, 'call')}`] : []),
+    ...(concurrency > 0 ? [`a limit of ${formatCount(concurrency, 'model call')}`] : []),
   ];
 }
 
@@ -45,7 +45,10 @@ export function describeResult(
   );
   if (least === 0 && most === 0) return `${subject} ${verb('leave')} the time at ${total}.`;
   if (least >= 0) return `${subject} ${verb('save')} ${formatSpread(least, most)} of ${total}.`;
-  if (most <= 0)
-    return `${subject} ${verb('lengthen')} the ${total} by ${formatSpread(Math.abs(most), -least)}.`;
+  if (most <= 0) {
+    // "By 5 s to 8 s" would read as a new total.
+    const added = formatSpread(Math.abs(most), -least).replace(/(.*) to (.*)/, 'between $1 and $2');
+    return `${subject} ${verb('lengthen')} the ${total} by ${added}.`;
+  }
   return `${subject} could save ${formatDuration(most)} of ${total}, or add ${formatDuration(-least)}.`;
 }
