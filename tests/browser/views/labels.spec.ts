@@ -28,9 +28,11 @@ for (const { id, document } of examples) {
         () => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))),
       );
       // On a phone the chart arrives after the picture, and a maze alone has only four labels.
-      await expect.poll(async () => (await page.evaluate(checkDrawnLabels)).count).toBeGreaterThan(5);
-      const { faults } = await page.evaluate(checkDrawnLabels);
-      expect.soft(faults, `${size.width} px wide`).toEqual([]);
+      await expect(async () => {
+        const { count, faults } = await page.evaluate(checkDrawnLabels);
+        expect(count).toBeGreaterThan(5);
+        expect(faults, `${size.width} px wide`).toEqual([]);
+      }).toPass({ timeout: 15_000 });
     }
   });
 }

@@ -13,7 +13,9 @@ const polygons = {
   pentagon: { corners: 5, rotation: 0, radius: 1.17 },
 };
 
+/** A layout in a box that is too small can give a negative radius, which a canvas refuses. */
 export function circle(path: PathBuilder, x: number, y: number, radius: number): void {
+  if (radius < 0) return;
   path.moveTo(x + radius, y);
   path.arc(x, y, radius, 0, 2 * Math.PI);
 }

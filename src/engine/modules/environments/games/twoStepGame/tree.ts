@@ -18,7 +18,7 @@ const LESSER_PATH: SceneStyle = { label: 'Learned path to a lower payoff', colou
 
 /** Heights in percent of the picture. */
 const [ROOT_Y, GAME_Y, LEAF_Y, LEAF_LABEL_Y] = [98, 62, 19, 1];
-const LINE_HEIGHT = 7.5;
+const LINE_HEIGHT = 10;
 const CURVE_SEGMENTS = 16;
 /** An estimate is marked as wrong if it misses the game's best payoff by this share of all payoffs' range. */
 const NOTABLE_ERROR = 0.1;
