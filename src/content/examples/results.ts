@@ -265,7 +265,7 @@ export const resultStatements: Readonly<Partial<Record<string, ResultStatement>>
           local,
           central,
         )
-      : `After ${local.time}, the local rule had done ${local.text('environment.operations')} of the work, and the plan ${central.text('environment.operations')}.`,
+      : `After ${local.time}, the local rule had done ${local.text('environment.operations')} of the steps, and the plan ${central.text('environment.operations')}.`,
   entertainment: inverseRatioOf(
     'environment.bad-views',
     (as) => `If the oldest go first, harmful posts take ${as} large a share of the views`,
