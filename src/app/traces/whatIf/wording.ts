@@ -47,7 +47,8 @@ export function describeResult(
   if (least >= 0) return `${subject} ${verb('save')} ${formatSpread(least, most)} of ${total}.`;
   if (most <= 0) {
     // "By 5 s to 8 s" would read as a new total.
-    const added = formatSpread(Math.abs(most), -least).replace(/(.*) to (.*)/, 'between $1 and $2');
+    const [from, to] = [Math.abs(most), -least].map(formatDuration);
+    const added = from === to ? from : `between ${from} and ${to}`;
     return `${subject} ${verb('lengthen')} the ${total} by ${added}.`;
   }
   return `${subject} could save ${formatDuration(most)} of ${total}, or add ${formatDuration(-least)}.`;
