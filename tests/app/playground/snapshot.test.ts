@@ -48,6 +48,23 @@ describe('a snapshot', () => {
     expect(figure.margin).toBeCloseTo((4.303 * 30) / Math.sqrt(3), 1);
   });
 
+  it('lists the small counts that it has read from a live run, since a picture can show them too', () => {
+    const live = {
+      metrics: [
+        { id: 'protocol.committed', label: 'Committed', unit: '', help: '' },
+        { id: 'world.messages', label: 'Messages', unit: '', help: '' },
+        { id: 'world.coverage', label: 'Coverage', unit: '%', help: '' },
+      ],
+      series: { times: Float64Array.of(0), values: Float64Array.of(0, 0, 0) },
+      current: [7, 5000, 50],
+      seconds: 1,
+      finished: false,
+    };
+    const snapshot = takeSnapshot({ document: sinceStart, runs: [{ seeds: [live] }], time: 1, horizon: 20 });
+    expect(live.metrics.map(({ id }) => snapshot.read(0, id).value)).toEqual([7, 5000, 50]);
+    expect(snapshot.counts).toEqual([{ run: 0, metric: 'protocol.committed', value: 7 }]);
+  });
+
   it('does not take a few equal outcomes for certainty', () => {
     expect(read(sinceStart, [createSeed([100])], 1).margin).toBeCloseTo(13.9, 1);
   });

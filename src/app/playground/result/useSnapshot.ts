@@ -5,10 +5,10 @@ import type { Snapshot } from './store/snapshot.ts';
 
 const noFeed = { subscribe: () => () => {}, getSnapshot: () => undefined };
 
-/** The figures of all compared runs at the one instant that the screen shows. Undefined until its code has loaded. */
-export function useSnapshot(): Snapshot | undefined {
+/** The figures of all compared runs at the one instant that the screen shows. Undefined until its code has loaded, or unless it is needed. */
+export function useSnapshot(isNeeded = true): Snapshot | undefined {
   const controller = useController();
   const { value: module } = useAsync('snapshot', () => import('./store/snapshotFeed.ts'));
-  const { subscribe, getSnapshot } = module?.feedOf(controller) ?? noFeed;
+  const { subscribe, getSnapshot } = module && isNeeded ? module.feedOf(controller) : noFeed;
   return useSyncExternalStore(subscribe, getSnapshot);
 }

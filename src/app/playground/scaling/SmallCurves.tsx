@@ -49,12 +49,12 @@ function Curves({ scaling, limit }: { scaling: Scaling; limit: number }): ReactN
   const controller = useController();
   const state = useStore(controller.store);
   const { catalog, document } = state;
-  const snapshot = useSnapshot();
+  const hasStage = isStaged(catalog, document);
+  const snapshot = useSnapshot(hasStage);
   const { setup, curves, isStale, isMeasuring } = useSmallCurves(scaling);
   const { measure, axis, range, settings, seeds, plottedCost, parameter } = setup;
   const subject = subjectOf(setup);
   const { axes } = presentationFor(settings, measure, range);
-  const hasStage = isStaged(catalog, document);
   const read = (run: number, id: string): number => {
     const figure = snapshot?.read(run, id);
     return figure && !figure.isStale ? figure.value : NaN;

@@ -8,6 +8,9 @@ import { changeTimes, chartMetric } from '../../store/curves.ts';
 import { chartOfRun } from '../../store/presentation.ts';
 import { type Figure, measureFigure, missingFigure, type SeedSource } from './figure.ts';
 
+/** Nobody compares a larger count with a picture. */
+const MAX_PICTURED_COUNT = 1000;
+
 export interface RunInput {
   /** The seeds that have reached the instant with the present settings. None while the run is recomputed. */
   seeds: readonly (SeedSource & MetricSeries)[];
@@ -32,6 +35,8 @@ export interface Snapshot {
   /** `run` is 0 for the current run. `chart` is a full metric id, or its rate. */
   read(run: number, chart: string, minSamples?: number): Figure;
   describe(run: number, chart: string): MetricInfo | undefined;
+  /** The small counts that have been read from live runs. A picture can show these too. */
+  counts: readonly { run: number; metric: string; value: number }[];
 }
 
 /** The latest time up to the playhead for which every run has a value, so that none is read ahead of another. */
@@ -56,6 +61,14 @@ export function takeSnapshot(input: SnapshotInput, shown = new Map<string, Figur
   const window = document.view.window ?? defaultWindow(horizon);
   const sinceChange = time - (changes.at(-1) ?? -Infinity);
   const figures = new Map<string, Figure>();
+  const counts: Snapshot['counts'][number][] = [];
+
+  function noteCount(run: number, metric: string, { value, span }: Figure): void {
+    const [seed] = seedsOf(run);
+    const isCount = !span && Number.isInteger(value) && value < MAX_PICTURED_COUNT;
+    if (isCount && seed.current && seed.metrics.some(({ id, unit }) => id === metric && !unit))
+      counts.push({ run, metric, value });
+  }
 
   function measure(run: number, chart: string, minSamples?: number): Figure {
     const options = { time, horizon, window, changes, minSamples };
@@ -69,6 +82,7 @@ export function takeSnapshot(input: SnapshotInput, shown = new Map<string, Figur
     if (runs.at(run)?.isRecomputing || isRefilling)
       return { ...(Number.isNaN(figure.value) ? last : figure), isStale: true };
     shown.set(key, figure);
+    noteCount(run, chartOfRun(document, run, chart), figure);
     return figure;
   }
 
@@ -77,6 +91,7 @@ export function takeSnapshot(input: SnapshotInput, shown = new Map<string, Figur
     time,
     horizon,
     runs,
+    counts,
     read(run, chart, minSamples) {
       const key = `${run} ${chart} ${minSamples}`;
       const figure = figures.get(key) ?? measure(run, chart, minSamples);

@@ -7,7 +7,7 @@ import type { PlaygroundController } from '../../store/controller.ts';
 import type { Figure } from './figure.ts';
 import { type RunInput, type Snapshot, takeSnapshot } from './snapshot.ts';
 
-/** During playback, figures stay this long, so that they can be read. */
+/** During playback, figures stay this long, so that they can be read, unless a count changes in the picture. */
 const INTERVAL_MS = 300;
 /** A playing run trails the clock slightly. Up to this share of the time axis, it counts as up to date. */
 const MAX_LAG = 0.03;
@@ -35,6 +35,8 @@ export class SnapshotFeed {
   private snapshot: Snapshot | undefined;
   private latest = { at: -Infinity, time: 0 };
   private shown = new Map<string, Figure>();
+  /** Behind each run's picture, when the snapshot was taken. */
+  private sessions: (LiveSession | undefined)[] = [];
 
   constructor(controller: PlaygroundController) {
     this.controller = controller;
@@ -58,7 +60,8 @@ export class SnapshotFeed {
     const updateIfDue = (): void => {
       const { playing } = clock.status.getState();
       const { at, time } = this.latest;
-      if (!playing || clock.time < time || performance.now() >= at + INTERVAL_MS) this.update();
+      const isDue = !playing || clock.time < time || performance.now() >= at + INTERVAL_MS;
+      if (isDue || this.hasCountChanged()) this.update();
     };
     this.shown = new Map();
     this.subscriptions = [
@@ -75,19 +78,31 @@ export class SnapshotFeed {
     this.update();
   }
 
-  /** Several seeds come from the background. A single one comes from the session behind the picture, if it has one. */
-  private collectRuns(time: number): RunInput[] {
-    const { clock, background, state } = this.controller;
-    const { document, draft, session, horizon } = state;
-    const hasReached = ({ seconds, finished }: Pick<MetricSeries, 'seconds' | 'finished'>): boolean =>
-      finished || seconds >= time - MAX_LAG * horizon;
+  private hasCountChanged(): boolean {
+    const { time } = this.controller.clock;
+    return (this.snapshot?.counts ?? []).some(
+      ({ run, metric, value }) => this.sessions[run]?.data.metricAt(metric, time) !== value,
+    );
+  }
+
+  private findSessions(): (LiveSession | undefined)[] {
+    const { clock, state } = this.controller;
     const others = clock.sources
       .filter((source) => source instanceof LiveSession)
-      .filter((other) => other !== session);
-    const sessions = [
-      session,
-      ...document.pinned.map((run) => others.find(({ spec }) => keyOf(spec) === keyOf(run))),
+      .filter((other) => other !== state.session);
+    return [
+      state.session ?? undefined,
+      ...state.document.pinned.map((run) => others.find(({ spec }) => keyOf(spec) === keyOf(run))),
     ];
+  }
+
+  /** Several seeds come from the background. A single one comes from the session behind the picture, if it has one. */
+  private collectRuns(time: number): RunInput[] {
+    const { sessions } = this;
+    const { background, state } = this.controller;
+    const { draft, horizon } = state;
+    const hasReached = ({ seconds, finished }: Pick<MetricSeries, 'seconds' | 'finished'>): boolean =>
+      finished || seconds >= time - MAX_LAG * horizon;
     if (draft) return sessions.map(() => ({ seeds: [] }));
     const results = background.store.getState().runs;
     const computed = sessions.map((_, run) => results.at(run)?.current.filter(hasReached) ?? []);
@@ -108,6 +123,7 @@ export class SnapshotFeed {
     const { document, horizon } = this.controller.state;
     const { time } = this.controller.clock;
     this.latest = { at: performance.now(), time };
+    this.sessions = this.findSessions();
     this.snapshot = takeSnapshot({ document, horizon, time, runs: this.collectRuns(time) }, this.shown);
     this.listeners.notify();
   }
