@@ -54,7 +54,11 @@ it('a chart names its lines and markers where no line passes', () => {
     labels: 'ends',
     markers: [{ x: 2, label: 'Agent 11 crashed' }],
     series: [
-      { label: 'A name too long for the margin', x, y: x.map((at) => Math.min(100, 12 * at)) },
+      {
+        label: 'A name-too-long-for-the-margin',
+        x,
+        y: x.map((at) => Math.min(100, 12 * at)),
+      },
       { label: 'Another', x, y: x.map((at) => at) },
     ],
   };
@@ -69,6 +73,27 @@ it('a chart names its lines and markers where no line passes', () => {
   expect(texts.map(({ text }) => text)).toEqual(
     expect.arrayContaining(spec.series.map(({ label }) => label)),
   );
+});
+
+it('a chart wraps a long name into its margin, and lists lines that meet in the order that they had', () => {
+  const x = [0, 1, 2];
+  const spec: ChartSpec = {
+    x: { label: 'Latency' },
+    y: { label: 'Commands' },
+    labels: 'ends',
+    series: [
+      { label: 'Timeout under a round trip', x, y: [20, 0, 0] },
+      { label: 'Longer', x, y: [20, 10, 0] },
+    ],
+  };
+  const layout = layOutChart(spec, { width: 440, height: 170 });
+  const { texts } = capture((surface) => drawChart(surface, palette, layout));
+  const names = texts.filter((text) => text.x > layout.plot.x + layout.plot.width + 1);
+  expect(names.toSorted((a, b) => a.y - b.y).map(({ text }) => text)).toEqual([
+    'Longer',
+    'Timeout under',
+    'a round trip',
+  ]);
 });
 
 it('a short name does not read as a number', () => {

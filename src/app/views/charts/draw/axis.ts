@@ -1,5 +1,5 @@
 import { nice, scaleLinear, scaleLog, ticks } from 'd3';
-import type { Scale } from '../../drawing/draw/surface.ts';
+import { clamp, type Scale } from '../../drawing/draw/surface.ts';
 import { textWidth } from '../../drawing/draw/text.ts';
 import { displayUnit, formatCompact, formatQuantity, labelWithUnit } from '../../../common/format.ts';
 import type { ChartAxis, ChartSeries } from './types.ts';
@@ -23,6 +23,8 @@ export interface Ticks {
 const MAX_MAGNITUDE = 1e300;
 
 const Y_TICKS = 4;
+/** A y-axis has about one tick per this many pixels, and at least two. */
+const Y_TICK_SPACING = 40;
 
 export const isPlottable = (value: number, log?: boolean): boolean =>
   Math.abs(value) < MAX_MAGNITUDE && (!log || value > 1 / MAX_MAGNITUDE);
@@ -105,7 +107,8 @@ export function layOutTicks(axis: FittedAxis, range: [number, number], side: 'x'
   const { domain, factor, log } = axis;
   const scale: Scale = log ? scaleLog(domain, range) : scaleLinear(domain, range);
   const length = Math.abs(range[1] - range[0]);
-  const count = side === 'y' ? (length < 70 ? 2 : Y_TICKS) : Math.min(10, Math.max(3, length / 65));
+  const count =
+    side === 'y' ? clamp(Math.round(length / Y_TICK_SPACING), 2, Y_TICKS) : clamp(length / 65, 3, 10);
   const [min, max] = [Math.min(...domain), Math.max(...domain)];
   const candidates =
     axis.ticks?.filter((value) => value >= min && value <= max) ??

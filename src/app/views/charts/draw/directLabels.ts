@@ -1,3 +1,4 @@
+import { mean } from 'd3';
 import type { Palette } from '../../drawing/draw/palette.ts';
 import { segment } from '../../drawing/draw/shapes.ts';
 import { clamp, type Point, type Surface } from '../../drawing/draw/surface.ts';
@@ -16,9 +17,13 @@ import type { SeriesStyle } from './series.ts';
 const LABEL_HEIGHT = 16;
 const NOTE_HEIGHT = 14;
 
-/** Where each labelled series ends: at its last point, or in the middle of its last bar. From top to bottom. */
+/**
+ * Where each labelled series ends: at its last point, or in the middle of its last bar. From top to bottom;
+ * of two lines that meet, the one that was higher comes first.
+ */
 export function findEnds(layout: ChartLayout): { series: number; x: number; y: number }[] {
   const { plot } = layout;
+  const levelOf = (series: number): number => mean(Array.from(layout.series[series].y)) ?? 0;
   return layout.series
     .flatMap((one, series) => {
       const index = lastDefined(layout, one);
@@ -27,7 +32,7 @@ export function findEnds(layout: ChartLayout): { series: number; x: number; y: n
       const y = one.base ? (at.y + layout.y.scale(one.base[index])) / 2 : at.y;
       return [{ series, x: Math.min(at.x, plot.x + plot.width), y: clamp(y, plot.y, plot.y + plot.height) }];
     })
-    .sort((a, b) => a.y - b.y);
+    .sort((a, b) => Math.round(a.y) - Math.round(b.y) || levelOf(b.series) - levelOf(a.series));
 }
 
 /** Breaks a note that is too wide before its parenthesis or after its colon. */

@@ -2,11 +2,19 @@ import type { Palette } from '../../drawing/draw/palette.ts';
 import type { Point, Rect } from '../../drawing/draw/surface.ts';
 import type { LabelPlacer } from '../../drawing/draw/labels.ts';
 import { findEnds } from './directLabels.ts';
-import { type ChartLayout, DIRECT_LABEL_FONT, END_LABEL_GAP, positionOf, spreadPositions } from './layout.ts';
+import {
+  type ChartLayout,
+  DIRECT_LABEL_FONT,
+  END_LABEL_GAP,
+  END_LABEL_HEIGHT,
+  positionOf,
+  spreadPositions,
+} from './layout.ts';
 import { createLineTest } from './lineTest.ts';
 import type { SeriesStyle } from './series.ts';
 
-const LABEL_HEIGHT = 15;
+/** Between the names of two lines. */
+const NAME_GAP = 2;
 const SEARCH_STEP = 12;
 const CLEARANCE = 5;
 const RISES = [-10, 10, -17, 17];
@@ -32,20 +40,26 @@ export function drawEndLabels(
   const { plot } = layout;
   const crossesLine = createLineTest(layout);
   const ends = findEnds(layout);
-  const wanted = ends.map(({ y }) => y);
-  const rows = spreadPositions(wanted, LABEL_HEIGHT, plot.y, plot.y + plot.height - LABEL_HEIGHT / 2);
+  const heights = ends.map(({ series }) => layout.names[series].length * END_LABEL_HEIGHT);
+  const firstRows = spreadPositions(
+    ends.map(({ y }, i) => y - (heights[i] - END_LABEL_HEIGHT) / 2),
+    heights.map((height) => height + NAME_GAP),
+    plot.y,
+    plot.y + plot.height + END_LABEL_HEIGHT / 2 - (heights.at(-1) ?? 0),
+  );
   const labels = ends.map(({ series, x }, i) => {
     const { colour } = styles[series];
     const fill = colour === palette.muted ? palette.soft : colour;
     const style = { ...DIRECT_LABEL_FONT, fill, halo: palette.paper };
-    return { series, text: layout.names[series], x: x + END_LABEL_GAP, y: rows[i], style };
+    return { series, rows: layout.names[series], x: x + END_LABEL_GAP, y: firstRows[i], style };
   });
-  const unplaced = labels.filter(({ text, x, y, style }) => {
-    const isFree = placer.fits(text, x, y, style, crossesLine);
-    if (isFree) placer.write(text, x, y, style);
+  const unplaced = labels.filter(({ rows, x, y, style }) => {
+    const isFree = rows.every((row, i) => placer.fits(row, x, y + i * END_LABEL_HEIGHT, style, crossesLine));
+    if (isFree) for (const [i, row] of rows.entries()) placer.write(row, x, y + i * END_LABEL_HEIGHT, style);
     return !isFree;
   });
-  for (const { series, text, x, y, style } of unplaced) {
+  for (const { series, rows, x, y, style } of unplaced) {
+    const text = rows.join(' ');
     const ending = { ...style, anchor: 'end' } as const;
     const places = listPlacesAlong(layout, series);
     // A name that is as near to another line would be taken for that one's.

@@ -1,3 +1,4 @@
+import { least, max, range, sum } from 'd3';
 import { type Point, type Rect, type Size, TICK_PADDING } from '../../drawing/draw/surface.ts';
 import { textWidth } from '../../drawing/draw/text.ts';
 import { columnsOf, type FittedAxis, fitAxis, isPlottable, layOutTicks, type Ticks } from './axis.ts';
@@ -10,6 +11,10 @@ export const DIRECT_LABEL_FONT = { size: 13, bold: true };
 export const DIRECT_LABEL_GAP = 22;
 
 export const END_LABEL_GAP = 9;
+export const END_LABEL_HEIGHT = 14;
+/** A name at a line's end that is wider than this share of the chart takes two rows. */
+const WRAP_SHARE = 0.22;
+const MAX_WRAPPED_SHARE = 0.8;
 /** More labels than this would hide the lines of a chart that has no margin for them. */
 const MAX_INSIDE_LABELS = 3;
 
@@ -26,8 +31,8 @@ export interface ChartLayout {
   y: FittedAxis & Ticks;
   plot: Rect;
   width: number;
-  /** What each series is called at its end. */
-  names: string[];
+  /** What each series is called at its end, in one or two rows. */
+  names: string[][];
   /** True if the lines are named in the picture, so that they need no legend. */
   hasDirectLabels: boolean;
 }
@@ -37,6 +42,30 @@ function shortenNames(names: string[], room: number): string[] {
   if (names.every((name) => textWidth(name, DIRECT_LABEL_FONT) < room)) return names;
   const short = names.map((name) => name.split(/: | \(/)[0]);
   return new Set(short).size === new Set(names).size ? short : names;
+}
+
+const widthOfRows = (rows: readonly string[]): number =>
+  max(rows, (row) => textWidth(row, DIRECT_LABEL_FONT)) ?? 0;
+
+/** Breaks a wide name at the space that makes it narrowest, unless that gains little. */
+function wrapName(name: string, room: number): string[] {
+  const width = widthOfRows([name]);
+  if (width <= room) return [name];
+  const words = name.split(' ');
+  const breaks = range(1, words.length).map((at) => [
+    words.slice(0, at).join(' '),
+    words.slice(at).join(' '),
+  ]);
+  const rows = least(breaks, widthOfRows);
+  return rows && widthOfRows(rows) < MAX_WRAPPED_SHARE * width ? rows : [name];
+}
+
+/** The names for the ends of the lines. They are wrapped if the plot is high enough for all their rows. */
+function layOutNames(labels: string[], width: number, height: number): string[][] {
+  const names = shortenNames(labels, MARGIN_SHARE * width - DIRECT_LABEL_GAP);
+  const wrapped = names.map((name) => wrapName(name, WRAP_SHARE * width));
+  const rowCount = sum(wrapped, (rows) => (rows[0] ? rows.length : 0));
+  return rowCount * END_LABEL_HEIGHT <= height ? wrapped : names.map((name) => [name]);
 }
 
 export function layOutChart(spec: ChartSpec, { width, height }: Size): ChartLayout {
@@ -58,19 +87,17 @@ export function layOutChart(spec: ChartSpec, { width, height }: Size): ChartLayo
   const hasBars = series.some(({ mark }) => mark === 'bar');
   const namesEnds = spec.labels === 'ends' && fitted.length > 1;
   const labels = series.map(({ label, decoration }) => (decoration ? '' : label));
-  const names = namesEnds ? shortenNames(labels, MARGIN_SHARE * width - DIRECT_LABEL_GAP) : labels;
-  const widths = names.map((name) => textWidth(name, DIRECT_LABEL_FONT));
-  const labelWidth = spec.labelWidth ?? Math.max(0, ...widths);
+  const names = namesEnds ? layOutNames(labels, width, bottom - top) : labels.map((label) => [label]);
+  const labelWidth = spec.labelWidth ?? widthOfRows(names.flat());
+  const marginWidth = labelWidth + (namesEnds ? END_LABEL_GAP : DIRECT_LABEL_GAP);
   const hasMargin =
     (spec.labels === 'direct' || namesEnds) &&
-    labelWidth + DIRECT_LABEL_GAP < (spec.labelWidth || hasBars ? 0.42 : MARGIN_SHARE) * width;
+    marginWidth < (spec.labelWidth || hasBars ? 0.42 : MARGIN_SHARE) * width;
+  const unwrappedWidth = widthOfRows(names.map((rows) => rows.join(' ')));
   const hasDirectLabels =
-    hasMargin || (namesEnds && fitted.length <= MAX_INSIDE_LABELS && labelWidth < 0.75 * (width - left));
+    hasMargin || (namesEnds && fitted.length <= MAX_INSIDE_LABELS && unwrappedWidth < 0.75 * (width - left));
   const overhang = Math.max(16, textWidth(x.format?.(x.domain[1]) ?? '') / 2);
-  const right = Math.max(
-    left + 1,
-    width - Math.max(overhang, hasMargin ? labelWidth + DIRECT_LABEL_GAP + 2 : 0),
-  );
+  const right = Math.max(left + 1, width - Math.max(overhang, hasMargin ? marginWidth + 2 : 0));
   const hasPoints = series.some(({ mark }) => mark?.endsWith('points'));
   const inset = hasBars ? MAX_BAR_WIDTH / 2 + 2 : hasPoints ? 10 : 0;
   return {
