@@ -61,7 +61,7 @@ export function LiveFigures({ run, colour }: LiveNumberProps): ReactNode {
     .map(({ id, label, unit, help }) => {
       const { value = NaN, isStale } = snapshot?.read(run, id) ?? {};
       return (
-        <p key={id} className="playground-figure" title={help}>
+        <p key={id} title={help}>
           {label}{' '}
           <strong style={{ color: colour }} data-stale={isStale}>
             {formatQuantity(value, unit, 2)}
@@ -71,7 +71,7 @@ export function LiveFigures({ run, colour }: LiveNumberProps): ReactNode {
     });
   return (
     <>
-      {Object.hasOwn(runNotes, runLabel) && <p className="playground-figure">{runNotes[runLabel]}</p>}
+      {Object.hasOwn(runNotes, runLabel) && <p>{runNotes[runLabel]}</p>}
       {lines}
     </>
   );

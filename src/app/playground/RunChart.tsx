@@ -1,9 +1,16 @@
 import { type ReactNode, use } from 'react';
 import { useStore } from 'zustand';
 import type { MetricInfo } from '../../engine/contract/frame.ts';
-import { areComparable, chartMetric, countedNoun, timeAxis } from './store/curves.ts';
+import {
+  areComparable,
+  chartedTime,
+  chartMetric,
+  countedNoun,
+  curveUntil,
+  timeAxis,
+} from './store/curves.ts';
 import { describePrevious } from './store/differences.ts';
-import { chartsOf } from './store/presentation.ts';
+import { chartsOf, exampleOf } from './store/presentation.ts';
 import { describeSpan } from '../views/charts/draw/span.ts';
 import { sharedExtent } from '../views/charts/draw/axis.ts';
 import { settledLimit } from '../views/charts/draw/range.ts';
@@ -64,14 +71,18 @@ function useSeries({ shown, live, previous }: RunCurves): ChartSeries[] {
 export function RunChart({ metric, actions }: { metric: MetricInfo; actions?: ReactNode }): ReactNode {
   const { clock, background } = useController();
   const { data } = useSession();
-  const { view } = usePlayground('document');
+  const document = usePlayground('document');
+  const { view } = document;
   const horizon = usePlayground('horizon');
   const { time } = useStore(clock.status);
   const { runs } = useStore(background.store);
   const [range, setRange] = useChartRange(metric.id);
   const group = useRunCurves(useChartGroup(metric));
   const series = useSeries(group[0]);
-  const known = group.flatMap((curves) => curves.known).map((curve) => ({ ...curve, label: '' }));
+  const known = group.flatMap((curves) => curves.known);
+  const until = range.x ? horizon : chartedTime(time, horizon);
+  // The wide intervals of the first few samples must not set the range.
+  const lines = known.map((curve) => curveUntil(curve, until)).map(({ x, y }) => ({ x, y, label: '' }));
 
   const counter = data.recording.metrics.find(({ id }) => id === view.xAxis);
   const counts = counter && data.series(counter.id);
@@ -83,13 +94,11 @@ export function RunChart({ metric, actions }: { metric: MetricInfo; actions?: Re
     end: marker.end && positionAt(marker.end),
   }));
 
-  // The wide intervals of the first few samples must not set the range.
-  const lines = known.map(({ x, y }) => ({ x, y, label: '' }));
   const [lowest = 0] = sharedExtent(lines);
   const wantsLog = range.log ?? view.logScale;
   const log = wantsLog && lowest >= 0;
   const isScore = metric.unit === '%' && metric.better === 'more';
-  const limit = log || range.y || metric.unit === '%' ? undefined : settledLimit(lines, series);
+  const limit = log || range.y || metric.unit === '%' ? undefined : settledLimit(known, series);
   const include = [...sharedExtent(lines, 'y', log), ...(isScore ? [100] : [])];
   const domain = typeof range.y === 'object' ? range.y : undefined;
   const notes = [
@@ -104,6 +113,8 @@ export function RunChart({ metric, actions }: { metric: MetricInfo; actions?: Re
     (line) => line.metric === metric.id && !group[0].live.span?.seconds,
   );
   const isZoomed = Boolean(range.x ?? range.y);
+  const isPreset =
+    !range.x && String(range.y) === String(exampleOf(document)?.document.view.ranges?.[metric.id]?.y);
   return (
     <Chart
       x={
@@ -111,7 +122,7 @@ export function RunChart({ metric, actions }: { metric: MetricInfo; actions?: Re
           ? {
               label: capitalize(countedNoun(counter) ?? counter.label),
               domain: range.x,
-              include: [0, 5, ...sharedExtent(known, 'x')],
+              include: [0, 5, ...sharedExtent(lines, 'x')],
             }
           : timeAxis(time, horizon, range.x)
       }
@@ -130,7 +141,7 @@ export function RunChart({ metric, actions }: { metric: MetricInfo; actions?: Re
           {(isZoomed || limit !== undefined) && (
             <button
               type="button"
-              className="viz-button"
+              className={isPreset ? 'viz-button on-hover' : 'viz-button'}
               onClick={() => setRange({ log: range.log, y: isZoomed ? undefined : 'all' })}
             >
               {isZoomed ? 'Reset zoom' : 'Show all'}

@@ -112,7 +112,9 @@ export function RunStatus({ hasCharts }: { hasCharts: boolean }): ReactNode {
   if (ended && !session.error) {
     const { text } =
       (verdict.state === 'violated' && notes.findLast(({ kind }) => kind === 'violation')) || verdict;
-    outcome = `The run has ended. ${withAgentNames(text, names)}${text && suffix}`;
+    // One run's ordinary verdict would be taken for that of the comparison.
+    const isStated = text && (!suffix || verdict.state === 'violated');
+    outcome = isStated ? `The run has ended. ${withAgentNames(text, names)}${suffix}` : 'The run has ended.';
   }
   return (
     <div className="playground-status">

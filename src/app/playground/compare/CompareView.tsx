@@ -53,10 +53,10 @@ function RunPane({ index, picture, peers, session, error, editable }: PaneProps)
       )}
       <LiveNumber run={index} colour={colour} />
       <span className="playground-pane-edit" ref={setEditTarget} />
-      {followed.length > 0 && (
-        <p className="playground-figure muted">Follows your change: {followed.join('; ')}</p>
-      )}
-      <LiveFigures run={index} colour={colour} />
+      <div className="playground-figures">
+        {followed.length > 0 && <p className="muted">Follows your change: {followed.join('; ')}</p>}
+        <LiveFigures run={index} colour={colour} />
+      </div>
     </>
   );
   return (

@@ -67,11 +67,13 @@ export function chartMetric(metrics: readonly MetricInfo[], chart: string): Metr
 export const countedNoun = ({ axis, label }: MetricInfo): string | undefined =>
   axis && label === 'Steps' ? 'step' : axis;
 
-/** A chart's time axis. Unless zoomed, it covers a quarter, half or all of the timeline, so that early data fill it. */
+/** Charts cover a quarter, half or all of the timeline, so that early data fill them. */
+export const chartedTime = (time: number, horizon: number): number =>
+  [horizon / 4, horizon / 2].find((limit) => time <= limit) ?? horizon;
+
 export function timeAxis(time: number, horizon: number, zoom?: readonly [number, number]): ChartAxis {
   if (zoom) return { label: 'Time', unit: 's', domain: zoom };
-  const end = [horizon / 4, horizon / 2].find((limit) => time <= limit) ?? horizon;
-  return { label: 'Time', unit: 's', domain: [0, end], magnitude: horizon };
+  return { label: 'Time', unit: 's', domain: [0, chartedTime(time, horizon)], magnitude: horizon };
 }
 
 const quantityOf = ({ label }: MetricInfo): string => label.replace(/\([^()]*\)|\d+/g, '');
