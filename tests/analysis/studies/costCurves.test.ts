@@ -47,3 +47,15 @@ test('the best value is the cheapest point near the best result', () => {
   const lead = curve('Lead', [1, 56], [3, 64.5], [5, 65]);
   expect(describeBestValue([cheap, lead], subject, cents)).toContain('66%, is “Lead” with 2 agents, at 3¢.');
 });
+
+test('a point is not called the cheapest if a cheaper one misses only within the noise', () => {
+  const describe = (second: number): string =>
+    describeBestValue([curve('Vote', [1, 56], [3, second], [5, 65], [9, 66])], subject, cents);
+  expect(describe(62)).toMatch(/^The cheapest way .* 3 agents, at 5¢\.$/);
+  expect(describe(63.5)).toMatch(/^One cheap way .* 3 agents, at 5¢\.$/);
+});
+
+test('two leaders within the noise are called a tie', () => {
+  const [strong, cascade] = [curve('Strong', [10, 77], [16, 77]), curve('Cascade', [10, 78], [16, 78])];
+  expect(compare(cheap, strong, cascade)).toContain('“Cascade” and “Strong” tie within the noise.');
+});

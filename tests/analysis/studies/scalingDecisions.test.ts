@@ -107,7 +107,7 @@ describe('the trend', () => {
 
 describe('the standings', () => {
   const median = curveOf([84, 84, 84, 84, 36], 3, 'Median');
-  const mean = curveOf([84, 50, 38, 55, 38], 3, 'Mean');
+  const mean = curveOf([84, 60, 38, 55, 38], 3, 'Mean');
 
   it('are taken at the run’s own value if the designs differ there, and otherwise where they differ most', () => {
     expect(compareDesigns([median, mean], 'more', 16)).toMatchObject({ n: 16, place: 'current' });
@@ -127,6 +127,11 @@ describe('the standings', () => {
       );
     const [ahead, behind] = [curveOf([50, 60, 50, 120], 0.1, 'A'), curveOf([50, 50, 50, 100], 0.1, 'B')];
     expect(compareDesigns([withNoisyEnd(ahead), behind], 'more')).toMatchObject({ n: 4, place: 'clearest' });
+  });
+
+  it('call no gap the widest if another is as wide within the noise', () => {
+    const [ahead, behind] = [curveOf([50, 80, 79, 50], 3, 'A'), curveOf([50, 50, 50, 50], 3, 'B')];
+    expect(compareDesigns([ahead, behind], 'more')).toMatchObject({ n: 4, place: 'clearest' });
   });
 
   it('name no winner within the noise', () => {

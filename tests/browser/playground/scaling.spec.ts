@@ -48,7 +48,7 @@ test('a vote is drawn beside its recorded curve, and can be plotted against cost
   await expect(answer).toContainText('is still lost to “Found but outvoted or rejected”');
   await expect(playground.view).toContainText('gpt-oss-20b, vote');
   await playground.choose('Against', 'Cost per task');
-  await expect(answer).toContainText('The cheapest way to come within 2 points');
+  await expect(answer).toContainText('One cheap way to come within 2 points');
   await expect.poll(() => loadLink(page.url()).document.view.scaling?.against).toBe('environment.cost');
 });
 

@@ -100,10 +100,12 @@ export function describeAtEqualCost(
     ({ ranked: [best, next] }) => best.label !== ranked[0].label && isAhead(best, next),
   );
   const reversal = other ? ` At ${formatCost(other.cost)}, “${other.ranked[0].label}” is ahead.` : '';
-  return `At an equal cost of ${formatCost(cost)}: ${values}.${reversal}`;
+  const [first, second] = ranked;
+  const tie = isAhead(first, second) ? '' : ` “${first.label}” and “${second.label}” tie within the noise.`;
+  return `At an equal cost of ${formatCost(cost)}: ${values}.${tie}${reversal}`;
 }
 
-/** The cheapest way to come close to the best result. */
+/** The cheapest way to come close to the best result. It is not called that if a cheaper one misses only within the noise. */
 export function describeBestValue(
   curves: readonly CostCurve[],
   { format, formatSize }: Subject,
@@ -115,5 +117,7 @@ export function describeBestValue(
     .filter(({ mean }) => mean >= best - NEAR_BEST)
     .reduce((a, b) => (b.cost < a.cost ? b : a));
   const choice = curves.length > 1 ? `“${label}” with ${formatSize(n)}` : formatSize(n);
-  return `The cheapest way to come within ${formatPoints(NEAR_BEST)} of the best result, ${format(best)}, is ${choice}, at ${formatCost(cost)}.`;
+  const goal = `to come within ${formatPoints(NEAR_BEST)} of the best result, ${format(best)}`;
+  const hasRival = all.some((point) => point.cost < cost && point.high >= best - NEAR_BEST);
+  return `${hasRival ? 'One cheap way' : 'The cheapest way'} ${goal}, is ${choice}, at ${formatCost(cost)}.`;
 }

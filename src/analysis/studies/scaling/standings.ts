@@ -30,7 +30,7 @@ export interface Standings {
   n: number;
   /**
    * Why there: it is the run's own value, the last shared one, or they differ most there, or nowhere. At the
-   * "clearest" value they differ most among those without a tie, and the means of some tie lie further apart.
+   * "clearest" value they differ most among those without a tie, but the gap at another value may be as wide.
    */
   place: 'current' | 'last' | 'widest' | 'clearest' | 'nowhere';
   /** Best first. The designs within a rank tie. */
@@ -124,7 +124,8 @@ export function compareDesigns(
     const ranks = rank(entries, better, all.length);
     const means = entries.map(({ mean }) => mean);
     const spread = Math.max(...means) - Math.min(...means);
-    return { n, ranks, spread, gap: ranks.length > 1 ? spread : 0 };
+    const reach = Math.hypot(...entries.map((entry) => entry.reach));
+    return { n, ranks, spread, reach, gap: ranks.length > 1 ? spread : 0 };
   });
   const last = columns.at(-1);
   if (curves.length < 2 || !last) return undefined;
@@ -133,7 +134,10 @@ export function compareDesigns(
   if (widest.gap === 0) return { n: last.n, place: 'nowhere', ranks: last.ranks, shared };
   const own = columns.find(({ n, gap }) => n === current && gap >= WIDE_ENOUGH.current * widest.gap);
   const chosen = own ?? (last.gap >= WIDE_ENOUGH.last * widest.gap ? last : widest);
-  const otherwise = columns.some(({ spread }) => spread > widest.gap) ? 'clearest' : 'widest';
+  const hasRival = columns.some(
+    (other) => other !== widest && widest.gap - other.spread <= Math.hypot(widest.reach, other.reach),
+  );
+  const otherwise = hasRival ? 'clearest' : 'widest';
   return {
     n: chosen.n,
     place: chosen === last ? 'last' : own ? 'current' : otherwise,
