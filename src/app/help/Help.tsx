@@ -1,5 +1,6 @@
 import type { ComponentType, ReactNode } from 'react';
 import { manualPages } from './store/manual.ts';
+import { resolveLocation } from './store/moved.ts';
 import { type HelpLocation, openHelp } from '../common/store/dialogs.ts';
 import { Glossary } from './Glossary.tsx';
 import { ManualPage } from './ManualPage.tsx';
@@ -13,7 +14,8 @@ const referencePages: readonly { id: string; title: string; Page: ComponentType<
   { id: 'glossary', title: 'Glossary', Page: Glossary },
 ];
 
-export function Help({ page, anchor }: HelpLocation): ReactNode {
+export function Help(location: HelpLocation): ReactNode {
+  const { page, anchor } = resolveLocation(location);
   const Page = referencePages.find(({ id }) => id === page)?.Page ?? ManualPage;
   const pageButton = ({ id, title }: { id: string; title: string }): ReactNode => (
     <button

@@ -48,7 +48,10 @@ function Footer(): ReactNode {
       </ul>
       <p className="muted">Simulated. Select a system to open it in the Playground.</p>
       <div className="overview-links">
-        <button type="button" onClick={() => openHelp({ page: 'overview', anchor: 'how-far-to-trust-it' })}>
+        <button
+          type="button"
+          onClick={() => openHelp({ page: 'introduction', anchor: 'how-far-to-trust-it' })}
+        >
           How far can you trust this?
         </button>
         <a href={`#${lessonLink('scaling')}`}>

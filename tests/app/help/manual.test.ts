@@ -2,14 +2,18 @@ import { existsSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { anchorOf, manualPages, splitSections } from '../../../src/app/help/store/manual.ts';
+import { mergedPages, resolveLocation } from '../../../src/app/help/store/moved.ts';
 import { filesUnder, read, root } from '../../helpers/source.ts';
 
-const pages = filesUnder('public/docs', /\.md$/);
+const pathOf = (page: string) => `public/docs/${page}.md`;
+const anchorsOf = (path: string) => splitSections(read(path)).map(({ heading }) => anchorOf(heading));
+const formerPages = Object.keys(mergedPages).map(pathOf);
+const pages = filesUnder('public/docs', /\.md$/).filter((path) => !formerPages.includes(path));
 const { scripts } = JSON.parse(read('package.json'));
 const exists = (path: string) => existsSync(join(root, path));
 
 it('Help and the README list every page of the manual', () => {
-  expect(manualPages.map(({ id }) => `public/docs/${id}.md`).toSorted()).toEqual(pages.toSorted());
+  expect(manualPages.map(({ id }) => pathOf(id)).toSorted()).toEqual(pages.toSorted());
   expect(pages.filter((path) => !read('README.md').includes(`(${path})`))).toEqual([]);
 });
 
@@ -25,9 +29,29 @@ describe.each(['README.md', ...pages])('%s', (path) => {
     const broken = find(/\]\(((?!http)[^)]+)\)/g).filter((link) => {
       const [file, anchor] = link.split('#');
       const target = file ? posix.join(posix.dirname(path), file) : path;
-      if (!exists(target)) return true;
-      return anchor && !splitSections(read(target)).some(({ heading }) => anchorOf(heading) === anchor);
+      if (!exists(target) || formerPages.includes(target)) return true;
+      return anchor && !anchorsOf(target).includes(anchor);
     });
     expect(broken).toEqual([]);
+  });
+});
+
+describe('the manual of release 0.4', () => {
+  const released: Record<string, string> = JSON.parse(read('tests/app/help/releasedAnchors.json'));
+
+  it.each(Object.entries(released))('has a place in Help for every heading of %s', (page, anchors) => {
+    const lost = anchors.split(' ').filter((anchor) => {
+      const now = resolveLocation({ page, anchor });
+      return !pages.includes(pathOf(now.page)) || !anchorsOf(pathOf(now.page)).includes(now.anchor ?? '');
+    });
+    expect(lost).toEqual([]);
+  });
+
+  it.each([
+    ['overview', 'introduction', 'overview'],
+    ['evaluations', 'attempts', 'your-own-evaluation'],
+  ])('leads from the page %s to its section, in Help and by URL', (former, page, anchor) => {
+    expect(resolveLocation({ page: former })).toEqual({ page, anchor });
+    expect(read(pathOf(former))).toContain(`(${page}.md#${anchor})`);
   });
 });

@@ -2,7 +2,6 @@
 export const manualPages = [
   { id: 'introduction', title: 'Introduction' },
   { id: 'getting-started', title: 'Getting started' },
-  { id: 'overview', title: 'Overview' },
   { id: 'playground', title: 'Playground' },
   { id: 'concepts', title: 'How a simulation is built' },
   { id: 'scaling', title: 'Scaling' },
@@ -14,7 +13,6 @@ export const manualPages = [
   { id: 'traces', title: 'Traces' },
   { id: 'workflows', title: 'Workflows' },
   { id: 'attempts', title: 'Repeated attempts' },
-  { id: 'evaluations', title: 'Your own evaluation' },
   { id: 'team-model', title: 'Team model' },
   { id: 'service-model', title: 'Service model' },
   { id: 'evidence', title: 'Evidence' },

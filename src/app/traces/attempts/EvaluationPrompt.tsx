@@ -21,7 +21,11 @@ export function EvaluationPrompt(): ReactNode {
         <button type="button" className="button primary" onClick={() => input.current?.click()}>
           Choose a file
         </button>
-        <button type="button" className="link" onClick={() => openHelp({ page: 'evaluations' })}>
+        <button
+          type="button"
+          className="link"
+          onClick={() => openHelp({ page: 'attempts', anchor: 'your-own-evaluation' })}
+        >
           Formats and method
         </button>
       </div>

@@ -1,0 +1,45 @@
+import type { HelpLocation } from '../../common/store/dialogs.ts';
+
+/** Pages that became a section of another, with their headings. A one-line file keeps each old URL. */
+export const mergedPages: Readonly<Record<string, HelpLocation>> = {
+  overview: { page: 'introduction', anchor: 'overview' },
+  evaluations: { page: 'attempts', anchor: 'your-own-evaluation' },
+};
+
+/** Headings of an earlier release, and where their subject is now. */
+const movedSections: Readonly<Record<string, string>> = {
+  'links#parameters': 'upgrading#parameters',
+  'links#metrics': 'upgrading#metrics',
+  'links#scripts': 'upgrading#scripts',
+  'playground#open-an-example': 'playground#build-a-scenario',
+  'playground#details': 'playground#how-charts-are-computed',
+  'playground#small-windows': 'playground#limits',
+  'playground#playback-and-invalid-settings': 'playground#build-a-scenario',
+  'playground#what-a-network-edit-changes': 'playground#edit-the-network',
+  'playground#large-scenarios-in-links': 'links#links',
+  'questions#adding-a-question': 'architecture#add-a-question',
+  'scaling#measured-data': 'measurements#measured-data',
+  'teaching#built-in-lessons': 'teaching#teach-a-lesson',
+  'team-model#details-of-the-model': 'team-model#stopping-rule',
+  'team-model#correlated-errors': 'team-model#tasks-and-agents',
+  'traces#simulate-this-workload': 'traces#what-if',
+  'upgrading#teams': 'upgrading#changed-defaults',
+  'upgrading#services': 'upgrading#changed-defaults',
+  'upgrading#federated-learning-and-datasets': 'upgrading#changed-defaults',
+  'upgrading#reinforcement-learning': 'upgrading#missing-values',
+  'upgrading#measured-data': 'upgrading#scaling',
+  'upgrading#the-advisor': 'upgrading#the-page',
+  'upgrading#questions': 'upgrading#the-page',
+  'upgrading#choosing-a-module': 'upgrading#the-page',
+  'views#charts': 'playground#read-a-chart',
+};
+
+/** Where a location of any release is in today's manual. */
+export function resolveLocation(location: HelpLocation): HelpLocation {
+  const merged = mergedPages[location.page];
+  if (merged) return { page: merged.page, anchor: location.anchor ?? merged.anchor };
+  const moved = movedSections[`${location.page}#${location.anchor}`];
+  if (!moved) return location;
+  const [page, anchor] = moved.split('#');
+  return { page, anchor };
+}
