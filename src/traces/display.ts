@@ -1,21 +1,17 @@
 /** Number formats that the page and the command line share. Null is always shown as unknown, never as zero. */
+import { formatMoney, formatNumber } from '../analysis/format.ts';
 import type { Cost } from './analysis/cost.ts';
 
 export const UNKNOWN = 'unknown';
 
-const integers = new Intl.NumberFormat('en', { maximumFractionDigits: 0 });
-
 export const formatInteger = (value: number | null): string =>
-  value === null ? UNKNOWN : integers.format(value);
+  value === null ? UNKNOWN : formatNumber(Math.round(value));
 
 export const formatShare = (fraction: number | null): string =>
   fraction === null ? UNKNOWN : `${Math.round(100 * fraction)}%`;
 
-export function formatCost(dollars: number | null): string {
-  if (dollars === null) return UNKNOWN;
-  const decimals = dollars > 0 && dollars < 1 ? Math.min(10, 2 - Math.floor(Math.log10(dollars))) : 2;
-  return `$${dollars.toFixed(decimals)}`;
-}
+export const formatCost = (dollars: number | null): string =>
+  dollars === null ? UNKNOWN : formatMoney(dollars);
 
 /** A cost of which only a part is known is a lower bound. */
 export const formatKnownCost = ({ dollars, knownDollars }: Cost, isLowerBound = false): string =>
@@ -24,6 +20,7 @@ export const formatKnownCost = ({ dollars, knownDollars }: Cost, isLowerBound = 
 export const formatScore = (score: number, isShare: boolean): string =>
   isShare ? formatShare(score) : String(Number(score.toPrecision(3)));
 
+/** A recorded time. The findings of `trace --json` hold this text, so its form is frozen. */
 export function formatDuration(seconds: number | null): string {
   if (seconds === null) return UNKNOWN;
   if (seconds > 0 && seconds < 1) return `${Number((seconds * 1000).toFixed(seconds < 0.01 ? 1 : 0))} ms`;

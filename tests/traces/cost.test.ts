@@ -52,7 +52,7 @@ it('prefers a recorded cost, and counts a parent’s sum once', () => {
     }),
   );
   expect(totals.cost.sources).toEqual(['recorded']);
-  expect(formatCost(totals.cost.dollars)).toBe('$0.0000300');
+  expect(formatCost(totals.cost.dollars)).toBe('$0.00003');
 });
 
 it('shares a cost recorded only for the whole run by tokens', () => {
@@ -67,7 +67,7 @@ it('shares a cost recorded only for the whole run by tokens', () => {
 it('leaves the cost of an unknown model unknown until it has a price', () => {
   const { trace, totals } = readSpans(span('1', 0, 1, callOf('gpt-4o')), span('2', 1, 2, callOf('in-house')));
   expect(totals.cost).toMatchObject({ dollars: null, unpricedModels: ['in-house'] });
-  expect(formatKnownCost(totals.cost)).toBe('≥ $0.0350');
+  expect(formatKnownCost(totals.cost)).toBe('≥ $0.035');
   const priced = (price: object) =>
     summarizeTraces(
       { format: 'otlp', traces: [trace], warnings: [] },

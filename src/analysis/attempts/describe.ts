@@ -1,5 +1,6 @@
 /** The wording of a report on attempts, for the command line and the page. */
 import { countOf } from '../../input/report.ts';
+import { formatMoney, formatNumber } from '../format.ts';
 import type { CurvePoint } from './curve.ts';
 import type { ForecastValue } from './forecast.ts';
 import { type ModelReport, TESTED_PILOT } from './report.ts';
@@ -28,14 +29,11 @@ export const nameSelection = (kind: Selection, attempts: number): string =>
 export const representativeCurve = ({ curve, tasks }: ModelReport): CurvePoint[] =>
   curve.filter((point) => point.tasks >= MIN_COVERAGE * tasks);
 
-const formatDollars = (dollars: number): string =>
-  `$${dollars.toLocaleString('en-US', dollars < 0.1 ? { maximumSignificantDigits: 2 } : { minimumFractionDigits: 2, maximumFractionDigits: 2 })}`;
-
-const formatTokens = (tokens: number): string => Math.round(tokens).toLocaleString('en-US');
+const formatTokens = (tokens: number): string => formatNumber(Math.round(tokens));
 
 /** The cost per task: " for $0.40", in tokens if no cost was recorded, or else nothing. */
 export function describeCost({ cost, tokens }: ModelReport, attempts: number): string {
-  if (cost) return ` for ${formatDollars(attempts * cost)}`;
+  if (cost) return ` for ${formatMoney(attempts * cost)}`;
   return tokens ? ` for ${formatTokens(attempts * tokens)} tokens` : '';
 }
 
@@ -137,7 +135,7 @@ export function listFigures({ tasks, attempts, parameters, tokens, cost }: Model
     'Identical wrong answers': share(sameError),
     'Missing answers': noAnswer ? share(noAnswer) : null,
     'Tokens per attempt': tokens === null ? null : formatTokens(tokens),
-    'Cost per attempt': cost === null ? null : `$${Number(cost.toPrecision(3))}`,
+    'Cost per attempt': cost === null ? null : formatMoney(cost),
   };
   return Object.entries(figures).flatMap(([label, value]): [string, string][] =>
     value ? [[label, value]] : [],
@@ -156,7 +154,7 @@ export function tabulateGains(report: ModelReport): string[][] {
   ]);
   const rows = report.forecast.map((point) => [
     String(point.n),
-    ...(report.cost ? [formatDollars(point.n * report.cost)] : []),
+    ...(report.cost ? [formatMoney(point.n * report.cost)] : []),
     ...kinds.flatMap((kind) => {
       const recorded = curve.at(point.n - 1)?.[kind] ?? null;
       const forecast = point[kind];

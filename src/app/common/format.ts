@@ -1,17 +1,7 @@
 import { format } from 'd3';
+import { formatMoney, formatNumber, isCurrency } from '../../analysis/format.ts';
 
-const grouped = format(',.0f');
-const exponential = format('.2~e');
-
-/** A number for reading: three significant digits by default, whole numbers in full, a dash for NaN. */
-export function formatNumber(value: number, digits = 3): string {
-  if (Number.isNaN(value)) return '–';
-  if (!Number.isFinite(value)) return value > 0 ? '∞' : '−∞';
-  const size = Math.abs(value);
-  if (size >= 1e12 || (size > 0 && size < 1e-5)) return exponential(value);
-  if (Number.isInteger(value) || size >= 10 ** (digits - 1)) return grouped(value);
-  return format(`,.${digits}~r`)(value);
-}
+export { formatMoney, formatNumber };
 
 /** A short number for axis ticks: 1,500, 20k, 3M. */
 export function formatCompact(value: number): string {
@@ -50,10 +40,10 @@ export const singularOf = (unit: string): string =>
 
 /** A number with its unit: "200 ms", "20%", "1.5 MB", "40/s". Percentages are given from 0 to 100. */
 export function formatQuantity(value: number, baseUnit = '', digits = 3): string {
+  if (isCurrency(baseUnit)) return formatMoney(value, baseUnit, digits);
   const { unit, factor } = displayUnit(value, baseUnit);
   const number = formatNumber(value / factor, digits);
   if (unit === '' || Number.isNaN(value)) return number;
-  if (unit === '€' || unit === '$') return number.replace(/^−?/, (sign) => sign + unit);
   if (unit.startsWith('1/')) return number + unit.slice(1);
   return /^[%×/]/.test(unit) ? number + unit : `${number} ${number === '1' ? singularOf(unit) : unit}`;
 }
@@ -80,9 +70,6 @@ export const formatPercent = (value: number, decimals = 0): string =>
 /** A relative change given in %, with its sign. */
 export const formatChange = (value: number): string =>
   Number.isFinite(value) ? `${format('+.0f')(value)}%` : '–';
-
-export const formatDollars = (dollars: number): string =>
-  format(dollars >= 1 && dollars < 100 ? '$,.2f' : '$,.3r')(dollars);
 
 /** The unit of all times on a timeline of `span` seconds. It is that of a chart's time axis, but at least a second. */
 const timelineUnit = (span: number): DisplayUnit => displayUnit(Math.max(1, span), 's');

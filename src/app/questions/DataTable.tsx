@@ -1,7 +1,8 @@
 import { type ReactNode, useState } from 'react';
 import { formatCsv } from '../../input/csv.ts';
 import type { Comparison } from '../../analysis/studies/sweep/comparison.ts';
-import { axisPhrase, formatNumber } from '../../analysis/studies/sweep/format.ts';
+import { formatNumber } from '../../analysis/format.ts';
+import { axisPhrase } from '../../analysis/studies/sweep/format.ts';
 import { describeColumn, describeSeeds } from '../../analysis/studies/sweep/summary.ts';
 import { build } from '../../analysis/build.ts';
 import { linkOf } from './store/model.ts';

@@ -1,4 +1,4 @@
-import { formatNumber } from '../../analysis/studies/sweep/format.ts';
+import { formatNumber } from '../../analysis/format.ts';
 import type { Workload } from '../../engine/contract/task.ts';
 import type { Scenario } from '../../engine/contract/scenario.ts';
 import { meanErrorRate } from '../../engine/modules/tasks/success.ts';

@@ -1,4 +1,4 @@
-import { formatNumber } from '../../analysis/studies/sweep/format.ts';
+import { formatNumber } from '../../analysis/format.ts';
 import type { Axis, MetricLabel, SweepMetric } from '../../analysis/studies/sweep/sweep.ts';
 import type { Parameter, ParameterOption, Patch } from './question.ts';
 

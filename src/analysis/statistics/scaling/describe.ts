@@ -1,4 +1,5 @@
 /** Fitted laws in words. */
+import { formatNumber } from '../../format.ts';
 import type { Bounded } from '../regression.ts';
 import type { LawFit } from './candidate.ts';
 import type { ScalingFit } from './fit.ts';
@@ -6,19 +7,13 @@ import type { ScalingFit } from './fit.ts';
 export const RANKING_NOTE =
   'Error is the root mean square miss. Each parameter costs a penalty, and a law that only imitates another or contradicts the data comes last.';
 
-const digits = new Intl.NumberFormat('en-US', { maximumSignificantDigits: 3 });
-
-export const formatFigure = (value: number): string =>
-  (value !== 0 && Math.abs(value) < 1e-3 ? value.toExponential(2) : digits.format(value + 0)).replace(
-    '-',
-    '−',
-  );
-
 /** "0.0277 (0.0024 to 0.0531)". */
-export const formatBounded = ({ value, low, high }: Bounded, format = formatFigure): string =>
-  `${format(value)} (${format(low)} to ${format(high)})`;
+export const formatBounded = (
+  { value, low, high }: Bounded,
+  format: (value: number) => string = formatNumber,
+): string => `${format(value)} (${format(low)} to ${format(high)})`;
 
-const formatPercent = (value: number): string => `${formatFigure(Number((100 * value).toPrecision(2)))}%`;
+const formatPercent = (value: number): string => `${formatNumber(Number((100 * value).toPrecision(2)))}%`;
 export const formatExponent = (value: number): string => value.toFixed(2).replaceAll('-', '−');
 
 const NAMED_POWERS = Object.entries({ '1/n²': -2, '1/n': -1, '1/√n': -0.5, '√n': 0.5, 'n√n': 1.5 });
@@ -46,7 +41,7 @@ export function describeVerdict({ fits, verdict, rivals }: ScalingFit): string {
 /** What the best law's parameters say, in short phrases with 95% intervals. `formatValue` adds the unit. */
 export function describeParameters(
   { fits: [best], verdict, exponent }: ScalingFit,
-  formatValue: (value: number) => string = formatFigure,
+  formatValue: (value: number) => string = formatNumber,
 ): string[] {
   const { law, formula, parameters, peak, plateau, plateauInterval } = best;
   if (verdict === 'none' || law === 'constant') return [];
@@ -60,7 +55,7 @@ export function describeParameters(
   if (law === 'amdahl') return [`serial share α ${formatBounded(parameters.alpha, formatPercent)}`, ...limit];
   if (law === 'plateau') return [...limit, `knee at n = ${formatBounded(parameters.knee)}`];
   if (law === 'exponential')
-    return [`${formatBounded(parameters.b, (b) => formatFigure(Math.exp(b)))} times per agent`];
+    return [`${formatBounded(parameters.b, (b) => formatNumber(Math.exp(b)))} times per agent`];
   if (law === 'log') {
     const { value, low, high } = parameters.a;
     const [step, least, most] = [value, low, high].map((a) => formatValue(a * Math.LN2));

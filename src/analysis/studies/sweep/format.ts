@@ -1,19 +1,14 @@
+import { formatMoney, formatNumber, isCurrency } from '../../format.ts';
 import type { Lead, Result } from './comparison.ts';
 import type { Axis, MetricLabel, SweepMetric } from './sweep.ts';
 
-/** Shared, because `toLocaleString` with options builds a new formatter on every call. */
-const wholeNumbers = new Intl.NumberFormat('en-US', { maximumFractionDigits: 0 });
-const threeDigits = new Intl.NumberFormat('en-US', { maximumSignificantDigits: 3 });
-
-/** Three significant digits, or the whole number from 100 up. */
-export function formatNumber(value: number): string {
-  return (Math.abs(value) >= 100 ? wholeNumbers : threeDigits).format(value + 0).replace('-', '−');
-}
+export { formatNumber };
 
 const toTenths = (value: number): number => Math.round(value * 10) / 10;
 
 export function formatMetricValue({ unit }: MetricLabel, value: number): string {
   if (unit === '%') return `${formatNumber(toTenths(value))}%`;
+  if (isCurrency(unit)) return formatMoney(value, unit);
   return `${formatNumber(value)} ${unit}`.trim();
 }
 

@@ -1,8 +1,7 @@
 import type { ReactNode } from 'react';
 import type { MeasuredData } from '../../../content/documents/document.ts';
+import { formatPercent } from '../../common/format.ts';
 import type { ColouredCurve } from './draw/series.ts';
-
-const formatScore = (percent: number): string => `${percent.toFixed(1)}%`;
 
 /** The answer for recorded attempts: the end of their forecast, or of their records if those reach as far. */
 export function OwnForecast({ curve, data }: { curve: ColouredCurve; data: MeasuredData }): ReactNode {
@@ -12,8 +11,8 @@ export function OwnForecast({ curve, data }: { curve: ColouredCurve; data: Measu
   return (
     <p className="scaling-answer">
       {predicted
-        ? `${subject} is forecast to solve ${formatScore(predicted.value)} with ${predicted.n} attempts (90% interval: ${formatScore(predicted.low)} to ${formatScore(predicted.high)}).`
-        : `${subject} solved ${formatScore(recorded.mean)} with ${recorded.n} attempts.`}
+        ? `${subject} is forecast to solve ${formatPercent(predicted.value, 1)} with ${predicted.n} attempts (90% interval: ${formatPercent(predicted.low, 1)} to ${formatPercent(predicted.high, 1)}).`
+        : `${subject} solved ${formatPercent(recorded.mean, 1)} with ${recorded.n} attempts.`}
     </p>
   );
 }

@@ -20,7 +20,7 @@ import {
 import { playgroundLink } from './store/playgroundLink.ts';
 import { showNotice } from '../../common/store/notices.ts';
 import { navigate, replaceHash } from '../../common/store/route.ts';
-import { formatDollars, formatNumber, formatPercent } from '../../common/format.ts';
+import { formatMoney, formatNumber, formatPercent } from '../../common/format.ts';
 import { TeamModelNote } from '../../evidence/TeamModelNote.tsx';
 import { useLinkProblems } from '../../evidence/useLinkProblems.ts';
 import { QuestionLinks } from '../QuestionLinks.tsx';
@@ -37,7 +37,7 @@ function describeAdvice({ recommendation, failure }: Advice): string {
   if (failure) return `Model estimate: no design solves this task. ${failure.cause}`;
   if (!recommendation) return 'No estimate yet.';
   const { design } = recommendation;
-  return `A hypothesis to test: ${design.label}. In the model it solves ${formatPercent(design.success)} of tasks, in ${formatNumber(design.minutes)} min for ${formatDollars(design.dollars)} per task (${formatDollars(costPerSuccess(design))} per success).`;
+  return `A hypothesis to test: ${design.label}. In the model it solves ${formatPercent(design.success)} of tasks, in ${formatNumber(design.minutes)} min for ${formatMoney(design.dollars)} per task (${formatMoney(costPerSuccess(design))} per success).`;
 }
 
 const describeRule = ({ best }: Recommendation<Candidate>): string =>

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import type { Candidate } from '../../../content/advisor/recommend.ts';
 import { type Advice, costPerSuccess, explainLoss, explainUnspentShares, fails } from './store/advice.ts';
-import { formatDollars, formatNumber, formatPercent } from '../../common/format.ts';
+import { formatMoney, formatNumber, formatPercent } from '../../common/format.ts';
 import { ReportTable } from '../../evidence/ReportTable.tsx';
 
 /** Teams listed when every design fails. */
@@ -63,8 +63,8 @@ export function CandidateTable({
             `${formatPercent(one.success, 1)} ± ${one.margin.toFixed(1)}`,
             formatPercent(one.stepsCorrect, 1),
             `${formatNumber(one.minutes)} min`,
-            formatDollars(one.dollars),
-            fails(one) ? '–' : formatDollars(costPerSuccess(one)),
+            formatMoney(one.dollars),
+            fails(one) ? '–' : formatMoney(costPerSuccess(one)),
             statusOf(one),
           ],
         }))}

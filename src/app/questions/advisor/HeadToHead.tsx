@@ -3,12 +3,12 @@ import { adviseOnPair, describeScores, findPair } from '../../../content/advisor
 import { advisorQuestion, TEAM_SIZES } from '../../../content/advisor/question.ts';
 import { type Candidate, describeSize, listCandidates } from '../../../content/advisor/recommend.ts';
 import { Picker } from '../../common/controls/Picker.tsx';
-import { capitalize, formatDollars, formatNumber } from '../../common/format.ts';
+import { capitalize, formatMoney, formatNumber } from '../../common/format.ts';
 import { useMeasurements } from '../../views/sweep/useMeasurements.ts';
 import { type AdvisorState, headToHeadStudies, type Selection, USUAL_TEAM } from './store/advisor.ts';
 
 const describeEffort = ({ minutes, dollars }: Candidate): string =>
-  `${formatNumber(minutes)} min and ${formatDollars(dollars)}`;
+  `${formatNumber(minutes)} min and ${formatMoney(dollars)}`;
 
 interface HeadToHeadProps {
   state: AdvisorState;
