@@ -120,7 +120,7 @@ describe('environment scenes', () => {
     ['moderation', 600],
   ])('shows the queue length that %s reports', (id, seconds) => {
     const world = run({ agents: 1, environment: { id } }, seconds);
-    const queues = scenes(world).flatMap((scene) => (scene.kind === 'queues' ? scene.queues : []));
+    const [{ queues }] = scenes(world).filter((scene) => scene.kind === 'queues');
     const waiting = queues.reduce((sum, { length }) => sum + length, 0);
     expect(waiting).toBeGreaterThan(0);
     expect(waiting).toBe(metricValues(world)['environment.waiting']);

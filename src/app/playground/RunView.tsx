@@ -23,8 +23,7 @@ import {
 } from './context.ts';
 import { sceneEditors } from './editScene/editors.ts';
 
-const loadEnvironment = async () =>
-  (await import('../views/environment/EnvironmentView.tsx')).EnvironmentView;
+const loadEnvironment = async () => (await import('./RunEnvironment.tsx')).RunEnvironment;
 const loadSequence = async () => (await import('../views/sequence/SequenceDiagram.tsx')).SequenceDiagram;
 const loadEditBar = async () => (await import('./editNetwork/EditBar.tsx')).EditBar;
 const renderEditor = (props: EditorProps): ReactNode => <Lazy load={loadEditBar} props={props} />;
@@ -43,6 +42,8 @@ interface RunViewProps {
   picture: Picture;
   /** Default: the current run. Others cannot be selected in or changed. */
   session?: LiveSession;
+  /** Its index among the compared runs. */
+  run?: number;
   peers?: readonly RunData[];
   compact?: boolean;
   /** The title of the one environment panel to show. */
@@ -73,6 +74,7 @@ function DoneEditing({ finish }: { finish(): void }): ReactNode {
 export function RunView({
   picture,
   session: other,
+  run = 0,
   panel,
   editTarget,
   ...appearance
@@ -114,6 +116,7 @@ export function RunView({
             load={loadEnvironment}
             props={{
               ...shared,
+              run,
               panel,
               firstPanel,
               editTarget,

@@ -183,7 +183,7 @@ export const robustnessExamples: Example[] = defineExamples([
         'architecture.retries',
         'architecture.retryBudget',
       ],
-      pace: 2.4,
+      pace: 3.5,
       duration: 60,
       start: 8,
     },

@@ -5,6 +5,7 @@
  */
 import type { Board } from './board.ts';
 import type { Hue } from './frame.ts';
+import type { SceneTotals } from './sceneTotals.ts';
 import type { Value } from './params.ts';
 import type { WorkflowPicture } from './workflowPicture.ts';
 
@@ -24,6 +25,7 @@ interface SceneHeading {
   isHeld?: boolean;
   /** Too small for a view of its own. It is shown beside the network, and adds no Environment view. */
   minor?: boolean;
+  totals?: SceneTotals;
 }
 
 /** The look of one category of cells, items or bars. */
@@ -202,8 +204,10 @@ export interface Queue {
   agent?: number;
   /** Drawn if the scene has an `axis` or a `size`. Keep them to a few hundred. */
   items?: readonly QueueItem[];
-  /** What each server holds, or null, in the first queue of a scene with a `size` and no `axis`. */
+  /** What each server holds, or null, in the only queue of a scene with a `size` and no `axis`. */
   serving?: readonly (QueueItem | null)[];
+  /** What the waiting jobs are, from the front, in a scene without `axis` or `size`. The counts add up to `length`. */
+  parts?: readonly { style: SceneStyle; count: number }[];
   /** A position on the axis, marked in this row alone as its target. */
   target?: number;
   /** Written beside the items in place of the length. */
@@ -220,10 +224,10 @@ export interface QueuesScene extends SceneHeading {
   /** What it means that an item is higher in its row, such as "More suspicious". */
   heightLabel?: string;
   /**
-   * What `size` measures, and the size from which an item fills its row. Without an `axis`, the first queue leads to
-   * its servers, and the others are trays of outcomes under it. Each `name` then continues the queue's `note`.
+   * What `size` measures, and the size from which an item fills its row. Without an `axis`, an item is a bar of that
+   * height, on a linear scale by default.
    */
-  size?: { label: string; unit: string; max: number };
+  size?: { label: string; unit: string; max: number; scale?: 'log' | 'sqrt' };
   /** What one server is called, such as "reviewer". With an `axis`, it heads a column with each queue's `busy` ones. */
   serverLabel?: string;
 }

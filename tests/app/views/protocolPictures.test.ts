@@ -110,23 +110,6 @@ describe('links', () => {
   });
 });
 
-describe('services', () => {
-  it('splits the latency of the first requests as the metrics do', () => {
-    const data = runTo(exampleScenario('microservices'), 5);
-    const [{ bars }] = data.scenesAt(5).filter((scene) => scene.kind === 'bars');
-    for (const [index, part] of ['service', 'queueing', 'network'].entries())
-      expect(bars[index].value).toBeCloseTo(data.metricAt(`environment.latency-${part}`, 5), 9);
-  });
-
-  it('fills the queues of a retry storm mostly with retries', () => {
-    const data = runTo(exampleScenario('retry-storm'), 25);
-    const [{ queues }] = data.scenesAt(25).filter((scene) => scene.kind === 'queues');
-    const items = queues[0].items ?? [];
-    expect(items.filter(({ style }) => style.label === 'Retry').length).toBeGreaterThan(items.length / 2);
-    expect(items.length).toBeLessThan(queues[0].length);
-  });
-});
-
 describe('charts', () => {
   it('draws push-sum as lines that meet at the initial mean, without any update', () => {
     const { recording } = runTo(exampleScenario('push-sum'), 50);

@@ -72,7 +72,7 @@ describe('environment view', () => {
   it.each([
     ['q-learning', 200, ['Greedy action', 'Updated', 'Agent']],
     ['microservices', 5, ['Message', 'Replica', 'Waiting', 'Succeeded']],
-    ['manufacturing', 3000, ['Job 2, the longest', 'Longest job waits']],
+    ['manufacturing', 3000, ['Job 2, the longest', 'Holds up job 2']],
     ['sequential-task', 100, ['Working', 'Dependency', 'Handoff to another agent']],
     ['raft', 1, ['Committed command']],
   ])('draws and tabulates %s', (id, time, legend) => {

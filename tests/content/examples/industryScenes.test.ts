@@ -1,7 +1,7 @@
-import { pairs, range, sum } from 'd3';
+import { pairs, range } from 'd3';
 import { describe, expect, it } from 'vitest';
 import type { Command } from '../../../src/engine/contract/command.ts';
-import type { Queue, Scene } from '../../../src/engine/contract/scene.ts';
+import type { MatrixScene, Queue, Scene } from '../../../src/engine/contract/scene.ts';
 import { industryExamples } from '../../../src/content/examples/industries.ts';
 import { drive } from '../../app/session/helpers.ts';
 
@@ -41,7 +41,7 @@ describe('industry scenes', () => {
   it('shows the group accuracy that the metric reports, and one forecast throughout a cascade', () => {
     const { data, sceneAt } = open('herding');
     let cascades = 0;
-    for (let time = 10; time < 200; time += 10) {
+    for (let time = 10; time < 165; time += 10) {
       const { items, spans = [] } = sceneAt('row', time);
       for (const { from, to, label } of spans) {
         const forecasts = items.slice(from, to + 1).map(({ below }) => below);
@@ -53,12 +53,32 @@ describe('industry scenes', () => {
       }
     }
     const group =
-      sceneAt('matrix', 200)
+      sceneAt('matrix', 165)
         .rows.at(-1)
         ?.cells.flatMap((cell) => cell?.style ?? []) ?? [];
     const correct = group.filter(({ colour }) => colour !== 'wrong');
     expect(cascades).toBeGreaterThan(5);
-    expect((100 * correct.length) / group.length).toBeCloseTo(data.metricAt('environment.right', 200));
+    expect((100 * correct.length) / group.length).toBeCloseTo(data.metricAt('environment.right', 165));
+  });
+
+  it('marks wrong forecasts as copied only where analysts hear one another, and states no accuracy of its own', () => {
+    const [heard, alone] = [0, 1].map((run) => open('herding', run).sceneAt('matrix', 165));
+    const countCopies = ({ rows }: MatrixScene): number =>
+      rows.flatMap(({ cells }) => cells).filter((cell) => cell?.style?.label.includes('copied')).length;
+    expect(countCopies(heard)).toBeGreaterThan(10);
+    expect(countCopies(alone)).toBe(0);
+    expect(heard.caption).not.toMatch(/\d/);
+  });
+
+  it('lines up patients by urgency with triage, and by arrival without', () => {
+    const [byUrgency, byArrival] = [0, 1].map(
+      (run) => open('healthcare', run).sceneAt('queues', 116_000).queues[0].items ?? [],
+    );
+    const levels = byUrgency.map(({ name }) => Number(/level (\d)/.exec(name)?.[1]));
+    expect(new Set(levels).size).toBeGreaterThan(1);
+    expect(levels).toEqual(levels.toSorted());
+    expect(byArrival.length).toBeGreaterThan(5);
+    expect(pairs(byArrival).every(([a, b]) => a.id < b.id)).toBe(true);
   });
 
   it('draws every waiting patient', () => {
@@ -71,7 +91,8 @@ describe('industry scenes', () => {
   it('draws the busy clinicians', () => {
     const { sceneAt } = open('healthcare');
     const { caption, rows } = sceneAt('matrix', 30_000);
-    expect(caption).toBe(`${sum(sceneAt('queues', 30_000).queues, ({ busy }) => busy)} of 8 busy`);
+    const [{ serving = [] }] = sceneAt('queues', 30_000).queues;
+    expect(caption).toBe(`${serving.filter(Boolean).length} of 8 busy`);
     expect(caption).toBe(`${rows[0].cells.filter(Boolean).length} of 8 busy`);
   });
 
@@ -102,10 +123,19 @@ describe('industry scenes', () => {
     expect([isByAge(byLoss), isByAge(byAge)]).toEqual([false, true]);
   });
 
-  it('puts only fraud in the trays of missed and stopped payments', () => {
-    const [, missed, stopped] = open('finance', 1).sceneAt('queues', 300).queues;
-    const labelsOf = ({ items = [] }: Queue) => [...new Set(items.map(({ style }) => style.label))];
-    expect([labelsOf(missed), labelsOf(stopped)]).toEqual([['Fraudulent payment'], ['Fraud stopped']]);
+  it('keeps the most viewed post of a queue that is too long to draw in full', () => {
+    const [{ items = [], length }] = open('entertainment', 1).sceneAt('queues', 280).queues;
+    expect(items.length).toBeLessThan(length / 2);
+    expect(Math.max(...items.map(({ size = 0 }) => size))).toBeGreaterThan(20_000);
+  });
+
+  it('marks the operations that hold up the longest job, which fill its waits', () => {
+    const [{ bars }] = open('manufacturing').sceneAt('schedule', 6000).schedules;
+    const waits = bars.filter(({ text, from, to }) => text === 'waits' && to - from > 30);
+    const ahead = bars.filter(({ style }) => style.label === 'Holds up job 2');
+    expect(waits).toHaveLength(2);
+    expect(ahead.map(({ lane }) => lane).toSorted()).toEqual([1, 1, 1, 4, 4, 4, 4, 4]);
+    for (const { to } of waits) expect(ahead.some((bar) => Math.abs(bar.to - to) < 1)).toBe(true);
   });
 
   it('gives each busy moderator a post that has left the queue', () => {

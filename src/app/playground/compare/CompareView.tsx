@@ -65,6 +65,7 @@ function RunPane({ index, picture, peers, session, error, editable }: PaneProps)
         <RunView
           picture={picture}
           session={session}
+          run={index}
           peers={peers}
           caption={label}
           runName={label}

@@ -42,7 +42,7 @@ export class PaintScheduler {
     this.pending ||= requestAnimationFrame(this.run);
   };
 
-  private readonly run = (): void => {
+  readonly run = (): void => {
     cancelAnimationFrame(this.pending);
     this.pending = 0;
     this.paint?.();

@@ -1,4 +1,4 @@
-import { type ReactNode, useRef, useState } from 'react';
+import { type ReactNode, useLayoutEffect, useRef, useState } from 'react';
 import { explainFailure, type Failure, findPreviousFailure } from '../../session/failures.ts';
 import { CanvasSurface } from '../drawing/draw/canvasSurface.ts';
 import { Memo } from '../drawing/draw/memo.ts';
@@ -6,7 +6,7 @@ import { blankSurface, contains, type Point, type Size } from '../drawing/draw/s
 import { measureMinHeight } from './draw/arrange.ts';
 import { HeldScenes } from './draw/heldScenes.ts';
 import { drawPanels, overviewPanels } from './draw/layout.ts';
-import type { HitArea, Panel } from './draw/panel.ts';
+import type { HitArea, Panel, RunFigures } from './draw/panel.ts';
 import { hasTimeAxis } from './draw/availability.ts';
 import { environmentPanels, playbackSecondsShown } from './draw/panels.ts';
 import { SteadyLegend } from './draw/steadyLegend.ts';
@@ -22,7 +22,7 @@ import { Picker } from '../drawing/ToolbarControls.tsx';
 import { useFailure } from '../drawing/useFailure.ts';
 import { usePalette } from '../drawing/usePalette.ts';
 import { usePlotSize } from '../drawing/usePlotSize.ts';
-import { type RunViewProps, useRunCanvas, useSelection } from '../drawing/useRunCanvas.ts';
+import { PaintScheduler, type RunViewProps, useRunCanvas, useSelection } from '../drawing/useRunCanvas.ts';
 import { useTimeWindow } from '../drawing/useTimeWindow.tsx';
 import type { SceneEditors } from './editorProps.ts';
 import { useSceneEditor } from './useSceneEditor.tsx';
@@ -36,6 +36,8 @@ interface EnvironmentViewProps extends RunViewProps {
   panel?: string;
   /** The title of the panel to show until the user chooses another. */
   firstPanel?: string;
+  /** Without them, a scene's totals are since the start. */
+  figures?: RunFigures;
   /** With these, a scene that declares itself editable can be edited. The view must be inside a Playground. */
   editors?: SceneEditors;
   /** Where a compact view puts the Edit button. */
@@ -44,7 +46,7 @@ interface EnvironmentViewProps extends RunViewProps {
 
 /** What the agents work on: the modules' scenes, Gantt charts, step results and replicated logs. */
 export function EnvironmentView(props: EnvironmentViewProps): ReactNode {
-  const { data, peers, clock, compact, title = 'Environment' } = props;
+  const { data, peers, figures, clock, compact, title = 'Environment' } = props;
   const palette = usePalette();
   const [plotRef, size] = usePlotSize();
   const canvas = useRef<HTMLCanvasElement>(null);
@@ -66,7 +68,14 @@ export function EnvironmentView(props: EnvironmentViewProps): ReactNode {
   const editor = useSceneEditor(props.editors, canEdit ? data.scenesAt(clock.time) : [], props.editTarget);
 
   const allPanels = (): Panel[] => {
-    const context = { ...timeWindow.read(), data, peers, palette, agent: selectedAgent(selection, data.n) };
+    const context = {
+      ...timeWindow.read(),
+      data,
+      peers,
+      figures,
+      palette,
+      agent: selectedAgent(selection, data.n),
+    };
     if (failure) return explanationPanels(context, failure, size);
     const held = heldScenes.get([data, context.agent], () => new HeldScenes());
     const { playing } = clock.status.getState();
@@ -81,7 +90,9 @@ export function EnvironmentView(props: EnvironmentViewProps): ReactNode {
     return edited && (editor.edited?.kind !== 'matrix' || !shown.includes(edited)) ? [edited] : shown;
   };
 
+  const [scheduler] = useState(() => new PaintScheduler());
   const summary = useRunCanvas({
+    scheduler,
     canvas,
     clock,
     size,
@@ -112,6 +123,11 @@ export function EnvironmentView(props: EnvironmentViewProps): ReactNode {
       };
     },
   });
+  // Totals must change in the same frame as the figures above the picture.
+  const hasTotals = data.scenesAt(clock.time).some(({ totals }) => totals);
+  useLayoutEffect(() => {
+    if (figures && hasTotals) scheduler.run();
+  }, [figures, hasTotals, scheduler]);
 
   const indexAt = (point: Point): number => areas.current.findLastIndex(({ rect }) => contains(rect, point));
   const explain = (next: Failure | undefined): void => {

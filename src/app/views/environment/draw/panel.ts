@@ -9,10 +9,19 @@ import type { DataTable } from '../../export/draw/figure.ts';
 import { formatCount } from '../../../common/format.ts';
 import type { TimeRange } from '../../timeline/window.ts';
 
+/** The compared runs' metrics, at the instant and over the window of the result on the screen. */
+export interface RunFigures {
+  /** The index of the run that is drawn. */
+  run: number;
+  runCount: number;
+  read(run: number, metric: string): { value: number; isStale: boolean };
+}
+
 export interface PanelContext {
   data: RunData;
   /** The runs shown beside this one, with which it shares colour scales. */
   peers?: readonly RunData[];
+  figures?: RunFigures;
   palette: Palette;
   time: number;
   /** Nothing later is drawn: the playhead in a simulation, the end in a trace. */

@@ -18,6 +18,7 @@ import { schedulePanel } from './schedule.ts';
 import { servicesPanel } from './services.ts';
 import { stepsPanel } from './steps.ts';
 import { tablePanel } from './table.ts';
+import { addTotals } from './totals.ts';
 import { workflowPanel } from './workflow/panel.ts';
 
 /** Seconds of playback that a time axis shows: few enough tasks for their steps to be legible. */
@@ -35,7 +36,7 @@ function scenePanel(context: PanelContext, scene: Scene): Panel {
       return rowPanel(context, scene);
     case 'queues':
       if (scene.axis) return queueItemsPanel(context, scene, scene.axis);
-      return scene.size && scene.queues[0]?.serving
+      return scene.size && scene.queues.length === 1 && scene.queues[0].serving
         ? reviewLinePanel(context, scene, scene.size)
         : queuesPanel(context, scene);
     case 'schedule':
@@ -61,7 +62,7 @@ export function environmentPanels(
   const { recording } = context.data;
   const panels = scenes.map(
     (scene): Panel => ({
-      ...scenePanel(context, scene),
+      ...addTotals(context, scenePanel(context, scene), scene.totals),
       caption: scene.caption,
       main: scene.main,
       yields: scene.yields,

@@ -33,7 +33,7 @@ const NAME_FONT = { size: 13 };
 const NOTE_FONT = { size: 13, bold: true };
 
 /** From 0 to 1. */
-export const scatter = ({ id }: QueueItem): number => (id * GOLDEN_RATIO) % 1;
+const scatter = ({ id }: QueueItem): number => (id * GOLDEN_RATIO) % 1;
 
 const itemsOf = ({ queues }: QueuesScene): QueueItem[] => queues.flatMap(({ items = [] }) => items);
 const noteOf = ({ note, length }: Queue): string => note ?? `${formatNumber(length)} waiting`;
@@ -128,7 +128,7 @@ function drawLabels(surface: Surface, rect: Rect, fill: string, { placement, row
 }
 
 /** Pale items are at the back and those with a text or a mark in front. Otherwise small ones cover large ones. */
-export const inDrawingOrder = (items: readonly QueueItem[] = []): QueueItem[] =>
+const inDrawingOrder = (items: readonly QueueItem[] = []): QueueItem[] =>
   sort(
     items,
     ({ style, text, mark }) => (text || mark ? 2 : style.pale ? 0 : 1),

@@ -1,43 +1,60 @@
-import type { Queue } from '../../../../engine/contract/scene.ts';
-import type { QueuesScene } from '../../../../engine/contract/scene.ts';
+/** A row for each queue, whose waiting jobs are tiles that line up towards its servers on the right. */
+import { cumsum, max, range } from 'd3';
+import type { Queue, QueuesScene, SceneStyle } from '../../../../engine/contract/scene.ts';
 import { BLUE } from '../../drawing/draw/palette.ts';
 import { circle, roundedRect } from '../../drawing/draw/shapes.ts';
-import type { Rect, Surface } from '../../drawing/draw/surface.ts';
+import { clamp, type Rect, type Surface } from '../../drawing/draw/surface.ts';
 import { textWidth } from '../../drawing/draw/text.ts';
 import { writeWithin } from '../../drawing/draw/labels.ts';
 import { formatCount, formatNumber } from '../../../common/format.ts';
 import type { DrawnPanel, Panel, PanelContext } from './panel.ts';
+import { counterparts, ScenePainter } from './scenePainter.ts';
 
 const MIN_ROW_HEIGHT = 15;
-const MAX_ROW_HEIGHT = 40;
-const MIN_SLOTS = 20;
-const COUNT_WIDTH = 92;
-const SERVER_PITCH = 14;
+const MAX_ROW_HEIGHT = 110;
+/** In a lower row, the length stands beside the name. */
+const TWO_LINE_HEIGHT = 40;
+const TRACK_SHARE = 0.86;
+const TILE_PITCH = 17;
+const MIN_SERVER_PITCH = 8;
+const MAX_SERVER_PITCH = 26;
+const SERVERS_SHARE = 0.13;
+const SCALE_HEIGHT = 14;
+const GAP = 8;
+const NAME_FONT = { size: 14, bold: true };
+const LENGTH_FONT = { size: 14 };
+const WAITING: SceneStyle = { label: 'Waiting', colour: 'grey' };
 
-function describeQueue({ name, length, capacity, busy, servers }: Queue): string[] {
+const partsOf = ({ parts, length }: Queue): NonNullable<Queue['parts']> =>
+  parts ?? [{ style: WAITING, count: length }];
+
+function describeQueue({ name, length, parts = [], capacity, busy, servers }: Queue): string[] {
   const lines = [name, `${formatNumber(length)} waiting`];
+  for (const { style, count } of parts) if (count > 0) lines.push(`${style.label}: ${formatNumber(count)}`);
   if (capacity !== undefined && Number.isFinite(capacity)) lines.push(`capacity ${formatNumber(capacity)}`);
   if (busy !== undefined)
     lines.push(servers === undefined ? `${busy} in service` : `${busy} of ${servers} busy`);
   return lines;
 }
 
-/** Jobs line up towards the servers on the right: as single tiles while they fit, otherwise as a bar. */
-function drawWaiting(
-  surface: Surface,
-  { palette }: PanelContext,
-  track: Rect,
-  length: number,
-  slots: number,
-): void {
-  const pitch = track.width / slots;
-  const right = track.x + track.width;
-  surface.path({ fill: palette.grid }, (path) => roundedRect(path, track, 3));
-  surface.path({ fill: palette.muted }, (path) => {
-    if (pitch < 4) return path.rect(right - length * pitch, track.y, length * pitch, track.height);
-    for (let job = 1; job <= length; job++)
-      roundedRect(path, { ...track, x: right - job * pitch + 1.5, width: pitch - 1.5 }, 2);
-  });
+/** The least of 1, 2, 5, 10, 20, … jobs per tile at which a queue fits its slots. */
+function findJobsPerTile(length: number, slots: number): number {
+  const needed = Math.max(1, length / slots);
+  const power = 10 ** Math.floor(Math.log10(needed));
+  return power * ([1, 2, 5].find((step) => step * power >= needed) ?? 10);
+}
+
+/** The slots of a track, column by column from the servers. */
+function listSlots(track: Rect): Rect[] {
+  const lines = Math.max(1, Math.round(track.height / TILE_PITCH));
+  const pitch = track.height / lines;
+  const size = 0.88 * pitch;
+  return range(lines * Math.max(1, Math.floor(track.width / pitch))).map((slot) => ({
+    x: track.x + track.width - Math.floor(slot / lines) * pitch - size,
+    y: track.y + track.height - (slot % lines) * pitch - size,
+    width: size,
+    height: size,
+  }));
 }
 
 function drawServers(
@@ -46,52 +63,82 @@ function drawServers(
   box: Rect,
   { busy = 0, servers }: Queue,
 ): void {
-  const y = box.y + box.height / 2;
+  const middle = box.y + box.height / 2;
   const count = Math.max(busy, servers ?? 0);
-  if (count * SERVER_PITCH > box.width)
-    return surface.text(servers ? `${busy}/${servers} busy` : `${busy} busy`, box.x, y, {
-      fill: palette.ink,
-    });
+  if (count === 0) return;
+  const lines = clamp(Math.round(Math.sqrt((count * box.height) / box.width)), 1, count);
+  const columns = Math.ceil(count / lines);
+  const pitch = Math.min(MAX_SERVER_PITCH, box.width / columns, box.height / lines);
+  if (pitch < MIN_SERVER_PITCH) {
+    const text = servers ? `${busy}/${servers} busy` : `${busy} busy`;
+    return writeWithin(surface, box.width, text, box.x, middle, { fill: palette.ink });
+  }
   for (let server = 0; server < count; server++) {
+    const x = box.x + ((server % columns) + 0.5) * pitch;
+    const y = middle + (Math.floor(server / columns) - (Math.ceil(count / columns) - 1) / 2) * pitch;
     const style = server < busy ? { fill: palette.series[BLUE] } : { stroke: palette.soft };
-    surface.path(style, (path) => circle(path, box.x + (server + 0.5) * SERVER_PITCH, y, 5));
+    surface.path(style, (path) => circle(path, x, y, 0.4 * pitch));
   }
 }
 
 function drawQueues(surface: Surface, rect: Rect, context: PanelContext, scene: QueuesScene): DrawnPanel {
   const { palette } = context;
-  const queues = scene.queues.slice(0, Math.max(1, Math.floor(rect.height / MIN_ROW_HEIGHT)));
-  const rowHeight = Math.min(MAX_ROW_HEIGHT, rect.height / queues.length);
-  const nameWidth = Math.min(0.3 * rect.width, Math.max(...queues.map(({ name }) => textWidth(name)))) + 4;
-  const countWidth = rect.width < 420 ? COUNT_WIDTH / 2 : COUNT_WIDTH;
-  const mostServers = Math.max(...queues.map(({ servers = context.data.n }) => servers));
-  const serverWidth = Math.min(0.25 * rect.width, SERVER_PITCH * mostServers);
-  // The shared scale doubles when a queue outgrows it.
-  const longest = Math.max(MIN_SLOTS, ...queues.map(({ length }) => length));
-  const slots = MIN_SLOTS * 2 ** Math.ceil(Math.log2(longest / MIN_SLOTS));
+  const queues = scene.queues.slice(
+    0,
+    Math.max(1, Math.floor((rect.height - SCALE_HEIGHT) / MIN_ROW_HEIGHT)),
+  );
+  const rowHeight = Math.min(MAX_ROW_HEIGHT, Math.max(1, rect.height - SCALE_HEIGHT) / queues.length);
+  const isTall = rowHeight >= TWO_LINE_HEIGHT;
+  const nameWidth = Math.min(0.3 * rect.width, max(queues, ({ name }) => textWidth(name, NAME_FONT)) ?? 0);
+  const lengthWidth = Math.min(0.3 * rect.width, textWidth('0,000 waiting', LENGTH_FONT));
+  const labelWidth = isTall ? Math.max(nameWidth, lengthWidth) : nameWidth + GAP + lengthWidth;
+  const serversWidth = SERVERS_SHARE * rect.width;
+  const right = rect.x + rect.width - serversWidth - GAP;
+  const bottom = rect.y + rowHeight * queues.length + SCALE_HEIGHT / 2 - 2;
+  const longest = max(counterparts(context, scene), (one) => max(one.queues, ({ length }) => length)) ?? 0;
+  const painter = new ScenePainter(surface, palette);
+  let jobsPerTile = 1;
   const areas = queues.map((queue, index) => {
     const row = { ...rect, y: rect.y + index * rowHeight, height: rowHeight };
     const y = row.y + rowHeight / 2;
-    const x = rect.x + nameWidth + countWidth;
     const track = {
-      x,
-      y: y - 0.32 * rowHeight,
-      width: rect.width - nameWidth - countWidth - serverWidth - 8,
-      height: 0.64 * rowHeight,
+      x: rect.x + labelWidth + GAP / 2,
+      y: y - (TRACK_SHARE * rowHeight) / 2,
+      width: rect.width - labelWidth - serversWidth - 1.5 * GAP,
+      height: TRACK_SHARE * rowHeight,
     };
-    const count = formatNumber(queue.length) + (countWidth === COUNT_WIDTH ? ' waiting' : '');
-    writeWithin(surface, nameWidth, queue.name, rect.x, y, { fill: palette.ink });
-    surface.text(count, x - 6, y, { fill: palette.soft, anchor: 'end' });
-    drawWaiting(surface, context, track, queue.length, slots);
-    drawServers(surface, context, { ...row, x: x + track.width + 6, width: serverWidth }, queue);
+    const [nameY, lengthX, lengthY] = isTall ? [y - 10, rect.x, y + 10] : [y, rect.x + nameWidth + GAP, y];
+    const fill = palette.ink;
+    writeWithin(surface, nameWidth, queue.name, rect.x, nameY, { ...NAME_FONT, fill });
+    writeWithin(surface, lengthWidth, `${formatNumber(queue.length)} waiting`, lengthX, lengthY, {
+      ...LENGTH_FONT,
+      fill,
+    });
+    const slots = listSlots(track);
+    jobsPerTile = findJobsPerTile(longest, slots.length);
+    const parts = partsOf(queue);
+    const ends = cumsum(parts, ({ count }) => count);
+    const filled = Math.ceil(queue.length / jobsPerTile);
+    surface.path({ fill: palette.grid, opacity: 0.5 }, (path) => {
+      for (const slot of slots.slice(filled)) roundedRect(path, slot, slot.height / 6);
+    });
+    for (const [tile, slot] of slots.slice(0, filled).entries()) {
+      const job = Math.min(queue.length - 1, Math.floor((tile + 0.5) * jobsPerTile));
+      painter.drawTile(slot, parts.find((_, part) => job < ends[part])?.style);
+    }
+    drawServers(surface, context, { ...track, x: track.x + track.width + GAP, width: serversWidth }, queue);
     return { rect: row, agent: queue.agent, describe: () => describeQueue(queue) };
   });
+  if (jobsPerTile > 1)
+    writeWithin(surface, rect.width, `One tile is ${formatNumber(jobsPerTile)} waiting`, right, bottom, {
+      fill: palette.soft,
+      anchor: 'end',
+    });
   return {
     areas,
     legend: [
-      { label: 'Waiting', mark: 'box', colour: palette.soft },
-      { label: 'Busy', mark: 'symbol', colour: palette.ink },
-      { label: 'Idle', mark: 'outline', colour: palette.soft },
+      ...painter.legend,
+      { label: `Busy ${scene.serverLabel ?? 'server'}`, mark: 'symbol', colour: palette.series[BLUE] },
     ],
     description: queues.map((queue) => `${describeQueue(queue).join(', ')}.`).join(' '),
     note:
@@ -103,8 +150,9 @@ function drawQueues(surface: Surface, rect: Rect, context: PanelContext, scene: 
 
 export const queuesPanel = (context: PanelContext, scene: QueuesScene): Panel => ({
   title: scene.label,
-  minHeight: MIN_ROW_HEIGHT * Math.min(10, scene.queues.length) + 4,
-  maxHeight: Math.max(MAX_ROW_HEIGHT, 26 * scene.queues.length),
+  minHeight: MIN_ROW_HEIGHT * Math.min(10, scene.queues.length) + SCALE_HEIGHT,
+  maxHeight:
+    SCALE_HEIGHT + (scene.main ? MAX_ROW_HEIGHT : TWO_LINE_HEIGHT) * Math.max(1, scene.queues.length),
   draw: (surface, rect) => drawQueues(surface, rect, context, scene),
   table: () => ({
     headers: ['Queue', 'Waiting', 'Capacity', 'In service', 'Servers'],

@@ -17,11 +17,12 @@ const HEADING_HEIGHT = 18;
 const NOTE_HEIGHT = 18;
 export const MIN_REPLICA_HEIGHT = 7;
 const MAX_ROW_HEIGHT = 72;
-const MAX_PROCESS_HEIGHT = 30;
+const MAX_PROCESS_HEIGHT = 44;
 const MIN_COLUMN_WIDTH = 76;
 /** The share of a service's column that its processes take. Links and queues have the rest. */
 const PROCESS_SHARE = 0.46;
-const TILE_PITCH = 8;
+const TILE_PITCH = 9;
+const MAX_TILE_HEIGHT = 28;
 const QUEUE_PLACES = 5;
 const CURVE_STEPS = 12;
 const HEADING_FONT = { size: 13, bold: true, anchor: 'middle' } as const;
@@ -85,7 +86,7 @@ function layOut(scene: ServicesScene, rect: Rect): ServiceBox[] {
 /** Requests line up towards the process. A queue that is too long for its places is a bar with its length. */
 function drawQueue(surface: Surface, { palette }: PanelContext, { replica, process }: ReplicaBox): void {
   const { x, y } = leftOf(process);
-  const height = Math.min(15, process.height);
+  const height = Math.min(MAX_TILE_HEIGHT, process.height);
   const boxOf = (from: number, places: number): Rect => ({
     x: x - 1 - (from + places) * TILE_PITCH,
     y: y - height / 2,
@@ -210,7 +211,7 @@ function drawImbalance(
   const x = queued.process.x - TILE_PITCH / 2 - 2;
   const bottom = rect.y + rect.height;
   surface.path({ stroke: palette.ink }, (path) =>
-    segment(path, x, leftOf(queued.process).y + 9, x, bottom - NOTE_HEIGHT),
+    segment(path, x, queued.process.y + queued.process.height, x, bottom - NOTE_HEIGHT),
   );
   surface.text(text, clamp(x, rect.x + half, rect.x + rect.width - half), bottom - NOTE_HEIGHT / 2, style);
 }

@@ -1,96 +1,62 @@
-/** One queue in the order of service, its servers at the front, and trays with what became of the items. */
-import { max, range, sum } from 'd3';
-import type { Queue, QueueItem, QueuesScene } from '../../../../engine/contract/scene.ts';
-import { formatNumber, formatQuantity, labelWithUnit } from '../../../common/format.ts';
+/** One queue in the order of service, with a bar for each item, and its servers at the front. */
+import { greatest, groups, max } from 'd3';
+import type { QueueItem, QueuesScene } from '../../../../engine/contract/scene.ts';
+import { formatCount, formatNumber, formatQuantity, labelWithUnit } from '../../../common/format.ts';
 import { writeWithin } from '../../drawing/draw/labels.ts';
-import { BLUE } from '../../drawing/draw/palette.ts';
+import { BLUE, hueColours, resolveColour } from '../../drawing/draw/palette.ts';
 import { arrow, circle, roundedRect, segment } from '../../drawing/draw/shapes.ts';
-import { clamp, type Point, type Rect, type Surface } from '../../drawing/draw/surface.ts';
+import { clamp, type Rect, type Surface } from '../../drawing/draw/surface.ts';
 import { textWidth } from '../../drawing/draw/text.ts';
 import type { DrawnPanel, HitArea, Panel, PanelContext } from './panel.ts';
-import { inDrawingOrder, scatter } from './queueItems.ts';
 import { counterparts, countStyles, ScenePainter } from './scenePainter.ts';
 
 type Measure = NonNullable<QueuesScene['size']>;
 
-const HEADING_HEIGHT = 20;
-const GAP = 16;
-const LINE_SHARE = 0.6;
-const SERVERS_SHARE = 0.24;
-const MIN_RADIUS = 2.5;
-const MAX_RADIUS = 36;
-const MAX_SEAT_RADIUS = 26;
-/** A shorter queue does not spread over the whole line. */
-const MIN_PLACES = 24;
-const FONT = { size: 13 };
-const BOLD = { size: 13, bold: true };
+/** The lines above and below the bars. */
+const HEADER_HEIGHT = 20;
+const FOOTER_HEIGHT = 26;
+const GAP = 8;
+const SERVERS_SHARE = 0.25;
+const MIN_PITCH = 9;
+const MAX_PITCH = 24;
+const MIN_BAR_HEIGHT = 8;
+const SCALES = { log: Math.log1p, sqrt: Math.sqrt };
+const FONT = { size: 14, bold: true };
 
-interface Disc extends Point {
+interface Bar {
   item: QueueItem;
-  radius: number;
+  box: Rect;
 }
 
-const noteOf = ({ note, length }: Queue): string => note ?? `${formatNumber(length)} waiting`;
-
-/** Each box has a heading above it. */
-function layOut(rect: Rect, trayCount: number): { line: Rect; servers: Rect; trays: Rect[] } {
-  const room = Math.max(2, rect.height - 2 * HEADING_HEIGHT - GAP);
-  const top = { y: rect.y + HEADING_HEIGHT, height: LINE_SHARE * room };
-  const serversWidth = SERVERS_SHARE * rect.width;
-  const trayWidth = (rect.width + GAP) / trayCount - GAP;
-  return {
-    line: { ...top, x: rect.x, width: rect.width - serversWidth - GAP },
-    servers: { ...top, x: rect.x + rect.width - serversWidth, width: serversWidth },
-    trays: range(trayCount).map((index) => ({
-      x: rect.x + index * (trayWidth + GAP),
-      y: top.y + top.height + GAP + HEADING_HEIGHT,
-      width: trayWidth,
-      height: room - top.height,
-    })),
-  };
+/** A bar for each column of the line, from its front on the right. Places that share one show their largest item. */
+function placeWaiting(items: readonly QueueItem[], places: number, line: Rect): [QueueItem, Rect][] {
+  const pitch = clamp(line.width / places, MIN_PITCH, MAX_PITCH);
+  const columns = Math.max(1, Math.floor(line.width / pitch + 1e-9));
+  const columnOf = ({ at }: QueueItem): number => Math.floor(at * Math.min(1, columns / places));
+  return groups(items, columnOf).map(([column, sharing]) => [
+    greatest(sharing, ({ size = 0 }) => size) ?? sharing[0],
+    { ...line, x: line.x + line.width - (column + 1) * pitch, width: 0.8 * pitch },
+  ]);
 }
 
-/** The centres of equal seats that fill a box, and their radius. */
-function arrangeSeats(box: Rect, count: number): { centres: Point[]; radius: number } {
-  const pitchWith = (columns: number): number =>
-    Math.min(box.width / columns, box.height / Math.ceil(count / columns), 2 * MAX_SEAT_RADIUS);
-  const columns = range(1, count + 1).reduce(
-    (best, one) => (pitchWith(one) > pitchWith(best) ? one : best),
-    1,
+/** Names the tallest waiting item that has a text. */
+function labelTallest(surface: Surface, { palette }: PanelContext, line: Rect, bars: readonly Bar[]): void {
+  const tallest = greatest(
+    bars.filter(({ item }) => item.text),
+    ({ box }) => box.height,
   );
-  const pitch = pitchWith(columns);
-  const left = box.x + (box.width - pitch * columns) / 2;
-  const top = box.y + (box.height - pitch * Math.ceil(count / columns)) / 2;
-  const centres = range(count).map((seat) => ({
-    x: left + ((seat % columns) + 0.5) * pitch,
-    y: top + (Math.floor(seat / columns) + 0.5) * pitch,
-  }));
-  return { centres, radius: 0.44 * pitch };
-}
-
-/** As many items as fit side by side, from the first. */
-function fillTray(box: Rect, items: readonly QueueItem[], radiusOf: (item: QueueItem) => number): Disc[] {
-  const discs: Disc[] = [];
-  for (const item of items) {
-    const radius = Math.min(radiusOf(item), Math.max(MIN_RADIUS, box.height / 2 - 2));
-    const x = box.x + 6 + sum(discs, (disc) => 2 * disc.radius + 3) + radius;
-    if (x + radius > box.x + box.width - 4) break;
-    discs.push({ item, radius, x, y: box.y + box.height / 2 });
-  }
-  return discs;
-}
-
-function drawHeading(surface: Surface, fill: string, box: Rect, figure: string, name: string): void {
-  const y = box.y - HEADING_HEIGHT / 2;
-  const indent = textWidth(figure, BOLD) + 7;
-  writeWithin(surface, box.width, figure, box.x, y, { ...BOLD, fill });
-  if (indent < box.width / 2 || indent + textWidth(name, FONT) < box.width)
-    writeWithin(surface, box.width - indent, name, box.x + indent, y, { ...FONT, fill });
-}
-
-function drawArrow(surface: Surface, colour: string, from: Point, to: Point): void {
-  surface.path({ stroke: colour, width: 1.5 }, (path) => segment(path, from.x, from.y, to.x, to.y));
-  surface.path({ fill: colour }, (path) => arrow(path, from.x, from.y, to.x, to.y, 7));
+  if (!tallest?.item.text) return;
+  const { text, style } = tallest.item;
+  const half = Math.min(line.width, textWidth(text, FONT)) / 2;
+  const middle = tallest.box.x + tallest.box.width / 2;
+  const x = clamp(middle, line.x + half, line.x + line.width - half);
+  const under = bars.filter(({ box }) => box.x < x + half && box.x + box.width > x - half);
+  const y = Math.min(...under.map(({ box }) => box.y)) - HEADER_HEIGHT / 2;
+  const fill = resolveColour(palette, hueColours[style.colour]);
+  surface.path({ stroke: fill }, (path) =>
+    segment(path, middle, y + HEADER_HEIGHT / 2 - 2, middle, tallest.box.y),
+  );
+  writeWithin(surface, line.width, text, x, y, { ...FONT, fill, anchor: 'middle' });
 }
 
 function drawReviewLine(
@@ -101,106 +67,81 @@ function drawReviewLine(
   size: Measure,
 ): DrawnPanel {
   const { palette } = context;
-  const [queue, ...outcomes] = scene.queues;
-  const { serving = [], servers: serverCount = serving.length } = queue;
-  const { line, servers, trays } = layOut(rect, outcomes.length);
+  const [{ items = [], serving = [], servers = serving.length, length }] = scene.queues;
   const scenes = counterparts(context, scene);
+  const places = Math.max(1, ...scenes.map(({ queues }) => queues[0].length));
   const fullSize = max(scenes, (one) => one.size?.max) ?? size.max;
-  const places = Math.max(MIN_PLACES, ...scenes.map(({ queues }) => queues[0].length));
-  const fullRadius = clamp(line.height / 2 - 2, MIN_RADIUS, MAX_RADIUS);
-  const radiusOf = (item: QueueItem): number =>
-    Math.max(MIN_RADIUS, fullRadius * Math.sqrt(clamp((item.size ?? 0) / fullSize, 0, 1)));
-
-  surface.path({ fill: palette.grid, opacity: 0.5 }, (path) => {
-    for (const box of [line, ...trays]) roundedRect(path, box, 8);
-  });
-  drawHeading(surface, palette.ink, line, noteOf(queue), queue.name);
-  const serversName = `${formatNumber(serverCount)} ${scene.serverLabel ?? 'server'}${serverCount === 1 ? '' : 's'}`;
-  writeWithin(
-    surface,
-    servers.width + GAP,
-    serversName,
-    servers.x + servers.width / 2,
-    servers.y - HEADING_HEIGHT / 2,
-    {
-      ...BOLD,
-      fill: palette.ink,
-      anchor: 'middle',
-    },
-  );
-  const middle = line.y + line.height / 2;
-  drawArrow(surface, palette.soft, { x: servers.x - GAP + 2, y: middle }, { x: servers.x, y: middle });
-  for (const [index, tray] of trays.entries()) {
-    drawHeading(surface, palette.ink, tray, noteOf(outcomes[index]), outcomes[index].name);
-    // The last tray is filled by the servers, and the others from the queue.
-    const x = index === trays.length - 1 ? servers.x + servers.width / 2 : tray.x + tray.width / 2;
-    const y = line.y + line.height + 3;
-    drawArrow(surface, palette.soft, { x, y }, { x, y: y + GAP - 2 });
+  const desk = { ...rect, x: rect.x + (1 - SERVERS_SHARE) * rect.width, width: SERVERS_SHARE * rect.width };
+  const line = {
+    x: rect.x,
+    y: rect.y + HEADER_HEIGHT,
+    width: Math.max(1, desk.x - rect.x - GAP),
+    height: Math.max(MIN_BAR_HEIGHT, rect.height - HEADER_HEIGHT - FOOTER_HEIGHT),
+  };
+  const floor = line.y + line.height;
+  const stretch = size.scale ? SCALES[size.scale] : Number;
+  function toBar([item, column]: [QueueItem, Rect]): Bar {
+    const share = clamp(stretch(item.size ?? 0) / stretch(fullSize), 0, 1) || 0;
+    const height = MIN_BAR_HEIGHT + share * (line.height - MIN_BAR_HEIGHT);
+    return { item, box: { ...column, y: floor - height, height } };
   }
 
-  const seats = arrangeSeats(servers, serving.length);
-  for (const [seat, { x, y }] of seats.centres.entries()) {
-    const stroke = serving[seat] ? palette.series[BLUE] : palette.muted;
-    const width = clamp(seats.radius / 7, 1, 3);
-    surface.path({ stroke, width }, (path) => circle(path, x, y, seats.radius - width / 2));
-  }
-  const waiting = inDrawingOrder(queue.items).map((item): Disc => {
-    const radius = radiusOf(item);
-    const x = line.x + line.width * (1 - (item.at + 0.5) / places);
-    return {
-      item,
-      radius,
-      x: clamp(x, line.x + radius + 2, line.x + line.width - radius - 2),
-      y: line.y + radius + 2 + scatter(item) * (line.height - 2 * radius - 4),
-    };
+  const ink = { ...FONT, fill: palette.ink };
+  const footerY = floor + FOOTER_HEIGHT / 2;
+  const waitingText = `${formatNumber(length)} waiting`;
+  const serversText = formatCount(servers, scene.serverLabel ?? 'server');
+  surface.path({ fill: palette.grid, opacity: 0.5 }, (path) => roundedRect(path, desk, 8));
+  writeWithin(surface, desk.width, serversText, desk.x + desk.width / 2, rect.y + HEADER_HEIGHT / 2 + 1, {
+    ...ink,
+    anchor: 'middle',
   });
-  const discs = [
-    ...waiting,
-    ...serving.flatMap((item, seat) =>
-      item ? { ...seats.centres[seat], item, radius: Math.min(radiusOf(item), 0.72 * seats.radius) } : [],
-    ),
-    ...trays.flatMap((tray, index) => fillTray(tray, outcomes[index].items ?? [], radiusOf)),
-  ];
+  writeWithin(surface, line.width, waitingText, line.x, footerY, ink);
+  const tail = line.x + textWidth(waitingText, FONT) + GAP;
+  if (tail + GAP < line.x + line.width)
+    surface.path({ fill: palette.soft, stroke: palette.soft, width: 1.5 }, (path) =>
+      arrow(path, tail, footerY, line.x + line.width, footerY, 8),
+    );
+
+  const pitch = Math.min(MAX_PITCH, (desk.width - GAP) / Math.max(1, serving.length));
+  const served = serving.flatMap((item, seat) => {
+    const x = desk.x + desk.width / 2 + (seat - (serving.length - 1) / 2) * pitch;
+    surface.path(item ? { fill: palette.series[BLUE] } : { stroke: palette.soft }, (path) =>
+      circle(path, x, footerY, 0.4 * pitch),
+    );
+    return item ? toBar([item, { ...line, x: x - 0.35 * pitch, width: 0.7 * pitch }]) : [];
+  });
+  const waiting = placeWaiting(items, places, line).map(toBar);
   const painter = new ScenePainter(surface, palette);
-  for (const { item, radius, ...centre } of discs) painter.drawDisc(centre, radius, item.style, item.text);
+  const areas = [...served, ...waiting].map(({ item, box }): HitArea => {
+    painter.drawTile(box, item.style, '');
+    const measure = `${size.label}: ${formatQuantity(item.size ?? 0, size.unit)}`;
+    return { rect: box, describe: () => [item.name, item.style.label, measure] };
+  });
+  labelTallest(surface, context, line, waiting);
+  const axis = `↑ ${size.label}${size.scale === 'log' ? ', log scale' : ''}`;
+  writeWithin(surface, line.width, axis, line.x, rect.y + HEADER_HEIGHT / 2, { fill: palette.soft });
 
-  const areas = discs.map(
-    ({ item, x, y, radius }): HitArea => ({
-      rect: { x: x - radius, y: y - radius, width: 2 * radius, height: 2 * radius },
-      describe: () => [
-        item.name,
-        item.style.label,
-        `${size.label}: ${formatQuantity(item.size ?? 0, size.unit)}`,
-      ],
-    }),
-  );
-  const describeQueue = (one: Queue): string =>
-    [`${noteOf(one)} ${one.name}`, countStyles((one.items ?? []).map(({ style }) => style))]
-      .filter(Boolean)
-      .join('. ');
+  const shown = countStyles(waiting.map(({ item }) => item.style));
   return {
     areas,
-    legend: [
-      ...painter.discLegend.toSorted((a, b) => a.label.localeCompare(b.label)),
-      { label: `Area: ${size.label.toLowerCase()}`, mark: 'sizes', colour: palette.soft },
-    ],
-    description: `${[serversName, ...scene.queues.map(describeQueue)].join('. ')}.`,
-    note: serving.length < serverCount ? `Showing ${serving.length} of ${serversName}.` : '',
+    legend: painter.legend,
+    description: `${[serversText, waitingText, shown && `Shown: ${shown}`].filter(Boolean).join('. ')}.`,
+    note: serving.length < servers ? `Showing ${serving.length} of ${serversText}.` : '',
   };
 }
 
 export const reviewLinePanel = (context: PanelContext, scene: QueuesScene, size: Measure): Panel => ({
   title: scene.label,
-  minHeight: 130,
-  maxHeight: 420,
+  minHeight: 90,
+  maxHeight: 320,
   draw: (surface, rect) => drawReviewLine(surface, rect, context, scene, size),
   table: () => ({
     headers: ['Place', 'Item', 'Kind', labelWithUnit(size.label, size.unit)],
-    rows: scene.queues.flatMap(({ name, items = [], serving = [] }) => {
+    rows: scene.queues.flatMap(({ items = [], serving = [] }) => {
       const toRow = (place: string, item: QueueItem) => [place, item.name, item.style.label, item.size ?? ''];
       return [
         ...serving.flatMap((item) => (item ? [toRow('in service', item)] : [])),
-        ...items.map((item) => toRow(name, item)),
+        ...items.map((item) => toRow(`${item.at + 1}`, item)),
       ];
     }),
   }),

@@ -27,7 +27,6 @@ import {
   type Job,
   type OpenRequest,
   queueOwner,
-  recordLatencyParts,
 } from './state.ts';
 import { admitJob } from './station.ts';
 
@@ -335,7 +334,6 @@ function closeRequest(
   const service = result?.serviceSeconds ?? 0;
   const queueing = result?.queueSeconds ?? 0;
   const network = Math.max(0, host.now - request.openedAt - service - queueing - retrySeconds);
-  recordLatencyParts(state, service, queueing, network, retrySeconds);
   const answer: Answer = {
     serial,
     right,

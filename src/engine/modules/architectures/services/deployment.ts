@@ -87,6 +87,9 @@ export function defineDeployment<P extends Params>(
       if (kind === REQUEST) onRequest(deployment, to, from, value, payload as RequestPayload);
       else onReply(deployment, value, payload as CallResult);
     },
+    changed(state, host) {
+      state.changedAt = host.now;
+    },
     crash: (state, host, values, agent) => onCrash(toDeployment(state, host, values), agent),
     restart: (state, host, values, agent) => onRestart(toDeployment(state, host, values), agent),
     verdict(state, host, values) {

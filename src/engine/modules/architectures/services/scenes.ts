@@ -1,6 +1,4 @@
-import type { Hue } from '../../../contract/frame.ts';
 import type {
-  BarsScene,
   Queue,
   QueueItem,
   QueuesScene,
@@ -9,17 +7,12 @@ import type {
   SceneStyle,
   ServicesScene,
 } from '../../../contract/scene.ts';
+import type { SceneTotals } from '../../../contract/sceneTotals.ts';
 import { nextSteps } from './callGraph.ts';
 import { lockScene } from './lockScene.ts';
 import { serviceName } from './names.ts';
 import { listRunning, listWork, requestScene } from './requestScene.ts';
-import {
-  type Deployment,
-  type DeploymentState,
-  LATENCY_PARTS,
-  RECENT_REQUESTS,
-  type Station,
-} from './state.ts';
+import { type Deployment, type DeploymentState, type Job, type Station } from './state.ts';
 
 /** Longer queues are sampled evenly. */
 const MAX_ITEMS_PER_SERVICE = 120;
@@ -27,19 +20,23 @@ const MAX_REPLICAS_PER_SERVICE = 12;
 const MAX_WAITING_PER_REPLICA = 8;
 /** A monolith with more services is drawn as one block. */
 const MAX_MODULES = 6;
-/** A wait is a difference of times, so less than this is a rounding error. */
-const ROUNDING_SECONDS = 1e-9;
 
 const FIRST_ATTEMPT: SceneStyle = { label: 'First attempt', colour: 'grey' };
 const RETRY: SceneStyle = { label: 'Retry', colour: 'wrong' };
+/** A backlog outlasts the settings that caused it. */
+const EARLIER: SceneStyle = { label: 'Queued before your change', colour: 'paleWrong' };
 
-/** In the order of `recentLatencies`. */
-const PARTS: readonly { label: string; colour: Hue }[] = [
-  { label: 'Doing the work', colour: 'blue' },
-  { label: 'Waiting in queues', colour: 'grey' },
-  { label: 'Network calls', colour: 'pink' },
-  { label: 'Failed attempts', colour: 'wrong' },
-];
+const LATENCY: SceneTotals = {
+  label: 'Where a request’s time goes',
+  bars: [
+    [
+      { label: 'Work', colour: 'blue', metric: 'environment.latency-service' },
+      { label: 'Queues', colour: 'grey', metric: 'environment.latency-queueing' },
+      { label: 'Network', colour: 'pink', metric: 'environment.latency-network' },
+      { label: 'Retries', colour: 'wrong', metric: 'environment.latency-retries' },
+    ],
+  ],
+};
 
 /** The call graph of the latest request. Node 0 stands for the clients and node i + 1 for service i. */
 function callGraph({ latestTask: task, serviceCount }: DeploymentState): ServicesScene['calls'] {
@@ -57,6 +54,21 @@ function callGraph({ latestTask: task, serviceCount }: DeploymentState): Service
 const listStations = ({ state, isPooled }: Deployment, service: number): Station[] =>
   isPooled ? state.stations : state.replicas[service].map((agent) => state.stations[agent]);
 
+function styleCall({ changedAt }: DeploymentState, { arrivedAt, attempt }: Job): SceneStyle {
+  if (arrivedAt < changedAt) return EARLIER;
+  return attempt > 1 ? RETRY : FIRST_ATTEMPT;
+}
+
+function countWaiting(state: DeploymentState, stations: readonly Station[]): Queue['parts'] {
+  const counts = new Map([EARLIER, RETRY, FIRST_ATTEMPT].map((style) => [style, 0]));
+  for (const { queue, head } of stations)
+    for (const job of queue.slice(head)) {
+      const style = job ? styleCall(state, job) : FIRST_ATTEMPT;
+      counts.set(style, (counts.get(style) ?? 0) + 1);
+    }
+  return Array.from(counts, ([style, count]) => ({ style, count }));
+}
+
 function summarizeQueue(deployment: Deployment, service: number): Queue {
   const { state, host } = deployment;
   const stations = listStations(deployment, service);
@@ -65,6 +77,7 @@ function summarizeQueue(deployment: Deployment, service: number): Queue {
   return {
     name: state.serviceNames[service],
     length: stations.reduce((sum, { queue, head }) => sum + queue.length - head, 0),
+    parts: countWaiting(state, stations),
     busy: stations.reduce((sum, station) => sum + Math.min(station.workers, station.running.length), 0),
     servers: workers < Infinity ? running * workers : undefined,
   };
@@ -119,7 +132,7 @@ function listWaiting(deployment: Deployment, service: number, length: number): Q
       if (!job || (Math.imul(job.id, 0x9e3779b1) >>> 0) * stride >= 0x100000000) continue;
       const name = `Request ${job.task.serial + 1}, attempt ${job.attempt}`;
       const at = deployment.host.now - job.arrivedAt;
-      items.push({ id: job.id, name, at, style: job.attempt > 1 ? RETRY : FIRST_ATTEMPT });
+      items.push({ id: job.id, name, at, style: styleCall(deployment.state, job) });
     }
   return items;
 }
@@ -138,27 +151,9 @@ function waitingScene(deployment: Deployment, lengths: readonly Queue[]): Queues
     kind: 'queues',
     label: 'Queued calls',
     caption: 'by time waited, including abandoned ones',
-    main: true,
     axis: { label: 'Time waited', unit: 's', max },
     limit: { at: timeoutSeconds, label: 'The caller has timed out' },
     queues,
-  };
-}
-
-function latencyScene({ state, values }: Deployment, main: boolean): BarsScene {
-  const count = Math.min(state.completed, RECENT_REQUESTS);
-  const bars = PARTS.map((part, index) => {
-    let sum = 0;
-    for (let row = 0; row < count; row++) sum += state.recentLatencies[row * LATENCY_PARTS + index];
-    return { ...part, value: sum < ROUNDING_SECONDS && count > 0 ? 0 : sum / count, unit: 's' };
-  });
-  const canFail = values.retries > 0 || bars[LATENCY_PARTS - 1].value > 0;
-  return {
-    kind: 'bars',
-    label: 'Where a request’s time goes',
-    caption: count > 1 ? `mean of the last ${count} requests` : undefined,
-    main,
-    bars: canFail ? bars : bars.slice(0, -1),
   };
 }
 
@@ -176,7 +171,7 @@ export function deploymentScenes(deployment: Deployment): Scene[] {
     services: [{ name: 'Clients', agents: [] }, ...services],
     calls: callGraph(state),
   };
-  const lengths: QueuesScene = { kind: 'queues', label: 'Queues', queues };
+  const lengths: QueuesScene = { kind: 'queues', label: 'Queues', serverLabel: 'worker', queues };
   // Where machines go down, the outcomes of requests matter most, and the view adds them if no scene is main.
   if (values.deployEverySeconds > 0 || values.crashing > 0) return [graph, lengths];
   const hasTimeouts = values.timeoutSeconds > 0;
@@ -187,11 +182,15 @@ export function deploymentScenes(deployment: Deployment): Scene[] {
   // Under a lock or processor sharing, the time since a job started does not tell how far it has come.
   const canTrace = !hasLock && values.discipline !== 'sharing';
   const showsReplicas = canTrace && !hasTimeouts && !deployment.isPooled;
+  // With timeouts, the backlog of retries decides the run.
+  const showsBacklog = hasTimeouts && !hasLock;
+  const diagram = showsReplicas ? addReplicas(deployment, graph) : graph;
+  const caption = `a call that takes over ${values.timeoutSeconds} s ${values.retries > 0 ? 'may be sent again' : 'fails'}`;
   return [
-    { ...(showsReplicas ? addReplicas(deployment, graph) : graph), main: !hasLock },
-    ...workers.map((scene) => ({ ...scene, main: hasLock })),
-    hasTimeouts ? waitingScene(deployment, queues) : lengths,
-    latencyScene(deployment, !hasTimeouts),
+    { ...diagram, main: !hasLock && !showsBacklog, totals: hasLock ? undefined : LATENCY },
+    ...workers.map((scene) => (hasLock ? { ...scene, main: true, totals: LATENCY } : scene)),
+    showsBacklog ? { ...lengths, caption, main: true } : lengths,
+    ...(hasTimeouts ? [waitingScene(deployment, queues)] : []),
     ...(canTrace ? [requestScene(deployment)] : []),
   ];
 }

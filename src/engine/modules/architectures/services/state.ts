@@ -14,10 +14,6 @@ export const SPARE = 1;
 export const STARTING = 2;
 export const DRAINING = 3;
 
-/** The number of requests whose latency the views break down. */
-export const RECENT_REQUESTS = 100;
-export const LATENCY_PARTS = 4;
-
 /** A call from a client or a job to a service. It consists of one or more attempts. */
 export interface Call {
   id: number;
@@ -180,8 +176,8 @@ export interface DeploymentState {
   completed: number;
   attempts: number;
   retries: number;
-  /** A ring buffer of the seconds that recent requests spent in service, queues, the network and retries. */
-  recentLatencies: Float64Array;
+  /** When a setting last changed during the run, for the scenes. */
+  changedAt: number;
   /** The requests that ended last, in recorded runs only. */
   endedRequests: RequestTrace[];
   /** Jobs that started service, how many of them had to queue, and their total queueing delay. */
@@ -278,7 +274,7 @@ export function createState(host: Host, values: DeploymentValues, isMonolith: bo
     completed: 0,
     attempts: 0,
     retries: 0,
-    recentLatencies: new Float64Array(RECENT_REQUESTS * LATENCY_PARTS),
+    changedAt: 0,
     endedRequests: [],
     served: 0,
     queued: 0,
@@ -309,21 +305,6 @@ const createStation = (workers: number): Station => ({
   busySeconds: 0,
   updatedAt: 0,
 });
-
-/** Call it after counting the request as completed. */
-export function recordLatencyParts(
-  { recentLatencies, completed }: DeploymentState,
-  service: number,
-  queueing: number,
-  network: number,
-  retries: number,
-): void {
-  const row = ((completed - 1) % RECENT_REQUESTS) * LATENCY_PARTS;
-  recentLatencies[row] = service;
-  recentLatencies[row + 1] = queueing;
-  recentLatencies[row + 2] = network;
-  recentLatencies[row + 3] = retries;
-}
 
 /** The number of queued and running jobs. */
 export const countJobs = (station: Station): number =>

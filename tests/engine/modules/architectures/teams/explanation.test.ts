@@ -44,7 +44,8 @@ it('the vote row has the accuracy of the submitted answers, and correlation make
   const countPatterns = ({ rows }: ReturnType<typeof vote>) =>
     new Set(rows.map(({ cells }) => JSON.stringify(cells))).size;
   const independent = vote(0);
-  expect(independent.rows.at(-1)?.note).toBe(`${Math.round(independent.correct)}% correct`);
+  // A percentage here would cover another window than the result above the grid.
+  expect(independent.rows.filter(({ note }) => note)).toEqual([]);
   expect(countPatterns(independent)).toBeGreaterThan(3);
   expect(countPatterns(vote(1))).toBe(1);
 });
@@ -58,11 +59,11 @@ it('the votes on a benchmark mark the hard tasks, and name the models of a casca
   };
   const [hard] = rowsOf(3, {});
   expect(hard.label).toBe('Hard tasks');
-  expect(Number.parseInt(hard.note ?? '', 10)).toBeGreaterThan(25);
-  expect(rowsOf(3, { equalTasks: true })[0].note).toBe('0%');
+  expect(hard.cells.filter(Boolean).length).toBeGreaterThan(hard.cells.length / 4);
+  expect(rowsOf(3, { equalTasks: true })[0].cells.filter(Boolean)).toEqual([]);
   expect(rowsOf(1, { model: 'strong' }).map(({ label }) => label)).toEqual(['Hard tasks', 'Strong 0']);
   const cascade = rowsOf(3, {}, { strategy: 'cascade' });
-  expect(cascade[2].note).toMatch(/^\d+% of \d+$/);
+  expect(cascade[2].cells.map((cell) => cell?.style?.label)).toContain('Not asked');
   expect(cascade.map(({ label }) => label)).toEqual(['Cheap 0', 'Cheap 1', 'Strong 2', 'Submitted']);
   // Two voters either agree or tie.
   const [, first, second, vote] = rowsOf(2, { preset: 'custom', accuracy: 0.5, correlation: 0 });

@@ -7,7 +7,7 @@ import { resultIndex, type Team } from './state.ts';
 
 /** The grid has a row for this many agents at most. */
 export const MAX_SCENE_AGENTS = 16;
-const MAX_BALLOTS = 200;
+export const SHOWN_BALLOTS = 14;
 
 /** The vote on one step. A result is OPEN, RIGHT or the number of an error. */
 export interface Ballot {
@@ -59,6 +59,6 @@ export function addToHistory({ ballots }: History, team: Team): void {
     const isTie = most > 0 && most === second;
     // Frozen items are shared by snapshots.
     ballots.push(Object.freeze({ name, byAgent, winner, isTie, isPlurality, isCascade, models }));
-    if (ballots.length > MAX_BALLOTS) ballots.shift();
+    if (ballots.length > SHOWN_BALLOTS) ballots.shift();
   }
 }

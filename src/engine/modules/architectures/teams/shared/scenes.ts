@@ -1,10 +1,8 @@
 import type { Host } from '../../../../contract/host.ts';
 import type { MatrixCell, MatrixRow, MatrixScene, SceneStyle } from '../../../../contract/scene.ts';
 import { OPEN, RIGHT } from '../../../../contract/work.ts';
-import { type Ballot, type History, MAX_SCENE_AGENTS } from './history.ts';
+import { type Ballot, type History, MAX_SCENE_AGENTS, SHOWN_BALLOTS } from './history.ts';
 import { NO_ANSWER } from './modelAttempts.ts';
-
-const SHOWN_BALLOTS = 14;
 
 const CORRECT: SceneStyle = { label: 'Correct answer', colour: 'blue', pale: true, glyph: '✓' };
 const WRONG: SceneStyle = {
@@ -24,12 +22,6 @@ type NameAgent = (agent: number) => string;
 
 const toLetter = (index: number): string => String.fromCharCode(65 + index);
 
-const percent = (flags: readonly boolean[]): string =>
-  `${Math.round((100 * flags.filter(Boolean).length) / flags.length)}%`;
-
-const describeAccuracy = (flags: readonly boolean[]): string | undefined =>
-  flags.length > 0 ? `${percent(flags)} correct` : undefined;
-
 const describeOmitted = ({ n }: Host): string =>
   n > MAX_SCENE_AGENTS ? `; first ${MAX_SCENE_AGENTS} of ${n} agents` : '';
 
@@ -48,16 +40,8 @@ function voteCell({ byAgent, winner, models }: Ballot, result: number): MatrixCe
 }
 
 function voteRow(label: string, ballots: readonly Ballot[], read: (ballot: Ballot) => number): MatrixRow {
-  const cells = ballots.slice(-SHOWN_BALLOTS).map((ballot) => voteCell(ballot, read(ballot)));
-  const results = ballots.map(read).filter((result) => result !== OPEN);
-  const flags = results.map((result) => result === RIGHT);
-  // An agent that is asked only when others disagree gets the harder tasks, so its rate is not its model's.
-  const isSelected = ballots[0].models !== undefined && flags.length > 0 && flags.length < ballots.length;
-  return {
-    label,
-    cells: padStart(cells, SHOWN_BALLOTS),
-    note: isSelected ? `${percent(flags)} of ${flags.length}` : describeAccuracy(flags),
-  };
+  const cells = ballots.map((ballot) => voteCell(ballot, read(ballot)));
+  return { label, cells: padStart(cells, SHOWN_BALLOTS) };
 }
 
 /** The answers that the team submitted, with the tied votes on a benchmark marked. */
@@ -73,19 +57,13 @@ function resultRow(ballots: readonly Ballot[], isVote: boolean): MatrixRow {
 }
 
 function hardTasksRow(ballots: readonly Ballot[]): MatrixRow {
-  const flags = ballots.map(({ models }) => models?.[0].isHard ?? false);
-  const cells = flags.slice(-SHOWN_BALLOTS).map((isHard) => (isHard ? { style: HARD } : null));
-  return {
-    label: 'Hard tasks',
-    cells: padStart(cells, SHOWN_BALLOTS),
-    note: percent(flags),
-    isSummary: true,
-  };
+  const cells = ballots.map(({ models }) => (models?.[0].isHard ? { style: HARD } : null));
+  return { label: 'Hard tasks', cells: padStart(cells, SHOWN_BALLOTS), isSummary: true };
 }
 
 /** Each agent's latest answers above the results of the votes. If all have one model, its hard tasks are marked. */
 function votesScene({ ballots }: History, host: Host, nameAgent: NameAgent): MatrixScene {
-  const names = ballots.slice(-SHOWN_BALLOTS).map(({ name }) => name);
+  const names = ballots.map(({ name }) => name);
   const { isPlurality, isCascade, models } = ballots[ballots.length - 1];
   const isMixed = models?.some(({ isStrong }) => isStrong !== models[0].isStrong);
   const nameVoter = (agent: number): string => {
@@ -99,8 +77,7 @@ function votesScene({ ballots }: History, host: Host, nameAgent: NameAgent): Mat
   const isVote = isPlurality && host.n > 1;
   const unit = models ? 'task' : 'step';
   const rule = isVote && !models ? 'the most common answer wins' : `one column per ${unit}`;
-  const period = ballots.length > 1 ? `; percentages over the last ${ballots.length} ${unit}s` : '';
-  const caption = models && isCascade ? 'Strong gets only the disputed, harder tasks' : rule + period;
+  const caption = models && isCascade ? 'Strong gets only the disputed, harder tasks' : rule;
   return {
     kind: 'matrix',
     label: 'Votes',

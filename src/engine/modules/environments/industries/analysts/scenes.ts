@@ -1,9 +1,16 @@
 import type { Host } from '../../../../contract/host.ts';
-import type { MatrixRow, MatrixScene, RowScene, Scene, SceneStyle } from '../../../../contract/scene.ts';
+import type {
+  MatrixCell,
+  MatrixRow,
+  MatrixScene,
+  RowScene,
+  Scene,
+  SceneStyle,
+} from '../../../../contract/scene.ts';
 import type { Values } from './params.ts';
 import { type AnalystsState, BAD, GOOD, type PastDecision, SILENT } from './state.ts';
 
-const MAX_PAST_DECISIONS = 30;
+const MAX_PAST_DECISIONS = 24;
 /** The history keeps the forecasts of this many analysts per decision, and the row shows this many. */
 const MAX_PAST_FORECASTS = 25;
 const MAX_ROW_ANALYSTS = 200;
@@ -19,6 +26,13 @@ const OVERRULED_CORRECT: SceneStyle = {
   glyph: '!',
 };
 const OVERRULED_WRONG: SceneStyle = { label: 'Against own signal', colour: 'wrong', glyph: '!' };
+const CORRECT: SceneStyle = { label: 'Correct forecast', colour: 'blue', pale: true };
+const WRONG: SceneStyle = { label: 'Wrong forecast', colour: 'wrong' };
+const WRONG_COPY: SceneStyle = {
+  label: 'Wrong, copied from the speakers above',
+  colour: 'wrong',
+  glyph: '↓',
+};
 
 const toForecast = (value: number): number => (value > 0 ? GOOD : BAD);
 
@@ -34,18 +48,18 @@ function reportStyle(forecast: number, truth: number, isOverruled: boolean): Sce
   return forecast === truth ? OVERRULED_CORRECT : OVERRULED_WRONG;
 }
 
+const describeDecision = (state: AnalystsState, group: number): PastDecision => ({
+  round: state.round,
+  cascadeStart: state.cascadeStart,
+  truth: toForecast(state.truth),
+  group,
+  forecasts: state.sequence.slice(0, MAX_PAST_FORECASTS).map((agent) => state.forecast[agent]),
+});
+
 /** Adds the round that has just ended to the history. An estimate of 0 means that the group gave no forecast. */
 export function rememberDecision(state: AnalystsState, estimate: number): void {
-  const { pastDecisions, sequence, forecast } = state;
-  const speakers = sequence.slice(0, MAX_PAST_FORECASTS);
-  pastDecisions.push({
-    round: state.round,
-    hadCascade: state.cascadeStart >= 0,
-    truth: toForecast(state.truth),
-    group: estimate === 0 ? SILENT : toForecast(estimate),
-    forecasts: speakers.map((agent) => forecast[agent]),
-    overruled: speakers.map((agent) => state.overruledSignal[agent]),
-  });
+  const { pastDecisions } = state;
+  pastDecisions.push(describeDecision(state, estimate === 0 ? SILENT : toForecast(estimate)));
   if (pastDecisions.length > MAX_PAST_DECISIONS) pastDecisions.shift();
 }
 
@@ -77,7 +91,6 @@ function currentDecision(state: AnalystsState, values: Values): RowScene {
     caption: isSequential
       ? `speak in turn, and each hears the earlier forecasts${ties}`
       : 'do not hear one another; their reports are pooled',
-    main: true,
     aboveLabel: 'Own signal',
     belowLabel: 'Forecast',
     isLinked: isSequential,
@@ -95,32 +108,41 @@ function currentDecision(state: AnalystsState, values: Values): RowScene {
   };
 }
 
-function decisionHistory({ pastDecisions }: AnalystsState, { n }: Host): MatrixScene {
-  const cellsFor = (read: (decision: PastDecision) => number, position = -1): MatrixRow['cells'] =>
-    Array.from({ length: MAX_PAST_DECISIONS }, (_, column) => {
-      const decision = pastDecisions.at(column);
-      const style =
-        decision && reportStyle(read(decision), decision.truth, decision.overruled[position] === 1);
-      return style ? { style } : null;
-    });
+function forecastCell({ forecasts, truth, cascadeStart }: PastDecision, position: number): MatrixCell | null {
+  const forecast = forecasts[position] ?? SILENT;
+  if (forecast === SILENT) return null;
+  if (forecast === truth) return { style: CORRECT };
+  return { style: cascadeStart >= 0 && position >= cascadeStart ? WRONG_COPY : WRONG };
+}
+
+function groupCell({ group, truth }: PastDecision): MatrixCell | null {
+  if (group === SILENT) return null;
+  return group === truth ? { style: CORRECT, text: '✓' } : { style: WRONG, text: '×' };
+}
+
+/** A column for each decision. The one in progress fills from the top. */
+function decisionHistory(state: AnalystsState, { n }: Host, { order }: Values): MatrixScene {
+  const open = state.isOpen ? [describeDecision(state, SILENT)] : [];
+  const decisions = [...state.pastDecisions, ...open].slice(-MAX_PAST_DECISIONS);
+  const cellsFor = (toCell: (decision: PastDecision) => MatrixCell | null): MatrixRow['cells'] =>
+    Array.from({ length: MAX_PAST_DECISIONS }, (_, column) =>
+      column < decisions.length ? toCell(decisions[column]) : null,
+    );
   const positions = Array.from({ length: Math.min(n, MAX_PAST_FORECASTS) }, (_, position) => ({
     label: `Speaker ${position + 1}`,
-    cells: cellsFor(({ forecasts }) => forecasts[position] ?? SILENT, position),
+    cells: cellsFor((decision) => forecastCell(decision, position)),
   }));
-  const wrong = pastDecisions.filter(({ group, truth }) => group !== truth).length;
-  const cascades = pastDecisions.filter(
-    ({ group, truth, hadCascade }) => hadCascade && group !== truth,
-  ).length;
-  const firstRound = pastDecisions.at(0)?.round ?? 0;
+  const rule = order === 'sequence' ? 'each speaker hears those above' : 'no speaker hears another';
+  const firstRound = decisions.at(0)?.round ?? 0;
   return {
     kind: 'matrix',
     label: 'Recent decisions',
-    caption: `one per column: ${wrong} of ${pastDecisions.length} wrong, ${cascades} by a cascade`,
+    caption: n > MAX_PAST_FORECASTS ? `${rule}; first ${MAX_PAST_FORECASTS} of ${n}` : rule,
     main: true,
     columns: Array.from({ length: MAX_PAST_DECISIONS }, (_, column) => `Decision ${firstRound + column + 1}`),
-    rows: [...positions, { label: 'Group', cells: cellsFor(({ group }) => group), isSummary: true }],
+    rows: [...positions, { label: 'Group', cells: cellsFor(groupCell), isSummary: true }],
   };
 }
 
 export const scenes = (state: AnalystsState, host: Host, values: Values): Scene[] =>
-  state.usesArchitecture ? [] : [currentDecision(state, values), decisionHistory(state, host)];
+  state.usesArchitecture ? [] : [decisionHistory(state, host, values), currentDecision(state, values)];

@@ -8,11 +8,10 @@ export interface PastDecision {
   round: number;
   truth: number;
   group: number;
-  hadCascade: boolean;
+  /** The first speaker who copied the others, or -1. */
+  cascadeStart: number;
   /** In speaking order. */
   forecasts: number[];
-  /** 1 where the forecast contradicted the speaker's own signal. */
-  overruled: number[];
 }
 
 export interface AnalystsState {

@@ -6,7 +6,7 @@ import { addDeadline, rearmTimer } from '../shared/deadlines.ts';
 import { endService, enqueueJob, markIdle, nextAssignment, startService } from '../shared/serverPool.ts';
 import type { Values } from './params.ts';
 import { RULES } from './rules.ts';
-import type { Alert, FraudReviewState, Outcome } from './state.ts';
+import type { Alert, FraudReviewState } from './state.ts';
 
 export const PAYMENT_TIMER = 0;
 const EXPIRY_TIMER = 1;
@@ -16,7 +16,6 @@ export const REVIEW_TIMER = 2;
 const NOTABLE_LOSS = 1000;
 /** The skill at which a reviewer has the d′ given by the `skill` parameter. */
 const REFERENCE_SKILL = 0.5;
-const MAX_CLOSED_ALERTS = 300;
 
 const sigmoid = (logOdds: number): number => 1 / (1 + exp(-logOdds));
 
@@ -60,10 +59,12 @@ export function screenPayment(state: FraudReviewState, host: Host, values: Value
   return alert;
 }
 
+export const expectedLoss = ({ logOdds, amount }: Alert): number => sigmoid(logOdds) * amount;
+
 function queueRank({ order }: Values, alert: Alert): number {
   if (order === 'first') return alert.raisedAt;
   if (order === 'newest') return -alert.raisedAt;
-  return order === 'chance' ? -alert.logOdds : -sigmoid(alert.logOdds) * alert.amount;
+  return order === 'chance' ? -alert.logOdds : -expectedLoss(alert);
 }
 
 /** Queues the alert for review and schedules its expiry. */
@@ -82,16 +83,9 @@ export function expireDueAlerts(state: FraudReviewState, host: Host): void {
   rearmTimer(state.expiries, host, EXPIRY_TIMER);
 }
 
-/** Call before counting the alert as reviewed or expired. */
-function closeAlert(state: FraudReviewState, alert: Alert, outcome: Outcome): void {
-  state.alerts.delete(alert.id);
-  const slot = (state.reviewed + state.expired) % MAX_CLOSED_ALERTS;
-  state.closedAlerts[slot] = { alert, outcome };
-}
-
 /** The payment goes through without a review. */
 function expireAlert(state: FraudReviewState, host: Host, alert: Alert): void {
-  closeAlert(state, alert, 'expired');
+  state.alerts.delete(alert.id);
   state.waiting -= 1;
   state.expired += 1;
   host.log?.followed(-1, RULES.settle);
@@ -143,9 +137,8 @@ export function finishReview(state: FraudReviewState, host: Host, values: Values
 }
 
 export function resolveAlert(state: FraudReviewState, alert: Alert, isDeclined: boolean): void {
-  closeAlert(state, alert, isDeclined ? 'declined' : 'approved');
+  state.alerts.delete(alert.id);
   state.reviewed += 1;
-  if (isDeclined && alert.isFraud) state.declinedFraud += alert.amount;
   if (isDeclined && !alert.isFraud) state.falseDeclines += 1;
   if (!isDeclined && alert.isFraud) state.approvedLoss += alert.amount;
 }

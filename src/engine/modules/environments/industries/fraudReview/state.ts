@@ -15,14 +15,10 @@ export interface Alert {
   rank: number;
 }
 
-export type Outcome = 'expired' | 'approved' | 'declined';
-
 export interface FraudReviewState {
   servers: ServerPool;
   /** Alerts that are waiting or in review, by id. */
   alerts: Map<number, Alert>;
-  /** A ring buffer of the alerts that were closed last, for the scene. */
-  closedAlerts: { alert: Alert; outcome: Outcome }[];
   /** Alert ids by expiry time. */
   expiries: TimeQueue;
   /** True if a team architecture reviews the alerts instead of the server pool. */
@@ -31,8 +27,6 @@ export interface FraudReviewState {
   payments: number;
   frauds: number;
   fraudAmount: number;
-  /** The value of the fraudulent payments that reviewers have declined. */
-  declinedFraud: number;
   /** Fraud losses by cause: no alert was raised, the alert expired, or the reviewer approved the payment. */
   unflaggedLoss: number;
   expiredLoss: number;
@@ -53,13 +47,11 @@ export interface FraudReviewState {
 export const createState = (n: number): FraudReviewState => ({
   servers: createServerPool(n),
   alerts: new Map(),
-  closedAlerts: [],
   expiries: createTimeQueue(),
   usesArchitecture: false,
   payments: 0,
   frauds: 0,
   fraudAmount: 0,
-  declinedFraud: 0,
   unflaggedLoss: 0,
   expiredLoss: 0,
   approvedLoss: 0,

@@ -1,4 +1,3 @@
-import type { Hue } from '../../../../contract/frame.ts';
 import type { Host } from '../../../../contract/host.ts';
 import type {
   MatrixCell,
@@ -13,15 +12,15 @@ import type { Values } from './params.ts';
 import { agentMachines, type JobShopState, machineAgent } from './state.ts';
 
 type Bar = Schedule['bars'][number];
+type Operation = JobShopState['pastOperations'][number];
 
 /** In a larger shop, only the latest operations are drawn. */
 const MAX_BARS = 3000;
-/** With more jobs, the legend names only the longest. */
-const MAX_NAMED_JOBS = 8;
 /** Dispatching rules typically finish within this multiple of the longest job's or busiest machine's work. */
 const HORIZON_FACTOR = 1.5;
-const JOB_COLOURS: readonly Hue[] = ['ochre', 'green', 'purple', 'cyan', 'ink'];
-const WAITING: SceneStyle = { label: 'Longest job waits', colour: 'grey' };
+const OTHER: SceneStyle = { label: 'Other jobs', colour: 'grey', pale: true };
+const WAITING: SceneStyle = { label: '', colour: 'wrong' };
+const TO_DO: SceneStyle = { label: 'Other jobs', colour: 'grey' };
 const DONE: SceneStyle = { label: '', colour: 'grey', pale: true };
 const BREAKDOWN: SceneStyle = { label: 'Breakdown', colour: 'wrong', glyph: '×' };
 
@@ -58,23 +57,28 @@ function traceJob(operations: readonly Bar[], lane: number, until: number): Bar[
   };
   for (const operation of operations) {
     waitUntil(operation.from);
-    bars.push({ ...operation, lane, text: `M${operation.lane + 1}` });
+    bars.push({ ...operation, lane, text: undefined });
     readyAt = operation.to;
   }
   waitUntil(until);
   return bars;
 }
 
-const styleJobs = ({ shop }: JobShopState, longestJob: number): SceneStyle[] =>
-  shop.jobs.map((_, job) => {
-    if (job === longestJob) return { label: `Job ${job + 1}, the longest`, colour: 'blue' };
-    const colour = JOB_COLOURS[(job < longestJob ? job : job - 1) % JOB_COLOURS.length];
-    return {
-      label: shop.jobs.length <= MAX_NAMED_JOBS ? `Job ${job + 1}` : '',
-      colour,
-      pale: colour !== 'ink',
-    };
-  });
+const styleLongest = (job: number): SceneStyle => ({ label: `Job ${job + 1}, the longest`, colour: 'blue' });
+
+/** When a job waited for each machine, given the operations that it has started. */
+function listWaits(
+  { shop }: JobShopState,
+  job: number,
+  started: readonly Operation[],
+  now: number,
+): { machine: number; from: number; to: number }[] {
+  return shop.jobs[job].slice(0, started.length + 1).map(({ machine }, index) => ({
+    machine,
+    from: index > 0 ? started[index - 1].to : 0,
+    to: started.at(index)?.from ?? now,
+  }));
+}
 
 const formatWork = (seconds: number): string =>
   seconds < 60 ? `${Number(seconds.toPrecision(2))} s` : `${Math.round(seconds / 60)} min`;
@@ -86,13 +90,17 @@ function routesScene(state: JobShopState, { now }: Host, { unitSeconds }: Values
     const machine = currentJob.indexOf(job);
     return Math.max(0, remainingWork[job] * unitSeconds - (machine < 0 ? 0 : now - startedAt[machine]));
   };
-  const styles = styleJobs(state, measureWork(state).longestJob);
+  const { longestJob } = measureWork(state);
   const rows = shop.jobs.map((operations, job) => ({
     label: `Job ${job + 1}`,
     cells: operations.map(({ machine }, index): MatrixCell => {
       if (index < progress[job]) return { style: DONE, text: '✓' };
       const isRunning = index === progress[job] && currentJob[machine] === job;
-      return { style: styles[job], text: `M${machine + 1}`, mark: isRunning ? 'On its machine' : undefined };
+      return {
+        style: job === longestJob ? styleLongest(job) : TO_DO,
+        text: `M${machine + 1}`,
+        mark: isRunning ? 'On its machine' : undefined,
+      };
     }),
     note: remainingWork[job] > 0 ? `${formatWork(secondsLeft(job))} left` : 'finished',
   }));
@@ -100,8 +108,6 @@ function routesScene(state: JobShopState, { now }: Host, { unitSeconds }: Values
     kind: 'matrix',
     label: 'Routes',
     caption: 'each job visits the machines in its own order',
-    main: shop.jobs.length <= MAX_NAMED_JOBS,
-    yields: true,
     columns: new Array<string>(maxOperations).fill(''),
     rows,
   };
@@ -110,20 +116,25 @@ function routesScene(state: JobShopState, { now }: Host, { unitSeconds }: Values
 function scheduleScene(state: JobShopState, host: Host, { rule, unitSeconds }: Values): ScheduleScene {
   const { shop, currentJob, startedAt, pastOperations } = state;
   const { longestJob, bound } = measureWork(state);
-  const styles = styleJobs(state, longestJob);
   const running = [...currentJob].flatMap((job, machine) =>
     job < 0 ? [] : [{ machine, job, from: startedAt[machine], to: host.now }],
   );
   const operations = [...pastOperations, ...running];
-  const toBar = ({ machine, job, from, to }: (typeof operations)[number]): Bar => ({
-    lane: machine,
-    from,
-    to,
-    style: styles[job],
-    text: `${job + 1}`,
-  });
+  const started = operations.filter(({ job }) => job === longestJob);
+  const waits = listWaits(state, longestJob, started, host.now);
+  const ahead: SceneStyle = { label: `Holds up job ${longestJob + 1}`, colour: 'paleWrong' };
+  // An overlap of less than half a unit comes from the latency of messages.
+  const isAhead = ({ machine, from, to }: Operation): boolean =>
+    waits.some(
+      (wait) =>
+        wait.machine === machine && Math.min(to, wait.to) - Math.max(from, wait.from) > unitSeconds / 2,
+    );
+  function toBar(operation: Operation): Bar {
+    const { machine: lane, job, from, to } = operation;
+    if (job === longestJob) return { lane, from, to, style: styleLongest(job), text: `Job ${job + 1}` };
+    return { lane, from, to, style: isAhead(operation) ? ahead : OTHER };
+  }
   const isLongestDone = state.progress[longestJob] === shop.jobs[longestJob].length;
-  const longest = operations.filter(({ job }) => job === longestJob).map(toBar);
   const lanes = state.queues.map((_, machine) => ({
     name: `Machine ${machine + 1}`,
     agent: machineAgent(host, machine),
@@ -142,11 +153,11 @@ function scheduleScene(state: JobShopState, host: Host, { rule, unitSeconds }: V
     );
   const schedule = {
     label: 'Machines',
-    lanes: [...lanes, { name: `Path of job ${longestJob + 1}`, isSummary: true }],
+    lanes: [...lanes, { name: `Job ${longestJob + 1}`, isSummary: true }],
     bars: [
       ...operations.slice(-MAX_BARS).map(toBar),
       ...breakdowns,
-      ...traceJob(longest, lanes.length, isLongestDone ? 0 : host.now),
+      ...traceJob(started.map(toBar), lanes.length, isLongestDone ? 0 : host.now),
     ],
     finish,
   };

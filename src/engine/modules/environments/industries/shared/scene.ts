@@ -1,7 +1,20 @@
+import type { QueueItem } from '../../../../contract/scene.ts';
+
 /** The most items that one row of a scene shows. */
 export const MAX_ROW_ITEMS = 200;
 /** The most servers that a scene draws. */
 export const MAX_SERVERS = 64;
+
+/** At most `MAX_ROW_ITEMS` of a queue's items: the largest of each stretch of places. */
+export function keepLargest(items: readonly QueueItem[]): QueueItem[] {
+  const stride = Math.ceil(items.length / MAX_ROW_ITEMS);
+  const kept: QueueItem[] = [];
+  for (const [place, item] of items.entries()) {
+    const stretch = Math.floor(place / stride);
+    if (stretch === kept.length || (item.size ?? 0) > (kept[stretch].size ?? 0)) kept[stretch] = item;
+  }
+  return kept;
+}
 
 /** "850", "1.2k", "31k" or "2.5M", for labels with little room. */
 export function abbreviate(value: number): string {

@@ -4,10 +4,12 @@ import type {
   MatrixScene,
   Queue,
   QueueItem,
+  QueuesScene,
   Scene,
   SceneStyle,
 } from '../../../../contract/scene.ts';
-import { MAX_ROW_ITEMS } from '../shared/scene.ts';
+import type { SceneTotals } from '../../../../contract/sceneTotals.ts';
+import { keepLargest, MAX_ROW_ITEMS, MAX_SERVERS } from '../shared/scene.ts';
 import { isWithinTarget, valueAtLevel } from './care.ts';
 import type { Values } from './params.ts';
 import { ACUITY_NAMES, CONSULTING, IDLE, type Patient, type TriageState } from './state.ts';
@@ -19,10 +21,21 @@ const TREATING: SceneStyle = { label: 'Treating a patient', colour: 'blue' };
 const GIVING_OPINION: SceneStyle = { label: 'Giving a second opinion', colour: 'purple' };
 const MAX_CLINICIANS = 32;
 
+/** The two levels that the picture follows. */
+const EMERGENT: SceneStyle = { label: 'Emergent', colour: 'purple' };
+const LESS_URGENT: SceneStyle = { label: 'Less urgent', colour: 'cyan' };
+const OTHER: SceneStyle = { label: 'Other levels', colour: 'grey' };
+const LEVEL_STYLES = [OTHER, EMERGENT, OTHER, LESS_URGENT, OTHER];
+
+const MEAN_WAITS: SceneTotals = {
+  label: 'Mean wait',
+  bars: [[{ ...EMERGENT, metric: 'environment.wait-2' }], [{ ...LESS_URGENT, metric: 'environment.wait-4' }]],
+};
+
 const CAPTIONS: Record<Values['order'], string> = {
-  acuity: 'the top row is seen first',
-  first: 'the longest wait is seen first',
-  target: 'the earliest deadline is seen first',
+  acuity: 'the most urgent go first',
+  first: 'the longest wait goes first',
+  target: 'the earliest deadline goes first',
 };
 
 function clinicianCell(activity: number): MatrixCell | null {
@@ -43,9 +56,39 @@ function cliniciansScene({ activity, servers }: TriageState, { n }: Host): Matri
   };
 }
 
-export function scenes(state: TriageState, host: Host, values: Values): Scene[] {
-  const { patients, seen, seenInTarget, activity, usesArchitecture } = state;
-  const waiting = [...patients.values()].filter(({ agent }) => agent < 0);
+function waitingRoomScene(state: TriageState, host: Host, values: Values, waiting: Patient[]): QueuesScene {
+  const toItem = (patient: Patient, at: number): QueueItem => ({
+    id: patient.id,
+    name: `Patient ${patient.id + 1}, level ${ACUITY_NAMES[patient.level]}`,
+    at,
+    size: (patient.agent < 0 ? host.now : patient.seenAt) - patient.arrivedAt,
+    style: LEVEL_STYLES[patient.level],
+    text: LEVEL_STYLES[patient.level] === EMERGENT ? 'An emergent case waits' : undefined,
+  });
+  const inOrder = waiting.toSorted((a, b) => a.rank - b.rank || a.id - b.id);
+  const serving = Array.from(state.currentPatient.subarray(0, MAX_SERVERS), (id) => state.patients.get(id));
+  return {
+    kind: 'queues',
+    label: 'Waiting room',
+    caption: state.usesArchitecture ? undefined : CAPTIONS[values.order],
+    main: !state.usesArchitecture,
+    size: { label: 'Time waited', unit: 's', max: AXIS_SECONDS, scale: 'sqrt' },
+    serverLabel: 'clinician',
+    queues: [
+      {
+        name: 'Waiting room',
+        length: waiting.length,
+        items: keepLargest(inOrder.map(toItem)),
+        servers: host.n,
+        serving: serving.map((patient) => (patient ? toItem(patient, 0) : null)),
+      },
+    ],
+    totals: MEAN_WAITS,
+  };
+}
+
+function levelsScene(state: TriageState, host: Host, values: Values, waiting: Patient[]): QueuesScene {
+  const { activity, usesArchitecture } = state;
   const toItem = (patient: Patient): QueueItem => ({
     id: patient.id,
     name: `Patient ${patient.id + 1}`,
@@ -55,28 +98,28 @@ export function scenes(state: TriageState, host: Host, values: Values): Scene[] 
   });
   const queues = ACUITY_NAMES.map((name, level): Queue => {
     const queued = waiting.filter((patient) => patient.level === level);
-    // Overdue patients count too. Otherwise a level that is no longer reached would seem to be on time.
-    const overdue = waiting.filter((one) => one.arrivalLevel === level && !isWithinTarget(host, values, one));
-    const count = seen[level] + overdue.length;
     return {
       name,
       length: queued.length,
       target: 60 * Math.max(1, valueAtLevel(values.targets, level)),
       items: queued.slice(0, MAX_ROW_ITEMS).map(toItem),
       busy: activity.filter((doing) => doing === 1 + level).length,
-      note: count > 0 ? `${Math.round((100 * seenInTarget[level]) / count)}% in time` : 'none yet',
     };
   });
+  return {
+    kind: 'queues',
+    label: 'Waits by level',
+    axis: { label: 'Time waited so far', unit: 's', max: AXIS_SECONDS },
+    serverLabel: usesArchitecture ? undefined : 'clinician',
+    queues,
+  };
+}
+
+export function scenes(state: TriageState, host: Host, values: Values): Scene[] {
+  const waiting = [...state.patients.values()].filter(({ agent }) => agent < 0);
   return [
-    {
-      kind: 'queues',
-      label: 'Waiting room',
-      caption: usesArchitecture ? undefined : `${CAPTIONS[values.order]}; shares are since the start`,
-      main: !usesArchitecture,
-      axis: { label: 'Time waited so far', unit: 's', max: AXIS_SECONDS },
-      serverLabel: usesArchitecture ? undefined : 'clinician',
-      queues,
-    },
-    ...(usesArchitecture ? [] : [cliniciansScene(state, host)]),
+    waitingRoomScene(state, host, values, waiting),
+    levelsScene(state, host, values, waiting),
+    ...(state.usesArchitecture ? [] : [cliniciansScene(state, host)]),
   ];
 }
