@@ -70,6 +70,12 @@ describe('industry scenes', () => {
     expect(heard.caption).not.toMatch(/\d/);
   });
 
+  it('shows no decision of the old order after a live change', () => {
+    const change: Command = { time: 165, do: 'set', path: 'environment.order', value: 'at-once' };
+    const { rows } = open('herding', 0, [change]).sceneAt('matrix', 190);
+    expect(rows[0].cells.filter(Boolean).length).toBeOneOf([3, 4]);
+  });
+
   it('lines up patients by urgency with triage, and by arrival without', () => {
     const [byUrgency, byArrival] = [0, 1].map(
       (run) => open('healthcare', run).sceneAt('queues', 116_000).queues[0].items ?? [],

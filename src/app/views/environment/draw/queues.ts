@@ -37,11 +37,11 @@ function describeQueue({ name, length, parts = [], capacity, busy, servers }: Qu
   return lines;
 }
 
-/** The least of 1, 2, 5, 10, 20, … jobs per tile at which a queue fits its slots. */
+/** The least round number of jobs per tile at which a queue fits its slots. */
 function findJobsPerTile(length: number, slots: number): number {
   const needed = Math.max(1, length / slots);
   const power = 10 ** Math.floor(Math.log10(needed));
-  return power * ([1, 2, 5].find((step) => step * power >= needed) ?? 10);
+  return power * Math.ceil(needed / power);
 }
 
 /** The slots of a track, column by column from the servers. */

@@ -16,7 +16,9 @@ type Measure = NonNullable<QueuesScene['size']>;
 const HEADER_HEIGHT = 20;
 const FOOTER_HEIGHT = 26;
 const GAP = 8;
-const SERVERS_SHARE = 0.25;
+/** The shares of the width that the servers may take. */
+const MIN_DESK_SHARE = 0.25;
+const MAX_DESK_SHARE = 0.55;
 const MIN_PITCH = 9;
 const MAX_PITCH = 24;
 const MIN_BAR_HEIGHT = 8;
@@ -70,8 +72,14 @@ function drawReviewLine(
   const [{ items = [], serving = [], servers = serving.length, length }] = scene.queues;
   const scenes = counterparts(context, scene);
   const places = Math.max(1, ...scenes.map(({ queues }) => queues[0].length));
-  const fullSize = max(scenes, (one) => one.size?.max) ?? size.max;
-  const desk = { ...rect, x: rect.x + (1 - SERVERS_SHARE) * rect.width, width: SERVERS_SHARE * rect.width };
+  const shownItems = scenes.flatMap(({ queues: [one] }) => [...(one.items ?? []), ...(one.serving ?? [])]);
+  const fullSize = Math.max(
+    ...scenes.map((one) => one.size?.max ?? 0),
+    max(shownItems, (item) => item?.size) ?? 0,
+  );
+  const seats = max(scenes, ({ queues }) => queues[0].serving?.length) ?? 0;
+  const deskWidth = clamp(MIN_PITCH * seats + GAP, MIN_DESK_SHARE * rect.width, MAX_DESK_SHARE * rect.width);
+  const desk = { ...rect, x: rect.x + rect.width - deskWidth, width: deskWidth };
   const line = {
     x: rect.x,
     y: rect.y + HEADER_HEIGHT,

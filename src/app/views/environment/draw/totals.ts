@@ -18,7 +18,8 @@ const HEIGHT_SHARE = 0.38;
 const GAP = 3;
 const PADDING = 5;
 const STALE_OPACITY = 0.4;
-const FONT_SIZES = [18, 16, 14, 12];
+const SMALL_SIZE = 12;
+const FONT_SIZES = [18, 16, 14, SMALL_SIZE];
 const TITLE_FONT = { size: 13, bold: true };
 /** A part below this share of its bar is left from rounding. */
 const NEGLIGIBLE_SHARE = 1e-6;
@@ -67,7 +68,11 @@ function writeInside(surface: Surface, forms: string[][], box: Rect, fill: strin
       const font = { size, bold: true };
       const width = max(lines, (line) => textWidth(line, font)) ?? 0;
       const lineHeight = size + 3;
-      if (width + PADDING > box.width || lines.length * lineHeight + GAP > box.height) continue;
+      if (
+        width + (size > SMALL_SIZE ? 3 * PADDING : GAP) > box.width ||
+        lines.length * lineHeight + GAP > box.height
+      )
+        continue;
       for (const [index, line] of lines.entries()) {
         const y = box.y + box.height / 2 + (index - (lines.length - 1) / 2) * lineHeight;
         surface.text(line, box.x + box.width / 2, y, { ...font, fill, anchor: 'middle' });
@@ -114,7 +119,7 @@ function drawTotals(surface: Surface, rect: Rect, context: PanelContext, totals:
         continue;
       }
       // A bar of one part has its text inside or beside it, wherever there is more room.
-      const font = { size: clamp(Math.floor(height) - 2 * GAP, 12, FONT_SIZES[0]), bold: true };
+      const font = { size: clamp(Math.floor(height) - 2 * GAP, SMALL_SIZE, FONT_SIZES[0]), bold: true };
       const [left, room, colour] =
         length > rect.width / 2 ? [box.x, length, contrast] : [x, rect.width - length, palette.ink];
       writeWithin(surface, room - 3 * PADDING, line, left + 2 * PADDING, y + height / 2, {

@@ -184,6 +184,8 @@ export const analysts = defineEnvironment<typeof params, AnalystsState>({
     else host.redundant();
   },
   changed(state, host, values, key) {
+    // The grid would show decisions of the old order under the caption of the new one.
+    if (key === 'order') state.pastDecisions = [];
     if (key === 'limit' && !state.isOpen && hasRoundsLeft(state, values)) host.after(-1, ROUND_TIMER, 0);
   },
   answered(state, host, values, answer) {

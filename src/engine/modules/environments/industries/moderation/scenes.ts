@@ -10,14 +10,14 @@ const MAX_LIFETIME_SECONDS = 3600;
 const FULL_SIZE_SHARE = 0.2;
 
 const HARMFUL: SceneStyle = { label: 'Harmful post', colour: 'wrong' };
-const BENIGN: SceneStyle = { label: 'Benign post', colour: 'grey' };
+const BENIGN: SceneStyle = { label: 'Benign post', colour: 'paleBlue' };
 
 const FEED_VIEWS: SceneTotals = {
   label: 'Views of the feed',
   bars: [
     [
       { label: 'Harmful', colour: 'wrong', metric: 'environment.bad-views' },
-      { label: 'Benign', colour: 'blue' },
+      { label: 'Benign', colour: 'paleBlue' },
     ],
   ],
 };
@@ -44,7 +44,7 @@ export function scenes(state: ModerationState, { n }: Host, values: Values): Sce
     style: isHarmful[item] ? HARMFUL : BENIGN,
     text:
       isHarmful[item] && itemViews[item] > 1
-        ? `${abbreviate(itemViews[item])} views while it waits`
+        ? `${abbreviate(itemViews[item])} views, still waiting`
         : undefined,
   });
   const serving = Array.from(state.currentSerial.subarray(0, MAX_SERVERS), (id): QueueItem | null => {
