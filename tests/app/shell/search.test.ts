@@ -137,6 +137,8 @@ it.each([
   ['coding agents on one repository', 'Coding agents on one repository'],
   ['coding agents same repo', 'Coding agents on one repository'],
   ['single agent vs multi-agent', 'What might a team cost on your own task?'],
+  ['likelihood of failures', 'Do failures become likelier as a system grows?'],
+  ['complexity of the environment', 'Does trial and error get slow as the environment grows?'],
   ['my own evaluation csv', 'Import your own evaluation'],
   ['upload eval results', 'Import your own evaluation'],
   ['debate vs voting at equal cost', 'Debate against voting at equal cost'],

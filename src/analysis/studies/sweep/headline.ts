@@ -314,6 +314,23 @@ function threshold(comparison: Comparison, { design, reference }: Subject): Head
   };
 }
 
+/** One design at the end of the axis against itself at the start, and then against its reference. */
+function trend(comparison: Comparison, subject: Subject): Headline {
+  const { axis, metric } = comparison.sweep;
+  const line = resultsOf(comparison, subject.design);
+  const [from, to] = [line[0], line[line.length - 1]];
+  const lead = measureLead(metric, to, from);
+  const [start, end] = [from, to].map(({ at }) => axisPhrase(axis, at));
+  const change = { ahead: 'better', behind: 'worse', tied: 'no better', unknown: 'not clearly better' };
+  const other = findResult(comparison, subject.reference, to.at);
+  const answer = `${to.design.label} did ${change[lead.relation]} with ${end} than with ${start}.`;
+  const versus = other && `With ${end}, ${describeLead(metric, measureLead(metric, other, to))}`;
+  return {
+    answer: joinSentences(replyTo(metric, subject, lead), answer),
+    details: joinSentences(quoteChange(metric, from, to, 'over that range'), versus),
+  };
+}
+
 /** How far along the axis each design keeps a failure metric at exactly zero. */
 function zero(comparison: Comparison, subject: Subject): Headline {
   const { axis, metric, designs } = comparison.sweep;
@@ -367,7 +384,7 @@ function growth(comparison: Comparison, subject: Subject): Headline {
   };
 }
 
-const templates = { winner, contrast, baseline, threshold, zero, optimum, growth };
+const templates = { winner, contrast, baseline, threshold, trend, zero, optimum, growth };
 export type HeadlineKind = keyof typeof templates;
 
 /** Null until every design has been measured. */

@@ -29,6 +29,7 @@ export const faultPresets: readonly FaultPreset[] = [
 
 const sentOnce = 'Broadcast sends once, so a node that misses the update never gets it.';
 const backoff = 'Retransmission backs off exponentially, so the last acknowledgements arrive late.';
+const notRetried = 'Clients do not retry, so the requests that a crashed node held are lost for good.';
 const leakedSlots = 'Calls have no timeout, so a lost call occupies its slot for good.';
 
 /** By question, design and fault. `tests/content/questions/faultRecovery.test.ts` checks that this list is complete. */
@@ -38,6 +39,8 @@ const lastingEffects: Readonly<Record<string, string>> = {
   'gossip tell garbled': sentOnce,
   'four-villages 2 crash':
     'The update needs only a few rounds, so the rounds lost to a crash delay it noticeably.',
+  'more-failures all crash': notRetried,
+  'more-failures majority crash': notRetried,
   'receipts 2 crash': backoff,
   'receipts 2 garbled': backoff,
   'receipts 3 garbled':

@@ -6,8 +6,61 @@ import {
   percentMetric,
   sizeAxis,
   yesIfBetter,
+  yesIfWorse,
 } from '../common.ts';
 import type { Question } from '../question.ts';
+
+const moreFailures: Question = {
+  id: 'more-failures',
+  title: 'Do failures become likelier as a system grows?',
+  subtitle: 'Two-phase commit, which needs every node, vs. Raft, which needs a majority',
+  topic: 'Fault tolerance',
+  keywords:
+    'likelihood of failures, probability of failure, reliability, availability, MTBF, independent crashes, system size',
+  description:
+    'Every node crashes at random, independently of the others, and is back after about 1 s. 100 requests arrive in about 10 s, and the run ends at 15 s.',
+  notes:
+    'If each node is down for a share p of the time, all n are up for only (1 − p)ⁿ of it: at 5%, that is 86% for 3 nodes and 18% for 33. Two-phase commit aborts a request if any node misses it, and tries again within 4 s. Raft goes on while a majority is up. In both, a request is lost if the node that holds it crashes, since clients do not retry.',
+  scenario: {
+    version: 1,
+    seed: 1,
+    agents: 3,
+    topology: { id: 'complete' },
+    network: { id: 'constant', meanSeconds: 0.005 },
+    protocol: { id: 'two-phase-commit' },
+    environment: { id: 'records', rate: 10, limit: 100, timeoutSeconds: 1000 },
+    faults: [{ id: 'crash', each: true, betweenSeconds: 20, lastsSeconds: 1 }],
+  },
+  axis: sizeAxis('Nodes', [3, 5, 9, 17, 33]),
+  designs: [
+    { id: 'all', label: 'Two-phase commit', patch: {} },
+    { id: 'majority', label: 'Raft', patch: { 'protocol.id': 'raft' } },
+  ],
+  parameters: [
+    {
+      id: 'between',
+      path: 'faults.0.betweenSeconds',
+      label: 'Time between a node’s crashes',
+      options: numberOptions([100, 50, 20], ' s'),
+    },
+  ],
+  metric: percentMetric('environment.decided', 'Requests committed in time', 5),
+  details: [{ id: 'world.available', label: 'Time that a node is up', unit: '%' }],
+  headline: 'trend',
+  subject: { design: 'all', reference: 'majority', replies: yesIfWorse },
+  condition: 'between',
+  guess: {
+    kind: 'value',
+    design: 'all',
+    at: 33,
+    prompt:
+      'Each node is up 95% of the time. What share of requests does two-phase commit complete in time with 33 nodes?',
+  },
+  startAt: 17,
+  run: { pace: 1 },
+  seconds: 15,
+  seeds: 40,
+};
 
 const onePoint: Question = {
   id: 'one-point',
@@ -250,6 +303,7 @@ const repeatOrCorrect: Question = {
 };
 
 export const faultToleranceQuestions: readonly Question[] = [
+  moreFailures,
   onePoint,
   selfRepair,
   save,

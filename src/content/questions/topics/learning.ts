@@ -1,4 +1,4 @@
-import { messagesSent, numberOptions, percentMetric, sizeAxis, yesIfBetter } from '../common.ts';
+import { messagesSent, numberOptions, percentMetric, sizeAxis, yesIfBetter, yesIfWorse } from '../common.ts';
 import type { Question } from '../question.ts';
 
 const learn: Question = {
@@ -53,6 +53,62 @@ const learn: Question = {
     prompt: 'How many steps does each of 16 agents need if they share Q-values?',
   },
   run: { pace: 12, chart: 'environment.steps', view: 'environment' },
+  seeds: 20,
+};
+
+/** A square grid without walls, with the start and the goal in opposite corners. */
+function roomMap(width: number): string {
+  const row = '.'.repeat(width - 1);
+  return [`${row}G`, ...Array.from({ length: width - 2 }, () => `${row}.`), `S${row}`].join('/');
+}
+
+const largerWorld: Question = {
+  id: 'larger-world',
+  title: 'Does trial and error get slow as the environment grows?',
+  subtitle: 'Q-learning in grids of 16, 64 and 256 cells',
+  topic: 'Reinforcement learning',
+  keywords:
+    'complexity of the environment, environment size, state space, sample complexity, curse of dimensionality, sparse reward, exploration',
+  description:
+    'Each agent explores its own copy of an empty grid until it has learned the way to the opposite corner. Only that corner gives a reward.',
+  notes:
+    'An agent wanders at random until it finds the reward, and each episode then carries the news back by about one cell. A larger grid makes the search longer and needs more episodes, so the cost grows much faster than the shortest path, which has 6, 14 or 30 steps. Steps are counted per agent.',
+  scenario: {
+    ...learn.scenario,
+    environment: { id: 'grid-world', board: 'own', map: roomMap(4), ends: 'known' },
+    learner: { ...learn.scenario.learner, id: 'q-learning', shares: 'episode' },
+  },
+  axis: sizeAxis('Agents', [1, 2, 4, 8]),
+  designs: [4, 8, 16].map((width) => ({
+    id: String(width),
+    label: `${width} × ${width} grid`,
+    patch: { 'environment.map': roomMap(width) },
+  })),
+  parameters: [
+    {
+      id: 'shares',
+      path: 'learner.shares',
+      label: 'Agents share',
+      options: [
+        { value: 'episode', label: 'Episodes' },
+        { value: 'nothing', label: 'Nothing' },
+      ],
+    },
+  ],
+  metric: { ...learn.metric, logScale: true },
+  details: [{ id: 'environment.walksToKnow', label: 'Episodes per agent', unit: '' }],
+  headline: 'contrast',
+  subject: { design: '16', reference: '4', replies: yesIfWorse },
+  guess: {
+    kind: 'value',
+    design: '16',
+    known: '4',
+    range: [100, 50_000],
+    at: 1,
+    prompt:
+      'The path through the 16 × 16 grid is 5 times as long. How many steps does one agent need to learn it?',
+  },
+  run: { pace: 60, chart: 'environment.steps', view: 'environment' },
   seeds: 20,
 };
 
@@ -198,4 +254,4 @@ const neighbours: Question = {
   seeds: 20,
 };
 
-export const learningQuestions: readonly Question[] = [learn, climbing, hunters, neighbours];
+export const learningQuestions: readonly Question[] = [learn, largerWorld, climbing, hunters, neighbours];
