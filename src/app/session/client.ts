@@ -47,7 +47,8 @@ export const sessionPlanner = {
     connect('session').call((service) => service.axisPlan(...args)),
 };
 
-export const openSeries = (spec: RunSpec): SeriesRun => new SeriesRun(connect('series'), spec);
+export const openSeries = (spec: RunSpec, options?: { keepsHistory: boolean }): SeriesRun =>
+  new SeriesRun(connect('series'), spec, options);
 
 export interface SeriesOptions {
   signal?: AbortSignal;

@@ -9,10 +9,12 @@ export class SeriesRun {
   /** Once a request has failed, every later one fails with the same error. */
   private requests: Promise<unknown>;
 
-  constructor(connection: Connection, { scenario, commands }: RunSpec) {
+  constructor(connection: Connection, { scenario, commands }: RunSpec, { keepsHistory = true } = {}) {
     this.connection = connection;
     this.id = connection.newId();
-    this.requests = connection.call((service) => service.openSeries(this.id, { scenario, commands }));
+    this.requests = connection.call((service) =>
+      service.openSeries(this.id, { scenario, commands }, keepsHistory),
+    );
     this.requests.catch(() => this.close());
   }
 

@@ -12,7 +12,8 @@ export class MetricRun {
   private readonly sampler: MetricSampler;
   private readonly timer: Timer;
 
-  constructor(parts: Parts, commands: readonly Command[], timer: Timer) {
+  /** Without a history, a series has only the values at its end. Sampling can cost far more than the run itself. */
+  constructor(parts: Parts, commands: readonly Command[], timer: Timer, keepsHistory = true) {
     this.world = new World(parts, commands, {
       samples: true,
       checks: false,
@@ -20,7 +21,7 @@ export class MetricRun {
     });
     this.sampler = new MetricSampler(this.world);
     this.timer = timer;
-    this.world.onSample = () => this.sample();
+    if (keepsHistory) this.world.onSample = () => this.sample();
   }
 
   /** Advances towards `until` for about `budget` milliseconds, and returns the series so far. */

@@ -153,13 +153,13 @@ export class SessionService {
     return replays.find(world.now, maxSerial);
   }
 
-  async openSeries(id: number, { scenario, commands }: RunSpec): Promise<void> {
+  async openSeries(id: number, { scenario, commands }: RunSpec, keepsHistory = true): Promise<void> {
     const scheduler = new Scheduler();
     this.schedulers.set(id, scheduler);
     const input = await normalize(scenario);
     this.metricRuns.set(
       id,
-      new MetricRun(await scheduler.run(assemble(input.scenario)), commands, scheduler),
+      new MetricRun(await scheduler.run(assemble(input.scenario)), commands, scheduler, keepsHistory),
     );
   }
 

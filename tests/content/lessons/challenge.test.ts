@@ -18,6 +18,15 @@ it('applies a slider from time 0, whenever it was moved', async () => {
   expect(goals[1].value).toBe(probe(step).read('world.sent', { set: { 'protocol.fanout': 2 } }));
 });
 
+it.each(['learning', 'microservices', 'consensus', 'robustness'])(
+  'measures the goals of %s as the run with its charts does',
+  async (id) => {
+    const step = challengeOf(id);
+    const { solution } = step.challenge ?? {};
+    expect(await check(step, solution)).toEqual(await check(step, solution, true));
+  },
+);
+
 it('keeps the faults of a step after Reset, without counting them as actions', () => {
   const attempt = attemptOf({ scenario, commands: crash(2, 0) }, { scenario, commands: crash(1, 3) });
   expect(attempt.commands).toEqual([...crash(1, 3), ...crash(2, 0)]);

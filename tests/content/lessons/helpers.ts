@@ -37,10 +37,11 @@ export function challengeOf(id: string): Step {
 export function check(
   { title, playground, challenge }: Step,
   changes: Solution = {},
+  keepsHistory = false,
 ): Promise<ChallengeResult> {
   if (!playground || !challenge) throw new Error(`"${title}" has no challenge`);
   const attempt = attemptOf(playground, applySolution(playground, changes));
-  return checkChallenge(challenge, attempt, new SeriesRun(connect(), attempt), describe());
+  return checkChallenge(challenge, attempt, new SeriesRun(connect(), attempt, { keepsHistory }), describe());
 }
 
 /** Ways to measure what a step shows. */
@@ -52,6 +53,11 @@ export interface Probe {
   scale(metric: string, agents: number, variation?: Variation): number;
   /** Which of the challenge's goals these settings meet. */
   meets(set: Solution['set'], commands?: Command[]): Promise<boolean[]>;
+}
+
+function withQuery(link = '', query: string): string {
+  const [name, own] = link.split('?');
+  return `${name}?${new URLSearchParams(Object.fromEntries(new URLSearchParams(`${own}&${query}`)))}`;
 }
 
 function curvePoint(link: string, design: string, at: number): number {
@@ -98,7 +104,7 @@ export function probe(shipped: Step, seed?: number): Probe {
     scale: (metric, agents, variation) =>
       mean(seeds, (one) => read(metric, { ...variation, set: { seed: one, agents, ...variation?.set } })) ??
       Number.NaN,
-    curve: (design, at, query = '') => curvePoint(`${step.question}&${query}`, design, at),
+    curve: (design, at, query = '') => curvePoint(withQuery(step.question, query), design, at),
     meets: async (set, actions) =>
       (await check(step, { set, commands: actions })).goals.map(({ isMet }) => isMet),
   };

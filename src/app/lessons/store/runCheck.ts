@@ -11,7 +11,7 @@ export async function runCheck(
   signal: AbortSignal,
 ): Promise<ChallengeResult> {
   signal.throwIfAborted();
-  const run = openSeries(attempt);
+  const run = openSeries(attempt, { keepsHistory: false });
   signal.addEventListener('abort', () => run.close());
   try {
     const result = await checkChallenge(challenge, attempt, run, catalog);
