@@ -11,6 +11,7 @@ import { buildRoster } from '../../../src/app/lessons/results/store/roster.ts';
 import { type Runners, verifySolution } from '../../../src/app/lessons/results/store/verify.ts';
 import { applySolution, attemptOf, checkChallenge } from '../../../src/app/lessons/store/challenge.ts';
 import { applyChanges, type Changes, changesOf } from '../../../src/app/lessons/store/changes.ts';
+import { includesResults } from '../../../src/app/lessons/store/handover.ts';
 import { noProgress } from '../../../src/app/lessons/store/progress.ts';
 import { encodeResultFile, identifyLesson, readResult } from '../../../src/app/lessons/store/resultFile.ts';
 import { describeScore } from '../../../src/app/lessons/store/score.ts';
@@ -20,11 +21,12 @@ import { SeriesRun } from '../../../src/app/session/seriesRun.ts';
 import { type Lesson, type Solution, type Step, toStudentCopy } from '../../../src/content/lessons/lesson.ts';
 import { builtInLessons } from '../../../src/content/lessons/library/index.ts';
 import { encodeLessonFile, packLesson } from '../../../src/content/lessons/links.ts';
-import { loadPackedLesson } from '../../../src/content/lessons/load.ts';
+import { loadLessonFile, loadPackedLesson } from '../../../src/content/lessons/load.ts';
 import type { Command } from '../../../src/engine/contract/command.ts';
 import { describe as describeCatalog } from '../../../src/engine/describe.ts';
 import { encodeCsv } from '../../../src/input/csv.ts';
 import { connect } from '../../app/session/helpers.ts';
+import { read } from '../../helpers/source.ts';
 import { challengeOf, crash } from './helpers.ts';
 
 const runners: Runners = {
@@ -180,6 +182,32 @@ describe('a class’s files', () => {
       expect.stringMatching(/^edited.json: step 1 does not fit/),
       expect.stringMatching(/^old.json: from another version/),
       expect.stringMatching(/^other.json: from another lesson/),
+    ]);
+  });
+
+  it('of version 1 still answer their stored lesson', async () => {
+    const [lessonFile, resultFile] = ['lesson.json', 'result-v1.json'].map(
+      (name) => new File([read(`tests/content/lessons/stored/${name}`)], name),
+    );
+    const { lesson: stored } = await loadLessonFile(lessonFile);
+    const { results, problems } = await readFiles([resultFile]);
+    const roster = buildRoster(results, [stored]);
+    expect([...problems, ...roster.problems]).toEqual([]);
+    const verified = new Map([[solutionKey(results[0].result, 1), { outcome: 'verified' as const }]]);
+    expect(encodeCsv(toGradebook(stored, roster.students, verified)).split('\n')[1]).toBe(
+      'Student 1,1,1,1,B,1,Solved,after solving,2,result-v1.json',
+    );
+  });
+
+  it('are told from other files that are dropped on Lessons', async () => {
+    const trace = new File(['{"resourceSpans": []}'], 'trace.json');
+    const result = new File([textOf('A')], 'a.json');
+    expect(await includesResults([trace, trace], true)).toBe(false);
+    expect(await includesResults([new File([''], 'empty.json'), result], true)).toBe(true);
+    const archive = [new File([''], 'class.zip')];
+    expect([await includesResults(archive, true), await includesResults(archive, false)]).toEqual([
+      true,
+      false,
     ]);
   });
 

@@ -10,20 +10,21 @@ const RESULT_HEAD_BYTES = 400;
 const readHead = async (file: File, bytes: number): Promise<string> =>
   (await file.slice(0, bytes).text()).replaceAll('\0', '');
 
-/** In the Lessons section, so are an archive and any set of files, since some of them may be damaged. */
-async function looksLikeResults(files: readonly File[]): Promise<boolean> {
-  const head = files.length > 0 ? await readHead(files[0], RESULT_HEAD_BYTES) : '';
-  const isHere = sectionOf(location.hash) === 'lessons';
-  return (
-    head.includes(`"${RESULT_FORMAT}"`) || (isHere && (files.length > 1 || /\.zip$/i.test(files[0]?.name)))
-  );
+/** One result file is enough, since the others may be damaged. In the Lessons section, an archive counts as one. */
+export async function includesResults(files: readonly File[], isInLessons: boolean): Promise<boolean> {
+  if (isInLessons && files.some(({ name }) => /\.zip$/i.test(name))) return true;
+  // Elsewhere only the first is read, so that a large folder of traces does not wait.
+  for (const file of isInLessons ? files : files.slice(0, 1))
+    if ((await readHead(file, RESULT_HEAD_BYTES)).includes(`"${RESULT_FORMAT}"`)) return true;
+  return false;
 }
 
 /** Opens a lesson, or students' result files, in the Lessons section. Returns whether it did. */
 export async function offerToLessons(files: readonly File[]): Promise<boolean> {
   const { lessonLink, packLesson, RESULTS_ID } = await import('../../../content/lessons/links.ts');
   const resultsLink = lessonLink(RESULTS_ID);
-  if (location.hash === `#${resultsLink}` || (await looksLikeResults(files))) {
+  const isInLessons = sectionOf(location.hash) === 'lessons';
+  if (location.hash === `#${resultsLink}` || (await includesResults(files, isInLessons))) {
     await (await import('../results/store/classResults.ts')).addResultFiles(files);
     navigate(resultsLink);
     return true;
