@@ -1,6 +1,7 @@
 import { type ReactNode, use } from 'react';
 import { ErrorBoundary } from '../common/ErrorBoundary.tsx';
 import { Lazy } from '../common/Lazy.tsx';
+import { ChartGoalsContext } from './chartGoals.ts';
 import { ChartList } from './ChartList.tsx';
 import { ChartOverridesContext, usePlayground } from './context.ts';
 import { fitFrame, planFrame } from './store/frame.ts';
@@ -30,7 +31,10 @@ export function FrameCharts({
 }: FrameChartsProps): ReactNode {
   const document = usePlayground('document');
   const { hidesCurves } = use(ChartOverridesContext);
-  const plan = planFrame(usePlayground('catalog'), document, offered.includes('scaling') && !hidesCurves);
+  // A challenge's goal plot and goal lines are among the live charts.
+  const hasGoals = use(ChartGoalsContext) !== null;
+  const allowsCurve = offered.includes('scaling') && !hidesCurves && !hasGoals;
+  const plan = planFrame(usePlayground('catalog'), document, allowsCurve);
   const { live, curves } = fitFrame(plan, limit, prefersCurve);
   const placeholder = <div className="playground-tile" aria-busy="true" />;
   const fallback = <ChartList from={live} limit={curves} />;
