@@ -86,14 +86,14 @@ export function Player(props: PlayerProps): ReactNode {
   const record = (event: WorkEvent): void =>
     update((current) => ({ work: withEvent(workOf(lesson, current), index, event) }));
   function setAnswer(choice: number | undefined): void {
-    if (choice !== undefined) {
-      verdict.withhold();
-      record({ kind: 'answered', answer: choice });
-    }
-    update((current) => ({
-      answers: { ...current.answers, [index]: choice },
-      work: workOf(lesson, current),
-    }));
+    if (choice !== undefined) verdict.withhold();
+    update((current) => {
+      const work = workOf(lesson, current);
+      return {
+        answers: { ...current.answers, [index]: choice },
+        work: choice === undefined ? work : withEvent(work, index, { kind: 'answered', answer: choice }),
+      };
+    });
   }
   const setAttempts = (checked: readonly CheckedAttempt[]): void =>
     update(({ attempts }) => ({ attempts: { ...attempts, [index]: checked } }));

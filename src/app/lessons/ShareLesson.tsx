@@ -43,6 +43,11 @@ export function ShareLesson({ id, lesson, step, onClose }: ShareLessonProps): Re
             Built-in lessons are public: anyone can find their notes and answers under Lessons.
           </p>
         )}
+        {id.startsWith(PACKED_PREFIX) && lesson.teacherNotes !== false && (
+          <p className="muted">
+            For homework, download the lesson file and keep it: students’ results are verified against it.
+          </p>
+        )}
         <ShareLinks title={lesson.title} hash={lessonLink(shared.id, startsAtStep ? step : undefined)}>
           <button type="button" className="button" onClick={() => saveLesson(shared.lesson)}>
             Download lesson file
