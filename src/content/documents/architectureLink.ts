@@ -26,6 +26,8 @@ export interface ArchitectureState {
   baseline: BaselineId;
   /** The design that the command line runs. */
   design: DesignId;
+  /** Leaves the simulated values out of the benchmarks. */
+  only?: 'measured';
 }
 
 const defaults: ArchitectureState = {
@@ -47,6 +49,7 @@ const rules = new Map<string, FieldRule>([
   ['success', within(SUCCESS_RANGE)],
   ['baseline', oneOf(['single', 'retrying'])],
   ['design', oneOf(designIds)],
+  ['only', oneOf(['measured'])],
 ]);
 
 /** Invalid keys keep their defaults and are reported. */

@@ -28,7 +28,8 @@ export interface Stage {
   actions?: boolean;
 }
 
-export const setupPictures = ['network', 'environment', 'stage'] as const;
+/** "compare" shows every run, without its figures. */
+export const setupPictures = ['network', 'environment', 'stage', 'compare'] as const;
 
 /** A multiple-choice question. The run waits for the answer, and the verdict waits for the run. */
 export interface Prediction {
@@ -51,7 +52,7 @@ export const actionLabels: Readonly<Record<string, string>> = {
   isolate: 'Agents isolated',
   partition: 'Partitions',
   slow: 'Slowdowns',
-  drop: 'Messages dropped',
+  drop: 'Messages dropped by hand',
   inject: 'Injections',
 };
 

@@ -111,6 +111,8 @@ test('the class sees no rehearsal answers or notes, and a clicker reveals a ques
 test('a lesson keeps its picture, curve and Play in view on small screens', async ({ app, lab, page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await lab.open('lessons/gossip/2');
+  // The text is mounted again when the run has opened.
+  await expect(app.picture).toBeVisible();
   await app.press('To everyone');
   await app.press('Skip to the result');
   await expect(app.group('Prediction')).toContainText('Correct');

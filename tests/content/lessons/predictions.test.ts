@@ -29,7 +29,7 @@ const showsAnswer: Record<string, (read: Read) => boolean> = {
   'A two-second spike': (read) => read('environment.in-system') > 50,
   'Ten times the agents': (read) => read(coverage) === 100,
   'Half the messages vanish': (read) => read(coverage) === 100,
-  'Who can talk to whom': (read) => read(coverage) > read(coverage, 'No shortcuts') + 20,
+  'Who can talk to whom': (read) => read(coverage) === 100 && read(coverage, 'No shortcuts') < 66,
   'The leader crashes': (read) => read('protocol.term') > 1 && read('protocol.committed') > 8,
   'A network partition': (read) =>
     read('protocol.committed') > read('protocol.committed', 'Two-phase commit') + 10,
@@ -43,11 +43,14 @@ const showsAnswer: Record<string, (read: Read) => boolean> = {
     read('architecture.effort', 'Own reward') > 1.5 * read('architecture.effort'),
   'Different honesty': (read) =>
     read('remedies.0.trust-honest') > read('remedies.0.trust-untrustworthy') + 0.3,
-  'Seven copies of one mind': (read) => read(correct, '7 diverse agents') > read(correct) + 10,
+  'Seven copies of one mind': (read) => Math.abs(read(correct) - read(correct, 'Single agent')) < 3,
   'Error correction': (read) =>
     read('environment.facts') > 10 && read('environment.complete', 'No error correction') < 2,
   Adaptation: (read) => read('faults.0.connected', 'No healing') < 75,
 };
+
+/** A few tasks show no rate, whatever their results. Scenarios without tasks have no such count. */
+const hasFewTasks = (read: Read): boolean => read('environment.answered-tasks') < 5;
 
 const timedSteps = builtInLessons
   .flatMap(({ lesson }) => lesson.steps)
@@ -63,7 +66,8 @@ describe.each(timedSteps)('the prediction in "$title"', (step) => {
   const verdictTime = findVerdictTime(step, Infinity);
 
   it('is asked before the runs show its answer, and decided once they do', () => {
-    const shows = (at: number): boolean => showsAnswer[step.title](readAt(step, at));
+    const shows = (at: number): boolean =>
+      !hasFewTasks(readAt(step, at)) && showsAnswer[step.title](readAt(step, at));
     expect({ asked: shows(time), decided: shows(verdictTime) }).toEqual({ asked: false, decided: true });
     expect((verdictTime - time) / pace).toBeLessThanOrEqual(MAX_WATCHING_SECONDS);
   });

@@ -31,9 +31,6 @@ const statements: Record<string, (probe: Probe) => void | Promise<void>> = {
     above(gain(), 10);
     above(read(tokens), read(tokens, single));
     below(Math.abs(gain({ 'architecture.overlook': 0 })), gain() / 3);
-    const equalBudget = { pinned: 'Single agent, team’s budget' };
-    above(read(success), read(success, equalBudget) + 10);
-    for (const run of [{}, equalBudget]) between(read(tokens, run), 10_000, 11_000);
   },
   'A task that does not'({ read }) {
     const gap = (set = {}) => read(success, single) - read(success, { set });
@@ -102,9 +99,10 @@ const statements: Record<string, (probe: Probe) => void | Promise<void>> = {
   'Where each design wins'({ curve }) {
     const monolithLead = (at: number, query?: string) => curve('three', at, query) - curve('one', at, query);
     for (const at of [3, 6, 12, 24, 48]) below(monolithLead(at, 'memory=8'), -50);
-    for (const at of [3, 6]) above(monolithLead(at), 2);
-    between(monolithLead(48), -1, 1);
-    for (const design of ['one', 'three']) above(curve(design, 6, 'deploy=all-at-once'), curve(design, 6));
+    for (const at of [3, 6]) above(monolithLead(at, 'memory=16'), 2);
+    between(monolithLead(48, 'memory=16'), -1, 1);
+    for (const design of ['one', 'three'])
+      above(curve(design, 6, 'memory=16&deploy=all-at-once'), curve(design, 6, 'memory=16'));
   },
   'A bug in optional code'({ curve }) {
     above(curve('one', 12), 5 * curve('three', 12));
@@ -264,15 +262,15 @@ const statements: Record<string, (probe: Probe) => void | Promise<void>> = {
   },
 
   'Redundancy: ask seven'({ read }) {
-    const one = { pinned: '1 agent' };
-    above(read(correct), read(correct, one) + 10);
-    between(read(correct, one), 45, 60);
-    between(read(tokens) / read(tokens, one), 6.5, 7.5);
+    above(read(correct), read(correct, single) + 10);
+    between(read(correct, single), 45, 60);
+    between(read(tokens) / read(tokens, single), 6.5, 7.5);
   },
   'Seven copies of one mind'({ read }) {
-    const gain = (pinned?: string) => read(correct, { pinned }) - read(correct, { pinned: '1 agent' });
-    below(Math.abs(gain()), gain('7 diverse agents') / 4);
-    between(read(tokens) / read(tokens, { pinned: '7 diverse agents' }), 0.98, 1.02);
+    const diverse = { set: { 'architecture.correlation': 0 } };
+    const gain = (variation = {}) => read(correct, variation) - read(correct, single);
+    below(Math.abs(gain()), gain(diverse) / 4);
+    between(read(tokens) / read(tokens, diverse), 0.98, 1.02);
   },
   'Error correction'({ read }) {
     below(read('environment.complete', { pinned: 'No error correction' }), 2);

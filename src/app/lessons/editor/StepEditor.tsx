@@ -20,7 +20,10 @@ export function StepEditor({ step, onChange }: { step: Step; onChange(step: Step
   const hasProgram = playground !== undefined && programsOf(playground.scenario).length === 1;
   const catalog = useCatalog();
   const isStaged = playground && catalog && hasStage(catalog, playground.scenario);
-  const pictures = setupPictures.filter((name) => name !== 'stage' || isStaged);
+  const isCompared = Boolean(playground?.pinned.length);
+  const pictures = setupPictures.filter(
+    (name) => (name !== 'stage' || isStaged) && (name !== 'compare' || isCompared),
+  );
   const update = (patch: Partial<Step>): void => onChange({ ...step, ...patch });
   const addChallenge = (): void =>
     update({ challenge: { seconds: playground?.view.duration ?? DEFAULT_CHALLENGE_SECONDS, goals: [] } });

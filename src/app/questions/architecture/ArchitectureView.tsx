@@ -44,6 +44,7 @@ export function ArchitectureView({ link, onLinkChange }: ArchitectureViewProps):
     setState({ ...state, ...changes });
     onLinkChange?.(formatArchitectureLink({ ...state, ...changes }));
   };
+  const isMeasuredOnly = state.view === 'benchmarks' && state.only === 'measured';
   return (
     <div className="report">
       <div>
@@ -70,11 +71,11 @@ export function ArchitectureView({ link, onLinkChange }: ArchitectureViewProps):
           </button>
         ))}
       </div>
-      {state.view === 'benchmarks' && <BenchmarksView />}
+      {state.view === 'benchmarks' && <BenchmarksView isMeasuredOnly={isMeasuredOnly} />}
       {state.view === 'explore' && <ExploreView state={state} onChange={update} />}
       {state.view === 'effects' && <EffectsView />}
       {state.view === 'coordination' && <CoordinationView />}
-      {state.view !== 'effects' && <TeamModelNote />}
+      {state.view !== 'effects' && !isMeasuredOnly && <TeamModelNote />}
     </div>
   );
 }

@@ -34,7 +34,13 @@ function Bar({ kind, success, single }: BarProps): ReactNode {
   );
 }
 
-function Cell({ benchmark, design }: { benchmark: Benchmark; design: DesignId }): ReactNode {
+interface CellProps {
+  benchmark: Benchmark;
+  design: DesignId;
+  isMeasuredOnly: boolean;
+}
+
+function Cell({ benchmark, design, isMeasuredOnly }: CellProps): ReactNode {
   const simulated = results.benchmarks[benchmark.id];
   const single = 100 * benchmark.singleSuccess;
   return (
@@ -55,26 +61,29 @@ function Cell({ benchmark, design }: { benchmark: Benchmark; design: DesignId })
           success={design === 'single' ? single : single * (1 + benchmark.changes[design] / 100)}
         />
       )}
-      <Bar kind="simulated" single={simulated.single[SUCCESS]} success={simulated[design][SUCCESS]} />
+      {!isMeasuredOnly && (
+        <Bar kind="simulated" single={simulated.single[SUCCESS]} success={simulated[design][SUCCESS]} />
+      )}
     </a>
   );
 }
 
 /** Benchmarks by architectures, measured beside simulated. */
-export function BenchmarksView(): ReactNode {
+export function BenchmarksView({ isMeasuredOnly }: { isMeasuredOnly: boolean }): ReactNode {
+  const designs = designIds.filter((design) => !isMeasuredOnly || design !== 'retrying');
   return (
     <>
       <div className="report-row">
         <h2>Task success rate (0% to 100%) and relative change against a single agent</h2>
         <span className="architecture-key measured">Measured</span>
-        <span className="architecture-key simulated">Simulated (fitted)</span>
+        {!isMeasuredOnly && <span className="architecture-key simulated">Simulated (fitted)</span>}
         <span className="architecture-key baseline">Single agent</span>
         <span className="muted architecture-hint">Select a cell to watch it in the Playground.</span>
       </div>
-      <div className="architecture-grid">
+      <div className="architecture-grid" style={{ gridTemplateRows: `auto repeat(${designs.length}, 1fr)` }}>
         <div className="architecture-names" aria-hidden="true">
           <span />
-          {designIds.map((design) => (
+          {designs.map((design) => (
             <span key={design}>{designLabels[design]}</span>
           ))}
         </div>
@@ -86,13 +95,13 @@ export function BenchmarksView(): ReactNode {
                 {benchmark.description}, {formatPercent(100 * benchmark.parallelShare)} decomposable
               </p>
             </div>
-            {designIds.map((design) => (
-              <Cell key={design} benchmark={benchmark} design={design} />
+            {designs.map((design) => (
+              <Cell key={design} {...{ benchmark, design, isMeasuredOnly }} />
             ))}
           </section>
         ))}
       </div>
-      <p className="report-note">
+      <p className="report-note" hidden={isMeasuredOnly}>
         Teams have 3 workers. The single agent stops after one pass; with the full budget it spends the tokens
         of the most expensive team (about 3 times Centralized’s) on 3 fresh passes, which the model assumes
         are as good as 3 colleagues. Decomposability is our estimate. Each simulated cell is {BENCHMARK_RUNS}{' '}

@@ -2,8 +2,8 @@ import type { BuiltInLesson } from '../lesson.ts';
 import { fromExample } from './fromExample.ts';
 
 const views = ['compare', 'stage', 'scaling', 'environment', 'charts'] as const;
-/** Fast enough for some hundred tasks to be answered by the verdict. */
-const view = { pace: 100, window: 0 };
+/** The prediction is made beside the first task, and some hundred are answered by the verdict. */
+const view = { time: 2, pace: 100, window: 0 };
 const verdictAt = 1000;
 
 export const attempts: BuiltInLesson = {
@@ -18,7 +18,7 @@ export const attempts: BuiltInLesson = {
     steps: [
       {
         title: 'Sixty-four voters',
-        text: 'One LLM answers 64% of these science questions correctly. We ask it each question many times, and take the most common answer.',
+        text: 'One LLM answers 64% of these science questions correctly. We ask it each question 64 times, and take the most common answer.',
         ...fromExample('votes-level-off', {
           changes: { agents: 64 },
           views: views.slice(1),
@@ -29,6 +29,7 @@ export const attempts: BuiltInLesson = {
           prompt: 'How many questions does a vote of 64 get right?',
           options: ['About 70%', 'About 85%', 'Nearly all'],
           answer: 0,
+          picture: 'stage',
           verdictAt,
           explanation:
             'The model is not 64% sure of every question. It knows some well, and on others it keeps giving the same wrong answer. More voters only confirm that answer.',
@@ -38,7 +39,7 @@ export const attempts: BuiltInLesson = {
       },
       {
         title: 'Finding and choosing',
-        text: 'The model stays the same, but now a perfect checker, such as a complete test suite, picks a correct one if there is any.',
+        text: 'The model stays the same, but now a perfect checker, such as a complete test suite, picks a correct attempt if there is any.',
         ...fromExample('finding-and-choosing', {
           changes: { agents: 64 },
           label: 'Checker',
@@ -51,51 +52,60 @@ export const attempts: BuiltInLesson = {
           prompt: 'How many questions do 64 attempts solve now?',
           options: ['About 70%', 'About 85%', 'Nearly all'],
           answer: 2,
+          picture: 'compare',
           verdictAt,
           explanation:
-            'Some attempt is correct on nearly every question, so the vote’s failures were failures to choose, though with four options many finds are lucky guesses. A checker that misses half of the wrong answers loses most of this gain.',
+            'Some attempt is correct on nearly every question, so “Vote” mostly fails by choosing badly. But the checker must be good: set “Checker detection rate” to 50%, and most of the gain is lost.',
         },
         notes:
-          'Lower the detection rate to 50%. On multiple-choice questions many of the finds are lucky guesses, which only a checker that knows the answer could recognize.',
+          'On multiple-choice questions many of the finds are lucky guesses, which only a checker that knows the answer could recognize.',
       },
       {
         title: 'Ten cheap or one strong',
-        text: 'A cheap model answers 57% of these questions about code correctly, and a strong one 77%. Suppose that the strong one costs ten times as much.',
+        text: 'A cheap model answers 57% of these questions about code correctly, and a strong one 77%. A cheap attempt costs 1 cent, and a strong one 10.',
         ...fromExample('cheap-or-strong', { views, view, controls: ['environment.strongPrice'] }),
         prediction: {
           prompt: 'Which is better for 10 cents?',
           options: ['A vote of ten cheap attempts', 'One strong attempt', 'They are about equal'],
           answer: 1,
+          picture: 'compare',
           verdictAt,
           explanation:
-            'The cheap vote levels off near 65%, because voting adds no knowledge. A cascade asks the strong model only when two cheap answers differ, and gets most of its gain for about 6 cents.',
+            '“Cheap vote” levels off near 65%, because voting adds no knowledge. “Cascade” asks the strong model only when two cheap answers differ, and gets most of its gain for about 6 cents.',
         },
         notes:
           'Lower the strong model’s price to 3 cents. The cascade then costs more than asking the strong model at once, and is less accurate.',
       },
       {
         title: 'Debate or vote',
-        text: 'When the agents disagree, they read each other’s answers and reply once more. Each reply costs as much as an attempt.',
+        text: 'When the agents disagree, they read each other’s answers and reply once more. Each reply costs as much as an attempt, so a debate of three costs about as much as a vote of four.',
         ...fromExample('debate-or-vote', { views, view, controls: ['architecture.persuasion'] }),
         prediction: {
           prompt: 'At equal cost, how does debate compare with a plain vote?',
           options: ['Far better', 'About the same', 'Far worse'],
           answer: 1,
+          picture: 'compare',
           verdictAt,
           explanation:
-            'In recorded debates of GPT-3.5, one round added 0.3 to 1.3 points. That is about what its calls would add as further voters.',
+            'The two scores are within each other’s margins. Agents are talked out of right answers almost as easily as into them. In recorded debates of GPT-3.5, one round added only 0.3 to 1.3 points.',
         },
         notes:
           'The rule is fitted to one-round debates of GPT-3.5, which Evidence lists. Raise the persuasiveness of a correct answer to 3 to see what debate would need in order to pay.',
       },
       {
         title: 'Stop paying early',
-        text: 'On these maths problems, 32 voters cost 32 cents a task. Solve at least 86.5% of the tasks for at most 5 cents.',
+        text: 'On these maths problems, 32 voters cost 32 cents a task. The strategy “Stop at a lead” asks them one at a time, until one answer is a set number of votes ahead.\n\nSolve at least 86.5% of the tasks for at most 5 cents.',
         ...fromExample('votes-level-off', {
           changes: { agents: 32, environment: { preset: 'aime' } },
           views: ['stage', 'charts', 'environment'],
           controls: ['agents', 'architecture.strategy', 'architecture.lead'],
-          view: { charts: ['environment.success', 'environment.cost'], pace: 400, duration: 6000, window: 0 },
+          view: {
+            charts: ['environment.success', 'environment.cost'],
+            start: 100,
+            pace: 400,
+            duration: 6000,
+            window: 0,
+          },
         }),
         challenge: {
           seconds: 6000,
@@ -103,7 +113,7 @@ export const attempts: BuiltInLesson = {
             { label: 'Task success', kind: 'metric', id: 'environment.success', unit: '%', atLeast: 86.5 },
             { label: 'Cost per task', kind: 'metric', id: 'environment.cost', unit: '¢', atMost: 5 },
           ],
-          hint: 'On most tasks the first few answers already agree.',
+          hint: 'On most tasks the first few answers already agree. How small can “Lead to stop at” be?',
           explanation:
             'Stopping at a lead spends few attempts on easy tasks and many on disputed ones. A checker also works, where you have one.',
           solution: { set: { 'architecture.strategy': 'lead', 'architecture.lead': 2 } },

@@ -22,11 +22,11 @@ export const consensus: BuiltInLesson = {
     steps: [
       {
         title: 'Electing a leader',
-        text: 'Five Raft servers must store the same commands in the same order. Each waits a random time. The first to time out asks for votes, becomes leader and starts copying its log to the others.\n\nPause and select a message to read it.',
+        text: 'Five agents are Raft servers, which must store the same commands in the same order. Each waits a random time. The first to time out asks for votes, becomes leader and starts copying its log to the others.\n\nPause and select a message to read it.',
         ...fromExample('raft', {
           views: ['sequence', 'network', 'environment', 'charts'],
           controls: [],
-          view: { charts: ['protocol.committed'], duration: 1, pace: 0.06 },
+          view: { charts: ['protocol.committed'], start: 0.19, duration: 1, pace: 0.06 },
         }),
         notes:
           'Step through the first election. Ask why the timeouts are random: servers that time out together split the vote.',
@@ -36,7 +36,7 @@ export const consensus: BuiltInLesson = {
         text: 'Every command goes through the leader. At 0.6 s it crashes and stays down. Nobody tells the other servers.',
         ...fromExample('raft', {
           changes: { faults: [leaderCrash] },
-          views: ['sequence', 'network', 'environment', 'charts'],
+          views: ['network', 'sequence', 'environment', 'charts'],
           controls: [],
           actions: true,
           view: { time: 0.5, charts: ['protocol.committed'], duration: 2, pace: 0.12 },
@@ -92,7 +92,8 @@ export const consensus: BuiltInLesson = {
           prompt: 'Which commits during the partition?',
           options: ['Only Multi-Paxos', 'Only two-phase commit', 'Both', 'Neither'],
           answer: 0,
-          verdictAt: 5,
+          picture: 'compare',
+          verdictAt: 4.9,
           explanation:
             'Any two majorities share a server, so at most one side of a partition can decide, and it can safely go on. Two-phase commit stalls as soon as one server is out of reach.',
         },

@@ -24,13 +24,13 @@ export const gossip: BuiltInLesson = {
           label: '200 agents',
           views,
           controls: ['protocol.fanout'],
-          view: { ...view, charts: ['environment.spread'], duration: 24 },
+          view: { ...view, charts: ['environment.spread'], pace: 1.5, duration: 24 },
         }),
         prediction: {
           prompt: 'How long until all 200 know?',
           options: ['About 13 seconds', 'About 40 seconds', 'About 80 seconds'],
           answer: 0,
-          verdictAt: 16,
+          verdictAt: 21,
           explanation:
             'At first the number of informed agents nearly doubles each round, so the time grows with the logarithm of the group size. Depending on the seed, 200 agents need 11 to 16 seconds, and even 2,000 need only 18 to 21.',
         },
@@ -62,22 +62,22 @@ export const gossip: BuiltInLesson = {
         ...fromExample('small-world-gossip', {
           views: ['compare', 'network', 'charts'],
           controls: ['topology.rewired'],
-          view: { charts: ['environment.spread'] },
+          view: { charts: ['environment.spread'], pace: 2 },
         }),
         prediction: {
           prompt: 'What do the moved links change?',
           options: ['The gaps slow the rumour', 'Almost nothing', 'It spreads much faster'],
           answer: 2,
-          verdictAt: 21,
+          verdictAt: 25,
           explanation:
-            'On the plain ring the rumour crawls along two fronts. Each shortcut starts new ones. The small world is fully informed while over a third of the ring still waits.',
+            'On the plain ring the rumour crawls along two fronts. Each shortcut starts new ones. When “Small world” is fully informed, over a third of “No shortcuts” still waits.',
         },
         notes:
           'Pause when the rumour first crosses a shortcut. The logarithmic time of step 1 needs long-range links.',
       },
       {
         title: 'Why not tell everyone yourself?',
-        text: 'In a broadcast, the source sends one message to each node. Nothing is wasted, and with 8 nodes it beats gossip: the tie there is between the two kinds of broadcast.\n\nBut one node can only send so fast, and its work grows with the group. Gossip shares the sending: with 1,000 nodes it is over 20 times faster.\n\nChange the send rate and see where the curves cross.',
+        text: 'In a broadcast, the source sends one message to each node. Nothing is wasted, and with 8 nodes both kinds of broadcast are slightly faster than gossip.\n\nBut one node can only send so fast, and its work grows with the group. Gossip shares the sending: with 1,000 nodes it is over 20 times faster.\n\nChange “Send rate per node” and see where the curves cross.',
         question: 'gossip?agents=64&side=gossip&lost=0&rate=20000',
         views: ['run', 'curve'],
         controls: ['agents', 'network.bandwidth'],

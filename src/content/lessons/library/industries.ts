@@ -17,7 +17,7 @@ export const industries: BuiltInLesson = {
     steps: [
       {
         title: 'Healthcare: how many clinicians?',
-        text: 'Patients reach an emergency department at random, 17 an hour. Six clinicians are always busy, and see about a third of them within the target time.',
+        text: 'Patients reach an emergency department at random, 17 an hour. Each agent is a clinician. Six cannot keep up: the queue keeps growing, and over three days only about a third of the patients are seen within the target time.',
         ...fromExample('healthcare', {
           changes: { agents: 6 },
           views,
@@ -85,7 +85,7 @@ export const industries: BuiltInLesson = {
       },
       {
         title: 'Entertainment: more moderators',
-        text: 'A feed promotes whatever gets clicks, and harmful posts are three times as tempting as the rest. One moderator reviews flagged posts, oldest first, and most views are of harmful posts.',
+        text: 'A feed promotes whatever gets clicks, and harmful posts are three times as tempting as the rest. Each agent is a moderator. One reviews flagged posts, oldest first, and most views are of harmful posts.',
         ...fromExample('entertainment', {
           changes: { agents: 1, ...oldestFirst },
           label: 'Oldest first',
@@ -119,7 +119,7 @@ export const industries: BuiltInLesson = {
       },
       {
         title: 'Finance: more with fewer',
-        text: 'Four reviewers check fraud alerts, but a payment goes through if nobody gets to it in 20 s. Stop more fraud with half the staff.',
+        text: 'Four agents review fraud alerts, but a payment goes through if nobody gets to it in 20 s. Stop more fraud with half the staff.',
         ...fromExample('finance', {
           changes: oldestFirst,
           views: ['environment', 'charts'],
@@ -148,7 +148,7 @@ export const industries: BuiltInLesson = {
       },
       {
         title: 'Finance: the next reviewer',
-        text: 'Two reviewers take the alert with the highest expected loss first, and over many runs stop about 70% of the fraud by value. Most alerts still expire unread.',
+        text: 'Two agents are reviewers. They take the alert with the highest expected loss first, and over many runs stop about 70% of the fraud by value. Most alerts still expire unread.',
         ...fromExample('finance', {
           changes: { agents: 2 },
           views,

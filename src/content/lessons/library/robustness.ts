@@ -2,7 +2,10 @@ import { taskStream } from '../../examples/teamSettings.ts';
 import type { BuiltInLesson } from '../lesson.ts';
 import { fromExample } from './fromExample.ts';
 
-const voteView = { charts: ['environment.stepsRight', 'environment.tokens'], pace: 20, duration: 3000 };
+const voteViews = ['compare', 'stage', 'charts'] as const;
+const voteView = { compared: 'stage', panel: undefined, duration: 3000, window: 0 } as const;
+const single = { 'Single agent': { agents: 1 } };
+const voteCharts = ['environment.stepsRight', 'environment.tokens'];
 /** Tasks of mixed difficulty, on which one agent is right about half of the time. */
 const mixedTasks = { environment: { ...taskStream, steps: 3 }, population: undefined };
 
@@ -19,14 +22,14 @@ export const robustness: BuiltInLesson = {
     steps: [
       {
         title: 'Redundancy: ask seven',
-        text: 'Seven agents solve the same task separately, and the most common answer wins. Their mistakes mostly differ, so wrong answers scatter while right ones agree.\n\nThe vote beats one agent by over 10 points, for about seven times the tokens.',
+        text: 'Seven agents solve the same task separately, and the most common answer wins. Their mistakes mostly differ, so wrong answers scatter while right ones agree.\n\nThe vote beats one agent by over 10 points, for about seven times the tokens. Change “Agents” to see what fewer or more voters buy.',
         ...fromExample('majority-vote', {
           changes: mixedTasks,
-          label: '7 agents',
-          pinned: { '1 agent': { agents: 1 } },
-          views: ['environment', 'charts'],
+          label: 'Vote',
+          pinned: single,
+          views: voteViews,
           controls: ['agents'],
-          view: voteView,
+          view: { ...voteView, charts: voteCharts, start: 1500, pace: 20 },
         }),
         notes:
           'Ask how a vote can help when each voter is right only about half of the time. There are many wrong answers and only one right one.',
@@ -36,27 +39,26 @@ export const robustness: BuiltInLesson = {
         text: 'Now the seven agents are copies of one model. Each is as accurate as before, but their errors are fully correlated.',
         ...fromExample('majority-vote', {
           changes: { ...mixedTasks, architecture: { correlation: 1 } },
-          label: '7 copies',
-          pinned: { '1 agent': { agents: 1 }, '7 diverse agents': { architecture: { correlation: 0 } } },
-          views: ['compare', 'environment', 'charts'],
+          label: 'Vote',
+          pinned: single,
+          views: voteViews,
           controls: ['architecture.correlation'],
-          view: { time: 8, ...voteView, charts: ['environment.stepsRight'], pace: 80, window: 0 },
+          view: { ...voteView, charts: voteCharts, time: 6, pace: 200 },
         }),
         prediction: {
           prompt: 'How much of the vote’s gain remains?',
           options: ['All of it', 'About half', 'Little or none'],
           answer: 2,
-          picture: 'network',
-          verdictAt: 1200,
+          picture: 'stage',
           explanation:
-            'Voters that make the same mistake cannot outvote it. The cost stays the same and the benefit is gone. Redundancy assumes that failures are independent.',
+            'Voters that make the same mistake cannot outvote it, so “Vote” does no better than “Single agent”, at seven times the cost. Redundancy assumes that failures are independent: set “Error correlation” to 0 and reset, and the gain returns.',
         },
         notes:
           'Collect other common causes: a shared power supply, the same software bug, the same training data.',
       },
       {
         title: 'Error correction',
-        text: 'Updates travel through a tree of 31 agents, and each link loses 20% of its packets. Nothing is sent again.',
+        text: 'Updates travel through a tree of 31 agents, and each link loses 20% of its packets. Nothing is sent again. One run has no protection, and the other uses an erasure code.',
         ...fromExample('erasure-coding', {
           changes: { environment: { meanSeconds: 2, limit: 0 } },
           label: 'Erasure coding',
@@ -69,6 +71,7 @@ export const robustness: BuiltInLesson = {
           prompt: 'Without protection, how many updates reach all 31?',
           options: ['About 80%', 'About half', 'Almost none'],
           answer: 2,
+          picture: 'compare',
           verdictAt: 30,
           explanation:
             'All 30 links must deliver, which happens about once in 800 tries. An erasure code sends four data and five parity fragments, of which any four rebuild the message. Then most updates reach everyone.',

@@ -28,22 +28,22 @@ export const services: BuiltInLesson = {
           prompt: 'Which has the lower mean latency?',
           options: ['The monolith', 'The microservices', 'Neither: the work is the same'],
           answer: 0,
-          picture: 'network',
+          picture: 'compare',
           verdictAt: 24,
           explanation:
-            'The microservices add network calls, and a request can wait at one service while machines of another stand idle. Cut the latency to 1 ms and reset: a gap remains, and that part is queueing.',
+            'The microservices add network calls, and a request can wait at one service while machines of another stand idle. Cut the network’s “Latency” to 1 ms and reset: a gap remains, and that part is queueing.',
         },
         notes: 'Compare one supermarket queue for six tills with a separate queue at each till.',
       },
       {
         title: 'A hot service',
-        text: 'Now the second stage has four times the work of each of the others. With two machines per service, it is overloaded while the rest idle.\n\nSet Replica allocation to By load. The hot service gets four of the six machines, and latency falls by over three quarters.',
+        text: 'Now the second stage has four times the work of each of the others. With two machines per service, it is overloaded while the rest idle.\n\nSet “Replica allocation” to “By load”. The hot service gets four of the six machines, and latency falls by over three quarters.',
         ...fromExample('microservices', {
           changes: { environment: { services: [[0.05, 0.2, 0.05]] }, architecture: { allocation: 'even' } },
           label: 'Microservices',
           views,
           controls: ['architecture.allocation', 'agents'],
-          view: { pace: 2, charts: ['environment.sojourn', 'architecture.load'] },
+          view: { start: 5, pace: 2, charts: ['environment.sojourn', 'architecture.load'] },
         }),
         notes:
           'Let students work out the load: 12 requests a second, 0.2 s each, on two machines is 120%. A monolith needs no such tuning, but it can only add copies of everything, which the next step makes expensive.',
@@ -51,7 +51,7 @@ export const services: BuiltInLesson = {
       {
         title: 'Where each design wins',
         text: 'Each machine has four cores, and each core needs its own copy of the code: 3.5 GB for the monolith, or 1.5 GB for one service. Both designs deploy a change every minute. The map compares them by the number of machines and their memory.',
-        question: 'services?agents=6&side=three&scale=map',
+        question: 'services?agents=6&side=three&memory=12&scale=map',
         views: ['map', 'curve', 'run'],
         controls: ['agents', 'architecture.machineMemory'],
         prediction: {
@@ -102,7 +102,7 @@ export const services: BuiltInLesson = {
       },
       {
         title: 'Survive the spike',
-        text: 'Keep the system available and fast without adding machines. Some calls fail even in calm times. For the two limits, 0 means unlimited.',
+        text: 'Keep the system available and fast without adding machines. Some calls fail even in calm times. At 10 s, the same spike arrives.',
         ...fromExample('retry-storm', {
           pinned: {},
           views,

@@ -2,15 +2,10 @@ import type { BuiltInLesson } from '../lesson.ts';
 import { fromExample } from './fromExample.ts';
 
 const singleAgent = { agents: 1, architecture: { id: 'single', budget: 1000, tests: false, tries: 'once' } };
-/** About what the team of the first step spends on a task. */
-const equalBudgetAgent = {
-  agents: 1,
-  architecture: { id: 'single', budget: 11, tests: false, tries: 'all' },
-};
 const charts = ['environment.allRight', 'environment.tokens'];
 const comparisonViews = ['compare', 'stage', 'environment', 'network', 'charts'] as const;
-/** The prediction is made during the first task, before any step has a result. */
-const comparison = { time: 2, charts, pace: 80, window: 0 };
+/** The prediction is made beside the first task, which both runs have finished by then. */
+const comparison = { charts, time: 15, pace: 80, window: 0 };
 
 export const teams: BuiltInLesson = {
   id: 'more-agents',
@@ -24,25 +19,25 @@ export const teams: BuiltInLesson = {
     steps: [
       {
         title: 'A task that divides',
-        text: 'A task has five independent parts and a step that combines them. We give it to an orchestrator with three simulated LLM workers, and to two single agents. One makes a single pass, and the other spends the team’s 11,000 tokens on retries.',
+        text: 'A task has five independent parts and a step that combines them. We give it to an orchestrator with three simulated LLM workers, and to a single agent that makes one pass.',
         ...fromExample('team-designs', {
           label: 'Team',
-          pinned: { 'Single agent': singleAgent, 'Single agent, team’s budget': equalBudgetAgent },
+          pinned: { 'Single agent': singleAgent },
           views: comparisonViews,
           controls: ['architecture.overlook'],
           view: comparison,
         }),
         prediction: {
-          prompt: 'How does the team compare with the single pass?',
+          prompt: 'How does the team compare with the single agent?',
           options: ['More successes, fewer tokens', 'More successes, more tokens', 'No more successes'],
           answer: 1,
-          picture: 'network',
+          picture: 'stage',
           verdictAt: 1200,
           explanation:
-            'One agent sometimes overlooks a subtask, and retries cannot find it. Four readers rarely all miss the same one. This is an assumption fitted to one study, and it is the whole gain: set Overlooked subtasks to 0 and reset, and the team only costs more.',
+            'One agent sometimes overlooks a part, and four readers rarely all miss the same one. This assumption is fitted to one study, and it is the whole gain: set “Overlooked subtasks” to 0 and reset, and the team only costs more.',
         },
         notes:
-          'In the Environment view, pause and read one task in the Gantt chart: the orchestrator plans, the workers run in parallel, the orchestrator reviews. Ask what would remain of the gain if agents overlooked nothing, then try it: nothing does. With three times the team’s tokens, a single agent could afford fresh passes, which the model treats like colleagues; step 3 shows that.',
+          'In the Environment view, pause and read one task in the Gantt chart: the orchestrator plans, the workers run in parallel, the orchestrator reviews. Ask what would remain of the gain if agents overlooked nothing, then try it: nothing does. Ask whether one pass is a fair rival: with three times the team’s tokens, a single agent could afford fresh passes, which the model treats like colleagues.',
       },
       {
         title: 'A task that does not',
@@ -63,24 +58,31 @@ export const teams: BuiltInLesson = {
           prompt: 'Who succeeds more often in this model?',
           options: ['Still the team', 'Neither: they tie', 'The single agent'],
           answer: 2,
-          picture: 'network',
+          picture: 'compare',
           verdictAt: 1200,
           explanation:
-            'Nothing can run in parallel, and the model lets each handoff lose state. That rate is fitted to one planning benchmark: set State loss per handoff to 0 and reset, and most of the gap closes. Sixteen real coding agents that shared files solved a 16-step chain in 30 of 30 runs, though eight solved an 8-step chain in none of 10.',
+            'Nothing can run in parallel, and the model lets each handoff lose state. That rate is fitted to one planning benchmark: set “State loss per handoff” to 0 and reset, and most of the gap closes.',
         },
         notes:
-          'Many expect a tie, reasoning that extra agents can at worst stand idle. Ask for examples of work that gets worse when it changes hands. Click the bar of the team’s score to replay a failed task. Turn off Divide sequential steps: one worker does everything, and no state is lost.',
+          'Many expect a tie, reasoning that extra agents can at worst stand idle. Ask for examples of work that gets worse when it changes hands. Click the bar of the team’s score to replay a failed task. Turn off Divide sequential steps: one worker does everything, and no state is lost. Real handoffs vary: sixteen coding agents that shared files solved a 16-step chain in 30 of 30 runs, though eight solved an 8-step chain in none of 10.',
       },
       {
         title: 'What real LLM teams did',
-        text: 'Kim et al. measured four team designs against a single agent.\n\nEvery design gained on Finance-Agent, whose research tasks divide. Every design lost on PlanCraft, whose steps depend on each other.\n\nOn two later benchmarks, SWE-bench Verified and Terminal-Bench, teams changed success far less, and mostly lowered it.',
-        question: 'architecture?view=benchmarks',
+        text: 'Kim et al. measured four designs of real LLM teams against a single agent. The research tasks of “Finance-Agent” divide. In the plans of “PlanCraft”, each step depends on the one before.',
+        question: 'architecture?view=benchmarks&only=measured',
+        prediction: {
+          prompt: 'Where did the teams beat the single agent?',
+          options: ['On both', 'Only on Finance-Agent', 'On neither'],
+          answer: 1,
+          explanation:
+            'Compare the first column with the last: every design gained on one and lost on the other. On two later benchmarks, which are not shown, teams changed success far less, and mostly lowered it.',
+        },
         notes:
-          'Keep measured and simulated values apart. The model was fitted to these measurements, so its agreement with them is not independent evidence. Point out the last row, and ask whether a team should be compared with one pass of a single agent or with one that may spend as much.',
+          'The model of steps 1 and 2 was fitted to these measurements, so its agreement with them is not independent evidence. The later benchmarks are SWE-bench Verified and Terminal-Bench. Ask why the two middle columns are mixed.',
       },
       {
         title: 'Growing the team',
-        text: 'A divisible task has 12 steps and a deadline. The team shares one token budget and retries while it can, and in the decentralized design every agent reads every other agent’s messages.',
+        text: 'A divisible task has 12 steps and a deadline. The team shares one token budget and retries while it can, and in the “Decentralized” design every agent reads every other agent’s messages.',
         question: 'how-many?agents=6&side=talk&work=1&bell=8',
         views: ['run', 'curve'],
         controls: ['agents', 'environment.deadlineSeconds'],
@@ -89,14 +91,14 @@ export const teams: BuiltInLesson = {
           options: ['keeps rising', 'rises, then stays level', 'rises, then falls'],
           answer: 2,
           explanation:
-            'The first few agents get the work done before the deadline. After that, reading each other’s messages eats the shared budget. The centralized team levels off instead, because workers report only to the orchestrator.',
+            'The first few agents get the work done before the deadline. After that, the shared budget runs out, because each new agent spends tokens on reading the task and the others’ messages. “Independent” exhausts it too, by repeating work. Only “Centralized” stays within it, and levels off.',
         },
         notes:
           'Remove the deadline: a single agent that uses the full budget now does about as well as six. What the team bought was time.',
       },
       {
         title: 'Size the team',
-        text: 'An orchestrator must deliver a divisible task of 12 steps within 8 seconds. Find a team that is large enough to finish and small enough to afford.',
+        text: 'An orchestrator must deliver a divisible task of 12 steps within 8 seconds. Set “Agents” so that the team is large enough to finish and small enough to afford.',
         ...fromExample('team-designs', {
           changes: {
             title: 'A centralized team with a deadline',
@@ -106,7 +108,7 @@ export const teams: BuiltInLesson = {
           },
           views: ['stage', 'environment', 'network', 'charts'],
           controls: ['agents'],
-          view: { charts, duration: 600, pace: 8, window: 0 },
+          view: { charts, start: 100, duration: 600, pace: 8, window: 0 },
         }),
         challenge: {
           seconds: 600,
@@ -121,7 +123,8 @@ export const teams: BuiltInLesson = {
             { label: 'Tokens per task', kind: 'metric', id: 'environment.tokens', atMost: 17_500 },
           ],
           hint: 'Count the steps that one worker finishes before the deadline. The last step has to wait for all the others.',
-          explanation: 'Four workers cover the task in time. Further workers add tokens and little else.',
+          explanation:
+            'The orchestrator and four workers cover the task in time. Further workers add tokens and little else.',
           solution: { set: { agents: 5 } },
         },
         notes:
