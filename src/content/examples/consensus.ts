@@ -73,14 +73,13 @@ export const consensusExamples: Example[] = defineExamples([
     pinned: { 'Term 4 replicated': { commands: commitScript } },
     view: {
       main: 'environment',
-      panel: 'Logs by term',
       charts: ['protocol.overwritten', 'protocol.committed'],
       scaling: {
         sizeless:
           'This example follows a script for exactly five servers, so it has no size to vary. The example “Raft leader election” shows how Raft scales.',
       },
       controls: ['network.meanSeconds', 'network.loss', 'protocol.noOp'],
-      pace: 0.15,
+      pace: 0.17,
       duration: 1.7,
       start: 0.3,
     },
@@ -88,14 +87,13 @@ export const consensusExamples: Example[] = defineExamples([
   {
     id: 'paxos-duel',
     title: 'Duelling proposers in Paxos',
-    question: 'Can two proposers block each other for ever?',
+    question: 'Can Paxos keep voting and never decide?',
     description:
       'A proposer that times out starts a new ballot, which cancels the last one. The runs differ in their timeouts.',
     summary:
       'If timeouts are shorter than a round trip, each new ballot cancels the last. Longer, random timeouts let one finish.',
     suggestion: 'raise Max election timeout to 1 s.',
     action: { set: { 'protocol.timeoutMax': 1 } },
-    figures: ['protocol.timeout', 'protocol.roundTrip'],
     menu: 'protocol',
     sliderRanges: {
       agents: [3, 15],
@@ -125,6 +123,8 @@ export const consensusExamples: Example[] = defineExamples([
       'Longer, random timeout': { protocol: { id: 'multi-paxos', timeoutMin: 0.15, timeoutMax: 1 } },
     },
     view: {
+      main: 'environment',
+      panel: 'Timeline',
       charts: ['protocol.committed', 'protocol.ballots'],
       scaling: {
         measure: 'protocol.committed',
@@ -165,10 +165,11 @@ export const consensusExamples: Example[] = defineExamples([
       faults: [{ id: 'byzantine', liars: 1, behaviour: 'equivocating', who: 'first' }],
     },
     view: {
+      main: 'environment',
       charts: ['protocol.committed'],
       events: ['new view'],
       controls: ['agents', 'faults.0.liars', 'network.meanSeconds', 'network.loss'],
-      pace: 0.02,
+      pace: 0.026,
       duration: 3,
       start: 0.1,
     },
@@ -201,9 +202,11 @@ export const consensusExamples: Example[] = defineExamples([
     label: 'The coordinator crashes',
     pinned: { 'A participant crashes': { faults: [{ ...crashAfterPrepare, named: '2', atSeconds: 0.4 }] } },
     view: {
+      main: 'environment',
+      panel: 'Timeline',
       charts: ['protocol.blocked', 'protocol.aborted'],
       controls: ['agents', 'faults.0.atSeconds', 'faults.0.lastsSeconds', 'protocol.timeoutSeconds'],
-      pace: 0.3,
+      pace: 0.55,
       duration: 15,
     },
   },
@@ -234,6 +237,8 @@ export const consensusExamples: Example[] = defineExamples([
     },
     pinned: { 'Two-phase commit': { protocol: { id: 'two-phase-commit' } } },
     view: {
+      main: 'environment',
+      panel: 'Timeline',
       charts: ['protocol.committed'],
       events: ['partition', 'heal'],
       scaling: { measure: 'partition-commits', from: 5, to: 41 },

@@ -77,7 +77,6 @@ export const gossipExamples: Example[] = defineExamples([
     summary: 'The number of rounds that gossip needs grows only with the logarithm of the number of agents.',
     suggestion: 'raise Fanout to 3.',
     action: { set: { 'protocol.fanout': 3 } },
-    figures: ['environment.doubling', 'environment.allKnow'],
     menu: 'protocol',
     sliderRanges: {
       agents: [2000, 100_000],
@@ -97,6 +96,8 @@ export const gossipExamples: Example[] = defineExamples([
     },
     pinned: { '1,000 agents': { agents: 1000 }, '100 agents': { agents: 100 } },
     view: {
+      main: 'environment',
+      panel: 'In order of arrival',
       charts: ['environment.spread', 'environment.informed'],
       ranges: { 'environment.informed': { log: true } },
       scaling: { measure: 'time', from: 80, to: 2500, axes: 'log-x' },
@@ -224,6 +225,7 @@ export const gossipExamples: Example[] = defineExamples([
       charts: ['agents:value', 'protocol.error'],
       ranges: { 'protocol.error': { log: true } },
       controls: ['agents', 'topology.degree', 'network.meanSeconds', 'network.loss'],
+      colour: 'closeness',
       pace: 1.3,
       duration: 50,
     },
@@ -253,6 +255,8 @@ export const gossipExamples: Example[] = defineExamples([
       faults: [{ id: 'crash', law: 'once', atSeconds: 1, lastsSeconds: 0 }],
     },
     view: {
+      main: 'environment',
+      panel: 'How the news spread',
       charts: ['protocol.aware', 'protocol.failed-probes'],
       events: ['crash'],
       controls: ['agents', 'protocol.periodSeconds', 'protocol.indirect', 'network.loss'],

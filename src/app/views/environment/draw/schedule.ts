@@ -3,14 +3,15 @@ import type { Schedule, ScheduleScene } from '../../../../engine/contract/scene.
 import { drawXAxis } from '../../charts/draw/draw.ts';
 import { X_AXIS_HEIGHT } from '../../charts/draw/layout.ts';
 import type { LegendItem } from '../../drawing/draw/legend.ts';
-import { segment } from '../../drawing/draw/shapes.ts';
+import type { Palette } from '../../drawing/draw/palette.ts';
+import { roundedRect, segment } from '../../drawing/draw/shapes.ts';
 import { clamp, type Rect, type Surface } from '../../drawing/draw/surface.ts';
 import { LabelPlacer, writeWithin } from '../../drawing/draw/labels.ts';
 import { textWidth, truncate } from '../../drawing/draw/text.ts';
 import { formatCount, formatQuantity } from '../../../common/format.ts';
 import { barOf, type Lanes, timeTicks } from '../../timeline/lanes.ts';
 import type { DrawnPanel, HitArea, Panel, PanelContext } from './panel.ts';
-import { counterparts, keepNumber, ScenePainter } from './scenePainter.ts';
+import { counterparts, keepNumber, MAX_TEXT_SIZE, ScenePainter } from './scenePainter.ts';
 
 /** The line above each schedule, for its label and that of its finish line. */
 const HEADER_HEIGHT = 18;
@@ -37,12 +38,13 @@ function describeSchedule({ label, lanes, bars, finish }: Schedule): string {
 function drawBars(
   surface: Surface,
   painter: ScenePainter,
-  fill: string,
+  palette: Palette,
   lanes: Lanes,
   schedule: Schedule,
 ): HitArea[] {
   const stride = Math.ceil(MIN_NAME_HEIGHT / lanes.laneHeight);
   const { plot, rect, laneHeight } = lanes;
+  const fill = palette.ink;
   const named: number[] = [];
   for (const [lane, y] of sort(lanes.rows, ([one]) => !schedule.lanes[one].isNamed)) {
     const { name, isSummary, isNamed } = schedule.lanes[lane];
@@ -57,11 +59,13 @@ function drawBars(
   return schedule.bars.map(({ lane, from, to, style, text }) => {
     const { name, agent } = schedule.lanes[lane];
     const bar = barOf(lanes, { agent: lane, from, to }, 0.8 * lanes.laneHeight);
+    // An outline has no fill to hide the lane's line behind its text.
+    if (style.isMissing) surface.path({ fill: palette.paper }, (path) => roundedRect(path, bar, 0));
     painter.drawTile(
       { ...bar, width: bar.width > 3 ? bar.width - 1 : bar.width },
       style,
       shortenBarText(text, bar.width),
-      BAR_FONT.size,
+      clamp(0.36 * laneHeight, BAR_FONT.size, MAX_TEXT_SIZE),
     );
     const describe = (): string[] => [
       [name, style.label, text].filter(Boolean).join(': '),
@@ -108,7 +112,7 @@ function drawSchedules(
       for (const y of rows.values()) segment(path, plot.x, y, plot.x + plot.width, y);
     });
     const lanes = { ...range, ...ticks, rect, plot, laneHeight, rows };
-    const bars = drawBars(surface, painter, palette.ink, lanes, schedule);
+    const bars = drawBars(surface, painter, palette, lanes, schedule);
     const style = { ...HEADER_FONT, fill: palette.ink };
     const headerY = top - HEADER_HEIGHT / 2 - 1;
     const heading = schedules.length > 1 ? truncate(schedule.label, rect.width / 2, style) : '';

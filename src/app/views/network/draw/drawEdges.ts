@@ -4,7 +4,7 @@ import { arrow, cross } from '../../drawing/draw/shapes.ts';
 import { clamp, type PathStyle, type Surface } from '../../drawing/draw/surface.ts';
 import { drawSides } from './drawSides.ts';
 import { blockedTest, forEachLink, laneOffset, type NetworkFrame, nodeRadius } from './frame.ts';
-import { favoursNodes } from './glyphs.ts';
+import { favoursNodes, findGlyph } from './glyphs.ts';
 import { DROP_PROGRESS } from './messageMarks.ts';
 import { edgeLength, pointOnEdge, traceEdge } from './projection.ts';
 import { listPairs } from './traffic.ts';
@@ -55,6 +55,8 @@ function drawTraffic(surface: Surface, frame: NetworkFrame): void {
     blocked.map(({ from, to }) => [Math.min(from, to), Math.max(from, to)]),
     cutStyle(palette),
   );
+  // Arrows that say who told whom would be lost among the other traffic.
+  if (findGlyph(frame.glyphs, 'links')?.isDirected && !open[0]?.unit) return;
   const heaviest = Math.max(4, max(open, ({ weight }) => weight) ?? 0);
   const opacity = edgeOpacity(
     frame,
@@ -105,14 +107,15 @@ export function drawAddedLinks(surface: Surface, frame: NetworkFrame): void {
   strokeEdges(surface, frame, links, { ...repairStyle(frame.palette), opacity });
 }
 
-/** A cross stays where a message was lost, with a count if there were several. */
-function drawLosses(surface: Surface, { losses, projection, palette }: NetworkFrame): void {
+/** A cross stays where a message was lost, with a count if there were several and the nodes count no fragments. */
+function drawLosses(surface: Surface, { losses, projection, palette, glyphs }: NetworkFrame): void {
+  const showsCounts = !findGlyph(glyphs, 'pie')?.isCounted;
   for (const { from, to, weight } of losses) {
     const { x, y } = pointOnEdge(projection, from, to, DROP_PROGRESS);
     surface.path({ stroke: palette.series[ORANGE], width: 1.8 }, (path) => cross(path, x, y, 3.5));
     const side = projection.x[to] < projection.x[from] ? -1 : 1;
     const style = { fill: palette.series[ORANGE], halo: palette.paper, size: 11, anchor: 'middle' } as const;
-    if (weight > 1) surface.text(`${weight}`, x + 9 * side, y - 5, style);
+    if (showsCounts && weight > 1) surface.text(`${weight}`, x + 9 * side, y - 5, style);
   }
 }
 

@@ -1,11 +1,11 @@
 import { sort } from 'd3';
-import { BLUE, ORANGE } from '../../drawing/draw/palette.ts';
+import { BLUE, CYAN, ORANGE } from '../../drawing/draw/palette.ts';
 import { arrow, circle, cross, drawComet, roundedRect } from '../../drawing/draw/shapes.ts';
 import { clamp, type PathStyle, type Point, type Surface } from '../../drawing/draw/surface.ts';
 import type { LabelPlacer } from '../../drawing/draw/labels.ts';
 import { outerRadius } from './drawGlyphs.ts';
 import { cutStyle, slowStyle, strokeEdges } from './drawEdges.ts';
-import { markSegment, type NetworkFrame } from './frame.ts';
+import { blockedTest, markSegment, type NetworkFrame } from './frame.ts';
 import { textColourOn } from './encoding.ts';
 import type { MessageMark } from './messageMarks.ts';
 import { type MessageStyle, messageStyles, networkColour, UNTYPED } from './messageStyles.ts';
@@ -124,14 +124,21 @@ function drawMessage(surface: Surface, frame: NetworkFrame, mark: MessageMark): 
       frame,
       tip,
       version,
-      palette.series[data.recording.messages.wrong[mark.row] ? ORANGE : BLUE],
+      palette.series[data.recording.messages.wrong[mark.row] ? CYAN : BLUE],
     );
 }
 
 export function drawMessages(surface: Surface, frame: NetworkFrame): void {
   drawLinkGlyph(surface, frame);
+  const { from, to } = frame.data.recording.messages;
+  const { n } = frame.data;
+  // A link with recent losses has its cross already.
+  const lossy = new Set(frame.losses.map((link) => link.from * n + link.to));
+  const marks = frame.marks.filter(
+    ({ row, state }) => state !== 'dropped' || !lossy.has(from[row] * n + to[row]),
+  );
   // Tiles lie on top.
-  for (const mark of sort(frame.marks, ({ row }) => versionOf(frame, row) !== undefined))
+  for (const mark of sort(marks, ({ row }) => versionOf(frame, row) !== undefined))
     drawMessage(surface, frame, mark);
 }
 
@@ -162,7 +169,8 @@ function drawLinkGlyph(surface: Surface, frame: NetworkFrame): void {
   const { palette, alive, projection } = frame;
   const glyph = findGlyph(frame.glyphs, 'links');
   if (!glyph?.pairs) return;
-  const links = listPairs(glyph.pairs).filter(([a, b]) => alive[a] && alive[b]);
+  const isBlocked = blockedTest(frame.links, frame.data.n);
+  const links = listPairs(glyph.pairs).filter(([a, b]) => alive[a] && alive[b] && !isBlocked(a, b));
   const stroke = glyphColour(glyph, palette, palette.soft);
   const width = clamp(0.24 * projection.radius, 1.5, 4);
   strokeEdges(surface, frame, links, { stroke, width: glyph.isDirected ? width / 2 : width });

@@ -4,6 +4,7 @@ import { describeMetric } from '../../../contract/metric.ts';
 import { choice, type ValuesOf } from '../../../contract/params.ts';
 import { defineProtocol } from '../../../contract/protocol.ts';
 import { hasFalseReports, reportedValue } from '../shared/averaging/byzantine.ts';
+import { closenessChannel, readCloseness } from '../shared/averaging/closeness.ts';
 import {
   averagingVerdict,
   computeGroundTruth,
@@ -106,11 +107,12 @@ export const pushSum = defineProtocol<typeof params, PushSumState>({
   channels: [
     { id: 'value', label: 'Estimate of the mean', read: computeEstimates },
     { id: 'weight', label: 'Weight w', read: ({ w }) => w },
+    { ...closenessChannel, read: (state, host) => readCloseness(computeEstimates(state), state.truth, host) },
   ],
   glyphs: [
     {
       kind: 'number',
-      label: 'Sum kept ÷ weight kept',
+      label: 'Estimate of the mean',
       read: ({ s, w }, _host, _values, agent) => s[agent] / w[agent],
     },
     {

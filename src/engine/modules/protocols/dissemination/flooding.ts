@@ -1,7 +1,13 @@
 import type { Host } from '../../../contract/host.ts';
 import type { Params } from '../../../contract/params.ts';
 import { defineProtocol } from '../../../contract/protocol.ts';
-import { copiesGlyph, type CopyCounts, countCopy, createCopyCounts } from '../shared/copyCounts.ts';
+import {
+  copiesGlyph,
+  type CopyCounts,
+  countCopy,
+  createCopyCounts,
+  usedLinksGlyph,
+} from '../shared/copyCounts.ts';
 import { describeUpdate, inspectUpdates } from '../shared/inspectUpdates.ts';
 import {
   acceptIfNew,
@@ -61,7 +67,7 @@ export const flooding = defineProtocol<Params, FloodingState>({
 
   // What the page shows: each agent's colour and number, the rules, and the inspector for agents and messages.
   channels: [{ ...informedStates, read: informedChannel }],
-  glyphs: [copiesGlyph],
+  glyphs: [copiesGlyph, usedLinksGlyph],
   rules: RULES,
   inspect: inspectUpdates,
   describeMessage: describeUpdate,
@@ -83,7 +89,7 @@ export const flooding = defineProtocol<Params, FloodingState>({
 
   // A message arrives at `to`. `acceptIfNew` marks a new update as seen and calls `host.learned`.
   receive(seen, host, _values, to, from, _kind, slot) {
-    countCopy(seen.copies, host, to, slot);
+    countCopy(seen.copies, host, to, from, slot);
     const isNew = acceptIfNew(seen, host, to, from, slot);
     host.log?.followed(to, isNew ? RULES.forward : RULES.ignore);
     if (isNew) forward(host, to, from, slot);

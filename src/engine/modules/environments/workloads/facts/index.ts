@@ -15,6 +15,7 @@ import {
   recordArrivals,
   resetArrivalTimes,
 } from './arrivalTimes.ts';
+import { crowdScenes, recentSince } from './crowdScene.ts';
 import { hubScenes } from './hubScene.ts';
 import { metrics } from './metrics.ts';
 import { params } from './params.ts';
@@ -57,12 +58,12 @@ export const facts = defineEnvironment<typeof params, FactsState>({
       label: 'Latest update',
       categories: ['uninformed', 'newly informed', 'informed'],
       colours: ['grey', 'paleBlue', 'blue'],
-      read(state, { now, expectedLatencySeconds }) {
-        const recentSince = now - 2 * expectedLatencySeconds;
+      read(state, host) {
+        const since = recentSince(host);
         const receivedAt = readReceivedAt(state);
         const categories = new Float32Array(receivedAt.length);
         for (let agent = 0; agent < receivedAt.length; agent++)
-          categories[agent] = +(receivedAt[agent] < Infinity) + +(receivedAt[agent] < recentSince);
+          categories[agent] = +(receivedAt[agent] < Infinity) + +(receivedAt[agent] < since);
         return categories;
       },
     },
@@ -70,7 +71,10 @@ export const facts = defineEnvironment<typeof params, FactsState>({
   ],
   metrics,
 
-  scenes: (state, host) => hubScenes(state, host, state.newestSlot),
+  scenes: (state, host) => [
+    ...hubScenes(state, host, state.newestSlot),
+    ...crowdScenes(state, host, state.newestSlot),
+  ],
 
   scaling: ({ updates }) => (updates ? spreadingScaling() : { sizes: spreadingScaling().sizes }),
 

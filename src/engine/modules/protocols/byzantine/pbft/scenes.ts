@@ -5,14 +5,15 @@ import { historyAt } from '../../shared/replicatedLog/history.ts';
 import { isMalicious } from '../shared/adversary.ts';
 import { byzantineQuorum } from '../shared/quorums.ts';
 import type { Batch } from '../shared/requests.ts';
-import { acceptedTally, type Replica, type State } from './state.ts';
+import { acceptedTally, primaryOfView, type Replica, type State } from './state.ts';
 
-const SHOWN_ENTRIES = 6;
+const SHOWN_ENTRIES = 5;
 const MAX_SHOWN_REPLICAS = 50;
 
 const GENUINE: SceneStyle = { label: 'Version A', colour: 'blue', glyph: 'A' };
-const CONFLICTING: SceneStyle = { label: 'Version B', colour: 'wrong', glyph: 'B' };
+const CONFLICTING: SceneStyle = { label: 'Version B', colour: 'cyan', glyph: 'B' };
 const EMPTY: SceneStyle = { label: 'Null request', colour: 'grey', glyph: '–' };
+const DISCARDED: SceneStyle = { label: 'Discarded at a checkpoint', colour: 'grey', pale: true };
 const DONE: SceneStyle = { label: '', colour: 'blue', glyph: '✓' };
 
 /** How far each replica has got with one batch. The next is shown once no running replica is just behind. */
@@ -44,11 +45,12 @@ function phasesScene({ replicas, history }: State, host: Host): MatrixScene {
 }
 
 /** For the latest sequence numbers, what each honest replica was first proposed and what it has executed. */
-function versionScenes({ replicas, history, fakeDigests }: State, { byzantine }: Host): MatrixScene[] {
+function versionScenes({ replicas, history, fakeDigests }: State, host: Host): MatrixScene[] {
+  const { n, byzantine } = host;
   const honest = [...replicas.keys()]
     .filter((agent) => byzantine[agent] === HONEST)
     .slice(0, MAX_SHOWN_REPLICAS);
-  const last = Math.max(SHOWN_ENTRIES, history.length + 1);
+  const last = Math.max(SHOWN_ENTRIES, history.length);
   const sequences = Array.from({ length: SHOWN_ENTRIES }, (_, i) => last - SHOWN_ENTRIES + 1 + i);
   const toCell = (batch?: Batch | null): MatrixCell | null => {
     if (!batch) return null;
@@ -57,28 +59,37 @@ function versionScenes({ replicas, history, fakeDigests }: State, { byzantine }:
   };
   const toMatrix = (
     label: string,
-    read: (replica: Replica, sequence: number) => Batch | null | undefined,
+    caption: string,
+    read: (replica: Replica, sequence: number) => MatrixCell | null,
   ): MatrixScene => ({
     kind: 'matrix',
     label,
+    caption,
     main: true,
-    rowTitle: 'Batch',
-    columns: sequences.map(String),
+    hidesColumns: true,
+    columns: sequences.map((sequence) => `Batch ${sequence}`),
     rows: honest.map((agent) => ({
       label: `Agent ${agent}`,
       agent,
-      cells: sequences.map((sequence) => toCell(read(replicas[agent], sequence))),
+      cells: sequences.map((sequence) => read(replicas[agent], sequence)),
     })),
   });
-  const executed = toMatrix('What each has executed so far', ({ log, lastExecuted }, sequence) => {
-    if (sequence > lastExecuted) return null;
+  const readExecuted = ({ log, lastExecuted }: Replica, sequence: number): MatrixCell | null => {
+    const agreed = historyAt(history, sequence - 1)?.batch;
     // Entries before the stable checkpoint have left the log.
-    return log.get(sequence)?.commitCertificate?.batch ?? historyAt(history, sequence - 1)?.batch;
-  });
+    if (sequence <= lastExecuted) return toCell(log.get(sequence)?.commitCertificate?.batch ?? agreed);
+    const style = toCell(agreed)?.style;
+    return style ? { style: { ...style, label: 'Faint: still catching up', pale: true } } : null;
+  };
+  const readProposed = ({ log, stableCheckpoint }: Replica, sequence: number): MatrixCell | null =>
+    sequence <= stableCheckpoint.sequence ? { style: DISCARDED } : toCell(log.get(sequence)?.firstBatch);
+  const views = honest.flatMap((agent) => (replicas[agent].active ? replicas[agent].view : []));
+  const primary = primaryOfView(n, Math.max(0, ...views));
+  const role = isMalicious(host, primary) ? 'lies to the others' : 'has replaced the liar';
+  const caption = views.length > 0 ? `Agent ${primary} ${role}` : 'the replicas are replacing it';
   return [
-    toMatrix('What the primary proposed', ({ log }, sequence) => log.get(sequence)?.firstBatch),
-    // The tables share their columns, and a second header would leave the rows too low for their labels.
-    { ...executed, rowTitle: undefined, hidesColumns: true },
+    toMatrix('What the primary proposed', caption, readProposed),
+    toMatrix('What they agreed on', `only a version with ${byzantineQuorum(n)} of ${n} votes`, readExecuted),
   ];
 }
 

@@ -43,6 +43,7 @@ import {
   type State,
   timers,
 } from './state.ts';
+import { recordTimeline } from './timeline.ts';
 import * as kinds from './messages.ts';
 import { paxosScaling } from '../scaling.ts';
 
@@ -101,10 +102,12 @@ export function createPaxos(overrides: Partial<Rules> = {}): Protocol<typeof par
         becomeLeader(paxos, agent);
         host.after(agent, HEARTBEAT_TIMER, values.heartbeatSeconds);
       } else resetElectionTimer(paxos, agent);
+      if (agent === host.n - 1) recordTimeline(state, host);
     },
 
     receive(state, host, values, to, from, kind, ballot, payload) {
       receive(context(state, host, values), to, from, kind, ballot, payload);
+      recordTimeline(state, host);
     },
 
     wake(state, host, values, agent, timer) {
@@ -113,12 +116,16 @@ export function createPaxos(overrides: Partial<Rules> = {}): Protocol<typeof par
       else if (timer === HEARTBEAT_TIMER) sendHeartbeats(paxos, agent);
       else if (timer === RETRY_TIMER) resubmitPending(paxos, agent);
       else onDiskSynced(paxos, agent);
+      recordTimeline(state, host);
     },
 
     agree: (state, host, values, agent, command) =>
       submitCommand(context(state, host, values), agent, command),
 
-    crash: (state, host, values, agent) => discardVolatileState(context(state, host, values), agent),
+    crash(state, host, values, agent) {
+      discardVolatileState(context(state, host, values), agent);
+      recordTimeline(state, host);
+    },
 
     restart(state, host, values, agent, wiped) {
       if (wiped) {
@@ -126,6 +133,7 @@ export function createPaxos(overrides: Partial<Rules> = {}): Protocol<typeof par
         state.commandsDelivered[agent] = 0;
       }
       resetElectionTimer(context(state, host, values), agent);
+      recordTimeline(state, host);
     },
   });
 }

@@ -1,7 +1,9 @@
 import type { Host } from '../../../../contract/host.ts';
 import type { MatrixCell, Scene, SceneStyle } from '../../../../contract/scene.ts';
 import { agentRows, latestIndices } from '../../shared/agentRows.ts';
+import type { Values } from './params.ts';
 import type { Server, State } from './state.ts';
+import { ballotScenes } from './timeline.ts';
 
 const SHOWN_SLOTS = 6;
 
@@ -18,7 +20,8 @@ const countSlots = ({ slotOut, chosen, accepted }: Server): number =>
   [...chosen.keys(), ...accepted.keys()].reduce((count, slot) => Math.max(count, slot + 1), slotOut);
 
 /** What each agent has promised, and has accepted or learned for the latest slots. */
-export function scenes({ servers }: State, host: Host): Scene[] {
+export function scenes(state: State, host: Host, values: Values): Scene[] {
+  const { servers } = state;
   const slots = latestIndices(Math.max(...servers.map(countSlots)), SHOWN_SLOTS);
   return [
     {
@@ -35,5 +38,6 @@ export function scenes({ servers }: State, host: Host): Scene[] {
         };
       }),
     },
+    ...ballotScenes(state, host, values),
   ];
 }

@@ -2,6 +2,7 @@ import type { Host } from '../../../../contract/host.ts';
 import { createDisk, type Disk } from '../../shared/replicatedLog/disk.ts';
 import { createHistory, type History } from '../../shared/replicatedLog/history.ts';
 import type { ClientRequest, Sessions } from '../../shared/replicatedLog/sessions.ts';
+import { createTimeline, type Timeline } from '../../shared/replicatedLog/timeline.ts';
 import type { Values } from './params.ts';
 
 export const FOLLOWER = 0;
@@ -88,12 +89,13 @@ export interface State {
   /** The next sequence number of each agent's default client session. */
   nextSequence: Float64Array;
 
-  // For metrics and the verdict.
+  // For metrics, the verdict and the picture.
   ballots: number;
   committed: number;
   latencySum: number;
   /** When a leader was last in contact with a majority. */
   lastQuorumAt: number;
+  timeline: Timeline;
 
   // For the invariant checks.
   /** Who accepted what in each ballot, by slot. */
@@ -144,6 +146,7 @@ export function createState(host: Host, values: Values): State {
     committed: 0,
     latencySum: 0,
     lastQuorumAt: 0,
+    timeline: createTimeline(host),
     acceptances: new Map(),
     chosenValues: new Map(),
     pruneThreshold: 1024,

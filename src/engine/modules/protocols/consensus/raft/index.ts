@@ -24,6 +24,7 @@ import { onDiskSynced } from '../../shared/replicatedLog/disk.ts';
 import { timeOutAction } from '../../shared/timeOutAction.ts';
 import { raftDemo } from '../demos.ts';
 import { handleForwardedRequests, resubmitPending, submitCommand } from './clients.ts';
+import { recordConflict } from './conflictScenes.ts';
 import {
   handlePreVote,
   handlePreVoteReply,
@@ -148,6 +149,7 @@ export function createRaft(overrides: Partial<Rules> = {}): Protocol<typeof para
 
     crash(state, host, values, agent) {
       const raft = context(state, host, values);
+      recordConflict(state, host, agent);
       discardVolatileState(raft, agent);
       resetObservation(raft, agent);
       trackCurrentLeader(raft);

@@ -2,6 +2,7 @@ import type { Hue } from '../../../../contract/frame.ts';
 import type { Host } from '../../../../contract/host.ts';
 import type { MatrixCell, Scene, SceneStyle } from '../../../../contract/scene.ts';
 import { historyAt } from '../../shared/replicatedLog/history.ts';
+import { conflictScenes } from './conflictScenes.ts';
 import { entryAt, lastLogIndex, lastLogTerm, latestConfiguration, NO_OP_ENTRY, termAt } from './log.ts';
 import { standardRules } from './rules.ts';
 import { CANDIDATE, LEADER, type State } from './state.ts';
@@ -156,17 +157,19 @@ export function scenes(state: State, host: Host): Scene[] {
     note: describeRole(state, host, agent, hasRoom),
     cells: indices.map((index) => createCell(state, agent, index, hasRoom ? 'term ' : '')),
   }));
+  const beforeAndAfter = conflictScenes(state, host);
   return [
     {
       kind: 'matrix',
       label: 'Logs by term',
       caption: host.n <= MAX_SHOWN_SERVERS ? (describeLogs(state, host, indices[0]) ?? minority) : undefined,
-      main: true,
+      main: beforeAndAfter.length === 0,
       rowTitle: 'Entry',
       columnTitle:
         hasRoom && hasSeveralTerms ? 'Nobody votes for a log that ends in an older term' : undefined,
       columns: indices.map(String),
       rows,
     },
+    ...beforeAndAfter,
   ];
 }

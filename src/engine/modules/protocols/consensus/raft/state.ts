@@ -93,6 +93,16 @@ interface Overwrite {
   servers: number[];
 }
 
+/** The logs when a leader crashed, whose last entry but one was on a majority and conflicted with another. */
+export interface Conflict {
+  index: number;
+  term: number;
+  /** The term of the leader's last entry. */
+  nextTerm: number;
+  /** By server, the terms of these two entries, or 0. */
+  terms: number[][];
+}
+
 export interface State {
   servers: Server[];
   /** Every committed entry, at position index - 1. Snapshots refer to this instead of holding a copy. */
@@ -111,6 +121,7 @@ export interface State {
   /** Entries that a majority stored and that were then overwritten. */
   majorityOverwrites: number;
   lastOverwrite: Overwrite | null;
+  conflict: Conflict | null;
   /** The running leader with the highest term, or -1. */
   currentLeader: number;
   leaderlessSince: number;
@@ -192,6 +203,7 @@ export function createState(host: Host, values: Values): State {
     latencySum: 0,
     majorityOverwrites: 0,
     lastOverwrite: null,
+    conflict: null,
     currentLeader: -1,
     leaderlessSince: 0,
     leaderlessSeconds: 0,

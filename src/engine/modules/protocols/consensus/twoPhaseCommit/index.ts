@@ -53,6 +53,7 @@ import {
   createState,
   type Decision,
   IN_DOUBT_TIMER,
+  nameAgent,
   RETRY_TIMER,
   type Rules,
   standardRules,
@@ -60,6 +61,7 @@ import {
   timers,
   type TwoPhase,
 } from './state.ts';
+import { recordTimeline } from './timeline.ts';
 import { twoPhaseScaling } from '../scaling.ts';
 
 const MAX_RESUBMIT_BATCH = 64;
@@ -100,8 +102,7 @@ export function createTwoPhaseCommit(overrides: Partial<Rules> = {}): Protocol<t
     warnings,
     paceSeconds: (_values, delaySeconds) => 2 * delaySeconds,
 
-    agentName: (_state, _host, _values, agent) =>
-      agent === COORDINATOR ? 'Coordinator' : `Participant ${agent}`,
+    agentName: (_state, _host, _values, agent) => nameAgent(agent),
 
     init: createState,
 
@@ -113,6 +114,7 @@ export function createTwoPhaseCommit(overrides: Partial<Rules> = {}): Protocol<t
       if (participant.pendingRequests.size === 0) host.after(agent, RETRY_TIMER, 2 * values.timeoutSeconds);
       participant.pendingRequests.set(requestKey(request.client, request.sequence), request);
       sendToCoordinator(twoPhase, agent, request);
+      recordTimeline(state, host);
     },
 
     receive(state, host, values, to, from, kind, transaction, payload) {
@@ -126,6 +128,7 @@ export function createTwoPhaseCommit(overrides: Partial<Rules> = {}): Protocol<t
       else if (kind === DECISION_REQUEST)
         handleDecisionRequest(twoPhase, from, transaction, payload as ClientRequest);
       else beginTransaction(twoPhase, payload as ClientRequest);
+      recordTimeline(state, host);
     },
 
     wake(state, host, values, agent, timer) {
@@ -133,9 +136,11 @@ export function createTwoPhaseCommit(overrides: Partial<Rules> = {}): Protocol<t
       if (timer === COORDINATOR_TIMER) onCoordinatorTimeout(twoPhase);
       else if (timer === IN_DOUBT_TIMER) requestDecisions(twoPhase, agent);
       else resubmitPending(twoPhase, agent);
+      recordTimeline(state, host);
     },
 
-    crash(state, _host, _values, agent) {
+    crash(state, host, _values, agent) {
+      recordTimeline(state, host);
       state.participants[agent].pendingRequests = new Map();
       if (agent !== COORDINATOR) return;
       state.active = new Map();
@@ -161,6 +166,7 @@ export function createTwoPhaseCommit(overrides: Partial<Rules> = {}): Protocol<t
           applyDecision(context(state, host, values), agent, transaction, { commitIndex: -1, request });
         host.after(agent, COORDINATOR_TIMER, values.timeoutSeconds / 2);
       } else if (participant.prepared.size > 0) host.after(agent, IN_DOUBT_TIMER, values.timeoutSeconds);
+      recordTimeline(state, host);
     },
   });
 }

@@ -1,7 +1,8 @@
 import type { Host } from '../../../../contract/host.ts';
 import type { MatrixCell, Scene, SceneStyle } from '../../../../contract/scene.ts';
 import { agentRows, latestIndices } from '../../shared/agentRows.ts';
-import { COORDINATOR, type State } from './state.ts';
+import { timelineScenes } from '../../shared/replicatedLog/timeline.ts';
+import { COORDINATOR, nameAgent, type State } from './state.ts';
 
 const SHOWN_TRANSACTIONS = 4;
 
@@ -22,6 +23,9 @@ function describePart(state: State, { alive }: Host, agent: number, transaction:
     : { style: ABORTED, text: 'Abort' };
 }
 
+const describeRule = ({ n, alive }: Host): string =>
+  alive[COORDINATOR] ? `a commit needs every vote: ${n} of ${n}` : 'only the coordinator may commit or abort';
+
 /** How far each participant has got with the latest transactions. */
 export function scenes(state: State, host: Host): Scene[] {
   const transactions = latestIndices(state.nextTransaction, SHOWN_TRANSACTIONS);
@@ -35,5 +39,6 @@ export function scenes(state: State, host: Host): Scene[] {
         cells: transactions.map((transaction) => describePart(state, host, agent, transaction)),
       })),
     },
+    ...timelineScenes(state.timeline, host, describeRule(host), nameAgent),
   ];
 }

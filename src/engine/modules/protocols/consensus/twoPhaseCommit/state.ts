@@ -1,9 +1,13 @@
 import type { Host } from '../../../../contract/host.ts';
 import type { ClientRequest, Sessions } from '../../shared/replicatedLog/sessions.ts';
+import { createTimeline, type Timeline } from '../../shared/replicatedLog/timeline.ts';
 import type { Values } from './params.ts';
 
 /** The coordinator is also a participant. */
 export const COORDINATOR = 0;
+
+export const nameAgent = (agent: number): string =>
+  agent === COORDINATOR ? 'Coordinator' : `Participant ${agent}`;
 
 /** Indices into `timers`. */
 export const COORDINATOR_TIMER = 0;
@@ -68,6 +72,7 @@ export interface State {
   latencySum: number;
   /** The longest time in doubt among the transactions whose decision has arrived. */
   longestDoubt: number;
+  timeline: Timeline;
   /** For the invariant checks: the votes cast, and each transaction's first outcome (1 commit, -1 abort). */
   abortVotes: Set<number>;
   commitVotes: Map<number, Set<number>>;
@@ -125,6 +130,7 @@ export const createState = (host: Host): State => ({
   aborted: 0,
   latencySum: 0,
   longestDoubt: 0,
+  timeline: createTimeline(host),
   abortVotes: new Set(),
   commitVotes: new Map(),
   outcomes: new Map(),

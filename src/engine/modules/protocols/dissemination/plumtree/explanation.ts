@@ -1,5 +1,5 @@
 import type { AlgorithmRule, Glyph } from '../../../../contract/explanation.ts';
-import { copiesGlyph } from '../../shared/copyCounts.ts';
+import { copiesGlyph, USED_LINK_LABEL } from '../../shared/copyCounts.ts';
 import type { PlumtreeState } from './state.ts';
 
 export const RULES = {
@@ -17,7 +17,7 @@ export const glyphs: Glyph<PlumtreeState>[] = [
   copiesGlyph,
   {
     kind: 'links',
-    label: 'Eager link (the tree)',
+    label: USED_LINK_LABEL,
     colour: 'ink',
     read({ overlay: { offsets, targets }, eager }, _host, _values, agent) {
       const start = offsets[agent];

@@ -2,12 +2,18 @@ import { type Channel, perAgent } from '../../../../contract/channel.ts';
 import type { Host } from '../../../../contract/host.ts';
 import { ALIVE, type SwimState } from './state.ts';
 
-/** Each agent's status for the member that crashed last and is still down. ALIVE if there is none. */
-export function readBeliefs({ status, crashedAt }: SwimState, host: Host): Float32Array {
+/** The member that crashed last and is still down, or -1. */
+export function findLatestCrash({ crashedAt }: SwimState, host: Host): number {
   let latest = -1;
   for (let member = 0; member < host.n; member++)
     if (!host.alive[member] && (latest < 0 || crashedAt[member] > crashedAt[latest])) latest = member;
-  return perAgent(host, (agent) => (latest < 0 ? ALIVE : status[agent * host.n + latest]));
+  return latest;
+}
+
+/** Each agent's status for that member. ALIVE if there is none. */
+export function readBeliefs(state: SwimState, host: Host): Float32Array {
+  const latest = findLatestCrash(state, host);
+  return perAgent(host, (agent) => (latest < 0 ? ALIVE : state.status[agent * host.n + latest]));
 }
 
 export const channels: readonly Channel<SwimState>[] = [

@@ -1,5 +1,6 @@
 import type { AlgorithmRule, Glyph } from '../../../../contract/explanation.ts';
-import type { SwimState } from './state.ts';
+import type { Host } from '../../../../contract/host.ts';
+import { ALIVE, type SwimState } from './state.ts';
 
 export const RULES = {
   ping: { when: 'A period begins', action: 'Ping one member.' },
@@ -10,14 +11,39 @@ export const RULES = {
   declareDead: { when: 'A suspicion times out', action: 'Declare it dead.' },
 } satisfies Record<string, AlgorithmRule>;
 
-/** With more members, the captions of simultaneous probes would crowd the picture. */
-const MAX_CAPTIONED_MEMBERS = 9;
+/** With more members, timers and the captions of simultaneous probes would crowd the picture. */
+const MAX_DETAILED_MEMBERS = 9;
+
+/** Call it after an update about `member` from `from`. `before` is the status that `agent` had listed. */
+export function recordTeller(
+  { status, told }: SwimState,
+  { n, alive }: Host,
+  agent: number,
+  from: number,
+  member: number,
+  before: number,
+): void {
+  const isAlive = status[agent * n + member] === ALIVE;
+  if (before === ALIVE && !isAlive && !alive[member]) told[agent] = { by: from, about: member };
+  else if (isAlive && told[agent]?.about === member) told[agent] = null;
+}
 
 export const glyphs: Glyph<SwimState>[] = [
+  {
+    kind: 'links',
+    label: 'Who told whom',
+    colour: 'ink',
+    isDirected: true,
+    read({ told, status }, { n }, _values, agent) {
+      const news = told[agent];
+      return news && status[agent * n + news.about] !== ALIVE ? [news.by] : [];
+    },
+  },
   {
     kind: 'arc',
     label: 'Time until its suspect is declared dead',
     colour: 'blue',
+    applies: (_state, { n }) => n <= MAX_DETAILED_MEMBERS,
     read({ suspicions }, { now }, _values, agent) {
       const [oldest] = suspicions[agent];
       return oldest && (oldest.deadline - now) / (oldest.deadline - oldest.since);
@@ -32,7 +58,7 @@ export const glyphs: Glyph<SwimState>[] = [
   {
     kind: 'caption',
     label: 'Probe',
-    applies: (_state, { n }) => n <= MAX_CAPTIONED_MEMBERS,
+    applies: (_state, { n }) => n <= MAX_DETAILED_MEMBERS,
     read({ target, acked, relays, suspicions }, _host, _values, agent) {
       if (target[agent] >= 0 && !acked[agent])
         return `${relays[agent].length > 0 ? 'asked others to ping' : 'pinged'} ${target[agent]}`;

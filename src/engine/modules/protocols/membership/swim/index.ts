@@ -4,7 +4,7 @@ import { swimDemo } from '../demos.ts';
 import { timeOut } from './actions.ts';
 import { channels } from './channels.ts';
 import { acceptItem, announceAlive, retireItem } from './dissemination.ts';
-import { glyphs, RULES } from './explanation.ts';
+import { glyphs, recordTeller, RULES } from './explanation.ts';
 import { describeMessage, inspect } from './inspect.ts';
 import { applyUpdate, expireSuspicions } from './memberList.ts';
 import { messages, PING, type ProbePayload } from './messages.ts';
@@ -88,7 +88,11 @@ export const swim = defineProtocol<typeof params, SwimState>({
   receive(state, host, values, to, from, kind, sequence, rawPayload) {
     const payload = rawPayload as ProbePayload | undefined;
     if (payload !== undefined) {
-      for (const update of payload.memberUpdates) applyUpdate(state, host, values, to, update);
+      for (const update of payload.memberUpdates) {
+        const before = state.status[to * host.n + update.member];
+        applyUpdate(state, host, values, to, update);
+        recordTeller(state, host, to, from, update.member, before);
+      }
       for (const slot of payload.itemSlots)
         if (isCurrent(host, slot)) acceptItem(state, host, to, slot, from);
     }

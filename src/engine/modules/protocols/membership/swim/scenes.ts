@@ -1,6 +1,7 @@
 import type { Host } from '../../../../contract/host.ts';
 import type { MatrixCell, Scene, SceneStyle } from '../../../../contract/scene.ts';
 import { agentRows } from '../../shared/agentRows.ts';
+import { newsScenes } from './newsScene.ts';
 import { DEAD, type SwimState } from './state.ts';
 
 const WAITING: SceneStyle = { label: 'No Ack yet', colour: 'grey' };
@@ -40,4 +41,5 @@ export const scenes = (state: SwimState, host: Host): Scene[] => [
       };
     }),
   },
+  ...newsScenes(state, host),
 ];

@@ -67,6 +67,8 @@ export interface SwimState {
 
   /** The members that each agent has asked to ping the target of its current probe. */
   relays: number[][];
+  /** The agent whose message last told each one of a real crash, and which member had crashed. */
+  told: ({ by: number; about: number } | null)[];
   /** The number of running agents that have marked each member as suspect, and as dead. */
   suspectedBy: Int32Array;
   deadBy: Int32Array;
@@ -138,6 +140,7 @@ export function* createSwimState(host: Host, values: Values): Resumable<SwimStat
     itemBuffer: createLists(),
     seen: createSeenSet(host),
     relays: createLists(),
+    told: Array.from({ length: n }, () => null),
     suspectedBy: new Int32Array(n),
     deadBy: new Int32Array(n),
     crashedAt: new Float64Array(n).fill(Infinity),

@@ -9,11 +9,11 @@ export const SHOWN_OPERATIONS = 10;
 const MAX_SHOWN_REPLICAS = 50;
 const MEASURED_READS = 200;
 
-const WRITTEN: SceneStyle = { label: 'Written', colour: 'blue', pale: true, glyph: 'W' };
-const READ: SceneStyle = { label: 'Read: has an old value', colour: 'ochre', pale: true, glyph: 'R' };
-const OVERLAP: SceneStyle = { label: 'Written and read: the quorums overlap', colour: 'blue' };
-const FRESH: SceneStyle = { label: 'Latest value', colour: 'green', glyph: '✓' };
-const STALE: SceneStyle = { label: 'Stale: no overlap', colour: 'wrong', glyph: '×' };
+const WRITTEN: SceneStyle = { label: 'Written', colour: 'grey', pale: true, glyph: 'W' };
+const READ: SceneStyle = { label: 'Read', colour: 'grey', pale: true, glyph: 'R' };
+const OVERLAP: SceneStyle = { label: 'Both: the read finds the write', colour: 'blue' };
+const FRESH: SceneStyle = { label: '', colour: 'blue', pale: true, glyph: '✓' };
+const STALE: SceneStyle = { label: 'Stale: no replica has both', colour: 'wrong', glyph: '×' };
 
 export const RULES = {
   write: { when: 'A client writes', action: 'Send the new version to W random replicas.' },
@@ -46,6 +46,12 @@ function describeReplica(operation: Operation | undefined, agent: number): Matri
   return isRead ? { style: OVERLAP, text: 'WR' } : { style: WRITTEN };
 }
 
+/** The two quorums of a stale read stand out from the rest. */
+function createCell(operation: Operation | undefined, agent: number): MatrixCell | null {
+  const cell = describeReplica(operation, agent);
+  return cell && operation?.isStale ? { style: STALE, text: cell.text ?? cell.style?.glyph } : cell;
+}
+
 /** One column per operation, with the replicas in its two quorums and the result of its read. */
 export function scenes({ recent }: QuorumState, { n }: Host, { write, read }: Values): Scene[] {
   const operations = Array.from({ length: SHOWN_OPERATIONS }, (_, i) => recent.at(i));
@@ -54,7 +60,7 @@ export function scenes({ recent }: QuorumState, { n }: Host, { write, read }: Va
     (_, agent): MatrixRow => ({
       label: `Agent ${agent}`,
       agent,
-      cells: operations.map((operation) => describeReplica(operation, agent)),
+      cells: operations.map((operation) => createCell(operation, agent)),
     }),
   );
   const results = operations.map((operation) =>
@@ -71,8 +77,8 @@ export function scenes({ recent }: QuorumState, { n }: Host, { write, read }: Va
           : `${sum} ≤ ${n} replicas, so a read can miss the write`,
       main: true,
       isDense: true,
-      rowTitle: 'Version',
-      columns: operations.map((operation) => String(operation?.version ?? '')),
+      hidesColumns: true,
+      columns: operations.map((operation) => (operation ? `Version ${operation.version}` : '')),
       rows: [...rows, { label: 'Result', isSummary: true, cells: results }],
     },
   ];

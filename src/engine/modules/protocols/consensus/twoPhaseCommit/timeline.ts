@@ -1,0 +1,36 @@
+// When each participant committed, waited or was blocked, for the picture.
+
+import type { Host } from '../../../../contract/host.ts';
+import {
+  type Activity,
+  countReachable,
+  CRASHED,
+  extendLane,
+  UNREACHABLE,
+  WAITING,
+} from '../../shared/replicatedLog/timeline.ts';
+import { COORDINATOR, type State } from './state.ts';
+
+const CUT_OFF: Activity = { style: UNREACHABLE, text: 'cut off' };
+const BLOCKED: Activity = { style: { label: 'Blocked', colour: 'wrong' }, text: 'voted yes: blocked' };
+const MISSING_VOTE: Activity = { ...WAITING, text: 'waits for a missing vote' };
+const RELEASED: Activity = { style: { label: 'Free after an abort', colour: 'green' }, text: 'free' };
+
+function readActivity({ participants, active }: State, host: Host, agent: number): Activity {
+  const { n, alive, links } = host;
+  const { prepared, hasJustAborted } = participants[agent];
+  if (!alive[agent]) return CRASHED;
+  if (!alive[COORDINATOR] && prepared.size > 0) return BLOCKED;
+  if (alive[COORDINATOR] && agent !== COORDINATOR && links.touched && !links.joins(COORDINATOR, agent))
+    return CUT_OFF;
+  if (prepared.size === 0) return hasJustAborted ? RELEASED : WAITING;
+  // The wait lasts until the coordinator's abort has arrived.
+  const lacksVote = active.size > 0 || participants[COORDINATOR].hasJustAborted;
+  return lacksVote && countReachable(host, COORDINATOR, n) < n ? MISSING_VOTE : WAITING;
+}
+
+/** Call it after every event. */
+export function recordTimeline(state: State, host: Host): void {
+  for (const [agent, lane] of state.timeline.entries())
+    extendLane(lane, host, readActivity(state, host, agent), state.participants[agent].applied);
+}

@@ -1,0 +1,103 @@
+// What each server did over time, for the picture. No server reads this, and studies do not record it.
+
+import type { Host } from '../../../../contract/host.ts';
+import type { ScheduleScene, SceneStyle } from '../../../../contract/scene.ts';
+
+/** More lanes could not be read. */
+const MAX_SERVERS = 25;
+const MIN_WINDOW_SECONDS = 4;
+const WINDOW_LATENCIES = 16;
+/** Commits that follow one another more closely share a tile. */
+const TILES_PER_WINDOW = 100;
+const MAX_SPANS = 400;
+/** A bar keeps its text if each character has this share of the axis. */
+const CHARACTER_SHARE = 0.018;
+
+/** What a server is doing. A new span begins when the label, the text or the ballot changes. */
+export interface Activity {
+  readonly style: SceneStyle;
+  readonly text?: string;
+  readonly ballot?: number;
+}
+
+interface Lane {
+  /** Each lasts until the next begins. */
+  spans: { from: number; activity: Activity }[];
+  /** The number of commands that the server had applied at the last event. */
+  applied: number;
+}
+
+/** A lane per server, or none if the run is too large or is not recorded. */
+export type Timeline = Lane[];
+
+export const WAITING: Activity = { style: { label: 'Waiting', colour: 'grey', pale: true } };
+const COMMITTED: Activity = { style: { label: 'Commit', colour: 'blue' } };
+export const UNREACHABLE: SceneStyle = { label: 'Crashed or cut off', colour: 'wrong', isMissing: true };
+export const CRASHED: Activity = { style: UNREACHABLE, text: 'crashed' };
+
+export const createTimeline = ({ n, log }: Host): Timeline =>
+  Array.from({ length: log && n <= MAX_SERVERS ? n : 0 }, () => ({
+    spans: [{ from: 0, activity: WAITING }],
+    applied: 0,
+  }));
+
+const windowSeconds = (host: Host): number =>
+  Math.max(MIN_WINDOW_SECONDS, WINDOW_LATENCIES * host.expectedLatencySeconds);
+
+const isSame = (one: Activity, other: Activity): boolean =>
+  one.style.label === other.style.label && one.text === other.text && one.ballot === other.ballot;
+
+/** The running agents that `agent` can reach among the first `count`, including itself. */
+export function countReachable({ alive, links }: Host, agent: number, count: number): number {
+  let reachable = 0;
+  for (let other = 0; other < count; other++)
+    if (alive[other] && (other === agent || !links.touched || links.joins(agent, other))) reachable += 1;
+  return reachable;
+}
+
+/** Continues a lane up to the present. A wait that ends with a newly applied command becomes its tile. */
+export function extendLane(lane: Lane, host: Host, activity: Activity, applied: number): void {
+  const { spans } = lane;
+  const seconds = windowSeconds(host);
+  const last = spans[spans.length - 1];
+  if (applied > lane.applied && isSame(last.activity, WAITING)) {
+    const before = spans.at(-2);
+    const joinsTile =
+      before && isSame(before.activity, COMMITTED) && host.now - before.from < seconds / TILES_PER_WINDOW;
+    if (joinsTile) spans.pop();
+    else last.activity = COMMITTED;
+  }
+  lane.applied = applied;
+  if (!isSame(spans[spans.length - 1].activity, activity)) spans.push({ from: host.now, activity });
+  while (spans.length > MAX_SPANS || (spans.length > 1 && spans[1].from < host.now - seconds)) spans.shift();
+}
+
+export function timelineScenes(
+  timeline: Timeline,
+  host: Host,
+  caption: string,
+  nameOf = (agent: number): string => `Agent ${agent}`,
+): ScheduleScene[] {
+  if (timeline.length === 0) return [];
+  const seconds = windowSeconds(host);
+  const start = Math.max(0, host.now - seconds);
+  const horizon = Math.max(host.now, seconds / 4);
+  const bars = timeline.flatMap(({ spans }, lane) =>
+    spans.map(({ from: began, activity: { style, text } }, index) => {
+      const [from, to] = [Math.max(began, start), spans.at(index + 1)?.from ?? host.now];
+      const hasRoom = to - from >= (text?.length ?? 0) * CHARACTER_SHARE * (horizon - start);
+      return { lane, from, to, style, text: hasRoom ? text : undefined };
+    }),
+  );
+  const lanes = timeline.map((_, agent) => ({ name: nameOf(agent), agent }));
+  return [
+    {
+      kind: 'schedule',
+      label: 'Timeline',
+      caption,
+      schedules: [{ label: 'Servers', lanes, bars: bars.filter(({ from, to }) => to > from) }],
+      start,
+      horizon,
+    },
+  ];
+}

@@ -1,0 +1,117 @@
+/** The pictures with which the protocol examples open, against what their runs measure. */
+import { describe, expect, it } from 'vitest';
+import { examples } from '../../../src/content/examples/index.ts';
+import { atOnce } from '../../../src/engine/contract/resumable.ts';
+import type { Scene } from '../../../src/engine/contract/scene.ts';
+import type { Scenario } from '../../../src/engine/contract/scenario.ts';
+import { metricValues } from '../../../src/engine/kernel/outcome.ts';
+import { Recorder } from '../../../src/engine/kernel/recording/recorder.ts';
+import { partsOf } from '../../../src/engine/open.ts';
+import { readGlyphs } from '../../../src/engine/session/glyphs.ts';
+import { readScenes } from '../../../src/engine/session/inspect.ts';
+
+/** An example's main run (0) or a pinned one (1, …) at a time. */
+function look(id: string, time: number, run = 0, changes: Partial<Scenario> = {}) {
+  const [{ document }] = examples.filter((example) => example.id === id);
+  const { scenario, commands } = [document, ...document.pinned][run];
+  const recorder = new Recorder(partsOf({ ...scenario, ...changes }), commands);
+  atOnce(recorder.describe());
+  const { world } = recorder;
+  world.advance(time);
+  const scenes = readScenes(world, 0);
+  const ofKind = <K extends Scene['kind']>(kind: K) =>
+    scenes.filter((scene): scene is Extract<Scene, { kind: K }> => scene.kind === kind);
+  return { world, ofKind, metrics: metricValues(world) };
+}
+
+function readLanes(run: ReturnType<typeof look>) {
+  const [{ lanes, bars }] = run.ofKind('schedule')[0].schedules;
+  return lanes.map((_, index) => bars.filter(({ lane }) => lane === index));
+}
+
+describe('the timeline of servers', () => {
+  it('has a bar for every ballot, and none wins if the timeout is too short', () => {
+    const [short, long] = [0, 1].map((run) => look('paxos-duel', 2, run));
+    const listBallots = (run: typeof short): string[] =>
+      readLanes(run).flatMap((bars) =>
+        bars.map(({ style }) => style.label).filter((label) => /ballot/.test(label)),
+      );
+    expect(listBallots(short)).toHaveLength(short.metrics['protocol.ballots']);
+    expect(listBallots(short)).not.toContain('Winning ballot');
+    expect(listBallots(long)).toEqual(['Winning ballot']);
+  });
+
+  it('shows commits during a partition only on the side of the Paxos majority', () => {
+    const [paxos, twoPhase] = [0, 1].map((run) => readLanes(look('partition', 4, run)));
+    const listCommitting = (lanes: typeof paxos): number[] =>
+      lanes.flatMap((bars, agent) =>
+        bars.some(({ style, to }) => style.label === 'Commit' && to > 1.1) ? agent : [],
+      );
+    expect(listCommitting(paxos)).toEqual([0, 1, 4]);
+    expect(listCommitting(twoPhase)).toEqual([]);
+    for (const lanes of [paxos, twoPhase])
+      expect(lanes.map((bars) => bars.at(-1)?.style.isMissing ?? false)).toEqual([
+        false,
+        false,
+        true,
+        true,
+        false,
+      ]);
+  });
+
+  it('shows as many blocked participants as are counted, and frees the others by an abort', () => {
+    const [coordinator, participant] = [0, 1].map((run) => look('two-phase-commit', 4.5, run));
+    const count = (run: typeof coordinator, label: string): number =>
+      readLanes(run).filter((bars) => bars.at(-1)?.style.label === label).length;
+    for (const run of [coordinator, participant])
+      expect(count(run, 'Blocked')).toBe(run.metrics['protocol.blocked']);
+    expect([coordinator, participant].map((run) => count(run, 'Free after an abort'))).toEqual([0, 4]);
+  });
+
+  it('stays small under a heavy load', () => {
+    const run = look('partition', 6, 0, { environment: { id: 'records', rate: 500 }, faults: [] });
+    expect(run.metrics['protocol.committed']).toBeGreaterThan(2000);
+    for (const bars of readLanes(run)) {
+      expect(bars.length).toBeLessThan(200);
+      expect(bars[0].from).toBe(2);
+    }
+  });
+});
+
+it('Figure 8 erases the majority’s entry only if the later one is on a minority', () => {
+  const [erased, kept] = [0, 1].map((run) =>
+    look('raft-figure-8', 1.6, run)
+      .ofKind('matrix')
+      .flatMap(({ main, caption }) => (main ? caption : [])),
+  );
+  expect(erased).toEqual(['term 4 is on 1 of 5', 'term 2 is erased']);
+  expect(kept).toEqual(['term 4 is on 3 of 5', 'term 2 is still on 3 of 5']);
+});
+
+it('PBFT’s caption stops accusing the primary once it has been replaced', () => {
+  const captions = [0.3, 0.6].map((time) => look('pbft', time).ofKind('matrix')[0].caption);
+  expect(captions).toEqual(['Agent 0 lies to the others', 'Agent 1 has replaced the liar']);
+});
+
+it.each([8, 11, 16, 50])('SWIM’s tree has a line to each member that is aware at %f s', (time) => {
+  const run = look('swim', time);
+  const [{ lines, points }] = run.ofKind('plot');
+  expect(points).toHaveLength(12);
+  expect(lines).toHaveLength(Math.round((11 * run.metrics['protocol.aware']) / 100));
+  expect(lines.filter(({ look }) => look === 'dashed').length).toBeGreaterThan(0);
+});
+
+it('flooding draws every link as used, and Plumtree a tree', () => {
+  const countLinks = (run: number): number =>
+    (readGlyphs(look('plumtree', 2.69, run).world).find(({ kind }) => kind === 'links')?.pairs?.length ?? 0) /
+    2;
+  expect([0, 1].map(countLinks)).toEqual([27, 81]);
+});
+
+it('the informed share of a crowd is the share of its tiles', () => {
+  const run = look('large-gossip', 11, 1);
+  const tiles = run.ofKind('matrix')[0].rows.flatMap(({ cells }) => cells);
+  const informed = tiles.findIndex((cell) => cell?.style?.label === 'Uninformed');
+  expect(tiles).toHaveLength(1000);
+  expect(informed / 10).toBeCloseTo(run.metrics['environment.spread'], 9);
+});
