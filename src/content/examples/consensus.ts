@@ -79,7 +79,7 @@ export const consensusExamples: Example[] = defineExamples([
           'This example follows a script for exactly five servers, so it has no size to vary. The example “Raft leader election” shows how Raft scales.',
       },
       controls: ['network.meanSeconds', 'network.loss', 'protocol.noOp'],
-      pace: 0.17,
+      pace: 0.16,
       duration: 1.7,
       start: 0.3,
     },
