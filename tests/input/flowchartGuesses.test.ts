@@ -24,6 +24,8 @@ describe('one arrow or all', () => {
     ['n{n} -->|yes| a', 'a', 'its only arrow always: n.'],
     ['n --> a & b', 'a+b', 'take all arrows in parallel: n.'],
     ['n -->|tables| a\nn -->|prose| b\na & b --> Merge', 'a+b', 'take all arrows in parallel: n.'],
+    ['n -->|w=0.9| a\nn -->|w=0.4| b', 'a+b', 'take all arrows in parallel: n.'],
+    ['n -->|kind=web| x[Web API]\nn -->|kind=sum| b', 'Web API | b', 'not all: n.'],
     ['n -->|1. ask| a\nn -->|2. tell| b', 'a+b', 'take all arrows in parallel: n.'],
     ['n --> a\nn -.-> b', 'a+b', 'side effects, which always run: n → b.'],
     ['n{n} --> a & b\nn -.-> s[(s)]', 'a+s | b+s', 'side effects, which always run: n → s.'],
@@ -38,6 +40,12 @@ describe('one arrow or all', () => {
     const text = chart('n{n} -->|yes| a & b\nn -->|no| c');
     expect(outline(text).n).toBe('a+b | c');
     expect(nodesOf(text).n.assumed).not.toContain('routing');
+  });
+
+  it('is all at an exported dispatcher whose paths are joined', () => {
+    const body = (name: string): string => `__start__ --> ${name} -.-> a & b & join\na & b --> join`;
+    expect(outline(chart(body('dispatch'))).dispatch).toBe('a+b');
+    expect(outline(chart(body('triage'))).triage).toBe('a | b | join');
   });
 
   it('makes each call that returns once', () => {
@@ -154,6 +162,20 @@ describe('terminals and stores', () => {
     expect(pathsOf('a --> b --> c\nb --> s[(s)] --> a')).toEqual(['a b c s']);
   });
 
+  it('pass the work on if the start leads nowhere else', () => {
+    expect(outline(chart('Start --> a --> s[(s)] --> b --> End\nb --> c --> b & s')).s).toBe('b');
+  });
+
+  it('take no branch from the steps that write to them, even if they feed a report', () => {
+    const body = 'a --> b\nb -->|ok| End\nb -->|no| a\nb --> l[Cost ledger] --> Dashboard';
+    expect(outline(chart(body)).b).toBe('Cost ledger | a+Cost ledger ×2');
+  });
+
+  it('do not end the run if a retry returns to the input', () => {
+    const body = 'Question --> a\na -->|ok| z\na -->|no| r[Try again] --> Question';
+    expect(outline(chart(body))['Try again']).toBe('Question');
+  });
+
   it('keep the indexing of documents out of a request', () => {
     const body = 'User --> a --> b --> User\nx --> y --> z --> s[(s)] --> a';
     expect(pathsOf(body)).toEqual(['User a b']);
@@ -184,6 +206,9 @@ describe('copies', () => {
   it.each([
     ['__start__ --> p\np -.-> a\nsubgraph w\na --> b\nend\nb --> m', ['a', 'b']],
     ['p -->|for each topic| a --> m', ['a']],
+    ['p -->|one per region| a --> m', ['a']],
+    ['p --> a[Parallel writers] --> m', ['Parallel writers']],
+    ['p --> a[Draft per section] --> m', ['Draft per section']],
     ['p --> a[Worker ×N] --> m', ['Worker ×N']],
     ['p --> e[For Each File] --> a --> m', ['a']],
     ['p --> a[Draft For Each File] --> m', ['Draft For Each File']],
@@ -204,7 +229,7 @@ describe('copies', () => {
 
   it.each([
     ['p --> a[Score each page] --> m', 'Score each page'],
-    ['p -->|one per region| a --> m', 'p → a'],
+    ['p -->|every region| a --> m', 'p → a'],
     ['p --> e[For each file] --> a --> e\na -->|done| m', 'For each file'],
   ])('are only suggested by %j, which is named', (body, named) => {
     expect(wideIn(chart(body))).toEqual([]);

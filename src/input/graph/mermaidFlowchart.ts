@@ -14,6 +14,9 @@ const STATEMENT_END = /[ \t]*(?:[;\n]|(?=%%)|$)/y;
 /** Comments, styles and other statements that do not affect the graph. */
 const IGNORED =
   /%%\{[^]*?\}%%|%%.*|accDescr\s*\{[^}]*\}|(?:accTitle|accDescr)\s*:.*|(?:classDef|class|style|linkStyle|click|direction)[ \t]+(?![-=&])(?:"[^"\n]*"|[^;\n])*/y;
+/** "class a,b name" or "style a fill:#fff". */
+const STYLE = /^(?:class|style)[ \t]+((?:[^\s,]+,[ \t]*)*[^\s,]+)[ \t]+(\S.*)/;
+const MAX_STYLE_LENGTH = 2000;
 const SUBGRAPH_END = /end(?=[ \t]*(?:[;\n]|%%|$))/y;
 const SUBGRAPH = /subgraph(?![^\s;])[ \t]*((?:"[^"]*"|[#&]\w{1,10};|[^;\n]){0,2000})/y;
 /** A hyphen belongs to an id unless it starts a link. LangGraph escapes other characters, as in "a\3ab". */
@@ -29,7 +32,7 @@ const SHAPES = [
 const CLOSING_BRACKETS: Readonly<Record<string, string | undefined>> = { '[': ']', '(': ')', '{': '}' };
 const METADATA = /@\{((?:"[^"]*"|[^}"]){0,2000})\}/y;
 const METADATA_ENTRY = /\b(\w{1,20})"?:[ \t]*(?:"([^"]*)"|'([^']*)'|([^,\n]*))/g;
-const CLASS_NAME = /:::\w+(?:-\w+)*/y;
+const CLASS_NAME = /:::(\w+(?:-\w+)*)/y;
 const EDGE_ID = /\w+@(?=[-=<~])/y;
 const LINK = /[<ox]?(?:-{2,}[->ox]|={2,}[=>ox]|-\.+-[>ox]?|~{3,})/y;
 const LABELLED_LINK =
@@ -111,8 +114,22 @@ class FlowchartReader {
         this.listener.onGroup(group, this.openGroups);
         this.openGroups.push(group.id);
       } else if (this.match(SUBGRAPH_END)) this.openGroups.pop();
-      else if (!this.match(IGNORED)) this.readChain();
+      else {
+        const ignored = this.match(IGNORED)?.[0];
+        if (ignored === undefined) this.readChain();
+        else this.readStyle(ignored);
+      }
     }
+  }
+
+  private readStyle(statement: string): void {
+    const [, ids, style] = STYLE.exec(statement.slice(0, MAX_STYLE_LENGTH)) ?? [];
+    for (const id of ids?.split(',') ?? []) this.listener.onStyle?.(id.trim(), style.trim());
+  }
+
+  private readClass(id: string): void {
+    const name = this.match(CLASS_NAME)?.[1];
+    if (name) this.listener.onStyle?.(id, name);
   }
 
   /** "a & b --> c -.-> d". */
@@ -157,9 +174,9 @@ class FlowchartReader {
     const [id] = this.match(NODE_ID) ?? this.fail('a node id');
     const brackets = this.text.slice(this.position, this.position + 2);
     const written = this.readLabel();
-    this.match(CLASS_NAME);
+    this.readClass(id);
     const entries = readEntries(this.match(METADATA)?.[1] ?? '');
-    this.match(CLASS_NAME);
+    this.readClass(id);
     const label = entries.get('label') ?? written;
     const shapeName = entries.get('shape');
     let shape = written === undefined ? undefined : findShape(SHAPES_BY_BRACKETS, brackets);

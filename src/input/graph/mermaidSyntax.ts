@@ -26,6 +26,8 @@ export interface DiagramListener {
   onGroup(group: DiagramNode, around: readonly string[]): void;
   onNode(node: DiagramNode, around: readonly string[]): void;
   onLink(source: string, target: string, link: DiagramLink): void;
+  /** `style` is the name of a class, or the properties of a style statement. */
+  onStyle?(id: string, style: string): void;
   /** A label lacks its closing bracket and has taken in what follows. Only the first is reported. */
   onOpenLabel(problem: string): void;
 }

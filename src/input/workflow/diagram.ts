@@ -23,6 +23,8 @@ export interface Diagram {
   boxes: Map<string, Box>;
   groups: Map<string, Box>;
   links: Link[];
+  /** By id, the latest class or style that a box was given. */
+  styles: Map<string, string>;
   /** In a state diagram, a state takes one of its transitions. */
   hasStates: boolean;
 }
@@ -49,6 +51,7 @@ export function collectDiagram(text: string, warnings: string[]): Diagram {
   const boxes = new Map<string, Box>();
   const groupIds = new Set<string>();
   const links: Link[] = [];
+  const styles = new Map<string, string>();
   function mention({ id, label, shape, takes, marks }: DiagramNode): Box {
     const box = boxes.get(id) ?? { id, marks };
     box.label = label ?? box.label;
@@ -71,12 +74,15 @@ export function collectDiagram(text: string, warnings: string[]): Diagram {
       if (!isPlaced) box.parent = around.at(-1);
     },
     onLink: (source, target, link) => addLink(links, { ...link, source, target }),
+    onStyle(id, style) {
+      if (styles.size < MAX_BOXES) styles.set(id, style);
+    },
     onOpenLabel(problem) {
       throw new OpenLabelError(problem);
     },
   };
   const hasStates = readDiagram(text, listener, warnings) === 'states';
-  const diagram = { boxes, groups: new Map<string, Box>(), links, hasStates };
+  const diagram = { boxes, groups: new Map<string, Box>(), links, styles, hasStates };
   separateGroups(diagram, groupIds);
   return diagram;
 }

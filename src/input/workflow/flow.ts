@@ -5,7 +5,7 @@ import { type Link, plainLink } from './diagram.ts';
 import type { Chart } from './flowchart.ts';
 import { isWork, type NodeKind } from './kinds.ts';
 import { goesBack, reachableAlong } from './shape.ts';
-import { isCondition, PERSON_NAME, REQUEST_WORD, START_WORD } from './vocabulary.ts';
+import { isCondition, PERSON_NAME, REQUEST_WORD, RETRY, START_WORD, toWords } from './vocabulary.ts';
 
 type Kinds = ReadonlyMap<string, NodeKind>;
 
@@ -29,6 +29,8 @@ export interface Flow {
 function isRead(link: Link, links: readonly Link[], kinds: Kinds): boolean {
   if (kinds.get(link.source) !== 'store') return false;
   const steps = links.filter(({ source }) => kinds.get(source) !== 'store');
+  const isReached = (along: readonly Link[]): boolean => reachableAlong(along, [START]).has(link.target);
+  if (!link.isDotted && isReached(links) && !isReached(steps)) return false;
   const writers = links.filter(({ target }) => target === link.source).map(({ source }) => source);
   const before = reachableAlong(steps, [link.target]);
   const runsWithout =
@@ -111,7 +113,11 @@ export function findFlow(chart: Chart, kinds: Kinds): Flow {
   const people = entries.filter(
     (name) => kinds.get(name) === 'terminal' && chart.nodes.get(name)?.shape !== 'decision',
   );
-  const replies = links.filter(({ target }) => people.includes(target));
+  // A step that retries goes back to the input, if the run can end elsewhere.
+  const retries = ({ source, label }: Link): boolean =>
+    RETRY.test(`${chart.nodes.get(source)?.words} ${toWords(label)}`) &&
+    [...reachableAlong(links, people)].some((name) => links.every((link) => link.source !== name));
+  const replies = links.filter((link) => people.includes(link.target) && !retries(link));
   links = [
     ...entries.map((name) => plainLink(START, name)),
     ...links.map((link) => (replies.includes(link) ? { ...link, target: END } : link)),

@@ -19,6 +19,7 @@ import {
   FAN_OUT,
   FOR_EACH,
   MANY_COPIES,
+  ONE_PER_ITEM,
   PARALLEL,
   PER_ITEM,
   SEND,
@@ -37,6 +38,10 @@ export interface ChartNode {
   title: string;
   /** The same for the title of the subgraph around it. */
   area: string;
+  /** The label's lines and remarks, as they are written. */
+  lines: string[];
+  /** The name of its class, or its own style. */
+  style: string;
   /** As it is drawn. */
   label: string;
   shape: NodeShape;
@@ -56,7 +61,16 @@ export interface Chart {
   isDirected: boolean;
 }
 
-const START_NODE: ChartNode = { words: '', title: '', area: '', label: '', shape: 'junction', isWide: false };
+const START_NODE: ChartNode = {
+  words: '',
+  title: '',
+  area: '',
+  lines: [],
+  style: '',
+  label: '',
+  shape: 'junction',
+  isWide: false,
+};
 
 /** LangGraph for Python writes other characters than letters and digits as in "team\3awriter". */
 const unescapeId = (id: string): string =>
@@ -82,6 +96,8 @@ function isSend(links: readonly Link[], link: Link): boolean {
   return !(goesBack && reachableAlong(others, ['__start__']).has(link.target));
 }
 
+const asksForCopies = (label = ''): boolean => MANY_COPIES.test(label) || ONE_PER_ITEM.test(toWords(label));
+
 /** The ids of the boxes with copies. A link to a subgraph, or into one that is called parallel or per item, copies all of it. */
 function findWideBoxes(diagram: Diagram, isLangGraph: boolean): Set<string> {
   const { boxes, groups, links } = diagram;
@@ -89,9 +105,7 @@ function findWideBoxes(diagram: Diagram, isLangGraph: boolean): Set<string> {
     boxes.has(id) && pattern.test(toWords(boxes.get(id)?.label ?? id));
   const dispatches = (id: string): boolean => says(id, FAN_OUT) || says(id, FOR_EACH);
   const copied = [...boxes.values(), ...groups.values()]
-    .filter(
-      ({ id, shape, label }) => shape === 'copies' || (MANY_COPIES.test(label ?? '') && !dispatches(id)),
-    )
+    .filter(({ id, shape, label }) => shape === 'copies' || (asksForCopies(label) && !dispatches(id)))
     .map(({ id }) => id);
   // If an arrow returns to "For each", the chart already draws the repeats as a loop.
   const fansOut = ({ source, target }: Link): boolean =>
@@ -102,7 +116,7 @@ function findWideBoxes(diagram: Diagram, isLangGraph: boolean): Set<string> {
     const around = listAncestors(diagram, link.source);
     if (isLangGraph && isSend(links, link))
       copied.push(listAncestors(diagram, link.target).findLast((id) => !around.includes(id)) ?? '');
-    else if (MANY_COPIES.test(link.label) || SEND.test(link.label) || fansOut(link)) {
+    else if (asksForCopies(link.label) || SEND.test(link.label) || fansOut(link)) {
       const area = groups.get(boxes.get(link.target)?.parent ?? '');
       const title = toWords(area?.label ?? area?.id ?? '');
       copied.push(area && (PARALLEL.test(title) || PER_ITEM.test(title)) ? area.id : link.target);
@@ -165,6 +179,8 @@ export function readChart(text: string, warnings: string[]): Chart {
         words: toWords(labelOf(box)),
         title: toTitle(box.label || unescapeId(id)),
         area: toWords(diagram.groups.get(parent)?.label ?? ''),
+        lines: (box.label ?? '').split(/[\n(:]/),
+        style: diagram.styles.get(id) ?? '',
         label: labelOf(box),
         shape,
         takes,

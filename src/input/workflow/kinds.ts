@@ -1,5 +1,6 @@
 /** What a node of a flowchart stands for. A label that names an action is work, and one that names a thing is none. */
-import { START, type WorkflowNode } from '../../engine/contract/workflow.ts';
+import { END, START, type WorkflowNode } from '../../engine/contract/workflow.ts';
+import { type Activity, namesModel, readActivity, readPhrase, startsWithVerb } from './activity.ts';
 import type { Chart, ChartNode } from './flowchart.ts';
 import {
   anyOf,
@@ -10,8 +11,10 @@ import {
   isExactly,
   PERSON,
   PERSON_NAME,
+  DISPATCHER_NAME,
   START_WORD,
   STARTS,
+  toWords,
 } from './vocabulary.ts';
 
 /** A terminal is an input, an output or a result on the way. */
@@ -25,34 +28,18 @@ export const isWork = (kind?: NodeKind): boolean => kind === 'call' || kind === 
 const startsWith = (words: string): RegExp => new RegExp(`^${anyOf(words)}(?: |$)`);
 const endsWith = (words: string): RegExp => new RegExp(`(?:^| )${anyOf(words)}$`);
 
-const MODEL = contains('llms? (?:sub)?agents? model gpt claude gemini open_?ai anthropic ollama');
-const MODEL_VERB =
-  startsWith(`select choose pick decide plan generate summari[sz]e analy[sz]e extract answer ask
-  assess build check classify combine compare compile compose create critique decompose define design detect draft
-  evaluate expand explain finali[sz]e find fix format grade identify implement improve judge make merge optimi[sz]e
-  polish prepare process produce propose rank refine reflect regenerate repair review revise rewrite route
-  score synthesi[sz]e transform translate validate verify write aggregate collect gather handle get apply`);
-const TOOL_VERB =
-  startsWith(`fetch load save store persist read retrieve search embed index upload download send
-  notify log record deploy commit publish scrape crawl parse chunk cache initiali[sz]e authenticate
-  (?:run|execute)_(?:the_)?(?:tests?|code|sql|query|tools?|commands?)`);
-const OTHER_VERB =
-  startsWith(`add clear update query run execute call invoke split clean filter ingest convert rerank
-  rephrase reformulate enrich normali[sz]e interpret understand solve test edit scan inspect assemble \\S+_(?:the|a|an|all|each)`);
-const TOOL =
-  endsWith(`tools?(?:_(?:executor|execution|calls?))? apis? servers? services? gateway adapter endpoint ui
-  app frontend backend cli sandbox browser parser loader retriever retrieval search scraper crawler embeddings?
-  (?:http|api)_(?:request|call)s? embedder chunking chunker auth(?:entication)? logger`);
-const HUMAN_STEP = /^(?:human|manual) /;
+const HUMAN_STEP = /^(?:human|manual|hitl)\b/;
 
 const PRODUCT =
   'redis postgres postgre_sql my_sql sqlite mongo_db neo4j chroma qdrant pinecone faiss weaviate milvus s3 kafka';
 const STORE = endsWith(`databases? db stores? storage cache memory logs? checkpointer knowledge_base
-  registry dashboard ${PRODUCT}`);
+  registry dashboard ledger telemetry ${PRODUCT}`);
 /** Unlike a store, it passes its work on. */
 const QUEUE = /^(?:\S+ )?(?:queue|buffer)$/;
 const STORE_PRODUCT = startsWith(`${PRODUCT} prometheus grafana langfuse lang_smith`);
-const STORE_AREA = contains('storage stores? databases? persistence legend');
+const STORE_AREA = contains(
+  'storage stores? databases? persistence legend observability monitoring tracking',
+);
 const FILE_NAME = /^\S*\.(?:md|json|jsonl|ya?ml|csv|txt|pdf|html|toml|env|ipynb|db)$/i;
 
 /** These are hardly ever the name of a step. */
@@ -65,12 +52,14 @@ const RETURNED = isExactly(
 );
 /** These name a step about as often as its product. */
 const PRODUCT_OF_STEP = endsWith(
-  'answer report summary prompt message topic task goal objective problem readme text content',
+  'answer report summary plan prompt message topic task goal objective problem readme text content',
 );
 /** As in "Final report" or "Validated object". */
 const DESCRIBED = new RegExp(
   `^(?:${anyOf('final raw new initial incoming original structured relevant top')}|${PERSON}|\\w{3,}[^e]ed) `,
 );
+/** As in "Approved". */
+const STATE = /^\w{3,}[^e]ed$/;
 const ENTRY = isExactly(
   `(?:${STARTS}|input|trigger|${PERSON})(?: .*)?|prompt|message|topic|task|goal|problem|idle`,
 );
@@ -81,75 +70,127 @@ const EXIT = isExactly(
 const MARKER = /^(?!front |back )\S+ (?:start|end)$|^(?:fan ?(?:out|in)|fork|join|idle)$/;
 /** As in "Section complete" or "Fan out sections". */
 const MILESTONE = /^fan ?(?:out|in) | (?:complete|done|ready)$/;
+/** A function that only directs the flow, as "should_continue" or "search_join". */
+const CONTROL =
+  /^(?:should|is|has|needs) \S+(?: \S+)?$|^route (?:after|by|on|to) |(?:^| )(?:condition|join|dispatch|fan ?(?:in|out))$/;
 /** A comparison, or the diamond that LangGraph4j draws for a conditional edge. */
 const TEST_IN_CODE = /[<>≤≥]|[=!]=|^check state$/;
 /** A question with one of these words needs a judgement, unless the step before it has made that. */
-const QUALITY =
-  contains(`good correct accurate (?:ir)?relevant grounded supported hallucinat\\w+ useful helpful
-  (?:in)?sufficient enough satisf\\w+ acceptable (?:un)?safe clear ambiguous complex`);
+const QUALITY = contains('good (?:ir)?relevant grounded faithful hallucinat\\w+ useful helpful');
 const JUDGE = contains(
   'grad(?:e|er|ing) evaluat\\w+ judge critic critique review(?:er)? verif\\w+ assess\\w* reflect\\w*',
 );
+const CHECK = contains('check(?:er)? validat\\w+');
 /** The outcome of a decision, drawn as a node. */
 const ANSWER = isExactly('yes|no|true|false');
-const SNAKE_CASE = /^[a-z\d]+(?:_[a-z\d]+)+$/;
-/** As in "writer" or "analysis", which make "web_search_writer" a step of its own. */
-const ROLE_ENDING = /(?:er|or|ion|sis|ing|ary)$/;
+/** A fixed reply, or the name of a message. */
+const FIXED_TEXT = /^["'“].*["'”]$|^(?:I (?:don|do not|can)|Sorry)/;
+/** As in "Recruiter" or "Economist". */
+const ROLE = /^\S+(?:er|or|ist)$/;
+const MODEL_STYLE = contains('llms? ai models? agents?');
+const CODE_STYLE = contains('tools? code det deterministic functions? util\\w* io data infra external human');
+
+const LLM_STYLE = contains('llms?');
+
+/** The label names a model, or the class does. */
+const isMarked = (node: ChartNode): boolean => namesModel(node) || LLM_STYLE.test(toWords(node.style));
 
 interface Place {
   isFirst: boolean;
   isLast: boolean;
+  /** An arrow leads from it to a node such as "End". */
+  isBeforeEnd: boolean;
   /** Its shape is that of a terminal or of data, and the other steps have another. */
   isDrawnAsData: boolean;
-  /** A step that grades or reviews leads to it. */
-  followsJudge: boolean;
+  /** The nodes that lead to it, also through decisions. */
+  before: ChartNode[];
 }
 
-/** Every node of an exported graph is a function, so the only question is whether it calls a model. */
-function guessFunction({ title, label }: ChartNode): NodeKind {
-  if (MODEL.test(title) || MODEL_VERB.test(title)) return 'call';
-  if (title === 'should continue') return 'terminal';
-  if ([TOOL, TOOL_VERB, HUMAN_STEP].some((one) => one.test(title))) return 'tool';
-  // An identifier may name its service first, as in "slack_send_message".
-  const action = title.slice(title.indexOf(' ') + 1);
-  return SNAKE_CASE.test(label) && TOOL_VERB.test(action) && !ROLE_ENDING.test(action) ? 'tool' : 'call';
-}
-
-function guessDecision({ title, words, label }: ChartNode, { followsJudge }: Place): NodeKind {
-  if (TEST_IN_CODE.test(label) || FOR_EACH.test(words)) return 'terminal';
-  if (!label.includes('?') || MODEL.test(words) || JUDGE.test(title)) return 'call';
-  return QUALITY.test(words) && !followsJudge ? 'call' : 'terminal';
-}
-
-function namesData({ title, words }: ChartNode, { isFirst, isLast, isDrawnAsData }: Place): boolean {
-  if ((isFirst && ENTRY.test(title)) || (isLast && EXIT.test(title))) return true;
+function namesData({ title, words, label }: ChartNode, place: Place): boolean {
+  const { isFirst, isLast, isBeforeEnd, isDrawnAsData, before } = place;
+  if ((isFirst && ENTRY.test(title)) || (isLast && (EXIT.test(title) || FIXED_TEXT.test(label)))) return true;
+  const followsModel = before.some((one) => readActivity(one) === 'model');
+  if (STATE.test(title) || (followsModel && DESCRIBED.test(title) && PRODUCT_OF_STEP.test(title)))
+    return true;
   const isOuter = isFirst || isLast;
   const isOneWord = !title.includes(' ');
+  // If the end has a node of its own, the one before it is a step, such as "Direct answer".
+  if (isBeforeEnd && PRODUCT_OF_STEP.test(title) && !isDrawnAsData) return DESCRIBED.test(title);
   if (DATA.test(title)) return isOuter || isOneWord || isDrawnAsData || DESCRIBED.test(title);
-  if (PRODUCT_OF_STEP.test(title)) return !isOneWord && (isOuter || isDrawnAsData);
+  if (PRODUCT_OF_STEP.test(title)) return isOneWord ? isLast && isDrawnAsData : isOuter || isDrawnAsData;
   return isOuter && DESCRIBED.test(words) && PRODUCT_OF_STEP.test(words);
 }
 
-function guessKind(node: ChartNode, place: Place): NodeKind {
-  const { title, words, label, area, shape } = node;
-  if (shape === 'decision') return guessDecision(node, place);
-  if (
-    [START_WORD, END_WORD, PERSON_NAME, MARKER, QUEUE, ANSWER, FOR_EACH].some((pattern) =>
-      pattern.test(words),
-    )
-  )
+/** Most decisions only look at what the step before them has found. */
+function guessDecision(node: ChartNode, { before, isFirst }: Place, marksModels: boolean): NodeKind {
+  const { title, words, label } = node;
+  if (isMarked(node)) return 'call';
+  if (TEST_IN_CODE.test(label) || FOR_EACH.test(words)) return 'terminal';
+  if (/[?？]/.test(label) && !JUDGE.test(title)) {
+    const isJudged = before.some((one) => JUDGE.test(one.title) || CHECK.test(one.title));
+    return QUALITY.test(words) && !marksModels && !isJudged ? 'call' : 'terminal';
+  }
+  if (CONTROL.test(title) || (isFirst && ENTRY.test(title))) return 'terminal';
+  const activity = readActivity(node);
+  if (activity === 'code') return startsWithVerb(title) && !CHECK.test(title) ? 'tool' : 'terminal';
+  if (activity === 'model' && !CHECK.test(title)) return 'call';
+  const isDecided = before.some((one) => ['model', 'either'].includes(readActivity(one) ?? ''));
+  return marksModels || isDecided ? 'terminal' : 'call';
+}
+
+/** The kind of a node that is no step of work, or that is a person's step or a store's. Otherwise undefined. */
+function guessNonWork(node: ChartNode, place: Place): NodeKind | undefined {
+  const { title, words, label, area } = node;
+  const isOuter = place.isFirst || place.isLast;
+  if ([START_WORD, END_WORD, PERSON_NAME, MARKER, QUEUE, ANSWER, FOR_EACH].some((one) => one.test(words)))
     return 'terminal';
-  if (PERSON_NAME.test(title)) return place.isFirst || place.isLast ? 'terminal' : 'tool';
+  if (PERSON_NAME.test(title)) return isOuter ? 'terminal' : 'tool';
   if (FILE_NAME.test(label)) return 'store';
   if (RETURNED.test(words) || (place.isDrawnAsData && MILESTONE.test(title))) return 'terminal';
-  const hasVerb = title.includes(' ') && [MODEL_VERB, TOOL_VERB, OTHER_VERB].some((verb) => verb.test(title));
-  if (STORE.test(title)) return hasVerb ? 'tool' : 'store';
-  if (MODEL.test(words) && !(place.isFirst && ENTRY.test(title))) return 'call';
-  if (place.isDrawnAsData && (place.isFirst || place.isLast)) return 'terminal';
-  if (!hasVerb && namesData(node, place)) return 'terminal';
-  if (!hasVerb && (STORE_PRODUCT.test(title) || STORE_AREA.test(area)))
-    return place.isLast ? 'store' : 'tool';
-  return /\btool$|^mcp /.test(words) ? 'tool' : guessFunction(node);
+  const hasVerb = startsWithVerb(title) && !(isOuter && /^(?:return|display|show|stop) /.test(title));
+  if (STORE.test(title) && !hasVerb) return 'store';
+  if (place.isFirst && !hasVerb && ENTRY.test(title)) return 'terminal';
+  if (isMarked(node)) return undefined;
+  const isAgent = / agent$/.test(title);
+  if (isOuter && place.isDrawnAsData && !isAgent) return 'terminal';
+  if (hasVerb || isAgent) return undefined;
+  if (node.shape === 'data' && place.isDrawnAsData) return 'terminal';
+  if (namesData(node, place)) return 'terminal';
+  if (STORE_PRODUCT.test(title) || STORE_AREA.test(area)) return place.isLast ? 'store' : 'tool';
+  return undefined;
+}
+
+/** A class such as "llm" or "tool" is the author's own word for the kind. */
+function readOwnActivity(node: ChartNode): Activity | undefined {
+  const style = toWords(node.style);
+  if (HUMAN_STEP.test(node.title)) return 'code';
+  if (isMarked(node)) return 'model';
+  if (CODE_STYLE.test(style)) return 'code';
+  return MODEL_STYLE.test(style) && !/\btools?$/.test(node.title) ? 'model' : readActivity(node);
+}
+
+/** What the steps that are drawn like this one have in common, unless all steps are drawn so. */
+function readPeers(node: ChartNode, steps: readonly ChartNode[]): Activity | undefined {
+  const peers = steps.filter(({ style }) => style === node.style);
+  if (node.style === '' || peers.length === steps.length) return undefined;
+  const known = new Set(peers.map(readOwnActivity).filter((one) => one === 'model' || one === 'code'));
+  return known.size === 1 ? [...known][0] : undefined;
+}
+
+/** An author who names the model on several steps would have named it on the others too. */
+const marksModelCalls = (nodes: readonly ChartNode[]): boolean => nodes.filter(isMarked).length > 1;
+
+/** The label decides if it can, then the author's styles and subgraphs, and then the rest of the chart. */
+function callsModel(node: ChartNode, { before }: Place, steps: readonly ChartNode[]): boolean {
+  const own = readOwnActivity(node);
+  const area = /\b(?:agents|llms?|tools)$/.test(node.area) ? readPhrase(node.area) : undefined;
+  const activity = own === 'model' || own === 'code' ? own : (readPeers(node, steps) ?? area);
+  if (activity) return activity === 'model';
+  if (marksModelCalls(steps)) return false;
+  if (own === 'either') return true;
+  // Among known words, an unknown one mostly describes code, unless it names a role or a router's specialist.
+  const isSpecialist = ROLE.test(node.title) || before.some(({ title }) => DISPATCHER_NAME.test(title));
+  return isSpecialist || steps.every((step) => readOwnActivity(step) !== 'model');
 }
 
 export function guessKinds({ nodes, links, isLangGraph }: Chart): Map<string, NodeKind> {
@@ -157,20 +198,39 @@ export function guessKinds({ nodes, links, isLangGraph }: Chart): Map<string, No
   const isMostly = (shape: ChartNode['shape']): boolean =>
     nodes.size > 4 &&
     [...nodes.values()].every((node) => [shape, 'junction', 'decision'].includes(node.shape));
+  const sourcesOf = (name: string): string[] =>
+    links.flatMap(({ source, target }) => (target === name ? source : []));
+  const locate = (name: string, { shape }: ChartNode): Place => ({
+    isFirst: sourcesOf(name).every((source) => source === START),
+    isLast: links.every(({ source, target }) => source !== name || !nodes.has(target)),
+    isBeforeEnd: links.some(({ source, target }) => source === name && target === END),
+    isDrawnAsData: (shape === 'terminal' || shape === 'data') && !isMostly(shape),
+    before: sourcesOf(name)
+      .flatMap((source) =>
+        nodes.get(source)?.shape === 'decision' ? [source, ...sourcesOf(source)] : source,
+      )
+      .flatMap((source) => (source === name ? [] : (nodes.get(source) ?? []))),
+  });
+  const marksModels = marksModelCalls([...nodes.values()]);
 
-  function guess(name: string, node: ChartNode): NodeKind {
-    const { shape } = node;
+  function guessByPlace(node: ChartNode, place: Place): NodeKind | undefined {
+    const { shape, title } = node;
     if (shape === 'junction') return 'junction';
-    if (shape === 'store' || shape === 'note') return PERSON_NAME.test(node.title) ? 'terminal' : 'store';
-    if (isLangGraph) return guessFunction(node);
-    return guessKind(node, {
-      isFirst: links.every(({ source, target }) => target !== name || source === START),
-      isLast: links.every(({ source, target }) => source !== name || !nodes.has(target)),
-      isDrawnAsData: (shape === 'terminal' || shape === 'data') && !isMostly(shape),
-      followsJudge: links.some(
-        ({ source, target }) => target === name && JUDGE.test(nodes.get(source)?.title ?? ''),
-      ),
-    });
+    if (shape === 'store' || shape === 'note') return PERSON_NAME.test(title) ? 'terminal' : 'store';
+    if (shape === 'decision') return guessDecision(node, place, marksModels);
+    if (CONTROL.test(title) && !namesModel(node)) return 'terminal';
+    // Every node of an exported graph is a function.
+    return isLangGraph ? undefined : guessNonWork(node, place);
   }
-  return new Map(Array.from(nodes, ([name, node]) => [name, guess(name, node)]));
+  const guesses = Array.from(nodes, ([name, node]) => {
+    const place = locate(name, node);
+    return { name, node, place, kind: guessByPlace(node, place) };
+  });
+  const steps = guesses.flatMap(({ node, kind }) => (kind === undefined || kind === 'call' ? node : []));
+  return new Map(
+    guesses.map(({ name, node, place, kind }) => [
+      name,
+      kind ?? (callsModel(node, place, steps) ? 'call' : 'tool'),
+    ]),
+  );
 }

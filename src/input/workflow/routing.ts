@@ -10,6 +10,7 @@ import {
   CHOOSER_NAME,
   COORDINATOR_NAME,
   EXCEPTION,
+  FORK_NAME,
   isCondition,
   OPTIONAL,
   OUTCOME,
@@ -47,10 +48,13 @@ const isConditional = ({ label }: Link): boolean => isCondition(label);
 const loopsBack = ({ links }: Context, { source, target }: Link): boolean =>
   reachableAlong(links, [target]).has(source);
 
-/** A link to a store that leads nowhere, or a faint one beside a solid arrow that neither decides nor returns. */
+/** A link to a store after which no model is called, or a faint one beside a solid arrow that neither decides nor returns. */
 function isSideEffect(context: Context, link: Link, own: readonly Link[], node: ChartNode): boolean {
   if (link.target === END || isConditional(link)) return false;
-  const isLeaf = context.links.every(({ source }) => source !== link.target);
+  const after = [...reachableAlong(context.links, [link.target])];
+  const isLeaf = after.every(
+    (name) => name !== END && name !== link.source && context.kinds.get(name) !== 'call',
+  );
   if (node.takes === 'one' && !link.isDotted && link.arrowheads === 1) return false;
   if (isLeaf && context.kinds.get(link.target) === 'store') return true;
   const isMain = ({ isDotted, arrowheads }: Link): boolean => !isDotted && arrowheads === 1;
@@ -202,6 +206,12 @@ export function guessRouting(context: Context, name: string, node: ChartNode): R
     context.isLangGraph &&
     !node.takes &&
     (dotted.length > 0 || own.every(({ label, target }) => !label && target !== END));
+  // A function that returns a list of nodes is drawn like one that picks a node, but its paths are then joined.
+  const fansOut = dotted.length > 1 && FORK_NAME.test(node.title) && meetAtMerger(context, dotted);
+  if (isExported && fansOut) {
+    const parallel = own.filter(({ target }) => !MERGER_NAME.test(context.nodes.get(target)?.words ?? ''));
+    return { ...createBranches(parallel.length > 0 ? parallel : own, []), guess: 'all', sideEffects: [] };
+  }
   if (isExported)
     return { ...createBranches(own, dotted), guess: dotted.length > 1 ? 'one' : undefined, sideEffects: [] };
 

@@ -17,7 +17,7 @@ export const toWords = (label: string): string =>
 export const toTitle = (label: string): string =>
   toWords(
     label
-      .replace(/^[^\p{L}]*(?:(?:step|phase|stage|node) ?\d*\s*[:.]\s*)?/iu, '')
+      .replace(/^[^\p{L}]*(?:(?:step|phase|stage|node|layer|start) ?\d*\s*[:.]\s*)?/iu, '')
       .split(/\n|\s[-–—]\s|\s\(|[:（]/)[0],
   ).replace(/ node$/, '');
 
@@ -33,11 +33,16 @@ export const REQUEST_WORD = contains('query question request user');
 export const ROUTER_NAME = contains(
   'rout(?:e|er|es|ing) classif(?:y|ier|ication) triage switch decide decision select(?:or|ion$)? choose intent gate balancer conditional 路由 判断 分类',
 );
+/** A step that hands the work to others. */
+export const DISPATCHER_NAME = contains(
+  'rout(?:e|er|ing) classif\\w+ triage supervisor orchestrator coordinator dispatch(?:er)?',
+);
 export const CHOOSER_NAME = contains('supervisor agent llm model');
 export const COORDINATOR_NAME = contains('orchestrator coordinator');
 export const SPLITTER_NAME = contains(
   'split(?:s|ter)? parallel fan_?out fork broadcast map scatter decompose spawns? concurrent(?:ly)? 并行',
 );
+export const FORK_NAME = contains('dispatch(?:er)? parallel fan_?out fork broadcast scatter');
 export const FAN_OUT = /^fan ?out\b|\bfans? ?out (?:per|for each|over|across|by) /;
 /** As in "For each topic": a node that does no work itself, and repeats what follows. */
 export const FOR_EACH = /^(?:loop )?for ?each(?: \S+)?(?: loop| in \S+)?$/;
@@ -53,11 +58,14 @@ export const MERGER_NAME =
   fan_?in gather collect(?:or)? fusion consolidate vote`);
 /** A label that says when an arrow is taken, and not what it carries. */
 const CONDITION = contains(`yes no y n true false if else otherwise unless when not ok pass(?:es|ed)? valid
-  invalid fail(?:s|ed|ures?)? errors? success retry fallback timeout optional needed needs? approved?
+  invalid fail(?:s|ed|ures?)? errors? success retry fallback timeout exceeded exhausted optional needed needs? approved?
   reject(?:ed)? hit miss done default accept(?:ed)? denied (?:in)?sufficient (?:ir)?relevant (?:un)?safe 是 否`);
 /** A condition that mostly does not hold. Without an arrow for the other case, the run is taken to end. */
 export const EXCEPTION = new RegExp(
   `^${anyOf('no not if unless on_(?:error|failure) invalid fail(?:s|ed|ures?)? errors? retry timeout needs? reject(?:ed)? 否')}(?: |$)`,
+);
+export const RETRY = contains(
+  'retry retries again repeat restart loop next rewrite rephrase refine reformulate',
 );
 /** A label of a detour that some runs take besides the main flow. */
 export const OPTIONAL = contains('optional(?:ly)? if_needed as_needed if_enabled');
@@ -67,10 +75,13 @@ export const OUTCOME =
   allow(?:ed)? deny denied block(?:ed)? fallback abort escalate yes no`);
 /** A label that says that its arrow is taken besides the others. */
 export const UNCONDITIONAL = new RegExp(
-  `^${anyOf('\\d+ uses? reads? writes? stores? saves? logs? updates? emits? always calls? fetch(?:es)? quer(?:y|ies) loads? persists? publish(?:es)? records? sends? traces? metrics get post https? sql')}(?: |$)|parallel|concurrent`,
+  `^${anyOf('\\d+ w(?:eight)?_\\d+ uses? reads? writes? stores? saves? logs? updates? emits? always calls? fetch(?:es)? quer(?:y|ies) loads? persists? publish(?:es)? records? sends? traces? metrics get post https? sql')}(?: |$)|parallel|concurrent`,
 );
 /** As in "Worker ×N" or "for each topic". */
 export const MANY_COPIES = /(?:×|\bx) ?[NnKk]\b|\b[NnKk] ?×|\b(?:[Ff]or [Ee]ach|FOR EACH)\b/;
+/** As in "one writer per section", "Research per topic" or "Parallel workers", but not "requests per second". */
+export const ONE_PER_ITEM =
+  /\b(?:one|1|parallel) (?:\S+ ){0,3}per (?!second|minute|run|turn|request)|\bper \S+ (?:in )?parallel\b|^(?:n|parallel) (?:\S+ )?\S+(?:er|or|agent)s$|\bper (?:sub ?)?(?:topic|task|question|query|section|item|chunk|document|file|source)$/;
 /** LangGraph's `Send`, as the label of an arrow. */
 export const SEND = /^Send(?:$|\(| API)/;
 const LOOP_UNIT = anyOf('steps iterations rounds loops cycles turns times retries attempts tries');
@@ -84,6 +95,8 @@ export const LOOP_LIMIT = new RegExp(
 
 const PERCENTAGE = /(?<![\d.,])(\d{1,3}(?:[.,]\d{1,6})?)\s?%/;
 const COMPARISON = /[<>≤≥]|% ?\+|\d ?%? ?[-–] ?\d/;
+/** As in "intent=refund". */
+const EQUATION = /[=!]=|= ?["']?\p{L}/u;
 const COMPARING_WORD = contains('above below over under least most than exceeds? between threshold');
 const MEASURE = contains('confidence confident score accuracy coverage similarity match quality complete');
 
@@ -98,4 +111,4 @@ export const namesMeasure = (label: string): boolean => MEASURE.test(toWords(lab
 
 /** Whether a label says when its arrow is taken. */
 export const isCondition = (label: string): boolean =>
-  CONDITION.test(toWords(label)) || comparesValue(label) || readShare(label) >= 0;
+  CONDITION.test(toWords(label)) || EQUATION.test(label) || comparesValue(label) || readShare(label) >= 0;
