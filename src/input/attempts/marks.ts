@@ -18,6 +18,10 @@ const NO_ANSWER =
 const MIN_MARKED_SHARE = 0.8;
 /** Longer texts, at the median, are prose that no comparison can grade. */
 const MAX_ANSWER_LENGTH = 40;
+/** If this share of the replies state their answer, the prompt asked for that. */
+const MIN_STATED_SHARE = 0.2;
+/** A column of verdicts names at most this many ways to fail. */
+const MAX_FAILURE_KINDS = 12;
 
 export const isUnmarked = (cell: string): boolean => isMissing(cell) || UNMARKED.test(cell);
 export const isVerdict = (cell: string): boolean => VERDICT.test(cell);
@@ -33,6 +37,17 @@ export function parseGrade(cell: string): number {
   return number >= 0 && number <= 1 ? number : Number.NaN;
 }
 
+/** In a column of verdicts such as "correct", "off_by_one" and "made_up", the values that name a way to fail. */
+export function listFailureKinds(cells: readonly string[]): string[] {
+  const values = [...new Set(cells)].filter((cell) => !isUnmarked(cell));
+  const unknown = values.filter((cell) => Number.isNaN(parseGrade(cell)));
+  const hasSuccess = values.some((cell) => isVerdict(cell) && parseGrade(cell) === 1);
+  const areNames = unknown.every(
+    (cell) => /^[a-z][\w -]{2,40}$/i.test(cell) && !/^(?:correct|pass)/i.test(cell),
+  );
+  return hasSuccess && areNames && unknown.length <= MAX_FAILURE_KINDS ? unknown : [];
+}
+
 /** Reads the cells of one column, whose other values show whether it is scored out of 100, −1 and 1, or C, P and I. */
 export function createGrader(cells: readonly string[]): (cell: string) => number {
   const values = [...new Set(cells)].filter((cell) => !isUnmarked(cell));
@@ -40,7 +55,9 @@ export function createGrader(cells: readonly string[]): (cell: string) => number
   const isSigned = numbers.every((number) => Math.abs(number) === 1);
   const isPercent = numbers.includes(100) && numbers.every((number) => number >= 0 && number <= 100);
   const hasLetterGrades = values.includes('C') || values.includes('I');
+  const failures = listFailureKinds(values);
   const gradeOf = (cell: string): number => {
+    if (failures.includes(cell)) return 0;
     if (isSigned) return Number(Number(cell) === 1);
     if (isPercent) return Number(cell) / 100;
     return hasLetterGrades && cell === 'P' ? 0.5 : parseGrade(cell);
@@ -86,10 +103,11 @@ export function findStatedAnswer(reply: string): string | undefined {
   return STATED_ANSWERS.map((pattern) => [...end.matchAll(pattern)].at(-1)?.[1].trim()).find(Boolean);
 }
 
-/** The form in which an answer is compared with its key: "\boxed{1,000}" equals "1000.0", and "(b)" equals "B". */
+/** The form in which an answer is compared with its key: "\boxed{1,000}" equals "1000.0", "(b)" equals "B", and quotes do not count. */
 export function normalizeAnswer(cell: string): string {
   const text = (findStatedAnswer(cell) ?? cell)
     .replace(/^\$|\$?\.?$/g, '')
+    .replace(/^(?:\\text\{(.*)\}|(["'`]|\*\*)(.+?)\.?\2)$/, '$1$3')
     .replace(/^\(([a-z])\)$/i, '$1')
     .toLowerCase();
   const number =
@@ -107,9 +125,16 @@ export function isShortText(cells: readonly string[]): boolean {
 export const compareWithKeys = (answers: readonly string[], keys: readonly string[]): number[] =>
   answers.map((answer, row) => Number(normalizeAnswer(answer) === normalizeAnswer(keys[row])));
 
+/** Whether a reply stops in mid-sentence without a final answer, as when its tokens ran out. */
+export const isCutOff = (reply: string): boolean =>
+  reply.length > REPLY_END && !/[.!?]$/.test(reply) && findStatedAnswer(reply) === undefined;
+
 /** Whether equality with the keys can mark the answers: some are equal, and few hold their key inside a sentence. */
 export function canCompare(answers: readonly string[], keys: readonly string[]): boolean {
-  const pairs = answers.map((answer, row) => [normalizeAnswer(answer), normalizeAnswer(keys[row])]);
+  const statesAnswers = answers.filter(findStatedAnswer).length >= MIN_STATED_SHARE * answers.length;
+  const pairs = answers.flatMap((answer, row) =>
+    statesAnswers && isCutOff(answer) ? [] : [[normalizeAnswer(answer), normalizeAnswer(keys[row])]],
+  );
   const equal = pairs.filter(([answer, key]) => key !== '' && answer === key).length;
   const inside = pairs.filter(
     ([answer, key]) => key !== '' && answer.length > key.length + 5 && answer.includes(key),

@@ -12,8 +12,17 @@ export type AttemptColumns = Partial<Record<AttemptRole, string>>;
 
 export const NO_COLUMN = 'none';
 
-/** The columns that the reader adds: an object's key in JSON, a row's position, and a file's path with and without its run number. */
-export const ADDED = { entry: 'entry', row: 'row number', file: 'source file', series: 'file series' };
+/**
+ * The columns that the reader adds: an object's key in JSON, a row's position, a file's path with and without
+ * its run number, and how many rows so far have the same text.
+ */
+export const ADDED = {
+  entry: 'entry',
+  row: 'row number',
+  file: 'source file',
+  series: 'file series',
+  occurrence: 'occurrence',
+};
 
 const TASK_NOUNS = ['task', 'question', 'problem', 'instance', 'doc', 'item', 'example', 'testcase', 'case'];
 
@@ -59,7 +68,7 @@ const NAMES: Record<AttemptRole, readonly string[]> = {
 /** Tried after all other names. */
 const LAST_NAMES: Partial<Record<AttemptRole, readonly string[]>> = {
   task: list(
-    'testname testid test scenario scenarioid uid uuid pid name title index entry entry2 entry3 rownumber',
+    'testname testid test scenario scenarioid uid uuid pid fixture puzzle exercise challenge instruction name title index entry entry2 entry3 rownumber',
   ),
   correct: list('pass1 judgement judgment'),
   answer: list('generation generatedtext rawoutput rawresponse llmoutput llmresponse reply'),
@@ -212,8 +221,9 @@ const MEASUREMENT_WORD =
 
 /** Something that is measured or written during an attempt, and so differs between true repeats. */
 export const isMeasurementName = (name: string): boolean =>
-  wordsOf(name).some((word) => MEASUREMENT_WORD.test(word)) &&
-  !/^max|limit|budget|format|style/i.test(leafOf(name));
+  wordsOf(name).some(
+    (word) => MEASUREMENT_WORD.test(word) || MEASUREMENT_WORD.test(word.replace(/s$/, '')),
+  ) && !/^max|limit|budget|format|style/i.test(leafOf(name));
 
 export const REPEAT_WORDS = list(
   'run try trial attempt sample seed rs rep repeat repetition replicate epoch rollout iter iteration generation gen',

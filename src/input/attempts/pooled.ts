@@ -1,13 +1,22 @@
 /** Reports the signs that rows which were pooled as attempts at one task are no repeats. */
 import { quote } from '../report.ts';
-import { cellsOf } from '../tables/cells.ts';
+import { type CellTable, cellsOf, withColumn } from '../tables/cells.ts';
 import type { ColumnFinder } from './columns.ts';
 import { type Design, isOutcomeName } from './design.ts';
-import { divides } from './levels.ts';
-import { isCollectionName, isMeasurementName, isReplyName } from './names.ts';
+import { combine, divides, isBalanced } from './levels.ts';
+import {
+  ADDED,
+  isCollectionName,
+  isMeasurementName,
+  isReplyName,
+  isTaskTextName,
+  isVagueKeyName,
+} from './names.ts';
 
 /** With more values than this, a column "task" is taken to name single tasks. */
 const MAX_KINDS = 30;
+/** With fewer keys than this on average, a few tasks only happen to share their text. */
+const MIN_KEYS_PER_TEXT = 1.5;
 
 /** A column of recurring values that tells the rows of a task apart, and that no name marks as a result. */
 function doubtDividingColumns(finder: ColumnFinder, design: Design, taken: readonly number[]): void {
@@ -51,6 +60,33 @@ function doubtKindsOfTask(finder: ColumnFinder, { task, repeat }: Design): void 
     reason: `${quote(finder.name(task[0]))} may name kinds of task, such as ${quote(values[0])}. If its rows are different questions, they are no repeats: add a column of their ids.`,
     alternatives: [],
   });
+}
+
+/**
+ * Rows with one text and different keys ask the same about different things, so none of them is a repeat. Returns the
+ * table with a column that counts them. Keys that are letters or indices may only have been shuffled.
+ */
+export function numberNamesakes(
+  finder: ColumnFinder,
+  { task, group, repeat }: Design,
+): CellTable | undefined {
+  const { table } = finder;
+  const key = finder.candidates('key').find((column) => !isVagueKeyName(table.names[column]));
+  if (finder.chosen.task !== undefined || key === undefined || repeat.length > 0 || task.length === 0)
+    return undefined;
+  if (!task.every((column) => isTaskTextName(table.names[column]))) return undefined;
+  const pooled = finder.levels(...task, ...group);
+  const keyed = combine(pooled, finder.levels(key));
+  const isShuffled = cellsOf(table, key).every(({ length }) => length <= 1);
+  if (isShuffled || keyed.count < MIN_KEYS_PER_TEXT * pooled.count || isBalanced(keyed, 2)) return undefined;
+  finder.doubt(
+    'task',
+    `Rows with the same ${quote(finder.name(...task))} differ in ${quote(finder.name(key))}, so each was read as a task of its own.`,
+    [task, [...task, key]],
+  );
+  const counts = new Int32Array(pooled.count);
+  const numbers = pooled.codes.map((code) => ++counts[code]);
+  return withColumn(table, ADDED.occurrence, (row) => String(numbers[row]));
 }
 
 /** `taken` are the columns of the mark, the answer, the key and the amounts. */

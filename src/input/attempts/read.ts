@@ -10,9 +10,11 @@ import { isBalanced } from './levels.ts';
 import {
   createGrader,
   findStatedAnswer,
+  isCutOff,
   isErrorMark,
   isNoAnswerMarker,
   isUnmarked,
+  listFailureKinds,
   normalizeAnswer,
   profileMarks,
 } from './marks.ts';
@@ -27,7 +29,8 @@ import {
   isRepeatName,
   TASK_NAMES,
 } from './names.ts';
-import { doubtPooling } from './pooled.ts';
+import { withOptionKeys } from './options.ts';
+import { doubtPooling, numberNamesakes } from './pooled.ts';
 import { dropLaterRounds, dropReruns, dropRetries } from './repeats.ts';
 import { expandAttempts } from './reshape.ts';
 
@@ -72,13 +75,21 @@ export interface AttemptLayout {
 
 /** Throws a RangeError if a chosen column does not exist. */
 export function findLayout(written: CellTable, chosen: AttemptColumns = {}): AttemptLayout {
-  const expanded = expandAttempts(written, chosen);
+  const expanded = withOptionKeys(expandAttempts(written, chosen), chosen);
   const report = createReport();
   const rows = dropLaterRounds(expanded, report);
   const table = { ...expanded, rows, warnings: [...expanded.warnings, ...report.warnings] };
   const finder = new ColumnFinder(table, chosen);
   const marking = chooseMarking(finder);
   const design = findDesign(finder, [marking.correct, marking.answer, marking.key]);
+  const numbered = numberNamesakes(finder, design);
+  if (numbered) {
+    const layout = findLayout(numbered, {
+      ...chosen,
+      task: `${finder.name(...design.task)},${ADDED.occurrence}`,
+    });
+    return { ...layout, doubts: [...finder.doubts.slice(-1), ...layout.doubts] };
+  }
   const [tokens, cost] = (['tokens', 'cost'] as const).map(
     (role) => (finder.given(role) ?? finder.candidates(role)).at(0) ?? -1,
   );
@@ -216,7 +227,15 @@ function describeErrors({ table, at }: AttemptLayout, wrong: readonly TextRow[])
 function describeStatedAnswers(replies: readonly string[]): string[] {
   const count = replies.filter(findStatedAnswer).length;
   const text = `In ${count} of ${replies.length} replies, only the last stated answer was compared, as in \\boxed{18} or “The answer is 18”.`;
-  return count > 0 ? [text] : [];
+  const cutOff = replies.filter(isCutOff).length;
+  const others =
+    cutOff > 0 ? [`Replies that stop without a final answer, which count as wrong: ${cutOff}.`] : [];
+  return count > 0 ? [text, ...others] : [];
+}
+
+function describeFailureKinds({ table, at }: AttemptLayout): string[] {
+  const kinds = listFailureKinds(cellsOf(table, at.correct)).map(quote);
+  return kinds.length > 0 ? [`Marks that were read as wrong: ${kinds.join(', ')}.`] : [];
 }
 
 /** A marker such as "None" casts no vote, unless it is also a correct answer. */
@@ -262,7 +281,12 @@ export function readLayout(layout: AttemptLayout): AttemptSet {
     return {
       task: at.task.map((column) => row.cells[column]).join(' '),
       correct: grades[i] === 1,
-      answer: isMissing(answer) ? undefined : at.key >= 0 ? normalizeAnswer(answer) : answer,
+      answer:
+        isMissing(answer) || (at.key >= 0 && isCutOff(answer))
+          ? undefined
+          : at.key >= 0
+            ? normalizeAnswer(answer)
+            : answer,
       model: nameModel(layout, row),
       tokens: tokensOf(row),
       cost: costOf(row),
@@ -273,12 +297,13 @@ export function readLayout(layout: AttemptLayout): AttemptSet {
   const comparison =
     at.key >= 0
       ? [
-          `An attempt counts as correct if ${quote(columns.answer ?? '')} equals ${quote(columns.key ?? '')}, apart from case, spacing and the form of a number.`,
+          `An attempt counts as correct if ${quote(columns.answer ?? '')} equals ${quote(columns.key ?? '')}, apart from case, spacing, quotes and the form of a number.`,
         ]
       : [];
   const warnings = [
     ...comparison,
     ...(at.key >= 0 ? describeStatedAnswers(rows.map(({ cells }) => cells[at.answer] ?? '')) : []),
+    ...describeFailureKinds(layout),
     ...table.warnings,
     ...report.warnings,
     ...describeErrors(

@@ -24,6 +24,8 @@ const JSON_WORDS: Record<string, string> = { True: 'true', False: 'false', None:
 const MAX_PYTHON_LIST_LENGTH = 100_000;
 /** These lists mark the parts of one attempt. */
 const PART_WORD = /^(?:tests?|cases?|steps?|turns?|inst)$/;
+const SYSTEM_COLUMN =
+  /^(?:(.{1,40}?)[ _.-])?((?:is.)?correct|passed|answer|pred(?:iction)?|response|output|tokens|cost)(?:[ _.-](.{1,40}))?$/i;
 
 function parseArray(text: string): unknown[] | null {
   try {
@@ -58,7 +60,7 @@ interface Expansion {
   note: string;
 }
 
-const hasBinaryMark = (table: CellTable): boolean =>
+export const hasBinaryMark = (table: CellTable): boolean =>
   findCandidates(table.names, 'correct').some((column) => profileMarks(cellsOf(table, column)).isBinary);
 
 /** In the singular, these would number the attempts. */
@@ -136,13 +138,34 @@ function splitModelName(name: string): { stem: string; run: string } | null {
   return namesModels([run]) ? { stem: stem.toLowerCase(), run } : null;
 }
 
-/** Columns that hold the same thing for each run, or for each model. */
-function findWideColumns(table: CellTable, chosen: AttemptColumns, per: 'run' | 'model'): Expansion | null {
+/** "cot_correct" or "answer_direct" as what it holds and a word that may name a system. */
+function splitSystemName(name: string): { stem: string; run: string } | null {
+  const [, before, stem = '', after] = SYSTEM_COLUMN.exec(name) ?? [];
+  const run = before ?? after;
+  return run && !(before && after) ? { stem: stem.toLowerCase(), run } : null;
+}
+
+/** The columns of the systems that have both a mark and an answer, which a mere aspect such as "format" has not. */
+function keepWholeSystems<T extends { stem: string; run: string }>(members: readonly T[]): T[] {
+  const has = (run: string, role: 'correct' | 'answer'): boolean =>
+    members.some((one) => one.run === run && suitsRole(one.stem, role));
+  return members.filter(({ run }) => has(run, 'correct') && has(run, 'answer'));
+}
+
+const SPLITTERS = { run: splitRunName, model: splitModelName, system: splitSystemName };
+
+/** Columns that hold the same thing for each run, model or other system. */
+function findWideColumns(
+  table: CellTable,
+  chosen: AttemptColumns,
+  per: keyof typeof SPLITTERS,
+): Expansion | null {
   const { names, rows } = table;
-  const members = names.flatMap((name, column) => {
-    const parts = per === 'run' ? splitRunName(name) : splitModelName(name);
+  const named = names.flatMap((name, column) => {
+    const parts = SPLITTERS[per](name);
     return parts ? { ...parts, name, column } : [];
   });
+  const members = per === 'system' ? keepWholeSystems(named) : named;
   const runs = [...new Set(members.map(({ run }) => run))];
   if (runs.length < 2 || members.some(({ name }) => name === chosen.correct || name === chosen.answer))
     return null;
@@ -159,12 +182,12 @@ function findWideColumns(table: CellTable, chosen: AttemptColumns, per: 'run' | 
   const holds = (role: 'correct' | 'answer'): boolean => columns.some(({ name }) => suitsRole(name, role));
   if (!holds('correct') && !(holds('answer') && keys.length > 0)) return null;
   return {
-    columns: per === 'model' ? [...columns, { name: 'model', values: rows.map(() => runs) }] : columns,
+    columns: per === 'run' ? columns : [...columns, { name: per, values: rows.map(() => runs) }],
     replaced: members.map(({ column }) => column),
     note: `The columns ${listSome(
       members.map(({ name }) => quote(name)),
       3,
-    )} were read as ${per === 'run' ? 'repeated attempts' : 'the attempts of different models'}.`,
+    )} were read as ${per === 'run' ? 'repeated attempts' : `the attempts of different ${per}s`}.`,
   };
 }
 
@@ -215,7 +238,8 @@ export function expandAttempts(written: CellTable, chosen: AttemptColumns = {}):
     findLists(written, chosen) ??
     findWideColumns(written, chosen, 'run') ??
     findCounts(written, chosen) ??
-    (hasBinaryMark(written) ? null : findWideColumns(written, chosen, 'model'));
+    (hasBinaryMark(written) ? null : findWideColumns(written, chosen, 'model')) ??
+    findWideColumns(written, chosen, 'system');
   if (!expansion) return written;
   const { columns, replaced, note } = expansion;
   const lengths = columns[0].values.map(({ length }) => Math.max(1, length));

@@ -1,0 +1,49 @@
+/** Spells out a key that is only the position of the right option, so that answers can be compared with it. */
+import { quote } from '../report.ts';
+import { type CellTable, cellsOf } from '../tables/cells.ts';
+import { canCompare } from './marks.ts';
+import { type AttemptColumns, findCandidates } from './names.ts';
+import { hasBinaryMark, parseList } from './reshape.ts';
+
+const LETTERS = [...'ABCDEFGHIJ'];
+const OPTION_LIST = /^(?:choices|options)$/i;
+/** As in "option_a", "ans0" or "B". */
+const OPTION_COLUMN = /^(?:(?:option|choice|ans)[ _]?[a-j\d]|[A-J])$/i;
+
+/** The texts of each row's options, from one list or from a column for each. */
+function listOptions({ names, rows }: CellTable): string[][] {
+  const list = names.findIndex((name) => OPTION_LIST.test(name));
+  const columns = [...names.keys()].filter((column) => OPTION_COLUMN.test(names[column]));
+  return rows.map(
+    ({ cells }) => parseList(cells[list] ?? '') ?? columns.map((column) => cells[column] ?? ''),
+  );
+}
+
+/** Returns the table itself unless its keys are letters or count from 0, and its answers name options otherwise. */
+export function withOptionKeys(table: CellTable, chosen: AttemptColumns): CellTable {
+  const { names, rows } = table;
+  const [key] = findCandidates(names, 'key');
+  if (key === undefined || chosen.key !== undefined || hasBinaryMark(table)) return table;
+  const keys = cellsOf(table, key);
+  const positions = keys.map((cell) => (/^\d$/.test(cell) ? Number(cell) : LETTERS.indexOf(cell)));
+  if (positions.includes(-1) || !positions.includes(0)) return table;
+  const answers = findCandidates(names, 'answer').flatMap((column) =>
+    column === key ? [] : [cellsOf(table, column)],
+  );
+  const suits = (spelled: readonly string[]): boolean => answers.some((cells) => canCompare(cells, spelled));
+  if (suits(keys)) return table;
+  const options = listOptions(table);
+  const spelled = [
+    positions.map((at) => LETTERS[at]),
+    positions.map((at, row) => options[row][at] ?? ''),
+  ].find(suits);
+  if (!spelled) return table;
+  return {
+    ...table,
+    rows: rows.map((row, i) => ({ ...row, cells: row.cells.with(key, spelled[i]) })),
+    warnings: [
+      ...table.warnings,
+      `${quote(names[key])} was read as the position of the right option, so that ${quote(keys[0])} is ${quote(spelled[0])} in the first row.`,
+    ],
+  };
+}
