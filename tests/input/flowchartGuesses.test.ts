@@ -54,6 +54,11 @@ describe('one arrow or all', () => {
     expect(warningsOf(chart(body))).toContain('the nodes that it calls return: a, b.');
   });
 
+  it('makes each call once if the labels name requests and responses', () => {
+    const body = 'User -->|asks| API -->|prompt| LLM -->|text| API -->|reply| User';
+    expect(pathsOf(body)).toEqual(['User API LLM API']);
+  });
+
   it('reads labelled arrows as a choice if "__start__" was written by hand', () => {
     expect(outline(chart('__start__ --> n\nn -->|yes| a\nn -->|no| b')).n).toBe('a | b');
   });
@@ -209,6 +214,7 @@ describe('copies', () => {
     ['p -->|one per region| a --> m', ['a']],
     ['p --> a[Parallel writers] --> m', ['Parallel writers']],
     ['p --> a[Draft per section] --> m', ['Draft per section']],
+    ['p --> a\nsubgraph w [Each chapter]\na --> b\nend\nb --> m', ['a', 'b']],
     ['p --> a[Worker ×N] --> m', ['Worker ×N']],
     ['p --> e[For Each File] --> a --> m', ['a']],
     ['p --> a[Draft For Each File] --> m', ['Draft For Each File']],

@@ -29,6 +29,8 @@ describe('a label', () => {
     ['Validate the answer', 'code'],
     ['format_citations', 'code'],
     ['saver', 'code'],
+    ['Memory manager', 'code'],
+    ['Bedrock retriever', 'code'],
     ['Input validator', 'code'],
     ['Execute tools', 'code'],
     ['Agent observation', 'code'],
@@ -50,6 +52,8 @@ describe('a label', () => {
     ['Critic', 'model'],
     ['Grounded?', 'model'],
     ['Run the tests', 'code'],
+    ['User feedback', 'code'],
+    ['Human review needed?', 'none'],
   ])('such as %j in a rhombus after a model call is %s', (label, kind) =>
     expect(kindBetweenCalls(`{"${label}"}`)).toBe(kind),
   );

@@ -40,7 +40,7 @@ const VERBS: Record<Activity, string[]> = {
 /** These leave it to their object, as in "Create plan" and "Create session". */
 const LIGHT_VERBS: Record<'either' | 'code', string[]> = {
   either: list(
-    'create make produce give provide compile select pick aggregate consolidate finalize checker validator executor',
+    'create make produce give provide compile select pick aggregate consolidate finalize checker validator executor manager',
   ),
   code: list(
     'run execute perform do process handle call invoke use find get build assemble prepare apply check query',
@@ -50,13 +50,14 @@ const NOUNS: Record<Activity, string[]> = {
   model:
     list(`agent subagent assistant chatbot bot expert specialist analyst analysis critic architect coder programmer
     engineer scientist strategist advocate tutor persona crew synthesis summary response report thought feedback
-    hallucination relevance documentation decomposition recommendation model`),
-  either: list('worker manager intent decision guardrail classification quality fact task subtask step'),
+    hallucination relevance grounding supervisor documentation decomposition recommendation model`),
+  either: list('worker intent decision guardrail classification quality fact task subtask step'),
   code: list(`tool api http sql server service gateway adapter endpoint webhook middleware client provider ui app cli
     frontend backend sandbox shell terminal retrieval rag vector bm25 fusion rrf ocr auth session state context memory
     history checkpoint prompt template message config file database db cache metric counter limit budget lock throttle
     loop gate error failure fallback refusal notification email approval input output result citation schema hitl
-    human user manual observation event doc documents hub proxy websearch data dataset object`),
+    human user manual observation event doc documents hub proxy websearch data dataset object
+    interface application dashboard`),
 };
 
 const VERB_FORMS = new Set([...Object.values(VERBS), ...Object.values(LIGHT_VERBS)].flat());
@@ -84,14 +85,15 @@ const CHINESE: [RegExp, Activity][] = [
 ];
 
 const MODEL_NAME =
-  contains(`v?llms? slm gpt\\w* chat_gpt claude sonnet haiku opus gemini gemma o?llama\\w* mistral
+  contains(`v?llms? slm gpt\\w* chat_gpt claude sonnet haiku opus gemini gemma o?llama\\w*(?!_index) mistral
   qwen\\w* deep_?seek groq open_?ai anthropic bedrock re_act (?:chat|language|call|invoke)_model 大模型`);
 const NO_MODEL = contains(`${anyOf('no non not without zero 0')}_(?:llms?|model|ai) llm_free`);
 const PLAIN_CODE = contains(
   'deterministic(?:ally)? regex(?:es)? rules?_based heuristics? pure_(?:python|code|function) hard_?coded',
 );
-/** A model of another kind, or a place that text is written to. */
-const CODE_OBJECT = /\b(?:embed|cross encoder|ml |xgboost|whisper)|^write (?:\S+ )?(?:to|files?|disk)\b/;
+/** A model of another kind, a provider's search, or a place that text is written to. */
+const CODE_OBJECT =
+  /\b(?:embed|cross encoder|ml |xgboost|whisper)|(?:retriever|knowledge base)$|^write (?:\S+ )?(?:to|files?|disk)\b/;
 /** As in "Search agent" or "Test writer", whose first word is no verb. */
 const ACTOR = /(?:er|or|ing|agent|tool|service|gate)$/;
 const PREPOSITION = / (?:to|for|from|with|via|in|into|by|using|of|on|if|per|as) .*/;

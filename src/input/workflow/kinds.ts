@@ -28,7 +28,9 @@ export const isWork = (kind?: NodeKind): boolean => kind === 'call' || kind === 
 const startsWith = (words: string): RegExp => new RegExp(`^${anyOf(words)}(?: |$)`);
 const endsWith = (words: string): RegExp => new RegExp(`(?:^| )${anyOf(words)}$`);
 
-const HUMAN_STEP = /^(?:human|manual|hitl)\b/;
+/** As in "Human review" or "User feedback", but not "User intent classifier". */
+const HUMAN_STEP =
+  /^(?:human|manual|hitl)\b|^user (?:feedback|review|approv|confirm|clarif|select|deci)\w*(?: |$)(?!.*(?:er|or|agent)$)/;
 
 const PRODUCT =
   'redis postgres postgre_sql my_sql sqlite mongo_db neo4j chroma qdrant pinecone faiss weaviate milvus s3 kafka';
@@ -45,7 +47,7 @@ const FILE_NAME = /^\S*\.(?:md|json|jsonl|ya?ml|csv|txt|pdf|html|toml|env|ipynb|
 /** These are hardly ever the name of a step. */
 const DATA =
   endsWith(`inputs? outputs? results? responses? requests? quer(?:y|ies) questions? parameters? config
-  configuration files? json documents? docs data datasets? artifacts? events? chunks pdfs?`);
+  configuration files? json documents? docs data datasets? artifacts? summaries reports events? chunks pdfs?`);
 /** As in "Tool response" or "Search results", whose first word is no verb. */
 const RETURNED = isExactly(
   `${anyOf('tool api search retrieval query test execution evaluation')} ${anyOf('results? responses? outputs?')}`,
@@ -73,6 +75,7 @@ const MILESTONE = /^fan ?(?:out|in) | (?:complete|done|ready)$/;
 /** A function that only directs the flow, as "should_continue" or "search_join". */
 const CONTROL =
   /^(?:should|is|has|needs) \S+(?: \S+)?$|^route (?:after|by|on|to) |(?:^| )(?:condition|join|dispatch|fan ?(?:in|out))$/;
+const QUESTION = /[?？]/;
 /** A comparison, or the diamond that LangGraph4j draws for a conditional edge. */
 const TEST_IN_CODE = /[<>≤≥]|[=!]=|^check state$/;
 /** A question with one of these words needs a judgement, unless the step before it has made that. */
@@ -125,8 +128,9 @@ function namesData({ title, words, label }: ChartNode, place: Place): boolean {
 function guessDecision(node: ChartNode, { before, isFirst }: Place, marksModels: boolean): NodeKind {
   const { title, words, label } = node;
   if (isMarked(node)) return 'call';
+  if (HUMAN_STEP.test(title)) return QUESTION.test(label) ? 'terminal' : 'tool';
   if (TEST_IN_CODE.test(label) || FOR_EACH.test(words)) return 'terminal';
-  if (/[?？]/.test(label) && !JUDGE.test(title)) {
+  if (QUESTION.test(label) && !JUDGE.test(title)) {
     const isJudged = before.some((one) => JUDGE.test(one.title) || CHECK.test(one.title));
     return QUALITY.test(words) && !marksModels && !isJudged ? 'call' : 'terminal';
   }

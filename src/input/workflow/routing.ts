@@ -73,8 +73,17 @@ function meetAtMerger({ nodes, links }: Context, own: readonly Link[]): boolean 
 /** The links to nodes that only this one calls and that return to it, if one other link then goes on. */
 function findCalls({ links, kinds }: Context, own: readonly Link[], { words, takes }: ChartNode): Link[] {
   const labels = new Set(own.map(({ label }) => label).filter(Boolean));
-  if (takes || labels.size > 1 || own.some(isConditional) || ROUTER_NAME.test(words)) return [];
   const others = links.filter((link) => !own.includes(link));
+  // If every arrow has a labelled one back, the labels name requests and responses, and no cases.
+  const isDialogue = own.every(
+    ({ source, target, label }) =>
+      label &&
+      !/tool/i.test(label) &&
+      (target === END ||
+        others.some((link) => link.source === target && link.target === source && link.label)),
+  );
+  if (takes || (labels.size > 1 && !isDialogue) || own.some(isConditional) || ROUTER_NAME.test(words))
+    return [];
   const earlier = reachableAlong(others, [START]);
   const calls = own.filter(
     ({ source, target }) =>
@@ -86,7 +95,8 @@ function findCalls({ links, kinds }: Context, own: readonly Link[], { words, tak
     ({ target }) =>
       kinds.get(target) === 'tool' && others.filter(({ source }) => source === target).length === 1,
   );
-  return calls.length === own.length - 1 && !isChosen && !isToolLoop ? calls : [];
+  const usesServices = isDialogue && calls.some(({ target }) => kinds.get(target) !== 'call');
+  return calls.length === own.length - 1 && (usesServices || (!isChosen && !isToolLoop)) ? calls : [];
 }
 
 /** Whether the links lead into a subgraph with a title such as "Parallel research". */

@@ -79,9 +79,9 @@ export const UNCONDITIONAL = new RegExp(
 );
 /** As in "Worker ×N" or "for each topic". */
 export const MANY_COPIES = /(?:×|\bx) ?[NnKk]\b|\b[NnKk] ?×|\b(?:[Ff]or [Ee]ach|FOR EACH)\b/;
-/** As in "one writer per section", "Research per topic" or "Parallel workers", but not "requests per second". */
+/** As in "one writer per section", "Research per topic", "Each task" or "Parallel workers", but not "requests per second". */
 export const ONE_PER_ITEM =
-  /\b(?:one|1|parallel) (?:\S+ ){0,3}per (?!second|minute|run|turn|request)|\bper \S+ (?:in )?parallel\b|^(?:n|parallel) (?:\S+ )?\S+(?:er|or|agent)s$|\bper (?:sub ?)?(?:topic|task|question|query|section|item|chunk|document|file|source)$/;
+  /\b(?:one|1|parallel) (?:\S+ ){0,3}per (?!second|minute|run|turn|request)|\bper \S+ (?:in )?parallel\b|^each |^(?:n|parallel) (?:\S+ )?\S+(?:er|or|agent)s$|\bper (?:sub ?)?(?:topic|task|question|query|section|item|chunk|document|file|source)$/;
 /** LangGraph's `Send`, as the label of an arrow. */
 export const SEND = /^Send(?:$|\(| API)/;
 const LOOP_UNIT = anyOf('steps iterations rounds loops cycles turns times retries attempts tries');
