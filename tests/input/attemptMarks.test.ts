@@ -96,3 +96,36 @@ describe('rows with one question and different keys', () => {
     expect(read(file('Ann', 'Bo'), { task: 'question' }).marks).toBe('Who?+ Who?- Who?+');
   });
 });
+
+it('marks an attempt by its counts of tests', () => {
+  const { marks, said } = read(csv('task,tests_passed,tests_total', ['a,5,5', 'a,4,5', 'b,0,0', 'b,3,3']));
+  expect(marks).toBe('a+ a- b- b+');
+  expect(said).toContain('correct if "tests_passed" equals "tests_total".');
+});
+
+it.each([
+  [{ attempts: [true, false] }],
+  [{ per_sample_correct: [true, false], majority_correct: 0.5 }],
+  [{ gold: 7, reasoning_paths: [{ answer: 7 }, { answer: 8 }], correct: true }],
+  [{ y_true: 7, individual_predictions: [7, 8] }],
+])('finds the attempts in %j', (row) => {
+  expect(read(jsonLines(['a', 'b'].map((task) => ({ task, ...row })))).marks).toBe('a+ a- b+ b-');
+});
+
+describe('without a column that is named like a task', () => {
+  it('takes a text that tells the rows of each run apart', () => {
+    const { marks, said } = read(csv('word,run,ok', ['elk,1,1', 'elk,2,0', 'owl,1,1', 'owl,2,1']));
+    expect(marks).toBe('elk+ elk- owl+ owl+');
+    expect(said).toContain('so "word" was read as one.');
+  });
+
+  it('takes each row for a task if nothing else is left', () => {
+    const { marks, said } = read(csv('predicted,actual', ['7,7', '8,9', '7,7']));
+    expect(marks).toBe('1+ 2- 3+');
+    expect(said).toContain('each row was read as a task of its own.');
+  });
+
+  it('refuses a text that may name a task or a kind of task', () => {
+    expect(() => read(csv('word,ok', ['elk,1', 'elk,0', 'owl,1']))).toThrow('no column that names the task');
+  });
+});

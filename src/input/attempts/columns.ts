@@ -84,7 +84,7 @@ export class ColumnFinder {
 
 /** A name with one of these words may be a mark, although it is not read as one unasked. */
 const MARK_WORD =
-  /^(?:correct|correctness|pass|passed|resolved|solved|success|match|acc|accuracy|score|reward|grade|verdict|ok)$/;
+  /^(?:correct|correctness|pass|passed|resolved|solved|verified|success|match|acc|accuracy|score|reward|grade|verdict|ok)$/;
 /** As in "pass@4" or "best_score_idx", which sum up attempts or point at one. */
 const NO_MARK = /[@^]|(?:idx|index|count)$/i;
 /** A column is a producer's own mark if it agrees with the comparison of answers and keys in this share of the rows. */

@@ -1,14 +1,37 @@
-/** Spells out a key that is only the position of the right option, so that answers can be compared with it. */
+/** Works out a mark or a key that a table only implies: from counts of tests, or from the position of an option. */
+import { columnKey } from '../delimited.ts';
 import { quote } from '../report.ts';
-import { type CellTable, cellsOf } from '../tables/cells.ts';
+import { type CellTable, cellsOf, withColumn } from '../tables/cells.ts';
 import { canCompare } from './marks.ts';
 import { type AttemptColumns, findCandidates } from './names.ts';
 import { hasBinaryMark, parseList } from './reshape.ts';
 
-const LETTERS = [...'ABCDEFGHIJ'];
+const LETTERS = 'ABCDEFGHIJ'.split('');
 const OPTION_LIST = /^(?:choices|options)$/i;
 /** As in "option_a", "ans0" or "B". */
 const OPTION_COLUMN = /^(?:(?:option|choice|ans)[ _]?[a-j\d]|[A-J])$/i;
+
+const TESTS = '(?:tests?|(?:test)?cases)';
+const TESTS_PASSED = new RegExp(`^(?:n|num)?(?:${TESTS}passed|passed${TESTS}|passed)$`);
+const TESTS_RUN = new RegExp(`^(?:(?:n|num|total)${TESTS}|${TESTS}total)$`);
+
+/** Returns the table itself unless it counts each attempt's tests and has no mark. */
+export function withTestMarks(table: CellTable, chosen: AttemptColumns): CellTable {
+  const { names, rows, warnings } = table;
+  const [passed, total] = [TESTS_PASSED, TESTS_RUN].map((pattern) =>
+    names.findIndex((name) => pattern.test(columnKey(name))),
+  );
+  if (passed < 0 || total < 0 || chosen.correct !== undefined || hasBinaryMark(table)) return table;
+  const counts = rows.map(({ cells }) =>
+    [passed, total].map((column) => Number(cells[column] || Number.NaN)),
+  );
+  if (!counts.every(([some, all]) => Number.isInteger(some) && some <= all)) return table;
+  const note = `An attempt counts as correct if ${quote(names[passed])} equals ${quote(names[total])}.`;
+  return withColumn({ ...table, warnings: [...warnings, note] }, 'correct', (row) => {
+    const [some, all] = counts[row];
+    return String(all > 0 && some === all);
+  });
+}
 
 /** The texts of each row's options, from one list or from a column for each. */
 function listOptions({ names, rows }: CellTable): string[][] {

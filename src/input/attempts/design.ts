@@ -1,5 +1,6 @@
 /** Finds what counts as the same task and the same system, so that only true repeats are pooled. */
 import { columnKey } from '../delimited.ts';
+import { isNumeric } from '../numbers.ts';
 import { quote } from '../report.ts';
 import { cellsOf } from '../tables/cells.ts';
 import type { ColumnFinder } from './columns.ts';
@@ -9,6 +10,7 @@ import {
   ADDED,
   isCollectionName,
   isErrorName,
+  isMeasurementName,
   isQuestionName,
   isRepeatName,
   isReplyName,
@@ -63,17 +65,23 @@ function findModelColumn(finder: ColumnFinder, taken: readonly number[]): number
   return column === undefined ? [] : [column];
 }
 
-/** Without a usual name, the task is an id such as "financebench_id". */
-function findUnnamedTask(finder: ColumnFinder, taken: readonly number[]): number {
-  const { names } = finder.table;
-  const [first = -1, ...others] = [...names.keys()].filter(
+/** Without a usual name, the task is an id such as "financebench_id", or a text that tells the rows of a run apart. */
+function findUnnamedTask(finder: ColumnFinder, models: readonly number[], taken: readonly number[]): number {
+  const { names, rows } = finder.table;
+  const free = listUndescribed(finder, [...taken, ...models]);
+  const ids = free.filter((column) => /^(?:id|idx|index|uid)$/.test(wordsOf(names[column]).at(-1) ?? ''));
+  const runs = [
+    ...models,
+    ...findRepeatColumns(finder),
+    ...[...names.keys()].filter((column) => isSettingName(names[column])),
+  ];
+  const texts = free.filter(
     (column) =>
-      /^(?:id|idx|index|uid)$/.test(wordsOf(names[column]).at(-1) ?? '') &&
-      !taken.includes(column) &&
-      !isRepeatName(names[column]) &&
-      !isSettingName(names[column]) &&
-      finder.levels(column).count > 1,
+      taken.some((one) => one >= 0) &&
+      !isNumeric(rows[0].cells[column] ?? '') &&
+      finder.levels(column, ...runs).count === rows.length,
   );
+  const [first = -1, ...others] = ids.length > 0 ? ids : texts;
   if (first >= 0)
     finder.doubts.push({
       role: 'task',
@@ -81,6 +89,17 @@ function findUnnamedTask(finder: ColumnFinder, taken: readonly number[]): number
       alternatives: others.map((column) => finder.name(column)),
     });
   return first;
+}
+
+/** The columns that vary, and whose names do not say that they hold a run, a setting or a result. */
+export function listUndescribed(finder: ColumnFinder, taken: readonly number[]): number[] {
+  const { names } = finder.table;
+  const describes = (name: string): boolean =>
+    [isRepeatName, isSettingName, isReplyName, isOutcomeName].some((suits) => suits(name)) ||
+    (isMeasurementName(name) && !/id$/i.test(name));
+  return [...names.keys()].filter(
+    (column) => !taken.includes(column) && !describes(names[column]) && finder.levels(column).count > 1,
+  );
 }
 
 /** A few tasks may share a text, as "What does the picture show?". An id that never repeats then tells them apart. */
@@ -108,7 +127,7 @@ function findIdOfText(finder: ColumnFinder, text: number, models: readonly numbe
 function chooseTask(finder: ColumnFinder, models: readonly number[], taken: readonly number[]): number {
   const { names, rows } = finder.table;
   const free = finder.candidates('task').filter((column) => ![...taken, ...models].includes(column));
-  if (free.length === 0) return findUnnamedTask(finder, [...taken, ...models]);
+  if (free.length === 0) return findUnnamedTask(finder, models, taken);
   const keysRuns = (column: number): boolean =>
     names[column].startsWith(ADDED.entry) && isRepeatName(rows[0].cells[column].replace(/\d/g, ''));
   const named = free.every(keysRuns) ? free : free.filter((column) => !keysRuns(column));

@@ -33,6 +33,8 @@ const ATTEMPT_WORDS = [
   'prediction',
   'candidate',
   'solution',
+  'path',
+  'chain',
 ];
 /** The parts of one attempt, which have marks of their own. */
 const PART_WORDS =

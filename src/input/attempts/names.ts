@@ -72,7 +72,7 @@ const LAST_NAMES: Partial<Record<AttemptRole, readonly string[]>> = {
   ),
   correct: list('pass1 judgement judgment'),
   answer: list('generation generatedtext rawoutput rawresponse llmoutput llmresponse reply'),
-  key: list('answer correct solution'),
+  key: list('answer correct solution actual'),
 };
 
 /**
@@ -90,22 +90,23 @@ const WORDS: Record<AttemptRole, { nouns: readonly string[]; qualifiers: readonl
     ),
     qualifiers: [
       ...list(
-        'is was graded judged judge marked flag test tests all eval answer final task total overall llm model',
+        'is was graded judged judge marked flag test tests all eval answer final task total overall llm model per each',
       ),
+      ...list('sample attempt trial rollout generation'),
       ...list(
         'symbolic exact strict flexible extractive math verify norm prompt level loose execution exec ex binary',
       ),
     ],
   },
   answer: {
-    nouns: list('answer ans prediction pred predicted extracted'),
+    nouns: list('answer ans prediction pred predicted extracted guess'),
     qualifiers: list(
-      'final model llm parsed given submitted text generated letter label option choice agent sampled all',
+      'final model llm parsed given submitted text generated letter label option choice agent sampled all individual y',
     ),
   },
   key: {
     nouns: list('gold golden gt truth expected reference target correct true'),
-    qualifiers: list('ground answer ans label letter option choice value final'),
+    qualifiers: list('ground answer ans label letter option choice value final y'),
   },
   group: { nouns: list('model llm'), qualifiers: list('name id ref slug used') },
   tokens: { nouns: list('tokens toks'), qualifiers: list('total n num used spent') },
@@ -204,7 +205,8 @@ export const namesModels = (values: readonly string[]): boolean =>
   2 * values.filter((value) => MODEL_FAMILY.test(value)).length > values.length;
 
 /** These hold the key only at times. */
-export const isVagueKeyName = (name: string): boolean => /^(?:answer|correct|solution|label)$/i.test(name);
+export const isVagueKeyName = (name: string): boolean =>
+  /^(?:answer|correct|solution|label|actual)$/i.test(name);
 
 /** How often each answer was given, as in `{"18": 3, "14": 1}`. */
 export const isTallyName = matchesLeaf(/^(?:votes|(?:vote|answer)s?(?:counts?|dist|distribution))$/);

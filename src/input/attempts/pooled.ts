@@ -2,7 +2,7 @@
 import { quote } from '../report.ts';
 import { type CellTable, cellsOf, withColumn } from '../tables/cells.ts';
 import type { ColumnFinder } from './columns.ts';
-import { type Design, isOutcomeName } from './design.ts';
+import { type Design, isOutcomeName, listUndescribed } from './design.ts';
 import { combine, divides, isBalanced } from './levels.ts';
 import {
   ADDED,
@@ -62,31 +62,46 @@ function doubtKindsOfTask(finder: ColumnFinder, { task, repeat }: Design): void 
   });
 }
 
-/**
- * Rows with one text and different keys ask the same about different things, so none of them is a repeat. Returns the
- * table with a column that counts them. Keys that are letters or indices may only have been shuffled.
- */
-export function numberNamesakes(
-  finder: ColumnFinder,
-  { task, group, repeat }: Design,
-): CellTable | undefined {
+/** Rows with one text and different keys ask the same about different things. Letters may only have been shuffled. */
+function doubtSharedTexts(finder: ColumnFinder, { task, group }: Design): boolean {
   const { table } = finder;
   const key = finder.candidates('key').find((column) => !isVagueKeyName(table.names[column]));
-  if (finder.chosen.task !== undefined || key === undefined || repeat.length > 0 || task.length === 0)
-    return undefined;
-  if (!task.every((column) => isTaskTextName(table.names[column]))) return undefined;
+  if (key === undefined || !task.every((column) => isTaskTextName(table.names[column]))) return false;
   const pooled = finder.levels(...task, ...group);
   const keyed = combine(pooled, finder.levels(key));
   const isShuffled = cellsOf(table, key).every(({ length }) => length <= 1);
-  if (isShuffled || keyed.count < MIN_KEYS_PER_TEXT * pooled.count || isBalanced(keyed, 2)) return undefined;
+  if (isShuffled || keyed.count < MIN_KEYS_PER_TEXT * pooled.count || isBalanced(keyed, 2)) return false;
   finder.doubt(
     'task',
     `Rows with the same ${quote(finder.name(...task))} differ in ${quote(finder.name(key))}, so each was read as a task of its own.`,
     [task, [...task, key]],
   );
-  const counts = new Int32Array(pooled.count);
-  const numbers = pooled.codes.map((code) => ++counts[code]);
-  return withColumn(table, ADDED.occurrence, (row) => String(numbers[row]));
+  return true;
+}
+
+/** Marked rows that hold nothing which could name their task. */
+function doubtBareRows(finder: ColumnFinder, { group }: Design, marked: readonly number[]): boolean {
+  if (marked.every((column) => column < 0) || listUndescribed(finder, [...marked, ...group]).length > 0)
+    return false;
+  const reason = 'No column names the task, so each row was read as a task of its own.';
+  finder.doubts.push({ role: 'task', reason, alternatives: [] });
+  return true;
+}
+
+/** If no row repeats another, although no column says so, returns the table with a column that numbers them. */
+export function numberTasks(
+  finder: ColumnFinder,
+  design: Design,
+  marked: readonly number[],
+): CellTable | undefined {
+  const { task, group, repeat } = design;
+  if (repeat.length > 0) return undefined;
+  if (!(task.length > 0 ? doubtSharedTexts(finder, design) : doubtBareRows(finder, design, marked)))
+    return undefined;
+  const { codes, count } = finder.levels(...task, ...group);
+  const counts = new Int32Array(count);
+  const numbers = codes.map((code) => ++counts[code]);
+  return withColumn(finder.table, ADDED.occurrence, (row) => String(numbers[row]));
 }
 
 /** `taken` are the columns of the mark, the answer, the key and the amounts. */

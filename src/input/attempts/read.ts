@@ -5,6 +5,7 @@ import { countOf, createReport, type ImportReport, listSome, quote, reportSkippe
 import { type CellTable, cellsOf } from '../tables/cells.ts';
 import { parseQuantity } from '../tables/quantity.ts';
 import { ColumnFinder, chooseAnswer, chooseMarking, type Doubt, type Marking } from './columns.ts';
+import { withOptionKeys, withTestMarks } from './derived.ts';
 import { type Design, findDesign } from './design.ts';
 import { isBalanced } from './levels.ts';
 import {
@@ -29,8 +30,7 @@ import {
   isRepeatName,
   TASK_NAMES,
 } from './names.ts';
-import { withOptionKeys } from './options.ts';
-import { doubtPooling, numberNamesakes } from './pooled.ts';
+import { doubtPooling, numberTasks } from './pooled.ts';
 import { dropLaterRounds, dropReruns, dropRetries } from './repeats.ts';
 import { expandAttempts } from './reshape.ts';
 
@@ -75,19 +75,18 @@ export interface AttemptLayout {
 
 /** Throws a RangeError if a chosen column does not exist. */
 export function findLayout(written: CellTable, chosen: AttemptColumns = {}): AttemptLayout {
-  const expanded = withOptionKeys(expandAttempts(written, chosen), chosen);
+  const expanded = withOptionKeys(withTestMarks(expandAttempts(written, chosen), chosen), chosen);
   const report = createReport();
   const rows = dropLaterRounds(expanded, report);
   const table = { ...expanded, rows, warnings: [...expanded.warnings, ...report.warnings] };
   const finder = new ColumnFinder(table, chosen);
   const marking = chooseMarking(finder);
-  const design = findDesign(finder, [marking.correct, marking.answer, marking.key]);
-  const numbered = numberNamesakes(finder, design);
+  const marked = [marking.correct, marking.answer, marking.key];
+  const design = findDesign(finder, marked);
+  const numbered = chosen.task === undefined ? numberTasks(finder, design, marked) : undefined;
   if (numbered) {
-    const layout = findLayout(numbered, {
-      ...chosen,
-      task: `${finder.name(...design.task)},${ADDED.occurrence}`,
-    });
+    const task = [...design.task.map((column) => finder.name(column)), ADDED.occurrence].join();
+    const layout = findLayout(numbered, { ...chosen, task });
     return { ...layout, doubts: [...finder.doubts.slice(-1), ...layout.doubts] };
   }
   const [tokens, cost] = (['tokens', 'cost'] as const).map(

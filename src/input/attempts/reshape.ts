@@ -25,7 +25,7 @@ const MAX_PYTHON_LIST_LENGTH = 100_000;
 /** These lists mark the parts of one attempt. */
 const PART_WORD = /^(?:tests?|cases?|steps?|turns?|inst)$/;
 const SYSTEM_COLUMN =
-  /^(?:(.{1,40}?)[ _.-])?((?:is.)?correct|passed|answer|pred(?:iction)?|response|output|tokens|cost)(?:[ _.-](.{1,40}))?$/i;
+  /^(?:(.{1,40}?)[ _.-])?((?:is.)?correct|passed|score|answer|pred(?:iction)?|response|output|tokens|cost)(?:[ _.-](.{1,40}))?$/i;
 
 function parseArray(text: string): unknown[] | null {
   try {
@@ -83,7 +83,11 @@ function findLists(table: CellTable, chosen: AttemptColumns): Expansion | null {
     lists.filter(({ name }) => (chosen[role] === undefined ? suitsRole(name, role) : name === chosen[role]));
   const isAnswers = ({ name }: { name: string }): boolean => suitsRole(name, 'answer') || isReplyName(name);
   const isMarkedOnce = hasBinaryMark(table);
-  const marks = suited('correct').find(
+  // A list such as "attempts" may hold nothing but marks.
+  const flags = lists.filter(
+    ({ name, values }) => isReplyList(name) && values.flat().every((cell) => /^(?:true|false)$/.test(cell)),
+  );
+  const marks = [...suited('correct'), ...(isMarkedOnce || chosen.correct !== undefined ? [] : flags)].find(
     (one) =>
       profileMarks(one.values.flat()).isMarks &&
       (one.name === chosen.correct ||
@@ -111,9 +115,9 @@ function findLists(table: CellTable, chosen: AttemptColumns): Expansion | null {
   const lead = marks ?? answers;
   if (!lead) return null;
   const columns = parallelTo(lead);
-  const isRenamed = lead === answers && replies.includes(lead);
+  const name = !replies.includes(lead) ? lead.name : lead === marks ? 'correct' : 'response';
   return {
-    columns: columns.map((one) => (isRenamed && one === lead ? { ...one, name: 'response' } : one)),
+    columns: columns.map((one) => (one === lead ? { ...one, name } : one)),
     replaced: columns.map(({ column }) => column),
     note: `Each item of the lists in ${quote(lead.name)} was read as one attempt.`,
   };
