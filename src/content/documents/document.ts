@@ -43,7 +43,7 @@ export interface ScalingSettings {
   show?: 'value' | 'speed-up' | 'efficiency' | 'per-agent';
   axes?: 'linear' | 'log-x' | 'log-y' | 'log-log';
   work?: 'total' | 'per-agent';
-  /** The id of the breakdown under the curve. */
+  /** The id of the breakdown under the curve. With "none", the cause and the details wait behind a link. */
   breakdown?: string;
   /** The full id of a metric to plot in place of the breakdown. */
   cost?: string;

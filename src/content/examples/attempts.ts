@@ -97,6 +97,8 @@ export const attemptExamples: Example[] = defineExamples([
     },
     view: {
       ...view,
+      // Three runs take longer to compute, and their differences are large.
+      seeds: 4,
       scaling: { against: 'environment.cost', from: 1, to: 32, steps: 7 },
       // No choice of benchmark: the others have different models, and one has no strong model.
       controls: ['environment.strongPrice', 'environment.price', 'agents'],

@@ -39,7 +39,7 @@ export const heterogeneityExamples: Example[] = defineExamples([
     pinned: { Generalists: { population: { id: 'specialists', kinds: 4, generalists: 1 } } },
     view: {
       main: 'stage',
-      scaling: { from: 2, to: 64, steps: 9, seeds: 12 },
+      scaling: { from: 2, to: 64, steps: 8, seeds: 12 },
       colour: 'field',
       charts: ['environment.stepsRight', 'environment.allRight'],
       controls: ['agents', 'population.own', 'population.foreign', 'architecture.giving'],
@@ -73,6 +73,7 @@ export const heterogeneityExamples: Example[] = defineExamples([
       'Own reward': { architecture: { ...paidTeam, incentive: 'difference' } },
     },
     view: {
+      main: 'environment',
       charts: ['architecture.effort', 'environment.stepsRight'],
       controls: ['agents', 'architecture.effortCost', 'population.selfish', 'architecture.incentive'],
       scaling: { measure: 'effort', from: 2, to: 128, steps: 7 },

@@ -24,6 +24,11 @@ export const scalingExamples: Example[] = defineExamples([
       if (setting('architecture.coherency') === 0) return hasLock ? 'Shared lock' : 'Nothing shared';
       return hasLock ? 'Lock and updates' : 'Updates only';
     },
+    runNotes: {
+      'Lock and updates': 'each server slows all the others',
+      'Nothing shared': 'every server works',
+      'Shared lock': 'servers queue for the lock',
+    },
     keywords: 'Amdahl, Universal Scalability Law, USL, contention, coherency, plateau, peak, speed-up',
     scenario: {
       agents: 16,
@@ -40,7 +45,7 @@ export const scalingExamples: Example[] = defineExamples([
       main: 'scaling',
       compared: 'environment',
       panel: 'Workers',
-      scaling: { from: 1, to: 48, steps: 8 },
+      scaling: { from: 1, to: 48, steps: 8, axes: 'log-log', breakdown: 'none' },
       charts: ['environment.throughput'],
       controls: ['agents', 'architecture.lockShare', 'architecture.coherency'],
       pace: 0.5,

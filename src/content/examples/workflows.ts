@@ -60,8 +60,8 @@ export const workflowExamples: Example[] = defineExamples([
     },
     view: {
       main: 'environment',
-      panel: 'Workflow',
-      charts: ['environment.seconds', 'environment.time-queueing'],
+      panel: 'Gantt chart',
+      charts: ['environment.seconds'],
       controls: ['agents', 'environment.concurrency', 'environment.tokensPerMinute', 'environment.variation'],
       window: 0,
       pace: 2,

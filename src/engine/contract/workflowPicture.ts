@@ -6,11 +6,11 @@ export type CopyState = 'idle' | 'queued' | 'rejected' | 'running' | 'retryWait'
 /** Shared by the graph and its Gantt chart. */
 export const copyStyles = {
   idle: { label: '', colour: 'grey', pale: true },
-  running: { label: 'Running', colour: 'blue' },
-  done: { label: 'Done', colour: 'blue', pale: true },
+  running: { label: 'Running', colour: 'blue', pale: true },
+  done: { label: 'Done', colour: 'blue' },
   critical: { label: 'On the critical path', colour: 'ink' },
   queued: { label: 'Queued', colour: 'grey' },
-  rejected: { label: 'Backing off after a 429', colour: 'grey', glyph: '↻' },
+  rejected: { label: 'Backing off after a 429', colour: 'wrong', glyph: '↻' },
   failed: { label: 'Failed', colour: 'wrong', glyph: '×' },
   retryWait: { label: 'Waiting to retry', colour: 'wrong', pale: true },
 } as const;

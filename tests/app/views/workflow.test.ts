@@ -113,6 +113,16 @@ it('leaves out the Gantt chart where the graph needs the room', () => {
   expect(titles(PHONE)).toEqual(['Workflow']);
 });
 
+it('keeps the latest complete run in the Gantt chart, and marks its slowest copy', () => {
+  const workflow = workflowOf({ a: { copies: 'width', seconds: 2 } });
+  const wordsAt = (time: number, variation: number) =>
+    draw(scenarioOf(workflow, 4, { variation, periodSeconds: 100 }), time, DESKTOP).words;
+  const words = wordsAt(100.01, 1);
+  expect(words).toEqual(expect.arrayContaining(['run 2 at 0.0 s', 'slowest', 'waits']));
+  expect(words.filter((word) => word.startsWith('run 1 finished'))).toHaveLength(1);
+  expect(wordsAt(100.01, 0)).not.toContain('slowest');
+});
+
 it('draws nodes that nothing leads to, and a workflow that ends at once', () => {
   const workflow = { nodes: { start: { next: to('end') }, a: { next: [{ to: ['a'], atMost: 1 }] } } };
   expect(draw(scenarioOf(workflow, 1), 3, DESKTOP).result.description).toContain(

@@ -134,7 +134,9 @@ export function describeShape(curve: ScalingCurve, subject: Subject): string {
     }
     case 'turns': {
       const turns = shape.trend === 'peaks' ? does('peak') : `${does('bottom')} out`;
-      return `${label} ${turns} at ${format(trend.value)} near ${formatSize(isWhole(curve) ? Math.round(trend.n) : trend.n)}${following}`;
+      const isMeasured = points.some(({ mean }) => mean === trend.value);
+      const source = formula && !isMeasured ? `, according to ${formula.label}` : following;
+      return `${label} ${turns} at ${format(trend.value)} near ${formatSize(isWhole(curve) ? Math.round(trend.n) : trend.n)}${source}`;
     }
     case 'law':
       return `${label} ${moves} ${describeGrowth(curve, trend.law, subject)}`;

@@ -42,6 +42,10 @@ interface LawChartProps extends CurveStyle, Pick<ChartSpec, 'x' | 'markers'> {
   recorded?: readonly (FormulaLine | undefined)[];
   /** The curve and size to mark. */
   selected?: { curve: number; n: number };
+  /** Of the selected curve. */
+  peak?: { n: number; value: number };
+  /** By a curve's label, a few words to write under it in place of its law. */
+  notes?: Readonly<Record<string, string>>;
   caption: string;
   actions?: ReactNode;
   /** `n` is absent if the curve's label was clicked. */
@@ -58,7 +62,11 @@ function valueAxis(show: Presentation, label: string, unit: string, base: string
 export function LawChart(props: LawChartProps): ReactNode {
   const { curves, x, subject, unit, axes, show, reference, markers, selected, caption, actions, onSelect } =
     props;
-  const points = curves.map((curve) => pointSeries(curve, props));
+  const { peak, notes = {} } = props;
+  const points = curves.map((curve) => ({
+    ...pointSeries(curve, props),
+    ...(Object.hasOwn(notes, curve.label) && { notes: [notes[curve.label]] }),
+  }));
   const laws = curves.flatMap((curve) => lawSeries(curve, props));
   const isAbsolute = show === 'value' || show === 'per-agent';
   const failing = (isAbsolute ? (props.failing ?? []) : []).map((one) =>
@@ -78,6 +86,17 @@ export function LawChart(props: LawChartProps): ReactNode {
   const recorded = (show === 'value' ? (props.recorded ?? []) : []).flatMap((line) =>
     line ? recordedSeries(line, smallest, largest) : [],
   );
+  const peaks: ChartSeries[] = [];
+  if (peak && selected && show === 'value')
+    peaks.push({
+      label: 'Peak',
+      valueLabel: `Peak: ${subject.format(peak.value)}`,
+      x: [peak.n],
+      y: [peak.value],
+      colour: curves[selected.curve]?.colour,
+      decoration: true,
+      live: true,
+    });
   // The axis covers a prediction only as far as it leaves the measured points readable.
   const predicted = laws
     .flatMap(({ y, high }) => [y[y.length - 1], high?.[high.length - 1] ?? 0])
@@ -102,6 +121,7 @@ export function LawChart(props: LawChartProps): ReactNode {
           ...failing,
           ...recorded,
           ...laws,
+          ...peaks,
         ]}
         markers={markers}
         labelWidth={LABEL_WIDTH}

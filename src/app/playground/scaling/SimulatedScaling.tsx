@@ -4,14 +4,16 @@ import type { MeasuredData } from '../../../content/documents/document.ts';
 import { cacheKey } from '../../../content/documents/longTexts.ts';
 import { isFinished } from '../../../analysis/studies/scaling/curve.ts';
 import { measureOfMetric } from '../../../analysis/studies/scaling/experiment.ts';
+import type { Subject } from '../../../analysis/studies/scaling/findings.ts';
 import { scaledValues } from '../../../analysis/studies/scaling/scaledParameter.ts';
+import { decideTrend } from '../../../analysis/studies/scaling/trend.ts';
 import { formatTick } from '../../../analysis/studies/sweep/format.ts';
 import { presentingStore } from '../../common/store/presentation.ts';
 import { SweepStatus } from '../../views/sweep/SweepStatus.tsx';
 import { useMeasurements } from '../../views/sweep/useMeasurements.ts';
 import { useController, usePlayground, useSession } from '../context.ts';
 import { findPartLooks } from './draw/partColours.ts';
-import { defaultPicture } from '../store/presentation.ts';
+import { defaultPicture, exampleOf } from '../store/presentation.ts';
 import { Answer } from './Answer.tsx';
 import { BreakdownChart } from './BreakdownChart.tsx';
 import { LawChart, type ReferenceLine, sizeAxis } from './LawChart.tsx';
@@ -38,6 +40,8 @@ import { findCost, scalingStudies } from './store/setup.ts';
 import type { Scaling } from './useScaling.ts';
 import { useSimulatedCurves } from './useSimulatedCurves.ts';
 
+const isBrief = ({ settings }: Scaling): boolean => settings.breakdown === 'none' && !settings.cost;
+
 const choose = <Curve extends SimulatedCurve>(curves: readonly Curve[], run: number): Curve =>
   curves.find(({ variant }) => variant.index === run) ?? curves[0];
 
@@ -60,7 +64,7 @@ function SimulatedAnswer(props: SimulatedAnswerProps): ReactNode {
     <Answer
       curve={curve}
       subject={subjectOf(scaling)}
-      cause={curve && explainCurve(scaling, curve, curves).cause}
+      cause={curve && !isBrief(scaling) ? explainCurve(scaling, curve, curves).cause : undefined}
       shortfalls={curve && describeMissing(scaling, curve, named)}
       named={named}
       show={presentationFor(settings, measure, range).show}
@@ -76,6 +80,13 @@ function referenceOf({ variant: { along }, formula, isFinal }: SimulatedCurve): 
   return along.textbook && { ...along.textbook, note: 'Textbook' };
 }
 
+/** The peak that the answer states. */
+function findPeak(curve: SimulatedCurve, { parameter }: Subject): { n: number; value: number } | undefined {
+  if (!curve.isFinal || curve.points.length < 2 || curve.shape.trend !== 'peaks') return undefined;
+  const trend = decideTrend(curve, !parameter);
+  return trend.kind === 'turns' ? trend : undefined;
+}
+
 /** The curves of the current and pinned runs, with their laws, their cause and a prediction. */
 export function SimulatedScaling(props: { scaling: Scaling; measured?: MeasuredData }): ReactNode {
   const { measured } = props;
@@ -83,7 +94,8 @@ export function SimulatedScaling(props: { scaling: Scaling; measured?: MeasuredD
   const { recording } = useSession().data;
   const change = useChangeSettings();
   const isPresenting = useStore(presentingStore);
-  const { scenario } = usePlayground('document');
+  const document = usePlayground('document');
+  const { scenario } = document;
   const { shown, isDrawn, lastFinal, measuring } = useSimulatedCurves(props.scaling);
   const { scaling } = shown;
   const { measure, settings, axis, range, beyond, parameter } = scaling;
@@ -117,6 +129,7 @@ export function SimulatedScaling(props: { scaling: Scaling; measured?: MeasuredD
   const isAnswered =
     measured && hasForecast && (!lastFinal || agreesWithForecast(measured, choose(lastFinal.curves, run)));
   const cost = findCost(chosen.variant.plan, settings);
+  const showsDetails = !isBrief(scaling);
   const { quantity: evidence, breakdown, breakdowns } = explainCurve(scaling, chosen, all);
   const quantity = cost ? measureOfMetric(cost) : evidence;
   const predicted = drawn.flatMap(({ prediction }) => prediction?.n ?? []);
@@ -169,7 +182,9 @@ export function SimulatedScaling(props: { scaling: Scaling; measured?: MeasuredD
             kind={measure.kind}
             unit={measure.unit}
             caption={`${method} Dashes in a curve’s colour are predicted.`}
-            hidesParameters={isPresenting}
+            hidesParameters={isPresenting || !showsDetails}
+            notes={showsDetails ? undefined : exampleOf(document)?.runNotes}
+            peak={findPeak(chosen, subject)}
             reference={referenceOf(chosen)}
             recorded={drawn.map(({ variant }) => variant.along.recorded)}
             markers={markers.map(({ at, label }) => ({ x: at, label }))}
@@ -177,10 +192,10 @@ export function SimulatedScaling(props: { scaling: Scaling; measured?: MeasuredD
             onSelect={select}
           />
         )}
-        {quantity && drawn.length > 0 && (
+        {showsDetails && quantity && drawn.length > 0 && (
           <QuantityChart quantity={quantity} designs={drawn} x={x} caption={method} />
         )}
-        {!quantity && breakdown && (
+        {showsDetails && !quantity && breakdown && (
           <BreakdownChart
             {...{ breakdown, x }}
             value={measure}
@@ -195,7 +210,12 @@ export function SimulatedScaling(props: { scaling: Scaling; measured?: MeasuredD
       </div>
       <LawTableRow curves={curves} format={subject.format} />
       <div className="scaling-footer">
-        {all.every(({ isFinal }) => isFinal) && (
+        {!showsDetails && (
+          <button type="button" className="link" onClick={() => change({ breakdown: undefined })}>
+            Why?
+          </button>
+        )}
+        {showsDetails && all.every(({ isFinal }) => isFinal) && (
           <span>{describeCompared(scaling, chosen, all, current)}</span>
         )}
         {chosen.prediction && (

@@ -19,8 +19,9 @@ import { costAxisOf, hasCurve } from './store/setup.ts';
 import { type Scaling, useScaling } from './useScaling.ts';
 import { useSmallCurves } from './useSmallCurves.ts';
 
-/** A percentage that stays above this is plotted from half-way up, so that a few points can be seen. */
-const HIGH_PERCENTAGE = 53;
+/** The axis of a percentage starts at 0 unless it can start at this or more. */
+const MIN_RAISED_FLOOR = 30;
+const PERCENTAGE_MARGIN = 3;
 /** Values that span less than this ratio are easier to read on a linear axis. */
 const LOG_RATIO = 30;
 
@@ -43,6 +44,14 @@ function interpolate(
   const [toX, toY] = log.map((isLog) => (isLog ? Math.log : Number));
   const value = x.length > 1 ? scaleLinear(x.map(toX), y.map(toY))(toX(at)) : toY(y[0]);
   return log[1] ? Math.exp(value) : value;
+}
+
+/** Whole tens around some percentages, so that a difference of a few points can be seen. */
+function fitPercentages(values: readonly number[]): [floor: number, ceiling: number] {
+  const [lowest = 0, highest = 100] = extent(values);
+  const floor = 10 * Math.floor((lowest - PERCENTAGE_MARGIN) / 10);
+  const ceiling = Math.min(100, 10 * Math.ceil((highest + PERCENTAGE_MARGIN) / 10));
+  return [floor < MIN_RAISED_FLOOR ? 0 : floor, ceiling];
 }
 
 function Curves({ scaling, limit }: { scaling: Scaling; limit: number }): ReactNode {
@@ -82,21 +91,23 @@ function Curves({ scaling, limit }: { scaling: Scaling; limit: number }): ReactN
       return value === 0 && parameter.param.zeroLabel && axis.values[0] > 0 ? NaN : value;
     },
   };
+  const readScore = (run: number): number => {
+    const value = measure.metric ? read(run, measure.metric) : NaN;
+    return measure.subtractFrom === undefined ? value : measure.subtractFrom - value;
+  };
   const [lowest = 0, highest = 0] = extent(curves.flatMap(({ points }) => points.map(({ mean }) => mean)));
   const isShare = measure.unit === '%' && measure.kind === 'score' && subject.better === 'more';
-  const floor = lowest > HIGH_PERCENTAGE ? 50 : 0;
+  const staged = hasStage ? curves.map(({ variant }) => readScore(variant.index)) : [];
+  const [floor, ceiling] = fitPercentages([lowest, highest, ...staged]);
   const score: Quantity = {
     axis: {
       label: measure.label,
       unit: measure.unit,
       log: !isShare && isLogY(axes) && lowest > 0 && highest > LOG_RATIO * lowest,
-      ...(isShare && { domain: [floor, 100], ticks: [floor, (floor + 100) / 2, 100] }),
+      ...(isShare && { domain: [floor, ceiling], ticks: [floor, (floor + ceiling) / 2, ceiling] }),
     },
     ofCurve: ({ points }) => points.map(({ mean }) => mean),
-    ofRun(run) {
-      const value = measure.metric ? read(run, measure.metric) : NaN;
-      return measure.subtractFrom === undefined ? value : measure.subtractFrom - value;
-    },
+    ofRun: readScore,
   };
   const price = costAxisOf(setup.variants[0]);
   const x = price && settings.against === price.id ? ofMetric(price) : swept;

@@ -83,9 +83,9 @@ export function Stage({ isCompared, editable, toolbarTarget }: StageProps): Reac
           </p>
         </>
       ),
-      figures: (
+      figures: (outcomes) => (
         <RunFigures
-          {...{ name, figures }}
+          {...{ name, figures, outcomes }}
           colour={resolveColour(palette, runColour(run))}
           onReplayFailure={() => explainEarlierFailure(data, clock, run)}
         />

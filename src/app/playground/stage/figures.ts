@@ -53,6 +53,8 @@ export interface StageFigure {
   help: string;
   isStale: boolean;
   parts: BarPart[];
+  /** It is the share of tasks that were solved. */
+  countsTasks: boolean;
   /** Why the other tasks failed, for a score that counts tasks. */
   failures: string;
 }
@@ -112,6 +114,7 @@ export function readFigure(
     margin: unit === '%' && margin > 0 ? `± ${points} ${points === 1 ? 'point' : 'points'}` : undefined,
     help,
     isStale,
+    countsTasks: id in FAILURES,
     failures: describeFailures(read, id),
     parts: (unit === '%' ? splitPercentage(read, id, better === 'more') : amounts).filter(
       ({ share }) => share > 1e-6,

@@ -26,9 +26,7 @@ export const hasSettledMeans = (document: PlaygroundDocument): boolean =>
 export function planFrame(catalog: Catalog, document: PlaygroundDocument, allowsCurve: boolean): FramePlan {
   const { charts, scaling, window } = document.view;
   if (isStaged(catalog, document))
-    return allowsCurve && scaling?.tile !== false
-      ? { live: 0, curves: MAX_CHARTS }
-      : { live: MAX_CHARTS, curves: 0 };
+    return allowsCurve && scaling?.tile !== false ? { live: 0, curves: 1 } : { live: MAX_CHARTS, curves: 0 };
   if (!allowsCurve || !scaling?.tile) return { live: Infinity, curves: 0 };
   const original = exampleOf(document)?.document.view;
   if (!original || String(charts) !== String(original.charts)) return { live: Infinity, curves: 1 };

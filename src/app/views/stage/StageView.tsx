@@ -1,4 +1,4 @@
-import { least } from 'd3';
+import { least, min } from 'd3';
 import { type CSSProperties, type ReactNode, useMemo, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import { MenuItem } from '../../common/MenuItems.tsx';
@@ -20,13 +20,15 @@ import { stageLegend } from './draw/paint.ts';
 import { figuresWidth, isNarrowStage, minStageHeight } from './draw/rows.ts';
 import { paintCaptions, paintStage, planStage } from './draw/stage.ts';
 import { explainEarlierFailure, explainInRow } from './store/failures.ts';
+import { listOutcomes, type Outcome } from './store/outcomes.ts';
 import type { ReplaySource } from './store/player.ts';
 import { useStagePlayer } from './useStagePlayer.ts';
 import './stage.css';
 
 const EXPORT_WIDTH = 960;
-/** From these heights, a row's figures have room for a second bar, and for captions under the bars. */
-const [MEDIUM_ROW, TALL_ROW] = [92, 128];
+/** From these heights, a row's figures have room for tiles of recent tasks, and for more tiles and captions. */
+const [MEDIUM_ROW, TALL_ROW] = [96, 146];
+const TILES_PER_LINE = 14;
 
 export interface StageRun {
   name: string;
@@ -37,7 +39,8 @@ export interface StageRun {
   problem?: string;
   /** The page's elements beside the scene. */
   heading: ReactNode;
-  figures: ReactNode;
+  /** `outcomes` are those of the tasks up to the one on stage, or none where there is no room. */
+  figures(outcomes: readonly Outcome[]): ReactNode;
   /** The figures as text, for an exported picture. */
   figureLines: readonly string[];
 }
@@ -172,6 +175,12 @@ export function StageView({
     width: width * size.scale,
     height: height * size.scale,
   });
+  const lowest = isNarrow ? 0 : (min(plan.rows, ({ figures }) => figures.height) ?? 0);
+  const room = lowest >= TALL_ROW ? 'tall' : lowest >= MEDIUM_ROW ? 'medium' : 'low';
+  const tiles = isEmpty ? 0 : TILES_PER_LINE * { tall: 3, medium: 2, low: 0 }[room];
+  const outcomes = data.map((run, row) =>
+    run ? listOutcomes(run.recording, replays[row]?.serial ?? -1, clock.time, tiles) : [],
+  );
   const explainedData = explained && data[explained.row];
   const banner = (
     <div className="stage-titles">
@@ -200,11 +209,17 @@ export function StageView({
         )}
       </p>
       {!(isNarrow && explained) && (
-        <p style={isNarrow ? undefined : { width: figuresWidth(size.width) * size.scale }}>{figuresTitle}</p>
+        <p style={isNarrow ? undefined : { width: figuresWidth(size.width) * size.scale }}>
+          {figuresTitle}
+          {outcomes[0].length > 1 && `. Tiles: the last ${outcomes[0].length}`}
+        </p>
       )}
     </div>
   );
-  const style = { '--stage-height': `${minStageHeight(agents, size.width) * size.scale}px` } as CSSProperties;
+  const style = {
+    '--tiles-per-line': TILES_PER_LINE,
+    '--stage-height': `${minStageHeight(agents, size.width) * size.scale}px`,
+  } as CSSProperties;
   return (
     <div className={isNarrow ? 'stage narrow' : 'stage'} style={style}>
       <FigureFrame
@@ -231,14 +246,8 @@ export function StageView({
         {plan.rows.map(({ name, figures }, row) => (
           <section key={row} className="stage-row" aria-label={runs[row].name}>
             <header style={toBox(name)}>{runs[row].heading}</header>
-            <div
-              className="stage-figures"
-              data-room={
-                figures.height >= TALL_ROW ? 'tall' : figures.height >= MEDIUM_ROW ? 'medium' : 'low'
-              }
-              style={toBox(figures)}
-            >
-              {runs[row].figures}
+            <div className="stage-figures" data-room={room} style={toBox(figures)}>
+              {runs[row].figures(outcomes[row])}
             </div>
           </section>
         ))}

@@ -64,7 +64,7 @@ export const trust: BuiltInLesson = {
         ...fromExample('incentives', {
           views: ['compare', 'network', 'charts'],
           controls: ['agents', 'architecture.effortCost'],
-          view: { time: 5, charts: ['architecture.effort'], pace: 60 },
+          view: { compared: 'network', time: 5, charts: ['architecture.effort'], pace: 60 },
         }),
         prediction: {
           prompt: 'Which team works harder?',

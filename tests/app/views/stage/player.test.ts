@@ -86,7 +86,7 @@ it('plays a task to its end although another run never finishes one', async () =
   };
   await watch(1);
   expect(serials()).toEqual([first, undefined]);
-  await watch(6);
+  await watch(10);
   expect(serials()[0]).toBeGreaterThan(first);
 });
 

@@ -6,6 +6,7 @@ import { isShown, stateOf } from '../../../../src/app/views/stage/draw/paint.ts'
 import type { Script } from '../../../../src/app/views/stage/draw/script.ts';
 import { paintStage, planStage } from '../../../../src/app/views/stage/draw/stage.ts';
 import { createTiming } from '../../../../src/app/views/stage/draw/timing.ts';
+import { listOutcomes } from '../../../../src/app/views/stage/store/outcomes.ts';
 import { overlaps } from '../../../../src/app/views/drawing/draw/surface.ts';
 import { capture, palette } from '../helpers.ts';
 import { attempts, everyDesign, runTasks, TASKS, team } from './cases.ts';
@@ -79,6 +80,36 @@ it('a rejected result travels back, and is noted only from its review on', () =>
     if (replay.causes.length === 0) expect(lastWords.join()).toContain('sent back');
     expect(wordsAt(1).join()).not.toContain('sent back');
   }
+});
+
+it.each([team('centralized', 4), team('single', 1)])('every result stays beside its worker', (scenario) => {
+  const { replays } = runTasks(scenario);
+  expect(replays).toHaveLength(TASKS);
+  for (const replay of replays) {
+    const { script, plan } = stage(replay);
+    const [task, answer] = script.trays;
+    for (const { agent, y } of script.discs.filter(({ decides }) => !decides)) {
+      const beside = script.tiles.filter(
+        (tile) =>
+          isShown(tile, plan.duration) &&
+          tile.route.every((at) => at.y === y && at.x > task.x + task.width && at.x < answer.x),
+      );
+      const made = replay.attempts.filter((attempt) => attempt.agent === agent);
+      expect(beside.map(({ step, look }) => `${step} ${look.state === 'right'}`).sort()).toEqual(
+        made.map(({ step, result }) => `${step} ${result === RIGHT}`).sort(),
+      );
+    }
+  }
+});
+
+it.each(everyDesign(5))('%s lists how the tasks up to the one on stage ended', (_, scenario) => {
+  const { data, replays } = runTasks(scenario);
+  const solved = replays.map(({ steps }) => steps.every(({ result }) => result === RIGHT));
+  const list = (serial: number, until: number, count: number) =>
+    listOutcomes(data.recording, serial, until, count).map((outcome) => outcome === 'right');
+  expect(list(TASKS - 1, Infinity, 99)).toEqual(solved);
+  expect(list(5, Infinity, 3)).toEqual(solved.slice(3, 6));
+  expect(list(5, replays[1].endedAt, 99)).toEqual(solved.slice(0, 2));
 });
 
 it('says when parts are wrong only because they build on an error', () => {

@@ -13,8 +13,8 @@ const MAX_DOTS = 64;
 /** Closer together, the tiles beside the discs could not be read. */
 const MIN_DISC_PITCH = 15;
 const MAX_DISC_PITCH = 58;
-const MAX_RADIUS = 16;
-const MAX_DOT_PITCH = 17;
+const MAX_RADIUS = 19;
+const MAX_DOT_PITCH = 24;
 const CAPTION_HEIGHT = 15;
 
 export interface Cast {
@@ -83,13 +83,14 @@ function addDiscs(
     const name = prefix && radius >= 12 ? `${prefix}${agent}` : '';
     const text = specialty >= 0 && radius >= 6 ? skillLetter(specialty) : name;
     const isDishonest = dishonest.includes(agent);
-    script.discs.push({ agent, x, y, radius, text, decides, isDot, isDishonest, phases });
+    const skill = specialty >= 0 && !isDot ? specialty : undefined;
+    script.discs.push({ agent, x, y, radius, text, skill, decides, isDot, isDishonest, phases });
   }
 }
 
 /** On a benchmark, an agent with the strong model is larger than one with the cheap model. */
 function sizeByModel({ replay: { models } }: Draft, agent: number, radius: number): number {
-  return models?.strong.includes(agent) ? Math.min(21, radius * 1.3) : models ? Math.min(radius, 11) : radius;
+  return models?.strong.includes(agent) ? Math.min(26, radius * 1.4) : models ? Math.min(radius, 12) : radius;
 }
 
 function placeColumn(draft: Draft, agents: readonly number[], box: Rect, options: CastOptions): Cast {
@@ -127,17 +128,20 @@ function placeColumn(draft: Draft, agents: readonly number[], box: Rect, options
 /** Says how many agents a dot stands for. Returns the box that is left for the dots. */
 function captionCrowd(draft: Draft, count: number, box: Rect): Rect {
   if (count <= MAX_DOTS) return box;
-  const at = { x: box.x + box.width / 2, y: box.y + box.height - CAPTION_HEIGHT / 2 };
+  const y = box.y + box.height - CAPTION_HEIGHT / 2;
   const each = `${count % MAX_DOTS ? '≈' : '='} ${formatNumber(count / MAX_DOTS, 2)}`;
-  addLabel(draft, draft.isNarrow ? `dot ${each}` : `1 dot ${each} agents`, at);
+  if (draft.isNarrow) addLabel(draft, `dot ${each}`, { x: box.x + box.width / 2, y });
+  else addLabel(draft, `1 dot ${each} agents`, { x: box.x, y }, { anchor: 'start' });
   return { ...box, height: box.height - CAPTION_HEIGHT };
 }
 
 function placeCrowd(draft: Draft, agents: readonly number[], room: Rect, options: CastOptions): Cast {
   const { shown, places } = chooseShown(agents, options.attempts ?? draft.replay.attempts);
   const box = captionCrowd(draft, agents.length, room);
+  // The price goes under the dots.
+  const limit = box.height - (draft.replay.models && agents.length <= MAX_DOTS ? 2 * CAPTION_HEIGHT : 0);
   const pitchFor = (columns: number): number =>
-    Math.min(MAX_DOT_PITCH, box.width / columns, box.height / Math.ceil(shown.length / columns));
+    Math.min(MAX_DOT_PITCH, box.width / columns, limit / Math.ceil(shown.length / columns));
   const columns = range(2, shown.length + 1).reduce(
     (best, one) => (pitchFor(one) > pitchFor(best) ? one : best),
     1,

@@ -11,6 +11,7 @@ import { type Ends, planningEnd } from './trays.ts';
 
 const MAX_NOTES = 2;
 const LINE_HEIGHT = 14;
+const [LABEL_SIZE, NOTE_SIZE] = [12, 14];
 /** A note that is further than this from its mark gets a line to it, if that crosses no other mark. */
 const NEAR = 20;
 
@@ -117,8 +118,15 @@ export function addMismatchNote({ replay, when, notes }: Draft, placeOf: (agent:
   notes.push({ text, tone: 'ink', from: when(shown.from), at: placeOf(shown.agent) });
 }
 
-export function boundsOfLabel({ text, x, y, anchor, tone }: Omit<Label, 'from' | 'to'>): Rect {
-  const width = textWidth(text, { bold: tone !== 'soft' });
+type PlacedText = Omit<Label, 'from' | 'to'>;
+
+export const fontOfLabel = ({ tone, size = LABEL_SIZE }: PlacedText) => ({ size, bold: tone !== 'soft' });
+
+const noteSize = ({ isNarrow }: Draft): number => (isNarrow ? LABEL_SIZE : NOTE_SIZE);
+
+export function boundsOfLabel(label: PlacedText): Rect {
+  const { text, x, y, anchor } = label;
+  const width = textWidth(text, fontOfLabel(label));
   const left = anchor === 'middle' ? x - width / 2 : anchor === 'end' ? x - width : x;
   return { x: left, y: y - LINE_HEIGHT / 2, width, height: LINE_HEIGHT };
 }
@@ -136,7 +144,7 @@ function listObstacles({ script }: Draft, from: number): Rect[] {
     ...script.trays,
     ...script.pills,
     ...script.discs.map((disc) => square(disc, 2 * disc.radius + 2)),
-    ...resting.map(({ route: [at], size }) => square(at, size + 4)),
+    ...resting.map(({ route: [at], size }) => square(at, size + 6)),
     ...script.bars.map(({ x, y, lengthPerTile, arrivals }) => ({
       x,
       y: y - 8,
@@ -165,7 +173,7 @@ function findPlace(
   room: Rect,
   reserved: readonly Rect[],
 ): Rect | undefined {
-  const { width } = boundsOfLabel({ text, tone, anchor: 'start', ...at });
+  const { width } = boundsOfLabel({ text, tone, size: noteSize(draft), anchor: 'start', ...at });
   const obstacles = [...reserved, ...listObstacles(draft, from)];
   const linkPoints = draft.script.links.flatMap(({ route, to }) => (to > from ? samplePoints(route) : []));
   const candidates = range(-16, 17).flatMap((row) =>
@@ -207,6 +215,15 @@ export function placeNotes(draft: Draft, room: Rect, reserved: readonly Rect[]):
     const [x, y] = [place.x + place.width / 2, place.y + LINE_HEIGHT / 2];
     const hasLeader = distanceTo(place, at) > NEAR && !isLeaderCut(place, at, listObstacles(draft, from));
     const pointsTo = hasLeader ? at : undefined;
-    draft.script.labels.push({ text, tone, x, y, anchor: 'middle', pointsTo, ...since(from) });
+    draft.script.labels.push({
+      text,
+      tone,
+      size: noteSize(draft),
+      x,
+      y,
+      anchor: 'middle',
+      pointsTo,
+      ...since(from),
+    });
   }
 }

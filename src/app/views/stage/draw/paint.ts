@@ -1,11 +1,11 @@
 /** Draws a script at one moment. */
 import { easeSinInOut, range } from 'd3';
 import type { LegendItem } from '../../drawing/draw/legend.ts';
-import { BLUE, mix, ORANGE, type Palette, resolveColour } from '../../drawing/draw/palette.ts';
+import { BLUE, hueColours, mix, ORANGE, type Palette, resolveColour } from '../../drawing/draw/palette.ts';
 import { circle, cross, roundedRect, segment } from '../../drawing/draw/shapes.ts';
 import type { PathBuilder, Point, Surface } from '../../drawing/draw/surface.ts';
 import { formatNumber } from '../../../common/format.ts';
-import { boundsOfLabel, nearestPoint } from './notes.ts';
+import { boundsOfLabel, fontOfLabel, nearestPoint } from './notes.ts';
 import { measureRoute, type Route } from './routes.ts';
 import {
   type Bar,
@@ -32,10 +32,17 @@ export const isShown = ({ from, to }: Span, time: number): boolean => from <= ti
 export const stateOf = ({ phases }: Disc, time: number): DiscState =>
   phases.findLast((phase) => isShown(phase, time))?.state ?? 'waiting';
 
-const lineColour = ({ paper, soft }: Palette): string => mix(paper, soft, 0.38);
+const lineColour = ({ paper, soft }: Palette): string => mix(paper, soft, 0.5);
+
+/** Letters tell further skills apart. */
+const SKILL_HUES = ['purple', 'cyan', 'ochre', 'green'] as const;
+
+const skillColour = (palette: Palette, skill: number): string =>
+  resolveColour(palette, hueColours[SKILL_HUES[skill % SKILL_HUES.length]]);
 
 function tileColour(palette: Palette, state: TileLook['state']): string {
   if (state === 'waiting') return palette.muted;
+  if (state === 'taken') return palette.grid;
   if (state === 'working' || state === 'redoing')
     return resolveColour(palette, { tintOf: state === 'working' ? BLUE : ORANGE });
   return palette.series[state === 'right' ? BLUE : ORANGE];
@@ -68,8 +75,8 @@ function drawTrail(surface: Surface, palette: Palette, route: Route, head: numbe
 function drawLink(surface: Surface, palette: Palette, { kind, route, width }: Link): void {
   if (kind === 'used') return drawTrail(surface, palette, route, 1, 3.5);
   const styles = {
-    solid: { stroke: lineColour(palette), width: width ?? 1.2 },
-    dotted: { stroke: lineColour(palette), width: 1.3, dash: [2, 3.5] },
+    solid: { stroke: lineColour(palette), width: width ?? 1.5 },
+    dotted: { stroke: lineColour(palette), width: 1.5, dash: [2, 3.5] },
     read: { stroke: palette.live, width: width ?? 1, opacity: width ? 0.7 : 0.4 },
     band: { stroke: palette.live, width, opacity: 0.35 },
   };
@@ -88,9 +95,10 @@ function drawTray(surface: Surface, palette: Palette, tray: Tray): void {
 }
 
 function drawTile(surface: Surface, palette: Palette, look: TileLook, at: Point, size: number): void {
-  const { state, text, isRinged } = look;
+  const { state, text, isRinged, skill } = look;
   const { x, y } = at;
-  const colour = tileColour(palette, state);
+  const hasSkill = skill !== undefined && state !== 'missing';
+  const colour = hasSkill ? skillColour(palette, skill) : tileColour(palette, state);
   if (isRinged)
     surface.path({ fill: palette.paper, stroke: palette.ink, width: 1.4 }, (path) =>
       tilePath(path, at, size + 5),
@@ -100,8 +108,12 @@ function drawTile(surface: Surface, palette: Palette, look: TileLook, at: Point,
       tilePath(path, at, size - 1),
     );
   else surface.path({ fill: colour }, (path) => tilePath(path, at, size));
-  const isSolid = state === 'right' || state === 'wrong';
-  const ink = isSolid ? palette.paper : state === 'missing' ? colour : palette.ink;
+  const isSolid = hasSkill || state === 'right' || state === 'wrong';
+  const ink = isSolid
+    ? palette.paper
+    : state === 'missing'
+      ? colour
+      : palette[state === 'taken' ? 'soft' : 'ink'];
   if (size < MIN_TEXT_TILE) {
     if (state === 'wrong' && size >= 6) surface.path({ stroke: ink }, (path) => cross(path, x, y, size / 5));
     return;
@@ -114,7 +126,10 @@ function drawTile(surface: Surface, palette: Palette, look: TileLook, at: Point,
         { x: x + size * 0.25, y: y - size * 0.19 },
       ]),
     );
-  const fontSize = Math.min(13, size * (text.length > 2 ? 0.48 : text.length > 1 ? 0.62 : 0.74));
+  const fontSize = Math.min(
+    Math.max(13, size * 0.58),
+    size * (text.length > 2 ? 0.48 : text.length > 1 ? 0.62 : 0.74),
+  );
   surface.text(text, x, y - (/[a-z]/.test(text) ? 0.8 : 0), {
     fill: ink,
     size: fontSize,
@@ -129,7 +144,7 @@ function drawTile(surface: Surface, palette: Palette, look: TileLook, at: Point,
 }
 
 function drawDisc(surface: Surface, palette: Palette, disc: Disc, time: number): void {
-  const { x, y, radius, text, decides, isDot, isDishonest } = disc;
+  const { x, y, radius, text, skill, decides, isDot, isDishonest } = disc;
   const state = stateOf(disc, time);
   const ring = (stroke: string, gap: number): void =>
     surface.path({ stroke, width: isDot ? 1 : 2 }, (path) => circle(path, x, y, radius + gap));
@@ -139,15 +154,16 @@ function drawDisc(surface: Surface, palette: Palette, disc: Disc, time: number):
       cross(path, x, y, radius * 0.42);
     });
   const isBusy = state === 'working';
-  const fill = decides ? palette.ink : tileColour(palette, isBusy && !isDot ? 'right' : state);
+  const own = decides ? palette.ink : skill === undefined ? undefined : skillColour(palette, skill);
+  const fill = own ?? tileColour(palette, isBusy && !isDot ? 'right' : state);
   surface.path({ fill }, (path) => circle(path, x, y, radius));
-  if (decides && isBusy && !isDot) ring(palette.series[BLUE], 3);
+  if (own && isBusy && !isDot) ring(palette.series[BLUE], decides ? 3 : 1);
   if (isDishonest) ring(palette.series[ORANGE], isDot ? 0.8 : 1.8);
   if (text) {
-    const isPale = state === 'waiting' || (isBusy && isDot);
+    const isPale = !own && (state === 'waiting' || (isBusy && isDot));
     surface.text(text, x, y, {
       fill: isPale ? palette.ink : palette.paper,
-      size: Math.min(12, radius * 1.5),
+      size: Math.min(14, radius * 1.5),
       bold: true,
       anchor: 'middle',
     });
@@ -182,7 +198,7 @@ function drawLabel(surface: Surface, palette: Palette, label: Label): void {
     const tip = pointAt(1 - 12 / length);
     surface.path({ stroke: fill }, (path) => segment(path, near.x, near.y, tip.x, tip.y));
   }
-  surface.text(text, x, y, { fill, anchor, bold: tone !== 'soft', halo: palette.paper });
+  surface.text(text, x, y, { ...fontOfLabel(label), fill, anchor, halo: palette.paper });
 }
 
 const progressOf = ({ from, to }: Span, time: number): number => easeSinInOut((time - from) / (to - from));

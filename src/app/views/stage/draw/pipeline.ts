@@ -69,7 +69,8 @@ export function stagePipeline(draft: Draft): void {
   const wanted = Math.min(count, draft.isNarrow ? 3 : 5);
   const room = {
     width: Math.min(96, (area.width - wanted * GAP) / (wanted + 1)),
-    height: Math.min(110, area.height - 44),
+    // Notes go above and below the trays.
+    height: Math.min(110, area.height / 2),
   };
   const ends = addTrays(draft, room);
   const { width } = ends.task;
@@ -85,12 +86,13 @@ export function stagePipeline(draft: Draft): void {
       : layOutTray(replay.steps.length, ends.task.x + (i + 1) * pitch, axis, room),
   );
   script.trays.push(...trays.slice(0, -1));
+  if (!draft.isNarrow) for (const tray of trays.slice(0, -1)) addLabel(draft, 'Handoff', captionPoint(tray));
   const ended = when(replay.endedAt) + FILE_SECONDS;
   const centres = new Map<number, Point>();
   for (const [i, agent] of stages.entries()) {
     const [before, tray] = [trays[i - 1] ?? ends.task, trays[i]];
     const [start, end] = [before.x + width, tray.x].map((x) => ({ x, y: axis }));
-    const cast = placeAgents(draft, [agent], columnBox(draft, (start.x + end.x) / 2, GAP), { maxRadius: 12 });
+    const cast = placeAgents(draft, [agent], columnBox(draft, (start.x + end.x) / 2, GAP), { maxRadius: 14 });
     const skipped = agent - (stages[i - 1] ?? -1) - 1;
     centres.set(agent, cast.centre(agent));
     addLink(draft, i === 0 ? 'dotted' : 'solid', [start, cast.entry(agent)]);
@@ -98,7 +100,7 @@ export function stagePipeline(draft: Draft): void {
     addLabel(
       draft,
       `${skipped > 0 ? '… ' : ''}${pitch - width >= NAMED_GAP ? 'Agent ' : ''}${agent}`,
-      shift(cast.centre(agent), 0, 24),
+      shift(cast.centre(agent), 0, 26),
     );
     addWork(draft, cast, tray);
     const handoffs = replay.messages.filter(

@@ -21,17 +21,15 @@ export interface StageRow extends StageRoom {
 
 /** The height at which a run of this many agents looks best. A crowd of dots needs less than a column of discs. */
 const wishFor = (agents: number): number =>
-  agents === 1 ? 84 : agents > 9 ? 140 : 76 + 20 * Math.min(agents, 6);
+  agents === 1 ? 130 : agents > 9 ? 150 : 120 + 10 * Math.min(agents, 6);
 
 export const isNarrowStage = (width: number): boolean => width < MIN_WIDE;
 
-export const figuresWidth = (width: number): number => clamp(width * 0.24, 150, 236);
+export const figuresWidth = (width: number): number => clamp(width * 0.29, 150, 280);
 
 export const minStageHeight = (agents: readonly number[], width: number): number =>
   sum(agents, (n) =>
-    isNarrowStage(width)
-      ? NARROW_HEADER + clamp(wishFor(n) * 0.72, 82, 124)
-      : Math.max(66, wishFor(n) * 0.62),
+    isNarrowStage(width) ? NARROW_HEADER + clamp(wishFor(n) * 0.66, 82, 124) : wishFor(n) * 0.56,
   );
 
 /** `agents` has each run's number of agents. */

@@ -16,8 +16,10 @@ export const MOVE_SECONDS = 0.55;
 export const moveFrom = (from: number, seconds = MOVE_SECONDS): Span => ({ from, to: from + seconds });
 
 export interface TileLook {
-  state: 'waiting' | 'working' | 'redoing' | 'right' | 'wrong' | 'missing';
+  state: 'waiting' | 'taken' | 'working' | 'redoing' | 'right' | 'wrong' | 'missing';
   text: string;
+  /** Colours a part of the task, where agents have specialties. */
+  skill?: number;
   /** A result that was rejected, or adopted from another agent. */
   isRinged?: boolean;
 }
@@ -52,6 +54,8 @@ export interface Disc extends Point {
   agent: number;
   radius: number;
   text: string;
+  /** Its specialty, which colours it. */
+  skill?: number;
   /** An orchestrator or a manager. */
   decides: boolean;
   /** One of a crowd, which takes the colour of its result. */
@@ -67,6 +71,8 @@ export interface Label extends Span, Point {
   text: string;
   tone: Tone;
   anchor: 'start' | 'middle' | 'end';
+  /** Default: that of small text. */
+  size?: number;
   /** The mark that a distant note is about. */
   pointsTo?: Point;
 }

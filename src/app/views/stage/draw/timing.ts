@@ -7,9 +7,9 @@ import { clamp } from '../../drawing/draw/surface.ts';
 const MIN_SECONDS = { message: 0.5, attempt: 0.9, afterAssignment: 0.7, review: 0.35, debate: 1.2 };
 /** A stalled agent does not hold the stage for longer. */
 const MAX_GAP_SECONDS = 1.5;
-const TASK_SECONDS = 6;
+const TASK_SECONDS = 4;
 /** The lower bound keeps a flight at 300 ms or more. */
-const [MIN_STRETCH, MAX_STRETCH] = [0.7, 1.7];
+const [MIN_STRETCH, MAX_STRETCH] = [0.65, 0.9];
 /** A task of very many steps is compressed to this. */
 const MAX_TASK_SECONDS = 16;
 /** Simulated times closer than this are one instant. */

@@ -18,11 +18,13 @@ import {
   type Tray,
 } from './script.ts';
 
-export const MAX_TILE = 22;
+export const MAX_TILE = 28;
+/** A task of one part. */
+const LONE_TILE = 38;
 const CAPTION_OFFSET = 11;
 const MIN_CAPTION_WIDTH = 44;
-export const PILL_FONT = { size: 13, bold: true };
-const PILL_HEIGHT = 26;
+export const PILL_FONT = { size: 14, bold: true };
+export const PILL_HEIGHT = 32;
 
 /** The largest grid of `count` cells within `room`, with its left edge at `x`. */
 export function layOutTray(count: number, x: number, middle: number, room: Size, largest = MAX_TILE): Tray {
@@ -64,18 +66,20 @@ export interface Ends {
 export function addTrays(draft: Draft, room?: Size): Ends {
   const { area, axis, replay, script, isNarrow } = draft;
   const count = replay.steps.length;
-  const size = room ?? { width: area.width * (isNarrow ? 0.21 : 0.2), height: area.height - 26 };
-  const task = layOutTray(count, area.x, axis, size);
+  const size = room ?? { width: area.width * (isNarrow ? 0.21 : 0.17), height: area.height - 26 };
+  const largest = count === 1 && !isNarrow ? LONE_TILE : MAX_TILE;
+  const task = layOutTray(count, area.x, axis, size, largest);
   const answer = layOutTray(
     count,
     area.x + area.width - task.width - Math.max(1, (MIN_CAPTION_WIDTH - task.width) / 2),
     axis,
     size,
+    largest,
   );
   script.trays.push(task, answer);
   addLabel(
     draft,
-    count > 1 && task.width > 80 && !isNarrow ? `Task in ${count} parts` : 'Task',
+    count > 1 && task.width > 70 && !isNarrow ? `Task in ${count} parts` : 'Task',
     captionPoint(task),
   );
   addLabel(draft, 'Answer', captionPoint(answer));
@@ -90,13 +94,15 @@ export const planningEnd = ({ replay, when }: Draft): number =>
 /** Each step waits in the task's tray until `leavesAt`. A single question stays there. */
 export function addWaitingTiles(draft: Draft, tray: Tray, leavesAt: ReadonlyMap<number, number>): void {
   const { replay, script } = draft;
-  for (const [step, { code }] of replay.steps.entries()) {
+  for (const [step, { code, skill }] of replay.steps.entries()) {
     const tile = { route: [tray.cells[step]], size: tray.cellSize, step };
     const text = stepText(replay, step);
     const left = replay.steps.length > 1 ? leavesAt.get(step) : undefined;
     const to = code === OVERLOOKED ? planningEnd(draft) : (left ?? Infinity);
-    script.tiles.push({ ...tile, from: -Infinity, to, look: { state: 'waiting', text } });
-    if (code === OVERLOOKED) script.tiles.push({ ...tile, ...since(to), look: { state: 'missing', text } });
+    const look = { text, skill: replay.specialties && skill };
+    const state = code === OVERLOOKED ? 'missing' : 'taken';
+    script.tiles.push({ ...tile, from: -Infinity, to, look: { ...look, state: 'waiting' } });
+    if (to < Infinity) script.tiles.push({ ...tile, ...since(to), look: { ...look, state } });
   }
 }
 

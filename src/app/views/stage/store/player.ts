@@ -6,9 +6,8 @@ import type { PlaybackClock } from '../../../session/clock.ts';
 import type { RunData } from '../../../session/runData.ts';
 import { clamp } from '../../drawing/draw/surface.ts';
 
-/** The last moment of a task stays for this long, and a short task for at least MIN_TASK_SECONDS in all. */
-const HOLD_SECONDS = 1.8;
-const MIN_TASK_SECONDS = 5.5;
+/** The last moment tells the whole story of a task, so it stays for longer than most tasks take. */
+const HOLD_SECONDS = 6;
 /** While the stage waits for a task, it asks this often. */
 const POLL_SECONDS = 0.25;
 /** The stage follows the playback speed only as far as one can still watch it. */
@@ -104,12 +103,12 @@ export class StagePlayer {
     const { duration } = this.plan;
     const { replays, isEmpty } = this.store.getState();
     this.position =
-      Math.min(this.position, duration + MIN_TASK_SECONDS) + seconds * clamp(speed, MIN_SPEED, MAX_SPEED);
+      Math.min(this.position, duration + HOLD_SECONDS) + seconds * clamp(speed, MIN_SPEED, MAX_SPEED);
     this.isReplaying &&= !playing && this.position <= duration;
     this.sincePoll += seconds;
     if (!playing || this.isLoading || this.sincePoll < POLL_SECONDS) return;
     const lacks = (row: number): boolean => isEmpty || !replays[row];
-    const isOver = this.position > Math.max(duration + HOLD_SECONDS, MIN_TASK_SECONDS);
+    const isOver = this.position > duration + HOLD_SECONDS;
     const wantsNext = !this.isStill() && (isOver || !this.showsPresent(replays));
     if (!wantsNext && !this.sources.some((source, row) => source && lacks(row))) return;
     this.sincePoll = 0;

@@ -2,25 +2,29 @@ import { range } from 'd3';
 import { type Cast, columnBox, labelModel, placeAgents } from '../cast.ts';
 import { bow, shift } from '../routes.ts';
 import { addLabel, addLink, type Draft, moveFrom, since } from '../script.ts';
-import { addPill, type Ends, submitTile } from '../trays.ts';
+import { addPill, type Ends, PILL_HEIGHT, submitTile } from '../trays.ts';
 import { addAttempts, addNote, addVoters, BEAT_SECONDS, deskOf, portOf, sendToPill } from './voters.ts';
 
 /** The cheap agents answer first, and the strong one only if they differ. Returns the cheap ones. */
 export function addCascade(draft: Draft, ends: Ends): Cast {
   const { replay, script, axis, area, isNarrow, when } = draft;
   const strongAgent = replay.agents - 1;
-  const cheap = addVoters(draft, ends, range(strongAgent), 0.14, replay.attempts);
+  const cheap = addVoters(draft, ends, range(strongAgent), 0.15, replay.attempts);
   const answers = addAttempts(draft, cheap, replay.attempts);
-  const pill = addPill(draft, ends.xAt(isNarrow ? 0.58 : 0.52));
+  const pill = addPill(draft, ends.xAt(isNarrow ? 0.58 : 0.56));
   const compared = Math.max(0, ...sendToPill(draft, cheap, answers, pill));
-  const strong = placeAgents(draft, [strongAgent], columnBox(draft, ends.xAt(isNarrow ? 0.75 : 0.79), 40));
+  const strong = placeAgents(draft, [strongAgent], columnBox(draft, ends.xAt(isNarrow ? 0.75 : 0.8), 40));
   labelModel(draft, strong);
   const [escalated] = addAttempts(draft, strong, replay.attempts);
   const rise = Math.min(42, (axis - area.y - 8) / 0.75);
-  const bypass = bow(shift(pill, 0, -13), shift(ends.answer.cells[0], 0, -ends.answer.height / 2), {
-    x: 0,
-    y: -rise + 12,
-  });
+  const bypass = bow(
+    shift(pill, 0, -PILL_HEIGHT / 2),
+    shift(ends.answer.cells[0], 0, -ends.answer.height / 2),
+    {
+      x: 0,
+      y: -rise + 12,
+    },
+  );
   const route = [pill.exit, strong.entry(strongAgent)];
   addLink(draft, 'solid', route);
   addLink(draft, 'dotted', bypass);

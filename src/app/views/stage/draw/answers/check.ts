@@ -4,16 +4,17 @@ import type { Point } from '../../../drawing/draw/surface.ts';
 import type { Cast } from '../cast.ts';
 import { shift } from '../routes.ts';
 import { addLabel, type Draft, isAnswer, moveFrom, resultLook } from '../script.ts';
-import { addPill, type Ends, submitTile } from '../trays.ts';
+import { addPill, type Ends, PILL_HEIGHT, submitTile } from '../trays.ts';
 import { addPiles, type Pile } from './piles.ts';
 import { addNote, type Answer, BEAT_SECONDS, sendToPill } from './voters.ts';
 
 /** Answers that pass go above the checker, and rejected ones below it. */
 export function addCheck(draft: Draft, ends: Ends, cast: Cast, answers: readonly Answer[]): void {
-  const { replay, axis, isNarrow, when } = draft;
-  const pill = addPill(draft, ends.xAt(isNarrow ? 0.72 : 0.68), ends.end);
+  const { replay, area, axis, isNarrow, when } = draft;
+  const pill = addPill(draft, ends.xAt(isNarrow ? 0.72 : 0.76), ends.end);
   const arrivals = sendToPill(draft, cast, answers, pill);
-  const tileSize = isNarrow ? 16 : 18;
+  const tileSize = isNarrow ? 16 : cast.isCrowd ? 18 : Math.min(26, area.height / 4);
+  const offset = (PILL_HEIGHT + tileSize) / 2 + 5;
   const sorted = answers
     .map((answer, i) => ({ ...answer.attempt, at: arrivals[i] }))
     .filter(({ result }) => isAnswer(result));
@@ -27,7 +28,7 @@ export function addCheck(draft: Draft, ends: Ends, cast: Cast, answers: readonly
       : [side];
     const at = (row: number): Point => ({
       x: pill.entry.x + 10,
-      y: axis + way * (29 + row * (tileSize + 2)),
+      y: axis + way * (offset + row * (tileSize + 2)),
     });
     if (side.length > 0)
       addLabel(draft, isRejected ? 'rejected' : 'passed', shift(at(0), -6), {
@@ -57,7 +58,7 @@ export function addCheck(draft: Draft, ends: Ends, cast: Cast, answers: readonly
   const [passed, rejected] = sides;
   const count = (side: typeof passed, isRight: boolean): number =>
     side.filter(({ result }) => (result === RIGHT) === isRight).length;
-  const [above, below] = [shift(pill, 10, -29), shift(pill, 10, 29)];
+  const [above, below] = [shift(pill, 10, -offset), shift(pill, 10, offset)];
   if (count(sorted, true) === 0) addNote(draft, 'nobody had it right', 'wrong', judged, ends.answer.cells[0]);
   else if (count(passed, true) === 0) addNote(draft, 'right, but rejected', 'right', judged, below);
   if (count(passed, false) > 0) addNote(draft, 'wrong, but passed', 'wrong', judged, above);

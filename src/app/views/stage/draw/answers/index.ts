@@ -21,7 +21,7 @@ export function stageAnswers(draft: Draft): void {
   const cast =
     replay.rule === 'cascade'
       ? addCascade(draft, ends)
-      : addVoters(draft, ends, range(replay.agents), isDebate ? 0.12 : 0.17, first);
+      : addVoters(draft, ends, range(replay.agents), isDebate ? 0.09 : 0.13, first);
   const placeOf = (agent: number): Point => cast.centre(agent);
   const lie = replay.attempts.find(({ cause }) => cause === 'lie');
   if (lie) addNote(draft, 'lied', 'wrong', when(lie.to), placeOf(lie.agent));
@@ -30,7 +30,7 @@ export function stageAnswers(draft: Draft): void {
   const answers = addAttempts(draft, cast, first);
   if (replay.rule === 'check') return addCheck(draft, ends, cast, answers);
   const final = replay.debates.length > 0 ? addDebate(draft, ends, cast, answers) : answers;
-  const arrived = addVote(draft, ends, cast, final, isDebate ? 0.58 : draft.isNarrow ? 0.42 : 0.46);
+  const arrived = addVote(draft, ends, cast, final, isDebate ? 0.56 : draft.isNarrow ? 0.42 : 0.38);
   const unasked = cast.agents.filter((agent) => !first.some((one) => one.agent === agent));
   if (isDebate && replay.debates.length === 0)
     draft.notes.unshift({

@@ -75,7 +75,10 @@ function addWork(scene: Scene, job: Job, isFirst: boolean): Point {
   const { agent, step } = attempt;
   const [start, end] = [draft.when(attempt.from), draft.when(attempt.to)];
   const assignedAt = draft.when(assignment.at(-1)?.to ?? attempt.from);
-  const desk = scene.atDesk(agent, { from: Math.min(assignedAt, start), to: end });
+  const desk = scene.atDesk(agent, {
+    from: Math.min(assignedAt, start),
+    to: scene.keepsResults ? Infinity : end,
+  });
   const look: TileLook = { state: isFirst ? 'working' : 'redoing', text: stepText(draft.replay, step) };
   const returned = scene.returning.get(job);
   if (returned) {
@@ -141,8 +144,13 @@ function addResult(
     until = redo.assignment[0] ? draft.when(redo.assignment[0].from) : judgedAt + LINGER_SECONDS;
   const holder = report.at(-1)?.recipients[0];
   const stay = { from: arrival - CLEARANCE_SECONDS, to: until + CLEARANCE_SECONDS };
-  const place = holder !== undefined || until > arrival ? scene.inInbox(holder ?? attempt.agent, stay) : desk;
+  const isMoved = holder !== undefined || (until > arrival && !scene.keepsResults);
+  const place = isMoved ? scene.inInbox(holder ?? attempt.agent, stay) : desk;
   const judged = { ...look, isRinged: isRejected };
+  if (scene.keepsResults) {
+    if (isMoved) addTile(scene, attempt.step, look, [desk], draft.when(attempt.to), judgedAt);
+    addTile(scene, attempt.step, judged, [desk], isMoved ? judgedAt : until, Infinity);
+  }
   sendTile(scene, look, report, desk, place);
   addTile(scene, attempt.step, look, [place], arrival, Math.min(judgedAt, until));
   addTile(scene, attempt.step, judged, [place], judgedAt, until);

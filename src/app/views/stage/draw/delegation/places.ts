@@ -1,23 +1,34 @@
 /** Where tiles rest: beside the worker that has them, or above the agent that received them. */
-import { range } from 'd3';
+import { max, range, rollup } from 'd3';
 import type { Point } from '../../../drawing/draw/surface.ts';
 import { shift } from '../routes.ts';
 import type { Draft, Span } from '../script.ts';
 import type { Tree } from './tree.ts';
 
 const MIN_TILE = 15;
+const GAP = 4;
 const DESK_PLACES = 5;
 const INBOX_COLUMNS = [0, -1, 1, -2, 2, -3];
 
 /** Each call takes the first place that no other tile has during the span. */
 export interface Places {
   tileSize: number;
+  /** Whether there is room for every result to stay beside its worker. */
+  keepsResults: boolean;
   atDesk(agent: number, span: Span): Point;
   inInbox(agent: number, span: Span): Point;
 }
 
-export function createPlaces({ area }: Draft, { workers, castOf }: Tree): Places {
-  const size = Math.max(workers.tileSize, MIN_TILE);
+export function createPlaces({ area, replay }: Draft, { workers, castOf, deskWidth }: Tree): Places {
+  const made = rollup(
+    [...replay.attempts, ...replay.aborted],
+    (own) => own.length,
+    ({ agent }) => agent,
+  );
+  const most = max(made.values()) ?? 1;
+  const fitting = (deskWidth - 6) / most - GAP;
+  const keepsResults = !workers.isCrowd && fitting >= MIN_TILE;
+  const size = Math.max(Math.min(workers.tileSize, keepsResults ? fitting : Infinity), MIN_TILE);
   const taken: (Point & Span)[] = [];
   const take = (candidates: readonly Point[], span: Span): Point => {
     const busy = taken.filter(({ from, to }) => from < span.to && span.from < to);
@@ -28,9 +39,12 @@ export function createPlaces({ area }: Draft, { workers, castOf }: Tree): Places
     return place;
   };
   const deskOf = (agent: number): Point[] =>
-    range(DESK_PLACES).map((i) => shift(workers.exit(agent), size / 2 + 4 + i * (size + 2)));
+    range(Math.max(DESK_PLACES, keepsResults ? most : 0)).map((i) =>
+      shift(workers.exit(agent), size / 2 + 6 + i * (size + GAP)),
+    );
   return {
     tileSize: size,
+    keepsResults,
     atDesk: (agent, span) => take(deskOf(agent), span),
     inInbox(agent, span) {
       const cast = castOf(agent);

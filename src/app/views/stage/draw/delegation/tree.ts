@@ -5,8 +5,13 @@ import { bow, curve, type Route, shift } from '../routes.ts';
 import { addLabel, addLink, type Draft } from '../script.ts';
 import type { Ends } from '../trays.ts';
 
+/** Between the tiles beside the workers and whoever they report to. */
+const LINK_ROOM = 24;
+
 export interface Tree {
   workers: Cast;
+  /** The free width to the right of the workers. */
+  deskWidth: number;
   castOf(agent: number): Cast;
   /** The way of a message between two agents. */
   between(from: number, to: number): Route;
@@ -24,7 +29,7 @@ export function addTree(draft: Draft, ends: Ends): Tree {
     sort(level),
   );
   const span = ends.end.x - ends.start.x;
-  const [first, last] = [levels.length > 1 ? 0.15 : isNarrow ? 0.2 : 0.24, levels.length > 1 ? 0.84 : 0.8];
+  const [first, last] = [levels.length > 1 ? 0.15 : isNarrow ? 0.2 : 0.17, levels.length > 1 ? 0.84 : 0.82];
   const leaves = orchestrator < 0 ? others : listLeaves(orchestrator);
   const prefix = orchestrator < 0 ? undefined : 'W';
   const workers = placeAgents(draft, leaves, columnBox(draft, ends.xAt(first), span * 0.22), { prefix });
@@ -61,13 +66,14 @@ export function addTree(draft: Draft, ends: Ends): Tree {
     addLink(draft, 'dotted', [castOf(orchestrator).exit(orchestrator), ends.end]);
     labelOrchestrator(draft, castOf(orchestrator), levels.length > 1);
   }
-  return { workers, castOf, between };
+  const next = levels.length > 0 ? castOf(levels[levels.length - 1][0]).bounds.x - LINK_ROOM : ends.end.x;
+  return { workers, castOf, between, deskWidth: next - workers.bounds.x - workers.bounds.width };
 }
 
 function labelOrchestrator(draft: Draft, { bounds }: Cast, hasManagers: boolean): void {
   const { area, isNarrow, replay } = draft;
   const at = { x: bounds.x + bounds.width / 2 - (isNarrow ? 8 : 0), y: bounds.y + bounds.height + 13 };
   addLabel(draft, 'Orchestrator', at, { tone: isNarrow ? 'soft' : 'ink' });
-  const job = replay.reviews.length > 0 && !hasManagers ? 'assigns and checks' : 'assigns the parts';
+  const job = replay.reviews.length > 0 && !hasManagers ? 'checks' : 'assigns';
   if (!isNarrow && at.y + 22 <= area.y + area.height) addLabel(draft, job, shift(at, 0, 15));
 }

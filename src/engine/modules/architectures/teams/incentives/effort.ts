@@ -17,6 +17,8 @@ export interface EffortLearner {
   trials: Float64Array;
   /** By agent: the mean cost per task of full effort, weighted by the agent's selfishness. */
   fullCost: Float64Array;
+  /** By agent: a moving average of the effort that it made per task. */
+  recent: Float64Array;
   /** Moving average of the effort per turn of work, and the number of tasks in it. */
   mean: number;
   tasks: number;
@@ -26,6 +28,7 @@ export const createEffortLearner = ({ n }: Host): EffortLearner => ({
   utility: new Float64Array(n * EFFORT_LEVELS.length),
   trials: new Float64Array(n * EFFORT_LEVELS.length),
   fullCost: new Float64Array(n),
+  recent: new Float64Array(n),
   mean: 1,
   tasks: 0,
 });
@@ -88,7 +91,7 @@ export function preferredEffortLevel(learner: EffortLearner, agent: number): num
 
 /** The estimate is a sample mean at first, and an exponential moving average later. */
 export function updateUtility(
-  { utility, trials }: EffortLearner,
+  { utility, trials, recent }: EffortLearner,
   host: Host,
   agent: number,
   level: number,
@@ -98,6 +101,8 @@ export function updateUtility(
   trials[index] += 1;
   const stepSize = Math.min(1, Math.max(1 / trials[index], MIN_STEP_SIZE * host.traits.stepSize[agent]));
   utility[index] += stepSize * (observed - utility[index]);
+  const tasks = EFFORT_LEVELS.reduce((sum, _, other) => sum + trials[index - level + other], 0);
+  recent[agent] += (EFFORT_LEVELS[level] - recent[agent]) / Math.min(tasks, METRIC_WINDOW);
 }
 
 export function recordTaskEffort(learner: EffortLearner, effort: number): void {

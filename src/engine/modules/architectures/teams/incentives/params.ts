@@ -17,7 +17,7 @@ export const incentiveParams = {
       },
       {
         value: 'team',
-        label: 'Equal share of the team reward',
+        label: 'Equal share',
         help: 'One unit per correct step, divided by the number of agents (Holmström 1982).',
       },
       {

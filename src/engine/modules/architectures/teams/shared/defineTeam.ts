@@ -20,6 +20,7 @@ import {
   preferredEffortLevel,
 } from '../incentives/effort.ts';
 import { effortGlyphs } from '../incentives/glyphs.ts';
+import { effortScenes } from '../incentives/scenes.ts';
 import { startAggregation } from './aggregation.ts';
 import { eligibleAgents } from './availableAgents.ts';
 import { type CommonValues, copyCommonValues } from './commonValues.ts';
@@ -238,8 +239,12 @@ export function defineTeam<P extends Params>(
     inspect: ({ run }: TeamState, host: Host, _values: V, agent: number) => inspectTaskRun(host, run, agent),
     agentName: (_state: TeamState, { n }: Host, _values: V, agent: number) =>
       n > 1 ? design.agentName?.(agent) : undefined,
-    scenes: ({ history }: TeamState, host: Host) =>
-      teamScenes(history, host, (agent) => (host.n > 1 && design.agentName?.(agent)) || `Agent ${agent}`),
+    scenes({ history, effort }: TeamState, host: Host, values: V) {
+      const nameAgent = (agent: number): string =>
+        (host.n > 1 && design.agentName?.(agent)) || `Agent ${agent}`;
+      const firstWorker = design.structure?.(values).links === 'tree' && host.n > 1 ? 1 : 0;
+      return [...teamScenes(history, host, nameAgent), ...effortScenes(effort, host, firstWorker, nameAgent)];
+    },
     paceSeconds: (values: V) => values.turnSeconds * 2,
   };
   return defineArchitecture(module as unknown as Architecture<P, TeamState>);

@@ -47,6 +47,7 @@ function noteFailure({ plan, run, serial }: WorkflowState, host: Host): void {
 function endRun(state: WorkflowState, host: Host, values: Values): void {
   const { run } = state;
   state.isRunning = false;
+  state.ended = { run, serial: state.serial };
   state.runs += 1;
   state.failed += Number(run.hasFailed);
   state.seconds += run.seconds;
@@ -125,6 +126,7 @@ export const workflow = defineEnvironment<typeof params, WorkflowState>({
       serial: 0,
       startedAt: 0,
       isRunning: true,
+      ended: null,
       runs: 0,
       failed: 0,
       seconds: 0,

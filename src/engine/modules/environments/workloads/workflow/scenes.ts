@@ -1,4 +1,4 @@
-/** The current run up to the present: as a graph, and as a Gantt chart with a lane for each copy. */
+/** The current run as a graph, and the latest complete one as a Gantt chart with a lane for each copy. */
 import type { Host } from '../../../../contract/host.ts';
 import type { Scene, ScheduleScene, WorkflowScene } from '../../../../contract/scene.ts';
 import { type BucketLevel, type CopyState, copyStyles } from '../../../../contract/workflowPicture.ts';
@@ -10,8 +10,7 @@ import { serverOf, stepSeconds } from './server.ts';
 import type { Run } from './simulate.ts';
 import type { WorkflowState } from './state.ts';
 
-/** The Gantt chart's axis is this many times the mean run. */
-const HORIZON_FACTOR = 1.25;
+const IDLE = { label: 'Waiting for the slowest', colour: 'grey', pale: true } as const;
 
 /** What has happened in a run by some time since its start. */
 interface Moment {
@@ -166,8 +165,22 @@ function describeProvider(
 export const nameCopy = (node: PlannedNode, copy: number, width: number): string =>
   copiesOf(node, width) > 1 ? `${node.name} ${copy + 1}` : node.name;
 
-function ganttScene(state: WorkflowState, moment: Moment, width: number): ScheduleScene {
-  const { run, time, spans, criticalCalls, isOver } = moment;
+/** From the end of each copy to that of the slowest one of its visit. */
+function listWaits({ run, spans, time }: Moment): { call: number; from: number; to: number }[] {
+  return spans.flatMap(({ call, kind, fails, to: from }) => {
+    const to = Math.min(time, run.endedAt[run.calls[call].visit]);
+    return kind === 'attempt' && !fails && to > from ? { call, from, to } : [];
+  });
+}
+
+const describeMoment = ({ run, time, isOver }: Moment, serial: number): string =>
+  `run ${serial + 1} ${!isOver ? 'at' : run.hasFailed ? 'failed after' : 'finished in'} ${time.toFixed(1)} s`;
+
+/** The latest complete run, which shows what held it up. Until there is one, the first as far as it has come. */
+function ganttScene(state: WorkflowState, { now, n: width }: Host): ScheduleScene {
+  const shown = state.ended ? { ...state, ...state.ended, isRunning: false } : state;
+  const moment = momentOf(shown, now);
+  const { run, time, spans, criticalCalls } = moment;
   const lanes: { name: string; isNamed: boolean }[] = [];
   const firstLanes = state.plan.nodes.map((node, index) => {
     const first = lanes.length;
@@ -176,44 +189,58 @@ function ganttScene(state: WorkflowState, moment: Moment, width: number): Schedu
         lanes.push({ name: nameCopy(node, copy, width), isNamed: copiesOf(node, width) === 1 });
     return first;
   });
+  const laneOf = (call: number): number =>
+    firstLanes[run.visits[run.calls[call].visit].node] + run.calls[call].copy;
+  // Under a limit, the last copy is late because it had to wait, and not because it is slow.
+  const isLimited = spans.some(
+    ({ kind, from, to }) => (kind === 'queued' || kind === 'rejected') && to > from,
+  );
+  const waits = isLimited ? [] : listWaits(moment);
+  const heldUp = new Set(waits.map(({ call }) => run.calls[call].visit));
   const bars = spans
     .filter(({ from, to }) => to > from)
     .map((span) => {
-      const { visit, copy } = run.calls[span.call];
-      const now = stateOf(span, time);
-      const style = copyStyles[now === 'done' && criticalCalls.has(span.call) ? 'critical' : now];
+      const { call, from, to } = span;
+      const state = stateOf(span, time);
+      const isCritical = state === 'done' && criticalCalls.has(call);
       return {
-        lane: firstLanes[run.visits[visit].node] + copy,
-        from: span.from,
-        to: Math.min(span.to, time),
-        style,
+        lane: laneOf(call),
+        from,
+        to: Math.min(to, time),
+        style: copyStyles[isCritical ? 'critical' : state],
+        text: isCritical && heldUp.has(run.calls[call].visit) ? 'slowest' : undefined,
       };
     });
-  const finish = isOver && !run.hasFailed ? time : undefined;
+  const idle = waits.map(({ call, from, to }) => ({
+    lane: laneOf(call),
+    from,
+    to,
+    style: IDLE,
+    text: 'waits',
+  }));
   return {
     kind: 'schedule',
     label: 'Gantt chart',
-    caption: 'time since the start of this run',
+    caption: describeMoment(moment, shown.serial),
     main: true,
     yields: true,
-    schedules: [{ label: '', lanes, bars, finish }],
-    horizon: HORIZON_FACTOR * (state.runs > 0 ? state.seconds / state.runs : run.seconds) || 1,
+    schedules: [{ label: '', lanes, bars: [...bars, ...idle] }],
+    horizon: run.seconds || 1,
   };
 }
 
 export function scenes(state: WorkflowState, host: Host, values: Values): Scene[] {
   const { n: width } = host;
   const moment = momentOf(state, host.now);
-  const status = !moment.isOver ? 'at' : state.run.hasFailed ? 'failed after' : 'finished in';
   const graph: WorkflowScene = {
     kind: 'workflow',
     label: 'Workflow',
-    caption: `run ${state.serial + 1} ${status} ${moment.time.toFixed(1)} s${usesWidth(state.plan) ? '' : '; no node depends on the width'}`,
+    caption: `${describeMoment(moment, state.serial)}${usesWidth(state.plan) ? '' : '; no node depends on the width'}`,
     main: true,
     nodes: describeNodes(state, moment, width),
     edges: describeEdges(state, moment, host.now),
     provider: describeProvider(state, moment, { ...values, width }),
     source: values.pattern === 'custom' ? values.graph : JSON.stringify(state.plan.workflow),
   };
-  return [graph, ganttScene(state, moment, width)];
+  return [graph, ganttScene(state, host)];
 }

@@ -25,4 +25,6 @@ export interface WorkflowState extends Totals {
   serial: number;
   startedAt: number;
   isRunning: boolean;
+  /** The latest run that has ended. */
+  ended: { run: Run; serial: number } | null;
 }
