@@ -42,8 +42,8 @@ interface LawChartProps extends CurveStyle, Pick<ChartSpec, 'x' | 'markers'> {
   recorded?: readonly (FormulaLine | undefined)[];
   /** The curve and size to mark. */
   selected?: { curve: number; n: number };
-  /** Of the selected curve. */
-  peak?: { n: number; value: number };
+  /** The highest value of the selected curve, if it falls again. */
+  peak?: number;
   /** By a curve's label, a few words to write under it in place of its law. */
   notes?: Readonly<Record<string, string>>;
   caption: string;
@@ -86,17 +86,6 @@ export function LawChart(props: LawChartProps): ReactNode {
   const recorded = (show === 'value' ? (props.recorded ?? []) : []).flatMap((line) =>
     line ? recordedSeries(line, smallest, largest) : [],
   );
-  const peaks: ChartSeries[] = [];
-  if (peak && selected && show === 'value')
-    peaks.push({
-      label: 'Peak',
-      valueLabel: `Peak: ${subject.format(peak.value)}`,
-      x: [peak.n],
-      y: [peak.value],
-      colour: curves[selected.curve]?.colour,
-      decoration: true,
-      live: true,
-    });
   // The axis covers a prediction only as far as it leaves the measured points readable.
   const predicted = laws
     .flatMap(({ y, high }) => [y[y.length - 1], high?.[high.length - 1] ?? 0])
@@ -121,9 +110,9 @@ export function LawChart(props: LawChartProps): ReactNode {
           ...failing,
           ...recorded,
           ...laws,
-          ...peaks,
         ]}
         markers={markers}
+        references={peak !== undefined && show === 'value' ? [{ y: peak, label: subject.format(peak) }] : []}
         labelWidth={LABEL_WIDTH}
         labels="direct"
         intervalInLegend={false}

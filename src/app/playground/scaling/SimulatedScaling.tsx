@@ -139,11 +139,20 @@ export function SimulatedScaling(props: { scaling: Scaling; measured?: MeasuredD
     ...(axis.path !== 'agents' && { format: (at: number) => formatTick(axis, at) }),
   };
   const thresholds = all.flatMap(({ variant }) => variant.plan.thresholds[axis.path] ?? []);
+  const peak = showsDetails ? undefined : findPeak(chosen, subject);
   const markers = [
     // Where the designs have the same threshold at different values, the explained one's is marked.
     ...new Map(
       thresholds.concat(chosen.variant.plan.thresholds[axis.path] ?? []).map((one) => [one.label, one]),
     ).values(),
+    ...(peak && show === 'value'
+      ? [
+          {
+            at: peak.n,
+            label: `Peak near ${subject.formatSize(axis.path === 'agents' ? Math.round(peak.n) : peak.n)}`,
+          },
+        ]
+      : []),
     ...chosen.samples
       .filter((one) => !isFinished(one))
       .map(({ at }) => ({ at: at ?? 0, label: 'No result' })),
@@ -184,7 +193,7 @@ export function SimulatedScaling(props: { scaling: Scaling; measured?: MeasuredD
             caption={`${method} Dashes in a curve’s colour are predicted.`}
             hidesParameters={isPresenting || !showsDetails}
             notes={showsDetails ? undefined : exampleOf(document)?.runNotes}
-            peak={findPeak(chosen, subject)}
+            peak={peak?.value}
             reference={referenceOf(chosen)}
             recorded={drawn.map(({ variant }) => variant.along.recorded)}
             markers={markers.map(({ at, label }) => ({ x: at, label }))}

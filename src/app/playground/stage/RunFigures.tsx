@@ -54,12 +54,12 @@ export function RunFigures({ name, figures, outcomes, colour, onReplayFailure }:
           <button
             type="button"
             title="Replay a failed task"
-            aria-label={`${failures}. Replay a failed task: ${name}`}
+            aria-label={`${failures.join(', ')}. Replay a failed task: ${name}`}
             onClick={onReplayFailure}
           >
             {bar}
             <span className="stage-caption">
-              <span>{failures}</span> <RotateCcw aria-hidden="true" />
+              <b>{failures[0]}</b> <span>{failures[1]}</span> <RotateCcw aria-hidden="true" />
             </span>
           </button>
         ) : (

@@ -56,7 +56,7 @@ export interface StageFigure {
   /** It is the share of tasks that were solved. */
   countsTasks: boolean;
   /** Why the other tasks failed, for a score that counts tasks. */
-  failures: string;
+  failures: string[];
 }
 
 function splitPercentage(read: (id: string) => number, id: string, isBetterHigh: boolean): BarPart[] {
@@ -71,15 +71,13 @@ function splitPercentage(read: (id: string) => number, id: string, isBetterHigh:
   ];
 }
 
-/** The most common reasons, as shares of all tasks: "18% not chosen, 14% none right". */
-function describeFailures(read: (id: string) => number, id: string): string {
-  if (id === INTACT) return `${formatReading(100 - read(id), '%')} lost`;
+/** The most common reasons first, as shares of all tasks: "18% not chosen", "14% none right". */
+function describeFailures(read: (id: string) => number, id: string): string[] {
+  if (id === INTACT) return [`${formatReading(100 - read(id), '%')} lost`];
   const present = (FAILURES[id] ?? []).filter(({ metric }) => read(metric) >= 0.5);
-  const common = sort(present, ({ metric }) => -read(metric)).slice(0, MAX_CAUSES);
-  return present
-    .filter((kind) => common.includes(kind))
-    .map(({ metric, label }) => `${Math.round(read(metric))}% ${label}`)
-    .join(', ');
+  return sort(present, ({ metric }) => -read(metric))
+    .slice(0, MAX_CAUSES)
+    .map(({ metric, label }) => `${Math.round(read(metric))}% ${label}`);
 }
 
 /** Bars of amounts share one scale across the first `runs` runs. */

@@ -209,9 +209,9 @@ export function StageView({
         )}
       </p>
       {!(isNarrow && explained) && (
-        <p style={isNarrow ? undefined : { width: figuresWidth(size.width) * size.scale }}>
+        <p style={isNarrow ? undefined : { minWidth: figuresWidth(size.width) * size.scale }}>
           {figuresTitle}
-          {outcomes[0].length > 1 && `. Tiles: the last ${outcomes[0].length}`}
+          {!explained && outcomes[0].length > 1 && `. Tiles: the last ${outcomes[0].length}`}
         </p>
       )}
     </div>

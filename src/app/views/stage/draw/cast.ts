@@ -14,7 +14,7 @@ const MAX_DOTS = 64;
 const MIN_DISC_PITCH = 15;
 const MAX_DISC_PITCH = 58;
 const MAX_RADIUS = 19;
-const MAX_DOT_PITCH = 24;
+const MAX_DOT_PITCH = 21;
 const CAPTION_HEIGHT = 15;
 
 export interface Cast {
@@ -142,9 +142,11 @@ function placeCrowd(draft: Draft, agents: readonly number[], room: Rect, options
   const limit = box.height - (draft.replay.models && agents.length <= MAX_DOTS ? 2 * CAPTION_HEIGHT : 0);
   const pitchFor = (columns: number): number =>
     Math.min(MAX_DOT_PITCH, box.width / columns, limit / Math.ceil(shown.length / columns));
-  const columns = range(2, shown.length + 1).reduce(
-    (best, one) => (pitchFor(one) > pitchFor(best) ? one : best),
-    1,
+  // Of the grids with the largest dots, the narrowest of those with the fewest gaps.
+  const [columns] = sort(
+    range(1, shown.length + 1),
+    (one) => -pitchFor(one),
+    (one) => Math.ceil(shown.length / one) * one,
   );
   const pitch = pitchFor(columns);
   const [width, height] = [columns * pitch, Math.ceil(shown.length / columns) * pitch];

@@ -11,9 +11,7 @@ import { addLabel, addLink, type Draft, moveFrom, resultLook, since, stepText, t
 import { addTrays, addWaitingTiles, captionPoint, layOutTray } from './trays.ts';
 
 /** The least room for an agent and its links between two trays. */
-const GAP = 50;
-/** From this room on, an agent has its name and not only its number. */
-const NAMED_GAP = 72;
+const GAP = 54;
 const FILE_SECONDS = 0.3;
 /** The results of a handoff travel as tiles up to this many, and otherwise as one message. */
 const MAX_CARRIED = 8;
@@ -87,6 +85,8 @@ export function stagePipeline(draft: Draft): void {
   );
   script.trays.push(...trays.slice(0, -1));
   if (!draft.isNarrow) for (const tray of trays.slice(0, -1)) addLabel(draft, 'Handoff', captionPoint(tray));
+  // Otherwise there is room only for an agent's number.
+  const isNamed = !draft.isNarrow && stages.length === count;
   const ended = when(replay.endedAt) + FILE_SECONDS;
   const centres = new Map<number, Point>();
   for (const [i, agent] of stages.entries()) {
@@ -99,7 +99,7 @@ export function stagePipeline(draft: Draft): void {
     addLink(draft, 'dotted', [cast.exit(agent), end]);
     addLabel(
       draft,
-      `${skipped > 0 ? '… ' : ''}${pitch - width >= NAMED_GAP ? 'Agent ' : ''}${agent}`,
+      `${skipped > 0 ? '… ' : ''}${isNamed ? 'Agent ' : ''}${agent}`,
       shift(cast.centre(agent), 0, 26),
     );
     addWork(draft, cast, tray);

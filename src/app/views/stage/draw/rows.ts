@@ -5,6 +5,8 @@ import type { StageRoom } from './writeScript.ts';
 
 /** Below this width, the name and the figures share a line above the scene. */
 const MIN_WIDE = 560;
+/** A scene below this width has smaller marks and fewer words. */
+const MIN_WIDE_SCENE = 460;
 const NAME_WIDTH = 104;
 const NAME_HEIGHT = 52;
 const NARROW_HEADER = 22;
@@ -14,6 +16,8 @@ const PADDING = 4;
 const MAX_GROWTH = 1.9;
 
 export interface StageRow extends StageRoom {
+  /** The name and the figures are above the scene. */
+  isStacked: boolean;
   bounds: Rect;
   name: Rect;
   figures: Rect;
@@ -47,13 +51,23 @@ export function layOutRows(agents: readonly number[], { width, height }: Size): 
         { ...bounds, height: header },
         { ...inner, x: 1, width: width - 2 },
       ];
-      return { bounds, isNarrow, area, noteArea: area, reserved: [], name: line, figures: line };
+      return {
+        bounds,
+        isNarrow,
+        isStacked: true,
+        area,
+        noteArea: area,
+        reserved: [],
+        name: line,
+        figures: line,
+      };
     }
     const right = width - figuresWidth(width) - COLUMN_GAP;
     const name = { x: 0, y: bounds.y, width: NAME_WIDTH - 6, height: NAME_HEIGHT };
     return {
       bounds,
-      isNarrow,
+      isNarrow: right - NAME_WIDTH < MIN_WIDE_SCENE,
+      isStacked: false,
       name,
       area: { ...inner, x: NAME_WIDTH, width: right - NAME_WIDTH },
       noteArea: { y: bounds.y + 2, height: bounds.height - 4, x: 0, width: right + COLUMN_GAP / 2 },

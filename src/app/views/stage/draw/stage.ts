@@ -44,11 +44,11 @@ export function paintStage(
   time: number,
   notices: readonly string[] = [],
 ): void {
-  for (const [i, { script, bounds, area, figures, isNarrow }] of rows.entries()) {
+  for (const [i, { script, bounds, area, figures, isStacked }] of rows.entries()) {
     surface.path({ stroke: mix(palette.paper, palette.soft, i === 0 ? 0.38 : 0.2) }, (path) => {
       const y = Math.round(bounds.y) + 0.5;
-      segment(path, 0, y, isNarrow ? bounds.width : area.x + area.width, y);
-      if (!isNarrow) segment(path, figures.x, y, bounds.width, y);
+      segment(path, 0, y, isStacked ? bounds.width : area.x + area.width, y);
+      if (!isStacked) segment(path, figures.x, y, bounds.width, y);
     });
     if (script) paintScript(surface, palette, script, time);
     else

@@ -5,6 +5,7 @@ import { type Route, shift } from '../routes.ts';
 import { type Draft, MIXED, since, type Span, type TileLook } from '../script.ts';
 
 const COUNT_WIDTH = 30;
+const MIN_PITCH = 14;
 
 /** One answer on its way to a pile. */
 export interface Delivery extends Span {
@@ -32,10 +33,11 @@ export interface PileRoom {
 
 /** Returns the right edge of each pile. */
 export function addPiles({ script }: Draft, piles: readonly Pile[], room: PileRoom): Point[] {
-  const { width, tileSize: size, capacity } = room;
+  const { width, tileSize, capacity } = room;
   const longest = max(piles, ({ deliveries }) => deliveries.length) ?? 1;
-  const pitch = Math.min(size + 2, (width - size) / Math.max(1, longest - 1));
-  const asBars = room.asBars || pitch < size * 0.7;
+  const pitch = Math.min(tileSize + 2, width / longest);
+  const asBars = room.asBars || pitch < MIN_PITCH;
+  const size = asBars ? tileSize : pitch - 2;
   const lengthPerTile = Math.max(8, width - size - COUNT_WIDTH) / capacity;
   return piles.map(({ at, look, deliveries }) => {
     const head = shift(at, size / 2);

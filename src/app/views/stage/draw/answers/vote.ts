@@ -10,6 +10,8 @@ import { addPiles, type Pile } from './piles.ts';
 import { addNote, type Answer, BEAT_SECONDS, deliver, MAX_BAND, portOf } from './voters.ts';
 
 const MAX_PILES = 5;
+/** The answers of more agents pile up as bars. */
+const MAX_PILED = 12;
 
 /** The winner comes first. The rarest share the last pile if there are too many. */
 function groupAnswers(answers: readonly Answer[], winner: number, limit: number): Answer[][] {
@@ -104,7 +106,7 @@ export function addVote(
     width,
     tileSize,
     capacity: cast.agents.length,
-    asBars: cast.isCrowd,
+    asBars: cast.agents.length > MAX_PILED,
   });
   const linkedUntil = Math.min(
     ...piles.map(({ deliveries }) => deliveries[0].from),

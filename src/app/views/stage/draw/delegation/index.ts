@@ -219,5 +219,5 @@ export function stageDelegation(draft: Draft): void {
   addMismatchNote(draft, placeOf);
   addFailureNotes(draft, ends, arrivals, placeOf);
   const byTime = sort(scene.rejections.values(), ({ from }) => from);
-  draft.notes.push(...sort(byTime, ({ tone }) => tone !== 'wrong'));
+  draft.notes.push(...sort(byTime, ({ tone }) => tone !== 'wrong').slice(0, 1));
 }
