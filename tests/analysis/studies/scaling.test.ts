@@ -186,11 +186,11 @@ describe('declarations', () => {
     return { ...curve, cause: explainCurve(setup, curve).cause };
   }
 
-  it('a lock with updates follows the machine-repair formula, which predicts 31.9/s with 72 servers', async () => {
+  it('a lock with updates follows the machine-repair formula, which predicts 26/s with 96 servers', async () => {
     const { formula, fit, prediction, cause } = await firstCurve(example('how-far'));
     expect(fit).toBeUndefined();
     expect(formula?.y[formula.x.indexOf(12)]).toBeCloseTo(73.5, 1);
-    expect([prediction?.n, prediction?.value]).toEqual([72, expect.closeTo(31.9, 1)]);
+    expect([prediction?.n, prediction?.value]).toEqual([96, expect.closeTo(26, 1)]);
     expect(cause).toMatch(/^Every added server must be updated/);
   });
 

@@ -98,7 +98,7 @@ function Curves({ scaling, limit }: { scaling: Scaling; limit: number }): ReactN
   const [lowest = 0, highest = 0] = extent(curves.flatMap(({ points }) => points.map(({ mean }) => mean)));
   const isShare = measure.unit === '%' && measure.kind === 'score' && subject.better === 'more';
   const staged = hasStage ? curves.map(({ variant }) => readScore(variant.index)) : [];
-  const [floor, ceiling] = fitPercentages([lowest, highest, ...staged]);
+  const [floor, ceiling] = curves.length > 0 ? fitPercentages([lowest, highest, ...staged]) : [0, 100];
   const score: Quantity = {
     axis: {
       label: measure.label,

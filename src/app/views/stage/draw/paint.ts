@@ -163,7 +163,7 @@ function drawDisc(surface: Surface, palette: Palette, disc: Disc, time: number):
     const isPale = !own && (state === 'waiting' || (isBusy && isDot));
     surface.text(text, x, y, {
       fill: isPale ? palette.ink : palette.paper,
-      size: Math.min(14, radius * 1.5),
+      size: Math.min(14, radius * (text.length > 1 ? 0.95 : 1.5)),
       bold: true,
       anchor: 'middle',
     });

@@ -25,7 +25,7 @@ export interface StageRow extends StageRoom {
 
 /** The height at which a run of this many agents looks best. A crowd of dots needs less than a column of discs. */
 const wishFor = (agents: number): number =>
-  agents === 1 ? 130 : agents > 9 ? 150 : 120 + 10 * Math.min(agents, 6);
+  agents === 1 ? 130 : agents > 9 ? 150 : 120 + 10 * Math.min(agents, 4);
 
 export const isNarrowStage = (width: number): boolean => width < MIN_WIDE;
 

@@ -2,6 +2,8 @@ import type { Host } from '../../../../contract/host.ts';
 import type { BarsScene } from '../../../../contract/scene.ts';
 import { type EffortLearner, hasLearned, weighFullEffort } from './effort.ts';
 
+const MAX_BARS = 6;
+
 /** Each worker's recent effort, above its reason. Empty if nobody is selfish. */
 export function effortScenes(
   effort: EffortLearner,
@@ -20,8 +22,9 @@ export function effortScenes(
     {
       kind: 'bars',
       label: 'Each worker’s effort',
+      caption: workers.length > MAX_BARS ? `the first ${MAX_BARS} of ${workers.length}` : undefined,
       main: true,
-      bars: workers.map((agent) => ({
+      bars: workers.slice(0, MAX_BARS).map((agent) => ({
         agent,
         label: nameAgent(agent),
         value: selfishness[agent] === 0 ? 100 : Math.round(100 * effort.recent[agent]) || Number.NaN,
