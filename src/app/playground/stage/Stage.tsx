@@ -83,7 +83,7 @@ export function Stage({ isCompared, editable, toolbarTarget }: StageProps): Reac
           </p>
         </>
       ),
-      figures: (outcomes) => (
+      renderFigures: (outcomes) => (
         <RunFigures
           {...{ name, figures, outcomes }}
           colour={resolveColour(palette, runColour(run))}

@@ -40,7 +40,7 @@ export interface StageRun {
   /** The page's elements beside the scene. */
   heading: ReactNode;
   /** `outcomes` are those of the tasks up to the one on stage, or none where there is no room. */
-  figures(outcomes: readonly Outcome[]): ReactNode;
+  renderFigures(outcomes: readonly Outcome[]): ReactNode;
   /** The figures as text, for an exported picture. */
   figureLines: readonly string[];
 }
@@ -247,7 +247,7 @@ export function StageView({
           <section key={row} className="stage-row" aria-label={runs[row].name}>
             <header style={toBox(name)}>{runs[row].heading}</header>
             <div className="stage-figures" data-room={room} style={toBox(figures)}>
-              {runs[row].figures(outcomes[row])}
+              {runs[row].renderFigures(outcomes[row])}
             </div>
           </section>
         ))}
