@@ -21,7 +21,7 @@ const MAX_PROCESS_HEIGHT = 44;
 const MIN_COLUMN_WIDTH = 76;
 /** The share of a service's column that its processes take. Links and queues have the rest. */
 const PROCESS_SHARE = 0.46;
-const TILE_PITCH = 9;
+const TILE_PITCH = 8;
 const MAX_TILE_HEIGHT = 28;
 const QUEUE_PLACES = 5;
 const CURVE_STEPS = 12;
@@ -67,7 +67,7 @@ function layOut(scene: ServicesScene, rect: Rect): ServiceBox[] {
   const width = pitch * (1 - (1 - PROCESS_SHARE) / moduleCount);
   let rowHeight = MAX_ROW_HEIGHT;
   while (measureReplicas(scene, rowHeight) > rect.height) rowHeight -= 1;
-  const height = Math.min(MAX_PROCESS_HEIGHT, 0.84 * rowHeight);
+  const height = Math.min(MAX_PROCESS_HEIGHT, 0.84 * rowHeight, 0.7 * width);
   const heightOf = ({ replicas = [] }: Service): number => HEADING_HEIGHT + rowHeight * replicas.length;
   return scene.services.slice(1).map((service, index) => {
     const depth = depths[index + 1];

@@ -22,7 +22,11 @@ const MAX_DESK_SHARE = 0.55;
 const MIN_PITCH = 9;
 const MAX_PITCH = 24;
 const MIN_BAR_HEIGHT = 8;
-const SCALES = { log: Math.log1p, sqrt: Math.sqrt };
+const SCALES = {
+  linear: { stretch: Number, note: '' },
+  log: { stretch: Math.log1p, note: ', log scale' },
+  sqrt: { stretch: Math.sqrt, note: ', root scale' },
+};
 const FONT = { size: 14, bold: true };
 
 interface Bar {
@@ -87,7 +91,7 @@ function drawReviewLine(
     height: Math.max(MIN_BAR_HEIGHT, rect.height - HEADER_HEIGHT - FOOTER_HEIGHT),
   };
   const floor = line.y + line.height;
-  const stretch = size.scale ? SCALES[size.scale] : Number;
+  const { stretch, note } = SCALES[size.scale ?? 'linear'];
   function toBar([item, column]: [QueueItem, Rect]): Bar {
     const share = clamp(stretch(item.size ?? 0) / stretch(fullSize), 0, 1) || 0;
     const height = MIN_BAR_HEIGHT + share * (line.height - MIN_BAR_HEIGHT);
@@ -126,7 +130,7 @@ function drawReviewLine(
     return { rect: box, describe: () => [item.name, item.style.label, measure] };
   });
   labelTallest(surface, context, line, waiting);
-  const axis = `↑ ${size.label}${size.scale === 'log' ? ', log scale' : ''}`;
+  const axis = `↑ ${size.label}${note}`;
   writeWithin(surface, line.width, axis, line.x, rect.y + HEADER_HEIGHT / 2, { fill: palette.soft });
 
   const shown = countStyles(waiting.map(({ item }) => item.style));

@@ -114,8 +114,9 @@ function drawTotals(surface: Surface, rect: Rect, context: PanelContext, totals:
       const line = `${label} ${text}`;
       const contrast = textColourOn(fill, palette);
       if (parts.length > 1) {
-        const fits = writeInside(surface, [[label, text], [line]], box, contrast);
-        if (!fits) legend.push({ label, mark: 'box', colour: fill });
+        if (writeInside(surface, [[label, text], [line]], box, contrast)) continue;
+        writeInside(surface, [[text]], box, contrast);
+        legend.push({ label, mark: 'box', colour: fill });
         continue;
       }
       // A bar of one part has its text inside or beside it, wherever there is more room.
