@@ -134,8 +134,6 @@ function drawSchedules(
       surface.path({ stroke: palette.ink, width: 3 }, (path) => segment(path, x, top - 2, x, bottom));
       labels.place(text, centre, headerY, { ...style, anchor: 'middle' });
     }
-    for (const finish of otherFinishes)
-      labels.place('Other run', ticks.scale(finish), headerY, { fill: palette.soft, anchor: 'middle' });
     return bars;
   });
   // "Job 3" needs no entry if its bars say "3".
