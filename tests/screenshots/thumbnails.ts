@@ -39,7 +39,7 @@ const framings: Record<string, Framing> = {
   quorums: { time: 28 },
   'two-phase-commit': { time: 4.5 },
   'paxos-duel': { time: 3.7 },
-  'shared-q-learning': { time: 60 },
+  'shared-q-learning': { time: 62 },
   'model-poisoning': { isTried: true },
 };
 

@@ -74,19 +74,22 @@ export const learningExamples: Example[] = defineExamples([
       'Every step has a cost. By trial and error, the agent learns what each move in each cell is worth.',
     summary: 'Every step costs 1, so the agent learns by trial and error to shorten its path.',
     suggestion: 'lower Learning rate to 0.1.',
-    action: { set: { 'learner.alpha': 0.1 }, from: 200 },
+    action: { set: { 'learner.alpha': 0.1 }, from: 450 },
     menu: 'learner',
     sliderRanges: { 'learner.alpha': [0.05, 1], 'learner.gamma': [0.5, 1], 'environment.slip': [0, 0.6] },
     keywords: 'reinforcement learning, RL, single-agent learning, grid world, Q-values, learning curve',
     scenario: { agents: 1, protocol: { id: 'broadcast' }, environment: stepCostMaze, learner: qLearning },
     view: {
       main: 'environment',
-      panel: 'Gridworld',
+      panel: 'Learned route',
       charts: ['environment.steps'],
+      ranges: { 'environment.steps': { log: true } },
       xAxis: 'environment.episodes',
       controls: ['learner.alpha', 'learner.epsilon', 'learner.gamma', 'environment.slip'],
-      pace: 60,
+      pace: 40,
       duration: 800,
+      // The first trips are long, and a route emerges only later.
+      start: 340,
     },
   },
   {
@@ -97,7 +100,7 @@ export const learningExamples: Example[] = defineExamples([
       'Each agent explores its own copy of a maze. In one group, neighbours average what they have learned.',
     summary: 'Agents explore copies of a maze and exchange Q-values, so each needs fewer steps to learn it.',
     suggestion: 'raise Sharing interval to 1,000 steps.',
-    action: { set: { 'learner.shareEvery': 1000 }, from: 30 },
+    action: { set: { 'learner.shareEvery': 1000 }, from: 60 },
     menu: 'learner',
     sliderRanges: { agents: [3, 64], 'learner.shareEvery': [5, 1000] },
     keywords: 'multi-agent reinforcement learning, distributed reinforcement learning, policy sharing',
@@ -109,16 +112,17 @@ export const learningExamples: Example[] = defineExamples([
       environment: maze,
       learner: { ...qLearning, shares: 'policy', shareEvery: 20 },
     },
-    label: 'Neighbours average Q-values',
+    label: 'Sharing Q-values',
     pinned: { 'No sharing': { learner: qLearning } },
     view: {
       main: 'environment',
+      panel: 'Learned route',
       charts: ['environment.episodes', 'environment.routed'],
       controls: ['agents', 'learner.epsilon', 'learner.shareEvery', 'network.loss'],
-      pace: 7,
+      pace: 3,
       duration: 200,
-      // Until then, every agent walks at random.
-      start: 12,
+      // Until then, no agent knows the way.
+      start: 54,
     },
   },
   {
@@ -142,6 +146,11 @@ export const learningExamples: Example[] = defineExamples([
       environment: { id: 'two-step-game' },
       learner: { id: 'qmix', ...teamLearning },
     },
+    runNotes: {
+      QMIX: 'Values the two moves together',
+      VDN: 'Adds a value for each move',
+      'Independent Q-learning (IQL)': 'Each agent values its own move',
+    },
     label: 'QMIX',
     pinned: {
       VDN: { learner: { id: 'vdn', ...teamLearning } },
@@ -154,9 +163,9 @@ export const learningExamples: Example[] = defineExamples([
       ranges: { 'environment.greedy': { y: [6.5, 8.5] } },
       controls: ['agents', 'learner.alpha', 'learner.epsilon', 'learner.gamma'],
       scaling: { seeds: 3 },
-      pace: 20,
+      pace: 15,
       duration: 400,
-      start: 200,
+      start: 270,
     },
   },
   {
@@ -189,6 +198,7 @@ export const learningExamples: Example[] = defineExamples([
     label: 'Non-IID: few classes each',
     pinned: { 'IID: all classes each': { environment: { ...clientData, split: 'alike' } } },
     view: {
+      main: 'environment',
       charts: ['learner.accuracy', 'learner.drift'],
       xAxis: 'learner.rounds',
       controls: ['agents', 'environment.alpha', 'learner.localSteps', 'learner.participation'],
@@ -206,7 +216,7 @@ export const learningExamples: Example[] = defineExamples([
       size: 'none',
       pace: 0.5,
       duration: 30,
-      start: 4,
+      start: 5,
     },
   },
   {
@@ -230,8 +240,8 @@ export const learningExamples: Example[] = defineExamples([
       faults: [{ id: 'byzantine', liars: 3, behaviour: 'lying' }],
     },
     runNotes: {
-      'Median of the updates': 'The middle value ignores a few extreme updates',
-      'Mean of the updates': 'Every extreme update drags the average along',
+      'Median of the updates': 'The middle value ignores the poison',
+      'Mean of the updates': 'The poison drags the average along',
     },
     label: 'Median of the updates',
     pinned: { 'Mean of the updates': { learner: poisonedFedAvg } },

@@ -43,8 +43,8 @@ export const classicLearningExamples: Example[] = defineExamples([
     pinned: { 'Q-learning: assumes best moves': { learner: { id: 'q-learning', ...cliffLearning } } },
     view: {
       main: 'environment',
-      charts: ['environment.meanReturn', 'environment.falls'],
-      ranges: { 'environment.meanReturn': { y: [-100, 0] } },
+      panel: 'Learned route',
+      charts: ['environment.fallRate', 'environment.meanReturn'],
       controls: ['agents', 'learner.epsilon', 'learner.alpha', 'learner.gamma'],
       scaling: {
         measure: 'mean-return',
@@ -56,7 +56,7 @@ export const classicLearningExamples: Example[] = defineExamples([
         seconds: 900,
       },
       window: 150,
-      pace: 25,
+      pace: 8,
       duration: 1200,
       start: 400,
     },
@@ -71,10 +71,10 @@ export const classicLearningExamples: Example[] = defineExamples([
     suggestion: 'lower Exploration rate to 0.01.',
     action: { set: { 'learner.epsilon': 0.01 }, from: 20 },
     runNotes: {
-      'ε-greedy': 'Explores at random, forever',
+      'ε-greedy': 'Explores at random',
       Greedy: 'Never explores',
       UCB1: 'Explores rarely tried arms',
-      Thompson: 'Explores only arms that may be best',
+      Thompson: 'Explores likely winners',
     },
     menu: 'learner',
     sliderRanges: { agents: [5, 200], 'learner.epsilon': [0.01, 1] },
@@ -100,8 +100,9 @@ export const classicLearningExamples: Example[] = defineExamples([
       xAxis: 'learner.rounds',
       controls: ['agents', 'learner.epsilon', 'environment.change'],
       scaling: { against: 'learner.rounds', from: 250, to: 4000, steps: 5, spacing: 'log', seeds: 4 },
-      pace: 4,
+      pace: 6,
       duration: 120,
+      start: 15,
     },
   },
   {
@@ -166,10 +167,11 @@ export const classicLearningExamples: Example[] = defineExamples([
       environment: { id: 'pursuit', size: 7, captors: 'two', depth: 1, senses: 'told' },
       learner: { ...hunting, shares: 'sensation' },
     },
-    label: 'Hunters share sightings',
+    label: 'Sharing sightings',
     pinned: { 'No communication': { learner: hunting } },
     view: {
       main: 'environment',
+      panel: 'A typical hunt',
       charts: ['environment.meanSteps', 'environment.episodes'],
       controls: ['agents', 'environment.size', 'environment.depth', 'network.loss'],
       scaling: {
@@ -182,8 +184,8 @@ export const classicLearningExamples: Example[] = defineExamples([
         seeds: 6,
       },
       window: 150,
-      // The hunters have learned by then, and the pace is slow enough to follow a chase.
-      pace: 0.3,
+      // The hunters have learned by then, and the pace is slow enough to read each hunt that is shown.
+      pace: 1.5,
       duration: 900,
       start: 808,
     },

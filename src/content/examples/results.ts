@@ -177,9 +177,9 @@ export const resultStatements: Readonly<Partial<Record<string, ResultStatement>>
     `The G-Counter has lost ${count(counter, 'protocol.lost', 'update')}, and the single total has lost ${bareCount(lastWriter, 'protocol.lost')}.`,
   'shared-learning': ratioOf('environment.optimal', (as) => `Agents that share are right ${as} often`),
   'q-learning': (run) =>
-    run.value('environment.episodes') > 0
-      ? `A recent trip to the goal took ${run.text('environment.steps')}, including any random moves.`
-      : 'The agent has not reached the goal yet.',
+    run.has('environment.routeSteps')
+      ? `The agent has learned a route of ${run.text('environment.routeSteps')}.`
+      : 'The agent’s best moves do not lead to the goal yet.',
   'shared-q-learning': ratioOf(
     'environment.episodes',
     (as) => `Agents that share have reached the goal ${as} often`,
@@ -197,8 +197,9 @@ export const resultStatements: Readonly<Partial<Record<string, ResultStatement>>
     (as) => `With the median, the model is right ${as} often as with the mean`,
   ),
   cliff: valuesOf(
-    'environment.meanReturn',
-    ([sarsa, qLearning]) => `SARSA earns ${sarsa} per episode, and Q-learning ${qLearning}`,
+    'environment.fallRate',
+    ([sarsa, qLearning]) =>
+      `SARSA falls off the cliff in ${sarsa} of episodes, and Q-learning in ${qLearning}`,
   ),
   'bandit-strategies': (epsilon, greedy, ...others) =>
     `Greedy agents pull the best arm ${greedy.text('environment.optimal')} of the time, and the others ${range('environment.optimal', [epsilon, ...others])}.`,

@@ -5,6 +5,7 @@
  */
 import type { Board } from './board.ts';
 import type { Hue } from './frame.ts';
+import type { GridPaths } from './gridPaths.ts';
 import type { SceneTotals } from './sceneTotals.ts';
 import type { Value } from './params.ts';
 import type { WorkflowPicture } from './workflowPicture.ts';
@@ -68,7 +69,7 @@ export interface GridAnnotation {
 }
 
 /** A grid with agents on it. The user can paint the kinds that are `placeable`. */
-export interface GridScene extends SceneHeading, Board {
+export interface GridScene extends SceneHeading, Board, GridPaths {
   kind: 'grid';
   /** Learner state of each cell, or -1. If given, the session fills `values` and `policy` from the learner. */
   states?: Int32Array;

@@ -76,13 +76,12 @@ const expectedNumbers: Record<string, (read: ReadRuns, time: number) => number[]
   quorums: (read) => [read('protocol.stale')[0], 2, read('protocol.stale')[1], 3],
   crdts: (read) => read('protocol.lost'),
   'shared-learning': (read) => [ratio(read('environment.optimal'))],
-  'q-learning': (read) => read('environment.steps'),
+  'q-learning': (read) => read('environment.routeSteps'),
   'shared-q-learning': (read) => [ratio(read('environment.episodes'))],
   'value-factorization': (read) => read('environment.greedy'),
   fedavg: (read) => [read('learner.rounds')[0], ...read('learner.accuracy')],
   'model-poisoning': (read) => [ratio(read('learner.accuracy'))],
-  // Returns are negative, and the numbers are read without their signs.
-  cliff: (read) => read('environment.meanReturn').map((value) => -value),
+  cliff: (read) => read('environment.fallRate'),
   'bandit-strategies': (read) => [
     read('environment.optimal')[1],
     ...extent(read('environment.optimal').toSpliced(1, 1)),

@@ -1,4 +1,6 @@
+import { encodeLink } from '../../../src/content/documents/link.ts';
 import { loadLink } from '../../../src/content/documents/load.ts';
+import { findExample } from '../../app/playground/tweaks.ts';
 import { findings } from '../axe.ts';
 import { expect, test } from './fixture.ts';
 
@@ -65,7 +67,9 @@ test('a chart cuts off early values, zooms, and keeps its range in the link', as
   playground,
   page,
 }) => {
-  await playground.openExample('q-learning');
+  const { document } = findExample('q-learning');
+  // The example itself has a log scale, which cuts nothing off.
+  await playground.open(encodeLink({ ...document, view: { ...document.view, ranges: {} } }));
   await playground.seek(1);
   const chart = playground.chart('Episode length');
   const topTick = chart.locator('.y-axis .tick').last();

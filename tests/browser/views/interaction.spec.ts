@@ -2,6 +2,7 @@ import { expect, test } from '../playground/fixture.ts';
 
 test('the network can be picked, dragged, panned, zoomed and fitted', async ({ playground, page }) => {
   await playground.openExample('fedavg');
+  await playground.show('Network');
   await playground.showAlone();
   const canvas = playground.view.getByRole('img', { name: /^Network of/ });
   const [x, y] = await canvas.evaluate((element) => {

@@ -4,8 +4,10 @@ import { atOnce } from '../../../src/engine/contract/resumable.ts';
 import type { GridScene, PlotScene, PlotStack, Scene } from '../../../src/engine/contract/scene.ts';
 import { DEFAULT_WORK_LIMIT } from '../../../src/engine/open.ts';
 import { readScenes } from '../../../src/engine/session/inspect.ts';
+import { findExample } from '../../app/playground/tweaks.ts';
 import { findMatrix, findPlot } from '../../engine/modules/learners/sceneHelpers.ts';
 import { afterChoosing, startRecorder, stateOf } from '../../helpers/demos.ts';
+import { experiment } from './experiment.ts';
 
 /** Returns a function that plays one run of an example up to a time and reads its scenes. */
 function watch(id: string, run: number): (time: number) => Scene[] {
@@ -20,11 +22,17 @@ function watch(id: string, run: number): (time: number) => Scene[] {
 
 const listGrids = (scenes: Scene[]): GridScene[] => scenes.filter((scene) => scene.kind === 'grid');
 
+function findGrid(scenes: Scene[], label: string): GridScene {
+  const grid = listGrids(scenes).find((scene) => scene.label === label);
+  if (!grid) throw new RangeError(`scene: no grid is called "${label}"`);
+  return grid;
+}
+
 const countAgents = ({ stacks = [] }: PlotScene, label?: string): number[] =>
   stacks.map(({ groups }: PlotStack) =>
     groups.reduce((sum, { style, count }) => sum + (!label || style.label === label ? count : 0), 0),
   );
-const total = (counts: number[]): number => counts.reduce((sum, count) => sum + count, 0);
+const total = (counts: readonly number[]): number => counts.reduce((sum, count) => sum + count, 0);
 
 describe('agents on the arms of a bandit', () => {
   const readCrowd = (run: number): PlotScene =>
@@ -82,22 +90,95 @@ it('marks the estimate that keeps independent learners from the risky game', () 
 });
 
 it('shows the mean of the updates moving to the poison, and their median staying with the honest ones', () => {
-  const [median, mean] = [0, 1].map((run) =>
-    findPlot(watch('model-poisoning', run)(12), 'Pull of the poison'),
-  );
-  const readWeights = ({ points }: PlotScene, colour: string): number[] =>
-    points.filter(({ style }) => style.colour === colour).map(({ at }) => at[1]);
-  for (const { landmarks = [] } of [median, mean])
-    expect(landmarks.map(({ text }) => text)).toEqual([
-      '3 poisoned updates per round',
-      '9 honest updates per round',
+  const [median, mean] = [0, 1].map((run) => {
+    const { points, landmarks = [] } = findPlot(watch('model-poisoning', run)(12), 'Pull of the poison');
+    const listPlaces = (colour: string): number[] =>
+      points.filter(({ style }) => style.colour === colour).map(({ at }) => at[0]);
+    const [honest, poisoned, course] = ['blue', 'wrong', 'ink'].map(listPlaces);
+    expect([honest.length, poisoned.length]).toEqual([9, 3]);
+    expect(landmarks.map(({ text }) => text.split(',')[0])).toEqual(['Model', '3 poisoned', '9 honest']);
+    expect(course.length).toBeGreaterThan(10);
+    return { centre: total([...honest, ...poisoned]) / 12, course, weight: Number(points.at(-1)?.text) };
+  });
+  expect(mean.course.at(-1)).toBeCloseTo(mean.centre, 10);
+  expect(mean.weight).toBeGreaterThan(9);
+  expect(median.weight).toBeLessThan(1);
+});
+
+describe('the learned route', () => {
+  it('has a disc for each percent of episodes with a fall, and runs along the edge for Q-learning', () => {
+    const [sarsa, qLearning] = [0, 1].map((run) => findGrid(watch('cliff', run)(450), 'Learned route'));
+    const read = experiment(findExample('cliff'));
+    expect([sarsa, qLearning].map(({ falls }) => total(falls?.byColumn ?? []))).toEqual(
+      [undefined, 'Q-learning: assumes best moves'].map((pinned) =>
+        read('environment.fallRate', { pinned, at: 450 }),
+      ),
+    );
+    expect(qLearning.routes?.map(({ length }) => length - 1)).toEqual([13]);
+    expect(sarsa.routes?.[0].length).toBeGreaterThan(14);
+  });
+
+  it('lies over the first trip of a lone agent, from the start to the goal', () => {
+    const {
+      titles = [],
+      trails = [],
+      cells,
+      cellKinds,
+    } = findGrid(watch('q-learning', 0)(600), 'Learned route');
+    const kinds = trails[0].cells.map((cell) => cellKinds[cells[cell]]);
+    expect([kinds[0], kinds.indexOf('goal')]).toEqual(['start', kinds.length - 1]);
+    expect(titles.map(({ text }) => text)).toEqual([
+      `First trip: ${kinds.length - 1} steps`,
+      'Learned route: 14 steps',
     ]);
-  const [honest, poisoned] = [readWeights(mean, 'blue'), readWeights(mean, 'wrong')];
-  expect(mean.lines[0].positions.length).toBeGreaterThan(10);
-  for (const [round, weight] of mean.lines[0].positions)
-    expect(weight).toBeCloseTo((9 * honest[round - 1] + 3 * poisoned[round - 1]) / 12, 10);
-  expect(mean.lines[0].positions.at(-1)?.[1]).toBeGreaterThan(9);
-  expect(median.lines[0].positions.at(-1)?.[1]).toBeLessThan(1);
+  });
+
+  it('is known to the agents that share, while the others still search', () => {
+    const colours = [0, 1].map((run) =>
+      findGrid(watch('shared-q-learning', run)(80), 'Learned route').agentStyles?.map(
+        (style) => style?.colour,
+      ),
+    );
+    expect(colours).toEqual(['blue', 'grey'].map((colour) => Array<string>(16).fill(colour)));
+  });
+});
+
+it('shows a hunt of about the mean length, which ends with two hunters at the prey', () => {
+  const [talking, silent] = [0, 1].map((run) => findGrid(watch('predator-prey', run)(810), 'A typical hunt'));
+  for (const { places, cells, width } of [talking, silent]) {
+    const prey = cells.indexOf(1);
+    const measure = (cell: number): number =>
+      Math.abs((cell % width) - (prey % width)) +
+      Math.abs(Math.floor(cell / width) - Math.floor(prey / width));
+    expect(places.filter((cell) => measure(cell) <= 1).length).toBeGreaterThanOrEqual(2);
+  }
+  const [short, long] = [talking, silent].map(({ trails = [] }) => trails[0].cells.length - 1);
+  expect(long).toBeGreaterThan(2 * short);
+  expect(talking.arrows?.length).toBeGreaterThan(0);
+  expect(silent.arrows).toEqual([]);
+});
+
+it('shows which client holds which class, and as many right tiles as the model is accurate', () => {
+  const runs = [0, 1].map((run) => watch('fedavg', run)(8.5));
+  const listCells = (scenes: Scene[], label: string) =>
+    findMatrix(scenes, label).rows.flatMap(({ cells }) => cells);
+  const [uneven, even] = runs.map(
+    (scenes) => listCells(scenes, 'What each agent holds').filter(Boolean).length,
+  );
+  expect(even).toBeGreaterThan(3 * uneven);
+  const read = watch('fedavg', 1);
+  const trainers = [1.5, 2.5, 3.5].map((time) =>
+    findMatrix(read(time), 'What each agent holds').rows[0].cells.map(
+      (cell) => cell?.style?.colour === 'ink',
+    ),
+  );
+  expect(trainers.map((row) => row.filter(Boolean).length)).toEqual([2, 2, 2]);
+  expect(new Set(trainers.map(String)).size).toBeGreaterThan(1);
+  const right = listCells(runs[0], 'What the model knows').filter((cell) => cell?.style?.colour === 'blue');
+  // Each of the ten classes is rounded to a tenth.
+  expect(
+    Math.abs(right.length - experiment(findExample('fedavg'))('learner.accuracy', { at: 8.5 })),
+  ).toBeLessThanOrEqual(5);
 });
 
 it('shows a finished foraging episode, with the agents that loaded the food beside it', async () => {

@@ -17,6 +17,7 @@ export const learning: BuiltInLesson = {
         ...fromExample('q-learning', {
           views: ['environment', 'charts'],
           controls: ['learner.alpha', 'learner.epsilon'],
+          view: { panel: 'Gridworld', pace: 60 },
         }),
         notes: 'Ask why the agent still takes detours at the end: with ε = 0.1, one move in ten is random.',
       },
@@ -84,7 +85,7 @@ export const learning: BuiltInLesson = {
         title: 'Sharing models, not data',
         text: 'In federated learning, 12 clients train on private data and a server averages their models. Either each client holds all ten classes (IID), or mostly a few (non-IID).',
         ...fromExample('fedavg', {
-          views: ['compare', 'network', 'charts'],
+          views: ['compare', 'environment', 'network', 'charts'],
           controls: ['learner.participation'],
           view: { pace: 2 },
         }),

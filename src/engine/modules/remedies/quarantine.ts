@@ -3,6 +3,7 @@ import { HONEST, type Host } from '../../contract/host.ts';
 import { integer, number, type ValuesOf } from '../../contract/params.ts';
 import { defineRemedy } from '../../contract/remedy.ts';
 import type { Mechanism } from '../../contract/scaling.ts';
+import { trustScene } from './trustScene.ts';
 
 const params = {
   below: number({
@@ -207,6 +208,18 @@ export const quarantine = defineRemedy<typeof params, State>({
       count: ({ tasks }) => tasks,
       read: ({ correctForgone, tasks, releaseAt }) => (100 * correctForgone) / (tasks * releaseAt.length),
     },
+  ],
+
+  scenes: ({ right, wrong, releaseAt, tasks }, host, { below }) => [
+    trustScene(
+      Array.from(right, (_, agent) => ({
+        score: reputation(right[agent], wrong[agent]),
+        errorRate: wrong[agent] / (right[agent] + wrong[agent]),
+        isHonest: isHonest(host, agent),
+        isQuarantined: releaseAt[agent] > tasks,
+      })),
+      below,
+    ),
   ],
 
   inspect: ({ right, wrong, ejections, releaseAt, tasks }, _host, _values, agent) => [

@@ -9,6 +9,7 @@ import { textColourOn } from '../../network/draw/encoding.ts';
 import { type TileStyle, tileLegendItem } from '../../timeline/activities.ts';
 import { drawArrows, drawRoutes } from './gridLines.ts';
 import { drawMarks, highlight } from './gridMarks.ts';
+import { drawFalls, drawTitles, drawTrails, FALL_ROWS, TITLES_HEIGHT } from './gridPaths.ts';
 import type { DrawnPanel, HitArea, Panel, PanelContext } from './panel.ts';
 import { MAX_GLYPH_SIZE, MAX_TEXT_SIZE, ScenePainter } from './scenePainter.ts';
 
@@ -99,6 +100,7 @@ function drawCells(
     surface.path({ fill }, (path) => roundedRect(path, box, size / 14));
     return fill;
   });
+  const trailLegend = drawTrails(surface, palette, scene, boxes);
   const onRoute = drawRoutes(surface, palette, scene, boxes);
   const inks = new Map(Array.from(new Set(fills), (fill) => [fill, fill && textColourOn(fill, palette)]));
   const word = fitWord(size);
@@ -153,7 +155,22 @@ function drawCells(
   }
   if (scene.policy && scene.moves && hasGreedyArrow)
     legend.push({ label: 'Greedy action', mark: 'arrow', head: 'open', colour: palette.ink });
-  return legend;
+  return [...legend, ...trailLegend];
+}
+
+/** A disc's radius and the place of its centre, as shares of the cell. It leaves a name or an arrow visible. */
+function placeDisc(
+  scene: GridScene,
+  cell: number,
+  isStyled: boolean,
+  agents: number,
+): { share: number; offset: number } {
+  if (scene.titles)
+    return NAMED_KINDS.includes(scene.cellKinds[scene.cells[cell]])
+      ? { share: 0.22, offset: 0.88 }
+      : { share: 0.33, offset: 0.5 };
+  const share = isStyled ? 0.4 : (scene.policy ? 0.17 : 0.24) * (agents > 1 ? 1.3 : 1);
+  return { share, offset: scene.policy ? 0.82 : 0.5 };
 }
 
 /** One dot per occupied cell, with a count if several agents share it. */
@@ -170,14 +187,13 @@ function drawAgents(
   return groups(present, (agent) => scene.places[agent]).map(([cell, agents]) => {
     const size = boxes[cell].width;
     const style = scene.agentStyles?.[agents[0]];
-    const share = style ? 0.4 : (scene.policy ? 0.17 : 0.24) * (agents.length > 1 ? 1.3 : 1);
+    const { share, offset } = placeDisc(scene, cell, style !== undefined, agents.length);
     const radius = Math.max(2, size * share);
-    // The dot moves to a corner to leave the policy arrow visible.
-    const offset = size * (scene.policy ? 0.82 : 0.5);
-    const [x, y] = [boxes[cell].x + offset, boxes[cell].y + offset];
+    const [x, y] = [boxes[cell].x + size * offset, boxes[cell].y + size * offset];
     const isSelected = agents.includes(context.agent);
     const outline = { stroke: isSelected ? palette.ink : palette.paper, width: isSelected ? 2.5 : 1.5 };
-    if (style) painter.drawDisc({ x, y }, radius, style);
+    if (style)
+      painter.drawDisc({ x, y }, radius, style, agents.length > 1 ? String(agents.length) : style.glyph);
     surface.path({ ...outline, fill: style ? undefined : palette.series[BLUE] }, (path) =>
       circle(path, x, y, radius),
     );
@@ -192,23 +208,33 @@ function drawAgents(
   });
 }
 
-const measurePitch = ({ width, height }: GridScene, room: Size): number =>
-  Math.min(MAX_CELL_SIZE, room.width / width, room.height / height);
+const countRows = ({ height, falls }: GridScene): number => height + (falls ? FALL_ROWS : 0);
+const measureTitles = ({ titles }: GridScene): number => (titles ? TITLES_HEIGHT : 0);
+
+const measurePitch = (scene: GridScene, { width, height }: Size): number =>
+  Math.min(MAX_CELL_SIZE, width / scene.width, Math.max(1, height - measureTitles(scene)) / countRows(scene));
 
 function drawGrid(surface: Surface, rect: Rect, context: PanelContext, scene: GridScene): DrawnPanel {
   const { width, height } = scene;
   const pitch = measurePitch(scene, rect);
   const size = pitch < 6 ? pitch : pitch - clamp(pitch / 20, 1, 3);
-  const left = rect.x + (rect.width - pitch * width) / 2;
+  const grid = {
+    x: rect.x + (rect.width - pitch * width) / 2,
+    y: rect.y + measureTitles(scene),
+    width: pitch * width,
+    height: pitch * height,
+  };
   const boxes = range(width * height).map((cell) => ({
-    x: left + (cell % width) * pitch,
-    y: rect.y + Math.floor(cell / width) * pitch,
+    x: grid.x + (cell % width) * pitch,
+    y: grid.y + Math.floor(cell / width) * pitch,
     width: size,
     height: size,
   }));
   const legend = drawCells(surface, context, scene, boxes);
   legend.push(...drawArrows(surface, context.palette, scene, boxes));
   legend.push(...drawMarks(surface, context.palette, scene, boxes));
+  legend.push(...drawFalls(surface, context.palette, scene, grid));
+  drawTitles(surface, context.palette, scene, { ...rect, y: grid.y });
   const { agentLabel = 'Agent', routes = [] } = scene;
   const route =
     routes.length > 0 ? ` The first learned route has ${formatCount(routes[0].length - 1, 'step')}.` : '';
@@ -216,7 +242,9 @@ function drawGrid(surface: Surface, rect: Rect, context: PanelContext, scene: Gr
   const agents = drawAgents(surface, context, scene, boxes, painter);
   if (scene.agentStyles)
     legend.push(
-      ...painter.legend.map(({ label, colour }): LegendItem => ({ label, colour, mark: 'symbol' })),
+      ...painter.legend
+        .filter(({ label }) => !legend.some((item) => item.label === label))
+        .map(({ label, colour }): LegendItem => ({ label, colour, mark: 'symbol' })),
     );
   else {
     // Only without a policy are the dots large enough for their counts to need a key.
@@ -229,10 +257,11 @@ function drawGrid(surface: Surface, rect: Rect, context: PanelContext, scene: Gr
   const learned = scene.policy
     ? ` ${scene.policy.filter((action) => action >= 0).length} have a greedy action.`
     : '';
+  const titles = (scene.titles ?? []).map(({ text }) => `${text}. `).join('');
   return {
     legend,
     description:
-      `${width} by ${height} cells, ${agents.length} occupied.${learned}${route} ${scene.warning ?? ''}`.trim(),
+      `${titles}${width} by ${height} cells, ${agents.length} occupied.${learned}${route} ${scene.warning ?? ''}`.trim(),
     areas: [
       ...boxes.map((box, cell) => ({
         rect: box,
@@ -251,12 +280,13 @@ const isWide = ({ width, height }: GridScene): boolean => width >= WIDE_RATIO * 
 
 export const gridPanel = (context: PanelContext, scene: GridScene): Panel => ({
   title: scene.label,
-  minHeight: Math.min(240, (isWide(scene) ? 40 : 28) * scene.height),
+  isUntitled: scene.titles !== undefined,
+  minHeight: measureTitles(scene) + Math.min(240, (isWide(scene) ? 40 : 28) * countRows(scene)),
   minWidth: isWide(scene) ? undefined : 20 * scene.width,
-  maxHeight: MAX_CELL_SIZE * scene.height,
+  maxHeight: measureTitles(scene) + MAX_CELL_SIZE * countRows(scene),
   fill(room) {
     const pitch = measurePitch(scene, room);
-    return { width: pitch * scene.width, height: pitch * scene.height };
+    return { width: pitch * scene.width, height: measureTitles(scene) + pitch * countRows(scene) };
   },
   draw: (surface, rect) => drawGrid(surface, rect, context, scene),
   table: () => ({

@@ -1,7 +1,7 @@
 /** A plot of agents that pile up on categories, such as the arms of a bandit. */
 import { greatest, range, sum } from 'd3';
 import type { PlotScene, PlotStack } from '../../../../engine/contract/scene.ts';
-import { formatCount, formatNumber } from '../../../common/format.ts';
+import { formatCount } from '../../../common/format.ts';
 import { writeWithin } from '../../drawing/draw/labels.ts';
 import type { LegendItem } from '../../drawing/draw/legend.ts';
 import { hueColours, mix, type Palette, resolveColour } from '../../drawing/draw/palette.ts';
@@ -102,6 +102,9 @@ function listLegend(palette: Palette, stacks: readonly PlotStack[]): LegendItem[
   return [...new Map(items.map((item) => [item.label, item])).values()];
 }
 
+const explainDots = ({ soft }: Palette, { agentsPerDot }: DotLayout): LegendItem[] =>
+  agentsPerDot > 1 ? [{ label: formatCount(agentsPerDot, 'agent'), mark: 'symbol', colour: soft }] : [];
+
 const describeStack = (stack: PlotStack): string[] => [
   [stack.label, stack.note].filter(Boolean).join(', '),
   formatCount(countAgents(stack), 'agent'),
@@ -137,14 +140,13 @@ function drawStacks(
   }
   return {
     areas: stacks.map((stack, index) => ({ rect: boxes[index], describe: () => describeStack(stack) })),
-    legend: listLegend(palette, stacks),
+    legend: [...listLegend(palette, stacks), ...explainDots(palette, dots)],
     description: [
       ...stacks.map((stack) => describeStack(stack).join(', ')),
       ...(bracket ? [bracket.text] : []),
     ]
       .map((sentence) => `${sentence}.`)
       .join(' '),
-    note: dots.agentsPerDot > 1 ? `A dot stands for ${formatNumber(dots.agentsPerDot)} agents.` : '',
   };
 }
 

@@ -49,3 +49,27 @@ export function countPredictions(
     return predictClass(scratch.scores, shape);
   });
 }
+
+/** The share of each class's test samples that a model classifies correctly. NaN for a class that has none. */
+export function measureRecall(
+  data: Dataset,
+  seconds: number,
+  values: DatasetValues,
+  model: Float64Array,
+): Float64Array {
+  const shape = getModelShape(data, values);
+  const { predictor } = selectModel(values.model, data.classes);
+  const scratch = createScratch(shape);
+  // The first half counts the mistakes in each class, and the second half the correct answers.
+  const counts = countLabels(
+    2 * data.classes,
+    data.offsets[data.offsets.length - 1],
+    data.samples,
+    (sample) => {
+      const label = readSample(data, sample, seconds, values, scratch.x);
+      predictor.forward(model, shape, scratch);
+      return predictClass(scratch.scores, shape) === label ? data.classes + label : label;
+    },
+  );
+  return counts.slice(data.classes).map((correct, label) => correct / (correct + counts[label]));
+}

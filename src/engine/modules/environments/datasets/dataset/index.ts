@@ -5,7 +5,7 @@ import { computeAccuracy, computeGradient, computeLoss, findOptimum, getModelSha
 import { selectModel } from './models.ts';
 import { isRegression, params } from './params.ts';
 import { datasetScaling } from './scaling.ts';
-import { partitionScenes, testSetScenes } from './scenes.ts';
+import { listModelScenes } from './scenes.ts';
 
 export interface DatasetState {
   data: Dataset;
@@ -71,10 +71,7 @@ export const dataset = defineEnvironment<typeof params, DatasetState>({
   classNames: ({ data }) => data.classNames,
   countClasses: ({ data }, { now }, values, agent) => countClasses(data, now, values, agent),
   countPredictions: ({ data }, { now }, values, model) => countPredictions(data, now, values, model),
-  modelScenes: ({ data }, { now }, values, models) => [
-    ...partitionScenes(data, now, values, models.firstTrainer),
-    ...testSetScenes(data, now, values, models),
-  ],
+  modelScenes: ({ data }, { now }, values, models) => listModelScenes(data, now, values, models),
   foretellsNumbers: ({ data }) => data.classes === 0,
   isRegression,
   optimum: ({ data }, host, values, weighAgentsEqually, firstAgent = 0) =>

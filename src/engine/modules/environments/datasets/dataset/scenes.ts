@@ -5,10 +5,12 @@ import type {
   PlotAxis,
   PlotPoint,
   PlotScene,
+  Scene,
   SceneStyle,
 } from '../../../../contract/scene.ts';
 import type { TrainedModels } from '../../../../contract/training.ts';
 import { countClasses, MAX_COUNTED_SAMPLES } from './classCounts.ts';
+import { classScenes } from './classScenes.ts';
 import { type Dataset, readSample } from './data.ts';
 import { createScratch } from './model.ts';
 import { predictClass, selectModel } from './models.ts';
@@ -21,6 +23,8 @@ const MAX_AGENTS_SHOWN = 12;
 const REGION_COLUMNS = 28;
 /** Larger models are too slow to draw in every frame. */
 const MAX_WEIGHTS = 2000;
+/** With more classes, a row for each is too low for its name. */
+const MAX_CLASS_ROWS = 24;
 
 const CLASS_COLOURS: readonly Hue[] = ['blue', 'ochre', 'green', 'purple', 'cyan'];
 const CORRECT: SceneStyle = { label: 'Classified correctly', colour: 'blue' };
@@ -98,7 +102,7 @@ function classificationScene(
 }
 
 /** The global model's predictions for some of the test samples. */
-export function testSetScenes(
+function testSetScenes(
   data: Dataset,
   seconds: number,
   values: DatasetValues,
@@ -136,7 +140,7 @@ export function testSetScenes(
 }
 
 /** How the classes are split among the agents from `firstAgent` on. Empty for regression. */
-export function partitionScenes(
+function partitionScenes(
   data: Dataset,
   seconds: number,
   values: DatasetValues,
@@ -173,4 +177,24 @@ export function partitionScenes(
       })),
     },
   ];
+}
+
+/** A task with more classes than colours opens with a row for each class. */
+export function listModelScenes(
+  data: Dataset,
+  seconds: number,
+  values: DatasetValues,
+  models: TrainedModels,
+): Scene[] {
+  const scenes = [
+    ...partitionScenes(data, seconds, values, models.firstTrainer),
+    ...testSetScenes(data, seconds, values, models),
+  ];
+  const hasClassRows =
+    data.classes > CLASS_COLOURS.length &&
+    data.classes <= MAX_CLASS_ROWS &&
+    models.global.length <= MAX_WEIGHTS;
+  return hasClassRows
+    ? [...classScenes(data, seconds, values, models), ...scenes.map((scene) => ({ ...scene, main: false }))]
+    : scenes;
 }

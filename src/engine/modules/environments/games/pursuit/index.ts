@@ -8,12 +8,13 @@ import { defineEnvironment } from '../../../../contract/environment.ts';
 import { ratio } from '../../../../math/ratio.ts';
 import { DIRECTIONS } from '../../rl/gridMap.ts';
 import { recordStep, returnMetrics, createReturns } from '../../rl/episodeReturns.ts';
+import { finishHunt } from './hunts.ts';
 import { countKnowledge, knowledgeMetrics, reportsMetric } from './knowledge.ts';
 import { countStates, nearestVisiblePrey, observe, observeWithReport } from './observation.ts';
 import { params } from './params.ts';
 import { countHunters, markCaptors, nextCell, repositionAll, repositionCaptors } from './rules.ts';
 import { pursuitScaling } from './scaling.ts';
-import { pursuitScenes, recordCapture, recordKnowledge } from './scenes.ts';
+import { pursuitScenes, recordCapture, recordHuntStep, recordKnowledge } from './scenes.ts';
 import { HISTORY_STEPS, MAX_HUNTERS_SHOWN, type PursuitState, TOLD } from './state.ts';
 
 const [, , episodeCount] = returnMetrics;
@@ -121,6 +122,8 @@ export const pursuit = defineEnvironment<typeof params, PursuitState>({
       history: new Uint8Array(Math.min(hunters, MAX_HUNTERS_SHOWN) * HISTORY_STEPS),
       captureCell: -1,
       stepsSinceCapture: 0,
+      hunt: { length: 0, steps: [] },
+      hunts: [],
       episodeKnowledge: new Float64Array(TOLD + 1),
       totalKnowledge: new Float64Array(TOLD + 1),
     };
@@ -151,6 +154,7 @@ export const pursuit = defineEnvironment<typeof params, PursuitState>({
     const capturesBeforePreyMove = values.order === 'in turn';
     const repositionsAll = values.anew === 'all';
     recordKnowledge(state, values);
+    if (host.log) recordHuntStep(state, values);
     for (let agent = 0; agent < hunters; agent++)
       if (actions[agent] >= 0) cells[agent] = nextCell(values, cells[agent], actions[agent]);
     let caught = capturesBeforePreyMove && markCaptors(values, cells, hunters, captors);
@@ -168,6 +172,7 @@ export const pursuit = defineEnvironment<typeof params, PursuitState>({
     countKnowledge(state, caught);
     if (!caught) return;
     recordCapture(state, values);
+    if (host.log) finishHunt(state);
     state.reportedCells.fill(-1);
     if (repositionsAll) repositionAll(values, host, cells);
     else repositionCaptors(values, host, cells, captors);

@@ -1,4 +1,5 @@
 import type { GridArrow, GridMark, GridScene, MatrixScene, SceneStyle } from '../../../../contract/scene.ts';
+import { addHuntStep, huntScene, INFORMED, SEARCHING, SIGHTING } from './hunts.ts';
 import { nearestVisiblePrey } from './observation.ts';
 import { displacement, isInCaptureRange, type PursuitRules } from './rules.ts';
 import { BLIND, CAPTURES, HISTORY_STEPS, type PursuitState, SEES, TOLD } from './state.ts';
@@ -10,14 +11,10 @@ const STYLES: Readonly<Record<number, SceneStyle>> = {
   [CAPTURES]: { label: 'Capture', colour: 'green' },
 };
 
-const INFORMED: SceneStyle = { label: 'Informed hunter', colour: 'blue' };
-const SEARCHING: SceneStyle = { label: 'Searching hunter', colour: 'grey' };
-const SIGHTING: SceneStyle = { label: 'Sighting passed on', colour: 'pink' };
-
 /** The place of a capture stays marked for this many steps. */
 const CAPTURE_STEPS = 2;
-/** With more hunters, their arrows hide the grid. */
-const MAX_ARROWS = 12;
+/** With more hunters, their arrows and trails hide the grid. */
+const MAX_HUNTERS_DRAWN = 12;
 const CELL_KINDS = ['floor', 'prey', 'in sight'];
 
 /** How a hunter knows of a prey, and the cell where it takes the prey to be. */
@@ -43,6 +40,12 @@ export function recordKnowledge(state: PursuitState, rules: PursuitRules): void 
   history.copyWithin(0, 1);
   for (let hunter = 0; hunter < history.length / HISTORY_STEPS; hunter++)
     history[(hunter + 1) * HISTORY_STEPS - 1] = locatePrey(state, rules, hunter)[0];
+}
+
+/** Call it before the hunters move. */
+export function recordHuntStep(state: PursuitState, rules: PursuitRules): void {
+  const cells = [...state.cells.subarray(0, Math.min(state.hunters, MAX_HUNTERS_DRAWN))];
+  addHuntStep(state, { cells, knowledge: cells.map((_, hunter) => locatePrey(state, rules, hunter)[0]) });
 }
 
 /** Call it before hunters and prey are placed anew. */
@@ -83,7 +86,7 @@ function fieldScene(state: PursuitState, rules: PursuitRules): GridScene {
   const informed = knowledge.filter(([source]) => source !== BLIND).length;
   const scout = findScout(state);
   const arrows = knowledge
-    .slice(0, MAX_ARROWS)
+    .slice(0, MAX_HUNTERS_DRAWN)
     .flatMap(([source, reported], hunter): GridArrow[] =>
       source === TOLD
         ? [{ from: hunterCells[scout] ?? reported, to: hunterCells[hunter], style: SIGHTING }]
@@ -126,7 +129,11 @@ function historyScene({ history }: PursuitState): MatrixScene {
   };
 }
 
-export const pursuitScenes = (state: PursuitState, rules: PursuitRules): [GridScene, MatrixScene] => [
+export const pursuitScenes = (
+  state: PursuitState,
+  rules: PursuitRules,
+): [GridScene, MatrixScene, GridScene] => [
   fieldScene(state, rules),
   historyScene(state),
+  huntScene(state, rules.size),
 ];

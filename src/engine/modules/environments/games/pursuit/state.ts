@@ -10,6 +10,21 @@ export const CAPTURES = 4;
 export const HISTORY_STEPS = 30;
 export const MAX_HUNTERS_SHOWN = 8;
 
+/** Where each of the first hunters stood before a step, and what it knew. */
+export interface HuntStep {
+  cells: readonly number[];
+  knowledge: readonly number[];
+}
+
+export interface Hunt {
+  /** Its number of steps, of which `steps` holds the last. */
+  length: number;
+  steps: HuntStep[];
+  /** Where the hunters and the prey were at the capture. */
+  ends: readonly number[];
+  captureCell: number;
+}
+
 export interface PursuitState extends Returns {
   /** Position of each agent. */
   cells: Int32Array;
@@ -24,6 +39,9 @@ export interface PursuitState extends Returns {
   /** For scenes: where the latest capture took place or -1, and the steps since. */
   captureCell: number;
   stepsSinceCapture: number;
+  /** For scenes, in recorded runs: the hunt in progress, and the latest finished ones. */
+  hunt: Pick<Hunt, 'length' | 'steps'>;
+  hunts: Hunt[];
   /** Steps by what a hunter knew, averaged over the hunters in `history`: in this episode, and in completed ones. */
   episodeKnowledge: Float64Array;
   totalKnowledge: Float64Array;

@@ -85,5 +85,6 @@ export function payoffScenes(host: Host, values: Values): Scene[] {
       ...(isChosen && { mark: GREEDY_CHOICE }),
     };
   });
-  return [truth, { ...learned, caption: method }, treeScene(truth, learned)];
+  const majority = total(counts) < pairs ? `${total(counts)} of ${pairs} pairs` : undefined;
+  return [truth, { ...learned, caption: method }, treeScene(truth, learned, majority)];
 }

@@ -13,12 +13,21 @@ import type {
 export const GREEDY_CHOICE = 'Greedy choice';
 
 const BRANCH: SceneStyle = { label: '', colour: 'grey' };
-const BEST_PATH: SceneStyle = { label: 'Learned path to the best payoff', colour: 'blue' };
-const LESSER_PATH: SceneStyle = { label: 'Learned path to a lower payoff', colour: 'ink' };
+const BEST_PATH: SceneStyle = { label: 'Learned the best path', colour: 'blue' };
+const LESSER_PATH: SceneStyle = { label: 'Settled for less', colour: 'wrong' };
+
+/** By action. */
+const MOVES: readonly SceneStyle[] = [
+  { label: 'Holds back (move 1)', colour: 'grey', pale: true },
+  { label: 'Commits (move 2)', colour: 'ink' },
+];
 
 /** Heights in percent of the picture. */
-const [ROOT_Y, GAME_Y, LEAF_Y, LEAF_LABEL_Y] = [98, 62, 19, 1];
-const LINE_HEIGHT = 10;
+const [ROOT_Y, GAME_Y, LEAF_Y, MOVES_Y, LEAF_LABEL_Y] = [97, 66, 29, 11, 0];
+/** The distance of each player's move from the middle of its leaf, which is 1 wide. */
+const MOVE_OFFSET = 0.17;
+const MAJORITY_OFFSET = 0.9;
+const LINE_HEIGHT = 8;
 const CURVE_SEGMENTS = 16;
 /** An estimate is marked as wrong if it misses the game's best payoff by this share of all payoffs' range. */
 const NOTABLE_ERROR = 0.1;
@@ -26,13 +35,15 @@ const NOTABLE_ERROR = 0.1;
 /** Ways to divide the four joint actions, from the fewest leaves. The first whose leaves each pay one amount is drawn. */
 const GROUPINGS: readonly Readonly<Record<string, readonly number[]>>[] = [
   { 'any moves': [0, 1, 2, 3] },
-  { 'both 1': [0], differ: [1, 2], 'both 2': [3] },
-  { '1, 1': [0], '1, 2': [1], '2, 1': [2], '2, 2': [3] },
+  { neither: [0], one: [1, 2], both: [3] },
+  { neither: [0], second: [1], first: [2], both: [3] },
 ];
 
 interface Leaf {
   label: string;
   payoff: number;
+  /** The two players' moves, if the payoff depends on them. */
+  moves: number[];
   isChosen: boolean;
 }
 
@@ -47,6 +58,8 @@ function listLeaves(truth: MatrixRow, learned?: MatrixRow): Leaf[] {
   return Object.entries(grouping ?? {}).map(([label, joints]) => ({
     label,
     payoff: payoffs[joints[0]],
+    moves:
+      joints.length < payoffs.length ? [Math.floor(joints[0] / MOVES.length), joints[0] % MOVES.length] : [],
     isChosen: joints.some((joint) => learned?.cells[joint]?.mark),
   }));
 }
@@ -67,8 +80,11 @@ function branch([x0, y0]: PlotPosition, [x1, y1]: PlotPosition, chosen?: SceneSt
   return chosen ? { positions, style: chosen, look: 'thick' } : { positions, style: BRANCH, look: 'thin' };
 }
 
-/** It shows the contents of the tables of true and learned payoffs. Each leaf takes one unit of width. */
-export function treeScene(truth: MatrixScene, learned?: MatrixScene): PlotScene {
+/**
+ * It shows the contents of the tables of true and learned payoffs. Each leaf takes one unit of width. `majority`
+ * counts the pairs that play the chosen game, unless all do.
+ */
+export function treeScene(truth: MatrixScene, learned?: MatrixScene, majority?: string): PlotScene {
   const games = truth.rows.map((row, game) => listLeaves(row, learned?.rows[game]));
   const payoffs = truth.rows.flatMap(listValues);
   const [worst, best] = [Math.min(...payoffs), Math.max(...payoffs)];
@@ -94,6 +110,7 @@ export function treeScene(truth: MatrixScene, learned?: MatrixScene): PlotScene 
     lines.push(branch(root, at, isPlayed ? path : undefined));
     points.push(node(label, at, isPlayed));
     landmarks.push({ at: [labelX, ROOT_Y - 4], text: nameGame(label, leaves, games[1 - game]) });
+    if (isPlayed && majority) landmarks.push({ at: [at[0] + MAJORITY_OFFSET, GAME_Y], text: majority });
     if (learned) {
       const expected = Math.max(...listValues(learned.rows[game]));
       const error = Math.abs(expected - Math.max(...listValues(truth.rows[game])));
@@ -103,13 +120,19 @@ export function treeScene(truth: MatrixScene, learned?: MatrixScene): PlotScene 
         colour: error > NOTABLE_ERROR * (best - worst) ? 'wrong' : 'ink',
       });
     }
-    leaves.forEach(({ label: moves, payoff, isChosen }, index) => {
+    leaves.forEach(({ label: who, payoff, moves, isChosen }, index) => {
       const end: PlotPosition = [firsts[game] + index + 0.5, LEAF_Y];
       const text = formatPayoff(payoff);
-      const { name, style } = node(`${label}, ${moves}: pays ${text}`, end, isChosen);
+      const { name, style } = node(`${label}, ${who}: pays ${text}`, end, isChosen);
       lines.push(branch(at, end, isChosen ? path : undefined));
       points.push({ name, at: end, style: { ...style, pale: !isChosen }, text, size: 'node' });
-      landmarks.push({ at: [end[0], LEAF_LABEL_Y], text: moves });
+      for (const [player, move] of moves.entries())
+        points.push({
+          name: `Player ${player + 1}: move ${move + 1}`,
+          at: [end[0] + (2 * player - 1) * MOVE_OFFSET, MOVES_Y],
+          style: MOVES[move],
+        });
+      landmarks.push({ at: [end[0], LEAF_LABEL_Y], text: who });
     });
   });
   return {

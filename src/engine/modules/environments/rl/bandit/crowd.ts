@@ -8,7 +8,7 @@ import { type Exploration, hasStoppedExploring } from './exploration.ts';
 export const MAX_AGENTS_OBSERVED = 256;
 
 const ON_BEST: SceneStyle = { label: 'On the best arm', colour: 'blue' };
-const ON_WORSE: SceneStyle = { label: 'On a worse arm', colour: 'grey' };
+const ON_WORSE: SceneStyle = { label: 'On a worse arm', colour: 'wrong' };
 const EXPLORING: SceneStyle = { label: 'Exploring', colour: 'grey' };
 
 export interface Crowd extends Arms {

@@ -15,9 +15,10 @@ import {
   WALL,
 } from '../gridMap.ts';
 import { editCell, isBlocked, toBoard } from './board.ts';
-import { findEnclosedCells, percentWithRoute } from './knownRoutes.ts';
+import { findEnclosedCells, followGreedyPolicy, percentWithRoute } from './knownRoutes.ts';
 import { params, type Values } from './params.ts';
-import { createRecentFalls, recordEpisode } from './recentFalls.ts';
+import { createRecentFalls, percentWithFall, RECENT_EPISODES, recordEpisode } from './recentFalls.ts';
+import { recordFirstTrip } from './routeScene.ts';
 import { gridWorldScaling } from './scaling.ts';
 import { gridWorldScenes, UNREACHABLE_GOAL } from './scenes.ts';
 import type { GridWorldState } from './state.ts';
@@ -107,6 +108,26 @@ export const gridWorld = defineEnvironment<typeof params, GridWorldState>({
       better: 'more',
       read: ({ map }, host) => percentWithRoute(map, host),
     },
+    {
+      id: 'routeSteps',
+      label: 'Length of the learned route',
+      short: 'Learned route',
+      unit: 'steps',
+      help: 'Steps from the start to a goal under the first agent’s greedy actions, while they lead to one.',
+      better: 'less',
+      intermittent: true,
+      read: ({ map }, host) => (followGreedyPolicy(map, host, 0)?.length ?? NaN) - 1,
+    },
+    {
+      id: 'fallRate',
+      label: 'Episodes with a fall',
+      short: 'Falls',
+      unit: '%',
+      help: `Share of the last ${RECENT_EPISODES} episodes, over all agents, with a fall off the cliff.`,
+      better: 'less',
+      period: `last ${RECENT_EPISODES} episodes`,
+      read: ({ recentFalls }) => percentWithFall(recentFalls),
+    },
   ],
 
   scenes: gridWorldScenes,
@@ -123,6 +144,7 @@ export const gridWorld = defineEnvironment<typeof params, GridWorldState>({
       falls: 0,
       recentFalls: createRecentFalls(host.n),
       convergence: createConvergence(map, host.n),
+      firstTrip: { cells: [], steps: 0 },
     };
   },
 
@@ -153,6 +175,7 @@ export const gridWorld = defineEnvironment<typeof params, GridWorldState>({
       }
       if (log && state.steps[agent] === 0) log.stands(agent, map.start);
       log?.stands(agent, result.next);
+      if (log && n === 1) recordFirstTrip(state, result.next);
       state.cell[agent] = result.done ? map.start : result.next;
       rewards[agent] = result.reward;
       done[agent] = result.done ? 1 : 0;

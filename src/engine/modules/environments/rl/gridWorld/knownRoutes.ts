@@ -55,7 +55,7 @@ function readGreedyMoves(map: GridMap, host: Host, agent: number): (cell: number
 }
 
 /** The cells from the start to a goal under an agent's greedy policy, or null if it reaches none. */
-function followGreedyPolicy(map: GridMap, host: Host, agent: number): number[] | null {
+export function followGreedyPolicy(map: GridMap, host: Host, agent: number): number[] | null {
   const movesAt = readGreedyMoves(map, host, agent);
   const route = new Set([map.start]);
   for (const cell of route) {
@@ -82,11 +82,22 @@ export function percentWithRoute(map: GridMap, host: Host): number {
   );
 }
 
-/** The routes of those of the first agents that have learned one. */
-export const findGreedyRoutes = (map: GridMap, host: Host): number[][] =>
+/** The route of each of the first agents, or null if it has learned none. */
+export const findGreedyRoutes = (map: GridMap, host: Host): (number[] | null)[] =>
   Array.from({ length: Math.min(host.n, MAX_AGENTS_SHOWN) }, (_, agent) =>
     followGreedyPolicy(map, host, agent),
-  ).filter((route) => route !== null);
+  );
+
+/** The route whose cells lie on the most routes, on average. */
+export function findTypicalRoute(routes: readonly (number[] | null)[]): number[] | undefined {
+  const learned = routes.filter((route) => route !== null);
+  const visits = new Map<number, number>();
+  for (const cell of learned.flat()) visits.set(cell, (visits.get(cell) ?? 0) + 1);
+  const overlaps = learned.map(
+    (route) => route.reduce((sum, cell) => sum + (visits.get(cell) ?? 0), 0) / route.length,
+  );
+  return learned.at(overlaps.indexOf(Math.max(...overlaps)));
+}
 
 /**
  * One row per agent, filled up to the greatest distance from which its greedy policy leads to the goal. There is

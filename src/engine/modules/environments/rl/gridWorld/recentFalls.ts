@@ -1,5 +1,5 @@
-/** The scenes describe this many of the latest episodes, over all agents. */
-const RECENT_EPISODES = 200;
+/** Falls are counted in this many of the latest episodes, over all agents. */
+export const RECENT_EPISODES = 100;
 
 export interface RecentFalls {
   /** Per agent: the cliff cell of its latest fall in the current episode, or -1. */

@@ -5,6 +5,7 @@ import { isBlocked, toBoard } from './board.ts';
 import { findGreedyRoutes, knownRouteScenes, MAX_AGENTS_SHOWN } from './knownRoutes.ts';
 import type { Values } from './params.ts';
 import { countFalls, percentWithFall } from './recentFalls.ts';
+import { routeScene } from './routeScene.ts';
 import type { GridWorldState } from './state.ts';
 
 export const UNREACHABLE_GOAL = 'No route leads from the start to a goal. Erase a wall or cliff to open one.';
@@ -38,11 +39,12 @@ function describeRoutes(
     : `${describeRewards(map, values)}; ${route}`;
 }
 
-/** The map with the learned routes, followed by who knows them. */
+/** The map with values and learned routes, who knows the routes, and one route alone. */
 export function gridWorldScenes(state: GridWorldState, host: Host, values: Values, agent: number): Scene[] {
   const { map, cell, episodes, recentFalls, convergence } = state;
   const hasCliff = map.cells.includes(CLIFF);
-  const routes = findGreedyRoutes(map, host);
+  const routesByAgent = findGreedyRoutes(map, host);
+  const routes = routesByAgent.filter((route) => route !== null);
   const grid: GridScene = {
     kind: 'grid',
     label: 'Gridworld',
@@ -64,5 +66,5 @@ export function gridWorldScenes(state: GridWorldState, host: Host, values: Value
       warning: UNREACHABLE_GOAL,
     }),
   };
-  return [grid, ...knownRouteScenes(map, episodes, host)];
+  return [grid, ...knownRouteScenes(map, episodes, host), routeScene(state, host, routesByAgent)];
 }

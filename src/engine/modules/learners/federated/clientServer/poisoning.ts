@@ -1,19 +1,34 @@
 /** A picture of how far poisoned updates pull the global model in each round. No learner reads its history. */
 import type { Host } from '../../../../contract/host.ts';
 import type { PlotPoint, PlotPosition, PlotScene, SceneStyle } from '../../../../contract/scene.ts';
+import { formatValue } from '../../shared/workings.ts';
 import { agentModel } from '../shared/models.ts';
 import { isPoisoned } from './explanation.ts';
 import { type ClientServerState, type PoisonedRound, type ReceivedUpdate, SERVER } from './state.ts';
 
-/** The axis starts with room for the first number of rounds, and grows to the second. */
-const [MIN_ROUNDS_SHOWN, MAX_ROUNDS_SHOWN] = [14, 40];
-const MAX_ROUNDS_WITH_LARGE_POINTS = 20;
-/** The room for a label above and below the points, as a share of their span. */
-const LABEL_ROOM = 0.24;
+const MAX_ROUNDS_SHOWN = 40;
+/** The picture's size, in units that are as wide as high. The least and the greatest weight are inset. */
+const [WIDTH, HEIGHT, INSET] = [21, 12, 3.4];
+/** The room for the row of the global model, and for a label. */
+const [MODEL_ROOM, LABEL_ROOM] = [2.4, 1.1];
+const MODEL_LABEL_OFFSET = 2.6;
+/** The sizes of discs from the largest, each with the distance between two and the number in a row. */
+const DISCS = [
+  { size: 'node', pitch: 2.1, perRow: 3 },
+  { size: 'large', pitch: 1.3, perRow: 5 },
+  { size: undefined, pitch: 0.95, perRow: 7 },
+  { size: 'small', pitch: 0.5, perRow: 13 },
+] as const;
+/** A pile of more updates is cut short. */
+const MAX_PILE = 90;
 
-const HONEST: SceneStyle = { label: 'Honest updates (mean)', colour: 'blue' };
-const POISONED: SceneStyle = { label: 'Poisoned updates', colour: 'wrong', glyph: '×' };
-const GLOBAL: SceneStyle = { label: 'Global model', colour: 'ink' };
+const HONEST: SceneStyle = { label: 'Honest update', colour: 'blue' };
+const POISONED: SceneStyle = { label: 'Poisoned update', colour: 'wrong', glyph: '×' };
+const GLOBAL: SceneStyle = { label: '', colour: 'ink' };
+const COURSE: SceneStyle = { label: 'The model’s mean weight, round by round', colour: 'ink' };
+
+type Discs = (typeof DISCS)[number];
+type Group = PoisonedRound['honest'];
 
 const average = (numbers: Float64Array | number[]): number => {
   let sum = 0;
@@ -41,54 +56,101 @@ export function recordPoisoning(
   if (state.poisonedRounds.length > MAX_ROUNDS_SHOWN) state.poisonedRounds.shift();
 }
 
-function markUpdates({ round, honest, poisoned }: PoisonedRound, isLarge: boolean): PlotPoint[] {
-  return [
-    { ...poisoned, style: POISONED },
-    { ...honest, style: HONEST },
-  ]
-    .filter(({ count, weight }) => count > 0 && Number.isFinite(weight))
-    .map(({ count, weight, style }) => ({
-      name: `${style.label}: ${count}`,
-      at: [round, weight],
+const measurePile = ({ count }: Group, { pitch, perRow }: Discs): number =>
+  Math.ceil(Math.min(count, MAX_PILE) / perRow) * pitch;
+
+/** A disc for each update. The pile grows from `base`, upwards if `side` is 1 and downwards if it is −1. */
+function pileUp(
+  group: Group,
+  style: SceneStyle,
+  discs: Discs,
+  [x, y]: PlotPosition,
+  side: number,
+): PlotPoint[] {
+  const { size, pitch, perRow } = discs;
+  const count = Math.min(group.count, MAX_PILE);
+  return Array.from({ length: count }, (_, index) => {
+    const row = Math.floor(index / perRow);
+    const across = (index % perRow) - (Math.min(perRow, count - row * perRow) - 1) / 2;
+    return {
+      name: `${style.label}, mean weight ${formatValue(group.weight, 1)}`,
+      at: [x + across * pitch, y + side * (row + 0.5) * pitch],
       style,
-      ...(!isLarge && { size: 'small' }),
-    }));
+      size,
+    };
+  });
 }
 
-/** The sizes of the latest round's groups, each on the outer side of its points. */
-function labelGroups(
-  { honest, poisoned }: PoisonedRound,
-  across: number,
-  [honestSide, poisonedSide]: readonly number[],
-): PlotScene['landmarks'] {
-  const describe = (count: number, kind: string): string =>
-    `${count} ${kind} update${count === 1 ? '' : 's'} per round`;
-  return [
-    { at: [across, poisonedSide], text: describe(poisoned.count, 'poisoned'), colour: POISONED.colour },
-    { at: [across, honestSide], text: describe(honest.count, 'honest'), colour: HONEST.colour },
-  ];
-}
-
+/** The latest round's updates, each group at its mean weight, and between them the way that the model has come. */
 export function poisoningScene({ poisonedRounds }: ClientServerState, attack: number): PlotScene {
-  const rounds = poisonedRounds.filter(({ global }) => Number.isFinite(global));
-  const latest = rounds.at(-1);
-  const start = (rounds[0]?.round ?? 1) - 1;
-  const end = Math.max(start + MIN_ROUNDS_SHOWN, latest?.round ?? 0);
-  const points = rounds.flatMap((round) => markUpdates(round, end - start <= MAX_ROUNDS_WITH_LARGE_POINTS));
-  const globals = rounds.map(({ round, global }): PlotPosition => [round, global]);
-  const weights = [0, attack, ...points.map(({ at }) => at[1]), ...globals.map(([, weight]) => weight)];
-  const [least, most] = [Math.min(...weights), Math.max(...weights)];
-  const room = LABEL_ROOM * (most - least || 1);
-  const sides = [least - 0.75 * room, most + 0.75 * room];
-  return {
+  const scene: PlotScene = {
     kind: 'plot',
     label: 'Pull of the poison',
-    caption: 'the updates and the global model after each round',
+    caption: 'the latest updates and the global model, placed by mean weight',
     isLabelled: true,
-    x: { label: 'Round', range: [start, end], isInteger: true },
-    y: { label: 'Mean model weight', range: [least - room, most + room] },
-    lines: [{ positions: globals, style: GLOBAL, look: 'thick' }],
-    points,
-    landmarks: latest && labelGroups(latest, (start + end) / 2, attack < 0 ? sides.toReversed() : sides),
+    x: { range: [0, WIDTH] },
+    y: { range: [0, HEIGHT] },
+    aspect: WIDTH / HEIGHT,
+    lines: [],
+    points: [],
+  };
+  const rounds = poisonedRounds.filter(({ global }) => Number.isFinite(global));
+  const latest = rounds.at(-1);
+  if (!latest) return scene;
+  const { honest, poisoned, global } = latest;
+  const history = [
+    ...(rounds[0].round === 1 ? [rounds[0].honest.weight].filter(Number.isFinite) : []),
+    ...rounds.map((round) => round.global),
+  ];
+  const weights = [0, attack, honest.weight, poisoned.weight, ...history].filter(Number.isFinite);
+  const [least, most] = [Math.min(...weights), Math.max(...weights)];
+  const spare = (discs: Discs): number =>
+    HEIGHT - MODEL_ROOM - LABEL_ROOM - measurePile(honest, discs) - measurePile(poisoned, discs);
+  const discs = DISCS.find((candidate) => spare(candidate) >= 0) ?? DISCS[DISCS.length - 1];
+  const level = (spare(discs) + MODEL_ROOM + LABEL_ROOM) / 2 + measurePile(honest, discs);
+  const locate = (weight: number, rise = 0): PlotPosition => [
+    INSET + ((WIDTH - 2 * INSET) * (weight - least)) / (most - least || 1),
+    level + rise,
+  ];
+  const [modelX] = locate(global);
+  const labelSide = modelX > WIDTH / 2 ? 1 : -1;
+  const piles = [
+    { group: poisoned, style: POISONED, kind: 'poisoned', side: 1 },
+    { group: honest, style: HONEST, kind: 'honest', side: -1 },
+  ].filter(({ group }) => Number.isFinite(group.weight));
+  return {
+    ...scene,
+    lines: [
+      { positions: [locate(least), locate(most)], style: { label: '', colour: 'grey' }, look: 'thin' },
+      { positions: history.map((weight) => locate(weight)), style: COURSE },
+    ],
+    points: [
+      ...piles.flatMap(({ group, style, side }) =>
+        pileUp(group, style, discs, locate(group.weight, (side * MODEL_ROOM) / 2), side),
+      ),
+      ...rounds.slice(0, -1).map(
+        ({ round, global: weight }): PlotPoint => ({
+          name: `Round ${round}`,
+          at: locate(weight),
+          style: GLOBAL,
+          size: 'small',
+        }),
+      ),
+      {
+        name: `Global model, mean weight ${formatValue(global, 1)}`,
+        at: locate(global),
+        style: GLOBAL,
+        text: formatValue(global, 1),
+        size: 'node',
+      },
+    ],
+    landmarks: [
+      { at: [modelX + labelSide * MODEL_LABEL_OFFSET, level], text: 'Model', colour: GLOBAL.colour },
+      ...piles.map(({ group, style, kind, side }) => ({
+        at: locate(group.weight, side * ((MODEL_ROOM + LABEL_ROOM) / 2 + measurePile(group, discs))),
+        text: `${group.count} ${kind}, at ${formatValue(group.weight, 1)}`,
+        colour: style.colour,
+      })),
+    ],
   };
 }

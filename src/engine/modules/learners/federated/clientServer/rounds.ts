@@ -1,10 +1,9 @@
 import type { Host } from '../../../../contract/host.ts';
 import type { Resumable } from '../../../../contract/resumable.ts';
-import type { Scene } from '../../../../contract/scene.ts';
 import { BYTES_PER_NUMBER } from '../compression/compressor.ts';
 import { trainingActions } from '../shared/actions.ts';
 import { noiseSource } from '../shared/encodeUpdate.ts';
-import { hasAttackers, trainingGlyphs } from '../shared/glyphs.ts';
+import { trainingGlyphs } from '../shared/glyphs.ts';
 import {
   agentModel,
   aggregateModels,
@@ -14,12 +13,10 @@ import {
   sampleDropout,
 } from '../shared/models.ts';
 import { addGaussianNoise } from '../shared/privacy.ts';
-import { modelScenes, withTrace } from '../shared/scenes.ts';
-import { MID_ROUND, traceMove } from '../shared/trace.ts';
-import { isWrongMessage, nameTrace, RULES } from './explanation.ts';
+import { isWrongMessage, RULES } from './explanation.ts';
 import { measureSpread } from './metrics.ts';
 import { type ClientValues, countSampled, firstClient } from './params.ts';
-import { poisoningScene, recordPoisoning } from './poisoning.ts';
+import { listScenes, recordRound, recordTraining } from './scenes.ts';
 import {
   type ClientAlgorithm,
   type ClientReply,
@@ -48,8 +45,7 @@ function* serverRound(
     state.updateSpread = measureSpread(updates);
     const [before] = agentModel(state, SERVER);
     aggregate(state, host, values, updates);
-    traceAggregation(state, host, updates, before);
-    if (host.log && hasAttackers(host)) recordPoisoning(state, host, values.attack, updates);
+    if (host.log) recordRound(state, host, values, updates, before);
     host.log?.followed(SERVER, RULES.aggregate);
     algorithm.afterAggregation?.(updates);
     state.rounds += 1;
@@ -59,19 +55,6 @@ function* serverRound(
   state.sampledCount = 0;
   if (!host.alive[SERVER] || !host.training) return;
   yield* sendRequests(state, host, values, algorithm);
-}
-
-function traceAggregation(
-  state: ClientServerState,
-  host: Host,
-  updates: readonly ReceivedUpdate[],
-  before: number,
-): void {
-  const { trace, rounds } = state;
-  const to = [rounds + 1, agentModel(state, SERVER)[0]] as const;
-  for (const { from: agent, update } of updates)
-    traceMove(trace, host, { kind: 'merge', agent, from: [rounds + MID_ROUND, update.model[0]], to });
-  traceMove(trace, host, { kind: 'global', agent: SERVER, from: [rounds, before], to });
 }
 
 function* sendRequests(
@@ -139,12 +122,7 @@ function* trainAndReply(
   const update = Object.freeze({ ...(yield* algorithm.train(client, request)), attempt: request.attempt });
   const bytes = state.bytes - bytesBefore;
   host.log?.followed(client, RULES.reply);
-  traceMove(state.trace, host, {
-    kind: 'train',
-    agent: client,
-    from: [request.round, request.model[0]],
-    to: [request.round + MID_ROUND, update.model[0]],
-  });
+  if (host.log) recordTraining(state, host, client, request, update);
   if (client !== SERVER) {
     checkModelDivergence(host, algorithm.name, state, client);
     host.route(client, SERVER, UPDATE, request.round, update, bytes);
@@ -204,12 +182,6 @@ function aggregate(
 function addServerNoise(host: Host, values: ClientValues, weight: number, model: Float64Array): void {
   if (noiseSource(values) === 'server')
     addGaussianNoise(model, (values.noise ?? 0) * (values.clip ?? 1) * weight, host.dice);
-}
-
-function listScenes(state: ClientServerState, host: Host, values: ClientValues): Scene[] {
-  const models = modelScenes(state, host, SERVER, firstClient(host, values));
-  const scenes = withTrace(models, state, host, nameTrace(values));
-  return host.training && hasAttackers(host) ? [...scenes, poisoningScene(state, values.attack)] : scenes;
 }
 
 /**

@@ -4,11 +4,18 @@ import { agentModel, globalModel, type ModelState } from './models.ts';
 import { type TraceNames, traceScene } from './trace.ts';
 
 /** The environment's pictures of the models. `server` is the agent that holds the global model, or -1. */
-export const modelScenes = (state: ModelState, host: Host, server = -1, firstTrainer = 0): Scene[] =>
+export const modelScenes = (
+  state: ModelState,
+  host: Host,
+  server = -1,
+  firstTrainer = 0,
+  hasJustTrained?: (agent: number) => boolean,
+): Scene[] =>
   host.training?.scenes({
     global: globalModel(state, host.n, server),
     globalLabel: server < 0 ? 'Mean of the models' : 'Global model',
     firstTrainer,
+    hasJustTrained,
     local: (agent) => (agent === server ? null : agentModel(state, agent)),
   }) ?? [];
 

@@ -1,0 +1,83 @@
+/** What has been learned in a gridworld, without the values behind it: one route, and what it is compared with. */
+import type { Host } from '../../../../contract/host.ts';
+import type { GridScene, SceneStyle } from '../../../../contract/scene.ts';
+import { CLIFF } from '../gridMap.ts';
+import { toBoard } from './board.ts';
+import { findTypicalRoute, MAX_AGENTS_SHOWN } from './knownRoutes.ts';
+import { countFalls, RECENT_EPISODES } from './recentFalls.ts';
+import type { GridWorldState } from './state.ts';
+
+/** The first trip is drawn up to this step. */
+const MAX_TRIP_STEPS = 2000;
+
+const TRIP: SceneStyle = { label: '', colour: 'grey' };
+const AGENT: SceneStyle = { label: 'Agent', colour: 'blue' };
+const KNOWING: SceneStyle = { label: 'Knows the way', colour: 'blue' };
+const SEARCHING: SceneStyle = { label: 'Still searching', colour: 'grey' };
+
+type Titles = NonNullable<GridScene['titles']>;
+
+const countSteps = (steps: number): string => `${steps} ${steps === 1 ? 'step' : 'steps'}`;
+
+/** Call it after each move of a lone agent, before the step is counted. */
+export function recordFirstTrip({ firstTrip, episodes, map }: GridWorldState, cell: number): void {
+  if (episodes[0] > 0) return;
+  if (firstTrip.steps === 0) firstTrip.cells.push(map.start);
+  firstTrip.steps += 1;
+  if (firstTrip.steps <= MAX_TRIP_STEPS) firstTrip.cells.push(cell);
+}
+
+const nameRoute = (route?: readonly number[]): Titles[number] =>
+  route
+    ? { text: `Learned route: ${countSteps(route.length - 1)}`, colour: 'blue' }
+    : { text: 'No route learned yet', colour: 'grey' };
+
+function describeCliff({ map, recentFalls }: GridWorldState, route?: readonly number[]): Partial<GridScene> {
+  const falls = countFalls(recentFalls, map.cells.length);
+  const byColumn = Array.from({ length: map.width }, () => 0);
+  for (const [cell, count] of falls.entries()) byColumn[cell % map.width] += count;
+  return {
+    titles: [nameRoute(route)],
+    styles: { cliff: { label: 'Cliff', colour: 'paleWrong' } },
+    falls: { label: `Fell in one of the last ${RECENT_EPISODES} episodes`, byColumn },
+  };
+}
+
+function describeLoneAgent({ firstTrip }: GridWorldState, route?: readonly number[]): Partial<GridScene> {
+  const { cells, steps } = firstTrip;
+  return {
+    titles: [{ text: `First trip: ${countSteps(steps)}`, colour: 'grey' }, nameRoute(route)],
+    trails: [{ cells, styles: cells.map(() => TRIP) }],
+  };
+}
+
+function describeGroup({ n }: Host, routes: readonly (number[] | null)[]): Partial<GridScene> {
+  const knowing = routes.filter(Boolean).length;
+  const text = `${knowing} of ${n > MAX_AGENTS_SHOWN ? 'the first ' : ''}${routes.length} agents know the way`;
+  return {
+    titles: [{ text, colour: knowing > 0 ? 'blue' : 'grey' }],
+    agentStyles: routes.map((route) => (route ? KNOWING : SEARCHING)),
+  };
+}
+
+/** `routes` has the route of each of the first agents, which are the only ones drawn. */
+export function routeScene(
+  state: GridWorldState,
+  host: Host,
+  routes: readonly (number[] | null)[],
+): GridScene {
+  const route = findTypicalRoute(routes);
+  const describe = (): Partial<GridScene> => {
+    if (state.map.cells.includes(CLIFF)) return describeCliff(state, route);
+    return host.n === 1 ? describeLoneAgent(state, route) : describeGroup(host, routes);
+  };
+  return {
+    kind: 'grid',
+    label: 'Learned route',
+    ...toBoard(state.map, state.cell.subarray(0, routes.length)),
+    placeable: [],
+    routes: route && [route],
+    agentStyles: routes.map(() => AGENT),
+    ...describe(),
+  };
+}

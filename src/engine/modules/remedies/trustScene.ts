@@ -1,0 +1,79 @@
+/** Each agent's trust score, beside the threshold for quarantine. */
+import type { PlotLine, PlotPosition, PlotScene, SceneStyle } from '../../contract/scene.ts';
+
+/** With more agents, the discs have no room for their scores. */
+const MAX_AGENTS_NUMBERED = 12;
+const MAX_AGENTS_SHOWN = 100;
+/** The score of an agent without results. */
+const NEUTRAL = 0.5;
+/** The distance of a label from its disc, in units of the score. */
+const LABEL_OFFSET = 0.1;
+
+const HONEST: SceneStyle = { label: 'Honest', colour: 'blue' };
+const DISHONEST: SceneStyle = { label: 'Dishonest', colour: 'wrong', glyph: '×' };
+const THRESHOLD: SceneStyle = { label: 'Threshold for quarantine', colour: 'ink' };
+
+export interface Standing {
+  score: number;
+  /** The share of its recent results that were wrong. NaN without results. */
+  errorRate: number;
+  isHonest: boolean;
+  isQuarantined: boolean;
+}
+
+function labelAgent(
+  { score, errorRate, isHonest }: Standing,
+  agent: number,
+): NonNullable<PlotScene['landmarks']> {
+  if (Number.isNaN(errorRate)) return [];
+  const [side, colour] = [score < NEUTRAL ? -1 : 1, isHonest ? HONEST.colour : DISHONEST.colour];
+  const middle = score + side * LABEL_OFFSET;
+  return [
+    { at: [agent, middle + 0.02], text: `${Math.round(100 * errorRate)}%`, colour },
+    { at: [agent, middle - 0.02], text: 'wrong' },
+  ];
+}
+
+/** `below` is the threshold as a share of the mean score outside quarantine. */
+export function trustScene(standings: readonly Standing[], below: number): PlotScene {
+  const active = standings.filter(({ isQuarantined }) => !isQuarantined);
+  const threshold = (below * active.reduce((sum, { score }) => sum + score, 0)) / active.length;
+  const shown = standings.slice(0, MAX_AGENTS_SHOWN);
+  const isNumbered = shown.length <= MAX_AGENTS_NUMBERED;
+  const range = [-0.6, shown.length - 0.4] as const;
+  const across = range.map((end): PlotPosition => [end, threshold]);
+  const styles = shown.map(({ isHonest }) => (isHonest ? HONEST : DISHONEST));
+  const stems = shown.map(
+    ({ score }, agent): PlotLine => ({
+      positions: [
+        [agent, NEUTRAL],
+        [agent, score],
+      ],
+      style: { ...styles[agent], label: '', pale: true },
+      look: 'thick',
+    }),
+  );
+  return {
+    kind: 'plot',
+    label: 'Trust',
+    caption: `every agent starts at ${NEUTRAL}; ${standings.length - active.length} in quarantine`,
+    x: { label: 'Agent', range, isInteger: true },
+    y: { label: 'Trust score', range: [0, 1.1] },
+    lines: [
+      { positions: across, style: { label: '', colour: 'paleGrey' }, look: 'ground' },
+      ...stems,
+      { positions: across, style: THRESHOLD, look: 'dashed' },
+    ],
+    points: shown.map(({ score, isQuarantined }, agent) => ({
+      name: `${styles[agent].label}${isQuarantined ? ', in quarantine' : ''}`,
+      at: [agent, score],
+      style: styles[agent],
+      agent,
+      ...(isNumbered && { size: 'node', text: score.toFixed(2) }),
+    })),
+    landmarks: [
+      { at: [range[0] + 0.1 * shown.length, 0.03], text: 'Quarantine', colour: 'ink' },
+      ...(isNumbered ? shown.flatMap(labelAgent) : []),
+    ],
+  };
+}
