@@ -1,6 +1,7 @@
 import { atOnce } from '../../../../src/engine/contract/resumable.ts';
 import type { Scenario } from '../../../../src/engine/contract/scenario.ts';
 import type { MatrixScene, PlotScene, Scene } from '../../../../src/engine/contract/scene.ts';
+import type { World } from '../../../../src/engine/kernel/world.ts';
 import { DEFAULT_WORK_LIMIT } from '../../../../src/engine/open.ts';
 import { readScenes } from '../../../../src/engine/session/inspect.ts';
 import { afterChoosing, startRecorder, stateOf } from '../../../helpers/demos.ts';
@@ -20,6 +21,14 @@ export const watchLearner = (
   learner: object,
   agents: number,
 ): ((time: number) => Scene[]) => watch(rlScenario(environment, learner, { agents }));
+
+/** Learners keep what their pictures show only in a recorded run. */
+export function recordLearner(environment: object, learner: object, agents: number, time: number): World {
+  const scenario = rlScenario(environment, learner, { agents, seed: 3 });
+  const recorder = startRecorder({ ...stateOf().document, scenario });
+  atOnce(recorder.record(time, DEFAULT_WORK_LIMIT));
+  return recorder.world;
+}
 
 export const runDemo = async (id: string, time: number): Promise<Scene[]> =>
   watch((await afterChoosing(stateOf(), 'learner', id)).document.scenario)(time);

@@ -1,23 +1,27 @@
 /** A picture of an agent's latest consensus step in cooperative UCB. No learner reads these records. */
+import { degree } from '../../../contract/graph.ts';
+import type { Host } from '../../../contract/host.ts';
 import type { MatrixScene, SceneStyle } from '../../../contract/scene.ts';
-import { formatValue, textCell, workingsScene } from '../shared/workings.ts';
+import type { Context } from '../shared/algorithm.ts';
+import { rowIndex } from '../shared/tableLayout.ts';
+import { actionNames, formatValue, MAX_ACTIONS_SHOWN, textCell, workingsScene } from '../shared/workings.ts';
 
 /** Steps are recorded only for the first agents, and only if their messages fit the table. */
-export const MAX_AGENTS_RECORDED = 64;
-export const MAX_MESSAGES_SHOWN = 4;
+const MAX_AGENTS_RECORDED = 64;
+const MAX_MESSAGES_SHOWN = 4;
 /** With more neighbours, the rows would be too thin to read at every step. */
-export const MAX_NEIGHBOURS_SHOWN = 2;
+const MAX_NEIGHBOURS_SHOWN = 2;
 
 const RECEIVED: SceneStyle = { label: '', colour: 'pink', pale: true };
 const RESULT: SceneStyle = { label: '', colour: 'purple', pale: true };
 
 /** All counts are by arm, in the first state. */
-export interface ReceivedCounts {
+interface ReceivedCounts {
   from: number;
   counts: Float64Array;
 }
 
-export interface Averaging {
+interface Averaging {
   before: Float64Array;
   received: ReceivedCounts[];
   after: Float64Array;
@@ -25,7 +29,50 @@ export interface Averaging {
   messageWeight: number;
 }
 
-export function averagingScene(step: Averaging, agent: number, columns: readonly string[]): MatrixScene {
+interface AveragingLog {
+  /** By recorded agent: the messages that await the next consensus step, and the latest step. */
+  inboxes: (ReceivedCounts[] | undefined)[];
+  averagings: (Averaging | undefined)[];
+}
+
+export interface ObservedAveraging extends AveragingLog {
+  states: number;
+  actions: number;
+  count: Float64Array;
+  receivedCount: Float64Array;
+  receivedMessages: Float64Array;
+  groupSize: Int32Array;
+}
+
+export const createAveragingLog = (): AveragingLog => ({ inboxes: [], averagings: [] });
+
+const createObserver = (memory: ObservedAveraging, agent: number) => ({
+  received(from: number, estimates: Readonly<Float64Array>): void {
+    if (memory.receivedMessages[agent] > MAX_MESSAGES_SHOWN) return;
+    (memory.inboxes[agent] ??= []).push({ from, counts: estimates.slice(0, memory.actions) });
+  },
+  /** Call it before the step changes the counts. */
+  averaging(ownWeight: number, messageWeight: number): void {
+    const row = rowIndex(memory, agent, 0);
+    const received = memory.inboxes[agent]?.splice(0) ?? [];
+    const before = memory.count.slice(row, row + memory.actions);
+    const after = before.map(
+      (count, arm) => ownWeight * count + messageWeight * memory.receivedCount[row + arm],
+    );
+    const isComplete = received.length === memory.receivedMessages[agent];
+    memory.averagings[agent] = isComplete ? { before, received, after, ownWeight, messageWeight } : undefined;
+  },
+  reset(): void {
+    memory.inboxes[agent] = undefined;
+    memory.averagings[agent] = undefined;
+  },
+});
+
+/** The observer is absent in studies. */
+export const observeAveraging = (memory: ObservedAveraging, { log }: Host, agent: number) =>
+  log && agent < MAX_AGENTS_RECORDED ? createObserver(memory, agent) : undefined;
+
+function averagingScene(step: Averaging, agent: number, columns: readonly string[]): MatrixScene {
   const row = (label: string, counts: Float64Array, style?: SceneStyle): MatrixScene['rows'][number] => ({
     label,
     cells: Array.from(counts, (count) => textCell(formatValue(count), style)),
@@ -41,6 +88,32 @@ export function averagingScene(step: Averaging, agent: number, columns: readonly
         .toSorted((a, b) => a.from - b.from)
         .map(({ from, counts }) => row(`+ from agent ${from} × ${weight}`, counts, RECEIVED)),
       row('= its new count', step.after, RESULT),
+    ],
+  });
+}
+
+/** The latest consensus step, or else the pulls that the agent knows of. */
+export function coopUcbScene(
+  memory: ObservedAveraging,
+  { host, play, values }: Context<{ mixing: number }>,
+  agent: number,
+): MatrixScene | null {
+  const own = host.policy(agent, Int32Array.of(0))?.counts;
+  if (!own || memory.actions > MAX_ACTIONS_SHOWN) return null;
+  const averaging = memory.averagings.at(agent);
+  if (averaging && values.mixing > 0 && degree(host.graph, agent) <= MAX_NEIGHBOURS_SHOWN)
+    return averagingScene(averaging, agent, actionNames(play));
+  const neighbours = values.mixing === 0 ? 0 : degree(host.graph, agent);
+  const row = rowIndex(memory, agent, 0);
+  const group = memory.groupSize[agent];
+  const pooled = Array.from(own, (_, arm) => Math.round(group * memory.count[row + arm]));
+  return workingsScene({
+    label: `Pulls that agent ${agent} knows of`,
+    caption: `it averages counts and rewards with ${neighbours} ${neighbours === 1 ? 'neighbour' : 'neighbours'}`,
+    columns: actionNames(play),
+    rows: [
+      { label: 'Its own', cells: Array.from(own, (pulls) => textCell(String(pulls))) },
+      { label: `Estimate for all ${group}`, cells: pooled.map((pulls) => textCell(String(pulls))) },
     ],
   });
 }

@@ -12,14 +12,11 @@ import { rlParams } from '../shared/params.ts';
 import { defineRlLearner } from '../shared/rlLearner.ts';
 import { BONUS_LABEL } from '../shared/sampleAverages.ts';
 import { clearAgentRows, rowIndex } from '../shared/tableLayout.ts';
-import { actionNames, MAX_ACTIONS_SHOWN, textCell, workingsScene } from '../shared/workings.ts';
 import {
-  type Averaging,
-  averagingScene,
-  MAX_AGENTS_RECORDED,
-  MAX_MESSAGES_SHOWN,
-  MAX_NEIGHBOURS_SHOWN,
-  type ReceivedCounts,
+  coopUcbScene,
+  createAveragingLog,
+  type ObservedAveraging,
+  observeAveraging,
 } from './averagingScene.ts';
 
 const MAX_ESTIMATES_SHOWN = 50;
@@ -69,7 +66,7 @@ type Values = { mixing: number; deviation: number; boldness: number; looseness: 
  * `count` (n̂) and `sum` (ŝ) estimate the group's pulls and total reward, divided by the number of agents.
  * Both are indexed by agent, state and arm.
  */
-export interface CoopUcbMemory {
+export interface CoopUcbMemory extends ObservedAveraging {
   states: number;
   actions: number;
   count: Float64Array;
@@ -86,9 +83,6 @@ export interface CoopUcbMemory {
   groupSize: Int32Array;
   /** Scratch space for one agent's upper bounds or mean rewards. */
   scores: Float64Array;
-  /** For the scene, by agent: the messages that await the next consensus step, and the latest step. */
-  inboxes: ReceivedCounts[][];
-  averagings: (Averaging | null)[];
 }
 
 const RULES = {
@@ -126,32 +120,20 @@ export function explorationBonus(
   return sigma * Math.sqrt((((factor * (count + Math.sqrt(logTime))) / (agents * count)) * logTime) / count);
 }
 
-function copyCounts(memory: CoopUcbMemory, agent: number): Float64Array {
-  const row = rowIndex(memory, agent, 0);
-  return memory.count.slice(row, row + memory.actions);
-}
-
 /**
  * One step of running consensus: x ← (1 − w·k) x + w Σ x(neighbour) over the k estimates received, with w =
  * κ/d. The weight of a missing neighbour stays with the agent.
  */
-function applyConsensusStep(memory: CoopUcbMemory, agent: number, weight: number): void {
+function applyConsensusStep(memory: CoopUcbMemory, host: Host, agent: number, weight: number): void {
   const width = memory.states * memory.actions;
   // Delays can deliver two messages from one neighbour in the same step, so the total weight is capped.
   const peersWeight = Math.min(1, weight * memory.receivedMessages[agent]);
   const ownWeight = 1 - peersWeight;
   const messageWeight = peersWeight / memory.receivedMessages[agent];
-  const before = agent < MAX_AGENTS_RECORDED ? copyCounts(memory, agent) : null;
+  observeAveraging(memory, host, agent)?.averaging(ownWeight, messageWeight);
   for (let index = agent * width; index < (agent + 1) * width; index++) {
     memory.count[index] = ownWeight * memory.count[index] + messageWeight * memory.receivedCount[index];
     memory.sum[index] = ownWeight * memory.sum[index] + messageWeight * memory.receivedSum[index];
-  }
-  if (before) {
-    const received = memory.inboxes[agent].splice(0);
-    memory.averagings[agent] =
-      received.length === memory.receivedMessages[agent]
-        ? { before, received, after: copyCounts(memory, agent), ownWeight, messageWeight }
-        : null;
   }
   clearAgentRows(agent, width, memory.receivedCount, memory.receivedSum);
   memory.receivedMessages[agent] = 0;
@@ -229,7 +211,6 @@ export const coopUcb = defineRlLearner<typeof params, CoopUcbMemory>({
     const states = play.stateCount();
     const actions = play.actionCount();
     const size = host.n * states * actions;
-    const recorded = Math.min(host.n, MAX_AGENTS_RECORDED);
     const groups = components(host.graph);
     return {
       states,
@@ -242,15 +223,14 @@ export const coopUcb = defineRlLearner<typeof params, CoopUcbMemory>({
       stateVisits: new Float64Array(host.n * states),
       groupSize: groups.of.map((component) => groups.sizes[component]),
       scores: new Float64Array(actions),
-      inboxes: Array.from({ length: recorded }, () => []),
-      averagings: Array.from({ length: recorded }, () => null),
+      ...createAveragingLog(),
     };
   },
   *beforeStep(memory, { host, values }) {
     const weight = values.mixing / maxDegree(host);
     for (let agent = 0; agent < host.n; agent++) {
       if (memory.receivedMessages[agent] > 0) {
-        applyConsensusStep(memory, agent, weight);
+        applyConsensusStep(memory, host, agent, weight);
         host.log?.followed(agent, RULES.average);
       }
       if (isPauseDue(agent)) yield;
@@ -311,8 +291,7 @@ export const coopUcb = defineRlLearner<typeof params, CoopUcbMemory>({
       );
     }
     memory.receivedMessages[to] += 1;
-    if (to < MAX_AGENTS_RECORDED && memory.receivedMessages[to] <= MAX_MESSAGES_SHOWN)
-      memory.inboxes[to].push({ from, counts: estimates.slice(0, memory.actions) });
+    observeAveraging(memory, host, to)?.received(from, estimates);
   },
   actionValues(memory, _context, agent, state, into) {
     const row = rowIndex(memory, agent, state);
@@ -328,33 +307,12 @@ export const coopUcb = defineRlLearner<typeof params, CoopUcbMemory>({
       return [mean, mean + explorationBonus(values, memory.count[index], memory.groupSize[agent], time)];
     },
   },
-  scene(memory, { host, play, values }, agent) {
-    const own = host.policy(agent, Int32Array.of(0))?.counts;
-    if (!own || memory.actions > MAX_ACTIONS_SHOWN) return null;
-    const averaging = memory.averagings.at(agent);
-    if (averaging && values.mixing > 0 && degree(host.graph, agent) <= MAX_NEIGHBOURS_SHOWN)
-      return averagingScene(averaging, agent, actionNames(play));
-    const neighbours = values.mixing === 0 ? 0 : degree(host.graph, agent);
-    const row = rowIndex(memory, agent, 0);
-    const group = memory.groupSize[agent];
-    const pooled = Array.from(own, (_, arm) => Math.round(group * memory.count[row + arm]));
-    return workingsScene({
-      label: `Pulls that agent ${agent} knows of`,
-      caption: `it averages counts and rewards with ${neighbours} ${neighbours === 1 ? 'neighbour' : 'neighbours'}`,
-      columns: actionNames(play),
-      rows: [
-        { label: 'Its own', cells: Array.from(own, (pulls) => textCell(String(pulls))) },
-        { label: `Estimate for all ${group}`, cells: pooled.map((pulls) => textCell(String(pulls))) },
-      ],
-    });
-  },
-  reset(memory, _context, agent) {
+  scene: coopUcbScene,
+  reset(memory, { host }, agent) {
     const width = memory.states * memory.actions;
     clearAgentRows(agent, width, memory.count, memory.sum, memory.receivedCount, memory.receivedSum);
     clearAgentRows(agent, memory.states, memory.stateVisits);
     memory.receivedMessages[agent] = 0;
-    if (agent >= MAX_AGENTS_RECORDED) return;
-    memory.inboxes[agent] = [];
-    memory.averagings[agent] = null;
+    observeAveraging(memory, host, agent)?.reset();
   },
 });

@@ -13,10 +13,10 @@ import { numberCell, textCell, workingsScene } from '../shared/workings.ts';
 import {
   GOOD_OUTCOME,
   isOneStepGame,
+  observeValues,
   type TracedTable,
   type TracedUpdate,
   traceScene,
-  traceUpdate,
 } from './valueTrace.ts';
 
 const params = {
@@ -98,14 +98,7 @@ export const hystereticQ = defineRlLearner<typeof params, Memory>({
         ? learningRateAt(table, values, index, agent)
         : agentLearningRate(context, agent, values.beta)) * tdError;
     addSample(table.optimism, -tdError);
-    if (agent === 0)
-      traceUpdate(table.trace, TRACE_LENGTH, {
-        step: context.time,
-        index,
-        target,
-        before,
-        after: table.q[index],
-      });
+    observeValues(table, context, agent, TRACE_LENGTH)?.updated(index, target, before);
     return table.q[index];
   },
   scene(table, { play }) {

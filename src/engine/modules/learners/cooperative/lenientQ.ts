@@ -17,10 +17,10 @@ import { actionNames, MAX_ACTIONS_SHOWN, numberCell, textCell, workingsScene } f
 import {
   GOOD_OUTCOME,
   isOneStepGame,
+  observeValues,
   type TracedTable,
   type TracedUpdate,
   traceScene,
-  traceUpdate,
 } from './valueTrace.ts';
 
 const params = {
@@ -230,8 +230,7 @@ export const lenientQ = defineRlLearner<typeof params, LenientQMemory>({
     } else if (q[index] <= target || host.chance.at(agent).flip(strictness))
       updateQ(memory, values, index, target, agent);
     addSample(memory.leniency, 100 * (1 - strictness));
-    if (agent === 0)
-      traceUpdate(memory.trace, TRACE_LENGTH, { step: context.time, index, target, before, after: q[index] });
+    observeValues(memory, context, agent, TRACE_LENGTH)?.updated(index, target, before);
     const diffused = terminal
       ? temperatures[index]
       : (1 - values.diffusion) * temperatures[index] + values.diffusion * meanTemperature(memory, nextRow);

@@ -1,5 +1,4 @@
 import { integer, number } from '../../../contract/params.ts';
-import type { SceneStyle } from '../../../contract/scene.ts';
 import { log } from '../../../math/index.ts';
 import {
   argmaxRandomTies,
@@ -10,14 +9,13 @@ import {
 } from '../shared/actionSelection.ts';
 import type { Context } from '../shared/algorithm.ts';
 import { showMaze, STEP_COST_MAZE } from '../shared/demos.ts';
-import { fitsTable, markPolicy, percentCell } from '../shared/latestUpdate.ts';
 import { negate } from '../shared/lies.ts';
 import { rlParams, shareEvery, sharingParam } from '../shared/params.ts';
-import { createQTable, qRow, type QTable, qTableHooks, qTableParams, updateQ } from '../shared/qTable.ts';
+import { createQTable, qRow, qTableHooks, qTableParams, updateQ } from '../shared/qTable.ts';
 import { defineRlLearner } from '../shared/rlLearner.ts';
 import { addSample, createMean, meanMetric, type RunningMean } from '../shared/runningMean.ts';
 import { agentDiscount, agentLearningRate } from '../shared/traits.ts';
-import { actionNames, stateName, workingsScene } from '../shared/workings.ts';
+import { createDistillationPictures, type ObservedLessons, observeLesson } from './distillationScenes.ts';
 
 /** A teacher sends its policy for at most this many recently visited states. */
 const MAX_SHARED_STATES = 64;
@@ -54,29 +52,13 @@ const params = {
   shareEvery,
 };
 
-const TAUGHT: SceneStyle = { label: 'Just taught', colour: 'cyan', pale: true };
-const TEACHER: SceneStyle = { label: 'Teacher’s probabilities', colour: 'ochre', pale: true };
-const STUDENT: SceneStyle = { label: 'Student’s probabilities', colour: 'ink' };
-
-/** A student's step towards a teacher's probabilities in one state. */
-interface Lesson {
-  student: number;
-  state: number;
-  loss: number;
-  target: number[];
-  before: number[];
-  after: number[];
-}
-
 /** The table holds Q-values for teachers and softmax preferences for students. */
-export interface DistillationMemory extends QTable {
+export interface DistillationMemory extends ObservedLessons {
   /** Distinct states that each agent has visited since it last shared, most recent last. */
   visited: number[][];
   /** KL divergence at each agent’s latest update, in nats; NaN before the first. */
   loss: Float64Array;
   divergence: RunningMean;
-  /** In a recorded run: the largest correction in the latest message that a student received. */
-  lesson: Lesson | null;
 }
 
 const isStudent = ({ host, values }: Context<{ students: number }>, agent: number): boolean =>
@@ -219,28 +201,16 @@ export const policyDistillation = defineRlLearner<typeof params, DistillationMem
     if (!isStudent(context, agent)) return 0;
     const step = agentLearningRate(context, agent, context.values.studentStep);
     let largestValue = 0;
-    let lesson: Lesson | null = null;
+    const observer = observeLesson(memory, context, agent);
     for (let index = 0; index < message.length; index += memory.actions + 1) {
       const row = qRow(memory, agent, message[index]);
       const target = message.slice(index + 1, index + 1 + memory.actions);
       const loss = distill(memory.q, row, target, step, memory.probabilities);
       memory.loss[agent] = loss;
       addSample(memory.divergence, loss);
-      if (context.host.log && (lesson === null || loss > lesson.loss)) {
-        const before = [...memory.probabilities];
-        softmax(memory.q, row, memory.actions, 1, memory.probabilities);
-        lesson = {
-          student: agent,
-          state: message[index],
-          loss,
-          target,
-          before,
-          after: [...memory.probabilities],
-        };
-      }
+      observer?.taught(message[index], target, loss);
       largestValue = Math.max(largestValue, loss, ...memory.q.subarray(row, row + memory.actions));
     }
-    memory.lesson = lesson ?? memory.lesson;
     return largestValue;
   },
   policy(memory, context, agent, state, into) {
@@ -250,41 +220,7 @@ export const policyDistillation = defineRlLearner<typeof params, DistillationMem
     else if (isStudent(context, agent)) softmax(memory.q, row, memory.actions, 1, into);
     else qTableHooks.policy(memory, context, agent, state, into);
   },
-  scene({ lesson, actions }, { play }) {
-    if (!lesson || !fitsTable(actions)) return null;
-    const { student, state, target, before, after } = lesson;
-    const best = target.indexOf(Math.max(...target));
-    const listCells = (probabilities: number[], style?: SceneStyle) =>
-      probabilities.map((p, action) => percentCell(p, action === best ? style : undefined));
-    return workingsScene({
-      label: `Student ${student} moves towards a teacher`,
-      caption: stateName(play, state).toLowerCase(),
-      columns: actionNames(play),
-      rows: [
-        { label: 'Student before', cells: listCells(before) },
-        { label: 'Student after', cells: listCells(after, TAUGHT) },
-        { label: 'Teacher', cells: listCells(target, { ...TEACHER, label: '' }) },
-      ],
-    });
-  },
-  /** Compares the agent with the first teacher or the last student. */
-  annotateGrid(memory, context, agent) {
-    const [teacher, student] = isStudent(context, agent) ? [0, agent] : [agent, context.host.n - 1];
-    if (!isStudent(context, student)) return null;
-    const markSoftmax = (owner: number, temperature: number, style: SceneStyle) =>
-      markPolicy(memory, style, (state, into) =>
-        softmax(memory.q, qRow(memory, owner, state), memory.actions, temperature, into),
-      );
-    return {
-      marks: [
-        ...(memory.lesson?.student === student ? [{ state: memory.lesson.state, style: TAUGHT }] : []),
-        ...markSoftmax(teacher, context.values.sharpness, TEACHER),
-        ...markSoftmax(student, 1, STUDENT),
-      ],
-      caption: `student ${student} copies teacher ${teacher}`,
-      valueLabel: agent === teacher ? 'Teacher’s value' : 'Student’s preference',
-    };
-  },
+  ...createDistillationPictures(isStudent),
   agentName: (context, agent) => `${isStudent(context, agent) ? 'Student' : 'Teacher'} ${agent}`,
   reset(memory, context, agent) {
     qTableHooks.reset(memory, context, agent);

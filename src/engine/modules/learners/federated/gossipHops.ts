@@ -2,6 +2,8 @@
 import type { Host } from '../../../contract/host.ts';
 import type { PlotLine, PlotPoint, PlotScene, SceneStyle } from '../../../contract/scene.ts';
 import { formatValue } from '../shared/workings.ts';
+import { agentModel, type ModelState } from './shared/models.ts';
+import { observeRound } from './shared/trace.ts';
 
 export const HOPS_LABEL = 'How the models travel';
 
@@ -33,10 +35,40 @@ const isShown = ({ log }: Host, agent: number): boolean => log !== null && agent
 const findJourney = (journeys: readonly Journey[], origin: number, round: number): Journey | undefined =>
   journeys.find((one) => one.agent === origin && one.round === round);
 
-export function recordTraining(state: Journeys, host: Host, model: Omit<Journey, 'arrivals'>): void {
+function recordTraining(state: Journeys, host: Host, model: Omit<Journey, 'arrivals'>): void {
   if (!isShown(host, model.agent)) return;
   state.journeys = state.journeys.filter(({ round }) => round > model.round - ROUNDS_SHOWN);
   state.journeys.push({ ...model, arrivals: [] });
+}
+
+interface GossipObserver {
+  merged(received: Journey['merged'], models: readonly ArrayLike<number>[]): void;
+  trained(): void;
+}
+
+/** Follows one agent through a round. Call it before the merge. The observer is absent in studies. */
+export function observeGossip(
+  state: Journeys & ModelState,
+  host: Host,
+  agent: number,
+): GossipObserver | undefined {
+  const own = agentModel(state, agent);
+  const moves = observeRound(state.trace, host, agent, state.rounds - 1, own);
+  if (!moves) return undefined;
+  let merged: Journey['merged'] = [];
+  return {
+    merged(received, models) {
+      merged = received.map(({ origin, round }) => ({ origin, round }));
+      moves.merged(
+        merged.map(({ origin, round }, i) => ({ from: origin, round, model: models[i] })),
+        own,
+      );
+    },
+    trained() {
+      recordTraining(state, host, { agent, round: state.rounds, firstWeight: own[0], merged });
+      moves.trained(own);
+    },
+  };
 }
 
 export function recordArrival(

@@ -6,7 +6,7 @@ import type { Resumable } from '../../../contract/resumable.ts';
 import { canSend, createSendWindow, requiredSlots, sendItem, type SendWindow } from '../shared/sendWindow.ts';
 import { selectCompressor } from './compression/index.ts';
 import { keptCount, topKIndices } from './compression/topK.ts';
-import { HOPS_LABEL, hopsScene, type Journeys, recordArrival, recordTraining } from './gossipHops.ts';
+import { HOPS_LABEL, hopsScene, type Journeys, observeGossip, recordArrival } from './gossipHops.ts';
 import { trainingActions } from './shared/actions.ts';
 import { trainingChannels } from './shared/channels.ts';
 import { SPREAD_OPTIMA } from './shared/demos.ts';
@@ -29,7 +29,7 @@ import {
 import { compressionParams, localPrivacyParams, stragglerParams, trainingParams } from './shared/params.ts';
 import { federatedScaling } from './shared/scaling.ts';
 import { modelScenes, withTrace } from './shared/scenes.ts';
-import { isTraced, MID_ROUND, traceMove, type TraceNames } from './shared/trace.ts';
+import type { TraceNames } from './shared/trace.ts';
 
 const params = { ...trainingParams, ...stragglerParams, ...compressionParams, ...localPrivacyParams };
 type Values = ValuesOf<typeof params>;
@@ -196,23 +196,15 @@ function* mergeAndTrain(state: State, host: Host, values: Values, agent: number)
   const received = state.inbox[agent];
   state.inbox[agent] = [];
   if (state.frozen[agent]) return;
-  const [kept] = own;
+  const observer = observeGossip(state, host, agent);
   const models = received.map((body) => decodeModel(body, own));
   if (received.length > 0) {
     host.log?.followed(agent, RULES.merge);
     aggregateModels(values, [own.slice(), ...models], own);
   }
-  const [merged] = own;
+  observer?.merged(received, models);
   yield* train(state, host, values, agent);
-  if (!isTraced(host, agent)) return;
-  const { trace, rounds } = state;
-  const sources = received.map(({ origin, round }) => ({ origin, round }));
-  recordTraining(state, host, { agent, round: rounds, firstWeight: own[0], merged: sources });
-  const to = [rounds - 1 + MID_ROUND, merged] as const;
-  traceMove(trace, host, { kind: 'keep', agent, from: [rounds - 1, kept], to });
-  for (const [i, { origin, round }] of received.entries())
-    traceMove(trace, host, { kind: 'merge', agent: origin, from: [round, models[i][0]], to });
-  traceMove(trace, host, { kind: 'train', agent, from: to, to: [rounds, own[0]] });
+  observer?.trained();
 }
 
 /** With privacy on, the change from local training is clipped and noised. */

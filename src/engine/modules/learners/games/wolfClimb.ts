@@ -15,7 +15,8 @@ const MAX_STRETCHES = 400;
 const WINNING: SceneStyle = { label: 'Mostly winning: small steps', colour: 'green' };
 const LOSING: SceneStyle = { label: 'Mostly losing: large steps', colour: 'wrong' };
 
-export function recordClimb(climb: Stretch[], at: PlotPosition, isWinning: boolean): void {
+export function recordClimb(climb: Stretch[], step: number, probability: number, isWinning: boolean): void {
+  const at: PlotPosition = [step, 100 * probability];
   let last = climb.at(-1);
   if (!last || last.to[0] - last.from[0] >= STRETCH_STEPS) {
     last = { from: last?.to ?? at, to: at, lead: 0 };

@@ -155,7 +155,7 @@ export const wolfPhc = defineRlLearner<typeof params, WolfPhcMemory>({
     const isWinning = expectedValue(memory, policy, row) > expectedValue(memory, average, row);
     addSample(memory.losingSteps, isWinning ? 0 : 100);
     updatePolicy(memory, row, agentLearningRate(context, agent, isWinning ? values.winning : values.losing));
-    if (row === 0) recordClimb(memory.climb, [context.time, 100 * policy[0]], isWinning);
+    if (context.host.log && row === 0) recordClimb(memory.climb, context.time, policy[0], isWinning);
     return q[row + action];
   },
   actionValues(memory, _context, agent, state, into) {

@@ -1,5 +1,4 @@
 import { number } from '../../../contract/params.ts';
-import type { SceneStyle } from '../../../contract/scene.ts';
 import {
   argmaxRandomTies,
   epsilonGreedyProbabilities,
@@ -8,21 +7,16 @@ import {
 } from '../shared/actionSelection.ts';
 import type { Context } from '../shared/algorithm.ts';
 import { showMaze, STEP_COST_MAZE } from '../shared/demos.ts';
-import {
-  fitsTable,
-  formatTarget,
-  isRecorded,
-  markPolicy,
-  percentCell,
-  type Update,
-} from '../shared/latestUpdate.ts';
 import { discountParam, rlParams } from '../shared/params.ts';
 import { defineRlLearner } from '../shared/rlLearner.ts';
 import { addSample, createMean, type RunningMean, tdErrorMetric } from '../shared/runningMean.ts';
 import { clearAgentRows, rowIndex } from '../shared/tableLayout.ts';
 import { agentDiscount, agentLearningRate } from '../shared/traits.ts';
-import { actionNames, formatSigned, formatValue, workingsScene } from '../shared/workings.ts';
-import { styleOfChange } from './policyChange.ts';
+import {
+  createActorCriticPictures,
+  observeActorCritic,
+  type ObservedActorCritic,
+} from './actorCriticScenes.ts';
 import { softmaxScore } from './reinforce.ts';
 
 const params = {
@@ -48,16 +42,7 @@ const params = {
   ...rlParams,
 };
 
-const ACTOR: SceneStyle = { label: 'Actor’s probabilities', colour: 'ink' };
-
-/** The critic's update, and the actor's probabilities before and after its own. */
-interface ActorCriticUpdate extends Update {
-  tdError: number;
-  policyBefore: number[];
-  policyAfter: number[];
-}
-
-export interface ActorCriticMemory {
+export interface ActorCriticMemory extends ObservedActorCritic {
   states: number;
   actions: number;
   /** Preferences θ by agent, state and action. The policy is their softmax. */
@@ -66,8 +51,6 @@ export interface ActorCriticMemory {
   value: Float64Array;
   probabilities: Float64Array;
   tdError: RunningMean;
-  /** The latest update of each recorded agent. */
-  latest: (ActorCriticUpdate | undefined)[];
 }
 
 function readPolicy(
@@ -167,43 +150,12 @@ export const actorCritic = defineRlLearner<typeof params, ActorCriticMemory>({
     const actorStep = agentLearningRate(context, agent, values.actorStep);
     for (let i = 0; i < actions; i++)
       preference[row + i] += actorStep * tdError * softmaxScore(probabilities, action, i);
-    if (isRecorded(context, agent)) {
-      const policyBefore = [...probabilities];
-      softmax(preference, row, actions, 1, probabilities);
-      const critic = { ...step, discount, nextValue, before, after: value[stateIndex] };
-      memory.latest[agent] = { ...critic, tdError, policyBefore, policyAfter: [...probabilities] };
-    }
+    observeActorCritic(memory, context, agent)?.updated(step, nextValue, before, tdError);
     return preference[row + action];
   },
   stateValue: (memory, _context, agent, state) => memory.value[agent * memory.states + state],
   policy: readPolicy,
-  scene({ latest, actions }, { play }, agent) {
-    const update = latest[agent];
-    if (!update || !fitsTable(actions)) return null;
-    const { action, tdError, before, policyBefore, policyAfter } = update;
-    return workingsScene({
-      label: 'Critic’s TD error',
-      caption: `${formatSigned(tdError)}: it expected ${formatValue(before)}, and ${actionNames(play)[action]} gave ${formatTarget(update)}`,
-      columns: actionNames(play),
-      rows: [
-        { label: 'Actor before', cells: policyBefore.map((p) => percentCell(p)) },
-        {
-          label: 'Actor after',
-          cells: policyAfter.map((p, i) => percentCell(p, i === action ? styleOfChange(tdError) : undefined)),
-        },
-      ],
-    });
-  },
-  annotateGrid(memory, context, agent) {
-    const update = memory.latest[agent];
-    return {
-      marks: [
-        ...(update ? [{ state: update.state, style: styleOfChange(update.tdError) }] : []),
-        ...markPolicy(memory, ACTOR, (state, into) => readPolicy(memory, context, agent, state, into)),
-      ],
-      valueLabel: context.host.n > 1 ? `Agent ${agent}’s critic` : 'Critic’s value',
-    };
-  },
+  ...createActorCriticPictures(readPolicy),
   reset(memory, _context, agent) {
     clearAgentRows(agent, memory.states * memory.actions, memory.preference);
     clearAgentRows(agent, memory.states, memory.value);

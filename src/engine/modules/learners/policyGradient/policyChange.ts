@@ -1,6 +1,8 @@
 /** How policy gradient learners show whether an action did better or worse than expected. */
 import type { Play } from '../../../contract/play.ts';
 import type { MatrixCell, MatrixScene, SceneStyle } from '../../../contract/scene.ts';
+import type { Context } from '../shared/algorithm.ts';
+import { isRecorded } from '../shared/latestUpdate.ts';
 import {
   actionNames,
   formatSigned,
@@ -31,7 +33,7 @@ interface ActionTotals {
 }
 
 /** REINFORCE's update from one episode. */
-export interface EpisodeUpdate {
+interface EpisodeUpdate {
   hasBaseline: boolean;
   /** Whether the policy can differ between states. */
   hasStates: boolean;
@@ -42,23 +44,50 @@ export interface EpisodeUpdate {
   after: number;
 }
 
-/** Adds a step that left the watched action with the probability `after`. */
-export function recordStep(
-  update: EpisodeUpdate,
-  action: number,
-  advantage: number,
-  weight: number,
-  after: number,
-): void {
-  const totals = update.byAction[action];
-  totals.times += 1;
-  totals.advantage += advantage;
-  totals.weight += weight;
-  totals.push += after - update.after;
-  update.after = after;
+export interface ObservedEpisodes {
+  features: number;
+  /** The latest update of each recorded agent. */
+  latest: (EpisodeUpdate | undefined)[];
 }
 
-export function episodeScene(play: Play, agent: number, update: EpisodeUpdate): MatrixScene {
+interface EpisodeObserver {
+  /** Call it after each step's update, with the policy that the update used. */
+  stepped(action: number, advantage: number, probabilities: Float64Array): void;
+}
+
+/** Starts the record of an update. `readPolicy` returns the present policy in the episode's first state. */
+export function observeEpisode<M extends ObservedEpisodes>(
+  memory: M,
+  context: Context<{ baseline: string }>,
+  agent: number,
+  readPolicy: (memory: M, context: Context<unknown>, agent: number) => Float64Array,
+): EpisodeObserver | undefined {
+  if (!isRecorded(context, agent)) return undefined;
+  const policy = readPolicy(memory, context, agent);
+  const before = Math.max(...policy);
+  const update: EpisodeUpdate = {
+    hasBaseline: context.values.baseline === 'state',
+    hasStates: memory.features > 1,
+    byAction: Array.from(policy, () => ({ times: 0, advantage: 0, weight: 0, push: 0 })),
+    watched: Math.max(0, policy.indexOf(before)),
+    before,
+    after: before,
+  };
+  memory.latest[agent] = update;
+  return {
+    stepped(action, advantage, probabilities) {
+      const totals = update.byAction[action];
+      totals.times += 1;
+      totals.advantage += advantage;
+      totals.weight += 1 - probabilities[action];
+      const after = readPolicy(memory, context, agent)[update.watched];
+      totals.push += after - update.after;
+      update.after = after;
+    },
+  };
+}
+
+function episodeScene(play: Play, agent: number, update: EpisodeUpdate): MatrixScene {
   const { hasBaseline, hasStates, byAction, watched, before, after } = update;
   const names = actionNames(play);
   const shown = byAction
@@ -94,3 +123,10 @@ export function episodeScene(play: Play, agent: number, update: EpisodeUpdate): 
     ],
   });
 }
+
+export const reinforcePictures = {
+  scene({ latest }: ObservedEpisodes, { play }: Context<unknown>, agent: number): MatrixScene | null {
+    const update = latest[agent];
+    return update ? episodeScene(play, agent, update) : null;
+  },
+};

@@ -15,11 +15,10 @@ import {
   readFeatures,
   sumWeights,
 } from '../shared/features.ts';
-import { isRecorded } from '../shared/latestUpdate.ts';
 import { discountParam, rlParams } from '../shared/params.ts';
 import { defineRlLearner } from '../shared/rlLearner.ts';
 import { agentDiscount, agentLearningRate } from '../shared/traits.ts';
-import { episodeScene, type EpisodeUpdate, recordStep } from './policyChange.ts';
+import { observeEpisode, type ObservedEpisodes, reinforcePictures } from './policyChange.ts';
 
 const params = {
   actorStep: number({
@@ -77,7 +76,7 @@ const params = {
   ...rlParams,
 };
 
-export interface ReinforceMemory {
+export interface ReinforceMemory extends ObservedEpisodes {
   actions: number;
   features: number;
   /** θ by agent, feature and action. An action's preference is the sum over the state's active features. */
@@ -86,8 +85,6 @@ export interface ReinforceMemory {
   baseline: Float64Array;
   /** Each agent's current episode, flattened as state, action, reward, state, … */
   episode: number[][];
-  /** The latest update of each recorded agent. */
-  latest: (EpisodeUpdate | undefined)[];
   /** Scratch space for one state. */
   active: ActiveFeatures;
   preference: Float64Array;
@@ -211,10 +208,7 @@ export const reinforce = defineRlLearner<typeof params, ReinforceMemory>({
     readFeatures(play, state, memory.active);
     return baselineValue(memory, agent);
   },
-  scene({ latest }, { play }, agent) {
-    const update = latest[agent];
-    return update ? episodeScene(play, agent, update) : null;
-  },
+  ...reinforcePictures,
   interrupt(memory, agent) {
     memory.episode[agent] = [];
   },
@@ -232,24 +226,6 @@ function firstStatePolicy(memory: ReinforceMemory, context: Context<unknown>, ag
   const [state] = memory.episode[agent];
   softmax(computePreferences(memory, context, agent, state), 0, memory.actions, 1, memory.probabilities);
   return memory.probabilities;
-}
-
-function startRecord(
-  memory: ReinforceMemory,
-  context: Context<unknown>,
-  agent: number,
-  hasBaseline: boolean,
-): EpisodeUpdate {
-  const policy = firstStatePolicy(memory, context, agent);
-  const before = Math.max(...policy);
-  return {
-    hasBaseline,
-    hasStates: memory.features > 1,
-    byAction: Array.from(policy, () => ({ times: 0, advantage: 0, weight: 0, push: 0 })),
-    watched: Math.max(0, policy.indexOf(before)),
-    before,
-    after: before,
-  };
 }
 
 /**
@@ -275,7 +251,7 @@ function updateFromEpisode(
   const actorStep = agentLearningRate(context, agent, values.actorStep);
   const criticStep = agentLearningRate(context, agent, values.criticStep);
   const hasBaseline = values.baseline === 'state';
-  const recorded = isRecorded(context, agent) ? startRecord(memory, context, agent, hasBaseline) : null;
+  const observer = observeEpisode(memory, context, agent, firstStatePolicy);
   let cumulativeDiscount = 1;
   let largestPreference = 0;
   for (let t = 0; t < steps; t++) {
@@ -298,19 +274,8 @@ function updateFromEpisode(
     cumulativeDiscount *= discount;
     for (const value of preference)
       if (!(Math.abs(value) <= Math.abs(largestPreference))) largestPreference = value;
-    if (recorded) {
-      const action = episode[3 * t + 1];
-      const weight = softmaxScore(probabilities, action, action);
-      recordStep(
-        recorded,
-        action,
-        advantage,
-        weight,
-        firstStatePolicy(memory, context, agent)[recorded.watched],
-      );
-    }
+    observer?.stepped(episode[3 * t + 1], advantage, probabilities);
   }
-  if (recorded) memory.latest[agent] = recorded;
   memory.episode[agent] = [];
   return largestPreference;
 }

@@ -1,43 +1,19 @@
 import { filled } from '../../../contract/resumable.ts';
-import type { SceneStyle } from '../../../contract/scene.ts';
 import { argmax } from '../shared/actionSelection.ts';
 import { showMaze, STEP_COST_MAZE } from '../shared/demos.ts';
-import { describeUpdate, fitsTable, isRecorded, sourceStyle, valueCells } from '../shared/latestUpdate.ts';
 import { rlParams, sharingParam } from '../shared/params.ts';
-import {
-  createQTable,
-  learningRateAt,
-  qRow,
-  type QTable,
-  qTableHooks,
-  qTableParams,
-  tables,
-} from '../shared/qTable.ts';
+import { createQTable, learningRateAt, qRow, qTableHooks, qTableParams, tables } from '../shared/qTable.ts';
 import { defineRlLearner } from '../shared/rlLearner.ts';
 import { Q_LEARNING_RULES } from '../shared/rules.ts';
 import { addSample, createMean, meanMetric, type RunningMean } from '../shared/runningMean.ts';
 import { agentDiscount } from '../shared/traits.ts';
-import { actionNames, workingsScene } from '../shared/workings.ts';
-import { type Backup, blankCells, markBackup, readRow } from './backup.ts';
+import { doubleQPictures, type ObservedTables, observeUpdate } from './doubleQScenes.ts';
 
 const params = { ...qTableParams, tables, ...rlParams, shares: sharingParam('experience', 'episode') };
 
-const PICKED: SceneStyle = { label: 'One table picks', colour: 'cyan', pale: true };
-const VALUED = sourceStyle('The other values it');
-
-interface DoubleBackup extends Backup {
-  updatesFirst: boolean;
-  /** The updated table's values in the next state. `nextValues` are the other table's. */
-  pickedFrom: number[];
-}
-
-interface Memory extends QTable {
-  /** The two estimates. Actions are selected by their mean, which is kept in `q`. */
-  q1: Float64Array;
-  q2: Float64Array;
+/** Actions are selected by the mean of the two estimates `q1` and `q2`, which is kept in `q`. */
+interface Memory extends ObservedTables {
   tableGap: RunningMean;
-  /** The latest update of each recorded agent. */
-  backups: (DoubleBackup | undefined)[];
 }
 
 /**
@@ -111,13 +87,7 @@ export const doubleQ = defineRlLearner<typeof params, Memory>({
     const before = updated[index];
     const after =
       before + learningRateAt(memory, values, index, agent) * (reward + discount * nextValue - before);
-    if (isRecorded(context, agent)) {
-      const [pickedFrom, nextValues] = [updated, other].map((table) =>
-        terminal ? [] : readRow(memory, table, row),
-      );
-      const update = { ...step, discount, nextValue, before, after };
-      memory.backups[agent] = { ...update, nextAction, nextValues, pickedFrom, updatesFirst };
-    }
+    observeUpdate(memory, context, agent)?.updating(step, updatesFirst, nextAction, after);
     updated[index] = after;
     memory.q[index] = (after + other[index]) / 2;
     addSample(memory.tableGap, Math.abs(after - other[index]));
@@ -125,25 +95,7 @@ export const doubleQ = defineRlLearner<typeof params, Memory>({
   },
   policy: qTableHooks.policy,
   actionValues: qTableHooks.actionValues,
-  scene({ backups, actions }, { play }, agent) {
-    const backup = backups[agent];
-    if (!backup || !fitsTable(actions)) return null;
-    const { updatesFirst, pickedFrom, nextValues, nextAction, terminal } = backup;
-    const cells = [valueCells(pickedFrom, nextAction, PICKED), valueCells(nextValues, nextAction, VALUED)];
-    return workingsScene({
-      label: `Table ${updatesFirst ? 1 : 2}`,
-      caption: describeUpdate(play, backup),
-      columns: actionNames(play),
-      rows: (updatesFirst ? cells : cells.toReversed()).map((row, table) => ({
-        label: `Next Q, table ${table + 1}`,
-        cells: terminal ? blankCells(actions) : row,
-      })),
-    });
-  },
-  annotateGrid({ backups }, _context, agent) {
-    const backup = backups[agent];
-    return backup ? markBackup(backup, PICKED) : null;
-  },
+  ...doubleQPictures,
   reset(memory, { values }, agent) {
     if (memory.isShared) return;
     const width = memory.states * memory.actions;

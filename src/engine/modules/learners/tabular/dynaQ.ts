@@ -1,24 +1,15 @@
 import { integer, number } from '../../../contract/params.ts';
 import { filled } from '../../../contract/resumable.ts';
-import type { SceneStyle } from '../../../contract/scene.ts';
 import { maxValue } from '../shared/actionSelection.ts';
 import type { Context, Transition } from '../shared/algorithm.ts';
 import { MAZE, showMaze } from '../shared/demos.ts';
-import { isRecorded, markAction } from '../shared/latestUpdate.ts';
 import { rlParams, sharingParam } from '../shared/params.ts';
-import {
-  createQTable,
-  type QTable,
-  qTableHooks,
-  qTableParams,
-  type QTableValues,
-  updateQ,
-} from '../shared/qTable.ts';
+import { createQTable, qTableHooks, qTableParams, type QTableValues, updateQ } from '../shared/qTable.ts';
 import { defineRlLearner } from '../shared/rlLearner.ts';
 import { GREEDY_RULES } from '../shared/rules.ts';
-import { locateEntry, rowIndex } from '../shared/tableLayout.ts';
+import { rowIndex } from '../shared/tableLayout.ts';
 import { agentDiscount } from '../shared/traits.ts';
-import { formatSigned } from '../shared/workings.ts';
+import { dynaQPictures, type ObservedPlanning, observePlanning } from './dynaQScenes.ts';
 
 const params = {
   ...qTableParams,
@@ -46,18 +37,13 @@ const params = {
 const UNTRIED = -2;
 const TERMINAL = -1;
 
-const REAL: SceneStyle = { label: 'Real step', colour: 'ochre' };
-const REPLAYED: SceneStyle = { label: 'Replayed, with any change in Q', colour: 'cyan' };
-
-interface Memory extends QTable {
+interface Memory extends ObservedPlanning {
   /** The model, laid out like `q`: the latest next state (or TERMINAL or UNTRIED), reward and time. */
   modelNext: Int32Array;
   modelReward: Float64Array;
   lastTriedAt: Float64Array;
   /** The indices of each agent's model entries, in order of insertion. Planning samples from these. */
   modelEntries: number[][];
-  /** The entry of each recorded agent's latest step, and what its replays added to each entry. */
-  latest: ({ real: number; changes: Map<number, number>; replays: number } | undefined)[];
 }
 
 /**
@@ -131,42 +117,23 @@ export const dynaQ = defineRlLearner<typeof params, Memory>({
     const newValue = updateFromModel(memory, context, agent, index, 0);
     const chance = context.host.chance.at(agent);
     const modelEntries = memory.modelEntries[agent];
-    const changes = isRecorded(context, agent) ? new Map<number, number>() : null;
+    const observer = observePlanning(memory, context, agent);
+    observer?.stepped(index);
     for (let k = 0; k < context.values.planning; k++) {
       const entry = modelEntries[chance.below(modelEntries.length)];
       const kappa = context.values.curiosity;
       const bonus = kappa > 0 ? kappa * Math.sqrt(context.time - memory.lastTriedAt[entry]) : 0;
       const before = memory.q[entry];
-      const after = updateFromModel(memory, context, agent, entry, bonus);
-      changes?.set(entry, (changes.get(entry) ?? 0) + after - before);
+      updateFromModel(memory, context, agent, entry, bonus);
+      observer?.replayed(entry, memory.q[entry] - before);
     }
-    if (changes) memory.latest[agent] = { real: index, changes, replays: context.values.planning };
     return newValue;
   },
   updateFromPeer: (memory, context, agent, step) =>
     updateFromModel(memory, context, agent, updateModel(memory, agent, step, context.time), 0),
   policy: qTableHooks.policy,
   actionValues: qTableHooks.actionValues,
-  annotateGrid(memory, _context, agent) {
-    const latest = memory.latest[agent];
-    if (!latest) return null;
-    const [realState, realAction] = locateEntry(memory, latest.real);
-    const labelled = new Set([realState]);
-    // A state has room for one number, that of its largest change.
-    const replayed = [...latest.changes]
-      .sort((a, b) => Math.abs(b[1]) - Math.abs(a[1]))
-      .flatMap(([index, change]) => {
-        const [state, action] = locateEntry(memory, index);
-        const text = formatSigned(change);
-        const extra = labelled.has(state) || text === formatSigned(0) ? {} : { text };
-        labelled.add(state);
-        return markAction(state, action, REPLAYED, extra);
-      });
-    return {
-      marks: [...replayed, ...markAction(realState, realAction, REAL)],
-      caption: `1 real step, then ${latest.replays} replayed from the model`,
-    };
-  },
+  ...dynaQPictures,
   reset(memory, context, agent) {
     qTableHooks.reset(memory, context, agent);
     const width = memory.states * memory.actions;

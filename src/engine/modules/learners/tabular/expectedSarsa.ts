@@ -1,34 +1,16 @@
 import { showMaze } from '../shared/demos.ts';
-import {
-  describeUpdate,
-  fitsTable,
-  isRecorded,
-  markAction,
-  markProbabilities,
-  percentCell,
-  sourceStyle,
-  UPDATED,
-  valueCells,
-} from '../shared/latestUpdate.ts';
 import { rlParams, shareEvery, sharingParam } from '../shared/params.ts';
 import { qRow, qTableHooks, qTableParams, tables } from '../shared/qTable.ts';
 import { defineRlLearner } from '../shared/rlLearner.ts';
 import { Q_LEARNING_RULES } from '../shared/rules.ts';
 import { tdErrorMetric } from '../shared/runningMean.ts';
-import { actionNames, workingsScene } from '../shared/workings.ts';
-import { backUp, type BackupTable, blankCells, createBackupTable } from './backup.ts';
+import { backUp, type BackupTable, createBackupTable } from './backup.ts';
+import { expectedSarsaPictures, observeBackup } from './backupScenes.ts';
 
 const params = { ...qTableParams, tables, ...rlParams, shares: sharingParam('policy'), shareEvery };
 
-const AVERAGED = sourceStyle('Averaged over next actions');
-
-interface Memory extends BackupTable {
-  /** The probabilities of the next actions in each recorded agent's latest update. */
-  nextProbabilities: number[][];
-}
-
 /** Expected SARSA: Q(S, A) ← Q(S, A) + α [R + γ Σ π(a|S′) Q(S′, a) − Q(S, A)]. */
-export const expectedSarsa = defineRlLearner<typeof params, Memory>({
+export const expectedSarsa = defineRlLearner<typeof params, BackupTable>({
   ...qTableHooks,
   id: 'expected-sarsa',
   label: 'Expected SARSA',
@@ -62,48 +44,18 @@ export const expectedSarsa = defineRlLearner<typeof params, Memory>({
   },
   metrics: [tdErrorMetric],
   *init(context) {
-    return { ...(yield* createBackupTable(context)), keepsBackups: true, nextProbabilities: [] };
+    return { ...(yield* createBackupTable(context)), keepsBackups: true };
   },
   update(memory, context, agent, step) {
     if (step.terminal) return backUp(memory, context, agent, step, 0);
     const { q, probabilities } = memory;
     const row = qRow(memory, agent, step.next);
     qTableHooks.policy(memory, context, agent, step.next, probabilities);
-    if (isRecorded(context, agent)) memory.nextProbabilities[agent] = [...probabilities];
+    observeBackup(memory, context, agent)?.averaged(probabilities);
     let expected = 0;
     for (let i = 0; i < memory.actions; i++) expected += probabilities[i] * q[row + i];
     return backUp(memory, context, agent, step, expected);
   },
-  scene({ backups, nextProbabilities, actions }, { play }, agent) {
-    const backup = backups[agent];
-    if (!backup || !fitsTable(actions)) return null;
-    const { terminal, nextValues, nextValue } = backup;
-    const blank = blankCells(actions + 1);
-    return workingsScene({
-      label: 'A recent update',
-      isHeld: true,
-      caption: describeUpdate(play, backup),
-      columns: [...actionNames(play), 'Expected'],
-      rows: [
-        {
-          label: 'Probability',
-          cells: terminal ? blank : [...Array.from(nextProbabilities[agent], (p) => percentCell(p)), null],
-        },
-        {
-          label: 'Q in next state',
-          cells: terminal ? blank : valueCells([...nextValues, nextValue], actions, AVERAGED),
-        },
-      ],
-    });
-  },
-  annotateGrid({ backups, nextProbabilities }, _context, agent) {
-    const backup = backups[agent];
-    if (!backup) return null;
-    const { state, action, next, terminal } = backup;
-    const updated = markAction(state, action, UPDATED);
-    if (terminal) return { marks: updated };
-    const arrows = markProbabilities(next, nextProbabilities[agent], { label: '', colour: AVERAGED.colour });
-    return { marks: [{ state: next, style: AVERAGED }, ...arrows, ...updated] };
-  },
+  ...expectedSarsaPictures,
   sharedTable: ({ q }) => q,
 });

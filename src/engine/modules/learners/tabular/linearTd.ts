@@ -17,14 +17,13 @@ import {
   readFeatures,
   sumWeights,
 } from '../shared/features.ts';
-import { describeUpdate, isRecorded, type Update } from '../shared/latestUpdate.ts';
 import { updateLearningRates } from '../shared/learningRate.ts';
 import { rlParams, sharingParam } from '../shared/params.ts';
 import { qTableParams } from '../shared/qTable.ts';
 import { defineRlLearner } from '../shared/rlLearner.ts';
 import { GREEDY_RULES } from '../shared/rules.ts';
 import { agentDiscount } from '../shared/traits.ts';
-import { numberCell, workingsScene } from '../shared/workings.ts';
+import { linearTdPictures, type ObservedWeights, observeWeights } from './linearTdScenes.ts';
 import { createSelections } from './onPolicy.ts';
 
 const { alpha, gamma, firstValue: _unused, stepSize, ...otherParams } = qTableParams;
@@ -60,10 +59,7 @@ const params = {
 };
 type Values = ExplorationValues & { gamma: number };
 
-/** With more active features, a table has no room for their weights. */
-const MAX_FEATURES_SHOWN = 8;
-
-export interface LinearTdMemory {
+export interface LinearTdMemory extends ObservedWeights {
   actions: number;
   features: number;
   /** Weights by agent, feature and action. */
@@ -75,8 +71,6 @@ export interface LinearTdMemory {
   learningRates: Float64Array;
   explorationRate: number;
   active: ActiveFeatures;
-  /** The latest update of each recorded agent, with the active features' weights after it. */
-  latest: ((Update & { weights: number[] }) | undefined)[];
   /** Scratch space for one state. */
   actionValues: Float64Array;
   probabilities: Float64Array;
@@ -225,17 +219,7 @@ export const linearTd = defineRlLearner<typeof params, LinearTdMemory>({
   actionValues(memory, context, agent, state, into) {
     into.set(computeActionValues(memory, context, agent, state));
   },
-  scene({ latest }, { play }, agent) {
-    const update = latest[agent];
-    if (!update || update.weights.length > MAX_FEATURES_SHOWN) return null;
-    const { weights, after } = update;
-    return workingsScene({
-      label: 'Active weights',
-      caption: describeUpdate(play, update),
-      columns: [...weights.map((_, k) => `w${k + 1}`), 'Sum: Q'],
-      rows: [{ label: '', cells: [...weights.map((weight) => numberCell(weight)), numberCell(after, true)] }],
-    });
-  },
+  ...linearTdPictures,
   interrupt(memory, agent) {
     memory.nextAction[agent] = -1;
   },
@@ -284,17 +268,6 @@ function semiGradientUpdate(
   const estimate = sumWeights(weights, offset, actions, action, active);
   const change = memory.learningRates[agent] * (reward + discount * futureValue - estimate);
   addToWeights(weights, offset, actions, action, active, change / active.count);
-  if (isRecorded(context, agent))
-    memory.latest[agent] = {
-      ...step,
-      discount,
-      nextValue: futureValue,
-      before: estimate,
-      after: estimate + change,
-      weights: Array.from(
-        active.indices.subarray(0, active.count),
-        (feature) => weights[offset + feature * actions + action],
-      ),
-    };
+  observeWeights(memory, context, agent)?.updated(step, futureValue, estimate, estimate + change);
   return estimate + change;
 }

@@ -1,7 +1,6 @@
 import { integer } from '../../../contract/params.ts';
 import type { Context, Transition } from '../shared/algorithm.ts';
 import { MAZE, showMaze } from '../shared/demos.ts';
-import { isRecorded } from '../shared/latestUpdate.ts';
 import { rlParams } from '../shared/params.ts';
 import {
   createQTable,
@@ -15,9 +14,8 @@ import {
 import { defineRlLearner } from '../shared/rlLearner.ts';
 import { GREEDY_RULES } from '../shared/rules.ts';
 import { addSample, createMean, meanMetric, type RunningMean } from '../shared/runningMean.ts';
-import { locateEntry } from '../shared/tableLayout.ts';
 import { agentDiscount } from '../shared/traits.ts';
-import { markWindow, type StepWindow, windowScene } from './nStepWindow.ts';
+import { nStepPictures, type ObservedBuffer, observeWindow } from './nStepWindow.ts';
 import { createSelections, hasExplored, type OnPolicyTable, selectOnPolicy } from './onPolicy.ts';
 
 const params = {
@@ -35,7 +33,7 @@ const params = {
   ...rlParams,
 };
 
-interface Memory extends OnPolicyTable {
+interface Memory extends OnPolicyTable, ObservedBuffer {
   /** A ring buffer of each agent's last n steps: their indices in `q` and their rewards. */
   qIndices: Int32Array;
   rewards: Float64Array;
@@ -43,8 +41,6 @@ interface Memory extends OnPolicyTable {
   buffered: Int32Array;
   oldest: Int32Array;
   nStepReturn: RunningMean;
-  /** The latest window of each recorded agent. */
-  windows: (StepWindow | undefined)[];
 }
 
 /**
@@ -124,11 +120,12 @@ export const nStepSarsa = defineRlLearner<typeof params, Memory>({
   hasExplored,
   update(memory, context, agent, step) {
     bufferStep(memory, context.values.stepsBack, agent, step);
-    const window = isRecorded(context, agent) ? recordWindow(memory, context, agent) : null;
+    const observer = observeWindow(memory, context, agent);
+    observer?.buffered();
     if (step.terminal) return flushBuffer(memory, context, agent, 0);
     const nextAction = selectOnPolicy(memory, context, agent, step.next);
     const futureValue = memory.q[qRow(memory, agent, step.next) + nextAction];
-    if (window) window.next = { state: step.next, action: nextAction, value: futureValue };
+    observer?.bootstrapped(step.next, nextAction, futureValue);
     // After a truncation, the shorter returns all bootstrap from the last state.
     if (step.done) return flushBuffer(memory, context, agent, futureValue);
     memory.nextAction[agent] = nextAction;
@@ -137,14 +134,7 @@ export const nStepSarsa = defineRlLearner<typeof params, Memory>({
   },
   policy: qTableHooks.policy,
   actionValues: qTableHooks.actionValues,
-  scene({ windows }, { play, values }, agent) {
-    const window = windows[agent];
-    return window ? windowScene(play, values.stepsBack, window) : null;
-  },
-  annotateGrid({ windows }, _context, agent) {
-    const window = windows[agent];
-    return window ? markWindow(window) : null;
-  },
+  ...nStepPictures,
   reset(memory, context, agent) {
     qTableHooks.reset(memory, context, agent);
     memory.nextAction[agent] = -1;
@@ -161,22 +151,6 @@ function bufferStep(memory: Memory, n: number, agent: number, { state, action, r
   memory.qIndices[index] = qRow(memory, agent, state) + action;
   memory.rewards[index] = reward;
   memory.buffered[agent] += 1;
-}
-
-function recordWindow(
-  memory: Memory,
-  context: Context<{ gamma: number; stepsBack: number }>,
-  agent: number,
-): StepWindow {
-  const { gamma, stepsBack: n } = context.values;
-  const steps = Array.from({ length: memory.buffered[agent] }, (_, k) => {
-    const slot = agent * n + ((memory.oldest[agent] + k) % n);
-    const [state, action] = locateEntry(memory, memory.qIndices[slot]);
-    return { state, action, reward: memory.rewards[slot] };
-  });
-  const window = { steps, discount: agentDiscount(context, agent, gamma) };
-  memory.windows[agent] = window;
-  return window;
 }
 
 /** Updates the oldest buffered step from the buffered rewards and `futureValue`, and removes it. */
@@ -199,9 +173,7 @@ function updateOldest(
   addSample(memory.nStepReturn, target);
   const before = memory.q[qIndex];
   const after = updateQ(memory, values, qIndex, target, agent);
-  const window = memory.windows[agent];
-  // At the end of an episode, the updates of the later steps follow at once.
-  if (window) window.update ??= { target, before, after };
+  observeWindow(memory, context, agent)?.updated(target, before, after);
   return after;
 }
 

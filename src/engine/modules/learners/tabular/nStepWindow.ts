@@ -1,7 +1,18 @@
 /** Pictures of the steps whose rewards n-step SARSA sums into a return. */
 import type { Play } from '../../../contract/play.ts';
 import type { GridAnnotation, MatrixCell, MatrixScene, SceneStyle } from '../../../contract/scene.ts';
-import { describeChange, formatReward, markAction, sourceStyle, UPDATED } from '../shared/latestUpdate.ts';
+import type { Context } from '../shared/algorithm.ts';
+import {
+  defineObserver,
+  describeChange,
+  formatReward,
+  markAction,
+  sourceStyle,
+  UPDATED,
+} from '../shared/latestUpdate.ts';
+import type { QTable } from '../shared/qTable.ts';
+import { locateEntry } from '../shared/tableLayout.ts';
+import { agentDiscount } from '../shared/traits.ts';
 import { formatValue, numberCell, textCell, workingsScene } from '../shared/workings.ts';
 
 const MAX_STEPS_SHOWN = 6;
@@ -10,7 +21,7 @@ const SUMMED: SceneStyle = { label: 'Reward summed', colour: 'cyan', pale: true 
 const BOOTSTRAPPED = sourceStyle('Value for the rest');
 
 /** An agent's buffered steps after its latest one. */
-export interface StepWindow {
+interface StepWindow {
   /** Oldest first. */
   steps: { state: number; action: number; reward: number }[];
   discount: number;
@@ -20,9 +31,41 @@ export interface StepWindow {
   update?: { target: number; before: number; after: number };
 }
 
+export interface ObservedBuffer extends QTable {
+  qIndices: Int32Array;
+  rewards: Float64Array;
+  buffered: Int32Array;
+  oldest: Int32Array;
+  /** The latest window of each recorded agent. */
+  windows: (StepWindow | undefined)[];
+}
+
+export const observeWindow = defineObserver(
+  (memory: ObservedBuffer, context: Context<{ gamma: number; stepsBack: number }>, agent) => ({
+    buffered(): void {
+      const { gamma, stepsBack: n } = context.values;
+      const steps = Array.from({ length: memory.buffered[agent] }, (_, k) => {
+        const slot = agent * n + ((memory.oldest[agent] + k) % n);
+        const [state, action] = locateEntry(memory, memory.qIndices[slot]);
+        return { state, action, reward: memory.rewards[slot] };
+      });
+      memory.windows[agent] = { steps, discount: agentDiscount(context, agent, gamma) };
+    },
+    bootstrapped(state: number, action: number, value: number): void {
+      const window = memory.windows[agent];
+      if (window) window.next = { state, action, value };
+    },
+    updated(target: number, before: number, after: number): void {
+      const window = memory.windows[agent];
+      // At the end of an episode, the updates of the later steps follow at once.
+      if (window) window.update ??= { target, before, after };
+    },
+  }),
+);
+
 const styleOfStep = ({ update }: StepWindow, k: number): SceneStyle => (update && k === 0 ? UPDATED : SUMMED);
 
-export function markWindow(window: StepWindow): GridAnnotation {
+function markWindow(window: StepWindow): GridAnnotation {
   const { steps, next, update } = window;
   const marks = steps.flatMap(({ state, action }, k) => {
     const visits = steps.flatMap((step, index) => (step.state === state ? index + 1 : []));
@@ -37,7 +80,7 @@ export function markWindow(window: StepWindow): GridAnnotation {
   };
 }
 
-export function windowScene(play: Play, n: number, window: StepWindow): MatrixScene {
+function windowScene(play: Play, n: number, window: StepWindow): MatrixScene {
   const { steps, discount, next, update } = window;
   const shown = Array.from({ length: Math.min(n, MAX_STEPS_SHOWN) }, (_, k) => k);
   const weights = [1];
@@ -68,3 +111,18 @@ export function windowScene(play: Play, n: number, window: StepWindow): MatrixSc
     ],
   });
 }
+
+export const nStepPictures = {
+  scene(
+    { windows }: ObservedBuffer,
+    { play, values }: Context<{ stepsBack: number }>,
+    agent: number,
+  ): MatrixScene | null {
+    const window = windows[agent];
+    return window ? windowScene(play, values.stepsBack, window) : null;
+  },
+  annotateGrid({ windows }: ObservedBuffer, _context: unknown, agent: number): GridAnnotation | null {
+    const window = windows[agent];
+    return window ? markWindow(window) : null;
+  },
+};

@@ -1,14 +1,13 @@
 import { number } from '../../../contract/params.ts';
 import { maxValue } from '../shared/actionSelection.ts';
 import { showMaze, STEP_COST_MAZE } from '../shared/demos.ts';
-import { isRecorded } from '../shared/latestUpdate.ts';
 import { rlParams } from '../shared/params.ts';
-import { createQTable, learningRateAt, type QTable, qTableHooks, qTableParams } from '../shared/qTable.ts';
+import { createQTable, learningRateAt, qTableHooks, qTableParams } from '../shared/qTable.ts';
 import { defineRlLearner } from '../shared/rlLearner.ts';
 import { GREEDY_RULES } from '../shared/rules.ts';
-import { clearAgentRows, locateEntry, rowIndex } from '../shared/tableLayout.ts';
+import { clearAgentRows, rowIndex } from '../shared/tableLayout.ts';
 import { agentDiscount } from '../shared/traits.ts';
-import { markTrace, traceScene, type TraceUpdate } from './traceUpdate.ts';
+import { type ObservedTraces, observeTrace, qLambdaPictures } from './traceUpdate.ts';
 
 const params = {
   ...qTableParams,
@@ -28,13 +27,11 @@ const params = {
 /** Smaller traces are set to 0, which keeps the list of active traces short. */
 const MIN_TRACE = 1e-4;
 
-interface Memory extends QTable {
+interface Memory extends ObservedTraces {
   /** Eligibility traces, laid out like `q`. */
   traces: Float64Array;
   /** The indices of each agent's non-zero traces. */
   activeTraces: number[][];
-  /** The latest update of each recorded agent. */
-  latest: (TraceUpdate | undefined)[];
 }
 
 /**
@@ -114,8 +111,7 @@ export const qLambda = defineRlLearner<typeof params, Memory>({
     if (memory.traces[index] === 0) memory.activeTraces[agent].push(index);
     memory.traces[index] = 1;
     const learningRate = learningRateAt(memory, values, index, agent);
-    if (isRecorded(context, agent))
-      recordUpdate(memory, agent, { tdError, learningRate, cutAt: isCut ? state : -1, done });
+    observeTrace(memory, context, agent)?.applying(tdError, learningRate, isCut ? state : -1, done);
     const kept: number[] = [];
     for (const entry of memory.activeTraces[agent]) {
       memory.q[entry] += learningRate * tdError * memory.traces[entry];
@@ -129,14 +125,7 @@ export const qLambda = defineRlLearner<typeof params, Memory>({
   },
   policy: qTableHooks.policy,
   actionValues: qTableHooks.actionValues,
-  scene({ latest, states }, { play }, agent) {
-    const update = latest[agent];
-    return update && states > 1 ? traceScene(play, update) : null;
-  },
-  annotateGrid({ latest }, _context, agent) {
-    const update = latest[agent];
-    return update ? markTrace(update) : null;
-  },
+  ...qLambdaPictures,
   reset(memory, context, agent) {
     qTableHooks.reset(memory, context, agent);
     clearAgentRows(agent, memory.states * memory.actions, memory.traces);
@@ -144,18 +133,6 @@ export const qLambda = defineRlLearner<typeof params, Memory>({
   },
   interrupt: clearTraces,
 });
-
-function recordUpdate(memory: Memory, agent: number, update: Omit<TraceUpdate, 'applied'>): void {
-  const previous = memory.latest[agent];
-  memory.latest[agent] = {
-    ...update,
-    applied: memory.activeTraces[agent].map((index) => {
-      const [state, action] = locateEntry(memory, index);
-      return { state, action, trace: memory.traces[index] };
-    }),
-    cutAt: update.cutAt < 0 && previous && !previous.done ? previous.cutAt : update.cutAt,
-  };
-}
 
 function clearTraces({ traces, activeTraces }: Memory, agent: number): void {
   for (const entry of activeTraces[agent]) traces[entry] = 0;

@@ -1,12 +1,12 @@
 import { maxValue } from '../shared/actionSelection.ts';
 import { showMaze, STEP_COST_MAZE } from '../shared/demos.ts';
-import { sourceStyle, valueCells } from '../shared/latestUpdate.ts';
 import { rlParams, shareEvery, sharingParam } from '../shared/params.ts';
 import { qRow, qTableHooks, qTableParams, tables } from '../shared/qTable.ts';
 import { defineRlLearner } from '../shared/rlLearner.ts';
 import { Q_LEARNING_RULES } from '../shared/rules.ts';
 import { tdErrorMetric } from '../shared/runningMean.ts';
-import { backUp, backupScene, type BackupTable, createBackupTable, markBackup } from './backup.ts';
+import { backUp, type BackupTable, createBackupTable } from './backup.ts';
+import { qLearningPictures } from './backupScenes.ts';
 
 const params = {
   ...qTableParams,
@@ -15,8 +15,6 @@ const params = {
   shares: sharingParam('experience', 'episode', 'policy'),
   shareEvery,
 };
-
-const BEST = sourceStyle('Best next action (max)');
 
 /**
  * One-step Q-learning: Q(S, A) ← Q(S, A) + α [R + γ max Q(S′, ·) − Q(S, A)]. In a one-shot matrix game every
@@ -52,11 +50,6 @@ export const qLearning = defineRlLearner<typeof params, BackupTable>({
     const best = step.terminal ? 0 : maxValue(table.q, qRow(table, agent, step.next), table.actions);
     return backUp(table, context, agent, step, best);
   },
-  scene: (table, context, agent) =>
-    backupScene(table, context, agent, ({ nextValues, nextValue }) =>
-      valueCells(nextValues, nextValues.indexOf(nextValue), BEST),
-    ),
-  annotateGrid: ({ backups: [backup] }) =>
-    backup ? markBackup({ ...backup, nextAction: backup.nextValues.indexOf(backup.nextValue) }, BEST) : null,
+  ...qLearningPictures,
   sharedTable: ({ q }) => q,
 });

@@ -1,24 +1,14 @@
-import type { MatrixCell } from '../../../contract/scene.ts';
 import { showMaze } from '../shared/demos.ts';
-import { sourceStyle, valueCells } from '../shared/latestUpdate.ts';
 import { rlParams, shareEvery, sharingParam } from '../shared/params.ts';
 import { qRow, qTableHooks, qTableParams, tables } from '../shared/qTable.ts';
 import { defineRlLearner } from '../shared/rlLearner.ts';
 import { Q_LEARNING_RULES } from '../shared/rules.ts';
 import { tdErrorMetric } from '../shared/runningMean.ts';
-import {
-  type Backup,
-  backUp,
-  backupScene,
-  type BackupTable,
-  createBackupTable,
-  markBackup,
-} from './backup.ts';
+import { backUp, type BackupTable, createBackupTable } from './backup.ts';
+import { sarsaPictures } from './backupScenes.ts';
 import { createSelections, hasExplored, type OnPolicyTable, selectOnPolicy } from './onPolicy.ts';
 
 const params = { ...qTableParams, tables, ...rlParams, shares: sharingParam('policy'), shareEvery };
-
-const CHOSEN = sourceStyle('Action chosen next');
 
 type Memory = BackupTable & OnPolicyTable;
 
@@ -73,10 +63,9 @@ export const sarsa = defineRlLearner<typeof params, Memory>({
     // After a truncation, A′ is sampled only for the target.
     if (!step.done) memory.nextAction[agent] = nextAction;
     const nextValue = step.terminal ? 0 : memory.q[qRow(memory, agent, step.next) + nextAction];
-    return backUp(memory, context, agent, step, nextValue, nextAction);
+    return backUp(memory, context, agent, step, nextValue);
   },
-  scene: (memory, context, agent) => backupScene(memory, context, agent, listNextCells),
-  annotateGrid: ({ backups: [backup] }) => (backup ? markBackup(backup, CHOSEN) : null),
+  ...sarsaPictures,
   policy: qTableHooks.policy,
   actionValues: qTableHooks.actionValues,
   reset(memory, context, agent) {
@@ -88,10 +77,3 @@ export const sarsa = defineRlLearner<typeof params, Memory>({
   },
   sharedTable: ({ q }) => q,
 });
-
-function listNextCells({ nextValues, nextAction }: Backup): MatrixCell[] {
-  const max = Math.max(...nextValues);
-  return valueCells(nextValues, nextAction, CHOSEN).map((cell, action) =>
-    nextValues[action] === max ? { ...cell, mark: 'Max, which Q-learning uses' } : cell,
-  );
-}

@@ -1,7 +1,10 @@
 /** Pictures of how Q(λ) passes one TD error back along its trace. */
 import type { Play } from '../../../contract/play.ts';
 import type { GridAnnotation, MatrixCell, MatrixScene, SceneStyle } from '../../../contract/scene.ts';
-import { formatFactor, markAction } from '../shared/latestUpdate.ts';
+import type { Context } from '../shared/algorithm.ts';
+import { defineObserver, formatFactor, markAction } from '../shared/latestUpdate.ts';
+import type { QTable } from '../shared/qTable.ts';
+import { locateEntry } from '../shared/tableLayout.ts';
 import { actionNames, formatValue, numberCell, textCell, workingsScene } from '../shared/workings.ts';
 
 const MAX_ENTRIES_SHOWN = 6;
@@ -11,7 +14,7 @@ const MIN_TRACE_SHOWN = 0.005;
 const TRACE: SceneStyle = { label: 'Trace, with its strength', colour: 'ochre' };
 const CUT: SceneStyle = { label: 'Exploring cut the trace', colour: 'cyan' };
 
-export interface TraceUpdate {
+interface TraceUpdate {
   /** The entries that the TD error reached, each with its eligibility at the time. */
   applied: { state: number; action: number; trace: number }[];
   tdError: number;
@@ -21,10 +24,34 @@ export interface TraceUpdate {
   done: boolean;
 }
 
+export interface ObservedTraces extends QTable {
+  traces: Float64Array;
+  activeTraces: number[][];
+  /** The latest update of each recorded agent. */
+  latest: (TraceUpdate | undefined)[];
+}
+
+export const observeTrace = defineObserver((memory: ObservedTraces, _context: Context<unknown>, agent) => ({
+  /** Call it before the traces decay. */
+  applying(tdError: number, learningRate: number, cutAt: number, done: boolean): void {
+    const previous = memory.latest[agent];
+    memory.latest[agent] = {
+      tdError,
+      learningRate,
+      done,
+      applied: memory.activeTraces[agent].map((index) => {
+        const [state, action] = locateEntry(memory, index);
+        return { state, action, trace: memory.traces[index] };
+      }),
+      cutAt: cutAt < 0 && previous && !previous.done ? previous.cutAt : cutAt,
+    };
+  },
+}));
+
 const listWeakestFirst = ({ applied }: TraceUpdate): TraceUpdate['applied'] =>
   applied.filter(({ trace }) => trace >= MIN_TRACE_SHOWN).sort((a, b) => a.trace - b.trace);
 
-export function markTrace(update: TraceUpdate): GridAnnotation {
+function markTrace(update: TraceUpdate): GridAnnotation {
   // A state shows only the strongest of its actions' traces.
   const strongest = new Map(
     listWeakestFirst(update).map(({ state, action, trace }) => [
@@ -37,7 +64,7 @@ export function markTrace(update: TraceUpdate): GridAnnotation {
 }
 
 /** The latest actions of the trace, and what the TD error added to their values. */
-export function traceScene(play: Play, update: TraceUpdate): MatrixScene {
+function traceScene(play: Play, update: TraceUpdate): MatrixScene {
   const { applied, tdError, learningRate, cutAt } = update;
   const entries = listWeakestFirst(update).slice(-MAX_ENTRIES_SHOWN);
   const gap = MAX_ENTRIES_SHOWN - entries.length;
@@ -59,3 +86,14 @@ export function traceScene(play: Play, update: TraceUpdate): MatrixScene {
     ],
   });
 }
+
+export const qLambdaPictures = {
+  scene({ latest, states }: ObservedTraces, { play }: Context<unknown>, agent: number): MatrixScene | null {
+    const update = latest[agent];
+    return update && states > 1 ? traceScene(play, update) : null;
+  },
+  annotateGrid({ latest }: ObservedTraces, _context: unknown, agent: number): GridAnnotation | null {
+    const update = latest[agent];
+    return update ? markTrace(update) : null;
+  },
+};

@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest';
 import { openCheckedWorld } from '../../../../../src/analysis/conformance/worlds.ts';
 import type { Command } from '../../../../../src/engine/contract/command.ts';
 import { metricValues } from '../../../../../src/engine/kernel/outcome.ts';
-import { readScenes } from '../../../../../src/engine/session/inspect.ts';
 import { rlScenario } from '../helpers.ts';
+import { watchLearner } from '../sceneHelpers.ts';
 
 const dilemma = { id: 'matrix-game', game: 'prisoners-dilemma', pairs: 'matches', remembers: true };
 
@@ -16,7 +16,11 @@ function play(learner: object, seconds: number, environment = {}, commands: Comm
 
 describe('fixed strategies in the iterated prisoner’s dilemma', () => {
   it('earn the textbook totals in ten rounds', () => {
-    const [matches] = readScenes(play({ imitation: 0 }, 50), 0)
+    const [matches] = watchLearner(
+      dilemma,
+      { id: 'imitation', imitation: 0 },
+      60,
+    )(50)
       .filter((scene) => scene.kind === 'matrix')
       .filter(({ label }) => label === 'Sample matches');
     const rows = matches.rows.map(({ label, cells, note }) => [

@@ -5,10 +5,10 @@ import type { World } from '../../../../../src/engine/kernel/world.ts';
 import { BIASED_PENNIES } from '../../../../../src/engine/modules/learners/games/demos.ts';
 import { readScenes } from '../../../../../src/engine/session/inspect.ts';
 import { train } from '../helpers.ts';
-import { findMatrix, runDemo } from '../sceneHelpers.ts';
+import { findMatrix, recordLearner, runDemo } from '../sceneHelpers.ts';
 
 const play = (game: string | object, learner: object, steps: number): World =>
-  train({ id: 'matrix-game', ...(typeof game === 'string' ? { game } : game) }, learner, 2, steps);
+  recordLearner({ id: 'matrix-game', ...(typeof game === 'string' ? { game } : game) }, learner, 2, steps);
 
 const mainScenes = (world: World): Scene[] => readScenes(world, 0).filter(({ main }) => main);
 const plotOf = (world: World) => mainScenes(world).find(({ kind }) => kind === 'plot') as PlotScene;
@@ -24,6 +24,13 @@ it('replaces a game’s table of learned values only if the learner draws its ow
   const labels = (id: string): string[] => mainScenes(play('climbing', { id }, 20)).map(({ label }) => label);
   expect(labels('q-learning')).toEqual(['Payoffs', 'Learned values']);
   expect(labels('joint-action')).toEqual(['Payoffs', 'Agent 0’s joint-action values']);
+});
+
+it.each(['hysteretic-q', 'lenient-q', 'wolf-phc'])('keeps no history of %s in a study', (id) => {
+  const { lines, points } = plotOf(train({ id: 'matrix-game', game: 'climbing' }, { id }, 2, 50));
+  expect(points).toEqual([]);
+  expect(lines.flatMap(({ positions }) => positions).length).toBeLessThanOrEqual(1);
+  expect(plotOf(play('climbing', { id }, 50)).points).not.toEqual([]);
 });
 
 it('shows that hysteretic Q-learning takes good surprises at α and bad ones at β', () => {
@@ -120,7 +127,7 @@ it('draws rising QMIX curves through the team values of game B, and the path to 
   }
   const tree = readScenes(world, 0).find(({ label }) => label === 'Game tree') as PlotScene;
   const path = tree.points.filter(({ style }) => style.colour === 'blue').map(({ name }) => name);
-  expect(path).toEqual(['Player 1 picks a game', 'Game B', 'Game B, both 2: pays 8']);
+  expect(path).toEqual(['Player 1 picks a game', 'Game B', 'Game B, both: pays 8']);
 });
 
 it.each(['vdn', 'qmix'])('does not open one pair’s %s values beside the mean of several', (id) => {

@@ -27,7 +27,7 @@ import { compressionParams, localPrivacyParams, stragglerParams, trainingParams 
 import { acceptDelta, type ChocoState, createChocoState, publicCopy, publishDelta } from './choco.ts';
 import { federatedScaling } from '../shared/scaling.ts';
 import { modelScenes, withTrace } from '../shared/scenes.ts';
-import { isTraced, MID_ROUND, traceMove, type TraceNames } from '../shared/trace.ts';
+import { observeRound, type TraceNames } from '../shared/trace.ts';
 
 const MODEL = 0;
 const DELTA = 1;
@@ -214,16 +214,10 @@ function* averageAndDescend(state: State, host: Host, values: Values): Resumable
         for (let d = 0; d < dimension; d++) into[d] += weight * (model[d] - base[d]);
       }
     } else aggregateModels(values, [own, ...inbox.map(({ model }) => model)], into);
-    const [averaged] = into;
+    const observer = observeRound(state.trace, host, agent, state.rounds, own);
+    observer?.merged(inbox, into);
     if (host.now >= state.busyUntil[agent]) yield* addGradientStep(state, host, values, agent, own, into);
-    if (isTraced(host, agent)) {
-      const { trace, rounds } = state;
-      const to = [rounds + MID_ROUND, averaged] as const;
-      traceMove(trace, host, { kind: 'keep', agent, from: [rounds, own[0]], to });
-      for (const { from, model } of inbox)
-        traceMove(trace, host, { kind: 'merge', agent: from, from: [rounds, model[0]], to });
-      traceMove(trace, host, { kind: 'train', agent, from: to, to: [rounds + 1, into[0]] });
-    }
+    observer?.trained(into);
     yield;
   }
   models.set(next);

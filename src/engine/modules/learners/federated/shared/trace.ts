@@ -34,6 +34,47 @@ export function traceMove(trace: Move[], host: Host, move: Move): void {
   if (trace.length > MAX_MOVES) trace.splice(0, MAX_MOVES / 10);
 }
 
+/** A peer's model, and the round in which it was trained if that is not the present one. */
+interface MergedModel {
+  from: number;
+  model: ArrayLike<number>;
+  round?: number;
+}
+
+export interface RoundObserver {
+  merged(sources: readonly MergedModel[], result: Float64Array): void;
+  trained(result: Float64Array): void;
+}
+
+/** Follows an agent that merges its model `own` with its peers' and then trains. Absent unless it is traced. */
+export function observeRound(
+  trace: Move[],
+  host: Host,
+  agent: number,
+  round: number,
+  own: Float64Array,
+): RoundObserver | undefined {
+  if (!isTraced(host, agent)) return undefined;
+  let at: PlotPosition = [round, own[0]];
+  return {
+    merged(sources, [weight]) {
+      const to = [round + MID_ROUND, weight] as const;
+      traceMove(trace, host, { kind: 'keep', agent, from: at, to });
+      for (const source of sources)
+        traceMove(trace, host, {
+          kind: 'merge',
+          agent: source.from,
+          from: [source.round ?? round, source.model[0]],
+          to,
+        });
+      at = to;
+    },
+    trained([weight]) {
+      traceMove(trace, host, { kind: 'train', agent, from: at, to: [round + 1, weight] });
+    },
+  };
+}
+
 /** What a learner calls the picture and the kinds of move that it makes. */
 export interface TraceNames {
   label: string;

@@ -14,7 +14,7 @@ import { rlParams } from '../../shared/params.ts';
 import { defineRlLearner } from '../../shared/rlLearner.ts';
 import type { RlState } from '../../shared/state.ts';
 import { imitationMetrics, imitationScaling } from './metrics.ts';
-import { imitationScenes } from './scenes.ts';
+import { imitationScenes, recordMatches } from './scenes.ts';
 import { createMatchRecord, type ImitationMemory, MAX_ROUNDS_SHOWN, type MatchRecord } from './state.ts';
 import {
   assignStrategies,
@@ -64,29 +64,11 @@ const RULES = {
 } satisfies RlRules;
 
 const meanPoints = ({ points, rounds }: MatchRecord): number => points / rounds;
-const copyMatch = (match: MatchRecord): MatchRecord => ({
-  ...match,
-  moves: match.moves.slice(0, match.rounds),
-});
 
 /** The next match overwrites the moves. */
 function clearMatch(match: MatchRecord): void {
   match.rounds = 0;
   match.points = 0;
-}
-
-/** Copies the last finished match of each pairing of strategies. */
-function keepLatestMatches(memory: ImitationMemory, play: Play): void {
-  const { strategy, matches, hasFinished, latestMatches } = memory;
-  const isKept = new Uint8Array(STRATEGIES.length * STRATEGIES.length);
-  for (let agent = strategy.length - 1; agent >= 0; agent--) {
-    const partner = hasFinished[agent] ? (play.partner?.(agent) ?? -1) : -1;
-    if (partner < 0 || !hasFinished[partner]) continue;
-    const pairing = strategy[agent] * STRATEGIES.length + strategy[partner];
-    if (isKept[pairing]) continue;
-    isKept[pairing] = 1;
-    latestMatches.set(pairing, [copyMatch(matches[agent]), copyMatch(matches[partner])]);
-  }
 }
 
 /** Adds up the finished matches in which both players used tit for tat. */
@@ -100,24 +82,10 @@ function countMutualMatches(memory: ImitationMemory, play: Play): void {
   }
 }
 
-function recordResults(memory: ImitationMemory, next: readonly number[]): void {
-  const results = STRATEGIES.map(() => ({ points: 0, rounds: 0, copied: 0, dropped: 0 }));
-  memory.strategy.forEach((own, agent) => {
-    if (!memory.hasFinished[agent]) return;
-    results[own].points += memory.matches[agent].points;
-    results[own].rounds += memory.matches[agent].rounds;
-    if (next[agent] === own) return;
-    results[own].dropped += 1;
-    results[next[agent]].copied += 1;
-  });
-  memory.results = results;
-}
-
 /** All agents whose match has ended compare at once, so each copies the strategy that earned the points. */
 function finishMatches(memory: ImitationMemory, { host, play, values, frozen }: Context<Values>): void {
   const { matches, hasFinished } = memory;
   if (!hasFinished.includes(1)) return;
-  keepLatestMatches(memory, play);
   countMutualMatches(memory, play);
   const next = [...memory.strategy];
   for (let agent = 0; agent < host.n; agent++) {
@@ -131,7 +99,7 @@ function finishMatches(memory: ImitationMemory, { host, play, values, frozen }: 
     host.log?.followed(agent, RULES.imitate);
     if (rng.flip(Math.min(1, values.imitation * lead))) next[agent] = memory.strategy[model];
   }
-  if (host.log) recordResults(memory, next);
+  if (host.log) recordMatches(memory, play, next);
   memory.strategy = next;
   for (let agent = 0; agent < host.n; agent++) if (hasFinished[agent]) clearMatch(matches[agent]);
   hasFinished.fill(0);

@@ -1,6 +1,7 @@
+import type { Play } from '../../../../contract/play.ts';
 import type { MatrixRow, MatrixScene, PlotScene, Scene, SceneStyle } from '../../../../contract/scene.ts';
 import { formatValue, numberCell, textCell, workingsScene } from '../../shared/workings.ts';
-import type { ImitationMemory } from './state.ts';
+import type { ImitationMemory, MatchRecord } from './state.ts';
 import { COOPERATE, DEFECT, DEFECTOR, STRATEGIES } from './strategies.ts';
 
 /** By move. */
@@ -8,6 +9,44 @@ const MOVE_STYLES: readonly SceneStyle[] = [
   { label: 'Cooperates', colour: 'blue', pale: true, glyph: 'C' },
   { label: 'Defects', colour: 'wrong', pale: true, glyph: 'D' },
 ];
+
+const copyMatch = (match: MatchRecord): MatchRecord => ({
+  ...match,
+  moves: match.moves.slice(0, match.rounds),
+});
+
+/** Copies the last finished match of each pairing of strategies. */
+function keepLatestMatches(memory: ImitationMemory, play: Play): void {
+  const { strategy, matches, hasFinished, latestMatches } = memory;
+  const isKept = new Uint8Array(STRATEGIES.length * STRATEGIES.length);
+  for (let agent = strategy.length - 1; agent >= 0; agent--) {
+    const partner = hasFinished[agent] ? (play.partner?.(agent) ?? -1) : -1;
+    if (partner < 0 || !hasFinished[partner]) continue;
+    const pairing = strategy[agent] * STRATEGIES.length + strategy[partner];
+    if (isKept[pairing]) continue;
+    isKept[pairing] = 1;
+    latestMatches.set(pairing, [copyMatch(matches[agent]), copyMatch(matches[partner])]);
+  }
+}
+
+function recordResults(memory: ImitationMemory, next: readonly number[]): void {
+  const results = STRATEGIES.map(() => ({ points: 0, rounds: 0, copied: 0, dropped: 0 }));
+  memory.strategy.forEach((own, agent) => {
+    if (!memory.hasFinished[agent]) return;
+    results[own].points += memory.matches[agent].points;
+    results[own].rounds += memory.matches[agent].rounds;
+    if (next[agent] === own) return;
+    results[own].dropped += 1;
+    results[next[agent]].copied += 1;
+  });
+  memory.results = results;
+}
+
+/** Call it in recorded runs, before the agents whose match has ended take on their `next` strategies. */
+export function recordMatches(memory: ImitationMemory, play: Play, next: readonly number[]): void {
+  keepLatestMatches(memory, play);
+  recordResults(memory, next);
+}
 
 /** The latest match of each pairing that has met, with a row for each player. */
 function matchesScene({ latestMatches }: ImitationMemory, label: string, pairings: number[][]): MatrixScene {
