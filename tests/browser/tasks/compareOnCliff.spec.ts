@@ -1,6 +1,6 @@
 import { expect, test } from '../playground/fixture.ts';
 
-test('searching for the cliff opens SARSA beside Q-learning, and SARSA earns more', async ({
+test('searching for the cliff opens SARSA beside Q-learning, and SARSA falls less often', async ({
   playground,
   page,
 }) => {
@@ -14,10 +14,12 @@ test('searching for the cliff opens SARSA beside Q-learning, and SARSA earns mor
   await expect(page).toHaveTitle(/^Cliff walking: SARSA and Q-learning/);
   await playground.seek(0.45);
 
-  const readReturn = async (run: RegExp): Promise<number> => {
+  const readFallRate = async (run: RegExp): Promise<number> => {
     const number = page.getByRole('region', { name: run }).locator('.playground-number strong');
-    await expect(number).toHaveText(/\d/);
-    return Number((await number.innerText()).replace('−', '-'));
+    await expect(number).toHaveText(/\d%/);
+    return Number.parseFloat(await number.innerText());
   };
-  expect(await readReturn(/^SARSA/)).toBeGreaterThan((await readReturn(/^Q-learning/)) + 10);
+  await expect
+    .poll(async () => (await readFallRate(/^Q-learning/)) - (await readFallRate(/^SARSA/)))
+    .toBeGreaterThan(10);
 });

@@ -66,5 +66,6 @@ export function gridWorldScenes(state: GridWorldState, host: Host, values: Value
       warning: UNREACHABLE_GOAL,
     }),
   };
-  return [grid, ...knownRouteScenes(map, episodes, host), routeScene(state, host, routesByAgent)];
+  const route = { ...routeScene(state, host, routesByAgent), warning: grid.warning };
+  return [grid, ...knownRouteScenes(map, episodes, host), route];
 }
