@@ -108,7 +108,9 @@ export const heterogeneityExamples: Example[] = defineExamples([
     pinned: { 'No quarantine': { remedies: [] } },
     opensAlone: true,
     view: {
-      charts: ['agents:reputation', 'remedies.0.quarantined'],
+      main: 'environment',
+      panel: 'Trust',
+      charts: ['remedies.0.quarantined', 'agents:reputation'],
       scaling: { against: 'population.dishonest', from: 0, to: 0.6, steps: 7, spacing: 'linear' },
       colour: 'standing',
       controls: ['agents', 'population.dishonest', 'population.skill', 'remedies.0.below'],

@@ -7,7 +7,8 @@ const MAX_AGENTS_SHOWN = 100;
 /** The score of an agent without results. */
 const NEUTRAL = 0.5;
 /** The distance of a label from its disc, in units of the score. */
-const LABEL_OFFSET = 0.1;
+const LABEL_OFFSET = 0.12;
+const MIN_LABEL_HEIGHT = 0.04;
 
 const HONEST: SceneStyle = { label: 'Honest', colour: 'blue' };
 const DISHONEST: SceneStyle = { label: 'Dishonest', colour: 'wrong', glyph: '×' };
@@ -27,7 +28,7 @@ function labelAgent(
 ): NonNullable<PlotScene['landmarks']> {
   if (Number.isNaN(errorRate)) return [];
   const [side, colour] = [score < NEUTRAL ? -1 : 1, isHonest ? HONEST.colour : DISHONEST.colour];
-  const middle = score + side * LABEL_OFFSET;
+  const middle = Math.max(MIN_LABEL_HEIGHT, score + side * LABEL_OFFSET);
   return [
     { at: [agent, middle + 0.02], text: `${Math.round(100 * errorRate)}%`, colour },
     { at: [agent, middle - 0.02], text: 'wrong' },
@@ -58,7 +59,7 @@ export function trustScene(standings: readonly Standing[], below: number): PlotS
     label: 'Trust',
     caption: `every agent starts at ${NEUTRAL}; ${standings.length - active.length} in quarantine`,
     x: { label: 'Agent', range, isInteger: true },
-    y: { label: 'Trust score', range: [0, 1.1] },
+    y: { label: 'Trust score', range: [0, 1.12] },
     lines: [
       { positions: across, style: { label: '', colour: 'paleGrey' }, look: 'ground' },
       ...stems,
@@ -72,7 +73,7 @@ export function trustScene(standings: readonly Standing[], below: number): PlotS
       ...(isNumbered && { size: 'node', text: score.toFixed(2) }),
     })),
     landmarks: [
-      { at: [range[0] + 0.1 * shown.length, 0.03], text: 'Quarantine', colour: 'ink' },
+      { at: [range[0] + 0.1 * shown.length, threshold - 0.04], text: 'Quarantine', colour: 'ink' },
       ...(isNumbered ? shown.flatMap(labelAgent) : []),
     ],
   };

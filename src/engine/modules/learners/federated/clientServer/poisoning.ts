@@ -113,7 +113,9 @@ export function poisoningScene({ poisonedRounds }: ClientServerState, attack: nu
     level + rise,
   ];
   const [modelX] = locate(global);
-  const labelSide = modelX > WIDTH / 2 ? 1 : -1;
+  const moved = modelX - locate(history[0])[0];
+  // The label stands clear of the way that the model has come.
+  const labelSide = Math.sign(Math.abs(moved) > 1 ? moved : modelX - WIDTH / 2) || 1;
   const piles = [
     { group: poisoned, style: POISONED, kind: 'poisoned', side: 1 },
     { group: honest, style: HONEST, kind: 'honest', side: -1 },
