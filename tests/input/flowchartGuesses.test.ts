@@ -26,6 +26,7 @@ describe('one arrow or all', () => {
     ['n -->|tables| a\nn -->|prose| b\na & b --> Merge', 'a+b', 'take all arrows in parallel: n.'],
     ['n -->|w=0.9| a\nn -->|w=0.4| b', 'a+b', 'take all arrows in parallel: n.'],
     ['n -->|kind=web| x[Web API]\nn -->|kind=sum| b', 'Web API | b', 'not all: n.'],
+    ['n -.->|dispatch| a\nn -.-> b', 'a+b', 'take all arrows in parallel: n.'],
     ['n -->|1. ask| a\nn -->|2. tell| b', 'a+b', 'take all arrows in parallel: n.'],
     ['n --> a\nn -.-> b', 'a+b', 'side effects, which always run: n → b.'],
     ['n{n} --> a & b\nn -.-> s[(s)]', 'a+s | b+s', 'side effects, which always run: n → s.'],

@@ -97,3 +97,11 @@ it('takes an unknown name for a specialist after a router, and for code elsewher
 it('takes every step for a model call if it knows none of the words', () => {
   expect(kindsOf('a[Kysy] --> b[Vastaa nyt]')).toMatchObject({ Kysy: 'model', 'Vastaa nyt': 'model' });
 });
+
+it('reads a topic at the start as the input, and an agent in a cylinder as a step', () => {
+  expect(kindsOf('t[Research topic] --> w[(Writer agent)] --> m[(Agent memory)]')).toMatchObject({
+    'Research topic': 'none',
+    'Writer agent': 'model',
+    'Agent memory': 'none',
+  });
+});

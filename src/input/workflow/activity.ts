@@ -51,7 +51,7 @@ const NOUNS: Record<Activity, string[]> = {
     list(`agent subagent assistant chatbot bot expert specialist analyst analysis critic architect coder programmer
     engineer scientist strategist advocate tutor persona crew synthesis summary response report thought feedback
     hallucination relevance grounding supervisor documentation decomposition recommendation model`),
-  either: list('worker intent decision guardrail classification quality fact task subtask step'),
+  either: list('worker intent decision guardrail classification qa quality fact task subtask step'),
   code: list(`tool api http sql server service gateway adapter endpoint webhook middleware client provider ui app cli
     frontend backend sandbox shell terminal retrieval rag vector bm25 fusion rrf ocr auth session state context memory
     history checkpoint prompt template message config file database db cache metric counter limit budget lock throttle

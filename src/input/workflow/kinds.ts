@@ -65,6 +65,10 @@ const STATE = /^\w{3,}[^e]ed$/;
 const ENTRY = isExactly(
   `(?:${STARTS}|input|trigger|${PERSON})(?: .*)?|prompt|message|topic|task|goal|problem|idle`,
 );
+/** As in "Research topic", whose first word is no verb. */
+const REQUEST = isExactly(
+  `${anyOf('research search chat')} ${anyOf('topic question query request goal message')}`,
+);
 const EXIT = isExactly(
   `(?:${ENDS}|return|display|exit|output)(?: .*)?|finish|success|failure|error|abort|(?:.* )?(?:complete|done|ready|\\w{3,}[^e]ed)`,
 );
@@ -153,7 +157,7 @@ function guessNonWork(node: ChartNode, place: Place): NodeKind | undefined {
   if (RETURNED.test(words) || (place.isDrawnAsData && MILESTONE.test(title))) return 'terminal';
   const hasVerb = startsWithVerb(title) && !(isOuter && /^(?:return|display|show|stop) /.test(title));
   if (STORE.test(title) && !hasVerb) return 'store';
-  if (place.isFirst && !hasVerb && ENTRY.test(title)) return 'terminal';
+  if (place.isFirst && ((!hasVerb && ENTRY.test(title)) || REQUEST.test(title))) return 'terminal';
   if (isMarked(node)) return undefined;
   const isAgent = / agent$/.test(title);
   if (isOuter && place.isDrawnAsData && !isAgent) return 'terminal';
@@ -220,7 +224,10 @@ export function guessKinds({ nodes, links, isLangGraph }: Chart): Map<string, No
   function guessByPlace(node: ChartNode, place: Place): NodeKind | undefined {
     const { shape, title } = node;
     if (shape === 'junction') return 'junction';
-    if (shape === 'store' || shape === 'note') return PERSON_NAME.test(title) ? 'terminal' : 'store';
+    // Some authors draw their agents as cylinders.
+    const isAgent = shape === 'store' && /\bagent$/.test(node.words);
+    if (!isAgent && (shape === 'store' || shape === 'note'))
+      return PERSON_NAME.test(title) ? 'terminal' : 'store';
     if (shape === 'decision') return guessDecision(node, place, marksModels);
     if (CONTROL.test(title) && !namesModel(node)) return 'terminal';
     // Every node of an exported graph is a function.

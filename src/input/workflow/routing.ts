@@ -110,7 +110,9 @@ function guessTaken(context: Context, own: readonly Link[], { words, takes }: Ch
   if (looping.length > 0 && looping.length < own.length) return 'one';
   const backward = own.filter((link) => goesBack(context.links, link));
   if (backward.length > 0 && backward.length < own.length) return 'one';
-  if (SPLITTER_NAME.test(words) || entersParallelArea(context, own)) return 'all';
+  const written = own.map(({ label }) => toWords(label)).filter(Boolean);
+  const isDispatch = written.length > 0 && written.every((label) => FORK_NAME.test(label));
+  if (isDispatch || SPLITTER_NAME.test(words) || entersParallelArea(context, own)) return 'all';
   if (takes) return takes;
   const labels = new Set(
     own.map(({ label }) => toWords(label)).filter((label) => label && !UNCONDITIONAL.test(label)),

@@ -18,7 +18,7 @@ export const toTitle = (label: string): string =>
   toWords(
     label
       .replace(/^[^\p{L}]*(?:(?:step|phase|stage|node|layer|start) ?\d*\s*[:.]\s*)?/iu, '')
-      .split(/\n|\s[-–—]\s|\s\(|[:（]/)[0],
+      .split(/\n|\s[-–—·]\s|\s\(|[:（]/)[0],
   ).replace(/ node$/, '');
 
 export const STARTS = anyOf('start begin inicio início début начало старт 开始 開始 시작');
