@@ -129,3 +129,23 @@ describe('without a column that is named like a task', () => {
     expect(() => read(csv('word,ok', ['elk,1', 'elk,0', 'owl,1']))).toThrow('no column that names the task');
   });
 });
+
+describe('a summary', () => {
+  const results = { algebra: { acc: 0.4 }, biology: { acc: 0.7 }, civics: { acc: 0.6 } };
+  const directions = Object.fromEntries(Object.keys(results).map((name) => [name, { acc: true }]));
+  const text = JSON.stringify({ results, higher_is_better: directions, model_name: 'small' });
+
+  it('is refused, whatever flags stand beside its averages', () => {
+    expect(() => read(text)).toThrow(
+      'correct: "acc" holds averages such as 0.4; expected a file with a mark',
+    );
+  });
+
+  it('is read if the user chooses its column', () => {
+    expect(read(text, { correct: 'acc' }).said).toContain('partial credit');
+  });
+});
+
+it('compares "answer" with "ref_answer"', () => {
+  expect(read(csv('id,ref_answer,answer', ['a,7,7', 'b,8,9'])).marks).toBe('a+ b-');
+});

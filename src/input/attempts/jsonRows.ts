@@ -169,6 +169,8 @@ function mayBeAttempts({ path, parent, rows }: RowSet): boolean {
   const isMessage = ({ object }: JsonRow): boolean =>
     'call_id' in object || ('role' in object && 'content' in object);
   if (rows.slice(0, SAMPLE_ROWS).some(isMessage) || path.some(isTallyName)) return false;
+  // lm-evaluation-harness says of each metric which way it points.
+  if (path.includes('higher_is_better')) return false;
   if (!parent || namesAttempts(path)) return true;
   const words = path.flatMap(wordsOf);
   const isNested = parent.rows.length > 1;

@@ -105,7 +105,7 @@ const WORDS: Record<AttemptRole, { nouns: readonly string[]; qualifiers: readonl
     ),
   },
   key: {
-    nouns: list('gold golden gt truth expected reference target correct true'),
+    nouns: list('gold golden gt truth expected reference ref target correct true'),
     qualifiers: list('ground answer ans label letter option choice value final y'),
   },
   group: { nouns: list('model llm'), qualifiers: list('name id ref slug used') },
@@ -181,6 +181,10 @@ const matchesLeaf =
 
 /** These may only say that the request went through. */
 export const isRequestStatusName = matchesLeaf(/^(?:success|issuccess|successful|ok|status|result|outcome)$/);
+
+/** With fractions in it, such a column holds averages over many attempts. */
+export const isAverageName = (name: string): boolean =>
+  wordsOf(name).some((word) => /^(?:acc|accuracy|rate|mean|avg|match)$/.test(word));
 
 /** The text of a task, which does not change between its attempts as a prompt may. */
 export const isQuestionName = matchesLeaf(

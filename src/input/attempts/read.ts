@@ -25,6 +25,7 @@ import {
   type AttemptColumns,
   type AttemptRole,
   findCandidates,
+  isAverageName,
   isCrashName,
   isErrorName,
   isRepeatName,
@@ -36,6 +37,7 @@ import { expandAttempts } from './reshape.ts';
 
 /** A table under unknown names is taken for an evaluation only within these limits. */
 const UNNAMED = { minTasks: 8, minAttempts: 3, maxColumns: 15 };
+const MAX_FRACTION_SHARE = 0.8;
 /** The value of one unit in dollars. */
 const DOLLARS = new Map([
   ['', 1],
@@ -71,6 +73,8 @@ export interface AttemptLayout {
   at: Marking & Design & { tokens: number; cost: number };
   columns: AttemptColumns;
   doubts: Doubt[];
+  /** The user did not choose the column of marks. */
+  isGuessed: boolean;
 }
 
 /** Throws a RangeError if a chosen column does not exist. */
@@ -110,7 +114,7 @@ export function findLayout(written: CellTable, chosen: AttemptColumns = {}): Att
       return own.length > 0 ? [[role, finder.name(...own)]] : [];
     }),
   );
-  return { table, at, columns, doubts: finder.doubts };
+  return { table, at, columns, doubts: finder.doubts, isGuessed: chosen.correct === undefined };
 }
 
 /** Whether one column marks every row right or wrong, and another repeats each of its ids equally often. */
@@ -251,6 +255,15 @@ function dropNoAnswerMarkers(attempts: readonly Attempt[], report: ImportReport)
   for (const attempt of marked) attempt.answer = undefined;
 }
 
+/** A summary of an evaluation has a row for each benchmark or model, and would pass for attempts that all failed. */
+function refuseAverages(name: string, grades: readonly number[]): void {
+  const fractions = grades.filter((grade) => grade > 0 && grade < 1);
+  if (isAverageName(name) && fractions.length > MAX_FRACTION_SHARE * grades.length)
+    throw new RangeError(
+      `correct: ${quote(name)} holds averages such as ${fractions[0]}; expected a file with a mark for each attempt`,
+    );
+}
+
 /** Throws a RangeError if the table has no column of tasks or of results, or a result cannot be read. */
 export function readLayout(layout: AttemptLayout): AttemptSet {
   const { table, at, columns, doubts } = layout;
@@ -272,6 +285,7 @@ export function readLayout(layout: AttemptLayout): AttemptSet {
   );
   const rows = dropReruns({ ...table, rows: table.rows.filter(isComplete) }, at, report);
   const grades = rows.map((row) => gradeOf(row) ?? 0);
+  if (layout.isGuessed) refuseAverages(columns.correct ?? '', grades);
   const [tokensOf, costOf] = (['tokens', 'cost'] as const).map((role) =>
     createAmountReader(layout, role, report),
   );
