@@ -70,7 +70,8 @@ function drawServers(
   const columns = Math.ceil(count / lines);
   const pitch = Math.min(MAX_SERVER_PITCH, box.width / columns, box.height / lines);
   if (pitch < MIN_SERVER_PITCH) {
-    const text = servers ? `${busy}/${servers} busy` : `${busy} busy`;
+    const share = servers ? `${busy}/${servers}` : `${busy}`;
+    const text = textWidth(`${share} busy`) <= box.width ? `${share} busy` : share;
     return writeWithin(surface, box.width, text, box.x, middle, { fill: palette.ink });
   }
   for (let server = 0; server < count; server++) {

@@ -4,7 +4,7 @@ import { percent, ratio } from '../../../../math/ratio.ts';
 import { utilizationPercent } from '../shared/serverPool.ts';
 import { isWithinTarget } from './care.ts';
 import type { Values } from './params.ts';
-import { LEVELS, type TriageState } from './state.ts';
+import { ACUITY_NAMES, LEVELS, type TriageState } from './state.ts';
 
 export const metrics: readonly Metric<TriageState, Values>[] = [
   {
@@ -85,6 +85,7 @@ export const metrics: readonly Metric<TriageState, Values>[] = [
   ...Array.from({ length: LEVELS }, (_, i) => ({
     id: `wait-${i + 1}`,
     label: `Wait at level ${i + 1}`,
+    short: `Wait of ${ACUITY_NAMES[i].slice(2).toLowerCase()} cases`,
     unit: 'min',
     help: `Mean wait of patients who arrived at acuity level ${i + 1}.`,
     better: 'less' as const,

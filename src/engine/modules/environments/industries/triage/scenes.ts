@@ -28,7 +28,7 @@ const OTHER: SceneStyle = { label: 'Other levels', colour: 'grey' };
 const LEVEL_STYLES = [OTHER, EMERGENT, OTHER, LESS_URGENT, OTHER];
 
 const MEAN_WAITS: SceneTotals = {
-  label: 'Mean wait',
+  label: 'Mean wait of those seen',
   bars: [[{ ...EMERGENT, metric: 'environment.wait-2' }], [{ ...LESS_URGENT, metric: 'environment.wait-4' }]],
 };
 
