@@ -12,13 +12,10 @@ import { type Comparison, resultsOf } from '../../analysis/studies/sweep/compari
 import { axisPhrase, formatMetricValue } from '../../analysis/studies/sweep/format.ts';
 import { designColour } from '../views/sweep/draw/curve.ts';
 import { Answer } from '../playground/scaling/Answer.tsx';
-import { BreakdownChart } from '../playground/scaling/BreakdownChart.tsx';
-import { LawChart, sizeAxis } from '../playground/scaling/LawChart.tsx';
-import { LawTable } from '../playground/scaling/LawTable.tsx';
-import { QuantityChart } from '../playground/scaling/QuantityChart.tsx';
+import { sizeAxis } from '../playground/scaling/LawChart.tsx';
+import { LawDisplay } from '../playground/scaling/LawDisplay.tsx';
 import { explain } from '../playground/scaling/store/explanation.ts';
 import { fitOptionsOf, withWeighedFit } from '../playground/scaling/store/fits.ts';
-import { Menu } from '../common/Menu.tsx';
 import { SweepStatus } from '../views/sweep/SweepStatus.tsx';
 import { useAsync } from '../common/useAsync.ts';
 import { useMeasurements } from '../views/sweep/useMeasurements.ts';
@@ -96,45 +93,22 @@ export function QuestionLaws({
   return (
     <div className="scaling">
       <Answer curve={curve} subject={subject} cause={why?.cause} named={curves.length > 1} kind={kind} />
-      <div className="scaling-charts">
-        {curves.length > 0 && (
-          <LawChart
-            {...{ curves, x, axes, kind, subject, caption }}
-            unit={metric.unit}
-            show="value"
-            selected={{ curve: selected, n: setting.at }}
-            actions={
-              <>
-                {curves.some(({ fit }) => fit) && (
-                  <Menu label="Fitted laws">
-                    <LawTable curves={curves} format={subject.format} />
-                  </Menu>
-                )}
-                {actions}
-              </>
-            }
-            onSelect={(curve, at = setting.at) => model.select({ at, design: curves[curve].id })}
-          />
-        )}
-        {why?.quantity && (
-          <QuantityChart
-            quantity={why.quantity}
-            designs={[{ ...curves[selected], samples }]}
-            x={x}
-            caption={caption}
-          />
-        )}
-        {why?.breakdown && (
-          <BreakdownChart
-            {...{ x, caption }}
-            breakdown={why.breakdown}
-            options={why.breakdowns}
-            value={metric}
-            taken={curves.map(({ colour }) => colour)}
-            onChoose={setWanted}
-          />
-        )}
-      </div>
+      <LawDisplay
+        {...{ curves, x, axes, kind, subject, caption, actions }}
+        unit={metric.unit}
+        show="value"
+        selected={{ curve: selected, n: setting.at }}
+        beside={why?.quantity && { quantity: why.quantity, designs: [{ ...curves[selected], samples }] }}
+        parts={
+          why?.breakdown && {
+            breakdown: why.breakdown,
+            options: why.breakdowns,
+            value: metric,
+            onChoose: setWanted,
+          }
+        }
+        onSelect={(curve, at = setting.at) => model.select({ at, design: curves[curve].id })}
+      />
       <SweepStatus measuring={counting} />
     </div>
   );

@@ -2,8 +2,6 @@ import { formatMoney, formatNumber, isCurrency } from '../../format.ts';
 import type { Lead, Result } from './comparison.ts';
 import type { Axis, MetricLabel, SweepMetric } from './sweep.ts';
 
-export { formatNumber };
-
 const toTenths = (value: number): number => Math.round(value * 10) / 10;
 
 export function formatMetricValue({ unit }: MetricLabel, value: number): string {

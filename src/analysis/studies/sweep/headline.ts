@@ -1,3 +1,4 @@
+import { formatNumber } from '../../format.ts';
 import {
   type Comparison,
   isNarrowLead,
@@ -10,14 +11,7 @@ import {
   type Verdict,
 } from './comparison.ts';
 import { formatRoughly, placeOthers, quoteChange, quoteFigures, quoteSpread } from './figures.ts';
-import {
-  axisPhrase,
-  formatNumber,
-  formatMetricValue,
-  formatTick,
-  inSentence,
-  listDesigns,
-} from './format.ts';
+import { axisPhrase, formatMetricValue, formatTick, inSentence, listDesigns } from './format.ts';
 import { logLogSlope } from '../../statistics/scaling/sizes.ts';
 import { allDesigns, type SweepMetric } from './sweep.ts';
 

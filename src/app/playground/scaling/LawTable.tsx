@@ -6,8 +6,6 @@ import {
 } from '../../../analysis/statistics/scaling/describe.ts';
 import type { ScalingCurve } from '../../../analysis/studies/scaling/curve.ts';
 import { describeFit } from '../../../analysis/studies/scaling/findings.ts';
-import { MenuGroup } from '../../common/MenuItems.tsx';
-import { ViewMenuItems } from '../../common/ViewMenuItems.tsx';
 
 const SHOWN_LAWS = 4;
 
@@ -60,18 +58,5 @@ export function LawTable({ curves, format }: LawTableProps): ReactNode {
       )}
       <p className="muted">{RANKING_NOTE}</p>
     </div>
-  );
-}
-
-/** The table as a row of the View menu, if any curve has a fit. */
-export function LawTableRow(props: LawTableProps): ReactNode {
-  return (
-    props.curves.some(({ fit }) => fit) && (
-      <ViewMenuItems>
-        <MenuGroup label="Fitted laws" keywords="Amdahl, USL, exponent, parameters">
-          <LawTable {...props} />
-        </MenuGroup>
-      </ViewMenuItems>
-    )
   );
 }

@@ -8,9 +8,8 @@ import { detailOf } from '../../../input/measurements/table.ts';
 import { capitalize, formatCount, formatNumber, formatQuantity } from '../../common/format.ts';
 import type { ColouredCurve } from './draw/series.ts';
 import { Answer } from './Answer.tsx';
-import { BreakdownChart } from './BreakdownChart.tsx';
-import { LawChart, sizeAxis } from './LawChart.tsx';
-import { LawTableRow } from './LawTable.tsx';
+import { sizeAxis } from './LawChart.tsx';
+import { LawDisplay } from './LawDisplay.tsx';
 import { measuredBreakdowns, measuredCurves } from './measured.ts';
 import { OwnForecast } from './OwnForecast.tsx';
 import { presentationFor } from './store/axis.ts';
@@ -75,11 +74,10 @@ export function MeasuredScaling({
         />
       )}
       <TooFewPoints curve={curve} data={data} />
-      <div className="scaling-charts">
-        <LawChart curves={curves} x={x} unit={unit} {...{ show, axes, kind, subject, caption }} />
-        {breakdown && <BreakdownChart breakdown={breakdown} x={x} taken={[curve.colour]} caption={caption} />}
-      </div>
-      <LawTableRow curves={curves} format={subject.format} />
+      <LawDisplay
+        {...{ curves, x, unit, show, axes, kind, subject, caption }}
+        parts={breakdown && { breakdown }}
+      />
       {curve.prediction && (
         <div className="scaling-footer">{describePrediction(curve.prediction, subject)}</div>
       )}

@@ -15,14 +15,12 @@ import { useController, usePlayground, useSession } from '../context.ts';
 import { findPartLooks } from './draw/partColours.ts';
 import { defaultPicture, exampleOf } from '../store/presentation.ts';
 import { Answer } from './Answer.tsx';
-import { BreakdownChart } from './BreakdownChart.tsx';
-import { LawChart, type ReferenceLine, sizeAxis } from './LawChart.tsx';
-import { LawTableRow } from './LawTable.tsx';
+import { type ReferenceLine, sizeAxis } from './LawChart.tsx';
+import { LawDisplay } from './LawDisplay.tsx';
 import { agreesWithForecast, measuredCurve } from './measured.ts';
 import { TooFewPoints } from './MeasuredScaling.tsx';
 import { OwnForecast } from './OwnForecast.tsx';
 import { PredictionTest } from './PredictionTest.tsx';
-import { QuantityChart } from './QuantityChart.tsx';
 import { runPoint } from './runPoint.ts';
 import { useChangeSettings } from './ScalingControls.tsx';
 import { presentationFor } from './store/axis.ts';
@@ -159,6 +157,14 @@ export function SimulatedScaling(props: { scaling: Scaling; measured?: MeasuredD
   ].filter(({ at }) => at >= axis.values[0] && at <= axis.values[axis.values.length - 1]);
   const method = describeMethod(scaling, shown.curves);
   const current = axis.path === 'agents' ? scenario.agents : Number(parameter.value);
+  const parts = breakdown && {
+    breakdown,
+    value: measure,
+    looks: findPartLooks(recording),
+    design: all.length > 1 ? chosen.label : undefined,
+    options: breakdowns,
+    onChoose: (id: string) => change({ breakdown: id }),
+  };
 
   function select(curve: number, at?: number): void {
     if (curve >= drawn.length) return;
@@ -184,40 +190,22 @@ export function SimulatedScaling(props: { scaling: Scaling; measured?: MeasuredD
         />
       )}
       {measured && overlay && !measured.measures && <TooFewPoints curve={overlay} data={measured} />}
-      <div className="scaling-charts" aria-busy={!isDrawn}>
-        {curves.length + failing.length > 0 && (
-          <LawChart
-            {...{ curves, failing, x, axes, show, subject }}
-            kind={measure.kind}
-            unit={measure.unit}
-            caption={`${method} Dashes in a curve’s colour are predicted.`}
-            hidesParameters={isPresenting || !showsDetails}
-            notes={showsDetails ? undefined : exampleOf(document)?.runNotes}
-            peak={peak?.value}
-            reference={referenceOf(chosen)}
-            recorded={drawn.map(({ variant }) => variant.along.recorded)}
-            markers={markers.map(({ at, label }) => ({ x: at, label }))}
-            selected={{ curve: drawn.indexOf(chosen), n: current }}
-            onSelect={select}
-          />
-        )}
-        {showsDetails && quantity && drawn.length > 0 && (
-          <QuantityChart quantity={quantity} designs={drawn} x={x} caption={method} />
-        )}
-        {showsDetails && !quantity && breakdown && (
-          <BreakdownChart
-            {...{ breakdown, x }}
-            value={measure}
-            looks={findPartLooks(recording)}
-            taken={curves.map(({ colour }) => colour)}
-            design={all.length > 1 ? chosen.label : undefined}
-            options={breakdowns}
-            caption={method}
-            onChoose={(id) => change({ breakdown: id })}
-          />
-        )}
-      </div>
-      <LawTableRow curves={curves} format={subject.format} />
+      <LawDisplay
+        {...{ curves, failing, x, axes, show, subject, method }}
+        isBusy={!isDrawn}
+        kind={measure.kind}
+        unit={measure.unit}
+        caption={`${method} Dashes in a curve’s colour are predicted.`}
+        hidesParameters={isPresenting || !showsDetails}
+        notes={showsDetails ? undefined : exampleOf(document)?.runNotes}
+        peak={peak?.value}
+        reference={referenceOf(chosen)}
+        recorded={drawn.map(({ variant }) => variant.along.recorded)}
+        markers={markers.map(({ at, label }) => ({ x: at, label }))}
+        selected={{ curve: drawn.indexOf(chosen), n: current }}
+        onSelect={select}
+        {...(showsDetails && { beside: quantity && { quantity, designs: drawn }, parts })}
+      />
       <div className="scaling-footer">
         {!showsDetails && (
           <button type="button" className="link" onClick={() => change({ breakdown: undefined })}>
