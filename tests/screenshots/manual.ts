@@ -66,7 +66,10 @@ const pictures: Record<string, Arrange> = {
   'network-view': example('raft', 0.085),
   'sequence-view': example('raft', 0.13, 'Sequence'),
   'environment-view': example('retry-storm', 0.5),
-  'scaling-view': async (playground) => playground.openExample('how-far'),
+  'scaling-view': async (playground, page) => {
+    await playground.openExample('how-far');
+    await page.getByRole('button', { name: 'Why?' }).click();
+  },
   'code-view': example('scale-free-gossip', 0.25, 'Code'),
   'team-designs-view': example('team-designs', 0.6),
   'question-curve': fragment('gossip?scale=curve'),
