@@ -106,7 +106,8 @@ export function addVote(
     width,
     tileSize,
     capacity: cast.agents.length,
-    asBars: cast.agents.length > MAX_PILED,
+    // A crowd has no tiles of its own to explain a long pile of different answers.
+    asBars: cast.agents.length > MAX_PILED || (cast.isCrowd && piles.some(({ look }) => look.text === MIXED)),
   });
   const linkedUntil = Math.min(
     ...piles.map(({ deliveries }) => deliveries[0].from),
