@@ -14,4 +14,6 @@ export interface TotalPart {
 export interface SceneTotals {
   label: string;
   bars: readonly (readonly TotalPart[])[];
+  /** The longest bar spans the picture, unless it is below this value. */
+  minScale?: number;
 }

@@ -185,7 +185,7 @@ test('11. each of the four industries has its own view and results', { tag: '@al
   playground,
 }) => {
   const charts = {
-    healthcare: 'Wait at level 4',
+    healthcare: 'Wait of less urgent cases',
     finance: 'Fraud losses',
     manufacturing: 'Earliest possible finish',
     entertainment: 'Harmful views',

@@ -87,7 +87,7 @@ function drawTotals(surface: Surface, rect: Rect, context: PanelContext, totals:
   const figures = context.figures ?? figuresSinceStart(context);
   const runs = range(figures.runCount).map((run) => readBars(context, totals, figures, run));
   const bars = readBars(context, totals, figures, figures.run);
-  const longest = max([...bars, ...runs.flat()], totalOf) || 1;
+  const longest = Math.max(totals.minScale ?? 0, max([...bars, ...runs.flat()], totalOf) ?? 0) || 1;
   const title = context.figures ? totals.label : `${totals.label}, since the start`;
   writeWithin(surface, rect.width, title, rect.x, rect.y + TITLE_HEIGHT - 11, {
     ...TITLE_FONT,

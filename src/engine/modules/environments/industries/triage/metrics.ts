@@ -84,8 +84,7 @@ export const metrics: readonly Metric<TriageState, Values>[] = [
   },
   ...Array.from({ length: LEVELS }, (_, i) => ({
     id: `wait-${i + 1}`,
-    label: `Wait at level ${i + 1}`,
-    short: `Wait of ${ACUITY_NAMES[i].slice(2).toLowerCase()} cases`,
+    label: `Wait of ${ACUITY_NAMES[i].slice(2).toLowerCase()} cases`,
     unit: 'min',
     help: `Mean wait of patients who arrived at acuity level ${i + 1}.`,
     better: 'less' as const,

@@ -29,6 +29,7 @@ const LEVEL_STYLES = [OTHER, EMERGENT, OTHER, LESS_URGENT, OTHER];
 
 const MEAN_WAITS: SceneTotals = {
   label: 'Mean wait of those seen',
+  minScale: 30,
   bars: [[{ ...EMERGENT, metric: 'environment.wait-2' }], [{ ...LESS_URGENT, metric: 'environment.wait-4' }]],
 };
 
