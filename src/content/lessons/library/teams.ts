@@ -75,7 +75,7 @@ export const teams: BuiltInLesson = {
           options: ['On both', 'Only on Finance-Agent', 'On neither'],
           answer: 1,
           explanation:
-            'Compare the first column with the last: every design gained on one and lost on the other. On two later benchmarks, which are not shown, teams changed success far less, and mostly lowered it.',
+            'Every design gained on “Finance-Agent” and lost on “PlanCraft”, as in the last two steps. On two later benchmarks, which are not shown, teams changed success far less, and mostly lowered it.',
         },
         notes:
           'The model of steps 1 and 2 was fitted to these measurements, so its agreement with them is not independent evidence. The later benchmarks are SWE-bench Verified and Terminal-Bench. Ask why the two middle columns are mixed.',

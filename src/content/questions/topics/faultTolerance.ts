@@ -18,7 +18,7 @@ const moreFailures: Question = {
   keywords:
     'likelihood of failures, probability of failure, reliability, availability, MTBF, independent crashes, system size',
   description:
-    'Every node crashes at random, independently of the others, and is back after about 1 s. 100 requests arrive in about 10 s, and the run ends at 15 s.',
+    'Nodes crash independently, each for about 1 s. In the first 10 s or so, 100 requests arrive, and the run ends at 15 s.',
   notes:
     'If each node is down for a share p of the time, all n are up for only (1 − p)ⁿ of it: at 5%, that is 86% for 3 nodes and 18% for 33. Two-phase commit aborts a request if any node misses it, and tries again within 4 s. Raft goes on while a majority is up. In both, a request is lost if the node that holds it crashes, since clients do not retry.',
   scenario: {

@@ -103,12 +103,12 @@ const largerWorld: Question = {
     kind: 'value',
     design: '16',
     known: '4',
-    range: [100, 50_000],
+    range: [30, 100_000],
     at: 1,
     prompt:
       'The path through the 16 × 16 grid is 5 times as long. How many steps does one agent need to learn it?',
   },
-  run: { pace: 60, chart: 'environment.steps', view: 'environment' },
+  run: { pace: 150, chart: 'environment.steps', view: 'environment' },
   seeds: 20,
 };
 
