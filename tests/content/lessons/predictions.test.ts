@@ -38,7 +38,10 @@ const showsAnswer: Record<string, (read: Read) => boolean> = {
     read('environment.greedy') === 8 && read('environment.greedy', 'VDN') === 7,
   'Sharing models, not data': (read) =>
     read('learner.accuracy', 'IID: all classes each') > read('learner.accuracy') + 5,
-  'Different skills': (read) => read(correct) > read(correct, 'Specialists, first free') + 5,
+  'Different skills': (read) =>
+    read(correct) > read(correct, 'First free') + 10 &&
+    read(correct, 'First free') < read(correct, 'Generalists') + 4,
+  'When skills are unknown': (read) => Math.abs(read(correct) - read(correct, 'Skills known')) < 3,
   'Different interests': (read) =>
     read('architecture.effort', 'Own reward') > 1.5 * read('architecture.effort'),
   'Different honesty': (read) =>

@@ -240,12 +240,11 @@ const statements: Record<string, (probe: Probe) => void | Promise<void>> = {
   'Different skills'({ read }) {
     const lead = (pinned?: string) => read(correct, { pinned }) - read(correct, { pinned: 'Generalists' });
     above(lead(), 10);
-    below(lead('Specialists, first free'), lead() / 2);
+    below(lead('First free'), lead() / 2);
   },
   'When skills are unknown'({ read }) {
     const known = read(correct, { pinned: 'Skills known' });
-    below(read(correct), known - 10);
-    above(read(correct, { set: { 'architecture.giving': 'learned' } }), known - 3);
+    between(read(correct) - known, -3, 3);
     above(read(correct, { set: { 'architecture.giving': 'bids' } }), known);
   },
   'Different interests'({ read }) {

@@ -20,21 +20,21 @@ export const scaling: BuiltInLesson = {
     steps: [
       {
         title: 'Nothing shared',
-        text: 'Each request takes a server 100 ms, and there are always requests waiting. The servers share nothing. One server completes 10 requests a second.',
+        text: 'Each agent is a server that takes 100 ms per request, and there are always requests waiting. The agents share nothing. One completes 10 requests a second.',
         ...fromExample('how-far', { changes: nothingShared, views, view, controls: ['agents'] }),
         prediction: {
-          prompt: 'How many do 48 servers complete?',
+          prompt: 'How many do 48 agents complete?',
           options: ['About 70 a second', 'About 200 a second', 'About 480 a second'],
           answer: 2,
           explanation:
-            'Every server spends its time on useful work, so throughput grows in proportion to their number.',
+            'Every agent spends its time on useful work, so throughput grows in proportion to their number.',
         },
         notes:
           'Press “Test this prediction”: the formula that matches the smaller sizes is then checked at a larger one.',
       },
       {
         title: 'One lock',
-        text: 'Now 10% of each request holds a lock that all servers share, such as a row in one database. The other 90% still runs in parallel.',
+        text: 'Now 10% of each request holds a lock that all agents share, such as a row in one database. That is the “Serial fraction”; the other 90% still runs in parallel.',
         ...fromExample('how-far', {
           changes: lockOnly,
           label: 'Shared lock',
@@ -44,18 +44,18 @@ export const scaling: BuiltInLesson = {
           controls: ['agents', 'architecture.lockShare'],
         }),
         prediction: {
-          prompt: 'How many requests do 48 servers complete now?',
+          prompt: 'How many requests do 48 agents complete now?',
           options: ['About 100 a second', 'About 250 a second', 'About 430 a second'],
           answer: 0,
           explanation:
-            'The lock is held for 10 ms per request, so it passes at most 100 a second. Beyond about 10 servers, each new one only waits for it.',
+            'The lock is held for 10 ms per request, so it passes at most 100 a second. Beyond about 10 agents, each new one only waits for it.',
         },
         notes:
           'Point at the bars: the share of time spent waiting for the lock is the gap between the two curves.',
       },
       {
         title: 'Keeping everyone up to date',
-        text: 'While it holds the lock, a server now also updates the cache of every other server. Each update takes 0.3 ms.',
+        text: 'While it holds the lock, an agent now also updates the cache of every other agent. Each update takes 0.3% of a request’s time, which is the “Coherency cost”.',
         ...fromExample('how-far', {
           changes: {},
           label: 'Lock and updates',
@@ -65,36 +65,36 @@ export const scaling: BuiltInLesson = {
           controls: ['agents', 'architecture.coherency'],
         }),
         prediction: {
-          prompt: 'What happens from 16 to 48 servers?',
+          prompt: 'What happens from 16 to 48 agents?',
           options: ['Throughput rises slowly', 'It stays level', 'It falls by about 40%'],
           answer: 2,
           explanation:
-            'Every added server makes the lock slower for all the others. Waiting gives a plateau; a cost that grows with the group gives a peak.',
+            'Every added agent makes the lock slower for all the others. Waiting gives a plateau; a cost that grows with the group gives a peak.',
         },
         notes:
           'These are the contention and coherency terms of the Universal Scalability Law. Ask where a team of people or of LLM agents pays each.',
       },
       {
         title: 'Size the cluster',
-        text: 'The lock and the updates stay as they are. Choose the number of servers that completes at least 65 requests a second.',
+        text: 'The lock and the updates stay as they are. Set “Agents” so that the cluster completes at least 65 requests a second.',
         ...fromExample('how-far', {
           changes: { agents: 48 },
-          views: ['charts', 'scaling', 'environment'],
+          views: ['network', 'scaling', 'environment', 'charts'],
           controls: ['agents'],
-          view: { pace: 4, window: 0 },
+          view: { ...view, start: 4, pace: 4, window: 0 },
         }),
         challenge: {
           seconds: 20,
           goals: [
             { label: 'Throughput', kind: 'metric', id: 'environment.throughput', unit: '1/s', atLeast: 65 },
           ],
-          hint: 'Both too few and too many servers miss the goal. The Scaling tab shows the whole curve.',
+          hint: 'Both too few and too many agents miss the goal. The Scaling tab shows the whole curve.',
           explanation:
-            'A quarter of the servers complete about 75% more requests. Past the peak, removing machines is the cheapest speed-up.',
+            'Twelve agents complete about 75% more requests than 48. Past the peak, removing machines is the cheapest speed-up.',
           solution: { set: { agents: 12 } },
         },
         notes:
-          '12 servers solve it; 6 are too few and 24 too many. To go further, the lock or the updates must get cheaper.',
+          '12 agents solve it; 6 are too few and 24 too many. To go further, the lock or the updates must get cheaper.',
       },
     ],
     takeaway:

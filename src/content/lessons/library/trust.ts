@@ -22,45 +22,54 @@ export const trust: BuiltInLesson = {
     steps: [
       {
         title: 'Different skills',
-        text: 'Each worker is good at one of four kinds of step. One orchestrator assigns steps by skill; another takes whoever is free. A third team has only generalists.',
+        text: 'Each specialist is good at one of four kinds of step, A to D. One orchestrator assigns the steps “By skill”, and another to the “First free” specialist. A third team has only “Generalists”.',
         ...fromExample('specialists', {
           changes: busyTeam('skill'),
-          label: 'Specialists, by skill',
+          label: 'By skill',
           pinned: {
-            'Specialists, first free': { architecture: { giving: 'turn' } },
+            'First free': { architecture: { giving: 'turn' } },
             Generalists: { population: { generalists: 1 } },
           },
           views: ['compare', 'stage', 'environment', 'network', 'charts'],
           controls: ['population.foreign'],
-          view: { time: 5, pace: 15, duration: 300, window: 0, charts: ['environment.stepsRight'] },
+          view: { time: 15, pace: 200, duration: 3600, window: 0, charts: ['environment.stepsRight'] },
         }),
         prediction: {
-          prompt: 'How much of the specialists’ lead survives without assignment by skill?',
+          prompt: 'How much of the specialists’ lead over generalists survives without assignment by skill?',
           options: ['All of it', 'Most of it', 'Less than half'],
           answer: 2,
-          picture: 'network',
+          picture: 'stage',
           explanation:
-            'A worker picked for being free is usually outside its specialty. Most of the gain comes from matching steps to skills.',
+            'A worker picked for being free is usually outside its specialty, so “First free” does hardly better than “Generalists”. Most of the gain comes from matching steps to skills.',
         },
         notes:
           'Ask how an orchestrator could know who is good at what. The next step removes that knowledge.',
       },
       {
         title: 'When skills are unknown',
-        text: 'This orchestrator does not know who is good at what, so it takes the first available worker.\n\nSwitch Task allocation to Best track record, which learns from results, or to Best bid, which asks the workers. Then reset. A track record closes the gap to an orchestrator that knows every skill, and bidding does better still.',
+        text: 'This orchestrator is not told who is good at what. It keeps a track record of each worker’s results on each kind of step, and assigns by that.',
         ...fromExample('specialists', {
-          changes: busyTeam('turn'),
+          changes: busyTeam('learned'),
+          label: 'Skills unknown',
           pinned: { 'Skills known': { architecture: { giving: 'skill' } } },
           views: ['compare', 'stage', 'environment', 'network', 'charts'],
           controls: ['architecture.giving'],
-          view: { charts: ['environment.stepsRight'], pace: 30, duration: 1800, window: 300 },
+          view: { time: 15, pace: 200, duration: 3600, window: 0, charts: ['environment.stepsRight'] },
         }),
+        prediction: {
+          prompt: 'In the long run, how does it compare with one that knows every skill?',
+          options: ['It stays far behind', 'It does about as well', 'It does far better'],
+          answer: 1,
+          picture: 'stage',
+          explanation:
+            'The results soon reveal each worker’s specialty, and “Skills unknown” catches up. Set “Task allocation” to “Best bid”, which asks the workers themselves, and reset: that does better still.',
+        },
         notes:
           'Bidding relies on workers reporting honestly. Ask what happens if they have interests of their own.',
       },
       {
         title: 'Different interests',
-        text: 'Six selfish workers learn how hard to work, and effort costs them something. One team splits its reward equally, with a share for the orchestrator. In the other, each agent is paid the difference that it made.',
+        text: 'Six selfish workers learn how hard to work, and effort costs them something. With a “Shared reward”, the team splits its pay equally, with a share for the orchestrator. With its “Own reward”, each agent is paid the difference that it made.',
         ...fromExample('incentives', {
           views: ['compare', 'network', 'charts'],
           controls: ['agents', 'architecture.effortCost'],
@@ -68,11 +77,11 @@ export const trust: BuiltInLesson = {
         }),
         prediction: {
           prompt: 'Which team works harder?',
-          options: ['Equal shares', 'Paid for the difference', 'Both work equally hard'],
+          options: ['Shared reward', 'Own reward', 'Both work equally hard'],
           answer: 1,
           verdictAt: 900,
           explanation:
-            'With equal shares, an agent bears the whole cost of its effort and gets a seventh of the benefit, so it learns to free ride. With difference rewards, the effort is more than 1.5 times as high.',
+            'With a shared reward, an agent bears the whole cost of its effort and gets a seventh of the benefit, so it learns to free ride. With its own reward, also called a difference reward, it works more than 1.5 times as hard.',
         },
         notes: 'Students know this from group projects. No agent is malicious; each responds to its reward.',
       },
@@ -98,7 +107,7 @@ export const trust: BuiltInLesson = {
       },
       {
         title: 'How suspicious should you be?',
-        text: 'Now four agents in ten are dishonest, and the team trusts almost anyone. Get the answers right without shutting out too much good work.',
+        text: 'Now four agents in ten are dishonest, and the team trusts almost anyone. Set “Trust threshold”, below which an agent is quarantined, to get the answers right without shutting out too much good work.',
         ...fromExample('trust', {
           changes: { population: { dishonest: 0.4 }, remedies: [{ id: 'quarantine', below: 0.05 }] },
           views,
