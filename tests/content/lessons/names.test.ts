@@ -44,4 +44,10 @@ describe('the text of a step', () => {
   it.each(quoting)('quotes only names that are on the screen of "$title"', (step) => {
     expect(labelsOnScreen(step)).toEqual(expect.arrayContaining(quotedNames(step)));
   });
+
+  it('quotes each control that it asks the reader to change', () => {
+    expect(quoting.length).toBeGreaterThan(10);
+    const unquoted = /\b(?:[Ss]et|[Rr]aise|[Ll]ower|[Ss]witch|[Cc]hange|[Tt]urn o(?:n|ff)) [A-Z]\w*/g;
+    expect(steps.flatMap((step) => textOf(step).match(unquoted) ?? [])).toEqual([]);
+  });
 });

@@ -87,7 +87,7 @@ export const attempts: BuiltInLesson = {
           picture: 'compare',
           verdictAt,
           explanation:
-            'The two scores are within each other’s margins. Agents are talked out of right answers almost as easily as into them. In recorded debates of GPT-3.5, one round added only 0.3 to 1.3 points.',
+            'The two scores differ by no more than chance. Agents are talked out of right answers almost as easily as into them. In recorded debates of GPT-3.5, one round added only 0.3 to 1.3 points.',
         },
         notes:
           'The rule is fitted to one-round debates of GPT-3.5, which Evidence lists. Raise the persuasiveness of a correct answer to 3 to see what debate would need in order to pay.',

@@ -124,7 +124,7 @@ export const industries: BuiltInLesson = {
           changes: oldestFirst,
           views: ['environment', 'charts'],
           controls: ['agents', 'environment.order', 'environment.alertFrom'],
-          view: { pace: 45, duration: 900, window: 0, charts: ['environment.stopped'] },
+          view: { start: 400, pace: 45, duration: 900, window: 0, charts: ['environment.stopped'] },
         }),
         challenge: {
           seconds: 900,

@@ -17,21 +17,21 @@ export const learning: BuiltInLesson = {
         ...fromExample('q-learning', {
           views: ['environment', 'charts'],
           controls: ['learner.alpha', 'learner.epsilon'],
-          view: { panel: 'Gridworld', pace: 60 },
+          view: { panel: 'Gridworld', start: 160, pace: 60 },
         }),
         notes: 'Ask why the agent still takes detours at the end: with ε = 0.1, one move in ten is random.',
       },
       {
         title: 'Sixteen agents compare notes',
-        text: 'Sixteen agents explore their own copies of the maze, now rewarded only at the goal, and exchange Q-values every 20 steps. Without sharing, they complete fewer than six episodes each in 200 s.',
+        text: 'Sixteen agents explore their own copies of the maze, now rewarded only at the goal, and exchange Q-values every 20 steps. Without sharing, each reaches the goal fewer than six times in 200 s.',
         ...fromExample('shared-q-learning', {
           views: ['compare', 'environment', 'network', 'charts'],
           controls: ['agents'],
           view: { pace: 10 },
         }),
         prediction: {
-          prompt: 'How many does each complete with sharing?',
-          options: ['About 5', 'About 20', 'More than 60'],
+          prompt: 'How often does each reach it with sharing?',
+          options: ['About 5 times', 'About 20 times', 'More than 60 times'],
           answer: 2,
           picture: 'environment',
           explanation:
@@ -42,7 +42,7 @@ export const learning: BuiltInLesson = {
       },
       {
         title: 'Talk less, learn as much',
-        text: 'Sharing costs messages. Have the agents learn the maze within 200 s on a small fraction of the traffic.',
+        text: 'Sharing costs messages. Set “Sharing interval” so that the agents learn the maze within 200 s on a small fraction of the traffic.',
         ...fromExample('shared-q-learning', {
           pinned: {},
           views: ['environment', 'network', 'charts'],
@@ -74,7 +74,7 @@ export const learning: BuiltInLesson = {
           prompt: 'Which of them learn to earn 8?',
           options: ['All three', 'VDN and QMIX', 'Only QMIX'],
           answer: 2,
-          picture: 'environment',
+          picture: 'compare',
           explanation:
             'While its partner explores, the ambitious move often fails, so an independent learner takes the safe one. A sum cannot express a payoff that needs both moves, so VDN undervalues it too. QMIX can.',
         },
@@ -97,9 +97,10 @@ export const learning: BuiltInLesson = {
             'Averaging makes them equal',
           ],
           answer: 0,
+          picture: 'compare',
           verdictAt: 16,
           explanation:
-            'Each client pulls the model towards its own classes, and only two take part in a round. Raise Client participation to 100% and reset: the pulls balance, and learning speeds up.',
+            'Each client pulls the model towards its own classes, and only two take part in a round. Raise “Client participation” to 100% and reset: the pulls balance, and learning speeds up.',
         },
         notes:
           'Ask for real data that is non-IID, such as the patients of different hospitals or the words typed on different phones.',

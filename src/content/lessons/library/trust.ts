@@ -54,7 +54,14 @@ export const trust: BuiltInLesson = {
           pinned: { 'Skills known': { architecture: { giving: 'skill' } } },
           views: ['compare', 'stage', 'environment', 'network', 'charts'],
           controls: ['architecture.giving'],
-          view: { time: 15, pace: 200, duration: 3600, window: 0, charts: ['environment.stepsRight'] },
+          view: {
+            compared: 'network',
+            time: 15,
+            pace: 200,
+            duration: 3600,
+            window: 0,
+            charts: ['environment.stepsRight'],
+          },
         }),
         prediction: {
           prompt: 'In the long run, how does it compare with one that knows every skill?',
@@ -71,14 +78,15 @@ export const trust: BuiltInLesson = {
         title: 'Different interests',
         text: 'Six selfish workers learn how hard to work, and effort costs them something. With a “Shared reward”, the team splits its pay equally, with a share for the orchestrator. With its “Own reward”, each agent is paid the difference that it made.',
         ...fromExample('incentives', {
-          views: ['compare', 'network', 'charts'],
+          views: ['compare', 'environment', 'network', 'charts'],
           controls: ['agents', 'architecture.effortCost'],
-          view: { compared: 'network', time: 5, charts: ['architecture.effort'], pace: 60 },
+          view: { time: 5, charts: ['architecture.effort'], pace: 60 },
         }),
         prediction: {
           prompt: 'Which team works harder?',
           options: ['Shared reward', 'Own reward', 'Both work equally hard'],
           answer: 1,
+          picture: 'compare',
           verdictAt: 900,
           explanation:
             'With a shared reward, an agent bears the whole cost of its effort and gets a seventh of the benefit, so it learns to free ride. With its own reward, also called a difference reward, it works more than 1.5 times as hard.',
