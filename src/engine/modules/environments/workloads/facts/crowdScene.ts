@@ -7,7 +7,7 @@ const MIN_AGENTS = 100;
 const MAX_AGENTS = 100_000;
 /** From this size, the dots of the network view are too small to show the share. */
 const CROWD_AGENTS = 2000;
-const MAX_TILES = 2500;
+const MAX_TILES = 1000;
 const MAX_ASPECT_RATIO = 1.7;
 
 /** Frozen, so that copies of the scene share them. */

@@ -14,7 +14,7 @@ import { COORDINATOR, type State } from './state.ts';
 const CUT_OFF: Activity = { style: UNREACHABLE, text: 'cut off' };
 const BLOCKED: Activity = { style: { label: 'Blocked', colour: 'wrong' }, text: 'voted yes: blocked' };
 const MISSING_VOTE: Activity = { ...WAITING, text: 'waits for a missing vote' };
-const RELEASED: Activity = { style: { label: 'Free after an abort', colour: 'green' }, text: 'free' };
+const RELEASED: Activity = { style: { label: 'Free after an abort', colour: 'green' }, text: 'aborts' };
 
 function readActivity({ participants, active }: State, host: Host, agent: number): Activity {
   const { n, alive, links } = host;
