@@ -37,6 +37,12 @@ const LATENCY = 'environment.sojourn';
 /** A smaller error is rounding noise, and would need an exponent. */
 const NEGLIGIBLE_ERROR = 1e-5;
 
+/** To two significant digits, so that a bound stays true. */
+function roundUp(value: number): number {
+  const step = 10 ** (Math.floor(Math.log10(value)) - 1);
+  return Number((Math.ceil(value / step) * step).toPrecision(2));
+}
+
 const isMissingRequests = (run: Reading): boolean => run.has(MISSED) && run.value(MISSED) >= NOTABLE_FAILURES;
 
 function describeGroupSizes(...runs: Reading[]): string | undefined {
@@ -130,11 +136,16 @@ export const resultStatements: Readonly<Partial<Record<string, ResultStatement>>
     'protocol.peak',
     (as) => `With half the contacts, the peak so far is ${as} high`,
   ),
-  plumtree: ratioOf('world.bytes', (as) => `So far, Plumtree has sent ${as} much data as flooding`),
-  'push-sum': (run) =>
-    run.value('protocol.error') < NEGLIGIBLE_ERROR
+  plumtree: valuesOf(
+    'world.redundant',
+    ([tree, flood]) => `So far, ${tree} of messages were redundant with Plumtree, and ${flood} with flooding`,
+  ),
+  'push-sum'(run) {
+    if (!run.has('protocol.error')) return undefined;
+    return run.value('protocol.error') < NEGLIGIBLE_ERROR
       ? `After ${run.time}, every estimate was within 0.00001 of the average.`
-      : `After ${run.time}, the worst estimate was off by ${run.text('protocol.error')}.`,
+      : `After ${run.time}, every estimate was within ${roundUp(run.value('protocol.error'))} of the average.`;
+  },
   swim(run) {
     if (!run.has('protocol.aware')) return undefined;
     const aware = `After ${run.time}, ${run.text('protocol.aware')} of the members suspected or knew of the crash`;
@@ -158,8 +169,8 @@ export const resultStatements: Readonly<Partial<Record<string, ResultStatement>>
     if (3 * Number(run.setting('faults.0.liars')) >= Number(run.setting('agents')))
       return 'A third or more of the replicas lie, so PBFT no longer guarantees agreement.';
     return run.value(COMMITTED) === 0
-      ? `After ${run.time}, no honest replica had executed a command.`
-      : `After ${run.time}, the fastest honest replica had executed ${count(run, COMMITTED, 'agreed command')}.`;
+      ? `After ${run.time}, the replicas had not yet agreed on a command.`
+      : `After ${run.time}, the replicas had agreed on ${count(run, COMMITTED, 'command')}.`;
   },
   'two-phase-commit': (coordinator, participant) =>
     `Blocked at ${coordinator.time}: ${coordinator.text('protocol.blocked')} if the coordinator crashes, ${participant.text('protocol.blocked')} if a participant does.`,
