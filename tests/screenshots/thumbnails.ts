@@ -50,7 +50,8 @@ function frameDocument({ document, action = {} }: Example, framing: Framing): Pl
   const view = { ...document.view, start: time, seeds: undefined };
   if (main !== 'scaling') delete view.scaling;
   // A single run ignores the panel of a comparison.
-  if (compared === 'environment' && view.panel) [view.main, view.compared] = ['environment', undefined];
+  if (main !== 'scaling' && compared === 'environment' && view.panel)
+    [view.main, view.compared] = ['environment', undefined];
   const showsAllRuns =
     main === 'scaling' || compared === 'rows' || (compared === 'stage' && !framing.isAlone);
   const scenario = framing.isTried ? applySettings(document.scenario, action) : document.scenario;
