@@ -1,5 +1,5 @@
 import { TriangleAlert, X } from 'lucide-react';
-import type { ReactNode } from 'react';
+import { type ReactNode, useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import { finderOf } from '../../engine/contract/description.ts';
 import { profileOf } from '../../engine/contract/profile.ts';
@@ -8,6 +8,7 @@ import { describeMessagesAt } from './store/events.ts';
 import { formatCount, formatNumber } from '../common/format.ts';
 import { Lazy } from '../common/Lazy.tsx';
 import { Menu } from '../common/Menu.tsx';
+import { showError } from '../common/store/errors.ts';
 import { Caveat } from '../evidence/Caveat.tsx';
 import { useController, usePlayground, useRunLabels, useRunSuffix, useSession } from './context.ts';
 import { withAgentNames } from '../session/agentNames.ts';
@@ -73,6 +74,19 @@ function Caveats(): ReactNode {
   return [...new Set(caveats)].map((text) => <Caveat key={text} text={text} />);
 }
 
+/** The engine's warnings about the settings at a time. A live change can end one, or cause one. */
+function useWarnings(time: number): readonly string[] {
+  const session = useSession();
+  const { commands } = usePlayground('document');
+  const change = commands.findLast((command) => command.do === 'set' && command.time <= time);
+  const [latest, setLatest] = useState({ session, warnings: session.warnings });
+  useEffect(() => {
+    if (change)
+      session.readWarnings().then((warnings) => warnings && setLatest({ session, warnings }), showError);
+  }, [session, change]);
+  return change && latest.session === session ? latest.warnings : session.warnings;
+}
+
 /** Says when a run has ended, hit a limit or cannot keep up, and lists the engine's warnings. */
 export function RunStatus({ hasCharts }: { hasCharts: boolean }): ReactNode {
   const { clock, background, keyEvents, store } = useController();
@@ -93,7 +107,8 @@ export function RunStatus({ hasCharts }: { hasCharts: boolean }): ReactNode {
   const cautions = notes.filter(({ kind }) => kind === 'caution').map(({ text }) => text);
   // A network that is still being drawn is often disconnected or too small.
   const isEditing = useStore(editModeStore, ({ finish }) => finish !== null);
-  const warnings = [...new Set(isEditing ? [] : [...session.warnings, ...cautions])].map((text) =>
+  const ofSettings = useWarnings(time);
+  const warnings = [...new Set(isEditing ? [] : [...ofSettings, ...cautions])].map((text) =>
     withAgentNames(text, names),
   );
   const errors = runs.flatMap(({ error }, index) => (error ? [`${labels[index]}: ${error}`] : []));

@@ -176,6 +176,14 @@ export class LiveSession implements RunSource {
     return this.enqueue(() => this.connection.call((service) => service.readLog(this.id, family)));
   }
 
+  /** Unlike `warnings`, these allow for the changes that have been played. */
+  readWarnings(): Promise<string[] | null> {
+    return this.enqueue(async () => {
+      await this.reachTarget();
+      return this.connection.call((service) => service.readWarnings(this.id));
+    });
+  }
+
   /** The latest task up to `maxSerial` that is finished, once the run has caught up with a seek. */
   readReplay(maxSerial: number): Promise<TaskReplay | null> {
     return this.enqueue(async () => {

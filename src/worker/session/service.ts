@@ -72,6 +72,7 @@ function lookUp<T>(runs: Map<number, T>, id: number): T {
 export class SessionService {
   private readonly schedulers = new Map<number, Scheduler>();
   private readonly sessions = new Map<number, Updater>();
+  private readonly inputWarnings = new Map<number, string[]>();
   private readonly metricRuns = new Map<number, MetricRun>();
 
   describe(): FamilyDescription[] {
@@ -96,6 +97,16 @@ export class SessionService {
     return (layer?.module as Partial<ProgramModule> | undefined)?.readLog?.(layer?.state) ?? [];
   }
 
+  /** The warnings about the imported data, and about the settings at the session's time. */
+  readWarnings(id: number): string[] {
+    const own = lookUp(this.sessions, id).session.world.warnings;
+    // Reading a graph repeats the engine's warnings about it, after the parameter's path.
+    const fromInput = lookUp(this.inputWarnings, id).filter(
+      (warning) => !own.some((text) => warning.endsWith(text)),
+    );
+    return [...new Set([...fromInput, ...own])];
+  }
+
   async open(
     id: number,
     { scenario, commands }: RunSpec,
@@ -112,10 +123,8 @@ export class SessionService {
     const updater = new Updater(session, scheduler);
     this.sessions.set(id, updater);
     const recording = await scheduler.run(session.start());
-    const own = session.world.warnings;
-    // Reading a graph repeats the engine's warnings about it, after the parameter's path.
-    const fromInput = input.warnings.filter((warning) => !own.some((text) => warning.endsWith(text)));
-    const warnings = [...new Set([...fromInput, ...own])];
+    this.inputWarnings.set(id, input.warnings);
+    const warnings = this.readWarnings(id);
     const actions = describeActions(session.world);
     return { recording, warnings, actions, update: await scheduler.run(updater.update(true)) };
   }
@@ -170,7 +179,7 @@ export class SessionService {
 
   close(id: number): void {
     this.schedulers.get(id)?.cancel();
-    for (const runs of [this.schedulers, this.sessions, this.metricRuns]) runs.delete(id);
+    for (const runs of [this.schedulers, this.sessions, this.inputWarnings, this.metricRuns]) runs.delete(id);
   }
 
   private run<T>(id: number, work: Resumable<T>): Promise<T> {

@@ -165,3 +165,20 @@ it('a background series equals the recorded one, however it is extended, until i
   expect((await run.extend(6)).series).toEqual(record(raft, commands, 6).series);
   await expect(run.extend(1e9, () => run.close())).rejects.toMatchObject({ name: 'AbortError' });
 });
+
+it('drops a warning once a live change has removed its cause', async () => {
+  const scenario = {
+    ...raft,
+    protocol: { id: 'flooding' },
+    environment: { id: 'requests' },
+    architecture: { id: 'microservices', retries: 3, timeoutSeconds: 1, retryBudget: 0 },
+  };
+  const session = await LiveSession.open(connect(), { scenario, commands: [] });
+  expect(session.warnings).toEqual([expect.stringContaining('without a retry budget')]);
+  await session.seek(1);
+  await session.command({ do: 'set', path: 'architecture.retryBudget', value: 0.1 });
+  expect(await session.readWarnings()).toEqual([]);
+  await session.seek(0.5);
+  expect(await session.readWarnings()).toEqual(session.warnings);
+  session.close();
+});

@@ -23,3 +23,12 @@ it('has a control for every setting of version 1 presets and of questions, and a
     expect(new Set(runLabels(catalog, document)).size).toBe(document.pinned.length + 1);
   }
 });
+
+it('says that a run got the settings of another only during playback', () => {
+  const { document } = loadLink('playground?example=retry-storm');
+  const commands = [{ time: 15, do: 'set', path: 'architecture.retryBudget', value: 0.1 }] as const;
+  expect(runLabels(catalog, { ...document, commands })).toEqual([
+    'Retry budget of 10% (set during the run)',
+    'Retry budget of 10%',
+  ]);
+});

@@ -227,6 +227,12 @@ export function runLabels(catalog: Catalog, document: PlaygroundDocument): strin
       `Pinned: ${summarize(runDifferences(catalog, run, document)) || 'same settings'}`,
   );
   const name = nameExampleRun(catalog, document, document) ?? nameCurrentRun(catalog, document);
-  const labels = [pinned.includes(name) ? `${name} (this run)` : name, ...pinned];
+  // A run that got another's settings during playback still differs from it in its past.
+  const isChanged = commandsWithout(
+    document.commands,
+    document.pinned.at(pinned.indexOf(name))?.commands ?? [],
+  ).some((command) => command.do === 'set' && command.time > 0);
+  const remark = isChanged ? 'set during the run' : 'this run';
+  const labels = [pinned.includes(name) ? `${name} (${remark})` : name, ...pinned];
   return labels.map((label, index) => (labels.indexOf(label) === index ? label : `${label} (${index})`));
 }
