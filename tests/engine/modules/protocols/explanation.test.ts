@@ -52,7 +52,7 @@ describe('a rule fires as often as its effect is counted', () => {
 
 describe('glyphs', () => {
   it.each([...protocols.keys()])('%s draws one in its demo', (id) => {
-    const world = openWorld(scenarioOf(id));
+    const { world } = runDemo(id, 0);
     const { start = 0, pace = 1 } = protocols.get(id)?.demo?.view ?? {};
     const drawn = [5, 15].flatMap((playbackSeconds) => {
       world.advance(start + playbackSeconds * pace);

@@ -1,13 +1,7 @@
 import type { Host } from '../../../contract/host.ts';
 import type { Params } from '../../../contract/params.ts';
 import { defineProtocol } from '../../../contract/protocol.ts';
-import {
-  copiesGlyph,
-  type CopyCounts,
-  countCopy,
-  createCopyCounts,
-  usedLinksGlyph,
-} from '../shared/copyCounts.ts';
+import { copiesGlyph, usedLinksGlyph } from '../shared/copyGlyphs.ts';
 import { describeUpdate, inspectUpdates } from '../shared/inspectUpdates.ts';
 import {
   acceptIfNew,
@@ -21,10 +15,6 @@ import {
 } from '../shared/seenSet.ts';
 import { floodingDemo } from './demos.ts';
 import { floodingScaling } from './scaling.ts';
-
-interface FloodingState extends SeenSet {
-  copies: CopyCounts;
-}
 
 /** Message kinds are indexes into `messages`. */
 const UPDATE = 0;
@@ -45,7 +35,7 @@ const RULES = {
  * `protocols/index.ts`. `contract/module.ts` describes every hook, and `contract/host.ts` everything that a
  * hook can do.
  */
-export const flooding = defineProtocol<Params, FloodingState>({
+export const flooding = defineProtocol<Params, SeenSet>({
   id: 'flooding',
   label: 'Flooding',
   summary: 'Each agent immediately forwards a new update to all neighbours except the sender.',
@@ -76,8 +66,8 @@ export const flooding = defineProtocol<Params, FloodingState>({
   scaling: floodingScaling,
 
   // Creates the state of all agents, which is the first argument of the other hooks. Here it is one bit per
-  // agent and update, and the copies that each agent has received. An update is identified by its slot in `host.items`.
-  init: (host) => ({ ...createSeenSet(host), copies: createCopyCounts(host) }),
+  // agent and update. An update is identified by its slot in `host.items`.
+  init: createSeenSet,
 
   // A new update appears at `agent`. The -1s mean that it has no sender, so no neighbour is skipped.
   share(seen, host, _values, agent, slot) {
@@ -89,7 +79,6 @@ export const flooding = defineProtocol<Params, FloodingState>({
 
   // A message arrives at `to`. `acceptIfNew` marks a new update as seen and calls `host.learned`.
   receive(seen, host, _values, to, from, _kind, slot) {
-    countCopy(seen.copies, host, to, from, slot);
     const isNew = acceptIfNew(seen, host, to, from, slot);
     host.log?.followed(to, isNew ? RULES.forward : RULES.ignore);
     if (isNew) forward(host, to, from, slot);

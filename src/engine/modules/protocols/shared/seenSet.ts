@@ -1,4 +1,5 @@
 import type { Host } from '../../../contract/host.ts';
+import { type CopyCounts, countCopy, createCopyCounts } from './copyCounts.ts';
 
 /**
  * Bit words. The 16-bit form halves the memory, which matters because random access is limited by the cache.
@@ -14,6 +15,8 @@ export interface SeenSet {
   words: number;
   /** Word w of agent a is at index a × words + w. */
   bits: BitArray;
+  /** For glyphs. `acceptIfNew` counts them in recorded runs. */
+  copies: CopyCounts;
 }
 
 /** The size of a message without the items that it carries. */
@@ -21,9 +24,10 @@ export const HEADER_BYTES = 16;
 
 export function createSeenSet(host: Host): SeenSet {
   const { capacity } = host.items;
-  if (capacity <= 16) return { words: 1, bits: new Uint16Array(host.n) };
+  const copies = createCopyCounts(host);
+  if (capacity <= 16) return { words: 1, bits: new Uint16Array(host.n), copies };
   const words = Math.ceil(capacity / 32);
-  return { words, bits: new Int32Array(host.n * words) };
+  return { words, bits: new Int32Array(host.n * words), copies };
 }
 
 export function hasSeen(seen: SeenSet, agent: number, slot: number): boolean {
@@ -73,6 +77,7 @@ export function acceptAtSource(seen: SeenSet, host: Host, agent: number, slot: n
  */
 export function acceptIfNew(seen: SeenSet, host: Host, agent: number, from: number, slot: number): boolean {
   if (!isCurrent(host, slot)) return false;
+  if (host.log) countCopy(seen.copies, host, agent, from, slot);
   if (hasSeen(seen, agent, slot)) {
     host.redundant();
     return false;

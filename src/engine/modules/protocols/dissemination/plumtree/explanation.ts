@@ -1,5 +1,5 @@
 import type { AlgorithmRule, Glyph } from '../../../../contract/explanation.ts';
-import { copiesGlyph, USED_LINK_LABEL } from '../../shared/copyCounts.ts';
+import { copiesGlyph, USED_LINK_LABEL } from '../../shared/copyGlyphs.ts';
 import type { PlumtreeState } from './state.ts';
 
 export const RULES = {

@@ -106,7 +106,7 @@ export const plumtree = defineProtocol<typeof params, PlumtreeState>({
   share: (state, host, values, agent, slot) => deliver(state, host, values, agent, slot, -1),
 
   receive(state, host, values, to, from, kind, value, payload) {
-    if (kind === GOSSIP) countCopy(state.copies, host, to, from, value);
+    if (host.log && kind === GOSSIP && isCurrent(host, value)) countCopy(state.copies, host, to, from, value);
     if (kind === PRUNE) {
       host.log?.followed(to, RULES.prune);
       setEager(state, to, from, false);

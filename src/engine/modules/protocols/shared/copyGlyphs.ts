@@ -1,0 +1,27 @@
+/** The glyphs that show how many copies of the latest update each agent received, and over which links. */
+import type { Glyph } from '../../../contract/explanation.ts';
+import type { Host } from '../../../contract/host.ts';
+import type { CopyCounts } from './copyCounts.ts';
+import { newestSlot } from './seenSet.ts';
+
+export const USED_LINK_LABEL = 'Link that carries updates';
+
+/** A tree has n − 1 links, and no second path for a duplicate. */
+const mayHaveDuplicates = ({ copies }: { copies: CopyCounts }, { graph, n }: Host): boolean =>
+  copies.serial >= 0 && (graph.complete || graph.targets.length >= 2 * n);
+
+export const usedLinksGlyph: Glyph<{ copies: CopyCounts }> = {
+  kind: 'links',
+  label: USED_LINK_LABEL,
+  colour: 'ink',
+  applies: (state, host) => state.copies.senders.length > 0 && mayHaveDuplicates(state, host),
+  read: ({ copies }, _host, _values, agent) => copies.senders[agent],
+};
+
+export const copiesGlyph: Glyph<{ copies: CopyCounts }> = {
+  kind: 'number',
+  label: 'Copies received',
+  applies: mayHaveDuplicates,
+  read: ({ copies }, host, _values, agent) =>
+    host.items.serial[newestSlot(host)] === copies.serial ? copies.counts[agent] : 0,
+};
