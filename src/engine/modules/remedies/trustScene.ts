@@ -57,7 +57,7 @@ export function trustScene(standings: readonly Standing[], below: number): PlotS
   return {
     kind: 'plot',
     label: 'Trust',
-    caption: `every agent starts at ${NEUTRAL}; ${standings.length - active.length} in quarantine`,
+    caption: `it starts at ${NEUTRAL}, and wrong results lower it; ${standings.length - active.length} in quarantine`,
     x: { label: 'Agent', range, isInteger: true },
     y: { label: 'Trust score', range: [0, 1.12] },
     lines: [
