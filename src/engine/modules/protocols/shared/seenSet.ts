@@ -19,6 +19,9 @@ export interface SeenSet {
   copies: CopyCounts;
 }
 
+/** Any table with one bit per agent and slot. */
+type SlotBits = Pick<SeenSet, 'words' | 'bits'>;
+
 /** The size of a message without the items that it carries. */
 export const HEADER_BYTES = 16;
 
@@ -30,7 +33,7 @@ export function createSeenSet(host: Host): SeenSet {
   return { words, bits: new Int32Array(host.n * words), copies };
 }
 
-export function hasSeen(seen: SeenSet, agent: number, slot: number): boolean {
+export function hasSeen(seen: SlotBits, agent: number, slot: number): boolean {
   return ((seen.bits[agent * seen.words + (slot >> 5)] >> (slot & 31)) & 1) === 1;
 }
 
@@ -44,7 +47,7 @@ export function hasSeenAny({ words, bits }: SeenSet, agent: number): boolean {
 }
 
 /** Clears a slot's bit for every agent, so that the slot can be reused for another item. */
-export function clearSlot(seen: SeenSet, slot: number): void {
+export function clearSlot(seen: SlotBits, slot: number): void {
   const mask = ~(1 << (slot & 31));
   for (let i = slot >> 5; i < seen.bits.length; i += seen.words) seen.bits[i] &= mask;
 }
