@@ -94,7 +94,7 @@ export const attempts: BuiltInLesson = {
       },
       {
         title: 'Stop paying early',
-        text: 'On these maths problems, 32 voters cost 32 cents a task. The strategy “Stop at a lead” asks them one at a time, until one answer is a set number of votes ahead.\n\nSolve at least 86.5% of the tasks for at most 5 cents.',
+        text: 'A vote of 32 costs 32 cents. Pay less with “Stop at a lead”, which asks agents only until one answer is far enough ahead.',
         ...fromExample('votes-level-off', {
           changes: { agents: 32, environment: { preset: 'aime' } },
           views: ['stage', 'charts', 'environment'],
@@ -114,8 +114,7 @@ export const attempts: BuiltInLesson = {
             { label: 'Cost per task', kind: 'metric', id: 'environment.cost', unit: '¢', atMost: 5 },
           ],
           hint: 'On most tasks the first few answers already agree. How small can “Lead to stop at” be?',
-          explanation:
-            'Stopping at a lead spends few attempts on easy tasks and many on disputed ones. A checker also works, where you have one.',
+          explanation: 'Easy tasks get few attempts, and disputed ones many. A checker also works.',
           solution: { set: { 'architecture.strategy': 'lead', 'architecture.lead': 2 } },
         },
         notes:
