@@ -40,6 +40,14 @@ describe('a snapshot', () => {
     expect([0, 1].map((run) => snapshot.read(run, 'world.share').value)).toEqual([10, 20]);
   });
 
+  it('waits for a live run that is still catching up', () => {
+    const live = (values: number[]) => ({ seeds: [{ ...createSeed(values), current: [NaN] }] });
+    const timeOf = (...runs: RunInput[]) =>
+      takeSnapshot({ document: sinceStart, runs, time: 3, horizon: 20 }).time;
+    expect(timeOf(live([10, 10, 10]), live([20, 20, 20]))).toBe(3);
+    expect(timeOf(live([10, 10, 10]), live([20, 20]))).toBe(2);
+  });
+
   it('gives the value at which the chart ends, with the margin over its seeds', () => {
     const seeds = [20, 50, 80].map((value) => createSeed([value, value]));
     const figure = read(sinceStart, seeds, 2);

@@ -8,6 +8,8 @@ import { changeTimes, chartMetric } from '../../store/curves.ts';
 import { chartOfRun } from '../../store/presentation.ts';
 import { type Figure, measureFigure, missingFigure, type SeedSource } from './figure.ts';
 
+/** A live run within this share of the time axis behind the playhead counts as being there. */
+const MAX_LIVE_LAG = 0.01;
 /** Nobody compares a larger count with a picture. */
 const MAX_PICTURED_COUNT = 1000;
 
@@ -40,10 +42,11 @@ export interface Snapshot {
 }
 
 /** The latest time up to the playhead for which every run has a value, so that none is read ahead of another. */
-function findCommonTime({ runs, time }: SnapshotInput): number {
+function findCommonTime({ runs, time, horizon }: SnapshotInput): number {
   const latest = runs
     .flatMap(({ seeds }) => seeds)
-    .filter(({ current, finished, seconds }) => !current && (!finished || seconds > time))
+    .filter(({ current, seconds }) => !current || seconds < time - MAX_LIVE_LAG * horizon)
+    .filter(({ finished, seconds }) => !finished || seconds > time)
     .map(({ series: { times } }) => times[bisectRight(times, time) - 1] ?? 0);
   return Math.min(time, ...latest);
 }

@@ -24,7 +24,7 @@ const MAX_MODULES = 6;
 const FIRST_ATTEMPT: SceneStyle = { label: 'First attempt', colour: 'grey' };
 const RETRY: SceneStyle = { label: 'Retry', colour: 'wrong' };
 /** A backlog outlasts the settings that caused it. */
-const EARLIER: SceneStyle = { label: 'Queued before your change', colour: 'paleWrong' };
+const EARLIER: SceneStyle = { label: 'Backlog from before your change', colour: 'paleWrong' };
 
 const LATENCY: SceneTotals = {
   label: 'Where a request’s time goes',
