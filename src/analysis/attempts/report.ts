@@ -194,6 +194,11 @@ export function analyzeAttempts(
   if (chosen.length > MAX_MODELS)
     throw new RangeError(`${countOf(chosen.length, 'models')}; expected at most ${MAX_MODELS}`);
   const models = chosen.map(([model, own]) => reportModel(model, own, options));
+  const failed = chosen.flatMap(([model, own]) => (own.some(({ correct }) => correct) ? [] : quote(model)));
+  if (failed.length > 0)
+    warnings.push(
+      `No attempt${failed.length < chosen.length ? ` of ${listSome(failed, 5)}` : ''} is correct. Check that the run worked, and that the right column was read as the mark.`,
+    );
   const allTasks = new Set(chosen.flatMap(([, own]) => own.map(({ task }) => task)));
   return { models, sharesTasks: models.every(({ tasks }) => tasks === allTasks.size), columns, warnings };
 }

@@ -65,6 +65,26 @@ function findModelColumn(finder: ColumnFinder, taken: readonly number[]): number
   return column === undefined ? [] : [column];
 }
 
+/** Systems are compared on the same tasks. Names of models that change with the task are a detail of one system. */
+function checkOverlap(finder: ColumnFinder, models: readonly number[], task: readonly number[]): number[] {
+  const [systems, tasks] = [finder.levels(...models), finder.levels(...task)];
+  if (task.length === 0 || systems.count < 2) return [...models];
+  const name = quote(finder.name(...models));
+  // A "model" deep inside a row is that of one of its steps.
+  const isNamed = finder.candidates('group').includes(models[0]) && name.split('.').length <= 2;
+  const overlaps = divides(systems, tasks);
+  if (!overlaps && !isNamed) {
+    finder.doubt('group', `${name} changes with the task, so all rows were read as one system.`, [models]);
+    return [];
+  }
+  const isPatchy = combine(tasks, systems).count < MIN_CROSSED_SHARE * tasks.count * systems.count;
+  if (!overlaps || (isPatchy && !isNamed))
+    finder.doubt('group', `Rows were split by ${name}, but its values were not tried on the same tasks.`, [
+      [],
+    ]);
+  return [...models];
+}
+
 /** Without a usual name, the task is an id such as "financebench_id", or a text that tells the rows of a run apart. */
 function findUnnamedTask(finder: ColumnFinder, models: readonly number[], taken: readonly number[]): number {
   const { names, rows } = finder.table;
@@ -240,8 +260,9 @@ export function findDesign(finder: ColumnFinder, taken: readonly number[]): Desi
   const { table } = finder;
   const { names, rows } = table;
   const [givenTask, givenGroup] = [finder.given('task'), finder.given('group')];
-  const group = givenGroup ?? findModelColumn(finder, [...taken, ...(givenTask ?? [])]);
-  const task = givenTask ?? [chooseTask(finder, group, taken)].filter((column) => column >= 0);
+  const models = givenGroup ?? findModelColumn(finder, [...taken, ...(givenTask ?? [])]);
+  const task = givenTask ?? [chooseTask(finder, models, taken)].filter((column) => column >= 0);
+  const group = givenGroup ?? checkOverlap(finder, models, task);
   const repeat = findRepeatColumns(finder).filter(
     (column) => !task.includes(column) && !group.includes(column),
   );
@@ -272,7 +293,7 @@ export function findDesign(finder: ColumnFinder, taken: readonly number[]): Desi
   // The agents of one team are repeats.
   const isSetting = (column: number): boolean =>
     isSettingName(names[column]) &&
-    fewLevels(column) &&
+    (fewLevels(column) || finder.levels(...task).count === 1) &&
     !(/^agent/i.test(names[column]) && countsRuns(finder, column));
 
   for (const column of columns)

@@ -2,6 +2,7 @@
 import { sum } from 'd3';
 import { isObject, type JsonObject } from '../../engine/contract/values.ts';
 import { cleanCell } from '../delimited.ts';
+import { countOf, listSome, quote } from '../report.ts';
 import { type CellRecord, type CellTable, cellsOf, MAX_COLUMNS } from '../tables/cells.ts';
 import { isScalar, objectsIn } from '../tables/json.ts';
 import { findRowSets, type JsonRow, type RowSet } from '../tables/rowSets.ts';
@@ -10,11 +11,13 @@ import {
   ADDED,
   findCandidates,
   isErrorName,
+  isSettingName,
   isTallyName,
   REPEAT_WORDS,
   suitsRole,
   wordsOf,
 } from './names.ts';
+import { addNestedSettings } from './nestedSettings.ts';
 import { parseList } from './reshape.ts';
 
 const SAMPLE_ROWS = 200;
@@ -124,6 +127,11 @@ function withContext(
     if (!fields.has(name)) fields.set(name, cell);
     else if (/^(?:id|idx|index|name)$/.test(name) && namesAttempts(set.path))
       fields.set(`task ${name}`, cell);
+    else if (
+      set.parent?.rows.length !== 1 &&
+      (/^(?:id|name|label|title|type)$/.test(name) || isSettingName(name))
+    )
+      fields.set(`outer ${name}`, cell);
   const free = ['', ' 2', ' 3'].map((suffix) => ADDED.entry + suffix).find((name) => !fields.has(name));
   if (row.entry !== undefined && free) fields.set(free, cleanCell(row.entry));
   return fields;
@@ -191,6 +199,49 @@ function rateSet(set: RowSet): number {
   return Number(hasMarks || hasAnswer);
 }
 
+const lineageOf = (row?: JsonRow): JsonObject[] => (row ? [row.object, ...lineageOf(row.parent)] : []);
+/** The objects through which the way to a row leads. */
+function listHolders({ parent }: JsonRow, { path, parent: outer }: RowSet): unknown[] {
+  if (!parent || !outer) return [];
+  const holders: unknown[] = [parent.object];
+  for (const key of path) {
+    const last = holders.at(-1);
+    holders.push(isObject(last) ? last[key] : undefined);
+  }
+  return [...listHolders(parent, outer), ...holders];
+}
+const pathOf = (set?: RowSet): string[] => (set ? [...pathOf(set.parent), ...set.path] : []);
+
+/** Names the results that are neither among the rows that were read, nor around or inside them. */
+function describeLeftOut(read: RowSet, table: CellTable, others: readonly RowSet[]): string[] {
+  if (others.length === 0) return [];
+  const own = new Set(read.rows.map(({ object }) => object));
+  const seen = new Set(read.rows.flatMap((row) => [row.object, ...listHolders(row, read)]));
+  const ids = new Set(findCandidates(table.names, 'task').flatMap((column) => cellsOf(table, column)));
+  const places = others.flatMap((set) => {
+    // A plain value under a key is wrapped anew in each set.
+    const isRead = (row: JsonRow): boolean =>
+      seen.has(row.object) ||
+      (row.entry !== undefined &&
+        Object.keys(row.object).join() === 'result' &&
+        seen.has(listHolders(row, set).at(-1)));
+    const rows = set.rows.filter((row) => !isRead(row) && !lineageOf(row).some((one) => own.has(one)));
+    if (rows.length === 0) return [];
+    const { hasTask, hasMarks, hasBinaryMarks, hasAnswer } = profileSet({ ...set, rows }, 2);
+    // Without tasks, an object of flags is a configuration, and a list of metrics a summary.
+    const isListed =
+      rows.length > 1 &&
+      !/metric|summar/i.test(set.path.join()) &&
+      rows.some(({ entry }) => entry === undefined || ids.has(entry));
+    if (!(hasTask ? hasMarks || hasAnswer : isListed && hasBinaryMarks)) return [];
+    for (const { object } of rows) seen.add(object);
+    return `${quote(pathOf(set).join('.') || (rows[0].entry ?? 'top level'))} (${countOf(rows.length, 'rows')})`;
+  });
+  return places.length > 0
+    ? [`Left out other results: ${listSome(places, 10)}. To read them, save each as a file of its own.`]
+    : [];
+}
+
 /** Of the sets of rows that have marks, the largest. `isNested` says that they are not at the top of the document. */
 export function tabulateJson(json: unknown): CellTable & { isNested: boolean } {
   const rated = findRowSets(json, mayBeAttempts).map((set) => ({ set, rating: rateSet(set) }));
@@ -201,5 +252,8 @@ export function tabulateJson(json: unknown): CellTable & { isNested: boolean } {
   const { set } = best.rating > 0 ? best : outermost;
   const cache = new Map<JsonRow, CellRecord>();
   const records = set.rows.map((row) => withContext(row, set, ownFields(row.object), cache));
-  return { ...tabulate(records), isNested: set.parent !== undefined };
+  addNestedSettings(set, records);
+  const table = tabulate(records);
+  const others = rated.flatMap((one) => (one.set !== set && one.rating > 0 ? one.set : []));
+  return { ...table, warnings: describeLeftOut(set, table, others), isNested: set.parent !== undefined };
 }

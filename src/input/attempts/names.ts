@@ -158,6 +158,12 @@ const isOfOtherObject = (name: string): boolean =>
     name,
   );
 
+/** The "answer" or "outputs" inside a task's own description are what is expected. */
+const isExpected = (name: string): boolean =>
+  /(?:^|\.)(?:task|question|problem|doc|instance|example|expected|gold|reference|target|ground_?truth)\.(?:answer|output|response)s?$/i.test(
+    name,
+  );
+
 /** The positions of the columns whose names suit a role, the likeliest first. */
 export function findCandidates(names: readonly string[], role: AttemptRole): number[] {
   const byWords = findByWords(names, role);
@@ -168,7 +174,11 @@ export function findCandidates(names: readonly string[], role: AttemptRole): num
     ...(isDecidable ? byWords : []),
     ...findByNames(names, LAST_NAMES[role] ?? []),
   ];
-  return [...new Set(all)].filter((column) => role !== 'task' || !isOfOtherObject(names[column]));
+  return [...new Set(all)].filter(
+    (column) =>
+      !(role === 'task' && isOfOtherObject(names[column])) &&
+      !(role === 'answer' && isExpected(names[column])),
+  );
 }
 
 export const suitsRole = (name: string, role: AttemptRole): boolean =>
@@ -199,6 +209,13 @@ export const isReplyName = matchesLeaf(
 /** The text that a model was given, which several tasks may share. */
 export const isTaskTextName = (name: string): boolean =>
   isQuestionName(name) || /^(?:prompt|input)$/i.test(name);
+
+const INPUT_WORD =
+  /^(?:prompt|input|instruction|question|query|problem|context|persona|template|hint|paraphrase|var|variable|param|parameter|arg|config|setting|option)s?$/;
+
+/** Something that an attempt was given, and that true repeats share. */
+export const isInputName = (name: string): boolean =>
+  isSettingName(name) || wordsOf(name).some((word) => INPUT_WORD.test(word));
 
 const MODEL_FAMILY =
   /(?<![a-z])(?:gpt|claude|sonnet|opus|haiku|gemini|gemma|llama|mistral|mixtral|qwen|deepseek|grok|kimi|glm|phi-?\d|o[134](?:-|$))/i;

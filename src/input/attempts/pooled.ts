@@ -1,4 +1,5 @@
 /** Reports the signs that rows which were pooled as attempts at one task are no repeats. */
+import { group as groupBy } from 'd3';
 import { quote } from '../report.ts';
 import { type CellTable, cellsOf, withColumn } from '../tables/cells.ts';
 import type { ColumnFinder } from './columns.ts';
@@ -7,6 +8,7 @@ import { combine, divides, isBalanced } from './levels.ts';
 import {
   ADDED,
   isCollectionName,
+  isInputName,
   isMeasurementName,
   isReplyName,
   isTaskTextName,
@@ -18,21 +20,54 @@ const MAX_KINDS = 30;
 /** With fewer keys than this on average, a few tasks only happen to share their text. */
 const MIN_KEYS_PER_TEXT = 1.5;
 
-/** A column of recurring values that tells the rows of a task apart, and that no name marks as a result. */
+/** With fewer tasks than this, a measurement can take the same values in each by chance. */
+const MIN_REGULAR_TASKS = 4;
+
+/** Returns a test of whether, for some system, every task's attempts have the same mix of a column's values. */
+function createRegularityTest(finder: ColumnFinder, { task, group }: Design) {
+  const [systems, tasks] = [finder.levels(...group), finder.levels(...task)];
+  const rowsBySystem = groupBy(
+    tasks.codes.keys(),
+    (row) => systems.codes[row],
+    (row) => tasks.codes[row],
+  );
+  return (column: number, minTasks: number): boolean => {
+    const { codes } = finder.levels(column);
+    const mixOf = (rows: readonly number[]): Int32Array => Int32Array.from(rows, (row) => codes[row]).sort();
+    return [...rowsBySystem.values()].some((byTask) => {
+      const [first, ...others] = byTask.values();
+      const mix = mixOf(first);
+      const written = mix.join();
+      return (
+        byTask.size >= minTasks &&
+        mix[0] !== mix.at(-1) &&
+        others.every((own) => mixOf(own).join() === written)
+      );
+    });
+  };
+}
+
+/** The columns that tell the rows of a task apart: inputs, recurring values that are no results, and regular ones. */
 function doubtDividingColumns(finder: ColumnFinder, design: Design, taken: readonly number[]): void {
   const { task, group, repeat } = design;
   const { names, rows } = finder.table;
   const pooled = finder.levels(...task, ...group);
+  const isRegular = createRegularityTest(finder, design);
+  function isSystematic(column: number): boolean {
+    const name = names[column];
+    if (isOutcomeName(name) || isReplyName(name)) return false;
+    if (isMeasurementName(name)) return isRegular(column, MIN_REGULAR_TASKS);
+    return isInputName(name) || 2 * finder.levels(column).count <= rows.length || isRegular(column, 1);
+  }
   const dividing = [...names.keys()].filter((column) => {
     const name = finder.name(column);
     return (
       ![...taken, ...task, ...group, ...repeat].includes(column) &&
-      ![isOutcomeName, isReplyName, isMeasurementName].some((suits) => suits(name)) &&
       !finder.doubts.some(
         ({ reason, alternatives }) => reason.includes(quote(name)) || alternatives.includes(name),
       ) &&
-      2 * finder.levels(column).count <= rows.length &&
-      divides(finder.levels(column), pooled)
+      divides(finder.levels(column), pooled) &&
+      isSystematic(column)
     );
   });
   // A setting is shared between tasks, whereas each value of a finer id belongs to one.

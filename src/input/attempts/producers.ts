@@ -1,6 +1,8 @@
 /** Rewrites the few results whose meaning their shape does not show as plain rows. */
+import { rollup } from 'd3';
 import { isObject, type JsonObject } from '../../engine/contract/values.ts';
 import { objectsIn } from '../tables/json.ts';
+import { isErrorMark } from './marks.ts';
 
 const objectAt = (value: unknown): JsonObject => (isObject(value) ? value : {});
 
@@ -14,6 +16,10 @@ function readPromptfoo(json: unknown): JsonObject[] | null {
   if (rows.length === 0 || !rows.every((row) => 'success' in row && 'vars' in row && 'provider' in row))
     return null;
   const tasks = new Map<string, string>();
+  // Each pair of a provider and a prompt has an index, also if only their settings differ.
+  const armOf = ({ provider, prompt }: JsonObject): string =>
+    JSON.stringify([objectAt(provider).label || objectAt(provider).id, objectAt(prompt).label]);
+  const indices = rollup(rows, (own) => new Set(own.map(({ promptIdx }) => promptIdx)).size, armOf);
   return rows.map((row) => {
     const [test, provider, response, prompt] = [row.testCase, row.provider, row.response, row.prompt].map(
       objectAt,
@@ -21,12 +27,13 @@ function readPromptfoo(json: unknown): JsonObject[] | null {
     const variables = Object.entries(objectAt(test.vars ?? row.vars)).filter(
       ([name]) => !name.startsWith('__'),
     );
-    const identity = JSON.stringify([test.description, variables, test.assert]);
+    const identity = JSON.stringify([test.description, variables, test.assert, test.options]);
     if (!tasks.has(identity)) tasks.set(identity, `test ${tasks.size + 1}`);
     return {
       task: tasks.get(identity),
       model: provider.label || provider.id,
       prompt_label: prompt.label ?? prompt.display,
+      setup: indices.get(armOf(row)) === 1 ? undefined : row.promptIdx,
       success: row.success,
       output: isObject(response.output) ? JSON.stringify(response.output) : response.output,
       total_tokens: objectAt(response.tokenUsage).total,
@@ -71,17 +78,24 @@ function listEvalPlusSamples(written: unknown): JsonObject[] {
 }
 
 /** EvalPlus counts a sample as correct if it passes the base tests and, where they were run, the added ones. */
-function readEvalPlus(json: unknown): JsonObject[] | null {
+function readEvalPlus(json: unknown, warnings: string[]): JsonObject[] | null {
   const samples = Object.entries(objectAt(objectAt(json).eval)).flatMap(([task, written]) =>
     listEvalPlusSamples(written).map((sample): JsonObject => ({ task_id: task, ...sample })),
   );
   if (samples.length === 0 || !samples.every((sample) => typeof sample.base_status === 'string')) return null;
   const passes = (status: unknown): boolean => status === 'pass' || status === 'success';
+  if (samples.some((sample) => typeof sample.plus_status === 'string'))
+    warnings.push('A sample counts as correct if it passes both the base tests and the added ones.');
   return samples.map((sample) => ({
     ...sample,
     passed: passes(sample.base_status) && passes(sample.plus_status ?? 'pass'),
+    error: [sample.base_status, sample.plus_status].find((status) => isErrorMark(String(status))),
   }));
 }
 
-export const rewriteKnownResults = (json: unknown): unknown =>
-  readPromptfoo(json) ?? readSweBenchReport(json) ?? readEvalEvents(json) ?? readEvalPlus(json) ?? json;
+export const rewriteKnownResults = (json: unknown, warnings: string[]): unknown =>
+  readPromptfoo(json) ??
+  readSweBenchReport(json) ??
+  readEvalEvents(json) ??
+  readEvalPlus(json, warnings) ??
+  json;

@@ -27,10 +27,10 @@ export function readAttemptTable(written: string): AttemptTable {
   const text = normalizeText(written);
   const warnings: string[] = [];
   const table = isJsonText(text)
-    ? { ...tabulateJson(rewriteKnownResults(parseJsonOrLines(text, warnings))), warnings }
+    ? tabulateJson(rewriteKnownResults(parseJsonOrLines(text, warnings), warnings))
     : readTextTable(text, { isIdName: (name) => suitsRole(name, 'task') });
   checkRowCount(table.rows.length, MAX_ATTEMPTS);
-  return table;
+  return { ...table, warnings: [...warnings, ...table.warnings] };
 }
 
 const readFile = ({ name, content }: TableFile): AttemptTable =>

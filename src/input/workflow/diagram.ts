@@ -2,6 +2,7 @@
 import { MAX_NODES } from '../../engine/contract/workflow.ts';
 import { readDiagram } from '../graph/mermaid.ts';
 import type { DiagramLink, DiagramListener, DiagramNode } from '../graph/mermaidSyntax.ts';
+import { ENDING, toWords } from './vocabulary.ts';
 
 const MAX_LINKS = 1000;
 /** Markers and subgraphs are taken out later. */
@@ -130,6 +131,14 @@ function findOutermost(diagram: Diagram, group: string, side: 'entry' | 'exit'):
     }),
   );
   const outermost = ids.filter((id) => !covered.has(id));
+  // A member with an arrow of its own to an end does not also follow the subgraph's arrow.
+  const isEnd = (id: string): boolean =>
+    ENDING.test(toWords(diagram.boxes.get(id)?.label ?? id)) &&
+    diagram.links.every(({ source }) => source !== id);
+  const goingOn = outermost.filter(
+    (id) => side === 'entry' || !diagram.links.some(({ source, target }) => source === id && isEnd(target)),
+  );
+  if (goingOn.length > 0) return goingOn;
   if (outermost.length > 0) return outermost;
   return side === 'entry' ? ids.slice(0, 1) : ids.slice(-1);
 }

@@ -5,7 +5,15 @@ import { type Link, plainLink } from './diagram.ts';
 import type { Chart } from './flowchart.ts';
 import { isWork, type NodeKind } from './kinds.ts';
 import { goesBack, reachableAlong } from './shape.ts';
-import { isCondition, PERSON_NAME, REQUEST_WORD, RETRY, START_WORD, toWords } from './vocabulary.ts';
+import {
+  isCondition,
+  PERSON_NAME,
+  REPLY_WORD,
+  REQUEST_WORD,
+  RETRY,
+  START_WORD,
+  toWords,
+} from './vocabulary.ts';
 
 type Kinds = ReadonlyMap<string, NodeKind>;
 
@@ -101,8 +109,34 @@ function findEntries(chart: Chart, links: readonly Link[], kinds: Kinds): string
 function isRemark(link: Link, links: readonly Link[]): boolean {
   if (!link.isDotted || isCondition(link.label) || !goesBack(links, link)) return false;
   if (link.source === link.target) return link.label !== '';
+  if (
+    links.some(
+      ({ source, target, isDotted }) => !isDotted && source === link.source && target === link.target,
+    )
+  )
+    return true;
   const goesOn = (name: string): boolean => links.some(({ source }) => source === name);
   return [...reachableAlong(links, [link.target])].every(goesOn);
+}
+
+/** Whether an answer goes back to the code that took the request, in a chart that has no other end. */
+function repliesToEntry(
+  { nodes, isLangGraph }: Chart,
+  kinds: Kinds,
+  links: readonly Link[],
+  link: Link,
+  first: readonly string[],
+): boolean {
+  const isEntry = links.some(({ source, target }) => first.includes(source) && target === link.target);
+  if (isLangGraph || !isEntry || kinds.get(link.target) === 'call' || isCondition(link.label)) return false;
+  if (!REPLY_WORD.test(`${nodes.get(link.source)?.words} ${toWords(link.label)}`)) return false;
+  const onward = links.filter(({ source }) => source === link.source);
+  const later = [...reachableAlong(links, [link.target])];
+  const goesOn = (name: string): boolean =>
+    kinds.get(name) === 'store' ||
+    links.some(({ source, target }) => source === name && !first.includes(target));
+  const isService = links.some(({ source, target }) => source === link.target && target === link.source);
+  return onward.length === 1 && !isService && later.includes(link.source) && later.every(goesOn);
 }
 
 export function findFlow(chart: Chart, kinds: Kinds): Flow {
@@ -117,7 +151,11 @@ export function findFlow(chart: Chart, kinds: Kinds): Flow {
   const retries = ({ source, label }: Link): boolean =>
     RETRY.test(`${chart.nodes.get(source)?.words} ${toWords(label)}`) &&
     [...reachableAlong(links, people)].some((name) => links.every((link) => link.source !== name));
-  const replies = links.filter((link) => people.includes(link.target) && !retries(link));
+  const first = [...people, START];
+  const replies = links.filter(
+    (link) =>
+      (people.includes(link.target) || repliesToEntry(chart, kinds, links, link, first)) && !retries(link),
+  );
   links = [
     ...entries.map((name) => plainLink(START, name)),
     ...links.map((link) => (replies.includes(link) ? { ...link, target: END } : link)),

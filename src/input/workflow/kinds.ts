@@ -32,6 +32,9 @@ const endsWith = (words: string): RegExp => new RegExp(`(?:^| )${anyOf(words)}$`
 const HUMAN_STEP =
   /^(?:human|manual|hitl)\b|^user (?:feedback|review|approv|confirm|clarif|select|deci)\w*(?: |$)(?!.*(?:er|or|agent)$)/;
 
+/** LangGraph's pause for a person. */
+const INTERRUPT = /\binterrupt\(/;
+
 const PRODUCT =
   'redis postgres postgre_sql my_sql sqlite mongo_db neo4j chroma qdrant pinecone faiss weaviate milvus s3 kafka';
 const STORE = endsWith(`databases? db stores? storage cache memory logs? checkpointer knowledge_base
@@ -132,7 +135,7 @@ function namesData({ title, words, label }: ChartNode, place: Place): boolean {
 function guessDecision(node: ChartNode, { before, isFirst }: Place, marksModels: boolean): NodeKind {
   const { title, words, label } = node;
   if (isMarked(node)) return 'call';
-  if (HUMAN_STEP.test(title)) return QUESTION.test(label) ? 'terminal' : 'tool';
+  if (HUMAN_STEP.test(title) || INTERRUPT.test(label)) return QUESTION.test(label) ? 'terminal' : 'tool';
   if (TEST_IN_CODE.test(label) || FOR_EACH.test(words)) return 'terminal';
   if (QUESTION.test(label) && !JUDGE.test(title)) {
     const isJudged = before.some((one) => JUDGE.test(one.title) || CHECK.test(one.title));
@@ -171,7 +174,7 @@ function guessNonWork(node: ChartNode, place: Place): NodeKind | undefined {
 /** A class such as "llm" or "tool" is the author's own word for the kind. */
 function readOwnActivity(node: ChartNode): Activity | undefined {
   const style = toWords(node.style);
-  if (HUMAN_STEP.test(node.title)) return 'code';
+  if (HUMAN_STEP.test(node.title) || INTERRUPT.test(node.label)) return 'code';
   if (isMarked(node)) return 'model';
   if (CODE_STYLE.test(style)) return 'code';
   return MODEL_STYLE.test(style) && !/\btools?$/.test(node.title) ? 'model' : readActivity(node);

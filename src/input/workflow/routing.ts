@@ -9,9 +9,11 @@ import { goRoundOnce } from './wiring.ts';
 import {
   CHOOSER_NAME,
   COORDINATOR_NAME,
+  ENDING,
   EXCEPTION,
   FORK_NAME,
   isCondition,
+  NUMBERED,
   OPTIONAL,
   OUTCOME,
   PARALLEL,
@@ -48,9 +50,19 @@ const isConditional = ({ label }: Link): boolean => isCondition(label);
 const loopsBack = ({ links }: Context, { source, target }: Link): boolean =>
   reachableAlong(links, [target]).has(source);
 
+/** Whether the link leads to a way for the run to end, such as "Aborted", and not to a by-product. */
+function endsRun({ links, nodes, kinds }: Context, { target, arrowheads }: Link): boolean {
+  if (arrowheads !== 1 || kinds.get(target) !== 'terminal' || links.some(({ source }) => source === target))
+    return false;
+  return (
+    ENDING.test(nodes.get(target)?.words ?? '') ||
+    links.some((link) => link.target === target && !link.isDotted)
+  );
+}
+
 /** A link to a store after which no model is called, or a faint one beside a solid arrow that neither decides nor returns. */
 function isSideEffect(context: Context, link: Link, own: readonly Link[], node: ChartNode): boolean {
-  if (link.target === END || isConditional(link)) return false;
+  if (link.target === END || isConditional(link) || endsRun(context, link)) return false;
   const after = [...reachableAlong(context.links, [link.target])];
   const isLeaf = after.every(
     (name) => name !== END && name !== link.source && context.kinds.get(name) !== 'call',
@@ -82,13 +94,26 @@ function findCalls({ links, kinds }: Context, own: readonly Link[], { words, tak
       (target === END ||
         others.some((link) => link.source === target && link.target === source && link.label)),
   );
-  if (takes || (labels.size > 1 && !isDialogue) || own.some(isConditional) || ROUTER_NAME.test(words))
+  // "Task 1" to "Task N" are the parts of one job.
+  const numbered = own.filter(({ label }) => NUMBERED.test(label));
+  const isDealt =
+    numbered.length > 1 && new Set(numbered.map(({ label }) => label.replace(NUMBERED, ''))).size === 1;
+  if (
+    takes ||
+    (labels.size > 1 && !isDialogue && !isDealt) ||
+    own.some(isConditional) ||
+    ROUTER_NAME.test(words)
+  )
     return [];
   const earlier = reachableAlong(others, [START]);
-  const calls = own.filter(
-    ({ source, target }) =>
-      !earlier.has(target) && others.some((link) => link.source === target && link.target === source),
-  );
+  const calls = own.filter(({ source, target }) => {
+    const onward = others.filter((link) => link.source === target);
+    // A dotted arrow back, beside a solid one that goes on, is a loop and no return.
+    const isAside = onward.some((link) => link.target !== source && !link.isDotted && isConditional(link));
+    return (
+      !earlier.has(target) && onward.some((link) => link.target === source && !(link.isDotted && isAside))
+    );
+  });
   // An agent chooses among its workers, and decides whether to use its tools.
   const isChosen = CHOOSER_NAME.test(words) && calls.length > 1;
   const isToolLoop = calls.some(
@@ -250,6 +275,21 @@ export function guessRouting(context: Context, name: string, node: ChartNode): R
       sideEffects,
       thresholds: [],
     };
+  }
+  // Beside solid arrows, a dotted one that ends the run or stays in a loop is taken instead of them.
+  const solid = main.filter(({ isDotted }) => !isDotted);
+  const faint = main.filter((link) => !solid.includes(link));
+  const isInstead = (link: Link): boolean =>
+    link.target === END ||
+    endsRun(context, link) ||
+    (link.arrowheads === 1 && loopsBack(context, link) && !UNCONDITIONAL.test(toWords(link.label)));
+  if (!node.takes && solid.length > 0 && faint.length > 0 && faint.every(isInstead)) {
+    if (solid.length === 1) return { ...createBranches(own, main), guess: 'one', sideEffects };
+    if (guessTaken(context, solid, node) === 'all') {
+      const together = { to: targetsOf([...solid, ...sideEffects]) };
+      const instead = faint.map((link) => ({ to: targetsOf([link, ...sideEffects]) }));
+      return { next: [together, ...instead], guess: 'sometimes', sideEffects, thresholds: [] };
+    }
   }
   // Authors also draw a diamond or a state before work in parallel, and then leave its arrows without conditions.
   const isSettled = node.takes === 'all' || (node.takes === 'one' && hasAlternatives(node, main));

@@ -71,10 +71,13 @@ function findFinishers(successors: Successors, skipped: ReadonlySet<readonly str
 /**
  * Branches that together lie on every cycle, and so can carry the bounds. A node whose bounded branch has run out
  * keeps a way to the end, unless its loop has none. Nodes that decide whether to leave their loop come first,
- * because a program counts its rounds there. Next come the latest nodes.
+ * because a program counts its rounds there. Next come the latest nodes. `stated` are known to carry a bound.
  */
-export function findLoopBranches(successors: Successors): Set<readonly string[]> {
-  const loops = new Set<readonly string[]>();
+export function findLoopBranches(
+  successors: Successors,
+  stated: readonly (readonly string[])[] = [],
+): Set<readonly string[]> {
+  const loops = new Set(stated);
   const branchesOf = (node: string): readonly (readonly string[])[] => successors.get(node) ?? [];
   const returnsTo = (node: string, targets: readonly string[]): boolean =>
     !loops.has(targets) && reachableFrom(successors, targets, loops).has(node);

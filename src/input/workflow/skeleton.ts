@@ -15,7 +15,7 @@ import type { Chart, ChartNode } from './flowchart.ts';
 import { listGuesses, type Reading } from './guesses.ts';
 import { ASSUMED_TIME, ASSUMED_TOKENS, guessKinds, isWork, type NodeKind } from './kinds.ts';
 import { guessRouting } from './routing.ts';
-import { reachableAlong } from './shape.ts';
+import { goesBack, reachableAlong } from './shape.ts';
 import { LOOP_LIMIT, REPEAT_LIMIT, toWords } from './vocabulary.ts';
 import { boundLoops, findJoins, findReached, listEntryCandidates, listTargets, mapNodes } from './wiring.ts';
 
@@ -98,6 +98,16 @@ function withStatedBounds(chart: Chart, name: string, { next = [], ...node }: Wo
   };
 }
 
+/** The targets of the branches that close a loop, where the branch or its node states a limit. */
+function listLimitedBranches({ links }: Flow, { name, node, next }: Reading): (readonly string[])[] {
+  const closesLoop = (target: string): boolean => goesBack(links, { source: name, target });
+  if (next.every(({ to }) => to.some(closesLoop))) return [];
+  const isLimited = (label = ''): boolean => REPEAT_LIMIT.test(label) || LOOP_LIMIT.test(node.words);
+  return next.flatMap(({ to, label, atMost }) =>
+    atMost === undefined && isLimited(label) && to.every(closesLoop) ? [to] : [],
+  );
+}
+
 export function createSkeleton(chart: Chart, warnings: string[]): Workflow {
   const kinds = guessKinds(chart);
   const flow = findFlow(chart, kinds);
@@ -116,6 +126,7 @@ export function createSkeleton(chart: Chart, warnings: string[]): Workflow {
   const optional = findOptionalLinks(chart, flow, readings);
   const bounded = boundLoops(
     Object.fromEntries(readings.map((reading) => [reading.name, createNode(reading, optional)])),
+    readings.flatMap((reading) => listLimitedBranches(flow, reading)),
   );
   const joins = findJoins(bounded);
   const reached = findReached(bounded);

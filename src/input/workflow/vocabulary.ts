@@ -27,6 +27,13 @@ export const PERSON = anyOf('users? customer client human caller developer opera
 
 export const START_WORD = isExactly(STARTS);
 export const END_WORD = isExactly(ENDS);
+/** A word in the name of a way for a run to end. */
+export const ENDING =
+  contains(`${ENDS} exit finish(?:ed)? completed? abort(?:ed)? cancel(?:l?ed)? abandon(?:ed)?
+  terminated? halt(?:ed)? fail(?:ed|ure)? rejected`);
+export const REPLY_WORD = contains('answer response reply');
+/** The number at the end of "Task 2" or "Task N". */
+export const NUMBERED = / (?:\d{1,3}|[Nn])$/;
 export const PERSON_NAME = isExactly(`(?:(?:end|human) )?${PERSON}|user browser`);
 export const REQUEST_WORD = contains('query question request user');
 
@@ -90,7 +97,7 @@ export const REPEAT_LIMIT =
   /(?:\b(?:max(?:imum)?(?:[ _](?:retries|attempts|iterations|rounds))?|up to|at most)[ :=]*|(?:retr(?:y|ies)|attempts?|iter(?:ations?)?|rounds?|loops?|revisions?)(?:[ _]count)? ?(?:<=?|≤|>=|≥) ?)(\d{1,2})(?![\d%]|\.\d)/i;
 /** As in "max 5 steps", which says what it counts, unlike "max 5" or "up to 5 pages". */
 export const LOOP_LIMIT = new RegExp(
-  `\\b(?:max(?:imum)?|up to|at most) (?:\\d{1,2} ${LOOP_UNIT}|${LOOP_UNIT} \\d{1,2})\\b`,
+  `\\b(?:max(?:imum)?|up to|at most) (?:\\d{1,2} ?x|\\d{1,2} ${LOOP_UNIT}|${LOOP_UNIT} \\d{1,2})\\b`,
 );
 
 const PERCENTAGE = /(?<![\d.,])(\d{1,3}(?:[.,]\d{1,6})?)\s?%/;
@@ -111,4 +118,7 @@ export const namesMeasure = (label: string): boolean => MEASURE.test(toWords(lab
 
 /** Whether a label says when its arrow is taken. */
 export const isCondition = (label: string): boolean =>
-  CONDITION.test(toWords(label)) || EQUATION.test(label) || comparesValue(label) || readShare(label) >= 0;
+  CONDITION.test(toWords(label.replace(NUMBERED, ''))) ||
+  EQUATION.test(label) ||
+  comparesValue(label) ||
+  readShare(label) >= 0;

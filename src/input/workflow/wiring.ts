@@ -44,9 +44,9 @@ export const goRoundOnce = (looping: readonly string[], leaving: readonly string
   { to: leaving, p: 0 },
 ];
 
-/** Bounds each cycle that has no bound yet. */
-export function boundLoops(nodes: Nodes): Nodes {
-  const loops = findLoopBranches(successorsOf(nodes, isUnbounded));
+/** Bounds each cycle that has no bound yet, at the branches with the targets `stated` if it has one. */
+export function boundLoops(nodes: Nodes, stated?: readonly (readonly string[])[]): Nodes {
+  const loops = findLoopBranches(successorsOf(nodes, isUnbounded), stated);
   return mapNodes(nodes, (node) => {
     const { next = [], assumed = [] } = node;
     if (!next.some(({ to }) => loops.has(to))) return node;
