@@ -205,7 +205,7 @@ describe('the result sentence', () => {
     const document = { ...blankDocument, view: { charts: ['environment.spread'] } };
     const run = new MetricRun(partsOf(document.scenario), [], { now: () => 0, isLate: () => false });
     const series = atOnce(run.advance(4, Infinity));
-    const runs = [{ seeds: [{ ...series, current: series.metrics.map(() => 83) }] }];
+    const runs = [{ seeds: [{ ...series, seconds: 4.4, current: series.metrics.map(() => 83) }] }];
     expect(stateResult(catalog, takeSnapshot({ document, runs, time: 4.4, horizon: 10 }))).toBe(
       'Coverage: 83% at 4.4\u00a0s.',
     );
