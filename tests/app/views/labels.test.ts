@@ -75,6 +75,18 @@ it('a chart names its lines and markers where no line passes', () => {
   );
 });
 
+it('a chart names a goal at the end of its line that the curves leave free', () => {
+  const spec: ChartSpec = {
+    x: { label: 'Time' },
+    y: { label: 'Value', domain: [0, 100] },
+    references: [{ y: 60, label: 'Goal' }],
+    series: [{ label: 'Run', x: [0, 9, 9.5, 10], y: [0, 0, 100, 0] }],
+  };
+  const layout = layOutChart(spec, { width: 440, height: 170 });
+  const { texts } = capture((surface) => drawChart(surface, palette, layout));
+  expect(texts.find(({ text }) => text === 'Goal')?.x).toBeLessThan(layout.x.scale(1));
+});
+
 it('a chart wraps a long name into its margin, and lists lines that meet in the order that they had', () => {
   const x = [0, 1, 2];
   const spec: ChartSpec = {

@@ -7,12 +7,15 @@ import { isPlottable, type Ticks } from './axis.ts';
 import { drawDirectLabels } from './directLabels.ts';
 import { drawEndLabels } from './endLabels.ts';
 import { type ChartLayout, isDefined, lastDefined, MAX_BAR_WIDTH, positionOf } from './layout.ts';
+import { createLineTest } from './lineTest.ts';
 import { drawMarkerLabels } from './markerLabels.ts';
 import { decimate, type SeriesStyle, seriesStyle } from './series.ts';
 import type { ChartPoint, ChartSeries } from './types.ts';
 
 const BAND_OPACITY = 0.15;
 const MAX_POINT_LABELS = 30;
+/** Where a horizontal line's label may stand, relative to the line. */
+const REFERENCE_RISES = [-9, 10, -20, 21];
 
 /** The ticks and title under a plot. The sequence diagram and Gantt chart use it too. */
 export function drawXAxis(surface: Surface, palette: Palette, plot: Rect, ticks: Ticks, title: string): void {
@@ -155,8 +158,16 @@ function drawAnnotations(surface: Surface, palette: Palette, layout: ChartLayout
     for (const reference of references)
       segment(path, plot.x, y.scale(reference.y), right, y.scale(reference.y));
   });
-  for (const reference of references)
-    [-9, 10].some((offset) => labels.place(reference.label, right - 2, y.scale(reference.y) + offset, end));
+  const crossesLine = createLineTest(layout);
+  for (const { label, y: value } of references) {
+    const sides = [
+      { column: right - 2, style: end },
+      { column: plot.x + 4, style: { ...end, anchor: 'start' } as const },
+    ];
+    const places = cross(REFERENCE_RISES, sides, (rise, side) => ({ ...side, row: y.scale(value) + rise }));
+    const free = places.find(({ column, row, style }) => labels.fits(label, column, row, style, crossesLine));
+    (free ? [free] : places).some(({ column, row, style }) => labels.place(label, column, row, style));
+  }
   drawMarkerLabels(surface, palette, layout, markers, labels);
   drawPointLabels(surface, palette, layout, labels);
   if (spec.playhead !== undefined && isInside(spec.playhead)) {
