@@ -123,7 +123,7 @@ export function RunStatus({ hasCharts }: { hasCharts: boolean }): ReactNode {
   // The stage shows an earlier task, not the messages of this instant.
   let outcome = playing || time === 0 || isStage ? '' : describeMessagesAt(session.data, time);
   if (callout) outcome = `Paused: ${withAgentNames(callout.text, names)}`;
-  if (reachedDuration) outcome = 'Paused at the end of the timeline. Play continues; Reset starts again.';
+  if (reachedDuration) outcome = 'Paused at the end of the timeline. Play continues.';
   if (ended && !session.error) {
     const { text } =
       (verdict.state === 'violated' && notes.findLast(({ kind }) => kind === 'violation')) || verdict;

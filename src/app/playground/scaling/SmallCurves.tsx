@@ -24,6 +24,7 @@ const MIN_RAISED_FLOOR = 30;
 const PERCENTAGE_MARGIN = 3;
 /** Values that span less than this ratio are easier to read on a linear axis. */
 const LOG_RATIO = 30;
+const MAX_ODD_TICK = 16;
 
 interface Quantity {
   axis: ChartAxis;
@@ -77,10 +78,14 @@ function Curves({ scaling, limit }: { scaling: Scaling; limit: number }): ReactN
     },
     ofRun: (run) => read(run, id),
   });
+  const logX = isLogX(axes) && axis.values[0] > 0;
+  // Sizes that are evenly spaced on a logarithmic axis, such as 131 and 214, make poor ticks.
+  const sizesAreTicks =
+    !logX || axis.values.every((n) => n <= MAX_ODD_TICK || Number.isInteger(Math.log2(n)));
   const swept: Quantity = {
     axis:
       axis.path === 'agents'
-        ? { label: axis.label, ticks: axis.values }
+        ? { label: axis.label, ...(sizesAreTicks ? { ticks: axis.values } : { include: axis.values }) }
         : { label: axis.label, include: axis.values, format: (at) => formatTick(axis, at) },
     ofCurve: ({ points }) => points.map(({ n }) => n),
     ofRun(run) {
@@ -111,7 +116,6 @@ function Curves({ scaling, limit }: { scaling: Scaling; limit: number }): ReactN
   };
   const price = costAxisOf(setup.variants[0]);
   const x = price && settings.against === price.id ? ofMetric(price) : swept;
-  const logX = isLogX(axes) && axis.values[0] > 0;
   const direction = axis.path === 'agents' ? `with more ${subject.formatSize(2).slice(2)}` : undefined;
 
   /** The stage's own figures, which are the curve's measure. Other runs show their place on the line. */
@@ -149,13 +153,21 @@ function Curves({ scaling, limit }: { scaling: Scaling; limit: number }): ReactN
     const here = swept.ofRun(0);
     const isMarked = !hasStage && x === swept && dots.length > 0 && Number.isFinite(here);
     const isLowerBetter = y === score && subject.better === 'less' && measure.kind !== 'time';
+    // The figures above are those of one moment, so they can differ from the points.
+    const remarks = [!hasStage && 'whole runs', isLowerBetter && 'lower is better'];
     return (
       <div key={y.axis.label} className="playground-tile" aria-busy={isMeasuring} data-outdated={isStale}>
         <Chart
           name={`${y.axis.label} against ${x.axis.label}`}
           x={{ ...x.axis, log: logX }}
           y={y.axis}
-          subtitle={isMeasuring ? 'measuring…' : isLowerBetter ? 'lower is better' : direction}
+          subtitle={
+            isMeasuring
+              ? 'measuring…'
+              : hasStage && !isLowerBetter
+                ? direction
+                : remarks.filter(Boolean).join('; ')
+          }
           series={[...lines, ...dots]}
           markers={isMarked ? [{ x: here, label: subject.formatSize(here) }] : []}
           labels={lines.length > 1 ? 'ends' : 'none'}
