@@ -6,7 +6,9 @@ import type { Exercise } from '../../content/lessons/lesson.ts';
 import { EXERCISE_PREFIX } from '../playground/code/store/drafts.ts';
 import { useCode, useCodeEditor } from '../playground/code/useCodeEditor.ts';
 import { useController } from '../playground/context.ts';
+import { showError } from '../common/store/errors.ts';
 import { bringIntoView, Passage } from './Passage.tsx';
+import { skipToTime } from './store/verdict.ts';
 import { programOf, type WorkEvent } from './store/work.ts';
 
 interface ExercisePanelProps {
@@ -51,6 +53,12 @@ export function ExercisePanel({
 
   const result = checked?.source === source ? checked.report : null;
   if (result && !hasTried) setTried(true);
+  // The explanation speaks of the whole run. A check ends only after it has left a counterexample's replay.
+  const isChecking = useCode('progress') !== null;
+  const passedUntil = result?.passed && !isChecking ? document.view.duration : undefined;
+  useEffect(() => {
+    if (passedUntil !== undefined) skipToTime(controller, passedUntil).catch(showError);
+  }, [controller, passedUntil]);
   const starter = programsOf(document.scenario)[0].source;
   const isOwn = source !== starter && source !== exercise.solution;
   function show(program: string): void {

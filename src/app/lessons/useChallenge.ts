@@ -5,13 +5,13 @@ import type { Challenge, Step } from '../../content/lessons/lesson.ts';
 import { applySolution, type Attempt, attemptOf, type ChallengeResult } from './store/challenge.ts';
 import { applyChanges, type Changes, changesOf } from './store/changes.ts';
 import { runCheck } from './store/runCheck.ts';
+import { skipToTime } from './store/verdict.ts';
 import type { WorkEvent } from './store/work.ts';
 import { type PlaygroundController } from '../playground/store/controller.ts';
 import { scenarioDifferences } from '../playground/store/differences.ts';
 import { showError } from '../common/store/errors.ts';
 import { isSameValue } from '../playground/store/parameters.ts';
 import { reviseDocument } from '../playground/store/revise.ts';
-import { prefersReducedMotion } from '../common/store/motion.ts';
 import { formatCount } from '../common/format.ts';
 
 export interface ChallengeState {
@@ -55,7 +55,7 @@ export function useChallenge(
       ...reviseDocument(catalog, controller.state.document, attempt.scenario),
       commands: attempt.commands,
     };
-    // Where the learner acts on the run, its clock stays put, so that there is still time for more actions.
+    // Where the learner acts on the run, its clock stays put until it is solved, to leave time for more actions.
     const isActing = attempt.actions.length > 0 || challenge.goals.some(({ kind }) => kind === 'action');
     const time = isActing ? controller.clock.time : challenge.seconds;
     setChecking(true);
@@ -74,7 +74,7 @@ export function useChallenge(
       if (own) onWork({ kind: 'checked', settings, result, changes: own });
       onChecked(settings, result);
       if (own && result.isSolved) onSolved({ scenario: attempt.scenario, commands: attempt.commands });
-      if (result.isSolved && isActing && !prefersReducedMotion()) controller.clock.play();
+      if (result.isSolved && isActing) await skipToTime(controller, challenge.seconds);
     } catch (error) {
       if (!signal.aborted) showError(error);
     }

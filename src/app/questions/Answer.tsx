@@ -1,7 +1,8 @@
 import { type ReactNode, useEffect, useRef } from 'react';
 import type { Comparison } from '../../analysis/studies/sweep/comparison.ts';
 import { axisPhrase, formatResult, inSentence } from '../../analysis/studies/sweep/format.ts';
-import { headlineScope, questionHeadline } from '../../content/questions/answers.ts';
+import type { Headline } from '../../analysis/studies/sweep/headline.ts';
+import { headlineScope } from '../../content/questions/answers.ts';
 import { selectedDesign } from '../../content/questions/setting.ts';
 import { applicableGuess } from './store/model.ts';
 import { guessFeedback } from './store/guesses.ts';
@@ -16,14 +17,15 @@ function pendingText({ progress, isStopped }: Measuring): string {
 /** The headline, the value at the selected point, and how the reader's guess fared. */
 export function Answer({
   comparison,
+  headline,
   measuring,
 }: {
   comparison: Comparison;
+  headline: Headline | null;
   measuring: Measuring;
 }): ReactNode {
   const [state] = useQuestion();
   const { question, setting } = state;
-  const headline = measuring.progress === 1 ? questionHeadline(question, comparison, setting.design) : null;
   const column = comparison.columns[question.axis.values.indexOf(setting.at)];
   const selected = column.results.find(({ design }) => design === selectedDesign(question, setting));
   const guess = applicableGuess(state);

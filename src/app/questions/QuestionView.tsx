@@ -4,6 +4,7 @@ import { useStore } from 'zustand';
 import type { QuestionView as ViewName } from '../../content/documents/questionLink.ts';
 import { compareDesigns } from '../../analysis/studies/sweep/comparison.ts';
 import { describeSeeds } from '../../analysis/studies/sweep/summary.ts';
+import { narrowQuestion, questionHeadline } from '../../content/questions/answers.ts';
 import { interactiveStudy } from '../../content/questions/study.ts';
 import { openLink } from './store/openLink.ts';
 import { presentingStore } from '../common/store/presentation.ts';
@@ -35,6 +36,8 @@ const allViews: readonly ViewName[] = ['run', 'curve', 'map'];
 export interface QuestionViewProps {
   /** A question link. A bare id starts with the guess. */
   link: string;
+  /** The id of the one design that the Curve and the headline cover. Default: all. */
+  design?: string;
   /** The tabs to offer. Default: all. */
   views?: readonly ViewName[];
   /** The controls to show, by scenario path or parameter id, and "design". Default: all, with notes and dialogs. */
@@ -45,18 +48,30 @@ export interface QuestionViewProps {
   children?: ReactNode;
 }
 
-function Layout({ views = allViews, controls: named, shortcuts = true }: QuestionViewProps): ReactNode {
+function Layout({
+  design,
+  views = allViews,
+  controls: named,
+  shortcuts = true,
+}: QuestionViewProps): ReactNode {
   const [state, model] = useQuestion();
   const { question, setting, catalog, isRevealed, notice } = state;
   const measuring = useMeasurements([interactiveStudy(question, setting, catalog)]);
   const [{ samples, provisional }] = measuring.results;
   const comparison = useMemo(() => compareDesigns(question, samples), [question, samples]);
+  const asked = useMemo(() => (design ? narrowQuestion(question, design) : question), [question, design]);
+  const plotted = useMemo(
+    () => (design ? compareDesigns(asked, samples) : comparison),
+    [design, asked, samples, comparison],
+  );
+  const headline =
+    isRevealed && measuring.progress === 1 ? questionHeadline(asked, plotted, setting.design) : null;
   const view = views.includes(state.view) || !isRevealed ? state.view : (views[0] ?? state.view);
   const [menuSlots, menuSlotRefs] = useSlots(emptyViewMenu);
   const usesTeamModel = question.topic === 'LLM agent teams' && question.scenario.environment.id === 'tasks';
   const status = (
     <SweepStatus measuring={measuring}>
-      {describeSeeds(comparison)} {usesTeamModel && <Caveat />}
+      {describeSeeds(plotted)} {usesTeamModel && <Caveat />}
     </SweepStatus>
   );
   const isPresenting = useStore(presentingStore);
@@ -81,7 +96,7 @@ function Layout({ views = allViews, controls: named, shortcuts = true }: Questio
             <QuestionLinks />
           </div>
           {isRevealed ? (
-            <Answer comparison={comparison} measuring={measuring} />
+            <Answer comparison={comparison} headline={headline} measuring={measuring} />
           ) : (
             <p className="question-setup">
               <WithTerms text={question.description} />
@@ -121,7 +136,7 @@ function Layout({ views = allViews, controls: named, shortcuts = true }: Questio
               {!isRevealed && <GuessPanel comparison={comparison} />}
               {isRevealed && view === 'curve' && (
                 <>
-                  <QuestionCurve comparison={comparison} provisional={provisional} />
+                  <QuestionCurve comparison={plotted} provisional={provisional} />
                   {status}
                 </>
               )}

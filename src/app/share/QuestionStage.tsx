@@ -18,12 +18,13 @@ function ForgetEarlierGuess(): ReactNode {
 }
 
 /** Any question, inside a lesson or an embed. */
-export function QuestionStage({ question: link = '', views, controls }: Stage): ReactNode {
+export function QuestionStage({ question: link = '', design, views, controls }: Stage): ReactNode {
   if (splitFragment(link).name === architectureEntry.id) return <ArchitectureView link={link} />;
   if (isAdvisorLink(link)) return <Lazy load={loadAdvisor} props={{ link }} />;
   return (
     <QuestionView
       link={link}
+      design={design}
       views={views && questionViews.filter((view) => views.includes(view))}
       controls={controls}
     >

@@ -20,6 +20,8 @@ export interface Stage {
   playground?: PlaygroundDocument;
   /** A question link. A bare id starts with the question's own guess. */
   question?: string;
+  /** The id of the one design that a question's Curve and headline cover. Default: all. */
+  design?: string;
   /** Default: all. */
   views?: readonly string[];
   /** Default: all. */

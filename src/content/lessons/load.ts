@@ -16,6 +16,7 @@ import { patched, valueAt } from '../../analysis/studies/patched.ts';
 import { questionEntries } from '../questions/index.ts';
 import { actionLabels, type Challenge, type Lesson, type Step } from './lesson.ts';
 import { PACKED_PREFIX } from './links.ts';
+import { findQuestion } from '../documents/questionLookup.ts';
 import { questionControls, questionViews } from './questionControls.ts';
 import { readLessonFields, readStepFields, type WrittenStep } from './schema.ts';
 
@@ -105,6 +106,13 @@ function checkQuestion(step: WrittenStep, link: string): void {
   const controls = questionControls(link);
   requireKnown('views', step.views, controls ? questionViews : []);
   requireKnown('controls', step.controls, controls?.map(({ id }) => id) ?? []);
+  if (step.design === undefined) return;
+  const designs = (controls && findQuestion(link, [])?.designs) ?? [];
+  requireKnown(
+    'design',
+    [step.design],
+    designs.map(({ id }) => id),
+  );
 }
 
 function loadStep(json: unknown, revision: number, report: (notice: string) => void): Step {

@@ -139,6 +139,7 @@ export function readStepFields(json: unknown): WrittenStep {
       expected: 'a Playground link, an example id, a scenario or a saved document',
     }),
     question: optional({ accepts: (value) => typeof value === 'string', expected: 'a question link' }),
+    design: optional(shortText),
     views: texts,
     controls: texts,
     actions: flag,
@@ -148,6 +149,8 @@ export function readStepFields(json: unknown): WrittenStep {
   });
   if ((step.playground === undefined) === (step.question === undefined))
     throw new RangeError('playground, question: expected exactly one of the two');
+  if (step.design !== undefined && step.question === undefined)
+    throw new RangeError('design: found beside a playground; expected a step with a question');
   if (step.prediction) checkPrediction(step.prediction);
   if (step.challenge) checkChallenge(step.challenge);
   if (step.exercise) {

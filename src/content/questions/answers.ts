@@ -41,6 +41,20 @@ export function questionHeadline(
   });
 }
 
+/** The question about one design and the first baseline. Its headline describes that design's own curve. */
+export function narrowQuestion(question: Question, design: string): Question {
+  const { designs, baselines, headline = 'winner', metric } = question;
+  const comparesDesigns = ['winner', 'contrast', 'baseline'].includes(headline);
+  const shape = metric.better === 'more' ? 'optimum' : 'trend';
+  return {
+    ...question,
+    designs: designs.filter(({ id }) => id === design),
+    baselines: baselines?.slice(0, 1),
+    headline: comparesDesigns ? shape : headline,
+    subject: { design },
+  };
+}
+
 /** Introduces the headline: "In this model (deadline: 8 turns)". */
 export function headlineScope({ parameters, condition }: Question, setting: Setting): string {
   const { values, changes = {} } = setting;

@@ -33,3 +33,9 @@ it('does not give a secret bound away', () => {
   expect(axis).toEqual(fitGoalAxis({ ...goal, secret: true, atMost: 7 }, [5]));
   expect(axis.target).toEqual(axis.domain);
 });
+
+it('has room for several attempts while nothing gives it a scale', () => {
+  const { domain } = fitGoalAxis({ ...goal, atMost: 0 }, []);
+  expect(domain[0]).toBeGreaterThan(-1);
+  expect(domain[1]).toBeGreaterThanOrEqual(5);
+});

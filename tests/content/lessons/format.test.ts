@@ -29,6 +29,8 @@ it.each<[object, string]>([
   [{ controls: ['protocol.fanout'] }, 'controls: "protocol.fanout"; expected one of protocol'],
   [question('raft'), 'question: "raft"; expected one of'],
   [question('gossip?agents=7'), 'question: agents: 7'],
+  [{ design: 'gossip' }, 'design: found beside a playground'],
+  [{ ...question('gossip'), design: 'rumour' }, 'design: "rumour"; expected one of'],
   [{ ...question('gossip'), ...withGoal({}) }, 'challenge: found in a question step'],
   [{ prediction: { prompt: '?', options: ['a', 'b'], answer: 2 } }, 'prediction.answer: 2'],
   [{ prediction: { prompt: '?', options: ['a', ''], answer: 0 } }, 'prediction.options.1: ""'],

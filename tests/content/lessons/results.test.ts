@@ -160,7 +160,7 @@ const statements: Record<string, (probe: Probe) => void | Promise<void>> = {
     expect(read(coverage)).toBe(100);
     below(read(coverage, { pinned: 'No shortcuts', at: read(allKnow) }), 66);
   },
-  'Why not tell everyone yourself?'({ curve }) {
+  'Does gossip beat broadcast?'({ curve }) {
     below(curve('tell', 8), curve('gossip', 8));
     above(curve('tell', 1000), 20 * curve('gossip', 1000));
   },

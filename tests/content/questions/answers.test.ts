@@ -9,7 +9,12 @@ import {
 import { describeColumn } from '../../../src/analysis/studies/sweep/summary.ts';
 import { allDesigns, sweptValues } from '../../../src/analysis/studies/sweep/sweep.ts';
 import type { Headline } from '../../../src/analysis/studies/sweep/headline.ts';
-import { answerKey, headlineScope, questionHeadline } from '../../../src/content/questions/answers.ts';
+import {
+  answerKey,
+  headlineScope,
+  narrowQuestion,
+  questionHeadline,
+} from '../../../src/content/questions/answers.ts';
 import { questions } from '../../../src/content/questions/index.ts';
 import type { Setting } from '../../../src/content/questions/question.ts';
 import {
@@ -183,4 +188,13 @@ describe('fair comparisons', () => {
       expect(label).toBe(`ε = ${Number(measured.toPrecision(2))}`);
     }
   });
+});
+
+it('describes the curve of one design when the question is narrowed to it', () => {
+  const { question, setting } = shipped('how-many');
+  const { samples } = readAnswers(question).curves[answerKey(question, setting)];
+  const narrowed = narrowQuestion(question, 'talk');
+  expect(allDesigns(narrowed).map(({ id }) => id)).toEqual(['talk', 'alone']);
+  const headline = questionHeadline(narrowed, compareDesigns(narrowed, samples), 'lead');
+  expect(headline?.answer).toMatch(/^For Decentralized, steps correct peaked/);
 });

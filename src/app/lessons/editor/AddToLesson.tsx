@@ -23,7 +23,7 @@ function stepFrom({ title, stage }: Capture, catalog: Catalog, replaced?: Step):
   const choices = stageChoices(stage, catalog);
   const fresh = newStep(title, stage, catalog);
   if (!replaced) return fresh;
-  const { playground, question: _question, views, controls, challenge, ...texts } = replaced;
+  const { playground, question: _question, design: _design, views, controls, challenge, ...texts } = replaced;
   if (!choices || Boolean(playground) !== Boolean(stage.playground)) return { ...fresh, ...texts };
   const kept = controls?.filter((path) => choices.controls.some(({ id }) => id === path));
   return { ...fresh, ...texts, views, controls: kept, challenge };

@@ -9,6 +9,8 @@ const MIN_REACH = 0.15;
 /** Slightly above 100%, so that a goal of 99% still has a visible region. */
 const PERCENT_CEILING = 104;
 const MAX_WHOLE_TICKS = 8;
+/** What an axis covers while no bound or value gives it a scale. */
+const DEFAULT_RANGE = [0, 5];
 
 export interface GoalAxis {
   label: string;
@@ -29,7 +31,9 @@ export function fitGoalAxis(goal: Goal, measured: readonly number[]): GoalAxis {
     ...bounds.flatMap((bound) => [bound * (1 - MIN_REACH), bound * (1 + MIN_REACH)]),
     ...measured,
   ];
-  const [lowest, highest] = values.length > 0 ? [Math.min(...values), Math.max(...values)] : [0, 1];
+  const [lowest, highest] = values.some((value) => value !== 0)
+    ? [Math.min(...values), Math.max(...values)]
+    : DEFAULT_RANGE;
   const log = unit !== '%' && lowest > 0 && highest > MAX_LINEAR_RATIO * lowest;
   const isCount = kind !== 'metric' && [...bounds, ...measured].every(Number.isInteger);
   const margin = Math.max(MARGIN * (highest - lowest), isCount || highest === lowest ? 1 : 0);

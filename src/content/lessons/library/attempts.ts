@@ -32,7 +32,7 @@ export const attempts: BuiltInLesson = {
           picture: 'stage',
           verdictAt,
           explanation:
-            'The model is not 64% sure of every question. It knows some well, and on others it keeps giving the same wrong answer. More voters only confirm that answer.',
+            'Where the right answer is the model’s most common one, the vote finds it. But on about a quarter of the questions a wrong answer is more common, and more voters only confirm it. The picture shows one question; the totals count them all.',
         },
         notes:
           'Switch on Independent errors: with the same accuracy on every question, the vote approaches 100%. Under Scaling, the real model’s recorded votes are drawn beside the simulated ones.',
@@ -94,7 +94,7 @@ export const attempts: BuiltInLesson = {
       },
       {
         title: 'Stop paying early',
-        text: 'A vote of 32 costs 32 cents. Pay less with “Stop at a lead”, which asks agents only until one answer is far enough ahead.',
+        text: 'These are maths problems, on which a vote of 32 gets 90% for 32 cents. “Stop at a lead” asks only until one answer is far enough ahead.',
         ...fromExample('votes-level-off', {
           changes: { agents: 32, environment: { preset: 'aime' } },
           views: ['stage', 'charts', 'environment'],

@@ -104,6 +104,7 @@ export const consensus: BuiltInLesson = {
         title: 'Servers that lie',
         text: 'A Byzantine server can tell different peers different things. Ten Raft servers survive four crashes. Now ten servers run PBFT, and the faulty ones collude.',
         question: 'liars?liars=3&side=agree&all=10',
+        design: 'agree',
         views: ['run', 'curve'],
         controls: ['faults.0.liars', 'agents'],
         prediction: {
@@ -111,7 +112,7 @@ export const consensus: BuiltInLesson = {
           options: ['One', 'Three', 'Four', 'Five'],
           answer: 1,
           explanation:
-            'Two quorums must share at least one honest server, which takes 3f + 1 servers for f faulty ones. PBFT succeeds with three and breaks with four. The voting curves solve an easier problem, in which one tally is trusted.',
+            'Two quorums must share at least one honest server, which takes 3f + 1 servers for f faulty ones. PBFT succeeds with three and breaks with four.',
         },
         notes: 'Have the class compute the limit for 13 nodes (four), then check it with the Nodes control.',
       },

@@ -76,8 +76,8 @@ export const gossip: BuiltInLesson = {
           'Pause when the rumour first crosses a shortcut. The logarithmic time of step 1 needs long-range links.',
       },
       {
-        title: 'Why not tell everyone yourself?',
-        text: 'In a broadcast, the source sends one message to each node. Nothing is wasted, and with 8 nodes both kinds of broadcast are slightly faster than gossip.\n\nBut one node can only send so fast, and its work grows with the group. Gossip shares the sending: with 1,000 nodes it is over 20 times faster.\n\nChange “Send rate per node” and see where the curves cross.',
+        title: 'Does gossip beat broadcast?',
+        text: 'In a broadcast, the source sends one message to each node. Nothing is wasted. With 8 nodes, the broadcasts with and without acknowledgements (ACKs) tie for best, just ahead of gossip.\n\nBut one node can only send so fast, and its work grows with the group. Gossip shares the sending: with 1,000 nodes it is over 20 times faster.\n\nChange “Send rate per node” and see where the curves cross.',
         question: 'gossip?agents=64&side=gossip&lost=0&rate=20000',
         views: ['run', 'curve'],
         controls: ['agents', 'network.bandwidth'],

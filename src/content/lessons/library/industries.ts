@@ -85,7 +85,7 @@ export const industries: BuiltInLesson = {
       },
       {
         title: 'Entertainment: more moderators',
-        text: 'A feed promotes whatever gets clicks, and harmful posts are three times as tempting as the rest. Each agent is a moderator. One reviews flagged posts, oldest first, and most views are of harmful posts.',
+        text: 'A feed promotes whatever gets clicks, and harmful posts are three times as tempting as the rest. Each agent is a moderator. With one, who reviews the oldest flagged post first, about 75% of views are harmful on average, and in some runs nearly all.',
         ...fromExample('entertainment', {
           changes: { agents: 1, ...oldestFirst },
           label: 'Oldest first',
@@ -112,7 +112,7 @@ export const industries: BuiltInLesson = {
           answer: 2,
           picture: 'environment',
           explanation:
-            'The viral posts wait behind a backlog that eight cannot clear. Thirty-two cut harmful views by over two thirds, but remove over 20 harmless posts by mistake. One moderator who takes the most harmful post first beats sixteen who take the oldest.',
+            'Harmful posts get their views in the queue, which eight cannot clear. Thirty-two cut harmful views by over two thirds, but remove over 20 harmless posts by mistake. One moderator who takes the most harmful post first beats sixteen who take the oldest.',
         },
         notes:
           'Ask who pays for each curve: the audience for harmful views, and authors for false removals. The feed is extreme, with 15% of uploads harmful. When few are, the result depends on whether one happens to go viral.',

@@ -21,7 +21,6 @@ function stage(scenario: Scenario, view: ViewSettings): Stage {
 
 const noUpdates = { id: 'facts', limit: 1, updates: false };
 const lossyNetwork = { id: 'uniform', meanSeconds: 0.3, loss: 0.2 };
-const spreadCharts = ['environment.spread', 'world.sent'];
 
 export const programming: BuiltInLesson = {
   id: 'programming',
@@ -44,7 +43,7 @@ export const programming: BuiltInLesson = {
             network: lossyNetwork,
             environment: { id: 'facts', meanSeconds: 5 },
           }),
-          { charts: spreadCharts, check: { goal: 'broadcast', faults: ['loss'] } },
+          { charts: ['environment.spread', 'world.sent'], check: { goal: 'broadcast', faults: ['loss'] } },
         ),
         exercise: {
           hint: 'A sender cannot tell that a message was lost, so it must send again. Declare a timer in onTimer and start it with me.after. To know when to stop, let the receiver answer with a second message type.',
@@ -58,7 +57,8 @@ export const programming: BuiltInLesson = {
         title: 'Broadcast on a budget',
         text: 'This broadcast is reliable, but wasteful now that all 16 agents are linked. Get one update to everyone with at most 120 messages. Messages are still lost, but no agent crashes.',
         ...stage(programScenario('protocol', reliableFlooding, { agents: 16, network: lossyNetwork }), {
-          charts: spreadCharts,
+          charts: ['world.sent', 'environment.spread'],
+          duration: 6,
           check: { goal: 'broadcast', faults: ['loss'], runs: 100, maxMessages: 120, maxLatency: 3 },
         }),
         exercise: {
@@ -75,6 +75,8 @@ export const programming: BuiltInLesson = {
         text: 'Each agent has a number, me.input. Every agent must report the mean of all inputs with me.estimate, to within 0.1. These agents soon agree, but on the wrong value. No messages are lost.',
         ...stage(programScenario('protocol', oneSidedAveraging, { agents: 8, environment: noUpdates }), {
           charts: ['protocol.largestError', 'world.sent'],
+          duration: 30,
+          pace: 3,
           check: { goal: 'average', faults: [], runs: 50, settleSeconds: 60 },
         }),
         exercise: {
@@ -90,6 +92,7 @@ export const programming: BuiltInLesson = {
         text: 'An agent that hears from no leader starts a new term and asks for votes. No term may have two leaders, even when agents crash or the network splits. Find out from the counterexample how this one gets two.',
         ...stage(programScenario('protocol', electionWithoutVoteLimit, { environment: noUpdates }), {
           charts: ['protocol.leaderTerm', 'rate:world.sent'],
+          duration: 10,
           pace: 0.5,
           check: { goal: 'election', settleSeconds: 15 },
         }),
@@ -107,6 +110,7 @@ export const programming: BuiltInLesson = {
         text: 'This is single-decree Paxos: all agents must decide the same input. It is correct as long as no agent crashes. Replay the counterexample, read the log, and find the one line that is wrong.',
         ...stage(programScenario('protocol', forgetfulPaxos, { agents: 3, environment: noUpdates }), {
           charts: ['protocol.decided', 'world.sent'],
+          duration: 5,
           pace: 0.5,
           check: { goal: 'consensus' },
         }),
@@ -128,6 +132,7 @@ export const programming: BuiltInLesson = {
           }),
           {
             charts: ['environment.regret', 'world.sent'],
+            duration: 200,
             check: {
               faults: [],
               runs: 10,

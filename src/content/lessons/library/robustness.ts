@@ -43,7 +43,7 @@ export const robustness: BuiltInLesson = {
           pinned: single,
           views: voteViews,
           controls: ['architecture.correlation'],
-          view: { ...voteView, charts: voteCharts, time: 6, pace: 200 },
+          view: { ...voteView, charts: voteCharts, time: 0.5, pace: 200 },
         }),
         prediction: {
           prompt: 'How much of the vote’s gain remains?',

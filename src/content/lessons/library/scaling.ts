@@ -48,7 +48,7 @@ export const scaling: BuiltInLesson = {
           options: ['About 100 a second', 'About 250 a second', 'About 430 a second'],
           answer: 0,
           explanation:
-            'The lock is held for 10 ms per request, so it passes at most 100 a second. Beyond about 10 agents, each new one only waits for it.',
+            'The lock is held for 10 ms per request, so it passes at most 100 a second. Beyond about 10 agents, each new one only waits for it. The lower line is the machine-repair formula, which queueing theory gives for agents that take turns at one resource.',
         },
         notes:
           'Point at the bars: the share of time spent waiting for the lock is the gap between the two curves.',
@@ -65,11 +65,11 @@ export const scaling: BuiltInLesson = {
           controls: ['agents', 'architecture.coherency'],
         }),
         prediction: {
-          prompt: 'What happens from 16 to 48 agents?',
-          options: ['Throughput rises slowly', 'It stays level', 'It falls by about 40%'],
+          prompt: 'What does throughput do from 16 to 48 agents?',
+          options: ['It rises', 'It stays level', 'It falls'],
           answer: 2,
           explanation:
-            'Every added agent makes the lock slower for all the others. Waiting gives a plateau; a cost that grows with the group gives a peak.',
+            'It falls by about 40%, because every added agent makes the lock slower for all. Waiting gives a plateau; a cost that grows with the group gives a peak. The points are simulated, and the lines are the machine-repair formula for taking turns at a lock.',
         },
         notes:
           'These are the contention and coherency terms of the Universal Scalability Law. Ask where a team of people or of LLM agents pays each.',
@@ -81,7 +81,13 @@ export const scaling: BuiltInLesson = {
           changes: { agents: 48 },
           views: ['network', 'scaling', 'environment', 'charts'],
           controls: ['agents'],
-          view: { ...view, start: 4, pace: 4, window: 0 },
+          view: {
+            ...view,
+            start: 4,
+            pace: 4,
+            window: 0,
+            ranges: { 'environment.throughput': { y: [0, 120] } },
+          },
         }),
         challenge: {
           seconds: 20,
@@ -90,7 +96,7 @@ export const scaling: BuiltInLesson = {
           ],
           hint: 'Both too few and too many agents miss the goal. The Scaling tab shows the whole curve.',
           explanation:
-            'Twelve agents complete about 75% more requests than 48. Past the peak, removing machines is the cheapest speed-up.',
+            'Past the peak, removing machines is the cheapest speed-up: twelve complete about 75% more than 48. One short run can land a little above or below the averages of step 3.',
           solution: { set: { agents: 12 } },
         },
         notes:

@@ -51,7 +51,7 @@ export const services: BuiltInLesson = {
       {
         title: 'Where each design wins',
         text: 'Each machine has four cores, and each core needs its own copy of the code: 3.5 GB for the monolith, or 1.5 GB for one service. Both designs deploy a change every minute. The map compares them by the number of machines and their memory.',
-        question: 'services?agents=6&side=three&memory=12&scale=map',
+        question: 'services?agents=6&side=three&memory=8&scale=map',
         views: ['map', 'curve', 'run'],
         controls: ['agents', 'architecture.machineMemory'],
         prediction: {
@@ -59,7 +59,7 @@ export const services: BuiltInLesson = {
           options: ['Everywhere', 'Where memory is short', 'Only where machines are many'],
           answer: 1,
           explanation:
-            'With 8 GB, only two copies of the monolith fit, so half of its cores idle and it is overloaded. All four copies of a service fit. With 16 GB and few machines the monolith wins: restarting one machine takes a sixth of its capacity, but half of a service. That gap closes as the system grows.',
+            'With 8 GB, four copies of a service fit but only two of the monolith, so it is overloaded. With 12 GB three fit, and the lead is small or too close to call. With 16 GB and few machines the monolith wins: a restart takes one of its six machines, but one of a service’s two.',
         },
         notes:
           'Ask which row a small team starts in, and what moves it to another as its code grows. Under All at once, both designs get worse, so a comparison is only fair if they deploy in the same way.',
@@ -102,7 +102,7 @@ export const services: BuiltInLesson = {
       },
       {
         title: 'Survive the spike',
-        text: 'Keep the system available and fast without adding machines. Some calls fail even in calm times. At 10 s, the same spike arrives.',
+        text: 'The spike returns, and some calls fail anyway. A queue at its “Queue capacity” refuses calls. p99 is the latency that 99% of requests beat.',
         ...fromExample('retry-storm', {
           pinned: {},
           views,
@@ -117,7 +117,7 @@ export const services: BuiltInLesson = {
           ],
           hint: 'A call that waits past its timeout is wasted work. Could it be refused at once?',
           explanation:
-            'Short queues shed the excess before it times out, and retries still mask ordinary errors. Shorter ones refuse calls that could have been served.',
+            'Short queues refuse the excess before it times out, so no storm starts. Retries still mask ordinary errors.',
           solution: { set: { 'architecture.capacity': 3, 'architecture.retries': 2 } },
         },
         notes:

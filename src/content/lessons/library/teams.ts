@@ -84,6 +84,7 @@ export const teams: BuiltInLesson = {
         title: 'Growing the team',
         text: 'A divisible task has 12 steps and a deadline. The team shares one token budget and retries while it can, and in the “Decentralized” design every agent reads every other agent’s messages.',
         question: 'how-many?agents=6&side=talk&work=1&bell=8',
+        design: 'talk',
         views: ['run', 'curve'],
         controls: ['agents', 'environment.deadlineSeconds'],
         prediction: {
@@ -91,10 +92,10 @@ export const teams: BuiltInLesson = {
           options: ['keeps rising', 'rises, then stays level', 'rises, then falls'],
           answer: 2,
           explanation:
-            'The first few agents get the work done before the deadline. After that, the shared budget runs out, because each new agent spends tokens on reading the task and the others’ messages. “Independent” exhausts it too, by repeating work. Only “Centralized” stays within it, and levels off.',
+            'The first few agents get the work done before the deadline. After that, the shared budget runs out, because each new agent spends tokens on reading the task and the others’ messages. The dashed line is one agent, which runs out of time.',
         },
         notes:
-          'Remove the deadline: a single agent that uses the full budget now does about as well as six. What the team bought was time.',
+          'Remove the deadline: a single agent that uses the full budget now does about as well as six. What the team bought was time. The question “How many agents does it take?” adds a centralized team, which stays within the budget and levels off.',
       },
       {
         title: 'Size the team',

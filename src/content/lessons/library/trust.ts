@@ -22,7 +22,7 @@ export const trust: BuiltInLesson = {
     steps: [
       {
         title: 'Different skills',
-        text: 'Each specialist is good at one of four kinds of step, A to D. One orchestrator assigns the steps “By skill”, and another to the “First free” specialist. A third team has only “Generalists”.',
+        text: 'Each specialist is good at one of four kinds of step, A to D. “By skill” gives a step to the best idle worker, who is not always its expert. “First free” ignores skill. A third team has only “Generalists”.',
         ...fromExample('specialists', {
           changes: busyTeam('skill'),
           label: 'By skill',
@@ -40,7 +40,7 @@ export const trust: BuiltInLesson = {
           answer: 2,
           picture: 'stage',
           explanation:
-            'A worker picked for being free is usually outside its specialty, so “First free” does hardly better than “Generalists”. Most of the gain comes from matching steps to skills.',
+            'Even “By skill” mismatches a step when its experts are busy, but “First free” mismatches most steps. One task can go either way, so compare the totals: “First free” does hardly better than “Generalists”.',
         },
         notes:
           'Ask how an orchestrator could know who is good at what. The next step removes that knowledge.',
@@ -55,7 +55,6 @@ export const trust: BuiltInLesson = {
           views: ['compare', 'stage', 'environment', 'network', 'charts'],
           controls: ['architecture.giving'],
           view: {
-            compared: 'network',
             time: 15,
             pace: 200,
             duration: 3600,
@@ -108,7 +107,7 @@ export const trust: BuiltInLesson = {
           answer: 0,
           verdictAt: 180,
           explanation:
-            'One wrong answer says little, but a record says a lot. Honest agents average between 0.65 and 0.9, and the colluders below 0.35. An agent is quarantined when its score falls far below the team’s mean.',
+            'Honest agents average 0.65 to 0.9, and colluders below 0.35. A low score means quarantine, which early bad luck can bring on an honest agent too. Release resets the score to 0.5: the honest agent then climbs, and the colluders fall again.',
         },
         notes:
           'Reputation needs feedback on results and identities that last. Ask how an attacker would exploit the lack of either.',

@@ -38,7 +38,7 @@ export function deploymentWarnings(
     warnings.push(`${values.services} services on ${n} agents: there will be only ${n} services.`);
   if (values.retries > 0 && values.timeoutSeconds > 0 && !limitsRetries(values, scenario))
     warnings.push(
-      'Timeouts and retries without a retry budget can turn a brief overload into a lasting retry storm.',
+      'Retries without a retry budget or a queue limit can turn a brief overload into a lasting storm.',
     );
   if (isMonolith && values.discipline === 'sharing' && values.lockShare > 0)
     warnings.push('The lock has no effect under processor sharing.');
