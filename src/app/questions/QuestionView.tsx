@@ -4,7 +4,7 @@ import { useStore } from 'zustand';
 import type { QuestionView as ViewName } from '../../content/documents/questionLink.ts';
 import { compareDesigns } from '../../analysis/studies/sweep/comparison.ts';
 import { describeSeeds } from '../../analysis/studies/sweep/summary.ts';
-import { narrowQuestion, questionHeadline } from '../../content/questions/answers.ts';
+import { narrowQuestion, questionHeadline, withCondition } from '../../content/questions/answers.ts';
 import { interactiveStudy } from '../../content/questions/study.ts';
 import { openLink } from './store/openLink.ts';
 import { presentingStore } from '../common/store/presentation.ts';
@@ -96,7 +96,11 @@ function Layout({
             <QuestionLinks />
           </div>
           {isRevealed ? (
-            <Answer comparison={comparison} headline={headline} measuring={measuring} />
+            <Answer
+              comparison={comparison}
+              headline={headline && view === 'map' ? withCondition(question, setting, headline) : headline}
+              measuring={measuring}
+            />
           ) : (
             <p className="question-setup">
               <WithTerms text={question.description} />

@@ -2,7 +2,7 @@ import type { Comparison } from '../../analysis/studies/sweep/comparison.ts';
 import { inSentence } from '../../analysis/studies/sweep/format.ts';
 import { type Headline, writeHeadline } from '../../analysis/studies/sweep/headline.ts';
 import type { Sample } from '../../analysis/studies/sweep/sweep.ts';
-import type { Question, Setting } from './question.ts';
+import type { Parameter, ParameterOption, Question, Setting } from './question.ts';
 import { isCustom } from './setting.ts';
 
 /** How often the headline's main claim holds when the team model's constants vary over their plausible ranges. */
@@ -55,11 +55,29 @@ export function narrowQuestion(question: Question, design: string): Question {
   };
 }
 
-/** Introduces the headline: "In this model (deadline: 8 turns)". */
-export function headlineScope({ parameters, condition }: Question, setting: Setting): string {
-  const { values, changes = {} } = setting;
+function findCondition(
+  { parameters, condition }: Question,
+  setting: Setting,
+): { parameter?: Parameter; option?: ParameterOption } {
   const parameter = parameters.find((one) => one.id === condition && !isCustom(setting, one));
-  const option = parameter?.options.find(({ value }) => value === values[parameter.id]);
+  return {
+    parameter,
+    option: parameter?.options.find(({ value }) => value === setting.values[parameter.id]),
+  };
+}
+
+/** A Map covers many settings, so a headline above it names the one that it is about. */
+export function withCondition(question: Question, setting: Setting, headline: Headline): Headline {
+  const { parameter, option } = findCondition(question, setting);
+  if (!parameter || !option) return headline;
+  const condition = `${inSentence(parameter.label)}: ${inSentence(option.label)}`;
+  return { ...headline, answer: headline.answer.replace(/\.$/, () => ` (${condition}).`) };
+}
+
+/** Introduces the headline: "In this model (deadline: 8 turns)". */
+export function headlineScope(question: Question, setting: Setting): string {
+  const { changes = {} } = setting;
+  const { parameter, option } = findCondition(question, setting);
   if (!parameter || !option) return 'In this model';
   // A caveat describes the preset scenario and may not hold for an edited one.
   const caveat = option.caveat && Object.keys(changes).length === 0 ? `, ${option.caveat}` : '';

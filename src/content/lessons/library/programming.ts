@@ -92,7 +92,6 @@ export const programming: BuiltInLesson = {
         text: 'An agent that hears from no leader starts a new term and asks for votes. No term may have two leaders, even when agents crash or the network splits. Find out from the counterexample how this one gets two.',
         ...stage(programScenario('protocol', electionWithoutVoteLimit, { environment: noUpdates }), {
           charts: ['protocol.leaderTerm', 'rate:world.sent'],
-          duration: 10,
           pace: 0.5,
           check: { goal: 'election', settleSeconds: 15 },
         }),
@@ -110,7 +109,6 @@ export const programming: BuiltInLesson = {
         text: 'This is single-decree Paxos: all agents must decide the same input. It is correct as long as no agent crashes. Replay the counterexample, read the log, and find the one line that is wrong.',
         ...stage(programScenario('protocol', forgetfulPaxos, { agents: 3, environment: noUpdates }), {
           charts: ['protocol.decided', 'world.sent'],
-          duration: 5,
           pace: 0.5,
           check: { goal: 'consensus' },
         }),

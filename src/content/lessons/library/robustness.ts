@@ -49,7 +49,7 @@ export const robustness: BuiltInLesson = {
           prompt: 'How much of the vote’s gain remains?',
           options: ['All of it', 'About half', 'Little or none'],
           answer: 2,
-          picture: 'stage',
+          picture: 'network',
           explanation:
             'Voters that make the same mistake cannot outvote it, so “Vote” does no better than “Single agent”, at seven times the cost. Redundancy assumes that failures are independent: set “Error correlation” to 0 and reset, and the gain returns.',
         },

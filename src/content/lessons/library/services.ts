@@ -59,7 +59,7 @@ export const services: BuiltInLesson = {
           options: ['Everywhere', 'Where memory is short', 'Only where machines are many'],
           answer: 1,
           explanation:
-            'With 8 GB, four copies of a service fit but only two of the monolith, so it is overloaded. With 12 GB three fit, and the lead is small or too close to call. With 16 GB and few machines the monolith wins: a restart takes one of its six machines, but one of a service’s two.',
+            'With 8 GB, four copies of a service fit but only two of the monolith, so it is overloaded. With 12 GB three fit, and the lead is small or too close to call. With 16 GB and few machines the monolith wins: a restart takes a sixth of its capacity, but half of a service.',
         },
         notes:
           'Ask which row a small team starts in, and what moves it to another as its code grows. Under All at once, both designs get worse, so a comparison is only fair if they deploy in the same way.',

@@ -47,7 +47,7 @@ export const trust: BuiltInLesson = {
       },
       {
         title: 'When skills are unknown',
-        text: 'This orchestrator is not told who is good at what. It keeps a track record of each worker’s results on each kind of step, and assigns by that.',
+        text: 'This orchestrator is not told the workers’ specialties, which are the colours here. It keeps a track record of each worker’s results on each kind of step, and assigns by that.',
         ...fromExample('specialists', {
           changes: busyTeam('learned'),
           label: 'Skills unknown',
@@ -55,6 +55,7 @@ export const trust: BuiltInLesson = {
           views: ['compare', 'stage', 'environment', 'network', 'charts'],
           controls: ['architecture.giving'],
           view: {
+            compared: 'network',
             time: 15,
             pace: 200,
             duration: 3600,
@@ -66,7 +67,7 @@ export const trust: BuiltInLesson = {
           prompt: 'In the long run, how does it compare with one that knows every skill?',
           options: ['It stays far behind', 'It does about as well', 'It does far better'],
           answer: 1,
-          picture: 'stage',
+          picture: 'network',
           explanation:
             'The results soon reveal each worker’s specialty, and “Skills unknown” catches up. Set “Task allocation” to “Best bid”, which asks the workers themselves, and reset: that does better still.',
         },
