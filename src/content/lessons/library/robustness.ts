@@ -36,7 +36,7 @@ export const robustness: BuiltInLesson = {
       },
       {
         title: 'Seven copies of one mind',
-        text: 'Now the seven agents are copies of one model. Each is as accurate as before, but their errors are fully correlated.',
+        text: 'Now the seven voters, here at work on their first task, are copies of one model. Each is as accurate as before, but their errors are fully correlated.',
         ...fromExample('majority-vote', {
           changes: { ...mixedTasks, architecture: { correlation: 1 } },
           label: 'Vote',

@@ -102,7 +102,7 @@ export const services: BuiltInLesson = {
       },
       {
         title: 'Survive the spike',
-        text: 'The spike returns, and some calls fail anyway. A queue at its “Queue capacity” refuses calls. p99 is the latency that 99% of requests beat.',
+        text: 'Meet both goals when the spike returns. A queue at its “Queue capacity” refuses calls. p99 is the latency that 99% of requests beat.',
         ...fromExample('retry-storm', {
           pinned: {},
           views,
