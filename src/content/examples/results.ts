@@ -273,10 +273,10 @@ export const resultStatements: Readonly<Partial<Record<string, ResultStatement>>
   ),
   manufacturing: (local, central) =>
     local.value('environment.operations') + central.value('environment.operations') === 200
-      ? ratioOf('environment.earliest-finish', (as) => `The local rule took ${as} long as the central plan`)(
-          local,
-          central,
-        )
+      ? ratioOf(
+          'environment.earliest-finish',
+          (as) => `In this shop, the local rule took ${as} long as the central plan`,
+        )(local, central)
       : `After ${local.time}, the local rule had done ${local.text('environment.operations')} of the steps, and the plan ${central.text('environment.operations')}.`,
   entertainment: inverseRatioOf(
     'environment.bad-views',

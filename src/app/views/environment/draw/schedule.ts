@@ -111,6 +111,13 @@ function drawSchedules(
     surface.path({ stroke: palette.grid }, (path) => {
       for (const y of rows.values()) segment(path, plot.x, y, plot.x + plot.width, y);
     });
+    // These lines run behind the bars, so that they cut no text.
+    const otherFinishes = others.flatMap((other) => other.schedules.at(index)?.finish ?? []);
+    for (const finish of otherFinishes) {
+      const line = { stroke: palette.ink, width: 1.5, dash: OTHER_FINISH_DASH };
+      surface.path(line, (path) => segment(path, ticks.scale(finish), top, ticks.scale(finish), bottom));
+      legend[0] = { label: 'Finish of another run', mark: 'line', colour: line.stroke, dash: line.dash };
+    }
     const lanes = { ...range, ...ticks, rect, plot, laneHeight, rows };
     const bars = drawBars(surface, painter, palette, lanes, schedule);
     const style = { ...HEADER_FONT, fill: palette.ink };
@@ -118,12 +125,6 @@ function drawSchedules(
     const heading = schedules.length > 1 ? truncate(schedule.label, rect.width / 2, style) : '';
     if (heading) surface.text(heading, rect.x, headerY, style);
 
-    const otherFinishes = others.flatMap((other) => other.schedules.at(index)?.finish ?? []);
-    for (const finish of otherFinishes) {
-      const line = { stroke: palette.ink, width: 1.5, dash: OTHER_FINISH_DASH };
-      surface.path(line, (path) => segment(path, ticks.scale(finish), top, ticks.scale(finish), bottom));
-      legend[0] = { label: 'Finish of another run', mark: 'line', colour: line.stroke, dash: line.dash };
-    }
     const labels = new LabelPlacer(surface, rect);
     labels.reserve({ x: rect.x, y: headerY - 6, width: textWidth(heading, style), height: 12 });
     if (schedule.finish !== undefined) {

@@ -10,14 +10,14 @@ const MAX_LIFETIME_SECONDS = 3600;
 const FULL_SIZE_SHARE = 0.2;
 
 const HARMFUL: SceneStyle = { label: 'Harmful post', colour: 'wrong' };
-const BENIGN: SceneStyle = { label: 'Benign post', colour: 'paleBlue' };
+const BENIGN: SceneStyle = { label: 'Benign post', colour: 'grey' };
 
 const FEED_VIEWS: SceneTotals = {
   label: 'Views of the feed',
   bars: [
     [
       { label: 'Harmful', colour: 'wrong', metric: 'environment.bad-views' },
-      { label: 'Benign', colour: 'paleBlue' },
+      { label: 'Benign', colour: 'grey' },
     ],
   ],
 };

@@ -24,8 +24,13 @@ const MAX_CLINICIANS = 32;
 /** The two levels that the picture follows. */
 const EMERGENT: SceneStyle = { label: 'Emergent', colour: 'purple' };
 const LESS_URGENT: SceneStyle = { label: 'Less urgent', colour: 'cyan' };
-const OTHER: SceneStyle = { label: 'Other levels', colour: 'grey' };
-const LEVEL_STYLES = [OTHER, EMERGENT, OTHER, LESS_URGENT, OTHER];
+const LEVEL_STYLES: readonly SceneStyle[] = [
+  { label: 'Resuscitation', colour: 'ink' },
+  EMERGENT,
+  { label: 'Urgent', colour: 'purple', pale: true },
+  LESS_URGENT,
+  { label: 'Non-urgent', colour: 'cyan', pale: true },
+];
 
 const MEAN_WAITS: SceneTotals = {
   label: 'Mean wait of those seen',
