@@ -24,6 +24,8 @@ interface SceneHeading {
   isFooter?: boolean;
   /** It changes too often to be read, so playback holds it for a moment, with the marks on the run's grids. */
   isHeld?: boolean;
+  /** Its marks add up to a figure on the page, so playback changes both together. Agents on a grid keep moving. */
+  showsFigure?: boolean;
   /** Too small for a view of its own. It is shown beside the network, and adds no Environment view. */
   minor?: boolean;
   totals?: SceneTotals;

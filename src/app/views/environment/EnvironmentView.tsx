@@ -1,10 +1,10 @@
-import { type ReactNode, useLayoutEffect, useRef, useState } from 'react';
+import { type ReactNode, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import { explainFailure, type Failure, findPreviousFailure } from '../../session/failures.ts';
 import { CanvasSurface } from '../drawing/draw/canvasSurface.ts';
 import { Memo } from '../drawing/draw/memo.ts';
 import { blankSurface, contains, type Point, type Size } from '../drawing/draw/surface.ts';
 import { measureMinHeight } from './draw/arrange.ts';
-import { HeldScenes } from './draw/heldScenes.ts';
+import { alignWithFigures, HeldScenes } from './draw/heldScenes.ts';
 import { drawPanels, overviewPanels } from './draw/layout.ts';
 import type { HitArea, Panel, RunFigures } from './draw/panel.ts';
 import { hasTimeAxis } from './draw/availability.ts';
@@ -67,6 +67,9 @@ export function EnvironmentView(props: EnvironmentViewProps): ReactNode {
   const canEdit = props.editors && (!compact || props.editTarget);
   const editor = useSceneEditor(props.editors, canEdit ? data.scenesAt(clock.time) : [], props.editTarget);
 
+  // New figures are rendered at once, so the scenes are still those of their instant.
+  const atFigures = useMemo(() => (figures ? data.scenesAt(clock.time) : []), [figures, data, clock]);
+
   const allPanels = (): Panel[] => {
     const context = {
       ...timeWindow.read(),
@@ -79,7 +82,8 @@ export function EnvironmentView(props: EnvironmentViewProps): ReactNode {
     if (failure) return explanationPanels(context, failure, size);
     const held = heldScenes.get([data, context.agent], () => new HeldScenes());
     const { playing } = clock.status.getState();
-    return environmentPanels(context, held.update(data.scenesAt(context.time), context.time, playing));
+    const scenes = held.update(data.scenesAt(context.time), context.time, playing);
+    return environmentPanels(context, playing ? alignWithFigures(scenes, atFigures) : scenes);
   };
   const shownPanels = (panels = allPanels(), room: Size = size): Panel[] => {
     if (failure) return panels;
@@ -123,11 +127,11 @@ export function EnvironmentView(props: EnvironmentViewProps): ReactNode {
       };
     },
   });
-  // Totals must change in the same frame as the figures above the picture.
-  const hasTotals = data.scenesAt(clock.time).some(({ totals }) => totals);
+  // These scenes must change in the same frame as the figures above the picture.
+  const followsFigures = data.scenesAt(clock.time).some(({ totals, showsFigure }) => totals || showsFigure);
   useLayoutEffect(() => {
-    if (figures && hasTotals) scheduler.run();
-  }, [figures, hasTotals, scheduler]);
+    if (figures && followsFigures) scheduler.run();
+  }, [figures, followsFigures, scheduler]);
 
   const indexAt = (point: Point): number => areas.current.findLastIndex(({ rect }) => contains(rect, point));
   const explain = (next: Failure | undefined): void => {

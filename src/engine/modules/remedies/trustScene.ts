@@ -8,11 +8,10 @@ const MAX_AGENTS_SHOWN = 100;
 const NEUTRAL = 0.5;
 /** The distance of a label from its disc, in units of the score. */
 const LABEL_OFFSET = 0.12;
-const MIN_LABEL_HEIGHT = 0.04;
+const LINE_HEIGHT = 0.04;
 
 const HONEST: SceneStyle = { label: 'Honest', colour: 'blue' };
 const DISHONEST: SceneStyle = { label: 'Dishonest', colour: 'wrong', glyph: '×' };
-const THRESHOLD: SceneStyle = { label: 'Threshold for quarantine', colour: 'ink' };
 
 export interface Standing {
   score: number;
@@ -23,22 +22,26 @@ export interface Standing {
 }
 
 function labelAgent(
-  { score, errorRate, isHonest }: Standing,
+  { score, errorRate, isHonest, isQuarantined }: Standing,
   agent: number,
 ): NonNullable<PlotScene['landmarks']> {
   if (Number.isNaN(errorRate)) return [];
   const [side, colour] = [score < NEUTRAL ? -1 : 1, isHonest ? HONEST.colour : DISHONEST.colour];
-  const middle = Math.max(MIN_LABEL_HEIGHT, score + side * LABEL_OFFSET);
-  return [
-    { at: [agent, middle + 0.02], text: `${Math.round(100 * errorRate)}%`, colour },
-    { at: [agent, middle - 0.02], text: 'wrong' },
+  const lines = [
+    { text: `${Math.round(100 * errorRate)}%`, colour },
+    { text: 'wrong' },
+    ...(isHonest && isQuarantined ? [{ text: 'honest', colour }] : []),
   ];
+  const top = Math.max((lines.length - 0.5) * LINE_HEIGHT, score + side * LABEL_OFFSET + LINE_HEIGHT / 2);
+  return lines.map((line, index) => ({ ...line, at: [agent, top - index * LINE_HEIGHT] }));
 }
 
 /** `below` is the threshold as a share of the mean score outside quarantine. */
 export function trustScene(standings: readonly Standing[], below: number): PlotScene {
   const active = standings.filter(({ isQuarantined }) => !isQuarantined);
-  const threshold = (below * active.reduce((sum, { score }) => sum + score, 0)) / active.length;
+  const mean = active.reduce((sum, { score }) => sum + score, 0) / active.length;
+  const threshold = below * mean;
+  const share = `${Math.round(100 * below)}%`;
   const shown = standings.slice(0, MAX_AGENTS_SHOWN);
   const isNumbered = shown.length <= MAX_AGENTS_NUMBERED;
   const range = [-0.6, shown.length - 0.4] as const;
@@ -57,13 +60,14 @@ export function trustScene(standings: readonly Standing[], below: number): PlotS
   return {
     kind: 'plot',
     label: 'Trust',
-    caption: `it starts at ${NEUTRAL}, and wrong results lower it; ${standings.length - active.length} in quarantine`,
+    caption: `wrong results lower it; threshold ${threshold.toFixed(2)} = ${share} of the active agents’ mean, ${mean.toFixed(2)}`,
+    showsFigure: true,
     x: { label: 'Agent', range, isInteger: true },
     y: { label: 'Trust score', range: [0, 1.12] },
     lines: [
       { positions: across, style: { label: '', colour: 'paleGrey' }, look: 'ground' },
       ...stems,
-      { positions: across, style: THRESHOLD, look: 'dashed' },
+      { positions: across, style: { label: 'Trust threshold', colour: 'ink' }, look: 'dashed' },
     ],
     points: shown.map(({ score, isQuarantined }, agent) => ({
       name: `${styles[agent].label}${isQuarantined ? ', in quarantine' : ''}`,

@@ -28,3 +28,11 @@ export class HeldScenes {
     });
   }
 }
+
+/** Replaces the scenes that declare `showsFigure` with those of the instant at which the figures were read. */
+export const alignWithFigures = (scenes: readonly Scene[], atFigures: readonly Scene[]): Scene[] =>
+  scenes.map((scene) => {
+    const earlier = scene.showsFigure && atFigures.find(({ label }) => label === scene.label);
+    if (!earlier) return scene;
+    return scene.kind === 'grid' && earlier.kind === 'grid' ? { ...earlier, places: scene.places } : earlier;
+  });

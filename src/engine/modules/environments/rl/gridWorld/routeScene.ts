@@ -38,6 +38,7 @@ function describeCliff({ map, recentFalls }: GridWorldState, route?: readonly nu
   for (const [cell, count] of falls.entries()) byColumn[cell % map.width] += count;
   return {
     titles: [nameRoute(route)],
+    showsFigure: true,
     styles: { cliff: { label: 'Cliff', colour: 'paleWrong' } },
     falls: { label: `Fell in one of the last ${RECENT_EPISODES} episodes`, byColumn },
   };
