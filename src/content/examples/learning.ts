@@ -173,7 +173,7 @@ export const learningExamples: Example[] = defineExamples([
     title: 'Federated learning with non-IID data',
     question: 'Does uneven data slow federated learning?',
     description:
-      'A server averages the models that its clients train. In one group, each client sees only a few classes.',
+      'One agent, the server, averages the models that the rest train. In one group, each sees only a few classes.',
     summary:
       'FedAvg trains one classifier across clients, and learns more slowly if each holds only a few classes.',
     suggestion: 'raise Client participation to 100%.',
@@ -199,6 +199,7 @@ export const learningExamples: Example[] = defineExamples([
     pinned: { 'IID: all classes each': { environment: { ...clientData, split: 'alike' } } },
     view: {
       main: 'environment',
+      panel: 'Test answers',
       charts: ['learner.accuracy', 'learner.drift'],
       xAxis: 'learner.rounds',
       controls: ['agents', 'environment.alpha', 'learner.localSteps', 'learner.participation'],
@@ -224,7 +225,7 @@ export const learningExamples: Example[] = defineExamples([
     title: 'Model poisoning and robust aggregation',
     question: 'Can a few clients ruin a shared model?',
     description:
-      'Some clients send poisoned updates. One server takes the mean of all updates, the other their median.',
+      'One agent, the server, takes the mean or the median of the others’ updates. Some of these are poisoned.',
     summary: 'A few Byzantine clients ruin a model that is averaged, while the median ignores them.',
     suggestion: 'set Aggregation rule to “Mean”.',
     action: { set: { 'learner.merging': 'mean' } },

@@ -153,7 +153,7 @@ export const classicLearningExamples: Example[] = defineExamples([
     title: 'Predators and prey',
     question: 'Do hunters gain from sharing what they see?',
     description:
-      'Hunters have a limited range of sight. In one group, those that see the prey tell the others.',
+      'One agent is the prey, and the rest hunt it. In one group, a hunter that sees the prey tells the others.',
     summary: 'Hunters see only adjacent cells. Those that report the prey to each other catch it sooner.',
     suggestion: 'raise Packet loss to 90%.',
     action: { set: { 'network.loss': 0.9 } },

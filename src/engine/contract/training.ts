@@ -8,8 +8,8 @@ export interface TrainedModels {
   globalLabel: string;
   /** The agents from this one on train on their own data. */
   firstTrainer: number;
-  /** Whether the latest round used the agent's update, if rounds use only some. */
-  hasJustTrained?: (agent: number) => boolean;
+  /** Per agent, the number of rounds that have used its update, where a server runs rounds. */
+  roundsTrained?: Int32Array;
   /** An agent's own model, or null if it holds the global one. */
   local(agent: number): Float64Array | null;
 }

@@ -79,8 +79,11 @@ it('piles up the prisoners by strategy, above a match in which tit for tat is ex
   const [long, single] = [0, 1].map((run) => watch('prisoners-dilemma', run)(20));
   expect(total(countAgents(findPlot(long, 'Agents by strategy')))).toBe(300);
   expect(countAgents(findPlot(single, 'Agents by strategy'))).toEqual([300, 0, 0]);
-  expect(findMatrix(long, 'One match').caption).toBe('tit for tat is exploited in 1 of 10 rounds');
-  expect(findMatrix(single, 'One match').caption).toBe('tit for tat is exploited in 1 of 1 round');
+  expect(findMatrix(long, 'Matches').caption).toBe('tit for tat is exploited in 1 of 10 rounds');
+  expect(findMatrix(single, 'Matches').caption).toBe('tit for tat is exploited in 1 of 1 round');
+  expect(findMatrix(long, 'Matches').rows.map(({ note }) => note)).toEqual(
+    [9, 14, 30, 30].map((points) => `earns ${points}`),
+  );
 });
 
 it('marks the estimate that keeps independent learners from the risky game', () => {
@@ -96,7 +99,12 @@ it('shows the mean of the updates moving to the poison, and their median staying
       points.filter(({ style }) => style.colour === colour).map(({ at }) => at[0]);
     const [honest, poisoned, course] = ['blue', 'wrong', 'ink'].map(listPlaces);
     expect([honest.length, poisoned.length]).toEqual([9, 3]);
-    expect(landmarks.map(({ text }) => text.split(',')[0])).toEqual(['Model', '3 poisoned', '9 honest']);
+    expect(landmarks.map(({ text }) => text.split(',')[0])).toEqual([
+      'Server',
+      '3 poisoned',
+      '9 honest',
+      ...(run === 1 ? ['Honest start: 0.0'] : []),
+    ]);
     expect(course.length).toBeGreaterThan(10);
     return { centre: total([...honest, ...poisoned]) / 12, course, weight: Number(points.at(-1)?.text) };
   });
@@ -152,13 +160,17 @@ it('shows a hunt of about the mean length, which ends with two hunters at the pr
       Math.abs(Math.floor(cell / width) - Math.floor(prey / width));
     expect(places.filter((cell) => measure(cell) <= 1).length).toBeGreaterThanOrEqual(2);
   }
-  const [short, long] = [talking, silent].map(({ trails = [] }) => trails[0].cells.length - 1);
+  const [short, long] = [talking, silent].map(({ titles = [], trails = [] }) => {
+    const [seen, caught] = (titles[0].text.match(/\d+/g) ?? []).map(Number);
+    expect(trails[0].cells.length - 1).toBe(caught - seen);
+    return caught;
+  });
   expect(long).toBeGreaterThan(2 * short);
   expect(talking.arrows?.length).toBeGreaterThan(0);
   expect(silent.arrows).toEqual([]);
 });
 
-it('shows which client holds which class, and as many right tiles as the model is accurate', () => {
+it('marks the classes that are rarely trained, and shows as many right tiles as the model is accurate', () => {
   const runs = [0, 1].map((run) => watch('fedavg', run)(8.5));
   const listCells = (scenes: Scene[], label: string) =>
     findMatrix(scenes, label).rows.flatMap(({ cells }) => cells);
@@ -166,15 +178,14 @@ it('shows which client holds which class, and as many right tiles as the model i
     (scenes) => listCells(scenes, 'What each agent holds').filter(Boolean).length,
   );
   expect(even).toBeGreaterThan(3 * uneven);
-  const read = watch('fedavg', 1);
-  const trainers = [1.5, 2.5, 3.5].map((time) =>
-    findMatrix(read(time), 'What each agent holds').rows[0].cells.map(
-      (cell) => cell?.style?.colour === 'ink',
-    ),
+  const [starved, none] = runs.map((scenes) =>
+    findMatrix(scenes, 'Test answers').rows.filter(({ note }) => note),
   );
-  expect(trainers.map((row) => row.filter(Boolean).length)).toEqual([2, 2, 2]);
-  expect(new Set(trainers.map(String)).size).toBeGreaterThan(1);
-  const right = listCells(runs[0], 'What the model knows').filter((cell) => cell?.style?.colour === 'blue');
+  expect(starved.length).toBeGreaterThan(0);
+  expect(none).toEqual([]);
+  const colours = starved.flatMap(({ cells }) => cells.map((cell) => cell?.style?.colour));
+  expect(colours.filter((colour) => colour === 'wrong').length).toBeGreaterThan(colours.length / 2);
+  const right = listCells(runs[0], 'Test answers').filter((cell) => cell?.style?.colour === 'blue');
   // Each of the ten classes is rounded to a tenth.
   expect(
     Math.abs(right.length - experiment(findExample('fedavg'))('learner.accuracy', { at: 8.5 })),

@@ -167,7 +167,7 @@ function placeDisc(
 ): { share: number; offset: number } {
   if (scene.titles)
     return NAMED_KINDS.includes(scene.cellKinds[scene.cells[cell]])
-      ? { share: 0.22, offset: 0.88 }
+      ? { share: 0.22, offset: 0.94 }
       : { share: 0.33, offset: 0.5 };
   const share = isStyled ? 0.4 : (scene.policy ? 0.17 : 0.24) * (agents > 1 ? 1.3 : 1);
   return { share, offset: scene.policy ? 0.82 : 0.5 };

@@ -1,4 +1,4 @@
-/** A picture of one finished hunt, with the way that each hunter took. Only recorded runs keep hunts. */
+/** A picture of one finished hunt, with each hunter's way from the first sighting on. Only recorded runs keep hunts. */
 import type { GridArrow, GridScene, SceneStyle } from '../../../../contract/scene.ts';
 import { BLIND, type Hunt, type HuntStep, type PursuitState, SEES, TOLD } from './state.ts';
 
@@ -7,8 +7,8 @@ const RECENT_STEPS = 1500;
 /** Only the end of a longer hunt is drawn. */
 const MAX_STEPS_DRAWN = 300;
 
-export const INFORMED: SceneStyle = { label: 'Informed hunter', colour: 'blue' };
-export const SEARCHING: SceneStyle = { label: 'Searching hunter', colour: 'grey' };
+export const INFORMED: SceneStyle = { label: 'Informed hunter', colour: 'blue', glyph: '!' };
+export const SEARCHING: SceneStyle = { label: 'Searching hunter', colour: 'grey', glyph: '?' };
 export const SIGHTING: SceneStyle = { label: 'Sighting passed on', colour: 'pink' };
 
 export function addHuntStep({ hunt }: PursuitState, step: HuntStep): void {
@@ -63,16 +63,21 @@ export function huntScene({ hunts }: PursuitState, size: number): GridScene {
   const hunt = findTypicalHunt(hunts);
   if (!hunt) return field;
   const { length, steps, ends, captureCell } = hunt;
+  const sighting = steps.findIndex(({ knowledge }) => knowledge.includes(SEES));
+  const chase = steps.slice(Math.max(0, sighting));
+  const seen =
+    sighting >= 0 && steps.length === length ? `seen at step ${sighting}, caught at` : 'caught at step';
   const trails = ends.map((end, hunter) => {
-    const styles = steps.map(({ knowledge }) => (knowledge[hunter] === BLIND ? SEARCHING : INFORMED));
+    const styles = chase.map(({ knowledge }) => (knowledge[hunter] === BLIND ? SEARCHING : INFORMED));
     return {
-      cells: [...steps.map(({ cells }) => cells[hunter]), end],
+      cells: [...chase.map(({ cells }) => cells[hunter]), end],
       styles: [...styles, styles[styles.length - 1]],
+      isStraight: true,
     };
   });
   return {
     ...field,
-    titles: [{ text: `A typical hunt: ${length} ${length === 1 ? 'step' : 'steps'}`, colour: 'ink' }],
+    titles: [{ text: `A typical hunt: ${seen} ${length}`, colour: 'ink' }],
     cells: field.cells.map((_, cell) => Number(cell === captureCell)),
     places: Int32Array.from(ends),
     agentStyles: trails.map(({ styles }) => styles.at(-1)),

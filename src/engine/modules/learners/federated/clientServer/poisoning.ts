@@ -12,6 +12,8 @@ const [WIDTH, HEIGHT, INSET] = [21, 12, 3.4];
 /** The room for the row of the global model, and for a label. */
 const [MODEL_ROOM, LABEL_ROOM] = [2.4, 1.1];
 const MODEL_LABEL_OFFSET = 2.6;
+/** The start is named once the model has come this far, which leaves room beside the piles. */
+const START_ROOM = 8;
 /** The sizes of discs from the largest, each with the distance between two and the number in a row. */
 const DISCS = [
   { size: 'node', pitch: 2.1, perRow: 3 },
@@ -116,6 +118,12 @@ export function poisoningScene({ poisonedRounds }: ClientServerState, attack: nu
   const moved = modelX - locate(history[0])[0];
   // The label stands clear of the way that the model has come.
   const labelSide = Math.sign(Math.abs(moved) > 1 ? moved : modelX - WIDTH / 2) || 1;
+  const namesStart = history.length > rounds.length && Math.abs(moved) > START_ROOM;
+  const start = {
+    at: locate(history[0], -LABEL_ROOM),
+    text: `Honest start: ${formatValue(history[0], 1)}`,
+    colour: HONEST.colour,
+  };
   const piles = [
     { group: poisoned, style: POISONED, kind: 'poisoned', side: 1 },
     { group: honest, style: HONEST, kind: 'honest', side: -1 },
@@ -147,12 +155,13 @@ export function poisoningScene({ poisonedRounds }: ClientServerState, attack: nu
       },
     ],
     landmarks: [
-      { at: [modelX + labelSide * MODEL_LABEL_OFFSET, level], text: 'Model', colour: GLOBAL.colour },
+      { at: [modelX + labelSide * MODEL_LABEL_OFFSET, level], text: 'Server', colour: GLOBAL.colour },
       ...piles.map(({ group, style, kind, side }) => ({
         at: locate(group.weight, side * ((MODEL_ROOM + LABEL_ROOM) / 2 + measurePile(group, discs))),
         text: `${group.count} ${kind}, at ${formatValue(group.weight, 1)}`,
         colour: style.colour,
       })),
+      ...(namesStart ? [start] : []),
     ],
   };
 }

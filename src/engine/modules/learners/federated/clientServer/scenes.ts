@@ -44,14 +44,12 @@ export function recordRound(
   for (const { from: agent, update } of updates)
     traceMove(trace, host, { kind: 'merge', agent, from: [rounds + MID_ROUND, update.model[0]], to });
   traceMove(trace, host, { kind: 'global', agent: SERVER, from: [rounds, before], to });
-  state.latestClients = updates.map(({ from }) => from);
+  for (const { from } of updates) state.roundsTrained[from] += 1;
   if (hasAttackers(host)) recordPoisoning(state, host, attack, updates);
 }
 
 export function listScenes(state: ClientServerState, host: Host, values: ClientValues): Scene[] {
-  const models = modelScenes(state, host, SERVER, firstClient(host, values), (client) =>
-    state.latestClients.includes(client),
-  );
+  const models = modelScenes(state, host, SERVER, firstClient(host, values), state.roundsTrained);
   const scenes = withTrace(models, state, host, nameTrace(values));
   return host.training && hasAttackers(host) ? [...scenes, poisoningScene(state, values.attack)] : scenes;
 }

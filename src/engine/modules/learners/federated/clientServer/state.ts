@@ -53,8 +53,8 @@ export interface ClientServerState extends ModelState {
   updateSpread: number;
   /** The request that each client is training on, or null if it is idle. */
   activeRequests: (TrainingRequest | null)[];
-  /** For scenes, in a recorded run: the clients whose updates the latest round used. */
-  latestClients: number[];
+  /** For scenes, in a recorded run: the number of rounds that have used each client's update. */
+  roundsTrained: Int32Array;
   /** The latest rounds, for the picture of a recorded run with attackers. */
   poisonedRounds: PoisonedRound[];
 }
@@ -68,7 +68,7 @@ export const createClientServerState = (host: Host, models: ModelState): ClientS
   onTimeFraction: Number.NaN,
   updateSpread: Number.NaN,
   activeRequests: new Array<TrainingRequest | null>(host.n).fill(null),
-  latestClients: [],
+  roundsTrained: new Int32Array(host.n),
   poisonedRounds: [],
 });
 

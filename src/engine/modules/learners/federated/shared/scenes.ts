@@ -9,13 +9,13 @@ export const modelScenes = (
   host: Host,
   server = -1,
   firstTrainer = 0,
-  hasJustTrained?: (agent: number) => boolean,
+  roundsTrained?: Int32Array,
 ): Scene[] =>
   host.training?.scenes({
     global: globalModel(state, host.n, server),
     globalLabel: server < 0 ? 'Mean of the models' : 'Global model',
     firstTrainer,
-    hasJustTrained,
+    roundsTrained,
     local: (agent) => (agent === server ? null : agentModel(state, agent)),
   }) ?? [];
 

@@ -135,11 +135,12 @@ export function imitationScenes(memory: ImitationMemory): Scene[] {
   const used = [...STRATEGIES.keys()].filter((strategy) => memory.initialStrategy.includes(strategy));
   const last = used[used.length - 1];
   const againstDefector = used.filter((own) => own !== DEFECTOR).map((own) => [own, DEFECTOR]);
-  const sample = used.includes(DEFECTOR) ? [last, DEFECTOR] : [last, last];
+  const sample = [last, DEFECTOR];
+  const pairings = last === DEFECTOR ? [sample] : [sample, [last, last]];
   return [
     populationScene(memory, used),
     {
-      ...matchesScene(memory, 'One match', [sample]),
+      ...matchesScene(memory, 'Matches', pairings),
       caption: describeExploitation(memory, sample),
       main: true,
       isFooter: true,
