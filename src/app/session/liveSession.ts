@@ -7,6 +7,7 @@ import type { LiveCommand, SessionUpdate } from '../../engine/contract/session.t
 import { errorText } from '../../engine/contract/values.ts';
 import type { Connection } from '../../worker/session/connection.ts';
 import type { OpenedSession } from '../../worker/session/service.ts';
+import type { Tally } from '../../worker/session/tally.ts';
 import { Listeners } from './listeners.ts';
 import { LiveData } from './liveData.ts';
 import { inspectMessage } from './messageInspection.ts';
@@ -190,6 +191,13 @@ export class LiveSession implements RunSource {
       await this.reachTarget();
       return this.connection.call((service) => service.readReplay(this.id, maxSerial));
     });
+  }
+
+  /** What happened in the last `count` tasks up to `maxSerial`. */
+  readTally(maxSerial: number, count: number): Promise<Tally | null> {
+    return this.enqueue(() =>
+      this.connection.call((service) => service.readTally(this.id, maxSerial, count)),
+    );
   }
 
   close(): void {

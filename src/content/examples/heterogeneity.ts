@@ -41,7 +41,7 @@ export const heterogeneityExamples: Example[] = defineExamples([
       main: 'stage',
       scaling: { from: 2, to: 64, steps: 8, seeds: 12 },
       colour: 'field',
-      charts: ['environment.stepsRight', 'environment.allRight'],
+      charts: ['environment.allRight'],
       controls: ['agents', 'population.own', 'population.foreign', 'architecture.giving'],
       pace: 10,
       duration: 1200,

@@ -28,6 +28,7 @@ import { checkStateSize, PAGE_BUDGET } from '../../engine/stateSize.ts';
 import { type ScenarioService, scenarioService } from '../studies/scenarioService.ts';
 import { Scheduler } from './scheduler.ts';
 import { type SeekRequest, Updater } from './updater.ts';
+import { type Tally, tallyTasks } from './tally.ts';
 
 /** Milliseconds between progress reports of a metric series. */
 const SERIES_BUDGET_MS = 150;
@@ -160,6 +161,11 @@ export class SessionService {
   readReplay(id: number, maxSerial: number): TaskReplay | null {
     const { replays, world } = lookUp(this.sessions, id).session;
     return replays.find(world.now, maxSerial);
+  }
+
+  readTally(id: number, maxSerial: number, count: number): Tally {
+    const { replays, world } = lookUp(this.sessions, id).session;
+    return tallyTasks(replays, world.now, maxSerial, count);
   }
 
   async openSeries(id: number, { scenario, commands }: RunSpec, keepsHistory = true): Promise<void> {

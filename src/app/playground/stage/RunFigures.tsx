@@ -24,12 +24,20 @@ interface RunFiguresProps {
   figures: readonly StageFigure[];
   /** Of the latest tasks. They replace the bar of the share of tasks solved. */
   outcomes: readonly Outcome[];
+  namesFailures: boolean;
   colour: string;
   onReplayFailure(): void;
 }
 
 /** One run's figures over all its tasks. The picture of its score replays a failed task. */
-export function RunFigures({ name, figures, outcomes, colour, onReplayFailure }: RunFiguresProps): ReactNode {
+export function RunFigures({
+  name,
+  figures,
+  outcomes,
+  namesFailures,
+  colour,
+  onReplayFailure,
+}: RunFiguresProps): ReactNode {
   return figures.map(({ value, noun, margin, help, isStale, parts, failures, countsTasks }, index) => {
     const bar =
       countsTasks && outcomes.length > 0 ? (
@@ -58,9 +66,11 @@ export function RunFigures({ name, figures, outcomes, colour, onReplayFailure }:
             onClick={onReplayFailure}
           >
             {bar}
-            <span className="stage-caption">
-              <b>{failures[0]}</b> <span>{failures[1]}</span> <RotateCcw aria-hidden="true" />
-            </span>
+            {namesFailures && (
+              <span className="stage-caption">
+                <b>{failures[0]}</b> <span>{failures[1]}</span> <RotateCcw aria-hidden="true" />
+              </span>
+            )}
           </button>
         ) : (
           bar

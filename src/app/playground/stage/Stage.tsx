@@ -83,13 +83,15 @@ export function Stage({ isCompared, editable, toolbarTarget }: StageProps): Reac
           </p>
         </>
       ),
-      renderFigures: (outcomes) => (
+      renderFigures: (outcomes, hasHeaps) => (
         <RunFigures
           {...{ name, figures, outcomes }}
+          namesFailures={!hasHeaps}
           colour={resolveColour(palette, runColour(run))}
           onReplayFailure={() => explainEarlierFailure(data, clock, run)}
         />
       ),
+      hasTiles: figures.some(({ countsTasks }) => countsTasks),
       figureLines: figures.map(({ value, noun }) => `${value} ${noun}`),
     };
   });

@@ -1,6 +1,7 @@
 import { least, min } from 'd3';
 import { type CSSProperties, type ReactNode, useMemo, useRef, useState } from 'react';
 import { useStore } from 'zustand';
+import { formatCount } from '../../common/format.ts';
 import { MenuItem } from '../../common/MenuItems.tsx';
 import { ViewMenuItems } from '../../common/ViewMenuItems.tsx';
 import type { PlaybackClock } from '../../session/clock.ts';
@@ -16,13 +17,14 @@ import { PaintScheduler, useRunCanvas } from '../drawing/useRunCanvas.ts';
 import type { ExportableFigure } from '../export/draw/figure.ts';
 import { describeFailure } from '../failure/sentences.ts';
 import { attemptTable, describeReplay, listMarks, nameTasks, type StageMark } from './draw/describe.ts';
+import { countOf } from './draw/heaps/choose.ts';
 import { stageLegend } from './draw/paint.ts';
 import { figuresWidth, isNarrowStage, minStageHeight } from './draw/rows.ts';
-import { paintCaptions, paintStage, planStage } from './draw/stage.ts';
+import { addHeaps, paintCaptions, paintStage, planStage } from './draw/stage.ts';
 import { explainEarlierFailure, explainInRow } from './store/failures.ts';
 import { listOutcomes, type Outcome } from './store/outcomes.ts';
-import type { ReplaySource } from './store/player.ts';
 import { useStagePlayer } from './useStagePlayer.ts';
+import { type StageSource, useTallies } from './useTallies.ts';
 import './stage.css';
 
 const EXPORT_WIDTH = 960;
@@ -34,13 +36,15 @@ export interface StageRun {
   name: string;
   agents: number;
   /** Undefined while the run starts, and if it cannot be shown. */
-  source?: ReplaySource;
+  source?: StageSource;
   /** Why it cannot be shown. */
   problem?: string;
   /** The page's elements beside the scene. */
   heading: ReactNode;
-  /** `outcomes` are those of the tasks up to the one on stage, or none where there is no room. */
-  renderFigures(outcomes: readonly Outcome[]): ReactNode;
+  /** `outcomes` are those of the tasks up to the one on stage, or none where there is no room. Heaps already say why tasks fail. */
+  renderFigures(outcomes: readonly Outcome[], hasHeaps: boolean): ReactNode;
+  /** One of the figures shows the outcomes as tiles. */
+  hasTiles: boolean;
   /** The figures as text, for an exported picture. */
   figureLines: readonly string[];
 }
@@ -67,18 +71,27 @@ export function StageView({
   const palette = usePalette();
   const [plotRef, size] = usePlotSize();
   const canvas = useRef<HTMLCanvasElement>(null);
-  const { player, explained } = useStagePlayer(
-    clock,
-    runs.map(({ source }) => source),
-  );
+  const sources = runs.map(({ source }) => source);
+  const { player, explained } = useStagePlayer(clock, sources);
   const { replays, isEmpty } = useStore(player.store);
   const [cursor, setCursor] = useState<{ index: number; mark: RowMark } | null>(null);
   const [announcement, announce] = useState('');
   const [scheduler] = useState(() => new PaintScheduler());
   const sizes = runs.map(({ agents }) => agents).join();
   const agents = useMemo(() => sizes.split(',').map(Number), [sizes]);
-  const plan = useMemo(() => planStage(agents, replays, size), [agents, replays, size]);
+  const scenes = useMemo(() => planStage(agents, replays, size), [agents, replays, size]);
   const isNarrow = isNarrowStage(size.width);
+  const lowest = isNarrow ? 0 : (min(scenes.rows, ({ figures }) => figures.height) ?? 0);
+  const room = lowest >= TALL_ROW ? 'tall' : lowest >= MEDIUM_ROW ? 'medium' : 'low';
+  const recent = isEmpty ? 0 : TILES_PER_LINE * (room === 'tall' ? 3 : 2);
+  const hasHeaps = scenes.rows.some(({ strip }) => strip);
+  const tallies = useTallies(sources, replays, hasHeaps ? recent : 0);
+  const plan = useMemo(() => addHeaps(scenes, replays, tallies), [scenes, replays, tallies]);
+  const describeHeaps = (row: number): string => {
+    const { cards = [], tasks = 0 } = plan.rows[row].heaps ?? {};
+    const counts = cards.map(({ heap }) => `${countOf(heap)} ${heap.text}`).join(', ');
+    return counts && ` Of the last ${formatCount(tasks, 'task')}: ${counts}.`;
+  };
   const staged = runs.flatMap(({ name, source }, row) => {
     const replay = replays[row];
     return source && replay && !isEmpty ? { row, name, names: source.data, replay } : [];
@@ -101,8 +114,12 @@ export function StageView({
       return () => ({
         legend: stageLegend(palette),
         description:
-          staged.map(({ name, names, replay }) => `${name}: ${describeReplay(names, replay)}`).join(' ') ||
-          'No task is finished yet.',
+          staged
+            .map(
+              ({ row, name, names, replay }) =>
+                `${name}: ${describeReplay(names, replay)}${describeHeaps(row)}`,
+            )
+            .join(' ') || 'No task is finished yet.',
       });
     },
   });
@@ -153,7 +170,7 @@ export function StageView({
 
   const getFigure = (): ExportableFigure => {
     const full = { width: EXPORT_WIDTH, height: Math.round(1.7 * minStageHeight(agents, EXPORT_WIDTH)) };
-    const exported = planStage(agents, replays, full);
+    const exported = addHeaps(planStage(agents, replays, full, hasHeaps), replays, tallies);
     const captions = runs.map(({ name, figureLines }) => ({ name, figures: figureLines }));
     return {
       title: 'Stage',
@@ -175,11 +192,10 @@ export function StageView({
     width: width * size.scale,
     height: height * size.scale,
   });
-  const lowest = isNarrow ? 0 : (min(plan.rows, ({ figures }) => figures.height) ?? 0);
-  const room = lowest >= TALL_ROW ? 'tall' : lowest >= MEDIUM_ROW ? 'medium' : 'low';
-  const tiles = isEmpty ? 0 : TILES_PER_LINE * { tall: 3, medium: 2, low: 0 }[room];
   const outcomes = data.map((run, row) =>
-    run ? listOutcomes(run.recording, replays[row]?.serial ?? -1, clock.time, tiles) : [],
+    run
+      ? listOutcomes(run.recording, replays[row]?.serial ?? -1, clock.time, room === 'low' ? 0 : recent)
+      : [],
   );
   const explainedData = explained && data[explained.row];
   const banner = (
@@ -211,7 +227,10 @@ export function StageView({
       {!(isNarrow && explained) && (
         <p style={isNarrow ? undefined : { minWidth: figuresWidth(size.width) * size.scale }}>
           {figuresTitle}
-          {!explained && outcomes[0].length > 1 && `. Tiles: the last ${outcomes[0].length}`}
+          {!explained &&
+            runs[0].hasTiles &&
+            outcomes[0].length > 1 &&
+            `. Tiles: the last ${outcomes[0].length}`}
         </p>
       )}
     </div>
@@ -247,7 +266,7 @@ export function StageView({
           <section key={row} className="stage-row" aria-label={runs[row].name}>
             <header style={toBox(name)}>{runs[row].heading}</header>
             <div className="stage-figures" data-room={room} style={toBox(figures)}>
-              {runs[row].renderFigures(outcomes[row])}
+              {runs[row].renderFigures(outcomes[row], hasHeaps)}
             </div>
           </section>
         ))}

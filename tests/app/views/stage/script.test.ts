@@ -14,8 +14,8 @@ import { attempts, everyDesign, runTasks, TASKS, team } from './cases.ts';
 const WIDE = { width: 948, height: 170 };
 const PHONE = { width: 358, height: 150 };
 
-function stage(replay: TaskReplay, size = WIDE) {
-  const plan = planStage([replay.agents], [replay], size);
+function stage(replay: TaskReplay, size = WIDE, allowsHeaps = true) {
+  const plan = planStage([replay.agents], [replay], size, allowsHeaps);
   const script = plan.rows[0].script as Script;
   const wordsAt = (time: number) => capture((surface) => paintStage(surface, palette, plan, time)).words;
   return { plan, script, wordsAt, lastWords: wordsAt(plan.duration) };
@@ -168,7 +168,7 @@ it('a crash shows from its moment on, and a dishonest agent is marked', () => {
   expect(stage(replay).script.discs.filter(({ isDishonest }) => isDishonest)).toHaveLength(2);
 });
 
-it('only a part outside its worker’s specialty is noted', () => {
+it('only a part outside its worker’s specialty is noted, where no heap counts them', () => {
   const notes = ['turn', 'skill'].map((giving) => {
     const overrides = {
       population: { id: 'specialists', kinds: 4 },
@@ -177,7 +177,9 @@ it('only a part outside its worker’s specialty is noted', () => {
     return runTasks(team('centralized', 9, overrides)).replays.map((replay) => {
       const { attempts: made, specialties = [], steps } = replay;
       const hasMismatch = made.some(({ agent, step }) => specialties[agent] !== steps[step].skill);
-      expect(stage(replay).lastWords.some((text) => text.startsWith('expert in'))).toBe(hasMismatch);
+      expect(stage(replay, WIDE, false).lastWords.some((text) => text.startsWith('expert in'))).toBe(
+        hasMismatch,
+      );
       return hasMismatch;
     });
   });

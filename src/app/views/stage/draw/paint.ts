@@ -8,6 +8,7 @@ import { formatNumber } from '../../../common/format.ts';
 import { boundsOfLabel, fontOfLabel, nearestPoint } from './notes.ts';
 import { measureRoute, type Route } from './routes.ts';
 import {
+  ALWAYS,
   type Bar,
   type Disc,
   type DiscState,
@@ -48,7 +49,7 @@ function tileColour(palette: Palette, state: TileLook['state']): string {
   return palette.series[state === 'right' ? BLUE : ORANGE];
 }
 
-const toneColour = (palette: Palette, tone: Tone): string =>
+export const toneColour = (palette: Palette, tone: Tone): string =>
   tone === 'right' || tone === 'wrong' ? tileColour(palette, tone) : palette[tone];
 
 function trace(path: PathBuilder, [first, ...rest]: Route): void {
@@ -74,11 +75,14 @@ function drawTrail(surface: Surface, palette: Palette, route: Route, head: numbe
 
 function drawLink(surface: Surface, palette: Palette, { kind, route, width }: Link): void {
   if (kind === 'used') return drawTrail(surface, palette, route, 1, 3.5);
+  if (kind === 'band') {
+    drawLink(surface, palette, { ...ALWAYS, kind: 'solid', route });
+    return drawTrail(surface, palette, route, 1, 3 + (width ?? 0) / 4);
+  }
   const styles = {
     solid: { stroke: lineColour(palette), width: width ?? 1.5 },
     dotted: { stroke: lineColour(palette), width: 1.5, dash: [2, 3.5] },
     read: { stroke: palette.live, width: width ?? 1, opacity: width ? 0.7 : 0.4 },
-    band: { stroke: palette.live, width, opacity: 0.35 },
   };
   surface.path(styles[kind], (path) => trace(path, route));
 }
@@ -94,7 +98,7 @@ function drawTray(surface: Surface, palette: Palette, tray: Tray): void {
   });
 }
 
-function drawTile(surface: Surface, palette: Palette, look: TileLook, at: Point, size: number): void {
+export function drawTile(surface: Surface, palette: Palette, look: TileLook, at: Point, size: number): void {
   const { state, text, isRinged, skill } = look;
   const { x, y } = at;
   const hasSkill = skill !== undefined && state !== 'missing';

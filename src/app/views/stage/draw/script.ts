@@ -115,6 +115,8 @@ export interface Draft {
   /** The height of the line from the task to the answer. */
   axis: number;
   isNarrow: boolean;
+  /** Heaps under the scene make its lesser notes redundant. */
+  hasHeaps: boolean;
   /** Converts a simulated time to seconds on stage. */
   when(time: number): number;
   script: Script;

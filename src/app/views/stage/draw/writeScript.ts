@@ -17,6 +17,8 @@ export interface StageRoom {
   noteArea: Rect;
   reserved: readonly Rect[];
   isNarrow: boolean;
+  /** Under the area, for what happened in the recent tasks. */
+  strip?: Rect;
 }
 
 /** The layout follows from how the team is connected, never from which architecture it is. */
@@ -33,6 +35,7 @@ export function writeScript(replay: TaskReplay, timing: Timing, room: StageRoom)
     replay,
     area,
     isNarrow,
+    hasHeaps: room.strip !== undefined,
     // A low row leaves room for the captions under its trays.
     axis: area.y + area.height / 2 - (area.height < 110 ? 6 : 0),
     when: (time) => timing(replay, time),

@@ -3,7 +3,7 @@ import { type Cast, columnBox, labelModel, placeAgents } from '../cast.ts';
 import { bow, shift } from '../routes.ts';
 import { addLabel, addLink, type Draft, moveFrom, since } from '../script.ts';
 import { addPill, type Ends, PILL_HEIGHT, submitTile } from '../trays.ts';
-import { addAttempts, addNote, addVoters, BEAT_SECONDS, deskOf, portOf, sendToPill } from './voters.ts';
+import { addAttempts, addNote, addVoters, BEAT_SECONDS, deskOf, sendToPill } from './voters.ts';
 
 /** The cheap agents answer first, and the strong one only if they differ. Returns the cheap ones. */
 export function addCascade(draft: Draft, ends: Ends): Cast {
@@ -28,7 +28,7 @@ export function addCascade(draft: Draft, ends: Ends): Cast {
   const route = [pill.exit, strong.entry(strongAgent)];
   addLink(draft, 'solid', route);
   addLink(draft, 'dotted', bypass);
-  addLink(draft, 'dotted', [portOf(strong, strongAgent), ends.end]);
+  addLink(draft, 'dotted', [strong.exit(strongAgent), ends.end]);
   const between = { x: (route[0].x + route[1].x) / 2, y: axis };
   if (escalated) {
     const asked = Math.max(compared, when(escalated.attempt.from));

@@ -39,7 +39,7 @@ export function stageAnswers(draft: Draft): void {
       from: answers[0]?.readyAt ?? 0,
       at: { x: ends.xAt(0.38), y: draft.axis },
     });
-  if (replay.rule === 'lead' && unasked.length > replay.crashes.length)
+  if (replay.rule === 'lead' && !draft.hasHeaps && unasked.length > replay.crashes.length)
     addNote(
       draft,
       `${unasked.length} not asked`,

@@ -216,7 +216,7 @@ export function stageDelegation(draft: Draft): void {
   }
   addWaitingTiles(draft, ends.task, scene.leavesAt);
   const placeOf = (agent: number): Point => tree.castOf(agent).centre(agent);
-  addMismatchNote(draft, placeOf);
+  if (!draft.hasHeaps) addMismatchNote(draft, placeOf);
   addFailureNotes(draft, ends, arrivals, placeOf);
   const byTime = sort(scene.rejections.values(), ({ from }) => from);
   draft.notes.push(...sort(byTime, ({ tone }) => tone !== 'wrong').slice(0, 1));
