@@ -97,13 +97,13 @@ export const gossipExamples: Example[] = defineExamples([
     pinned: { '1,000 agents': { agents: 1000 }, '100 agents': { agents: 100 } },
     view: {
       main: 'environment',
-      panel: 'In order of arrival',
-      charts: ['environment.spread', 'environment.informed'],
+      panel: 'Who knows',
+      charts: ['environment.informed'],
       ranges: { 'environment.informed': { log: true } },
       scaling: { measure: 'time', from: 80, to: 2500, axes: 'log-x' },
       controls: ['agents', 'protocol.fanout', 'network.meanSeconds', 'network.loss'],
       layout: 'distance',
-      pace: 2.15,
+      pace: 3.7,
       duration: 30,
     },
   },
@@ -116,7 +116,6 @@ export const gossipExamples: Example[] = defineExamples([
       'An outbreak grows until immunity leaves each case less than one new case, so fewer contacts give a lower, later peak.',
     suggestion: 'cut the infectious period to 1.2 s, so that R₀ is below 1.',
     action: { set: { 'protocol.recoverySeconds': 1.2 } },
-    figures: ['protocol.peak'],
     sliderRanges: {
       agents: [50, 5000],
       'protocol.contactRate': [0.1, 3],
@@ -144,7 +143,7 @@ export const gossipExamples: Example[] = defineExamples([
     view: {
       main: 'environment',
       panel: 'Population',
-      charts: ['protocol.infective'],
+      charts: ['protocol.peak', 'protocol.infective'],
       scaling: { tile: false },
       controls: ['agents', 'protocol.contactRate', 'protocol.recoverySeconds', 'environment.witnesses'],
       layout: 'grid',
@@ -206,7 +205,6 @@ export const gossipExamples: Example[] = defineExamples([
     suggestion: 'lose 30% of the packets, so that the error stops shrinking.',
     action: { set: { 'network.loss': 0.3 }, from: 20 },
     menu: 'topology',
-    showsState: true,
     sliderRanges: {
       agents: [8, 500],
       'topology.degree': [2, 20],
@@ -222,7 +220,8 @@ export const gossipExamples: Example[] = defineExamples([
       environment: noUpdates,
     },
     view: {
-      charts: ['agents:value', 'protocol.error'],
+      main: 'environment',
+      charts: ['protocol.error'],
       ranges: { 'protocol.error': { log: true } },
       controls: ['agents', 'topology.degree', 'network.meanSeconds', 'network.loss'],
       colour: 'closeness',

@@ -31,9 +31,9 @@ describe('glyphs', () => {
     const [term] = frame.data.channelAt(1, 1);
     expect(words.filter((word) => word === String(term)).length).toBeGreaterThanOrEqual(5);
     expect(words.filter((word) => /^(Agent )?\d · (leader|follower)$/.test(word))).toHaveLength(5);
-    expect(summary.legend.map(({ mark }) => mark)).toEqual(
-      expect.arrayContaining(['number', 'arc', 'badge']),
-    );
+    expect(summary.legend.map(({ mark }) => mark)).toEqual(expect.arrayContaining(['number', 'arc']));
+    const paxos = show({ ...raft, protocol: { id: 'multi-paxos' } }, 1);
+    expect(paxos.summary.legend.map(({ mark }) => mark)).toContain('badge');
     expect(words).toContain('won 3 of 5 votes');
     expect(summary.description).toMatch(new RegExp(`Term: ${term}\\..*Votes: 3 of 5\\.`));
   });
@@ -50,8 +50,11 @@ describe('glyphs', () => {
   });
 
   it('leaves out the glyphs that have no room, and reads none in a large run', () => {
-    const { frame, summary } = show({ ...raft, agents: 200 }, 0, [], { layout: 'grid' });
+    const { frame } = show({ ...raft, agents: 200 }, 0, [], { layout: 'grid' });
     expect(frame.glyphs.map(({ kind }) => kind)).toContain('arc');
+    const { summary } = show({ ...raft, agents: 200, protocol: { id: 'multi-paxos' } }, 0, [], {
+      layout: 'grid',
+    });
     expect(summary.legend.map(({ mark }) => mark)).not.toContain('badge');
     expect(drive({ ...gossip, agents: 401, protocol: { id: 'push-sum' } }).data.glyphs).toEqual([]);
   });

@@ -60,22 +60,27 @@ describe('consensus', () => {
 
   it('shows as many committed commands in a Raft log as the server has', () => {
     const data = runTo(exampleScenario('raft'), 0.6);
-    const badges = data.glyphs.find(({ kind }) => kind === 'badge')?.values ?? [];
+    const commit = data.recording.channels.findIndex(({ id }) => id === 'commit');
     const counts = readMatrices(data)[0].rows.map(
       ({ cells }) => cells.filter((cell) => cell?.style?.label === 'Solid: committed').length,
     );
-    expect(counts).toEqual([...badges]);
+    // The first entry is the leader's no-op.
+    expect(counts).toEqual(Array.from(data.channelAt(commit, 0.6), (index) => index - 1));
     expect(Math.min(...counts)).toBeGreaterThan(0);
   });
 
   it('shows PBFT replicas being told different things and executing the same', () => {
-    const [told, executed] = readMatrices(runTo(exampleScenario('pbft'), 0.45)).map(({ columns, rows }) =>
-      columns.map(
-        (_, column) => new Set(rows.flatMap(({ cells }) => cells[column]?.style?.glyph ?? [])).size,
-      ),
-    );
-    expect(Math.max(...told)).toBe(2);
-    expect(Math.max(...executed)).toBe(1);
+    const [{ rows }] = readMatrices(runTo(exampleScenario('pbft'), 0.33));
+    const [liar, ...others] = rows.map(({ cells }) => cells.map((cell) => cell?.text));
+    const agreed = others.pop() ?? [];
+    expect(liar).toEqual(Array(4).fill('A and B'));
+    expect(agreed).toHaveLength(4);
+    for (const [batch, outcome] of agreed.entries()) {
+      const told = others.map((texts) => texts[batch]);
+      expect(new Set(told)).toEqual(new Set(['told A', 'told B']));
+      expect(outcome).toMatch(/^[AB]: 3 votes$/);
+      expect(told.filter((text) => text === `told ${outcome?.[0]}`)).toHaveLength(2);
+    }
   });
 });
 

@@ -82,10 +82,10 @@ it('Figure 8 erases the majority’s entry only if the later one is on a minorit
   const [erased, kept] = [0, 1].map((run) =>
     look('raft-figure-8', 1.6, run)
       .ofKind('matrix')
-      .flatMap(({ main, caption }) => (main ? caption : [])),
+      .flatMap(({ main, label, caption }) => (main ? [label, caption] : [])),
   );
-  expect(erased).toEqual(['term 4 is on 1 of 5', 'term 2 is erased']);
-  expect(kept).toEqual(['term 4 is on 3 of 5', 'term 2 is still on 3 of 5']);
+  expect(erased).toEqual(['Agent 4 can get 4 of 5 votes', 'term 2 is erased']);
+  expect(kept).toEqual(['Agent 4 can get 2 of 5 votes', 'term 2 is still on 3 of 5']);
 });
 
 it('PBFT’s caption stops accusing the primary once it has been replaced', () => {
@@ -108,10 +108,24 @@ it('flooding draws every link as used, and Plumtree a tree', () => {
   expect([0, 1].map(countLinks)).toEqual([27, 81]);
 });
 
-it('the informed share of a crowd is the share of its tiles', () => {
-  const run = look('large-gossip', 11, 1);
-  const tiles = run.ofKind('matrix')[0].rows.flatMap(({ cells }) => cells);
-  const informed = tiles.findIndex((cell) => cell?.style?.label === 'Uninformed');
-  expect(tiles).toHaveLength(1000);
-  expect(informed / 10).toBeCloseTo(run.metrics['environment.spread'], 9);
+it('a crowd has a tile with the informed count for each second, until all know', () => {
+  const run = look('large-gossip', 30, 1);
+  const texts = run.ofKind('matrix')[0].rows.flatMap(({ cells }) => cells.map((cell) => cell?.text));
+  const seconds = run.metrics['environment.allKnow'];
+  expect(texts).toHaveLength(Math.ceil(seconds));
+  expect(texts.at(-1)).toBe(`${seconds.toFixed(1)} s`);
+  expect(texts[8]).toBe(`${look('large-gossip', 9, 1).metrics['environment.informed']}`);
+});
+
+it('push-sum’s lines end within the measured error, and its example moves towards the neighbour', () => {
+  const run = look('push-sum', 10);
+  const [{ lines, points }] = run.ofKind('plot');
+  const ends = lines.map(({ positions }) => positions[positions.length - 1][1]);
+  const mean = ends[24];
+  expect(Math.max(...ends.slice(0, 24).map((end) => Math.abs(end - mean)))).toBeCloseTo(
+    run.metrics['protocol.error'],
+    9,
+  );
+  const [own, neighbour, result] = points.map(({ at }) => at[1]);
+  expect((result - own) * (neighbour - result)).toBeGreaterThan(0);
 });

@@ -5,7 +5,7 @@ import { framesPerSecond, NETWORK_CANVAS, newPage, printRow, withBrowser } from 
 const TARGET = '≥ 50 frames/s';
 const WARM_UP_MS = 4000;
 
-/** Raft shows a number, a running timer, votes and a badge. @param {number} agents @param {number} seed */
+/** Raft shows a number, a running timer and votes. @param {number} agents @param {number} seed */
 const raft = (agents, seed) => ({
   version: 1,
   seed,

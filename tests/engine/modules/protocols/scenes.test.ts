@@ -101,7 +101,7 @@ it('shows PBFT’s phases in order, or the versions once a traitor has been prim
     environment,
     faults: [{ id: 'byzantine', liars: 1, behaviour: 'equivocating', who: 'first' }],
   });
-  expect(matrices[0].label).toBe('What the primary proposed');
+  expect(matrices[0].label).toBe('A version needs 3 of 4 votes');
 });
 
 it('shows lieutenants outvoting a commander who gave different orders', () => {

@@ -86,6 +86,17 @@ function dropTints(legend: LegendItem[], palette: Palette): LegendItem[] {
   return legend.some(isState('blue')) ? legend.filter((item) => !isState('paleBlue')(item)) : legend;
 }
 
+/** Entries that the picture explains by itself leave a long legend: named messages, and sizes by links. */
+function dropEvident(legend: LegendItem[], frame: NetworkFrame, { sizeScale }: NetworkInputs): LegendItem[] {
+  if (legend.length <= MAX_PLAIN_ENTRIES) return legend;
+  const isByDegree = sizeScale?.channel.id === 'degree';
+  const hasOneMessage = legend.filter(({ mark }) => mark === 'comet' || mark === 'arrow').length === 1;
+  const dropsMessage = hasOneMessage && (isByDegree || namesMessages(frame));
+  return legend.filter(
+    ({ mark }) => !(mark === 'sizes' && isByDegree) && !(mark === 'comet' && dropsMessage),
+  );
+}
+
 function linkLegend(frame: NetworkFrame, { run, edges }: NetworkInputs): LegendItem[] {
   const { palette, links, data } = frame;
   const items: LegendItem[] = [];
@@ -148,7 +159,7 @@ export function summarizeNetwork(frame: NetworkFrame, inputs: NetworkInputs): Pi
     run.seen.crashes && data.n > MAX_COUNTABLE_AGENTS ? `Crashed agents: ${formatNumber(crashed)}.` : '',
   ];
   return {
-    legend: dropTints(legend, palette),
+    legend: dropTints(dropEvident(legend, frame, inputs), palette),
     description: [
       `Network of ${formatCount(data.n, 'agent')} and ${links}.`,
       ...new Set(counts),

@@ -12,8 +12,8 @@ import { listPairs } from './traffic.ts';
 /** Canvas takes more than linear time over one path with many crossings, so edges are stroked in batches. */
 const EDGES_PER_PATH = 16;
 const MAX_SHORTCUTS = 250;
-/** More shortcuts than this fade, so that the agents stay in front. */
-const MAX_STRONG_SHORTCUTS = 20;
+/** More shortcuts or repair links than this fade, so that the agents stay in front. */
+const MAX_STRONG_LINKS = 20;
 const MAX_ADDED_LINKS = 2000;
 
 export const cutStyle = (palette: Palette) => ({ stroke: palette.series[ORANGE], dash: [2, 4], width: 1.3 });
@@ -103,7 +103,7 @@ export function listShortcuts(frame: NetworkFrame): [number, number][] {
 
 export function drawAddedLinks(surface: Surface, frame: NetworkFrame): void {
   const links = listPairs(frame.addedLinks.subarray(0, 2 * MAX_ADDED_LINKS));
-  const opacity = Math.min(1, 1.6 * edgeOpacity(frame, links));
+  const opacity = Math.min(1, Math.sqrt(MAX_STRONG_LINKS / links.length), 1.6 * edgeOpacity(frame, links));
   strokeEdges(surface, frame, links, { ...repairStyle(frame.palette), opacity });
 }
 
@@ -146,7 +146,7 @@ export function drawEdges(surface: Surface, frame: NetworkFrame): void {
   const opacity = edgeOpacity(frame, [...open, ...unused, ...blocked]);
   strokeEdges(surface, frame, unused, { stroke: palette.muted, opacity: 0.3 * opacity });
   strokeEdges(surface, frame, open, { stroke: palette.muted, opacity });
-  const strength = Math.min(1, Math.sqrt(MAX_STRONG_SHORTCUTS / shortcuts.length));
+  const strength = Math.min(1, Math.sqrt(MAX_STRONG_LINKS / shortcuts.length));
   strokeEdges(surface, frame, shortcuts, { ...shortcutStyle(palette), opacity: 0.7 * strength });
   strokeEdges(surface, frame, blocked, { ...cutStyle(palette), opacity });
   drawTraffic(surface, frame);

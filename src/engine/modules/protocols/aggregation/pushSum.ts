@@ -22,6 +22,7 @@ import { acceptPiggyback, bytesWithPiggyback, createPiggyback, piggybackHooks } 
 import { clearAgent, createSeenSet, type SeenSet } from '../shared/seenSet.ts';
 import type { SetPayload } from '../shared/updateSets.ts';
 import { pushSumDemo } from './demos.ts';
+import { type EstimateHistory, estimateScenes, recordHalf } from './pushSumScene.ts';
 import { averagingScaling } from './scaling.ts';
 import { spectralGap } from './spectralGap.ts';
 
@@ -64,7 +65,7 @@ interface Mass {
   w: number;
 }
 
-export interface PushSumState {
+export interface PushSumState extends EstimateHistory {
   /** Each agent's sum and weight. Its estimate of the mean is s / w. */
   s: Float64Array;
   w: Float64Array;
@@ -121,6 +122,7 @@ export const pushSum = defineProtocol<typeof params, PushSumState>({
       read: ({ s, w }, _host, _values, agent) => `sum ${shorten(s[agent])} ÷ weight ${shorten(w[agent])}`,
     },
   ],
+  scenes: estimateScenes,
   rules: RULES,
   metrics: [
     ...errorMetrics.map((metric) => ({
@@ -200,6 +202,7 @@ export const pushSum = defineProtocol<typeof params, PushSumState>({
     const payload = rawPayload as PushPayload;
     const w = readWeight(payload);
     host.log?.followed(to, RULES.add);
+    recordHalf(state, host, to, s, w);
     state.s[to] += s;
     state.w[to] += w;
     host.log?.followed(to, RULES.estimate);

@@ -11,33 +11,23 @@ const MAX_AGENTS = 2000;
 interface Tally {
   agents: number;
   informed: number;
-  waitSeconds: number;
 }
 
-const formatMeanWait = ({ informed, waitSeconds }: Tally): string =>
-  `${Number((waitSeconds / informed).toPrecision(2))} s`;
-
 /** On a graph with hubs: how far the update in `slot` has spread among them, and among the other agents. */
-export function hubScenes(state: ArrivalTimes, { graph, items, n }: Host, slot: number): Scene[] {
+export function hubScenes(state: ArrivalTimes, { graph, n }: Host, slot: number): Scene[] {
   if (graph.complete || n > MAX_AGENTS || slot < 0) return [];
   const minHubDegree = Math.max(HUB_RATIO, Math.ceil((HUB_RATIO * graph.targets.length) / n));
-  const [hubs, others] = [0, 1].map((): Tally => ({ agents: 0, informed: 0, waitSeconds: 0 }));
+  const [hubs, others] = [0, 1].map((): Tally => ({ agents: 0, informed: 0 }));
   readReceivedAt(state).forEach((time, agent) => {
     const tally = degree(graph, agent) >= minHubDegree ? hubs : others;
     tally.agents += 1;
-    if (time === Infinity) return;
-    tally.informed += 1;
-    tally.waitSeconds += time - items.bornAt[slot];
+    if (time < Infinity) tally.informed += 1;
   });
   if (hubs.agents === 0) return [];
   return [
     {
       kind: 'bars',
       label: 'Informed: more neighbours can tell a hub',
-      caption:
-        hubs.informed > 0 && others.informed > 0
-          ? `Mean wait so far: hubs ${formatMeanWait(hubs)}, others ${formatMeanWait(others)}`
-          : 'Each link is a chance to hear',
       main: true,
       minor: true,
       bars: [

@@ -51,9 +51,4 @@ export const glyphs: Glyph<State, Values>[] = [
       return votedFor >= 0 ? `voted for agent ${votedFor}` : 'hears no leader';
     },
   },
-  {
-    kind: 'badge',
-    label: 'Committed commands',
-    read: ({ servers }, _host, _values, agent) => servers[agent].commandsApplied,
-  },
 ];

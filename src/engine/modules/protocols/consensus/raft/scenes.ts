@@ -36,7 +36,8 @@ const countCopies = ({ servers }: State, index: number, term: number): number =>
 const isContested = ({ servers }: State, index: number, term: number): boolean =>
   servers.some(({ log }) => termAt(log, index) >= 1 && termAt(log, index) !== term);
 
-function createCell(state: State, agent: number, index: number, prefix: string): MatrixCell | null {
+/** Without a `prefix`, the term is not written. */
+function createCell(state: State, agent: number, index: number, prefix?: string): MatrixCell | null {
   const { servers, lastOverwrite } = state;
   const { log } = servers[agent];
   if (index > lastLogIndex(log)) return null;
@@ -52,13 +53,17 @@ function createCell(state: State, agent: number, index: number, prefix: string):
           pale: !isCommitted,
         };
   if (lastOverwrite?.index === index && lastOverwrite.servers.includes(agent))
-    return { style: OVERWRITTEN, text: `${prefix}${lastOverwrite.oldTerm}→${term}` };
+    return { style: OVERWRITTEN, text: `${prefix ?? ''}${lastOverwrite.oldTerm}→${term}` };
   const isAtStake =
     !isCommitted &&
     lastOverwrite?.index !== index &&
     isContested(state, index, term) &&
     2 * countCopies(state, index, term) > servers.length;
-  return { style, text: `${prefix}${term}`, mark: isAtStake ? 'On a majority' : undefined };
+  return {
+    style,
+    text: prefix === undefined ? undefined : `${prefix}${term}`,
+    mark: isAtStake ? 'On a majority' : undefined,
+  };
 }
 
 /** Whether the agent is a candidate to which a majority must refuse its vote (section 5.4.1). */
@@ -151,11 +156,12 @@ export function scenes(state: State, host: Host): Scene[] {
   const hasSeveralTerms = shown.some(({ log }) => lastLogTerm(log) > 1);
   // In a longer log, entries pass through this state too quickly to read about it.
   const minority = hasRoom && hasSeveralTerms ? describeMinority(state) : undefined;
+  const prefix = hasRoom ? 'term ' : '';
   const rows = shown.map((_, agent) => ({
     label: `Agent ${agent}`,
     agent,
     note: describeRole(state, host, agent, hasRoom),
-    cells: indices.map((index) => createCell(state, agent, index, hasRoom ? 'term ' : '')),
+    cells: indices.map((index) => createCell(state, agent, index, hasSeveralTerms ? prefix : undefined)),
   }));
   const beforeAndAfter = conflictScenes(state, host);
   return [

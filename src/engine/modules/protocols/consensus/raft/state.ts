@@ -97,10 +97,13 @@ interface Overwrite {
 export interface Conflict {
   index: number;
   term: number;
-  /** The term of the leader's last entry. */
-  nextTerm: number;
   /** By server, the terms of these two entries, or 0. */
   terms: number[][];
+  leader: number;
+  /** A server with the conflicting entry. */
+  rival: number;
+  /** By server, the term of its last entry, and whether its log lets it vote for the rival. */
+  ballots: { lastTerm: number; isWilling: boolean }[];
 }
 
 export interface State {
