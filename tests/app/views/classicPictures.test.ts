@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import type { BarsScene, MatrixScene } from '../../../src/engine/contract/scene.ts';
-import { openWorld } from '../../../src/engine/open.ts';
+import { Recorder } from '../../../src/engine/kernel/recording/recorder.ts';
+import { partsOf } from '../../../src/engine/open.ts';
 import { readGlyphs } from '../../../src/engine/session/glyphs.ts';
 import { readScenes } from '../../../src/engine/session/inspect.ts';
 import { examples } from '../../../src/content/examples/index.ts';
@@ -10,7 +11,7 @@ import { listPairs } from '../../../src/app/views/network/draw/traffic.ts';
 function look(id: string, time: number, run = 0) {
   const [{ document }] = examples.filter((example) => example.id === id);
   const { scenario, commands } = [document, ...document.pinned][run];
-  const world = openWorld(scenario, commands);
+  const { world } = new Recorder(partsOf(scenario), commands);
   world.advance(time);
   const glyphs = readGlyphs(world);
   const scenes = readScenes(world, 0);
