@@ -85,6 +85,7 @@ export const metrics: readonly Metric<TriageState, Values>[] = [
   ...Array.from({ length: LEVELS }, (_, i) => ({
     id: `wait-${i + 1}`,
     label: `Wait of ${ACUITY_NAMES[i].slice(2).toLowerCase()} cases`,
+    short: `${ACUITY_NAMES[i].slice(2)} wait`,
     unit: 'min',
     help: `Mean wait of patients who arrived at acuity level ${i + 1}.`,
     better: 'less' as const,
