@@ -210,7 +210,7 @@ describe('columns', () => {
       { cost: 0.002, tokens: 1500 },
       { cost: undefined, tokens: 2000 },
     ]);
-    expect(said).toMatch(/"3 €"[^]*ended in an error/);
+    expect(said).toMatch(/"3 €"[^]*marked with an error/);
   });
 });
 

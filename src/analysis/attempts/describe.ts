@@ -133,7 +133,7 @@ export function listFigures({ tasks, attempts, parameters, tokens, cost }: Model
     'Variation between tasks':
       correlation === null ? null : `${share(correlation)} (0% if all are equally hard)`,
     'Identical wrong answers': share(sameError),
-    'Missing answers': noAnswer ? share(noAnswer) : null,
+    'Missing answers': noAnswer ? `${share(noAnswer)} of the wrong attempts` : null,
     'Tokens per attempt': tokens === null ? null : formatTokens(tokens),
     'Cost per attempt': cost === null ? null : formatMoney(cost),
   };
