@@ -335,4 +335,6 @@ export const describePartialCredit = (count: number): string[] =>
   count > 0 ? [`Attempts with partial credit, which count as wrong: ${count}.`] : [];
 
 export const describeCountedErrors = (count: number): string[] =>
-  count > 0 ? [`Attempts that are marked with an error or ran out of time, which count as wrong: ${count}.`] : [];
+  count > 0
+    ? [`Attempts that are marked with an error or ran out of time, which count as wrong: ${count}.`]
+    : [];
