@@ -228,7 +228,11 @@ export const resultStatements: Readonly<Partial<Record<string, ResultStatement>>
     'learner.throughput',
     (as) => `Asynchronous training applies ${as} many updates per second`,
   ),
-  specialists: ratioOf(STEPS_CORRECT, (as) => `Specialists get a step right ${as} often as generalists`),
+  specialists: valuesOf(
+    'environment.allRight',
+    ([specialists, generalists]) =>
+      `Specialists solve ${specialists} of the tasks, and generalists ${generalists}`,
+  ),
   incentives: inverseRatioOf('architecture.effort', (as) => `Workers who keep their own gain try ${as} hard`),
   trust: (run) =>
     `Honest agents have a trust score of ${run.text('remedies.0.trust-honest')}, and dishonest ones of ${run.text('remedies.0.trust-untrustworthy')}.`,
