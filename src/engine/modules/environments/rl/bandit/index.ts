@@ -103,7 +103,6 @@ export const bandit = defineEnvironment<typeof params, BanditState>({
     {
       id: 'optimal',
       label: 'Optimal action rate',
-      short: 'Best choice',
       unit: '%',
       better: 'more',
       help: 'Percentage of all pulls that chose an optimal arm.',
