@@ -270,3 +270,18 @@ describe('the legend of scenes', () => {
     expect(play(['ab', 'a', 'ab', 'a'], false, [0, 5, 0, 5])).toBe('a');
   });
 });
+
+it('a legend keeps no entry of a picture that another has replaced', () => {
+  const legend = new SteadyLegend();
+  const show = (time: number, ...labels: string[]) =>
+    legend
+      .update(
+        labels.map((label) => ({ label, mark: 'box', colour: 'blue' })),
+        time,
+        true,
+      )
+      .map(({ label }) => label);
+  show(1, 'Committed', 'Awaits commit');
+  expect(show(2, 'Committed')).toEqual(['Committed', 'Awaits commit']);
+  expect(show(3, 'On a majority', 'Conflicting')).toEqual(['On a majority', 'Conflicting']);
+});

@@ -28,6 +28,9 @@ export class SteadyLegend {
     if (time < this.time)
       this.entries = this.entries.filter(({ absences, hasReturned }) => absences === 0 || hasReturned);
     this.time = time;
+    // Another picture may use the same colours with other meanings.
+    const keys = new Set(items.map(identify));
+    if (keys.size > 1 && !this.entries.some(({ key }) => keys.has(key))) this.entries = [];
     for (const entry of this.entries) entry.absences++;
     let place = 0;
     for (const item of items) {
