@@ -64,6 +64,8 @@ export function isWithinNoise(metric: string, a: Sampled, b: Sampled): boolean {
 /** Ends a sentence that quotes one metric of two runs. Equal figures need no remark. */
 export function endWithTie(metric: string, a: Reading, b: Reading): string {
   if (a.text(metric) === b.text(metric) || !isWithinNoise(metric, a, b)) return '.';
+  // A lead that nearly every seed shows is small, but it is no noise.
+  if (differSeedBySeed(metric, a, b)) return '.';
   return areFarApart(a.value(metric), b.value(metric))
     ? ', but that gap is within the noise.'
     : ': a tie within the noise.';

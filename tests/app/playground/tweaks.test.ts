@@ -5,7 +5,7 @@ import { sweepableParameters } from '../../../src/app/playground/scaling/store/v
 import { runLabels } from '../../../src/app/playground/store/differences.ts';
 import { followCommands } from '../../../src/app/playground/store/linkedRuns.ts';
 import type { MeasuredData, PlaygroundDocument } from '../../../src/content/documents/document.ts';
-import { isWithinNoise } from '../../../src/content/examples/resultPhrases.ts';
+import { endWithTie, isWithinNoise, type Reading } from '../../../src/content/examples/resultPhrases.ts';
 import type { Value } from '../../../src/engine/contract/params.ts';
 import { afterChoosing, stateOf } from '../../helpers/demos.ts';
 import { catalog, findExample, otherValues, simulate, snapshotAt, tweak } from './tweaks.ts';
@@ -78,6 +78,24 @@ describe('after a tweak', () => {
     const isTie = (values: number[]): boolean => isWithinNoise('wait', readingOf(values), short);
     expect(isTie([6, 9, 5, 200, 7, 12, 8, 20])).toBe(false);
     expect(isTie([2, 9, 1, 200, 7, 3, 8, 20])).toBe(true);
+  });
+
+  it('a small lead that every seed shows is not called noise', () => {
+    const readingOf = (values: number[]) => {
+      const mean = values.reduce((sum, value) => sum + value) / values.length;
+      const reading: Partial<Reading> = {
+        value: () => mean,
+        margin: () => 3,
+        bySeed: () => values,
+        text: () => String(mean),
+      };
+      return reading as Reading;
+    };
+    const vote = readingOf([64, 72, 66, 70, 65, 71, 68, 68]);
+    expect(endWithTie('solved', readingOf([65, 73, 67, 71, 66, 72, 69, 69]), vote)).toBe('.');
+    expect(endWithTie('solved', readingOf([69, 69, 71, 67, 70, 68, 73, 65]), vote)).toBe(
+      ': a tie within the noise.',
+    );
   });
 
   it('the number of PBFT’s liars changes its run', () => {

@@ -50,7 +50,7 @@ const CASCADE = {
 
 const POOLING: Mechanism = {
   ...SIGNALS_USED,
-  text: 'Every signal counts, so their errors cancel',
+  text: 'Every signal that arrives counts, so their errors cancel',
   explains: 'rises',
   shows: 'rises',
 };
