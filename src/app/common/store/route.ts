@@ -14,6 +14,9 @@ export const routeStore = createStore<Route>(() => ({ hash: '', visit: 0 }));
 /** The Playground's latest fragment, so that leaving the section loses no work. */
 export const lastPlaygroundHash = createStore<string>(() => 'playground');
 
+/** The fragment that was last read or written. The address changes before `hashchange` is dispatched. */
+let knownHash = '';
+
 const withoutHashSign = (hash: string): string => hash.replace(/^#/, '');
 
 /** Question ids have no prefix, so every fragment that names no other section belongs to Questions. */
@@ -30,6 +33,7 @@ function rememberPlayground(hash: string): void {
 }
 
 function readLocation(): void {
+  knownHash = location.hash;
   const hash = withoutHashSign(location.hash);
   rememberPlayground(hash);
   routeStore.setState(({ visit }) => ({ hash, visit: visit + 1 }));
@@ -51,10 +55,11 @@ export function navigate(hash: string): void {
 export function replaceHash(hash: string, addsEntry = false): void {
   const fragment = withoutHashSign(hash);
   rememberPlayground(fragment);
-  // A debounced write can arrive after the user has left the section.
-  if (sectionOf(fragment) !== sectionOf(location.hash)) return;
+  // A debounced write can arrive after the user has left the section, or has followed a link not yet read.
+  if (sectionOf(fragment) !== sectionOf(location.hash) || location.hash !== knownHash) return;
   if (addsEntry && location.hash !== `#${fragment}`) history.pushState(null, '', `#${fragment}`);
   else history.replaceState(null, '', `#${fragment}`);
+  knownHash = location.hash;
 }
 
 /** `?wall` hides the header and enlarges the type. */
