@@ -33,22 +33,32 @@ export function countClasses(
   );
 }
 
-/** The number of test samples that a model assigns to each class. */
-export function countPredictions(
+/** Counts the test samples in the bins that `selectBin` gives for a model's prediction and the true label. */
+function countOutcomes(
   data: Dataset,
   seconds: number,
   values: DatasetValues,
   model: Float64Array,
+  bins: number,
+  selectBin: (prediction: number, label: number) => number,
 ): Float64Array {
   const shape = getModelShape(data, values);
   const { predictor } = selectModel(values.model, data.classes);
   const scratch = createScratch(shape);
-  return countLabels(data.classes, data.offsets[data.offsets.length - 1], data.samples, (sample) => {
-    readSample(data, sample, seconds, values, scratch.x);
+  return countLabels(bins, data.offsets[data.offsets.length - 1], data.samples, (sample) => {
+    const label = readSample(data, sample, seconds, values, scratch.x);
     predictor.forward(model, shape, scratch);
-    return predictClass(scratch.scores, shape);
+    return selectBin(predictClass(scratch.scores, shape), label);
   });
 }
+
+/** The number of test samples that a model assigns to each class. */
+export const countPredictions = (
+  data: Dataset,
+  seconds: number,
+  values: DatasetValues,
+  model: Float64Array,
+): Float64Array => countOutcomes(data, seconds, values, model, data.classes, (prediction) => prediction);
 
 /** The share of each class's test samples that a model classifies correctly. NaN for a class that has none. */
 export function measureRecall(
@@ -57,19 +67,9 @@ export function measureRecall(
   values: DatasetValues,
   model: Float64Array,
 ): Float64Array {
-  const shape = getModelShape(data, values);
-  const { predictor } = selectModel(values.model, data.classes);
-  const scratch = createScratch(shape);
   // The first half counts the mistakes in each class, and the second half the correct answers.
-  const counts = countLabels(
-    2 * data.classes,
-    data.offsets[data.offsets.length - 1],
-    data.samples,
-    (sample) => {
-      const label = readSample(data, sample, seconds, values, scratch.x);
-      predictor.forward(model, shape, scratch);
-      return predictClass(scratch.scores, shape) === label ? data.classes + label : label;
-    },
+  const counts = countOutcomes(data, seconds, values, model, 2 * data.classes, (prediction, label) =>
+    prediction === label ? data.classes + label : label,
   );
   return counts.slice(data.classes).map((correct, label) => correct / (correct + counts[label]));
 }
