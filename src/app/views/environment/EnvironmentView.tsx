@@ -1,4 +1,5 @@
-import { type ReactNode, useLayoutEffect, useMemo, useRef, useState } from 'react';
+import { type ReactNode, useLayoutEffect, useRef, useState } from 'react';
+import type { Scene } from '../../../engine/contract/scene.ts';
 import { explainFailure, type Failure, findPreviousFailure } from '../../session/failures.ts';
 import { CanvasSurface } from '../drawing/draw/canvasSurface.ts';
 import { Memo } from '../drawing/draw/memo.ts';
@@ -60,15 +61,17 @@ export function EnvironmentView(props: EnvironmentViewProps): ReactNode {
   );
   const [announcement, announce] = useState('');
   const [heldScenes] = useState(() => new Memo<HeldScenes>());
+  const [figureScenes] = useState(() => new Memo<readonly Scene[]>());
   const [legend] = useState(() => new Memo<SteadyLegend>());
 
   const timeWindow = useTimeWindow(props, canvas, playbackSecondsShown(data), hasTimeAxis(data));
 
+  const present = data.scenesAt(clock.time);
   const canEdit = props.editors && (!compact || props.editTarget);
-  const editor = useSceneEditor(props.editors, canEdit ? data.scenesAt(clock.time) : [], props.editTarget);
+  const editor = useSceneEditor(props.editors, canEdit ? present : [], props.editTarget);
 
   // New figures are rendered at once, so the scenes are still those of their instant.
-  const atFigures = useMemo(() => (figures ? data.scenesAt(clock.time) : []), [figures, data, clock]);
+  const atFigures = figureScenes.get([figures, data, clock], () => (figures ? present : []));
 
   const allPanels = (): Panel[] => {
     const context = {
@@ -128,7 +131,7 @@ export function EnvironmentView(props: EnvironmentViewProps): ReactNode {
     },
   });
   // These scenes must change in the same frame as the figures above the picture.
-  const followsFigures = data.scenesAt(clock.time).some(({ totals, showsFigure }) => totals || showsFigure);
+  const followsFigures = present.some(({ totals, showsFigure }) => totals || showsFigure);
   useLayoutEffect(() => {
     if (figures && followsFigures) scheduler.run();
   }, [figures, followsFigures, scheduler]);
