@@ -13,6 +13,7 @@ import type { Host } from '../../../../contract/host.ts';
 import { defineProtocol, type Protocol } from '../../../../contract/protocol.ts';
 import { byzantineActions } from '../../shared/byzantineActions.ts';
 import { benOrDemo } from '../demos.ts';
+import { isResendDue, startResendTimer } from '../shared/binaryAgreement.ts';
 import { binaryAgreementReporting } from '../shared/binaryAgreementMetrics.ts';
 import { describeMessage, inspect } from './inspect.ts';
 import { broadcastStep, handleResendRequest, handleVote, requestResend, RULES } from './rounds.ts';
@@ -37,8 +38,6 @@ export function createBenOr(overrides: Partial<Rules> = {}): Protocol<typeof par
   const activeRules: Rules = { ...standardRules, ...overrides };
   const context = (state: State, host: Host, values: Values): BenOr =>
     createContext(state, host, values, activeRules);
-  const startResendTimer = (host: Host, values: Values, agent: number) =>
-    host.after(agent, 0, values.repeatDelays * host.expectedLatencySeconds);
 
   return defineProtocol<typeof params, State>({
     id: 'ben-or',
@@ -101,10 +100,7 @@ export function createBenOr(overrides: Partial<Rules> = {}): Protocol<typeof par
 
     wake(state, host, values, agent) {
       if (state.agents[agent].finished) return;
-      if (
-        host.now - state.decisions.lastProgressAt >
-        values.repeatDelays * host.expectedLatencySeconds * 0.99
-      )
+      if (isResendDue(host, values, state.decisions.lastProgressAt))
         requestResend(context(state, host, values), agent);
       startResendTimer(host, values, agent);
     },

@@ -14,6 +14,7 @@ import type { Host } from '../../../../contract/host.ts';
 import { defineProtocol, type Protocol } from '../../../../contract/protocol.ts';
 import { byzantineActions } from '../../shared/byzantineActions.ts';
 import { brachaAgreementDemo } from '../demos.ts';
+import { isResendDue, startResendTimer } from '../shared/binaryAgreement.ts';
 import { binaryAgreementReporting } from '../shared/binaryAgreementMetrics.ts';
 import { maxFaulty } from '../shared/quorums.ts';
 import { handleResendRequest, requestResend } from './broadcast.ts';
@@ -39,9 +40,6 @@ const context = (state: State, host: Host, values: Values): Bracha => ({
   n: host.n,
   t: faultThreshold(host.n, values),
 });
-
-const startResendTimer = (host: Host, values: Values, agent: number): void =>
-  host.after(agent, 0, values.repeatDelays * host.expectedLatencySeconds);
 
 export const brachaAgreement: Protocol<typeof params, State> = defineProtocol<typeof params, State>({
   id: 'bracha-agreement',
@@ -104,7 +102,7 @@ export const brachaAgreement: Protocol<typeof params, State> = defineProtocol<ty
   wake(state, host, values, agent) {
     const { round, finished } = state.agents[agent];
     if (finished) return;
-    if (host.now - state.decisions.lastProgressAt > values.repeatDelays * host.expectedLatencySeconds * 0.99)
+    if (isResendDue(host, values, state.decisions.lastProgressAt))
       requestResend(context(state, host, values), agent, round - 1);
     startResendTimer(host, values, agent);
   },

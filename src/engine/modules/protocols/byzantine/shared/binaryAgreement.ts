@@ -51,6 +51,16 @@ export const binaryAgreementParams = {
   }),
 };
 
+const resendSeconds = (host: Host, { repeatDelays }: { repeatDelays: number }): number =>
+  repeatDelays * host.expectedLatencySeconds;
+
+export const startResendTimer = (host: Host, values: { repeatDelays: number }, agent: number): void =>
+  host.after(agent, 0, resendSeconds(host, values));
+
+/** Whether a whole timeout has passed since `lastProgressAt`, with a margin for rounding. */
+export const isResendDue = (host: Host, values: { repeatDelays: number }, lastProgressAt: number): boolean =>
+  host.now - lastProgressAt > resendSeconds(host, values) * 0.99;
+
 export const COIN_RULE = { when: 'The round is inconclusive', action: 'Flip a coin for your next value.' };
 
 export const SHOWN_ROUNDS = 4;
