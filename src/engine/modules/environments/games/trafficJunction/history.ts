@@ -18,9 +18,17 @@ export const createHistory = (size: number): History => ({
 });
 
 /** Call it before any car moves. */
-export function recordDecision({ decisions }: History, cars: Cars, agent: number, brakes: boolean): void {
-  const latest = decisions[SITUATIONS.indexOf(findSituation(cars, agent))];
-  if (latest.push(Number(brakes)) > KEPT_DECISIONS) latest.shift();
+export function recordDecisions(
+  { decisions }: History,
+  cars: Cars,
+  actions: Int32Array,
+  brake: number,
+): void {
+  actions.forEach((action, agent) => {
+    if (cars.path[agent] < 0 || action < 0) return;
+    const latest = decisions[SITUATIONS.indexOf(findSituation(cars, agent))];
+    if (latest.push(Number(action === brake)) > KEPT_DECISIONS) latest.shift();
+  });
 }
 
 export function recordCollisions(history: History, cars: Cars): void {

@@ -9,7 +9,7 @@ import { defineEnvironment } from '../../../../contract/environment.ts';
 import { ratio } from '../../../../math/ratio.ts';
 import { recordStep, returnMetrics, type Returns, createReturns } from '../../rl/episodeReturns.ts';
 import { type Cars, createCars, cellOf, markCollisions, pathsFor, observeCar, countStates } from './cars.ts';
-import { createHistory, type History, recordCollisions, recordDecision } from './history.ts';
+import { createHistory, type History, recordCollisions, recordDecisions } from './history.ts';
 import { params, type Values } from './params.ts';
 import { ARMS, ROUTES } from './roads.ts';
 import { brakingScene, junctionScene } from './scenes.ts';
@@ -167,10 +167,7 @@ export const trafficJunction = defineEnvironment<typeof params, JunctionState>({
     const { cars } = state;
     const paths = pathsFor(cars.size);
     const hasExited = new Uint8Array(host.n);
-    if (host.log)
-      for (let agent = 0; agent < host.n; agent++)
-        if (cars.path[agent] >= 0 && actions[agent] >= 0)
-          recordDecision(state.history, cars, agent, actions[agent] === BRAKE);
+    if (host.log) recordDecisions(state.history, cars, actions, BRAKE);
     for (let agent = 0; agent < host.n; agent++) {
       if (cars.path[agent] < 0) continue;
       cars.age[agent] += 1;

@@ -218,7 +218,6 @@ export const bandit = defineEnvironment<typeof params, BanditState>({
       hasPulled[agent * armCount + arm] = 1;
       expectedReward[agent] += mean;
       state.pulls += 1;
-      if (agent < MAX_AGENTS_SHOWN) state.pullCounts[agent * armCount + arm] += 1;
       observePull(state, host, agent, arm, rewards[agent]);
       state.choseBest[agent] = mean === bestMean ? 1 : 0;
       state.optimalPulls += state.choseBest[agent];

@@ -32,6 +32,7 @@ export function observePull(state: PulledArms, host: Host, agent: number, arm: n
   const isExploratory = scores?.some((score) => score > scores[arm]) ?? false;
   state.isExploring[agent] = Number(isObserved && isExploratory);
   if (!hasHistory) return;
+  state.pullCounts[agent * state.armCount + arm] += 1;
   if (scores) countPull(state.exploration, isExploratory);
   const means = readMeans(state, agent);
   const best = Math.max(...means);

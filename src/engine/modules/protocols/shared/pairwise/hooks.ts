@@ -9,7 +9,8 @@ import { clearAgent } from '../seenSet.ts';
 import { EXCHANGE_RULES } from './explanation.ts';
 import { BUSY, type ExchangePayload, readRequestId, REPLY, REQUEST } from './messages.ts';
 import type { pairwiseParams, PairwiseValues } from './params.ts';
-import { type ExchangeRule, massDrift, type PairwiseState, SHOWN_EXCHANGES } from './state.ts';
+import { observeExchanges } from './scene.ts';
+import { type ExchangeRule, massDrift, type PairwiseState } from './state.ts';
 
 const CLOCK_TIMER = 0;
 const REPLY_TIMER = 1;
@@ -69,8 +70,7 @@ export function createPairwiseHooks(rule: ExchangeRule): PairwiseHooks {
         host.log?.followed(to, EXCHANGE_RULES.adopt);
         state.outstandingMass -= rule.mass(value) - rule.mass(state.x[to]);
         state.x[to] = value;
-        for (const exchange of state.recent)
-          if (exchange.openRequest === requestId) exchange.openRequest = undefined;
+        observeExchanges(state, host)?.adopted(requestId);
       }
     },
 
@@ -158,15 +158,11 @@ function receiveRequest(
   host.log?.followed(responder, rule.explain(state.x[responder], value));
   const [responderValue, initiatorValue] = rule.exchange(state.x[responder], value);
   state.exchanges += 1;
-  if (host.log) {
-    state.recent.unshift({
-      agents: [responder, initiator],
-      before: [state.x[responder], value],
-      after: [responderValue, initiatorValue],
-      openRequest: requestId,
-    });
-    state.recent.splice(SHOWN_EXCHANGES);
-  }
+  observeExchanges(state, host)?.answered(requestId, {
+    agents: [responder, initiator],
+    before: [state.x[responder], value],
+    after: [responderValue, initiatorValue],
+  });
   state.outstandingMass += rule.mass(initiatorValue) - rule.mass(value);
   state.x[responder] = responderValue;
   if (state.requestId[initiator] === requestId) state.replyValue[initiator] = initiatorValue;

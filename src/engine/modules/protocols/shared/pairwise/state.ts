@@ -15,8 +15,6 @@ export interface ExchangeRule {
   mass(value: number): number;
 }
 
-export const SHOWN_EXCHANGES = 5;
-
 /** Each pair has the responder first. */
 export interface Exchange {
   agents: readonly [number, number];
