@@ -11,14 +11,8 @@ import {
 import { rlParams } from '../shared/params.ts';
 import { defineRlLearner } from '../shared/rlLearner.ts';
 import { clearAgentRows, rowIndex } from '../shared/tableLayout.ts';
-import {
-  actionNames,
-  formatValue,
-  MAX_ACTIONS_SHOWN,
-  numberCell,
-  workingsScene,
-} from '../shared/workings.ts';
 import { showBandit } from './demos.ts';
+import { createCreditLog, createExp3Pictures, observeCredit, type ObservedCredits } from './exp3Scenes.ts';
 
 const params = {
   gamma: number({
@@ -33,16 +27,13 @@ const params = {
   ...rlParams,
 };
 
-export interface Exp3Memory {
+export interface Exp3Memory extends ObservedCredits {
   states: number;
   actions: number;
   /** Log weights by agent, state and action. The largest in each state is kept at 0 to prevent overflow. */
   logWeights: Float64Array;
   /** Scratch space for one agent's action probabilities. */
   probabilities: Float64Array;
-  /** For scenes: each agent's latest reward, and the probability of the action that earned it. */
-  lastReward: Float32Array;
-  lastProbability: Float32Array;
 }
 
 /**
@@ -89,8 +80,7 @@ export const exp3 = defineRlLearner<typeof params, Exp3Memory>({
       actions,
       logWeights: new Float64Array(host.n * states * actions),
       probabilities: new Float64Array(actions),
-      lastReward: new Float32Array(host.n),
-      lastProbability: new Float32Array(host.n),
+      ...createCreditLog(host.n),
     };
   },
   selectAction(memory, { host, values, exploiting }, agent, state) {
@@ -104,18 +94,18 @@ export const exp3 = defineRlLearner<typeof params, Exp3Memory>({
     exp3Probabilities(memory, values.gamma, agent, state, memory.probabilities);
     return sampleIndex(memory.probabilities, memory.actions, host.chance.at(agent));
   },
-  update(memory, { values, exploiting }, agent, { state, action, reward }) {
+  update(memory, context, agent, { state, action, reward }) {
+    const { values, exploiting } = context;
     const { actions, logWeights, probabilities } = memory;
     const row = rowIndex(memory, agent, state);
     // The estimate is unbiased only if it is divided by the probability with which the action was sampled.
     if (exploiting[agent]) epsilonGreedyProbabilities(logWeights, row, actions, 0, probabilities);
     else exp3Probabilities(memory, values.gamma, agent, state, probabilities);
-    memory.lastReward[agent] = reward;
-    memory.lastProbability[agent] = probabilities[action];
     const estimatedReward = reward / probabilities[action];
     logWeights[row + action] += (values.gamma * estimatedReward) / actions;
     const max = maxValue(logWeights, row, actions);
     for (let i = 0; i < actions; i++) logWeights[row + i] -= max;
+    observeCredit(memory, context, agent)?.credited(reward, probabilities[action]);
     return logWeights[row + action];
   },
   policy(memory, { values, exploiting }, agent, state, into) {
@@ -123,28 +113,7 @@ export const exp3 = defineRlLearner<typeof params, Exp3Memory>({
       epsilonGreedyProbabilities(memory.logWeights, rowIndex(memory, agent, state), memory.actions, 0, into);
     else exp3Probabilities(memory, values.gamma, agent, state, into);
   },
-  scene(memory, { play, values, actions, frozen }, agent, observations) {
-    if (memory.actions > MAX_ACTIONS_SHOWN) return null;
-    const weights = new Float64Array(memory.actions);
-    softmax(memory.logWeights, rowIndex(memory, agent, observations[agent]), memory.actions, 1, weights);
-    const chances = new Float64Array(memory.actions);
-    exp3Probabilities(memory, values.gamma, agent, observations[agent], chances);
-    const names = actionNames(play);
-    const reward = Number(memory.lastReward[agent].toFixed(2));
-    const gain = `reward ${reward} ÷ chance ${formatValue(memory.lastProbability[agent])}`;
-    return workingsScene({
-      label: 'Exponential weights',
-      caption: frozen[agent] ? 'frozen' : `${names[actions[agent]]} was credited with ${gain}`,
-      columns: names,
-      rows: [
-        { label: 'Share of weight w', cells: Array.from(weights, (weight) => numberCell(weight)) },
-        {
-          label: `Chance (1 − γ) w + γ/${memory.actions}`,
-          cells: Array.from(chances, (chance) => numberCell(chance)),
-        },
-      ],
-    });
-  },
+  ...createExp3Pictures(exp3Probabilities),
   reset: (memory, _context, agent) =>
     clearAgentRows(agent, memory.states * memory.actions, memory.logWeights),
   warnings: (_host, _values, scenario) =>
@@ -154,18 +123,6 @@ export const exp3 = defineRlLearner<typeof params, Exp3Memory>({
         ]
       : [],
 });
-
-/** False if the environment's reward range is unknown. */
-function hasRewardsOutsideUnitInterval(environment: Choice | undefined): boolean {
-  if (environment?.id === 'bandit') return environment.reward !== 'bernoulli';
-  if (environment?.id !== 'matrix-game') return false;
-  const tables: readonly Payoffs['row'][] =
-    environment.game === 'own'
-      ? [environment.payoffs as number[][]]
-      : Object.values(games[environment.game as GameId].payoffs);
-  const isOutside = tables.some((rows) => rows.some((row) => row.some((payoff) => payoff < 0 || payoff > 1)));
-  return isOutside || (environment.game === 'own' && environment.column === 'opposite');
-}
 
 function exp3Probabilities(
   memory: Exp3Memory,
@@ -177,4 +134,16 @@ function exp3Probabilities(
   const { actions, logWeights } = memory;
   softmax(logWeights, rowIndex(memory, agent, state), actions, 1, into);
   for (let i = 0; i < actions; i++) into[i] = (1 - gamma) * into[i] + gamma / actions;
+}
+
+/** False if the environment's reward range is unknown. */
+function hasRewardsOutsideUnitInterval(environment: Choice | undefined): boolean {
+  if (environment?.id === 'bandit') return environment.reward !== 'bernoulli';
+  if (environment?.id !== 'matrix-game') return false;
+  const tables: readonly Payoffs['row'][] =
+    environment.game === 'own'
+      ? [environment.payoffs as number[][]]
+      : Object.values(games[environment.game as GameId].payoffs);
+  const isOutside = tables.some((rows) => rows.some((row) => row.some((payoff) => payoff < 0 || payoff > 1)));
+  return isOutside || (environment.game === 'own' && environment.column === 'opposite');
 }

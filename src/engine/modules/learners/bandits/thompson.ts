@@ -1,5 +1,4 @@
-import { choice, number, type ValuesOf } from '../../../contract/params.ts';
-import { log } from '../../../math/index.ts';
+import { choice, number } from '../../../contract/params.ts';
 import { argmaxRandomTies } from '../shared/actionSelection.ts';
 import type { RlRules } from '../shared/algorithm.ts';
 import { rlParams, sharingParam } from '../shared/params.ts';
@@ -13,6 +12,12 @@ import {
 } from '../shared/sampleAverages.ts';
 import { rowIndex } from '../shared/tableLayout.ts';
 import { showBandit } from './demos.ts';
+import {
+  createSampleLog,
+  createThompsonPictures,
+  type ObservedBeliefs,
+  observeSamples,
+} from './thompsonScenes.ts';
 
 const params = {
   belief: choice({
@@ -65,32 +70,14 @@ const RULES = {
   },
 } satisfies RlRules;
 
-export interface ThompsonMemory extends SampleAverages {
+export interface ThompsonMemory extends ObservedBeliefs {
   /** Successes for the Beta posterior, by agent, state and action. */
   successes: Float64Array;
-  /** For scenes: the samples behind each agent's latest choice, by agent and action. NaN if it drew none. */
-  samples: Float32Array;
 }
 
-function normalPosterior({ count, mean }: ThompsonMemory, noise: number, index: number) {
+function normalPosterior({ count, mean }: SampleAverages, noise: number, index: number) {
   const precision = count[index] + PRIOR_PRECISION;
   return { mean: (mean[index] * count[index]) / precision, deviation: noise / Math.sqrt(precision) };
-}
-
-function logPosterior(
-  memory: ThompsonMemory,
-  values: ValuesOf<typeof params>,
-  index: number,
-  value: number,
-): number {
-  if (values.belief === 'normal') {
-    const { mean, deviation } = normalPosterior(memory, values.deviation, index);
-    const score = (value - mean) / deviation;
-    return (-score * score) / 2;
-  }
-  if (value <= 0 || value >= 1) return -Infinity;
-  const successes = memory.successes[index];
-  return successes * log(value) + (memory.count[index] - successes) * log(1 - value);
 }
 
 /**
@@ -118,14 +105,16 @@ export const thompson = defineRlLearner<typeof params, ThompsonMemory>({
     return {
       ...averages,
       successes: new Float64Array(averages.count.length),
-      samples: new Float32Array(context.host.n * averages.actions).fill(NaN),
+      ...createSampleLog(context),
     };
   },
-  selectAction(memory, { host, values, exploiting }, agent, state) {
+  selectAction(memory, context, agent, state) {
+    const { host, values, exploiting } = context;
     const row = rowIndex(memory, agent, state);
     const chance = host.chance.at(agent);
+    const observer = observeSamples(memory, context, agent);
     if (exploiting[agent]) {
-      memory.samples.fill(NaN, agent * memory.actions, (agent + 1) * memory.actions);
+      observer?.exploited();
       return argmaxRandomTies(memory.mean, row, memory.actions, chance);
     }
     host.log?.followed(agent, RULES.sample);
@@ -138,7 +127,7 @@ export const thompson = defineRlLearner<typeof params, ThompsonMemory>({
       const sample = normal
         ? chance.normal(normal.mean, normal.deviation)
         : chance.beta(1 + successes, 1 + pulls - successes);
-      memory.samples[agent * memory.actions + i] = sample;
+      observer?.sampled(i, sample);
       if (sample > bestSample) {
         bestSample = sample;
         best = i;
@@ -154,27 +143,7 @@ export const thompson = defineRlLearner<typeof params, ThompsonMemory>({
     return recordReward(memory, agent, step);
   },
   actionValues: readMeanRewards,
-  interval: {
-    label: 'Belief: ±2 standard deviations',
-    read(memory, { values }, agent, state, action) {
-      const index = rowIndex(memory, agent, state) + action;
-      const pulls = memory.count[index];
-      if (values.belief === 'normal') {
-        const { mean, deviation } = normalPosterior(memory, values.deviation, index);
-        return [mean - 2 * deviation, mean + 2 * deviation];
-      }
-      const mean = (1 + memory.successes[index]) / (2 + pulls);
-      const reach = 2 * Math.sqrt((mean * (1 - mean)) / (3 + pulls));
-      return [Math.max(0, mean - reach), Math.min(1, mean + reach)];
-    },
-  },
-  describeEstimates: (memory, { values }, agent, state) => ({
-    posterior: {
-      samples: memory.samples.slice(agent * memory.actions, (agent + 1) * memory.actions),
-      logDensity: (action, value) =>
-        logPosterior(memory, values, rowIndex(memory, agent, state) + action, value),
-    },
-  }),
+  ...createThompsonPictures(normalPosterior),
   reset(memory, _context, agent) {
     resetSampleAverages(memory, agent);
     const width = memory.states * memory.actions;

@@ -1,6 +1,4 @@
 import { number } from '../../../contract/params.ts';
-import type { MatrixScene, SceneStyle } from '../../../contract/scene.ts';
-import { changeCell } from '../games/cells.ts';
 import { showCoordination } from '../games/demos.ts';
 import { addSample, createMean, meanMetric, type RunningMean } from '../shared/runningMean.ts';
 import { maxValue } from '../shared/actionSelection.ts';
@@ -9,15 +7,8 @@ import { createQTable, learningRateAt, qRow, qTableHooks, qTableParams, tables }
 import { defineRlLearner } from '../shared/rlLearner.ts';
 import { GREEDY_RULES } from '../shared/rules.ts';
 import { agentDiscount, agentLearningRate } from '../shared/traits.ts';
-import { numberCell, textCell, workingsScene } from '../shared/workings.ts';
-import {
-  GOOD_OUTCOME,
-  isOneStepGame,
-  observeValues,
-  type TracedTable,
-  type TracedUpdate,
-  traceScene,
-} from './valueTrace.ts';
+import { hystereticPictures, observeValues } from './hystereticQScenes.ts';
+import type { TracedTable } from './valueTrace.ts';
 
 const params = {
   ...qTableParams,
@@ -38,9 +29,6 @@ const params = {
 interface Memory extends TracedTable {
   optimism: RunningMean;
 }
-
-const TRACE_LENGTH = 160;
-const DAMPED: SceneStyle = { label: 'Bad reward, damped', colour: 'wrong' };
 
 /**
  * Hysteretic Q-learning. Positive TD errors use the learning rate α and negative ones a smaller rate β,
@@ -98,43 +86,8 @@ export const hystereticQ = defineRlLearner<typeof params, Memory>({
         ? learningRateAt(table, values, index, agent)
         : agentLearningRate(context, agent, values.beta)) * tdError;
     addSample(table.optimism, -tdError);
-    observeValues(table, context, agent, TRACE_LENGTH)?.updated(index, target, before);
+    observeValues(table, context, agent)?.updated(index, target, before);
     return table.q[index];
   },
-  scene(table, { play }) {
-    const updates = updatesScene(table.trace);
-    if (!isOneStepGame(play)) return updates;
-    const styleOf = ({ target, before }: TracedUpdate): SceneStyle =>
-      target < before ? DAMPED : GOOD_OUTCOME;
-    return [traceScene(table, play, 'the value rises fast and falls slowly', styleOf), updates];
-  },
+  ...hystereticPictures,
 });
-
-/** The largest surprise of each sign among the traced updates, and how much of it was learned. */
-function updatesScene(trace: readonly TracedUpdate[]): MatrixScene {
-  const surprise = ({ target, before }: TracedUpdate): number => target - before;
-  const sorted = trace.toSorted((a, b) => surprise(a) - surprise(b));
-  const extremes = [
-    { label: 'Good', update: sorted.findLast((update) => surprise(update) > 0) },
-    { label: 'Bad', update: sorted.find((update) => surprise(update) < 0) },
-  ];
-  return workingsScene({
-    label: 'Agent 0’s largest surprises',
-    caption: 'good ones are learned at rate α, bad ones at β',
-    columns: ['Expected', 'Outcome', 'Learning rate', 'Change in value'],
-    rows: extremes.map(({ label, update }) => {
-      if (!update) return { label, cells: [] };
-      const change = update.after - update.before;
-      const rate = Number((change / surprise(update)).toPrecision(2));
-      return {
-        label,
-        cells: [
-          numberCell(update.before),
-          numberCell(update.target),
-          textCell(String(rate)),
-          changeCell(change),
-        ],
-      };
-    }),
-  });
-}

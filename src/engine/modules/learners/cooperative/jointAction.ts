@@ -1,5 +1,5 @@
 import { filled } from '../../../contract/resumable.ts';
-import type { SceneStyle } from '../../../contract/scene.ts';
+import type { MatrixScene, SceneStyle } from '../../../contract/scene.ts';
 import { formatShare } from '../games/cells.ts';
 import { showCoordination } from '../games/demos.ts';
 import { addSample, createMean, meanMetric, type RunningMean } from '../shared/runningMean.ts';
@@ -20,8 +20,6 @@ import { actionNames, formatValue, MAX_ACTIONS_SHOWN, numberCell, textCell } fro
 
 const { alpha, gamma, firstValue } = qTableParams;
 const params = { alpha, gamma, firstValue, ...explorationParams, ...rlParams };
-
-const PARTNER_SHARE: SceneStyle = { label: 'Partner’s past actions', colour: 'ochre', pale: true };
 
 export interface JointActionMemory {
   states: number;
@@ -155,41 +153,7 @@ export const jointAction = defineRlLearner<typeof params, JointActionMemory>({
     const explorationRate = agentExploration(memory.explorationRate, context, agent);
     actionProbabilities(context.values, explorationRate, expected, 0, memory.actions, into);
   },
-  scene(memory, { play }, agent, observations) {
-    const { q, actions } = memory;
-    if (actions > MAX_ACTIONS_SHOWN || play.partner === null) return null;
-    const row = rowIndex(memory, agent, observations[agent]);
-    const counts = [...memory.counts.subarray(row, row + actions)];
-    const total = totalCount(memory, row);
-    const expected = new Float64Array(actions);
-    expectedValues(memory, agent, observations[agent], expected);
-    const best = Math.max(...expected);
-    const names = actionNames(play);
-    return {
-      kind: 'matrix',
-      label: `Agent ${agent}’s joint-action values`,
-      caption: 'weighted by how often its partner takes each action',
-      main: true,
-      minWidth: 60 + 65 * (actions + 1),
-      rowTitle: 'It plays',
-      columnTitle: 'Its partner plays',
-      columns: [...names, 'Expected'],
-      rows: [
-        ...names.map((label, action) => ({
-          label,
-          cells: [
-            ...counts.map((_, other) => textCell(formatValue(q[(row + action) * actions + other], 1))),
-            numberCell(expected[action], expected[action] === best),
-          ],
-        })),
-        {
-          label: 'So far',
-          cells: counts.map((count) => textCell(formatShare(count / total), PARTNER_SHARE)),
-          isSummary: true,
-        },
-      ],
-    };
-  },
+  scene: jointValuesScene,
   reset(memory, { values }, agent) {
     const width = memory.states * memory.actions;
     memory.q.fill(values.firstValue, agent * width * memory.actions, (agent + 1) * width * memory.actions);
@@ -205,4 +169,47 @@ export const jointAction = defineRlLearner<typeof params, JointActionMemory>({
 function partnerAction({ play, actions }: Context<unknown>, agent: number): number {
   const partner = play.partner?.(agent) ?? -1;
   return partner < 0 ? 0 : Math.max(0, actions[partner]);
+}
+
+const PARTNER_SHARE: SceneStyle = { label: 'Partner’s past actions', colour: 'ochre', pale: true };
+
+function jointValuesScene(
+  memory: JointActionMemory,
+  { play }: Context<unknown>,
+  agent: number,
+  observations: Int32Array,
+): MatrixScene | null {
+  const { q, actions } = memory;
+  if (actions > MAX_ACTIONS_SHOWN || play.partner === null) return null;
+  const row = rowIndex(memory, agent, observations[agent]);
+  const counts = [...memory.counts.subarray(row, row + actions)];
+  const total = totalCount(memory, row);
+  const expected = new Float64Array(actions);
+  expectedValues(memory, agent, observations[agent], expected);
+  const best = Math.max(...expected);
+  const names = actionNames(play);
+  return {
+    kind: 'matrix',
+    label: `Agent ${agent}’s joint-action values`,
+    caption: 'weighted by how often its partner takes each action',
+    main: true,
+    minWidth: 60 + 65 * (actions + 1),
+    rowTitle: 'It plays',
+    columnTitle: 'Its partner plays',
+    columns: [...names, 'Expected'],
+    rows: [
+      ...names.map((label, action) => ({
+        label,
+        cells: [
+          ...counts.map((_, other) => textCell(formatValue(q[(row + action) * actions + other], 1))),
+          numberCell(expected[action], expected[action] === best),
+        ],
+      })),
+      {
+        label: 'So far',
+        cells: counts.map((count) => textCell(formatShare(count / total), PARTNER_SHARE)),
+        isSummary: true,
+      },
+    ],
+  };
 }

@@ -1,8 +1,6 @@
 import { choice, number, type ValuesOf } from '../../../contract/params.ts';
 import { filled } from '../../../contract/resumable.ts';
-import type { SceneStyle } from '../../../contract/scene.ts';
 import { exp } from '../../../math/index.ts';
-import { formatShare } from '../games/cells.ts';
 import { showCoordination } from '../games/demos.ts';
 import { addSample, createMean, meanMetric, type RunningMean } from '../shared/runningMean.ts';
 import { epsilonGreedyProbabilities, maxValue, sampleIndex, softmax } from '../shared/actionSelection.ts';
@@ -13,15 +11,8 @@ import { createQTable, qRow, qTableHooks, qTableParams, tables, updateQ } from '
 import { defineRlLearner } from '../shared/rlLearner.ts';
 import { GREEDY_RULES } from '../shared/rules.ts';
 import { agentDiscount } from '../shared/traits.ts';
-import { actionNames, MAX_ACTIONS_SHOWN, numberCell, textCell, workingsScene } from '../shared/workings.ts';
-import {
-  GOOD_OUTCOME,
-  isOneStepGame,
-  observeValues,
-  type TracedTable,
-  type TracedUpdate,
-  traceScene,
-} from './valueTrace.ts';
+import { createLenientPictures, observeValues } from './lenientQScenes.ts';
+import type { TracedTable } from './valueTrace.ts';
 
 const params = {
   ...qTableParams,
@@ -115,16 +106,6 @@ export interface LenientQMemory extends TracedTable {
   /** 0 while an action still has LMRL2's infinite initial value. All 1 if a finite initial value is used. */
   tried: Uint8Array;
   leniency: RunningMean;
-}
-
-/** Long enough to keep the lenient phase in view after it has ended. */
-const TRACE_LENGTH = 600;
-const IGNORED: SceneStyle = { label: 'Bad reward, ignored', colour: 'purple' };
-const ACCEPTED: SceneStyle = { label: 'Bad reward, learned', colour: 'wrong' };
-
-function styleUpdate({ target, before, after }: TracedUpdate): SceneStyle {
-  if (target >= before) return GOOD_OUTCOME;
-  return after === before ? IGNORED : ACCEPTED;
 }
 
 /** The mean temperature of the state whose entries start at `row`. */
@@ -230,7 +211,7 @@ export const lenientQ = defineRlLearner<typeof params, LenientQMemory>({
     } else if (q[index] <= target || host.chance.at(agent).flip(strictness))
       updateQ(memory, values, index, target, agent);
     addSample(memory.leniency, 100 * (1 - strictness));
-    observeValues(memory, context, agent, TRACE_LENGTH)?.updated(index, target, before);
+    observeValues(memory, context, agent)?.updated(index, target, before);
     const diffused = terminal
       ? temperatures[index]
       : (1 - values.diffusion) * temperatures[index] + values.diffusion * meanTemperature(memory, nextRow);
@@ -239,26 +220,7 @@ export const lenientQ = defineRlLearner<typeof params, LenientQMemory>({
   },
   policy: (memory, context, agent, state, into) => lenientProbabilities(memory, context, agent, state, into),
   actionValues: qTableHooks.actionValues,
-  scene(memory, { play, values }, agent, observations) {
-    const { q, temperatures, actions } = memory;
-    if (actions > MAX_ACTIONS_SHOWN) return null;
-    const row = qRow(memory, agent, observations[agent]);
-    const leniency = workingsScene({
-      label: `Agent ${agent}’s leniency`,
-      caption: 'each try cools an action, and a cold one forgives less',
-      columns: ['Value', 'Temperature', 'Chance to ignore'],
-      rows: actionNames(play).map((label, action) => ({
-        label,
-        cells: [
-          numberCell(q[row + action], q[row + action] === maxValue(q, row, actions)),
-          numberCell(temperatures[row + action]),
-          textCell(formatShare(1 - negativeUpdateProbability(values.moderation, temperatures[row + action]))),
-        ],
-      })),
-    });
-    if (!isOneStepGame(play)) return leniency;
-    return [traceScene(memory, play, 'bad ones are ignored while it is lenient', styleUpdate), leniency];
-  },
+  ...createLenientPictures(negativeUpdateProbability),
   reset(memory, context, agent) {
     qTableHooks.reset(memory, context, agent);
     if (memory.isShared) return;

@@ -3,6 +3,7 @@ import type { Play } from '../../../contract/play.ts';
 import type { PlotPosition, PlotScene, SceneStyle } from '../../../contract/scene.ts';
 import { argmax } from '../shared/actionSelection.ts';
 import type { Context } from '../shared/algorithm.ts';
+import { defineObserver } from '../shared/latestUpdate.ts';
 import type { QTable } from '../shared/qTable.ts';
 import { actionNames } from '../shared/workings.ts';
 
@@ -25,26 +26,17 @@ const MIN_STEPS_SHOWN = 50;
 
 export const GOOD_OUTCOME: SceneStyle = { label: 'Good reward', colour: 'green' };
 
-interface ValueObserver {
-  /** Call it after the entry `index` has moved from `before` towards `target`. */
-  updated(index: number, target: number, before: number): void;
-}
-
-/** Keeps the last `length` updates. The observer is absent in studies, and for other agents. */
-export function observeValues(
-  table: TracedTable,
-  context: Context<unknown>,
-  agent: number,
-  length: number,
-): ValueObserver | undefined {
-  return context.host.log && agent === 0 ? createObserver(table, context.time, length) : undefined;
-}
-
-const createObserver = ({ trace, q }: TracedTable, step: number, length: number): ValueObserver => ({
-  updated(index, target, before) {
-    if (trace.push({ step, index, target, before, after: q[index] }) > length) trace.shift();
-  },
-});
+/** The observer keeps the last `length` updates of agent 0. */
+export const defineValueObserver = (length: number) =>
+  defineObserver(
+    ({ trace, q }: TracedTable, { time: step }: Context<unknown>) => ({
+      /** Call it after the entry `index` has moved from `before` towards `target`. */
+      updated(index: number, target: number, before: number): void {
+        if (trace.push({ step, index, target, before, after: q[index] }) > length) trace.shift();
+      },
+    }),
+    1,
+  );
 
 /** The rewards of agent 0's best action, and the value that it has learned from them. */
 export function traceScene(

@@ -28,6 +28,8 @@ interface Journey {
 export interface Journeys {
   /** Those of the latest rounds. Empty unless the run is recorded. */
   journeys: Journey[];
+  /** When the latest round began. */
+  roundAt: number;
 }
 
 const isShown = ({ log }: Host, agent: number): boolean => log !== null && agent < MAX_AGENTS_SHOWN;
@@ -71,13 +73,19 @@ export function observeGossip(
   };
 }
 
-export function recordArrival(
-  { journeys }: Journeys,
-  origin: number,
-  round: number,
-  arrival: Journey['arrivals'][number],
-): void {
-  if (arrival.agent < MAX_AGENTS_SHOWN) findJourney(journeys, origin, round)?.arrivals.push(arrival);
+/** The observer is absent in studies, and for agents that are not shown. */
+export function observeArrivals(
+  { journeys, rounds, roundAt }: Journeys & ModelState,
+  host: Host,
+  periodSeconds: number,
+  agent: number,
+): { arrived(origin: number, round: number, from: number): void } | undefined {
+  if (!isShown(host, agent)) return undefined;
+  const at = rounds + (host.now - roundAt) / periodSeconds;
+  return {
+    arrived: (origin, round, from) =>
+      findJourney(journeys, origin, round)?.arrivals.push({ agent, from, at }),
+  };
 }
 
 /** From each copy that an agent received to the model that it went into. */

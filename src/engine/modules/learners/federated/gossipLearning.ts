@@ -6,7 +6,7 @@ import type { Resumable } from '../../../contract/resumable.ts';
 import { canSend, createSendWindow, requiredSlots, sendItem, type SendWindow } from '../shared/sendWindow.ts';
 import { selectCompressor } from './compression/index.ts';
 import { keptCount, topKIndices } from './compression/topK.ts';
-import { HOPS_LABEL, hopsScene, type Journeys, observeGossip, recordArrival } from './gossipHops.ts';
+import { HOPS_LABEL, hopsScene, type Journeys, observeArrivals, observeGossip } from './gossipHops.ts';
 import { trainingActions } from './shared/actions.ts';
 import { trainingChannels } from './shared/channels.ts';
 import { SPREAD_OPTIMA } from './shared/demos.ts';
@@ -61,8 +61,6 @@ interface ReceivedModel extends SharedModel {
 }
 
 interface State extends ModelState, Journeys {
-  /** When the latest round began. */
-  roundAt: number;
   /** Models that have reached each agent since its last step. */
   inbox: ReceivedModel[][];
   sendWindow: SendWindow;
@@ -170,10 +168,7 @@ export const gossipLearning = defineLearner<typeof params, State>({
     const origin = host.items.origin[slot];
     if (!body?.model) return;
     const round = body.round ?? 0;
-    if (host.log) {
-      const at = state.rounds + (host.now - state.roundAt) / periodSeconds;
-      recordArrival(state, origin, round, { agent, from, at });
-    }
+    observeArrivals(state, host, periodSeconds, agent)?.arrived(origin, round, from);
     if (origin === agent) return;
     host.log?.followed(agent, RULES.collect);
     state.inbox[agent].push({

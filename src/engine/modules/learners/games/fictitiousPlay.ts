@@ -1,5 +1,6 @@
 import { number } from '../../../contract/params.ts';
 import { filled } from '../../../contract/resumable.ts';
+import type { MatrixScene } from '../../../contract/scene.ts';
 import {
   argmaxRandomTies,
   epsilonGreedyProbabilities,
@@ -129,30 +130,7 @@ export const fictitiousPlay = defineRlLearner<typeof params, FictitiousPlayMemor
       epsilonGreedyProbabilities(expected, 0, memory.actions, 0, into);
     else softmax(expected, 0, memory.actions, context.values.temperature, into);
   },
-  scene(memory, context, agent, observations) {
-    const { actions } = memory;
-    if (actions > MAX_ACTIONS_SHOWN || context.play.payoff === null) return null;
-    const row = rowIndex(memory, agent, observations[agent]);
-    const counts = [...memory.counts.subarray(row, row + actions)];
-    const total = counts.reduce((sum, count) => sum + count, 0);
-    const expected = new Float64Array(actions);
-    expectedPayoffs(memory, context, agent, observations[agent], expected);
-    const best = Math.max(...expected);
-    return workingsScene({
-      label: `Agent ${agent}’s reasoning`,
-      caption: 'count the opponent’s moves, and play what pays most',
-      columns: ['Count + prior', 'Predicted', 'Own payoff'],
-      rows: actionNames(context.play).map((label, action) => ({
-        label,
-        cells: [
-          textCell(String(Number(counts[action].toFixed(1)))),
-          textCell(formatShare(counts[action] / total)),
-          numberCell(expected[action], expected[action] === best),
-        ],
-        note: expected[action] === best ? 'Best response' : '',
-      })),
-    });
-  },
+  scene: reasoningScene,
   reset(memory, { values }, agent) {
     const width = memory.states * memory.actions;
     memory.counts.fill(values.weight, agent * width, (agent + 1) * width);
@@ -177,4 +155,34 @@ function expectedPayoffs(
       value += (play.payoff?.(agent, a, b) ?? 0) * memory.counts[row + b];
     into[a] = value / sum;
   }
+}
+
+function reasoningScene(
+  memory: FictitiousPlayMemory,
+  context: Context<unknown>,
+  agent: number,
+  observations: Int32Array,
+): MatrixScene | null {
+  const { actions } = memory;
+  if (actions > MAX_ACTIONS_SHOWN || context.play.payoff === null) return null;
+  const row = rowIndex(memory, agent, observations[agent]);
+  const counts = [...memory.counts.subarray(row, row + actions)];
+  const total = counts.reduce((sum, count) => sum + count, 0);
+  const expected = new Float64Array(actions);
+  expectedPayoffs(memory, context, agent, observations[agent], expected);
+  const best = Math.max(...expected);
+  return workingsScene({
+    label: `Agent ${agent}’s reasoning`,
+    caption: 'count the opponent’s moves, and play what pays most',
+    columns: ['Count + prior', 'Predicted', 'Own payoff'],
+    rows: actionNames(context.play).map((label, action) => ({
+      label,
+      cells: [
+        textCell(String(Number(counts[action].toFixed(1)))),
+        textCell(formatShare(counts[action] / total)),
+        numberCell(expected[action], expected[action] === best),
+      ],
+      note: expected[action] === best ? 'Best response' : '',
+    })),
+  });
 }

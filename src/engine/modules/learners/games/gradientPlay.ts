@@ -1,6 +1,8 @@
 import { choice, number } from '../../../contract/params.ts';
 import type { Play } from '../../../contract/play.ts';
+import type { MatrixScene } from '../../../contract/scene.ts';
 import { sampleIndex } from '../shared/actionSelection.ts';
+import type { Context } from '../shared/algorithm.ts';
 import { initialStrategyParam, rlParams } from '../shared/params.ts';
 import { defineRlLearner } from '../shared/rlLearner.ts';
 import { agentLearningRate } from '../shared/traits.ts';
@@ -144,25 +146,7 @@ export const gradientPlay = defineRlLearner<typeof params, GradientPlayMemory>({
   update: (memory, _context, agent, { action }) => memory.strategies[agent * memory.actions + action],
   policy: (memory, _context, agent, _state, into) =>
     into.set(memory.strategies.subarray(agent * memory.actions, (agent + 1) * memory.actions)),
-  scene(memory, { play }, shown) {
-    const partner = play.partner?.(shown) ?? -1;
-    if (partner < 0 || play.payoff === null || memory.actions > MAX_ACTIONS_SHOWN) return null;
-    const names = actionNames(play);
-    return workingsScene({
-      label: 'Gradient',
-      caption: 'each shifts towards what pays more against the other’s strategy',
-      columns: [...names.map((name) => `${name} pays`), `Gradient for ${names[0]}`],
-      rows: [shown, partner].map((agent) => {
-        const payoffs = payoffsAgainstPartner(memory, play, agent);
-        const cells = Array.from(payoffs, (payoff) => numberCell(payoff));
-        return {
-          label: `Agent ${agent}`,
-          agent,
-          cells: [...cells, changeCell(firstActionGradient(payoffs))],
-        };
-      }),
-    });
-  },
+  scene: gradientScene,
   reset({ strategies, actions }, { values, host }, agent) {
     strategies.set(initialStrategy(values.start, agent, actions, host.chance.at(agent)), agent * actions);
   },
@@ -175,22 +159,6 @@ const expectedPayoffs = (play: Play, agent: number, other: Float64Array): Float6
   other.map((_, a) =>
     other.reduce((sum, probability, b) => sum + probability * (play.payoff?.(agent, a, b) ?? 0), 0),
   );
-
-/** Empty if the agent has no opponent. */
-function payoffsAgainstPartner(
-  { strategies, actions }: GradientPlayMemory,
-  play: Play,
-  agent: number,
-): Float64Array {
-  const partner = play.partner?.(agent) ?? -1;
-  if (partner < 0) return new Float64Array(0);
-  return expectedPayoffs(play, agent, strategies.subarray(partner * actions, (partner + 1) * actions));
-}
-
-/** The change that `ascendGradient` makes in the first action's probability, per unit of step size. */
-function firstActionGradient([first, ...others]: Float64Array): number {
-  return others.length > 0 ? first - others.reduce((sum, payoff) => sum + payoff) / others.length : 0;
-}
 
 const dot = (x: Float64Array, y: Float64Array): number => x.reduce((sum, value, i) => sum + value * y[i], 0);
 
@@ -215,4 +183,44 @@ function ascendGradient(own: Float64Array, actionPayoffs: Float64Array, step: nu
   return projectOntoSimplex(
     own.map((probability, i) => probability + (step * (actionPayoffs[i] - mean) * length) / (length - 1)),
   );
+}
+
+/** Empty if the agent has no opponent. */
+function payoffsAgainstPartner(
+  { strategies, actions }: GradientPlayMemory,
+  play: Play,
+  agent: number,
+): Float64Array {
+  const partner = play.partner?.(agent) ?? -1;
+  if (partner < 0) return new Float64Array(0);
+  return expectedPayoffs(play, agent, strategies.subarray(partner * actions, (partner + 1) * actions));
+}
+
+/** The change that `ascendGradient` makes in the first action's probability, per unit of step size. */
+function firstActionGradient([first, ...others]: Float64Array): number {
+  return others.length > 0 ? first - others.reduce((sum, payoff) => sum + payoff) / others.length : 0;
+}
+
+function gradientScene(
+  memory: GradientPlayMemory,
+  { play }: Context<unknown>,
+  shown: number,
+): MatrixScene | null {
+  const partner = play.partner?.(shown) ?? -1;
+  if (partner < 0 || play.payoff === null || memory.actions > MAX_ACTIONS_SHOWN) return null;
+  const names = actionNames(play);
+  return workingsScene({
+    label: 'Gradient',
+    caption: 'each shifts towards what pays more against the other’s strategy',
+    columns: [...names.map((name) => `${name} pays`), `Gradient for ${names[0]}`],
+    rows: [shown, partner].map((agent) => {
+      const payoffs = payoffsAgainstPartner(memory, play, agent);
+      const cells = Array.from(payoffs, (payoff) => numberCell(payoff));
+      return {
+        label: `Agent ${agent}`,
+        agent,
+        cells: [...cells, changeCell(firstActionGradient(payoffs))],
+      };
+    }),
+  });
 }

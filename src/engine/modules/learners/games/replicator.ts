@@ -1,5 +1,6 @@
 import { choice, integer, type ValuesOf } from '../../../contract/params.ts';
 import type { Play } from '../../../contract/play.ts';
+import type { MatrixScene } from '../../../contract/scene.ts';
 import { sampleIndex } from '../shared/actionSelection.ts';
 import type { Context } from '../shared/algorithm.ts';
 import { initialStrategyParam, rlParams } from '../shared/params.ts';
@@ -131,25 +132,7 @@ export const replicator = defineRlLearner<typeof params, ReplicatorMemory>({
   update: (memory, _context, agent, { action }) => memory.strategies[agent * memory.actions + action],
   policy: (memory, _context, agent, _state, into) =>
     into.set(memory.strategies.subarray(agent * memory.actions, (agent + 1) * memory.actions)),
-  scene(memory, context, agent) {
-    const population = readPopulation(memory, context, agent);
-    if (!population || memory.actions > MAX_ACTIONS_SHOWN) return null;
-    const { shares, payoffs, mean } = population;
-    return workingsScene({
-      label: `Population ${agent}`,
-      caption: 'a share grows while its fitness is above the mean',
-      columns: ['Share', 'Fitness', 'Mean fitness', 'Growth rate'],
-      rows: actionNames(context.play).map((label, action) => ({
-        label,
-        cells: [
-          textCell(formatShare(shares[action])),
-          numberCell(payoffs[action]),
-          numberCell(mean),
-          changeCell(payoffs[action] - mean),
-        ],
-      })),
-    });
-  },
+  scene: populationScene,
   reset(memory, _context, agent) {
     const [from, to] = [agent * memory.actions, (agent + 1) * memory.actions];
     memory.strategies.set(memory.initial.subarray(from, to), from);
@@ -187,20 +170,6 @@ function growthRates(play: Play, agent: number, x: Float64Array, y: Float64Array
 const findOpponent = ({ play, values }: Context<ValuesOf<typeof params>>, agent: number): number =>
   values.population === 'one' ? agent : (play.partner?.(agent) ?? -1);
 
-/** Null without an opponent or a payoff matrix. */
-function readPopulation(
-  { strategies, actions }: ReplicatorMemory,
-  context: Context<ValuesOf<typeof params>>,
-  agent: number,
-): (Fitness & { shares: Float64Array }) | null {
-  const opponent = findOpponent(context, agent);
-  if (opponent < 0 || context.play.payoff === null) return null;
-  const [shares, other] = [agent, opponent].map((one) =>
-    strategies.subarray(one * actions, (one + 1) * actions),
-  );
-  return { shares, ...measureFitness(context.play, agent, shares, other) };
-}
-
 const eulerStep = (x: Float64Array, rate: Float64Array, step: number): Float64Array =>
   x.map((frequency, a) => frequency + step * rate[a]);
 
@@ -237,4 +206,42 @@ function rungeKuttaStep(
   };
   applyStep(agent, x, 0);
   if (!isSinglePopulation) applyStep(partner, y, 1);
+}
+
+/** Null without an opponent or a payoff matrix. */
+function readPopulation(
+  { strategies, actions }: ReplicatorMemory,
+  context: Context<ValuesOf<typeof params>>,
+  agent: number,
+): (Fitness & { shares: Float64Array }) | null {
+  const opponent = findOpponent(context, agent);
+  if (opponent < 0 || context.play.payoff === null) return null;
+  const [shares, other] = [agent, opponent].map((one) =>
+    strategies.subarray(one * actions, (one + 1) * actions),
+  );
+  return { shares, ...measureFitness(context.play, agent, shares, other) };
+}
+
+function populationScene(
+  memory: ReplicatorMemory,
+  context: Context<ValuesOf<typeof params>>,
+  agent: number,
+): MatrixScene | null {
+  const population = readPopulation(memory, context, agent);
+  if (!population || memory.actions > MAX_ACTIONS_SHOWN) return null;
+  const { shares, payoffs, mean } = population;
+  return workingsScene({
+    label: `Population ${agent}`,
+    caption: 'a share grows while its fitness is above the mean',
+    columns: ['Share', 'Fitness', 'Mean fitness', 'Growth rate'],
+    rows: actionNames(context.play).map((label, action) => ({
+      label,
+      cells: [
+        textCell(formatShare(shares[action])),
+        numberCell(payoffs[action]),
+        numberCell(mean),
+        changeCell(payoffs[action] - mean),
+      ],
+    })),
+  });
 }

@@ -1,12 +1,25 @@
-/** The path of one agent's policy under WoLF, coloured by the step size that it took. */
-import type { PlotLine, PlotPosition, PlotScene, SceneStyle } from '../../../contract/scene.ts';
+/** Pictures of WoLF-PHC: who is winning, and the path of one agent's policy, coloured by its step size. */
+import type { PlotLine, PlotPosition, PlotScene, Scene, SceneStyle } from '../../../contract/scene.ts';
+import type { Context } from '../shared/algorithm.ts';
+import { defineObserver } from '../shared/latestUpdate.ts';
+import { rowIndex } from '../shared/tableLayout.ts';
+import { actionNames, numberCell, textCell, workingsScene } from '../shared/workings.ts';
 
 /** Positions are a step and the probability of the first action, in percent. */
-export interface Stretch {
+interface Stretch {
   from: PlotPosition;
   to: PlotPosition;
   /** Winning updates less losing ones. */
   lead: number;
+}
+
+export interface ObservedClimb {
+  states: number;
+  actions: number;
+  policy: Float64Array;
+  average: Float64Array;
+  /** How agent 0's policy in the first state has moved, oldest first. */
+  climb: Stretch[];
 }
 
 const STRETCH_STEPS = 25;
@@ -15,18 +28,27 @@ const MAX_STRETCHES = 400;
 const WINNING: SceneStyle = { label: 'Mostly winning: small steps', colour: 'green' };
 const LOSING: SceneStyle = { label: 'Mostly losing: large steps', colour: 'wrong' };
 
-export function recordClimb(climb: Stretch[], step: number, probability: number, isWinning: boolean): void {
-  const at: PlotPosition = [step, 100 * probability];
-  let last = climb.at(-1);
-  if (!last || last.to[0] - last.from[0] >= STRETCH_STEPS) {
-    last = { from: last?.to ?? at, to: at, lead: 0 };
-    if (climb.push(last) > MAX_STRETCHES) climb.shift();
-  }
-  last.to = at;
-  last.lead += isWinning ? 1 : -1;
-}
+const SLOW = textCell('Winning: slow', { label: '', colour: 'green', pale: true });
+const FAST = textCell('Losing: fast', { label: '', colour: 'wrong', pale: true });
 
-export function climbScene(climb: readonly Stretch[], action: string): PlotScene {
+export const observeClimb = defineObserver(
+  ({ climb, policy }: ObservedClimb, { time }: Context<unknown>) => ({
+    climbed(state: number, isWinning: boolean): void {
+      if (state !== 0) return;
+      const at: PlotPosition = [time, 100 * policy[0]];
+      let last = climb.at(-1);
+      if (!last || last.to[0] - last.from[0] >= STRETCH_STEPS) {
+        last = { from: last?.to ?? at, to: at, lead: 0 };
+        if (climb.push(last) > MAX_STRETCHES) climb.shift();
+      }
+      last.to = at;
+      last.lead += isWinning ? 1 : -1;
+    },
+  }),
+  1,
+);
+
+function climbScene(climb: readonly Stretch[], action: string): PlotScene {
   const first = climb.at(0)?.from[0] ?? 0;
   const now = climb.at(-1)?.to;
   const lines = climb.map(
@@ -43,3 +65,26 @@ export function climbScene(climb: readonly Stretch[], action: string): PlotScene
     points: now ? [{ name: 'Agent 0', at: now, style: { label: '', colour: 'ink' }, size: 'small' }] : [],
   };
 }
+
+export const createWolfPictures = <M extends ObservedClimb>(
+  expectedValue: (memory: M, policy: Float64Array, row: number) => number,
+) => ({
+  scene(memory: M, { play }: Context<unknown>, shown: number, observations: Int32Array): Scene | Scene[] {
+    const agents = [shown, play.partner?.(shown) ?? -1].filter((agent) => observations[agent] >= 0);
+    const steps = workingsScene({
+      label: 'Win or learn fast',
+      caption: 'winning means beating your own average policy',
+      columns: ['Value of policy', 'Value of average', 'Policy step'],
+      rows: agents.map((agent) => {
+        const row = rowIndex(memory, agent, observations[agent]);
+        const present = expectedValue(memory, memory.policy, row);
+        const usual = expectedValue(memory, memory.average, row);
+        const step = present > usual ? SLOW : FAST;
+        return { label: `Agent ${agent}`, agent, cells: [numberCell(present), numberCell(usual), step] };
+      }),
+    });
+    return memory.states === 1 && play.partner
+      ? [climbScene(memory.climb, actionNames(play)[0]), steps]
+      : steps;
+  },
+});

@@ -5,10 +5,9 @@ import { discountParam, rlParams } from '../shared/params.ts';
 import { defineRlLearner } from '../shared/rlLearner.ts';
 import { rowIndex } from '../shared/tableLayout.ts';
 import { agentDiscount, agentLearningRate } from '../shared/traits.ts';
-import { actionNames, numberCell, textCell, workingsScene } from '../shared/workings.ts';
 import { BIASED_PENNIES, showStrategies } from './demos.ts';
 import { addSample, createMean, meanMetric, type RunningMean } from '../shared/runningMean.ts';
-import { climbScene, recordClimb, type Stretch } from './wolfClimb.ts';
+import { createWolfPictures, type ObservedClimb, observeClimb } from './wolfClimb.ts';
 
 const params = {
   alpha: number({
@@ -54,10 +53,7 @@ const params = {
   ...rlParams,
 };
 
-const WINNING = textCell('Winning: slow', { label: '', colour: 'green', pale: true });
-const LOSING = textCell('Losing: fast', { label: '', colour: 'wrong', pale: true });
-
-export interface WolfPhcMemory {
+export interface WolfPhcMemory extends ObservedClimb {
   states: number;
   actions: number;
   q: Float64Array;
@@ -67,8 +63,6 @@ export interface WolfPhcMemory {
   visits: Float64Array;
   probabilities: Float64Array;
   losingSteps: RunningMean;
-  /** For scenes: how agent 0's policy has moved, oldest first. */
-  climb: Stretch[];
 }
 
 /**
@@ -155,7 +149,7 @@ export const wolfPhc = defineRlLearner<typeof params, WolfPhcMemory>({
     const isWinning = expectedValue(memory, policy, row) > expectedValue(memory, average, row);
     addSample(memory.losingSteps, isWinning ? 0 : 100);
     updatePolicy(memory, row, agentLearningRate(context, agent, isWinning ? values.winning : values.losing));
-    if (context.host.log && row === 0) recordClimb(memory.climb, context.time, policy[0], isWinning);
+    observeClimb(memory, context, agent)?.climbed(state, isWinning);
     return q[row + action];
   },
   actionValues(memory, _context, agent, state, into) {
@@ -168,24 +162,7 @@ export const wolfPhc = defineRlLearner<typeof params, WolfPhcMemory>({
     for (let i = 0; i < memory.actions; i++)
       into[i] = (1 - epsilon) * memory.policy[row + i] + epsilon / memory.actions;
   },
-  scene(memory, { play }, shown, observations) {
-    const agents = [shown, play.partner?.(shown) ?? -1].filter((agent) => observations[agent] >= 0);
-    const steps = workingsScene({
-      label: 'Win or learn fast',
-      caption: 'winning means beating your own average policy',
-      columns: ['Value of policy', 'Value of average', 'Policy step'],
-      rows: agents.map((agent) => {
-        const row = rowIndex(memory, agent, observations[agent]);
-        const present = expectedValue(memory, memory.policy, row);
-        const usual = expectedValue(memory, memory.average, row);
-        const step = present > usual ? WINNING : LOSING;
-        return { label: `Agent ${agent}`, agent, cells: [numberCell(present), numberCell(usual), step] };
-      }),
-    });
-    return memory.states === 1 && play.partner
-      ? [climbScene(memory.climb, actionNames(play)[0]), steps]
-      : steps;
-  },
+  ...createWolfPictures(expectedValue),
   reset(memory, _context, agent) {
     const width = memory.states * memory.actions;
     memory.q.fill(0, agent * width, (agent + 1) * width);

@@ -20,17 +20,23 @@ export interface Update extends Transition {
 }
 
 /** Whether to keep the agent's latest update for scenes. Results must be the same either way. */
-export const isRecorded = ({ host }: Context<unknown>, agent: number): boolean =>
-  host.log !== null && agent < MAX_AGENTS_RECORDED;
+export const isRecorded = (
+  { host }: Context<unknown>,
+  agent: number,
+  agents = MAX_AGENTS_RECORDED,
+): boolean => host.log !== null && agent < agents;
 
 /**
  * Wraps the factory of an observer, to which an algorithm reports what one agent has done. The observer is
- * absent in studies and for agents that are not recorded, and it never affects a result.
+ * absent in studies and for all but the first `agents`, and it never affects a result.
  */
 export const defineObserver =
-  <M, C extends Context<unknown>, O>(create: (memory: M, context: C, agent: number) => O) =>
+  <M, C extends Context<unknown>, O>(
+    create: (memory: M, context: C, agent: number) => O,
+    agents = MAX_AGENTS_RECORDED,
+  ) =>
   (memory: M, context: C, agent: number): O | undefined =>
-    isRecorded(context, agent) ? create(memory, context, agent) : undefined;
+    isRecorded(context, agent, agents) ? create(memory, context, agent) : undefined;
 
 /** Whether there is a choice of actions, and a table has room for them. */
 export const fitsTable = (actions: number): boolean => actions > 1 && actions <= MAX_ACTIONS_SHOWN;

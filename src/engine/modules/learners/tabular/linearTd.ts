@@ -1,5 +1,4 @@
 import { choice } from '../../../contract/params.ts';
-import { maxValue } from '../shared/actionSelection.ts';
 import type { Context, Transition } from '../shared/algorithm.ts';
 import { showScene } from '../shared/demos.ts';
 import {
@@ -25,6 +24,7 @@ import { GREEDY_RULES } from '../shared/rules.ts';
 import { agentDiscount } from '../shared/traits.ts';
 import { linearTdPictures, type ObservedWeights, observeWeights } from './linearTdScenes.ts';
 import { createSelections } from './onPolicy.ts';
+import { observeSelection } from './selectionLog.ts';
 
 const { alpha, gamma, firstValue: _unused, stepSize, ...otherParams } = qTableParams;
 const params = {
@@ -66,8 +66,6 @@ export interface LinearTdMemory extends ObservedWeights {
   weights: Float64Array;
   /** A′, which SARSA selected during the last update, or -1. */
   nextAction: Int32Array;
-  /** 1 if an agent's latest selection was not greedy at the time. Kept only in recorded runs. */
-  explored: Uint8Array;
   learningRates: Float64Array;
   explorationRate: number;
   active: ActiveFeatures;
@@ -107,8 +105,7 @@ function sampleFromPolicy(
     context.host.chance.at(agent),
     memory.probabilities,
   );
-  if (context.host.log)
-    memory.explored[agent] = Number(actionValues[action] < maxValue(actionValues, 0, memory.actions));
+  observeSelection(memory, context, agent)?.selected(action, actionValues);
   return action;
 }
 
@@ -195,7 +192,6 @@ export const linearTd = defineRlLearner<typeof params, LinearTdMemory>({
     memory.nextAction[agent] = -1;
     return nextAction >= 0 ? nextAction : sampleFromPolicy(memory, context, agent, state);
   },
-  hasExplored: ({ explored }, _context, agent) => explored[agent] === 1,
   update(memory, context, agent, step) {
     const isSampled = context.values.target === 'sarsa' && !step.terminal;
     const nextAction = isSampled ? sampleFromPolicy(memory, context, agent, step.next) : -1;

@@ -5,11 +5,12 @@ import type { ActiveFeatures } from '../shared/features.ts';
 import { defineObserver, describeUpdate, type Update } from '../shared/latestUpdate.ts';
 import { agentDiscount } from '../shared/traits.ts';
 import { numberCell, workingsScene } from '../shared/workings.ts';
+import type { SelectionLog } from './selectionLog.ts';
 
 /** With more active features, a table has no room for their weights. */
 const MAX_FEATURES_SHOWN = 8;
 
-export interface ObservedWeights {
+export interface ObservedWeights extends SelectionLog {
   actions: number;
   features: number;
   weights: Float64Array;
@@ -34,6 +35,8 @@ export const observeWeights = defineObserver(
 );
 
 export const linearTdPictures = {
+  hasExplored: ({ explored }: SelectionLog, _context: unknown, agent: number): boolean =>
+    explored[agent] === 1,
   scene({ latest }: ObservedWeights, { play }: Context<unknown>, agent: number): MatrixScene | null {
     const update = latest[agent];
     if (!update || update.weights.length > MAX_FEATURES_SHOWN) return null;

@@ -16,7 +16,8 @@ import { GREEDY_RULES } from '../shared/rules.ts';
 import { addSample, createMean, meanMetric, type RunningMean } from '../shared/runningMean.ts';
 import { agentDiscount } from '../shared/traits.ts';
 import { nStepPictures, type ObservedBuffer, observeWindow } from './nStepWindow.ts';
-import { createSelections, hasExplored, type OnPolicyTable, selectOnPolicy } from './onPolicy.ts';
+import { createSelections, type OnPolicyTable, selectOnPolicy } from './onPolicy.ts';
+import { hasExplored } from './selectionLog.ts';
 
 const params = {
   ...qTableParams,
@@ -117,7 +118,6 @@ export const nStepSarsa = defineRlLearner<typeof params, Memory>({
     if (nextAction < 0) memory.buffered[agent] = 0;
     return nextAction >= 0 ? nextAction : selectOnPolicy(memory, context, agent, state);
   },
-  hasExplored,
   update(memory, context, agent, step) {
     bufferStep(memory, context.values.stepsBack, agent, step);
     const observer = observeWindow(memory, context, agent);
@@ -135,6 +135,7 @@ export const nStepSarsa = defineRlLearner<typeof params, Memory>({
   policy: qTableHooks.policy,
   actionValues: qTableHooks.actionValues,
   ...nStepPictures,
+  hasExplored,
   reset(memory, context, agent) {
     qTableHooks.reset(memory, context, agent);
     memory.nextAction[agent] = -1;

@@ -6,7 +6,8 @@ import { Q_LEARNING_RULES } from '../shared/rules.ts';
 import { tdErrorMetric } from '../shared/runningMean.ts';
 import { backUp, type BackupTable, createBackupTable } from './backup.ts';
 import { sarsaPictures } from './backupScenes.ts';
-import { createSelections, hasExplored, type OnPolicyTable, selectOnPolicy } from './onPolicy.ts';
+import { createSelections, type OnPolicyTable, selectOnPolicy } from './onPolicy.ts';
+import { hasExplored } from './selectionLog.ts';
 
 const params = { ...qTableParams, tables, ...rlParams, shares: sharingParam('policy'), shareEvery };
 
@@ -57,7 +58,6 @@ export const sarsa = defineRlLearner<typeof params, Memory>({
     memory.nextAction[agent] = -1;
     return nextAction >= 0 ? nextAction : selectOnPolicy(memory, context, agent, state);
   },
-  hasExplored,
   update(memory, context, agent, step) {
     const nextAction = step.terminal ? -1 : selectOnPolicy(memory, context, agent, step.next);
     // After a truncation, A′ is sampled only for the target.
@@ -66,6 +66,7 @@ export const sarsa = defineRlLearner<typeof params, Memory>({
     return backUp(memory, context, agent, step, nextValue);
   },
   ...sarsaPictures,
+  hasExplored,
   policy: qTableHooks.policy,
   actionValues: qTableHooks.actionValues,
   reset(memory, context, agent) {

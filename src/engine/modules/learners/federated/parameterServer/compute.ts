@@ -2,7 +2,7 @@ import type { Host } from '../../../../contract/host.ts';
 import { agentModel, agentVector, computeSeconds } from '../shared/models.ts';
 import type { ServerValues } from './params.ts';
 import { COMPUTE_TIMER, type ParameterServerState, PULL_TIMER, SERVER } from './state.ts';
-import { recordCompute } from './timeline.ts';
+import { observeWorker } from './timeline.ts';
 import { countComputeTime } from './timeUse.ts';
 
 export const baseModel = (state: ParameterServerState, agent: number): Float64Array =>
@@ -22,7 +22,7 @@ export function startCompute(
   const seconds = factor * computeSeconds(host, values, agent, values.localSteps);
   host.after(agent, COMPUTE_TIMER, seconds);
   countComputeTime(state, host, agent, seconds);
-  recordCompute(state, host, values, agent, seconds);
+  observeWorker(state, host, values, agent)?.started(seconds);
 }
 
 /** A waiting worker starts training on the model that it received. A busy worker ignores it. */

@@ -22,7 +22,7 @@ import {
   type Push,
   SERVER,
 } from './state.ts';
-import { modelsScene, recordCrash, timelineScene } from './timeline.ts';
+import { modelsScene, observeWorker, timelineScene } from './timeline.ts';
 import { sendPull, trainAndPush } from './worker.ts';
 import { abortComputeTime, parameterServerScaling, timeMetrics } from './timeUse.ts';
 import { modelScenes } from '../shared/scenes.ts';
@@ -171,7 +171,7 @@ export const parameterServer = defineLearner<typeof params, ParameterServerState
   crash(state, host, values, agent) {
     state.waiting[agent] = 0;
     state.blocked[agent] = 0;
-    recordCrash(state, host, agent);
+    observeWorker(state, host, values, agent)?.crashed();
     abortComputeTime(state, host, agent);
     // Workers that were blocked by the crashed one can continue.
     if (host.alive[SERVER]) releaseWorkers(state, host, values);

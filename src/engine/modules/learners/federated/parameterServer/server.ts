@@ -6,7 +6,7 @@ import { onModel } from './compute.ts';
 import type { ServerValues } from './params.ts';
 import { RULES } from './rules.ts';
 import { BARRIER_TIMER, MODEL, type ParameterServerState, type Push, SERVER } from './state.ts';
-import { traceVersion } from './timeline.ts';
+import { observeServer } from './timeline.ts';
 
 /**
  * In synchronous mode, an update from an older version is discarded and its worker gets the current model.
@@ -48,13 +48,13 @@ function aggregate(state: ParameterServerState, host: Host, values: ServerValues
   const model = agentModel(state, SERVER);
   const sorted = state.buffered.sort((a, b) => a.from - b.from);
   state.buffered = [];
-  const [before] = model;
+  const observer = observeServer(state, host);
   aggregateModels(
     values,
     sorted.map(({ delta }) => addTo(delta, model)),
     model,
   );
-  traceVersion(state, host, sorted, before);
+  observer?.aggregated(sorted);
   host.log?.followed(SERVER, RULES.aggregate);
   state.version += 1;
   state.rounds += 1;

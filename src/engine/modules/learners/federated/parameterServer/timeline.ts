@@ -19,25 +19,43 @@ const WAITING: SceneStyle = { label: 'Idle, waiting for the server', colour: 'gr
 
 const normalSeconds = ({ stepSeconds, localSteps }: ServerValues): number => stepSeconds * localSteps;
 
-export function recordCompute(
-  { computeSpans }: ParameterServerState,
-  { now }: Host,
-  values: ServerValues,
-  agent: number,
-  seconds: number,
-): void {
-  if (agent >= MAX_WORKERS_SHOWN) return;
-  computeSpans[agent] ??= [];
-  const spans = computeSpans[agent];
-  spans.push({ from: now, to: now + seconds, isSlow: seconds >= STRAGGLER_RATIO * normalSeconds(values) });
-  const start = now - WINDOW_COMPUTATIONS * normalSeconds(values);
-  while (spans.length > MAX_SPANS || (spans.length > 1 && spans[1].from < start)) spans.shift();
+interface WorkerObserver {
+  started(seconds: number): void;
+  trained(base: Float64Array, result: Float64Array): void;
+  /** Ends the worker's computation or wait. */
+  crashed(): void;
 }
 
-/** Ends the worker's computation or wait. */
-export function recordCrash({ computeSpans }: ParameterServerState, { now }: Host, agent: number): void {
-  const span = computeSpans[agent]?.at(-1);
-  if (span) span.crashedAt ??= now;
+/** The observer is absent in studies, and for workers that are not shown. */
+export function observeWorker(
+  { computeSpans, trace }: ParameterServerState,
+  host: Host,
+  values: ServerValues,
+  agent: number,
+): WorkerObserver | undefined {
+  if (!host.log || agent >= MAX_WORKERS_SHOWN) return undefined;
+  const { now } = host;
+  computeSpans[agent] ??= [];
+  const spans = computeSpans[agent];
+  const latest = spans.at(-1);
+  return {
+    started(seconds) {
+      spans.push({
+        from: now,
+        to: now + seconds,
+        isSlow: seconds >= STRAGGLER_RATIO * normalSeconds(values),
+      });
+      const start = now - WINDOW_COMPUTATIONS * normalSeconds(values);
+      while (spans.length > MAX_SPANS || (spans.length > 1 && spans[1].from < start)) spans.shift();
+    },
+    trained([before], [after]) {
+      if (latest)
+        traceMove(trace, host, { kind: 'train', agent, from: [latest.from, before], to: [now, after] });
+    },
+    crashed() {
+      if (latest) latest.crashedAt ??= now;
+    },
+  };
 }
 
 function listBars(spans: readonly ComputeSpan[], lane: number, start: number, now: number): Schedule['bars'] {
@@ -88,8 +106,17 @@ const TRACE_NAMES: TraceNames = {
 /** The trace is as long as this many computations at normal speed. */
 const TRACE_COMPUTATIONS = 5;
 
-/** Call it once `updates` have changed the global model, whose first weight was `before`. */
-export function traceVersion(
+/** Call it before the global model changes. The observer is absent in studies. */
+export function observeServer(
+  state: ParameterServerState,
+  host: Host,
+): { aggregated(updates: ParameterServerState['buffered']): void } | undefined {
+  if (!host.log) return undefined;
+  const [before] = agentModel(state, SERVER);
+  return { aggregated: (updates) => traceVersion(state, host, updates, before) };
+}
+
+function traceVersion(
   state: ParameterServerState,
   host: Host,
   updates: ParameterServerState['buffered'],

@@ -2,12 +2,12 @@ import type { Host } from '../../../../contract/host.ts';
 import type { Resumable } from '../../../../contract/resumable.ts';
 import { difference, encodeUpdate } from '../shared/encodeUpdate.ts';
 import { agentModel, checkModelDivergence, runLocalSgd, sampleDropout, toNumbers } from '../shared/models.ts';
-import { traceMove } from '../shared/trace.ts';
 import { baseModel, onModel } from './compute.ts';
 import type { ServerValues } from './params.ts';
 import { RULES } from './rules.ts';
 import { onPush } from './server.ts';
 import { type ParameterServerState, PULL, PULL_TIMER, PUSH, type Push, SERVER } from './state.ts';
+import { observeWorker } from './timeline.ts';
 
 /** Runs when the compute timer fires: trains, pushes the delta and waits for the next model. */
 export function* trainAndPush(
@@ -30,14 +30,7 @@ export function* trainAndPush(
   const sentModel = encodeUpdate(state, host, values, agent, base, model);
   const bytes = state.bytes - bytesBefore;
   state.clock[agent] += 1;
-  const span = state.computeSpans[agent]?.at(-1);
-  if (span)
-    traceMove(state.trace, host, {
-      kind: 'train',
-      agent,
-      from: [span.from, base[0]],
-      to: [host.now, sentModel[0]],
-    });
+  observeWorker(state, host, values, agent)?.trained(base, sentModel);
   host.log?.followed(agent, RULES.push);
   const delta = Object.freeze(toNumbers(difference(sentModel, base)));
   const message: Push = Object.freeze({

@@ -14,8 +14,8 @@ import { rlParams } from '../../shared/params.ts';
 import { defineRlLearner } from '../../shared/rlLearner.ts';
 import type { RlState } from '../../shared/state.ts';
 import { imitationMetrics, imitationScaling } from './metrics.ts';
-import { imitationScenes, recordMatches } from './scenes.ts';
-import { createMatchRecord, type ImitationMemory, MAX_ROUNDS_SHOWN, type MatchRecord } from './state.ts';
+import { imitationScenes, observeMatch, recordMatches } from './scenes.ts';
+import { createMatchRecord, type ImitationMemory, type MatchRecord } from './state.ts';
 import {
   assignStrategies,
   chooseMove,
@@ -174,12 +174,12 @@ const learner = defineRlLearner<typeof params, ImitationMemory>({
     else memory.retaliations += 1;
     return move;
   },
-  update({ matches, hasFinished }, _context, agent, { action, reward, done }) {
-    const match = matches[agent];
-    if (match.rounds < MAX_ROUNDS_SHOWN) match.moves[match.rounds] = action;
+  update(memory, context, agent, { action, reward, done }) {
+    const match = memory.matches[agent];
+    observeMatch(memory, context, agent)?.moved(match.rounds, action);
     match.rounds += 1;
     match.points += reward;
-    hasFinished[agent] = Number(done);
+    memory.hasFinished[agent] = Number(done);
     return meanPoints(match);
   },
   reset(memory, _context, agent) {

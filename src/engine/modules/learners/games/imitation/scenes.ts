@@ -1,14 +1,28 @@
 import type { Play } from '../../../../contract/play.ts';
 import type { MatrixRow, MatrixScene, PlotScene, Scene, SceneStyle } from '../../../../contract/scene.ts';
+import type { Context } from '../../shared/algorithm.ts';
+import { defineObserver } from '../../shared/latestUpdate.ts';
 import { formatValue, numberCell, textCell, workingsScene } from '../../shared/workings.ts';
 import type { ImitationMemory, MatchRecord } from './state.ts';
 import { COOPERATE, DEFECT, DEFECTOR, STRATEGIES } from './strategies.ts';
+
+/** The scene shows this many of a match's first rounds. */
+const MAX_ROUNDS_SHOWN = 20;
 
 /** By move. */
 const MOVE_STYLES: readonly SceneStyle[] = [
   { label: 'Cooperates', colour: 'blue', pale: true, glyph: 'C' },
   { label: 'Defects', colour: 'wrong', pale: true, glyph: 'D' },
 ];
+
+export const observeMatch = defineObserver(
+  ({ matches }: ImitationMemory, _context: Context<unknown>, agent) => ({
+    moved(round: number, move: number): void {
+      if (round < MAX_ROUNDS_SHOWN) matches[agent].moves[round] = move;
+    },
+  }),
+  Infinity,
+);
 
 const copyMatch = (match: MatchRecord): MatchRecord => ({
   ...match,

@@ -1,9 +1,6 @@
-/** The scene shows this many of a match's first rounds. */
-export const MAX_ROUNDS_SHOWN = 20;
-
 /** One player's part in a match. */
 export interface MatchRecord {
-  /** The first `MAX_ROUNDS_SHOWN` moves. Entries from `rounds` on belong to an earlier match. */
+  /** Its first moves, in recorded runs. Entries from `rounds` on belong to an earlier match. */
   moves: number[];
   rounds: number;
   points: number;
