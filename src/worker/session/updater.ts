@@ -14,6 +14,10 @@ const MAX_BUDGET_MS = 120;
 const WORK_PER_UPDATE = 50;
 /** The same for agent state in a run that keeps up, where smooth views matter more. */
 const PAUSE_PER_STATE = 20;
+/** On a busy machine one slow reading would otherwise freeze a picture and its figure for seconds. */
+const MAX_STATE_PAUSE_MS = 500;
+/** Even so, reading state takes at most a fifth of the time. */
+const MIN_PAUSE_PER_STATE = 4;
 
 export interface SeekRequest {
   time: number;
@@ -32,6 +36,7 @@ export class Updater {
   private budget = MIN_BUDGET_MS;
   private stateDueAt = 0;
   private isBehind = false;
+  private wasStateReadBehind = false;
   private focus = 0;
 
   constructor(session: Session, timer: Timer) {
@@ -50,7 +55,8 @@ export class Updater {
     // A rewind gets the longest budget, so that the page rarely sees the replay from the checkpoint.
     yield* session.seek(time, playing && time >= session.world.now ? this.budget : MAX_BUDGET_MS);
     this.isBehind = session.world.now < time;
-    return yield* this.update(!playing && !this.isBehind);
+    // State from the middle of a jump must not be shown as that of its end.
+    return yield* this.update(!this.isBehind && (!playing || this.wasStateReadBehind));
   }
 
   *after(work: Resumable): Resumable<SessionUpdate> {
@@ -66,9 +72,15 @@ export class Updater {
     this.budget = Math.min(MAX_BUDGET_MS, Math.max(MIN_BUDGET_MS, WORK_PER_UPDATE * (built - began)));
     if (needsState || built >= this.stateDueAt || (update.finished && update.time >= update.end)) {
       update.current = yield* session.currentState(this.focus);
-      this.stateDueAt = built + (this.isBehind ? WORK_PER_UPDATE : PAUSE_PER_STATE) * (timer.now() - built);
+      this.stateDueAt = built + this.pauseAfterState(timer.now() - built);
+      this.wasStateReadBehind = this.isBehind;
     }
     return transfer(update, buffersOf([update.tables, update.pending, update.current?.channels]));
+  }
+
+  private pauseAfterState(costMs: number): number {
+    const wanted = (this.isBehind ? WORK_PER_UPDATE : PAUSE_PER_STATE) * costMs;
+    return Math.max(MIN_PAUSE_PER_STATE * costMs, Math.min(wanted, MAX_STATE_PAUSE_MS));
   }
 }
 

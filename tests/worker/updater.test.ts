@@ -1,0 +1,51 @@
+import { expect, it } from 'vitest';
+import { atOnce } from '../../src/engine/contract/resumable.ts';
+import { partsOf } from '../../src/engine/open.ts';
+import { Session } from '../../src/engine/session/session.ts';
+import { Updater } from '../../src/worker/session/updater.ts';
+import { raft } from '../app/session/helpers.ts';
+
+/** A playing run on a machine where reading the state takes `stateMs`, and a slice of events `sliceMs`. */
+function playOnSlowMachine(stateMs: number) {
+  const machine = { now: 0, sliceMs: 0 };
+  const isLate = () => {
+    machine.now += machine.sliceMs;
+    return machine.sliceMs > 0;
+  };
+  const timer = { now: () => machine.now, isLate };
+  const session = new Session(partsOf(raft), [], timer);
+  atOnce(session.start());
+  const readState = session.currentState.bind(session);
+  session.currentState = function* (focus) {
+    machine.now += stateMs;
+    return yield* readState(focus);
+  };
+  const updater = new Updater(session, timer);
+  return { machine, seek: (time: number) => atOnce(updater.seek({ time, playing: true, focus: 0 })) };
+}
+
+it('reads the state again when a jump has arrived', () => {
+  const { machine, seek } = playOnSlowMachine(100);
+  machine.sliceMs = 20;
+  const onTheWay = seek(30);
+  expect(onTheWay.time).toBeLessThan(30);
+  expect(onTheWay.current).toBeDefined();
+  machine.sliceMs = 0;
+  const arrived = seek(30);
+  expect(arrived.time).toBe(30);
+  expect(arrived.current).toBeDefined();
+  expect(seek(30.1).current).toBeUndefined();
+});
+
+it.each([
+  { stateMs: 5, pauseMs: 100 },
+  { stateMs: 100, pauseMs: 500 },
+  { stateMs: 300, pauseMs: 1200 },
+])('reads state that takes $stateMs ms every $pauseMs ms', ({ stateMs, pauseMs }) => {
+  const { machine, seek } = playOnSlowMachine(stateMs);
+  expect(seek(1).current).toBeDefined();
+  machine.now = pauseMs - 1;
+  expect(seek(1.1).current).toBeUndefined();
+  machine.now = pauseMs;
+  expect(seek(1.2).current).toBeDefined();
+});
