@@ -24,13 +24,8 @@ const MAX_CLINICIANS = 32;
 /** The two levels that the picture follows. */
 const EMERGENT: SceneStyle = { label: 'Emergent', colour: 'purple' };
 const LESS_URGENT: SceneStyle = { label: 'Less urgent', colour: 'cyan' };
-const LEVEL_STYLES: readonly SceneStyle[] = [
-  { label: 'Resuscitation', colour: 'ink' },
-  EMERGENT,
-  { label: 'Urgent', colour: 'purple', pale: true },
-  LESS_URGENT,
-  { label: 'Non-urgent', colour: 'cyan', pale: true },
-];
+const OTHER: SceneStyle = { label: 'Other levels', colour: 'grey' };
+const LEVEL_STYLES: readonly SceneStyle[] = [OTHER, EMERGENT, OTHER, LESS_URGENT, OTHER];
 
 const MEAN_WAITS: SceneTotals = {
   label: 'Mean wait of those seen',
@@ -67,7 +62,7 @@ function waitingRoomScene(state: TriageState, host: Host, values: Values, waitin
     id: patient.id,
     name: `Patient ${patient.id + 1}, level ${ACUITY_NAMES[patient.level]}`,
     at,
-    size: (patient.agent < 0 ? host.now : patient.seenAt) - patient.arrivedAt,
+    size: ACUITY_NAMES.length - 1 - patient.level,
     style: LEVEL_STYLES[patient.level],
     text: LEVEL_STYLES[patient.level] === EMERGENT ? 'An emergent case waits' : undefined,
   });
@@ -78,7 +73,7 @@ function waitingRoomScene(state: TriageState, host: Host, values: Values, waitin
     label: 'Waiting room',
     caption: state.usesArchitecture ? undefined : CAPTIONS[values.order],
     main: !state.usesArchitecture,
-    size: { label: 'Time waited', unit: 's', max: AXIS_SECONDS, scale: 'sqrt' },
+    size: { label: 'Urgency', unit: '', max: ACUITY_NAMES.length - 1 },
     serverLabel: 'clinician',
     queues: [
       {
