@@ -8,6 +8,8 @@ const MAX_SHOWN_AGENTS = 50;
 const MAX_RECEIPTS = 100;
 /** In a larger group, a few lines say little. */
 const MAX_AGENTS = 1000;
+/** The room after the lines for the name of the mean, as a share of their length. */
+const LABEL_MARGIN = 0.25;
 
 const ESTIMATE: SceneStyle = { label: 'An agent’s estimate', colour: 'blue', pale: true };
 const FOLLOWED: SceneStyle = { label: '', colour: 'blue' };
@@ -95,6 +97,7 @@ export function estimateScenes(state: EstimateHistory, host: Host): PlotScene[] 
   const receipt = start === 0 ? findExample(receipts) : undefined;
   const example = receipt && drawExample(receipt, host);
   const span = truth.high - truth.low || 1;
+  const margin = LABEL_MARGIN * (end - start);
   const mean: PlotLine = {
     positions: [start, end].map((time) => [time, truth.mean]),
     style: MEAN,
@@ -105,17 +108,14 @@ export function estimateScenes(state: EstimateHistory, host: Host): PlotScene[] 
       kind: 'plot',
       label: host.n > MAX_SHOWN_AGENTS ? `Estimates of ${MAX_SHOWN_AGENTS} agents` : 'Estimates',
       caption: example?.caption,
-      x: { label: 'Time', unit: 's', range: [start - 0.03 * (end - start), end] },
+      x: { label: 'Time', unit: 's', range: [start - 0.03 * (end - start), end + margin] },
       y: { label: 'Estimate of the mean', range: [truth.low - 0.05 * span, truth.low + 1.05 * span] },
       lines: [...lines, mean, ...(example?.lines ?? [])],
       points: example?.points ?? [],
       landmarks: [
         {
-          at: [
-            start + 0.8 * (end - start),
-            truth.mean + (truth.mean - truth.low > span / 2 ? -0.14 : 0.14) * span,
-          ],
-          text: `True mean: ${Number(truth.mean.toPrecision(3))}`,
+          at: [end + margin / 2, truth.mean],
+          text: `Mean ${Number(truth.mean.toPrecision(3))}`,
           colour: 'ink',
         },
       ],
