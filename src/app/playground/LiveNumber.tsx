@@ -12,12 +12,22 @@ interface LiveNumberProps {
   colour: string;
 }
 
-/** The first chart's latest value for one run. */
+/** An example's choice holds only while its own charts are shown. */
+function useMainFigure(): string | undefined {
+  const document = usePlayground('document');
+  const example = exampleOf(document);
+  return String(document.view.charts) === String(example?.document.view.charts)
+    ? example?.mainFigure
+    : undefined;
+}
+
+/** One run's latest value of the example's main figure, or else of the first chart. */
 export function LiveNumber({ run, colour }: LiveNumberProps): ReactNode {
   const { metrics } = useSession().data.recording;
   const snapshot = useSnapshot();
   const { minSamples } = use(ChartOverridesContext);
-  const metric = useCharts()
+  const metric = [useMainFigure() ?? [], useCharts()]
+    .flat()
     .flatMap((chart) => chartMetric(metrics, chart) ?? [])
     .at(0);
   if (!metric) return null;

@@ -34,6 +34,8 @@ export interface Example {
   suggestion: string;
   /** Makes the suggestion a button. */
   action?: TryAction;
+  /** The full id of the metric in each pane's large number. Default: that of the first chart. */
+  mainFigure?: string;
   /** Full ids of metrics that each pane of the Compare view states under its large number. */
   figures?: readonly string[];
   /** How each compared run works, in a few words, by its label. It is shown under the name. */

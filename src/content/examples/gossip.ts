@@ -86,6 +86,8 @@ export const gossipExamples: Example[] = defineExamples([
     },
     nameRun: (setting) =>
       `${setting('agents')?.toLocaleString('en-US')} agent${setting('agents') === 1 ? '' : 's'}`,
+    mainFigure: 'environment.allKnow',
+    figures: ['environment.doubling'],
     keywords: 'scalability, large scale, logarithmic scaling',
     scenario: {
       agents: 10_000,
@@ -100,10 +102,10 @@ export const gossipExamples: Example[] = defineExamples([
       panel: 'Who knows',
       charts: ['environment.informed'],
       ranges: { 'environment.informed': { log: true } },
-      scaling: { measure: 'time', from: 80, to: 2500, axes: 'log-x' },
+      scaling: { measure: 'time', from: 80, to: 2500, axes: 'log-x', seconds: 60 },
       controls: ['agents', 'protocol.fanout', 'network.meanSeconds', 'network.loss'],
       layout: 'distance',
-      pace: 3.7,
+      pace: 5,
       duration: 30,
     },
   },
@@ -129,6 +131,7 @@ export const gossipExamples: Example[] = defineExamples([
       const name = isHalf ? 'Half the contacts' : `${contacts} contact${contacts === 1 ? '' : 's'} per case`;
       return `${name} (R₀ = ${contacts})`;
     },
+    mainFigure: 'protocol.peak',
     keywords:
       'susceptible, infected, recovered, herd immunity, flatten the curve, R0, reproduction number, contagion, disease',
     scenario: {
@@ -143,7 +146,7 @@ export const gossipExamples: Example[] = defineExamples([
     view: {
       main: 'environment',
       panel: 'Population',
-      charts: ['protocol.peak', 'protocol.infective'],
+      charts: ['protocol.infective'],
       scaling: { tile: false },
       controls: ['agents', 'protocol.contactRate', 'protocol.recoverySeconds', 'environment.witnesses'],
       layout: 'grid',
