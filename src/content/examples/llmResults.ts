@@ -112,5 +112,5 @@ export function describeRateLimit(queue: Reading, reject: Reading): string {
     };
     return `With rejection, ${describe(reject)}. With a queue, ${describe(queue)}.`;
   }
-  return `Runs average ${timeAndFormula(queue)} with a queue, and ${reject.text(RUN_TIME)} with rejection${endWithTie(RUN_TIME, queue, reject)}`;
+  return `Runs average ${queue.text(RUN_TIME)} with a queue, and ${reject.text(RUN_TIME)} with rejection${endWithTie(RUN_TIME, queue, reject)}`;
 }

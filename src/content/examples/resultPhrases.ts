@@ -1,4 +1,5 @@
 /** The decisions and phrases that the result sentences share: failures first, and ties within the noise. */
+import type { Scene } from '../../engine/contract/scene.ts';
 import type { ReadSetting } from './example.ts';
 
 /** One run at one moment. A sentence that reads a metric without a value is not shown. */
@@ -9,6 +10,8 @@ export interface Reading {
   setting: ReadSetting;
   /** The id of the run's architecture, if it has one. */
   architecture?: string;
+  /** The pictures of a live run, which can show what no metric measures. */
+  scenes: readonly Scene[];
   has(metric: string): boolean;
   isCharted(metric: string): boolean;
   /** The value that the metric's chart shows. */

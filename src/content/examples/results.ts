@@ -45,6 +45,28 @@ function roundUp(value: number): number {
 
 const isMissingRequests = (run: Reading): boolean => run.has(MISSED) && run.value(MISSED) >= NOTABLE_FAILURES;
 
+function describeHubs(run: Reading): string {
+  if (run.has(FULL_COVERAGE)) return `The rumour reached everyone in ${run.text(FULL_COVERAGE)}.`;
+  const bars = run.scenes.flatMap((scene) => (scene.kind === 'bars' ? scene.bars : []));
+  const [hubs, others] = ['Hubs', 'Other'].map((name) => bars.find(({ label }) => label.startsWith(name)));
+  return hubs && others
+    ? `The rumour has reached ${hubs.value}% of the hubs, and ${others.value}% of the other agents.`
+    : `After ${run.time}, the rumour had reached ${count(run, 'environment.informed', 'agent')}.`;
+}
+
+/** Who is in quarantine, if that is charted and the picture has every agent. */
+function describeTrust(run: Reading): string {
+  const scene = run.scenes.find(({ label }) => label === 'Trust');
+  const agents = scene?.kind === 'plot' ? scene.points : [];
+  if (agents.length !== run.setting('agents') || !run.isCharted('remedies.0.quarantined'))
+    return `Honest agents have a trust score of ${run.text('remedies.0.trust-honest')}, and dishonest ones of ${run.text('remedies.0.trust-untrustworthy')}.`;
+  const [dishonest, honest] = ['Dishonest', 'Honest'].map((kind) => {
+    const group = agents.filter(({ style }) => style.label === kind);
+    return `${group.filter(({ name }) => name.endsWith('in quarantine')).length} of ${group.length}`;
+  });
+  return `Quarantine now holds ${dishonest} dishonest agents, and ${honest} honest ones.`;
+}
+
 function describeGroupSizes(...runs: Reading[]): string | undefined {
   const bySize = runs.toSorted((a, b) => Number(a.setting('agents')) - Number(b.setting('agents')));
   const [small, large] = [bySize[0], bySize[bySize.length - 1]];
@@ -121,10 +143,7 @@ export const resultStatements: Readonly<Partial<Record<string, ResultStatement>>
     'environment.throughput',
     (as) => `With lock and updates, throughput is ${as} high as with nothing shared`,
   ),
-  'scale-free-gossip': (run) =>
-    run.has(FULL_COVERAGE)
-      ? `The rumour reached everyone in ${run.text(FULL_COVERAGE)}.`
-      : `After ${run.time}, the rumour had reached ${count(run, 'environment.informed', 'agent')}.`,
+  'scale-free-gossip': describeHubs,
   'small-world-gossip': (shortcuts, ring) =>
     ring.has(FULL_COVERAGE) && shortcuts.has(FULL_COVERAGE)
       ? `The rumour took ${shortcuts.text(FULL_COVERAGE)} with shortcuts, and ${ring.text(FULL_COVERAGE)} without.`
@@ -234,8 +253,7 @@ export const resultStatements: Readonly<Partial<Record<string, ResultStatement>>
       `Specialists solve ${specialists} of the tasks, and generalists ${generalists}`,
   ),
   incentives: inverseRatioOf('architecture.effort', (as) => `Workers who keep their own gain try ${as} hard`),
-  trust: (run) =>
-    `Honest agents have a trust score of ${run.text('remedies.0.trust-honest')}, and dishonest ones of ${run.text('remedies.0.trust-untrustworthy')}.`,
+  trust: describeTrust,
   'majority-vote': valuesOf(
     STEPS_CORRECT,
     ([independent, correlated]) =>

@@ -13,6 +13,7 @@ import { partsOf } from '../../../src/engine/open.ts';
 import { MetricRun } from '../../../src/engine/session/metricRun.ts';
 import { experiment } from '../../content/examples/experiment.ts';
 import { describe as describeCatalog } from '../../../src/engine/describe.ts';
+import { drive } from '../session/helpers.ts';
 import { fiveDesigns } from '../../helpers/fiveDesigns.ts';
 
 const catalog = describeCatalog();
@@ -36,6 +37,21 @@ function stateAt(document: PlaygroundDocument, time: number, ready = Infinity): 
   );
 }
 
+/** An example's first run with its pictures, as the page has it. */
+function stateLive(id: string, time: number) {
+  const { document } = findExample(id);
+  const { data, seek } = drive(document.scenario, []);
+  seek(time);
+  const { metrics, series } = data.recording;
+  const scenes = data.scenesAt(time);
+  const runs = [
+    { seeds: [{ metrics, series, seconds: time, finished: false }], scenes },
+    ...document.pinned.map(() => ({ seeds: [] })),
+  ];
+  const sentence = stateResult(catalog, takeSnapshot({ document, runs, time, horizon: time })) ?? '';
+  return { sentence, scenes, data };
+}
+
 /** A metric's value in each run, from simulations of their own. */
 type ReadRuns = (metric: string) => number[];
 
@@ -52,8 +68,7 @@ const expectedNumbers: Record<string, (read: ReadRuns, time: number) => number[]
   'sequential-task': (read) => read('environment.allRight').toReversed(),
   'workflow-patterns': (read) =>
     ['seconds', 'expected', 'time-slowest'].flatMap((id) => read(`environment.${id}`)),
-  'rate-limit': (read) =>
-    read('environment.seconds').slice(0, 2).toSpliced(1, 0, read('environment.expected')[0]),
+  'rate-limit': (read) => read('environment.seconds').slice(0, 2),
   'votes-level-off': successAndCost,
   'finding-and-choosing': (read) => read('environment.success'),
   'cheap-or-strong': successAndCost,
@@ -148,6 +163,21 @@ describe('the result sentence', () => {
   it('waits for a pinned run only if it mentions that run', () => {
     expect(stateAt(findExample('erasure-coding').document, 3, 1)).toBe('');
     expect(stateAt(findExample('trust').document, 60, 1)).toMatch(/^Honest agents/);
+  });
+
+  it('quotes the picture of a live run for the hubs, which no metric measures', () => {
+    const { sentence, scenes } = stateLive('scale-free-gossip', 8);
+    const [hubs, others] = scenes.flatMap((scene) => (scene.kind === 'bars' ? scene.bars : []));
+    expect(sentence).toBe(
+      `The rumour has reached ${hubs.value}% of the hubs, and ${others.value}% of the other agents.`,
+    );
+  });
+
+  it.each([5, 20, 50])('divides the quarantined agents by honesty at %d s', (time) => {
+    const { sentence, data } = stateLive('trust', time);
+    const [caught, dishonest, wronged, honest] = numbersIn(sentence);
+    expect([dishonest, honest]).toEqual([2, 8]);
+    expect(caught + wronged).toBe(data.metricAt('remedies.0.quarantined', time));
   });
 
   it('compares the retries of a storm until the budget has ended the overload', () => {

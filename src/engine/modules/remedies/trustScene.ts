@@ -21,16 +21,17 @@ export interface Standing {
   isQuarantined: boolean;
 }
 
+/** Only an agent in quarantine needs its reason stated. */
 function labelAgent(
   { score, errorRate, isHonest, isQuarantined }: Standing,
   agent: number,
 ): NonNullable<PlotScene['landmarks']> {
-  if (Number.isNaN(errorRate)) return [];
+  if (!isQuarantined || Number.isNaN(errorRate)) return [];
   const [side, colour] = [score < NEUTRAL ? -1 : 1, isHonest ? HONEST.colour : DISHONEST.colour];
   const lines = [
     { text: `${Math.round(100 * errorRate)}%`, colour },
     { text: 'wrong' },
-    ...(isHonest && isQuarantined ? [{ text: 'honest', colour }] : []),
+    ...(isHonest ? [{ text: 'honest', colour }] : []),
   ];
   const top = Math.max((lines.length - 0.5) * LINE_HEIGHT, score + side * LABEL_OFFSET + LINE_HEIGHT / 2);
   return lines.map((line, index) => ({ ...line, at: [agent, top - index * LINE_HEIGHT] }));
@@ -60,14 +61,14 @@ export function trustScene(standings: readonly Standing[], below: number): PlotS
   return {
     kind: 'plot',
     label: 'Trust',
-    caption: `wrong results lower it; threshold ${threshold.toFixed(2)} = ${share} of the active agents’ mean, ${mean.toFixed(2)}`,
+    caption: `wrong results lower it; quarantine is below ${share} of the active agents’ mean`,
     showsFigure: true,
     x: { label: 'Agent', range, isInteger: true },
-    y: { label: 'Trust score', range: [0, 1.12] },
+    y: { label: 'Trust score', range: [0, 1.05] },
     lines: [
       { positions: across, style: { label: '', colour: 'paleGrey' }, look: 'ground' },
       ...stems,
-      { positions: across, style: { label: 'Trust threshold', colour: 'ink' }, look: 'dashed' },
+      { positions: across, style: { label: '', colour: 'ink' }, look: 'dashed' },
     ],
     points: shown.map(({ score, isQuarantined }, agent) => ({
       name: `${styles[agent].label}${isQuarantined ? ', in quarantine' : ''}`,

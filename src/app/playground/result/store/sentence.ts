@@ -108,6 +108,7 @@ function createReadings(
       time: keepTogether(moment),
       setting: settingsOf(catalog, { ...spec, commands: spec.commands.filter((one) => one.time <= time) }),
       architecture: spec.scenario.architecture?.id,
+      scenes: snapshot.runs[run].scenes ?? [],
       has: (chart) => Number.isFinite(read(chart).value),
       isCharted: (chart) => chartsOf(catalog, document).includes(chart),
       value,

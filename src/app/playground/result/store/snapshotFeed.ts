@@ -115,7 +115,9 @@ export class SnapshotFeed {
       if (seedCount > 1 && computed[run].length > 0)
         return { seeds: computed[run].slice(0, seedCount), error };
       const own = live ? [readSession(live, time)].filter(hasReached) : [];
-      return { seeds: own.length > 0 ? own : computed[run].slice(0, 1), error };
+      return own.length > 0
+        ? { seeds: own, scenes: live?.data.scenesAt(time), error }
+        : { seeds: computed[run].slice(0, 1), error };
     });
   }
 

@@ -30,6 +30,7 @@ export function hubScenes(state: ArrivalTimes, { graph, n }: Host, slot: number)
       label: 'Informed: more neighbours can tell a hub',
       main: true,
       minor: true,
+      showsFigure: true,
       bars: [
         { label: `Hubs (${minHubDegree}+ links)`, tally: hubs },
         { label: 'Other agents', tally: others },
