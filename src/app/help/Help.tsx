@@ -1,12 +1,30 @@
 import type { ComponentType, ReactNode } from 'react';
+import { type HelpLocation, openHelp } from '../common/store/dialogs.ts';
+import { helpElementId, useScrollToAnchor } from './anchors.ts';
+import { glossary } from './store/glossary.ts';
 import { manualPages } from './store/manual.ts';
 import { resolveLocation } from './store/moved.ts';
-import { type HelpLocation, openHelp } from '../common/store/dialogs.ts';
-import { Glossary } from './Glossary.tsx';
 import { ManualPage } from './ManualPage.tsx';
 import { Shortcuts } from './Shortcuts.tsx';
 import { Symbols } from './Symbols.tsx';
 import './help.css';
+
+function Glossary({ anchor }: HelpLocation): ReactNode {
+  useScrollToAnchor(anchor);
+  return (
+    <>
+      <h1>Glossary</h1>
+      <dl>
+        {glossary.map(({ term, definition }) => (
+          <div key={term} id={helpElementId(term)}>
+            <dt>{term}</dt>
+            <dd>{definition}</dd>
+          </div>
+        ))}
+      </dl>
+    </>
+  );
+}
 
 const referencePages: readonly { id: string; title: string; Page: ComponentType<HelpLocation> }[] = [
   { id: 'legend', title: 'Colours and symbols', Page: Symbols },

@@ -1,9 +1,10 @@
 import { ChevronLeft, ChevronRight } from 'lucide-react';
-import { type ReactNode, useEffect, useMemo, useState } from 'react';
+import { type ReactNode, useEffect, useEffectEvent, useLayoutEffect, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import type { RunSpec } from '../../content/documents/document.ts';
 import type { Lesson } from '../../content/lessons/lesson.ts';
 import { lessonLink, originalId, PACKED_PREFIX } from '../../content/lessons/links.ts';
+import { type Direction, listenToClicker } from '../common/store/clicker.ts';
 import type { CheckedAttempt } from './store/attempts.ts';
 import { noProgress, type Progress, progressKey, SKIPPED, withSolution } from './store/progress.ts';
 import { progressStore, updateProgress } from './store/storedProgress.ts';
@@ -25,9 +26,15 @@ import { PlaygroundStep } from './PlaygroundStep.tsx';
 import { QuestionStep } from './QuestionStep.tsx';
 import { StepText } from './StepText.tsx';
 import { Summary } from './Summary.tsx';
-import { useClicker } from './useClicker.ts';
 import { useVerdict } from './useVerdict.ts';
 import './player.css';
+
+/** Moves between steps with a clicker or the arrow keys. */
+function useClicker(onPrevious: () => void, onNext: () => void): void {
+  const move = useEffectEvent((direction: Direction) => (direction === 'next' ? onNext() : onPrevious()));
+  // Listens before the first paint, so that a press on a step that has just appeared is not lost.
+  useLayoutEffect(() => listenToClicker((direction) => move(direction), { withArrows: true }), []);
+}
 
 interface PlayerProps {
   id: string;

@@ -1,12 +1,46 @@
 import { type ReactNode, useState } from 'react';
 import { cacheKey } from '../../content/documents/longTexts.ts';
+import type { Question } from '../../content/questions/question.ts';
+import { Picker } from '../common/controls/Picker.tsx';
+import { useAsync } from '../common/useAsync.ts';
+import { useQuestion } from './context.ts';
 import { editableParameters } from './store/previews.ts';
 import { isNumeric } from '../views/sweep/store/parameters.ts';
 import { ParameterControl } from '../common/controls/ParameterControl.tsx';
-import { useAsync } from '../common/useAsync.ts';
-import { AddDesign } from './AddDesign.tsx';
-import { useQuestion } from './context.ts';
 import { EffectPreview } from './EffectPreview.tsx';
+import { addableDesigns } from './store/scenarios.ts';
+
+/** Adds a catalog module to the compared designs, where the designs are modules of one family. */
+function AddDesign(): ReactNode {
+  const [{ question, setting }, model] = useQuestion();
+  const original: Question = {
+    ...question,
+    addedDesign: undefined,
+    designs: question.designs.filter(({ id }) => id !== question.addedDesign),
+  };
+  const { value: extended = [] } = useAsync(cacheKey([setting.values, setting.changes]), () =>
+    addableDesigns(original, setting),
+  );
+  if (extended.length === 0) return null;
+  const options = extended
+    .flatMap(({ designs }) => designs.slice(-1))
+    .map(({ id, label }) => ({ value: id, label }));
+  const choose = (id: string): void =>
+    model.update({
+      question: extended.find(({ addedDesign }) => addedDesign === id) ?? original,
+      setting: { ...setting, design: id || original.designs[0].id },
+      previous: null,
+      commands: [],
+    });
+  return (
+    <Picker
+      label="Also compare"
+      value={question.addedDesign ?? ''}
+      options={[{ value: '', label: 'None' }, ...options]}
+      onChange={choose}
+    />
+  );
+}
 
 /** Every other parameter of the selected scenario. The slider under the pointer or focus previews its effect. */
 export function MoreParameters(): ReactNode {

@@ -1,11 +1,14 @@
 import { X } from 'lucide-react';
 import { type ReactNode, useMemo } from 'react';
 import { useStore } from 'zustand';
+import { compareDesigns, type Comparison } from '../../analysis/studies/sweep/comparison.ts';
 import type { QuestionView as ViewName } from '../../content/documents/questionLink.ts';
-import { compareDesigns } from '../../analysis/studies/sweep/comparison.ts';
 import { describeSeeds } from '../../analysis/studies/sweep/summary.ts';
 import { narrowQuestion, questionHeadline, withCondition } from '../../content/questions/answers.ts';
 import { interactiveStudy } from '../../content/questions/study.ts';
+import { Dialog } from '../common/Dialog.tsx';
+import { Lazy } from '../common/Lazy.tsx';
+import { QuestionContext, useQuestion } from './context.ts';
 import { openLink } from './store/openLink.ts';
 import { presentingStore } from '../common/store/presentation.ts';
 import { Caveat } from '../evidence/Caveat.tsx';
@@ -17,11 +20,9 @@ import { useSlots } from '../common/useSlots.ts';
 import { emptyViewMenu, ViewMenuContext } from '../common/ViewMenuItems.tsx';
 import { useMeasurements } from '../views/sweep/useMeasurements.ts';
 import { Answer } from './Answer.tsx';
-import { QuestionContext, useQuestion } from './context.ts';
 import { ExampleLog, LogPlayback } from './ExampleLog.tsx';
 import { GuessPanel } from './GuessPanel.tsx';
 import { QuestionCurve } from './QuestionCurve.tsx';
-import { QuestionDialogs } from './QuestionDialogs.tsx';
 import { QuestionLinks } from './QuestionLinks.tsx';
 import { QuestionMap } from './QuestionMap.tsx';
 import { PlaygroundScope, RunCharts, RunPanes, RunPlayback } from './RunStage.tsx';
@@ -32,6 +33,30 @@ import './question.css';
 import './runs.css';
 
 const allViews: readonly ViewName[] = ['run', 'curve', 'map'];
+
+const dialogs = [
+  { panel: 'data', title: 'Data table', load: async () => (await import('./DataTable.tsx')).DataTable },
+  {
+    panel: 'remedies',
+    title: 'What would help?',
+    load: async () => (await import('./Mitigations.tsx')).Mitigations,
+  },
+  { panel: 'evidence', title: 'Validation', load: async () => (await import('./Validation.tsx')).Validation },
+];
+
+function QuestionDialogs({ comparison }: { comparison: Comparison }): ReactNode {
+  const [{ panel }, model] = useQuestion();
+  const dialog = dialogs.find((one) => one.panel === panel);
+  return (
+    dialog && (
+      <Dialog key={panel} title={dialog.title} size="large" onClose={() => model.update({ panel: null })}>
+        <div className="question-dialog">
+          <Lazy load={dialog.load} props={{ comparison }} />
+        </div>
+      </Dialog>
+    )
+  );
+}
 
 export interface QuestionViewProps {
   /** A question link. A bare id starts with the guess. */

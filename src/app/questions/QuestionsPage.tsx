@@ -1,4 +1,4 @@
-import type { ReactNode } from 'react';
+import type { ComponentType, ReactNode } from 'react';
 import { splitFragment } from '../../content/documents/fragment.ts';
 import { findQuestion } from '../../content/documents/questionLookup.ts';
 import { questionEntries } from '../../content/questions/index.ts';
@@ -6,9 +6,14 @@ import type { Route } from '../common/store/route.ts';
 import { type Capture, useCapture } from '../common/capture.ts';
 import { Lazy } from '../common/Lazy.tsx';
 import { type GalleryView, galleryViews } from '../gallery/Gallery.tsx';
-import { customPages } from './customPages.ts';
 import { ExamplesPage } from './ExamplesPage.tsx';
 import { RoutedIdContext } from './QuestionLinks.tsx';
+
+/** Questions that have their own page, by id. List them in `content/questions/customPages.ts`. */
+const customPages: Readonly<Record<string, () => Promise<ComponentType<Route>>>> = {
+  architecture: async () => (await import('./architecture/ArchitecturePage.tsx')).ArchitecturePage,
+  'my-task': async () => (await import('./advisor/AdvisorPage.tsx')).AdvisorPage,
+};
 
 const loadQuestion = async () => (await import('./RoutedQuestion.tsx')).RoutedQuestion;
 

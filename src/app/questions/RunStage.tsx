@@ -3,12 +3,7 @@ import { type ReactNode, useMemo } from 'react';
 import { useStore } from 'zustand';
 import type { Comparison } from '../../analysis/studies/sweep/comparison.ts';
 import { axisPhrase } from '../../analysis/studies/sweep/format.ts';
-import { hasChanges } from './store/changes.ts';
-import { chartOverrides, orderedDesigns } from './store/runDocument.ts';
-import { MenuItem } from '../common/MenuItems.tsx';
-import { ViewMenuItems } from '../common/ViewMenuItems.tsx';
-import { ChartList } from '../playground/ChartList.tsx';
-import { CompareView } from '../playground/compare/CompareView.tsx';
+import { describeRunNoise } from '../../content/questions/runOrder.ts';
 import {
   ChartOverridesContext,
   ControllerContext,
@@ -16,7 +11,16 @@ import {
   SessionContext,
   useController,
   usePlayground,
+  useSession,
 } from '../playground/context.ts';
+import { seriesOf } from '../session/series.ts';
+import { useQuestion } from './context.ts';
+import { hasChanges } from './store/changes.ts';
+import { chartOverrides, metricOf, orderedDesigns } from './store/runDocument.ts';
+import { MenuItem } from '../common/MenuItems.tsx';
+import { ViewMenuItems } from '../common/ViewMenuItems.tsx';
+import { ChartList } from '../playground/ChartList.tsx';
+import { CompareView } from '../playground/compare/CompareView.tsx';
 import { HealButton } from '../playground/menus/FaultsMenu.tsx';
 import { ChartSettingsGroup, InspectGroup } from '../playground/menus/ViewMenu.tsx';
 import { PlaybackBar } from '../playground/PlaybackBar.tsx';
@@ -24,11 +28,26 @@ import { RunStatus } from '../playground/RunStatus.tsx';
 import { useHasEnvironment } from '../playground/RunView.tsx';
 import { SelectionCard } from '../playground/SelectionCard.tsx';
 import { type Picture, runChoiceLabels } from '../playground/store/views.ts';
-import { useQuestion } from './context.ts';
 import { FaultMenu } from './FaultMenu.tsx';
-import { RunNoise } from './RunNoise.tsx';
 import '../playground/playground.css';
 import '../playground/panels.css';
+import { useHasEnded } from './useRuns.ts';
+
+/** Warns where the displayed runs may not end in the order of the answer. */
+function RunNoise({ comparison }: { comparison: Comparison }): ReactNode {
+  const [state] = useQuestion();
+  const { question, setting } = state;
+  const { data } = useSession();
+  const { runs, remaining } = useStore(useController().background.store);
+  const isFinal = useHasEnded() && remaining === 0;
+  const outcomes = orderedDesigns(state).flatMap((design, index) => {
+    const run = index === 0 ? data.recording : runs.at(index)?.seeds.at(0);
+    const value = run && seriesOf(run, metricOf(question, design))?.values.at(-1);
+    return isFinal && value !== undefined ? [[design.id, value]] : [];
+  });
+  const column = comparison.columns.find(({ at }) => at === setting.at);
+  return column && describeRunNoise(question, column, Object.fromEntries(outcomes));
+}
 
 /** The other components of this file need it, and a run that has started. */
 export function PlaygroundScope({ children }: { children: ReactNode }): ReactNode {

@@ -1,10 +1,9 @@
-import { Minimize, QrCode as QrIcon } from 'lucide-react';
+import { type LucideIcon, Minimize, QrCode as QrIcon } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
 import { siteUrl } from './store/links.ts';
 import { stopPresenting } from '../common/store/presentation.ts';
 import { useShortcuts } from '../common/controls/useShortcuts.ts';
 import { Dialog } from '../common/Dialog.tsx';
-import { ActionButton } from './ActionButton.tsx';
 import { LinkWarnings, QrCode } from './QrCode.tsx';
 
 /** Longer links are not worth typing, so they are not shown under the code. */
@@ -13,6 +12,22 @@ const MAX_TYPED_LENGTH = 100;
 export interface QrTarget {
   url: string;
   note?: string;
+}
+
+interface ActionButtonProps {
+  icon: LucideIcon;
+  label: string;
+  onClick(): void;
+}
+
+/** A button among the presenter's tools. */
+function ActionButton({ icon: Icon, label, onClick }: ActionButtonProps): ReactNode {
+  return (
+    <button type="button" className="text-button" onClick={onClick}>
+      <Icon />
+      {label}
+    </button>
+  );
 }
 
 const currentPage = (): QrTarget => ({ url: siteUrl() + location.hash });

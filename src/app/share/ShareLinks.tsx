@@ -1,11 +1,50 @@
-import { type ReactNode, useState } from 'react';
+import { type ReactNode, useId, useRef, useState } from 'react';
 import { errorText } from '../../engine/contract/values.ts';
 import { type EmbedOptions, formatEmbedQuery, isRestricted } from '../common/store/embed.ts';
 import { fileNameOf, iframeSnippet, siteUrl } from './store/links.ts';
 import { buildStandaloneHtml } from './store/standalone.ts';
 import { downloadFile } from '../common/download.ts';
-import { CopyField } from './CopyField.tsx';
 import { LinkWarnings, QrCode } from './QrCode.tsx';
+
+/** Read-only text with a Copy button. */
+function CopyField({ label, text }: { label: string; text: string }): ReactNode {
+  const id = useId();
+  const input = useRef<HTMLInputElement>(null);
+  const [outcome, setOutcome] = useState<{ text: string; message: string } | null>(null);
+  async function copy(): Promise<void> {
+    try {
+      await navigator.clipboard.writeText(text);
+      setOutcome({ text, message: 'Copied.' });
+    } catch {
+      // Pages served over plain HTTP have no clipboard access.
+      input.current?.select();
+      setOutcome({ text, message: 'Selected. Press Ctrl+C to copy.' });
+    }
+  }
+  return (
+    <div className="share-field">
+      <div>
+        <label htmlFor={id}>{label}</label>{' '}
+        <span className="muted" role="status">
+          {outcome?.text === text && outcome.message}
+        </span>
+      </div>
+      <div className="share-copy">
+        <input
+          ref={input}
+          id={id}
+          className="input"
+          readOnly
+          value={text}
+          onFocus={(event) => event.target.select()}
+        />
+        <button type="button" className="button" aria-label={`Copy ${label.toLowerCase()}`} onClick={copy}>
+          Copy
+        </button>
+      </div>
+    </div>
+  );
+}
 
 interface ShareLinksProps {
   title: string;

@@ -1,22 +1,90 @@
-import { type ReactNode, useEffect } from 'react';
+import { type ComponentType, type ReactNode, useEffect, useState } from 'react';
 import { useStore } from 'zustand';
-import { captureStore } from '../common/capture.ts';
+import { type Capture, captureStore } from '../common/capture.ts';
+import { useShortcuts } from '../common/controls/useShortcuts.ts';
+import { Dialog } from '../common/Dialog.tsx';
+import { HeaderAction, HeaderSlotContext, MainMenuItems } from '../common/HeaderActions.tsx';
+import { Lazy } from '../common/Lazy.tsx';
+import { MenuItem } from '../common/MenuItems.tsx';
+import {
+  type AttemptsRequest,
+  closeDialog,
+  dialogStore,
+  type HelpLocation,
+  openHelp,
+  openSearch,
+} from '../common/store/dialogs.ts';
 import { isEmbedded } from '../common/store/embed.ts';
-import { presentingStore } from '../common/store/presentation.ts';
+import { isEditingLessonStore } from '../common/store/handover.ts';
+import { presentingStore, startPresenting } from '../common/store/presentation.ts';
 import { isProjectorMode, routeStore, sectionOf } from '../common/store/route.ts';
 import { DropTarget } from './DropTarget.tsx';
 import { ErrorBoundary } from '../common/ErrorBoundary.tsx';
 import { focusMainView, manageFocus } from '../common/focus.ts';
 import { Header } from './Header.tsx';
-import { HeaderSlotContext } from '../common/HeaderActions.tsx';
-import { Lazy } from '../common/Lazy.tsx';
 import { LiveRegion } from '../common/LiveRegion.tsx';
 import { Notices } from '../common/Notices.tsx';
 import { useSlots } from '../common/useSlots.ts';
-import { PageActions } from './PageActions.tsx';
+import { SearchDialog } from './search/SearchDialog.tsx';
 import { sections } from './sections.ts';
-import { ShellDialogs } from './ShellDialogs.tsx';
 import './shell.css';
+
+const loadHelp = async (): Promise<ComponentType<HelpLocation>> => (await import('../help/Help.tsx')).Help;
+
+const loadAttempts = async (): Promise<ComponentType<AttemptsRequest>> =>
+  (await import('../traces/attempts/AttemptsPanel.tsx')).AttemptsPanel;
+
+/** The dialogs of all sections, and the keys that open Search and Help. */
+function ShellDialogs(): ReactNode {
+  const { dialog } = useStore(dialogStore);
+  useShortcuts({ '/': openSearch, 'mod+k': openSearch, '?': openHelp, f1: openHelp });
+  if (!dialog) return null;
+  if (dialog.name === 'search') return <SearchDialog />;
+  if (dialog.name === 'attempts')
+    return (
+      <Dialog title={`Attempts: ${dialog.request.name}`} size="large" onClose={closeDialog}>
+        <Lazy key={dialog.opening} load={loadAttempts} props={dialog.request} />
+      </Dialog>
+    );
+  return (
+    <Dialog title="Help" size="large" onClose={closeDialog}>
+      <Lazy load={loadHelp} props={dialog.location} />
+    </Dialog>
+  );
+}
+
+const dialogs = {
+  Share: async () => (await import('../share/ShareStage.tsx')).ShareStage,
+  'Add to lesson': async () => (await import('../lessons/editor/AddToLesson.tsx')).AddToLesson,
+};
+type DialogName = keyof typeof dialogs;
+
+/** Add to lesson, Share and Present, for the Playground and of questions. */
+function PageActions({ capture }: { capture(): Capture }): ReactNode {
+  const [dialog, setDialog] = useState<{ name: DialogName; capture: Capture } | null>(null);
+  const open = (name: DialogName): void => setDialog({ name, capture: capture() });
+  const isEditingLesson = useStore(isEditingLessonStore);
+  const addToLesson = { label: 'Add to lesson', onSelect: () => open('Add to lesson') };
+  const onClose = (): void => setDialog(null);
+  return (
+    <>
+      {isEditingLesson ? (
+        <HeaderAction {...addToLesson} />
+      ) : (
+        <MainMenuItems>
+          <MenuItem {...addToLesson} />
+        </MainMenuItems>
+      )}
+      <HeaderAction label="Share" onSelect={() => open('Share')} />
+      <HeaderAction label="Present" onSelect={startPresenting} />
+      {dialog && (
+        <Dialog title={dialog.name} onClose={onClose}>
+          <Lazy load={dialogs[dialog.name]} props={{ capture: dialog.capture, onClose }} />
+        </Dialog>
+      )}
+    </>
+  );
+}
 
 const loadEmbed = async () => (await import('../share/EmbedPage.tsx')).EmbedPage;
 const loadPresenterBar = async () => (await import('../share/PresenterTools.tsx')).PresenterBar;

@@ -1,6 +1,11 @@
 import { type ReactNode, useEffect, useState } from 'react';
 import { useStore } from 'zustand';
+import { formatLabels } from '../../traces/formats.ts';
+import { isTableFileName, MAX_TRACE_BYTES } from '../../traces/limits.ts';
 import type { Route } from '../common/store/route.ts';
+import { ImportWarnings } from './ImportWarnings.tsx';
+import { BackButton, OpenButtons } from './OpenButtons.tsx';
+import { OtherSources } from './OtherSources.tsx';
 import { droppedFiles } from './store/droppedFiles.ts';
 import { openOrJoin, openText } from './store/folders.ts';
 import { addScores, findRunSource } from './store/grouping.ts';
@@ -8,14 +13,48 @@ import { markEntry } from './store/history.ts';
 import { followHistory, library, openExamples, openFiles, openSample, reportError } from './store/library.ts';
 import { startListening } from './store/live.ts';
 import { closeWorkflow, showLatestWorkflow } from './store/workflow.ts';
-import { isTableFileName } from '../../traces/limits.ts';
 import { usePageTitle } from '../common/usePageTitle.ts';
-import { Chooser } from './Chooser.tsx';
 import { RunsPage } from './runs/RunsPage.tsx';
 import { StatusBar } from './StatusBar.tsx';
+import { TraceList, useListedRuns } from './TraceList.tsx';
 import { WorkflowDialog } from './workflow/WorkflowDialog.tsx';
 import { Workspace } from './Workspace.tsx';
 import './traces.css';
+
+/** The ways to open a trace, and the list of those already imported. */
+function Chooser(): ReactNode {
+  const { sources, shown, choosing } = useStore(library);
+  const runs = useListedRuns(sources);
+  const compares = choosing === 'compare';
+  return (
+    <div className="traces-chooser">
+      <div className="traces-actions">
+        <h1>{compares ? `Compare “${shown[0].replay.totals.name}” with…` : 'See what your agents did'}</h1>
+        <BackButton />
+      </div>
+      <p>
+        Open a trace to see who talked to whom, who waited, and where the time and tokens went. Open a folder
+        of runs to compare their success and cost. Traces are read in this browser and never uploaded.
+      </p>
+      <div className="traces-dropzone">
+        <strong>Drop trace files or a folder here</strong>
+        <div className="traces-actions">
+          <OpenButtons />
+        </div>
+        <p className="muted">
+          {Object.values(formatLabels).join(', ')}. Plain or gzip, up to {MAX_TRACE_BYTES / 1e6} MB.
+        </p>
+      </div>
+      {sources.length > 0 && (
+        <>
+          <ImportWarnings sources={sources.slice(0, 1)} />
+          <TraceList runs={runs} />
+        </>
+      )}
+      <OtherSources compares={compares} />
+    </div>
+  );
+}
 
 function openLink({ hash }: Route): void {
   const query = new URLSearchParams(hash.split('?')[1]);

@@ -1,12 +1,13 @@
 /** Chooses, adds and removes modules. */
+import type { PlaygroundDocument } from '../../../content/documents/document.ts';
 import { type DemoFamily, demoFamilies } from '../../../engine/contract/demo.ts';
 import type { Scenario } from '../../../engine/contract/scenario.ts';
 import type { PlaygroundController } from './controller.ts';
 import { prepareDemo } from './demos.ts';
 import { awaitLatest } from './editing.ts';
 import { callEditor } from './editorClient.ts';
-import { addMitigationChart } from './mitigationChart.ts';
 import {
+  type Catalog,
   type Family,
   findParameter,
   isListFamily,
@@ -14,9 +15,24 @@ import {
   type ScenarioModule,
   withValue,
 } from './parameters.ts';
-import { controlsOf, findDemo, offersDesign } from './presentation.ts';
+import { chartsOf, controlsOf, findDemo, offersDesign } from './presentation.ts';
 import { describeAdjustments } from './revise.ts';
 import { currentSettings } from './state.ts';
+
+/** More charts than this do not fit in one row under a comparison. */
+const MAX_CHARTS = 3;
+
+/**
+ * The document's charts and one for the main metric of its last mitigation. Without it, a circuit breaker that
+ * lowers latency by rejecting most requests would seem to cost nothing.
+ */
+function addMitigationChart(catalog: Catalog, document: PlaygroundDocument): string[] {
+  const charts = chartsOf(catalog, document);
+  const mitigation = modulesOf(catalog, document.scenario).findLast(({ family }) => family === 'remedies');
+  const metric = mitigation?.description.metrics.find(({ primary }) => primary);
+  if (!mitigation || !metric || charts.length >= MAX_CHARTS) return charts;
+  return [...new Set([...charts, `${mitigation.path}.${metric.id}`])];
+}
 
 async function applyChoice(controller: PlaygroundController, family: Family, id: string): Promise<void> {
   const { catalog, horizon } = controller.state;

@@ -6,10 +6,9 @@ import {
   type PartDescription,
 } from '../../../engine/contract/description.ts';
 import { integer, type Param, type Value } from '../../../engine/contract/params.ts';
-import { profileOf } from '../../../engine/contract/profile.ts';
+import { type FindModule, profileOf } from '../../../engine/contract/profile.ts';
 import type { Choice, Scenario, SingleFamily } from '../../../engine/contract/scenario.ts';
 import { type Family, isListFamily } from '../../../worker/playground/availability.ts';
-import { agentLimit } from './agentLimit.ts';
 
 export { type Family, isListFamily, unavailableReason } from '../../../worker/playground/availability.ts';
 
@@ -29,6 +28,24 @@ export interface Parameter {
   path: string;
   param: Param;
   value: Value;
+}
+
+const DEFAULT_LIMIT = 1000;
+/** For learners that share nothing, on a sparse graph. */
+const LOCAL_LEARNING_LIMIT = 10_000;
+
+/** The end of the Agents slider. Where state or traffic grows with the square of the count, more would exhaust the tab. */
+export function agentLimit(find: FindModule, scenario: Scenario): number {
+  const { topology, learner } = scenario;
+  const { maxAgents = Infinity, maxAgentsIfComplete = Infinity } = profileOf(find, scenario, 'protocol');
+  const isComplete = topology.id === 'complete';
+  const isLocalLearning = learner && !isComplete && (learner.shares ?? 'nothing') === 'nothing';
+  return Math.min(
+    profileOf(find, scenario, 'environment').maxAgents ??
+      (isLocalLearning ? LOCAL_LEARNING_LIMIT : DEFAULT_LIMIT),
+    maxAgents,
+    isComplete ? maxAgentsIfComplete : Infinity,
+  );
 }
 
 export function agentsParameter(catalog: Catalog, scenario: Scenario): Parameter {

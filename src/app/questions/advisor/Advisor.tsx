@@ -1,7 +1,13 @@
 import { type ReactNode, useEffect, useState } from 'react';
 import { describeOnePass } from '../../../content/advisor/onePass.ts';
 import type { Candidate, Recommendation } from '../../../content/advisor/recommend.ts';
+import {
+  type AdvisorField,
+  advisorFields,
+  type AdvisorInputs,
+} from '../../../content/questions/advisor/inputs.ts';
 import { advisorEntry } from '../../../content/questions/customPages.ts';
+import { Slider } from '../../common/controls/Slider.tsx';
 import {
   type Advice,
   advise,
@@ -27,11 +33,46 @@ import { QuestionLinks } from '../QuestionLinks.tsx';
 import { usePageTitle } from '../../common/usePageTitle.ts';
 import { SweepStatus } from '../../views/sweep/SweepStatus.tsx';
 import { useMeasurements } from '../../views/sweep/useMeasurements.ts';
-import { AdvisorForm } from './AdvisorForm.tsx';
 import { CandidateTable } from './CandidateTable.tsx';
 import { HeadToHead } from './HeadToHead.tsx';
 import { TradeOffCharts } from './TradeOffCharts.tsx';
 import './advisor.css';
+
+interface AdvisorFormProps {
+  inputs: AdvisorInputs;
+  onChange: (inputs: AdvisorInputs) => void;
+}
+
+function AdvisorForm({ inputs, onChange }: AdvisorFormProps): ReactNode {
+  const sliders = (...keys: AdvisorField[]): ReactNode =>
+    keys.map((key) => (
+      <Slider
+        key={key}
+        {...advisorFields[key]}
+        commitOnRelease
+        value={inputs[key]}
+        onChange={(value) => onChange({ ...inputs, [key]: value })}
+      />
+    ));
+  return (
+    <section className="advisor-form" aria-label="Your task">
+      <h2>Task</h2>
+      {sliders('steps', 'parallel', 'accuracy', 'spread', 'minutes', 'deadline')}
+      <label>
+        <input
+          type="checkbox"
+          checked={inputs.tests}
+          onChange={(event) => onChange({ ...inputs, tests: event.target.checked })}
+        />{' '}
+        Automated tests catch most errors
+      </label>
+      <h2>Tokens</h2>
+      {sliders('tokens', 'outputShare', 'cacheHits', 'passes')}
+      <h2>Prices ($ per million tokens)</h2>
+      {sliders('inputPrice', 'outputPrice', 'cachePrice')}
+    </section>
+  );
+}
 
 function describeAdvice({ recommendation, failure }: Advice): string {
   if (failure) return `Model estimate: no design solves this task. ${failure.cause}`;

@@ -1,3 +1,4 @@
+import { mean } from 'd3';
 import { type ReactNode, useState } from 'react';
 import {
   type ArchitectureState,
@@ -5,17 +6,59 @@ import {
   formatArchitectureLink,
   parseArchitectureLink,
 } from '../../../content/documents/architectureLink.ts';
-import { type Benchmark, benchmarks, paper } from '../../../content/questions/architecture/paper.ts';
+import { type DesignId, reportedMetrics } from '../../../content/questions/architecture/comparison.ts';
+import type { MetricMeans } from '../../../content/questions/architecture/coordination.ts';
+import {
+  architectureLabels,
+  type Benchmark,
+  benchmarks,
+  paper,
+  publishedCoordination,
+  teamIds,
+} from '../../../content/questions/architecture/paper.ts';
 import { architectureEntry } from '../../../content/questions/customPages.ts';
 import { formatPercent } from '../../common/format.ts';
+import { results } from '../../evidence/store/results.ts';
 import { TeamModelNote } from '../../evidence/TeamModelNote.tsx';
 import { useLinkProblems } from '../../evidence/useLinkProblems.ts';
 import { QuestionLinks } from '../QuestionLinks.tsx';
 import { BenchmarksView } from './BenchmarksView.tsx';
-import { CoordinationView } from './CoordinationView.tsx';
+import { CoordinationTable } from './CoordinationTable.tsx';
 import { EffectsView } from './EffectsView.tsx';
 import { ExploreView } from './ExploreView.tsx';
 import './architecture.css';
+
+const overBenchmarks = (design: DesignId): MetricMeans =>
+  Object.fromEntries(
+    reportedMetrics.map((id) => [
+      id,
+      mean(Object.values(results.benchmarks), (designs) => designs[design][id]) ?? Number.NaN,
+    ]),
+  );
+
+function CoordinationView(): ReactNode {
+  return (
+    <>
+      <CoordinationTable
+        caption={`Simulated over the four benchmarks, and measured by ${paper.citation}`}
+        single={overBenchmarks('single')}
+        designs={teamIds.map((id) => ({
+          label: architectureLabels[id],
+          metrics: overBenchmarks(id),
+          published: publishedCoordination[id],
+        }))}
+      />
+      <p>
+        Turns and messages follow from each design’s declared rounds and were not fitted. As measured,
+        Independent is the cheapest team and Hybrid the most expensive; Hybrid’s two peer checks were chosen
+        with that order in view. The simulated orchestrators cost less than the measured ones, because they
+        stop once a review accepts a step. The paper measures redundancy as similarity between the agents’
+        outputs, so the two figures are only analogous. Its task-level error amplification is recomputed here
+        from its success rates.
+      </p>
+    </>
+  );
+}
 
 const viewLabels = {
   benchmarks: 'Benchmarks',

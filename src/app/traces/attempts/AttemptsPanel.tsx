@@ -1,19 +1,60 @@
-import { type ReactNode, useState } from 'react';
+import { type ReactNode, useRef, useState } from 'react';
 import { describeGains, describeNewTasks } from '../../../analysis/attempts/describe.ts';
 import { describeEqualCost } from '../../../analysis/attempts/equalCost.ts';
 import type { AnalysisOptions } from '../../../analysis/attempts/report.ts';
 import type { AttemptColumns } from '../../../input/attempts/names.ts';
 import { Picker } from '../../common/controls/Picker.tsx';
-import { type AttemptsRequest, closeDialog } from '../../common/store/dialogs.ts';
+import { type AttemptsRequest, closeDialog, openEvaluation, openHelp } from '../../common/store/dialogs.ts';
 import { askForKind } from '../../common/store/handover.ts';
 import { useAsync } from '../../common/useAsync.ts';
 import { callTraceWorker } from '../store/connection.ts';
 import { CostChart } from './AttemptCharts.tsx';
 import { ColumnChooser, describeDoubt } from './ColumnChooser.tsx';
-import { EvaluationPrompt } from './EvaluationPrompt.tsx';
 import { ModelResults } from './ModelResults.tsx';
 import { QuestionFields } from './QuestionFields.tsx';
 import './attempts.css';
+
+const SAMPLE = `task,model,answer,correct,cost
+q1,small,42,true,0.004
+q1,small,41,false,0.005
+q2,small,Paris,true,0.002`;
+
+/** Says which table is needed, and opens it whatever its columns are called. */
+function EvaluationPrompt(): ReactNode {
+  const input = useRef<HTMLInputElement>(null);
+  return (
+    <div className="report-stack attempts-prompt">
+      <p>
+        Run each of your tasks about five times, and open the results as your tool wrote them: CSV or JSON, in
+        one file or one per run. They need the task, and a mark or the right answer; a vote also needs the
+        answer. The files stay on your computer.
+      </p>
+      <pre>{SAMPLE}</pre>
+      <div className="report-row">
+        <button type="button" className="button primary" onClick={() => input.current?.click()}>
+          Choose a file
+        </button>
+        <button
+          type="button"
+          className="link"
+          onClick={() => openHelp({ page: 'attempts', anchor: 'your-own-evaluation' })}
+        >
+          Formats and method
+        </button>
+      </div>
+      <input
+        ref={input}
+        type="file"
+        hidden
+        multiple
+        onChange={({ target }) => {
+          if (target.files?.length) openEvaluation([...target.files]);
+        }}
+      />
+      <p className="report-note">Drop Inspect logs and traces on the page instead.</p>
+    </div>
+  );
+}
 
 function OtherKindButton({ file }: { file: File }): ReactNode {
   const reopen = (): void => {

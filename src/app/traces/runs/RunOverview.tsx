@@ -1,7 +1,12 @@
 import type { ReactNode } from 'react';
-import { showTrace, type TraceSource } from '../store/library.ts';
-import { describeOutlier, describeScoreSource } from '../../../traces/groups/format.ts';
+import { measuredDataLink } from '../../../content/documents/measuredData.ts';
+import { MAX_MEASUREMENT_ROWS } from '../../../input/measurements/table.ts';
+import { formatInteger } from '../../../traces/display.ts';
 import type { GroupReport, GroupSummary } from '../../../traces/groups/report.ts';
+import { createScalingTable, hasSeveralSizes } from '../../../traces/groups/scaling.ts';
+import { navigate } from '../../common/store/route.ts';
+import { reportError, showTrace, type TraceSource } from '../store/library.ts';
+import { describeOutlier, describeScoreSource } from '../../../traces/groups/format.ts';
 import { AgentKeyPicker } from '../AgentKeyPicker.tsx';
 import { AttemptsButton } from '../attempts/AttemptsButton.tsx';
 import { PricesButton } from '../PricesButton.tsx';
@@ -10,11 +15,33 @@ import { GroupControls } from './GroupControls.tsx';
 import { GroupTable } from './GroupTable.tsx';
 import { MergedGraph } from './MergedGraph.tsx';
 import { RunCharts } from './RunCharts.tsx';
-import { ScalingButton } from './ScalingButton.tsx';
 import './runs.css';
 
 const SHOWN_COMPARISONS = 2;
 const MAX_OUTLIERS = 8;
+
+async function openScaling({ connection }: TraceSource, report: GroupReport): Promise<void> {
+  const table = createScalingTable(report, await connection.guard(connection.remote.durations()));
+  const name = `${formatInteger(table.rows.length)} traces`;
+  if (table.rows.length > MAX_MEASUREMENT_ROWS)
+    throw new RangeError(`Scaling: ${name}; expected at most ${formatInteger(MAX_MEASUREMENT_ROWS)}.`);
+  navigate(measuredDataLink({ ...table, name, alone: true }));
+}
+
+function ScalingButton({ source, report }: { source: TraceSource; report: GroupReport }): ReactNode {
+  return (
+    hasSeveralSizes(report) && (
+      <button
+        type="button"
+        className="button"
+        title="Plot time, tokens, cost and success against the number of agents"
+        onClick={() => void openScaling(source, report).catch(reportError)}
+      >
+        Open in Scaling
+      </button>
+    )
+  );
+}
 
 function Comparisons({ comparisons }: Pick<GroupReport, 'comparisons'>): ReactNode {
   const items = comparisons.map(({ group, text, detail }) => (

@@ -1,13 +1,33 @@
-import type { ReactNode } from 'react';
+import { type ReactNode, useMemo } from 'react';
+import { useStore } from 'zustand';
+import { type GroupReport, reportGroups } from '../../../traces/groups/report.ts';
 import { foldersOf, removeFolder } from '../store/folders.ts';
+import { groupingStore } from '../store/grouping.ts';
 import type { TraceSource } from '../store/library.ts';
 import { formatCount } from '../../common/format.ts';
 import { BackButton, OpenButtons } from '../OpenButtons.tsx';
 import { ImportWarnings } from '../ImportWarnings.tsx';
 import { OtherSources } from '../OtherSources.tsx';
+import { priceStore, toPricing } from '../store/prices.ts';
 import { TraceList, useListedRuns } from '../TraceList.tsx';
 import { RunOverview } from './RunOverview.tsx';
-import { useRunReport } from './useRunReport.ts';
+
+/** Used until the user chooses, if they give several groups. */
+const DEFAULT_KEYS = ['folder', 'agents'];
+
+/** The runs of an import, grouped and priced as the user chose. */
+function useRunReport({ rows, connection }: TraceSource): GroupReport {
+  const prices = useStore(priceStore);
+  const choices = useStore(groupingStore, (state) => state.choices.get(connection));
+  return useMemo(() => {
+    const report = (groupBy?: string): GroupReport =>
+      reportGroups(rows, toPricing(prices), { ...choices, groupBy });
+    if (choices?.groupBy !== undefined) return report(choices.groupBy ?? undefined);
+    const ungrouped = report();
+    const key = DEFAULT_KEYS.find((name) => ungrouped.grouping.keys.includes(name));
+    return key ? report(key) : ungrouped;
+  }, [rows, prices, choices]);
+}
 
 function Folders({ source }: { source: TraceSource }): ReactNode {
   const folders = foldersOf(source.files);

@@ -1,10 +1,11 @@
 import { Fragment, type ReactNode, useEffect, useState } from 'react';
 import { createStore, useStore } from 'zustand';
-import { degree, neighbour } from '../../../engine/contract/graph.ts';
 import type { ActionOffer } from '../../../engine/contract/action.ts';
+import { degree, neighbour } from '../../../engine/contract/graph.ts';
 import type { Value } from '../../../engine/contract/params.ts';
 import type { Inspection, TableDetail } from '../../../engine/contract/inspection.ts';
 import type { LiveCommand } from '../../../engine/contract/session.ts';
+import { ParameterControl } from '../../common/controls/ParameterControl.tsx';
 import { canTakeEffect } from '../../session/genericCommands.ts';
 import type { PlaybackClock } from '../../session/clock.ts';
 import type { RunData } from '../../session/runData.ts';
@@ -13,7 +14,6 @@ import { formatQuantity } from '../../common/format.ts';
 import type { Selection } from '../network/draw/selection.ts';
 import { Inspector, type InspectorRow, InspectorRows } from './Inspector.tsx';
 import { commandsFor, linkFactor } from './runActions.ts';
-import { ValueAction } from './ValueAction.tsx';
 
 const REFRESH_MS = 150;
 const MAX_LISTED_LINKS = 100;
@@ -23,6 +23,20 @@ const LEADING_ACTIONS = 3;
 
 /** Details stay open from one selection to the next. */
 const detailsStore = createStore<boolean>(() => false);
+
+interface ValueActionProps {
+  offer: ActionOffer;
+  onApply(value: Value): void;
+}
+
+/** The control of an action that takes a value, such as an agent's skill. */
+function ValueAction({ offer: { value, current }, onApply }: ValueActionProps): ReactNode {
+  return (
+    value && (
+      <ParameterControl param={value} value={current ?? value.default} commitOnRelease onChange={onApply} />
+    )
+  );
+}
 
 interface RunInspectorProps {
   source: RunSource;

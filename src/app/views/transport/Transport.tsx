@@ -1,14 +1,36 @@
 import { Pause, Play, RotateCcw, StepBack, StepForward } from 'lucide-react';
 import type { ReactNode } from 'react';
+import { useStore } from 'zustand';
 import type { Note } from '../../../engine/contract/frame.ts';
+import { useShortcuts } from '../../common/controls/useShortcuts.ts';
+import { presentingStore } from '../../common/store/presentation.ts';
 import { SeedField } from './SeedField.tsx';
 import { useCommand } from '../../common/commands.ts';
 import { formatClock } from '../../common/format.ts';
 import { Timeline, type TimelineMarker } from './Timeline.tsx';
-import { type TransportActions, useTransportKeys } from './useTransportKeys.ts';
 import './transport.css';
 
 const speeds = [0.01, 0.1, 0.25, 0.5, 1, 2, 4, 10, 30, 100];
+
+interface TransportActions {
+  onToggle(): void;
+  onStep(direction: 1 | -1): void;
+  onReset(): void;
+}
+
+function useTransportKeys(actions: TransportActions | null): void {
+  const isPresenting = useStore(presentingStore);
+  useShortcuts(
+    actions && {
+      ' ': actions.onToggle,
+      '.': () => actions.onStep(1),
+      ',': () => actions.onStep(-1),
+      r: actions.onReset,
+      // A clicker's two buttons. A lesson takes them first, to move between steps.
+      ...(isPresenting && { pagedown: actions.onToggle, pageup: actions.onReset }),
+    },
+  );
+}
 
 export interface TransportProps extends TransportActions {
   playing: boolean;

@@ -1,20 +1,47 @@
 import { edgeCount, type Graph } from '../../../engine/contract/graph.ts';
 import { atOnce } from '../../../engine/contract/resumable.ts';
 import { components } from '../../../engine/math/graphs/components.ts';
-import { type Estimate, exactly } from './estimate.ts';
-import { type LanczosOptions, lanczos } from '../../../engine/math/graphs/lanczos.ts';
-import { adjacencyOperator, dense } from './operator.ts';
 import {
   laplacianOperator,
   maximumDegree,
   type SymmetricOperator,
 } from '../../../engine/math/graphs/operator.ts';
+import { type Estimate, exactly } from './estimate.ts';
+import { type LanczosOptions, lanczos } from '../../../engine/math/graphs/lanczos.ts';
 import { symmetricEigenvalues } from './symmetricEigenvalues.ts';
 import { type Weights, weightOperator } from './weights.ts';
 import { maxLanczosSteps } from '../../../engine/math/graphs/spectrum.ts';
 
 /** Up to this many nodes, the full spectrum is computed. Larger graphs use the Lanczos method. */
 const DENSE_LIMIT = 512;
+
+/** The adjacency matrix as an operator. The graph must store its edges explicitly. */
+export function adjacencyOperator(graph: Graph): SymmetricOperator {
+  const { n, offsets, targets } = graph;
+  return {
+    n,
+    multiply: (x, into) => {
+      for (let i = 0; i < n; i++) {
+        let sum = 0;
+        for (let k = offsets[i]; k < offsets[i + 1]; k++) sum += x[targets[k]];
+        into[i] = sum;
+      }
+    },
+  };
+}
+
+/** Expands an operator to a row-major n × n matrix. */
+export function dense(operator: SymmetricOperator): Float64Array {
+  const { n } = operator;
+  const matrix = new Float64Array(n * n);
+  const unit = new Float64Array(n);
+  for (let column = 0; column < n; column++) {
+    unit[column] = 1;
+    operator.multiply(unit, matrix.subarray(column * n, (column + 1) * n));
+    unit[column] = 0;
+  }
+  return matrix;
+}
 
 /**
  * The algebraic connectivity λ₂ of the Laplacian (Fiedler 1973): 0 if and only if the graph is disconnected,

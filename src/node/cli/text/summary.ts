@@ -1,15 +1,38 @@
+import { hasMetric, metricsOf, resolveMetricId } from '../../../analysis/studies/metrics.ts';
+import { plan, scenarioOf } from '../../../analysis/studies/plan.ts';
+import type { Cell, Row, Study } from '../../../analysis/studies/study.ts';
+import { completeScenario } from '../../../engine/scenario/parse.ts';
 import { guessKind } from '../../../input/measurements/names.ts';
 import { describeParameters, describeVerdict } from '../../../analysis/statistics/scaling/describe.ts';
 import { fitIfPossible } from '../../../analysis/statistics/scaling/fit.ts';
 import { type Border, bordersOf, finer } from '../../../analysis/studies/findings/borders.ts';
 import { estimate } from '../../../analysis/statistics/interval.ts';
-import { plan } from '../../../analysis/studies/plan.ts';
 import { type Point, pointOf } from '../../../analysis/studies/point.ts';
-import type { Row, Study } from '../../../analysis/studies/study.ts';
 import { DEFAULT_DESIGN, type DesignLabels } from '../../package/studyOptions.ts';
 import { abbreviate, formatColumns, formatInterval } from './columns.ts';
+import { describeMetric, listModules, sharedItems } from './labels.ts';
 import { describeEnd } from './messages.ts';
-import { studyLegend } from './studyLegend.ts';
+
+/** Explains the design and metric ids of a summary, and names the modules that all its rows share. */
+function studyLegend(study: Study, cells: readonly Cell[], labels: DesignLabels): string[] {
+  // One cell stands for all that have the same design and modules.
+  const keyOf = ({ design, values }: Cell): string =>
+    JSON.stringify([design, Object.entries(values).filter(([path]) => path.endsWith('.id'))]);
+  const samples = [...new Map(cells.map((cell) => [keyOf(cell), cell])).values()];
+  const scenarios = samples.map((cell) => completeScenario(scenarioOf(study, cell)));
+  const available = scenarios.map(metricsOf);
+  const metrics = study.measure.flatMap((name) => {
+    const all = available.find((one) => hasMetric(name, [...one.keys()]));
+    const metric = all?.get(resolveMetricId(name, [...all.keys()]));
+    return metric ? `Metric ${name}: ${describeMetric(metric)}` : [];
+  });
+  const modules = sharedItems(scenarios.map(listModules));
+  return [
+    ...[...labels].map(([id, label]) => `Design ${id}: ${label}`),
+    ...metrics,
+    ...(modules.length > 0 ? [`All runs: ${modules.join(', ')}`] : []),
+  ];
+}
 
 const designLabel = (design: string): string => (design === DEFAULT_DESIGN ? 'default' : design);
 

@@ -4,15 +4,16 @@ import { describe, expect, it } from 'vitest';
 import type { Graph } from '../../../../src/engine/contract/graph.ts';
 import { atOnce } from '../../../../src/engine/contract/resumable.ts';
 import { lanczos } from '../../../../src/engine/math/graphs/lanczos.ts';
-import { adjacencyOperator, dense } from '../../../../src/evidence/theory/graphs/operator.ts';
-import { laplacianOperator, type SymmetricOperator } from '../../../../src/engine/math/graphs/operator.ts';
 import {
+  adjacencyOperator,
   algebraicConnectivity,
+  dense,
   pairwiseAveragingFactor,
   secondLargestEigenvalue,
   secondLargestModulus,
   spectralRadius,
 } from '../../../../src/evidence/theory/graphs/spectrum.ts';
+import { laplacianOperator, type SymmetricOperator } from '../../../../src/engine/math/graphs/operator.ts';
 import { fiedlerVector } from '../../../../src/engine/math/graphs/spectrum.ts';
 import { symmetricEigenvalues } from '../../../../src/evidence/theory/graphs/symmetricEigenvalues.ts';
 import {

@@ -1,16 +1,23 @@
 /** The result files that are open in this tab. They are not stored. */
 import { createStore } from 'zustand/vanilla';
-import type { Lesson, Step } from '../../../../content/lessons/lesson.ts';
+import type { PlaygroundDocument } from '../../../../content/documents/document.ts';
+import type { Challenge, Lesson, Step } from '../../../../content/lessons/lesson.ts';
 import { builtInLessons } from '../../../../content/lessons/library/index.ts';
 import { packLesson } from '../../../../content/lessons/links.ts';
+import { PROGRAM_ID, programsOf, sourceOf } from '../../../../engine/contract/program.ts';
+import type { Choice } from '../../../../engine/contract/scenario.ts';
 import { errorText } from '../../../../engine/contract/values.ts';
+import { checkInWorkers } from '../../../playground/code/store/checkPool.ts';
+import { withProgram } from '../../../playground/code/store/programRun.ts';
 import { callEditor } from '../../../playground/store/editorClient.ts';
+import { completeCatalog } from '../../../playground/store/programCatalog.ts';
+import type { Attempt } from '../../store/challenge.ts';
 import { draftStore } from '../../store/drafts.ts';
+import { runCheck } from '../../store/runCheck.ts';
 import { solutionKey, type Verifications } from './grades.ts';
 import { type Problem, readFiles, type ResultFile } from './readFiles.ts';
 import { buildRoster, type Roster } from './roster.ts';
-import { pageRunners } from './runners.ts';
-import { verifySolution } from './verify.ts';
+import { type Runners, verifySolution } from './verify.ts';
 
 interface ClassResults {
   files: readonly ResultFile[];
@@ -22,6 +29,27 @@ interface ClassResults {
   /** While solutions are run again. */
   progress: { done: number; total: number } | null;
 }
+
+async function meetsGoals(challenge: Challenge, attempt: Attempt, signal: AbortSignal): Promise<boolean> {
+  const catalog = await completeCatalog([], [attempt]);
+  return (await runCheck(challenge, attempt, catalog, signal)).isSolved;
+}
+
+async function passesCheck(
+  start: PlaygroundDocument,
+  program: Choice,
+  signal: AbortSignal,
+): Promise<boolean> {
+  const [{ family }] = programsOf(start.scenario);
+  const own = { ...start.scenario, [family]: { ...program, id: PROGRAM_ID } };
+  const catalog = await completeCatalog([], [start, { scenario: own, commands: [] }]);
+  const scenario = withProgram(catalog, own, { family, source: sourceOf(program) });
+  signal.throwIfAborted();
+  return (await checkInWorkers({ scenario, settings: start.view.check ?? {} }, () => {}, signal)).passed;
+}
+
+/** Runs solutions in the page's workers. */
+const pageRunners: Runners = { meetsGoals, passesCheck };
 
 const noResults: ClassResults = {
   files: [],

@@ -1,8 +1,10 @@
+import { degree } from '../../../../engine/contract/graph.ts';
+import { listCommands } from '../../../common/commands.ts';
 import { fetchManualPage, manualPages } from '../../../help/store/manual.ts';
 import { describeCatalog } from '../../../session/client.ts';
-import { agentItems } from './agentItems.ts';
-import { withCommands } from './commandItems.ts';
-import { builtInItems, catalogItems, manualItems } from './items.ts';
+import { listAgentNames, searchAgents } from '../../../session/findAgents.ts';
+import { searchableRunStore } from '../../../session/searchableRun.ts';
+import { builtInItems, catalogItems, manualItems, type SearchItem } from './items.ts';
 import { createSearch, type Search } from './ranking.ts';
 
 export interface LoadedSearch {
@@ -12,6 +14,59 @@ export interface LoadedSearch {
 }
 
 let cached: LoadedSearch | undefined;
+
+const MAX_AGENT_RESULTS = 5;
+
+/** Shorter words would match the start of too many commands. */
+const MIN_QUERY_LENGTH = 3;
+/** A command that the query names only in part comes after this many other results. */
+const LEADING_RESULTS = 3;
+
+const wordsOf = (text: string): string[] => text.toLowerCase().match(/[\p{L}\p{N}]+/gu) ?? [];
+
+/** Adds the matching commands of the page on screen to a query's other results. */
+function withCommands(query: string, others: readonly SearchItem[]): SearchItem[] {
+  const words = wordsOf(query);
+  if (words.join('').length < MIN_QUERY_LENGTH) return [...others];
+  const items = listCommands()
+    .filter(({ label, keywords = '' }) => {
+      const known = wordsOf(`${label} ${keywords}`);
+      return words.every((word) => known.some((candidate) => candidate.startsWith(word)));
+    })
+    .map(
+      ({ label, help = '', keywords = '', run }): SearchItem => ({
+        kind: 'Command',
+        title: label,
+        description: help,
+        keywords,
+        target: run,
+      }),
+    );
+  const isNamed = ({ title }: SearchItem): boolean => wordsOf(title).join() === words.join();
+  return [
+    ...items.filter(isNamed),
+    ...others.slice(0, LEADING_RESULTS),
+    ...items.filter((item) => !isNamed(item)),
+    ...others.slice(LEADING_RESULTS),
+  ];
+}
+
+/** The agents of the run on screen whose names match a query. */
+function agentItems(query: string): SearchItem[] {
+  const { run } = searchableRunStore.getState();
+  if (!run) return [];
+  const names = listAgentNames(run.data);
+  return searchAgents(names, query, MAX_AGENT_RESULTS).map((agent) => {
+    const links = degree(run.data.graph, agent);
+    return {
+      kind: 'Agent',
+      title: names[agent],
+      description: `Select this agent. It has ${links.toLocaleString('en-US')} ${links === 1 ? 'link' : 'links'}.`,
+      keywords: '',
+      target: () => run.selectAgent(agent),
+    };
+  });
+}
 
 /** Builds the index from whatever can be loaded, and tries again next time if something was missing. */
 export async function loadSearch(): Promise<LoadedSearch> {
