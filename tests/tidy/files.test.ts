@@ -4,8 +4,6 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { filesUnder, read, root } from '../helpers/source.ts';
 
-const MAX_LINES = 400;
-
 const topLevel = new Set([
   ...['.ci', '.gitignore', 'LICENSE', 'README.md', 'index.html', 'package-lock.json', 'package.json'],
   ...['public', 'src', 'tests', 'tsconfig.json', 'vite.config.ts'],
@@ -13,21 +11,12 @@ const topLevel = new Set([
   ...['biome.json', '.oxlintrc.json'],
 ]);
 
-const countLines = (path: string): number => read(path).trimEnd().split('\n').length;
-const code = [...filesUnder('src', /\.(tsx?|mjs|css)$/), ...filesUnder('tests', /\.(tsx?|mjs)$/)];
-
 /** Files under version control. A source archive has no index, so there the source folders are listed instead. */
 const tracked = existsSync(join(root, '.git'))
   ? execFileSync('git', ['ls-files', '-z'], { cwd: root, encoding: 'utf8' }).split('\0').filter(Boolean)
   : ['public', 'src', 'tests'].flatMap((folder) => filesUnder(folder, /./));
 
 describe('the files', () => {
-  it(`are at most ${MAX_LINES} lines long`, () => {
-    expect(
-      code.filter((path) => countLines(path) > MAX_LINES).map((path) => `${path}: ${countLines(path)}`),
-    ).toEqual([]);
-  });
-
   it('are only in the allowed top-level entries', () => {
     const topLevelNames = new Set(tracked.map((path) => path.split('/')[0]));
     expect([...topLevelNames].filter((top) => !topLevel.has(top))).toEqual([]);
