@@ -1,0 +1,209 @@
+/** When a formula, a prediction or a lead is stated and when none is, on both sides of each limit. */
+import { describe, expect, it } from 'vitest';
+import { compareSpeedups } from '../../../src/analysis/statistics/scaling/compareGroups.ts';
+import { guessBounds } from '../../../src/analysis/statistics/scaling/fit.ts';
+import { createCurve } from '../../../src/analysis/studies/scaling/curve.ts';
+import { describeDesigns, describePrediction } from '../../../src/analysis/studies/scaling/findings.ts';
+import { describeAgreement, matchFormula } from '../../../src/analysis/studies/scaling/formula.ts';
+import { predictByFormula, predictLevel } from '../../../src/analysis/studies/scaling/prediction.ts';
+import { behaveAlike } from '../../../src/analysis/studies/scaling/standings.ts';
+import { around, curveOf, subject } from './scalingHelpers.ts';
+
+describe('a formula', () => {
+  const line = { label: '', x: [1, 2, 8], y: [10, 100, 400] };
+
+  it.each<[number[], number, string, string | undefined]>([
+    [[10, 100], 0, '', 'exactly'],
+    [[10, 105], 0, '', 'within 5%'],
+    [[10, 105.1], 0, '', undefined],
+    [[11, 100], 0, '%', 'within 1 point'],
+    [[11.1, 100], 0, '', undefined],
+    [[10, 102.25], 0, '%', 'within 2.3 points'],
+    [[10, 114.2], 10, '', 'within 15%'],
+    [[10, 115.1], 10, '', undefined],
+    [[10], 0, '', undefined],
+    [[10, 100, 150], 0, '', undefined],
+  ])('matches %j ± %d%s: %s', (means, half, unit, agreement) => {
+    const matched = matchFormula(line, curveOf(means, {}, half).points, unit);
+    expect(matched && describeAgreement(matched)).toBe(agreement && `Matches the simulation ${agreement}`);
+  });
+
+  it('scales its miss and the noise to a prediction, and makes none that is too wide', () => {
+    const predict = (half: number, far = 400) =>
+      predictByFormula(
+        { ...line, y: [100, 100, far], miss: 0, isInPoints: false },
+        curveOf([100, 102], {}, half).points,
+        8,
+        { max: 410 },
+      );
+    expect(predict(1)).toEqual({ n: 8, value: 400, low: 388, high: 410 });
+    expect(predict(1, 25)).toEqual({ n: 8, ...around(25, 1.5) });
+    expect([predict(48)?.low, predict(49), predict(0, 0)]).toEqual([200, undefined, undefined]);
+  });
+});
+
+it('predicts a level only if it predicted its last point', () => {
+  const predict = (last: number, half: number) =>
+    predictLevel(curveOf([1, 100, 100, last], { levelFrom: 2 }, half), 8, {});
+  expect([predict(103, 1), predict(106, 1), predict(106, 6)]).toEqual([
+    { n: 8, ...around(101, 4) },
+    undefined,
+    { n: 8, ...around(102, 12) },
+  ]);
+  expect([0, 1].map((half) => describePrediction({ n: 8, ...around(5, half) }, subject))).toEqual([
+    'Predicted for 8 agents: 5.',
+    'Predicted for 8 agents: 5 (4 to 6).',
+  ]);
+});
+
+it('gives a point an interval that crosses 0 only if its values do, and none from one run', () => {
+  const { points } = createCurve('', [
+    [1, 0],
+    [1, 2],
+    [2, -1],
+    [2, 1],
+    [3, 5],
+  ]);
+  expect(points.map(({ low }) => low)).toEqual([0, expect.closeTo(-12.7, 1), Number.NaN]);
+});
+
+it.each<[string, number[], number | undefined]>([
+  ['Accuracy', [0, 1], 1],
+  ['hits %', [0.5, 100], 100],
+  ['success', [101], undefined],
+  ['success', [-1], undefined],
+  ['reward', [0.5], undefined],
+])('bounds %s of %j at %s', (name, values, max) => {
+  expect(
+    guessBounds(
+      name,
+      values.map((value) => [1, value]),
+    ),
+  ).toEqual(max && { min: 0, max });
+});
+
+describe('two systems', () => {
+  const compare = (kind: string, ...groups: [number, number][][]) =>
+    compareSpeedups(
+      groups.map((pairs, i) => ({ name: 'abc'[i], pairs })),
+      kind,
+      'n',
+    );
+  const base: [number, number][] = [
+    [1, 10],
+    [4, 20],
+  ];
+
+  it.each<[string, [number, number][], string]>([
+    [
+      'rate',
+      [
+        [1, 10],
+        [4, 21.9],
+        [8, 99],
+      ],
+      '"b" and "a" scale about equally: from n = 1 to 4, their speedups are 2.2 and 2.',
+    ],
+    [
+      'rate',
+      [
+        [1, 10],
+        [4, 23],
+      ],
+      '"b" scales better than "a": from n = 1 to 4, their speedups are 2.3 and 2.',
+    ],
+    [
+      'rate',
+      [
+        [1, 10],
+        [4, 25],
+        [4, 35],
+      ],
+      '"b" scales better than "a": from n = 1 to 4, their speedups are 3 and 2.',
+    ],
+    [
+      'rate',
+      [
+        [1, 10],
+        [4, 20],
+        [4, 40],
+      ],
+      '"b" and "a" scale about equally: from n = 1 to 4, their speedups are 3 and 2.',
+    ],
+    [
+      'time',
+      [
+        [1, 90],
+        [4, 30],
+      ],
+      '"b" scales better than "a": from n = 1 to 4, their speedups are 3 and 0.5. At 4, "a" is still the faster.',
+    ],
+    [
+      'cost',
+      [
+        [1, 10],
+        [4, 90],
+      ],
+      '',
+    ],
+    [
+      'rate',
+      [
+        [1, 10],
+        [8, 90],
+      ],
+      '',
+    ],
+    [
+      'rate',
+      [
+        [1, 0],
+        [4, 90],
+      ],
+      '',
+    ],
+  ])('are ranked by a %s of %j only beyond the noise', (kind, pairs, sentence) => {
+    expect([compare(kind, base, pairs), compare(kind, pairs)]).toEqual([sentence, '']);
+  });
+});
+
+describe('two designs', () => {
+  /** `seeds` has each seed's value at the sizes 1, 2 and so on. */
+  const design = (label: string, seeds: number[][]) =>
+    createCurve(
+      label,
+      seeds.flatMap((values) => values.map((value, i) => [i + 1, value] as const)),
+    );
+  const exact = (label: string, values: number[]) => design(label, [values, values]);
+
+  it.each<[number[], number[], string]>([
+    [[100, 100], [100, 101], 'With 1 to 2 agents, “A” and “B” tie.'],
+    [[100, 100], [100, 102], 'With 2 agents: 100 for “A”, 102 for “B”.'],
+    [[100, 100], [200, 180], 'With 2 agents: 100 for “A”, 180 for “B”.'],
+    [[100, 100], [200, 179], 'The gap is widest with 1 agents: 100 for “A”, 200 for “B”.'],
+    [
+      [100, 100],
+      [200, 100],
+      'The gap is widest with 1 agents: 100 for “A”, 200 for “B”. With 2 agents, they tie.',
+    ],
+    [[100, 100], [97, 200], 'With 2 agents: 100 for “A”, 200 for “B”.'],
+    [
+      [100, 100],
+      [96, 200],
+      'With 2 agents: 100 for “A”, 200 for “B”. “A” overtakes “B” between 1 and 2 agents.',
+    ],
+    [[100, 100], [], ''],
+  ])('with %j and %j: "%s"', (a, b, sentence) => {
+    expect(describeDesigns([exact('A', a), exact('B', b)], subject)).toBe(sentence);
+  });
+
+  it('differ within their noise only if every seed shows 5%, and never by one seed', () => {
+    const seeds = (lead: number) => [[50 + lead], [150 + lead]];
+    expect([5, 6].map((lead) => behaveAlike(design('A', seeds(0)), design('B', seeds(lead))))).toEqual([
+      true,
+      false,
+    ]);
+    expect(behaveAlike(design('A', [[1]]), design('B', [[9]]))).toBe(true);
+    expect(behaveAlike(exact('A', [1, 2]), exact('B', [1]))).toBe(false);
+  });
+});
