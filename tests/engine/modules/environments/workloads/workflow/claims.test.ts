@@ -1,0 +1,193 @@
+/** What a workflow declares about its scaling, what it counts, and what it refuses. */
+import { describe, expect, it } from 'vitest';
+import type { WorkflowNode } from '../../../../../../src/engine/contract/workflow.ts';
+import type { Settings } from '../../../../../../src/engine/modules/environments/workloads/workflow/params.ts';
+import {
+  maxWidth,
+  planWorkflow,
+} from '../../../../../../src/engine/modules/environments/workloads/workflow/plan.ts';
+import { workflowScaling } from '../../../../../../src/engine/modules/environments/workloads/workflow/scaling.ts';
+import { openWorld } from '../../../../../../src/engine/open.ts';
+import { metricValues, verdictOf } from '../../../../../../src/engine/kernel/outcome.ts';
+import { scenarioOf, settingsWith, simulate, to, workflowOf } from './helpers.ts';
+
+const wide: WorkflowNode = { copies: 'width', seconds: 2 };
+
+describe('the scaling', () => {
+  const scalingOf = (work: WorkflowNode, changes: Partial<Settings> = {}) =>
+    workflowScaling(
+      settingsWith({ pattern: 'custom', graph: JSON.stringify(workflowOf({ work })), ...changes }),
+    );
+
+  it.each<[Partial<Settings>, boolean, string]>([
+    [{}, true, 'log-x'],
+    [{ variation: 0.4 }, false, 'log-x'],
+    [{ variation: 0.5 }, true, 'log-x'],
+    [{ variation: 0.4, concurrency: 1 }, true, 'linear'],
+    [{ concurrency: 2 }, false, 'linear'],
+    [{ concurrency: 64 }, true, 'linear'],
+    [{ tokensPerMinute: 60, requestsPerMinute: 60 }, true, 'linear'],
+    [{ server: 'custom' }, false, 'linear'],
+  ])('with %j allows a law of time: %s', (changes, hasLaws, axes) => {
+    const { measures = [] } = scalingOf(wide, changes);
+    expect(measures[0]).toMatchObject({
+      id: 'time',
+      axes,
+      laws: hasLaws ? ['constant', 'log', 'linear'] : [],
+    });
+    expect(measures.filter(({ kind }) => kind !== 'time').map(({ laws }) => laws)).toEqual([[], [], []]);
+  });
+
+  it('allows no law if any of the work is divided', () => {
+    const divided = { ...wide, input: { per: { '1/width': 100, width: 1 } } };
+    expect(scalingOf(divided).measures?.[0].laws).toEqual([]);
+  });
+
+  it('discounts time and cost where runs fail', () => {
+    const discounted = scalingOf(wide).measures?.filter(
+      ({ failures }) => failures?.metric === 'environment.failed',
+    );
+    expect(discounted?.map(({ id }) => id)).toEqual(['time', 'median', 'p95', 'tokens', 'cost']);
+  });
+
+  it('is against the failure rate only if nothing depends on the width', () => {
+    const { sizeless, measures } = scalingOf({ copies: 3, seconds: { per: { input: 1 } } });
+    expect([sizeless, measures?.[0].against?.path]).toEqual([
+      expect.stringContaining('No node'),
+      'environment.failureRate',
+    ]);
+    for (const term of ['width', '1/width'])
+      expect(scalingOf({ seconds: { per: { [term]: 1 } } }).sizes).toEqual([1, 64]);
+  });
+
+  it('has a formula and a threshold only where they apply', () => {
+    const { formulas, thresholds } = scalingOf(wide, { concurrency: 4 });
+    expect([formulas?.time.label, formulas?.time.at(9), thresholds?.agents.at]).toEqual([
+      'the formula for n calls, 4 at a time',
+      6,
+      4,
+    ]);
+    const without = scalingOf(wide, { failureRate: 0.1 });
+    expect([without.formulas, without.thresholds]).toEqual([{}, {}]);
+  });
+
+  it('names only the waits that the settings allow', () => {
+    const labelsOf = (changes: Partial<Settings>) =>
+      scalingOf(wide, changes).breakdowns?.[0].parts.map(({ label }) => label);
+    const always = ['Calls', 'Repeats', 'Waiting for the slowest copy'];
+    expect(labelsOf({})).toEqual([...always, 'Queueing', 'Retries']);
+    expect(labelsOf({ server: 'custom', whenFull: 'reject' })).toEqual([
+      ...always,
+      'Slowed by other calls',
+      'Backoff after a 429',
+      'Retries',
+    ]);
+  });
+});
+
+describe('the metrics', () => {
+  function measure(nodes: Record<string, WorkflowNode>, values: object, time = 1000) {
+    const world = openWorld(scenarioOf(workflowOf(nodes), 3, values));
+    world.advance(time);
+    const entries = Object.entries(metricValues(world)).map(([id, value]) => [
+      id.replace('environment.', ''),
+      value,
+    ]);
+    return { ...Object.fromEntries(entries), verdict: verdictOf(world).text };
+  }
+
+  it('have no value before a run has ended', () => {
+    expect(measure({ wide }, {}, 1)).toMatchObject({
+      runs: 0,
+      seconds: Number.NaN,
+      p95: Number.NaN,
+      failed: Number.NaN,
+    });
+  });
+
+  it('are means per run', () => {
+    const nodes = { work: { ...wide, input: 1e6, output: 2e6, next: to('done') }, done: { instant: true } };
+    expect(measure(nodes, { limit: 2, concurrency: 2, inputPrice: 1, outputPrice: 3 })).toMatchObject({
+      runs: 2,
+      seconds: 4,
+      expected: 4,
+      'time-calls': 2,
+      'time-queueing': 2,
+      'time-retries': 0,
+      calls: 3,
+      tokens: 9e6,
+      dollars: 21,
+      rejections: 0,
+      failed: 0,
+      verdict: '2 of 2 runs succeeded.',
+    });
+  });
+
+  it('count the rejection that ends a run', () => {
+    const values = { limit: 2, concurrency: 2, whenFull: 'reject', maxRetries: 1, backoffSeconds: 0.1 };
+    expect(measure({ wide }, values)).toMatchObject({
+      rejections: 2,
+      failed: 100,
+      tokens: 0,
+      verdict: '0 of 2 runs succeeded.',
+    });
+  });
+
+  it('start runs after a pause, or at the next free period', () => {
+    const runsAt = (values: object, times: number[]) =>
+      times.map((time) => measure({ work: { seconds: 8 } }, values, time).runs);
+    expect(runsAt({}, [17.9, 18.1])).toEqual([1, 2]);
+    expect(runsAt({ periodSeconds: 4 }, [19.9, 20.1])).toEqual([1, 2]);
+  });
+});
+
+it('waits longer after each failed attempt, and not after the last', () => {
+  const failure = { p: 1, attempts: 3, seconds: 0.5, wait: 2, backoff: 3 };
+  expect(simulate(workflowOf({ work: { seconds: 9, failure } }))[0]).toMatchObject({
+    seconds: 9.5,
+    hasFailed: true,
+  });
+});
+
+it('multiplies an output by its noise and adds it to a time, unless the law says otherwise', () => {
+  const law = { base: 10, noise: [3] };
+  const [{ calls }] = simulate(
+    workflowOf({ work: { input: { ...law, relative: true }, output: law, seconds: law } }),
+    { variation: 1 },
+  );
+  expect(calls).toMatchObject([{ input: 30, output: 30, seconds: 13 }]);
+});
+
+it('limits the width by the calls of every round of a loop', () => {
+  const loop = {
+    plan: { copies: 10, next: to('work') },
+    work: { ...wide, next: [{ to: ['plan'], atMost: 9 }] },
+  };
+  expect(maxWidth(planWorkflow(workflowOf(loop)))).toBe(990);
+  expect(maxWidth(planWorkflow(workflowOf({ work: {} })))).toBe(Infinity);
+});
+
+it.each<[unknown, string]>([
+  [3, 'work: 3; expected an object'],
+  [{ copies: 0 }, 'work.copies: 0; expected "width" or a whole number from 1'],
+  [{ copies: 1.5 }, 'work.copies: 1.5'],
+  [{ copies: 1e6 }, 'work.copies'],
+  [{ seconds: -1 }, 'work.seconds: -1'],
+  [{ seconds: { per: [] } }, 'work.seconds.per'],
+  [{ seconds: { per: { width: 'x' } } }, 'work.seconds.per.width'],
+  [{ seconds: { noise: 1 } }, 'work.seconds.noise: 1; expected a list'],
+  [{ seconds: { variation: 4 } }, 'work.seconds.variation: 4'],
+  [{ input: { per: { output: 1 } } }, 'work.input.per: "output"; expected width, 1/width, or NODE.output'],
+  [{ input: { per: { 'start.output': 1 } } }, 'work.input.per'],
+  [{ input: { per: { 'work.outputs': 1 } } }, 'work.input.per'],
+  [{ failure: {} }, 'work.failure.p'],
+  [{ failure: { p: 0.5, attempts: 1.5 } }, 'work.failure.attempts: 1.5'],
+  [{ price: { input: 1 } }, 'work.price.output'],
+  [{ tool: 1 }, 'work.tool: 1; expected one of true, false'],
+  [{ optional: ['other'] }, 'work.optional: "other"; expected one of the nodes work'],
+  [{ next: [{ to: [] }] }, 'a list that is not empty'],
+  [{ next: [{ to: [''] }] }, 'work.next[0].to[0]: ""; expected a name'],
+  [{ next: [{ to: ['end'], p: 0.97 }] }, 'work.next: 0.97; expected probabilities that sum to 1'],
+])('refuses the node %j', (work, message) => {
+  expect(() => planWorkflow({ nodes: { start: { next: to('work') }, work } })).toThrow(message);
+});
