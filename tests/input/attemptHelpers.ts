@@ -1,3 +1,4 @@
+import { range } from 'd3';
 import type { AttemptColumns } from '../../src/input/attempts/names.ts';
 import { readAttempts } from '../../src/input/attempts/read.ts';
 import { readAttemptTable } from '../../src/input/attempts/table.ts';
@@ -24,3 +25,20 @@ export function summarize({ attempts, warnings, doubts = [] }: ReturnType<typeof
 
 export const read = (text: string, columns?: AttemptColumns) =>
   summarize(readAttempts(readAttemptTable(text), columns));
+
+export type Columns = Record<string, string>;
+
+/** A table from its columns, whose cells are separated by spaces. A shorter column repeats. */
+export function writeColumns(columns: Columns): string {
+  const cells = Object.values(columns).map((column) => column.split(' '));
+  const rows = range(Math.max(...cells.map(({ length }) => length))).map((row) =>
+    cells.map((column) => column[row % column.length]),
+  );
+  return [Object.keys(columns), ...rows].map((row) => row.join('\t')).join('\n');
+}
+
+export function guess(columns: Columns, chosen?: AttemptColumns) {
+  const set = readAttempts(readAttemptTable(writeColumns(columns)), chosen);
+  const doubts = (set.doubts ?? []).map(({ role, alternatives }) => `${role}: ${alternatives.join('|')}`);
+  return { ...set.columns, ...summarize(set), doubts };
+}

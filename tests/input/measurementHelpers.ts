@@ -1,0 +1,14 @@
+import { readMeasurements } from '../../src/input/measurements/read.ts';
+import { groupsOf } from '../../src/input/measurements/table.ts';
+
+export function read(...source: Parameters<typeof readMeasurements>) {
+  const { table, reading, ambiguities, warnings } = readMeasurements(...source);
+  return {
+    ...reading,
+    columns: table.columns,
+    curves: groupsOf(table, reading).map(({ name, pairs }) => `${name}: ${pairs.join(' ')}`),
+    doubts: ambiguities.map(({ option, alternatives }) => `${option}: ${alternatives.join('|')}`),
+    reasons: ambiguities.map(({ reason }) => reason).join(' '),
+    warnings,
+  };
+}
