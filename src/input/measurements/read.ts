@@ -114,19 +114,45 @@ function describeGaps({ rows }: CellTable, size: Column, value: Column): string[
   ];
 }
 
+function readCellsWithinLimits(source: string | readonly RunFile[]): CellTable {
+  const length =
+    typeof source === 'string' ? source.length : source.reduce((sum, { text }) => sum + text.length, 0);
+  if (length > MAX_MEASUREMENT_BYTES)
+    throw new RangeError(`${Math.ceil(length / 1e6)} MB; expected at most ${MAX_MEASUREMENT_BYTES / 1e6} MB`);
+  const cells = typeof source === 'string' ? readCells(withoutColours(source)) : readRunFiles(source);
+  if (cells.rows.length > MAX_MEASUREMENT_ROWS)
+    throw new RangeError(`${cells.rows.length} rows; expected at most ${MAX_MEASUREMENT_ROWS}`);
+  return cells;
+}
+
+const toMeasurementTable = (cells: CellTable, columns: readonly Column[]): MeasurementTable => ({
+  columns: columns.map(({ name }) => name),
+  rows: cells.rows.map((_, row) => columns.map(({ values }) => values[row])),
+  details: columns.map(({ name, unit, categories }) => ({
+    ...(unit && { unit }),
+    ...(categories && { categories }),
+    ...(name === cells.value?.name && { kind: cells.value.kind }),
+  })),
+});
+
+/** Of the columns that a tool's format marks as sizes, the first that takes several positive values. */
+function findSweptSize(cells: CellTable, valueName: string | undefined): string | undefined {
+  const isSize = (cell: string): boolean => Number(cell) > 0 && Number(cell) < Infinity;
+  const varies = (name: string): boolean =>
+    new Set(cellsOf(cells, cells.names.indexOf(name)).filter(isSize)).size > 1;
+  return cells.sizes?.find((name) => name !== valueName && varies(name));
+}
+
+/** A column such as "1,250" has a twin that reads its commas as decimal marks. */
+const findDecimalAmbiguity = (option: 'x' | 'y', { twin }: Column): Ambiguity[] =>
+  twin ? [{ option, reason: twin.reason, alternatives: [twin.name] }] : [];
+
 /** Throws a RangeError unless the text holds sizes and values. `given` overrides what is guessed. */
 export function readMeasurements(
   source: string | readonly RunFile[],
   given: Partial<Reading> = {},
 ): Measurements {
-  const length =
-    typeof source === 'string' ? source.length : source.reduce((sum, { text }) => sum + text.length, 0);
-  if (length > MAX_MEASUREMENT_BYTES)
-    throw new RangeError(`${Math.ceil(length / 1e6)} MB; expected at most ${MAX_MEASUREMENT_BYTES / 1e6} MB`);
-  const written = typeof source === 'string' ? readCells(withoutColours(source)) : readRunFiles(source);
-  if (written.rows.length > MAX_MEASUREMENT_ROWS)
-    throw new RangeError(`${written.rows.length} rows; expected at most ${MAX_MEASUREMENT_ROWS}`);
-  const cells = separateEmbeddedSizes(applyUnitColumn(written));
+  const cells = separateEmbeddedSizes(applyUnitColumn(readCellsWithinLimits(source)));
   const { columns, warnings: unreadable } = readColumns(cells);
   const warnings = [...cells.warnings, ...unreadable];
   if (columns.filter(({ categories, isTwin }) => !categories && !isTwin).length < 2)
@@ -136,43 +162,23 @@ export function readMeasurements(
         ...warnings,
       ].join(' '),
     );
-  const table: MeasurementTable = {
-    columns: columns.map(({ name }) => name),
-    rows: cells.rows.map((_, row) => columns.map(({ values }) => values[row])),
-    details: columns.map(({ name, unit, categories }) => ({
-      ...(unit && { unit }),
-      ...(categories && { categories }),
-      ...(name === cells.value?.name && { kind: cells.value.kind }),
-    })),
-  };
-  const swept = cells.sizes?.find(
-    (name) =>
-      name !== given.y &&
-      new Set(
-        cellsOf(cells, cells.names.indexOf(name)).filter(
-          (cell) => Number(cell) > 0 && Number(cell) < Infinity,
-        ),
-      ).size > 1,
-  );
+  const table = toMeasurementTable(cells, columns);
   const { reading, ambiguities } = chooseReading(
     table,
-    { ...given, x: given.x ?? swept },
+    { ...given, x: given.x ?? findSweptSize(cells, given.y) },
     columns.filter(({ isTwin }) => isTwin).map(({ name }) => name),
   );
   const [size, value] = [reading.x, reading.y].map((name) => columns[table.columns.indexOf(name)]);
-  const markAmbiguities = (
-    [
-      ['x', size],
-      ['y', value],
-    ] as const
-  ).flatMap(([option, { twin }]): Ambiguity[] =>
-    twin ? [{ option, reason: twin.reason, alternatives: [twin.name] }] : [],
-  );
-  const formatAmbiguity = reading.y === cells.value?.name && !given.kind ? cells.value.ambiguity : undefined;
+  const kindAmbiguity = reading.y === cells.value?.name && !given.kind ? cells.value.ambiguity : undefined;
   return {
     table,
     reading,
-    ambiguities: [...ambiguities, ...markAmbiguities, ...(formatAmbiguity ? [formatAmbiguity] : [])],
+    ambiguities: [
+      ...ambiguities,
+      ...findDecimalAmbiguity('x', size),
+      ...findDecimalAmbiguity('y', value),
+      ...(kindAmbiguity ? [kindAmbiguity] : []),
+    ],
     warnings: [...warnings, ...size.warnings, ...value.warnings, ...describeGaps(cells, size, value)],
   };
 }

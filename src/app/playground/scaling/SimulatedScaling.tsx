@@ -2,7 +2,7 @@ import { type ReactNode, useState } from 'react';
 import { useStore } from 'zustand';
 import type { MeasuredData } from '../../../content/documents/document.ts';
 import { cacheKey } from '../../../content/documents/longTexts.ts';
-import { isFinished } from '../../../analysis/studies/scaling/curve.ts';
+import { type CurvePoint, isFinished } from '../../../analysis/studies/scaling/curve.ts';
 import { measureOfMetric } from '../../../analysis/studies/scaling/experiment.ts';
 import type { Subject } from '../../../analysis/studies/scaling/findings.ts';
 import { scaledValues } from '../../../analysis/studies/scaling/scaledParameter.ts';
@@ -85,6 +85,67 @@ function findPeak(curve: SimulatedCurve, { parameter }: Subject): { n: number; v
   return trend.kind === 'turns' ? trend : undefined;
 }
 
+interface PredictionTestState {
+  /** Undefined until the test is requested. */
+  measuring: ReturnType<typeof useMeasurements> | undefined;
+  result: CurvePoint | undefined;
+  start: () => void;
+}
+
+/** Runs one design at the predicted size, once the user asks for it. */
+function usePredictionTest(scaling: Scaling, { variant }: SimulatedCurve): PredictionTestState {
+  const studies =
+    scaling.beyond === undefined
+      ? []
+      : scalingStudies(scaling, [scaling.beyond]).filter(({ designs }) => variant.index in designs);
+  const [requestedKey, setRequestedKey] = useState('');
+  const isRequested = requestedKey === cacheKey(studies);
+  const measuring = useMeasurements(studies, isRequested);
+  const isDone = isRequested && measuring.progress === 1;
+  return {
+    measuring: isRequested ? measuring : undefined,
+    result: isDone
+      ? simulatedCurves({ ...scaling, variants: [variant] }, measuring.results)[0].points.at(0)
+      : undefined,
+    start: () => setRequestedKey(cacheKey(studies)),
+  };
+}
+
+/** The horizontal axis, wide enough for the predictions and the user's own measurements. */
+function chartAxis(
+  { axis }: Scaling,
+  axes: Parameters<typeof sizeAxis>[2],
+  curves: readonly SimulatedCurve[],
+  ownPoints: readonly CurvePoint[],
+): ReturnType<typeof sizeAxis> {
+  const sizes = [...axis.values, ...curves.flatMap(({ prediction }) => prediction?.n ?? [])];
+  return {
+    ...sizeAxis(axis.label, sizes, axes),
+    include: [...sizes, ...ownPoints.map(({ n }) => n)],
+    ...(axis.path !== 'agents' && { format: (at: number) => formatTick(axis, at) }),
+  };
+}
+
+/** The declared thresholds, the peak and the sizes without a result that lie within the measured range. */
+function listMarkers(
+  scaling: Scaling,
+  chosen: SimulatedCurve,
+  all: readonly SimulatedCurve[],
+  peakAt: number | undefined,
+): { x: number; label: string }[] {
+  const { path, values } = scaling.axis;
+  // Where the designs have the same threshold at different values, the chosen one's comes last and is marked.
+  const thresholds = [...all, chosen].flatMap(({ variant }) => variant.plan.thresholds[path] ?? []);
+  const markers = [...new Map(thresholds.map(({ at, label }) => [label, { x: at, label }])).values()];
+  if (peakAt !== undefined) {
+    const size = subjectOf(scaling).formatSize(path === 'agents' ? Math.round(peakAt) : peakAt);
+    markers.push({ x: peakAt, label: `Peak near ${size}` });
+  }
+  for (const sample of chosen.samples)
+    if (!isFinished(sample)) markers.push({ x: sample.at ?? 0, label: 'No result' });
+  return markers.filter(({ x }) => x >= values[0] && x <= values[values.length - 1]);
+}
+
 /** The curves of the current and pinned runs, with their laws, their cause and a prediction. */
 export function SimulatedScaling(props: { scaling: Scaling; measured?: MeasuredData }): ReactNode {
   const { measured } = props;
@@ -96,31 +157,19 @@ export function SimulatedScaling(props: { scaling: Scaling; measured?: MeasuredD
   const { scenario } = document;
   const { shown, isDrawn, lastFinal, measuring } = useSimulatedCurves(props.scaling);
   const { scaling } = shown;
-  const { measure, settings, axis, range, beyond, parameter } = scaling;
+  const { measure, settings, axis, range, parameter } = scaling;
   const { show, axes } = presentationFor(settings, measure, range);
   const subject = subjectOf(scaling);
   const [run, chooseRun] = useState(0);
 
   const overlay = measured && measuredCurve(measured);
   const hasForecast = overlay?.forecast !== undefined;
-  const explained = withLaw(scaling, choose(shown.curves, run), !hasForecast);
-  const alone = { ...scaling, variants: [explained.variant] };
-  const tests =
-    beyond === undefined
-      ? []
-      : scalingStudies(scaling, [beyond]).filter(({ designs }) => explained.variant.index in designs);
-  const [testedKey, setTestedKey] = useState('');
-  const isTesting = testedKey === cacheKey(tests);
-  const testing = useMeasurements(tests, isTesting);
-  const tested =
-    isTesting && testing.progress === 1 ? simulatedCurves(alone, testing.results)[0].points.at(0) : undefined;
-
-  const chosen = { ...explained, tested };
+  const test = usePredictionTest(scaling, choose(shown.curves, run));
+  const chosen = { ...withLaw(scaling, choose(shown.curves, run), !hasForecast), tested: test.result };
   const all = shown.curves.map((curve) =>
     curve.variant === chosen.variant ? chosen : withLaw(scaling, curve, false),
   );
   const drawn = all.filter(({ points }) => points.length > 0);
-  const curves = [...drawn, ...(overlay?.points.length ? [overlay] : [])];
   const failing = all
     .filter((curve) => curve.failing.length > 0)
     .map((curve) => ({ label: curve.label, points: curve.failing }));
@@ -130,31 +179,9 @@ export function SimulatedScaling(props: { scaling: Scaling; measured?: MeasuredD
   const showsDetails = !isBrief(scaling);
   const { quantity: evidence, breakdown, breakdowns } = explainCurve(scaling, chosen, all);
   const quantity = cost ? measureOfMetric(cost) : evidence;
-  const predicted = drawn.flatMap(({ prediction }) => prediction?.n ?? []);
-  const x = {
-    ...sizeAxis(axis.label, [...axis.values, ...predicted], axes),
-    include: [...axis.values, ...predicted, ...(overlay?.points.map(({ n }) => n) ?? [])],
-    ...(axis.path !== 'agents' && { format: (at: number) => formatTick(axis, at) }),
-  };
-  const thresholds = all.flatMap(({ variant }) => variant.plan.thresholds[axis.path] ?? []);
+  const x = chartAxis(scaling, axes, drawn, overlay?.points ?? []);
   const peak = showsDetails ? undefined : findPeak(chosen, subject);
-  const markers = [
-    // Where the designs have the same threshold at different values, the explained one's is marked.
-    ...new Map(
-      thresholds.concat(chosen.variant.plan.thresholds[axis.path] ?? []).map((one) => [one.label, one]),
-    ).values(),
-    ...(peak && show === 'value'
-      ? [
-          {
-            at: peak.n,
-            label: `Peak near ${subject.formatSize(axis.path === 'agents' ? Math.round(peak.n) : peak.n)}`,
-          },
-        ]
-      : []),
-    ...chosen.samples
-      .filter((one) => !isFinished(one))
-      .map(({ at }) => ({ at: at ?? 0, label: 'No result' })),
-  ].filter(({ at }) => at >= axis.values[0] && at <= axis.values[axis.values.length - 1]);
+  const markers = listMarkers(scaling, chosen, all, show === 'value' ? peak?.n : undefined);
   const method = describeMethod(scaling, shown.curves);
   const current = axis.path === 'agents' ? scenario.agents : Number(parameter.value);
   const parts = breakdown && {
@@ -191,7 +218,8 @@ export function SimulatedScaling(props: { scaling: Scaling; measured?: MeasuredD
       )}
       {measured && overlay && !measured.measures && <TooFewPoints curve={overlay} data={measured} />}
       <LawDisplay
-        {...{ curves, failing, x, axes, show, subject, method }}
+        {...{ failing, x, axes, show, subject, method }}
+        curves={overlay?.points.length ? [...drawn, overlay] : drawn}
         isBusy={!isDrawn}
         kind={measure.kind}
         unit={measure.unit}
@@ -201,7 +229,7 @@ export function SimulatedScaling(props: { scaling: Scaling; measured?: MeasuredD
         peak={peak?.value}
         reference={referenceOf(chosen)}
         recorded={drawn.map(({ variant }) => variant.along.recorded)}
-        markers={markers.map(({ at, label }) => ({ x: at, label }))}
+        markers={markers}
         selected={{ curve: drawn.indexOf(chosen), n: current }}
         onSelect={select}
         {...(showsDetails && { beside: quantity && { quantity, designs: drawn }, parts })}
@@ -219,9 +247,9 @@ export function SimulatedScaling(props: { scaling: Scaling; measured?: MeasuredD
           <PredictionTest
             prediction={chosen.prediction}
             subject={subject}
-            measuring={isTesting ? testing : undefined}
+            measuring={test.measuring}
             tested={chosen.tested}
-            onTest={() => setTestedKey(cacheKey(tests))}
+            onTest={test.start}
           />
         )}
         <button

@@ -43,13 +43,17 @@ export interface Work {
   ownSeconds: number;
 }
 
-/** Divides a call that takes `seconds` alone. One that is quicker than its tokens imply has less work to share. */
+/**
+ * Divides a call that takes `seconds` alone into tokens for the server and time of its own. On a custom server,
+ * time beyond what the tokens need is the call's own. Otherwise the tokens are scaled to fill `seconds`: a call
+ * that is quicker has less work, and a preset serves the whole call, whose length varies with its work.
+ */
 export function divideWork(values: Values, call: { input: number; output: number; seconds: number }): Work {
   const { prefillMs, stepMs } = serverOf(values) ?? { prefillMs: 0, stepMs: 0 };
   const { input, output, seconds } = call;
   const served = (prefillMs * input + stepMs * output) / 1000;
-  if (served === 0 || (served <= seconds && !presetOf(values)))
-    return { input, output, ownSeconds: seconds - served };
+  const hasOwnTime = served === 0 || (served <= seconds && !presetOf(values));
+  if (hasOwnTime) return { input, output, ownSeconds: seconds - served };
   return { input: (input * seconds) / served, output: (output * seconds) / served, ownSeconds: 0 };
 }
 
