@@ -7,7 +7,7 @@ import { flooding } from '../../src/programs/sources/dissemination.ts';
 import { withProgram } from '../../src/app/playground/code/store/programRun.ts';
 import { scalingStudies, setUpScaling } from '../../src/app/playground/scaling/store/setup.ts';
 import type { PlaygroundDocument } from '../../src/content/documents/document.ts';
-import { computeSamples } from '../../src/node/tools/answerFiles.ts';
+import { computeSamples } from '../../src/node/tools/computeSamples.ts';
 import { scenarioService } from '../../src/worker/studies/scenarioService.ts';
 import { withViolationStated } from '../../src/app/session/violations.ts';
 import { pointOf } from '../../src/analysis/studies/point.ts';

@@ -12,7 +12,8 @@ import { questions } from '../../content/questions/index.ts';
 import type { Question } from '../../content/questions/question.ts';
 import { presetSettings } from '../../content/questions/setting.ts';
 import { questionStudy } from '../../content/questions/study.ts';
-import { computeSamples, readAnswers, selectQuestions, writeAnswers } from './answerFiles.ts';
+import { readAnswers, selectQuestions, writeAnswers } from './answerFiles.ts';
+import { computeSamples } from './computeSamples.ts';
 import { updateOverviewSamples } from './overviewSamples.ts';
 import { typicalSeed } from './typical.ts';
 

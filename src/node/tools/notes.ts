@@ -5,7 +5,8 @@ import { allDesigns } from '../../analysis/studies/sweep/sweep.ts';
 import { questions } from '../../content/questions/index.ts';
 import { defaultSetting } from '../../content/questions/setting.ts';
 import { questionStudy } from '../../content/questions/study.ts';
-import { computeSamples, selectQuestions } from './answerFiles.ts';
+import { selectQuestions } from './answerFiles.ts';
+import { computeSamples } from './computeSamples.ts';
 
 /** Far from the seeds of the shipped answers. */
 const FIRST_SEED = 100_001;

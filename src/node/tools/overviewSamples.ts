@@ -1,7 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { type OverviewSamples, overviewStudy } from '../../content/overview/curves.ts';
 import { overviewSystems } from '../../content/overview/systems.ts';
-import { computeSamples } from './answerFiles.ts';
+import { computeSamples } from './computeSamples.ts';
 
 const FILE = 'src/content/overview/samples.json';
 const FIRST_SEED = 1;

@@ -14,7 +14,8 @@ import { questions } from '../../content/questions/index.ts';
 import type { Question, Setting } from '../../content/questions/question.ts';
 import { defaultSetting, presetSettings } from '../../content/questions/setting.ts';
 import { questionStudy } from '../../content/questions/study.ts';
-import { computeSamples, readAnswers, selectQuestions, writeAnswers } from './answerFiles.ts';
+import { readAnswers, selectQuestions, writeAnswers } from './answerFiles.ts';
+import { computeSamples } from './computeSamples.ts';
 import { rangesOf } from './ranges.ts';
 
 const SETTINGS = 50;

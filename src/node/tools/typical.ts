@@ -6,7 +6,7 @@ import { findReversedLeads, type RunOutcomes } from '../../content/questions/run
 import { defaultSetting } from '../../content/questions/setting.ts';
 import { questionStudy } from '../../content/questions/study.ts';
 import { type Column, compareDesigns } from '../../analysis/studies/sweep/comparison.ts';
-import { computeSamples } from './answerFiles.ts';
+import { computeSamples } from './computeSamples.ts';
 
 const CANDIDATE_SEEDS = 12;
 /** A patched run is a small part of a measured one, so it is cheaper and varies more. */

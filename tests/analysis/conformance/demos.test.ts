@@ -3,7 +3,7 @@ import { demoChecks } from '../../../src/analysis/conformance/demos.ts';
 import { simulatedCurves } from '../../../src/app/playground/scaling/store/reading.ts';
 import { scalingStudies, setUpScaling } from '../../../src/app/playground/scaling/store/setup.ts';
 import { number } from '../../../src/engine/contract/params.ts';
-import { computeSamples } from '../../../src/node/tools/answerFiles.ts';
+import { computeSamples } from '../../../src/node/tools/computeSamples.ts';
 import { moduleOf } from '../../../src/worker/playground/compatibility.ts';
 import { scenarioService } from '../../../src/worker/studies/scenarioService.ts';
 import { afterChoosing, catalog, demoModules, findDullParts, stateOf, timesOf } from '../../helpers/demos.ts';

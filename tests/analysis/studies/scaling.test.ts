@@ -10,7 +10,7 @@ import { MAX_STUDY_AGENTS } from '../../../src/engine/contract/session.ts';
 import { plan } from '../../../src/analysis/studies/plan.ts';
 import { createCurve, measurementsOf } from '../../../src/analysis/studies/scaling/curve.ts';
 import type { ScalingPlan } from '../../../src/analysis/studies/scaling/experiment.ts';
-import { computeSamples } from '../../../src/node/tools/answerFiles.ts';
+import { computeSamples } from '../../../src/node/tools/computeSamples.ts';
 import { rowOf } from '../../../src/node/tools/rowOf.ts';
 import { scenarioService } from '../../../src/worker/studies/scenarioService.ts';
 

@@ -1,11 +1,7 @@
 import { expect, it } from 'vitest';
 import { withCosts } from '../../../src/analysis/studies/scaling/costCurves.ts';
-import {
-  createCurve,
-  describeViolations,
-  present,
-  presentationsOf,
-} from '../../../src/analysis/studies/scaling/curve.ts';
+import { createCurve, describeViolations } from '../../../src/analysis/studies/scaling/curve.ts';
+import { present, presentationsOf } from '../../../src/analysis/studies/scaling/presentation.ts';
 import {
   betterOf,
   boundsOf,

@@ -1,6 +1,6 @@
 import { scalingStudies, setUpScaling } from '../../../src/app/playground/scaling/store/setup.ts';
 import { workflowExamples } from '../../../src/content/examples/workflows.ts';
-import { computeSamples } from '../../../src/node/tools/answerFiles.ts';
+import { computeSamples } from '../../../src/node/tools/computeSamples.ts';
 import { scenarioService } from '../../../src/worker/studies/scenarioService.ts';
 import { cpuTime, type Result } from '../measure.ts';
 

@@ -5,7 +5,7 @@ import { examples } from '../../../src/content/examples/index.ts';
 import type { Scenario } from '../../../src/engine/contract/scenario.ts';
 import { explainCurve, simulatedCurves, withLaw } from '../../../src/app/playground/scaling/store/reading.ts';
 import { scalingStudies, setUpScaling } from '../../../src/app/playground/scaling/store/setup.ts';
-import { computeSamples } from '../../../src/node/tools/answerFiles.ts';
+import { computeSamples } from '../../../src/node/tools/computeSamples.ts';
 import { scenarioService } from '../../../src/worker/studies/scenarioService.ts';
 
 const catalog = scenarioService.describe();

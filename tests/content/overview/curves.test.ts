@@ -18,7 +18,7 @@ import {
 } from '../../../src/content/overview/systems.ts';
 import { loadLink } from '../../../src/content/documents/load.ts';
 import { keptShare, relayModels } from '../../../src/engine/modules/architectures/teams/relayModels.ts';
-import { computeSamples } from '../../../src/node/tools/answerFiles.ts';
+import { computeSamples } from '../../../src/node/tools/computeSamples.ts';
 
 const samples: OverviewSamples = shipped;
 

@@ -24,7 +24,8 @@ import {
   settingPatch,
 } from '../../../src/content/questions/setting.ts';
 import { questionStudy } from '../../../src/content/questions/study.ts';
-import { computeSamples, readAnswers } from '../../../src/node/tools/answerFiles.ts';
+import { readAnswers } from '../../../src/node/tools/answerFiles.ts';
+import { computeSamples } from '../../../src/node/tools/computeSamples.ts';
 import { guessFeedback } from '../../../src/app/questions/store/guesses.ts';
 
 function shipped(id: string, values: Setting['values'] = {}) {

@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react';
-import type { FormulaLine, Presentation } from '../../../analysis/studies/scaling/curve.ts';
+import type { FormulaLine } from '../../../analysis/studies/scaling/curve.ts';
+import type { Presentation } from '../../../analysis/studies/scaling/presentation.ts';
 import { inSentence } from '../../../analysis/studies/sweep/format.ts';
 import type { ChartAxis, ChartSeries, ChartSpec } from '../../views/charts/draw/types.ts';
 import type { Colour } from '../../views/drawing/draw/palette.ts';

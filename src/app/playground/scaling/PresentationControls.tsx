@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import type { ScalingSettings } from '../../../content/documents/document.ts';
-import { type Presentation, presentationsOf } from '../../../analysis/studies/scaling/curve.ts';
+import { type Presentation, presentationsOf } from '../../../analysis/studies/scaling/presentation.ts';
 import { MenuSelect } from '../../common/MenuItems.tsx';
 import type { SweepRange } from '../../views/sweep/store/parameters.ts';
 import { useChangeSettings } from './ScalingControls.tsx';

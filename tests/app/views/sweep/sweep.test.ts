@@ -6,7 +6,7 @@ import type { Sweep } from '../../../../src/analysis/studies/sweep/sweep.ts';
 import { defaultRange, rangeValues } from '../../../../src/app/views/sweep/store/parameters.ts';
 import { scalingStudies, setUpScaling } from '../../../../src/app/playground/scaling/store/setup.ts';
 import { scenarioService } from '../../../../src/worker/studies/scenarioService.ts';
-import { computeSamples } from '../../../../src/node/tools/answerFiles.ts';
+import { computeSamples } from '../../../../src/node/tools/computeSamples.ts';
 import { checkValue } from '../../../../src/engine/contract/values.ts';
 
 const catalog = describe();

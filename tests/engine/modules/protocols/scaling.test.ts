@@ -11,7 +11,7 @@ import type { PlaygroundDocument, ScalingSettings } from '../../../../src/conten
 import { examples } from '../../../../src/content/examples/index.ts';
 import { demoScenario } from '../../../../src/engine/contract/demo.ts';
 import { protocols } from '../../../../src/engine/modules/protocols/index.ts';
-import { computeSamples } from '../../../../src/node/tools/answerFiles.ts';
+import { computeSamples } from '../../../../src/node/tools/computeSamples.ts';
 import { scenarioService } from '../../../../src/worker/studies/scenarioService.ts';
 
 const catalog = scenarioService.describe();

@@ -4,13 +4,8 @@ import { describeParameters, describeVerdict } from '../../../../analysis/statis
 import type { Prediction } from '../../../../analysis/statistics/scaling/fit.ts';
 import type { LawId } from '../../../../analysis/statistics/scaling/laws.ts';
 import type { Parts } from '../../../../analysis/studies/scaling/causes.ts';
-import {
-  type CurvePoint,
-  type FormulaLine,
-  present,
-  type Presentation,
-  type ScalingCurve,
-} from '../../../../analysis/studies/scaling/curve.ts';
+import type { CurvePoint, FormulaLine, ScalingCurve } from '../../../../analysis/studies/scaling/curve.ts';
+import { present, type Presentation } from '../../../../analysis/studies/scaling/presentation.ts';
 import { describeFit, type Subject } from '../../../../analysis/studies/scaling/findings.ts';
 import { describeAgreement } from '../../../../analysis/studies/scaling/formula.ts';
 import { clearLaw } from '../../../../analysis/studies/scaling/lawEvidence.ts';

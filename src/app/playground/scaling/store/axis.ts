@@ -2,7 +2,7 @@
 import type { ScalingSettings } from '../../../../content/documents/document.ts';
 import type { NumberParam } from '../../../../engine/contract/params.ts';
 import type { ScalingMeasure } from '../../../../engine/contract/scaling.ts';
-import { type Presentation, presentationsOf } from '../../../../analysis/studies/scaling/curve.ts';
+import { type Presentation, presentationsOf } from '../../../../analysis/studies/scaling/presentation.ts';
 import type { ScalingPlan } from '../../../../analysis/studies/scaling/experiment.ts';
 import type { Axis } from '../../../../analysis/studies/sweep/sweep.ts';
 import {

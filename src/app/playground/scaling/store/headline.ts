@@ -1,9 +1,5 @@
-import {
-  createCurve,
-  present,
-  type Presentation,
-  type ScalingCurve,
-} from '../../../../analysis/studies/scaling/curve.ts';
+import { createCurve, type ScalingCurve } from '../../../../analysis/studies/scaling/curve.ts';
+import { present, type Presentation } from '../../../../analysis/studies/scaling/presentation.ts';
 import { describeShape, type Subject } from '../../../../analysis/studies/scaling/findings.ts';
 import { inSentence } from '../../../../analysis/studies/sweep/format.ts';
 import { formatQuantity } from '../../../common/format.ts';

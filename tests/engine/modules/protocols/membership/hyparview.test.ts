@@ -1,10 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { Command } from '../../../../../src/engine/contract/command.ts';
 import type { World } from '../../../../../src/engine/kernel/world.ts';
-import {
-  type HyParViewState,
-  measureOverlay,
-} from '../../../../../src/engine/modules/protocols/membership/hyparview/views.ts';
+import { measureOverlay } from '../../../../../src/engine/modules/protocols/membership/hyparview/metrics.ts';
+import type { HyParViewState } from '../../../../../src/engine/modules/protocols/membership/hyparview/state.ts';
 import { openWorld } from '../../../../../src/engine/open.ts';
 import { layerState } from '../../../../../src/evidence/layerState.ts';
 

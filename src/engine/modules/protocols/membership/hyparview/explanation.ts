@@ -1,5 +1,5 @@
 import type { AlgorithmRule, Glyph } from '../../../../contract/explanation.ts';
-import type { HyParViewState } from './views.ts';
+import type { HyParViewState } from './state.ts';
 
 const MAX_LISTED_SPARES = 4;
 

@@ -16,18 +16,8 @@ import {
   type ShufflePayload,
 } from './messages.ts';
 import type { Values } from './params.ts';
-import {
-  addActive,
-  addPassive,
-  dropActive,
-  dropPassive,
-  type HyParViewState,
-  KEEP_ALIVE_TIMER,
-  pickRandom,
-  REPLY_TIMER,
-  sampleMembers,
-  SHUFFLE_TIMER,
-} from './views.ts';
+import { addActive, addPassive, dropActive, dropPassive, pickRandom, sampleMembers } from './views.ts';
+import { type HyParViewState, KEEP_ALIVE_TIMER, REPLY_TIMER, SHUFFLE_TIMER } from './state.ts';
 
 const MEMBER_BYTES = 8;
 

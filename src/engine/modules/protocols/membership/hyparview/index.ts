@@ -37,14 +37,9 @@ import {
 } from './messages.ts';
 import { params } from './params.ts';
 import { scenes } from './scenes.ts';
-import {
-  createHyParViewState,
-  findViolation,
-  type HyParViewState,
-  KEEP_ALIVE_TIMER,
-  measureOverlay,
-  SHUFFLE_TIMER,
-} from './views.ts';
+import { findViolation } from './views.ts';
+import { measureOverlay } from './metrics.ts';
+import { createHyParViewState, type HyParViewState, KEEP_ALIVE_TIMER, SHUFFLE_TIMER } from './state.ts';
 import { overlayScaling } from '../scaling.ts';
 
 /**

@@ -2,7 +2,7 @@ import type { Host } from '../../../../contract/host.ts';
 import type { MatrixCell, Scene, SceneStyle } from '../../../../contract/scene.ts';
 import { agentRows } from '../../shared/agentRows.ts';
 import type { Values } from './params.ts';
-import type { HyParViewState } from './views.ts';
+import type { HyParViewState } from './state.ts';
 
 const MAX_SHOWN_MEMBERS = 8;
 

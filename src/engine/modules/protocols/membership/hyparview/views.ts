@@ -1,45 +1,8 @@
+/** Operations on an agent's active and passive views, and the invariant that they keep. */
 import type { Host } from '../../../../contract/host.ts';
-import { ratio } from '../../../../math/ratio.ts';
-import { createSeenSet, type SeenSet } from '../../shared/seenSet.ts';
 import { DISCONNECT, MESSAGE_BYTES } from './messages.ts';
 import type { Values } from './params.ts';
-
-export const KEEP_ALIVE_TIMER = 0;
-export const SHUFFLE_TIMER = 1;
-export const REPLY_TIMER = 2;
-
-export interface HyParViewState {
-  /** Members of each agent’s views, unordered. */
-  active: number[][];
-  passive: number[][];
-  /** Time of the last message from each member, parallel to `active`. */
-  lastMessageAt: number[][];
-  /** 1 once an agent has started to join. */
-  joined: Uint8Array;
-  /** Target of the outstanding Neighbour request, or -1. */
-  pendingPeer: Int32Array;
-  /** Members sent in the latest shuffle. They are evicted first when the reply arrives. */
-  offered: number[][];
-  seen: SeenSet;
-  /** The agent whose views changed last, for the invariant check. */
-  lastChanged: number;
-  counts: { joins: number; failures: number; repairs: number; rejected: number; shuffles: number };
-}
-
-export const createHyParViewState = (host: Host): HyParViewState => {
-  const lists = (): number[][] => Array.from({ length: host.n }, () => []);
-  return {
-    active: lists(),
-    passive: lists(),
-    lastMessageAt: lists(),
-    joined: new Uint8Array(host.n),
-    pendingPeer: new Int32Array(host.n).fill(-1),
-    offered: lists(),
-    seen: createSeenSet(host),
-    lastChanged: -1,
-    counts: { joins: 0, failures: 0, repairs: 0, rejected: 0, shuffles: 0 },
-  };
-};
+import type { HyParViewState } from './state.ts';
 
 /** A random element, or -1 if the list is empty. */
 export const pickRandom = (host: Host, agent: number, list: readonly number[]): number =>
@@ -126,45 +89,4 @@ export function findViolation({ active, passive }: HyParViewState, values: Value
   if (activeView.some((member) => passiveView.includes(member)))
     return `agent ${agent} has a member in both views`;
   return '';
-}
-
-/** Share of running agents in the largest component, share of symmetric links, and mean degree. */
-export function measureOverlay(
-  { active }: HyParViewState,
-  { n, alive }: Host,
-): { largest: number; mutual: number; mean: number } {
-  const neighbours: number[][] = Array.from({ length: n }, () => []);
-  let links = 0;
-  let mutual = 0;
-  let running = 0;
-  for (let agent = 0; agent < n; agent++) {
-    if (!alive[agent]) continue;
-    running += 1;
-    for (const member of active[agent]) {
-      if (!alive[member]) continue;
-      links += 1;
-      if (active[member].includes(agent)) mutual += 1;
-      neighbours[agent].push(member);
-      neighbours[member].push(agent);
-    }
-  }
-  const visited = new Uint8Array(n);
-  let largest = 0;
-  for (let agent = 0; agent < n; agent++) {
-    if (!alive[agent] || visited[agent]) continue;
-    const queue = [agent];
-    visited[agent] = 1;
-    for (let head = 0; head < queue.length; head++)
-      for (const next of neighbours[queue[head]]) {
-        if (visited[next]) continue;
-        visited[next] = 1;
-        queue.push(next);
-      }
-    largest = Math.max(largest, queue.length);
-  }
-  return {
-    largest: ratio(largest, running),
-    mutual: ratio(mutual, links),
-    mean: ratio(links, running),
-  };
 }
