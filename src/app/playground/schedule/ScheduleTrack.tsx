@@ -9,6 +9,9 @@ import './schedule.css';
 /** Items closer than this share one marker, so that each marker is large enough to touch. */
 const MARKER_PIXELS = 24;
 
+/** More markers than this are drawn as ticks until the user turns to the timeline. */
+const MAX_PINS = 6;
+
 export interface ScheduleTrackProps {
   /** The time at the right end of the timeline. */
   end: number;
@@ -41,7 +44,7 @@ export function ScheduleTrack({ end, onEdit }: ScheduleTrackProps): ReactNode {
   );
   const clusters = (held.length > 0 ? [held, ...others] : others).sort((a, b) => a[0].time - b[0].time);
   return (
-    <div ref={track} className="schedule-track">
+    <div ref={track} className="schedule-track" data-crowded={clusters.length > MAX_PINS}>
       {clusters.map((cluster, index) => (
         <ScheduleMarker
           key={cluster[0].key}
