@@ -55,14 +55,31 @@ export function MainView(props: LayoutProps & { isEditor: boolean; toolbar: HTML
   );
 }
 
+const hasStateTile = ({ views, panels, isNarrow }: LayoutProps): boolean =>
+  !isNarrow && !panels.enlarged.isOn && views.main === 'network' && panels.state?.isOn === true;
+
+/** What the agents store, as a small view that accompanies the network. */
+export function StateTile(props: LayoutProps): ReactNode {
+  return (
+    hasStateTile(props) && (
+      <div className="playground-tile playground-state">
+        <RunView picture="environment" compact />
+      </div>
+    )
+  );
+}
+
 interface SidePanelsProps extends LayoutProps {
   /** False if a lesson or embed leaves the environment out. */
   allowsScenes: boolean;
+  /** The caller draws the `StateTile` under the picture. */
+  isStateBelow?: boolean;
   maxCharts?: number;
 }
 
 /** The right column: one run's charts, and the panels that are open. */
-export function SidePanels({ views, panels, isNarrow, allowsScenes, maxCharts }: SidePanelsProps): ReactNode {
+export function SidePanels(props: SidePanelsProps): ReactNode {
+  const { views, panels, isNarrow, allowsScenes, isStateBelow = false, maxCharts } = props;
   const { offered, main } = views;
   const { data } = useSession();
   const isExplaining = useFailure(data) !== undefined;
@@ -77,20 +94,18 @@ export function SidePanels({ views, panels, isNarrow, allowsScenes, maxCharts }:
         </section>
       )
     );
-  const showsState = hasRoom && main === 'network' && allowsScenes && panels.state?.isOn;
+  const showsState = allowsScenes && hasStateTile(props);
   const showsCauses =
     hasRoom && main === 'environment' && isExplaining && offered.includes('network') && data.n > 1;
   const showsRules = tabOf(main) === 'run' && !panels.enlarged.isOn && panels.rules?.isOn;
   const showsCharts = hasRoom && isPicture(main) && offered.includes('charts');
+  // The state already shows the run's progress, so the one chart that is left is the scaling curve.
+  const isFull = showsState && showsRules;
   if (!showsState && !showsCauses && !showsRules && !showsCharts) return null;
   return (
     <section className="playground-side" aria-label="Details">
       <div className="playground-tiles">
-        {showsState && (
-          <div className="playground-tile playground-state">
-            <RunView picture="environment" compact />
-          </div>
-        )}
+        {showsState && !isStateBelow && <StateTile {...props} />}
         {showsCauses && (
           <div className="playground-tile">
             <RunView picture="network" title="Network" compact />
@@ -102,7 +117,9 @@ export function SidePanels({ views, panels, isNarrow, allowsScenes, maxCharts }:
             props={{ isComparing: main === 'compare', offersCode: offered.includes('code') }}
           />
         )}
-        {showsCharts && <FrameCharts offered={offered} limit={showsState && showsRules ? 1 : maxCharts} />}
+        {showsCharts && (
+          <FrameCharts offered={offered} limit={isFull ? 1 : maxCharts} prefersCurve={isFull} />
+        )}
       </div>
     </section>
   );

@@ -9,7 +9,7 @@ import { emptyViewMenu, ViewMenuContext } from '../common/ViewMenuItems.tsx';
 import { useController, usePlayground } from './context.ts';
 import { type ColumnOptions, ControlColumn, useAllParameters } from './controls/ControlColumn.tsx';
 import { FrameCharts } from './FrameCharts.tsx';
-import { MainView, SidePanels } from './MainView.tsx';
+import { MainView, SidePanels, StateTile } from './MainView.tsx';
 import { CompareMenu } from './menus/CompareMenu.tsx';
 import { FaultsMenu, HealButton } from './menus/FaultsMenu.tsx';
 import { ViewMenu } from './menus/ViewMenu.tsx';
@@ -85,6 +85,9 @@ export function Workspace(props: WorkspaceOptions & { isNarrow: boolean }): Reac
   const hasCharts = offered.includes('charts');
   const isCovered = isSheetOpen || selection !== null || panels.rules?.isOn;
   const showsCurve = isNarrow && hasCharts && (isPicture(picture) || isStage) && !isCovered;
+  const allowsScenes = props.views?.includes('environment') ?? true;
+  // The rules leave no room for what the agents store in the right column.
+  const isStateBelow = panels.rules?.isOn === true;
   const isCardBeside = !isNarrow && picture === 'network';
 
   const keys: Record<string, () => void> = { f: () => panels.enlarged.set(!panels.enlarged.isOn) };
@@ -133,6 +136,7 @@ export function Workspace(props: WorkspaceOptions & { isNarrow: boolean }): Reac
           </ErrorBoundary>
           {isPicture(picture) && <HealButton />}
         </div>
+        {allowsScenes && isStateBelow && <StateTile {...{ views, panels, isNarrow }} />}
         {isCardBeside && card}
         {showsCurve && (
           <div className="playground-curve">
@@ -141,10 +145,7 @@ export function Workspace(props: WorkspaceOptions & { isNarrow: boolean }): Reac
         )}
         <RunStatus hasCharts={hasCharts} />
       </div>
-      <SidePanels
-        {...{ views, panels, isNarrow }}
-        allowsScenes={props.views?.includes('environment') ?? true}
-      />
+      <SidePanels {...{ views, panels, isNarrow }} allowsScenes={allowsScenes} isStateBelow={isStateBelow} />
       {tab !== 'scaling' && (
         <PlaybackBar shortcuts={shortcuts} showsSeed={controls?.includes('seed') ?? false} />
       )}
