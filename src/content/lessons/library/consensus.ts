@@ -22,11 +22,11 @@ export const consensus: BuiltInLesson = {
     steps: [
       {
         title: 'Electing a leader',
-        text: 'Five agents are Raft servers, which must store the same commands in the same order. Each waits a random time. The first to time out asks for votes, becomes leader and starts copying its log to the others.\n\nPause and select a message to read it.',
+        text: 'Five agents are Raft servers, which must store the same commands in the same order. Each waits a random time. The first to time out asks for votes, becomes leader and starts copying its log to the others.\n\nSelect a message to read it.',
         ...fromExample('raft', {
           views: ['sequence', 'network', 'environment', 'charts'],
           controls: [],
-          view: { charts: ['protocol.committed'], start: 0.19, duration: 1, pace: 0.06 },
+          view: { charts: ['protocol.committed'], start: 0.17, duration: 0.36, pace: 0.06 },
         }),
         notes:
           'Step through the first election. Ask why the timeouts are random: servers that time out together split the vote.',
@@ -39,7 +39,7 @@ export const consensus: BuiltInLesson = {
           views: ['network', 'sequence', 'environment', 'charts'],
           controls: [],
           actions: true,
-          view: { time: 0.5, charts: ['protocol.committed'], duration: 2, pace: 0.12 },
+          view: { time: 0.5, charts: ['protocol.committed'], events: ['crash'], duration: 2, pace: 0.12 },
         }),
         prediction: {
           prompt: 'What happens to new commands?',
@@ -63,7 +63,7 @@ export const consensus: BuiltInLesson = {
           views: ['network', 'sequence', 'charts'],
           controls: [],
           actions: true,
-          view: { charts: ['protocol.committed'], time: 0.6, duration: 5, pace: 0.2 },
+          view: { charts: ['protocol.committed'], events: [], time: 0.6, duration: 5, pace: 0.2 },
         }),
         challenge: {
           seconds: 5,

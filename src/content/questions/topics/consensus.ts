@@ -133,7 +133,7 @@ const liars: Question = {
   condition: 'all',
   guess: { kind: 'axis', at: 4, prompt: 'How many Byzantine nodes out of 10 does it take to break PBFT?' },
   startAt: 1,
-  run: { pace: 0.06, seconds: 0.9, patch: { 'environment.limit': 3 } },
+  run: { pace: 0.06, seconds: 0.9, patch: { 'environment.limit': 3 }, view: 'environment' },
   seeds: 60,
 };
 
