@@ -31,7 +31,9 @@ test('a screen reader hears the result after a change and on pause, and Ctrl+S s
 
   const sentence = page.locator('.playground-result');
   await playground.click('Play');
-  await expect(region).toContainText(/^No server has called an election|servers have committed/);
+  await expect(region).toContainText(
+    /^No server has called an election|no command has been committed|Finding a leader took/,
+  );
   await playground.click('Pause');
   await expect
     .poll(async () => (await region.innerText()) === `Paused. ${await sentence.innerText()}`)

@@ -54,11 +54,11 @@ export const consensusExamples: Example[] = defineExamples([
     title: 'Raft’s Figure 8: a majority is not enough',
     question: 'Is an entry safe once a majority has it?',
     description:
-      'An entry from an old term reaches a majority. In one run, an entry of the leader’s own term follows it.',
+      'A majority stores the old entry A. The leader crashes, and a server that has B instead asks for votes.',
     summary:
       'An entry from an old term can be overwritten even on a majority, until an entry of the leader’s own term commits it.',
     suggestion: 'turn on No-op on election.',
-    action: { set: { 'protocol.noOp': true }, from: 0.5 },
+    action: { set: { 'protocol.noOp': true }, from: 0.8 },
     sliderRanges: { 'network.meanSeconds': [0.001, 0.02], 'network.loss': [0, 0.3] },
     keywords: 'commit rule, leader completeness, election restriction, overwritten log entry, no-op, safety',
     scenario: {
@@ -69,19 +69,19 @@ export const consensusExamples: Example[] = defineExamples([
       environment: { ...environment, limit: 1, timeoutSeconds: 10 },
     },
     commands: overwriteScript,
-    label: 'Term 4 cut off',
-    pinned: { 'Term 4 replicated': { commands: commitScript } },
+    label: 'Newer entry cut off',
+    pinned: { 'Newer entry replicated': { commands: commitScript } },
     view: {
       main: 'environment',
-      charts: ['protocol.overwritten', 'protocol.committed'],
+      charts: ['protocol.overwritten'],
       scaling: {
         sizeless:
           'This example follows a script for exactly five servers, so it has no size to vary. The example “Raft leader election” shows how Raft scales.',
       },
       controls: ['network.meanSeconds', 'network.loss', 'protocol.noOp'],
-      pace: 0.16,
+      pace: 0.11,
       duration: 1.7,
-      start: 0.3,
+      start: 0.8,
     },
   },
   {
@@ -149,7 +149,6 @@ export const consensusExamples: Example[] = defineExamples([
     suggestion: 'crash two honest replicas, so that no quorum is left.',
     action: { crash: [1, 2] },
     menu: 'protocol',
-    showsState: true,
     sliderRanges: {
       agents: [4, 22],
       'faults.0.liars': [0, 3],
@@ -206,8 +205,9 @@ export const consensusExamples: Example[] = defineExamples([
       panel: 'Timeline',
       charts: ['protocol.blocked', 'protocol.aborted'],
       controls: ['agents', 'faults.0.atSeconds', 'faults.0.lastsSeconds', 'protocol.timeoutSeconds'],
-      pace: 0.55,
+      pace: 0.36,
       duration: 15,
+      start: 1.5,
     },
   },
   {

@@ -172,24 +172,30 @@ export const resultStatements: Readonly<Partial<Record<string, ResultStatement>>
       ? `${aware}, with ${count(run, 'protocol.false-suspicions', 'false alarm')}.`
       : `${aware}.`;
   },
-  raft: (run) =>
-    run.value('protocol.elections') === 0
-      ? 'No server has called an election yet.'
-      : `After ${count(run, 'protocol.elections', 'election')}, the servers have committed ${count(run, COMMITTED, 'command')}.`,
+  raft(run) {
+    if (run.value('protocol.elections') === 0) return 'No server has called an election yet.';
+    const elections = count(run, 'protocol.elections', 'election');
+    return run.value(COMMITTED) === 0
+      ? `After ${elections}, no command has been committed yet.`
+      : `Finding a leader took ${elections} and ${run.text('protocol.leaderless')}; the servers have committed ${count(run, COMMITTED, 'command')}.`;
+  },
   'raft-figure-8': (cutOff, replicated) =>
     cutOff.value('protocol.overwritten') + replicated.value('protocol.overwritten') === 0
       ? 'No entry that reached a majority has been overwritten so far.'
-      : `A majority lost ${count(cutOff, 'protocol.overwritten', 'entry', 'entries')} with term 4 cut off, and ${count(replicated, 'protocol.overwritten', 'entry', 'entries')} with it replicated.`,
+      : `A majority lost ${count(cutOff, 'protocol.overwritten', 'entry', 'entries')} with the newer entry cut off, and ${bareCount(replicated, 'protocol.overwritten')} with it replicated.`,
   'paxos-duel': (short, long) =>
     short.value(COMMITTED) + long.value(COMMITTED) === 0
       ? `After ${short.time}, no command had been committed with either timeout.`
       : `After ${short.time}, short timeouts had committed ${count(short, COMMITTED, 'command')}, and longer ones ${bareCount(long, COMMITTED)}.`,
   pbft(run) {
-    if (3 * Number(run.setting('faults.0.liars')) >= Number(run.setting('agents')))
+    const liars = Number(run.setting('faults.0.liars'));
+    if (3 * liars >= Number(run.setting('agents')))
       return 'A third or more of the replicas lie, so PBFT no longer guarantees agreement.';
-    return run.value(COMMITTED) === 0
-      ? `After ${run.time}, the replicas had not yet agreed on a command.`
-      : `After ${run.time}, the replicas had agreed on ${count(run, COMMITTED, 'command')}.`;
+    if (run.value(COMMITTED) === 0) return `After ${run.time}, the replicas had not yet agreed on a command.`;
+    const agreed = `have agreed on ${count(run, COMMITTED, 'command')}`;
+    return liars === 0
+      ? `The replicas ${agreed}.`
+      : `Despite ${liars === 1 ? 'the liar' : `${liars} liars`}, the honest replicas ${agreed}.`;
   },
   'two-phase-commit': (coordinator, participant) =>
     `Blocked at ${coordinator.time}: ${coordinator.text('protocol.blocked')} if the coordinator crashes, ${participant.text('protocol.blocked')} if a participant does.`,

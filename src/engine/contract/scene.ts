@@ -300,8 +300,12 @@ export interface PlotPoint {
   style: SceneStyle;
   /** Written in the point if it fits, in place of the style's glyph. */
   text?: string;
-  /** A `node` of a diagram is large enough for a number. */
-  size?: 'small' | 'large' | 'node';
+  /** A `node` of a diagram is large enough for a number. A `tile` is a rectangle that fills its `room`. */
+  size?: 'small' | 'large' | 'node' | 'tile';
+  /** The width and height available to a node or a tile, in the units of the axes. */
+  room?: PlotPosition;
+  /** Draws a ring around a point that is not a tile. */
+  ring?: SceneStyle;
   /** The ends of a vertical interval, which the scene's `intervalLabel` explains. */
   interval?: readonly [number, number];
   agent?: number;
@@ -331,8 +335,8 @@ export interface PlotScene extends SceneHeading {
   /** A point beyond a range is drawn at its edge. Keep them to a few hundred. */
   points: readonly PlotPoint[];
   intervalLabel?: string;
-  /** Names of places, centred on their positions. One with a colour is bold. */
-  landmarks?: readonly { at: PlotPosition; text: string; colour?: Hue }[];
+  /** Names of places, centred on their positions. One with a colour is bold. A `note` is a second line. */
+  landmarks?: readonly { at: PlotPosition; text: string; note?: string; colour?: Hue }[];
   /** Columns of equal width, which take the place of axes, lines and points. */
   stacks?: readonly PlotStack[];
   /** A remark over the stacks `from` to `to`, inclusive. */

@@ -35,15 +35,6 @@ it.each([
   expect(readTexts(look('raft-figure-8', time, run).scene as MatrixScene)).toEqual(logs);
 });
 
-it('a read is drawn as stale exactly if no replica is in both quorums', () => {
-  const { rows, columns } = look('quorums', 29.99).scene as MatrixScene;
-  const overlaps = columns.map((_, column) => rows.some(({ cells }) => cells[column]?.text === 'WR'));
-  expect(rows.at(-1)?.cells.map((cell) => cell?.style?.glyph)).toEqual(
-    overlaps.map((overlap) => (overlap ? '✓' : '×')),
-  );
-  expect(new Set(overlaps).size).toBe(2);
-});
-
 it('Plumtree’s thick links shrink from the whole graph to a spanning tree', () => {
   const linksAt = (time: number) =>
     listPairs(look('plumtree', time).glyph('links').pairs ?? new Int32Array());

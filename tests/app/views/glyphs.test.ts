@@ -34,7 +34,7 @@ describe('glyphs', () => {
     expect(summary.legend.map(({ mark }) => mark)).toEqual(expect.arrayContaining(['number', 'arc']));
     const paxos = show({ ...raft, protocol: { id: 'multi-paxos' } }, 1);
     expect(paxos.summary.legend.map(({ mark }) => mark)).toContain('badge');
-    expect(words).toContain('won 3 of 5 votes');
+    expect(words).toContain('timed out; won 3 of 5 votes');
     expect(summary.description).toMatch(new RegExp(`Term: ${term}\\..*Votes: 3 of 5\\.`));
   });
 

@@ -68,20 +68,6 @@ describe('consensus', () => {
     expect(counts).toEqual(Array.from(data.channelAt(commit, 0.6), (index) => index - 1));
     expect(Math.min(...counts)).toBeGreaterThan(0);
   });
-
-  it('shows PBFT replicas being told different things and executing the same', () => {
-    const [{ rows }] = readMatrices(runTo(exampleScenario('pbft'), 0.33));
-    const [liar, ...others] = rows.map(({ cells }) => cells.map((cell) => cell?.text));
-    const agreed = others.pop() ?? [];
-    expect(liar).toEqual(Array(4).fill('A and B'));
-    expect(agreed).toHaveLength(4);
-    for (const [batch, outcome] of agreed.entries()) {
-      const told = others.map((texts) => texts[batch]);
-      expect(new Set(told)).toEqual(new Set(['told A', 'told B']));
-      expect(outcome).toMatch(/^[AB]: 3 votes$/);
-      expect(told.filter((text) => text === `told ${outcome?.[0]}`)).toHaveLength(2);
-    }
-  });
 });
 
 describe('links', () => {

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { examples } from '../../../src/content/examples/index.ts';
 import { atOnce } from '../../../src/engine/contract/resumable.ts';
-import type { Scene } from '../../../src/engine/contract/scene.ts';
+import type { PlotScene, Scene } from '../../../src/engine/contract/scene.ts';
 import type { Scenario } from '../../../src/engine/contract/scenario.ts';
 import { metricValues } from '../../../src/engine/kernel/outcome.ts';
 import { Recorder } from '../../../src/engine/kernel/recording/recorder.ts';
@@ -78,19 +78,57 @@ describe('the timeline of servers', () => {
   });
 });
 
-it('Figure 8 erases the majority’s entry only if the later one is on a minority', () => {
-  const [erased, kept] = [0, 1].map((run) =>
-    look('raft-figure-8', 1.6, run)
-      .ofKind('matrix')
-      .flatMap(({ main, label, caption }) => (main ? [label, caption] : [])),
-  );
-  expect(erased).toEqual(['Agent 4 can get 4 of 5 votes', 'term 2 is erased']);
-  expect(kept).toEqual(['Agent 4 can get 2 of 5 votes', 'term 2 is still on 3 of 5']);
+const readNotes = ({ landmarks = [] }: PlotScene): string[] => landmarks.flatMap(({ note }) => note ?? []);
+const readTexts = ({ landmarks = [] }: PlotScene): string[] => landmarks.map(({ text }) => text);
+
+describe('Figure 8', () => {
+  const pictureAt = (time: number, run: number): PlotScene =>
+    look('raft-figure-8', time, run).ofKind('plot')[0];
+
+  it('erases the majority’s entry only if the newer one is on a minority', () => {
+    const [erased, kept] = [0, 1].map((run) => pictureAt(1.6, run));
+    expect(readNotes(erased)).toEqual(['a majority has A', 'B wins with 4 of 5 votes', 'A overwritten']);
+    expect(readNotes(kept)).toEqual(['a majority has A', 'B has 2 of 5 votes', 'A still there']);
+    expect(readTexts(kept).filter((text) => text === 'no: B is older')).toHaveLength(2);
+  });
+
+  it('shows no election before the crash, and no winner before the votes', () => {
+    expect(readNotes(pictureAt(0.8, 0))).toEqual(['a majority has A']);
+    expect(readNotes(pictureAt(1.1, 0))).toEqual(['a majority has A', 'B has 0 of 5 votes', 'A still there']);
+  });
 });
 
-it('PBFT’s caption stops accusing the primary once it has been replaced', () => {
-  const captions = [0.3, 0.6].map((time) => look('pbft', time).ofKind('matrix')[0].caption);
-  expect(captions).toEqual(['Agent 0 lies to the others', 'Agent 1 has replaced the liar']);
+describe('PBFT’s versions', () => {
+  it('stops accusing the primary once its successor has led a batch', () => {
+    const headings = [0.3, 1].map((time) => readTexts(look('pbft', time).ofKind('plot')[0])[0]);
+    expect(headings).toEqual(['The primary lies', 'The liar was replaced']);
+  });
+
+  it.each([0.14, 0.19, 0.24, 0.3])('agrees at %f s on the version that two of three were told', (time) => {
+    const [scene] = look('pbft', time).ofKind('plot');
+    const told = scene.points.flatMap(({ name }) => /was told (.)$/.exec(name)?.[1] ?? []).sort();
+    expect([told.length, new Set(told).size]).toEqual([3, 2]);
+    expect(readTexts(scene).filter((text) => text.startsWith('✓'))).toEqual([`✓ ${told[1]} is agreed`]);
+    expect(readNotes(scene).slice(2).sort()).toEqual(['2 of 4 votes', '3 of 4 votes']);
+  });
+
+  it('shows neither version agreed while both lack a quorum', () => {
+    const run = look('pbft', 0.25, 0, { agents: 22 });
+    expect(run.metrics['protocol.committed']).toBe(0);
+    expect(readTexts(run.ofKind('plot')[0]).slice(-2)).toEqual(['A waits', 'B waits']);
+  });
+});
+
+it('a read is drawn as stale exactly if no replica is in both quorums', () => {
+  const [{ points }] = look('quorums', 29.99).ofKind('plot');
+  const results = points.filter(({ size }) => size === 'tile');
+  const overlaps = results.map(({ at: [x] }) =>
+    points.some(({ at, ring, style }) => at[0] === x && ring && style.label === 'Written'),
+  );
+  expect(results.map(({ style }) => style.glyph)).toEqual(
+    overlaps.map((overlap) => (overlap ? '✓' : 'stale')),
+  );
+  expect(new Set(overlaps).size).toBe(2);
 });
 
 it.each([8, 11, 16, 50])('SWIM’s tree has a line to each member that is aware at %f s', (time) => {

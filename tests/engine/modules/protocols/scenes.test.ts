@@ -97,11 +97,11 @@ it('shows PBFT’s phases in order, or the versions once a traitor has been prim
   const environment = { id: 'records', rate: 100, outstanding: 1 };
   const rows = runDemo('pbft', 0.24, { environment }).rows.map((row) => textsOf(row).join(', '));
   expect(rows).toEqual(['✓, 2 of 3', '✓, 2 of 3', '✓, ✓, 1 of 3', '✓, ✓, 1 of 3']);
-  const { matrices } = runDemo('pbft', 0.24, {
+  const { scenes } = runDemo('pbft', 0.24, {
     environment,
     faults: [{ id: 'byzantine', liars: 1, behaviour: 'equivocating', who: 'first' }],
   });
-  expect(matrices[0].label).toBe('A version needs 3 of 4 votes');
+  expect((scenes[0] as PlotScene).landmarks?.map(({ note }) => note)).toContain('a version needs 3 of 4');
 });
 
 it('shows lieutenants outvoting a commander who gave different orders', () => {

@@ -23,6 +23,10 @@ const MAX_HEIGHT = 640;
 const MARGIN = 12;
 const RADII = { small: 0.35, medium: 0.7, large: 1 };
 const NODE_RADII = [11, 26] as const;
+/** For a node that states its room. */
+const MAX_NODE_RADIUS = 36;
+const RING_SCALE = 1.3;
+const NOTE_OFFSET = 17;
 const LINE_WIDTHS = { thin: 1.25, thick: 6, dashed: 2.25, ground: 2.25, solid: 2.25 };
 const DASH = [5, 4];
 /** With more points, the description counts them by style. */
@@ -158,9 +162,22 @@ function drawPoints(
   const rowOf = (value: number): number => clamp(y.scale(value), plot.y, plot.y + plot.height);
   const fullRadius = clamp(Math.min(plot.width, plot.height) / 16, 7, MARGIN);
   const nodeRadius = clamp(Math.min(plot.width, plot.height) / 12, ...NODE_RADII);
+  const rings = new Map<string, LegendItem>();
   const areas = scene.points.map((point): HitArea => {
     const centre = { x: clamp(x.scale(point.at[0]), plot.x, plot.x + plot.width), y: rowOf(point.at[1]) };
-    const radius = point.size === 'node' ? nodeRadius : fullRadius * RADII[point.size ?? 'medium'];
+    const [width, height] = point.room
+      ? [x.scale(point.room[0]) - x.scale(0), y.scale(0) - y.scale(point.room[1])]
+      : [2 * nodeRadius, 2 * nodeRadius];
+    const describe = (): string[] => describePoint(scene, point);
+    if (point.size === 'tile') {
+      const rect = { x: centre.x - width / 2, y: centre.y - height / 2, width, height };
+      painter.drawTile(rect, point.style, point.text);
+      return { rect, agent: point.agent, describe };
+    }
+    const radius =
+      point.size === 'node'
+        ? Math.min(width / 2, height / 2, MAX_NODE_RADIUS)
+        : fullRadius * RADII[point.size ?? 'medium'];
     if (point.interval) {
       const [low, high] = point.interval.map(rowOf);
       surface.path({ fill: palette.soft, opacity: 0.3 }, (path) =>
@@ -168,24 +185,61 @@ function drawPoints(
       );
     }
     painter.drawDisc(centre, radius, point.style, point.text);
+    if (point.ring) {
+      const { label, colour: hue } = point.ring;
+      const colour = resolveColour(palette, hueColours[hue]);
+      surface.path({ stroke: colour, width: clamp(radius / 5, 1, 3) }, (path) =>
+        circle(path, centre.x, centre.y, RING_SCALE * radius),
+      );
+      rings.set(label, { label, mark: 'outline', colour });
+    }
     if (point.agent === agent)
       surface.path({ stroke: palette.ink, width: 2 }, (path) => circle(path, centre.x, centre.y, radius + 1));
     return {
       rect: { x: centre.x - radius, y: centre.y - radius, width: 2 * radius, height: 2 * radius },
       agent: point.agent,
-      describe: () => describePoint(scene, point),
+      describe,
     };
   });
-  const legend = painter.discLegend;
+  const legend = [...painter.discLegend, ...rings.values()];
   if (scene.intervalLabel)
     legend.push({ label: scene.intervalLabel, mark: 'box', colour: mix(palette.paper, palette.soft, 0.3) });
   return { areas, legend };
 }
 
+function drawLandmarks(
+  surface: Surface,
+  palette: Palette,
+  { landmarks = [] }: PlotScene,
+  { plot, x, y }: PlotLayout,
+): void {
+  const size = clamp(Math.floor(plot.width / 32), 11, 13);
+  const font = { size, anchor: 'middle', fill: palette.ink, halo: palette.paper } as const;
+  for (const { at, text, note, colour } of landmarks) {
+    const [left, top] = [x.scale(at[0]), y.scale(at[1])];
+    surface.text(text, left, top, {
+      ...font,
+      ...(colour && { fill: resolveColour(palette, hueColours[colour]), bold: true }),
+      size: note ? size + 2 : size,
+    });
+    if (note) surface.text(note, left, top + NOTE_OFFSET, font);
+  }
+}
+
+function describePlot(scene: PlotScene): string {
+  const { points, landmarks = [] } = scene;
+  const counts = points.length > MAX_DESCRIBED_POINTS && countStyles(points.map(({ style }) => style));
+  const sentences = [
+    ...landmarks.flatMap(({ text, note }) => (note ? `${text}: ${note}` : [])),
+    ...(counts ? [counts] : points.map((point) => describePoint(scene, point).join(', '))),
+  ];
+  return sentences.map((sentence) => `${sentence}.`).join(' ');
+}
+
 function drawPlot(surface: Surface, rect: Rect, context: PanelContext, scene: PlotScene): DrawnPanel {
   const { palette } = context;
   const layout = layOut(scene, rect);
-  const { plot, x, y } = layout;
+  const { plot } = layout;
   const lineLegend = new Map<string, LegendItem>();
   drawRegions(surface, palette, scene, plot);
   drawAxes(surface, rect, palette, scene, layout);
@@ -195,23 +249,8 @@ function drawPlot(surface: Surface, rect: Rect, context: PanelContext, scene: Pl
   });
   lineLegend.delete('');
   const { areas, legend } = drawPoints(surface, context, scene, layout);
-  for (const { at, text, colour } of scene.landmarks ?? [])
-    surface.text(text, x.scale(at[0]), y.scale(at[1]), {
-      fill: colour ? resolveColour(palette, hueColours[colour]) : palette.ink,
-      bold: colour !== undefined,
-      size: 13,
-      anchor: 'middle',
-      halo: palette.paper,
-    });
-  const { points } = scene;
-  return {
-    areas,
-    legend: [...legend, ...lineLegend.values()],
-    description:
-      points.length > MAX_DESCRIBED_POINTS
-        ? `${countStyles(points.map(({ style }) => style))}.`
-        : points.map((point) => `${describePoint(scene, point).join(', ')}.`).join(' '),
-  };
+  drawLandmarks(surface, palette, scene, layout);
+  return { areas, legend: [...legend, ...lineLegend.values()], description: describePlot(scene) };
 }
 
 const planePanel = (context: PanelContext, scene: PlotScene): Panel => ({

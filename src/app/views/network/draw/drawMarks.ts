@@ -1,5 +1,5 @@
 import { sort } from 'd3';
-import { BLUE, CYAN, ORANGE } from '../../drawing/draw/palette.ts';
+import { BLUE, PURPLE, ORANGE } from '../../drawing/draw/palette.ts';
 import { arrow, circle, cross, drawComet, roundedRect } from '../../drawing/draw/shapes.ts';
 import { clamp, type PathStyle, type Point, type Surface } from '../../drawing/draw/surface.ts';
 import type { LabelPlacer } from '../../drawing/draw/labels.ts';
@@ -124,7 +124,7 @@ function drawMessage(surface: Surface, frame: NetworkFrame, mark: MessageMark): 
       frame,
       tip,
       version,
-      palette.series[data.recording.messages.wrong[mark.row] ? CYAN : BLUE],
+      palette.series[data.recording.messages.wrong[mark.row] ? PURPLE : BLUE],
     );
 }
 

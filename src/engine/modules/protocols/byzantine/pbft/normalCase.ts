@@ -81,7 +81,7 @@ export function acceptPrePrepare(
   const { state, n } = pbft;
   entry.view = view;
   entry.batch = batch;
-  entry.firstBatch ??= batch;
+  entry.firstProposal ??= { view, digest: batch.digest };
   entry.prepared = false;
   entry.earlyPrePrepare = null;
   const primary = primaryOfView(n, view);

@@ -21,7 +21,7 @@ export function getLogEntry({ state, values }: Pbft, agent: number, sequence: nu
     sequence,
     view: -1,
     batch: null,
-    firstBatch: null,
+    firstProposal: null,
     tallies: [],
     prepared: false,
     preparedCertificate: null,

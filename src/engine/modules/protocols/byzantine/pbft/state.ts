@@ -30,8 +30,8 @@ export interface LogEntry {
   /** The view of the accepted pre-prepare, or -1. */
   view: number;
   batch: Batch | null;
-  /** For display only: the first batch accepted, which a view change may replace. */
-  firstBatch: Batch | null;
+  /** For display only: the first pre-prepare accepted, which a view change may replace. */
+  firstProposal: { view: number; digest: number } | null;
   tallies: VoteTally[];
   /** Whether the entry is prepared in `view`. */
   prepared: boolean;

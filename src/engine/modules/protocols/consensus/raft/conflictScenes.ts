@@ -1,90 +1,231 @@
 // What follows when a leader crashes while the logs conflict (Figure 8), for the picture. No server reads this.
 
 import type { Host } from '../../../../contract/host.ts';
-import type { MatrixCell, MatrixScene, SceneStyle } from '../../../../contract/scene.ts';
+import type { PlotLine, PlotPoint, PlotPosition, PlotScene, SceneStyle } from '../../../../contract/scene.ts';
 import { lastLogIndex, lastLogTerm, termAt } from './log.ts';
-import { standardRules } from './rules.ts';
 import type { Conflict, State } from './state.ts';
 
-/** The contested entry and the one after it. */
-const SHOWN_ENTRIES = 2;
 const MAX_SERVERS = 25;
+/** The picture gives way to the logs once they have grown by more entries than this. */
+const MAX_LATER_ENTRIES = 1;
 
-const AT_STAKE: SceneStyle = { label: 'Entry on a majority', colour: 'blue' };
-const RIVAL: SceneStyle = { label: 'Conflicting entry', colour: 'wrong' };
-const LATER: SceneStyle = { label: 'Later entry', colour: 'paleBlue' };
-const VOTE: SceneStyle = { label: '', colour: 'grey', pale: true };
-const CANDIDACY: SceneStyle = { label: '', colour: 'ink' };
-const CRASHED: SceneStyle = { label: '', colour: 'wrong', isMissing: true };
+/** The centres of the columns, the width of a tile and the height of all rows, as shares of the picture. */
+const X = { server: 0.02, before: 0.135, newer: 0.27, vote: 0.44, rival: 0.66, after: 0.9 };
+const TILE_WIDTH = 0.115;
+const ROWS_HEIGHT = 0.85;
 
-/** By server, the terms of its entries from `index` on. 0 where it has none. */
-const readTerms = ({ servers }: State, index: number): number[][] =>
-  servers.map(({ log }) =>
-    Array.from({ length: SHOWN_ENTRIES }, (_, offset) => Math.max(0, termAt(log, index + offset))),
-  );
+const OLD_ENTRY: SceneStyle = { label: '', colour: 'blue', glyph: 'A' };
+const RIVAL_ENTRY: SceneStyle = { label: '', colour: 'wrong', glyph: 'B' };
+const NEWER_ENTRY: SceneStyle = { label: '', colour: 'paleBlue', glyph: 'newer' };
+const INK: SceneStyle = { label: '', colour: 'ink' };
+const GREY: SceneStyle = { label: '', colour: 'grey' };
 
-const countHolders = (terms: number[][], offset: number, term: number): number =>
-  terms.filter((entries) => entries[offset] === term).length;
+const readTerms = ({ servers }: State, index: number): number[] =>
+  servers.map(({ log }) => termAt(log, index));
+
+const countCopies = (terms: readonly number[], term: number): number =>
+  terms.filter((other) => other === term).length;
+
+/** Whether a server's last entry conflicts with one that a majority stores and the leader has from an earlier term. */
+function findConflict(state: State, { n, log }: Host): Conflict | null {
+  const { servers, currentLeader: leader } = state;
+  if (!log || n > MAX_SERVERS || leader < 0) return null;
+  const { log: leaderLog, currentTerm } = servers[leader];
+  for (const [rival, { log: rivalLog }] of servers.entries()) {
+    const index = lastLogIndex(rivalLog);
+    const [term, rivalTerm, terms] = [
+      termAt(leaderLog, index),
+      lastLogTerm(rivalLog),
+      readTerms(state, index),
+    ];
+    if (term < 1 || term >= rivalTerm || term === currentTerm || 2 * countCopies(terms, term) <= n) continue;
+    const hasNewer = servers.map((server) => lastLogTerm(server.log) > rivalTerm);
+    const lastIndex = lastLogIndex(leaderLog);
+    return {
+      index,
+      term,
+      terms,
+      hasNewer,
+      lastIndex,
+      leader,
+      rival,
+      votes: terms.map(() => null),
+      hasWon: false,
+    };
+  }
+  return null;
+}
 
 /** Call it when an agent crashes, before the leader is updated. */
-export function recordConflict(state: State, { n, log }: Host, agent: number): void {
-  if (!log || n > MAX_SERVERS || agent !== state.currentLeader) return;
-  const leaderLog = state.servers[agent].log;
-  const index = lastLogIndex(leaderLog) - 1;
-  if (index < 1) return;
-  const [term, terms] = [termAt(leaderLog, index), readTerms(state, index)];
-  const rival = terms.findIndex(([other]) => other >= 1 && other !== term);
-  if (rival < 0 || 2 * countHolders(terms, 0, term) <= n) return;
-  const rivalLog = state.servers[rival].log;
-  const request = { lastLogIndex: lastLogIndex(rivalLog), lastLogTerm: lastLogTerm(rivalLog) };
-  const ballots = state.servers.map((server) => ({
-    lastTerm: lastLogTerm(server.log),
-    isWilling: standardRules.logIsUpToDate(server.log, request),
-  }));
-  state.conflict = { index, term, terms, leader: agent, rival, ballots };
+export function recordConflict(state: State, host: Host, agent: number): void {
+  if (agent === state.currentLeader) state.conflict = findConflict(state, host) ?? state.conflict;
 }
 
-const countWilling = ({ ballots, leader }: Conflict): number =>
-  ballots.filter(({ isWilling }, agent) => isWilling && agent !== leader).length;
-
-/** How a server must answer the rival, by the last terms of their logs (section 5.4.1). */
-function describeBallot(conflict: Conflict, agent: number): MatrixCell {
-  const { ballots, leader, rival } = conflict;
-  if (agent === leader) return { style: CRASHED, text: 'crashed' };
-  if (agent === rival)
-    return { style: CANDIDACY, text: 2 * countWilling(conflict) > ballots.length ? 'can win' : 'must lose' };
-  const { lastTerm, isWilling } = ballots[agent];
-  const rivalTerm = ballots[rival].lastTerm;
-  const reason =
-    rivalTerm === lastTerm ? '' : `: ${rivalTerm} ${rivalTerm > lastTerm ? '>' : '<'} ${lastTerm}`;
-  return { style: VOTE, text: `${isWilling ? 'yes' : 'no'}${reason}` };
+/** Call it when a server answers a candidate, or a candidate votes for itself. Only the latest election is kept. */
+export function recordVote({ conflict }: State, voter: number, candidate: number, isGranted: boolean): void {
+  if (conflict?.rival !== candidate || conflict.hasWon) return;
+  if (voter === candidate) conflict.votes.fill(null);
+  conflict.votes[voter] = isGranted;
 }
 
-/** The logs at the crash, the election that they allow, and the contested entry now. None once the logs grow past it. */
-export function conflictScenes(state: State, { n }: Host): MatrixScene[] {
-  const { conflict, servers } = state;
-  if (!conflict || servers.some(({ log }) => lastLogIndex(log) > conflict.index + SHOWN_ENTRIES)) return [];
-  const { index, term, terms, rival } = conflict;
-  const now = readTerms(state, index);
-  const copies = countHolders(now, 0, term);
-  const toCell = (entryTerm: number, offset: number): MatrixCell | null => {
-    if (entryTerm === 0) return null;
-    const contested = entryTerm === term ? AT_STAKE : RIVAL;
-    return { style: offset > 0 ? LATER : contested, text: `term ${entryTerm}` };
+export function recordWinner({ conflict }: State, agent: number): void {
+  if (conflict?.rival === agent) conflict.hasWon = true;
+}
+
+const rowOf = ({ terms }: Conflict, agent: number): number =>
+  ROWS_HEIGHT * (1 - (agent + 0.5) / terms.length);
+
+const rivalPosition: PlotPosition = [X.rival, ROWS_HEIGHT / 2];
+
+function createTile(
+  conflict: Conflict,
+  agent: number,
+  x: number,
+  style: SceneStyle,
+  when: string,
+): PlotPoint {
+  return {
+    name: `Agent ${agent} ${when}: entry ${style.glyph}`,
+    at: [x, rowOf(conflict, agent)],
+    style,
+    size: 'tile',
+    room: [TILE_WIDTH, (0.76 * ROWS_HEIGHT) / conflict.terms.length],
+    agent,
   };
+}
+
+/** The contested entry of each server that has one. */
+function listEntries(conflict: Conflict, terms: readonly number[], x: number, when: string): PlotPoint[] {
+  const styles = { [conflict.term]: OLD_ENTRY, [conflict.terms[conflict.rival]]: RIVAL_ENTRY };
+  return terms.flatMap((term, agent) =>
+    term < 1 ? [] : createTile(conflict, agent, x, styles[term] ?? { ...GREY, glyph: 'other' }, when),
+  );
+}
+
+/** A ring around each run of servers that belonged to the majority. */
+function ringMajority(conflict: Conflict, x: number): PlotLine[] {
+  const { terms, term } = conflict;
+  const [left, right] = [x - 0.6 * TILE_WIDTH, x + 0.6 * TILE_WIDTH];
+  return terms.flatMap((own, first): PlotLine[] => {
+    if (own !== term || terms[first - 1] === term) return [];
+    const end = [...terms, 0].findIndex((other, agent) => agent > first && other !== term);
+    const [top, bottom] = [rowOf(conflict, first - 0.5), rowOf(conflict, end - 0.5)];
+    const positions: PlotPosition[] = [
+      [left, top],
+      [right, top],
+      [right, bottom],
+      [left, bottom],
+      [left, top],
+    ];
+    return [{ positions, style: INK }];
+  });
+}
+
+/** A line from each server that has answered the rival, with its answer. */
+function drawVotes(conflict: Conflict): Required<Pick<PlotScene, 'lines' | 'landmarks'>> {
+  const { votes, terms, hasNewer, leader } = conflict;
+  const voters = [...terms.keys()].filter((agent) => votes[agent] !== null);
+  const labelAt = (agent: number): PlotPosition => [X.vote, rowOf(conflict, agent)];
+  const refusal = (agent: number): string => (hasNewer[agent] ? 'no: B is older' : 'no');
+  return {
+    lines: voters
+      .filter((agent) => votes[agent])
+      .map((agent) => ({
+        positions: [[X.vote + 0.04, rowOf(conflict, agent)], rivalPosition],
+        style: INK,
+      })),
+    landmarks: [
+      ...voters.map((agent) =>
+        votes[agent]
+          ? { at: labelAt(agent), text: 'yes', colour: 'ink' as const }
+          : { at: labelAt(agent), text: refusal(agent), colour: 'blue' as const },
+      ),
+      ...(votes[leader] !== null ? [] : [{ at: labelAt(leader), text: 'crashed' }]),
+    ],
+  };
+}
+
+/** The election that followed the leader's crash, and the contested entry now. */
+function drawOutcome(
+  state: State,
+  conflict: Conflict,
+): Required<Pick<PlotScene, 'lines' | 'points' | 'landmarks'>> {
+  const { index, term, terms, rival, votes, hasWon } = conflict;
+  const now = readTerms(state, index);
+  const copies = countCopies(now, term);
+  const { lines, landmarks } = drawVotes(conflict);
+  const overwrites = now.flatMap((own, agent): PlotLine[] =>
+    hasWon && own === terms[rival]
+      ? [
+          {
+            positions: [rivalPosition, [X.after - TILE_WIDTH / 2, rowOf(conflict, agent)]],
+            style: RIVAL_ENTRY,
+          },
+        ]
+      : [],
+  );
+  const tally = `${votes.filter(Boolean).length} of ${terms.length} votes`;
+  const isLost = 2 * copies <= terms.length;
+  return {
+    lines: [...lines, ...overwrites, ...ringMajority(conflict, X.after)],
+    points: [
+      {
+        name: `Agent ${rival} with entry B: ${tally}`,
+        at: rivalPosition,
+        style: hasWon ? RIVAL_ENTRY : { ...RIVAL_ENTRY, pale: true },
+        size: 'node',
+        agent: rival,
+      },
+      ...listEntries(conflict, now, X.after, 'now'),
+    ],
+    landmarks: [
+      ...landmarks,
+      { at: [0.53, 1], text: 'Election', note: `B ${hasWon ? 'wins with' : 'has'} ${tally}`, colour: 'ink' },
+      { at: [X.after, 1], text: 'After', note: isLost ? 'A overwritten' : 'A still there', colour: 'ink' },
+    ],
+  };
+}
+
+/** The logs up to the leader's crash, and from then on what became of them. None once the logs have grown past it. */
+export function conflictScenes(state: State, host: Host): PlotScene[] {
+  const isCurrent = ({ lastIndex }: Conflict): boolean =>
+    state.servers.every(({ log }) => lastLogIndex(log) <= lastIndex + MAX_LATER_ENTRIES);
+  const past = state.conflict && isCurrent(state.conflict) ? state.conflict : null;
+  const conflict = past ?? findConflict(state, host);
+  if (!conflict) return [];
+  const { index, terms, hasNewer } = conflict;
+  const { lines = [], points = [], landmarks = [] } = past ? drawOutcome(state, past) : {};
   return [
     {
-      kind: 'matrix',
-      label: `Agent ${rival} can get ${countWilling(conflict)} of ${n} votes`,
-      caption: `term ${term} is ${copies > 0 ? `still on ${copies} of ${n}` : 'erased'}`,
+      kind: 'plot',
+      label: `Two versions of entry ${index}`,
       main: true,
-      columnTitle: 'Nobody votes for an older last term',
-      columns: [`Entry ${index}`, `Entry ${index + 1}`, `Elect ${rival}?`, `Entry ${index} now`],
-      rows: terms.map((entries, agent) => ({
-        label: `Agent ${agent}`,
-        agent,
-        cells: [...entries.map(toCell), describeBallot(conflict, agent), toCell(now[agent][0], 0)],
-      })),
+      isLabelled: true,
+      x: { range: [0, 1] },
+      y: { range: [-0.01, 1] },
+      lines: [...ringMajority(conflict, X.before), ...lines],
+      points: [
+        ...terms.map(
+          (_, agent): PlotPoint => ({
+            name: `Agent ${agent}`,
+            at: [X.server, rowOf(conflict, agent)],
+            style: { ...GREY, pale: true },
+            text: String(agent),
+            size: 'node',
+            room: [0.065, (0.76 * ROWS_HEIGHT) / terms.length],
+            agent,
+          }),
+        ),
+        ...listEntries(conflict, terms, X.before, 'before'),
+        ...hasNewer.flatMap((has, agent) =>
+          has ? createTile(conflict, agent, X.newer, NEWER_ENTRY, 'before') : [],
+        ),
+        ...points,
+      ],
+      landmarks: [
+        { at: [X.before, 1], text: 'Before', note: 'a majority has A', colour: 'ink' },
+        ...landmarks,
+      ],
     },
   ];
 }

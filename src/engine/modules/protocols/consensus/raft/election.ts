@@ -1,6 +1,7 @@
 // Leader election (section 5.2): the rules for candidates and the RequestVote receiver.
 
 import { sendAfterSync } from '../../shared/replicatedLog/disk.ts';
+import { recordVote, recordWinner } from './conflictScenes.ts';
 import { RULES } from './explanation.ts';
 import { acknowledgeOwnEntries, advanceConfiguration, initLeaderState, sendHeartbeats } from './leader.ts';
 import {
@@ -66,6 +67,7 @@ function startElection(raft: Raft, agent: number): void {
   server.leaderId = -1;
   server.votesGranted = new Set();
   state.elections += 1;
+  recordVote(state, agent, agent, true);
   requestVotes(raft, agent, REQUEST_VOTE, server.currentTerm);
   // The candidate's own vote counts once it is on disk.
   sendAfterSync(raft, agent, agent, REQUEST_VOTE_REPLY, server.currentTerm, GRANTED);
@@ -100,6 +102,7 @@ export function handleRequestVote(
     term === server.currentTerm &&
     rules.mayVote(server, candidateId) &&
     rules.logIsUpToDate(server.log, request);
+  recordVote(raft.state, agent, candidateId, voteGranted);
   if (voteGranted) {
     persist(raft, agent);
     server.votedFor = candidateId;
@@ -139,6 +142,7 @@ function becomeLeader(raft: Raft, agent: number): void {
   const server = state.servers[agent];
   host.cancel(agent, ELECTION_TIMER);
   initLeaderState(raft, agent);
+  recordWinner(state, agent);
   host.note('elected', `Agent ${agent} is elected leader for term ${server.currentTerm}.`, agent, 'good');
   if (raft.values.noOp) {
     persist(raft, agent);

@@ -1,4 +1,4 @@
-import type { AlgorithmRule, Glyph } from '../../../../contract/explanation.ts';
+import { type AlgorithmRule, type Glyph, MAX_CAPTIONED_AGENTS } from '../../../../contract/explanation.ts';
 import { latestConfiguration } from './log.ts';
 import type { Values } from './params.ts';
 import { CANDIDATE, LEADER, PRE_CANDIDATE, type State } from './state.ts';
@@ -40,12 +40,29 @@ export const glyphs: Glyph<State, Values>[] = [
     },
   },
   {
+    kind: 'links',
+    label: 'Vote received',
+    colour: 'blue',
+    isDirected: true,
+    applies: (_state, { n }) => n <= MAX_CAPTIONED_AGENTS,
+    read({ servers }, _host, _values, agent) {
+      const { role, votesGranted } = servers[agent];
+      if (role !== CANDIDATE && role !== LEADER) return undefined;
+      return [...votesGranted].filter((voter) => voter !== agent);
+    },
+  },
+  {
     kind: 'caption',
     label: 'Election',
-    read({ servers }, _host, _values, agent) {
+    read({ servers }, { alive }, _values, agent) {
       const { role, votesGranted, votedFor, leaderId, log } = servers[agent];
-      const votes = `${votesGranted.size} of ${latestConfiguration(log).voters.length} votes`;
-      if (role === LEADER) return `won ${votes}`;
+      const { voters } = latestConfiguration(log);
+      const votes = `${votesGranted.size} of ${voters.length} votes`;
+      if (role === LEADER) {
+        const running = voters.filter((voter) => alive[voter]).length;
+        if (2 * running <= voters.length) return `no majority: ${running} of ${voters.length} up`;
+        return votesGranted.size > 0 ? `timed out; won ${votes}` : undefined;
+      }
       if (role === CANDIDATE || role === PRE_CANDIDATE) return `timed out; has ${votes}`;
       if (leaderId >= 0) return undefined;
       return votedFor >= 0 ? `voted for agent ${votedFor}` : 'hears no leader';

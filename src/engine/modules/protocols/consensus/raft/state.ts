@@ -93,17 +93,21 @@ interface Overwrite {
   servers: number[];
 }
 
-/** The logs when a leader crashed, whose last entry but one was on a majority and conflicted with another. */
+/** An entry of an earlier term that a majority stores, and that conflicts with one server's last entry. */
 export interface Conflict {
   index: number;
   term: number;
-  /** By server, the terms of these two entries, or 0. */
-  terms: number[][];
+  /** By server, the term of its entry at `index`, and whether its log ends in a later term than the rival's. */
+  terms: number[];
+  hasNewer: boolean[];
+  /** The end of the leader's log. */
+  lastIndex: number;
   leader: number;
-  /** A server with the conflicting entry. */
+  /** The server with the conflicting entry. */
   rival: number;
-  /** By server, the term of its last entry, and whether its log lets it vote for the rival. */
-  ballots: { lastTerm: number; isWilling: boolean }[];
+  /** By server, its answer in the rival's latest election, if it has given one. */
+  votes: (boolean | null)[];
+  hasWon: boolean;
 }
 
 export interface State {

@@ -1,19 +1,25 @@
 import type { AlgorithmRule, Glyph } from '../../../../contract/explanation.ts';
 import type { Host } from '../../../../contract/host.ts';
 import type { Scaling } from '../../../../contract/scaling.ts';
-import type { MatrixCell, MatrixRow, Scene, SceneStyle } from '../../../../contract/scene.ts';
+import type { PlotPoint, Scene, SceneStyle } from '../../../../contract/scene.ts';
 import type { Values } from './params.ts';
 import type { Operation, QuorumState } from './state.ts';
 
 export const SHOWN_OPERATIONS = 10;
-const MAX_SHOWN_REPLICAS = 50;
+const MAX_SHOWN_REPLICAS = 30;
 const MEASURED_READS = 200;
 
-const WRITTEN: SceneStyle = { label: 'Written', colour: 'grey', pale: true, glyph: 'W' };
-const READ: SceneStyle = { label: 'Read', colour: 'grey', pale: true, glyph: 'R' };
-const OVERLAP: SceneStyle = { label: 'Both: the read finds the write', colour: 'blue' };
+/** The heights of the replicas' rows and of the results under them, as shares of the picture. */
+const REPLICAS_HEIGHT = 0.86;
+const RESULT_HEIGHT = 0.11;
+
+const WRITTEN: SceneStyle = { label: 'Written', colour: 'blue' };
+const UNWRITTEN: SceneStyle = { label: '', colour: 'paleGrey' };
+const COLUMN: SceneStyle = { label: '', colour: 'grey' };
+const READ: SceneStyle = { label: 'Read', colour: 'ink' };
+const STALE_READ: SceneStyle = { label: 'Read, missing the write', colour: 'wrong' };
 const FRESH: SceneStyle = { label: '', colour: 'blue', pale: true, glyph: '✓' };
-const STALE: SceneStyle = { label: 'Stale: no replica has both', colour: 'wrong', glyph: '×' };
+const STALE: SceneStyle = { label: '', colour: 'wrong', glyph: 'stale' };
 
 export const RULES = {
   write: { when: 'A client writes', action: 'Send the new version to W random replicas.' },
@@ -29,57 +35,63 @@ export const glyphs: Glyph<QuorumState, Values>[] = [
     kind: 'caption',
     label: 'Quorums',
     read({ recent }, _host, _values, agent) {
-      const cell = describeReplica(recent.at(-1), agent);
-      if (!cell) return undefined;
-      return cell.style === OVERLAP
-        ? 'in both quorums'
-        : cell.style === READ
-          ? 'read quorum'
-          : 'write quorum';
+      const isRead = recent.at(-1)?.readQuorum.includes(agent);
+      if (recent.at(-1)?.writeQuorum.includes(agent)) return isRead ? 'in both quorums' : 'write quorum';
+      return isRead ? 'read quorum' : undefined;
     },
   },
 ];
 
-function describeReplica(operation: Operation | undefined, agent: number): MatrixCell | null {
-  const isRead = operation?.readQuorum.includes(agent);
-  if (!operation?.writeQuorum.includes(agent)) return isRead ? { style: READ } : null;
-  return isRead ? { style: OVERLAP, text: 'WR' } : { style: WRITTEN };
-}
-
-/** The two quorums of a stale read stand out from the rest. */
-function createCell(operation: Operation | undefined, agent: number): MatrixCell | null {
-  const cell = describeReplica(operation, agent);
-  return cell && operation?.isStale ? { style: STALE, text: cell.text ?? cell.style?.glyph } : cell;
-}
-
-/** One column per operation, with the replicas in its two quorums and the result of its read. */
-export function scenes({ recent }: QuorumState, { n }: Host, { write, read }: Values): Scene[] {
-  const operations = Array.from({ length: SHOWN_OPERATIONS }, (_, i) => recent.at(i));
-  const rows = Array.from(
-    { length: Math.min(n, MAX_SHOWN_REPLICAS) },
-    (_, agent): MatrixRow => ({
-      label: `Agent ${agent}`,
+/** The replicas in an operation's two quorums, above the result of its read. */
+function drawOperation(operation: Operation, x: number, replicas: number): PlotPoint[] {
+  const { version, writeQuorum, readQuorum, isStale } = operation;
+  const pitch = REPLICAS_HEIGHT / replicas;
+  const points = Array.from({ length: replicas }, (_, agent): PlotPoint => {
+    const [isWritten, isRead] = [writeQuorum.includes(agent), readQuorum.includes(agent)];
+    return {
+      name: `Version ${version}, agent ${agent}: ${isWritten ? '' : 'not '}written, ${isRead ? '' : 'not '}read`,
+      at: [x, 1 - (agent + 0.5) * pitch],
+      style: isWritten ? WRITTEN : UNWRITTEN,
+      ring: isRead ? (isStale ? STALE_READ : READ) : undefined,
+      size: 'node',
+      room: [0.56, 0.66 * pitch],
       agent,
-      cells: operations.map((operation) => createCell(operation, agent)),
-    }),
-  );
-  const results = operations.map((operation) =>
-    operation?.isStale === undefined ? null : { style: operation.isStale ? STALE : FRESH },
-  );
-  const sum = `W + R = ${write} + ${read}`;
+    };
+  });
+  if (isStale === undefined) return points;
+  const result: PlotPoint = {
+    name: `The read of version ${version} is ${isStale ? 'stale' : 'fresh'}`,
+    at: [x, RESULT_HEIGHT / 2],
+    style: isStale ? STALE : FRESH,
+    size: 'tile',
+    room: [0.84, RESULT_HEIGHT],
+  };
+  return [...points, result];
+}
+
+/** One column per operation. */
+export function scenes({ recent }: QuorumState, { n }: Host, { write, read }: Values): Scene[] {
+  const sum = `${write} written + ${read} read`;
   return [
     {
-      kind: 'matrix',
+      kind: 'plot',
       label: 'Quorums',
       caption:
         write + read > n
           ? `${sum} > ${n} replicas, so they always overlap`
-          : `${sum} ≤ ${n} replicas, so a read can miss the write`,
+          : `${sum} ≤ ${n} replicas, so a read can miss`,
       main: true,
-      isDense: true,
-      hidesColumns: true,
-      columns: operations.map((operation) => (operation ? `Version ${operation.version}` : '')),
-      rows: [...rows, { label: 'Result', isSummary: true, cells: results }],
+      x: { range: [-0.5, SHOWN_OPERATIONS - 0.5] },
+      y: { range: [0, 1] },
+      lines: recent.map((_, x) => ({
+        positions: [
+          [x, RESULT_HEIGHT],
+          [x, 1],
+        ],
+        style: COLUMN,
+        look: 'thin',
+      })),
+      points: recent.flatMap((operation, x) => drawOperation(operation, x, Math.min(n, MAX_SHOWN_REPLICAS))),
     },
   ];
 }
