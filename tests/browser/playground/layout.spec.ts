@@ -146,7 +146,7 @@ test('an agent’s card is beside its node, names its last rule, and shrinks no 
 }) => {
   await playground.openExample('raft');
   await playground.seek(0.2);
-  const chart = playground.chart('Messages per commit');
+  const chart = page.getByRole('region', { name: 'Details' }).getByRole('figure');
   const before = await chart.boundingBox();
   await playground.view.getByRole('img').press('ArrowRight');
   await expect(playground.inspector).toContainText(/Last rule: .*AppendEntries/);
