@@ -32,12 +32,11 @@ function findConflict(state: State, { n, log }: Host): Conflict | null {
   if (!log || n > MAX_SERVERS || leader < 0) return null;
   const { log: leaderLog, currentTerm } = servers[leader];
   for (const [rival, { log: rivalLog }] of servers.entries()) {
-    const index = lastLogIndex(rivalLog);
-    const [term, rivalTerm, terms] = [
-      termAt(leaderLog, index),
-      lastLogTerm(rivalLog),
-      readTerms(state, index),
-    ];
+    const rivalTerm = lastLogTerm(rivalLog);
+    if (rivalTerm < 1 || rivalTerm >= currentTerm) continue;
+    let index = lastLogIndex(rivalLog);
+    while (termAt(rivalLog, index - 1) === rivalTerm) index -= 1;
+    const [term, terms] = [termAt(leaderLog, index), readTerms(state, index)];
     if (term < 1 || term >= rivalTerm || term === currentTerm || 2 * countCopies(terms, term) <= n) continue;
     const hasNewer = servers.map((server) => lastLogTerm(server.log) > rivalTerm);
     const lastIndex = lastLogIndex(leaderLog);
