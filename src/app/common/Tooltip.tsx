@@ -60,7 +60,9 @@ export function Tooltip({
       // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- keyboard users reach a definition by focusing its term
       tabIndex={term ? 0 : undefined}
       aria-describedby={isActive ? id : undefined}
-      onPointerEnter={() => activate(true)}
+      // Text that appears under a resting pointer is entered too, and its definition would cover it.
+      onPointerEnter={term ? undefined : () => activate(true)}
+      onPointerMove={term && !isActive ? () => activate(true) : undefined}
       onPointerLeave={() => setActive(false)}
       onPointerDown={() => activate(term)}
       onFocus={(event) => activate(term || event.target.matches(':focus-visible'))}

@@ -127,3 +127,26 @@ test('a lesson keeps its picture, curve and Play in view on small screens', asyn
     await expectInView([app.picture, app.button('Play')]);
   }
 });
+
+test('a term that appears under a resting pointer is defined only once the pointer moves', async ({
+  app,
+  lab,
+  page,
+}) => {
+  const term = app.group('Prediction').locator('.term', { hasText: 'hubs' });
+  const answerByKeyboard = async () => {
+    await app.button('No, the network falls apart').press('Enter');
+    await app.button('Skip to the result').press('Enter');
+  };
+  await lab.open('lessons/robustness/5');
+  await expect(app.picture).toBeVisible();
+  await answerByKeyboard();
+  await term.hover();
+  await app.button('Ask again').press('Enter');
+  await expect(app.button('Play')).toBeHidden();
+  await answerByKeyboard();
+  await expect(term.and(page.locator(':hover'))).toBeVisible();
+  expect(await term.getAttribute('aria-describedby')).toBeNull();
+  await term.hover({ position: { x: 2, y: 8 } });
+  await expect(page.getByRole('tooltip')).toContainText('many more links');
+});
