@@ -7,6 +7,7 @@ import { EXERCISE_PREFIX } from '../playground/code/store/drafts.ts';
 import { useCode, useCodeEditor } from '../playground/code/useCodeEditor.ts';
 import { useController } from '../playground/context.ts';
 import { showError } from '../common/store/errors.ts';
+import { useAsync } from '../common/useAsync.ts';
 import { bringIntoView, Passage } from './Passage.tsx';
 import { skipToTime } from './store/verdict.ts';
 import { programOf, type WorkEvent } from './store/work.ts';
@@ -56,9 +57,9 @@ export function ExercisePanel({
   // The explanation speaks of the whole run. A check ends only after it has left a counterexample's replay.
   const isChecking = useCode('progress') !== null;
   const passedUntil = result?.passed && !isChecking ? document.view.duration : undefined;
-  useEffect(() => {
-    if (passedUntil !== undefined) skipToTime(controller, passedUntil).catch(showError);
-  }, [controller, passedUntil]);
+  const { isCurrent: hasArrived } = useAsync(String(passedUntil), async () => {
+    if (passedUntil !== undefined) await skipToTime(controller, passedUntil).catch(showError);
+  });
   const starter = programsOf(document.scenario)[0].source;
   const isOwn = source !== starter && source !== exercise.solution;
   function show(program: string): void {
@@ -75,7 +76,7 @@ export function ExercisePanel({
   return (
     <div className="lesson-challenge" role="group" aria-label="Exercise">
       <div className="lesson-outcome" aria-live="polite">
-        {result?.passed ? (
+        {result?.passed && hasArrived ? (
           <p ref={bringIntoView} className="lesson-text">
             <strong>Solved.</strong> {exercise.explanation}
           </p>

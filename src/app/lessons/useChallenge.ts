@@ -74,7 +74,9 @@ export function useChallenge(
       if (own) onWork({ kind: 'checked', settings, result, changes: own });
       onChecked(settings, result);
       if (own && result.isSolved) onSolved({ scenario: attempt.scenario, commands: attempt.commands });
+      // The check runs faster than the picture, and its result must not stand beside an earlier moment.
       if (result.isSolved && isActing) await skipToTime(controller, challenge.seconds);
+      else await controller.clock.seek(controller.clock.time);
     } catch (error) {
       if (!signal.aborted) showError(error);
     }

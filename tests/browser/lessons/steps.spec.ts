@@ -59,6 +59,7 @@ async function playStep(app: LessonDriver, step: Step, inspect: () => Promise<vo
     await waitForText(page, 'Not solved yet.');
     await app.press('Show a solution');
     await waitForText(page, 'Solved.');
+    expect(await page.getByText('Simulating up to').count(), title).toBe(0);
     await inspect();
   }
 }
