@@ -1,4 +1,4 @@
-import { type ReactNode, useEffect } from 'react';
+import { type ReactNode, useEffect, useMemo } from 'react';
 import { useStore } from 'zustand';
 import {
   type PlaygroundDocument,
@@ -15,6 +15,7 @@ import { type PlaygroundController } from '../playground/store/controller.ts';
 import { type ChartGoals, ChartGoalsContext } from '../playground/chartGoals.ts';
 import { type ChartOverrides, ChartOverridesContext, FixedScenarioContext } from '../playground/context.ts';
 import { Playground } from '../playground/Playground.tsx';
+import { formatQuantity } from '../common/format.ts';
 import { useAsync } from '../common/useAsync.ts';
 import { prefersReducedMotion } from '../common/store/motion.ts';
 import { AttemptPlot } from './AttemptPlot.tsx';
@@ -42,9 +43,6 @@ interface PlaygroundStepProps {
   children: ReactNode;
 }
 
-const WITH_CURVES: ChartOverrides = { keepsNames: true };
-const WITHOUT_CURVES: ChartOverrides = { keepsNames: true, hidesCurves: true };
-
 /** A view that shows the setup and gives no result away. Views with a time axis are empty at time 0. */
 function setupView({ view: { main, compared, time }, scenario }: PlaygroundDocument): ViewName {
   const hasPicture = Boolean(time) || scenario.learner !== undefined;
@@ -55,10 +53,11 @@ function setupView({ view: { main, compared, time }, scenario }: PlaygroundDocum
 function toChartGoals({ goals }: Challenge, attempts: readonly CheckedAttempt[]): ChartGoals {
   const lines = goals
     .filter(({ kind, since, secret }) => kind === 'metric' && since === undefined && !secret)
-    .flatMap(({ id, atLeast, atMost }) => [
-      ...(atLeast === undefined ? [] : [{ metric: id, y: atLeast, label: 'Goal: at least' }]),
-      ...(atMost === undefined ? [] : [{ metric: id, y: atMost, label: 'Goal: at most' }]),
-    ]);
+    .flatMap(({ id, unit, atLeast, atMost }) =>
+      [atLeast, atMost]
+        .filter((bound) => bound !== undefined)
+        .map((y) => ({ metric: id, y, label: `Goal: ${formatQuantity(y, unit)}` })),
+    );
   return { plot: <AttemptPlot goals={goals} attempts={attempts} />, lines };
 }
 
@@ -83,6 +82,11 @@ export function PlaygroundStep(props: PlaygroundStepProps): ReactNode {
   const families = step.exercise ? programsOf(document.scenario).map(({ family }) => `${family}.`) : [];
   const sliders = unfolded.filter((path) => families.some((family) => path.startsWith(family)));
   useEffect(() => () => controller.close(), [controller]);
+  const { ranges } = document.view;
+  const overrides = useMemo(
+    (): ChartOverrides => ({ keepsNames: true, hidesCurves: isLocked, presetRanges: ranges }),
+    [isLocked, ranges],
+  );
   const panel = (
     <div className="lesson-panel">
       {children}
@@ -122,7 +126,7 @@ export function PlaygroundStep(props: PlaygroundStepProps): ReactNode {
   const views = viewNames.filter((view) => view !== hidden && (step.views?.includes(view) ?? true));
   return (
     <ChartGoalsContext value={step.challenge && !isLocked ? toChartGoals(step.challenge, attempts) : null}>
-      <ChartOverridesContext value={isLocked ? WITHOUT_CURVES : WITH_CURVES}>
+      <ChartOverridesContext value={overrides}>
         <FixedScenarioContext value={step.challenge !== undefined && step.controls !== undefined}>
           <Playground
             controller={controller}

@@ -21,6 +21,7 @@ import { Chart } from '../views/charts/Chart.tsx';
 import { ChartGoalsContext } from './chartGoals.ts';
 import { useChartRange } from './ChartRange.tsx';
 import {
+  ChartOverridesContext,
   useCaption,
   useChartMarkers,
   useController,
@@ -113,8 +114,8 @@ export function RunChart({ metric, actions }: { metric: MetricInfo; actions?: Re
     (line) => line.metric === metric.id && !group[0].live.span?.seconds,
   );
   const isZoomed = Boolean(range.x ?? range.y);
-  const isPreset =
-    !range.x && String(range.y) === String(exampleOf(document)?.document.view.ranges?.[metric.id]?.y);
+  const { presetRanges = exampleOf(document)?.document.view.ranges } = use(ChartOverridesContext);
+  const isPreset = !range.x && String(range.y) === String(presetRanges?.[metric.id]?.y);
   return (
     <Chart
       x={

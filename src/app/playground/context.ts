@@ -1,5 +1,6 @@
 import { createContext, use, useMemo } from 'react';
 import { useStore } from 'zustand';
+import type { ViewSettings } from '../../content/documents/document.ts';
 import type { PlaygroundController } from './store/controller.ts';
 import { countAgents, runLabels } from './store/differences.ts';
 import { followedChanges } from './store/followedChanges.ts';
@@ -32,6 +33,8 @@ export interface ChartOverrides {
   hidesCurves?: boolean;
   /** The runs' names stand as they were opened, even where a lesson's author changed the example. */
   keepsNames?: boolean;
+  /** The axis limits that came with the page, as opposed to the reader's zoom. Default: the example's. */
+  presetRanges?: ViewSettings['ranges'];
 }
 
 export const ChartOverridesContext = createContext<ChartOverrides>({});

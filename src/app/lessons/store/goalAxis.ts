@@ -1,7 +1,7 @@
 import type { Goal } from '../../../content/lessons/lesson.ts';
 
 /** Values that span more than this factor get a logarithmic axis, so that one wild attempt does not hide the rest. */
-const MAX_LINEAR_RATIO = 30;
+const MAX_LINEAR_RATIO = 5;
 /** The room beyond the outermost value, as a share of the range. */
 const MARGIN = 0.15;
 /** The axis reaches at least this share of a bound to either side of it. */
