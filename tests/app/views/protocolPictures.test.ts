@@ -10,7 +10,7 @@ import { eventMarkers } from '../../../src/app/playground/store/markers.ts';
 import type { RunData } from '../../../src/app/session/runData.ts';
 import { windowedSeries } from '../../../src/app/session/trailingWindow.ts';
 import { drawNetwork } from '../../../src/app/views/network/draw/painter.ts';
-import { listPairs } from '../../../src/app/views/network/draw/traffic.ts';
+import { listPairs, recentLosses } from '../../../src/app/views/network/draw/traffic.ts';
 import { drive } from '../session/helpers.ts';
 import { capture } from './helpers.ts';
 import { show } from './showNetwork.ts';
@@ -98,6 +98,13 @@ describe('links', () => {
     const total = frame.losses.reduce((sum, { weight }) => sum + weight, 0);
     expect(total).toBe(data.metricAt('world.dropped', 3));
     expect(total).toBeGreaterThan(0);
+  });
+
+  it('marks only the losses since the latest update', () => {
+    const environment = { id: 'facts', limit: 2, meanSeconds: 4, regular: true };
+    const data = runTo({ ...exampleScenario('erasure-coding'), environment }, 4.01);
+    expect(recentLosses(data, 3.9, 60).length).toBeGreaterThan(0);
+    expect(recentLosses(data, 4.01, 60)).toEqual([]);
   });
 });
 

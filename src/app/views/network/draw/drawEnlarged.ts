@@ -25,9 +25,13 @@ export function drawEnlarged(surface: Surface, placer: LabelPlacer, frame: Netwo
   const centre = radius + 1;
   const [x, y] = [projection.x[agent], projection.y[agent]];
   const ring = projection.radius + 3;
-  const share = 1 - ring / Math.hypot(x - centre, y - centre);
+  // A leader that would cross the caption starts at its far end.
+  const slope = (y - centre) / (x - centre);
+  const crossesCaption = x > area.width && centre + slope * (radius + GAP) < lines.length * LINE_HEIGHT + GAP;
+  const start = crossesCaption ? area.width + GAP / 2 : centre;
+  const share = 1 - ring / Math.hypot(x - start, y - centre);
   surface.path({ stroke: palette.ink, dash: [2, 3] }, (path) =>
-    segment(path, centre, centre, centre + share * (x - centre), centre + share * (y - centre)),
+    segment(path, start, centre, start + share * (x - start), centre + share * (y - centre)),
   );
   surface.path({ stroke: palette.ink, width: 1.5 }, (path) => circle(path, x, y, ring));
   const total = sum(counts);

@@ -40,14 +40,19 @@ export function recentTraffic(data: RunData, time: number, window: number): Weig
     .slice(0, MAX_TRAFFIC_EDGES);
 }
 
-/** The links of the topology that have lost messages in the last `window` seconds, or none if they are too many. */
+/**
+ * The links of the topology that have lost messages in the last `window` seconds, or none if they are too many.
+ * The agents' colours are about the latest update, so losses before it appeared do not count.
+ */
 export function recentLosses(data: RunData, time: number, window: number): WeightedEdge[] {
   const { from, to, lost, sentAt, endedAt } = data.recording.messages;
   const { graph, n } = data;
   const alive = data.aliveAt(time);
+  const update = data.recording.notes.findLast((note) => note.kind === 'fact' && note.time <= time);
   const counts = new Map<number, number>();
   data.forEachMessage(time - window, time, (row) => {
     const isLost = lost[row] && time >= sentAt[row] + DROP_PROGRESS * (endedAt[row] - sentAt[row]);
+    if (update && sentAt[row] < update.time) return;
     if (!isLost || !alive[to[row]] || !adjacent(graph, from[row], to[row])) return;
     const key = from[row] * n + to[row];
     counts.set(key, (counts.get(key) ?? 0) + 1);
