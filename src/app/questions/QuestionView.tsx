@@ -103,7 +103,7 @@ function Layout({
   const mainControls = [...question.parameters.map(({ id }) => id), question.axis.path, 'design'];
   const controls = named ?? (isPresenting ? mainControls : undefined);
   // A slide has one picture, so the Curve takes the place of the run beside it.
-  const hasIllustration = view === 'curve' && !(isPresenting && isRevealed);
+  const hasIllustration = view === 'curve' && views.includes('run') && !(isPresenting && isRevealed);
   const log = hasIllustration ? question.run.recording : undefined;
   const scope = view === 'run' ? 'all' : hasIllustration && !log ? 'selected' : null;
   const session = useRuns(scope, measuring.progress < 1 && !measuring.isStopped);
