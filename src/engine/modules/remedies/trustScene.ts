@@ -9,6 +9,8 @@ const NEUTRAL = 0.5;
 /** The distance of a label from its disc, in units of the score. */
 const LABEL_OFFSET = 0.12;
 const LINE_HEIGHT = 0.04;
+/** Under a lower threshold, the quarantine zone has no room for its name. */
+const MIN_LABELLED_THRESHOLD = 0.08;
 
 const HONEST: SceneStyle = { label: 'Honest', colour: 'blue' };
 const DISHONEST: SceneStyle = { label: 'Dishonest', colour: 'wrong', glyph: '×' };
@@ -58,6 +60,11 @@ export function trustScene(standings: readonly Standing[], below: number): PlotS
       look: 'thick',
     }),
   );
+  const zoneLabel = {
+    at: [range[0] + 0.1 * shown.length, threshold - 0.04],
+    text: 'Quarantine',
+    colour: 'ink',
+  } as const;
   return {
     kind: 'plot',
     label: 'Trust',
@@ -78,7 +85,7 @@ export function trustScene(standings: readonly Standing[], below: number): PlotS
       ...(isNumbered && { size: 'node', text: score.toFixed(2) }),
     })),
     landmarks: [
-      { at: [range[0] + 0.1 * shown.length, threshold - 0.04], text: 'Quarantine', colour: 'ink' },
+      ...(threshold < MIN_LABELLED_THRESHOLD ? [] : [zoneLabel]),
       ...(isNumbered ? shown.flatMap(labelAgent) : []),
     ],
   };
