@@ -168,9 +168,7 @@ export const jobShop = defineEnvironment<typeof params, JobShopState>({
     const { machines } = loadShop(values);
     const warnings: string[] = [];
     if (host.n < machines)
-      warnings.push(
-        `${machines} machines on ${host.n} agents: some agents run several independent machines.`,
-      );
+      warnings.push(`There are fewer agents than the ${machines} machines, so an agent runs several.`);
     if (host.n === 1 && values.transport === 'network')
       warnings.push('One agent runs all machines, so no job crosses the network.');
     return warnings;
