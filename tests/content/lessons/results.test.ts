@@ -209,6 +209,9 @@ const statements: Record<string, (probe: Probe) => void | Promise<void>> = {
   'One agent in a maze'({ read }) {
     above(read('learner.rounds', { at: 160 }) / read('environment.episodes', { at: 160 }), 200);
     between(read('environment.steps'), 13, 20);
+    const lateEpisodes = (set = {}) =>
+      read('environment.episodes', { set }) - read('environment.episodes', { set, at: 600 });
+    above(lateEpisodes(), 1.5 * lateEpisodes({ 'learner.epsilon': 0.5 }));
   },
   'Sixteen agents compare notes'({ read }) {
     const episodes = (pinned?: string, set = {}) => read('environment.episodes', { pinned, set });

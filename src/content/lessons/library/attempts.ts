@@ -11,7 +11,7 @@ export const attempts: BuiltInLesson = {
   keywords: 'LLM, samples, majority vote, self-consistency, best of N, pass@k, verifier, cascade, cost',
   lesson: {
     title: 'How many attempts are worth paying for?',
-    goal: 'Choose between a vote, a checker, a stronger model and a debate by what each buys per cent.',
+    goal: 'Choose between a vote, a checker, a stronger model and a debate by what each buys for its cost.',
     minutes: 9,
     notes:
       'The agents are simulated, with the accuracy and the errors measured on real LLMs. Prices are assumptions. As a warm-up, ask whether an exam goes better if you sit it 64 times and hand in your most common answers.',
@@ -62,7 +62,7 @@ export const attempts: BuiltInLesson = {
       },
       {
         title: 'Ten cheap or one strong',
-        text: 'A cheap model answers 57% of these questions about code correctly, and a strong one 77%. A cheap attempt costs 1 cent, and a strong one 10.',
+        text: 'A cheap model answers 57% of these questions about code correctly, and a strong one 77%. A cheap attempt costs 1 cent, and a strong one 10 cents.',
         ...fromExample('cheap-or-strong', { views, view, controls: ['environment.strongPrice'] }),
         prediction: {
           prompt: 'Which is better for 10 cents?',
@@ -71,7 +71,7 @@ export const attempts: BuiltInLesson = {
           picture: 'compare',
           verdictAt,
           explanation:
-            '“Cheap vote” levels off near 65%, because voting adds no knowledge. “Cascade” asks the strong model only when two cheap answers differ, and gets most of its gain for about 6 cents.',
+            '“Strong model” wins. “Cheap vote” levels off near 65%, because voting adds no knowledge. “Cascade” asks the strong model only when two cheap answers differ, and gets most of its gain for about 6 cents.',
         },
         notes:
           'Lower the strong model’s price to 3 cents. The cascade then costs more than asking the strong model at once, and is less accurate.',
@@ -87,14 +87,14 @@ export const attempts: BuiltInLesson = {
           picture: 'compare',
           verdictAt,
           explanation:
-            'The two scores differ by no more than chance. Agents are talked out of right answers almost as easily as into them. In recorded debates of GPT-3.5, one round added only 0.3 to 1.3 points.',
+            'The two scores differ by no more than chance. Agents are talked out of right answers almost as easily as into them.',
         },
         notes:
-          'The rule is fitted to one-round debates of GPT-3.5, which Evidence lists. Raise the persuasiveness of a correct answer to 3 to see what debate would need in order to pay.',
+          'The rule is fitted to one-round debates of GPT-3.5, which Evidence lists: in them, one round added only 0.3 to 1.3 points. Raise the persuasiveness of a correct answer to 3 to see what debate would need in order to pay.',
       },
       {
         title: 'Stop paying early',
-        text: 'These are maths problems, on which a vote of 32 gets 90% for 32 cents. “Stop at a lead” asks only until one answer is far enough ahead.',
+        text: 'A vote of 32 solves about 90% of these maths problems, for 32 cents each. “Stop at a lead” asks only until one answer is far enough ahead. Set “Strategy” and “Lead to stop at” to meet both goals.',
         ...fromExample('votes-level-off', {
           changes: { agents: 32, environment: { preset: 'aime' } },
           views: ['stage', 'charts', 'environment'],

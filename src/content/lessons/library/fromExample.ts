@@ -47,6 +47,8 @@ export function fromExample(id: string, variation: Variation): Stage {
   const label = variation.label ?? (keepsPinned ? document.label : undefined);
   // A step chooses its own starting point, and its text describes a single seed.
   const { start: _start, seeds: _seeds, window: _window, ...inherited } = document.view;
-  const view = { ...inherited, main: views[0], controls, ...variation.view };
+  // Without a comparison, the example's panel is shown for the one run.
+  const compared = views.includes('compare') ? inherited.compared : undefined;
+  const view = { ...inherited, compared, main: views[0], controls, ...variation.view };
   return { playground: { label, scenario, commands, pinned, view }, views, controls, actions };
 }

@@ -3,7 +3,7 @@ import { fromExample } from './fromExample.ts';
 
 const views = ['network', 'charts'] as const;
 const randomPeers = { title: 'Gossip with random peers', topology: { id: 'complete' } };
-const view = { charts: ['environment.spread', 'world.sent'], size: undefined };
+const view = { charts: ['environment.spread'], size: undefined };
 
 export const gossip: BuiltInLesson = {
   id: 'gossip',
@@ -17,14 +17,14 @@ export const gossip: BuiltInLesson = {
     steps: [
       {
         title: 'Ten times the agents',
-        text: 'Once a second, each informed agent tells one random peer. A rumour reaches 20 agents in 6 to 10 seconds. Here are 200.',
+        text: 'Once a second, each informed agent tells one random peer: the “Fanout” is 1. A rumour reaches 20 agents in 6 to 10 seconds. Here are 200.',
         ...fromExample('scale-free-gossip', {
           changes: randomPeers,
           pinned: { '20 agents': { agents: 20 }, '2,000 agents': { agents: 2000 } },
           label: '200 agents',
           views,
           controls: ['protocol.fanout'],
-          view: { ...view, charts: ['environment.spread'], pace: 1.5, duration: 24 },
+          view: { ...view, pace: 1.5, duration: 24 },
         }),
         prediction: {
           prompt: 'How long until all 200 know?',
@@ -32,7 +32,7 @@ export const gossip: BuiltInLesson = {
           answer: 0,
           verdictAt: 21,
           explanation:
-            'At first the number of informed agents nearly doubles each round, so the time grows with the logarithm of the group size. Depending on the seed, 200 agents need 11 to 16 seconds, and even 2,000 need only 18 to 21.',
+            'At first the number of informed agents nearly doubles each round, so the time grows with the logarithm of the group size. The three curves are only seconds apart: the last of “200 agents” knows after 11 to 16, depending on the seed, and the last of “2,000 agents” after 18 to 21.',
         },
         notes:
           'Ask why the curve flattens at the top: late in the run, most messages go to agents that already know.',
@@ -42,6 +42,7 @@ export const gossip: BuiltInLesson = {
         text: 'The network now drops every second message on average. There are no acknowledgements, so no sender finds out.',
         ...fromExample('scale-free-gossip', {
           changes: { ...randomPeers, network: { loss: 0.5 } },
+          label: '50% loss',
           pinned: { 'No loss': { network: { loss: 0 } } },
           views,
           controls: ['network.loss'],
@@ -52,20 +53,20 @@ export const gossip: BuiltInLesson = {
           options: ['It dies out early', 'To about half of the agents', 'To everyone'],
           answer: 2,
           explanation:
-            'No single message matters, because someone else will call later. It takes 1.5 to 2.5 times as long. The duplicates that make gossip wasteful also make it robust.',
+            'No single message matters, because someone else will call later. It takes 1.5 to 2.5 times as long as with “No loss”. The duplicates that make gossip wasteful also make it robust.',
         },
         notes: 'Contrast this with a spanning tree, where one lost message cuts off a whole branch.',
       },
       {
         title: 'Who can talk to whom',
-        text: 'On a ring, agents reach only their four nearest neighbours. Here one link in ten has been moved to a random agent; the number of links is the same.',
+        text: 'On a ring, agents reach only their four nearest neighbours. Here one link in ten is rewired into a long-range link, a shortcut to a random agent. The number of links is the same.',
         ...fromExample('small-world-gossip', {
           views: ['compare', 'network', 'charts'],
           controls: ['topology.rewired'],
           view: { charts: ['environment.spread'], pace: 2 },
         }),
         prediction: {
-          prompt: 'What do the moved links change?',
+          prompt: 'What do the shortcuts change?',
           options: ['The gaps slow the rumour', 'Almost nothing', 'It spreads much faster'],
           answer: 2,
           verdictAt: 25,
@@ -77,7 +78,7 @@ export const gossip: BuiltInLesson = {
       },
       {
         title: 'Does gossip beat broadcast?',
-        text: 'In a broadcast, the source sends one message to each node. Nothing is wasted. With 8 nodes, the broadcasts with and without acknowledgements (ACKs) tie for best, just ahead of gossip.\n\nBut one node can only send so fast, and its work grows with the group. Gossip shares the sending: with 1,000 nodes it is over 20 times faster.\n\nChange “Send rate per node” and see where the curves cross.',
+        text: 'In a broadcast, the source sends one message to each node. Nothing is wasted. Acknowledgements (ACKs) add no time here, so the two broadcasts share one curve. With 8 nodes they tie for best, just ahead of gossip.\n\nBut one node can only send so fast, and its work grows with the group. Gossip shares the sending: with 1,000 nodes it is over 20 times faster.\n\nChange “Send rate per node” and see where the curves cross.',
         question: 'gossip?agents=64&side=gossip&lost=0&rate=20000',
         views: ['run', 'curve'],
         controls: ['agents', 'network.bandwidth'],
@@ -86,7 +87,7 @@ export const gossip: BuiltInLesson = {
       },
       {
         title: 'Fast and frugal',
-        text: 'Inform 99% of 200 agents within 10 seconds, using at most 2,000 messages.',
+        text: 'Inform 99% of 200 agents within 10 seconds, using at most 2,000 messages. Once per “Gossip interval”, an agent calls as many peers as its “Fanout”. “Mode” sets whether it tells them (push) or asks them (pull).',
         ...fromExample('scale-free-gossip', {
           changes: randomPeers,
           views,

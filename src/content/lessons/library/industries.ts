@@ -78,14 +78,14 @@ export const industries: BuiltInLesson = {
           answer: 1,
           picture: 'environment',
           explanation:
-            'The machines set the pace, and agents that only decide add none. They cost 30 messages, one for each move of a job. A better rule saves 27 minutes at every size: start the job with the most work left.',
+            'The machines set the pace, and agents that only decide add none. Under either rule, six agents cost 30 messages, one for each move of a job. The better rule, “Most work left”, saves 27 minutes at every size.',
         },
         notes:
           'Ask which resource is scarce here, and which was in step 1. In the Environment view, find the long job that runs alone at the end. This is one benchmark instance, ft06; other shops favour other rules.',
       },
       {
         title: 'Entertainment: more moderators',
-        text: 'A feed promotes whatever gets clicks, and harmful posts are three times as tempting as the rest. Each agent is a moderator. With one, who reviews the oldest flagged post first, about 75% of views are harmful on average, and in some runs nearly all.',
+        text: 'A feed promotes whatever gets clicks, and harmful posts are three times as tempting as the rest. Each agent is a moderator. With one, who reviews the oldest flagged post first, nearly all views in this run are harmful. The mean of several runs is about 75%.',
         ...fromExample('entertainment', {
           changes: { agents: 1, ...oldestFirst },
           label: 'Oldest first',
@@ -112,14 +112,14 @@ export const industries: BuiltInLesson = {
           answer: 2,
           picture: 'environment',
           explanation:
-            'Harmful posts get their views in the queue, which eight cannot clear. Thirty-two cut harmful views by over two thirds, but remove over 20 harmless posts by mistake. One moderator who takes the most harmful post first beats sixteen who take the oldest.',
+            'Harmful posts get their views in the queue, which eight cannot clear. Thirty-two cut harmful views by over two thirds, but remove over 20 harmless posts by mistake. One moderator with “Most harmful first” beats sixteen with “Oldest first”.',
         },
         notes:
           'Ask who pays for each curve: the audience for harmful views, and authors for false removals. The feed is extreme, with 15% of uploads harmful. When few are, the result depends on whether one happens to go viral.',
       },
       {
         title: 'Finance: more with fewer',
-        text: 'Four agents review fraud alerts, but a payment goes through if nobody gets to it in 20 s. Stop more fraud with half the staff.',
+        text: 'Four agents review fraud alerts, but a payment goes through if nobody gets to it in 20 s. Set “Agents” to 2 reviewers, and choose a “Queue discipline” that stops more fraud with half the staff.',
         ...fromExample('finance', {
           changes: oldestFirst,
           views: ['environment', 'charts'],

@@ -13,21 +13,22 @@ export const learning: BuiltInLesson = {
     steps: [
       {
         title: 'One agent in a maze',
-        text: 'This agent has no map and pays 1 for every step until it reaches the goal. Its first episodes take hundreds of steps.\n\nWatch Q-learning work out the cost from each cell, until an episode takes fewer than 20.',
+        text: 'This agent has no map, and gets a reward of −1 for every step until it reaches the goal. Q-learning estimates each cell’s value: the reward still to come. The first episodes take hundreds of steps.\n\nRun it until an episode takes about 20. Then set “Exploration rate ε” to 0.5 and reset. Do episodes get as short?',
         ...fromExample('q-learning', {
           views: ['environment', 'charts'],
-          controls: ['learner.alpha', 'learner.epsilon'],
+          controls: ['learner.epsilon'],
           view: { panel: 'Gridworld', start: 160, pace: 60 },
         }),
-        notes: 'Ask why the agent still takes detours at the end: with ε = 0.1, one move in ten is random.',
+        notes:
+          'Ask why the agent still takes detours at the end: with ε = 0.1, one move in ten is random. With ε = 0.5, episodes stay over 1.5 times as long.',
       },
       {
         title: 'Sixteen agents compare notes',
-        text: 'Sixteen agents explore their own copies of the maze, now rewarded only at the goal, and exchange Q-values every 20 steps. Without sharing, each reaches the goal fewer than six times in 200 s.',
+        text: 'Sixteen agents explore their own copies of the maze, now rewarded only at the goal, and exchange Q-values every 20 steps. A number counts the agents in one cell. Without sharing, each reaches the goal fewer than six times in 200 s.',
         ...fromExample('shared-q-learning', {
           views: ['compare', 'environment', 'network', 'charts'],
           controls: ['agents'],
-          view: { pace: 10 },
+          view: { charts: ['environment.episodes'], pace: 10 },
         }),
         prediction: {
           prompt: 'How often does each reach it with sharing?',
@@ -47,7 +48,7 @@ export const learning: BuiltInLesson = {
           pinned: {},
           views: ['environment', 'network', 'charts'],
           controls: ['learner.shareEvery'],
-          view: { charts: ['environment.steps', 'world.sent'], pace: 15 },
+          view: { charts: ['environment.routed'], pace: 15 },
         }),
         challenge: {
           seconds: 200,
@@ -64,7 +65,7 @@ export const learning: BuiltInLesson = {
       },
       {
         title: 'Learning to coordinate',
-        text: 'Pairs of agents choose between a safe payoff of 7, and 8 for the right move from both. They train on random play. Independent learners each judge their own move, VDN adds the two values, and QMIX mixes them nonlinearly.',
+        text: 'Two agents choose between a safe game that pays 7, and a risky one that pays 8 only if both commit. Untrained, they take the safe one. They train on random play. Independent learners each judge their own move, VDN adds the two values, and QMIX mixes them nonlinearly.',
         ...fromExample('value-factorization', {
           views: ['compare', 'charts'],
           controls: ['learner.epsilon'],
@@ -76,7 +77,7 @@ export const learning: BuiltInLesson = {
           answer: 2,
           picture: 'compare',
           explanation:
-            'While its partner explores, the ambitious move often fails, so an independent learner takes the safe one. A sum cannot express a payoff that needs both moves, so VDN undervalues it too. QMIX can.',
+            'While its partner explores, the risky game often fails, so an independent learner takes the safe one. VDN’s sum cannot express a payoff that needs both moves, so it expects too little as well. QMIX’s nonlinear mix can express it.',
         },
         notes:
           'In the maze, other agents were a source of data. Here they are part of the environment. The ranking depends on exploration: with ε = 0.5, VDN also learns to earn 8.',
@@ -87,7 +88,7 @@ export const learning: BuiltInLesson = {
         ...fromExample('fedavg', {
           views: ['compare', 'environment', 'network', 'charts'],
           controls: ['learner.participation'],
-          view: { pace: 2 },
+          view: { charts: ['learner.accuracy'], pace: 2 },
         }),
         prediction: {
           prompt: 'Which split learns faster?',
@@ -100,7 +101,7 @@ export const learning: BuiltInLesson = {
           picture: 'compare',
           verdictAt: 16,
           explanation:
-            'Each client pulls the model towards its own classes, and only two take part in a round. Raise “Client participation” to 100% and reset: the pulls balance, and learning speeds up.',
+            'After the first few rounds, IID leads. A non-IID client pulls the model towards its own classes, and only two take part in a round. Raise “Client participation” to 100% and reset: the pulls balance, and learning speeds up.',
         },
         notes:
           'Ask for real data that is non-IID, such as the patients of different hospitals or the words typed on different phones.',

@@ -35,7 +35,7 @@ export const programming: BuiltInLesson = {
     steps: [
       {
         title: 'Reliable broadcast',
-        text: 'Every agent must deliver every update, although the network loses messages. Press Check, replay the failure, then change the program until Check passes. The API button lists what an agent can do.',
+        text: 'Every agent must deliver every update, although the network loses messages. This program does so only with luck. Press Check to find a run that fails, then change the program until Check passes. The API button lists what an agent can do.',
         ...stage(
           programScenario('protocol', flooding, {
             agents: 9,
@@ -43,7 +43,7 @@ export const programming: BuiltInLesson = {
             network: lossyNetwork,
             environment: { id: 'facts', meanSeconds: 5 },
           }),
-          { charts: ['environment.spread', 'world.sent'], check: { goal: 'broadcast', faults: ['loss'] } },
+          { charts: ['environment.spread'], check: { goal: 'broadcast', faults: ['loss'] } },
         ),
         exercise: {
           hint: 'A sender cannot tell that a message was lost, so it must send again. Declare a timer in onTimer and start it with me.after. To know when to stop, let the receiver answer with a second message type.',
@@ -55,9 +55,9 @@ export const programming: BuiltInLesson = {
       },
       {
         title: 'Broadcast on a budget',
-        text: 'This broadcast is reliable, but wasteful now that all 16 agents are linked. Get one update to everyone with at most 120 messages. Messages are still lost, but no agent crashes.',
+        text: 'This broadcast is reliable, but wasteful now that all 16 agents are linked. The chart shows it sending hundreds of messages. Change it to get one update to everyone with at most 120, then press Check. Messages are still lost, but no agent crashes.',
         ...stage(programScenario('protocol', reliableFlooding, { agents: 16, network: lossyNetwork }), {
-          charts: ['world.sent', 'environment.spread'],
+          charts: ['world.sent'],
           duration: 6,
           check: { goal: 'broadcast', faults: ['loss'], runs: 100, maxMessages: 120, maxLatency: 3 },
         }),
@@ -72,9 +72,9 @@ export const programming: BuiltInLesson = {
       },
       {
         title: 'Averaging',
-        text: 'Each agent has a number, me.input. Every agent must report the mean of all inputs with me.estimate, to within 0.1. These agents soon agree, but on the wrong value. No messages are lost.',
+        text: 'Each agent has a number, me.input. Every agent must report the mean of all inputs with me.estimate, to within 0.1. These agents soon agree, but on the wrong value: the largest error stays far above 0.1. No messages are lost. Repair the program, then press Check.',
         ...stage(programScenario('protocol', oneSidedAveraging, { agents: 8, environment: noUpdates }), {
-          charts: ['protocol.largestError', 'world.sent'],
+          charts: ['protocol.largestError'],
           duration: 30,
           pace: 3,
           check: { goal: 'average', faults: [], runs: 50, settleSeconds: 60 },
@@ -89,9 +89,9 @@ export const programming: BuiltInLesson = {
       },
       {
         title: 'Leader election',
-        text: 'An agent that hears from no leader starts a new term and asks for votes. No term may have two leaders, even when agents crash or the network splits. Find out from the counterexample how this one gets two.',
+        text: 'An agent that hears from no leader starts a new term and asks for votes. No term may have two leaders, even when agents crash or the network splits. Most runs go well. Press Check to find one with two leaders, read its log, and repair the program.',
         ...stage(programScenario('protocol', electionWithoutVoteLimit, { environment: noUpdates }), {
-          charts: ['protocol.leaderTerm', 'rate:world.sent'],
+          charts: ['protocol.leaderTerm'],
           pace: 0.5,
           check: { goal: 'election', settleSeconds: 15 },
         }),
@@ -106,9 +106,9 @@ export const programming: BuiltInLesson = {
       },
       {
         title: 'Consensus across crashes',
-        text: 'This is single-decree Paxos: all agents must decide the same input. It is correct as long as no agent crashes. Replay the counterexample, read the log, and find the one line that is wrong.',
+        text: 'This is single-decree Paxos: all agents must decide the same input. It is correct as long as no agent crashes. Press Check to find a run that fails, read its log, and repair the one line that is wrong.',
         ...stage(programScenario('protocol', forgetfulPaxos, { agents: 3, environment: noUpdates }), {
-          charts: ['protocol.decided', 'world.sent'],
+          charts: ['protocol.decided'],
           pace: 0.5,
           check: { goal: 'consensus' },
         }),
@@ -122,15 +122,16 @@ export const programming: BuiltInLesson = {
       },
       {
         title: 'Learning together',
-        text: 'Eight agents each try the same five slot machines for 200 steps. Regret is the reward that they lose by not always playing the best one. Get it down to 60% of that of agents that never communicate.',
+        text: 'Eight agents each choose among the same five options (arms, in the code) for 200 steps, one a second. Regret is the reward that they lose by not always taking the best one.\n\nThese agents never communicate, so the chart shows the regret to beat. Make them share what they learn, until Check measures at most 60% of it.',
         ...stage(
           programScenario('learner', solitaryUcb, {
             agents: 8,
             environment: { id: 'bandit', arms: [[0.3, 0.5, 0.9, 0.4, 0.6]] },
           }),
           {
-            charts: ['environment.regret', 'world.sent'],
+            charts: ['environment.regret'],
             duration: 200,
+            pace: 50,
             check: {
               faults: [],
               runs: 10,
@@ -140,7 +141,7 @@ export const programming: BuiltInLesson = {
           },
         ),
         exercise: {
-          hint: 'A pull tells every agent something about that machine. Pass it on with me.share, and receive it in onShare.',
+          hint: 'A pull tells every agent something about that arm. Pass it on with me.share, and receive it in onShare.',
           explanation:
             'Agents that pool their samples divide the cost of exploring among them, and pay for it in messages.',
           solution: sharingUcb,

@@ -2,10 +2,9 @@ import { taskStream } from '../../examples/teamSettings.ts';
 import type { BuiltInLesson } from '../lesson.ts';
 import { fromExample } from './fromExample.ts';
 
-const voteViews = ['compare', 'stage', 'charts'] as const;
-const voteView = { compared: 'stage', panel: undefined, duration: 3000, window: 0 } as const;
+const voteViews = ['environment', 'stage', 'charts'] as const;
+const voteView = { charts: ['environment.stepsRight', 'environment.tokens'], duration: 3000, window: 0 };
 const single = { 'Single agent': { agents: 1 } };
-const voteCharts = ['environment.stepsRight', 'environment.tokens'];
 /** Tasks of mixed difficulty, on which one agent is right about half of the time. */
 const mixedTasks = { environment: { ...taskStream, steps: 3 }, population: undefined };
 
@@ -22,34 +21,34 @@ export const robustness: BuiltInLesson = {
     steps: [
       {
         title: 'Redundancy: ask seven',
-        text: 'Seven agents solve the same task separately, and the most common answer wins. Their mistakes mostly differ, so wrong answers scatter while right ones agree.\n\nThe vote beats one agent by over 10 points, for about seven times the tokens. Change “Agents” to see what fewer or more voters buy.',
+        text: 'Seven agents solve each step of a task separately, and the most common answer wins. Each column is one vote. Mistakes mostly differ, so wrong answers scatter while right ones agree.\n\n“Vote” beats “Single agent” by over 10 points, for about seven times the tokens. Set “Agents” to 3. How much of the gain remains?',
         ...fromExample('majority-vote', {
           changes: mixedTasks,
           label: 'Vote',
           pinned: single,
           views: voteViews,
           controls: ['agents'],
-          view: { ...voteView, charts: voteCharts, start: 1500, pace: 20 },
+          view: { ...voteView, start: 1500, pace: 20 },
         }),
         notes:
           'Ask how a vote can help when each voter is right only about half of the time. There are many wrong answers and only one right one.',
       },
       {
         title: 'Seven copies of one mind',
-        text: 'Now the seven voters, here at work on their first task, are copies of one model. Each is as accurate as before, but their errors are fully correlated.',
+        text: 'Now the seven voters are copies of one model. Each is as accurate as before, but their errors are fully correlated. Each column is one vote.',
         ...fromExample('majority-vote', {
           changes: { ...mixedTasks, architecture: { correlation: 1 } },
           label: 'Vote',
           pinned: single,
           views: voteViews,
           controls: ['architecture.correlation'],
-          view: { ...voteView, charts: voteCharts, time: 0.5, pace: 200 },
+          view: { ...voteView, time: 18, pace: 200 },
         }),
         prediction: {
           prompt: 'How much of the vote’s gain remains?',
           options: ['All of it', 'About half', 'Little or none'],
           answer: 2,
-          picture: 'network',
+          picture: 'environment',
           explanation:
             'Voters that make the same mistake cannot outvote it, so “Vote” does no better than “Single agent”, at seven times the cost. Redundancy assumes that failures are independent: set “Error correlation” to 0 and reset, and the gain returns.',
         },
@@ -58,30 +57,29 @@ export const robustness: BuiltInLesson = {
       },
       {
         title: 'Error correction',
-        text: 'Updates travel through a tree of 31 agents, and each link loses 20% of its packets. Nothing is sent again. One run has no protection, and the other uses an erasure code.',
+        text: 'Twenty updates travel through a tree of 31 agents, and each link loses 20% of its packets. Nothing is sent again. One run has no protection, and the other uses an erasure code.',
         ...fromExample('erasure-coding', {
-          changes: { environment: { meanSeconds: 2, limit: 0 } },
+          changes: { environment: { meanSeconds: 4, regular: true, limit: 20 } },
           label: 'Erasure coding',
           pinned: { 'No error correction': { remedies: [] } },
           views: ['compare', 'network', 'charts'],
           controls: ['network.loss'],
-          view: { charts: ['environment.complete', 'world.bytes'], pace: 2, duration: 60 },
+          view: { charts: ['environment.complete'], pace: 4, duration: 80 },
         }),
         prediction: {
           prompt: 'Without protection, how many updates reach all 31?',
           options: ['About 80%', 'About half', 'Almost none'],
           answer: 2,
           picture: 'compare',
-          verdictAt: 30,
           explanation:
-            'All 30 links must deliver, which happens about once in 800 tries. An erasure code sends four data and five parity fragments, of which any four rebuild the message. Then most updates reach everyone.',
+            'All 30 links must deliver, which happens about once in 800 tries. An erasure code sends four data and five parity fragments, of which any four rebuild the message. Then most of the 20 updates reach everyone. The trees show the last one.',
         },
         notes:
           'Let students compute 0.8 to the power of 30. As an analogy for the code, any two points of a line determine it.',
       },
       {
         title: 'Cheaper than copies',
-        text: 'One data and three parity fragments amount to sending everything four times. Deliver 100 updates reliably with far fewer bytes.',
+        text: 'One data and three parity fragments amount to sending everything four times. Set “Data fragments k” and “Parity fragments” to deliver 100 updates reliably with far fewer bytes.',
         ...fromExample('erasure-coding', {
           changes: {
             environment: { meanSeconds: 0.4, limit: 100 },
@@ -89,7 +87,7 @@ export const robustness: BuiltInLesson = {
           },
           views: ['network', 'charts'],
           controls: ['remedies.0.parts', 'remedies.0.spares'],
-          view: { charts: ['remedies.0.arrived', 'world.bytes'], pace: 2, duration: 60, window: 0 },
+          view: { charts: ['world.bytes'], pace: 2, duration: 60, window: 0 },
         }),
         challenge: {
           seconds: 60,
@@ -122,7 +120,7 @@ export const robustness: BuiltInLesson = {
           answer: 1,
           verdictAt: 10,
           explanation:
-            'The redundant paths ran through the same few hubs, and no code can cross a missing link. In the self-healing network, the neighbours of a crashed agent link up, and the survivors are connected again.',
+            'The redundant paths ran through the same few hubs, and no code can cross a missing link. With “Self-healing”, the neighbours of a crashed agent link up, and the survivors are connected again.',
         },
         notes:
           'This is correlated failure again. Adaptation costs little in advance, but assumes that failures can be detected and that there is time to react.',

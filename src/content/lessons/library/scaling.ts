@@ -3,7 +3,7 @@ import { fromExample } from './fromExample.ts';
 
 const views = ['scaling', 'environment', 'charts'] as const;
 /** While the prediction is open, the picture shows who works and who has or awaits the lock. */
-const view = { colour: 'lock', start: 0.6, scaling: { tile: true, from: 1, to: 48, steps: 8 } };
+const view = { colour: 'lock', start: 4, scaling: { tile: true, from: 1, to: 48, steps: 8 } };
 const nothingShared = { architecture: { lockShare: 0, coherency: 0 } };
 const lockOnly = { architecture: { lockShare: 0.1, coherency: 0 } };
 
@@ -20,7 +20,7 @@ export const scaling: BuiltInLesson = {
     steps: [
       {
         title: 'Nothing shared',
-        text: 'Each agent is a server that takes 100 ms per request, and there are always requests waiting. The agents share nothing. One completes 10 requests a second.',
+        text: 'Each agent is a server that takes 100 ms per request, and there are always requests waiting. The agents share nothing, and one completes 10 requests a second. We start with 16 agents, and then add more.',
         ...fromExample('how-far', { changes: nothingShared, views, view, controls: ['agents'] }),
         prediction: {
           prompt: 'How many do 48 agents complete?',
@@ -34,7 +34,7 @@ export const scaling: BuiltInLesson = {
       },
       {
         title: 'One lock',
-        text: 'Now 10% of each request holds a lock that all agents share, such as a row in one database. That is the “Serial fraction”; the other 90% still runs in parallel.',
+        text: 'Now 10% of each request holds a lock that all agents share, such as a row in one database. That is the “Serial fraction”; the other 90% still runs in parallel. We start with 16 agents.',
         ...fromExample('how-far', {
           changes: lockOnly,
           label: 'Shared lock',
@@ -47,8 +47,9 @@ export const scaling: BuiltInLesson = {
           prompt: 'How many requests do 48 agents complete now?',
           options: ['About 100 a second', 'About 250 a second', 'About 430 a second'],
           answer: 0,
+          picture: 'environment',
           explanation:
-            'The lock is held for 10 ms per request, so it passes at most 100 a second. Beyond about 10 agents, each new one only waits for it. The lower line is the machine-repair formula, which queueing theory gives for agents that take turns at one resource.',
+            'The lock is held for 10 ms per request, so it passes at most 100 a second. By 16 agents it is always busy, and each new one only waits for it. The line of “Shared lock” is the machine-repair formula, from queueing theory.',
         },
         notes:
           'Point at the bars: the share of time spent waiting for the lock is the gap between the two curves.',
@@ -68,6 +69,7 @@ export const scaling: BuiltInLesson = {
           prompt: 'What does throughput do from 16 to 48 agents?',
           options: ['It rises', 'It stays level', 'It falls'],
           answer: 2,
+          picture: 'environment',
           explanation:
             'It falls by about 40%, because every added agent makes the lock slower for all. Waiting gives a plateau; a cost that grows with the group gives a peak. The points are simulated, and the lines are the machine-repair formula for taking turns at a lock.',
         },
@@ -76,14 +78,13 @@ export const scaling: BuiltInLesson = {
       },
       {
         title: 'Size the cluster',
-        text: 'The lock and the updates stay as they are. Set “Agents” so that the cluster completes at least 65 requests a second.',
+        text: 'The lock and the updates stay as they are. With 48 agents, most only wait. Set “Agents” so that the cluster completes at least 65 requests a second.',
         ...fromExample('how-far', {
           changes: { agents: 48 },
-          views: ['network', 'scaling', 'environment', 'charts'],
+          views: ['environment', 'scaling', 'network', 'charts'],
           controls: ['agents'],
           view: {
             ...view,
-            start: 4,
             pace: 4,
             window: 0,
             ranges: { 'environment.throughput': { y: [0, 120] } },

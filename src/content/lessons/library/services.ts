@@ -2,7 +2,6 @@ import type { BuiltInLesson } from '../lesson.ts';
 import { fromExample } from './fromExample.ts';
 
 const views = ['environment', 'charts'] as const;
-const stormCharts = ['environment.availability', 'rate:architecture.retried'];
 
 export const services: BuiltInLesson = {
   id: 'microservices',
@@ -22,7 +21,7 @@ export const services: BuiltInLesson = {
           label: 'Microservices',
           views: ['compare', ...views],
           controls: ['network.meanSeconds'],
-          view: { time: 0.3, pace: 2, charts: ['environment.sojourn', 'environment.latency-queueing'] },
+          view: { time: 0.3, pace: 2, charts: ['environment.sojourn'] },
         }),
         prediction: {
           prompt: 'Which has the lower mean latency?',
@@ -31,44 +30,44 @@ export const services: BuiltInLesson = {
           picture: 'compare',
           verdictAt: 24,
           explanation:
-            'The microservices add network calls, and a request can wait at one service while machines of another stand idle. Cut the network’s “Latency” to 1 ms and reset: a gap remains, and that part is queueing.',
+            'The microservices add network calls, and a request can wait at one service while machines of another stand idle. Cut the slider “Latency”, the delay of one network call, to 1 ms and reset: a gap remains, and that part is queueing.',
         },
         notes: 'Compare one supermarket queue for six tills with a separate queue at each till.',
       },
       {
         title: 'A hot service',
-        text: 'Now the second stage has four times the work of each of the others. With two machines per service, it is overloaded while the rest idle.\n\nSet “Replica allocation” to “By load”. The hot service gets four of the six machines, and latency falls by over three quarters.',
+        text: 'Now the second stage, Inventory, has four times the work of each of the others. Each agent is a machine. With two per service, requests pile up at Inventory while other machines are often free.\n\nSet “Replica allocation” to “By load”. The hot service gets four of the six machines, and latency falls by over three quarters.',
         ...fromExample('microservices', {
           changes: { environment: { services: [[0.05, 0.2, 0.05]] }, architecture: { allocation: 'even' } },
           label: 'Microservices',
           views,
           controls: ['architecture.allocation', 'agents'],
-          view: { start: 5, pace: 2, charts: ['environment.sojourn', 'architecture.load'] },
+          view: { start: 5, pace: 2, charts: ['environment.sojourn'] },
         }),
         notes:
           'Let students work out the load: 12 requests a second, 0.2 s each, on two machines is 120%. A monolith needs no such tuning, but it can only add copies of everything, which the next step makes expensive.',
       },
       {
         title: 'Where each design wins',
-        text: 'Each machine has four cores, and each core needs its own copy of the code: 3.5 GB for the monolith, or 1.5 GB for one service. Both designs deploy a change every minute. The map compares them by the number of machines and their memory.',
-        question: 'services?agents=6&side=three&memory=8&scale=map',
+        text: 'Each machine has four cores, and each core needs its own copy of the code: 3.5 GB for the monolith, or 1.5 GB for one service. Both designs deploy a change every minute. We vary the number of machines, and their memory from 8 to 16 GB.',
+        question: 'services?agents=6&side=three&memory=16&scale=map',
         views: ['map', 'curve', 'run'],
         controls: ['agents', 'architecture.machineMemory'],
         prediction: {
-          prompt: 'Where do microservices miss fewer requests?',
+          prompt: 'Where do microservices have fewer failed or late requests?',
           options: ['Everywhere', 'Where memory is short', 'Only where machines are many'],
           answer: 1,
           explanation:
-            'With 8 GB, four copies of a service fit but only two of the monolith, so it is overloaded. With 12 GB three fit, and the lead is small or too close to call. With 16 GB and few machines the monolith wins: a restart takes a sixth of its capacity, but half of a service.',
+            'With 8 GB, four copies of a service fit but only two of the monolith, so it is overloaded. With 12 GB three fit, and the lead is small or too close to call. With 16 GB, the selected row, the monolith wins or ties, because a restart costs it less capacity.',
         },
         notes:
           'Ask which row a small team starts in, and what moves it to another as its code grows. Under All at once, both designs get worse, so a comparison is only fair if they deploy in the same way.',
       },
       {
         title: 'A bug in optional code',
-        text: 'Memory is plentiful again. The third service is optional, like recommendations in a shop: a request succeeds without it. But 5% of the calls to it now crash the machine that runs it.',
-        question: 'services?agents=12&side=three&bug=0.05',
-        views: ['run', 'curve'],
+        text: 'Memory is plentiful again. The third service is optional, like reviews in a shop: a request succeeds without it. But 5% of the calls to it now crash the machine that runs it.',
+        question: 'services?agents=6&side=three&bug=0.05',
+        views: ['curve'],
         controls: ['agents', 'architecture.crashing'],
         prediction: {
           prompt: 'Which design has more failed or late requests?',
@@ -88,26 +87,26 @@ export const services: BuiltInLesson = {
           pinned: { 'No retries': { architecture: { retries: 0 } } },
           views,
           controls: ['environment.spikeFactor'],
-          view: { time: 8, pace: 3, charts: stormCharts },
+          view: { time: 8, pace: 3, charts: ['environment.availability'] },
         }),
         prediction: {
           prompt: 'When does the system recover?',
           options: ['As soon as the spike ends', 'About ten seconds later', 'Not within this minute'],
           answer: 2,
           explanation:
-            'Long queues cause timeouts, timeouts cause retries, and retries keep the queues long. This retry storm outlives its trigger. The same system without retries recovers.',
+            'Long queues cause timeouts, timeouts cause retries, and retries keep the queues long. This retry storm outlives its trigger. With “No retries”, the same system recovers.',
         },
         notes:
           'Draw the feedback loop on the board and ask where it can be cut. That prepares the challenge.',
       },
       {
         title: 'Survive the spike',
-        text: 'Meet both goals when the spike returns. A queue at its “Queue capacity” refuses calls. p99 is the latency that 99% of requests beat.',
+        text: 'The spike returns at 10 s. Set the sliders to meet both goals. “Retry budget” limits retries to a share of the calls, and a queue at its “Queue capacity” refuses calls. p99 is the latency that 99% of requests beat.',
         ...fromExample('retry-storm', {
           pinned: {},
           views,
           controls: ['architecture.retries', 'architecture.retryBudget', 'architecture.capacity'],
-          view: { pace: 3, charts: ['environment.availability', 'environment.p99'], window: 0 },
+          view: { start: 12, pace: 3, charts: ['environment.availability'], window: 0 },
         }),
         challenge: {
           seconds: 60,

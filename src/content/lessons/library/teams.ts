@@ -19,7 +19,7 @@ export const teams: BuiltInLesson = {
     steps: [
       {
         title: 'A task that divides',
-        text: 'A task has five independent parts and a step that combines them. We give it to an orchestrator with three simulated LLM workers, and to a single agent that makes one pass.',
+        text: 'A task has five independent parts and a sixth that combines them. We give it to an orchestrator with three simulated LLM workers, and to a single agent that makes one pass.',
         ...fromExample('team-designs', {
           label: 'Team',
           pinned: { 'Single agent': singleAgent },
@@ -31,17 +31,17 @@ export const teams: BuiltInLesson = {
           prompt: 'How does the team compare with the single agent?',
           options: ['More successes, fewer tokens', 'More successes, more tokens', 'No more successes'],
           answer: 1,
-          picture: 'stage',
+          picture: 'compare',
           verdictAt: 1200,
           explanation:
-            'One agent sometimes overlooks a part, and four readers rarely all miss the same one. This assumption is fitted to one study, and it is the whole gain: set “Overlooked subtasks” to 0 and reset, and the team only costs more.',
+            'One task can go either way, so compare the totals. One agent sometimes overlooks a part, and four rarely all miss the same one. This assumption, fitted to one study, is the whole gain: set “Overlooked subtasks” to 0 and reset, and the team only costs more.',
         },
         notes:
           'In the Environment view, pause and read one task in the Gantt chart: the orchestrator plans, the workers run in parallel, the orchestrator reviews. Ask what would remain of the gain if agents overlooked nothing, then try it: nothing does. Ask whether one pass is a fair rival: with three times the team’s tokens, a single agent could afford fresh passes, which the model treats like colleagues.',
       },
       {
         title: 'A task that does not',
-        text: 'The agents are the same, but now each of the six steps needs the result of the one before, as in a plan or a proof. Each worker takes two steps, so the work changes hands twice.',
+        text: 'The agents are the same, but now each of the six parts needs the result of the one before, as in a plan or a proof. Each worker takes two parts, so the work changes hands twice.',
         ...fromExample('sequential-task', {
           changes: {
             agents: 4,
@@ -51,8 +51,8 @@ export const teams: BuiltInLesson = {
           label: 'Team',
           pinned: { 'Single agent': singleAgent },
           views: comparisonViews,
-          controls: ['environment.parallelShare', 'architecture.stateLoss', 'architecture.dividesChains'],
-          view: comparison,
+          controls: ['architecture.stateLoss', 'architecture.dividesChains'],
+          view: { ...comparison, charts: ['environment.allRight', 'architecture.stateLost'] },
         }),
         prediction: {
           prompt: 'Who succeeds more often in this model?',
@@ -61,7 +61,7 @@ export const teams: BuiltInLesson = {
           picture: 'compare',
           verdictAt: 1200,
           explanation:
-            'Nothing can run in parallel, and the model lets each handoff lose state. That rate is fitted to one planning benchmark: set “State loss per handoff” to 0 and reset, and most of the gap closes.',
+            'Both make ordinary mistakes, but only “Team” also loses state at a handoff, as the second chart shows. That rate is fitted to one planning benchmark: set “State loss per handoff” to 0 and reset, and most of the gap closes.',
         },
         notes:
           'Many expect a tie, reasoning that extra agents can at worst stand idle. Ask for examples of work that gets worse when it changes hands. Click the bar of the team’s score to replay a failed task. Turn off Divide sequential steps: one worker does everything, and no state is lost. Real handoffs vary: sixteen coding agents that shared files solved a 16-step chain in 30 of 30 runs, though eight solved an 8-step chain in none of 10.',
@@ -75,17 +75,17 @@ export const teams: BuiltInLesson = {
           options: ['On both', 'Only on Finance-Agent', 'On neither'],
           answer: 1,
           explanation:
-            'Every design gained on “Finance-Agent” and lost on “PlanCraft”, as in the last two steps. On two later benchmarks, which are not shown, teams changed success far less, and mostly lowered it.',
+            'Every design gained on “Finance-Agent” and lost on “PlanCraft”, as in the last two steps. On two later benchmarks, SWE-bench Verified and Terminal-Bench (not shown), teams changed success far less, and mostly lowered it.',
         },
         notes:
           'The model of steps 1 and 2 was fitted to these measurements, so its agreement with them is not independent evidence. The later benchmarks are SWE-bench Verified and Terminal-Bench. Ask why the two middle columns are mixed.',
       },
       {
         title: 'Growing the team',
-        text: 'A divisible task has 12 steps and a deadline. The team shares one token budget and retries while it can, and in the “Decentralized” design every agent reads every other agent’s messages.',
+        text: 'A divisible task has 12 steps and a “Deadline” of 8 turns. The team shares one token budget and retries while it can, and in the “Decentralized” design every agent reads every other agent’s messages.',
         question: 'how-many?agents=6&side=talk&work=1&bell=8',
         design: 'talk',
-        views: ['run', 'curve'],
+        views: ['curve'],
         controls: ['agents', 'environment.deadlineSeconds'],
         prediction: {
           prompt: 'As this team grows from 2 to 24 agents, the share of correct steps…',
@@ -99,7 +99,7 @@ export const teams: BuiltInLesson = {
       },
       {
         title: 'Size the team',
-        text: 'An orchestrator must deliver a divisible task of 12 steps within 8 seconds. Set “Agents” so that the team is large enough to finish and small enough to afford.',
+        text: 'An orchestrator must deliver a divisible task of 12 parts within 8 turns of one second each. Set “Agents” so that the team is large enough to finish and small enough to afford.',
         ...fromExample('team-designs', {
           changes: {
             title: 'A centralized team with a deadline',
@@ -123,7 +123,7 @@ export const teams: BuiltInLesson = {
             },
             { label: 'Tokens per task', kind: 'metric', id: 'environment.tokens', atMost: 17_500 },
           ],
-          hint: 'Count the steps that one worker finishes before the deadline. The last step has to wait for all the others.',
+          hint: 'Count the parts that one worker finishes before the deadline. The last part has to wait for all the others.',
           explanation:
             'The orchestrator and four workers cover the task in time. Further workers add tokens and little else.',
           solution: { set: { agents: 5 } },

@@ -2,7 +2,7 @@ import { taskStream } from '../../examples/teamSettings.ts';
 import type { BuiltInLesson } from '../lesson.ts';
 import { fromExample } from './fromExample.ts';
 
-const views = ['network', 'charts'] as const;
+const views = ['environment', 'network', 'charts'] as const;
 
 /** More steps than workers, and tests that allow retries, so that the way of assigning them has limits. */
 const busyTeam = (giving: string) => ({
@@ -22,7 +22,7 @@ export const trust: BuiltInLesson = {
     steps: [
       {
         title: 'Different skills',
-        text: 'Each specialist is good at one of four kinds of step, A to D. “By skill” gives a step to the best idle worker, who is not always its expert. “First free” ignores skill. A third team has only “Generalists”.',
+        text: 'Each specialist is good at one of four kinds of part, A to D. “By skill” gives a part to the best idle worker. “First free” ignores skill. A third team has only “Generalists”.',
         ...fromExample('specialists', {
           changes: busyTeam('skill'),
           label: 'By skill',
@@ -40,14 +40,14 @@ export const trust: BuiltInLesson = {
           answer: 2,
           picture: 'stage',
           explanation:
-            'Even “By skill” mismatches a step when its experts are busy, but “First free” mismatches most steps. One task can go either way, so compare the totals: “First free” does hardly better than “Generalists”.',
+            'One task can go either way, so compare the totals. “By skill” is over 10 points ahead, but “First free” does hardly better than “Generalists”. A specialist helps only on its own kind of part.',
         },
         notes:
           'Ask how an orchestrator could know who is good at what. The next step removes that knowledge.',
       },
       {
         title: 'When skills are unknown',
-        text: 'This orchestrator is not told the workers’ specialties, which are the colours here. It keeps a track record of each worker’s results on each kind of step, and assigns by that.',
+        text: 'This orchestrator is not told the workers’ specialties, A to D. It keeps a track record of each worker’s results on each kind of part, and assigns by that.',
         ...fromExample('specialists', {
           changes: busyTeam('learned'),
           label: 'Skills unknown',
@@ -55,21 +55,21 @@ export const trust: BuiltInLesson = {
           views: ['compare', 'stage', 'environment', 'network', 'charts'],
           controls: ['architecture.giving'],
           view: {
-            compared: 'network',
             time: 15,
             pace: 200,
             duration: 3600,
             window: 0,
             charts: ['environment.stepsRight'],
+            ranges: { 'environment.stepsRight': { y: [60, 100] } },
           },
         }),
         prediction: {
           prompt: 'In the long run, how does it compare with one that knows every skill?',
           options: ['It stays far behind', 'It does about as well', 'It does far better'],
           answer: 1,
-          picture: 'network',
+          picture: 'stage',
           explanation:
-            'The results soon reveal each worker’s specialty, and “Skills unknown” catches up. Set “Task allocation” to “Best bid”, which asks the workers themselves, and reset: that does better still.',
+            'A few results reveal each worker’s specialty, so “Skills unknown” ends level with “Skills known”. Set “Task allocation” to “Best bid”, which asks the workers themselves, and reset: that does better still.',
         },
         notes:
           'Bidding relies on workers reporting honestly. Ask what happens if they have interests of their own.',
@@ -79,7 +79,7 @@ export const trust: BuiltInLesson = {
         text: 'Six selfish workers learn how hard to work, and effort costs them something. With a “Shared reward”, the team splits its pay equally, with a share for the orchestrator. With its “Own reward”, each agent is paid the difference that it made.',
         ...fromExample('incentives', {
           views: ['compare', 'environment', 'network', 'charts'],
-          controls: ['agents', 'architecture.effortCost'],
+          controls: ['architecture.effortCost'],
           view: { time: 5, charts: ['architecture.effort'], pace: 60 },
         }),
         prediction: {
@@ -89,18 +89,18 @@ export const trust: BuiltInLesson = {
           picture: 'compare',
           verdictAt: 900,
           explanation:
-            'With a shared reward, an agent bears the whole cost of its effort and gets a seventh of the benefit, so it learns to free ride. With its own reward, also called a difference reward, it works more than 1.5 times as hard.',
+            'With a shared reward, an agent bears the whole cost of its effort and gets a seventh of the benefit, so it learns to free ride. With its own reward, also called a difference reward, hard work pays more than it costs, and effort stays high.',
         },
         notes: 'Students know this from group projects. No agent is malicious; each responds to its reward.',
       },
       {
         title: 'Different honesty',
-        text: 'Ten agents vote on answers, and two of them collude on wrong ones. Honest agents make mistakes too. The team keeps a trust score for each agent, based on past results.',
+        text: 'Ten agents vote on answers. Two are dishonest, and agree on wrong ones. Honest agents make mistakes too. The team does not know who is which, but keeps a trust score for each, which starts at 0.5.',
         ...fromExample('trust', {
           pinned: {},
-          views,
+          views: ['environment', 'network'],
           controls: ['population.dishonest'],
-          view: { time: 5, pace: 12, charts: ['remedies.0.trust-untrustworthy', 'remedies.0.trust-honest'] },
+          view: { time: 5, pace: 12, charts: undefined },
         }),
         prediction: {
           prompt: 'Can the scores tell dishonesty from bad luck?',
@@ -108,20 +108,22 @@ export const trust: BuiltInLesson = {
           answer: 0,
           verdictAt: 180,
           explanation:
-            'Honest agents average 0.65 to 0.9, and colluders below 0.35. A low score means quarantine, which early bad luck can bring on an honest agent too. Release resets the score to 0.5: the honest agent then climbs, and the colluders fall again.',
+            'One mistake proves nothing, but a record does. Honest agents are mostly right, and their scores climb. The two dishonest ones fall below the dashed line, into quarantine, where they cannot vote.',
         },
         notes:
-          'Reputation needs feedback on results and identities that last. Ask how an attacker would exploit the lack of either.',
+          'Early bad luck can quarantine an honest agent too. Release resets a score to 0.5, and then the honest agent climbs. Reputation needs feedback on results and identities that last. Ask how an attacker would exploit the lack of either.',
       },
       {
         title: 'How suspicious should you be?',
-        text: 'Now four agents in ten are dishonest, and the team trusts almost anyone. Set “Trust threshold”, below which an agent is quarantined, to get the answers right without shutting out too much good work.',
+        text: 'Now four agents in ten are dishonest, and the team trusts almost anyone. An agent is quarantined below “Trust threshold”, a percentage of the mean score. Set it to get the answers right without shutting out too much good work.',
         ...fromExample('trust', {
           changes: { population: { dishonest: 0.4 }, remedies: [{ id: 'quarantine', below: 0.05 }] },
           views,
           controls: ['remedies.0.below', 'remedies.0.tasks'],
           view: {
-            charts: ['environment.stepsRight', 'remedies.0.forgone'],
+            charts: ['environment.stepsRight'],
+            ranges: { 'environment.stepsRight': { y: [60, 100] } },
+            start: 150,
             duration: 1200,
             pace: 40,
             window: 0,
@@ -139,9 +141,9 @@ export const trust: BuiltInLesson = {
               atMost: 7.5,
             },
           ],
-          hint: 'The threshold is a percentage of the mean trust score. Put it just above the colluders’ level.',
+          hint: 'Put the dashed line just above the scores of the dishonest agents.',
           explanation:
-            'A lower threshold lets colluders vote. A higher one quarantines honest agents after a run of bad luck.',
+            'A lower threshold lets dishonest agents vote. A higher one quarantines honest agents after a run of bad luck.',
           solution: { set: { 'remedies.0.below': 0.4 } },
         },
         notes:
