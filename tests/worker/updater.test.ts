@@ -21,7 +21,10 @@ function playOnSlowMachine(stateMs: number) {
     return yield* readState(focus);
   };
   const updater = new Updater(session, timer);
-  return { machine, seek: (time: number) => atOnce(updater.seek({ time, playing: true, focus: 0 })) };
+  return {
+    machine,
+    seek: (time: number, playing = true) => atOnce(updater.seek({ time, playing, focus: 0 })),
+  };
 }
 
 it('reads the state again when a jump has arrived', () => {
@@ -35,6 +38,19 @@ it('reads the state again when a jump has arrived', () => {
   expect(arrived.time).toBe(30);
   expect(arrived.current).toBeDefined();
   expect(seek(30.1).current).toBeUndefined();
+});
+
+it('keeps the long slices of a jump when playback starts before it has arrived', () => {
+  const { machine, seek } = playOnSlowMachine(0);
+  machine.sliceMs = 5;
+  const measureSlice = (time: number, playing: boolean): number => {
+    const began = machine.now;
+    expect(seek(time, playing).time).toBeLessThan(time);
+    return machine.now - began;
+  };
+  expect(measureSlice(1e5, false)).toBeGreaterThanOrEqual(120);
+  expect(measureSlice(1e5, true)).toBeGreaterThanOrEqual(120);
+  expect(measureSlice(1e5 + 1, true)).toBeLessThan(60);
 });
 
 it.each([

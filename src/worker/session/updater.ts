@@ -38,6 +38,8 @@ export class Updater {
   private isBehind = false;
   private wasStateReadBehind = false;
   private focus = 0;
+  /** The time of the latest jump. Playback that starts meanwhile asks for the same time until the run is there. */
+  private jumpTime = NaN;
 
   constructor(session: Session, timer: Timer) {
     this.session = session;
@@ -52,8 +54,10 @@ export class Updater {
       // The update carries its list of transferred buffers by identity, so it must not be copied.
       return Object.assign(yield* this.update(foundRule), { foundRule });
     }
-    // A rewind gets the longest budget, so that the page rarely sees the replay from the checkpoint.
-    yield* session.seek(time, playing && time >= session.world.now ? this.budget : MAX_BUDGET_MS);
+    if (!playing) this.jumpTime = time;
+    // A jump or rewind gets the longest budget: every update on the way waits for a page that may be busy.
+    const isJump = time === this.jumpTime || time < session.world.now;
+    yield* session.seek(time, isJump ? MAX_BUDGET_MS : this.budget);
     this.isBehind = session.world.now < time;
     // State from the middle of a jump must not be shown as that of its end.
     return yield* this.update(!this.isBehind && (!playing || this.wasStateReadBehind));
