@@ -122,7 +122,7 @@ export const learningExamples: Example[] = defineExamples([
       pace: 3,
       duration: 200,
       // Until then, no agent knows the way.
-      start: 54,
+      start: 62,
     },
   },
   {

@@ -219,7 +219,8 @@ export const classicLearningExamples: Example[] = defineExamples([
       window: 10,
       pace: 1.5,
       duration: 60,
-      start: 6,
+      // By then the window and the timeline cover several slowdowns.
+      start: 20,
     },
   },
 ]);
