@@ -2,7 +2,7 @@ import type { Play } from '../../../../contract/play.ts';
 import type { MatrixRow, MatrixScene, PlotScene, Scene, SceneStyle } from '../../../../contract/scene.ts';
 import type { Context } from '../../shared/algorithm.ts';
 import { defineObserver } from '../../shared/latestUpdate.ts';
-import { formatValue, numberCell, textCell, workingsScene } from '../../shared/workings.ts';
+import { numberCell, textCell, workingsScene } from '../../shared/workings.ts';
 import type { ImitationMemory, MatchRecord } from './state.ts';
 import { COOPERATE, DEFECT, DEFECTOR, STRATEGIES } from './strategies.ts';
 
@@ -98,18 +98,13 @@ function describeExploitation(
   return `${STRATEGIES[own].label.toLowerCase()} is exploited in ${exploited.length} of ${first.rounds} ${first.rounds === 1 ? 'round' : 'rounds'}`;
 }
 
-function populationScene(
-  { strategy: strategies, results }: ImitationMemory,
-  used: readonly number[],
-): PlotScene {
+function populationScene({ strategy: strategies }: ImitationMemory, used: readonly number[]): PlotScene {
   const stacks = used.map((strategy) => {
     const { label, colour } = STRATEGIES[strategy];
     const count = strategies.filter((own) => own === strategy).length;
-    const { points = 0, rounds = 0 } = results.at(strategy) ?? {};
-    const earnings = rounds > 0 ? `earns ${formatValue(points / rounds, 1)} a round` : 'no match yet';
     return {
       label: `${label}: ${count}`,
-      note: count > 0 ? earnings : 'died out',
+      note: count > 0 ? undefined : 'died out',
       colour,
       groups: [{ style: { label: '', colour }, count }],
     };
