@@ -49,8 +49,8 @@ export function formatQuantity(value: number, baseUnit = '', digits = 3): string
 }
 
 /** A measured value for a headline. A percentage is whole from 10%, and reads 100% only if it is complete. */
-export function formatReading(value: number, unit = '', digits = 3): string {
-  if (unit !== '%' || !(value >= 10)) return formatQuantity(value, unit, unit === '%' ? 2 : digits);
+export function formatReading(value: number, unit = ''): string {
+  if (unit !== '%' || !(value >= 10)) return formatQuantity(value, unit, 2);
   return formatQuantity(value < 100 - 1e-6 ? Math.min(99, Math.round(value)) : Math.round(value), unit);
 }
 

@@ -120,7 +120,7 @@ function createReadings(
           return undefined;
         return figure.count === 0 ? 'none' : 'few';
       },
-      text: (chart) => keepTogether(formatReading(value(chart), snapshot.describe(run, chart)?.unit, 2)),
+      text: (chart) => keepTogether(formatReading(value(chart), snapshot.describe(run, chart)?.unit)),
     };
   });
 }
