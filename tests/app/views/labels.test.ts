@@ -105,6 +105,7 @@ it('a chart wraps a long name into its margin, and lists lines that meet in the 
     'Longer',
     'Timeout under',
     'a round trip',
+    'Latency',
   ]);
 });
 

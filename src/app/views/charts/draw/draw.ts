@@ -1,12 +1,21 @@
 import { area, cross, curveLinear, curveStepAfter, least, line, pairs, range } from 'd3';
 import type { Palette } from '../../drawing/draw/palette.ts';
 import { circle, segment, symbol } from '../../drawing/draw/shapes.ts';
-import { clamp, type Rect, type Surface } from '../../drawing/draw/surface.ts';
+import { clamp, type Rect, type Surface, TICK_PADDING } from '../../drawing/draw/surface.ts';
 import { LabelPlacer, writeWithin } from '../../drawing/draw/labels.ts';
+import { textWidth } from '../../drawing/draw/text.ts';
 import { isPlottable, type Ticks } from './axis.ts';
 import { drawDirectLabels } from './directLabels.ts';
 import { drawEndLabels } from './endLabels.ts';
-import { type ChartLayout, isDefined, lastDefined, MAX_BAR_WIDTH, positionOf } from './layout.ts';
+import {
+  type ChartLayout,
+  END_LABEL_GAP,
+  isDefined,
+  lastDefined,
+  MAX_BAR_WIDTH,
+  positionOf,
+  titleOf,
+} from './layout.ts';
 import { createLineTest } from './lineTest.ts';
 import { drawMarkerLabels } from './markerLabels.ts';
 import { decimate, type SeriesStyle, seriesStyle } from './series.ts';
@@ -14,11 +23,12 @@ import type { ChartPoint, ChartSeries } from './types.ts';
 
 const BAND_OPACITY = 0.15;
 const MAX_POINT_LABELS = 30;
+/** From the x-axis to the middle of its ticks' labels. */
+const TICK_ROW = TICK_PADDING + 5.5;
 /** Where a horizontal line's label may stand, relative to the line. */
 const REFERENCE_RISES = [-9, 10, -20, 21];
 
-/** The ticks and title under a plot. The sequence diagram and Gantt chart use it too. */
-export function drawXAxis(surface: Surface, palette: Palette, plot: Rect, ticks: Ticks, title: string): void {
+function drawXTicks(surface: Surface, palette: Palette, plot: Rect, ticks: Ticks): void {
   const { scale, values, labels } = ticks;
   const bottom = plot.y + plot.height;
   surface.path({ stroke: palette.muted }, (path) => {
@@ -26,11 +36,25 @@ export function drawXAxis(surface: Surface, palette: Palette, plot: Rect, ticks:
     for (const value of values) segment(path, scale(value), bottom, scale(value), bottom + 4);
   });
   surface.axis({ side: 'bottom', scale, values, labels, position: bottom + 1, colour: palette.soft });
-  const right = plot.x + plot.width;
+}
+
+/** The ticks and title under a plot. The sequence diagram and Gantt chart use it too. */
+export function drawXAxis(surface: Surface, palette: Palette, plot: Rect, ticks: Ticks, title: string): void {
+  drawXTicks(surface, palette, plot, ticks);
+  const [right, bottom] = [plot.x + plot.width, plot.y + plot.height];
   writeWithin(surface, right, title, right, bottom + 28, { fill: palette.soft, anchor: 'end' });
 }
 
-function drawAxes(surface: Surface, palette: Palette, { x, y, plot, spec }: ChartLayout): void {
+function drawXAxisInOneRow(surface: Surface, palette: Palette, { x, plot, width }: ChartLayout): void {
+  drawXTicks(surface, palette, plot, x);
+  const tickEnds = x.values.map((value, i) => x.scale(value) + textWidth(x.labels[i]) / 2);
+  const left = Math.max(plot.x + plot.width, ...tickEnds) + END_LABEL_GAP;
+  const row = plot.y + plot.height + TICK_ROW;
+  writeWithin(surface, width - left, titleOf(x), left, row, { fill: palette.soft });
+}
+
+function drawAxes(surface: Surface, palette: Palette, layout: ChartLayout): void {
+  const { x, y, plot, spec } = layout;
   const { scale, values, labels } = y;
   surface.path({ stroke: palette.grid }, (path) => {
     for (const value of values) {
@@ -39,8 +63,9 @@ function drawAxes(surface: Surface, palette: Palette, { x, y, plot, spec }: Char
     }
   });
   surface.axis({ side: 'left', scale, values, labels, position: plot.x, colour: palette.soft });
-  drawXAxis(surface, palette, plot, x, x.log ? `${x.title}, log scale` : x.title);
-  if (spec.title) surface.text(y.log ? `${y.title}, log scale` : y.title, 0, 9, { fill: palette.soft });
+  if (layout.hasTitleInMargin) drawXAxisInOneRow(surface, palette, layout);
+  else drawXAxis(surface, palette, plot, x, titleOf(x));
+  if (spec.title) surface.text(titleOf(y), 0, 9, { fill: palette.soft });
 }
 
 function drawInterval(

@@ -1,5 +1,6 @@
+import { sum } from 'd3';
 import type { Palette } from '../../drawing/draw/palette.ts';
-import type { Point, Rect } from '../../drawing/draw/surface.ts';
+import { clamp, type Point, type Rect } from '../../drawing/draw/surface.ts';
 import type { LabelPlacer } from '../../drawing/draw/labels.ts';
 import { findEnds } from './directLabels.ts';
 import {
@@ -13,11 +14,19 @@ import {
 import { createLineTest } from './lineTest.ts';
 import type { SeriesStyle } from './series.ts';
 
-/** Between the names of two lines. */
+/** Between the names of two lines. Wrapped names need more, or their rows read as one list. */
 const NAME_GAP = 2;
+const WRAPPED_NAME_GAP = 8;
 const SEARCH_STEP = 12;
 const CLEARANCE = 5;
 const RISES = [-10, 10, -17, 17];
+
+const grow = ({ x, y, width, height }: Rect, by: number): Rect => ({
+  x: x - by,
+  y: y - by,
+  width: width + 2 * by,
+  height: height + 2 * by,
+});
 
 /** Places above and below a line for a label's right end, from the line's end backwards. */
 function listPlacesAlong(layout: ChartLayout, series: number): Point[] {
@@ -39,11 +48,18 @@ export function drawEndLabels(
 ): void {
   const { plot } = layout;
   const crossesLine = createLineTest(layout);
+  const crossesMarker = ({ x, width }: Rect): boolean =>
+    (layout.spec.markers ?? []).some(
+      (marker) => Math.abs(layout.x.scale(marker.x) - x - width / 2) < width / 2,
+    );
   const ends = findEnds(layout);
   const heights = ends.map(({ series }) => layout.names[series].length * END_LABEL_HEIGHT);
+  const isWrapped = heights.some((height) => height > END_LABEL_HEIGHT);
+  const spare = (plot.height - sum(heights)) / ends.length;
+  const gap = isWrapped ? clamp(spare, NAME_GAP, WRAPPED_NAME_GAP) : NAME_GAP;
   const firstRows = spreadPositions(
     ends.map(({ y }, i) => y - (heights[i] - END_LABEL_HEIGHT) / 2),
-    heights.map((height) => height + NAME_GAP),
+    heights.map((height) => height + gap),
     plot.y,
     plot.y + plot.height + END_LABEL_HEIGHT / 2 - (heights.at(-1) ?? 0),
   );
@@ -66,7 +82,9 @@ export function drawEndLabels(
     const isBlocked = (area: Rect): boolean =>
       crossesLine(area) ||
       crossesLine({ ...area, y: area.y - CLEARANCE, height: area.height + 2 * CLEARANCE }, series);
-    const free = places.find((at) => placer.fits(text, at.x, at.y, ending, isBlocked));
+    const unblocked = places.filter((at) => placer.fits(text, at.x, at.y, ending, isBlocked));
+    const free =
+      unblocked.find((at) => placer.fits(text, at.x, at.y, ending, crossesMarker)) ?? unblocked.at(0);
     if (free) placer.write(text, free.x, free.y, ending);
     else if (placer.fits(text, x, y, style)) placer.write(text, x, y, style, palette.paper);
     else {
@@ -75,4 +93,6 @@ export function drawEndLabels(
       if (covering) placer.write(text, covering.x, covering.y, ending, palette.paper);
     }
   }
+  // A marker's label that touched a name would read as part of it.
+  placer.taken.push(...placer.taken.map((area) => grow(area, CLEARANCE)));
 }

@@ -6,6 +6,10 @@ import { smoothSeries } from './series.ts';
 import type { ChartPoint, ChartSeries, ChartSpec } from './types.ts';
 
 export const X_AXIS_HEIGHT = 37;
+/** The height of an x-axis whose title follows its ticks in their row. */
+const TICK_ROW_HEIGHT = 23;
+/** Between the plot and such a title: half a tick's label, and a space. */
+const X_TITLE_GAP = 20;
 export const DIRECT_LABEL_FONT = { size: 13, bold: true };
 /** Room between the plot and a direct label, for the leader line. */
 export const DIRECT_LABEL_GAP = 22;
@@ -31,6 +35,8 @@ export interface ChartLayout {
   y: FittedAxis & Ticks;
   plot: Rect;
   width: number;
+  /** True if the x-axis title stands in the right margin, and false if under the ticks. */
+  hasTitleInMargin: boolean;
   /** What each series is called at its end, in one or two rows. */
   names: string[][];
   /** True if the lines are named in the picture, so that they need no legend. */
@@ -68,6 +74,8 @@ function layOutNames(labels: string[], width: number, height: number): string[][
   return rowCount * END_LABEL_HEIGHT <= height ? wrapped : names.map((name) => [name]);
 }
 
+export const titleOf = ({ title, log }: FittedAxis): string => (log ? `${title}, log scale` : title);
+
 export function layOutChart(spec: ChartSpec, { width, height }: Size): ChartLayout {
   const series = spec.series.map((one) => smoothSeries(one, spec.smoothing));
   const x = fitAxis(spec.x, columnsOf(series, 'x'), 'x');
@@ -81,23 +89,30 @@ export function layOutChart(spec: ChartSpec, { width, height }: Size): ChartLayo
     'y',
   );
   const top = spec.title ? 28 : 8;
-  const bottom = Math.max(top + 1, height - X_AXIS_HEIGHT);
-  const yTicks = layOutTicks(y, [bottom, top], 'y');
-  const left = Math.ceil(Math.max(24, ...yTicks.labels.map((label) => textWidth(label)))) + TICK_PADDING + 1;
   const hasBars = series.some(({ mark }) => mark === 'bar');
   const namesEnds = spec.labels === 'ends' && fitted.length > 1;
   const labels = series.map(({ label, decoration }) => (decoration ? '' : label));
-  const names = namesEnds ? layOutNames(labels, width, bottom - top) : labels.map((label) => [label]);
+  const names = namesEnds
+    ? layOutNames(labels, width, height - X_AXIS_HEIGHT - top)
+    : labels.map((label) => [label]);
   const labelWidth = spec.labelWidth ?? widthOfRows(names.flat());
   const marginWidth = labelWidth + (namesEnds ? END_LABEL_GAP : DIRECT_LABEL_GAP);
   const hasMargin =
     (spec.labels === 'direct' || namesEnds) &&
     marginWidth < (spec.labelWidth || hasBars ? 0.42 : MARGIN_SHARE) * width;
+  const titleWidth = textWidth(titleOf(x)) + X_TITLE_GAP;
+  // Names that stand inside the plot need all of its width.
+  const hasTitleInMargin =
+    spec.labels === 'ends' && (hasMargin || !namesEnds) && titleWidth < MARGIN_SHARE * width;
+  const bottom = Math.max(top + 1, height - (hasTitleInMargin ? TICK_ROW_HEIGHT : X_AXIS_HEIGHT));
+  const yTicks = layOutTicks(y, [bottom, top], 'y');
+  const left = Math.ceil(Math.max(24, ...yTicks.labels.map((label) => textWidth(label)))) + TICK_PADDING + 1;
   const unwrappedWidth = widthOfRows(names.map((rows) => rows.join(' ')));
   const hasDirectLabels =
     hasMargin || (namesEnds && fitted.length <= MAX_INSIDE_LABELS && unwrappedWidth < 0.75 * (width - left));
   const overhang = Math.max(16, textWidth(x.format?.(x.domain[1]) ?? '') / 2);
-  const right = Math.max(left + 1, width - Math.max(overhang, hasMargin ? marginWidth + 2 : 0));
+  const margin = Math.max(overhang, hasMargin ? marginWidth + 2 : 0, hasTitleInMargin ? titleWidth + 2 : 0);
+  const right = Math.max(left + 1, width - margin);
   const hasPoints = series.some(({ mark }) => mark?.endsWith('points'));
   const inset = hasBars ? MAX_BAR_WIDTH / 2 + 2 : hasPoints ? 10 : 0;
   return {
@@ -107,6 +122,7 @@ export function layOutChart(spec: ChartSpec, { width, height }: Size): ChartLayo
     y: { ...y, ...yTicks },
     plot: { x: left, y: top, width: right - left, height: bottom - top },
     width,
+    hasTitleInMargin,
     names,
     hasDirectLabels,
   };
@@ -130,18 +146,30 @@ export function positionOf(layout: ChartLayout, point: ChartPoint): Point | null
   return { x: layout.x.scale(series.x[point.index]), y: layout.y.scale(series.y[point.index]) };
 }
 
-/** Moves ascending positions apart until each has its gap to the next and all are within the limits. */
+/** Moves ascending positions apart, in both directions, until each has its gap to the next and all are within the limits. */
 export function spreadPositions(
   wanted: readonly number[],
   gap: number | readonly number[],
   min: number,
   max: number,
 ): number[] {
-  const positions = [...wanted];
   const gapAfter = (i: number): number => (typeof gap === 'number' ? gap : gap[i]);
-  for (let i = 0; i < positions.length; i++)
-    positions[i] = Math.max(positions[i], i > 0 ? positions[i - 1] + gapAfter(i - 1) : min);
-  for (let i = positions.length - 1; i >= 0; i--)
-    positions[i] = Math.min(positions[i], i + 1 < positions.length ? positions[i + 1] - gapAfter(i) : max);
-  return positions;
+  const pushForward = (from: readonly number[], limit: number): number[] => {
+    const positions = [...from];
+    for (let i = 0; i < positions.length; i++)
+      positions[i] = Math.max(positions[i], i > 0 ? positions[i - 1] + gapAfter(i - 1) : limit);
+    return positions;
+  };
+  const pushBack = (from: readonly number[], limit: number): number[] => {
+    const positions = [...from];
+    for (let i = positions.length - 1; i >= 0; i--)
+      positions[i] = Math.min(
+        positions[i],
+        i + 1 < positions.length ? positions[i + 1] - gapAfter(i) : limit,
+      );
+    return positions;
+  };
+  const earliest = pushBack(wanted, Infinity);
+  const centred = pushForward(wanted, -Infinity).map((latest, i) => (earliest[i] + latest) / 2);
+  return pushBack(pushForward(centred, min), max);
 }
