@@ -1,5 +1,6 @@
 import { TriangleAlert, X } from 'lucide-react';
 import { type ReactNode, useEffect, useState } from 'react';
+import { createPortal } from 'react-dom';
 import { useStore } from 'zustand';
 import { finderOf } from '../../engine/contract/description.ts';
 import { profileOf } from '../../engine/contract/profile.ts';
@@ -87,8 +88,14 @@ function useWarnings(time: number): readonly string[] {
   return change && latest.session === session ? latest.warnings : session.warnings;
 }
 
+interface RunStatusProps {
+  hasCharts: boolean;
+  /** Where the status line goes, if not beside the caveats and warnings. */
+  lineTarget?: HTMLElement | null;
+}
+
 /** Says when a run has ended, hit a limit or cannot keep up, and lists the engine's warnings. */
-export function RunStatus({ hasCharts }: { hasCharts: boolean }): ReactNode {
+export function RunStatus({ hasCharts, lineTarget }: RunStatusProps): ReactNode {
   const { clock, background, keyEvents, store } = useController();
   const callout = useStore(keyEvents.callout);
   const session = useSession();
@@ -131,16 +138,19 @@ export function RunStatus({ hasCharts }: { hasCharts: boolean }): ReactNode {
     const isStated = text && (!suffix || verdict.state === 'violated');
     outcome = isStated ? `The run has ended. ${withAgentNames(text, names)}${suffix}` : 'The run has ended.';
   }
+  const line = (
+    <p title={lineTarget ? outcome : undefined}>
+      <span role="status" aria-label="Run status">
+        {errors.length > 0 && <strong className="control-error">{errors.join(' ')} </strong>}
+        {outcome}
+      </span>{' '}
+      {progress}
+    </p>
+  );
   return (
     <div className="playground-status">
       <Caveats />
-      <p>
-        <span role="status" aria-label="Run status">
-          {errors.length > 0 && <strong className="control-error">{errors.join(' ')} </strong>}
-          {outcome}
-        </span>{' '}
-        {progress}
-      </p>
+      {lineTarget ? createPortal(line, lineTarget) : line}
       {warnings.length > 0 && (
         <Menu
           className="playground-warning"

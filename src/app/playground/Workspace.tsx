@@ -75,6 +75,7 @@ export function Workspace(props: WorkspaceOptions & { isNarrow: boolean }): Reac
   const panels = usePanels(sidebar === undefined && !isNarrow);
   const allParameters = useAllParameters(isNarrow, isEditor && sidebar === undefined);
   const [toolbar, setToolbar] = useState<HTMLElement | null>(null);
+  const [statusSlot, setStatusSlot] = useState<HTMLElement | null>(null);
   const [menuSlots, menuSlotRefs] = useSlots(emptyViewMenu);
 
   const { offered, main } = views;
@@ -88,6 +89,8 @@ export function Workspace(props: WorkspaceOptions & { isNarrow: boolean }): Reac
   const allowsScenes = props.views?.includes('environment') ?? true;
   // The rules leave no room for what the agents store in the right column.
   const isStateBelow = panels.rules?.isOn === true;
+  // Charts under the picture leave no row for the status line.
+  const isStatusInBar = !isNarrow && (main === 'compare' || isStage);
   const isCardBeside = !isNarrow && picture === 'network';
 
   const keys: Record<string, () => void> = { f: () => panels.enlarged.set(!panels.enlarged.isOn) };
@@ -122,6 +125,7 @@ export function Workspace(props: WorkspaceOptions & { isNarrow: boolean }): Reac
       <div className="playground-bar">
         {!hasColumn && text}
         <Tabs {...views} tabPerView={props.tabPerView} />
+        {isStatusInBar && <div className="playground-status" ref={setStatusSlot} />}
         <div className="playground-toolbar" ref={setToolbar} />
         {!hasColumn && <FaultsMenu canAddModules={false} />}
         <ViewMenu {...{ views, panels, isEditor, isNarrow }} slotRefs={menuSlotRefs} />
@@ -143,7 +147,7 @@ export function Workspace(props: WorkspaceOptions & { isNarrow: boolean }): Reac
             <FrameCharts offered={offered} limit={1} prefersCurve />
           </div>
         )}
-        <RunStatus hasCharts={hasCharts} />
+        <RunStatus hasCharts={hasCharts} lineTarget={statusSlot} />
       </div>
       <SidePanels {...{ views, panels, isNarrow }} allowsScenes={allowsScenes} isStateBelow={isStateBelow} />
       {tab !== 'scaling' && (
