@@ -52,7 +52,7 @@ export function LiveNumber({ run, colour }: LiveNumberProps): ReactNode {
       <strong style={{ color: colour }} data-stale={figure?.isStale}>
         {formatReading(figure?.value ?? NaN, metric.unit)}
       </strong>{' '}
-      <span className="muted">
+      <span>
         {metric.short ?? metric.label}
         {figure?.spansChange && ', since start'}
       </span>

@@ -51,7 +51,7 @@ export function MainView(props: LayoutProps & { isEditor: boolean; toolbar: HTML
   return main === 'stage' ? (
     <StageFrame key={key} {...frame} isCompared={false} />
   ) : (
-    <CompareView key={key} {...frame} />
+    <CompareView key={key} {...frame} isNarrow={isNarrow} />
   );
 }
 

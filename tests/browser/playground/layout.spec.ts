@@ -123,6 +123,19 @@ test('a phone shows the picture, its curve and two sliders, with the rest in a s
   await expect(playground.title).toHaveText('Lessons');
 });
 
+test('a phone shows the figures of all stacked runs together with a chart', async ({ playground, page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await playground.openExample('bandit-strategies');
+  const results = page.getByRole('list', { name: 'Results' });
+  await expect(results.getByRole('listitem')).toHaveText(
+    ['ε-greedy', 'Greedy', 'UCB1', 'Thompson'].map(
+      (name) => new RegExp(`^${name}\\d+% Optimal action rate$`),
+    ),
+  );
+  await expect(results).toBeInViewport(whole);
+  await expect(page.getByRole('figure', { name: / against / })).toBeInViewport(whole);
+});
+
 test('a low window shows the picture and Play together', async ({ playground, page, lab }) => {
   await playground.openExample('raft');
   const picture = playground.view.getByRole('img', { name: /^Network/ });

@@ -4,7 +4,7 @@ import type { RunSpec } from '../../../content/documents/document.ts';
 import { comparedPicture, headingOf } from '../store/presentation.ts';
 import type { LiveSession } from '../../session/liveSession.ts';
 import type { RunData } from '../../session/runData.ts';
-import { resolveColour, runColour } from '../../views/drawing/draw/palette.ts';
+import { figureColour, resolveColour } from '../../views/drawing/draw/palette.ts';
 import { usePalette } from '../../views/drawing/usePalette.ts';
 import { Lazy } from '../../common/Lazy.tsx';
 import { Menu } from '../../common/Menu.tsx';
@@ -30,14 +30,16 @@ interface PaneProps {
   session?: LiveSession;
   error?: string;
   editable?: boolean;
+  /** False if the number is in the summary. */
+  hasNumber: boolean;
 }
 
-function RunPane({ index, picture, peers, session, error, editable }: PaneProps): ReactNode {
+function RunPane({ index, picture, peers, session, error, editable, hasNumber }: PaneProps): ReactNode {
   const controller = useController();
   const label = useRunLabels()[index];
   const { panel } = usePlayground('document').view;
   const followed = useFollowedChanges()[index - 1] ?? [];
-  const colour = resolveColour(usePalette(), runColour(index));
+  const colour = resolveColour(usePalette(), figureColour(index));
   const failure = useStore(controller.clock.status, () => session?.error) ?? error;
   const [editTarget, setEditTarget] = useState<HTMLElement | null>(null);
   const header = (
@@ -51,7 +53,7 @@ function RunPane({ index, picture, peers, session, error, editable }: PaneProps)
       ) : (
         <h2 className="playground-run-name">{label}</h2>
       )}
-      <LiveNumber run={index} colour={colour} />
+      {hasNumber && <LiveNumber run={index} colour={colour} />}
       <span className="playground-pane-edit" ref={setEditTarget} />
       <div className="playground-figures">
         {followed.length > 0 && <p className="muted">Follows your change: {followed.join('; ')}</p>}
@@ -91,11 +93,28 @@ function PinnedPane({ run, addPeer, ...pane }: PinnedPaneProps): ReactNode {
   return <RunPane {...pane} session={session} error={error} />;
 }
 
+/** Every run's number, above panes of which only the first are on the screen. */
+function Summary({ count }: { count: number }): ReactNode {
+  const palette = usePalette();
+  const labels = useRunLabels().slice(0, count);
+  return (
+    <ul className="playground-summary" aria-label="Results">
+      {labels.map((label, run) => (
+        <li key={run}>
+          <b>{label}</b>
+          <LiveNumber run={run} colour={resolveColour(palette, figureColour(run))} />
+        </li>
+      ))}
+    </ul>
+  );
+}
+
 interface CompareViewProps {
   toolbarTarget: HTMLElement | null;
   editable: boolean;
   /** Further runs appear only in the charts. */
   maxPanes?: number;
+  isNarrow?: boolean;
   /** The charts under the runs. */
   children?: ReactNode;
 }
@@ -104,7 +123,7 @@ interface CompareViewProps {
 export function StageFrame({
   children,
   ...props
-}: Omit<CompareViewProps, 'maxPanes'> & { isCompared: boolean }): ReactNode {
+}: Omit<CompareViewProps, 'maxPanes' | 'isNarrow'> & { isCompared: boolean }): ReactNode {
   return (
     <div className="playground-staged">
       <Lazy load={loadStage} props={props} />
@@ -118,6 +137,7 @@ export function CompareView({
   toolbarTarget,
   editable,
   maxPanes = MAX_COMPARED_RUNS,
+  isNarrow = false,
   children,
 }: CompareViewProps): ReactNode {
   const catalog = usePlayground('catalog');
@@ -140,8 +160,12 @@ export function CompareView({
         <Lazy load={loadRows} props={{ toolbarTarget }} />
       </div>
     );
+  const panesPerRow = picture === 'network' ? 2 : 1;
+  const hasSummary = isNarrow && shown.length + 1 > panesPerRow;
+  const pane = { picture, peers, hasNumber: !hasSummary };
   return (
     <div className="playground-compare">
+      {hasSummary && <Summary count={shown.length + 1} />}
       {picture === 'environment' && <Lazy load={loadPanelPicker} props={{}} />}
       <SideBySide
         count={shown.length + 1}
@@ -152,9 +176,9 @@ export function CompareView({
           `Showing the first ${maxPanes === 1 ? 'run' : `${maxPanes} runs`}. The charts show all ${pinned.length + 1}.`
         }
       >
-        <RunPane index={0} picture={picture} peers={peers} session={session} />
+        <RunPane index={0} {...pane} session={session} />
         {shown.map((run, index) => (
-          <PinnedPane key={index} index={index + 1} {...{ picture, peers, run, editable, addPeer }} />
+          <PinnedPane key={index} index={index + 1} {...pane} {...{ run, editable, addPeer }} />
         ))}
       </SideBySide>
       {children}

@@ -34,7 +34,7 @@ export function createRlGlyphs<P extends RlParams & Params, M>(
   return [
     {
       kind: 'number',
-      label: 'Number of the option just tried',
+      label: 'Option just tried',
       applies: (_state, { play }) => play?.stateCount() === 1,
       read: ({ actions }, _host, _values, agent) => (actions[agent] < 0 ? undefined : actions[agent] + 1),
     },
