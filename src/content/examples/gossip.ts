@@ -102,7 +102,7 @@ export const gossipExamples: Example[] = defineExamples([
       panel: 'Who knows',
       charts: ['environment.informed'],
       ranges: { 'environment.informed': { log: true } },
-      scaling: { measure: 'time', from: 80, to: 2500, axes: 'log-x', seconds: 60 },
+      scaling: { measure: 'time', from: 80, to: 2500, axes: 'log-x' },
       controls: ['agents', 'protocol.fanout', 'network.meanSeconds', 'network.loss'],
       layout: 'distance',
       pace: 5,
