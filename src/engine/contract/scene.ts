@@ -28,6 +28,8 @@ interface SceneHeading {
   showsFigure?: boolean;
   /** Too small for a view of its own. It is shown beside the network, and adds no Environment view. */
   minor?: boolean;
+  /** Its own labels say what it shows, so it is drawn without its heading beside other runs. */
+  isLabelled?: boolean;
   totals?: SceneTotals;
 }
 
@@ -239,7 +241,14 @@ export interface Schedule {
   /** Written above the lanes, if the scene has several schedules. */
   label: string;
   /** A summary lane is set apart in bold, under a line. If not all names fit, `isNamed` lanes come first. */
-  lanes: readonly { name: string; agent?: number; isSummary?: boolean; isNamed?: boolean }[];
+  lanes: readonly {
+    name: string;
+    /** Written beside the lane in place of its name. */
+    label?: string;
+    agent?: number;
+    isSummary?: boolean;
+    isNamed?: boolean;
+  }[];
   /** `lane` is an index into `lanes`. A bar in progress ends at the present. */
   bars: readonly { lane: number; from: number; to: number; style: SceneStyle; text?: string }[];
   /** When the schedule was completed. Compared runs also show one another's finish lines. */
@@ -322,6 +331,15 @@ export interface PlotStack {
   groups: readonly { style: SceneStyle; count: number; isHollow?: boolean }[];
 }
 
+/** A whole that fills from its centre. */
+export interface PlotDisc {
+  label: string;
+  area: number;
+  /** From the centre outwards. A ring's `area` includes those inside it, and its text is written if it fits. */
+  rings: readonly { area: number; text?: string }[];
+  agent?: number;
+}
+
 /** Curves and points in a plane, such as a hill with cars, a loss surface or a space of strategies. */
 export interface PlotScene extends SceneHeading {
   kind: 'plot';
@@ -341,8 +359,8 @@ export interface PlotScene extends SceneHeading {
   stacks?: readonly PlotStack[];
   /** A remark over the stacks `from` to `to`, inclusive. */
   bracket?: { from: number; to: number; text: string };
-  /** Its own labels say what it shows, so it is drawn without its heading beside other runs. */
-  isLabelled?: boolean;
+  /** A row of discs, which takes the place of axes, lines and points. */
+  discs?: readonly PlotDisc[];
 }
 
 /** What one replica of a service holds now. */

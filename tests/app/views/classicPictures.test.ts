@@ -104,5 +104,5 @@ it('hubs are informed ahead of the others, and a graph without hubs has no such 
   const { scene } = look('scale-free-gossip', 15);
   const [hubs, others] = scene.kind === 'bars' ? scene.bars : [];
   expect(hubs.value).toBeGreaterThan(others.value + 10);
-  expect(look('small-world-gossip', 5).scenes.map(({ kind }) => kind)).toEqual(['matrix']);
+  expect(look('small-world-gossip', 5).scenes.map(({ label }) => label)).toEqual(['Who knows']);
 });

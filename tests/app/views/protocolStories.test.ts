@@ -146,13 +146,12 @@ it('flooding draws every link as used, and Plumtree a tree', () => {
   expect([0, 1].map(countLinks)).toEqual([27, 81]);
 });
 
-it('a crowd has a tile with the informed count for each second, until all know', () => {
+it('a crowd has a ring with the informed count for every 2 s, until all know', () => {
   const run = look('large-gossip', 30, 1);
-  const texts = run.ofKind('matrix')[0].rows.flatMap(({ cells }) => cells.map((cell) => cell?.text));
-  const seconds = run.metrics['environment.allKnow'];
-  expect(texts).toHaveLength(Math.ceil(seconds));
-  expect(texts.at(-1)).toBe(`${seconds.toFixed(1)} s`);
-  expect(texts[8]).toBe(`${look('large-gossip', 9, 1).metrics['environment.informed']}`);
+  const [{ area, rings }] = run.ofKind('plot')[0].discs ?? [];
+  expect(rings).toHaveLength(Math.ceil(run.metrics['environment.allKnow'] / 2));
+  expect([area, rings.at(-1)?.area]).toEqual([1000, 1000]);
+  expect(rings[4].area).toBe(look('large-gossip', 10, 1).metrics['environment.informed']);
 });
 
 it('push-sum’s lines end within the measured error, and its example moves towards the neighbour', () => {

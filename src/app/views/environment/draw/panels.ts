@@ -9,6 +9,7 @@ import { matrixPanel } from './matrix.ts';
 import { outcomesPanel } from './outcomes.ts';
 import type { Panel, PanelContext } from './panel.ts';
 import { plotPanel } from './plot.ts';
+import { discsPanel } from './plotDiscs.ts';
 import { queueItemsPanel } from './queueItems.ts';
 import { queuesPanel } from './queues.ts';
 import { replicatedLogPanel } from './replicatedLog.ts';
@@ -44,7 +45,7 @@ function scenePanel(context: PanelContext, scene: Scene): Panel {
     case 'bars':
       return barsPanel(context, scene);
     case 'plot':
-      return plotPanel(context, scene);
+      return scene.discs ? discsPanel(context, scene, scene.discs) : plotPanel(context, scene);
     case 'services':
       return servicesPanel(context, scene);
     case 'table':
@@ -60,9 +61,11 @@ export function environmentPanels(
   scenes: readonly Scene[] = context.data.scenesAt(context.time),
 ): Panel[] {
   const { recording } = context.data;
+  const isCompared = (context.peers?.length ?? 0) > 1;
   const panels = scenes.map(
     (scene): Panel => ({
       ...addTotals(context, scenePanel(context, scene), scene.totals),
+      ...(scene.isLabelled && isCompared && { isUntitled: true }),
       caption: scene.caption,
       main: scene.main,
       yields: scene.yields,

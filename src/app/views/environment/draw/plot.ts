@@ -266,7 +266,5 @@ const planePanel = (context: PanelContext, scene: PlotScene): Panel => ({
   }),
 });
 
-export const plotPanel = (context: PanelContext, scene: PlotScene): Panel => ({
-  ...(scene.stacks ? stacksPanel(context, scene, scene.stacks) : planePanel(context, scene)),
-  isUntitled: scene.isLabelled && (context.peers?.length ?? 0) > 1,
-});
+export const plotPanel = (context: PanelContext, scene: PlotScene): Panel =>
+  scene.stacks ? stacksPanel(context, scene, scene.stacks) : planePanel(context, scene);

@@ -3,14 +3,15 @@ import { expect, it } from 'vitest';
 import { examples } from '../../../../../src/content/examples/index.ts';
 import { drive } from '../../../../app/session/helpers.ts';
 
-it('the workers’ bars agree with the Effort metric, and hard work pays only where they work', () => {
+it('the workers’ discs agree with the Effort metric, and hard work pays only where they work', () => {
   const { document } = examples.find(({ id }) => id === 'incentives') ?? expect.unreachable();
   const pays = [document, ...document.pinned].map(({ scenario }) => {
     const { data, seek } = drive(scenario, []);
     seek(400);
-    const [workers, reasons] = data.scenesAt(400).filter((scene) => scene.kind === 'bars');
-    expect(workers.bars.map(({ agent }) => agent)).toEqual([1, 2, 3, 4, 5, 6]);
-    const shown = mean(workers.bars, ({ value }) => value) ?? NaN;
+    const [reasons] = data.scenesAt(400).filter((scene) => scene.kind === 'bars');
+    const discs = data.scenesAt(400).flatMap((scene) => (scene.kind === 'plot' && scene.discs) || []);
+    expect(discs.map(({ agent }) => agent)).toEqual([1, 2, 3, 4, 5, 6]);
+    const shown = mean(discs, ({ area, rings }) => (100 * rings[0].area) / area) ?? NaN;
     expect(Math.abs(shown - data.metricAt('architecture.effort', 400))).toBeLessThan(5);
     return reasons.bars[0].value > reasons.bars[1].value;
   });

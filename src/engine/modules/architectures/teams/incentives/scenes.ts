@@ -1,16 +1,16 @@
 import type { Host } from '../../../../contract/host.ts';
-import type { BarsScene } from '../../../../contract/scene.ts';
+import type { Scene } from '../../../../contract/scene.ts';
 import { type EffortLearner, hasLearned, weighFullEffort } from './effort.ts';
 
-const MAX_BARS = 6;
+const MAX_DISCS = 6;
 
-/** Each worker's recent effort, above its reason. Empty if nobody is selfish. */
+/** What hard work pays and costs, above each worker's recent effort. Empty if nobody is selfish. */
 export function effortScenes(
   effort: EffortLearner,
   { n, traits: { selfishness } }: Host,
   firstWorker: number,
   nameAgent: (agent: number) => string,
-): BarsScene[] {
+): Scene[] {
   if (!selfishness.some((weight) => weight > 0)) return [];
   const workers = Array.from({ length: n - firstWorker }, (_, i) => firstWorker + i);
   const estimates = workers
@@ -18,29 +18,35 @@ export function effortScenes(
     .map((agent) => weighFullEffort(effort, agent));
   const meanOf = (side: 'gain' | 'cost'): number =>
     Math.round((100 * estimates.reduce((sum, one) => sum + one[side], 0)) / estimates.length) / 100;
+  const [gain, cost] = [meanOf('gain'), meanOf('cost')];
+  const verdict = gain > cost ? 'more than' : gain < cost ? 'less than' : 'what';
   return [
     {
       kind: 'bars',
-      label: 'Each worker’s effort',
-      caption: workers.length > MAX_BARS ? `the first ${MAX_BARS} of ${workers.length}` : undefined,
+      label: 'Hard work',
+      caption:
+        estimates.length > 0 ? `pays a selfish worker ${verdict} it costs, per task` : 'has yet to be tried',
       main: true,
-      bars: workers.slice(0, MAX_BARS).map((agent) => ({
-        agent,
-        label: nameAgent(agent),
-        value: selfishness[agent] === 0 ? 100 : Math.round(100 * effort.recent[agent]) || Number.NaN,
-        unit: '%',
-      })),
+      bars: [
+        { label: 'Pays', value: gain, colour: 'green' },
+        { label: 'Costs', value: cost, colour: 'grey' },
+      ],
     },
     {
-      kind: 'bars',
-      label: 'Hard work',
-      caption: 'what it brings a selfish worker per task',
+      kind: 'plot',
+      label: 'Each worker’s effort',
+      caption: workers.length > MAX_DISCS ? `the first ${MAX_DISCS} of ${workers.length}` : undefined,
       main: true,
-      isFooter: true,
-      bars: [
-        { label: 'Pays', value: meanOf('gain'), colour: 'green' },
-        { label: 'Costs', value: meanOf('cost'), colour: 'grey' },
-      ],
+      x: { range: [0, 1] },
+      y: { range: [0, 1] },
+      lines: [],
+      points: [],
+      discs: workers.slice(0, MAX_DISCS).map((agent) => ({
+        agent,
+        label: nameAgent(agent),
+        area: 1,
+        rings: [{ area: selfishness[agent] === 0 ? 1 : effort.recent[agent] }],
+      })),
     },
   ];
 }

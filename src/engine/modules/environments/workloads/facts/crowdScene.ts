@@ -1,5 +1,5 @@
 import type { Host } from '../../../../contract/host.ts';
-import type { MatrixCell, Scene, SceneStyle } from '../../../../contract/scene.ts';
+import type { Scene } from '../../../../contract/scene.ts';
 import { type ArrivalTimes, readReceivedAt } from './arrivalTimes.ts';
 
 /** A smaller group is clear in the network view, and the scene is rebuilt in every frame. */
@@ -7,13 +7,8 @@ const MIN_AGENTS = 100;
 const MAX_AGENTS = 100_000;
 /** From this size, the dots of the network view are too small to show the share. */
 const CROWD_AGENTS = 2000;
-const COLUMNS = 5;
-const MIN_ROWS = 6;
-const MAX_TILES = 40;
-const TILE_SECONDS = [0.01, 0.1, 1, 2, 5, 10, 60];
-
-const SPREADING: SceneStyle = { label: 'Agents who know so far', colour: 'blue' };
-const COMPLETE: SceneStyle = { label: 'Time until all know', colour: 'ink' };
+const MAX_RINGS = 30;
+const RING_SECONDS = [0.01, 0.1, 1, 2, 5, 10, 60];
 
 /** An update that arrived since then counts as new. */
 export const recentSince = ({ now, expectedLatencySeconds }: Host): number =>
@@ -22,7 +17,7 @@ export const recentSince = ({ now, expectedLatencySeconds }: Host): number =>
 const groupThousands = (count: number): string =>
   count < 1000 ? `${count}` : `${Math.floor(count / 1000)},${String(count % 1000).padStart(3, '0')}`;
 
-/** A tile for each step of time until all have the update in `slot`, so that the time taken is an area. */
+/** The crowd as a disc, with a ring for each step of time whose area is the agents that got the update in `slot`. */
 export function crowdScenes(state: ArrivalTimes, host: Host, slot: number): Scene[] {
   const { n, now, items, expectedLatencySeconds } = host;
   if (n < MIN_AGENTS || n > MAX_AGENTS || slot < 0) return [];
@@ -30,28 +25,26 @@ export function crowdScenes(state: ArrivalTimes, host: Host, slot: number): Scen
   const bornAt = items.bornAt[slot];
   const lastAt = receivedAt.reduce((latest, time) => Math.max(latest, time));
   const elapsed = Math.min(now, lastAt) - bornAt;
-  const shortest = Math.max(Math.min(1, expectedLatencySeconds), elapsed / MAX_TILES);
-  const step = TILE_SECONDS.find((seconds) => seconds >= shortest) ?? 60 * Math.ceil(shortest / 60);
+  const shortest = Math.max(2 * Math.min(1, expectedLatencySeconds), elapsed / MAX_RINGS);
+  const step = RING_SECONDS.find((seconds) => seconds >= shortest) ?? 60 * Math.ceil(shortest / 60);
   const arrivals = new Uint32Array(Math.floor(elapsed / step) + 1);
   for (const time of receivedAt) if (time < Infinity) arrivals[Math.floor((time - bornAt) / step)] += 1;
   let informed = 0;
-  const tiles = Array.from(arrivals, (count): MatrixCell => {
+  const rings = Array.from(arrivals, (count) => {
     informed += count;
-    return informed < n
-      ? { style: SPREADING, text: groupThousands(informed) }
-      : { style: COMPLETE, text: `${Number(elapsed.toPrecision(3))} s` };
+    return { area: informed, text: groupThousands(informed) };
   });
   return [
     {
-      kind: 'matrix',
+      kind: 'plot',
       label: 'Who knows',
-      caption: `a tile is ${step} s`,
       minor: n < CROWD_AGENTS,
-      columns: Array.from({ length: COLUMNS }, () => ''),
-      rows: Array.from({ length: Math.max(MIN_ROWS, Math.ceil(tiles.length / COLUMNS)) }, (_, row) => ({
-        label: '',
-        cells: tiles.slice(row * COLUMNS, (row + 1) * COLUMNS),
-      })),
+      isLabelled: true,
+      x: { range: [0, 1] },
+      y: { range: [0, 1] },
+      lines: [],
+      points: [],
+      discs: [{ label: `${groupThousands(informed)} know: a ring every ${step} s`, area: n, rings }],
     },
   ];
 }

@@ -1,0 +1,87 @@
+/** A row of discs that fill from the centre. Compared runs share the scale of their areas. */
+import { max } from 'd3';
+import type { PlotDisc, PlotScene } from '../../../../engine/contract/scene.ts';
+import { writeWithin } from '../../drawing/draw/labels.ts';
+import { BLUE, mix, type Palette } from '../../drawing/draw/palette.ts';
+import { circle } from '../../drawing/draw/shapes.ts';
+import type { Point, Rect, Surface } from '../../drawing/draw/surface.ts';
+import { textColourOn } from '../../network/draw/encoding.ts';
+import type { DrawnPanel, HitArea, Panel, PanelContext } from './panel.ts';
+import { counterparts } from './scenePainter.ts';
+
+const LABEL_HEIGHT = 22;
+const GAP = 3;
+const RING_FONT = { size: 12, bold: true };
+/** Every other ring has this much of the full colour. */
+const TINT = 0.78;
+
+const filledShare = ({ area, rings }: PlotDisc): number => (rings.at(-1)?.area ?? 0) / area;
+
+const describeDisc = (disc: PlotDisc): string[] => [disc.label, `${Math.round(100 * filledShare(disc))}%`];
+
+function drawRings(
+  surface: Surface,
+  palette: Palette,
+  { rings }: PlotDisc,
+  { x, y }: Point,
+  radiusOf: (area: number) => number,
+): void {
+  const colours = [palette.series[BLUE], mix(palette.paper, palette.series[BLUE], TINT)];
+  for (let index = rings.length - 1; index >= 0; index--) {
+    const { area, text } = rings[index];
+    const [inner, outer] = [radiusOf(rings[index - 1]?.area ?? 0), radiusOf(area)];
+    const fill = colours[index % colours.length];
+    surface.path({ fill }, (path) => circle(path, x, y, outer));
+    if (!text || outer - inner < RING_FONT.size) continue;
+    const style = { ...RING_FONT, fill: textColourOn(fill, palette), anchor: 'middle' } as const;
+    surface.text(text, x, y - (inner + outer) / 2, style);
+  }
+}
+
+function drawDiscs(
+  surface: Surface,
+  rect: Rect,
+  context: PanelContext,
+  scene: PlotScene,
+  discs: readonly PlotDisc[],
+): DrawnPanel {
+  const { palette } = context;
+  const rows = counterparts(context, scene).map((one) => one.discs ?? []);
+  const largest = max(rows.flat(), ({ area }) => area) ?? 1;
+  const width = rect.width / (max(rows, ({ length }) => length) || 1);
+  const fullRadius = Math.max(1, Math.min(width, rect.height - LABEL_HEIGHT) / 2 - GAP);
+  const radiusOf = (area: number): number => fullRadius * Math.sqrt(area / largest);
+  const y = rect.y + (rect.height - LABEL_HEIGHT) / 2;
+  const areas = discs.map((disc, index): HitArea => {
+    const x = rect.x + rect.width / 2 + (index - (discs.length - 1) / 2) * width;
+    const radius = radiusOf(disc.area);
+    const stroke = disc.agent !== undefined && disc.agent === context.agent ? palette.ink : palette.muted;
+    surface.path({ fill: palette.grid, stroke }, (path) => circle(path, x, y, radius));
+    drawRings(surface, palette, disc, { x, y }, radiusOf);
+    const style = { size: 13, fill: palette.ink, anchor: 'middle' } as const;
+    writeWithin(surface, width - GAP, disc.label, x, y + radius + GAP + LABEL_HEIGHT / 2, style);
+    return {
+      rect: { x: x - radius, y: y - radius, width: 2 * radius, height: 2 * radius },
+      agent: disc.agent,
+      describe: () => describeDisc(disc),
+    };
+  });
+  return {
+    areas,
+    legend: [],
+    description: discs.map((disc) => `${describeDisc(disc).join(', ')}.`).join(' '),
+  };
+}
+
+export const discsPanel = (context: PanelContext, scene: PlotScene, discs: readonly PlotDisc[]): Panel => ({
+  title: scene.label,
+  minHeight: 3 * LABEL_HEIGHT,
+  maxHeight: LABEL_HEIGHT + 640 / Math.max(1, discs.length),
+  draw: (surface, rect) => drawDiscs(surface, rect, context, scene, discs),
+  table: () => ({
+    headers: ['Disc', 'Ring', 'Filled', 'Total'],
+    rows: discs.flatMap(({ label, area, rings }) =>
+      rings.map((ring, index) => [label, index + 1, ring.area, area]),
+    ),
+  }),
+});
