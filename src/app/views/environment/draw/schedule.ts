@@ -47,14 +47,15 @@ function drawBars(
   const fill = palette.ink;
   const named: number[] = [];
   for (const [lane, y] of sort(lanes.rows, ([one]) => !schedule.lanes[one].isNamed)) {
-    const { name, isSummary, isNamed } = schedule.lanes[lane];
+    const { name, label = name, isSummary, isNamed } = schedule.lanes[lane];
     const style = { fill, bold: isSummary };
     const top = y - laneHeight / 2;
     if (isSummary)
       surface.path({ stroke: fill }, (path) => segment(path, rect.x, top, plot.x + plot.width, top));
-    if (!(isNamed || lane % stride === 0) || named.some((other) => Math.abs(other - lane) < stride)) continue;
+    if (label === '' || !(isNamed || lane % stride === 0)) continue;
+    if (named.some((other) => Math.abs(other - lane) < stride)) continue;
     named.push(lane);
-    writeWithin(surface, plot.x - rect.x - 6, name, rect.x, y, style);
+    writeWithin(surface, plot.x - rect.x - 6, label, rect.x, y, style);
   }
   return schedule.bars.map(({ lane, from, to, style, text }) => {
     const { name, agent } = schedule.lanes[lane];
@@ -87,7 +88,7 @@ function drawSchedules(
   const range = { from: scene.start ?? 0, to: max([scene, ...others], endOf) ?? 1 };
   const widest =
     max(schedules, ({ lanes }) =>
-      max(lanes, ({ name, isSummary }) => textWidth(name, { bold: isSummary })),
+      max(lanes, ({ name, label = name, isSummary }) => textWidth(label, { bold: isSummary })),
     ) ?? 0;
   const left = Math.min(widest, 0.25 * rect.width) + 8;
   const plot = {

@@ -1,6 +1,6 @@
 /** The current run as a graph, and the latest complete one as a Gantt chart with a lane for each copy. */
 import type { Host } from '../../../../contract/host.ts';
-import type { Scene, ScheduleScene, WorkflowScene } from '../../../../contract/scene.ts';
+import type { Scene, Schedule, ScheduleScene, WorkflowScene } from '../../../../contract/scene.ts';
 import { type BucketLevel, type CopyState, copyStyles } from '../../../../contract/workflowPicture.ts';
 import { criticalPath } from './criticalPath.ts';
 import type { Settings, Values } from './params.ts';
@@ -10,6 +10,7 @@ import { serverOf, stepSeconds } from './server.ts';
 import type { Run } from './simulate.ts';
 import type { WorkflowState } from './state.ts';
 
+const MAX_NAMED_COPIES = 8;
 const IDLE = { label: 'Waiting for the slowest', colour: 'grey', pale: true } as const;
 
 /** What has happened in a run by some time since its start. */
@@ -165,6 +166,14 @@ function describeProvider(
 export const nameCopy = (node: PlannedNode, copy: number, width: number): string =>
   copiesOf(node, width) > 1 ? `${node.name} ${copy + 1}` : node.name;
 
+/** Many copies share one name, beside the middle one. */
+function describeLane(node: PlannedNode, copy: number, width: number): Schedule['lanes'][number] {
+  const [name, copies] = [nameCopy(node, copy, width), copiesOf(node, width)];
+  if (copies <= MAX_NAMED_COPIES) return { name, isNamed: copies === 1 };
+  const isNamed = copy === Math.floor(copies / 2);
+  return { name, isNamed, label: isNamed ? `${node.name} ×${copies}` : '' };
+}
+
 /** From the end of each copy to that of the slowest one of its visit. */
 function listWaits({ run, spans, time }: Moment): { call: number; from: number; to: number }[] {
   return spans.flatMap(({ call, kind, fails, to: from }) => {
@@ -181,12 +190,11 @@ function ganttScene(state: WorkflowState, { now, n: width }: Host): ScheduleScen
   const shown = state.ended ? { ...state, ...state.ended, isRunning: false } : state;
   const moment = momentOf(shown, now);
   const { run, time, spans, criticalCalls } = moment;
-  const lanes: { name: string; isNamed: boolean }[] = [];
+  const lanes: Schedule['lanes'][number][] = [];
   const firstLanes = state.plan.nodes.map((node, index) => {
     const first = lanes.length;
     if (index > 0)
-      for (let copy = 0; copy < copiesOf(node, width); copy++)
-        lanes.push({ name: nameCopy(node, copy, width), isNamed: copiesOf(node, width) === 1 });
+      for (let copy = 0; copy < copiesOf(node, width); copy++) lanes.push(describeLane(node, copy, width));
     return first;
   });
   const laneOf = (call: number): number =>
@@ -224,6 +232,7 @@ function ganttScene(state: WorkflowState, { now, n: width }: Host): ScheduleScen
     caption: describeMoment(moment, shown.serial),
     main: true,
     yields: true,
+    isLabelled: true,
     schedules: [{ label: '', lanes, bars: [...bars, ...idle] }],
     horizon: run.seconds || 1,
   };
