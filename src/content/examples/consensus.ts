@@ -168,7 +168,7 @@ export const consensusExamples: Example[] = defineExamples([
       charts: ['protocol.committed'],
       events: ['new view'],
       controls: ['agents', 'faults.0.liars', 'network.meanSeconds', 'network.loss'],
-      pace: 0.026,
+      pace: 0.024,
       duration: 3,
       start: 0.1,
     },

@@ -124,14 +124,24 @@ function drawReplicas({ primary, votes }: Ballot, host: Host): Omit<Shapes, 'lan
   return { lines, points };
 }
 
-function describeOutcome({ executed }: Ballot, version: Version, hasQuorum: boolean): string {
-  if (!executed.includes(version)) {
-    if (hasQuorum) return `${version} has a quorum`;
-    return executed.length > 0 ? `${version} is outvoted` : `${version} waits`;
+function describeVersion(
+  { executed, votes }: Ballot,
+  version: Version,
+  quorum: number,
+): { text: string; note?: string } {
+  const countVotes = (one: Version): number => votes.filter((own) => own.includes(one)).length;
+  const count = countVotes(version);
+  const note = `${count} of ${votes.length} votes`;
+  // A view change discards the tallies of the old view, so its counts are incomplete.
+  const isOutdated = executed.some((one) => countVotes(one) < quorum);
+  if (executed.includes(version)) {
+    const text = executed.length > 1 ? `Some execute ${version}` : `✓ ${version} is agreed`;
+    return { text, note: isOutdated ? 'kept by the new view' : note };
   }
-  if (executed.length > 1) return `Some execute ${version}`;
-  // The votes of a later view are not shown.
-  return hasQuorum ? `✓ ${version} is agreed` : `✓ ${version} won later`;
+  if (count >= quorum) return { text: `${version} has a quorum`, note };
+  if (executed.length === 0) return { text: `${version} waits`, note };
+  if (count === 0) return { text: `No votes for ${version}` };
+  return { text: `${version} is outvoted`, note: isOutdated ? undefined : note };
 }
 
 /** A row of votes for each version, in front of the line that marks a quorum. */
@@ -159,8 +169,7 @@ function drawVotes(ballot: Ballot, host: Host): Shapes {
     });
     const landmark: Shapes['landmarks'][number] = {
       at: [X.votes + (quorum * pitch) / 2, y - 0.9 * VOTE_HEIGHT],
-      text: describeOutcome(ballot, version, voters.length >= quorum),
-      note: `${voters.length} of ${host.n} votes`,
+      ...describeVersion(ballot, version, quorum),
       colour: ballot.executed.includes(version) ? style.colour : undefined,
     };
     return { points, landmark };

@@ -2,7 +2,7 @@
 
 import type { Host } from '../../../../contract/host.ts';
 import type { PlotLine, PlotPoint, PlotPosition, PlotScene, SceneStyle } from '../../../../contract/scene.ts';
-import { lastLogIndex, lastLogTerm, termAt } from './log.ts';
+import { entryAt, lastLogIndex, lastLogTerm, NO_OP_ENTRY, termAt } from './log.ts';
 import type { Conflict, State } from './state.ts';
 
 const MAX_SERVERS = 25;
@@ -26,7 +26,7 @@ const readTerms = ({ servers }: State, index: number): number[] =>
 const countCopies = (terms: readonly number[], term: number): number =>
   terms.filter((other) => other === term).length;
 
-/** Whether a server's last entry conflicts with one that a majority stores and the leader has from an earlier term. */
+/** Whether a server's last term conflicts with an entry that a majority stores and the leader has from an earlier term. */
 function findConflict(state: State, { n, log }: Host): Conflict | null {
   const { servers, currentLeader: leader } = state;
   if (!log || n > MAX_SERVERS || leader < 0) return null;
@@ -37,7 +37,7 @@ function findConflict(state: State, { n, log }: Host): Conflict | null {
     let index = lastLogIndex(rivalLog);
     while (termAt(rivalLog, index - 1) === rivalTerm) index -= 1;
     const [term, terms] = [termAt(leaderLog, index), readTerms(state, index)];
-    if (term < 1 || term >= rivalTerm || term === currentTerm || 2 * countCopies(terms, term) <= n) continue;
+    if (term < 1 || term >= rivalTerm || 2 * countCopies(terms, term) <= n) continue;
     const hasNewer = servers.map((server) => lastLogTerm(server.log) > rivalTerm);
     const lastIndex = lastLogIndex(leaderLog);
     return {
@@ -45,6 +45,7 @@ function findConflict(state: State, { n, log }: Host): Conflict | null {
       term,
       terms,
       hasNewer,
+      isNoOp: entryAt(leaderLog, index + 1)?.kind === NO_OP_ENTRY,
       lastIndex,
       leader,
       rival,
@@ -192,7 +193,8 @@ export function conflictScenes(state: State, host: Host): PlotScene[] {
   const past = state.conflict && isCurrent(state.conflict) ? state.conflict : null;
   const conflict = past ?? findConflict(state, host);
   if (!conflict) return [];
-  const { index, terms, hasNewer } = conflict;
+  const { index, terms, hasNewer, isNoOp } = conflict;
+  const newer = isNoOp ? { ...NEWER_ENTRY, glyph: 'no-op' } : NEWER_ENTRY;
   const { lines = [], points = [], landmarks = [] } = past ? drawOutcome(state, past) : {};
   return [
     {
@@ -217,7 +219,7 @@ export function conflictScenes(state: State, host: Host): PlotScene[] {
         ),
         ...listEntries(conflict, terms, X.before, 'before'),
         ...hasNewer.flatMap((has, agent) =>
-          has ? createTile(conflict, agent, X.newer, NEWER_ENTRY, 'before') : [],
+          has ? createTile(conflict, agent, X.newer, newer, 'before') : [],
         ),
         ...points,
       ],

@@ -93,13 +93,15 @@ interface Overwrite {
   servers: number[];
 }
 
-/** An entry of an earlier term that a majority stores, and that conflicts with one server's last entry. */
+/** An entry of an earlier term that a majority stores, and that conflicts with one server's last term. */
 export interface Conflict {
   index: number;
   term: number;
   /** By server, the term of its entry at `index`, and whether its log ends in a later term than the rival's. */
   terms: number[];
   hasNewer: boolean[];
+  /** Whether the leader's next entry is a no-op. */
+  isNoOp: boolean;
   /** The end of the leader's log. */
   lastIndex: number;
   leader: number;
