@@ -10,6 +10,7 @@ import { commonDrawsFor, jointDrawFor } from './correlation.ts';
 import { findFactSource } from './knowledge.ts';
 import { drawModelResult } from './modelAttempts.ts';
 import { type Group, resultIndex, type Team } from './state.ts';
+import type { Trail } from './trail.ts';
 
 /**
  * A result is OPEN (none), RIGHT, or a number that identifies an error; equal errors add up in a vote.
@@ -22,6 +23,22 @@ const createUniqueError = ({ run }: Team): number => FIRST_ERROR + run.task.step
 /** The code under which a step's result is recorded: OPEN, RIGHT or the cause of the error. */
 export const resultCode = ({ run }: Team, step: number, result: number): number =>
   result === OPEN || result === RIGHT ? result : run.causes[step];
+
+/** Records why an attempt failed: as the step's result code, and in more detail for the trail. */
+function recordCause({ run }: Team, step: number, code: number, cause: Trail['latestCause']): void {
+  run.causes[step] = code;
+  if (run.trail) run.trail.latestCause = cause;
+}
+
+/** The draw that decides this attempt together with others. Null if the attempt is independent. */
+function findSharedDraw(team: Team, group: Group, step: number): number | null {
+  const { run } = team;
+  const isJoint = run.attemptShare < 1 && run.roles[step] !== 'sequential';
+  return (
+    commonDrawsFor(team, step)?.success ??
+    (isJoint ? jointDrawFor(team, step, group.attemptsStarted[step]) : null)
+  );
+}
 
 /**
  * Draws the result of one attempt. A wrong input propagates, and an overlooked input is ignored. The step
@@ -45,30 +62,23 @@ export function drawResult(
     const input = mostCommon(group.votes, need);
     if (input === OPEN && group.overlooked.includes(need)) continue;
     if (input !== RIGHT) {
-      run.causes[step] = PROPAGATED;
-      if (run.trail) run.trail.latestCause = 'passedOn';
+      recordCause(team, step, PROPAGATED, 'passedOn');
       return input;
     }
     if (run.results[resultIndex(run, agent, need)] !== input) isSecondHand = true;
   }
   if (run.stateLost[step]) {
-    run.causes[step] = STATE_LOST;
-    if (run.trail) run.trail.latestCause = 'stateLost';
+    recordCause(team, step, STATE_LOST, 'stateLost');
     return FIRST_ERROR + step;
   }
   const random = host.chance.at(agent);
   const handoffLoss = run.handoffLoss ?? values.handoffLoss;
   const lacksInput = (isSecondHand && random.uniform() < handoffLoss) || factSource === 'missing';
-  const sharedDraw =
-    commonDrawsFor(team, step)?.success ??
-    (run.attemptShare < 1 && run.roles[step] !== 'sequential'
-      ? jointDrawFor(team, step, group.attemptsStarted[step])
-      : null);
+  const sharedDraw = findSharedDraw(team, group, step);
   if (!lacksInput && (sharedDraw ?? random.uniform()) < attemptSuccessProbability(team, agent, step))
     return RIGHT;
-  run.causes[step] = WRONG;
-  if (run.trail)
-    run.trail.latestCause = factSource === 'missing' ? 'missingFact' : lacksInput ? 'misreadInput' : 'error';
+  const inputCause = factSource === 'missing' ? 'missingFact' : 'misreadInput';
+  recordCause(team, step, WRONG, lacksInput ? inputCause : 'error');
   if (sharedDraw !== null) return FIRST_ERROR + step;
   // Two errors are identical only if both are the typical one, hence the square root.
   return random.uniform() < sqrt(values.sameError) ? FIRST_ERROR + step : createUniqueError(team);

@@ -130,53 +130,55 @@ export function createOrchestratedDesign<V extends OrchestratorValues>(
     }
   };
 
+  const canAffordAttempt = (team: Team<V>, group: Group, worker: number, step: number): boolean => {
+    const workTokens = readingTokens(team, worker) + attemptTokens(team, worker, step);
+    const tokens = workTokens + biddingTokens(team, group);
+    const seconds =
+      readingSeconds(team, worker) +
+      turnsToSeconds(team, worker, team.run.task.steps[step].work) +
+      reportSeconds(team, worker);
+    return group.attemptsStarted[step] === 0
+      ? canAfford(team, group, tokens, seconds)
+      : canAffordExtra(team, group, step, tokens + reportTokens(team, 1), seconds, workTokens);
+  };
+
+  /** Sends the assignment down to the worker, and starts its attempt. */
+  const assignStep = (team: Team<V>, group: Group, worker: number, step: number): void => {
+    const { host, run } = team;
+    const isPeerCheck = needsPeerCheck(team, group, step);
+    const messageSeconds = reportSeconds(team, worker);
+    collectBids(team, group);
+    if (isPeerCheck) requestPeerCheck(team, group, worker, step, messageSeconds);
+    const path = pathToOrchestrator(team, worker).reverse();
+    for (let hop = 1; hop < path.length; hop++) host.hears(path[hop], path[hop - 1]);
+    recordRelay(team, ASSIGNMENT, path, step, messageSeconds);
+    const workSeconds = startAttempt(team, group, worker, step);
+    host.log?.followed(run.orchestrator, RULES.assign);
+    if (isPeerCheck) host.log?.followed(worker, RULES.peerCheck);
+    host.after(worker, REPORT_TIMER, workSeconds);
+    scheduleTurnEnd(team, worker, workSeconds + messageSeconds);
+  };
+
   const assignReadySteps = (team: Team<V>, group: Group): void => {
-    const { host, values, run } = team;
+    const { values, run } = team;
     const { readyQueue, attemptsStarted } = group;
     let candidates = group.members;
+    // Assigning or accepting a step removes it from the queue, so `i` advances only past steps that wait.
     for (let i = 0; i < readyQueue.length && isAnyIdle(team, candidates); ) {
       const step = readyQueue[i];
-      const isFirst = attemptsStarted[step] === 0;
-      const isPeerCheck = !isFirst && attemptsStarted[step] < votesPerStep(team) && !values.spendsBudget;
-      const stageWorker = isPeerCheck ? -1 : findStageWorker(team, group, step);
-      const worker =
-        stageWorker >= 0
-          ? stageWorker
-          : chooseWorker(team, isPeerCheck ? preferPeers(team, candidates, step) : candidates, step);
+      const worker = chooseAssignee(team, group, candidates, step);
       if (worker < 0) break;
       if (run.busy[worker]) {
         // The step waits for this worker, which is therefore not offered any later step.
         candidates = candidates.filter((agent) => agent !== worker);
         i += 1;
-        continue;
-      }
-      const workTokens = readingTokens(team, worker) + attemptTokens(team, worker, step);
-      const tokens = workTokens + biddingTokens(team, group);
-      const messageSeconds = reportSeconds(team, worker);
-      const seconds =
-        readingSeconds(team, worker) +
-        turnsToSeconds(team, worker, run.task.steps[step].work) +
-        messageSeconds;
-      const isAffordable = isFirst
-        ? canAfford(team, group, tokens, seconds)
-        : canAffordExtra(team, group, step, tokens + reportTokens(team, 1), seconds, workTokens);
-      if (!isAffordable) {
+      } else if (canAffordAttempt(team, group, worker, step)) {
+        dequeueAt(group, i);
+        assignStep(team, group, worker, step);
+      } else if (attemptsStarted[step] > 0 && !values.hasTests) {
         // An untested result may well be right, so the steps that depend on it need not wait any longer.
-        if (!isFirst && !values.hasTests) acceptStep(team, group, step);
-        else i += 1;
-        continue;
-      }
-      dequeueAt(group, i);
-      collectBids(team, group);
-      if (isPeerCheck) requestPeerCheck(team, group, worker, step, messageSeconds);
-      const path = pathToOrchestrator(team, worker).reverse();
-      for (let hop = 1; hop < path.length; hop++) host.hears(path[hop], path[hop - 1]);
-      recordRelay(team, ASSIGNMENT, path, step, messageSeconds);
-      const workSeconds = startAttempt(team, group, worker, step);
-      host.log?.followed(run.orchestrator, RULES.assign);
-      if (isPeerCheck) host.log?.followed(worker, RULES.peerCheck);
-      host.after(worker, REPORT_TIMER, workSeconds);
-      scheduleTurnEnd(team, worker, workSeconds + messageSeconds);
+        acceptStep(team, group, step);
+      } else i += 1;
     }
     if (run.activeTurns > 0) return;
     // No retry is affordable, so failed results are accepted to unblock the steps that depend on them.
@@ -241,6 +243,23 @@ export function createOrchestratedDesign<V extends OrchestratorValues>(
 function votesPerStep({ values, designValues }: Team<OrchestratorValues>): number {
   if (values.hasTests) return 1;
   return values.spendsBudget ? Infinity : 1 + (designValues.peerChecks ?? 0);
+}
+
+/** Whether the step's next attempt is a peer's check of an earlier result. */
+function needsPeerCheck(team: Team<OrchestratorValues>, { attemptsStarted }: Group, step: number): boolean {
+  return attemptsStarted[step] > 0 && attemptsStarted[step] < votesPerStep(team) && !team.values.spendsBudget;
+}
+
+/** The worker for a step's next attempt, which may be busy. -1 if there is none. */
+function chooseAssignee(
+  team: Team<OrchestratorValues>,
+  group: Group,
+  candidates: readonly number[],
+  step: number,
+): number {
+  if (needsPeerCheck(team, group, step)) return chooseWorker(team, preferPeers(team, candidates, step), step);
+  const stageWorker = findStageWorker(team, group, step);
+  return stageWorker >= 0 ? stageWorker : chooseWorker(team, candidates, step);
 }
 
 /** The candidates that have not attempted the step, or all of them if there is none. */

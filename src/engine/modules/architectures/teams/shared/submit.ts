@@ -16,69 +16,111 @@ import { BUDGET, DEADLINE, resultIndex, type Team } from './state.ts';
 import { addUsage, busySeconds, type FailureCause } from './totals.ts';
 import { trimLoggedTime } from './turn.ts';
 
-function failureCause(code: number): FailureCause {
-  if (code === OVERLOOKED) return 'overlooked';
-  return code === STATE_LOST ? 'stateLost' : 'error';
-}
-
 /** The orchestrator, or else the first agent that was still on the task. -1 if there is none. */
 const findSubmitter = ({ run }: Team): number =>
   run.orchestrator >= 0 ? run.orchestrator : (run.groups[0]?.members[0] ?? -1);
 
-/** Builds the answer from the most common result of each step, and adds the task to the totals. */
-export function submitAnswer<V extends TeamValues>(team: Team<V>, design: Design<V>): Answer {
-  const { host, values, run, totals } = team;
-  const { task, blockedBy } = run;
-  const stepCount = task.steps.length;
+/** What a team hands in: the most common result of each step. */
+interface Submission {
+  results: number[];
+  /** For each step: OPEN, RIGHT, OVERLOOKED or the cause of its error. */
+  codes: number[];
+  /** Numbers of steps: with a result, with the right one, wrong after a wrong input, and in nobody's plan. */
+  done: number;
+  correct: number;
+  propagated: number;
+  overlooked: number;
+}
+
+function collectResults(team: Team): Submission {
+  const { host, run } = team;
   const votes = combineVotes(team);
   const overlooked = overlookedByAll(team);
   const results: number[] = [];
+  const codes: number[] = [];
   const isWrong = (step: number): boolean => results[step] !== OPEN && results[step] !== RIGHT;
-  const codeOf = (step: number): number =>
-    overlooked.includes(step) ? OVERLOOKED : resultCode(team, step, results[step]);
   let done = 0;
   let correct = 0;
   let propagated = 0;
-  let firstFailure: FailureCause | undefined;
-  const limit = blockedBy === DEADLINE ? 'deadline' : blockedBy === BUDGET ? 'budget' : 'crash';
-  for (let step = 0; step < stepCount; step++) {
+  for (let step = 0; step < run.task.steps.length; step++) {
     const result = mostCommon(votes, step);
     results.push(result);
-    const code = codeOf(step);
-    host.log?.handedIn(run.logOffset + step, code);
-    if (code === STATE_LOST) totals.stateLost += 1 / stepCount;
-    if (code === CONTAMINATED) totals.contaminated += 1 / stepCount;
-    if (code !== RIGHT) firstFailure ??= code === OPEN ? limit : failureCause(code);
+    codes.push(overlooked.includes(step) ? OVERLOOKED : resultCode(team, step, result));
+    host.log?.handedIn(run.logOffset + step, codes[step]);
     if (result === OPEN) continue;
     done += 1;
     if (result === RIGHT) correct += 1;
-    else if (task.steps[step].needs.some(isWrong)) propagated += 1;
+    else if (run.task.steps[step].needs.some(isWrong)) propagated += 1;
   }
+  return { results, codes, done, correct, propagated, overlooked: overlooked.length };
+}
+
+/** Why steps were left open, if any were. */
+function findLimit({ run }: Team): 'deadline' | 'budget' | 'crash' {
+  if (run.blockedBy === DEADLINE) return 'deadline';
+  return run.blockedBy === BUDGET ? 'budget' : 'crash';
+}
+
+/** The cause at the first step that is not right, or else a late answer. Undefined if the task succeeded. */
+function findFailure(team: Team, { codes }: Submission): FailureCause | undefined {
+  const code = codes.find((one) => one !== RIGHT);
+  if (code === undefined) return inTime(team.host.now, team.run.task.deadline) ? undefined : 'deadline';
+  if (code === OPEN) return findLimit(team);
+  if (code === OVERLOOKED) return 'overlooked';
+  return code === STATE_LOST ? 'stateLost' : 'error';
+}
+
+function addToTotals({ values, run, totals }: Team, submission: Submission, seconds: number): void {
+  const stepCount = run.task.steps.length;
+  for (const code of submission.codes) {
+    if (code === STATE_LOST) totals.stateLost += 1 / stepCount;
+    if (code === CONTAMINATED) totals.contaminated += 1 / stepCount;
+  }
+  addUsage(totals, run.usage);
+  totals.agentTurns += busySeconds(run.usage) / values.turnSeconds;
+  totals.submittedTasks += 1;
+  totals.agentSeconds += seconds * run.agentCount;
+  totals.stoppedByDeadline += run.blockedBy === DEADLINE ? 1 : 0;
+  totals.stoppedByBudget += run.blockedBy === BUDGET ? 1 : 0;
+  totals.propagated += submission.propagated / stepCount;
+  totals.overlooked += submission.overlooked / stepCount;
+  totals.stepsDone += submission.done;
+}
+
+/** Logs the causes of a failure and the task's replay, if the run keeps a trail. */
+function logReplay<V extends TeamValues>(
+  team: Team<V>,
+  design: Design<V>,
+  { results, codes }: Submission,
+  hasFailed: boolean,
+): void {
+  const { host, run } = team;
+  if (!run.trail) return;
+  const step = results.findIndex((result) => result !== RIGHT);
+  const failure = { step, result: results[step], code: codes[step], limit: findLimit(team) };
+  const causes = hasFailed ? traceFailure(team, run.trail, failure) : [];
+  const steps = results.map((result, i) => ({ skill: run.task.steps[i].skill, result, code: codes[i] }));
+  host.log?.failed(run.logOffset, causes);
+  host.log?.finished(createReplay(team, design, run.trail, { steps, causes }));
+}
+
+/** Builds the answer from the most common result of each step, and adds the task to the totals. */
+export function submitAnswer<V extends TeamValues>(team: Team<V>, design: Design<V>): Answer {
+  const { host, values, run, totals } = team;
+  const { task } = run;
+  const stepCount = task.steps.length;
+  const submission = collectResults(team);
+  const { results, done, correct, overlooked } = submission;
   const judged = updateReputations(team, results);
   payRewards(team, results);
   const seconds = host.now - run.startedAt;
   for (let agent = run.firstAgent; agent < run.firstAgent + run.agentCount; agent++)
     trimLoggedTime(team, agent);
-  addUsage(totals, run.usage);
-  totals.agentTurns += busySeconds(run.usage) / values.turnSeconds;
-  if (!inTime(host.now, task.deadline)) firstFailure ??= 'deadline';
-  if (firstFailure) totals.failures[firstFailure] += 1;
-  if (run.trail) {
-    const step = results.findIndex((result) => result !== RIGHT);
-    const failure = { step, result: results[step], code: codeOf(step), limit } as const;
-    const causes = firstFailure ? traceFailure(team, run.trail, failure) : [];
-    const steps = results.map((result, i) => ({ skill: task.steps[i].skill, result, code: codeOf(i) }));
-    host.log?.failed(run.logOffset, causes);
-    host.log?.finished(createReplay(team, design, run.trail, { steps, causes }));
-  }
+  addToTotals(team, submission, seconds);
+  const failure = findFailure(team, submission);
+  if (failure) totals.failures[failure] += 1;
+  logReplay(team, design, submission, failure !== undefined);
   host.log?.followed(findSubmitter(team), RULES.submit);
-  totals.submittedTasks += 1;
-  totals.agentSeconds += seconds * run.agentCount;
-  totals.stoppedByDeadline += blockedBy === DEADLINE ? 1 : 0;
-  totals.stoppedByBudget += blockedBy === BUDGET ? 1 : 0;
-  totals.propagated += propagated / stepCount;
-  totals.overlooked += overlooked.length / stepCount;
-  totals.stepsDone += done;
   const answer: Answer = {
     serial: task.serial,
     right: correct === stepCount,
@@ -86,7 +128,7 @@ export function submitAnswer<V extends TeamValues>(team: Team<V>, design: Design
     turns: seconds / values.turnSeconds,
     tokens: run.groups.reduce((sum, { spent }) => sum + spent, 0),
   };
-  if (done + overlooked.length < stepCount) answer.cut = limit;
+  if (done + overlooked < stepCount) answer.cut = findLimit(team);
   if (task.without) answer.judged = judged;
   if (run.modelAttempts) answer.attempts = run.modelAttempts;
   return answer;
