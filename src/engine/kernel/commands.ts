@@ -34,51 +34,31 @@ export function validateCommand(world: WorldContext, command: Command): string |
   if (typeof command !== 'object' || command === null) return `command: ${show(command)}; expected an object`;
   if (typeof command.time !== 'number' || !(command.time >= 0) || command.time === Infinity)
     return `command.time: ${show(command.time)}; expected simulated seconds, 0 or more`;
-  const agent = (key: 'agent' | 'from' | 'to') => {
-    const value = command[key];
-    return Number.isInteger(value) && (value as number) >= 0 && (value as number) < world.n
-      ? null
-      : `command.${key}: ${show(value)}; expected the number of an agent, 0 to ${world.n - 1}`;
-  };
   switch (command.do) {
     case 'crash':
     case 'restart':
     case 'inject':
     case 'isolate':
-      return agent('agent');
+      return validateAgent(world, command);
     case 'act':
-      return agent('agent') ?? validateAction(world, command);
+      return validateAgent(world, command) ?? validateAction(world, command);
     case 'heal':
-      if (command.from === undefined && command.agent !== undefined) return agent('agent');
-      if (command.from === undefined && command.to === undefined) return null;
-      return agent('from') ?? agent('to');
+      return validateHeal(world, command);
     case 'slow':
-      if (typeof command.value !== 'number' || !(command.value > 0) || command.value > 1e6)
-        return `command.value: ${show(command.value)}; expected a latency factor above 0 and at most 1000000`;
-      if (command.from === undefined && command.agent !== undefined) return agent('agent');
-      return agent('from') ?? agent('to') ?? validateLink(world, command);
+      return validateSlow(world, command);
     case 'cut':
-      return agent('from') ?? agent('to') ?? validateLink(world, command);
+      return validateLink(world, command);
     case 'partition':
-      return Array.isArray(command.groups) &&
-        command.groups.length === world.n &&
-        command.groups.every((group) => Number.isInteger(group) && group >= 0 && group < 65536)
-        ? null
-        : `command.groups: expected ${world.n} whole numbers, one group per agent`;
+      return validatePartition(world, command);
     case 'delay':
     case 'duplicate':
-      if (!Number.isFinite(command.until) || Number(command.until) < command.time)
-        return `command.until: ${show(command.until)}; expected an arrival time of at least ${command.time} s`;
-      return validateArrival(command) ?? agent('from') ?? agent('to');
+      return validateResend(world, command);
     case 'drop':
-      if (command.from !== undefined) return validateArrival(command) ?? agent('from') ?? agent('to');
-      return Number.isSafeInteger(command.message)
-        ? null
-        : `command.message: ${show(command.message)}; expected the serial number of a message`;
+      return validateDrop(world, command);
     case 'freeze':
     case 'exploit':
     case 'forget':
-      return validateLearnerCommand(world, command, agent);
+      return validateLearnerCommand(world, command);
     case 'place':
       return validatePlace(world, command);
     case 'set':
@@ -88,25 +68,74 @@ export function validateCommand(world: WorldContext, command: Command): string |
   }
 }
 
+function validateAgent(
+  world: WorldContext,
+  command: Command,
+  key: 'agent' | 'from' | 'to' = 'agent',
+): string | null {
+  const value = command[key];
+  return value !== undefined && Number.isInteger(value) && value >= 0 && value < world.n
+    ? null
+    : `command.${key}: ${show(value)}; expected the number of an agent, 0 to ${world.n - 1}`;
+}
+
+const validateEnds = (world: WorldContext, command: Command): string | null =>
+  validateAgent(world, command, 'from') ?? validateAgent(world, command, 'to');
+
+/** `heal` and `slow` apply to a link if they have `from`. */
+const targetsAgent = ({ from, agent }: Command): boolean => from === undefined && agent !== undefined;
+
+function validateHeal(world: WorldContext, command: Command): string | null {
+  if (targetsAgent(command)) return validateAgent(world, command);
+  const healsAll = command.from === undefined && command.to === undefined;
+  return healsAll ? null : validateEnds(world, command);
+}
+
+function validateSlow(world: WorldContext, command: Command): string | null {
+  if (typeof command.value !== 'number' || !(command.value > 0) || command.value > 1e6)
+    return `command.value: ${show(command.value)}; expected a latency factor above 0 and at most 1000000`;
+  return targetsAgent(command) ? validateAgent(world, command) : validateLink(world, command);
+}
+
+function validatePartition(world: WorldContext, { groups }: Command): string | null {
+  const isGroup = (group: number): boolean => Number.isInteger(group) && group >= 0 && group < 65536;
+  return Array.isArray(groups) && groups.length === world.n && groups.every(isGroup)
+    ? null
+    : `command.groups: expected ${world.n} whole numbers, one group per agent`;
+}
+
+function validateResend(world: WorldContext, command: Command): string | null {
+  if (!Number.isFinite(command.until) || Number(command.until) < command.time)
+    return `command.until: ${show(command.until)}; expected an arrival time of at least ${command.time} s`;
+  return validateArrival(command) ?? validateEnds(world, command);
+}
+
+/** The message is identified by its ends and its arrival time, or else by its serial number. */
+function validateDrop(world: WorldContext, command: Command): string | null {
+  if (command.from !== undefined) return validateArrival(command) ?? validateEnds(world, command);
+  return Number.isSafeInteger(command.message)
+    ? null
+    : `command.message: ${show(command.message)}; expected the serial number of a message`;
+}
+
 function validateArrival({ value, message = 0 }: Command): string | null {
   if (typeof value !== 'number')
     return `command.value: ${show(value)}; expected the arrival time of a message`;
   return Number.isInteger(message) ? null : `command.message: ${show(message)}; expected a whole number`;
 }
 
-function validateLearnerCommand(
-  world: WorldContext,
-  command: Command,
-  agent: (key: 'agent') => string | null,
-): string | null {
+function validateLearnerCommand(world: WorldContext, command: Command): string | null {
   if (!world.layers.some(({ module }) => module.hand))
     return `command.do: ${command.do}; this scenario has no reinforcement learner`;
   if (command.value !== undefined && typeof command.value !== 'boolean')
     return `command.value: ${show(command.value)}; expected true or false`;
-  return command.agent === undefined ? null : agent('agent');
+  return command.agent === undefined ? null : validateAgent(world, command);
 }
 
-function validateLink(world: WorldContext, { from = 0, to = 0 }: Command): string | null {
+function validateLink(world: WorldContext, command: Command): string | null {
+  const problem = validateEnds(world, command);
+  if (problem !== null) return problem;
+  const { from = 0, to = 0 } = command;
   return adjacent(world.graph, from, to)
     ? null
     : `command.to: ${to} is not a neighbour of ${from}; expected a link of the topology`;
@@ -141,9 +170,7 @@ export function applyCommand(world: WorldContext, command: Command): void {
     case 'restart':
       return world.restart(agent);
     case 'inject':
-      if (world.alive[agent])
-        for (const { module, state, host, values } of world.layers)
-          module.inject?.(state, host, values, agent);
+      if (world.alive[agent]) inject(world, agent);
       return mark(`Injected at agent ${agent}.`, agent);
     case 'act':
       return applyAction(world, command);
@@ -168,13 +195,7 @@ export function applyCommand(world: WorldContext, command: Command): void {
     case 'freeze':
     case 'exploit':
     case 'forget':
-      for (const { module, state, host, values } of world.layers)
-        for (let one = Math.max(0, agent); one <= (agent < 0 ? world.n - 1 : agent); one++)
-          module.hand?.(state, host, values, command.do, one, value !== false);
-      return mark(
-        `${agent < 0 ? 'All agents' : `Agent ${agent}`}: ${learnerEffect(command.do, value !== false)}.`,
-        agent,
-      );
+      return mark(commandLearners(world, command.do, agent, value !== false), agent);
     case 'place':
       return place(world, command);
     case 'drop':
@@ -195,6 +216,10 @@ export function applyCommand(world: WorldContext, command: Command): void {
 }
 
 const describeLink = (from: number, to: number): string => `The link between agent ${from} and agent ${to}`;
+
+function inject({ layers }: WorldContext, agent: number): void {
+  for (const { module, state, host, values } of layers) module.inject?.(state, host, values, agent);
+}
 
 function setLinkFactor({ links }: WorldContext, from: number, to: number, factor: number): void {
   links.setFactor(from, to, factor);
@@ -223,6 +248,14 @@ function heal(world: WorldContext, agent: number, from: number, to: number): str
   for (const slowed of world.links.agentFactors.keys()) slowAgent(world, slowed, 1);
   world.links.healAll();
   return 'All links were restored.';
+}
+
+/** Passes a command to one agent's learner, or to all if `agent` is -1. Returns the text for the timeline. */
+function commandLearners(world: WorldContext, command: LearnerCommand, agent: number, on: boolean): string {
+  const [first, last] = agent < 0 ? [0, world.n - 1] : [agent, agent];
+  for (const { module, state, host, values } of world.layers)
+    for (let one = first; one <= last; one++) module.hand?.(state, host, values, command, one, on);
+  return `${agent < 0 ? 'All agents' : `Agent ${agent}`}: ${learnerEffect(command, on)}.`;
 }
 
 function learnerEffect(command: LearnerCommand, on: boolean): string {

@@ -17,6 +17,8 @@ export type Parsed =
   | { ok: true; scenario: Scenario; notices?: string[] }
   | { ok: false; problems: Problem[] };
 
+type Report = (path: string, message: string) => void;
+
 const required = new Set<string>(['topology', 'network', 'protocol', 'environment']);
 const fields = new Set<string>(['version', 'title', 'seed', 'agents', '$schema', ...single, ...several]);
 const MAX_AGENTS = 1_000_000;
@@ -34,42 +36,21 @@ export function* parsing(written: unknown): Resumable<Parsed> {
   const notices: string[] = [];
   const json = upgradeScenario(migrate(written), notices);
   const problems: Problem[] = [];
-  const report = (path: string, message: string) => problems.push({ path, message });
+  const report: Report = (path, message) => problems.push({ path, message });
   if (typeof json !== 'object' || json === null || Array.isArray(json))
     return { ok: false, problems: [{ path: '', message: `scenario: ${show(json)}; expected an object` }] };
   const given = json as Record<string, unknown>;
-  for (const key of Object.keys(given))
-    if (!fields.has(key))
-      report(key, `${show(key)} is not a field of a scenario; expected ${[...fields].join(', ')}`);
-  if (given.version !== 1) report('version', `version: ${show(given.version)}; expected 1`);
-  if (!Number.isSafeInteger(given.seed)) report('seed', `seed: ${show(given.seed)}; expected a whole number`);
-  const agents = given.agents;
-  if (!Number.isInteger(agents) || (agents as number) < 1 || (agents as number) > MAX_AGENTS)
-    report('agents', `agents: ${show(agents)}; expected a whole number from 1 to ${MAX_AGENTS}`);
-  if (given.title !== undefined && (typeof given.title !== 'string' || given.title.length > 200))
-    report('title', `title: ${show(given.title)}; expected text of at most 200 characters`);
-  const scenario: Record<string, unknown> = { version: 1, seed: given.seed, agents };
+  checkPlainFields(given, report);
+  const scenario: Record<string, unknown> = { version: 1, seed: given.seed, agents: given.agents };
   if (given.title !== undefined) scenario.title = given.title;
-  for (const name of single) {
-    if (given[name] === undefined) {
-      if (required.has(name)) report(name, `${name}: nothing; expected an object with an id`);
-      continue;
-    }
-    scenario[name] = yield* parseChoice(name, name, given[name], report);
+  for (const family of single) {
+    if (given[family] !== undefined)
+      scenario[family] = yield* parseChoice(family, family, given[family], report);
+    else if (required.has(family)) report(family, `${family}: nothing; expected an object with an id`);
   }
-  for (const name of several) {
-    const list = given[name];
-    if (list === undefined) continue;
-    if (!Array.isArray(list) || list.length > 10)
-      report(name, `${name}: ${show(list)}; expected a list of at most 10`);
-    else {
-      const choices = [];
-      for (const [i, choice] of list.entries())
-        choices.push(yield* parseChoice(name, `${name}.${i}`, choice, report));
-      scenario[name] = choices;
-    }
-  }
-  const count = (name: SeveralFamily) => (scenario[name] as unknown[] | undefined)?.length ?? 0;
+  for (const family of several)
+    if (given[family] !== undefined) scenario[family] = yield* parseChoices(family, given[family], report);
+  const count = (family: SeveralFamily) => (scenario[family] as unknown[] | undefined)?.length ?? 0;
   if (count('faults') + count('remedies') > MAX_FAULTS_AND_REMEDIES)
     report(
       'remedies',
@@ -80,33 +61,62 @@ export function* parsing(written: unknown): Resumable<Parsed> {
     : { ok: true, scenario: scenario as unknown as Scenario, ...(notices.length > 0 && { notices }) };
 }
 
+/** Reports unknown fields, and checks those that name no module. */
+function checkPlainFields(given: Record<string, unknown>, report: Report): void {
+  for (const key of Object.keys(given))
+    if (!fields.has(key))
+      report(key, `${show(key)} is not a field of a scenario; expected ${[...fields].join(', ')}`);
+  if (given.version !== 1) report('version', `version: ${show(given.version)}; expected 1`);
+  if (!Number.isSafeInteger(given.seed)) report('seed', `seed: ${show(given.seed)}; expected a whole number`);
+  const agents = given.agents;
+  if (!Number.isInteger(agents) || (agents as number) < 1 || (agents as number) > MAX_AGENTS)
+    report('agents', `agents: ${show(agents)}; expected a whole number from 1 to ${MAX_AGENTS}`);
+  if (given.title !== undefined && (typeof given.title !== 'string' || given.title.length > 200))
+    report('title', `title: ${show(given.title)}; expected text of at most 200 characters`);
+}
+
+function* parseChoices(family: SeveralFamily, list: unknown, report: Report): Resumable<(Choice | null)[]> {
+  if (!Array.isArray(list) || list.length > 10) {
+    report(family, `${family}: ${show(list)}; expected a list of at most 10`);
+    return [];
+  }
+  const choices = [];
+  for (const [i, choice] of list.entries())
+    choices.push(yield* parseChoice(family, `${family}.${i}`, choice, report));
+  return choices;
+}
+
+/** A module's id and all its parameter values. Null if the module itself is invalid. */
 function* parseChoice(
-  name: keyof typeof catalog,
+  family: keyof typeof catalog,
   path: string,
   given: unknown,
-  report: (path: string, message: string) => void,
+  report: Report,
 ): Resumable<Choice | null> {
   if (typeof given !== 'object' || given === null || Array.isArray(given)) {
     report(path, `${path}: ${show(given)}; expected an object with an id`);
     return null;
   }
   const { id, ...written } = given as Record<string, unknown>;
-  if (isProgram(name, id)) {
-    const problem = findProgramProblem(name, written.source, `${path}.source`);
+  if (isProgram(family, id)) {
+    const problem = findProgramProblem(family, written.source, `${path}.source`);
     if (problem !== null) {
       report(`${path}.source`, problem);
       return null;
     }
   }
-  const entry = isProgram(name, id) ? resolveModule(name, given as Choice) : findModule(name, id);
+  const entry = isProgram(family, id) ? resolveModule(family, given as Choice) : findModule(family, id);
   if (!entry) {
-    report(`${path}.id`, `${path}.id: ${show(id)}; expected one of ${[...catalog[name].keys()].join(', ')}`);
+    report(
+      `${path}.id`,
+      `${path}.id: ${show(id)}; expected one of ${[...catalog[family].keys()].join(', ')}`,
+    );
     return null;
   }
-  const rest = Object.fromEntries(
+  const values = Object.fromEntries(
     Object.entries(written).map(([key, value]) => [currentKey(entry.params, key), value]),
   );
-  for (const [key, value] of Object.entries(rest)) {
+  for (const [key, value] of Object.entries(values)) {
     if (!Object.hasOwn(entry.params, key)) {
       report(
         `${path}.${key}`,
@@ -118,7 +128,7 @@ function* parseChoice(
     const problem = param.kind === 'text' ? yield* checkText(param, value, at) : checkValue(param, value, at);
     if (problem !== null) report(at, problem);
   }
-  return { id: entry.id, ...fill(entry.params, rest) };
+  return { id: entry.id, ...fill(entry.params, values) };
 }
 
 /** The scenario with all defaults filled in. Throws a RangeError that lists every problem. */
