@@ -39,7 +39,7 @@ interface Outcome {
   ended: string;
 }
 
-/** Executes one run of a study and returns its row. */
+/** Executes one run of a study and returns its row. `isLate` asks it to yield sooner, and changes no result. */
 export function* executeRun(
   study: Study,
   run: Run,
@@ -81,34 +81,7 @@ function* simulate(study: Study, scenario: Scenario, isLate?: () => boolean): Re
   });
   yield* world.startup.initialization;
   const monitor = monitorOf(world, study);
-  const end = study.seconds ?? study.maxSeconds ?? MAX_SECONDS;
-  const stopsAtVerdict = study.seconds === undefined && !monitor;
-  const isSettled = () => stopsAtVerdict && hasVerdict(world);
-  const maxEvents = study.maxEvents ?? defaultEventLimit(world.n, study.seconds);
-  const nextLimit = () => Math.min(world.handled + CHUNK, maxEvents);
-  let isCutShort = false;
-  for (let last = nextLimit(); ; ) {
-    const until = Math.min(end, monitor?.next ?? end);
-    // Only a verdict or the event limit can end a run between two simultaneous messages.
-    const isExact = stopsAtVerdict || world.handled > 0.9 * maxEvents - 2 * CHUNK;
-    const hasArrived = yield* advanceResumable(
-      world,
-      until,
-      last - world.handled,
-      isSettled,
-      isLate,
-      isExact ? 'verdict' : 'chunk',
-    );
-    yield;
-    if (world.verdict !== null) break;
-    if (hasArrived) {
-      if (world.now >= until) monitor?.check();
-      if (world.now >= end || monitor?.isReached || isSettled()) break;
-    } else last = nextLimit();
-    isCutShort =
-      world.handled >= maxEvents || (study.maxEvents === undefined && world.queue.size > MAX_PENDING_EVENTS);
-    if (isCutShort) break;
-  }
+  const isCutShort = yield* advanceToEnd(world, study, monitor, isLate);
   const programError = programErrorIn(world.verdict);
   if (programError !== null)
     throw new RangeError(`The program failed with seed ${scenario.seed}. ${programError}`);
@@ -117,4 +90,40 @@ function* simulate(study: Study, scenario: Scenario, isLate?: () => boolean): Re
   // A run that misses its threshold has not succeeded, whatever another layer's verdict says.
   const state = monitor && world.verdict === null ? 'running' : verdictOf(world).state;
   return { world, ended: state === 'running' ? 'time' : state };
+}
+
+/** Runs until a verdict, the time limit or the monitor's threshold. Returns true if an event limit came first. */
+function* advanceToEnd(
+  world: World,
+  study: Study,
+  monitor: ReturnType<typeof monitorOf>,
+  isLate?: () => boolean,
+): Resumable<boolean> {
+  const end = study.seconds ?? study.maxSeconds ?? MAX_SECONDS;
+  const stopsAtVerdict = study.seconds === undefined && !monitor;
+  const isSettled = () => stopsAtVerdict && hasVerdict(world);
+  const maxEvents = study.maxEvents ?? defaultEventLimit(world.n, study.seconds);
+  const nextChunkEnd = () => Math.min(world.handled + CHUNK, maxEvents);
+  let chunkEnd = nextChunkEnd();
+  for (;;) {
+    const until = Math.min(end, monitor?.next ?? end);
+    // Only a verdict or the event limit can end a run between two simultaneous messages.
+    const isExact = stopsAtVerdict || world.handled > 0.9 * maxEvents - 2 * CHUNK;
+    const hasArrived = yield* advanceResumable(
+      world,
+      until,
+      chunkEnd - world.handled,
+      isSettled,
+      isLate,
+      isExact ? 'verdict' : 'chunk',
+    );
+    yield;
+    if (world.verdict !== null) return false;
+    if (hasArrived) {
+      if (world.now >= until) monitor?.check();
+      if (world.now >= end || monitor?.isReached || isSettled()) return false;
+    } else chunkEnd = nextChunkEnd();
+    const isQueueFull = study.maxEvents === undefined && world.queue.size > MAX_PENDING_EVENTS;
+    if (world.handled >= maxEvents || isQueueFull) return true;
+  }
 }

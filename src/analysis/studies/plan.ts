@@ -22,15 +22,23 @@ const MAX_SEEDS = 1_000_000;
  */
 export const plan = (study: Study): Plan => atOnce(planResumable(study));
 
-/** The resumable form of `plan`. */
+/** What the cells that were planned so far say about the study's metrics. */
+interface MetricSurvey {
+  /** The metrics that at least one cell has. */
+  measured: Set<string>;
+  /** The metrics that a cell lacks, each with the metrics that this cell has. */
+  missing: Map<string, readonly string[]>;
+  /** The measures that are a percentage wherever they exist. */
+  shares: Study['measure'];
+}
+
+/** The resumable form of `plan`. A cell that is too large for `maxAgents` is an error too. */
 export function* planResumable(study: Study, maxAgents = Infinity): Resumable<Plan> {
   checkShape(study);
   const cells = new Map<string, Cell>();
   const usedPaths = new Set<string>();
-  const measured = new Set<string>();
-  const missing = new Map<string, readonly string[]>();
   const notices = new Set<string>();
-  let shares = study.measure;
+  const survey: MetricSurvey = { measured: new Set(), missing: new Map(), shares: study.measure };
   for (const point of pointsOf(study))
     for (const [design, patch] of Object.entries(study.designs)) {
       yield;
@@ -47,32 +55,45 @@ export function* planResumable(study: Study, maxAgents = Infinity): Resumable<Pl
       );
       const excess = excessOf(scenario, maxAgents);
       if (excess !== null) throw new RangeError(excess);
-      const all = studyMetricsOf(scenario);
-      const names = [...all.keys()];
-      if (study.reach) resolveMetricId(study.reach.measure, names);
-      if (study.settle) resolveMetricId(study.settle.measure, names);
-      // Every cell must have the first metric. The others must exist in at least one cell.
-      const terms = namesFor(study, design).flatMap((name, i) =>
-        termsOf(name).map((term) => [i, term] as const),
-      );
-      for (const [i, name] of terms) {
-        if (i > 0 && !hasMetric(name, names)) {
-          missing.set(name, names);
-          continue;
-        }
-        measured.add(name);
-        const legacy = legacyMetric(name, names);
-        if (legacy) notices.add(legacy.notice);
-        if (all.get(resolveMetricId(name, names))?.unit !== '%' || study.measure[i].includes('/'))
-          shares = shares.filter((one) => one !== study.measure[i]);
-      }
+      surveyMetrics(study, design, scenario, survey, notices);
       cells.set(key, cell);
     }
-  for (const [name, all] of missing) if (!measured.has(name)) resolveMetricId(name, all);
+  const { measured, missing, shares } = survey;
+  // Resolving a metric that no cell has throws the error that lists the choices.
+  for (const [name, available] of missing) if (!measured.has(name)) resolveMetricId(name, available);
   for (const path of Object.keys(study.vary))
     if (!usedPaths.has(path))
       throw new RangeError(`vary.${path}: no design has it; ${yield* expectedAt(study, path)}`);
   return { cells: [...cells.values()], shares, ...(notices.size > 0 && { notices: [...notices] }) };
+}
+
+/** Adds one cell to the survey. Every cell must have the first measure, and the metrics of the stop conditions. */
+function surveyMetrics(
+  study: Study,
+  design: string,
+  scenario: Scenario,
+  survey: MetricSurvey,
+  notices: Set<string>,
+): void {
+  const metrics = studyMetricsOf(scenario);
+  const available = [...metrics.keys()];
+  if (study.reach) resolveMetricId(study.reach.measure, available);
+  if (study.settle) resolveMetricId(study.settle.measure, available);
+  const terms = namesFor(study, design).flatMap((name, position) =>
+    termsOf(name).map((term) => [position, term] as const),
+  );
+  for (const [position, term] of terms) {
+    if (position > 0 && !hasMetric(term, available)) {
+      survey.missing.set(term, available);
+      continue;
+    }
+    survey.measured.add(term);
+    const legacy = legacyMetric(term, available);
+    if (legacy) notices.add(legacy.notice);
+    const measure = study.measure[position];
+    const isShare = metrics.get(resolveMetricId(term, available))?.unit === '%' && !measure.includes('/');
+    if (!isShare) survey.shares = survey.shares.filter((share) => share !== measure);
+  }
 }
 
 /** The JSON of a cell's scenario, with the study's first seed. */
@@ -83,23 +104,20 @@ export function scenarioOf(study: Study, { design, values }: Cell): Record<strin
 
 const isObject = (value: unknown): value is object => typeof value === 'object' && value !== null;
 
+function fail(text: string): never {
+  throw new RangeError(text);
+}
+
 /** Studies can come from files, so no field's type can be trusted. */
-function checkShape({
-  vary,
-  points = [],
-  designs,
-  seeds,
-  until,
-  against,
-  measure,
-  seconds,
-  reach,
-  settle,
-  maxEvents,
-}: Study): void {
-  const fail = (text: string): never => {
-    throw new RangeError(text);
-  };
+function checkShape(study: Study): void {
+  checkCollections(study);
+  checkComparison(study);
+  checkStopConditions(study);
+  checkVariedPaths(study);
+  checkCellCount(study);
+}
+
+function checkCollections({ vary, points = [], designs, measure }: Study): void {
   if (!isObject(vary)) fail(`vary: ${show(vary)}; expected lists of values by their paths`);
   if (!Array.isArray(points) || !points.every(isObject))
     fail(`points: ${show(points)}; expected a list of objects with values by their paths`);
@@ -108,6 +126,9 @@ function checkShape({
     if (!isObject(patch)) fail(`designs.${name}: ${show(patch)}; expected values by their paths`);
   if (!Array.isArray(measure) || !measure.every((name) => typeof name === 'string'))
     fail(`measure: ${show(measure)}; expected a list of names`);
+}
+
+function checkComparison({ designs, measure, seeds, against }: Study): void {
   if (Object.keys(designs).length === 0) fail('designs: none; expected at least one');
   if (measure.length === 0)
     fail('measure: nothing; expected at least one metric, such as world.sent (--metric on the command line)');
@@ -115,6 +136,9 @@ function checkShape({
     fail(`seeds: ${show(seeds)}; expected a whole number from 1 to ${MAX_SEEDS}`);
   if (against !== undefined && !Object.hasOwn(designs, against))
     fail(`against: ${show(against)}; expected one of ${Object.keys(designs).join(', ')}`);
+}
+
+function checkStopConditions({ seconds, maxEvents, until, reach, settle }: Study): void {
   if (seconds !== undefined && !(seconds > 0 && seconds < Infinity))
     fail(`seconds: ${show(seconds)}; expected simulated seconds above 0`);
   if (maxEvents !== undefined && !(Number.isSafeInteger(maxEvents) && maxEvents > 0))
@@ -125,7 +149,9 @@ function checkShape({
     fail(`reach: ${reach.measure}; expected either atLeast or atMost, and a check interval above 0`);
   if (settle && !(settle.seconds > 0))
     fail(`settle.seconds: ${show(settle.seconds)}; expected simulated seconds above 0`);
-  let cells = Object.keys(designs).length;
+}
+
+function checkVariedPaths({ vary, measure }: Study): void {
   for (const [path, values] of Object.entries(vary)) {
     if (path === 'seed')
       fail('vary.seed: the seed cannot be varied; expected the number of seeds in "seeds"');
@@ -135,9 +161,13 @@ function checkShape({
       );
     if (!Array.isArray(values)) fail(`vary.${path}: ${show(values)}; expected a list of values`);
     if (values.length === 0) fail(`vary.${path}: no values; expected at least one`);
-    cells *= values.length;
   }
-  cells += points.length * Object.keys(designs).length;
+}
+
+function checkCellCount({ vary, points = [], designs }: Study): void {
+  const designCount = Object.keys(designs).length;
+  const gridCells = Object.values(vary).reduce((count, values) => count * values.length, designCount);
+  const cells = gridCells + points.length * designCount;
   if (cells > MAX_CELLS) fail(`vary: ${cells} points and designs; expected at most ${MAX_CELLS}`);
 }
 
@@ -151,8 +181,8 @@ function pointsOf({ vary, points: others = [] }: Study): ByPath[] {
 
 /** A point's values for one design: overridden by the design, and without paths that it lacks. */
 function* valuesForDesign(study: Study, point: ByPath, design: string, patch: ByPath): Resumable<ByPath> {
-  const entries = Object.fromEntries(Object.entries(point).filter(([path]) => path.endsWith('.id')));
-  const scenario = yield* validatedScenario(study, design, { ...entries, ...patch });
+  const moduleIds = Object.fromEntries(Object.entries(point).filter(([path]) => path.endsWith('.id')));
+  const scenario = yield* validatedScenario(study, design, { ...moduleIds, ...patch });
   return Object.fromEntries(
     Object.entries(point)
       .filter(([path]) => valueAt(scenario, path) !== undefined || isLegacyParameter(scenario, path))
@@ -180,12 +210,13 @@ function* validatedScenario(
   throw new RangeError(messages.join('\n'));
 }
 
+/** The end of an error about an unknown path: the paths beside it in the first design. */
 function* expectedAt({ scenario, designs }: Study, path: string): Resumable<string> {
   const [patch] = Object.values(designs);
   const parsed = yield* parsing(normalizeScenario(patched(scenario, patch)).scenario);
   const complete = parsed.ok ? parsed.scenario : {};
-  const owner = path.slice(0, Math.max(0, path.lastIndexOf('.')));
-  const there = owner === '' ? undefined : valueAt(complete, owner);
-  const names = Object.keys(there ?? complete).map((key) => (there ? `${owner}.${key}` : key));
+  const parentPath = path.slice(0, Math.max(0, path.lastIndexOf('.')));
+  const parent = parentPath === '' ? undefined : valueAt(complete, parentPath);
+  const names = Object.keys(parent ?? complete).map((key) => (parent ? `${parentPath}.${key}` : key));
   return `expected one of ${names.join(', ')}`;
 }
