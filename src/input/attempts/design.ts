@@ -155,26 +155,64 @@ function chooseTask(finder: ColumnFinder, models: readonly number[], taken: read
   const varying = named.filter((column) => finder.levels(column).count > 1);
   const [first = named.at(0) ?? -1, ...others] = varying;
   if (others.length === 0) return first;
-  const tasks = finder.levels(first, ...models);
+  const neverRepeats = finder.levels(first, ...models).count === rows.length;
+  return neverRepeats
+    ? preferRepeatedText(finder, models, first, others)
+    : preferFinerTask(finder, models, first, others);
+}
+
+/** `first` differs in every row of a system, so it may number the rows. A task's text that repeats evenly is better. */
+function preferRepeatedText(
+  finder: ColumnFinder,
+  models: readonly number[],
+  first: number,
+  others: readonly number[],
+): number {
   const name = quote(finder.name(first));
-  if (tasks.count === rows.length) {
-    const repeated = others.filter((column) => isBalanced(finder.levels(column, ...models), 2));
-    const text = repeated.find((column) => isTaskTextName(names[column]));
-    if (text === undefined) {
-      finder.doubt(
-        'task',
-        `${name} was read as the task, and never repeats.`,
-        repeated.map((column) => [column]),
-      );
-      return first;
-    }
+  const repeated = others.filter((column) => isBalanced(finder.levels(column, ...models), 2));
+  const text = repeated.find((column) => isTaskTextName(finder.table.names[column]));
+  if (text === undefined) {
     finder.doubt(
       'task',
-      `${quote(finder.name(text))} was read as the task, because ${name} differs in every row.`,
-      [[first]],
+      `${name} was read as the task, and never repeats.`,
+      repeated.map((column) => [column]),
     );
-    return text;
+    return first;
   }
+  finder.doubt(
+    'task',
+    `${quote(finder.name(text))} was read as the task, because ${name} differs in every row.`,
+    [[first]],
+  );
+  return text;
+}
+
+/** Whether `column` may tell apart the tasks within each value of `collection`. */
+function namesTasksWithin(
+  finder: ColumnFinder,
+  models: readonly number[],
+  collection: number,
+  column: number,
+): boolean {
+  const { names, rows } = finder.table;
+  const collections = finder.levels(collection).count;
+  if (finder.levels(column).count <= collections) return false;
+  const isRepeated = finder.levels(column, collection, ...models).count < rows.length;
+  if (isRepeated) return true;
+  const hasFewCollections = rows.length > 4 * collections * collections;
+  return hasFewCollections && !isRepeatName(names[column]) && !/\d/.test(rows[0].cells[collection]);
+}
+
+/** `first` repeats, so it may name a collection of tasks that one of the `others` tells apart. */
+function preferFinerTask(
+  finder: ColumnFinder,
+  models: readonly number[],
+  first: number,
+  others: readonly number[],
+): number {
+  const { names, rows } = finder.table;
+  const tasks = finder.levels(first, ...models);
+  const name = quote(finder.name(first));
   const finer = others.filter(
     (column) => divides(finder.levels(column), tasks) && !isSettingName(names[column]),
   );
@@ -183,29 +221,18 @@ function chooseTask(finder: ColumnFinder, models: readonly number[], taken: read
   if (isNumbered || finer.length === 0) return first;
   const id = findIdOfText(finder, first, models);
   if (id !== undefined) return id;
-  const count = finder.levels(first).count;
   const mayBeCollection =
     isCollectionName(names[first]) || names[first] === ADDED.entry || /^(?:prompt|test)/i.test(names[first]);
-  const within = finer.find((column) => {
-    const own = finder.levels(column, first, ...models);
-    const isRepeated = own.count < rows.length && finder.levels(column).count > count;
-    return (
-      isRepeated ||
-      (rows.length > 4 * count * count &&
-        !isRepeatName(names[column]) &&
-        finder.levels(column).count > count &&
-        !/\d/.test(rows[0].cells[first]))
-    );
-  });
-  if (mayBeCollection && within !== undefined) {
-    const own = findIdOfText(finder, within, models);
-    if (own !== undefined) return own;
+  const inner = finer.find((column) => namesTasksWithin(finder, models, first, column));
+  if (mayBeCollection && inner !== undefined) {
+    const innerId = findIdOfText(finder, inner, models);
+    if (innerId !== undefined) return innerId;
     finder.doubt(
       'task',
-      `${quote(finder.name(within))} was read as the task, and ${name} as a kind of task.`,
+      `${quote(finder.name(inner))} was read as the task, and ${name} as a kind of task.`,
       [[first]],
     );
-    return within;
+    return inner;
   }
   const plausible = finer.filter(
     (column) => mayBeCollection || finder.levels(column, first, ...models).count < rows.length,
@@ -255,10 +282,121 @@ export const isOutcomeName = (name: string): boolean =>
   isErrorName(name) ||
   (['correct', 'answer', 'key', 'tokens', 'cost'] as const).some((role) => suitsRole(name, role));
 
+/** A design while its remaining columns are examined. */
+interface Draft extends Design {
+  finder: ColumnFinder;
+  taken: readonly number[];
+  /** The sets of rows that count as attempts at one task by one system. */
+  pools: Levels;
+}
+
+const isUnassigned = ({ taken, task, group, repeat }: Draft, column: number): boolean =>
+  ![...taken, ...task, ...group, ...repeat].includes(column);
+
+function splitsPools(draft: Draft, column: number): boolean {
+  const { finder, pools } = draft;
+  const hasRepeats = pools.count < finder.table.rows.length;
+  return isUnassigned(draft, column) && hasRepeats && divides(finder.levels(column), pools);
+}
+
+const hasFewLevels = (finder: ColumnFinder, column: number): boolean =>
+  finder.levels(column).count <= Math.min(MAX_SETTING_LEVELS, finder.table.rows.length / 2);
+
+function isSetting({ finder, task }: Draft, column: number): boolean {
+  const name = finder.table.names[column];
+  if (!isSettingName(name)) return false;
+  if (!hasFewLevels(finder, column) && finder.levels(...task).count !== 1) return false;
+  // The agents of one team are repeats.
+  return !(/^agent/i.test(name) && countsRuns(finder, column));
+}
+
+/** Adds a column to a role, and notes the doubt. A role that the user chose keeps its columns. */
+function separate(draft: Draft, role: 'task' | 'group', column: number): void {
+  const { finder } = draft;
+  const columns = draft[role];
+  const subject = role === 'task' ? 'Tasks with the same id' : 'Attempts';
+  const name = quote(finder.name(column));
+  if (finder.chosen[role] === undefined) {
+    finder.doubt(role, `${subject} that differ in ${name} were kept apart.`, [[...columns]]);
+    columns.push(column);
+  } else finder.doubt(role, `${subject} that differ in ${name} were pooled.`, [[...columns, column]]);
+  draft.pools = combine(draft.pools, finder.levels(column));
+}
+
+/** Data sets may use the same ids for different tasks. */
+function separateCollections(draft: Draft): void {
+  const { finder, repeat } = draft;
+  const { names, rows } = finder.table;
+  // Where the attempts at an id are numbered without a clash, uneven values are an outcome and no data set.
+  const numbers = repeat.filter((column) => names[column] !== ADDED.file && hasFewLevels(finder, column));
+  const variesByChance = (column: number): boolean =>
+    numbers.length > 0 &&
+    combine(draft.pools, finder.levels(...numbers)).count === rows.length &&
+    !isBalanced(combine(draft.pools, finder.levels(column)), 1);
+  for (const column of names.keys())
+    if (isCollectionName(names[column]) && splitsPools(draft, column) && !variesByChance(column))
+      separate(draft, 'task', column);
+}
+
+function separateNamedSettings(draft: Draft): void {
+  const { names } = draft.finder.table;
+  const isSeries = (column: number): boolean => names[column] === ADDED.series;
+  const seriesLast = [...names.keys()].toSorted((a, b) => Number(isSeries(a)) - Number(isSeries(b)));
+  for (const column of seriesLast)
+    if (splitsPools(draft, column) && isSetting(draft, column)) separate(draft, 'group', column);
+}
+
+/** A column whose values were all tried on the same tasks is a setting, or else it numbers the attempts. */
+function assignCrossedColumns(draft: Draft): void {
+  const { finder, task, group, repeat } = draft;
+  const { names, rows } = finder.table;
+  for (const column of names.keys()) {
+    if (isOutcomeName(names[column]) || !splitsPools(draft, column) || !hasFewLevels(finder, column))
+      continue;
+    const values = finder.levels(column);
+    if (!isCrossed(values, finder.levels(...task))) continue;
+    const isFlag = values.count === 2 && profileMarks(cellsOf(finder.table, column)).isBinary;
+    const isOnlyIndex = combine(draft.pools, values).count === rows.length;
+    const isRunNumber = countsRuns(finder, column);
+    if (isRunNumber && isOnlyIndex) repeat.push(column);
+    else if (isRunNumber && !isFlag && repeat.length > 0) {
+      finder.doubt('group', `Attempts that differ in ${quote(finder.name(column))} were pooled.`, [
+        [...group, column],
+      ]);
+      repeat.push(column);
+    } else separate(draft, 'group', column);
+  }
+}
+
+function separateQuestions(draft: Draft): void {
+  for (const [column, name] of draft.finder.table.names.entries())
+    if (isQuestionName(name) && splitsPools(draft, column)) separate(draft, 'task', column);
+}
+
+/** A setting that changes the prompt, or has ids of its own, divides no task. */
+function doubtPooledSettings(draft: Draft): void {
+  const { finder, group } = draft;
+  for (const [column, name] of finder.table.names.entries()) {
+    if (!isUnassigned(draft, column) || !isSetting(draft, column) || name === ADDED.series) continue;
+    if (divides(finder.levels(column), finder.levels(...group)))
+      finder.doubt('group', `Tasks that differ in ${quote(finder.name(column))} were pooled.`, [
+        [...group, column],
+      ]);
+  }
+}
+
+function doubtDifferingKeys({ finder, task, pools }: Draft): void {
+  const key = finder.candidates('key').find((column) => !isVagueKeyName(finder.table.names[column]));
+  if (key !== undefined && !task.includes(key) && divides(finder.levels(key), pools))
+    finder.doubt(
+      'task',
+      `Attempts at one task differ in ${quote(finder.name(key))}, so they may be different tasks, or have their options in another order.`,
+      [[...task, key]],
+    );
+}
+
 /** `taken` are the columns of the mark, the answer and the key. */
 export function findDesign(finder: ColumnFinder, taken: readonly number[]): Design {
-  const { table } = finder;
-  const { names, rows } = table;
   const [givenTask, givenGroup] = [finder.given('task'), finder.given('group')];
   const models = givenGroup ?? findModelColumn(finder, [...taken, ...(givenTask ?? [])]);
   const task = givenTask ?? [chooseTask(finder, models, taken)].filter((column) => column >= 0);
@@ -267,74 +405,13 @@ export function findDesign(finder: ColumnFinder, taken: readonly number[]): Desi
     (column) => !task.includes(column) && !group.includes(column),
   );
   if (task.length === 0) return { task, group, repeat };
-  const isFree = (column: number): boolean => ![...taken, ...task, ...group, ...repeat].includes(column);
-  let pooled = finder.levels(...task, ...group);
-  const splits = (column: number): boolean =>
-    isFree(column) && pooled.count < rows.length && divides(finder.levels(column), pooled);
-  const separate = (role: 'task' | 'group', column: number, subject: string): void => {
-    const columns = role === 'task' ? task : group;
-    const name = quote(finder.name(column));
-    if (finder.chosen[role] === undefined) {
-      finder.doubt(role, `${subject} that differ in ${name} were kept apart.`, [[...columns]]);
-      columns.push(column);
-    } else finder.doubt(role, `${subject} that differ in ${name} were pooled.`, [[...columns, column]]);
-    pooled = combine(pooled, finder.levels(column));
-  };
-  const columns = [...names.keys()];
-  const fewLevels = (column: number): boolean =>
-    finder.levels(column).count <= Math.min(MAX_SETTING_LEVELS, rows.length / 2);
-  const isSeries = (column: number): boolean => names[column] === ADDED.series;
-  // Where the attempts at an id are numbered without a clash, uneven values are an outcome and no data set.
-  const numbers = repeat.filter((column) => names[column] !== ADDED.file && fewLevels(column));
-  const variesByChance = (column: number): boolean =>
-    numbers.length > 0 &&
-    combine(pooled, finder.levels(...numbers)).count === rows.length &&
-    !isBalanced(combine(pooled, finder.levels(column)), 1);
-  // The agents of one team are repeats.
-  const isSetting = (column: number): boolean =>
-    isSettingName(names[column]) &&
-    (fewLevels(column) || finder.levels(...task).count === 1) &&
-    !(/^agent/i.test(names[column]) && countsRuns(finder, column));
-
-  for (const column of columns)
-    if (isCollectionName(names[column]) && splits(column) && !variesByChance(column))
-      separate('task', column, 'Tasks with the same id');
-  for (const column of columns.toSorted((a, b) => Number(isSeries(a)) - Number(isSeries(b))))
-    if (splits(column) && isSetting(column)) separate('group', column, 'Attempts');
-  for (const column of columns) {
-    if (isOutcomeName(names[column]) || !splits(column) || !fewLevels(column)) continue;
-    if (!isCrossed(finder.levels(column), finder.levels(...task))) continue;
-    const isFlag = finder.levels(column).count === 2 && profileMarks(cellsOf(table, column)).isBinary;
-    const isOnlyIndex = combine(pooled, finder.levels(column)).count === rows.length;
-    if (isOnlyIndex && countsRuns(finder, column)) repeat.push(column);
-    else if (isOnlyIndex || isFlag || !countsRuns(finder, column) || repeat.length === 0)
-      separate('group', column, 'Attempts');
-    else {
-      finder.doubt('group', `Attempts that differ in ${quote(finder.name(column))} were pooled.`, [
-        [...group, column],
-      ]);
-      repeat.push(column);
-    }
-  }
-  for (const column of columns)
-    if (isQuestionName(names[column]) && splits(column)) separate('task', column, 'Tasks with the same id');
-  // A setting that changes the prompt, or has ids of its own, divides no task.
-  for (const column of columns)
-    if (
-      isFree(column) &&
-      isSetting(column) &&
-      !isSeries(column) &&
-      divides(finder.levels(column), finder.levels(...group))
-    )
-      finder.doubt('group', `Tasks that differ in ${quote(finder.name(column))} were pooled.`, [
-        [...group, column],
-      ]);
-  const key = finder.candidates('key').find((column) => !isVagueKeyName(names[column]));
-  if (key !== undefined && !task.includes(key) && divides(finder.levels(key), pooled))
-    finder.doubt(
-      'task',
-      `Attempts at one task differ in ${quote(finder.name(key))}, so they may be different tasks, or have their options in another order.`,
-      [[...task, key]],
-    );
+  // The order matters: each step adds to the three lists, and sees the pools that the earlier ones left.
+  const draft = { finder, taken, task, group, repeat, pools: finder.levels(...task, ...group) };
+  separateCollections(draft);
+  separateNamedSettings(draft);
+  assignCrossedColumns(draft);
+  separateQuestions(draft);
+  doubtPooledSettings(draft);
+  doubtDifferingKeys(draft);
   return { task, group, repeat };
 }

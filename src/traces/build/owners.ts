@@ -89,34 +89,42 @@ function findStatedAgents(tree: SpanTree, agents: Agents, warnings: Warnings): v
   const namesakes = findNamesakes(records);
   const sharedName = findSharedName(records);
   const wrapperName = findWrapperName(records, warnings);
+  // The name that each span states or inherits. It differs from the owner for namesakes and nested graphs.
   const statedNames: Owners = [];
   for (const [index, { kind, parent }] of spans.entries()) {
-    const { agentId, agentName, agentSource } = records[index];
+    const { agentId, agentName: displayName, agentSource } = records[index];
     const agent = records[index].agent === wrapperName ? undefined : records[index].agent;
-    let owner = parent < 0 ? undefined : owners[parent];
-    let name = parent < 0 ? undefined : statedNames[parent];
+    const source = agentSource ?? LOG_SOURCE;
+    // A span inherits both from its parent, unless a rule below applies.
+    owners.push(parent < 0 ? undefined : owners[parent]);
+    statedNames.push(parent < 0 ? undefined : statedNames[parent]);
     if (nestedGraphs.has(index)) {
-      owner = nestedGraphs.get(index);
+      owners[index] = nestedGraphs.get(index);
       sources.add('nested graphs');
-    } else if (agent && agentId && namesakes.has(agent)) {
-      owner = agentId;
-      name = agent;
+      continue;
+    }
+    if (!agent) continue;
+    if (agentId && namesakes.has(agent)) {
+      owners[index] = agentId;
+      statedNames[index] = agent;
       names.set(agentId, DEFAULT_NAME.test(agent) ? agentId : agent);
-      sources.add(agentSource ?? LOG_SOURCE).add('agent ids');
-    } else if (agent && agent !== name) {
-      const isDefault = kind !== 'agent' && agentSource && (agent === sharedName || DEFAULT_NAME.test(agent));
-      if (!owner || !isDefault) {
-        owner = agent;
-        name = agent;
-        if (agentName) names.set(agent, agentName);
-        if (kind !== 'human') sources.add(agentSource ?? LOG_SOURCE);
-      }
-    } else if (agent && kind === 'agent' && spans[parent].kind === 'tool')
-      warnings.count(
-        'Agents that run in a tool of an agent with the same name, and are counted as that agent',
-      );
-    owners.push(owner);
-    statedNames.push(name);
+      sources.add(source).add('agent ids');
+      continue;
+    }
+    if (agent === statedNames[index]) {
+      if (kind === 'agent' && spans[parent].kind === 'tool')
+        warnings.count(
+          'Agents that run in a tool of an agent with the same name, and are counted as that agent',
+        );
+      continue;
+    }
+    // A default name does not replace an inherited owner.
+    const isDefault = kind !== 'agent' && agentSource && (agent === sharedName || DEFAULT_NAME.test(agent));
+    if (isDefault && owners[index]) continue;
+    owners[index] = agent;
+    statedNames[index] = agent;
+    if (displayName) names.set(agent, displayName);
+    if (kind !== 'human') sources.add(source);
   }
 }
 

@@ -98,13 +98,17 @@ function withEvents(span: SpanRecord, events: readonly SpanRecord[]): SpanRecord
   return merged;
 }
 
-/** Adds each event to the span that it describes. An event counts as a call only where spans record no such calls. */
-export function attachEvents(
-  events: readonly GenAiEvent[],
-  traces: TraceCollector,
-  warnings: Warnings,
-): void {
-  if (events.length === 0) return;
+/** The recorded spans, by the keys with which an event can refer to them. */
+interface SpanIndex {
+  /** By "traceId spanId", and by "kind callId". */
+  spans: Map<string, SpanRecord>;
+  /** "kind traceId" and "kind sessionId" for each kind of span that a trace or session has. */
+  recordedKinds: Set<string>;
+  /** The ids of the traces that have a model call, by the call's id. */
+  tracesOfCall: Map<string | undefined, string[]>;
+}
+
+function indexSpans(traces: TraceCollector): SpanIndex {
   const spans = new Map<string, SpanRecord>();
   const recordedKinds = new Set<string>();
   const tracesOfCall = new Map<string | undefined, string[]>();
@@ -117,20 +121,46 @@ export function attachEvents(
       for (const [key, value] of span.labels ?? [])
         if (key === 'session.id') recordedKinds.add(`${span.kind} ${value}`);
     }
+  return { spans, recordedKinds, tracesOfCall };
+}
+
+/** The span of the same call, or else the event's parent, unless that is another kind of call. */
+function findDescribedSpan({ spans }: SpanIndex, traceId: string, event: SpanRecord): SpanRecord | undefined {
+  const parent = spans.get(`${traceId} ${event.parentId}`);
+  const describesParent = event.kind === 'other' || event.kind === parent?.kind;
+  return spans.get(`${event.kind} ${event.callId}`) ?? (describesParent ? parent : undefined);
+}
+
+/** Mock servers give every response the same id, so an event's own trace comes first if it has the response. */
+function findJudgedTraceId({ tracesOfCall }: SpanIndex, ownTraceId: string, callId?: string): string {
+  const holders = tracesOfCall.get(callId) ?? [];
+  return holders.includes(ownTraceId) ? ownTraceId : (holders[0] ?? ownTraceId);
+}
+
+/** Adds each event to the span that it describes. An event counts as a call only where spans record no such calls. */
+export function attachEvents(
+  events: readonly GenAiEvent[],
+  traces: TraceCollector,
+  warnings: Warnings,
+): void {
+  if (events.length === 0) return;
+  const index = indexSpans(traces);
   const attached = new Map<SpanRecord, SpanRecord[]>();
   for (const { traceId, session, span, score, callId, file } of events) {
     const id = traceId ?? session ?? 'Events without a trace';
-    const parent = spans.get(`${id} ${span.parentId}`);
-    const describesParent = span.kind === 'other' || span.kind === parent?.kind;
-    const target = spans.get(`${span.kind} ${span.callId}`) ?? (describesParent ? parent : undefined);
     if (score) {
-      // Mock servers give every response the same id, so an event's own trace comes first if it has the response.
-      const holders = tracesOfCall.get(callId) ?? [];
-      const judged = traces.trace(holders.includes(id) ? id : (holders[0] ?? id));
+      const judged = traces.trace(findJudgedTraceId(index, id, callId));
       (judged.labels ??= []).push(score);
       if (judged.spans.length === 0) warnings.count('Evaluations that match no trace and are left out');
-    } else if (target) getOrCreate(attached, target, () => []).push(span);
-    else if (span.kind === 'other' || [id, session].some((key) => recordedKinds.has(`${span.kind} ${key}`)))
+      continue;
+    }
+    const described = findDescribedSpan(index, id, span);
+    if (described) {
+      getOrCreate(attached, described, () => []).push(span);
+      continue;
+    }
+    const isKindRecorded = [id, session].some((key) => index.recordedKinds.has(`${span.kind} ${key}`));
+    if (span.kind === 'other' || isKindRecorded)
       warnings.count('GenAI events that match no span and are left out');
     else traces.add(id, span, file);
   }
