@@ -1,4 +1,4 @@
-/** Numbers and money as the page and the command line write them. */
+/** Numbers, durations and money as the page and the command line write them. */
 import { format } from 'd3';
 
 const grouped = format(',.0f');
@@ -28,4 +28,41 @@ function formatAmount(size: number, digits: number): string {
 export function formatMoney(amount: number, currency = '$', digits = 3): string {
   if (Number.isNaN(amount)) return '–';
   return `${amount < 0 ? '−' : ''}${currency}${formatAmount(Math.abs(amount), digits)}`;
+}
+
+export interface DisplayUnit {
+  unit: string;
+  /** Base units per display unit: 0.001 for milliseconds. */
+  factor: number;
+}
+
+/** The multiple of a unit that suits a magnitude: ms or min for seconds, kB or MB for bytes. */
+export function displayUnit(magnitude: number, unit: string): DisplayUnit {
+  const size = Number.isFinite(magnitude) ? Math.abs(magnitude) : 0;
+  if (unit === 's' && size > 0) {
+    if (size < 1e-3) return { unit: 'µs', factor: 1e-6 };
+    if (size < 1) return { unit: 'ms', factor: 1e-3 };
+    if (size >= 18_000) return { unit: 'h', factor: 3600 };
+    if (size >= 1800) return { unit: 'min', factor: 60 };
+  }
+  if (unit === 'B' || unit === 'B/s') {
+    if (size >= 1e9) return { unit: `G${unit}`, factor: 1e9 };
+    if (size >= 1e6) return { unit: `M${unit}`, factor: 1e6 };
+    if (size >= 1e3) return { unit: `k${unit}`, factor: 1e3 };
+  }
+  return { unit, factor: 1 };
+}
+
+/** Changes regular plurals only: "steps", but not "entries" or "batches". */
+export const singularOf = (unit: string): string =>
+  /^[a-z]{3,}(?<![hi]e)s$/.test(unit) ? unit.slice(0, -1) : unit;
+
+/** A number with its unit: "200 ms", "20%", "1.5 MB", "40/s". Percentages are given from 0 to 100. */
+export function formatQuantity(value: number, baseUnit = '', digits = 3): string {
+  if (isCurrency(baseUnit)) return formatMoney(value, baseUnit, digits);
+  const { unit, factor } = displayUnit(value, baseUnit);
+  const number = formatNumber(value / factor, digits);
+  if (unit === '' || Number.isNaN(value)) return number;
+  if (unit.startsWith('1/')) return number + unit.slice(1);
+  return /^[%×/]/.test(unit) ? number + unit : `${number} ${number === '1' ? singularOf(unit) : unit}`;
 }

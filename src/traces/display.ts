@@ -1,5 +1,5 @@
 /** Number formats that the page and the command line share. Null is always shown as unknown, never as zero. */
-import { formatMoney, formatNumber } from '../analysis/format.ts';
+import { formatMoney, formatNumber, formatQuantity } from '../analysis/format.ts';
 import type { Cost } from './analysis/cost.ts';
 
 export const UNKNOWN = 'unknown';
@@ -20,9 +20,12 @@ export const formatKnownCost = ({ dollars, knownDollars }: Cost, isLowerBound = 
 export const formatScore = (score: number, isShare: boolean): string =>
   isShare ? formatShare(score) : String(Number(score.toPrecision(3)));
 
-/** A recorded time. The findings of `trace --json` hold this text, so its form is frozen. */
-export function formatDuration(seconds: number | null): string {
-  if (seconds === null) return UNKNOWN;
+/** A recorded time. Less than a microsecond is rounding noise from subtracting timestamps. */
+export const formatDuration = (seconds: number | null): string =>
+  seconds === null ? UNKNOWN : formatQuantity(Math.round(seconds * 1e6) / 1e6, 's');
+
+/** Only for the sentences in reports of the library and `trace --json`, whose text is frozen. */
+export function formatFrozenDuration(seconds: number): string {
   if (seconds > 0 && seconds < 1) return `${Number((seconds * 1000).toFixed(seconds < 0.01 ? 1 : 0))} ms`;
   if (seconds < 120) return `${Number(seconds.toPrecision(3))} s`;
   const whole = Math.round(seconds);

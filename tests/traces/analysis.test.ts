@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
-import { formatChange, formatClock } from '../../src/traces/display.ts';
+import { formatTraceSummary } from '../../src/node/cli/text/traceSummary.ts';
+import { formatChange, formatClock, formatDuration } from '../../src/traces/display.ts';
 import { exampleFile } from '../../src/traces/examples.ts';
 import { toPlaybackTime, toTraceTime } from '../../src/traces/replay/folding.ts';
 import { inspectTrace } from '../../src/traces/replay/inspect.ts';
@@ -79,4 +80,17 @@ it('formats changes and long times', () => {
   expect([5, 10, 12, 35, null].map((b) => formatChange(10, b))).toEqual(['−50%', '0%', '+20%', '3.5×', '']);
   expect(formatChange(0, 1)).toBe('');
   expect(formatClock(5585)).toBe('1:33:05');
+});
+
+it('writes a recorded time as the playground does, without rounding noise', () => {
+  const texts = [null, 1e-13, 0.0123, 2.5, 125, 5400].map(formatDuration);
+  expect(texts).toEqual(['unknown', '0 s', '12.3 ms', '2.5 s', '125 s', '90 min']);
+});
+
+it('keeps minutes and seconds in the findings of the published summary only', () => {
+  const long = readSpans(span('1', 0, 125, call()));
+  expect(long.traces[0].findings[1].text).toBe('2 min 5 s');
+  const printed = formatTraceSummary(long, [long.trace]);
+  expect(printed).toMatch(/Critical path +125 s/);
+  expect(printed).not.toContain(' min ');
 });

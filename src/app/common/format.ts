@@ -1,7 +1,14 @@
 import { format } from 'd3';
-import { formatMoney, formatNumber, isCurrency } from '../../analysis/format.ts';
+import {
+  type DisplayUnit,
+  displayUnit,
+  formatMoney,
+  formatNumber,
+  formatQuantity,
+  singularOf,
+} from '../../analysis/format.ts';
 
-export { formatMoney, formatNumber };
+export { displayUnit, formatMoney, formatNumber, formatQuantity, singularOf };
 
 /** A short number for axis ticks: 1,500, 20k, 3M. */
 export function formatCompact(value: number): string {
@@ -9,43 +16,6 @@ export function formatCompact(value: number): string {
   if (size >= 1e6 && size < 1e12) return `${formatNumber(value / 1e6, 5)}M`;
   if (size >= 1e4 && size < 1e6) return `${formatNumber(value / 1e3, 5)}k`;
   return formatNumber(value, 6);
-}
-
-export interface DisplayUnit {
-  unit: string;
-  /** Base units per display unit: 0.001 for milliseconds. */
-  factor: number;
-}
-
-/** The multiple of a unit that suits a magnitude: ms or min for seconds, kB or MB for bytes. */
-export function displayUnit(magnitude: number, unit: string): DisplayUnit {
-  const size = Number.isFinite(magnitude) ? Math.abs(magnitude) : 0;
-  if (unit === 's' && size > 0) {
-    if (size < 1e-3) return { unit: 'µs', factor: 1e-6 };
-    if (size < 1) return { unit: 'ms', factor: 1e-3 };
-    if (size >= 18_000) return { unit: 'h', factor: 3600 };
-    if (size >= 1800) return { unit: 'min', factor: 60 };
-  }
-  if (unit === 'B' || unit === 'B/s') {
-    if (size >= 1e9) return { unit: `G${unit}`, factor: 1e9 };
-    if (size >= 1e6) return { unit: `M${unit}`, factor: 1e6 };
-    if (size >= 1e3) return { unit: `k${unit}`, factor: 1e3 };
-  }
-  return { unit, factor: 1 };
-}
-
-/** Changes regular plurals only: "steps", but not "entries" or "batches". */
-export const singularOf = (unit: string): string =>
-  /^[a-z]{3,}(?<![hi]e)s$/.test(unit) ? unit.slice(0, -1) : unit;
-
-/** A number with its unit: "200 ms", "20%", "1.5 MB", "40/s". Percentages are given from 0 to 100. */
-export function formatQuantity(value: number, baseUnit = '', digits = 3): string {
-  if (isCurrency(baseUnit)) return formatMoney(value, baseUnit, digits);
-  const { unit, factor } = displayUnit(value, baseUnit);
-  const number = formatNumber(value / factor, digits);
-  if (unit === '' || Number.isNaN(value)) return number;
-  if (unit.startsWith('1/')) return number + unit.slice(1);
-  return /^[%×/]/.test(unit) ? number + unit : `${number} ${number === '1' ? singularOf(unit) : unit}`;
 }
 
 /** A measured value for a headline. A percentage is whole from 10%, and reads 100% only if it is complete. */

@@ -194,7 +194,9 @@ async function summarize(files: string[], options: TraceOptions): Promise<void> 
     const ranking = savings ? `\n\n${formatSavings(savings)}\n${REPLAY_HINT}` : '';
     const hint = hasWorkflow(traces.traces) ? `\n${PREDICT_HINT}` : ranking;
     return console.log(
-      json ? JSON.stringify({ ...summary, savings }, null, 2) : formatTraceSummary(summary) + hint,
+      json
+        ? JSON.stringify({ ...summary, savings }, null, 2)
+        : formatTraceSummary(summary, traces.traces) + hint,
     );
   }
   const run =
