@@ -8,7 +8,7 @@ const MAX_AGENTS_SHOWN = 100;
 const NEUTRAL = 0.5;
 /** The distance of a label from its disc, in units of the score. */
 const LABEL_OFFSET = 0.12;
-const LINE_HEIGHT = 0.04;
+const LOWEST_LABEL = 0.04;
 /** Under a lower threshold, the quarantine zone has no room for its name. */
 const MIN_LABELLED_THRESHOLD = 0.08;
 
@@ -29,14 +29,9 @@ function labelAgent(
   agent: number,
 ): NonNullable<PlotScene['landmarks']> {
   if (!isQuarantined || Number.isNaN(errorRate)) return [];
-  const [side, colour] = [score < NEUTRAL ? -1 : 1, isHonest ? HONEST.colour : DISHONEST.colour];
-  const lines = [
-    { text: `${Math.round(100 * errorRate)}%`, colour },
-    { text: 'wrong' },
-    ...(isHonest ? [{ text: 'honest', colour }] : []),
-  ];
-  const top = Math.max((lines.length - 0.5) * LINE_HEIGHT, score + side * LABEL_OFFSET + LINE_HEIGHT / 2);
-  return lines.map((line, index) => ({ ...line, at: [agent, top - index * LINE_HEIGHT] }));
+  const { colour } = isHonest ? HONEST : DISHONEST;
+  const height = Math.max(LOWEST_LABEL, score - LABEL_OFFSET);
+  return [{ at: [agent, height], text: `${Math.round(100 * errorRate)}% wrong`, colour }];
 }
 
 /** `below` is the threshold as a share of the mean score outside quarantine. */
