@@ -7,7 +7,7 @@ import type { LiveCommand, SessionUpdate } from '../../engine/contract/session.t
 import { errorText } from '../../engine/contract/values.ts';
 import type { Connection } from '../../worker/session/connection.ts';
 import type { OpenedSession } from '../../worker/session/service.ts';
-import type { Tally } from '../../worker/session/tally.ts';
+import type { TaskTally } from '../../worker/session/tally.ts';
 import { Listeners } from './listeners.ts';
 import { LiveData } from './liveData.ts';
 import { inspectMessage } from './messageInspection.ts';
@@ -193,10 +193,10 @@ export class LiveSession implements RunSource {
     });
   }
 
-  /** What happened in the last `count` tasks up to `maxSerial`. */
-  readTally(maxSerial: number, count: number): Promise<Tally | null> {
+  /** What happened in the last `count` tasks up to `maxSerial` that began at `since` or later. */
+  readTallies(since: number, maxSerial: number, count: number): Promise<TaskTally[] | null> {
     return this.enqueue(() =>
-      this.connection.call((service) => service.readTally(this.id, maxSerial, count)),
+      this.connection.call((service) => service.readTallies(this.id, since, maxSerial, count)),
     );
   }
 

@@ -28,7 +28,7 @@ import { checkStateSize, PAGE_BUDGET } from '../../engine/stateSize.ts';
 import { type ScenarioService, scenarioService } from '../studies/scenarioService.ts';
 import { Scheduler } from './scheduler.ts';
 import { type SeekRequest, Updater } from './updater.ts';
-import { type Tally, tallyTasks } from './tally.ts';
+import { type TaskTally, tallyTask } from './tally.ts';
 
 /** Milliseconds between progress reports of a metric series. */
 const SERIES_BUDGET_MS = 150;
@@ -163,9 +163,9 @@ export class SessionService {
     return replays.find(world.now, maxSerial);
   }
 
-  readTally(id: number, maxSerial: number, count: number): Tally {
+  readTallies(id: number, since: number, maxSerial: number, count: number): TaskTally[] {
     const { replays, world } = lookUp(this.sessions, id).session;
-    return tallyTasks(replays, world.now, maxSerial, count);
+    return replays.list(since, world.now, maxSerial, count).map(tallyTask);
   }
 
   async openSeries(id: number, { scenario, commands }: RunSpec, keepsHistory = true): Promise<void> {

@@ -1,84 +1,58 @@
-/** What happened inside a team over its recent tasks. The stage piles it up beside the one task that it replays. */
+/** What happened inside a team on each of its recent tasks. The stage shows many beside the one that it replays. */
 import type { TaskReplay } from '../../engine/contract/replay.ts';
+import { CONTAMINATED, PROPAGATED } from '../../engine/contract/results.ts';
 import { OPEN, RIGHT, WRONG } from '../../engine/contract/work.ts';
-import type { ReplayLog } from '../../engine/session/replayLog.ts';
 
-export interface PartCount {
+export interface PartTally {
+  /** A spoiled part is wrong because another one is. */
+  state: 'right' | 'wrong' | 'spoiled' | 'missing';
+  isByExpert: boolean;
+}
+
+export interface TaskTally {
+  isSolved: boolean;
+  isLostAtHandoff: boolean;
+  /** Of the answers before any debate: how many are right, and how many share each mistake, the largest first. */
   right: number;
-  wrong: number;
+  mistakes: number[];
+  /** Whether a vote on those answers is right. */
+  winsVote: boolean;
+  /** Empty for a task of more than MAX_TALLIED_PARTS. */
+  parts: PartTally[];
 }
 
-export interface Tally {
-  tasks: number;
-  /** For each task that failed by a lost handoff, the agent that should have received it. */
-  lostBy: number[];
-  /** Failed tasks whose answer several agents gave. */
-  sharedMistakes: number;
-  /** Failed tasks on which an agent had the right answer. */
-  passedOver: number;
-  /** Agents that gave no answer, summed over the tasks. */
-  unasked: number;
-  /** Tasks that were solved although a vote on the first answers would have failed, and the reverse. */
-  rescued: number;
-  spoiled: number;
-  /** Attempts by a specialist in the step's skill, and by any other agent. */
-  byExperts: PartCount;
-  byOthers: PartCount;
-}
+export const MAX_TALLIED_PARTS = 8;
 
-/** Of equally common answers, the earliest wins. */
-function findMostCommon(results: readonly number[]): number | undefined {
-  const votes = new Map<number, number>();
-  for (const result of results)
-    if (result !== OPEN && result !== WRONG) votes.set(result, (votes.get(result) ?? 0) + 1);
-  return [...votes].sort(([, a], [, b]) => b - a).at(0)?.[0];
-}
-
-function countAnswers(tally: Tally, { agents, attempts, debates, steps: [submitted] }: TaskReplay): void {
+/** The number of agents that first gave each answer. Of equally common answers, the earliest comes first. */
+function countVotes({ attempts, debates }: TaskReplay): [result: number, votes: number][] {
   const debatedAt = debates.at(0)?.to ?? Infinity;
   const first = attempts.filter(({ from }) => from < debatedAt);
-  const results = [...new Map(first.map(({ agent, result }) => [agent, result])).values()];
-  const winsVote = findMostCommon(results) === RIGHT;
-  tally.unasked += agents - results.length;
-  if (submitted.result === RIGHT) {
-    if (!winsVote) tally.rescued++;
-    return;
-  }
-  if (winsVote) tally.spoiled++;
-  if (results.includes(RIGHT)) tally.passedOver++;
-  const isAnswer = submitted.result !== OPEN && submitted.result !== WRONG;
-  if (isAnswer && results.filter((result) => result === submitted.result).length > 1) tally.sharedMistakes++;
+  const votes = new Map<number, number>();
+  for (const result of new Map(first.map((attempt) => [attempt.agent, attempt.result])).values())
+    if (result !== OPEN && result !== WRONG) votes.set(result, (votes.get(result) ?? 0) + 1);
+  return [...votes].sort(([, a], [, b]) => b - a);
 }
 
-function countTask(tally: Tally, replay: TaskReplay): void {
-  const { causes, steps, attempts, specialties } = replay;
-  tally.tasks++;
-  if (causes.at(0)?.kind === 'stateLost') tally.lostBy.push(causes[0].agent);
-  if (steps.length === 1) countAnswers(tally, replay);
-  if (!specialties) return;
-  for (const { agent, step, result } of attempts) {
-    const parts = specialties[agent] === steps[step].skill ? tally.byExperts : tally.byOthers;
-    parts[result === RIGHT ? 'right' : 'wrong']++;
-  }
+function tallyParts({ steps, attempts, specialties }: TaskReplay): PartTally[] {
+  return steps.map(({ result, code, skill }, step) => {
+    const author = attempts.findLast((attempt) => attempt.step === step)?.agent ?? -1;
+    const fault = code === PROPAGATED || code === CONTAMINATED ? 'spoiled' : 'wrong';
+    return {
+      state: result === RIGHT ? 'right' : result === OPEN ? 'missing' : fault,
+      isByExpert: specialties?.[author] === skill,
+    };
+  });
 }
 
-/** Counts over the last `count` tasks up to `maxSerial` that had finished by `time`. */
-export function tallyTasks(log: ReplayLog, time: number, maxSerial: number, count: number): Tally {
-  const tally: Tally = {
-    tasks: 0,
-    lostBy: [],
-    sharedMistakes: 0,
-    passedOver: 0,
-    rescued: 0,
-    spoiled: 0,
-    unasked: 0,
-    byExperts: { right: 0, wrong: 0 },
-    byOthers: { right: 0, wrong: 0 },
+export function tallyTask(replay: TaskReplay): TaskTally {
+  const { causes, steps } = replay;
+  const votes = steps.length === 1 ? countVotes(replay) : [];
+  return {
+    isSolved: causes.length === 0,
+    isLostAtHandoff: causes.at(0)?.kind === 'stateLost',
+    right: votes.find(([result]) => result === RIGHT)?.[1] ?? 0,
+    mistakes: votes.filter(([result]) => result !== RIGHT).map(([, count]) => count),
+    winsVote: votes.at(0)?.[0] === RIGHT,
+    parts: steps.length > MAX_TALLIED_PARTS ? [] : tallyParts(replay),
   };
-  let replay = log.find(time, maxSerial);
-  while (replay && tally.tasks < count) {
-    countTask(tally, replay);
-    replay = log.find(time, replay.serial - 1);
-  }
-  return tally;
 }

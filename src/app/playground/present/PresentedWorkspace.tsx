@@ -40,15 +40,21 @@ function CodeSlide(): ReactNode {
   );
 }
 
-function MainView({ view }: { view: ViewName }): ReactNode {
+/** `children` are the charts of a stage, which lays them out itself. */
+function MainView({ view, children }: { view: ViewName; children: ReactNode }): ReactNode {
   if (view === 'charts') return <ChartList limit={1} />;
   if (view === 'scaling') return <Lazy load={loadScaling} props={{ editable: false }} />;
   if (view === 'code') return <CodeSlide />;
-  if (view === 'stage') return <StageFrame isCompared={false} toolbarTarget={null} editable={false} />;
+  if (view === 'stage')
+    return (
+      <StageFrame isCompared={false} toolbarTarget={null} editable={false}>
+        {children}
+      </StageFrame>
+    );
   if (view !== 'compare') return <RunView picture={view} />;
   return (
     <CompareView toolbarTarget={null} editable={false}>
-      {null}
+      {children}
     </CompareView>
   );
 }
@@ -73,6 +79,7 @@ export function PresentedWorkspace(props: WorkspaceOptions): ReactNode {
   // The inspector takes the place of the side column.
   const hasSide = isPicture(main) && !selection;
   const hasChartsBelow = views.includes('charts') && !isChart && main !== 'code' && !hasSide;
+  const charts = <FrameCharts offered={views} limit={MAX_CHARTS} />;
   return (
     <EditableContext value={false}>
       <section className="present-column" aria-label="Controls">
@@ -90,7 +97,11 @@ export function PresentedWorkspace(props: WorkspaceOptions): ReactNode {
           <div className="present-frame">
             <section className="present-picture" aria-label={capitalize(main)}>
               <ErrorBoundary name={capitalize(main)}>
-                <MainView view={main} />
+                <MainView view={main}>
+                  {hasChartsBelow && picture === 'stage' && (
+                    <div className="playground-compare-charts">{charts}</div>
+                  )}
+                </MainView>
               </ErrorBoundary>
             </section>
             <SlideLegend />
@@ -103,11 +114,7 @@ export function PresentedWorkspace(props: WorkspaceOptions): ReactNode {
                 maxCharts={MAX_CHARTS}
               />
             )}
-            {hasChartsBelow && (
-              <div className="present-charts">
-                <FrameCharts offered={views} limit={MAX_CHARTS} />
-              </div>
-            )}
+            {hasChartsBelow && picture !== 'stage' && <div className="present-charts">{charts}</div>}
           </div>
         </SlideLegendScope>
       </div>

@@ -1,58 +1,50 @@
-import { Check, RotateCcw, X } from 'lucide-react';
+import { greatest } from 'd3';
 import type { ReactNode } from 'react';
-import type { Outcome } from '../../views/stage/store/outcomes.ts';
 import type { BarPart, StageFigure } from './figures.ts';
 
 /** The parts of a cost that are named under the bar, with the least share that has room for it. */
 const CAPTIONS: Partial<Record<BarPart['kind'], number>> = { work: 0.15, messages: 0.03, redo: 0.12 };
+/** A rarer cause of failure has too short a part to be named under it. */
+const MIN_CAUSE_SHARE = 0.1;
 
-function OutcomeTiles({ outcomes }: { outcomes: readonly Outcome[] }): ReactNode {
-  return (
-    <span className="stage-outcomes" aria-hidden="true">
-      {outcomes.map((outcome, index) => (
-        <span key={index} data-kind={outcome}>
-          {outcome === 'right' ? <Check /> : outcome === 'wrong' && <X />}
-        </span>
-      ))}
-    </span>
+function findCaption(part: BarPart, parts: readonly BarPart[]): string | undefined {
+  const { kind, share, cause } = part;
+  if (!cause) return share >= (CAPTIONS[kind] ?? Infinity) ? kind : undefined;
+  const commonest = greatest(
+    parts.filter((other) => other.cause),
+    (other) => other.share,
   );
+  return part === commonest && share >= MIN_CAUSE_SHARE ? cause : undefined;
 }
 
 interface RunFiguresProps {
   name: string;
   /** The score, then the cost. */
   figures: readonly StageFigure[];
-  /** Of the latest tasks. They replace the bar of the share of tasks solved. */
-  outcomes: readonly Outcome[];
-  namesFailures: boolean;
   colour: string;
   onReplayFailure(): void;
 }
 
-/** One run's figures over all its tasks. The picture of its score replays a failed task. */
-export function RunFigures({
-  name,
-  figures,
-  outcomes,
-  namesFailures,
-  colour,
-  onReplayFailure,
-}: RunFiguresProps): ReactNode {
-  return figures.map(({ value, noun, margin, help, isStale, parts, failures, countsTasks }, index) => {
-    const bar =
-      countsTasks && outcomes.length > 0 ? (
-        <OutcomeTiles outcomes={outcomes} />
-      ) : (
-        <span className="stage-bar">
-          {parts.map(({ kind, share }) => (
-            <span key={kind} className="stage-part" data-kind={kind} style={{ width: `${100 * share}%` }}>
-              {parts.length > 1 && share >= (CAPTIONS[kind] ?? Infinity) && (
-                <span className="stage-caption">{kind}</span>
-              )}
+/** One run's figures over all its tasks. The bar of its score replays a failed task. */
+export function RunFigures({ name, figures, colour, onReplayFailure }: RunFiguresProps): ReactNode {
+  return figures.map(({ value, noun, margin, help, isStale, parts, failures }, index) => {
+    const bar = (
+      <span className="stage-bar">
+        {parts.map((part, i) => {
+          const caption = parts.length > 1 && findCaption(part, parts);
+          return (
+            <span
+              key={i}
+              className="stage-part"
+              data-kind={part.kind}
+              style={{ width: `${100 * part.share}%` }}
+            >
+              {caption && <span className="stage-caption">{caption}</span>}
             </span>
-          ))}
-        </span>
-      );
+          );
+        })}
+      </span>
+    );
     return (
       <div key={index} className="stage-figure" data-stale={isStale}>
         <p title={margin ? `${help} The 95% interval is ${margin}.` : help}>
@@ -66,11 +58,6 @@ export function RunFigures({
             onClick={onReplayFailure}
           >
             {bar}
-            {namesFailures && (
-              <span className="stage-caption">
-                <b>{failures[0]}</b> <span>{failures[1]}</span> <RotateCcw aria-hidden="true" />
-              </span>
-            )}
           </button>
         ) : (
           bar

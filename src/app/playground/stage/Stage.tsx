@@ -83,15 +83,13 @@ export function Stage({ isCompared, editable, toolbarTarget }: StageProps): Reac
           </p>
         </>
       ),
-      renderFigures: (outcomes, hasHeaps) => (
+      figures: (
         <RunFigures
-          {...{ name, figures, outcomes }}
-          namesFailures={!hasHeaps}
+          {...{ name, figures }}
           colour={resolveColour(palette, runColour(run))}
           onReplayFailure={() => explainEarlierFailure(data, clock, run)}
         />
       ),
-      hasTiles: figures.some(({ countsTasks }) => countsTasks),
       figureLines: figures.map(({ value, noun }) => `${value} ${noun}`),
     };
   });

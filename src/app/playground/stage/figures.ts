@@ -5,6 +5,7 @@ import type { Snapshot } from '../result/store/snapshot.ts';
 
 /** In a relay, a task is an item of the content. */
 const INTACT = 'architecture.intact';
+const PLAIN_ERROR = 'architecture.failedByError';
 
 interface FailureKind {
   metric: string;
@@ -14,8 +15,8 @@ interface FailureKind {
 }
 
 const teamFailures: readonly FailureKind[] = [
-  { metric: 'architecture.failedByError', label: 'wrong part' },
-  { metric: 'architecture.failedByStateLost', label: 'lost at handoff' },
+  { metric: PLAIN_ERROR, label: 'wrong part' },
+  { metric: 'architecture.failedByStateLost', label: 'state lost' },
   { metric: 'architecture.failedByOverlooked', label: 'overlooked', isMissing: true },
   { metric: 'architecture.failedByDeadline', label: 'out of time', isMissing: true },
   { metric: 'architecture.failedByBudget', label: 'out of tokens', isMissing: true },
@@ -42,6 +43,8 @@ export interface BarPart {
   kind: 'right' | 'wrong' | 'missing' | 'work' | 'messages' | 'redo' | 'cost';
   /** From 0 to 1. */
   share: number;
+  /** Why the tasks of this part failed, if that is more than a plain error. */
+  cause?: string;
 }
 
 export interface StageFigure {
@@ -53,8 +56,6 @@ export interface StageFigure {
   help: string;
   isStale: boolean;
   parts: BarPart[];
-  /** It is the share of tasks that were solved. */
-  countsTasks: boolean;
   /** Why the other tasks failed, for a score that counts tasks. */
   failures: string[];
 }
@@ -63,11 +64,20 @@ function splitPercentage(read: (id: string) => number, id: string, isBetterHigh:
   const share = read(id) / 100;
   const failures = id === INTACT ? [] : FAILURES[id];
   if (!failures) return [{ kind: isBetterHigh ? 'right' : 'cost', share }];
-  const missing = sum(failures, ({ metric, isMissing }) => (isMissing ? read(metric) : 0)) / 100;
+  if (failures !== teamFailures)
+    return [
+      { kind: 'right', share },
+      { kind: 'wrong', share: 1 - share },
+    ];
   return [
     { kind: 'right', share },
-    { kind: 'wrong', share: 1 - share - missing },
-    { kind: 'missing', share: missing },
+    ...failures.map(
+      ({ metric, label, isMissing }): BarPart => ({
+        kind: isMissing ? 'missing' : 'wrong',
+        share: read(metric) / 100,
+        cause: metric === PLAIN_ERROR ? undefined : label,
+      }),
+    ),
   ];
 }
 
@@ -112,7 +122,6 @@ export function readFigure(
     margin: unit === '%' && margin > 0 ? `± ${points} ${points === 1 ? 'point' : 'points'}` : undefined,
     help,
     isStale,
-    countsTasks: id in FAILURES,
     failures: describeFailures(read, id),
     parts: (unit === '%' ? splitPercentage(read, id, better === 'more') : amounts).filter(
       ({ share }) => share > 1e-6,

@@ -25,8 +25,13 @@ export const hasSettledMeans = (document: PlaygroundDocument): boolean =>
  */
 export function planFrame(catalog: Catalog, document: PlaygroundDocument, allowsCurve: boolean): FramePlan {
   const { charts, scaling, window } = document.view;
-  if (isStaged(catalog, document))
-    return allowsCurve && scaling?.tile !== false ? { live: 0, curves: 1 } : { live: MAX_CHARTS, curves: 0 };
+  if (isStaged(catalog, document)) {
+    if (!allowsCurve || scaling?.tile === false) return { live: MAX_CHARTS, curves: 0 };
+    // A pipeline's handoffs take the place of the curve of tokens.
+    const plotsTokens =
+      charts?.[1] === 'environment.tokens' && document.scenario.architecture?.id !== 'chain';
+    return { live: 0, curves: plotsTokens ? MAX_CHARTS : 1 };
+  }
   if (!allowsCurve || !scaling?.tile) return { live: Infinity, curves: 0 };
   const original = exampleOf(document)?.document.view;
   if (!original || String(charts) !== String(original.charts)) return { live: Infinity, curves: 1 };

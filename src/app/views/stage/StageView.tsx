@@ -1,7 +1,6 @@
 import { least, min } from 'd3';
 import { type CSSProperties, type ReactNode, useMemo, useRef, useState } from 'react';
 import { useStore } from 'zustand';
-import { formatCount } from '../../common/format.ts';
 import { MenuItem } from '../../common/MenuItems.tsx';
 import { ViewMenuItems } from '../../common/ViewMenuItems.tsx';
 import type { PlaybackClock } from '../../session/clock.ts';
@@ -17,20 +16,19 @@ import { PaintScheduler, useRunCanvas } from '../drawing/useRunCanvas.ts';
 import type { ExportableFigure } from '../export/draw/figure.ts';
 import { describeFailure } from '../failure/sentences.ts';
 import { attemptTable, describeReplay, listMarks, nameTasks, type StageMark } from './draw/describe.ts';
-import { countOf } from './draw/heaps/choose.ts';
 import { stageLegend } from './draw/paint.ts';
 import { figuresWidth, isNarrowStage, minStageHeight } from './draw/rows.ts';
-import { addHeaps, paintCaptions, paintStage, planStage } from './draw/stage.ts';
+import { paintCaptions, paintStage, planStage } from './draw/stage.ts';
+import { buildWall } from './draw/wall.ts';
 import { explainEarlierFailure, explainInRow } from './store/failures.ts';
-import { listOutcomes, type Outcome } from './store/outcomes.ts';
+import { TaskWall } from './TaskWall.tsx';
 import { useStagePlayer } from './useStagePlayer.ts';
 import { type StageSource, useTallies } from './useTallies.ts';
 import './stage.css';
 
 const EXPORT_WIDTH = 960;
-/** From these heights, a row's figures have room for tiles of recent tasks, and for more tiles and captions. */
-const [MEDIUM_ROW, TALL_ROW] = [96, 146];
-const TILES_PER_LINE = 14;
+/** From these heights, a row's figures have room for both bars, and for captions under them. */
+const [MEDIUM_ROW, TALL_ROW] = [78, 132];
 
 export interface StageRun {
   name: string;
@@ -39,12 +37,9 @@ export interface StageRun {
   source?: StageSource;
   /** Why it cannot be shown. */
   problem?: string;
-  /** The page's elements beside the scene. */
+  /** The page's elements on either side of the scene. */
   heading: ReactNode;
-  /** `outcomes` are those of the tasks up to the one on stage, or none where there is no room. Heaps already say why tasks fail. */
-  renderFigures(outcomes: readonly Outcome[], hasHeaps: boolean): ReactNode;
-  /** One of the figures shows the outcomes as tiles. */
-  hasTiles: boolean;
+  figures: ReactNode;
   /** The figures as text, for an exported picture. */
   figureLines: readonly string[];
 }
@@ -60,7 +55,7 @@ interface StageViewProps extends FigureProps {
 
 type RowMark = StageMark & { row: number };
 
-/** Teams at work on one task, a row each, beside their figures over all tasks. */
+/** Teams at work on one task, a row each, beside their figures over all tasks. The wall of many tasks follows. */
 export function StageView({
   clock,
   runs,
@@ -79,19 +74,17 @@ export function StageView({
   const [scheduler] = useState(() => new PaintScheduler());
   const sizes = runs.map(({ agents }) => agents).join();
   const agents = useMemo(() => sizes.split(',').map(Number), [sizes]);
-  const scenes = useMemo(() => planStage(agents, replays, size), [agents, replays, size]);
+  const plan = useMemo(() => planStage(agents, replays, size), [agents, replays, size]);
   const isNarrow = isNarrowStage(size.width);
-  const lowest = isNarrow ? 0 : (min(scenes.rows, ({ figures }) => figures.height) ?? 0);
+  const lowest = isNarrow ? 0 : (min(plan.rows, ({ figures }) => figures.height) ?? 0);
   const room = lowest >= TALL_ROW ? 'tall' : lowest >= MEDIUM_ROW ? 'medium' : 'low';
-  const recent = isEmpty ? 0 : TILES_PER_LINE * (room === 'tall' ? 3 : 2);
-  const hasHeaps = scenes.rows.some(({ strip }) => strip);
-  const tallies = useTallies(sources, replays, hasHeaps ? recent : 0);
-  const plan = useMemo(() => addHeaps(scenes, replays, tallies), [scenes, replays, tallies]);
-  const describeHeaps = (row: number): string => {
-    const { cards = [], tasks = 0 } = plan.rows[row].heaps ?? {};
-    const counts = cards.map(({ heap }) => `${countOf(heap)} ${heap.text}`).join(', ');
-    return counts && ` Of the last ${formatCount(tasks, 'task')}: ${counts}.`;
-  };
+  const tallies = useTallies(sources, replays, isEmpty);
+  const runNames = runs.map(({ name }) => name).join('\n');
+  const wall = useMemo(
+    () =>
+      buildWall(runNames.split('\n').flatMap((name, row) => (tallies[row] ? { name, ...tallies[row] } : []))),
+    [runNames, tallies],
+  );
   const staged = runs.flatMap(({ name, source }, row) => {
     const replay = replays[row];
     return source && replay && !isEmpty ? { row, name, names: source.data, replay } : [];
@@ -114,12 +107,8 @@ export function StageView({
       return () => ({
         legend: stageLegend(palette),
         description:
-          staged
-            .map(
-              ({ row, name, names, replay }) =>
-                `${name}: ${describeReplay(names, replay)}${describeHeaps(row)}`,
-            )
-            .join(' ') || 'No task is finished yet.',
+          staged.map(({ name, names, replay }) => `${name}: ${describeReplay(names, replay)}`).join(' ') ||
+          'No task is finished yet.',
       });
     },
   });
@@ -170,7 +159,7 @@ export function StageView({
 
   const getFigure = (): ExportableFigure => {
     const full = { width: EXPORT_WIDTH, height: Math.round(1.7 * minStageHeight(agents, EXPORT_WIDTH)) };
-    const exported = addHeaps(planStage(agents, replays, full, hasHeaps), replays, tallies);
+    const exported = planStage(agents, replays, full);
     const captions = runs.map(({ name, figureLines }) => ({ name, figures: figureLines }));
     return {
       title: 'Stage',
@@ -192,11 +181,6 @@ export function StageView({
     width: width * size.scale,
     height: height * size.scale,
   });
-  const outcomes = data.map((run, row) =>
-    run
-      ? listOutcomes(run.recording, replays[row]?.serial ?? -1, clock.time, room === 'low' ? 0 : recent)
-      : [],
-  );
   const explainedData = explained && data[explained.row];
   const banner = (
     <div className="stage-titles">
@@ -227,63 +211,61 @@ export function StageView({
       {!(isNarrow && explained) && (
         <p style={isNarrow ? undefined : { minWidth: figuresWidth(size.width) * size.scale }}>
           {figuresTitle}
-          {!explained &&
-            runs[0].hasTiles &&
-            outcomes[0].length > 1 &&
-            `. Tiles: the last ${outcomes[0].length}`}
         </p>
       )}
     </div>
   );
   const style = {
-    '--tiles-per-line': TILES_PER_LINE,
     '--stage-height': `${minStageHeight(agents, size.width) * size.scale}px`,
   } as CSSProperties;
   return (
-    <div className={isNarrow ? 'stage narrow' : 'stage'} style={style}>
-      <FigureFrame
-        {...figure}
-        className="viz-stage"
-        name="Stage"
-        legend={summary.legend}
-        {...{ banner, announcement, plotRef, getFigure }}
-        animated
-      >
-        <PlotCanvas
-          ref={canvas}
-          size={size}
-          description={summary.description}
-          keyboardHelp="Left and right: read each agent and tile. Enter: select it. W: replay a failed task."
-          clickable={
-            cursor !== null &&
-            (cursor.mark.agent === undefined ? failureAt(cursor.mark) !== undefined : cursor.mark.row === 0)
-          }
-          onHover={(at) => setCursor(at && findMarkAt(at))}
-          onPick={(at) => pick(findMarkAt(at)?.mark)}
-          onKey={onKey}
-        />
-        {plan.rows.map(({ name, figures }, row) => (
-          <section key={row} className="stage-row" aria-label={runs[row].name}>
-            <header style={toBox(name)}>{runs[row].heading}</header>
-            <div className="stage-figures" data-room={room} style={toBox(figures)}>
-              {runs[row].renderFigures(outcomes[row], hasHeaps)}
-            </div>
-          </section>
-        ))}
-        {cursor && (
-          <PlotTooltip at={cursor.mark} size={size}>
-            <TooltipLines lines={cursor.mark.lines} />
-          </PlotTooltip>
-        )}
-      </FigureFrame>
-      <ViewMenuItems>
-        <MenuItem
-          label="Replay a failed task"
-          help="Why did it fail? (W)"
-          keywords="cause, error"
-          onSelect={explainEarlier}
-        />
-      </ViewMenuItems>
-    </div>
+    <>
+      <div className={isNarrow ? 'stage narrow' : 'stage'} style={style}>
+        <FigureFrame
+          {...figure}
+          className="viz-stage"
+          name="Stage"
+          legend={summary.legend}
+          {...{ banner, announcement, plotRef, getFigure }}
+          animated
+        >
+          <PlotCanvas
+            ref={canvas}
+            size={size}
+            description={summary.description}
+            keyboardHelp="Left and right: read each agent and tile. Enter: select it. W: replay a failed task."
+            clickable={
+              cursor !== null &&
+              (cursor.mark.agent === undefined ? failureAt(cursor.mark) !== undefined : cursor.mark.row === 0)
+            }
+            onHover={(at) => setCursor(at && findMarkAt(at))}
+            onPick={(at) => pick(findMarkAt(at)?.mark)}
+            onKey={onKey}
+          />
+          {plan.rows.map(({ name, figures }, row) => (
+            <section key={row} className="stage-row" aria-label={runs[row].name}>
+              <header style={toBox(name)}>{runs[row].heading}</header>
+              <div className="stage-figures" data-room={room} style={toBox(figures)}>
+                {runs[row].figures}
+              </div>
+            </section>
+          ))}
+          {cursor && (
+            <PlotTooltip at={cursor.mark} size={size}>
+              <TooltipLines lines={cursor.mark.lines} />
+            </PlotTooltip>
+          )}
+        </FigureFrame>
+        <ViewMenuItems>
+          <MenuItem
+            label="Replay a failed task"
+            help="Why did it fail? (W)"
+            keywords="cause, error"
+            onSelect={explainEarlier}
+          />
+        </ViewMenuItems>
+      </div>
+      {wall && <TaskWall {...wall} isStale={isEmpty} />}
+    </>
   );
 }

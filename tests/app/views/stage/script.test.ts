@@ -1,21 +1,20 @@
 import { describe, expect, it } from 'vitest';
 import type { TaskReplay } from '../../../../src/engine/contract/replay.ts';
 import { RIGHT } from '../../../../src/engine/contract/work.ts';
-import { boundsOfLabel } from '../../../../src/app/views/stage/draw/notes.ts';
 import { isShown, stateOf } from '../../../../src/app/views/stage/draw/paint.ts';
+import { boundsOfLabel, samplePoints } from '../../../../src/app/views/stage/draw/placeNotes.ts';
 import type { Script } from '../../../../src/app/views/stage/draw/script.ts';
 import { paintStage, planStage } from '../../../../src/app/views/stage/draw/stage.ts';
 import { createTiming } from '../../../../src/app/views/stage/draw/timing.ts';
-import { listOutcomes } from '../../../../src/app/views/stage/store/outcomes.ts';
-import { overlaps } from '../../../../src/app/views/drawing/draw/surface.ts';
+import { contains, overlaps } from '../../../../src/app/views/drawing/draw/surface.ts';
 import { capture, palette } from '../helpers.ts';
 import { attempts, everyDesign, runTasks, TASKS, team } from './cases.ts';
 
 const WIDE = { width: 948, height: 170 };
 const PHONE = { width: 358, height: 150 };
 
-function stage(replay: TaskReplay, size = WIDE, allowsHeaps = true) {
-  const plan = planStage([replay.agents], [replay], size, allowsHeaps);
+function stage(replay: TaskReplay, size = WIDE) {
+  const plan = planStage([replay.agents], [replay], size);
   const script = plan.rows[0].script as Script;
   const wordsAt = (time: number) => capture((surface) => paintStage(surface, palette, plan, time)).words;
   return { plan, script, wordsAt, lastWords: wordsAt(plan.duration) };
@@ -77,7 +76,8 @@ it('a rejected result travels back, and is noted only from its review on', () =>
     );
     expect(returning).toHaveLength(replay.reviews.filter(({ isRejected }) => isRejected).length);
     // The notes of a failed task are about its failure.
-    if (replay.causes.length === 0) expect(lastWords.join()).toContain('sent back');
+    const caughtError = replay.reviews.some(({ isRejected, result }) => isRejected && result !== RIGHT);
+    if (replay.causes.length === 0) expect(lastWords.join().includes('sent back')).toBe(caughtError);
     expect(wordsAt(1).join()).not.toContain('sent back');
   }
 });
@@ -102,14 +102,22 @@ it.each([team('centralized', 4), team('single', 1)])('every result stays beside 
   }
 });
 
-it.each(everyDesign(5))('%s lists how the tasks up to the one on stage ended', (_, scenario) => {
-  const { data, replays } = runTasks(scenario);
-  const solved = replays.map(({ steps }) => steps.every(({ result }) => result === RIGHT));
-  const list = (serial: number, until: number, count: number) =>
-    listOutcomes(data.recording, serial, until, count).map((outcome) => outcome === 'right');
-  expect(list(TASKS - 1, Infinity, 99)).toEqual(solved);
-  expect(list(5, Infinity, 3)).toEqual(solved.slice(3, 6));
-  expect(list(5, replays[1].endedAt, 99)).toEqual(solved.slice(0, 2));
+it('a note has a leader, and lies across no link unless it has a plate', () => {
+  const scripts = everyDesign(4).flatMap(([, scenario]) =>
+    runTasks(scenario).replays.map((replay) => stage(replay).script),
+  );
+  const notes = scripts.flatMap(({ labels, links }) =>
+    labels.filter(({ size }) => size).map((note) => ({ note, links })),
+  );
+  expect(notes.length).toBeGreaterThan(20);
+  for (const { note, links } of notes) {
+    const box = boundsOfLabel(note);
+    const crossing = links.filter(
+      ({ route, to }) => to > note.from && samplePoints(route).some((at) => contains(box, at)),
+    );
+    expect(note.leader).toHaveLength(2);
+    expect(note.hasPlate ? [] : crossing).toEqual([]);
+  }
 });
 
 it('says when parts are wrong only because they build on an error', () => {
@@ -168,7 +176,7 @@ it('a crash shows from its moment on, and a dishonest agent is marked', () => {
   expect(stage(replay).script.discs.filter(({ isDishonest }) => isDishonest)).toHaveLength(2);
 });
 
-it('only a part outside its worker’s specialty is noted, where no heap counts them', () => {
+it('only a part outside its worker’s specialty is noted', () => {
   const notes = ['turn', 'skill'].map((giving) => {
     const overrides = {
       population: { id: 'specialists', kinds: 4 },
@@ -177,9 +185,7 @@ it('only a part outside its worker’s specialty is noted, where no heap counts 
     return runTasks(team('centralized', 9, overrides)).replays.map((replay) => {
       const { attempts: made, specialties = [], steps } = replay;
       const hasMismatch = made.some(({ agent, step }) => specialties[agent] !== steps[step].skill);
-      expect(stage(replay, WIDE, false).lastWords.some((text) => text.startsWith('expert in'))).toBe(
-        hasMismatch,
-      );
+      expect(stage(replay).lastWords.some((text) => text.startsWith('expert in'))).toBe(hasMismatch);
       return hasMismatch;
     });
   });

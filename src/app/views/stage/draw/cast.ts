@@ -12,6 +12,8 @@ const MAX_DISCS = 12;
 const MAX_DOTS = 64;
 /** Closer together, the tiles beside the discs could not be read. */
 const MIN_DISC_PITCH = 15;
+/** Each voter also has lines to its pile, which would merge. */
+const MIN_VOTER_PITCH = 19;
 const MAX_DISC_PITCH = 58;
 const MAX_RADIUS = 19;
 const MAX_DOT_PITCH = 21;
@@ -41,8 +43,8 @@ export interface CastOptions {
   maxRadius?: number;
 }
 
-export const fitsColumn = (count: number, height: number): boolean =>
-  count <= MAX_DISCS && height / count >= MIN_DISC_PITCH;
+export const fitsColumn = (count: number, height: number, pitch = MIN_DISC_PITCH): boolean =>
+  count <= MAX_DISCS && height / count >= pitch;
 
 /** Up to MAX_DOTS agents whose last results are in proportion to those of all, with each one's stand-in. */
 function chooseShown(agents: readonly number[], attempts: readonly ReplayAttempt[]) {
@@ -186,7 +188,9 @@ export function placeAgents(
   box: Rect,
   options: CastOptions = {},
 ): Cast {
-  const place = agents.length === 1 || fitsColumn(agents.length, box.height) ? placeColumn : placeCrowd;
+  const pitch = draft.replay.models ? MIN_VOTER_PITCH : MIN_DISC_PITCH;
+  const place =
+    agents.length === 1 || fitsColumn(agents.length, box.height, pitch) ? placeColumn : placeCrowd;
   return place(draft, agents, box, options);
 }
 

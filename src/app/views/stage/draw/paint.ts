@@ -2,10 +2,10 @@
 import { easeSinInOut, range } from 'd3';
 import type { LegendItem } from '../../drawing/draw/legend.ts';
 import { BLUE, hueColours, mix, ORANGE, type Palette, resolveColour } from '../../drawing/draw/palette.ts';
-import { circle, cross, roundedRect, segment } from '../../drawing/draw/shapes.ts';
+import { circle, cross, roundedRect } from '../../drawing/draw/shapes.ts';
 import type { PathBuilder, Point, Surface } from '../../drawing/draw/surface.ts';
 import { formatNumber } from '../../../common/format.ts';
-import { boundsOfLabel, fontOfLabel, nearestPoint } from './notes.ts';
+import { boundsOfLabel, fontOfLabel, padRect } from './placeNotes.ts';
 import { measureRoute, type Route } from './routes.ts';
 import {
   ALWAYS,
@@ -49,7 +49,7 @@ function tileColour(palette: Palette, state: TileLook['state']): string {
   return palette.series[state === 'right' ? BLUE : ORANGE];
 }
 
-export const toneColour = (palette: Palette, tone: Tone): string =>
+const toneColour = (palette: Palette, tone: Tone): string =>
   tone === 'right' || tone === 'wrong' ? tileColour(palette, tone) : palette[tone];
 
 function trace(path: PathBuilder, [first, ...rest]: Route): void {
@@ -98,7 +98,7 @@ function drawTray(surface: Surface, palette: Palette, tray: Tray): void {
   });
 }
 
-export function drawTile(surface: Surface, palette: Palette, look: TileLook, at: Point, size: number): void {
+function drawTile(surface: Surface, palette: Palette, look: TileLook, at: Point, size: number): void {
   const { state, text, isRinged, skill } = look;
   const { x, y } = at;
   const hasSkill = skill !== undefined && state !== 'missing';
@@ -194,14 +194,13 @@ function drawBar(
 }
 
 function drawLabel(surface: Surface, palette: Palette, label: Label): void {
-  const { text, x, y, tone, anchor, pointsTo } = label;
+  const { text, x, y, tone, anchor, leader, hasPlate } = label;
   const fill = toneColour(palette, tone);
-  if (pointsTo) {
-    const near = nearestPoint(boundsOfLabel(label), pointsTo);
-    const { length, pointAt } = measureRoute([near, pointsTo]);
-    const tip = pointAt(1 - 12 / length);
-    surface.path({ stroke: fill }, (path) => segment(path, near.x, near.y, tip.x, tip.y));
-  }
+  if (hasPlate)
+    surface.path({ fill: palette.paper, stroke: mix(palette.paper, fill, 0.4) }, (path) =>
+      roundedRect(path, padRect(boundsOfLabel(label), 2.5), 4),
+    );
+  if (leader) surface.path({ stroke: fill, width: 1.4 }, (path) => trace(path, leader));
   surface.text(text, x, y, { ...fontOfLabel(label), fill, anchor, halo: palette.paper });
 }
 

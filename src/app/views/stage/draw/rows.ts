@@ -14,10 +14,6 @@ const COLUMN_GAP = 28;
 const PADDING = 4;
 /** A row gains nothing from more height than this multiple of its wish. */
 const MAX_GROWTH = 3;
-/** The strip of heaps takes this share of a row, if it is then high enough and leaves the scene enough. */
-const STRIP_SHARE = 0.35;
-const [MIN_STRIP, MAX_STRIP] = [28, 96];
-const MIN_SCENE = 76;
 
 export interface StageRow extends StageRoom {
   /** The name and the figures are above the scene. */
@@ -79,17 +75,4 @@ export function layOutRows(agents: readonly number[], { width, height }: Size): 
       figures: { ...bounds, x: right + COLUMN_GAP, width: figuresWidth(width) },
     };
   });
-}
-
-/** Makes room for heaps under the scene, where the row has it. */
-export function addStrip(row: StageRow): StageRow {
-  const { area, noteArea, isStacked } = row;
-  const height = Math.min(MAX_STRIP, area.height * STRIP_SHARE, area.height - MIN_SCENE);
-  if (isStacked || height < MIN_STRIP) return row;
-  return {
-    ...row,
-    area: { ...area, height: area.height - height },
-    noteArea: { ...noteArea, height: noteArea.height - height - 2 },
-    strip: { ...area, y: area.y + area.height - height + 2, height: height - 2 },
-  };
 }

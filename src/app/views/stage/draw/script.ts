@@ -73,8 +73,10 @@ export interface Label extends Span, Point {
   anchor: 'start' | 'middle' | 'end';
   /** Default: that of small text. */
   size?: number;
-  /** The mark that a distant note is about. */
-  pointsTo?: Point;
+  /** From a note to the edge of what it is about. */
+  leader?: Route;
+  /** A note that had to lie across links hides them. */
+  hasPlate?: boolean;
 }
 
 export interface Tray extends Rect {
@@ -95,6 +97,8 @@ export interface Note {
   tone: Tone;
   from: number;
   at: Point;
+  /** Another mark of the same thing, which may have more room around it. */
+  orAt?: Point;
 }
 
 export interface Script {
@@ -115,8 +119,6 @@ export interface Draft {
   /** The height of the line from the task to the answer. */
   axis: number;
   isNarrow: boolean;
-  /** Heaps under the scene make its lesser notes redundant. */
-  hasHeaps: boolean;
   /** Converts a simulated time to seconds on stage. */
   when(time: number): number;
   script: Script;

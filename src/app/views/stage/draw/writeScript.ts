@@ -4,8 +4,8 @@ import { RIGHT } from '../../../../engine/contract/work.ts';
 import type { Rect } from '../../drawing/draw/surface.ts';
 import { stageAnswers } from './answers/index.ts';
 import { stageDelegation } from './delegation/index.ts';
-import { placeNotes } from './notes.ts';
 import { stagePipeline } from './pipeline.ts';
+import { placeNotes } from './placeNotes.ts';
 import { type Draft, isAnswer, type Script } from './script.ts';
 import { stageShelves } from './shelves.ts';
 import type { Timing } from './timing.ts';
@@ -17,8 +17,6 @@ export interface StageRoom {
   noteArea: Rect;
   reserved: readonly Rect[];
   isNarrow: boolean;
-  /** Under the area, for what happened in the recent tasks. */
-  strip?: Rect;
 }
 
 /** The layout follows from how the team is connected, never from which architecture it is. */
@@ -35,7 +33,6 @@ export function writeScript(replay: TaskReplay, timing: Timing, room: StageRoom)
     replay,
     area,
     isNarrow,
-    hasHeaps: room.strip !== undefined,
     // A low row leaves room for the captions under its trays.
     axis: area.y + area.height / 2 - (area.height < 110 ? 6 : 0),
     when: (time) => timing(replay, time),

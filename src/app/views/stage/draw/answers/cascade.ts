@@ -35,7 +35,14 @@ export function addCascade(draft: Draft, ends: Ends): Cast {
     script.dots.push({ route, ...moveFrom(asked, 0.4) });
     script.links.push({ kind: 'used', route, ...since(asked + 0.4) });
     addLabel(draft, isNarrow ? 'no' : 'no: escalate', shift(between, 0, -11), { tone: 'ink', from: asked });
-  } else addNote(draft, 'yes: no strong model', 'ink', compared, bypass[bypass.length >> 1]);
+  } else
+    draft.notes.push({
+      text: 'yes: no strong model',
+      tone: 'ink',
+      from: compared,
+      at: bypass[bypass.length >> 1],
+      orAt: pill,
+    });
   const way = escalated ? [deskOf(strong, strongAgent)] : bypass;
   const arrived = submitTile(
     draft,

@@ -2,7 +2,6 @@
 import { range } from 'd3';
 import type { Point } from '../../../drawing/draw/surface.ts';
 import { addCrashNote } from '../notes.ts';
-import { shift } from '../routes.ts';
 import type { Draft } from '../script.ts';
 import { addTrays, addWaitingTiles } from '../trays.ts';
 import { addCascade } from './cascade.ts';
@@ -39,12 +38,12 @@ export function stageAnswers(draft: Draft): void {
       from: answers[0]?.readyAt ?? 0,
       at: { x: ends.xAt(0.38), y: draft.axis },
     });
-  if (replay.rule === 'lead' && !draft.hasHeaps && unasked.length > replay.crashes.length)
+  if (replay.rule === 'lead' && unasked.length > replay.crashes.length)
     addNote(
       draft,
       `${unasked.length} not asked`,
       'ink',
       arrived - BEAT_SECONDS,
-      shift(cast.exit(unasked[unasked.length >> 1]), 10),
+      placeOf(unasked[unasked.length - 1]),
     );
 }

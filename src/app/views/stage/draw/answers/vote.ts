@@ -63,8 +63,6 @@ function addVoteNotes(
       places[right],
     );
   else if (right < 0) addNote(draft, 'no right answer given', 'wrong', from, places[places.length - 1]);
-  else if (second && !isTie && !draft.hasHeaps)
-    addNote(draft, 'wrong, and outvoted', 'wrong', from, places[1]);
 }
 
 /** Returns when the winner reaches the answer. */

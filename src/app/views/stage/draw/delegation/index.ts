@@ -4,7 +4,7 @@ import type { ReplayMessage } from '../../../../../engine/contract/replay.ts';
 import { RIGHT } from '../../../../../engine/contract/work.ts';
 import type { Point } from '../../../drawing/draw/surface.ts';
 import { addFailureNotes, addMismatchNote, namePart } from '../notes.ts';
-import { curve, measureRoute, type Route } from '../routes.ts';
+import { curve, measureRoute, type Route, shift } from '../routes.ts';
 import { addLink, type Draft, type Note, resultLook, stepText, type TileLook } from '../script.ts';
 import { INSTANT } from '../timing.ts';
 import { addTrays, addWaitingTiles, type Ends, submitTile } from '../trays.ts';
@@ -25,7 +25,7 @@ interface Scene extends Tree, Places {
   leavesAt: Map<number, number>;
   /** By redo: the rejected tile that travels with its assignment. */
   returning: Map<Job, { look: TileLook; place: Point }>;
-  /** By step: its first rejection. */
+  /** By step: the first rejection of a wrong result. */
   rejections: Map<number, Note>;
 }
 
@@ -109,15 +109,20 @@ const arrivalOf = ({ when }: Draft, { attempt, report }: Job): number =>
 const verdictTimeOf = (draft: Draft, job: Job): number =>
   Math.max(arrivalOf(draft, job), job.review ? draft.when(job.review.to) : 0);
 
-function noteRejection({ draft, between, rejections }: Scene, job: Job, redo: Job, place: Point): void {
+function noteRejection(
+  { draft, between, rejections, keepsResults }: Scene,
+  job: Job,
+  redo: Job,
+  desk: Point,
+): void {
   const { step, result } = job.attempt;
   const way = redo.assignment.at(-1);
-  if (rejections.has(step)) return;
+  if (rejections.has(step) || result === RIGHT) return;
   rejections.set(step, {
-    text: `${namePart(draft, step)}${result === RIGHT ? 'right, but' : 'wrong:'} ${way ? 'sent back' : 'redone'}`,
-    tone: result === RIGHT ? 'right' : 'wrong',
+    text: `${namePart(draft, step)}wrong: ${way ? 'sent back' : 'redone'}`,
+    tone: 'wrong',
     from: verdictTimeOf(draft, job),
-    at: way ? measureRoute(between(way.recipients[0], way.sender)).pointAt(0.45) : place,
+    at: way && !keepsResults ? measureRoute(between(way.recipients[0], way.sender)).pointAt(0.45) : desk,
   });
 }
 
@@ -156,7 +161,7 @@ function addResult(
   addTile(scene, attempt.step, judged, [place], judgedAt, until);
   if (isReturned) {
     returning.set(redo, { look: judged, place });
-    noteRejection(scene, job, redo, place);
+    noteRejection(scene, job, redo, scene.keepsResults ? desk : place);
   }
   return redo ? undefined : place;
 }
@@ -216,8 +221,9 @@ export function stageDelegation(draft: Draft): void {
   }
   addWaitingTiles(draft, ends.task, scene.leavesAt);
   const placeOf = (agent: number): Point => tree.castOf(agent).centre(agent);
-  if (!draft.hasHeaps) addMismatchNote(draft, placeOf);
+  addMismatchNote(draft, (agent) =>
+    scene.keepsResults ? shift(tree.workers.exit(agent), scene.tileSize / 2 + 6) : placeOf(agent),
+  );
   addFailureNotes(draft, ends, arrivals, placeOf);
-  const byTime = sort(scene.rejections.values(), ({ from }) => from);
-  draft.notes.push(...sort(byTime, ({ tone }) => tone !== 'wrong').slice(0, 1));
+  draft.notes.push(...sort(scene.rejections.values(), ({ from }) => from).slice(0, 1));
 }
