@@ -175,6 +175,13 @@ export function planAxis(
       },
     }),
     formula: lineOf('formulas'),
+    plateau:
+      path === 'agents'
+        ? along
+            .at(-1)
+            ?.declared.find((one) => one.formulas?.[id])
+            ?.formulas?.[id].plateau?.()
+        : undefined,
     textbook: lineOf('textbook'),
     // Against another parameter, a measurement would be repeated at values that were never recorded.
     recorded: path === 'agents' ? lineOf('recorded') : undefined,

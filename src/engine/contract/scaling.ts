@@ -156,6 +156,8 @@ export interface Breakdown extends Partial<Pick<Quantity, 'per' | 'factor'>> {
 export interface Formula {
   label: string;
   at(n: number): number;
+  /** The level that it approaches as agents are added, named for its cause. */
+  plateau?(): { y: number; label: string } | undefined;
 }
 
 /** What scaling means for a module. The declarations of a scenario's modules are combined. */

@@ -26,6 +26,8 @@ export interface AxisPlan {
   /** What stays fixed as the number of agents grows, and by size the values that keep it so. */
   fixed?: { label: string; bySize: Record<number, ByPath> };
   formula?: FormulaLine;
+  /** The level that the formula approaches as agents are added. */
+  plateau?: { y: number; label: string };
   textbook?: FormulaLine;
   recorded?: FormulaLine;
 }

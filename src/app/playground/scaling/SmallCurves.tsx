@@ -1,4 +1,4 @@
-import { extent, scaleLinear } from 'd3';
+import { range as d3Range, extent, max, scaleLinear } from 'd3';
 import { type ReactNode, useEffect } from 'react';
 import { useStore } from 'zustand';
 import { withCosts } from '../../../analysis/studies/scaling/costCurves.ts';
@@ -21,7 +21,13 @@ import { useSmallCurves } from './useSmallCurves.ts';
 
 /** The axis of a percentage starts at 0 unless it can start at this or more. */
 const MIN_RAISED_FLOOR = 30;
-const PERCENTAGE_MARGIN = 3;
+const PERCENTAGE_MARGIN = 1;
+/** Percentages that span fewer points get limits in fives instead of tens. */
+const FINE_SPAN = 15;
+/** Another mark within this many points leaves no room for a value beside a run's point. */
+const CROWDED_POINTS = 5;
+/** Against cost, every line reaches at least this multiple of its lowest cost. */
+const DEAR_REACH = 4;
 /** Values that span less than this ratio are easier to read on a linear axis. */
 const LOG_RATIO = 30;
 const MAX_ODD_TICK = 16;
@@ -47,12 +53,16 @@ function interpolate(
   return log[1] ? Math.exp(value) : value;
 }
 
-/** Whole tens around some percentages, so that a difference of a few points can be seen. */
-function fitPercentages(values: readonly number[]): [floor: number, ceiling: number] {
+/** Round limits around some percentages, so that a difference of a few points can be seen. */
+function fitPercentages(values: readonly number[]): { domain: [number, number]; ticks: number[] } {
   const [lowest = 0, highest = 100] = extent(values);
-  const floor = 10 * Math.floor((lowest - PERCENTAGE_MARGIN) / 10);
-  const ceiling = Math.min(100, 10 * Math.ceil((highest + PERCENTAGE_MARGIN) / 10));
-  return [floor < MIN_RAISED_FLOOR ? 0 : floor, ceiling];
+  const step = highest - lowest < FINE_SPAN ? 5 : 10;
+  const raised = step * Math.floor((lowest - PERCENTAGE_MARGIN) / step);
+  const floor = raised < MIN_RAISED_FLOOR ? 0 : raised;
+  const ceiling = Math.min(100, step * Math.ceil((highest + PERCENTAGE_MARGIN) / step));
+  const middle = (floor + ceiling) / 2;
+  const ticks = ceiling - floor <= 4 * step ? d3Range(floor, ceiling + 1, step) : [floor, middle, ceiling];
+  return { domain: [floor, ceiling], ticks: ticks.filter(Number.isInteger) };
 }
 
 function Curves({ scaling, limit }: { scaling: Scaling; limit: number }): ReactNode {
@@ -103,13 +113,14 @@ function Curves({ scaling, limit }: { scaling: Scaling; limit: number }): ReactN
   const [lowest = 0, highest = 0] = extent(curves.flatMap(({ points }) => points.map(({ mean }) => mean)));
   const isShare = measure.unit === '%' && measure.kind === 'score' && subject.better === 'more';
   const staged = hasStage ? curves.map(({ variant }) => readScore(variant.index)) : [];
-  const [floor, ceiling] = curves.length > 0 ? fitPercentages([lowest, highest, ...staged]) : [0, 100];
+  const plateau = hasStage && curves.length > 0 ? [setup.variants[0].along.plateau ?? []].flat() : [];
+  const shares = curves.length > 0 ? [lowest, highest, ...staged, ...plateau.map(({ y }) => y)] : [];
   const score: Quantity = {
     axis: {
       label: measure.label,
       unit: measure.unit,
       log: !isShare && isLogY(axes) && lowest > 0 && highest > LOG_RATIO * lowest,
-      ...(isShare && { domain: [floor, ceiling], ticks: [floor, (floor + ceiling) / 2, ceiling] }),
+      ...(isShare && fitPercentages(shares)),
     },
     ofCurve: ({ points }) => points.map(({ mean }) => mean),
     ofRun: readScore,
@@ -117,6 +128,21 @@ function Curves({ scaling, limit }: { scaling: Scaling; limit: number }): ReactN
   const price = costAxisOf(setup.variants[0]);
   const x = price && settings.against === price.id ? ofMetric(price) : swept;
   const direction = axis.path === 'agents' ? `with more ${subject.formatSize(2).slice(2)}` : undefined;
+
+  const isCrowded =
+    isShare &&
+    [...staged.slice(1), ...plateau.map(({ y }) => y)].some(
+      (other) => Math.abs(other - staged[0]) < CROWDED_POINTS,
+    );
+  // A dear run's line would otherwise squeeze the first run's into a corner.
+  const lastX =
+    x === swept || !hasStage
+      ? Infinity
+      : (max([
+          ...curves.slice(0, 1).flatMap((curve) => x.ofCurve(curve)),
+          ...curves.map((curve) => DEAR_REACH * x.ofCurve(curve)[0]),
+          ...curves.map(({ variant }) => x.ofRun(variant.index)),
+        ]) ?? Infinity);
 
   /** The stage's own figures, which are the curve's measure. Other runs show their place on the line. */
   function markRun(curve: SimulatedCurve, y: Quantity): Pick<ChartSeries, 'x' | 'y' | 'valueLabel'> {
@@ -126,7 +152,11 @@ function Curves({ scaling, limit }: { scaling: Scaling; limit: number }): ReactN
       const value = y.ofRun(run);
       const text =
         unit === '%' ? formatReading(value, unit) : formatQuantity(Number(value.toPrecision(3)), unit);
-      return { x: [x.ofRun(run)], y: [value], valueLabel: run === 0 ? text : undefined };
+      return {
+        x: [x.ofRun(run)],
+        y: [value],
+        valueLabel: run === 0 && !(y === score && isCrowded) ? text : undefined,
+      };
     }
     const at = swept.ofRun(run);
     const sizes = swept.ofCurve(curve);
@@ -140,8 +170,8 @@ function Curves({ scaling, limit }: { scaling: Scaling; limit: number }): ReactN
       (curve): ChartSeries => ({
         label: curve.label,
         colour: curve.colour,
-        x: x.ofCurve(curve),
-        y: y.ofCurve(curve),
+        x: x.ofCurve(curve).filter((at) => !(at > lastX)),
+        y: y.ofCurve(curve).filter((_, i) => !(x.ofCurve(curve)[i] > lastX)),
       }),
     );
     const dots = curves
@@ -170,6 +200,7 @@ function Curves({ scaling, limit }: { scaling: Scaling; limit: number }): ReactN
           }
           series={[...lines, ...dots]}
           markers={isMarked ? [{ x: here, label: subject.formatSize(here) }] : []}
+          references={y === score ? plateau : []}
           labels={lines.length > 1 ? 'ends' : 'none'}
           caption={`Lines: means of ${seeds} complete simulated runs. Points: ${hasStage ? 'the runs on the stage so far' : 'the present setting'}.`}
           actions={

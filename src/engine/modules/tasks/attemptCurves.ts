@@ -17,7 +17,7 @@ export interface AttemptModel {
 }
 
 /** The terms of the exact vote overflow for more voters than this. */
-const MAX_VOTERS = 256;
+export const MAX_VOTERS = 256;
 /** Probabilities are kept this far from 0 and 1, where the distributions are undefined. */
 const MARGIN = 0.001;
 

@@ -1,10 +1,16 @@
 import type { Breakdown, Scaling, ScalingMeasure } from '../../../../contract/scaling.ts';
 import type { Scenario } from '../../../../contract/scenario.ts';
-import { type AttemptModel, passProbability, voteProbability } from '../../../tasks/attemptCurves.ts';
+import {
+  type AttemptModel,
+  MAX_VOTERS,
+  passProbability,
+  voteProbability,
+} from '../../../tasks/attemptCurves.ts';
 import { modelsOf, type Values } from './params.ts';
 import { presets } from './presets.ts';
 
 const TASKS = 300;
+const FLAT_POINTS = 0.5;
 const experiment = { set: { 'environment.limit': TASKS }, until: 'verdict' } as const;
 
 const measures: readonly ScalingMeasure[] = [
@@ -48,6 +54,12 @@ function curveOf({ architecture, population, faults = [], remedies = [] }: Scena
   return strategy === 'vote' ? 'vote' : null;
 }
 
+/** Where a vote ends up, if the last doubling of its voters changes little. */
+function findPlateau(model: AttemptModel): { y: number; label: string } | undefined {
+  const [before, y] = [MAX_VOTERS / 2, MAX_VOTERS].map((n) => 100 * voteProbability(model, n));
+  return Math.abs(y - before) < FLAT_POINTS ? { y, label: 'limit set by shared mistakes' } : undefined;
+}
+
 /** The closed form of one model, the same with independent errors, and what the real model did. */
 function references(values: Values, scenario: Scenario): Scaling {
   const curve = curveOf(scenario);
@@ -61,8 +73,9 @@ function references(values: Values, scenario: Scenario): Scaling {
   if (model.correlation === 0) return { formulas };
   const preset = values.preset === 'custom' ? undefined : presets[values.preset];
   const real = preset?.[values.model];
+  const plateau = curve === 'vote' ? () => findPlateau(model) : undefined;
   return {
-    formulas,
+    formulas: { success: { ...formulas.success, plateau } },
     textbook: lineOf('Independent errors', { ...model, correlation: 0 }),
     recorded: real && {
       success: {
