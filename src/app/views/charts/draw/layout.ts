@@ -111,7 +111,8 @@ export function layOutChart(spec: ChartSpec, { width, height }: Size): ChartLayo
   const hasDirectLabels =
     hasMargin || (namesEnds && fitted.length <= MAX_INSIDE_LABELS && unwrappedWidth < 0.75 * (width - left));
   const overhang = Math.max(16, textWidth(x.format?.(x.domain[1]) ?? '') / 2);
-  const margin = Math.max(overhang, hasMargin ? marginWidth + 2 : 0, hasTitleInMargin ? titleWidth + 2 : 0);
+  // Text in a scaled SVG can be a few pixels wider than the canvas measures it.
+  const margin = Math.max(overhang, hasMargin ? marginWidth + 5 : 0, hasTitleInMargin ? titleWidth + 2 : 0);
   const right = Math.max(left + 1, width - margin);
   const hasPoints = series.some(({ mark }) => mark?.endsWith('points'));
   const inset = hasBars ? MAX_BAR_WIDTH / 2 + 2 : hasPoints ? 10 : 0;
