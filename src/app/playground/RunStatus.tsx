@@ -130,7 +130,7 @@ export function RunStatus({ hasCharts, lineTarget }: RunStatusProps): ReactNode 
   // The stage shows an earlier task, not the messages of this instant.
   let outcome = playing || time === 0 || isStage ? '' : describeMessagesAt(session.data, time);
   if (callout) outcome = `Paused: ${withAgentNames(callout.text, names)}`;
-  if (reachedDuration) outcome = 'Paused at the end of the timeline. Play continues.';
+  if (reachedDuration) outcome = 'Paused at the end of the timeline. Press Play to continue.';
   if (ended && !session.error) {
     const { text } =
       (verdict.state === 'violated' && notes.findLast(({ kind }) => kind === 'violation')) || verdict;
