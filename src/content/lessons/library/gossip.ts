@@ -87,7 +87,7 @@ export const gossip: BuiltInLesson = {
       },
       {
         title: 'Fast and frugal',
-        text: 'Inform 99% of 200 agents within 10 seconds, using at most 2,000 messages. Once per “Gossip interval”, an agent calls as many peers as its “Fanout”. “Mode” sets whether it tells them (push) or asks them (pull).',
+        text: 'Meet both goals within 10 seconds. Once per “Gossip interval”, an agent tells (push) or asks (pull) as many peers as its “Fanout”.',
         ...fromExample('scale-free-gossip', {
           changes: randomPeers,
           views,

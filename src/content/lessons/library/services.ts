@@ -101,7 +101,7 @@ export const services: BuiltInLesson = {
       },
       {
         title: 'Survive the spike',
-        text: 'The spike returns at 10 s. Set the sliders to meet both goals. “Retry budget” limits retries to a share of the calls, and a queue at its “Queue capacity” refuses calls. p99 is the latency that 99% of requests beat.',
+        text: 'Meet both goals when the spike returns. “Retry budget” caps the share of retries, and a queue at its “Queue capacity” refuses calls.',
         ...fromExample('retry-storm', {
           pinned: {},
           views,
@@ -114,7 +114,7 @@ export const services: BuiltInLesson = {
             { label: 'Availability', kind: 'metric', id: 'environment.availability', unit: '%', atLeast: 87 },
             { label: 'p99 latency', kind: 'metric', id: 'environment.p99', unit: 's', atMost: 1.45 },
           ],
-          hint: 'A call that waits past its timeout is wasted work. Could it be refused at once?',
+          hint: 'p99 is the latency that 99% of requests beat. A call that waits past its timeout is wasted work. Could it be refused at once?',
           explanation:
             'Short queues refuse the excess before it times out, so no storm starts. Retries still mask ordinary errors.',
           solution: { set: { 'architecture.capacity': 3, 'architecture.retries': 2 } },

@@ -115,7 +115,7 @@ export const trust: BuiltInLesson = {
       },
       {
         title: 'How suspicious should you be?',
-        text: 'Now four agents in ten are dishonest, and the team trusts almost anyone. An agent is quarantined below “Trust threshold”, a percentage of the mean score. Set it to get the answers right without shutting out too much good work.',
+        text: 'Now four agents in ten are dishonest. Set “Trust threshold”, a percentage of the mean score, to quarantine them without shutting out much good work.',
         ...fromExample('trust', {
           changes: { population: { dishonest: 0.4 }, remedies: [{ id: 'quarantine', below: 0.05 }] },
           views,
