@@ -248,6 +248,7 @@ const statements: Record<string, (probe: Probe) => void | Promise<void>> = {
   'When skills are unknown'({ read }) {
     const known = read(correct, { pinned: 'Skills known' });
     between(read(correct) - known, -3, 3);
+    above(read(correct), read(correct, { pinned: 'First free' }) + 10);
     above(read(correct, { set: { 'architecture.giving': 'bids' } }), known);
   },
   'Different interests'({ read }) {

@@ -32,7 +32,7 @@ export const attempts: BuiltInLesson = {
           picture: 'stage',
           verdictAt,
           explanation:
-            'Where the right answer is the model’s most common one, the vote finds it. But on about a quarter of the questions a wrong answer is more common, and more voters only confirm it. The picture shows one question; the totals count them all.',
+            'Where the right answer is the model’s most common one, the vote finds it. But on about a quarter of the questions a wrong answer is more common, and more voters only confirm it. The top picture shows one question, and the columns below it show many.',
         },
         notes:
           'Switch on Independent errors: with the same accuracy on every question, the vote approaches 100%. Under Scaling, the real model’s recorded votes are drawn beside the simulated ones.',
@@ -63,7 +63,11 @@ export const attempts: BuiltInLesson = {
       {
         title: 'Ten cheap or one strong',
         text: 'A cheap model answers 57% of these questions about code correctly, and a strong one 77%. A cheap attempt costs 1 cent, and a strong one 10 cents.',
-        ...fromExample('cheap-or-strong', { views, view, controls: ['environment.strongPrice'] }),
+        ...fromExample('cheap-or-strong', {
+          views: views.filter((name) => name !== 'scaling'),
+          view,
+          controls: ['environment.strongPrice'],
+        }),
         prediction: {
           prompt: 'Which is better for 10 cents?',
           options: ['A vote of ten cheap attempts', 'One strong attempt', 'They are about equal'],
@@ -71,7 +75,7 @@ export const attempts: BuiltInLesson = {
           picture: 'compare',
           verdictAt,
           explanation:
-            '“Strong model” wins. “Cheap vote” levels off near 65%, because voting adds no knowledge. “Cascade” asks the strong model only when two cheap answers differ, and gets most of its gain for about 6 cents.',
+            '“Strong model” wins. “Cheap vote” solves only about 65%, because voting adds no knowledge. “Cascade” asks the strong model only when two cheap answers differ, and gets most of its gain for about 6 cents.',
         },
         notes:
           'Lower the strong model’s price to 3 cents. The cascade then costs more than asking the strong model at once, and is less accurate.',
@@ -101,6 +105,7 @@ export const attempts: BuiltInLesson = {
           controls: ['agents', 'architecture.strategy', 'architecture.lead'],
           view: {
             charts: ['environment.success', 'environment.cost'],
+            ranges: { 'environment.success': { y: [75, 100] } },
             start: 100,
             pace: 400,
             duration: 6000,

@@ -23,7 +23,7 @@ export const industries: BuiltInLesson = {
           views,
           controls: ['agents', 'environment.perHour'],
           view: {
-            time: 28_800,
+            time: 57_600,
             pace: 7200,
             charts: ['environment.in-time', 'environment.busy'],
             ranges: undefined,

@@ -4,6 +4,15 @@ import { fromExample } from './fromExample.ts';
 
 const views = ['environment', 'network', 'charts'] as const;
 
+const skillView = {
+  time: 15,
+  pace: 200,
+  duration: 3600,
+  window: 0,
+  charts: ['environment.stepsRight'],
+  ranges: { 'environment.stepsRight': { y: [40, 100] } },
+} as const;
+
 /** More steps than workers, and tests that allow retries, so that the way of assigning them has limits. */
 const busyTeam = (giving: string) => ({
   environment: taskStream,
@@ -32,7 +41,7 @@ export const trust: BuiltInLesson = {
           },
           views: ['compare', 'stage', 'environment', 'network', 'charts'],
           controls: ['population.foreign'],
-          view: { time: 15, pace: 200, duration: 3600, window: 0, charts: ['environment.stepsRight'] },
+          view: skillView,
         }),
         prediction: {
           prompt: 'How much of the specialists’ lead over generalists survives without assignment by skill?',
@@ -51,17 +60,13 @@ export const trust: BuiltInLesson = {
         ...fromExample('specialists', {
           changes: busyTeam('learned'),
           label: 'Skills unknown',
-          pinned: { 'Skills known': { architecture: { giving: 'skill' } } },
-          views: ['compare', 'stage', 'environment', 'network', 'charts'],
-          controls: ['architecture.giving'],
-          view: {
-            time: 15,
-            pace: 200,
-            duration: 3600,
-            window: 0,
-            charts: ['environment.stepsRight'],
-            ranges: { 'environment.stepsRight': { y: [60, 100] } },
+          pinned: {
+            'Skills known': { architecture: { giving: 'skill' } },
+            'First free': { architecture: { giving: 'turn' } },
           },
+          views: ['charts', 'stage', 'environment', 'network'],
+          controls: ['architecture.giving'],
+          view: skillView,
         }),
         prediction: {
           prompt: 'In the long run, how does it compare with one that knows every skill?',
@@ -69,7 +74,7 @@ export const trust: BuiltInLesson = {
           answer: 1,
           picture: 'stage',
           explanation:
-            'A few results reveal each worker’s specialty, so “Skills unknown” ends level with “Skills known”. Set “Task allocation” to “Best bid”, which asks the workers themselves, and reset: that does better still.',
+            'A few results reveal each worker’s specialty, so “Skills unknown” ends level with “Skills known”, far above “First free”, which ignores skill. Set “Task allocation” to “Best bid”, which asks the workers themselves, and reset: that does better still.',
         },
         notes:
           'Bidding relies on workers reporting honestly. Ask what happens if they have interests of their own.',
