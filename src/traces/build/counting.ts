@@ -64,33 +64,43 @@ function isOtherCall(outer: SpanRecord, inner: SpanRecord): boolean {
   return !inner.isMcp && (differ('agent') || differ('callId'));
 }
 
+/** Frameworks put the server's name before that of an MCP tool. */
+const namesSameTool = (outer: Span, inner: Span, { isMcp }: SpanRecord): boolean =>
+  outer.name === inner.name || (Boolean(isMcp) && outer.name.endsWith(inner.name));
+
+/** For each span, the tool span directly around it, or -1. Only spans of the kind "other" may lie between. */
+function findOuterTools(spans: readonly Span[]): Int32Array {
+  const outerTools = new Int32Array(spans.length).fill(-1);
+  for (const [index, { parent }] of spans.entries()) {
+    if (parent < 0) continue;
+    if (spans[parent].kind === 'tool') outerTools[index] = parent;
+    else if (spans[parent].kind === 'other') outerTools[index] = outerTools[parent];
+  }
+  return outerTools;
+}
+
 /** A framework, an MCP client and an MCP server can each record the same tool call, one inside the other. */
 export function unwrapNestedTools({ spans, records }: SpanTree): void {
-  const enclosing = new Int32Array(spans.length);
+  const outerTools = findOuterTools(spans);
+  /** By tool span, when the first model call within it ends. */
   const firstReplies = new Map<number, number>();
-  for (const [index, { kind, parent, end }] of spans.entries()) {
-    const outer = parent < 0 ? -1 : enclosing[parent];
-    if (kind === 'llm' && end < (firstReplies.get(outer) ?? Infinity)) firstReplies.set(outer, end);
-    if (kind === 'tool') enclosing[index] = index;
-    else enclosing[index] = kind === 'other' ? outer : -1;
-  }
+  for (const [index, { kind, end }] of spans.entries())
+    if (kind === 'llm' && end < (firstReplies.get(outerTools[index]) ?? Infinity))
+      firstReplies.set(outerTools[index], end);
   /** For a merged span, the one that stands for it. */
-  const merged = new Map<number, number>();
+  const mergedInto = new Map<number, number>();
   for (const [index, span] of spans.entries()) {
-    const around = span.parent < 0 ? -1 : enclosing[span.parent];
-    const outer = merged.get(around) ?? around;
+    const outer = outerTools[index];
+    if (span.kind !== 'tool' || outer < 0) continue;
     // A tool that follows a model call within the outer tool was requested by that call.
-    const isRequested = (firstReplies.get(around) ?? Infinity) <= span.start + CLOCK_TOLERANCE;
-    if (span.kind === 'tool' && outer >= 0 && !isRequested && !isOtherCall(records[outer], records[index])) {
-      const tool = spans[outer];
-      // Frameworks put the server's name before that of an MCP tool.
-      if (tool.name === span.name || (records[index].isMcp && tool.name.endsWith(span.name))) {
-        merged.set(index, outer);
-        mergeInto(tool, span);
-        tool.error ??= span.error;
-        span.error = undefined;
-      }
-    }
+    const isRequested = (firstReplies.get(outer) ?? Infinity) <= span.start + CLOCK_TOLERANCE;
+    const kept = mergedInto.get(outer) ?? outer;
+    if (isRequested || isOtherCall(records[kept], records[index])) continue;
+    if (!namesSameTool(spans[kept], span, records[index])) continue;
+    mergedInto.set(index, kept);
+    mergeInto(spans[kept], span);
+    spans[kept].error ??= span.error;
+    span.error = undefined;
   }
 }
 

@@ -27,32 +27,32 @@ export interface Invocation {
   isTransfer: boolean;
 }
 
-/** A helper can be its caller's sibling. It then runs within a tool span that names it or that it mostly fills. */
+/** Whether the helper ran within this tool span of `owner`, which either names it or is mostly filled by it. */
+function mayHaveCalled(owner: Invocation, tool: Span, helper: Invocation, helperName?: string): boolean {
+  const endsOutside = tool.end + CLOCK_TOLERANCE < helper.end || tool.end <= helper.start;
+  if (tool.participant === helper.participant || endsOutside) return false;
+  const isSibling = owner.caller === helper.caller;
+  const isParent = owner === helper.caller;
+  if (tool.name.includes(helperName ?? tool.name)) return isSibling || isParent;
+  const fillsTool = helper.end - helper.start > (tool.end - tool.start) / 2;
+  return fillsTool && (helper.caller ? isParent : isSibling);
+}
+
+/** A helper can be its caller's sibling in the tree, so that only the times show which tool span started it. */
 function inferCallers(
   { spans, records }: SpanTree,
   byStart: readonly number[],
   invocationOf: readonly (Invocation | undefined)[],
 ): void {
-  const open: number[] = [];
+  const recentTools: number[] = [];
   for (const index of byStart) {
     const helper = invocationOf[index];
-    if (spans[index].kind === 'tool' && open.push(index) > MAX_OPEN_TOOLS) open.shift();
+    if (spans[index].kind === 'tool') recentTools.push(index);
+    if (recentTools.length > MAX_OPEN_TOOLS) recentTools.shift();
     if (helper?.span !== index || helper.tool >= 0 || spans[index].kind !== 'agent') continue;
-    const tool = open.findLast((candidate) => {
-      const { participant, name, start, end } = spans[candidate];
+    const tool = recentTools.findLast((candidate) => {
       const owner = invocationOf[candidate];
-      if (
-        !owner ||
-        participant === helper.participant ||
-        end + CLOCK_TOLERANCE < helper.end ||
-        end <= helper.start
-      )
-        return false;
-      const isSibling = owner.caller === helper.caller;
-      if (name.includes(records[index].agent ?? name)) return isSibling || owner === helper.caller;
-      return (
-        (helper.caller ? owner === helper.caller : isSibling) && helper.end - helper.start > (end - start) / 2
-      );
+      return owner !== undefined && mayHaveCalled(owner, spans[candidate], helper, records[index].agent);
     });
     if (tool === undefined) continue;
     helper.inferred = helper.caller !== invocationOf[tool];
@@ -94,9 +94,8 @@ const startInvocation = (
   isTransfer: false,
 });
 
-/** Returns the invocations in order of their start. */
-export function findInvocations(tree: SpanTree, byStart: readonly number[]): Invocation[] {
-  const { spans, records } = tree;
+/** For each span, the invocation that it belongs to. A span of another participant starts a new one. */
+function assignInvocations(spans: readonly Span[]): (Invocation | undefined)[] {
   const invocationOf: (Invocation | undefined)[] = [];
   const enclosingTool = new Int32Array(spans.length);
   for (const [index, span] of spans.entries()) {
@@ -107,6 +106,13 @@ export function findInvocations(tree: SpanTree, byStart: readonly number[]): Inv
     if (span.kind === 'tool') enclosingTool[index] = index;
     else enclosingTool[index] = starts ? -1 : tool;
   }
+  return invocationOf;
+}
+
+/** Returns the invocations in order of their start. */
+export function findInvocations(tree: SpanTree, byStart: readonly number[]): Invocation[] {
+  const { spans, records } = tree;
+  const invocationOf = assignInvocations(spans);
   const invocations: Invocation[] = [];
   for (const index of byStart) {
     const invocation = invocationOf[index];

@@ -58,9 +58,11 @@ export function buildTree(all: readonly SpanRecord[], warnings: Warnings): SpanT
   warnings.count('Duplicate spans counted once', all.length - unique.length);
   const tree: SpanTree = { spans: [], records: [] };
   const visited = new Uint8Array(unique.length);
+  // By index in `unique`, the index in the tree. It is -1 until the span has been added.
   const position = new Int32Array(unique.length).fill(-1);
   const chain: number[] = [];
   for (let first = 0; first < unique.length; first++) {
+    // Climb to a root or to a span that was seen before, then add the chain from the top down.
     let at: number | undefined = first;
     while (at !== undefined && !visited[at]) {
       visited[at] = 1;
@@ -87,15 +89,21 @@ export function resolveTimes(spans: readonly Span[], warnings: Warnings): number
     if (Number.isNaN(span.start)) span.start = span.end;
     if (span.start < origin) origin = span.start;
   }
-  const timed = origin < Infinity;
+  const isTimed = origin < Infinity;
   for (const [index, span] of spans.entries()) {
-    span.start = timed ? span.start - origin : index;
-    if (Number.isNaN(span.start)) span.start = span.parent < 0 ? 0 : spans[span.parent].start;
-    if (timed) span.end = span.unfinished ? span.start : span.end - origin;
-    else span.end = index + 1;
+    if (isTimed) {
+      span.start -= origin;
+      if (Number.isNaN(span.start)) span.start = span.parent < 0 ? 0 : spans[span.parent].start;
+      span.end = span.unfinished ? span.start : span.end - origin;
+    } else {
+      // Without any times, the spans last one unit each, in their order.
+      span.start = index;
+      span.end = index + 1;
+    }
     if (span.unfinished) warnings.count('Spans that are unfinished or have invalid times');
   }
+  // An unfinished span lasts as long as anything below it.
   for (const { parent, end } of spans.toReversed())
     if (parent >= 0 && spans[parent].unfinished) spans[parent].end = Math.max(spans[parent].end, end);
-  return timed ? origin : null;
+  return isTimed ? origin : null;
 }

@@ -36,12 +36,34 @@ export function dropRepeatedUsage(spans: readonly Span[], warnings: Warnings): v
     if (span.usage || usageBelow[index]) usageBelow[span.parent] = 1;
     if (span.kind === 'llm' || callBelow[index]) callBelow[span.parent] = 1;
   }
+  warnOfMissingUsage(spans, warnings);
+}
+
+/** A call needs no usage of its own if an agent or wrapper above it has kept one. */
+function warnOfMissingUsage(spans: readonly Span[], warnings: Warnings): void {
   const covered = new Uint8Array(spans.length);
   for (const [index, { kind, usage, parent }] of spans.entries()) {
     if ((usage && kind !== 'llm') || (parent >= 0 && covered[parent])) covered[index] = 1;
     else if (kind === 'llm' && (!usage || usage.input === null || usage.output === null))
       warnings.count('Model calls whose token usage is not recorded and is missing from the totals');
   }
+}
+
+/** For each span, and for the whole run after the last: the total weight below it, and whether a cost is there. */
+function sumBelow(
+  spans: readonly Span[],
+  weights: readonly number[],
+): { weightBelow: Float64Array; costBelow: Uint8Array } {
+  const run = spans.length;
+  const weightBelow = new Float64Array(run + 1);
+  const costBelow = new Uint8Array(run + 1);
+  for (let index = run - 1; index >= 0; index--) {
+    const { parent, cost } = spans[index];
+    const above = parent < 0 ? run : parent;
+    weightBelow[above] += weightBelow[index] + weights[index];
+    if (cost || costBelow[index]) costBelow[above] = 1;
+  }
+  return { weightBelow, costBelow };
 }
 
 /**
@@ -52,14 +74,8 @@ export function resolveCosts(spans: readonly Span[], runCost?: number): void {
   if (!runCost && !spans.some(({ cost }) => cost)) return;
   const run = spans.length;
   const weights = spans.map(({ kind, usage }) => totalTokens(usage) ?? Number(kind === 'llm'));
-  const weightBelow = new Float64Array(run + 1);
-  const costBelow = new Uint8Array(run + 1);
-  for (let index = run - 1; index >= 0; index--) {
-    const { parent, cost } = spans[index];
-    const above = parent < 0 ? run : parent;
-    weightBelow[above] += weightBelow[index] + weights[index];
-    if (cost || costBelow[index]) costBelow[above] = 1;
-  }
+  const { weightBelow, costBelow } = sumBelow(spans, weights);
+  // Dollars per unit of weight, which each span inherits from the one above it.
   const rates = new Float64Array(run + 1);
   if (runCost && !costBelow[run]) rates[run] = runCost / weightBelow[run];
   for (const [index, span] of spans.entries()) {

@@ -108,29 +108,55 @@ export interface RunSet {
   notes: string[];
 }
 
+/** Which attribute holds the score, and which way it points. Keys for which higher is better are preferred. */
+function chooseScoring(
+  attributesOfRuns: readonly Record<string, string>[],
+  options: RunOptions,
+): Pick<RunSet, 'scoreKeys' | 'scoreKey' | 'scoreDirection'> {
+  const rank = (key: string): number => SCORE_DIRECTIONS.indexOf(guessDirection(key));
+  const isScore = (key: string, value: string): boolean => SCORE_KEY.test(key) && parseScore(value) !== null;
+  const scoreKeys = findKeys(attributesOfRuns, isScore).toSorted((a, b) => rank(a) - rank(b));
+  const usualKey = options.scores && scoreKeys.includes(TABLE_SCORE) ? TABLE_SCORE : scoreKeys.at(0);
+  const scoreKey = options.scoreKey ?? usualKey ?? null;
+  return { scoreKeys, scoreKey, scoreDirection: options.scoreDirection ?? guessDirection(scoreKey ?? '') };
+}
+
+function scoreRun(
+  { failed }: RunRow,
+  attributes: Record<string, string>,
+  { scoreKey, scoreDirection }: Pick<RunSet, 'scoreKey' | 'scoreDirection'>,
+): Pick<Run, 'score' | 'failed'> {
+  if (scoreKey === null) return { score: null, failed };
+  const recorded = readScore(attributeOf(attributes, scoreKey), scoreDirection);
+  if (scoreDirection !== 'higher') return { score: recorded, failed };
+  // Leaving out the runs that crashed before they were scored would flatter a system.
+  const score = recorded ?? (failed ? 0 : null);
+  return { score, failed: failed || score === 0 };
+}
+
+/** The path below a system's folder, which is the same for each system's run of one task. */
+const taskFromPath = (path?: readonly string[]): string | null =>
+  path && path.length > 1 ? withoutExtension(path.slice(1).join('/')) : null;
+
+function makeLabelsUnique(runs: readonly Run[]): void {
+  const namesakes = countBy(runs.map(({ label }) => label));
+  for (const run of runs)
+    if (namesakes.get(run.label) !== 1) run.label += ` (${asLabel(run.row.id.slice(-6))})`;
+}
+
 export function describeRuns(rows: readonly RunRow[], pricing: Pricing, options: RunOptions): RunSet {
   const { scores } = options;
   const paths = relativePaths(rows.map(({ file }) => file ?? undefined));
-  const listed = rows.map((row, index) => scores && lookUpScore(scores, row, paths[index]));
-  const all = rows.map(({ attributes }, index) => ({ ...attributes, ...listed[index] }));
-  const scoreKeys = findKeys(all, (key, value) => SCORE_KEY.test(key) && parseScore(value) !== null).toSorted(
-    (a, b) => SCORE_DIRECTIONS.indexOf(guessDirection(a)) - SCORE_DIRECTIONS.indexOf(guessDirection(b)),
-  );
-  const scoreKey =
-    options.scoreKey ?? (scores && scoreKeys.includes(TABLE_SCORE) ? TABLE_SCORE : scoreKeys.at(0));
-  const scoreDirection = options.scoreDirection ?? guessDirection(scoreKey ?? '');
-  const zeroIsFailure = scoreKey !== undefined && scoreDirection === 'higher';
-  const taskKey = options.taskKey ?? findKeys(all, (key) => TASK_KEY.test(key)).at(0);
+  const fromTable = rows.map((row, index) => scores && lookUpScore(scores, row, paths[index]));
+  const attributesOfRuns = rows.map(({ attributes }, index) => ({ ...attributes, ...fromTable[index] }));
+  const scoring = chooseScoring(attributesOfRuns, options);
+  const taskKey = options.taskKey ?? findKeys(attributesOfRuns, (key) => TASK_KEY.test(key)).at(0);
   const tracesPerFile = countBy(rows.filter(hasCalls).map(({ file }) => file));
   const runs = rows.map((row, index): Run => {
-    const attributes = all[index];
+    const attributes = attributesOfRuns[index];
     const path = paths[index];
     const ownFile = path && tracesPerFile.get(row.file) === 1 ? path : undefined;
     const task = taskKey === undefined ? undefined : attributeOf(attributes, taskKey);
-    const recorded =
-      scoreKey === undefined ? null : readScore(attributeOf(attributes, scoreKey), scoreDirection);
-    // Leaving out the runs that crashed before they were scored would flatter a system.
-    const score = recorded ?? (zeroIsFailure && row.failed ? 0 : null);
     const folder = path && path.length > 1 ? path[0] : row.file?.split('/').at(-2);
     const name = task && !row.name.includes(task) ? `Task ${task}` : row.name;
     return {
@@ -138,26 +164,19 @@ export function describeRuns(rows: readonly RunRow[], pricing: Pricing, options:
       attributes,
       label: asLabel(ownFile && rows.length > 1 ? withoutExtension(ownFile.join('/')) : name),
       folder: folder ? asLabel(folder) : null,
-      task:
-        task ??
-        (!taskKey && ownFile && ownFile.length > 1 ? withoutExtension(ownFile.slice(1).join('/')) : null),
-      score,
-      failed: row.failed || (zeroIsFailure && score === 0),
+      task: task ?? (taskKey ? null : taskFromPath(ownFile)),
+      ...scoreRun(row, attributes, scoring),
       seconds: row.durationSeconds,
       tokens: addKnown(row.inputTokens, row.outputTokens),
       dollars: computeCost(row.bill, pricing).dollars,
       outputDollars: computeOutputCost(row.bill, pricing),
     };
   });
-  const namesakes = countBy(runs.map(({ label }) => label));
-  for (const run of runs)
-    if (namesakes.get(run.label) !== 1) run.label += ` (${asLabel(run.row.id.slice(-6))})`;
-  const unmatched = (scores?.size ?? 0) - new Set(listed.filter(Boolean)).size;
+  makeLabelsUnique(runs);
+  const unmatched = (scores?.size ?? 0) - new Set(fromTable.filter(Boolean)).size;
   return {
     runs,
-    scoreKeys,
-    scoreKey: scoreKey ?? null,
-    scoreDirection,
+    ...scoring,
     taskKey: taskKey ?? (runs.some(({ task }) => task) ? 'file name' : null),
     notes: unmatched > 0 ? [`Scores that match no trace id or file name: ${unmatched}.`] : [],
   };

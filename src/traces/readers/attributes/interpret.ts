@@ -98,37 +98,46 @@ function crewAiRole(name: string, input: unknown): string | undefined {
   return /\brole=(['"])(.+?)(?:\\n)?\1/.exec(agent)?.[2].trim();
 }
 
-function readAgent(span: SpanRecord, name: string, attributes: SpanAttributes): void {
+function readClaudeCodeAgent(span: SpanRecord, attributes: SpanAttributes): void {
   const id = attributes.text('agentId');
-  if (name.startsWith(CLAUDE_CODE_PREFIX)) {
-    span.agent = id ?? (span.kind === 'agent' ? 'main' : undefined);
-    span.agentName = id && (attributes.text('agent') ?? `Subagent ${shorten(id, 20)}`);
-    span.fallbackAgent = 'main';
-    span.agentSource = 'agent_id';
-    return;
-  }
+  span.agent = id ?? (span.kind === 'agent' ? 'main' : undefined);
+  span.agentName = id && (attributes.text('agent') ?? `Subagent ${shorten(id, 20)}`);
+  span.fallbackAgent = 'main';
+  span.agentSource = 'agent_id';
+}
+
+/** An agent's own span always gives a name, if only by the span's name. */
+function completeAgentSpan(span: SpanRecord, name: string, attributes: SpanAttributes): void {
+  span.agent ??=
+    attributes.text('agentSpan') ?? span.agentId ?? crewAiRole(name, span.input) ?? agentInSpanName(name);
+  span.agentSource ??= attributes.source('agentSpan') ?? attributes.source('agentId') ?? SPAN_NAME_SOURCE;
+  span.from = attributes.text('sender');
+  if (span.agent === 'Agent workflow') span.agent = undefined;
+}
+
+/** Weaker clues for a span that names no agent. They count only if no span above it names one. */
+function readFallbackAgent(span: SpanRecord, attributes: SpanAttributes): void {
+  const isCall = span.kind === 'llm';
+  const id = isCall ? (span.agentId ?? attributes.text('functionId')) : undefined;
+  span.fallbackAgent = id ?? langGraphAgent(attributes, isCall);
+  span.agentSource = id
+    ? (attributes.source('agentId') ?? attributes.source('functionId'))
+    : 'LangGraph nodes';
+}
+
+/** Also corrects the kind of a span that is only typed as an agent. */
+function readAgent(span: SpanRecord, name: string, attributes: SpanAttributes): void {
+  if (name.startsWith(CLAUDE_CODE_PREFIX)) return readClaudeCodeAgent(span, attributes);
   span.agent = attributes.text('agent');
-  span.agentId = id;
+  span.agentId = attributes.text('agentId');
   span.agentSource = attributes.source('agent');
   // Langfuse types every graph node with "agent" in its name as an agent.
   if (span.kind === 'agent' && name === attributes.get('graphNode')) span.kind = 'other';
   if (span.kind === 'agent' && !span.agent && AGENT_EVENT.test(name)) span.kind = 'other';
-  if (span.kind === 'agent') {
-    span.agent ??=
-      attributes.text('agentSpan') ?? id ?? crewAiRole(name, span.input) ?? agentInSpanName(name);
-    span.agentSource ??= attributes.source('agentSpan') ?? attributes.source('agentId') ?? SPAN_NAME_SOURCE;
-    span.from = attributes.text('sender');
-    if (span.agent === 'Agent workflow') span.agent = undefined;
-  } else if (span.agent) {
-    if (span.kind === 'llm') span.fallbackAgent = langGraphAgent(attributes, true);
-  } else if (span.kind !== 'other') {
-    const isCall = span.kind === 'llm';
-    const named = isCall ? (id ?? attributes.text('functionId')) : undefined;
-    span.fallbackAgent = named ?? langGraphAgent(attributes, isCall);
-    span.agentSource = named
-      ? (attributes.source('agentId') ?? attributes.source('functionId'))
-      : 'LangGraph nodes';
-  }
+  if (span.kind === 'other') return;
+  if (span.kind === 'agent') completeAgentSpan(span, name, attributes);
+  else if (!span.agent) readFallbackAgent(span, attributes);
+  else if (span.kind === 'llm') span.fallbackAgent = langGraphAgent(attributes, true);
 }
 
 /** The recipient of a transfer. ADK has one tool for all recipients and names them in its argument. */

@@ -72,6 +72,7 @@ function createResolver(trajectories: readonly Trajectory[]): Resolve {
 const continuationOf = ({ file, json }: Trajectory, resolve: Resolve): Trajectory | undefined =>
   resolve(file, { trajectory_path: json.continued_trajectory_ref });
 
+/** Adds a model call, or a message unless `isCall`. Returns the tool calls that it starts, by their ids. */
 function addAgentStep(
   conversation: Conversation,
   step: JsonObject,
@@ -101,6 +102,21 @@ function addAgentStep(
   );
 }
 
+/** A result without a call id answers the step's last call. Returns the call if it is among the step's `tools`. */
+function finishToolCall(
+  conversation: Conversation,
+  result: JsonObject,
+  tools?: ReadonlyMap<unknown, SpanRecord>,
+): SpanRecord | undefined {
+  const callId = result.source_call_id ?? [...(tools?.keys() ?? [])].at(-1);
+  conversation.finishTool(callId, contentText(result.content), result.success === false);
+  const tool = tools?.get(callId);
+  // Only the variant gives a result a time of its own.
+  const time = asTime(result.timestamp);
+  if (tool && Number.isFinite(time)) Object.assign(tool, { start: time, end: time });
+  return tool;
+}
+
 /** Adds a trajectory's own steps. Returns its references to subagents, each with the tool call that started it. */
 function addSteps(
   conversation: Conversation,
@@ -127,18 +143,13 @@ function addSteps(
     const tools = step.source === 'agent' ? addAgentStep(conversation, step, json, calls > 0) : undefined;
     if (calls > 1) warnings.count('Steps that sum several model calls and count as one');
     for (const result of asObjects(asObject(step.observation).results)) {
-      const callId = result.source_call_id ?? [...(tools?.keys() ?? [])].at(-1);
-      conversation.finishTool(callId, contentText(result.content), result.success === false);
-      const tool = tools?.get(callId);
-      // Only the variant gives a result a time of its own.
-      const time = asTime(result.timestamp);
-      if (tool && Number.isFinite(time)) Object.assign(tool, { start: time, end: time });
-      const started = asObjects(result.subagent_trajectory_ref);
-      if (started.length === 0) continue;
+      const tool = finishToolCall(conversation, result, tools);
+      const subagents = asObjects(result.subagent_trajectory_ref);
+      if (subagents.length === 0) continue;
       // The framework itself starts some subagents, such as those that summarize the context.
       const launch =
         tool ?? conversation.add({ kind: 'other', name: 'Start subagents', agent: agentName(json) });
-      for (const reference of started) references.push([reference, launch]);
+      for (const reference of subagents) references.push([reference, launch]);
     }
   }
   return references;
@@ -175,6 +186,26 @@ function addResult(trace: TraceRecord, result: JsonObject): void {
   ];
 }
 
+/** `results` are by the folder of their trial. */
+function addResults(
+  traces: readonly TraceRecord[],
+  results: ReadonlyMap<string | undefined, JsonObject>,
+  warnings: Warnings,
+): void {
+  const used = new Set<JsonObject>();
+  for (const trace of traces) {
+    const result = results.get(trace.file?.replace(TRIAL_TRAJECTORY, ''));
+    if (!result) continue;
+    addResult(trace, result);
+    used.add(result);
+  }
+  warnings.count(
+    'Harbor trials without a trajectory, which are left out of all figures',
+    results.size - used.size,
+  );
+}
+
+/** A trajectory and its continuations form one thread. `embedders` has the trajectory around each embedded one. */
 function readRuns(
   trajectories: readonly Trajectory[],
   embedders: ReadonlyMap<Trajectory, Trajectory>,
@@ -188,11 +219,8 @@ function readRuns(
   for (const first of trajectories.filter((one) => !continuations.has(one))) {
     const { id, file, json } = first;
     const thread: Thread = { id, file, name: agentName(json), conversation: new Conversation(`${id} `) };
-    for (
-      let part: Trajectory | undefined = first;
-      part && !threads.has(part);
-      part = continuationOf(part, resolve)
-    ) {
+    let part: Trajectory | undefined = first;
+    while (part && !threads.has(part)) {
       threads.set(part, thread);
       lastParts.set(id, part.json);
       for (const [reference, launch] of addSteps(thread.conversation, part.json, warnings)) {
@@ -200,8 +228,10 @@ function readRuns(
         if (child) parents.set(child, { thread, launch });
         else warnings.count(MISSING_SUBAGENTS);
       }
-      if (part.json.continued_trajectory_ref && !continuationOf(part, resolve))
+      const continuation = continuationOf(part, resolve);
+      if (part.json.continued_trajectory_ref && !continuation)
         warnings.count('Trajectories whose continuation is missing (add their folder)');
+      part = continuation;
     }
   }
   for (const [trajectory, thread] of threads) {
@@ -240,17 +270,7 @@ export const atif: Reader = {
       } else results.set(folderOf(path), json);
     }
     const traces = readRuns(trajectories, embedders, warnings);
-    const used = new Set<JsonObject>();
-    for (const trace of traces) {
-      const result = results.get(trace.file?.replace(TRIAL_TRAJECTORY, ''));
-      if (!result) continue;
-      addResult(trace, result);
-      used.add(result);
-    }
-    warnings.count(
-      'Harbor trials without a trajectory, which are left out of all figures',
-      results.size - used.size,
-    );
+    addResults(traces, results, warnings);
     return traces;
   },
 };

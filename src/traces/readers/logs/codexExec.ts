@@ -34,35 +34,40 @@ function sumTurns(events: readonly JsonObject[]): Usage | undefined {
   return totals.length > 0 ? sum : undefined;
 }
 
+const toolInput = (item: JsonObject): unknown =>
+  item.command ?? item.arguments ?? item.changes ?? item.query ?? item.prompt ?? item.items;
+
+const toolOutput = (item: JsonObject): string =>
+  asString(item.aggregated_output ?? asObject(item.error).message) ??
+  contentText(asObject(item.result).content);
+
+/** An item appears in several events. It starts with the first, whatever that event's type. */
 function readItems(events: readonly JsonObject[], warnings: Warnings): Conversation {
   const conversation = new Conversation();
-  const started = new Set<unknown>();
+  const startedIds = new Set<unknown>();
   /** The model call whose items are arriving. The result of a tool ends it. */
   let call: { output?: unknown } | undefined;
   for (const event of events) {
     const item = asObject(event.item);
-    const type = item.type ?? item.item_type;
+    const itemType = item.type ?? item.item_type;
     if (event.type === 'turn.started') {
       call = undefined;
-      started.clear();
+      startedIds.clear();
     }
-    if (!TOOL_ITEMS.has(type) && !REPLY_ITEMS.has(type)) continue;
-    if (!started.has(item.id)) {
-      started.add(item.id);
+    const isTool = TOOL_ITEMS.has(itemType);
+    if (!isTool && !REPLY_ITEMS.has(itemType)) continue;
+    if (!startedIds.has(item.id)) {
+      startedIds.add(item.id);
       call ??= conversation.add({ kind: 'llm', name: 'Model call', agent: AGENT });
-      const input = item.command ?? item.arguments ?? item.changes ?? item.query ?? item.prompt ?? item.items;
-      if (TOOL_ITEMS.has(type)) conversation.startTool(item.id, AGENT, asString(item.tool ?? type), input);
+      if (isTool) conversation.startTool(item.id, AGENT, asString(item.tool ?? itemType), toolInput(item));
       if (item.tool === 'spawn_agent')
         warnings.count('Subagents whose calls and tokens codex exec does not report');
     }
     if (event.type !== 'item.completed') continue;
-    if (TOOL_ITEMS.has(type)) {
-      const output =
-        asString(item.aggregated_output ?? asObject(item.error).message) ??
-        contentText(asObject(item.result).content);
-      conversation.finishTool(item.id, output, item.status === 'failed');
+    if (isTool) {
+      conversation.finishTool(item.id, toolOutput(item), item.status === 'failed');
       call = undefined;
-    } else if (call && type !== 'reasoning') call.output = item.text;
+    } else if (call && itemType !== 'reasoning') call.output = item.text;
   }
   return conversation;
 }

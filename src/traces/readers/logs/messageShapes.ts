@@ -82,29 +82,32 @@ function fromResponse(response: JsonObject): JsonObject {
   };
 }
 
+/** Adds a call to the last reply, or to a new one: the items of one response have no result in between. */
+function appendToolCall(messages: JsonObject[], call: JsonObject, agent?: string): void {
+  if (messages.at(-1)?.role !== 'assistant') messages.push({ role: 'assistant', name: agent, content: '' });
+  const reply = messages[messages.length - 1];
+  Object.assign(reply, { tool_calls: [...asObjects(reply.tool_calls), call] });
+}
+
 export function normalizeMessages(messages: readonly JsonObject[]): JsonObject[] {
-  const result: JsonObject[] = [];
+  const normalized: JsonObject[] = [];
   /** Items do not name their agent, but a handoff tool names the next one. */
   let agent: string | undefined;
   let nextAgent: string | undefined;
   for (const item of messages) {
-    const last = result.at(-1);
     if (isToolCallItem(item)) {
-      // The items of one response follow each other without a result in between.
-      const reply = last?.role === 'assistant' ? last : { role: 'assistant', name: agent, content: '' };
-      if (reply !== last) result.push(reply);
       const call = toolCallOf(item);
-      Object.assign(reply, { tool_calls: [...asObjects(asObject(reply).tool_calls), call] });
+      appendToolCall(normalized, call, agent);
       nextAgent = transferRecipient(call.name, call.input) ?? nextAgent;
     } else if (isToolResultItem(item)) {
       agent = nextAgent;
       const content = isObject(item.output) ? (item.output.text ?? item.output) : item.output;
-      result.push({ ...item, role: 'tool', tool_call_id: toolCallOf(item).id, content });
-    } else if (item.object === 'response') result.push(fromResponse(item));
+      normalized.push({ ...item, role: 'tool', tool_call_id: toolCallOf(item).id, content });
+    } else if (item.object === 'response') normalized.push(fromResponse(item));
     else {
       const message = withBlocks(fromLangChain(item) ?? item);
-      result.push(message.role === 'assistant' ? { name: agent, ...message } : message);
+      normalized.push(message.role === 'assistant' ? { name: agent, ...message } : message);
     }
   }
-  return result;
+  return normalized;
 }
