@@ -6,7 +6,7 @@ import { withFormatDirective } from './graph/formats.ts';
 import { importData, type ImportedData } from './importData.ts';
 import { rejectValue } from './json.ts';
 import { DATA_KINDS, type ImportOptions, KIND_NOUNS, pathOfKind } from './kinds.ts';
-import { createReport } from './report.ts';
+import { createReport, type ImportReport } from './report.ts';
 
 export interface ImportedFile extends ImportedData {
   /** Values by path that keep the original text in a scenario, so that each run reports on it again. */
@@ -49,6 +49,26 @@ function isDocument(text: string): boolean {
   }
 }
 
+/** If the kind was only a last guess, an error in a line says that the format was not recognized. */
+function importGuessed(
+  text: string,
+  guess: KindGuess,
+  options: ImportOptions,
+  report: ImportReport,
+): ImportedData {
+  try {
+    return importData(text, guess.kind, options, report);
+  } catch (cause) {
+    // Named endpoint columns show that the file is an edge list.
+    const isUnidentified = guess.isLastGuess && report.columns.length === 0;
+    if (!isUnidentified || !(cause instanceof RangeError) || !/^line \d/.test(cause.message)) throw cause;
+    throw new RangeError(
+      `${NOT_RECOGNIZED}\nAs a last guess, it was tried as an edge list: ${cause.message}`,
+      { cause },
+    );
+  }
+}
+
 /**
  * Imports a data file, or returns null for a scenario or saved file. Throws a RangeError for unreadable data
  * and for a format that is not supported.
@@ -70,18 +90,7 @@ export function importFile(
   }
   const { kind, alternative } = guess;
   const written = kind === 'graph' ? withFormatDirective(text, fileName) : text;
-  let imported: ImportedData;
-  try {
-    imported = importData(written, kind, options, report);
-  } catch (cause) {
-    // Named endpoint columns show that the file is an edge list.
-    const isUnidentified = guess.isLastGuess && report.columns.length === 0;
-    if (!isUnidentified || !(cause instanceof RangeError) || !/^line \d/.test(cause.message)) throw cause;
-    throw new RangeError(
-      `${NOT_RECOGNIZED}\nAs a last guess, it was tried as an edge list: ${cause.message}`,
-      { cause },
-    );
-  }
+  const imported = importGuessed(written, guess, options, report);
   const guessWarnings = alternative
     ? [
         `Reading the file as ${KIND_NOUNS[kind]} is a guess. If it is ${KIND_NOUNS[alternative]}, choose that kind of file.`,
@@ -90,11 +99,15 @@ export function importFile(
   // A scenario has no parameter for the columns of an edge list, so it cannot keep that file as it is.
   // A flowchart is converted once, so that its nodes can be edited.
   const isConverted = kind === 'workflow' || (kind === 'graph' && options.columns !== undefined);
-  const columns = kind === 'dataset' && {
+  const datasetColumns = kind === 'dataset' && {
     'environment.targetColumn': options.target ?? '',
     'environment.featureColumns': csvFormatRow([...(options.columns ?? [])]),
   };
   const notices = isConverted ? [...guessWarnings, ...report.warnings] : guessWarnings;
   report.warnings.unshift(...guessWarnings);
-  return { ...imported, notices, asWritten: isConverted ? {} : { [pathOfKind(kind)]: written, ...columns } };
+  return {
+    ...imported,
+    notices,
+    asWritten: isConverted ? {} : { [pathOfKind(kind)]: written, ...datasetColumns },
+  };
 }

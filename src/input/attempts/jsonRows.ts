@@ -70,19 +70,27 @@ function keyMetrics(key: string, value: unknown): unknown {
   return entries.length > 0 ? Object.fromEntries(entries) : value;
 }
 
+/** Rewrites a tally as its votes, a list of metrics as an object, and a list of one plain value as that value. */
+function simplify(key: string, written: unknown): unknown {
+  let value = (isObject(written) && isTallyName(key) && listVotes(written)) || keyMetrics(key, written);
+  while (Array.isArray(value) && value.length === 1 && !isObject(value[0])) [value] = value;
+  return value;
+}
+
+/** Flattens an object into fields with dotted names. `depth` is the number of levels that are read. */
 function addFields(fields: CellRecord, object: JsonObject, prefix: string, depth: number): void {
   for (const [key, written] of Object.entries(object)) {
-    let value = (isObject(written) && isTallyName(key) && listVotes(written)) || keyMetrics(key, written);
-    while (Array.isArray(value) && value.length === 1 && !isObject(value[0])) [value] = value;
-    if (isScalar(value)) fields.set(prefix + key, cleanCell(String(value)));
+    const name = prefix + key;
+    const value = simplify(key, written);
+    // A wrapper named "value" is opened even at the last level.
+    const isWrapper = key === 'value' && prefix !== '' && !prefix.endsWith('value.');
+    if (isScalar(value)) fields.set(name, cleanCell(String(value)));
     else if (Array.isArray(value)) {
       // Of the lists of objects, only a prompt's messages are of use.
-      if (!value.some(isObject) || suitsRole(key, 'task')) fields.set(prefix + key, JSON.stringify(value));
-    } else if (!isObject(value)) fields.set(prefix + key, '');
-    else if (isErrorName(key)) fields.set(prefix + key, Object.keys(value).length > 0 ? 'error' : '');
-    else if (key === 'value' && prefix !== '' && !prefix.endsWith('value.'))
-      addFields(fields, value, `${prefix}${key}.`, Math.max(1, depth - 1));
-    else if (depth > 1) addFields(fields, value, `${prefix}${key}.`, depth - 1);
+      if (!value.some(isObject) || suitsRole(key, 'task')) fields.set(name, JSON.stringify(value));
+    } else if (!isObject(value)) fields.set(name, '');
+    else if (isErrorName(key)) fields.set(name, Object.keys(value).length > 0 ? 'error' : '');
+    else if (depth > 1 || isWrapper) addFields(fields, value, `${name}.`, Math.max(1, depth - 1));
   }
 }
 
@@ -182,11 +190,13 @@ function mayBeAttempts({ path, parent, rows }: RowSet): boolean {
   if (!parent || namesAttempts(path)) return true;
   const words = path.flatMap(wordsOf);
   const isNested = parent.rows.length > 1;
-  const own = profileSet(parent, 1);
-  if ((isNested || own.hasTask) && words.some((word) => PART_WORDS.test(word))) return false;
-  if (isNested && own.hasTask && words.some((word) => /^tests?$/.test(word))) return false;
-  if (own.hasBinaryMarks) return !isNested && !(own.hasTask && words.some((word) => /^tests?$/.test(word)));
-  return !(isNested && own.hasTask && profileSet(parent, MAX_FIELD_DEPTH).hasBinaryMarks);
+  const outer = profileSet(parent, 1);
+  const namesParts = words.some((word) => PART_WORDS.test(word));
+  const namesTestsOfTask = outer.hasTask && words.some((word) => /^tests?$/.test(word));
+  if ((isNested || outer.hasTask) && namesParts) return false;
+  if (isNested && namesTestsOfTask) return false;
+  if (outer.hasBinaryMarks) return !isNested && !namesTestsOfTask;
+  return !(isNested && outer.hasTask && profileSet(parent, MAX_FIELD_DEPTH).hasBinaryMarks);
 }
 
 /** Marks of its own count most, then answers. */

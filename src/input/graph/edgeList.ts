@@ -19,28 +19,34 @@ const FLOAT_ID = /^\d+(?:[.,]0+|(?:[.,]\d+)?e\+\d+)$/i;
 /** Up to this many words among numeric node names are probably notes or typing errors. */
 const MAX_STRAY_NAMES = 3;
 
+/** Returns the function that turns a cell into a node's name. Among numeric ids, a missing value becomes "". */
+function createNameReader(rows: readonly TextRow[], columns: readonly number[]): (cell?: string) => string {
+  const hasNumericIds = rows.every(({ cells }) =>
+    columns.every((i) => /^\d*$/.test(cells[i] ?? '') || FLOAT_ID.test(cells[i]) || isMissing(cells[i])),
+  );
+  return (cell = '') => {
+    if (!hasNumericIds) return cell;
+    if (FLOAT_ID.test(cell)) return String(Number(cell.replace(',', '.')));
+    return isMissing(cell) ? '' : cell;
+  };
+}
+
+/** `columns` are the positions of the two endpoints. */
 function addEdges(
   rows: readonly TextRow[],
   columns: readonly number[],
   graph: GraphBuilder,
   report: ImportReport,
 ): void {
-  const hasNumericIds = rows.every(({ cells }) =>
-    columns.every((i) => /^\d*$/.test(cells[i] ?? '') || FLOAT_ID.test(cells[i]) || isMissing(cells[i])),
-  );
-  const nameOf = (cell = ''): string => {
-    if (!hasNumericIds) return cell;
-    if (FLOAT_ID.test(cell)) return String(Number(cell.replace(',', '.')));
-    return isMissing(cell) ? '' : cell;
-  };
+  const nameOf = createNameReader(rows, columns);
   const incomplete: TextRow[] = [];
-  const doubtful = new Set<string>();
+  const namesLikeMissing = new Set<string>();
   const textNames = new Set<string>();
   let numberCount = 0;
   for (const row of rows) {
     const names = columns.map((i) => nameOf(row.cells[i])).filter(Boolean);
     for (const name of names) {
-      if (isMissing(name)) doubtful.add(name);
+      if (isMissing(name)) namesLikeMissing.add(name);
       else if (/^\d+$/.test(name)) numberCount += 1;
       else if (textNames.size <= MAX_STRAY_NAMES) textNames.add(name);
     }
@@ -51,7 +57,7 @@ function addEdges(
   reportSkipped(report, incomplete, 'with a missing endpoint, keeping any node named there');
   if (numberCount > rows.length && textNames.size > 0 && textNames.size <= MAX_STRAY_NAMES)
     report.warnings.push(`All node names are numbers except ${[...textNames].map(quote).join(', ')}.`);
-  for (const name of doubtful)
+  for (const name of namesLikeMissing)
     report.warnings.push(`${quote(name)} was read as a node name, not as a missing value.`);
 }
 
@@ -84,6 +90,19 @@ function readWithHeader(
 }
 
 const numberColumns = ([first]: readonly TextRow[]): string[] => first.cells.map((_, i) => String(i + 1));
+
+/** Reads the first two columns, and warns if the first row may be a header after all. */
+function readWithoutHeader(rows: readonly TextRow[], graph: GraphBuilder, report: ImportReport): void {
+  addEdges(rows, [0, 1], graph, report);
+  const first = rows[0].cells.slice(0, 2);
+  const mayBeHeader = rows.length > 2 && !appearsElsewhere(rows, 0, first);
+  const names = mayBeHeader && !rows[0].cells.some(isNumeric) ? rows[0].cells : numberColumns(rows);
+  report.endpoints = { names, used: names.slice(0, 2) };
+  if (mayBeHeader)
+    report.warnings.push(
+      `Line ${rows[0].line} (${quote(first.join(' '))}) was read as data, but its names appear nowhere else. If it is a title or header, start it with "#".`,
+    );
+}
 
 /** Reads the two columns that the user chose. A name implies that the file has a header. */
 function readChosenColumns(
@@ -167,14 +186,6 @@ export function readTabularGraph(
     readAdjacencyList(rows, graph);
   } else {
     checkExtraCells(rows, 2, delimiter !== ' ', report);
-    addEdges(rows, [0, 1], graph, report);
-    const first = rows[0].cells.slice(0, 2);
-    const mayBeHeader = rows.length > 2 && !appearsElsewhere(rows, 0, first);
-    const names = mayBeHeader && !rows[0].cells.some(isNumeric) ? rows[0].cells : numberColumns(rows);
-    report.endpoints = { names, used: names.slice(0, 2) };
-    if (mayBeHeader)
-      report.warnings.push(
-        `Line ${rows[0].line} (${quote(first.join(' '))}) was read as data, but its names appear nowhere else. If it is a title or header, start it with "#".`,
-      );
+    readWithoutHeader(rows, graph, report);
   }
 }

@@ -52,8 +52,8 @@ export const isPandasDefaultHeader = (cells: readonly string[]): boolean =>
 export const appearsElsewhere = (rows: readonly TextRow[], row: number, names: readonly string[]): boolean =>
   rows.some(({ cells }, i) => i !== row && cells.some((cell) => names.includes(cell)));
 
-/** Finds the header of an edge list, if it has one. */
-export function findEdgeHeader(rows: readonly TextRow[]): EdgeHeader | null {
+/** The first row with the usual names of endpoints, unless it is more likely an edge. */
+function findHeaderByNames(rows: readonly TextRow[]): EdgeHeader | null {
   for (const [row, { cells }] of rows.slice(0, MAX_TITLE_ROWS).entries()) {
     const columns = findEndpointColumns(cells);
     if (!columns) continue;
@@ -64,12 +64,18 @@ export function findEdgeHeader(rows: readonly TextRow[]): EdgeHeader | null {
     if ((isStandard && row === 0) || !appearsElsewhere(rows, row, names))
       return { row, ...columns, isInferred: names[0].length === 1 };
   }
+  return null;
+}
+
+/** The first row of several cells, if it differs from the rows below it as a header would. */
+function findHeaderByShape(rows: readonly TextRow[]): EdgeHeader | null {
   const row = rows.findIndex((candidate) => countFilled(candidate) > 1);
   if (row < 0 || row === rows.length - 1) return null;
   const { cells } = rows[row];
   const body = rows.slice(row + 1, row + 1000);
   if (cells.length > 2 && isIndexName(cells[0])) return { row, source: 1, target: 2, isInferred: true };
-  const source = cells.length > 2 && /^(?:edge)?(?:id|index)$/.test(columnKey(cells[0])) ? 1 : 0;
+  const startsWithEdgeId = cells.length > 2 && /^(?:edge)?(?:id|index)$/.test(columnKey(cells[0]));
+  const source = startsWithEdgeId ? 1 : 0;
   const names = cells.slice(source, source + 2);
   if (cells.some(isNumeric) || appearsElsewhere(rows, row, names)) return null;
   const isAboveNumbers = cells.some((_, i) => body.every((below) => isNumeric(below.cells[i] ?? '')));
@@ -77,3 +83,7 @@ export function findEdgeHeader(rows: readonly TextRow[]): EdgeHeader | null {
     ? { row, source, target: source + 1, isInferred: true }
     : null;
 }
+
+/** Finds the header of an edge list, if it has one. */
+export const findEdgeHeader = (rows: readonly TextRow[]): EdgeHeader | null =>
+  findHeaderByNames(rows) ?? findHeaderByShape(rows);

@@ -181,53 +181,101 @@ function locateByName(text: string, kind: NamedRows): Layout {
   return { split, header: { names, units: [], end: first }, first, isData };
 }
 
-/** Reads the first table, and further ones with the same header. Their titles become a column, "table". */
-export function readTextTable(text: string, named?: NamedRows): CellTable {
-  const { split, header, first, isData } = named ? locateByName(text, named) : locateByNumbers(text);
-  const { rows: all, delimiter } = split;
-  const lines = text.split('\n');
-  const rest = all.slice(header?.end ?? first);
-  if (!named && !header && hasSizesAcross(rest))
-    return { ...transpose(rest.filter(hasQuantity)), delimiter, warnings: [] };
+/** The rows of data below the first header. */
+interface Body {
+  rows: TextRow[];
+  /** For each of `rows`, the title of its table. */
+  titles: string[];
+  /** Rows of tables with another header. */
+  foreignRows: TextRow[];
+}
 
-  const written = header?.names ?? (named ? [] : findCommentedHeader(lines, split, all[first]));
+/** Collects the rows below each repeat of the header. With `findsOtherTables`, another header ends a table. */
+function readBody(
+  lines: readonly string[],
+  { split, header, first, isData }: Layout,
+  headerNames: readonly string[],
+  findsOtherTables: boolean,
+): Body {
+  const below = split.rows.slice(header?.end ?? first);
   const isSameHeader = ({ cells }: TextRow): boolean =>
-    written.length > 0 && written.every((name, i) => (cells[i] ?? '') === name);
-  const dataLines = new Set(rest.filter((row, i) => isData(row, rest[i + 1])).map(({ line }) => line));
-  const headerLine = all.slice(0, first).findLast(isSameHeader)?.line ?? all[first].line;
+    headerNames.length > 0 && headerNames.every((name, i) => (cells[i] ?? '') === name);
+  const dataLines = new Set(below.filter((row, i) => isData(row, below[i + 1])).map(({ line }) => line));
+  const headerLine = split.rows.slice(0, first).findLast(isSameHeader)?.line ?? split.rows[first].line;
+  const body: Body = { rows: [], titles: [], foreignRows: [] };
   let title = titleAbove(lines, headerLine, dataLines);
-  const [rows, titles, otherTables]: [TextRow[], string[], TextRow[]] = [[], [], []];
   let isOtherTable = false;
-  for (const [i, row] of rest.entries()) {
+  for (const [i, row] of below.entries()) {
     if (isSameHeader(row)) {
       title = titleAbove(lines, row.line, dataLines) || title;
       isOtherTable = false;
-    } else if (dataLines.has(row.line)) {
-      (isOtherTable ? otherTables : rows).push(row);
-      if (!isOtherTable) titles.push(title);
-    } else if (!named && header && !hasQuantity(row) && !isUnitRow(row)) {
-      const startsBlock = row.line - (rest[i - 1]?.line ?? row.line) > 1;
-      isOtherTable ||= startsBlock && row.cells.filter((cell) => !isMissing(cell)).length > 1;
+    } else if (!dataLines.has(row.line)) isOtherTable ||= findsOtherTables && startsTable(row, below[i - 1]);
+    else if (isOtherTable) body.foreignRows.push(row);
+    else {
+      body.rows.push(row);
+      body.titles.push(title);
     }
   }
-  if (rows.length === 0 && !named) throw new RangeError(NO_TABLE);
-  const report = createReport();
-  reportSkipped(report, otherTables, 'of other tables', 'To fit one, put it in a file of its own.');
+  return body;
+}
 
-  const padded = written.length > 0 ? padHeader(written, rows) : [];
-  const names = Array.from({ length: Math.max(padded.length, all.at(first)?.cells.length ?? 0) }, (_, i) =>
+/** Whether a row is a header: several names after a gap. */
+function startsTable(row: TextRow, previous?: TextRow): boolean {
+  if (hasQuantity(row) || isUnitRow(row)) return false;
+  const followsGap = previous !== undefined && row.line - previous.line > 1;
+  return followsGap && row.cells.filter((cell) => !isMissing(cell)).length > 1;
+}
+
+/** A column without a name gets its number, except for an index in the first column. */
+function nameColumns(headerNames: string[], rows: TextRow[], minWidth: number): string[] {
+  const padded = headerNames.length > 0 ? padHeader(headerNames, rows) : [];
+  return Array.from({ length: Math.max(padded.length, minWidth) }, (_, i) =>
     i === 0 && padded[0] === '' ? '' : padded[i] || `Column ${i + 1}`,
   );
+}
+
+function addTitleColumn(table: CellTable, titles: readonly string[]): CellTable {
+  const rows = table.rows.map(({ line, cells }, i) => ({
+    line,
+    cells: [...table.names.map((_, column) => cells[column] ?? ''), titles[i]],
+  }));
+  return { ...table, names: [...table.names, 'table'], rows };
+}
+
+/**
+ * Reads the first table, and further ones with the same header. Their titles become a column, "table". Without
+ * `named`, the table is found by its numbers, and its sizes may also run across the first row.
+ */
+export function readTextTable(text: string, named?: NamedRows): CellTable {
+  const layout = named ? locateByName(text, named) : locateByNumbers(text);
+  const { split, header, first } = layout;
+  const { delimiter } = split;
+  if (!named && !header) {
+    const data = split.rows.slice(first);
+    if (hasSizesAcross(data)) return { ...transpose(data.filter(hasQuantity)), delimiter, warnings: [] };
+  }
+
+  const lines = text.split('\n');
+  const headerNames = header?.names ?? (named ? [] : findCommentedHeader(lines, split, split.rows[first]));
+  const findsOtherTables = !named && header !== null;
+  const { rows, titles, foreignRows } = readBody(lines, layout, headerNames, findsOtherTables);
+  if (rows.length === 0 && !named) throw new RangeError(NO_TABLE);
+  const report = createReport();
+  reportSkipped(report, foreignRows, 'of other tables', 'To fit one, put it in a file of its own.');
+
+  const names = nameColumns(headerNames, rows, split.rows.at(first)?.cells.length ?? 0);
   const units = new Map(
     (header?.units ?? []).flatMap((unit, i): [string, string][] =>
       isKnownUnit(unit) ? [[names[i], unit]] : [],
     ),
   );
-  const table = { names, hasHeader: written.length > 0, rows, units, delimiter, warnings: report.warnings };
-  if (new Set(titles).size < 2) return table;
-  const titled = rows.map(({ line, cells }, i) => ({
-    line,
-    cells: [...names.map((_, column) => cells[column] ?? ''), titles[i]],
-  }));
-  return { ...table, names: [...names, 'table'], rows: titled };
+  const table = {
+    names,
+    hasHeader: headerNames.length > 0,
+    rows,
+    units,
+    delimiter,
+    warnings: report.warnings,
+  };
+  return new Set(titles).size > 1 ? addTitleColumn(table, titles) : table;
 }

@@ -40,6 +40,15 @@ export interface Routing {
   thresholds: string[];
 }
 
+type Route = Omit<Routing, 'sideEffects'>;
+
+/** The links that leave a node: all of them, and the same divided into the main flow and side effects. */
+interface Arrows {
+  own: readonly Link[];
+  main: readonly Link[];
+  sideEffects: Link[];
+}
+
 /** `links` are those of the whole flow. */
 interface Context extends Chart {
   kinds: ReadonlyMap<string, NodeKind>;
@@ -217,11 +226,7 @@ function isException({ nodes, links }: Context, { source, label }: Link): boolea
 }
 
 /** The only arrow of a node may have a condition, and the chart then does not say what happens otherwise. */
-function routeOneWay(
-  context: Context,
-  own: readonly Link[],
-  main: readonly Link[],
-): Omit<Routing, 'sideEffects'> {
+function routeOneWay(context: Context, own: readonly Link[], main: readonly Link[]): Route {
   const [link] = main;
   const always = createBranches(own, []);
   if (main.length !== 1 || link.target === END || !isConditional(link)) return always;
@@ -235,68 +240,85 @@ function routeOneWay(
 const hasAlternatives = ({ shape }: ChartNode, links: readonly Link[]): boolean =>
   shape === 'junction' || new Set(links.map(({ label }) => label)).size > 1;
 
-export function guessRouting(context: Context, name: string, node: ChartNode): Routing {
-  const own = context.links.filter(({ source }) => source === name);
-  const dotted = own.filter(({ isDotted }) => isDotted);
-  // People also write "__start__" by hand, and then label solid arrows or let them end the run.
-  const isExported =
-    context.isLangGraph &&
-    !node.takes &&
-    (dotted.length > 0 || own.every(({ label, target }) => !label && target !== END));
-  // A function that returns a list of nodes is drawn like one that picks a node, but its paths are then joined.
-  const fansOut = dotted.length > 1 && FORK_NAME.test(node.title) && meetAtMerger(context, dotted);
-  if (isExported && fansOut) {
-    const parallel = own.filter(({ target }) => !MERGER_NAME.test(context.nodes.get(target)?.words ?? ''));
-    return { ...createBranches(parallel.length > 0 ? parallel : own, []), guess: 'all', sideEffects: [] };
-  }
-  if (isExported)
-    return { ...createBranches(own, dotted), guess: dotted.length > 1 ? 'one' : undefined, sideEffects: [] };
+/** People also write "__start__" by hand, and then label solid arrows or let them end the run. */
+function isExported({ isLangGraph }: Context, own: readonly Link[], { takes }: ChartNode): boolean {
+  if (!isLangGraph || takes) return false;
+  return own.some(({ isDotted }) => isDotted) || own.every(({ label, target }) => !label && target !== END);
+}
 
+/** In a chart that LangGraph has exported, the dotted arrows are the alternatives. */
+function routeExported(context: Context, own: readonly Link[], { title }: ChartNode): Route {
+  const dotted = own.filter(({ isDotted }) => isDotted);
+  // A function that returns a list of nodes is drawn like one that picks a node, but its paths are then joined.
+  const fansOut = dotted.length > 1 && FORK_NAME.test(title) && meetAtMerger(context, dotted);
+  if (!fansOut) return { ...createBranches(own, dotted), guess: dotted.length > 1 ? 'one' : undefined };
+  const parallel = own.filter(({ target }) => !MERGER_NAME.test(context.nodes.get(target)?.words ?? ''));
+  return { ...createBranches(parallel.length > 0 ? parallel : own, []), guess: 'all' };
+}
+
+function splitArrows(context: Context, own: readonly Link[], node: ChartNode): Arrows {
   const aside = own.filter(({ target }) =>
     own.every((link) => link.target !== target || isSideEffect(context, link, own, node)),
   );
   const sideEffects = aside.length < own.length ? aside : [];
-  const main = own.filter((link) => !sideEffects.includes(link));
-  if (new Set(main.map(({ target }) => target)).size < 2)
-    return { ...routeOneWay(context, own, main), sideEffects };
+  return { own, main: own.filter((link) => !sideEffects.includes(link)), sideEffects };
+}
+
+/** Arrows that are labelled as optional, beside ones without a label, are sometimes taken as well. */
+function routeDetours({ own, main }: Arrows, { takes }: ChartNode): Route | undefined {
   const detours = main.filter(({ label }) => OPTIONAL.test(toWords(label)));
   const usual = main.filter((link) => !detours.includes(link));
-  if (detours.length > 0 && usual.length > 0 && !node.takes && !usual.some(({ label }) => label)) {
-    const { next } = createBranches(own, []);
-    const without = targetsOf(own.filter((link) => !detours.includes(link)));
-    return { next: [{ to: without }, ...next], guess: 'sometimes', sideEffects, thresholds: [] };
-  }
+  if (takes || detours.length === 0 || usual.length === 0 || usual.some(({ label }) => label))
+    return undefined;
+  const withoutDetours = targetsOf(own.filter((link) => !detours.includes(link)));
+  return { next: [{ to: withoutDetours }, { to: targetsOf(own) }], guess: 'sometimes', thresholds: [] };
+}
+
+function routeCalls(context: Context, { own, main }: Arrows, node: ChartNode): Route | undefined {
   const calls = findCalls(context, main, node);
-  if (calls.length > 0) {
-    const onward = own.filter((link) => !calls.includes(link));
-    return {
-      next: goRoundOnce(targetsOf(calls), targetsOf(onward)),
-      guess: 'calls',
-      sideEffects,
-      thresholds: [],
-    };
-  }
-  // Beside solid arrows, a dotted one that ends the run or stays in a loop is taken instead of them.
+  if (calls.length === 0) return undefined;
+  const onward = own.filter((link) => !calls.includes(link));
+  return { next: goRoundOnce(targetsOf(calls), targetsOf(onward)), guess: 'calls', thresholds: [] };
+}
+
+/** Beside solid arrows, a dotted one that ends the run or stays in a loop is taken instead of them. */
+function routeDottedAlternatives(
+  context: Context,
+  { own, main, sideEffects }: Arrows,
+  node: ChartNode,
+): Route | undefined {
   const solid = main.filter(({ isDotted }) => !isDotted);
-  const faint = main.filter((link) => !solid.includes(link));
+  const dotted = main.filter(({ isDotted }) => isDotted);
   const isInstead = (link: Link): boolean =>
     link.target === END ||
     endsRun(context, link) ||
     (link.arrowheads === 1 && loopsBack(context, link) && !UNCONDITIONAL.test(toWords(link.label)));
-  if (!node.takes && solid.length > 0 && faint.length > 0 && faint.every(isInstead)) {
-    if (solid.length === 1) return { ...createBranches(own, main), guess: 'one', sideEffects };
-    if (guessTaken(context, solid, node) === 'all') {
-      const together = { to: targetsOf([...solid, ...sideEffects]) };
-      const instead = faint.map((link) => ({ to: targetsOf([link, ...sideEffects]) }));
-      return { next: [together, ...instead], guess: 'sometimes', sideEffects, thresholds: [] };
-    }
-  }
+  if (node.takes || solid.length === 0 || dotted.length === 0 || !dotted.every(isInstead)) return undefined;
+  if (solid.length === 1) return { ...createBranches(own, main), guess: 'one' };
+  if (guessTaken(context, solid, node) !== 'all') return undefined;
+  const together = { to: targetsOf([...solid, ...sideEffects]) };
+  const instead = dotted.map((link) => ({ to: targetsOf([link, ...sideEffects]) }));
+  return { next: [together, ...instead], guess: 'sometimes', thresholds: [] };
+}
+
+function routeOneOrAll(context: Context, { own, main }: Arrows, node: ChartNode): Route {
   // Authors also draw a diamond or a state before work in parallel, and then leave its arrows without conditions.
   const isSettled = node.takes === 'all' || (node.takes === 'one' && hasAlternatives(node, main));
   const taken = isSettled ? node.takes : guessTaken(context, main, node);
-  return {
-    ...createBranches(own, taken === 'one' ? main : []),
-    guess: isSettled ? undefined : taken,
-    sideEffects,
-  };
+  return { ...createBranches(own, taken === 'one' ? main : []), guess: isSettled ? undefined : taken };
+}
+
+export function guessRouting(context: Context, name: string, node: ChartNode): Routing {
+  const own = context.links.filter(({ source }) => source === name);
+  if (isExported(context, own, node)) return { ...routeExported(context, own, node), sideEffects: [] };
+  const arrows = splitArrows(context, own, node);
+  const { main, sideEffects } = arrows;
+  if (new Set(main.map(({ target }) => target)).size < 2)
+    return { ...routeOneWay(context, own, main), sideEffects };
+  const route =
+    routeDetours(arrows, node) ??
+    routeCalls(context, arrows, node) ??
+    routeDottedAlternatives(context, arrows, node) ??
+    routeOneOrAll(context, arrows, node);
+  return { ...route, sideEffects };
 }
