@@ -164,7 +164,7 @@ export function handleNewView(pbft: Pbft, agent: number, newView: NewView): void
 function enterView(pbft: Pbft, agent: number, newView: NewView): void {
   const { state, host, n } = pbft;
   const replica = state.replicas[agent];
-  const { view, prePrepares, stableCheckpoint } = newView;
+  const { view, stableCheckpoint } = newView;
   replica.view = view;
   replica.active = true;
   replica.newView = newView;
@@ -176,11 +176,26 @@ function enterView(pbft: Pbft, agent: number, newView: NewView): void {
       host.note('new view', `Agent ${agent} becomes primary of view ${view}.`, agent, 'good');
   }
   makeStable(pbft, agent, stableCheckpoint);
+  dropEarlierViews(pbft, agent, view);
+  adoptPrePrepares(pbft, agent, newView);
+  handleEarlyPrePrepares(pbft, agent, view);
+  startViewChangeTimer(pbft, agent);
+  startStatusTimer(pbft, agent);
+  propose(pbft, agent);
+}
+
+function dropEarlierViews(pbft: Pbft, agent: number, view: number): void {
+  const replica = pbft.state.replicas[agent];
   for (const entry of replica.log.values()) {
     if (entry.view < view) entry.batch = null;
     entry.prepared = false;
     entry.tallies = entry.tallies.filter((tally) => tally.view >= view);
   }
+}
+
+/** Accepts the new view's set O. The primary then queues the pending requests that are not in it. */
+function adoptPrePrepares(pbft: Pbft, agent: number, { view, prePrepares, stableCheckpoint }: NewView): void {
+  const replica = pbft.state.replicas[agent];
   replica.lastAssigned = stableCheckpoint.sequence;
   const orderedKeys = new Set<number>();
   for (const { sequence, batch } of prePrepares) {
@@ -191,16 +206,18 @@ function enterView(pbft: Pbft, agent: number, newView: NewView): void {
   }
   replica.lastAssigned = Math.max(replica.lastAssigned, replica.lastExecuted);
   replica.queue = [];
-  if (primaryOfView(n, view) === agent)
+  if (primaryOfView(pbft.n, view) === agent)
     for (const [key, request] of replica.pendingRequests)
       if (!orderedKeys.has(key) && !wasApplied(replica.sessions, request.client, request.sequence))
         replica.queue.push(request);
+}
+
+/** Handles the pre-prepares of this view that arrived before its new-view. */
+function handleEarlyPrePrepares(pbft: Pbft, agent: number, view: number): void {
+  const replica = pbft.state.replicas[agent];
   const deferred = [...replica.log.values()].filter(
     (entry) => entry.earlyPrePrepare !== null && entry.earlyPrePrepare.view === view,
   );
   for (const { earlyPrePrepare: prePrepare } of deferred)
-    if (prePrepare !== null) handlePrePrepare(pbft, agent, primaryOfView(n, view), prePrepare);
-  startViewChangeTimer(pbft, agent);
-  startStatusTimer(pbft, agent);
-  propose(pbft, agent);
+    if (prePrepare !== null) handlePrePrepare(pbft, agent, primaryOfView(pbft.n, view), prePrepare);
 }
