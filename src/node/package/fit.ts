@@ -170,11 +170,35 @@ function selectFromFile(path: string, options: FitOptions): Selected {
   return withContext(path, () => selectFromText(text, options));
 }
 
+function select(source: string | Table | readonly Measurement[], options: FitOptions): Selected {
+  if (typeof source === 'string') return selectFromFile(source, options);
+  if ('rows' in source) return selectFromStudy(source, options);
+  return { x: 'n', y: 'value', groups: [{ name: '', pairs: source }], warnings: [] };
+}
+
 function fitPairs(pairs: readonly Measurement[], y: string, options: LawOptions): CurveFit {
   const { kind, law, laws, bounds = kind === 'score' ? guessBounds(y, pairs) : undefined } = options;
   const fitted = fitScaling(pairs, { kind, law, laws, bounds });
   const largest = pairs.reduce((max, [n]) => (n > max ? n : max), 0);
   return { points: pairs.filter(([n]) => n > 0).length, ...fitted, prediction: fitted.forecast(2 * largest) };
+}
+
+/** `failures` has the reason for each group that could not be fitted. */
+function fitGroups(
+  groups: Selected['groups'],
+  y: string,
+  options: LawOptions,
+): { fits: GroupFit[]; failures: string[] } {
+  const fits: GroupFit[] = [];
+  const failures: string[] = [];
+  for (const { name, pairs } of groups.length > 0 ? groups : [{ name: '', pairs: [] }])
+    try {
+      fits.push({ name, ...fitPairs(pairs, y, options) });
+    } catch (error) {
+      if (!(error instanceof RangeError)) throw error;
+      failures.push(name ? `${name}: ${error.message}` : error.message);
+    }
+  return { fits, failures };
 }
 
 /**
@@ -183,10 +207,7 @@ function fitPairs(pairs: readonly Measurement[], y: string, options: LawOptions)
  */
 export function fit(source: string | Table | readonly Measurement[], options: FitOptions = {}): Fitted {
   if (options.kind !== undefined) requireOne('kind', options.kind, valueKinds);
-  let selected: Selected;
-  if (typeof source === 'string') selected = selectFromFile(source, options);
-  else if ('rows' in source) selected = selectFromStudy(source, options);
-  else selected = { x: 'n', y: 'value', groups: [{ name: '', pairs: source }], warnings: [] };
+  const selected = select(source, options);
   const { x, y, groups, warnings } = selected;
   const kind = options.kind ?? selected.kind ?? guessKind(y.split('.').at(-1) ?? y);
   const pairs = groups.flatMap((group) => group.pairs);
@@ -195,15 +216,7 @@ export function fit(source: string | Table | readonly Measurement[], options: Fi
     warnings.push(
       `Sizes at which ${y} is not above 0 were left out, because this law cannot take such values.`,
     );
-  const fits: GroupFit[] = [];
-  const failures: string[] = [];
-  for (const { name, pairs: own } of groups.length > 0 ? groups : [{ name: '', pairs: [] }])
-    try {
-      fits.push({ name, ...fitPairs(own, y, { ...options, kind }) });
-    } catch (error) {
-      if (!(error instanceof RangeError)) throw error;
-      failures.push(name ? `${name}: ${error.message}` : error.message);
-    }
+  const { fits, failures } = fitGroups(groups, y, { ...options, kind });
   if (fits.length === 0 && groups.length > 1 && options.group === undefined && typeof source === 'string') {
     const pooled = fit(source, { ...options, group: 'none' });
     const note = `No group such as ${groups[0].name} could be fitted alone, so all rows were pooled.`;

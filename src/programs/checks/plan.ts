@@ -72,11 +72,11 @@ export function* tryAssembling(scenario: Scenario): Resumable<Parts | null> {
 /** The environment that the main goal needs, if the scenario has another. */
 function findNeededEnvironment(
   scenario: Scenario,
-  own: readonly ProtocolGoal[],
+  declared: readonly ProtocolGoal[],
   goal?: ProtocolGoal,
 ): Choice | null {
   const { id } = scenario.environment;
-  const needs = (goal ? [goal] : own).flatMap((one) => ENVIRONMENTS[one] ?? []);
+  const needs = (goal ? [goal] : declared).flatMap((one) => ENVIRONMENTS[one] ?? []);
   if (needs.length === 0 || needs.some((needed) => needed.id === id)) return null;
   if (!scenario.learner && !scenario.architecture) return needs[0];
   // The protocol only carries the messages of a learner or team, which need their own environment.
@@ -91,6 +91,26 @@ function* listSizes(scenario: Scenario): Resumable<number[]> {
   return valid.size > 0 ? VARIED_SIZES.filter((agents) => valid.has(agents)) : [scenario.agents];
 }
 
+/** The goals that the user or the program names, and that this environment can exercise. */
+function listGoals(
+  declared: readonly ProtocolGoal[],
+  environment: Choice,
+  chosen?: ProtocolGoal,
+): ProtocolGoal[] {
+  const isNamed = (goal: ProtocolGoal): boolean => goal === chosen || declared.includes(goal);
+  const fitsEnvironment = (goal: ProtocolGoal): boolean =>
+    (ENVIRONMENTS[goal] ?? environment).id === environment.id;
+  const goals = protocolGoals.filter((goal) => isNamed(goal) && fitsEnvironment(goal));
+  if (goals.includes('broadcast') && environment.updates === false)
+    throw new RangeError('environment.updates: false; expected true to check broadcast');
+  return goals;
+}
+
+function findWorkload(goals: readonly ProtocolGoal[]): CheckPlan['workload'] {
+  if (goals.includes('replication')) return 'requests';
+  return goals.includes('broadcast') ? 'updates' : null;
+}
+
 export function* planCheck(request: CheckRequest, isLate?: () => boolean): Resumable<CheckPlan> {
   const { settings, varies } = request;
   // The scenario's own faults would never stop, so that liveness could not be checked.
@@ -103,23 +123,13 @@ export function* planCheck(request: CheckRequest, isLate?: () => boolean): Resum
       `protocol.id: ${show(complete.protocol.id)}; expected a program (--set protocol.source=@FILE)`,
     );
   const program = hasProtocolProgram ? (resolveModule('protocol', complete.protocol) as ProgramModule) : null;
-  const own = program?.goals ?? [];
-  const replacement = findNeededEnvironment(complete, own, settings.goal);
+  const declaredGoals = program?.goals ?? [];
+  const replacement = findNeededEnvironment(complete, declaredGoals, settings.goal);
   const scenario = replacement ? { ...given, environment: replacement } : given;
   const environment = replacement ?? complete.environment;
-  const goals = protocolGoals.filter(
-    (goal) =>
-      (goal === settings.goal || own.includes(goal)) &&
-      (ENVIRONMENTS[goal] ?? environment).id === environment.id,
-  );
-  if (goals.includes('broadcast') && environment.updates === false)
-    throw new RangeError('environment.updates: false; expected true to check broadcast');
-  const workload = goals.includes('replication')
-    ? 'requests'
-    : goals.includes('broadcast')
-      ? 'updates'
-      : null;
-  const isOwnWorkload = replacement !== null || varies?.workload === true;
+  const goals = listGoals(declaredGoals, environment, settings.goal);
+  const workload = findWorkload(goals);
+  const choosesWorkload = replacement !== null || varies?.workload === true;
   return {
     scenario,
     settings,
@@ -133,8 +143,8 @@ export function* planCheck(request: CheckRequest, isLate?: () => boolean): Resum
     workload,
     hasLog: workload === 'requests' && (program?.reports?.includes('commit') ?? false),
     hasMoreWork: workload !== null && environment.limit !== 1,
-    addsWork: workload !== null && (isOwnWorkload || environment.limit === 0),
-    choosesClients: workload === 'requests' && isOwnWorkload,
+    addsWork: workload !== null && (choosesWorkload || environment.limit === 0),
+    choosesClients: workload === 'requests' && choosesWorkload,
     pilot: hasProtocolProgram ? yield* runPilot(scenario, isLate) : null,
     isLate,
   };

@@ -105,23 +105,27 @@ function replaceModule(draft: Scenario, family: SingleFamily, id: string): void 
   if (family === 'protocol' && id !== draft.protocol.id) fitLatency(draft);
   draft[family] = replaceChoice(family, id, draft[family]);
   if (family === 'architecture') fitBudget(draft, id);
-  const { worksAlone, maxAgentsWhenChosen = Infinity, purpose } = moduleProfile(family, id);
+  fitAgents(draft, family, id);
+  const { purpose } = moduleProfile(family, id);
+  if (purpose === 'failureDetection' && !draft.faults?.length)
+    draft.faults = [{ id: 'crash', law: 'once', atSeconds: 5, lastsSeconds: 0 }];
+  if (family !== 'protocol') return;
+  // An outbreak also starts from an update.
+  const needsUpdates = spreadsUpdates(id) || purpose === 'epidemic';
+  if (needsUpdates && draft.environment.updates === false)
+    draft.environment = { ...draft.environment, updates: true };
+  if (draft.learner && spreadsUpdates(id)) enableSharing(draft, draft.learner);
+}
+
+/** Brings the number of agents into the range that suits a newly chosen module. */
+function fitAgents(draft: Scenario, family: SingleFamily, id: string): void {
+  const { worksAlone, maxAgentsWhenChosen = Infinity } = moduleProfile(family, id);
   if (draft.agents === 1 && !worksAlone && family !== 'learner' && family !== 'network')
     draft.agents = workloadDefaults[workloadOf(draft.environment.id)].agents;
   if (draft.agents > maxAgentsWhenChosen) resize(draft, maxAgentsWhenChosen);
   if (id === 'stochastic-block') draft.agents = Math.max(draft.agents, MIN_AGENTS_IN_CLUSTERS);
   if (family === 'protocol' || family === 'topology')
     draft.agents = Math.min(draft.agents, trafficLimit(draft));
-  if (purpose === 'failureDetection' && !draft.faults?.length)
-    draft.faults = [{ id: 'crash', law: 'once', atSeconds: 5, lastsSeconds: 0 }];
-  // An outbreak also starts from an update.
-  if (
-    family === 'protocol' &&
-    draft.environment.updates === false &&
-    (spreadsUpdates(id) || purpose === 'epidemic')
-  )
-    draft.environment = { ...draft.environment, updates: true };
-  if (family === 'protocol' && draft.learner && spreadsUpdates(id)) enableSharing(draft, draft.learner);
 }
 
 /** A latency that suited the previous protocol can keep one with default timeouts from ever committing. */
