@@ -47,19 +47,9 @@ export function* createDataset(host: Host, values: DatasetValues): Resumable<Dat
   const trainingRows = shuffled.subarray(testSize);
   const samples = yield* encodeOneHot(raw, trainingRows);
   const { features } = samples;
-  const y = yield* gather(samples.y, trainingRows);
-  const alpha = values.split === 'labels' ? values.alpha : Infinity;
-  const strata = yield* assignStrata(y, y.length, classes);
-  const { order, offsets: partitionOffsets } = yield* partitionRows(
-    strata,
-    countStrata(classes),
-    { agents: n, alpha, unevenness: values.unevenness },
-    random,
-  );
-  const offsets =
-    values.split === 'one'
-      ? partitionOffsets.map((_, agent) => (agent === 0 ? 0 : order.length))
-      : partitionOffsets;
+  const trainingTargets = yield* gather(samples.y, trainingRows);
+  const { order, offsets } = yield* splitAcrossAgents(host, values, trainingTargets, classes);
+  // For each row of the dataset, its row in `samples`.
   const sourceRows = new Int32Array(rows);
   for (let i = 0; i < order.length; i++) {
     sourceRows[i] = trainingRows[order[i]];
@@ -81,14 +71,40 @@ export function* createDataset(host: Host, values: DatasetValues): Resumable<Dat
     for (let f = 0; f < features; f++) data.x[i * features + f] = samples.x[sourceRows[i] * features + f];
     if (isPauseDue(i, ROWS_PER_YIELD)) yield;
   }
-  if (values.source === 'table') {
-    for (let f = 0; f < features; f++) {
-      if (!samples.isIndicator[f]) yield* standardizeColumn(data.x, f, features, offsets[n]);
-      yield;
-    }
-    if (classes === 0) yield* standardizeColumn(data.y, 0, 1, offsets[n]);
-  }
+  if (values.source === 'table') yield* standardizeTable(data, samples.isIndicator, offsets[n]);
   return Object.freeze(data);
+}
+
+/** The training samples in agent order, and where each agent's share of them starts. */
+function* splitAcrossAgents(
+  { dice: random, n }: Host,
+  values: DatasetValues,
+  targets: Float64Array,
+  classes: number,
+): Resumable<{ order: Int32Array; offsets: Int32Array }> {
+  const alpha = values.split === 'labels' ? values.alpha : Infinity;
+  const strata = yield* assignStrata(targets, targets.length, classes);
+  const { order, offsets } = yield* partitionRows(
+    strata,
+    countStrata(classes),
+    { agents: n, alpha, unevenness: values.unevenness },
+    random,
+  );
+  if (values.split !== 'one') return { order, offsets };
+  return { order, offsets: offsets.map((_, agent) => (agent === 0 ? 0 : order.length)) };
+}
+
+/** Standardizes the numeric features, and the target of a regression, by the training samples alone. */
+function* standardizeTable(
+  { x, y, features, classes }: Dataset,
+  isIndicator: readonly boolean[],
+  trainingSize: number,
+): Resumable {
+  for (let f = 0; f < features; f++) {
+    if (!isIndicator[f]) yield* standardizeColumn(x, f, features, trainingSize);
+    yield;
+  }
+  if (classes === 0) yield* standardizeColumn(y, 0, 1, trainingSize);
 }
 
 /** The integers 0 to count - 1. A plain loop is used because there may be millions. */

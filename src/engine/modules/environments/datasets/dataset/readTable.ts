@@ -39,6 +39,22 @@ function fail(message: string): never {
   throw new RangeError(message);
 }
 
+function checkHeader(header: string[]): void {
+  if (header.length < 2)
+    fail(
+      `line 1 names one column ("${truncate(header[0])}"); expected at least two, separated by commas, with the target last`,
+    );
+  if (header.length > MAX_COLUMNS)
+    fail(`line 1 names ${formatCount(header)} columns; expected at most ${MAX_COLUMNS}`);
+  const unnamed = header.findIndex((name) => name === '');
+  if (unnamed >= 0) fail(`line 1: column ${unnamed + 1} has no name; expected a name for every column`);
+  const duplicate = header.findIndex((name, i) => header.indexOf(name) !== i);
+  if (duplicate >= 0)
+    fail(`line 1: two columns are named "${truncate(header[duplicate])}"; expected different names`);
+  if (header.every((name) => NUMBER.test(name)))
+    fail('line 1 holds numbers only; expected a line of column names before the samples');
+}
+
 /**
  * Parses CSV with a header row and the target (a number or class name) in the last column. Features are
  * numbers, unless their name ends in CATEGORY_SUFFIX. Trailing blank lines are ignored. Throws a RangeError
@@ -49,19 +65,7 @@ function* parseTable(csv: string): Resumable<Table> {
   if (text === '') fail('the table is empty; expected a line of column names and a line for each sample');
   const header = splitCells(text.split('\n', 1)[0]);
   const width = header.length;
-  if (width < 2)
-    fail(
-      `line 1 names one column ("${truncate(header[0])}"); expected at least two, separated by commas, with the target last`,
-    );
-  if (width > MAX_COLUMNS)
-    fail(`line 1 names ${formatCount(header)} columns; expected at most ${MAX_COLUMNS}`);
-  const unnamed = header.findIndex((name) => name === '');
-  if (unnamed >= 0) fail(`line 1: column ${unnamed + 1} has no name; expected a name for every column`);
-  const duplicate = header.findIndex((name, i) => header.indexOf(name) !== i);
-  if (duplicate >= 0)
-    fail(`line 1: two columns are named "${truncate(header[duplicate])}"; expected different names`);
-  if (header.every((name) => NUMBER.test(name)))
-    fail('line 1 holds numbers only; expected a line of column names before the samples');
+  checkHeader(header);
   const rows = (yield* forEachLine(text, /\n/)) - 1;
   if (rows < 2)
     fail(
@@ -71,7 +75,7 @@ function* parseTable(csv: string): Resumable<Table> {
     fail(`${rows} rows of ${width} columns are ${rows * width} numbers; expected at most ${MAX_CELLS}`);
   const features = width - 1;
   const x = new Float64Array(rows * features);
-  const codes = header
+  const categoryCodes = header
     .slice(0, features)
     .map((name) => (name.endsWith(CATEGORY_SUFFIX) ? new Map<string, number>() : null));
   const targetColumn: TargetColumn = {
@@ -89,27 +93,34 @@ function* parseTable(csv: string): Resumable<Table> {
       fail(
         `line ${row + 2} has ${formatCount(cells)} ${cells.length === 1 ? 'cell' : 'cells'}; expected ${width} as in line 1`,
       );
-    for (let f = 0; f < features; f++) {
-      const cell = cells[f];
-      const known = codes[f];
-      if (known && !known.has(cell) && known.set(cell, known.size).size > MAX_CATEGORIES)
-        fail(describeBadCell(row, header[f], cell, `at most ${MAX_CATEGORIES} categories`));
-      const number = known?.get(cell) ?? parseCell(cell);
-      if (!Number.isFinite(number)) fail(describeBadCell(row, header[f], cell, 'a number'));
-      x[row * features + f] = number;
-    }
+    for (let f = 0; f < features; f++)
+      x[row * features + f] = readFeature(row, header[f], cells[f], categoryCodes[f]);
     if (cells[features] === '')
       fail(describeBadCell(row, header[features], '', 'a number or the name of a class'));
     recordTarget(targetColumn, row, header[features], cells[features]);
   });
   return {
-    columns: codes.map((known, f) => (known ? header[f].slice(0, -CATEGORY_SUFFIX.length) : header[f])),
-    categories: codes.map((known) => known && [...known.keys()]),
+    columns: categoryCodes.map((codes, f) =>
+      codes ? header[f].slice(0, -CATEGORY_SUFFIX.length) : header[f],
+    ),
+    categories: categoryCodes.map((codes) => codes && [...codes.keys()]),
     target: header[features],
     rows,
     x,
     ...(yield* encodeTargets(targetColumn)),
   };
+}
+
+/** A cell's number, or with `codes` that of its category. A new category is added to `codes`. */
+function readFeature(row: number, column: string, cell: string, codes: Map<string, number> | null): number {
+  if (codes && !codes.has(cell)) {
+    codes.set(cell, codes.size);
+    if (codes.size > MAX_CATEGORIES)
+      fail(describeBadCell(row, column, cell, `at most ${MAX_CATEGORIES} categories`));
+  }
+  const number = codes?.get(cell) ?? parseCell(cell);
+  if (!Number.isFinite(number)) fail(describeBadCell(row, column, cell, 'a number'));
+  return number;
 }
 
 const describeBadCell = (row: number, column: string, cell: string, expected: string): string =>
