@@ -67,37 +67,46 @@ export function announcePlayground(controller: PlaygroundController): () => void
     });
   });
 
-  const timer = setInterval(() => {
-    const { session, document, reachedDuration } = store.getState();
-    if (!session) return;
-    const { playing, ended } = clock.status.getState();
-    const { notes, names } = session.data.recording;
-    const until = Math.min(clock.time, session.readyUntil);
+  /** Adds the notable events that the clock has passed since the last poll. */
+  function collectEvents(
+    { data, readyUntil }: NonNullable<PlaygroundState['session']>,
+    hasPlayed: boolean,
+  ): void {
+    const until = Math.min(clock.time, readyUntil);
     const callout = keyEvents.callout.getState();
     if (until < readUntil) events.reset(0);
     else if (until > readUntil) {
       // A seek or step while paused reads only the events at its target.
       const isPassed = (time: number): boolean =>
-        playing || wasPlaying ? time > readUntil && time <= until : time === until;
-      const passed = notes.filter(
+        hasPlayed ? time > readUntil && time <= until : time === until;
+      const passed = data.recording.notes.filter(
         (note) => isPassed(note.time) && note.tone !== 'neutral' && note !== callout,
       );
-      events.add(timelineNotes(passed, document.commands), Date.now());
+      events.add(timelineNotes(passed, store.getState().document.commands), Date.now());
     }
     readUntil = until;
+  }
+
+  function announceResult(text: string): void {
+    resultDueAt = Infinity;
+    events.reset(Date.now() + RESULT_DELAY_MS);
+    announce(text);
+  }
+
+  const timer = setInterval(() => {
+    const { session, reachedDuration } = store.getState();
+    if (!session) return;
+    const { playing, ended } = clock.status.getState();
+    collectEvents(session, playing || wasPlaying);
     // The status line explains a pause that the user did not ask for.
-    const isToggled = playing !== wasPlaying && !ended && !reachedDuration && !callout;
+    const isToggled = playing !== wasPlaying && !ended && !reachedDuration && !keyEvents.callout.getState();
     wasPlaying = playing;
     const result = shownResults.get(controller) ?? '';
-    const isResultRead = result !== '' && (isToggled ? !playing : Date.now() >= resultDueAt);
-    if (isResultRead) {
-      resultDueAt = Infinity;
-      events.reset(Date.now() + RESULT_DELAY_MS);
-      announce(isToggled ? `Paused. ${result}` : result);
-      return;
-    }
-    const text = isToggled ? (playing ? 'Playing.' : 'Paused.') : events.read(Date.now());
-    if (text) announceIfQuiet(withAgentNames(text, names));
+    const isResultDue = isToggled ? !playing : Date.now() >= resultDueAt;
+    if (result !== '' && isResultDue) return announceResult(isToggled ? `Paused. ${result}` : result);
+    const playback = playing ? 'Playing.' : 'Paused.';
+    const text = isToggled ? playback : events.read(Date.now());
+    if (text) announceIfQuiet(withAgentNames(text, session.data.recording.names));
   }, POLL_MS);
 
   return () => {

@@ -2,7 +2,13 @@
 import type { PinnedRun, PlaygroundDocument } from '../../../content/documents/document.ts';
 import { type Command, namesMessage } from '../../../engine/contract/command.ts';
 import type { Value } from '../../../engine/contract/params.ts';
-import { type Scenario, several, single } from '../../../engine/contract/scenario.ts';
+import {
+  type Scenario,
+  several,
+  type SeveralFamily,
+  single,
+  type SingleFamily,
+} from '../../../engine/contract/scenario.ts';
 import { checkValue } from '../../../engine/contract/values.ts';
 import {
   commandsWithout,
@@ -34,7 +40,17 @@ function canFollow(
   return isSameValue(own.value, other.value) && checkValue(own.param, value, path) === null;
 }
 
-/** The settings in `contrast` define the run, so they stay even after the current run has had the same value. */
+/** The ids of a family's modules, as a key to compare. */
+const moduleIds = (scenario: Scenario, family: SingleFamily | SeveralFamily): string =>
+  [scenario[family] ?? []]
+    .flat()
+    .map(({ id }) => id)
+    .join();
+
+/**
+ * The pinned run after the current run's scenario changes from `before` to `after`. The settings in `contrast`
+ * define the pinned run, so they stay even after the current run has had the same value.
+ */
 function followScenario(
   catalog: Catalog,
   run: PinnedRun,
@@ -51,18 +67,14 @@ function followScenario(
     const isShared =
       !contrast.some((path) => path.split('.')[0] === family) &&
       scenarioDifferences(catalog, { ...before, [family]: scenario[family] }, before).length === 0;
-    const idsIn = (source: Scenario): string =>
-      [source[family] ?? []]
-        .flat()
-        .map(({ id }) => id)
-        .join();
+    const idsBefore = moduleIds(before, family);
     if (isShared) scenario = { ...scenario, [family]: after[family] };
-    else if (idsIn(before) === idsIn(after)) {
+    else if (idsBefore === moduleIds(after, family)) {
       const modules = modulesOf(catalog, after).filter((module) => module.family === family);
       for (const { path, value } of modules.flatMap(parametersOf))
         if (!contrast.includes(path) && canFollow(catalog, run.scenario, before, path, value))
           scenario = withValue(scenario, path, value);
-    } else if (idsIn(before) === idsIn(scenario)) {
+    } else if (idsBefore === moduleIds(scenario, family)) {
       // The label named a setting of a module that the current run no longer has.
       label = undefined;
     }
