@@ -8,10 +8,11 @@ import { replayTrace } from '../../package/replay.ts';
 import { readTraces } from '../../package/traces.ts';
 import type { WorkflowReport } from '../../package/workflow.ts';
 import { startReceiver } from '../../server/otlp/receiver.ts';
+import type { TraceSummary } from '../../../traces/analysis/summary.ts';
 import { PRICE_KEYS, type Price } from '../../../traces/analysis/cost.ts';
 import { SCORE_DIRECTIONS, type ScoreDirection } from '../../../traces/groups/runs.ts';
 import { parseScoreTable, type ScoreTable } from '../../../traces/groups/scores.ts';
-import type { TraceSet } from '../../../traces/model.ts';
+import type { Trace, TraceSet } from '../../../traces/model.ts';
 import { asLabel, asNumber } from '../../../traces/values.ts';
 import { canReplay } from '../../../traces/whatIf/replayer.ts';
 import { hasWorkflow } from '../../../traces/workflow/trees.ts';
@@ -98,7 +99,7 @@ export function addTrace(program: Command): void {
     .option('--port <n>', `with --listen: the port, or 0 for a free one (default: ${OTLP_PORT})`, parseNumber)
     .option('--out <file>', 'with --listen: append spans to this file before acknowledging them')
     .action((files: string[], options: TraceOptions) =>
-      options.listen ? listen(files, options) : summarize(files, options),
+      options.listen ? listen(files, options) : analyze(files, options),
     );
 }
 
@@ -159,11 +160,12 @@ function checkAgentKey({ traces }: TraceSet, key: string): void {
   throw new RangeError(`--agent-key: "${asLabel(key)}"; expected an attribute of the spans${examples}`);
 }
 
-async function summarize(files: string[], options: TraceOptions): Promise<void> {
-  const { json, price, port, out, agentKey, groupBy, baseline, scoreKey, scoreDirection, taskKey } = options;
-  if (port !== undefined || out !== undefined) throw new RangeError('--port and --out require --listen');
-  if (baseline !== undefined && groupBy === undefined) throw new RangeError('--baseline requires --group-by');
-  if (files.length === 0) throw new RangeError('expected a trace file, a folder or --listen');
+/** Reads and summarizes the traces, and prints their warnings. */
+async function summarize(
+  files: string[],
+  options: TraceOptions,
+): Promise<{ traces: TraceSet; summary: TraceSummary }> {
+  const { json, price, agentKey, groupBy, baseline, scoreKey, scoreDirection, taskKey } = options;
   const scores = options.scores === undefined ? undefined : await readScores(options.scores);
   const traces = await readTraces(files, { agentKey });
   if (agentKey !== undefined) checkAgentKey(traces, agentKey);
@@ -187,33 +189,47 @@ async function summarize(files: string[], options: TraceOptions): Promise<void> 
         600,
       ),
     );
-  const { predict = {} } = options;
-  if (options.predict === undefined && options.workflow === undefined) {
-    const only = findOnlyRun(traces.traces);
-    const savings = only && canReplay(only) ? replayTrace(only).savings : undefined;
-    const ranking = savings ? `\n\n${formatSavings(savings)}\n${REPLAY_HINT}` : '';
-    const hint = hasWorkflow(traces.traces) ? `\n${PREDICT_HINT}` : ranking;
-    return console.log(
-      json
-        ? JSON.stringify({ ...summary, savings }, null, 2)
-        : formatTraceSummary(summary, traces.traces) + hint,
-    );
-  }
-  const run =
-    options.workflow === undefined && withContext('--predict', () => findRunToReplay(traces.traces, predict));
-  if (run) {
-    const replay = withContext('--predict', () => replayTrace(run, toChanges(predict)));
-    for (const warning of replay.warnings) printWarning(warning);
-    const { prediction, savings, recordedSeconds, warnings } = replay;
-    const result = { ...summary, savings, replay: { recordedSeconds, warnings }, prediction };
-    return console.log(json ? JSON.stringify(result, null, 2) : formatReplay(replay));
-  }
+  return { traces, summary };
+}
+
+function printSummary({ traces }: TraceSet, summary: TraceSummary, { json }: TraceOptions): void {
+  const only = findOnlyRun(traces);
+  const savings = only && canReplay(only) ? replayTrace(only).savings : undefined;
+  const ranking = savings ? `\n\n${formatSavings(savings)}\n${REPLAY_HINT}` : '';
+  const hint = hasWorkflow(traces) ? `\n${PREDICT_HINT}` : ranking;
+  console.log(
+    json ? JSON.stringify({ ...summary, savings }, null, 2) : formatTraceSummary(summary, traces) + hint,
+  );
+}
+
+function printReplay(run: Trace, summary: TraceSummary, { json, predict = {} }: TraceOptions): void {
+  const replay = withContext('--predict', () => replayTrace(run, toChanges(predict)));
+  for (const warning of replay.warnings) printWarning(warning);
+  const { prediction, savings, recordedSeconds, warnings } = replay;
+  const result = { ...summary, savings, replay: { recordedSeconds, warnings }, prediction };
+  console.log(json ? JSON.stringify(result, null, 2) : formatReplay(replay));
+}
+
+async function printWorkflow(traces: TraceSet, summary: TraceSummary, options: TraceOptions): Promise<void> {
+  const { json } = options;
   const report = await learn(traces, options);
   const { prediction, scenario: _scenario, ...workflow } = report;
   const saved = options.workflow === undefined ? '' : `\nSaved the scenario to ${options.workflow}.`;
   console.log(
     json ? JSON.stringify({ ...summary, workflow, prediction }, null, 2) : formatWorkflow(report) + saved,
   );
+}
+
+async function analyze(files: string[], options: TraceOptions): Promise<void> {
+  const { port, out, groupBy, baseline, predict, workflow } = options;
+  if (port !== undefined || out !== undefined) throw new RangeError('--port and --out require --listen');
+  if (baseline !== undefined && groupBy === undefined) throw new RangeError('--baseline requires --group-by');
+  if (files.length === 0) throw new RangeError('expected a trace file, a folder or --listen');
+  const { traces, summary } = await summarize(files, options);
+  if (workflow !== undefined) return printWorkflow(traces, summary, options);
+  if (predict === undefined) return printSummary(traces, summary, options);
+  const run = withContext('--predict', () => findRunToReplay(traces.traces, predict));
+  return run ? printReplay(run, summary, options) : printWorkflow(traces, summary, options);
 }
 
 async function listen(files: string[], { port = OTLP_PORT, out }: TraceOptions): Promise<void> {
