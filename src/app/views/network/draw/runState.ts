@@ -13,6 +13,15 @@ const MAX_TRAFFIC_LAYOUT_AGENTS = 64;
 /** Per frame. The sample grows back slowly after a burst, so that messages do not flicker. */
 const PEAK_DECAY = 0.995;
 
+/** The layout follows only traffic that has grown by this factor, so that agents do not keep moving. */
+const RELAYOUT_GROWTH = 1.3;
+
+/** Replicas stay on the ring, because a leader is a hub only until the next election. */
+const hasElectedLeader = ({ recording }: RunData): boolean =>
+  recording.channels.some(({ categories }) =>
+    categories?.some((name) => /^(leader|primary|coordinator)$/i.test(name)),
+  );
+
 const latestStates = new WeakMap<RunData, NetworkRunState>();
 
 /** What the network view remembers about one run from frame to frame. */
@@ -44,33 +53,46 @@ export class NetworkRunState {
     return latestStates.get(data) ?? new NetworkRunState(data);
   }
 
-  updateTraffic(time: number, pace: number, playing: boolean, given?: readonly WeightedEdge[]): void {
-    const { data } = this;
-    latestStates.set(data, this);
+  /** Call it on every frame. `fixedEdges`, such as all the calls of a trace, replace the recent messages. */
+  updateTraffic(time: number, pace: number, playing: boolean, fixedEdges?: readonly WeightedEdge[]): void {
+    latestStates.set(this.data, this);
     this.adoptTree();
-    const isFresh = playing && performance.now() - this.trafficAt < TRAFFIC_INTERVAL_MS;
-    if (given ? given === this.traffic : isFresh || data.n > MAX_TRAFFIC_AGENTS) return;
+    const isDue = fixedEdges ? fixedEdges !== this.traffic : this.isTrafficDue(playing);
+    if (!isDue) return;
     this.trafficAt = performance.now();
-    const traffic = given ?? recentTraffic(data, time, TRAFFIC_WINDOW * pace);
-    if (!data.graph.complete && data.n <= MAX_TRAFFIC_LAYOUT_AGENTS) {
-      const losses = recentLosses(data, time, TRAFFIC_WINDOW * pace);
-      if (losses.length + this.losses.length > 0) this.losses = losses;
-    }
+    const window = TRAFFIC_WINDOW * pace;
+    this.updateLosses(time, window);
+    const traffic = fixedEdges ?? recentTraffic(this.data, time, window);
     if (traffic.length + this.traffic.length === 0) return;
     this.traffic = traffic;
     this.seen.traffic = true;
-    if (this.hasTree || !data.graph.complete || (!given && data.n > MAX_TRAFFIC_LAYOUT_AGENTS)) return;
-    // The layout follows only substantial growth of the traffic, so that agents do not keep moving.
-    if (!given && traffic.length <= 1.3 * this.layoutEdges) return;
+    const hasOwnLayout = this.hasTree || !this.data.graph.complete;
+    if (!hasOwnLayout && (fixedEdges || this.hasOutgrownLayout())) this.layOutByTraffic();
+  }
+
+  private isTrafficDue(playing: boolean): boolean {
+    const isFresh = playing && performance.now() - this.trafficAt < TRAFFIC_INTERVAL_MS;
+    return !isFresh && this.data.n <= MAX_TRAFFIC_AGENTS;
+  }
+
+  private updateLosses(time: number, window: number): void {
+    const { data } = this;
+    if (data.graph.complete || data.n > MAX_TRAFFIC_LAYOUT_AGENTS) return;
+    const losses = recentLosses(data, time, window);
+    if (losses.length + this.losses.length > 0) this.losses = losses;
+  }
+
+  private hasOutgrownLayout(): boolean {
+    return (
+      this.data.n <= MAX_TRAFFIC_LAYOUT_AGENTS && this.traffic.length > RELAYOUT_GROWTH * this.layoutEdges
+    );
+  }
+
+  private layOutByTraffic(): void {
+    const { data, traffic } = this;
     this.layoutEdges = traffic.length;
     this.layoutGraph = graphOfEdges(data.n, traffic);
-    // Replicas stay on the ring, because a leader is a hub only until the next election.
-    if (
-      !data.recording.channels.some(({ categories }) =>
-        categories?.some((name) => /^(leader|primary|coordinator)$/i.test(name)),
-      )
-    )
-      this.hub = findHub(traffic);
+    if (!hasElectedLeader(data)) this.hub = findHub(traffic);
   }
 
   /** An architecture that links its agents in a tree is laid out by that tree, whatever its traffic. */
