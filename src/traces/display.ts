@@ -24,15 +24,6 @@ export const formatScore = (score: number, isShare: boolean): string =>
 export const formatDuration = (seconds: number | null): string =>
   seconds === null ? UNKNOWN : formatQuantity(Math.round(seconds * 1e6) / 1e6, 's');
 
-/** Only for the sentences in reports of the library and `trace --json`, whose text is frozen. */
-export function formatFrozenDuration(seconds: number): string {
-  if (seconds > 0 && seconds < 1) return `${Number((seconds * 1000).toFixed(seconds < 0.01 ? 1 : 0))} ms`;
-  if (seconds < 120) return `${Number(seconds.toPrecision(3))} s`;
-  const whole = Math.round(seconds);
-  if (whole < 3600) return `${Math.floor(whole / 60)} min ${whole % 60} s`;
-  return `${Math.floor(whole / 3600)} h ${Math.floor((whole % 3600) / 60)} min`;
-}
-
 /** Whole seconds as "1:33:05". */
 export function formatClock(seconds: number): string {
   const parts = [seconds / 60, seconds].map((count) => String(Math.floor(count) % 60).padStart(2, '0'));

@@ -87,10 +87,10 @@ it('writes a recorded time as the playground does, without rounding noise', () =
   expect(texts).toEqual(['unknown', '0 s', '12.3 ms', '2.5 s', '125 s', '90 min']);
 });
 
-it('keeps minutes and seconds in the findings of the published summary only', () => {
+it('writes a finding’s time alike in the summary and on the command line', () => {
   const long = readSpans(span('1', 0, 125, call()));
-  expect(long.traces[0].findings[1].text).toBe('2 min 5 s');
-  const printed = formatTraceSummary(long, [long.trace]);
+  expect(long.traces[0].findings[1]).toMatchObject({ value: 125, text: '125 s' });
+  const printed = formatTraceSummary(long);
   expect(printed).toMatch(/Critical path +125 s/);
   expect(printed).not.toContain(' min ');
 });

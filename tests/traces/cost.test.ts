@@ -85,9 +85,7 @@ it('suggests a price for the unpriced model alone', () => {
       content: lines(request([span('1', 0, 1, { ...call(), 'gen_ai.request.model': 'house-7b' })])),
     },
   ]);
-  expect(formatTraceSummary(summarizeTraces(traces), traces.traces)).toContain(
-    '--price house-7b:input=3,output=15',
-  );
+  expect(formatTraceSummary(summarizeTraces(traces))).toContain('--price house-7b:input=3,output=15');
 });
 
 const dollarsOf = (attributes: Record<string, string | number>) =>

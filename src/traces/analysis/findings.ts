@@ -17,7 +17,6 @@ export interface Finding {
   spans: number[];
 }
 
-type FormatTime = (seconds: number) => string;
 type Result = Omit<Finding, 'id' | 'label'>;
 
 /** Longer tool arguments are compared as written. */
@@ -26,7 +25,7 @@ const MAX_NORMALIZED_LENGTH = 2000;
 const absent = (text: string, detail = ''): Result => ({ value: null, text, detail, spans: [] });
 const spansOf = (steps: readonly Step[]): number[] => steps.map(({ span }) => span);
 
-function parallelism({ steps }: Trace, { active }: Timing, formatTime: FormatTime): Result {
+function parallelism({ steps }: Trace, { active }: Timing): Result {
   if (totalLength(active) === 0) return absent(UNKNOWN, 'No call has a duration.');
   const work = steps.filter(({ kind }) => kind !== 'human').toSorted((a, b) => a.start - b.start);
   let latestEnd = 0;
@@ -36,11 +35,11 @@ function parallelism({ steps }: Trace, { active }: Timing, formatTime: FormatTim
     return overlaps;
   });
   const value = totalLength(work) / totalLength(active);
-  const detail = `${formatTime(totalLength(work))} of calls in ${formatTime(totalLength(active))} of activity.`;
+  const detail = `${formatDuration(totalLength(work))} of calls in ${formatDuration(totalLength(active))} of activity.`;
   return { value, text: `${value.toFixed(2)}×`, detail, spans: spansOf(overlapping) };
 }
 
-function criticalPath({ spans }: Trace, { criticalPath: path }: Timing, formatTime: FormatTime): Result {
+function criticalPath({ spans }: Trace, { criticalPath: path }: Timing): Result {
   const value = totalLength(union(path));
   if (value === 0) return absent(UNKNOWN, 'No call has a duration.');
   const shareOf = (steps: readonly Step[]): string => formatShare(totalLength(steps) / totalLength(path));
@@ -51,15 +50,15 @@ function criticalPath({ spans }: Trace, { criticalPath: path }: Timing, formatTi
   const failures = failed.length > 0 ? `, ${shareOf(failed)} in failed requests and retries` : '';
   return {
     value,
-    text: formatTime(value),
+    text: formatDuration(value),
     detail: `${shareOf(calls)} in model calls${failures}. Inferred from nesting and timing.`,
     spans: spansOf(path),
   };
 }
 
-function humanWait({ steps }: Trace, { humanWait: value }: Timing, formatTime: FormatTime): Result {
+function humanWait({ steps }: Trace, { humanWait: value }: Timing): Result {
   const waits = steps.filter(({ kind, start, end }) => kind === 'human' && end > start);
-  return { value, text: value > 0 ? formatTime(value) : 'none', detail: '', spans: spansOf(waits) };
+  return { value, text: value > 0 ? formatDuration(value) : 'none', detail: '', spans: spansOf(waits) };
 }
 
 /** The agent that hands work to the most other agents, if it delegates or reaches more than any other. Else -1. */
@@ -151,7 +150,7 @@ function repeatedToolCalls({ spans }: Trace): Result {
 }
 
 /** Errors propagate to parents, so the first is the span that ended first, and the innermost among equals. */
-function firstError({ spans, participants, startedAt }: Trace, formatTime: FormatTime): Result {
+function firstError({ spans, participants, startedAt }: Trace): Result {
   const failed = [...spans.keys()]
     .filter((index) => spans[index].error)
     .toSorted((a, b) => spans[a].end - spans[b].end || b - a);
@@ -160,28 +159,20 @@ function firstError({ spans, participants, startedAt }: Trace, formatTime: Forma
   const owner = participant < 0 ? '' : `${participants[participant].name}, `;
   return {
     value: end,
-    text: startedAt === null ? `step ${end}` : `at ${formatTime(end)}`,
+    text: startedAt === null ? `step ${end}` : `at ${formatDuration(end)}`,
     detail: `${owner}${name}: ${error}`,
     spans: failed,
   };
 }
 
-export function listFindings(
-  trace: Trace,
-  timing: Timing,
-  formatTime: FormatTime = formatDuration,
-): Finding[] {
+export function listFindings(trace: Trace, timing: Timing): Finding[] {
   const untimed = trace.startedAt === null ? absent(UNKNOWN) : null;
   return [
-    {
-      id: 'parallelism',
-      label: 'Achieved parallelism',
-      ...(untimed ?? parallelism(trace, timing, formatTime)),
-    },
-    { id: 'criticalPath', label: 'Critical path', ...(untimed ?? criticalPath(trace, timing, formatTime)) },
+    { id: 'parallelism', label: 'Achieved parallelism', ...(untimed ?? parallelism(trace, timing)) },
+    { id: 'criticalPath', label: 'Critical path', ...(untimed ?? criticalPath(trace, timing)) },
     { id: 'coordinatorShare', label: 'Coordinator’s token share', ...coordinatorShare(trace) },
-    { id: 'humanWait', label: 'Waiting for a human', ...(untimed ?? humanWait(trace, timing, formatTime)) },
+    { id: 'humanWait', label: 'Waiting for a human', ...(untimed ?? humanWait(trace, timing)) },
     { id: 'repeatedToolCalls', label: 'Repeated tool calls', ...repeatedToolCalls(trace) },
-    { id: 'firstError', label: 'First error', ...firstError(trace, formatTime) },
+    { id: 'firstError', label: 'First error', ...firstError(trace) },
   ];
 }

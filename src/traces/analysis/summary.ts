@@ -1,4 +1,3 @@
-import { formatFrozenDuration } from '../display.ts';
 import { checkGroupOptions, type GroupOptions, type GroupReport, reportGroups } from '../groups/report.ts';
 import { type Run, runRow } from '../groups/runs.ts';
 import type { TraceSet } from '../model.ts';
@@ -86,12 +85,10 @@ export function summarizeTraces(
       label: runs[index].label,
       task: runs[index].task,
       score: runs[index].score,
-      findings: listFindings(traces[index], timings[index], formatFrozenDuration).map(
-        ({ spans, ...finding }) => ({
-          ...finding,
-          spanIds: spans.slice(0, MAX_SPAN_IDS).map((span) => traces[index].spans[span].id),
-        }),
-      ),
+      findings: listFindings(traces[index], timings[index]).map(({ spans, ...finding }) => ({
+        ...finding,
+        spanIds: spans.slice(0, MAX_SPAN_IDS).map((span) => traces[index].spans[span].id),
+      })),
     })),
   };
 }

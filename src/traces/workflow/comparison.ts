@@ -11,7 +11,7 @@ import {
 } from '../../engine/modules/environments/workloads/workflow/plan.ts';
 import { type ServerLaw, serverValues } from '../../engine/modules/environments/workloads/workflow/server.ts';
 import { type Run, simulateRun } from '../../engine/modules/environments/workloads/workflow/simulate.ts';
-import { formatFrozenDuration, formatInteger } from '../display.ts';
+import { formatDuration, formatInteger } from '../display.ts';
 import { thin } from './regression.ts';
 import { MIN_RUNS_PER_WIDTH } from './runs.ts';
 
@@ -89,7 +89,7 @@ function explainTail({ nodes }: Plan, runs: readonly Run[], typical: readonly Ru
     return slow.visits > 1
       ? `${name} runs ${Math.round(slow.visits)} times`
       : `the branch to ${name} is taken`;
-  return `${name} takes ${formatFrozenDuration(slow.seconds)} instead of ${formatFrozenDuration(usual.seconds)}`;
+  return `${name} takes ${formatDuration(slow.seconds)} instead of ${formatDuration(usual.seconds)}`;
 }
 
 function describeMiss(
@@ -106,7 +106,7 @@ function describeMiss(
   const allowed = Math.max(MAX_MISS * wanted, (MAX_STANDARD_ERRORS * spread) / Math.sqrt(recorded.length));
   if (Math.abs(got - wanted) <= allowed) return undefined;
   return key === 'seconds'
-    ? `take ${formatFrozenDuration(got)} on average, and the recorded ones ${formatFrozenDuration(wanted)}`
+    ? `take ${formatDuration(got)} on average, and the recorded ones ${formatDuration(wanted)}`
     : `use ${formatInteger(got)} tokens on average, and the recorded ones ${formatInteger(wanted)}`;
 }
 
@@ -128,7 +128,7 @@ export function compareWithRecording(learned: Learned): string[] {
     if (difference && own.length >= MIN_RUNS_PER_WIDTH)
       miss ??= `Simulated runs${place} ${difference}. The workflow misses part of their structure, so its predictions are unreliable.`;
     if (p95Of(runs) > FAR_ABOVE * slowest)
-      tail ??= `The 95th percentile${place} is far above the slowest of the ${recorded.length} recorded runs, ${formatFrozenDuration(slowest)}. It comes from simulated runs that combine slow parts of different recorded ones, chiefly where ${explainTail(plan, runs, runs)}. More runs would show whether that happens.`;
+      tail ??= `The 95th percentile${place} is far above the slowest of the ${recorded.length} recorded runs, ${formatDuration(slowest)}. It comes from simulated runs that combine slow parts of different recorded ones, chiefly where ${explainTail(plan, runs, runs)}. More runs would show whether that happens.`;
   }
   return [miss, tail].filter((warning) => warning !== undefined);
 }
@@ -141,5 +141,5 @@ export function explainPercentile(learned: Learned, settings: Settings): string 
   const [runs, typical] = [settings, settingsOf(learned, widest)].map((own) => simulateRuns(plan, own));
   const slowest = max(recorded, ({ seconds }) => seconds) ?? 0;
   if (p95Of(runs) <= Math.max(FAR_ABOVE * slowest, p95Of(typical))) return undefined;
-  return `The 95th percentile is far above the slowest recorded run, ${formatFrozenDuration(slowest)}, chiefly because at these settings ${explainTail(plan, runs, typical)}.`;
+  return `The 95th percentile is far above the slowest recorded run, ${formatDuration(slowest)}, chiefly because at these settings ${explainTail(plan, runs, typical)}.`;
 }

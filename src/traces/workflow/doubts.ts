@@ -1,6 +1,6 @@
 /** Recognizes in recorded runs what a workflow cannot express. */
 import { greatest, group, least, mean, median, sum } from 'd3';
-import { formatFrozenDuration } from '../display.ts';
+import { formatDuration } from '../display.ts';
 import { totalLength, union } from '../intervals.ts';
 import { round } from '../values.ts';
 import type { Observation } from './nodes.ts';
@@ -79,7 +79,7 @@ function describeNode(name: string, observations: readonly Observation[], pilot:
   const visits = observations.map(({ visit }) => visit);
   const fanned = observations.filter(({ visit }) => visit.copies.length > 1);
   const waitShare = median(observations, ({ visit, run }) => visit.delay / lengthOf(runs[run])) ?? 0;
-  const wait = formatFrozenDuration(median(visits, ({ delay }) => delay) ?? 0);
+  const wait = formatDuration(median(visits, ({ delay }) => delay) ?? 0);
   return [
     isUsual(fanned, ({ visit, run }) => isRace(visit, runs[run])) &&
       `Runs went on before all copies of ${name} had finished, as when the first answer wins. A workflow cannot express that, so the predicted time is unreliable.`,

@@ -197,9 +197,7 @@ function printSummary({ traces }: TraceSet, summary: TraceSummary, { json }: Tra
   const savings = only && canReplay(only) ? replayTrace(only).savings : undefined;
   const ranking = savings ? `\n\n${formatSavings(savings)}\n${REPLAY_HINT}` : '';
   const hint = hasWorkflow(traces) ? `\n${PREDICT_HINT}` : ranking;
-  console.log(
-    json ? JSON.stringify({ ...summary, savings }, null, 2) : formatTraceSummary(summary, traces) + hint,
-  );
+  console.log(json ? JSON.stringify({ ...summary, savings }, null, 2) : formatTraceSummary(summary) + hint);
 }
 
 function printReplay(run: Trace, summary: TraceSummary, { json, predict = {} }: TraceOptions): void {

@@ -1,6 +1,4 @@
-import { listFindings } from '../../../traces/analysis/findings.ts';
 import type { TraceSummary } from '../../../traces/analysis/summary.ts';
-import { analyzeTiming } from '../../../traces/analysis/timing.ts';
 import {
   atLeast,
   formatDuration,
@@ -10,7 +8,6 @@ import {
 } from '../../../traces/display.ts';
 import { formatLabels } from '../../../traces/formats.ts';
 import { hasCalls } from '../../../traces/groups/runs.ts';
-import type { Trace } from '../../../traces/model.ts';
 import { addKnown } from '../../../traces/usage.ts';
 import { formatTraceGroups } from './traceGroups.ts';
 import { abbreviate, formatColumns } from './columns.ts';
@@ -43,10 +40,9 @@ function agentTable({ agents, totals }: TraceSummary): string {
   );
 }
 
-function traceDetails({ traces }: TraceSummary, [first]: readonly Trace[]): string {
+function traceDetails({ traces }: TraceSummary): string {
   if (traces.length === 1) {
-    const [{ outcome }] = traces;
-    const findings = listFindings(first, analyzeTiming(first));
+    const [{ findings, outcome }] = traces;
     const rows = findings.map(({ label, text, detail }) => [label, text, detail]);
     return formatColumns(outcome ? [...rows, ['Outcome', outcome, '']] : rows);
   }
@@ -92,7 +88,7 @@ function describeCost({ totals: { cost }, priceTable }: TraceSummary): string {
   return [known, unknown].filter(Boolean).join('\n');
 }
 
-export function formatTraceSummary(summary: TraceSummary, recorded: readonly Trace[]): string {
+export function formatTraceSummary(summary: TraceSummary): string {
   const { format, traces, totals, agentSources, grouping } = summary;
   const title = traces.length === 1 ? traces[0].name : `${formatInteger(traces.length)} traces`;
   const source = format === 'mixed' ? 'Several formats' : formatLabels[format];
@@ -102,7 +98,7 @@ export function formatTraceSummary(summary: TraceSummary, recorded: readonly Tra
     `${title}\n${source}, duration ${formatDuration(totals.durationSeconds)}`,
     ...(traces.length > 1 || grouping.by ? formatTraceGroups(summary) : []),
     `${agentTable(summary)}\n${identified}; --agent-key chooses an attribute.`,
-    grouping.by ? '' : traceDetails(summary, recorded),
+    grouping.by ? '' : traceDetails(summary),
     describeCost(summary),
   ]
     .filter(Boolean)
