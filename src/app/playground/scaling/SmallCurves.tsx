@@ -184,7 +184,7 @@ function Curves({ scaling, limit }: { scaling: Scaling; limit: number }): ReactN
     const isMarked = !hasStage && x === swept && dots.length > 0 && Number.isFinite(here);
     const isLowerBetter = y === score && subject.better === 'less' && measure.kind !== 'time';
     // The figures above are those of one moment, so they can differ from the points.
-    const remarks = [!hasStage && 'whole runs', isLowerBetter && 'lower is better'];
+    const remarks = [!hasStage && seeds > 1 && `mean of ${seeds} runs`, isLowerBetter && 'lower is better'];
     return (
       <div key={y.axis.label} className="playground-tile" aria-busy={isMeasuring} data-outdated={isStale}>
         <Chart

@@ -3,7 +3,7 @@ import { finderOf } from '../../../engine/contract/description.ts';
 import { formatCount } from '../../common/format.ts';
 import { Lazy } from '../../common/Lazy.tsx';
 import { Menu } from '../../common/Menu.tsx';
-import { resolveColour, runColour } from '../../views/drawing/draw/palette.ts';
+import { figureColour, resolveColour } from '../../views/drawing/draw/palette.ts';
 import { usePalette } from '../../views/drawing/usePalette.ts';
 import { type StageRun, StageView } from '../../views/stage/StageView.tsx';
 import { explainEarlierFailure } from '../../views/stage/store/failures.ts';
@@ -86,7 +86,7 @@ export function Stage({ isCompared, editable, toolbarTarget }: StageProps): Reac
       figures: (
         <RunFigures
           {...{ name, figures }}
-          colour={resolveColour(palette, runColour(run))}
+          colour={resolveColour(palette, figureColour(run))}
           onReplayFailure={() => explainEarlierFailure(data, clock, run)}
         />
       ),
