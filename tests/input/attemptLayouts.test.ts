@@ -1,8 +1,30 @@
 /** Layouts other than a row per attempt, and the near misses that must stay as they are. */
 import { describe, expect, it } from 'vitest';
-import { findLayout } from '../../src/input/attempts/read.ts';
+import { findLayout, holdsAttempts } from '../../src/input/attempts/read.ts';
 import { readAttemptTable } from '../../src/input/attempts/table.ts';
 import { type Columns, EXPECTED, guess, jsonLines, read, tasks, writeColumns } from './attemptHelpers.ts';
+
+it.each<Columns>([
+  { task: 'a a b b c c', correct: '1 0 0 0 1 1' },
+  { task: 'a a b b c c', gold: '5 5 7 7 3 3', prediction: '5 6 8 9 3 3' },
+  { task: 'a a b b c c', n_tests: '3', tests_passed: '3 2 0 0 3 3' },
+  { qid: 'a b c', n: '2', num_correct: '1 0 2' },
+])('reads %j with any column first', (columns) => {
+  for (const [name, cells] of Object.entries(columns)) {
+    const reordered = { [name]: cells, ...columns };
+    expect(guess(reordered).marks, name).toBe(EXPECTED);
+    expect(holdsAttempts(readAttemptTable(writeColumns(reordered))), name).toBe(true);
+  }
+});
+
+it.each([
+  ['Task,GSM8K\nqid,correct,note\na,1,x\nb,0,y', 'a+ b-', [undefined]],
+  ['qid,correct\n(text),[flag]\na,1\n# a remark\n#2,0', 'a+ #2-', [undefined]],
+  ['| qid | correct |\n|---|---|\n| a | 1 |\n| b | 0 |', 'a+ b-', [undefined]],
+  ['Small\nqid,correct\na,1\n\nLarge\nqid,correct\na,0', 'a+ a-', ['Small', 'Large']],
+])('finds the rows of %j, and skips none', (text, marks, models) => {
+  expect(read(text)).toMatchObject({ marks, models, said: expect.not.stringContaining('Skipped') });
+});
 
 describe('one row per task', () => {
   const [first, second] = ['1 0 1', '0 0 1'];
@@ -12,6 +34,7 @@ describe('one row per task', () => {
     [{ seed10_correct: first, seed11_correct: second, score: '0.5 0 1' }, 'repeated attempts'],
     [{ pred1: '5 8 3', pred2: '6 9 3', answer: '5 7 3' }, 'equals "task answer"'],
     [{ 'gpt-4o': first, claude: second }, 'the attempts of different models'],
+    [{ 'gpt-4o correct': first, 'claude correct': second }, 'different models'],
     [
       { cot_correct: first, cot_answer: '5 8 3', correct_plain: second, answer_plain: '6 9 3' },
       'different systems',
@@ -108,6 +131,33 @@ describe('JSON', () => {
     const rows = byTask((marks) => ({ passed: marks[0], [key]: asRows(marks) }));
     expect(read(jsonLines(rows)).marks).toBe('a+ b- c+');
     expect(read(JSON.stringify(rows[0])).marks).toBe('a+');
+  });
+
+  it.each<[string, (score: number) => object]>([
+    ['by name', (score) => ({ scores: [{ name: 'correct', score }] })],
+    ['by key', (value) => ({ feedback: [{ key: 'correct', value }] })],
+    ['in a list of one', (score) => ({ correct: [[score]] })],
+    ['under a value', (score) => ({ scores: { judge: { value: { correct: score } } } })],
+  ])('holds marks %s', (_, write) => {
+    expect(read(jsonLines(flat.map(({ id, passed }) => ({ id, ...write(Number(passed)) })))).marks).toBe(
+      EXPECTED,
+    );
+  });
+
+  it('counts a crash without a mark as wrong, and an empty exception as none', () => {
+    const rows = [{ reward: 1 }, { reward: 0, exception_info: {} }, { exception_info: { type: 'Timeout' } }];
+    expect(read(jsonLines(rows.map((row, i) => ({ qid: `q${i}`, ...row }))))).toMatchObject({
+      marks: 'q0+ q1- q2-',
+      said: expect.stringMatching(/^Attempts that are marked with an error.*: 1\.$/),
+    });
+    expect(
+      read(
+        jsonLines([
+          { qid: 'a', reward: 1 },
+          { qid: 'b', exception_info: {} },
+        ]),
+      ).marks,
+    ).toBe('a+');
   });
 
   it('holds flags by task', () => {

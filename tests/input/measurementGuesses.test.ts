@@ -181,6 +181,13 @@ describe('cells that cannot be used', () => {
   });
 });
 
+it('doubts a point before three digits only between semicolons, and in mixed company', () => {
+  const doubtsOf = (delimiter: string, other: string) =>
+    read(`n;tps\n1;${other}\n2;2.200`.replaceAll(';', delimiter)).doubts;
+  expect(doubtsOf(';', '200')).toEqual(['y: tps (decimal comma)']);
+  expect([doubtsOf(',', '200'), doubtsOf(';', '1.100')]).toEqual([[], []]);
+});
+
 describe('the layout', () => {
   it.each([
     ['threads,1,2,4\ntps,10,19,31', 'threads|tps', '1,10 2,19 4,31'],

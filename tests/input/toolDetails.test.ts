@@ -77,6 +77,12 @@ describe('a tool’s output', () => {
     expect(read(text, { y: 'bytes' }).curves).toEqual([': 1,70 2,71 4,72']);
   });
 
+  it('is hyperfine’s table only with its mean', () => {
+    const kindOf = (name: string) =>
+      read(`Command,${name},Relative\nx -j 1,9,3\nx -j 2,15,5\nx -j 4,31,7`, { y: name }).kind;
+    expect([kindOf('Mean [ticks]'), kindOf('Requests')]).toEqual(['time', 'rate']);
+  });
+
   it('of a server is read against the load that varies', () => {
     const runs = [1, 2, 4].map((rate) => ({
       max_concurrency: 8,

@@ -85,7 +85,7 @@ describe('the forecast', () => {
     const [one, two] = forecastAttempts(tally(...repeat(10, 'RRab', 'Raaa')), true, [1, 2]);
     expect(one.vote?.value).toBeCloseTo(one.pass.value, 9);
     expect(two.vote?.value).toBeCloseTo(one.pass.value, 0);
-    const [silent] = forecastAttempts(tally(...repeat(10, 'RR--', 'R---')), true, [2]);
+    const [silent] = forecastAttempts(tally(...repeat(10, 'RR--', 'R---'), 'RRRR'), true, [2]);
     expect(silent.pass.value - (silent.vote?.value ?? 0)).toBeLessThan(1.5);
   });
 
