@@ -126,6 +126,7 @@ describe('the task', () => {
     [{ sentence: ids }, 'sentence', ['task: '], 'usual name of a task'],
     [{ latency: '1 2 3 4 5 6' }, 'occurrence', ['task: '], 'each row was read as a task of its own'],
     [{ qid: ids, question: task }, 'question', ['task: qid'], '"qid" differs in every row'],
+    [{ task_id: ids, question: task }, 'question', ['task: task_id'], '"task_id" differs in every row'],
     [{ task_id: ids, name: task }, 'task_id', ['task: name'], 'never repeats'],
     [{ task_id: ids, question: 'a a b c d e' }, 'task_id', [], ''],
     [{ question: 'a a b c d e', id: ids }, 'id', ['task: question'], 'a few rows share their "question"'],

@@ -333,9 +333,13 @@ function separateCollections(draft: Draft): void {
     numbers.length > 0 &&
     combine(draft.pools, finder.levels(...numbers)).count === rows.length &&
     !isBalanced(combine(draft.pools, finder.levels(column)), 1);
-  for (const column of names.keys())
-    if (isCollectionName(names[column]) && splitsPools(draft, column) && !variesByChance(column))
-      separate(draft, 'task', column);
+  // Such as "task_id" beside a question that repeats.
+  const numbersRows = (column: number): boolean =>
+    finder.levels(...draft.task).count > 1 && finder.levels(column, ...draft.group).count === rows.length;
+  for (const column of names.keys()) {
+    if (!isCollectionName(names[column]) || !splitsPools(draft, column)) continue;
+    if (!variesByChance(column) && !numbersRows(column)) separate(draft, 'task', column);
+  }
 }
 
 function separateNamedSettings(draft: Draft): void {
