@@ -18,14 +18,12 @@ import {
   aggregateModels,
   applyCommand,
   checkModelDivergence,
-  computeSeconds,
   createModelState,
   missingDataWarnings,
   type ModelState,
-  reportedModel,
   runLocalSgd,
-  sampleDropout,
 } from './shared/models.ts';
+import { computeSeconds, reportedModel, sampleDropout } from './shared/unreliableAgents.ts';
 import { compressionParams, localPrivacyParams, stragglerParams, trainingParams } from './shared/params.ts';
 import { federatedScaling } from './shared/scaling.ts';
 import { modelScenes, withTrace } from './shared/scenes.ts';

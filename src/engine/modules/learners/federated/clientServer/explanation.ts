@@ -1,6 +1,6 @@
 import type { AlgorithmRule, SentMessage } from '../../../../contract/explanation.ts';
 import type { Host } from '../../../../contract/host.ts';
-import { isAlwaysLying } from '../shared/models.ts';
+import { isAlwaysLying } from '../shared/unreliableAgents.ts';
 import type { TraceNames } from '../shared/trace.ts';
 import { type ClientReply, type ClientUpdate, UPDATE } from './state.ts';
 

@@ -4,7 +4,8 @@ import type { Metric } from '../../../../contract/metric.ts';
 import { isPauseDue, type Resumable } from '../../../../contract/resumable.ts';
 import { trainingChannels } from '../shared/channels.ts';
 import { trainingMetrics } from '../shared/metrics.ts';
-import { isAlwaysLying, squaredDistance } from '../shared/models.ts';
+import { squaredDistance } from '../shared/models.ts';
+import { isAlwaysLying } from '../shared/unreliableAgents.ts';
 import { countSampled, firstClient, type Sampling } from './params.ts';
 import { type ClientServerState, type ReceivedUpdate, SERVER } from './state.ts';
 

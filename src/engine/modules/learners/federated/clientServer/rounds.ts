@@ -4,14 +4,8 @@ import { BYTES_PER_NUMBER } from '../compression/compressor.ts';
 import { trainingActions } from '../shared/actions.ts';
 import { noiseSource } from '../shared/encodeUpdate.ts';
 import { trainingGlyphs } from '../shared/glyphs.ts';
-import {
-  agentModel,
-  aggregateModels,
-  applyCommand,
-  checkModelDivergence,
-  computeSeconds,
-  sampleDropout,
-} from '../shared/models.ts';
+import { agentModel, aggregateModels, applyCommand, checkModelDivergence } from '../shared/models.ts';
+import { computeSeconds, sampleDropout } from '../shared/unreliableAgents.ts';
 import { addGaussianNoise } from '../shared/privacy.ts';
 import { isWrongMessage, RULES } from './explanation.ts';
 import { measureSpread } from './metrics.ts';

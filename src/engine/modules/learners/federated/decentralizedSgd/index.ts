@@ -17,12 +17,10 @@ import {
   aggregateModels,
   applyCommand,
   checkModelDivergence,
-  computeSeconds,
   createModelState,
   missingDataWarnings,
-  reportedModel,
-  sampleDropout,
 } from '../shared/models.ts';
+import { computeSeconds, reportedModel, sampleDropout } from '../shared/unreliableAgents.ts';
 import { compressionParams, localPrivacyParams, stragglerParams, trainingParams } from '../shared/params.ts';
 import { acceptDelta, type ChocoState, createChocoState, publicCopy, publishDelta } from './choco.ts';
 import { federatedScaling } from '../shared/scaling.ts';

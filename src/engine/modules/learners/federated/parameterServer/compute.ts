@@ -1,5 +1,6 @@
 import type { Host } from '../../../../contract/host.ts';
-import { agentModel, agentVector, computeSeconds } from '../shared/models.ts';
+import { agentModel, agentVector } from '../shared/models.ts';
+import { computeSeconds } from '../shared/unreliableAgents.ts';
 import type { ServerValues } from './params.ts';
 import { COMPUTE_TIMER, type ParameterServerState, PULL_TIMER, SERVER } from './state.ts';
 import { observeWorker } from './timeline.ts';

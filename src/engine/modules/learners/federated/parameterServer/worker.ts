@@ -1,7 +1,8 @@
 import type { Host } from '../../../../contract/host.ts';
 import type { Resumable } from '../../../../contract/resumable.ts';
 import { difference, encodeUpdate } from '../shared/encodeUpdate.ts';
-import { agentModel, checkModelDivergence, runLocalSgd, sampleDropout, toNumbers } from '../shared/models.ts';
+import { agentModel, checkModelDivergence, runLocalSgd, toNumbers } from '../shared/models.ts';
+import { sampleDropout } from '../shared/unreliableAgents.ts';
 import { baseModel, onModel } from './compute.ts';
 import type { ServerValues } from './params.ts';
 import { RULES } from './rules.ts';

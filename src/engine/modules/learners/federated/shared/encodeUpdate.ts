@@ -1,7 +1,8 @@
 import type { Host } from '../../../../contract/host.ts';
 import type { CompressionValues } from '../compression/compressor.ts';
 import { selectCompressor } from '../compression/index.ts';
-import { agentVector, isLying, type ModelState } from './models.ts';
+import { agentVector, type ModelState } from './models.ts';
+import { isLying } from './unreliableAgents.ts';
 import { addGaussianNoise, clipNorm, type PrivacyValues } from './privacy.ts';
 
 type Values = CompressionValues & Partial<PrivacyValues> & { merging: string; attack: number };

@@ -1,6 +1,7 @@
 import type { Glyph } from '../../../../contract/explanation.ts';
 import type { Host } from '../../../../contract/host.ts';
-import { agentModel, isAlwaysLying, type ModelState } from './models.ts';
+import { agentModel, type ModelState } from './models.ts';
+import { isAlwaysLying } from './unreliableAgents.ts';
 
 /** With more classes, the slices are too thin to tell apart. */
 const MAX_PIE_CLASSES = 24;

@@ -1,8 +1,9 @@
+/** The agents' models in distributed training, and the operations on them. */
 import type { LearnerCommand } from '../../../../contract/command.ts';
-import { EQUIVOCATING, type Host, LYING } from '../../../../contract/host.ts';
+import type { Host } from '../../../../contract/host.ts';
 import type { Resumable } from '../../../../contract/resumable.ts';
 import { aggregationRules } from '../aggregation/index.ts';
-import type { StragglerValues, TrainingValues } from './params.ts';
+import type { TrainingValues } from './params.ts';
 import type { Move } from './trace.ts';
 
 /** Weights of this magnitude or more count as diverged. */
@@ -118,41 +119,6 @@ export function aggregateModels(
   const rule = aggregationRules.find(({ id }) => id === values.merging) ?? aggregationRules[0];
   rule.aggregate(models, values.liars, into);
 }
-
-export const isAlwaysLying = ({ byzantine }: Host, agent: number): boolean =>
-  byzantine[agent] === LYING || byzantine[agent] === EQUIVOCATING;
-
-/**
- * Whether the agent poisons its next message: always if it is a Byzantine agent, otherwise with probability 1
- * − honesty. Honest agents draw no random number.
- */
-export function isLying(host: Host, agent: number): boolean {
-  if (isAlwaysLying(host, agent)) return true;
-  const honesty = host.traits.honesty[agent];
-  return honesty < 1 && host.chance.at(agent).uniform() >= honesty;
-}
-
-/** A copy of the model, or a poisoned model if the agent is lying. */
-export function reportedModel(
-  host: Host,
-  values: Pick<TrainingValues, 'attack'>,
-  agent: number,
-  model: Float64Array,
-): Float64Array {
-  return isLying(host, agent) ? new Float64Array(model.length).fill(values.attack) : model.slice();
-}
-
-/** Whether the agent fails to respond this time. Draws no random number if the dropout rate is 0. */
-export const sampleDropout = (host: Host, { dropout }: StragglerValues, agent: number): boolean =>
-  dropout > 0 && host.chance.at(agent).uniform() < dropout;
-
-/** The time that an agent needs for `steps` local steps. */
-export const computeSeconds = (
-  host: Host,
-  { stepSeconds }: StragglerValues,
-  agent: number,
-  steps: number,
-): number => (steps * stepSeconds) / Math.max(1e-6, host.traits.speed[agent]);
 
 /** Stops the run if a weight is NaN or has diverged, naming the learner, weight, agent and round. */
 export function checkModelDivergence(host: Host, learner: string, state: ModelState, agent: number): void {

@@ -1,0 +1,38 @@
+/** How an agent in distributed training lies, drops out or is slow. */
+import { EQUIVOCATING, type Host, LYING } from '../../../../contract/host.ts';
+import type { StragglerValues, TrainingValues } from './params.ts';
+
+export const isAlwaysLying = ({ byzantine }: Host, agent: number): boolean =>
+  byzantine[agent] === LYING || byzantine[agent] === EQUIVOCATING;
+
+/**
+ * Whether the agent poisons its next message: always if it is a Byzantine agent, otherwise with probability 1
+ * − honesty. Honest agents draw no random number.
+ */
+export function isLying(host: Host, agent: number): boolean {
+  if (isAlwaysLying(host, agent)) return true;
+  const honesty = host.traits.honesty[agent];
+  return honesty < 1 && host.chance.at(agent).uniform() >= honesty;
+}
+
+/** A copy of the model, or a poisoned model if the agent is lying. */
+export function reportedModel(
+  host: Host,
+  values: Pick<TrainingValues, 'attack'>,
+  agent: number,
+  model: Float64Array,
+): Float64Array {
+  return isLying(host, agent) ? new Float64Array(model.length).fill(values.attack) : model.slice();
+}
+
+/** Whether the agent fails to respond this time. Draws no random number if the dropout rate is 0. */
+export const sampleDropout = (host: Host, { dropout }: StragglerValues, agent: number): boolean =>
+  dropout > 0 && host.chance.at(agent).uniform() < dropout;
+
+/** The time that an agent needs for `steps` local steps. */
+export const computeSeconds = (
+  host: Host,
+  { stepSeconds }: StragglerValues,
+  agent: number,
+  steps: number,
+): number => (steps * stepSeconds) / Math.max(1e-6, host.traits.speed[agent]);
