@@ -16,9 +16,13 @@ export function findLabel(labels: readonly Label[] | undefined, key: string): st
   return label?.[1];
 }
 
+/**
+ * `attributes` describe the whole run: the labels that never vary, overridden by those of its root span and then by
+ * its own. `agentKeys` may tell agents apart: labels named like an agent, and text that varies between spans.
+ */
 export function collectLabels(
   { spans, records }: SpanTree,
-  record: TraceRecord,
+  run: TraceRecord,
 ): Pick<Trace, 'attributes' | 'agentKeys'> {
   const firstValues = new Map<string, string>();
   const varying = new Set<string>();
@@ -37,7 +41,7 @@ export function collectLabels(
     ...[...firstValues].filter(([key]) => !varying.has(key)),
     ...(root?.resource ?? []),
     ...(root?.labels ?? []),
-    ...(record.labels ?? []),
+    ...(run.labels ?? []),
   ];
   return {
     attributes: Object.fromEntries(entries.map(([key, value]) => [asLabel(key), asLabel(value)])),

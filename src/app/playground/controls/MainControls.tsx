@@ -98,6 +98,7 @@ export function MainControls({
       />
     );
   }
+  // Faults and mitigations that the user added to the example or demo get controls of their own, below the others.
   const example = exampleOf(state.opened);
   const menu = example?.menu ?? (document.example === undefined ? shownFamily(document) : undefined);
   const preset = example?.document ?? (state.chosen && state.opened);

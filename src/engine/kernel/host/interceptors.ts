@@ -1,25 +1,31 @@
+/**
+ * The chains that mitigations form. A task passes through the interceptors, in order, to the architecture, and its
+ * answer passes back through them. A message passes through the carriers to the network.
+ */
 import type { Layer } from './layer.ts';
 
-/** Whether a layer intercepts tasks: see `Remedy`. This depends on its hooks, not on its family. */
-const passesTasks = ({ module }: Layer): boolean =>
+/** This depends on a layer's hooks, not on its family: see `Remedy`. */
+const isInterceptor = ({ module }: Layer): boolean =>
   module.offered !== undefined && module.answered !== undefined;
+
+/** The layer after this one in a chain. A layer outside the chain, at index -1, gets the first. */
+const nextInChain = (chain: readonly Layer[], layer: Layer): Layer | undefined =>
+  chain[chain.indexOf(layer) + 1];
 
 /** The next interceptor of a layer's tasks, or the architecture. Undefined without an architecture. */
 export function nextTaskHandler(layers: readonly Layer[], layer: Layer): Layer | undefined {
-  const worker = layers.find((one) => one.module.offered !== undefined && !passesTasks(one));
-  const between = layers.filter(passesTasks);
-  return worker && (between[between.indexOf(layer) + 1] ?? worker);
+  const architecture = layers.find((one) => one.module.offered !== undefined && !isInterceptor(one));
+  return architecture && (nextInChain(layers.filter(isInterceptor), layer) ?? architecture);
 }
 
 /** The previous interceptor of a layer's answers, or all layers that are not interceptors. */
 export function answerHandlers(layers: readonly Layer[], layer: Layer): readonly Layer[] {
-  const between = layers.filter(passesTasks);
-  const above = passesTasks(layer) ? between[between.indexOf(layer) - 1] : between.at(-1);
-  return above !== undefined ? [above] : layers.filter((one) => !passesTasks(one));
+  const previous = nextInChain(layers.filter(isInterceptor).toReversed(), layer);
+  return previous ? [previous] : layers.filter((one) => !isInterceptor(one));
 }
 
 /** The next mitigation that carries a layer's messages, or undefined for the network. */
 export function nextCarrier(layers: readonly Layer[], layer: Layer): Layer | undefined {
   const carriers = layers.filter(({ module }) => module.carry !== undefined);
-  return carriers[carriers.indexOf(layer) + 1];
+  return nextInChain(carriers, layer);
 }

@@ -47,6 +47,7 @@ function addUnstreamedUsage(trace: TraceRecord, modelUsage: JsonObject, warnings
 function readSession(id: string, lines: readonly JsonObject[], warnings: Warnings): TraceRecord {
   const messages = lines.filter(({ type }) => type === 'assistant' || type === 'user');
   const untimed = messages.some(({ type, timestamp }) => type === 'assistant' && !timestamp);
+  // Without times, each line takes one step. They count from 2, so that the first call starts at step 1.
   const session = new Session(untimed ? 1 : 0);
   let timestamp = messages.find((line) => line.timestamp)?.timestamp;
   for (const [index, line] of messages.entries()) {
@@ -60,6 +61,7 @@ function readSession(id: string, lines: readonly JsonObject[], warnings: Warning
   const milliseconds = results.reduce((sum, turn) => sum + (asNumber(turn.duration_ms) ?? 0), 0);
   const modelUsage = asObject(result.modelUsage);
   const hasTotals = Object.keys(modelUsage).length > 0;
+  // The session warns of tokens that it may lack, which the totals supply.
   const trace = session.finish(id, hasTotals ? new Warnings() : warnings);
   addUnstreamedUsage(trace, modelUsage, warnings);
   return {

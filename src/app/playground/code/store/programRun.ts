@@ -8,6 +8,8 @@ import { type Catalog, findParameter, isSameValue, modulesOf, ownerOf } from '..
 import { chartsOf, controlsOf } from '../../store/presentation.ts';
 import { reviseDocument } from '../../store/revise.ts';
 
+const MIN_CHARTS = 2;
+
 /** Whether a protocol program has no use for the environment's updates. Only one with `onUpdate` counts duplicates. */
 function ignoresUpdates(catalog: Catalog, scenario: Scenario): boolean {
   const protocol = modulesOf(catalog, scenario).find(({ path }) => path === 'protocol');
@@ -38,7 +40,15 @@ export function withProgram(catalog: Catalog, scenario: Scenario, { family, sour
   return { ...replaced, environment: { ...environment, updates } };
 }
 
-/** Unfolds the program's sliders, and shows the editor. */
+/** For a protocol that spreads no updates, whose coverage would stay at 0: its own first metric, and its messages. */
+function chartsWithoutCoverage(charts: readonly string[], metrics: readonly { id: string }[]): string[] {
+  const kept = charts.filter((chart) => !chart.includes('environment.'));
+  const own = kept.some((chart) => chart.includes('protocol.')) ? [] : metrics.slice(0, 1);
+  const candidates = new Set([...own.map(({ id }) => `protocol.${id}`), ...kept, 'rate:world.sent']);
+  return [...candidates].slice(0, Math.max(MIN_CHARTS, kept.length));
+}
+
+/** Shows the editor, with the program's sliders and charts that suit it. */
 function withEditor(catalog: Catalog, document: PlaygroundDocument, { family }: Program): PlaygroundDocument {
   const { scenario } = document;
   const { sliders = [], metrics = [] } =
@@ -46,18 +56,15 @@ function withEditor(catalog: Catalog, document: PlaygroundDocument, { family }: 
   const kept = controlsOf(catalog, document).filter((path) => findParameter(catalog, scenario, path));
   const controls = [...new Set([...kept, ...sliders.map((key) => `${family}.${key}`)])];
   const view: ViewSettings = { ...document.view, main: 'code', controls };
-  // The coverage of updates would stay at 0.
-  if (family === 'protocol' && ignoresUpdates(catalog, scenario)) {
-    const charts = chartsOf(catalog, document).filter((chart) => !chart.includes('environment.'));
-    const own = charts.some((chart) => chart.includes('protocol.')) ? [] : metrics.slice(0, 1);
-    view.charts = [
-      ...new Set([...own.map(({ id }) => `protocol.${id}`), ...charts, 'rate:world.sent']),
-    ].slice(0, Math.max(2, charts.length));
-  }
+  if (family === 'protocol' && ignoresUpdates(catalog, scenario))
+    view.charts = chartsWithoutCoverage(chartsOf(catalog, document), metrics);
   return { ...document, view };
 }
 
-/** The current run with a new version of its program. Faults are kept, so that a fix meets the same ones. */
+/**
+ * The current run with a new version of its program, whose slider values come from `settings`. If the run already
+ * had a program, its faults are kept, so that a fix meets the same ones.
+ */
 export function reviseProgram(
   catalog: Catalog,
   document: PlaygroundDocument,
