@@ -22,7 +22,7 @@ export const consensus: BuiltInLesson = {
     steps: [
       {
         title: 'Electing a leader',
-        text: 'Five agents are Raft servers, which must store the same commands in the same order. Each waits a random time. The first to time out asks for votes, becomes leader and starts copying its log to the others.\n\nSelect a message to read it.',
+        text: 'Five agents are Raft servers, which must store the same commands in the same order. Each waits a random time. The first to time out asks for votes, becomes leader and starts copying its log to the others.\n\nCount the replies that reach the candidate before it leads. With its own vote, how many of the five did it need?',
         ...fromExample('raft', {
           views: ['sequence', 'network', 'environment', 'charts'],
           controls: [],

@@ -57,7 +57,7 @@ export const robustness: BuiltInLesson = {
       },
       {
         title: 'Error correction',
-        text: 'Twenty updates travel through a tree of 31 agents, and each link loses 20% of its packets. Nothing is sent again. One run has no protection, and the other uses an erasure code.',
+        text: 'Twenty updates spread from different agents through a tree of 31, and each link loses 20% of its packets. Nothing is sent again. One run has no protection, and the other uses an erasure code.',
         ...fromExample('erasure-coding', {
           changes: { environment: { meanSeconds: 4, regular: true, limit: 20 } },
           label: 'Erasure coding',
@@ -72,7 +72,7 @@ export const robustness: BuiltInLesson = {
           answer: 2,
           picture: 'compare',
           explanation:
-            'All 30 links must deliver, which happens about once in 800 tries. An erasure code sends four data and five parity fragments, of which any four rebuild the message. Then most of the 20 updates reach everyone. The trees show the last one.',
+            'All 30 links must deliver, which happens about once in 800 tries. An erasure code sends four data and five parity fragments, of which any four rebuild the message. Then most of the 20 updates reach everyone. The trees show the last one: with the code, a cross is only one lost fragment of nine.',
         },
         notes:
           'Let students compute 0.8 to the power of 30. As an analogy for the code, any two points of a line determine it.',
@@ -97,7 +97,7 @@ export const robustness: BuiltInLesson = {
           ],
           hint: 'More data fragments make every fragment smaller, the parity fragments too.',
           explanation:
-            'A small parity fragment can replace any lost one, so a code protects more per byte than copies do.',
+            'A small parity fragment can replace any lost one, so a code protects more per byte than copies do. The enlarged agent shows which fragments it used: teal is parity.',
           solution: { set: { 'remedies.0.parts': 4, 'remedies.0.spares': 4 } },
         },
         notes:
@@ -120,7 +120,7 @@ export const robustness: BuiltInLesson = {
           answer: 1,
           verdictAt: 10,
           explanation:
-            'The redundant paths ran through the same few hubs, and no code can cross a missing link. With “Self-healing”, the neighbours of a crashed agent link up, and the survivors are connected again.',
+            'The redundant paths ran through the same few hubs, and no erasure code can cross a missing link. With “Self-healing”, the neighbours of a crashed agent link up, and the survivors are connected again.',
         },
         notes:
           'This is correlated failure again. Adaptation costs little in advance, but assumes that failures can be detected and that there is time to react.',

@@ -58,7 +58,7 @@ export const services: BuiltInLesson = {
           options: ['Everywhere', 'Where memory is short', 'Only where machines are many'],
           answer: 1,
           explanation:
-            'With 8 GB, four copies of a service fit but only two of the monolith, so it is overloaded. With 12 GB three fit, and the lead is small or too close to call. With 16 GB, the selected row, the monolith wins or ties, because a restart costs it less capacity.',
+            'With 8 GB, four copies of a service fit but only two of the monolith, so it is overloaded. With 12 GB three fit, and any lead is small. With 16 GB the monolith wins or ties, because a restart costs it less capacity. The headline describes only the selected row; select a cell of the 8 GB row to compare.',
         },
         notes:
           'Ask which row a small team starts in, and what moves it to another as its code grows. Under All at once, both designs get worse, so a comparison is only fair if they deploy in the same way.',
