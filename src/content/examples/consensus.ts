@@ -73,7 +73,7 @@ export const consensusExamples: Example[] = defineExamples([
     pinned: { 'Newer entry replicated': { commands: commitScript } },
     view: {
       main: 'environment',
-      charts: ['protocol.overwritten'],
+      charts: ['protocol.overwritten', 'protocol.committed'],
       scaling: {
         sizeless:
           'This example follows a script for exactly five servers, so it has no size to vary. The example “Raft leader election” shows how Raft scales.',
