@@ -10,10 +10,12 @@ const LINE_HEIGHT = 14;
 const [LABEL_SIZE, NOTE_SIZE] = [12, 14];
 /** A shorter leader would not be seen, and a longer one not be followed. */
 const [MIN_LEADER, MAX_LEADER] = [6, 130];
+/** A note this close to the side of another mark seems to be about it, which costs pixels of leader. */
+const [SIDE_GAP, CLOSENESS_COST] = [9, 40];
 const SAMPLE_SPACING = 4;
 /** The text that stands for a pile of different answers. */
 const OTHERS_WIDTH = 60;
-/** What a place costs, in pixels of leader, if it lies across links or its leader crosses the tiles of a tray or the dots of a crowd. */
+/** What a place costs, in pixels of leader, if it lies across links or if tiles of a tray or dots of a crowd are in its leader's way. */
 const [PLATE_COST, CROSSING_COST] = [70, 60];
 
 type PlacedText = Omit<Label, 'from' | 'to'>;
@@ -102,8 +104,9 @@ function findPlace(
   const around = obstacles.filter((one) => contains(one, at));
   const subject = least(around, (one) => one.width * one.height) ?? square(at, 2);
   const others = obstacles.filter((one) => !around.includes(one));
+  const tray = trays.find((one) => contains(one, at));
   const crossable = [
-    ...trays.filter((one) => contains(one, at)),
+    ...(tray ? [tray] : []),
     ...discs.filter(({ isDot }) => isDot).map((dot) => square(dot, 2 * dot.radius + 2)),
   ];
   const linkPoints = links.flatMap(({ route, to }) => (to > from ? samplePoints(route) : []));
@@ -127,8 +130,21 @@ function findPlace(
     if (cuts.some((point) => !crossable.some((one) => contains(one, point)))) continue;
     const padded = padRect(box, 2);
     const hasPlate = linkPoints.some((point) => contains(padded, point));
-    const cost = base + (hasPlate ? PLATE_COST : 0) + (cuts.length > 0 ? CROSSING_COST : 0);
-    if (!best || cost < best.cost) best = { box, leader, hasPlate, cost };
+    const spaced = { ...box, x: box.x - SIDE_GAP, width: width + 2 * SIDE_GAP };
+    const isClose = others.some((one) => overlaps(spaced, one));
+    const cost =
+      base +
+      (hasPlate ? PLATE_COST : 0) +
+      (cuts.length > 0 ? CROSSING_COST : 0) +
+      (isClose ? CLOSENESS_COST : 0);
+    if (best && cost >= best.cost) continue;
+    // The note names its part, so its leader can stop at the tray instead of crossing other tiles.
+    best = {
+      box,
+      leader: tray && cuts.length > 0 ? routeLeader(box, at, tray).leader : leader,
+      hasPlate,
+      cost,
+    };
   }
   return best;
 }

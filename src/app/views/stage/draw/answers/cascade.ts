@@ -5,6 +5,9 @@ import { addLabel, addLink, type Draft, moveFrom, since } from '../script.ts';
 import { addPill, type Ends, PILL_HEIGHT, submitTile } from '../trays.ts';
 import { addAttempts, addNote, addVoters, BEAT_SECONDS, deskOf, sendToPill } from './voters.ts';
 
+/** How far the way around the strong agent rises above the axis, if the row has room. */
+const BYPASS_HEIGHT = 44;
+
 /** The cheap agents answer first, and the strong one only if they differ. Returns the cheap ones. */
 export function addCascade(draft: Draft, ends: Ends): Cast {
   const { replay, script, axis, area, isNarrow, when } = draft;
@@ -16,15 +19,9 @@ export function addCascade(draft: Draft, ends: Ends): Cast {
   const strong = placeAgents(draft, [strongAgent], columnBox(draft, ends.xAt(isNarrow ? 0.75 : 0.8), 40));
   labelModel(draft, strong);
   const [escalated] = addAttempts(draft, strong, replay.attempts);
-  const rise = Math.min(42, (axis - area.y - 8) / 0.75);
-  const bypass = bow(
-    shift(pill, 0, -PILL_HEIGHT / 2),
-    shift(ends.answer.cells[0], 0, -ends.answer.height / 2),
-    {
-      x: 0,
-      y: -rise + 12,
-    },
-  );
+  const start = shift(pill, 0, -PILL_HEIGHT / 2);
+  const peak = Math.max(area.y + 2, axis - BYPASS_HEIGHT);
+  const bypass = bow(start, { x: ends.end.x, y: start.y }, { x: 0, y: Math.min(0, peak - start.y) / 0.75 });
   const route = [pill.exit, strong.entry(strongAgent)];
   addLink(draft, 'solid', route);
   addLink(draft, 'dotted', bypass);
