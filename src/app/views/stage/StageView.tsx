@@ -27,7 +27,7 @@ import { type StageSource, useTallies } from './useTallies.ts';
 import './stage.css';
 
 const EXPORT_WIDTH = 960;
-/** From these heights, a row's figures have room for both bars, and for captions under them. */
+/** From these heights, a row's figures have room for larger type, and for both bars with captions. */
 const [MEDIUM_ROW, TALL_ROW] = [78, 132];
 
 export interface StageRun {
@@ -85,6 +85,9 @@ export function StageView({
       buildWall(runNames.split('\n').flatMap((name, row) => (tallies[row] ? { name, ...tallies[row] } : []))),
     [runNames, tallies],
   );
+  const hasMissing =
+    plan.rows.some(({ script }) => script?.tiles.some(({ look }) => look.state === 'missing')) ||
+    tallies.some((row) => row?.tasks.some(({ parts }) => parts.some(({ state }) => state === 'missing')));
   const staged = runs.flatMap(({ name, source }, row) => {
     const replay = replays[row];
     return source && replay && !isEmpty ? { row, name, names: source.data, replay } : [];
@@ -105,7 +108,7 @@ export function StageView({
       paintStage(new CanvasSurface(element, size, ratio), palette, plan, time(), notices);
       if (player.isReplaying) scheduler.request();
       return () => ({
-        legend: stageLegend(palette),
+        legend: stageLegend(palette, hasMissing),
         description:
           staged.map(({ name, names, replay }) => `${name}: ${describeReplay(names, replay)}`).join(' ') ||
           'No task is finished yet.',

@@ -85,8 +85,7 @@ function addDiscs(
     const name = prefix && radius >= 12 ? `${prefix}${agent}` : '';
     const text = specialty >= 0 && radius >= 6 ? skillLetter(specialty) : name;
     const isDishonest = dishonest.includes(agent);
-    const skill = specialty >= 0 && !isDot ? specialty : undefined;
-    script.discs.push({ agent, x, y, radius, text, skill, decides, isDot, isDishonest, phases });
+    script.discs.push({ agent, x, y, radius, text, decides, isDot, isDishonest, phases });
   }
 }
 

@@ -1,7 +1,7 @@
 /** Draws a script at one moment. */
 import { easeSinInOut, range } from 'd3';
 import type { LegendItem } from '../../drawing/draw/legend.ts';
-import { BLUE, hueColours, mix, ORANGE, type Palette, resolveColour } from '../../drawing/draw/palette.ts';
+import { BLUE, mix, ORANGE, type Palette, resolveColour } from '../../drawing/draw/palette.ts';
 import { circle, cross, roundedRect } from '../../drawing/draw/shapes.ts';
 import type { PathBuilder, Point, Surface } from '../../drawing/draw/surface.ts';
 import { formatNumber } from '../../../common/format.ts';
@@ -34,12 +34,6 @@ export const stateOf = ({ phases }: Disc, time: number): DiscState =>
   phases.findLast((phase) => isShown(phase, time))?.state ?? 'waiting';
 
 const lineColour = ({ paper, soft }: Palette): string => mix(paper, soft, 0.5);
-
-/** Letters tell further skills apart. */
-const SKILL_HUES = ['purple', 'cyan', 'ochre', 'green'] as const;
-
-const skillColour = (palette: Palette, skill: number): string =>
-  resolveColour(palette, hueColours[SKILL_HUES[skill % SKILL_HUES.length]]);
 
 function tileColour(palette: Palette, state: TileLook['state']): string {
   if (state === 'waiting') return palette.muted;
@@ -99,10 +93,9 @@ function drawTray(surface: Surface, palette: Palette, tray: Tray): void {
 }
 
 function drawTile(surface: Surface, palette: Palette, look: TileLook, at: Point, size: number): void {
-  const { state, text, isRinged, skill } = look;
+  const { state, text, isRinged } = look;
   const { x, y } = at;
-  const hasSkill = skill !== undefined && state !== 'missing';
-  const colour = hasSkill ? skillColour(palette, skill) : tileColour(palette, state);
+  const colour = tileColour(palette, state);
   if (isRinged)
     surface.path({ fill: palette.paper, stroke: palette.ink, width: 1.4 }, (path) =>
       tilePath(path, at, size + 5),
@@ -112,7 +105,7 @@ function drawTile(surface: Surface, palette: Palette, look: TileLook, at: Point,
       tilePath(path, at, size - 1),
     );
   else surface.path({ fill: colour }, (path) => tilePath(path, at, size));
-  const isSolid = hasSkill || state === 'right' || state === 'wrong';
+  const isSolid = state === 'right' || state === 'wrong';
   const ink = isSolid
     ? palette.paper
     : state === 'missing'
@@ -148,7 +141,7 @@ function drawTile(surface: Surface, palette: Palette, look: TileLook, at: Point,
 }
 
 function drawDisc(surface: Surface, palette: Palette, disc: Disc, time: number): void {
-  const { x, y, radius, text, skill, decides, isDot, isDishonest } = disc;
+  const { x, y, radius, text, decides, isDot, isDishonest } = disc;
   const state = stateOf(disc, time);
   const ring = (stroke: string, gap: number): void =>
     surface.path({ stroke, width: isDot ? 1 : 2 }, (path) => circle(path, x, y, radius + gap));
@@ -158,13 +151,12 @@ function drawDisc(surface: Surface, palette: Palette, disc: Disc, time: number):
       cross(path, x, y, radius * 0.42);
     });
   const isBusy = state === 'working';
-  const own = decides ? palette.ink : skill === undefined ? undefined : skillColour(palette, skill);
-  const fill = own ?? tileColour(palette, isBusy && !isDot ? 'right' : state);
+  const fill = decides ? palette.ink : tileColour(palette, isBusy && !isDot ? 'right' : state);
   surface.path({ fill }, (path) => circle(path, x, y, radius));
-  if (own && isBusy && !isDot) ring(palette.series[BLUE], decides ? 3 : 1);
+  if (decides && isBusy && !isDot) ring(palette.series[BLUE], 3);
   if (isDishonest) ring(palette.series[ORANGE], isDot ? 0.8 : 1.8);
   if (text) {
-    const isPale = !own && (state === 'waiting' || (isBusy && isDot));
+    const isPale = !decides && (state === 'waiting' || (isBusy && isDot));
     surface.text(text, x, y, {
       fill: isPale ? palette.ink : palette.paper,
       size: Math.min(14, radius * (text.length > 1 ? 0.95 : 1.5)),
@@ -245,11 +237,15 @@ export function paintScript(surface: Surface, palette: Palette, script: Script, 
   }
 }
 
-/** The same five entries for every design and moment. */
-export const stageLegend = (palette: Palette): LegendItem[] => [
-  { label: 'At work or right', mark: 'symbol', colour: palette.series[BLUE] },
-  { label: 'Waiting', mark: 'symbol', colour: palette.muted },
-  { label: 'Wrong', mark: 'box', colour: palette.series[ORANGE], secondColour: palette.paper, glyph: '×' },
-  { label: 'Missing', mark: 'outline', symbol: 'square', colour: palette.series[ORANGE], dash: [2.5, 1.5] },
-  { label: 'Message', mark: 'comet', colour: palette.live },
-];
+export function stageLegend(palette: Palette, hasMissing: boolean): LegendItem[] {
+  const orange = palette.series[ORANGE];
+  const items: LegendItem[] = [
+    { label: 'At work or right', mark: 'symbol', colour: palette.series[BLUE] },
+    { label: 'Waiting', mark: 'symbol', colour: palette.muted },
+    { label: 'Wrong', mark: 'box', colour: orange, secondColour: palette.paper, glyph: '×' },
+    { label: 'Message', mark: 'comet', colour: palette.live },
+  ];
+  return hasMissing
+    ? [...items, { label: 'Missing', mark: 'outline', symbol: 'square', colour: orange, dash: [2.5, 1.5] }]
+    : items;
+}

@@ -18,8 +18,6 @@ export const moveFrom = (from: number, seconds = MOVE_SECONDS): Span => ({ from,
 export interface TileLook {
   state: 'waiting' | 'taken' | 'working' | 'redoing' | 'right' | 'wrong' | 'missing';
   text: string;
-  /** Colours a part of the task, where agents have specialties. */
-  skill?: number;
   /** A result that was rejected, or adopted from another agent. */
   isRinged?: boolean;
 }
@@ -54,8 +52,6 @@ export interface Disc extends Point {
   agent: number;
   radius: number;
   text: string;
-  /** Its specialty, which colours it. */
-  skill?: number;
   /** An orchestrator or a manager. */
   decides: boolean;
   /** One of a crowd, which takes the colour of its result. */

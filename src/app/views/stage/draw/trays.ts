@@ -94,15 +94,14 @@ export const planningEnd = ({ replay, when }: Draft): number =>
 /** Each step waits in the task's tray until `leavesAt`. A single question stays there. */
 export function addWaitingTiles(draft: Draft, tray: Tray, leavesAt: ReadonlyMap<number, number>): void {
   const { replay, script } = draft;
-  for (const [step, { code, skill }] of replay.steps.entries()) {
+  for (const [step, { code }] of replay.steps.entries()) {
     const tile = { route: [tray.cells[step]], size: tray.cellSize, step };
     const text = stepText(replay, step);
     const left = replay.steps.length > 1 ? leavesAt.get(step) : undefined;
     const to = code === OVERLOOKED ? planningEnd(draft) : (left ?? Infinity);
-    const look = { text, skill: replay.specialties && skill };
     const state = code === OVERLOOKED ? 'missing' : 'taken';
-    script.tiles.push({ ...tile, from: -Infinity, to, look: { ...look, state: 'waiting' } });
-    if (to < Infinity) script.tiles.push({ ...tile, ...since(to), look: { ...look, state } });
+    script.tiles.push({ ...tile, from: -Infinity, to, look: { text, state: 'waiting' } });
+    if (to < Infinity) script.tiles.push({ ...tile, ...since(to), look: { text, state } });
   }
 }
 
