@@ -23,7 +23,7 @@ export interface WallCell {
 export interface WallGroup {
   label: string;
   tone: Tone;
-  /** It only sets off the other groups. */
+  /** Its mistakes are pale, because they are not the ones that the picture is about. */
   isFaint?: boolean;
   /** Each from top to bottom. */
   columns: WallCell[][];
@@ -128,7 +128,7 @@ function buildDebateWall({ name, tasks }: WallRow): Wall {
     const count = Math.round(turned[i] / each);
     const cellAt = (place: number): WallCell => ({ state: place < count ? state : 'none', size: 1 });
     return {
-      label: `${formatNumber(turned[i])} ${state === 'right' ? 'won: talked into' : 'lost: talked out of'} the right answer`,
+      label: `${formatNumber(turned[i])} talked ${state === 'right' ? 'into the right answer' : 'out of it'}`,
       tone: state,
       // Both piles have the same width, so that their heights compare.
       columns: range(PILE_WIDTH).map((column) =>
