@@ -36,6 +36,7 @@ export const attemptExamples: Example[] = defineExamples([
     scenario: { agents: 8, network: teamNetwork, environment: benchmark, architecture: vote },
     label: 'Vote',
     pinned: { 'Stop at a lead of 3': { architecture: { ...vote, strategy: 'lead' } } },
+    opensAlone: true,
     view: {
       ...view,
       controls: ['agents', 'environment.price', 'environment.equalTasks', 'environment.preset'],

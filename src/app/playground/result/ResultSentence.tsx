@@ -2,6 +2,7 @@ import { type ReactNode, useEffect, useState } from 'react';
 import { useAsync } from '../../common/useAsync.ts';
 import { useController, usePlayground } from '../context.ts';
 import { shownResults } from '../store/announcements.ts';
+import { useLevelling } from './useLevelling.ts';
 import { useSnapshot } from './useSnapshot.ts';
 
 /** The result of the runs at the playhead. It is empty while there is nothing sound to say, and dimmed while stale. */
@@ -11,7 +12,9 @@ export function ResultSentence({ className = '' }: { className?: string }): Reac
   const session = usePlayground('session');
   const snapshot = useSnapshot();
   const { value: module } = useAsync('sentence', () => import('./store/sentence.ts'));
-  const text = snapshot && module ? module.stateResult(catalog, snapshot) : '';
+  const levelling = useLevelling(snapshot);
+  const stated = snapshot && module ? module.stateResult(catalog, snapshot, levelling.value) : '';
+  const text = levelling.isCurrent ? stated : null;
   const [last, setLast] = useState({ session, text: '' });
   if (text !== null && (text !== last.text || session !== last.session)) setLast({ session, text });
   useEffect(() => {

@@ -71,7 +71,9 @@ function Curves({ scaling, limit }: { scaling: Scaling; limit: number }): ReactN
   const { catalog, document } = state;
   const hasStage = isStaged(catalog, document);
   const snapshot = useSnapshot(hasStage);
-  const { setup, curves, isStale, isMeasuring } = useSmallCurves(scaling);
+  const { setup, curves: all, isStale, isMeasuring } = useSmallCurves(scaling);
+  // A run that is not on the stage has no line beside it.
+  const curves = document.view.main === 'stage' ? all.filter(({ variant }) => variant.index === 0) : all;
   const { measure, axis, range, settings, seeds, plottedCost, parameter } = setup;
   const subject = subjectOf(setup);
   const { axes } = presentationFor(settings, measure, range);

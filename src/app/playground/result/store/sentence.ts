@@ -136,8 +136,15 @@ function isRenamed(catalog: Catalog, { document, time }: Snapshot): boolean {
   return runLabels(catalog, document).some((label, run) => label !== before[run]);
 }
 
-/** The result in one sentence. It is empty if there is nothing sound to say, and null while a figure in it is stale. */
-export function stateResult(catalog: Catalog, snapshot: Snapshot): string | null {
+/**
+ * The result in one sentence. It is empty if there is nothing sound to say, and null while a figure in it is stale.
+ * `preferred` is tried before any other wording.
+ */
+export function stateResult(
+  catalog: Catalog,
+  snapshot: Snapshot,
+  preferred?: ResultStatement,
+): string | null {
   const { document, runs } = snapshot;
   if (snapshot.time === 0) return '';
   if (runs[0].isRecomputing) return null;
@@ -149,6 +156,7 @@ export function stateResult(catalog: Catalog, snapshot: Snapshot): string | null
   // Several runs reach different counts at one time.
   const counter = runs.length === 1 ? snapshot.describe(0, document.view.xAxis ?? '') : undefined;
   const statements = [
+    preferred,
     findExampleStatement(catalog, document),
     (runs.length === 1 ? environmentStatements : comparisonStatements)[document.scenario.environment.id],
     leading && createGenericStatement(leading, counter),
