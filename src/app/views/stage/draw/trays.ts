@@ -22,6 +22,8 @@ export const MAX_TILE = 28;
 /** A task of one part. */
 const LONE_TILE = 38;
 const CAPTION_OFFSET = 11;
+/** With the row's padding, this holds a caption under a tray of full height. */
+const CAPTION_ROOM = 15;
 const MIN_CAPTION_WIDTH = 44;
 export const PILL_FONT = { size: 14, bold: true };
 export const PILL_HEIGHT = 32;
@@ -66,7 +68,10 @@ export interface Ends {
 export function addTrays(draft: Draft, room?: Size): Ends {
   const { area, axis, replay, script, isNarrow } = draft;
   const count = replay.steps.length;
-  const size = room ?? { width: area.width * (isNarrow ? 0.21 : 0.17), height: area.height - 26 };
+  const size = room ?? {
+    width: area.width * (isNarrow ? 0.21 : 0.17),
+    height: area.height - 2 * CAPTION_ROOM,
+  };
   const largest = count === 1 && !isNarrow ? LONE_TILE : MAX_TILE;
   const task = layOutTray(count, area.x, axis, size, largest);
   const answer = layOutTray(
