@@ -10,6 +10,7 @@ import { formatCount, formatNumber } from '../../../common/format.ts';
 import { textColourOn } from '../../network/draw/encoding.ts';
 import type { DrawnPanel, HitArea, Panel, PanelContext } from './panel.ts';
 import {
+  counterparts,
   countStyles,
   drawFittedText,
   findCommonTextSize,
@@ -67,7 +68,9 @@ function layOut(context: PanelContext, scene: MatrixScene, rect: Rect): MatrixLa
     0.36 * rect.width,
     widest([rowTitle, ...scene.rows.map((row) => nameRow(context, row))]),
   );
-  const noteWidth = Math.min(0.25 * rect.width, widest(scene.rows.map(({ note }) => note)));
+  // Compared runs leave the same room for notes, so that their cells are equally wide.
+  const notes = counterparts(context, scene).flatMap(({ rows }) => rows.map(({ note }) => note));
+  const noteWidth = Math.min(0.25 * rect.width, widest(notes));
   const room = rect.width - labelWidth - noteWidth;
   const cellWidth = Math.min(MAX_CELL_WIDTH, room / Math.max(1, columns.length));
   const left = rect.x + (room - cellWidth * columns.length) / 2 + labelWidth;
