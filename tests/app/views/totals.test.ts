@@ -62,13 +62,6 @@ describe('totals under a scene', () => {
     expect(draw(1).widthOf('Network')).toBe(0);
   });
 
-  it('gives the rest of 100% to a part without a metric', () => {
-    const { snapshot, draw } = open('entertainment', 90);
-    const harmful = snapshot.read(1, 'environment.bad-views').value;
-    const shares = [harmful, 100 - harmful].map((share) => formatReading(share, '%'));
-    expect(draw(1).result.description).toContain(`Harmful ${shares[0]}, Benign ${shares[1]}`);
-  });
-
   it('writes no value that is stale or missing, and says so if it reads since the start', () => {
     const { draw } = open('microservices', 5);
     expect(draw(0, () => ({ value: 0.25, isStale: false })).words).toContain('250 ms');

@@ -58,7 +58,7 @@ function labelTallest(surface: Surface, { palette }: PanelContext, line: Rect, b
   const x = clamp(middle, line.x + half, line.x + line.width - half);
   const under = bars.filter(({ box }) => box.x < x + half && box.x + box.width > x - half);
   const y = Math.min(...under.map(({ box }) => box.y)) - HEADER_HEIGHT / 2;
-  const fill = resolveColour(palette, hueColours[style.colour]);
+  const fill = style.colour === 'grey' ? palette.soft : resolveColour(palette, hueColours[style.colour]);
   surface.path({ stroke: fill }, (path) =>
     segment(path, middle, y + HEADER_HEIGHT / 2 - 2, middle, tallest.box.y),
   );

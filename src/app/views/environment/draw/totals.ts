@@ -48,12 +48,10 @@ function readBars(
 ): Reading[][] {
   const { metrics } = context.data.recording;
   return bars.map((parts) => {
-    const measured = parts.flatMap(({ metric }) => (metric ? figures.read(run, metric) : []));
-    const rest = measured.reduce((left, { value }) => left - value, 100);
-    const isStale = measured.some((figure) => figure.isStale);
+    const isStale = parts.some(({ metric }) => figures.read(run, metric).isStale);
     const unit = metrics.find(({ id }) => parts.some(({ metric }) => metric === id))?.unit;
     return parts.map((part) => {
-      const value = part.metric ? figures.read(run, part.metric).value : rest;
+      const { value } = figures.read(run, part.metric);
       return { ...part, value, isStale, text: formatReading(value, unit) };
     });
   });
@@ -142,7 +140,7 @@ function drawTotals(surface: Surface, rect: Rect, context: PanelContext, totals:
 /** The panel with its scene's totals under it, if the run has their metrics. */
 export function addTotals(context: PanelContext, panel: Panel, totals?: SceneTotals): Panel {
   const { metrics } = context.data.recording;
-  const isMeasured = ({ metric }: TotalPart): boolean => !metric || metrics.some(({ id }) => id === metric);
+  const isMeasured = ({ metric }: TotalPart): boolean => metrics.some(({ id }) => id === metric);
   if (!totals?.bars.flat().every(isMeasured)) return panel;
   const [least, most] = [MIN_BAR_HEIGHT, MAX_BAR_HEIGHT].map(
     (bar) => TITLE_HEIGHT + bar * totals.bars.length,
@@ -153,7 +151,7 @@ export function addTotals(context: PanelContext, panel: Panel, totals?: SceneTot
     maxHeight: panel.maxHeight + most,
     fill: undefined,
     draw(surface, rect) {
-      const wanted = Math.min(HEIGHT_SHARE * rect.height + (least - TITLE_HEIGHT - MIN_BAR_HEIGHT), most);
+      const wanted = Math.min(HEIGHT_SHARE * rect.height, most);
       const height = Math.max(least, Math.min(wanted, rect.height - panel.minHeight));
       const upper = panel.draw(surface, { ...rect, height: Math.max(1, rect.height - height) });
       const lower = drawTotals(

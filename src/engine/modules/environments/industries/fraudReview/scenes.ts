@@ -1,6 +1,5 @@
 import type { Host } from '../../../../contract/host.ts';
 import type { QueueItem, Scene, SceneStyle } from '../../../../contract/scene.ts';
-import type { SceneTotals } from '../../../../contract/sceneTotals.ts';
 import { exp } from '../../../../math/index.ts';
 import { abbreviate, keepLargest, MAX_SERVERS } from '../shared/scene.ts';
 import { expectedLoss } from './alerts.ts';
@@ -12,16 +11,6 @@ const FULL_SIZE_SIGMAS = 2;
 
 const FRAUD: SceneStyle = { label: 'Fraudulent payment', colour: 'wrong' };
 const LEGITIMATE: SceneStyle = { label: 'Legitimate payment', colour: 'grey' };
-
-const FRAUD_VALUE: SceneTotals = {
-  label: 'All fraud so far, by value',
-  bars: [
-    [
-      { label: 'Lost', colour: 'wrong' },
-      { label: 'Stopped', colour: 'blue', metric: 'environment.stopped' },
-    ],
-  ],
-};
 
 const ORDERS: Record<Values['order'], string> = {
   first: 'oldest go first',
@@ -53,6 +42,7 @@ export function scenes(state: FraudReviewState, { n }: Host, values: Values): Sc
       label: 'Held payments',
       caption: state.usesArchitecture ? undefined : ORDERS[values.order] + deadline,
       main: !state.usesArchitecture,
+      isLabelled: true,
       size: { label: 'Expected loss', unit: '€', max: fullSize, scale: 'log' },
       serverLabel: 'reviewer',
       queues: [
@@ -64,7 +54,6 @@ export function scenes(state: FraudReviewState, { n }: Host, values: Values): Sc
           serving: serving.map((alert) => (alert ? toItem(alert, 0) : null)),
         },
       ],
-      totals: FRAUD_VALUE,
     },
   ];
 }

@@ -1,6 +1,5 @@
 import type { Host } from '../../../../contract/host.ts';
 import type { QueueItem, Scene, SceneStyle } from '../../../../contract/scene.ts';
-import type { SceneTotals } from '../../../../contract/sceneTotals.ts';
 import { abbreviate, keepLargest, MAX_SERVERS } from '../shared/scene.ts';
 import type { Values } from './params.ts';
 import { type ModerationState, QUEUED } from './state.ts';
@@ -11,16 +10,6 @@ const FULL_SIZE_SHARE = 0.2;
 
 const HARMFUL: SceneStyle = { label: 'Harmful post', colour: 'wrong' };
 const BENIGN: SceneStyle = { label: 'Benign post', colour: 'grey' };
-
-const FEED_VIEWS: SceneTotals = {
-  label: 'Views of the feed',
-  bars: [
-    [
-      { label: 'Harmful', colour: 'wrong', metric: 'environment.bad-views' },
-      { label: 'Benign', colour: 'grey' },
-    ],
-  ],
-};
 
 const ORDERS: Record<Values['order'], string> = {
   first: 'oldest go first',
@@ -43,8 +32,8 @@ export function scenes(state: ModerationState, { n }: Host, values: Values): Sce
     size: itemViews[item],
     style: isHarmful[item] ? HARMFUL : BENIGN,
     text:
-      isHarmful[item] && itemViews[item] > 1
-        ? `${abbreviate(itemViews[item])} views, still waiting`
+      itemViews[item] > 1
+        ? `${isHarmful[item] ? 'Harmful' : 'Benign'}, seen ${abbreviate(itemViews[item])} times`
         : undefined,
   });
   const serving = Array.from(state.currentSerial.subarray(0, MAX_SERVERS), (id): QueueItem | null => {
@@ -61,6 +50,7 @@ export function scenes(state: ModerationState, { n }: Host, values: Values): Sce
       label: 'Flagged posts',
       caption: state.usesArchitecture ? undefined : ORDERS[values.order],
       main: !state.usesArchitecture,
+      isLabelled: true,
       size: { label: 'Views', unit: '', max: fullSize, scale: 'sqrt' },
       serverLabel: 'moderator',
       queues: [
@@ -72,7 +62,6 @@ export function scenes(state: ModerationState, { n }: Host, values: Values): Sce
           serving,
         },
       ],
-      totals: FEED_VIEWS,
     },
   ];
 }

@@ -73,6 +73,7 @@ function waitingRoomScene(state: TriageState, host: Host, values: Values, waitin
     label: 'Waiting room',
     caption: state.usesArchitecture ? undefined : CAPTIONS[values.order],
     main: !state.usesArchitecture,
+    isLabelled: true,
     size: { label: 'Urgency', unit: '', max: ACUITY_NAMES.length - 1 },
     serverLabel: 'clinician',
     queues: [
