@@ -118,7 +118,7 @@ export const classicLearningExamples: Example[] = defineExamples([
     sliderRanges: { agents: [30, 1000], 'environment.matchRounds': [1, 50], 'learner.titForTat': [0, 10] },
     nameRun(setting) {
       const rounds = Number(setting('environment.matchRounds'));
-      return `${rounds === 1 ? 'One round' : `${rounds === 10 ? 'Ten' : rounds} rounds`} with each partner`;
+      return rounds === 1 ? 'One round' : `${rounds === 10 ? 'Ten' : rounds} rounds`;
     },
     keywords:
       'IPD, game theory, repeated game, reciprocity, tit for tat, Axelrod, evolution of cooperation, payoff matrix',
@@ -128,8 +128,8 @@ export const classicLearningExamples: Example[] = defineExamples([
       environment: { ...dilemma, matchRounds: 10 },
       learner: { id: 'imitation', roundSeconds: 0.1 },
     },
-    label: 'Ten rounds with each partner',
-    pinned: { 'One round with each partner': { environment: { ...dilemma, matchRounds: 1 } } },
+    label: 'Ten rounds',
+    pinned: { 'One round': { environment: { ...dilemma, matchRounds: 1 } } },
     view: {
       main: 'environment',
       charts: ['learner.cooperation', 'learner.defectors'],

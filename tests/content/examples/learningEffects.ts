@@ -43,7 +43,7 @@ export const learningEffects: Record<string, (read: ReadMetric) => void> = {
   'prisoners-dilemma'(read) {
     const defectors = (variation: Variation) => read('learner.defectors', { at: 60, ...variation });
     expect(defectors({})).toBeLessThan(10);
-    expect(defectors({ pinned: 'One round with each partner' })).toBeGreaterThan(90);
+    expect(defectors({ pinned: 'One round' })).toBeGreaterThan(90);
     expect(defectors({ set: { 'environment.matchRounds': 2 } })).toBeGreaterThan(90);
   },
   'predator-prey'(read) {
