@@ -1,14 +1,16 @@
 /** Each agent's trust score, beside the threshold for quarantine. */
 import type { PlotLine, PlotPosition, PlotScene, SceneStyle } from '../../contract/scene.ts';
 
-/** With more agents, the discs have no room for their scores. */
-const MAX_AGENTS_NUMBERED = 12;
+/** With more agents, the discs are small, and have no room for labels. */
+const MAX_AGENTS_LABELLED = 12;
 const MAX_AGENTS_SHOWN = 100;
 /** The score of an agent without results. */
 const NEUTRAL = 0.5;
-/** The distance of a label from its disc, in units of the score. */
-const LABEL_OFFSET = 0.12;
+/** The distance of a label from its disc, in units of the score. One of two lines starts nearer. */
+const [LABEL_OFFSET, TWO_LINE_OFFSET] = [0.12, 0.08];
 const LOWEST_LABEL = 0.04;
+/** The width and height of a disc, in agents and in units of the score. */
+const DISC_ROOM: PlotPosition = [0.7, 0.1];
 /** Under a lower threshold, the quarantine zone has no room for its name. */
 const MIN_LABELLED_THRESHOLD = 0.08;
 
@@ -29,9 +31,18 @@ function labelAgent(
   agent: number,
 ): NonNullable<PlotScene['landmarks']> {
   if (!isQuarantined || Number.isNaN(errorRate)) return [];
-  const { colour } = isHonest ? HONEST : DISHONEST;
+  const errors = `${Math.round(100 * errorRate)}% wrong`;
   const height = Math.max(LOWEST_LABEL, score - LABEL_OFFSET);
-  return [{ at: [agent, height], text: `${Math.round(100 * errorRate)}% wrong`, colour }];
+  return isHonest
+    ? [
+        {
+          at: [agent, Math.max(2 * LOWEST_LABEL, score - TWO_LINE_OFFSET)],
+          text: 'Honest',
+          note: errors,
+          colour: HONEST.colour,
+        },
+      ]
+    : [{ at: [agent, height], text: errors, colour: DISHONEST.colour }];
 }
 
 /** `below` is the threshold as a share of the mean score outside quarantine. */
@@ -41,7 +52,7 @@ export function trustScene(standings: readonly Standing[], below: number): PlotS
   const threshold = below * mean;
   const share = `${Math.round(100 * below)}%`;
   const shown = standings.slice(0, MAX_AGENTS_SHOWN);
-  const isNumbered = shown.length <= MAX_AGENTS_NUMBERED;
+  const hasLabels = shown.length <= MAX_AGENTS_LABELLED;
   const range = [-0.6, shown.length - 0.4] as const;
   const across = range.map((end): PlotPosition => [end, threshold]);
   const styles = shown.map(({ isHonest }) => (isHonest ? HONEST : DISHONEST));
@@ -77,11 +88,11 @@ export function trustScene(standings: readonly Standing[], below: number): PlotS
       at: [agent, score],
       style: styles[agent],
       agent,
-      ...(isNumbered && { size: 'node', text: score.toFixed(2) }),
+      ...(hasLabels && { size: 'node', room: DISC_ROOM }),
     })),
     landmarks: [
       ...(threshold < MIN_LABELLED_THRESHOLD ? [] : [zoneLabel]),
-      ...(isNumbered ? shown.flatMap(labelAgent) : []),
+      ...(hasLabels ? shown.flatMap(labelAgent) : []),
     ],
   };
 }
