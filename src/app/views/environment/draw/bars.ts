@@ -58,7 +58,9 @@ function drawBars(surface: Surface, rect: Rect, context: PanelContext, scene: Ba
     const end = scaleEnd(everyBar, bar.unit);
     const lengthOf = (value: number): number => track.width * (clamp(value / end, 0, 1) || 0);
     const fill = resolveColour(palette, hueColours[bar.colour ?? 'blue']);
-    surface.path({ fill: palette.grid }, (path) => roundedRect(path, track, 3));
+    // Only a percentage has a whole for its track to stand for.
+    const hasTrack = bar.unit === '%' || isStacked;
+    if (hasTrack) surface.path({ fill: palette.grid }, (path) => roundedRect(path, track, 3));
     surface.path({ fill }, (path) => roundedRect(path, { ...track, width: lengthOf(bar.value) }, 3));
     const middle = track.y + track.height / 2;
     if (bar.interval) {
@@ -72,7 +74,9 @@ function drawBars(surface: Surface, rect: Rect, context: PanelContext, scene: Ba
     const value = formatValue(bar);
     const room = isStacked ? row.width - textWidth(value, VALUE_FONT) - 6 : labelWidth;
     writeWithin(surface, room, bar.label, row.x, y, { ...LABEL_FONT, fill: palette.ink });
-    surface.text(value, row.x + row.width, y, { ...VALUE_FONT, fill: palette.ink, anchor: 'end' });
+    const reach = track.x + Math.max(...[bar.value, ...(bar.interval ?? [])].map(lengthOf));
+    const right = Math.min(row.x + row.width, hasTrack ? Infinity : reach + 8 + textWidth(value, VALUE_FONT));
+    surface.text(value, right, y, { ...VALUE_FONT, fill: palette.ink, anchor: 'end' });
     return { rect: row, agent: bar.agent, describe: () => describeBar(bar) };
   });
   return {
