@@ -235,13 +235,6 @@ describe('scenes', () => {
     expect(filled([bars(5)])).toBe(filled([]));
     expect(filled([bars(20)])).not.toBe(filled([]));
   });
-
-  it('shows the finish line of a compared run only once that run has finished', () => {
-    const [unfinished] = schedule(5).schedules;
-    const running = { ...schedule(5), schedules: [{ ...unfinished, finish: undefined }] };
-    const dashes = (other: Scene) => draw([running], [other]).paths.filter(({ dash }) => dash).length;
-    expect([dashes(running), dashes(schedule(4))]).toEqual([0, 1]);
-  });
 });
 
 describe('the legend of scenes', () => {

@@ -17,7 +17,6 @@ import { counterparts, keepNumber, MAX_TEXT_SIZE, ScenePainter } from './scenePa
 const HEADER_HEIGHT = 18;
 const MAX_LANE_HEIGHT = 64;
 const MIN_NAME_HEIGHT = 13;
-const OTHER_FINISH_DASH = [4, 3];
 const HEADER_FONT = { size: 13, bold: true };
 const BAR_FONT = { size: 12, bold: true };
 
@@ -101,24 +100,16 @@ function drawSchedules(
   const laneCount = sum(schedules, ({ lanes }) => lanes.length);
   const laneHeight = Math.max(0.5, (plot.height - HEADER_HEIGHT * schedules.length) / laneCount);
   const painter = new ScenePainter(surface, palette);
-  const legend: LegendItem[] = [];
   drawXAxis(surface, palette, plot, ticks, ticks.title);
 
   let bottom = rect.y;
-  const areas = schedules.flatMap((schedule, index) => {
+  const areas = schedules.flatMap((schedule) => {
     const top = bottom + HEADER_HEIGHT;
     bottom = top + laneHeight * schedule.lanes.length;
     const rows = new Map(schedule.lanes.map((_, lane) => [lane, top + (lane + 0.5) * laneHeight]));
     surface.path({ stroke: palette.grid }, (path) => {
       for (const y of rows.values()) segment(path, plot.x, y, plot.x + plot.width, y);
     });
-    // These lines run behind the bars, so that they cut no text.
-    const otherFinishes = others.flatMap((other) => other.schedules.at(index)?.finish ?? []);
-    for (const finish of otherFinishes) {
-      const line = { stroke: palette.ink, width: 1.5, dash: OTHER_FINISH_DASH };
-      surface.path(line, (path) => segment(path, ticks.scale(finish), top, ticks.scale(finish), bottom));
-      legend[0] = { label: 'Finish of another run', mark: 'line', colour: line.stroke, dash: line.dash };
-    }
     const lanes = { ...range, ...ticks, rect, plot, laneHeight, rows };
     const bars = drawBars(surface, painter, palette, lanes, schedule);
     const style = { ...HEADER_FONT, fill: palette.ink };
@@ -144,7 +135,7 @@ function drawSchedules(
     keepNumber(label) !== label && texts.has(keepNumber(label));
   return {
     areas,
-    legend: [...painter.legend.filter((item) => !isOnBars(item)), ...legend],
+    legend: painter.legend.filter((item) => !isOnBars(item)),
     description: schedules.map(describeSchedule).join(' '),
   };
 }
