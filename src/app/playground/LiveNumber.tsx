@@ -9,7 +9,6 @@ import { useSnapshot } from './result/useSnapshot.ts';
 interface LiveNumberProps {
   /** 0 is the current run. */
   run: number;
-  colour: string;
 }
 
 /** An example's choice holds only while its own charts are shown. */
@@ -22,7 +21,7 @@ function useMainFigure(): string | undefined {
 }
 
 /** One run's latest value of the example's main figure, or else of the first chart. */
-export function LiveNumber({ run, colour }: LiveNumberProps): ReactNode {
+export function LiveNumber({ run }: LiveNumberProps): ReactNode {
   const { metrics } = useSession().data.recording;
   const snapshot = useSnapshot();
   const { minSamples } = use(ChartOverridesContext);
@@ -49,9 +48,7 @@ export function LiveNumber({ run, colour }: LiveNumberProps): ReactNode {
       title={method.filter(Boolean).join(', ')}
       data-recomputing={snapshot?.runs.at(run)?.isRecomputing}
     >
-      <strong style={{ color: colour }} data-stale={figure?.isStale}>
-        {formatReading(figure?.value ?? NaN, metric.unit)}
-      </strong>{' '}
+      <strong data-stale={figure?.isStale}>{formatReading(figure?.value ?? NaN, metric.unit)}</strong>{' '}
       <span>
         {metric.short ?? metric.label}
         {figure?.spansChange && ', since start'}
@@ -61,7 +58,7 @@ export function LiveNumber({ run, colour }: LiveNumberProps): ReactNode {
 }
 
 /** What an example states about each compared run: how it works, and further metrics. */
-export function LiveFigures({ run, colour }: LiveNumberProps): ReactNode {
+export function LiveFigures({ run }: LiveNumberProps): ReactNode {
   const { metrics } = useSession().data.recording;
   const snapshot = useSnapshot();
   const { figures = [], runNotes = {} } = exampleOf(usePlayground('document')) ?? {};
@@ -72,10 +69,7 @@ export function LiveFigures({ run, colour }: LiveNumberProps): ReactNode {
       const { value = NaN, isStale } = snapshot?.read(run, id) ?? {};
       return (
         <p key={id} title={help}>
-          {label}{' '}
-          <strong style={{ color: colour }} data-stale={isStale}>
-            {formatQuantity(value, unit, 2)}
-          </strong>
+          {label} <strong data-stale={isStale}>{formatQuantity(value, unit, 2)}</strong>
         </p>
       );
     });

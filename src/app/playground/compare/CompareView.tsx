@@ -4,8 +4,6 @@ import type { RunSpec } from '../../../content/documents/document.ts';
 import { comparedPicture, headingOf } from '../store/presentation.ts';
 import type { LiveSession } from '../../session/liveSession.ts';
 import type { RunData } from '../../session/runData.ts';
-import { figureColour, resolveColour } from '../../views/drawing/draw/palette.ts';
-import { usePalette } from '../../views/drawing/usePalette.ts';
 import { Lazy } from '../../common/Lazy.tsx';
 import { Menu } from '../../common/Menu.tsx';
 import { useController, useFollowedChanges, usePlayground, useRunLabels, useSession } from '../context.ts';
@@ -39,7 +37,6 @@ function RunPane({ index, picture, peers, session, error, editable, hasNumber }:
   const label = useRunLabels()[index];
   const { panel } = usePlayground('document').view;
   const followed = useFollowedChanges()[index - 1] ?? [];
-  const colour = resolveColour(usePalette(), figureColour(index));
   const failure = useStore(controller.clock.status, () => session?.error) ?? error;
   const [editTarget, setEditTarget] = useState<HTMLElement | null>(null);
   const header = (
@@ -53,11 +50,11 @@ function RunPane({ index, picture, peers, session, error, editable, hasNumber }:
       ) : (
         <h2 className="playground-run-name">{label}</h2>
       )}
-      {hasNumber && <LiveNumber run={index} colour={colour} />}
+      {hasNumber && <LiveNumber run={index} />}
       <span className="playground-pane-edit" ref={setEditTarget} />
       <div className="playground-figures">
         {followed.length > 0 && <p className="muted">Follows your change: {followed.join('; ')}</p>}
-        <LiveFigures run={index} colour={colour} />
+        <LiveFigures run={index} />
       </div>
     </>
   );
@@ -95,14 +92,13 @@ function PinnedPane({ run, addPeer, ...pane }: PinnedPaneProps): ReactNode {
 
 /** Every run's number, above panes of which only the first are on the screen. */
 function Summary({ count }: { count: number }): ReactNode {
-  const palette = usePalette();
   const labels = useRunLabels().slice(0, count);
   return (
     <ul className="playground-summary" aria-label="Results">
       {labels.map((label, run) => (
         <li key={run}>
           <b>{label}</b>
-          <LiveNumber run={run} colour={resolveColour(palette, figureColour(run))} />
+          <LiveNumber run={run} />
         </li>
       ))}
     </ul>

@@ -21,12 +21,11 @@ interface RunFiguresProps {
   name: string;
   /** The score, then the cost. */
   figures: readonly StageFigure[];
-  colour: string;
   onReplayFailure(): void;
 }
 
 /** One run's figures over all its tasks. The bar of its score replays a failed task. */
-export function RunFigures({ name, figures, colour, onReplayFailure }: RunFiguresProps): ReactNode {
+export function RunFigures({ name, figures, onReplayFailure }: RunFiguresProps): ReactNode {
   return figures.map(({ value, noun, margin, help, isStale, parts, failures }, index) => {
     const bar = (
       <span className="stage-bar">
@@ -48,7 +47,7 @@ export function RunFigures({ name, figures, colour, onReplayFailure }: RunFigure
     return (
       <div key={index} className="stage-figure" data-stale={isStale}>
         <p title={margin ? `${help} The 95% interval is ${margin}.` : help}>
-          <strong style={{ color: colour }}>{value}</strong> {noun}
+          <strong>{value}</strong> {noun}
         </p>
         {parts.some(({ kind }) => kind === 'wrong' || kind === 'missing') ? (
           <button

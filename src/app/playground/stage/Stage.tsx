@@ -3,8 +3,6 @@ import { finderOf } from '../../../engine/contract/description.ts';
 import { formatCount } from '../../common/format.ts';
 import { Lazy } from '../../common/Lazy.tsx';
 import { Menu } from '../../common/Menu.tsx';
-import { figureColour, resolveColour } from '../../views/drawing/draw/palette.ts';
-import { usePalette } from '../../views/drawing/usePalette.ts';
 import { type StageRun, StageView } from '../../views/stage/StageView.tsx';
 import { explainEarlierFailure } from '../../views/stage/store/failures.ts';
 import { type PinnedResult, PinnedSource } from '../compare/PinnedSource.tsx';
@@ -31,7 +29,6 @@ export function Stage({ isCompared, editable, toolbarTarget }: StageProps): Reac
   const document = usePlayground('document');
   const session = useSession();
   const snapshot = useSnapshot();
-  const palette = usePalette();
   const labels = useRunLabels();
   const charts = useCharts().slice(0, 2);
   const pinned = isCompared ? document.pinned : [];
@@ -84,11 +81,7 @@ export function Stage({ isCompared, editable, toolbarTarget }: StageProps): Reac
         </>
       ),
       figures: (
-        <RunFigures
-          {...{ name, figures }}
-          colour={resolveColour(palette, figureColour(run))}
-          onReplayFailure={() => explainEarlierFailure(data, clock, run)}
-        />
+        <RunFigures {...{ name, figures }} onReplayFailure={() => explainEarlierFailure(data, clock, run)} />
       ),
       figureLines: figures.map(({ value, noun }) => `${value} ${noun}`),
     };

@@ -53,10 +53,6 @@ const RUN_COLOURS: readonly Colour[] = ['ink', 'soft', PURPLE, GREEN, CYAN, OCHR
 /** The colour of the current run (0) or a pinned run, in every view. */
 export const runColour = (index: number): Colour => RUN_COLOURS[index % RUN_COLOURS.length];
 
-/** The colour of a run's figures. A grey figure would look disabled, or like the loser. */
-export const figureColour = (index: number): Colour =>
-  runColour(index) === 'soft' ? 'ink' : runColour(index);
-
 export const FONT_FAMILY = "'Instrument Sans', Arial, sans-serif";
 
 export const mix = (from: string, to: string, share: number): string => interpolateRgb(from, to)(share);
