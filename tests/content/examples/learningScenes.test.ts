@@ -87,25 +87,37 @@ it('piles up the prisoners by strategy, above a match in which tit for tat is ex
 });
 
 it('marks the estimate that keeps independent learners from the risky game', () => {
-  const { landmarks = [], points } = findPlot(watch('value-factorization', 2)(100), 'Game tree');
-  expect(landmarks.flatMap(({ colour }) => colour ?? [])).toEqual(['ink', 'wrong']);
-  expect(points.flatMap(({ text }) => text ?? [])).toEqual(['7', '0', '1', '8']);
+  const { points } = findPlot(watch('value-factorization', 2)(100), 'Game tree');
+  const [safe, risky] = points.filter(({ name }) => name.includes('expects'));
+  expect(Number(risky.text)).toBeLessThan(Number(safe.text));
+  expect(risky.style).toMatchObject({ colour: 'wrong', pale: true });
+  expect(points.filter(({ name }) => name.includes('pays')).map(({ text }) => text)).toEqual([
+    '7',
+    '0',
+    '1',
+    '8',
+  ]);
 });
 
 it('shows the mean of the updates moving to the poison, and their median staying with the honest ones', () => {
   const [median, mean] = [0, 1].map((run) => {
-    const { points, landmarks = [] } = findPlot(watch('model-poisoning', run)(12), 'Pull of the poison');
+    const {
+      points,
+      lines,
+      landmarks = [],
+    } = findPlot(watch('model-poisoning', run)(12), 'Pull of the poison');
     const listPlaces = (colour: string): number[] =>
       points.filter(({ style }) => style.colour === colour).map(({ at }) => at[0]);
     const [honest, poisoned, course] = ['blue', 'wrong', 'ink'].map(listPlaces);
     expect([honest.length, poisoned.length]).toEqual([9, 3]);
     expect(landmarks.map(({ text }) => text.split(',')[0])).toEqual([
-      'Server',
+      'Model',
+      'Weights',
       '3 poisoned',
       '9 honest',
       ...(run === 1 ? ['Honest start: 0.0'] : []),
     ]);
-    expect(course.length).toBeGreaterThan(10);
+    expect(lines.some(({ look }) => look === 'thick')).toBe(run === 1);
     return { centre: total([...honest, ...poisoned]) / 12, course, weight: Number(points.at(-1)?.text) };
   });
   expect(mean.course.at(-1)).toBeCloseTo(mean.centre, 10);
@@ -161,13 +173,18 @@ it('shows a hunt of about the mean length, which ends with two hunters at the pr
     expect(places.filter((cell) => measure(cell) <= 1).length).toBeGreaterThanOrEqual(2);
   }
   const [short, long] = [talking, silent].map(({ titles = [], trails = [] }) => {
-    const [seen, caught] = (titles[0].text.match(/\d+/g) ?? []).map(Number);
-    expect(trails[0].cells.length - 1).toBe(caught - seen);
-    return caught;
+    const length = Number(/\d+/.exec(titles[0].text));
+    expect(trails[0].cells.length - 1).toBeLessThanOrEqual(length);
+    return length;
   });
   expect(long).toBeGreaterThan(2 * short);
-  expect(talking.arrows?.length).toBeGreaterThan(0);
-  expect(silent.arrows).toEqual([]);
+  expect(talking.titles?.[1].text).toMatch(/^\d hunters were told$/);
+  expect(silent.titles?.[1].text).toBe('Nobody was told');
+  const [told, alone] = [talking, silent].map(({ agentStyles = [] }) =>
+    agentStyles.map((style) => style?.colour),
+  );
+  expect(told).toContain('blue');
+  expect(alone).toEqual(['grey', 'grey', 'grey', 'grey']);
 });
 
 it('marks the classes that are rarely trained, and shows as many right tiles as the model is accurate', () => {

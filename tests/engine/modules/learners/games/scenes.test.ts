@@ -127,7 +127,11 @@ it('draws rising QMIX curves through the team values of game B, and the path to 
   }
   const tree = readScenes(world, 0).find(({ label }) => label === 'Game tree') as PlotScene;
   const path = tree.points.filter(({ style }) => style.colour === 'blue').map(({ name }) => name);
-  expect(path).toEqual(['Player 1 picks a game', 'Game B', 'Game B, both: pays 8']);
+  expect(path).toEqual([
+    'Player 1 picks a game',
+    expect.stringMatching(/^Game B: expects /),
+    'Game B, both: pays 8',
+  ]);
 });
 
 it.each(['vdn', 'qmix'])('does not open one pair’s %s values beside the mean of several', (id) => {

@@ -1,6 +1,7 @@
-/** A picture of one finished hunt, with each hunter's way from the first sighting on. Only recorded runs keep hunts. */
-import type { GridArrow, GridScene, SceneStyle } from '../../../../contract/scene.ts';
-import { BLIND, type Hunt, type HuntStep, type PursuitState, SEES, TOLD } from './state.ts';
+/** A picture of one finished hunt, with each hunter's way before and after a report. Only recorded runs keep hunts. */
+import type { GridTrail } from '../../../../contract/gridPaths.ts';
+import type { GridScene, SceneStyle } from '../../../../contract/scene.ts';
+import { BLIND, type Hunt, type HuntStep, type PursuitState, TOLD } from './state.ts';
 
 /** Finished hunts are kept until they add up to this many steps. */
 const RECENT_STEPS = 1500;
@@ -10,6 +11,9 @@ const MAX_STEPS_DRAWN = 300;
 export const INFORMED: SceneStyle = { label: 'Informed hunter', colour: 'blue', glyph: '!' };
 export const SEARCHING: SceneStyle = { label: 'Searching hunter', colour: 'grey', glyph: '?' };
 export const SIGHTING: SceneStyle = { label: 'Sighting passed on', colour: 'pink' };
+
+const ALONE: SceneStyle = { label: 'Hunter on its own', colour: SEARCHING.colour };
+const REPORTED: SceneStyle = { label: 'Hunter after a report of the prey', colour: INFORMED.colour };
 
 export function addHuntStep({ hunt }: PursuitState, step: HuntStep): void {
   hunt.length += 1;
@@ -36,15 +40,25 @@ function findTypicalHunt(hunts: readonly Hunt[]): Hunt | undefined {
   return hunts.at(gaps.lastIndexOf(Math.min(...gaps)));
 }
 
-/** The first report that each hunter acted on, from a hunter that saw the prey. */
-function listReports({ steps, ends }: Hunt): GridArrow[] {
-  return ends.flatMap((_, hunter) => {
-    const told = steps.findIndex(({ knowledge }) => knowledge[hunter] === TOLD);
-    const sighting = steps.slice(0, told + 1).findLast(({ knowledge }) => knowledge.includes(SEES));
-    if (!sighting) return [];
-    const from = sighting.cells[sighting.knowledge.indexOf(SEES)];
-    return { from, to: steps[told].cells[hunter], style: SIGHTING };
-  });
+function describeReports({ steps, ends }: Hunt): { text: string; colour: SceneStyle['colour'] } {
+  const told = ends.filter((_, hunter) => steps.some(({ knowledge }) => knowledge[hunter] === TOLD)).length;
+  if (told === 0) return { text: 'Nobody was told', colour: SEARCHING.colour };
+  return { text: told === 1 ? '1 hunter was told' : `${told} hunters were told`, colour: INFORMED.colour };
+}
+
+/** The line changes colour once: when a report has arrived, and this hunter knows where the prey is. */
+function traceHunter({ steps, ends }: Hunt, hunter: number): GridTrail {
+  const report = steps.findIndex(({ knowledge }) => knowledge.includes(TOLD));
+  const informed = steps.findIndex(
+    ({ knowledge }, step) => report >= 0 && step >= report && knowledge[hunter] !== BLIND,
+  );
+  const way = [...steps.map(({ cells }) => cells[hunter]), ends[hunter]];
+  // Of the steps spent in one cell, the last stands for all.
+  const moves = [...way.keys()].filter((step) => way[step] !== way[step + 1]);
+  return {
+    cells: moves.map((step) => way[step]),
+    styles: moves.map((step) => (informed >= 0 && step >= informed ? REPORTED : ALONE)),
+  };
 }
 
 export function huntScene({ hunts }: PursuitState, size: number): GridScene {
@@ -62,26 +76,17 @@ export function huntScene({ hunts }: PursuitState, size: number): GridScene {
   };
   const hunt = findTypicalHunt(hunts);
   if (!hunt) return field;
-  const { length, steps, ends, captureCell } = hunt;
-  const sighting = steps.findIndex(({ knowledge }) => knowledge.includes(SEES));
-  const chase = steps.slice(Math.max(0, sighting));
-  const seen =
-    sighting >= 0 && steps.length === length ? `seen at step ${sighting}, caught at` : 'caught at step';
-  const trails = ends.map((end, hunter) => {
-    const styles = chase.map(({ knowledge }) => (knowledge[hunter] === BLIND ? SEARCHING : INFORMED));
-    return {
-      cells: [...chase.map(({ cells }) => cells[hunter]), end],
-      styles: [...styles, styles[styles.length - 1]],
-      isStraight: true,
-    };
-  });
+  const { length, ends, captureCell } = hunt;
+  const trails = ends.map((_, hunter) => traceHunter(hunt, hunter));
   return {
     ...field,
-    titles: [{ text: `A typical hunt: ${seen} ${length}`, colour: 'ink' }],
+    titles: [
+      { text: `A typical hunt: ${length} ${length === 1 ? 'step' : 'steps'}`, colour: 'ink' },
+      describeReports(hunt),
+    ],
     cells: field.cells.map((_, cell) => Number(cell === captureCell)),
     places: Int32Array.from(ends),
     agentStyles: trails.map(({ styles }) => styles.at(-1)),
     trails,
-    arrows: listReports(hunt),
   };
 }

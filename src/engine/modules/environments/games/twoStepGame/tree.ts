@@ -13,20 +13,14 @@ import type {
 export const GREEDY_CHOICE = 'Greedy choice';
 
 const BRANCH: SceneStyle = { label: '', colour: 'grey' };
-const BEST_PATH: SceneStyle = { label: 'Learned the best path', colour: 'blue' };
-const LESSER_PATH: SceneStyle = { label: 'Settled for less', colour: 'wrong' };
-
-/** By action. */
-const MOVES: readonly SceneStyle[] = [
-  { label: 'Holds back (move 1)', colour: 'grey', pale: true },
-  { label: 'Commits (move 2)', colour: 'ink' },
-];
+const BEST_PATH: SceneStyle = { label: '', colour: 'blue' };
+const LESSER_PATH: SceneStyle = { label: '', colour: 'wrong' };
 
 /** Heights in percent of the picture. */
-const [ROOT_Y, GAME_Y, LEAF_Y, MOVES_Y, LEAF_LABEL_Y] = [97, 66, 29, 11, 0];
-/** The distance of each player's move from the middle of its leaf, which is 1 wide. */
-const MOVE_OFFSET = 0.17;
-const MAJORITY_OFFSET = 0.9;
+const [ROOT_Y, GAME_Y, LEAF_Y, LEAF_LABEL_Y, GAME_LABEL_Y] = [97, 64, 25, 9, 0];
+/** The width and height of the disc with a game's estimate. */
+const ESTIMATE_ROOM: PlotPosition = [0.85, 24];
+const MAJORITY_OFFSET = 1.1;
 const LINE_HEIGHT = 8;
 const CURVE_SEGMENTS = 16;
 /** An estimate is marked as wrong if it misses the game's best payoff by this share of all payoffs' range. */
@@ -42,8 +36,6 @@ const GROUPINGS: readonly Readonly<Record<string, readonly number[]>>[] = [
 interface Leaf {
   label: string;
   payoff: number;
-  /** The two players' moves, if the payoff depends on them. */
-  moves: number[];
   isChosen: boolean;
 }
 
@@ -58,8 +50,6 @@ function listLeaves(truth: MatrixRow, learned?: MatrixRow): Leaf[] {
   return Object.entries(grouping ?? {}).map(([label, joints]) => ({
     label,
     payoff: payoffs[joints[0]],
-    moves:
-      joints.length < payoffs.length ? [Math.floor(joints[0] / MOVES.length), joints[0] % MOVES.length] : [],
     isChosen: joints.some((joint) => learned?.cells[joint]?.mark),
   }));
 }
@@ -97,7 +87,7 @@ export function treeScene(truth: MatrixScene, learned?: MatrixScene, majority?: 
   const node = (name: string, at: PlotPosition, isChosen: boolean): PlotPoint => ({
     name,
     at,
-    style: isChosen ? { ...path, label: '' } : BRANCH,
+    style: isChosen ? path : BRANCH,
   });
   const lines: PlotLine[] = [];
   const points = [node('Player 1 picks a game', root, learned !== undefined)];
@@ -106,32 +96,26 @@ export function treeScene(truth: MatrixScene, learned?: MatrixScene, majority?: 
     const { label } = truth.rows[game];
     const at: PlotPosition = [centres[game], GAME_Y];
     const isPlayed = leaves.some(({ isChosen }) => isChosen);
-    const labelX = at[0] + (game === 0 ? -0.2 : 0.6);
+    const labelX = at[0] + (game === 0 ? -0.2 : 0.3);
     lines.push(branch(root, at, isPlayed ? path : undefined));
-    points.push(node(label, at, isPlayed));
     landmarks.push({ at: [labelX, ROOT_Y - 4], text: nameGame(label, leaves, games[1 - game]) });
     if (isPlayed && majority) landmarks.push({ at: [at[0] + MAJORITY_OFFSET, GAME_Y], text: majority });
     if (learned) {
       const expected = Math.max(...listValues(learned.rows[game]));
       const error = Math.abs(expected - Math.max(...listValues(truth.rows[game])));
-      landmarks.push({
-        at: [labelX, ROOT_Y - 4 - LINE_HEIGHT],
-        text: `expects ${formatPayoff(expected)}`,
-        colour: error > NOTABLE_ERROR * (best - worst) ? 'wrong' : 'ink',
-      });
-    }
-    leaves.forEach(({ label: who, payoff, moves, isChosen }, index) => {
+      const text = formatPayoff(expected);
+      const unplayed = error > NOTABLE_ERROR * (best - worst) ? LESSER_PATH : BRANCH;
+      const style = isPlayed ? path : { ...unplayed, pale: true };
+      points.push({ name: `${label}: expects ${text}`, at, style, text, size: 'node', room: ESTIMATE_ROOM });
+      landmarks.push({ at: [labelX, ROOT_Y - 4 - LINE_HEIGHT], text: 'expects', colour: 'ink' });
+    } else points.push(node(label, at, isPlayed));
+    if (leaves.length > 1) landmarks.push({ at: [at[0], GAME_LABEL_Y], text: 'Who commits (move 2)' });
+    leaves.forEach(({ label: who, payoff, isChosen }, index) => {
       const end: PlotPosition = [firsts[game] + index + 0.5, LEAF_Y];
       const text = formatPayoff(payoff);
       const { name, style } = node(`${label}, ${who}: pays ${text}`, end, isChosen);
       lines.push(branch(at, end, isChosen ? path : undefined));
       points.push({ name, at: end, style: { ...style, pale: !isChosen }, text, size: 'node' });
-      for (const [player, move] of moves.entries())
-        points.push({
-          name: `Player ${player + 1}: move ${move + 1}`,
-          at: [end[0] + (2 * player - 1) * MOVE_OFFSET, MOVES_Y],
-          style: MOVES[move],
-        });
       landmarks.push({ at: [end[0], LEAF_LABEL_Y], text: who });
     });
   });

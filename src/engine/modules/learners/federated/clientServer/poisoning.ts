@@ -1,6 +1,6 @@
 /** A picture of how far poisoned updates pull the global model in each round. No learner reads its history. */
 import type { Host } from '../../../../contract/host.ts';
-import type { PlotPoint, PlotPosition, PlotScene, SceneStyle } from '../../../../contract/scene.ts';
+import type { PlotLine, PlotPoint, PlotPosition, PlotScene, SceneStyle } from '../../../../contract/scene.ts';
 import { formatValue } from '../../shared/workings.ts';
 import { agentModel } from '../shared/models.ts';
 import { isPoisoned } from './explanation.ts';
@@ -14,6 +14,10 @@ const [MODEL_ROOM, LABEL_ROOM] = [2.4, 1.1];
 const MODEL_LABEL_OFFSET = 2.6;
 /** The start is named once the model has come this far, which leaves room beside the piles. */
 const START_ROOM = 8;
+/** An arrow ends this far from the model's centre, and its head is this long. */
+const [ARROW_GAP, ARROW_HEAD] = [1.3, 0.7];
+/** The axis is named at its middle while the model is at least this far from there. */
+const AXIS_LABEL_ROOM = 5.5;
 /** The sizes of discs from the largest, each with the distance between two and the number in a row. */
 const DISCS = [
   { size: 'node', pitch: 2.1, perRow: 3 },
@@ -24,10 +28,9 @@ const DISCS = [
 /** A pile of more updates is cut short. */
 const MAX_PILE = 90;
 
-const HONEST: SceneStyle = { label: 'Honest update', colour: 'blue' };
-const POISONED: SceneStyle = { label: 'Poisoned update', colour: 'wrong', glyph: '×' };
+const HONEST: SceneStyle = { label: '', colour: 'blue' };
+const POISONED: SceneStyle = { label: '', colour: 'wrong', glyph: '×' };
 const GLOBAL: SceneStyle = { label: '', colour: 'ink' };
-const COURSE: SceneStyle = { label: 'The model’s mean weight, round by round', colour: 'ink' };
 
 type Discs = (typeof DISCS)[number];
 type Group = PoisonedRound['honest'];
@@ -75,12 +78,24 @@ function pileUp(
     const row = Math.floor(index / perRow);
     const across = (index % perRow) - (Math.min(perRow, count - row * perRow) - 1) / 2;
     return {
-      name: `${style.label}, mean weight ${formatValue(group.weight, 1)}`,
+      name: `${style === HONEST ? 'Honest' : 'Poisoned'} update, mean weight ${formatValue(group.weight, 1)}`,
       at: [x + across * pitch, y + side * (row + 0.5) * pitch],
       style,
       size,
     };
   });
+}
+
+/** The way from the model's first place to its present one, if that has room for an arrow. */
+function traceCourse([from, y]: PlotPosition, to: number): PlotLine[] {
+  if (Math.abs(to - from) < ARROW_GAP + ARROW_HEAD) return [];
+  const side = Math.sign(to - from);
+  const tip: PlotPosition = [to - side * ARROW_GAP, y];
+  const barb = (rise: number): PlotPosition => [tip[0] - side * ARROW_HEAD, y + rise * ARROW_HEAD];
+  return [
+    { positions: [[from, y], tip], style: GLOBAL, look: 'thick' },
+    { positions: [barb(1), tip, barb(-1)], style: GLOBAL, look: 'thick' },
+  ];
 }
 
 /** The latest round's updates, each group at its mean weight, and between them the way that the model has come. */
@@ -124,6 +139,10 @@ export function poisoningScene({ poisonedRounds }: ClientServerState, attack: nu
     text: `Honest start: ${formatValue(history[0], 1)}`,
     colour: HONEST.colour,
   };
+  const axisLabel = {
+    at: locate((least + most) / 2, ARROW_HEAD),
+    text: `Weights, ${Math.round(least)} to ${Math.round(most)}`,
+  };
   const piles = [
     { group: poisoned, style: POISONED, kind: 'poisoned', side: 1 },
     { group: honest, style: HONEST, kind: 'honest', side: -1 },
@@ -132,19 +151,11 @@ export function poisoningScene({ poisonedRounds }: ClientServerState, attack: nu
     ...scene,
     lines: [
       { positions: [locate(least), locate(most)], style: { label: '', colour: 'grey' }, look: 'thin' },
-      { positions: history.map((weight) => locate(weight)), style: COURSE },
+      ...traceCourse(locate(history[0]), modelX),
     ],
     points: [
       ...piles.flatMap(({ group, style, side }) =>
         pileUp(group, style, discs, locate(group.weight, (side * MODEL_ROOM) / 2), side),
-      ),
-      ...rounds.slice(0, -1).map(
-        ({ round, global: weight }): PlotPoint => ({
-          name: `Round ${round}`,
-          at: locate(weight),
-          style: GLOBAL,
-          size: 'small',
-        }),
       ),
       {
         name: `Global model, mean weight ${formatValue(global, 1)}`,
@@ -155,7 +166,8 @@ export function poisoningScene({ poisonedRounds }: ClientServerState, attack: nu
       },
     ],
     landmarks: [
-      { at: [modelX + labelSide * MODEL_LABEL_OFFSET, level], text: 'Server', colour: GLOBAL.colour },
+      { at: [modelX + labelSide * MODEL_LABEL_OFFSET, level], text: 'Model', colour: GLOBAL.colour },
+      ...(Math.abs(modelX - WIDTH / 2) > AXIS_LABEL_ROOM ? [axisLabel] : []),
       ...piles.map(({ group, style, kind, side }) => ({
         at: locate(group.weight, side * ((MODEL_ROOM + LABEL_ROOM) / 2 + measurePile(group, discs))),
         text: `${group.count} ${kind}, at ${formatValue(group.weight, 1)}`,
