@@ -1,11 +1,13 @@
 /** The parts of a grid scene that tell where agents have gone. */
 import type { Hue } from './frame.ts';
 
-/** A walk, drawn as a loose line so that repeated steps stay apart. */
+/** A walk, drawn by default as a loose line so that repeated steps stay apart. */
 export interface GridTrail {
   cells: readonly number[];
   /** The look of the line at each cell. A label is a legend entry. */
   styles: readonly { label: string; colour: Hue }[];
+  /** Draws a band through the centres of the floor cells. */
+  isStraight?: boolean;
 }
 
 export interface GridPaths {

@@ -3,8 +3,8 @@ import type { Hue } from './frame.ts';
 export interface TotalPart {
   label: string;
   colour: Hue;
-  /** A full metric id. */
-  metric: string;
+  /** A full metric id. A part without one takes what the others leave of 100%. */
+  metric?: string;
 }
 
 /**

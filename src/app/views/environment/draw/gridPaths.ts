@@ -16,6 +16,7 @@ export const FALL_ROWS = 3;
 const SCATTER = 0.3;
 /** A longer trail has a thinner line. */
 const MAX_BOLD_STEPS = 100;
+const BAND_SHARE = 0.2;
 
 export function drawTitles(surface: Surface, palette: Palette, { titles = [] }: GridScene, grid: Rect): void {
   const font = { size: grid.width < 400 ? 14 : 17, bold: true };
@@ -41,9 +42,9 @@ export function drawTrails(
 ): LegendItem[] {
   const size = boxes[0].width;
   const legend = new Map<string, LegendItem>();
-  for (const [trail, { cells, styles }] of trails.entries()) {
+  for (const [trail, { cells, styles, isStraight }] of trails.entries()) {
     const points = cells.map((cell, step): Point => {
-      const reach = step === 0 || step === cells.length - 1 ? 0 : SCATTER * size;
+      const reach = isStraight || step === 0 || step === cells.length - 1 ? 0 : SCATTER * size;
       const phase = step * step + 17 * trail;
       return {
         x: boxes[cell].x + size / 2 + reach * scatter(phase, Math.SQRT2),
@@ -56,17 +57,21 @@ export function drawTrails(
       const isAdjacent = Math.hypot(own.x - next.x, own.y - next.y) < 2 * size;
       return isAdjacent ? halfway(points[step], points[other] ?? points[step]) : points[step];
     };
-    const width = cells.length > MAX_BOLD_STEPS ? 1.25 : clamp(size / 11, 1.25, 5);
+    const looseWidth = cells.length > MAX_BOLD_STEPS ? 1.25 : clamp(size / 11, 1.25, 5);
+    const width = isStraight ? BAND_SHARE * size : looseWidth;
     for (const [hue, label] of new Map(styles.map((style) => [style.colour, style.label]))) {
       const colour = resolveColour(palette, hueColours[hue]);
       surface.path({ stroke: colour, width }, (path) => {
         for (const [step, { x, y }] of points.entries()) {
           const kind = cellKinds[kinds[cells[step]]];
-          const isAtName = kind === 'prey' || (step === cells.length - 1 && kind !== 'floor');
+          const isAtName = kind === 'prey' || ((isStraight || step === cells.length - 1) && kind !== 'floor');
           if (styles[step].colour !== hue || isAtName) continue;
           const [from, to] = [meet(step, step - 1), meet(step, step + 1)];
           path.moveTo(from.x, from.y);
-          path.quadraticCurveTo(x, y, to.x, to.y);
+          if (isStraight) {
+            path.lineTo(x, y);
+            path.lineTo(to.x, to.y);
+          } else path.quadraticCurveTo(x, y, to.x, to.y);
         }
       });
       if (label) legend.set(label, { label, mark: 'line', colour });

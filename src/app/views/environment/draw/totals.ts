@@ -48,10 +48,12 @@ function readBars(
 ): Reading[][] {
   const { metrics } = context.data.recording;
   return bars.map((parts) => {
-    const isStale = parts.some(({ metric }) => figures.read(run, metric).isStale);
+    const measured = parts.flatMap(({ metric }) => (metric ? figures.read(run, metric) : []));
+    const rest = measured.reduce((left, { value }) => left - value, 100);
+    const isStale = measured.some((figure) => figure.isStale);
     const unit = metrics.find(({ id }) => parts.some(({ metric }) => metric === id))?.unit;
     return parts.map((part) => {
-      const { value } = figures.read(run, part.metric);
+      const value = part.metric ? figures.read(run, part.metric).value : rest;
       return { ...part, value, isStale, text: formatReading(value, unit) };
     });
   });
@@ -140,7 +142,7 @@ function drawTotals(surface: Surface, rect: Rect, context: PanelContext, totals:
 /** The panel with its scene's totals under it, if the run has their metrics. */
 export function addTotals(context: PanelContext, panel: Panel, totals?: SceneTotals): Panel {
   const { metrics } = context.data.recording;
-  const isMeasured = ({ metric }: TotalPart): boolean => metrics.some(({ id }) => id === metric);
+  const isMeasured = ({ metric }: TotalPart): boolean => !metric || metrics.some(({ id }) => id === metric);
   if (!totals?.bars.flat().every(isMeasured)) return panel;
   const [least, most] = [MIN_BAR_HEIGHT, MAX_BAR_HEIGHT].map(
     (bar) => TITLE_HEIGHT + bar * totals.bars.length,
