@@ -151,9 +151,9 @@ export const resultStatements: Readonly<Partial<Record<string, ResultStatement>>
           shortcuts,
           ring,
         ),
-  'sir-epidemic': inverseRatioOf(
+  'sir-epidemic': valuesOf(
     'protocol.peak',
-    (as) => `With half the contacts, the peak so far is ${as} high`,
+    ([full, half]) => `With half the contacts, the peak so far is ${half} instead of ${full}`,
   ),
   plumtree: valuesOf(
     'world.redundant',

@@ -51,7 +51,7 @@ describe('after a tweak', () => {
     expect(state('protocol.recoverySeconds', 2)).toMatch(
       /R₀ = 0\.75.* includes the time before your change\.$/,
     );
-    expect(state('protocol.recoverySeconds', 4)).toMatch(/^With half the contacts, .* as high\.$/);
+    expect(state('protocol.recoverySeconds', 4)).toMatch(/^With half the contacts, .* instead of \d+%\.$/);
   });
 
   it('Scaling marks the value that a live change has set', () => {
