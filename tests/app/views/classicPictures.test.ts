@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { BarsScene, MatrixScene } from '../../../src/engine/contract/scene.ts';
+import type { BarsScene, MatrixScene, PlotScene } from '../../../src/engine/contract/scene.ts';
 import { Recorder } from '../../../src/engine/kernel/recording/recorder.ts';
 import { partsOf } from '../../../src/engine/open.ts';
 import { readGlyphs } from '../../../src/engine/session/glyphs.ts';
@@ -68,16 +68,21 @@ it('Figure 8 has a caption before the majority, and rings the entry that is then
   expect(listServers(1.5, 'Overwritten')).toEqual([0, 1, 2]);
 });
 
-it('a replica has a tile for each update, and only the single total loses some', () => {
-  const updatesAt = (time: number, run: number) => look('crdts', time, run).scenes.at(-1) as MatrixScene;
-  const countTiles = (run: number, label: string): number =>
-    updatesAt(12, run).rows[0].cells.filter((cell) => cell?.style?.label === label).length;
+it('each side has a tile for each of its updates, and the single total loses all of one side’s', () => {
+  const updatesAt = (time: number, run: number) => look('crdts', time, run).scenes.at(-1) as PlotScene;
+  const listSides = (run: number, label: string): number[] =>
+    updatesAt(12, run).points.flatMap(({ at, style }) =>
+      style.label === label ? Math.abs(Math.round(at[0])) : [],
+    );
   const [total] = look('crdts', 12, 1).glyph('number').values;
   expect(total).toBeLessThan(20);
-  expect([0, 1].map((run) => countTiles(run, 'Update in its value'))).toEqual([20, total]);
-  expect([0, 1].map((run) => countTiles(run, 'Update lost in a merge'))).toEqual([0, 20 - total]);
-  expect(updatesAt(4, 0).rows.map(({ startsGroup }) => startsGroup)).toEqual([false, false, true, false]);
-  expect(updatesAt(12, 0).rows.some(({ startsGroup }) => startsGroup)).toBe(false);
+  expect([0, 1].map((run) => listSides(run, 'Update kept').length)).toEqual([20, total]);
+  expect([0, 1].map((run) => listSides(run, 'Lost in a merge').length)).toEqual([0, 20 - total]);
+  expect([0, 1].map((run) => new Set(listSides(run, 'Update kept')).size)).toEqual([2, 1]);
+  expect([4, 12].map((time) => updatesAt(time, 0).landmarks?.map(({ text }) => text))).toEqual([
+    ['Side 1', 'Side 2'],
+    ['Side 1', 'Side 2', 'After healing'],
+  ]);
 });
 
 it('a case’s contacts infect in proportion to the susceptible share of the population', () => {

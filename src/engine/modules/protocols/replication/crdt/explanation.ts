@@ -5,18 +5,13 @@ import { countsByAgent, EMPTY_VECTOR, getCount, sumCounts } from './counterVecto
 import { dataTypes } from './dataTypes.ts';
 import type { Values } from './params.ts';
 import type { CrdtState, Merge, Replica } from './replicas.ts';
+import { sidesScene } from './sidesScene.ts';
 
 const MAX_CAPTION_TERMS = 6;
 const MAX_SHOWN_REPLICAS = 16;
-const MIN_TILES = 20;
-/** With more updates, a tile stands for several. */
-const MAX_TILES = 60;
 
 const CURRENT: SceneStyle = { label: 'Has all of that agent’s updates', colour: 'blue' };
 const BEHIND: SceneStyle = { label: 'Lacks some', colour: 'blue', pale: true };
-const COUNTED: SceneStyle = { label: 'Update in its value', colour: 'blue' };
-const LOST: SceneStyle = { label: 'Update lost in a merge', colour: 'wrong', glyph: '×', isMissing: true };
-const UNHEARD: SceneStyle = { label: 'Not received yet', colour: 'grey', pale: true };
 const KEPT: SceneStyle = { label: 'Nothing new', colour: 'grey', pale: true };
 const RECEIVED: SceneStyle = { label: 'Higher count wins', colour: 'blue' };
 
@@ -72,43 +67,8 @@ function mergeScene(merge: Merge | null, n: number, kind: Values['kind']): Scene
   };
 }
 
-/** A tile for each update so far, in a row for each replica. The sides of a partition stand apart. */
-function updatesScene({ replicas, operations }: CrdtState, { n, links }: Host, values: Values): Scene {
-  const { toNumber } = dataTypes[values.kind];
-  const agents = Array.from({ length: Math.min(n, MAX_SHOWN_REPLICAS) }, (_, agent) => agent);
-  const sideOf = agents.map((agent) =>
-    agents.findIndex((other) => other === agent || links.joins(other, agent)),
-  );
-  const order = agents.toSorted((a, b) => sideOf[a] - sideOf[b]);
-  const perTile = Math.max(1, Math.ceil(operations / MAX_TILES));
-  const toTiles = (updates: number): number => Math.ceil(updates / perTile);
-  const columns = Array.from({ length: Math.max(MIN_TILES, toTiles(operations)) }, () => '');
-  const rows = order.map((agent, index): MatrixRow => {
-    const replica = replicas[agent];
-    const heard = sumCounts(replica.versionVector);
-    const counted = heard - countLost(replica, values);
-    const styleOf = (tile: number): SceneStyle => {
-      if (tile < toTiles(counted)) return COUNTED;
-      return tile < toTiles(heard) ? LOST : UNHEARD;
-    };
-    return {
-      label: `Agent ${agent}`,
-      agent,
-      startsGroup: index > 0 && sideOf[agent] !== sideOf[order[index - 1]],
-      note: toNumber && `= ${toNumber(replica.data)}`,
-      cells: columns.map((_, tile) => (tile < toTiles(operations) ? { style: styleOf(tile) } : null)),
-    };
-  });
-  const clauses = [
-    new Set(sideOf).size > 1 ? 'the network is split' : 'the network is connected',
-    perTile > 1 && `${perTile} to a tile`,
-    n > agents.length && `${agents.length} of ${n} replicas`,
-  ];
-  return { kind: 'matrix', label: 'Updates', caption: clauses.filter(Boolean).join('; '), columns, rows };
-}
-
 /**
- * The latest merge in a small group, each replica's version vector, and the updates that it counts.
+ * The latest merge in a small group, each replica's version vector, and the updates of each side.
  * For a G-Counter of unit increments, the vector is its whole state.
  */
 export function scenes(state: CrdtState, host: Host, values: Values): Scene[] {
@@ -138,6 +98,6 @@ export function scenes(state: CrdtState, host: Host, values: Values): Scene[] {
       columns: shown.map((_, agent) => String(agent)),
       rows,
     },
-    updatesScene(state, host, values),
+    sidesScene(state, host, values),
   ];
 }

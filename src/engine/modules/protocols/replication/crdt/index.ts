@@ -29,6 +29,7 @@ import {
 import type { ReplicatedType } from './replicatedType.ts';
 import { RULES } from './rules.ts';
 import { crdtScaling } from './scaling.ts';
+import { recordSides } from './sidesScene.ts';
 
 const CLOCK_TIMER = 0;
 
@@ -149,6 +150,7 @@ export const crdt = defineProtocol<typeof params, CrdtState>({
       operations: 0,
       merges: 0,
       latestMerge: null,
+      sides: null,
     };
   },
 
@@ -169,6 +171,7 @@ export const crdt = defineProtocol<typeof params, CrdtState>({
 
   share(state, host, values, agent, slot) {
     host.log?.followed(agent, RULES.update);
+    recordSides(state, host);
     const random = host.chance.at(agent).uint32();
     const actor = state.actors[agent];
     state.origins[slot] = actor;
@@ -199,10 +202,12 @@ export const crdt = defineProtocol<typeof params, CrdtState>({
   },
 
   *round(state, host, values) {
+    recordSides(state, host);
     yield* forEachAlive(host, (agent) => contactPeer(state, host, values, agent));
   },
 
   wake(state, host, values, agent) {
+    if (agent === 0) recordSides(state, host);
     contactPeer(state, host, values, agent);
     schedulePoissonTick(host, values, agent, CLOCK_TIMER);
   },

@@ -25,6 +25,8 @@ export interface Replica {
   readonly data: unknown;
   /** The number of each actor's operations that `data` includes. */
   readonly versionVector: CounterVector;
+  /** Those of them that no merge has displaced, if the type can lose updates. Only the picture reads it. */
+  readonly retained?: CounterVector;
 }
 
 /** A merge that changed the replica of `agent`. */
@@ -54,6 +56,8 @@ export interface CrdtState {
   /** Merges that changed a replica. */
   merges: number;
   latestMerge: Merge | null;
+  /** The agents on each side of the latest partition, in a recorded run. */
+  sides: number[][] | null;
 }
 
 export const operationKey = (actor: number, serial: number): string => `${actor}:${serial}`;
@@ -67,13 +71,15 @@ export function applyLocalOperation(
   apply: (type: ReplicatedType<unknown>, data: unknown, serial: number) => unknown,
   values: Values,
 ): number {
-  const { data, versionVector } = state.replicas[agent];
+  const { data, versionVector, retained = EMPTY_VECTOR } = state.replicas[agent];
+  const type = dataTypes[values.kind];
   const actor = state.actors[agent];
   const next = increment(versionVector, actor, 1);
   const serial = getCount(next, actor);
   state.replicas[agent] = Object.freeze({
-    data: apply(dataTypes[values.kind], data, serial),
+    data: apply(type, data, serial),
     versionVector: next,
+    retained: type.countRetained && increment(retained, actor, 1),
   });
   state.operations += 1;
   return serial;
@@ -125,7 +131,8 @@ export function mergeReplica(
   if (isKnown) host.redundant();
   if (data === local.data && versionVector === local.versionVector) return;
   state.merges += 1;
-  state.replicas[agent] = Object.freeze({ data, versionVector });
+  const { retained } = data === local.data ? local : remote;
+  state.replicas[agent] = Object.freeze({ data, versionVector, retained });
   state.latestMerge = { time: host.now, agent, from, local, remote, merged: state.replicas[agent] };
   if (state.commands.size > 0) commitNewCommands(state, host, agent, local.versionVector, versionVector);
   const { items } = host;
