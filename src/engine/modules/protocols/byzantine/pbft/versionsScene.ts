@@ -10,7 +10,7 @@ import { NULL_BATCH } from '../shared/requests.ts';
 import { primaryOfView, type State } from './state.ts';
 
 /** The columns, the votes' width and the height of all rows, as shares of the picture. */
-const X = { primary: 0.05, told: 0.27, replica: 0.42, votes: 0.57 };
+const X = { primary: 0.05, replica: 0.34, votes: 0.57 };
 const VOTES_WIDTH = 0.43;
 const ROWS_HEIGHT = 0.88;
 const VOTE_HEIGHT = 0.12;
@@ -23,7 +23,8 @@ type Version = keyof typeof VERSIONS;
 const VERSION_NAMES: readonly Version[] = ['A', 'B'];
 
 const LIAR: SceneStyle = { label: '', colour: 'wrong' };
-const HONEST_REPLICA: SceneStyle = { label: '', colour: 'ink' };
+const INK: SceneStyle = { label: '', colour: 'ink' };
+const HONEST_REPLICA: SceneStyle = { label: '', colour: 'grey' };
 const CRASHED: SceneStyle = { label: '', colour: 'grey', pale: true, glyph: '×' };
 
 interface Ballot {
@@ -79,12 +80,15 @@ function readBallot(state: State, host: Host): Ballot {
   };
 }
 
-function createNode(host: Host, agent: number, at: PlotPosition, height: number): PlotPoint {
+/** An honest backup takes the look of the version that it was `told`. */
+function createNode(host: Host, agent: number, at: PlotPosition, height: number, told?: Version): PlotPoint {
   const isLiar = isMalicious(host, agent);
   const name = `${isLiar ? 'Liar' : 'Agent'} ${agent}`;
   const node = { name, at, size: 'node', room: [0.12, height], agent } as const;
   if (!host.alive[agent]) return { ...node, name: `${name}, crashed`, style: CRASHED };
-  return { ...node, style: isLiar ? LIAR : HONEST_REPLICA, text: isLiar ? 'liar' : String(agent) };
+  if (isLiar) return { ...node, style: LIAR, text: 'liar' };
+  if (!told) return { ...node, style: HONEST_REPLICA };
+  return { ...node, name: `${name} was told ${told}`, style: VERSIONS[told].style };
 }
 
 /** The primary and the backups, which are sorted by their votes so that no lines cross. */
@@ -98,7 +102,7 @@ function drawReplicas({ primary, votes }: Ballot, host: Host): Omit<Shapes, 'lan
   const points = [createNode(host, primary, source, 1)];
   for (const [row, agent] of backups.entries()) {
     const y = ROWS_HEIGHT - (row + 0.5) * pitch;
-    points.push(createNode(host, agent, [X.replica, y], 0.9 * pitch));
+    points.push(createNode(host, agent, [X.replica, y], 0.9 * pitch, votes[agent].at(0)));
     for (const version of votes[agent]) {
       const { style, y: votesY } = VERSIONS[version];
       lines.push({
@@ -108,17 +112,7 @@ function drawReplicas({ primary, votes }: Ballot, host: Host): Omit<Shapes, 'lan
         ],
         style,
       });
-      if (host.byzantine[agent] !== HONEST) continue;
-      lines.push({ positions: [source, [X.told - 0.05, y], [X.replica, y]], style });
-      const room: PlotPosition = [0.1, Math.min(VOTE_HEIGHT, 0.85 * pitch)];
-      points.push({
-        name: `Agent ${agent} was told ${version}`,
-        at: [X.told, y],
-        style,
-        size: 'tile',
-        room,
-        agent,
-      });
+      if (host.byzantine[agent] === HONEST) lines.push({ positions: [source, [X.replica, y]], style });
     }
   }
   return { lines, points };
@@ -182,7 +176,7 @@ function drawVotes(ballot: Ballot, host: Host): Shapes {
           [x, 0.08],
           [x, 0.75],
         ],
-        style: HONEST_REPLICA,
+        style: INK,
         look: 'dashed',
       },
     ],
