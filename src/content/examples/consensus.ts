@@ -54,7 +54,7 @@ export const consensusExamples: Example[] = defineExamples([
     title: 'Raft’s Figure 8: a majority is not enough',
     question: 'Is an entry safe once a majority has it?',
     description:
-      'A majority stores the old entry A. The leader crashes, and a server that has B instead asks for votes.',
+      'Entry A is the oldest, and C the newest. The leader crashes, and a server that has B asks for votes.',
     summary:
       'An entry from an old term can be overwritten even on a majority, until an entry of the leader’s own term commits it.',
     suggestion: 'turn on No-op on election.',

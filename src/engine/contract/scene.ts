@@ -337,6 +337,8 @@ export interface PlotDisc {
   area: number;
   /** From the centre outwards. A ring's `area` includes those inside it, and its text is written if it fits. */
   rings: readonly { area: number; text?: string }[];
+  /** How long it has been filling, and the seconds per ring. A bar of that length takes the place of the label. */
+  time?: { seconds: number; step: number };
   agent?: number;
 }
 

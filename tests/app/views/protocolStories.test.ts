@@ -89,7 +89,9 @@ describe('Figure 8', () => {
     const [erased, kept] = [0, 1].map((run) => pictureAt(1.6, run));
     expect(readNotes(erased)).toEqual(['a majority has A', 'B wins with 4 of 5 votes', 'A overwritten']);
     expect(readNotes(kept)).toEqual(['a majority has A', 'B has 2 of 5 votes', 'A still there']);
-    expect(readTexts(kept).filter((text) => text === 'no: B is older')).toHaveLength(2);
+    expect(readTexts(kept).filter((text) => text === 'no: C newer than B')).toHaveLength(2);
+    expect(readTexts(erased).filter((text) => text === 'yes: B newer than A')).toHaveLength(2);
+    expect(readTexts(erased)).toContain('crashed, restarted');
   });
 
   it('shows no election before the crash, and no winner before the votes', () => {
@@ -123,7 +125,7 @@ it('a read is drawn as stale exactly if no replica is in both quorums', () => {
   const [{ points }] = look('quorums', 29.99).ofKind('plot');
   const results = points.filter(({ size }) => size === 'tile');
   const overlaps = results.map(({ at: [x] }) =>
-    points.some(({ at, ring, style }) => at[0] === x && ring && style.label === 'Written'),
+    points.some(({ at, ring, style }) => at[0] === x && ring && style.label === 'Written and read'),
   );
   expect(results.map(({ style }) => style.glyph)).toEqual(
     overlaps.map((overlap) => (overlap ? '✓' : 'stale')),
@@ -148,8 +150,9 @@ it('flooding draws every link as used, and Plumtree a tree', () => {
 
 it('a crowd has a ring with the informed count for every 2 s, until all know', () => {
   const run = look('large-gossip', 30, 1);
-  const [{ area, rings }] = run.ofKind('plot')[0].discs ?? [];
+  const [{ area, rings, time }] = run.ofKind('plot')[0].discs ?? [];
   expect(rings).toHaveLength(Math.ceil(run.metrics['environment.allKnow'] / 2));
+  expect(time?.seconds).toBeCloseTo(run.metrics['environment.allKnow']);
   expect([area, rings.at(-1)?.area]).toEqual([1000, 1000]);
   expect(rings[4].area).toBe(look('large-gossip', 10, 1).metrics['environment.informed']);
 });

@@ -1,6 +1,7 @@
 /** A row of discs that fill from the centre. Compared runs share the scale of their areas. */
 import { max } from 'd3';
 import type { PlotDisc, PlotScene } from '../../../../engine/contract/scene.ts';
+import { formatReading } from '../../../common/format.ts';
 import { writeWithin } from '../../drawing/draw/labels.ts';
 import { BLUE, mix, type Palette } from '../../drawing/draw/palette.ts';
 import { circle } from '../../drawing/draw/shapes.ts';
@@ -14,6 +15,11 @@ const GAP = 3;
 const RING_FONT = { size: 12, bold: true };
 /** Every other ring has this much of the full colour. */
 const TINT = 0.78;
+/** The room for the figure after a bar of time. */
+const TIME_WIDTH = 44;
+
+const colourRing = ({ paper, series }: Palette, index: number): string =>
+  index % 2 === 0 ? series[BLUE] : mix(paper, series[BLUE], TINT);
 
 const filledShare = ({ area, rings }: PlotDisc): number => (rings.at(-1)?.area ?? 0) / area;
 
@@ -26,16 +32,39 @@ function drawRings(
   { x, y }: Point,
   radiusOf: (area: number) => number,
 ): void {
-  const colours = [palette.series[BLUE], mix(palette.paper, palette.series[BLUE], TINT)];
   for (let index = rings.length - 1; index >= 0; index--) {
     const { area, text } = rings[index];
     const [inner, outer] = [radiusOf(rings[index - 1]?.area ?? 0), radiusOf(area)];
-    const fill = colours[index % colours.length];
+    const fill = colourRing(palette, index);
     surface.path({ fill }, (path) => circle(path, x, y, outer));
     if (!text || outer - inner < RING_FONT.size) continue;
     const style = { ...RING_FONT, fill: textColourOn(fill, palette), anchor: 'middle' } as const;
     surface.text(text, x, y - (inner + outer) / 2, style);
   }
+}
+
+/** A bar with a part for each ring. It fills `box` at `longest` seconds. */
+function drawTime(
+  surface: Surface,
+  palette: Palette,
+  { seconds, step }: NonNullable<PlotDisc['time']>,
+  box: Rect,
+  longest: number,
+): void {
+  const toPixels = (time: number): number => ((box.width - TIME_WIDTH) * time) / longest;
+  for (let ring = 0; ring * step < seconds; ring++) {
+    const width = toPixels(Math.min(step, seconds - ring * step));
+    surface.path({ fill: colourRing(palette, ring) }, (path) =>
+      path.rect(box.x + toPixels(ring * step), box.y, width, box.height),
+    );
+  }
+  const style = { size: 13, bold: true, fill: palette.ink };
+  surface.text(
+    formatReading(seconds, 's'),
+    box.x + toPixels(seconds) + 2 * GAP,
+    box.y + box.height / 2,
+    style,
+  );
 }
 
 function drawDiscs(
@@ -48,6 +77,7 @@ function drawDiscs(
   const { palette } = context;
   const rows = counterparts(context, scene).map((one) => one.discs ?? []);
   const largest = max(rows.flat(), ({ area }) => area) ?? 1;
+  const longest = max(rows.flat(), ({ time }) => time?.seconds) || 1;
   const width = rect.width / (max(rows, ({ length }) => length) || 1);
   const fullRadius = Math.max(1, Math.min(width, rect.height - LABEL_HEIGHT) / 2 - GAP);
   const radiusOf = (area: number): number => fullRadius * Math.sqrt(area / largest);
@@ -59,7 +89,9 @@ function drawDiscs(
     surface.path({ fill: palette.grid, stroke }, (path) => circle(path, x, y, radius));
     drawRings(surface, palette, disc, { x, y }, radiusOf);
     const style = { size: 13, fill: palette.ink, anchor: 'middle' } as const;
-    writeWithin(surface, width - GAP, disc.label, x, y + radius + GAP + LABEL_HEIGHT / 2, style);
+    const bar = { x: x - width / 2, y: y + fullRadius + 2 * GAP, width, height: LABEL_HEIGHT - GAP };
+    if (disc.time) drawTime(surface, palette, disc.time, bar, longest);
+    else writeWithin(surface, width - GAP, disc.label, x, y + radius + GAP + LABEL_HEIGHT / 2, style);
     return {
       rect: { x: x - radius, y: y - radius, width: 2 * radius, height: 2 * radius },
       agent: disc.agent,

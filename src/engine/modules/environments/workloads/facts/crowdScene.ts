@@ -44,7 +44,14 @@ export function crowdScenes(state: ArrivalTimes, host: Host, slot: number): Scen
       y: { range: [0, 1] },
       lines: [],
       points: [],
-      discs: [{ label: `${groupThousands(informed)} know: a ring every ${step} s`, area: n, rings }],
+      discs: [
+        {
+          label: `${groupThousands(informed)} know: a ring every ${step} s`,
+          area: n,
+          rings,
+          time: { seconds: elapsed, step },
+        },
+      ],
     },
   ];
 }

@@ -10,13 +10,14 @@ const MAX_SERVERS = 25;
 const MAX_LATER_ENTRIES = 1;
 
 /** The centres of the columns, the width of a tile and the height of all rows, as shares of the picture. */
-const X = { server: 0.02, before: 0.135, newer: 0.27, vote: 0.44, rival: 0.66, after: 0.9 };
-const TILE_WIDTH = 0.115;
+const X = { server: 0.02, before: 0.125, newer: 0.24, vote: 0.46, rival: 0.745, after: 0.905 };
+const TILE_WIDTH = 0.1;
+const VOTE_WIDTH = 0.32;
 const ROWS_HEIGHT = 0.85;
 
 const OLD_ENTRY: SceneStyle = { label: '', colour: 'blue', glyph: 'A' };
 const RIVAL_ENTRY: SceneStyle = { label: '', colour: 'wrong', glyph: 'B' };
-const NEWER_ENTRY: SceneStyle = { label: '', colour: 'paleBlue', glyph: 'newer' };
+const NEWER_ENTRY: SceneStyle = { label: '', colour: 'paleBlue', glyph: 'C' };
 const INK: SceneStyle = { label: '', colour: 'ink' };
 const GREY: SceneStyle = { label: '', colour: 'grey' };
 
@@ -121,26 +122,39 @@ function ringMajority(conflict: Conflict, x: number): PlotLine[] {
   });
 }
 
-/** A line from each server that has answered the rival, with its answer. */
-function drawVotes(conflict: Conflict): Required<Pick<PlotScene, 'lines' | 'landmarks'>> {
-  const { votes, terms, hasNewer, leader } = conflict;
+/** A server's answer to the rival, with its reason. */
+function describeVote({ votes, terms, term, hasNewer, isNoOp, rival }: Conflict, agent: number): string {
+  if (agent === rival) return 'yes: B is its own';
+  if (!votes[agent]) return hasNewer[agent] ? `no: ${isNoOp ? 'no-op' : 'C'} newer than B` : 'no';
+  if (terms[agent] === term) return 'yes: B newer than A';
+  return terms[agent] < 1 ? 'yes: has neither' : 'yes';
+}
+
+/** Each answer that the rival has received, with a line from those that are votes. */
+function drawVotes(conflict: Conflict, { alive }: Host): Required<Pick<PlotScene, 'lines' | 'landmarks'>> {
+  const { votes, terms, term, leader } = conflict;
   const voters = [...terms.keys()].filter((agent) => votes[agent] !== null);
   const labelAt = (agent: number): PlotPosition => [X.vote, rowOf(conflict, agent)];
-  const refusal = (agent: number): string => (hasNewer[agent] ? 'no: B is older' : 'no');
+  const absence = alive[leader] ? 'crashed, restarted' : 'crashed';
   return {
     lines: voters
       .filter((agent) => votes[agent])
       .map((agent) => ({
-        positions: [[X.vote + 0.04, rowOf(conflict, agent)], rivalPosition],
+        positions: [[X.vote + VOTE_WIDTH / 2, rowOf(conflict, agent)], rivalPosition],
         style: INK,
       })),
     landmarks: [
-      ...voters.map((agent) =>
-        votes[agent]
-          ? { at: labelAt(agent), text: 'yes', colour: 'ink' as const }
-          : { at: labelAt(agent), text: refusal(agent), colour: 'blue' as const },
-      ),
-      ...(votes[leader] !== null ? [] : [{ at: labelAt(leader), text: 'crashed' }]),
+      ...voters.map((agent) => {
+        const { colour } = votes[agent] ? RIVAL_ENTRY : OLD_ENTRY;
+        // The holders of the old entry decide the election.
+        const isDecisive = terms[agent] === term;
+        return {
+          at: labelAt(agent),
+          text: describeVote(conflict, agent),
+          colour: isDecisive ? colour : undefined,
+        };
+      }),
+      ...(votes[leader] !== null ? [] : [{ at: labelAt(leader), text: absence }]),
     ],
   };
 }
@@ -148,12 +162,13 @@ function drawVotes(conflict: Conflict): Required<Pick<PlotScene, 'lines' | 'land
 /** The election that followed the leader's crash, and the contested entry now. */
 function drawOutcome(
   state: State,
+  host: Host,
   conflict: Conflict,
 ): Required<Pick<PlotScene, 'lines' | 'points' | 'landmarks'>> {
   const { index, term, terms, rival, votes, hasWon } = conflict;
   const now = readTerms(state, index);
   const copies = countCopies(now, term);
-  const { lines, landmarks } = drawVotes(conflict);
+  const { lines, landmarks } = drawVotes(conflict, host);
   const overwrites = now.flatMap((own, agent): PlotLine[] =>
     hasWon && own === terms[rival]
       ? [
@@ -195,7 +210,7 @@ export function conflictScenes(state: State, host: Host): PlotScene[] {
   if (!conflict) return [];
   const { index, terms, hasNewer, isNoOp } = conflict;
   const newer = isNoOp ? { ...NEWER_ENTRY, glyph: 'no-op' } : NEWER_ENTRY;
-  const { lines = [], points = [], landmarks = [] } = past ? drawOutcome(state, past) : {};
+  const { lines = [], points = [], landmarks = [] } = past ? drawOutcome(state, host, past) : {};
   return [
     {
       kind: 'plot',

@@ -13,12 +13,13 @@ const MEASURED_READS = 200;
 const REPLICAS_HEIGHT = 0.86;
 const RESULT_HEIGHT = 0.11;
 
-const WRITTEN: SceneStyle = { label: 'Written', colour: 'blue' };
+const WRITTEN: SceneStyle = { label: 'Written', colour: 'paleBlue' };
+const OVERLAP: SceneStyle = { label: 'Written and read', colour: 'blue' };
 const UNWRITTEN: SceneStyle = { label: '', colour: 'paleGrey' };
-const COLUMN: SceneStyle = { label: '', colour: 'grey' };
-const READ: SceneStyle = { label: 'Read', colour: 'ink' };
+const COLUMN: SceneStyle = { label: '', colour: 'paleGrey' };
+const READ: SceneStyle = { label: 'Read', colour: 'grey' };
 const STALE_READ: SceneStyle = { label: 'Read, missing the write', colour: 'wrong' };
-const FRESH: SceneStyle = { label: '', colour: 'blue', pale: true, glyph: '✓' };
+const FRESH: SceneStyle = { label: '', colour: 'blue', glyph: '✓' };
 const STALE: SceneStyle = { label: '', colour: 'wrong', glyph: 'stale' };
 
 export const RULES = {
@@ -48,13 +49,15 @@ function drawOperation(operation: Operation, x: number, replicas: number): PlotP
   const pitch = REPLICAS_HEIGHT / replicas;
   const points = Array.from({ length: replicas }, (_, agent): PlotPoint => {
     const [isWritten, isRead] = [writeQuorum.includes(agent), readQuorum.includes(agent)];
+    const written = isRead ? OVERLAP : WRITTEN;
+    const scale = isWritten || isRead ? 1 : 0.3;
     return {
       name: `Version ${version}, agent ${agent}: ${isWritten ? '' : 'not '}written, ${isRead ? '' : 'not '}read`,
       at: [x, 1 - (agent + 0.5) * pitch],
-      style: isWritten ? WRITTEN : UNWRITTEN,
+      style: isWritten ? written : UNWRITTEN,
       ring: isRead ? (isStale ? STALE_READ : READ) : undefined,
       size: 'node',
-      room: [0.56, 0.66 * pitch],
+      room: [0.56 * scale, 0.66 * pitch * scale],
       agent,
     };
   });
