@@ -20,15 +20,15 @@ export function ChartList({ from = 0, limit = Infinity }: { from?: number; limit
   const { titles } = use(ChartOverridesContext);
   const tiles = charts.map((chart, index) => {
     const channel = channels.findIndex((one) => agentChartId(one) === chart);
-    const metric =
-      channel < 0
-        ? chartMetric(metrics, chart)
-        : {
-            id: chart,
-            label: channels[channel].label,
-            unit: '',
-            help: 'Each agent’s value in the current run.',
-          };
+    const isPerAgent = channel >= 0;
+    const metric = isPerAgent
+      ? {
+          id: chart,
+          label: channels[channel].label,
+          unit: '',
+          help: 'Each agent’s value in the current run.',
+        }
+      : chartMetric(metrics, chart);
     if (!metric) return null;
     const menu = (
       <>
@@ -40,13 +40,13 @@ export function ChartList({ from = 0, limit = Infinity }: { from?: number; limit
           </Menu>
         )}
         <Menu label={<Settings2 />} name={`Chart settings: ${metric.label}`} className="viz-button on-hover">
-          <Lazy load={loadSettings} props={{ index, metric, isPerAgent: channel >= 0 }} />
+          <Lazy load={loadSettings} props={{ index, metric, isPerAgent }} />
         </Menu>
       </>
     );
     return (
       <div key={index} className="playground-tile">
-        {channel < 0 ? (
+        {!isPerAgent ? (
           <RunChart metric={{ ...metric, label: titles?.[chart] ?? metric.label }} actions={menu} />
         ) : (
           <Lazy load={loadAgentChart} props={{ channel, actions: menu }} />

@@ -47,7 +47,7 @@ function History(): ReactNode {
   );
 }
 
-/** The example's question and setting, under the way to the other examples. */
+/** The example's question and description, under the button that opens the list of examples. */
 export function Heading(): ReactNode {
   const document = usePlayground('document');
   const catalog = usePlayground('catalog');
@@ -56,6 +56,7 @@ export function Heading(): ReactNode {
   const { title, question = title, description } = headingOf(catalog, document);
   const original = exampleOf(document)?.document ?? document;
   const changes = scenarioDifferences(catalog, document.scenario, original.scenario).map(({ text }) => text);
+  // Splits "Question · setting" at its first separator.
   const [subject, setting] = question.split(/ · (.*)/);
   usePageTitle(title);
   return (

@@ -11,7 +11,7 @@ interface LiveNumberProps {
   run: number;
 }
 
-/** An example's choice holds only while its own charts are shown. */
+/** The metric that the example names for its large number. Undefined once the user has changed the charts. */
 function useMainFigure(): string | undefined {
   const document = usePlayground('document');
   const example = exampleOf(document);
@@ -32,6 +32,7 @@ export function LiveNumber({ run }: LiveNumberProps): ReactNode {
   if (!metric) return null;
   const figure = snapshot?.read(run, metric.id, minSamples);
   const counter = snapshot?.describe(run, snapshot.document.view.xAxis ?? '');
+  // `describeSpan` takes chart lines, so the reading is passed as a line of one point.
   const line = snapshot && {
     x: [counter ? snapshot.read(run, counter.id).value : snapshot.time],
     times: [snapshot.time],

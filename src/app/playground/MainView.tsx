@@ -22,7 +22,7 @@ interface LayoutProps {
   isNarrow: boolean;
 }
 
-/** What fills the centre. */
+/** The centre of the workspace: the picture, comparison, charts, Scaling tab or Code tab that `views.main` names. */
 export function MainView(props: LayoutProps & { isEditor: boolean; toolbar: HTMLElement | null }): ReactNode {
   const { views, panels, isNarrow, isEditor: editable, toolbar: toolbarTarget } = props;
   const { offered, main } = views;
@@ -31,7 +31,8 @@ export function MainView(props: LayoutProps & { isEditor: boolean; toolbar: HTML
   if (isPicture(main)) return <RunView picture={main} toolbarTarget={toolbarTarget} />;
   if (main === 'scaling') return <Lazy load={loadScaling} props={{ editable }} />;
   if (main === 'code') {
-    const side = isNarrow ? 'below' : isEnlarged ? 'hidden' : 'beside';
+    const wideSide = isEnlarged ? 'hidden' : 'beside';
+    const side = isNarrow ? 'below' : wideSide;
     return <Lazy load={loadCode} props={{ toolbarTarget, editable, side }} />;
   }
   if (main === 'charts')
@@ -82,7 +83,7 @@ export function SidePanels(props: SidePanelsProps): ReactNode {
   const { views, panels, isNarrow, allowsScenes, isStateBelow = false, maxCharts } = props;
   const { offered, main } = views;
   const { data } = useSession();
-  const isExplaining = useFailure(data) !== undefined;
+  const isExplainingFailure = useFailure(data) !== undefined;
   const hasRoom = !isNarrow && !panels.enlarged.isOn;
   if (main === 'code')
     return (
@@ -95,18 +96,18 @@ export function SidePanels(props: SidePanelsProps): ReactNode {
       )
     );
   const showsState = allowsScenes && hasStateTile(props);
-  const showsCauses =
-    hasRoom && main === 'environment' && isExplaining && offered.includes('network') && data.n > 1;
+  const showsFailureNetwork =
+    hasRoom && main === 'environment' && isExplainingFailure && offered.includes('network') && data.n > 1;
   const showsRules = tabOf(main) === 'run' && !panels.enlarged.isOn && panels.rules?.isOn;
   const showsCharts = hasRoom && isPicture(main) && offered.includes('charts');
-  // The state already shows the run's progress, so the one chart that is left is the scaling curve.
+  // The state tile and the rules leave room for one chart. The tile shows progress, so that is the scaling curve.
   const isFull = showsState && showsRules;
-  if (!showsState && !showsCauses && !showsRules && !showsCharts) return null;
+  if (!showsState && !showsFailureNetwork && !showsRules && !showsCharts) return null;
   return (
     <section className="playground-side" aria-label="Details">
       <div className="playground-tiles">
         {showsState && !isStateBelow && <StateTile {...props} />}
-        {showsCauses && (
+        {showsFailureNetwork && (
           <div className="playground-tile">
             <RunView picture="network" title="Network" compact />
           </div>

@@ -35,6 +35,7 @@ function useCountedClock(time: number): string | undefined {
   return `${capitalize(noun)} ${formatNumber(Math.floor(data.metricAt(counter.id, time)) || 0)}`;
 }
 
+/** Connects the playback controls and timeline (`Transport`) to the Playground's clock, events and schedule. */
 export function PlaybackBar({ shortcuts, showsSeed, children }: PlaybackBarProps): ReactNode {
   const controller = useController();
   const { clock } = controller;

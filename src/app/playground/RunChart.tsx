@@ -50,6 +50,7 @@ function useDirectionNote({ better }: MetricInfo): string | false {
   return isMixed && 'lower is better';
 }
 
+/** A line per compared run. A grey one shows the run before the latest change, or the live seed beside a mean. */
 function useSeries({ shown, live, previous }: RunCurves): ChartSeries[] {
   const catalog = usePlayground('catalog');
   const document = usePlayground('document');
@@ -85,6 +86,7 @@ export function RunChart({ metric, actions }: { metric: MetricInfo; actions?: Re
   // The wide intervals of the first few samples must not set the range.
   const lines = known.map((curve) => curveUntil(curve, until)).map(({ x, y }) => ({ x, y, label: '' }));
 
+  // The x-axis is time, or else a counter such as episodes, to which the markers' times are converted.
   const counter = data.recording.metrics.find(({ id }) => id === view.xAxis);
   const counts = counter && data.series(counter.id);
   const positionAt = (moment: number): number =>
@@ -95,6 +97,7 @@ export function RunChart({ metric, actions }: { metric: MetricInfo; actions?: Re
     end: marker.end && positionAt(marker.end),
   }));
 
+  // The y-axis: its scale, an upper limit that cuts off early outliers, and the values that it must cover.
   const [lowest = 0] = sharedExtent(lines);
   const wantsLog = range.log ?? view.logScale;
   const log = wantsLog && lowest >= 0;

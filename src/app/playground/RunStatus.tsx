@@ -16,7 +16,7 @@ import { withAgentNames } from '../session/agentNames.ts';
 
 const loadImportDialog = async () => (await import('./ImportDialog.tsx')).ImportDialog;
 
-/** What was adjusted after a choice, or understood of a link or file. */
+/** The dismissible report on the latest module choice, link or file, and the import dialog that it can open. */
 export function EditReport(): ReactNode {
   const { store } = useController();
   const report = usePlayground('report');
@@ -114,13 +114,14 @@ export function RunStatus({ hasCharts, lineTarget }: RunStatusProps): ReactNode 
   const cautions = notes.filter(({ kind }) => kind === 'caution').map(({ text }) => text);
   // A network that is still being drawn is often disconnected or too small.
   const isEditing = useStore(editModeStore, ({ finish }) => finish !== null);
-  const ofSettings = useWarnings(time);
-  const warnings = [...new Set(isEditing ? [] : [...ofSettings, ...cautions])].map((text) =>
+  const settingWarnings = useWarnings(time);
+  const warnings = [...new Set(isEditing ? [] : [...settingWarnings, ...cautions])].map((text) =>
     withAgentNames(text, names),
   );
   const errors = runs.flatMap(({ error }, index) => (error ? [`${labels[index]}: ${error}`] : []));
   if (session.error) errors.unshift(session.error);
 
+  // For both `progress` and `outcome`, a later condition takes priority over an earlier one.
   let progress = '';
   if (hasCharts && remaining > 0) progress = `Computing ${formatCount(remaining, 'run')} for the charts…`;
   if (showsRun && achievedSpeed !== null)
@@ -132,10 +133,11 @@ export function RunStatus({ hasCharts, lineTarget }: RunStatusProps): ReactNode 
   if (callout) outcome = `Paused: ${withAgentNames(callout.text, names)}`;
   if (reachedDuration) outcome = 'Paused at the end of the timeline. Press Play to continue.';
   if (ended && !session.error) {
-    const { text } =
-      (verdict.state === 'violated' && notes.findLast(({ kind }) => kind === 'violation')) || verdict;
+    const isViolated = verdict.state === 'violated';
+    const violation = isViolated ? notes.findLast(({ kind }) => kind === 'violation') : undefined;
+    const { text } = violation ?? verdict;
     // One run's ordinary verdict would be taken for that of the comparison.
-    const isStated = text && (!suffix || verdict.state === 'violated');
+    const isStated = text && (!suffix || isViolated);
     outcome = isStated ? `The run has ended. ${withAgentNames(text, names)}${suffix}` : 'The run has ended.';
   }
   const line = (

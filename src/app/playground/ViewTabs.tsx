@@ -10,6 +10,7 @@ interface ViewTabsProps<ViewName> {
   onChange(view: ViewName): void;
 }
 
+/** A row of tabs. The left and right arrow keys move through them and wrap around. */
 export function ViewTabs<ViewName extends string>({
   name = 'View',
   className = 'tabs',

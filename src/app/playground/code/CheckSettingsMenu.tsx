@@ -75,6 +75,7 @@ function Fields(): ReactNode {
   );
 }
 
+/** The Code tab's menu of options for Check: which faults to inject, how many runs, and the budgets and goal. */
 export function CheckSettingsMenu(): ReactNode {
   return (
     <Menu className="icon-button" name="Check settings" label={<Settings2 />}>

@@ -25,8 +25,11 @@ interface CodeViewProps {
   side: 'beside' | 'below' | 'hidden';
 }
 
-/** Why the source in the editor failed to start, stopped its run or failed its check with an error. */
-function useError(isRunning: boolean): { text: string | null; isListed: boolean } {
+/**
+ * Why the source in the editor failed to start, stopped its run or failed its check with an error. `showsStatus` is
+ * true if the status line has no error to show: there is none, or the results of Check already list it.
+ */
+function useError(isRunning: boolean): { text: string | null; showsStatus: boolean } {
   const session = useSession();
   const stopped = useSyncExternalStore(session.subscribe, () =>
     programErrorIn(session.data.recording.verdict),
@@ -35,11 +38,12 @@ function useError(isRunning: boolean): { text: string | null; isListed: boolean 
   const text = useCode('error') ?? (isRunning ? stopped : null);
   const results = checked?.source === source ? checked.report.properties : [];
   const found = results.find(({ id }) => id === ERROR_PROPERTY)?.counterexample?.text ?? null;
-  return { text: text ?? found, isListed: text === null };
+  return { text: text ?? found, showsStatus: text === null };
 }
 
 /** The role for which a program seems to be written, if an error says that it is not its current one. */
 function findIntendedRole(error: string | null): ProgramFamily | undefined {
+  // A learner without `act`, or a team without `assign`, gives an error such as "act: nothing; expected …".
   if (/^(Line \d+: )?(act|assign): nothing/.test(error ?? '')) return 'protocol';
   return programFamilies.find((family) => error?.includes(` is for the ${family}`));
 }
@@ -92,6 +96,7 @@ export function CodeView({ toolbarTarget, editable, side: placement }: CodeViewP
   const error = useError(running?.source === source);
   const role = findIntendedRole(error.text);
 
+  // A later condition takes priority over an earlier one.
   let status = `Running as the ${family}.`;
   if (editor.isReplaying) status = 'This run has the faults of the counterexample.';
   if (running?.source !== source) status = 'Edited and saved in this browser. Run or Check starts it.';
@@ -111,9 +116,9 @@ export function CodeView({ toolbarTarget, editable, side: placement }: CodeViewP
         <span
           role="status"
           aria-label="Program status"
-          className={error.isListed ? 'muted' : 'control-error'}
+          className={error.showsStatus ? 'muted' : 'control-error'}
         >
-          {error.isListed ? status : error.text}
+          {error.showsStatus ? status : error.text}
         </span>
         {role && editable && !editor.state.exercise && (
           <button type="button" className="button" onClick={() => editor.runAs(role)}>

@@ -10,6 +10,7 @@ import { useCodeEditor } from './useCodeEditor.ts';
 const groupLabels = { protocol: 'Protocols', learner: 'Learners', architecture: 'Teams' };
 
 function describeDraft({ source, savedAt }: Draft): string {
+  // Finds the program's declared name, as in `name: 'Gossip'`.
   const name = /\bname: ?['"]([^'"]{1,40})/.exec(source)?.[1] ?? 'Program';
   return `${name}, ${new Date(savedAt).toLocaleString([], { dateStyle: 'medium', timeStyle: 'short' })}`;
 }
@@ -50,6 +51,7 @@ function Choices(): ReactNode {
   );
 }
 
+/** The Code tab's menu of starter programs and saved drafts. */
 export function StartFrom(): ReactNode {
   return (
     <Menu

@@ -55,6 +55,7 @@ export function CompareRows({ toolbarTarget }: { toolbarTarget: HTMLElement | nu
   );
   const [memo] = useState(() => new Memo<Comparison>());
   const rows = useRef<Rect[]>([]);
+  // The row under the pointer or keyboard cursor, or -1. Row 0 is the current run.
   const [highlighted, highlight] = useState(-1);
   const canOpen = use(EditableContext);
 
@@ -100,6 +101,7 @@ export function CompareRows({ toolbarTarget }: { toolbarTarget: HTMLElement | nu
     clock,
     size,
     paint(element, ratio) {
+      // During playback the bars are measured a few times a second. While paused, a new object defeats the memo.
       const tick = clock.status.getState().playing
         ? Math.floor((performance.now() * UPDATES_PER_SECOND) / 1000)
         : {};

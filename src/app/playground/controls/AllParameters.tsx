@@ -120,6 +120,7 @@ export function AllParameters(): ReactNode {
   const groups = useGroups();
   const panel = useRef<HTMLDivElement>(null);
   const [query, setQuery] = useState('');
+  // By group path: whether the user has opened or closed it. Absent: the default of `isUnfolded`.
   const [toggled, setToggled] = useState<Record<string, boolean | undefined>>({});
   // The group to which Search has led.
   const [searched, setSearched] = useState<string>();
@@ -127,12 +128,13 @@ export function AllParameters(): ReactNode {
   // Without an example this panel opens first, so it shows the sliders that the document names.
   const namesSlider = (path: string): boolean =>
     state.opened.example === undefined && featured.some((one) => ownerOf(one) === path);
-  // The subject starts unfolded, and so does a fault or mitigation that is added later.
+  // The scenario's main module starts unfolded, and so does a fault or mitigation that is added later.
   const [initialPaths] = useState(() => groups.map(({ path }) => path));
   const isUnfolded = (path: string): boolean =>
     toggled[path] ??
     (path === shownFamily(state.document) || namesSlider(path) || !initialPaths.includes(path));
 
+  // Search sets `revealed` to a module or parameter. Its group is opened here, and the effect then focuses it.
   const revealedGroup = groups.find(
     ({ path }) => revealed !== null && [revealed, ownerOf(revealed)].includes(path),
   );

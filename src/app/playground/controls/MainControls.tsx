@@ -101,12 +101,14 @@ export function MainControls({
   // Faults and mitigations that the user added to the example or demo get controls of their own, below the others.
   const example = exampleOf(state.opened);
   const menu = example?.menu ?? (document.example === undefined ? shownFamily(document) : undefined);
+  // A demo has `chosen` set, and its original is the document as it was opened.
   const preset = example?.document ?? (state.chosen && state.opened);
   const original = preset ? modulesOf(catalog, preset.scenario) : [];
   const isAdded = ({ family, path, description }: ScenarioModule): boolean =>
     isListFamily(family) &&
     !original.some((module) => module.path === path && module.description === description);
   const added = modulesOf(catalog, scenario).filter(isAdded);
+  // Sliders that the example offers only while their parameter applies.
   const conditional = modulesOf(catalog, scenario)
     .flatMap(parametersOf)
     .map(({ path }) => path)

@@ -29,6 +29,7 @@ function keepInView(controller: PlaygroundController, path: string): void {
 interface ParameterFieldProps extends Parameter {
   /** Narrows a number's slider. */
   range?: readonly [min: number, max: number];
+  /** Changing the parameter also adds it to the main sliders. */
   joinsSliders?: boolean;
 }
 

@@ -20,13 +20,14 @@ interface AgentFieldProps {
 export function AgentField({ param, value, onChange }: AgentFieldProps): ReactNode {
   const id = useId();
   const names = listAgentNames(useSession().data);
+  // An optional agent is stored as -1 when there is none.
   const isOptional = param.kind === 'number' && param.min < 0;
   // Where an agent is required, an index past the end stands for the last one.
   const index = isOptional ? Number(value) : Math.min(Number(value), names.length - 1);
   function commit(typed: string): Promise<void> {
     const isNone = isOptional && typed.trim() === '';
-    const next =
-      param.kind === 'text' ? parseAgentList(names, typed) : isNone ? -1 : parseAgent(names, typed);
+    const parse = param.kind === 'text' ? parseAgentList : parseAgent;
+    const next = isNone ? -1 : parse(names, typed);
     const problem = checkValue(param, next, param.label);
     if (problem !== null) throw new RangeError(problem);
     return onChange(next);

@@ -109,7 +109,7 @@ function GraphFields({ editor, selection }: FieldsProps): ReactNode {
 function PartitionFields({ editor }: { editor: NetworkEditor }): ReactNode {
   const { data } = useSession();
   const { marked } = useStore(editor.store);
-  // Commands change the links without moving the clock.
+  // Renders again after a command, which can change the links without moving the clock.
   usePlayground('document');
   const isPartitioned = useStore(
     useController().clock.status,
@@ -147,7 +147,7 @@ function focusName(bar: HTMLElement | null): boolean {
 /** The tools of the network view's Edit mode. */
 export function EditBar({ canvas, selection, ...view }: EditorProps): ReactNode {
   const controller = useController();
-  // The editor's obstacles depend on the session.
+  // Renders again when the session changes, because `editor.obstacle` depends on it.
   useSession();
   const latest = useLatest({ ...view, selection });
   const bar = useRef<HTMLDivElement>(null);

@@ -42,6 +42,7 @@ export function NodeEditor({ scene, cells, bar, row, onSelect }: NodeEditorProps
   const [error, setError] = useState({ name: '', text: '' });
   const workflow = useMemo((): Workflow => JSON.parse(scene.source), [scene.source]);
   const failureRate = Number(currentSettings(controller.state).environment.failureRate ?? 0);
+  // A value is a row of the scene, or -1 for the start, which is listed only if it has something to edit.
   const options = [{ name: START }, ...scene.nodes]
     .map(({ name }, index) => ({ value: index - 1, label: name }))
     .filter(

@@ -6,6 +6,7 @@ import { useController, usePlayground, useSession } from '../context.ts';
 /** Larger runs get a search field instead of a list. */
 const MAX_LISTED_AGENTS = 300;
 
+/** Selects the agent to inspect, from the View menu. */
 export function AgentPicker(): ReactNode {
   const { select } = useController();
   const { data } = useSession();

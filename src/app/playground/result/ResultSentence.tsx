@@ -14,6 +14,7 @@ export function ResultSentence({ className = '' }: { className?: string }): Reac
   const { value: module } = useAsync('sentence', () => import('./store/sentence.ts'));
   const levelling = useLevelling(snapshot);
   const stated = snapshot && module ? module.stateResult(catalog, snapshot, levelling.value) : '';
+  // Null means stale. The last sentence of this session is then shown, dimmed.
   const text = levelling.isCurrent ? stated : null;
   const [last, setLast] = useState({ session, text: '' });
   if (text !== null && (text !== last.text || session !== last.session)) setLast({ session, text });

@@ -4,7 +4,10 @@ import { type AsyncResult, useAsync } from '../../common/useAsync.ts';
 import { withLiveValues } from '../store/parameters.ts';
 import type { Snapshot } from './store/snapshot.ts';
 
-/** The sentence on where a vote levels off, for the example that asks this while it shows its vote alone. */
+/**
+ * The result sentence of the example "votes-level-off", which says where adding voters stops helping. It has no
+ * value for other examples, or while runs are compared.
+ */
 export function useLevelling(snapshot: Snapshot | undefined): AsyncResult<ResultStatement | undefined> {
   const isAsked =
     snapshot?.document.example === 'votes-level-off' && snapshot.document.view.main !== 'compare';

@@ -31,20 +31,22 @@ export function BreakdownChart(props: BreakdownChartProps): ReactNode {
   const { busiest, sizes, total, sum } = breakdown;
   const totals = totalsOf(breakdown);
   const isSpread = Math.max(...totals) > MAX_SPREAD * Math.min(...totals.filter((one) => one > 0));
-  const y: ChartAxis =
-    sum === 'complement'
-      ? { label: capitalize(total), unit: '%' }
-      : sum === 'measure' && value && !isSpread
-        ? { label: `${value.label}, by part`, unit: value.unit }
-        : { label: `Share of ${total}`, unit: '%', domain: [0, 100] };
+  function chooseAxis(): ChartAxis {
+    if (sum === 'complement') return { label: capitalize(total), unit: '%' };
+    if (sum === 'measure' && value && !isSpread)
+      return { label: `${value.label}, by part`, unit: value.unit };
+    return { label: `Share of ${total}`, unit: '%', domain: [0, 100] };
+  }
+  const y = chooseAxis();
+  const showsShares = y.domain !== undefined;
   const scale = (amounts: readonly number[]): number[] =>
-    amounts.map((amount, i) => (y.domain ? (100 * amount) / (totals[i] || 1) : amount));
-  const hasPink = breakdown.parts.some(({ label }) => looks?.get(label)?.colour === 'live');
+    amounts.map((amount, i) => (showsShares ? (100 * amount) / (totals[i] || 1) : amount));
+  const isLiveColourTaken = breakdown.parts.some(({ label }) => looks?.get(label)?.colour === 'live');
   const line: ChartSeries[] = busiest
     ? [
         {
           label: 'Busiest agent',
-          colour: hasPink ? 'ink' : 'live',
+          colour: isLiveColourTaken ? 'ink' : 'live',
           mark: 'line+points',
           x: sizes,
           y: scale(busiest),
@@ -66,7 +68,7 @@ export function BreakdownChart(props: BreakdownChartProps): ReactNode {
       ))}
     </select>
   );
-  // Bars stand evenly on the scale that their values are spaced on.
+  // Unevenly spaced sizes get a logarithmic axis, so that the bars are about evenly spaced.
   const gaps = sizes.slice(1).map((size, i) => size - sizes[i]);
   const log = sizes[0] > 0 && Math.max(...gaps) > 2 * Math.min(...gaps);
   return (

@@ -14,6 +14,7 @@ import { measuredBreakdowns, measuredCurves } from './measured.ts';
 import { OwnForecast } from './OwnForecast.tsx';
 import { presentationFor } from './store/axis.ts';
 
+/** An error message if measured data has neither a fitted law nor a forecast of its own. */
 export function TooFewPoints({ curve, data }: { curve: ColouredCurve; data: MeasuredData }): ReactNode {
   return (
     !curve.fit &&
@@ -40,6 +41,7 @@ export function MeasuredScaling({
   if (curve.points.length === 0) return <TooFewPoints curve={curve} data={data} />;
   const [breakdown] = measuredBreakdowns(data);
   const { show, axes } = presentationFor(settings, data);
+  // Benchmark tools prefix a parameter's column, as in "parameter_threads" and "Param: threads".
   const size = data.x.replace(/^(?:parameter_|Param: )/, '');
   const { unit: written = '' } = detailOf(data, data.y);
   // A name such as "Requests/sec" is its own unit.
@@ -55,6 +57,7 @@ export function MeasuredScaling({
     label: capitalize(data.y.replace(`(${unit})`, '').replace(`[${unit}]`, '').trim() || data.y),
     better: kind === 'rate' || kind === 'score' ? 'more' : 'less',
     format: (value) => formatQuantity(value, unit),
+    // A plural name reads as "8 threads", and any other as "n = 8".
     formatSize: (n) =>
       /^[a-z]+s$/i.test(size) ? `${formatNumber(n)} ${inSentence(size)}` : `${size} = ${formatNumber(n)}`,
   };

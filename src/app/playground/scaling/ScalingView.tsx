@@ -33,7 +33,7 @@ function LearnedWorkflowNote({ work }: Pick<MeasuredData, 'work'>): ReactNode {
   );
 }
 
-/** What happens with more agents, where it stops paying, and why. */
+/** The Scaling tab: what happens with more agents, where it stops paying, and why. */
 export function ScalingView({ editable }: ScalingViewProps): ReactNode {
   const { scenario, view } = usePlayground('document');
   const { measured, scaling: chosen = {} } = view;
@@ -56,13 +56,19 @@ export function ScalingView({ editable }: ScalingViewProps): ReactNode {
     );
   if (!scaling) return <p role="status">{error ?? 'Measuring…'}</p>;
 
-  const { settings, measure, range, parameters, sizeless } = scaling;
+  const { settings, measure, range, parameters, sizeless: whySizeIsIrrelevant } = scaling;
   const rowParameter = parameters.find(({ path }) => path === settings.mapBy?.path && path !== range.path);
   const isAgainstAgents = range.path === 'agents' && !rowParameter;
   const cost = costAxisOf(scaling.variants[0]);
   const isAgainstCost = cost !== undefined && settings.against === cost.id;
   const overlay = isAgainstAgents && !isAgainstCost ? besideMeasure(measured, measure.id) : undefined;
-  const hasCurve = !error && !(sizeless && isAgainstAgents && settings.against === undefined);
+  const hasCurve = !error && !(whySizeIsIrrelevant && isAgainstAgents && settings.against === undefined);
+  const renderResults = (): ReactNode => {
+    if (rowParameter && settings.mapBy)
+      return <ParameterMap scaling={scaling} rows={settings.mapBy} parameter={rowParameter.param} />;
+    if (isAgainstCost) return <CostScaling scaling={scaling} cost={cost} />;
+    return <SimulatedScaling scaling={scaling} measured={overlay} />;
+  };
   return (
     <div className="scaling">
       <ViewMenuItems>
@@ -74,15 +80,10 @@ export function ScalingView({ editable }: ScalingViewProps): ReactNode {
       {editable && (hasCurve || !settings.sizeless) && <ScalingTitle scaling={scaling} />}
       {overlay && !overlay.measures && <MeasuredControls data={overlay} />}
       {error && <p role="status">{error}</p>}
-      {sizeless && <p className={hasCurve ? 'scaling-note muted' : 'scaling-answer'}>{sizeless}</p>}
-      {hasCurve &&
-        (rowParameter && settings.mapBy ? (
-          <ParameterMap scaling={scaling} rows={settings.mapBy} parameter={rowParameter.param} />
-        ) : isAgainstCost ? (
-          <CostScaling scaling={scaling} cost={cost} />
-        ) : (
-          <SimulatedScaling scaling={scaling} measured={overlay} />
-        ))}
+      {whySizeIsIrrelevant && (
+        <p className={hasCurve ? 'scaling-note muted' : 'scaling-answer'}>{whySizeIsIrrelevant}</p>
+      )}
+      {hasCurve && renderResults()}
       {hasCurve && measured?.measures && scenario.environment.pattern === 'custom' && (
         <LearnedWorkflowNote work={measured.work} />
       )}

@@ -38,9 +38,11 @@ import { findCost, scalingStudies } from './store/setup.ts';
 import type { Scaling } from './useScaling.ts';
 import { useSimulatedCurves } from './useSimulatedCurves.ts';
 
+/** Whether the cause and the second chart are hidden until the user clicks "Why?". */
 const isBrief = ({ settings }: Scaling): boolean => settings.breakdown === 'none' && !settings.cost;
 
-const choose = <Curve extends SimulatedCurve>(curves: readonly Curve[], run: number): Curve =>
+/** The curve of a run (0 is the current one), or else the first. */
+const curveOfRun = <Curve extends SimulatedCurve>(curves: readonly Curve[], run: number): Curve =>
   curves.find(({ variant }) => variant.index === run) ?? curves[0];
 
 interface SimulatedAnswerProps {
@@ -56,7 +58,7 @@ interface SimulatedAnswerProps {
 function SimulatedAnswer(props: SimulatedAnswerProps): ReactNode {
   const { scaling, curves = [], run, isOutdated, isBesideForecast } = props;
   const { settings, measure, range } = scaling;
-  const curve = curves.length > 0 ? withLaw(scaling, choose(curves, run), false) : undefined;
+  const curve = curves.length > 0 ? withLaw(scaling, curveOfRun(curves, run), false) : undefined;
   const named = curves.length > 1 || isBesideForecast;
   return (
     <Answer
@@ -164,8 +166,8 @@ export function SimulatedScaling(props: { scaling: Scaling; measured?: MeasuredD
 
   const overlay = measured && measuredCurve(measured);
   const hasForecast = overlay?.forecast !== undefined;
-  const test = usePredictionTest(scaling, choose(shown.curves, run));
-  const chosen = { ...withLaw(scaling, choose(shown.curves, run), !hasForecast), tested: test.result };
+  const test = usePredictionTest(scaling, curveOfRun(shown.curves, run));
+  const chosen = { ...withLaw(scaling, curveOfRun(shown.curves, run), !hasForecast), tested: test.result };
   const all = shown.curves.map((curve) =>
     curve.variant === chosen.variant ? chosen : withLaw(scaling, curve, false),
   );
@@ -173,8 +175,10 @@ export function SimulatedScaling(props: { scaling: Scaling; measured?: MeasuredD
   const failing = all
     .filter((curve) => curve.failing.length > 0)
     .map((curve) => ({ label: curve.label, points: curve.failing }));
-  const isAnswered =
-    measured && hasForecast && (!lastFinal || agreesWithForecast(measured, choose(lastFinal.curves, run)));
+  const isAnsweredByForecast =
+    measured &&
+    hasForecast &&
+    (!lastFinal || agreesWithForecast(measured, curveOfRun(lastFinal.curves, run)));
   const cost = findCost(chosen.variant.plan, settings);
   const showsDetails = !isBrief(scaling);
   const { quantity: evidence, breakdown, breakdowns } = explainCurve(scaling, chosen, all);
@@ -208,7 +212,7 @@ export function SimulatedScaling(props: { scaling: Scaling; measured?: MeasuredD
   return (
     <>
       {measured && overlay?.forecast && <OwnForecast curve={overlay} data={measured} />}
-      {!isAnswered && (
+      {!isAnsweredByForecast && (
         <SimulatedAnswer
           {...(lastFinal ?? { scaling })}
           run={run}

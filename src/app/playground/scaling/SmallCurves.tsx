@@ -27,16 +27,18 @@ const FINE_SPAN = 15;
 /** Another mark within this many points leaves no room for a value beside a run's point. */
 const CROWDED_POINTS = 5;
 /** Against cost, every line reaches at least this multiple of its lowest cost. */
-const DEAR_REACH = 4;
+const MIN_COST_SPAN = 4;
 /** Values that span less than this ratio are easier to read on a linear axis. */
 const LOG_RATIO = 30;
+/** On a logarithmic axis, larger sizes serve as ticks only if they are powers of two. */
 const MAX_ODD_TICK = 16;
 
+/** Something that an axis can show: the swept parameter, the measure or a cost. */
 interface Quantity {
   axis: ChartAxis;
-  /** Of a complete run, by its position on a curve. */
+  /** Its value at each point of a curve. */
   ofCurve(curve: SimulatedCurve): number[];
-  /** Of a run on the stage, now. */
+  /** Its present value in a run on screen (0 is the current run), or NaN. */
   ofRun(run: number): number;
 }
 
@@ -65,6 +67,7 @@ function fitPercentages(values: readonly number[]): { domain: [number, number]; 
   return { domain: [floor, ceiling], ticks: ticks.filter(Number.isInteger) };
 }
 
+/** One chart of the measure and, if `limit` allows, one of a cost. Each has a line and a dot per run. */
 function Curves({ scaling, limit }: { scaling: Scaling; limit: number }): ReactNode {
   const controller = useController();
   const state = useStore(controller.store);
@@ -114,9 +117,9 @@ function Curves({ scaling, limit }: { scaling: Scaling; limit: number }): ReactN
   };
   const [lowest = 0, highest = 0] = extent(curves.flatMap(({ points }) => points.map(({ mean }) => mean)));
   const isShare = measure.unit === '%' && measure.kind === 'score' && subject.better === 'more';
-  const staged = hasStage ? curves.map(({ variant }) => readScore(variant.index)) : [];
+  const stageScores = hasStage ? curves.map(({ variant }) => readScore(variant.index)) : [];
   const plateau = hasStage && curves.length > 0 ? [setup.variants[0].along.plateau ?? []].flat() : [];
-  const shares = curves.length > 0 ? [lowest, highest, ...staged, ...plateau.map(({ y }) => y)] : [];
+  const shares = curves.length > 0 ? [lowest, highest, ...stageScores, ...plateau.map(({ y }) => y)] : [];
   const score: Quantity = {
     axis: {
       label: measure.label,
@@ -129,24 +132,25 @@ function Curves({ scaling, limit }: { scaling: Scaling; limit: number }): ReactN
   };
   const price = costAxisOf(setup.variants[0]);
   const x = price && settings.against === price.id ? ofMetric(price) : swept;
+  // Drops the "2 " of "2 agents", to get the plural noun.
   const direction = axis.path === 'agents' ? `with more ${subject.formatSize(2).slice(2)}` : undefined;
 
-  const isCrowded =
+  const isScoreCrowded =
     isShare &&
-    [...staged.slice(1), ...plateau.map(({ y }) => y)].some(
-      (other) => Math.abs(other - staged[0]) < CROWDED_POINTS,
+    [...stageScores.slice(1), ...plateau.map(({ y }) => y)].some(
+      (other) => Math.abs(other - stageScores[0]) < CROWDED_POINTS,
     );
-  // A dear run's line would otherwise squeeze the first run's into a corner.
-  const lastX =
+  // Against cost, lines are cut off here, since an expensive run's would squeeze the first run's into a corner.
+  const maxCost =
     x === swept || !hasStage
       ? Infinity
       : (max([
           ...curves.slice(0, 1).flatMap((curve) => x.ofCurve(curve)),
-          ...curves.map((curve) => DEAR_REACH * x.ofCurve(curve)[0]),
+          ...curves.map((curve) => MIN_COST_SPAN * x.ofCurve(curve)[0]),
           ...curves.map(({ variant }) => x.ofRun(variant.index)),
         ]) ?? Infinity);
 
-  /** The stage's own figures, which are the curve's measure. Other runs show their place on the line. */
+  /** The dot of a run: at its live figures if it is on the stage, and otherwise on its line at the present setting. */
   function markRun(curve: SimulatedCurve, y: Quantity): Pick<ChartSeries, 'x' | 'y' | 'valueLabel'> {
     const run = curve.variant.index;
     if (hasStage) {
@@ -157,7 +161,7 @@ function Curves({ scaling, limit }: { scaling: Scaling; limit: number }): ReactN
       return {
         x: [x.ofRun(run)],
         y: [value],
-        valueLabel: run === 0 && !(y === score && isCrowded) ? text : undefined,
+        valueLabel: run === 0 && !(y === score && isScoreCrowded) ? text : undefined,
       };
     }
     const at = swept.ofRun(run);
@@ -172,8 +176,8 @@ function Curves({ scaling, limit }: { scaling: Scaling; limit: number }): ReactN
       (curve): ChartSeries => ({
         label: curve.label,
         colour: curve.colour,
-        x: x.ofCurve(curve).filter((at) => !(at > lastX)),
-        y: y.ofCurve(curve).filter((_, i) => !(x.ofCurve(curve)[i] > lastX)),
+        x: x.ofCurve(curve).filter((at) => !(at > maxCost)),
+        y: y.ofCurve(curve).filter((_, i) => !(x.ofCurve(curve)[i] > maxCost)),
       }),
     );
     const dots = curves
@@ -185,21 +189,16 @@ function Curves({ scaling, limit }: { scaling: Scaling; limit: number }): ReactN
     const here = swept.ofRun(0);
     const isMarked = !hasStage && x === swept && dots.length > 0 && Number.isFinite(here);
     const isLowerBetter = y === score && subject.better === 'less' && measure.kind !== 'time';
-    // The figures above are those of one moment, so they can differ from the points.
+    // The remark on means explains why a point can differ from the live figure, which is that of one moment.
     const remarks = [!hasStage && seeds > 1 && `mean of ${seeds} runs`, isLowerBetter && 'lower is better'];
+    const subtitle = hasStage && !isLowerBetter ? direction : remarks.filter(Boolean).join('; ');
     return (
       <div key={y.axis.label} className="playground-tile" aria-busy={isMeasuring} data-outdated={isStale}>
         <Chart
           name={`${y.axis.label} against ${x.axis.label}`}
           x={{ ...x.axis, log: logX }}
           y={y.axis}
-          subtitle={
-            isMeasuring
-              ? 'measuring…'
-              : hasStage && !isLowerBetter
-                ? direction
-                : remarks.filter(Boolean).join('; ')
-          }
+          subtitle={isMeasuring ? 'measuring…' : subtitle}
           series={[...lines, ...dots]}
           markers={isMarked ? [{ x: here, label: subject.formatSize(here) }] : []}
           references={y === score ? plateau : []}

@@ -5,7 +5,10 @@ import { findParameter, withValue } from '../store/parameters.ts';
 import { currentSettings } from '../store/state.ts';
 import type { ByPath } from '../../../analysis/studies/study.ts';
 
-/** Restarts the current run with a point's values. If the point is a pinned run's, that run gets them too. */
+/**
+ * Restarts the current run with the parameter values of a point that was clicked on a scaling chart. `run` is 0
+ * for the current run. If it is a pinned run, that gets the values too.
+ */
 export function runPoint(controller: PlaygroundController, run: number, values: ByPath): void {
   const { catalog } = controller.state;
   const apply = (scenario: Scenario): Scenario =>

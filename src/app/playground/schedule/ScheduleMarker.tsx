@@ -26,6 +26,7 @@ interface ScheduleMarkerProps {
   nextTime?: number;
   isAlone: boolean;
   isPast: boolean;
+  /** Reports the items of the focused marker, which the track then keeps in one marker. */
   onHold(keys: readonly string[]): void;
   onEdit?(key: string): void;
 }
@@ -112,6 +113,7 @@ export function ScheduleMarker(props: ScheduleMarkerProps): ReactNode {
 
   const percent = (seconds: number): string => `${(100 * seconds) / end}%`;
   const isDragged = draggedTime !== null;
+  // A flipped marker has its label on the left. `room` is the label's width in pixels.
   const isFlipped = (isAlone || isDragged) && time > end / 2;
   const room = ((isFlipped ? time : (isDragged ? end : nextTime) - time) * trackWidth) / end - PIN_PIXELS;
   const texts = isDragged ? [when] : [label, `${labels[0]} +${items.length - 1}`];

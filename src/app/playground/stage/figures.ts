@@ -3,7 +3,7 @@ import { sort, sum } from 'd3';
 import { formatNumber, formatQuantity, formatReading } from '../../common/format.ts';
 import type { Snapshot } from '../result/store/snapshot.ts';
 
-/** In a relay, a task is an item of the content. */
+/** A relay's score: the share of items that arrive intact. Its bar has no causes of failure. */
 const INTACT = 'architecture.intact';
 const PLAIN_ERROR = 'architecture.failedByError';
 
@@ -90,7 +90,12 @@ function describeFailures(read: (id: string) => number, id: string): string[] {
     .map(({ metric, label }) => `${Math.round(read(metric))}% ${label}`);
 }
 
-/** Bars of amounts share one scale across the first `runs` runs. */
+function formatValue(id: string, value: number, unit: string): string {
+  if (unit === '%') return formatReading(value, unit);
+  return id === TOKENS ? formatNumber(Number(value.toPrecision(3))) : formatQuantity(value, unit, 2);
+}
+
+/** The text and bar of the metric `id` in one run. Bars of amounts share one scale across the first `runs` runs. */
 export function readFigure(
   snapshot: Snapshot,
   run: number,
@@ -112,12 +117,7 @@ export function readFigure(
   const perTask = /^(Tokens|Cost|Time) per task$/.test(label) && (id === TOKENS ? 'tokens a task' : 'a task');
   const points = Math.max(1, Math.round(margin));
   return {
-    value:
-      unit === '%'
-        ? formatReading(value, unit)
-        : id === TOKENS
-          ? formatNumber(Number(value.toPrecision(3)))
-          : formatQuantity(value, unit, 2),
+    value: formatValue(id, value, unit),
     noun: FAILURES[id] ? 'solved' : perTask || short.toLowerCase(),
     margin: unit === '%' && margin > 0 ? `± ${points} ${points === 1 ? 'point' : 'points'}` : undefined,
     help,

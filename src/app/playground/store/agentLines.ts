@@ -23,6 +23,7 @@ export function readAgentLines({ states, n }: Recording, channel: number, until:
     const [agent, time, value] = [states.agent[row], states.at[row], states.value[row]];
     if (time === 0) initialSum += value;
     if (agent % stride !== 0) continue;
+    // A value at time 0 replaces the placeholder with which each line starts.
     const { x, y } = lines[agent / stride];
     if (time > 0) x.push(time);
     y[x.length - 1] = value;

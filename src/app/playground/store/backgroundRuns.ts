@@ -12,6 +12,7 @@ import { chartOfRun, chartsOf, hasChart } from './presentation.ts';
 /** The background worker parses the whole engine, which would compete with drawing the first frames. */
 const STARTUP_DELAY_MS = 300;
 
+/** One seed of one run. */
 interface Job {
   spec: RunSpec;
   scenarioKey: string;
@@ -36,7 +37,9 @@ export interface BackgroundResults {
 /** Computes the metrics of pinned runs and of further seeds, one run at a time. */
 export class BackgroundRuns {
   readonly store = createStore<BackgroundResults>(() => ({ runs: [], remaining: 0 }));
+  /** By scenario and commands, so that an update finds the jobs that it can keep. */
   private jobs = new Map<string, Job>();
+  /** `rows[run][seed]`, where run 0 is the current one. A run that no chart needs from here has no jobs. */
   private rows: Job[][] = [];
   private seconds = 0;
   private active: Job | null = null;

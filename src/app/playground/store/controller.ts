@@ -235,6 +235,7 @@ export class PlaygroundController {
     this.store.setState(this.history.status);
   }
 
+  /** Replaces the running session with a newly opened one, and sets the clock, the selection and the undo history. */
   private adopt(session: LiveSession, document: PlaygroundDocument, options: OpenOptions): void {
     const { clock } = this;
     const { view } = document;
@@ -286,6 +287,7 @@ export class PlaygroundController {
     if (options.play ?? play) clock.play();
   }
 
+  /** Lets the clock drive a session, and copies the commands that the session accepts into the document. */
   private connect(session: LiveSession): void {
     let { commands } = session.data;
     const detach = this.clock.attach(session);
@@ -313,6 +315,7 @@ export class PlaygroundController {
     if (appliedCommands !== this.state.appliedCommands) this.store.setState({ appliedCommands });
   }
 
+  /** Pauses at the document's duration, and doubles the timeline when the playhead passes its end. */
   private followClock({ time, playing }: ClockStatus, previous: ClockStatus): void {
     const { document, horizon, reachedDuration } = this.state;
     const { duration = Infinity } = document.view;

@@ -13,6 +13,8 @@ import {
 import type { ChartAxis } from '../../views/charts/draw/types.ts';
 import { metricOfChart, RATE_PREFIX } from './presentation.ts';
 
+/** Turns the metric samples of a run, or of several seeds, into the lines of its charts. */
+
 /** Rates are averaged over about this many windows per time axis. */
 const RATE_WINDOWS = 20;
 
@@ -76,13 +78,17 @@ export function timeAxis(time: number, horizon: number, zoom?: readonly [number,
   return { label: 'Time', unit: 's', domain: [0, chartedTime(time, horizon)], magnitude: horizon };
 }
 
+/** A label without its parentheses and digits. */
 const quantityOf = ({ label }: MetricInfo): string => label.replace(/\([^()]*\)|\d+/g, '');
 
 /** Whether two metrics measure one quantity for different groups, as "Trust (honest)" and "Trust (untrustworthy)" do. */
 export const areComparable = (a: MetricInfo, b: MetricInfo): boolean =>
   a.unit === b.unit && quantityOf(a) === quantityOf(b);
 
-/** The window is a multiple of four samples, because rounds are sampled four times and their bursts would alias. */
+/**
+ * A running total's increase per second over a trailing window, for each sample. The window is a multiple of four
+ * samples, because rounds are sampled four times and their bursts would alias.
+ */
 export function rateOf(
   { times, values }: TimeSeries,
   horizon: number,
@@ -139,6 +145,7 @@ function meanCurve(curves: readonly Curve[], unit?: string): Curve {
   const x = curves[0].x.filter((at) => at <= end);
   const { span, times } = curves[0];
   const required = span ? Math.ceil(MIN_SEED_SHARE * curves.length) : curves.length;
+  // `factors[k - 1]` turns the standard deviation of k seeds into half the interval.
   const factors = curves.map((_, i) =>
     i + 1 < required ? NaN : studentQuantile(0.975, i) / Math.sqrt(i + 1),
   );

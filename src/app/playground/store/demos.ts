@@ -1,4 +1,8 @@
-/** Turns the choice of a module into the document that shows its demo. */
+/**
+ * Turns the choice of a module into the document that shows its demo. A preset is the example or demo that the user
+ * started from: whatever differs from it is the user's own, and is kept where it fits. A companion is another module
+ * in a demo's scenario. A choice "in place" joins the current scenario instead of opening the demo's.
+ */
 import {
   type PlaygroundDocument,
   recordsScenario,
@@ -139,10 +143,8 @@ function describeChoice(
   // That a replaced module takes its values along, or that one demo follows another, needs no notice.
   const isNotable = (name: string): boolean =>
     ownerOf(name) !== family && !demoFamilies.some((one) => one === name);
-  const [stayed, left] = [
-    kept.filter((name) => !demoFamilies.some((one) => one === name)),
-    lost.filter(isNotable),
-  ];
+  const stayed = kept.filter((name) => !demoFamilies.some((one) => one === name));
+  const left = lost.filter(isNotable);
   return [
     ...(stayed.length > 0 ? [`Kept your settings: ${list(stayed)}.`] : []),
     ...(left.length > 0
@@ -174,6 +176,8 @@ export async function prepareDemo(
     isComparing,
   });
   const { scenario, isInPlace } = choice;
+
+  // The timeline: the demo's scripted commands, and the user's actions that still apply.
   const source = { ...current, pinned: isComparing ? current.pinned : [] };
   const presetCommands = presets.flatMap(({ commands }) => commands);
   const actions = isInPlace ? current.commands : commandsWithout(current.commands, presetCommands);
@@ -185,6 +189,8 @@ export async function prepareDemo(
   const scripted = isInPlace ? [] : (demo.commands ?? []);
   const commands = [...scripted, ...carried].sort((a, b) => a.time - b.time);
   const revised = reviseDocument(catalog, source, scenario, commands);
+
+  // The view: the user's for a choice in place, and otherwise the demo's.
   const { main = 'network' } = current.view;
   const { measured } = revised.view;
   const view: ViewSettings = isInPlace
@@ -204,6 +210,7 @@ export async function prepareDemo(
     document.view.charts = await findMovingCharts(catalog, document, (seconds) =>
       service.trialRun(scenario, commands, seconds),
     );
+
   const lines = describeChoice(catalog, before, family, choice);
   // Charts that the preset lacks are still the user's at the next choice.
   const presetView = keepsCharts ? { ...document.view, charts: undefined } : document.view;

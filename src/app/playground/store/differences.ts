@@ -18,6 +18,8 @@ import {
   withLiveValues,
 } from './parameters.ts';
 
+/** Lists how two runs differ, and names the compared runs by those differences. */
+
 const MAX_LABEL_PARTS = 4;
 
 export interface Difference {
@@ -80,6 +82,7 @@ export function scenarioDifferences(catalog: Catalog, scenario: Scenario, base: 
   return [...modules, ...values];
 }
 
+/** The numbers in a text, and its words of at least three letters. */
 const wordsOf = (text: string): string[] => text.toLowerCase().match(/\d+(?:[.,]\d+)*|\p{L}{3,}/gu) ?? [];
 
 /** A run's given name, unless it mentions a module or value that the run no longer has. */
@@ -163,7 +166,10 @@ export function settingsOf(catalog: Catalog, { scenario, commands }: RunSpec): R
   return (path) => findParameter(catalog, settings, path)?.value;
 }
 
-/** The true name of one of an example's runs, or undefined if it is not one or only its differences can name it. */
+/**
+ * A name for one of an example's runs that agrees with its present settings. Undefined if it is not such a run, or
+ * if only its differences from the other runs can name it.
+ */
 function nameExampleRun(catalog: Catalog, document: PlaygroundDocument, run: PinnedRun): string | undefined {
   const example = exampleOfRun(document, run);
   if (!example) return undefined;
@@ -186,9 +192,10 @@ function nameExampleRun(catalog: Catalog, document: PlaygroundDocument, run: Pin
   const changes = scenarioDifferences(catalog, settings, original.scenario);
   const defining = changes.filter(({ path }) => contrast.includes(path) && !isSlider(path));
   if (defining.length > 0) return summarize(defining);
+  // Sliders leave the words of the label valid, so only its numbers are checked.
   const numbers = original.label.replace(/\p{L}/gu, '');
-  const isTrue = labelAfterChange(catalog, numbers, original.scenario, settings) !== undefined;
-  return isTrue ? original.label : summarize(changes);
+  const isStillAccurate = labelAfterChange(catalog, numbers, original.scenario, settings) !== undefined;
+  return isStillAccurate ? original.label : summarize(changes);
 }
 
 /**

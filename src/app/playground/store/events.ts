@@ -1,7 +1,10 @@
 import type { RunData } from '../../session/runData.ts';
 import { capitalize, formatCount } from '../../common/format.ts';
 
-/** The messages that arrive or leave at exactly this time, as after a step. Empty if there are none. */
+/**
+ * The status line's sentence on the messages that arrive or leave at exactly this time, as after a step. Empty if
+ * there are none.
+ */
 export function describeMessagesAt(data: RunData, time: number): string {
   const { from, to, sentAt, endedAt } = data.recording.messages;
   const ended: number[] = [];

@@ -1,4 +1,7 @@
-/** The choices of a workflow's node that decide where a run goes. */
+/**
+ * The node editor's choices that decide where a workflow goes after a node. A node's `next` lists its branches, of
+ * which a run takes one. Each branch starts all the targets in its `to`; an "arrow" leads to one target.
+ */
 import {
   type AssumableField,
   type Branch,
@@ -40,7 +43,7 @@ export const withNode = (workflow: Workflow, name: string, node: WorkflowNode): 
   nodes: { ...workflow.nodes, [name]: node },
 });
 
-/** Replaces a node whose branches have changed. Its loops need bounds, and the paths after it other joins. */
+/** Replaces a node whose branches have changed, bounds any new loop, and recomputes the joins downstream of it. */
 function rewire(workflow: Workflow, name: string, changed: WorkflowNode): Workflow {
   const nodes = boundLoops(withNode(workflow, name, changed).nodes);
   const joins = findJoins(nodes);
@@ -54,7 +57,10 @@ function rewire(workflow: Workflow, name: string, changed: WorkflowNode): Workfl
   };
 }
 
-/** To take all arrows of a node that can leave its loop is to go round once, and then to leave. */
+/**
+ * The branches that follow all of a node's arrows. If some loop back and others leave, the loop is taken once
+ * first.
+ */
 function takeAll({ nodes }: Workflow, name: string, targets: readonly string[]): Branch[] {
   const forward = successorsOf(nodes, isUnbounded);
   const looping = targets.filter((target) => reachableFrom(forward, [target]).has(name));
@@ -62,8 +68,8 @@ function takeAll({ nodes }: Workflow, name: string, targets: readonly string[]):
   return looping.length > 0 && leaving.length > 0 ? goRoundOnce(looping, leaving) : [{ to: targets }];
 }
 
-/** Equal for branches that divide the same targets in the same way. */
-function describeDivision(next: readonly Branch[]): string {
+/** A key that is equal for two lists of branches if they group the same targets in the same way. */
+function groupingKey(next: readonly Branch[]): string {
   const goesRoundOnce = next.length === 2 && next[0].p === 1 && next[0].atMost === 1;
   const groups = new Set(next.map(({ to }) => JSON.stringify(to.toSorted())));
   return JSON.stringify([goesRoundOnce, [...groups].sort()]);
@@ -88,6 +94,7 @@ function conditionChoice(workflow: Workflow, name: string): ChoiceSpec[] {
   return [{ key: 'routing', label: 'Arrows taken', options }];
 }
 
+/** Whether a run follows one of a node's arrows or all of them. */
 function routingChoice(workflow: Workflow, name: string): ChoiceSpec[] {
   const node = workflow.nodes[name];
   const { next = [], assumed = [] } = node;
@@ -95,11 +102,13 @@ function routingChoice(workflow: Workflow, name: string): ChoiceSpec[] {
   if (targets.length < 2) return conditionChoice(workflow, name);
   if (targets.length === 2 && next.at(-1)?.to[0] === END && isConditionOnly(next))
     return conditionChoice(workflow, name);
+  // A store does no work and leads nowhere, like a database in a diagram.
   const isStore = (target: string): boolean =>
     target !== END &&
     workflow.nodes[target].instant === true &&
     (workflow.nodes[target].next ?? []).every(({ to }) => to[0] === END);
   const always = targets.filter((target) => next.every(({ to }) => to.includes(target)));
+  // Targets that can run in addition to whichever one of the others is chosen.
   const aside = next.length > 1 ? always : always.filter(isStore);
   const others = targets.filter((target) => !aside.includes(target));
   const divisions = new Map([
@@ -111,14 +120,14 @@ function routingChoice(workflow: Workflow, name: string): ChoiceSpec[] {
       `One, plus ${aside.join(' and ')}`,
       others.map((target) => ({ to: [target, ...aside] })),
     );
-  const present = describeDivision(next);
-  if (![...divisions.values()].some((one) => describeDivision(one) === present))
+  const present = groupingKey(next);
+  if (![...divisions.values()].some((one) => groupingKey(one) === present))
     divisions.set('One group', [...next]);
   const options = Array.from(divisions, ([label, branches]): OptionSpec => {
     const marks = assumed.filter((key) => key !== 'next' && key !== 'loop');
     return {
       label,
-      isChosen: describeDivision(branches) === present,
+      isChosen: groupingKey(branches) === present,
       apply: () =>
         rewire(workflow, name, {
           ...node,
@@ -170,6 +179,7 @@ const withoutTarget = (next: readonly Branch[], target: string): Branch[] =>
     return to.length > 0 ? { ...branch, to, atMost } : { ...branch, to: [END] };
   });
 
+/** Whether each arrow that may only carry data is followed. */
 function optionalChoices(workflow: Workflow, name: string): ChoiceSpec[] {
   const node = workflow.nodes[name];
   const { next = [], optional = [] } = node;
@@ -185,6 +195,7 @@ function optionalChoices(workflow: Workflow, name: string): ChoiceSpec[] {
   });
 }
 
+/** Whether the workflow starts at this node. */
 function entryChoice(workflow: Workflow, name: string): ChoiceSpec[] {
   const candidates = listEntryCandidates(workflow.nodes);
   if (!candidates.includes(name)) return [];
@@ -222,6 +233,7 @@ function loopChoice(workflow: Workflow, name: string): ChoiceSpec[] {
   return [{ key: 'loop', label: 'Repeats at most', options }];
 }
 
+/** Whether a node at which several paths meet waits for all of them. */
 function joinChoice(workflow: Workflow, name: string): ChoiceSpec[] {
   const { join, ...node } = workflow.nodes[name];
   const sources = findJoins(workflow.nodes).get(name);

@@ -6,12 +6,13 @@ import { comparedPicture, exampleOf } from './presentation.ts';
 export const MAX_CHARTS = 2;
 
 export interface FramePlan {
-  /** How many of the document's charts are drawn as the run plays. */
+  /** How many of the document's charts are drawn as the run plays. Infinity means all of them. */
   live: number;
   /** The most curves on the Scaling tab's axis: its measure, then a cost. */
   curves: number;
 }
 
+/** Whether the main picture is the stage, for one run or a comparison. */
 export const isStaged = (catalog: Catalog, document: PlaygroundDocument): boolean =>
   (document.view.main === 'compare' ? comparedPicture(catalog, document) : document.view.main) === 'stage';
 
@@ -38,11 +39,11 @@ export function planFrame(catalog: Catalog, document: PlaygroundDocument, allows
   return hasSettledMeans(document) && window === 0 ? { live: 0, curves: MAX_CHARTS } : { live: 1, curves: 1 };
 }
 
-/** The plan for room that holds `limit` charts. Live charts come first, unless an example's curve `leads`. */
-export function fitFrame({ live, curves }: FramePlan, limit: number, leads: boolean): FramePlan {
+/** The plan for room that holds `limit` charts. Live charts come first, unless an example `prefersCurve`. */
+export function fitFrame({ live, curves }: FramePlan, limit: number, prefersCurve: boolean): FramePlan {
   if (limit === Infinity) return { live, curves };
   const isExample = live < Infinity;
-  const reserved = leads && isExample ? Math.min(curves, limit) : 0;
+  const reserved = prefersCurve && isExample ? Math.min(curves, limit) : 0;
   const fitted = Math.min(live, limit - reserved);
   return { live: fitted, curves: Math.min(curves, limit - fitted) };
 }

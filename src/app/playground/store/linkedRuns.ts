@@ -27,6 +27,7 @@ import {
   withValue,
 } from './parameters.ts';
 
+/** Whether the pinned run has this parameter at the current run's value, and accepts the new `value`. */
 function canFollow(
   catalog: Catalog,
   pinned: Scenario,
@@ -82,8 +83,8 @@ function followScenario(
   return { ...run, scenario, label: labelAfterChange(catalog, label, run.scenario, scenario) };
 }
 
-/** The revised pinned runs. Those of an example keep their labels exactly as long as these are true. */
-function withTrueLabels(
+/** The revised pinned runs. Those of an example keep their labels only while these describe their settings. */
+function withUpdatedLabels(
   catalog: Catalog,
   before: PlaygroundDocument,
   revised: PlaygroundDocument,
@@ -115,9 +116,10 @@ export function followRestart(
     const followed = followScenario(catalog, run, document.scenario, scenario, contrast);
     return [{ ...followed, commands: commandsWithout(run.commands, removed) }];
   });
-  return withTrueLabels(catalog, document, { ...document, scenario, commands: kept, pinned });
+  return withUpdatedLabels(catalog, document, { ...document, scenario, commands: kept, pinned });
 }
 
+/** Whether a command of the current run means the same in the pinned run. */
 function appliesTo(catalog: Catalog, pinned: Scenario, current: Scenario, command: Command): boolean {
   const { path, value } = command;
   if (path !== undefined)
@@ -160,5 +162,5 @@ export function followCommands(
       commands: [...commandsWithout(run.commands, removed), ...shared].sort((a, b) => a.time - b.time),
     };
   });
-  return withTrueLabels(catalog, document, { ...document, commands, pinned });
+  return withUpdatedLabels(catalog, document, { ...document, commands, pinned });
 }

@@ -27,6 +27,7 @@ function describeModuleAction(catalog: Catalog, scenario: Scenario, command: Com
   return `${action.event} ${formatParamValue(action.value, command.value)}`;
 }
 
+/** A command's label on the timeline and the charts, such as "Agent 2 crashed" or "Fanout → 3". */
 export function describeCommand(
   catalog: Catalog,
   scenario: Scenario,
@@ -102,6 +103,7 @@ export function eventMarkers(notes: readonly Note[], kinds: readonly string[]): 
       openPeriods.delete(kind);
       continue;
     }
+    // "Packet loss burst started." opens a period with the label "Packet loss burst".
     const subject = /^(.+) started\b/.exec(text)?.[1];
     const label =
       others.length > 0 ? text.replace(/^Agent \d+(?= \w+ed\b)/, `${others.length + 1} agents`) : text;

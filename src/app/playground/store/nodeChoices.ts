@@ -1,4 +1,7 @@
-/** What a workflow's node stands for and how it goes on. An import guesses these, and one click changes each. */
+/**
+ * The node editor's multiple-choice settings for a workflow's node: its kind, its fan-out and its control flow.
+ * An import guesses them and lists the guesses in the node's `assumed`. Choosing an option confirms it.
+ */
 import {
   type AssumableField,
   START,
@@ -9,7 +12,7 @@ import { ASSUMED_TIME, ASSUMED_TOKENS } from '../../../input/workflow/kinds.ts';
 import { findReached, runsOut } from '../../../input/workflow/wiring.ts';
 import { type ChoiceSpec, listFlowChoices, withNode } from './flowChoices.ts';
 
-const WORK_MARKS: readonly AssumableField[] = ['seconds', 'input', 'output', 'failure', 'copies'];
+const WORK_FIELDS: readonly AssumableField[] = ['seconds', 'input', 'output', 'failure', 'copies'];
 
 interface NodeOption {
   label: string;
@@ -24,7 +27,7 @@ export interface NodeChoice {
   options: NodeOption[];
 }
 
-/** Numbers that the new kind needs and the node lacks are assumed. */
+/** The node as a model call or a tool. Numbers that it needs and lacks get defaults, and are marked as assumed. */
 function asWork({ instant: _instant, tool: _tool, ...node }: WorkflowNode, isTool: boolean): WorkflowNode {
   const defaults = isTool ? ASSUMED_TIME : { ...ASSUMED_TIME, ...ASSUMED_TOKENS };
   const added = (['seconds', 'input', 'output'] as const).filter((key) => key in defaults && !(key in node));
@@ -42,7 +45,7 @@ function asWork({ instant: _instant, tool: _tool, ...node }: WorkflowNode, isToo
 function kindChoice(workflow: Workflow, name: string): ChoiceSpec {
   const node = workflow.nodes[name];
   const { instant = false, tool = false, join, next, optional, assumed = [] } = node;
-  const flowMarks = assumed.filter((key) => !WORK_MARKS.includes(key));
+  const assumedFlowFields = assumed.filter((key) => !WORK_FIELDS.includes(key));
   const become = (changed: WorkflowNode) => (): Workflow => withNode(workflow, name, changed);
   return {
     key: 'kind',
@@ -53,7 +56,7 @@ function kindChoice(workflow: Workflow, name: string): ChoiceSpec {
       {
         label: 'No work',
         isChosen: instant,
-        apply: become({ instant: true, join, next, optional, assumed: flowMarks }),
+        apply: become({ instant: true, join, next, optional, assumed: assumedFlowFields }),
       },
     ],
   };
@@ -92,8 +95,11 @@ export function listNodeChoices(workflow: Workflow, name: string): NodeChoice[] 
         const { assumed = [], ...node } = changed.nodes[name];
         // Branches whose percentage is a threshold still have assumed probabilities.
         const isOpen = key === 'next' && node.next?.some(({ p }) => p === undefined);
-        const marks = [...assumed.filter((other) => other !== key), ...(isOpen ? [key] : [])];
-        return withNode(changed, name, { ...node, ...(marks.length > 0 && { assumed: marks }) });
+        const stillAssumed = [...assumed.filter((other) => other !== key), ...(isOpen ? [key] : [])];
+        return withNode(changed, name, {
+          ...node,
+          ...(stillAssumed.length > 0 && { assumed: stillAssumed }),
+        });
       },
     })),
   }));

@@ -66,6 +66,7 @@ export function agentsParameter(catalog: Catalog, scenario: Scenario): Parameter
 export const isSameValue = (a: unknown, b: unknown): boolean =>
   a === b || (typeof a === 'object' && JSON.stringify(a) === JSON.stringify(b));
 
+/** The path of the module that has a parameter or metric: "faults.0" for "faults.0.many". */
 export const ownerOf = (path: string): string => path.slice(0, Math.max(0, path.lastIndexOf('.')));
 
 export const sortedModules = ({ parts }: FamilyDescription): PartDescription[] =>
@@ -104,6 +105,7 @@ export function findParameter(catalog: Catalog, scenario: Scenario, path: string
   return { path, param, value: module.choice[key] ?? param.default };
 }
 
+/** The scenario with a value at a path such as "agents", "protocol.fanout" or "faults.0.many". */
 export function withValue(scenario: Scenario, path: string, value: Value): Scenario {
   const [field, ...rest] = path.split('.');
   if (rest.length === 0) return { ...scenario, [field]: value };

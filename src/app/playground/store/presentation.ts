@@ -131,6 +131,7 @@ export function findExampleRuns(catalog: Catalog, document: PlaygroundDocument):
   return runLabels(catalog, original).map((label) => labels.indexOf(label));
 }
 
+/** The example's own heading while its compared runs are intact, or else one made from the scenario's modules. */
 export function headingOf(catalog: Catalog, document: PlaygroundDocument): Heading {
   const { scenario, view } = document;
   if (view.main === 'scaling' && view.measured?.alone)
@@ -144,9 +145,14 @@ export function headingOf(catalog: Catalog, document: PlaygroundDocument): Headi
   const describe = (path: string) => modules.find((module) => module.path === path)?.description;
   const subject = shownFamily(document);
   const main = subjectOf(scenario);
-  const setting = subject !== main ? main : subject === 'protocol' ? 'topology' : 'environment';
-  const isPlain = view.subject !== undefined && setting === 'topology' && scenario.topology.id === 'complete';
-  const labels = [...new Set([subject, isPlain ? subject : setting])].map((path) => describe(path)?.label);
+  // The title names the subject and its setting, as in "Gossip · Ring". A demo's complete graph is left out.
+  const usualSetting = subject === 'protocol' ? 'topology' : 'environment';
+  const setting = subject === main ? usualSetting : main;
+  const omitsSetting =
+    view.subject !== undefined && setting === 'topology' && scenario.topology.id === 'complete';
+  const labels = [...new Set([subject, omitsSetting ? subject : setting])].map(
+    (path) => describe(path)?.label,
+  );
   const description = describe(subject)?.summary ?? '';
   // An example's description says how its runs differ, which an edit can make false.
   return example ? { ...example, description } : { title: scenario.title ?? labels.join(' · '), description };
@@ -165,6 +171,7 @@ export function leadingControls(module: ScenarioModule, count: number): string[]
 export function controlsOf(catalog: Catalog, { scenario, view }: PlaygroundDocument): readonly string[] {
   if (view.controls) return view.controls;
   const subject = subjectOf(scenario);
+  // The number of sliders for each module family.
   const counts: Record<string, number> = {
     [subject === 'protocol' ? 'network' : 'environment']: 2,
     [subject]: 3,

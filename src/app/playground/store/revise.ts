@@ -52,6 +52,10 @@ function withSecondChart(
   return { ...view, charts: [...new Set([...view.charts, ...defaultCharts(catalog, scenario)])].slice(0, 2) };
 }
 
+/**
+ * Keeps the view settings that still suit the new scenario: few for another environment or goal, and otherwise
+ * most.
+ */
 function reviseView(catalog: Catalog, document: PlaygroundDocument, scenario: Scenario): ViewSettings {
   const before = document.scenario;
   const { main, measured } = document.view;

@@ -90,7 +90,10 @@ export function isApplied(state: PlaygroundState, { set = {}, replace, crash }: 
   );
 }
 
-/** A suggestion is written for the example's settings. Under others, it keeps only what is still sure. */
+/**
+ * The text of an example's Try button. It was written for the example's settings, so after other changes its ", so
+ * that …" clause is dropped. If the user has moved the same slider, a verb such as "raise" becomes "set".
+ */
 export function wordSuggestion(state: PlaygroundState, suggestion: string, action: TryAction): string {
   const original = exampleOf(state.document)?.document.scenario;
   const changes = original ? scenarioDifferences(state.catalog, currentSettings(state), original) : [];

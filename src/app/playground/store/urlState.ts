@@ -33,13 +33,16 @@ export class UrlState {
   private readonly download: () => void;
   /** The fragment that stands for the current document, which stays in memory while another section is open. */
   private hash: string | null = null;
+  /** The document that the address stands for, or is being written for. */
   private written: PlaygroundDocument | null = null;
   /** The example or file that the current history entry started from. Another one gets its own entry. */
   private opened: PlaygroundDocument | null = null;
+  /** The id under which a document that is too large for a link is stored in the browser. */
   private storedId: string | null = null;
   /** How the run stood when the user left for another section. One that had ended starts again. */
-  private left: { options: OpenOptions; speed: number } | null = null;
+  private savedPlayback: { options: OpenOptions; speed: number } | null = null;
   private isReading = false;
+  /** Counts reads and departures, so that a read can tell that it has been superseded. */
   private visit = 0;
 
   constructor(controller: PlaygroundController, download: () => void) {
@@ -103,15 +106,16 @@ export class UrlState {
     if (!state.session) return;
     const { playing, ended, speed } = clock.status.getState();
     const isOver = ended || (state.reachedDuration && !playing);
-    this.left = { options: isOver ? {} : { time: clock.time, play: playing }, speed };
+    this.savedPlayback = { options: isOver ? {} : { time: clock.time, play: playing }, speed };
   }
 
   private async resume(): Promise<void> {
-    const { controller, left } = this;
+    const { controller, savedPlayback } = this;
     const { session, document, catalog } = controller.state;
     if (session) return void controller.beginRequest();
-    await controller.open(catalog.length > 0 ? document : defaultExample.document, left?.options);
-    if (left && controller.state.document === document) controller.clock.setSpeed(left.speed);
+    await controller.open(catalog.length > 0 ? document : defaultExample.document, savedPlayback?.options);
+    if (savedPlayback && controller.state.document === document)
+      controller.clock.setSpeed(savedPlayback.speed);
   }
 
   private setHash(hash: string): void {

@@ -21,7 +21,7 @@ function takeWorkers(): WorkerConnection<CheckRunner>[] {
   return workers;
 }
 
-/** Cancelling terminates the workers and rejects. */
+/** Runs a program's Check, spread over a pool of workers. Aborting `signal` terminates them and rejects. */
 export async function checkInWorkers(
   request: CheckRequest,
   onProgress: (progress: CheckProgress) => void,
@@ -36,6 +36,7 @@ export async function checkInWorkers(
       workers.map(({ remote }) => remote),
       onProgress,
     );
+    // Each guard makes the work reject if its worker fails or is closed.
     const report = await workers.reduce((call, worker) => worker.guard(call), work);
     idle.push(...workers);
     return report;

@@ -55,9 +55,11 @@ export class CodeEditor {
   }));
   private readonly controller: PlaygroundController;
   private draftId = '';
+  /** The source from which the draft's edits started, or which was last run. */
   private base = '';
-  private isShowing = false;
-  /** The program or built-in module that was running when the editor was last filled. */
+  /** True while the text came from `show`, and so must not overwrite the draft. */
+  private isTextUnsaved = false;
+  /** Identifies the program or built-in module that was running when the editor was last filled. See `findProgram`. */
   private followed = '';
   private checking = new AbortController();
   /** The counterexample on screen, and the document that was checked. */
@@ -65,7 +67,7 @@ export class CodeEditor {
 
   constructor(controller: PlaygroundController) {
     this.controller = controller;
-    draftStore.subscribe((drafts, previous) => this.keepInStep(drafts, previous));
+    draftStore.subscribe((drafts, previous) => this.syncWithOtherTabs(drafts, previous));
   }
 
   get state(): CodeState {
@@ -102,14 +104,14 @@ export class CodeEditor {
   edit(source: string): void {
     if (source === this.state.source) return;
     this.store.setState({ source, error: null });
-    this.isShowing = false;
+    this.isTextUnsaved = false;
     this.save();
   }
 
   /** Replaces the text without saving it, so that the draft is kept until the user edits this one. */
   show(source: string): void {
     this.store.setState({ source, error: null });
-    this.isShowing = true;
+    this.isTextUnsaved = true;
   }
 
   /** Runs a starter in its own scenario. */
@@ -147,7 +149,7 @@ export class CodeEditor {
       this.followed = `${family} ${source}`;
       await controller.open(document, { isRevision: !starter, play: !prefersReducedMotion() });
       this.base = source;
-      if (draftStore.getState().has(this.draftId) && !this.isShowing) this.save();
+      if (draftStore.getState().has(this.draftId) && !this.isTextUnsaved) this.save();
       this.store.setState({ error: null });
       return true;
     } catch (error) {
@@ -261,10 +263,10 @@ export class CodeEditor {
   }
 
   /** Shows what another tab types into the same draft, so that the next keystroke here does not overwrite it. */
-  private keepInStep(drafts: ReadonlyMap<string, Draft>, previous: ReadonlyMap<string, Draft>): void {
+  private syncWithOtherTabs(drafts: ReadonlyMap<string, Draft>, previous: ReadonlyMap<string, Draft>): void {
     const draft = drafts.get(this.draftId);
     if (!draft || draft === previous.get(this.draftId) || draft.source === this.state.source) return;
-    this.isShowing = false;
+    this.isTextUnsaved = false;
     this.store.setState({ family: draft.family, source: draft.source, error: null });
   }
 

@@ -1,4 +1,4 @@
-/** Separate from the editor itself, so that other views can ask about it without loading it. */
+/** Lets other views query a Playground's code editor without importing it, since its code is loaded on demand. */
 import type { PlaygroundController } from '../../store/controller.ts';
 
 interface OpenedEditor {

@@ -26,10 +26,12 @@ function placeAgents(count: number, top: number, { x, y, width, height }: Rect):
   return range(count).map((agent) => {
     if (agent === top) return { x: x + width / 2, y };
     if (top >= 0) {
-      const share = count === 2 ? 0.5 : (agent > top ? agent - 1 : agent) / (count - 2);
+      const placeInRow = agent > top ? agent - 1 : agent;
+      const share = count === 2 ? 0.5 : placeInRow / (count - 2);
       return { x: x + share * width, y: y + height };
     }
     const angle = (2 * Math.PI * (agent + 0.5)) / count;
+    // Four agents stand in the corners of the rectangle.
     const stretch = count === 4 ? Math.SQRT2 : 1;
     return {
       x: x + (width / 2) * (1 + stretch * Math.sin(angle)),
@@ -38,6 +40,7 @@ function placeAgents(count: number, top: number, { x, y, width, height }: Rect):
   });
 }
 
+/** Draws up to `MAX_DRAWN_AGENTS` agents inside `rect`, with a link for each of the `edges` between them. */
 export function drawDiagram(
   surface: Surface,
   palette: Palette,
@@ -55,6 +58,7 @@ export function drawDiagram(
   for (const { from, to } of edges) {
     if (from >= count || to >= count) continue;
     const [a, b] = [places[from], places[to]];
+    // A link between two agents of the bottom row curves below the agents between them.
     if (top >= 0 && from !== top && to !== top) {
       surface.path(line, (path) => {
         path.moveTo(a.x, a.y);

@@ -86,11 +86,12 @@ function drawHeading(surface: Surface, palette: Palette, column: Column, x: numb
 function drawBar(surface: Surface, palette: Palette, column: Column, bar: Measurement, rect: Rect): void {
   const { unit, parts, measurements } = column;
   const style = { fill: palette.ink, size: rect.width > 150 ? 20 : 13, bold: true };
-  const room = max(measurements, ({ value }) => textWidth(formatValue(value, unit), style)) ?? 0;
+  const valueWidth = max(measurements, ({ value }) => textWidth(formatValue(value, unit), style)) ?? 0;
   const largest = max(measurements, ({ value, interval }) => interval?.[1] ?? value) ?? 0;
-  // Shares of one whole have a common scale. Parts of a share are enlarged, in steps so that it holds still.
-  const limit = unit !== '%' ? largest : Math.max(parts.length > 0 ? 0 : 100, 25 * Math.ceil(largest / 25));
-  const scale = (value: number): number => (value > 0 ? (value / limit) * (rect.width - room - 6) : 0);
+  // A plain percentage has a scale up to 100. A stacked one is enlarged, in steps of 25 so that the scale seldom changes.
+  const percentLimit = Math.max(parts.length > 0 ? 0 : 100, 25 * Math.ceil(largest / 25));
+  const limit = unit === '%' ? percentLimit : largest;
+  const scale = (value: number): number => (value > 0 ? (value / limit) * (rect.width - valueWidth - 6) : 0);
   const { y, height } = rect;
   const middle = y + height / 2;
   const fillBar = (x: number, width: number, fill: string): void =>
@@ -157,9 +158,9 @@ export function drawRows(
   const isWide = size.width >= MIN_WIDE_WIDTH;
   const left = isWide ? NAME_WIDTH + DIAGRAM_WIDTH + 1.5 * GAP : SMALL_DIAGRAM_WIDTH + 10;
   const gap = isWide ? GAP : 10;
-  const pitch = (size.width - left + gap) / Math.max(1, columns.length);
+  const columnStep = (size.width - left + gap) / Math.max(1, columns.length);
   const headings = columns.map((column, i) =>
-    drawHeading(surface, palette, column, left + i * pitch, pitch - gap),
+    drawHeading(surface, palette, column, left + i * columnStep, columnStep - gap),
   );
   const top = Math.max(20, ...headings);
   const height = Math.min(MAX_ROW_HEIGHT, (size.height - top) / runs.length);
@@ -184,9 +185,9 @@ export function drawRows(
     const barTop = isWide ? y + (height - barHeight) / 2 : y + 35;
     columns.forEach((column, i) =>
       drawBar(surface, palette, column, column.measurements[row], {
-        x: left + i * pitch,
+        x: left + i * columnStep,
         y: barTop,
-        width: pitch - gap,
+        width: columnStep - gap,
         height: barHeight,
       }),
     );

@@ -21,13 +21,13 @@ import type { Projection } from '../../../views/network/draw/projection.ts';
 import type { Selection } from '../../../views/network/draw/selection.ts';
 import { captureSheet, findFreePoint, placeSheet, projectOnSheet, type Sheet } from './sheet.ts';
 
-/** As many as there are undo steps. */
+/** Drawings kept for undo and redo: one for each undo step. */
 const MAX_DRAWINGS = 100;
 const WEIGHTS_DROPPED = 'The edited graph has no weights or directions; runs ignore them anyway.';
 
 export type Tool = 'draw' | 'move' | 'erase' | 'partition';
 
-/** What the network view lends to its editor. */
+/** What the editor needs from the network view. */
 export interface EditorHost {
   model: NetworkModel;
   getFrame(): NetworkFrame;
@@ -48,6 +48,7 @@ export interface EditorState {
   pending: (Drawing & { edit: GraphEdit }) | null;
 }
 
+/** A graph, and the fixed coordinate system in which its positions are given. */
 interface Drawing {
   graph: DrawnGraph;
   sheet: Sheet;
@@ -56,7 +57,7 @@ interface Drawing {
 const afterNextPaint = (): Promise<void> =>
   new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
 
-/** Applies edits to the Playground's graph in order, each as one undo step, and holds the picture still meanwhile. */
+/** Applies edits to the Playground's graph in order, each as one undo step, and keeps the agents in place meanwhile. */
 export class NetworkEditor {
   readonly store = createStore<EditorState>(() => ({
     tool: 'draw',
@@ -83,9 +84,9 @@ export class NetworkEditor {
     if (this.obstacle) this.store.setState({ tool: 'partition' });
   }
 
-  /** Returns a function that gives the picture back to the view. */
+  /** Starts editing. The returned function ends it, and lets the view position the agents again. */
   attach(): () => void {
-    this.holdPicture();
+    this.pinPositions();
     const unsubscribe = this.controller.store.subscribe(({ session, selection }, previous) => {
       if (this.isOpening) return;
       if (session !== previous.session) {
@@ -149,7 +150,7 @@ export class NetworkEditor {
       sheet,
       graph: applyEdit(graph, { kind: 'move', agent, to: this.toPosition(point) }),
     };
-    this.holdPicture();
+    this.pinPositions();
   }
 
   /** Adds an agent at a free point, beside and linked to `linkTo` if that is given. */
@@ -204,14 +205,18 @@ export class NetworkEditor {
         ? agents.map((agent) => data.agentName(agent)).join(', ')
         : formatCount(agents.length, 'agent');
     this.store.setState({ marked: [] });
-    this.settle(this.controller.send({ do: 'partition', groups }), `Cut off ${subject} from the rest.`);
+    this.reportOutcome(
+      this.controller.send({ do: 'partition', groups }),
+      `Cut off ${subject} from the rest.`,
+    );
   }
 
   heal(): void {
-    this.settle(this.controller.send({ do: 'heal' }), 'Healed the network.');
+    this.reportOutcome(this.controller.send({ do: 'heal' }), 'Healed the network.');
   }
 
-  private settle(command: Promise<void>, outcome: string): void {
+  /** Reports a command's `outcome`, or its error. */
+  private reportOutcome(command: Promise<void>, outcome: string): void {
     command.then(
       () => this.report(outcome),
       (error) => this.report(errorText(error), true),
@@ -238,7 +243,8 @@ export class NetworkEditor {
     return { graph, sheet: captureSheet(projection, camera) };
   }
 
-  private holdPicture(): void {
+  /** Makes the view draw the agents at the drawing's positions, instead of fitting the layout to its size. */
+  private pinPositions(): void {
     const { preview } = this;
     this.host.model.setAdjustment((fitted, data, camera) => {
       const drawing = preview?.graph.agents.length === data.n ? preview : this.findDrawing(data);
@@ -246,6 +252,7 @@ export class NetworkEditor {
     });
   }
 
+  /** Restarts the run with the edited graph. A failure cancels the queued edits. */
   private async restart(change: GraphChange, drawing: Drawing): Promise<void> {
     const { controller, drawings } = this;
     const { catalog, draft, document: current, session } = controller.state;
@@ -290,6 +297,6 @@ export class NetworkEditor {
   private endPreview(): void {
     if (!this.preview) return;
     this.preview = null;
-    this.holdPicture();
+    this.pinPositions();
   }
 }

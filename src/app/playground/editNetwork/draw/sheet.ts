@@ -8,23 +8,28 @@ import { type Camera, type Projection, pointOnEdge } from '../../../views/networ
 /** The view may change by this much, as it does when the legend gains a line, before the picture is rescaled. */
 const SIZE_TOLERANCE = 40;
 const MIN_RADIUS = 9;
+/** An agent this far outside the view still counts as on screen. */
+const SCREEN_MARGIN = 20;
 const CURVE_SEGMENTS = 8;
 
-/** The picture at the first edit, without zoom. An agent's position is in its units, from its centre. */
+/**
+ * The coordinate system of an edited graph: the view as it was at the first edit, without zoom. An agent's
+ * position is in its units, from its centre. The other fields are those of `Projection`.
+ */
 export interface Sheet extends Size {
   extent: Size;
   curved: boolean;
   wrapBulge: number;
 }
 
-export function captureSheet(projection: Projection, { k }: Camera): Sheet {
+export function captureSheet(projection: Projection, { k: zoom }: Camera): Sheet {
   const { width, height, extent: size, curved, wrapBulge } = projection;
   return {
     width,
     height,
-    extent: { width: size.width / k, height: size.height / k },
+    extent: { width: size.width / zoom, height: size.height / zoom },
     curved,
-    wrapBulge: wrapBulge / k,
+    wrapBulge: wrapBulge / zoom,
   };
 }
 
@@ -59,7 +64,12 @@ export function projectOnSheet(
   const x = Float32Array.from(agents, (agent) => centre.x + agent.x * scale);
   const y = Float32Array.from(agents, (agent) => centre.y + agent.y * scale);
   const onScreen = Uint8Array.from(agents, (_, i) =>
-    Number(x[i] > -20 && x[i] < width + 20 && y[i] > -20 && y[i] < height + 20),
+    Number(
+      x[i] > -SCREEN_MARGIN &&
+        x[i] < width + SCREEN_MARGIN &&
+        y[i] > -SCREEN_MARGIN &&
+        y[i] < height + SCREEN_MARGIN,
+    ),
   );
   return {
     width,
@@ -100,6 +110,7 @@ export function linkAt(
 export function findFreePoint({ x, y, width, height, radius }: Projection, origin: Point): Point {
   const margin = 2 * radius + 10;
   const step = Math.max(4 * radius, Math.min(width, height) / Math.sqrt(x.length + 12));
+  // Tries 12 directions on each of up to 8 rings, and stops at the first ring that has enough room.
   let best = { point: origin, clearance: -1 };
   for (let ring = 1; ring <= 8 && best.clearance < 0.9 * step; ring++)
     for (const turn of range(0, 1, 1 / 12)) {

@@ -21,6 +21,10 @@ interface Renumbered {
   notice?: string;
 }
 
+/**
+ * Updates a parameter that holds one agent's index, a list of indices such as "0, 3", or a table with a column per
+ * agent.
+ */
 function renumberValue({ param, value }: Parameter, { edit, before, after }: GraphChange): Renumbered {
   const exists = (agent: number): boolean => agent >= 0 && agent < before.agents.length;
   if (param.kind === 'number' && exists(Number(value))) {
@@ -61,7 +65,7 @@ function renumberScenario(catalog: Catalog, scenario: Scenario, change: GraphCha
   return { scenario: result, notices };
 }
 
-/** Null if the command has lost its subject. */
+/** The command with its agents renumbered, or null if its agent, link or message may no longer exist. */
 function renumberCommand(command: Command, { edit, before }: GraphChange): Command | null {
   if (edit.kind === 'rename') return command;
   if (command.path?.startsWith('topology.') || (edit.kind === 'clear' && command.do === 'heal')) return null;

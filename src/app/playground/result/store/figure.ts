@@ -56,7 +56,10 @@ interface SeedReading extends Pick<Figure, 'value' | 'margin' | 'count' | 'span'
   isShare?: boolean;
 }
 
-/** The method of batch means, which allows for samples that depend on their predecessors. */
+/**
+ * Half the 95% interval of the mean between two sample rows, by the method of batch means, which allows for
+ * autocorrelated samples. NaN if it cannot be estimated.
+ */
 function batchMargin(window: TrailingWindow, from: number, to: number): number {
   const ends = range(BATCHES + 1).map((batch) => from + Math.round(((to - from) * batch) / BATCHES));
   const batches = range(BATCHES)
@@ -73,7 +76,7 @@ function batchMargin(window: TrailingWindow, from: number, to: number): number {
   return (quantile95(length - 1) * Math.sqrt((squares * length) / (length - 1))) / weight;
 }
 
-function readSeed(seed: SeedSource, chart: string, options: FigureOptions, runs: number): SeedReading {
+function readSeed(seed: SeedSource, chart: string, options: FigureOptions, seedCount: number): SeedReading {
   const { time, horizon, changes, minSamples } = options;
   const { metrics, series, current } = seed;
   const row = bisectRight(series.times, time) - 1;
@@ -81,7 +84,12 @@ function readSeed(seed: SeedSource, chart: string, options: FigureOptions, runs:
   if (row < 0 || column < 0) return missingFigure;
   const totals = chart.startsWith(RATE_PREFIX) && seriesOf(seed, metricOfChart(chart));
   if (totals) return { ...missingFigure, value: rateOf(totals, horizon, changes)[row] };
-  const window = trailingWindow(seed, chart, { seconds: options.window, runs, minSamples, changes });
+  const window = trailingWindow(seed, chart, {
+    seconds: options.window,
+    runs: seedCount,
+    minSamples,
+    changes,
+  });
   if (!window)
     return { ...missingFigure, value: current?.[column] ?? series.values[row * metrics.length + column] };
   const { value, from, span } = window.at(row);
@@ -120,10 +128,9 @@ export function measureFigure(seeds: readonly SeedSource[], chart: string, optio
   if (values.length < (span ? Math.ceil(MIN_SEED_SHARE * seeds.length) : seeds.length)) return figure;
   const value = mean(values) ?? NaN;
   const pooled = Math.hypot(...readings.map(({ margin }) => margin)) / readings.length;
+  const usesStudent = values.length >= MIN_SEEDS_FOR_STUDENT || (values.length > 1 && Number.isNaN(pooled));
   const margins = [
-    values.length >= MIN_SEEDS_FOR_STUDENT || (values.length > 1 && Number.isNaN(pooled))
-      ? estimate(values).half
-      : pooled,
+    usesStudent ? estimate(values).half : pooled,
     isShare ? shareMargin(value, count) : NaN,
   ].filter(Number.isFinite);
   return { ...figure, value, margin: margins.length > 0 ? Math.max(...margins) : NaN };

@@ -155,6 +155,7 @@ export function stateResult(
     .at(0);
   // Several runs reach different counts at one time.
   const counter = runs.length === 1 ? snapshot.describe(0, document.view.xAxis ?? '') : undefined;
+  // From the most specific wording to the most general. The first whose figures all have values is used.
   const statements = [
     preferred,
     findExampleStatement(catalog, document),
@@ -171,7 +172,7 @@ export function stateResult(
     const sentence = statement?.(...readings);
     if (seen.some(({ isStale }) => isStale)) return null;
     if (!sentence || !quoted.every(({ value }) => Number.isFinite(value))) continue;
-    // A total or a state has no window to restart, so under a new name it still owes much to the old setting.
+    // A metric without a trailing window still reflects the old setting, although the run is now named after the new one.
     return quoted.some(({ span, spansChange }) => spansChange || (!span && isRenamed(catalog, snapshot)))
       ? `${sentence} This includes the time before your change.`
       : sentence;

@@ -11,7 +11,7 @@ import { type Figure, measureFigure, missingFigure, type SeedSource } from './fi
 
 /** A live run within this share of the time axis behind the playhead counts as being there. */
 const MAX_LIVE_LAG = 0.01;
-/** Nobody compares a larger count with a picture. */
+/** Smaller counts can be checked against the picture, so the feed updates them as soon as they change. */
 const MAX_PICTURED_COUNT = 1000;
 
 export interface RunInput {

@@ -22,11 +22,11 @@ import {
 import type { PartLooks } from './partColours.ts';
 
 const LINE_POINTS = 48;
-/** Those that runs take last come first. */
+/** For a breakdown's parts. The colours that runs are least likely to use come first. */
 const PART_COLOURS: readonly Colour[] = [BLUE, OCHRE, CYAN, PURPLE, GREEN, ORANGE, 'live'];
 /** Parts in which nothing happens are grey. */
 const INACTIVE_PART = /^(?:idle|lost or in flight)/i;
-/** The names of laws against a parameter, where their own names speak of n. */
+/** Names of laws for an axis other than the number of agents. Their usual names mention n. */
 const PARAMETER_LAWS: Partial<Record<LawId, string>> = {
   log: 'Logarithmic',
   quadratic: 'Quadratic',

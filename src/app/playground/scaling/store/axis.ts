@@ -27,6 +27,11 @@ export type Axes = NonNullable<ScalingSettings['axes']>;
 export const isLogX = (axes: Axes): boolean => axes === 'log-x' || axes === 'log-log';
 export const isLogY = (axes: Axes): boolean => axes === 'log-y' || axes === 'log-log';
 
+function combineScales(hasLogX: boolean, hasLogY: boolean): Axes {
+  if (hasLogX) return hasLogY ? 'log-log' : 'log-x';
+  return hasLogY ? 'log-y' : 'linear';
+}
+
 export interface SweptAxis {
   parameter: ScenarioParameter<NumberParam>;
   range: SweepRange;
@@ -48,8 +53,7 @@ export function presentationFor(
 ): { show: Presentation; axes: Axes } {
   if (range && range.path !== 'agents') {
     const hasLogY = declared !== undefined && isLogY(declared);
-    const usual =
-      range.log && range.from > 0 ? (hasLogY ? 'log-log' : 'log-x') : hasLogY ? 'log-y' : 'linear';
+    const usual = combineScales(range.log && range.from > 0, hasLogY);
     return { show: 'value', axes: settings.axes ?? usual };
   }
   const show = presentationsOf(kind).find((one) => one === settings.show) ?? 'value';
@@ -57,7 +61,7 @@ export function presentationFor(
   // On a logarithmic x-axis alone, linear growth would look exponential.
   const mayBePower =
     kind === 'cost' || (kind === 'time' && show === 'value' && (laws?.includes('linear') ?? true));
-  const usual = mayBePower ? 'log-log' : isLinear ? 'linear' : 'log-x';
+  const usual = combineScales(mayBePower || !isLinear, mayBePower);
   return { show, axes: settings.axes ?? (show === 'value' ? declared : undefined) ?? usual };
 }
 
@@ -73,19 +77,24 @@ function sizeRange(
   return { path, from, to, steps, log: true };
 }
 
-function rangeOf(
-  settings: ScalingSettings,
+/** The range that the measure declares for this parameter, or else the default one. */
+function usualRange(
   plan: ScalingPlan,
   { against }: ScalingMeasure,
   parameter: ScenarioParameter<NumberParam>,
 ): SweepRange {
+  if (against?.path === parameter.path) return { steps: STEPS.min, log: false, ...against };
+  return parameter.path === 'agents' ? sizeRange(plan, parameter) : defaultRange(parameter);
+}
+
+function rangeOf(
+  settings: ScalingSettings,
+  plan: ScalingPlan,
+  measure: ScalingMeasure,
+  parameter: ScenarioParameter<NumberParam>,
+): SweepRange {
   const { path, param } = parameter;
-  const usual =
-    against?.path === path
-      ? { steps: STEPS.min, log: false, ...against }
-      : path === 'agents'
-        ? sizeRange(plan, parameter)
-        : defaultRange(parameter);
+  const usual = usualRange(plan, measure, parameter);
   const within = (limit: number): number => Math.min(param.max, Math.max(param.min, limit));
   return {
     path,
@@ -113,7 +122,8 @@ function axisOf(range: SweepRange, param: NumberParam): Axis {
 function nearestSize({ sizeForm }: ScalingPlan, { min, max }: NumberParam, n: number): number {
   const { step, offset } = sizeForm ?? { step: 1, offset: 0 };
   const size = offset + step * Math.round((n - offset) / step);
-  return size < min ? size + step : size > max ? size - step : size;
+  if (size < min) return size + step;
+  return size > max ? size - step : size;
 }
 
 /** Values that continue an axis to the parameter's present value, and towards the ends of its slider. */
@@ -134,6 +144,7 @@ export function furtherValues(
   );
 }
 
+/** Chooses the parameter to sweep, its values, and the value beyond them for which a prediction is made. */
 export function sweptAxis(
   settings: ScalingSettings,
   plan: ScalingPlan,
@@ -153,12 +164,11 @@ export function sweptAxis(
     const next = Number(
       (EXTRAPOLATION[range.log ? 'log' : 'linear'] * Math.max(...axis.values)).toPrecision(3),
     );
-    const beyond =
-      next > range.to && next <= param.max && (param === found.param || next < 1)
-        ? param.integer
-          ? Math.round(next)
-          : next
-        : undefined;
+    // On an axis of shares, a value of 1 or more would mean a count.
+    const keepsMeaning = param === found.param || next < 1;
+    const canPredict = next > range.to && next <= param.max && keepsMeaning;
+    const rounded = param.integer ? Math.round(next) : next;
+    const beyond = canPredict ? rounded : undefined;
     return {
       parameter,
       range,
@@ -168,16 +178,16 @@ export function sweptAxis(
     };
   }
 
-  const toForm = (n: number): number => nearestSize(plan, param, n);
-  const values = ascending(axis.values.map(toForm));
+  const toAllowedSize = (n: number): number => nearestSize(plan, param, n);
+  const values = ascending(axis.values.map(toAllowedSize));
   const largest = values[values.length - 1];
   const factor = EXTRAPOLATION[isLogX(presentationFor(settings, measure).axes) ? 'log' : 'linear'];
-  const beyond = toForm(Math.min(param.max, factor * largest));
+  const beyond = toAllowedSize(Math.min(param.max, factor * largest));
   return {
     parameter,
     range,
     axis: { ...axis, values },
     beyond: beyond > largest ? beyond : undefined,
-    grid: ascending([...values, ...gridOf(beyond).map(toForm), beyond]),
+    grid: ascending([...values, ...gridOf(beyond).map(toAllowedSize), beyond]),
   };
 }

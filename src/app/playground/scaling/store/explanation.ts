@@ -32,7 +32,10 @@ interface ExplainedRuns extends DesignRuns {
   alike?: readonly DesignRuns[];
 }
 
-/** A supported mechanism is preferred, unless the breakdown `wanted` adds up. */
+/**
+ * Finds the cause of a curve's shape: a declared mechanism that the runs support, or else the leading part of a
+ * breakdown. If the user has chosen the breakdown `wanted` and its parts add up, only that is used.
+ */
 export function explain(runs: ExplainedRuns, { format, better }: Subject, wanted?: string): Explanation {
   const { measure, declared, path, shape, samples, alike } = runs;
   const breakdowns = countBreakdowns(declared, measure, samples);

@@ -12,6 +12,7 @@ const MAX_CACHED = 50;
 /** A fit takes tens of milliseconds, and the view is redrawn for every batch of results. */
 const cache = new Map<string, ScalingFit | null>();
 
+/** The curve with the scaling laws fitted to it. `fit` is null if none can be fitted. */
 export function withFit<Curve extends ScalingCurve>(curve: Curve, options: FitOptions): Curve {
   const key = JSON.stringify([options, curve.points]);
   if (!cache.has(key)) cache.set(key, fitIfPossible(curve.measurements, options));
@@ -19,7 +20,7 @@ export function withFit<Curve extends ScalingCurve>(curve: Curve, options: FitOp
   return { ...curve, fit: cache.get(key) };
 }
 
-/** The fit of a simulated curve, whose law must also hold against the reference laws. */
+/** Like `withFit`, for a simulated curve: a clear winner is also compared with `REFERENCE_LAWS`. */
 export function withWeighedFit<Curve extends ScalingCurve>(curve: Curve, options: FitOptions): Curve {
   const { fit } = withFit(curve, options);
   if (fit?.verdict !== 'clear') return { ...curve, fit };

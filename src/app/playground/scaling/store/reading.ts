@@ -47,6 +47,7 @@ function nameSize({ catalog, variants }: ScalingSetup, n?: number): string {
   return n === 1 ? (size?.one ?? 'agent') : (size?.many ?? 'agents');
 }
 
+/** The names and number formats with which sentences refer to the measure and the swept parameter. */
 export function subjectOf(setup: ScalingSetup): Subject {
   const { measure, settings } = setup;
   const { path, param } = setup.parameter;
@@ -60,7 +61,8 @@ export function subjectOf(setup: ScalingSetup): Subject {
   const format = (at: number): string =>
     param.percent ? formatQuantity(Number((100 * at).toPrecision(6)), '%') : formatQuantity(at, param.unit);
   // "30% packet loss" and "3 Byzantine agents", but "fanout 3".
-  const isAmount = param.percent || (param.integer && !param.unit && /^[\w ]+[^s]s$/.test(name));
+  const isPlural = /^[\w ]+[^s]s$/.test(name);
+  const isAmount = param.percent || (param.integer && !param.unit && isPlural);
   const endsInSymbol = / \S$/.test(name);
   const formatSize = (at: number): string =>
     isAmount
@@ -103,7 +105,10 @@ export function simulatedCurves(setup: ScalingSetup, results: readonly Measureme
   });
 }
 
-/** All sizes share their seeds, so further sizes do not make a limit surer than the last point is. */
+/**
+ * Widens the interval of a fitted plateau to at least the last point's margin. All sizes share their seeds, so
+ * their errors are correlated and the fit alone is overconfident.
+ */
 function withWiderLimit(curve: SimulatedCurve, bounds: Bounds = {}): SimulatedCurve {
   const { fit, points } = curve;
   const [best, ...others] = fit?.fits ?? [];

@@ -39,6 +39,7 @@ export interface PlannedVariant extends Variant {
   plan: ScalingPlan;
   /** The chosen measure as this run's modules declare it. */
   measure: ScalingMeasure;
+  /** What its modules declare along the swept axis, such as a formula and what stays fixed. */
   along: AxisPlan;
   /** False if the run does not have the swept parameter. */
   isSwept: boolean;

@@ -32,9 +32,10 @@ export function listFaultPeriods(fault: ScenarioModule, run: RunSpec, until: num
   const periods: Period[] = [];
   let time = Number(read('atSeconds'));
   do {
-    const last = Number(read('untilSeconds', time)) || Infinity;
-    if (time >= last) break;
-    const end = Math.min(last, time + (Number(read('lastsSeconds', time)) || Infinity));
+    // For `untilSeconds` and `lastsSeconds`, 0 means no limit.
+    const stopTime = Number(read('untilSeconds', time)) || Infinity;
+    if (time >= stopTime) break;
+    const end = Math.min(stopTime, time + (Number(read('lastsSeconds', time)) || Infinity));
     periods.push({ time, end });
     if (schedule === 'once') break;
     const from = timing === 'start-to-start' ? time : end;
