@@ -6,7 +6,7 @@ import type { GroundTruth } from '../shared/averaging/convergence.ts';
 
 const MAX_SHOWN_AGENTS = 50;
 const MAX_RECEIPTS = 100;
-/** In a larger group, a few lines say little. */
+/** Above this size the picture is omitted, because the shown agents are too small a sample. */
 const MAX_AGENTS = 1000;
 /** The room after the lines for the name of the mean, as a share of their length. */
 const LABEL_MARGIN = 0.25;
@@ -49,6 +49,7 @@ function traceEstimate(receipts: readonly Receipt[], estimate: number, host: Hos
   if (receipts.length < MAX_RECEIPTS) positions.push([0, receipts.at(0)?.before ?? estimate]);
   for (const [index, { time, before, after }] of receipts.entries()) {
     const previous = receipts[index - 1]?.time ?? 0;
+    // Simultaneous receipts share one slope.
     if (index > 0 && previous === time) positions.pop();
     else positions.push([Math.max(previous, time - host.expectedLatencySeconds), before]);
     positions.push([time, after]);
@@ -56,7 +57,10 @@ function traceEstimate(receipts: readonly Receipt[], estimate: number, host: Hos
   return { positions: [...positions, [host.now, estimate]], style: ESTIMATE, look: 'thin' };
 }
 
-/** Of the agents' first receipts, the one that moved an estimate furthest. One of several at once is left out. */
+/**
+ * The receipt to draw large: of each agent's first receipt, the one that moved its estimate furthest. An
+ * agent is skipped if its first two receipts were simultaneous or its history has been truncated.
+ */
 function findExample(histories: readonly Receipt[][]): Receipt | undefined {
   const move = ({ before, after }: Receipt): number => Math.abs(after - before);
   return histories

@@ -1,7 +1,7 @@
 import type { Host } from '../../../../contract/host.ts';
 import type { Detail } from '../../../../contract/inspection.ts';
 import { fields } from '../../shared/details.ts';
-import { NO_PROPOSAL, REPORT, RESEND_REQUEST, type State } from './state.ts';
+import { NO_PROPOSAL, REPORT, RESEND_REQUEST, roundOf, type State, voteOf } from './state.ts';
 
 export function inspect(
   { agents, decisions }: State,
@@ -20,8 +20,8 @@ export function inspect(
 }
 
 export function describeMessage(kind: number, packed: number): Detail[] {
-  const round = Math.floor(packed / 4);
+  const round = roundOf(packed);
   if (kind === RESEND_REQUEST) return fields({ 'From round': round });
-  const value = packed % 4;
+  const value = voteOf(packed);
   return fields({ Round: round, Value: value === NO_PROPOSAL ? 'none' : value });
 }

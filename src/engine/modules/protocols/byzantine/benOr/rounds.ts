@@ -6,10 +6,14 @@ import {
   type BenOr,
   getTally,
   NO_PROPOSAL,
+  packVote,
   PROPOSAL,
   REPORT,
   RESEND_REQUEST,
+  roundOf,
+  stepIndexOf,
   type StepTally,
+  voteOf,
 } from './state.ts';
 
 const MESSAGE_BYTES = 16;
@@ -34,8 +38,7 @@ export function broadcastStep(benOr: BenOr, agent: number, step: number, value: 
   const { state, host, n } = benOr;
   const self = state.agents[agent];
   host.log?.followed(agent, step === REPORT ? RULES.report : RULES.propose);
-  self.sentValues[2 * (self.round - 1) + step] = value;
-  const roundBase = self.round * 4;
+  self.sentValues[stepIndexOf(self.round, step)] = value;
   state.sent += n - 1;
   let side: Uint8Array | null = null;
   let vote = value;
@@ -44,18 +47,18 @@ export function broadcastStep(benOr: BenOr, agent: number, step: number, value: 
   else if (host.byzantine[agent] === LYING)
     vote = 1 - (value === NO_PROPOSAL ? host.chance.at(agent).below(2) : value);
   for (let to = 0; to < n; to++) {
-    const packed = roundBase + (side === null ? vote : side[to]);
+    const packed = packVote(self.round, side === null ? vote : side[to]);
     if (to !== agent) host.route(agent, to, step, packed, undefined, MESSAGE_BYTES);
   }
-  handleVote(benOr, agent, agent, step, roundBase + value);
+  handleVote(benOr, agent, agent, step, packVote(self.round, value));
 }
 
 /** Counts a vote for the current round or a later one. */
 export function handleVote(benOr: BenOr, agent: number, from: number, step: number, packed: number): void {
   const { state, rules } = benOr;
   const self = state.agents[agent];
-  const round = Math.floor(packed / 4);
-  const value = packed - 4 * round;
+  const round = roundOf(packed);
+  const value = voteOf(packed);
   if (round < self.round || value > NO_PROPOSAL) return;
   const tally = getTally(benOr, self, round, step);
   if (!rules.isNewVote(tally.senders, from)) return;
@@ -69,7 +72,7 @@ export function handleVote(benOr: BenOr, agent: number, from: number, step: numb
 function advance(benOr: BenOr, agent: number): void {
   const { state, rules, n, t, host } = benOr;
   const self = state.agents[agent];
-  if (self.finished || self.sentValues[2 * (self.round - 1) + self.step] === undefined) return;
+  if (self.finished || self.sentValues[stepIndexOf(self.round, self.step)] === undefined) return;
   const tally = getTally(benOr, self, self.round, self.step);
   if (tally.count < rules.quorum(n, t)) return;
   state.decisions.lastProgressAt = host.now;
@@ -119,7 +122,7 @@ export function requestResend({ state, host, n }: BenOr, agent: number): void {
   if (finished) return;
   state.sent += n - 1;
   for (let to = 0; to < n; to++)
-    if (to !== agent) host.route(agent, to, RESEND_REQUEST, round * 4, undefined, MESSAGE_BYTES);
+    if (to !== agent) host.route(agent, to, RESEND_REQUEST, packVote(round, 0), undefined, MESSAGE_BYTES);
 }
 
 /** Resends this agent's votes, starting at the requested round. */
@@ -130,11 +133,13 @@ export function handleResendRequest(
   packed: number,
 ): void {
   const { sentValues } = state.agents[agent];
-  const first = 2 * (Math.floor(packed / 4) - 1);
+  const first = stepIndexOf(roundOf(packed), REPORT);
   for (let i = Math.max(0, first); i < Math.min(sentValues.length, first + MAX_RESENT_STEPS); i++) {
     if (sentValues[i] === undefined) continue;
     const vote = host.byzantine[agent] === EQUIVOCATING ? to % 2 : sentValues[i];
     state.sent += 1;
-    if (n > 1) host.route(agent, to, i % 2, (Math.floor(i / 2) + 1) * 4 + vote, undefined, MESSAGE_BYTES);
+    const round = Math.floor(i / 2) + 1;
+    const step = i % 2;
+    if (n > 1) host.route(agent, to, step, packVote(round, vote), undefined, MESSAGE_BYTES);
   }
 }

@@ -23,13 +23,21 @@ export const params = {
 
 export type Values = ValuesOf<typeof params>;
 
-/** Message kinds. The first two are also the steps of a round. A message's value is 4 × round + vote. */
+/** Message kinds. The first two are also the steps of a round. */
 export const REPORT = 0;
 export const PROPOSAL = 1;
 export const RESEND_REQUEST = 2;
 
 /** A vote is 0, 1 or this, the paper's "?". */
 export const NO_PROPOSAL = 2;
+
+/** A message's value holds a round and a vote. A resend request uses only the round. */
+export const packVote = (round: number, vote: number): number => 4 * round + vote;
+export const roundOf = (packed: number): number => Math.floor(packed / 4);
+export const voteOf = (packed: number): number => packed % 4;
+
+/** Numbers the steps of all rounds from 0. Rounds start at 1 and have two steps each. */
+export const stepIndexOf = (round: number, step: number): number => 2 * (round - 1) + step;
 
 /** The messages received in one step of one round. */
 export interface StepTally {
@@ -45,7 +53,7 @@ export interface Agent {
   value: number;
   /** The tallies of both steps, for the current round and later ones. */
   rounds: Map<number, [StepTally, StepTally]>;
-  /** The votes that this agent has sent, indexed by 2 × (round - 1) + step. */
+  /** The votes that this agent has sent, indexed by `stepIndexOf`. */
   sentValues: number[];
   /** Set once the agent has decided and has taken part long enough for the others to decide. */
   finished: boolean;
@@ -64,7 +72,9 @@ export interface BenOr {
   readonly values: Values;
   readonly rules: Rules;
   readonly n: number;
+  /** The number of faults tolerated. The UI calls it f. */
   readonly t: number;
+  /** True for protocol B, false for protocol A. */
   readonly byzantine: boolean;
 }
 

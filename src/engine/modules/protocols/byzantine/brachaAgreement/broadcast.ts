@@ -10,8 +10,11 @@ import {
   DECIDE_FLAG,
   ECHO,
   INITIAL,
+  packMessage,
   READY,
   RESEND_REQUEST,
+  STEPS_PER_ROUND,
+  unpackMessage,
 } from './state.ts';
 
 const MESSAGE_BYTES = 16;
@@ -25,14 +28,14 @@ const KIND_MULTIPLIER = 1_099_511_627_776;
  */
 export function broadcast(bracha: Bracha, agent: number, stepIndex: number, value: number): void {
   const { host, n } = bracha;
-  const message = broadcastId(n, stepIndex, agent) * 4;
+  const id = broadcastId(n, stepIndex, agent);
   if (host.byzantine[agent] === EQUIVOCATING) {
     const side = fixedSplit(host);
-    const flag = stepIndex % 3 === 2 ? DECIDE_FLAG : 0;
-    sendToAll(bracha, agent, INITIAL, (to) => message + flag + side[to], message + value);
+    const flag = stepIndex % STEPS_PER_ROUND === 2 ? DECIDE_FLAG : 0;
+    sendToAll(bracha, agent, INITIAL, (to) => packMessage(id, flag + side[to]), packMessage(id, value));
     return;
   }
-  const sentMessage = message + (host.byzantine[agent] === LYING ? value ^ 1 : value);
+  const sentMessage = packMessage(id, host.byzantine[agent] === LYING ? value ^ 1 : value);
   sendToAll(bracha, agent, INITIAL, () => sentMessage, sentMessage);
 }
 
@@ -44,7 +47,7 @@ function sendToAll(
   messageFor: (to: number) => number,
   recorded: number,
 ): void {
-  const round = Math.floor(recorded / 4 / n / 3);
+  const round = Math.floor(unpackMessage(n, recorded).stepIndex / STEPS_PER_ROUND);
   let sent = state.agents[agent].sentByRound[round];
   if (sent === undefined) {
     sent = [];
@@ -87,8 +90,7 @@ export function handleBroadcastMessage(
   message: number,
 ): number {
   const { n, t } = bracha;
-  const id = Math.floor(message / 4);
-  const value = message - 4 * id;
+  const { id, origin, vote: value } = unpackMessage(n, message);
   const instance = getInstance(bracha, agent, id);
   if (kind === ECHO && !hasAgent(instance.echoes, from)) {
     addAgent(instance.echoes, from);
@@ -98,7 +100,7 @@ export function handleBroadcastMessage(
     instance.readyCounts[value] += 1;
   }
   const hasEchoQuorum = 2 * instance.echoCounts[value] > n + t;
-  const isInitial = kind === INITIAL && from === id % n;
+  const isInitial = kind === INITIAL && from === origin;
   if (!instance.echoed && (isInitial || hasEchoQuorum || instance.readyCounts[value] > t)) {
     instance.echoed = true;
     sendVote(bracha, agent, ECHO, message);
@@ -128,15 +130,15 @@ function countOwnVote(set: Uint32Array, counts: number[], agent: number, value: 
 function sendVote(bracha: Bracha, agent: number, kind: number, message: number): void {
   const { host, n } = bracha;
   const behaviour = host.byzantine[agent];
-  const isOriginByzantine = host.byzantine[Math.floor(message / 4) % n] !== HONEST;
+  const isOriginByzantine = host.byzantine[unpackMessage(n, message).origin] !== HONEST;
   if (
     (behaviour === EQUIVOCATING || behaviour === LYING) &&
     (isOriginByzantine || host.chance.at(agent).flip(0.2))
   ) {
     const side = fixedSplit(host);
-    const base = message - (message & 1);
+    const withoutBit = message - (message & 1);
     for (const sentKind of kind === ECHO ? [ECHO, READY] : [kind])
-      sendToAll(bracha, agent, sentKind, (to) => base + side[to], message);
+      sendToAll(bracha, agent, sentKind, (to) => withoutBit + side[to], message);
     return;
   }
   sendToAll(bracha, agent, kind, () => message, message);

@@ -29,6 +29,7 @@ import {
   params,
   RESEND_REQUEST,
   type State,
+  stepIndexOf,
   type Values,
 } from './state.ts';
 import { agreementScaling } from '../shared/scaling.ts';
@@ -82,7 +83,7 @@ export const brachaAgreement: Protocol<typeof params, State> = defineProtocol<ty
     getAgent: (state, agent) => state.agents[agent],
     getStep({ agents }, agent) {
       const { steps, round, step } = agents[agent];
-      return { name: `step ${step + 1}`, votes: steps[3 * (round - 1) + step]?.count ?? 0 };
+      return { name: `step ${step + 1}`, votes: steps[stepIndexOf(round, step)]?.count ?? 0 };
     },
   }),
 

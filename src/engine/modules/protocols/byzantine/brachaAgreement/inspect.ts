@@ -1,7 +1,7 @@
 import type { Host } from '../../../../contract/host.ts';
 import type { Detail } from '../../../../contract/inspection.ts';
 import { fields } from '../../shared/details.ts';
-import { DECIDE_FLAG, RESEND_REQUEST, type State } from './state.ts';
+import { DECIDE_FLAG, RESEND_REQUEST, type State, stepIndexOf } from './state.ts';
 
 export function inspect(
   { agents, decisions }: State,
@@ -10,7 +10,7 @@ export function inspect(
   agent: number,
 ): Detail[] {
   const { round, step, steps } = agents[agent];
-  const votes = steps.at(3 * (round - 1) + step);
+  const votes = steps.at(stepIndexOf(round, step));
   return fields({
     'Initial value': decisions.inputs[agent],
     Step: step + 1,

@@ -2,7 +2,17 @@
 
 import { COIN_RULE, commonCoin, decide, flipCoin, recordRoundEnd } from '../shared/binaryAgreement.ts';
 import { broadcast, handleBroadcastMessage } from './broadcast.ts';
-import { type Bracha, broadcastId, DECIDE_FLAG, INITIAL, type StepTally } from './state.ts';
+import {
+  type Bracha,
+  broadcastId,
+  DECIDE_FLAG,
+  INITIAL,
+  packMessage,
+  stepIndexOf,
+  STEPS_PER_ROUND,
+  type StepTally,
+  unpackMessage,
+} from './state.ts';
 
 export const RULES = {
   vote: { when: 'A step begins', action: 'Reliably broadcast your vote, with Echo and Ready.' },
@@ -26,9 +36,9 @@ export function broadcastStep(bracha: Bracha, agent: number, value: number): voi
   const { n, state, host } = bracha;
   host.log?.followed(agent, RULES.vote);
   const { round, step } = state.agents[agent];
-  const stepIndex = 3 * (round - 1) + step;
+  const stepIndex = stepIndexOf(round, step);
   broadcast(bracha, agent, stepIndex, value);
-  handleMessage(bracha, agent, agent, INITIAL, broadcastId(n, stepIndex, agent) * 4 + value);
+  handleMessage(bracha, agent, agent, INITIAL, packMessage(broadcastId(n, stepIndex, agent), value));
 }
 
 /** Passes a message to the broadcast layer. A delivered vote is held until it can be validated. */
@@ -41,9 +51,8 @@ export function handleMessage(
 ): void {
   const value = handleBroadcastMessage(bracha, agent, from, kind, message);
   if (value < 0) return;
-  const id = Math.floor(message / 4);
-  const stepIndex = Math.floor(id / bracha.n);
-  getTally(bracha, agent, stepIndex).pending.push({ from: id % bracha.n, value });
+  const { stepIndex, origin } = unpackMessage(bracha.n, message);
+  getTally(bracha, agent, stepIndex).pending.push({ from: origin, value });
   // Newly validated votes may justify pending votes of the next step, and so on.
   for (let i = stepIndex; i < bracha.state.agents[agent].steps.length; i++)
     if (!validate(bracha, agent, i) && i > stepIndex) break;
@@ -74,7 +83,7 @@ function isValid(bracha: Bracha, agent: number, stepIndex: number, value: number
   const { count, counts } = getTally(bracha, agent, stepIndex - 1);
   const bit = value & 1;
   const needed = n - t;
-  const stepInRound = stepIndex % 3;
+  const stepInRound = stepIndex % STEPS_PER_ROUND;
   if (value >= DECIDE_FLAG && stepInRound !== 2) return false;
   if (count < needed) return false;
   // Step 2: the majority of n - t votes, with ties going to 0.
@@ -92,15 +101,18 @@ function isValid(bracha: Bracha, agent: number, stepIndex: number, value: number
   const unmarked = counts[0] + counts[1];
   const coinPossible =
     unmarked + Math.min(t, counts[DECIDE_FLAG]) + Math.min(t, counts[DECIDE_FLAG + 1]) >= needed;
-  return coinPossible && (values.coin === 'local' || commonCoin(state.decisions, stepIndex / 3) === bit);
+  return (
+    coinPossible &&
+    (values.coin === 'local' || commonCoin(state.decisions, stepIndex / STEPS_PER_ROUND) === bit)
+  );
 }
 
 /** Completes the current step once it has n - t validated votes. */
 function advance(bracha: Bracha, agent: number): void {
-  const { state, host, values, n, t } = bracha;
+  const { state, host, n, t } = bracha;
   const self = state.agents[agent];
   if (self.finished) return;
-  const { count, counts } = getTally(bracha, agent, 3 * (self.round - 1) + self.step);
+  const { count, counts } = getTally(bracha, agent, stepIndexOf(self.round, self.step));
   if (count < n - t) return;
   state.decisions.lastProgressAt = host.now;
   if (self.step === 0) {
@@ -118,6 +130,13 @@ function advance(bracha: Bracha, agent: number): void {
     broadcastStep(bracha, agent, 2 * counts[best] > n ? DECIDE_FLAG + best : self.value);
     return;
   }
+  finishRound(bracha, agent, counts);
+}
+
+/** Step 3: adopts or decides a flagged value, or else flips a coin, and starts the next round. */
+function finishRound(bracha: Bracha, agent: number, counts: StepTally['counts']): void {
+  const { state, host, values, t } = bracha;
+  const self = state.agents[agent];
   const best = counts[DECIDE_FLAG + 1] > counts[DECIDE_FLAG] ? 1 : 0;
   const flagged = counts[DECIDE_FLAG + best];
   if (state.decisions.decided[agent] >= 0 && self.round > state.decisions.decidedInRound[agent]) {

@@ -2,7 +2,7 @@ import { HONEST } from '../../../../contract/host.ts';
 import type { MatrixCell, MatrixScene, Scene, SceneStyle } from '../../../../contract/scene.ts';
 import { agentRows, listShownAgents } from '../../shared/agentRows.ts';
 import { bitStyle, roundsScene } from '../shared/roundsScene.ts';
-import { type Bracha, broadcastId, DECIDE_FLAG } from './state.ts';
+import { type Bracha, broadcastId, DECIDE_FLAG, stepIndexOf } from './state.ts';
 
 const ECHOED: SceneStyle = { label: '', colour: 'green', pale: true };
 const READIED: SceneStyle = { label: '', colour: 'purple', pale: true };
@@ -32,7 +32,7 @@ function broadcastsScene(bracha: Bracha): MatrixScene {
   const rows = agentRows(host, (agent) => {
     const { round, step, finished } = state.agents[agent];
     return {
-      cells: origins.map((origin) => describeVote(bracha, agent, 3 * (round - 1) + step, origin)),
+      cells: origins.map((origin) => describeVote(bracha, agent, stepIndexOf(round, step), origin)),
       note: finished ? 'finished' : `round ${round}, step ${step + 1}`,
     };
   });

@@ -6,7 +6,7 @@ import { maxFaulty } from '../shared/quorums.ts';
 export const params = binaryAgreementParams;
 export type Values = ValuesOf<typeof params>;
 
-/** Message kinds. Except in a resend request, a message's value is 4 × broadcast id + vote. */
+/** Message kinds. A resend request's value is a zero-based round. The others use `packMessage`. */
 export const INITIAL = 0;
 export const ECHO = 1;
 export const READY = 2;
@@ -42,9 +42,9 @@ export interface Agent {
   value: number;
   /** Keyed by `broadcastId`. */
   instances: Map<number, BroadcastInstance>;
-  /** Indexed by step index, which is 3 × (round - 1) + step. */
+  /** Indexed by `stepIndexOf`. */
   steps: StepTally[];
-  /** The messages sent in each round, as kind × 2⁴⁰ + value. */
+  /** The messages sent in each zero-based round, kept for retransmission as kind × 2⁴⁰ + value. */
   sentByRound: number[][];
   finished: boolean;
 }
@@ -55,11 +55,13 @@ export interface State {
   sent: number;
 }
 
+/** The context that every handler receives. */
 export interface Bracha {
   readonly state: State;
   readonly host: Host;
   readonly values: Values;
   readonly n: number;
+  /** The number of faults tolerated. The UI calls it f. */
   readonly t: number;
 }
 
@@ -81,5 +83,18 @@ export const createState = (host: Host, values: Values): State => {
 export const faultThreshold = (n: number, values: Values): number =>
   values.tolerated > 0 ? Math.min(values.tolerated, Math.max(0, n - 2)) : maxFaulty(n);
 
+export const STEPS_PER_ROUND = 3;
+
+/** Numbers the steps of all rounds from 0. Rounds start at 1. */
+export const stepIndexOf = (round: number, step: number): number => STEPS_PER_ROUND * (round - 1) + step;
+
 /** Identifies a broadcast by its step index and its origin. */
 export const broadcastId = (n: number, stepIndex: number, origin: number): number => stepIndex * n + origin;
+
+/** A message's value holds a broadcast id and a vote, which may include DECIDE_FLAG. */
+export const packMessage = (id: number, vote: number): number => 4 * id + vote;
+
+export function unpackMessage(n: number, message: number) {
+  const id = Math.floor(message / 4);
+  return { id, stepIndex: Math.floor(id / n), origin: id % n, vote: message % 4 };
+}

@@ -26,8 +26,17 @@ import { brachaBroadcastDemo } from '../demos.ts';
 import { reliableBroadcastScaling } from '../shared/scaling.ts';
 import { glyphs, measureQuorums, RULES } from './explanation.ts';
 import { describeMessage, inspect } from './inspect.ts';
-import { clearInstances, createState, recordSender, type State, thresholds, VERSIONS } from './state.ts';
+import {
+  clearInstances,
+  clearSenders,
+  createState,
+  recordSender,
+  type State,
+  thresholds,
+  VERSIONS,
+} from './state.ts';
 
+/** Message kinds. A message's value is 2 × item slot + version, where the version indexes VERSIONS. */
 const INITIAL = 0;
 const ECHO = 1;
 const READY = 2;
@@ -67,16 +76,11 @@ export const bracha = defineProtocol<Record<string, never>, State>({
       read(state, host) {
         const slot = newestSlot(host);
         return perAgent(host, (agent) => {
+          if (slot < 0) return 0;
           const index = agent * host.items.capacity + slot;
-          return slot < 0
-            ? 0
-            : state.delivered[index]
-              ? 3
-              : state.readied[index]
-                ? 2
-                : state.echoed[index]
-                  ? 1
-                  : 0;
+          if (state.delivered[index]) return 3;
+          if (state.readied[index]) return 2;
+          return state.echoed[index] ? 1 : 0;
         });
       },
     },
@@ -165,9 +169,7 @@ export const bracha = defineProtocol<Record<string, never>, State>({
     clearAgent(state.reported, host, agent);
     const slots = Array.from({ length: host.items.capacity }, (_, slot) => slot);
     clearInstances(state, host, slots, [agent]);
-    const words = (host.n + 31) >> 5;
-    for (const rows of [...state.echoSenders, ...state.readySenders])
-      rows?.fill(0, agent * words, (agent + 1) * words);
+    clearSenders(state, host.n, agent);
   },
 
   retired(state, host, _values, slot) {
@@ -202,9 +204,10 @@ function send(
  */
 function sendToAll(host: Host, from: number, kind: number, slot: number, version: number): void {
   const behaviour = host.byzantine[from];
+  const claimed = behaviour === LYING ? 1 - version : version;
   for (let to = 0; to < host.n; to++) {
     if (to === from) continue;
-    const sentVersion = behaviour === EQUIVOCATING ? to & 1 : behaviour === LYING ? 1 - version : version;
+    const sentVersion = behaviour === EQUIVOCATING ? to & 1 : claimed;
     send(host, from, to, kind, slot, sentVersion, host.items.bytes[slot]);
   }
 }

@@ -48,6 +48,9 @@ export function thresholds(n: number): { echo: number; amplify: number; deliver:
   return { echo: Math.floor((n + f) / 2) + 1, amplify: f + 1, deliver: 2 * f + 1 };
 }
 
+/** A row of a sender matrix has one bit per agent, in 32-bit words. */
+const wordsPerRow = (n: number): number => (n + 31) >> 5;
+
 /** Records that `to` has a vote from `from`. Returns false if it already had one. */
 export function recordSender(
   rows: (Int32Array | null)[],
@@ -56,7 +59,7 @@ export function recordSender(
   to: number,
   from: number,
 ): boolean {
-  const words = (n + 31) >> 5;
+  const words = wordsPerRow(n);
   let senders = rows[slot];
   if (senders === null) {
     senders = new Int32Array(n * words);
@@ -67,6 +70,13 @@ export function recordSender(
   if ((senders[index] & bit) !== 0) return false;
   senders[index] |= bit;
   return true;
+}
+
+/** Forgets whose votes `agent` has received, in every slot. */
+export function clearSenders(state: State, n: number, agent: number): void {
+  const words = wordsPerRow(n);
+  for (const rows of [...state.echoSenders, ...state.readySenders])
+    rows?.fill(0, agent * words, (agent + 1) * words);
 }
 
 /** Resets the given slots at the given agents. */

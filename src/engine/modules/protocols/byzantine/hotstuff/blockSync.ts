@@ -1,3 +1,5 @@
+// Catch-up: a replica that lacks the ancestors of a block fetches them from another replica.
+
 import { historyAt } from '../../shared/replicatedLog/history.ts';
 import { unicast } from '../shared/send.ts';
 import { applyChainRules, commit } from './commit.ts';
@@ -25,7 +27,7 @@ export function handleBlockRequest(
   }
   let lowest = found.at(-1)?.height ?? 0;
   if (found.length === 0) lowest = replica.lastExecuted.height + 1;
-  // Blocks that have been pruned from the tree are read from the shared history.
+  // Blocks that have been pruned from the tree are read from the shared history, at index height - 1.
   for (lowest -= 1; lowest > height; lowest--) {
     const entry = historyAt(state.history, lowest - 1);
     if (entry !== undefined && lowest <= replica.lastExecuted.height) found.push(entry.block);

@@ -6,7 +6,7 @@ import { addAgent, createAgentSet } from '../shared/agentSet.ts';
 import { multicast, unicast } from '../shared/send.ts';
 import { rememberForResend, storeBlock } from './replica.ts';
 import { type HotStuff, leaderOfView } from './rules.ts';
-import { GENESIS, GENESIS_QC } from './state.ts';
+import { ALL_REPLICAS, GENESIS, GENESIS_QC } from './state.ts';
 import { createLeaf } from './tree.ts';
 import * as messages from './messages.ts';
 
@@ -27,7 +27,7 @@ export function multicastProposal(hotstuff: HotStuff, agent: number, block: mess
     multicast(hotstuff, agent, messages.PROPOSAL, block, bytes);
     rememberForResend(hotstuff, agent, {
       view: block.view,
-      to: -1,
+      to: ALL_REPLICAS,
       kind: messages.PROPOSAL,
       payload: block,
       bytes,
@@ -140,7 +140,7 @@ export function multicastPhaseQC(
     multicast(hotstuff, agent, kind, qc, messages.QC_BYTES);
     rememberForResend(hotstuff, agent, {
       view: qc.view,
-      to: -1,
+      to: ALL_REPLICAS,
       kind,
       payload: qc,
       bytes: messages.QC_BYTES,
@@ -148,6 +148,7 @@ export function multicastPhaseQC(
     return;
   }
   const { equivocation } = state.replicas[agent];
+  // The index of the certified block among the two that this leader proposed, or -1 if it proposed only one.
   const half =
     equivocation !== null && equivocation.view === qc.view ? equivocation.blocks.indexOf(qc.block) : -1;
   const side = half >= 0 && equivocation !== null ? equivocation.side : randomSplit(host, agent);

@@ -10,6 +10,9 @@ import type { Block, QuorumCertificate } from './messages.ts';
 import type { HotStuff } from './rules.ts';
 import { certificateKey } from './state.ts';
 
+/** When `certifiedBlocks` reaches this size, keys more than half of it below the newest are dropped. */
+const MAX_CERTIFIED_BLOCKS = 8192;
+
 function recordViolation({ state }: HotStuff, invariant: string, text: string): void {
   state.violation ??= { invariant, text };
 }
@@ -29,9 +32,9 @@ export function checkQC(hotstuff: HotStuff, agent: number, { phase, view, block 
       'Quorum intersection',
       `agent ${agent} accepts a certificate for view ${view} that conflicts with an honest replica’s.`,
     );
-  if (state.certifiedBlocks.size < 8192) return;
+  if (state.certifiedBlocks.size < MAX_CERTIFIED_BLOCKS) return;
   for (const oldKey of state.certifiedBlocks.keys())
-    if (oldKey < key - 4096) state.certifiedBlocks.delete(oldKey);
+    if (oldKey < key - MAX_CERTIFIED_BLOCKS / 2) state.certifiedBlocks.delete(oldKey);
 }
 
 /** A block committed at a height that has already been executed must be the block executed there. */

@@ -11,7 +11,7 @@ import { RULES } from './explanation.ts';
 import { NEW_VIEW, QC_BYTES, type Sync, SYNC, VOTE_BYTES, WISH } from './messages.ts';
 import { MAX_BACKOFF_EXPONENT, rememberForResend, startViewTimer, stopViewTimer } from './replica.ts';
 import { type HotStuff, leaderOfView } from './rules.ts';
-import { RESEND_TIMER } from './state.ts';
+import { ALL_REPLICAS, RESEND_TIMER } from './state.ts';
 import { handleNewView, handleProposal, tryPropose } from './voting.ts';
 
 export function onViewTimeout(hotstuff: HotStuff, agent: number): void {
@@ -68,12 +68,11 @@ export function handleSync(
   if (view > replica.wishes[from]) replica.wishes[from] = view;
   if (highQC.view > replica.highQC.view && rules.isValidQC(hotstuff, highQC))
     updateHighQC(hotstuff, agent, from, highQC);
-  if (
+  const hasNewerDecision =
     commitQC !== null &&
     rules.isDecidingPhase(commitQC.phase) &&
-    commitQC.view > (replica.commitQC?.view ?? 0)
-  )
-    if (rules.isValidQC(hotstuff, commitQC)) decide(hotstuff, agent, from, commitQC);
+    commitQC.view > (replica.commitQC?.view ?? 0);
+  if (hasNewerDecision && rules.isValidQC(hotstuff, commitQC)) decide(hotstuff, agent, from, commitQC);
   countWishes(hotstuff, agent);
 }
 
@@ -130,13 +129,15 @@ export function onResendTimeout(hotstuff: HotStuff, agent: number): void {
   if (!replica.isTimerRunning) return;
   const period = values.resendDelays * host.expectedLatencySeconds;
   const remaining = replica.lastSentAt + period - host.now;
-  host.after(agent, RESEND_TIMER, remaining > period / 1000 ? remaining : period);
-  if (remaining > period / 1000) return;
+  // The margin absorbs rounding errors in the clock.
+  const isEarly = remaining > period / 1000;
+  host.after(agent, RESEND_TIMER, isEarly ? remaining : period);
+  if (isEarly) return;
   replica.lastSentAt = host.now;
   if (replica.wishes[agent] > replica.view) sendWish(hotstuff, agent, replica.wishes[agent]);
   for (const { view, to, kind, payload, bytes } of replica.lastSent) {
     if (view < replica.view - 1) continue;
-    if (to < 0) multicast(hotstuff, agent, kind, payload, bytes);
+    if (to === ALL_REPLICAS) multicast(hotstuff, agent, kind, payload, bytes);
     else unicast(hotstuff, agent, to, kind, payload, bytes);
   }
 }

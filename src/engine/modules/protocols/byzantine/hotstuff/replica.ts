@@ -3,7 +3,7 @@
 import { requestKey, wasApplied } from '../../shared/replicatedLog/sessions.ts';
 import type { Block, QuorumCertificate } from './messages.ts';
 import type { HotStuff } from './rules.ts';
-import { RESEND_TIMER, type SentMessage, VIEW_TIMER } from './state.ts';
+import { ALL_REPLICAS, RESEND_TIMER, type SentMessage, VIEW_TIMER } from './state.ts';
 
 /** Caps the exponential backoff, so that the time to commit after faults have stopped is bounded. */
 export const MAX_BACKOFF_EXPONENT = 3;
@@ -44,9 +44,9 @@ export function advanceViewTo(hotstuff: HotStuff, agent: number, qc: QuorumCerti
 /** Keeps the latest unicast and the latest multicast for retransmission. */
 export function rememberForResend({ state, host }: HotStuff, agent: number, message: SentMessage): void {
   const replica = state.replicas[agent];
-  const isMulticast = message.to < 0;
+  const isMulticast = message.to === ALL_REPLICAS;
   replica.lastSent = replica.lastSent.filter(
-    (other) => other.to < 0 !== isMulticast && other.view >= message.view - 1,
+    (other) => (other.to === ALL_REPLICAS) !== isMulticast && other.view >= message.view - 1,
   );
   replica.lastSent.push(message);
   replica.lastSentAt = host.now;

@@ -18,7 +18,7 @@ import { leaderOfView, standardRules } from './rules.ts';
 import { certificateKey, GENESIS, type Replica, type State } from './state.ts';
 
 const SHOWN_BLOCKS = 6;
-/** They share a table with the blocks. */
+/** Limits the rows of voters, which are below the rows of blocks in the pipeline table. */
 const SHOWN_VOTERS = 40;
 const VOTING_PHASES = [PREPARE_PHASE, PRE_COMMIT_PHASE, COMMIT_PHASE];
 
@@ -50,6 +50,7 @@ function findChain({ replicas, history }: State, { byzantine }: Host): Chain {
   for (const [agent, other] of replicas.entries()) {
     if (byzantine[agent] !== HONEST) continue;
     for (const block of other.blocks.values()) {
+      // The later view wins, and then the later stage.
       const lead = block.view - tip.view || stageOf(other, block) - stageOf(replica, tip);
       if (lead > 0) [replica, tip] = [other, block];
     }
@@ -133,6 +134,7 @@ function pipelineScene(state: State, host: Host, values: Values, { replica, bloc
   const columns = Array.from({ length: SHOWN_BLOCKS }, (_, i) => blocks.at(i));
   const endsThreeChain = (i: number): boolean =>
     standardRules.isThreeChain(blocks[i - 3], blocks[i - 2], blocks[i - 1]);
+  // Column i is the view that proposed blocks[i], so a block's own column is `first`.
   const listCells = (block: Block, first: number): (MatrixCell | null)[] => {
     const isExecuted = stageOf(replica, block) === EXECUTED;
     const decidedAt = blocks.findIndex((_, i) => isExecuted && i >= first + EXECUTED && endsThreeChain(i));

@@ -13,10 +13,13 @@ export const CLIENT_TIMER = 1;
 export const RESEND_TIMER = 2;
 export const timers = ['view', 'retry', 'resend'] as const;
 
+/** The `to` of a multicast. */
+export const ALL_REPLICAS = -1;
+
 /** A message that is kept for retransmission. */
 export interface SentMessage {
   view: number;
-  /** -1 for a multicast. */
+  /** A replica, or ALL_REPLICAS. */
   to: number;
   kind: number;
   payload: unknown;
@@ -88,6 +91,7 @@ export interface State {
   /** Distinct QCs that honest replicas have accepted. */
   certificates: number;
   lastProgressAt: number;
+  /** The number of fake batches created, which makes each one unique. */
   fakeCount: number;
   /** For the invariant checks: the block certified in each view and phase, and the requests executed. */
   certifiedBlocks: Map<number, number>;
@@ -111,7 +115,7 @@ export const GENESIS: Block = Object.freeze({
   justify: GENESIS_QC,
 });
 
-/** The key of a view and phase in `certifiedBlocks`. */
+/** The key of a view and phase in `certifiedBlocks`. Phases are numbered 1 to 3. */
 export const certificateKey = (view: number, phase: number): number => view * 4 + phase;
 
 export function createReplica(n: number): Replica {

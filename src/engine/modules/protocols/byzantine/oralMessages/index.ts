@@ -20,6 +20,11 @@ import { scenes } from './scenes.ts';
 import { ATTACK, ORDER_NAMES, params, recursionDepth, RETREAT, type State, type Values } from './state.ts';
 import { agreementScaling } from '../shared/scaling.ts';
 
+/** Message kinds. A message's value is 2 × path code + order. Agent 0 is the commander. */
+const DIRECT_ORDER = 0;
+const RELAYED_ORDER = 1;
+const MESSAGE_BYTES = 16;
+
 export const oralMessages: Protocol<typeof params, State> = defineProtocol<typeof params, State>({
   id: 'oral-messages',
   label: 'Byzantine generals (OM)',
@@ -41,6 +46,7 @@ export const oralMessages: Protocol<typeof params, State> = defineProtocol<typeo
   messages: [
     { id: 'order', label: 'Order', glyph: 'payload' },
     { id: 'relayed', label: 'Relayed order', glyph: 'vote' },
+    // These two are never sent. `drawnKind` draws the others as one of them.
     { id: 'retreat', label: 'Order to retreat', glyph: 'vote', colour: 'ochre', showsValue: true },
     { id: 'attack', label: 'Order to attack', glyph: 'vote', colour: 'blue', showsValue: true },
   ],
@@ -123,14 +129,9 @@ function* relay(state: State, host: Host, from: number, path: Path, value: numbe
     if (isPauseDue(to)) yield;
     if (to === from || path.relays.includes(to)) continue;
     state.sent += 1;
-    host.route(
-      from,
-      to,
-      Math.min(1, path.relays.length),
-      path.code * 2 + valueToSend(host, from, to, value),
-      undefined,
-      16,
-    );
+    const kind = path.relays.length === 0 ? DIRECT_ORDER : RELAYED_ORDER;
+    const packed = path.code * 2 + valueToSend(host, from, to, value);
+    host.route(from, to, kind, packed, undefined, MESSAGE_BYTES);
   }
 }
 

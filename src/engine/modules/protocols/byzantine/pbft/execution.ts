@@ -27,7 +27,10 @@ export function executeReady(pbft: Pbft, agent: number): void {
   }
 }
 
-/** The lowest committed, unexecuted entry. Only a mutant that allows gaps gets past the first check. */
+/**
+ * The lowest committed, unexecuted entry, if the rules allow skipping a sequence number. The standard rules
+ * do not, so this finds one only in a mutation test.
+ */
 function firstOutOfOrder({ state, rules }: Pbft, agent: number): LogEntry | undefined {
   const { log, lastExecuted } = state.replicas[agent];
   if (!rules.mayExecute(lastExecuted, lastExecuted + 2)) return undefined;
@@ -82,13 +85,15 @@ function sendReply(pbft: Pbft, agent: number, { client, sequence, via }: Request
   unicast(pbft, agent, via, REPLY, payload, VOTE_BYTES);
 }
 
+const REPLY_LOOKBACK_CHECKPOINTS = 64;
+
 /** Replies again to a request that has been executed. Returns false if it has not. */
 export function resendReply(pbft: Pbft, agent: number, request: Request): boolean {
   const { state, values } = pbft;
   const { sessions, lastExecuted } = state.replicas[agent];
   if (!wasApplied(sessions, request.client, request.sequence)) return false;
   // The paper caches the last reply to each client. Here the result is looked up in the recent batches.
-  const oldestSequence = Math.max(1, lastExecuted - 64 * values.checkpointPeriod);
+  const oldestSequence = Math.max(1, lastExecuted - REPLY_LOOKBACK_CHECKPOINTS * values.checkpointPeriod);
   for (let sequence = lastExecuted; sequence >= oldestSequence; sequence--) {
     const newRequests = historyAt(state.history, sequence - 1)?.newRequests ?? [];
     const offset = newRequests.findIndex(

@@ -132,6 +132,9 @@ function oldestReferencedSequence({ state }: Pbft, sequence: number): number {
   return Math.max(oldest, sequence - MAX_RETAINED_SEQUENCES);
 }
 
+/** Signatures are kept for this many checkpoint periods before a stable checkpoint. */
+const RETAINED_CHECKPOINTS = 8;
+
 /** A stable checkpoint must be a state that honest replicas reached. Also prunes old signatures. */
 export function checkStableCheckpoint(
   pbft: Pbft,
@@ -147,7 +150,10 @@ export function checkStableCheckpoint(
       'Checkpoint',
       `agent ${agent} accepts a stable checkpoint at sequence number ${sequence} that no honest replica reached.`,
     );
-  const pruneBelow = oldestReferencedSequence(pbft, sequence - 8 * values.checkpointPeriod);
+  const pruneBelow = oldestReferencedSequence(
+    pbft,
+    sequence - RETAINED_CHECKPOINTS * values.checkpointPeriod,
+  );
   pruneSignatures(state.signatures, pruneBelow);
   for (const preparedSequence of state.preparedDigests.keys())
     if (preparedSequence < pruneBelow) state.preparedDigests.delete(preparedSequence);

@@ -64,32 +64,38 @@ function hasUnfinishedWork({ state }: Pbft, agent: number): boolean {
   return false;
 }
 
+/** Sends the stuck replica what it lacks: the current view, checkpoints and log entries. */
 export function handleStatus(pbft: Pbft, agent: number, from: number, status: Status): void {
   if (isMalicious(pbft.host, agent)) return;
-  const { state, n } = pbft;
-  const replica = state.replicas[agent];
+  const replica = pbft.state.replicas[agent];
+  const hasMissedNewView = status.view < replica.view || (status.view === replica.view && !status.active);
   if (!replica.active && status.view <= replica.view) resendViewChange(pbft, agent, from);
-  else if (replica.active && (status.view < replica.view || (status.view === replica.view && !status.active)))
-    resendNewView(pbft, agent, from);
+  else if (replica.active && hasMissedNewView) resendNewView(pbft, agent, from);
   if (replica.stableCheckpoint.sequence > status.stableCheckpoint)
     sendState(pbft, agent, from, status.lastExecuted);
   resendCheckpoints(pbft, agent, from, status.stableCheckpoint);
-  const first = Math.max(status.lastExecuted, replica.stableCheckpoint.sequence) + 1;
+  resendLogEntries(pbft, agent, from, status.lastExecuted);
+}
+
+/** Resends this replica's messages for the first sequence numbers after the receiver's `lastExecuted`. */
+function resendLogEntries(pbft: Pbft, agent: number, to: number, lastExecuted: number): void {
+  const replica = pbft.state.replicas[agent];
+  const first = Math.max(lastExecuted, replica.stableCheckpoint.sequence) + 1;
   for (let sequence = first; sequence < first + MAX_RESENT_ENTRIES; sequence++) {
     const entry = replica.log.get(sequence);
     if (entry === undefined) continue;
     if (entry.commitCertificate !== null) {
-      sendCommitCertificate(pbft, agent, from, entry);
+      sendCommitCertificate(pbft, agent, to, entry);
       continue;
     }
     if (!replica.active || entry.batch === null || entry.view !== replica.view) continue;
     const { view, batch } = entry;
     const vote = Object.freeze({ view, sequence, digest: batch.digest });
-    if (isPrimary(n, agent, replica)) {
+    if (isPrimary(pbft.n, agent, replica)) {
       const prePrepare = Object.freeze({ view, sequence, batch });
-      unicast(pbft, agent, from, PRE_PREPARE, prePrepare, VOTE_BYTES + batch.bytes);
-    } else unicast(pbft, agent, from, PREPARE, vote, VOTE_BYTES);
-    if (entry.prepared) unicast(pbft, agent, from, COMMIT, vote, VOTE_BYTES);
+      unicast(pbft, agent, to, PRE_PREPARE, prePrepare, VOTE_BYTES + batch.bytes);
+    } else unicast(pbft, agent, to, PREPARE, vote, VOTE_BYTES);
+    if (entry.prepared) unicast(pbft, agent, to, COMMIT, vote, VOTE_BYTES);
   }
 }
 

@@ -8,7 +8,10 @@ import { versionsScene } from './versionsScene.ts';
 
 const DONE: SceneStyle = { label: '', colour: 'blue', glyph: '✓' };
 
-/** How far each replica has got with one batch. The next is shown once no running replica is just behind. */
+/**
+ * How far each replica has got with one batch: the latest executed one while a running replica has yet to
+ * execute it, and otherwise the next.
+ */
 function phasesScene({ replicas, history }: State, host: Host): MatrixScene {
   const quorum = byzantineQuorum(host.n);
   const isFinishing = replicas.some(
@@ -36,7 +39,10 @@ function phasesScene({ replicas, history }: State, host: Host): MatrixScene {
   };
 }
 
-/** Only a malicious primary can make versions differ. Until there has been one, the phases are shown. */
+/**
+ * Shows the two versions of a batch once a malicious replica has been primary, because only then can they
+ * differ. Until then, shows the phases of a batch.
+ */
 export function scenes(state: State, host: Host): Scene[] {
   const mayDiffer = state.replicas.some((_, agent) => agent <= state.highestView && isMalicious(host, agent));
   return [mayDiffer ? versionsScene(state, host) : phasesScene(state, host)];

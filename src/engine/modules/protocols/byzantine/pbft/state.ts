@@ -78,6 +78,7 @@ export interface Replica {
   /** The latest view-change message from each replica. */
   viewChanges: (ViewChange | null)[];
   newView: NewView | null;
+  /** Whether the status timer is running. */
   statusArmed: boolean;
   /** Set by a message above the high watermark, which suggests that this replica is behind. */
   sawHigherSequence: boolean;
@@ -112,6 +113,7 @@ export interface State {
   highestView: number;
   /** When an honest replica last executed something new. */
   lastProgressAt: number;
+  /** When a view change was last added to the event log, which limits how often that happens. */
   lastNoteAt: number;
   /** The number of fake batches and digests created, which makes each one unique. */
   fakeCount: number;

@@ -15,6 +15,7 @@ const VOTES_WIDTH = 0.43;
 const ROWS_HEIGHT = 0.88;
 const VOTE_HEIGHT = 0.12;
 
+/** A is the genuine batch, and B one that a Byzantine replica made up. `y` is the height of its row of votes. */
 const VERSIONS = {
   A: { style: { label: '', colour: 'blue', glyph: 'A' }, y: 0.66 },
   B: { style: { label: '', colour: 'purple', glyph: 'B' }, y: 0.22 },
@@ -27,7 +28,8 @@ const INK: SceneStyle = { label: '', colour: 'ink' };
 const HONEST_REPLICA: SceneStyle = { label: '', colour: 'grey' };
 const CRASHED: SceneStyle = { label: '', colour: 'grey', pale: true, glyph: '×' };
 
-interface Ballot {
+/** The votes on one sequence number, in the first view in which it was proposed. */
+interface BatchVotes {
   sequence: number;
   primary: number;
   /** By agent, the versions for which it has voted. An honest one votes for the first that it is told. */
@@ -45,7 +47,7 @@ function chooseSequence({ replicas, history }: State, host: Host): number {
   return isDiscarded || running < byzantineQuorum(host.n) ? history.length + 1 : history.length;
 }
 
-function readBallot(state: State, host: Host): Ballot {
+function readBatchVotes(state: State, host: Host): BatchVotes {
   const { replicas, history, fakeDigests } = state;
   const sequence = chooseSequence(state, host);
   const honest = replicas.filter((_, agent) => host.byzantine[agent] === HONEST);
@@ -92,7 +94,7 @@ function createNode(host: Host, agent: number, at: PlotPosition, height: number,
 }
 
 /** The primary and the backups, which are sorted by their votes so that no lines cross. */
-function drawReplicas({ primary, votes }: Ballot, host: Host): Omit<Shapes, 'landmarks'> {
+function drawReplicas({ primary, votes }: BatchVotes, host: Host): Omit<Shapes, 'landmarks'> {
   const rank = (agent: number): number =>
     Number(votes[agent].includes('B')) - Number(votes[agent].includes('A'));
   const backups = [...votes.keys()].filter((agent) => agent !== primary).sort((a, b) => rank(a) - rank(b));
@@ -119,7 +121,7 @@ function drawReplicas({ primary, votes }: Ballot, host: Host): Omit<Shapes, 'lan
 }
 
 function describeVersion(
-  { executed, votes }: Ballot,
+  { executed, votes }: BatchVotes,
   version: Version,
   quorum: number,
 ): { text: string; note?: string } {
@@ -139,12 +141,12 @@ function describeVersion(
 }
 
 /** A row of votes for each version, in front of the line that marks a quorum. */
-function drawVotes(ballot: Ballot, host: Host): Shapes {
+function drawVotes(batch: BatchVotes, host: Host): Shapes {
   const quorum = byzantineQuorum(host.n);
   const pitch = VOTES_WIDTH / host.n;
   const rows = VERSION_NAMES.map((version) => {
     const { style, y } = VERSIONS[version];
-    const voters = [...ballot.votes.keys()].filter((agent) => ballot.votes[agent].includes(version));
+    const voters = [...batch.votes.keys()].filter((agent) => batch.votes[agent].includes(version));
     const points = Array.from({ length: Math.max(quorum, voters.length) }, (_, place): PlotPoint => {
       const agent = voters.at(place);
       const tile = {
@@ -163,8 +165,8 @@ function drawVotes(ballot: Ballot, host: Host): Shapes {
     });
     const landmark: Shapes['landmarks'][number] = {
       at: [X.votes + (quorum * pitch) / 2, y - 0.9 * VOTE_HEIGHT],
-      ...describeVersion(ballot, version, quorum),
-      colour: ballot.executed.includes(version) ? style.colour : undefined,
+      ...describeVersion(batch, version, quorum),
+      colour: batch.executed.includes(version) ? style.colour : undefined,
     };
     return { points, landmark };
   });
@@ -186,12 +188,12 @@ function drawVotes(ballot: Ballot, host: Host): Shapes {
 }
 
 export function versionsScene(state: State, host: Host): PlotScene {
-  const ballot = readBallot(state, host);
-  const [replicas, votes] = [drawReplicas(ballot, host), drawVotes(ballot, host)];
-  const isLying = isMalicious(host, ballot.primary);
+  const batch = readBatchVotes(state, host);
+  const [replicas, votes] = [drawReplicas(batch, host), drawVotes(batch, host)];
+  const isLying = isMalicious(host, batch.primary);
   return {
     kind: 'plot',
-    label: `Batch ${ballot.sequence}`,
+    label: `Batch ${batch.sequence}`,
     main: true,
     x: { range: [0, 1] },
     y: { range: [0, 1] },

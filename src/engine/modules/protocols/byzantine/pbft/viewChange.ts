@@ -26,7 +26,9 @@ import {
 import { type Pbft, prepareStatement } from './rules.ts';
 import { primaryOfView, VIEW_CHANGE_TIMER } from './state.ts';
 
+/** Above this many recorded view-changes, those older than RETAINED_VIEWS are dropped. */
 const MAX_SIGNED_VIEW_CHANGES = 4096;
+const RETAINED_VIEWS = 64;
 
 /** The replica stops taking part in its current view and multicasts VIEW-CHANGE. */
 export function startViewChange(pbft: Pbft, agent: number, view: number): void {
@@ -65,7 +67,7 @@ const viewChangeBytes = ({ quorum }: Pbft, { prepared }: ViewChange): number =>
   VOTE_BYTES + SIGNATURE_BYTES * quorum * (1 + prepared.length);
 
 function pruneSignedViewChanges({ state, n }: Pbft): void {
-  const oldestView = state.highestView - 64;
+  const oldestView = state.highestView - RETAINED_VIEWS;
   for (const key of state.signedViewChanges.keys())
     if (key < oldestView * n) state.signedViewChanges.delete(key);
 }

@@ -17,6 +17,7 @@ export const isMalicious = ({ byzantine }: Host, agent: number): boolean =>
 export function createFakeBatch(host: Host, serial: number, agent: number, authentic: boolean): Batch {
   return createBatch([
     Object.freeze({
+      // No real client has this id.
       client: -1 - host.n,
       sequence: serial,
       command: `invented by agent ${agent}`,

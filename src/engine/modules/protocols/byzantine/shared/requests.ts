@@ -13,9 +13,12 @@ export interface Batch {
   readonly bytes: number;
 }
 
+/** A digest has 31 high bits and 22 low bits. This is 2²², the place value of the high part. */
+const HIGH_UNIT = 0x400000;
+
 /** Adds a word to a 53-bit digest. It is not cryptographic, but accidental collisions are negligible. */
 export function mixDigest(digest: number, word: number): number {
-  let high = Math.floor(digest / 4194304) | 0;
+  let high = Math.floor(digest / HIGH_UNIT) | 0;
   let low = digest | 0;
   high = Math.imul(high ^ word, 0x85ebca6b);
   high ^= high >>> 15;
@@ -23,11 +26,12 @@ export function mixDigest(digest: number, word: number): number {
   low ^= low >>> 13;
   high = Math.imul(high + low, 0x9e3779b1);
   high ^= high >>> 16;
-  return (high >>> 1) * 4194304 + (low & 4194303);
+  return (high >>> 1) * HIGH_UNIT + (low & (HIGH_UNIT - 1));
 }
 
 /** The null request, which a new primary proposes for a sequence number at which nothing was prepared. */
 export const NULL_BATCH: Batch = Object.freeze({ digest: 1, requests: Object.freeze([]), bytes: 0 });
+
 export function createBatch(requests: readonly Request[]): Batch {
   let digest = 7;
   let bytes = 0;

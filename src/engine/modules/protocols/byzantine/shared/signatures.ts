@@ -7,6 +7,7 @@ import { addAgent, createAgentSet } from './agentSet.ts';
  * number or a view). Byzantine agents share their keys, so their signatures always verify.
  */
 export type Signatures = Map<number, Map<string, Uint32Array>>;
+
 export function sign(
   signatures: Signatures,
   n: number,
@@ -37,6 +38,7 @@ export function verifySignatures(
 ): boolean {
   const signers = signatures.get(epoch)?.get(statement);
   for (let word = 0; word < claimed.length; word++) {
+    // Visit the agents that are claimed but have not signed, clearing the lowest bit at each step.
     const unsigned = claimed[word] & ~(signers?.[word] ?? 0);
     for (let rest = unsigned; rest !== 0; rest &= rest - 1)
       if (host.byzantine[32 * word + lowestBit(rest)] === HONEST) return false;

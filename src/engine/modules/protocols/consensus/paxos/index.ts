@@ -93,6 +93,7 @@ export function createPaxos(overrides: Partial<Rules> = {}): Protocol<typeof par
       const paxos = context(state, host, values);
       const server = state.servers[agent];
       const initialLeader = values.leaderAtStart;
+      // The initial leader's ballot is that of round 0, which equals its agent number.
       if (initialLeader >= 0 && initialLeader < state.acceptors) {
         server.promisedBallot = initialLeader;
         server.leaderId = initialLeader;

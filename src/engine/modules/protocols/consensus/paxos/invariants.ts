@@ -64,7 +64,8 @@ export function checkExecution({ state, host }: Paxos, agent: number, slot: numb
   const known = historyAt(state.history, slot);
   if (known !== undefined && !isSameValue(known, entry))
     host.violate('Agreement', `agent ${agent} executes a conflicting value in slot ${slot}.`);
-  if (!entry.isNoOp && !(entry.sequence <= (state.highestSubmitted.get(entry.client) ?? -1)))
+  const wasSubmitted = entry.sequence <= (state.highestSubmitted.get(entry.client) ?? -1);
+  if (!entry.isNoOp && !wasSubmitted)
     host.violate('Validity', `agent ${agent} executes a command in slot ${slot} that no client asked for.`);
 }
 

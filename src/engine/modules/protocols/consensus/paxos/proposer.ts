@@ -31,6 +31,7 @@ export function startPhase1(paxos: Paxos, agent: number): void {
   if (server.role === PREPARING && !server.promises.has(agent)) return;
   host.log?.followed(agent, RULES.timeout);
   const highestSeen = Math.max(server.promisedBallot, server.ballot, -1);
+  // A ballot is round × n + agent. Take this agent's ballot in the next round.
   server.ballot = (Math.floor(highestSeen / host.n) + 1) * host.n + agent;
   persist(paxos, agent);
   server.promisedBallot = server.ballot;

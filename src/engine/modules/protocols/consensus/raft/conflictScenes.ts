@@ -1,4 +1,6 @@
-// What follows when a leader crashes while the logs conflict (Figure 8), for the picture. No server reads this.
+// Draws the situation of Figure 8 in the Raft paper. A majority stores entry A, while a rival server has entry
+// B from a later term at the same index. If the leader crashes, the rival may win and overwrite A, unless the
+// leader has already replicated a newer entry C. No server reads what is recorded here.
 
 import type { Host } from '../../../../contract/host.ts';
 import type { PlotLine, PlotPoint, PlotPosition, PlotScene, SceneStyle } from '../../../../contract/scene.ts';
@@ -21,13 +23,17 @@ const NEWER_ENTRY: SceneStyle = { label: '', colour: 'paleBlue', glyph: 'C' };
 const INK: SceneStyle = { label: '', colour: 'ink' };
 const GREY: SceneStyle = { label: '', colour: 'grey' };
 
+/** The term of each server's entry at `index`. It is below 1 if the server has no such entry. */
 const readTerms = ({ servers }: State, index: number): number[] =>
   servers.map(({ log }) => termAt(log, index));
 
 const countCopies = (terms: readonly number[], term: number): number =>
   terms.filter((other) => other === term).length;
 
-/** Whether a server's last term conflicts with an entry that a majority stores and the leader has from an earlier term. */
+/**
+ * Finds a rival whose last term starts at an index where the leader has an entry from an earlier term that a
+ * majority stores. Null if there is none, or if the run is not recorded.
+ */
 function findConflict(state: State, { n, log }: Host): Conflict | null {
   const { servers, currentLeader: leader } = state;
   if (!log || n > MAX_SERVERS || leader < 0) return null;
@@ -38,7 +44,8 @@ function findConflict(state: State, { n, log }: Host): Conflict | null {
     let index = lastLogIndex(rivalLog);
     while (termAt(rivalLog, index - 1) === rivalTerm) index -= 1;
     const [term, terms] = [termAt(leaderLog, index), readTerms(state, index)];
-    if (term < 1 || term >= rivalTerm || 2 * countCopies(terms, term) <= n) continue;
+    const isOlderThanRival = term >= 1 && term < rivalTerm;
+    if (!isOlderThanRival || 2 * countCopies(terms, term) <= n) continue;
     const hasNewer = servers.map((server) => lastLogTerm(server.log) > rivalTerm);
     const lastIndex = lastLogIndex(leaderLog);
     return {

@@ -1,10 +1,18 @@
 import { historyAt } from '../../shared/replicatedLog/history.ts';
-import { configurationAt, type Entry, entryAt, lastLogIndex, latestConfiguration, termAt } from './log.ts';
+import {
+  type Configuration,
+  configurationAt,
+  type Entry,
+  entryAt,
+  lastLogIndex,
+  latestConfiguration,
+  termAt,
+} from './log.ts';
 import type { Raft } from './rules.ts';
 import { lastDurableIndex } from './server.ts';
 import { FOLLOWER, LEADER, type Server, type State } from './state.ts';
 
-/** Packs (index, term) into one map key. */
+/** 2²². The map key of an entry is index × TERMS_PER_INDEX + term. */
 const TERMS_PER_INDEX = 4194304;
 
 /**
@@ -86,9 +94,13 @@ function checkLeaderCompleteness(
     );
 }
 
+/** The highest index that was committed in an earlier term, or 0. */
 function lastCommittedBeforeTerm({ commitTerms, history }: State, term: number): number {
-  for (let i = commitTerms.length - 1, end = history.length; i >= 0; end = commitTerms[i].from - 1, i--)
-    if (commitTerms[i].term < term) return end;
+  let lastIndex = history.length;
+  for (let i = commitTerms.length - 1; i >= 0; i--) {
+    if (commitTerms[i].term < term) return lastIndex;
+    lastIndex = commitTerms[i].from - 1;
+  }
   return 0;
 }
 
@@ -133,15 +145,9 @@ function checkDurability({ state, host }: Raft, agent: number, { role, log, comm
   if (role !== LEADER || commitIndex <= state.observed[agent].commitIndex) return;
   const term = termAt(log, commitIndex);
   const isStored = (voter: number) => hasOnDisk(state.servers[voter], commitIndex, term);
-
-  const latest = latestConfiguration(log);
-  if (
-    isMajority(latest.voters, isStored) &&
-    (latest.newVoters.length === 0 || isMajority(latest.newVoters, isStored))
-  )
-    return;
-  const { voters, newVoters } = configurationAt(log, commitIndex);
-  if (isMajority(voters, isStored) && (newVoters.length === 0 || isMajority(newVoters, isStored))) return;
+  const isDurableIn = ({ voters, newVoters }: Configuration): boolean =>
+    isMajority(voters, isStored) && (newVoters.length === 0 || isMajority(newVoters, isStored));
+  if (isDurableIn(latestConfiguration(log)) || isDurableIn(configurationAt(log, commitIndex))) return;
   host.violate(
     'Durability',
     `agent ${agent} commits entry ${commitIndex}, which is not on the disks of a majority.`,
@@ -180,6 +186,7 @@ function checkStateMachineSafety(
   for (let index = observed.lastApplied + 1; index <= lastApplied; index++) {
     const applied = historyAt(state.history, index - 1);
     const entry = entryAt(log, index);
+    // Of the compacted entries, only the term of the last one is still known.
     const agrees = entry
       ? applied !== undefined && isSameEntry(entry, applied)
       : index !== log.baseIndex || termAt(log, index) === applied?.term;
