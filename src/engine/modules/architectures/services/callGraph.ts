@@ -15,7 +15,8 @@ export function nextSteps(task: Task, step: number): readonly number[] {
   for (let i = 0; i < steps.length; i++) {
     const { needs } = steps[i];
     if (needs.length > 1) return step + 1 < steps.length ? [step + 1] : NO_STEPS;
-    if ((needs.length === 0 ? -1 : needs[0]) !== step) continue;
+    const parent = needs.length === 0 ? -1 : needs[0];
+    if (parent !== step) continue;
     if (next === null) next = [i];
     else next.push(i);
   }

@@ -1,4 +1,5 @@
-/** What the crash-tolerant protocols know about the measures of replication. */
+// The `scaling` hooks of Raft, Multi-Paxos and two-phase commit: the group sizes, formulas and explanations
+// that the Scaling view uses.
 import type { Mechanism, Scaling, ScalingMeasure } from '../../../contract/scaling.ts';
 import type { Scenario } from '../../../contract/scenario.ts';
 import { phasesOfCommit } from '../shared/scaling.ts';

@@ -33,19 +33,19 @@ const RULES = {
   ignore: { when: 'It arrives again', action: 'Ignore it.' },
 };
 
-/** What an agent did with an update, and from whom it got copies. */
-interface Turn {
+/** When an agent forwarded an update, and from whom it got copies. */
+interface Forwarding {
   forwardedAt: number;
   senders: number[];
 }
 
 interface InfectAndDieState extends SeenSet {
-  /** For the picture: each agent's turn with the last update that it got while that was the newest. */
-  turns: Turn[];
+  /** For the picture: each agent's record for the last update that it got while that was the newest. */
+  forwardings: Forwarding[];
 }
 
-const readTurn = (state: InfectAndDieState, host: Host, agent: number): Turn | undefined =>
-  hasSeen(state, agent, newestSlot(host)) ? state.turns[agent] : undefined;
+const readForwarding = (state: InfectAndDieState, host: Host, agent: number): Forwarding | undefined =>
+  hasSeen(state, agent, newestSlot(host)) ? state.forwardings[agent] : undefined;
 
 const isDrawn = (host: Host, slot: number): boolean =>
   Boolean(host.log) && host.n <= MAX_GLYPH_AGENTS && slot === newestSlot(host);
@@ -57,8 +57,8 @@ const glyphs: Glyph<InfectAndDieState>[] = [
     colour: 'blue',
     applies: (_state, host) => hasPlainUpdate(host),
     read(state, host, _values, agent) {
-      const turn = readTurn(state, host, agent);
-      return turn && host.now < turn.forwardedAt + host.expectedLatencySeconds ? 1 : undefined;
+      const forwarding = readForwarding(state, host, agent);
+      return forwarding && host.now < forwarding.forwardedAt + host.expectedLatencySeconds ? 1 : undefined;
     },
   },
   {
@@ -67,7 +67,7 @@ const glyphs: Glyph<InfectAndDieState>[] = [
     colour: 'blue',
     isDirected: true,
     applies: (_state, host) => hasPlainUpdate(host),
-    read: (state, host, _values, agent) => readTurn(state, host, agent)?.senders,
+    read: (state, host, _values, agent) => readForwarding(state, host, agent)?.senders,
   },
 ];
 
@@ -116,7 +116,7 @@ export const infectAndDie = defineProtocol<typeof params, InfectAndDieState>({
 
   inspect: inspectUpdates,
 
-  init: (host) => ({ turns: [], ...createSeenSet(host) }),
+  init: (host) => ({ forwardings: [], ...createSeenSet(host) }),
 
   share(seen, host, values, agent, slot) {
     if (hasSeen(seen, agent, slot)) return;
@@ -128,7 +128,7 @@ export const infectAndDie = defineProtocol<typeof params, InfectAndDieState>({
   receive(seen, host, values, to, from, _kind, slot) {
     if (acceptIfNew(seen, host, to, from, slot)) forward(seen, host, values.fanout, to, slot);
     else host.log?.followed(to, RULES.ignore);
-    if (isDrawn(host, slot) && isCurrent(host, slot)) seen.turns[to]?.senders.push(from);
+    if (isDrawn(host, slot) && isCurrent(host, slot)) seen.forwardings[to]?.senders.push(from);
   },
 
   restart(seen, host, _values, agent, wiped) {
@@ -151,7 +151,7 @@ export const infectAndDie = defineProtocol<typeof params, InfectAndDieState>({
 });
 
 function forward(
-  { turns }: InfectAndDieState,
+  { forwardings }: InfectAndDieState,
   host: Host,
   fanout: number,
   agent: number,
@@ -159,7 +159,7 @@ function forward(
 ): void {
   host.log?.followed(agent, RULES.forward);
   const bytes = HEADER_BYTES + host.items.bytes[slot];
-  if (isDrawn(host, slot)) turns[agent] = { forwardedAt: host.now, senders: [] };
+  if (isDrawn(host, slot)) forwardings[agent] = { forwardedAt: host.now, senders: [] };
   for (const peer of sampleNeighbours(host, agent, fanout))
     host.send(agent, peer, UPDATE, slot, undefined, bytes);
 }

@@ -1,4 +1,5 @@
-/** What the dissemination protocols know about the measures of spreading an update. */
+// The `scaling` hooks of the dissemination protocols: the formulas, expected growth laws and explanations that
+// the Scaling view shows for the time and cost of spreading an update.
 import type { Formula, Mechanism, Scaling } from '../../../contract/scaling.ts';
 import type { Scenario } from '../../../contract/scenario.ts';
 import { log, log2, pow } from '../../../math/index.ts';
@@ -57,6 +58,7 @@ function hopSuccess({ network, remedies = [] }: Scenario): number {
   const [{ id, code, parts, spares }] = remedies;
   if (remedies.length > 1 || id !== 'parity' || code !== 'reed-solomon') return Number.NaN;
   const count = Number(parts) + Number(spares);
+  // The binomial probability that at most `spares` fragments are lost. `ways` is C(count, lost).
   let [sum, ways] = [0, 1];
   for (let lost = 0; lost <= Number(spares); lost++) {
     sum += ways * pow(loss, lost) * pow(1 - loss, count - lost);
@@ -72,6 +74,7 @@ function treeCoverage(scenario: Scenario): Formula {
     label: '(success per hop)ᵈᵉᵖᵗʰ',
     at(n) {
       let reached = 0;
+      // `width` is the size of a full level of the tree, and `left` counts the agents not on an earlier level.
       for (let [left, width, depth] = [n, 1, 0]; left > 0; depth++) {
         reached += Math.min(left, width) * pow(success, depth);
         left -= width;

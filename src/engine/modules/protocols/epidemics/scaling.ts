@@ -1,4 +1,5 @@
-/** An outbreak rarely reaches everyone, so the measures of a broadcast do not apply. */
+// The `scaling` hooks of the epidemic models. An outbreak rarely reaches everyone, so they replace the measures
+// of a broadcast with their own.
 import type { Scaling, ScalingMeasure } from '../../../contract/scaling.ts';
 import type { Scenario } from '../../../contract/scenario.ts';
 import { exp } from '../../../math/index.ts';
@@ -40,7 +41,10 @@ const duration: ScalingMeasure = {
   ...oneOutbreak,
 };
 
-/** Opens on contact rates that give R₀ from 0.5 to 4, because R₀ decides an outbreak, and not the population. */
+/**
+ * By default, plots `measure` against contact rates that give R₀ from 0.5 to 4, because an outbreak depends
+ * on R₀ more than on the population.
+ */
 function againstReproduction(measure: ScalingMeasure, { recoverySeconds }: Rates): Scaling {
   const against = { path: CONTACT_RATE, from: 0.5 / recoverySeconds, to: 4 / recoverySeconds, steps: 8 };
   const contacts = {

@@ -5,7 +5,10 @@ import { isIdeal, withoutUpdates } from '../shared/scaling.ts';
 const MEMBER_LOAD = 'member-load';
 const NEVER_SECONDS = 1e6;
 
-/** A single crash would weigh more in a small group, so it is put off beyond any run. */
+/**
+ * Postpones one-off faults beyond the end of any run, because one crash would distort a small group's load
+ * more than a large one's.
+ */
 function withoutSingleFaults({ faults = [] }: Scenario): ScalingMeasure['set'] {
   const paths = faults.flatMap(({ law }, i) => (law === 'once' ? [`faults.${i}.atSeconds`] : []));
   return Object.fromEntries(paths.map((path) => [path, NEVER_SECONDS]));

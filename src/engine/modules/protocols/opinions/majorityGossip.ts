@@ -50,7 +50,8 @@ const rule: ExchangeRule = {
     if (distance === STRONG_B - STRONG_A) return RESPONSES.cancel;
     return distance === WEAK_B - STRONG_A ? RESPONSES.convert : RESPONSES.swap;
   },
-  mass: (state) => (state === STRONG_A ? 1 : state === STRONG_B ? -1 : 0),
+  // The conserved sum is the lead of A among the strong votes.
+  mass: (state) => Number(state === STRONG_A) - Number(state === STRONG_B),
 };
 
 const params = {
@@ -178,7 +179,8 @@ export const majorityGossip = defineProtocol<typeof params, PairwiseState>({
     if (first < 0 || initialMass === 0) return null;
     const isA = supportsA(x[first]);
     if (x.some((vote, agent) => alive[agent] === 1 && supportsA(vote) !== isA)) return null;
-    const isCorrect = initialMass > 0 === isA;
+    const wasALeading = initialMass > 0;
+    const isCorrect = wasALeading === isA;
     const name = isA ? 'A' : 'B';
     return isCorrect
       ? { state: 'agreed', text: `All agents chose ${name}, the initial majority.` }

@@ -2,7 +2,7 @@ import type { Scaling, ScalingMeasure } from '../../../contract/scaling.ts';
 import type { Scenario } from '../../../contract/scenario.ts';
 import { withoutUpdates } from '../shared/scaling.ts';
 
-/** Opinions spread no update, so a run is done at consensus.  */
+/** The Scaling view's measures for an opinion protocol. It spreads no updates, so a run ends at consensus. */
 function consensusScaling(
   scenario: Scenario,
   seeds: number,

@@ -1,4 +1,4 @@
-/** Parts of the scaling declarations that several protocols share. */
+// Helpers for the protocols' `scaling` hooks, which tell the Scaling view what to measure and what to expect.
 import type { Scaling, ScalingMeasure } from '../../../contract/scaling.ts';
 import type { Scenario } from '../../../contract/scenario.ts';
 

@@ -13,6 +13,9 @@ export type SetPayload = BitArray | undefined;
 export const readWord = (value: number, payload: SetPayload, w: number): number =>
   payload === undefined ? value : payload[w];
 
+export const containsSlot = (value: number, payload: SetPayload, slot: number): boolean =>
+  ((readWord(value, payload, slot >> 5) >> (slot & 31)) & 1) === 1;
+
 export const copyWords = ({ words, bits }: SeenSet, agent: number): BitArray =>
   bits.slice(agent * words, (agent + 1) * words);
 
@@ -83,6 +86,7 @@ export function acceptSet(
     const index = agent * words + w;
     let unseen = readWord(value, payload, w) & ~bits[index];
     while (unseen !== 0) {
+      // Take the lowest set bit, and clear it.
       const bit = unseen & -unseen;
       unseen ^= bit;
       const slot = (w << 5) | lowestBit(bit);

@@ -2,9 +2,8 @@
 // tolerates t < n/2 crashes and protocol B tolerates t < n/5 Byzantine agents.
 //
 // In each round an agent reports its value and waits for n - t reports. It proposes a value that has enough
-// of
-// them, or else proposes nothing, and waits for n - t proposals. Depending on how many agree, it decides that
-// value, adopts it or flips a coin. The rounds are in rounds.ts and the thresholds in rules.ts.
+// of them, or else proposes nothing, and waits for n - t proposals. Depending on how many agree, it decides
+// that value, adopts it or flips a coin. The rounds are in rounds.ts and the thresholds in rules.ts.
 //
 // Additions to the paper: an optional common coin, retransmission on request, and stopping soon after
 // deciding.

@@ -2,8 +2,7 @@
 // Computation 75, 1987.
 //
 // Like Ben-Or's protocol, it votes in rounds and flips a coin when a round is inconclusive. Two mechanisms
-// raise
-// the tolerance to t < n/3. Every vote is sent by reliable broadcast (broadcast.ts), so an agent cannot
+// raise the tolerance to t < n/3. Every vote is sent by reliable broadcast (broadcast.ts), so an agent cannot
 // equivocate. A vote counts only after validation (rounds.ts), so it must be one that an honest agent could
 // have sent.
 //

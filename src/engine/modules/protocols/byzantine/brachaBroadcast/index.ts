@@ -2,8 +2,7 @@
 //
 // The origin sends its value to all agents, and each echoes it to all. An agent sends Ready after more than
 // (n + f)/2 matching echoes or f + 1 readies, and delivers after 2f + 1 readies. With f < n/3 Byzantine
-// agents,
-// either all honest agents deliver the same value or none does.
+// agents, either all honest agents deliver the same value or none does.
 //
 // Each item is one broadcast. Its content is modelled as one of two versions: the original or a forgery. Lost
 // messages are not retransmitted.

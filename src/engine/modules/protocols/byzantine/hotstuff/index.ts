@@ -1,12 +1,10 @@
 // HotStuff: M. Yin, D. Malkhi, M. Reiter, G. Golan Gueta and I. Abraham, PODC 2019. Algorithm and line
-// numbers
-// refer to arXiv 1803.05069v6.
+// numbers refer to arXiv 1803.05069v6.
 //
 // The leader of a view proposes a block and combines a quorum of votes into a quorum certificate (QC). Basic
 // HotStuff (Algorithm 2) needs three QCs in one view to decide a block: prepare, pre-commit and commit.
-// Chained
-// HotStuff (Algorithm 3) forms one QC per view, which also serves as the later phases of the preceding
-// blocks.
+// Chained HotStuff (Algorithm 3) forms one QC per view, which also serves as the later phases of the
+// preceding blocks.
 //
 // Proposals and votes are in voting.ts, locking and committing in commit.ts, and the safety conditions in
 // rules.ts. The paper leaves the pacemaker open and assumes reliable channels, so pacemaker.ts adds view

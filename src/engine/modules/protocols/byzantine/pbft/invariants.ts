@@ -1,6 +1,5 @@
 // PBFT's safety properties, checked whenever an honest replica prepares, commits, executes or accepts a
-// stable
-// checkpoint. The checks do not use `pbft.rules`, which a mutant may have broken.
+// stable checkpoint. The checks do not use `pbft.rules`, which a mutant may have broken.
 
 import { HONEST } from '../../../../contract/host.ts';
 import { appendToHistory, historyAt } from '../../shared/replicatedLog/history.ts';

@@ -106,7 +106,6 @@ export function createRaft(overrides: Partial<Rules> = {}): Protocol<typeof para
     inspect,
     describeMessage,
 
-    // Per command, without heartbeats: one AppendEntries to each follower, and its reply.
     scaling: raftScaling,
 
     init: createState,

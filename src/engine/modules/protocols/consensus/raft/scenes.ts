@@ -36,7 +36,10 @@ const countCopies = ({ servers }: State, index: number, term: number): number =>
 const isContested = ({ servers }: State, index: number, term: number): boolean =>
   servers.some(({ log }) => termAt(log, index) >= 1 && termAt(log, index) !== term);
 
-/** Without a `prefix`, the term is not written. */
+/**
+ * One entry of one server's log. `prefix` is written before its term; if it is undefined, the cell has no
+ * text.
+ */
 function createCell(state: State, agent: number, index: number, prefix?: string): MatrixCell | null {
   const { servers, lastOverwrite } = state;
   const { log } = servers[agent];
@@ -88,7 +91,10 @@ function describeOldEntry({ servers, currentLeader }: State): string | undefined
   return `Entry ${index} is on ${copies} of ${voters.length}, but uncommitted: its term is old`;
 }
 
-/** Whether a server can win whose last entry conflicts with one that a majority stores (Figure 8). */
+/**
+ * Looks for a server whose last entry conflicts with one that a majority stores, and says whether it can win
+ * an election (Figure 8).
+ */
 function describeRival({ servers }: State): string | undefined {
   const { voters } = latestConfiguration(servers[0].log);
   const logs = voters.map((voter) => servers[voter].log);
@@ -119,7 +125,9 @@ function describeMinority(state: State): string | undefined {
     : undefined;
 }
 
-/** The latest sign of Raft's safety rules at work among the entries from `firstIndex`, if there is one. */
+/**
+ * The caption: what Raft's safety rules are doing to the entries from `firstIndex` on. Undefined if nothing.
+ */
 function describeLogs(state: State, { n, alive }: Host, firstIndex: number): string | undefined {
   const { servers, lastOverwrite, currentLeader } = state;
   const isOverwriteShown = lastOverwrite && lastOverwrite.index >= firstIndex;
@@ -152,6 +160,7 @@ export function scenes(state: State, host: Host): Scene[] {
   const last = Math.max(MIN_SHOWN_ENTRIES, ...shown.map(({ log }) => lastLogIndex(log)));
   const count = Math.min(last, MAX_SHOWN_ENTRIES);
   const indices = Array.from({ length: count }, (_, i) => last - count + 1 + i);
+  // With few columns, the cells are wide enough for longer texts.
   const hasRoom = count === MIN_SHOWN_ENTRIES;
   const hasSeveralTerms = shown.some(({ log }) => lastLogTerm(log) > 1);
   // In a longer log, entries pass through this state too quickly to read about it.

@@ -2,7 +2,7 @@ import { type ClientRequest, requestKey, wasApplied } from '../../shared/replica
 import { RULES } from './explanation.ts';
 import { ABORT, COMMIT, HEADER_BYTES, PREPARE, VOTE_COMMIT } from './messages.ts';
 import { applyDecision, castVote } from './participant.ts';
-import { COORDINATOR, COORDINATOR_TIMER, type Decision, type TwoPhase } from './state.ts';
+import { ABORTED, COORDINATOR, COORDINATOR_TIMER, type Decision, type TwoPhase } from './state.ts';
 
 /** Phase 1: ask every participant to prepare. */
 export function beginTransaction(twoPhase: TwoPhase, request: ClientRequest): void {
@@ -57,7 +57,7 @@ export function handleVoteCommit(twoPhase: TwoPhase, from: number, transaction: 
 
 export function abortTransaction(twoPhase: TwoPhase, transaction: number): void {
   const active = twoPhase.state.active.get(transaction);
-  if (active) decideTransaction(twoPhase, transaction, { commitIndex: -1, request: active.request });
+  if (active) decideTransaction(twoPhase, transaction, { commitIndex: ABORTED, request: active.request });
 }
 
 /**
@@ -71,12 +71,12 @@ function decideTransaction(
 ): void {
   const { state, host } = twoPhase;
   const decision: Decision = Object.freeze({ commitIndex, request });
-  host.log?.followed(COORDINATOR, commitIndex < 0 ? RULES.abort : RULES.commit);
+  host.log?.followed(COORDINATOR, commitIndex === ABORTED ? RULES.abort : RULES.commit);
   state.active.delete(transaction);
   state.activeRequests.delete(requestKey(request.client, request.sequence));
   const others = new Set<number>();
   for (let agent = 0; agent < host.n; agent++) if (agent !== COORDINATOR) others.add(agent);
-  if (commitIndex < 0) state.aborted += 1;
+  if (commitIndex === ABORTED) state.aborted += 1;
   else {
     state.commitLog.set(transaction, decision);
     state.unacknowledged.set(transaction, others);
@@ -89,7 +89,7 @@ function sendDecision({ host }: TwoPhase, agent: number, transaction: number, de
   host.route(
     COORDINATOR,
     agent,
-    decision.commitIndex < 0 ? ABORT : COMMIT,
+    decision.commitIndex === ABORTED ? ABORT : COMMIT,
     transaction,
     decision,
     HEADER_BYTES,
@@ -120,7 +120,7 @@ export function handleDecisionRequest(
     twoPhase,
     from,
     transaction,
-    state.commitLog.get(transaction) ?? Object.freeze({ commitIndex: -1, request }),
+    state.commitLog.get(transaction) ?? Object.freeze({ commitIndex: ABORTED, request }),
   );
 }
 

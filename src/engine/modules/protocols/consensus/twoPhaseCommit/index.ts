@@ -3,12 +3,10 @@
 //
 // Each command is a transaction. In phase 1 the coordinator (agent 0) asks every participant to prepare. In
 // phase 2 it commits if all voted to commit, and aborts otherwise. A prepared participant cannot decide
-// alone,
-// so it blocks while the coordinator is down.
+// alone, so it blocks while the coordinator is down.
 //
 // Aborts are not logged (presumed abort). The coordinator also numbers its commits, so that participants
-// apply
-// them in one order and the protocol can stand in for consensus.
+// apply them in one order and the protocol can stand in for consensus.
 
 import type { Host } from '../../../../contract/host.ts';
 import { defineProtocol, type Protocol } from '../../../../contract/protocol.ts';
@@ -47,6 +45,7 @@ import { params, type Values } from './params.ts';
 import { applyDecision, handleDecision, requestDecisions } from './participant.ts';
 import { scenes } from './scenes.ts';
 import {
+  ABORTED,
   COORDINATOR,
   COORDINATOR_TIMER,
   createParticipant,
@@ -163,7 +162,7 @@ export function createTwoPhaseCommit(overrides: Partial<Rules> = {}): Protocol<t
       if (agent === COORDINATOR) {
         // Presumed abort: the coordinator's own prepared transactions have no logged decision, so they abort.
         for (const [transaction, request] of [...participant.prepared])
-          applyDecision(context(state, host, values), agent, transaction, { commitIndex: -1, request });
+          applyDecision(context(state, host, values), agent, transaction, { commitIndex: ABORTED, request });
         host.after(agent, COORDINATOR_TIMER, values.timeoutSeconds / 2);
       } else if (participant.prepared.size > 0) host.after(agent, IN_DOUBT_TIMER, values.timeoutSeconds);
       recordTimeline(state, host);

@@ -16,7 +16,8 @@ export const channels: TwoPhaseProtocol['channels'] = [
     read: ({ participants }, { alive }) =>
       participants.map(({ prepared }, agent) => {
         if (agent === COORDINATOR) return 3;
-        return prepared.size === 0 ? 0 : alive[COORDINATOR] === 0 ? 2 : 1;
+        if (prepared.size === 0) return 0;
+        return alive[COORDINATOR] === 0 ? 2 : 1;
       }),
   },
   {

@@ -2,9 +2,11 @@ import { type ClientRequest, markApplied, requestKey } from '../../shared/replic
 import { RULES } from './explanation.ts';
 import { ACK, DECISION_REQUEST, HEADER_BYTES, VOTE_ABORT, VOTE_COMMIT } from './messages.ts';
 import {
+  ABORTED,
   COORDINATOR,
   type Decision,
   IN_DOUBT_TIMER,
+  type Outcome,
   type Participant,
   type State,
   type TwoPhase,
@@ -12,6 +14,8 @@ import {
 
 /** The number of finished transactions that a participant remembers. */
 const MAX_FINISHED = 4096;
+/** Above this many outcomes, the atomicity check forgets the older half, to bound its memory. */
+const MAX_OUTCOMES = 20_000;
 
 /**
  * Phase 1: returns VOTE_COMMIT or VOTE_ABORT, or null if there is nothing to send. After voting to commit, a
@@ -32,7 +36,7 @@ export function castVote(
   if (values.refusal > 0 && host.chance.at(agent).uniform() < values.refusal) {
     state.abortVotes.add(transaction);
     markFinished(participant, transaction);
-    recordOutcome(twoPhase, agent, transaction, -1);
+    recordOutcome(twoPhase, agent, transaction, 'abort');
     return VOTE_ABORT;
   }
   if (participant.prepared.size === 0) host.after(agent, IN_DOUBT_TIMER, values.timeoutSeconds);
@@ -66,7 +70,7 @@ export function requestDecisions(twoPhase: TwoPhase, agent: number): void {
   for (const [transaction, request] of prepared) {
     if (rules.waitsInDoubt())
       host.route(agent, COORDINATOR, DECISION_REQUEST, transaction, request, HEADER_BYTES);
-    else applyDecision(twoPhase, agent, transaction, { commitIndex: -1, request });
+    else applyDecision(twoPhase, agent, transaction, { commitIndex: ABORTED, request });
   }
 }
 
@@ -87,9 +91,9 @@ export function applyDecision(
   participant.prepared.delete(transaction);
   participant.preparedAt.delete(transaction);
   markFinished(participant, transaction);
-  recordOutcome(twoPhase, agent, transaction, commitIndex < 0 ? -1 : 1);
-  participant.hasJustAborted = commitIndex < 0;
-  if (commitIndex < 0) {
+  recordOutcome(twoPhase, agent, transaction, commitIndex === ABORTED ? 'abort' : 'commit');
+  participant.hasJustAborted = commitIndex === ABORTED;
+  if (commitIndex === ABORTED) {
     participant.aborted += 1;
     return;
   }
@@ -133,22 +137,26 @@ function applyCommit(
   host.committed(agent, commitIndex, command);
 }
 
-/** Checks atomicity: all participants reach the same outcome (1 commit, -1 abort). */
-function recordOutcome({ state, host }: TwoPhase, agent: number, transaction: number, outcome: number): void {
+/** Checks atomicity: all participants reach the same outcome. */
+function recordOutcome(
+  { state, host }: TwoPhase,
+  agent: number,
+  transaction: number,
+  outcome: Outcome,
+): void {
   const known = state.outcomes.get(transaction);
   if (known === undefined) {
     state.outcomes.set(transaction, outcome);
-    // Bounds the memory of a long run.
-    if (state.outcomes.size > 20_000) pruneOutcomes(state);
+    if (state.outcomes.size > MAX_OUTCOMES) pruneOutcomes(state);
   } else if (known !== outcome)
     host.violate(
       'Atomicity',
-      `agent ${agent} ${outcome > 0 ? 'commits' : 'aborts'} transaction ${transaction}, which another has ${outcome > 0 ? 'aborted' : 'committed'}.`,
+      `agent ${agent} ${outcome === 'commit' ? 'commits' : 'aborts'} transaction ${transaction}, which another has ${outcome === 'commit' ? 'aborted' : 'committed'}.`,
     );
 }
 
 function pruneOutcomes(state: State): void {
-  let remaining = 10_000;
+  let remaining = MAX_OUTCOMES / 2;
   for (const transaction of state.outcomes.keys()) {
     if (remaining-- === 0) return;
     state.outcomes.delete(transaction);

@@ -18,7 +18,7 @@ function describePart(state: State, { alive }: Host, agent: number, transaction:
       ? { style: BLOCKED, text: 'Blocked' }
       : { style: PREPARED, text: 'Yes' };
   if (!finished.has(transaction)) return null;
-  return state.outcomes.get(transaction) === 1
+  return state.outcomes.get(transaction) === 'commit'
     ? { style: COMMITTED, text: 'Commit' }
     : { style: ABORTED, text: 'Abort' };
 }

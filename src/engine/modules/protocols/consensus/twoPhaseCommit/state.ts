@@ -23,9 +23,12 @@ export interface Transaction {
   deadline: number;
 }
 
+/** The `commitIndex` of an abort. */
+export const ABORTED = -1;
+
 /** The coordinator's decision. Immutable. */
 export interface Decision {
-  /** The position in the order of commits, or -1 for an abort. */
+  /** The position in the order of commits, or ABORTED. */
   readonly commitIndex: number;
   readonly request: ClientRequest;
 }
@@ -53,6 +56,8 @@ export interface Participant {
   pendingRequests: Map<number, ClientRequest>;
 }
 
+export type Outcome = 'commit' | 'abort';
+
 export interface State {
   participants: Participant[];
   /** Coordinator, volatile: undecided transactions, and the keys of their requests. */
@@ -73,10 +78,10 @@ export interface State {
   /** The longest time in doubt among the transactions whose decision has arrived. */
   longestDoubt: number;
   timeline: Timeline;
-  /** For the invariant checks: the votes cast, and each transaction's first outcome (1 commit, -1 abort). */
+  /** For the invariant checks: the votes cast, and each transaction's first outcome. */
   abortVotes: Set<number>;
   commitVotes: Map<number, Set<number>>;
-  outcomes: Map<number, number>;
+  outcomes: Map<number, Outcome>;
 }
 
 /** The context that every handler receives. */

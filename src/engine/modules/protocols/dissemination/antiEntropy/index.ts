@@ -123,7 +123,7 @@ export const antiEntropy = defineProtocol<typeof params, AntiEntropyState>({
   glyphs: [missingGlyph, digestGlyph],
   scenes,
 
-  // The spread comes last for speed, as in gossip/index.ts.
+  // The object spread comes last for speed, as in gossip/index.ts.
   init: (host) => ({ repaired: 0, ...createExchangeState(host) }),
 
   *round(state, host, values) {

@@ -86,10 +86,10 @@ export const gossip = defineProtocol<typeof params, GossipState>({
   ...exchangeHooks,
   describeMessage: describeUpdateSet,
 
-  // The spread comes last. If it came first, JavaScript engines would give each simulation's state a
-  // different hidden class, which slows down the hooks.
   scaling: gossipScaling,
 
+  // The object spread comes last. If it came first, JavaScript engines would give each simulation's state a
+  // different hidden class, which slows down the hooks.
   init: (host) => ({ informed: createInformedSet(host.n), ...createExchangeState(host) }),
 
   share(state, host, values, agent, slot) {
@@ -118,6 +118,7 @@ export const gossip = defineProtocol<typeof params, GossipState>({
   receive(state, host, values, to, from, kind, value, payload) {
     const { seen } = state;
     if (kind !== PULL_REQUEST) {
+      // A set of updates that fits in one word is sent as `value`, with one bit per slot (updateSets.ts).
       const hasAll = seen.words === 1 && (value & ~seen.bits[to]) === 0;
       const isNew =
         !hasAll &&

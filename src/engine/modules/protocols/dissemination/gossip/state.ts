@@ -36,6 +36,7 @@ export function listInformed(informed: Int32Array, first: number, end: number, i
   for (let w = first | 0; w < end; w++) {
     const base = w << 5;
     let word = informed[w];
+    // -1 has all 32 bits set. Such a word is listed by an unrolled loop, without testing bits.
     if (word !== -1) for (; word !== 0; word &= word - 1) into[count++] = base | lowestBit(word);
     else
       for (let agent = base; agent < base + 32; agent += 4, count += 4) {

@@ -1,6 +1,6 @@
 import type { Host } from '../../../../contract/host.ts';
 import { hasSeen, HEADER_BYTES, isCurrent, markSeen } from '../../shared/seenSet.ts';
-import { countUpdates, isEmpty, readWord, sendSet, type SetPayload } from '../../shared/updateSets.ts';
+import { containsSlot, countUpdates, isEmpty, sendSet, type SetPayload } from '../../shared/updateSets.ts';
 import { RULES } from './explanation.ts';
 import type { Values } from './params.ts';
 import { type PlumtreeState, setEager } from './state.ts';
@@ -75,7 +75,7 @@ export function receiveIHave(
 ): void {
   const { capacity } = host.items;
   for (let slot = 0; slot < capacity; slot++) {
-    if (((readWord(value, set, slot >> 5) >> (slot & 31)) & 1) === 0) continue;
+    if (!containsSlot(value, set, slot)) continue;
     if (!isCurrent(host, slot) || hasSeen(state.seen, agent, slot)) continue;
     const entry = state.missing.get(agent * capacity + slot);
     if (entry) entry.announcers.push(from);

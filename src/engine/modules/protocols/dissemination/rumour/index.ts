@@ -73,9 +73,10 @@ export const rumour = defineProtocol<typeof params, RumourState>({
       colours: ['grey', 'blue', 'paleBlue'],
       read(state, host) {
         const slot = newestSlot(host);
-        return perAgent(host, (agent) =>
-          slot < 0 || !hasSeen(state.seen, agent, slot) ? 0 : isHot(state, agent, slot) ? 1 : 2,
-        );
+        return perAgent(host, (agent) => {
+          if (slot < 0 || !hasSeen(state.seen, agent, slot)) return 0;
+          return isHot(state, agent, slot) ? 1 : 2;
+        });
       },
     },
     {

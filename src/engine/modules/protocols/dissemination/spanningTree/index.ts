@@ -74,9 +74,11 @@ export const spanningTree = defineProtocol<typeof params, TreeState>({
       read: ({ root, parent, children }, host) =>
         perAgent(host, (agent) => {
           if (root[agent] === agent) return 3;
-          return parent[agent] < 0 ? 0 : children[agent].length > 0 ? 2 : 1;
+          if (parent[agent] < 0) return 0;
+          return children[agent].length > 0 ? 2 : 1;
         }),
     },
+    // Each child takes two entries of the list.
     { id: 'children', label: 'Children', read: ({ children }) => children.map(({ length }) => length / 2) },
   ],
   glyphs,

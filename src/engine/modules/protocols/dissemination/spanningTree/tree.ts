@@ -1,6 +1,13 @@
 import type { Host } from '../../../../contract/host.ts';
 import { hasSeen, HEADER_BYTES, markSeen } from '../../shared/seenSet.ts';
-import { copyWords, isEmpty, readWord, sendSet, type SetPayload } from '../../shared/updateSets.ts';
+import {
+  containsSlot,
+  copyWords,
+  isEmpty,
+  readWord,
+  sendSet,
+  type SetPayload,
+} from '../../shared/updateSets.ts';
 import { RULES } from './explanation.ts';
 import { encodeHello, HELLO, JOIN, LEAVE, REQUEST, UPDATE } from './messages.ts';
 import type { Values } from './params.ts';
@@ -125,8 +132,7 @@ export function sendUpdates(
   set: SetPayload,
 ): void {
   for (let slot = 0; slot < host.items.capacity; slot++)
-    if ((readWord(value, set, slot >> 5) >> (slot & 31)) & 1 && hasSeen(state.seen, from, slot))
-      sendUpdate(host, from, to, slot);
+    if (containsSlot(value, set, slot) && hasSeen(state.seen, from, slot)) sendUpdate(host, from, to, slot);
 }
 
 const sendUpdate = (host: Host, from: number, to: number, slot: number): void =>
@@ -141,6 +147,7 @@ export function deliver(state: TreeState, host: Host, agent: number, slot: numbe
   const parent = state.parent[agent];
   if (parent >= 0 && parent !== from) sendUpdate(host, agent, parent, slot);
   const children = state.children[agent];
+  // The list alternates between a child and a sequence number.
   for (let i = 0; i < children.length; i += 2)
     if (children[i] !== from) sendUpdate(host, agent, children[i], slot);
 }

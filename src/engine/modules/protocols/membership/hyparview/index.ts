@@ -71,9 +71,11 @@ export const hyparview = defineProtocol<typeof params, HyParViewState>({
       categories: ['not yet joined', 'isolated', 'connected', 'view full'],
       colours: ['grey', 'ochre', 'paleBlue', 'blue'],
       read: ({ joined, active }, _host, values) =>
-        active.map((neighbours, agent) =>
-          joined[agent] === 0 ? 0 : neighbours.length === 0 ? 1 : neighbours.length < values.active ? 2 : 3,
-        ),
+        active.map((neighbours, agent) => {
+          if (joined[agent] === 0) return 0;
+          if (neighbours.length === 0) return 1;
+          return neighbours.length < values.active ? 2 : 3;
+        }),
     },
     { id: 'active', label: 'Active neighbours', read: ({ active }) => active.map(({ length }) => length) },
     { id: 'passive', label: 'Passive members', read: ({ passive }) => passive.map(({ length }) => length) },

@@ -10,7 +10,7 @@ export function findLatestCrash({ crashedAt }: SwimState, host: Host): number {
   return latest;
 }
 
-/** Each agent's status for that member. ALIVE if there is none. */
+/** The status that each agent lists for the member that crashed last. ALIVE if no member is down. */
 export function readBeliefs(state: SwimState, host: Host): Float32Array {
   const latest = findLatestCrash(state, host);
   return perAgent(host, (agent) => (latest < 0 ? ALIVE : state.status[agent * host.n + latest]));
@@ -31,9 +31,10 @@ export const channels: readonly Channel<SwimState>[] = [
     colours: ['grey', 'wrong', 'purple', 'cyan', 'ochre', 'blue'],
     read: ({ deadBy, suspectedBy }, host) =>
       perAgent(host, (member) => {
-        const [dead, suspected] = [deadBy[member] > 0, suspectedBy[member] > 0];
-        if (host.alive[member]) return dead ? 2 : suspected ? 1 : 0;
-        return dead ? 5 : suspected ? 4 : 3;
+        // There are three categories for a running member, and then three for a crashed one.
+        const first = host.alive[member] ? 0 : 3;
+        if (deadBy[member] > 0) return first + 2;
+        return suspectedBy[member] > 0 ? first + 1 : first;
       }),
   },
   {

@@ -14,7 +14,10 @@ export const RULES = {
 /** With more members, timers and the captions of simultaneous probes would crowd the picture. */
 const MAX_DETAILED_MEMBERS = 9;
 
-/** Call it after an update about `member` from `from`. `before` is the status that `agent` had listed. */
+/**
+ * Records, for the picture, who told `agent` that `member` has crashed. Call it after applying an update from
+ * `from`. `before` is the status that `agent` listed until then.
+ */
 export function recordTeller(
   { status, told }: SwimState,
   { n, alive }: Host,

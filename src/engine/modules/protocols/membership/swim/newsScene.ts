@@ -11,7 +11,7 @@ const MAX_NODES = 16;
 const MAX_MEDIUM_POINTS = 40;
 /** The tree has room for this many steps from the start, so that it seldom has to shrink. */
 const MIN_STEPS = 4;
-/** The members stand between the heights 0 and 1. */
+/** Above the members, whose heights are between 0 and 1. */
 const HEADING_HEIGHT = 1.06;
 
 const CRASHED: SceneStyle = { label: '', colour: 'ink', glyph: '×' };
@@ -62,7 +62,7 @@ export function newsScenes(state: SwimState, host: Host): PlotScene[] {
   const places: Places = crashed < 0 ? new Map() : layOutTree(crashed, parents);
   const depth = Math.max(0, ...Array.from(places.values(), ([steps]) => steps));
 
-  // Those who have not heard stand in a block beyond the tree.
+  // Members that have not heard of the crash are placed in a grid to the right of the tree.
   const unaware = [...alive.keys()].filter((agent) => alive[agent] && !places.has(agent));
   const blockRows = Math.ceil(Math.sqrt(3 * n));
   const blockColumns = Math.ceil(unaware.length / blockRows);

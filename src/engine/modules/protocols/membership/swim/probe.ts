@@ -55,6 +55,7 @@ function maybePingDeadMember(state: SwimState, host: Host, values: Values, agent
   let skip = host.chance.at(agent).below(deadCount);
   for (let member = 0; member < host.n; member++) {
     if (state.status[agent * host.n + member] !== DEAD || skip-- > 0) continue;
+    // No probe has the sequence number -1, so the Ack does not count for the current one.
     send(state, host, values, agent, member, PING, -1, agent, member);
     return;
   }

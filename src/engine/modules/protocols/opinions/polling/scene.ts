@@ -36,7 +36,7 @@ function pollRow({ before, replies, after }: PollRecord, agent: number, samples:
   };
 }
 
-/** The first agents alone can move against the trend. */
+/** The support for A among all agents, which the few rows above may not reflect. */
 function totalRow({ published, countA }: PollState, n: number, samples: number): MatrixRow {
   const [before, after] = [published.reduce((sum, opinion) => sum + opinion, 0), countA].map(
     (count): MatrixCell => ({ style: { label: '', colour: 'grey', pale: true }, text: `${count} for A` }),

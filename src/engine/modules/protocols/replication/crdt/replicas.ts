@@ -138,8 +138,9 @@ export function mergeReplica(
   const { items } = host;
   for (let slot = 0; slot < items.capacity; slot++) {
     if (!items.live[slot] || hasSeen(state.seen, agent, slot)) continue;
-    if (getCount(versionVector, state.origins[slot]) < state.serials[slot] || state.serials[slot] === 0)
-      continue;
+    // The serial number is 0 until an operation has been made for this slot.
+    const serial = state.serials[slot];
+    if (serial === 0 || getCount(versionVector, state.origins[slot]) < serial) continue;
     markSeen(state.seen, agent, slot);
     host.learned(agent, slot, from);
   }

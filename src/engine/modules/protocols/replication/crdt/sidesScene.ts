@@ -21,13 +21,13 @@ const TILES_WIDTH = 0.8;
 
 const KEPT: SceneStyle = { label: 'Update kept', colour: 'blue' };
 const LOST: SceneStyle = { label: 'Lost in a merge', colour: 'wrong', glyph: '×' };
-const UNHEARD: SceneStyle = { label: 'Not received yet', colour: 'grey', pale: true };
+const NOT_RECEIVED: SceneStyle = { label: 'Not received yet', colour: 'grey', pale: true };
 const INK: SceneStyle = { label: '', colour: 'ink' };
 
-/** The updates of a side's agents, and how many of them one replica has heard of and kept. */
+/** How many updates a side's agents have made, and how many of those one replica has received and kept. */
 interface Tally {
   made: number;
-  heard: number;
+  received: number;
   kept: number;
 }
 
@@ -56,14 +56,14 @@ function countUpdates({ replicas, actors }: CrdtState, side: readonly number[], 
     const counts = countsByAgent(vector, replicas.length);
     return side.reduce((sum, agent) => sum + counts[agent], 0);
   };
-  const heard = sumOverSide(replica.versionVector);
+  const received = sumOverSide(replica.versionVector);
   const pending = side.map(
     (agent) =>
       getCount(replicas[agent].versionVector, actors[agent]) - getCount(replica.versionVector, actors[agent]),
   );
   return {
-    made: pending.reduce((sum, count) => sum + count, heard),
-    heard,
+    made: pending.reduce((sum, count) => sum + count, received),
+    received,
     kept: sumOverSide(replica.retained ?? replica.versionVector),
   };
 }
@@ -75,9 +75,9 @@ function drawTiles(tallies: readonly Tally[], perTile: number): PlotPoint[] {
   const columns = most > 20 ? 2 * MIN_COLUMNS : MIN_COLUMNS;
   const width = TILES_WIDTH / columns;
   const height = Y.height / Math.max(MIN_ROWS, Math.ceil(most / columns));
-  return tallies.flatMap(({ made, heard, kept }, side) =>
+  return tallies.flatMap(({ made, received, kept }, side) =>
     Array.from({ length: toTiles(made) }, (_, tile): PlotPoint => {
-      const unkept = tile < toTiles(heard) ? LOST : UNHEARD;
+      const unkept = tile < toTiles(received) ? LOST : NOT_RECEIVED;
       const style = tile < toTiles(kept) ? KEPT : unkept;
       const [column, row] = [tile % columns, Math.floor(tile / columns)];
       return {
@@ -112,8 +112,8 @@ export function sidesScene(state: CrdtState, host: Host, { kind }: Values): Plot
       agent,
     };
   });
-  const merges = tallies.map(({ heard, kept }, side): PlotLine => {
-    const isLost = heard > 0 && kept === 0;
+  const merges = tallies.map(({ received, kept }, side): PlotLine => {
+    const isLost = received > 0 && kept === 0;
     return {
       positions: [
         [side, Y.tiles - 0.02],

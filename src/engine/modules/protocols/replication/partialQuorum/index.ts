@@ -4,10 +4,12 @@ import { defineProtocol } from '../../../../contract/protocol.ts';
 import { percent, ratio } from '../../../../math/ratio.ts';
 import { fields } from '../../shared/details.ts';
 import { partialQuorumDemo } from '../demos.ts';
-import { glyphs, RULES, scaling, scenes, SHOWN_OPERATIONS } from './explanation.ts';
+import { glyphs, RULES, scenes, SHOWN_OPERATIONS } from './explanation.ts';
 import { params, type Values } from './params.ts';
 import type { QuorumState } from './state.ts';
+import { scaling } from './scaling.ts';
 
+/** Message kinds. A message's value is a version, and its payload is the number of the operation. */
 const WRITE = 0;
 const ACK = 1;
 const READ = 2;
@@ -64,7 +66,10 @@ export const partialQuorum = defineProtocol<typeof params, QuorumState>({
       categories: ['never written', 'stale', 'up to date'],
       colours: ['grey', 'paleBlue', 'blue'],
       read: ({ version, acknowledged }, host) =>
-        perAgent(host, (agent) => (version[agent] === 0 ? 0 : version[agent] < acknowledged ? 1 : 2)),
+        perAgent(host, (agent) => {
+          if (version[agent] === 0) return 0;
+          return version[agent] < acknowledged ? 1 : 2;
+        }),
     },
     { id: 'version', label: 'Version', read: ({ version }) => version },
   ],
@@ -131,6 +136,7 @@ export const partialQuorum = defineProtocol<typeof params, QuorumState>({
     violation: '',
   }),
 
+  // The client is not an agent, so it uses the global timer, which is that of agent -1.
   begin: (_state, host, values) => host.after(-1, CLIENT_TIMER, values.periodSeconds),
 
   wake(state, host, values) {

@@ -41,7 +41,7 @@ export function resetFailoverTimer(
   host.after(agent, FAILOVER_TIMER, replica.failoverTimeout);
 }
 
-/** Acknowledged writes that the new primary does not have are lost. */
+/** Makes the agent primary. After a failover, counts the acknowledged writes that it lacks as lost. */
 export function becomePrimary(state: State, host: Host, agent: number): void {
   const replica = state.replicas[agent];
   replica.isCatchingUp = false;
@@ -100,21 +100,8 @@ export function acknowledgeWrites(state: State, host: Host, values: Values, agen
     if (storedBy[backup] <= replica.lastAcknowledged) return;
     upTo = Math.min(upTo, storedBy[backup]);
   }
-  const isLatestPrimary = replica.view === state.view;
-  const newlyAcknowledged = missingWrites(
-    state.history,
-    isLatestPrimary ? state.lastAcknowledged : replica.lastAcknowledged,
-    upTo,
-  ).length;
-  if (newlyAcknowledged > 0)
+  if (countAcknowledged(state, host, agent, upTo) > 0)
     host.log?.followed(agent, isSynchronous ? RULES.acknowledge : RULES.acknowledgeAtOnce);
-  state.acknowledged += newlyAcknowledged;
-  if (isLatestPrimary) state.lastAcknowledged = Math.max(state.lastAcknowledged, upTo);
-  // This primary has been replaced without knowing it, so the writes that its successor lacks are lost.
-  else {
-    const { lastStored } = state.replicas[state.view % host.n];
-    state.lost += Math.min(newlyAcknowledged, missingWrites(state.history, lastStored, upTo).length);
-  }
   const clients = new Set(applyWrites(state, host, agent, upTo).map(({ request }) => request.via));
   const status: PrimaryStatus = Object.freeze({
     view: replica.view,
@@ -122,6 +109,22 @@ export function acknowledgeWrites(state: State, host: Host, values: Values, agen
   });
   for (const via of clients)
     if (via !== agent) host.route(agent, via, REPLY, replica.lastStored, status, HEADER_BYTES);
+}
+
+/** Adds the writes up to `upTo` to the metrics of acknowledged and lost writes. Returns how many are new. */
+function countAcknowledged(state: State, host: Host, agent: number, upTo: number): number {
+  const replica = state.replicas[agent];
+  const isLatestPrimary = replica.view === state.view;
+  const previous = isLatestPrimary ? state.lastAcknowledged : replica.lastAcknowledged;
+  const count = missingWrites(state.history, previous, upTo).length;
+  state.acknowledged += count;
+  if (isLatestPrimary) state.lastAcknowledged = Math.max(state.lastAcknowledged, upTo);
+  else {
+    // This primary has been replaced without knowing it, so the writes that its successor lacks are lost.
+    const { lastStored } = state.replicas[state.view % host.n];
+    state.lost += Math.min(count, missingWrites(state.history, lastStored, upTo).length);
+  }
+  return count;
 }
 
 /** Applies the writes up to `upTo` in order, and returns them. */

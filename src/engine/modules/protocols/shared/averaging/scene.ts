@@ -16,7 +16,7 @@ const termRow = (label: string, value: number, weight: number): MatrixRow => ({
   cells: [toCell(value, 4), toCell(weight, 3), toCell(value * weight, 4)],
 });
 
-/** It leaves the cells empty, so that the table keeps its size. */
+/** Stands in for an agent that made no update. NaN gives empty cells, so the table keeps its size. */
 const NO_UPDATE: RoundUpdate = { own: NaN, weightedSum: NaN, totalWeight: NaN, next: NaN };
 
 /**
