@@ -15,12 +15,13 @@ const MAX_NEIGHBOURS_SHOWN = 2;
 const RECEIVED: SceneStyle = { label: '', colour: 'pink', pale: true };
 const RESULT: SceneStyle = { label: '', colour: 'purple', pale: true };
 
-/** All counts are by arm, in the first state. */
+/** A neighbour's pull counts. All counts in this file are by arm, for state 0 only. */
 interface ReceivedCounts {
   from: number;
   counts: Float64Array;
 }
 
+/** One consensus step: after = ownWeight × before + messageWeight × the sum of the received counts. */
 interface Averaging {
   before: Float64Array;
   received: ReceivedCounts[];
@@ -35,6 +36,7 @@ interface AveragingLog {
   averagings: (Averaging | undefined)[];
 }
 
+/** The log, and the fields of `CoopUcbMemory` that the picture reads. */
 export interface ObservedAveraging extends AveragingLog {
   states: number;
   actions: number;
@@ -68,7 +70,10 @@ const createObserver = (memory: ObservedAveraging, agent: number) => ({
   },
 });
 
-/** The observer is absent in studies. */
+/**
+ * Records an agent's consensus steps. Undefined if the run is not recorded, or the agent is not one of the
+ * first.
+ */
 export const observeAveraging = (memory: ObservedAveraging, { log }: Host, agent: number) =>
   log && agent < MAX_AGENTS_RECORDED ? createObserver(memory, agent) : undefined;
 

@@ -2,7 +2,10 @@ import type { DemoView } from '../../../contract/demo.ts';
 import type { Value } from '../../../contract/params.ts';
 import { showScene } from '../shared/demos.ts';
 
-/** The pace is slow enough to follow single pulls. */
+/**
+ * The scenario and view of a bandit learner's demo: 8 agents on four arms, slow enough to follow single
+ * pulls. `values` overrides parameters of the bandit environment.
+ */
 export const showBandit = (
   values: Readonly<Record<string, Value>>,
   view: Partial<DemoView> & Pick<DemoView, 'controls'>,

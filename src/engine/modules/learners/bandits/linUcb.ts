@@ -52,6 +52,12 @@ interface Memory {
   inverseTimesX: Float64Array;
 }
 
+/**
+ * Whether each state is its own feature. Then x has a single 1, at the index of the state, and A⁻¹ is
+ * diagonal.
+ */
+const isDiagonal = ({ stride }: Memory): boolean => stride === 0;
+
 /** With more features than this, each state becomes its own feature and A⁻¹ is diagonal. */
 const MAX_FEATURES = 64;
 
@@ -59,14 +65,15 @@ const MAX_FEATURES = 64;
 const limitFeatures = (play: Play): Play =>
   play.features !== null && play.features.count() <= MAX_FEATURES ? play : { ...play, features: null };
 
+/** The number of stored entries of one A⁻¹. */
 const matrixSize = ({ features, stride }: Pick<Memory, 'features' | 'stride'>): number =>
   features * Math.max(1, stride);
 
-/** Writes A⁻¹x for the active features into `inverseTimesX`, and returns xᵀA⁻¹x. */
+/** Writes A⁻¹x into `inverseTimesX`, and returns xᵀA⁻¹x. x is 1 at the `active` features and 0 elsewhere. */
 function multiplyByInverse(memory: Memory, agent: number, action: number): number {
-  const { inverse, features, stride, actions, active, inverseTimesX } = memory;
+  const { inverse, features, actions, active, inverseTimesX } = memory;
   const offset = (agent * actions + action) * matrixSize(memory);
-  if (stride === 0) {
+  if (isDiagonal(memory)) {
     const [index] = active.indices;
     inverseTimesX[index] = inverse[offset + index];
     return inverseTimesX[index];
@@ -83,13 +90,13 @@ function multiplyByInverse(memory: Memory, agent: number, action: number): numbe
 
 /** Ridge estimates θ̂ᵀx = bᵀA⁻¹x and their deviations √(xᵀA⁻¹x) of all actions in a state. */
 function estimateRewards(memory: Memory, { play }: Context<unknown>, agent: number, state: number): void {
-  const { b, features, stride, actions, inverseTimesX, mean, deviation } = memory;
+  const { b, features, actions, inverseTimesX, mean, deviation } = memory;
   readFeatures(limitFeatures(play), state, memory.active);
   for (let action = 0; action < actions; action++) {
     deviation[action] = Math.sqrt(Math.max(0, multiplyByInverse(memory, agent, action)));
     mean[action] = 0;
     const offset = (agent * actions + action) * features;
-    if (stride === 0) mean[action] = inverseTimesX[state] * b[offset + state];
+    if (isDiagonal(memory)) mean[action] = inverseTimesX[state] * b[offset + state];
     else for (let i = 0; i < features; i++) mean[action] += inverseTimesX[i] * b[offset + i];
   }
 }
@@ -100,18 +107,19 @@ function readWeights(memory: Memory, agent: number, action: number): number[] {
   const model = agent * actions + action;
   const offset = model * matrixSize(memory);
   const sums = [...b.subarray(model * features, (model + 1) * features)];
-  if (stride === 0) return sums.map((sum, i) => inverse[offset + i] * sum);
+  if (isDiagonal(memory)) return sums.map((sum, i) => inverse[offset + i] * sum);
   return sums.map((_, i) =>
     sums.reduce((weight, sum, j) => weight + inverse[offset + i * stride + j] * sum, 0),
   );
 }
 
+/** Sets A⁻¹ to the identity and b to 0, for every action. */
 function resetAgent(memory: Memory, agent: number): void {
   const { inverse, b, features, stride, actions } = memory;
   const size = matrixSize(memory);
-  inverse.fill(stride === 0 ? 1 : 0, agent * actions * size, (agent + 1) * actions * size);
+  inverse.fill(isDiagonal(memory) ? 1 : 0, agent * actions * size, (agent + 1) * actions * size);
   b.fill(0, agent * actions * features, (agent + 1) * actions * features);
-  if (stride > 0)
+  if (!isDiagonal(memory))
     for (let action = 0; action < actions; action++)
       for (let i = 0; i < features; i++) inverse[(agent * actions + action) * size + i * stride + i] = 1;
 }
@@ -182,6 +190,7 @@ export const linUcb = defineRlLearner<typeof params, Memory>({
     estimateRewards(memory, context, agent, state);
     const { mean, deviation, actions } = memory;
     const chance = host.chance.at(agent);
+    // Each estimate is replaced by its score: an upper confidence bound or a posterior sample.
     if (!exploiting[agent])
       for (let i = 0; i < actions; i++)
         mean[i] =
@@ -191,12 +200,12 @@ export const linUcb = defineRlLearner<typeof params, Memory>({
     return argmaxRandomTies(mean, 0, actions, chance);
   },
   update(memory, { play }, agent, { state, action, reward }) {
-    const { inverse, b, features, stride, actions, active, inverseTimesX } = memory;
+    const { inverse, b, features, actions, active, inverseTimesX } = memory;
     readFeatures(limitFeatures(play), state, active);
     const variance = multiplyByInverse(memory, agent, action);
     // Sherman & Morrison: (A + x xᵀ)⁻¹ = A⁻¹ − A⁻¹x xᵀA⁻¹ / (1 + xᵀA⁻¹x).
     const offset = (agent * actions + action) * matrixSize(memory);
-    if (stride === 0) inverse[offset + state] -= (variance * variance) / (1 + variance);
+    if (isDiagonal(memory)) inverse[offset + state] -= (variance * variance) / (1 + variance);
     else
       for (let i = 0; i < features; i++)
         for (let j = 0; j < features; j++)

@@ -33,6 +33,7 @@ export const observeSamples = defineObserver(
   Infinity,
 );
 
+/** The learner's `interval` and `describeEstimates` hooks, for the normal and the Beta posterior. */
 export const createThompsonPictures = (
   normalPosterior: (
     memory: SampleAverages,
@@ -55,9 +56,10 @@ export const createThompsonPictures = (
         const { mean, deviation } = normalPosterior(memory, values.deviation, index);
         return [mean - 2 * deviation, mean + 2 * deviation];
       }
+      // The mean and twice the standard deviation of Beta(1 + successes, 1 + failures).
       const mean = (1 + memory.successes[index]) / (2 + pulls);
-      const reach = 2 * Math.sqrt((mean * (1 - mean)) / (3 + pulls));
-      return [Math.max(0, mean - reach), Math.min(1, mean + reach)];
+      const halfWidth = 2 * Math.sqrt((mean * (1 - mean)) / (3 + pulls));
+      return [Math.max(0, mean - halfWidth), Math.min(1, mean + halfWidth)];
     },
   },
   describeEstimates: (
@@ -72,8 +74,8 @@ export const createThompsonPictures = (
         const index = rowIndex(memory, agent, state) + action;
         if (values.belief === 'normal') {
           const { mean, deviation } = normalPosterior(memory, values.deviation, index);
-          const score = (value - mean) / deviation;
-          return (-score * score) / 2;
+          const zScore = (value - mean) / deviation;
+          return (-zScore * zScore) / 2;
         }
         if (value <= 0 || value >= 1) return -Infinity;
         const successes = memory.successes[index];

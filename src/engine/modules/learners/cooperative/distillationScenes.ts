@@ -30,17 +30,18 @@ interface LessonObserver {
   taught(state: number, target: number[], loss: number): void;
 }
 
-/** Observes one message. The observer is absent in studies. */
+/** Keeps the state with the largest loss in one teacher's message. Undefined if the run is not recorded. */
 export function observeLesson(
   memory: ObservedLessons,
   { host }: Context<unknown>,
   student: number,
 ): LessonObserver | undefined {
   if (!host.log) return undefined;
-  const earlier = memory.lesson;
+  const fromEarlierMessage = memory.lesson;
   return {
     taught(state, target, loss) {
-      if (memory.lesson && memory.lesson !== earlier && !(loss > memory.lesson.loss)) return;
+      const largestSoFar = memory.lesson === fromEarlierMessage ? null : memory.lesson;
+      if (largestSoFar && !(loss > largestSoFar.loss)) return;
       const after = new Float64Array(memory.actions);
       softmax(memory.q, qRow(memory, student, state), memory.actions, 1, after);
       memory.lesson = { student, state, loss, target, before: [...memory.probabilities], after: [...after] };

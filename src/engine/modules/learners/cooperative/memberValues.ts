@@ -14,6 +14,11 @@ import {
   workingsScene,
 } from '../shared/workings.ts';
 
+/**
+ * The pictures and the error metric that VDN and QMIX share. They show how the members' own Q-values make up
+ * a team's value.
+ */
+
 /** Two partners with two actions each, in one state. */
 export interface PairValues {
   agents: readonly [number, number];
@@ -22,7 +27,7 @@ export interface PairValues {
   own: readonly (readonly number[])[];
 }
 
-/** With more states, the picture follows the pair's present one. */
+/** With more states than this, `readPair` takes the pair's current state instead of comparing all. */
 const MAX_STATES_COMPARED = 3;
 const CURVE_POINTS = 24;
 /** The distance of a point's label from its curve, as a share of the plot's height. */
@@ -38,8 +43,8 @@ export const teamErrorMetric = meanMetric({
 });
 
 /**
- * The agent's pair in the state in which its second member's action matters most. Null unless the two have two
- * actions each and observe the same state.
+ * The Q-values of the agent and its partner, in the state where the second member's two values differ most.
+ * Null unless the two have two actions each and observe the same state.
  */
 export function readPair(
   table: QTable,
@@ -56,14 +61,17 @@ export function readPair(
     state,
     own: agents.map((member) => [0, 1].map((action) => table.q[qRow(table, member, state) + action])),
   }));
-  const stake = ({ own: [, second] }: PairValues): number => Math.abs(second[1] - second[0]);
-  return pairs.reduce((best, pair) => (stake(pair) > stake(best) ? pair : best));
+  const valueGap = ({ own: [, second] }: PairValues): number => Math.abs(second[1] - second[0]);
+  return pairs.reduce((best, pair) => (valueGap(pair) > valueGap(best) ? pair : best));
 }
 
 const nameState = (play: Play, state: number): string =>
   play.stateCount() > 1 ? ` in ${stateName(play, state)}` : '';
 
-/** With several pairs, a game shows their mean values, which one pair's would seem to contradict. */
+/**
+ * Opens the scene by default only if there is a single pair. With several, the game's own scene shows their
+ * mean values, which one pair's would seem to contradict.
+ */
 export const showIfOnlyPair = (scene: Scene, { n }: Host): Scene => ({ ...scene, main: n < 4 });
 
 /** A column for each joint action, which adds up to the team's value. */
@@ -118,7 +126,7 @@ export function mixerScene(
   );
   const heights = lines.flatMap(({ positions }) => positions.map(([, height]) => height));
   const [low, high] = [Math.floor(Math.min(...heights)) - 2, Math.ceil(Math.max(...heights)) + 1];
-  const upper = Number(second[1] > second[0]);
+  const upperCurve = Number(second[1] > second[0]);
   return {
     kind: 'plot',
     label: `Mixing network${nameState(play, state)}`,
@@ -128,10 +136,11 @@ export function mixerScene(
     y: { label: 'Team value', range: [low, high] },
     lines,
     points,
-    landmarks: points.map(({ name, at: [x, y] }, point) => ({
-      at: [x, y + (Math.floor(point / 2) === upper ? LABEL_OFFSET : -LABEL_OFFSET) * (high - low)],
-      text: name,
-    })),
+    // Labels go above the upper curve and below the lower one. Each curve has two points.
+    landmarks: points.map(({ name, at: [x, y] }, point) => {
+      const offset = Math.floor(point / 2) === upperCurve ? LABEL_OFFSET : -LABEL_OFFSET;
+      return { at: [x, y + offset * (high - low)], text: name };
+    }),
   };
 }
 

@@ -24,10 +24,12 @@ export function* activeTeams(
   for (let agent = 0; agent < action.length; agent++) {
     if (!acts(agent)) continue;
     const partner = play.partner(agent);
-    if (partner < 0 || !acts(partner)) {
-      if (canLearn(agent)) yield { members: [agent], team: partner < 0 ? agent : Math.min(agent, partner) };
-    } else if (agent < partner && (canLearn(agent) || canLearn(partner)))
-      yield { members: [agent, partner], team: agent };
+    const team = partner < 0 ? agent : Math.min(agent, partner);
+    const actsAlone = partner < 0 || !acts(partner);
+    // A pair is listed once, at its lower id.
+    if (!actsAlone && agent >= partner) continue;
+    const members = actsAlone ? [agent] : [agent, partner];
+    if (members.some(canLearn)) yield { members, team };
   }
 }
 
@@ -36,8 +38,10 @@ export const teamSize = (play: Play, n: number): number => (play.partner === nul
 export const teamCount = (play: Play, n: number): number => (play.partner === null ? 1 : n);
 
 /** The agent's id in the single team, or 0 or 1 in a pair. */
-export const positionInTeam = (play: Play, team: number, agent: number): number =>
-  play.partner === null ? agent : agent === team ? 0 : 1;
+export function positionInTeam(play: Play, team: number, agent: number): number {
+  if (play.partner === null) return agent;
+  return agent === team ? 0 : 1;
+}
 
 /** The mean of the members' rewards, which equals their reward in a common-payoff game. */
 export function teamReward(members: readonly number[], reward: Float64Array): number {

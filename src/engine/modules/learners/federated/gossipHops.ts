@@ -5,6 +5,10 @@ import { formatValue } from '../shared/workings.ts';
 import { agentModel, type ModelState } from './shared/models.ts';
 import { observeRound } from './shared/trace.ts';
 
+/**
+ * Records and draws how gossip learning's models travel from agent to agent. No learner reads these records.
+ */
+
 export const HOPS_LABEL = 'How the models travel';
 
 const MAX_AGENTS_SHOWN = 8;
@@ -21,14 +25,17 @@ interface Journey {
   firstWeight: number;
   /** The peers' models that went into it. */
   merged: readonly { origin: number; round: number }[];
-  /** Its first arrival at each agent, beginning with its own if it was sent. `at` is in rounds. */
+  /**
+   * When it first reached each agent, in rounds. If it was sent, the first entry is the agent that trained
+   * it.
+   */
   arrivals: { agent: number; from: number; at: number }[];
 }
 
 export interface Journeys {
-  /** Those of the latest rounds. Empty unless the run is recorded. */
+  /** The models of the latest rounds. Empty unless the run is recorded. */
   journeys: Journey[];
-  /** When the latest round began. */
+  /** When the latest round began, in simulated seconds. */
   roundAt: number;
 }
 
@@ -88,7 +95,7 @@ export function observeArrivals(
   };
 }
 
-/** From each copy that an agent received to the model that it went into. */
+/** A dashed line from each model's arrival at an agent to the model that the agent merged it into. */
 const linkMerges = (journeys: readonly Journey[], lane: (agent: number) => number): PlotLine[] =>
   journeys.flatMap(({ agent, round, merged }) =>
     merged.flatMap((source): PlotLine[] => {
@@ -100,15 +107,8 @@ const linkMerges = (journeys: readonly Journey[], lane: (agent: number) => numbe
     }),
   );
 
-/** A lane for each agent. A hop is drawn from the moment at which its sender first had the model. */
-export function hopsScene(
-  { journeys, rounds, dimension }: Journeys & { rounds: number; dimension: number },
-  { n }: Host,
-): PlotScene {
-  const count = Math.min(n, MAX_AGENTS_SHOWN);
-  const lane = (agent: number): number => count - 1 - agent;
-  const end = Math.max(rounds, ROUNDS_SHOWN) + 1;
-  const lines = journeys.flatMap(({ arrivals }) =>
+const linkHops = (journeys: readonly Journey[], lane: (agent: number) => number): PlotLine[] =>
+  journeys.flatMap(({ arrivals }) =>
     arrivals.flatMap(({ agent, from, at }): PlotLine[] => {
       const start = arrivals.find((arrival) => arrival.agent === from);
       if (!start) return [];
@@ -116,6 +116,16 @@ export function hopsScene(
       return [{ positions, style: HOP }];
     }),
   );
+
+/** Time runs to the right, in one row (lane) per agent. A hop starts when its sender first had the model. */
+export function hopsScene(
+  { journeys, rounds, dimension }: Journeys & { rounds: number; dimension: number },
+  { n }: Host,
+): PlotScene {
+  const count = Math.min(n, MAX_AGENTS_SHOWN);
+  const lane = (agent: number): number => count - 1 - agent;
+  const end = Math.max(rounds, ROUNDS_SHOWN) + 1;
+  const hops = linkHops(journeys, lane);
   const points = journeys.flatMap(({ agent: origin, round, arrivals, firstWeight }): PlotPoint[] => {
     const name = `Agent ${origin}’s model of round ${round}`;
     const style = { ...HOP, label: '' };
@@ -147,7 +157,7 @@ export function hopsScene(
       range: [-0.5, count - 0.5],
       categories: Array.from({ length: count }, (_, position) => String(lane(position))),
     },
-    lines: [...linkMerges(journeys, lane), ...lines],
+    lines: [...linkMerges(journeys, lane), ...hops],
     points,
   };
 }

@@ -53,7 +53,10 @@ export function equilibria(
   return found;
 }
 
-/** The fully mixed equilibrium of a 2 × 2 game, if it has one. */
+/**
+ * The fully mixed equilibrium of a 2 × 2 game, if it has one. The row player takes its first action with the
+ * probability p that makes the column player indifferent, and likewise the column player with q.
+ */
 function mixedEquilibrium(row: Float64Array, column: Float64Array): Equilibrium | null {
   const columnDenominator = column[0] - column[1] - column[2] + column[3];
   const rowDenominator = row[0] - row[1] - row[2] + row[3];

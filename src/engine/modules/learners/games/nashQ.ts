@@ -14,6 +14,7 @@ import { formatShare } from './cells.ts';
 import { showStrategies } from './demos.ts';
 
 const { alpha, gamma, firstValue, stepSize, stepDecay, stepSpan, leastStep } = qTableParams;
+// Nash-Q always explores ε-greedily, so it has no choice of strategy, no temperature and no condition on ε.
 const {
   exploration,
   temperature: _temperature,
@@ -61,6 +62,10 @@ interface Memory {
   probabilities: Float64Array;
 }
 
+/** The index in `own` and `other` of a joint action in a state. */
+const jointIndex = (memory: Memory, agent: number, state: number, action: number, reply: number): number =>
+  ((agent * memory.states + state) * memory.actions + action) * memory.actions + reply;
+
 /** Adds the parameters that the shared exploration schedule expects. */
 const withEpsilonGreedy = <V extends Values>(context: Context<V>) => ({
   ...context,
@@ -77,8 +82,8 @@ function stageEquilibrium(
   agent: number,
   state: number,
 ): Equilibrium {
-  const { states, actions, own, other } = memory;
-  const offset = (agent * states + state) * actions * actions;
+  const { actions, own, other } = memory;
+  const offset = jointIndex(memory, agent, state, 0, 0);
   const mine = own.subarray(offset, offset + actions * actions);
   const theirs = other.subarray(offset, offset + actions * actions);
   const partner = play.partner?.(agent) ?? -1;
@@ -204,23 +209,21 @@ export const nashQ = defineRlLearner<typeof params, Memory>({
   },
   updateJoint(memory, context, joint, checkValue) {
     const { play, values, frozen, host } = context;
-    const { states, actions, own, other, learningRate } = memory;
+    const { own, other, learningRate } = memory;
     for (let agent = 0; agent < host.n; agent++) {
       const partner = play.partner?.(agent) ?? -1;
       if (joint.action[agent] < 0 || frozen[agent] || partner < 0 || joint.action[partner] < 0) continue;
-      const index =
-        ((agent * states + joint.state[agent]) * actions + joint.action[agent]) * actions +
-        joint.action[partner];
-      let mine = 0;
-      let theirs = 0;
+      const index = jointIndex(memory, agent, joint.state[agent], joint.action[agent], joint.action[partner]);
+      let ownFuture = 0;
+      let otherFuture = 0;
       if (joint.next[agent] >= 0) {
         const nextEquilibrium = stageEquilibrium(memory, context, agent, joint.next[agent]);
         const discount = agentDiscount(context, agent, values.gamma);
-        mine = discount * nextEquilibrium.rowPayoff;
-        theirs = discount * nextEquilibrium.columnPayoff;
+        ownFuture = discount * nextEquilibrium.rowPayoff;
+        otherFuture = discount * nextEquilibrium.columnPayoff;
       }
-      own[index] += learningRate[agent] * (joint.reward[agent] + mine - own[index]);
-      other[index] += learningRate[agent] * (joint.reward[partner] + theirs - other[index]);
+      own[index] += learningRate[agent] * (joint.reward[agent] + ownFuture - own[index]);
+      other[index] += learningRate[agent] * (joint.reward[partner] + otherFuture - other[index]);
       checkValue(agent, own[index]);
       checkValue(agent, other[index]);
     }
@@ -232,16 +235,16 @@ export const nashQ = defineRlLearner<typeof params, Memory>({
   },
   actionValues(memory, context, agent, state, into) {
     const { column } = stageEquilibrium(memory, context, agent, state);
-    const { states, actions, own } = memory;
+    const { actions, own } = memory;
     for (let i = 0; i < actions; i++) {
       into[i] = 0;
-      for (let o = 0; o < actions; o++)
-        into[i] += column[o] * own[((agent * states + state) * actions + i) * actions + o];
+      for (let reply = 0; reply < actions; reply++)
+        into[i] += column[reply] * own[jointIndex(memory, agent, state, i, reply)];
     }
   },
   stateValue: (memory, context, agent, state) => stageEquilibrium(memory, context, agent, state).rowPayoff,
   scene(memory, context, agent, observations) {
-    const { states, actions, own, other } = memory;
+    const { actions, own, other } = memory;
     if (actions > MAX_ACTIONS_SHOWN || context.play.partner === null) return null;
     const { row, column } = stageEquilibrium(memory, context, agent, observations[agent]);
     const names = actionNames(context.play);
@@ -250,7 +253,7 @@ export const nashQ = defineRlLearner<typeof params, Memory>({
       caption: 'both payoffs, and the equilibrium mix',
       columns: names.map((name, action) => `${name} ${formatShare(column[action])}`),
       rows: names.map((name, action) => {
-        const offset = ((agent * states + observations[agent]) * actions + action) * actions;
+        const offset = jointIndex(memory, agent, observations[agent], action, 0);
         return {
           label: `${name} ${formatShare(row[action])}`,
           cells: names.map((_, i) =>

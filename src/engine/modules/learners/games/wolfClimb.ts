@@ -5,11 +5,14 @@ import { defineObserver } from '../shared/latestUpdate.ts';
 import { rowIndex } from '../shared/tableLayout.ts';
 import { actionNames, numberCell, textCell, workingsScene } from '../shared/workings.ts';
 
-/** Positions are a step and the probability of the first action, in percent. */
+/**
+ * One segment of the plotted path, about `STRETCH_STEPS` long. A position is [step, probability of the first
+ * action in percent].
+ */
 interface Stretch {
   from: PlotPosition;
   to: PlotPosition;
-  /** Winning updates less losing ones. */
+  /** The number of updates in which the agent was winning, minus those in which it was losing. */
   lead: number;
 }
 
@@ -77,10 +80,14 @@ export const createWolfPictures = <M extends ObservedClimb>(
       columns: ['Value of policy', 'Value of average', 'Policy step'],
       rows: agents.map((agent) => {
         const row = rowIndex(memory, agent, observations[agent]);
-        const present = expectedValue(memory, memory.policy, row);
-        const usual = expectedValue(memory, memory.average, row);
-        const step = present > usual ? SLOW : FAST;
-        return { label: `Agent ${agent}`, agent, cells: [numberCell(present), numberCell(usual), step] };
+        const policyValue = expectedValue(memory, memory.policy, row);
+        const averageValue = expectedValue(memory, memory.average, row);
+        const step = policyValue > averageValue ? SLOW : FAST;
+        return {
+          label: `Agent ${agent}`,
+          agent,
+          cells: [numberCell(policyValue), numberCell(averageValue), step],
+        };
       }),
     });
     return memory.states === 1 && play.partner

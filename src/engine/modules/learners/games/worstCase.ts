@@ -18,13 +18,17 @@ const REPLY_COLOURS = ['ochre', 'cyan'] as const;
 const payoffAgainst = (q: Float64Array, policy: readonly number[], reply: number): number =>
   policy.reduce((sum, share, action) => sum + share * q[action * policy.length + reply], 0);
 
-/** With two actions, the payoff against each reply is a line, and the policy is the peak of the lower one. */
+/**
+ * With two actions, the payoff against each of the opponent's replies is linear in the probability of the
+ * first action. The worst case is the lower of the two lines, and the minimax policy is at its highest point.
+ */
 function envelopeScene(
   { q, policy, value }: LearnedGame,
   names: readonly string[],
   agent: number,
 ): PlotScene {
   const payoffAt = (share: number, reply: number): number => payoffAgainst(q, [share, 1 - share], reply);
+  // The probability at which the two lines meet.
   const crossing = (q[3] - q[2]) / (q[0] - q[1] - q[2] + q[3]);
   const corners = crossing > 0 && crossing < 1 ? [0, crossing, 1] : [0, 1];
   const replies = REPLY_COLOURS.map(

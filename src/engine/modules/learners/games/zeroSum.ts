@@ -26,21 +26,26 @@ export function solveZeroSum(payoffs: Float64Array, rows: number, columns: numbe
     max = Math.max(max, payoffs[index]);
   }
   const range = max - min > 0 ? max - min : 1;
+  // The tableau is row-major: one row per constraint, then the objective row. A row holds the coefficients of y,
+  // those of the slack variables, and the right-hand side.
   const width = columns + rows + 1;
-  // One row per constraint (coefficients, slack variables, right-hand side), then the objective row.
+  const rightSide = width - 1;
+  const objectiveRow = rows * width;
   const tableau = new Float64Array((rows + 1) * width);
+  // The basic variable of each constraint, at first its slack variable.
   const basis = new Int32Array(rows);
   for (let i = 0; i < rows; i++) {
     for (let j = 0; j < columns; j++) tableau[i * width + j] = 1 + (payoffs[i * columns + j] - min) / range;
     tableau[i * width + columns + i] = 1;
-    tableau[i * width + width - 1] = 1;
+    tableau[i * width + rightSide] = 1;
     basis[i] = columns + i;
   }
-  for (let j = 0; j < columns; j++) tableau[rows * width + j] = 1;
+  for (let j = 0; j < columns; j++) tableau[objectiveRow + j] = 1;
   for (;;) {
+    // The first variable that can raise the objective enters the basis. If none can, the solution is optimal.
     let entering = 0;
-    while (entering < width - 1 && tableau[rows * width + entering] <= TOLERANCE) entering += 1;
-    if (entering === width - 1) break;
+    while (entering < rightSide && tableau[objectiveRow + entering] <= TOLERANCE) entering += 1;
+    if (entering === rightSide) break;
     const leavingRow = findLeavingRow(tableau, basis, rows, width, entering);
     pivot(tableau, rows, width, leavingRow, entering);
     basis[leavingRow] = entering;
@@ -81,6 +86,11 @@ function pivot(tableau: Float64Array, rows: number, width: number, row: number, 
   }
 }
 
+/**
+ * The column strategy is y, normalized. The row strategy is the dual solution, which is the negated objective
+ * row under the slack variables. The value of the rescaled game is 1 / Σy, and `min` and `range` undo the
+ * rescaling.
+ */
 function readSolution(
   tableau: Float64Array,
   basis: Int32Array,

@@ -12,19 +12,27 @@ import {
   workingsScene,
 } from '../shared/workings.ts';
 
-/** Percentages get the fewest of these decimals that show the change to two figures. */
+/**
+ * REINFORCE's picture of its latest update: how the actions of an episode changed the probability of one
+ * watched action. Actor–critic shares the colours of `styleOfChange`.
+ */
+
+/** A percentage gets the fewest of these decimal places that show the change to two significant figures. */
 const DECIMALS = [2, 3, 4];
 
 const BETTER: SceneStyle = { label: 'Better than expected', colour: 'cyan', pale: true };
 const WORSE: SceneStyle = { label: 'Worse than expected', colour: 'ochre', pale: true };
 const UNCHANGED: SceneStyle = { label: '', colour: 'grey', pale: true };
 
-export const styleOfChange = (advantage: number): SceneStyle =>
-  advantage === 0 ? UNCHANGED : advantage > 0 ? BETTER : WORSE;
+export function styleOfChange(advantage: number): SceneStyle {
+  if (advantage === 0) return UNCHANGED;
+  return advantage > 0 ? BETTER : WORSE;
+}
 
 /** What the steps that took one action added to an update. */
 interface ActionTotals {
   times: number;
+  /** The sum of their advantages, or of their returns if there is no baseline. */
   advantage: number;
   /** The sum of 1 − π(action), the factor by which ∇ ln π scales each advantage. */
   weight: number;

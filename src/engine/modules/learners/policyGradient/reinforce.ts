@@ -76,6 +76,9 @@ const params = {
   ...rlParams,
 };
 
+/** A stored step is three numbers: state, action and reward. */
+const STEP_LENGTH = 3;
+
 export interface ReinforceMemory extends ObservedEpisodes {
   actions: number;
   features: number;
@@ -195,7 +198,7 @@ export const reinforce = defineRlLearner<typeof params, ReinforceMemory>({
   update(memory, context, agent, { state, action, reward, done }) {
     const episode = memory.episode[agent];
     episode.push(state, action, reward);
-    return done || episode.length >= 3 * context.values.longest
+    return done || episode.length >= STEP_LENGTH * context.values.longest
       ? updateFromEpisode(memory, context, agent)
       : 0;
   },
@@ -240,12 +243,13 @@ function updateFromEpisode(
   const { values } = context;
   const { actions, features, theta, baseline, active, probabilities } = memory;
   const episode = memory.episode[agent];
-  const steps = episode.length / 3;
+  const steps = episode.length / STEP_LENGTH;
   const discount = agentDiscount(context, agent, values.gamma);
   const returns = new Float64Array(steps);
   let sum = 0;
   for (let t = steps - 1; t >= 0; t--) {
-    sum = episode[3 * t + 2] + discount * sum;
+    const reward = episode[STEP_LENGTH * t + 2];
+    sum = reward + discount * sum;
     returns[t] = sum;
   }
   const actorStep = agentLearningRate(context, agent, values.actorStep);
@@ -255,7 +259,9 @@ function updateFromEpisode(
   let cumulativeDiscount = 1;
   let largestPreference = 0;
   for (let t = 0; t < steps; t++) {
-    const preference = computePreferences(memory, context, agent, episode[3 * t]);
+    const state = episode[STEP_LENGTH * t];
+    const action = episode[STEP_LENGTH * t + 1];
+    const preference = computePreferences(memory, context, agent, state);
     let advantage = returns[t];
     if (hasBaseline) {
       advantage -= baselineValue(memory, agent);
@@ -269,12 +275,12 @@ function updateFromEpisode(
         actions,
         i,
         active,
-        actorStep * cumulativeDiscount * advantage * softmaxScore(probabilities, episode[3 * t + 1], i),
+        actorStep * cumulativeDiscount * advantage * softmaxScore(probabilities, action, i),
       );
     cumulativeDiscount *= discount;
     for (const value of preference)
       if (!(Math.abs(value) <= Math.abs(largestPreference))) largestPreference = value;
-    observer?.stepped(episode[3 * t + 1], advantage, probabilities);
+    observer?.stepped(action, advantage, probabilities);
   }
   memory.episode[agent] = [];
   return largestPreference;

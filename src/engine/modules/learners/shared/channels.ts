@@ -2,13 +2,17 @@ import { type Channel, perAgent } from '../../../contract/channel.ts';
 import { countKnownPeers } from './peerCounts.ts';
 import type { RlState } from './state.ts';
 
-/** The colours repeat once, and the number on a node tells such actions apart. */
+/** Actions 6 to 10 reuse these colours. The number on a node tells them from actions 1 to 5. */
 const ACTION_COLOURS = ['blue', 'ochre', 'green', 'purple', 'cyan'] as const;
 const COLOURED_ACTIONS = 2 * ACTION_COLOURS.length;
 
 const meanReward = ({ totalReward, stepCounts }: RlState<unknown>, agent: number): number =>
   stepCounts[agent] > 0 ? totalReward[agent] / stepCounts[agent] : 0;
 
+/**
+ * The per-agent values by which the nodes of any reinforcement learner can be coloured. Where a channel has
+ * `categories`, `read` returns each agent's index into them.
+ */
 export const rlChannels: readonly Channel<RlState<unknown>>[] = [
   {
     id: 'action',

@@ -6,10 +6,19 @@ import type { Context, RlAlgorithm } from './algorithm.ts';
 import type { RlParams } from './params.ts';
 import type { RlState } from './state.ts';
 
+/**
+ * What the views show of any reinforcement learner: the rule that an agent followed, and the glyphs on its
+ * node.
+ */
+
 /** With more states, reading every agent's table in each frame is too slow. */
 const MAX_GLYPH_STATES = 200;
 
-/** Reports whether the action just selected was greedy. Call it only in recorded runs. */
+/**
+ * Logs the rule `explore` if the action just selected was exploratory, and otherwise `select`. Unless the
+ * algorithm says so itself, an action is exploratory if it does not have the highest value. Call it only in
+ * recorded runs.
+ */
 export function reportSelection<P extends RlParams & Params, M>(
   algorithm: RlAlgorithm<P, M>,
   memory: M,
@@ -19,11 +28,13 @@ export function reportSelection<P extends RlParams & Params, M>(
   scratch: Float64Array,
 ): void {
   const { select, explore } = algorithm.rules;
-  if (explore) algorithm.actionValues?.(memory, context, agent, state, scratch);
-  const isExploring =
-    explore &&
-    (algorithm.hasExplored?.(memory, context, agent) ??
-      scratch[context.actions[agent]] < maxValue(scratch, 0, scratch.length));
+  if (!explore) {
+    context.host.log?.followed(agent, select);
+    return;
+  }
+  algorithm.actionValues?.(memory, context, agent, state, scratch);
+  const hasLowerValue = scratch[context.actions[agent]] < maxValue(scratch, 0, scratch.length);
+  const isExploring = algorithm.hasExplored?.(memory, context, agent) ?? hasLowerValue;
   context.host.log?.followed(agent, isExploring ? explore : select);
 }
 

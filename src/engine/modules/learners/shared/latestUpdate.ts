@@ -4,6 +4,11 @@ import type { GridAnnotation, MatrixCell, SceneStyle } from '../../../contract/s
 import type { Context, Transition } from './algorithm.ts';
 import { actionNames, formatValue, MAX_ACTIONS_SHOWN, numberCell, textCell } from './workings.ts';
 
+/**
+ * Helpers for pictures of an agent's latest update: observers that record it, marks on the environment's
+ * grid, and the cells and captions of a table.
+ */
+
 /** Recording costs time in every step, so only the first agents do it. */
 const MAX_AGENTS_RECORDED = 8;
 /** On a larger grid, the cells have no room for several arrows. */
@@ -42,7 +47,7 @@ export const defineObserver =
 export const fitsTable = (actions: number): boolean => actions > 1 && actions <= MAX_ACTIONS_SHOWN;
 
 export const UPDATED: SceneStyle = { label: 'Updated', colour: 'ochre', pale: true };
-/** The look of what a target is taken from. */
+/** The style of the next state or action whose value an update bootstraps from. */
 export const sourceStyle = (label: string): SceneStyle => ({ label, colour: 'purple', pale: true });
 
 /** Highlights a state, and draws an action in it. */
@@ -63,7 +68,7 @@ export const markProbabilities = (
   style: SceneStyle,
 ): StateMark[] => Array.from(probabilities, (weight, action) => ({ state, action, style, weight }));
 
-/** The same in every state. */
+/** `markProbabilities` for every state, or nothing if there are too many. */
 export function markPolicy(
   { states, actions }: { states: number; actions: number },
   style: SceneStyle,
@@ -77,7 +82,7 @@ export function markPolicy(
   }).flat();
 }
 
-/** A row of values, one of which may stand out. */
+/** A row of values. The one at index `stressed`, if any, gets `style`. */
 export const valueCells = (values: ArrayLike<number>, stressed = -1, style?: SceneStyle): MatrixCell[] =>
   Array.from(values, (value, i) =>
     i === stressed ? textCell(formatValue(value), style) : numberCell(value),
@@ -90,7 +95,10 @@ export const percentCell = (probability: number, style?: SceneStyle): MatrixCell
 export const formatReward = (reward: number): string => String(Number(reward.toFixed(2))).replace('-', '−');
 
 /** A factor of a product, in brackets if it is negative. */
-export const formatFactor = (value: number): string => formatValue(value).replace(/^−.*/, '($&)');
+export function formatFactor(value: number): string {
+  const text = formatValue(value);
+  return text.startsWith('−') ? `(${text})` : text;
+}
 
 /** "−1 + 0.95 × (−4.86)", or the reward alone after a terminal step. */
 export const formatTarget = ({ reward, discount, nextValue, terminal }: Update): string =>

@@ -77,9 +77,9 @@ export function updateLearningRates(rates: Float64Array, context: Context<Learni
   const factors = context.host.traits.stepSize;
   let rate = 1;
   for (let agent = 0; agent < rates.length; agent++) {
-    // Most agents were never reset, and share one evaluation of the schedule.
-    const isNewAge = agent === 0 || context.resetAt[agent] !== context.resetAt[agent - 1];
-    if (isNewAge && stepSize !== 'visits' && stepSize !== 'visits-root')
+    // The schedule depends only on the steps since a reset, so consecutive agents usually share its value.
+    const needsEvaluation = agent === 0 || context.resetAt[agent] !== context.resetAt[agent - 1];
+    if (needsEvaluation && stepSize !== 'visits' && stepSize !== 'visits-root')
       rate = scheduledValue(stepSize, options, stepsSinceReset(context, agent));
     rates[agent] = factors[agent] === 1 ? rate : agentLearningRate(context, agent, rate);
   }

@@ -11,7 +11,7 @@ const FROM_PEERS: SceneStyle = { label: 'Just learned from others', colour: 'pin
 /** By agent and state: the step at which a peer's table last changed the best action. */
 export type PeerLessons = (Map<number, number> | undefined)[];
 
-/** -1 in a state whose actions are rated equally. */
+/** The best action in each state, or -1 where all actions have the same value. */
 function listBestActions(table: Float64Array, actions: number): number[] {
   return Array.from({ length: table.length / actions }, (_, state) => {
     const first = state * actions;
@@ -24,7 +24,10 @@ function listBestActions(table: Float64Array, actions: number): number[] {
   });
 }
 
-/** Call it before a merge into `tables`, and its result afterwards. Null if the agent is not observed. */
+/**
+ * Call it before a peer's table is merged into `tables`, and call the function that it returns afterwards.
+ * Null if the agent is not recorded or has no table of its own.
+ */
 export function observeMerge(
   lessons: PeerLessons,
   context: Context<unknown>,

@@ -20,6 +20,7 @@ export function createPolicyView<P extends RlParams & Params, M>(
   const actions = context.play.actionCount();
   const stateCount = context.play.stateCount();
   const row = new Float64Array(actions);
+  // Builds a states × actions table. `readRow` must write the numbers of one state into `row`.
   const tabulate = (readRow: (state: number) => void): Float32Array => {
     const into = new Float32Array(states.length * actions).fill(Number.NaN);
     states.forEach((state, i) => {
@@ -46,25 +47,36 @@ export function createPolicyView<P extends RlParams & Params, M>(
     );
   if (stateCount === 1)
     view.counts = tabulate(() => row.set(actionCounts.subarray(agent * actions, (agent + 1) * actions)));
-  const { interval, strategy = view.values ? undefined : 'policy' } = algorithm;
-  if ((strategy === 'policy' || strategy === 'gradient') && view.chances)
-    view.strategy = { label: 'Probability', shares: view.chances, followsGradient: strategy === 'gradient' };
-  if (strategy === 'frequencies' && view.counts) {
-    const total = view.counts.subarray(0, actions).reduce((sum, count) => sum + count, 0);
-    const shares = view.counts.map((count) => (total > 0 ? count / total : 1 / actions));
-    view.strategy = { label: 'Frequency', shares };
-  }
-  const [only] = states;
-  if (states.length !== 1 || only < 0 || only >= stateCount) return view;
+  const strategy = readStrategy(algorithm.strategy, view);
+  if (strategy) view.strategy = strategy;
+  const { interval } = algorithm;
+  const [onlyState] = states;
+  if (states.length !== 1 || onlyState < 0 || onlyState >= stateCount) return view;
   if (interval) {
-    const ends = Array.from(row, (_, action) => interval.read(memory, context, agent, only, action));
+    const ends = Array.from(row, (_, action) => interval.read(memory, context, agent, onlyState, action));
     const [low, high] = [0, 1].map((end) => tabulate(() => row.set(ends.map((pair) => pair[end]))));
     view.intervals = { label: interval.label, low, high };
   }
-  return { ...view, ...algorithm.describeEstimates?.(memory, context, agent, only) };
+  return { ...view, ...algorithm.describeEstimates?.(memory, context, agent, onlyState) };
 }
 
-/** An independent learner gives an action one value, whatever its partner does. Null without action values. */
+/** The mixed strategy to draw, if any. `RlAlgorithm.strategy` describes the kinds and the default. */
+function readStrategy(
+  declared: RlAlgorithm<RlParams, unknown>['strategy'],
+  { actions, chances, values, counts }: PolicyView,
+): PolicyView['strategy'] {
+  const kind = declared ?? (values ? undefined : 'policy');
+  if ((kind === 'policy' || kind === 'gradient') && chances)
+    return { label: 'Probability', shares: chances, followsGradient: kind === 'gradient' };
+  if (kind !== 'frequencies' || !counts) return undefined;
+  const total = counts.subarray(0, actions).reduce((sum, count) => sum + count, 0);
+  return { label: 'Frequency', shares: counts.map((count) => (total > 0 ? count / total : 1 / actions)) };
+}
+
+/**
+ * The values of two partners' joint actions, for display. An independent learner gives an action one value,
+ * whatever its partner does. Null if the algorithm has no action values.
+ */
 export function readJointValues<P extends RlParams & Params, M>(
   algorithm: RlAlgorithm<P, M>,
   memory: M,

@@ -11,6 +11,11 @@ import type {
 import type { Scenario } from '../../../contract/scenario.ts';
 import { commonValues } from './params.ts';
 
+/**
+ * The scaling studies of reinforcement learners: what they measure, against which parameter, which laws are
+ * fitted, and which causes can explain a result. `reinforcementScaling` puts these together.
+ */
+
 type Values = Readonly<Record<string, Value>>;
 
 /** The length of a run, in steps, if the learner has no step limit. */
@@ -43,15 +48,18 @@ function explainIndependence(
     : undefined;
 }
 
-/** Independent agents are judged by a learning curve, which needs runs that end at their step limit. */
+/**
+ * If the number of agents has no effect, a measure is plotted against the number of steps instead. Each run
+ * then ends at its step limit.
+ */
 function learningCurve(values: Values): Partial<ScalingMeasure> {
   const rounds = commonValues(values).rounds || DEFAULT_STEPS;
   return { set: { 'learner.rounds': rounds }, until: 'verdict', against: STEPS_AXIS };
 }
 
 /**
- * SARSA's target depends on its next, possibly random, action. A high learning rate then makes some runs far longer,
- * so the steps do not fall as 1/α.
+ * Plots a measure against the learning rate α. SARSA gets no fitted law: its target depends on its next,
+ * possibly random, action, so a high α makes some runs far longer and the steps do not fall as 1/α.
  */
 function learningRateCurve({ learner }: Scenario): Partial<ScalingMeasure> {
   const isSampled = learner?.id === 'sarsa';
@@ -124,7 +132,10 @@ const PAYOFF: ScalingMeasure = {
   laws: [],
 };
 
-/** The return of completed episodes would be biased, because the shortest ones end first. */
+/**
+ * Counts episodes instead of averaging their returns, which would be biased because the shortest episodes end
+ * first.
+ */
 const EPISODES: ScalingMeasure = {
   id: 'episodes',
   label: 'Episodes completed per agent',
@@ -135,7 +146,10 @@ const EPISODES: ScalingMeasure = {
   laws: [],
 };
 
-/** A small group's noisy mean touches a target early, so these times follow no law. */
+/**
+ * The number of rounds until a target is reached. No law is fitted, because a small group's noisy mean
+ * touches the target early.
+ */
 function roundsToReach(id: string, label: string, until: ScalingTarget): ScalingMeasure {
   const help = 'Each agent takes one step per round, and a run is done when it reaches the target.';
   return { id, label, unit: 'rounds', help, kind: 'time', metric: 'learner.rounds', until, laws: [] };
@@ -156,7 +170,10 @@ const TARGET_MEASURES = [
   }),
 ];
 
-/** Measures whose metrics the environment lacks are left out, so this suits bandits, games and episodes alike. */
+/**
+ * The `scaling` hook. It lists the measures of bandits, games and episodic tasks together, because a study
+ * leaves out those whose metrics the environment lacks.
+ */
 export function reinforcementScaling(values: Values, scenario: Scenario, coupling: Coupling = {}): Scaling {
   const sizeless = explainIndependence(values, scenario, coupling);
   const curve = sizeless ? learningCurve(values) : {};

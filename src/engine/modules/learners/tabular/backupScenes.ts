@@ -23,6 +23,8 @@ import { qRow, type QTable } from '../shared/qTable.ts';
 import { agentDiscount } from '../shared/traits.ts';
 import { actionNames, textCell, workingsScene } from '../shared/workings.ts';
 
+/** Pictures of the latest backup (one-step update) of Q-learning, SARSA and Expected SARSA. */
+
 const BEST = sourceStyle('Best next action (max)');
 const CHOSEN = sourceStyle('Action chosen next');
 const AVERAGED = sourceStyle('Averaged over next actions');
@@ -35,7 +37,10 @@ export interface Backup extends Update {
 }
 
 interface BackupLog {
-  /** False by default for several agents, whose picture is about the group. */
+  /**
+   * Whether updates are recorded. By default only for a single agent, as the picture of several shows the
+   * group.
+   */
   keepsBackups: boolean;
   /** The latest update of each recorded agent, and the probabilities by which Expected SARSA weighed it. */
   backups: (Backup | undefined)[];
@@ -67,7 +72,7 @@ export const observeBackup = defineObserver(
           updated(step: Transition, nextValue: number, before: number, after: number): void {
             const { state, action, next, terminal } = step;
             const nextValues = terminal ? [] : readRow(table, table.q, qRow(table, agent, next));
-            // A step that stays in its state has just changed one of them.
+            // If the step stayed in its state, the update has already changed this entry.
             if (next === state) nextValues[action] = before;
             const chosen = table.nextAction?.[agent] ?? -1;
             const nextAction = chosen >= 0 ? chosen : nextValues.indexOf(nextValue);
@@ -87,7 +92,7 @@ export function markBackup(backup: Backup | undefined, source: SceneStyle): Grid
   };
 }
 
-/** After a terminal step there is no next state. */
+/** Dashes for the row of the next state, which a terminal step does not have. */
 export const blankCells = (count: number): MatrixRow['cells'] =>
   Array.from({ length: count }, () => textCell('–'));
 

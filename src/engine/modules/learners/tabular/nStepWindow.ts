@@ -65,6 +65,7 @@ export const observeWindow = defineObserver(
 
 const styleOfStep = ({ update }: StepWindow, k: number): SceneStyle => (update && k === 0 ? UPDATED : SUMMED);
 
+/** Marks the buffered steps on the grid, numbered from 1 for the oldest. */
 function markWindow(window: StepWindow): GridAnnotation {
   const { steps, next, update } = window;
   const marks = steps.flatMap(({ state, action }, k) => {
@@ -83,8 +84,10 @@ function markWindow(window: StepWindow): GridAnnotation {
 function windowScene(play: Play, n: number, window: StepWindow): MatrixScene {
   const { steps, discount, next, update } = window;
   const shown = Array.from({ length: Math.min(n, MAX_STEPS_SHOWN) }, (_, k) => k);
-  const weights = [1];
-  for (const k of steps.keys()) weights.push(weights[k] * discount);
+  const discounts = [1];
+  for (const k of steps.keys()) discounts.push(discounts[k] * discount);
+  // A row: a cell for each step shown, an ellipsis if some are left out, and `last` for the next state's
+  // value.
   const listCells = (read: (k: number) => MatrixCell, last: MatrixCell | undefined): MatrixCell[] => [
     ...shown.map((k) => (k < steps.length ? read(k) : textCell('–'))),
     ...(n > shown.length ? [textCell('…')] : []),
@@ -106,7 +109,7 @@ function windowScene(play: Play, n: number, window: StepWindow): MatrixScene {
       },
       {
         label: 'Discount',
-        cells: listCells((k) => numberCell(weights[k]), next && numberCell(weights[steps.length])),
+        cells: listCells((k) => numberCell(discounts[k]), next && numberCell(discounts[steps.length])),
       },
     ],
   });

@@ -8,7 +8,7 @@ import { locateEntry } from '../shared/tableLayout.ts';
 import { actionNames, formatValue, numberCell, textCell, workingsScene } from '../shared/workings.ts';
 
 const MAX_ENTRIES_SHOWN = 6;
-/** A smaller one would be written as 0.00. */
+/** A smaller trace would be written as 0.00. */
 const MIN_TRACE_SHOWN = 0.005;
 
 const TRACE: SceneStyle = { label: 'Trace, with its strength', colour: 'ochre' };
@@ -32,9 +32,10 @@ export interface ObservedTraces extends QTable {
 }
 
 export const observeTrace = defineObserver((memory: ObservedTraces, _context: Context<unknown>, agent) => ({
-  /** Call it before the traces decay. */
+  /** Call it before the traces decay. `cutAt` is the state in which this step cut the trace, or -1. */
   applying(tdError: number, learningRate: number, cutAt: number, done: boolean): void {
     const previous = memory.latest[agent];
+    const keepsEarlierCut = cutAt < 0 && previous && !previous.done;
     memory.latest[agent] = {
       tdError,
       learningRate,
@@ -43,7 +44,7 @@ export const observeTrace = defineObserver((memory: ObservedTraces, _context: Co
         const [state, action] = locateEntry(memory, index);
         return { state, action, trace: memory.traces[index] };
       }),
-      cutAt: cutAt < 0 && previous && !previous.done ? previous.cutAt : cutAt,
+      cutAt: keepsEarlierCut ? previous.cutAt : cutAt,
     };
   },
 }));
@@ -67,19 +68,20 @@ function markTrace(update: TraceUpdate): GridAnnotation {
 function traceScene(play: Play, update: TraceUpdate): MatrixScene {
   const { applied, tdError, learningRate, cutAt } = update;
   const entries = listWeakestFirst(update).slice(-MAX_ENTRIES_SHOWN);
-  const gap = MAX_ENTRIES_SHOWN - entries.length;
+  const emptyColumns = MAX_ENTRIES_SHOWN - entries.length;
   const names = actionNames(play);
   const listCells = (read: (entry: TraceUpdate['applied'][number]) => MatrixCell): (MatrixCell | null)[] => [
-    ...Array<null>(gap).fill(null),
+    ...Array<null>(emptyColumns).fill(null),
     ...entries.map(read),
   ];
   const traces = listCells(({ trace }) => textCell(formatValue(trace), { ...TRACE, label: '', pale: true }));
-  if (cutAt >= 0 && gap > 0 && entries.length === applied.length)
-    traces[gap - 1] = textCell('Cut', { ...CUT, label: '', pale: true });
+  // If the whole trace is shown, the empty column before it marks the cut.
+  if (cutAt >= 0 && emptyColumns > 0 && entries.length === applied.length)
+    traces[emptyColumns - 1] = textCell('Cut', { ...CUT, label: '', pale: true });
   return workingsScene({
     label: 'Update along the trace',
     caption: `change = α × TD error × trace = ${Number(learningRate.toPrecision(2))} × ${formatFactor(tdError)} × trace`,
-    columns: [...Array<string>(gap).fill(''), ...entries.map(({ action }) => names[action])],
+    columns: [...Array<string>(emptyColumns).fill(''), ...entries.map(({ action }) => names[action])],
     rows: [
       { label: 'Trace', cells: traces },
       { label: 'Change in Q', cells: listCells(({ trace }) => numberCell(learningRate * tdError * trace)) },

@@ -6,6 +6,11 @@ import { agentDiscount, agentLearningRate } from '../../shared/traits.ts';
 import { positionInTeam, teamReward } from '../teams.ts';
 import { addKey, type Critic, memberKey, removeKey, valueIndex } from './critic.ts';
 
+/**
+ * The updates of COMA's actors and critic, with either signal of credit: the counterfactual advantage or the
+ * team's TD error (central-V).
+ */
+
 export type Values = { credit: string; actorStep: number; criticStep: number; gamma: number; tables: string };
 
 /** The actors of all agents and the centralized critic. */
@@ -20,6 +25,7 @@ export interface ComaMemory {
   pending: Int32Array;
   reward: Float64Array;
   discount: Float64Array;
+  /** Scratch space for one actor's policy. */
   probabilities: Float64Array;
   creditSize: RunningMean;
 }
@@ -29,8 +35,8 @@ export const actorRow = (memory: ComaMemory, agent: number, state: number): numb
   rowIndex(memory, memory.isShared ? 0 : agent, state);
 
 /**
- * Counterfactual advantage Q(s, u) − Σ π(u′) Q(s, (u₋ₐ, u′)) of one member, where `key` is the joint key.
- * Leaves the member’s policy in `memory.probabilities`.
+ * Counterfactual advantage Q(s, u) − Σ π(u′) Q(s, (u₋ₐ, u′)) of one member. `key` is the `jointKey` of (s,
+ * u). Leaves the member’s policy in `memory.probabilities`.
  */
 export function advantage(
   memory: ComaMemory,
@@ -83,6 +89,7 @@ export function jointKey(
   return key;
 }
 
+/** Trains the critic and the actors of one team on a step. `members` are the team's agents that acted. */
 type TeamUpdate = (
   memory: ComaMemory,
   context: Context<Values>,

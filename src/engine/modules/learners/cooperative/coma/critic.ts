@@ -1,7 +1,13 @@
 /** Larger joint spaces are hashed (Sutton & Barto 2018, section 9.5.4). */
 const MAX_ENTRIES = 65_536;
 
-/** A value table over joint observations and actions. If it is hashed, colliding keys share a value. */
+/**
+ * COMA's centralized critic: a value table over a team's joint observations and actions. An entry is found by
+ * a joint key, which combines one `memberKey` per member.
+ *
+ * If the table fits (`exact`), the key is a number in base states × actions + 1 with one digit per member.
+ * Otherwise it is the XOR of the members' hashes, and colliding keys share a value.
+ */
 export interface Critic {
   states: number;
   actions: number;

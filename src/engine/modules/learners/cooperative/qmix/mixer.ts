@@ -41,6 +41,13 @@ export interface Gradient {
 
 export const weightsPerFeature = (teamSize: number, width: number): number => (teamSize + 3) * width;
 
+/** Where b₁, w₂ and h start in a block of weights. W₁ comes first, indexed by position × width + unit. */
+const blockOffsets = (teamSize: number, width: number) => ({
+  b1: teamSize * width,
+  w2: (teamSize + 1) * width,
+  h: (teamSize + 2) * width,
+});
+
 /**
  * Initializes the network close to a plain sum, with noise to break the symmetry between units. Biases are 0.
  */
@@ -53,9 +60,10 @@ export function* createMixer(
   const blockSize = weightsPerFeature(teamSize, width);
   const hyperWeights = new Float64Array(features * blockSize);
   const typicalWeight = 1 / (Math.sqrt(width) * teamSize);
+  const { b1, w2 } = blockOffsets(teamSize, width);
   for (let feature = 0; feature < features; feature++) {
     for (let i = 0; i < blockSize; i++) {
-      const isBias = i >= teamSize * width && i < (teamSize + 1) * width;
+      const isBias = i >= b1 && i < w2;
       if (!isBias) hyperWeights[feature * blockSize + i] = typicalWeight * (0.5 + chance.uniform());
     }
     yield;
@@ -103,14 +111,15 @@ export function* forward(
     addScaled(weights, 0, hyperWeights, features[k] * blockSize, blockSize, 1);
     if (isPauseDue(k)) yield;
   }
+  const { b1, w2, h } = blockOffsets(teamSize, width);
   let value = readout[width];
   for (let unit = 0; unit < width; unit++) {
-    let sum = weights[teamSize * width + unit];
+    let sum = weights[b1 + unit];
     for (let position = 0; position < teamSize; position++)
       sum += Math.abs(weights[position * width + unit]) * q[position];
     preActivations[unit] = sum;
-    value += Math.abs(weights[(teamSize + 1) * width + unit]) * elu(sum);
-    value += readout[unit] * Math.max(0, weights[(teamSize + 2) * width + unit]);
+    value += Math.abs(weights[w2 + unit]) * elu(sum);
+    value += readout[unit] * Math.max(0, weights[h + unit]);
   }
   activations.value = value;
   return value;
@@ -124,20 +133,20 @@ export function backpropagate(
   { weights, preActivations }: Activations,
   gradient: Gradient,
 ): number {
+  const { b1, w2, h } = blockOffsets(teamSize, width);
   gradient.values.fill(0);
   gradient.readout[width] = 1;
   for (let unit = 0; unit < width; unit++) {
-    const outputIndex = (teamSize + 1) * width + unit;
-    const hiddenGradient = Math.abs(weights[outputIndex]) * eluDerivative(preActivations[unit]);
-    gradient.hyperWeights[outputIndex] = absDerivative(weights[outputIndex]) * elu(preActivations[unit]);
-    gradient.hyperWeights[teamSize * width + unit] = hiddenGradient;
+    const hiddenGradient = Math.abs(weights[w2 + unit]) * eluDerivative(preActivations[unit]);
+    gradient.hyperWeights[w2 + unit] = absDerivative(weights[w2 + unit]) * elu(preActivations[unit]);
+    gradient.hyperWeights[b1 + unit] = hiddenGradient;
     for (let position = 0; position < teamSize; position++) {
       const index = position * width + unit;
       gradient.values[position] += hiddenGradient * Math.abs(weights[index]);
       gradient.hyperWeights[index] = hiddenGradient * absDerivative(weights[index]) * q[position];
     }
-    const hidden = weights[outputIndex + width];
-    gradient.hyperWeights[outputIndex + width] = hidden > 0 ? readout[unit] : 0;
+    const hidden = weights[h + unit];
+    gradient.hyperWeights[h + unit] = hidden > 0 ? readout[unit] : 0;
     gradient.readout[unit] = Math.max(0, hidden);
   }
   return (

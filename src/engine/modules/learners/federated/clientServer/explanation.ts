@@ -4,6 +4,11 @@ import { isAlwaysLying } from '../shared/unreliableAgents.ts';
 import type { TraceNames } from '../shared/trace.ts';
 import { type ClientReply, type ClientUpdate, UPDATE } from './state.ts';
 
+/**
+ * What the views say about federated rounds: the list of rules, the labels of the trace of models, and which
+ * messages are drawn as poisoned.
+ */
+
 export const RULES = {
   sample: { when: 'A round starts', action: 'The server sends the global model to a sample of clients.' },
   train: { when: 'The global model arrives', action: 'Train it for a few steps on your own data.' },
@@ -24,12 +29,15 @@ export function nameTrace({ merging }: { merging: string }): TraceNames {
   };
 }
 
-/** A client that lies some of the time is recognized by what it sends. */
+/**
+ * Whether an update is poisoned: its client always lies, or it sometimes lies and has sent a model whose
+ * weights all equal `attack`.
+ */
 export const isPoisoned = (host: Host, attack: number, client: number, { model }: ClientUpdate): boolean =>
   isAlwaysLying(host, client) ||
   (host.traits.honesty[client] < 1 && model.every((weight) => weight === attack));
 
-/** Only updates are poisoned. */
+/** Whether to draw a message as wrong. Only clients' updates can be poisoned. */
 export function isWrongMessage(
   _state: unknown,
   host: Host,

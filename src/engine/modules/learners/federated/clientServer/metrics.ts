@@ -9,13 +9,21 @@ import { isAlwaysLying } from '../shared/unreliableAgents.ts';
 import { countSampled, firstClient, type Sampling } from './params.ts';
 import { type ClientServerState, type ReceivedUpdate, SERVER } from './state.ts';
 
+/** The node colourings (channels), metrics and agent names that FedAvg and SCAFFOLD share. */
+
+/** An index into the categories of the role channel. */
+function roleOf({ byzantine }: Host, agent: number): number {
+  if (byzantine[agent]) return 2;
+  return agent === SERVER ? 1 : 0;
+}
+
 export const clientChannels: readonly Channel<ClientServerState>[] = [
   {
     id: 'part',
     label: 'Role',
     categories: ['client', 'server', 'Byzantine'],
     colours: ['grey', 'ink', 'wrong'],
-    read: (_state, host) => perAgent(host, (agent) => (host.byzantine[agent] ? 2 : agent === SERVER ? 1 : 0)),
+    read: (_state, host) => perAgent(host, (agent) => roleOf(host, agent)),
   },
   ...trainingChannels,
 ];
@@ -67,6 +75,7 @@ export const clientMetrics = <V extends Sampling>(
 
 function* expectedClassCoverage(host: Host, values: Sampling): Resumable<number> {
   const { training, n } = host;
+  // For each class, the number of clients that have a sample of it.
   const holders = (training?.classNames() ?? []).map(() => 0);
   if (!training || holders.length === 0) return 100;
   const first = firstClient(host, values);
@@ -87,6 +96,7 @@ function* expectedClassCoverage(host: Host, values: Sampling): Resumable<number>
   return (100 * covered) / holders.length;
 }
 
+/** The root mean square distance of the updates' models from their mean. */
 export function measureSpread(updates: readonly ReceivedUpdate[]): number {
   const mean = new Float64Array(updates[0].update.model.length);
   for (const { update } of updates) for (let d = 0; d < mean.length; d++) mean[d] += update.model[d];

@@ -6,26 +6,32 @@ import { agentModel } from '../shared/models.ts';
 import { isPoisoned } from './explanation.ts';
 import { type ClientServerState, type PoisonedRound, type ReceivedUpdate, SERVER } from './state.ts';
 
+/**
+ * A picture of how far poisoned updates pull the global model. The horizontal axis is a model's mean weight.
+ * The global model is a node on that axis, with an arrow from where it started. The latest round's updates
+ * are discs in two piles, poisoned above the axis and honest below it. No learner reads the recorded rounds.
+ */
+
 const MAX_ROUNDS_SHOWN = 40;
-/** The picture's size, in units that are as wide as high. The least and the greatest weight are inset. */
+/** The size of the picture, in the same units on both axes, and the margin at each end of the weight axis. */
 const [WIDTH, HEIGHT, INSET] = [21, 12, 3.4];
-/** The room for the row of the global model, and for a label. */
+/** The heights of the global model's row and of a label. */
 const [MODEL_ROOM, LABEL_ROOM] = [2.4, 1.1];
 const MODEL_LABEL_OFFSET = 2.6;
-/** The start is named once the model has come this far, which leaves room beside the piles. */
+/** The starting point gets a label once the model is this far from it, so that the label clears the piles. */
 const START_ROOM = 8;
 /** An arrow ends this far from the model's centre, and its head is this long. */
 const [ARROW_GAP, ARROW_HEAD] = [1.3, 0.7];
-/** The axis is named at its middle while the model is at least this far from there. */
+/** The axis has a label at its middle while the model is at least this far from there. */
 const AXIS_LABEL_ROOM = 5.5;
-/** The sizes of discs from the largest, each with the distance between two and the number in a row. */
+/** The disc sizes to try, largest first. `pitch` is the distance between the centres of two discs. */
 const DISCS = [
   { size: 'node', pitch: 2.1, perRow: 3 },
   { size: 'large', pitch: 1.3, perRow: 5 },
   { size: undefined, pitch: 0.95, perRow: 7 },
   { size: 'small', pitch: 0.5, perRow: 13 },
 ] as const;
-/** A pile of more updates is cut short. */
+/** A pile has at most this many discs. */
 const MAX_PILE = 90;
 
 const HONEST: SceneStyle = { label: '', colour: 'blue' };
@@ -48,8 +54,10 @@ export function recordPoisoning(
   attack: number,
   updates: readonly ReceivedUpdate[],
 ): void {
-  const summarize = (wanted: boolean): PoisonedRound['honest'] => {
-    const group = updates.filter(({ from, update }) => isPoisoned(host, attack, from, update) === wanted);
+  const summarize = (arePoisoned: boolean): PoisonedRound['honest'] => {
+    const group = updates.filter(
+      ({ from, update }) => isPoisoned(host, attack, from, update) === arePoisoned,
+    );
     return { count: group.length, weight: average(group.map(({ update }) => average(update.model))) };
   };
   state.poisonedRounds.push({
@@ -61,7 +69,7 @@ export function recordPoisoning(
   if (state.poisonedRounds.length > MAX_ROUNDS_SHOWN) state.poisonedRounds.shift();
 }
 
-const measurePile = ({ count }: Group, { pitch, perRow }: Discs): number =>
+const pileHeight = ({ count }: Group, { pitch, perRow }: Discs): number =>
   Math.ceil(Math.min(count, MAX_PILE) / perRow) * pitch;
 
 /** A disc for each update. The pile grows from `base`, upwards if `side` is 1 and downwards if it is −1. */
@@ -86,8 +94,8 @@ function pileUp(
   });
 }
 
-/** The way from the model's first place to its present one, if that has room for an arrow. */
-function traceCourse([from, y]: PlotPosition, to: number): PlotLine[] {
+/** An arrow from the model's starting point to its present x, or nothing if they are too close. */
+function arrowLines([from, y]: PlotPosition, to: number): PlotLine[] {
   if (Math.abs(to - from) < ARROW_GAP + ARROW_HEAD) return [];
   const side = Math.sign(to - from);
   const tip: PlotPosition = [to - side * ARROW_GAP, y];
@@ -98,7 +106,7 @@ function traceCourse([from, y]: PlotPosition, to: number): PlotLine[] {
   ];
 }
 
-/** The latest round's updates, each group at its mean weight, and between them the way that the model has come. */
+/** `attack` is the value of every weight in a poisoned update. */
 export function poisoningScene({ poisonedRounds }: ClientServerState, attack: number): PlotScene {
   const scene: PlotScene = {
     kind: 'plot',
@@ -115,25 +123,27 @@ export function poisoningScene({ poisonedRounds }: ClientServerState, attack: nu
   const latest = rounds.at(-1);
   if (!latest) return scene;
   const { honest, poisoned, global } = latest;
+  // The mean weights that the model has had. While round 1 is still recorded, its honest updates give the
+  // start.
   const history = [
     ...(rounds[0].round === 1 ? [rounds[0].honest.weight].filter(Number.isFinite) : []),
     ...rounds.map((round) => round.global),
   ];
   const weights = [0, attack, honest.weight, poisoned.weight, ...history].filter(Number.isFinite);
   const [least, most] = [Math.min(...weights), Math.max(...weights)];
-  const spare = (discs: Discs): number =>
-    HEIGHT - MODEL_ROOM - LABEL_ROOM - measurePile(honest, discs) - measurePile(poisoned, discs);
-  const discs = DISCS.find((candidate) => spare(candidate) >= 0) ?? DISCS[DISCS.length - 1];
-  const level = (spare(discs) + MODEL_ROOM + LABEL_ROOM) / 2 + measurePile(honest, discs);
+  const spareHeight = (discs: Discs): number =>
+    HEIGHT - MODEL_ROOM - LABEL_ROOM - pileHeight(honest, discs) - pileHeight(poisoned, discs);
+  const discs = DISCS.find((candidate) => spareHeight(candidate) >= 0) ?? DISCS[DISCS.length - 1];
+  const axisY = (spareHeight(discs) + MODEL_ROOM + LABEL_ROOM) / 2 + pileHeight(honest, discs);
   const locate = (weight: number, rise = 0): PlotPosition => [
     INSET + ((WIDTH - 2 * INSET) * (weight - least)) / (most - least || 1),
-    level + rise,
+    axisY + rise,
   ];
   const [modelX] = locate(global);
   const moved = modelX - locate(history[0])[0];
-  // The label stands clear of the way that the model has come.
+  // The label goes ahead of the arrow. If the model has hardly moved, it goes away from the centre.
   const labelSide = Math.sign(Math.abs(moved) > 1 ? moved : modelX - WIDTH / 2) || 1;
-  const namesStart = history.length > rounds.length && Math.abs(moved) > START_ROOM;
+  const showsStartLabel = history.length > rounds.length && Math.abs(moved) > START_ROOM;
   const start = {
     at: locate(history[0], -LABEL_ROOM),
     text: `Honest start: ${formatValue(history[0], 1)}`,
@@ -151,7 +161,7 @@ export function poisoningScene({ poisonedRounds }: ClientServerState, attack: nu
     ...scene,
     lines: [
       { positions: [locate(least), locate(most)], style: { label: '', colour: 'grey' }, look: 'thin' },
-      ...traceCourse(locate(history[0]), modelX),
+      ...arrowLines(locate(history[0]), modelX),
     ],
     points: [
       ...piles.flatMap(({ group, style, side }) =>
@@ -166,14 +176,14 @@ export function poisoningScene({ poisonedRounds }: ClientServerState, attack: nu
       },
     ],
     landmarks: [
-      { at: [modelX + labelSide * MODEL_LABEL_OFFSET, level], text: 'Model', colour: GLOBAL.colour },
+      { at: [modelX + labelSide * MODEL_LABEL_OFFSET, axisY], text: 'Model', colour: GLOBAL.colour },
       ...(Math.abs(modelX - WIDTH / 2) > AXIS_LABEL_ROOM ? [axisLabel] : []),
       ...piles.map(({ group, style, kind, side }) => ({
-        at: locate(group.weight, side * ((MODEL_ROOM + LABEL_ROOM) / 2 + measurePile(group, discs))),
+        at: locate(group.weight, side * ((MODEL_ROOM + LABEL_ROOM) / 2 + pileHeight(group, discs))),
         text: `${group.count} ${kind}, at ${formatValue(group.weight, 1)}`,
         colour: style.colour,
       })),
-      ...(namesStart ? [start] : []),
+      ...(showsStartLabel ? [start] : []),
     ],
   };
 }

@@ -15,7 +15,10 @@ const CLASS_COVERAGE = {
 
 const PARTICIPATION = 'learner.participation';
 
-/** Under attack, the question is how many attackers the aggregation rule withstands. */
+/**
+ * Under attack, the study of accuracy varies the number of attackers, up to half of the clients. `path` is
+ * the parameter that holds this number, such as "faults.0.liars".
+ */
 function describeAttack(values: Values, scenario: Scenario, path: string) {
   // Both have a breakdown point of one half (Yin et al., ICML 2018; Pillutla et al., IEEE TSP 2022).
   const isMedian = values.merging === 'median' || values.merging === 'geometric-median';
@@ -32,14 +35,14 @@ function describeAttack(values: Values, scenario: Scenario, path: string) {
     metric: 'learner.attackers',
   };
   const clients = scenario.agents - (values.serverTrains ? 0 : 1);
-  const to = Math.max(2, Math.ceil(clients / 2));
-  const target = path.replace(/liars$/, 'who');
-  const isRandom = (scenario.faults?.[Number(path.split('.')[1])].who ?? 'random') === 'random';
+  const maxAttackers = Math.max(2, Math.ceil(clients / 2));
+  const faultIndex = Number(path.split('.')[1]);
+  const isRandom = (scenario.faults?.[faultIndex].who ?? 'random') === 'random';
   return {
     accuracy: {
-      against: { path, from: 0, to, steps: Math.min(9, to + 1) },
+      against: { path, from: 0, to: maxAttackers, steps: Math.min(9, maxAttackers + 1) },
       // A random draw can hit the server, which would count as an attacker and send no update.
-      ...(isRandom && { set: { [target]: 'last' } }),
+      ...(isRandom && { set: { [`faults.${faultIndex}.who`]: 'last' } }),
       seeds: 6,
       mechanisms: isMedian || values.merging === 'mean' ? [mechanism] : [],
     },
@@ -47,6 +50,7 @@ function describeAttack(values: Values, scenario: Scenario, path: string) {
   };
 }
 
+/** The `scaling` hook of FedAvg and SCAFFOLD: the common federated studies, with explanations of accuracy. */
 export function clientScaling(values: Values, scenario: Scenario): Scaling {
   const attackers = findAttackers(scenario);
   const attack = attackers && describeAttack(values, scenario, attackers.path);

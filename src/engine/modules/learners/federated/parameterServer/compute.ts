@@ -6,6 +6,11 @@ import { COMPUTE_TIMER, type ParameterServerState, PULL_TIMER, SERVER } from './
 import { observeWorker } from './timeline.ts';
 import { countComputeTime } from './timeUse.ts';
 
+/**
+ * How a worker receives a model and starts training on it. worker.ts continues when the compute timer fires.
+ */
+
+/** The copy of the global model that the worker is training from. */
 export const baseModel = (state: ParameterServerState, agent: number): Float64Array =>
   agentVector(state.baseModels, state.dimension, agent);
 

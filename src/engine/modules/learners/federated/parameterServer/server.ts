@@ -9,7 +9,14 @@ import { BARRIER_TIMER, MODEL, type ParameterServerState, type Push, SERVER } fr
 import { observeServer } from './timeline.ts';
 
 /**
- * In synchronous mode, an update from an older version is discarded and its worker gets the current model.
+ * The server's side of the parameter server: it buffers pushes, applies them, and decides when a worker may
+ * go on.
+ */
+
+/**
+ * Buffers a worker's update, and aggregates the buffer once it is full. A push whose clock is not new is
+ * ignored. In synchronous mode, an update from an older version is discarded and its worker gets the current
+ * model.
  */
 export function onPush(
   state: ParameterServerState,

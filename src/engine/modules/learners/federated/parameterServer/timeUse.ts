@@ -8,6 +8,11 @@ import { federatedScaling } from '../shared/scaling.ts';
 import type { ServerValues } from './params.ts';
 import type { ParameterServerState } from './state.ts';
 
+/**
+ * How the workers' time divides into computing, being slowed down and waiting, and the metrics and scaling
+ * studies that are built on this division.
+ */
+
 /** Counts a whole computation when it starts. */
 export function countComputeTime(
   state: ParameterServerState,
@@ -32,7 +37,10 @@ export function abortComputeTime(state: ParameterServerState, host: Host, agent:
   state.computeEndsAt[agent] = host.now;
 }
 
-/** Percentages of all workers' time so far. */
+/**
+ * Percentages of all workers' time so far. The parts of running computations that lie in the future are left
+ * out.
+ */
 function divideTime(state: ParameterServerState, host: Host) {
   let { computeSeconds, usefulSeconds } = state;
   for (let agent = 0; agent < host.n; agent++) {

@@ -5,10 +5,15 @@ import { traceMove, type TraceNames, traceScene } from '../shared/trace.ts';
 import type { ServerValues } from './params.ts';
 import { type ComputeSpan, type ParameterServerState, SERVER } from './state.ts';
 
+/**
+ * The parameter server's two pictures over time, with the observers that record them: when each worker
+ * computed or waited, and how the models changed.
+ */
+
 const MAX_WORKERS_SHOWN = 12;
 /** The timeline is as long as this many computations at normal speed. */
 const WINDOW_COMPUTATIONS = 20;
-/** It limits the history of a worker that is much faster than normal. */
+/** The most computations kept per worker. Only a worker that is much faster than normal reaches it. */
 const MAX_SPANS = 100;
 /** A computation that takes this many times the normal time is drawn as straggling. */
 const STRAGGLER_RATIO = 2;
@@ -58,6 +63,7 @@ export function observeWorker(
   };
 }
 
+/** Two bars per computation: the computation itself, and the wait until the next one or a crash. */
 function listBars(spans: readonly ComputeSpan[], lane: number, start: number, now: number): Schedule['bars'] {
   return spans
     .flatMap(({ from, to, isSlow, crashedAt }, index) => {
@@ -116,6 +122,10 @@ export function observeServer(
   return { aggregated: (updates) => traceVersion(state, host, updates, before) };
 }
 
+/**
+ * Draws each update going into the new version, and the global model as a step: level since the last version,
+ * then a jump. `before` is the model's first weight before the jump.
+ */
 function traceVersion(
   state: ParameterServerState,
   host: Host,

@@ -19,7 +19,10 @@ export const modelScenes = (
     local: (agent) => (agent === server ? null : agentModel(state, agent)),
   }) ?? [];
 
-/** Adds the trace of the models to the environment's scenes. It opens with them unless they fill the view. */
+/**
+ * Appends the trace of the models to the environment's scenes. The trace is open by default (`main`) unless
+ * two others already are. A view that is too low leaves it out (`yields`) if another open scene must stay.
+ */
 export function withTrace(
   scenes: readonly Scene[],
   state: ModelState,

@@ -3,11 +3,16 @@ import type { Host } from '../../../../contract/host.ts';
 import type { PlotLine, PlotPoint, PlotPosition, PlotScene, SceneStyle } from '../../../../contract/scene.ts';
 
 const MAX_AGENTS_TRACED = 12;
-/** Enough for the rounds shown, even if every traced agent hears from every other. */
+/**
+ * Enough for the rounds shown, even if every traced agent hears from every other. Beyond it, the oldest tenth
+ * is dropped.
+ */
 const MAX_MOVES = 1200;
 const ROUNDS_SHOWN = 6;
 /** The axis spans at least this share of the whole trace, so that noise does not fill it once training settles. */
 const MIN_SPAN_SHARE = 0.3;
+/** The axis extends this many spans to each side of its middle: a half, plus a margin. */
+const AXIS_REACH = 0.57;
 
 /** Where a round's first phase ends. The phases are drawn equally long, whatever time they take. */
 export const MID_ROUND = 0.5;
@@ -18,7 +23,7 @@ export const MID_ROUND = 0.5;
  */
 type MoveKind = 'train' | 'merge' | 'keep' | 'global';
 
-/** A position is a round or a time, and a weight. */
+/** One line of the picture: a change of a model. A position is [round or time, first weight]. */
 export interface Move {
   kind: MoveKind;
   agent: number;
@@ -96,12 +101,12 @@ function roundAxis(trace: readonly Move[]): PlotScene['x'] {
   return { label: 'Round', range: [end - ROUNDS_SHOWN, end] };
 }
 
-function measureWeights(moves: readonly Move[]): [number, number] {
+function weightRange(moves: readonly Move[]): [number, number] {
   const weights = moves.flatMap(({ from, to }) => [from[1], to[1]]);
   return weights.length > 0 ? [Math.min(...weights), Math.max(...weights)] : [0, 0];
 }
 
-/** A point after each training. An agent's latest one has its number. */
+/** A point after each training. Each agent's latest point is labelled with the agent's id. */
 function markTraining(trainings: readonly Move[]): PlotPoint[] {
   const latest = new Set(new Map(trainings.map((move) => [move.agent, move])).values());
   return trainings.map((move) => ({
@@ -120,8 +125,8 @@ export function traceScene(
 ): PlotScene {
   const finite = trace.filter(({ from, to }) => Number.isFinite(from[1] + to[1]));
   const moves = finite.filter(({ to }) => to[0] > x.range[0]);
-  const [least, most] = measureWeights(moves);
-  const [lowest, highest] = measureWeights(finite);
+  const [least, most] = weightRange(moves);
+  const [lowest, highest] = weightRange(finite);
   const span = Math.max(most - least, MIN_SPAN_SHARE * (highest - lowest)) || 1;
   const middle = (least + most) / 2;
   return {
@@ -131,7 +136,7 @@ export function traceScene(
     x,
     y: {
       label: dimension === 1 ? 'Model parameter x' : `First of ${dimension} model weights`,
-      range: [middle - 0.57 * span, middle + 0.57 * span],
+      range: [middle - AXIS_REACH * span, middle + AXIS_REACH * span],
     },
     lines: LOOKS.flatMap(({ kind, colour, look }) =>
       moves

@@ -6,6 +6,11 @@ import { numberCell, textCell, workingsScene } from '../../shared/workings.ts';
 import type { ImitationMemory, MatchRecord } from './state.ts';
 import { COOPERATE, DEFECT, DEFECTOR, STRATEGIES } from './strategies.ts';
 
+/**
+ * The pictures of the imitation learner, and the records of matches that they need. No learner reads these
+ * records.
+ */
+
 /** The scene shows this many of a match's first rounds. */
 const MAX_ROUNDS_SHOWN = 20;
 
@@ -24,6 +29,9 @@ export const observeMatch = defineObserver(
   Infinity,
 );
 
+/** The key of two strategies in `latestMatches`. */
+const pairingKey = (own: number, other: number): number => own * STRATEGIES.length + other;
+
 const copyMatch = (match: MatchRecord): MatchRecord => ({
   ...match,
   moves: match.moves.slice(0, match.rounds),
@@ -36,7 +44,7 @@ function keepLatestMatches(memory: ImitationMemory, play: Play): void {
   for (let agent = strategy.length - 1; agent >= 0; agent--) {
     const partner = hasFinished[agent] ? (play.partner?.(agent) ?? -1) : -1;
     if (partner < 0 || !hasFinished[partner]) continue;
-    const pairing = strategy[agent] * STRATEGIES.length + strategy[partner];
+    const pairing = pairingKey(strategy[agent], strategy[partner]);
     if (isKept[pairing]) continue;
     isKept[pairing] = 1;
     latestMatches.set(pairing, [copyMatch(matches[agent]), copyMatch(matches[partner])]);
@@ -65,7 +73,7 @@ export function recordMatches(memory: ImitationMemory, play: Play, next: readonl
 /** The latest match of each pairing that has met, with a row for each player. */
 function matchesScene({ latestMatches }: ImitationMemory, label: string, pairings: number[][]): MatrixScene {
   const rows = pairings.flatMap((pairing) =>
-    (latestMatches.get(pairing[0] * STRATEGIES.length + pairing[1]) ?? []).map(
+    (latestMatches.get(pairingKey(pairing[0], pairing[1])) ?? []).map(
       ({ moves, points }, player): MatrixRow => ({
         label: STRATEGIES[pairing[player]].label,
         cells: moves.map((move) => ({ style: MOVE_STYLES[move] })),
@@ -85,12 +93,15 @@ function matchesScene({ latestMatches }: ImitationMemory, label: string, pairing
   };
 }
 
-/** How often the first player of a match cooperated with a defection. */
+/**
+ * How often the first player cooperated while the second defected. Undefined unless the whole match was
+ * recorded.
+ */
 function describeExploitation(
   { latestMatches }: ImitationMemory,
   [own, other]: number[],
 ): string | undefined {
-  const [first, second] = latestMatches.get(own * STRATEGIES.length + other) ?? [];
+  const [first, second] = latestMatches.get(pairingKey(own, other)) ?? [];
   if (!first || first.moves.length < first.rounds) return undefined;
   const exploited = first.moves.filter(
     (move, round) => move === COOPERATE && second?.moves[round] === DEFECT,
@@ -142,10 +153,11 @@ function copyingScene({ results }: ImitationMemory, used: readonly number[]): Ma
 
 export function imitationScenes(memory: ImitationMemory): Scene[] {
   const used = [...STRATEGIES.keys()].filter((strategy) => memory.initialStrategy.includes(strategy));
-  const last = used[used.length - 1];
+  // The last strategy in use, tit for tat by default, is shown against a defector and against itself.
+  const featured = used[used.length - 1];
   const againstDefector = used.filter((own) => own !== DEFECTOR).map((own) => [own, DEFECTOR]);
-  const sample = [last, DEFECTOR];
-  const pairings = last === DEFECTOR ? [sample] : [sample, [last, last]];
+  const sample = [featured, DEFECTOR];
+  const pairings = featured === DEFECTOR ? [sample] : [sample, [featured, featured]];
   return [
     populationScene(memory, used),
     {
@@ -154,7 +166,7 @@ export function imitationScenes(memory: ImitationMemory): Scene[] {
       main: true,
       isFooter: true,
     },
-    matchesScene(memory, 'Sample matches', [...againstDefector, [last, last]]),
+    matchesScene(memory, 'Sample matches', [...againstDefector, [featured, featured]]),
     { ...copyingScene(memory, used), main: false },
   ];
 }
