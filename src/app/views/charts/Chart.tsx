@@ -62,6 +62,10 @@ function describeColumn(layout: ChartLayout, { series, index }: ChartPoint): str
   return pointLabels?.[index] ? `${pointLabels[index]}. ${position}` : position;
 }
 
+/** A faint line is one of many, so its tooltip leaves out the other lines. */
+const listHoveredPoints = (layout: ChartLayout, cursor: ChartPoint): ChartPoint[] =>
+  layout.spec.series[cursor.series]?.faint ? [cursor] : pointsInColumn(layout, cursor);
+
 /** The one chart, for time series, sweeps and scatter plots. */
 export function Chart(props: ChartProps): ReactNode {
   const { onSelect, overlay, smoothing = 1 } = props;
@@ -73,10 +77,9 @@ export function Chart(props: ChartProps): ReactNode {
   const layout = layOutChart(props, size);
   const title = props.title ?? (props.y.log ? `${layout.y.title}, log scale` : layout.y.title);
   const { box, ...zoomDrag } = useZoomDrag(layout, size, props.onZoom);
-  const isAlone = cursor && props.series[cursor.series]?.faint;
-  const hovered = cursor ? (isAlone ? [cursor] : pointsInColumn(layout, cursor)) : [];
+  const hovered = cursor ? listHoveredPoints(layout, cursor) : [];
   const anchor = cursor && positionOf(layout, cursor);
-  const namesSeries = props.series.length > 1 && !layout.hasDirectLabels;
+  const needsSeriesLegend = props.series.length > 1 && !layout.hasDirectLabels;
 
   useLayoutEffect(() => {
     if (svg.current && size.width > 0)
@@ -137,7 +140,7 @@ export function Chart(props: ChartProps): ReactNode {
       name={props.name ?? props.title ?? props.y.label}
       heading={title}
       subheading={props.subtitle}
-      legend={props.labels === 'none' ? [] : chartLegend(layout, palette, namesSeries)}
+      legend={props.labels === 'none' ? [] : chartLegend(layout, palette, needsSeriesLegend)}
       announcement={announcement}
       animated={props.playhead !== undefined || props.series.some(({ live }) => live)}
       plotRef={plotRef}

@@ -19,7 +19,7 @@ export interface FigureProps {
   actions?: ReactNode;
   /** Renders the toolbar into this element, such as the end of a tab row, instead of above the picture. */
   toolbarTarget?: HTMLElement | null;
-  /** Tells the figure from others of its name in the View menu. */
+  /** Distinguishes this figure from other runs' figures of the same name in the View menu. */
   runName?: string;
   /** False hides the toolbar and the export menu. */
   toolbar?: boolean;
@@ -55,7 +55,8 @@ export function FigureFrame(props: FigureFrameProps): ReactNode {
   const { name, runName, heading, note, noteInLegend, toolbarTarget, plotRef } = props;
   const figure = useLatest((): ExportableFigure => {
     const own = props.getFigure();
-    const sentences = [props.caption?.replace(/[^.!?]$/, '$&.'), own.caption, own.note ?? note];
+    const captionWithFullStop = props.caption?.replace(/[^.!?]$/, '$&.');
+    const sentences = [captionWithFullStop, own.caption, own.note ?? note];
     return { ...own, caption: sentences.filter(Boolean).join(' ') };
   });
   const group = use(FigureGroupContext);
@@ -64,7 +65,7 @@ export function FigureFrame(props: FigureFrameProps): ReactNode {
     return () => group?.delete(element);
   };
   const [corner, setCorner] = useState<HTMLElement | null>(null);
-  // With a View menu, which repeats them, zoom and export wait in the picture's corner.
+  // If a View menu also offers zoom and export, their buttons move from the toolbar to the picture's corner.
   const hasCorner = use(ViewMenuContext) !== null && Boolean(toolbarTarget);
   const exportMenu = <ExportMenu name={name} runName={runName} animated={props.animated} figure={figure} />;
   const toolbar = props.toolbar !== false && (

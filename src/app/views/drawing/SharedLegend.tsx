@@ -32,7 +32,7 @@ export function ViewLegend(props: LegendProps): ReactNode {
   return <Legend items={shown} note={props.note} folded={folded} />;
 }
 
-/** Runs that are sampled at different rates share one sentence. */
+/** Joins the distinct sentences. "Showing 1 in 10 …" and "Showing 1 in 50 …" become "Showing a sample of the …". */
 function mergeNotes(notes: readonly string[]): string {
   const sentences = new Set(notes.flatMap((note) => note.split(/(?<=\.) /)));
   return groups(sentences, (sentence) => sentence.replace(/^Showing 1 in [\d,]+/, 'Showing a sample of the'))
@@ -40,13 +40,15 @@ function mergeNotes(notes: readonly string[]): string {
     .join(' ');
 }
 
-/** Message types of different runs that look the same share an entry, as do other marks with the same label. */
+/** Items with the same key share an entry: message types that look the same, and other marks with the same label. */
+function mergeKeyOf({ label, mark, colour, secondColour, head }: LegendItem): string {
+  if (mark === 'arrow' || mark === 'comet') return [mark, colour, secondColour, head].join(' ');
+  // A ramp's label ends in its range, as in "Value: 0 to 5", which is left out.
+  return [mark, mark === 'ramp' ? label.replace(/:[^:]*$/, '') : label].join(' ');
+}
+
 function mergeItems(all: readonly LegendItem[]): LegendItem[] {
-  const identify = ({ label, mark, colour, secondColour, head }: LegendItem): string =>
-    mark === 'arrow' || mark === 'comet'
-      ? [mark, colour, secondColour, head].join(' ')
-      : [mark, mark === 'ramp' ? label.replace(/:[^:]*$/, '') : label].join(' ');
-  return groups(all, identify).map(([, alike]) => ({
+  return groups(all, mergeKeyOf).map(([, alike]) => ({
     ...alike[0],
     // The views publish their legends at different moments, so one may still name an earlier range.
     label:

@@ -7,7 +7,7 @@ import type { RunViewProps } from './useRunCanvas.ts';
 import { WholeRunContext } from './wholeRun.ts';
 
 interface TimeWindowControl {
-  /** The times to draw at this moment. */
+  /** The playhead, the latest time that may be drawn, and the visible range, at this moment. */
   read(): { time: number; until: number; range: TimeRange };
   /** Returns whether the key zoomed or panned. */
   onKey(key: string): boolean;
@@ -22,6 +22,7 @@ export function useTimeWindow(
   enabled = true,
 ): TimeWindowControl {
   const [state, setState] = useState<{ data: unknown; window: TimeWindow }>({ data, window: {} });
+  // A new run starts with the default window.
   if (state.data !== data) setState({ data, window: {} });
   // An imported trace is shown whole; a simulation only up to the playhead.
   const isTrace = data.recording.scenario === null;
@@ -35,6 +36,7 @@ export function useTimeWindow(
   const update = (change: (window: TimeWindow) => TimeWindow): void =>
     setState(({ window }) => ({ data, window: change(window) }));
   const pan = (share: number): void => update((window) => panWindow(rangeOf(window), share, until()));
+  // `anchor` is the place that stays fixed, as a share of the width. A window without an `end` follows the playhead.
   const zoomAt = (factor: number, anchor?: number): void =>
     update((window) => {
       const follows = window.end === undefined && (anchor === undefined || clock.status.getState().playing);
@@ -65,6 +67,7 @@ export function useTimeWindow(
     fit: () => update(() => ({ span: Infinity })),
   };
   const { end, span } = state.window;
+  const offersFollow = end !== undefined || (span === Infinity && !isTrace);
   return {
     read: () => ({ time: clock.time, until: until(), range: rangeOf(state.window) }),
     onKey(key) {
@@ -74,7 +77,7 @@ export function useTimeWindow(
     },
     controls: enabled && (
       <>
-        {(end !== undefined || (span === Infinity && !isTrace)) && (
+        {offersFollow && (
           <button
             type="button"
             className="viz-button"

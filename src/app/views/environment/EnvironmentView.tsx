@@ -37,7 +37,7 @@ interface EnvironmentViewProps extends RunViewProps {
   panel?: string;
   /** The title of the panel to show until the user chooses another. */
   firstPanel?: string;
-  /** Without them, a scene's totals are since the start. */
+  /** The metrics shown on the page, which a scene's totals then match. Without them, totals are since the start. */
   figures?: RunFigures;
   /** With these, a scene that declares itself editable can be edited. The view must be inside a Playground. */
   editors?: SceneEditors;
@@ -66,12 +66,12 @@ export function EnvironmentView(props: EnvironmentViewProps): ReactNode {
 
   const timeWindow = useTimeWindow(props, canvas, playbackSecondsShown(data), hasTimeAxis(data));
 
-  const present = data.scenesAt(clock.time);
+  const currentScenes = data.scenesAt(clock.time);
   const canEdit = props.editors && (!compact || props.editTarget);
-  const editor = useSceneEditor(props.editors, canEdit ? present : [], props.editTarget);
+  const editor = useSceneEditor(props.editors, canEdit ? currentScenes : [], props.editTarget);
 
-  // New figures are rendered at once, so the scenes are still those of their instant.
-  const atFigures = figureScenes.get([figures, data, clock], () => (figures ? present : []));
+  // A change of `figures` causes a render at once, so the scenes of that render belong to the same instant.
+  const scenesAtFigures = figureScenes.get([figures, data, clock], () => (figures ? currentScenes : []));
 
   const allPanels = (): Panel[] => {
     const context = {
@@ -86,15 +86,18 @@ export function EnvironmentView(props: EnvironmentViewProps): ReactNode {
     const held = heldScenes.get([data, context.agent], () => new HeldScenes());
     const { playing } = clock.status.getState();
     const scenes = held.update(data.scenesAt(context.time), context.time, playing);
-    return environmentPanels(context, playing ? alignWithFigures(scenes, atFigures) : scenes);
+    return environmentPanels(context, playing ? alignWithFigures(scenes, scenesAtFigures) : scenes);
   };
+  // The panel that the user chose or is editing, or else the overview.
   const shownPanels = (panels = allPanels(), room: Size = size): Panel[] => {
     if (failure) return panels;
     const chosen = panels.find((panel) => panel.title === choice);
     const shown = chosen ? [chosen] : overviewPanels(panels, room);
     const edited = panels.find((panel) => panel.title === editor.edited?.label);
     // A map or a workflow is painted alone, so that its cells are large and stay in place.
-    return edited && (editor.edited?.kind !== 'matrix' || !shown.includes(edited)) ? [edited] : shown;
+    if (!edited) return shown;
+    const isVisibleMatrix = editor.edited?.kind === 'matrix' && shown.includes(edited);
+    return isVisibleMatrix ? shown : [edited];
   };
 
   const [scheduler] = useState(() => new PaintScheduler());
@@ -112,6 +115,7 @@ export function EnvironmentView(props: EnvironmentViewProps): ReactNode {
         panels,
         size,
       );
+      // The style sheets use these CSS variables to make the view high enough for its panels.
       const setHeight = (name: string, some: readonly Panel[]): void =>
         element.parentElement?.style.setProperty(
           name,
@@ -131,7 +135,7 @@ export function EnvironmentView(props: EnvironmentViewProps): ReactNode {
     },
   });
   // These scenes must change in the same frame as the figures above the picture.
-  const followsFigures = present.some(({ totals, showsFigure }) => totals || showsFigure);
+  const followsFigures = currentScenes.some(({ totals, showsFigure }) => totals || showsFigure);
   useLayoutEffect(() => {
     if (figures && followsFigures) scheduler.run();
   }, [figures, followsFigures, scheduler]);
@@ -162,6 +166,7 @@ export function EnvironmentView(props: EnvironmentViewProps): ReactNode {
     if (!pointer) announce(area.describe().join('. '));
   };
 
+  // True once the playhead has passed the first recorded cause of a failure.
   const canExplain = data.recording.causes.at[0] <= clock.time;
 
   const onKey = (key: string): boolean => {

@@ -4,10 +4,12 @@ import { textWidth } from '../../drawing/draw/text.ts';
 import { displayUnit, formatCompact, formatQuantity, labelWithUnit } from '../../../common/format.ts';
 import type { ChartAxis, ChartSeries } from './types.ts';
 
+/** An axis whose limits and display unit have been chosen for its data. */
 export interface FittedAxis extends ChartAxis {
   domain: readonly [number, number];
   /** The label with the unit in which ticks are written. */
   title: string;
+  /** Base units per display unit, such as 0.001 for ms. */
   factor: number;
   /** Every value is whole, so fractional ticks would be meaningless. */
   integer: boolean;
@@ -19,7 +21,7 @@ export interface Ticks {
   labels: string[];
 }
 
-/** Diverging runs reach magnitudes at which scale arithmetic overflows. */
+/** Diverging runs maxMagnitude magnitudes at which scale arithmetic overflows. */
 const MAX_MAGNITUDE = 1e300;
 
 const Y_TICKS = 4;
@@ -32,7 +34,8 @@ export const isPlottable = (value: number, log?: boolean): boolean =>
 export const formatOnAxis = (axis: ChartAxis, value: number): string =>
   axis.format?.(value) ?? formatQuantity(value, axis.unit);
 
-function scan(columns: readonly ArrayLike<number>[], log?: boolean) {
+/** The range of the plottable values, and whether all are whole. Without any, `min` exceeds `max`. */
+function measureValues(columns: readonly ArrayLike<number>[], log?: boolean) {
   let min = Infinity;
   let max = -Infinity;
   let integer = true;
@@ -55,7 +58,7 @@ export const columnsOf = (series: readonly ChartSeries[], axis: 'x' | 'y'): Arra
 
 /** The range of the series of several charts. Pass it as `include` to give the charts one scale. */
 export function sharedExtent(series: readonly ChartSeries[], axis: 'x' | 'y' = 'y', log = false): number[] {
-  const { min, max } = scan(columnsOf(series, axis), log);
+  const { min, max } = measureValues(columnsOf(series, axis), log);
   return min <= max ? [min, max] : [];
 }
 
@@ -69,18 +72,22 @@ function roundLog(value: number, direction: 'up' | 'down'): number {
   );
 }
 
+/** Chooses the limits and the display unit. Unless the axis states its limits or ticks, the limits are rounded. */
 export function fitAxis(axis: ChartAxis, columns: readonly ArrayLike<number>[], side: 'x' | 'y'): FittedAxis {
   const { log, unit = '' } = axis;
-  const data = scan([...columns, axis.include ?? [], axis.ticks ?? [], side === 'y' ? [0] : []], log);
-  const exact = axis.domain?.every((limit) => isPlottable(limit, log)) ? axis.domain : undefined;
-  const { limit: reach = Infinity } = axis;
-  let [min, max] = exact ?? [Math.max(data.min, -reach), Math.min(data.max, reach)];
+  const data = measureValues(
+    [...columns, axis.include ?? [], axis.ticks ?? [], side === 'y' ? [0] : []],
+    log,
+  );
+  const fixedDomain = axis.domain?.every((limit) => isPlottable(limit, log)) ? axis.domain : undefined;
+  const { limit: maxMagnitude = Infinity } = axis;
+  let [min, max] = fixedDomain ?? [Math.max(data.min, -maxMagnitude), Math.min(data.max, maxMagnitude)];
   if (!Number.isFinite(min)) [min, max] = log ? [1, 10] : [0, 1];
   if (min === max) [min, max] = log ? [min / 2, max * 2] : [min, min + (unit === '%' ? 100 : 1)];
   const { magnitude = Math.max(Math.abs(min), Math.abs(max)) } = axis;
   const shown = axis.format ? { unit, factor: 1 } : displayUnit(magnitude, unit);
   const { factor } = shown;
-  if (!exact && !axis.ticks) {
+  if (!fixedDomain && !axis.ticks) {
     const [low, high] = [min / factor, max / factor];
     if (!log) [min, max] = nice(low, high, side === 'y' ? Y_TICKS : 10).map((limit) => limit * factor);
     else if (side === 'y') [min, max] = [roundLog(low, 'down') * factor, roundLog(high, 'up') * factor];
@@ -91,6 +98,7 @@ export function fitAxis(axis: ChartAxis, columns: readonly ArrayLike<number>[], 
   return { ...axis, domain: [min, max], title: labelWithUnit(axis.label, shown.unit), factor, integer };
 }
 
+/** About `count` ticks: linear ones within a decade, 1, 2 and 5 over a few decades, and powers of ten over many. */
 function logTicks(min: number, max: number, count: number): number[] {
   const decades = Math.log10(max / min);
   if (decades < 0.8) return ticks(min, max, count);
@@ -117,7 +125,7 @@ export function layOutTicks(axis: FittedAxis, range: [number, number], side: 'x'
       .filter((value) => !axis.integer || Number.isInteger(value));
   const result: Ticks = { scale, values: [], labels: [] };
   let previous = { position: -Infinity, extent: 0 };
-  // An axis that ends in "20k" has "5k" too.
+  // If any tick is written like "20k", 5,000 is written "5k" to match.
   const countsThousands = candidates.some((value) => formatCompact(value / factor).endsWith('k'));
   const formatTick = (value: number): string =>
     countsThousands && Math.abs(value) >= 1e3 && Math.abs(value) < 1e4

@@ -25,8 +25,8 @@ const BAND_OPACITY = 0.15;
 const MAX_POINT_LABELS = 30;
 /** From the x-axis to the middle of its ticks' labels. */
 const TICK_ROW = TICK_PADDING + 5.5;
-/** Where a horizontal line's label may stand, relative to the line. */
-const REFERENCE_RISES = [-9, 10, -20, 21];
+/** Vertical offsets from a reference line at which its label may stand, in order of preference. */
+const REFERENCE_LABEL_OFFSETS = [-9, 10, -20, 21];
 
 function drawXTicks(surface: Surface, palette: Palette, plot: Rect, ticks: Ticks): void {
   const { scale, values, labels } = ticks;
@@ -68,6 +68,7 @@ function drawAxes(surface: Surface, palette: Palette, layout: ChartLayout): void
   if (spec.title) surface.text(titleOf(y), 0, 9, { fill: palette.soft });
 }
 
+/** A series' interval: a band around a line, and whiskers on unconnected points. */
 function drawInterval(
   surface: Surface,
   { x, y, plot }: ChartLayout,
@@ -165,9 +166,56 @@ function drawPointLabels(surface: Surface, palette: Palette, layout: ChartLayout
   }
 }
 
+/** Labels a horizontal line at either end, clear of the series if possible, or else wherever the label fits. */
+function drawReferenceLabel(
+  palette: Palette,
+  { plot, y }: ChartLayout,
+  reference: { y: number; label: string },
+  labels: LabelPlacer,
+  crossesLine: (area: Rect) => boolean,
+): void {
+  const look = { fill: palette.soft, halo: palette.paper };
+  const sides = [
+    { column: plot.x + plot.width - 2, style: { ...look, anchor: 'end' } as const },
+    { column: plot.x + 4, style: { ...look, anchor: 'start' } as const },
+  ];
+  const places = cross(REFERENCE_LABEL_OFFSETS, sides, (rise, side) => ({
+    ...side,
+    row: y.scale(reference.y) + rise,
+  }));
+  const findPlace = (isBlocked?: (area: Rect) => boolean) =>
+    places.find(({ column, row, style }) => labels.fits(reference.label, column, row, style, isBlocked));
+  const place = findPlace(crossesLine) ?? findPlace();
+  if (place) labels.write(reference.label, place.column, place.row, place.style);
+}
+
+/** Writes a series' `valueLabel` above its last point, or below it if there is no room. */
+function drawValueLabels(
+  palette: Palette,
+  layout: ChartLayout,
+  styles: SeriesStyle[],
+  labels: LabelPlacer,
+): void {
+  for (const [i, series] of layout.series.entries()) {
+    const { valueLabel } = series;
+    if (!valueLabel) continue;
+    const at = positionOf(layout, { series: i, index: lastDefined(layout, series) });
+    if (!at) continue;
+    const style = {
+      fill: styles[i].colour,
+      size: 14,
+      bold: true,
+      anchor: 'middle',
+      halo: palette.paper,
+    } as const;
+    const fitsAbove = labels.place(valueLabel, at.x, at.y - 14, style);
+    if (!fitsAbove) labels.place(valueLabel, at.x, at.y + 15, style);
+  }
+}
+
+/** The markers, reference lines, names of points and playhead. */
 function drawAnnotations(surface: Surface, palette: Palette, layout: ChartLayout, labels: LabelPlacer): void {
   const { spec, plot, x, y } = layout;
-  const end = { fill: palette.soft, halo: palette.paper, anchor: 'end' } as const;
   const [right, bottom] = [plot.x + plot.width, plot.y + plot.height];
   const isInside = (value: number): boolean => x.scale(value) >= plot.x && x.scale(value) <= right;
   const markers = spec.markers?.filter((marker) => isInside(marker.x)) ?? [];
@@ -184,15 +232,7 @@ function drawAnnotations(surface: Surface, palette: Palette, layout: ChartLayout
       segment(path, plot.x, y.scale(reference.y), right, y.scale(reference.y));
   });
   const crossesLine = createLineTest(layout);
-  for (const { label, y: value } of references) {
-    const sides = [
-      { column: right - 2, style: end },
-      { column: plot.x + 4, style: { ...end, anchor: 'start' } as const },
-    ];
-    const places = cross(REFERENCE_RISES, sides, (rise, side) => ({ ...side, row: y.scale(value) + rise }));
-    const free = places.find(({ column, row, style }) => labels.fits(label, column, row, style, crossesLine));
-    (free ? [free] : places).some(({ column, row, style }) => labels.place(label, column, row, style));
-  }
+  for (const reference of references) drawReferenceLabel(palette, layout, reference, labels, crossesLine);
   drawMarkerLabels(surface, palette, layout, markers, labels);
   drawPointLabels(surface, palette, layout, labels);
   if (spec.playhead !== undefined && isInside(spec.playhead)) {
@@ -203,6 +243,7 @@ function drawAnnotations(surface: Surface, palette: Palette, layout: ChartLayout
   }
 }
 
+/** Draws a laid-out chart. Labels that are placed earlier take precedence over later ones. */
 export function drawChart(
   surface: Surface,
   palette: Palette,
@@ -221,24 +262,14 @@ export function drawChart(
       if (at) surface.path({ fill: styles[i].colour }, (path) => circle(path, at.x, at.y, 4));
     });
   });
-  const namesEnds = spec.labels === 'ends';
+  const hasEndLabels = spec.labels === 'ends';
   // The names of lines may reach into the margins above and beside the plot.
   const room = { x: plot.x, y: plot.y - 8, width: layout.width - plot.x, height: plot.height + 8 };
-  const labels = new LabelPlacer(surface, namesEnds ? room : plot);
-  if (layout.hasDirectLabels && namesEnds) drawEndLabels(palette, layout, styles, labels);
+  const labels = new LabelPlacer(surface, hasEndLabels ? room : plot);
+  if (layout.hasDirectLabels && hasEndLabels) drawEndLabels(palette, layout, styles, labels);
   drawAnnotations(surface, palette, layout, labels);
-  series.forEach((one, i) => {
-    const at = one.valueLabel && positionOf(layout, { series: i, index: lastDefined(layout, one) });
-    const style = {
-      fill: styles[i].colour,
-      size: 14,
-      bold: true,
-      anchor: 'middle',
-      halo: palette.paper,
-    } as const;
-    if (at) [-14, 15].some((dy) => labels.place(one.valueLabel ?? '', at.x, at.y + dy, style));
-  });
-  if (layout.hasDirectLabels && !namesEnds) drawDirectLabels(surface, palette, layout, styles);
+  drawValueLabels(palette, layout, styles, labels);
+  if (layout.hasDirectLabels && !hasEndLabels) drawDirectLabels(surface, palette, layout, styles);
   const selected = spec.selected && positionOf(layout, spec.selected);
   if (selected)
     surface.path({ stroke: palette.ink, width: 2 }, (path) => circle(path, selected.x, selected.y, 7.5));

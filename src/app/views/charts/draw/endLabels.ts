@@ -17,9 +17,12 @@ import type { SeriesStyle } from './series.ts';
 /** Between the names of two lines. Wrapped names need more, or their rows read as one list. */
 const NAME_GAP = 2;
 const WRAPPED_NAME_GAP = 8;
+/** The least horizontal distance between two places that are tried along a line. */
 const SEARCH_STEP = 12;
+/** The room that a name keeps from other lines and from later labels. */
 const CLEARANCE = 5;
-const RISES = [-10, 10, -17, 17];
+/** Vertical offsets from a line at which its name may stand, in order of preference. */
+const LABEL_OFFSETS = [-10, 10, -17, 17];
 
 const grow = ({ x, y, width, height }: Rect, by: number): Rect => ({
   x: x - by,
@@ -34,7 +37,7 @@ function listPlacesAlong(layout: ChartLayout, series: number): Point[] {
   for (let index = layout.series[series].y.length - 1; index >= 0; index--) {
     const at = positionOf(layout, { series, index });
     if (at && at.x <= (places.at(-1)?.x ?? Infinity) - SEARCH_STEP)
-      places.push(...RISES.map((rise) => ({ x: at.x, y: at.y + rise })));
+      places.push(...LABEL_OFFSETS.map((rise) => ({ x: at.x, y: at.y + rise })));
   }
   return places;
 }
@@ -69,28 +72,30 @@ export function drawEndLabels(
     const style = { ...DIRECT_LABEL_FONT, fill, halo: palette.paper };
     return { series, rows: layout.names[series], x: x + END_LABEL_GAP, y: firstRows[i], style };
   });
+  // First, write every name that has room after its line's end.
   const unplaced = labels.filter(({ rows, x, y, style }) => {
     const isFree = rows.every((row, i) => placer.fits(row, x, y + i * END_LABEL_HEIGHT, style, crossesLine));
     if (isFree) for (const [i, row] of rows.entries()) placer.write(row, x, y + i * END_LABEL_HEIGHT, style);
     return !isFree;
   });
+  // The others go in one row along their line.
   for (const { series, rows, x, y, style } of unplaced) {
     const text = rows.join(' ');
-    const ending = { ...style, anchor: 'end' } as const;
+    const rightAligned = { ...style, anchor: 'end' } as const;
     const places = listPlacesAlong(layout, series);
-    // A name that is as near to another line would be taken for that one's.
+    // A name just above or below another line would be mistaken for that line's name.
     const isBlocked = (area: Rect): boolean =>
       crossesLine(area) ||
       crossesLine({ ...area, y: area.y - CLEARANCE, height: area.height + 2 * CLEARANCE }, series);
-    const unblocked = places.filter((at) => placer.fits(text, at.x, at.y, ending, isBlocked));
+    const unblocked = places.filter((at) => placer.fits(text, at.x, at.y, rightAligned, isBlocked));
     const free =
-      unblocked.find((at) => placer.fits(text, at.x, at.y, ending, crossesMarker)) ?? unblocked.at(0);
-    if (free) placer.write(text, free.x, free.y, ending);
+      unblocked.find((at) => placer.fits(text, at.x, at.y, rightAligned, crossesMarker)) ?? unblocked.at(0);
+    if (free) placer.write(text, free.x, free.y, rightAligned);
     else if (placer.fits(text, x, y, style)) placer.write(text, x, y, style, palette.paper);
     else {
       // A line must have its name, so as a last resort the name hides a stretch of another line.
-      const covering = places.find((at) => placer.fits(text, at.x, at.y, ending));
-      if (covering) placer.write(text, covering.x, covering.y, ending, palette.paper);
+      const covering = places.find((at) => placer.fits(text, at.x, at.y, rightAligned));
+      if (covering) placer.write(text, covering.x, covering.y, rightAligned, palette.paper);
     }
   }
   // A marker's label that touched a name would read as part of it.

@@ -18,6 +18,7 @@ export const END_LABEL_GAP = 9;
 export const END_LABEL_HEIGHT = 14;
 /** A name at a line's end that is wider than this share of the chart takes two rows. */
 const WRAP_SHARE = 0.22;
+/** A name is wrapped only if that brings it below this share of its width. */
 const MAX_WRAPPED_SHARE = 0.8;
 /** More labels than this would hide the lines of a chart that has no margin for them. */
 const MAX_INSIDE_LABELS = 3;
@@ -76,6 +77,7 @@ function layOutNames(labels: string[], width: number, height: number): string[][
 
 export const titleOf = ({ title, log }: FittedAxis): string => (log ? `${title}, log scale` : title);
 
+/** Fits the axes to the data, and divides the size among the plot, the ticks, the titles and the names of the series. */
 export function layOutChart(spec: ChartSpec, { width, height }: Size): ChartLayout {
   const series = spec.series.map((one) => smoothSeries(one, spec.smoothing));
   const x = fitAxis(spec.x, columnsOf(series, 'x'), 'x');
@@ -88,34 +90,41 @@ export function layOutChart(spec: ChartSpec, { width, height }: Size): ChartLayo
     ],
     'y',
   );
+
+  // The names and the x-axis title decide whether there is a right margin.
   const top = spec.title ? 28 : 8;
   const hasBars = series.some(({ mark }) => mark === 'bar');
-  const namesEnds = spec.labels === 'ends' && fitted.length > 1;
+  const hasEndLabels = spec.labels === 'ends' && fitted.length > 1;
   const labels = series.map(({ label, decoration }) => (decoration ? '' : label));
-  const names = namesEnds
+  const names = hasEndLabels
     ? layOutNames(labels, width, height - X_AXIS_HEIGHT - top)
     : labels.map((label) => [label]);
   const labelWidth = spec.labelWidth ?? widthOfRows(names.flat());
-  const marginWidth = labelWidth + (namesEnds ? END_LABEL_GAP : DIRECT_LABEL_GAP);
+  const marginWidth = labelWidth + (hasEndLabels ? END_LABEL_GAP : DIRECT_LABEL_GAP);
   const hasMargin =
-    (spec.labels === 'direct' || namesEnds) &&
+    (spec.labels === 'direct' || hasEndLabels) &&
     marginWidth < (spec.labelWidth || hasBars ? 0.42 : MARGIN_SHARE) * width;
   const titleWidth = textWidth(titleOf(x)) + X_TITLE_GAP;
   // Names that stand inside the plot need all of its width.
   const hasTitleInMargin =
-    spec.labels === 'ends' && (hasMargin || !namesEnds) && titleWidth < MARGIN_SHARE * width;
+    spec.labels === 'ends' && (hasMargin || !hasEndLabels) && titleWidth < MARGIN_SHARE * width;
+
+  // The plot's edges, each of which depends on the one before: bottom, left, right.
   const bottom = Math.max(top + 1, height - (hasTitleInMargin ? TICK_ROW_HEIGHT : X_AXIS_HEIGHT));
   const yTicks = layOutTicks(y, [bottom, top], 'y');
   const left = Math.ceil(Math.max(24, ...yTicks.labels.map((label) => textWidth(label)))) + TICK_PADDING + 1;
   const unwrappedWidth = widthOfRows(names.map((rows) => rows.join(' ')));
   const hasDirectLabels =
-    hasMargin || (namesEnds && fitted.length <= MAX_INSIDE_LABELS && unwrappedWidth < 0.75 * (width - left));
+    hasMargin ||
+    (hasEndLabels && fitted.length <= MAX_INSIDE_LABELS && unwrappedWidth < 0.75 * (width - left));
+  // The last tick's label is centred on the plot's right edge.
   const overhang = Math.max(16, textWidth(x.format?.(x.domain[1]) ?? '') / 2);
   // Text in a scaled SVG can be a few pixels wider than the canvas measures it.
   const margin = Math.max(overhang, hasMargin ? marginWidth + 5 : 0, hasTitleInMargin ? titleWidth + 2 : 0);
   const right = Math.max(left + 1, width - margin);
   const hasPoints = series.some(({ mark }) => mark?.endsWith('points'));
-  const inset = hasBars ? MAX_BAR_WIDTH / 2 + 2 : hasPoints ? 10 : 0;
+  const pointInset = hasPoints ? 10 : 0;
+  const inset = hasBars ? MAX_BAR_WIDTH / 2 + 2 : pointInset;
   return {
     spec,
     series,
@@ -170,6 +179,7 @@ export function spreadPositions(
       );
     return positions;
   };
+  // Halfway between pushing every overlap back and pushing it forward, a cluster stays centred.
   const earliest = pushBack(wanted, Infinity);
   const centred = pushForward(wanted, -Infinity).map((latest, i) => (earliest[i] + latest) / 2);
   return pushBack(pushForward(centred, min), max);

@@ -17,19 +17,21 @@ type Line = Pick<ChartSeries, 'y'>;
 export function settledLimit(lines: readonly Line[], shown: readonly Line[] = lines): number | undefined {
   const all = lines.map(({ y }) => Array.from(y, Math.abs).filter(Number.isFinite));
   // A line that has only just started says nothing about where it will settle.
-  const required = Math.max(MIN_POINTS, ...all.map(({ length }) => length / 2));
-  const magnitudes = all.filter(({ length }) => length >= required);
-  let peak = 0;
+  const minLength = Math.max(MIN_POINTS, ...all.map(({ length }) => length / 2));
+  const magnitudes = all.filter(({ length }) => length >= minLength);
+  let earlyPeak = 0;
   let settled = 0;
   for (const values of magnitudes) {
+    // `from` and `to` are shares of the line's length.
     const part = (from: number, to: number): number[] =>
       values.slice(from * values.length, to * values.length);
-    const [third, fourth] = [median(part(0.5, 0.75)) ?? 0, median(part(0.75, 1)) ?? 0];
-    if (fourth < third / 2) return undefined;
-    peak = Math.max(peak, max(part(0, 0.25)) ?? 0);
-    settled = Math.max(settled, third, fourth, (max(part(0.5, 1)) ?? 0) / HEADROOM);
+    const [thirdQuarter, lastQuarter] = [median(part(0.5, 0.75)) ?? 0, median(part(0.75, 1)) ?? 0];
+    const isStillFalling = lastQuarter < thirdQuarter / 2;
+    if (isStillFalling) return undefined;
+    earlyPeak = Math.max(earlyPeak, max(part(0, 0.25)) ?? 0);
+    settled = Math.max(settled, thirdQuarter, lastQuarter, (max(part(0.5, 1)) ?? 0) / HEADROOM);
   }
   const limit = HEADROOM * settled;
   const hidesEnd = shown.some(({ y }) => Math.abs(y[y.length - 1]) > limit);
-  return settled > 0 && peak > DWARFING_FACTOR * settled && !hidesEnd ? limit : undefined;
+  return settled > 0 && earlyPeak > DWARFING_FACTOR * settled && !hidesEnd ? limit : undefined;
 }

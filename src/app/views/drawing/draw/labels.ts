@@ -18,7 +18,7 @@ const LEADING = 2;
 const MIN_FONT_SIZE = 10;
 /** A label that is set smaller than this share of its size no longer matches its neighbours. */
 const MIN_FONT_SHARE = 0.75;
-/** Where a remark starts that a label can do without. */
+/** The text from the last colon, semicolon, comma or opening parenthesis on. */
 const LAST_CLAUSE = /(?:[:;,] | \()(?!.*(?:[:;,] | \()).*$/;
 
 /** A text, then the same without its last clause, and so on: "Non-IID: few classes" and "Non-IID". */

@@ -4,8 +4,11 @@ import { capitalize } from '../../../common/format.ts';
 import type { Font } from './surface.ts';
 import { textWidth, truncate } from './text.ts';
 
+/** The position after a separator, or before the capital in "camelCase". */
 const WORD_START = /(?<=[\s_./-])|(?<=\p{Ll})(?=\p{Lu})/u;
+/** A final number, such as " 12" or " (2)". */
 const NUMBER_SUFFIX = / ?\(?\d{1,9}\)?$/;
+/** Captures the initial and the number: "S" and "3" in "Server 3". */
 export const NUMBERED_NAME = /^(\p{L}).*[ -](\d+)$/u;
 
 /** A name short enough to stand inside a node: "7" for "Agent 7", "S3" for "Server 3". */
@@ -28,7 +31,7 @@ function withoutSharedWords(names: readonly string[]): string[] {
   return words.map((own) => own.slice(shared).join(''));
 }
 
-/** The short form of each name. Names that would share one use the word in which they differ, or else a number. */
+/** The short form of each name. Names whose short forms collide use the word in which they differ, or else a number. */
 export function distinctShortNames(names: readonly string[]): Map<string, string> {
   const groups = group(new Set(names), shortName);
   const taken = new Set([...groups].filter(([, alike]) => alike.length === 1).map(([short]) => short));

@@ -1,11 +1,11 @@
 import type { LegendItem } from './legend.ts';
 
-/** An audience cannot look up more than this. The button for the remaining entries counts as one. */
+/** The most legend entries on a slide, including the button that reveals the rest. */
 export const MAX_SLIDE_ENTRIES = 6;
 
-/** About two lines under a picture, with the button. */
+/** The most entries elsewhere: about two lines under a picture, with the button. */
 const MAX_ENTRIES = 11;
-/** The button is worth its room only if it replaces several entries of a longer legend than this. */
+/** A legend of up to this many entries is always shown whole. */
 const MAX_UNFOLDED_ENTRIES = 5;
 
 export interface SplitLegend {
@@ -14,12 +14,13 @@ export interface SplitLegend {
   rest: LegendItem[];
 }
 
-/** Lower comes first: a chart's series and what the agents are and hold, then the traffic, then the links. */
+/** Lower ranks are kept first: series and agent states (0), then messages (1), then links (2). */
 function rankEntry({ mark, symbol }: LegendItem): number {
   if (mark === 'line') return symbol ? 0 : 2;
   return mark === 'arrow' || mark === 'comet' ? 1 : 0;
 }
 
+/** Shows the `count` best-ranked entries that are not minor, in their original order. */
 function keepLeading(items: readonly LegendItem[], count: number): SplitLegend {
   const leading = items
     .filter(({ minor }) => !minor)

@@ -28,17 +28,19 @@ interface Row {
   maxHeight: number;
 }
 
-const fill = (panel: Panel, room: Size): Size =>
+/** The part of `room` that a panel's picture would cover. */
+const coveredSize = (panel: Panel, room: Size): Size =>
   panel.fill?.(room) ?? { width: room.width, height: Math.min(room.height, panel.maxHeight) };
 
 function createRow(panels: readonly Panel[], widths: number[], height: number): Row {
   const most = (read: (panel: Panel, width: number) => number): number =>
     max(panels, (panel, i) => read(panel, widths[i])) ?? 0;
-  const maxHeight = most((panel, width) => fill(panel, { width, height }).height);
-  const minHeight = most((panel, width) => fill(panel, { width, height: panel.minHeight }).height);
+  const maxHeight = most((panel, width) => coveredSize(panel, { width, height }).height);
+  const minHeight = most((panel, width) => coveredSize(panel, { width, height: panel.minHeight }).height);
   return { panels, widths, headingHeight: most(headingHeight), minHeight, maxHeight };
 }
 
+/** One full-width row per panel. */
 const stack = (panels: readonly Panel[], { width, height }: Size): Row[] =>
   panels.map((panel) => createRow([panel], [width], Math.max(height, panel.minHeight)));
 
@@ -66,11 +68,12 @@ function shareHeight(rows: readonly Row[], height: number): number[] {
 function measureCoveredArea(rows: readonly Row[], height: number): number {
   const heights = shareHeight(rows, height);
   const sizes = rows.flatMap(({ panels, widths }, row) =>
-    panels.map((panel, i) => fill(panel, { width: widths[i], height: heights[row] })),
+    panels.map((panel, i) => coveredSize(panel, { width: widths[i], height: heights[row] })),
   );
   return sum(sizes, (size) => size.width * size.height);
 }
 
+/** A column of panels, unless a single row fits where the column does not or makes about as good use of the area. */
 function chooseRows(panels: readonly Panel[], size: Size): Row[] {
   const column = stack(panels, size);
   const row = placeSideBySide(panels, size);
@@ -80,7 +83,7 @@ function chooseRows(panels: readonly Panel[], size: Size): Row[] {
   return gain > STACKING_GAIN ? column : [row];
 }
 
-/** Each row with its height. */
+/** The rows and their heights. A footer gets its usual share, less if the others need it, and more if they leave room. */
 function sizeRows(panels: readonly Panel[], size: Size): [rows: Row[], heights: number[]] {
   if (panels.length < 2 || !panels.at(-1)?.isFooter) {
     const rows = chooseRows(panels, size);
@@ -106,7 +109,7 @@ export function arrangePanels(panels: readonly Panel[], size: Size): PanelBox[] 
   const gap = clamp(free / Math.max(1, rows.length - 1), PANEL_GAP, MAX_PANEL_GAP);
   let y = Math.max(0, Math.floor((free - gap * (rows.length - 1)) / 2));
   return rows.flatMap((row, index) => {
-    // A row that is above its minimum gives up a little to set the next one apart.
+    // A row above its minimum height gives some of the surplus to the gap below it.
     const surplus = index < rows.length - 1 ? heights[index] - row.minHeight : 0;
     const padding = Math.max(0, Math.min(surplus / 4, ROOMY_PANEL_GAP - gap));
     const height = row.headingHeight + heights[index] - padding;

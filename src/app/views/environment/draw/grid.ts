@@ -1,7 +1,7 @@
 import { extent, group, groups, nice, range } from 'd3';
 import type { GridScene } from '../../../../engine/contract/scene.ts';
 import type { LegendItem } from '../../drawing/draw/legend.ts';
-import { BLUE, GREEN, hueColours, mix, OCHRE, ORANGE } from '../../drawing/draw/palette.ts';
+import { BLUE, GREEN, hueColours, mix, OCHRE, ORANGE, type Palette } from '../../drawing/draw/palette.ts';
 import { arrow, circle, roundedRect } from '../../drawing/draw/shapes.ts';
 import { clamp, type Font, type Rect, type Size, type Surface } from '../../drawing/draw/surface.ts';
 import { capitalize, formatCount, formatNumber } from '../../../common/format.ts';
@@ -44,11 +44,13 @@ function fitWord(size: number): Font | null {
   return fontSize >= MIN_WORD_SIZE ? { size: fontSize, bold: true } : null;
 }
 
+/** The greedy action of a cell in words, such as "up left". Empty if it has none. */
 function actionName({ moves, policy }: GridScene, cell: number): string {
   const move = moves?.[policy?.[cell] ?? -1];
   if (!move) return '';
-  const words = [['up', '', 'down'][Math.sign(move[1]) + 1], ['left', '', 'right'][Math.sign(move[0]) + 1]];
-  return words.join(' ').trim() || 'stay';
+  const [dx, dy] = move;
+  const words = [dy < 0 && 'up', dy > 0 && 'down', dx < 0 && 'left', dx > 0 && 'right'];
+  return words.filter(Boolean).join(' ') || 'stay';
 }
 
 function describeCell(scene: GridScene, cell: number): string[] {
@@ -71,18 +73,11 @@ function shadedValues(scene: GridScene): number[] {
   return [...(values ?? [])].filter((value, cell) => Number.isFinite(value) && !styles[cells[cell]]);
 }
 
-function drawCells(
-  surface: Surface,
+/** The colour scale of the cells' values, which compared runs share. */
+function createValueScale(
   { palette, peers = [], time }: PanelContext,
   scene: GridScene,
-  boxes: readonly Rect[],
-): LegendItem[] {
-  const kinds = scene.cellKinds
-    .map((kind) => cellStyle(scene, kind))
-    .map((style) => {
-      const item = style && tileLegendItem(style, palette);
-      return item && style.pale ? { ...item, colour: mix(palette.grid, item.colour, AREA_STRENGTH) } : item;
-    });
+): { shadeOf(cell: number): string; legend: LegendItem[] } {
   const grids = peers.flatMap((peer) => peer.scenesAt(time)).filter((other) => other.kind === 'grid');
   const [least = 0, most = 0] = extent([scene, ...(scene.values ? grids : [])].flatMap(shadedValues));
   // The ends are rounded, so that the scale seldom changes.
@@ -90,41 +85,106 @@ function drawCells(
   const ramp = range(RAMP_STEPS + 1).map((step) =>
     mix(palette.grid, palette.series[BLUE], (RAMP_STRENGTH * step) / RAMP_STEPS),
   );
+  const label = `${scene.valueLabel ?? 'Value'}: ${formatNumber(min, 2)} to ${formatNumber(max, 2)}`;
+  return {
+    shadeOf(cell) {
+      const share = ((scene.values?.[cell] ?? min) - min) / (max - min) || 0;
+      return ramp[clamp(Math.round(share * RAMP_STEPS), 0, RAMP_STEPS)];
+    },
+    legend: min < max ? [{ label, mark: 'ramp', colour: ramp[RAMP_STEPS], secondColour: ramp[0] }] : [],
+  };
+}
+
+/** The look of each of `cellKinds`, as a legend item. Null for kinds that are shaded by value. */
+function listKindLooks(palette: Palette, scene: GridScene): (LegendItem | null)[] {
+  return scene.cellKinds.map((kind) => {
+    const style = cellStyle(scene, kind);
+    if (!style) return null;
+    const item = tileLegendItem(style, palette);
+    return style.pale ? { ...item, colour: mix(palette.grid, item.colour, AREA_STRENGTH) } : item;
+  });
+}
+
+/** An entry for each kind that occurs on the grid, unless its cells are labelled with its name. */
+function listKindLegend(
+  scene: GridScene,
+  looks: readonly (LegendItem | null)[],
+  isNamed: (kind: string) => boolean,
+): LegendItem[] {
+  // The kind of the first cell that shows a count.
+  const countedKind = scene.cells[scene.counts?.values.findIndex(Boolean) ?? -1];
+  return looks.flatMap((item, kind) => {
+    if (!item?.label || !scene.cells.includes(kind) || isNamed(scene.cellKinds[kind])) return [];
+    return scene.counts && kind === countedKind ? { ...item, label: scene.counts.label, glyph: '1' } : item;
+  });
+}
+
+/** An arrow in the direction of a move, or a small circle for staying in place. */
+function drawGreedyAction(
+  surface: Surface,
+  box: Rect,
+  move: readonly number[],
+  stroke: string,
+  opacity: number,
+): void {
+  const size = box.width;
+  const [x, y] = [box.x + size / 2, box.y + size / 2];
+  const [dx, dy] = move.map((offset) => 0.17 * size * Math.sign(offset));
+  surface.path({ stroke, opacity, width: clamp(size / 36, 1, 2) }, (path) =>
+    dx || dy ? arrow(path, x - dx, y - dy, x + dx, y + dy, 0.13 * size, 'open') : circle(path, x, y, 2),
+  );
+}
+
+/** Draws the cells in three layers: their fills, the trails and routes, then their texts and greedy actions. */
+function drawCells(
+  surface: Surface,
+  context: PanelContext,
+  scene: GridScene,
+  boxes: readonly Rect[],
+): LegendItem[] {
+  const { palette } = context;
+  const looks = listKindLooks(palette, scene);
+  const valueScale = createValueScale(context, scene);
   const marksByCell = group(scene.marks ?? [], ({ cell }) => cell);
   const size = boxes[0].width;
+
   const fills = boxes.map((box, cell) => {
     if (scene.cellKinds[scene.cells[cell]] === 'outside') return null;
-    const share = ((scene.values?.[cell] ?? min) - min) / (max - min) || 0;
-    const shade = ramp[clamp(Math.round(share * RAMP_STEPS), 0, RAMP_STEPS)];
-    const fill = kinds[scene.cells[cell]]?.colour ?? highlight(palette, shade, marksByCell.get(cell) ?? []);
+    const fill =
+      looks[scene.cells[cell]]?.colour ??
+      highlight(palette, valueScale.shadeOf(cell), marksByCell.get(cell) ?? []);
     surface.path({ fill }, (path) => roundedRect(path, box, size / 14));
     return fill;
   });
+
   const trailLegend = drawTrails(surface, palette, scene, boxes);
   const onRoute = drawRoutes(surface, palette, scene, boxes);
-  const inks = new Map(Array.from(new Set(fills), (fill) => [fill, fill && textColourOn(fill, palette)]));
-  const word = fitWord(size);
-  const isNamed = (kind: string): boolean => word !== null && NAMED_KINDS.includes(kind);
+
+  const textColours = new Map(
+    Array.from(new Set(fills), (fill) => [fill, fill && textColourOn(fill, palette)]),
+  );
+  const wordFont = fitWord(size);
+  const isNamed = (kind: string): boolean => wordFont !== null && NAMED_KINDS.includes(kind);
   let hasGreedyArrow = !scene.marks?.length;
   boxes.forEach((box, cell) => {
-    const ink = inks.get(fills[cell]);
-    const kind = kinds[scene.cells[cell]];
+    const ink = textColours.get(fills[cell]);
+    const look = looks[scene.cells[cell]];
     const [x, y] = [box.x + size / 2, box.y + size / 2];
     if (!ink || size < MIN_ARROW_CELL) return;
     const name = scene.cellKinds[scene.cells[cell]];
     if (isNamed(name))
       return surface.text(capitalize(name), x, y, {
-        ...word,
-        fill: kind?.secondColour ?? palette.ink,
+        ...wordFont,
+        fill: look?.secondColour ?? palette.ink,
         anchor: 'middle',
       });
     const font = { size: clamp(0.36 * size, 9, MAX_GLYPH_SIZE), bold: true, anchor: 'middle' } as const;
-    const text = String(scene.counts?.values[cell] || (kind?.glyph ?? ''));
-    if (kind && text)
+    const text = String(scene.counts?.values[cell] || (look?.glyph ?? ''));
+    if (look && text)
       surface.text(text, x, y, {
         ...font,
         size: text.length > 2 ? Math.min(font.size, MAX_TEXT_SIZE) : font.size,
-        fill: kind.secondColour ?? palette.paper,
+        fill: look.secondColour ?? palette.paper,
       });
     if (name === 'start')
       surface.text('S', x - 0.36 * size, y - 0.33 * size, {
@@ -133,26 +193,18 @@ function drawCells(
         fill: ink,
       });
     const move = scene.moves?.[scene.policy?.[cell] ?? -1];
-    if (kind || !move || marksByCell.get(cell)?.some(({ action }) => action !== undefined)) return;
+    const hasMarkedAction = marksByCell.get(cell)?.some(({ action }) => action !== undefined);
+    if (look || !move || hasMarkedAction) return;
     hasGreedyArrow = true;
-    const [dx, dy] = move.map((offset) => 0.17 * size * Math.sign(offset));
     const stroke = onRoute.has(cell) ? palette.paper : ink;
     const opacity = onRoute.size > 0 && !onRoute.has(cell) ? OFF_ROUTE_OPACITY : 1;
-    surface.path({ stroke, opacity, width: clamp(size / 36, 1, 2) }, (path) =>
-      dx || dy ? arrow(path, x - dx, y - dy, x + dx, y + dy, 0.13 * size, 'open') : circle(path, x, y, 2),
-    );
+    drawGreedyAction(surface, box, move, stroke, opacity);
   });
-  const counted = scene.cells[scene.counts?.values.findIndex(Boolean) ?? -1];
-  const legend = kinds.flatMap((item, kind) => {
-    if (!item?.label || !scene.cells.includes(kind) || isNamed(scene.cellKinds[kind])) return [];
-    return scene.counts && kind === counted ? { ...item, label: scene.counts.label, glyph: '1' } : item;
-  });
-  if (!word && scene.cells.includes(scene.cellKinds.indexOf('start')))
+
+  const legend = listKindLegend(scene, looks, isNamed);
+  if (!wordFont && scene.cells.includes(scene.cellKinds.indexOf('start')))
     legend.push({ label: 'Start', mark: 'box', colour: palette.grid, secondColour: palette.ink, glyph: 'S' });
-  if (min < max) {
-    const label = `${scene.valueLabel ?? 'Value'}: ${formatNumber(min, 2)} to ${formatNumber(max, 2)}`;
-    legend.push({ label, mark: 'ramp', colour: ramp[RAMP_STEPS], secondColour: ramp[0] });
-  }
+  legend.push(...valueScale.legend);
   if (scene.policy && scene.moves && hasGreedyArrow)
     legend.push({ label: 'Greedy action', mark: 'arrow', head: 'open', colour: palette.ink });
   return [...legend, ...trailLegend];
@@ -211,6 +263,7 @@ function drawAgents(
 const countRows = ({ height, falls }: GridScene): number => height + (falls ? FALL_ROWS : 0);
 const measureTitles = ({ titles }: GridScene): number => (titles ? TITLES_HEIGHT : 0);
 
+/** The distance from one cell to the next, including the gap. */
 const measurePitch = (scene: GridScene, { width, height }: Size): number =>
   Math.min(MAX_CELL_SIZE, width / scene.width, Math.max(1, height - measureTitles(scene)) / countRows(scene));
 
@@ -278,6 +331,7 @@ function drawGrid(surface: Surface, rect: Rect, context: PanelContext, scene: Gr
 
 const isWide = ({ width, height }: GridScene): boolean => width >= WIDE_RATIO * height;
 
+/** A grid world: its cells, shaded by learned value, with the greedy actions and the agents. */
 export const gridPanel = (context: PanelContext, scene: GridScene): Panel => ({
   title: scene.label,
   isUntitled: scene.titles !== undefined,

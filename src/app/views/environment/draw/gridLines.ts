@@ -10,6 +10,7 @@ const findCentre = ({ x, y, width, height }: Rect): [number, number] => [x + wid
 
 /** In smaller cells, a band would have no room for arrows, and a route is a plain line. */
 const MIN_BAND_CELL = 16;
+/** The width of a step that every route takes, as a share of a cell. */
 const BAND_SHARE = 0.34;
 
 /**
@@ -34,7 +35,8 @@ export function drawRoutes(
   for (const { cells, share } of steps) {
     const [[x0, y0], [x1, y1]] = cells.map((cell) => findCentre(boxes[cell]));
     const width = Math.max(0.75, share * (isBand ? BAND_SHARE * size : 2));
-    // A step fills the corner that it makes with the next. The first and the last leave their cells' names free.
+    // `from` and `to` are shares of the way between the two centres. A step overshoots by half its width to fill
+    // the corner with the next. A route starts and ends near the cell's edge, so that "Start" and "Goal" stay legible.
     const overhang = width / 2 / (Math.hypot(x1 - x0, y1 - y0) || 1);
     const [from, to] = [starts.has(cells[0]) ? 0.45 : -overhang, ends.has(cells[1]) ? 0.55 : 1 + overhang];
     surface.path({ stroke: series[BLUE], width }, (path) =>

@@ -1,4 +1,4 @@
-/** The titles above a grid, the trails on it and the falls under it. */
+/** Extras of a grid scene: titles above it, the agents' trails on it, and under it a disc for each fall off a cliff. */
 import { range, sum } from 'd3';
 import type { GridScene } from '../../../../engine/contract/scene.ts';
 import { writeWithin } from '../../drawing/draw/labels.ts';
@@ -12,10 +12,11 @@ export const TITLES_HEIGHT = 26;
 const TITLE_GAP = 16;
 /** The height of the piles of falls, in cells. */
 export const FALL_ROWS = 3;
-/** A trail passes a cell's centre at up to this share of the cell. */
+/** A curved trail misses a cell's centre by up to this share of the cell, so that repeated visits stay apart. */
 const SCATTER = 0.3;
 /** A longer trail has a thinner line. */
 const MAX_BOLD_STEPS = 100;
+/** The width of a straight trail, as a share of a cell. */
 const BAND_SHARE = 0.2;
 
 export function drawTitles(surface: Surface, palette: Palette, { titles = [] }: GridScene, grid: Rect): void {
@@ -51,22 +52,23 @@ export function drawTrails(
         y: boxes[cell].y + size / 2 + reach * scatter(phase, Math.PI),
       };
     });
-    // After a fall, or across the border of a torus, the line breaks off.
-    const meet = (step: number, other: number): Point => {
+    // Where the pieces of two steps join. After a fall, or across the border of a torus, the line breaks off.
+    const findJoint = (step: number, other: number): Point => {
       const [own, next] = [boxes[cells[step]], boxes[cells[other] ?? cells[step]]];
       const isAdjacent = Math.hypot(own.x - next.x, own.y - next.y) < 2 * size;
       return isAdjacent ? halfway(points[step], points[other] ?? points[step]) : points[step];
     };
-    const looseWidth = cells.length > MAX_BOLD_STEPS ? 1.25 : clamp(size / 11, 1.25, 5);
-    const width = isStraight ? BAND_SHARE * size : looseWidth;
+    const curveWidth = cells.length > MAX_BOLD_STEPS ? 1.25 : clamp(size / 11, 1.25, 5);
+    const width = isStraight ? BAND_SHARE * size : curveWidth;
     for (const [hue, label] of new Map(styles.map((style) => [style.colour, style.label]))) {
       const colour = resolveColour(palette, hueColours[hue]);
       surface.path({ stroke: colour, width }, (path) => {
         for (const [step, { x, y }] of points.entries()) {
           const kind = cellKinds[kinds[cells[step]]];
-          const isAtName = kind === 'prey' || ((isStraight || step === cells.length - 1) && kind !== 'floor');
-          if (styles[step].colour !== hue || isAtName) continue;
-          const [from, to] = [meet(step, step - 1), meet(step, step + 1)];
+          const isLast = step === cells.length - 1;
+          const wouldCoverLabel = kind === 'prey' || ((isStraight || isLast) && kind !== 'floor');
+          if (styles[step].colour !== hue || wouldCoverLabel) continue;
+          const [from, to] = [findJoint(step, step - 1), findJoint(step, step + 1)];
           path.moveTo(from.x, from.y);
           if (isStraight) {
             path.lineTo(x, y);

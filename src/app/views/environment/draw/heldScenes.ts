@@ -3,11 +3,11 @@ import type { Scene } from '../../../../engine/contract/scene.ts';
 /** Long enough to read a worked calculation. */
 export const HOLD_MS = 2500;
 
-/** Slows down the scenes that declare `isHeld`, while the others follow the playhead. */
+/** During playback, updates scenes that declare `isHeld`, and the marks on grids with them, only every `HOLD_MS`. */
 export class HeldScenes {
   private held: readonly Scene[] = [];
-  private heldAt = -Infinity;
-  private heldTime = Infinity;
+  private heldSinceMs = -Infinity;
+  private heldPlayhead = Infinity;
 
   /** `time` is the playhead in simulated seconds, and `now` the wall clock in milliseconds. */
   update(
@@ -16,9 +16,9 @@ export class HeldScenes {
     isPlaying: boolean,
     now = performance.now(),
   ): readonly Scene[] {
-    const isDue = now - this.heldAt >= HOLD_MS || time < this.heldTime;
+    const isDue = now - this.heldSinceMs >= HOLD_MS || time < this.heldPlayhead;
     if (!isPlaying || isDue || !this.held.some(({ isHeld }) => isHeld)) {
-      [this.held, this.heldAt, this.heldTime] = [scenes, now, time];
+      [this.held, this.heldSinceMs, this.heldPlayhead] = [scenes, now, time];
       return scenes;
     }
     return scenes.map((scene) => {
@@ -29,7 +29,10 @@ export class HeldScenes {
   }
 }
 
-/** Replaces the scenes that declare `showsFigure` with those of the instant at which the figures were read. */
+/**
+ * Keeps a picture consistent with the numbers on the page, which update less often. A scene that declares
+ * `showsFigure` is replaced by its version in `atFigures`, from when they were read. Agents on a grid keep moving.
+ */
 export const alignWithFigures = (scenes: readonly Scene[], atFigures: readonly Scene[]): Scene[] =>
   scenes.map((scene) => {
     const earlier = scene.showsFigure && atFigures.find(({ label }) => label === scene.label);

@@ -7,17 +7,17 @@ import { arrangePanels, canFit } from './arrange.ts';
 import { drawHeading } from './heading.ts';
 import type { DrawnPanel, Panel } from './panel.ts';
 
-/** The first panel to yield is the earliest, since a learner's own panels follow the environment's. */
-function yieldUntilFitting(panels: Panel[], size: Size): Panel[] {
+/** Drops panels that declare `yields` until the rest fit. Earlier ones go first, so a learner's panels outlast the environment's. */
+function dropUntilFitting(panels: Panel[], size: Size): Panel[] {
   const first = panels.findIndex(({ yields }) => yields);
   if (first < 0 || panels.length === 1 || canFit(panels, size)) return panels;
-  return yieldUntilFitting(panels.toSpliced(first, 1), size);
+  return dropUntilFitting(panels.toSpliced(first, 1), size);
 }
 
 /** The main panels, or else as many as fit. A footer does not displace the others. */
 export function overviewPanels(panels: readonly Panel[], size: Size): Panel[] {
   const mainPanels = panels.filter(({ main }) => main);
-  if (mainPanels.some(({ isFooter }) => !isFooter)) return yieldUntilFitting(mainPanels, size);
+  if (mainPanels.some(({ isFooter }) => !isFooter)) return dropUntilFitting(mainPanels, size);
   return panels.filter((_, i) => i === 0 || canFit(panels.slice(0, i + 1), size));
 }
 

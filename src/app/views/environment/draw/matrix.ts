@@ -48,7 +48,7 @@ interface MatrixLayout {
 const widest = (texts: readonly (string | undefined)[]): number =>
   max(texts, (text) => (text ? textWidth(text, FONT) + LABEL_GAP : 0)) ?? 0;
 
-const namesColumns = ({ columns, hidesColumns }: MatrixScene): boolean =>
+const hasColumnNames = ({ columns, hidesColumns }: MatrixScene): boolean =>
   !hidesColumns && columns.some(Boolean);
 
 const measureGroupGaps = ({ rows }: MatrixScene): number =>
@@ -62,6 +62,7 @@ const nameRow = ({ data }: PanelContext, { label, agent }: MatrixRow): string =>
 const limitRowHeight = ({ columns, isDense }: MatrixScene, width: number): number =>
   clamp(30 + (width - LABEL_WIDTH) / columns.length, 36, isDense ? MAX_ROW_HEIGHT / 2 : MAX_ROW_HEIGHT);
 
+/** Divides the width among row labels, cells and notes, then the height among the rows. Summary rows are always shown. */
 function layOut(context: PanelContext, scene: MatrixScene, rect: Rect): MatrixLayout {
   const { columns, rowTitle, columnTitle } = scene;
   const labelWidth = Math.min(
@@ -75,7 +76,7 @@ function layOut(context: PanelContext, scene: MatrixScene, rect: Rect): MatrixLa
   const cellWidth = Math.min(MAX_CELL_WIDTH, room / Math.max(1, columns.length));
   const left = rect.x + (room - cellWidth * columns.length) / 2 + labelWidth;
   const showsColumns =
-    namesColumns(scene) && (cellWidth > 48 || columns.every((name) => textWidth(name) <= cellWidth - 3));
+    hasColumnNames(scene) && (cellWidth > 48 || columns.every((name) => textWidth(name) <= cellWidth - 3));
   const headerLines = Math.max(Number(showsColumns) + (columnTitle ? 1 : 0), rowTitle ? 1 : 0);
   const cellsTop = rect.y + headerLines * HEADER_LINE;
 
@@ -130,11 +131,12 @@ function drawLabels(
     for (const [column, name] of scene.columns.entries())
       writeWithin(surface, cellWidth - 3, name, left + (column + 0.5) * cellWidth, headerY, style);
   }
-  let freeFrom = -Infinity;
+  // Where rows are lower than their labels, labels are skipped until there is room for the next.
+  let nextFreeY = -Infinity;
   for (const { row, box } of rows) {
     const y = box.y + box.height / 2;
-    if (!row.isSummary && y < freeFrom) continue;
-    freeFrom = y + MIN_LABEL_HEIGHT - 0.01;
+    if (!row.isSummary && y < nextFreeY) continue;
+    nextFreeY = y + MIN_LABEL_HEIGHT - 0.01;
     const style = {
       fill: palette.ink,
       size: clamp(Math.floor(box.height - 2), 11, FONT.size),
@@ -247,7 +249,7 @@ function drawMatrix(surface: Surface, rect: Rect, context: PanelContext, scene: 
 }
 
 const measureHeader = (scene: MatrixScene): number =>
-  HEADER_LINE * Math.max(Number(namesColumns(scene)) + (scene.columnTitle ? 1 : 0), scene.rowTitle ? 1 : 0);
+  HEADER_LINE * Math.max(Number(hasColumnNames(scene)) + (scene.columnTitle ? 1 : 0), scene.rowTitle ? 1 : 0);
 
 /** Rows may shrink to a few pixels, unless they are grouped or the matrix is small. */
 function measureMinHeight(scene: MatrixScene): number {
@@ -271,6 +273,7 @@ function measureFill(scene: MatrixScene, { width, height }: Size): Size {
   };
 }
 
+/** A table of coloured cells, each with a style of its own or shaded by its value. */
 export const matrixPanel = (context: PanelContext, scene: MatrixScene): Panel => ({
   title: scene.label,
   minHeight: measureMinHeight(scene),

@@ -21,9 +21,11 @@ const MIN_PLOT_WIDTH = 150;
 const MAX_HEIGHT = 640;
 /** Leaves room for a point on the edge. */
 const MARGIN = 12;
+/** As shares of the largest radius of a point. */
 const RADII = { small: 0.35, medium: 0.7, large: 1 };
+/** The least and the greatest radius of a node, in pixels. */
 const NODE_RADII = [11, 26] as const;
-/** For a node that states its room. */
+/** The limit for a node whose `room` gives its size in the axes' units. */
 const MAX_NODE_RADIUS = 36;
 const RING_SCALE = 1.3;
 const NOTE_OFFSET = 17;
@@ -46,7 +48,8 @@ function layOutAxis(axis: PlotAxis, pixels: [number, number], side: 'x' | 'y'): 
 
 const measureTop = ({ y }: PlotScene): number => (y.label ? Y_TITLE_HEIGHT : MARGIN);
 const measureLeft = ({ x, y }: PlotScene): number => (x.label || y.label ? TICKS_WIDTH : MARGIN);
-const measureFrame = (scene: PlotScene): number =>
+/** The height that the margins and axis titles take. */
+const measureFrameHeight = (scene: PlotScene): number =>
   measureTop(scene) + (scene.x.label ? X_AXIS_HEIGHT : MARGIN);
 
 /** The size of the area within the axes. */
@@ -56,9 +59,9 @@ function fitShape({ aspect }: PlotScene, room: Size): Size {
   return { width, height: width / aspect };
 }
 
-/** It does not measure the tick labels, so that the layout does not change with them. */
+/** The part of `room` that the plot covers. Tick labels are not measured, so that the layout does not change with them. */
 function measureFill(scene: PlotScene, room: Size): Size {
-  const [sides, frame] = [MARGIN + measureLeft(scene), measureFrame(scene)];
+  const [sides, frame] = [MARGIN + measureLeft(scene), measureFrameHeight(scene)];
   const inner = { width: room.width - sides, height: Math.min(room.height, MAX_HEIGHT) - frame };
   const { width, height } = fitShape(scene, inner);
   return { width: width + sides, height: height + frame };
@@ -66,7 +69,7 @@ function measureFill(scene: PlotScene, room: Size): Size {
 
 function layOut(scene: PlotScene, rect: Rect): PlotLayout {
   const top = measureTop(scene);
-  const fullHeight = Math.max(1, rect.height - measureFrame(scene));
+  const fullHeight = Math.max(1, rect.height - measureFrameHeight(scene));
   const { labels } = layOutAxis(scene.y, [fullHeight, 0], 'y');
   const ticksWidth = scene.y.label ? (max(labels, (label) => textWidth(label)) ?? 0) + TICK_PADDING + 2 : 0;
   const left = Math.max(measureLeft(scene), ticksWidth);
@@ -255,7 +258,8 @@ function drawPlot(surface: Surface, rect: Rect, context: PanelContext, scene: Pl
 
 const planePanel = (context: PanelContext, scene: PlotScene): Panel => ({
   title: scene.label,
-  minHeight: measureFrame(scene) + Math.max(MIN_PLOT_HEIGHT, MIN_PLOT_WIDTH / (scene.aspect ?? Infinity)),
+  minHeight:
+    measureFrameHeight(scene) + Math.max(MIN_PLOT_HEIGHT, MIN_PLOT_WIDTH / (scene.aspect ?? Infinity)),
   maxHeight: MAX_HEIGHT,
   minWidth: 270,
   fill: (room) => measureFill(scene, room),
@@ -266,5 +270,6 @@ const planePanel = (context: PanelContext, scene: PlotScene): Panel => ({
   }),
 });
 
+/** Points, lines and regions in a plane, or piles of agents if the scene has `stacks`. */
 export const plotPanel = (context: PanelContext, scene: PlotScene): Panel =>
   scene.stacks ? stacksPanel(context, scene, scene.stacks) : planePanel(context, scene);

@@ -43,7 +43,7 @@ function drawRings(
   }
 }
 
-/** A bar with a part for each ring. It fills `box` at `longest` seconds. */
+/** A bar for the time that a disc has taken, in one segment per ring. A time of `longest` seconds fills `box`. */
 function drawTime(
   surface: Surface,
   palette: Palette,

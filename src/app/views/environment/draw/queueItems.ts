@@ -3,6 +3,7 @@ import type { Queue, QueueItem, QueuesScene } from '../../../../engine/contract/
 import { drawXAxis } from '../../charts/draw/draw.ts';
 import { X_AXIS_HEIGHT } from '../../charts/draw/layout.ts';
 import { BLUE } from '../../drawing/draw/palette.ts';
+import type { LegendItem } from '../../drawing/draw/legend.ts';
 import { circle, roundedRect, segment } from '../../drawing/draw/shapes.ts';
 import { clamp, type Rect, type Surface } from '../../drawing/draw/surface.ts';
 import { textWidth, wrapText } from '../../drawing/draw/text.ts';
@@ -32,7 +33,7 @@ const GOLDEN_RATIO = 0.618033988749895;
 const NAME_FONT = { size: 13 };
 const NOTE_FONT = { size: 13, bold: true };
 
-/** From 0 to 1. */
+/** A fixed height within its row, from 0 to 1, for an item that states none. */
 const scatter = ({ id }: QueueItem): number => (id * GOLDEN_RATIO) % 1;
 
 const itemsOf = ({ queues }: QueuesScene): QueueItem[] => queues.flatMap(({ items = [] }) => items);
@@ -77,7 +78,8 @@ function layOut({ queues: all, limit, serverLabel }: QueuesScene, rect: Rect): Q
   const queues = all.slice(0, Math.max(1, Math.floor(height / MIN_ROW_HEIGHT)));
   const pitch = clamp(height / queues.length, 1, MAX_ROW_HEIGHT);
   const isNarrow = rect.width < MIN_INLINE_WIDTH && pitch >= LINE_HEIGHT + MIN_ROW_HEIGHT;
-  const placement = isNarrow ? 'above' : pitch >= TWO_LINE_HEIGHT || serverLabel ? 'left' : 'ends';
+  const widePlacement = pitch >= TWO_LINE_HEIGHT || serverLabel ? 'left' : 'ends';
+  const placement = isNarrow ? 'above' : widePlacement;
   const nameWidth = Math.min(0.28 * rect.width, max(queues, ({ name }) => textWidth(name, NAME_FONT)) ?? 0);
   const margins = {
     left: { left: Math.max(nameWidth, Math.min(0.28 * rect.width, 84)) + 8, right: 10, top: 0, bottom: 5 },
@@ -127,13 +129,15 @@ function drawLabels(surface: Surface, rect: Rect, fill: string, { placement, row
   }
 }
 
-/** Pale items are at the back and those with a text or a mark in front. Otherwise small ones cover large ones. */
+/** Pale items are at the back and those with a text or a mark in front. */
+function layerOf({ style, text, mark }: QueueItem): number {
+  if (text || mark) return 2;
+  return style.pale ? 0 : 1;
+}
+
+/** Within a layer, small items cover large ones. */
 const inDrawingOrder = (items: readonly QueueItem[] = []): QueueItem[] =>
-  sort(
-    items,
-    ({ style, text, mark }) => (text || mark ? 2 : style.pale ? 0 : 1),
-    ({ size = 0 }) => -size,
-  );
+  sort(items, layerOf, ({ size = 0 }) => -size);
 
 function drawLimit(
   surface: Surface,
@@ -174,6 +178,23 @@ function drawServers(
   });
 }
 
+/** A dashed line across each row whose queue has a target of at most `end`. */
+function drawTargets(
+  surface: Surface,
+  colour: string,
+  { rows }: QueueLayout,
+  scale: (at: number) => number,
+  end: number,
+): LegendItem[] {
+  const targets = rows.flatMap(({ queue: { target = Infinity }, row }) =>
+    target <= end ? { ...row, x: scale(target) } : [],
+  );
+  surface.path({ stroke: colour, width: 1.5, dash: LIMIT_DASH }, (path) => {
+    for (const { x, y, height } of targets) segment(path, x, y, x, y + height);
+  });
+  return targets.length > 0 ? [{ label: 'Target', mark: 'line', colour, dash: LIMIT_DASH }] : [];
+}
+
 function drawQueueItems(
   surface: Surface,
   rect: Rect,
@@ -197,6 +218,7 @@ function drawQueueItems(
   const inset = Math.min(PLAIN_RADIUS, fullRadius);
   const track = { ...plot, x: plot.x + inset, width: Math.max(1, plot.width - 2 * inset) };
   const ticks = timeTicks({ from: 0, to: end }, track, axis);
+  // Items beyond the end of the axis are drawn at the end, whose tick then gets a plus sign.
   if (ticks.values.at(-1) === end && itemsOf(scene).some(({ at }) => at > end))
     ticks.labels.push(`${ticks.labels.pop()}+`);
   const painter = new ScenePainter(surface, palette);
@@ -251,14 +273,7 @@ function drawQueueItems(
   if (hasHeightLabel)
     for (const { row } of rows)
       surface.text(`↑ ${scene.heightLabel}`, row.x + 5, row.y + LINE_HEIGHT / 2 + 2, { fill: palette.ink });
-  const targets = rows.flatMap(({ queue: { target = Infinity }, row }) =>
-    target <= end ? { ...row, x: ticks.scale(target) } : [],
-  );
-  surface.path({ stroke: palette.ink, width: 1.5, dash: LIMIT_DASH }, (path) => {
-    for (const { x, y, height } of targets) segment(path, x, y, x, y + height);
-  });
-  if (targets.length > 0)
-    legend.push({ label: 'Target', mark: 'line', colour: palette.ink, dash: LIMIT_DASH });
+  legend.push(...drawTargets(surface, palette.ink, layout, ticks.scale, end));
   for (const label of new Set(itemsOf(scene).flatMap(({ mark }) => mark ?? [])))
     legend.push({ label, mark: 'outline', colour: palette.ink });
   if (size) legend.push({ label: `Area: ${size.label.toLowerCase()}`, mark: 'sizes', colour: palette.soft });
