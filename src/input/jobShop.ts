@@ -1,3 +1,8 @@
+/**
+ * Reads a job shop instance: a line "jobs machines", then one row per job of alternating machine numbers and
+ * durations. Taillard's layout has the durations and the machines as two matrices instead.
+ */
+
 import { atOnce } from '../engine/contract/resumable.ts';
 import { givenShops } from '../engine/modules/tasks/read/jobShop.ts';
 import type { TextRow } from './delimited.ts';
@@ -74,6 +79,7 @@ export function normalizeJobShop(text: string, report: ImportReport): string {
 
   const jobRows = isTaillard ? interleave(body, jobs) : body;
   const used = new Set(jobRows.flatMap(({ cells }) => cells.filter((_, i) => i % 2 === 0).map(Number)));
+  // Files number the machines from 0 or from 1, and the engine from 0.
   const firstMachine = !used.has(0) && (isTaillard || used.has(machines)) ? 1 : 0;
   // Rows stay on their original lines, so that the engine's errors point at the user's file.
   const lines: string[] = [];

@@ -1,9 +1,12 @@
-/** A file's decimal mark. With `unknown`, "1,234" is ambiguous and is not accepted. */
+/** A file's decimal mark. With `unknown`, the ambiguous "1,234" is not accepted. */
 export type DecimalMark = '.' | ',' | 'unknown';
 
 const PLAIN = /^[+-]?(?:\d+(?:\.\d*)?|\.\d+)(?:e[+-]?\d+)?$/i;
+/** "1,234" or "1.234", whose mark may separate decimals or thousands. */
 const AMBIGUOUS = /^[+-]?[1-9]\d{0,2}[.,]\d{3}$/;
+/** Digits in groups of three before a decimal point, as in "1,234,567.8". */
 const GROUPED_WITH_POINT = /^[+-]?[1-9]\d{0,2}(?:[,'’\s]\d{3}){1,6}(?:\.\d+)?$/;
+/** The same before a decimal comma, as in "1.234.567,8". */
 const GROUPED_WITH_COMMA = /^[+-]?[1-9]\d{0,2}(?:[.'’\s]\d{3}){1,6}(?:,\d+)?$/;
 
 /** Missing values as R, pandas, SQL and spreadsheets write them. */

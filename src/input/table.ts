@@ -1,3 +1,5 @@
+/** Finds the header and the samples of a dataset in delimited text. Tables of results use `tables/textTable.ts`. */
+
 import {
   columnKey,
   countFilled,
@@ -79,6 +81,19 @@ function checkWidths(rows: readonly TextRow[], width: number): void {
       throw new RangeError(`line ${line}: ${cells.length} cells; expected ${width}`);
 }
 
+/** The range of the rows that belong to the table, without titles above it and notes below it. */
+function findTableRange(rows: readonly TextRow[], width: number): { start: number; end: number } {
+  const isFull = (row: TextRow): boolean => countFilled(row) >= Math.max(2, width - 1);
+  let start = rows.findIndex((row) => isFull(row) || isScikitHeader(row, width));
+  const isAllText = (row?: TextRow): boolean =>
+    !!row && isFull(row) && !row.cells.some((cell) => isNumeric(cell) || (cell !== '' && isMissing(cell)));
+  // Text directly above the header is a title, unless samples can be all text too.
+  const firstNumbers = rows.findIndex((row, i) => i > start && row.cells.some(isNumeric));
+  const hasTextSamples = firstNumbers < 0 || rows.slice(firstNumbers, -1).filter(isAllText).length > 2;
+  while (start < 20 && isAllText(rows[start + 1]) && !hasTextSamples) start += 1;
+  return { start, end: rows.findLastIndex((row) => countFilled(row) > 1) + 1 };
+}
+
 /** Locates the table in delimited text and reports everything that it leaves out. */
 export function readDataTable(text: string, report: ImportReport): DataTable {
   const sample = sampleLines(text);
@@ -98,15 +113,7 @@ export function readDataTable(text: string, report: ImportReport): DataTable {
     throw new RangeError('no table found; expected at least one feature column and a target column');
   report.format = `Table (${DELIMITER_NAMES[delimiter]})`;
 
-  const isFull = (row: TextRow): boolean => countFilled(row) >= Math.max(2, width - 1);
-  let start = all.findIndex((row) => isFull(row) || isScikitHeader(row, width));
-  const isAllText = (row?: TextRow): boolean =>
-    !!row && isFull(row) && !row.cells.some((cell) => isNumeric(cell) || (cell !== '' && isMissing(cell)));
-  // Text directly above the header is a title, unless samples can be all text too.
-  const firstNumbers = all.findIndex((row, i) => i > start && row.cells.some(isNumeric));
-  const hasTextSamples = firstNumbers < 0 || all.slice(firstNumbers, -1).filter(isAllText).length > 2;
-  while (start < 20 && isAllText(all[start + 1]) && !hasTextSamples) start += 1;
-  const end = all.findLastIndex((row) => countFilled(row) > 1) + 1;
+  const { start, end } = findTableRange(all, width);
   reportSkipped(report, all.slice(0, start), 'above the table');
   reportSkipped(report, all.slice(end), 'below the table');
   const [first, ...body] = dropEmptyColumns(all.slice(start, end));

@@ -50,11 +50,14 @@ const INVESTIGATIONS: { agent: string; task: string; tools: ToolUse[]; result: s
 /** Writes the spans of one agent, whose context grows with every tool result. */
 class ScriptedAgent {
   private readonly spans: object[];
+  /** The index in `spans` that is reserved for the agent's own span, which `finish` writes. */
   private readonly slot: number;
   private readonly start: number;
+  /** The input tokens of the next model call. */
   private context = 1800;
   private cached = 0;
   private prompt: string;
+  /** The agent's clock, in seconds from the start of the trace. */
   time: number;
 
   constructor(spans: object[], task: string, start = 0) {
@@ -65,7 +68,8 @@ class ScriptedAgent {
     this.time = start;
   }
 
-  private span(
+  /** Writes a span that ends now. Ids are derived from indices, and a `parent` of -1 makes it the root. */
+  private writeSpan(
     slot: number,
     parent: number,
     name: string,
@@ -90,10 +94,10 @@ class ScriptedAgent {
     };
   }
 
-  call(output: string, tokens: number): void {
+  callModel(output: string, tokens: number): void {
     const start = this.time;
     this.time += 0.8 + tokens / 70 + this.context / 10_000;
-    this.span(this.spans.length, this.slot, 'chat', start, {
+    this.writeSpan(this.spans.length, this.slot, 'chat', start, {
       'operation.name': 'chat',
       'request.model': 'example-model',
       'usage.input_tokens': this.context,
@@ -106,22 +110,29 @@ class ScriptedAgent {
     this.context += tokens;
   }
 
-  use([name, input, output, seconds, failed]: ToolUse): void {
-    this.call(`Call ${name}.`, 140);
+  useTool([name, input, output, seconds, failed]: ToolUse): void {
+    this.callModel(`Call ${name}.`, 140);
     this.time += seconds;
     const values = {
       'operation.name': 'execute_tool',
       'tool.call.arguments': JSON.stringify(input),
       'tool.call.result': output,
     };
-    this.span(this.spans.length, this.slot, name, this.time - seconds, values, failed ? output : undefined);
+    this.writeSpan(
+      this.spans.length,
+      this.slot,
+      name,
+      this.time - seconds,
+      values,
+      failed ? output : undefined,
+    );
     this.prompt = output;
     this.context += 400;
   }
 
   finish(agent: string, spanName: string, result: string, caller?: ScriptedAgent): void {
-    this.call(result, 260);
-    this.span(this.slot, caller?.slot ?? -1, spanName, this.start, {
+    this.callModel(result, 260);
+    this.writeSpan(this.slot, caller?.slot ?? -1, spanName, this.start, {
       'operation.name': 'invoke_agent',
       'agent.name': agent,
     });
@@ -135,17 +146,22 @@ class ScriptedAgent {
 export function exampleFile(id: ExampleId): TraceFile {
   const spans: object[] = [];
   const lead = new ScriptedAgent(spans, TASK);
-  lead.call('Check the logs, the metrics and yesterday’s releases.', 220);
+  lead.callModel('Check the logs, the metrics and yesterday’s releases.', 220);
   const planned = lead.time;
   if (id === 'single')
-    for (const tool of new Set(INVESTIGATIONS.flatMap(({ tools }) => tools))) lead.use(tool);
+    for (const tool of new Set(INVESTIGATIONS.flatMap(({ tools }) => tools))) lead.useTool(tool);
   else
     for (const { agent, task, tools, result } of INVESTIGATIONS) {
       const worker = new ScriptedAgent(spans, task, planned);
-      for (const tool of tools) worker.use(tool);
+      for (const tool of tools) worker.useTool(tool);
       worker.finish(agent, `invoke_agent ${agent}`, result, lead);
     }
-  lead.use(['ask_user', { question: 'Was the index dropped on purpose?' }, 'No, that was a mistake.', 240]);
+  lead.useTool([
+    'ask_user',
+    { question: 'Was the index dropped on purpose?' },
+    'No, that was a mistake.',
+    240,
+  ]);
   if (id === 'single') lead.finish('Investigator', 'Single agent (synthetic)', ANSWER);
   else lead.finish('Coordinator', 'Team of four (synthetic)', ANSWER);
   return { name: `${id}.json`, content: JSON.stringify({ resourceSpans: [{ scopeSpans: [{ spans }] }] }) };

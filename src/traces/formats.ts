@@ -27,6 +27,7 @@ export const formatLabels: Record<TraceFormat, string> = {
   'who-and-when': 'Who&When',
 };
 
+/** A file that has all the JSON keys of any one of these sets near its start is taken for a trace. */
 const KEY_SETS = [
   ['resourceSpans'],
   ['resource_spans'],
@@ -63,7 +64,9 @@ const KEY_SETS = [
   ['source', 'timestamp', 'action'],
 ];
 
-/** The results of an evaluation often quote such messages too. */
+/**
+ * The keys of chat messages. They are weaker evidence, because the results of an evaluation often quote messages too.
+ */
 const CHAT_KEYS = ['role', 'content'];
 
 /**

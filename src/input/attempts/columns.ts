@@ -1,4 +1,9 @@
-/** Chooses the columns with the mark and the answer from their names and contents, and lists other plausible ones. */
+/**
+ * Chooses the columns of a table of attempts that hold the mark (whether an attempt was correct), the answer and the
+ * key (the right answer). Each uncertain choice is recorded as a `Doubt`, which the user can correct.
+ * Columns are given by their position from 0, and -1 means none.
+ */
+
 import { greatest, mean } from 'd3';
 import { columnKey, findColumn, splitColumnNames } from '../delimited.ts';
 import { quote } from '../report.ts';
@@ -45,7 +50,7 @@ export class ColumnFinder {
     this.chosen = chosen;
   }
 
-  /** Of the combinations of these columns. Without any, all rows have one level. */
+  /** Numbers the rows by their combination of values in these columns. Without columns, all rows get one number. */
   levels(...columns: readonly number[]): Levels {
     const [first, ...others] = (columns.length > 0 ? columns : [-1]).map((column) => {
       const levels = this.known.get(column) ?? levelsOf(cellsOf(this.table, column));
@@ -71,18 +76,19 @@ export class ColumnFinder {
     return findCandidates(names, role).filter((column) => rows.some(({ cells }) => cells[column]));
   }
 
-  /** As the value of an option. */
+  /** The columns as the user would write them in an option: "model,temperature", or "none". */
   name(...columns: readonly number[]): string {
     return columns.map((column) => this.table.names[column] || String(column + 1)).join() || NO_COLUMN;
   }
 
+  /** Records a doubt, unless there is no alternative. Each alternative is a list of columns. */
   doubt(role: AttemptRole, reason: string, alternatives: readonly (readonly number[])[]): void {
     if (alternatives.length > 0)
       this.doubts.push({ role, reason, alternatives: alternatives.map((columns) => this.name(...columns)) });
   }
 }
 
-/** A name with one of these words may be a mark, although it is not read as one unasked. */
+/** A name with one of these words may be a mark. Such a column is only tried if none has a usual name. */
 const MARK_WORD =
   /^(?:correct|correctness|pass|passed|resolved|solved|verified|success|match|acc|accuracy|score|reward|grade|verdict|ok)$/;
 /** As in "pass@4" or "best_score_idx", which sum up attempts or point at one. */
@@ -100,6 +106,7 @@ export interface Marking {
   key: number;
 }
 
+/** The first pair of an answer column and a key column whose cells can be compared for equality. */
 function findComparison(finder: ColumnFinder): Marking | undefined {
   const { table } = finder;
   const keys = finder.given('key') ?? finder.candidates('key');
@@ -130,17 +137,18 @@ function findBinaryColumns({ table }: ColumnFinder): number[] {
   });
 }
 
-/** Of these columns, the one that marks the attempts as their keys do. */
+/** Of these columns, the one whose marks agree best with comparing each answer with its key. */
 function findAgreeing(finder: ColumnFinder, columns: readonly number[], { answer, key }: Marking) {
   const { table } = finder;
-  const equal = compareWithKeys(cellsOf(table, answer), cellsOf(table, key));
+  const matchesKey = compareWithKeys(cellsOf(table, answer), cellsOf(table, key));
   const tasks = finder.levels(...finder.candidates('task').slice(0, 1));
   const variesInTask = (grades: readonly number[]): boolean => divides(levelsOf(grades), tasks);
   const rated = columns.flatMap((column) => {
     const grades = gradesOf(table, column);
-    const agreement = mean(grades, (grade, row) => Number(grade === equal[row])) ?? 0;
+    const agreement = mean(grades, (grade, row) => Number(grade === matchesKey[row])) ?? 0;
     // The mark of a task's vote is the same for all of its attempts.
-    const varies = grades.includes(0) && grades.includes(1) && (variesInTask(grades) || !variesInTask(equal));
+    const varies =
+      grades.includes(0) && grades.includes(1) && (variesInTask(grades) || !variesInTask(matchesKey));
     return varies && column !== answer && column !== key && agreement >= MIN_AGREEMENT
       ? { column, agreement }
       : [];
@@ -148,7 +156,10 @@ function findAgreeing(finder: ColumnFinder, columns: readonly number[], { answer
   return greatest(rated, ({ agreement }) => agreement)?.column;
 }
 
-/** A column of marks that no usual name announces. Its cells are verdicts, it agrees with the keys, or a word hints at it. */
+/**
+ * Finds a column of marks with an unusual name: by its agreement with the keys if there are any, or else by cells
+ * such as "correct" and "wrong", or by a word in its name.
+ */
 function findUnnamedMark(finder: ColumnFinder, comparison?: Marking): number | undefined {
   const { table } = finder;
   const binary = findBinaryColumns(finder).filter(
@@ -193,6 +204,16 @@ function preferAgreeing(finder: ColumnFinder, column: number): number {
   return findAgreeing(finder, rivals, comparison) ?? column;
 }
 
+/** Whether a column such as "status" never says that an attempt was wrong, and so may only describe the request. */
+const isRequestStatus = (table: CellTable, column: number, isAlwaysRight: boolean): boolean =>
+  isRequestStatusName(table.names[column]) &&
+  (isAlwaysRight ||
+    !table.rows.some(({ cells }) => /^(?:false|fail|0|no|incorrect|wrong|un)/i.test(cells[column] ?? '')));
+
+/**
+ * Decides how attempts are graded. In order of preference: the user's choice, a column named like a mark, a column
+ * that behaves like one, and a comparison of answers with keys.
+ */
 export function chooseMarking(finder: ColumnFinder): Marking {
   const { table } = finder;
   const byColumn = (correct = -1): Marking => ({ correct, answer: -1, key: -1 });
@@ -204,9 +225,7 @@ export function chooseMarking(finder: ColumnFinder): Marking {
     .map((column) => ({ column, ...profileMarks(cellsOf(table, column)) }));
   const fullest = Math.max(0, ...named.map(({ isMarks, filled }) => (isMarks ? filled : 0)));
   const isStatus = ({ column, isAlwaysRight }: (typeof named)[number]): boolean =>
-    isRequestStatusName(table.names[column]) &&
-    (isAlwaysRight ||
-      !table.rows.some(({ cells }) => /^(?:false|fail|0|no|incorrect|wrong|un)/i.test(cells[column] ?? '')));
+    isRequestStatus(table, column, isAlwaysRight);
   const marks = named.filter(({ isMarks }) => isMarks);
   const usable = marks.filter((one) => !isStatus(one) && 2 * one.filled > fullest);
   const best = usable.find(({ isBinary }) => isBinary) ?? usable.at(0);
@@ -256,7 +275,22 @@ function behavesLikeAnswers(finder: ColumnFinder, column: number, tasks: Levels,
   return rightAnswers.size === solved.size && acrossTasks.size > 1;
 }
 
-/** `tasks` divides the rows by model and task. */
+/**
+ * Whether a column named just "answer" holds the key: it is the same in all attempts at a task. It may still be the
+ * answer if no task has mixed marks and another column holds a different key.
+ */
+function holdsKey(finder: ColumnFinder, column: number, tasks: Levels, marks: Levels): boolean {
+  const { table } = finder;
+  const isRepeated = tasks.count < table.rows.length;
+  const isNamedAnswer = columnKey(table.names[column].split('.').at(-1) ?? '') === 'answer';
+  if (!isRepeated || !isNamedAnswer || divides(finder.levels(column), tasks)) return false;
+  const holdsOtherKey = (key: number): boolean =>
+    key !== column &&
+    cellsOf(table, key).some((cell, row) => !isUnmarked(cell) && cell !== table.rows[row].cells[column]);
+  return divides(marks, tasks) || !finder.candidates('key').some(holdsOtherKey);
+}
+
+/** Chooses the column of answers beside the marks in `correct`. `tasks` numbers the rows by model and task. */
 export function chooseAnswer(
   finder: ColumnFinder,
   correct: number,
@@ -272,20 +306,7 @@ export function chooseAnswer(
   };
   const named = finder.candidates('answer').filter((column) => !taken.includes(column));
   const varies = (column: number): boolean => divides(finder.levels(column), tasks);
-  const isRepeated = tasks.count < table.rows.length;
-  const keys = finder.candidates('key');
-  const isKey = (column: number): boolean =>
-    isRepeated &&
-    columnKey(table.names[column].split('.').at(-1) ?? '') === 'answer' &&
-    !varies(column) &&
-    (divides(marks, tasks) ||
-      !keys.some(
-        (key) =>
-          key !== column &&
-          cellsOf(table, key).some(
-            (cell, row) => !isUnmarked(cell) && cell !== table.rows[row].cells[column],
-          ),
-      ));
+  const isKey = (column: number): boolean => holdsKey(finder, column, tasks, marks);
   const key = named.find(isKey);
   const usable = named.filter((column) => !isKey(column));
   const best = usable.find(

@@ -1,4 +1,8 @@
-/** Works out a mark or a key that a table only implies: from counts of tests, or from the position of an option. */
+/**
+ * Adds what a table of attempts only implies: whether an attempt was correct (its mark) from counts of passed tests,
+ * or the right answer (the key) from the position of a multiple-choice option.
+ */
+
 import { columnKey } from '../delimited.ts';
 import { quote } from '../report.ts';
 import { type CellTable, cellsOf, withColumn } from '../tables/cells.ts';
@@ -15,7 +19,7 @@ const TESTS = '(?:tests?|(?:test)?cases)';
 const TESTS_PASSED = new RegExp(`^(?:n|num)?(?:${TESTS}passed|passed${TESTS}|passed)$`);
 const TESTS_RUN = new RegExp(`^(?:(?:n|num|total)${TESTS}|${TESTS}total)$`);
 
-/** Returns the table itself unless it counts each attempt's tests and has no mark. */
+/** Adds a column "correct" that says whether all tests passed, if the table counts tests and has no mark. */
 export function withTestMarks(table: CellTable, chosen: AttemptColumns): CellTable {
   const { names, rows, warnings } = table;
   const [passed, total] = [TESTS_PASSED, TESTS_RUN].map((pattern) =>
@@ -25,11 +29,14 @@ export function withTestMarks(table: CellTable, chosen: AttemptColumns): CellTab
   const counts = rows.map(({ cells }) =>
     [passed, total].map((column) => Number(cells[column] || Number.NaN)),
   );
-  if (!counts.every(([some, all]) => Number.isInteger(some) && some <= all)) return table;
+  if (
+    !counts.every(([passedCount, totalCount]) => Number.isInteger(passedCount) && passedCount <= totalCount)
+  )
+    return table;
   const note = `An attempt counts as correct if ${quote(names[passed])} equals ${quote(names[total])}.`;
   return withColumn({ ...table, warnings: [...warnings, note] }, 'correct', (row) => {
-    const [some, all] = counts[row];
-    return String(all > 0 && some === all);
+    const [passedCount, totalCount] = counts[row];
+    return String(totalCount > 0 && passedCount === totalCount);
   });
 }
 
@@ -42,7 +49,10 @@ function listOptions({ names, rows }: CellTable): string[][] {
   );
 }
 
-/** Returns the table itself unless its keys are letters or count from 0, and its answers name options otherwise. */
+/**
+ * Rewrites keys that give an option's position ("C", or 2 counting from 0) as its letter or its text, whichever the
+ * answers use. Returns the table itself if no rewriting is needed or none helps.
+ */
 export function withOptionKeys(table: CellTable, chosen: AttemptColumns): CellTable {
   const { names, rows } = table;
   const [key] = findCandidates(names, 'key');

@@ -1,4 +1,10 @@
-/** Finds what counts as the same task and the same system, so that only true repeats are pooled. */
+/**
+ * Finds the columns of a table of attempts that identify the task and the system (a model with its settings), so that
+ * only true repeats are pooled. `findDesign`, at the end, runs the steps.
+ * A column's levels are its distinct values, and `divides(a, b)` says that `a` varies among rows with the same `b`.
+ * Columns are given by position, and `taken` lists those that already have another role.
+ */
+
 import { columnKey } from '../delimited.ts';
 import { isNumeric } from '../numbers.ts';
 import { quote } from '../report.ts';
@@ -26,6 +32,7 @@ import {
 /** Positions of columns. */
 export interface Design {
   task: number[];
+  /** They identify the system. */
   group: number[];
   /** They number the attempts at a task. */
   repeat: number[];
@@ -65,7 +72,10 @@ function findModelColumn(finder: ColumnFinder, taken: readonly number[]): number
   return column === undefined ? [] : [column];
 }
 
-/** Systems are compared on the same tasks. Names of models that change with the task are a detail of one system. */
+/**
+ * Returns the `models` columns, or none if their value only changes with the task: systems are compared on the same
+ * tasks, so such names are a detail of one system.
+ */
 function checkOverlap(finder: ColumnFinder, models: readonly number[], task: readonly number[]): number[] {
   const [systems, tasks] = [finder.levels(...models), finder.levels(...task)];
   if (task.length === 0 || systems.count < 2) return [...models];
@@ -148,9 +158,10 @@ function chooseTask(finder: ColumnFinder, models: readonly number[], taken: read
   const { names, rows } = finder.table;
   const free = finder.candidates('task').filter((column) => ![...taken, ...models].includes(column));
   if (free.length === 0) return findUnnamedTask(finder, models, taken);
-  const keysRuns = (column: number): boolean =>
+  // Keys of a JSON object such as "run1" name runs, not tasks.
+  const holdsRunKeys = (column: number): boolean =>
     names[column].startsWith(ADDED.entry) && isRepeatName(rows[0].cells[column].replace(/\d/g, ''));
-  const named = free.every(keysRuns) ? free : free.filter((column) => !keysRuns(column));
+  const named = free.every(holdsRunKeys) ? free : free.filter((column) => !holdsRunKeys(column));
   // A column "task" with one value names the benchmark.
   const varying = named.filter((column) => finder.levels(column).count > 1);
   const [first = named.at(0) ?? -1, ...others] = varying;
@@ -247,7 +258,7 @@ function preferFinerTask(
   return first;
 }
 
-/** Whether a column's values only count or date runs. */
+/** Whether a column only identifies runs: by a counter, a UUID or a date. */
 function countsRuns(finder: ColumnFinder, column: number): boolean {
   const values = [...new Set(cellsOf(finder.table, column))];
   return (
@@ -258,8 +269,8 @@ function countsRuns(finder: ColumnFinder, column: number): boolean {
 }
 
 /**
- * Whether nearly all tasks were attempted under each value, as regularly as no outcome would be by chance: the number
- * of attempts depends only on the value, or only on the task.
+ * Whether nearly every task was attempted under every value, and the number of attempts depends only on the value or
+ * only on the task. A setting is that regular, and an outcome is not.
  */
 function isCrossed(values: Levels, tasks: Levels): boolean {
   const cells = combine(tasks, values);
@@ -276,7 +287,7 @@ function isCrossed(values: Levels, tasks: Levels): boolean {
   });
 }
 
-/** Also the totals of a whole run, such as "n_resolved". */
+/** Whether a column holds a result of an attempt, or a total of a whole run such as "n_resolved". */
 export const isOutcomeName = (name: string): boolean =>
   /resolved|correct|passed|failed|accuracy|success|_ids$/i.test(name) ||
   isErrorName(name) ||
@@ -377,7 +388,7 @@ function separateQuestions(draft: Draft): void {
     if (isQuestionName(name) && splitsPools(draft, column)) separate(draft, 'task', column);
 }
 
-/** A setting that changes the prompt, or has ids of its own, divides no task. */
+/** Notes the settings that vary within a system but never within a task, as when each setting has its own task ids. */
 function doubtPooledSettings(draft: Draft): void {
   const { finder, group } = draft;
   for (const [column, name] of finder.table.names.entries()) {

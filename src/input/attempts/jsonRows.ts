@@ -1,4 +1,9 @@
-/** Finds the attempts in a JSON document: at its top, under a key, by task, or nested in the row of their task. */
+/**
+ * Turns a JSON document into a table with one row per attempt. `findRowSets` lists every collection of objects in it;
+ * this file picks the one that holds the attempts, and flattens each into cells, with the fields that it inherits
+ * from the objects around it. A "mark" says whether an attempt was correct, and a "key" is the right answer.
+ */
+
 import { sum } from 'd3';
 import { isObject, type JsonObject } from '../../engine/contract/values.ts';
 import { cleanCell } from '../delimited.ts';
@@ -29,6 +34,7 @@ const SPARE_COLUMNS = 10;
 
 const ATTEMPT_WORDS = [
   ...REPEAT_WORDS,
+  // "tries" without its final "s".
   'trie',
   'completion',
   'response',
@@ -109,6 +115,7 @@ function inheritedFields(
 ): CellRecord {
   const known = cache.get(row);
   if (known) return known;
+  // Leave out the field that holds the inner rows. If they are the object's own entries, no field is left.
   const { [path[0]]: _, ...rest } = isKeyed && path.length === 0 ? {} : row.object;
   const fields: CellRecord = new Map();
   const isOnly = parent?.rows.length === 1;
@@ -199,7 +206,7 @@ function mayBeAttempts({ path, parent, rows }: RowSet): boolean {
   return !(isNested && outer.hasTask && profileSet(parent, MAX_FIELD_DEPTH).hasBinaryMarks);
 }
 
-/** Marks of its own count most, then answers. */
+/** 2 if the rows can be graded, 1 if they have marks or answers that are not enough for that, and otherwise 0. */
 function rateSet(set: RowSet): number {
   const { hasBinaryMarks, hasMarks, hasAnswer, hasKey } = profileSet(set, MAX_FIELD_DEPTH);
   if (set.rows.length === 1 && !profileSet(set, 1).hasTask && !set.parent) return 0;
@@ -209,8 +216,10 @@ function rateSet(set: RowSet): number {
   return Number(hasMarks || hasAnswer);
 }
 
+/** The objects of a row and of the rows around it, innermost first. */
 const lineageOf = (row?: JsonRow): JsonObject[] => (row ? [row.object, ...lineageOf(row.parent)] : []);
-/** The objects through which the way to a row leads. */
+
+/** The objects and lists on the path from the top of the document to a row. */
 function listHolders({ parent }: JsonRow, { path, parent: outer }: RowSet): unknown[] {
   if (!parent || !outer) return [];
   const holders: unknown[] = [parent.object];

@@ -1,7 +1,7 @@
-/** Columns as whole numbers, one for each distinct value, for asking how they divide the rows. */
+/** Encodes a column as a factor, as R does: each distinct value is a level, numbered from 0 by first appearance. */
 
 export interface Levels {
-  /** By row. */
+  /** The level of each row. */
   codes: Int32Array;
   count: number;
 }
@@ -27,6 +27,7 @@ export const combine = (first: Levels, ...others: readonly Levels[]): Levels =>
 
 /** Whether some rows that agree in `outer` differ in `inner`. */
 export function divides(inner: Levels, outer: Levels): boolean {
+  // For each outer level, the inner level of its first row, or -1 until that row is reached.
   const seen = new Int32Array(outer.count).fill(-1);
   return outer.codes.some((code, row) => {
     if (seen[code] < 0) seen[code] = inner.codes[row];

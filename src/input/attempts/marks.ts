@@ -1,4 +1,8 @@
-/** Reads marks and answers from cells. */
+/**
+ * Reads the cells of a table of attempts: marks, which say whether an attempt was correct, and answers, which are
+ * compared with a key (the right answer).
+ */
+
 import { isMissing, parseNumber } from '../numbers.ts';
 
 const RIGHT =
@@ -7,14 +11,14 @@ const WRONG =
   /^(?:false|f|no|n|i|(?:incorrect|wrong)(?:[ _]answer)?|refus(?:al|ed)|fail(?:ed|ure)?|unresolved|unsolved|not[ _]attempted|0%|(?:judge?ment: )no|[✗✘❌]\uFE0F?(?: ?(?:fail(?:ed)?|incorrect|wrong|no))?)$|^failed:/iu;
 const ERROR =
   /^(?:(?:[a-z]{1,12}[ _]?)?(?:error|exception)|errored|time[ _]?out|timed[ _]out|time limit exceeded)$/i;
-/** These grade an attempt under any heading, unlike "true" or "yes". */
+/** Words that grade an attempt whatever their column is called, unlike "true" or "yes". */
 const VERDICT = /^(?:(?:in)?correct|wrong|pass|fail|refus|(?:un)?(?:re)?solved)/i;
 const UNMARKED = /^(?:None|skip(?:ped)?|pending|ungraded|unscored|[-–—])$/i;
 /** What scripts write where they found no answer. */
 const NO_ANSWER =
   /^[[<(]?(?:none|null|nan|n\/a|invalid(?:answer)?|no[ _]answer(?: found)?|unparse?able|parse[ _](?:error|failed)|error)?[\]>)]?$/i;
 
-/** A column holds marks if this share of its filled cells are. */
+/** A column holds marks if this share of its filled cells can be read as a grade. */
 const MIN_MARKED_SHARE = 0.8;
 /** Longer texts, at the median, are prose that no comparison can grade. */
 const MAX_ANSWER_LENGTH = 40;
@@ -90,8 +94,11 @@ export function profileMarks(cells: readonly string[]): MarkProfile {
 const STATED_ANSWERS = [
   /\\boxed\{((?:[^{}]|\{(?:[^{}]|\{[^{}]*\})*\})*)\}/g,
   /<answer>([^<]*)<\/answer>/gi,
+  // A JSON object at the end, such as {"answer": "18"}.
   /"(?:final_)?answer": ?"?((?:[^"\\]|\\.)*?)"? ?\}[ `]*$/g,
+  // The convention of GSM8K: "#### 18".
   /#### ?(\S+)$/g,
+  // "The answer is" or "Answer:", then an option's letter, a number, or a short text that ends the reply.
   /\banswer(?: is\b:?|\**:)[ *]*(\([A-J]\)|[A-J](?=[.*)]|$)|\$?-?\d[\d,]*(?:\.\d+)?(?![\d/^])|[^*]{1,40}(?=\**\.?$))/gi,
 ];
 /** A final answer is looked for in this many characters at the end of a reply. */
@@ -105,11 +112,13 @@ export function findStatedAnswer(reply: string): string | undefined {
 
 /** The form in which an answer is compared with its key: "\boxed{1,000}" equals "1000.0", "(b)" equals "B", and quotes do not count. */
 export function normalizeAnswer(cell: string): string {
+  // Remove dollar signs and a full stop, then \text{}, quotes or bold type, then the parentheses of "(b)".
   const text = (findStatedAnswer(cell) ?? cell)
     .replace(/^\$|\$?\.?$/g, '')
     .replace(/^(?:\\text\{(.*)\}|(["'`]|\*\*)(.+?)\.?\2)$/, '$1$3')
     .replace(/^\(([a-z])\)$/i, '$1')
     .toLowerCase();
+  // "1,5" stays text, because it may be a decimal or a list.
   const number =
     /^[+-]?[\d.,]{1,15}$/.test(text) && !/^\d+,\d\d?$/.test(text) ? parseNumber(text) : Number.NaN;
   return Number.isNaN(number) ? text.replaceAll(' ', '') : String(number);

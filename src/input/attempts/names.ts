@@ -37,7 +37,10 @@ export const TASK_NAMES = [
 
 const list = (words: string): string[] => words.split(' ');
 
-/** The likeliest first. A plain "answer" comes late, because it often holds the key. */
+/**
+ * The usual names for each role, as `columnKey` spells them, the likeliest first. A plain "answer" comes late,
+ * because it often holds the key.
+ */
 const NAMES: Record<AttemptRole, readonly string[]> = {
   task: [...TASK_NAMES, ...list('uniqueid prompt query input sampleid id idx')],
   correct: [
@@ -113,6 +116,7 @@ const WORDS: Record<AttemptRole, { nouns: readonly string[]; qualifiers: readonl
   cost: { nouns: list('cost usd dollars'), qualifiers: list('total spent spend price api in') },
 };
 
+/** The lower-case words of a name such as "task_id" or "taskId". */
 export const wordsOf = (name: string): string[] =>
   name
     .split(/[^\p{L}\p{N}]+|(?<=\p{Ll})(?=\p{Lu})/u)
@@ -167,7 +171,7 @@ const isExpected = (name: string): boolean =>
 /** The positions of the columns whose names suit a role, the likeliest first. */
 export function findCandidates(names: readonly string[], role: AttemptRole): number[] {
   const byWords = findByWords(names, role);
-  // Marks and tasks are then told apart by their contents.
+  // Several matches by words are kept only for the roles whose candidates are later checked by their contents.
   const isDecidable = byWords.length === 1 || role === 'correct' || role === 'task' || role === 'key';
   const all = [
     ...findByNames(names, NAMES[role]),
@@ -189,7 +193,7 @@ const matchesLeaf =
   (name: string): boolean =>
     pattern.test(columnKey(leafOf(name)));
 
-/** These may only say that the request went through. */
+/** A column with such a name may only say that the API request worked, and not that the answer was right. */
 export const isRequestStatusName = matchesLeaf(/^(?:success|issuccess|successful|ok|status|result|outcome)$/);
 
 /** With fractions in it, such a column holds averages over many attempts. */
@@ -225,7 +229,7 @@ export const namesModels = (values: readonly string[]): boolean =>
   values.every(({ length }) => length <= 100) &&
   2 * values.filter((value) => MODEL_FAMILY.test(value)).length > values.length;
 
-/** These hold the key only at times. */
+/** Names that mean the key in some tables and something else in others. */
 export const isVagueKeyName = (name: string): boolean =>
   /^(?:answer|correct|solution|label|actual)$/i.test(name);
 
@@ -280,7 +284,8 @@ const TIMESTAMP =
 /** The names without the parts that only count or date runs, so that the runs of one system are equal. */
 export function maskRunNumbers(names: readonly string[]): string[] {
   const masked = names.map((name) => name.replace(TIMESTAMP, '*').replace(RUN_NUMBER, '$1*'));
-  // Any other number counts runs if it starts from 0 or 1 without gaps, unlike a version or a temperature.
+  // Any other number counts runs if it starts from 0 or 1 without gaps. The pattern matches a number at the end of a
+  // folder or file name, unless it is a decimal, a version, a temperature or a number of shots.
   const counter = /(?<!\d|\d\.|(?:temp|temperature|\bt|_t|\bv|_v|shots?)[ _=-]?)\d{1,4}(?=$|\/|\.[a-z])/i;
   const numbers = [...new Set(masked.map((name) => Number(counter.exec(name)?.[0])))].filter((n) => n >= 0);
   const lowest = numbers.includes(0) ? 0 : 1;

@@ -12,9 +12,14 @@ type Setting = [name: string, cell: string];
 
 /** Adds to each row's record the settings in it and around it, if they vary between the rows. */
 export function addNestedSettings(set: RowSet, records: readonly CellRecord[]): void {
-  const keys = new Map<string, boolean>();
-  const isSetting = (key: string): boolean =>
-    keys.get(key) ?? keys.set(key, isSettingName(key)).get(key) ?? false;
+  const isSettingByKey = new Map<string, boolean>();
+  function isSetting(key: string): boolean {
+    const result = isSettingByKey.get(key) ?? isSettingName(key);
+    isSettingByKey.set(key, result);
+    return result;
+  }
+
+  /** The system prompts in an object, and the settings below its first level, under dotted names. */
   function listSettings(object: JsonObject, path: readonly string[]): Setting[] {
     return Object.entries(object).flatMap(([key, value]): Setting[] => {
       if (isObject(value)) return path.length < MAX_DEPTH ? listSettings(value, [...path, key]) : [];
@@ -25,15 +30,19 @@ export function addNestedSettings(set: RowSet, records: readonly CellRecord[]): 
       return isNested ? [[[...path, key].join('.'), cleanCell(String(value))]] : [];
     });
   }
-  const known = new Map<JsonRow, Setting[]>();
+
+  const settingsByParent = new Map<JsonRow, Setting[]>();
+  /** The settings of the rows around a row, outermost first. */
   function listOuterSettings({ parent, entry }: JsonRow, { path, parent: outer }: RowSet): Setting[] {
     if (!parent || !outer || outer.rows.length === 1) return [];
-    if (!known.has(parent)) {
+    if (!settingsByParent.has(parent)) {
+      // Leave out the field that holds the inner rows. If they are the object's own entries, no field is left.
       const { [path[0]]: _, ...rest } = entry !== undefined && path.length === 0 ? {} : parent.object;
-      known.set(parent, [...listOuterSettings(parent, outer), ...listSettings(rest, [])]);
+      settingsByParent.set(parent, [...listOuterSettings(parent, outer), ...listSettings(rest, [])]);
     }
-    return known.get(parent) ?? [];
+    return settingsByParent.get(parent) ?? [];
   }
+
   const settings = set.rows.map(
     (row) => new Map([...listOuterSettings(row, set), ...listSettings(row.object, [])]),
   );

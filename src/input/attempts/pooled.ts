@@ -1,4 +1,8 @@
-/** Reports the signs that rows which were pooled as attempts at one task are no repeats. */
+/**
+ * Rows with the same task and system are pooled as repeated attempts. This file looks for signs that they are not
+ * true repeats, and records each as a doubt for the user. A "key" is a task's right answer.
+ */
+
 import { group as groupBy } from 'd3';
 import { quote } from '../report.ts';
 import { type CellTable, cellsOf, withColumn } from '../tables/cells.ts';
@@ -97,7 +101,10 @@ function doubtKindsOfTask(finder: ColumnFinder, { task, repeat }: Design): void 
   });
 }
 
-/** Rows with one text and different keys ask the same about different things. Letters may only have been shuffled. */
+/**
+ * Whether rows with the same text have different keys, and so are different tasks; records a doubt if so. Keys of one
+ * letter do not count, because the options may only have been shuffled.
+ */
 function doubtSharedTexts(finder: ColumnFinder, { task, group }: Design): boolean {
   const { table } = finder;
   const key = finder.candidates('key').find((column) => !isVagueKeyName(table.names[column]));
@@ -114,7 +121,7 @@ function doubtSharedTexts(finder: ColumnFinder, { task, group }: Design): boolea
   return true;
 }
 
-/** Marked rows that hold nothing which could name their task. */
+/** Whether the rows have marks but no column that could name their task; records a doubt if so. */
 function doubtBareRows(finder: ColumnFinder, { group }: Design, marked: readonly number[]): boolean {
   if (marked.every((column) => column < 0) || listUndescribed(finder, [...marked, ...group]).length > 0)
     return false;
@@ -123,7 +130,9 @@ function doubtBareRows(finder: ColumnFinder, { group }: Design, marked: readonly
   return true;
 }
 
-/** If no row repeats another, although no column says so, returns the table with a column that numbers them. */
+/**
+ * If each row is a task of its own although no column says so, returns the table with a column that tells them apart.
+ */
 export function numberTasks(
   finder: ColumnFinder,
   design: Design,
@@ -139,7 +148,7 @@ export function numberTasks(
   return withColumn(finder.table, ADDED.occurrence, (row) => String(numbers[row]));
 }
 
-/** `taken` are the columns of the mark, the answer, the key and the amounts. */
+/** Records the doubts about pooled rows. `taken` are the columns of the mark, answer, key, tokens and cost. */
 export function doubtPooling(finder: ColumnFinder, design: Design, taken: readonly number[]): void {
   const { task, group } = design;
   if (task.length === 0 || finder.levels(...task, ...group).count === finder.table.rows.length) return;

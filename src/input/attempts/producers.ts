@@ -1,4 +1,8 @@
-/** Rewrites the few results whose meaning their shape does not show as plain rows. */
+/**
+ * Converts the results of a few evaluation tools to plain rows, where the general JSON reader would misread them.
+ * Each reader returns null for any other format.
+ */
+
 import { rollup } from 'd3';
 import { isObject, type JsonObject } from '../../engine/contract/values.ts';
 import { objectsIn } from '../tables/json.ts';
@@ -9,17 +13,18 @@ const objectAt = (value: unknown): JsonObject => (isObject(value) ? value : {});
 /** promptfoo's value of `failureReason` if the provider failed. Its `error` also holds failed assertions. */
 const PROVIDER_ERROR = 2;
 
-/** Each repeat of a test has an index of its own, so a test is known by what it asks and asserts. */
+/** promptfoo gives each repeat of a test a new index, so tasks are identified by their variables and assertions. */
 function readPromptfoo(json: unknown): JsonObject[] | null {
   const { results } = objectAt(json);
   const rows = objectsIn([json, results, objectAt(results).results].find(Array.isArray));
   if (rows.length === 0 || !rows.every((row) => 'success' in row && 'vars' in row && 'provider' in row))
     return null;
   const tasks = new Map<string, string>();
-  // Each pair of a provider and a prompt has an index, also if only their settings differ.
-  const armOf = ({ provider, prompt }: JsonObject): string =>
+  // promptfoo gives each pair of a provider and a prompt a `promptIdx`. Several indices under the same labels mean
+  // that the settings differ, and the index is then kept as the column "setup".
+  const labelsOf = ({ provider, prompt }: JsonObject): string =>
     JSON.stringify([objectAt(provider).label || objectAt(provider).id, objectAt(prompt).label]);
-  const indices = rollup(rows, (own) => new Set(own.map(({ promptIdx }) => promptIdx)).size, armOf);
+  const indexCounts = rollup(rows, (own) => new Set(own.map(({ promptIdx }) => promptIdx)).size, labelsOf);
   return rows.map((row) => {
     const [test, provider, response, prompt] = [row.testCase, row.provider, row.response, row.prompt].map(
       objectAt,
@@ -33,7 +38,7 @@ function readPromptfoo(json: unknown): JsonObject[] | null {
       task: tasks.get(identity),
       model: provider.label || provider.id,
       prompt_label: prompt.label ?? prompt.display,
-      setup: indices.get(armOf(row)) === 1 ? undefined : row.promptIdx,
+      setup: indexCounts.get(labelsOf(row)) === 1 ? undefined : row.promptIdx,
       success: row.success,
       output: isObject(response.output) ? JSON.stringify(response.output) : response.output,
       total_tokens: objectAt(response.tokenUsage).total,

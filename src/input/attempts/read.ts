@@ -70,6 +70,7 @@ export interface AttemptSet {
 /** A table with one row per attempt, and the roles of its columns. */
 export interface AttemptLayout {
   table: CellTable;
+  /** The positions of the columns by role. -1 or an empty list means that the table has none. */
   at: Marking & Design & { tokens: number; cost: number };
   columns: AttemptColumns;
   doubts: Doubt[];
@@ -77,7 +78,10 @@ export interface AttemptLayout {
   isGuessed: boolean;
 }
 
-/** Throws a RangeError if a chosen column does not exist. */
+/**
+ * Reshapes a table to one row per attempt and gives its columns their roles. Throws a RangeError if a chosen column
+ * does not exist.
+ */
 export function findLayout(written: CellTable, chosen: AttemptColumns = {}): AttemptLayout {
   const expanded = withOptionKeys(withTestMarks(expandAttempts(written, chosen), chosen), chosen);
   const report = createReport();
@@ -89,6 +93,7 @@ export function findLayout(written: CellTable, chosen: AttemptColumns = {}): Att
   const design = findDesign(finder, marked);
   const numbered = chosen.task === undefined ? numberTasks(finder, design, marked) : undefined;
   if (numbered) {
+    // Each row is a task of its own: start again with the added column, and keep the doubt that explains it.
     const task = [...design.task.map((column) => finder.name(column)), ADDED.occurrence].join();
     const layout = findLayout(numbered, { ...chosen, task });
     return { ...layout, doubts: [...finder.doubts.slice(-1), ...layout.doubts] };
@@ -162,12 +167,12 @@ function createAmountReader({ table, at }: AttemptLayout, role: 'tokens' | 'cost
   const digits = [at.tokens, at.cost].map((column) => ({
     cells: [...quantitiesOf(column).values()].map((one) => one?.digits ?? ''),
   }));
-  const mark = table.delimiter === undefined ? '.' : detectDecimalMark(digits, table.delimiter);
+  const decimalMark = table.delimiter === undefined ? '.' : detectDecimalMark(digits, table.delimiter);
   const amounts = new Map<string, number>();
   const unreadable: string[] = [];
   for (const [cell, quantity] of quantitiesOf(at[role])) {
     const { digits: written = '', scale = 1, unit = '' } = quantity ?? {};
-    // Tokens are whole numbers, so a mark before three digits separates thousands.
+    // Tokens are whole numbers, so a point or comma before three digits separates thousands.
     const isGrouped =
       role === 'tokens' &&
       scale === 1 &&
@@ -175,7 +180,7 @@ function createAmountReader({ table, at }: AttemptLayout, role: 'tokens' | 'cost
       /^[1-9]\d{0,2}[.,]\d{3}$/.test(written);
     const number = isGrouped
       ? Number(written.replace(/[.,]/, ''))
-      : parseNumber(written, mark === 'unknown' ? '.' : mark);
+      : parseNumber(written, decimalMark === 'unknown' ? '.' : decimalMark);
     const amount = number * scale * (role === 'cost' ? (DOLLARS.get(unit.toLowerCase()) ?? Number.NaN) : 1);
     if (amount >= 0) amounts.set(cell, amount);
     else if (!isUnmarked(cell)) unreadable.push(cell);
@@ -217,6 +222,13 @@ function nameModel({ table, at }: AttemptLayout, { cells }: TextRow): string | u
     return isPlain ? `${table.names[column]} = ${cell}` : cell;
   });
   return parts.join(', ') || undefined;
+}
+
+/** An answer that is compared with a key is normalized, and counts as missing if the reply was cut off. */
+function readAnswer(cell: string, hasKey: boolean): string | undefined {
+  if (isMissing(cell)) return undefined;
+  if (!hasKey) return cell;
+  return isCutOff(cell) ? undefined : normalizeAnswer(cell);
 }
 
 function describeErrors({ table, at }: AttemptLayout, wrong: readonly TextRow[]): string[] {
@@ -289,22 +301,16 @@ export function readLayout(layout: AttemptLayout): AttemptSet {
   const [tokensOf, costOf] = (['tokens', 'cost'] as const).map((role) =>
     createAmountReader(layout, role, report),
   );
-  const all = rows.map((row, i): Attempt => {
-    const answer = row.cells[at.answer] ?? '';
-    return {
+  const all = rows.map(
+    (row, i): Attempt => ({
       task: at.task.map((column) => row.cells[column]).join(' '),
       correct: grades[i] === 1,
-      answer:
-        isMissing(answer) || (at.key >= 0 && isCutOff(answer))
-          ? undefined
-          : at.key >= 0
-            ? normalizeAnswer(answer)
-            : answer,
+      answer: readAnswer(row.cells[at.answer] ?? '', at.key >= 0),
       model: nameModel(layout, row),
       tokens: tokensOf(row),
       cost: costOf(row),
-    };
-  });
+    }),
+  );
   dropNoAnswerMarkers(all, report);
   const attempts = dropRetries(all, report);
   const comparison =

@@ -1,4 +1,9 @@
-/** Gives each attempt a row, where a table has one row per task: with lists, with a column per run, or with counts. */
+/**
+ * Reshapes a table with one row per task to one row per attempt. The attempts may be written as lists in cells, as a
+ * column per run or system, or as counts. A "mark" says whether an attempt was correct, and a "key" is the right
+ * answer.
+ */
+
 import { cleanCell, columnKey } from '../delimited.ts';
 import { listSome, quote } from '../report.ts';
 import { type CellTable, cellsOf, withColumn } from '../tables/cells.ts';
@@ -24,6 +29,7 @@ const JSON_WORDS: Record<string, string> = { True: 'true', False: 'false', None:
 const MAX_PYTHON_LIST_LENGTH = 100_000;
 /** These lists mark the parts of one attempt. */
 const PART_WORD = /^(?:tests?|cases?|steps?|turns?|inst)$/;
+/** Captures an optional prefix, what the column holds, and an optional suffix: "cot_correct", "answer_direct". */
 const SYSTEM_COLUMN =
   /^(?:(.{1,40}?)[ _.-])?((?:is.)?correct|passed|score|answer|pred(?:iction)?|response|output|tokens|cost)(?:[ _.-](.{1,40}))?$/i;
 
@@ -63,7 +69,7 @@ interface Expansion {
 export const hasBinaryMark = (table: CellTable): boolean =>
   findCandidates(table.names, 'correct').some((column) => profileMarks(cellsOf(table, column)).isBinary);
 
-/** In the singular, these would number the attempts. */
+/** Names of a list with one item per attempt. In the singular, they would number the attempts. */
 const isReplyList = (name: string): boolean =>
   /^(?:samples|attempts|rollouts|candidates|runs|trials)$/i.test(name) || isTallyName(name);
 
@@ -82,22 +88,23 @@ function findLists(table: CellTable, chosen: AttemptColumns): Expansion | null {
   const suited = (role: 'correct' | 'answer') =>
     lists.filter(({ name }) => (chosen[role] === undefined ? suitsRole(name, role) : name === chosen[role]));
   const isAnswers = ({ name }: { name: string }): boolean => suitsRole(name, 'answer') || isReplyName(name);
-  const isMarkedOnce = hasBinaryMark(table);
+  const hasRowMark = hasBinaryMark(table);
   // A list such as "attempts" may hold nothing but marks.
   const flags = lists.filter(
     ({ name, values }) => isReplyList(name) && values.flat().every((cell) => /^(?:true|false)$/.test(cell)),
   );
-  const marks = [...suited('correct'), ...(isMarkedOnce || chosen.correct !== undefined ? [] : flags)].find(
-    (one) =>
-      profileMarks(one.values.flat()).isMarks &&
-      (one.name === chosen.correct ||
-        (!wordsOf(one.name).some((word) => PART_WORD.test(word)) &&
-          (!isMarkedOnce || parallelTo(one).some(isAnswers)))),
-  );
-  // Beside a mark, "correct" is that mark.
+  function holdsMarks(list: (typeof lists)[number]): boolean {
+    if (!profileMarks(list.values.flat()).isMarks) return false;
+    if (list.name === chosen.correct) return true;
+    const marksParts = wordsOf(list.name).some((word) => PART_WORD.test(word));
+    return !marksParts && (!hasRowMark || parallelTo(list).some(isAnswers));
+  }
+  const mayUseFlags = !hasRowMark && chosen.correct === undefined;
+  const marks = [...suited('correct'), ...(mayUseFlags ? flags : [])].find(holdsMarks);
+  // A column "correct" may hold the key, but not if the rows have a mark: then it is that mark.
   const key = findCandidates(names, 'key').find(
     (column) =>
-      !lists.some((one) => one.column === column) && !(isMarkedOnce && suitsRole(names[column], 'correct')),
+      !lists.some((one) => one.column === column) && !(hasRowMark && suitsRole(names[column], 'correct')),
   );
   function holdsAttempts({ name, values }: (typeof lists)[number]): boolean {
     // Lists of lists are log-likelihoods.
@@ -106,16 +113,17 @@ function findLists(table: CellTable, chosen: AttemptColumns): Expansion | null {
     // "answers" are the accepted ones, unless another column is clearly the key.
     const leaf = name.split('.').at(-1) ?? '';
     if (/^choices$/i.test(leaf) || (/^answers?$/i.test(leaf) && isVagueKeyName(names[key]))) return false;
-    // Beside answers that can be compared, a single mark is that of their vote.
+    // If the answers can be compared with the key, the row's one mark is taken to grade their majority vote.
     const keys = values.flatMap((own, row) => own.map(() => rows[row].cells[key] ?? ''));
-    return !isMarkedOnce || (chosen.correct === undefined && canCompare(values.flat(), keys));
+    return !hasRowMark || (chosen.correct === undefined && canCompare(values.flat(), keys));
   }
   const replies = chosen.answer === undefined ? lists.filter(({ name }) => isReplyList(name)) : [];
   const answers = [...suited('answer'), ...replies].find(holdsAttempts);
   const lead = marks ?? answers;
   if (!lead) return null;
   const columns = parallelTo(lead);
-  const name = !replies.includes(lead) ? lead.name : lead === marks ? 'correct' : 'response';
+  const roleName = lead === marks ? 'correct' : 'response';
+  const name = replies.includes(lead) ? roleName : lead.name;
   return {
     columns: columns.map((one) => (one === lead ? { ...one, name } : one)),
     replaced: columns.map(({ column }) => column),
@@ -123,7 +131,7 @@ function findLists(table: CellTable, chosen: AttemptColumns): Expansion | null {
   };
 }
 
-/** "run_1", "Try B", "answer 3" or "seed2_correct" as what it holds and which run it is. */
+/** Splits "run_1", "Try B", "answer 3" or "seed2_correct" into what the column holds (`stem`) and which run it is. */
 function splitRunName(name: string): { stem: string; run: string } | null {
   const words = wordsOf(name.replace(/(?<=\p{L})(?=\d)/gu, ' '));
   const at = words.findIndex(
@@ -149,7 +157,7 @@ function splitSystemName(name: string): { stem: string; run: string } | null {
   return run && !(before && after) ? { stem: stem.toLowerCase(), run } : null;
 }
 
-/** The columns of the systems that have both a mark and an answer, which a mere aspect such as "format" has not. */
+/** Keeps the systems with both a mark and an answer. "format_correct" alone is a second mark, not a system "format". */
 function keepWholeSystems<T extends { stem: string; run: string }>(members: readonly T[]): T[] {
   const has = (run: string, role: 'correct' | 'answer'): boolean =>
     members.some((one) => one.run === run && suitsRole(one.stem, role));

@@ -36,13 +36,16 @@ export function readAttemptTable(written: string): AttemptTable {
 const readFile = ({ name, content }: TableFile): AttemptTable =>
   withContext(name, () => readAttemptTable(typeof content === 'string' ? content : decodeVerbatim(content)));
 
-/** 2 for attempts at named tasks, 1 for several attempts without a task, and 0 for a summary or a configuration. */
+/** How well a file fits. Of several files, only those with the best rating are read. */
+const RATING = { noAttempts: 0, unnamedTasks: 1, namedTasks: 2 };
+
 function rateTable(written: CellTable): number {
   const { names, rows } = expandAttempts(written);
   const has = (role: 'task' | 'correct' | 'answer' | 'key'): boolean =>
     findCandidates(names, role).length > 0;
-  if (!has('correct') && !(has('answer') && has('key'))) return 0;
-  return has('task') ? 2 : Number(rows.length > 1);
+  if (!has('correct') && !(has('answer') && has('key'))) return RATING.noAttempts;
+  if (has('task')) return RATING.namedTasks;
+  return rows.length > 1 ? RATING.unnamedTasks : RATING.noAttempts;
 }
 
 /** Joins the files that hold attempts. Their paths become columns, so that runs are pooled and systems are not. */
@@ -56,7 +59,7 @@ export function readAttemptFiles(files: readonly TableFile[]): AttemptTable {
     try {
       const table = readFile(file);
       const rating = rateTable(table);
-      rowCount += rating > 0 ? table.rows.length : 0;
+      rowCount += rating > RATING.noAttempts ? table.rows.length : 0;
       checkRowCount(rowCount, MAX_ATTEMPTS);
       return { path: paths[i], table, rating };
     } catch (error) {
@@ -76,7 +79,8 @@ export function readAttemptFiles(files: readonly TableFile[]): AttemptTable {
   const isOnePerAttempt = used.every(({ table }) => table.rows.length === 1);
   const joined = joinTables(
     used.map(({ path, table }, i) => {
-      const numbered = best === 1 ? withColumn(table, ADDED.row, (row) => String(row + 1)) : table;
+      const numbered =
+        best === RATING.unnamedTasks ? withColumn(table, ADDED.row, (row) => String(row + 1)) : table;
       const named = withColumn(numbered, ADDED.file, () => path);
       return isOnePerAttempt ? named : withColumn(named, ADDED.series, () => series[i]);
     }),
@@ -88,7 +92,7 @@ export function readAttemptFiles(files: readonly TableFile[]): AttemptTable {
     ...(others.length > 0
       ? [`Skipped ${countOf(others.length, 'files')} without attempts: ${listSome(others, 3)}.`]
       : []),
-    ...(best === 1
+    ...(best === RATING.unnamedTasks
       ? ['No column names the task, so the rows of each file were taken to be in the same order.']
       : []),
   ];

@@ -7,7 +7,10 @@ import { type DataTable, readDataTable } from '../table.ts';
 import { isBoolean } from './columns.ts';
 import { selectColumns } from './select.ts';
 
-/** The target of release 0.2: a last column of text, one named "target" or "label", the only text, the last. */
+/**
+ * The column that release 0.2 took as the target. In order: the last one if it holds text, one named "target" or
+ * "label", the only one with text, and otherwise the last.
+ */
 function findEarlierTarget({ names, rows }: DataTable): number {
   const last = names.length - 1;
   const textColumns = [...names.keys()].filter(

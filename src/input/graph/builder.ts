@@ -126,13 +126,16 @@ export class GraphBuilder {
 
   private toEdgeList(names: readonly string[]): string {
     const lines = ['source,target'];
-    // The engine numbers agents by first appearance, so a node is listed alone where its edges come too late.
+    // The engine numbers agents by first appearance. To keep the order of the nodes, one that would otherwise appear
+    // too late gets a line of its own. `listed` counts the nodes that have appeared.
     let listed = 0;
     for (let i = 0; i < this.endpoints.length; i += 2) {
       const source = this.endpoints[i];
       const target = this.endpoints[i + 1];
       const last = Math.max(source, target);
-      while (listed < (target === source + 1 ? source : last)) lines.push(names[listed++]);
+      // The edge itself introduces its later endpoint, or both if they are consecutive and in order.
+      const firstIntroduced = target === source + 1 ? source : last;
+      while (listed < firstIntroduced) lines.push(names[listed++]);
       listed = Math.max(listed, last + 1);
       lines.push(`${names[source]},${names[target]}`);
     }

@@ -19,6 +19,10 @@ export interface GraphFormat {
 }
 
 const SIGNATURE_LENGTH = 20_000;
+/**
+ * "graph {" or "strict digraph name {", at the start of a line or after a comment. A brace followed by ' or } is
+ * excluded, because it starts the attributes of a NetworkX edge from a node called "graph".
+ */
 const DOT_HEADER =
   /(?:^|\*\/)[ \t]*(?:strict\s+)?(?:di)?graph\b\s*(?:(?:"[^"]*"|[^\s{["]+)\s*)?(?:(?:\/\/.*|\/\*.*\*\/)\s*)?\{(?!['}])|^[ \t]*(?:strict\s+)?digraph\b.*\{/im;
 const OTHER_MERMAID_HEADER = /^[ \t]*(?:(?:sequence|class|state|er)Diagram(?:-v2)?[ \t]*$|```mermaid)/m;

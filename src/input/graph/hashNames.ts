@@ -1,4 +1,5 @@
-/** "#" starts comments, but also hashtags and channel names. The rest of the file shows which is meant. */
+/** In an edge list, "#" can start a comment or a node's name, such as a hashtag. The rest of the file shows which. */
+
 import { type Delimiter, isComment, mostFrequent } from '../delimited.ts';
 import { isNumeric } from '../numbers.ts';
 
@@ -30,7 +31,7 @@ export function quoteHashNames(text: string, delimiter: Delimiter): HashNames {
   const hasNumericIds = data.length > 0 && data.every(([first], i) => i === 0 || isNumeric(first));
   const isCandidate = (i: number): boolean =>
     rows[i].length === width && (isData[i] || HASH_NAME.test(rows[i][0]));
-  // After a number and a space, "#" more likely starts a remark.
+  // The names with "#" in the second column. After a number and a space, "#" more likely starts a remark.
   const secondNames = new Set(
     rows.flatMap(([first, second], i) =>
       isCandidate(i) && HASH_NAME.test(second) && !(delimiter === ' ' && isNumeric(first)) ? second : [],
@@ -38,19 +39,28 @@ export function quoteHashNames(text: string, delimiter: Delimiter): HashNames {
   );
   const firstData = isData.indexOf(true);
   const result: HashNames = { text, commentedOut: [] };
+
+  /** What a line is that starts with "#" and has as many cells as an edge. */
+  function classifyHashLine(i: number): 'edge' | 'comment' | 'disabledEdge' {
+    const [first, second] = rows[i];
+    if (secondNames.has(first) || secondNames.has(second)) return 'edge';
+    // Above the data, such a line is a title or header, unless it names a node.
+    if (firstData < 0 || (i < firstData && !plainNames.has(second))) return 'comment';
+    const isNodeWithoutHash = plainNames.has(first.slice(1));
+    const cannotBeName = isNodeWithoutHash || (hasNumericIds && data.length > 1) || first.endsWith(':');
+    if (!cannotBeName) return 'edge';
+    return i > firstData ? 'disabledEdge' : 'comment';
+  }
+
   for (const [i, cells] of rows.entries()) {
     if (!isCandidate(i)) continue;
     const [first, second] = cells;
-    if (!isData[i] && !secondNames.has(first) && !secondNames.has(second)) {
-      // Above the data, such a line is a title or header, unless it names a node.
-      if (firstData < 0 || (i < firstData && !plainNames.has(second))) continue;
-      if (plainNames.has(first.slice(1)) || (hasNumericIds && data.length > 1) || first.endsWith(':')) {
-        if (i > firstData) result.commentedOut.push({ line: i + 1 });
-        continue;
-      }
-    }
-    if (!isData[i]) result.example ??= first;
-    else if (!secondNames.has(second)) continue;
+    if (!isData[i]) {
+      const kind = classifyHashLine(i);
+      if (kind === 'disabledEdge') result.commentedOut.push({ line: i + 1 });
+      if (kind !== 'edge') continue;
+      result.example ??= first;
+    } else if (!secondNames.has(second)) continue;
     lines[i] = cells.map((cell, k) => (k < 2 && HASH_NAME.test(cell) ? `"${cell}"` : cell)).join(delimiter);
   }
   return { ...result, text: lines.join('\n') };

@@ -1,3 +1,5 @@
+/** Recognizes and reads an adjacency matrix in rows of text, with or without labels, titles and totals. */
+
 import { countFilled, dropEmptyColumns, type TextRow } from '../delimited.ts';
 import { isMissing, isNumeric, parseNumber } from '../numbers.ts';
 import { type ImportReport, quote, reportSkipped } from '../report.ts';
@@ -60,6 +62,7 @@ function findMatrix(rows: readonly TextRow[]): { entries: readonly TextRow[]; na
   const names = header.slice(-body.length);
   const byLabel = new Map(body.map((row) => [row.cells[0], row]));
   const hasHeader = names.length === body.length && header.length <= body.length + 1 && areDistinct(names);
+  // Labels above and at the left. The rows may be in another order than the columns.
   if (hasHeader && body.every(({ cells }) => cells.length === body.length + 1)) {
     const ordered = withoutLabels(names.flatMap((name) => byLabel.get(name) ?? []));
     if (ordered.length === body.length && (header[0] === '' || body.length > 3 || looksLikeMatrix(ordered)))
@@ -67,6 +70,7 @@ function findMatrix(rows: readonly TextRow[]): { entries: readonly TextRow[]; na
     if (byLabel.size === body.length && looksLikeMatrix(withoutLabels(body)))
       return { entries: withoutLabels(body), names };
   }
+  // Labels only above, no labels, or labels only at the left.
   if (hasHeader && looksLikeMatrix(body)) return { entries: body, names };
   if (looksLikeMatrix(rows)) return { entries: rows };
   if (areDistinct(labelsOf(rows)) && looksLikeMatrix(withoutLabels(rows)))
@@ -125,13 +129,14 @@ function isPandasEdgeList([header, ...body]: readonly TextRow[]): boolean {
 
 /** Reads the rows as an adjacency matrix, or returns false if they are not one. */
 export function readAdjacencyMatrix(rows: TextRow[], graph: GraphBuilder, report: ImportReport): boolean {
+  // The middle row is unlikely to be a title or a note.
   const width = rows[rows.length >> 1].cells.length;
   const start = rows.findIndex((row) => countFilled(row) > 1);
   if (start < 0 || width < 3 || rows.length - start < 3 || rows.length - start > 2 * width) return false;
   const filled = dropEmptyColumns(rows.slice(start));
   if (isPandasEdgeList(filled)) return false;
-  const matrixRows =
-    (filled[0].cells.some(isTotal) || !findMatrix(filled) ? cropLabelledMatrix(filled) : null) ?? filled;
+  const needsCropping = filled[0].cells.some(isTotal) || !findMatrix(filled);
+  const matrixRows = (needsCropping ? cropLabelledMatrix(filled) : null) ?? filled;
   const found = findMatrix(matrixRows);
   if (!found) return false;
   addMatrix(graph, parseMatrix(found.entries), found.names);

@@ -21,7 +21,9 @@ const SUBGRAPH_END = /end(?=[ \t]*(?:[;\n]|%%|$))/y;
 const SUBGRAPH = /subgraph(?![^\s;])[ \t]*((?:"[^"]*"|[#&]\w{1,10};|[^;\n]){0,2000})/y;
 /** A hyphen belongs to an id unless it starts a link. LangGraph escapes other characters, as in "a\3ab". */
 const NODE_ID = /(?:[^\s[\](){}<>|&;:@"=~%-]|-(?![-.>])|:(?!::)){1,500}/y;
+/** A label in quotes, inside any brackets: ["text"], (("text")). */
 const QUOTED_SHAPE = /(?:[[({]{1,3}|>)[ \t]*"([^"]*)"[ \t]*[\])}]{1,3}/y;
+/** Labels without quotes, in this order: ([text]), [(text)], [text] or >text], (text) and {text}. */
 const SHAPES = [
   /\(\[([^\n]*?)\]\)/y,
   /\[\(([^\n]*?)\)\]/y,
@@ -30,13 +32,18 @@ const SHAPES = [
   /\{{1,2}([^}]*)\}{1,2}/y,
 ];
 const CLOSING_BRACKETS: Readonly<Record<string, string | undefined>> = { '[': ']', '(': ')', '{': '}' };
+/** "@{ shape: diamond, label: Check }" after a node. */
 const METADATA = /@\{((?:"[^"]*"|[^}"]){0,2000})\}/y;
 const METADATA_ENTRY = /\b(\w{1,20})"?:[ \t]*(?:"([^"]*)"|'([^']*)'|([^,\n]*))/g;
 const CLASS_NAME = /:::(\w+(?:-\w+)*)/y;
+/** The "e1@" of "a e1@--> b". */
 const EDGE_ID = /\w+@(?=[-=<~])/y;
+/** "-->", "==>", "-.->" or the invisible "~~~", with any length and kind of head. */
 const LINK = /[<ox]?(?:-{2,}[->ox]|={2,}[=>ox]|-\.+-[>ox]?|~{3,})/y;
+/** "-- text -->". */
 const LABELLED_LINK =
   /[<ox]?(?:--|==|-\.)((?:"[^"]*"|[^"\n]){1,1000}?)(?:-{2,}[->ox]|={2,}[=>ox]|\.+-[>ox]?)/y;
+/** "|text|" after a link. */
 const LINK_LABEL = /[ \t]*\|((?:"[^"]*"|[^|"]){0,1000})\|/y;
 const AMPERSAND = /[ \t]*&/y;
 

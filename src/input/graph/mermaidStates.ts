@@ -11,16 +11,20 @@ const IGNORED_BLOCKS = [
   [/^accDescr\s*\{[^}]*$/, /\}/],
 ] as const;
 const CLASS_NAME = /:::[\w-]+/g;
+/** "state id <<fork>>". */
 const PSEUDO_STATE = /^state\s+([^\s<[]+)\s*(?:<<|\[\[)(fork|join|choice)(?:>>|\]\])$/i;
+/** 'state "Title" as id' or "state id", optionally followed by "{" or ": description". */
 const DECLARATION = /^state\s+(?:"([^"]*)"\s*as\s+)?([^\s:{"]+)\s*(?:(\{)|:(.*))?$/;
+/** "a --> b: label". */
 const TRANSITION = /^([^\s:{-]+)\s*-->\s*([^\s:{;-]+)\s*(?:;|:(.*))?$/;
+/** "id: description", or an id alone. */
 const DESCRIPTION = /^([^\s:{-]+)\s*(?::(.*))?$/;
 
 class StateReader {
   private readonly listener: DiagramListener;
   private readonly openStates: string[] = [];
   private readonly described = new Set<string>();
-  /** Each concurrent region has its own entry. */
+  /** The number of "--" separators so far in each composite state. Each region between them has its own entry. */
   private readonly regions = new Map<string, number>();
   private latest: DiagramNode | undefined;
 
@@ -85,7 +89,10 @@ class StateReader {
     return true;
   }
 
-  /** Returns the id. That of a "[*]" has a space, which no state's id has. */
+  /**
+   * Reports a state at one end of a transition, and returns its id. "[*]" gets an id with a space, which cannot
+   * clash.
+   */
   private mention(state: string, marks: 'entry' | 'exit'): string {
     if (state !== '[*]') {
       this.declare(state);

@@ -29,7 +29,7 @@ function splitWords(line: string): string[] {
   return words.length === 1 ? words[0].split(/<?--?>|--|→/).filter(Boolean) : words.slice();
 }
 
-/** Removes the parts of a line whose commas and semicolons do not separate columns. */
+/** Removes quoted names, tuples, comments and attributes, whose commas and semicolons do not separate columns. */
 const maskLine = (line: string): string =>
   line
     .slice(0, 20_000)
@@ -52,7 +52,12 @@ function detectGraphDelimiter(text: string): Delimiter {
   return 2 * masked.filter(isFreeForm).length > masked.length ? ' ' : detectDelimiter(masked);
 }
 
-/** Hand-written lists may mix separators and end lines with a comment or an attribute dictionary. */
+/** A trailing comment, an arrow, or two names that are aligned with several tabs. */
+const FREE_FORM_SIGN = /\s(?:#|%|\/\/|<?-[->]\s)|^[^\t]+\t{2,}[^\t]+$/;
+/** The start of a trailing comment or of a NetworkX attribute dictionary. */
+const LINE_SUFFIX = /\s(?:#|%|\/\/) |[\s,;]\{/;
+
+/** Splits rows again where a hand-written list mixes separators, or ends a line with a comment or attributes. */
 function tidyRows(rows: TextRow[], lines: readonly string[], delimiter: Delimiter): TextRow[] {
   const hasSpacedNames = rows.some(
     ({ cells }) =>
@@ -62,16 +67,12 @@ function tidyRows(rows: TextRow[], lines: readonly string[], delimiter: Delimite
   return rows.map((row) => {
     const line = lines[row.line - 1];
     if (line.includes('"')) return row;
-    if (
-      !hasHeader &&
-      !hasSpacedNames &&
-      (row.cells.length === 1 ||
-        (/\s(?:#|%|\/\/|<?-[->]\s)|^[^\t]+\t{2,}[^\t]+$/.test(line) && row.cells.length < 5))
-    ) {
+    const isFreeForm = row.cells.length === 1 || (FREE_FORM_SIGN.test(line) && row.cells.length < 5);
+    if (isFreeForm && !hasHeader && !hasSpacedNames) {
       const words = splitWords(line);
       if (words.length === 2 || row.line > rows[0].line) return { line: row.line, cells: words };
     }
-    const end = line.search(/\s(?:#|%|\/\/) |[\s,;]\{/);
+    const end = line.search(LINE_SUFFIX);
     return end < 0 ? row : { line: row.line, cells: line.slice(0, end).split(delimiter).map(cleanCell) };
   });
 }

@@ -1,4 +1,8 @@
-/** Chooses the columns to fit from their names, units and contents, and lists other plausible readings. */
+/**
+ * Chooses which columns of a table of measurements are the size (x), the value (y) and the group, from their names,
+ * units and contents. Other plausible readings are listed as ambiguities.
+ */
+
 import { listSome, quote } from '../report.ts';
 import { findGroupColumns, findPooledColumns, isFactor } from './groups.ts';
 import {
@@ -43,19 +47,42 @@ const kindOf = (table: MeasurementTable, name: string): MeasuredKind | undefined
 const rank = (names: readonly string[], score: (name: string) => number): { name: string; score: number }[] =>
   names.map((name) => ({ name, score: score(name) })).sort((a, b) => b.score - a.score);
 
-/** 4 or more for a size by name, 2 or 3 for whole numbers that may be one, and less for anything else. */
+/** How likely a column is to be the size. A name that suggests a size scores 3, or more with three distinct values. */
+const SIZE_SCORE = {
+  impossible: -2,
+  auxiliary: -1,
+  measured: 0,
+  fractional: 1,
+  whole: 2,
+  named: 3,
+  clearlyNamed: 4,
+};
+
+/** How likely a column is to be the measured value. */
+const VALUE_SCORE = {
+  auxiliary: -1,
+  setting: 0,
+  unlikely: 1,
+  plausible: 2,
+  unnamed: 3,
+  named: 4,
+  rate: 5,
+  declared: 6,
+};
+
 function scoreAsSize(table: MeasurementTable, name: string): number {
   const numbers = numbersOf(table, name);
   const distinct = new Set(numbers).size;
   const { unit = '', kind } = detailOf(table, name);
-  if (distinct < 2 || kind) return -2;
+  if (distinct < 2 || kind) return SIZE_SCORE.impossible;
   const isWhole = numbers.every((value) => Number.isInteger(value) && value >= 0);
   const named = /^(?:%|[mun]?s)$/.test(unit) ? 0 : Math.max(sizeNameScore(name), sizeNameScore(unit));
   // "user" and "cpu" are times unless they are whole numbers, but an average concurrency need not be whole.
-  if (named > 0 && (isWhole || !isSecondaryName(name))) return distinct < 3 ? 3 : 3 + named;
-  if (isLabelName(name) || isSpreadName(name) || isReferenceName(name)) return -1;
-  if (kindOf(table, name)) return 0;
-  return isWhole ? 2 : 1;
+  if (named > 0 && (isWhole || !isSecondaryName(name)))
+    return distinct < 3 ? SIZE_SCORE.named : SIZE_SCORE.named + named;
+  if (isLabelName(name) || isSpreadName(name) || isReferenceName(name)) return SIZE_SCORE.auxiliary;
+  if (kindOf(table, name)) return SIZE_SCORE.measured;
+  return isWhole ? SIZE_SCORE.whole : SIZE_SCORE.fractional;
 }
 
 function isProportional(pairs: readonly [number, number][]): boolean {
@@ -63,17 +90,17 @@ function isProportional(pairs: readonly [number, number][]): boolean {
   return ratios.length > 2 && ratios.every((ratio) => Math.abs(ratio / ratios[0] - 1) < 1e-9);
 }
 
-/** 2 or more for a plausible measurement. */
 function scoreAsValue(table: MeasurementTable, name: string, x: string): number {
-  if (detailOf(table, name).kind) return 6;
-  if (isLabelName(name) || isSpreadName(name) || isReferenceName(name)) return -1;
-  if (scoreAsSize(table, name) >= 3 || isFactor(table, name, x)) return 0;
-  if (isSecondaryName(name) || new Set(numbersOf(table, name)).size < 2) return 1;
-  if (isProportional(pairsOf(table, x, name))) return kindOf(table, name) ? 2 : 1;
-  if (/error|fail/i.test(name)) return 2;
+  if (detailOf(table, name).kind) return VALUE_SCORE.declared;
+  if (isLabelName(name) || isSpreadName(name) || isReferenceName(name)) return VALUE_SCORE.auxiliary;
+  if (scoreAsSize(table, name) >= SIZE_SCORE.named || isFactor(table, name, x)) return VALUE_SCORE.setting;
+  if (isSecondaryName(name) || new Set(numbersOf(table, name)).size < 2) return VALUE_SCORE.unlikely;
+  if (isProportional(pairsOf(table, x, name)))
+    return kindOf(table, name) ? VALUE_SCORE.plausible : VALUE_SCORE.unlikely;
+  if (/error|fail/i.test(name)) return VALUE_SCORE.plausible;
   const kind = kindOf(table, name);
-  if (kind === 'rate') return 5;
-  return kind ? 4 : 3;
+  if (kind === 'rate') return VALUE_SCORE.rate;
+  return kind ? VALUE_SCORE.named : VALUE_SCORE.unnamed;
 }
 
 function chooseSize(
@@ -82,12 +109,15 @@ function chooseSize(
   ambiguities: Ambiguity[],
 ): string {
   const [best, ...others] = rank(candidates, (name) => scoreAsSize(table, name));
-  const isNamed = best.score >= 4;
+  const isNamed = best.score >= SIZE_SCORE.clearlyNamed;
   const rivals = others
-    .filter(({ score }) => score >= (isNamed ? 4 : Math.min(2, best.score)))
+    .filter(
+      ({ score }) => score >= (isNamed ? SIZE_SCORE.clearlyNamed : Math.min(SIZE_SCORE.whole, best.score)),
+    )
     .map(({ name }) => name);
   // Of two unnamed columns, the first is the size by convention.
-  const isConventional = candidates.length === 2 && best.name === candidates[0] && best.score >= 1;
+  const isConventional =
+    candidates.length === 2 && best.name === candidates[0] && best.score >= SIZE_SCORE.fractional;
   if (isNamed ? rivals.length > 0 : !isConventional && others.length > 0) {
     const reason = isNamed ? 'Other columns are named like sizes too.' : 'No column is clearly named as one.';
     const alternatives = rivals.length > 0 ? rivals : others.map(({ name }) => name);
@@ -109,9 +139,13 @@ function chooseValue(
   const ranked = rank(candidates, (name) => scoreAsValue(table, name, x));
   const [first] = ranked;
   // Among columns whose names say nothing, the last is the result by convention.
-  const best = first.score === 3 ? (ranked.findLast(({ score }) => score === 3) ?? first) : first;
+  const best =
+    first.score === VALUE_SCORE.unnamed
+      ? (ranked.findLast(({ score }) => score === VALUE_SCORE.unnamed) ?? first)
+      : first;
   // Where the format defines the measurement, only a throughput can rival it.
-  const floor = best.score === 6 ? 5 : Math.min(2, best.score);
+  const floor =
+    best.score === VALUE_SCORE.declared ? VALUE_SCORE.rate : Math.min(VALUE_SCORE.plausible, best.score);
   const alternatives = ranked
     .filter((other) => other !== best && other.score >= floor)
     .map(({ name }) => name);

@@ -20,12 +20,12 @@ export interface Column extends ColumnDetail {
 const MAX_CELL_WARNINGS = 5;
 /** Text with more values than this must repeat them, or else it names rows and not curves. */
 const MAX_UNIQUE_CATEGORIES = 50;
-/** One reading of "1,164" is ruled out if its values span this many times the range of the other's. */
+/** One reading of "1,164" is ruled out if its ratio of largest to smallest value is this many times the other's. */
 const DECISIVE_SPAN = 30;
 
 const isBlank = (cell: string): boolean => isMissing(cell) || /^[-–—]+$/.test(cell);
 
-function span(values: readonly (number | null)[]): number {
+function maxOverMin(values: readonly (number | null)[]): number {
   const positive = values.filter((value): value is number => value !== null && value > 0);
   return Math.max(...positive) / Math.min(...positive);
 }
@@ -72,7 +72,10 @@ function readNumbers(
   return { name, values, warnings, ...(unit && { unit }) };
 }
 
-/** Reads a column whose file does not show whether "1,164" is about one or about a thousand. */
+/**
+ * Reads a column whose file does not show its decimal mark, so that "1,164" may be about one or about a thousand. If
+ * the values do not settle it either, returns both readings as twin columns.
+ */
 function readWithUnknownMark(
   table: CellTable,
   column: number,
@@ -81,7 +84,7 @@ function readWithUnknownMark(
   const [point, comma] = (['.', ','] as const).map((mark) => readNumbers(table, column, quantities, mark));
   const row = point.values.findIndex((value, i) => value !== comma.values[i]);
   if (row < 0) return [point];
-  const ratio = span(point.values) / span(comma.values);
+  const ratio = maxOverMin(point.values) / maxOverMin(comma.values);
   const written = quantities[row]?.digits ?? '';
   if (ratio > DECISIVE_SPAN && (written.includes(',') || table.delimiter !== ',')) return [comma];
   const isPlainDecimal = written.includes('.') && (ratio < 1.001 || table.delimiter !== ';');

@@ -7,6 +7,7 @@ import { parseQuantity } from '../tables/quantity.ts';
 const MAX_NAME_LENGTH = 500;
 const NUMBER = /(?<![\d.])\d{1,15}(?:\.\d{1,15})?(?![\d])/g;
 
+/** A number inside a name. For "threads:4", `name` is "threads", and `at` is the position of the "4". */
 interface Slot {
   name: string;
   digits: string;
@@ -31,6 +32,7 @@ function findSlots(text: string): Slot[] {
   return slots;
 }
 
+/** Replaces these numbers with "N". */
 const mask = (text: string, slots: readonly Slot[]): string =>
   slots.reduceRight((rest, { at, digits }) => `${rest.slice(0, at)}N${rest.slice(at + digits.length)}`, text);
 
@@ -71,6 +73,7 @@ function maskSize(table: CellTable, column: number, size: number): CellTable {
   return { ...table, rows };
 }
 
+/** Moves sizes from the rows' names into columns, or only masks them if a column already holds the size. */
 export function separateEmbeddedSizes(table: CellTable): CellTable {
   const { names, rows, sizesIn } = table;
   if (sizesIn !== undefined) return extractSizes(table, names.indexOf(sizesIn));

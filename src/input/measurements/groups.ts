@@ -16,22 +16,26 @@ const isOutcome = (table: MeasurementTable, name: string): boolean =>
 /** Whether the values of a column each occur at several sizes, as a setting's do and a measurement's do not. */
 export function isFactor(table: MeasurementTable, name: string, x: string): boolean {
   const [cells, sizes] = [valuesOf(table, name), valuesOf(table, x)];
-  const [levels, pairs, sizeCount] = [
-    countDistinct(cells),
-    countDistinct(cells, sizes),
-    countDistinct(sizes),
-  ];
+  const levels = countDistinct(cells);
+  const sizeCount = countDistinct(sizes);
+  // Distinct pairs of a value and a size: `pairs / levels` is the mean number of sizes at which a value occurs.
+  const pairs = countDistinct(cells, sizes);
   const { categories, kind } = detailOf(table, name);
   if (levels < 2 || kind || isLabelName(name) || isSpreadName(name)) return false;
   if (categories) return pairs >= (pairs > sizeCount ? 2 : 3) * levels;
+  // With one value per size, the column is a function of the size.
   if (pairs === sizeCount) return false;
   if (sizeNameScore(name) > 0) return pairs >= 2 * levels;
+  // A block is a run of consecutive rows with one value, as when each setting was measured in turn.
   const blocks = cells.filter((cell, row) => row === 0 || cell !== cells[row - 1]).length;
   const isInBlocks = blocks === levels && pairs >= 3 * levels;
   return !isOutcome(table, name) && sizeCount >= 3 && (isInBlocks || pairs >= 0.8 * levels * sizeCount);
 }
 
-/** The factors among `names`, without those that split no further than the ones before. Text comes first. */
+/**
+ * The columns among `names` that are settings, text ones first. Each must split the rows further than those before
+ * it.
+ */
 export function findGroupColumns(table: MeasurementTable, names: readonly string[], x: string): string[] {
   const isText = (name: string): number => Number(detailOf(table, name).categories !== undefined);
   let keys: Cells = table.rows.map(() => '');

@@ -1,10 +1,13 @@
-/** What the name of a column says about its role. */
+/** What the name of a column in a table of measurements says about its role: a size, a measured value or a label. */
+
 import { columnKey } from '../delimited.ts';
 import { classifyUnit, unitInName } from '../tables/quantity.ts';
 import type { MeasuredKind } from './table.ts';
 
+/** The things whose number can be the size of a system. */
 const COUNTED =
   'agent|user|client|thread|thd|processor|process|proc|core|cpu|gpu|node|worker|server|replica|machine|instance|connection|conn|vu|rank|task|job|shard|partition|pod|executor|consumer|producer|goroutine|session|peer|voter';
+/** Matches "threads", "numworkers", "gpucount" or "concurrency", as `keyOf` spells them. */
 const AGENTS_NAME = new RegExp(
   `^(?:conc|concurrency|parallelism|np|gomaxprocs|(?:team|group|pool|cluster|world)size|(?:n|nb|nr|num|no|numberof|of|alloc|mpi|omp|ompnum|max|active|virtual|concurrent|parallel|worker|cpu)?(?:${COUNTED})e?s?(?:count|n)?)$`,
 );
@@ -29,6 +32,7 @@ const REFERENCE_WORDS =
 const SECONDARY_WORDS =
   /^(?:min|max|minimum|maximum|cpu|totalcpu|cputime|sys|system|user|relative|limit|timelimit)$/;
 
+/** The lower-case words of a name, without a unit in brackets at its end. */
 const wordsOf = (name: string): string[] =>
   name
     .replace(/[[(][^[\]()]{0,40}[\])]$/, '')
@@ -37,6 +41,7 @@ const wordsOf = (name: string): string[] =>
     .split(/[^\p{L}\p{N}]/u)
     .filter(Boolean);
 
+/** The words joined, without the prefix that tools give their parameters: "parameter_num_threads" is "numthreads". */
 const keyOf = (name: string): string =>
   wordsOf(name)
     .join('')

@@ -24,12 +24,15 @@ const SECONDS = new Map(
   ).flatMap(([factor, names]) => names.split(' ').map((name): [string, number] => [name, factor])),
 );
 const PREFIXES = 'KMGT';
-/** In capitals, so that the word "time" is no unit. */
+/** The dimension of all units of time. Other dimensions are units in lower case, so none can equal it. */
 const DURATION = 'DURATION';
 
+/** Captures a currency sign, the digits and a unit, as in "$1,200" or "1.5 ms". */
 const NUMBER_AND_UNIT =
   /^([$€£]?)([+\-−]?[\d.,](?:[\d.,'’]| (?=\d{3}))*(?:e[+-]?\d+)?) ?([\p{L}%×/$€£][\p{L}/ ]{0,20})?$/iu;
+/** Captures the days, hours, minutes and seconds of "1-02:03:04.5". Days and hours are optional. */
 const CLOCK = /^(?:(\d+)(?:-| days?,? ))?(?:(\d+):)?(\d+):([0-5]\d(?:[.,]\d+)?)$/;
+/** The "1m" or the "30.5s" of "1m30.5s". */
 const DURATION_PART = /(\d[\d.,]{0,15}) ?([a-zµμ]{1,7}) ?/g;
 
 const inSeconds = (seconds: number): Quantity => ({ digits: '1', scale: seconds, unit: 's' });
@@ -59,13 +62,13 @@ export function parseQuantity(cell: string): Quantity | null {
     .replace(/^[~≈] ?/, '')
     .replace(/ ?\([^()]{1,40}\)$/, '')
     .split(/ ?(?:±|\+\/?-) ?/);
-  const match = NUMBER_AND_UNIT.exec(value);
-  if (!match || !isNumeric(match[2])) return parseDuration(value);
+  const [, currency, digits, ownUnit] = NUMBER_AND_UNIT.exec(value) ?? [];
+  if (digits === undefined || !isNumeric(digits)) return parseDuration(value);
   // In "12.3 ± 0.4 ms" the unit follows the spread, but in "12.3 ± 3%" it is the spread's own.
-  const written = match[3] ?? NUMBER_AND_UNIT.exec(spread)?.[3]?.replace('%', '') ?? '';
+  const written = ownUnit ?? NUMBER_AND_UNIT.exec(spread)?.[3]?.replace('%', '') ?? '';
   const [, prefix, rest] = /^([kKMG])(?![\p{L}]) ?(.*)$/u.exec(written) ?? ['', '', written];
   const scale = prefix ? 1000 ** (PREFIXES.indexOf(prefix.toUpperCase()) + 1) : 1;
-  return { digits: match[2], scale, unit: match[1] || rest.replace(/^x$/i, '×') };
+  return { digits, scale, unit: currency || rest.replace(/^x$/i, '×') };
 }
 
 interface Measure {

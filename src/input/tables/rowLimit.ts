@@ -20,8 +20,9 @@ function hasMoreLines(text: string, limit: number): boolean {
   return lines > limit;
 }
 
-/** Counts the values at the top level, and the items of each list and object. */
+/** Whether JSON text has more than `limit` top-level values, items in one list or object, or levels of nesting. */
 function hasMoreItems(text: string, limit: number): boolean {
+  // The counts of the lists and objects that are open around the current one.
   const outer: number[] = [];
   let items = 0;
   for (let at = 0; at < text.length && items <= limit; at++) {
@@ -31,7 +32,9 @@ function hasMoreItems(text: string, limit: number): boolean {
         if (text.charCodeAt(at) === BACKSLASH) at += 1;
     } else if (code === COMMA) items += 1;
     else if (code === OPEN_LIST || code === OPEN_OBJECT) {
-      if (outer.push(outer.length === 0 ? items + 1 : items) > limit) return true;
+      // No commas separate the top-level values of JSON Lines, so each is counted as it opens.
+      outer.push(outer.length === 0 ? items + 1 : items);
+      if (outer.length > limit) return true;
       items = 0;
     } else if (code === CLOSE_LIST || code === CLOSE_OBJECT) items = outer.pop() ?? 0;
   }

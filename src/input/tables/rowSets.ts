@@ -29,7 +29,7 @@ const MAX_SETS = 300;
 /** An object with more keys than this is taken to be keyed by an id, and no single key is followed. */
 const MAX_FIELDS = 60;
 
-/** An object that is keyed by an id may also hold a total or a type for each this many rows. */
+/** An object that is keyed by an id may also hold plain values, such as a total, if it has this many rows for each. */
 const MIN_ROWS_PER_SCALAR = 5;
 
 const itemsOf = (value: unknown): JsonObject[] => {
@@ -48,12 +48,12 @@ function isKeyed(object: JsonObject): boolean {
     [value].flat().every((one) => one === true || one === false || one === 0 || one === 1);
   if (values.length > 2 && values.every(isFlags)) return true;
   if (values.length === 0 || (values.some(isScalar) && !hasFewScalars(values))) return false;
+  // The keys of the first object in each value.
   const shapes = values.flatMap((value) => itemsOf(value).slice(0, 1)).map((item) => Object.keys(item));
-  if (
-    shapes.length === 0 ||
-    (shapes.length === 1 && Array.isArray(Object.values(object).find((value) => itemsOf(value).length > 0)))
-  )
-    return false;
+  // As in {"results": [...]}, where the rows are the list's items and not the object's entries.
+  const wrapsOneList =
+    shapes.length === 1 && Array.isArray(Object.values(object).find((value) => itemsOf(value).length > 0));
+  if (shapes.length === 0 || wrapsOneList) return false;
   const first = new Set(shapes[0]);
   const alike = shapes.filter(
     (keys) => 2 * keys.filter((key) => first.has(key)).length > Math.min(first.size, keys.length),
@@ -103,7 +103,7 @@ function readFrame(json: JsonObject): JsonObject[] | null {
   return indices.map((index) => Object.fromEntries(byColumn.map(({ name, cells }) => [name, cells[index]])));
 }
 
-/** The outermost first. `descends` says whether to look at a set, and further inside it. */
+/** Lists the candidate sets of rows, outermost first. A set that `descends` rejects is skipped with all inside it. */
 export function findRowSets(json: unknown, descends: (set: RowSet) => boolean = () => true): RowSet[] {
   const top = (isObject(json) && readFrame(json)) || itemsOf(json);
   const sets: RowSet[] = [{ rows: top.map((object) => ({ object })), path: [] }];

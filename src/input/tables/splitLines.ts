@@ -71,12 +71,19 @@ const splitAtGaps = (line: string): string[] =>
       return words.every((word) => parseQuantity(word)) ? words : [cell];
     });
 
-/** Columns that a rule such as "----- ---" marks out. Unlike gaps, it also places empty cells. */
+/**
+ * Cuts lines where the segments of a rule such as "----- ---" start. Unlike splitting at gaps, this keeps empty
+ * cells.
+ */
 function splitUnderRule(rule: string): SplitText['split'] {
   const starts = [...rule.matchAll(/[-=]+/g)].map(({ index }) => index);
   return (line) => starts.map((start, i) => cleanCell(line.slice(i === 0 ? 0 : start, starts[i + 1])));
 }
 
+/**
+ * Splits a table that is aligned with spaces: under its rule if most rows fit that, or else at wide gaps or at every
+ * space, whichever gives more rows the same width.
+ */
 function chooseSpaceSplitter(lines: readonly string[], sample: readonly string[]): SplitText['split'] {
   const data = sample.filter((line) => splitWords(line).some((word) => parseQuantity(word)));
   const rule = lines.find((line) => isRule(line) && /[-=] +[-=]/.test(line));
@@ -110,14 +117,15 @@ export function splitLines(text: string, known?: Delimiter): SplitText {
   if (known && known !== '|') return splitDelimited(text, known, () => false);
   const lines = text.split('\n');
   const hasBar = (line = ''): boolean => BAR.test(line);
-  if (
-    lines.some(
-      (line, i) => isRule(line) && !/^\s*-+\s*$/.test(line) && hasBar(lines[i - 1]) && hasBar(lines[i + 1]),
-    )
-  )
+  // A rule with bars in the lines above and below it, as in Markdown or a database's output.
+  const isBarTable = lines.some(
+    (line, i) => isRule(line) && !/^\s*-+\s*$/.test(line) && hasBar(lines[i - 1]) && hasBar(lines[i + 1]),
+  );
+  if (isBarTable)
     return { rows: dropEmptyColumns(rowsOf(lines, splitAtBars, hasBar)), delimiter: '|', split: splitAtBars };
   if (known) return splitDelimited(text, known, isRule);
   const sample = sampleLines(text).filter((line) => !isRule(line));
+  // In "1 2,5", spaces separate the cells and the comma is part of a number.
   const hasOnlyDigitCommas = sample.every((line) => /\S\s/.test(line.trim()) && !/\D,|,\D/.test(line));
   const detected = detectDelimiter(sample);
   const delimiter = detected === ',' && hasOnlyDigitCommas ? ' ' : detected;

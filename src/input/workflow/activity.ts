@@ -1,10 +1,15 @@
-/** Whether the words of a step's label name the work of a language model or of plain code. */
+/**
+ * Guesses from the label of a flowchart's node whether a language model or plain code does its work, by looking its
+ * words up in the lists below.
+ */
+
 import type { ChartNode } from './flowchart.ts';
 import { anyOf, contains, toWords } from './vocabulary.ts';
 
 /** `either` is work that one program gives to a model and another does itself, such as routing. */
 export type Activity = 'model' | 'either' | 'code';
 
+/** A suffix such as "-ation", "-ing" or "-er", after at least three letters. */
 const ENDING = /(?<=.{3})(?:(?:ic)?at(?:e|ion|or|ing)|ion|ing|[eo]r|ment|e)$/;
 
 /** The part that "summarize", "summariser" and "summarization" share. It need not be a word. */
@@ -37,7 +42,7 @@ const VERBS: Record<Activity, string[]> = {
     attach inject merge join fuse collect gather dispatch spawn schedule enqueue wait sleep pause resume interrupt retry
     continue skip exit stop abort block reject approve escalate return receive take list scan clone install open close`),
 };
-/** These leave it to their object, as in "Create plan" and "Create session". */
+/** Verbs whose object decides, as in "Create plan" and "Create session". They count only if no other word is known. */
 const LIGHT_VERBS: Record<'either' | 'code', string[]> = {
   either: list(
     'create make produce give provide compile select pick aggregate consolidate finalize checker validator executor manager',
@@ -91,7 +96,7 @@ const NO_MODEL = contains(`${anyOf('no non not without zero 0')}_(?:llms?|model|
 const PLAIN_CODE = contains(
   'deterministic(?:ally)? regex(?:es)? rules?_based heuristics? pure_(?:python|code|function) hard_?coded',
 );
-/** A model of another kind, a provider's search, or a place that text is written to. */
+/** Signs of code that override other words: a model that is no language model, a retriever, or writing to a file. */
 const CODE_OBJECT =
   /\b(?:embed|cross encoder|ml |xgboost|whisper)|(?:retriever|knowledge base)$|^write (?:\S+ )?(?:to|files?|disk)\b/;
 /** As in "Search agent" or "Test writer", whose first word is no verb. */
@@ -105,22 +110,25 @@ export const namesModel = ({ words, title, label }: ChartNode): boolean =>
 export const startsWithVerb = (title: string): boolean =>
   title.includes(' ') && VERB_FORMS.has(title.split(' ')[0]);
 
-/** A command goes by its verb, a sentence by its subject, and a name by its last known word. */
+/**
+ * Classifies a phrase by its most telling word: the verb of a command ("Fetch pages"), the subject of a sentence
+ * ("Agent writes code"), or else the last known word ("Search agent").
+ */
 export function readPhrase(phrase: string): Activity | undefined {
   if (CODE_OBJECT.test(phrase)) return 'code';
   const words = phrase.replace(PREPOSITION, '').split(' ');
   const last = words.at(-1) ?? '';
   const isActor = ACTOR.test(last) && !VERB_FORMS.has(last);
   const isSentence = words.length > 2 && words[1].endsWith('s') && VERB_FORMS.has(words[1].slice(0, -1));
-  const leads = isSentence || VERB_FORMS.has(words[0]);
-  const heads = [
+  const firstWordDecides = isSentence || VERB_FORMS.has(words[0]);
+  const wordsByPriority = [
     ...(isActor && !isSentence ? [last] : []),
-    ...(leads ? [words[0]] : []),
+    ...(firstWordDecides ? [words[0]] : []),
     ...words.toReversed(),
   ];
-  const light = heads.map(readLightWord).find(Boolean);
+  const light = wordsByPriority.map(readLightWord).find(Boolean);
   return (
-    heads.map(readWord).find(Boolean) ??
+    wordsByPriority.map(readWord).find(Boolean) ??
     (light && words.length === 1 ? 'either' : light) ??
     CHINESE.find(([pattern]) => pattern.test(phrase))?.[1]
   );

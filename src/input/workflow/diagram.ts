@@ -1,11 +1,15 @@
-/** The boxes and links of a Mermaid diagram, with links to and from subgraphs resolved. */
+/**
+ * Collects the boxes, subgraphs and links of a Mermaid diagram, and replaces links to and from subgraphs with links
+ * between boxes. This is the first step of importing a workflow; `flowchart.ts` is the next.
+ */
+
 import { MAX_NODES } from '../../engine/contract/workflow.ts';
 import { readDiagram } from '../graph/mermaid.ts';
 import type { DiagramLink, DiagramListener, DiagramNode } from '../graph/mermaidSyntax.ts';
 import { ENDING, toWords } from './vocabulary.ts';
 
 const MAX_LINKS = 1000;
-/** Markers and subgraphs are taken out later. */
+/** Above the limit on nodes, because start and end markers and subgraphs are removed later. */
 const MAX_BOXES = 4 * MAX_NODES;
 /** LangGraph's entry or exit, of the whole graph or of a nested one. */
 const LANGGRAPH_MARKER = /__(?:(start)|end)__$/i;
@@ -94,7 +98,10 @@ export function listAncestors(diagram: Diagram, id: string): string[] {
   return parent === undefined ? [id] : [id, ...listAncestors(diagram, parent)];
 }
 
-/** Mermaid draws an empty subgraph as a node. A box that is linked with its own subgraph is meant to be outside. */
+/**
+ * Moves the subgraphs that have members from `boxes` to `groups`. An empty one stays as a node if it is linked, as in
+ * Mermaid. A box that is linked with a subgraph around it is first moved out of that subgraph.
+ */
 function separateGroups(diagram: Diagram, groupIds: ReadonlySet<string>): void {
   const { boxes, groups, links } = diagram;
   for (const { source, target } of links)
@@ -113,7 +120,10 @@ function separateGroups(diagram: Diagram, groupIds: ReadonlySet<string>): void {
   }
 }
 
-/** A subgraph's marked entries or exits, or else the members that no other member leads to, or follows. */
+/**
+ * The members at which a subgraph is entered or left: those that are marked so, or else those without a link from
+ * (for an entry) or to (for an exit) another member.
+ */
 function findOutermost(diagram: Diagram, group: string, side: 'entry' | 'exit'): string[] {
   const members = [...diagram.boxes.values(), ...diagram.groups.values()].filter(
     ({ parent }) => parent === group,
@@ -172,7 +182,7 @@ export function resolveGroupLinks(diagram: Diagram): void {
   diagram.links = links;
 }
 
-/** Takes out a junction that has one way on, or that is the only way on from its one predecessor. */
+/** Removes a junction that has one outgoing link, or that is the only successor of its only predecessor. */
 export function bypassJunction(diagram: Diagram, { id, takes }: Box): void {
   const { boxes, links } = diagram;
   const into = links.filter(({ target }) => target === id);

@@ -1,4 +1,8 @@
-/** Finds the order of work in a chart: where a run starts, and which links only supply data. */
+/**
+ * Finds the order of work in a flowchart: where a run starts, and which links pass control, as opposed to supplying
+ * data, returning a reply or making a remark.
+ */
+
 import { greatest } from 'd3';
 import { END, START } from '../../engine/contract/workflow.ts';
 import { type Link, plainLink } from './diagram.ts';
@@ -17,8 +21,8 @@ import {
 
 type Kinds = ReadonlyMap<string, NodeKind>;
 
-/** A source that looks like the start beats one that leads to one node more. */
-const MARGIN = 1.5;
+/** When the start is guessed, a label or kind that suggests it counts as much as reaching this many more nodes. */
+const START_BONUS = 1.5;
 
 export interface Flow {
   /** The links that are followed. Some may be out of the start's reach. */
@@ -33,30 +37,36 @@ export interface Flow {
   hasStart: boolean;
 }
 
-/** A store's link is a read if its target runs without it, unless it is how a writer in the same flow goes on. */
+/**
+ * Whether a link from a store (a database or file) only supplies data. That needs a target that also runs without the
+ * link. A solid link still passes control if a writer in the same flow has no other way to continue.
+ */
 function isRead(link: Link, links: readonly Link[], kinds: Kinds): boolean {
   if (kinds.get(link.source) !== 'store') return false;
   const steps = links.filter(({ source }) => kinds.get(source) !== 'store');
   const isReached = (along: readonly Link[]): boolean => reachableAlong(along, [START]).has(link.target);
   if (!link.isDotted && isReached(links) && !isReached(steps)) return false;
   const writers = links.filter(({ target }) => target === link.source).map(({ source }) => source);
-  const before = reachableAlong(steps, [link.target]);
+  const afterTarget = reachableAlong(steps, [link.target]);
   const runsWithout =
-    steps.some(({ target }) => target === link.target) || writers.some((one) => before.has(one));
+    steps.some(({ target }) => target === link.target) || writers.some((one) => afterTarget.has(one));
   const backwards = steps.map(({ source, target }) => ({ source: target, target: source }));
   const upstream = reachableAlong(backwards, [link.target]);
   // Documents are often indexed by a flow of their own, which no request runs.
   const isInSameFlow = (writer: string): boolean =>
     [...reachableAlong(backwards, [writer])].some((one) => upstream.has(one));
-  const isOnlyWayOn = writers.some(
+  const isOnlyContinuation = writers.some(
     (writer) =>
       isInSameFlow(writer) &&
       links.every(({ source, target }) => source !== writer || target === link.source),
   );
-  return runsWithout && (link.isDotted || !isOnlyWayOn);
+  return runsWithout && (link.isDotted || !isOnlyContinuation);
 }
 
-/** One node of each part of the chart that nothing else leads to. In a cycle, it is a user or the first written. */
+/**
+ * One node of each part of the chart that nothing else leads to, with the nodes that it reaches. Of a cycle, a person
+ * or a "Start" node is chosen, or else the one written first.
+ */
 function findSources({ nodes }: Chart, links: readonly Link[]): Map<string, Set<string>> {
   const names = [...nodes].filter(([name]) => name !== START);
   const later = new Map(names.map(([name]) => [name, reachableAlong(links, [name])]));
@@ -82,7 +92,11 @@ function returnsToPerson({ nodes }: Chart, links: readonly Link[], { source, tar
   return later.has(source) && [...nodes.keys()].find((name) => later.has(name)) === target;
 }
 
-/** The user's request, or else the source that leads to the most nodes, and those that do work of their own before they meet its paths. */
+/**
+ * The nodes at which a run starts, in a chart that marks no start. The main one is the user's request, or else the
+ * source that reaches the most nodes. Another source also starts if it does work of its own and then joins the main
+ * one's paths.
+ */
 function findEntries(chart: Chart, links: readonly Link[], kinds: Kinds): string[] {
   const sources = findSources(
     chart,
@@ -97,7 +111,7 @@ function findEntries(chart: Chart, links: readonly Link[], kinds: Kinds): string
   const [main, reached] =
     greatest(
       askers.length > 0 ? askers : sources,
-      ([name, { size }]) => size + MARGIN * (Number(takesRequest(name)) - Number(isAside(name))),
+      ([name, { size }]) => size + START_BONUS * (Number(takesRequest(name)) - Number(isAside(name))),
     ) ?? [];
   return [...sources].flatMap(([name, own]) => {
     const meets = [...own].some((node) => node !== END && reached?.has(node));
@@ -106,6 +120,10 @@ function findEntries(chart: Chart, links: readonly Link[], kinds: Kinds): string
   });
 }
 
+/**
+ * Whether a dotted link back is only an annotation: it has no condition, and it is a labelled link to its own node,
+ * doubles a solid link, or would close a loop that no run could leave.
+ */
 function isRemark(link: Link, links: readonly Link[]): boolean {
   if (!link.isDotted || isCondition(link.label) || !goesBack(links, link)) return false;
   if (link.source === link.target) return link.label !== '';
@@ -115,8 +133,8 @@ function isRemark(link: Link, links: readonly Link[]): boolean {
     )
   )
     return true;
-  const goesOn = (name: string): boolean => links.some(({ source }) => source === name);
-  return [...reachableAlong(links, [link.target])].every(goesOn);
+  const hasSuccessor = (name: string): boolean => links.some(({ source }) => source === name);
+  return [...reachableAlong(links, [link.target])].every(hasSuccessor);
 }
 
 /** Whether an answer goes back to the code that took the request, in a chart that has no other end. */
@@ -132,13 +150,14 @@ function repliesToEntry(
   if (!REPLY_WORD.test(`${nodes.get(link.source)?.words} ${toWords(link.label)}`)) return false;
   const onward = links.filter(({ source }) => source === link.source);
   const later = [...reachableAlong(links, [link.target])];
-  const goesOn = (name: string): boolean =>
+  const hasSuccessor = (name: string): boolean =>
     kinds.get(name) === 'store' ||
     links.some(({ source, target }) => source === name && !first.includes(target));
   const isService = links.some(({ source, target }) => source === link.target && target === link.source);
-  return onward.length === 1 && !isService && later.includes(link.source) && later.every(goesOn);
+  return onward.length === 1 && !isService && later.includes(link.source) && later.every(hasSuccessor);
 }
 
+/** Sorts the chart's links by their role, and links `START` to the guessed entries if the chart has no start. */
 export function findFlow(chart: Chart, kinds: Kinds): Flow {
   const reads = chart.links.filter((link) => isRead(link, chart.links, kinds));
   let links = chart.links.filter((link) => !reads.includes(link));

@@ -34,9 +34,9 @@ const OUTER_MARKER = /^(?:__start__|__end__| entry| exit)$/i;
 export interface ChartNode {
   /** Its whole label, as lower-case words. */
   words: string;
-  /** The same for the label's first line, without a number before it or a remark after it. */
+  /** The label's first line as lower-case words, without a number before it or a remark after it. */
   title: string;
-  /** The same for the title of the subgraph around it. */
+  /** The title of the subgraph around it, as lower-case words. */
   area: string;
   /** The label's lines and remarks, as they are written. */
   lines: string[];
@@ -47,7 +47,7 @@ export interface ChartNode {
   shape: NodeShape;
   /** How many of its arrows a visit takes, if the notation says so. */
   takes?: 'one' | 'all';
-  /** It has as many copies as the width. */
+  /** It runs in parallel copies, as many as the workflow's width. */
   isWide: boolean;
 }
 
@@ -79,8 +79,9 @@ const unescapeId = (id: string): string =>
 const labelOf = ({ id, label }: Box): string => label?.replace(/\s+/g, ' ') || unescapeId(id);
 
 /**
- * LangGraph draws `Send` as a dotted link without a label or an alternative, and so also a `Command`. That is likelier
- * if the link goes back, or if its target can hand control back.
+ * Whether a link of a LangGraph export is a `Send`, which runs copies of its target. That is drawn as a node's only
+ * dotted link, without a label. A `Command` looks the same, and is assumed if the link closes a loop or its target
+ * has a dotted link back.
  */
 function isSend(links: readonly Link[], link: Link): boolean {
   const others = links.filter((other) => other !== link);
@@ -138,7 +139,7 @@ function findTerminal(box: Box, links: readonly Link[], isLangGraph: boolean): s
   return END_WORD.test(words) && isLast ? END : undefined;
 }
 
-/** A node goes by its label. In LangGraph's export, it goes by its id if several have that label. */
+/** Each box's node name, by id: its label or, in a LangGraph export, its id if several boxes have that label. */
 function nameBoxes({ boxes, links }: Diagram, isLangGraph: boolean): Map<string, string> {
   const createName = createNamer();
   const all = [...boxes.values()];

@@ -1,4 +1,8 @@
-/** Lists every guess that an import has marked in a workflow. The lists are complete, as a workflow is small. */
+/**
+ * Writes the warnings of a flowchart import: one line for each kind of guess, with all the nodes or arrows that it
+ * concerns.
+ */
+
 import type { AssumableField, Workflow, WorkflowNode } from '../../engine/contract/workflow.ts';
 import { quote } from '../report.ts';
 import type { Flow } from './flow.ts';
@@ -8,19 +12,20 @@ import type { Routing } from './routing.ts';
 import { REPEATS_PER_ITEM, toWords } from './vocabulary.ts';
 import { findReached, listTargets, runsOut } from './wiring.ts';
 
+/** A node of the chart, with the kind and the routing that were guessed for it. */
 export interface Reading extends Routing {
   name: string;
   node: ChartNode;
   kind: NodeKind;
 }
 
-const line = (text: string, items: readonly string[]): string[] =>
+const listLine = (text: string, items: readonly string[]): string[] =>
   items.length > 0 ? [`${text}: ${[...new Set(items)].join(', ')}.`] : [];
 
 const isMarked = ({ assumed = [] }: WorkflowNode, key: AssumableField): boolean => assumed.includes(key);
 
-function describeArrows(nodes: Workflow['nodes'], flow: Flow, running: readonly Reading[]): string[] {
-  let arrows = running.flatMap(({ name }) =>
+function describeArrows(nodes: Workflow['nodes'], flow: Flow, reachable: readonly Reading[]): string[] {
+  let arrows = reachable.flatMap(({ name }) =>
     (nodes[name].optional ?? []).map((target) => ({ source: name, target })),
   );
   /** Each arrow is listed under the first text that fits. */
@@ -29,7 +34,7 @@ function describeArrows(nodes: Workflow['nodes'], flow: Flow, running: readonly 
       links.some((link) => link.source === source && link.target === target),
     );
     arrows = arrows.filter((arrow) => !taken.includes(arrow));
-    return line(
+    return listLine(
       text,
       taken.map(({ source, target }) => `${source} → ${target}`),
     );
@@ -38,7 +43,7 @@ function describeArrows(nodes: Workflow['nodes'], flow: Flow, running: readonly 
   return [
     ...take(
       'Assumed to be side effects, which always run',
-      running.flatMap(({ sideEffects }) => sideEffects),
+      reachable.flatMap(({ sideEffects }) => sideEffects),
     ),
     ...take('Dotted or undirected links that are assumed to be followed', followed),
     ...take('Assumed to be reads, which start nothing', flow.reads),
@@ -48,9 +53,9 @@ function describeArrows(nodes: Workflow['nodes'], flow: Flow, running: readonly 
 }
 
 /** The nodes and arrows whose words suggest copies, where neither they nor what follows have any. */
-function listUncopied(nodes: Workflow['nodes'], flow: Flow, running: readonly Reading[]): string[] {
+function listUncopied(nodes: Workflow['nodes'], flow: Flow, reachable: readonly Reading[]): string[] {
   const hasCopies = (name: string): boolean => Boolean(nodes[name]?.copies);
-  return running.flatMap(({ name, node }) => {
+  return reachable.flatMap(({ name, node }) => {
     const own = flow.links.filter(({ source }) => source === name);
     const arrows = own
       .filter(({ label, target }) => REPEATS_PER_ITEM.test(toWords(label)) && !hasCopies(target))
@@ -64,20 +69,20 @@ function listUncopied(nodes: Workflow['nodes'], flow: Flow, running: readonly Re
 
 export function listGuesses(nodes: Workflow['nodes'], flow: Flow, readings: readonly Reading[]): string[] {
   const reached = findReached(nodes);
-  const running = readings.filter(({ name }) => reached.has(name));
+  const reachable = readings.filter(({ name }) => reached.has(name));
   const named = (text: string, holds: (reading: Reading, node: WorkflowNode) => unknown): string[] =>
-    line(
+    listLine(
       text,
-      running.filter((reading) => holds(reading, nodes[reading.name])).map(({ name }) => name),
+      reachable.filter((reading) => holds(reading, nodes[reading.name])).map(({ name }) => name),
     );
-  const loops = running.flatMap(({ name }) =>
+  const loops = reachable.flatMap(({ name }) =>
     (isMarked(nodes[name], 'loop') ? (nodes[name].next ?? []) : [])
       .filter(({ atMost }) => atMost !== undefined)
       .map(({ to, atMost }) => `${name} → ${to.join(' and ')} (${atMost})`),
   );
   return [
     'The chart leaves the following open. Select a node to change what is marked “Assumed”.',
-    ...line(
+    ...listLine(
       'Left out, because no path from the start leads there',
       Object.keys(nodes).filter((name) => !reached.has(name)),
     ),
@@ -94,26 +99,26 @@ export function listGuesses(nodes: Workflow['nodes'], flow: Flow, readings: read
       'Assumed to choose with equal probability',
       ({ next }) => next.length > 1 && next.some(({ p }) => p === undefined),
     ),
-    ...line(
+    ...listLine(
       'Percentages that are assumed to be no probabilities',
-      running.flatMap(({ thresholds }) => thresholds.map(quote)),
+      reachable.flatMap(({ thresholds }) => thresholds.map(quote)),
     ),
-    ...line('Loops, with the most repeats that are assumed', loops),
+    ...listLine('Loops, with the most repeats that are assumed', loops),
     ...named('No link leaves its loop, so the run is assumed to end after the last repeat', (_, node) =>
       runsOut(node),
     ),
-    ...describeArrows(nodes, flow, running),
+    ...describeArrows(nodes, flow, reachable),
     ...named('Assumed to wait for the paths that meet there', (_, { join }) => join),
     ...named('Assumed to be model calls', ({ kind }) => kind === 'call'),
     ...named('Assumed to be tools or people, without tokens', ({ kind }) => kind === 'tool'),
     ...named('Assumed to be data, tests or terminals, without work', ({ kind }) => kind === 'terminal'),
     ...named('Assumed to be stores or notes, without work', ({ kind }) => kind === 'store'),
     ...named('Assumed to run as many copies as the width', (_, { copies }) => copies),
-    ...line(
+    ...listLine(
       'Assumed to make no copies, although the label may ask for one per item',
-      listUncopied(nodes, flow, running),
+      listUncopied(nodes, flow, reachable),
     ),
-    ...(running.some(({ name }) => nodes[name].copies)
+    ...(reachable.some(({ name }) => nodes[name].copies)
       ? []
       : [
           'No node has copies, so the width changes nothing. To choose one, select it and set Fan-out to Width.',

@@ -1,4 +1,9 @@
-/** What a node of a flowchart stands for. A label that names an action is work, and one that names a thing is none. */
+/**
+ * Guesses what each node of a flowchart stands for, from its label, shape, style and position. A label that names an
+ * action is work (a model call or a tool), and one that names a thing is data. The patterns match the lower-case
+ * words of `toWords` unless they are tested on `label`; `guessKinds`, at the end, applies them.
+ */
+
 import { END, START, type WorkflowNode } from '../../engine/contract/workflow.ts';
 import { type Activity, namesModel, readActivity, readPhrase, startsWithVerb } from './activity.ts';
 import type { Chart, ChartNode } from './flowchart.ts';
@@ -35,19 +40,19 @@ const HUMAN_STEP =
 /** LangGraph's pause for a person. */
 const INTERRUPT = /\binterrupt\(/;
 
-const PRODUCT =
+const DATABASE_BRANDS =
   'redis postgres postgre_sql my_sql sqlite mongo_db neo4j chroma qdrant pinecone faiss weaviate milvus s3 kafka';
 const STORE = endsWith(`databases? db stores? storage cache memory logs? checkpointer knowledge_base
-  registry dashboard ledger telemetry ${PRODUCT}`);
-/** Unlike a store, it passes its work on. */
+  registry dashboard ledger telemetry ${DATABASE_BRANDS}`);
+/** A queue is no store, because the flow continues through it. */
 const QUEUE = /^(?:\S+ )?(?:queue|buffer)$/;
-const STORE_PRODUCT = startsWith(`${PRODUCT} prometheus grafana langfuse lang_smith`);
+const STORE_BRAND = startsWith(`${DATABASE_BRANDS} prometheus grafana langfuse lang_smith`);
 const STORE_AREA = contains(
   'storage stores? databases? persistence legend observability monitoring tracking',
 );
 const FILE_NAME = /^\S*\.(?:md|json|jsonl|ya?ml|csv|txt|pdf|html|toml|env|ipynb|db)$/i;
 
-/** These are hardly ever the name of a step. */
+/** Names of data, which are hardly ever the name of a step. */
 const DATA =
   endsWith(`inputs? outputs? results? responses? requests? quer(?:y|ies) questions? parameters? config
   configuration files? json documents? docs data datasets? artifacts? summaries reports events? chunks pdfs?`);
@@ -102,9 +107,10 @@ const CODE_STYLE = contains('tools? code det deterministic functions? util\\w* i
 
 const LLM_STYLE = contains('llms?');
 
-/** The label names a model, or the class does. */
-const isMarked = (node: ChartNode): boolean => namesModel(node) || LLM_STYLE.test(toWords(node.style));
+/** Whether the label names a language model, or the node has a style class such as "llm". */
+const isMarkedAsModel = (node: ChartNode): boolean => namesModel(node) || LLM_STYLE.test(toWords(node.style));
 
+/** Where a node stands in the chart. */
 interface Place {
   isFirst: boolean;
   isLast: boolean;
@@ -131,10 +137,10 @@ function namesData({ title, words, label }: ChartNode, place: Place): boolean {
   return isOuter && DESCRIBED.test(words) && PRODUCT_OF_STEP.test(words);
 }
 
-/** Most decisions only look at what the step before them has found. */
+/** The kind of a diamond. Most only test what the step before them has found, which is no work. */
 function guessDecision(node: ChartNode, { before, isFirst }: Place, marksModels: boolean): NodeKind {
   const { title, words, label } = node;
-  if (isMarked(node)) return 'call';
+  if (isMarkedAsModel(node)) return 'call';
   if (HUMAN_STEP.test(title) || INTERRUPT.test(label)) return QUESTION.test(label) ? 'terminal' : 'tool';
   if (TEST_IN_CODE.test(label) || FOR_EACH.test(words)) return 'terminal';
   if (QUESTION.test(label) && !JUDGE.test(title)) {
@@ -161,13 +167,13 @@ function guessNonWork(node: ChartNode, place: Place): NodeKind | undefined {
   const hasVerb = startsWithVerb(title) && !(isOuter && /^(?:return|display|show|stop) /.test(title));
   if (STORE.test(title) && !hasVerb) return 'store';
   if (place.isFirst && ((!hasVerb && ENTRY.test(title)) || REQUEST.test(title))) return 'terminal';
-  if (isMarked(node)) return undefined;
+  if (isMarkedAsModel(node)) return undefined;
   const isAgent = / agent$/.test(title);
   if (isOuter && place.isDrawnAsData && !isAgent) return 'terminal';
   if (hasVerb || isAgent) return undefined;
   if (node.shape === 'data' && place.isDrawnAsData) return 'terminal';
   if (namesData(node, place)) return 'terminal';
-  if (STORE_PRODUCT.test(title) || STORE_AREA.test(area)) return place.isLast ? 'store' : 'tool';
+  if (STORE_BRAND.test(title) || STORE_AREA.test(area)) return place.isLast ? 'store' : 'tool';
   return undefined;
 }
 
@@ -175,12 +181,12 @@ function guessNonWork(node: ChartNode, place: Place): NodeKind | undefined {
 function readOwnActivity(node: ChartNode): Activity | undefined {
   const style = toWords(node.style);
   if (HUMAN_STEP.test(node.title) || INTERRUPT.test(node.label)) return 'code';
-  if (isMarked(node)) return 'model';
+  if (isMarkedAsModel(node)) return 'model';
   if (CODE_STYLE.test(style)) return 'code';
   return MODEL_STYLE.test(style) && !/\btools?$/.test(node.title) ? 'model' : readActivity(node);
 }
 
-/** What the steps that are drawn like this one have in common, unless all steps are drawn so. */
+/** The activity that the steps with this node's style agree on. A style that all steps have says nothing. */
 function readPeers(node: ChartNode, steps: readonly ChartNode[]): Activity | undefined {
   const peers = steps.filter(({ style }) => style === node.style);
   if (node.style === '' || peers.length === steps.length) return undefined;
@@ -189,7 +195,7 @@ function readPeers(node: ChartNode, steps: readonly ChartNode[]): Activity | und
 }
 
 /** An author who names the model on several steps would have named it on the others too. */
-const marksModelCalls = (nodes: readonly ChartNode[]): boolean => nodes.filter(isMarked).length > 1;
+const marksModelCalls = (nodes: readonly ChartNode[]): boolean => nodes.filter(isMarkedAsModel).length > 1;
 
 /** The label decides if it can, then the author's styles and subgraphs, and then the rest of the chart. */
 function callsModel(node: ChartNode, { before }: Place, steps: readonly ChartNode[]): boolean {

@@ -1,4 +1,9 @@
-/** Guesses whether a node takes one of its arrows or all of them. */
+/**
+ * Guesses whether a node of a flowchart takes one of its outgoing arrows or all of them, and writes that as workflow
+ * branches. `guessRouting`, at the end, tries the cases in order. `own` is always a list of one node's outgoing
+ * links.
+ */
+
 import { group, sum } from 'd3';
 import { type Branch, END, MAX_NAME_LENGTH, START } from '../../engine/contract/workflow.ts';
 import { type Link, plainLink } from './diagram.ts';
@@ -69,7 +74,10 @@ function endsRun({ links, nodes, kinds }: Context, { target, arrowheads }: Link)
   );
 }
 
-/** A link to a store after which no model is called, or a faint one beside a solid arrow that neither decides nor returns. */
+/**
+ * Whether a link is taken in addition to the main flow. That is a link to a store after which no model is called, or
+ * a dotted or undirected link beside a solid arrow, unless it has a condition, ends the run or loops back.
+ */
 function isSideEffect(context: Context, link: Link, own: readonly Link[], node: ChartNode): boolean {
   if (link.target === END || isConditional(link) || endsRun(context, link)) return false;
   const after = [...reachableAlong(context.links, [link.target])];
@@ -91,7 +99,10 @@ function meetAtMerger({ nodes, links }: Context, own: readonly Link[]): boolean 
   return MERGER_NAME.test(nodes.get(meeting ?? END)?.words ?? '');
 }
 
-/** The links to nodes that only this one calls and that return to it, if one other link then goes on. */
+/**
+ * The links that act as subroutine calls: their targets are reached only from this node and return to it. Returns
+ * none unless exactly one other link continues the flow.
+ */
 function findCalls({ links, kinds }: Context, own: readonly Link[], { words, takes }: ChartNode): Link[] {
   const labels = new Set(own.map(({ label }) => label).filter(Boolean));
   const others = links.filter((link) => !own.includes(link));
@@ -105,11 +116,11 @@ function findCalls({ links, kinds }: Context, own: readonly Link[], { words, tak
   );
   // "Task 1" to "Task N" are the parts of one job.
   const numbered = own.filter(({ label }) => NUMBERED.test(label));
-  const isDealt =
+  const areNumberedParts =
     numbered.length > 1 && new Set(numbered.map(({ label }) => label.replace(NUMBERED, ''))).size === 1;
   if (
     takes ||
-    (labels.size > 1 && !isDialogue && !isDealt) ||
+    (labels.size > 1 && !isDialogue && !areNumberedParts) ||
     own.some(isConditional) ||
     ROUTER_NAME.test(words)
   )
@@ -118,9 +129,12 @@ function findCalls({ links, kinds }: Context, own: readonly Link[], { words, tak
   const calls = own.filter(({ source, target }) => {
     const onward = others.filter((link) => link.source === target);
     // A dotted arrow back, beside a solid one that goes on, is a loop and no return.
-    const isAside = onward.some((link) => link.target !== source && !link.isDotted && isConditional(link));
+    const continuesElsewhere = onward.some(
+      (link) => link.target !== source && !link.isDotted && isConditional(link),
+    );
     return (
-      !earlier.has(target) && onward.some((link) => link.target === source && !(link.isDotted && isAside))
+      !earlier.has(target) &&
+      onward.some((link) => link.target === source && !(link.isDotted && continuesElsewhere))
     );
   });
   // An agent chooses among its workers, and decides whether to use its tools.
@@ -137,7 +151,7 @@ function findCalls({ links, kinds }: Context, own: readonly Link[], { words, tak
 const entersParallelArea = ({ nodes }: Context, own: readonly Link[]): boolean =>
   own.every(({ target }) => PARALLEL.test(nodes.get(target)?.area ?? ''));
 
-/** The strongest sign decides. */
+/** Whether one of the links is taken or all. The signs are tested from the strongest to the weakest. */
 function guessTaken(context: Context, own: readonly Link[], { words, takes }: ChartNode): 'one' | 'all' {
   const looping = own.filter((link) => loopsBack(context, link));
   if (own.some((link) => isConditional(link) || link.target === END)) return 'one';
@@ -216,7 +230,10 @@ function createBranches(
   };
 }
 
-/** In "Test -->|fails| Fix -->|retry| Test", the first label is an exception, and the second only follows from it. */
+/**
+ * Whether a node's only arrow is taken just in an exceptional case. In "Test -->|fails| Fix -->|retry| Test" that
+ * holds for "fails", but not for "retry", whose node is itself only reached under a condition.
+ */
 function isException({ nodes, links }: Context, { source, label }: Link): boolean {
   const { shape, takes } = nodes.get(source) ?? {};
   if (!EXCEPTION.test(toWords(label))) return false;
@@ -240,7 +257,10 @@ function routeOneWay(context: Context, own: readonly Link[], main: readonly Link
 const hasAlternatives = ({ shape }: ChartNode, links: readonly Link[]): boolean =>
   shape === 'junction' || new Set(links.map(({ label }) => label)).size > 1;
 
-/** People also write "__start__" by hand, and then label solid arrows or let them end the run. */
+/**
+ * Whether the node's arrows follow LangGraph's conventions. A hand-written chart may also have "__start__", but it
+ * labels solid arrows or lets them end the run.
+ */
 function isExported({ isLangGraph }: Context, own: readonly Link[], { takes }: ChartNode): boolean {
   if (!isLangGraph || takes) return false;
   return own.some(({ isDotted }) => isDotted) || own.every(({ label, target }) => !label && target !== END);

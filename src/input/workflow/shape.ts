@@ -1,10 +1,14 @@
-/** What importers need to turn a directed graph into a workflow that the engine accepts. */
+/**
+ * Graph algorithms for workflow importers: unique node names, reachability, and the choice of branches that bound
+ * loops.
+ */
+
 import { least, rollup } from 'd3';
 import { END, START } from '../../engine/contract/workflow.ts';
 
 const MAX_NAME_LENGTH = 56;
 
-/** For each node, the targets of each of its branches. */
+/** For each node, the targets of each of its branches. A branch is identified by its array of targets. */
 export type Successors = ReadonlyMap<string, readonly (readonly string[])[]>;
 
 /** Returns a function that shortens a name, and numbers it if it is reserved or already taken. */
@@ -69,9 +73,10 @@ function findFinishers(successors: Successors, skipped: ReadonlySet<readonly str
 }
 
 /**
- * Branches that together lie on every cycle, and so can carry the bounds. A node whose bounded branch has run out
- * keeps a way to the end, unless its loop has none. Nodes that decide whether to leave their loop come first,
- * because a program counts its rounds there. Next come the latest nodes. `stated` are known to carry a bound.
+ * Chooses the branches that get a repeat limit, so that every cycle has one. A node keeps a path to the end for when
+ * its limit is reached, unless its loop has no exit at all. Nodes that decide whether to leave their loop are
+ * preferred, because a program counts its rounds there, and then later nodes. `stated` are branches that the chart
+ * itself limits.
  */
 export function findLoopBranches(
   successors: Successors,

@@ -19,7 +19,7 @@ import { goesBack, reachableAlong } from './shape.ts';
 import { LOOP_LIMIT, REPEAT_LIMIT, toWords } from './vocabulary.ts';
 import { boundLoops, findJoins, findReached, listEntryCandidates, listTargets, mapNodes } from './wiring.ts';
 
-const marked = (node: WorkflowNode, key: AssumableField, isAssumed: boolean): WorkflowNode =>
+const markAssumed = (node: WorkflowNode, key: AssumableField, isAssumed: boolean): WorkflowNode =>
   isAssumed ? { ...node, assumed: [...(node.assumed ?? []), key] } : node;
 
 function describeWork(kind: NodeKind, { isWide }: ChartNode): WorkflowNode {
@@ -29,7 +29,7 @@ function describeWork(kind: NodeKind, { isWide }: ChartNode): WorkflowNode {
     kind === 'tool'
       ? { tool: true, ...ASSUMED_TIME, assumed: ['kind', 'seconds'] }
       : { ...ASSUMED_TOKENS, ...ASSUMED_TIME, assumed: ['kind', 'seconds', 'input', 'output'] };
-  return isWide ? marked({ copies: 'width', ...work }, 'copies', true) : work;
+  return isWide ? markAssumed({ copies: 'width', ...work }, 'copies', true) : work;
 }
 
 /** The links that may or may not start their target. A link without one arrowhead may also run backwards. */
@@ -54,13 +54,13 @@ function createNode(
 ): WorkflowNode {
   const optional = [...new Set(links.filter(({ source }) => source === name).map(({ target }) => target))];
   let created: WorkflowNode = { ...(name !== START && describeWork(kind, node)), next };
-  created = marked(created, 'next', next.length > 1 && next.some(({ p }) => p === undefined));
-  created = marked(
+  created = markAssumed(created, 'next', next.length > 1 && next.some(({ p }) => p === undefined));
+  created = markAssumed(
     created,
     'routing',
     guess !== undefined || (sideEffects.length > 0 && listTargets(created).length > 1),
   );
-  return optional.length > 0 ? marked({ ...created, optional }, 'optional', true) : created;
+  return optional.length > 0 ? markAssumed({ ...created, optional }, 'optional', true) : created;
 }
 
 /** A limit such as "max 5 steps" on the way from `first` back to `name`. One inside another loop belongs to that. */
@@ -76,7 +76,10 @@ function findLoopLimit({ nodes, links }: Chart, name: string, first: readonly st
   return undefined;
 }
 
-/** A label such as "retry, max 3", on the branch, on its node or further round the loop, replaces the assumed bound. */
+/**
+ * Replaces the assumed repeat limit of a node's loops with one that a label states, such as "retry, max 3", on the
+ * branch, on the node or further round the loop.
+ */
 function withStatedBounds(chart: Chart, name: string, { next = [], ...node }: WorkflowNode): WorkflowNode {
   const { nodes, links } = chart;
   const onward = links.filter(({ source }) => source !== name);
@@ -136,7 +139,7 @@ export function createSkeleton(chart: Chart, warnings: string[]): Workflow {
   );
   const nodes = mapNodes(bounded, (node, name) => {
     const joined = { ...withStatedBounds(chart, name, node), join: joins.get(name) };
-    return marked(marked(joined, 'join', joins.has(name)), 'entry', entries.includes(name));
+    return markAssumed(markAssumed(joined, 'join', joins.has(name)), 'entry', entries.includes(name));
   });
   warnings.unshift(...listGuesses(nodes, flow, readings));
   return { schedule: 'steps', joins: 'inclusive', nodes };

@@ -1,8 +1,13 @@
-/** What the words of a label suggest. All of it is a guess, which the import reports. */
+/**
+ * The word patterns by which a flowchart import guesses what nodes and arrows mean. Most are matched against
+ * `toWords(label)`.
+ */
 
+/** A pattern for any of these alternatives, which are separated by spaces. "_" stands for a space within one. */
 export const anyOf = (words: string): string =>
   `(?:${words.trim().split(/\s+/).join('|').replaceAll('_', ' ')})`;
 export const isExactly = (pattern: string): RegExp => new RegExp(`^(?:${pattern})$`);
+/** Matches a text that has one of these alternatives as whole words. */
 export const contains = (words: string): RegExp => new RegExp(`(?:^| )${anyOf(words)}(?: |$)`);
 
 /** Lower-case words with single spaces, from "🚀 Start!", "web_search" or "WebSearch". */

@@ -38,13 +38,15 @@ export function listEntryCandidates(nodes: Nodes): string[] {
   return candidates.length > 1 ? candidates : [];
 }
 
-/** The branches of a node that takes its looping arrows once, and the others when they have returned. */
+/** The branches of a node that goes to `looping` on its first visit, and to `leaving` on its next. */
 export const goRoundOnce = (looping: readonly string[], leaving: readonly string[]): Branch[] => [
   { to: looping, p: 1, atMost: 1 },
   { to: leaving, p: 0 },
 ];
 
-/** Bounds each cycle that has no bound yet, at the branches with the targets `stated` if it has one. */
+/**
+ * Gives each cycle without a repeat limit the assumed one. The branches whose targets are in `stated` are used first.
+ */
 export function boundLoops(nodes: Nodes, stated?: readonly (readonly string[])[]): Nodes {
   const loops = findLoopBranches(successorsOf(nodes, isUnbounded), stated);
   return mapNodes(nodes, (node) => {
@@ -61,7 +63,10 @@ export function boundLoops(nodes: Nodes, stated?: readonly (readonly string[])[]
 /** Whether a run can stop at this node because all of its branches have reached their bounds. */
 export const runsOut = ({ next = [] }: WorkflowNode): boolean => next.length > 0 && !next.some(isUnbounded);
 
-/** For each node at which paths from one fork meet, its predecessors on them. They suit inclusive joins only. */
+/**
+ * For each node at which parallel paths from one fork meet, its predecessors on those paths. They are meant for
+ * inclusive joins, which wait only for the paths that were started.
+ */
 export function findJoins(nodes: Nodes): Map<string, string[]> {
   const forward = successorsOf(nodes, isUnbounded);
   const later = new Map(Array.from(forward.keys(), (name) => [name, reachableFrom(forward, [name])]));

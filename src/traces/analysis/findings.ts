@@ -1,3 +1,8 @@
+/**
+ * The findings that are shown for one trace, such as its critical path. Each has a function here, and `listFindings`
+ * lists them.
+ */
+
 import { formatDuration, formatInteger, formatShare, UNKNOWN } from '../display.ts';
 import { totalLength, union } from '../intervals.ts';
 import { RETRY_SPAN_NAME, type Span, type Step, type Trace } from '../model.ts';
@@ -103,13 +108,17 @@ function callSignature({ name, input }: Span): string {
   ]);
 }
 
-/** A hash of the words in any order. It rules out most repeats at a fraction of the cost of parsing. */
+/**
+ * A hash of a tool's input that ignores the order of its words: the sum of the squared hashes of the words. Only
+ * inputs with equal hashes need to be parsed and compared.
+ */
 function wordHash({ input }: Span): number {
   const text = typeof input === 'string' ? input : JSON.stringify(input);
   let sum = 0;
   let word = 0;
   for (let at = 0; at < text.length; at++) {
     const code = text.charCodeAt(at);
+    // The digits, and "A" to "z".
     const isInWord = (code >= 0x30 && code <= 0x39) || (code >= 0x41 && code <= 0x7a);
     if (!isInWord) sum = (sum + Math.imul(word, word)) | 0;
     word = isInWord ? (Math.imul(word, 31) + code) | 0 : 0;
@@ -117,6 +126,7 @@ function wordHash({ input }: Span): number {
   return (sum + word) >> 1;
 }
 
+/** The groups of two or more indices that have the same key. */
 function duplicatesBy(indices: readonly number[], keyOf: (index: number) => unknown): number[][] {
   const firsts = new Map<unknown, number>();
   const groups = new Map<number, number[]>();

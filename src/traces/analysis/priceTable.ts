@@ -13,7 +13,7 @@ const LOCAL_PROVIDER =
 const LOCAL_SERVER = /:(?:11434|1234)(?:\/|$)/;
 /** Ollama forwards models with this tag to its paid service. */
 const CLOUD_TAG = /[:-]cloud$/;
-/** A tag such as ":8b" marks a download, which the table would take for its hosted namesake. */
+/** A tag such as ":8b" marks a downloaded model, to which the price of the hosted model of that name does not apply. */
 const DOWNLOAD_TAG = /:(?:latest|e?[\d.x]+[bm])(?:-|$)/i;
 /** Frameworks, routers and OpenAI's client record their own name, whoever serves the model. */
 const CLIENT =
@@ -22,6 +22,7 @@ const CLIENT =
 const PROPRIETARY_MODEL = /^(?:gpt-(?!oss)|o\d|claude|gemini|grok)/i;
 const FREE: ModelPrice = { input_mtok: 0, output_mtok: 0 };
 
+/** Caches `matchModel` by provider, server and model. */
 const matches = new Map<string, PriceCalculation | 'local' | null>();
 
 function findModel(model: string, providerId?: string): PriceCalculation | null {
@@ -49,7 +50,10 @@ function splitPrefix(name: string): Route | undefined {
   return isProvider ? { provider, model } : undefined;
 }
 
-/** The most reliable first. A domain that the table does not know may be a proxy, so it comes last. */
+/**
+ * The providers that a call names, by its server's domain, its provider field or a prefix of its model, the most
+ * reliable first. A domain that the table does not know may be a proxy, so it comes last.
+ */
 function listRoutes({ model, provider, server }: PriceQuery): Route[] {
   const host = server?.replace(/^\w+:\/\//, '').split(/[:/]/, 1)[0];
   const domain = host?.split('.').slice(-2).join('.');
@@ -59,6 +63,7 @@ function listRoutes({ model, provider, server }: PriceQuery): Route[] {
   return findProviderId(domain) ? [route, ...named] : [...named, route];
 }
 
+/** The table's entry for a call, "local" if it ran on the user's hardware, or null if its price is unknown. */
 function matchModel(query: PriceQuery): PriceCalculation | 'local' | null {
   const routes = listRoutes(query);
   if (CLOUD_TAG.test(query.model)) return null;
@@ -83,6 +88,7 @@ function findPrices(query: PriceQuery): ModelPrice | undefined {
   if (!match || !Array.isArray(match.model.prices)) return match?.model_price;
   // A call without a time gets a fixed one, so that a trace costs the same whenever it is opened.
   const timestamp = new Date(calledAt ? 1000 * calledAt : `${PRICE_TABLE.date}T12:00:00Z`);
+  // Evaluate the matched model's dated prices through a provider that holds only that model.
   const only = { ...match.provider, models: [{ ...match.model, match: { equals: match.model.id } }] };
   return calcPrice({}, match.model.id, { provider: only, timestamp })?.model_price;
 }

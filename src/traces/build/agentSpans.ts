@@ -4,7 +4,7 @@ import type { Agents } from './owners.ts';
 import { isTurn } from './participants.ts';
 import { createSpan, type SpanTree } from './tree.ts';
 
-/** A plain span with calls below it, at which another agent takes over, is a run of that agent. */
+/** Turns a span of kind "other" into an agent span if it has calls below it and another owner than its parent. */
 function promoteWrappers(spans: readonly Span[], { owners }: Agents): void {
   const hasTurns = new Uint8Array(spans.length);
   for (let index = spans.length - 1; index >= 0; index--) {
@@ -30,7 +30,10 @@ function findHostTools(spans: readonly Span[], { owners }: Agents): Int32Array {
   return hosts;
 }
 
-/** Without a span around them, each of a helper's calls would count as a delegation. Replaces `agents.owners`. */
+/**
+ * Where an agent's calls run directly in another agent's tool, inserts an agent span around them; otherwise each call
+ * would count as a delegation. Returns the new tree, and replaces `agents.owners` to match its indices.
+ */
 export function addAgentSpans(tree: SpanTree, agents: Agents): SpanTree {
   promoteWrappers(tree.spans, agents);
   const hosts = findHostTools(tree.spans, agents);
@@ -43,7 +46,9 @@ export function addAgentSpans(tree: SpanTree, agents: Agents): SpanTree {
     result.records.push(record);
     return result.spans.push(span) - 1;
   };
+  // By index in the old tree, the index in the new one.
   const positions: number[] = [];
+  // By tool and agent, the index of the inserted span.
   const runs = new Map<string, number>();
   for (const [index, span] of tree.spans.entries()) {
     const host = hosts[index];

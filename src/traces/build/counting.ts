@@ -1,4 +1,8 @@
-/** Makes sure that each model call and each tool call is counted once. */
+/**
+ * Makes sure that each model call and each tool call is counted once, although several instrumentation libraries may
+ * have recorded it: nested, side by side ("twins") or in separate traces.
+ */
+
 import type { Span, SpanRecord, TraceRecord } from '../model.ts';
 import type { Warnings } from '../warnings.ts';
 import { CLOCK_TOLERANCE } from './sequence.ts';
@@ -11,6 +15,7 @@ const TWIN_WARNING = 'Model calls recorded by two instrumentations and counted o
 const TOOL_REQUEST_PART =
   /"type":\s*"(?:tool[_-](?:call|use)|function_call)"|"tool_calls":\s*\[\s*\{|"function_?[cC]all":\s*\{/;
 
+/** Fills the gaps of `kept` from `copy`, and turns `copy` into a span that is not counted. */
 function mergeInto(kept: Span, copy: Span): void {
   kept.usage ??= copy.usage;
   kept.cost ??= copy.cost;
@@ -35,9 +40,10 @@ function isLaterCall({ spans, records }: SpanTree, outer: number, inner: number)
   return isSameLibrary && Boolean(a.usage?.input) && (a.usage?.input ?? 0) < (b.usage?.input ?? 0);
 }
 
-/** A model span around other model spans is a wrapper, unless a tool or agent lies between. */
+/** Counts only the innermost of nested model spans. The outer one is a wrapper, unless a tool or agent lies between. */
 export function unwrapNestedCalls(tree: SpanTree): void {
   const { spans } = tree;
+  // By span: how many model calls it holds, and one of them. Children come after parents, so the loop goes upwards.
   const callsBelow = new Int32Array(spans.length);
   const innerCall = new Int32Array(spans.length);
   for (let index = spans.length - 1; index >= 0; index--) {

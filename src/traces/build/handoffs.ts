@@ -1,3 +1,8 @@
+/**
+ * Finds the handoffs of a trace: delegations and their results between a caller and its helper, and messages between
+ * participants that take turns.
+ */
+
 import type { Handoff, Participant, Span } from '../model.ts';
 import { addKnown } from '../usage.ts';
 import type { Invocation } from './invocations.ts';
@@ -10,6 +15,7 @@ const lastCall = (spans: readonly Span[], { turns, span }: Invocation): number =
 const outputSpan = (spans: readonly Span[], invocation: Invocation): number =>
   spans[invocation.span].output ? invocation.span : lastCall(spans, invocation);
 
+/** The request that started an invocation and, unless it is a transfer or unfinished, the result that it returned. */
 function delegations(spans: readonly Span[], invocation: Invocation): Handoff[] {
   const { caller, participant, start, end, tokens, inferred, span } = invocation;
   if (!caller) return [];
@@ -63,9 +69,11 @@ function turnTaking(
   const hasOneAgent =
     new Set(peers.map(({ participant }) => participant).filter((index) => !participants[index].human))
       .size === 1;
+  // By participant, the latest handoffs to it. The tokens of the invocation that follows are attributed to them.
   const lastReceived = new Map<number, Handoff[]>();
   const predecessors = findPredecessors(peers);
   for (const [index, peer] of peers.entries()) {
+    // An invocation that names its recipient has already sent its handoff, at the end of this loop.
     const senders = predecessors[index].filter(
       ({ participant, to }) => participant !== peer.participant && !indexOf.has(to),
     );

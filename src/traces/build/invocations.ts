@@ -1,3 +1,8 @@
+/**
+ * Groups the spans of a trace into invocations, and finds which invocation started which. Spans are referred to by
+ * their index.
+ */
+
 import type { Span } from '../model.ts';
 import { addKnown, totalTokens } from '../usage.ts';
 import { isTurn } from './participants.ts';
@@ -12,22 +17,26 @@ export interface Invocation {
   participant: number;
   start: number;
   end: number;
-  /** In order of their start. */
+  /** Its model calls, tool calls and messages, in order of their start. */
   turns: number[];
   tokens: number | null;
   caller?: Invocation;
   /** The caller's tool span that started it, or -1. */
   tool: number;
+  /** Its caller was inferred from timing, and not from the nesting of spans. */
   inferred: boolean;
-  /** The id of the participant to which it says that it hands off. */
+  /** The id of the participant to which it hands off, if one of its spans records that. */
   to?: string;
-  /** The span that says so. */
+  /** The span that records that handoff. */
   transfer?: number;
   /** The caller passed control to it permanently, and expects no result. */
   isTransfer: boolean;
 }
 
-/** Whether the helper ran within this tool span of `owner`, which either names it or is mostly filled by it. */
+/**
+ * Whether this tool span of `owner` may have started `helper`: the helper ran within it, and the tool either has the
+ * helper's name or spent most of its time on it.
+ */
 function mayHaveCalled(owner: Invocation, tool: Span, helper: Invocation, helperName?: string): boolean {
   const endsOutside = tool.end + CLOCK_TOLERANCE < helper.end || tool.end <= helper.start;
   if (tool.participant === helper.participant || endsOutside) return false;

@@ -27,8 +27,8 @@ export function findEnclosingTools(spans: readonly Span[]): Int32Array {
   return tools;
 }
 
-/** A name on every model call is a default too, if several agent spans have other names and none has this one. */
-function findSharedName(records: readonly SpanRecord[]): string | undefined {
+/** A name that every model call has, although the trace has several agent spans and none has that name. */
+function findDefaultName(records: readonly SpanRecord[]): string | undefined {
   const name = records.find(({ kind }) => kind === 'llm')?.agent;
   if (!name || records.some(({ kind, agent }) => kind === 'llm' && agent !== name)) return undefined;
   const agents = new Set(records.flatMap(({ kind, agent }) => (kind === 'agent' && agent ? agent : [])));
@@ -81,13 +81,13 @@ function findWrapperName(records: readonly SpanRecord[], warnings: Warnings): st
   return undefined;
 }
 
-/** The nearest agent named at or above each span. */
+/** Fills `agents.owners` with the nearest agent that is named at or above each span. */
 function findStatedAgents(tree: SpanTree, agents: Agents, warnings: Warnings): void {
   const { spans, records } = tree;
   const nestedGraphs = findNestedGraphs(tree);
   const { owners, names, sources } = agents;
   const namesakes = findNamesakes(records);
-  const sharedName = findSharedName(records);
+  const defaultName = findDefaultName(records);
   const wrapperName = findWrapperName(records, warnings);
   // The name that each span states or inherits. It differs from the owner for namesakes and nested graphs.
   const statedNames: Owners = [];
@@ -119,7 +119,7 @@ function findStatedAgents(tree: SpanTree, agents: Agents, warnings: Warnings): v
       continue;
     }
     // A default name does not replace an inherited owner.
-    const isDefault = kind !== 'agent' && agentSource && (agent === sharedName || DEFAULT_NAME.test(agent));
+    const isDefault = kind !== 'agent' && agentSource && (agent === defaultName || DEFAULT_NAME.test(agent));
     if (isDefault && owners[index]) continue;
     owners[index] = agent;
     statedNames[index] = agent;
@@ -128,7 +128,7 @@ function findStatedAgents(tree: SpanTree, agents: Agents, warnings: Warnings): v
   }
 }
 
-/** Calls outside any named agent go by weaker clues, such as their LangGraph node. */
+/** Assigns the calls outside any named agent by weaker clues, such as their LangGraph node. */
 function addFallbackAgents({ spans, records }: SpanTree, { owners, sources }: Agents): void {
   const enclosingTool = findEnclosingTools(spans);
   for (const [index, { kind, parent }] of spans.entries()) {

@@ -6,6 +6,7 @@ import type { SpanTree } from './tree.ts';
 
 export const UNNAMED = 'Unnamed agent';
 
+/** A turn is something that a participant does itself, such as a model call, a tool call or a message. */
 export const isTurn = ({ kind }: Span): boolean => kind !== 'agent' && kind !== 'other';
 
 /**
@@ -16,6 +17,7 @@ function adoptUnownedCalls(spans: readonly Span[], byStart: readonly number[], o
   const enclosingTool = findEnclosingTools(spans);
   const calls = byStart.filter((index) => spans[index].kind === 'llm' && enclosingTool[index] < 0);
   const allNamed = calls.length > 0 && calls.every((index) => owners[index]);
+  // By enclosing tool, the owner of the latest model call in it. The key -1 stands for the top level.
   const callers = new Map([[-1, allNamed ? owners[calls[0]] : UNNAMED]]);
   for (const index of byStart) {
     const tool = enclosingTool[index];
@@ -25,7 +27,9 @@ function adoptUnownedCalls(spans: readonly Span[], byStart: readonly number[], o
   }
 }
 
-/** The spans that show somebody at work. In a trace without calls, the innermost agent spans stand in. */
+/**
+ * The spans whose owners become participants: turns and spans with usage or, without any turns, the innermost agents.
+ */
 function activeSpans(spans: readonly Span[], byStart: readonly number[], owners: Owners): number[] {
   if (spans.some(isTurn)) return byStart.filter((index) => isTurn(spans[index]) || spans[index].usage);
   const wrappers = new Set<number>();

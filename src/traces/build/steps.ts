@@ -13,6 +13,7 @@ interface Item extends Interval {
   span: number;
   children?: Item[];
   parent?: Item;
+  /** The items of the same parent that it directly follows. */
   after: readonly Item[];
   /** The steps that must end before it starts. */
   needs: readonly number[];
@@ -36,7 +37,7 @@ function firstNestedStart(spans: readonly Span[]): Float64Array {
   return starts;
 }
 
-/** Nests steps in their invocations, and invocations in their callers. */
+/** Nests steps in their invocations, and invocations in their callers. Returns the items of the top level. */
 function buildItems(spans: readonly Span[], invocations: readonly Invocation[]): Item[] {
   const workEnds = firstNestedStart(spans);
   for (const { tool, start } of invocations) if (tool >= 0) workEnds[tool] = Math.min(workEnds[tool], start);
@@ -47,7 +48,9 @@ function buildItems(spans: readonly Span[], invocations: readonly Invocation[]):
     const { span, start, end, turns, caller } = invocation;
     const children = listOf(invocation);
     listOf(caller).push({ span, start, end, children, after: [], needs: [], last: -1 });
-    for (const turn of turns.length > 0 || callers.has(invocation) ? turns : [span]) {
+    // An invocation without turns or helpers is itself one step.
+    const stepSpans = turns.length > 0 || callers.has(invocation) ? turns : [span];
+    for (const turn of stepSpans) {
       const own = spans[turn];
       children.push({
         span: turn,
@@ -67,8 +70,8 @@ function buildItems(spans: readonly Span[], invocations: readonly Invocation[]):
 }
 
 /**
- * Splits a trace into steps and infers their dependencies. Iterative, because agents can nest to any depth.
- * What starts from a call's time in `toolStarts` follows that call, even if the call has not ended.
+ * Splits a trace into steps and infers their dependencies from nesting and timing. `toolStarts` gives, for a streamed
+ * model call, when the tools that it requested start: they follow it, even if it has not ended by then.
  */
 export function findSteps(
   spans: readonly Span[],
@@ -76,6 +79,8 @@ export function findSteps(
   toolStarts: ReadonlyMap<Span, number>,
 ): Step[] {
   const steps: Step[] = [];
+  // A depth-first walk without recursion, because agents can nest to any depth. An invocation is visited again, with
+  // `leaving` set, after its children.
   const stack: [item: Item, leaving: boolean][] = [];
   const schedule = (items: readonly Item[], parent?: Item): void => {
     const sorted = items.toSorted((a, b) => a.start - b.start || a.end - b.end);

@@ -4,13 +4,16 @@ import { cachedTokens, includeCache, totalTokens } from '../usage.ts';
 import type { Warnings } from '../warnings.ts';
 import type { SpanTree } from './tree.ts';
 
-/** If one call shows that a library reports a model's cache beside the input, so do its other calls. */
+/**
+ * Some libraries report cached tokens separately from the input tokens. If one call of a library and model shows
+ * that, adds the cached tokens to the input of all of its calls.
+ */
 export function addCacheToInput({ spans, records }: SpanTree): void {
   const reporter = ({ scope, model }: SpanRecord): string => `${scope} ${model}`;
-  const beside = new Set(records.filter(({ cacheBeside }) => cacheBeside).map(reporter));
-  if (beside.size === 0) return;
+  const separateReporters = new Set(records.filter(({ cacheBeside }) => cacheBeside).map(reporter));
+  if (separateReporters.size === 0) return;
   for (const [index, span] of spans.entries())
-    if (span.usage && cachedTokens(span.usage) > 0 && beside.has(reporter(records[index])))
+    if (span.usage && cachedTokens(span.usage) > 0 && separateReporters.has(reporter(records[index])))
       span.usage = includeCache(span.usage);
 }
 
@@ -49,7 +52,10 @@ function warnOfMissingUsage(spans: readonly Span[], warnings: Warnings): void {
   }
 }
 
-/** For each span, and for the whole run after the last: the total weight below it, and whether a cost is there. */
+/**
+ * For each span, the total weight of the spans below it, and whether any has a cost. The extra last entry is for the
+ * whole run.
+ */
 function sumBelow(
   spans: readonly Span[],
   weights: readonly number[],

@@ -1,4 +1,8 @@
-/** Reads runs that repeat tasks as attempts. */
+/**
+ * Converts scored traces to attempts (a task, a model and whether it succeeded), the form that `input/attempts` reads
+ * from tables.
+ */
+
 import type { Doubt } from '../../input/attempts/columns.ts';
 import { type AttemptColumns, NO_COLUMN } from '../../input/attempts/names.ts';
 import {
@@ -12,11 +16,14 @@ import { type GroupReport, splitRuns } from './report.ts';
 import { attributeOf, type Run } from './runs.ts';
 import { parseScore } from './scores.ts';
 
-/** The attributes of an Inspect log under which attempts are no repeats of each other. */
+/** The attributes of an Inspect log that define a system. Runs that differ in one are not repeats of each other. */
 const SETTING =
   /^inspect\.(?:model|task|solver)$|^(?:task|solver)_args\.(?!.*(?:seed|epochs|limit)$)|^generate_config\.(?:temperature|top_[pk]|max_tokens|reasoning_\w+|effort|system_message)$/;
 
-/** Each group is one model. Ungrouped runs are separated by the models that they call. */
+/**
+ * The name of each run's group, which becomes the attempt's model. Ungrouped runs are separated by the models that
+ * they call.
+ */
 function nameGroups({ runs, grouping }: GroupReport): Map<Run, string> {
   const called = runs.filter(({ row }) => row.models.length > 0);
   const byModel = splitRuns(called, 'model');

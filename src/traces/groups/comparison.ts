@@ -26,6 +26,7 @@ const RESOURCES = [
   ['seconds', 'time'],
 ] as const;
 
+/** The sign of a difference if its interval excludes zero and it rests on enough runs, and otherwise 0. */
 function direction(difference: Difference): -1 | 0 | 1 {
   if (difference.n < MIN_SAMPLE) return 0;
   if ((difference.low ?? 0) > 0) return 1;
@@ -52,7 +53,10 @@ function describeScores({ mean, low, high, n, paired, means }: Difference, isSha
   return `${first} against ${second}: ${signed(mean)}${isShare ? ' points' : ''}${interval}, ${method}.`;
 }
 
-/** `isShare` says that all scores lie between 0 and 1. */
+/**
+ * Compares a group of runs with the baseline, in figures and in a sentence. `isShare` says that all scores lie
+ * between 0 and 1.
+ */
 export function compareGroups(
   group: RunGroup,
   baseline: RunGroup,

@@ -35,21 +35,27 @@ function tableOfMeasurements(measurements: readonly Measurement[]): CellTable {
   return tableOfRecords([...rows.values()]);
 }
 
+/**
+ * Reads the input files of Extra-P, a performance modelling tool. In its text format, PARAMETER names the parameters,
+ * POINTS lists their values, and each REGION or METRIC line is followed by one DATA line of repeats per point.
+ */
 export const extraP: Tool = {
   readText(lines) {
     if (!['PARAMETER', 'POINTS', 'DATA'].every((keyword) => lines.some((line) => line.startsWith(keyword))))
       return null;
-    const [parameters, coordinates]: string[][] = [[], []];
+    const parameters: string[] = [];
+    // One value per parameter for the first point, then for the second, and so on.
+    const coordinates: string[] = [];
     const measurements: Measurement[] = [];
     const section: { region?: string; metric?: string } = {};
-    let next = 0;
+    let pointIndex = 0;
     const checkComplete = (line: number): void => {
       const expected = coordinates.length / parameters.length;
-      if (next > 0 && next !== expected)
+      if (pointIndex > 0 && pointIndex !== expected)
         throw new RangeError(
-          `line ${line}: ${next} DATA lines end here; expected ${expected}, one for each point`,
+          `line ${line}: ${pointIndex} DATA lines end here; expected ${expected}, one for each point`,
         );
-      next = 0;
+      pointIndex = 0;
     };
     for (const [i, text] of lines.entries()) {
       const [keyword, ...words] = text.trim().split(/\s+/);
@@ -62,7 +68,7 @@ export const extraP: Tool = {
       if (keyword !== 'DATA') continue;
       const point = parameters.map((name, j): [string, string] => [
         name,
-        coordinates[next * parameters.length + j],
+        coordinates[pointIndex * parameters.length + j],
       ]);
       measurements.push({
         line: i + 1,
@@ -71,7 +77,7 @@ export const extraP: Tool = {
         metric: section.metric,
         values: words,
       });
-      next += 1;
+      pointIndex += 1;
     }
     checkComplete(measurements.at(-1)?.line ?? 0);
     return tableOfMeasurements(measurements);

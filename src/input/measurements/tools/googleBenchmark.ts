@@ -1,3 +1,5 @@
+/** Reads the results of Google Benchmark (C++) from its JSON, CSV or console output. */
+
 import { isObject } from '../../../engine/contract/values.ts';
 import { type CellTable, describeFailures, recordsOf, tableOfRecords } from '../../tables/cells.ts';
 import { objectsIn, tableOfObjects } from '../../tables/json.ts';
@@ -16,6 +18,7 @@ interface Run {
 const AGGREGATE = /_(?:mean|median|stddev|cv|min|max|BigO|RMS)$/;
 /** A result without its header, which is often cut off: a typical name, then Time and CPU in one unit. */
 const RESULT_LINE = /(?:BM_|\/threads:)\S{0,300} {1,300}[\d.]{1,20} ([num]?s) {1,40}[\d.]{1,20} \1 /;
+/** The standard fields of a result. Any other field is a counter of the user's. */
 const BOOKKEEPING =
   /^(?:name|run_\w+|\w+_index|repetitions|threads|iterations|real_time|cpu_time|time_unit|label|aggregate_\w+|error_\w+|skip\w+|big_o|rms|\w+_coefficient)$/;
 
@@ -102,15 +105,16 @@ export const googleBenchmark: Tool = {
   readText(lines) {
     const hasHeader = lines.some((line) => /Benchmark {1,300}Time {1,40}CPU {1,40}Iterations/.test(line));
     if (!hasHeader && !lines.some((line) => RESULT_LINE.test(line))) return null;
-    let tabular: string[] = [];
+    let counterNames: string[] = [];
     const runs = lines.flatMap((text, i): Run[] => {
       const words = text
         .replace(/^\s{0,20}(?:\/\/|[#*>])/, '')
         .trim()
         .split(/\s+/);
       if (words[0] === 'Benchmark' && words[1] === 'Time')
-        tabular = words.slice(4).filter((word) => word !== 'UserCounters...');
+        counterNames = words.slice(4).filter((word) => word !== 'UserCounters...');
       const failure = words.findIndex((word) => word === 'ERROR' || word === 'SKIPPED:');
+      // A result reads "name time unit cpu unit iterations counters…". `at` is the first word after the name.
       const at =
         failure > 0
           ? failure
@@ -120,7 +124,7 @@ export const googleBenchmark: Tool = {
             );
       if (at < 1) return [];
       const counters = words.slice(at + 5).flatMap((word, j): [string, string][] => {
-        const [key, value] = word.includes('=') ? word.split('=') : [tabular[j], word];
+        const [key, value] = word.includes('=') ? word.split('=') : [counterNames[j], word];
         return key ? [[key, value]] : [];
       });
       const [time, unit, cpu] = words.slice(at);

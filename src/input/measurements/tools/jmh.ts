@@ -1,3 +1,5 @@
+/** Reads the results of JMH, the Java Microbenchmark Harness, from its CSV, JSON or console output. */
+
 import { isObject } from '../../../engine/contract/values.ts';
 import { listSome } from '../../report.ts';
 import { type CellRecord, type CellTable, recordsOf, tableOfRecords } from '../../tables/cells.ts';
@@ -73,14 +75,16 @@ export const jmh: Tool = {
       if (words[0] === '#' && words[1] === 'Benchmark:') threadsOf.set(words[2], threads);
       if (words[0] === 'Benchmark' && words.includes('Mode') && words.at(-1) === 'Units')
         parameters = words.slice(1, words.indexOf('Mode')).map((word) => `Param: ${word.slice(1, -1)}`);
+      // A row of the summary reads "name parameters… mode [count] score [± error] unit".
       const [name, ...values] = words;
       if (!parameters || !MODES.includes(values[parameters.length])) return [];
-      const own = [...threadsOf].find(([full]) => `.${full}`.endsWith(`.${name}`))?.[1] ?? threads;
+      // The summary shortens a benchmark's name by leaving out the start of its package.
+      const ownThreads = [...threadsOf].find(([full]) => `.${full}`.endsWith(`.${name}`))?.[1] ?? threads;
       const score = words.at(words.at(-3) === '±' ? -4 : -2);
       const fields = {
         Benchmark: name,
         Mode: values[parameters.length],
-        Threads: own,
+        Threads: ownThreads,
         Score: score,
         Unit: words.at(-1),
       };
