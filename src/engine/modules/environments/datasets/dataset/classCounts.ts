@@ -4,9 +4,17 @@ import { predictClass, selectModel } from './models.ts';
 import { getModelShape } from './objective.ts';
 import type { DatasetValues } from './params.ts';
 
+/**
+ * Per-class counts for the pictures: the samples that an agent holds, and a model's answers on the test set.
+ */
+
 /** These counts are drawn in every frame, so they use only this many evenly spaced samples of a larger set. */
 export const MAX_COUNTED_SAMPLES = 200;
 
+/**
+ * Counts the samples from `start` to `end` by `label`. In a large range, each sample read counts for those
+ * skipped after it.
+ */
 function countLabels(
   classes: number,
   start: number,

@@ -18,7 +18,10 @@ const RIGHT: SceneStyle = { label: 'Right', colour: 'blue' };
 const WRONG: SceneStyle = { label: 'Wrong', colour: 'paleGrey' };
 const NEGLECTED: SceneStyle = { label: 'Wrong in a rarely trained class', colour: 'wrong' };
 
-/** Each class's share of the samples of all rounds so far. Empty if that is unknown. */
+/**
+ * Each class's share of the samples trained on so far. `roundsTrained` is each client's number of rounds.
+ * Empty if no client has trained, or too many have to count.
+ */
 function measureTraining(
   data: Dataset,
   seconds: number,
@@ -47,6 +50,7 @@ export function classScenes(
   const holdings = agents.map((agent) => countClasses(data, seconds, values, agent));
   const recall = measureRecall(data, seconds, values, global);
   const shares = measureTraining(data, seconds, values, roundsTrained);
+  // A class's row is a bar of tiles, of which a share equal to its recall is drawn as right.
   const tiles = Array.from({ length: TILES }, (_, tile) => tile);
   const rows = classNames.map((name, label): MatrixRow => {
     const isRare = shares[label] < RARE_FRACTION / classNames.length;

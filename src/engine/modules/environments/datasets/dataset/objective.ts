@@ -7,12 +7,21 @@ import { predictClass, selectModel, countOutputs } from './models.ts';
 import type { DatasetValues } from './params.ts';
 import { inChunks, isPauseDue, type Resumable } from '../../../../contract/resumable.ts';
 
+/**
+ * The training objective on a dataset: its gradient and loss for one agent, the test accuracy, and the exact
+ * optimum.
+ */
+
 /** Accuracy and local loss are evaluated on at most this many samples, taking every k-th of a larger set. */
 const MAX_EVALUATED_SAMPLES = 2000;
 /** Above this many multiplications, the closed-form optimum is too slow and is not computed. */
 const MAX_CLOSED_FORM_OPERATIONS = 100_000_000;
 
-const samplesPerYield = (operationsPerSample: number): number => Math.ceil(50_000 / operationsPerSample);
+const MAX_CACHED_OPTIMA = 20;
+const OPERATIONS_PER_YIELD = 50_000;
+
+const samplesPerYield = (operationsPerSample: number): number =>
+  Math.ceil(OPERATIONS_PER_YIELD / operationsPerSample);
 
 export function getModelShape(
   { features, classes }: Dataset,
@@ -50,6 +59,8 @@ export function* computeGradient(
   host.worked(count * into.length);
   const sampleAt = (i: number): number =>
     start + (count === localSize ? i : host.chance.at(agent).below(localSize));
+  // A linear model on unchanging data takes four samples at a time, which is faster. The second loop takes
+  // the rest.
   const blocks =
     shape.hidden === 0 && values.drift === 'none' ? new LinearBlocks(data, shape, lossFunction) : null;
   yield* inChunks(count, samplesPerYield(into.length), (from, to) => {
@@ -168,7 +179,7 @@ export function* findOptimum(
   const key = `${values.l2} ${weighAgentsEqually} ${firstAgent} ${values.drift === 'none' ? 0 : seconds}`;
   const cached = cache.get(key);
   if (cached !== undefined) return cached;
-  if (cache.size > 20) cache.clear();
+  if (cache.size > MAX_CACHED_OPTIMA) cache.clear();
   const optimum = yield* solveLeastSquares(data, seconds, values, weighAgentsEqually, firstAgent);
   cache.set(key, optimum);
   return optimum;
@@ -195,7 +206,7 @@ function* solveLeastSquares(
       if (isPauseDue(sample, samplesPerYield((features + 1) * (features + shape.outputs)))) yield;
       const target = readSample(data, sample, seconds, values, scratch.x);
       for (let output = 0; output < shape.outputs; output++)
-        targets[output] = classes === 0 ? target : output === target ? 1 : 0;
+        targets[output] = classes === 0 ? target : Number(output === target);
       equations.add(
         scratch.x,
         targets,

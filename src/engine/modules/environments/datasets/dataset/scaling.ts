@@ -1,7 +1,10 @@
 import type { Scaling, ScalingLaw, ScalingMeasure } from '../../../../contract/scaling.ts';
 import { type DatasetValues, isRegression } from './params.ts';
 
-/** More agents bring more data per round, with a floor, or slow the mixing of a decentralized model. */
+/**
+ * More agents can speed training up, by adding data to each round, or slow it down, by making a decentralized
+ * model mix more slowly. So both falling and rising laws are fitted.
+ */
 const TRAINING_LAWS: readonly ScalingLaw[] = [
   'constant',
   'inverse',

@@ -17,9 +17,10 @@ import { predictClass, selectModel } from './models.ts';
 import { getModelShape } from './objective.ts';
 import type { DatasetValues } from './params.ts';
 
-/** The scene runs the model on each of these in every frame. */
+/** The most test samples plotted. The model is run on each of them in every frame. */
 const MAX_SAMPLES = 120;
 const MAX_AGENTS_SHOWN = 12;
+/** The predicted class is shaded on a square grid with this many cells per side. */
 const REGION_COLUMNS = 28;
 /** Larger models are too slow to draw in every frame. */
 const MAX_WEIGHTS = 2000;
@@ -179,7 +180,10 @@ function partitionScenes(
   ];
 }
 
-/** A task with more classes than colours opens with a row for each class. */
+/**
+ * The dataset's pictures: who holds which classes, and the global model's predictions. A task with more
+ * classes than colours opens with the tables of classScenes.ts instead.
+ */
 export function listModelScenes(
   data: Dataset,
   seconds: number,

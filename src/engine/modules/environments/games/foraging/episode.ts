@@ -3,9 +3,14 @@ import type { GridScene, SceneStyle } from '../../../../contract/scene.ts';
 import type { Field } from './field.ts';
 import { fieldScene } from './scenes.ts';
 
+/**
+ * Records the latest finished episode and draws it as a still picture, with each agent's route. No learner
+ * reads this.
+ */
+
 export const EPISODE_LABEL = 'A recent episode';
 
-/** With more agents, their ways hide the grid. */
+/** More routes than this would hide the grid. */
 const MAX_ROUTES = 4;
 
 const LOADED: SceneStyle = { label: 'Agent that loaded food', colour: 'blue' };

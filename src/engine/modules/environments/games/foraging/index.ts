@@ -17,6 +17,9 @@ import { recordStep, returnMetrics, type Returns, createReturns } from '../../rl
 const STAY = DIRECTIONS.length;
 const LOAD = STAY + 1;
 
+/** Values of `activity`. */
+const [MOVED, FAILED_TO_LOAD, LOADED] = [0, 1, 2];
+
 export interface ForagingState extends Returns {
   field: Field;
   episodeStep: number;
@@ -25,7 +28,7 @@ export interface ForagingState extends Returns {
   collected: number;
   spawned: number;
   collectedThisEpisode: number;
-  /** Last step of each agent: 0 moved, 1 failed to load, 2 loaded. */
+  /** What each agent did in the last step. */
   activity: Uint8Array;
   /** For scenes: the latest attempts to load food, oldest first. */
   attempts: Attempt[];
@@ -158,7 +161,8 @@ export const foraging = defineEnvironment<typeof params, ForagingState>({
     const isCleared = field.food.every((cell) => cell < 0);
     const isOver = isCleared || state.episodeStep >= values.steps;
     for (let agent = 0; agent < host.n; agent++) {
-      activity[agent] = loads[agent] ? (rewards[agent] > 0 ? 2 : 1) : 0;
+      const loadOutcome = rewards[agent] > 0 ? LOADED : FAILED_TO_LOAD;
+      activity[agent] = loads[agent] ? loadOutcome : MOVED;
       if (actions[agent] < 0) continue;
       done[agent] = isOver ? 1 : 0;
       recordStep(state, agent, rewards[agent], isOver);

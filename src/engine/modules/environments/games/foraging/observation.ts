@@ -1,11 +1,19 @@
 import { distance, type Field } from './field.ts';
 import type { Values } from './params.ts';
 
+/**
+ * Encodes what a forager observes as a state index: (food offset × `LOAD_STATES` + load state) × `BEARINGS` +
+ * teammate direction. The last part is left out if agents observe only food.
+ */
+
 /** The nearest item can be loaded alone, with the agents next to it, or not yet. */
 const LOAD_STATES = 3;
 /** The nearest teammate is out of sight or in one of eight directions. */
 const BEARINGS = 9;
+/** The centre of the 3 × 3 cells around an agent. */
+const OWN_CELL = 4;
 
+/** The cells within sight, plus offset 0 for "no food visible". */
 const countOffsets = (sight: number): number => (2 * sight + 1) * (2 * sight + 1) + 1;
 
 /** Number of observations: food offset × load state × teammate direction. */
@@ -96,7 +104,9 @@ function teammateDirection({ cell }: Field, values: Values, agent: number, posit
   if (best < 0) return 0;
   const dx = Math.sign((cell[best] % values.size) - (position % values.size));
   const dy = Math.sign(Math.floor(cell[best] / values.size) - Math.floor(position / values.size));
-  const octant = (dy + 1) * 3 + dx + 1;
-  // The centre is the agent’s own cell, which is shared only on an overcrowded grid.
-  return octant === 4 ? 0 : 1 + (octant > 4 ? octant - 1 : octant);
+  // An index into the 3 × 3 cells around the agent, row by row.
+  const bearing = (dy + 1) * 3 + dx + 1;
+  // Two agents share a cell only on an overcrowded grid.
+  if (bearing === OWN_CELL) return 0;
+  return bearing < OWN_CELL ? bearing + 1 : bearing;
 }

@@ -18,7 +18,7 @@ function findGradient({ row, column }: MatrixGameState, [x, y]: PlotPosition): P
   ];
 }
 
-/** A shaft and two barbs, as one line. */
+/** An arrow from a position along (dx, dy), as one polyline: the shaft, then the two sides of its head. */
 function traceArrow([x, y]: PlotPosition, dx: number, dy: number): PlotPosition[] {
   const head = HEAD_LENGTH / Math.max(HEAD_LENGTH, Math.sqrt(dx * dx + dy * dy));
   const tip = [x + dx, y + dy] as const;
@@ -29,12 +29,16 @@ function traceArrow([x, y]: PlotPosition, dx: number, dy: number): PlotPosition[
   return [[x, y], tip, barb(0.6), tip, barb(-0.6)];
 }
 
-/** The whole field, and each player's own part of it at the pair's position. */
+/**
+ * A grid of small arrows for the gradient, and one long arrow per player for its component at the position
+ * `pair`.
+ */
 export function gradientLines(
   state: MatrixGameState,
   pair: PlotPosition,
   players: readonly SceneStyle[],
 ): PlotLine[] {
+  // Each component is linear in one probability, so its extremes are at these two corners.
   const steepest = Math.max(
     ...[0, 100].flatMap((corner) => findGradient(state, [corner, corner]).map(Math.abs)),
   );

@@ -4,6 +4,11 @@ import { completions, games, type Payoffs } from '../../../../math/matrixGames.t
 import type { Values } from './params.ts';
 import { lookUpPayoff, type MatrixGameState } from './state.ts';
 
+/**
+ * Derives the game's payoff matrices and action names from the parameters, and maps edits of the payoff table
+ * back to parameters.
+ */
+
 const PAYOFFS = 'environment.payoffs';
 const COLUMN_PAYOFFS = 'environment.columnPayoffs';
 
@@ -31,7 +36,10 @@ export function nameActions(values: Values, count: number): string[] {
   return Array.from({ length: count }, (_, action) => names[action]?.trim() || `Action ${action + 1}`);
 }
 
-/** The game in play as a custom game. `game` comes last, so that it switches only when the rest is in place. */
+/**
+ * The parameter values that turn the current game into an equal custom game, so that a preset can be edited.
+ * `game` is last, so that it switches only after the others have been set.
+ */
 export function describeAsCustom({ row, column }: MatrixGameState, values: Values): Record<string, Value> {
   const symmetry = findSymmetry(values);
   return {

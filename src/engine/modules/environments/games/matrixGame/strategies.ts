@@ -49,11 +49,16 @@ export function readPairs(host: Host, values: Values, limit = MAX_PAIRS): number
   return pairs.filter(([first]) => first.length > 0);
 }
 
-/** Extends the first pair's path. Call it only in recorded runs. */
+/**
+ * Adds the first pair's strategies to its trail, in games small enough to plot. Call it only in recorded
+ * runs.
+ */
 export function recordStrategies({ trail, actionCount }: MatrixGameState, host: Host, values: Values): void {
   const now = actionCount <= 3 ? readPairs(host, values, 1).at(0) : undefined;
+  if (!now) return;
   const last = trail.at(-1)?.flat();
-  if (!now || (last && now.flat().every((share, i) => Math.abs(share - last[i]) < TRAIL_STEP))) return;
+  const isNearLast = last && now.flat().every((share, i) => Math.abs(share - last[i]) < TRAIL_STEP);
+  if (isNearLast) return;
   if (trail.push(now) > TRAIL_LENGTH) trail.shift();
 }
 
@@ -165,6 +170,7 @@ function triangleScene(
         return { name: `${style.label}: ${shares.join(', ')}`, at: locate(now[agent]), style, agent };
       }),
     ],
+    // The names of the actions go just outside their corners.
     landmarks: corners.map(([x, y], action) => ({
       at: [0.06 + 0.88 * x, y > 0 ? y + 0.08 : -0.08],
       text: names[action],
@@ -208,11 +214,10 @@ export function strategyScenes(
   const view = hasSteadyPairs(host, values) ? readPolicy(host, 0) : null;
   if (!view?.strategy) return view?.values ? [actionsScene(host, names)] : [];
   const { label } = view.strategy;
-  const size = state.row.length === state.row[0].length ? state.actionCount : 0;
-  if (size === 2) return [squareScene(state, readPairs(host, values), names, view.strategy)];
-  return [
-    size === 3
-      ? triangleScene(state, readPairs(host, values), names, label)
-      : actionsScene(host, names, label),
-  ];
+  const isSquareMatrix = state.row.length === state.row[0].length;
+  if (isSquareMatrix && state.actionCount === 2)
+    return [squareScene(state, readPairs(host, values), names, view.strategy)];
+  if (isSquareMatrix && state.actionCount === 3)
+    return [triangleScene(state, readPairs(host, values), names, label)];
+  return [actionsScene(host, names, label)];
 }

@@ -1,7 +1,12 @@
-/** A picture of one finished hunt, with each hunter's way before and after a report. Only recorded runs keep hunts. */
+/** A picture of one finished hunt, with each hunter's route before and after a report. Only recorded runs keep hunts. */
 import type { GridTrail } from '../../../../contract/gridPaths.ts';
 import type { GridScene, SceneStyle } from '../../../../contract/scene.ts';
 import { BLIND, type Hunt, type HuntStep, type PursuitState, TOLD } from './state.ts';
+
+/**
+ * Records finished hunts (episodes) and draws a typical one: each hunter's route, before and after it learned
+ * where the prey is. Only recorded runs keep hunts.
+ */
 
 /** Finished hunts are kept until they add up to this many steps. */
 const RECENT_STEPS = 1500;
@@ -46,18 +51,21 @@ function describeReports({ steps, ends }: Hunt): { text: string; colour: SceneSt
   return { text: told === 1 ? '1 hunter was told' : `${told} hunters were told`, colour: INFORMED.colour };
 }
 
-/** The line changes colour once: when a report has arrived, and this hunter knows where the prey is. */
+/**
+ * A hunter's route. It changes colour at the first step at which some hunter has had a report and this one
+ * knows where the prey is.
+ */
 function traceHunter({ steps, ends }: Hunt, hunter: number): GridTrail {
-  const report = steps.findIndex(({ knowledge }) => knowledge.includes(TOLD));
-  const informed = steps.findIndex(
-    ({ knowledge }, step) => report >= 0 && step >= report && knowledge[hunter] !== BLIND,
+  const firstReport = steps.findIndex(({ knowledge }) => knowledge.includes(TOLD));
+  const informedFrom = steps.findIndex(
+    ({ knowledge }, step) => firstReport >= 0 && step >= firstReport && knowledge[hunter] !== BLIND,
   );
-  const way = [...steps.map(({ cells }) => cells[hunter]), ends[hunter]];
-  // Of the steps spent in one cell, the last stands for all.
-  const moves = [...way.keys()].filter((step) => way[step] !== way[step + 1]);
+  const route = [...steps.map(({ cells }) => cells[hunter]), ends[hunter]];
+  // Consecutive steps in one cell are reduced to the last of them.
+  const moves = [...route.keys()].filter((step) => route[step] !== route[step + 1]);
   return {
-    cells: moves.map((step) => way[step]),
-    styles: moves.map((step) => (informed >= 0 && step >= informed ? REPORTED : ALONE)),
+    cells: moves.map((step) => route[step]),
+    styles: moves.map((step) => (informedFrom >= 0 && step >= informedFrom ? REPORTED : ALONE)),
   };
 }
 

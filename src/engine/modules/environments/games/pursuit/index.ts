@@ -19,6 +19,9 @@ import { HISTORY_STEPS, MAX_HUNTERS_SHOWN, type PursuitState, TOLD } from './sta
 
 const [, , episodeCount] = returnMetrics;
 
+/** The categories of the role channel. */
+const [HUNTER, PREY, SEEING_HUNTER] = [0, 1, 2];
+
 export const pursuit = defineEnvironment<typeof params, PursuitState>({
   id: 'pursuit',
   label: 'Predator-prey pursuit',
@@ -60,9 +63,10 @@ export const pursuit = defineEnvironment<typeof params, PursuitState>({
       categories: ['hunter', 'prey', 'hunter that sees prey'],
       colours: ['grey', 'ochre', 'blue'],
       read: ({ cells, hunters }, host, values) =>
-        perAgent(host, (agent) =>
-          agent >= hunters ? 1 : nearestVisiblePrey(values, cells, hunters, agent) >= 0 ? 2 : 0,
-        ),
+        perAgent(host, (agent) => {
+          if (agent >= hunters) return PREY;
+          return nearestVisiblePrey(values, cells, hunters, agent) >= 0 ? SEEING_HUNTER : HUNTER;
+        }),
     },
     { id: 'x', label: 'Column', read: ({ cells }, _host, { size }) => cells.map((cell) => cell % size) },
     {

@@ -1,7 +1,12 @@
 /** How the steps of an episode divide by what the hunters knew of the prey. */
 import type { Metric } from '../../../../contract/metric.ts';
 import { percent, ratio } from '../../../../math/ratio.ts';
-import { BLIND, HISTORY_STEPS, type PursuitState, SEES, TOLD } from './state.ts';
+import { BLIND, HISTORY_STEPS, latestStepIndex, type PursuitState, SEES, TOLD } from './state.ts';
+
+/**
+ * Metrics that split the steps of an episode by what a hunter knew of the prey: nothing, a report, or its own
+ * sight.
+ */
 
 export const PHASES = [
   { id: 'stepsBlind', source: BLIND, label: 'Searching blindly', colour: 'grey' },
@@ -9,11 +14,15 @@ export const PHASES = [
   { id: 'stepsSeeing', source: SEES, label: 'Prey in sight', colour: 'blue' },
 ] as const;
 
-/** Counts the latest step of the hunters' history, before a capture is marked in it. */
+/**
+ * Adds the latest step to the episode's counts, as a mean over the hunters in `history`. Call it before
+ * `recordCapture` overwrites that step.
+ */
 export function countKnowledge(state: PursuitState, endsEpisode: boolean): void {
   const { history, episodeKnowledge, totalKnowledge } = state;
-  for (let latest = HISTORY_STEPS - 1; latest < history.length; latest += HISTORY_STEPS)
-    episodeKnowledge[history[latest]] += HISTORY_STEPS / history.length;
+  const hunters = history.length / HISTORY_STEPS;
+  for (let hunter = 0; hunter < hunters; hunter++)
+    episodeKnowledge[history[latestStepIndex(hunter)]] += 1 / hunters;
   if (!endsEpisode) return;
   for (const { source } of PHASES) totalKnowledge[source] += episodeKnowledge[source];
   episodeKnowledge.fill(0);

@@ -2,7 +2,12 @@ import type { GridArrow, GridMark, GridScene, MatrixScene, SceneStyle } from '..
 import { addHuntStep, huntScene, INFORMED, SEARCHING, SIGHTING } from './hunts.ts';
 import { nearestVisiblePrey } from './observation.ts';
 import { displacement, isInCaptureRange, type PursuitRules } from './rules.ts';
-import { BLIND, CAPTURES, HISTORY_STEPS, type PursuitState, SEES, TOLD } from './state.ts';
+import { BLIND, CAPTURES, HISTORY_STEPS, latestStepIndex, type PursuitState, SEES, TOLD } from './state.ts';
+
+/**
+ * The pictures of pursuit, and the records of what each hunter knew, from which they and knowledge.ts are
+ * built.
+ */
 
 const STYLES: Readonly<Record<number, SceneStyle>> = {
   [BLIND]: { label: 'Searches blindly', colour: 'grey', pale: true },
@@ -17,7 +22,10 @@ const CAPTURE_STEPS = 2;
 const MAX_HUNTERS_DRAWN = 12;
 const CELL_KINDS = ['floor', 'prey', 'in sight'];
 
-/** How a hunter knows of a prey, and the cell where it takes the prey to be. */
+/**
+ * What a hunter knows of a prey (`SEES`, `TOLD` or `BLIND`), and the cell where it believes the prey is, or
+ * -1.
+ */
 function locatePrey(
   state: PursuitState,
   rules: PursuitRules,
@@ -37,9 +45,10 @@ function locatePrey(
 export function recordKnowledge(state: PursuitState, rules: PursuitRules): void {
   const { history } = state;
   state.stepsSinceCapture += 1;
+  // Shifts all rows by one step. What spills into the end of the row above is overwritten next.
   history.copyWithin(0, 1);
   for (let hunter = 0; hunter < history.length / HISTORY_STEPS; hunter++)
-    history[(hunter + 1) * HISTORY_STEPS - 1] = locatePrey(state, rules, hunter)[0];
+    history[latestStepIndex(hunter)] = locatePrey(state, rules, hunter)[0];
 }
 
 /** Call it before the hunters move. */
@@ -48,7 +57,10 @@ export function recordHuntStep(state: PursuitState, rules: PursuitRules): void {
   addHuntStep(state, { cells, knowledge: cells.map((_, hunter) => locatePrey(state, rules, hunter)[0]) });
 }
 
-/** Call it before hunters and prey are placed anew. */
+/**
+ * Notes the captured prey's cell, and marks the captors in the history. Call it before the agents are
+ * repositioned.
+ */
 export function recordCapture(state: PursuitState, rules: PursuitRules): void {
   const { history, captors, cells, hunters } = state;
   const countCaptors = (prey: number): number =>
@@ -57,7 +69,7 @@ export function recordCapture(state: PursuitState, rules: PursuitRules): void {
     cells.subarray(hunters).find((prey) => countCaptors(prey) >= (rules.captors === 'two' ? 2 : 1)) ?? -1;
   state.stepsSinceCapture = 0;
   for (let hunter = 0; hunter < history.length / HISTORY_STEPS; hunter++)
-    if (captors[hunter]) history[(hunter + 1) * HISTORY_STEPS - 1] = CAPTURES;
+    if (captors[hunter]) history[latestStepIndex(hunter)] = CAPTURES;
 }
 
 /** The hunter that saw the prey before the latest step, or -1 if there was none or more than one. */
@@ -85,6 +97,8 @@ function fieldScene(state: PursuitState, rules: PursuitRules): GridScene {
   const knowledge = hunterCells.map((_, hunter) => locatePrey(state, rules, hunter));
   const informed = knowledge.filter(([source]) => source !== BLIND).length;
   const scout = findScout(state);
+  // An arrow to each hunter that was told: from the only hunter that saw the prey, or else from the reported
+  // cell.
   const arrows = knowledge
     .slice(0, MAX_HUNTERS_DRAWN)
     .flatMap(([source, reported], hunter): GridArrow[] =>

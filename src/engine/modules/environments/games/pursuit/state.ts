@@ -10,6 +10,9 @@ export const CAPTURES = 4;
 export const HISTORY_STEPS = 30;
 export const MAX_HUNTERS_SHOWN = 8;
 
+/** The index in `history` of a hunter's latest step. */
+export const latestStepIndex = (hunter: number): number => (hunter + 1) * HISTORY_STEPS - 1;
+
 /** Where each of the first hunters stood before a step, and what it knew. */
 export interface HuntStep {
   cells: readonly number[];

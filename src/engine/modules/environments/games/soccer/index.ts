@@ -56,6 +56,8 @@ export interface SoccerState extends Returns {
 
 const countPairs = (n: number): number => Math.floor(n / 2);
 
+const pairOf = (agent: number): number => agent >> 1;
+
 const randomPlayer = (host: Host): Player => (host.dice.below(2) === 0 ? 0 : 1);
 
 export const soccer = defineEnvironment<typeof params, SoccerState>({
@@ -91,14 +93,15 @@ export const soccer = defineEnvironment<typeof params, SoccerState>({
       categories: ['unpaired', 'player 1 (scores left)', 'player 2 (scores right)'],
       colours: ['grey', 'purple', 'ochre'],
       read: ({ games }, host) =>
-        perAgent(host, (agent) => (games[agent >> 1] === undefined ? 0 : 1 + (agent % 2))),
+        perAgent(host, (agent) => (games[pairOf(agent)] === undefined ? 0 : 1 + (agent % 2))),
     },
     {
       id: 'ball',
       label: 'Possession',
       categories: ['no ball', 'has the ball'],
       colours: ['grey', 'green'],
-      read: ({ games }, host) => perAgent(host, (agent) => (games[agent >> 1]?.ball === agent % 2 ? 1 : 0)),
+      read: ({ games }, host) =>
+        perAgent(host, (agent) => (games[pairOf(agent)]?.ball === agent % 2 ? 1 : 0)),
     },
     {
       id: 'x',
@@ -167,7 +170,7 @@ export const soccer = defineEnvironment<typeof params, SoccerState>({
   warnings: ({ n }) => (n % 2 === 1 ? ['agents: the number is odd, so one agent has no opponent.'] : []),
 
   scenes({ games, won, lost }, host, _values, agent) {
-    const pair = agent >> 1;
+    const pair = pairOf(agent);
     if (!games[pair]) return [];
     return [
       fieldScene(games[pair], host, 2 * pair),
@@ -190,9 +193,11 @@ export const soccer = defineEnvironment<typeof params, SoccerState>({
   actionNames: () => MOVE_NAMES,
   stateCount: () => STATE_COUNT,
   sense: ({ games }, host, _values, agent) =>
-    agent < 2 * countPairs(host.n) ? encodeState(games[agent >> 1], agent % 2 === 0 ? 0 : 1) : -1,
-  partner: (_state, host, _values, agent) =>
-    agent < 2 * countPairs(host.n) ? agent + 1 - 2 * (agent % 2) : -1,
+    agent < 2 * countPairs(host.n) ? encodeState(games[pairOf(agent)], agent % 2 === 0 ? 0 : 1) : -1,
+  partner: (_state, host, _values, agent) => {
+    if (agent >= 2 * countPairs(host.n)) return -1;
+    return agent % 2 === 0 ? agent + 1 : agent - 1;
+  },
 
   perform(state, host, values, actions, rewards, done) {
     state.games.forEach((game, pair) => {
@@ -204,7 +209,8 @@ export const soccer = defineEnvironment<typeof params, SoccerState>({
       if (isOver) finishGame(state, host, pair, scorer);
       agents.forEach((agent, player) => {
         if (actions[agent] < 0) return;
-        rewards[agent] = scorer < 0 ? 0 : scorer === player ? values.goal : -values.goal;
+        const goalReward = scorer === player ? values.goal : -values.goal;
+        rewards[agent] = scorer < 0 ? 0 : goalReward;
         done[agent] = isOver ? 1 : 0;
         recordStep(state, agent, rewards[agent], isOver);
       });
@@ -213,7 +219,8 @@ export const soccer = defineEnvironment<typeof params, SoccerState>({
 });
 
 /** An agent's position, or 0 if it is unpaired. */
-const agentCell = ({ games }: SoccerState, agent: number): number => games[agent >> 1]?.cells[agent % 2] ?? 0;
+const agentCell = ({ games }: SoccerState, agent: number): number =>
+  games[pairOf(agent)]?.cells[agent % 2] ?? 0;
 
 function totalResults({ won, lost, drawn }: SoccerState): { won: number; lost: number; played: number } {
   const total = { won: 0, lost: 0, played: 0 };
@@ -226,7 +233,8 @@ function totalResults({ won, lost, drawn }: SoccerState): { won: number; lost: n
 }
 
 function finishGame(state: SoccerState, host: Host, pair: number, scorer: Scorer): void {
-  const counts = scorer === 0 ? state.won : scorer === 1 ? state.lost : state.drawn;
-  counts[pair] += 1;
+  if (scorer === 0) state.won[pair] += 1;
+  else if (scorer === 1) state.lost[pair] += 1;
+  else state.drawn[pair] += 1;
   state.games[pair] = kickOff(randomPlayer(host));
 }

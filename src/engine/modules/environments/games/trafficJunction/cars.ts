@@ -1,6 +1,8 @@
 import { longestPath, buildPaths, ROUTES } from './roads.ts';
 import type { Values } from './params.ts';
 
+/** The cars at the junction: where each is, what it observes, and which have collided. */
+
 /** Observation flags: the next cell is occupied; another car could enter it; this car arrived first. */
 const OCCUPIED = 1;
 const CONTESTED = 2;
@@ -65,6 +67,7 @@ function trafficFlags(cars: Cars, agent: number): number {
     const ageDifference = cars.age[agent] - cars.age[other];
     if (ageDifference < 0 || (ageDifference === 0 && other < agent)) flags &= ~HAS_PRIORITY;
   }
+  // Priority has a meaning only if the cell is contested.
   return (flags & CONTESTED) === 0 ? flags & OCCUPIED : flags;
 }
 

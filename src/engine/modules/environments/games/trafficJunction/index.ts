@@ -11,13 +11,14 @@ import { recordStep, returnMetrics, type Returns, createReturns } from '../../rl
 import { type Cars, createCars, cellOf, markCollisions, pathsFor, observeCar, countStates } from './cars.ts';
 import { createHistory, type History, recordCollisions, recordDecisions } from './history.ts';
 import { params, type Values } from './params.ts';
-import { ARMS, ROUTES } from './roads.ts';
+import { ARMS, ROUTES, STRAIGHT } from './roads.ts';
 import { brakingScene, junctionScene } from './scenes.ts';
 
 const BRAKE = 0;
-const STRAIGHT = 1;
 const ROUTE_NAMES = ['Right turn', 'Straight', 'Left turn'];
 const ARM_NAMES = ['South', 'West', 'North', 'East'];
+/** The categories of the status channel. */
+const [WAITING, DRIVING, COLLIDED] = [0, 1, 2];
 
 export interface JunctionState extends Returns {
   cars: Cars;
@@ -69,9 +70,10 @@ export const trafficJunction = defineEnvironment<typeof params, JunctionState>({
       categories: ['waiting', 'driving', 'collided'],
       colours: ['grey', 'blue', 'wrong'],
       read: ({ cars }, host) =>
-        perAgent(host, (agent) =>
-          cellOf(cars, pathsFor(cars.size), agent) < 0 ? 0 : cars.collided[agent] ? 2 : 1,
-        ),
+        perAgent(host, (agent) => {
+          if (cellOf(cars, pathsFor(cars.size), agent) < 0) return WAITING;
+          return cars.collided[agent] ? COLLIDED : DRIVING;
+        }),
     },
     {
       id: 'x',

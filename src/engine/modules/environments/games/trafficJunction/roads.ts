@@ -1,5 +1,8 @@
-/** Right turn, straight, left turn. */
+const RIGHT_TURN = 0;
+export const STRAIGHT = 1;
+const LEFT_TURN = 2;
 export const ROUTES = 3;
+/** The roads by which a car can enter: south, west, north and east. */
 export const ARMS = 4;
 
 /** The cells of one route in driving order. */
@@ -22,10 +25,11 @@ function fromSouth(size: number, route: number): [number, number][] {
   const rightLane = size / 2;
   const leftLane = rightLane - 1;
   const cells: [number, number][] = [];
-  const turnRow = route === 0 ? rightLane : route === 1 ? 0 : leftLane;
-  for (let y = size - 1; y >= turnRow; y--) cells.push([rightLane, y]);
-  if (route === 0) for (let x = rightLane + 1; x < size; x++) cells.push([x, rightLane]);
-  if (route === 2) for (let x = leftLane; x >= 0; x--) cells.push([x, leftLane]);
+  const turnRow = route === RIGHT_TURN ? rightLane : leftLane;
+  const lastRow = route === STRAIGHT ? 0 : turnRow;
+  for (let y = size - 1; y >= lastRow; y--) cells.push([rightLane, y]);
+  if (route === RIGHT_TURN) for (let x = rightLane + 1; x < size; x++) cells.push([x, rightLane]);
+  if (route === LEFT_TURN) for (let x = leftLane; x >= 0; x--) cells.push([x, leftLane]);
   return cells;
 }
 

@@ -145,22 +145,25 @@ export const twoStepGame = defineEnvironment<typeof params, State>({
       const isTerminal = stage !== FIRST_STEP;
       const reward = isTerminal ? payoff(values, stage, actions[first], actions[second]) : 0;
       if (isTerminal) {
-        state.outcomeCounts[((stage - 1) * ACTIONS + actions[first]) * ACTIONS + actions[second]] += 1;
+        state.outcomeCounts[((stage - GAME_A) * ACTIONS + actions[first]) * ACTIONS + actions[second]] += 1;
         if (reward >= maxPayoff(values)) state.optimalEpisodes += 1;
       }
+      const chosenGame = actions[first] === 0 ? GAME_A : GAME_B;
       for (const agent of [first, second]) {
         rewards[agent] = reward;
         done[agent] = isTerminal ? 1 : 0;
         recordStep(state, agent, reward, isTerminal);
-        state.stage[agent] = isTerminal ? FIRST_STEP : actions[first] === 0 ? GAME_A : GAME_B;
+        state.stage[agent] = isTerminal ? FIRST_STEP : chosenGame;
       }
     }
   },
 });
 
 /** Agents are paired as 0 and 1, 2 and 3, and so on. Returns -1 for an unpaired last agent. */
-const findPartner = (agent: number, n: number): number =>
-  agent % 2 === 1 ? agent - 1 : agent + 1 < n ? agent + 1 : -1;
+function findPartner(agent: number, n: number): number {
+  if (agent % 2 === 1) return agent - 1;
+  return agent + 1 < n ? agent + 1 : -1;
+}
 
 /** NaN if there is no policy to evaluate. */
 function greedyReturn(host: Host, values: Values): number {

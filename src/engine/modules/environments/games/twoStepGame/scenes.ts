@@ -13,6 +13,10 @@ const GAMES = [
 /** Player 1's action and player 2's, in the order of `JointValues`. */
 const JOINT_ACTIONS = ['1 and 1', '1 and 2', '2 and 1', '2 and 2'];
 
+/** One decimal, with a true minus sign and never "−0.0". */
+const formatEstimate = (value: number): string => Number(value.toFixed(1)).toFixed(1).replace('-', '−');
+
+/** A table with a row per game and a column per joint action. */
 const createMatrix = (
   label: string,
   cellAt: (stage: number, jointAction: number) => MatrixCell,
@@ -55,6 +59,8 @@ export function payoffScenes(host: Host, values: Values): Scene[] {
   if (!method) return [truth, treeScene(truth)];
   const pairs = Math.min(MAX_PAIRS, Math.floor(host.n / 2));
   const offsetOf = (stage: number): number => (stage - GAME_A) * JOINT_ACTIONS.length;
+  // Both are indexed by game and joint action: the sum of the pairs' learned values, and the pairs that
+  // choose it.
   const sums = new Float64Array(GAMES.length * JOINT_ACTIONS.length);
   const choices = new Int32Array(sums.length);
   for (let first = 0; first < 2 * pairs; first += 2) {
@@ -78,10 +84,7 @@ export function payoffScenes(host: Host, values: Values): Scene[] {
     const isChosen = stage === chosenStage && joint === chosenJoint;
     return {
       value,
-      text: value
-        .toFixed(1)
-        .replace(/^-(?=0\.0$)/, '')
-        .replace('-', '−'),
+      text: formatEstimate(value),
       ...(isChosen && { mark: GREEDY_CHOICE }),
     };
   });

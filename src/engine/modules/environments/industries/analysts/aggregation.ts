@@ -3,6 +3,8 @@ import type { Values } from './params.ts';
 import { noiseDeviation } from './signals.ts';
 import { type AnalystsState, GOOD, SILENT } from './state.ts';
 
+/** How the analysts' signals or reports are combined into the group's forecast. */
+
 /**
  * Adds the analyst's Gaussian signal to the running estimate, and returns a number with the estimate's sign.
  * The full estimate is passed on, so no information is lost and no cascade can form.
@@ -15,6 +17,7 @@ export function forecastGaussian(state: AnalystsState, host: Host, values: Value
   return state.weightedSum;
 }
 
+/** Adds an independent report to the running totals that `groupForecast` reads. */
 export function addReport(
   state: AnalystsState,
   host: Host,
@@ -44,7 +47,8 @@ export function groupForecast(state: AnalystsState, host: Host, values: Values):
   if (combine === 'best') return state.bestReport;
   if (combine === 'median') return median(state.reports);
   // A tied vote is decided by a coin flip.
-  if (signalType === 'binary') return weightedSum === 0 ? (host.dice.flip(0.5) ? 1 : -1) : weightedSum;
+  if (signalType === 'binary' && weightedSum === 0) return host.dice.flip(0.5) ? 1 : -1;
+  if (signalType === 'binary') return weightedSum;
   if (totalWeight === 0) return 0;
   return weightedSum / (totalWeight + (combine === 'precision' ? priorPrecision : 0));
 }

@@ -16,8 +16,9 @@ const TIE_TOLERANCE = 1e-9;
  * The probability of forecasting "good" (0, 0.5 or 1), given the posterior log-odds and the private signal.
  */
 function probabilityOfGood(logOdds: number, signal: number, tieRule: Values['tie']): number {
-  if (Math.abs(logOdds) < TIE_TOLERANCE) return tieRule === 'coin' ? 0.5 : signal > 0 ? 1 : 0;
-  return logOdds > 0 ? 1 : 0;
+  const isTie = Math.abs(logOdds) < TIE_TOLERANCE;
+  if (!isTie) return Number(logOdds > 0);
+  return tieRule === 'coin' ? 0.5 : Number(signal > 0);
 }
 
 /** Returns the analyst's Bayesian forecast (+1 or −1), and updates the public belief with what it reveals. */

@@ -17,13 +17,16 @@ function majorityAccuracy(n: number, p: number): number {
  * II). Each pair of analysts starts a cascade or cancels out. Outside a cascade, a forecast is as good as a signal.
  */
 function cascadeAccuracy(n: number, { precision: p, tie }: Values): number {
-  const cancels = (tie === 'coin' ? 1 : 2) * p * (1 - p);
-  const startsRight = tie === 'coin' ? (p * (1 + p)) / 2 : p * p;
-  const undecided = pow(cancels, Math.floor((n - 1) / 2));
-  return (startsRight * (1 - undecided)) / (1 - cancels) + undecided * p;
+  const pairCancels = (tie === 'coin' ? 1 : 2) * p * (1 - p);
+  const pairStartsRightCascade = tie === 'coin' ? (p * (1 + p)) / 2 : p * p;
+  const noCascadeYet = pow(pairCancels, Math.floor((n - 1) / 2));
+  return (pairStartsRightCascade * (1 - noCascadeYet)) / (1 - pairCancels) + noCascadeYet * p;
 }
 
-/** Both formulas assume independent binary signals, honest analysts and no lost reports. */
+/**
+ * The exact accuracy to draw beside the measured curve. Null unless signals are binary and independent,
+ * analysts are honest and no report is lost, which both formulas assume.
+ */
 function findFormula(values: Values, { faults = [], population, network }: Scenario): Formula | null {
   const isIdeal = faults.length === 0 && !population && !network.loss;
   if (!isIdeal || values.evidence !== 'binary' || values.shared > 0) return null;

@@ -77,8 +77,9 @@ export function enqueueAlert(state: FraudReviewState, host: Host, values: Values
 export function expireDueAlerts(state: FraudReviewState, host: Host): void {
   while (earliestTime(state.expiries) <= host.now) {
     const alert = state.alerts.get(dequeue(state.expiries));
-    // An alert does not expire once a reviewer has started on it.
-    if (alert && (!Number.isNaN(alert.rank) || state.usesArchitecture)) expireAlert(state, host, alert);
+    if (!alert) continue;
+    const isInReview = Number.isNaN(alert.rank) && !state.usesArchitecture;
+    if (!isInReview) expireAlert(state, host, alert);
   }
   rearmTimer(state.expiries, host, EXPIRY_TIMER);
 }

@@ -5,6 +5,11 @@ import { staffScaling } from '../shared/scaling.ts';
 import type { Values } from './params.ts';
 import type { FraudReviewState } from './state.ts';
 
+/**
+ * What fraud and its review cost: the total, a metric for each of its parts, and the scaling study that
+ * breaks it down.
+ */
+
 export const fraudLoss = (state: FraudReviewState): number =>
   state.unflaggedLoss + state.expiredLoss + state.approvedLoss;
 

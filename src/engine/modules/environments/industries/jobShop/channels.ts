@@ -3,6 +3,10 @@ import { machineUtilization } from './metrics.ts';
 import type { Values } from './params.ts';
 import { agentMachines, type JobShopState } from './state.ts';
 
+/** The categories of the state channel. */
+const [IDLE, BUSY, WAITING, NO_MACHINE] = [0, 1, 2, 3];
+
+/** The values by which the job shop's nodes can be coloured. An agent may run several machines. */
 export const channels: readonly Channel<JobShopState, Values>[] = [
   {
     id: 'state',
@@ -12,9 +16,10 @@ export const channels: readonly Channel<JobShopState, Values>[] = [
     read: (state, host, { rule }) =>
       perAgent(host, (agent) => {
         const machines = agentMachines(state, host, agent);
+        if (machines.length === 0) return NO_MACHINE;
+        if (machines.some((machine) => state.currentJob[machine] >= 0)) return BUSY;
         const isWaiting = rule === 'plan' && machines.some((machine) => state.queues[machine].length > 0);
-        if (machines.length === 0) return 3;
-        return machines.some((machine) => state.currentJob[machine] >= 0) ? 1 : isWaiting ? 2 : 0;
+        return isWaiting ? WAITING : IDLE;
       }),
   },
   {

@@ -6,6 +6,11 @@ import type { Values } from './params.ts';
 import { RULES } from './rules.ts';
 import { type JobShopState, machineAgent, nextOperation, queuedWork } from './state.ts';
 
+/**
+ * Runs the shop: idle machines pick their next operation, finished jobs move to their next machine, and lost
+ * transfers and schedules are sent again. All events share one timer.
+ */
+
 const EVENT_TIMER = 0;
 
 /** Message kinds. */

@@ -11,6 +11,11 @@ import type {
 import type { Values } from './params.ts';
 import { agentMachines, type JobShopState, machineAgent } from './state.ts';
 
+/**
+ * The job shop's pictures. The Gantt chart follows the job with the most work, and marks the operations that
+ * hold it up.
+ */
+
 type Bar = Schedule['bars'][number];
 type Operation = JobShopState['pastOperations'][number];
 
@@ -33,7 +38,10 @@ const CAPTIONS: Record<Values['rule'], string> = {
   plan: 'machines follow one plan for the whole shop',
 };
 
-/** The job with the most work, which no schedule can finish sooner than, and a lower bound on the makespan. */
+/**
+ * The job with the most work, and a lower bound on the makespan: the work of that job or of the busiest
+ * machine.
+ */
 function measureWork({ shop }: JobShopState): { longestJob: number; bound: number } {
   const machineWork = new Float64Array(shop.machines);
   let [longestJob, mostWork] = [0, 0];
@@ -122,9 +130,9 @@ function scheduleScene(state: JobShopState, host: Host, { rule, unitSeconds }: V
   const operations = [...pastOperations, ...running];
   const started = operations.filter(({ job }) => job === longestJob);
   const waits = listWaits(state, longestJob, started, host.now);
-  const ahead: SceneStyle = { label: `Holds up job ${longestJob + 1}`, colour: 'paleWrong' };
+  const blocking: SceneStyle = { label: `Holds up job ${longestJob + 1}`, colour: 'paleWrong' };
   // An overlap of less than half a unit comes from the latency of messages.
-  const isAhead = ({ machine, from, to }: Operation): boolean =>
+  const blocksLongestJob = ({ machine, from, to }: Operation): boolean =>
     waits.some(
       (wait) =>
         wait.machine === machine && Math.min(to, wait.to) - Math.max(from, wait.from) > unitSeconds / 2,
@@ -132,7 +140,7 @@ function scheduleScene(state: JobShopState, host: Host, { rule, unitSeconds }: V
   function toBar(operation: Operation): Bar {
     const { machine: lane, job, from, to } = operation;
     if (job === longestJob) return { lane, from, to, style: styleLongest(job), text: `Job ${job + 1}` };
-    return { lane, from, to, style: isAhead(operation) ? ahead : OTHER };
+    return { lane, from, to, style: blocksLongestJob(operation) ? blocking : OTHER };
   }
   const isLongestDone = state.progress[longestJob] === shop.jobs[longestJob].length;
   const lanes = state.queues.map((_, machine) => ({

@@ -6,6 +6,11 @@ import { harmProbability, ITEMS_PER_CHUNK, REMOVED, type ModerationState } from 
 import { inChunks, type Resumable } from '../../../../contract/resumable.ts';
 
 /**
+ * The recommender: it ranks the catalogue into a feed, and simulates the visitors who view, report and click
+ * its items.
+ */
+
+/**
  * CascadeUCB1's confidence radius is √(1.5 ln t / views) (Kveton, Szepesvári, Wen & Ashkan 2015, algorithm
  * 1).
  */
@@ -65,12 +70,12 @@ function scanNewestFirst(
   const newest = (state.uploaded - 1) % size;
   let cutoff = cutoffScore(selection, slots);
   for (let age = from; age < to; age++) {
+    // The catalogue is a ring buffer, so going back from the newest item wraps around.
     const item = age <= newest ? newest - age : newest - age + size;
     let score: number;
     if (byClickRate) score = clickRate(itemClicks[item], itemViews[item]);
-    else
-      score =
-        fixedScores === null ? upperBound(itemClicks[item], itemViews[item], logVisits) : fixedScores[item];
+    else if (fixedScores === null) score = upperBound(itemClicks[item], itemViews[item], logVisits);
+    else score = fixedScores[item];
     // Downranking only lowers a score, so most items are rejected without a harm estimate.
     if (score <= cutoff || status[item] === REMOVED) continue;
     if (cautious) score *= 1 - harmProbability(state, values, item);

@@ -15,6 +15,8 @@ import {
   QUEUED,
 } from './state.ts';
 
+/** The review queue: suspicious items are flagged, ranked, and then removed or cleared by a moderator. */
+
 export const VISIT_TIMER = 0;
 export const UPLOAD_TIMER = 1;
 export const REFRESH_TIMER = 2;

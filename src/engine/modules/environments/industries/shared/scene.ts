@@ -1,17 +1,22 @@
 import type { QueueItem } from '../../../../contract/scene.ts';
 
+/** Limits and helpers for the queue pictures of triage, fraud review and moderation. */
+
 /** The most items that one row of a scene shows. */
 export const MAX_ROW_ITEMS = 200;
 /** The most servers that a scene draws. */
 export const MAX_SERVERS = 64;
 
-/** At most `MAX_ROW_ITEMS` of a queue's items: the largest of each stretch of places. */
+/**
+ * Thins a queue to at most `MAX_ROW_ITEMS` items: it is cut into equal runs of consecutive items, and the
+ * largest of each run is kept.
+ */
 export function keepLargest(items: readonly QueueItem[]): QueueItem[] {
   const stride = Math.ceil(items.length / MAX_ROW_ITEMS);
   const kept: QueueItem[] = [];
   for (const [place, item] of items.entries()) {
-    const stretch = Math.floor(place / stride);
-    if (stretch === kept.length || (item.size ?? 0) > (kept[stretch].size ?? 0)) kept[stretch] = item;
+    const run = Math.floor(place / stride);
+    if (run === kept.length || (item.size ?? 0) > (kept[run].size ?? 0)) kept[run] = item;
   }
   return kept;
 }

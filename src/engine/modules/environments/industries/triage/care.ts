@@ -221,8 +221,8 @@ export function discharge(state: TriageState, host: Host, patient: Patient, diag
   state.patients.delete(patient.id);
   const isCorrect = patient.sick === diagnosedSick;
   if (isCorrect && patient.metTarget) state.timelyAndCorrect += 1;
-  if (patient.logId >= 0)
-    host.log?.handedIn(patient.logId, !isCorrect ? WRONG : patient.metTarget ? RIGHT : LATE);
+  const timeliness = patient.metTarget ? RIGHT : LATE;
+  if (patient.logId >= 0) host.log?.handedIn(patient.logId, isCorrect ? timeliness : WRONG);
   if (patient.sick) state[diagnosedSick ? 'truePositives' : 'falseNegatives'] += 1;
   else state[diagnosedSick ? 'falsePositives' : 'trueNegatives'] += 1;
 }

@@ -1,6 +1,11 @@
 import type { Host } from '../../../../contract/host.ts';
 import type { Values } from './params.ts';
 
+/**
+ * The bandit's arms: their true means in each context, how they change over time, and the adversary that
+ * blocks an agent's favourite.
+ */
+
 /** There are 2^features contexts, so the number of binary features is capped. */
 const MAX_BINARY_FEATURES = 10;
 /** Per-step discount of the adversary's count of an agent's pulls. */
@@ -26,7 +31,10 @@ export const countBinaryFeatures = ({ arms, contexts }: Pick<Values, 'arms' | 'c
 const clampMean = ({ reward }: Values, mean: number): number =>
   reward === 'bernoulli' ? Math.min(1, Math.max(0, mean)) : mean;
 
-/** Expands the `arms` parameter to one row of means per context. */
+/**
+ * Expands the `arms` parameter to one row of means per context. With binary features, bit k of a context says
+ * whether feature k is present, which adds row k + 1 of the parameter to the baseline in row 0.
+ */
 function meansByContext(values: Values): number[][] {
   const { arms, contexts } = values;
   if (contexts === 'rows') return arms.map((row) => [...row]);

@@ -34,11 +34,16 @@ function labelArms(arms: Arms): Omit<PlotStack, 'groups'>[] {
   });
 }
 
-/** Spans the worse arms that agents stand on, unless the best arm lies among them. */
+/**
+ * A bracket over the suboptimal arms that agents have settled on. Undefined if there are none, or the best
+ * arm lies between them.
+ */
 function markStuckAgents(labels: ReturnType<typeof labelArms>, onWorse: number[]): PlotScene['bracket'] {
   const [from, to] = [onWorse.findIndex(Boolean), onWorse.findLastIndex(Boolean)];
   const count = onWorse.reduce((sum, agents) => sum + agents, 0);
-  if (count === 0 || labels.slice(from, to + 1).some(({ colour }) => colour)) return undefined;
+  // Only the best arm's label has a colour.
+  const spansBestArm = labels.slice(from, to + 1).some(({ colour }) => colour);
+  if (count === 0 || spansBestArm) return undefined;
   return { from, to, text: `${count} ${count === 1 ? 'stays' : 'stay'} on a worse arm` };
 }
 
@@ -48,8 +53,9 @@ export function crowdScene(crowd: Crowd, { n, alive }: Host): PlotScene {
   const [onBest, onWorse, exploring] = [ON_BEST, ON_WORSE, EXPLORING].map(() => labels.map(() => 0));
   for (const [agent, arm] of latestArm.entries()) {
     if (arm < 0 || !alive[agent]) continue;
-    const settled = choseBest[agent] ? onBest : onWorse;
-    (isExploring[agent] ? exploring : settled)[arm] += 1;
+    if (isExploring[agent]) exploring[arm] += 1;
+    else if (choseBest[agent]) onBest[arm] += 1;
+    else onWorse[arm] += 1;
   }
   const isSettled = hasCommonMeans(crowd) && hasStoppedExploring(exploration) && !exploring.some(Boolean);
   return {

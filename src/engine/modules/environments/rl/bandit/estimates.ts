@@ -69,7 +69,7 @@ function markBounds(
   };
 }
 
-/** Each posterior is mirrored around its arm, and scaled to the same width. */
+/** A violin plot of each arm's posterior, all scaled to the same width, with the latest samples as points. */
 function markPosteriors(posterior: NonNullable<PolicyView['posterior']>, [bottom, top]: Range): Marks {
   const { samples } = posterior;
   const heights = Array.from(
@@ -93,6 +93,12 @@ function markPosteriors(posterior: NonNullable<PolicyView['posterior']>, [bottom
   return { caption: 'one sample from each belief; the highest wins', lines, points };
 }
 
+function markLearned({ posterior, intervals }: PolicyView, estimates: Float32Array, range: Range): Marks {
+  if (posterior) return markPosteriors(posterior, range);
+  if (intervals) return markBounds(estimates, intervals, range);
+  return { lines: [], points: placePoints(estimates, 'Estimate', estimates, 'Highest estimate') };
+}
+
 /** `estimates` are the view's action values. */
 export function estimatesScene(
   means: readonly number[],
@@ -104,11 +110,7 @@ export function estimatesScene(
   const { intervals, posterior } = view;
   const hasBonus = !posterior && intervals !== undefined;
   const range = chooseRange(means, values, hasBonus);
-  const marks: Marks = posterior
-    ? markPosteriors(posterior, range)
-    : intervals
-      ? markBounds(estimates, intervals, range)
-      : { lines: [], points: placePoints(estimates, 'Estimate', estimates, 'Highest estimate') };
+  const marks = markLearned(view, estimates, range);
   const truth = means.map(
     (mean, arm): PlotLine => ({
       positions: [
