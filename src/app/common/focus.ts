@@ -1,4 +1,4 @@
-/** Moves the keyboard focus where the browser would drop it to the top of the page. */
+/** Restores the keyboard focus when its element is removed, as the browser would otherwise reset it to the page's top. */
 import { routeStore } from './store/route.ts';
 
 /** Panels and notices that hold the focus when the user closes them. */

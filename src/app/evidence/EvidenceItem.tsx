@@ -24,6 +24,7 @@ const sentenceCase = (text: string): string =>
 const summarizeList = (value: unknown, text: string): string =>
   Array.isArray(value) ? formatCount(value.flat().length, 'value') : sentenceCase(text);
 
+/** The table rows of one comparison with a reference: its verdict and details, then a row for each of its values. */
 export function EvidenceItem({ row }: { row: EvidenceRow }): ReactNode {
   const { scenario, reading } = row.ours ?? {};
   const verdict = describeVerdict(row);

@@ -12,6 +12,7 @@ interface ChallengePanelProps extends ChallengeState {
   ownSolution?: RunSpec;
 }
 
+/** A lesson challenge's goals and latest result, with the buttons for Check, the hint and the solutions. */
 export function ChallengePanel(props: ChallengePanelProps): ReactNode {
   const { challenge, result, isChecking, hasTried, wasSolved, ownSolution } = props;
   const [showsHint, setShowsHint] = useState(false);

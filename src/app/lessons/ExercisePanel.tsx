@@ -54,10 +54,11 @@ export function ExercisePanel({
 
   const result = checked?.source === source ? checked.report : null;
   if (result && !hasTried) setTried(true);
-  // The explanation speaks of the whole run. A check ends only after it has left a counterexample's replay.
+  // The explanation describes the whole run, so a passed check first skips to the run's end. That waits for the
+  // check to finish, which includes leaving a counterexample's replay.
   const isChecking = useCode('progress') !== null;
   const passedUntil = result?.passed && !isChecking ? document.view.duration : undefined;
-  const { isCurrent: hasArrived } = useAsync(String(passedUntil), async () => {
+  const { isCurrent: hasSkippedToEnd } = useAsync(String(passedUntil), async () => {
     if (passedUntil !== undefined) await skipToTime(controller, passedUntil).catch(showError);
   });
   const starter = programsOf(document.scenario)[0].source;
@@ -76,7 +77,7 @@ export function ExercisePanel({
   return (
     <div className="lesson-challenge" role="group" aria-label="Exercise">
       <div className="lesson-outcome" aria-live="polite">
-        {result?.passed && hasArrived ? (
+        {result?.passed && hasSkippedToEnd ? (
           <p ref={bringIntoView} className="lesson-text">
             <strong>Solved.</strong> {exercise.explanation}
           </p>

@@ -80,6 +80,7 @@ function Drafts(): ReactNode {
   );
 }
 
+/** The Lessons section's front page: the built-in lessons and the user's drafts. `problem` is shown as an error. */
 export function LessonList({ problem }: { problem?: string }): ReactNode {
   const [error, setError] = useState(problem);
   const fileInput = useRef<HTMLInputElement>(null);

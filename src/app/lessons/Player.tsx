@@ -50,6 +50,7 @@ function usePosition(
 ): [number, (index: number) => void] {
   const pages = [...steps.map((_, index) => index + 1), 'summary' as const];
   const [saved] = useState(() => progressStore.getState().get(key)?.step ?? 0);
+  // The page that the URL names, or -1.
   const named = pages.findIndex((name) => String(name) === page);
   const resumed = saved < steps.length ? saved : 0;
   const index = named >= 0 ? named : resumed;
@@ -75,6 +76,10 @@ function useProgress(key: string, isPresenting: boolean): [Progress, Update] {
   return [stored, (change) => updateProgress(key, change)];
 }
 
+/**
+ * Plays a lesson: the bar for moving between steps, the current step or the summary, and the reader's stored
+ * answers.
+ */
 export function Player(props: PlayerProps): ReactNode {
   const { id, lesson } = props;
   const key = useMemo(() => progressKey(id), [id]);
@@ -87,6 +92,7 @@ export function Player(props: PlayerProps): ReactNode {
 
   const step = lesson.steps.at(index);
   const answer = progress.answers[index];
+  // A prediction's result is concealed until the reader answers, and then awaited until the run has shown it.
   const isConcealed = step?.prediction !== undefined && answer === undefined;
   const verdict = useVerdict(controller, step, `${index} ${isPresenting}`);
   const isWaiting = answer !== undefined && verdict.isPending;
@@ -111,7 +117,7 @@ export function Player(props: PlayerProps): ReactNode {
   if (isConcealed || pendingGuess) nextLabel = 'Reveal';
   let waitingText = isWaiting ? verdict.waitingText : undefined;
   if (pendingGuess) waitingText = 'The answer follows your guess.';
-  // A rehearsed challenge or question starts again for the class. Other steps keep their sliders.
+  // A new key restarts a challenge or question when a presentation begins. Other steps keep their sliders.
   const stepKey = step?.challenge || step?.question ? `${index} ${isPresenting}` : index;
   function next(): void {
     if (isConcealed) setAnswer(SKIPPED);

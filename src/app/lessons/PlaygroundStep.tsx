@@ -61,6 +61,7 @@ function toChartGoals({ goals }: Challenge, attempts: readonly CheckedAttempt[])
   return { plot: <AttemptPlot goals={goals} attempts={attempts} />, lines };
 }
 
+/** A lesson step that runs a scenario: a restricted Playground, with the step's text and its challenge or exercise. */
 export function PlaygroundStep(props: PlaygroundStepProps): ReactNode {
   const { controller, step, document, isConcealed, wasSolved, onSolved, onWork, children } = props;
   const isLocked = isConcealed || props.isWaiting;
@@ -78,9 +79,9 @@ export function PlaygroundStep(props: PlaygroundStepProps): ReactNode {
     return true;
   });
   // The reader's own program may declare sliders.
-  const unfolded = useStore(controller.store, (state) => state.document.view.controls) ?? [];
+  const shownControls = useStore(controller.store, (state) => state.document.view.controls) ?? [];
   const families = step.exercise ? programsOf(document.scenario).map(({ family }) => `${family}.`) : [];
-  const sliders = unfolded.filter((path) => families.some((family) => path.startsWith(family)));
+  const programSliders = shownControls.filter((path) => families.some((family) => path.startsWith(family)));
   useEffect(() => () => controller.close(), [controller]);
   const { ranges } = document.view;
   const overrides = useMemo(
@@ -132,7 +133,7 @@ export function PlaygroundStep(props: PlaygroundStepProps): ReactNode {
             controller={controller}
             sidebar={panel}
             views={isConcealed ? [step.prediction?.picture ?? setupView(document)] : views}
-            controls={isLocked ? [] : step.controls && [...new Set([...step.controls, ...sliders])]}
+            controls={isLocked ? [] : step.controls && [...new Set([...step.controls, ...programSliders])]}
             actions={!isLocked && step.actions !== false}
             shortcuts={!isConcealed}
           />

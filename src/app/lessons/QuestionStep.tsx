@@ -15,6 +15,7 @@ interface QuestionStepProps {
   children: ReactNode;
 }
 
+/** A lesson step that shows a question's page beside its text. */
 export function QuestionStep({ step, isConcealed, onPendingGuess, children }: QuestionStepProps): ReactNode {
   const isPresenting = useStore(presentingStore);
   const panel = <div className="lesson-panel">{children}</div>;

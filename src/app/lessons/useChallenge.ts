@@ -45,7 +45,7 @@ export function useChallenge(
   const document = useStore(controller.store, (state) => state.document);
   useEffect(() => () => request.current?.abort(), []);
 
-  /** `own` is given for the learner's own attempt. */
+  /** Checks an attempt and shows its run. `own` holds the learner's changes, and is absent for a stored solution. */
   async function evaluate(challenge: Challenge, attempt: Attempt, own?: Changes): Promise<void> {
     request.current?.abort();
     request.current = new AbortController();
@@ -55,7 +55,7 @@ export function useChallenge(
       ...reviseDocument(catalog, controller.state.document, attempt.scenario),
       commands: attempt.commands,
     };
-    // Where the learner acts on the run, its clock stays put until it is solved, to leave time for more actions.
+    // If the challenge is about actions, the playhead stays until it is solved, so that the learner can add more.
     const isActing = attempt.actions.length > 0 || challenge.goals.some(({ kind }) => kind === 'action');
     const time = isActing ? controller.clock.time : challenge.seconds;
     setChecking(true);
@@ -74,7 +74,7 @@ export function useChallenge(
       if (own) onWork({ kind: 'checked', settings, result, changes: own });
       onChecked(settings, result);
       if (own && result.isSolved) onSolved({ scenario: attempt.scenario, commands: attempt.commands });
-      // The check runs faster than the picture, and its result must not stand beside an earlier moment.
+      // The check can finish before the run on screen, which must catch up so that it agrees with the result.
       if (result.isSolved && isActing) await skipToTime(controller, challenge.seconds);
       else await controller.clock.seek(controller.clock.time);
     } catch (error) {

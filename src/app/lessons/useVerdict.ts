@@ -19,7 +19,10 @@ export interface Verdict {
   onMeasured: (() => void) | null;
 }
 
-/** Holds a prediction's verdict back until the run reaches it. `key` identifies the step on screen. */
+/**
+ * Delays telling the reader whether a prediction was right (the verdict) until the run has shown the result. `key`
+ * identifies the step on screen.
+ */
 export function useVerdict(controller: PlaygroundController, step: Step | undefined, key: string): Verdict {
   const [pendingKey, setPendingKey] = useState<string | null>(null);
   const release = useCallback(() => setPendingKey(null), []);

@@ -15,6 +15,12 @@ const HEADROOM = 1.25;
 /** Between these sizes, the current one fits between the labels of the axis's ends. */
 const LABELLED_SIZES = [5, 31];
 
+/** Where the value goes beside the dot: off the curve, and inside the plot at both of its ends. */
+function chooseLabelSide(agents: number, isRising: boolean): 'right' | 'above' | 'left' {
+  if (!isRising && agents < 38) return 'right';
+  return agents < 6 ? 'above' : 'left';
+}
+
 interface SizeCurveProps {
   measure: Measure;
   curve: readonly CurvePoint[];
@@ -29,6 +35,7 @@ export function SizeCurve({ measure, curve, recorded, agents }: SizeCurveProps):
   const y = scaleLinear([0, HEADROOM * (measure.unit === '%' ? 100 : best)], [100, 0]);
   const toXY = (point: CurvePoint): [number, number] => [x(point.agents), y(point.value)];
   const points = curve.map(toXY);
+  // Beyond the largest size that was measured on a real system, the line is dashed.
   const lastSolid = Math.min(MAX_AGENTS, recorded?.largest ?? MAX_AGENTS);
   const solid = curve.filter((point) => point.agents <= lastSolid);
   const dashed = curve.slice(solid.length - 1);
@@ -40,7 +47,7 @@ export function SizeCurve({ measure, curve, recorded, agents }: SizeCurveProps):
   });
   const value = valueAt(curve, agents);
   const isRising = agents < findLandmarks(curve).plateau;
-  const side = !isRising && agents < 38 ? 'right' : agents < 6 ? 'above' : 'left';
+  const side = chooseLabelSide(agents, isRising);
   const readings = [...new Set([1, agents, MAX_AGENTS])].map(
     (size) => `${formatValue(valueAt(curve, size), measure)} with ${formatCount(size - offset, noun)}`,
   );

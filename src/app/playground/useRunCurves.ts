@@ -39,6 +39,7 @@ function combineCached(seeds: readonly MetricSeries[], options: CurveOptions): C
 const serials = new WeakMap<MetricSeries, number>();
 let nextSerial = 0;
 
+/** A number that stands for a result's identity in a cache key. */
 function identify(seed: MetricSeries): number {
   const serial = serials.get(seed) ?? nextSerial++;
   serials.set(seed, serial);
@@ -78,6 +79,7 @@ export function useRunCurves(charts: readonly string[]): RunCurves[] {
     const isPlainValue = !xAxis && !live.span && !chart.startsWith(RATE_PREFIX);
     if (isPlainValue && data.time <= time && data.time > (live.x.at(-1) ?? 0))
       addPoint(live, data.time, data.metricAt(chart, data.time));
+    // `mean` is the current run's background curve. It has an interval (`low`) only if there are several seeds.
     const [mean, ...pinned] = complete.map((curve, run) => {
       const part = curve && curveUntil(curve, time);
       // A run that has ended by itself keeps its final value while the others go on.

@@ -100,6 +100,7 @@ function ChoiceGuess({ guess, onChange }: GuessInputProps): ReactNode {
   );
 }
 
+/** Asks the reader to guess a question's answer before it is revealed. */
 export function GuessPanel({ comparison }: { comparison: Comparison }): ReactNode {
   const [{ question }, model] = useQuestion();
   const [guess, setGuess] = useState<Guess | null>(null);

@@ -47,7 +47,7 @@ export function QuestionLaws({
   const measure = plan.value ? measureLike(plan.value, metric) : measureOfMetric(metric);
   const { kind } = measure;
   const details = plan.isCurrent && plan.value ? causeMetrics(plan.value.breakdowns, measure) : [];
-  const counting = useMeasurements(
+  const breakdownRuns = useMeasurements(
     [
       {
         ...study,
@@ -58,7 +58,7 @@ export function QuestionLaws({
     ],
     details.length > 0,
   );
-  const [wanted, setWanted] = useState<string>();
+  const [chosenBreakdown, setWanted] = useState<string>();
   // The selected design's declarations may rule out another design's law, so only the kind and bounds apply.
   const options = { ...fitOptionsOf(measure), laws: undefined };
   const curves = question.designs
@@ -82,34 +82,45 @@ export function QuestionLaws({
   };
   const caption = captionOf(state);
   const curve = curves.at(Math.max(0, selected));
-  const samples = counting.results[0].samples.flatMap((sample) =>
+  const samples = breakdownRuns.results[0].samples.flatMap((sample) =>
     sample.at === null ? [] : deriveSample(measure, sample, sample.at),
   );
   const runs = { measure, declared: plan.value?.breakdowns ?? [], path: axis.path, samples };
-  const why =
-    selected >= 0 && counting.progress === 1
-      ? explain({ ...runs, shape: curves[selected].shape }, subject, wanted)
+  const explanation =
+    selected >= 0 && breakdownRuns.progress === 1
+      ? explain({ ...runs, shape: curves[selected].shape }, subject, chosenBreakdown)
       : undefined;
   return (
     <div className="scaling">
-      <Answer curve={curve} subject={subject} cause={why?.cause} named={curves.length > 1} kind={kind} />
+      <Answer
+        curve={curve}
+        subject={subject}
+        cause={explanation?.cause}
+        named={curves.length > 1}
+        kind={kind}
+      />
       <LawDisplay
         {...{ curves, x, axes, kind, subject, caption, actions }}
         unit={metric.unit}
         show="value"
         selected={{ curve: selected, n: setting.at }}
-        beside={why?.quantity && { quantity: why.quantity, designs: [{ ...curves[selected], samples }] }}
+        beside={
+          explanation?.quantity && {
+            quantity: explanation.quantity,
+            designs: [{ ...curves[selected], samples }],
+          }
+        }
         parts={
-          why?.breakdown && {
-            breakdown: why.breakdown,
-            options: why.breakdowns,
+          explanation?.breakdown && {
+            breakdown: explanation.breakdown,
+            options: explanation.breakdowns,
             value: metric,
             onChoose: setWanted,
           }
         }
         onSelect={(curve, at = setting.at) => model.select({ at, design: curves[curve].id })}
       />
-      <SweepStatus measuring={counting} />
+      <SweepStatus measuring={breakdownRuns} />
     </div>
   );
 }

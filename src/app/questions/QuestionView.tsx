@@ -84,13 +84,13 @@ function Layout({
   const measuring = useMeasurements([interactiveStudy(question, setting, catalog)]);
   const [{ samples, provisional }] = measuring.results;
   const comparison = useMemo(() => compareDesigns(question, samples), [question, samples]);
-  const asked = useMemo(() => (design ? narrowQuestion(question, design) : question), [question, design]);
+  const narrowed = useMemo(() => (design ? narrowQuestion(question, design) : question), [question, design]);
   const plotted = useMemo(
-    () => (design ? compareDesigns(asked, samples) : comparison),
-    [design, asked, samples, comparison],
+    () => (design ? compareDesigns(narrowed, samples) : comparison),
+    [design, narrowed, samples, comparison],
   );
   const headline =
-    isRevealed && measuring.progress === 1 ? questionHeadline(asked, plotted, setting.design) : null;
+    isRevealed && measuring.progress === 1 ? questionHeadline(narrowed, plotted, setting.design) : null;
   const view = views.includes(state.view) || !isRevealed ? state.view : (views[0] ?? state.view);
   const [menuSlots, menuSlotRefs] = useSlots(emptyViewMenu);
   const usesTeamModel = question.topic === 'LLM agent teams' && question.scenario.environment.id === 'tasks';
@@ -105,7 +105,9 @@ function Layout({
   // A slide has one picture, so the Curve takes the place of the run beside it.
   const hasIllustration = view === 'curve' && views.includes('run') && !(isPresenting && isRevealed);
   const log = hasIllustration ? question.run.recording : undefined;
-  const scope = view === 'run' ? 'all' : hasIllustration && !log ? 'selected' : null;
+  // The Run tab plays all designs. Beside the Curve, the selected one plays unless a recorded log takes its place.
+  const illustrationScope = hasIllustration && !log ? 'selected' : null;
+  const scope = view === 'run' ? 'all' : illustrationScope;
   const session = useRuns(scope, measuring.progress < 1 && !measuring.isStopped);
   const showsRuns = scope !== null && session !== null;
 

@@ -49,7 +49,7 @@ function RunNoise({ comparison }: { comparison: Comparison }): ReactNode {
   return column && describeRunNoise(question, column, Object.fromEntries(outcomes));
 }
 
-/** The other components of this file need it, and a run that has started. */
+/** Provides the question's own Playground to the other components of this file, which also need a started run. */
 export function PlaygroundScope({ children }: { children: ReactNode }): ReactNode {
   const [{ question }, { playground }] = useQuestion();
   const session = useStore(playground.store, (state) => state.session);

@@ -68,6 +68,7 @@ function ChangeList(): ReactNode {
   );
 }
 
+/** The first number in an option's label, such as "1,000", or Infinity if it has none. */
 const numberIn = ({ label }: ParameterOption): number =>
   Number(/\d[\d,.]*/.exec(label)?.[0].replaceAll(',', '') ?? Infinity);
 
@@ -101,6 +102,10 @@ function PresetControl({ parameter }: { parameter: Parameter }): ReactNode {
   return <PresetSlider {...control} options={custom === undefined ? stops : withCustomStop(stops, custom)} />;
 }
 
+/**
+ * A question's setup and controls. If `controls` is given, only those are shown, without All parameters and the
+ * notes.
+ */
 export function Sidebar({ controls }: { controls?: readonly string[] }): ReactNode {
   const [{ question, setting, panel }, model] = useQuestion();
   const { axis, parameters } = question;

@@ -31,6 +31,7 @@ interface ToolbarProps {
   slotRefs: SlotRefs<keyof ViewMenuSlots>;
 }
 
+/** A question's Run, Curve and Map tabs, its View menu, and the button that opens it in the Playground. */
 export function Toolbar({ views, view, hasDialogs, shortcuts, slotRefs }: ToolbarProps): ReactNode {
   const { pictures, settings, exports } = slotRefs;
   const [, model] = useQuestion();

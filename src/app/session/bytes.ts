@@ -1,7 +1,7 @@
 const bytesOf = (view: ArrayBufferView): DataView =>
   new DataView(view.buffer, view.byteOffset, view.byteLength);
 
-/** Compares four bytes at a time, in a loop that is the same for every type of array. */
+/** Whether two typed arrays of any type have equal contents. It compares four bytes at a time, for speed. */
 export function haveSameBytes(first: ArrayBufferView, second: ArrayBufferView): boolean {
   const [a, b] = [bytesOf(first), bytesOf(second)];
   const { byteLength } = a;

@@ -4,7 +4,7 @@ import type { RunSource } from './source.ts';
 
 /** Real seconds that the clock may run ahead of the slowest simulation. Messages in flight keep moving meanwhile. */
 const MAX_LEAD = 0.15;
-/** The lead is taken at the speed actually reached, but at no less than this. */
+/** `MAX_LEAD` is converted to simulated time at the playback speed actually reached, but at least at this speed. */
 const MIN_LEAD_SPEED = 0.5;
 /** Longer gaps between frames, as in a hidden tab, are not caught up. */
 const MAX_FRAME = 0.25;
@@ -12,6 +12,8 @@ const MAX_FRAME = 0.25;
 const STATUS_INTERVAL = 0.1;
 /** Real seconds over which `achievedSpeed` is measured. */
 const SPEED_INTERVAL = 1.5;
+/** Playback below this share of the chosen speed is reported as too slow. */
+const MIN_SPEED_SHARE = 0.85;
 
 export interface ClockStatus {
   /** Simulated seconds, updated ten times a second. Canvases use `onFrame` instead. */
@@ -48,7 +50,7 @@ export class PlaybackClock {
   /** Calls the listener with the time on each frame in which time or data changed. Returns an unsubscribe function. */
   readonly onFrame = this.frames.subscribe;
   private readonly jumps = new Listeners();
-  /** Calls the listener when the runs set out for another time. Returns an unsubscribe function. */
+  /** Calls the listener when a seek to another time begins. Returns an unsubscribe function. */
   readonly onJump = this.jumps.subscribe;
   /** The runs that are attached. */
   sources: readonly RunSource[] = [];
@@ -121,7 +123,7 @@ export class PlaybackClock {
     this.publish();
   }
 
-  /** Lets a picture with a clock of its own do the stepping. Returns a function that ends this. */
+  /** Redirects `step` to a picture that has its own clock, as the stage does. Returns a function that undoes this. */
   takeSteps(step: (direction: 1 | -1) => Promise<void>): () => void {
     this.ownStep = step;
     return () => {
@@ -162,6 +164,10 @@ export class PlaybackClock {
     return this.sources.length > 0 && this.sources.every(({ data }) => data.finished) ? this.end : Infinity;
   }
 
+  /**
+   * Moves the time forward by one frame, but only a little ahead of the slowest run, and measures the speed
+   * reached.
+   */
   private advance(seconds: number): void {
     const { pace, speed } = this.status.getState();
     const rate = pace * speed;
@@ -176,7 +182,7 @@ export class PlaybackClock {
     this.measured.simulated += elapsed;
     if (this.measured.real < SPEED_INTERVAL) return;
     const achieved = this.measured.simulated / this.measured.real / pace;
-    this.status.setState({ achievedSpeed: achieved < 0.85 * speed ? achieved : null });
+    this.status.setState({ achievedSpeed: achieved < MIN_SPEED_SHARE * speed ? achieved : null });
     this.measured = { real: 0, simulated: 0 };
   }
 

@@ -19,7 +19,7 @@ export interface Failure {
   otherSteps: number[];
 }
 
-/** The row of `recording.tasks` that contains a step, or -1. */
+/** The row of `recording.tasks` that contains a step, or -1. `piece` is the step's number in the whole recording. */
 export const findTaskRow = ({ tasks }: Recording, piece: number): number =>
   piece < 0 ? -1 : bisectRight(tasks.first, piece) - 1;
 
@@ -42,6 +42,7 @@ export function findFailure(recording: Recording, piece: number, until: number):
       to: table.to[row],
     });
   const endedAt = table.at[start];
+  // A task's results are consecutive rows of `submissions`, one per step.
   const firstRow = submissions.piece.indexOf(first, bisectLeft(submissions.at, endedAt));
   const otherSteps = range(firstRow < 0 ? 0 : tasks.steps[task]).filter((step) => {
     const result = submissions.result[firstRow + step];

@@ -22,6 +22,7 @@ function spliceNumbers(old: Float64Array, start: number, added: Float64Array): F
   return all;
 }
 
+/** The series with its samples from row `start` on replaced. Values are stored row by row, `width` metrics to a row. */
 function spliceSeries(old: Series, { start, rows }: Splice<Series>, width: number): Series {
   const none = new Float64Array(0);
   const { counts = none, weights = none, histograms = [] } = old.totals ?? {};

@@ -43,12 +43,14 @@ export class LiveSession implements RunSource {
   readonly subscribe = this.listeners.subscribe;
   private readonly connection: Connection;
   private readonly id: number;
+  /** The latest request of the clock, which `followTarget` works towards. `focus` is the agent that the scenes show. */
   private target = { time: 0, playing: false, focus: 0 };
   private previousEventTime = 0;
   private isClosed = false;
   private requests: Promise<unknown> = Promise.resolve();
   private seeking: Promise<void> | null = null;
   private readonly lastSetAt = new Map<string, number>();
+  /** By parameter path: the latest `set` command that has not been sent yet. A newer one replaces it. */
   private readonly waitingSets = new Map<string, { command: LiveCommand; sent: Promise<void> }>();
 
   static async open(
@@ -205,7 +207,7 @@ export class LiveSession implements RunSource {
     this.connection.close(this.id);
   }
 
-  /** Playback keeps moving the target, so this goes only to where it is now, or to an earlier one. */
+  /** Simulates to the target time as of this call, or to an earlier one after a rewind. It does not chase playback. */
   private async reachTarget(): Promise<void> {
     const { time } = this.target;
     const goal = (): number => Math.min(time, this.target.time);

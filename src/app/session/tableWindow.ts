@@ -28,9 +28,13 @@ export class TableWindow {
     for (const name of Object.keys(empty)) if (name !== 'count') this.buffers.set(name, new Float64Array(0));
   }
 
-  /** Returns a view of the columns that holds until the next call. */
+  /**
+   * Replaces the rows from `splice.start` on, and appends the provisional rows `pending`, such as messages in
+   * flight. Returns a view of the columns, which is valid until the next call.
+   */
   apply(splice: Splice<Rows> | undefined, pending: Rows | undefined): Rows {
     const buffers = [...this.buffers.values()];
+    // Restores the hidden rows that the previous provisional rows overwrote.
     this.covered.forEach((rows, column) => buffers[column].set(rows, this.count));
     const previousCount = this.count;
     if (splice) this.moveTo(splice.start);
@@ -50,6 +54,7 @@ export class TableWindow {
     return { count, ...Object.fromEntries(columns) };
   }
 
+  /** Makes row `start` of the whole run the next one to write. If it is outside the buffers, they are emptied. */
   private moveTo(start: number): void {
     if (start < this.offset || start > this.offset + this.stored) {
       this.offset = start;

@@ -54,17 +54,20 @@ export interface TrailingWindow {
   isPercentile: boolean;
 }
 
-/** The quantile of the samples that were added between two states of a histogram. */
+/**
+ * The quantile of the `added` samples that arrived between two states of a histogram. Both states are flat lists
+ * of value, count, value, count, … by ascending value.
+ */
 function quantileBetween(
   { rank, pairs }: SampledHistogram,
   earlier: ArrayLike<number>,
   added: number,
 ): number {
   let cumulative = 0;
-  let other = 0;
+  let earlierAt = 0;
   for (let i = 0; i < pairs.length; i += 2) {
-    while (earlier[other] < pairs[i]) other += 2;
-    const count = pairs[i + 1] - (earlier[other] === pairs[i] ? earlier[other + 1] : 0);
+    while (earlier[earlierAt] < pairs[i]) earlierAt += 2;
+    const count = pairs[i + 1] - (earlier[earlierAt] === pairs[i] ? earlier[earlierAt + 1] : 0);
     cumulative += count;
     if (count > 0 && cumulative >= rank * added) return pairs[i];
   }
@@ -95,6 +98,7 @@ export function trailingWindow(
   const sum = (row: number): number => (weight(row) === 0 ? 0 : values[cell(row)] * weight(row));
   if (Number.isNaN(count(0)) && Number.isNaN(weight(0)) && !metrics[column].sinceStartOnly) return null;
 
+  // A percentile's rank from 0 to 1, or 0 for a mean or rate. The 0.99 quantile needs 100 samples.
   const rank = totals.histograms[0][column]?.rank ?? 0;
   const { runs = 1, minSamples = MIN_SAMPLES } = options;
   const required = Math.max(Math.ceil(minSamples / runs), Math.round(1 / (1 - rank)));

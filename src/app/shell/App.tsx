@@ -59,7 +59,7 @@ const dialogs = {
 };
 type DialogName = keyof typeof dialogs;
 
-/** Add to lesson, Share and Present, for the Playground and of questions. */
+/** Add to lesson, Share and Present, for the Playground and for questions. */
 function PageActions({ capture }: { capture(): Capture }): ReactNode {
   const [dialog, setDialog] = useState<{ name: DialogName; capture: Capture } | null>(null);
   const open = (name: DialogName): void => setDialog({ name, capture: capture() });

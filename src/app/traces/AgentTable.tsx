@@ -23,6 +23,7 @@ const numeric = (
   render: (agent) => format(value(agent)),
 });
 
+/** A trace's calls, tokens, time and cost by agent. */
 export function AgentTable({
   replay,
   onSelect,

@@ -49,6 +49,7 @@ interface TraceInspectorProps {
   onFocus(focus: Focus | null): void;
 }
 
+/** The details of what is selected in a trace. It pauses at that time, and can step through a finding's spans. */
 export function TraceInspector({ focus, isCurrent, clock, onFocus }: TraceInspectorProps): ReactNode {
   const { trace, target, finding } = focus;
   const ref = useRef<HTMLDivElement>(null);

@@ -38,9 +38,9 @@ interface TraceTimelineProps {
   highlightedSpans?: readonly number[];
   heading?: string;
   subheading?: string;
-  /** Renders a replay, which zooms and pans with this timeline. */
+  /** Renders the timeline of a what-if replay under this one. Both zoom and pan together. */
   renderReplay?(timeWindow: TimeWindow): ReactNode;
-  /** For a replay: the recording's window, its end in playback time, and the seconds saved. */
+  /** Set if this is a what-if timeline: the recorded one's window, its end in playback time, and the seconds saved. */
   replayOf?: { timeWindow: TimeWindow; end: number; saved: number };
   onSelect(target: TraceTarget | null): void;
 }
@@ -74,6 +74,7 @@ export function TraceTimeline({
     const spans = new Set(highlightedSpans);
     return spans.size > 0 ? Uint8Array.from(bars.span, (index) => Number(spans.has(index))) : null;
   }, [bars, highlightedSpans]);
+  // These four are indices, or -1 if there is no such selection.
   const span = selection?.kind === 'span' ? selection.span : -1;
   const agent = selection?.kind === 'agent' ? selection.agent : -1;
   const selectedBar = span < 0 ? -1 : bars.span.lastIndexOf(span);

@@ -56,6 +56,10 @@ function Chooser(): ReactNode {
   );
 }
 
+/**
+ * Shows what the URL asks for: examples, the live receiver or the learned workflow. A first plain visit opens a
+ * sample.
+ */
 function openLink({ hash }: Route): void {
   const query = new URLSearchParams(hash.split('?')[1]);
   const ids = query.get('example')?.split(',', 2);
@@ -114,6 +118,7 @@ function useDropAndPaste(): boolean {
   return isDragging;
 }
 
+/** The Traces section: the open traces or else the list of imports. Files can be dropped or pasted anywhere on it. */
 export function TracesPage({ hash, visit }: Route): ReactNode {
   const shown = useStore(library, (state) => (state.choosing ? null : state.shown));
   const isDragging = useDropAndPaste();

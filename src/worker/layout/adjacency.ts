@@ -1,5 +1,6 @@
 import type { Graph } from '../../engine/contract/graph.ts';
 
+/** A graph in compressed sparse row form: the neighbours of node i are `targets[offsets[i] .. offsets[i + 1])`. */
 export type Adjacency = Pick<Graph, 'n' | 'offsets' | 'targets'>;
 
 /** Breadth-first search. Fills `hops`, where -1 means unvisited, and returns the nodes in the order reached. */

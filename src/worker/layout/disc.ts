@@ -1,6 +1,8 @@
 import { quickselect, randomLcg } from 'd3';
 import type { Adjacency } from './adjacency.ts';
 
+/** The layout of a large graph with a small diameter. Node i is at `positions[2 * i]`, `positions[2 * i + 1]`. */
+
 const ROUNDS = 5;
 const SMOOTHING_STEPS = 24;
 /** Bounds the work spent on hubs. */
@@ -53,7 +55,7 @@ function spreadEvenly(positions: Float32Array, nodes: Int32Array, min: number[],
     return;
   }
   const axis = max[0] - min[0] >= max[1] - min[1] ? 0 : 1;
-  const half = nodes.length >> 1;
+  const half = Math.floor(nodes.length / 2);
   quickselect(
     nodes,
     half,

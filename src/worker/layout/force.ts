@@ -4,6 +4,8 @@ import { fillDisc } from './disc.ts';
 import { choosePivots, pivotMds } from './pivots.ts';
 import { minimizeStress } from './stress.ts';
 
+/** The force-directed layout of the network view. Node i is at `positions[2 * i]`, `positions[2 * i + 1]`. */
+
 /** d3-force is too slow for larger graphs. */
 const MAX_FORCE_NODES = 1200;
 const MAX_FORCE_EDGES = 20_000;
@@ -16,19 +18,20 @@ const radiusOf = ({ n }: Component): number => 0.62 * Math.sqrt(n);
 /** Centres for components: the largest in the middle, the others on rings around it. */
 function packComponents(components: readonly Component[]): [number, number][] {
   let outerEdge = radiusOf(components[0]);
-  let ring = 0;
+  let ringRadius = 0;
+  // Infinity makes the second component start the first ring.
   let angle = Infinity;
   return components.map((component, i) => {
     if (i === 0) return [0, 0];
     const radius = 1.15 * radiusOf(component);
-    if (angle + (2 * radius) / ring > 2 * Math.PI) {
-      ring = outerEdge + radius;
-      outerEdge = ring + radius;
+    if (angle + (2 * radius) / ringRadius > 2 * Math.PI) {
+      ringRadius = outerEdge + radius;
+      outerEdge = ringRadius + radius;
       angle = 0;
     }
-    const middle = angle + radius / ring;
-    angle = middle + radius / ring;
-    return [ring * Math.cos(middle), ring * Math.sin(middle)];
+    const middle = angle + radius / ringRadius;
+    angle = middle + radius / ringRadius;
+    return [ringRadius * Math.cos(middle), ringRadius * Math.sin(middle)];
   });
 }
 
@@ -41,14 +44,16 @@ function layOutComponent(component: Component): Float32Array {
   minimizeStress(component, pivots, positions);
   // A large graph with a small diameter has no flat shape: stress alone leaves a blur with a crowded centre.
   if (n > MAX_FORCE_NODES && pivots.diameter < 0.7 * Math.sqrt(n)) fillDisc(component, positions);
+  // Centres and scales the result. Even indices hold x, and odd ones y.
   const mean = [0, 0];
   for (let i = 0; i < 2 * n; i++) mean[i % 2] += positions[i] / n;
-  let reach = 1e-6;
+  let farthest = 1e-6;
   for (let i = 0; i < 2 * n; i += 2)
-    reach = Math.max(reach, Math.hypot(positions[i] - mean[0], positions[i + 1] - mean[1]));
-  return positions.map((value, i) => ((value - mean[i % 2]) * radiusOf(component)) / reach);
+    farthest = Math.max(farthest, Math.hypot(positions[i] - mean[0], positions[i + 1] - mean[1]));
+  return positions.map((value, i) => ((value - mean[i % 2]) * radiusOf(component)) / farthest);
 }
 
+/** Refines the positions in place with d3-force, which keeps nodes from overlapping. */
 function applyForces({ n, offsets, targets }: Adjacency, positions: Float32Array): void {
   const nodes = range(n).map((i) => ({
     x: positions[2 * i] * LINK_LENGTH,

@@ -1,7 +1,10 @@
 import { range } from 'd3';
 import { type Adjacency, breadthFirst } from './adjacency.ts';
 
-/** Rows by distance from the best-connected node of each component. Children stay in the order of their parents. */
+/**
+ * Rows by distance from the best-connected node of each component. Children stay in the order of their parents.
+ * Returns x, y pairs in arbitrary units.
+ */
 export function layeredLayout(graph: Adjacency): Float32Array {
   const { n, offsets } = graph;
   const degree = (node: number): number => offsets[node + 1] - offsets[node];

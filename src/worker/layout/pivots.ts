@@ -6,6 +6,7 @@ const POWER_ITERATIONS = 80;
 /** Nodes spread over a connected graph, with the distance from each of them to every node. */
 export interface Pivots {
   nodes: number[];
+  /** `hops[pivot][node]` is the number of edges between them. */
   hops: Int32Array[];
   diameter: number;
 }

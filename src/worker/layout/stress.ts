@@ -5,7 +5,10 @@ import type { Pivots } from './pivots.ts';
 const EPOCHS = 20;
 const FINAL_STEP = 0.08;
 
-/** A pivot at distance h stands for the nodes of its region that are within h / 2 of it. Indexed by pivot and h. */
+/**
+ * The weight of a node's distance to a pivot, as `[pivot][hops]`. A pivot at distance h stands in for the nodes
+ * that are nearest to it and within h / 2 of it, so the weight is their number over h².
+ */
 function pivotWeights(n: number, { hops, diameter }: Pivots): Float32Array[] {
   const counts = hops.map(() => new Float32Array(diameter + 1));
   for (let i = 0; i < n; i++) {
@@ -15,7 +18,7 @@ function pivotWeights(n: number, { hops, diameter }: Pivots): Float32Array[] {
   }
   return counts.map((within) => {
     for (let hop = 1; hop <= diameter; hop++) within[hop] += within[hop - 1];
-    return within.map((_, hop) => within[hop >> 1] / (hop * hop));
+    return within.map((_, hop) => within[Math.floor(hop / 2)] / (hop * hop));
   });
 }
 

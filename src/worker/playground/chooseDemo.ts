@@ -1,4 +1,7 @@
-/** Combines a module's demo with the settings that the user has made. */
+/**
+ * Combines a module's demo with the settings that the user has made, which `userSettings.ts` names. A `draft` is the
+ * demo's scenario, changed in place as those settings are carried over.
+ */
 import { type Demo, type DemoFamily, demoScenario } from '../../engine/contract/demo.ts';
 import { exercisesProtocol } from '../../engine/contract/profile.ts';
 import {
@@ -75,11 +78,11 @@ function sharesThroughProtocol({ learner }: Scenario): boolean {
   );
 }
 
-/** Whether the user has settled on a problem that the module can work on, other than that of its demo. */
+/** Whether the user has chosen an environment other than the demo's, which should then stay. */
 function keepsEnvironment({ scenario, settings }: Source, family: DemoFamily, demo: Scenario): boolean {
   const isUsers = (name: SingleFamily): boolean => [...settings].some((one) => one.split('.')[0] === name);
   if (family === 'environment' || scenario.environment.id === demo.environment.id) return false;
-  // A protocol's workload is only its companion, unless the protocol carries what learners share.
+  // A protocol's demo brings its own environment, unless the protocol carries what the user's learners share.
   if (family === 'protocol')
     return sharesThroughProtocol(scenario) && (isUsers('learner') || isUsers('environment'));
   return isUsers('environment');
@@ -97,6 +100,10 @@ function canStay(draft: Scenario, demo: Demo, family: SingleFamily, id: string):
   return missingPrerequisite(findInCatalog, draft, family, id) === null;
 }
 
+/**
+ * Copies the user's modules and parameter values into the draft, where they fit. `subject` is the demo's own
+ * family.
+ */
 function carryModules(draft: Scenario, source: Source, subject: DemoFamily, demo: Demo): void {
   for (const family of single) {
     const own = withUserValues(source, family);
@@ -183,6 +190,7 @@ function withUserSettings(plain: Scenario, source: Source, family: DemoFamily, d
   }
 }
 
+/** Whether the setting `name` of the scenario `before` is still in effect in `after`. */
 function hasSetting(before: Scenario, after: Scenario, name: string): boolean {
   if (name === 'agents' || name === 'seed') return before[name] === after[name];
   const [field, key] = name.split('.');

@@ -17,6 +17,8 @@ import {
   workloadOf,
 } from './compatibility.ts';
 
+/** Puts a module into a scenario and adjusts the others to suit it. The helpers change their `draft` in place. */
+
 /** For each workload: the most agents that are kept, the number used otherwise, and a latency that suits default timeouts. */
 export const workloadDefaults: Record<Workload, { maxAgents: number; agents: number; latency: number }> = {
   updates: { maxAgents: Infinity, agents: 40, latency: 0.4 },
@@ -28,6 +30,7 @@ export const workloadDefaults: Record<Workload, { maxAgents: number; agents: num
 
 /** Above this latency, in seconds, the default timeouts of consensus protocols expire before a round trip ends. */
 export const MAX_CONSENSUS_LATENCY = 0.1;
+/** A change of environment enlarges a smaller group, and `shrinkUntilValid` stops at this size. */
 export const MIN_GROUP = 4;
 const MIN_AGENTS_IN_CLUSTERS = 24;
 const MAX_AGENTS_ALL_TO_ALL = 300;
@@ -86,13 +89,14 @@ function switchEnvironment(draft: Scenario, id: string): void {
   } else draft.protocol = { id: workload === 'updates' ? 'gossip' : 'broadcast' };
 }
 
+/** Whether a module can work in the scenario's environment. */
 export function fits(scenario: Scenario, family: SingleFamily, id: string): boolean {
   if (family === 'protocol') return protocolFits(id, scenario);
   if (family === 'learner') return learnerFits(id, scenario.environment.id);
   return family !== 'architecture' || architectureFits(id, scenario.environment.id);
 }
 
-/** The most agents that a choice keeps where everyone sends to everyone. */
+/** A limit on the number of agents if the protocol sends to every other agent, and otherwise Infinity. */
 export function trafficLimit({ protocol, topology }: Scenario): number {
   const sendsToAll = !('fanout' in moduleOf('protocol', protocol.id).params);
   return topology.id === 'complete' && sendsToAll ? MAX_AGENTS_ALL_TO_ALL : Infinity;
@@ -161,6 +165,7 @@ function appendModule(draft: Scenario, family: SeveralFamily, id: string, durati
   if (id === 'byzantine' && !effectiveBehaviours(findInCatalog, draft).includes('equivocating'))
     choice.behaviour = 'silent';
   draft[family] = [...(draft[family] ?? []), choice];
+  // A mitigation of bit errors has an effect only together with the fault that causes them.
   if (family === 'remedies' && garbled && !draft.faults?.some((fault) => fault.id === 'garbled'))
     appendModule(draft, 'faults', 'garbled', duration);
 }

@@ -6,6 +6,8 @@ import type { AnyModule } from '../../engine/kernel/parts.ts';
 import { isProgram } from '../../engine/programs.ts';
 import type { Family } from './availability.ts';
 
+/** Which modules can work together. That follows from their profiles and from which hooks they implement. */
+
 /** What an environment asks of the agents. */
 export type Workload = 'updates' | 'commands' | 'actions' | 'training' | 'tasks';
 
@@ -29,6 +31,7 @@ export function workloadOf(environment: string): Workload {
   return committed ? 'commands' : 'updates';
 }
 
+/** Whether a protocol disseminates updates (it has the hook `share`) and declares no other purpose. */
 export const spreadsUpdates = (protocol: string): boolean =>
   moduleOf('protocol', protocol).share !== undefined &&
   moduleProfile('protocol', protocol).purpose === undefined;

@@ -3,6 +3,7 @@ import { catalog } from '../../engine/catalog.ts';
 import { type Choice, several, single } from '../../engine/contract/scenario.ts';
 import type { Family } from './availability.ts';
 
+/** A module choice with its current id and parameter keys. A module or parameter declares its former one as `was`. */
 function renameChoice(family: Family, { id, ...values }: Choice): Choice {
   const entry = catalog[family].get(id) ?? [...catalog[family].values()].find(({ was }) => was === id);
   const successors = new Map(Object.entries(entry?.params ?? {}).map(([key, { was }]) => [was, key]));

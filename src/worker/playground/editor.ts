@@ -7,6 +7,10 @@ import { openFile, readPastedText } from './openFile.ts';
 import { previewFile } from './previewFile.ts';
 import { trialRun } from './trialRun.ts';
 
+/**
+ * The editor worker's interface: it reads links and files, and changes a scenario's modules. Pages use
+ * `callEditor`.
+ */
 export const editor = {
   chooseDemo,
   chooseModule,

@@ -5,6 +5,7 @@ import { ownScript } from '../start.ts';
 import type { SandboxAddress, SandboxGlobal, SandboxStatus } from './messages.ts';
 
 const REPORT_INTERVAL_MS = 500;
+/** The smallest valid module: "\0asm" and version 1. Compiling it tests whether WebAssembly is allowed. */
 const EMPTY_WASM_MODULE = Uint8Array.of(0, 0x61, 0x73, 0x6d, 1, 0, 0, 0);
 const WASM_BLOCKED =
   "Programs need WebAssembly, which is blocked here. The site's administrator must add 'wasm-unsafe-eval' to script-src in the Content-Security-Policy header.";
@@ -29,7 +30,7 @@ function reportBusy(): void {
   }, REPORT_INTERVAL_MS);
 }
 
-/** Synchronous, so that the engine can meet a program anywhere: in a link, a lesson or a study's design. */
+/** Synchronous, because a program can turn up in the middle of any call: in a link, a lesson or a study's design. */
 function loadCompiler(): ProgramCompiler {
   try {
     void new WebAssembly.Module(EMPTY_WASM_MODULE);

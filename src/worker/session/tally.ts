@@ -33,14 +33,16 @@ function countVotes({ attempts, debates }: TaskReplay): [result: number, votes: 
   return [...votes].sort(([, a], [, b]) => b - a);
 }
 
+function stateOfPart(result: number, code: number): PartTally['state'] {
+  if (result === RIGHT) return 'right';
+  if (result === OPEN) return 'missing';
+  return code === PROPAGATED || code === CONTAMINATED ? 'spoiled' : 'wrong';
+}
+
 function tallyParts({ steps, attempts, specialties }: TaskReplay): PartTally[] {
   return steps.map(({ result, code, skill }, step) => {
     const author = attempts.findLast((attempt) => attempt.step === step)?.agent ?? -1;
-    const fault = code === PROPAGATED || code === CONTAMINATED ? 'spoiled' : 'wrong';
-    return {
-      state: result === RIGHT ? 'right' : result === OPEN ? 'missing' : fault,
-      isByExpert: specialties?.[author] === skill,
-    };
+    return { state: stateOfPart(result, code), isByExpert: specialties?.[author] === skill };
   });
 }
 

@@ -5,6 +5,7 @@ import type { AwaitedRule } from '../../engine/kernel/recording/ruleLog.ts';
 import type { Timer } from '../../engine/session/advance.ts';
 import type { Session } from '../../engine/session/session.ts';
 
+/** Limits on the real time that one request may spend simulating before it returns an update. */
 const MIN_BUDGET_MS = 10;
 const MAX_BUDGET_MS = 120;
 /**
@@ -12,7 +13,7 @@ const MAX_BUDGET_MS = 120;
  * Indexing them in the page and collecting their arrays add to the measured cost.
  */
 const WORK_PER_UPDATE = 50;
-/** The same for agent state in a run that keeps up, where smooth views matter more. */
+/** A run that keeps up waits this many times as long as reading agent state took, before it reads it again. */
 const PAUSE_PER_STATE = 20;
 /** On a busy machine one slow reading would otherwise freeze a picture and its figure for seconds. */
 const MAX_STATE_PAUSE_MS = 500;
@@ -63,6 +64,7 @@ export class Updater {
     return yield* this.update(!this.isBehind && (!playing || this.wasStateReadBehind));
   }
 
+  /** Does some work on the session, such as a step or a command, and returns an update with the agents' state. */
   *after(work: Resumable): Resumable<SessionUpdate> {
     yield* work;
     return yield* this.update(true);

@@ -17,6 +17,7 @@ export class WorkerConnection<T> {
     worker.addEventListener('error', ({ message }) => this.close(message || 'it could not be loaded'));
   }
 
+  /** Wraps a call of `remote` so that it rejects if the worker stops. Comlink alone would never settle it. */
   guard<R>(call: Promise<R>): Promise<R> {
     return new Promise((resolve, reject) => {
       this.pending.add(reject);

@@ -22,6 +22,7 @@ const MIN_SECONDS = 0.001;
 const MAX_SECONDS = 3600;
 const MAX_EVENTS = 1_000_000;
 const TRIAL_READINGS = 50;
+/** A target lies this share of the way from a trial run's first reading to the mean of its last fifth. */
 const TARGET_SHARE = 0.75;
 
 export interface ResolvedScenario {
@@ -32,6 +33,7 @@ export interface ResolvedScenario {
   metrics: SweepMetric[];
 }
 
+/** Applies a patch to a scenario, validates the result and lists its metrics. */
 function resolve(base: Scenario, patch: ByPath): ResolvedScenario {
   const scenario = patched(base, patch) as unknown as Scenario;
   const refuse = (message: string) => ({ scenario, problems: [{ path: '', message }], metrics: [] });

@@ -43,7 +43,7 @@ function succeeds(read: () => unknown): boolean {
   }
 }
 
-/** A log of agents may mark its runs too, and opens in Traces. */
+/** Whether files hold an evaluation's attempts. Those that can also be read as traces do not count. */
 export async function holdsEvaluation(files: readonly File[]): Promise<boolean> {
   const contents = await readContents(files).catch(() => []);
   return succeeds(() => holdsAttempts(readAttemptFiles(contents))) && !succeeds(() => readRecords(contents));

@@ -53,7 +53,8 @@ export class TraceService {
   private records: RecordSet = { records: [], warnings: [] };
   private agentKey?: string;
 
-  private keep(records: RecordSet): TraceListing {
+  /** Builds the traces from records, in place of those held so far, and lists them. */
+  private rebuild(records: RecordSet): TraceListing {
     const { agentKey } = this;
     const { traces, warnings } = buildTraces(records, { agentKey });
     this.records = records;
@@ -70,7 +71,7 @@ export class TraceService {
   /** Rebuilds the traces with agents named by an attribute, or by the built-in rules. */
   identifyAgents(key?: string): TraceListing {
     this.agentKey = key;
-    return this.keep(this.records);
+    return this.rebuild(this.records);
   }
 
   private trace(id: string): Trace {
@@ -98,11 +99,11 @@ export class TraceService {
       reported = fraction;
       onProgress(fraction);
     };
-    return this.keep(readRecords(contents, report));
+    return this.rebuild(readRecords(contents, report));
   }
 
   openExample(id: ExampleId): TraceListing {
-    return this.keep(readRecords([exampleFile(id)]));
+    return this.rebuild(readRecords([exampleFile(id)]));
   }
 
   /** Follows a receiver until the worker ends. Updates slow down as they get more expensive. */
@@ -118,7 +119,7 @@ export class TraceService {
     const update = (): void => {
       const started = performance.now();
       timer = undefined;
-      onListing(this.keep(live.records()));
+      onListing(this.rebuild(live.records()));
       delay = Math.max(MIN_UPDATE_MS, 8 * (performance.now() - started));
     };
     events.addEventListener('open', () => onStatus('connected'));

@@ -1,7 +1,10 @@
 import { useEffect, useEffectEvent } from 'react';
 
 const TAKES_TEXT = 'textarea, input:not([type=range], [type=checkbox])';
-/** Undo in such a field would restore its text, but not the setting. */
+/**
+ * A `DraftInput` without unapplied text. The browser's undo would restore its text but not the setting, so ours
+ * applies.
+ */
 const HAS_NO_DRAFT = '[data-draft=false]';
 const TAKES_SPACE = 'button, summary, input[type=checkbox]';
 

@@ -23,6 +23,7 @@ export const roundNoise = (value: number): number => Number(value.toPrecision(12
 /** The smaller unit of time in which a value reads better, if any: 200 ms, or 10 s for a sixth of a minute. */
 function findSubunit(value: number, unit?: string): { unit: string; perUnit: number } | undefined {
   if (unit === 's' && value > 0 && value < 1) return { unit: 'ms', perUnit: 1000 };
+  // A value such as 0.1666… has more than six significant digits.
   const isRecurring = roundNoise(value) !== Number(value.toPrecision(6));
   return unit === 'min' && isRecurring ? { unit: 's', perUnit: 60 } : undefined;
 }
@@ -36,6 +37,7 @@ export function formatSetting(value: number, { unit, percent, zeroLabel }: Unit)
   const digits = numberFormat.format(value);
   if (!unit) return digits;
   if (digits === '1' && singularOf(unit) !== unit) return `1 ${singularOf(unit)}`;
+  // No space comes before "×", "%" or a rate, and "1/s" is written "/s".
   return /^([×%]|1?\/)/.test(unit) ? digits + unit.replace(/^1/, '') : `${digits} ${unit}`;
 }
 
@@ -55,6 +57,7 @@ export function parseQuantity(text: string, quantity: Quantity, current: number)
   const typed = text.trim().replace('−', '-');
   if (typed.toLowerCase() === quantity.zeroLabel?.toLowerCase()) return 0;
   const [, digits = 'NaN', suffix = ''] = /^([-+]?[\d.,]+(?:e[-+]?\d+)?)\s*(.*)$/i.exec(typed) ?? [];
+  // Commas separate thousands in "10,000". Any other comma is a decimal point.
   const hasGroups = /^[-+]?[1-9]\d{0,2}(,\d{3})+(\.\d*)?$/.test(digits);
   const number = Number(digits.replaceAll(',', hasGroups ? '' : '.'));
   const value = roundNoise(number * suffixFactor(suffix, quantity, current));

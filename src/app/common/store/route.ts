@@ -22,6 +22,7 @@ const withoutHashSign = (hash: string): string => hash.replace(/^#/, '');
 /** Question ids have no prefix, so every fragment that names no other section belongs to Questions. */
 export function sectionOf(hash: string): SectionId {
   const [name] = withoutHashSign(hash).split(/[?/]/, 1);
+  // A fragment such as "v1.…" is an encoded Playground document.
   if (name === '' || name === 'playground' || /^v\d+\./.test(name)) return 'playground';
   return name === 'overview' || name === 'lessons' || name === 'traces' || name === 'evidence'
     ? name

@@ -26,10 +26,12 @@ export function narrowRange(
 /** Maps slider positions to round values. */
 export function createSliderScale({ min, max, step, integer, scale }: Quantity): SliderScale {
   const isLogarithmic = min >= 0 && (scale === 'log' || (scale === undefined && max >= WIDE_RANGE));
+  // A logarithmic range that starts at 0 is shifted, since 0 has no logarithm.
   const offset = min > 0 ? 0 : (step ?? Math.min(1, max / 1000));
   const transform = (value: number): number => (isLogarithmic ? Math.log(value + offset) : value);
   const start = transform(min);
   const length = transform(max) - start || 1;
+  // The default is the power of ten that gives 50 to 500 steps.
   const linearStep = step ?? 10 ** Math.floor(Math.log10(length / 50));
   const clamp = (value: number): number => Math.min(max, Math.max(min, value));
 

@@ -15,11 +15,10 @@ const isList = (value: unknown): value is unknown[] => Array.isArray(value);
 /** The names in a text such as "k = 1 to 5", "acuity levels 1 to 5" or "for 1,2,3,infinite workers". */
 function readSequenceNames(metric: string): string[] {
   const range = /\b(\w =|\w{1,20}(?=s))s? (\d{1,2}) to (\d{1,2})\b/.exec(metric);
-  if (range)
-    return Array.from(
-      { length: Number(range[3]) - Number(range[2]) + 1 },
-      (_, i) => `${range[1]} ${Number(range[2]) + i}`,
-    );
+  if (range) {
+    const [, name, first, last] = range;
+    return Array.from({ length: Number(last) - Number(first) + 1 }, (_, i) => `${name} ${Number(first) + i}`);
+  }
   const list = /for ([\w,]{1,40}) (\w{1,20})$/.exec(metric);
   return list ? list[1].split(',').map((value) => `${list[2]}: ${value}`) : [];
 }
@@ -44,6 +43,7 @@ export function splitComparison(row: EvidenceRow): EvidencePart[] {
     }));
   if (computed.length !== expected.length) return [];
   const metric = metricName(row);
+  // The first source that gives one name per value is used.
   const names = [
     readSequenceNames(metric),
     readResultNames(ours?.reading),

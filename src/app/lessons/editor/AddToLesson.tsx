@@ -36,8 +36,9 @@ function AddForm({ capture, onClose, catalog }: CaptureProps & { catalog: Catalo
   const [replaces, setReplaces] = useState<number | null>(null);
   const [step, setStep] = useState(() => stepFrom(capture, catalog));
   const [error, setError] = useState('');
-  // A dropped message exists only in the run as it was recorded.
+  // A command that names a message is valid only if the slider changes before it are replayed too.
   const [replaysSliders, setReplaysSliders] = useState(step.playground?.commands.some(namesMessage) ?? false);
+  // The same run with the moved sliders at their final values from the start, if any were moved.
   const settled = step.playground && withSettledSliders(step.playground);
   const draft = drafts.get(draftId) ?? { ...emptyLesson, title: newTitle };
   const index = replaces ?? draft.steps.length;
@@ -125,6 +126,7 @@ function AddForm({ capture, onClose, catalog }: CaptureProps & { catalog: Catalo
   );
 }
 
+/** The dialog that saves the Playground or question on screen as a step of a draft lesson. */
 export function AddToLesson(props: CaptureProps): ReactNode {
   const catalog = useCatalog();
   if (needsLocalData(props.capture.stage.question ?? ''))

@@ -97,6 +97,7 @@ function GoalEditor({ goal, onChange }: { goal: Goal; onChange(replacement: Goal
   );
 }
 
+/** Edits a step's challenge: its deadline, goals and texts. A trial run tells the author whether it starts unsolved. */
 export function ChallengeEditor(props: ChallengeEditorProps): ReactNode {
   const { challenge, document, controls, catalog, onChange } = props;
   const { goals } = challenge;

@@ -47,6 +47,7 @@ function Details({
   );
 }
 
+/** The page for editing a draft lesson: its outline, the fields of the selected step, and a preview. */
 export function LessonEditor({ id }: { id: string }): ReactNode {
   const lesson = useStore(draftStore, (drafts) => drafts.get(id));
   const isUnstored = useStore(unstoredDraftStore, (drafts) => drafts[id]);

@@ -4,6 +4,7 @@ import { examples } from '../../../content/examples/index.ts';
 import { commandsWithout } from '../../playground/store/differences.ts';
 import { withLiveValues } from '../../playground/store/parameters.ts';
 
+/** Moves the parameter changes that are not `scripted` by the example out of the commands and into the scenario. */
 function settle<Run extends RunSpec>(run: Run, scripted: readonly Command[]): Run {
   const added = commandsWithout(run.commands, scripted);
   const moved = new Set(added.flatMap(({ path }) => path ?? []));

@@ -4,7 +4,7 @@ import type { Goal } from '../../../content/lessons/lesson.ts';
 const MAX_LINEAR_RATIO = 5;
 /** The room beyond the outermost value, as a share of the range. */
 const MARGIN = 0.15;
-/** The axis reaches at least this share of a bound to either side of it. */
+/** The axis extends past a goal's bound, on both sides, by at least this share of the bound. */
 const MIN_REACH = 0.15;
 /** Slightly above 100%, so that a goal of 99% still has a visible region. */
 const PERCENT_CEILING = 104;

@@ -3,7 +3,7 @@ import type { Catalog } from '../../playground/store/parameters.ts';
 import { openSeries } from '../../session/client.ts';
 import { type Attempt, type ChallengeResult, checkChallenge } from './challenge.ts';
 
-/** Checks an attempt in the background worker. Aborting stops the simulation and rejects. */
+/** Checks an attempt at a challenge in the background worker. Aborting stops the simulation and rejects. */
 export async function runCheck(
   challenge: Challenge,
   attempt: Attempt,

@@ -15,7 +15,10 @@ interface ShownRun {
   close(): void;
 }
 
-/** Advances to a moment whose picture shows the mechanism, because it is the only one with reduced motion. */
+/**
+ * Advances to a moment whose picture shows the system's mechanism, and returns its time. Playback starts there,
+ * and with reduced motion it is the only picture.
+ */
 export async function seekMechanism(
   { view, picture, pictureStart = view.start }: OverviewSystem,
   session: LiveSession,
@@ -28,7 +31,7 @@ export async function seekMechanism(
   }
 }
 
-/** Painting any system would take processor time from opening new runs, so all wait until the last is ready. */
+/** The Overview's players. All pause while any opens a run, because drawing would take processor time from that. */
 const players = new Set<SystemPlayer>();
 
 /** Plays one system in a loop. The last run stays on screen until that of a new size is ready. */

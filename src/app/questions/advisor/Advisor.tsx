@@ -84,6 +84,7 @@ function describeAdvice({ recommendation, failure }: Advice): string {
 const describeRule = ({ best }: Recommendation<Candidate>): string =>
   `Designs within the noise of the highest success rate, ${best.success}%, count as tied. Among them, the lowest cost per success decides, then the shortest time; differences within ${TIE_PERCENT}% count as ties.`;
 
+/** The advisor page: the user describes a task, and it simulates single agents and teams on it and recommends one. */
 export function Advisor({ link }: { link: string }): ReactNode {
   usePageTitle(advisorEntry.title);
   const [opened] = useState(() => parseAdvisorLink(link));

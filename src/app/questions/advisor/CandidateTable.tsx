@@ -13,6 +13,7 @@ interface CandidateTableProps {
   onSelect: (candidate: Candidate) => void;
 }
 
+/** The advisor's table of designs, with the recommended one first and the reason why each other one is not. */
 export function CandidateTable({
   advice: { all, front, recommendation, failure },
   selected,

@@ -21,10 +21,13 @@ export function HeadToHead({ state, onSelect }: HeadToHeadProps): ReactNode {
   const team = selected.agents > 1 ? selected : USUAL_TEAM;
   const question = advisorQuestion(inputs);
   const { results, progress } = useMeasurements(headToHeadStudies(state, team));
+  // The pair is simulated twice: with the losses that were fitted to measured teams, and without them.
   const [fitted, lossless] = results.map(({ samples }) =>
     findPair(listCandidates(question, samples, inputs)),
   );
   const error = results.find((result) => result.error)?.error;
+  const noResultText =
+    progress < 1 ? 'Simulating…' : 'At least one of them gets no step right within the limits.';
   return (
     <section className="advisor-pair" aria-label="One agent or a team">
       <div className="report-row">
@@ -49,8 +52,7 @@ export function HeadToHead({ state, onSelect }: HeadToHeadProps): ReactNode {
       </div>
       <output aria-busy={progress < 1}>
         {progress < 1 || !fitted || !lossless ? (
-          (error ??
-          (progress < 1 ? 'Simulating…' : 'At least one of them gets no step right within the limits.'))
+          (error ?? noResultText)
         ) : (
           <>
             <strong>{adviseOnPair(fitted, lossless)}</strong> {describeScores(fitted, lossless)} A task takes

@@ -16,6 +16,7 @@ interface TradeOffChartsProps {
   onSelect: (candidate: Candidate) => void;
 }
 
+/** The advisor's scatter plots of each design's success against its cost and against its time. */
 export function TradeOffCharts({
   advice: { all, front, recommendation },
   selected,

@@ -3,6 +3,8 @@ import type { Patch, Question, Setting } from '../../../content/questions/questi
 import { type Catalog, valueAtPath } from '../../../content/questions/setting.ts';
 import { formatParamValue } from '../../common/store/quantity.ts';
 
+/** The reader's changes to a question's scenario. They are values by path, such as "faults.0.id" or "network.loss". */
+
 const MAX_LABEL_LENGTH = 40;
 
 export const hasChanges = ({ changes = {} }: Setting): boolean => Object.keys(changes).length > 0;
@@ -51,6 +53,7 @@ export function describeChanges(
       const label = modules.find(({ id }) => id === value)?.label ?? String(value);
       return { path, label: time === undefined ? label : `${label} at ${String(time)} s` };
     }
+    // A parameter of an added fault or mitigation has no entry of its own.
     if (keys.length === 3 && idPath in changes) return [];
     const ids = allDesigns(question).map(
       ({ patch }) => patch[idPath] ?? changes[idPath] ?? valueAtPath(question.scenario, idPath),

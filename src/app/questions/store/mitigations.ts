@@ -66,7 +66,7 @@ export async function planMitigations(question: Question, setting: Setting): Pro
       measure: [question.metric, ...measured].map(({ id }) => id),
       seeds: SEEDS,
       seconds: question.seconds,
-      // Only alternatives that change nothing stop early.
+      // The smallest possible interval width, so that only an alternative that changes nothing stops early.
       against: 'current',
       until: Number.MIN_VALUE,
     },

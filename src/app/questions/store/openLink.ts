@@ -74,12 +74,14 @@ async function usableChanges(
 /** Opens as much of a link as is valid. Rejects only if it names no question. */
 export async function openLink(link: string): Promise<QuestionModel> {
   const { name, query } = splitFragment(link);
+  // "?kept" stands for a link that was too long for the address bar, and is stored in this browser.
   if (query?.has('kept')) {
     const place = (await loadPlaces()).find((one) => questionOfPlace(one) === name);
     if (place && !splitFragment(place.address).query?.has('kept')) return openLink(place.address);
   }
   const plain = findQuestion(link, []);
   if (!plain) throw new RangeError(`There is no question “${name.slice(0, 40)}”.`);
+  // Both keys name a design. One that the question lacks may be a module from the catalog.
   const design = query?.get('rival') ?? query?.get('side') ?? plain.designs[0].id;
   const needsCatalog =
     hasChanges(parseQuestionLink(link, plain).setting) || !allDesigns(plain).some(({ id }) => id === design);

@@ -11,11 +11,17 @@ import { findChart, orderedDesigns, runDocument } from './runDocument.ts';
 /** Every design, or only the selected one. */
 export type RunScope = 'all' | 'selected';
 
-/** The answer compares whole runs, so charts start that way. A reader's change shows best in the recent window. */
+/**
+ * 0 (since the start) at first, because the answer compares whole runs. After the reader changes or charts
+ * something else, undefined: the usual trailing window shows that better.
+ */
 const defaultWindow = ({ question, setting, commands, metric }: PageState): number | undefined =>
   commands.length === 0 && !hasChanges(setting) && !metric && !question.run.chart ? 0 : undefined;
 
-/** Keeps a question and its Playground in step: the question sets the runs, and takes back actions and the chart. */
+/**
+ * Keeps a question and its Playground in sync. The question's setting opens the runs, and the reader's actions and
+ * first chart are copied back into the question's state.
+ */
 export class RunSync {
   private readonly model: QuestionModel;
   private request = new AbortController();

@@ -4,13 +4,16 @@ import { isEmbedded } from '../../common/store/embed.ts';
 
 const isFramed = (): boolean => isEmbedded() && parent !== window;
 
-/** reveal.js turns on this message. Any other deck gets the focus, and with it the next key. */
+/**
+ * Asks the surrounding deck for another slide. reveal.js obeys the message; any other gets the focus for the next
+ * key.
+ */
 export function turnSlide(method: Direction): void {
   if (!isFramed()) return;
   parent.postMessage(JSON.stringify({ method, args: [] }), '*');
   parent.focus();
 }
 
-/** Returns a function that stops it. */
+/** Turns the deck's slides on a clicker's keys. Returns a function that stops this, if the page is framed. */
 export const passClickerKeys = (): (() => void) | undefined =>
   isFramed() ? listenToClicker(turnSlide) : undefined;

@@ -12,6 +12,7 @@ const KINDS = [
   { kind: 'pass', label: 'Pass@n', colour: 1 },
 ] as const;
 
+/** The share of tasks solved against the attempts per task, recorded and forecast, for a vote and for pass@n. */
 export function GainChart({ report }: { report: ModelReport }): ReactNode {
   const { forecast } = report;
   const curve = representativeCurve(report);

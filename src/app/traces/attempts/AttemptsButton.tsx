@@ -3,6 +3,7 @@ import { attemptsOfRuns, repeatsTasks } from '../../../traces/groups/attempts.ts
 import type { GroupReport } from '../../../traces/groups/report.ts';
 import { openAttempts } from '../../common/store/dialogs.ts';
 
+/** Opens the forecast of voting and best of N for a set of runs. It appears only if they repeat their tasks. */
 export function AttemptsButton({ report }: { report: GroupReport }): ReactNode {
   return (
     repeatsTasks(report) && (

@@ -50,6 +50,10 @@ interface ModelResultsProps {
   questions: ReactNode;
 }
 
+/**
+ * One LLM's results in the user's evaluation: its figures, and the forecast for more attempts as charts and a
+ * table.
+ */
 export function ModelResults({ report, beside, questions }: ModelResultsProps): ReactNode {
   const [headers, ...rows] = tabulateGains(report);
   const hasForecast = rows.length > 0;

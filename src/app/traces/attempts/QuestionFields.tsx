@@ -25,15 +25,12 @@ type Field = (typeof FIELDS)[number];
 function parseField({ option, name }: Field, text: string): number | undefined {
   if (text.trim() === '') return undefined;
   const value = parseNumber(text.replace('%', '').trim());
-  if (
-    option === 'at'
-      ? Number.isInteger(value) && value >= 1 && value <= MAX_FORECAST
-      : value >= 0 && value <= 100
-  )
-    return option === 'at' ? value : value / 100;
-  const expected =
-    option === 'at' ? `a whole number from 1 to ${MAX_FORECAST}` : 'a percentage from 0 to 100';
-  throw new RangeError(`${name}: expected ${expected}.`);
+  if (option === 'at') {
+    if (Number.isInteger(value) && value >= 1 && value <= MAX_FORECAST) return value;
+    throw new RangeError(`${name}: expected a whole number from 1 to ${MAX_FORECAST}.`);
+  }
+  if (value >= 0 && value <= 100) return value / 100;
+  throw new RangeError(`${name}: expected a percentage from 0 to 100.`);
 }
 
 function formatField({ option }: Field, value?: number): string {

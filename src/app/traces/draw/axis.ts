@@ -32,6 +32,10 @@ function foldedTicks(
   return { values, labels, title: isLong ? 'Time (h:min:s)' : 'Time (s)' };
 }
 
+/**
+ * Draws a trace timeline's time axis and grid, and a labelled box for each fold: an idle period that is drawn
+ * shortened.
+ */
 export function drawTimeAxis(surface: Surface, frame: TimelineFrame, palette: Palette): void {
   const { replay, plot, scale, range } = frame;
   const linear = timeTicks(range, plot, replay.recording.timeAxis);

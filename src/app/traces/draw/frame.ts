@@ -17,9 +17,12 @@ import { textWidth } from '../../views/drawing/draw/text.ts';
 import type { DataTable } from '../../views/export/draw/figure.ts';
 import type { TimeRange } from '../../views/timeline/window.ts';
 
+/** The geometry of a trace's timeline, and lookups of its bars. A bar is an index into the columns of `replay.bars`. */
+
 export const MIN_ROW_HEIGHT = 20;
 const MAX_ROW_HEIGHT = 40;
 const FOLD_LABEL_HEIGHT = 15;
+/** Only the first names are measured to choose the width of their column. */
 const MEASURED_NAMES = 100;
 const PICK_DISTANCE = 5;
 

@@ -1,4 +1,5 @@
 import { formatDuration } from '../../../traces/display.ts';
+import { barKinds } from '../../../traces/replay/bars.ts';
 import type { Replay } from '../../../traces/replay/replay.ts';
 import type { LegendItem } from '../../views/drawing/draw/legend.ts';
 import { truncateName } from '../../views/drawing/draw/names.ts';
@@ -15,6 +16,10 @@ const MIN_BAR_WIDTH = 2;
 const MIN_LABELLED_WIDTH = 32;
 const CROSS_RADIUS = 6;
 const DIMMED = 0.25;
+/** Indices of bar kinds, from back to front. Tool calls are often instant, so they go on top. */
+const DRAWING_ORDER = (['other', 'human', 'waiting', 'llm', 'tool'] as const).map((kind) =>
+  barKinds.indexOf(kind),
+);
 
 export interface TimelineMarks {
   palette: Palette;
@@ -30,6 +35,7 @@ export interface TimelineMarks {
 
 /** Horizontal extents in one style. Those that touch are merged, so drawing cost is bounded by the width. */
 class Strip {
+  /** Left, right, left, right, … in ascending order. */
   private readonly edges: number[] = [];
 
   add(left: number, right: number): void {
@@ -75,7 +81,7 @@ function drawRow(
   const pixelsPerSecond = plot.width / (range.to - range.from);
   const xOf = (time: number): number => Math.round(plot.x + (time - range.from) * pixelsPerSecond);
   const strips = styles.map(() => ({ full: new Strip(), dimmed: new Strip() }));
-  const path = new Strip();
+  const criticalPath = new Strip();
   const selected = new Strip();
   const labelled: { bar: number; left: number; right: number }[] = [];
   for (let bar = replay.rows[row].first; bar < replay.rows[row].end && from[bar] <= range.to; bar++) {
@@ -84,19 +90,18 @@ function drawRow(
     const right = Math.max(left + MIN_BAR_WIDTH, xOf(Math.min(to[bar], range.to)) - 1);
     const isDimmed = marks.highlighted?.[bar] === 0;
     (isDimmed ? strips[kind[bar]].dimmed : strips[kind[bar]].full).add(left, right);
-    if (critical[bar]) path.add(left, right + 1);
+    if (critical[bar]) criticalPath.add(left, right + 1);
     if (span[bar] === marks.span) selected.add(left - 1, right + 1);
     if (!isDimmed && right - left >= MIN_LABELLED_WIDTH && left >= (labelled.at(-1)?.right ?? 0))
       labelled.push({ bar, left, right });
   }
   const height = Math.round(0.66 * rowHeight);
   const y = Math.round(frame.top + (row + 0.5) * rowHeight - height / 2) - 1;
-  // Tool calls are often instant, so they are drawn last.
-  for (const index of [4, 3, 2, 0, 1]) {
+  for (const index of DRAWING_ORDER) {
     strips[index].dimmed.draw(surface, { fill: styles[index].colour, opacity: DIMMED }, y, height);
     strips[index].full.draw(surface, { fill: styles[index].colour }, y, height);
   }
-  path.draw(surface, { fill: marks.palette.ink }, y + height + 2, 2);
+  criticalPath.draw(surface, { fill: marks.palette.ink }, y + height + 2, 2);
   selected.draw(surface, { stroke: marks.palette.live, width: 2 }, y - 1, height + 2);
   if (labelled.length === 0) return;
   const crosses = replay.errors
@@ -156,6 +161,7 @@ function drawSaving(
   if (label) surface.text(label, (left + right) / 2, plot.y + plot.height / 2, style);
 }
 
+/** Draws a trace's timeline: each agent's rows of bars, its errors, the critical path and the playhead. */
 export function drawTimeline(surface: Surface, frame: TimelineFrame, marks: TimelineMarks): void {
   const { replay, plot, scale, range } = frame;
   const { palette, time } = marks;
@@ -163,6 +169,7 @@ export function drawTimeline(surface: Surface, frame: TimelineFrame, marks: Time
   drawTimeAxis(surface, frame, palette);
   surface.clip({ ...plot, x: 0, width: plot.x + plot.width }, () => {
     drawSaving(surface, frame, marks);
+    // By agent: the y of its first visible row, where its name and errors go.
     const lanes = new Map<number, number>();
     for (let row = frame.firstRow; row < frame.endRow; row++) {
       const { participant } = replay.rows[row];

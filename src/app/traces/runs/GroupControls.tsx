@@ -58,6 +58,7 @@ function ScoresButton({ source }: { source: TraceSource }): ReactNode {
   );
 }
 
+/** Chooses how the runs of an import are grouped and scored, and which group is the baseline. */
 export function GroupControls({ source, report }: { source: TraceSource; report: GroupReport }): ReactNode {
   const { grouping, groups } = report;
   const keys = new Set([NO_GROUPING, ...grouping.keys, grouping.by ?? NO_GROUPING]);

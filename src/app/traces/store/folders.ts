@@ -21,6 +21,8 @@ export function joinFolders(earlier: readonly File[], added: readonly File[]): F
   for (const folder of foldersOf(added)) {
     const own = added.filter((file) => folderOf(file) === folder);
     const sizes = new Map(own.map(({ name, size }) => [name.slice(folder.length), size]));
+    // An open folder of this name is a different one if fewer than half of its files recur with the same path and
+    // size.
     const isOtherFolder = (name: string): boolean => {
       const namesake = files.filter((file) => folderOf(file) === name);
       const unchanged = namesake.filter((file) => sizes.get(file.name.slice(name.length)) === file.size);
@@ -50,6 +52,10 @@ async function replaceSource(source: TraceSource, files: readonly File[]): Promi
 export const joinsFolders = ({ sources, choosing }: ReturnType<typeof library.getState>): boolean =>
   choosing !== 'compare' && foldersOf(sources.at(0)?.files).length > 0;
 
+/**
+ * Opens files that were given to the Traces page. Those of another kind are passed on, and a folder joins the open
+ * ones.
+ */
 export async function openOrJoin(files: readonly File[]): Promise<void> {
   if ((await offerFlowchart(files)) || (await offerToAttempts(files))) return;
   // A table on its own is never a trace.

@@ -3,11 +3,14 @@ import { looksLikeTrace } from '../../../traces/formats.ts';
 import { openEvaluation } from '../../common/store/dialogs.ts';
 import { navigate } from '../../common/store/route.ts';
 
+/** Recognizes traces and evaluation results among dropped files by their first bytes, and opens them. */
+
 const HEAD_BYTES = 262_144;
 const MAX_SNIFFED_FILES = 10;
 /** Enough for a header, or for the keys of a first record with a long prompt. */
 const HEADER_CHARACTERS = 50_000;
 const MAX_NAME_LENGTH = 60;
+/** Larger files are parsed as an evaluation only if their start has its column names, or is unreadable zstd. */
 const MAX_UNNAMED_BYTES = 2_000_000;
 
 /** The start of a file, unpacked. Zero bytes are dropped, which is enough to find ASCII keys in UTF-16. */
@@ -27,8 +30,8 @@ async function readHead(file: File): Promise<string> {
 const readHeads = (files: readonly File[]): Promise<string[]> =>
   Promise.all(files.slice(0, MAX_SNIFFED_FILES).map((file) => readHead(file).catch(() => '')));
 
-/** Rules out most large files by their words, so that they are not read twice. */
-function namesAttempts(head: string): boolean {
+/** Whether the start of a file has names for a task column and for a mark or right answer. It is a cheap first test. */
+function hasAttemptColumns(head: string): boolean {
   const words = [...new Set(head.slice(0, HEADER_CHARACTERS).split(/[",;|\t\n]/))].filter(
     ({ length }) => length < MAX_NAME_LENGTH,
   );
@@ -45,9 +48,9 @@ export async function offerToAttempts(files: readonly File[]): Promise<boolean> 
     return false;
   const heads = await readHeads(files);
   if (heads.some((head) => looksLikeTrace(head, { isSure: true }))) return false;
-  const isOpaque = files.some(({ name }) => name.endsWith('.zst'));
+  const isZstd = files.some(({ name }) => name.endsWith('.zst'));
   const size = files.reduce((sum, file) => sum + file.size, 0);
-  if (size > MAX_UNNAMED_BYTES && !isOpaque && !heads.some(namesAttempts)) return false;
+  if (size > MAX_UNNAMED_BYTES && !isZstd && !heads.some(hasAttemptColumns)) return false;
   const { callTraceWorker } = await import('./connection.ts');
   if (!(await callTraceWorker((remote) => remote.holdsEvaluation(files)))) return false;
   openEvaluation(files);

@@ -17,7 +17,8 @@ export function recordInHistory(showsList: boolean, hash: string): void {
   const opens = !showsList && entry === 'list';
   if (opens) history.pushState(null, '');
   replaceHash(hash);
-  const traceEntry = showsList ? 'list' : opens || entry === 'opened' ? 'opened' : 'trace';
+  const entryOfTrace = opens || entry === 'opened' ? 'opened' : 'trace';
+  const traceEntry = showsList ? 'list' : entryOfTrace;
   history.replaceState({ traceEntry }, '');
 }
 

@@ -66,7 +66,10 @@ export function cancelLoading(): void {
   library.setState({ loading: null, isUnused: false });
 }
 
-/** Only examples and the live view have an address of their own. */
+/**
+ * Changes the state and records it in the browser's history. Only examples and the live view have their own
+ * address.
+ */
 function update(change: Partial<Library>): void {
   library.setState({ ...change, isUnused: false });
   const { shown, live, choosing } = library.getState();

@@ -8,7 +8,10 @@ import { listChanges } from './wording.ts';
 const SHOWN_SAVINGS = 5;
 const MAX_PARTNERS = 50;
 
-/** A group is the selected target alone, or that and one partner. */
+/**
+ * Runs the calls of the selected agent or tool in parallel, with each other or with one partner's. -1 means
+ * neither.
+ */
 function ParallelPicker({ options: { targets }, selected, changes, update }: WhatIf): ReactNode {
   const others = changes.parallel.filter(([first]) => first !== selected);
   const choose = (partner: number): void => {
@@ -41,6 +44,10 @@ function ParallelPicker({ options: { targets }, selected, changes, update }: Wha
   );
 }
 
+/**
+ * The changes with which a trace is replayed: the speed of an agent or tool, parallel calls and a concurrency
+ * limit.
+ */
 export function WhatIfControls(whatIf: WhatIf): ReactNode {
   const { options, selected, changes, problem, update } = whatIf;
   const { name, kind } = options.targets[selected];
@@ -89,6 +96,7 @@ export function WhatIfControls(whatIf: WhatIf): ReactNode {
   );
 }
 
+/** Ranks the agents and tools by the time that doubling their speed would save. A click replays that change. */
 export function Savings({ options: { savings }, selected, changes, update }: WhatIf): ReactNode {
   const shown = savings.slice(0, SHOWN_SAVINGS);
   const largest = Math.max(...shown.map(({ atMost }) => atMost)) || 1;

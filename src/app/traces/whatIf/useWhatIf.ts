@@ -29,11 +29,14 @@ const twiceAsFast = (target: number): Pick<WhatIfState, 'selected' | 'changes'> 
   changes: { ...NO_CHANGES, speeds: new Map([[target, 2]]) },
 });
 
-/** A click in the ranking replaces an earlier one, and otherwise adds to the user's own changes. */
+/**
+ * The changes after a click in the list of savings. It replaces an earlier such click, but adds to the user's own
+ * changes.
+ */
 export function withRanked(changes: Changes, target: number): Pick<WhatIfState, 'selected' | 'changes'> {
   const { speeds, concurrency, parallel } = changes;
-  const isRanked = concurrency === 0 && parallel.length === 0 && [...speeds.values()].join() === '2';
-  if (isRanked) return twiceAsFast(target);
+  const isOneDoubling = concurrency === 0 && parallel.length === 0 && [...speeds.values()].join() === '2';
+  if (isOneDoubling) return twiceAsFast(target);
   return { selected: target, changes: { ...changes, speeds: new Map([[target, 2], ...speeds]) } };
 }
 

@@ -50,6 +50,7 @@ function parseResult(text: string): StudentResult {
   return readResult(json);
 }
 
+/** A zip archive starts with the letters "PK". */
 const isZip = (bytes: Uint8Array): boolean => bytes[0] === 0x50 && bytes[1] === 0x4b;
 
 /** A file that cannot be read becomes a problem. Only input past the limits is refused as a whole. */
@@ -69,6 +70,7 @@ export async function readFiles(files: readonly File[]): Promise<DroppedFiles> {
   }
 
   function unpack(fileName: string, bytes: Uint8Array): Record<string, Uint8Array> {
+    // The archive's entries are counted in its place.
     total.count -= 1;
     try {
       return unzipSync(bytes, {

@@ -13,8 +13,11 @@ export interface Roster {
   problems: Problem[];
 }
 
-/** Another model revision has other scenarios, so its files count but are not verified. */
-const answers = ({ lesson, models }: StudentResult, own: LessonIdentity): boolean =>
+/**
+ * Whether a result file belongs to a lesson. A file from another model revision has other scenarios, so it is
+ * accepted without them, and later not verified.
+ */
+const belongsTo = ({ lesson, models }: StudentResult, own: LessonIdentity): boolean =>
   lesson.title === own.title &&
   lesson.tasks === own.tasks &&
   (lesson.runs === own.runs || models !== MODEL_REVISION);
@@ -26,7 +29,7 @@ function describeMismatch(title: string, chosen: Lesson | undefined, known: read
     : `from “${title}”, which is not in this browser. Add its lesson file`;
 }
 
-/** Only an edited file can contradict the lesson whose identity it has. */
+/** Why a file's steps do not fit the lesson that it names, if they do not. That happens only if it was edited. */
 function findMisfit({ steps }: StudentResult, lesson: Lesson): string | undefined {
   if (steps.length !== lesson.steps.length) return `${steps.length} steps; expected ${lesson.steps.length}`;
   const index = lesson.steps.findIndex(
@@ -37,22 +40,22 @@ function findMisfit({ steps }: StudentResult, lesson: Lesson): string | undefine
   return index < 0 ? undefined : `step ${index + 1} does not fit the lesson`;
 }
 
-/** The lesson is that of the known ones which most files answer. */
+/** Chooses the known lesson that most files belong to, and lists its students. Other files become problems. */
 export function buildRoster(files: readonly ResultFile[], known: readonly Lesson[]): Roster {
   const candidates = known.map((lesson) => {
     const identity = identifyLesson(lesson);
-    return { lesson, matching: new Set(files.filter(({ result }) => answers(result, identity))) };
+    return { lesson, matching: new Set(files.filter(({ result }) => belongsTo(result, identity))) };
   });
   const best = greatest(candidates, ({ matching }) => matching.size);
   const lesson = best?.matching.size ? best.lesson : undefined;
   const students: ResultFile[] = [];
   const problems: Problem[] = [];
-  const seen = new Map<string, string>();
-  const names = new Map<string, string>();
+  const fileByContent = new Map<string, string>();
+  const fileByStudent = new Map<string, string>();
   for (const file of files) {
     const { fileName, result } = file;
     const content = JSON.stringify(result);
-    const original = seen.get(content);
+    const original = fileByContent.get(content);
     const refusal =
       lesson && best?.matching.has(file)
         ? (findMisfit(result, lesson) ?? (original && `a duplicate of ${original}`))
@@ -61,10 +64,10 @@ export function buildRoster(files: readonly ResultFile[], known: readonly Lesson
       problems.push({ fileName, text: `${refusal}. It is left out.` });
       continue;
     }
-    const namesake = names.get(result.name.toLowerCase());
+    const namesake = fileByStudent.get(result.name.toLowerCase());
     if (namesake) problems.push({ fileName, text: `the same name as in ${namesake}. Both are listed.` });
-    else names.set(result.name.toLowerCase(), fileName);
-    seen.set(content, fileName);
+    else fileByStudent.set(result.name.toLowerCase(), fileName);
+    fileByContent.set(content, fileName);
     students.push(file);
   }
   students.sort((a, b) => a.result.name.localeCompare(b.result.name, 'en', { numeric: true }));

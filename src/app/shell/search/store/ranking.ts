@@ -3,7 +3,7 @@ import { tokenize } from '../../../../content/gallery/words.ts';
 import type { SearchItem, SearchKind } from './items.ts';
 
 const MAX_RESULTS = 20;
-/** A match in passing is left out if its score is below this share of the best. */
+/** A full-text match is left out if its score is below this share of the best. */
 const MIN_RELATIVE_SCORE = 0.05;
 
 /** One wrong letter in a word of five or more, and two from ten. More would turn it into another word. */
@@ -81,6 +81,7 @@ export function createSearch(items: readonly SearchItem[]): Search {
       byText = index.search(query, {
         fields: ['title', 'keywords'],
         fuzzy: allowedEdits,
+        // A misspelt word must still have the right first letter.
         filter: ({ terms }) => terms.every((term) => words.some(([initial]) => term.startsWith(initial))),
       });
     const relevant = byText.filter(({ score }) => score >= MIN_RELATIVE_SCORE * byText[0].score);
