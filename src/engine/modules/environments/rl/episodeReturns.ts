@@ -41,7 +41,10 @@ export function recordStep(returns: Returns, agent: number, reward: number, done
   returns.steps[agent] = 0;
 }
 
-/** The shortest episodes end first, so a mean over fewer of the agents would be too low, and rise as they learn. */
+/**
+ * The share of agents that must have completed an episode before a mean is reported. The shortest episodes
+ * end first, so an earlier mean length would be too low, and would rise even as the agents learn.
+ */
 const MIN_FINISHED_SHARE = 0.9;
 
 /**

@@ -31,12 +31,14 @@ export function recordPull(history: Pull[], pull: Pull): void {
   if (history.length > PULLS_SHOWN) history.shift();
 }
 
+function styleOfPull({ isExploratory }: Pull): SceneStyle {
+  if (isExploratory === null) return PULLED;
+  return isExploratory ? EXPLORED : EXPLOITED;
+}
+
 function describeArm(pull: Pull | undefined, arm: number): MatrixCell | null {
   if (!pull) return null;
-  if (pull.arm === arm) {
-    const style = pull.isExploratory === null ? PULLED : pull.isExploratory ? EXPLORED : EXPLOITED;
-    return { style, text: formatMean(pull.reward) };
-  }
+  if (pull.arm === arm) return { style: styleOfPull(pull), text: formatMean(pull.reward) };
   if (pull.blocked === arm) return { style: BLOCKED };
   return pull.isBest[arm] ? { style: BEST } : null;
 }
@@ -56,7 +58,10 @@ export function historyScene(history: readonly Pull[], armCount: number, agent: 
   };
 }
 
-/** The probability of each arm at those pulls, and `now`, after `steps` steps. */
+/**
+ * A line per arm: its probability at each recorded pull. `now` holds the current probabilities, after `steps`
+ * steps.
+ */
 export function chancesScene(
   history: readonly Pull[],
   now: Float32Array,

@@ -20,17 +20,20 @@ interface PulledArms extends Crowd {
   steps: number;
 }
 
-/** Call it before the agent learns from the pull. Only recorded runs have a picture. */
+/**
+ * Records a pull for the pictures, in recorded runs only. A pull is exploratory if the agent rates another
+ * arm higher, so call this before the agent learns from it.
+ */
 export function observePull(state: PulledArms, host: Host, agent: number, arm: number, reward: number): void {
   if (!host.log) return;
   state.latestArm[agent] = arm;
   const hasHistory = agent < MAX_AGENTS_SHOWN;
-  const isObserved = host.n <= MAX_AGENTS_OBSERVED;
-  if (!hasHistory && !isObserved) return;
+  const isCrowdObserved = host.n <= MAX_AGENTS_OBSERVED;
+  if (!hasHistory && !isCrowdObserved) return;
   const view = host.policy(agent, Int32Array.of(state.context[agent]));
   const scores = view?.values ?? view?.chances;
   const isExploratory = scores?.some((score) => score > scores[arm]) ?? false;
-  state.isExploring[agent] = Number(isObserved && isExploratory);
+  state.isExploring[agent] = Number(isCrowdObserved && isExploratory);
   if (!hasHistory) return;
   state.pullCounts[agent * state.armCount + arm] += 1;
   if (scores) countPull(state.exploration, isExploratory);

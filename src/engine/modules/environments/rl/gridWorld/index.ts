@@ -75,8 +75,7 @@ export const gridWorld = defineEnvironment<typeof params, GridWorldState>({
       label: 'Position',
       categories: ['en route', 'at the start', 'beside the cliff'],
       colours: ['grey', 'blue', 'ochre'],
-      read: ({ map, cell }, host) =>
-        perAgent(host, (agent) => (cell[agent] === map.start ? 1 : isBesideCliff(map, cell[agent]) ? 2 : 0)),
+      read: ({ map, cell }, host) => perAgent(host, (agent) => classifyPosition(map, cell[agent])),
     },
     { id: 'x', label: 'Column', read: ({ map, cell }) => cell.map((index) => index % map.width) },
     { id: 'y', label: 'Row', read: ({ map, cell }) => cell.map((index) => Math.floor(index / map.width)) },
@@ -225,6 +224,12 @@ export const gridWorld = defineEnvironment<typeof params, GridWorldState>({
       ? { state: 'done', text: 'Every agent has learned a near-optimal path.' }
       : null,
 });
+
+/** An index into the categories of the position channel. */
+function classifyPosition(map: GridMap, cell: number): number {
+  if (cell === map.start) return 1;
+  return isBesideCliff(map, cell) ? 2 : 0;
+}
 
 function isBesideCliff(map: GridMap, cell: number): boolean {
   const x = cell % map.width;

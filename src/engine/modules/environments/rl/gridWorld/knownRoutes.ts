@@ -3,12 +3,19 @@ import type { MatrixScene, SceneStyle } from '../../../../contract/scene.ts';
 import { DIRECTIONS, GOAL, type GridMap, transition } from '../gridMap.ts';
 import { isBlocked } from './board.ts';
 
-/** The scene reads each shown agent's policy in every cell, in every frame. */
+/**
+ * Follows the agents' greedy policies through the gridworld, to find out from which cells they reach a goal.
+ * Metrics and pictures both use this.
+ */
+
+/**
+ * Limits on agents and map size, because every agent's policy is read in every cell: for the scene in each
+ * frame, and for the metric at each sample.
+ */
 export const MAX_AGENTS_SHOWN = 16;
 const MAX_CELLS = 200;
-/** The metric does the same at every sample. */
 const MAX_AGENTS_MEASURED = 4;
-/** A few rows have room for names such as "Student 3". */
+/** With more rows than this, a row is labelled with a number instead of a name. */
 const MAX_NAMED_AGENTS = 6;
 
 const KNOWN: SceneStyle = { label: 'Knows the route', colour: 'blue' };
@@ -57,6 +64,7 @@ function readGreedyMoves(map: GridMap, host: Host, agent: number): (cell: number
 /** The cells from the start to a goal under an agent's greedy policy, or null if it reaches none. */
 export function followGreedyPolicy(map: GridMap, host: Host, agent: number): number[] | null {
   const movesAt = readGreedyMoves(map, host, agent);
+  // The loop also visits the cells added to the set. It ends if the policy returns to a cell or has no move.
   const route = new Set([map.start]);
   for (const cell of route) {
     if (map.cells[cell] === GOAL) return [...route];
@@ -72,14 +80,11 @@ export function percentWithRoute(map: GridMap, host: Host): number {
   const agents = Math.min(host.n, map.cells.length > MAX_CELLS ? 1 : MAX_AGENTS_MEASURED);
   let routed = 0;
   for (let agent = 0; agent < agents; agent++) routed += countRouted(readGreedyMoves(map, host, agent));
-  return (
-    (100 * routed) /
-    (agents *
-      Math.max(
-        1,
-        countRouted(() => ALL_MOVES),
-      ))
+  const reachable = Math.max(
+    1,
+    countRouted(() => ALL_MOVES),
   );
+  return (100 * routed) / (agents * reachable);
 }
 
 /** The route of each of the first agents, or null if it has learned none. */

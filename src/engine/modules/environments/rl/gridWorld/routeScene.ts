@@ -7,6 +7,11 @@ import { findTypicalRoute, MAX_AGENTS_SHOWN } from './knownRoutes.ts';
 import { countFalls, RECENT_EPISODES } from './recentFalls.ts';
 import type { GridWorldState } from './state.ts';
 
+/**
+ * The gridworld's simple picture: one learned route, without Q-values. With a cliff it also shows the recent
+ * falls, for a single agent its first trip, and for a group how many know the way.
+ */
+
 /** The first trip is drawn up to this step. */
 const MAX_TRIP_STEPS = 2000;
 

@@ -20,7 +20,10 @@ function describeRewards({ cells }: GridMap, values: Values): string {
   return `reward ${parts.filter(Boolean).join(', ').replaceAll('-', '−')}`;
 }
 
-/** What has been learned: a route's length and, beside a cliff, its risk. In a maze, how many of a group have one. */
+/**
+ * The grid's caption. For a group in a maze, it counts the agents that have a route. Otherwise it gives the
+ * mean length of the routes, with the rewards or, beside a cliff, the rate of falls.
+ */
 function describeRoutes(
   { map, recentFalls }: GridWorldState,
   host: Host,
@@ -39,7 +42,10 @@ function describeRoutes(
     : `${describeRewards(map, values)}; ${route}`;
 }
 
-/** The map with values and learned routes, who knows the routes, and one route alone. */
+/**
+ * Three pictures: the map with values and learned routes, how much of the route each agent knows, and one
+ * route.
+ */
 export function gridWorldScenes(state: GridWorldState, host: Host, values: Values, agent: number): Scene[] {
   const { map, cell, episodes, recentFalls, convergence } = state;
   const hasCliff = map.cells.includes(CLIFF);

@@ -2,6 +2,11 @@
 import { exp, log1p } from '../../../../math/index.ts';
 import { type AttemptModel, betaShape } from '../../../tasks/attemptCurves.ts';
 
+/**
+ * Turns a task's rank in difficulty into a model's probability of solving it. Over all tasks this probability
+ * has a Beta distribution, whose quantiles are looked up in a table of its CDF over log-odds.
+ */
+
 /** The table covers log-odds up to this size. Beyond it, a task is always or never solved. */
 const MAX_LOG_ODDS = 12;
 const CELLS = 960;
@@ -9,20 +14,22 @@ const CELL_WIDTH = (2 * MAX_LOG_ODDS) / CELLS;
 
 const logOddsOf = (cell: number): number => (cell + 0.5) * CELL_WIDTH - MAX_LOG_ODDS;
 
-/** For each cell of log-odds, the share of tasks in it or below it. The first and last cells include the tails. */
+/** The CDF: for each cell of log-odds, the share of tasks in it or below it. */
 export function tabulateDifficulty(model: AttemptModel): Float64Array {
   const [a, b] = betaShape(model);
   const masses = Float64Array.from({ length: CELLS }, (_, cell) => {
     const x = logOddsOf(cell);
+    // The unnormalized density of the log-odds x of a Beta(a, b) variable is e^(ax) / (1 + e^x)^(a + b).
     return CELL_WIDTH * exp(a * x - (a + b) * log1p(exp(x)));
   });
+  // The first and last cells also hold the tails, which are close to exponential.
   masses[0] += exp(-a * MAX_LOG_ODDS) / a;
   masses[CELLS - 1] += exp(-b * MAX_LOG_ODDS) / b;
   for (let cell = 1; cell < CELLS; cell++) masses[cell] += masses[cell - 1];
   return masses.map((mass) => mass / masses[CELLS - 1]);
 }
 
-/** The success probability of the task that is easier than a share `rank` of all tasks. */
+/** The success probability of the task that is easier than a share `rank` of all tasks, by binary search. */
 export function successAt(model: AttemptModel, table: Float64Array, rank: number): number {
   if (model.correlation === 0) return model.accuracy;
   let [low, high] = [0, CELLS - 1];

@@ -17,7 +17,10 @@ import { rememberTask, scenes } from './scenes.ts';
 import type { AttemptsState } from './state.ts';
 
 const ARRIVAL_TIMER = 0;
-/** Steps of this size spread the ranks evenly, so that a short run has its share of hard tasks. */
+/**
+ * Each task's rank in difficulty is the previous one plus this, modulo 1. That spreads the ranks evenly (a
+ * low-discrepancy sequence), so even a short run has its share of hard tasks.
+ */
 const GOLDEN_RATIO = 0.6180339887498949;
 /** The pause after a team gave up at once, without which the clock would never advance. */
 const IDLE_SECONDS = 1;
@@ -25,9 +28,11 @@ const IDLE_SECONDS = 1;
 const isFinished = ({ answered }: Totals, { limit }: Values): boolean => limit > 0 && answered >= limit;
 
 function drawStep(state: AttemptsState, host: Host, values: Values): Step {
-  const { cheap, strong, modelCorrelation: shared } = modelsOf(values);
+  const { cheap, strong, modelCorrelation: correlation } = modelsOf(values);
   state.rank = (state.rank + GOLDEN_RATIO) % 1;
-  const strongScore = shared * normalQuantile(state.rank) + host.dice.normal(0, sqrt(1 - shared * shared));
+  // A Gaussian copula: the strong model's rank is correlated with the cheap model's.
+  const strongScore =
+    correlation * normalQuantile(state.rank) + host.dice.normal(0, sqrt(1 - correlation * correlation));
   state.strongRank = normalCdf(strongScore);
   const oddsOf = (model: AttemptModel, table: Float64Array, rank: number, price: number): AttemptOdds => ({
     success: successAt(model, table, rank),

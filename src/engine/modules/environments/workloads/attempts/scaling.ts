@@ -10,6 +10,7 @@ import { modelsOf, type Values } from './params.ts';
 import { presets } from './presets.ts';
 
 const TASKS = 300;
+/** A curve has levelled off if doubling the voters changes it by less than this many percentage points. */
 const FLAT_POINTS = 0.5;
 const experiment = { set: { 'environment.limit': TASKS }, until: 'verdict' } as const;
 
@@ -46,7 +47,7 @@ const misses: Breakdown = {
   ],
 };
 
-/** The curve that a team without faults follows, if it has a closed form. */
+/** Which closed form the team's success follows: a plurality vote, pass@N (a perfect checker), or none. */
 function curveOf({ architecture, population, faults = [], remedies = [] }: Scenario): 'vote' | 'pass' | null {
   if (faults.length + remedies.length > 0 || population?.dishonest) return null;
   const { strategy, testCatches, testAlarms } = architecture ?? { id: '' };
@@ -54,13 +55,16 @@ function curveOf({ architecture, population, faults = [], remedies = [] }: Scena
   return strategy === 'vote' ? 'vote' : null;
 }
 
-/** Where a vote ends up, if the last doubling of its voters changes little. */
+/** The success rate at which a vote levels off. Undefined if it has not done so by `MAX_VOTERS`. */
 function findPlateau(model: AttemptModel): { y: number; label: string } | undefined {
   const [before, y] = [MAX_VOTERS / 2, MAX_VOTERS].map((n) => 100 * voteProbability(model, n));
   return Math.abs(y - before) < FLAT_POINTS ? { y, label: 'limit set by shared mistakes' } : undefined;
 }
 
-/** The closed form of one model, the same with independent errors, and what the real model did. */
+/**
+ * The reference curves to draw beside the measured one: the model's closed form, the same with independent
+ * errors, and the recorded results of the real LLM.
+ */
 function references(values: Values, scenario: Scenario): Scaling {
   const curve = curveOf(scenario);
   if (curve === null || values.model === 'mixed') return {};

@@ -7,6 +7,11 @@ import { modelsOf, type Values } from './params.ts';
 import { presets } from './presets.ts';
 import type { AttemptsState, FinishedTask } from './state.ts';
 
+/**
+ * A plot of each model's success probability against task difficulty, with a dot for each of the latest
+ * tasks.
+ */
+
 const SHOWN_TASKS = 60;
 const CURVE_POINTS = 100;
 
@@ -20,13 +25,14 @@ const OUTCOMES: Readonly<Record<FinishedTask['outcome'], SceneStyle>> = {
 export function rememberTask(state: AttemptsState, { model }: Values, { right, attempts }: Answer): void {
   const { count = 0, correct = 0, cost = 0 } = attempts ?? {};
   if (count === 0) return;
+  const failure = correct > 0 ? 'notChosen' : 'notFound';
   const task: FinishedTask = {
     number: state.answered,
     rank: model === 'strong' ? state.strongRank : state.rank,
     count,
     correct,
     cost,
-    outcome: right ? 'solved' : correct > 0 ? 'notChosen' : 'notFound',
+    outcome: right ? 'solved' : failure,
   };
   // Frozen items are shared by snapshots.
   state.recent.push(Object.freeze(task));
@@ -63,9 +69,8 @@ export function scenes(state: AttemptsState, _host: Host, values: Values): PlotS
   const latest = state.recent.at(-1);
   if (!latest) return [];
   const hasStrong = values.preset === 'custom' || presets[values.preset].strong !== undefined;
-  const roles = hasStrong
-    ? (['strong', 'cheap'] as const)
-    : ([values.model === 'strong' ? 'strong' : 'cheap'] as const);
+  const roleInUse = values.model === 'strong' ? 'strong' : 'cheap';
+  const roles: readonly ('cheap' | 'strong')[] = hasStrong ? ['strong', 'cheap'] : [roleInUse];
   const points = state.recent.map(
     (task): PlotPoint => ({
       name: `${OUTCOMES[task.outcome].label}, ${describeTask(task)}`,

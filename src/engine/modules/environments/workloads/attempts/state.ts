@@ -3,7 +3,7 @@ import type { Totals } from './metrics.ts';
 export interface FinishedTask {
   /** Counted from 1. */
   number: number;
-  /** In difficulty, for the model that the agents used. */
+  /** Its rank in difficulty for the model that the agents used, from 0 (hardest) to 1. */
   rank: number;
   /** Its attempts, and how many of them were correct. */
   count: number;
@@ -14,6 +14,7 @@ export interface FinishedTask {
 }
 
 export interface AttemptsState extends Totals {
+  /** Each model's distribution of task difficulty, from `tabulateDifficulty`. */
   cheapTable: Float64Array;
   strongTable: Float64Array;
   /** The current task's rank in difficulty for the cheap and the strong model, from 0 (hardest) to 1. */

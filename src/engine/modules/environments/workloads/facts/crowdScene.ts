@@ -2,22 +2,29 @@ import type { Host } from '../../../../contract/host.ts';
 import type { Scene } from '../../../../contract/scene.ts';
 import { type ArrivalTimes, readReceivedAt } from './arrivalTimes.ts';
 
-/** A smaller group is clear in the network view, and the scene is rebuilt in every frame. */
+/**
+ * The group sizes that get this picture. A smaller group is clear in the network view, and a larger one is
+ * too slow to scan in every frame.
+ */
 const MIN_AGENTS = 100;
 const MAX_AGENTS = 100_000;
 /** From this size, the dots of the network view are too small to show the share. */
 const CROWD_AGENTS = 2000;
 const MAX_RINGS = 30;
+/** The round intervals that one ring can stand for. Longer ones are whole minutes. */
 const RING_SECONDS = [0.01, 0.1, 1, 2, 5, 10, 60];
 
-/** An update that arrived since then counts as new. */
+/** An agent counts as newly informed if it received the update at or after this time. */
 export const recentSince = ({ now, expectedLatencySeconds }: Host): number =>
   now - 2 * expectedLatencySeconds;
 
 const groupThousands = (count: number): string =>
   count < 1000 ? `${count}` : `${Math.floor(count / 1000)},${String(count % 1000).padStart(3, '0')}`;
 
-/** The crowd as a disc, with a ring for each step of time whose area is the agents that got the update in `slot`. */
+/**
+ * Draws all agents as a disc that fills from the centre. Each ring is one interval of time, and its area is
+ * the number of agents that received the update in `slot` during it.
+ */
 export function crowdScenes(state: ArrivalTimes, host: Host, slot: number): Scene[] {
   const { n, now, items, expectedLatencySeconds } = host;
   if (n < MIN_AGENTS || n > MAX_AGENTS || slot < 0) return [];
@@ -25,8 +32,9 @@ export function crowdScenes(state: ArrivalTimes, host: Host, slot: number): Scen
   const bornAt = items.bornAt[slot];
   const lastAt = receivedAt.reduce((latest, time) => Math.max(latest, time));
   const elapsed = Math.min(now, lastAt) - bornAt;
-  const shortest = Math.max(2 * Math.min(1, expectedLatencySeconds), elapsed / MAX_RINGS);
-  const step = RING_SECONDS.find((seconds) => seconds >= shortest) ?? 60 * Math.ceil(shortest / 60);
+  const minRingSeconds = Math.max(2 * Math.min(1, expectedLatencySeconds), elapsed / MAX_RINGS);
+  const step =
+    RING_SECONDS.find((seconds) => seconds >= minRingSeconds) ?? 60 * Math.ceil(minRingSeconds / 60);
   const arrivals = new Uint32Array(Math.floor(elapsed / step) + 1);
   for (const time of receivedAt) if (time < Infinity) arrivals[Math.floor((time - bornAt) / step)] += 1;
   let informed = 0;

@@ -62,8 +62,11 @@ export const facts = defineEnvironment<typeof params, FactsState>({
         const since = recentSince(host);
         const receivedAt = readReceivedAt(state);
         const categories = new Float32Array(receivedAt.length);
-        for (let agent = 0; agent < receivedAt.length; agent++)
-          categories[agent] = +(receivedAt[agent] < Infinity) + +(receivedAt[agent] < since);
+        for (let agent = 0; agent < receivedAt.length; agent++) {
+          const isInformed = receivedAt[agent] < Infinity;
+          const isLongInformed = receivedAt[agent] < since;
+          categories[agent] = Number(isInformed) + Number(isLongInformed);
+        }
         return categories;
       },
     },
@@ -193,6 +196,7 @@ function* createUpdate(
   host.note('fact', `${nameItem(host, state.created)} appears at ${place}.`, agent);
   host.share(agent, slot);
   if (others < 1) return;
+  // Samples among the other agents, so ids from the source on are shifted up by one.
   for (const k of host.dice.sample(host.n - 1, others)) {
     host.share(k < agent ? k : k + 1, slot);
     yield;

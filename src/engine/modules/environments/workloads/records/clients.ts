@@ -2,10 +2,17 @@ import type { Host } from '../../../../contract/host.ts';
 import type { Values } from './params.ts';
 import { type Operation, type RecordCommand, SHOWN_COMMANDS, type State } from './state.ts';
 
+/**
+ * The clients of the key-value store: they submit commands, retry at another agent after a timeout, and get a
+ * response once their agent has applied the command.
+ */
+
 export const ARRIVAL_TIMER = 0;
 export const TIMEOUT_TIMER = 1;
 
-const commandKey = (client: number, sequence: number): number => client * 4294967296 + sequence;
+const SEQUENCES_PER_CLIENT = 0x1_0000_0000;
+
+const commandKey = (client: number, sequence: number): number => client * SEQUENCES_PER_CLIENT + sequence;
 
 export const isPending = ({ pending }: State, { client, sequence }: RecordCommand): boolean =>
   pending.has(commandKey(client, sequence));
@@ -61,6 +68,12 @@ function sendAttempt(state: State, host: Host, values: Values, operation: Operat
   } else if (!host.agree(agent, operation.command) && host.alive[agent]) state.isUnsupported = true;
 }
 
+/** A random agent other than `agent`, unless it is the only one. */
+function drawOtherAgent({ n, dice }: Host, agent: number): number {
+  const other = dice.below(Math.max(1, n - 1));
+  return n === 1 || other < agent ? other : other + 1;
+}
+
 /** Each client whose timeout has expired retries at a different, random agent. */
 export function retryTimedOut(state: State, host: Host, values: Values): void {
   if (state.isUnsupported) return;
@@ -75,14 +88,7 @@ export function retryTimedOut(state: State, host: Host, values: Values): void {
     const { client, sequence } = operation.command;
     state.pending.delete(commandKey(client, sequence));
     state.retried += 1;
-    const other = host.dice.below(Math.max(1, host.n - 1));
-    sendAttempt(
-      state,
-      host,
-      values,
-      operation,
-      host.n === 1 ? 0 : other < operation.agent ? other : other + 1,
-    );
+    sendAttempt(state, host, values, operation, drawOtherAgent(host, operation.agent));
   }
   const [first] = state.pending.values();
   if (first) host.after(-1, TIMEOUT_TIMER, Math.max(0, first.deadline - host.now));

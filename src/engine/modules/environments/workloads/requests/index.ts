@@ -12,6 +12,8 @@ import { requestScaling } from './scaling.ts';
 const ARRIVAL_TIMER = 0;
 const THINK_TIMER = 1;
 const SPIKE_TIMER = 2;
+/** The value of the spike timer when it marks the end of the spike, and not its start. */
+const SPIKE_END = 1;
 
 /**
  * External requests for a monolith or microservices to serve. Arrivals are open (Poisson or at fixed
@@ -70,12 +72,11 @@ export const requests = defineEnvironment<typeof params, RequestState>({
 
   wake(state, host, values, _agent, timer, value) {
     if (timer === SPIKE_TIMER) {
-      if (value === 0) host.after(-1, SPIKE_TIMER, values.spikeSeconds, 1);
+      const isStart = value !== SPIKE_END;
+      if (isStart) host.after(-1, SPIKE_TIMER, values.spikeSeconds, SPIKE_END);
       host.note(
         'spike',
-        value === 0
-          ? `Traffic spike started: ${values.spikeFactor}× the normal rate.`
-          : 'Traffic spike ended.',
+        isStart ? `Traffic spike started: ${values.spikeFactor}× the normal rate.` : 'Traffic spike ended.',
       );
       if (values.arrivals !== 'closed') host.after(-1, ARRIVAL_TIMER, sampleInterarrivalTime(host, values));
       return;

@@ -195,9 +195,9 @@ function goodput(state: RequestState, host: Pick<Host, 'n' | 'now'>, values: Val
   const length = windowSeconds(values, host.n);
   const elapsedWindows = Math.floor((host.now - state.windowStart) / length);
   if (state.windowStart === 0 && elapsedWindows < 1) return Number.NaN;
-  return (
-    (elapsedWindows < 1 ? state.goodInPreviousWindow : elapsedWindows === 1 ? state.goodInWindow : 0) / length
-  );
+  // The counters are advanced only by a good response, so their current window may have ended.
+  if (elapsedWindows < 1) return state.goodInPreviousWindow / length;
+  return elapsedWindows === 1 ? state.goodInWindow / length : 0;
 }
 
 /** The requests that have been answered or refused, or are past their deadline. */

@@ -151,7 +151,10 @@ export const params = {
 export type Values = ValuesOf<typeof params>;
 
 /** Mean requests per second to all `n` agents. For a closed loop, the rate if every response were instant. */
-export const totalArrivalRate = (
+export function totalArrivalRate(
   { arrivals, users, thinkSeconds, rate, forEach: isPerAgent }: Values,
   n: number,
-): number => (arrivals === 'closed' ? users / thinkSeconds : isPerAgent ? n * rate : rate);
+): number {
+  if (arrivals === 'closed') return users / thinkSeconds;
+  return isPerAgent ? n * rate : rate;
+}

@@ -3,18 +3,30 @@ import type { Scenario } from '../../../../contract/scenario.ts';
 import { windowSeconds } from './metrics.ts';
 import type { Values } from './params.ts';
 
+/**
+ * The scaling studies of a service: its throughput, its latency, and whether it recovers from a traffic
+ * spike.
+ */
+
 /** Without a deadline, the latency limit is this many times a request's work. */
 const LIMIT_FACTOR = 5;
 const MAX_MISSED_PERCENT = 5;
 /** A run lasts this many times a request's work, so that an overload of 10% builds a visible queue. */
 const RUN_FACTOR = 50;
+/** The search for the highest load starts at this many busy seconds per machine and second. */
+const FIRST_SEARCH_LOAD = 0.55;
 
 /** Recovery from a spike is measured between these fractions of the machines' capacity. */
 const LOADS = { from: 0.1, to: 0.5 };
 
+/** The mean work of one request in seconds, or 1 if it needs none. */
 const workOf = ({ services }: Values): number =>
   services.flat().reduce((sum, seconds) => sum + seconds, 0) || 1;
 
+/**
+ * In a closed loop, the measured throughput. With open arrivals, a search for the highest request rate that
+ * still meets the latency limit.
+ */
 function throughputMeasure(values: Values): ScalingMeasure {
   const { arrivals, deadlineSeconds, thinkSeconds } = values;
   const work = workOf(values);
@@ -48,7 +60,7 @@ function throughputMeasure(values: Values): ScalingMeasure {
     until: RUN_FACTOR * work,
     search: {
       path: 'environment.rate',
-      from: 0.55 / work,
+      from: FIRST_SEARCH_LOAD / work,
       metric: 'environment.missed',
       atMost: MAX_MISSED_PERCENT,
     },
@@ -77,13 +89,14 @@ const perMachineMeasure = (values: Values): ScalingMeasure => ({
   ],
 });
 
+/** Goodput after a traffic spike, against the normal request rate. A retry storm can keep it low. */
 function recoveryMeasure(values: Values, { agents, architecture }: Scenario): ScalingMeasure {
   const capacity = ((values.forEach ? 1 : agents) * (Number(architecture?.workers) || 1)) / workOf(values);
   const [from, to] = [LOADS.from, LOADS.to].map((load) => Number((load * capacity).toPrecision(2)));
   const spikeEnd = values.spikeStartSeconds + values.spikeSeconds;
   // The last full window then begins after the spike.
   const until = Math.ceil(spikeEnd + 2 * windowSeconds({ ...values, rate: from }, agents));
-  const storm = {
+  const retryStorm = {
     text: 'Retries of timed-out calls keep the services overloaded',
     shows: 'rises',
     against: 'environment.rate',
@@ -105,8 +118,8 @@ function recoveryMeasure(values: Values, { agents, architecture }: Scenario): Sc
     mechanisms:
       Number(architecture?.retries) > 0 && architecture?.retryBudget === 0
         ? [
-            { ...storm, explains: 'turns' },
-            { ...storm, explains: 'falls' },
+            { ...retryStorm, explains: 'turns' },
+            { ...retryStorm, explains: 'falls' },
           ]
         : [],
   };

@@ -1,6 +1,11 @@
 /** The chain of visits that decided a run's time, and what that time was spent on. */
 import type { Run } from './simulate.ts';
 
+/**
+ * The critical path of a run: the chain of visits that decided its time. A visit is one execution of a node,
+ * with all its parallel copies. `splitTime` says what the time along this path was spent on.
+ */
+
 /** Seconds that sum to the time of a run. */
 export interface TimeParts {
   /** The mean copy of each first visit. */
@@ -34,12 +39,14 @@ export function criticalPath({ blockers }: Run, last: number): number[] {
 }
 
 /**
- * Each part is what a visit would save without it. Following only the copy that finished last would instead count
- * the spread of call times as queueing whenever there is a queue.
+ * Adds the causes one at a time: a part is how much the slowest copy of a visit grows once that cause is
+ * included. Following only the copy that finished last would count the spread of call times as queueing
+ * whenever there is a queue.
  */
 export function splitTime(run: Run): TimeParts {
   const { visits, calls, spans, readyAt, endedAt, failure } = run;
   const parts = noTime();
+  // By call: its attempts and retry waits as they would be alone, and what a shared server added to them.
   const ownSeconds = calls.map(() => 0);
   const slowdowns = calls.map(() => 0);
   for (const { call, kind, from, to, slowedBy = 0 } of spans) {

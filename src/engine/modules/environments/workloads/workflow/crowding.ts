@@ -4,9 +4,17 @@ import { copiesOf, type Plan } from './plan.ts';
 import { MAX_EXTRAPOLATION, serverOf } from './server.ts';
 import { simulateRun } from './simulate.ts';
 
+/**
+ * Contention on a shared inference server: the width at which a workflow's calls take twice as long, and
+ * warnings where the server's measured figures are extrapolated too far.
+ */
+
 const SAMPLED_RUNS = 12;
 
-/** The time of the widened nodes' calls, divided by what they would take alone. NaN if none was made. */
+/**
+ * The mean slowdown of the nodes that have one copy per unit of width: the time of their calls, divided by
+ * what they would take alone. NaN if they made no call.
+ */
 function slowdownAt(plan: Plan, values: Values, width: number): number {
   const unlimited = { ...values, width, concurrency: 0, tokensPerMinute: 0, requestsPerMinute: 0 };
   let [shared, alone] = [0, 0];
@@ -26,6 +34,7 @@ function slowdownAt(plan: Plan, values: Values, width: number): number {
 export function findDoubling(plan: Plan, values: Values, widest: number): number | undefined {
   const isDoubled = (width: number): boolean => slowdownAt(plan, values, width) >= 2 - 1e-9;
   if (!serverOf(values) || !isDoubled(widest)) return undefined;
+  // Bisection: the time is doubled at the width `at`, and not at `below`.
   let [below, at] = [0, widest];
   while (at - below > 1) {
     const middle = (below + at) >> 1;
@@ -35,7 +44,7 @@ export function findDoubling(plan: Plan, values: Values, widest: number): number
   return at;
 }
 
-/** What limits a curve that goes up to `widest`. Undefined without a shared server. */
+/** The caveats for a scaling curve that goes up to the width `widest`. Undefined without a shared server. */
 export function describeServerLimits(values: Values, widest: number): string | undefined {
   const server = serverOf(values);
   if (!server) return undefined;

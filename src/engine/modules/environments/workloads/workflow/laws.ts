@@ -3,6 +3,11 @@ import type { Chance } from '../../../../contract/chance.ts';
 import type { Amount, Law } from '../../../../contract/workflow.ts';
 import { refuse } from './read.ts';
 
+/**
+ * A law is the formula for a call's input tokens, output tokens or time: a base plus linear terms, with
+ * optional noise. `planLaw` resolves the names in a written law, and `drawLaw` samples it.
+ */
+
 /** Below this coefficient of variation, a factor is taken as constant. */
 const MIN_VARIATION = 1e-6;
 /** Keeps a loop that feeds its own output finite. */
@@ -10,17 +15,22 @@ const MAX_RESULT = 1e12;
 
 interface Term {
   coefficient: number;
-  /** A node's index stands for its output. */
+  /**
+   * The quantity that the coefficient multiplies. A number is the index of a node, and stands for its output
+   * tokens.
+   */
   of: 'width' | 'one' | 'input' | 'output' | number;
+  /** Whether the term is divided by the width. */
   isPerWidth: boolean;
 }
 
 export interface PlannedLaw {
   base: number;
   terms: Term[];
-  /** All entries, whether or not they are also listed by run. */
+  /** Residuals to sample from: all of them, and the same grouped by the recorded run that they came from. */
   noise: readonly number[];
   noiseByRun: readonly (readonly number[])[];
+  /** Whether noise multiplies the value instead of being added to it. */
   isRelative: boolean;
   variation?: number;
 }
@@ -45,6 +55,7 @@ function planTerm(
   if (key === 'width') return { of: 'width', isPerWidth: false };
   if (key === '1/width') return { of: 'one', isPerWidth: true };
   if (key === 'input' || key === 'output') return own.includes(key) ? { of: key, isPerWidth: false } : null;
+  // Matches "Worker.output" and "Worker.output/width".
   const [, name, perWidth] = /^(.*)\.output(\/width)?$/s.exec(key) ?? [];
   const node = names.indexOf(name);
   return node > 0 ? { of: node, isPerWidth: perWidth !== undefined } : null;
@@ -75,12 +86,16 @@ export function planLaw(
   return { base, terms, noise: [...noise, ...noiseByRun.flat()], noiseByRun, isRelative, variation };
 }
 
+function readQuantity(of: Term['of'], inputs: Inputs): number {
+  if (typeof of === 'number') return inputs.outputs[of];
+  return of === 'one' ? 1 : inputs[of];
+}
+
 /** The law's value without noise. */
 export function evaluateLaw({ base, terms }: PlannedLaw, inputs: Inputs): number {
   let sum = base;
   for (const { coefficient, of, isPerWidth } of terms) {
-    const value = typeof of === 'number' ? inputs.outputs[of] : of === 'one' ? 1 : inputs[of];
-    sum += (coefficient * value) / (isPerWidth ? inputs.width : 1);
+    sum += (coefficient * readQuantity(of, inputs)) / (isPerWidth ? inputs.width : 1);
   }
   return sum;
 }
@@ -98,6 +113,7 @@ export function drawLaw(law: PlannedLaw, inputs: Inputs, chance: Chance, fallbac
     value = law.isRelative ? value * noise : value + noise;
   }
   const variation = variationOf(law, fallbackVariation);
+  // A gamma factor with mean 1 and this coefficient of variation.
   if (variation > MIN_VARIATION) value *= chance.gamma(1 / (variation * variation), variation * variation);
   return Math.min(Math.max(0, value), MAX_RESULT);
 }

@@ -10,11 +10,16 @@ import {
 import { type PlannedLaw, planLaw } from './laws.ts';
 import { assertWorkflow, refuse } from './read.ts';
 
+/**
+ * Turns a workflow as written in JSON into a plan, in which nodes refer to each other by index. Refuses a
+ * workflow that could loop forever or grow too large.
+ */
+
 /** Probabilities that were rounded may miss 1 by this much. */
 const PROBABILITY_TOLERANCE = 0.02;
 
 export interface PlannedBranch {
-  /** Indices of nodes. Empty if it only ends. */
+  /** Indices of the next nodes. Empty if the branch leads only to the end. */
   to: number[];
   p: number;
   atMost: number;
@@ -22,6 +27,7 @@ export interface PlannedBranch {
 
 export interface PlannedNode {
   name: string;
+  /** The node as the JSON describes it. */
   written: WorkflowNode;
   input: PlannedLaw;
   output: PlannedLaw;
@@ -50,11 +56,11 @@ function findNode(names: readonly string[], name: string, path: string): number 
 
 function planBranches(names: readonly string[], name: string, { next = [] }: WorkflowNode): PlannedBranch[] {
   const stated = next.reduce((sum, { p = 0 }) => sum + p, 0);
-  const open = next.filter(({ p }) => p === undefined).length;
-  const excess = open > 0 ? stated - 1 : Math.abs(stated - 1);
+  const unstated = next.filter(({ p }) => p === undefined).length;
+  const excess = unstated > 0 ? stated - 1 : Math.abs(stated - 1);
   if (next.length > 0 && excess > PROBABILITY_TOLERANCE + 1e-9)
     refuse(`${name}.next`, Number(stated.toPrecision(3)), 'probabilities that sum to 1');
-  return next.map(({ to, p = Math.max(0, 1 - stated) / open, atMost = Infinity }, index) => ({
+  return next.map(({ to, p = Math.max(0, 1 - stated) / unstated, atMost = Infinity }, index) => ({
     to: [...new Set(to)]
       .filter((target) => target !== END)
       .map((target) => findNode(names, target, `${name}.next[${index}].to`)),
@@ -118,7 +124,10 @@ function checkCycles(nodes: readonly PlannedNode[]): void {
   for (const node of nodes.keys()) visit(node, []);
 }
 
-/** Follows all unbounded branches at once, from the start and from each use of a bounded branch. */
+/**
+ * An upper bound on each node's visits in one run. A walk begins at the start, and again at every use of a
+ * bounded branch, and follows all unbounded branches at once. Those have no cycle, so it ends.
+ */
 function boundVisits(nodes: readonly PlannedNode[]): number[] {
   const targets = nodes.map((node) => [...new Set(unboundedTargets(node))]);
   const entries = nodes.map((_, node): number => (node === 0 ? 1 : 0));

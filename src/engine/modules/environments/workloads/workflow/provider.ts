@@ -61,6 +61,10 @@ export const requestBucket = ({ requestBurst, requestsPerMinute }: Settings): Bu
 export const refill = ({ size, perMinute }: Bucket, level: number, seconds: number): number =>
   Math.min(size, level + (seconds * perMinute) / 60);
 
+/**
+ * A discrete-event simulation of one run. When a visit's needs have ended, each of its calls is requested. It
+ * then starts, queues or is rejected, and after a failed attempt is requested again.
+ */
 class Provider {
   private readonly plan: Plan;
   private readonly run: Unrolled;
@@ -81,7 +85,9 @@ class Provider {
   /** By call. */
   private readonly failedAttempts: number[];
   private readonly rejections: number[];
-  /** By visit. */
+  /**
+   * By visit: its unfinished calls, the unfinished visits that it waits for, and the visits that wait for it.
+   */
   private readonly openCalls: number[];
   private readonly openNeeds: number[];
   private readonly dependents: number[][];
@@ -153,6 +159,7 @@ class Provider {
     this.after(seconds, call, REQUEST);
   }
 
+  /** Tool calls do not go to the provider, so no limit applies to them. */
   private isLimited(call: number): boolean {
     const { visits, calls } = this.run;
     return !this.plan.nodes[visits[calls[call].visit].node].written.tool;
@@ -162,7 +169,7 @@ class Provider {
     return this.failedAttempts[call] < this.run.calls[call].failures.length;
   }
 
-  /** A failed attempt produces no output. */
+  /** The tokens that an attempt takes from the bucket. A failed attempt produces no output. */
   private charge(call: number): number {
     const { input, output } = this.run.calls[call];
     return this.settings.tokensPerMinute === 0 ? 0 : input + (this.willFail(call) ? 0 : output);
@@ -202,12 +209,11 @@ class Provider {
       this.queue.push(span);
       this.result.spans.push(span);
     } else if (this.rejections[call] >= maxRetries) this.fail(call, 'rejections');
-    else
-      this.wait(
-        call,
-        'rejected',
-        (1 + this.chance.uniform()) * backoffSeconds * (1 << this.rejections[call]++),
-      );
+    else {
+      // Exponential backoff with jitter.
+      const growth = 1 << this.rejections[call]++;
+      this.wait(call, 'rejected', (1 + this.chance.uniform()) * backoffSeconds * growth);
+    }
   }
 
   private serveQueue(): void {

@@ -12,9 +12,15 @@ import {
   type Workflow,
 } from '../../../../contract/workflow.ts';
 
+/**
+ * Checks the fields of a workflow in JSON against a schema built from small `Check` functions. `plan.ts`
+ * checks how its nodes connect.
+ */
+
 const MAX_AMOUNT = 1e9;
 const MAX_VARIATION = 3;
 
+/** Throws a RangeError that names `path` if the value is invalid. */
 type Check = (value: unknown, path: string) => void;
 
 export function refuse(path: string, value: unknown, expected: string): never {

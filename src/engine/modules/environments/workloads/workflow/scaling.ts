@@ -4,6 +4,11 @@ import { expectedSeconds } from './expected.ts';
 import { planOf, type Values } from './params.ts';
 import { dividesWork, maxWidth, type Plan, usesWidth } from './plan.ts';
 
+/**
+ * The scaling study of a workflow: its time, tokens and cost against its width, or against the failure rate
+ * if no node depends on the width.
+ */
+
 const RUNS = 60;
 const MAX_SHOWN_WIDTH = 64;
 /** Call times that vary less are nearly normal, and the slowest of n then grows more slowly than log n. */
@@ -90,7 +95,9 @@ const breakdownOf = ({ whenFull, server }: Values): Breakdown => ({
   ],
 });
 
-/** A limit that keeps the latency from doubling is marked instead. */
+/**
+ * The width to mark on the curve: where a shared server doubles the latency, or else the concurrency limit.
+ */
 function thresholdsOf(plan: Plan, values: Values, widest: number): Scaling['thresholds'] {
   const { concurrency } = values;
   const at = findDoubling(plan, values, Math.min(widest, concurrency || widest));
@@ -116,10 +123,10 @@ export function workflowScaling(values: Values): Scaling {
   const isShared = server !== 'provider';
   const axes = isShared || concurrency + tokensPerMinute + requestsPerMinute > 0 ? 'linear' : 'log-x';
   const isNearlyNormal = axes === 'log-x' && variation > 0 && variation < MIN_LOG_VARIATION;
-  // Divided work has no law: Amdahl's would promise a limit, but the wait for the slowest copy keeps growing.
-  // On a shared server, a power of the width adds to a linear term. Nor does one law hold on both sides of a limit.
-  const hasNoLaw =
-    dividesWork(plan) || isShared || (concurrency > 1 && concurrency < widest) || isNearlyNormal;
+  const crossesLimit = concurrency > 1 && concurrency < widest;
+  // No law is fitted to divided work: Amdahl's would promise a limit, but the wait for the slowest copy keeps
+  // growing. On a shared server, the time is a linear term plus a power of the width, which no single law fits.
+  const hasNoLaw = dividesWork(plan) || isShared || crossesLimit || isNearlyNormal;
   const laws: ScalingMeasure['laws'] = hasNoLaw ? [] : ['constant', 'log', 'linear'];
   const label = `the formula for ${concurrency > 0 ? `n calls, ${concurrency} at a time` : 'the slowest of n calls'}`;
   const serverLimits = describeServerLimits(values, widest);

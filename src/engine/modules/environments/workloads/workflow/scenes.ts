@@ -19,7 +19,7 @@ interface Moment {
   time: number;
   isOver: boolean;
   spans: Span[];
-  /** The visits that are known to have held up the latest one, and the copy of each that finished last. */
+  /** The critical path up to the latest visit, and for each visit on it the call that finished last. */
   criticalVisits: number[];
   criticalCalls: Set<number>;
 }
@@ -42,12 +42,17 @@ function momentOf({ run, startedAt, isRunning }: WorkflowState, now: number): Mo
   return { run, time, isOver: !isRunning, spans, criticalVisits, criticalCalls: new Set(lastCalls.values()) };
 }
 
-/** What a span has amounted to by `time`. A failure shows only once the attempt has ended. */
+/** The state of a copy at `time`, given its latest span. A failure shows only once the attempt has ended. */
 function stateOf({ kind, to, fails }: Span, time: number): CopyState {
   if (kind !== 'attempt') return kind;
-  return to > time ? 'running' : fails ? 'failed' : 'done';
+  if (to > time) return 'running';
+  return fails ? 'failed' : 'done';
 }
 
+/**
+ * Each node with the state of its copies in its latest visit. The start is left out, so plan indices are one
+ * higher.
+ */
 function describeNodes({ plan }: WorkflowState, moment: Moment, width: number): WorkflowScene['nodes'] {
   const { run, time, spans, criticalVisits, criticalCalls } = moment;
   const latestSpans = new Map(spans.map((span) => [span.call, span]));
@@ -82,6 +87,7 @@ function describeNodes({ plan }: WorkflowState, moment: Moment, width: number): 
   });
 }
 
+/** An edge's label, such as "50%, at most 3×". `taking` are the node's branches that use the edge. */
 function labelBranches({ branches, written }: PlannedNode, taking: readonly PlannedBranch[]): string {
   const p = taking.reduce((sum, branch) => sum + branch.p, 0);
   const atMost = taking.reduce((sum, branch) => sum + branch.atMost, 0);
@@ -94,7 +100,7 @@ function labelBranches({ branches, written }: PlannedNode, taking: readonly Plan
   );
 }
 
-/** Edges number the start 0, the nodes from 1, and the end last. */
+/** In an edge, 0 is the start, the nodes count from 1, and the highest number is the end. */
 function describeEdges(
   { plan: { nodes }, startedAt }: WorkflowState,
   moment: Moment,
@@ -115,18 +121,20 @@ function describeEdges(
 
   return nodes.flatMap((node, from) => {
     const targetsOf = ({ to }: PlannedBranch): number[] => (to.length > 0 ? to : [end]);
-    const runsOut = node.branches.every(({ atMost }) => atMost < Infinity);
-    return [...new Set([...node.branches.flatMap(targetsOf), ...(runsOut ? [end] : [])])].map((to) => {
-      const taking = node.branches.filter((branch) => targetsOf(branch).includes(to));
-      const at = takenAt.get(keyOf(from, to));
-      return {
-        from,
-        to,
-        label: taking.length > 0 ? labelBranches(node, taking) : '',
-        secondsAgo: at === undefined ? undefined : now - startedAt - at,
-        isCritical: at !== undefined && critical.has(keyOf(from, to)),
-      };
-    });
+    const canExhaustBranches = node.branches.every(({ atMost }) => atMost < Infinity);
+    return [...new Set([...node.branches.flatMap(targetsOf), ...(canExhaustBranches ? [end] : [])])].map(
+      (to) => {
+        const taking = node.branches.filter((branch) => targetsOf(branch).includes(to));
+        const at = takenAt.get(keyOf(from, to));
+        return {
+          from,
+          to,
+          label: taking.length > 0 ? labelBranches(node, taking) : '',
+          secondsAgo: at === undefined ? undefined : now - startedAt - at,
+          isCritical: at !== undefined && critical.has(keyOf(from, to)),
+        };
+      },
+    );
   });
 }
 
@@ -182,10 +190,12 @@ function listWaits({ run, spans, time }: Moment): { call: number; from: number; 
   });
 }
 
-const describeMoment = ({ run, time, isOver }: Moment, serial: number): string =>
-  `run ${serial + 1} ${!isOver ? 'at' : run.hasFailed ? 'failed after' : 'finished in'} ${time.toFixed(1)} s`;
+function describeMoment({ run, time, isOver }: Moment, serial: number): string {
+  const ending = run.hasFailed ? 'failed after' : 'finished in';
+  return `run ${serial + 1} ${isOver ? ending : 'at'} ${time.toFixed(1)} s`;
+}
 
-/** The latest complete run, which shows what held it up. Until there is one, the first as far as it has come. */
+/** The latest complete run, with what held it up. Until a run has ended, the first one so far. */
 function ganttScene(state: WorkflowState, { now, n: width }: Host): ScheduleScene {
   const shown = state.ended ? { ...state, ...state.ended, isRunning: false } : state;
   const moment = momentOf(shown, now);

@@ -81,7 +81,11 @@ export function weighBranches(
 ): number[] {
   const isOpen = branches.map((branch) => (taken.get(branch) ?? 0) < branch.atMost);
   const hasChance = branches.some(({ p }, index) => isOpen[index] && p > 0);
-  const weights = branches.map(({ p }, index) => (isOpen[index] ? (hasChance ? p : 1) : 0));
+  // If only branches of probability 0 are left, they are equally likely.
+  const weights = branches.map(({ p }, index) => {
+    if (!isOpen[index]) return 0;
+    return hasChance ? p : 1;
+  });
   const total = weights.reduce((sum, weight) => sum + weight, 0);
   return total > 0 ? weights.map((weight) => weight / total) : weights;
 }
@@ -119,7 +123,10 @@ export function unroll({ nodes, workflow }: Plan, settings: Settings, chance: Ch
   const joined = new Map<number, Map<number, number>>();
   const inputs = { width, input: 0, output: 0, outputs, recordedRun: chance.at(BRANCH_STREAM).uniform() };
 
-  /** The visits that trigger `target` now that `visit` has led to it. */
+  /**
+   * The visits that trigger `target` now that `visit` has led to it. Empty while a join still waits for
+   * others.
+   */
   function arrive(target: number, visit: number): number[] {
     const { join } = nodes[target];
     if (!join.includes(visits[visit].node)) return [visit];
@@ -130,7 +137,10 @@ export function unroll({ nodes, workflow }: Plan, settings: Settings, chance: Ch
     return [...arrived.values()];
   }
 
-  /** Adds the inclusive joins that no path can reach any more. */
+  /**
+   * An inclusive join does not wait for sources that can no longer arrive. This triggers the joins that no
+   * path can reach any more.
+   */
   function release(triggered: Map<number, number[]>): void {
     const ahead = findAhead(nodes, [...triggered.keys(), ...joined.keys()]);
     for (const [node, arrived] of joined) {
