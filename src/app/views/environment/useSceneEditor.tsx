@@ -20,12 +20,14 @@ interface SceneEditor {
   overlay: ReactNode;
 }
 
+/** The edited scene as it was last painted. `key` changes when the editor needs to render again. */
 type Drawn = Pick<EditorProps<EditableCell['scene']>, 'scene' | 'cells'> & { key: string };
 
-const isEditable = (scene: Scene): boolean =>
-  scene.kind === 'grid'
-    ? scene.placeable.length > 0
-    : scene.kind === 'workflow' || (scene.kind === 'matrix' && scene.settings !== undefined);
+function isEditable(scene: Scene): boolean {
+  if (scene.kind === 'grid') return scene.placeable.length > 0;
+  if (scene.kind === 'matrix') return scene.settings !== undefined;
+  return scene.kind === 'workflow';
+}
 
 const BUTTON_LABELS: Partial<Record<Scene['kind'], string>> = {
   grid: 'Edit map',
@@ -33,8 +35,10 @@ const BUTTON_LABELS: Partial<Record<Scene['kind'], string>> = {
   workflow: 'Edit nodes',
 };
 
-const editedContents = (scene: EditableCell['scene']): unknown =>
-  scene.kind === 'grid' ? scene.cells.join() : scene.kind === 'matrix' ? scene.settings : scene.source;
+function editedContents(scene: EditableCell['scene']): unknown {
+  if (scene.kind === 'grid') return scene.cells.join();
+  return scene.kind === 'matrix' ? scene.settings : scene.source;
+}
 
 /** The edit mode for the first of `scenes` that declares itself editable. The button goes into `target` if given. */
 export function useSceneEditor(
@@ -87,12 +91,13 @@ export function useSceneEditor(
   const canPick = (area?: HitArea): boolean =>
     editable !== undefined && area?.editable?.scene.kind === 'workflow';
 
+  const toolbarClass = isEditing ? 'button primary' : 'viz-button';
   const button = editable && (
     <button
       ref={setToggle}
       data-edits={editable.kind}
       type="button"
-      className={target ? 'link' : isEditing ? 'button primary' : 'viz-button'}
+      className={target ? 'link' : toolbarClass}
       onClick={() => setOpen(!isOpen)}
     >
       {isEditing ? 'Done editing' : BUTTON_LABELS[editable.kind]}

@@ -174,14 +174,16 @@ export function RunInspector(props: RunInspectorProps): ReactNode {
   const fetched = useInspection(props);
   const inspection =
     selection.kind === 'edge' ? inspectLink(data, time, selection.from, selection.to) : fetched;
+  // The subject's section comes first, and supplies the rows that are shown without Details.
   const [first, ...others] = (inspection?.sections ?? []).toSorted(
     (a, b) => Number(b.label === subject) - Number(a.label === subject),
   );
   const actions = commandsFor(data, time, selection)
     .filter(({ command }) => onCommand && canTakeEffect(data.recording, command))
     .map(({ label, help, command }) => ({ label, help, run: () => onCommand?.(command) }));
+  // The modules' own actions. One that `sets` a parameter restarts the run.
   const offers = (onCommand && inspection?.actions?.filter(({ sets }) => !sets || onRestartWith)) || [];
-  function take({ id, sets, injects }: ActionOffer, value?: Value): void {
+  function applyOffer({ id, sets, injects }: ActionOffer, value?: Value): void {
     if (selection.kind !== 'agent') return;
     const { agent } = selection;
     if (sets) onRestartWith?.(sets, agent);
@@ -190,12 +192,12 @@ export function RunInspector(props: RunInspectorProps): ReactNode {
   }
   const buttons = offers
     .filter(({ value }) => !value)
-    .map((offer) => ({ label: offer.label, help: offer.help, run: () => take(offer) }));
+    .map((offer) => ({ label: offer.label, help: offer.help, run: () => applyOffer(offer) }));
   const rows = [...others.flatMap(rowsOf).filter(isCrash), ...rowsOf(first)];
   const details = (
     <>
       {offers.map((offer) => (
-        <ValueAction key={offer.id} offer={offer} onApply={(value) => take(offer, value)} />
+        <ValueAction key={offer.id} offer={offer} onApply={(value) => applyOffer(offer, value)} />
       ))}
       <InspectorRows rows={rows.slice(LEADING_ROWS)} />
       {tablesOf(first)}

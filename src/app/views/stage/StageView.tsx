@@ -55,7 +55,15 @@ interface StageViewProps extends FigureProps {
 
 type RowMark = StageMark & { row: number };
 
-/** Teams at work on one task, a row each, beside their figures over all tasks. The wall of many tasks follows. */
+function classifyRowHeight(height: number): 'tall' | 'medium' | 'low' {
+  if (height >= TALL_ROW) return 'tall';
+  return height >= MEDIUM_ROW ? 'medium' : 'low';
+}
+
+/**
+ * A slow replay of LLM teams at work on one task: a row per run, beside that run's metrics over all tasks.
+ * Under it, `TaskWall` sums up many tasks.
+ */
 export function StageView({
   clock,
   runs,
@@ -72,12 +80,13 @@ export function StageView({
   const [cursor, setCursor] = useState<{ index: number; mark: RowMark } | null>(null);
   const [announcement, announce] = useState('');
   const [scheduler] = useState(() => new PaintScheduler());
+  // `runs` is a new array on every render, so its sizes and names are memoized by way of strings.
   const sizes = runs.map(({ agents }) => agents).join();
   const agents = useMemo(() => sizes.split(',').map(Number), [sizes]);
   const plan = useMemo(() => planStage(agents, replays, size), [agents, replays, size]);
   const isNarrow = isNarrowStage(size.width);
   const lowest = isNarrow ? 0 : (min(plan.rows, ({ figures }) => figures.height) ?? 0);
-  const room = lowest >= TALL_ROW ? 'tall' : lowest >= MEDIUM_ROW ? 'medium' : 'low';
+  const room = classifyRowHeight(lowest);
   const tallies = useTallies(sources, replays, isEmpty);
   const runNames = runs.map(({ name }) => name).join('\n');
   const wall = useMemo(
@@ -92,6 +101,7 @@ export function StageView({
     const replay = replays[row];
     return source && replay && !isEmpty ? { row, name, names: source.data, replay } : [];
   });
+  // Seconds into the replay. A negative time draws the teams without a task.
   const time = (): number => (isEmpty ? -1 : Math.min(player.position, plan.duration));
   const notices = runs.map(
     ({ problem, source }) => problem ?? (isEmpty || !source ? '' : 'Has not finished this task yet'),
@@ -185,6 +195,8 @@ export function StageView({
     height: height * size.scale,
   });
   const explainedData = explained && data[explained.row];
+  const emptyTitle = replays.length > 0 ? 'No task is finished yet' : 'Starting…';
+  const taskTitle = isEmpty ? emptyTitle : `${nameTasks(replays, isNarrow)}, slowed down`;
   const banner = (
     <div className="stage-titles">
       <p role={explained ? 'status' : undefined}>
@@ -201,14 +213,8 @@ export function StageView({
               Close
             </button>
           </>
-        ) : isEmpty ? (
-          replays.length > 0 ? (
-            'No task is finished yet'
-          ) : (
-            'Starting…'
-          )
         ) : (
-          `${nameTasks(replays, isNarrow)}, slowed down`
+          taskTitle
         )}
       </p>
       {!(isNarrow && explained) && (

@@ -35,10 +35,12 @@ export function stateBands(
   const colours = categories.map((name, index) =>
     isByzantine(name) ? resting : categoryColour(channels[channel], index),
   );
+  // The channel that counts terms, views or the like, or -1. A change in it also starts a new band.
   const epoch = channels.findIndex(({ id }) => periodCounters[channels[channel].id]?.includes(id));
   const namesEpoch = epoch >= 0 && channels[channel].id === 'role';
   const current = new Map(agents.map((agent) => [agent, { category: 0, epoch: 0, since: 0 }]));
   const bands: StateBand[] = [];
+  // Ends an agent's current period, and keeps it unless it is empty, too early or in the resting state.
   const close = (agent: number, to: number): void => {
     const state = current.get(agent);
     if (!state || to <= state.since || to < range.from || (colours[state.category] ?? resting) === resting)

@@ -58,7 +58,7 @@ export function haveRoomForReplicas(scene: ServicesScene, rect: Rect): boolean {
   return height > 0 && height <= rect.height && width <= rect.width;
 }
 
-/** One box for each service after the clients. Callers stand to the left of their callees. */
+/** Service 0 is the clients and has no box, so service i has box i − 1. Callers stand to the left of their callees. */
 function layOut(scene: ServicesScene, rect: Rect): ServiceBox[] {
   const depths = callDepths(scene);
   const pitch = (rect.width - clientsWidth(rect) - 1) / Math.max(...depths);
@@ -147,7 +147,7 @@ const describeReplica = ({ queue, serving }: Replica, modules: readonly string[]
   `${formatNumber(queue)} waiting`,
 ];
 
-/** A link leaves and arrives level. `t` runs from 0 to 1. */
+/** A point on an S-shaped link that is horizontal at both ends. `t` runs from 0 to 1. */
 const pointOnLink = (from: Point, to: Point, t: number): Point => ({
   x: interpolateNumber(from.x, to.x)(t),
   y: interpolateNumber(from.y, to.y)(t * t * (3 - 2 * t)),
@@ -241,6 +241,7 @@ function drawHeadings(
     );
 }
 
+/** Draws the scene. Call it only where `haveRoomForReplicas` holds. */
 export function drawReplicas(
   surface: Surface,
   rect: Rect,

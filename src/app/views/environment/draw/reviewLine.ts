@@ -17,15 +17,16 @@ const HEADER_HEIGHT = 20;
 const FOOTER_HEIGHT = 26;
 const GAP = 8;
 /** The shares of the width that the servers may take. */
-const MIN_DESK_SHARE = 0.25;
-const MAX_DESK_SHARE = 0.55;
+const MIN_SERVER_SHARE = 0.25;
+const MAX_SERVER_SHARE = 0.55;
 const MIN_PITCH = 9;
 const MAX_PITCH = 24;
 const MIN_BAR_HEIGHT = 8;
+/** How an item's size maps to the height of its bar. */
 const SCALES = {
-  linear: { stretch: Number, note: '' },
-  log: { stretch: Math.log1p, note: ', log scale' },
-  sqrt: { stretch: Math.sqrt, note: ', root scale' },
+  linear: { transform: (size: number) => size, note: '' },
+  log: { transform: Math.log1p, note: ', log scale' },
+  sqrt: { transform: Math.sqrt, note: ', root scale' },
 };
 const FONT = { size: 14, bold: true };
 
@@ -34,7 +35,7 @@ interface Bar {
   box: Rect;
 }
 
-/** A bar for each column of the line, from its front on the right. Places that share one show their largest item. */
+/** Divides the line into columns, with the front on the right. Where several items share a column, the largest is shown. */
 function placeWaiting(items: readonly QueueItem[], places: number, line: Rect): [QueueItem, Rect][] {
   const pitch = clamp(line.width / places, MIN_PITCH, MAX_PITCH);
   const columns = Math.max(1, Math.floor(line.width / pitch + 1e-9));
@@ -74,6 +75,7 @@ function drawReviewLine(
 ): DrawnPanel {
   const { palette } = context;
   const [{ items = [], serving = [], servers = serving.length, length }] = scene.queues;
+  // Compared runs share the scales of both axes and the width of the servers' area.
   const scenes = counterparts(context, scene);
   const places = Math.max(1, ...scenes.map(({ queues }) => queues[0].length));
   const shownItems = scenes.flatMap(({ queues: [one] }) => [...(one.items ?? []), ...(one.serving ?? [])]);
@@ -81,19 +83,23 @@ function drawReviewLine(
     ...scenes.map((one) => one.size?.max ?? 0),
     max(shownItems, (item) => item?.size) ?? 0,
   );
-  const seats = max(scenes, ({ queues }) => queues[0].serving?.length) ?? 0;
-  const deskWidth = clamp(MIN_PITCH * seats + GAP, MIN_DESK_SHARE * rect.width, MAX_DESK_SHARE * rect.width);
-  const desk = { ...rect, x: rect.x + rect.width - deskWidth, width: deskWidth };
+  const serverCount = max(scenes, ({ queues }) => queues[0].serving?.length) ?? 0;
+  const serverAreaWidth = clamp(
+    MIN_PITCH * serverCount + GAP,
+    MIN_SERVER_SHARE * rect.width,
+    MAX_SERVER_SHARE * rect.width,
+  );
+  const serverArea = { ...rect, x: rect.x + rect.width - serverAreaWidth, width: serverAreaWidth };
   const line = {
     x: rect.x,
     y: rect.y + HEADER_HEIGHT,
-    width: Math.max(1, desk.x - rect.x - GAP),
+    width: Math.max(1, serverArea.x - rect.x - GAP),
     height: Math.max(MIN_BAR_HEIGHT, rect.height - HEADER_HEIGHT - FOOTER_HEIGHT),
   };
   const floor = line.y + line.height;
-  const { stretch, note } = SCALES[size.scale ?? 'linear'];
+  const { transform, note } = SCALES[size.scale ?? 'linear'];
   function toBar([item, column]: [QueueItem, Rect]): Bar {
-    const share = clamp(stretch(item.size ?? 0) / stretch(fullSize), 0, 1) || 0;
+    const share = clamp(transform(item.size ?? 0) / transform(fullSize), 0, 1) || 0;
     const height = MIN_BAR_HEIGHT + share * (line.height - MIN_BAR_HEIGHT);
     return { item, box: { ...column, y: floor - height, height } };
   }
@@ -102,11 +108,18 @@ function drawReviewLine(
   const footerY = floor + FOOTER_HEIGHT / 2;
   const waitingText = `${formatNumber(length)} waiting`;
   const serversText = formatCount(servers, scene.serverLabel ?? 'server');
-  surface.path({ fill: palette.grid, opacity: 0.5 }, (path) => roundedRect(path, desk, 8));
-  writeWithin(surface, desk.width, serversText, desk.x + desk.width / 2, rect.y + HEADER_HEIGHT / 2 + 1, {
-    ...ink,
-    anchor: 'middle',
-  });
+  surface.path({ fill: palette.grid, opacity: 0.5 }, (path) => roundedRect(path, serverArea, 8));
+  writeWithin(
+    surface,
+    serverArea.width,
+    serversText,
+    serverArea.x + serverArea.width / 2,
+    rect.y + HEADER_HEIGHT / 2 + 1,
+    {
+      ...ink,
+      anchor: 'middle',
+    },
+  );
   writeWithin(surface, line.width, waitingText, line.x, footerY, ink);
   const tail = line.x + textWidth(waitingText, FONT) + GAP;
   if (tail + GAP < line.x + line.width)
@@ -114,9 +127,9 @@ function drawReviewLine(
       arrow(path, tail, footerY, line.x + line.width, footerY, 8),
     );
 
-  const pitch = Math.min(MAX_PITCH, (desk.width - GAP) / Math.max(1, serving.length));
-  const served = serving.flatMap((item, seat) => {
-    const x = desk.x + desk.width / 2 + (seat - (serving.length - 1) / 2) * pitch;
+  const pitch = Math.min(MAX_PITCH, (serverArea.width - GAP) / Math.max(1, serving.length));
+  const served = serving.flatMap((item, server) => {
+    const x = serverArea.x + serverArea.width / 2 + (server - (serving.length - 1) / 2) * pitch;
     surface.path(item ? { fill: palette.series[BLUE] } : { stroke: palette.soft }, (path) =>
       circle(path, x, footerY, 0.4 * pitch),
     );

@@ -17,11 +17,13 @@ const FONT = { size: 13 };
 
 interface RowLayout {
   left: number;
+  /** From one item to the next. */
   pitch: number;
   /** The side of a tile. */
   size: number;
   aboveY: number;
   tileTop: number;
+  /** How many items fit. */
   count: number;
   resultPitch: number;
 }
@@ -121,6 +123,7 @@ function drawRow(surface: Surface, rect: Rect, context: PanelContext, scene: Row
   };
 }
 
+/** A row of items, each a disc above a tile, with brackets under spans of them and result tiles at the right. */
 export const rowPanel = (context: PanelContext, scene: RowScene): Panel => ({
   title: scene.label,
   minHeight: SPAN_HEIGHT + 40,

@@ -34,13 +34,8 @@ function describeSchedule({ label, lanes, bars, finish }: Schedule): string {
   return `${[label, contents, status].filter(Boolean).join('. ')}.`;
 }
 
-function drawBars(
-  surface: Surface,
-  painter: ScenePainter,
-  palette: Palette,
-  lanes: Lanes,
-  schedule: Schedule,
-): HitArea[] {
+/** Names as many lanes as there is room for, those that declare `isNamed` first. A summary lane gets a rule above it. */
+function drawLaneNames(surface: Surface, palette: Palette, lanes: Lanes, schedule: Schedule): void {
   const stride = Math.ceil(MIN_NAME_HEIGHT / lanes.laneHeight);
   const { plot, rect, laneHeight } = lanes;
   const fill = palette.ink;
@@ -56,6 +51,15 @@ function drawBars(
     named.push(lane);
     writeWithin(surface, plot.x - rect.x - 6, label, rect.x, y, style);
   }
+}
+
+function drawBars(
+  surface: Surface,
+  painter: ScenePainter,
+  palette: Palette,
+  lanes: Lanes,
+  schedule: Schedule,
+): HitArea[] {
   return schedule.bars.map(({ lane, from, to, style, text }) => {
     const { name, agent } = schedule.lanes[lane];
     const bar = barOf(lanes, { agent: lane, from, to }, 0.8 * lanes.laneHeight);
@@ -65,7 +69,7 @@ function drawBars(
       { ...bar, width: bar.width > 3 ? bar.width - 1 : bar.width },
       style,
       shortenBarText(text, bar.width),
-      clamp(0.36 * laneHeight, BAR_FONT.size, MAX_TEXT_SIZE),
+      clamp(0.36 * lanes.laneHeight, BAR_FONT.size, MAX_TEXT_SIZE),
     );
     const describe = (): string[] => [
       [name, style.label, text].filter(Boolean).join(': '),
@@ -111,6 +115,7 @@ function drawSchedules(
       for (const y of rows.values()) segment(path, plot.x, y, plot.x + plot.width, y);
     });
     const lanes = { ...range, ...ticks, rect, plot, laneHeight, rows };
+    drawLaneNames(surface, palette, lanes, schedule);
     const bars = drawBars(surface, painter, palette, lanes, schedule);
     const style = { ...HEADER_FONT, fill: palette.ink };
     const headerY = top - HEADER_HEIGHT / 2 - 1;
@@ -140,6 +145,7 @@ function drawSchedules(
   };
 }
 
+/** Gantt charts that a module supplies, one above the other on a shared time axis. */
 export function schedulePanel(context: PanelContext, scene: ScheduleScene): Panel {
   const { schedules } = scene;
   const laneCount = sum(schedules, ({ lanes }) => lanes.length);

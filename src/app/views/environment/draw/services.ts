@@ -53,6 +53,7 @@ function describeService({ name, agents, queue }: Service, alive: Uint8Array): s
   ];
 }
 
+/** A box with up to three lines: the name, a dot per replica, and the length of the queue. */
 function drawService(surface: Surface, context: PanelContext, service: Service, box: Rect): HitArea[] {
   const { data, palette } = context;
   const { name, agents, queue } = service;
@@ -140,6 +141,7 @@ function drawServices(surface: Surface, rect: Rect, context: PanelContext, scene
   };
 }
 
+/** A call graph of services: replica by replica if there is room, and otherwise with one box per service. */
 export function servicesPanel(context: PanelContext, scene: ServicesScene): Panel {
   const depths = callDepths(scene);
   const rows = Math.max(
@@ -157,13 +159,11 @@ export function servicesPanel(context: PanelContext, scene: ServicesScene): Pane
       Math.min(MAX_RESERVED_HEIGHT, replicasHeight(MIN_REPLICA_HEIGHT + 1)),
     ),
     maxHeight: Math.max(130 * rows, replicasHeight()),
-    draw: (surface, rect) =>
-      (scenes.every((one) => haveRoomForReplicas(one, rect)) ? drawReplicas : drawServices)(
-        surface,
-        rect,
-        context,
-        scene,
-      ),
+    draw(surface, rect) {
+      const showsReplicas = scenes.every((one) => haveRoomForReplicas(one, rect));
+      const draw = showsReplicas ? drawReplicas : drawServices;
+      return draw(surface, rect, context, scene);
+    },
     table: () => ({
       headers: ['Service', 'Replicas', 'Waiting', 'Calls'],
       rows: scene.services.map(({ name, agents, queue }, index) => {

@@ -1,6 +1,6 @@
 import type { LegendItem } from '../../drawing/draw/legend.ts';
 
-/** For how many updates during playback, a few seconds' worth, an entry outlasts its marks. */
+/** During playback, an entry stays for this many updates (a few seconds) after its marks have left the picture. */
 const GRACE_UPDATES = 12;
 
 interface Entry {
@@ -8,11 +8,12 @@ interface Entry {
   item: LegendItem;
   /** The updates since it was last in the picture. */
   absences: number;
+  /** It has left the picture and come back, and now stays in the legend. */
   hasReturned: boolean;
 }
 
 /** A ramp's label ends with its range, which changes. */
-const identify = ({ mark, label }: LegendItem): string =>
+const keyOf = ({ mark, label }: LegendItem): string =>
   `${mark} ${mark === 'ramp' ? label.replace(/:[^:]*$/, '') : label}`;
 
 /**
@@ -24,17 +25,18 @@ export class SteadyLegend {
   private time = -Infinity;
 
   update(items: readonly LegendItem[], time: number, isPlaying: boolean): LegendItem[] {
-    // After a rewind, what reappears is not coming back.
+    // A rewind brings old marks back. Their entries are forgotten, so that this does not count as returning.
     if (time < this.time)
       this.entries = this.entries.filter(({ absences, hasReturned }) => absences === 0 || hasReturned);
     this.time = time;
-    // Another picture may use the same colours with other meanings.
-    const keys = new Set(items.map(identify));
+    // A legend that shares no entry with the last belongs to another picture, so it starts afresh.
+    const keys = new Set(items.map(keyOf));
     if (keys.size > 1 && !this.entries.some(({ key }) => keys.has(key))) this.entries = [];
     for (const entry of this.entries) entry.absences++;
+    // A known entry is updated in place. A new one is inserted after the item that precedes it.
     let place = 0;
     for (const item of items) {
-      const key = identify(item);
+      const key = keyOf(item);
       const index = this.entries.findIndex((entry) => entry.key === key);
       const known: Entry | undefined = this.entries[index];
       const hasReturned = known !== undefined && (known.hasReturned || known.absences > 1);

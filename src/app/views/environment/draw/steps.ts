@@ -105,7 +105,7 @@ function tileText(
   const forms = hasName
     ? [data.agentName(author), abbreviate(data.agentName(author))]
     : [`${attempts[step]} tries`, `${attempts[step]}`];
-  // Room for the same glyph is always kept, so that a column abbreviates all its names or none.
+  // The width of a glyph is reserved even without one, so that a column abbreviates all its names or none.
   const text = forms.find((form) => textWidth(`× ${form}`) < width - 4);
   return glyph && text ? `${glyph} ${text}` : (text ?? glyph);
 }
@@ -210,6 +210,7 @@ function drawSteps(surface: Surface, rect: Rect, context: PanelContext): DrawnPa
   );
   const { failure } = context;
   const newest = recentTasks(context, rows);
+  // An explained failure that is older than these rows scrolls the list back to it.
   const isScrolled = failure && !newest.some(({ first }) => first === failure.first);
   const tasks = isScrolled ? recentTasks({ data, until: failure.endedAt }, rows) : newest;
   const count = Math.max(...tasks.map(({ steps }) => steps.length));
@@ -256,6 +257,7 @@ function describeSteps({ data, until, failure }: PanelContext): string {
   return `${data.n === 1 ? 'one agent does them all' : 'who did each step'}${hint}`;
 }
 
+/** A row for each recent task and a tile for each of its steps, coloured by result, under arcs for the dependencies. */
 export const stepsPanel = (context: PanelContext): Panel => ({
   title: 'Step results',
   caption: describeSteps(context),

@@ -27,18 +27,19 @@ function readItems(data: RunData, time: number): { finished: Item[]; current: It
   const latest = Math.max(0, bisectRight(tasks.at, time) - 1);
   const first = Math.max(0, latest - SHOWN_ITEMS + 1);
   const items = range(first, latest + 1).map((task): Item => ({ lane: task % SHOWN_ITEMS, lostAt: null }));
-  let [holder, heldSince] = [-1, tasks.at[latest]];
+  // The last agent to have finished with the current item, or -1, and when it did.
+  let [holder, finishedAt] = [-1, tasks.at[latest]];
   data.forEachActivity(tasks.at[first], time, (row) => {
     if (activities.account[row] !== WORKING || activities.result[row] === OPEN) return;
     const [task, agent] = [bisectRight(tasks.first, activities.piece[row]) - 1, activities.agent[row]];
     const item = items[task - first];
     if (!item || activities.to[row] > time) return;
     if (activities.result[row] !== RIGHT) item.lostAt = Math.min(item.lostAt ?? agent, agent);
-    if (task === latest && agent > holder) [holder, heldSince] = [agent, activities.to[row]];
+    if (task === latest && agent > holder) [holder, finishedAt] = [agent, activities.to[row]];
   });
   // Every item takes equally long, so the one before gives the speed between two agents.
   const stepSeconds = latest > 0 ? (tasks.at[latest] - tasks.at[latest - 1]) / data.n : Infinity;
-  const position = clamp(holder + Math.min(1, (time - heldSince) / stepSeconds), 0, data.n - 1);
+  const position = clamp(holder + Math.min(1, (time - finishedAt) / stepSeconds), 0, data.n - 1);
   return { finished: items.slice(0, -1), current: items[items.length - 1], position };
 }
 

@@ -23,6 +23,8 @@ import {
 const [WORKS, HOLDS_LOCK, WAITS_FOR_LOCK] = [1, 2, 3];
 const LOCK_RADIUS = 15;
 const MAX_LANE_PITCH = 24;
+/** The lanes take one more column beyond each of these numbers of servers. */
+const COLUMN_THRESHOLDS = [8, 24, 36];
 
 const readLock = (data: RunData, time: number): number[] => Array.from(readChannel(data, 'lock', time));
 const toState = (lock: number): number => (lock === WORKS || lock === HOLDS_LOCK ? PRODUCTIVE : WAITING);
@@ -33,7 +35,7 @@ const isLocked = (data: RunData, time: number): boolean => readLock(data, time).
 /** Each server has a lane of its own, along which its request moves as the work gets done. */
 export const lanes: Miniature = {
   draw(surface, { data, time, palette, size }) {
-    const columns = data.n <= 8 ? 1 : data.n <= 24 ? 2 : data.n <= 36 ? 3 : 4;
+    const columns = 1 + COLUMN_THRESHOLDS.filter((limit) => data.n > limit).length;
     const rows = Math.ceil(data.n / columns);
     const [width, pitch] = [(size.width + 8) / columns, Math.min(MAX_LANE_PITCH, size.height / rows)];
     const radius = Math.min(MAX_RADIUS, 0.36 * pitch);

@@ -43,6 +43,7 @@ function edgeOpacity({ projection }: NetworkFrame, edges: readonly [number, numb
   return clamp(0.17 * Math.sqrt((projection.width * projection.height) / length), 0.1, 0.85);
 }
 
+/** The pairs that have exchanged messages recently, or a trace's weighted edges, which have a `unit`. */
 function drawTraffic(surface: Surface, frame: NetworkFrame): void {
   const { palette, projection, data, alive } = frame;
   const isBlocked = blockedTest(frame.links, data.n);
@@ -55,7 +56,7 @@ function drawTraffic(surface: Surface, frame: NetworkFrame): void {
     blocked.map(({ from, to }) => [Math.min(from, to), Math.max(from, to)]),
     cutStyle(palette),
   );
-  // Arrows that say who told whom would be lost among the other traffic.
+  // A module's own directed links, such as who informed whom, would be lost among the recent traffic.
   if (findGlyph(frame.glyphs, 'links')?.isDirected && !open[0]?.unit) return;
   const heaviest = Math.max(4, max(open, ({ weight }) => weight) ?? 0);
   const opacity = edgeOpacity(

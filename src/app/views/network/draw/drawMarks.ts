@@ -36,7 +36,7 @@ export const namesMessages = ({ data, projection }: NetworkFrame): boolean =>
 export const isComet = (frame: NetworkFrame, { networkHead, hollow }: MessageStyle): boolean =>
   namesMessages(frame) || (networkHead === 'solid' && !hollow);
 
-/** The letter of the version that a Byzantine agent has sent, if its kind of message has versions. */
+/** The letter that tells which of its conflicting values a Byzantine agent has sent, if the message kind has `versions`. */
 function versionOf({ data, byzantine }: NetworkFrame, row: number): string | undefined {
   const { from, wrong } = data.recording.messages;
   return byzantine[from[row]] ? data.messageKind(row).versions?.[wrong[row]] : undefined;
@@ -115,7 +115,7 @@ function drawMessage(surface: Surface, frame: NetworkFrame, mark: MessageMark): 
     opacity,
     style.hollow ? palette.paper : undefined,
   );
-  // Not by colour alone.
+  // A wrong message also gets a cross, so that colour is not the only cue.
   if (!version && style.networkHead === 'burst')
     surface.path({ stroke: palette.paper, width: 1.2 }, (path) => cross(path, head.x, head.y, 0.45 * radius));
   if (version && mark.state === 'moving')
@@ -137,7 +137,7 @@ export function drawMessages(surface: Surface, frame: NetworkFrame): void {
   const marks = frame.marks.filter(
     ({ row, state }) => state !== 'dropped' || !lossy.has(from[row] * n + to[row]),
   );
-  // Tiles lie on top.
+  // Messages that carry a version letter are drawn last.
   for (const mark of sort(marks, ({ row }) => versionOf(frame, row) !== undefined))
     drawMessage(surface, frame, mark);
 }

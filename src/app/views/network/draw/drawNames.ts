@@ -43,10 +43,13 @@ const DIRECTIONS = [
 const MAX_LABELLED_AGENTS = 150;
 /** In larger runs, numbered names such as "Client 7" are only shown abbreviated. */
 const MAX_FULLY_NAMED_AGENTS = 12;
+const FULL_NAME_WIDTH = 150;
+const BRIEF_NAME_WIDTH = 110;
+const DEFAULT_NAME = /^Agent \d+$/;
 
 const needsFullName = (name: string, n: number): boolean =>
   shortName(name) !== name &&
-  !/^Agent \d+$/.test(name) &&
+  !DEFAULT_NAME.test(name) &&
   (n <= MAX_FULLY_NAMED_AGENTS || !NUMBERED_NAME.test(name));
 
 /** Whether to leave a margin for names beside the nodes. */
@@ -157,7 +160,58 @@ function writeInside(surface: Surface, frame: NetworkFrame, agent: number, text:
   return true;
 }
 
-/** Returns the areas taken by nodes and names. */
+/** The ways of labelling one agent. Each returns whether there was room. */
+interface AgentLabeller {
+  agent: number;
+  name: string;
+  /** Such as "S3" for "Server 3". */
+  short: string;
+  /** The name, cut to a width. */
+  truncated(width: number): string;
+  beside(...lines: string[]): boolean;
+  inside(text: string): boolean;
+}
+
+/** Writes the name and state beside a node, above its caption, in the longest form that fits. */
+function writeCaption(frame: NetworkFrame, label: AgentLabeller, caption: string): void {
+  const { data, projection } = frame;
+  const { agent, name, short } = label;
+  // During a partition, a narrow picture needs the room for each side's label. Only agents that count votes keep theirs.
+  const seeksQuorum = glyphReading(findGlyph(frame.glyphs, 'pips'), agent) !== undefined;
+  if (judgesSides(frame) && projection.width < MIN_WIDTH_BESIDE_SIDES && !seeksQuorum) return;
+  const brief = NUMBERED_NAME.test(name) ? short : label.truncated(BRIEF_NAME_WIDTH);
+  const full = data.n > MAX_UNCROWDED_AGENTS ? brief : label.truncated(FULL_NAME_WIDTH);
+  const headings = projection.width < MIN_NAMING_WIDTH ? [] : listHeadings(frame, agent, [full, brief]);
+  // The caption says why the agent acts as it does, so it is the last thing to go.
+  const options = caption ? cross(listShorterForms(caption), [...headings, '']) : [];
+  for (const [form, heading] of options) if (label.beside(heading, form)) return;
+  for (const heading of headings) if (label.beside(heading)) return;
+}
+
+/** For a name whose short form is enough: that goes inside the node, or else the name may go beside it. */
+function writeShortName(frame: NetworkFrame, label: AgentLabeller): void {
+  const { data, alive, projection } = frame;
+  const { agent, name, short } = label;
+  // An index would be read as one of the numbers in the other nodes.
+  const isAmbiguous = findGlyph(frame.glyphs, 'number') && alive[agent] && /^\d+$/.test(short);
+  if (!isAmbiguous && label.inside(short)) return;
+  const hasOwnName = data.graph.names && !DEFAULT_NAME.test(name);
+  const isCrashedInSmallRun =
+    !alive[agent] && data.n <= MAX_FULLY_NAMED_AGENTS && projection.radius >= MIN_LABELLED_RADIUS;
+  if (hasOwnName || isCrashedInSmallRun) label.beside(label.truncated(FULL_NAME_WIDTH));
+}
+
+/** Writes the whole name inside the node, or else beside it. `names` are those of all agents. */
+function writeFullName(label: AgentLabeller, names: readonly string[]): void {
+  const { name, short } = label;
+  if (label.inside(name)) return;
+  const isBeside = label.beside(label.truncated(FULL_NAME_WIDTH));
+  // The first letters of a word look cut off, so they are used only to tell such names apart.
+  const isOnlyWord = names.every((other) => other === name || NUMBERED_NAME.test(other));
+  if ((!isBeside && !isOnlyWord) || NUMBERED_NAME.test(name)) label.inside(short);
+}
+
+/** Labels the agents, those with captions and large nodes first. Returns the areas taken by nodes and names. */
 export function drawNames(surface: Surface, frame: NetworkFrame, agents: number[]): readonly Rect[] {
   if (agents.length > MAX_LABELLED_AGENTS) return [];
   const { data, palette, projection } = frame;
@@ -186,41 +240,19 @@ export function drawNames(surface: Surface, frame: NetworkFrame, agents: number[
   const keptTexts = data.n > MAX_FULLY_NAMED_AGENTS ? findGlyph(data.glyphs, 'caption')?.texts : undefined;
   for (const agent of agents.toSorted((a, b) => priority(b) - priority(a))) {
     const name = data.agentName(agent);
-    const short = shortNames.get(name) ?? name;
-    const beside = (...lines: string[]): boolean => placeBeside(placer, frame, agent, lines, style);
-    const nameBeside = (): boolean => beside(truncateName(name, names, 150, style));
+    const label: AgentLabeller = {
+      agent,
+      name,
+      short: shortNames.get(name) ?? name,
+      truncated: (room) => truncateName(name, names, room, style),
+      beside: (...lines) => placeBeside(placer, frame, agent, lines, style),
+      inside: (text) => writeInside(surface, frame, agent, text),
+    };
     const kept = needsFullName(name, data.n) && frame.alive[agent] && keptTexts?.[agent];
-    if (kept && beside(name, withAgentNames(kept, data.recording.names))) continue;
-    if (captioned) {
-      // Beside the word on each side of a partition, a narrow picture has room only for those who seek a quorum.
-      const seeksQuorum = glyphReading(findGlyph(frame.glyphs, 'pips'), agent) !== undefined;
-      if (judgesSides(frame) && width < MIN_WIDTH_BESIDE_SIDES && !seeksQuorum) continue;
-      const brief = NUMBERED_NAME.test(name) ? short : truncateName(name, names, 110, style);
-      const full = data.n > MAX_UNCROWDED_AGENTS ? brief : truncateName(name, names, 150, style);
-      const headings = width < MIN_NAMING_WIDTH ? [] : listHeadings(frame, agent, [full, brief]);
-      const caption = withAgentNames(captionOf(agent), data.recording.names);
-      // The caption says why the agent acts as it does, so it is the last thing to go.
-      const options = caption ? cross(listShorterForms(caption), [...headings, '']) : [];
-      if (!options.some(([form, heading]) => beside(heading, form)))
-        headings.some((heading) => beside(heading));
-    } else if (!needsFullName(name, data.n)) {
-      // An index would be read as one of the numbers in the other nodes.
-      const isAmbiguous = findGlyph(frame.glyphs, 'number') && frame.alive[agent] && /^\d+$/.test(short);
-      const isIdentified = !isAmbiguous && writeInside(surface, frame, agent, short);
-      if (
-        !isIdentified &&
-        ((data.graph.names && !/^Agent \d+$/.test(name)) ||
-          (!frame.alive[agent] &&
-            data.n <= MAX_FULLY_NAMED_AGENTS &&
-            projection.radius >= MIN_LABELLED_RADIUS))
-      )
-        nameBeside();
-    } else if (!writeInside(surface, frame, agent, name)) {
-      // The first letters of a word look cut off, so they are used only to tell such names apart.
-      const isOnlyWord = names.every((other) => other === name || NUMBERED_NAME.test(other));
-      if ((!nameBeside() && !isOnlyWord) || NUMBERED_NAME.test(name))
-        writeInside(surface, frame, agent, short);
-    }
+    if (kept && label.beside(name, withAgentNames(kept, data.recording.names))) continue;
+    if (captioned) writeCaption(frame, label, withAgentNames(captionOf(agent), data.recording.names));
+    else if (needsFullName(name, data.n)) writeFullName(label, names);
+    else writeShortName(frame, label);
   }
   return placer.taken;
 }

@@ -59,7 +59,7 @@ export function drawSides(surface: Surface, frame: NetworkFrame): void {
   }
 }
 
-/** Undefined while the commits of the members since the split do not tell yet. */
+/** Whether a side still commits log entries since the partition began. Undefined while it is too early to tell. */
 export function judgeSide(
   data: RunData,
   members: readonly number[],
@@ -68,20 +68,20 @@ export function judgeSide(
   const { agent, place, at, count } = data.recording.committed;
   const history = data.recording.links?.filter((state) => state.at <= time) ?? [];
   const splitAt = history[history.findLastIndex(({ groups }) => !groups) + 1]?.at ?? time;
-  const places = new Set<number>();
-  let latest = splitAt;
+  const indicesBeforeSplit = new Set<number>();
+  let lastCommitAt = splitAt;
   for (let row = 0; row < count && at[row] <= time; row++) {
-    if (at[row] <= splitAt) places.add(place[row]);
-    else if (members.includes(agent[row])) latest = at[row];
+    if (at[row] <= splitAt) indicesBeforeSplit.add(place[row]);
+    else if (members.includes(agent[row])) lastCommitAt = at[row];
   }
-  if (places.size === 0) return undefined;
-  const patience = (SILENT_GAPS * splitAt) / places.size;
-  if (time - splitAt <= patience) return undefined;
+  if (indicesBeforeSplit.size === 0) return undefined;
+  const maxSilence = (SILENT_GAPS * splitAt) / indicesBeforeSplit.size;
+  if (time - splitAt <= maxSilence) return undefined;
   // A side that has committed long after the split is not blocked by a lull in the commands.
-  return latest - splitAt > patience || time - latest <= patience ? 'commits' : 'blocked';
+  return lastCommitAt - splitAt > maxSilence || time - lastCommitAt <= maxSilence ? 'commits' : 'blocked';
 }
 
-/** Whether the sides of the present partition get a word each. */
+/** Whether the sides of the present partition are labelled "commits" or "blocked". */
 export const judgesSides = ({ data, links }: NetworkFrame): boolean =>
   Boolean(links.groups) && data.n <= MAX_JUDGED_AGENTS && data.recording.committed.count > 0;
 

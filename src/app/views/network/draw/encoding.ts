@@ -52,9 +52,11 @@ export function categoryColour({ categories = [], colours }: ChannelInfo, index:
   const harmful = categories.findIndex((name) => HARMFUL_CATEGORY.test(name));
   if (HARMFUL_CATEGORY.test(categories[index])) return index === harmful ? ORANGE : PURPLE;
   const leading = categories.findIndex((name) => MAIN_CATEGORY.test(name));
-  const main = leading >= 0 ? leading : categories.length <= 3 && harmful < 0 ? categories.length - 1 : 1;
+  const defaultMain = categories.length <= 3 && harmful < 0 ? categories.length - 1 : 1;
+  const main = leading >= 0 ? leading : defaultMain;
   if (index === main) return BLUE;
   if (index === 0) return 'muted';
+  // The remaining categories take the colours after blue, counted from 1.
   const rank = index < main ? main - index : index - Math.min(main, 1);
   // Orange is skipped, and the cycle of seven colours starts again after it.
   return rank + Math.floor((rank + 1) / 6);
@@ -133,6 +135,7 @@ export class ChannelScale {
   /** `round` leaves out the shapes that otherwise go with the colours. */
   colours(values: ArrayLike<number>, palette: Palette, round = false): NodeColours {
     const categories = this.channel.categories?.slice(0, MAX_CATEGORIES);
+    // The class after the last category or ramp step is for agents without a value.
     const missing = categories?.length ?? RAMP_STEPS;
     const levels = categories
       ? values

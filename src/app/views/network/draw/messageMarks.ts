@@ -26,7 +26,8 @@ export interface MarkOptions {
 
 /** Whether a message belongs to a one-in-`sampling` sample. The answer is the same on every frame. */
 export function isSampled(serial: number, sampling: number): boolean {
-  // Without the second round, the golden-ratio multiplier picks a single sector of a sunflower layout.
+  // Hashes the serial to 32 bits. With only the first, golden-ratio multiplier, the sample would follow the
+  // golden-angle spiral of `discLayout` and fall in a single sector of it.
   const mixed = Math.imul(serial, 0x9e3779b1);
   return (Math.imul(mixed ^ (mixed >>> 16), 0x85ebca6b) >>> 0) * sampling < 2 ** 32;
 }

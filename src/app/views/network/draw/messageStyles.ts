@@ -14,7 +14,7 @@ export interface MessageStyle {
   hollow: boolean;
   /** In the network, where messages share one colour, only the head tells their kinds apart. */
   networkHead: ArrowHead;
-  /** The colour says more than the kind, so it holds in the network too. */
+  /** The colour shows a value or a fault, not just the kind, so the network view uses it too. */
   keepsColour?: boolean;
 }
 
@@ -67,7 +67,7 @@ const WRONG: MessageStyle = {
 /** Rows read for the legend, so that it also lists messages that a jump on the timeline has skipped. */
 const MAX_SCANNED_ROWS = 5000;
 
-/** The kind that each kind answers, or undefined. A request has at most one reply by default. */
+/** The kind that each kind answers, or undefined. Without `replyTo`, a reply answers the kind declared just before it. */
 function findRequests(kinds: readonly MessageKind[]): (MessageKind | undefined)[] {
   return kinds.map(({ glyph, colour, replyTo }, index) => {
     if (replyTo) return kinds.find(({ id }) => id === replyTo);
@@ -116,7 +116,7 @@ export function styleMessages({ messageKinds }: Recording): MessageStyle[] {
 
 /** Finds the style of each recorded message, and remembers which styles have been needed. */
 class MessageStyles {
-  /** In legend order. The first is for untyped messages, which have kind -1. */
+  /** In legend order. The first is for untyped messages, which have kind -1, and the last for wrong ones. */
   private readonly styles: MessageStyle[];
   private readonly isUsed: Uint8Array;
   private readonly data: RunData;
@@ -136,7 +136,8 @@ class MessageStyles {
   of(row: number): MessageStyle {
     const { kind, wrong } = this.data.recording.messages;
     const last = this.styles.length - 1;
-    const index = wrong[row] ? last : kind[row] + 1 < last ? kind[row] + 1 : 0;
+    const ownIndex = kind[row] + 1 < last ? kind[row] + 1 : 0;
+    const index = wrong[row] ? last : ownIndex;
     this.isUsed[index] = 1;
     return this.styles[index];
   }

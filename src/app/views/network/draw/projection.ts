@@ -42,6 +42,7 @@ export interface ProjectionOptions {
   mayWrap?: boolean;
 }
 
+/** Fits a normalized layout into the view under the camera, and chooses the radius of the nodes. */
 export function project(
   placement: Placement,
   { width, height }: Size,
@@ -51,6 +52,8 @@ export function project(
   const { positions, stretch, spacing } = placement;
   const n = positions.length / 2;
   const shorter = Math.min(width, height);
+
+  // The room that is left inside the margins.
   const maxRadius = options.roomy
     ? clamp(shorter / (n <= 6 ? 10 : 11), 12, n <= 12 ? 42 : 24)
     : clamp(shorter / 15, 10, n <= 12 ? 22 : 15);
@@ -60,13 +63,18 @@ export function project(
   // The top and bottom agents of a ring have their captions above and below them.
   const captionRoom = options.roomy && height >= MIN_CAPTIONED_HEIGHT ? 56 : 20;
   const roomY = Math.max(1, height - 2 * margin - (options.labelled ? captionRoom : 0));
+
+  // The layout's size in that room.
   const aspect = clamp(roomX / roomY, placement.aspect / stretch, placement.aspect * stretch);
-  const fitted = Math.min(roomX, roomY * aspect);
+  const fittedWidth = Math.min(roomX, roomY * aspect);
   const isStrip = width > 2 * height && !options.mayWrap;
   // Captions need the room at the sides.
-  const widening = isStrip ? clamp((roomX - (options.labelled ? 230 : 0)) / fitted, 1, STRIP_STRETCH) : 1;
-  const extent = { width: fitted * widening * camera.k, height: (fitted / aspect) * camera.k };
+  const widening = isStrip
+    ? clamp((roomX - (options.labelled ? 230 : 0)) / fittedWidth, 1, STRIP_STRETCH)
+    : 1;
+  const extent = { width: fittedWidth * widening * camera.k, height: (fittedWidth / aspect) * camera.k };
   const centre = { x: width * (camera.x + camera.k / 2), y: height * (camera.y + camera.k / 2) };
+
   const x = new Float32Array(n);
   const y = new Float32Array(n);
   const onScreen = new Uint8Array(n);
@@ -77,7 +85,10 @@ export function project(
     onScreen[i] = x[i] > -20 && x[i] < width + 20 && y[i] > -20 && y[i] < height + 20 ? 1 : 0;
     onScreenCount += onScreen[i];
   }
-  const gap = spacing * Math.max(fitted, fitted / aspect) * (options.roomy ? 1 : Math.sqrt(widening));
+
+  // The radius follows the median gap between neighbours, and the gap that an even spread would have.
+  const gap =
+    spacing * Math.max(fittedWidth, fittedWidth / aspect) * (options.roomy ? 1 : Math.sqrt(widening));
   const evenGap = Math.sqrt((roomX * roomY) / n);
   const ideal = n <= 16 ? 0.36 * gap : Math.min(0.38 * gap, (options.roomy ? 0.26 : 0.15) * evenGap);
   const radius = Math.min(maxRadius, Math.max(ideal, Math.min(2.4, 0.25 * evenGap)) * camera.k ** 0.7);
@@ -86,6 +97,7 @@ export function project(
   return { width, height, x, y, radius, onScreen, onScreenCount, extent, centre, curved, wrapBulge };
 }
 
+/** The control point of a link's quadratic curve. It is the midpoint if the link is straight. */
 function controlPoint({ x, y, centre, curved, extent, wrapBulge }: Projection, a: number, b: number): Point {
   const middle = { x: (x[a] + x[b]) / 2, y: (y[a] + y[b]) / 2 };
   if (wrapBulge > 0) {

@@ -53,11 +53,12 @@ export class RasterRenderer {
     const { x, y, onScreen } = frame.projection;
     const isBlocked = blockedTest(links, frame.data.n);
     let total = 0;
+    // The layer first holds each pixel's count, row by row, and is then converted to colours.
     edgeLayer.fill(0);
     forEachLink(frame, (a, b) => {
       if (isBlocked(a, b)) return;
       const start = onScreen[a] ? a : b;
-      const end = a + b - start;
+      const end = onScreen[a] ? b : a;
       const steps = Math.ceil(ratio * Math.max(Math.abs(x[b] - x[a]), Math.abs(y[b] - y[a])));
       const dx = (ratio * (x[end] - x[start])) / steps;
       const dy = (ratio * (y[end] - y[start])) / steps;
@@ -122,6 +123,7 @@ export class RasterRenderer {
         colours.set(style, colour);
       }
       const length = Math.sqrt(dx * dx + dy * dy) || 1;
+      // A dot with a tail of four smaller ones.
       for (let back = 0; back < 5; back++)
         this.disc(
           this.pixels,

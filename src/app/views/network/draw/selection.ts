@@ -10,5 +10,6 @@ export const selectedAgent = (selection: Selection | null | undefined, n: number
 /** The item after or before `current`, wrapping around. Starts at either end if `current` is not in the list. */
 export function cycle<T>(items: readonly T[], current: T | undefined, direction: 1 | -1): T | undefined {
   const index = current === undefined ? -1 : items.indexOf(current);
-  return items.at(index < 0 ? Math.min(0, direction) : (index + direction) % items.length);
+  if (index < 0) return items.at(direction > 0 ? 0 : -1);
+  return items.at((index + direction) % items.length);
 }

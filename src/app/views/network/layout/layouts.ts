@@ -148,6 +148,7 @@ function medianSpacing(positions: Float32Array): number {
   return distances.sort((a, b) => a - b)[distances.length >> 1] ?? 1;
 }
 
+/** Scales x, y pairs to a unit square around the origin. In the flat arrays, `i % 2` is the axis. */
 export function normalizePlacement(raw: Float32Array, stretch = 1): Placement {
   const min = [Infinity, Infinity];
   const max = [-Infinity, -Infinity];

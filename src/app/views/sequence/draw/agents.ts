@@ -10,7 +10,8 @@ export function chooseAgents(data: RunData, count: number, focus: number): numbe
   const anchor = focus >= 0 ? focus : Math.max(0, from[0] ?? 0);
   const exchanged = new Map<number, number>();
   for (let row = 0; row < from.length; row++) {
-    const peer = from[row] === anchor ? to[row] : to[row] === anchor ? from[row] : -1;
+    if (from[row] !== anchor && to[row] !== anchor) continue;
+    const peer = from[row] === anchor ? to[row] : from[row];
     if (peer >= 0) exchanged.set(peer, (exchanged.get(peer) ?? 0) + 1);
   }
   const peers = [...exchanged].sort((a, b) => b[1] - a[1]).map(([peer]) => peer);

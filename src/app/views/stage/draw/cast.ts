@@ -19,6 +19,7 @@ const MAX_RADIUS = 19;
 const MAX_DOT_PITCH = 21;
 const CAPTION_HEIGHT = 15;
 
+/** A group of agents placed on the stage. In a crowd they are small dots, without tiles of their own. */
 export interface Cast {
   agents: readonly number[];
   isCrowd: boolean;
@@ -46,7 +47,7 @@ export interface CastOptions {
 export const fitsColumn = (count: number, height: number, pitch = MIN_DISC_PITCH): boolean =>
   count <= MAX_DISCS && height / count >= pitch;
 
-/** Up to MAX_DOTS agents whose last results are in proportion to those of all, with each one's stand-in. */
+/** Samples up to MAX_DOTS agents, in proportion to their last results. `places` maps every agent to its dot. */
 function chooseShown(agents: readonly number[], attempts: readonly ReplayAttempt[]) {
   if (agents.length <= MAX_DOTS) return { shown: agents, places: new Map(agents.map((one, i) => [one, i])) };
   const results = new Map(attempts.map(({ agent, result }) => [agent, result === RIGHT ? 0 : 1]));
@@ -58,6 +59,7 @@ function chooseShown(agents: readonly number[], attempts: readonly ReplayAttempt
   };
 }
 
+/** Adds a disc per agent with its phases: results (for dots only), then work, then crashes. Later ones override earlier ones. */
 function addDiscs(
   draft: Draft,
   placed: readonly (Point & { agent: number; radius: number })[],
@@ -91,7 +93,8 @@ function addDiscs(
 
 /** On a benchmark, an agent with the strong model is larger than one with the cheap model. */
 function sizeByModel({ replay: { models } }: Draft, agent: number, radius: number): number {
-  return models?.strong.includes(agent) ? Math.min(26, radius * 1.4) : models ? Math.min(radius, 12) : radius;
+  if (!models) return radius;
+  return models.strong.includes(agent) ? Math.min(26, radius * 1.4) : Math.min(radius, 12);
 }
 
 function placeColumn(draft: Draft, agents: readonly number[], box: Rect, options: CastOptions): Cast {
@@ -200,9 +203,9 @@ export function placeRing(draft: Draft, agents: readonly number[], room: Rect): 
   const box = captionCrowd(draft, agents.length, room);
   const count = shown.length;
   const pitch = Math.min(MAX_DISC_PITCH, box.height / count);
-  const girth = Math.min(box.height, box.width);
+  const shorterSide = Math.min(box.height, box.width);
   const radius = isCrowd
-    ? clamp((1.3 * girth) / count, 2.2, 7)
+    ? clamp((1.3 * shorterSide) / count, 2.2, 7)
     : clamp(pitch * 0.6, 7, draft.isNarrow ? 11 : 14);
   const halfHeight = isCrowd
     ? box.height / 2 - radius
@@ -237,7 +240,8 @@ export function labelModel(draft: Draft, { agents, bounds }: Cast): void {
   const strong = agents.filter((agent) => models.strong.includes(agent)).length;
   if (strong > 0 && strong < agents.length) return;
   const price = formatQuantity(strong > 0 ? models.strongPrice : models.cheapPrice, '¢');
-  const model = strong > 0 ? 'strong, ' : draft.replay.rule === 'cascade' ? 'cheap, ' : '';
+  const cheapName = draft.replay.rule === 'cascade' ? 'cheap, ' : '';
+  const model = strong > 0 ? 'strong, ' : cheapName;
   const at = { x: bounds.x + bounds.width / 2, y: agents.length === 1 ? y : y - 2 };
   addLabel(draft, `${model}${price}${agents.length > 1 ? ' each' : ''}`, at);
 }

@@ -1,4 +1,4 @@
-/** Draws a script at one moment. */
+/** Draws one moment of a task's animation on the stage, from the marks of its `Script`. */
 import { easeSinInOut, range } from 'd3';
 import type { LegendItem } from '../../drawing/draw/legend.ts';
 import { BLUE, mix, ORANGE, type Palette, resolveColour } from '../../drawing/draw/palette.ts';
@@ -41,6 +41,18 @@ function tileColour(palette: Palette, state: TileLook['state']): string {
   if (state === 'working' || state === 'redoing')
     return resolveColour(palette, { tintOf: state === 'working' ? BLUE : ORANGE });
   return palette.series[state === 'right' ? BLUE : ORANGE];
+}
+
+function tileTextColour(palette: Palette, state: TileLook['state']): string {
+  if (state === 'right' || state === 'wrong') return palette.paper;
+  if (state === 'missing') return tileColour(palette, state);
+  return state === 'taken' ? palette.soft : palette.ink;
+}
+
+/** As a share of the tile's size. */
+function fontShare({ length }: string): number {
+  if (length > 2) return 0.48;
+  return length > 1 ? 0.62 : 0.74;
 }
 
 const toneColour = (palette: Palette, tone: Tone): string =>
@@ -105,12 +117,7 @@ function drawTile(surface: Surface, palette: Palette, look: TileLook, at: Point,
       tilePath(path, at, size - 1),
     );
   else surface.path({ fill: colour }, (path) => tilePath(path, at, size));
-  const isSolid = state === 'right' || state === 'wrong';
-  const ink = isSolid
-    ? palette.paper
-    : state === 'missing'
-      ? colour
-      : palette[state === 'taken' ? 'soft' : 'ink'];
+  const ink = tileTextColour(palette, state);
   if (size < MIN_TEXT_TILE) {
     if (state === 'wrong' && size >= 6) surface.path({ stroke: ink }, (path) => cross(path, x, y, size / 5));
     return;
@@ -123,10 +130,7 @@ function drawTile(surface: Surface, palette: Palette, look: TileLook, at: Point,
         { x: x + size * 0.25, y: y - size * 0.19 },
       ]),
     );
-  const fontSize = Math.min(
-    Math.max(13, size * 0.58),
-    size * (text.length > 2 ? 0.48 : text.length > 1 ? 0.62 : 0.74),
-  );
+  const fontSize = Math.min(Math.max(13, size * 0.58), size * fontShare(text));
   surface.text(text, x, y - (/[a-z]/.test(text) ? 0.8 : 0), {
     fill: ink,
     size: fontSize,
@@ -175,7 +179,7 @@ function drawBar(
 ): void {
   const count = arrivals.filter((at) => at <= time).length;
   if (count === 0) return;
-  // Different answers make no pile, and a bar would look like one that should have won.
+  // The leftover answers differ from one another, so a bar would wrongly suggest a bloc of votes.
   if (look.text === MIXED)
     return surface.text(`${formatNumber(count)} others`, x + 1, y, { fill: palette.soft });
   const width = Math.max(2, count * lengthPerTile);

@@ -1,6 +1,6 @@
 /** Agents in a line. The tray after each holds the results that it hands on, and the last tray is the answer. */
 import { group, min, range, sort } from 'd3';
-import type { ReplayAttempt } from '../../../../engine/contract/replay.ts';
+import type { ReplayAttempt, ReplayMessage } from '../../../../engine/contract/replay.ts';
 import { OPEN, RIGHT } from '../../../../engine/contract/work.ts';
 import { formatCount } from '../../../common/format.ts';
 import type { Point } from '../../drawing/draw/surface.ts';
@@ -12,6 +12,7 @@ import { addTrays, addWaitingTiles, captionPoint, layOutTray } from './trays.ts'
 
 /** The least room for an agent and its links between two trays. */
 const GAP = 54;
+/** The time that a finished tile takes to move into its tray. */
 const FILE_SECONDS = 0.3;
 /** The results of a handoff travel as tiles up to this many, and otherwise as one message. */
 const MAX_CARRIED = 8;
@@ -61,6 +62,38 @@ function addWork(draft: Draft, cast: Cast, tray: Tray): void {
   }
 }
 
+/** Carries results from the tray `before` through the agent to its own tray. After a gap in the line, only a dot travels. */
+function addHandoff(
+  draft: Draft,
+  { steps, from, to }: ReplayMessage,
+  cast: Cast,
+  before: Tray,
+  tray: Tray,
+  followsGap: boolean,
+): void {
+  const { replay, script, axis, when } = draft;
+  const [agent] = cast.agents;
+  const span = { from: when(from), to: when(to) };
+  const link = [{ x: before.x + before.width, y: axis }, cast.entry(agent)];
+  script.links.push({ kind: 'used', route: link, ...since(span.to) });
+  if (followsGap || steps.length > MAX_CARRIED) {
+    script.dots.push({ route: link, ...span });
+    return;
+  }
+  for (const step of steps) {
+    const result = replay.attempts.findLast((one) => one.step === step && one.to <= from)?.result ?? OPEN;
+    const route = [before.cells[step], cast.centre(agent), tray.cells[step]];
+    script.tiles.push({
+      look: resultLook(draft, step, result),
+      route,
+      size: tray.cellSize,
+      step,
+      isSent: true,
+      ...span,
+    });
+  }
+}
+
 export function stagePipeline(draft: Draft): void {
   const { replay, script, area, axis, when } = draft;
   const count = Math.min(replay.agents, replay.steps.length);
@@ -88,6 +121,8 @@ export function stagePipeline(draft: Draft): void {
   // Otherwise there is room only for an agent's number.
   const isNamed = !draft.isNarrow && stages.length === count;
   const ended = when(replay.endedAt) + FILE_SECONDS;
+
+  // Each shown agent, with its links, its work and the results that reach it.
   const centres = new Map<number, Point>();
   for (const [i, agent] of stages.entries()) {
     const [before, tray] = [trays[i - 1] ?? ends.task, trays[i]];
@@ -106,31 +141,14 @@ export function stagePipeline(draft: Draft): void {
     const handoffs = replay.messages.filter(
       ({ kind, recipients }) => kind === 'report' && recipients[0] === agent,
     );
-    for (const { steps, from, to } of handoffs) {
-      const span = { from: when(from), to: when(to) };
-      script.links.push({ kind: 'used', route: [start, cast.entry(agent)], ...since(span.to) });
-      if (skipped > 0 || steps.length > MAX_CARRIED)
-        script.dots.push({ route: [start, cast.entry(agent)], ...span });
-      else
-        for (const step of steps) {
-          const result =
-            replay.attempts.findLast((one) => one.step === step && one.to <= from)?.result ?? OPEN;
-          const route = [before.cells[step], cast.centre(agent), tray.cells[step]];
-          script.tiles.push({
-            look: resultLook(draft, step, result),
-            route,
-            size: tray.cellSize,
-            step,
-            isSent: true,
-            ...span,
-          });
-        }
-    }
+    for (const handoff of handoffs) addHandoff(draft, handoff, cast, before, tray, skipped > 0);
     const firstWork = replay.attempts.find((attempt) => attempt.agent === agent)?.from;
     const heldFrom = handoffs.at(0)?.to ?? firstWork;
     if (heldFrom !== undefined)
       fillTray(draft, tray, agent, when(heldFrom), tray === ends.answer ? ended : Infinity);
   }
+
+  // An agent that is not shown is represented by the next one that is.
   const placeOf = (agent: number): Point =>
     centres.get(stages.find((one) => one >= agent) ?? count - 1) ?? ends.end;
   for (const { kind, sender, recipients, from, to } of replay.messages)
@@ -156,6 +174,12 @@ export function stagePipeline(draft: Draft): void {
     new Map([...starts].map(([step, own]) => [step, when(min(own, ({ from }) => from) ?? 0)])),
   );
   addFailureNotes(draft, ends, new Map(replay.steps.map((_, step) => [step, ended])), placeOf);
+  addRejectionNote(draft, placeOf);
+}
+
+/** Notes one result that a review sent back, by preference a wrong one. */
+function addRejectionNote(draft: Draft, placeOf: (agent: number) => Point): void {
+  const { replay, when } = draft;
   const rejection =
     replay.reviews.find(({ isRejected, result }) => isRejected && result !== RIGHT) ??
     replay.reviews.find(({ isRejected }) => isRejected);

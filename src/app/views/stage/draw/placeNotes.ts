@@ -1,4 +1,4 @@
-/** Puts each note in clear space, with a line to what it is about. */
+/** Puts each note on the stage in clear space, with a leader line to the mark that it is about. */
 import { least, range, sort } from 'd3';
 import { clamp, contains, overlaps, type Point, type Rect } from '../../drawing/draw/surface.ts';
 import { textWidth } from '../../drawing/draw/text.ts';
@@ -10,12 +10,12 @@ const LINE_HEIGHT = 14;
 const [LABEL_SIZE, NOTE_SIZE] = [12, 14];
 /** A shorter leader would not be seen, and a longer one not be followed. */
 const [MIN_LEADER, MAX_LEADER] = [6, 130];
-/** A note this close to the side of another mark seems to be about it, which costs pixels of leader. */
+/** A place costs the length of its leader in pixels, plus penalties. This one is for another mark within the gap. */
 const [SIDE_GAP, CLOSENESS_COST] = [9, 40];
 const SAMPLE_SPACING = 4;
-/** The text that stands for a pile of different answers. */
+/** The width of a text such as "12 others", which stands for a pile of different answers. */
 const OTHERS_WIDTH = 60;
-/** What a place costs, in pixels of leader, if it lies across links or if tiles of a tray or dots of a crowd are in its leader's way. */
+/** The penalties for a note that covers links, and for a leader that crosses a tray or the dots of a crowd. */
 const [PLATE_COST, CROSSING_COST] = [70, 60];
 
 type PlacedText = Omit<Label, 'from' | 'to'>;
@@ -27,7 +27,7 @@ const noteSize = ({ isNarrow }: Draft): number => (isNarrow ? LABEL_SIZE : NOTE_
 export function boundsOfLabel(label: PlacedText): Rect {
   const { text, x, y, anchor } = label;
   const width = textWidth(text, fontOfLabel(label));
-  const left = anchor === 'middle' ? x - width / 2 : anchor === 'end' ? x - width : x;
+  const left = x - width * { start: 0, middle: 0.5, end: 1 }[anchor];
   return { x: left, y: y - LINE_HEIGHT / 2, width, height: LINE_HEIGHT };
 }
 
@@ -110,6 +110,7 @@ function findPlace(
     ...discs.filter(({ isDot }) => isDot).map((dot) => square(dot, 2 * dot.radius + 2)),
   ];
   const linkPoints = links.flatMap(({ route, to }) => (to > from ? samplePoints(route) : []));
+  // The candidates lie on a grid around the mark, and are tried from the nearest.
   const boxes = range(-30, 31).flatMap((row) =>
     range(-10, 11).map((column) => ({
       x: clamp(at.x - width / 2 + column * (width / 20 + 5), room.x, room.x + room.width - width),

@@ -12,7 +12,7 @@ const NAME_HEIGHT = 52;
 const NARROW_HEADER = 22;
 const COLUMN_GAP = 28;
 const PADDING = 4;
-/** A row gains nothing from more height than this multiple of its wish. */
+/** A row gains nothing from more height than this multiple of its preferred height. */
 const MAX_GROWTH = 3;
 
 export interface StageRow extends StageRoom {
@@ -24,8 +24,10 @@ export interface StageRow extends StageRoom {
 }
 
 /** The height at which a run of this many agents looks best. A crowd of dots needs less than a column of discs. */
-const wishFor = (agents: number): number =>
-  agents === 1 ? 130 : agents > 9 ? 150 : 120 + 10 * Math.min(agents, 4);
+function preferredHeight(agents: number): number {
+  if (agents === 1) return 130;
+  return agents > 9 ? 150 : 120 + 10 * Math.min(agents, 4);
+}
 
 export const isNarrowStage = (width: number): boolean => width < MIN_WIDE;
 
@@ -33,17 +35,19 @@ export const figuresWidth = (width: number): number => clamp(width * 0.29, 150, 
 
 export const minStageHeight = (agents: readonly number[], width: number): number =>
   sum(agents, (n) =>
-    isNarrowStage(width) ? NARROW_HEADER + clamp(wishFor(n) * 0.66, 82, 124) : wishFor(n) * 0.56,
+    isNarrowStage(width)
+      ? NARROW_HEADER + clamp(preferredHeight(n) * 0.66, 82, 124)
+      : preferredHeight(n) * 0.56,
   );
 
 /** `agents` has each run's number of agents. */
 export function layOutRows(agents: readonly number[], { width, height }: Size): StageRow[] {
   const isNarrow = isNarrowStage(width);
   const header = isNarrow ? NARROW_HEADER : 0;
-  const growth = Math.min(MAX_GROWTH, (height - header * agents.length) / sum(agents, wishFor));
+  const growth = Math.min(MAX_GROWTH, (height - header * agents.length) / sum(agents, preferredHeight));
   let y = 0;
   return agents.map((n): StageRow => {
-    const bounds = { x: 0, y, width, height: header + wishFor(n) * growth };
+    const bounds = { x: 0, y, width, height: header + preferredHeight(n) * growth };
     y += bounds.height;
     const inner = { y: bounds.y + header + PADDING, height: bounds.height - header - 2 * PADDING };
     if (isNarrow) {

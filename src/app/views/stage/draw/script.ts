@@ -1,4 +1,7 @@
-/** A task as marks with a place and a time. Times are seconds on stage, and a mark shows from `from` until `to`. */
+/**
+ * The stage replays one task as an animation. Its `Script` lists every mark with a place and a time, and a layout
+ * builds the script in a `Draft`. Times are seconds of the animation, and a mark shows from `from` until `to`.
+ */
 import type { TaskReplay } from '../../../../engine/contract/replay.ts';
 import { OPEN, RIGHT, WRONG } from '../../../../engine/contract/work.ts';
 import type { Point, Rect } from '../../drawing/draw/surface.ts';
@@ -25,6 +28,7 @@ export interface TileLook {
 /** The text of a tile that stands for several different answers. */
 export const MIXED = '…';
 
+/** A square for a step of the task, or for a result. It rests at a point or moves along its route. */
 export interface Tile extends Span {
   route: Route;
   size: number;
@@ -48,6 +52,7 @@ export interface Link extends Span {
 
 export type DiscState = 'waiting' | 'working' | 'right' | 'wrong' | 'crashed';
 
+/** An agent. */
 export interface Disc extends Point {
   agent: number;
   radius: number;
@@ -75,6 +80,7 @@ export interface Label extends Span, Point {
   hasPlate?: boolean;
 }
 
+/** A box with a cell for each step, such as the task or the answer. */
 export interface Tray extends Rect {
   cells: readonly Point[];
   cellSize: number;
@@ -101,6 +107,7 @@ export interface Script {
   links: Link[];
   trays: Tray[];
   discs: Disc[];
+  /** Rounded labels for the team's decision rule, such as "Vote". */
   pills: (Rect & { text: string })[];
   tiles: Tile[];
   dots: Dot[];
@@ -108,11 +115,11 @@ export interface Script {
   labels: Label[];
 }
 
-/** What a layout reads and writes. */
+/** A script under construction, with the task and the area that it is laid out for. */
 export interface Draft {
   replay: TaskReplay;
   area: Rect;
-  /** The height of the line from the task to the answer. */
+  /** The y of the horizontal line from the task to the answer. */
   axis: number;
   isNarrow: boolean;
   /** Converts a simulated time to seconds on stage. */

@@ -1,4 +1,7 @@
-/** Peers, or agents that work apart, each keep a row of results. A rule then decides each step's column. */
+/**
+ * The stage layout for peers and for independent agents: a table of results with a row per agent and a column per
+ * step. The team's rule then decides each step from its column.
+ */
 import { group, max, min, range } from 'd3';
 import type { ReplayAttempt } from '../../../../engine/contract/replay.ts';
 import { RIGHT } from '../../../../engine/contract/work.ts';
@@ -98,16 +101,17 @@ export function stageShelves(draft: Draft): void {
 
   const byStep = group(replay.attempts, ({ step }) => step);
   // Agents that work apart hand in everything at the end. Otherwise a step is decided when its results are in.
-  const handedIn = replay.messages.find(({ steps }) => steps.length === 0)?.from;
+  const handedInAt = replay.messages.find(({ steps }) => steps.length === 0)?.from;
   const leavesAt = new Map<number, number>();
   const arrivals = new Map<number, number>();
-  const copies: Draft['notes'] = [];
+  const copyNotes: Draft['notes'] = [];
   const outvoted: Draft['notes'] = [];
+  // Each step's results fill their cells and move to the rule, which sends the winner to the answer.
   for (const [step, { result: winner }] of replay.steps.entries()) {
     const attempts = byStep.get(step) ?? [];
     const byAgent = group(attempts, ({ agent }) => agent);
-    const last = Math.max(handedIn ?? 0, max(attempts, ({ to }) => to) ?? replay.endedAt);
-    const delay = handedIn === undefined ? 0.3 : (STAGGER_SECONDS * step) / replay.steps.length;
+    const last = Math.max(handedInAt ?? 0, max(attempts, ({ to }) => to) ?? replay.endedAt);
+    const delay = handedInAt === undefined ? 0.3 : (STAGGER_SECONDS * step) / replay.steps.length;
     const move = moveFrom(when(last) + delay);
     if (attempts.length > 0) leavesAt.set(step, when(min(attempts, ({ from }) => from) ?? last));
     for (const [agent, own] of cast.isCrowd ? [] : byAgent) {
@@ -124,7 +128,7 @@ export function stageShelves(draft: Draft): void {
         isSent: !isMesh,
       });
       if (cause === 'copied' && result !== RIGHT)
-        copies.push({ text: 'copied a mistake', tone: 'wrong', from: when(to), at: cell });
+        copyNotes.push({ text: 'copied a mistake', tone: 'wrong', from: when(to), at: cell });
       if (winner === RIGHT && result !== RIGHT && replay.rule !== 'join')
         outvoted.push({
           text: `${namePart(draft, step)}wrong: outvoted`,
@@ -153,5 +157,5 @@ export function stageShelves(draft: Draft): void {
   }
   addWaitingTiles(draft, ends.task, leavesAt);
   addFailureNotes(draft, ends, arrivals, cast.centre);
-  draft.notes.push(...copies.slice(0, 1), ...outvoted.slice(0, 1));
+  draft.notes.push(...copyNotes.slice(0, 1), ...outvoted.slice(0, 1));
 }

@@ -8,7 +8,7 @@ const MIN_SECONDS = { message: 0.5, attempt: 0.9, afterAssignment: 0.7, review: 
 /** A stalled agent does not hold the stage for longer. */
 const MAX_GAP_SECONDS = 1.5;
 const TASK_SECONDS = 4;
-/** The lower bound keeps a flight at 300 ms or more. */
+/** Limits of the factor that fits a task to TASK_SECONDS. The lower one keeps a message in flight for 300 ms or more. */
 const [MIN_STRETCH, MAX_STRETCH] = [0.65, 0.9];
 /** A task of very many steps is compressed to this. */
 const MAX_TASK_SECONDS = 16;
@@ -24,6 +24,7 @@ interface Interval {
   seconds: number;
 }
 
+/** The time since the task began, in whole multiples of INSTANT, so that it can be a key. */
 const instantOf = ({ startedAt }: TaskReplay, time: number): number =>
   Math.round((time - startedAt) / INSTANT);
 
@@ -62,11 +63,12 @@ export function createTiming(replays: readonly TaskReplay[]): Timing {
   const usualAttempt = median(
     replays.flatMap(({ attempts }) => attempts.map(({ from, to }) => to - from).filter(Boolean)),
   );
-  const rate = (MIN_SECONDS.attempt * INSTANT) / (usualAttempt ?? 1);
+  const secondsPerInstant = (MIN_SECONDS.attempt * INSTANT) / (usualAttempt ?? 1);
+  // Walks through the instants in order, and gives each its time on stage.
   const positions = new Map<number, number>();
   let position = 0;
   for (const [i, instant] of instants.entries()) {
-    position += Math.min(MAX_GAP_SECONDS, rate * (instant - (instants[i - 1] ?? 0)));
+    position += Math.min(MAX_GAP_SECONDS, secondsPerInstant * (instant - (instants[i - 1] ?? 0)));
     for (const { from, seconds } of endingAt.get(instant) ?? [])
       if (from < instant) position = Math.max(position, (positions.get(from) ?? 0) + seconds);
     positions.set(instant, position);

@@ -1,11 +1,11 @@
-/** Many tasks side by side, sorted so that the cause of the score becomes a shape. */
+/** The data of `TaskWall`, the chart under the stage: a column of cells per task, grouped by why it was solved or failed. */
 import { mean, range, sort, sum } from 'd3';
 import type { TaskReplay } from '../../../../engine/contract/replay.ts';
 import { MAX_TALLIED_PARTS, type PartTally, type TaskTally } from '../../../../worker/session/tally.ts';
 import { formatCount, formatNumber } from '../../../common/format.ts';
 import type { Tone } from './script.ts';
 
-/** More tasks are shown in proportion. */
+/** Beyond about this many, the tasks are sampled, in proportion to their groups. */
 const MAX_COLUMNS = 28;
 /** More equal answers than this are drawn as one block. */
 const MAX_CELLS = 12;
@@ -120,15 +120,15 @@ function buildAnswerWall({ name, replay: { agents, rule }, tasks }: WallRow): Wa
 }
 
 function buildDebateWall({ name, tasks }: WallRow): Wall {
-  const turned = [true, false].map(
+  const overturned = [true, false].map(
     (toRight) => tasks.filter((task) => task.isSolved === toRight && task.winsVote !== toRight).length,
   );
-  const each = Math.max(1, Math.max(...turned) / (PILE_WIDTH * PILE_HEIGHT));
+  const each = Math.max(1, Math.max(...overturned) / (PILE_WIDTH * PILE_HEIGHT));
   const groups = (['right', 'wrong'] as const).map((state, i): WallGroup => {
-    const count = Math.round(turned[i] / each);
+    const count = Math.round(overturned[i] / each);
     const cellAt = (place: number): WallCell => ({ state: place < count ? state : 'none', size: 1 });
     return {
-      label: `${formatNumber(turned[i])} talked ${state === 'right' ? 'into the right answer' : 'out of it'}`,
+      label: `${formatNumber(overturned[i])} talked ${state === 'right' ? 'into the right answer' : 'out of it'}`,
       tone: state,
       // Both piles have the same width, so that their heights compare.
       columns: range(PILE_WIDTH).map((column) =>

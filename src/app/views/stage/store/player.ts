@@ -6,7 +6,7 @@ import type { PlaybackClock } from '../../../session/clock.ts';
 import type { RunData } from '../../../session/runData.ts';
 import { clamp } from '../../drawing/draw/surface.ts';
 
-/** The last moment tells the whole story of a task, so it stays for longer than most tasks take. */
+/** How long the final picture of a task stays, since it shows the whole outcome. */
 const HOLD_SECONDS = 6;
 /** While the stage waits for a task, it asks this often. */
 const POLL_SECONDS = 0.25;
@@ -27,7 +27,7 @@ export interface ReplaySource {
 export interface Staged {
   /** By row. Null while a run has finished no task. */
   replays: readonly (TaskReplay | null)[];
-  /** After a rewind to before the first answer, the earlier tasks only lend their teams to the picture. */
+  /** No task is finished, as after a rewind. `replays` are then kept only so that their agents can be drawn. */
   isEmpty: boolean;
 }
 
@@ -106,17 +106,19 @@ export class StagePlayer {
       Math.min(this.position, duration + HOLD_SECONDS) + seconds * clamp(speed, MIN_SPEED, MAX_SPEED);
     this.isReplaying &&= !playing && this.position <= duration;
     this.sincePoll += seconds;
+
+    // Looks for a newer task if a row has none, or if the one on stage is over or predates a change.
     if (!playing || this.isLoading || this.sincePoll < POLL_SECONDS) return;
-    const lacks = (row: number): boolean => isEmpty || !replays[row];
+    const lacksTask = (row: number): boolean => isEmpty || !replays[row];
     const isOver = this.position > duration + HOLD_SECONDS;
-    const wantsNext = !this.isStill() && (isOver || !this.showsPresent(replays));
-    if (!wantsNext && !this.sources.some((source, row) => source && lacks(row))) return;
+    const wantsNext = !this.isStill() && (isOver || !this.reflectsLastChange(replays));
+    if (!wantsNext && !this.sources.some((source, row) => source && lacksTask(row))) return;
     this.sincePoll = 0;
     void this.load(async () => {
       const latest = await this.readLatest();
-      if (latest.some((replay, row) => replay && lacks(row))) return latest;
+      if (latest.some((replay, row) => replay && lacksTask(row))) return latest;
       const isNew = latest.some((replay, row) => replay && replay.serial !== replays[row]?.serial);
-      return wantsNext && isNew && (isOver || this.showsPresent(latest)) ? latest : null;
+      return wantsNext && isNew && (isOver || this.reflectsLastChange(latest)) ? latest : null;
     });
   }
 
@@ -157,7 +159,8 @@ export class StagePlayer {
     }
   }
 
-  private showsPresent(replays: Staged['replays']): boolean {
+  /** Whether every replay began after its run's latest change. */
+  private reflectsLastChange(replays: Staged['replays']): boolean {
     return this.sources.every((source, row) => {
       const replay = replays[row];
       return !source || !replay || replay.startedAt >= lastChange(source.data, this.clock.time);
@@ -179,7 +182,9 @@ export class StagePlayer {
     const serial = min(own, (replay) => replay?.serial);
     if (own.every((replay) => !replay || replay.serial === serial)) return own;
     const shared = await this.read(serial ?? 0);
-    return shared.every((replay, row) => replay || !own[row]) && this.showsPresent(shared) ? shared : own;
+    return shared.every((replay, row) => replay || !own[row]) && this.reflectsLastChange(shared)
+      ? shared
+      : own;
   }
 
   /** Only the latest request is shown. By default, a task plays from its start unless the run is paused. */

@@ -67,6 +67,7 @@ export function rangeValues(
   return [...new Set(values)].toSorted((a, b) => a - b);
 }
 
+/** The sweep axis of a parameter. In its `phrase`, "#" stands for the value. */
 export function parameterAxis(range: SweepRange, param: NumberParam): Axis {
   const unit = param.percent ? '%' : param.unit;
   const amount = param.percent ? '#%' : `# ${unit ?? ''}`.trim();

@@ -29,7 +29,7 @@ export interface Geometry {
   isDownwards: boolean;
 }
 
-/** The layers are the same in every frame, and are worth keeping for a large workflow. */
+/** Cached, because the layers are the same in every frame and slow to compute for a large workflow. */
 const latestLayering = new Memo<Layering>();
 
 export const layeringOf = ({ nodes, edges, source }: WorkflowScene): Layering =>
@@ -39,18 +39,18 @@ export const layeringOf = ({ nodes, edges, source }: WorkflowScene): Layering =>
 export const fullHeight = ({ copies, isAssumed }: WorkflowScene['nodes'][number]): number =>
   HEADER_HEIGHT + COPY_HEIGHT * copies.length + BOX_PADDING + (isAssumed ? NOTE_HEIGHT : 0);
 
-/** Gives each its wish, or else an equal share of what the more modest ones leave. */
-function shareOut(wishes: readonly number[], room: number): number[] {
+/** Max-min fair sizes: small requests are met in full, and the larger ones share the rest of `room` equally. */
+function shareFairly(wanted: readonly number[], room: number): number[] {
   let left = room;
-  for (const [i, wish] of wishes.toSorted((a, b) => a - b).entries()) {
-    const share = left / (wishes.length - i);
-    if (wish > share) return wishes.map((one) => Math.min(one, share));
-    left -= wish;
+  for (const [i, size] of wanted.toSorted((a, b) => a - b).entries()) {
+    const share = left / (wanted.length - i);
+    if (size > share) return wanted.map((one) => Math.min(one, share));
+    left -= size;
   }
-  return [...wishes];
+  return [...wanted];
 }
 
-/** A curve that leaves and arrives level. */
+/** An S-shaped curve that is horizontal at both ends. */
 const curve = (from: Point, to: Point): Point[] =>
   range(CURVE_POINTS + 1).map((i) => {
     const t = i / CURVE_POINTS;
@@ -80,16 +80,18 @@ function arrange(scene: WorkflowScene, { layers, routes }: Layering, rect: Rect,
     isDownwards ? MAX_DOWNWARD_HEIGHT : MAX_BOX_WIDTH,
   );
   const gap = (free - count * thickness) / (count + 1);
+
+  // Vertex 0 is the start, so vertex v is node v − 1. Later vertices are the end and the waypoints.
   const boxes: Rect[] = [];
   for (const [depth, layer] of layers.entries()) {
     const isTerminal = depth === 0 || depth > count;
-    const wishes = layer.map((vertex) => {
+    const wanted = layer.map((vertex) => {
       const node = nodes[vertex - 1];
       if (!node) return isTerminal ? TERMINAL_SIZE : WAYPOINT_SIZE;
       return isDownwards ? MAX_BOX_WIDTH : fullHeight(node);
     });
     const slotGap = Math.min(SLOT_GAP, (0.2 * room) / layer.length);
-    const sizes = shareOut(wishes, room - slotGap * layer.length);
+    const sizes = shareFairly(wanted, room - slotGap * layer.length);
     const spacing = Math.min((room - sum(sizes)) / layer.length, 5 * SLOT_GAP);
     const x = rect.x + (depth === 0 ? 0 : TERMINAL_SIZE + gap + (depth - 1) * (thickness + gap));
     let y = rect.y + (room - sum(sizes) - spacing * (layer.length - 1)) / 2;

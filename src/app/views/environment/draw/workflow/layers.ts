@@ -13,7 +13,7 @@ export interface Layering {
 type Edge = { from: number; to: number };
 
 /** The vertices that can be reached from one, nearest first. */
-function reach(from: number, edges: readonly Edge[]): Set<number> {
+function findReachable(from: number, edges: readonly Edge[]): Set<number> {
   const reached = new Set([from]);
   for (const vertex of reached) for (const edge of edges) if (edge.from === vertex) reached.add(edge.to);
   return reached;
@@ -21,10 +21,10 @@ function reach(from: number, edges: readonly Edge[]): Set<number> {
 
 /** Takes the edges in order of their distance from the start, and leaves out each that would close a cycle. */
 function findForwardEdges(edges: readonly Edge[]): Edge[] {
-  const order = [...reach(0, edges)];
+  const order = [...findReachable(0, edges)];
   const forward: Edge[] = [];
   for (const edge of sort(edges, ({ from }) => order.indexOf(from)))
-    if (!reach(edge.to, forward).has(edge.from)) forward.push(edge);
+    if (!findReachable(edge.to, forward).has(edge.from)) forward.push(edge);
   return forward;
 }
 
@@ -40,6 +40,7 @@ export function sortIntoLayers(vertexCount: number, edges: readonly Edge[]): Lay
   range(vertexCount).forEach(depthOf);
   depths[vertexCount - 1] = Math.max(...depths.slice(0, -1)) + 1;
 
+  // An edge that skips layers gets a new vertex, a waypoint, in each. Its number is its index in `depths`.
   const before: number[][] = depths.map(() => []);
   const after: number[][] = depths.map(() => []);
   const routes = edges.map((edge) => {

@@ -26,6 +26,7 @@ const LABEL_OFFSETS = [
 /** No label covers this much around the tip of an arrow. */
 const ARROW_ROOM = 8;
 const MARGIN = 3;
+const MIN_NODE_PITCH = 44;
 /** The height that even a chain of single calls asks for, so that it stands clear of a panel below. */
 const ROOMY_HEIGHT = 360;
 /** A workflow with more layers than this may be drawn downwards, and asks for the height. */
@@ -78,6 +79,7 @@ function labelEdges(
     if (label === '') continue;
     const points = LABEL_SHARES.map((share) => pointAlong(lines[index], share));
     const places = LABEL_OFFSETS.flatMap(([dx, dy]) => points.map(({ x, y }) => ({ x: x + dx, y: y + dy })));
+    // The longest form of the label goes in the first place that has room for it.
     listShorterForms(label).some((text) => places.some(({ x, y }) => labels.place(text, x, y, style)));
   }
 }
@@ -153,22 +155,19 @@ export function workflowPanel(context: PanelContext, scene: WorkflowScene): Pane
   const { nodes, provider } = scene;
   const layering = layeringOf(scene);
   const { layers, routes } = layering;
-  const tallest = max(layers, (layer) =>
+  const tallestLayer = max(layers, (layer) =>
     sum(layer, (vertex) => 16 + (nodes[vertex - 1] ? fullHeight(nodes[vertex - 1]) : 0)),
   );
-  const fullest = max(layers, (layer) => layer.filter((vertex) => nodes[vertex - 1]).length);
-  const extra = (provider ? PROVIDER_HEIGHT : 0) + (routes.includes(null) ? 24 : 0);
-  const minHeight =
-    extra +
-    clamp(
-      Math.max(44 * (fullest ?? 1), layers.length > MANY_LAYERS ? 44 * (layers.length - 1) : 0),
-      100,
-      400,
-    );
+  const mostNodesInLayer = max(layers, (layer) => layer.filter((vertex) => nodes[vertex - 1]).length);
+  const hasLoops = routes.includes(null);
+  const extra = (provider ? PROVIDER_HEIGHT : 0) + (hasLoops ? 24 : 0);
+  const acrossHeight = MIN_NODE_PITCH * (mostNodesInLayer ?? 1);
+  const downwardsHeight = layers.length > MANY_LAYERS ? MIN_NODE_PITCH * (layers.length - 1) : 0;
+  const minHeight = extra + clamp(Math.max(acrossHeight, downwardsHeight), 100, 400);
   return {
     title: scene.label,
     minHeight,
-    maxHeight: Math.max(minHeight, extra + Math.max(ROOMY_HEIGHT, tallest ?? 0)),
+    maxHeight: Math.max(minHeight, extra + Math.max(ROOMY_HEIGHT, tallestLayer ?? 0)),
     draw: (surface, rect) => drawWorkflow(surface, rect, context, scene, layering),
     table: () => ({
       headers: ['Node', 'Copies', 'State', 'Passes', 'Critical path', 'Leads to'],

@@ -8,17 +8,22 @@ import { addAttempts, addNote, addVoters, BEAT_SECONDS, deskOf, sendToPill } fro
 /** How far the way around the strong agent rises above the axis, if the row has room. */
 const BYPASS_HEIGHT = 44;
 
-/** The cheap agents answer first, and the strong one only if they differ. Returns the cheap ones. */
+/**
+ * Adds a model cascade to the stage: the cheap agents answer first, and the strong one only if they differ.
+ * Returns the placement of the cheap agents.
+ */
 export function addCascade(draft: Draft, ends: Ends): Cast {
   const { replay, script, axis, area, isNarrow, when } = draft;
   const strongAgent = replay.agents - 1;
   const cheap = addVoters(draft, ends, range(strongAgent), 0.15, replay.attempts);
   const answers = addAttempts(draft, cheap, replay.attempts);
   const pill = addPill(draft, ends.xAt(isNarrow ? 0.58 : 0.56));
-  const compared = Math.max(0, ...sendToPill(draft, cheap, answers, pill));
+  const comparedAt = Math.max(0, ...sendToPill(draft, cheap, answers, pill));
   const strong = placeAgents(draft, [strongAgent], columnBox(draft, ends.xAt(isNarrow ? 0.75 : 0.8), 40));
   labelModel(draft, strong);
   const [escalated] = addAttempts(draft, strong, replay.attempts);
+
+  // Two routes lead from the decision to the answer: through the strong agent, and in a bow above it.
   const start = shift(pill, 0, -PILL_HEIGHT / 2);
   const peak = Math.max(area.y + 2, axis - BYPASS_HEIGHT);
   const bypass = bow(start, { x: ends.end.x, y: start.y }, { x: 0, y: Math.min(0, peak - start.y) / 0.75 });
@@ -28,33 +33,34 @@ export function addCascade(draft: Draft, ends: Ends): Cast {
   addLink(draft, 'dotted', [strong.exit(strongAgent), ends.end]);
   const between = { x: (route[0].x + route[1].x) / 2, y: axis };
   if (escalated) {
-    const asked = Math.max(compared, when(escalated.attempt.from));
-    script.dots.push({ route, ...moveFrom(asked, 0.4) });
-    script.links.push({ kind: 'used', route, ...since(asked + 0.4) });
-    addLabel(draft, isNarrow ? 'no' : 'no: escalate', shift(between, 0, -11), { tone: 'ink', from: asked });
+    const askedAt = Math.max(comparedAt, when(escalated.attempt.from));
+    script.dots.push({ route, ...moveFrom(askedAt, 0.4) });
+    script.links.push({ kind: 'used', route, ...since(askedAt + 0.4) });
+    addLabel(draft, isNarrow ? 'no' : 'no: escalate', shift(between, 0, -11), { tone: 'ink', from: askedAt });
   } else
     draft.notes.push({
       text: 'yes: no strong model',
       tone: 'ink',
-      from: compared,
-      at: bypass[bypass.length >> 1],
+      from: comparedAt,
+      at: bypass[Math.floor(bypass.length / 2)],
       orAt: pill,
     });
-  const way = escalated ? [deskOf(strong, strongAgent)] : bypass;
-  const arrived = submitTile(
+
+  const finalRoute = escalated ? [deskOf(strong, strongAgent)] : bypass;
+  const arrivedAt = submitTile(
     draft,
     ends.answer,
     0,
-    way,
-    Math.max(compared, escalated?.readyAt ?? 0) + BEAT_SECONDS,
+    finalRoute,
+    Math.max(comparedAt, escalated?.readyAt ?? 0) + BEAT_SECONDS,
   );
   if (replay.causes.length > 0)
     addNote(
       draft,
       escalated ? 'strong model is wrong' : 'agreed on a mistake',
       'wrong',
-      arrived,
-      escalated ? way[0] : ends.answer.cells[0],
+      arrivedAt,
+      escalated ? finalRoute[0] : ends.answer.cells[0],
     );
   return cheap;
 }

@@ -1,4 +1,4 @@
-/** The agents read each other’s answers, and any of them may switch. */
+/** A debate on the stage: the agents read each other’s answers, and any of them may switch. */
 import { RIGHT } from '../../../../../engine/contract/work.ts';
 import type { Point } from '../../../drawing/draw/surface.ts';
 import { type Cast, columnBox, placeAgents } from '../cast.ts';
@@ -18,6 +18,8 @@ export function addDebate(draft: Draft, ends: Ends, before: Cast, answers: reado
   const attempts = answers.map(
     ({ attempt }) => switches.get(attempt.agent) ?? { ...attempt, from: debate.to, to: debate.to },
   );
+
+  // A crowd is drawn a second time. Single agents get a second tile, linked to the answers that they read.
   const x = ends.xAt(before.isCrowd ? 0.37 : 0.43);
   const after = before.isCrowd
     ? placeAgents(draft, before.agents, columnBox(draft, x, before.bounds.width), { attempts })
@@ -48,6 +50,8 @@ export function addDebate(draft: Draft, ends: Ends, before: Cast, answers: reado
         look: { ...resultLook(draft, 0, result), isRinged: switches.has(agent) },
       });
     }
+
+  // Headings over the two columns, if there is room, and notes on who changed their mind.
   const top = Math.min(before.bounds.y, (answers[0]?.port.y ?? axis) - size / 2) - 9;
   if (top - 2 >= area.y) {
     addLabel(

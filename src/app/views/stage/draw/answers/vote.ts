@@ -1,4 +1,4 @@
-/** Equal answers pile up, and the longest pile wins. */
+/** A vote on the stage: equal answers pile up, and the longest pile wins. */
 import { groups, max, sort } from 'd3';
 import { RIGHT } from '../../../../../engine/contract/work.ts';
 import type { Point } from '../../../drawing/draw/surface.ts';
@@ -13,7 +13,7 @@ const MAX_PILES = 5;
 /** The answers of more agents pile up as bars. */
 const MAX_PILED = 12;
 
-/** The winner comes first. The rarest share the last pile if there are too many. */
+/** At most `limit` piles, the winner's first. The rarest answers share the last, but the right one keeps its own. */
 function groupAnswers(answers: readonly Answer[], winner: number, limit: number): Answer[][] {
   const equal = groups(
     answers.filter(({ attempt }) => isAnswer(attempt.result)),
@@ -30,6 +30,7 @@ function groupAnswers(answers: readonly Answer[], winner: number, limit: number)
   return [...kept, sort(ranked.filter((pile) => !kept.includes(pile)).flat(), ({ readyAt }) => readyAt)];
 }
 
+/** Says why the first pile won, and what became of the right answer. */
 function addVoteNotes(
   draft: Draft,
   groupsOfAnswers: readonly Answer[][],
@@ -65,7 +66,7 @@ function addVoteNotes(
   else if (right < 0) addNote(draft, 'no right answer given', 'wrong', from, places[places.length - 1]);
 }
 
-/** Returns when the winner reaches the answer. */
+/** The piles start at `pileShare` of the way from the task to the answer. Returns when the winner reaches the answer. */
 export function addVote(
   draft: Draft,
   ends: Ends,
@@ -80,20 +81,22 @@ export function addVote(
   const grouped = groupAnswers(answers, replay.steps[0].result, limit);
   const pitch = Math.min(tileSize + 10, (area.height - 8) / Math.max(1, grouped.length));
   const x = ends.xAt(pileShare);
-  const bandOf = (count: number): number =>
+
+  // Each answer travels to its pile. Those of a crowd share a band, which widens with their number.
+  const bandWidth = (count: number): number =>
     Math.max(1.5, (MAX_BAND * 1.6 * count) / Math.max(cast.agents.length, 16));
-  let bandTop = axis - grouped.reduce((sum, { length }) => sum + bandOf(length), 0) / 2;
+  let bandTop = axis - grouped.reduce((sum, { length }) => sum + bandWidth(length), 0) / 2;
   const piles = grouped.map((pile, i): Pile => {
     const at = { x, y: axis + (i - (grouped.length - 1) / 2) * pitch };
-    const band = curve({ x: pile[0].port.x + 2, y: bandTop + bandOf(pile.length) / 2 }, shift(at, -2));
-    bandTop += bandOf(pile.length);
+    const band = curve({ x: pile[0].port.x + 2, y: bandTop + bandWidth(pile.length) / 2 }, shift(at, -2));
+    bandTop += bandWidth(pile.length);
     const deliveries = pile.map((answer) =>
       deliver(draft, answer, cast.isCrowd ? band : curve(answer.port, shift(at, -2))),
     );
     for (const [count, { route, from, to }] of deliveries.entries()) {
       const next = deliveries[count + 1]?.from ?? Infinity;
       if (cast.isCrowd && next > from)
-        script.links.push({ kind: 'band', route, width: bandOf(count + 1), from, to: next });
+        script.links.push({ kind: 'band', route, width: bandWidth(count + 1), from, to: next });
       if (!cast.isCrowd)
         script.links.push({ kind: 'solid', route, ...since(from) }, { kind: 'used', route, ...since(to) });
     }
@@ -101,13 +104,15 @@ export function addVote(
     return { at, deliveries, look: isMixed ? { state: 'wrong', text: MIXED } : deliveries[0].look };
   });
   const width = pill.entry.x - x - (isNarrow ? 6 : 20);
-  const edges = addPiles(draft, piles, {
+  const pileEnds = addPiles(draft, piles, {
     width,
     tileSize,
     capacity: cast.agents.length,
     // A crowd has no tiles of its own to explain a long pile of different answers.
     asBars: cast.agents.length > MAX_PILED || (cast.isCrowd && piles.some(({ look }) => look.text === MIXED)),
   });
+
+  // The agents are linked straight to the rule until the first answer leaves, and the piles once they are complete.
   const linkedUntil = Math.min(
     ...piles.map(({ deliveries }) => deliveries[0].from),
     ...replay.debates.map(({ from }) => when(from)),
@@ -117,9 +122,9 @@ export function addVote(
     : cast.agents.map((agent) => portOf(cast, agent));
   for (const port of ports)
     addLink(draft, 'solid', curve(port, pill.entry), { from: -Infinity, to: linkedUntil });
-  for (const [i, edge] of edges.entries())
+  for (const [i, edge] of pileEnds.entries())
     addLink(draft, 'solid', curve(edge, pill.entry), since(max(piles[i].deliveries, ({ to }) => to) ?? 0));
-  const counted = Math.max(
+  const countedAt = Math.max(
     when(replay.endedAt),
     max(
       piles.flatMap(({ deliveries }) => deliveries),
@@ -129,9 +134,9 @@ export function addVote(
   addVoteNotes(
     draft,
     grouped,
-    edges.map((edge) => shift(edge, -8)),
-    counted,
+    pileEnds.map((edge) => shift(edge, -8)),
+    countedAt,
   );
-  const route = edges.length > 0 ? curve(shift(edges[0], -tileSize / 2), pill.entry) : [];
-  return submitTile(draft, ends.answer, 0, route, counted + BEAT_SECONDS);
+  const route = pileEnds.length > 0 ? curve(shift(pileEnds[0], -tileSize / 2), pill.entry) : [];
+  return submitTile(draft, ends.answer, 0, route, countedAt + BEAT_SECONDS);
 }

@@ -1,4 +1,4 @@
-/** Agents that each answer the same question, and the ways on which their answers leave. */
+/** Stage marks for agents that each answer the same question, and for the routes that their answers take. */
 import type { ReplayAttempt } from '../../../../../engine/contract/replay.ts';
 import type { Point } from '../../../drawing/draw/surface.ts';
 import { type Cast, columnBox, labelModel, placeAgents } from '../cast.ts';
@@ -10,6 +10,7 @@ import type { Delivery } from './piles.ts';
 const SEND_SECONDS = 0.8;
 /** A result rests for this long before it moves on, so that it can be read. */
 export const BEAT_SECONDS = 0.35;
+/** The greatest width of a link that carries the answers of a crowd. */
 export const MAX_BAND = 22;
 
 /** An agent's answer where it is ready to be sent. */
@@ -23,7 +24,9 @@ export function addNote({ notes }: Draft, text: string, tone: Tone, from: number
   notes.push({ text, tone, from, at });
 }
 
+/** The centre of the tile that shows an agent's answer, to the right of its disc. */
 export const deskOf = (cast: Cast, agent: number): Point => shift(cast.exit(agent), cast.tileSize / 2 + 4);
+/** Where an agent's answer leaves from. */
 export const portOf = (cast: Cast, agent: number): Point =>
   cast.isCrowd ? cast.exit(agent) : shift(deskOf(cast, agent), cast.tileSize / 2 + 2);
 
@@ -53,6 +56,7 @@ export function addAttempts(draft: Draft, cast: Cast, attempts: readonly ReplayA
   }));
 }
 
+/** Places the agents at `share` of the way from the task to the answer, and links them to the task. */
 export function addVoters(
   draft: Draft,
   ends: Ends,
@@ -75,7 +79,7 @@ export const deliver = (draft: Draft, { attempt, readyAt }: Answer, route: Route
   isSent: true,
 });
 
-/** Sends every answer to the pill. Returns when each arrives. */
+/** Sends every answer to the pill, the label of the team's decision rule. Returns when each arrives. */
 export function sendToPill(draft: Draft, cast: Cast, answers: readonly Answer[], pill: Pill): number[] {
   const { script, axis } = draft;
   const routeFrom = (port: Point): Route =>

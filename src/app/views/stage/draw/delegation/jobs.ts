@@ -4,20 +4,25 @@ import type { ReplayAttempt, ReplayMessage, ReplayReview } from '../../../../../
 import type { Draft } from '../script.ts';
 import { INSTANT } from '../timing.ts';
 
-/** The hops of one message about a step, each of which starts where the last one ended. */
+/**
+ * The hops of a relayed message, in order, each of which starts where the last one ended. They are followed from
+ * `first` forwards (1) or backwards (-1) among the `candidates`, and removed from `unused`.
+ */
 function takeHops(
   unused: Set<ReplayMessage>,
-  own: readonly ReplayMessage[],
+  candidates: readonly ReplayMessage[],
   first: ReplayMessage | undefined,
-  way: 1 | -1,
+  direction: 1 | -1,
 ): ReplayMessage[] {
   if (!first) return [];
   unused.delete(first);
   const follows = (a: ReplayMessage, b: ReplayMessage): boolean =>
     a.kind === b.kind && a.recipients[0] === b.sender && Math.abs(a.to - b.from) < INSTANT;
-  const next = own.find((one) => unused.has(one) && (way > 0 ? follows(first, one) : follows(one, first)));
-  const rest = takeHops(unused, own, next, way);
-  return way > 0 ? [first, ...rest] : [...rest, first];
+  const next = candidates.find(
+    (one) => unused.has(one) && (direction > 0 ? follows(first, one) : follows(one, first)),
+  );
+  const rest = takeHops(unused, candidates, next, direction);
+  return direction > 0 ? [first, ...rest] : [...rest, first];
 }
 
 /** One attempt with the messages and the review that belong to it. */
@@ -43,9 +48,15 @@ export function listJobs({ replay }: Draft, unused: Set<ReplayMessage>): Map<num
     const sent = open.find((one) => one.kind === 'report' && one.sender === agent && one.from > to - INSTANT);
     const review = reviews.get(step)?.find(({ attemptsBefore }) => attemptsBefore > index);
     const hops = takeHops(unused, own, sent, 1);
-    const held = hops.findIndex(({ recipients }) => recipients[0] === review?.agent) + 1 || hops.length;
-    for (const hop of hops.slice(held)) unused.add(hop);
-    return { attempt, review, assignment: takeHops(unused, own, assigned, -1), report: hops.slice(0, held) };
+    const toReviewer = hops.findIndex(({ recipients }) => recipients[0] === review?.agent);
+    const reportLength = toReviewer < 0 ? hops.length : toReviewer + 1;
+    for (const hop of hops.slice(reportLength)) unused.add(hop);
+    return {
+      attempt,
+      review,
+      assignment: takeHops(unused, own, assigned, -1),
+      report: hops.slice(0, reportLength),
+    };
   });
   return group(jobs, ({ attempt }) => attempt.step);
 }

@@ -1,4 +1,4 @@
-/** Where tiles rest: beside the worker that has them, or above the agent that received them. */
+/** Where tiles rest on the stage: beside the worker that has them (its desk), or above the agent that received them (its inbox). */
 import { max, range, rollup } from 'd3';
 import type { Point } from '../../../drawing/draw/surface.ts';
 import { shift } from '../routes.ts';
@@ -20,15 +20,15 @@ export interface Places {
 }
 
 export function createPlaces({ area, replay }: Draft, { workers, castOf, deskWidth }: Tree): Places {
-  const made = rollup(
+  const attemptCounts = rollup(
     [...replay.attempts, ...replay.aborted],
     (own) => own.length,
     ({ agent }) => agent,
   );
-  const most = max(made.values()) ?? 1;
-  const fitting = (deskWidth - 6) / most - GAP;
-  const keepsResults = !workers.isCrowd && fitting >= MIN_TILE;
-  const size = Math.max(Math.min(workers.tileSize, keepsResults ? fitting : Infinity), MIN_TILE);
+  const mostAttempts = max(attemptCounts.values()) ?? 1;
+  const fittingSize = (deskWidth - 6) / mostAttempts - GAP;
+  const keepsResults = !workers.isCrowd && fittingSize >= MIN_TILE;
+  const size = Math.max(Math.min(workers.tileSize, keepsResults ? fittingSize : Infinity), MIN_TILE);
   const taken: (Point & Span)[] = [];
   const take = (candidates: readonly Point[], span: Span): Point => {
     const busy = taken.filter(({ from, to }) => from < span.to && span.from < to);
@@ -39,7 +39,7 @@ export function createPlaces({ area, replay }: Draft, { workers, castOf, deskWid
     return place;
   };
   const deskOf = (agent: number): Point[] =>
-    range(Math.max(DESK_PLACES, keepsResults ? most : 0)).map((i) =>
+    range(Math.max(DESK_PLACES, keepsResults ? mostAttempts : 0)).map((i) =>
       shift(workers.exit(agent), size / 2 + 6 + i * (size + GAP)),
     );
   return {

@@ -12,8 +12,9 @@ export interface Tree {
   workers: Cast;
   /** The free width to the right of the workers. */
   deskWidth: number;
+  /** The column that an agent is in. */
   castOf(agent: number): Cast;
-  /** The way of a message between two agents. */
+  /** The route of a message between two agents. */
   between(from: number, to: number): Route;
 }
 
@@ -25,21 +26,26 @@ export function addTree(draft: Draft, ends: Ends): Tree {
   const children = group(orchestrator < 0 ? [] : others, parentOf);
   const listLeaves = (agent: number): number[] => children.get(agent)?.flatMap(listLeaves) ?? [agent];
   const depthOf = (agent: number): number => (agent === orchestrator ? 0 : 1 + depthOf(parentOf(agent)));
+  // The agents that have subordinates, by depth: the orchestrator, then each level of managers.
   const levels = sort(group([...children.keys()], depthOf), ([depth]) => depth).map(([, level]) =>
     sort(level),
   );
   const span = ends.end.x - ends.start.x;
-  const [first, last] = [levels.length > 1 ? 0.15 : isNarrow ? 0.2 : 0.17, levels.length > 1 ? 0.84 : 0.82];
+  // The columns of the workers and of the orchestrator, as shares of the way from the task to the answer.
+  const [workerShare, orchestratorShare] = levels.length > 1 ? [0.15, 0.84] : [isNarrow ? 0.2 : 0.17, 0.82];
   const leaves = orchestrator < 0 ? others : listLeaves(orchestrator);
   const prefix = orchestrator < 0 ? undefined : 'W';
-  const workers = placeAgents(draft, leaves, columnBox(draft, ends.xAt(first), span * 0.22), { prefix });
+  const workers = placeAgents(draft, leaves, columnBox(draft, ends.xAt(workerShare), span * 0.22), {
+    prefix,
+  });
   const casts = new Map(leaves.map((agent) => [agent, workers]));
-  const gap = (last - first) / levels.length;
+  const gap = (orchestratorShare - workerShare) / levels.length;
   for (const [depth, level] of levels.entries()) {
     const heightOf = (agent: number) =>
       mean(listLeaves(agent), (leaf) => workers.centre(leaf).y) ?? draft.axis;
-    const box = columnBox(draft, ends.xAt(last - depth * gap), span * gap * 0.4);
-    const maxRadius = depth > 0 ? Math.min(10, span * gap * 0.25) : isNarrow ? 15 : 18;
+    const box = columnBox(draft, ends.xAt(orchestratorShare - depth * gap), span * gap * 0.4);
+    const orchestratorRadius = isNarrow ? 15 : 18;
+    const maxRadius = depth > 0 ? Math.min(10, span * gap * 0.25) : orchestratorRadius;
     const cast = placeAgents(draft, level, box, {
       decides: true,
       maxRadius,
