@@ -1,12 +1,15 @@
 import type { Scaling, ScalingMeasure } from '../../contract/scaling.ts';
 import type { Scenario } from '../../contract/scenario.ts';
 
-/** A list of agents has room for about this many. */
+/** About this many agent numbers fit in the text of the `named` parameter. */
 const MAX_NAMED = 40;
 /** How long a permanent partition is measured. */
 const PERMANENT_SECONDS = 10;
 
-/** Keeps a listed minority at the same share of the agents, and agent 0, the usual first leader, on its side. */
+/**
+ * When a study varies the number of agents, rescales a listed minority to the same share of them. Agent 0,
+ * the usual first leader, stays on its side of the partition.
+ */
 function keepMinority(named: string, agents: number, path: string): Scaling['fixed'] {
   const listed = new Set(
     named
@@ -44,6 +47,7 @@ function commitsInPartition(seconds: number, path: string): ScalingMeasure {
   };
 }
 
+/** The partition fault's `scaling` hook. `path` is the fault's place in the scenario, such as "faults.0". */
 export function partitionScaling(
   { how, named, lastsSeconds }: Readonly<Record<string, unknown>>,
   { agents, environment }: Scenario,

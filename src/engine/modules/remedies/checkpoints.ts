@@ -209,6 +209,7 @@ export const checkpoints = defineRemedy<typeof params, State>({
     host.answer({ ...answer, tokens: progress.tokens, turns: progress.turns });
   },
 
+  /** The duration of a step: the work that is not saved yet, plus the time for its checkpoints. */
   lasts(state, host, values, agent, serial, step, since, seconds) {
     detectCrashes(state, host, values);
     const progress = state.tasks.get(serial);
@@ -220,6 +221,7 @@ export const checkpoints = defineRemedy<typeof params, State>({
     const checkpointCount = Math.max(0, Math.ceil(remaining / values.everySeconds - EPSILON) - 1);
     return remaining + checkpointCount * values.saveSeconds;
   },
+  /** Called when a step ends. `once` draws its result, unless one was restored from before a crash. */
   execute(state, host, values, agent, once) {
     const active = state.activeSteps.get(agent);
     if (active === undefined) return once();

@@ -1,5 +1,4 @@
 import type { Envelope } from '../../contract/envelope.ts';
-import { type Glyph, MAX_CAPTIONED_AGENTS } from '../../contract/explanation.ts';
 import type { Host } from '../../contract/host.ts';
 import type { FullName } from '../../contract/metric.ts';
 import { choice, integer, number, type ValuesOf } from '../../contract/params.ts';
@@ -7,6 +6,7 @@ import { defineRemedy } from '../../contract/remedy.ts';
 import { type TimeQueue, createTimeQueue, enqueue } from '../../math/timeQueue.ts';
 import { decodeLt, robustSoliton } from '../../math/codes/lt.ts';
 import { popDueTimer } from './shared/timers.ts';
+import { createGlyphs, createLatestFragments, type LatestFragments, recordFragment } from './parityGlyphs.ts';
 
 /** Bounds the receive state. The fragments of older messages are forgotten. */
 const MAX_TRACKED_MESSAGES = 100_000;
@@ -15,8 +15,6 @@ const FRAGMENT_TIMER = 0;
 /** Every fragment is sent as kind 0. The views draw parity fragments as kind 1. */
 const DATA_FRAGMENT = 0;
 const PARITY_FRAGMENT = 1;
-/** An agent's fragments stay in the picture until others get fragments this many mean latencies later. */
-const SHOWN_LATENCIES = 8;
 
 const RULES = {
   encode: { when: 'You send a message', action: 'Split it into k data fragments and add parity fragments.' },
@@ -99,7 +97,7 @@ interface SpacedSend {
   gapSeconds: number;
 }
 
-interface State {
+interface State extends LatestFragments {
   sent: number;
   /** The indices of the fragments received so far, by message id. */
   received: Map<number, { to: number; fragments: number[] }>;
@@ -109,50 +107,7 @@ interface State {
   delivered: number;
   recovered: number;
   fragmentsSent: number;
-  /** For the views: the message for which each agent last kept a fragment, its k, and when that was. */
-  latestMessage: Float64Array;
-  latestNeeded: Uint8Array;
-  latestAt: Float64Array;
-  lastArrivalAt: number;
 }
-
-/** The fragments that an agent has kept of its latest message, while that is recent. */
-function countFragments(
-  state: State,
-  host: Host,
-  agent: number,
-): [data: number, parity: number, missing: number] | undefined {
-  const { received, latestMessage, latestNeeded, latestAt, lastArrivalAt } = state;
-  const fragments = received.get(latestMessage[agent])?.fragments;
-  if (!fragments || lastArrivalAt - latestAt[agent] > SHOWN_LATENCIES * host.expectedLatencySeconds)
-    return undefined;
-  const needed = latestNeeded[agent];
-  const data = fragments.filter((index) => index < needed).length;
-  return [data, fragments.length - data, Math.max(0, needed - fragments.length)];
-}
-
-const glyphs: Glyph<State, Values>[] = [
-  {
-    kind: 'pie',
-    label: 'Fragments received',
-    isCounted: true,
-    parts: () => ['Data', 'Parity', 'Missing'],
-    colours: ['blue', 'cyan', 'grey'],
-    read: (state, host, _values, agent) => countFragments(state, host, agent),
-  },
-  {
-    kind: 'caption',
-    label: 'Decoding',
-    // Another module's captions matter more, and only an enlarged pie needs this one.
-    applies: (_state, { n }) => n > MAX_CAPTIONED_AGENTS,
-    read(state, host, { code }, agent) {
-      const [data = 0, parity = 0] = countFragments(state, host, agent) ?? [];
-      const fragments = state.received.get(state.latestMessage[agent])?.fragments ?? [];
-      const isRebuilt = parity > 0 && decoderOf(code)(fragments, state.latestNeeded[agent]);
-      return isRebuilt ? `Rebuilt from ${data} data + ${parity} parity` : undefined;
-    },
-  },
-];
 
 /**
  * Forward error correction against packet loss. A message is sent as k data fragments plus parity fragments,
@@ -177,7 +132,7 @@ export const parity = defineRemedy<typeof params, State>({
   ],
   drawnKind: ({ value: index, payload }) =>
     index < (payload as Fragment).needed ? DATA_FRAGMENT : PARITY_FRAGMENT,
-  glyphs,
+  glyphs: createGlyphs(decoderOf),
   rules: RULES,
   metrics: [
     {
@@ -224,10 +179,7 @@ export const parity = defineRemedy<typeof params, State>({
     delivered: 0,
     recovered: 0,
     fragmentsSent: 0,
-    latestMessage: new Float64Array(n).fill(-1),
-    latestNeeded: new Uint8Array(n),
-    latestAt: new Float64Array(n),
-    lastArrivalAt: 0,
+    ...createLatestFragments(n),
   }),
   carry(state, host, { parts: k, spares: parityCount, headerBytes, gapSeconds }, envelope) {
     const bytes = Math.ceil(envelope.bytes / k) + headerBytes;
@@ -238,6 +190,7 @@ export const parity = defineRemedy<typeof params, State>({
     state.fragmentsSent += immediate;
     host.sendParts(envelope, immediate, fragment, bytes);
     if (gapSeconds === 0) return;
+    // Reserve a tie-break order for each later fragment, as if all their timers had been set now.
     const key = state.timers.nextOrder;
     state.timers.nextOrder += count - 1;
     state.spacedSends.set(key, { fragment, next: 1, count, startedAt: host.now, gapSeconds });
@@ -262,10 +215,7 @@ export const parity = defineRemedy<typeof params, State>({
     if (fragments.includes(index) || canDecode(fragments, needed)) return host.redundant();
     host.log?.followed(to, RULES.collect);
     fragments.push(index);
-    state.latestMessage[to] = messageId;
-    state.latestNeeded[to] = needed;
-    state.latestAt[to] = host.now;
-    state.lastArrivalAt = host.now;
+    recordFragment(state, host, to, messageId, needed);
     state.received.set(messageId, { to, fragments });
     if (state.received.size > MAX_TRACKED_MESSAGES)
       state.received.delete(state.received.keys().next().value ?? messageId);
@@ -295,7 +245,9 @@ function sendFragment(state: State, host: Host, fragment: Fragment, index: numbe
   else host.send(envelope.from, envelope.to, 0, index, fragment, bytes);
 }
 
-const decoderOf = (code: Values['code']) => (code === 'lt' ? canDecodeLt : canDecodeReedSolomon);
+function decoderOf(code: Values['code']) {
+  return code === 'lt' ? canDecodeLt : canDecodeReedSolomon;
+}
 
 const canDecodeReedSolomon = (fragments: readonly number[], needed: number): boolean =>
   fragments.length >= needed;

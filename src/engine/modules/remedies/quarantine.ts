@@ -267,6 +267,7 @@ export const quarantine = defineRemedy<typeof params, State>({
       state.wrong[agent] = decay * state.wrong[agent] + wrong;
       host.log?.followed(agent, RULES.score);
     }
+    // Each quarantine raises the mean score, which can put another agent below the threshold.
     while (quarantineWorst(state, host, values));
     host.answer(answer);
   },

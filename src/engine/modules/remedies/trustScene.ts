@@ -6,7 +6,7 @@ const MAX_AGENTS_LABELLED = 12;
 const MAX_AGENTS_SHOWN = 100;
 /** The score of an agent without results. */
 const NEUTRAL = 0.5;
-/** The distance of a label from its disc, in units of the score. One of two lines starts nearer. */
+/** The distance of a label below its disc, in units of the score, for labels of one line and of two. */
 const [LABEL_OFFSET, TWO_LINE_OFFSET] = [0.12, 0.08];
 const LOWEST_LABEL = 0.04;
 /** The width and height of a disc, in agents and in units of the score. */

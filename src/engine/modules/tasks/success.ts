@@ -33,6 +33,8 @@ export const agentSkill = ({ skill, skills }: Traits, agent: number, skillType: 
 /** An agent's step error rate with an empty context, averaged over the workload's range of difficulty. */
 export function meanErrorRate({ difficulty, spread }: Workload, tools: number, skill: number): number {
   if (spread < 1e-6) return 1 - successProbability({ difficulty, tools }, skill, 0);
+  // Difficulty is uniform within ± spread and clamped at 0. `integral` is the antiderivative of the logistic
+  // error rate, and `clamped` is the contribution of the range below 0.
   const margin = skill - toolBurden(tools);
   const integral = (upTo: number): number => log1p(exp(STEEPNESS * (upTo - margin))) / STEEPNESS;
   const clamped = Math.max(0, spread - difficulty) / (1 + exp(STEEPNESS * margin));

@@ -46,6 +46,7 @@ export const given: Topology<typeof params> = {
 
 /** Reads an edge list or node-link JSON. An error names the location, the value and what was expected. */
 export function* readGraph(source: string): Resumable<ParsedGraph> {
+  // JSON starts with { or [, after any byte order mark and white space.
   const isJson = /^[\uFEFF\s]*[{[]/.test(source);
   const graph = isJson ? yield* readNodeLink(source.replace(/^\uFEFF/, '')) : yield* readEdgeList(source);
   if (graph.names.length > MAX_AGENTS) {

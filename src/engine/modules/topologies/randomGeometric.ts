@@ -69,6 +69,7 @@ function* linkWithinRadius(
 ): Resumable<Graph> {
   const cellsPerSide = Math.max(1, Math.min(Math.floor(1 / Math.max(radius, 1e-9)), Math.ceil(Math.sqrt(n))));
   const toCell = (coordinate: number) => Math.min(cellsPerSide - 1, Math.floor(coordinate * cellsPerSide));
+  // A counting sort: the agents of cell c are members[cellStarts[c]] up to, but excluding, cellStarts[c + 1].
   const cellStarts = new Int32Array(cellsPerSide * cellsPerSide + 1);
   const cells = new Int32Array(n);
   for (let i = 0; i < n; i++) {

@@ -40,7 +40,9 @@ export const wattsStrogatz: Topology<typeof params> = {
     const rewired = new EdgeSet(edges.length * values.rewired);
     // A ring edge is found by its position in the list, so only rewired edges need hashing.
     const hasRingEdge = (from: number, target: number): boolean => {
-      const index = (((target - from + n) % n) - 1) * n + from;
+      // `ringEdges` lists n edges for each distance, starting at distance 1.
+      const distance = (target - from + n) % n;
+      const index = (distance - 1) * n + from;
       return index < edges.length && edges.targets[index] === target;
     };
     const areLinked = (a: number, b: number): boolean =>

@@ -48,6 +48,7 @@ const SHORT_CIRCUITED = -2;
 /** Starts a client request by calling every step that has no dependencies. */
 export function openRequest(deployment: Deployment, task: Task): void {
   const { state, host, isMonolith } = deployment;
+  // Step -1 stands for the whole task, which a monolith runs as one job.
   const entrySteps = isMonolith || task.steps.length === 0 ? [-1] : nextSteps(task, -1);
   state.latestTask = task;
   state.requests.set(task.serial, {
@@ -327,7 +328,8 @@ function closeRequest(
     state.failedInDeploy += right ? 0 : 1;
   }
   if (host.log) {
-    const outcome = !right ? WRONG : host.now <= task.deadline ? RIGHT : LATE;
+    const timeliness = host.now <= task.deadline ? RIGHT : LATE;
+    const outcome = right ? timeliness : WRONG;
     host.log.handedIn(request.logId, outcome);
     traceEnd(state, request, host.now, outcome);
   }
@@ -359,7 +361,8 @@ export function onCallTimer(deployment: Deployment): void {
   const key = popDueTimer(state.callTimers, host, CALL_TIMER);
   const call = state.calls.get(unpackCallId(key));
   if (key < 0 || call === undefined || call.attempt !== unpackAttempt(key)) return;
-  if (unpackFlag(key)) sendAttempt(deployment, call);
+  const isBackoff = unpackFlag(key);
+  if (isBackoff) sendAttempt(deployment, call);
   else if (call.isInFlight) {
     host.log?.followed(call.caller, RULES.timeout);
     state.timeouts += 1;

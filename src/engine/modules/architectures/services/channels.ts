@@ -36,8 +36,11 @@ const lockChannel: DeploymentChannel = {
   colours: ['paleGrey', 'blue', 'ink', 'grey'],
   read({ stations, lockedBy, lockQueue }, host, { layout }) {
     const waiting = new Set(lockQueue);
-    const stateOf = (job?: number): number =>
-      job === undefined ? IDLE : job === lockedBy ? HOLDING : waiting.has(job) ? WAITING : WORKING;
+    const stateOf = (job?: number): number => {
+      if (job === undefined) return IDLE;
+      if (job === lockedBy) return HOLDING;
+      return waiting.has(job) ? WAITING : WORKING;
+    };
     return perAgent(host, (agent) =>
       stateOf(layout === 'pooled' ? stations[0].running[agent] : stations[agent].running[0]),
     );
@@ -59,6 +62,10 @@ const progressChannel: DeploymentChannel = {
     }),
 };
 
+/**
+ * The values by which the views can colour agents. A pooled monolith has only station 0, so its agents all
+ * read from that one.
+ */
 export const deploymentChannels = (isMonolith: boolean): DeploymentChannel[] => [
   isMonolith ? monolithRole : serviceRole,
   {

@@ -61,12 +61,11 @@ export function findOverloadedService(deployment: Deployment): number {
   if (state.completed + state.requests.size < MIN_REQUESTS || canScaleUp(deployment)) return -1;
   for (let service = 0; service < state.serviceCount; service++) {
     const workers = state.liveReplicas[service] * state.workersPerReplica[service];
-    // In a closed loop the number of requests is bounded by the number of users.
-    if (
+    const isOverloaded =
       offeredLoad(deployment, service) >= 1 &&
-      countServiceJobs(deployment, service) > OVERLOAD_JOBS_PER_WORKER * workers
-    )
-      return host.demand?.rate === null ? -1 : service;
+      countServiceJobs(deployment, service) > OVERLOAD_JOBS_PER_WORKER * workers;
+    // A closed loop has no arrival rate, and its queues are bounded by the number of users.
+    if (isOverloaded) return host.demand?.rate === null ? -1 : service;
   }
   return -1;
 }

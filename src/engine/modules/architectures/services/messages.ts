@@ -11,7 +11,10 @@ export const messages: readonly MessageKind[] = [
   { id: 'reply', label: 'Response', glyph: 'reply' },
 ];
 
-/** The lock holder's time for it is counted, so it bypasses the network. */
+/**
+ * The lock holder's update of another replica. It is only drawn, not sent, because its time is part of the
+ * critical section.
+ */
 export const UPDATE: MessageKind = { id: 'update', label: 'Update', glyph: 'payload', colour: 'pink' };
 
 export interface RequestPayload {
@@ -20,7 +23,10 @@ export interface RequestPayload {
   attempt: number;
 }
 
-/** Call id, attempt number and a flag are packed into one number, which requires attempt < MAX_ATTEMPTS. */
+/**
+ * Call id, attempt number and a flag are packed into one number, which requires attempt < MAX_ATTEMPTS. In a
+ * reply the flag means success, and in a timer key it means a backoff rather than a timeout.
+ */
 const MAX_ATTEMPTS = 64;
 export const pack = (callId: number, attempt: number, flag: boolean): number =>
   (callId * MAX_ATTEMPTS + attempt) * 2 + Number(flag);

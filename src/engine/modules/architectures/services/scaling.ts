@@ -1,4 +1,5 @@
-/** How the machines' time divides, and what a shared lock lets through, for the Scaling view. */
+// For the Scaling view: a breakdown of the machines' time into work, lock overhead and idleness, and the formula
+// for the throughput of a monolith with a shared lock.
 import type { Host } from '../../../contract/host.ts';
 import type { Metric } from '../../../contract/metric.ts';
 import type { Formula, Mechanism, Scaling } from '../../../contract/scaling.ts';

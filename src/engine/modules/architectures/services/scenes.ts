@@ -23,7 +23,7 @@ const MAX_MODULES = 6;
 
 const FIRST_ATTEMPT: SceneStyle = { label: 'First attempt', colour: 'grey' };
 const RETRY: SceneStyle = { label: 'Retry', colour: 'wrong' };
-/** A backlog outlasts the settings that caused it. */
+/** Calls that were queued before the user last changed a setting. */
 const EARLIER: SceneStyle = { label: 'Backlog from before your change', colour: 'paleWrong' };
 
 const LATENCY: SceneTotals = {
@@ -121,6 +121,10 @@ function addReplicas(deployment: Deployment, graph: ServicesScene): ServicesScen
   return { ...graph, caption, services };
 }
 
+/** True for about one in `stride` ids, by a multiplicative hash into the range 0 to 2³². */
+const isSampled = (id: number, stride: number): boolean =>
+  (Math.imul(id, 0x9e3779b1) >>> 0) * stride < 0x100000000;
+
 function listWaiting(deployment: Deployment, service: number, length: number): QueueItem[] {
   // Sampling by id, in powers of two, keeps an item in the picture from frame to frame.
   let stride = 1;
@@ -129,7 +133,7 @@ function listWaiting(deployment: Deployment, service: number, length: number): Q
   for (const { queue, head } of listStations(deployment, service))
     for (let i = head; i < queue.length; i++) {
       const job = queue[i];
-      if (!job || (Math.imul(job.id, 0x9e3779b1) >>> 0) * stride >= 0x100000000) continue;
+      if (!job || !isSampled(job.id, stride)) continue;
       const name = `Request ${job.task.serial + 1}, attempt ${job.attempt}`;
       const at = deployment.host.now - job.arrivedAt;
       items.push({ id: job.id, name, at, style: styleCall(deployment.state, job) });
@@ -157,6 +161,10 @@ function waitingScene(deployment: Deployment, lengths: readonly Queue[]): Queues
   };
 }
 
+/**
+ * The pictures of a monolith or of microservices. The main one is the lock if there is one, the queues if
+ * calls can time out, and otherwise the diagram of services.
+ */
 export function deploymentScenes(deployment: Deployment): Scene[] {
   const { state, values } = deployment;
   const queues = state.replicas.map((_, service) => summarizeQueue(deployment, service));
@@ -172,7 +180,7 @@ export function deploymentScenes(deployment: Deployment): Scene[] {
     calls: callGraph(state),
   };
   const lengths: QueuesScene = { kind: 'queues', label: 'Queues', serverLabel: 'worker', queues };
-  // Where machines go down, the outcomes of requests matter most, and the view adds them if no scene is main.
+  // With deploys or crashes, no scene is marked as main, so that the view shows the outcomes of requests.
   if (values.deployEverySeconds > 0 || values.crashing > 0) return [graph, lengths];
   const hasTimeouts = values.timeoutSeconds > 0;
   const { busy = 0, servers } = queues[0];
@@ -182,7 +190,6 @@ export function deploymentScenes(deployment: Deployment): Scene[] {
   // Under a lock or processor sharing, the time since a job started does not tell how far it has come.
   const canTrace = !hasLock && values.discipline !== 'sharing';
   const showsReplicas = canTrace && !hasTimeouts && !deployment.isPooled;
-  // With timeouts, the backlog of retries decides the run.
   const showsBacklog = hasTimeouts && !hasLock;
   const diagram = showsReplicas ? addReplicas(deployment, graph) : graph;
   const caption = `a call that takes over ${values.timeoutSeconds} s ${values.retries > 0 ? 'may be sent again' : 'fails'}`;

@@ -16,6 +16,8 @@ import {
  */
 
 export const SERVICE_TIMER = 0;
+/** A queue is compacted once it starts with more emptied entries than this, and they are over half of it. */
+const MAX_EMPTY_ENTRIES = 1024;
 
 /** The station's workers, less those of a pooled instance that is being replaced. */
 const activeWorkers = (deployment: Deployment, { workers }: Station): number =>
@@ -60,19 +62,8 @@ export function completeJob(deployment: Deployment, stationIndex: number): Job |
   const index = indexOfMin(station.endsAt);
   if (index < 0) return null;
   const job = state.jobs.get(station.running[index]) as Job;
-  if (
-    deployment.isMonolith &&
-    values.discipline !== 'sharing' &&
-    values.lockShare + values.coherency > 0 &&
-    !job.isInCriticalSection
-  ) {
-    job.isInCriticalSection = true;
-    job.lockRequestedAt = host.now;
-    if (state.lockedBy === 0) acquireLock(deployment, job);
-    else {
-      state.lockQueue.push(job.id);
-      station.endsAt[index] = Infinity;
-    }
+  if (hasLock(deployment) && !job.isInCriticalSection) {
+    requestLock(deployment, station, index, job);
     scheduleNextCompletion(deployment, stationIndex, station);
     return null;
   }
@@ -163,7 +154,7 @@ function startQueuedJobs(deployment: Deployment, station: Station): void {
     state.waitSeconds += host.now - job.arrivedAt;
     startJob(deployment, station, job);
   }
-  if (station.head > 1024 && station.head * 2 > station.queue.length) compactQueue(station);
+  if (station.head > MAX_EMPTY_ENTRIES && station.head * 2 > station.queue.length) compactQueue(station);
 }
 
 function takeOldest(station: Station): Job {
@@ -188,6 +179,21 @@ function startJob(deployment: Deployment, station: Station, job: Job): void {
 /** A job's duration on its agent, which is longer on a straggler. */
 const serviceSeconds = ({ host }: Deployment, { work, agent }: Job): number =>
   work / host.traits.speed[agent];
+
+const hasLock = ({ isMonolith, values }: Deployment): boolean =>
+  isMonolith && values.discipline !== 'sharing' && values.lockShare + values.coherency > 0;
+
+/** The running job at `index` takes the lock or, if it is held, waits for it without giving up its worker. */
+function requestLock(deployment: Deployment, station: Station, index: number, job: Job): void {
+  const { state, host } = deployment;
+  job.isInCriticalSection = true;
+  job.lockRequestedAt = host.now;
+  if (state.lockedBy === 0) acquireLock(deployment, job);
+  else {
+    state.lockQueue.push(job.id);
+    station.endsAt[index] = Infinity;
+  }
+}
 
 /** Starts a running job's critical section, and returns its station. */
 function acquireLock(deployment: Deployment, job: Job): Station {

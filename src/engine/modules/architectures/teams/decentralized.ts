@@ -154,7 +154,10 @@ function* finishPhase(team: Team<Values>, group: Group): Resumable {
   scheduleTurnEnd(team, WHOLE_TEAM, seconds);
 }
 
-/** An untested team that spends its budget moves on at once, and revisits all steps afterwards. */
+/**
+ * A team that repeats until its budget is spent, without tests, accepts each step after one round and
+ * revisits all of them later.
+ */
 const isDebateOver = (team: Team, group: Group, step: number): boolean =>
   !hasAttemptsLeft(team, group, step) || (team.values.spendsBudget && !team.values.hasTests);
 
@@ -169,6 +172,7 @@ function applyConformity(team: Team<Values>, { votes }: Group, members: readonly
     clearVotes(votes, step);
     authors.forEach((agent, i) => {
       const random = host.chance.at(agent);
+      // The offset from i is 1 to length - 1, so a conforming agent never picks itself.
       const source =
         random.uniform() < conformity ? (i + 1 + random.below(authors.length - 1)) % authors.length : i;
       run.results[resultIndex(run, agent, step)] = previous[source];
@@ -235,7 +239,10 @@ function startRound(team: Team<Values>, group: Group): void {
   if (failed.length > 0) startRound(team, group);
 }
 
-/** The member whose stage has been reached chooses first, and so becomes the owner of the next step. */
+/**
+ * The position in `members` of the agent that picks its step first in a round. If sequential steps are
+ * divided into stages, it is the owner of the next step's stage.
+ */
 function firstToChoose(team: Team<Values>, { readyQueue, members }: Group): number {
   if (!team.designValues.dividesChains || readyQueue.length === 0) return 0;
   return Math.max(0, findStageOwner(team, members, readyQueue[0]));

@@ -61,6 +61,7 @@ export const lossOf = ({ handoffModel, handoffLoss, handoffVariation }: RelayVal
 /** Gives the task its own handoff loss from a Beta distribution, once for all its passes. */
 export function drawHandoffLoss({ host, run }: Team, { loss, variation }: RelayLoss): void {
   if (run.pass > 0 || variation === 0 || loss === 0 || loss === 1) return;
+  // Beta(a, b) has the mean `loss`, and `variation` is 1 / (a + b + 1). This is a + b.
   const sum = 1 / variation - 1;
   run.handoffLoss = host.dice.beta(sum * loss, sum * (1 - loss));
 }

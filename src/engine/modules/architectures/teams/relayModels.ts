@@ -62,7 +62,10 @@ export const relayModels: Readonly<Record<RelayModelId, RelayModel>> = {
   },
 };
 
-/** The expected share of items that survive a number of rewrites. */
+/**
+ * The expected share of items that survive a number of rewrites. Fragile items are lost first, so rewrite k +
+ * 1 loses a / (a + b + k) of the survivors, with a and b the parameters of the Beta distribution.
+ */
 export function keptShare({ loss, variation }: RelayLoss, rewrites: number): number {
   let share = 1;
   for (let done = 0; done < rewrites; done++) share *= 1 - loss / (1 + (done * variation) / (1 - variation));

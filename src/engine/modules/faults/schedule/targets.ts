@@ -76,6 +76,7 @@ export function selectTargets(
       );
     }
     case 'named':
+      // Either a list of indices, such as "0, 3", or the name of a role.
       return /^[\d\s,]*$/.test(named)
         ? [...new Set((named.match(/\d+/g) ?? []).map(Number))].filter((agent) => agent < n)
         : agentsInRole(host, named.trim());

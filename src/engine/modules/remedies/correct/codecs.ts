@@ -32,7 +32,8 @@ export function createHammingCodec(isExtended: boolean): Codec {
       }
       return worstOutcome(codewords.values(), (codeword) => {
         const data = decodeHamming(codeword, isExtended);
-        return data < 0 ? 'detected' : data === 0 ? 'corrected' : 'miscorrected';
+        if (data < 0) return 'detected';
+        return data === 0 ? 'corrected' : 'miscorrected';
       });
     },
   };

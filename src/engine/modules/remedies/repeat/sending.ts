@@ -96,8 +96,8 @@ export function onRetransmitTimeout(state: State, host: Host, values: Values): v
   for (let index = 0; index < sent; index++) {
     const message = pending[index];
     // Go-back-N resends the whole window, but only its first message counts as timed out.
-    if (isGoBackN ? index === 0 : hasTimedOut(message)) message.timeouts += 1;
-    else if (!isGoBackN) continue;
+    if (!isGoBackN && !hasTimedOut(message)) continue;
+    if (!isGoBackN || index === 0) message.timeouts += 1;
     if (message.timeouts > values.repeats) return abandonSession(state, key, sender);
     transmit(state, host, values, key, sender, index);
   }

@@ -99,6 +99,7 @@ function* computeOffsets(n: number, sources: Int32Array, targets: Int32Array): R
     for (let e = from; e < to; e++) {
       const a = sources[e];
       const b = targets[e];
+      // `>>> 0` turns a negative index into a large one, so one comparison checks both bounds.
       if (a >>> 0 >= n || b >>> 0 >= n) {
         throw new RangeError(`fromEdges: edge ${e} joins ${a} and ${b}, expected agents from 0 to ${n - 1}`);
       }

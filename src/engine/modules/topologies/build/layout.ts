@@ -9,10 +9,12 @@ const GOLDEN_ANGLE = 2.399963229728653;
 /** Puts the agents from index `first` on a circle, clockwise from the top, and earlier ones in the centre. */
 export function circleLayout(n: number, first = 0): Float32Array {
   const positions = new Float32Array(2 * n).fill(0.5);
+  // A lone agent stays in the centre.
+  if (n === 1) return positions;
   for (let i = first; i < n; i++) {
     const angle = (TWO_PI * (i - first)) / (n - first);
-    positions[2 * i] = n - first === 1 && first === 0 ? 0.5 : 0.5 + 0.5 * sin(angle);
-    positions[2 * i + 1] = n - first === 1 && first === 0 ? 0.5 : 0.5 - 0.5 * cos(angle);
+    positions[2 * i] = 0.5 + 0.5 * sin(angle);
+    positions[2 * i + 1] = 0.5 - 0.5 * cos(angle);
   }
   return positions;
 }
@@ -52,6 +54,7 @@ export function clusterLayout(groups: Int32Array, count: number): Float32Array {
 
 /** Translates and scales positions into the unit square in place, keeping the aspect ratio. */
 export function fitUnitSquare(positions: Float32Array): Float32Array {
+  // Indexed by axis. Even entries of `positions` are x and odd ones y, so the axis of entry i is i & 1.
   const low = [Infinity, Infinity];
   const high = [-Infinity, -Infinity];
   for (let i = 0; i < positions.length; i++) {

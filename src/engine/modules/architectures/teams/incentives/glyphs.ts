@@ -7,7 +7,7 @@ const formatAmount = (amount: number): string => amount.toFixed(2).replace('-', 
 const isAnySelfish = (_state: unknown, { traits }: Host): boolean =>
   traits.selfishness.some((weight) => weight > 0);
 
-/** Its reckoning stands for that of the others. */
+/** The first agent that has tried every effort level, or -1. Only it gets a caption, as an example for all. */
 function findFirstLearned(effort: EffortLearner, { n }: Host): number {
   for (let agent = 0; agent < n; agent++) if (hasLearned(effort, agent)) return agent;
   return -1;

@@ -4,6 +4,11 @@ import { type EffortLearner, hasLearned, weighFullEffort } from './effort.ts';
 
 const MAX_DISCS = 6;
 
+function describeComparison(gain: number, cost: number): string {
+  if (gain > cost) return 'more than';
+  return gain < cost ? 'less than' : 'what';
+}
+
 /** What hard work pays and costs, above each worker's recent effort. Empty if nobody is selfish. */
 export function effortScenes(
   effort: EffortLearner,
@@ -19,7 +24,7 @@ export function effortScenes(
   const meanOf = (side: 'gain' | 'cost'): number =>
     Math.round((100 * estimates.reduce((sum, one) => sum + one[side], 0)) / estimates.length) / 100;
   const [gain, cost] = [meanOf('gain'), meanOf('cost')];
-  const verdict = gain > cost ? 'more than' : gain < cost ? 'less than' : 'what';
+  const verdict = describeComparison(gain, cost);
   return [
     {
       kind: 'bars',

@@ -44,12 +44,12 @@ export function finishDebate(
   const answers = agents.map((agent) => ({ agent, result: run.results[resultIndex(run, agent, step)] }));
   const correct = answers.filter(({ result }) => result === RIGHT);
   const wrong = answers.filter(({ result }) => result !== RIGHT && result !== OPEN && result !== NO_ANSWER);
-  const pull = designValues.persuasion * correct.length;
-  if (pull + wrong.length === 0) return;
+  const correctWeight = designValues.persuasion * correct.length;
+  if (correctWeight + wrong.length === 0) return;
   clearVotes(votes, step);
   for (const { agent, result: previous } of answers) {
-    // The module's own stream, so that the first answers are those of a plain vote with the same seed.
-    const side = host.dice.uniform() * (pull + wrong.length) < pull ? correct : wrong;
+    // `host.dice` leaves the agents' random streams alone, so their first answers match a plain vote's.
+    const side = host.dice.uniform() * (correctWeight + wrong.length) < correctWeight ? correct : wrong;
     const source = side[host.dice.below(side.length)];
     const result = reportedResult(team, agent, step, source.result);
     run.results[resultIndex(run, agent, step)] = result;

@@ -49,6 +49,10 @@ export const sampling = defineTeam<typeof params>(
   },
 );
 
+/**
+ * Finishes an agent's attempt and sends its answer to the collector. The strong model's answer replaces all
+ * earlier votes.
+ */
 function handIn(team: Team<Values>, group: Group, agent: number): void {
   const { host, values, run } = team;
   const step = run.currentStep[agent];
@@ -77,6 +81,7 @@ function startTurns(team: Team<Values>, group: Group, agents: readonly number[],
   for (const agent of asked) scheduleTurnEnd(team, agent, startAttempt(team, group, agent, step));
   if (asked.length > 0) return true;
   const [most] = topCounts(group.votes, step);
+  // A step is disputed if at most two thirds of its answers agree.
   const isDisputed = agents.length > 1 && 3 * most <= 2 * group.attemptsStarted[step];
   if (team.designValues.strategy !== 'debate' || !isDisputed) return false;
   scheduleTurnEnd(team, WHOLE_TEAM, startDebate(team, group, agents, step));
@@ -96,7 +101,9 @@ function chooseAgents(team: Team<Values>, group: Group, agents: readonly number[
   }
   const cheap = waiting.filter((agent) => agent !== run.strongAgent);
   if (answers === 0 && cheap.length > 0) return cheap;
-  if ((answers > 0 && most === answers) || !waiting.includes(run.strongAgent)) return [];
+  // Only a cascade has a strong agent, so the other strategies end here.
+  const isUnanimous = answers > 0 && most === answers;
+  if (isUnanimous || !waiting.includes(run.strongAgent)) return [];
   host.log?.followed(run.strongAgent, RULES.escalate);
   return [run.strongAgent];
 }

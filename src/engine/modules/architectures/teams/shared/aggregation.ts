@@ -30,15 +30,14 @@ export function startAggregation(team: Team): void {
   const missing = steps.findIndex(({ needs }, step) => !isCovered(step) && needs.every(isCovered));
   const seconds = turnsToSeconds(team, aggregator, 1);
   const tokens = turnTokens(team, run.contextSize[aggregator]);
-  if (
-    missing >= 0 &&
+  const canAttempt = (step: number): boolean =>
     canAfford(
       team,
       merged,
-      attemptTokens(team, aggregator, missing),
-      turnsToSeconds(team, aggregator, steps[missing].work),
-    )
-  )
+      attemptTokens(team, aggregator, step),
+      turnsToSeconds(team, aggregator, steps[step].work),
+    );
+  if (missing >= 0 && canAttempt(missing))
     scheduleTurnEnd(team, aggregator, startAttempt(team, merged, aggregator, missing));
   else if (canAfford(team, merged, tokens, seconds)) {
     merged.spent += tokens;
@@ -107,6 +106,9 @@ function concatenateAnswers({ host, values, run }: Team, groups: readonly Group[
   return joined;
 }
 
+/**
+ * Whether any result for the step has passed its tests. `first` and `next` form a linked list of its results.
+ */
 function hasPassedTests({ first, next, passed }: Votes, step: number): boolean {
   for (let i = first[step]; i >= 0; i = next[i]) if (passed[i] > 0) return true;
   return false;

@@ -110,6 +110,7 @@ export function reportedResult(team: Team, agent: number, step: number, result: 
   const { host, run } = team;
   if (!decidesToLie(host, agent)) return result;
   const coalition = host.traits.collusion[agent];
+  // A coalition's error is negative, so that it matches no honest result, and is fixed for each step.
   return coalition > 0 ? -1 - (coalition * run.task.steps.length + step) : createUniqueError(team);
 }
 

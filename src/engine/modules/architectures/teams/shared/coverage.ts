@@ -30,6 +30,7 @@ export function planSubtasks(team: Team, group: Group, readers: readonly number[
     const draw = common?.overlook ?? host.dice.uniform();
     // No reader's probability exceeds `overlook`.
     if (draw >= values.overlook) continue;
+    // With a common draw, the best reader decides. Otherwise the readers overlook independently.
     let missedByAll = 1;
     for (let i = 0; i < readers.length && draw < missedByAll; i++) {
       const skill = agentSkill(host.traits, readers[i], steps[step].skill);

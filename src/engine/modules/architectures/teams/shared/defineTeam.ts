@@ -58,7 +58,8 @@ export interface TeamState {
   history: History;
 }
 
-const PEER_CHECK = 3;
+/** The categories of `activityChannel`. */
+const [IDLE, ON_STEP, PLANNING_OR_REVIEWING, PEER_CHECK] = [0, 1, 2, 3];
 
 const activityChannel = <V>(isPeerCheck?: PeerCheckTest<V>): Channel<TeamState, V> => ({
   id: 'doing',
@@ -67,9 +68,10 @@ const activityChannel = <V>(isPeerCheck?: PeerCheckTest<V>): Channel<TeamState, 
   colours: isPeerCheck ? ['grey', 'blue', 'ink', 'cyan'] : ['grey', 'blue', 'ink'],
   read: ({ run }, host, values) =>
     perAgent(host, (agent) => {
-      if (run === null) return 0;
+      if (run === null) return IDLE;
       if (isPeerCheck?.(run, values, agent)) return PEER_CHECK;
-      return run.currentStep[agent] >= 0 ? 1 : 2 * run.busy[agent];
+      if (run.currentStep[agent] >= 0) return ON_STEP;
+      return run.busy[agent] ? PLANNING_OR_REVIEWING : IDLE;
     }),
 });
 
@@ -218,6 +220,7 @@ export function defineTeam<P extends Params>(
       if (agent >= 0) run.busy[agent] = 0;
       if (!run.isAggregating) {
         const remainder = activeDesign(run).onTurnEnd(team, agent);
+        // A design may return unfinished work as a generator, after which the team advances.
         if (isResumable(remainder)) return followedBy(remainder, advance.bind(null, state, host, values));
       } else if (run.currentStep[agent] >= 0) finishAttempt(team, run.groups[0], agent);
       return advance(state, host, values);

@@ -7,7 +7,7 @@ const network = { id: 'constant', meanSeconds: 0.4 };
 const population = { id: 'alike', skill: 0.9 };
 /** The next task starts when the last one is done, so the team is never idle. */
 const tasks = { id: 'tasks', arrivals: 'one', steps: 8, parallelShare: 1 };
-/** Without tests, it is the design that finds errors. */
+/** Tests are off, so that the design's own reviews and votes must find the errors. */
 const untested = { budget: 1000, tests: false };
 
 /** The stage has a pace of its own, so the run can go fast enough for its score to settle. */

@@ -1,4 +1,6 @@
-/** Follows a failed task's trail back from its first failed step. */
+// Explains why a task failed, for its replay. The trail is the record of all attempts and reviews (trail.ts).
+// From the first failed step, this finds where the error was made, who passed it on and which checks missed it.
+// An agent or source of -1 means none.
 import type { Cause, CauseKind } from '../../../../contract/causes.ts';
 import type { ReplayAttempt, ReplayEvent } from '../../../../contract/replay.ts';
 import { CONTAMINATED, OVERLOOKED } from '../../../../contract/results.ts';
@@ -25,7 +27,10 @@ const firstPerAgent = <T extends ReplayEvent>(events: readonly T[]): T[] => {
   return events.filter(({ agent }) => !seen.has(agent) && seen.add(agent));
 };
 
-/** The index of the attempt from which a submitted error stems, or -1. A rejected attempt counts last. */
+/**
+ * The index of the attempt that first made a submitted error, or -1. An attempt that was rejected is chosen
+ * only if all candidates were.
+ */
 function findOrigin({ attempts, reviews }: Trail, error: number): number {
   const candidates = [...attempts.keys()].filter(
     (i) => attempts[i].result === error && attempts[i].cause !== 'passedOn' && attempts[i].cause !== 'copied',

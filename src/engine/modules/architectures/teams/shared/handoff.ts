@@ -26,6 +26,7 @@ export function findStageOwner({ run }: Team, workers: readonly number[], step: 
   const position = workers.indexOf(run.owners[previous]);
   if (position < 0) return -1;
   const stages = Math.min(workers.length, steps.length);
+  // Step s is in stage ⌊s × stages / steps⌋. Count the stage boundaries between the two steps.
   const boundaries =
     Math.floor((step * stages) / steps.length) - Math.floor((previous * stages) / steps.length);
   return (position + boundaries) % workers.length;

@@ -1,4 +1,5 @@
-/** Attempts at a step that gives the odds of each LLM, in place of a difficulty to compare with skill. */
+// Attempts at a step with `models`. Such a step states the success probability of a cheap and a strong LLM, so
+// the agent's skill and the step's difficulty are not used.
 import type { AttemptOdds, StepModels } from '../../../../contract/task.ts';
 import { RIGHT, WRONG } from '../../../../contract/work.ts';
 import { errorDiversity } from '../../../tasks/attemptCurves.ts';
@@ -7,6 +8,10 @@ import type { ModelAttempts, Team } from './state.ts';
 /** The result of an attempt that failed without giving an answer. It casts no vote. */
 export const NO_ANSWER = WRONG;
 
+/**
+ * The probabilities and the price of the model that an agent uses. In a mixed team, odd agents have the
+ * strong one.
+ */
 export function oddsOf({ run }: Team, models: StepModels, agent: number): AttemptOdds {
   if (run.strongAgent >= 0) return agent === run.strongAgent ? models.strong : models.cheap;
   if (models.use === 'mixed') return agent % 2 === 1 ? models.strong : models.cheap;
@@ -40,6 +45,7 @@ export function drawModelResult(
   }
   if (random.uniform() < noAnswer) return NO_ANSWER;
   const { wrongAnswers } = made;
+  // A Chinese restaurant process: each earlier wrong answer has weight 1, and a new one `errorDiversity`.
   const position = Math.floor(random.uniform() * (wrongAnswers.length + errorDiversity(sameError)));
   const answer = position < wrongAnswers.length ? wrongAnswers[position] : createError(team);
   wrongAnswers.push(answer);

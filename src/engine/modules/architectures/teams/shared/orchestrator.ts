@@ -97,10 +97,12 @@ export function createOrchestratedDesign<V extends OrchestratorValues>(
     for (const agent of path) logCommunication(team, agent, agent === worker ? sentAt : host.now, host.now);
     for (let i = 1; i < path.length - 1; i++) host.log?.followed(path[i], RULES.relay);
     host.log?.followed(run.orchestrator, RULES.check);
+    // All the results of a vote together count as one attempt.
+    const attemptsUsed = group.attemptsStarted[step] - votesPerStep(team) + 1;
     if (group.attemptsStarted[step] < votesPerStep(team)) group.readyQueue.push(step);
-    else if (hasPassed || group.attemptsStarted[step] - votesPerStep(team) + 1 >= values.maxAttempts)
-      acceptStep(team, group, step);
+    else if (hasPassed || attemptsUsed >= values.maxAttempts) acceptStep(team, group, step);
     else if (values.hasTests) group.readyQueue.push(step);
+    // An entry packs the author and the step as author × steps + step.
     else run.reviewQueue.push(worker * run.task.steps.length + step);
   };
 
@@ -234,8 +236,10 @@ export function createOrchestratedDesign<V extends OrchestratorValues>(
       if (reviewedStep >= 0) acceptStep(team, group, reviewedStep);
       team.run.reviewing[agent] = -1;
     },
-    agentName: (agent) =>
-      agent === 0 ? 'Orchestrator' : organization.managersOf ? undefined : `Worker ${agent}`,
+    agentName(agent) {
+      if (agent === 0) return 'Orchestrator';
+      return organization.managersOf ? undefined : `Worker ${agent}`;
+    },
   };
 }
 

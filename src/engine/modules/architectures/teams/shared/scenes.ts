@@ -91,5 +91,9 @@ function votesScene({ ballots }: History, host: Host, nameAgent: NameAgent): Mat
   };
 }
 
+/**
+ * The grid of the team's latest votes, with a row per agent and a column per vote. Empty until there has been
+ * one.
+ */
 export const teamScenes = (history: History, host: Host, nameAgent: NameAgent): MatrixScene[] =>
   history.ballots.length > 0 ? [votesScene(history, host, nameAgent)] : [];

@@ -9,6 +9,8 @@ export type StepRole = 'parallel' | 'sequential' | 'other';
 
 /** Classifies the steps of a task by their place in its dependency graph. */
 export function classifySteps(steps: readonly Pick<Step, 'needs'>[]): StepRole[] {
+  // A step's depth is its longest chain of dependencies, and `widths` counts the steps at each depth. A step is
+  // continued if it is the only input of a later one.
   const depths: number[] = [];
   const widths = new Array<number>(steps.length).fill(0);
   const isContinued = new Array<boolean>(steps.length).fill(false);

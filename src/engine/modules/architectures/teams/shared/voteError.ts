@@ -1,10 +1,21 @@
 import { exp, lgamma, log, sqrt } from '../../../../math/index.ts';
 
-/** The sum has n² terms, and the error of a larger vote is negligible or its correlated part. */
+/** Larger votes give NaN, because the sum has about n² terms. */
 const MAX_VOTERS = 200;
 
 /** ln(pᵏ / k!), one factor of a multinomial probability. */
 const logTerm = (p: number, k: number): number => (k === 0 ? 0 : k * log(p) - lgamma(k + 1));
+
+/**
+ * The probability that the right answer wins with `right` of n votes, if the typical error has `same` votes and
+ * every other answer is unique. Each of the tied answers is equally likely to be the earliest.
+ */
+function winProbability(n: number, right: number, same: number): number {
+  if (right === 0 || right < same) return 0;
+  const areAllDistinct = right === 1;
+  if (areAllDistinct) return 1 / n;
+  return right === same ? 1 / 2 : 1;
+}
 
 /**
  * The probability that the most common of `n` independent answers is wrong, if each is right with probability `p`
@@ -12,14 +23,14 @@ const logTerm = (p: number, k: number): number => (k === 0 ? 0 : k * log(p) - lg
  */
 export function voteError(n: number, p: number, sameError: number): number {
   if (n > MAX_VOTERS) return Number.NaN;
+  // An answer is right, the step's typical error, or an error that nobody else makes.
   const typical = (1 - p) * sqrt(sameError);
   const unique = 1 - p - typical;
   let error = 0;
   for (let right = 0; right <= n; right++)
     for (let same = 0; right + same <= n; same++) {
       const others = n - right - same;
-      const tied = right === 1 && same <= 1 ? n : right === same ? 2 : 1;
-      const wins = right === 0 || right < same ? 0 : 1 / tied;
+      const wins = winProbability(n, right, same);
       if (wins < 1)
         error +=
           (1 - wins) *

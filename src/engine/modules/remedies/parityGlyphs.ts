@@ -1,0 +1,81 @@
+// Shows the fragments that each agent has of its latest erasure-coded message. No agent reads this.
+
+import { type Glyph, MAX_CAPTIONED_AGENTS } from '../../contract/explanation.ts';
+import type { Host } from '../../contract/host.ts';
+
+/** An agent's fragments stay in the picture until others get fragments this many mean latencies later. */
+const SHOWN_LATENCIES = 8;
+
+export interface LatestFragments {
+  /** The message for which each agent last kept a fragment, its k, and when that was. */
+  latestMessage: Float64Array;
+  latestNeeded: Uint8Array;
+  latestAt: Float64Array;
+  lastArrivalAt: number;
+}
+
+/** What the glyphs read of the mitigation's state. */
+interface State extends LatestFragments {
+  received: Map<number, { fragments: number[] }>;
+}
+
+export const createLatestFragments = (n: number): LatestFragments => ({
+  latestMessage: new Float64Array(n).fill(-1),
+  latestNeeded: new Uint8Array(n),
+  latestAt: new Float64Array(n),
+  lastArrivalAt: 0,
+});
+
+/** Call it when agent `to` keeps a fragment. */
+export function recordFragment(
+  state: LatestFragments,
+  host: Host,
+  to: number,
+  messageId: number,
+  needed: number,
+): void {
+  state.latestMessage[to] = messageId;
+  state.latestNeeded[to] = needed;
+  state.latestAt[to] = host.now;
+  state.lastArrivalAt = host.now;
+}
+
+/** The fragments that an agent has kept of its latest message, while that is recent. */
+function countFragments(
+  state: State,
+  host: Host,
+  agent: number,
+): [data: number, parity: number, missing: number] | undefined {
+  const { received, latestMessage, latestNeeded, latestAt, lastArrivalAt } = state;
+  const fragments = received.get(latestMessage[agent])?.fragments;
+  if (!fragments || lastArrivalAt - latestAt[agent] > SHOWN_LATENCIES * host.expectedLatencySeconds)
+    return undefined;
+  const needed = latestNeeded[agent];
+  const data = fragments.filter((index) => index < needed).length;
+  return [data, fragments.length - data, Math.max(0, needed - fragments.length)];
+}
+
+export const createGlyphs = <Code>(
+  decoderOf: (code: Code) => (fragments: readonly number[], needed: number) => boolean,
+): Glyph<State, { code: Code }>[] => [
+  {
+    kind: 'pie',
+    label: 'Fragments received',
+    isCounted: true,
+    parts: () => ['Data', 'Parity', 'Missing'],
+    colours: ['blue', 'cyan', 'grey'],
+    read: (state, host, _values, agent) => countFragments(state, host, agent),
+  },
+  {
+    kind: 'caption',
+    label: 'Decoding',
+    // Another module's captions matter more, and only an enlarged pie needs this one.
+    applies: (_state, { n }) => n > MAX_CAPTIONED_AGENTS,
+    read(state, host, { code }, agent) {
+      const [data = 0, parity = 0] = countFragments(state, host, agent) ?? [];
+      const fragments = state.received.get(state.latestMessage[agent])?.fragments ?? [];
+      const isRebuilt = parity > 0 && decoderOf(code)(fragments, state.latestNeeded[agent]);
+      return isRebuilt ? `Rebuilt from ${data} data + ${parity} parity` : undefined;
+    },
+  },
+];
