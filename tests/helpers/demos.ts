@@ -19,7 +19,7 @@ import { atOnce } from '../../src/engine/contract/resumable.ts';
 import { describe } from '../../src/engine/describe.ts';
 import { Recorder } from '../../src/engine/kernel/recording/recorder.ts';
 import { DEFAULT_WORK_LIMIT, partsOf } from '../../src/engine/open.ts';
-import { readScenes } from '../../src/engine/session/inspect.ts';
+import { readScenes } from '../../src/engine/session/scenes.ts';
 import { chooseDemo } from '../../src/worker/playground/chooseDemo.ts';
 import { trialRun } from '../../src/worker/playground/trialRun.ts';
 

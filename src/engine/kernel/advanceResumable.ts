@@ -21,46 +21,50 @@ export function* advanceResumable(
   isLate?: () => boolean,
   check: StopCheck = 'message',
 ): Resumable<boolean> {
-  const last = world.handled + maxWork;
-  world.eventWorkLimit = last + world.options.maxWorkPerEvent;
+  const workLimit = world.handled + maxWork;
+  world.eventWorkLimit = workLimit + world.options.maxWorkPerEvent;
   if (!world.startup.isOver && !(yield* runAndFlush(world, world.startup.advanceResumable(maxWork))))
     return false;
   const { queue } = world;
   const { outbox } = world.wire;
   const interval = world.n < MANY_AGENTS ? CLOCK_INTERVAL : LARGE_CLOCK_INTERVAL;
   let checkAt = world.handled + interval;
-  /** The rest of a hook that yielded, and whether a yield is due between events. */
-  const paused: { within: Resumable | null; after: boolean } = { within: null, after: false };
+  /** Why `world.advance` returned early: a hook yielded, or a yield is due between two events. */
+  const paused: { restOfHook: Resumable | null; isBetweenEvents: boolean } = {
+    restOfHook: null,
+    isBetweenEvents: false,
+  };
   const onPause = (rest: Resumable): void => {
-    paused.within = rest;
+    paused.restOfHook = rest;
   };
   const isYieldDue = (): boolean => {
     checkAt = world.handled + interval;
     outbox.deferFrom = world.handled + HOPS_PER_YIELD;
-    paused.after = queue.needsNextBucket || queue.isNearlyFull || (isLate?.() ?? false);
-    return paused.after;
+    paused.isBetweenEvents = queue.needsNextBucket || queue.isNearlyFull || (isLate?.() ?? false);
+    return paused.isBetweenEvents;
   };
   const stopsExactly = check !== 'chunk';
   const shouldReturn = (): boolean => {
     // `stop` must not see a half-finished event.
-    if (paused.within !== null) return true;
+    if (paused.restOfHook !== null) return true;
     if (world.handled < checkAt && !world.isIdle && !queue.needsNextBucket) return stopsExactly && stop();
     return outbox.held.length > 0 || stop() || isYieldDue();
   };
   for (;;) {
+    // Slow work on the queue is done here, where it can yield. `advance` would do it all at once.
     if (queue.isNearlyFull) yield* queue.expand();
     if (queue.needsNextBucket) yield* queue.nextBucket();
     world.onPause = onPause;
     outbox.deferFrom = world.handled + HOPS_PER_YIELD;
-    const hasArrived = world.advance(until, last - world.handled, shouldReturn, check);
+    const hasArrived = world.advance(until, workLimit - world.handled, shouldReturn, check);
     world.onPause = atOnce;
     outbox.deferFrom = Infinity;
-    if (paused.within || outbox.held.length > 0) {
-      yield* paused.within ? runAndFlush(world, paused.within) : world.wire.flush();
+    if (paused.restOfHook || outbox.held.length > 0) {
+      yield* paused.restOfHook ? runAndFlush(world, paused.restOfHook) : world.wire.flush();
       if (stop()) return true;
-    } else if (!paused.after) return hasArrived;
-    paused.within = null;
-    paused.after = false;
+    } else if (!paused.isBetweenEvents) return hasArrived;
+    paused.restOfHook = null;
+    paused.isBetweenEvents = false;
     yield;
   }
 }

@@ -64,7 +64,10 @@ export class Startup {
     const { handled } = world;
     for (let agent = first; agent < world.n; agent++) {
       module.start?.(state, host, values, agent);
-      if (handled >= --this.limit || world.handled !== handled || isPauseDue(agent, 32)) return agent + 1;
+      // Starting an agent costs one unit of work.
+      this.limit -= 1;
+      const hasSent = world.handled !== handled;
+      if (handled >= this.limit || hasSent || isPauseDue(agent, 32)) return agent + 1;
     }
     return world.n;
   }

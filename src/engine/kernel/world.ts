@@ -14,7 +14,18 @@ import { atOnce, type Resumable } from '../contract/resumable.ts';
 import { ItemTable } from './host/itemTable.ts';
 import { Layer } from './host/layer.ts';
 import { finishHook, deliverMessage } from './transport/deliver.ts';
-import { COMMAND, BATCH, kindOf, layerOf, LOST, MESSAGE, ROUND, SAMPLE, TIMER } from './queue/events.ts';
+import {
+  COMMAND,
+  BATCH,
+  kindOf,
+  layerOf,
+  LOST,
+  MESSAGE,
+  ROUND,
+  SAMPLE,
+  TIMER,
+  TYPE_MASK,
+} from './queue/events.ts';
 import { createHost } from './host/mitigatedHost.ts';
 import { addNote } from './recording/notes.ts';
 import { Noise } from './transport/noise.ts';
@@ -49,6 +60,7 @@ export class World implements WorldContext {
   now = NaN;
   /** Events handled so far, excluding cancelled timers and metric samples. */
   events = 0;
+  /** Units of work done so far: see `CoreState`. */
   handled = 0;
   eventWorkLimit = Infinity;
   sentAt = NaN;
@@ -174,15 +186,15 @@ export class World implements WorldContext {
     stop?: () => boolean,
     check: StopCheck = stop ? 'message' : 'chunk',
   ): boolean {
-    const last = this.handled + maxWork;
-    this.eventWorkLimit = last + this.options.maxWorkPerEvent;
+    const workLimit = this.handled + maxWork;
+    this.eventWorkLimit = workLimit + this.options.maxWorkPerEvent;
     if (!this.startup.advance(maxWork)) return false;
     this.wire.buffer.isHolding = true;
     // An exact stop condition must see every event.
     this.skipLimit.time = check === 'chunk' ? until : -Infinity;
-    this.skipLimit.work = last;
+    this.skipLimit.work = workLimit;
     try {
-      return this.handleEvents(until, last, stop, check);
+      return this.handleEvents(until, workLimit, stop, check);
     } finally {
       this.wire.buffer.isHolding = false;
       this.wire.buffer.flush();
@@ -191,19 +203,19 @@ export class World implements WorldContext {
 
   private handleEvents(
     until: number,
-    last: number,
+    workLimit: number,
     stop: (() => boolean) | undefined,
     check: StopCheck,
   ): boolean {
     const { queue, event } = this;
     const { buffer } = this.wire;
     while (this.verdict === null) {
-      if (this.handled >= last) return !queue.hasDue(until) && this.restUntil(until);
-      if (!queue.takeDue(until, event)) return this.restUntil(until);
-      const type = event.meta & 7;
+      if (this.handled >= workLimit) return !queue.hasDue(until) && this.idleUntil(until);
+      if (!queue.takeDue(until, event)) return this.idleUntil(until);
+      const type = event.meta & TYPE_MASK;
       if (type === MESSAGE || type === LOST) deliverMessage(this, event);
       else if (type === TIMER) this.handleTimer(event);
-      else if (type === BATCH) deliverFromBatch(this, queue.peek(), last - this.handled, check);
+      else if (type === BATCH) deliverFromBatch(this, queue.peek(), workLimit - this.handled, check);
       else this.handleScheduled(event);
       if (buffer.count > 0) buffer.flush();
       if (stop === undefined) continue;
@@ -214,7 +226,8 @@ export class World implements WorldContext {
     return false;
   }
 
-  private restUntil(time: number): true {
+  /** Moves the clock forward to `time`, when no event is due before it. */
+  private idleUntil(time: number): true {
     if (time > this.now && time < Infinity) this.now = time;
     return true;
   }
@@ -252,7 +265,7 @@ export class World implements WorldContext {
   /** Handles a round, a metric sample or a command. */
   private handleScheduled(event: Message): void {
     const { queue } = this;
-    const type = event.meta & 7;
+    const type = event.meta & TYPE_MASK;
     this.now = event.time;
     this.handled += type === COMMAND ? 1 : this.n;
     if (type === SAMPLE) {
@@ -282,7 +295,7 @@ export class World implements WorldContext {
     this.alive[agent] = 0;
     this.outages.recordCrash(this.now);
     this.options.log?.aliveChanged(agent, false);
-    for (const layer of this.layers) layer.silence(agent);
+    for (const layer of this.layers) layer.cancelTimers(agent);
     for (const { module, state, host, values } of this.layers) module.crash?.(state, host, values, agent);
     this.note('crash', `Agent ${agent} crashed.`, agent, 'bad');
   }

@@ -1,9 +1,11 @@
 import { scaleByPowerOfTwo } from './bits.ts';
 
+/** ln2 = LN2_HIGH + LN2_LOW. The first has few enough bits for its product with an exponent to be exact. */
 const LN2_HIGH = 6.9314718036912381649e-1;
 const LN2_LOW = 1.90821492927058770002e-10;
 const INVERSE_LN2 = 1.442695040888963387;
 
+/** Coefficients of a polynomial in r² that approximates r·(e^r + 1)/(e^r - 1) - 2. */
 const P1 = 1.66666666666666019037e-1;
 const P2 = -2.77777777770155933842e-3;
 const P3 = 6.61375632143793436117e-5;

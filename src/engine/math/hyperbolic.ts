@@ -1,12 +1,14 @@
 import { powerOfTwo } from './bits.ts';
 import { exp } from './exponential.ts';
 
+/** ln2 = LN2_HIGH + LN2_LOW. The first has few enough bits for its product with an exponent to be exact. */
 const LN2_HIGH = 6.9314718036912381649e-1;
 const LN2_LOW = 1.90821492927058770002e-10;
 const INVERSE_LN2 = 1.442695040888963387;
 const HALF_LN2 = 0.34657359027997264;
 const EXP_OVERFLOW = 7.09782712893383973096e2;
 
+/** Coefficients of the polynomial R1 in fdlibm’s s_expm1.c. */
 const Q1 = -3.33333333333331316428e-2;
 const Q2 = 1.58730158725481460165e-3;
 const Q3 = -7.93650757867487942473e-5;

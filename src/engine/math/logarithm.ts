@@ -1,11 +1,13 @@
 import { HIGH_WORD_INDEX, highWord, powerOfTwo } from './bits.ts';
 
+/** ln2 = LN2_HIGH + LN2_LOW. The first has few enough bits for its product with an exponent to be exact. */
 const LN2_HIGH = 6.9314718036912381649e-1;
 const LN2_LOW = 1.90821492927058770002e-10;
 /** 1/ln2, split into its first 24 bits and the remainder. */
 const LOG2E_HIGH = 1.44269502162933349609;
 const LOG2E_LOW = 1.92596299112661746887e-8;
 
+/** Coefficients of `logPolynomial`. */
 const L1 = 6.66666666666673513e-1;
 const L2 = 3.999999999940941908e-1;
 const L3 = 2.857142874366239149e-1;

@@ -7,7 +7,9 @@ const INVERSE_ROOT_TWO_LOW = -2.799544089368686887895e-9;
 
 /** The standard normal CDF Φ(x), with full relative precision in the left tail. Error below 2.5 ulp. */
 export function normalCdf(x: number): number {
-  if (!(Math.abs(x) < 39)) return x > 0 ? 1 : x < 0 ? 0 : NaN;
+  if (x !== x) return NaN;
+  // This far out, the result rounds to 0 or 1.
+  if (Math.abs(x) >= 39) return x > 0 ? 1 : 0;
   // -x/√2 = t - correction, in extended precision.
   const high = Math.fround(x);
   const low = x - high;
@@ -17,7 +19,8 @@ export function normalCdf(x: number): number {
   return 0.5 * erfcOfSum(t, -correction);
 }
 
-// Coefficients of the three rational approximations in AS 241.
+// Coefficients of the three rational approximations in AS 241: A/B for the centre, C/D for the tails and
+// E/F for the far tails.
 const A0 = 3.387132872796366608;
 const A1 = 1.3314166789178437745e2;
 const A2 = 1.9715909503065514427e3;
@@ -82,7 +85,8 @@ export function quantileFromCenter(q: number, tail: number): number {
     const numerator = A0 + r * (A1 + r * (A2 + r * (A3 + r * (A4 + r * (A5 + r * (A6 + r * A7))))));
     return (q * numerator) / (1 + r * (B1 + r * (B2 + r * (B3 + r * (B4 + r * (B5 + r * (B6 + r * B7)))))));
   }
-  if (!(tail > 0)) return tail === 0 ? (q < 0 ? -Infinity : Infinity) : NaN;
+  if (tail === 0) return q < 0 ? -Infinity : Infinity;
+  if (!(tail > 0)) return NaN;
   const tailRoot = Math.sqrt(-log(tail));
   let x: number;
   if (tailRoot <= 5) {

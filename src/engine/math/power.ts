@@ -6,6 +6,7 @@ const BELOW_ROOT_THREE = 0xbb67a;
 const LOG2_OF_THREE_HALVES_HIGH = 5.84962487220764160156e-1;
 const LOG2_OF_THREE_HALVES_LOW = 1.35003920212974897128e-8;
 
+/** Coefficients of the polynomial for the logarithm in `pow`. */
 const L1 = 5.99999999999994648725e-1;
 const L2 = 4.28571428578550184252e-1;
 const L3 = 3.33333329818377432918e-1;
@@ -13,12 +14,14 @@ const L4 = 2.72728123808534006489e-1;
 const L5 = 2.30660745775561754067e-1;
 const L6 = 2.06975017800338417784e-1;
 
+/** Coefficients of the polynomial for the exponential in `exp2OfSum`. */
 const P1 = 1.66666666666666019037e-1;
 const P2 = -2.77777777770155933842e-3;
 const P3 = 6.61375632143793436117e-5;
 const P4 = -1.6533902205465251539e-6;
 const P5 = 4.13813679705723846039e-8;
 
+/** ln2, followed by its leading bits and the remainder. */
 const LN2 = 6.93147180559945286227e-1;
 const LN2_HIGH = 6.93147182464599609375e-1;
 const LN2_LOW = -1.90465429995776804525e-9;
@@ -43,6 +46,7 @@ const SMALLEST_NORMAL = 2.2250738585072014e-308;
  * it computes y·log2(x) as the sum of two doubles, and then raises 2 to that power.
  */
 export function pow(x: number, y: number): number {
+  // Step 1: special cases.
   if (y === 0) return 1;
   if (x !== x || y !== y) return NaN;
   if (y === 1) return x;
@@ -61,10 +65,11 @@ export function pow(x: number, y: number): number {
   if (isNegative && !isInteger) return NaN;
   if (absX === 1) return sign;
 
-  // log2|x| = logHigh + logLow
+  // Step 2: log2|x| = logHigh + logLow.
   let logHigh: number;
   let logLow: number;
   if (absY > TWO_31) {
+    // With so large a y, the result overflows or underflows unless |x| is very close to 1.
     const high = highWord(absX);
     if (absY > TWO_64 || high < 0x3fefffff || high > 0x3ff00000) {
       if (absX < 1 !== y < 0) return sign * 0;
@@ -78,6 +83,7 @@ export function pow(x: number, y: number): number {
     logHigh = Math.fround(u + v);
     logLow = v - (logHigh - u);
   } else {
+    // |x| = 2^k·a, where a is close to `center`, which is 1 or 3/2.
     let k = -1023;
     let normal = absX;
     if (absX < SMALLEST_NORMAL) {
@@ -128,7 +134,7 @@ export function pow(x: number, y: number): number {
     logLow = zLow - (logHigh - k - centerLogHigh - zHigh);
   }
 
-  // y·(logHigh + logLow), with y split so that yHigh·logHigh is exact.
+  // Step 3: 2 to the power of y·(logHigh + logLow), with y split so that yHigh·logHigh is exact.
   const yHigh = Math.fround(y);
   const low = (y - yHigh) * logHigh + y * logLow;
   const high = yHigh * logHigh;

@@ -2,6 +2,7 @@ import { reduceAngle, reduced } from './reduction.ts';
 
 const QUARTER_PI = 7.85398163397448278999e-1;
 
+/** Coefficients of x³, x⁵, … x¹³ in the approximation of the sine. */
 const S1 = -1.66666666666666324348e-1;
 const S2 = 8.33333333332248946124e-3;
 const S3 = -1.98412698298579493134e-4;
@@ -9,6 +10,7 @@ const S4 = 2.75573137070700676789e-6;
 const S5 = -2.50507602534068634195e-8;
 const S6 = 1.58969099521155010221e-10;
 
+/** Coefficients of x⁴, x⁶, … x¹⁴ in the approximation of the cosine. */
 const C1 = 4.16666666666666019037e-2;
 const C2 = -1.38888888888741095749e-3;
 const C3 = 2.48015872894767294178e-5;

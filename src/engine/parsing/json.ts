@@ -2,6 +2,7 @@ import { forEachLine, CHARACTERS_PER_YIELD } from './lines.ts';
 import type { Resumable } from '../contract/resumable.ts';
 
 const WHITESPACE = /[ \t\n\r]*/y;
+/** Any characters except control characters, the double quote and the backslash. */
 const UNESCAPED = /[ !#-[\]-\uffff]*/y;
 const ESCAPE = /\\(?:["\\/bfnrt]|u[0-9a-fA-F]{4})/y;
 const NUMBER = /-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?/y;
@@ -52,7 +53,7 @@ class JsonScanner {
       !(this.consume('"') && this.consumeString() && this.consume(':'))
     )
       return 'a name in double quotes and a colon';
-    const closer = this.consume('{') ? '}' : this.consume('[') ? ']' : null;
+    const closer = this.consumeOpener();
     const start = this.position;
     if (closer !== null) {
       containers.push({ closer, valuesStart: values.length });
@@ -63,6 +64,12 @@ class JsonScanner {
     else if (this.consumePattern(LITERAL)) values.push(JSON.parse(this.text.slice(start, this.position)));
     else return 'a value (an object, a list, a text in double quotes, a number, true, false or null)';
     return this.closeContainers();
+  }
+
+  /** Consumes an opening bracket, if there is one, and returns the bracket that will close it. */
+  private consumeOpener(): string | null {
+    if (this.consume('{')) return '}';
+    return this.consume('[') ? ']' : null;
   }
 
   private closeContainers(): string | null {

@@ -7,13 +7,16 @@ type Values = Readonly<Record<string, Value>>;
 type LegacyRule = (value: unknown, choice: Readonly<Record<string, unknown>>) => Values | null;
 type Rules = Readonly<Record<string, LegacyRule>>;
 
+/** Rules that drop these parameters. */
 const removed = (...keys: string[]): Rules => Object.fromEntries(keys.map((key) => [key, () => ({})]));
 
+/** A rule that looks up the old value in `successors`. */
 const options =
   (successors: Readonly<Record<string, Values>>): LegacyRule =>
   (value) =>
     Object.hasOwn(successors, String(value)) ? successors[String(value)] : null;
 
+/** A rule that lowers a value to `max`, if it was valid under `formerMax`. */
 const clamped =
   (key: string, max: number, formerMax: number): LegacyRule =>
   (value) =>

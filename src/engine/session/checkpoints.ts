@@ -50,7 +50,10 @@ export class Checkpoints<T> {
     return list.length > MAX_COUNT || bytes > Math.max(MIN_BYTES, share * MAX_BYTES);
   }
 
-  /** The one whose removal leaves the smallest gap. Gaps near the newest count more: most rewinds are short. */
+  /**
+   * The index of the checkpoint whose removal leaves the smallest gap in computing time. Gaps near the newest
+   * count more, because most rewinds are short.
+   */
   private leastUseful(newest: Checkpoint<T>): number {
     const { list } = this;
     let index = list.length - 1;
@@ -63,13 +66,19 @@ export class Checkpoints<T> {
   }
 }
 
+/** Rough sizes in bytes. */
+const VALUE_BYTES = 8;
+const OBJECT_BYTES = 32;
+const CONTAINER_BYTES = 100;
+const KEYED_ENTRY_BYTES = 24;
+
 /** Approximate memory held by plain data. */
 export function estimateBytes(value: unknown, seen = new Set<object>()): number {
-  if (typeof value !== 'object' || value === null || seen.has(value)) return 8;
+  if (typeof value !== 'object' || value === null || seen.has(value)) return VALUE_BYTES;
   seen.add(value);
-  if (ArrayBuffer.isView(value)) return 100 + value.byteLength;
+  if (ArrayBuffer.isView(value)) return CONTAINER_BYTES + value.byteLength;
   const isKeyed = value instanceof Map || value instanceof Set;
-  let bytes = isKeyed ? 100 + 24 * value.size : 32;
+  let bytes = isKeyed ? CONTAINER_BYTES + KEYED_ENTRY_BYTES * value.size : OBJECT_BYTES;
   for (const entry of isKeyed || Array.isArray(value) ? value.values() : Object.values(value))
     bytes += estimateBytes(entry, seen);
   return bytes;

@@ -7,6 +7,7 @@ function readLinks({ state, host, values }: Layer, glyph: Glyph): GlyphValues {
   const { kind, label, colour, isDirected } = glyph;
   const { n } = host;
   const counts = new Float64Array(n);
+  // The link from a to b has the key a × n + b. An undirected link starts at its lower end.
   const keys = new Set<number>();
   for (let agent = 0; agent < n; agent++) {
     const reading = glyph.read(state, host, values, agent);
@@ -19,10 +20,15 @@ function readLinks({ state, host, values }: Layer, glyph: Glyph): GlyphValues {
   return { kind, label, colour, isDirected, values: counts, pairs };
 }
 
+function numbersPerAgent(kind: Glyph['kind'], partCount: number): number {
+  if (kind === 'pie') return partCount;
+  return kind === 'pips' ? 2 : 1;
+}
+
 function readGlyph({ state, host, values }: Layer, glyph: Glyph): GlyphValues {
   const { kind, label, colour, colours, isCounted } = glyph;
   const parts = glyph.parts?.(state, host, values);
-  const width = kind === 'pie' ? (parts?.length ?? 1) : kind === 'pips' ? 2 : 1;
+  const width = numbersPerAgent(kind, parts?.length ?? 1);
   const numbers = new Float64Array(host.n * width).fill(NaN);
   const texts = kind === 'caption' ? new Array<string>(host.n).fill('') : undefined;
   for (let agent = 0; agent < host.n; agent++) {

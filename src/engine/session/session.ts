@@ -18,7 +18,7 @@ import { advanceSlice, finishInstant, MAX_MESSAGES_IN_FLIGHT, startModules, type
 import { Changes } from './changes.ts';
 import { type Checkpoint, Checkpoints, estimateBytes } from './checkpoints.ts';
 import { readGlyphs } from './glyphs.ts';
-import { readScenes } from './inspect.ts';
+import { readScenes } from './scenes.ts';
 import { MessageContents } from './messageContents.ts';
 import { ReplayLog } from './replayLog.ts';
 

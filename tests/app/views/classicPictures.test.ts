@@ -3,7 +3,7 @@ import type { BarsScene, MatrixScene, PlotScene } from '../../../src/engine/cont
 import { Recorder } from '../../../src/engine/kernel/recording/recorder.ts';
 import { partsOf } from '../../../src/engine/open.ts';
 import { readGlyphs } from '../../../src/engine/session/glyphs.ts';
-import { readScenes } from '../../../src/engine/session/inspect.ts';
+import { readScenes } from '../../../src/engine/session/scenes.ts';
 import { examples } from '../../../src/content/examples/index.ts';
 import { listPairs } from '../../../src/app/views/network/draw/traffic.ts';
 

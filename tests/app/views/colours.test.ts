@@ -10,7 +10,7 @@ import type { Scenario } from '../../../src/engine/contract/scenario.ts';
 import { Recorder } from '../../../src/engine/kernel/recording/recorder.ts';
 import { DEFAULT_WORK_LIMIT, partsOf } from '../../../src/engine/open.ts';
 import { readGlyphs } from '../../../src/engine/session/glyphs.ts';
-import { readScenes } from '../../../src/engine/session/inspect.ts';
+import { readScenes } from '../../../src/engine/session/scenes.ts';
 import { demoModules } from '../../helpers/demos.ts';
 import { palette } from './helpers.ts';
 

@@ -8,7 +8,7 @@ import { metricValues } from '../../../src/engine/kernel/outcome.ts';
 import { Recorder } from '../../../src/engine/kernel/recording/recorder.ts';
 import { partsOf } from '../../../src/engine/open.ts';
 import { readGlyphs } from '../../../src/engine/session/glyphs.ts';
-import { readScenes } from '../../../src/engine/session/inspect.ts';
+import { readScenes } from '../../../src/engine/session/scenes.ts';
 
 /** An example's main run (0) or a pinned one (1, …) at a time. */
 function look(id: string, time: number, run = 0, changes: Partial<Scenario> = {}) {

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { examples } from '../../../src/content/examples/index.ts';
 import { Recorder } from '../../../src/engine/kernel/recording/recorder.ts';
 import { partsOf } from '../../../src/engine/open.ts';
-import { readScenes } from '../../../src/engine/session/inspect.ts';
+import { readScenes } from '../../../src/engine/session/scenes.ts';
 
 it('Figure 8 shows a no-op protecting the entry, although the later command is cut off', () => {
   const [{ document }] = examples.filter(({ id }) => id === 'raft-figure-8');

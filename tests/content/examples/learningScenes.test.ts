@@ -3,7 +3,7 @@ import { examples } from '../../../src/content/examples/index.ts';
 import { atOnce } from '../../../src/engine/contract/resumable.ts';
 import type { GridScene, PlotScene, PlotStack, Scene } from '../../../src/engine/contract/scene.ts';
 import { DEFAULT_WORK_LIMIT } from '../../../src/engine/open.ts';
-import { readScenes } from '../../../src/engine/session/inspect.ts';
+import { readScenes } from '../../../src/engine/session/scenes.ts';
 import { findExample } from '../../app/playground/tweaks.ts';
 import { findMatrix, findPlot } from '../../engine/modules/learners/sceneHelpers.ts';
 import { afterChoosing, startRecorder, stateOf } from '../../helpers/demos.ts';

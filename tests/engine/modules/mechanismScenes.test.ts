@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import type { MatrixScene, Scene, ScheduleScene } from '../../../src/engine/contract/scene.ts';
 import { atOnce } from '../../../src/engine/contract/resumable.ts';
 import { DEFAULT_WORK_LIMIT } from '../../../src/engine/open.ts';
-import { readScenes } from '../../../src/engine/session/inspect.ts';
+import { readScenes } from '../../../src/engine/session/scenes.ts';
 import { afterChoosing, startRecorder, stateOf } from '../../helpers/demos.ts';
 
 async function demoScenes(

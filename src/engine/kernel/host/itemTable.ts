@@ -28,15 +28,17 @@ export class ItemTable implements Items {
     this.onRetire = onRetire;
   }
 
-  create(origin: number, body: unknown, bytes: number): number {
-    let slot = 0;
-    for (let i = 0; i < this.capacity; i++) {
-      if (!this.live[i]) {
-        slot = i;
-        break;
-      }
-      if (this.serial[i] < this.serial[slot]) slot = i;
+  private freeOrOldestSlot(): number {
+    let oldest = 0;
+    for (let slot = 0; slot < this.capacity; slot++) {
+      if (!this.live[slot]) return slot;
+      if (this.serial[slot] < this.serial[oldest]) oldest = slot;
     }
+    return oldest;
+  }
+
+  create(origin: number, body: unknown, bytes: number): number {
+    const slot = this.freeOrOldestSlot();
     if (this.live[slot]) this.retire(slot);
     this.live[slot] = 1;
     this.serial[slot] = this.created++;

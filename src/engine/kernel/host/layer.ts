@@ -10,7 +10,7 @@ import { clone } from '../clone.ts';
 import { canonicalValue, copyValues } from './parameterValues.ts';
 import { type EventHooks, eventHooksOf } from './eventHooks.ts';
 import { Message } from '../transport/message.ts';
-import { ROUND, TIMER } from '../queue/events.ts';
+import { metaOf, ROUND, TIMER } from '../queue/events.ts';
 import type { CoreState } from '../coreState.ts';
 import type { AnyModule, LayerSpec } from '../parts.ts';
 
@@ -36,7 +36,9 @@ export class Layer {
    * allocated on first use.
    */
   private armed: Float64Array;
+  /** One random stream per agent, read as `chance`. */
   readonly bank: RandomStreams;
+  /** One random stream for the module as a whole, read as `dice`. */
   private readonly single: RandomStreams;
 
   constructor(
@@ -66,7 +68,7 @@ export class Layer {
   *begin(): Resumable {
     const { module, state, host, values, core } = this;
     yield* module.begin?.(state, host, values) ?? [];
-    if (this.period() > 0) core.queue.push(ROUND, 0, this.index << 3, 0, 0, 1, false);
+    if (this.period() > 0) core.queue.push(ROUND, 0, metaOf(this.index, 0, undefined), 0, 0, 1, false);
   }
 
   period(): number {
@@ -81,7 +83,15 @@ export class Layer {
   private endRound(round: number): void {
     const { core } = this;
     // Added, not multiplied, so that a message whose latency equals the period arrives just before the next round.
-    core.queue.push(ROUND, core.now + this.period(), this.index << 3, 0, 0, round + 1, false);
+    core.queue.push(
+      ROUND,
+      core.now + this.period(),
+      metaOf(this.index, 0, undefined),
+      0,
+      0,
+      round + 1,
+      false,
+    );
   }
 
   check(): void {
@@ -101,17 +111,18 @@ export class Layer {
     return this.single.chance;
   }
 
+  /** Sets a timer, replacing its pending event. Agent -1 is the module itself. */
   arm(agent: number, timer: number, delaySeconds: number, value: number): void {
     const { core } = this;
     if (!(delaySeconds >= 0)) this.refuse(timer, delaySeconds);
     const delay =
       agent >= 0 && core.allocatedSkew !== null ? delaySeconds * core.allocatedSkew[agent] : delaySeconds;
-    timerEvent.meta = TIMER | (this.index << 3) | (timer << 7);
+    timerEvent.meta = TIMER | metaOf(this.index, timer, undefined);
     timerEvent.time = core.now + delay;
     timerEvent.to = timerEvent.from = agent;
     timerEvent.value = value;
     core.queue.pushMessage(timerEvent, false);
-    const at = this.placeOf(agent, timer);
+    const at = this.armedIndex(agent, timer);
     if (at >= this.armed.length)
       this.armed = copyInto(this.armed, new Float64Array((core.n + 1) * this.timers));
     this.armed[at] = timerEvent.order;
@@ -122,29 +133,29 @@ export class Layer {
     throw new RangeError(`${id}: timer "${timers?.[timer]}" set to ${delaySeconds} s; expected 0 or more`);
   }
 
-  private placeOf(agent: number, timer: number): number {
+  private armedIndex(agent: number, timer: number): number {
     return (agent + 1) * this.timers + timer;
   }
 
   cancel(agent: number, timer: number): void {
-    const at = this.placeOf(agent, timer);
+    const at = this.armedIndex(agent, timer);
     if (at < this.armed.length) this.armed[at] = 0;
   }
 
   isPending(agent: number, timer: number): boolean {
-    return (this.armed[this.placeOf(agent, timer)] ?? 0) !== 0;
+    return (this.armed[this.armedIndex(agent, timer)] ?? 0) !== 0;
   }
 
   /** Clears a timer and returns true, unless this event was cancelled or replaced. */
   fires(timer: number, agent: number, order: number): boolean {
-    const at = this.placeOf(agent, timer);
+    const at = this.armedIndex(agent, timer);
     if (this.armed[at] !== order) return false;
     this.armed[at] = 0;
     return true;
   }
 
-  silence(agent: number): void {
-    this.armed.fill(0, this.placeOf(agent, 0), this.placeOf(agent + 1, 0));
+  cancelTimers(agent: number): void {
+    this.armed.fill(0, this.armedIndex(agent, 0), this.armedIndex(agent + 1, 0));
   }
 
   save(): SavedLayer {

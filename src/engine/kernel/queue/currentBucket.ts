@@ -36,12 +36,14 @@ export class CurrentBucket {
     if (this.sorted.length < count) this.sorted = new Int32Array(2 * count);
     const { sorted } = this;
     let end = 0;
-    for (let i = 0, before = -1; i < count; i++) {
+    // A key holds a rounded time above an index into `slots`. Equal rounded times need an exact comparison.
+    for (let i = 0, previousTime = -1; i < count; i++) {
       const key = keys[i];
       const slot = slots[key & (SORT_CAPACITY - 1)];
-      if (key >> INDEX_BITS !== before) sorted[end++] = slot;
+      const roundedTime = key >> INDEX_BITS;
+      if (roundedTime !== previousTime) sorted[end++] = slot;
       else if (this.insert(slot, end)) end += 1;
-      before = key >> INDEX_BITS;
+      previousTime = roundedTime;
     }
     this.next = this.endBeforeHeap = 0;
     this.end = end;

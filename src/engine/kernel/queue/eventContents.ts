@@ -1,13 +1,16 @@
 import { atOnce, type Resumable } from '../../contract/resumable.ts';
-import { FREE, PAYLOAD } from './events.ts';
+import { FREE, PAYLOAD, TYPE_MASK } from './events.ts';
 import { isNearlyFull, growArray } from './growArray.ts';
 
 /** Field offsets in a 32-byte content record: one float64, then int32 fields. */
 export const VALUE = 0;
+/** The event's order above bit 32. */
 export const HIGH = 3;
 export const META = 4;
 export const BYTES = 5;
+/** The reference count. */
 const USES = 6;
+/** In a free record: the next free one, or 0. */
 const NEXT = 7;
 /** log2 of the float64 and int32 elements per record. Shifts need no overflow check. */
 export const FLOAT_SHIFT = 2;
@@ -26,8 +29,10 @@ export class EventContents {
   protected readonly payloads: unknown[] = [];
   /** A hash cache of recent contents, separate per event type so that messages do not evict timers. */
   private readonly recent = new Int32Array(8 * CACHE_SIZE);
-  private unused = 0;
-  private contents = 1;
+  /** The head of the list of free records, or 0. */
+  private firstFreeContent = 0;
+  /** Records from this index on have never been used. */
+  private contentCount = 1;
 
   constructor() {
     atOnce(this.growContents());
@@ -41,7 +46,8 @@ export class EventContents {
     const { contentFloats, contentInts } = this;
     // -0 equals 0 but has different bits, so it is never shared.
     const isMinusZero = Object.is(value, -0);
-    const at = (meta & 7) * CACHE_SIZE + (((meta >> 3) ^ (meta >> 7) ^ value) & (CACHE_SIZE - 1));
+    const hash = ((meta >> 3) ^ (meta >> 7) ^ value) & (CACHE_SIZE - 1);
+    const at = (meta & TYPE_MASK) * CACHE_SIZE + hash;
     const cached = this.recent[at];
     if (
       contentInts[(cached << INT_SHIFT) | META] === meta &&
@@ -77,13 +83,13 @@ export class EventContents {
   }
 
   private nextFreeContent(): number {
-    const content = this.unused;
+    const content = this.firstFreeContent;
     if (content !== 0) {
-      this.unused = this.contentInts[(content << INT_SHIFT) | NEXT];
+      this.firstFreeContent = this.contentInts[(content << INT_SHIFT) | NEXT];
       return content;
     }
-    if (this.contents << INT_SHIFT === this.contentInts.length) atOnce(this.growContents());
-    return this.contents++;
+    if (this.contentCount << INT_SHIFT === this.contentInts.length) atOnce(this.growContents());
+    return this.contentCount++;
   }
 
   private attach(content: number, payload: unknown): void {
@@ -105,12 +111,12 @@ export class EventContents {
     const at = content << INT_SHIFT;
     if (contentInts[at + META] & PAYLOAD) this.payloads[content] = null;
     contentInts[at + META] = FREE;
-    contentInts[at + NEXT] = this.unused;
-    this.unused = content;
+    contentInts[at + NEXT] = this.firstFreeContent;
+    this.firstFreeContent = content;
   }
 
   protected get hasFewContentsLeft(): boolean {
-    return isNearlyFull(this.contentFloats, this.contents << FLOAT_SHIFT);
+    return isNearlyFull(this.contentFloats, this.contentCount << FLOAT_SHIFT);
   }
 
   protected *growContents(): Resumable {
@@ -120,17 +126,17 @@ export class EventContents {
   }
 
   protected saveContents(): SavedContents {
-    const { unused, contents, payloads } = this;
+    const { firstFreeContent, contentCount, payloads } = this;
     return {
-      unused,
-      contentFloats: this.contentInts.slice(0, contents << INT_SHIFT),
+      unused: firstFreeContent,
+      contentFloats: this.contentInts.slice(0, contentCount << INT_SHIFT),
       payloads: payloads.slice(),
     };
   }
 
   protected loadContents({ unused, contentFloats, payloads }: SavedContents): void {
-    this.unused = unused;
-    this.contents = contentFloats.length >> INT_SHIFT;
+    this.firstFreeContent = unused;
+    this.contentCount = contentFloats.length >> INT_SHIFT;
     while (this.contentInts.length < contentFloats.length) atOnce(this.growContents());
     this.contentInts.set(contentFloats);
     this.payloads.length = 0;

@@ -1,4 +1,4 @@
-import { BATCH, highOf, PRIORITY_UNIT } from './events.ts';
+import { BATCH, highOf, PRIORITY_UNIT, TYPE_MASK } from './events.ts';
 import { Ladder, LANE } from './ladder.ts';
 import { Message } from '../transport/message.ts';
 import type { SavedRecords } from './eventRecords.ts';
@@ -51,7 +51,7 @@ export class EventQueue extends Ladder {
   pushMessage(event: Message, ascending: boolean): number {
     const { time } = event;
     if (!(time < Infinity)) throwInvalidTime(time);
-    event.order = PRIORITY[event.meta & 7] * PRIORITY_UNIT + this.sequence++;
+    event.order = PRIORITY[event.meta & TYPE_MASK] * PRIORITY_UNIT + this.sequence++;
     const content = this.intern(event.highOrder, event.meta, event.value, event.bytes, event.payload);
     if (!ascending || (this.laneHead >= 0 && time < this.laneTime)) return this.put(event, content);
     const slot = this.allocateSlot(LANE);
@@ -90,7 +90,7 @@ export class EventQueue extends Ladder {
   takeDue(until: number, into: Message): boolean {
     const slot = this.peek();
     if (slot < 0 || this.read(slot, into).time > until) return false;
-    if ((into.meta & 7) === BATCH) return true;
+    if ((into.meta & TYPE_MASK) === BATCH) return true;
     this.take(slot);
     this.release(slot);
     return true;

@@ -10,7 +10,7 @@ import {
   INT_SHIFT,
 } from './eventContents.ts';
 import * as staged from './staged.ts';
-import { highOf, joinOrder, PAYLOAD } from './events.ts';
+import { highOf, joinOrder, PAYLOAD, TYPE_MASK } from './events.ts';
 import type { Message } from '../transport/message.ts';
 import { isNearlyFull, growArray } from './growArray.ts';
 
@@ -172,7 +172,7 @@ export class EventRecords extends EventContents {
     this.loadContents(contents);
     for (let i = 0; i << INT_SHIFT < ints.length; i++) {
       const content = ints[(i << INT_SHIFT) | CONTENT];
-      if ((this.contentInts[(content << INT_SHIFT) | META] & 7) === without) {
+      if ((this.contentInts[(content << INT_SHIFT) | META] & TYPE_MASK) === without) {
         this.releaseContent(content);
         continue;
       }

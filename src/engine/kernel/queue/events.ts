@@ -1,3 +1,10 @@
+/**
+ * An event is described by two packed numbers.
+ *
+ * `meta`: bits 0–2 are the type, 3–6 the layer, 7–22 the message kind or timer, and bit 30 marks a payload.
+ * `order`: priority × `PRIORITY_UNIT` + sequence number. It decides between events at the same time.
+ */
+
 /** Event types: the low three bits of `meta`. */
 export const MESSAGE = 0;
 export const LOST = 1;
@@ -8,6 +15,8 @@ export const SAMPLE = 5;
 /** Many messages in one slot: see `Batch`. */
 export const BATCH = 6;
 export const FREE = 7;
+/** `meta & TYPE_MASK` is the event's type. */
+export const TYPE_MASK = 7;
 
 /** Sequence numbers stay below this, so that priority and sequence number fit one exact float64. */
 export const PRIORITY_UNIT = 281_474_976_710_656; // 2⁴⁸

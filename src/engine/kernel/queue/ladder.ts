@@ -23,7 +23,7 @@ const SPAN = 8;
 /** Buckets are rebuilt when the number of events changes by this factor. */
 const REBUILD_FACTOR = 32;
 /** Sample size for estimating the median waiting time. */
-const SAMPLE = 64;
+const SAMPLE_SIZE = 64;
 /** Events moved between yields, and the queue size from which a rebuild must be resumable. */
 const CHUNK = 16_384;
 const LARGE_QUEUE = 100_000;
@@ -31,6 +31,9 @@ const LARGE_QUEUE = 100_000;
 /**
  * A ladder queue (after Tang, Goh & Thng 2005). Future events wait unsorted in time buckets, and only the
  * current bucket is sorted. This gives constant cost per event and sequential memory access.
+ *
+ * Each class of the queue extends the one before: `EventContents`, `EventRecords`, `PagedLists`, `Ladder`,
+ * `EventQueue`, `MessageQueue`.
  */
 export class Ladder extends PagedLists {
   private readonly current = new CurrentBucket(this);
@@ -38,8 +41,11 @@ export class Ladder extends PagedLists {
   private waiting = 0;
   private maxWaiting = MIN_BUCKETED;
   private minWaiting = 0;
-  /** The target bucket size, and the events added to an already sorted bucket beyond one in five. */
+  /** The target bucket size. */
   private bucketEvents = INITIAL_BUCKET_SIZE;
+  /**
+   * Rises with each event added to an already sorted bucket, and falls by one for every four events sorted.
+   */
   private lateInserts = 0;
   /** Buckets form a ring. A time's position is (time - start) × inverseWidth, or NaN before the first rebuild. */
   private bucketCount = MIN_BUCKETS;
@@ -90,6 +96,7 @@ export class Ladder extends PagedLists {
     if (this.minWaiting === 0 || this.bucketEvents === MIN_BUCKET_SIZE || ++this.lateInserts < this.waiting)
       return;
     this.bucketEvents /= 4;
+    // A `maxWaiting` of 0 forces a rebuild.
     this.lateInserts = this.maxWaiting = 0;
   }
 
@@ -182,7 +189,7 @@ export class Ladder extends PagedLists {
 
   /** Sets `start` to the earliest time in the overflow list, and returns the median waiting time after it. */
   private *measureSpread(): Resumable<number> {
-    const stride = Math.max(1, Math.floor(this.waiting / SAMPLE));
+    const stride = Math.max(1, Math.floor(this.waiting / SAMPLE_SIZE));
     const sample: number[] = [];
     let count = 0;
     this.start = Infinity;

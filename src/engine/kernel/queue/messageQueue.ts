@@ -7,7 +7,7 @@ import {
   MAX_BATCH,
   type SavedBatches,
 } from './batches.ts';
-import { BATCH, LOST, MESSAGE, PAYLOAD, PRIORITY_UNIT, TIMER } from './events.ts';
+import { BATCH, LOST, MESSAGE, PAYLOAD, PRIORITY_UNIT, TIMER, TYPE_MASK } from './events.ts';
 import { isSampled, Message } from '../transport/message.ts';
 import { EventQueue, type SavedQueue } from './eventQueue.ts';
 
@@ -70,7 +70,7 @@ export class MessageQueue extends EventQueue {
 
   readBatched(slot: number, index: number, into: Message): Message {
     const batch = this.batchAt(slot);
-    into.meta = (this.meta(slot) & ~7) | batch.lost[index];
+    into.meta = (this.meta(slot) & ~TYPE_MASK) | batch.lost[index];
     into.from = batch.from[index];
     into.to = batch.to[index];
     into.value = batch.values === null ? batch.value : batch.values[index];
@@ -107,7 +107,7 @@ export class MessageQueue extends EventQueue {
     for (let slot = 0; slot < this.top; slot++) {
       const isInSample = isSampled(this.lowOrder(slot), sampling);
       if (!isInSample && !hasBatches) continue;
-      const type = this.meta(slot) & 7;
+      const type = this.meta(slot) & TYPE_MASK;
       if (type === BATCH) {
         const { serial, head, count } = this.batchAt(slot);
         for (let i = head; i < count; i++)
@@ -117,7 +117,8 @@ export class MessageQueue extends EventQueue {
   }
 
   markLost(slot: number, serial: number): void {
-    if ((this.meta(slot) & 7) === BATCH) markLost(this.batchAt(slot), serial - this.batchAt(slot).serial);
+    if ((this.meta(slot) & TYPE_MASK) === BATCH)
+      markLost(this.batchAt(slot), serial - this.batchAt(slot).serial);
     else this.markSlotLost(slot);
   }
 
@@ -128,7 +129,7 @@ export class MessageQueue extends EventQueue {
 
   /** Removes a message that has this slot to itself. It becomes a timer that was never set, and those are skipped. */
   cancelSlot(slot: number): void {
-    this.setMeta(slot, (this.meta(slot) & ~7) | TIMER);
+    this.setMeta(slot, (this.meta(slot) & ~TYPE_MASK) | TIMER);
   }
 
   override save(): SavedMessageQueue {

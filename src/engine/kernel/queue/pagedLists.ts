@@ -2,9 +2,10 @@ import { atOnce, type Resumable } from '../../contract/resumable.ts';
 import { copyInto } from './growArray.ts';
 import { EventRecords } from './eventRecords.ts';
 
-/** log2 of the slots per page. */
-const PAGE = 5;
-const LAST = (1 << PAGE) - 1;
+/** log2 of the slots per page: `slot >> PAGE_SHIFT` is the page of a slot. */
+const PAGE_SHIFT = 5;
+/** The last offset in a page, and so also a mask: `slot & LAST_IN_PAGE` is the offset of a slot. */
+const LAST_IN_PAGE = (1 << PAGE_SHIFT) - 1;
 
 /**
  * Numbered append-only lists of events. Each has its own pages, so that reading a list accesses memory
@@ -18,7 +19,7 @@ export class PagedLists extends EventRecords {
   private nextPage = new Int32Array(0);
   /** By page: its number of events, plus one while it is the tail of a list. */
   private held = new Uint8Array(0);
-  private free = -1;
+  private firstFreePage = -1;
   /** Slots from this index on have never been used. */
   top = 0;
   size = 0;
@@ -34,14 +35,14 @@ export class PagedLists extends EventRecords {
   protected firstIn(list: number): number {
     const page = this.heads[list];
     if (page < 0) return -1;
-    const slot = page << PAGE;
+    const slot = page << PAGE_SHIFT;
     return this.isFree(slot) ? this.after(slot) : slot;
   }
 
   /** The event after another in its list, or -1. */
   protected after(slot: number): number {
     for (let next = slot + 1; ; next++) {
-      if ((next & LAST) === 0) next = this.nextPage[(next - 1) >> PAGE] << PAGE;
+      if ((next & LAST_IN_PAGE) === 0) next = this.nextPage[(next - 1) >> PAGE_SHIFT] << PAGE_SHIFT;
       if (next < 0 || !this.isFree(next)) return next < 0 ? -1 : next;
     }
   }
@@ -49,9 +50,13 @@ export class PagedLists extends EventRecords {
   /** Copies the slots of a detached list without gaps, as far as they fit, and returns their number. */
   protected listFrom(first: number, into: Int32Array): number {
     let count = 0;
-    for (let page = first >> PAGE; page >= 0 && count + LAST < into.length; page = this.nextPage[page]) {
+    for (
+      let page = first >> PAGE_SHIFT;
+      page >= 0 && count + LAST_IN_PAGE < into.length;
+      page = this.nextPage[page]
+    ) {
       const held = this.held[page];
-      for (let i = 0; i < held; i++) into[count++] = (page << PAGE) | i;
+      for (let i = 0; i < held; i++) into[count++] = (page << PAGE_SHIFT) | i;
     }
     return count;
   }
@@ -59,9 +64,9 @@ export class PagedLists extends EventRecords {
   /** Allocates a slot at the end of a list. */
   protected allocateSlot(list: number): number {
     const end = this.end[list];
-    const slot = (end & LAST) === 0 ? this.addPage(list) : end;
+    const slot = (end & LAST_IN_PAGE) === 0 ? this.addPage(list) : end;
     this.end[list] = slot + 1;
-    this.held[slot >> PAGE] += 1;
+    this.held[slot >> PAGE_SHIFT] += 1;
     this.size += 1;
     return slot;
   }
@@ -71,7 +76,7 @@ export class PagedLists extends EventRecords {
     this.nextPage[page] = -1;
     this.held[page] = 1;
     this.append(page, list);
-    return page << PAGE;
+    return page << PAGE_SHIFT;
   }
 
   /** Links pages after a list's tail page, which is then closed. */
@@ -80,20 +85,20 @@ export class PagedLists extends EventRecords {
       this.heads[list] = page;
       return;
     }
-    const last = (this.end[list] - 1) >> PAGE;
+    const last = (this.end[list] - 1) >> PAGE_SHIFT;
     this.nextPage[last] = page;
     this.releasePage(last);
   }
 
   private allocatePage(): number {
-    const page = this.free;
+    const page = this.firstFreePage;
     if (page >= 0) {
-      this.free = this.nextPage[page];
+      this.firstFreePage = this.nextPage[page];
       return page;
     }
-    if (this.top === this.held.length << PAGE) atOnce(this.grow());
-    this.top += 1 << PAGE;
-    return (this.top >> PAGE) - 1;
+    if (this.top === this.held.length << PAGE_SHIFT) atOnce(this.grow());
+    this.top += 1 << PAGE_SHIFT;
+    return (this.top >> PAGE_SHIFT) - 1;
   }
 
   /** True if adding events may soon need a slow reallocation. A time-sliced caller should run `expand` first. */
@@ -109,7 +114,7 @@ export class PagedLists extends EventRecords {
   private *grow(): Resumable {
     // Growing by half instead of doubling wastes less memory.
     const pages = Math.max(2, Math.ceil(this.held.length * 1.5));
-    yield* this.growRecords(pages << PAGE);
+    yield* this.growRecords(pages << PAGE_SHIFT);
     this.nextPage = copyInto(this.nextPage, new Int32Array(pages));
     this.held = copyInto(this.held, new Uint8Array(pages));
   }
@@ -119,21 +124,21 @@ export class PagedLists extends EventRecords {
   }
 
   private recyclePage(page: number): void {
-    this.nextPage[page] = this.free;
-    this.free = page;
+    this.nextPage[page] = this.firstFreePage;
+    this.firstFreePage = page;
   }
 
   /** Frees the slot of an event that has been taken. */
   release(slot: number): void {
     this.clear(slot);
-    this.releasePage(slot >> PAGE);
+    this.releasePage(slot >> PAGE_SHIFT);
   }
 
   /** Moves an event to the end of a list and returns its new slot. */
   protected move(slot: number, list: number): number {
     const place = this.allocateSlot(list);
     this.moveRecord(slot, place);
-    this.releasePage(slot >> PAGE);
+    this.releasePage(slot >> PAGE_SHIFT);
     this.size -= 1;
     return place;
   }
@@ -158,7 +163,7 @@ export class PagedLists extends EventRecords {
   }
 
   private close(list: number): void {
-    this.releasePage((this.end[list] - 1) >> PAGE);
+    this.releasePage((this.end[list] - 1) >> PAGE_SHIFT);
     this.heads[list] = -1;
     this.end[list] = 0;
   }
@@ -169,9 +174,9 @@ export class PagedLists extends EventRecords {
       this.close(list);
       return -1;
     }
-    if ((slot & LAST) < LAST) return slot + 1;
-    this.heads[list] = this.nextPage[slot >> PAGE];
-    return this.heads[list] << PAGE;
+    if ((slot & LAST_IN_PAGE) < LAST_IN_PAGE) return slot + 1;
+    this.heads[list] = this.nextPage[slot >> PAGE_SHIFT];
+    return this.heads[list] << PAGE_SHIFT;
   }
 
   /** Removes all events. */
@@ -179,7 +184,7 @@ export class PagedLists extends EventRecords {
     this.clearRecords();
     this.heads.fill(-1);
     this.end.fill(0);
-    this.free = -1;
+    this.firstFreePage = -1;
     this.top = this.size = 0;
   }
 }

@@ -25,6 +25,7 @@ export function readTotals(readers: readonly MetricReader[]): Totals {
         shared.get(histogram) ?? Float64Array.from([...histogram(state)].sort((a, b) => a[0] - b[0]).flat());
       shared.set(histogram, pairs);
       histograms[column] = { rank, pairs };
+      // `pairs` alternates value and count, so this adds up the entries at odd indices.
       counts[column] = pairs.reduce((sum, count, i) => sum + (i % 2) * count, 0);
     }
     if (metric.count) counts[column] = metric.count(state, host, values);

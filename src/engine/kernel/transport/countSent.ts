@@ -1,7 +1,9 @@
 import type { CoreState } from '../coreState.ts';
 
+const STEPS_PER_UNIT_OF_WORK = 10_000;
+
 /** Converts loop iterations to units of work. */
-export const eventsFor = (steps: number): number => Math.floor(steps / 10_000);
+export const eventsFor = (steps: number): number => Math.floor(steps / STEPS_PER_UNIT_OF_WORK);
 
 /**
  * Adds sent messages to the work done, once per hop. A single event cannot be interrupted, so this throws a

@@ -1,6 +1,6 @@
 import type { Envelope } from '../../contract/envelope.ts';
 import { followedBy, isResumable, type Resumable } from '../../contract/resumable.ts';
-import { kindOf, layerOf, MESSAGE } from '../queue/events.ts';
+import { kindOf, layerOf, MESSAGE, TYPE_MASK } from '../queue/events.ts';
 import { isSampled, type Message } from './message.ts';
 import type { Layer } from '../host/layer.ts';
 import type { WorldContext } from '../worldContext.ts';
@@ -16,7 +16,7 @@ export function deliverMessage(world: WorldContext, message: Message): void {
   const isObserved = world.layersByHook.messageObservers.length > 0;
   world.now = message.time;
   world.handled += 1;
-  let fate: Fate = (meta & 7) === MESSAGE && wire.arrives(from, to);
+  let fate: Fate = (meta & TYPE_MASK) === MESSAGE && wire.arrives(from, to);
   if (fate && (isObserved || world.noise.isActive)) fate = fateOf(world, message, layer);
   if (world.onArrival !== null) reportArrival(world, message, fate === false);
   world.count(message);

@@ -25,6 +25,7 @@ function bulkCount(world: WorldContext, slot: number, limit: number, check: Stop
   const { queue, layersByHook } = world;
   const meta = queue.meta(slot);
   const { module, hooks } = world.layers[layerOf(meta)];
+  // Invariant checks, noise and message observers need the messages one by one.
   if (!hooks.receiveMany || hooks.check || world.noise.isActive || layersByHook.messageObservers.length > 0)
     return 0;
   const batch = queue.batchAt(slot);
@@ -51,7 +52,7 @@ function countBeforeVerdict(world: WorldContext, { to, head }: Batch, count: num
 /** Delivers `count` messages of the batch, with the same result as one by one. */
 function deliverInBulk(world: WorldContext, slot: number, count: number): void {
   const { queue, wire } = world;
-  const number = queue.to(slot);
+  const batchId = queue.to(slot);
   const meta = queue.meta(slot);
   const batch = queue.batchAt(slot);
   const start = batch.head;
@@ -90,7 +91,7 @@ function deliverInBulk(world: WorldContext, slot: number, count: number): void {
           undefined,
         ),
       );
-  if (isEmpty) queue.batches.release(number);
+  if (isEmpty) queue.batches.release(batchId);
 }
 
 /** Passes messages to the digest and the arrival listener. */
@@ -120,6 +121,7 @@ function removeDropped(
     to[kept] = receiver;
     from[kept] = from[i];
     if (values !== null) values[kept] = values[i];
+    // Keeps the message, by adding 1, if it was not lost and its receiver is alive.
     kept = (kept + (~lost[i] & (alive === null ? 1 : alive[receiver]))) | 0;
   }
   return kept - start;

@@ -1,5 +1,5 @@
 import type { Command } from '../../contract/command.ts';
-import { BATCH, LOST } from '../queue/events.ts';
+import { BATCH, LOST, TYPE_MASK } from '../queue/events.ts';
 import { Message } from './message.ts';
 import type { MessageQueue } from '../queue/messageQueue.ts';
 
@@ -44,7 +44,7 @@ export function dropMessage(queue: MessageQueue, command: Command): boolean {
  */
 export function resendMessage(queue: MessageQueue, command: Command): boolean {
   const found = candidatesFor(queue, command)[command.message ?? 0];
-  if (!found || (queue.meta(found.slot) & 7) === BATCH) return false;
+  if (!found || (queue.meta(found.slot) & TYPE_MASK) === BATCH) return false;
   const copy = queue.read(found.slot, new Message());
   if (command.do === 'delay') queue.cancelSlot(found.slot);
   copy.time = command.until ?? copy.time;

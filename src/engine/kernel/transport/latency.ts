@@ -6,6 +6,10 @@ import type { CoreState } from '../coreState.ts';
 
 /** Extra latency of a `DELAYING` agent's messages, in mean latencies. */
 const DELAYING_FACTOR = 10;
+/** The largest extra latency of a reordered message, in mean latencies. */
+const REORDERING_FACTOR = 3;
+/** The length of a link when positions are missing or ignored. */
+const DEFAULT_DISTANCE = 0.5;
 
 /** Draws the latency of one hop. */
 export function drawHopLatency(
@@ -17,7 +21,7 @@ export function drawHopLatency(
   to: number,
 ): number {
   const positions = network.spatial ? graph.positions : undefined;
-  if (!positions) return network.draw(values, chance, 0.5);
+  if (!positions) return network.draw(values, chance, DEFAULT_DISTANCE);
   const dx = positions[2 * from] - positions[2 * to];
   const dy = positions[2 * from + 1] - positions[2 * to + 1];
   return network.draw(values, chance, Math.sqrt(dx * dx + dy * dy));
@@ -40,7 +44,7 @@ export function drawLatency(
     if (values.jitter > 0) total += values.jitter * chance.uniform();
   }
   if (values.reordering > 0 && chance.uniform() < values.reordering)
-    total += chance.uniform() * 3 * network.mean(values);
+    total += chance.uniform() * REORDERING_FACTOR * network.mean(values);
   if (values.between !== 1 && groups && groups[from] !== groups[to]) total *= values.between;
   if (core.links.touched) total *= core.links.factor(from, to) || 1;
   if (core.byzantine[from] === DELAYING) total += DELAYING_FACTOR * network.mean(values);

@@ -10,8 +10,9 @@ const sink = new Int32Array(new ArrayBuffer(4));
 export const exceedsCache = ({ targets }: Graph): boolean => targets.length > MAX_CACHED_LINKS;
 
 /**
- * Reads at once what sending to an agent's neighbours needs, so that the cache misses overlap. `alsoRead` joins
- * them. The position of the neighbour list is guessed from the mean degree, so that it need not wait for `offsets`.
+ * Loads into the processor’s cache what sending to an agent’s neighbours needs. Reading it all at once lets
+ * the cache misses overlap. `alsoRead` is one more value that the caller read for the same purpose. The
+ * position of the neighbour list is guessed from the mean degree, so that it need not wait for `offsets`.
  */
 export function prefetchSender(
   wire: Transport,

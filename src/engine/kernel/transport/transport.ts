@@ -275,6 +275,7 @@ export class Transport {
     if (this.losses.length < count) this.losses = new Uint8Array(2 * count);
     const { losses, loss } = this;
     const { words } = this.chance;
+    // `from[i] << 2` is the offset of the sender’s random stream, which has four words.
     for (let i = 0; i < count; i++) losses[i] = +(nextUniform(words, from[i] << 2) < loss);
     return losses;
   }

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { Scene } from '../../../../src/engine/contract/scene.ts';
 import { metricValues } from '../../../../src/engine/kernel/outcome.ts';
 import type { World } from '../../../../src/engine/kernel/world.ts';
-import { readScenes } from '../../../../src/engine/session/inspect.ts';
+import { readScenes } from '../../../../src/engine/session/scenes.ts';
 import { train } from '../learners/helpers.ts';
 
 function findScene<K extends Scene['kind']>(world: World, kind: K, index = 0): Extract<Scene, { kind: K }> {

@@ -3,7 +3,7 @@ import type { Scenario } from '../../../../src/engine/contract/scenario.ts';
 import type { MatrixScene, PlotScene, Scene } from '../../../../src/engine/contract/scene.ts';
 import type { World } from '../../../../src/engine/kernel/world.ts';
 import { DEFAULT_WORK_LIMIT } from '../../../../src/engine/open.ts';
-import { readScenes } from '../../../../src/engine/session/inspect.ts';
+import { readScenes } from '../../../../src/engine/session/scenes.ts';
 import { afterChoosing, startRecorder, stateOf } from '../../../helpers/demos.ts';
 import { rlScenario } from './helpers.ts';
 

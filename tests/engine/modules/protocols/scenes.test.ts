@@ -5,7 +5,7 @@ import type { Scenario } from '../../../../src/engine/contract/scenario.ts';
 import type { MatrixRow, MatrixScene, PlotScene, RowScene } from '../../../../src/engine/contract/scene.ts';
 import { Recorder } from '../../../../src/engine/kernel/recording/recorder.ts';
 import { DEFAULT_WORK_LIMIT, partsOf } from '../../../../src/engine/open.ts';
-import { readScenes } from '../../../../src/engine/session/inspect.ts';
+import { readScenes } from '../../../../src/engine/session/scenes.ts';
 import { metricValues } from '../../../../src/engine/kernel/outcome.ts';
 import { demoModules } from '../../../helpers/demos.ts';
 

@@ -8,7 +8,7 @@ import { Recorder } from '../../../../src/engine/kernel/recording/recorder.ts';
 import { protocols } from '../../../../src/engine/modules/protocols/index.ts';
 import { partsOf } from '../../../../src/engine/open.ts';
 import { readGlyphs } from '../../../../src/engine/session/glyphs.ts';
-import { readScenes } from '../../../../src/engine/session/inspect.ts';
+import { readScenes } from '../../../../src/engine/session/scenes.ts';
 import { channelCategory } from './helpers.ts';
 
 /** Runs a protocol's demo until `time`, keeping what the pictures need. */

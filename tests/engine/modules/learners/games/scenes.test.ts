@@ -3,7 +3,7 @@ import type { MatrixScene, PlotScene, Scene } from '../../../../../src/engine/co
 import { metricValues } from '../../../../../src/engine/kernel/outcome.ts';
 import type { World } from '../../../../../src/engine/kernel/world.ts';
 import { BIASED_PENNIES } from '../../../../../src/engine/modules/learners/games/demos.ts';
-import { readScenes } from '../../../../../src/engine/session/inspect.ts';
+import { readScenes } from '../../../../../src/engine/session/scenes.ts';
 import { train } from '../helpers.ts';
 import { findMatrix, recordLearner, runDemo } from '../sceneHelpers.ts';
 

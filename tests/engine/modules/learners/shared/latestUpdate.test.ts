@@ -7,7 +7,7 @@ import { metricValues } from '../../../../../src/engine/kernel/outcome.ts';
 import { Recorder } from '../../../../../src/engine/kernel/recording/recorder.ts';
 import { STEP_COST_MAZE } from '../../../../../src/engine/modules/learners/shared/demos.ts';
 import { DEFAULT_WORK_LIMIT, openWorld, partsOf } from '../../../../../src/engine/open.ts';
-import { readScenes } from '../../../../../src/engine/session/inspect.ts';
+import { readScenes } from '../../../../../src/engine/session/scenes.ts';
 
 const FIRST_STEP = 600;
 const LAST_STEP = 680;

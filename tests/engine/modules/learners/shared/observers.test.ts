@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { readScenes } from '../../../../../src/engine/session/inspect.ts';
+import { readScenes } from '../../../../../src/engine/session/scenes.ts';
 import { policyView, train } from '../helpers.ts';
 import { findMatrix, recordLearner } from '../sceneHelpers.ts';
 
