@@ -44,7 +44,7 @@ test('a screen reader hears the result after a change and on pause, and Ctrl+S s
   await expect(playground.button('Undo')).toBeFocused();
 
   await page.getByRole('link', { name: 'Overview' }).press('Enter');
-  await page.getByRole('slider').press('Home');
+  await page.getByRole('slider', { name: 'Agents in all six systems' }).press('Home');
   await expect(region).toContainText('When work is rewritten unchecked. Content intact: 100%.');
 });
 
