@@ -37,7 +37,7 @@ const longerPaths: Mechanism = {
 
 /** Whether the number of agents within r hops grows exponentially, so that spreading takes logarithmic time. */
 const isWellMixed = ({ topology }: Scenario): boolean =>
-  ['complete', 'random-regular', 'erdos-renyi'].includes(topology.id) ||
+  ['complete', 'random-regular'].includes(topology.id) ||
   (topology.id === 'watts-strogatz' && Number(topology.rewired) > 0);
 
 function explainTime({ topology }: Scenario): Mechanism {
