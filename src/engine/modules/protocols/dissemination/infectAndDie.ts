@@ -22,8 +22,8 @@ import { infectAndDieDemo } from './demos.ts';
 import { residueScaling } from './scaling.ts';
 
 const UPDATE = 0;
-/** Spreading is presumed to have stopped after this many mean latencies. */
-const MAX_HOPS = 64;
+/** Spreading is presumed to have stopped this many mean latencies after the last forward. */
+const QUIET_LATENCIES = 64;
 
 const RULES = {
   forward: {
@@ -42,6 +42,8 @@ interface Forwarding {
 interface InfectAndDieState extends SeenSet {
   /** For the picture: each agent's record for the last update that it got while that was the newest. */
   forwardings: Forwarding[];
+  /** By slot: when any agent last forwarded the update. Only the verdict reads this. */
+  lastForwardAt: Float64Array;
 }
 
 const readForwarding = (state: InfectAndDieState, host: Host, agent: number): Forwarding | undefined =>
@@ -116,7 +118,11 @@ export const infectAndDie = defineProtocol<typeof params, InfectAndDieState>({
 
   inspect: inspectUpdates,
 
-  init: (host) => ({ forwardings: [], ...createSeenSet(host) }),
+  init: (host) => ({
+    forwardings: [],
+    lastForwardAt: new Float64Array(host.items.capacity),
+    ...createSeenSet(host),
+  }),
 
   share(seen, host, values, agent, slot) {
     if (hasSeen(seen, agent, slot)) return;
@@ -137,11 +143,12 @@ export const infectAndDie = defineProtocol<typeof params, InfectAndDieState>({
 
   retired: (seen, _host, _values, slot) => clearSlot(seen, slot),
 
-  verdict(_seen, host) {
+  verdict({ lastForwardAt }, host) {
     const slot = newestSlot(host);
     if (slot < 0 || host.items.reached[slot] === host.n) return null;
     // Each agent forwards only once, so coverage is final when the last message has arrived.
-    if (host.now < host.items.bornAt[slot] + MAX_HOPS * host.expectedLatencySeconds) return null;
+    const quietSince = Math.max(host.items.bornAt[slot], lastForwardAt[slot]);
+    if (host.now < quietSince + QUIET_LATENCIES * host.expectedLatencySeconds) return null;
     const missing = host.n - host.items.reached[slot];
     return {
       state: 'stalled',
@@ -151,13 +158,14 @@ export const infectAndDie = defineProtocol<typeof params, InfectAndDieState>({
 });
 
 function forward(
-  { forwardings }: InfectAndDieState,
+  { forwardings, lastForwardAt }: InfectAndDieState,
   host: Host,
   fanout: number,
   agent: number,
   slot: number,
 ): void {
   host.log?.followed(agent, RULES.forward);
+  lastForwardAt[slot] = host.now;
   const bytes = HEADER_BYTES + host.items.bytes[slot];
   if (isDrawn(host, slot)) forwardings[agent] = { forwardedAt: host.now, senders: [] };
   for (const peer of sampleNeighbours(host, agent, fanout))

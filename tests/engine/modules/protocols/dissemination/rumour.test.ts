@@ -84,4 +84,30 @@ describe('infect and die', () => {
     world.advance(50);
     expect(world.wire.sent).toBe(3 * world.items.reached[0]);
   });
+
+  const onLongPath = () =>
+    worldWith({ id: 'infect-and-die', fanout: 2 }, { agents: 200, topology: { id: 'path' } });
+
+  it('gives no verdict while the update still travels along a long path', () => {
+    const world = onLongPath();
+    world.advance(15);
+    expect(world.wire.inFlight).toBeGreaterThan(0);
+    expect(protocolVerdict(world)).toBeNull();
+    world.advance(50);
+    expect(world.items.reached[0]).toBe(200);
+    expect(protocolVerdict(world)).toBeNull();
+  });
+
+  it('reports a stall only once nobody has forwarded the update for a while', () => {
+    const world = onLongPath();
+    world.crash(150);
+    world.advance(16);
+    expect(world.wire.inFlight).toBe(0);
+    expect(protocolVerdict(world)).toBeNull();
+    world.advance(30);
+    expect(protocolVerdict(world)).toEqual({
+      state: 'stalled',
+      text: 'Spreading stopped: 50 of 200 agents never received the update.',
+    });
+  });
 });
