@@ -1,27 +1,20 @@
 import { neighbour } from '../../../contract/graph.ts';
+import type { Host } from '../../../contract/host.ts';
 import type { Params } from '../../../contract/params.ts';
 import { defineProtocol } from '../../../contract/protocol.ts';
-import { MAX_NUMBERED_AGENTS } from '../shared/copyCounts.ts';
 import { describeUpdate, inspectUpdates } from '../shared/inspectUpdates.ts';
 import {
   acceptIfNew,
   clearAgent,
   clearSlot,
   createSeenSet,
-  hasPlainUpdate,
   informedChannel,
   informedStates,
   markSeen,
-  newestSlot,
-  type SeenSet,
 } from '../shared/seenSet.ts';
+import { copiesSentGlyph, type ObservedSources, observeSources } from './broadcastGlyphs.ts';
 import { broadcastDemo } from './demos.ts';
 import { broadcastScaling } from './scaling.ts';
-
-interface BroadcastState extends SeenSet {
-  /** For the picture: the serial number of the last update that each agent sent, or -1. Empty in large networks. */
-  lastSent: Float64Array;
-}
 
 const UPDATE = 0;
 
@@ -34,7 +27,7 @@ const RULES = {
  * Best-effort broadcast. The source sends an update to every other agent itself, and receivers do not relay
  * it. On a graph that is not complete, each copy is routed along a shortest path.
  */
-export const broadcast = defineProtocol<Params, BroadcastState>({
+export const broadcast = defineProtocol<Params, ObservedSources>({
   id: 'broadcast',
   label: 'Direct broadcast',
   summary: 'The source sends each update directly to every other agent. Lost messages are not retransmitted.',
@@ -46,38 +39,21 @@ export const broadcast = defineProtocol<Params, BroadcastState>({
   params: {},
   messages: [{ id: 'news', label: 'Update', glyph: 'payload' }],
   rules: RULES,
-  glyphs: [
-    {
-      kind: 'number',
-      label: 'Copies sent of the latest update',
-      applies: ({ lastSent }, host) => lastSent.length > 0 && hasPlainUpdate(host),
-      read: ({ lastSent }, host, _values, agent) =>
-        lastSent[agent] === host.items.serial[newestSlot(host)] ? host.n - 1 : 0,
-    },
-  ],
+  glyphs: [copiesSentGlyph],
   scaling: broadcastScaling,
   describeMessage: describeUpdate,
   channels: [{ ...informedStates, read: informedChannel }],
 
   inspect: inspectUpdates,
 
-  init: (host) => ({
-    lastSent: new Float64Array(host.n <= MAX_NUMBERED_AGENTS ? host.n : 0).fill(-1),
-    ...createSeenSet(host),
-  }),
+  init: (host) => ({ lastSent: [], ...createSeenSet(host) }),
 
   share(seen, host, _values, agent, slot) {
     host.log?.followed(agent, RULES.send);
     markSeen(seen, agent, slot);
     host.learned(agent, slot, -1);
-    const { n, graph } = host;
-    const bytes = host.items.bytes[slot];
-    if (agent < seen.lastSent.length) seen.lastSent[agent] = host.items.serial[slot];
-    if (graph.complete) {
-      const receivers = Int32Array.from({ length: n - 1 }, (_, k) => neighbour(graph, agent, k));
-      host.sendMany(new Int32Array(n - 1).fill(agent), receivers, n - 1, UPDATE, slot, bytes);
-    } else
-      for (let to = 0; to < n; to++) if (to !== agent) host.route(agent, to, UPDATE, slot, undefined, bytes);
+    observeSources(seen, host)?.sent(agent, slot);
+    sendToAll(host, agent, slot);
   },
 
   receive(seen, host, _values, to, from, _kind, slot) {
@@ -90,3 +66,17 @@ export const broadcast = defineProtocol<Params, BroadcastState>({
 
   retired: (seen, _host, _values, slot) => clearSlot(seen, slot),
 });
+
+/** Sends the update in `slot` of `host.items` to every other agent. The message's value is the slot. */
+function sendToAll(host: Host, source: number, slot: number): void {
+  const { n, graph } = host;
+  const bytes = host.items.bytes[slot];
+  if (graph.complete) {
+    // Every agent is a neighbour, so the copies need no routing and can be sent in one batch.
+    const senders = new Int32Array(n - 1).fill(source);
+    const receivers = Int32Array.from({ length: n - 1 }, (_, k) => neighbour(graph, source, k));
+    host.sendMany(senders, receivers, n - 1, UPDATE, slot, bytes);
+    return;
+  }
+  for (let to = 0; to < n; to++) if (to !== source) host.route(source, to, UPDATE, slot, undefined, bytes);
+}

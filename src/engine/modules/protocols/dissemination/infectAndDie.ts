@@ -1,24 +1,21 @@
-import { type Glyph, MAX_GLYPH_AGENTS } from '../../../contract/explanation.ts';
 import type { Host } from '../../../contract/host.ts';
 import { integer } from '../../../contract/params.ts';
 import { defineProtocol } from '../../../contract/protocol.ts';
 import { sampleNeighbours } from '../shared/gossipTiming.ts';
 import { describeUpdate, inspectUpdates } from '../shared/inspectUpdates.ts';
 import {
+  acceptAtSource,
   acceptIfNew,
   clearAgent,
   clearSlot,
   createSeenSet,
-  hasPlainUpdate,
   hasSeen,
   HEADER_BYTES,
   informedChannel,
-  isCurrent,
-  markSeen,
   newestSlot,
-  type SeenSet,
 } from '../shared/seenSet.ts';
 import { infectAndDieDemo } from './demos.ts';
+import { glyphs, type ObservedForwarding, observeForwarding } from './infectAndDieGlyphs.ts';
 import { residueScaling } from './scaling.ts';
 
 const UPDATE = 0;
@@ -33,45 +30,10 @@ const RULES = {
   ignore: { when: 'It arrives again', action: 'Ignore it.' },
 };
 
-/** When an agent forwarded an update, and from whom it got copies. */
-interface Forwarding {
-  forwardedAt: number;
-  senders: number[];
-}
-
-interface InfectAndDieState extends SeenSet {
-  /** For the picture: each agent's record for the last update that it got while that was the newest. */
-  forwardings: Forwarding[];
-  /** By slot: when any agent last forwarded the update. Only the verdict reads this. */
+interface InfectAndDieState extends ObservedForwarding {
+  /** By an update's slot in `host.items`: when any agent last forwarded it. Only the verdict reads this. */
   lastForwardAt: Float64Array;
 }
-
-const readForwarding = (state: InfectAndDieState, host: Host, agent: number): Forwarding | undefined =>
-  hasSeen(state, agent, newestSlot(host)) ? state.forwardings[agent] : undefined;
-
-const isDrawn = (host: Host, slot: number): boolean =>
-  Boolean(host.log) && host.n <= MAX_GLYPH_AGENTS && slot === newestSlot(host);
-
-const glyphs: Glyph<InfectAndDieState>[] = [
-  {
-    kind: 'arc',
-    label: 'Forwarding, once only',
-    colour: 'blue',
-    applies: (_state, host) => hasPlainUpdate(host),
-    read(state, host, _values, agent) {
-      const forwarding = readForwarding(state, host, agent);
-      return forwarding && host.now < forwarding.forwardedAt + host.expectedLatencySeconds ? 1 : undefined;
-    },
-  },
-  {
-    kind: 'links',
-    label: 'Delivered',
-    colour: 'blue',
-    isDirected: true,
-    applies: (_state, host) => hasPlainUpdate(host),
-    read: (state, host, _values, agent) => readForwarding(state, host, agent)?.senders,
-  },
-];
 
 const params = {
   fanout: integer({
@@ -124,17 +86,16 @@ export const infectAndDie = defineProtocol<typeof params, InfectAndDieState>({
     ...createSeenSet(host),
   }),
 
-  share(seen, host, values, agent, slot) {
-    if (hasSeen(seen, agent, slot)) return;
-    markSeen(seen, agent, slot);
-    host.learned(agent, slot, -1);
-    forward(seen, host, values.fanout, agent, slot);
+  share(state, host, values, agent, slot) {
+    if (hasSeen(state, agent, slot)) return;
+    acceptAtSource(state, host, agent, slot);
+    forward(state, host, values.fanout, agent, slot);
   },
 
-  receive(seen, host, values, to, from, _kind, slot) {
-    if (acceptIfNew(seen, host, to, from, slot)) forward(seen, host, values.fanout, to, slot);
+  receive(state, host, values, to, from, _kind, slot) {
+    if (acceptIfNew(state, host, to, from, slot)) forward(state, host, values.fanout, to, slot);
     else host.log?.followed(to, RULES.ignore);
-    if (isDrawn(host, slot) && isCurrent(host, slot)) seen.forwardings[to]?.senders.push(from);
+    observeForwarding(state, host, slot)?.received(to, from);
   },
 
   restart(seen, host, _values, agent, wiped) {
@@ -157,17 +118,11 @@ export const infectAndDie = defineProtocol<typeof params, InfectAndDieState>({
   },
 });
 
-function forward(
-  { forwardings, lastForwardAt }: InfectAndDieState,
-  host: Host,
-  fanout: number,
-  agent: number,
-  slot: number,
-): void {
+function forward(state: InfectAndDieState, host: Host, fanout: number, agent: number, slot: number): void {
   host.log?.followed(agent, RULES.forward);
-  lastForwardAt[slot] = host.now;
+  state.lastForwardAt[slot] = host.now;
+  observeForwarding(state, host, slot)?.forwarded(agent);
   const bytes = HEADER_BYTES + host.items.bytes[slot];
-  if (isDrawn(host, slot)) forwardings[agent] = { forwardedAt: host.now, senders: [] };
   for (const peer of sampleNeighbours(host, agent, fanout))
     host.send(agent, peer, UPDATE, slot, undefined, bytes);
 }

@@ -1,3 +1,5 @@
+// The state and the transitions that the SIR, SIS and Reed–Frost epidemics share.
+
 import { degree, neighbour } from '../../../contract/graph.ts';
 import type { Host } from '../../../contract/host.ts';
 import {
@@ -9,6 +11,7 @@ import {
   newestSlot,
   type SeenSet,
 } from '../shared/seenSet.ts';
+import { createInfectionLog, type InfectionLog, observeInfections } from './infectionLog.ts';
 
 export const SUSCEPTIBLE = 0;
 export const INFECTIVE = 1;
@@ -21,9 +24,6 @@ export const compartmentChannel = {
   colours: ['grey', 'ochre', 'blue'],
   read: ({ compartment }: EpidemicState) => compartment,
 } as const;
-
-/** In a larger population, the lines of transmission would cover the agents. */
-const MAX_TRACED_AGENTS = 200;
 
 const INFECTION = 0;
 /** A contact has almost surely arrived after this many mean latencies. */
@@ -39,10 +39,7 @@ export interface EpidemicState {
   compartment: Uint8Array;
   /** The slot of the update that an infective agent transmits, otherwise -1. */
   carriedSlot: Int32Array;
-  /** For the picture: who last infected each agent, or -1. Empty in large populations. */
-  infectedBy: Int32Array;
-  /** For the picture: how often each agent has been infected. Empty in large populations. */
-  timesInfected: Int32Array;
+  infectionLog: InfectionLog | null;
   infective: number;
   removed: number;
   /** The highest value of `infective` so far. */
@@ -53,13 +50,11 @@ export interface EpidemicState {
 }
 
 export function createEpidemicState(host: Host): EpidemicState {
-  const traced = host.n <= MAX_TRACED_AGENTS ? host.n : 0;
   return {
     seen: createSeenSet(host),
     compartment: new Uint8Array(host.n),
     carriedSlot: new Int32Array(host.n).fill(-1),
-    infectedBy: new Int32Array(traced).fill(-1),
-    timesInfected: new Int32Array(traced),
+    infectionLog: createInfectionLog(host),
     infective: 0,
     removed: 0,
     peak: 0,
@@ -73,10 +68,7 @@ export function infect(state: EpidemicState, host: Host, agent: number, slot: nu
   if (state.compartment[agent] !== SUSCEPTIBLE) return false;
   state.compartment[agent] = INFECTIVE;
   state.carriedSlot[agent] = slot;
-  if (agent < state.infectedBy.length) {
-    state.infectedBy[agent] = from;
-    state.timesInfected[agent] += 1;
-  }
+  observeInfections(state.infectionLog)?.infected(agent, from);
   state.infective += 1;
   state.infections += 1;
   if (state.infective > state.peak) state.peak = state.infective;

@@ -1,7 +1,10 @@
+// The rules of the epidemics in words, and what the network shows of who infected whom.
+
 import type { Channel } from '../../../contract/channel.ts';
 import type { AlgorithmRule, Glyph } from '../../../contract/explanation.ts';
+import { degree } from '../../../contract/graph.ts';
 import { hasSeenAny } from '../shared/seenSet.ts';
-import { type EpidemicState, SUSCEPTIBLE } from './compartments.ts';
+import { type EpidemicState, REMOVED, SUSCEPTIBLE } from './compartments.ts';
 
 const INFECTION_RULES = {
   infect: { when: 'A contact reaches you while susceptible', action: 'Become infected.' },
@@ -32,24 +35,46 @@ export const REED_FROST_RULES = {
   ...INFECTION_RULES,
 } satisfies Record<string, AlgorithmRule>;
 
-export const glyphs: Glyph<EpidemicState>[] = [
-  {
-    kind: 'links',
-    label: 'Who infected whom',
-    colour: 'ochre',
-    isDirected: true,
-    applies: ({ infectedBy }) => infectedBy.length > 0,
-    read: ({ compartment, infectedBy }, _host, _values, agent) =>
-      compartment[agent] === SUSCEPTIBLE ? [] : [infectedBy[agent]],
-  },
-];
+const isTraced = ({ infectionLog }: EpidemicState): boolean => infectionLog !== null;
+
+export const transmissionGlyph: Glyph<EpidemicState> = {
+  kind: 'links',
+  label: 'Who infected whom',
+  colour: 'ochre',
+  isDirected: true,
+  applies: isTraced,
+  read: ({ compartment, infectionLog }, _host, _values, agent) =>
+    infectionLog && compartment[agent] !== SUSCEPTIBLE ? [infectionLog.infectedBy[agent]] : [],
+};
 
 export const timesInfectedGlyph: Glyph<EpidemicState> = {
   kind: 'number',
   label: 'Times infected',
-  applies: ({ timesInfected }) => timesInfected.length > 0,
-  read: ({ timesInfected }, _host, _values, agent) => timesInfected[agent],
+  applies: isTraced,
+  read: ({ infectionLog }, _host, _values, agent) => infectionLog?.timesInfected[agent],
 };
+
+export const generationGlyph: Glyph<EpidemicState> = {
+  kind: 'number',
+  label: 'Generation',
+  applies: isTraced,
+  read: ({ compartment, infectionLog }, _host, _values, agent) =>
+    compartment[agent] === SUSCEPTIBLE ? undefined : infectionLog?.generation[agent],
+};
+
+export const attemptsGlyph: Glyph<EpidemicState> = {
+  kind: 'pips',
+  label: 'One try per neighbour, filled if it infected',
+  applies: isTraced,
+  read({ compartment, infectionLog }, { graph }, _values, agent) {
+    if (!infectionLog || compartment[agent] !== REMOVED) return undefined;
+    const successes = infectionLog.infectedBy.filter((source) => source === agent).length;
+    return [successes, degree(graph, agent)];
+  },
+};
+
+/** The index of this category in `reinfectionChannel`. The two before it are the compartments. */
+const SUSCEPTIBLE_AGAIN = 2;
 
 /** The compartments of SIS, with the susceptible agents split by whether they have been infected. */
 export const reinfectionChannel: Channel<EpidemicState> = {
@@ -58,5 +83,7 @@ export const reinfectionChannel: Channel<EpidemicState> = {
   categories: ['never infected', 'infected', 'susceptible again'],
   colours: ['grey', 'ochre', 'paleBlue'],
   read: ({ compartment, seen }) =>
-    compartment.map((state, agent) => (state === SUSCEPTIBLE && hasSeenAny(seen, agent) ? 2 : state)),
+    compartment.map((state, agent) =>
+      state === SUSCEPTIBLE && hasSeenAny(seen, agent) ? SUSCEPTIBLE_AGAIN : state,
+    ),
 };

@@ -24,7 +24,13 @@ import {
   susceptiblePercent,
   transmit,
 } from './compartments.ts';
-import { glyphs, reinfectionChannel, SIR_RULES, SIS_RULES, timesInfectedGlyph } from './explanation.ts';
+import {
+  reinfectionChannel,
+  SIR_RULES,
+  SIS_RULES,
+  timesInfectedGlyph,
+  transmissionGlyph,
+} from './explanation.ts';
 import { sirScaling, sisScaling } from './scaling.ts';
 import { outbreakScenes } from './scenes.ts';
 
@@ -58,6 +64,54 @@ const params = {
 };
 type Values = ValuesOf<typeof params>;
 
+const metrics: Metric<EpidemicState, Values>[] = [
+  {
+    id: 'infective',
+    label: 'Infected',
+    unit: '%',
+    help: 'Percentage of agents that are currently infectious (I).',
+    primary: true,
+    read: infectivePercent,
+  },
+  {
+    id: 'susceptible',
+    label: 'Susceptible',
+    unit: '%',
+    help: 'Percentage of agents that can be infected (S).',
+    read: susceptiblePercent,
+  },
+  {
+    id: 'removed',
+    label: 'Recovered',
+    unit: '%',
+    help: 'Percentage of agents that have recovered and are immune (R).',
+    read: removedPercent,
+  },
+  {
+    id: 'peak',
+    label: 'Peak prevalence',
+    unit: '%',
+    help: 'Highest percentage infected at the same time.',
+    read: ({ peak }, { n }) => (100 * peak) / n,
+  },
+  {
+    id: 'infections',
+    label: 'Infections',
+    unit: '',
+    help: 'Total infections, including reinfections.',
+    read: ({ infections }) => infections,
+  },
+  {
+    id: 'reproduction',
+    label: 'New cases per case (R)',
+    unit: '',
+    help: 'The effective reproduction number: R₀ times the share of contacts that are susceptible. Below 1, the outbreak shrinks.',
+    better: 'less',
+    read: (state, host, { contactRate, recoverySeconds }) =>
+      contactRate * recoverySeconds * susceptibleContactShare(state, host),
+  },
+];
+
 const reinfectionsMetric: Metric<EpidemicState> = {
   id: 'reinfections',
   label: 'Reinfections',
@@ -65,6 +119,13 @@ const reinfectionsMetric: Metric<EpidemicState> = {
   help: 'Percentage of infections that struck an agent that had recovered before.',
   count: ({ infections }) => infections,
   read: ({ infections, reinfections }) => percent(reinfections, infections),
+};
+
+/** In SIS, no agent is ever removed. */
+const sisCompartmentChannel = {
+  ...compartmentChannel,
+  categories: compartmentChannel.categories.slice(0, REMOVED),
+  colours: compartmentChannel.colours.slice(0, REMOVED),
 };
 
 interface Variant extends Omit<Entry, 'params'> {
@@ -81,7 +142,8 @@ interface Variant extends Omit<Entry, 'params'> {
  */
 export function createMarkovEpidemic(variant: Variant): Protocol<typeof params, EpidemicState> {
   const { nextCompartment, ...entry } = variant;
-  const rules = nextCompartment === REMOVED ? SIR_RULES : SIS_RULES;
+  const givesImmunity = nextCompartment === REMOVED;
+  const rules = givesImmunity ? SIR_RULES : SIS_RULES;
   const endInfection = (state: EpidemicState, host: Host, agent: number) => {
     recover(state, agent, nextCompartment);
     host.cancel(agent, CONTACT_TIMER);
@@ -92,71 +154,14 @@ export function createMarkovEpidemic(variant: Variant): Protocol<typeof params, 
     params,
     messages: [{ id: 'infection', label: 'Contact', glyph: 'alarm', colour: 'ochre', showsValue: true }],
     rules,
-    glyphs: nextCompartment === REMOVED ? glyphs : [...glyphs, timesInfectedGlyph],
-    scaling: nextCompartment === REMOVED ? sirScaling : sisScaling,
+    glyphs: givesImmunity ? [transmissionGlyph] : [transmissionGlyph, timesInfectedGlyph],
+    scaling: givesImmunity ? sirScaling : sisScaling,
     inspect: ({ seen }, host, values, agent) => inspectUpdates(seen, host, values, agent),
     describeMessage: describeUpdate,
     timers: ['contact', 'recover'],
     actions: epidemicActions,
-    channels:
-      nextCompartment === REMOVED
-        ? [compartmentChannel]
-        : [
-            {
-              ...compartmentChannel,
-              categories: compartmentChannel.categories.slice(0, REMOVED),
-              colours: compartmentChannel.colours.slice(0, REMOVED),
-            },
-            reinfectionChannel,
-          ],
-    metrics: [
-      {
-        id: 'infective',
-        label: 'Infected',
-        unit: '%',
-        help: 'Percentage of agents that are currently infectious (I).',
-        primary: true,
-        read: infectivePercent,
-      },
-      {
-        id: 'susceptible',
-        label: 'Susceptible',
-        unit: '%',
-        help: 'Percentage of agents that can be infected (S).',
-        read: susceptiblePercent,
-      },
-      {
-        id: 'removed',
-        label: 'Recovered',
-        unit: '%',
-        help: 'Percentage of agents that have recovered and are immune (R).',
-        read: removedPercent,
-      },
-      {
-        id: 'peak',
-        label: 'Peak prevalence',
-        unit: '%',
-        help: 'Highest percentage infected at the same time.',
-        read: ({ peak }, { n }) => (100 * peak) / n,
-      },
-      {
-        id: 'infections',
-        label: 'Infections',
-        unit: '',
-        help: 'Total infections, including reinfections.',
-        read: ({ infections }) => infections,
-      },
-      {
-        id: 'reproduction',
-        label: 'New cases per case (R)',
-        unit: '',
-        help: 'The effective reproduction number: R₀ times the share of contacts that are susceptible. Below 1, the outbreak shrinks.',
-        better: 'less',
-        read: (state, host, { contactRate, recoverySeconds }) =>
-          contactRate * recoverySeconds * susceptibleContactShare(state, host),
-      },
-      ...(nextCompartment === REMOVED ? [] : [reinfectionsMetric]),
-    ],
+    channels: givesImmunity ? [compartmentChannel] : [sisCompartmentChannel, reinfectionChannel],
+    metrics: givesImmunity ? metrics : [...metrics, reinfectionsMetric],
     scenes: (state, host, values) => outbreakScenes(state, host, values.contactRate * values.recoverySeconds),
     paceSeconds: (values) => values.recoverySeconds / 4,
     warnings: (_host, values) =>

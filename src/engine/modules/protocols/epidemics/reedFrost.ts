@@ -1,4 +1,3 @@
-import type { Glyph } from '../../../contract/explanation.ts';
 import { degree, neighbour } from '../../../contract/graph.ts';
 import { number } from '../../../contract/params.ts';
 import { defineProtocol } from '../../../contract/protocol.ts';
@@ -24,7 +23,7 @@ import {
   transmit,
 } from './compartments.ts';
 import { reedFrostDemo } from './demos.ts';
-import { glyphs, REED_FROST_RULES } from './explanation.ts';
+import { attemptsGlyph, generationGlyph, REED_FROST_RULES, transmissionGlyph } from './explanation.ts';
 import { reedFrostScaling } from './scaling.ts';
 
 const params = {
@@ -49,34 +48,6 @@ interface ReedFrostState extends EpidemicState {
   lastGenerationAt: number;
   /** The number of infective agents. It keeps its value while their contacts are in flight. */
   generationSize: number;
-  /** For the picture: the links of infection between each agent and a first case. Empty in large populations. */
-  generation: Int32Array;
-}
-
-const generationGlyphs: Glyph<ReedFrostState>[] = [
-  {
-    kind: 'number',
-    label: 'Generation',
-    applies: ({ generation }) => generation.length > 0,
-    read: ({ compartment, generation }, _host, _values, agent) =>
-      compartment[agent] === SUSCEPTIBLE ? undefined : generation[agent],
-  },
-  {
-    kind: 'pips',
-    label: 'One try per neighbour, filled if it infected',
-    applies: ({ infectedBy }) => infectedBy.length > 0,
-    read: ({ compartment, infectedBy }, { graph }, _values, agent) =>
-      compartment[agent] === REMOVED
-        ? [infectedBy.filter((source) => source === agent).length, degree(graph, agent)]
-        : undefined,
-  },
-];
-
-/** `from` is -1 for a first case. */
-function countCase(state: ReedFrostState, agent: number, from: number): void {
-  const { generation } = state;
-  state.generationSize = state.infective;
-  if (agent < generation.length) generation[agent] = from < 0 ? 0 : generation[from] + 1;
 }
 
 /**
@@ -96,7 +67,7 @@ export const reedFrost = defineProtocol<typeof params, ReedFrostState>({
   scaling: reedFrostScaling,
   messages: [{ id: 'infection', label: 'Contact', glyph: 'alarm', colour: 'ochre', showsValue: true }],
   rules: REED_FROST_RULES,
-  glyphs: [...generationGlyphs, ...glyphs],
+  glyphs: [generationGlyph, attemptsGlyph, transmissionGlyph],
   inspect: ({ seen }, host, values, agent) => inspectUpdates(seen, host, values, agent),
   describeMessage: describeUpdate,
   actions: epidemicActions,
@@ -135,14 +106,10 @@ export const reedFrost = defineProtocol<typeof params, ReedFrostState>({
   paceSeconds: (values) => values.periodSeconds,
   roundSeconds: (values) => values.periodSeconds,
 
-  init(host) {
-    const state = createEpidemicState(host);
-    const generation = new Int32Array(state.infectedBy.length);
-    return { ...state, lastGenerationAt: 0, generationSize: 0, generation };
-  },
+  init: (host) => ({ ...createEpidemicState(host), lastGenerationAt: 0, generationSize: 0 }),
 
   share(state, host, _values, agent, slot) {
-    if (infect(state, host, agent, slot, -1)) countCase(state, agent, -1);
+    if (infect(state, host, agent, slot, -1)) state.generationSize = state.infective;
   },
 
   *round(state, host, values) {
@@ -164,7 +131,7 @@ export const reedFrost = defineProtocol<typeof params, ReedFrostState>({
 
   receive(state, host, _values, to, from, _kind, slot) {
     const isInfected = receiveInfection(state, host, to, from, slot);
-    if (isInfected) countCase(state, to, from);
+    if (isInfected) state.generationSize = state.infective;
     host.log?.followed(to, isInfected ? REED_FROST_RULES.infect : REED_FROST_RULES.ignore);
   },
 

@@ -8,6 +8,7 @@ import { voterDemo } from './demos.ts';
 import { switchGlyph, VOTER_RULES } from './polling/explanation.ts';
 import { pollParams } from './polling/params.ts';
 import { POLL, pollHooks, pollMessages, receivePollMessage, startPoll, wipeAgent } from './polling/poll.ts';
+import { observeOpinion } from './polling/pollLog.ts';
 import { createPollState, opinionChannel, pollMetrics, type PollState } from './polling/state.ts';
 import { voterScaling } from './scaling.ts';
 
@@ -87,7 +88,7 @@ export const voter = defineProtocol<typeof params, PollState>({
     const before = state.opinion[to];
     if (!receivePollMessage(state, host, to, from, kind, value, payload)) return;
     host.log?.followed(to, VOTER_RULES.adopt);
-    if (to < state.copiedFrom.length && state.opinion[to] !== before) state.copiedFrom[to] = from;
+    if (state.opinion[to] !== before) observeOpinion(state.pollLog, to)?.copied(from);
   },
 });
 

@@ -33,6 +33,6 @@ export const switchGlyph: Glyph<PollState, { periodSeconds: number }> = {
   label: 'Opinion just copied',
   colour: 'ink',
   isDirected: true,
-  read: ({ switchedAt, copiedFrom }, { now }, { periodSeconds }, agent) =>
+  read: ({ pollLog: { switchedAt, copiedFrom } }, { now }, { periodSeconds }, agent) =>
     now - switchedAt[agent] < MARKED_SHARE * periodSeconds ? [copiedFrom[agent]] : [],
 };

@@ -1,3 +1,6 @@
+// The poll that the voter model and majority dynamics share: an agent asks random neighbours for their
+// opinions, and adopts the majority of the replies.
+
 import type { SentMessage } from '../../../../contract/explanation.ts';
 import type { Verdict } from '../../../../contract/frame.ts';
 import { degree, neighbour } from '../../../../contract/graph.ts';
@@ -13,10 +16,12 @@ import {
 import { clearAgent } from '../../shared/seenSet.ts';
 import type { SetPayload } from '../../shared/updateSets.ts';
 import { REPLY_RULE } from './explanation.ts';
+import { observePoll } from './pollLog.ts';
 import { A, adoptOpinion, B, clearPoll, opinionNames, type PollState } from './state.ts';
 
 export const POLL = 0;
 const OPINION = 1;
+/** The index in `pollMessages` of the look of a reply for B. That of a reply for A follows it. */
 const DRAWN_OPINIONS = 2;
 
 export const pollMessages = [
@@ -50,12 +55,14 @@ export function startPoll(
   state.pendingReplies[agent] = 0;
   state.sampleSize[agent] = sampleSize;
   state.repliesForA[agent] = 0;
-  if (agent < state.records.length) state.records[agent] = { before: state.opinion[agent], replies: [] };
+  const observer = observePoll(state.pollLog, agent);
+  observer?.started(state.opinion[agent]);
   for (let i = 0; i < sampleSize; i++) {
     const draw = host.chance.at(agent).below(candidates);
     if (draw === neighbourCount) {
+      // The agent has drawn itself, and needs no message. A is 1 and B is 0, so a sum counts the replies for A.
       state.repliesForA[agent] += state.published[agent];
-      state.records.at(agent)?.replies.push({ peer: agent, opinion: state.published[agent] });
+      observer?.sampled(agent, state.published[agent]);
       continue;
     }
     const peer = neighbour(host.graph, agent, draw);
@@ -94,8 +101,8 @@ function reportedOpinion({ published }: PollState, { byzantine }: Host, agent: n
   return published[agent];
 }
 
-/** A peer counts as often as it was drawn, however many copies of its reply arrive. */
-function countReply(state: PollState, host: Host, agent: number, peer: number, opinion: number): boolean {
+/** Removes one entry for `peer` from the agent's pending peers. Returns false if there is none. */
+function removePendingPeer(state: PollState, agent: number, peer: number): boolean {
   const { pendingPeers } = state;
   const first = agent * state.maxSampleSize;
   const last = first + state.pendingReplies[agent] - 1;
@@ -104,8 +111,17 @@ function countReply(state: PollState, host: Host, agent: number, peer: number, o
   if (index > last) return false;
   pendingPeers[index] = pendingPeers[last];
   state.pendingReplies[agent] -= 1;
+  return true;
+}
+
+/**
+ * A peer counts as often as it was drawn, however many copies of its reply arrive. Returns whether this reply
+ * completed the poll.
+ */
+function countReply(state: PollState, host: Host, agent: number, peer: number, opinion: number): boolean {
+  if (!removePendingPeer(state, agent, peer)) return false;
   state.repliesForA[agent] += opinion;
-  state.records.at(agent)?.replies.push({ peer, opinion });
+  observePoll(state.pollLog, agent)?.sampled(peer, opinion);
   if (state.pendingReplies[agent] > 0) return false;
   finishPoll(state, host, agent);
   return true;
@@ -117,7 +133,7 @@ export function finishPoll(state: PollState, host: Host, agent: number): void {
   const leadOfA = 2 * state.repliesForA[agent] - replies;
   clearPoll(state, agent);
   if (leadOfA !== 0) adoptOpinion(state, host, agent, leadOfA > 0 ? A : B);
-  if (agent < state.records.length) state.records[agent].after = state.opinion[agent];
+  observePoll(state.pollLog, agent)?.finished(state.opinion[agent]);
 }
 
 function send(

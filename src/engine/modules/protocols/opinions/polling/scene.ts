@@ -1,6 +1,7 @@
 import type { Host } from '../../../../contract/host.ts';
 import type { MatrixCell, MatrixRow, MatrixScene, SceneStyle } from '../../../../contract/scene.ts';
-import { opinionNames, type PollRecord, type PollState } from './state.ts';
+import type { PollRecord } from './pollLog.ts';
+import { opinionNames, type PollState } from './state.ts';
 
 const HUES = ['ochre', 'blue'] as const;
 
@@ -47,7 +48,7 @@ function totalRow({ published, countA }: PollState, n: number, samples: number):
 
 /** The latest poll of each of the first agents, from its old opinion through its sample to its new opinion. */
 export function pollScene(state: PollState, { n }: Host, samples: number): MatrixScene {
-  const { records } = state;
+  const { records } = state.pollLog;
   return {
     kind: 'matrix',
     label: 'This round',

@@ -1,8 +1,8 @@
 import type { Channel } from '../../../../contract/channel.ts';
-import { MAX_GLYPH_AGENTS } from '../../../../contract/explanation.ts';
 import type { Host } from '../../../../contract/host.ts';
 import type { Metric } from '../../../../contract/metric.ts';
 import { createSeenSet, type SeenSet } from '../../shared/seenSet.ts';
+import { createPollLog, observeOpinion, type PollLog } from './pollLog.ts';
 
 export const B = 0;
 export const A = 1;
@@ -16,15 +16,6 @@ export const opinionChannel: Channel<PollState> = {
   colours: ['ochre', 'blue'],
   read: ({ opinion }) => opinion,
 };
-
-const RECORDED_AGENTS = 12;
-
-export interface PollRecord {
-  before: number;
-  replies: { peer: number; opinion: number }[];
-  /** Absent until the poll is decided. */
-  after?: number;
-}
 
 /** The state of a protocol in which agents poll random peers and adopt the majority of the replies. */
 export interface PollState {
@@ -50,12 +41,7 @@ export interface PollState {
   /** When all agents first had the same opinion, or Infinity if they have not yet. */
   agreedAt: number;
   seen: SeenSet;
-  /** The latest poll of each of the first agents, kept in recorded runs only, for the scene. */
-  records: PollRecord[];
-  /** For the picture: when each agent last changed its opinion. Empty in large runs. */
-  switchedAt: Float64Array;
-  /** In the voter model, whom it copied then. */
-  copiedFrom: Int32Array;
+  pollLog: PollLog;
 }
 
 /** A random subset of the agents starts with opinion A, and the rest with B. */
@@ -63,7 +49,6 @@ export function createPollState(host: Host, fractionA: number, maxSampleSize: nu
   const opinion = new Uint8Array(host.n);
   for (const agent of host.dice.sample(host.n, Math.round(fractionA * host.n))) opinion[agent] = A;
   const countA = opinion.reduce((sum, value) => sum + value, 0);
-  const drawn = host.n <= MAX_GLYPH_AGENTS ? host.n : 0;
   return {
     opinion,
     initial: opinion.slice(),
@@ -79,12 +64,7 @@ export function createPollState(host: Host, fractionA: number, maxSampleSize: nu
     opinionChanges: 0,
     agreedAt: countA === 0 || countA === host.n ? 0 : Infinity,
     seen: createSeenSet(host),
-    records: Array.from(opinion.subarray(0, host.log ? RECORDED_AGENTS : 0), (before) => ({
-      before,
-      replies: [],
-    })),
-    switchedAt: new Float64Array(drawn).fill(-Infinity),
-    copiedFrom: new Int32Array(drawn).fill(-1),
+    pollLog: createPollLog(host, opinion),
   };
 }
 
@@ -98,7 +78,7 @@ export function adoptOpinion(state: PollState, host: Host, agent: number, opinio
   if (state.opinion[agent] === opinion) return;
   state.opinion[agent] = opinion;
   state.opinionChanges += 1;
-  if (agent < state.switchedAt.length) state.switchedAt[agent] = host.now;
+  observeOpinion(state.pollLog, agent)?.switched(host.now);
   state.countA += opinion === A ? 1 : -1;
   if (state.agreedAt < Infinity || (state.countA > 0 && state.countA < host.n)) return;
   state.agreedAt = host.now;
