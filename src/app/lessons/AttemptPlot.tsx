@@ -62,7 +62,8 @@ export function AttemptPlot({ goals, attempts, isClass }: AttemptPlotProps): Rea
       attempts.flatMap(({ values }) => values[index] ?? []),
     );
   const hasSecondGoal = goals.length > 1;
-  const [x, y] = [hasSecondGoal ? fit(1) : fitAttemptAxis(attempts), fit(0)];
+  const x = hasSecondGoal ? fit(1) : fitAttemptAxis(attempts);
+  const y = fit(0);
   const toSeries = (label: string, group: readonly CheckedAttempt[]): ChartSeries => ({
     label,
     mark: 'points',

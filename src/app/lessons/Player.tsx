@@ -76,6 +76,69 @@ function useProgress(key: string, isPresenting: boolean): [Progress, Update] {
   return [stored, (change) => updateProgress(key, change)];
 }
 
+interface LessonBarProps {
+  id: string;
+  lesson: Lesson;
+  /** The index of the step on screen. The summary follows the last step. */
+  index: number;
+  isPresenting: boolean;
+  nextLabel: string;
+  onBack: () => void;
+  onNext: () => void;
+  onGoTo: (index: number) => void;
+}
+
+function LessonBar(props: LessonBarProps): ReactNode {
+  const { id, lesson, index, isPresenting, nextLabel, onBack, onNext, onGoTo } = props;
+  const { steps } = lesson;
+  const isSummary = index === steps.length;
+  const pageLabels = [...steps.map(({ title }, at) => `${at + 1} of ${steps.length}: ${title}`), 'Summary'];
+  return (
+    <nav className="lesson-bar" aria-label="Lesson">
+      <strong>{lesson.title}</strong>
+      {!isPresenting && !id.startsWith(PACKED_PREFIX) && (
+        <span className="lesson-related">
+          <RelatedMenu kind="lesson" id={originalId(id)} />
+        </span>
+      )}
+      <button
+        type="button"
+        className="button"
+        aria-label="Back"
+        title="Back (Page Up)"
+        disabled={index === 0}
+        onClick={onBack}
+      >
+        <ChevronLeft />
+      </button>
+      <select
+        className="select"
+        aria-label="Lesson step"
+        value={index}
+        onChange={(event) => onGoTo(Number(event.target.value))}
+      >
+        {pageLabels.map((label, at) => (
+          <option key={label} value={at}>
+            {label}
+          </option>
+        ))}
+      </select>
+      <button
+        type="button"
+        className={nextLabel === 'Next' ? 'button lesson-next primary' : 'button lesson-next'}
+        disabled={isSummary}
+        onClick={onNext}
+      >
+        {nextLabel} <ChevronRight />
+      </button>
+      <span className="visually-hidden" aria-live="polite">
+        {pageLabels[index]}
+      </span>
+      <LessonActions id={id} lesson={lesson} step={isSummary ? undefined : index + 1} />
+    </nav>
+  );
+}
+
 /**
  * Plays a lesson: the bar for moving between steps, the current step or the summary, and the reader's stored
  * answers.
@@ -96,6 +159,8 @@ export function Player(props: PlayerProps): ReactNode {
   const isConcealed = step?.prediction !== undefined && answer === undefined;
   const verdict = useVerdict(controller, step, `${index} ${isPresenting}`);
   const isWaiting = answer !== undefined && verdict.isPending;
+
+  // These store the reader's work on the current step.
   const record = (event: WorkEvent): void =>
     update((current) => ({ work: withEvent(workOf(lesson, current), index, event) }));
   function setAnswer(choice: number | undefined): void {
@@ -110,15 +175,11 @@ export function Player(props: PlayerProps): ReactNode {
   }
   const setAttempts = (checked: readonly CheckedAttempt[]): void =>
     update(({ attempts }) => ({ attempts: { ...attempts, [index]: checked } }));
-  const skip = (): void => (pendingGuess ? pendingGuess.reveal() : verdict.skip());
   const markSolved = (run: RunSpec): void => update((current) => withSolution(current, index, run));
+
+  // Next first reveals whatever the step still hides. Beyond the lesson's ends, a slide deck turns its page.
+  const skip = (): void => (pendingGuess ? pendingGuess.reveal() : verdict.skip());
   const back = (): void => (index > 0 ? goTo(index - 1) : turnSlide('prev'));
-  let nextLabel = isWaiting ? 'Skip ahead' : 'Next';
-  if (isConcealed || pendingGuess) nextLabel = 'Reveal';
-  let waitingText = isWaiting ? verdict.waitingText : undefined;
-  if (pendingGuess) waitingText = 'The answer follows your guess.';
-  // A new key restarts a challenge or question when a presentation begins. Other steps keep their sliders.
-  const stepKey = step?.challenge || step?.question ? `${index} ${isPresenting}` : index;
   function next(): void {
     if (isConcealed) setAnswer(SKIPPED);
     else if (pendingGuess || isWaiting) skip();
@@ -135,10 +196,12 @@ export function Player(props: PlayerProps): ReactNode {
   useClicker(back, next);
   usePageTitle(`${step?.title ?? 'Summary'} · ${lesson.title}`);
 
-  const pageLabels = [
-    ...lesson.steps.map(({ title }, at) => `${at + 1} of ${lesson.steps.length}: ${title}`),
-    'Summary',
-  ];
+  let nextLabel = isWaiting ? 'Skip ahead' : 'Next';
+  if (isConcealed || pendingGuess) nextLabel = 'Reveal';
+  let waitingText = isWaiting ? verdict.waitingText : undefined;
+  if (pendingGuess) waitingText = 'The answer follows your guess.';
+  // A new key restarts a challenge or question when a presentation begins. Other steps keep their sliders.
+  const stepKey = step?.challenge || step?.question ? `${index} ${isPresenting}` : index;
   const text = step && (
     <StepText
       step={step}
@@ -151,48 +214,12 @@ export function Player(props: PlayerProps): ReactNode {
   );
   return (
     <div className="lesson-player">
-      <nav className="lesson-bar" aria-label="Lesson">
-        <strong>{lesson.title}</strong>
-        {!isPresenting && !id.startsWith(PACKED_PREFIX) && (
-          <span className="lesson-related">
-            <RelatedMenu kind="lesson" id={originalId(id)} />
-          </span>
-        )}
-        <button
-          type="button"
-          className="button"
-          aria-label="Back"
-          title="Back (Page Up)"
-          disabled={index === 0}
-          onClick={back}
-        >
-          <ChevronLeft />
-        </button>
-        <select
-          className="select"
-          aria-label="Lesson step"
-          value={index}
-          onChange={(event) => goTo(Number(event.target.value))}
-        >
-          {pageLabels.map((label, at) => (
-            <option key={label} value={at}>
-              {label}
-            </option>
-          ))}
-        </select>
-        <button
-          type="button"
-          className={nextLabel === 'Next' ? 'button lesson-next primary' : 'button lesson-next'}
-          disabled={!step}
-          onClick={next}
-        >
-          {nextLabel} <ChevronRight />
-        </button>
-        <span className="visually-hidden" aria-live="polite">
-          {pageLabels[index]}
-        </span>
-        <LessonActions id={id} lesson={lesson} step={step && index + 1} />
-      </nav>
+      <LessonBar
+        {...{ id, lesson, index, isPresenting, nextLabel }}
+        onBack={back}
+        onNext={next}
+        onGoTo={goTo}
+      />
       <CaveatOnce page={index}>
         <div key={stepKey} className="lesson-body" data-concealed={isConcealed} data-waiting={isWaiting}>
           <ErrorBoundary name="This step">

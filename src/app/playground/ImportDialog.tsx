@@ -55,6 +55,45 @@ function Outcome({ report, error }: ImportPreview): ReactNode {
   );
 }
 
+interface ColumnChoiceProps {
+  kind: DataKind | undefined;
+  preview: ImportPreview | undefined;
+  options: ImportOptions;
+  onChange(options: ImportOptions): void;
+}
+
+/** The choice of columns for a graph or a dataset, and the file's first lines unless the dataset's table shows them. */
+function ColumnChoice({ kind, preview, options, onChange }: ColumnChoiceProps): ReactNode {
+  if (kind === 'dataset' && preview?.fields)
+    return (
+      <DatasetColumns
+        fields={preview.fields}
+        target={options.target ?? preview.report?.target}
+        features={options.columns}
+        onChange={(choice) => onChange({ kind, ...choice })}
+      />
+    );
+  return (
+    <>
+      {kind === 'graph' && preview?.endpoints && (
+        <EndpointColumns
+          {...preview.endpoints}
+          options={options}
+          onChange={(columns) => onChange({ kind, columns })}
+        />
+      )}
+      <textarea
+        className="table-preview"
+        readOnly
+        rows={8}
+        wrap="off"
+        aria-label="First lines of the file"
+        value={preview?.lines.join('\n') ?? ''}
+      />
+    </>
+  );
+}
+
 /** Lets the user correct how a data file is read, and shows the result before it replaces the scenario. */
 export function ImportDialog({ request }: { request: ImportRequest }): ReactNode {
   const controller = useController();
@@ -99,30 +138,7 @@ export function ImportDialog({ request }: { request: ImportRequest }): ReactNode
         <TableImport file={request.file} kind={tableKind} onClose={close} />
       ) : (
         <>
-          {kind === 'graph' && preview?.endpoints && (
-            <EndpointColumns
-              {...preview.endpoints}
-              options={options}
-              onChange={(columns) => change({ kind, columns })}
-            />
-          )}
-          {kind === 'dataset' && preview?.fields ? (
-            <DatasetColumns
-              fields={preview.fields}
-              target={options.target ?? preview.report?.target}
-              features={options.columns}
-              onChange={(choice) => change({ kind, ...choice })}
-            />
-          ) : (
-            <textarea
-              className="table-preview"
-              readOnly
-              rows={8}
-              wrap="off"
-              aria-label="First lines of the file"
-              value={preview?.lines.join('\n') ?? ''}
-            />
-          )}
+          <ColumnChoice kind={kind} preview={preview} options={options} onChange={change} />
           <div className="import-outcome" role="status" aria-busy={!isCurrent}>
             {preview ? <Outcome {...preview} /> : <p className="muted">Reading…</p>}
             {failure && <p className="control-error">{failure}</p>}

@@ -9,12 +9,13 @@ import {
   curveUntil,
   timeAxis,
 } from './store/curves.ts';
-import { describePrevious } from './store/differences.ts';
+import { describePrevious } from './store/runLabels.ts';
 import { chartsOf, exampleOf } from './store/presentation.ts';
 import { describeSpan } from '../views/charts/draw/span.ts';
 import { sharedExtent } from '../views/charts/draw/axis.ts';
 import { settledLimit } from '../views/charts/draw/range.ts';
-import type { ChartSeries } from '../views/charts/draw/types.ts';
+import type { TimeSeries } from '../session/series.ts';
+import type { ChartAxis, ChartSeries, ChartSpec } from '../views/charts/draw/types.ts';
 import { runColour } from '../views/drawing/draw/palette.ts';
 import { capitalize } from '../common/format.ts';
 import { Chart } from '../views/charts/Chart.tsx';
@@ -69,6 +70,56 @@ function useSeries({ shown, live, previous }: RunCurves): ChartSeries[] {
   return series;
 }
 
+/** The chart's markers. Against a counter, whose samples are `counts`, their times are converted to its values. */
+function useMarkers(time: number, counts: TimeSeries | null | undefined): ChartSpec['markers'] {
+  const positionAt = (moment: number): number =>
+    counts ? counts.values[counts.times.findLastIndex((at) => at <= moment)] : moment;
+  return useChartMarkers(time).map((marker) => ({
+    label: marker.label,
+    x: positionAt(marker.time),
+    end: marker.end && positionAt(marker.end),
+  }));
+}
+
+interface ValueAxisOptions {
+  wantsLog: boolean | undefined;
+  /** The user's zoom, or 'all' after "Show all". */
+  range: readonly [number, number] | 'all' | undefined;
+  /** The lines that the axis must cover. */
+  lines: readonly ChartSeries[];
+  /** An upper limit that cuts off early outliers, if there are any. */
+  findLimit: () => number | undefined;
+}
+
+function valueAxis(
+  { label, unit, better }: MetricInfo,
+  { wantsLog, range, lines, findLimit }: ValueAxisOptions,
+): ChartAxis {
+  const [lowest = 0] = sharedExtent(lines);
+  const log = wantsLog && lowest >= 0;
+  const isScore = unit === '%' && better === 'more';
+  return {
+    label,
+    unit,
+    log,
+    include: [...sharedExtent(lines, 'y', log), ...(isScore ? [100] : [])],
+    domain: typeof range === 'object' ? range : undefined,
+    limit: log || range || unit === '%' ? undefined : findLimit(),
+    ignoresIntervals: true,
+  };
+}
+
+/** An x-axis of episodes or rounds. It spans at least five of them. */
+const counterAxis = (
+  counter: MetricInfo,
+  lines: readonly ChartSeries[],
+  zoom: ChartAxis['domain'],
+): ChartAxis => ({
+  label: capitalize(countedNoun(counter) ?? counter.label),
+  domain: zoom,
+  include: [0, 5, ...sharedExtent(lines, 'x')],
+});
+
 /** One metric up to the playhead: the current run, the pinned runs, and the run before the latest change. */
 export function RunChart({ metric, actions }: { metric: MetricInfo; actions?: ReactNode }): ReactNode {
   const { clock, background } = useController();
@@ -86,30 +137,24 @@ export function RunChart({ metric, actions }: { metric: MetricInfo; actions?: Re
   // The wide intervals of the first few samples must not set the range.
   const lines = known.map((curve) => curveUntil(curve, until)).map(({ x, y }) => ({ x, y, label: '' }));
 
-  // The x-axis is time, or else a counter such as episodes, to which the markers' times are converted.
+  // The x-axis is time, or else a counter such as episodes.
   const counter = data.recording.metrics.find(({ id }) => id === view.xAxis);
-  const counts = counter && data.series(counter.id);
-  const positionAt = (moment: number): number =>
-    counts ? counts.values[counts.times.findLastIndex((at) => at <= moment)] : moment;
-  const markers = useChartMarkers(time).map((marker) => ({
-    label: marker.label,
-    x: positionAt(marker.time),
-    end: marker.end && positionAt(marker.end),
-  }));
-
-  // The y-axis: its scale, an upper limit that cuts off early outliers, and the values that it must cover.
-  const [lowest = 0] = sharedExtent(lines);
+  const x = counter ? counterAxis(counter, lines, range.x) : timeAxis(time, horizon, range.x);
+  const markers = useMarkers(time, counter && data.series(counter.id));
   const wantsLog = range.log ?? view.logScale;
-  const log = wantsLog && lowest >= 0;
-  const isScore = metric.unit === '%' && metric.better === 'more';
-  const limit = log || range.y || metric.unit === '%' ? undefined : settledLimit(known, series);
-  const include = [...sharedExtent(lines, 'y', log), ...(isScore ? [100] : [])];
-  const domain = typeof range.y === 'object' ? range.y : undefined;
+  const y = valueAxis(metric, {
+    wantsLog,
+    range: range.y,
+    lines,
+    findLimit: () => settledLimit(known, series),
+  });
+  const isCutOff = y.limit !== undefined;
+
   const notes = [
     describeSpan(group[0].known, { horizon, counts: counter && countedNoun(counter) }) || metric.period,
     useDirectionNote(metric),
-    limit !== undefined && 'early values off scale',
-    wantsLog && !log && 'linear scale, as values are negative',
+    isCutOff && 'early values off scale',
+    wantsLog && !y.log && 'linear scale, as values are negative',
   ];
   const seedCount = Math.min(...runs.map(({ seeds }) => seeds.length).filter((count) => count > 1));
   // A goal bounds the whole run, so it does not apply to a trailing window.
@@ -117,20 +162,13 @@ export function RunChart({ metric, actions }: { metric: MetricInfo; actions?: Re
     (line) => line.metric === metric.id && !group[0].live.span?.seconds,
   );
   const isZoomed = Boolean(range.x ?? range.y);
+  // A zoom that came with the example or lesson is not the user's, so its reset button shows only on hover.
   const { presetRanges = exampleOf(document)?.document.view.ranges } = use(ChartOverridesContext);
   const isPreset = !range.x && String(range.y) === String(presetRanges?.[metric.id]?.y);
   return (
     <Chart
-      x={
-        counter
-          ? {
-              label: capitalize(countedNoun(counter) ?? counter.label),
-              domain: range.x,
-              include: [0, 5, ...sharedExtent(lines, 'x')],
-            }
-          : timeAxis(time, horizon, range.x)
-      }
-      y={{ label: metric.label, unit: metric.unit, log, include, domain, limit, ignoresIntervals: true }}
+      x={x}
+      y={y}
       subtitle={notes.filter(Boolean).join('; ')}
       series={series}
       labels="ends"
@@ -142,7 +180,7 @@ export function RunChart({ metric, actions }: { metric: MetricInfo; actions?: Re
       onZoom={(zoom) => setRange({ ...range, ...zoom })}
       actions={
         <>
-          {(isZoomed || limit !== undefined) && (
+          {(isZoomed || isCutOff) && (
             <button
               type="button"
               className={isPreset ? 'viz-button on-hover' : 'viz-button'}

@@ -13,6 +13,7 @@ import { showError } from '../common/store/errors.ts';
 import { Caveat } from '../evidence/Caveat.tsx';
 import { useController, usePlayground, useRunLabels, useRunSuffix, useSession } from './context.ts';
 import { withAgentNames } from '../session/agentNames.ts';
+import type { LiveSession } from '../session/liveSession.ts';
 
 const loadImportDialog = async () => (await import('./ImportDialog.tsx')).ImportDialog;
 
@@ -88,6 +89,50 @@ function useWarnings(time: number): readonly string[] {
   return change && latest.session === session ? latest.warnings : session.warnings;
 }
 
+/** What is being computed, or that playback cannot keep up. Empty if neither applies. */
+function useProgressText(hasCharts: boolean): string {
+  const { clock, background, store } = useController();
+  const session = useSession();
+  const { time, playing, achievedSpeed, speed } = useStore(clock.status);
+  const { remaining } = useStore(background.store);
+  const isBusy = useStore(store, ({ draft, loading }) => draft !== null || loading);
+  const showsRun = useStore(store, ({ document }) => document.view.main !== 'scaling');
+  if (isBusy) return 'Starting…';
+  if (!playing && session.readyUntil < time) return 'Simulating up to this time…';
+  if (showsRun && achievedSpeed !== null)
+    return `Running below real time: ${formatNumber(achievedSpeed, 2)}× instead of ${speed}×.`;
+  return hasCharts && remaining > 0 ? `Computing ${formatCount(remaining, 'run')} for the charts…` : '';
+}
+
+/** `suffix` names the run, if it is compared with others. */
+function describeEnd({ verdict, notes, names }: LiveSession['data']['recording'], suffix: string): string {
+  const isViolated = verdict.state === 'violated';
+  const violation = isViolated ? notes.findLast(({ kind }) => kind === 'violation') : undefined;
+  const { text } = violation ?? verdict;
+  // One run's ordinary verdict would be taken for that of the comparison.
+  const isStated = text && (!suffix || isViolated);
+  return isStated ? `The run has ended. ${withAgentNames(text, names)}${suffix}` : 'The run has ended.';
+}
+
+/** Why the run is not playing, or else which messages arrive at the instant where it is paused. */
+function useOutcomeText(): string {
+  const { clock, keyEvents, store } = useController();
+  const callout = useStore(keyEvents.callout);
+  const { data, error } = useSession();
+  const { time, playing, ended } = useStore(clock.status);
+  const reachedDuration = usePlayground('reachedDuration');
+  const isStage = useStore(
+    store,
+    ({ document: { view } }) => (view.main === 'compare' ? view.compared : view.main) === 'stage',
+  );
+  const suffix = useRunSuffix();
+  if (ended && !error) return describeEnd(data.recording, suffix);
+  if (reachedDuration) return 'Paused at the end of the timeline. Press Play to continue.';
+  if (callout) return `Paused: ${withAgentNames(callout.text, data.recording.names)}`;
+  // The stage shows an earlier task, not the messages of this instant.
+  return playing || time === 0 || isStage ? '' : describeMessagesAt(data, time);
+}
+
 interface RunStatusProps {
   hasCharts: boolean;
   /** Where the status line goes, if not beside the caveats and warnings. */
@@ -96,21 +141,15 @@ interface RunStatusProps {
 
 /** Says when a run has ended, hit a limit or cannot keep up, and lists the engine's warnings. */
 export function RunStatus({ hasCharts, lineTarget }: RunStatusProps): ReactNode {
-  const { clock, background, keyEvents, store } = useController();
-  const callout = useStore(keyEvents.callout);
+  const { clock, background } = useController();
   const session = useSession();
-  const { time, playing, ended, achievedSpeed, speed } = useStore(clock.status);
-  const { runs, remaining } = useStore(background.store);
-  const isBusy = useStore(store, ({ draft, loading }) => draft !== null || loading);
-  const reachedDuration = usePlayground('reachedDuration');
-  const showsRun = useStore(store, ({ document }) => document.view.main !== 'scaling');
-  const isStage = useStore(
-    store,
-    ({ document: { view } }) => (view.main === 'compare' ? view.compared : view.main) === 'stage',
-  );
+  const { time } = useStore(clock.status);
+  const { runs } = useStore(background.store);
   const labels = useRunLabels();
-  const suffix = useRunSuffix();
-  const { verdict, notes, names } = session.data.recording;
+  const progress = useProgressText(hasCharts);
+  const outcome = useOutcomeText();
+
+  const { notes, names } = session.data.recording;
   const cautions = notes.filter(({ kind }) => kind === 'caution').map(({ text }) => text);
   // A network that is still being drawn is often disconnected or too small.
   const isEditing = useStore(editModeStore, ({ finish }) => finish !== null);
@@ -121,25 +160,6 @@ export function RunStatus({ hasCharts, lineTarget }: RunStatusProps): ReactNode 
   const errors = runs.flatMap(({ error }, index) => (error ? [`${labels[index]}: ${error}`] : []));
   if (session.error) errors.unshift(session.error);
 
-  // For both `progress` and `outcome`, a later condition takes priority over an earlier one.
-  let progress = '';
-  if (hasCharts && remaining > 0) progress = `Computing ${formatCount(remaining, 'run')} for the charts…`;
-  if (showsRun && achievedSpeed !== null)
-    progress = `Running below real time: ${formatNumber(achievedSpeed, 2)}× instead of ${speed}×.`;
-  if (!playing && session.readyUntil < time) progress = 'Simulating up to this time…';
-  if (isBusy) progress = 'Starting…';
-  // The stage shows an earlier task, not the messages of this instant.
-  let outcome = playing || time === 0 || isStage ? '' : describeMessagesAt(session.data, time);
-  if (callout) outcome = `Paused: ${withAgentNames(callout.text, names)}`;
-  if (reachedDuration) outcome = 'Paused at the end of the timeline. Press Play to continue.';
-  if (ended && !session.error) {
-    const isViolated = verdict.state === 'violated';
-    const violation = isViolated ? notes.findLast(({ kind }) => kind === 'violation') : undefined;
-    const { text } = violation ?? verdict;
-    // One run's ordinary verdict would be taken for that of the comparison.
-    const isStated = text && (!suffix || isViolated);
-    outcome = isStated ? `The run has ended. ${withAgentNames(text, names)}${suffix}` : 'The run has ended.';
-  }
   const line = (
     <p title={lineTarget ? outcome : undefined}>
       <span role="status" aria-label="Run status">

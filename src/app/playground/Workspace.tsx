@@ -44,6 +44,7 @@ function Tabs({ offered, main, tabPerView }: Views & { tabPerView?: boolean }): 
   const catalog = usePlayground('catalog');
   const document = usePlayground('document');
   const opened = usePlayground('opened');
+  // The latest view of the Run tab. It is forgotten when another document is opened.
   const [last, setLast] = useState<{ opened: unknown; view: ViewName }>();
   const lastView = last?.opened === opened ? last.view : undefined;
   if (tabOf(main) === 'run' && lastView !== main) setLast({ opened, view: main });
@@ -63,17 +64,37 @@ function Tabs({ offered, main, tabPerView }: Views & { tabPerView?: boolean }): 
   );
 }
 
+interface WorkspaceKeys {
+  isEnabled: boolean;
+  isEditor: boolean;
+  toggleEnlarged: () => void;
+  /** Present while the sheet with all parameters covers a narrow screen. */
+  closeSheet?: () => void;
+}
+
+/** F enlarges the picture, P pins the run, and Escape closes the sheet or else clears the selection. */
+function useWorkspaceKeys({ isEnabled, isEditor, toggleEnlarged, closeSheet }: WorkspaceKeys): void {
+  const controller = useController();
+  const selection = usePlayground('selection');
+  const keys: Record<string, () => void> = { f: toggleEnlarged };
+  if (isEditor) keys.p = () => keepRun(controller);
+  if (closeSheet) keys.escape = closeSheet;
+  else if (selection) keys.escape = () => controller.select(null);
+  useShortcuts(isEnabled ? keys : null);
+}
+
 /** The left column, the tab row, the picture with its charts, and the playback bar. A narrow box stacks them. */
 export function Workspace(props: WorkspaceOptions & { isNarrow: boolean }): ReactNode {
   const { controls, heading, sidebar, isNarrow, shortcuts = true } = props;
-  const controller = useController();
   const catalog = usePlayground('catalog');
   const document = usePlayground('document');
   const selection = usePlayground('selection');
+  // The full Playground, as opposed to a lesson or an embed that offers only some controls.
   const isEditor = controls === undefined;
   const views = useViews({ allowed: props.views, canWriteCode: isEditor, shortcuts });
   const panels = usePanels(sidebar === undefined && !isNarrow);
   const allParameters = useAllParameters(isNarrow, isEditor && sidebar === undefined);
+  // Elements into which the views and the run's status render through portals.
   const [toolbar, setToolbar] = useState<HTMLElement | null>(null);
   const [statusSlot, setStatusSlot] = useState<HTMLElement | null>(null);
   const [menuSlots, menuSlotRefs] = useSlots(emptyViewMenu);
@@ -82,10 +103,11 @@ export function Workspace(props: WorkspaceOptions & { isNarrow: boolean }): Reac
   const tab = tabOf(main);
   const picture = main === 'compare' ? comparedPicture(catalog, document) : main;
   const isStage = picture === 'stage';
-  const isSheetOpen = isNarrow && allParameters.isOn;
   const hasCharts = offered.includes('charts');
-  const isCovered = isSheetOpen || selection !== null || panels.rules?.isOn;
-  const showsCurve = isNarrow && hasCharts && (isPicture(picture) || isStage) && !isCovered;
+  // A narrow screen has one chart under the picture, unless something else needs that space.
+  const isSheetOpen = isNarrow && allParameters.isOn;
+  const isChartCovered = isSheetOpen || selection !== null || panels.rules?.isOn;
+  const showsNarrowChart = isNarrow && hasCharts && (isPicture(picture) || isStage) && !isChartCovered;
   const allowsScenes = props.views?.includes('environment') ?? true;
   // The rules leave no room for what the agents store in the right column.
   const isStateBelow = panels.rules?.isOn === true;
@@ -93,11 +115,12 @@ export function Workspace(props: WorkspaceOptions & { isNarrow: boolean }): Reac
   const isStatusInBar = !isNarrow && (main === 'compare' || isStage);
   const isCardBeside = !isNarrow && picture === 'network';
 
-  const keys: Record<string, () => void> = { f: () => panels.enlarged.set(!panels.enlarged.isOn) };
-  if (isEditor) keys.p = () => keepRun(controller);
-  if (selection) keys.escape = () => controller.select(null);
-  if (isSheetOpen) keys.escape = () => allParameters.set(false);
-  useShortcuts(shortcuts ? keys : null);
+  useWorkspaceKeys({
+    isEnabled: shortcuts,
+    isEditor,
+    toggleEnlarged: () => panels.enlarged.set(!panels.enlarged.isOn),
+    closeSheet: isSheetOpen ? () => allParameters.set(false) : undefined,
+  });
 
   const text = heading ?? sidebar;
   // An embed without controls gives their column to the picture.
@@ -142,7 +165,7 @@ export function Workspace(props: WorkspaceOptions & { isNarrow: boolean }): Reac
         </div>
         {allowsScenes && isStateBelow && <StateTile {...{ views, panels, isNarrow }} />}
         {isCardBeside && card}
-        {showsCurve && (
+        {showsNarrowChart && (
           <div className="playground-curve">
             <FrameCharts offered={offered} limit={1} prefersCurve />
           </div>

@@ -1,5 +1,6 @@
 import { type ReactNode, useState } from 'react';
 import { cacheKey } from '../../content/documents/longTexts.ts';
+import type { Question } from '../../content/questions/question.ts';
 import { type Lead, measureLead, summarizeSample } from '../../analysis/studies/sweep/comparison.ts';
 import {
   axisPhrase,
@@ -29,6 +30,76 @@ const relations = {
 const hasNoEffect = ({ first, second }: Lead): boolean =>
   first.sample.outcomes.every((value, seed) => value === second.sample.outcomes[seed]);
 
+type Metric = Question['metric'];
+type Cost = MitigationPlan['costs'][number];
+
+/** One series of points for the current design, and one for each way in which alternatives compare with it. */
+function benefitSeries(
+  metric: Metric,
+  cost: Cost,
+  current: Lead['second'],
+  leads: readonly Lead[],
+): ChartSeries[] {
+  const groups = [
+    { label: 'Current', colour: 'live' as const, results: [current] },
+    ...Object.entries(relations).map(([relation, style]) => ({
+      ...style,
+      results: leads.filter((lead) => lead.relation === relation).map(({ first }) => first),
+    })),
+  ];
+  const ceiling = metric.unit === '%' ? 100 : Infinity;
+  return groups
+    .filter(({ results }) => results.length > 0)
+    .map(({ results, ...style }) => ({
+      ...style,
+      mark: 'points',
+      x: results.map(({ sample }) => sample.means[cost.id]),
+      y: results.map(({ mean }) => mean),
+      low: results.map(({ mean, half }) => Math.max(0, mean - half)),
+      high: results.map(({ mean, half }) => Math.min(ceiling, mean + half)),
+      pointLabels: results.map(({ design }) => design.label),
+    }));
+}
+
+interface AlternativesTableProps {
+  metric: Metric;
+  cost: Cost;
+  leads: readonly Lead[];
+  onApply: (id: string) => void;
+}
+
+function AlternativesTable({ metric, cost, leads, onApply }: AlternativesTableProps): ReactNode {
+  return (
+    <table className="table" aria-label="Alternatives">
+      <thead>
+        <tr>
+          <th>Apply</th>
+          <th>{metric.label}</th>
+          <th>{cost.label}</th>
+          <th>Effect</th>
+        </tr>
+      </thead>
+      <tbody>
+        {leads.map((lead) => {
+          const { design, sample } = lead.first;
+          return (
+            <tr key={design.id}>
+              <td>
+                <button type="button" className="link" onClick={() => onApply(design.id)}>
+                  {design.label}
+                </button>
+              </td>
+              <td>{formatResult(metric, lead.first)}</td>
+              <td>{cost.id in sample.means ? formatMetricValue(cost, sample.means[cost.id]) : '–'}</td>
+              <td title={formatLead(metric, lead)}>{relations[lead.relation].label}</td>
+            </tr>
+          );
+        })}
+      </tbody>
+    </table>
+  );
+}
+
 function MitigationResults({ alternatives, costs, study }: MitigationPlan): ReactNode {
   const [state, model] = useQuestion();
   const { question, setting } = state;
@@ -42,29 +113,10 @@ function MitigationResults({ alternatives, costs, study }: MitigationPlan): Reac
   });
   if (!current) return <SweepStatus measuring={measuring} />;
 
+  // Each lead compares an alternative, `first`, with the current design, `second`, seed by seed.
   const leads = others.flatMap((result) => (result ? measureLead(metric, result, current) : []));
   const effective = leads.filter((lead) => !hasNoEffect(lead)).toSorted((a, b) => b.mean - a.mean);
   const ineffective = leads.filter(hasNoEffect).map(({ first }) => first);
-  const groups = [
-    { label: 'Current', colour: 'live' as const, results: [current] },
-    ...Object.entries(relations).map(([relation, style]) => ({
-      ...style,
-      results: effective.filter((lead) => lead.relation === relation).map(({ first }) => first),
-    })),
-  ];
-  const series = groups
-    .filter(({ results }) => results.length > 0)
-    .map(
-      ({ results, ...style }): ChartSeries => ({
-        ...style,
-        mark: 'points',
-        x: results.map(({ sample }) => sample.means[cost.id]),
-        y: results.map(({ mean }) => mean),
-        low: results.map(({ mean, half }) => Math.max(0, mean - half)),
-        high: results.map(({ mean, half }) => Math.min(metric.unit === '%' ? 100 : Infinity, mean + half)),
-        pointLabels: results.map(({ design }) => design.label),
-      }),
-    );
 
   function apply(id: string): void {
     const chosen = alternatives.find((alternative) => alternative.id === id)?.setting ?? setting;
@@ -83,7 +135,7 @@ function MitigationResults({ alternatives, costs, study }: MitigationPlan): Reac
         <Chart
           x={cost}
           y={{ label: metric.label, unit: metric.unit, log: metric.logScale }}
-          series={series}
+          series={benefitSeries(metric, cost, current, effective)}
           caption={captionOf(state)}
           actions={
             <Picker
@@ -95,33 +147,7 @@ function MitigationResults({ alternatives, costs, study }: MitigationPlan): Reac
             />
           }
         />
-        <table className="table" aria-label="Alternatives">
-          <thead>
-            <tr>
-              <th>Apply</th>
-              <th>{metric.label}</th>
-              <th>{cost.label}</th>
-              <th>Effect</th>
-            </tr>
-          </thead>
-          <tbody>
-            {effective.map((lead) => {
-              const { design, sample } = lead.first;
-              return (
-                <tr key={design.id}>
-                  <td>
-                    <button type="button" className="link" onClick={() => apply(design.id)}>
-                      {design.label}
-                    </button>
-                  </td>
-                  <td>{formatResult(metric, lead.first)}</td>
-                  <td>{cost.id in sample.means ? formatMetricValue(cost, sample.means[cost.id]) : '–'}</td>
-                  <td title={formatLead(metric, lead)}>{relations[lead.relation].label}</td>
-                </tr>
-              );
-            })}
-          </tbody>
-        </table>
+        <AlternativesTable metric={metric} cost={cost} leads={effective} onApply={apply} />
       </div>
       {ineffective.length > 0 && <p className="muted">No effect: {listDesigns(ineffective)}.</p>}
     </>

@@ -1,17 +1,20 @@
 import { type ReactNode, useState } from 'react';
 import { cacheKey } from '../../content/documents/longTexts.ts';
 import type { Scenario } from '../../engine/contract/scenario.ts';
+import type { ScalingMeasure } from '../../engine/contract/scaling.ts';
+import type { Question } from '../../content/questions/question.ts';
 import { selectedDesign } from '../../content/questions/setting.ts';
 import { questionStudy } from '../../content/questions/study.ts';
 import { scalingService } from '../views/sweep/store/workers.ts';
 import { causeMetrics } from '../../analysis/studies/scaling/causes.ts';
 import { createCurve } from '../../analysis/studies/scaling/curve.ts';
-import { measureLike, measureOfMetric } from '../../analysis/studies/scaling/experiment.ts';
+import { measureLike, measureOfMetric, type ScalingPlan } from '../../analysis/studies/scaling/experiment.ts';
 import { deriveSample } from '../../analysis/studies/scaling/quantity.ts';
 import { type Comparison, resultsOf } from '../../analysis/studies/sweep/comparison.ts';
 import { axisPhrase, formatMetricValue } from '../../analysis/studies/sweep/format.ts';
 import { designColour } from '../views/sweep/draw/curve.ts';
 import { Answer } from '../playground/scaling/Answer.tsx';
+import type { ColouredCurve } from '../playground/scaling/draw/series.ts';
 import { sizeAxis } from '../playground/scaling/LawChart.tsx';
 import { LawDisplay } from '../playground/scaling/LawDisplay.tsx';
 import { explain } from '../playground/scaling/store/explanation.ts';
@@ -25,6 +28,50 @@ import '../playground/scaling/scaling.css';
 
 const BREAKDOWN_SEEDS = 6;
 
+interface BreakdownRuns {
+  /** The question's metric as a scaling measure. */
+  measure: ScalingMeasure;
+  /** The breakdowns that the design's modules declare. */
+  declared: ScalingPlan['breakdowns'];
+  measuring: ReturnType<typeof useMeasurements>;
+}
+
+/** Runs one design again, on a few seeds, with the metrics that can explain its curve. */
+function useBreakdownRuns(designId: string): BreakdownRuns {
+  const [{ question, setting, catalog }] = useQuestion();
+  const study = questionStudy(question, setting, catalog);
+  const patch = study.designs[designId];
+  const { value: plan, isCurrent } = useAsync(cacheKey([study.scenario, patch]), () =>
+    scalingService.scalingPlan(study.scenario as Scenario, patch),
+  );
+  const measure = plan ? measureLike(plan, question.metric) : measureOfMetric(question.metric);
+  const details = isCurrent && plan ? causeMetrics(plan.breakdowns, measure) : [];
+  const breakdownStudy = {
+    ...study,
+    designs: { [designId]: patch },
+    seeds: BREAKDOWN_SEEDS,
+    measure: [...new Set([study.measure[0], ...details])],
+  };
+  const measuring = useMeasurements([breakdownStudy], details.length > 0);
+  return { measure, declared: plan?.breakdowns ?? [], measuring };
+}
+
+/** A curve with its law for each design that has results. A point is left out if any of its runs did not finish. */
+function fitDesigns(
+  question: Question,
+  comparison: Comparison,
+  measure: ScalingMeasure,
+): (ColouredCurve & { id: string })[] {
+  // The selected design's declarations may rule out another design's law, so only the kind and bounds apply.
+  const options = { ...fitOptionsOf(measure), laws: undefined };
+  const curves = question.designs.map(({ id, label }) => {
+    const results = resultsOf(comparison, id).filter(({ unfinished }) => unfinished === 0);
+    const pairs = results.flatMap(({ at, values }) => values.map((value) => [at, value] as const));
+    return { ...withWeighedFit(createCurve(label, pairs), options), id, colour: designColour(question, id) };
+  });
+  return curves.filter(({ points }) => points.length > 0);
+}
+
 /** A question's curves with their fitted laws, and the breakdown of the selected design. */
 export function QuestionLaws({
   comparison,
@@ -34,43 +81,15 @@ export function QuestionLaws({
   actions: ReactNode;
 }): ReactNode {
   const [state, model] = useQuestion();
-  const { question, setting, catalog } = state;
+  const { question, setting } = state;
   const { axis, metric } = question;
   // A baseline has no curve to explain.
   const { id: selectedId } = selectedDesign(question, setting);
   const design = question.designs.find(({ id }) => id === selectedId) ?? question.designs[0];
-  const study = questionStudy(question, setting, catalog);
-  const patch = study.designs[design.id];
-  const plan = useAsync(cacheKey([study.scenario, patch]), () =>
-    scalingService.scalingPlan(study.scenario as Scenario, patch),
-  );
-  const measure = plan.value ? measureLike(plan.value, metric) : measureOfMetric(metric);
+  const { measure, declared, measuring: breakdownRuns } = useBreakdownRuns(design.id);
   const { kind } = measure;
-  const details = plan.isCurrent && plan.value ? causeMetrics(plan.value.breakdowns, measure) : [];
-  const breakdownRuns = useMeasurements(
-    [
-      {
-        ...study,
-        designs: { [design.id]: patch },
-        seeds: BREAKDOWN_SEEDS,
-        measure: [...new Set([study.measure[0], ...details])],
-      },
-    ],
-    details.length > 0,
-  );
-  const [chosenBreakdown, setWanted] = useState<string>();
-  // The selected design's declarations may rule out another design's law, so only the kind and bounds apply.
-  const options = { ...fitOptionsOf(measure), laws: undefined };
-  const curves = question.designs
-    .map(({ id, label }) => {
-      const results = resultsOf(comparison, id).filter(({ unfinished }) => unfinished === 0);
-      const curve = createCurve(
-        label,
-        results.flatMap(({ at, values }) => values.map((value) => [at, value] as const)),
-      );
-      return { ...withWeighedFit(curve, options), id, colour: designColour(question, id) };
-    })
-    .filter(({ points }) => points.length > 0);
+  const [chosenBreakdown, chooseBreakdown] = useState<string>();
+  const curves = fitDesigns(question, comparison, measure);
   const selected = curves.findIndex(({ id }) => id === design.id);
   const axes = metric.logScale ? 'log-log' : 'log-x';
   const x = sizeAxis(axis.label, axis.values, axes);
@@ -85,7 +104,7 @@ export function QuestionLaws({
   const samples = breakdownRuns.results[0].samples.flatMap((sample) =>
     sample.at === null ? [] : deriveSample(measure, sample, sample.at),
   );
-  const runs = { measure, declared: plan.value?.breakdowns ?? [], path: axis.path, samples };
+  const runs = { measure, declared, path: axis.path, samples };
   const explanation =
     selected >= 0 && breakdownRuns.progress === 1
       ? explain({ ...runs, shape: curves[selected].shape }, subject, chosenBreakdown)
@@ -115,7 +134,7 @@ export function QuestionLaws({
             breakdown: explanation.breakdown,
             options: explanation.breakdowns,
             value: metric,
-            onChoose: setWanted,
+            onChoose: chooseBreakdown,
           }
         }
         onSelect={(curve, at = setting.at) => model.select({ at, design: curves[curve].id })}

@@ -73,16 +73,52 @@ export interface QuestionViewProps {
   children?: ReactNode;
 }
 
-function Layout({
-  design,
-  views = allViews,
-  controls: named,
-  shortcuts = true,
-}: QuestionViewProps): ReactNode {
-  const [state, model] = useQuestion();
-  const { question, setting, catalog, isRevealed, notice } = state;
+function Notice(): ReactNode {
+  const [{ notice }, model] = useQuestion();
+  if (!notice) return null;
+  return (
+    <p className="question-notice" role="alert">
+      {notice}
+      <button
+        type="button"
+        className="icon-button"
+        aria-label="Dismiss"
+        onClick={() => model.update({ notice: '' })}
+      >
+        <X />
+      </button>
+    </p>
+  );
+}
+
+function Title(): ReactNode {
+  const [{ question }] = useQuestion();
+  return (
+    <div className="question-title">
+      <h1>{question.title}</h1>
+      <p className="muted">
+        <WithTerms text={question.subtitle} />
+      </p>
+      <QuestionLinks />
+    </div>
+  );
+}
+
+interface Results {
+  measuring: ReturnType<typeof useMeasurements>;
+  /** Of all designs. */
+  comparison: Comparison;
+  /** Of the designs that the Curve shows. */
+  plotted: Comparison;
+  /** Null until the reader has guessed and every point is measured. */
+  headline: ReturnType<typeof questionHeadline> | null;
+}
+
+/** Measures the question at its present setting. With a `design`, the Curve and the headline cover only that one. */
+function useResults(design: string | undefined): Results {
+  const [{ question, setting, catalog, isRevealed }] = useQuestion();
   const measuring = useMeasurements([interactiveStudy(question, setting, catalog)]);
-  const [{ samples, provisional }] = measuring.results;
+  const [{ samples }] = measuring.results;
   const comparison = useMemo(() => compareDesigns(question, samples), [question, samples]);
   const narrowed = useMemo(() => (design ? narrowQuestion(question, design) : question), [question, design]);
   const plotted = useMemo(
@@ -91,6 +127,20 @@ function Layout({
   );
   const headline =
     isRevealed && measuring.progress === 1 ? questionHeadline(narrowed, plotted, setting.design) : null;
+  return { measuring, comparison, plotted, headline };
+}
+
+/** The heading, the stage with runs or results, and the controls. The answer is hidden until the reader has guessed. */
+function Layout({
+  design,
+  views = allViews,
+  controls: named,
+  shortcuts = true,
+}: QuestionViewProps): ReactNode {
+  const [state] = useQuestion();
+  const { question, setting, isRevealed } = state;
+  const { measuring, comparison, plotted, headline } = useResults(design);
+  const [{ provisional }] = measuring.results;
   const view = views.includes(state.view) || !isRevealed ? state.view : (views[0] ?? state.view);
   const [menuSlots, menuSlotRefs] = useSlots(emptyViewMenu);
   const usesTeamModel = question.topic === 'LLM agent teams' && question.scenario.environment.id === 'tasks';
@@ -115,13 +165,7 @@ function Layout({
     <ViewMenuContext value={menuSlots}>
       <div className="question">
         <div className="question-heading">
-          <div className="question-title">
-            <h1>{question.title}</h1>
-            <p className="muted">
-              <WithTerms text={question.subtitle} />
-            </p>
-            <QuestionLinks />
-          </div>
+          <Title />
           {isRevealed ? (
             <Answer
               comparison={comparison}
@@ -134,19 +178,7 @@ function Layout({
             </p>
           )}
           {view === 'run' && measuring.progress < 1 && status}
-          {notice && (
-            <p className="question-notice" role="alert">
-              {notice}
-              <button
-                type="button"
-                className="icon-button"
-                aria-label="Dismiss"
-                onClick={() => model.update({ notice: '' })}
-              >
-                <X />
-              </button>
-            </p>
-          )}
+          <Notice />
           {isRevealed && (
             <Toolbar
               views={views}

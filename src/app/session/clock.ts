@@ -56,10 +56,13 @@ export class PlaybackClock {
   sources: readonly RunSource[] = [];
   private frameRequested = false;
   private lastFrameAt: number | null = null;
+  /** Real seconds since `status` was updated. */
   private sinceStatus = 0;
   /** Moving average of simulated seconds per real second. */
   private recentRate = 0;
+  /** The seconds that have passed in the present interval of `SPEED_INTERVAL`. */
   private measured = { real: 0, simulated: 0 };
+  /** See `takeSteps`. */
   private ownStep: ((direction: 1 | -1) => Promise<void>) | null = null;
   private stepping: Promise<void> = Promise.resolve();
 
@@ -160,14 +163,12 @@ export class PlaybackClock {
     return Math.max(0, ...this.sources.map(({ data }) => data.end));
   }
 
+  /** The time beyond which nothing can be played. Infinity until every run has finished. */
   private get finalTime(): number {
     return this.sources.length > 0 && this.sources.every(({ data }) => data.finished) ? this.end : Infinity;
   }
 
-  /**
-   * Moves the time forward by one frame, but only a little ahead of the slowest run, and measures the speed
-   * reached.
-   */
+  /** Moves the time forward by one frame, but only a little ahead of the slowest run. */
   private advance(seconds: number): void {
     const { pace, speed } = this.status.getState();
     const rate = pace * speed;
@@ -177,9 +178,16 @@ export class PlaybackClock {
     this.time = Math.min(this.time + elapsed, this.finalTime);
     if (this.time >= this.finalTime) return this.pause();
     for (const source of this.sources) void source.seek(this.time, true);
-    this.recentRate += (elapsed - this.recentRate * seconds) / Math.max(MAX_FRAME, seconds);
-    this.measured.real += seconds;
-    this.measured.simulated += elapsed;
+    this.measureSpeed(seconds, elapsed);
+  }
+
+  /** Records that a frame of `real` seconds played `simulated` seconds, and reports if playback is too slow. */
+  private measureSpeed(real: number, simulated: number): void {
+    const { pace, speed } = this.status.getState();
+    // An exponential moving average with a time constant of `MAX_FRAME`.
+    this.recentRate += (simulated - this.recentRate * real) / Math.max(MAX_FRAME, real);
+    this.measured.real += real;
+    this.measured.simulated += simulated;
     if (this.measured.real < SPEED_INTERVAL) return;
     const achieved = this.measured.simulated / this.measured.real / pace;
     this.status.setState({ achievedSpeed: achieved < MIN_SPEED_SHARE * speed ? achieved : null });

@@ -51,6 +51,18 @@ const haveSameGlyphs = (a: readonly GlyphValues[], b: readonly GlyphValues[]): b
       pairs?.join() === b[i].pairs?.join(),
   );
 
+/** The fresh state, with the old arrays wherever they are equal. */
+function reuseUnchanged(old: CurrentState | null, fresh: CurrentState): CurrentState {
+  return {
+    ...fresh,
+    channels: fresh.channels.map((values, i) => reuseIfEqual(old?.channels[i], values)),
+    alive: reuseIfEqual(old?.alive, fresh.alive),
+    byzantine: reuseIfEqual(old?.byzantine, fresh.byzantine),
+    addedLinks: reuseIfEqual(old?.addedLinks, fresh.addedLinks),
+    glyphs: old && haveSameGlyphs(old.glyphs, fresh.glyphs) ? old.glyphs : fresh.glyphs,
+  };
+}
+
 /** The data of a live session. Agent state and scenes are those at `time`, whichever time is asked for. */
 export class LiveData extends RunData {
   /** Where the simulation is. After a rewind, this is before `end`. */
@@ -63,6 +75,7 @@ export class LiveData extends RunData {
     this.windows = new Map(tableNames.map((name) => [name, new TableWindow(empty[name])]));
   }
 
+  /** Merges an update from the worker. Each of its lists replaces the rows from its `start` on. */
   apply(update: SessionUpdate): void {
     const { steps, series, notes, links, commands, current } = update;
     const next = { ...this.recording, seconds: update.end, verdict: update.verdict, complete: !update.error };
@@ -76,18 +89,7 @@ export class LiveData extends RunData {
     if (notes) next.notes = next.notes.slice(0, notes.start).concat(notes.rows.map(withViolationStated));
     if (links) next.links = links;
     if (commands) next.commands = commands;
-    if (current)
-      this.current = {
-        ...current,
-        channels: current.channels.map((values, i) => reuseIfEqual(this.current?.channels[i], values)),
-        alive: reuseIfEqual(this.current?.alive, current.alive),
-        byzantine: reuseIfEqual(this.current?.byzantine, current.byzantine),
-        addedLinks: reuseIfEqual(this.current?.addedLinks, current.addedLinks),
-        glyphs:
-          this.current && haveSameGlyphs(this.current.glyphs, current.glyphs)
-            ? this.current.glyphs
-            : current.glyphs,
-      };
+    if (current) this.current = reuseUnchanged(this.current, current);
     this.recording = next;
     this.time = update.time;
     this.end = update.end;

@@ -29,7 +29,17 @@ export interface OpenOptions {
   skipsInvalidCommands?: boolean;
 }
 
-/** The page's handle on a simulation in the worker. After `close`, its methods do nothing. */
+/** What the clock asks the worker to show. `focus` is the agent whose values the scenes show. */
+interface Target {
+  time: number;
+  playing: boolean;
+  focus: number;
+}
+
+/**
+ * The page's handle on a simulation in the worker. It sends the worker one request at a time, and merges the updates
+ * that come back into `data`. After `close`, its methods do nothing.
+ */
 export class LiveSession implements RunSource {
   readonly data: LiveData;
   /** What it was opened with. */
@@ -43,12 +53,15 @@ export class LiveSession implements RunSource {
   readonly subscribe = this.listeners.subscribe;
   private readonly connection: Connection;
   private readonly id: number;
-  /** The latest request of the clock, which `followTarget` works towards. `focus` is the agent that the scenes show. */
-  private target = { time: 0, playing: false, focus: 0 };
+  /** The latest request of the clock, which `followTarget` works towards. Each request is a new object. */
+  private target: Target = { time: 0, playing: false, focus: 0 };
   private previousEventTime = 0;
   private isClosed = false;
+  /** Settles when the last queued request has. */
   private requests: Promise<unknown> = Promise.resolve();
+  /** The running `followTarget`, if there is one. */
   private seeking: Promise<void> | null = null;
+  /** By parameter path: the wall-clock time at which a `set` command was last sent. */
   private readonly lastSetAt = new Map<string, number>();
   /** By parameter path: the latest `set` command that has not been sent yet. A newer one replaces it. */
   private readonly waitingSets = new Map<string, { command: LiveCommand; sent: Promise<void> }>();
@@ -135,7 +148,10 @@ export class LiveSession implements RunSource {
 
   /** Applies a command at the clock's time. Rejects if it is invalid, and the run continues unchanged. */
   async command(command: LiveCommand): Promise<void> {
-    if (command.do !== 'set') return void (await this.enqueue(() => this.send(command)));
+    if (command.do !== 'set') {
+      await this.enqueue(() => this.send(command));
+      return;
+    }
     const path = command.path ?? '';
     const waiting = this.waitingSets.get(path) ?? { command, sent: this.sendLatestSet(path) };
     waiting.command = command;
@@ -235,18 +251,23 @@ export class LiveSession implements RunSource {
     return result;
   }
 
+  /** Asks the worker for slices of simulation until it has reached the target, which may move meanwhile. */
   private async followTarget(): Promise<void> {
     try {
-      let requested: LiveSession['target'] | null;
-      do requested = await this.enqueue(() => this.moveTowards(this.target));
-      while (requested && (requested !== this.target || !this.isAt(requested.time)));
+      for (;;) {
+        const requested = await this.enqueue(() => this.moveTowards(this.target));
+        // Null means that the session has been closed.
+        if (requested === null) break;
+        if (requested === this.target && this.isAt(requested.time)) break;
+      }
     } catch (error) {
       this.fail(error);
     }
     this.seeking = null;
   }
 
-  private async moveTowards(target: LiveSession['target']): Promise<LiveSession['target']> {
+  /** Simulates one slice, which may end before the target. Returns the target that it was given. */
+  private async moveTowards(target: Target): Promise<Target> {
     this.apply(await this.connection.call((service) => service.seek(this.id, target)));
     return target;
   }

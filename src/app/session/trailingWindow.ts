@@ -92,6 +92,7 @@ export function trailingWindow(
 ): TrailingWindow | null {
   const column = metrics.findIndex((metric) => metric.id === id);
   if (!totals || column < 0 || times.length === 0) return null;
+  // Samples are stored row by row. A mean is its sum divided by its weight, which is NaN for other kinds of metric.
   const cell = (row: number): number => row * metrics.length + column;
   const count = (row: number): number => (row < 0 ? 0 : totals.counts[cell(row)]);
   const weight = (row: number): number => (row < 0 ? 0 : totals.weights[cell(row)]);
@@ -123,19 +124,20 @@ export function trailingWindow(
     return Math.abs(mean) < noise ? 0 : Number(mean.toPrecision(9));
   }
 
+  // A start row of -1 means time 0.
   function at(row: number): WindowReading {
-    const earliest = canRestart ? firstRowAfterChange(times, row, options.changes) : -1;
-    const first = Math.max(earliest, seconds > 0 ? bisectRight(times, times[row] - seconds) - 1 : -1);
-    let from = first;
-    while (from > earliest && hasTooFew(from, row) && times[row] - times[from] < MAX_WIDENING * seconds)
-      from--;
+    const earliestStart = canRestart ? firstRowAfterChange(times, row, options.changes) : -1;
+    const rowAtFullLength = seconds > 0 ? bisectRight(times, times[row] - seconds) - 1 : -1;
+    const usualStart = Math.max(earliestStart, rowAtFullLength);
+    const canWiden = (start: number): boolean =>
+      start > earliestStart && times[row] - times[start] < MAX_WIDENING * seconds;
+    let from = usualStart;
+    while (canWiden(from) && hasTooFew(from, row)) from--;
+
     const value = valueBetween(from, row);
-    const widened = from < first && !Number.isNaN(value);
-    return {
-      value,
-      from,
-      span: { seconds, widened, ...(from >= 0 && from === earliest && { restarted: true }) },
-    };
+    const span: Span = { seconds, widened: from < usualStart && !Number.isNaN(value) };
+    if (from >= 0 && from === earliestStart) span.restarted = true;
+    return { value, from, span };
   }
 
   return { at, count, weight, sum, canRestart, isPercentile: rank > 0 };

@@ -45,6 +45,27 @@ interface TraceTimelineProps {
   onSelect(target: TraceTarget | null): void;
 }
 
+/** The text alternative of the picture. */
+function describeTimeline(name: string, { agents, llmCalls, toolCalls }: Replay['totals']): string {
+  const tools = toolCalls === null ? 'an unknown number of tool calls' : formatCount(toolCalls, 'tool call');
+  return `${name} of ${formatCount(agents, 'agent')} with ${formatCount(llmCalls, 'model call')} and ${tools}.`;
+}
+
+/** By bar: 1 if it belongs to one of the spans. Null without any spans. */
+function markBars({ span }: Replay['bars'], spans: readonly number[] = []): Uint8Array | null {
+  const marked = new Set(spans);
+  return marked.size > 0 ? Uint8Array.from(span, (index) => Number(marked.has(index))) : null;
+}
+
+/** Scrolls as little as is needed to show a row. */
+function scrollToRow(scroller: HTMLElement, row: number, rowPixels: number): void {
+  scroller.scrollTop = clamp(
+    scroller.scrollTop,
+    (row + 1) * rowPixels - scroller.clientHeight,
+    row * rowPixels,
+  );
+}
+
 /** What each agent did over time. The column of names scrolls; the plot zooms and pans. */
 export function TraceTimeline({
   replay,
@@ -70,10 +91,7 @@ export function TraceTimeline({
   const timeWindow = replayOf?.timeWindow ?? ownWindow;
   const name = replayOf ? 'Replayed timeline' : 'Timeline';
   const legend = useMemo(() => timelineLegend(replay, palette), [replay, palette]);
-  const highlighted = useMemo(() => {
-    const spans = new Set(highlightedSpans);
-    return spans.size > 0 ? Uint8Array.from(bars.span, (index) => Number(spans.has(index))) : null;
-  }, [bars, highlightedSpans]);
+  const highlighted = useMemo(() => markBars(bars, highlightedSpans), [bars, highlightedSpans]);
   // These four are indices, or -1 if there is no such selection.
   const span = selection?.kind === 'span' ? selection.span : -1;
   const agent = selection?.kind === 'agent' ? selection.agent : -1;
@@ -104,27 +122,13 @@ export function TraceTimeline({
     scheduler,
     paint(element, ratio) {
       draw(new CanvasSurface(element, size, ratio), size);
-      const tools =
-        totals.toolCalls === null
-          ? 'an unknown number of tool calls'
-          : formatCount(totals.toolCalls, 'tool call');
-      const calls = `${formatCount(totals.llmCalls, 'model call')} and ${tools}`;
-      return () => ({
-        legend: [],
-        description: `${name} of ${formatCount(totals.agents, 'agent')} with ${calls}.`,
-      });
+      return () => ({ legend: [], description: describeTimeline(name, totals) });
     },
   });
 
   const rowPixels = MIN_ROW_HEIGHT * size.scale;
   useEffect(() => {
-    const element = scroller.current;
-    if (element && selectedRow >= 0)
-      element.scrollTop = clamp(
-        element.scrollTop,
-        (selectedRow + 1) * rowPixels - element.clientHeight,
-        selectedRow * rowPixels,
-      );
+    if (scroller.current && selectedRow >= 0) scrollToRow(scroller.current, selectedRow, rowPixels);
   }, [selectedRow, rowPixels]);
 
   const selectBar = (bar: number): void => onSelect(bar < 0 ? null : { kind: 'span', span: bars.span[bar] });
@@ -176,6 +180,7 @@ export function TraceTimeline({
         onPick={(at) => selectBar(pickBar(getFrame(), at))}
         onKey={onKey}
       />
+      {/* A transparent scroller over the names. The canvas is painted at its scroll position. */}
       <div
         ref={scroller}
         className="traces-rows"

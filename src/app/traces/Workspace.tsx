@@ -22,6 +22,39 @@ function defaultView(traces: readonly ShownTrace[]): TraceView {
   return traces.some(({ replay }) => replay.edges.length > 0) ? 'network' : 'calls';
 }
 
+/** Whether two are versions of one trace, as a live one has. With other agent names it counts as another trace. */
+const isSameTrace = (a: ShownTrace, b: ShownTrace): boolean =>
+  a.id === b.id && a.source.connection === b.source.connection && a.source.agentKey === b.source.agentKey;
+
+function TitleBar({ traces }: { traces: readonly ShownTrace[] }): ReactNode {
+  const compares = traces.length > 1;
+  const hasOverview = useStore(library, ({ sources }) => findRunSource(sources) !== undefined);
+  const [{ source, replay }] = traces;
+  const isSample = !compares && source.origin !== 'file' && source.origin !== 'live';
+  const { name, format, file } = replay.totals;
+  return (
+    <div className="traces-bar">
+      <h1>{compares ? 'Comparison' : name}</h1>
+      {!compares && (
+        <span className="muted">
+          {isSample ? 'A sample. Drop your own here; it is never uploaded.' : formatLabels[format]}
+          {hasOverview && file && `, ${file.split('/').slice(-2).join('/')}`}
+        </span>
+      )}
+      <div className="traces-actions">
+        {isSample && <OpenButtons />}
+        <button type="button" className="button" onClick={() => choose('open')}>
+          {hasOverview ? 'All runs' : 'Open another'}
+        </button>
+        <button type="button" className="button" onClick={compares ? endComparison : () => choose('compare')}>
+          {compares ? 'End comparison' : 'Compare'}
+        </button>
+        {!compares && source.hasWorkflow && <WorkflowButton source={source} />}
+      </div>
+    </div>
+  );
+}
+
 /** One trace, or two side by side on one clock. */
 export function Workspace({ traces }: { traces: readonly ShownTrace[] }): ReactNode {
   const [clock] = useState(() => new PlaybackClock());
@@ -29,45 +62,12 @@ export function Workspace({ traces }: { traces: readonly ShownTrace[] }): ReactN
   const view = chosenView && listViews(traces).includes(chosenView) ? chosenView : defaultView(traces);
   const changes = useWhatIf(traces[0], view === 'what if');
   const whatIf = view === 'what if' ? changes : null;
-  const [chosen, setFocus] = useState<Focus | null>(null);
-  const isShown = ({ id, source }: ShownTrace): boolean =>
-    traces.some(
-      (trace) =>
-        trace.id === id &&
-        trace.source.connection === source.connection &&
-        trace.source.agentKey === source.agentKey,
-    );
-  const focus = chosen && isShown(chosen.trace) ? chosen : null;
-  const compares = traces.length > 1;
-  const hasOverview = useStore(library, ({ sources }) => findRunSource(sources) !== undefined);
-  const [{ source }] = traces;
-  const isSample = !compares && source.origin !== 'file' && source.origin !== 'live';
-  const { name, format, file, agentSources } = traces[0].replay.totals;
+  const [lastFocus, setFocus] = useState<Focus | null>(null);
+  const focus = lastFocus && traces.some((trace) => isSameTrace(trace, lastFocus.trace)) ? lastFocus : null;
+  const [first] = traces;
   return (
     <>
-      <div className="traces-bar">
-        <h1>{compares ? 'Comparison' : name}</h1>
-        {!compares && (
-          <span className="muted">
-            {isSample ? 'A sample. Drop your own here; it is never uploaded.' : formatLabels[format]}
-            {hasOverview && file && `, ${file.split('/').slice(-2).join('/')}`}
-          </span>
-        )}
-        <div className="traces-actions">
-          {isSample && <OpenButtons />}
-          <button type="button" className="button" onClick={() => choose('open')}>
-            {hasOverview ? 'All runs' : 'Open another'}
-          </button>
-          <button
-            type="button"
-            className="button"
-            onClick={compares ? endComparison : () => choose('compare')}
-          >
-            {compares ? 'End comparison' : 'Compare'}
-          </button>
-          {!compares && source.hasWorkflow && <WorkflowButton source={source} />}
-        </div>
-      </div>
+      <TitleBar traces={traces} />
       <div className="traces-body">
         {traces.map((trace, index) => (
           <TraceColumn
@@ -95,7 +95,9 @@ export function Workspace({ traces }: { traces: readonly ShownTrace[] }): ReactN
           {whatIf && <Savings {...whatIf} />}
           <ImportWarnings sources={traces.map(({ source }) => source)} />
           <Summary traces={traces} onFocus={setFocus} />
-          {!compares && <AgentKeyPicker source={source} used={agentSources} />}
+          {traces.length === 1 && (
+            <AgentKeyPicker source={first.source} used={first.replay.totals.agentSources} />
+          )}
         </div>
       </div>
       <TraceTransport traces={traces} clock={clock} />

@@ -1,3 +1,4 @@
+/** Builds the question that the advisor simulates from the user's description of a task. */
 import { formatNumber } from '../../analysis/format.ts';
 import type { Workload } from '../../engine/contract/task.ts';
 import type { Scenario } from '../../engine/contract/scenario.ts';
@@ -24,7 +25,7 @@ function settingAt(ease: number, spread: number): Workload & { skill: number } {
   };
 }
 
-/** The workload and skill with a given first-try step accuracy, in %. */
+/** The workload and skill with a given first-try step accuracy, in %, found by bisection over the ease. */
 export function fitAccuracy({ accuracy, spread }: AdvisorInputs): Workload & { skill: number } {
   let low = 0;
   let high = 3;
@@ -44,6 +45,7 @@ function advisorScenario(inputs: AdvisorInputs): Scenario {
   const baseTokens = Math.max(1, Math.round((tokens * inputs.outputShare) / 100));
   // On average a step reads the task and half of the other results.
   const contextTokens = Number((Math.max(0, tokens - baseTokens) / ((steps + 1) / 2)).toPrecision(4));
+  // The tokens that one agent needs for every step and the final merge, as its context grows.
   const onePass = (steps + 1) * baseTokens + (1 + (steps * (steps + 1)) / 2) * contextTokens;
   return {
     ...howMany.scenario,

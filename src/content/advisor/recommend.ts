@@ -1,3 +1,4 @@
+/** The advisor's decision: which simulated team design to recommend, by success, cost and time, and why others lose. */
 import type { AdvisorInputs } from '../questions/advisor/inputs.ts';
 import { estimate } from '../../analysis/statistics/interval.ts';
 import { allDesigns, type Sample, type Sweep } from '../../analysis/studies/sweep/sweep.ts';
@@ -76,6 +77,7 @@ export const fails = ({ success }: Candidate): boolean => success < MIN_SUCCESS;
 /** In dollars. */
 export const costPerSuccess = ({ dollars, success }: TradeOff): number => (100 * dollars) / success;
 
+/** Dollars per task. Prices are per million tokens, and `cacheHits` is in %. */
 export function costOf(
   { inputPrice, outputPrice, cachePrice, cacheHits }: AdvisorInputs,
   means: Sample['means'],
@@ -92,53 +94,52 @@ export function describeSize(design: string, agents: number): string {
   return `orchestrator + ${agents - 1} ${agents === 2 ? 'worker' : 'workers'}`;
 }
 
+function toCandidate(
+  design: Sweep['designs'][number],
+  agents: number,
+  { outcomes, means }: Sample,
+  inputs: AdvisorInputs,
+): Candidate {
+  const successRates = outcomes.map((value) => value ?? 0);
+  const { mean, half } = estimate(successRates, false);
+  return {
+    design: design.id,
+    agents,
+    label: agents > 1 ? `${design.label}, ${describeSize(design.id, agents)}` : design.label,
+    success: Number(mean.toFixed(1)),
+    margin: half,
+    stepsCorrect: means['environment.stepsRight'],
+    tokens: means['environment.tokens'],
+    failures: Object.fromEntries(
+      Object.entries(FAILURE_CAUSES).map(([metric, cause]) => [cause, means[metric] ?? 0]),
+    ),
+    stoppedByDeadline: means['architecture.endedByBell'],
+    stoppedByBudget: means['architecture.endedByTokens'],
+    minutes: Number((means['environment.turns'] * inputs.minutes).toPrecision(3)),
+    dollars: Number(costOf(inputs, means).toPrecision(3)),
+  };
+}
+
 /** Every simulated design that gets anything done, the most successful first. */
 export function listCandidates(sweep: Sweep, samples: readonly Sample[], inputs: AdvisorInputs): Candidate[] {
-  return (
-    allDesigns(sweep)
-      .flatMap((design) =>
-        samples
-          .filter((sample) => sample.design === design.id)
-          .map(({ at, outcomes, means }): Candidate => {
-            const agents = sweep.designs.includes(design) ? (at ?? 1) : 1;
-            const { mean, half } = estimate(
-              outcomes.map((value) => value ?? 0),
-              false,
-            );
-            return {
-              design: design.id,
-              agents,
-              label: agents > 1 ? `${design.label}, ${describeSize(design.id, agents)}` : design.label,
-              success: Number(mean.toFixed(1)),
-              margin: half,
-              stepsCorrect: means['environment.stepsRight'],
-              tokens: means['environment.tokens'],
-              failures: Object.fromEntries(
-                Object.entries(FAILURE_CAUSES).map(([metric, cause]) => [cause, means[metric] ?? 0]),
-              ),
-              stoppedByDeadline: means['architecture.endedByBell'],
-              stoppedByBudget: means['architecture.endedByTokens'],
-              minutes: Number((means['environment.turns'] * inputs.minutes).toPrecision(3)),
-              dollars: Number(costOf(inputs, means).toPrecision(3)),
-            };
-          }),
-      )
-      .filter(({ stepsCorrect, minutes, dollars }) => stepsCorrect > 0 && Number.isFinite(minutes + dollars))
-      .toSorted((a, b) => b.success - a.success || b.stepsCorrect - a.stepsCorrect || a.agents - b.agents)
-      // Agents that never get work change nothing, so only the smallest such team is kept.
-      .filter(
-        (candidate, i, all) =>
-          !all
-            .slice(0, i)
-            .some(
-              (other) =>
-                other.design === candidate.design &&
-                isNoWorse(candidate, other) &&
-                isNoWorse(other, candidate),
-            ),
-      )
+  const measured = allDesigns(sweep).flatMap((design) => {
+    // The other designs are the single-agent baselines.
+    const isTeam = sweep.designs.includes(design);
+    return samples
+      .filter((sample) => sample.design === design.id)
+      .map((sample) => toCandidate(design, isTeam ? (sample.at ?? 1) : 1, sample, inputs));
+  });
+  const ranked = measured
+    .filter(({ stepsCorrect, minutes, dollars }) => stepsCorrect > 0 && Number.isFinite(minutes + dollars))
+    .toSorted((a, b) => b.success - a.success || b.stepsCorrect - a.stepsCorrect || a.agents - b.agents);
+  // Agents that never get work change nothing, so only the smallest such team is kept.
+  return ranked.filter(
+    (candidate, i) => !ranked.slice(0, i).some((earlier) => isSameOutcome(earlier, candidate)),
   );
 }
+
+const isSameOutcome = (a: Candidate, b: Candidate): boolean =>
+  a.design === b.design && isNoWorse(a, b) && isNoWorse(b, a);
 
 const isNoWorse = (a: TradeOff, b: TradeOff): boolean =>
   a.success >= b.success && a.minutes <= b.minutes && a.dollars <= b.dollars;

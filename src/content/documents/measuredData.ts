@@ -1,5 +1,5 @@
 /** Measurements of a real system, as the Scaling view stores them in a document. */
-import { isObject } from '../../engine/contract/values.ts';
+import { isObject, type JsonObject } from '../../engine/contract/values.ts';
 import { MAX_MEASUREMENT_ROWS, pairsOf } from '../../input/measurements/table.ts';
 import type { MeasuredData, PlaygroundDocument } from './document.ts';
 import type { FieldRule } from './fields.ts';
@@ -7,58 +7,54 @@ import { encodeLink } from './link.ts';
 
 const kinds: readonly MeasuredData['kind'][] = ['rate', 'time', 'latency', 'cost', 'score'];
 
-function isMeasuredData(value: unknown): boolean {
-  if (!isObject(value)) return false;
-  const {
-    name,
-    columns,
-    rows,
-    x,
-    y,
-    kind,
-    breakdowns = [],
-    group = [],
-    details,
-    curve = '',
-    forecast = [],
-    measures = {},
-    work = 'total',
-  } = value;
-  if (!Array.isArray(columns) || !Array.isArray(rows) || !Array.isArray(breakdowns)) return false;
-  const isTexts = (list: unknown): boolean =>
-    Array.isArray(list) && list.every((text) => typeof text === 'string');
-  const isKind = (one: unknown): boolean => kinds.some((known) => known === one);
-  const isDetail = (one: unknown): boolean =>
-    isObject(one) && isTexts([one.unit ?? '']) && isTexts(one.categories ?? []) && isKind(one.kind ?? kind);
-  const hasValidDetails =
-    details === undefined ||
-    (Array.isArray(details) && details.length === columns.length && details.every(isDetail));
-  const isRow = (row: unknown): boolean =>
-    Array.isArray(row) &&
-    row.length === columns.length &&
-    row.every((cell) => cell === null || Number.isFinite(cell));
+const isText = (value: unknown): boolean => typeof value === 'string';
+const isKind = (value: unknown): boolean => kinds.some((kind) => kind === value);
+
+const isListOf = (
+  list: unknown,
+  accepts: (item: unknown) => boolean,
+  maxLength = Infinity,
+): list is unknown[] => Array.isArray(list) && list.length <= maxLength && list.every(accepts);
+
+/** What is known about one column. Every field is optional. */
+const isColumnDetail = (detail: unknown): boolean =>
+  isObject(detail) &&
+  isText(detail.unit ?? '') &&
+  isListOf(detail.categories ?? [], isText) &&
+  (detail.kind == null || isKind(detail.kind));
+
+const isForecastPoint = (point: unknown): boolean =>
+  isObject(point) && [point.n, point.value, point.low, point.high].every(Number.isFinite);
+
+/** Whether the rows, and the details if there are any, have one entry per column. */
+function isTable({ rows, details }: JsonObject, columnCount: number): boolean {
+  const isCell = (cell: unknown): boolean => cell === null || Number.isFinite(cell);
+  const isRow = (row: unknown): boolean => isListOf(row, isCell) && row.length === columnCount;
+  if (!isListOf(rows, isRow, MAX_MEASUREMENT_ROWS)) return false;
+  return details === undefined || (isListOf(details, isColumnDetail) && details.length === columnCount);
+}
+
+/** Whether every field that refers to columns names ones that exist. */
+function namesKnownColumns(data: JsonObject, columns: readonly unknown[]): boolean {
+  const { x, y, group = [], measures = {}, breakdowns = [] } = data;
+  const isColumn = (name: unknown): boolean => columns.includes(name);
   const isBreakdown = (one: unknown): boolean =>
-    isObject(one) &&
-    typeof one.total === 'string' &&
-    Array.isArray(one.parts) &&
-    [one.column, ...one.parts].every((column) => columns.includes(column));
-  const isForecast = (one: unknown): boolean =>
-    isObject(one) && [one.n, one.value, one.low, one.high].every(Number.isFinite);
+    isObject(one) && isText(one.total) && isColumn(one.column) && isListOf(one.parts, isColumn);
+  if (!isObject(measures)) return false;
   return (
-    isTexts([name, curve, ...columns]) &&
-    Array.isArray(group) &&
-    isObject(measures) &&
-    (work === 'total' || work === 'each') &&
-    [x, y, ...group, ...Object.values(measures)].every((column) => columns.includes(column)) &&
-    breakdowns.every(isBreakdown) &&
-    Array.isArray(forecast) &&
-    forecast.length <= MAX_MEASUREMENT_ROWS &&
-    forecast.every(isForecast) &&
-    isKind(kind) &&
-    hasValidDetails &&
-    rows.length <= MAX_MEASUREMENT_ROWS &&
-    rows.every(isRow)
+    [x, y, ...Object.values(measures)].every(isColumn) &&
+    isListOf(group, isColumn) &&
+    isListOf(breakdowns, isBreakdown)
   );
+}
+
+function isMeasuredData(data: unknown): boolean {
+  if (!isObject(data)) return false;
+  const { name, columns, kind, curve = '', forecast = [], work = 'total' } = data;
+  if (!isText(name) || !isText(curve) || !isKind(kind)) return false;
+  if (work !== 'total' && work !== 'each') return false;
+  if (!isListOf(forecast, isForecastPoint, MAX_MEASUREMENT_ROWS)) return false;
+  return isListOf(columns, isText) && isTable(data, columns.length) && namesKnownColumns(data, columns);
 }
 
 export const measuredDataRule: FieldRule = {

@@ -65,12 +65,14 @@ function dropLeftoverParameters(saved: Scenario, { question, setting }: Question
   for (const family of single) {
     const choice = saved[family];
     const original = question.scenario[family];
-    if (!choice || !original || choice.id === original.id || choice.id !== patch[`${family}.id`]) continue;
+    if (!choice || !original) continue;
+    const isReplacement = choice.id !== original.id && choice.id === patch[`${family}.id`];
+    if (!isReplacement) continue;
     const params = catalog[family].get(choice.id)?.params ?? {};
+    const accepts = (key: string, value: unknown): boolean =>
+      Object.hasOwn(params, key) && checkValue(params[key], value, key) === null;
     const kept = Object.entries(choice).filter(
-      ([key, value]) =>
-        !Object.hasOwn(original, key) ||
-        (Object.hasOwn(params, key) && checkValue(params[key], value, key) === null),
+      ([key, value]) => !Object.hasOwn(original, key) || accepts(key, value),
     );
     scenario[family] = { id: choice.id, ...Object.fromEntries(kept) };
   }
@@ -128,6 +130,23 @@ export function readQuestionFile({
   };
 }
 
+/**
+ * Not every architecture accepts `voting`, so an edit of it moves from the scenario to the design that the file
+ * holds.
+ */
+function moveVotingEdit(
+  { question, setting }: QuestionState,
+  edits: JsonObject,
+): { designs: Question['designs']; sharedEdits: JsonObject } {
+  const saved = selectedDesign(question, setting);
+  const { 'architecture.voting': voting, ...otherEdits } = edits;
+  if (typeof voting !== 'string' || !('architecture.id' in saved.patch))
+    return { designs: question.designs, sharedEdits: edits };
+  const patch = { ...saved.patch, 'architecture.voting': voting };
+  const designs = question.designs.map((design) => (design === saved ? { ...design, patch } : design));
+  return { designs, sharedEdits: otherEdits };
+}
+
 /** The question and setting that a document came from, with any edits to its file applied. Null if there is none. */
 export function sourceQuestion({
   document,
@@ -148,19 +167,10 @@ export function sourceQuestion({
       (valueAt(document.scenario, path) ?? setting.values[id]) as Value,
     ]),
   );
-  // Not every architecture accepts `voting`, so that edit stays with the design that the file holds.
-  const saved = selectedDesign(question, setting);
-  const voting = edits['architecture.voting'];
-  let { designs } = question;
-  if (typeof voting === 'string' && 'architecture.id' in saved.patch) {
-    const patch = { ...saved.patch, 'architecture.voting': voting };
-    designs = designs.map((design) => (design === saved ? { ...design, patch } : design));
-    delete edits['architecture.voting'];
-  }
+  const { designs, sharedEdits } = moveVotingEdit(state, edits);
+  const edited = patched(question.scenario, { ...Object.fromEntries(changes), ...(sharedEdits as ByPath) });
   // A round trip through JSON removes the fields that the edits set to undefined.
-  const scenario: Scenario = JSON.parse(
-    JSON.stringify(patched(question.scenario, { ...Object.fromEntries(changes), ...(edits as ByPath) })),
-  );
+  const scenario: Scenario = JSON.parse(JSON.stringify(edited));
   return { question: { ...question, scenario, designs }, setting: { ...setting, values, changes: {} } };
 }
 

@@ -1,3 +1,7 @@
+/**
+ * Lists, relates and searches the examples, questions and lessons of each topic, for the Examples page and its
+ * menus.
+ */
 import { exampleLink } from '../documents/exampleLink.ts';
 import type { FamilyDescription } from '../../engine/contract/description.ts';
 import { plainScenario } from '../../engine/contract/demo.ts';
@@ -96,6 +100,21 @@ export function listModuleNames(id: string, catalog: readonly FamilyDescription[
   return names.flatMap((part) => [part.id, part.label]);
 }
 
+/** Where a word of a query was found. Higher is better. */
+const MATCH = { none: -1, inSummary: 0, inKeywords: 1, inTitle: 2 };
+
+/** The worst `MATCH` of any word. `modules` count as keywords, and the topic's title as part of the summary. */
+function rateItem(words: readonly string[], item: Item, topic: Topic, modules: readonly string[]): number {
+  const hasWord = (text: string, word: string): boolean =>
+    tokenize(text).some((known) => known.startsWith(word));
+  function rateWord(word: string): number {
+    if (hasWord(item.title, word)) return MATCH.inTitle;
+    if (hasWord(`${item.keywords} ${modules.join()}`, word)) return MATCH.inKeywords;
+    return hasWord(`${topic.title} ${item.summary}`, word) ? MATCH.inSummary : MATCH.none;
+  }
+  return Math.min(...words.map(rateWord));
+}
+
 export interface TopicMatch {
   topic: Topic;
   contents: Contents;
@@ -114,24 +133,24 @@ export function filterTopics(
   const words = tokenize(query);
   const searched = kinds.length > 0 ? kinds : itemKinds;
   const matches = topics.map((topic) => {
-    const rate = (kind: ItemKind, { id, title, summary, keywords }: Item): number => {
-      if (words.length === 0) return 0;
-      const modules = kind === 'example' ? listModuleNames(id, catalog) : [];
-      const fields = [`${topic.title} ${summary}`, `${keywords} ${modules.join()}`, title].map(tokenize);
-      const levels = words.map((word) =>
-        fields.findLastIndex((field) => field.some((known) => known.startsWith(word))),
-      );
-      return Math.min(fields.length, ...levels);
-    };
+    function rate(kind: ItemKind, item: Item): number {
+      if (words.length === 0) return MATCH.inSummary;
+      return rateItem(words, item, topic, kind === 'example' ? listModuleNames(item.id, catalog) : []);
+    }
     const all = listContents(topic);
-    const [example, question, lesson] = itemKinds.map((kind) =>
-      (kinds.includes(kind) ? all[kind] : [])
-        .filter((item) => rate(kind, item) >= 0)
-        .sort((a, b) => rate(kind, b) - rate(kind, a)),
-    );
-    const contents = { example, question, lesson };
+    function listMatches(kind: ItemKind): Item[] {
+      if (!kinds.includes(kind)) return [];
+      return all[kind]
+        .filter((item) => rate(kind, item) > MATCH.none)
+        .sort((a, b) => rate(kind, b) - rate(kind, a));
+    }
+    const contents = {
+      example: listMatches('example'),
+      question: listMatches('question'),
+      lesson: listMatches('lesson'),
+    };
     const best = Math.max(...searched.flatMap((kind) => all[kind].map((item) => rate(kind, item))));
     return { topic, contents, best };
   });
-  return matches.filter(({ best }) => best >= 0).sort((a, b) => b.best - a.best);
+  return matches.filter(({ best }) => best > MATCH.none).sort((a, b) => b.best - a.best);
 }

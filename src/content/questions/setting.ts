@@ -1,3 +1,7 @@
+/**
+ * Turns a question and the reader's choices into scenarios. A `Setting` holds those choices: the axis value (`at`), the
+ * design, the question's parameters (`values`) and any other changes. A `Patch` maps scenario paths to values.
+ */
 import type { FamilyDescription } from '../../engine/contract/description.ts';
 import type { Value } from '../../engine/contract/params.ts';
 import type { Scenario } from '../../engine/contract/scenario.ts';

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { PinnedRun, PlaygroundDocument } from '../../../src/content/documents/document.ts';
 import type { Command } from '../../../src/engine/contract/command.ts';
 import { describe as describeCatalog } from '../../../src/engine/describe.ts';
-import { describePrevious, runLabels } from '../../../src/app/playground/store/differences.ts';
+import { describePrevious, runLabels } from '../../../src/app/playground/store/runLabels.ts';
 import { followedChanges } from '../../../src/app/playground/store/followedChanges.ts';
 import { followCommands, followRestart } from '../../../src/app/playground/store/linkedRuns.ts';
 import { markersOf } from '../../../src/app/playground/store/markers.ts';

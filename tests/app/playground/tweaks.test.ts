@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { estimate } from '../../../src/analysis/statistics/interval.ts';
 import { stateResult } from '../../../src/app/playground/result/store/sentence.ts';
 import { sweepableParameters } from '../../../src/app/playground/scaling/store/variants.ts';
-import { runLabels } from '../../../src/app/playground/store/differences.ts';
+import { runLabels } from '../../../src/app/playground/store/runLabels.ts';
 import { followCommands } from '../../../src/app/playground/store/linkedRuns.ts';
 import type { MeasuredData, PlaygroundDocument } from '../../../src/content/documents/document.ts';
 import { endWithTie, isWithinNoise, type Reading } from '../../../src/content/examples/resultPhrases.ts';

@@ -1,3 +1,4 @@
+/** Checks a learner's attempt at a lesson's challenge: simulates it to the deadline and compares it with the goals. */
 import type { RunSpec } from '../../../content/documents/document.ts';
 import type { Command } from '../../../engine/contract/command.ts';
 import type { MetricSeries } from '../../../engine/contract/session.ts';
@@ -36,12 +37,10 @@ export function attemptOf(start: RunSpec, current: RunSpec): Attempt {
   );
   const actions = added.filter((command) => command.do !== 'set');
   // A captured slider change must not overwrite what the learner chose for the same parameter.
-  const kept = start.commands.filter(
-    (own) =>
-      own.do !== 'set' ||
-      (current.commands.some((command) => isSameValue(own, command)) &&
-        !added.some(({ path }) => path === own.path)),
-  );
+  const isSuperseded = (own: Command): boolean =>
+    !current.commands.some((command) => isSameValue(own, command)) ||
+    added.some(({ path }) => path === own.path);
+  const kept = start.commands.filter((own) => own.do !== 'set' || !isSuperseded(own));
   return {
     scenario: withLiveValues(current.scenario, added),
     commands: [...kept, ...actions].toSorted((a, b) => a.time - b.time),

@@ -1,6 +1,7 @@
 import { type ReactNode, useLayoutEffect, useSyncExternalStore } from 'react';
 import { createPortal } from 'react-dom';
 import {
+  type Program,
   programErrorIn,
   programFamilies,
   type ProgramFamily,
@@ -14,6 +15,7 @@ import { CheckSettingsMenu } from './CheckSettingsMenu.tsx';
 import { CodeSide } from './CodeSide.tsx';
 import { SourceEditor } from './SourceEditor.tsx';
 import { StartFrom } from './StartFrom.tsx';
+import type { CodeEditor } from './store/codeEditor.ts';
 import { useCode, useCodeEditor } from './useCodeEditor.ts';
 import './code.css';
 
@@ -84,6 +86,22 @@ function Toolbar({ editable }: { editable: boolean }): ReactNode {
   );
 }
 
+/** How the source in the editor relates to `running`, the scenario's program in the same role. */
+function describeStatus(
+  editor: CodeEditor,
+  { family, source }: Program,
+  running: Program | undefined,
+): string {
+  if (!running) {
+    const effect = editor.findNeededStarter()
+      ? 'opens a scenario with this program as'
+      : 'makes this program';
+    return `Not running yet. Run ${effect} the ${family}.`;
+  }
+  if (running.source !== source) return 'Edited and saved in this browser. Run or Check starts it.';
+  return editor.isReplaying ? 'This run has the faults of the counterexample.' : `Running as the ${family}.`;
+}
+
 /** The editor with its toolbar, its state and the results of Check. */
 export function CodeView({ toolbarTarget, editable, side: placement }: CodeViewProps): ReactNode {
   const editor = useCodeEditor();
@@ -95,13 +113,7 @@ export function CodeView({ toolbarTarget, editable, side: placement }: CodeViewP
   const other = programs.find((program) => program.family !== family);
   const error = useError(running?.source === source);
   const role = findIntendedRole(error.text);
-
-  // A later condition takes priority over an earlier one.
-  let status = `Running as the ${family}.`;
-  if (editor.isReplaying) status = 'This run has the faults of the counterexample.';
-  if (running?.source !== source) status = 'Edited and saved in this browser. Run or Check starts it.';
-  if (!running)
-    status = `Not running yet. Run ${editor.findNeededStarter() ? 'opens a scenario with this program as' : 'makes this program'} the ${family}.`;
+  const status = describeStatus(editor, { family, source }, running);
   return (
     <div className="code">
       {toolbarTarget && createPortal(<Toolbar editable={editable} />, toolbarTarget)}

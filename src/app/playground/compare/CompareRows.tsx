@@ -1,7 +1,6 @@
 import { type ReactNode, use, useCallback, useRef, useState } from 'react';
-import { examples } from '../../../content/examples/index.ts';
 import { editPin } from '../store/pinning.ts';
-import { chartsOf } from '../store/presentation.ts';
+import { chartsOf, exampleOf } from '../store/presentation.ts';
 import { measureColumn } from './draw/measures.ts';
 import { type Comparison, describeRows, drawRows, rowsTable } from './draw/rows.ts';
 import { CanvasSurface } from '../../views/drawing/draw/canvasSurface.ts';
@@ -33,6 +32,39 @@ const MAX_COLUMNS = 4;
 const TRAFFIC_WINDOW = 12;
 const UPDATES_PER_SECOND = 4;
 
+/**
+ * Returns a function that measures every run at the clock's time. `results` has the pinned runs' sessions, by
+ * index.
+ */
+function useComparison(results: Record<number, PinnedResult | undefined>): () => Comparison {
+  const { clock } = useController();
+  const { data } = useSession();
+  const document = usePlayground('document');
+  const horizon = usePlayground('horizon');
+  const charts = chartsOf(usePlayground('catalog'), document).slice(0, MAX_COLUMNS);
+  const labels = useRunLabels();
+  const followed = useFollowedChanges();
+  const { runNotes = {} } = exampleOf(document) ?? {};
+  return () => {
+    const { time } = clock;
+    const trafficSeconds = TRAFFIC_WINDOW * clock.status.getState().pace;
+    const sources = [
+      { data, error: undefined },
+      ...document.pinned.map((_, i) => ({ data: results[i]?.session?.data, error: results[i]?.error })),
+    ];
+    const runs = sources.map((source, index) => ({
+      label: labels[index],
+      remark: source.error ?? (followed[index - 1]?.join('; ') || undefined),
+      note: Object.hasOwn(runNotes, labels[index]) ? runNotes[labels[index]] : undefined,
+      data: source.data,
+      edges: source.data ? recentTraffic(source.data, time, trafficSeconds) : [],
+    }));
+    const recordings = sources.map((source) => source.data?.recording);
+    const options = { horizon, until: time, window: document.view.window };
+    return { runs, columns: charts.flatMap((chart) => measureColumn(recordings, chart, options) ?? []) };
+  };
+}
+
 /** One row per run, with a diagram of its traffic and a bar for each chart. */
 export function CompareRows({ toolbarTarget }: { toolbarTarget: HTMLElement | null }): ReactNode {
   const controller = useController();
@@ -40,11 +72,7 @@ export function CompareRows({ toolbarTarget }: { toolbarTarget: HTMLElement | nu
   const { data } = useSession();
   const document = usePlayground('document');
   const { pinned } = document;
-  const horizon = usePlayground('horizon');
-  const charts = chartsOf(usePlayground('catalog'), document).slice(0, MAX_COLUMNS);
   const labels = useRunLabels();
-  const { runNotes = {} } = examples.find(({ id }) => id === document.example) ?? {};
-  const followed = useFollowedChanges();
   const palette = usePalette();
   const [plotRef, size] = usePlotSize();
   const canvas = useRef<HTMLCanvasElement>(null);
@@ -53,6 +81,7 @@ export function CompareRows({ toolbarTarget }: { toolbarTarget: HTMLElement | nu
     (index: number, result: PinnedResult) => setResults((all) => ({ ...all, [index]: result })),
     [],
   );
+  const measure = useComparison(results);
   const [memo] = useState(() => new Memo<Comparison>());
   const rows = useRef<Rect[]>([]);
   // The row under the pointer or keyboard cursor, or -1. Row 0 is the current run.
@@ -74,26 +103,6 @@ export function CompareRows({ toolbarTarget }: { toolbarTarget: HTMLElement | nu
     else if (key === 'Enter') open(highlighted).catch(showError);
     else return false;
     return true;
-  };
-
-  const measure = (): Comparison => {
-    const { time } = clock;
-    const sources = [
-      { data, error: undefined },
-      ...pinned.map((_, i) => ({ data: results[i]?.session?.data, error: results[i]?.error })),
-    ];
-    const runs = sources.map((source, index) => ({
-      label: labels[index],
-      remark: source.error ?? (followed[index - 1]?.join('; ') || undefined),
-      note: Object.hasOwn(runNotes, labels[index]) ? runNotes[labels[index]] : undefined,
-      data: source.data,
-      edges: source.data
-        ? recentTraffic(source.data, time, TRAFFIC_WINDOW * clock.status.getState().pace)
-        : [],
-    }));
-    const recordings = sources.map((source) => source.data?.recording);
-    const options = { horizon, until: time, window: document.view.window };
-    return { runs, columns: charts.flatMap((chart) => measureColumn(recordings, chart, options) ?? []) };
   };
 
   const summary = useRunCanvas({

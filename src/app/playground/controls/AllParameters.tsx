@@ -89,13 +89,13 @@ function Parameters({ parameters, featured, showsAll }: ParametersProps): ReactN
   const leading = Math.max(first.length, LEADING_PARAMETERS);
   const rest = parameters.length - leading;
   const canFold = rest > 1 && !showsAll;
+  const ordered = [...new Set([...first, ...parameters])];
+  const shown = canFold && !isExpanded ? ordered.slice(0, leading) : ordered;
   return (
     <>
-      {[...new Set([...first, ...parameters])]
-        .slice(0, canFold && !isExpanded ? leading : undefined)
-        .map((parameter) => (
-          <ParameterField key={parameter.path} {...parameter} joinsSliders />
-        ))}
+      {shown.map((parameter) => (
+        <ParameterField key={parameter.path} {...parameter} joinsSliders />
+      ))}
       {canFold && (
         <button
           type="button"
@@ -107,6 +107,53 @@ function Parameters({ parameters, featured, showsAll }: ParametersProps): ReactN
         </button>
       )}
     </>
+  );
+}
+
+/** The groups whose title or parameters match, each with only the parts that do. */
+function filterGroups(groups: readonly Group[], matches: (text: string) => boolean): Group[] {
+  return groups.flatMap((group) => {
+    const title = `${group.name} ${group.choice}`;
+    const parameters = group.parameters.filter(({ path, param }) =>
+      matches(`${title} ${path} ${param.label} ${param.words ?? ''}`),
+    );
+    if (matches(title)) return [{ ...group, parameters }];
+    return parameters.length > 0 ? [{ ...group, parameters, picker: null }] : [];
+  });
+}
+
+interface FoldingGroupProps {
+  group: Group;
+  isOpen: boolean;
+  canToggle: boolean;
+  onToggle: () => void;
+  onFocusInside: () => void;
+  /** The fields under the group's picker. */
+  children: ReactNode;
+}
+
+function FoldingGroup({
+  group,
+  isOpen,
+  canToggle,
+  onToggle,
+  onFocusInside,
+  children,
+}: FoldingGroupProps): ReactNode {
+  const { path, name, choice, picker } = group;
+  return (
+    <div className="all-parameters-group" role="group" aria-label={`${name} settings`} data-path={path}>
+      <button type="button" aria-expanded={isOpen} disabled={!canToggle} onClick={onToggle}>
+        <strong>{name}</strong> <span className="muted">{!isOpen && choice}</span>
+        {isOpen ? <ChevronDown /> : <ChevronRight />}
+      </button>
+      {isOpen && (
+        <div className="playground-panel" onFocus={onFocusInside}>
+          {picker}
+          {children}
+        </div>
+      )}
+    </div>
   );
 }
 
@@ -153,16 +200,12 @@ export function AllParameters(): ReactNode {
 
   const words = query.toLowerCase().split(/\s+/).filter(Boolean);
   const matches = (text: string): boolean => words.every((word) => text.toLowerCase().includes(word));
-  const filtered = groups.flatMap((group) => {
-    const title = `${group.name} ${group.choice}`;
-    const parameters = group.parameters.filter(({ path, param }) =>
-      matches(`${title} ${path} ${param.label} ${param.words ?? ''}`),
-    );
-    return parameters.length > 0 || matches(title)
-      ? [{ ...group, parameters, picker: matches(title) && group.picker }]
-      : [];
-  });
-  const [showsAgents, showsSeed] = ['Agents', 'Seed'].map(matches);
+  const isFiltering = words.length > 0;
+  const filtered = filterGroups(groups, matches);
+  const showsAgents = matches('Agents');
+  const showsSeed = matches('Seed');
+  const isEmpty = filtered.length === 0 && !showsAgents && !showsSeed;
+  const setOpen = (path: string, isOpen: boolean): void => setToggled({ ...toggled, [path]: isOpen });
   return (
     <div ref={panel} className="all-parameters">
       <input
@@ -174,39 +217,27 @@ export function AllParameters(): ReactNode {
         onChange={(event) => setQuery(event.target.value)}
       />
       {showsAgents && <NamedControl path="agents" />}
-      {filtered.map(({ path, name, choice, picker, parameters }) => {
-        const isOpen = words.length > 0 || isUnfolded(path);
+      {filtered.map((group) => {
+        const { path, parameters } = group;
+        const isOpen = isFiltering || isUnfolded(path);
         return (
-          <div
+          <FoldingGroup
             key={path}
-            className="all-parameters-group"
-            role="group"
-            aria-label={`${name} settings`}
-            data-path={path}
+            group={group}
+            isOpen={isOpen}
+            canToggle={!isFiltering}
+            onToggle={() => setOpen(path, !isOpen)}
+            // A group that the user works in stays open when its default changes.
+            onFocusInside={() => {
+              if (!toggled[path]) setOpen(path, true);
+            }}
           >
-            <button
-              type="button"
-              aria-expanded={isOpen}
-              disabled={words.length > 0}
-              onClick={() => setToggled({ ...toggled, [path]: !isOpen })}
-            >
-              <strong>{name}</strong> <span className="muted">{!isOpen && choice}</span>
-              {isOpen ? <ChevronDown /> : <ChevronRight />}
-            </button>
-            {isOpen && (
-              <div
-                className="playground-panel"
-                onFocus={() => toggled[path] || setToggled({ ...toggled, [path]: true })}
-              >
-                {picker}
-                <Parameters
-                  parameters={parameters}
-                  featured={featured}
-                  showsAll={words.length > 0 || path === searched}
-                />
-              </div>
-            )}
-          </div>
+            <Parameters
+              parameters={parameters}
+              featured={featured}
+              showsAll={isFiltering || path === searched}
+            />
+          </FoldingGroup>
         );
       })}
       {showsSeed && (
@@ -216,10 +247,7 @@ export function AllParameters(): ReactNode {
         />
       )}
       <p className="muted" role="status">
-        {filtered.length === 0 &&
-          !showsAgents &&
-          !showsSeed &&
-          `No parameter of this scenario matches “${query}”.`}
+        {isEmpty && `No parameter of this scenario matches “${query}”.`}
       </p>
     </div>
   );

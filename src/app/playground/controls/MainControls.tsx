@@ -13,7 +13,7 @@ import {
   type ScenarioModule,
 } from '../store/parameters.ts';
 import { controlsOf, exampleOf, fewControls, shownFamily, triedPath } from '../store/presentation.ts';
-import { currentSettings } from '../store/state.ts';
+import { currentSettings, type PlaygroundState } from '../store/state.ts';
 import { ParameterField } from './ParameterField.tsx';
 
 const loadPicker = async () => (await import('./ModuleControls.tsx')).ModulePicker;
@@ -77,6 +77,28 @@ export function NamedControls({ paths, suggestion }: NamedControlsProps): ReactN
   );
 }
 
+/** The faults and mitigations that the user has added to the example or demo. */
+function addedModules(state: PlaygroundState): ScenarioModule[] {
+  const { catalog, opened, chosen } = state;
+  // A demo has `chosen` set, and its original is the document as it was opened.
+  const preset = exampleOf(opened)?.document ?? (chosen && opened);
+  const original = preset ? modulesOf(catalog, preset.scenario) : [];
+  const isOriginal = ({ path, description }: ScenarioModule): boolean =>
+    original.some((module) => module.path === path && module.description === description);
+  return modulesOf(catalog, currentSettings(state)).filter(
+    (module) => isListFamily(module.family) && !isOriginal(module),
+  );
+}
+
+/** The sliders that the example offers only while their parameter applies, and that apply at present. */
+function conditionalPaths(state: PlaygroundState): string[] {
+  const offered = exampleOf(state.opened)?.conditionalControls ?? [];
+  return modulesOf(state.catalog, currentSettings(state))
+    .flatMap(parametersOf)
+    .map(({ path }) => path)
+    .filter((path) => offered.includes(path));
+}
+
 /** The document's sliders, the module menu that it is about, and the faults and mitigations that the user has added. */
 export function MainControls({
   isBrief,
@@ -98,21 +120,11 @@ export function MainControls({
       />
     );
   }
-  // Faults and mitigations that the user added to the example or demo get controls of their own, below the others.
   const example = exampleOf(state.opened);
   const menu = example?.menu ?? (document.example === undefined ? shownFamily(document) : undefined);
-  // A demo has `chosen` set, and its original is the document as it was opened.
-  const preset = example?.document ?? (state.chosen && state.opened);
-  const original = preset ? modulesOf(catalog, preset.scenario) : [];
-  const isAdded = ({ family, path, description }: ScenarioModule): boolean =>
-    isListFamily(family) &&
-    !original.some((module) => module.path === path && module.description === description);
-  const added = modulesOf(catalog, scenario).filter(isAdded);
-  // Sliders that the example offers only while their parameter applies.
-  const conditional = modulesOf(catalog, scenario)
-    .flatMap(parametersOf)
-    .map(({ path }) => path)
-    .filter((path) => example?.conditionalControls?.includes(path) && !paths.includes(path));
+  const conditional = conditionalPaths(state).filter((path) => !paths.includes(path));
+  // The sliders of added modules are grouped under their names, below the others.
+  const added = addedModules(state);
   const own = [...paths, ...conditional].filter(
     (path) => !added.some((module) => module.path === ownerOf(path)),
   );

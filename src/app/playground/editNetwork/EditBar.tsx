@@ -144,6 +144,37 @@ function focusName(bar: HTMLElement | null): boolean {
   return Boolean(field);
 }
 
+interface KeyTargets {
+  getSelection(): Selection | null;
+  /** Returns whether there is a name field to focus. */
+  focusName(): boolean;
+}
+
+/** Typing straight after a click or a drag names the agent. Letters are shortcuts only within keyboard use. */
+function attachKeys(
+  canvas: HTMLElement,
+  editor: NetworkEditor,
+  targets: KeyTargets,
+  signal: AbortSignal,
+): void {
+  let followsPointer = false;
+  function handleKey(event: KeyboardEvent): void {
+    if (event.ctrlKey || event.metaKey || event.altKey || event.key === 'Shift') return;
+    const selection = targets.getSelection();
+    const isCharacter = /^\S$/u.test(event.key);
+    const startsName = followsPointer && isCharacter && selection?.kind === 'agent';
+    followsPointer = false;
+    // The default action then types the character into the field.
+    if (startsName && targets.focusName()) return event.stopPropagation();
+    if (event.key === 'F2') editor.host.startRenaming();
+    else if (!editByKey(editor, selection, event)) return;
+    event.preventDefault();
+    event.stopPropagation();
+  }
+  canvas.addEventListener('pointerup', () => (followsPointer = true), { signal });
+  canvas.addEventListener('keydown', handleKey, { signal });
+}
+
 /** The tools of the network view's Edit mode. */
 export function EditBar({ canvas, selection, ...view }: EditorProps): ReactNode {
   const controller = useController();
@@ -172,21 +203,8 @@ export function EditBar({ canvas, selection, ...view }: EditorProps): ReactNode 
     const { signal } = listeners;
     signal.addEventListener('abort', editor.attach());
     attachPointer(canvas, editor, signal);
-    // Typing straight after a click or a drag names the agent. Letters are shortcuts only within keyboard use.
-    let followsPointer = false;
-    canvas.addEventListener('pointerup', () => (followsPointer = true), { signal });
-    const handleKey = (event: KeyboardEvent): void => {
-      if (event.ctrlKey || event.metaKey || event.altKey || event.key === 'Shift') return;
-      const startsName =
-        followsPointer && /^\S$/u.test(event.key) && latest.current.selection?.kind === 'agent';
-      followsPointer = false;
-      if (startsName && focusName(bar.current)) return event.stopPropagation();
-      if (event.key === 'F2') requestRename();
-      else if (!editByKey(editor, latest.current.selection, event)) return;
-      event.preventDefault();
-      event.stopPropagation();
-    };
-    canvas.addEventListener('keydown', handleKey, { signal });
+    const targets = { getSelection: () => latest.current.selection, focusName: () => focusName(bar.current) };
+    attachKeys(canvas, editor, targets, signal);
     canvas.focus({ preventScroll: true });
     return () => listeners.abort();
   }, [editor, canvas, latest]);

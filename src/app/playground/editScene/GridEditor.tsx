@@ -37,6 +37,42 @@ const ARROWS: Readonly<Record<string, readonly [number, number]>> = {
 };
 const KEYBOARD_HELP = 'Arrows: choose a cell. Enter: paint, pick up or drop. Shift + arrows: paint a line.';
 
+/** The cell at a position in columns and rows, or the nearest one if that is outside the grid. */
+const cellAt = ({ width, height }: GridScene, column: number, row: number): number =>
+  clamp(Math.floor(row), 0, height - 1) * width + clamp(Math.floor(column), 0, width - 1);
+
+function cellUnder(scene: GridScene, { currentTarget, clientX, clientY }: PointerEvent): number {
+  const { left, top, width, height } = currentTarget.getBoundingClientRect();
+  return cellAt(scene, ((clientX - left) / width) * scene.width, ((clientY - top) / height) * scene.height);
+}
+
+/** The cells of a painting gesture, continued in a line to another cell. */
+const extendStroke = (scene: GridScene, stroke: readonly number[], to: number): number[] => [
+  ...stroke,
+  ...traceCells(scene, stroke[stroke.length - 1], to),
+];
+
+type Cells = EditorProps<GridScene>['cells'];
+
+/** The position of the editor, which covers all cells. */
+function gridBox(cells: Cells): CSSProperties {
+  const first = cells[0].rect;
+  const last = cells[cells.length - 1].rect;
+  return {
+    left: first.x,
+    top: first.y,
+    width: last.x + last.width - first.x,
+    height: last.y + last.height - first.y,
+  };
+}
+
+/** The position of one cell within the editor. */
+function cellBox(cells: Cells, cell: number): CSSProperties {
+  const origin = cells[0].rect;
+  const { x, y, width, height } = cells[cell].rect;
+  return { left: x - origin.x, top: y - origin.y, width, height };
+}
+
 /** Paints and moves a grid's cells by pointer, touch or keyboard. An edit is sent when its gesture ends. */
 export function GridEditor({ scene, cells, bar, onClose }: EditorProps<GridScene>): ReactNode {
   const controller = useController();
@@ -47,6 +83,7 @@ export function GridEditor({ scene, cells, bar, onClose }: EditorProps<GridScene
   const [tool, setTool] = useState(tools[0]);
   const [chosenCell, setCursor] = useState(0);
   const cursor = Math.min(chosenCell, cells.length - 1);
+  /** The cells that the present gesture has painted so far. */
   const [stroke, setStroke] = useState<readonly number[]>([]);
   /** The cell that has been picked up to be moved. */
   const [held, setHeld] = useState<number | null>(null);
@@ -56,25 +93,6 @@ export function GridEditor({ scene, cells, bar, onClose }: EditorProps<GridScene
   useEffect(() => {
     if (warning) announce(warning);
   }, [warning]);
-
-  const first = cells[0].rect;
-  const last = cells[cells.length - 1].rect;
-  const area = {
-    left: first.x,
-    top: first.y,
-    width: last.x + last.width - first.x,
-    height: last.y + last.height - first.y,
-  };
-  const placeOver = (cell: number): CSSProperties => {
-    const { x, y, width, height } = cells[cell].rect;
-    return { left: x - area.left, top: y - area.top, width, height };
-  };
-  const cellAt = (column: number, row: number): number =>
-    clamp(Math.floor(row), 0, scene.height - 1) * scene.width + clamp(Math.floor(column), 0, scene.width - 1);
-  const cellUnder = ({ currentTarget, clientX, clientY }: PointerEvent): number => {
-    const { left, top, width, height } = currentTarget.getBoundingClientRect();
-    return cellAt(((clientX - left) / width) * scene.width, ((clientY - top) / height) * scene.height);
-  };
 
   function report(text: string): void {
     setMessage(text);
@@ -105,33 +123,33 @@ export function GridEditor({ scene, cells, bar, onClose }: EditorProps<GridScene
   function onPointerDown(event: PointerEvent): void {
     if (event.button !== 0 || !event.isPrimary) return;
     event.currentTarget.setPointerCapture(event.pointerId);
-    const cell = cellUnder(event);
+    const cell = cellUnder(scene, event);
     setCursor(cell);
-    if (held === cell) cancel();
-    else if (held !== null) return;
-    else if (picksUp(cell)) pickUp(cell);
+    if (held === cell) return cancel();
+    // A held cell is dropped when the pointer is released.
+    if (held !== null) return;
+    if (picksUp(cell)) pickUp(cell);
     else setStroke([cell]);
   }
 
   function onPointerMove(event: PointerEvent): void {
     if (!event.isPrimary) return;
-    const cell = cellUnder(event);
+    const cell = cellUnder(scene, event);
     setCursor(cell);
     if (event.buttons)
-      setStroke((all) => (all.length > 0 ? [...all, ...traceCells(scene, all[all.length - 1], cell)] : all));
+      setStroke((painted) => (painted.length > 0 ? extendStroke(scene, painted, cell) : painted));
   }
 
   function onPointerUp(event: PointerEvent): void {
     if (event.button !== 0 || !event.isPrimary) return;
-    const cell = cellUnder(event);
+    const cell = cellUnder(scene, event);
     // A cell that was tapped, not dragged, stays held until the next tap.
     if (held !== null && held !== cell) apply(moveCell(scene, held, cell));
-    else if (stroke.length > 0)
-      apply(paintCells(scene, [...stroke, ...traceCells(scene, stroke[stroke.length - 1], cell)], tool));
+    else if (stroke.length > 0) apply(paintCells(scene, extendStroke(scene, stroke, cell), tool));
   }
 
   function moveCursor([dx, dy]: readonly [number, number], paints: boolean): void {
-    const cell = cellAt((cursor % scene.width) + dx, Math.floor(cursor / scene.width) + dy);
+    const cell = cellAt(scene, (cursor % scene.width) + dx, Math.floor(cursor / scene.width) + dy);
     setCursor(cell);
     if (paints && tool !== MOVE && held === null)
       setStroke([...(stroke.length > 0 ? stroke : [cursor]), cell]);
@@ -149,9 +167,9 @@ export function GridEditor({ scene, cells, bar, onClose }: EditorProps<GridScene
     if (event.ctrlKey || event.metaKey || event.altKey) return;
     if (key in ARROWS) moveCursor(ARROWS[key], event.shiftKey);
     else if (key === 'Enter' || key === ' ') activateCursor();
-    else if (key !== 'Escape') return;
-    else if (held !== null || stroke.length > 0) cancel();
-    else onClose();
+    else if (key === 'Escape' && (held !== null || stroke.length > 0)) cancel();
+    else if (key === 'Escape') onClose();
+    else return;
     event.preventDefault();
     event.stopPropagation();
   }
@@ -183,7 +201,7 @@ export function GridEditor({ scene, cells, bar, onClose }: EditorProps<GridScene
       {createPortal(toolbar, bar)}
       <div
         className="grid-editor"
-        style={area}
+        style={gridBox(cells)}
         role="application"
         aria-label="Map editor"
         aria-describedby={helpId}
@@ -198,9 +216,9 @@ export function GridEditor({ scene, cells, bar, onClose }: EditorProps<GridScene
         onKeyUp={({ key }) => key === 'Shift' && stroke.length > 0 && apply(paintCells(scene, stroke, tool))}
       >
         {[...new Set(held === null ? stroke : [held, cursor])].map((cell) => (
-          <span key={cell} className="pending" style={placeOver(cell)} />
+          <span key={cell} className="pending" style={cellBox(cells, cell)} />
         ))}
-        <span className="cursor" style={placeOver(cursor)} />
+        <span className="cursor" style={cellBox(cells, cursor)} />
       </div>
       <p id={helpId} className="viz-note viz-keys">
         {KEYBOARD_HELP}

@@ -8,7 +8,7 @@ import { announce } from '../../common/store/announce.ts';
 import type { NodeEditorProps } from '../../views/environment/editorProps.ts';
 import { useController } from '../context.ts';
 import { cautionAt, listNodeChoices, type NodeChoice } from '../store/nodeChoices.ts';
-import { listNodeFields } from '../store/nodeEdits.ts';
+import { listNodeFields, type NodeField } from '../store/nodeEdits.ts';
 import { currentSettings } from '../store/state.ts';
 import '../../views/environment/editors.css';
 
@@ -35,21 +35,49 @@ function Choice({ choice, onChoose }: { choice: NodeChoice; onChoose(option: str
   );
 }
 
+function NumberField({
+  field,
+  onCommit,
+}: {
+  field: NodeField;
+  onCommit(text: string): Promise<void>;
+}): ReactNode {
+  const { label, isAssumed, text, suffix } = field;
+  const unitId = useId();
+  return (
+    <div className="node-field">
+      <span aria-hidden>
+        {label} {isAssumed && <em>Assumed</em>}
+      </span>
+      <DraftInput
+        name={`${label}${isAssumed ? ' (assumed)' : ''}`}
+        describedBy={unitId}
+        className="input"
+        text={text}
+        onCommit={onCommit}
+      />{' '}
+      <span id={unitId} className="muted">
+        {suffix}
+      </span>
+    </div>
+  );
+}
+
+/** The nodes that can be selected. A value is a row of the scene, or -1 for the start if that has something to edit. */
+function listNodes(scene: NodeEditorProps['scene'], workflow: Workflow): { value: number; label: string }[] {
+  const canEditStart =
+    listNodeChoices(workflow, START).length + listNodeFields(workflow, START, 0).length > 0;
+  const nodes = scene.nodes.map(({ name }, row) => ({ value: row, label: name }));
+  return [{ value: -1, label: START }, ...nodes].filter(({ label }) => label !== START || canEditStart);
+}
+
 /** The fields of a workflow's selected node. An edit restarts the run with a custom workflow, as one undo step. */
 export function NodeEditor({ scene, cells, bar, row, onSelect }: NodeEditorProps): ReactNode {
   const controller = useController();
-  const unitId = useId();
   const [error, setError] = useState({ name: '', text: '' });
   const workflow = useMemo((): Workflow => JSON.parse(scene.source), [scene.source]);
   const failureRate = Number(currentSettings(controller.state).environment.failureRate ?? 0);
-  // A value is a row of the scene, or -1 for the start, which is listed only if it has something to edit.
-  const options = [{ name: START }, ...scene.nodes]
-    .map(({ name }, index) => ({ value: index - 1, label: name }))
-    .filter(
-      ({ label }) =>
-        label !== START ||
-        listNodeChoices(workflow, START).length + listNodeFields(workflow, START, 0).length > 0,
-    );
+  const options = listNodes(scene, workflow);
   const selected = options.find(({ value }) => value === row) ?? options[0];
   const name = selected.label;
   const outline = cells.find((cell) => cell.row === selected.value)?.rect;
@@ -87,6 +115,9 @@ export function NodeEditor({ scene, cells, bar, row, onSelect }: NodeEditorProps
     commit(edit, choiceLabel, optionLabel).catch(() => undefined);
   }
 
+  const setField = (index: number, label: string, text: string): Promise<void> =>
+    commit((latest) => listNodeFields(latest, name, failureRate)[index].set(text), label, text);
+
   const problem = error.name === name && error.text;
   const fields = (
     <fieldset className="node-editor" aria-label="Node">
@@ -99,27 +130,11 @@ export function NodeEditor({ scene, cells, bar, row, onSelect }: NodeEditorProps
         />
       ))}
       {listNodeFields(workflow, name, failureRate).map((field, index) => (
-        <div key={`${name} ${index}`} className="node-field">
-          <span aria-hidden>
-            {field.label} {field.isAssumed && <em>Assumed</em>}
-          </span>
-          <DraftInput
-            name={`${field.label}${field.isAssumed ? ' (assumed)' : ''}`}
-            describedBy={`${unitId}-${index}`}
-            className="input"
-            text={field.text}
-            onCommit={(text) =>
-              commit(
-                (latest) => listNodeFields(latest, name, failureRate)[index].set(text),
-                field.label,
-                text,
-              )
-            }
-          />{' '}
-          <span id={`${unitId}-${index}`} className="muted">
-            {field.suffix}
-          </span>
-        </div>
+        <NumberField
+          key={`${name} ${index}`}
+          field={field}
+          onCommit={(text) => setField(index, field.label, text)}
+        />
       ))}
       <p className={problem ? 'control-error' : 'muted'}>
         {problem ||

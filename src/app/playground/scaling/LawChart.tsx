@@ -59,43 +59,67 @@ function valueAxis(show: Presentation, label: string, unit: string, base: string
   return { label: show === 'per-agent' ? `Per agent: ${inSentence(label)}` : label, unit };
 }
 
+/** A speed-up below this is too small for the line of an ideal one to help. */
+const MIN_NOTABLE_SPEED_UP = 1.2;
+/** A reference line ends where it exceeds this multiple of the highest point. */
+const MAX_REFERENCE_RATIO = 100;
+/**
+ * A linear axis covers a prediction only up to this multiple of the highest point, so that the points stay
+ * readable.
+ */
+const MAX_PREDICTION_RATIO = 2.5;
+
+/** How far the drawn curves reach: their smallest and largest size, and their highest measured point. */
+interface Extent {
+  smallest: number;
+  largest: number;
+  highest: number;
+}
+
+/** The lines beside the curves: references, then means with many failures, then measurements of real systems. */
+function comparisonSeries(props: LawChartProps, { smallest, largest, highest }: Extent): ChartSeries[] {
+  const { curves, show, reference, failing = [], recorded = [] } = props;
+  const colour: Colour = curves.some((curve) => curve.colour === 'soft') ? 'live' : 'soft';
+  if (show === 'speed-up' && highest > MIN_NOTABLE_SPEED_UP)
+    return [{ ...idealSpeedUp(smallest, largest, highest), colour }];
+  if (show !== 'value' && show !== 'per-agent') return [];
+
+  const isPerAgent = show === 'per-agent';
+  const series: ChartSeries[] = [];
+  if (reference) {
+    const pairs = formulaPoints(reference, smallest, largest)
+      .map(([n, value]): [number, number] => [n, isPerAgent ? value / n : value])
+      .filter(([, value]) => value <= MAX_REFERENCE_RATIO * highest);
+    series.push({ ...referenceSeries(reference.label, pairs), notes: [reference.note], colour });
+  }
+  for (const points of failing) series.push(failingSeries(points, isPerAgent));
+  for (const line of recorded) if (line && !isPerAgent) series.push(recordedSeries(line, smallest, largest));
+  return series;
+}
+
+/** The law that all curves share, or else each curve's label with its own law. */
+function nameLaws({ curves, subject }: LawChartProps): string {
+  const names = curves.map((curve) => describeLaw(curve, subject).at(0));
+  if (names.every((name) => name === names[0])) return names[0] ?? '';
+  return names.flatMap((name, i) => (name === undefined ? [] : `${curves[i].label}: ${name}`)).join(' · ');
+}
+
 /** Values along an axis with their intervals, their formulas or fitted laws, and a reference line. */
 export function LawChart(props: LawChartProps): ReactNode {
-  const { curves, x, subject, unit, axes, show, reference, markers, selected, caption, actions, onSelect } =
-    props;
+  const { curves, x, subject, unit, axes, show, markers, selected, caption, actions, onSelect } = props;
   const { peak, notes = {} } = props;
   const points = curves.map((curve) => ({
     ...pointSeries(curve, props),
     ...(Object.hasOwn(notes, curve.label) && { notes: [notes[curve.label]] }),
   }));
   const laws = curves.flatMap((curve) => lawSeries(curve, props));
-  const isAbsolute = show === 'value' || show === 'per-agent';
-  const failing = (isAbsolute ? (props.failing ?? []) : []).map((one) =>
-    failingSeries(one, show === 'per-agent'),
-  );
   const smallest = Math.min(...curves.map((curve) => curve.points[0].n));
   const largest = Math.max(...[...points, ...laws].flatMap((series) => Array.from(series.x)));
   const highest = Math.max(...points.flatMap(({ y }) => Array.from(y)));
-  const references: ChartSeries[] = [];
-  if (show === 'speed-up' && highest > 1.2) references.push(idealSpeedUp(smallest, largest, highest));
-  if (reference && isAbsolute) {
-    const pairs = formulaPoints(reference, smallest, largest)
-      .map(([n, value]): [number, number] => [n, value / (show === 'value' ? 1 : n)])
-      .filter(([, value]) => value <= 100 * highest);
-    references.push({ ...referenceSeries(reference.label, pairs), notes: [reference.note] });
-  }
-  const recorded = (show === 'value' ? (props.recorded ?? []) : []).flatMap((line) =>
-    line ? recordedSeries(line, smallest, largest) : [],
-  );
-  // The axis covers a prediction only as far as it leaves the measured points readable.
   const predicted = laws
     .flatMap(({ y, high }) => [y[y.length - 1], high?.[high.length - 1] ?? 0])
-    .filter((end) => end > 0 && (isLogY(axes) || end < 2.5 * highest));
-  const referenceColour: Colour = curves.some(({ colour }) => colour === 'soft') ? 'live' : 'soft';
-  const names = curves.map((curve) => describeLaw(curve, subject).at(0));
-  const named = names.every((name) => name === names[0])
-    ? (names[0] ?? '')
-    : names.flatMap((name, i) => (name === undefined ? [] : `${curves[i].label}: ${name}`)).join(' · ');
+    .filter((end) => end > 0 && (isLogY(axes) || end < MAX_PREDICTION_RATIO * highest));
+  const named = nameLaws(props);
   return (
     <div className="scaling-law-chart">
       <Chart
@@ -105,13 +129,7 @@ export function LawChart(props: LawChartProps): ReactNode {
           log: isLogY(axes),
           include: predicted,
         }}
-        series={[
-          ...points,
-          ...references.map((line) => ({ ...line, colour: referenceColour })),
-          ...failing,
-          ...recorded,
-          ...laws,
-        ]}
+        series={[...points, ...comparisonSeries(props, { smallest, largest, highest }), ...laws]}
         markers={markers}
         references={peak !== undefined && show === 'value' ? [{ y: peak, label: subject.format(peak) }] : []}
         labelWidth={LABEL_WIDTH}

@@ -58,7 +58,8 @@ interface SimulatedAnswerProps {
 function SimulatedAnswer(props: SimulatedAnswerProps): ReactNode {
   const { scaling, curves = [], run, isOutdated, isBesideForecast } = props;
   const { settings, measure, range } = scaling;
-  const curve = curves.length > 0 ? withLaw(scaling, curveOfRun(curves, run), false) : undefined;
+  const curve =
+    curves.length > 0 ? withLaw(scaling, curveOfRun(curves, run), { predicts: false }) : undefined;
   const named = curves.length > 1 || isBesideForecast;
   return (
     <Answer
@@ -148,7 +149,33 @@ function listMarkers(
   return markers.filter(({ x }) => x >= values[0] && x <= values[values.length - 1]);
 }
 
-/** The curves of the current and pinned runs, with their laws, their cause and a prediction. */
+/** Leaves the Scaling tab for the picture of a run (0 is the current one), whose swept parameter is at `value`. */
+function WatchRunButton({
+  scaling,
+  run,
+  value,
+}: {
+  scaling: Scaling;
+  run: number;
+  value: number;
+}): ReactNode {
+  const controller = useController();
+  const { scenario } = usePlayground('document');
+  // A 0 with a label of its own, such as "unlimited", would read wrongly as a number.
+  const isSpecialZero = value === 0 && scaling.parameter.param.zeroLabel;
+  const watch = (): void =>
+    controller.setView({ main: run > 0 ? 'compare' : defaultPicture(controller.state.catalog, scenario) });
+  return (
+    <button type="button" className="link" title="Click a point to run it" onClick={watch}>
+      {isSpecialZero ? 'Watch the run' : `Watch the run with ${subjectOf(scaling).formatSize(value)}`}
+    </button>
+  );
+}
+
+/**
+ * The body of the Scaling tab: the curves of the current and pinned runs, with their laws. The curve that the user has
+ * chosen also gets the answer in words, its cause and a prediction. `measured` is the user's own data, drawn over them.
+ */
 export function SimulatedScaling(props: { scaling: Scaling; measured?: MeasuredData }): ReactNode {
   const { measured } = props;
   const controller = useController();
@@ -167,27 +194,30 @@ export function SimulatedScaling(props: { scaling: Scaling; measured?: MeasuredD
   const overlay = measured && measuredCurve(measured);
   const hasForecast = overlay?.forecast !== undefined;
   const test = usePredictionTest(scaling, curveOfRun(shown.curves, run));
-  const chosen = { ...withLaw(scaling, curveOfRun(shown.curves, run), !hasForecast), tested: test.result };
+  const chosen = {
+    ...withLaw(scaling, curveOfRun(shown.curves, run), { predicts: !hasForecast }),
+    tested: test.result,
+  };
   const all = shown.curves.map((curve) =>
-    curve.variant === chosen.variant ? chosen : withLaw(scaling, curve, false),
+    curve.variant === chosen.variant ? chosen : withLaw(scaling, curve, { predicts: false }),
   );
   const drawn = all.filter(({ points }) => points.length > 0);
   const failing = all
     .filter((curve) => curve.failing.length > 0)
     .map((curve) => ({ label: curve.label, points: curve.failing }));
+
+  // The data's forecast is the only answer, unless the simulation disagrees with it.
   const isAnsweredByForecast =
     measured &&
     hasForecast &&
     (!lastFinal || agreesWithForecast(measured, curveOfRun(lastFinal.curves, run)));
-  const cost = findCost(chosen.variant.plan, settings);
+
+  // The details: a second chart, of a cost or of the evidence for the cause, and the measure split into its parts.
   const showsDetails = !isBrief(scaling);
+  const cost = findCost(chosen.variant.plan, settings);
   const { quantity: evidence, breakdown, breakdowns } = explainCurve(scaling, chosen, all);
   const quantity = cost ? measureOfMetric(cost) : evidence;
-  const x = chartAxis(scaling, axes, drawn, overlay?.points ?? []);
-  const peak = showsDetails ? undefined : findPeak(chosen, subject);
-  const markers = listMarkers(scaling, chosen, all, show === 'value' ? peak?.n : undefined);
-  const method = describeMethod(scaling, shown.curves);
-  const current = axis.path === 'agents' ? scenario.agents : Number(parameter.value);
+  const beside = quantity && { quantity, designs: drawn };
   const parts = breakdown && {
     breakdown,
     value: measure,
@@ -197,7 +227,15 @@ export function SimulatedScaling(props: { scaling: Scaling; measured?: MeasuredD
     onChoose: (id: string) => change({ breakdown: id }),
   };
 
+  const x = chartAxis(scaling, axes, drawn, overlay?.points ?? []);
+  const peak = showsDetails ? undefined : findPeak(chosen, subject);
+  const markers = listMarkers(scaling, chosen, all, show === 'value' ? peak?.n : undefined);
+  const method = describeMethod(scaling, shown.curves);
+  const current = axis.path === 'agents' ? scenario.agents : Number(parameter.value);
+
+  /** A click on a curve chooses it. A click on one of its points also runs that point. */
   function select(curve: number, at?: number): void {
+    // The user's own data comes after the simulated curves.
     if (curve >= drawn.length) return;
     const { variant } = drawn[curve];
     chooseRun(variant.index);
@@ -236,7 +274,7 @@ export function SimulatedScaling(props: { scaling: Scaling; measured?: MeasuredD
         markers={markers}
         selected={{ curve: drawn.indexOf(chosen), n: current }}
         onSelect={select}
-        {...(showsDetails && { beside: quantity && { quantity, designs: drawn }, parts })}
+        {...(showsDetails && { beside, parts })}
       />
       <div className="scaling-footer">
         {!showsDetails && (
@@ -256,20 +294,7 @@ export function SimulatedScaling(props: { scaling: Scaling; measured?: MeasuredD
             onTest={test.start}
           />
         )}
-        <button
-          type="button"
-          className="link"
-          title="Click a point to run it"
-          onClick={() =>
-            controller.setView({
-              main: chosen.variant.index > 0 ? 'compare' : defaultPicture(controller.state.catalog, scenario),
-            })
-          }
-        >
-          {current === 0 && parameter.param.zeroLabel
-            ? 'Watch the run'
-            : `Watch the run with ${subject.formatSize(current)}`}
-        </button>
+        <WatchRunButton scaling={scaling} run={chosen.variant.index} value={current} />
       </div>
       <SweepStatus measuring={measuring}>
         {method} {all.length > 1 && !isPresenting && 'Click a design’s name to explain it.'}

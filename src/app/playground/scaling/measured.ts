@@ -1,3 +1,7 @@
+/**
+ * Turns the user's own measurements into curves for the Scaling tab. A group is the rows of one system, and
+ * gives one curve.
+ */
 import type { MeasuredData } from '../../../content/documents/document.ts';
 import { type Group, groupsOf, pairsOf } from '../../../input/measurements/table.ts';
 import { guessBounds } from '../../../analysis/statistics/scaling/fit.ts';
@@ -47,8 +51,9 @@ export function measuredCurve(data: MeasuredData, colour: Colour = ORANGE): Colo
   const { groups, chosen } = measuredGroups(data);
   const { name, pairs = [] } = groups.at(chosen) ?? {};
   const label = `Measured: ${name || data.name}`;
-  if (!data.forecast || data.x !== data.columns[0] || data.y !== data.columns[1])
-    return fitGroup(data, label, pairs, colour);
+  // A stored forecast is for the second column against the first.
+  const isForecastPlotted = data.x === data.columns[0] && data.y === data.columns[1];
+  if (!data.forecast || !isForecastPlotted) return fitGroup(data, label, pairs, colour);
   const curve = createCurve(label, pairs);
   const largest = curve.points.at(-1)?.n ?? 0;
   return { ...curve, colour, forecast: data.forecast.filter(({ n }) => n > largest) };

@@ -20,6 +20,7 @@ const stepsPerKey: Record<string, number> = { ArrowRight: 1, ArrowUp: 1, ArrowLe
 interface ScheduleMarkerProps {
   /** In order of time. They move and are deleted together. */
   items: readonly ScheduledItem[];
+  /** The time at the right end of the track. */
   end: number;
   trackWidth: number;
   /** The time of the next marker, where this one's label must end. */
@@ -37,9 +38,29 @@ function joinLabels(labels: readonly string[]): string {
   return unique.slice(0, MAX_NAMED_ITEMS).join(', ') + (more > 0 ? ` and ${more} more` : '');
 }
 
+/** "12 s", or for one item that ends, "12 s, for 3 s". */
+function describeTiming(items: readonly ScheduledItem[], time: number): string {
+  const [{ time: start, end = Infinity }] = items;
+  const isPeriod = items.length === 1 && end < Infinity;
+  return isPeriod ? `${formatSeconds(time)}, for ${formatSeconds(end - start)}` : formatSeconds(time);
+}
+
+/** Whether the label goes to the left of a pin at `time`, and the pixels that it may take. */
+function placeLabel(
+  { end, trackWidth, nextTime = end, isAlone }: ScheduleMarkerProps,
+  time: number,
+  isDragged: boolean,
+): { isFlipped: boolean; room: number } {
+  // A dragged marker may cover its neighbours.
+  const isFlipped = (isAlone || isDragged) && time > end / 2;
+  const rightLimit = isDragged ? end : nextTime;
+  const seconds = isFlipped ? time : rightLimit - time;
+  return { isFlipped, room: (seconds * trackWidth) / end - PIN_PIXELS };
+}
+
 /** A pin on the timeline, with a bar for each item that lasts. It is hollow until the playhead reaches it. */
 export function ScheduleMarker(props: ScheduleMarkerProps): ReactNode {
-  const { items, end, trackWidth, nextTime = end, isAlone, isPast, onHold, onEdit } = props;
+  const { items, end, trackWidth, isPast, onHold, onEdit } = props;
   const controller = useController();
   const [first] = items;
   const pressedX = useRef<number | null>(null);
@@ -48,8 +69,7 @@ export function ScheduleMarker(props: ScheduleMarkerProps): ReactNode {
   const time = draggedTime ?? first.time;
   const labels = items.map((item) => (isPast ? item.pastLabel : item.label));
   const label = joinLabels(labels);
-  const lasts = items.length === 1 && first.end !== undefined && first.end < Infinity;
-  const when = formatSeconds(time) + (lasts ? `, for ${formatSeconds((first.end ?? 0) - first.time)}` : '');
+  const when = describeTiming(items, time);
 
   function moveTo(target: number, control?: string): void {
     if (target === first.time || !items.some(isMovable)) return;
@@ -85,6 +105,7 @@ export function ScheduleMarker(props: ScheduleMarkerProps): ReactNode {
     event.preventDefault();
   }
 
+  // The attributes that make the pin a slider, where the timeline can be edited.
   const editing = onEdit && {
     role: 'slider',
     tabIndex: 0,
@@ -113,9 +134,7 @@ export function ScheduleMarker(props: ScheduleMarkerProps): ReactNode {
 
   const percent = (seconds: number): string => `${(100 * seconds) / end}%`;
   const isDragged = draggedTime !== null;
-  // A flipped marker has its label on the left. `room` is the label's width in pixels.
-  const isFlipped = (isAlone || isDragged) && time > end / 2;
-  const room = ((isFlipped ? time : (isDragged ? end : nextTime) - time) * trackWidth) / end - PIN_PIXELS;
+  const { isFlipped, room } = placeLabel(props, time, isDragged);
   const texts = isDragged ? [when] : [label, `${labels[0]} +${items.length - 1}`];
   const text = texts.find((candidate) => textWidth(candidate, LABEL_FONT) <= room);
   return (

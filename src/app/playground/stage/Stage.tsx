@@ -1,5 +1,5 @@
 import { type ReactNode, useCallback, useState } from 'react';
-import { finderOf } from '../../../engine/contract/description.ts';
+import { finderOf, type PartDescription } from '../../../engine/contract/description.ts';
 import { formatCount } from '../../common/format.ts';
 import { Lazy } from '../../common/Lazy.tsx';
 import { Menu } from '../../common/Menu.tsx';
@@ -22,7 +22,46 @@ interface StageProps {
   toolbarTarget: HTMLElement | null;
 }
 
-/** Connects the stage to the Playground's runs. The figures are those of its first two charts. */
+interface RunHeadingProps {
+  /** 0 is the current run. */
+  run: number;
+  name: string;
+  agents: number;
+  design: PartDescription | undefined;
+  /** False if all runs have the same design, which then needs no mention. */
+  comparesDesigns: boolean;
+  editable: boolean;
+}
+
+/** A run's name, and under it its design and size unless the name implies them. */
+function RunHeading({ run, name, agents, design, comparesDesigns, editable }: RunHeadingProps): ReactNode {
+  const findModule = finderOf(usePlayground('catalog'));
+  const worksAlone = design && findModule('architecture', design.id)?.profile?.worksAlone;
+  const namesDesign = design && comparesDesigns && !worksAlone && !name.includes(design.label);
+  const isSingleAgent = worksAlone && agents === 1;
+  return (
+    <>
+      {editable && run > 0 ? (
+        <div className="playground-run-name">
+          <Menu label={name} className="text-button">
+            <Lazy load={loadPinnedRun} props={{ index: run - 1 }} />
+          </Menu>
+        </div>
+      ) : (
+        <h2 className="playground-run-name">{name}</h2>
+      )}
+      <p className="muted">
+        {namesDesign && `${design.label}, `}
+        {!isSingleAgent && <span>{formatCount(agents, 'agent')}</span>}
+      </p>
+    </>
+  );
+}
+
+/**
+ * Connects the stage, the animated picture of teams at work, to the Playground's runs. The figures are those of its
+ * first two charts.
+ */
 export function Stage({ isCompared, editable, toolbarTarget }: StageProps): ReactNode {
   const { clock, select } = useController();
   const catalog = usePlayground('catalog');
@@ -38,21 +77,17 @@ export function Stage({ isCompared, editable, toolbarTarget }: StageProps): Reac
     [],
   );
   const sessions = [session, ...pinned.map((_, index) => results[index]?.session)];
-
   const data = sessions.map((one) => one?.data);
+  const scenarios = [document, ...pinned].map(({ scenario }) => scenario);
+  const designs = catalog.find(({ family }) => family === 'architecture')?.parts ?? [];
+  const hasRunNames = document.pinned.length > 0 || Boolean(document.label);
 
-  const runs = [document, ...pinned].map(({ scenario }, run): StageRun => {
-    const design = catalog
-      .find(({ family }) => family === 'architecture')
-      ?.parts.find(({ id }) => id === scenario.architecture?.id);
-    const name = document.pinned.length > 0 || document.label ? labels[run] : (design?.label ?? labels[run]);
+  const runs = scenarios.map((scenario, run): StageRun => {
+    const design = designs.find(({ id }) => id === scenario.architecture?.id);
+    const comparesDesigns = scenarios.some((other) => other.architecture?.id !== design?.id);
+    const name = design && !hasRunNames ? design.label : labels[run];
     const agents = sessions[run]?.data.n ?? scenario.agents;
     const isStaged = hasStage(catalog, scenario);
-    const isOneDesign = [document, ...pinned].every(
-      (other) => other.scenario.architecture?.id === design?.id,
-    );
-    const worksAlone = design && finderOf(catalog)('architecture', design.id)?.profile?.worksAlone;
-    const namesDesign = design && !isOneDesign && !worksAlone && !name.includes(design.label);
     const figures = charts.flatMap(
       (id) => (snapshot && readFigure(snapshot, run, sessions.length, id)) ?? [],
     );
@@ -63,23 +98,7 @@ export function Stage({ isCompared, editable, toolbarTarget }: StageProps): Reac
       problem:
         results[run - 1]?.error ??
         (isStaged ? undefined : 'Only the built-in teams can be shown on the stage'),
-      heading: (
-        <>
-          {editable && run > 0 ? (
-            <div className="playground-run-name">
-              <Menu label={name} className="text-button">
-                <Lazy load={loadPinnedRun} props={{ index: run - 1 }} />
-              </Menu>
-            </div>
-          ) : (
-            <h2 className="playground-run-name">{name}</h2>
-          )}
-          <p className="muted">
-            {namesDesign && `${design.label}, `}
-            {!(worksAlone && agents === 1) && <span>{formatCount(agents, 'agent')}</span>}
-          </p>
-        </>
-      ),
+      heading: <RunHeading {...{ run, name, agents, design, comparesDesigns, editable }} />,
       figures: (
         <RunFigures {...{ name, figures }} onReplayFailure={() => explainEarlierFailure(data, clock, run)} />
       ),

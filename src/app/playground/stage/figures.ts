@@ -1,4 +1,7 @@
-/** A run's score and cost on the stage, each with the parts that its bar shows. */
+/**
+ * A run's score and cost on the stage, which is the animated picture of a team, each with the parts that its bar
+ * shows.
+ */
 import { sort, sum } from 'd3';
 import { formatNumber, formatQuantity, formatReading } from '../../common/format.ts';
 import type { Snapshot } from '../result/store/snapshot.ts';
@@ -95,6 +98,19 @@ function formatValue(id: string, value: number, unit: string): string {
   return id === TOKENS ? formatNumber(Number(value.toPrecision(3))) : formatQuantity(value, unit, 2);
 }
 
+/** The parts of the bar of an amount, as shares of the `largest` in any run. */
+function splitAmount(read: (id: string) => number, id: string, largest: number): BarPart[] {
+  if (id !== TOKENS) return [{ kind: 'cost', share: read(id) / largest }];
+  return TOKEN_PARTS.map(({ kind, metrics }) => ({ kind, share: sum(metrics, read) / largest }));
+}
+
+function nounOf(id: string, label: string, short: string): string {
+  if (FAILURES[id]) return 'solved';
+  const isPerTask = /^(Tokens|Cost|Time) per task$/.test(label);
+  if (!isPerTask) return short.toLowerCase();
+  return id === TOKENS ? 'tokens a task' : 'a task';
+}
+
 /** The text and bar of the metric `id` in one run. Bars of amounts share one scale across the first `runs` runs. */
 export function readFigure(
   snapshot: Snapshot,
@@ -110,22 +126,16 @@ export function readFigure(
   const largest = Math.max(
     ...Array.from({ length: runs }, (_, other) => snapshot.read(other, id).value || 0),
   );
-  const amounts: BarPart[] =
-    id === TOKENS
-      ? TOKEN_PARTS.map(({ kind, metrics }) => ({ kind, share: sum(metrics, read) / largest }))
-      : [{ kind: 'cost', share: value / largest }];
-  const perTask = /^(Tokens|Cost|Time) per task$/.test(label) && (id === TOKENS ? 'tokens a task' : 'a task');
+  const parts = unit === '%' ? splitPercentage(read, id, better === 'more') : splitAmount(read, id, largest);
   const points = Math.max(1, Math.round(margin));
   return {
     value: formatValue(id, value, unit),
-    noun: FAILURES[id] ? 'solved' : perTask || short.toLowerCase(),
+    noun: nounOf(id, label, short),
     margin: unit === '%' && margin > 0 ? `± ${points} ${points === 1 ? 'point' : 'points'}` : undefined,
     help,
     isStale,
     failures: describeFailures(read, id),
-    parts: (unit === '%' ? splitPercentage(read, id, better === 'more') : amounts).filter(
-      ({ share }) => share > 1e-6,
-    ),
+    parts: parts.filter(({ share }) => share > 1e-6),
   };
 }
 

@@ -45,70 +45,92 @@ const changesResult = (state: PlaygroundState, previous: PlaygroundState): boole
   previous.session !== null &&
   (state.session !== previous.session || state.document.commands !== previous.document.commands);
 
-/** Announces until the returned function is called. */
-export function announcePlayground(controller: PlaygroundController): () => void {
-  const { store, clock, keyEvents } = controller;
-  const events = new EventSummary();
-  let { playing: wasPlaying } = clock.status.getState();
-  let readUntil = clock.time;
-  let resultDueAt = Infinity;
+/** Changes are announced as they happen. Playback is polled, so that its events can be summarized. */
+class Announcer {
+  private readonly controller: PlaygroundController;
+  private readonly events = new EventSummary();
+  /** Whether the clock was playing at the last poll. */
+  private wasPlaying = false;
+  /** The simulated time up to which events have been collected. */
+  private readUntil = 0;
+  /** The wall-clock time at which the result of the latest change is read. Infinity if none is awaited. */
+  private resultDueAt = Infinity;
 
-  const unsubscribe = store.subscribe((state, previous) => {
+  constructor(controller: PlaygroundController) {
+    this.controller = controller;
+    this.catchUpWithClock();
+  }
+
+  announceChange(state: PlaygroundState, previous: PlaygroundState): void {
     const text = describeChange(state, previous);
     if (text) announceIfQuiet(text);
     if (!text && state.session === previous.session) return;
-    events.reset(Date.now() + ACTION_READING_MS);
-    if (state.opened !== previous.opened) resultDueAt = Infinity;
-    else if (changesResult(state, previous)) resultDueAt = Date.now() + RESULT_DELAY_MS;
+    this.events.reset(Date.now() + ACTION_READING_MS);
+    if (state.opened !== previous.opened) this.resultDueAt = Infinity;
+    else if (changesResult(state, previous)) this.resultDueAt = Date.now() + RESULT_DELAY_MS;
     // A new run has its start time and plays only after this notification.
-    queueMicrotask(() => {
-      wasPlaying = clock.status.getState().playing;
-      readUntil = clock.time;
-    });
-  });
-
-  /** Adds the notable events that the clock has passed since the last poll. */
-  function collectEvents(
-    { data, readyUntil }: NonNullable<PlaygroundState['session']>,
-    hasPlayed: boolean,
-  ): void {
-    const until = Math.min(clock.time, readyUntil);
-    const callout = keyEvents.callout.getState();
-    if (until < readUntil) events.reset(0);
-    else if (until > readUntil) {
-      // A seek or step while paused reads only the events at its target.
-      const isPassed = (time: number): boolean =>
-        hasPlayed ? time > readUntil && time <= until : time === until;
-      const passed = data.recording.notes.filter(
-        (note) => isPassed(note.time) && note.tone !== 'neutral' && note !== callout,
-      );
-      events.add(timelineNotes(passed, store.getState().document.commands), Date.now());
-    }
-    readUntil = until;
+    queueMicrotask(() => this.catchUpWithClock());
   }
 
-  function announceResult(text: string): void {
-    resultDueAt = Infinity;
-    events.reset(Date.now() + RESULT_DELAY_MS);
-    announce(text);
-  }
-
-  const timer = setInterval(() => {
+  /** Announces one thing: the result if it is due, or else a start or pause, or else the latest events. */
+  poll(): void {
+    const { store, clock, keyEvents } = this.controller;
     const { session, reachedDuration } = store.getState();
     if (!session) return;
     const { playing, ended } = clock.status.getState();
-    collectEvents(session, playing || wasPlaying);
+    this.collectEvents(session, playing || this.wasPlaying);
     // The status line explains a pause that the user did not ask for.
-    const isToggled = playing !== wasPlaying && !ended && !reachedDuration && !keyEvents.callout.getState();
-    wasPlaying = playing;
-    const result = shownResults.get(controller) ?? '';
-    const isResultDue = isToggled ? !playing : Date.now() >= resultDueAt;
-    if (result !== '' && isResultDue) return announceResult(isToggled ? `Paused. ${result}` : result);
+    const isAutomatic = ended || reachedDuration || Boolean(keyEvents.callout.getState());
+    const isToggled = playing !== this.wasPlaying && !isAutomatic;
+    this.wasPlaying = playing;
+    const result = shownResults.get(this.controller) ?? '';
+    const isResultDue = isToggled ? !playing : Date.now() >= this.resultDueAt;
+    if (result !== '' && isResultDue) return this.announceResult(isToggled ? `Paused. ${result}` : result);
     const playback = playing ? 'Playing.' : 'Paused.';
-    const text = isToggled ? playback : events.read(Date.now());
+    const text = isToggled ? playback : this.events.read(Date.now());
     if (text) announceIfQuiet(withAgentNames(text, session.data.recording.names));
-  }, POLL_MS);
+  }
 
+  private catchUpWithClock(): void {
+    const { clock } = this.controller;
+    this.wasPlaying = clock.status.getState().playing;
+    this.readUntil = clock.time;
+  }
+
+  /** Adds the notable events that the clock has passed since the last poll. */
+  private collectEvents(
+    { data, readyUntil }: NonNullable<PlaygroundState['session']>,
+    hasPlayed: boolean,
+  ): void {
+    const { store, clock, keyEvents } = this.controller;
+    const from = this.readUntil;
+    const until = Math.min(clock.time, readyUntil);
+    this.readUntil = until;
+    if (until < from) this.events.reset(0);
+    if (until <= from) return;
+    // A seek or step while paused reads only the events at its target.
+    const isPassed = (time: number): boolean => (hasPlayed ? time > from && time <= until : time === until);
+    const callout = keyEvents.callout.getState();
+    const passed = data.recording.notes.filter(
+      (note) => isPassed(note.time) && note.tone !== 'neutral' && note !== callout,
+    );
+    this.events.add(timelineNotes(passed, store.getState().document.commands), Date.now());
+  }
+
+  private announceResult(text: string): void {
+    this.resultDueAt = Infinity;
+    this.events.reset(Date.now() + RESULT_DELAY_MS);
+    announce(text);
+  }
+}
+
+/** Announces until the returned function is called. */
+export function announcePlayground(controller: PlaygroundController): () => void {
+  const announcer = new Announcer(controller);
+  const unsubscribe = controller.store.subscribe((state, previous) =>
+    announcer.announceChange(state, previous),
+  );
+  const timer = setInterval(() => announcer.poll(), POLL_MS);
   return () => {
     unsubscribe();
     clearInterval(timer);

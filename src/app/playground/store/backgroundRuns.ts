@@ -50,10 +50,11 @@ export class BackgroundRuns {
     const previous = this.jobs;
     const seeds = Math.max(1, document.view.seeds ?? 1);
     const charts = chartsOf(catalog, document);
-    const isNeeded = (scenario: Scenario, row: number): boolean =>
-      row === 0
-        ? seeds > 1
-        : charts.some((chart) => hasChart(catalog, scenario, chartOfRun(document, row, chart)));
+    function isNeeded(scenario: Scenario, row: number): boolean {
+      // The live session has the current run's own seed.
+      if (row === 0) return seeds > 1;
+      return charts.some((chart) => hasChart(catalog, scenario, chartOfRun(document, row, chart)));
+    }
     this.jobs = new Map();
     this.seconds = seconds;
     this.rows = [document, ...document.pinned].map(({ scenario, commands }, row) =>
@@ -99,8 +100,8 @@ export class BackgroundRuns {
   private async compute(job: Job): Promise<void> {
     const { seconds } = this;
     const showProgress = (partial: MetricSeries): void => {
-      if (partial.seconds <= (job.result?.seconds ?? 0) || !this.rows.some(([first]) => first === job))
-        return;
+      const isFirstSeed = this.rows.some(([first]) => first === job);
+      if (!isFirstSeed || partial.seconds <= (job.result?.seconds ?? 0)) return;
       job.result = partial;
       this.publish();
     };

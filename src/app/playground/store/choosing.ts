@@ -1,7 +1,6 @@
 /** Chooses, adds and removes modules. */
 import type { PlaygroundDocument } from '../../../content/documents/document.ts';
 import { type DemoFamily, demoFamilies } from '../../../engine/contract/demo.ts';
-import type { Scenario } from '../../../engine/contract/scenario.ts';
 import type { PlaygroundController } from './controller.ts';
 import { prepareDemo } from './demos.ts';
 import { awaitLatest } from './editing.ts';
@@ -98,6 +97,32 @@ export function removeModule(
   });
 }
 
+/** Shows the control of a module's parameter. If it only applies under another setting, that is chosen first. */
+async function revealParameter(
+  controller: PlaygroundController,
+  catalog: Catalog,
+  module: ScenarioModule,
+  key: string,
+): Promise<void> {
+  const settings = currentSettings(controller.state);
+  const parameter = findParameter(catalog, settings, `${module.path}.${key}`);
+  if (!parameter)
+    throw new RangeError(
+      `parameter: "${key}"; expected one of ${Object.keys(module.description.params).join(', ')}`,
+    );
+  const { when } = parameter.param;
+  const condition = when && findParameter(catalog, settings, `${module.path}.${when.key}`);
+  if (condition && !when.is.some((value) => value === condition.value))
+    await controller.restart(withValue(settings, condition.path, when.is[0]), {
+      report: controller.state.report,
+    });
+  const paths = condition ? [condition.path, parameter.path] : [parameter.path];
+  controller.setView({
+    controls: [...new Set([...controlsOf(catalog, controller.state.document), ...paths])],
+  });
+  controller.store.setState({ revealed: parameter.path });
+}
+
 /** Makes "FAMILY.ID" part of the scenario, and shows its picker or the control of one of its parameters. */
 export async function revealModule(
   controller: PlaygroundController,
@@ -110,33 +135,21 @@ export async function revealModule(
     ({ family, parts }) => family === familyName && parts.some((part) => part.id === id),
   );
   if (!section) throw new RangeError(`module: "${name}"; expected a module such as "protocol.raft"`);
-  const settings = (): Scenario => currentSettings(controller.state);
-  const find = (): ScenarioModule | undefined =>
-    modulesOf(catalog, settings()).find(({ family, choice }) => family === familyName && choice.id === id);
-  const hasDemo = findDemo(catalog, section.family, id) !== undefined;
-  // A parameter is looked up in the scenario as it is. A module that is only a companion there gets its own demo.
-  const opensDemo = hasDemo && key === null && controller.state.document.view.subject !== section.family;
-  const isNew = !find();
-  if (isNew || opensDemo) await showModule(controller, section.family, id);
-  if (hasDemo && key === null && (isNew || opensDemo)) return;
-  const module = find();
-  if (!module) return;
-  if (key === null) return controller.store.setState({ revealed: module.path });
-
-  const parameter = findParameter(catalog, settings(), `${module.path}.${key}`);
-  if (!parameter)
-    throw new RangeError(
-      `parameter: "${key}"; expected one of ${Object.keys(module.description.params).join(', ')}`,
+  const findInScenario = (): ScenarioModule | undefined =>
+    modulesOf(catalog, currentSettings(controller.state)).find(
+      ({ family, choice }) => family === familyName && choice.id === id,
     );
-  const { when } = parameter.param;
-  const condition = when && findParameter(catalog, settings(), `${module.path}.${when.key}`);
-  if (condition && !when.is.some((value) => value === condition.value))
-    await controller.restart(withValue(settings(), condition.path, when.is[0]), {
-      report: controller.state.report,
-    });
-  const paths = condition ? [condition.path, parameter.path] : [parameter.path];
-  controller.setView({
-    controls: [...new Set([...controlsOf(catalog, controller.state.document), ...paths])],
-  });
-  controller.store.setState({ revealed: parameter.path });
+
+  // A parameter is looked up in the scenario as it is. A module opens its demo, unless the scenario is already
+  // about it.
+  const isNew = !findInScenario();
+  const isSubject = !isNew && controller.state.document.view.subject === section.family;
+  const hasDemo = findDemo(catalog, section.family, id) !== undefined;
+  if (key === null && hasDemo && !isSubject) return showModule(controller, section.family, id);
+  if (isNew) await showModule(controller, section.family, id);
+
+  const module = findInScenario();
+  if (!module) return;
+  if (key === null) controller.store.setState({ revealed: module.path });
+  else await revealParameter(controller, catalog, module, key);
 }

@@ -42,7 +42,10 @@ export interface OpenOptions {
   carriedFrom?: readonly Command[];
 }
 
-/** One Playground: its document, the session that runs it, the clock and the undo history. It never touches the URL. */
+/**
+ * One Playground: its document, the session that runs it, the clock and the undo history. It never touches the URL.
+ * While a document is being opened it is the state's `draft`, and further edits build on that.
+ */
 export class PlaygroundController {
   readonly store = createStore<PlaygroundState>(() => initialState);
   readonly clock = new PlaybackClock();
@@ -105,6 +108,7 @@ export class PlaygroundController {
       this.store.setState({ catalog });
       const opened = this.state.draft ?? document;
       if (!carriedFrom) return this.adopt(session, opened, options);
+      // The session has dropped the commands that the new scenario does not allow.
       const valid = session.data.commands;
       const lines = [...(options.report?.lines ?? []), ...describeLostActions(carriedFrom, valid)];
       const pinned = followCommands(catalog, opened, valid);
@@ -146,8 +150,8 @@ export class PlaygroundController {
     const { catalog, draft } = this.state;
     const settings = currentSettings(this.state);
     const isLive = findParameter(catalog, settings, path)?.param.live;
-    if (isLive && !draft && this.clock.time > 0 && !this.isAtEnd)
-      return this.send({ do: 'set', path, value });
+    const isUnderWay = !draft && this.clock.time > 0 && !this.isAtEnd;
+    if (isLive && isUnderWay) return this.send({ do: 'set', path, value });
     return this.restart(withValue(settings, path, value), { undo: path });
   }
 
@@ -194,9 +198,10 @@ export class PlaygroundController {
     if (!entry) return;
     announce(direction === 'undo' ? 'Undone.' : 'Redone.');
     this.store.setState(this.history.status);
-    const isSameScenario = entry.document.scenario === document.scenario;
-    if (!draft && isSameScenario && entry.document.commands === document.commands)
-      return this.amend(() => ({ ...entry.document, view: document.view }));
+    const isSameRun =
+      entry.document.scenario === document.scenario && entry.document.commands === document.commands;
+    // Only the pinned runs differ, so the simulation can continue.
+    if (!draft && isSameRun) return this.amend(() => ({ ...entry.document, view: document.view }));
     const { playing } = this.clock.status.getState();
     const { time, origin } = entry;
     this.open(entry.document, { undo: false, isRevision: true, play: playing, time, origin }).catch(
@@ -239,52 +244,76 @@ export class PlaygroundController {
   private adopt(session: LiveSession, document: PlaygroundDocument, options: OpenOptions): void {
     const { clock } = this;
     const { view } = document;
-    const { recording, n } = session.data;
-    const { selection, session: replaced } = this.state;
-    const pace =
-      view.pace ??
-      learningPace(this.state.catalog, recording.scenario ?? document.scenario) ??
-      recording.pace ??
-      1;
-    const agent =
-      options.isRevision && replaced && selection?.kind === 'agent'
-        ? followAgent(replaced.data, session.data, selection.agent)
-        : view.agent;
-    const mayStart = view.time === undefined && !prefersReducedMotion();
-    const play = options.isRevision
-      ? clock.status.getState().playing || (this.isAtEnd && mayStart)
-      : mayStart;
+    const { isRevision } = options;
+
+    // These read the outgoing session and clock, so they come first.
+    const pace = this.choosePace(session, document);
+    const agent = this.chooseAgent(session, view, options);
+    const shouldPlay = options.play ?? this.playsByDefault(view, options);
     if (options.undo !== false) this.recordUndoStep(options.undo);
-    const { environment } = this.state.document.scenario;
-    const seeds = this.background.store.getState().runs.at(0)?.seeds ?? [];
-    const previousRun =
-      options.isRevision && environment.id === document.scenario.environment.id
-        ? keepAsPrevious(this.state, seeds, this.state.previousRun)
-        : null;
+    const previousRun = isRevision ? this.keepOutgoingRun(document) : null;
+
     clearError();
     this.releaseSession?.();
     clock.pause();
     void clock.seek(0);
     clock.setPace(pace);
-    if (!options.isRevision) clock.setSpeed(view.speed ?? 1);
-    if (!options.isRevision) this.liveCommands = [];
+    if (!isRevision) {
+      clock.setSpeed(view.speed ?? 1);
+      this.liveCommands = [];
+    }
+
+    const defaultOrigin = isRevision ? this.origin : { opened: document, chosen: null };
+    const keptImport = isRevision ? this.state.lastImport : null;
     this.store.setState({
       document,
       session,
       previousRun,
-      ...(options.origin ?? (options.isRevision ? this.origin : { opened: document, chosen: null })),
+      ...(options.origin ?? defaultOrigin),
       draft: null,
       pendingCommands: [],
       reachedDuration: false,
       horizon: initialHorizon(view, pace),
       report: options.report ?? null,
-      lastImport: options.report?.request ?? (options.isRevision ? this.state.lastImport : null),
+      lastImport: options.report?.request ?? keptImport,
     });
     this.connect(session);
-    this.select(agent !== undefined && agent < n ? { kind: 'agent', agent } : null);
+    this.select(agent !== undefined && agent < session.data.n ? { kind: 'agent', agent } : null);
     void clock.seek(options.time ?? view.time ?? view.start ?? 0);
     this.keyEvents.pauseAtNext(view.pauseAt);
-    if (options.play ?? play) clock.play();
+    if (shouldPlay) clock.play();
+  }
+
+  /** Simulated seconds per second of playback at 1×. */
+  private choosePace({ data: { recording } }: LiveSession, { view, scenario }: PlaygroundDocument): number {
+    return (
+      view.pace ?? learningPace(this.state.catalog, recording.scenario ?? scenario) ?? recording.pace ?? 1
+    );
+  }
+
+  /** The agent to select in a new session. A revision keeps the selected one, whose index may have changed. */
+  private chooseAgent(
+    session: LiveSession,
+    view: ViewSettings,
+    { isRevision }: OpenOptions,
+  ): number | undefined {
+    const { selection, session: outgoing } = this.state;
+    if (!isRevision || !outgoing || selection?.kind !== 'agent') return view.agent;
+    return followAgent(outgoing.data, session.data, selection.agent);
+  }
+
+  /** A revision stays paused if the user paused it, but not if it only stopped at its end. */
+  private playsByDefault(view: ViewSettings, { isRevision }: OpenOptions): boolean {
+    const mayStart = view.time === undefined && !prefersReducedMotion();
+    if (!isRevision) return mayStart;
+    return this.clock.status.getState().playing || (this.isAtEnd && mayStart);
+  }
+
+  /** The run that charts show behind its revision. Runs in different environments cannot be compared. */
+  private keepOutgoingRun(revised: PlaygroundDocument): PlaygroundState['previousRun'] {
+    if (this.state.document.scenario.environment.id !== revised.scenario.environment.id) return null;
+    const seeds = this.background.store.getState().runs.at(0)?.seeds ?? [];
+    return keepAsPrevious(this.state, seeds, this.state.previousRun);
   }
 
   /** Lets the clock drive a session, and copies the commands that the session accepts into the document. */

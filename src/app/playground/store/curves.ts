@@ -1,4 +1,5 @@
-import { bisectLeft, bisectRight, deviation, mean } from 'd3';
+/** Turns the metric samples of a run, or of several seeds, into the lines of its charts. */
+import { bisectLeft, bisectRight, deviation, mean, range } from 'd3';
 import type { PlaygroundDocument } from '../../../content/documents/document.ts';
 import type { MetricInfo } from '../../../engine/contract/frame.ts';
 import { studentQuantile } from '../../../analysis/statistics/tDistribution.ts';
@@ -12,8 +13,6 @@ import {
 } from '../../session/trailingWindow.ts';
 import type { ChartAxis } from '../../views/charts/draw/types.ts';
 import { metricOfChart, RATE_PREFIX } from './presentation.ts';
-
-/** Turns the metric samples of a run, or of several seeds, into the lines of its charts. */
 
 /** Rates are averaged over about this many windows per time axis. */
 const RATE_WINDOWS = 20;
@@ -125,7 +124,8 @@ export function curveOf(
   const curve: Curve = { x: [], y: [], times: [], ...(windowed && { span: windowed.span }) };
   const count = bisectRight(series.times, until);
   for (let row = 0; row < count; row++) {
-    if (!(positions[row] > (curve.x.at(-1) ?? -Infinity))) continue;
+    const hasAdvanced = positions[row] > (curve.x.at(-1) ?? -Infinity);
+    if (!hasAdvanced) continue;
     curve.x.push(positions[row]);
     curve.y.push(values[row]);
     curve.times.push(series.times[row]);
@@ -145,13 +145,13 @@ function meanCurve(curves: readonly Curve[], unit?: string): Curve {
   const x = curves[0].x.filter((at) => at <= end);
   const { span, times } = curves[0];
   const required = span ? Math.ceil(MIN_SEED_SHARE * curves.length) : curves.length;
-  // `factors[k - 1]` turns the standard deviation of k seeds into half the interval.
-  const factors = curves.map((_, i) =>
-    i + 1 < required ? NaN : studentQuantile(0.975, i) / Math.sqrt(i + 1),
+  // By the number of seeds with a value: the factor that turns their standard deviation into half the interval.
+  const factors = range(curves.length + 1).map((count) =>
+    count < required ? NaN : studentQuantile(0.975, count - 1) / Math.sqrt(count),
   );
   const samples = x.map((at) => curves.map((curve) => interpolate(curve, at)).filter(Number.isFinite));
   const y = samples.map((values) => (values.length >= required ? (mean(values) ?? NaN) : NaN));
-  const margins = samples.map((values) => factors[values.length - 1] * (deviation(values) ?? NaN));
+  const margins = samples.map((values) => factors[values.length] * (deviation(values) ?? NaN));
   // The band is cut at a natural bound that no run crosses.
   const all = samples.flat();
   const floor = all.some((value) => value < 0) ? -Infinity : 0;

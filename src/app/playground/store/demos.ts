@@ -9,7 +9,14 @@ import {
   type ScalingSettings,
   type ViewSettings,
 } from '../../../content/documents/document.ts';
-import { type DemoFamily, type DemoView, demoFamilies, demoScenario } from '../../../engine/contract/demo.ts';
+import type { Command } from '../../../engine/contract/command.ts';
+import {
+  type Demo,
+  type DemoFamily,
+  type DemoView,
+  demoFamilies,
+  demoScenario,
+} from '../../../engine/contract/demo.ts';
 import type { Scenario } from '../../../engine/contract/scenario.ts';
 import type { DemoChoice } from '../../../worker/playground/chooseDemo.ts';
 import type { Editor } from '../../../worker/playground/editor.ts';
@@ -134,23 +141,69 @@ function describeChoice(
   family: DemoFamily,
   { kept, lost }: DemoChoice,
 ): string[] {
-  const list = (names: readonly string[]): string =>
-    names
+  function list(names: readonly string[]): string {
+    const named = names
       .slice(0, MAX_NAMED_SETTINGS)
-      .flatMap((name) => describeSetting(catalog, before, name))
-      .join('; ') +
-    (names.length > MAX_NAMED_SETTINGS ? ` and ${names.length - MAX_NAMED_SETTINGS} more` : '');
-  // That a replaced module takes its values along, or that one demo follows another, needs no notice.
-  const isNotable = (name: string): boolean =>
-    ownerOf(name) !== family && !demoFamilies.some((one) => one === name);
-  const stayed = kept.filter((name) => !demoFamilies.some((one) => one === name));
-  const left = lost.filter(isNotable);
-  return [
-    ...(stayed.length > 0 ? [`Kept your settings: ${list(stayed)}.`] : []),
-    ...(left.length > 0
-      ? [`Left out, as they do not fit your choice: ${list(left)}. Undo brings them back.`]
-      : []),
-  ];
+      .flatMap((name) => describeSetting(catalog, before, name));
+    const rest = names.length - MAX_NAMED_SETTINGS;
+    return named.join('; ') + (rest > 0 ? ` and ${rest} more` : '');
+  }
+  // That one demo follows another, or that a replaced module takes its values along, needs no notice.
+  const isDemoFamily = (name: string): boolean => demoFamilies.some((one) => one === name);
+  const stayed = kept.filter((name) => !isDemoFamily(name));
+  const left = lost.filter((name) => !isDemoFamily(name) && ownerOf(name) !== family);
+  const lines: string[] = [];
+  if (stayed.length > 0) lines.push(`Kept your settings: ${list(stayed)}.`);
+  if (left.length > 0)
+    lines.push(`Left out, as they do not fit your choice: ${list(left)}. Undo brings them back.`);
+  return lines;
+}
+
+/**
+ * The timeline after a choice. `scripted` comes from the demo, and `actions` from the user, before some are
+ * dropped.
+ */
+function planTimeline(
+  state: PlaygroundState,
+  demo: Demo,
+  { scenario, isInPlace }: DemoChoice,
+): Record<'scripted' | 'actions' | 'commands', readonly Command[]> {
+  const current = state.draft ?? state.document;
+  const presetCommands = presetsOf(state).flatMap(({ commands }) => commands);
+  const actions = isInPlace ? current.commands : commandsWithout(current.commands, presetCommands);
+  const appliedCount = isInPlace ? state.appliedCommands : Infinity;
+  const carried = carryCommands({ ...current, commands: actions }, scenario, appliedCount);
+  const scripted = isInPlace ? [] : (demo.commands ?? []);
+  return { scripted, actions, commands: [...scripted, ...carried].sort((a, b) => a.time - b.time) };
+}
+
+/** The user's view, adapted to the module that joins the scenario. `revised` is the document with that module. */
+function viewInPlace(
+  state: PlaygroundState,
+  revised: PlaygroundDocument,
+  family: DemoFamily,
+  demo: Demo,
+): ViewSettings {
+  const current = state.draft ?? state.document;
+  const view = withOwnSliders(state.catalog, revised, family, demo.view);
+  if (current.view.main === 'compare' && revised.pinned.length === 0)
+    view.main = singlePicture(state.catalog, current);
+  const addsFamily = !currentSettings(state)[family];
+  return addsFamily ? { ...view, ...timingOf(current.view, demo.view) } : view;
+}
+
+/** The demo's view. The user stays in the Scaling tab, and keeps any measured data. */
+function viewOfDemo(
+  state: PlaygroundState,
+  revised: PlaygroundDocument,
+  scenario: Scenario,
+  demo: Demo,
+): ViewSettings {
+  const current = state.draft ?? state.document;
+  const view = fitView(state.catalog, scenario, demo.view);
+  if (current.view.main === 'scaling') view.main = 'scaling';
+  if (revised.view.measured) view.measured = revised.view.measured;
+  return view;
 }
 
 /** The document that shows a module, and how to open it. */
@@ -165,46 +218,27 @@ export async function prepareDemo(
   if (!demo) throw new RangeError(`${family}: "${id}" has no demo; expected a built-in module`);
   const current = draft ?? state.document;
   const before = currentSettings(state);
-  const presets = presetsOf(state);
   const isComparing = current.pinned.some(({ linked }) => !linked || opened.example === undefined);
   const choice = await service.chooseDemo({
     family,
     id,
     scenario: before,
-    presets: presets.map(({ scenario }) => scenario),
+    presets: presetsOf(state).map(({ scenario }) => scenario),
     chosen: state.chosen ?? [],
     isComparing,
   });
   const { scenario, isInPlace } = choice;
 
-  // The timeline: the demo's scripted commands, and the user's actions that still apply.
+  const { scripted, actions, commands } = planTimeline(state, demo, choice);
   const source = { ...current, pinned: isComparing ? current.pinned : [] };
-  const presetCommands = presets.flatMap(({ commands }) => commands);
-  const actions = isInPlace ? current.commands : commandsWithout(current.commands, presetCommands);
-  const carried = carryCommands(
-    { ...current, commands: actions },
-    scenario,
-    isInPlace ? state.appliedCommands : Infinity,
-  );
-  const scripted = isInPlace ? [] : (demo.commands ?? []);
-  const commands = [...scripted, ...carried].sort((a, b) => a.time - b.time);
   const revised = reviseDocument(catalog, source, scenario, commands);
-
-  // The view: the user's for a choice in place, and otherwise the demo's.
-  const { main = 'network' } = current.view;
-  const { measured } = revised.view;
-  const view: ViewSettings = isInPlace
-    ? withOwnSliders(catalog, revised, family, demo.view)
-    : {
-        ...fitView(catalog, scenario, demo.view),
-        ...(main === 'scaling' && { main }),
-        ...(measured && { measured }),
-      };
-  if (main === 'compare' && revised.pinned.length === 0 && isInPlace)
-    view.main = singlePicture(catalog, current);
-  if (isInPlace && !before[family]) Object.assign(view, timingOf(current.view, demo.view));
+  const view = isInPlace
+    ? viewInPlace(state, revised, family, demo)
+    : viewOfDemo(state, revised, scenario, demo);
   if (view.scaling) view.scaling = fitScaling(catalog, scenario, view.scaling);
   const document = { scenario, commands, pinned: revised.pinned, view: { ...view, subject: family } };
+
+  // With the user's settings the demo's own charts may stay flat, so a trial run picks some that move.
   const keepsCharts = isInPlace && view.charts !== undefined && (isComparing || hasUsersCharts(state));
   if (choice.kept.length > 0 && !keepsCharts)
     document.view.charts = await findMovingCharts(catalog, document, (seconds) =>

@@ -94,46 +94,58 @@ function conditionChoice(workflow: Workflow, name: string): ChoiceSpec[] {
   return [{ key: 'routing', label: 'Arrows taken', options }];
 }
 
+/** Whether a target does no work and leads nowhere, like a database in a diagram. */
+function isDataStore({ nodes }: Workflow, target: string): boolean {
+  if (target === END) return false;
+  const { instant, next = [] } = nodes[target];
+  return instant === true && next.every(({ to }) => to[0] === END);
+}
+
+/** The ways in which a node's targets can be grouped into branches, by their labels. The present one is among them. */
+function listGroupings(workflow: Workflow, name: string): Map<string, Branch[]> {
+  const node = workflow.nodes[name];
+  const { next = [] } = node;
+  const targets = listTargets(node);
+  const groupings = new Map<string, Branch[]>([
+    ['One', targets.map((target) => ({ to: [target] }))],
+    ['All', takeAll(workflow, name, targets)],
+  ]);
+
+  // An extra target runs in addition to whichever one of the alternatives is chosen.
+  const inEveryBranch = targets.filter((target) => next.every(({ to }) => to.includes(target)));
+  const extras =
+    next.length > 1 ? inEveryBranch : inEveryBranch.filter((target) => isDataStore(workflow, target));
+  const alternatives = targets.filter((target) => !extras.includes(target));
+  if (extras.length > 0 && alternatives.length > 1) {
+    const branches = alternatives.map((target) => ({ to: [target, ...extras] }));
+    groupings.set(`One, plus ${extras.join(' and ')}`, branches);
+  }
+
+  const hasPresent = [...groupings.values()].some((branches) => groupingKey(branches) === groupingKey(next));
+  if (!hasPresent) groupings.set('One group', [...next]);
+  return groupings;
+}
+
 /** Whether a run follows one of a node's arrows or all of them. */
 function routingChoice(workflow: Workflow, name: string): ChoiceSpec[] {
   const node = workflow.nodes[name];
   const { next = [], assumed = [] } = node;
   const targets = listTargets(node);
-  if (targets.length < 2) return conditionChoice(workflow, name);
-  if (targets.length === 2 && next.at(-1)?.to[0] === END && isConditionOnly(next))
-    return conditionChoice(workflow, name);
-  // A store does no work and leads nowhere, like a database in a diagram.
-  const isStore = (target: string): boolean =>
-    target !== END &&
-    workflow.nodes[target].instant === true &&
-    (workflow.nodes[target].next ?? []).every(({ to }) => to[0] === END);
-  const always = targets.filter((target) => next.every(({ to }) => to.includes(target)));
-  // Targets that can run in addition to whichever one of the others is chosen.
-  const aside = next.length > 1 ? always : always.filter(isStore);
-  const others = targets.filter((target) => !aside.includes(target));
-  const divisions = new Map([
-    ['One', targets.map((target): Branch => ({ to: [target] }))],
-    ['All', takeAll(workflow, name, targets)],
-  ]);
-  if (aside.length > 0 && others.length > 1)
-    divisions.set(
-      `One, plus ${aside.join(' and ')}`,
-      others.map((target) => ({ to: [target, ...aside] })),
-    );
+  const goesOnOrEnds = targets.length === 2 && next.at(-1)?.to[0] === END && isConditionOnly(next);
+  if (targets.length < 2 || goesOnOrEnds) return conditionChoice(workflow, name);
   const present = groupingKey(next);
-  if (![...divisions.values()].some((one) => groupingKey(one) === present))
-    divisions.set('One group', [...next]);
-  const options = Array.from(divisions, ([label, branches]): OptionSpec => {
-    const marks = assumed.filter((key) => key !== 'next' && key !== 'loop');
+  // `assumed` lists the fields whose values are guesses. The probabilities of new branches are guesses too.
+  const stillAssumed = assumed.filter((key) => key !== 'next' && key !== 'loop');
+  const options = Array.from(listGroupings(workflow, name), ([label, branches]): OptionSpec => {
+    const changed: WorkflowNode = {
+      ...node,
+      next: branches,
+      assumed: branches.length > 1 ? [...stillAssumed, 'next'] : stillAssumed,
+    };
     return {
       label,
       isChosen: groupingKey(branches) === present,
-      apply: () =>
-        rewire(workflow, name, {
-          ...node,
-          next: branches,
-          assumed: branches.length > 1 ? [...marks, 'next'] : marks,
-        }),
+      apply: () => rewire(workflow, name, changed),
     };
   });
   return [{ key: 'routing', label: 'Arrows taken', options }];
@@ -143,7 +155,7 @@ function routingChoice(workflow: Workflow, name: string): ChoiceSpec[] {
 function percentageChoices(workflow: Workflow, name: string): ChoiceSpec[] {
   const node = workflow.nodes[name];
   const { next = [] } = node;
-  const open = next.map(({ p: _p, ...branch }) => branch);
+  const withoutProbabilities = next.map(({ p: _p, ...branch }) => branch);
   return next.flatMap(({ label = '', p }, index): ChoiceSpec[] => {
     const share = readShare(label);
     if (next.length < 2 || !(share <= 1)) return [];
@@ -152,7 +164,7 @@ function percentageChoices(workflow: Workflow, name: string): ChoiceSpec[] {
       {
         label: 'Threshold',
         isChosen: !isUsed,
-        apply: () => withNode(workflow, name, { ...node, next: open }),
+        apply: () => withNode(workflow, name, { ...node, next: withoutProbabilities }),
       },
       {
         label: 'Probability',
@@ -199,22 +211,22 @@ function optionalChoices(workflow: Workflow, name: string): ChoiceSpec[] {
 function entryChoice(workflow: Workflow, name: string): ChoiceSpec[] {
   const candidates = listEntryCandidates(workflow.nodes);
   if (!candidates.includes(name)) return [];
-  const first = listTargets(workflow.nodes[START]).filter((target) => target !== END);
-  const others = first.filter((other) => other !== name);
+  const entries = listTargets(workflow.nodes[START]).filter((target) => target !== END);
+  const otherEntries = entries.filter((other) => other !== name);
   const option = (label: string, to: readonly string[]): OptionSpec => ({
     label,
-    isChosen: to.length === first.length && to.every((one) => first.includes(one)),
+    isChosen: to.length === entries.length && to.every((one) => entries.includes(one)),
     apply: () => rewire(workflow, START, { next: [{ to }] }),
   });
-  const instead = others.length > 0 ? others : candidates.filter((other) => other !== name).slice(0, 1);
-  const options = [
-    option('No', instead),
-    ...(others.length > 0 ? [option('With others', [...others, name])] : []),
-    option('Alone', [name]),
-  ];
+  const replacement = candidates.filter((other) => other !== name).slice(0, 1);
+  const options =
+    otherEntries.length > 0
+      ? [option('No', otherEntries), option('With others', [...otherEntries, name]), option('Alone', [name])]
+      : [option('No', replacement), option('Alone', [name])];
   return [{ key: 'entry', label: 'Runs first', options }];
 }
 
+/** How often a loop that starts at this node may repeat. */
 function loopChoice(workflow: Workflow, name: string): ChoiceSpec[] {
   const node = workflow.nodes[name];
   const { next = [] } = node;
@@ -249,6 +261,7 @@ function joinChoice(workflow: Workflow, name: string): ChoiceSpec[] {
   return [{ key: 'join', label: 'Paths that meet', options }];
 }
 
+/** The choices that apply to a node. Each function above returns an empty list where its choice does not apply. */
 export const listFlowChoices = (workflow: Workflow, name: string): ChoiceSpec[] =>
   [routingChoice, percentageChoices, loopChoice, optionalChoices, joinChoice, entryChoice].flatMap((list) =>
     list(workflow, name),

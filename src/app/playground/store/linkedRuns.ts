@@ -10,20 +10,15 @@ import {
   type SingleFamily,
 } from '../../../engine/contract/scenario.ts';
 import { checkValue } from '../../../engine/contract/values.ts';
-import {
-  commandsWithout,
-  contrastOf,
-  labelAfterChange,
-  reviseLabel,
-  runDifferences,
-  scenarioDifferences,
-} from './differences.ts';
+import { commandsWithout, runDifferences, scenarioDifferences } from './differences.ts';
+import { contrastOf, labelAfterChange, reviseLabel } from './runLabels.ts';
 import {
   type Catalog,
   findParameter,
   isSameValue,
   modulesOf,
   parametersOf,
+  withLiveValues,
   withValue,
 } from './parameters.ts';
 
@@ -65,12 +60,14 @@ function followScenario(
       scenario = { ...scenario, [field]: after[field] };
   for (const family of [...single, ...several]) {
     if (isSameValue(before[family], after[family])) continue;
-    const isShared =
-      !contrast.some((path) => path.split('.')[0] === family) &&
-      scenarioDifferences(catalog, { ...before, [family]: scenario[family] }, before).length === 0;
+    const definesRun = contrast.some((path) => path.split('.')[0] === family);
+    const withPinnedModules = { ...before, [family]: scenario[family] };
     const idsBefore = moduleIds(before, family);
-    if (isShared) scenario = { ...scenario, [family]: after[family] };
-    else if (idsBefore === moduleIds(after, family)) {
+    if (!definesRun && scenarioDifferences(catalog, withPinnedModules, before).length === 0) {
+      // Both runs had the same modules with the same values.
+      scenario = { ...scenario, [family]: after[family] };
+    } else if (idsBefore === moduleIds(after, family)) {
+      // Only parameters have changed, and each is followed if the runs agreed on it.
       const modules = modulesOf(catalog, after).filter((module) => module.family === family);
       for (const { path, value } of modules.flatMap(parametersOf))
         if (!contrast.includes(path) && canFollow(catalog, run.scenario, before, path, value))
@@ -133,10 +130,9 @@ function appliesTo(catalog: Catalog, pinned: Scenario, current: Scenario, comman
       description.actions?.some(({ id }) => id === command.action),
     );
   if (command.do === 'place') return isSameValue(pinned.environment, current.environment);
-  return (
-    command.from === undefined ||
-    (pinned.seed === current.seed && isSameValue(pinned.topology, current.topology))
-  );
+  const namesLink = command.from !== undefined;
+  const hasSameGraph = pinned.seed === current.seed && isSameValue(pinned.topology, current.topology);
+  return !namesLink || hasSameGraph;
 }
 
 /** The pinned runs after the commands of the current run have changed. */
@@ -153,9 +149,7 @@ export function followCommands(
     const shared = added
       .filter(({ path = '' }) => !contrast.includes(path))
       .filter((command) => appliesTo(catalog, run.scenario, document.scenario, command));
-    let settings = run.scenario;
-    for (const { path, value } of shared)
-      if (path !== undefined && value !== undefined) settings = withValue(settings, path, value);
+    const settings = withLiveValues(run.scenario, shared);
     return {
       ...run,
       label: labelAfterChange(catalog, run.label, run.scenario, settings),

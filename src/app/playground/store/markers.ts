@@ -1,3 +1,4 @@
+/** The labelled markers on the timeline and the charts, for the user's commands and for the events of a run. */
 import { groups as groupBy } from 'd3';
 import type { RunSpec } from '../../../content/documents/document.ts';
 import type { ActionInfo } from '../../../engine/contract/action.ts';
@@ -105,6 +106,7 @@ export function eventMarkers(notes: readonly Note[], kinds: readonly string[]): 
     }
     // "Packet loss burst started." opens a period with the label "Packet loss burst".
     const subject = /^(.+) started\b/.exec(text)?.[1];
+    // "Agent 3 crashed." stands for all of its group as "20 agents crashed".
     const label =
       others.length > 0 ? text.replace(/^Agent \d+(?= \w+ed\b)/, `${others.length + 1} agents`) : text;
     const marker = subject

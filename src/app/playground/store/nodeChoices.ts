@@ -27,18 +27,25 @@ export interface NodeChoice {
   options: NodeOption[];
 }
 
-/** The node as a model call or a tool. Numbers that it needs and lacks get defaults, and are marked as assumed. */
-function asWork({ instant: _instant, tool: _tool, ...node }: WorkflowNode, isTool: boolean): WorkflowNode {
-  const defaults = isTool ? ASSUMED_TIME : { ...ASSUMED_TIME, ...ASSUMED_TOKENS };
+/** The node without its kind. Numbers that it lacks are taken from `defaults`, and are marked as assumed. */
+function withDefaults(
+  { instant: _instant, tool: _tool, ...node }: WorkflowNode,
+  defaults: WorkflowNode,
+): WorkflowNode {
   const added = (['seconds', 'input', 'output'] as const).filter((key) => key in defaults && !(key in node));
-  const assumed = [...(node.assumed ?? []), ...added];
-  if (!isTool) return { ...defaults, ...node, assumed };
-  const { input: _input, output: _output, ...rest } = node;
+  return { ...defaults, ...node, assumed: [...(node.assumed ?? []), ...added] };
+}
+
+const asModelCall = (node: WorkflowNode): WorkflowNode =>
+  withDefaults(node, { ...ASSUMED_TIME, ...ASSUMED_TOKENS });
+
+/** A tool takes time but no tokens. */
+function asTool(node: WorkflowNode): WorkflowNode {
+  const { input: _input, output: _output, ...timed } = withDefaults(node, ASSUMED_TIME);
   return {
-    ...defaults,
-    ...rest,
+    ...timed,
     tool: true,
-    assumed: assumed.filter((key) => key !== 'input' && key !== 'output'),
+    assumed: timed.assumed?.filter((key) => key !== 'input' && key !== 'output'),
   };
 }
 
@@ -51,8 +58,8 @@ function kindChoice(workflow: Workflow, name: string): ChoiceSpec {
     key: 'kind',
     label: 'Kind',
     options: [
-      { label: 'Model call', isChosen: !instant && !tool, apply: become(asWork(node, false)) },
-      { label: 'Tool', isChosen: !instant && tool, apply: become(asWork(node, true)) },
+      { label: 'Model call', isChosen: !instant && !tool, apply: become(asModelCall(node)) },
+      { label: 'Tool', isChosen: !instant && tool, apply: become(asTool(node)) },
       {
         label: 'No work',
         isChosen: instant,
@@ -77,30 +84,28 @@ function fanOutChoice(workflow: Workflow, name: string): ChoiceSpec {
   };
 }
 
+/** Removes a field from a node's guesses. */
+function confirmField(workflow: Workflow, name: string, key: AssumableField): Workflow {
+  const { assumed = [], ...node } = workflow.nodes[name];
+  const stillAssumed = assumed.filter((other) => other !== key);
+  // Branches whose percentage is a threshold still have assumed probabilities.
+  if (key === 'next' && node.next?.some(({ p }) => p === undefined)) stillAssumed.push(key);
+  return withNode(workflow, name, stillAssumed.length > 0 ? { ...node, assumed: stillAssumed } : node);
+}
+
 export function listNodeChoices(workflow: Workflow, name: string): NodeChoice[] {
   const present = workflow.nodes[name];
-  const specs = [
-    ...(name === START ? [] : [kindChoice(workflow, name)]),
-    ...(name === START || present.instant ? [] : [fanOutChoice(workflow, name)]),
-    ...listFlowChoices(workflow, name),
-  ];
+  const specs: ChoiceSpec[] = [];
+  if (name !== START) specs.push(kindChoice(workflow, name));
+  if (name !== START && !present.instant) specs.push(fanOutChoice(workflow, name));
+  specs.push(...listFlowChoices(workflow, name));
   return specs.map(({ key, label, options }) => ({
     label,
     isAssumed: present.assumed?.includes(key) ?? false,
     options: options.map((option) => ({
       label: option.label,
       isChosen: option.isChosen,
-      choose() {
-        const changed = option.isChosen ? workflow : option.apply();
-        const { assumed = [], ...node } = changed.nodes[name];
-        // Branches whose percentage is a threshold still have assumed probabilities.
-        const isOpen = key === 'next' && node.next?.some(({ p }) => p === undefined);
-        const stillAssumed = [...assumed.filter((other) => other !== key), ...(isOpen ? [key] : [])];
-        return withNode(changed, name, {
-          ...node,
-          ...(stillAssumed.length > 0 && { assumed: stillAssumed }),
-        });
-      },
+      choose: () => confirmField(option.isChosen ? workflow : option.apply(), name, key),
     })),
   }));
 }

@@ -36,17 +36,22 @@ interface FieldSpec {
   max: number;
   isWhole?: boolean;
   /** A word that is accepted besides numbers, and the change that it makes. */
-  word?: readonly [string, Partial<WorkflowNode>];
+  word?: { text: string; change: Partial<WorkflowNode> };
   change(value: number): Partial<WorkflowNode>;
 }
 
+/** One term of a fitted law, with its sign: "+ 3 × width", "− input" or "+ 20 ÷ width". */
+function formatTerm(term: string, factor: number): string {
+  const sign = factor < 0 ? '−' : '+';
+  const size = formatNumber(Math.abs(factor));
+  if (term === '1/width') return `${sign} ${size} ÷ width`;
+  return size === '1' ? `${sign} ${term}` : `${sign} ${size} × ${term}`;
+}
+
+/** An amount is a number, or a law with a base and further terms. Only the base can be edited. */
 function amountField(key: 'seconds' | 'input' | 'output', label: string, amount: Amount = 0): FieldSpec {
   const { base = 0, per = {} } = typeof amount === 'number' ? { base: amount } : amount;
-  const terms = Object.entries(per).map(([term, factor]) => {
-    const size = formatNumber(Math.abs(factor));
-    const product = term === '1/width' ? `${size} ÷ width` : size === '1' ? term : `${size} × ${term}`;
-    return `${factor < 0 ? '−' : '+'} ${product}`;
-  });
+  const terms = Object.entries(per).map(([term, factor]) => formatTerm(term, factor));
   const max = key === 'seconds' ? MAX_SECONDS : MAX_TOKENS;
   return {
     key,
@@ -60,6 +65,7 @@ function amountField(key: 'seconds' | 'input' | 'output', label: string, amount:
   };
 }
 
+/** Branches without a probability share equally what the others leave. */
 function probabilitiesOf(next: readonly Branch[]): number[] {
   const stated = next.reduce((sum, { p = 0 }) => sum + p, 0);
   const open = next.filter(({ p }) => p === undefined).length;
@@ -125,7 +131,7 @@ const callFields = (node: WorkflowNode, failureRate: number): FieldSpec[] => [
     min: 1,
     max: MAX_COPIES,
     isWhole: true,
-    word: ['width', { copies: 'width' }],
+    word: { text: 'width', change: { copies: 'width' } },
     change: (copies) => ({ copies }),
   },
 ];
@@ -135,17 +141,18 @@ function readChange(
   text: string,
 ): Partial<WorkflowNode> {
   const typed = text.trim().toLowerCase();
-  if (typed === word?.[0]) return word[1];
+  if (typed === word?.text) return word.change;
   if (key === 'seconds')
     // The field shows seconds, so a bare number is never milliseconds.
     return change(withContext(label, () => parseQuantity(typed, { min, max, unit: 's' }, 1)));
+  // Accepts a typographic minus, a percent sign at the end and commas between thousands.
   const digits = typed
     .replace('−', '-')
     .replace(/ ?%$/, '')
     .replaceAll(/,(?=\d{3}\b)/g, '');
   const value = digits === '' ? Number.NaN : Number(digits);
   if (value >= min && value <= max && (!isWhole || Number.isInteger(value))) return change(value);
-  const expected = `${word ? `"${word[0]}" or ` : ''}${isWhole ? 'a whole number' : 'a number'}`;
+  const expected = `${word ? `"${word.text}" or ` : ''}${isWhole ? 'a whole number' : 'a number'}`;
   throw new RangeError(`${label}: "${text}"; expected ${expected} from ${min} to ${max}`);
 }
 

@@ -1,3 +1,7 @@
+/**
+ * Reads and changes a scenario's modules and parameters by path, such as "protocol.fanout", using the catalog's
+ * descriptions.
+ */
 import type { Command } from '../../../engine/contract/command.ts';
 import {
   type FamilyDescription,
@@ -86,12 +90,15 @@ export function modulesOf(catalog: Catalog, scenario: Scenario): ScenarioModule[
 /** The parameters of a module that apply with its current settings. */
 export function parametersOf({ path, choice, description: { params } }: ScenarioModule): Parameter[] {
   const valueOf = (key: string): Value => choice[key] ?? params[key]?.default;
+  function applies([key, param]: [string, Param]): boolean {
+    // A superseded parameter is shown only in a scenario that still uses it.
+    if (param.superseded && valueOf(key) === param.default) return false;
+    const { when } = param;
+    if (!when || !(when.key in params)) return true;
+    return when.is.some((value) => value === valueOf(when.key));
+  }
   return Object.entries(params)
-    .filter(([key, param]) => !param.superseded || valueOf(key) !== param.default)
-    .filter(
-      ([, { when }]) =>
-        !when || !(when.key in params) || when.is.some((value) => value === valueOf(when.key)),
-    )
+    .filter(applies)
     .map(([key, param]) => ({ path: `${path}.${key}`, param, value: valueOf(key) }));
 }
 

@@ -10,11 +10,12 @@ import { exercisesProtocol, profileOf } from '../../../engine/contract/profile.t
 import type { Scenario } from '../../../engine/contract/scenario.ts';
 import type { Example, TryAction } from '../../../content/examples/example.ts';
 import { examples } from '../../../content/examples/index.ts';
-import { runLabels } from './differences.ts';
+import { runLabels } from './runLabels.ts';
 import {
   type Catalog,
   type Family,
   modulesOf,
+  type Parameter,
   parametersOf,
   type ScenarioModule,
   withValue,
@@ -131,6 +132,26 @@ export function findExampleRuns(catalog: Catalog, document: PlaygroundDocument):
   return runLabels(catalog, original).map((label) => labels.indexOf(label));
 }
 
+/** The subject's label and that of its setting, as in "Gossip · Ring". A demo's complete graph is left out. */
+function titleFromModules(catalog: Catalog, document: PlaygroundDocument): string {
+  const { scenario, view } = document;
+  const subject = shownFamily(document);
+  const usualSubject = subjectOf(scenario);
+  const usualSetting = subject === 'protocol' ? 'topology' : 'environment';
+  const setting = subject === usualSubject ? usualSetting : usualSubject;
+  const isDemoGraph =
+    view.subject !== undefined && setting === 'topology' && scenario.topology.id === 'complete';
+  const families = isDemoGraph || setting === subject ? [subject] : [subject, setting];
+  return families.map((family) => describeFamily(catalog, scenario, family)?.label).join(' · ');
+}
+
+const describeFamily = (
+  catalog: Catalog,
+  scenario: Scenario,
+  family: string,
+): ScenarioModule['description'] | undefined =>
+  modulesOf(catalog, scenario).find(({ path }) => path === family)?.description;
+
 /** The example's own heading while its compared runs are intact, or else one made from the scenario's modules. */
 export function headingOf(catalog: Catalog, document: PlaygroundDocument): Heading {
   const { scenario, view } = document;
@@ -141,31 +162,19 @@ export function headingOf(catalog: Catalog, document: PlaygroundDocument): Headi
     };
   const example = exampleOf(document);
   if (example && !findExampleRuns(catalog, document).includes(-1)) return example;
-  const modules = modulesOf(catalog, scenario);
-  const describe = (path: string) => modules.find((module) => module.path === path)?.description;
-  const subject = shownFamily(document);
-  const main = subjectOf(scenario);
-  // The title names the subject and its setting, as in "Gossip · Ring". A demo's complete graph is left out.
-  const usualSetting = subject === 'protocol' ? 'topology' : 'environment';
-  const setting = subject === main ? usualSetting : main;
-  const omitsSetting =
-    view.subject !== undefined && setting === 'topology' && scenario.topology.id === 'complete';
-  const labels = [...new Set([subject, omitsSetting ? subject : setting])].map(
-    (path) => describe(path)?.label,
-  );
-  const description = describe(subject)?.summary ?? '';
+  const description = describeFamily(catalog, scenario, shownFamily(document))?.summary ?? '';
   // An example's description says how its runs differ, which an edit can make false.
-  return example ? { ...example, description } : { title: scenario.title ?? labels.join(' · '), description };
+  if (example) return { ...example, description };
+  return { title: scenario.title ?? titleFromModules(catalog, document), description };
 }
 
 /** The paths of a module's most useful sliders. */
 export function leadingControls(module: ScenarioModule, count: number): string[] {
-  const rank = (path: string): number => Number(!favouriteKeys.has(path.slice(module.path.length + 1)));
-  return parametersOf(module)
-    .filter(({ param, path }) => param.kind === 'number' || rank(path) === 0)
-    .map(({ path }) => path)
-    .sort((a, b) => rank(a) - rank(b))
-    .slice(0, count);
+  const isFavourite = ({ path }: Parameter): boolean =>
+    favouriteKeys.has(path.slice(`${module.path}.`.length));
+  const parameters = parametersOf(module);
+  const otherNumbers = parameters.filter((one) => !isFavourite(one) && one.param.kind === 'number');
+  return [...parameters.filter(isFavourite), ...otherNumbers].slice(0, count).map(({ path }) => path);
 }
 
 export function controlsOf(catalog: Catalog, { scenario, view }: PlaygroundDocument): readonly string[] {
@@ -183,7 +192,7 @@ export function controlsOf(catalog: Catalog, { scenario, view }: PlaygroundDocum
   ];
 }
 
-/** The last of `paths` that the example's Try changes. */
+/** The last of `paths` that the example's Try button, its suggested experiment, changes. */
 export function triedPath(document: PlaygroundDocument, paths: readonly string[]): string | undefined {
   const changed = exampleOf(document)?.action?.set ?? {};
   return paths.findLast((path) => path in changed);
@@ -198,10 +207,10 @@ export function fewControls(document: PlaygroundDocument, paths: readonly string
 
 const MESSAGE_RATE = `${RATE_PREFIX}world.sent`;
 
+/** Two charts: those that the profile names, or else the modules' primary metrics, and the message rate if needed. */
 export function defaultCharts(catalog: Catalog, scenario: Scenario): string[] {
-  const modules = modulesOf(catalog, scenario);
   const primaryOf = (family: string): string[] =>
-    (modules.find(({ path }) => path === family)?.description.metrics ?? [])
+    (describeFamily(catalog, scenario, family)?.metrics ?? [])
       .filter(({ primary, axis }) => primary && !axis)
       .map(({ id }) => `${family}.${id}`);
   const subject = subjectOf(scenario);

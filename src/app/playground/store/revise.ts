@@ -1,3 +1,7 @@
+/**
+ * Adapts a document to a changed scenario: its sliders, charts, pinned runs, label and example follow where they
+ * can.
+ */
 import {
   type PlaygroundDocument,
   recordsScenario,
@@ -5,9 +9,17 @@ import {
 } from '../../../content/documents/document.ts';
 import type { Command } from '../../../engine/contract/command.ts';
 import { type Scenario, several, single } from '../../../engine/contract/scenario.ts';
-import { labelAfterChange, reviseLabel, scenarioDifferences } from './differences.ts';
+import { counterpart, scenarioDifferences } from './differences.ts';
+import { labelAfterChange, reviseLabel } from './runLabels.ts';
 import { followRestart } from './linkedRuns.ts';
-import { type Catalog, isListFamily, modulesOf, ownerOf, parametersOf } from './parameters.ts';
+import {
+  type Catalog,
+  isListFamily,
+  modulesOf,
+  ownerOf,
+  parametersOf,
+  type ScenarioModule,
+} from './parameters.ts';
 import {
   controlsOf,
   defaultCharts,
@@ -23,13 +35,13 @@ function reviseControls(catalog: Catalog, document: PlaygroundDocument, scenario
   const controls = controlsOf(catalog, document);
   const previous = modulesOf(catalog, document.scenario);
   const paths = modulesOf(catalog, scenario).flatMap((module) => {
-    const matches = previous.filter(({ description }) => description === module.description);
-    const same = matches.find(({ path }) => path === module.path) ?? matches.at(0);
+    const same = counterpart(module, previous);
     const oldPath = same?.path ?? module.path;
     const kept = controls
       .filter((path) => ownerOf(path) === oldPath)
       .map((path) => path.replace(oldPath, module.path));
     if (same) return kept;
+    // A new module takes over the sliders that it shares with the one it replaces, and fills up with its own.
     const existing = kept.filter((path) => parametersOf(module).some((parameter) => parameter.path === path));
     const count = Math.max(2, kept.length);
     return [...new Set([...existing, ...leadingControls(module, count)])].slice(0, count);
@@ -45,10 +57,13 @@ function withSecondChart(
   scenario: Scenario,
   view: ViewSettings,
 ): ViewSettings {
-  const isNew = modulesOf(catalog, scenario).some(
-    ({ family, choice }) => ![before[family]].flat().some((previous) => previous?.id === choice.id),
-  );
-  if (!isNew || view.charts?.length !== 1) return view;
+  const wasThere = ({ family, choice }: ScenarioModule): boolean => {
+    // A family holds one choice, a list of them or none.
+    const previousChoices = [before[family]].flat();
+    return previousChoices.some((previous) => previous?.id === choice.id);
+  };
+  const hasNewModule = !modulesOf(catalog, scenario).every(wasThere);
+  if (!hasNewModule || view.charts?.length !== 1) return view;
   return { ...view, charts: [...new Set([...view.charts, ...defaultCharts(catalog, scenario)])].slice(0, 2) };
 }
 
@@ -112,12 +127,13 @@ export function reviseDocument(
     const { title: _title, ...untitled } = scenario;
     return { scenario: untitled, commands, pinned, view };
   }
+  // A given label says how the run differs from the pinned ones, so it can stay only while those differences do.
   const contrast = (own: Scenario, runs: PlaygroundDocument['pinned']): string =>
     JSON.stringify(runs.map((run) => scenarioDifferences(catalog, own, run.scenario)));
-  const label =
-    contrast(scenario, pinned) === contrast(document.scenario, document.pinned)
-      ? labelAfterChange(catalog, document.label, document.scenario, scenario)
-      : undefined;
+  const hasSameContrast = contrast(scenario, pinned) === contrast(document.scenario, document.pinned);
+  const label = hasSameContrast
+    ? labelAfterChange(catalog, document.label, document.scenario, scenario)
+    : undefined;
   const revised = { example: document.example, label: document.label, scenario, commands, pinned, view };
   return { ...revised, label: reviseLabel(catalog, revised, revised, label) };
 }

@@ -1,3 +1,4 @@
+/** An example's Try button, which makes the one change that the example suggests: new settings, or a crash. */
 import type { PlaygroundDocument, RunSpec } from '../../../content/documents/document.ts';
 import type { MetricSeries } from '../../../engine/contract/session.ts';
 import type { TryAction } from '../../../content/examples/example.ts';
@@ -44,13 +45,9 @@ async function crashAgents(
   if (clock.time < from) await clock.seek(from);
   const data = controller.state.session?.data;
   if (!data) return;
-  const agents =
-    'latest' in crash
-      ? [
-          data.recording.notes.findLast(({ kind, time }) => kind === crash.latest && time <= clock.time)
-            ?.agent,
-        ]
-      : crash;
+  const agentOfLatest = (wanted: string): number | undefined =>
+    data.recording.notes.findLast(({ kind, time }) => kind === wanted && time <= clock.time)?.agent;
+  const agents = 'latest' in crash ? [agentOfLatest(crash.latest)] : crash;
   const running = agents.filter((agent) => agent !== undefined && data.aliveAt(clock.time)[agent]);
   if (running.length === 0)
     throw new Error('There is no such agent to crash now. Play on or reset, then try again.');
@@ -76,9 +73,10 @@ function needsOriginalNetwork(
 export function isApplied(state: PlaygroundState, { set = {}, replace, crash }: TryAction): boolean {
   if (crash) {
     const commands = state.document.commands.slice(0, state.appliedCommands);
-    const isCrashed = (agent: number): boolean =>
-      commands.findLast((one) => one.agent === agent && ['crash', 'restart'].includes(one.do))?.do ===
-      'crash';
+    function isCrashed(agent: number): boolean {
+      const latest = commands.findLast((one) => one.agent === agent && ['crash', 'restart'].includes(one.do));
+      return latest?.do === 'crash';
+    }
     return !('latest' in crash) && crash.every(isCrashed);
   }
   const scenario = currentSettings(state);

@@ -56,17 +56,24 @@ export class UrlState {
     const { query } = splitFragment(hash);
     const module = query?.get('module');
     const visit = ++this.visit;
-    const isCurrent = (hash || 'playground') === this.hash;
+    const address = hash || 'playground';
+    const isCurrent = address === this.hash;
     this.isReading = true;
     try {
-      if (module || isCurrent) await this.resume();
-      else await openLink(controller, hash);
-      const choosing = module && (await import('./choosing.ts'));
-      if (visit !== this.visit) return;
-      if (choosing) await choosing.revealModule(controller, module, query?.get('parameter') ?? null);
-      if (!module && !isCurrent) this.storedId = null;
-      this.written = module ? null : controller.state.document;
-      if (!module) this.hash = hash || 'playground';
+      if (module) {
+        // Such a link adds a module to the current scenario, whose own address then replaces it.
+        await this.resume();
+        const { revealModule } = await import('./choosing.ts');
+        if (visit !== this.visit) return;
+        await revealModule(controller, module, query?.get('parameter') ?? null);
+        this.written = null;
+      } else {
+        await (isCurrent ? this.resume() : openLink(controller, hash));
+        if (visit !== this.visit) return;
+        if (!isCurrent) this.storedId = null;
+        this.written = controller.state.document;
+        this.hash = address;
+      }
     } catch (error) {
       if (visit !== this.visit) return;
       await this.resume().catch(showError);
@@ -109,6 +116,7 @@ export class UrlState {
     this.savedPlayback = { options: isOver ? {} : { time: clock.time, play: playing }, speed };
   }
 
+  /** Keeps the current run, or opens the document again where the user left it. On a first visit, opens the default. */
   private async resume(): Promise<void> {
     const { controller, savedPlayback } = this;
     const { session, document, catalog } = controller.state;
@@ -139,6 +147,11 @@ export class UrlState {
     }
     // The previous history entry keeps its stored document.
     if (opened !== this.opened) this.storedId = null;
+    await this.writeToStorage(document);
+  }
+
+  /** Stores a document that is too large for a link in the browser, and gives it an address that works only there. */
+  private async writeToStorage(document: PlaygroundDocument): Promise<void> {
     const isFirstWrite = this.storedId === null;
     const action = { label: 'Download', run: this.download };
     this.storedId ??= Date.now().toString(36);

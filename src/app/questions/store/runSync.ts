@@ -15,8 +15,11 @@ export type RunScope = 'all' | 'selected';
  * 0 (since the start) at first, because the answer compares whole runs. After the reader changes or charts
  * something else, undefined: the usual trailing window shows that better.
  */
-const defaultWindow = ({ question, setting, commands, metric }: PageState): number | undefined =>
-  commands.length === 0 && !hasChanges(setting) && !metric && !question.run.chart ? 0 : undefined;
+function defaultWindow({ question, setting, commands, metric }: PageState): number | undefined {
+  const isUnchanged = commands.length === 0 && !hasChanges(setting);
+  const chartsAnswerMetric = !metric && !question.run.chart;
+  return isUnchanged && chartsAnswerMetric ? 0 : undefined;
+}
 
 /**
  * Keeps a question and its Playground in sync. The question's setting opens the runs, and the reader's actions and
@@ -77,6 +80,16 @@ export class RunSync {
     );
   }
 
+  /** Replaces the first chart with the one that the question's link names, if the run has it. */
+  private showFirstChart(name: string): void {
+    const { playground } = this.model;
+    const recording = playground.state.session?.data.recording;
+    const chart = recording && findChart(recording, name);
+    const [, ...others] = playground.state.document.view.charts ?? [];
+    if (chart) playground.setView({ charts: [chart, ...others] });
+  }
+
+  /** Opens the runs of the question's present setting, unless they are on screen already. */
   private async open(scope: RunScope): Promise<void> {
     const { model, opened } = this;
     const { state, playground } = model;
@@ -110,10 +123,7 @@ export class RunSync {
       );
       if (signal.aborted) return;
       this.opened = { scenarioKey, designsKey, defaults };
-      const recording = playground.state.session?.data.recording;
-      const chart = recording && metric && findChart(recording, metric);
-      const [, ...added] = playground.state.document.view.charts ?? [];
-      if (chart) playground.setView({ charts: [chart, ...added] });
+      if (metric) this.showFirstChart(metric);
       this.isOpening = false;
     } catch (error) {
       if (signal.aborted) return;

@@ -69,21 +69,30 @@ function widestGap({ left, right }: Extent, crosses: readonly number[]): Extent 
     .reduce((a, b) => (b.right - b.left > a.right - a.left ? b : a));
 }
 
-function drawRow(
-  surface: Surface,
-  frame: TimelineFrame,
-  marks: TimelineMarks,
-  row: number,
-  styles: readonly LegendItem[],
-): void {
-  const { replay, range, plot, rowHeight } = frame;
-  const { from, to, kind, span, critical } = replay.bars;
+/** The visible bars of one row, in pixels, grouped by how they are drawn. */
+interface RowLayout {
+  /** By bar kind. */
+  strips: { full: Strip; dimmed: Strip }[];
+  criticalPath: Strip;
+  selected: Strip;
+  /** The bars that are wide enough for a label. They do not overlap. */
+  labelled: (Extent & { bar: number })[];
+}
+
+/** Converts a time to a whole pixel. */
+function pixelScale({ range, plot }: TimelineFrame): (time: number) => number {
   const pixelsPerSecond = plot.width / (range.to - range.from);
-  const xOf = (time: number): number => Math.round(plot.x + (time - range.from) * pixelsPerSecond);
-  const strips = styles.map(() => ({ full: new Strip(), dimmed: new Strip() }));
+  return (time) => Math.round(plot.x + (time - range.from) * pixelsPerSecond);
+}
+
+function layOutRow(frame: TimelineFrame, marks: TimelineMarks, row: number): RowLayout {
+  const { replay, range } = frame;
+  const { from, to, kind, span, critical } = replay.bars;
+  const xOf = pixelScale(frame);
+  const strips = TRACE_STYLES.map(() => ({ full: new Strip(), dimmed: new Strip() }));
   const criticalPath = new Strip();
   const selected = new Strip();
-  const labelled: { bar: number; left: number; right: number }[] = [];
+  const labelled: RowLayout['labelled'] = [];
   for (let bar = replay.rows[row].first; bar < replay.rows[row].end && from[bar] <= range.to; bar++) {
     if (to[bar] < range.from) continue;
     const left = xOf(Math.max(from[bar], range.from));
@@ -95,6 +104,18 @@ function drawRow(
     if (!isDimmed && right - left >= MIN_LABELLED_WIDTH && left >= (labelled.at(-1)?.right ?? 0))
       labelled.push({ bar, left, right });
   }
+  return { strips, criticalPath, selected, labelled };
+}
+
+function drawRow(
+  surface: Surface,
+  frame: TimelineFrame,
+  marks: TimelineMarks,
+  row: number,
+  styles: readonly LegendItem[],
+): void {
+  const { replay, rowHeight } = frame;
+  const { strips, criticalPath, selected, labelled } = layOutRow(frame, marks, row);
   const height = Math.round(0.66 * rowHeight);
   const y = Math.round(frame.top + (row + 0.5) * rowHeight - height / 2) - 1;
   for (const index of DRAWING_ORDER) {
@@ -103,23 +124,22 @@ function drawRow(
   }
   criticalPath.draw(surface, { fill: marks.palette.ink }, y + height + 2, 2);
   selected.draw(surface, { stroke: marks.palette.live, width: 2 }, y - 1, height + 2);
+
   if (labelled.length === 0) return;
+  const xOf = pixelScale(frame);
   const crosses = replay.errors
     .filter(({ participant }) => participant === replay.rows[row].participant)
     .map(({ time }) => xOf(time));
   for (const { bar, ...extent } of labelled) {
     const { left, right } = widestGap(extent, crosses);
     if (right - left < MIN_LABELLED_WIDTH) continue;
-    const style = { fill: styles[kind[bar]].secondColour ?? marks.palette.ink, size: 11 };
-    surface.text(
-      truncate(replay.recording.activityLabels?.[bar] ?? '', right - left - 6, style),
-      left + 4,
-      y + height / 2,
-      style,
-    );
+    const style = { fill: styles[replay.bars.kind[bar]].secondColour ?? marks.palette.ink, size: 11 };
+    const label = replay.recording.activityLabels?.[bar] ?? '';
+    surface.text(truncate(label, right - left - 6, style), left + 4, y + height / 2, style);
   }
 }
 
+/** Draws a cross for each error, except one that would overlap the previous. `lanes` has each agent's y. */
 function drawErrors(
   surface: Surface,
   { replay, scale, range }: TimelineFrame,

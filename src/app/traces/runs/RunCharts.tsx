@@ -65,7 +65,9 @@ function SuccessChart({ report, groups, toolbarTarget }: RunChartProps): ReactNo
 
 function RunScatter({ source, report, groups, toolbarTarget }: RunChartProps): ReactNode {
   const known = knownResources(groups);
-  const [y, x] = [known.at(0), known.length > 1 ? known.at(-1) : undefined];
+  // Cost, or else tokens, against the last known resource. An axis without a resource counts calls.
+  const y = known.at(0);
+  const x = known.length > 1 ? known.at(-1) : undefined;
   const byId = new Map(report.runs.map((run) => [run.row.id, run]));
   const readX = (run: Run): number | null => (x ? run[x] : run.row.llmCalls);
   const readY = (run: Run): number | null => (y ? run[y] : run.row.toolCalls);

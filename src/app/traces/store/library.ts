@@ -12,6 +12,7 @@ import { currentEntry, recordInHistory } from './history.ts';
 /** Each import has a worker. Beyond this many, the oldest that is not shown is closed. */
 const MAX_SOURCES = 6;
 
+/** One import, such as a file or a folder, with the list of its traces and the worker that holds them. */
 export interface TraceSource extends TraceListing {
   connection: TraceConnection;
   origin: 'file' | 'live' | ExampleId;
@@ -54,6 +55,7 @@ export const library = createStore<Library>(() => ({
   isUnused: true,
 }));
 
+/** Cancels the import that is in progress. */
 let pending = new AbortController();
 /** The trace that the section opened on. The user's first import replaces it. */
 let sample: TraceSource | undefined;
@@ -110,6 +112,14 @@ function addSources(added: readonly TraceSource[]): void {
 
 type Loader = (connect: () => TraceConnection) => Promise<{ sources: TraceSource[]; traces: ShownTrace[] }>;
 
+/** Shows the traces that an import has opened. Without any, the user chooses one from its list. */
+function showLoaded(traces: ShownTrace[]): void {
+  const { choosing, shown } = library.getState();
+  if (traces.length === 0) return update({ loading: null, choosing: choosing ?? 'open' });
+  const joinsShown = choosing === 'compare' && traces.length === 1;
+  update({ loading: null, choosing: null, shown: joinsShown ? [shown[0], ...traces] : traces });
+}
+
 /** Runs one import at a time. If it fails or is cancelled, its workers end and the page keeps what it had. */
 async function load(label: string, loader: Loader): Promise<void> {
   pending.abort();
@@ -123,16 +133,11 @@ async function load(label: string, loader: Loader): Promise<void> {
       return connection;
     });
     signal.throwIfAborted();
+    // The import has succeeded, so a later abort must not close its workers.
     pending = new AbortController();
     addSources(sources);
-    const { choosing, shown } = library.getState();
-    if (traces.length === 0) update({ loading: null, choosing: choosing ?? 'open' });
-    else
-      update({
-        loading: null,
-        choosing: null,
-        shown: choosing === 'compare' && traces.length === 1 ? [shown[0], ...traces] : traces,
-      });
+    const { choosing } = library.getState();
+    showLoaded(traces);
     if (sample && sources.some(({ origin }) => origin === 'file')) {
       if (choosing !== 'compare') closeSource(sample);
       sample = undefined;

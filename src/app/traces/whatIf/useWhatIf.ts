@@ -35,7 +35,8 @@ const twiceAsFast = (target: number): Pick<WhatIfState, 'selected' | 'changes'> 
  */
 export function withRanked(changes: Changes, target: number): Pick<WhatIfState, 'selected' | 'changes'> {
   const { speeds, concurrency, parallel } = changes;
-  const isOneDoubling = concurrency === 0 && parallel.length === 0 && [...speeds.values()].join() === '2';
+  const isOneDoubling =
+    concurrency === 0 && parallel.length === 0 && speeds.size === 1 && [...speeds.values()][0] === 2;
   if (isOneDoubling) return twiceAsFast(target);
   return { selected: target, changes: { ...changes, speeds: new Map([[target, 2], ...speeds]) } };
 }
@@ -62,8 +63,8 @@ export function useWhatIf(trace: ShownTrace, isShown: boolean): WhatIf | null {
 
   // One replay is computed at a time, so that a dragged slider does not queue up work.
   const [job, setJob] = useState<{ trace: ShownTrace; changes: Changes; isDone?: boolean } | null>(null);
-  if (state && (job?.trace !== trace || (job.isDone && job.changes !== state.changes)))
-    setJob({ trace, changes: state.changes });
+  const isJobOutdated = job?.trace !== trace || (job.isDone && job.changes !== state?.changes);
+  if (state && isJobOutdated) setJob({ trace, changes: state.changes });
   useEffect(() => {
     if (!job || job.isDone) return;
     const { connection } = job.trace.source;

@@ -1,7 +1,10 @@
-/** The result files that are open in this tab. They are not stored. */
+/**
+ * The students' result files that a teacher has opened in this tab. They are not stored. A claim to have solved a
+ * challenge or exercise is verified by running the student's solution again.
+ */
 import { createStore } from 'zustand/vanilla';
 import type { PlaygroundDocument } from '../../../../content/documents/document.ts';
-import type { Challenge, Lesson, Step } from '../../../../content/lessons/lesson.ts';
+import type { Challenge, Lesson } from '../../../../content/lessons/lesson.ts';
 import { builtInLessons } from '../../../../content/lessons/library/index.ts';
 import { packLesson } from '../../../../content/lessons/links.ts';
 import { PROGRAM_ID, programsOf, sourceOf } from '../../../../engine/contract/program.ts';
@@ -82,22 +85,23 @@ export function listUnverified(
   withExercises: boolean,
 ): Map<string, Verify> {
   const pending = new Map<string, Verify>();
-  const isWanted = ({ challenge, exercise }: Step): boolean =>
-    Boolean(challenge ?? (withExercises && exercise));
-  for (const [index, step] of roster.lesson?.steps.entries() ?? [])
-    for (const { result } of isWanted(step) ? roster.students : []) {
+  for (const [index, step] of roster.lesson?.steps.entries() ?? []) {
+    const isWanted = step.challenge ?? (withExercises && step.exercise);
+    if (!isWanted) continue;
+    for (const { result } of roster.students) {
       const key = solutionKey(result, index);
-      if (result.steps[index].isSolved && !verifications.has(key))
-        pending.set(key, (cancel) =>
-          verifySolution(step, result.steps[index], result.models, pageRunners, cancel),
-        );
+      const work = result.steps[index];
+      if (!work.isSolved || verifications.has(key)) continue;
+      pending.set(key, (cancel) => verifySolution(step, work, result.models, pageRunners, cancel));
     }
+  }
   return pending;
 }
 
 export async function verifyAll(withExercises: boolean): Promise<void> {
   cancelVerifying();
-  const { signal } = (verifying = new AbortController());
+  verifying = new AbortController();
+  const { signal } = verifying;
   const pending = [...listUnverified(classStore.getState(), withExercises)];
   for (const [done, [key, verify]] of pending.entries()) {
     classStore.setState({ progress: { done, total: pending.length } });

@@ -37,12 +37,19 @@ export interface CodeState extends Program {
 /** Counterexamples with more agents are easier to follow in the network view. */
 const MAX_AGENTS_IN_SEQUENCE = 8;
 
+/** Identifies a program by its source, or a built-in module by the id of the starter that resembles it. */
+const programKey = (family: ProgramFamily, sourceOrId: string): string => `${family} ${sourceOrId}`;
+
 const withoutPrograms = (scenario: Scenario): object => ({
   ...scenario,
   ...Object.fromEntries(programsOf(scenario).map(({ family }) => [family, null])),
 });
 
-/** The Code tab of one Playground. It outlives the tab, so that a look at another view loses nothing. */
+/**
+ * The state of one Playground's Code tab, where the user edits, runs and checks a program. It outlives the tab, so that
+ * a look at another view loses nothing. A starter is a sample program with its own scenario, and a draft is the user's
+ * text as saved in the browser. A check that fails gives a counterexample, which can be replayed.
+ */
 export class CodeEditor {
   readonly store = createStore<CodeState>(() => ({
     family: 'protocol',
@@ -59,7 +66,7 @@ export class CodeEditor {
   private base = '';
   /** True while the text came from `show`, and so must not overwrite the draft. */
   private isTextUnsaved = false;
-  /** Identifies the program or built-in module that was running when the editor was last filled. See `findProgram`. */
+  /** The `programKey` of what was running when the editor was last filled. Empty before the first time. */
   private followed = '';
   private checking = new AbortController();
   /** The counterexample on screen, and the document that was checked. */
@@ -84,13 +91,23 @@ export class CodeEditor {
   follow(scenario: Scenario, family = this.state.family): void {
     const { program, key } = this.findProgram(scenario, family);
     if (key === this.followed) return;
-    const { exercise } = this.state;
-    const drafts = draftStore.getState();
-    const [id, draft] = exercise
-      ? [exercise.draftId, this.followed === '' ? drafts.get(exercise.draftId) : undefined]
-      : (findDraft(program.source) ?? []);
+    const { id, draft } = this.findDraftOf(program);
     this.followed = key;
     this.load({ ...(draft ?? program), base: program.source }, id);
+  }
+
+  /** An exercise always saves under its own id, but restores its draft only when it opens. */
+  private findDraftOf(program: Program): { id?: string; draft?: Draft } {
+    const { exercise } = this.state;
+    if (!exercise) {
+      const [id, draft] = findDraft(program.source) ?? [];
+      return { id, draft };
+    }
+    const isOpening = this.followed === '';
+    return {
+      id: exercise.draftId,
+      draft: isOpening ? draftStore.getState().get(exercise.draftId) : undefined,
+    };
   }
 
   setExercise(exercise: ExerciseContext | null): void {
@@ -146,7 +163,7 @@ export class CodeEditor {
         : reviseProgram(catalog, controller.state.document, currentSettings(controller.state), program);
       // A counterexample's timeline ends just after its violation, before a fix could show its effect.
       if (this.isReplaying) document.view = { ...document.view, duration: undefined };
-      this.followed = `${family} ${source}`;
+      this.followed = programKey(family, source);
       await controller.open(document, { isRevision: !starter, play: !prefersReducedMotion() });
       this.base = source;
       if (draftStore.getState().has(this.draftId) && !this.isTextUnsaved) this.save();
@@ -162,21 +179,15 @@ export class CodeEditor {
   /** Runs the source in the editor, and checks it. */
   async check(): Promise<void> {
     this.cancelCheck();
-    const { signal } = (this.checking = new AbortController());
+    this.checking = new AbortController();
+    const { signal } = this.checking;
     const { family, source, exercise } = this.state;
     this.store.setState({ progress: { done: 0, total: 0, isShrinking: false }, checked: null });
     try {
       const isRunning = this.controller.state.document.scenario[family]?.source === source;
-      if (!(isRunning || (await this.run())) || signal.aborted) return;
-      const { state } = this.controller;
-      const settings = currentSettings(state);
-      const base = this.original === state.document ? settings : this.original.scenario;
-      const scenario = withProgram(
-        state.catalog,
-        { ...base, [family]: settings[family] },
-        { family, source },
-      );
-      const request = { scenario, settings: (exercise?.document ?? state.document).view.check ?? {} };
+      const hasStarted = isRunning || (await this.run());
+      if (!hasStarted || signal.aborted) return;
+      const request = this.checkRequest({ family, source }, exercise);
       const report = await checkInWorkers(
         request,
         (progress) => signal.aborted || this.store.setState({ progress }),
@@ -184,7 +195,7 @@ export class CodeEditor {
       );
       this.store.setState({ checked: { request, source, report }, error: null });
       if (!report.passed) return;
-      exercise?.onSolved(scenario);
+      exercise?.onSolved(request.scenario);
       // Further faults may hit the fixed program in that run, and make it look as if it still failed.
       if (this.isReplaying) await this.leaveReplay();
     } catch (error) {
@@ -192,6 +203,18 @@ export class CodeEditor {
     } finally {
       if (!signal.aborted) this.store.setState({ progress: null });
     }
+  }
+
+  /** A check of the running program in the original scenario: the exercise's, or that from before a counterexample. */
+  private checkRequest(program: Program, exercise: ExerciseContext | null): CheckRequest {
+    const { state } = this.controller;
+    const { family } = program;
+    const settings = currentSettings(state);
+    const base = this.original === state.document ? settings : this.original.scenario;
+    return {
+      scenario: withProgram(state.catalog, { ...base, [family]: settings[family] }, program),
+      settings: (exercise?.document ?? state.document).view.check ?? {},
+    };
   }
 
   cancelCheck(): void {
@@ -210,7 +233,7 @@ export class CodeEditor {
       checked.request.settings,
       controller.state.document.view,
     );
-    this.followed = `${family} ${checked.source}`;
+    this.followed = programKey(family, checked.source);
     this.replayed = { scenario, original: { ...original, scenario: checked.request.scenario } };
     await controller.open(document);
     const showsMessages = family === 'protocol' && scenario.agents <= MAX_AGENTS_IN_SEQUENCE;
@@ -259,7 +282,7 @@ export class CodeEditor {
     const programs = programsOf(scenario);
     const running = programs.find((one) => one.family === family) ?? programs.at(0);
     const program = running ?? this.suggestStarter();
-    return { program, key: `${program.family} ${running?.source ?? this.suggestStarter().id}` };
+    return { program, key: programKey(program.family, running?.source ?? this.suggestStarter().id) };
   }
 
   /** Shows what another tab types into the same draft, so that the next keystroke here does not overwrite it. */

@@ -49,6 +49,20 @@ function findInterval(
   return [100 * low, 100 * high];
 }
 
+/** The parts of a breakdown that are above zero in some run, each with its latest value in every run. */
+function measureParts(
+  runs: readonly (SampledRun | undefined)[],
+  breakdown: Breakdown | undefined,
+  options: Options,
+): { label: string; colour: Hue; values: number[] }[] {
+  const parts = (breakdown?.parts ?? []).map(({ metric, label, colour }, i) => ({
+    label,
+    colour: colour ?? PART_HUES[i % PART_HUES.length],
+    values: runs.map((run) => (run && curveOf(run, { ...options, chart: metric })?.y.at(-1)) || 0),
+  }));
+  return parts.filter(({ values }) => values.some((value) => value > 0));
+}
+
 /**
  * Measures one chart in every run; a run that has not started is undefined. A metric that is the total or a part
  * of a declared breakdown is shown as that breakdown.
@@ -66,12 +80,7 @@ export function measureColumn(
   );
   const isPart = breakdown !== undefined && breakdown.metric !== chart;
   const curves = runs.map((run) => run && curveOf(run, { ...options, chart }));
-  const allParts = (breakdown?.parts ?? []).map(({ metric: id, label, colour }, i) => ({
-    label,
-    colour: colour ?? PART_HUES[i % PART_HUES.length],
-    values: runs.map((run) => (run && curveOf(run, { ...options, chart: id })?.y.at(-1)) || 0),
-  }));
-  const parts = allParts.filter(({ values }) => values.some((value) => value > 0));
+  const parts = measureParts(runs, breakdown, options);
   const measurements = runs.map((run, index): Measurement => {
     const curve = curves[index];
     const own = parts.map(({ values }) => values[index]);

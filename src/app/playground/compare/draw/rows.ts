@@ -22,6 +22,9 @@ const GAP = 26;
 const MAX_ROW_HEIGHT = 110;
 const KEY_FONT = { size: 12 };
 const KEY_LINE_HEIGHT = 16;
+const NAME_LINE_HEIGHT = 17;
+/** Between the end of a bar and its value. */
+const VALUE_GAP = 6;
 
 export interface ComparedRun {
   label: string;
@@ -70,7 +73,11 @@ function drawHeading(surface: Surface, palette: Palette, column: Column, x: numb
   let left = x;
   for (const { label, colour } of column.parts) {
     const itemWidth = 14 + textWidth(label, KEY_FONT);
-    if (left > x && left + itemWidth > x + width) [left, y] = [x, y + KEY_LINE_HEIGHT];
+    const needsNewLine = left > x && left + itemWidth > x + width;
+    if (needsNewLine) {
+      left = x;
+      y += KEY_LINE_HEIGHT;
+    }
     surface.path({ fill: resolveColour(palette, hueColours[colour]) }, (path) =>
       path.rect(left, y - 5, 10, 10),
     );
@@ -83,50 +90,62 @@ function drawHeading(surface: Surface, palette: Palette, column: Column, x: numb
   return y + (left > x ? KEY_LINE_HEIGHT : 0) - 4;
 }
 
+/** The value at which a bar fills its column. */
+function scaleLimit({ unit, parts, measurements }: Column): number {
+  const largest = max(measurements, ({ value, interval }) => interval?.[1] ?? value) ?? 0;
+  if (unit !== '%') return largest;
+  // A plain percentage has a scale up to 100. A stacked one is enlarged, in steps of 25 so that the scale seldom
+  // changes.
+  return Math.max(parts.length > 0 ? 0 : 100, 25 * Math.ceil(largest / 25));
+}
+
+/** A horizontal error bar with end caps, outlined so that it shows on any fill. */
+function drawErrorBar(surface: Surface, palette: Palette, low: number, high: number, y: number): void {
+  const outline = { stroke: palette.paper, width: 4 };
+  const line = { stroke: palette.ink, width: 2 };
+  for (const style of [outline, line])
+    surface.path(style, (path) => {
+      segment(path, low, y, high, y);
+      for (const end of [low, high]) segment(path, end, y - 5, end, y + 5);
+    });
+}
+
+/** Draws one measurement, as a plain or stacked bar with its interval, and its value at the end. */
 function drawBar(surface: Surface, palette: Palette, column: Column, bar: Measurement, rect: Rect): void {
   const { unit, parts, measurements } = column;
   const style = { fill: palette.ink, size: rect.width > 150 ? 20 : 13, bold: true };
   const valueWidth = max(measurements, ({ value }) => textWidth(formatValue(value, unit), style)) ?? 0;
-  const largest = max(measurements, ({ value, interval }) => interval?.[1] ?? value) ?? 0;
-  // A plain percentage has a scale up to 100. A stacked one is enlarged, in steps of 25 so that the scale seldom changes.
-  const percentLimit = Math.max(parts.length > 0 ? 0 : 100, 25 * Math.ceil(largest / 25));
-  const limit = unit === '%' ? percentLimit : largest;
-  const scale = (value: number): number => (value > 0 ? (value / limit) * (rect.width - valueWidth - 6) : 0);
-  const { y, height } = rect;
-  const middle = y + height / 2;
+  const fullLength = rect.width - valueWidth - VALUE_GAP;
+  const limit = scaleLimit(column);
+  const lengthOf = (value: number): number => (value > 0 ? (value / limit) * fullLength : 0);
+  const middle = rect.y + rect.height / 2;
   const fillBar = (x: number, width: number, fill: string): void =>
-    surface.path({ fill }, (path) => path.rect(x, y, width, height));
-  if (!bar.parts.some((value) => value > 0)) fillBar(rect.x, scale(bar.value), palette.series[BLUE]);
+    surface.path({ fill }, (path) => path.rect(x, rect.y, width, rect.height));
+
+  const isStacked = bar.parts.some((value) => value > 0);
+  if (!isStacked) fillBar(rect.x, lengthOf(bar.value), palette.series[BLUE]);
   const texts = formatParts(bar, unit);
   let x = rect.x;
-  bar.parts.forEach((value, part) => {
+  for (const [part, value] of bar.parts.entries()) {
     const fill = resolveColour(palette, hueColours[parts[part].colour]);
-    fillBar(x, Math.max(0, scale(value) - 1), fill);
-    const text = texts[part];
-    if (unit === '%' && value < bar.value && textWidth(text) + 4 < scale(value))
-      surface.text(text, x + scale(value) / 2, middle, {
+    const length = lengthOf(value);
+    // One pixel is left between the parts.
+    fillBar(x, Math.max(0, length - 1), fill);
+    const isLabelled = unit === '%' && value < bar.value && textWidth(texts[part]) + 4 < length;
+    if (isLabelled)
+      surface.text(texts[part], x + length / 2, middle, {
         fill: textColourOn(fill, palette),
         anchor: 'middle',
       });
-    x += scale(value);
-  });
-  if (bar.interval) {
-    const [low, high] = bar.interval.map((end) => rect.x + scale(end));
-    for (const line of [
-      { stroke: palette.paper, width: 4 },
-      { stroke: palette.ink, width: 2 },
-    ])
-      surface.path(line, (path) => {
-        segment(path, low, middle, high, middle);
-        for (const end of [low, high]) segment(path, end, middle - 5, end, middle + 5);
-      });
+    x += length;
   }
-  surface.text(
-    formatValue(bar.value, unit),
-    rect.x + scale(bar.interval?.[1] ?? bar.value) + 6,
-    middle,
-    style,
-  );
+
+  if (bar.interval) {
+    const [low, high] = bar.interval;
+    drawErrorBar(surface, palette, rect.x + lengthOf(low), rect.x + lengthOf(high), middle);
+  }
+  const end = rect.x + lengthOf(bar.interval?.[1] ?? bar.value);
+  surface.text(formatValue(bar.value, unit), end + VALUE_GAP, middle, style);
 }
 
 const describeSize = ({ data }: ComparedRun): string => (data ? formatCount(data.n, 'agent') : 'Starting…');
@@ -140,13 +159,40 @@ function drawName(surface: Surface, palette: Palette, run: ComparedRun, rect: Re
   const lines = [
     ...wrapText(run.label, rect.width, bold).map((text) => ({ text, style: bold })),
     ...wrapText(describeRun(run), rect.width, soft).map((text) => ({ text, style: soft })),
-  ].slice(0, Math.max(1, Math.floor(rect.height / 17)));
-  lines.forEach(({ text, style }, i) =>
-    surface.text(text, rect.x, rect.y + rect.height / 2 + 17 * (i - (lines.length - 1) / 2), style),
-  );
+  ].slice(0, Math.max(1, Math.floor(rect.height / NAME_LINE_HEIGHT)));
+  const middle = rect.y + rect.height / 2;
+  for (const [i, { text, style }] of lines.entries())
+    surface.text(text, rect.x, middle + NAME_LINE_HEIGHT * (i - (lines.length - 1) / 2), style);
 }
 
-/** Returns the area of each row. The `highlighted` one is shaded. */
+/** Writes a run's name and description on one line each, above its bars. */
+function drawCompactName(surface: Surface, palette: Palette, run: ComparedRun, { x, y, width }: Rect): void {
+  writeWithin(surface, width, run.label, x, y + 11, { fill: palette.ink, size: 13, bold: true });
+  writeWithin(surface, width, describeRun(run), x, y + 25, { ...KEY_FONT, fill: palette.soft });
+}
+
+interface RowLayout {
+  diagram: Rect;
+  bar: { y: number; height: number };
+}
+
+function layOutWideRow(y: number, height: number): RowLayout {
+  const barHeight = Math.min(28, 0.42 * height);
+  return {
+    diagram: { x: NAME_WIDTH, y: y + 3, width: DIAGRAM_WIDTH, height: height - 6 },
+    bar: { y: y + (height - barHeight) / 2, height: barHeight },
+  };
+}
+
+const layOutNarrowRow = (y: number, height: number): RowLayout => ({
+  diagram: { x: 0, y: y + 6, width: SMALL_DIAGRAM_WIDTH, height: Math.min(56, height - 6) },
+  bar: { y: y + 35, height: Math.min(28, Math.max(8, height - 40)) },
+});
+
+/**
+ * Draws the whole comparison, and returns the area of each row. The row with index `highlighted`, if any, is
+ * shaded.
+ */
 export function drawRows(
   target: Surface,
   palette: Palette,
@@ -171,26 +217,13 @@ export function drawRows(
       surface.path({ fill: palette.grid, opacity: 0.5 }, (path) => path.rect(0, y, size.width, height));
     surface.path({ stroke: palette.grid }, (path) => segment(path, 0, y, size.width, y));
     if (isWide) drawName(surface, palette, run, { x: 0, y, width: NAME_WIDTH - 6, height });
-    else {
-      const bold = { fill: palette.ink, size: 13, bold: true };
-      const soft = { ...KEY_FONT, fill: palette.soft };
-      writeWithin(surface, size.width - left, run.label, left, y + 11, bold);
-      writeWithin(surface, size.width - left, describeRun(run), left, y + 25, soft);
-    }
-    const diagram = isWide
-      ? { x: NAME_WIDTH, y: y + 3, width: DIAGRAM_WIDTH, height: height - 6 }
-      : { x: 0, y: y + 6, width: SMALL_DIAGRAM_WIDTH, height: Math.min(56, height - 6) };
+    else drawCompactName(surface, palette, run, { x: left, y, width: size.width - left, height });
+    const { diagram, bar } = isWide ? layOutWideRow(y, height) : layOutNarrowRow(y, height);
     if (run.data) drawDiagram(surface, palette, diagram, run.data, run.edges);
-    const barHeight = Math.min(28, isWide ? 0.42 * height : Math.max(8, height - 40));
-    const barTop = isWide ? y + (height - barHeight) / 2 : y + 35;
-    columns.forEach((column, i) =>
-      drawBar(surface, palette, column, column.measurements[row], {
-        x: left + i * columnStep,
-        y: barTop,
-        width: columnStep - gap,
-        height: barHeight,
-      }),
-    );
+    for (const [i, column] of columns.entries()) {
+      const rect = { ...bar, x: left + i * columnStep, width: columnStep - gap };
+      drawBar(surface, palette, column, column.measurements[row], rect);
+    }
     return { x: 0, y, width: size.width, height };
   });
 }

@@ -1,4 +1,5 @@
 import { createStore } from 'zustand/vanilla';
+import type { PlaygroundDocument } from '../../../../content/documents/document.ts';
 import type { Scenario } from '../../../../engine/contract/scenario.ts';
 import { errorText } from '../../../../engine/contract/values.ts';
 import {
@@ -23,6 +24,8 @@ import { captureSheet, findFreePoint, placeSheet, projectOnSheet, type Sheet } f
 
 /** Drawings kept for undo and redo: one for each undo step. */
 const MAX_DRAWINGS = 100;
+/** Matches the engine's warnings that an imported graph has weights or directions. */
+const WEIGHTED_OR_DIRECTED = /\bweights?\b.*ignored|is directed/;
 const WEIGHTS_DROPPED = 'The edited graph has no weights or directions; runs ignore them anyway.';
 
 export type Tool = 'draw' | 'move' | 'erase' | 'partition';
@@ -57,6 +60,12 @@ interface Drawing {
 const afterNextPaint = (): Promise<void> =>
   new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
 
+/** Only the ring layout bends links apart, so it stays for as long as it puts the agents in the same places. */
+function keepsRingLayout({ view, scenario }: PlaygroundDocument, edit: GraphEdit, sheet: Sheet): boolean {
+  const isOnRing = sheet.curved && (view.layout === 'ring' || scenario.topology.id !== 'given');
+  return isOnRing && ['link', 'unlink', 'rename'].includes(edit.kind);
+}
+
 /** Applies edits to the Playground's graph in order, each as one undo step, and keeps the agents in place meanwhile. */
 export class NetworkEditor {
   readonly store = createStore<EditorState>(() => ({
@@ -74,6 +83,7 @@ export class NetworkEditor {
   private preview: Drawing | null = null;
   /** Increases when an edit fails, which cancels those that build on it. */
   private generation = 0;
+  /** True while the editor itself restarts the run, as opposed to an undo or another control. */
   private isOpening = false;
   /** The scenario to which the next queued edit applies. */
   private base: Scenario | null = null;
@@ -261,14 +271,9 @@ export class NetworkEditor {
       return this.cancelEdits();
     }
     const { document, notices } = editDocument(catalog, current, change);
-    if (session?.warnings.some((warning) => /\bweights?\b.*ignored|is directed/.test(warning)))
+    if (session?.warnings.some((warning) => WEIGHTED_OR_DIRECTED.test(warning)))
       notices.push(WEIGHTS_DROPPED);
-    // Only the ring layout bends links apart, so it stays for as long as it puts the agents in the same places.
-    const keepsRing =
-      drawing.sheet.curved &&
-      (current.view.layout === 'ring' || current.scenario.topology.id !== 'given') &&
-      ['link', 'unlink', 'rename'].includes(change.edit.kind);
-    if (keepsRing) document.view.layout = 'ring';
+    if (keepsRingLayout(current, change.edit, drawing.sheet)) document.view.layout = 'ring';
     // A new network starts in the middle of the view, whose size may change with the heading.
     if (change.edit.kind !== 'clear') drawings.set(document.scenario.topology.graph, drawing);
     if (drawings.size > MAX_DRAWINGS) drawings.delete(drawings.keys().next().value);

@@ -1,7 +1,8 @@
+/** Turns clicks and drags on the network's canvas into edits, according to the chosen tool. */
 import { polygonContains, range } from 'd3';
 import type { Point } from '../../../views/drawing/draw/surface.ts';
 import { agentAt } from '../../../views/network/draw/pick.ts';
-import type { NetworkEditor } from './editor.ts';
+import type { NetworkEditor, Tool } from './editor.ts';
 import { linkAt } from './sheet.ts';
 
 /** In the view's units: how far a click may move, and how far from its target it may be. */
@@ -33,21 +34,23 @@ export function toggleMark({ store }: NetworkEditor, agent: number): void {
   });
 }
 
+function clickAgent(editor: NetworkEditor, tool: Tool, agent: number): void {
+  if (tool === 'partition') return toggleMark(editor, agent);
+  if (tool === 'erase') return editor.edit({ kind: 'remove', agent });
+  editor.host.select({ kind: 'agent', agent });
+  if (tool === 'draw') editor.host.startRenaming();
+}
+
 function finishClick(editor: NetworkEditor, { agent, points: [point], reach }: Gesture): void {
   const { tool } = editor.store.getState();
-  if (agent >= 0) {
-    if (tool === 'partition') toggleMark(editor, agent);
-    else if (tool === 'erase') editor.edit({ kind: 'remove', agent });
-    else {
-      editor.host.select({ kind: 'agent', agent });
-      if (tool === 'draw') editor.host.startRenaming();
-    }
-  } else if (tool === 'draw') editor.edit({ kind: 'add', at: editor.toPosition(point) });
-  else if (tool !== 'partition') {
-    const link = linkAt(editor.drawing.graph.links, editor.projection, point, reach + 1);
-    if (link && tool === 'erase') editor.edit({ kind: 'unlink', from: link[0], to: link[1] });
-    else editor.host.select(link ? { kind: 'edge', from: link[0], to: link[1] } : null);
-  }
+  if (agent >= 0) return clickAgent(editor, tool, agent);
+  if (tool === 'partition') return;
+  if (tool === 'draw') return editor.edit({ kind: 'add', at: editor.toPosition(point) });
+  const link = linkAt(editor.drawing.graph.links, editor.projection, point, reach + 1);
+  if (!link) return editor.host.select(null);
+  const [from, to] = link;
+  if (tool === 'erase') editor.edit({ kind: 'unlink', from, to });
+  else editor.host.select({ kind: 'edge', from, to });
 }
 
 function showDrag(editor: NetworkEditor, { agent, points }: Gesture, point: Point): void {

@@ -6,7 +6,8 @@ import type {
 } from '../../../../content/documents/document.ts';
 import { edgeCount } from '../../../../engine/contract/graph.ts';
 import type { Scenario } from '../../../../engine/contract/scenario.ts';
-import { runDifferences, runLabels, scenarioDifferences } from '../../store/differences.ts';
+import { runDifferences, scenarioDifferences } from '../../store/differences.ts';
+import { runLabels } from '../../store/runLabels.ts';
 import { type Catalog, modulesOf } from '../../store/parameters.ts';
 import { subjectOf } from '../../store/presentation.ts';
 import { reviseDocument } from '../../store/revise.ts';

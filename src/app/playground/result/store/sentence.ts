@@ -1,3 +1,7 @@
+/**
+ * Writes the Playground's result sentence. A statement is a template that reads the runs' figures through one `Reading`
+ * per run. This file chooses the statement, and withholds its sentence if a figure that it read is missing or stale.
+ */
 import type { PlaygroundDocument, RunSpec } from '../../../../content/documents/document.ts';
 import {
   areFarApart,
@@ -17,12 +21,13 @@ import type { MetricInfo } from '../../../../engine/contract/frame.ts';
 import { formatCount, formatNumber, formatReading, formatTime } from '../../../common/format.ts';
 import { defaultWindow } from '../../../session/trailingWindow.ts';
 import { changeTimes, countedNoun } from '../../store/curves.ts';
-import { runLabels, settingsOf } from '../../store/differences.ts';
+import { runLabels, settingsOf } from '../../store/runLabels.ts';
 import type { Catalog } from '../../store/parameters.ts';
 import { chartsOf, exampleOf, findExampleRuns } from '../../store/presentation.ts';
 import type { Figure } from './figure.ts';
 import type { Snapshot } from './snapshot.ts';
 
+/** A metric that is 100 (%) once a safety property has been violated. */
 const SAFETY_VIOLATED = 'world.broken';
 
 /** Keeps a number and its unit on one line. */
@@ -85,23 +90,33 @@ function describeStop(snapshot: Snapshot, labels: readonly string[]): string | u
   return undefined;
 }
 
-/** Lets a statement read the runs. `onRead` gets each figure, and whether the sentence depends on its value. */
+/** The figures that a statement has looked at, and those among them whose values its sentence depends on. */
+interface UsedFigures {
+  seen: Figure[];
+  quoted: Figure[];
+}
+
+/** One `Reading` per run. They add every figure that is read through them to `used`. */
 function createReadings(
   catalog: Catalog,
   snapshot: Snapshot,
   counter: MetricInfo | undefined,
-  onRead: (figure: Figure, isQuoted: boolean) => void,
+  used: UsedFigures,
 ): Reading[] {
   const { document, time, horizon } = snapshot;
   const labels = runLabels(catalog, document);
   const noun = counter && countedNoun(counter);
   return [document, ...document.pinned].map((spec, run): Reading => {
-    const read = (chart: string, isQuoted = false): Figure => {
+    function read(chart: string): Figure {
       const figure = snapshot.read(run, chart);
-      onRead(figure, isQuoted);
+      used.seen.push(figure);
       return figure;
-    };
-    const value = (chart: string): number => read(chart, true).value;
+    }
+    function value(chart: string): number {
+      const figure = read(chart);
+      used.quoted.push(figure);
+      return figure.value;
+    }
     const moment = noun ? formatCount(Math.floor(value(counter.id)), noun) : formatTime(time, horizon, 2);
     return {
       label: labels[run],
@@ -116,8 +131,9 @@ function createReadings(
       bySeed: (chart) => read(chart).bySeed ?? [],
       shortage(chart) {
         const figure = read(chart);
-        if (!Number.isNaN(figure.value) || Number.isNaN(figure.count) || time < defaultWindow(horizon))
-          return undefined;
+        const lacksSamples = Number.isNaN(figure.value) && !Number.isNaN(figure.count);
+        // Before the first window is full, too few samples are to be expected.
+        if (!lacksSamples || time < defaultWindow(horizon)) return undefined;
         return figure.count === 0 ? 'none' : 'few';
       },
       text: (chart) => keepTogether(formatReading(value(chart), snapshot.describe(run, chart)?.unit)),
@@ -163,17 +179,15 @@ export function stateResult(
     leading && createGenericStatement(leading, counter),
   ];
   for (const statement of statements) {
-    const seen: Figure[] = [];
-    const quoted: Figure[] = [];
-    const readings = createReadings(catalog, snapshot, counter, (figure, isQuoted) => {
-      seen.push(figure);
-      if (isQuoted) quoted.push(figure);
-    });
+    const used: UsedFigures = { seen: [], quoted: [] };
+    const readings = createReadings(catalog, snapshot, counter, used);
     const sentence = statement?.(...readings);
-    if (seen.some(({ isStale }) => isStale)) return null;
-    if (!sentence || !quoted.every(({ value }) => Number.isFinite(value))) continue;
-    // A metric without a trailing window still reflects the old setting, although the run is now named after the new one.
-    return quoted.some(({ span, spansChange }) => spansChange || (!span && isRenamed(catalog, snapshot)))
+    if (used.seen.some(({ isStale }) => isStale)) return null;
+    if (!sentence || !used.quoted.every(({ value }) => Number.isFinite(value))) continue;
+    // A metric without a trailing window still reflects the old setting, although the run is named after the new one.
+    const predatesChange = ({ span, spansChange }: Figure): boolean =>
+      spansChange || (!span && isRenamed(catalog, snapshot));
+    return used.quoted.some(predatesChange)
       ? `${sentence} This includes the time before your change.`
       : sentence;
   }

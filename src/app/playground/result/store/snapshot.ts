@@ -46,18 +46,24 @@ export interface Snapshot {
 
 /** The latest time up to the playhead for which every run has a value, so that none is read ahead of another. */
 function findCommonTime({ runs, time, horizon }: SnapshotInput): number {
-  const latest = runs
+  function isKnownAtPlayhead({ current, seconds, finished }: RunInput['seeds'][number]): boolean {
+    const isLive = current !== undefined && seconds >= time - MAX_LIVE_LAG * horizon;
+    const hasEnded = finished && seconds <= time;
+    return isLive || hasEnded;
+  }
+  // The other seeds are known only at their samples.
+  const latestSamples = runs
     .flatMap(({ seeds }) => seeds)
-    .filter(({ current, seconds }) => !current || seconds < time - MAX_LIVE_LAG * horizon)
-    .filter(({ finished, seconds }) => !finished || seconds > time)
+    .filter((seed) => !isKnownAtPlayhead(seed))
     .map(({ series: { times } }) => times[bisectRight(times, time) - 1] ?? 0);
-  return Math.min(time, ...latest);
+  return Math.min(time, ...latestSamples);
 }
 
 /** `shown` keeps the last figures that were up to date, which stand in for stale ones. Pass it to each snapshot. */
 export function takeSnapshot(input: SnapshotInput, shown = new Map<string, Figure>()): Snapshot {
   const { document, horizon } = input;
   const time = findCommonTime(input);
+  // A live run's values at the playhead do not apply to an earlier common time.
   const seedsOf = (run: number): readonly SeedSource[] =>
     (input.runs.at(run)?.seeds ?? []).map((seed) =>
       time === input.time ? seed : { ...seed, current: undefined },
@@ -85,12 +91,12 @@ export function takeSnapshot(input: SnapshotInput, shown = new Map<string, Figur
     const figure = measureFigure(seedsOf(run), chartOfRun(document, run, chart), options);
     const key = `${run} ${chart}`;
     const last = shown.get(key) ?? missingFigure;
+    const hasValue = !Number.isNaN(figure.value);
     // After a change, a window holds only old samples at first, and then too few new ones.
-    const isRefilling = Number.isNaN(figure.value)
-      ? sinceChange < defaultWindow(horizon) && !Number.isNaN(last.value)
-      : figure.span !== undefined && sinceChange <= 0;
-    if (runs.at(run)?.isRecomputing || isRefilling)
-      return { ...(Number.isNaN(figure.value) ? last : figure), isStale: true };
+    const hasOnlyOldSamples = hasValue && figure.span !== undefined && sinceChange <= 0;
+    const awaitsNewSamples = !hasValue && !Number.isNaN(last.value) && sinceChange < defaultWindow(horizon);
+    if (runs.at(run)?.isRecomputing || hasOnlyOldSamples || awaitsNewSamples)
+      return { ...(hasValue ? figure : last), isStale: true };
     shown.set(key, figure);
     noteCount(run, chartOfRun(document, run, chart), figure);
     return figure;

@@ -26,16 +26,21 @@ function readSession({ data }: LiveSession, time: number): RunInput['seeds'][num
   return { metrics, series, current, seconds: data.end, finished: data.finished };
 }
 
-/** Takes a Playground's snapshots while anything listens. */
+/**
+ * An external store for React that holds a Playground's latest snapshot: the figures of all compared runs at one
+ * instant. It takes new ones only while anything listens.
+ */
 export class SnapshotFeed {
   private readonly controller: PlaygroundController;
   private readonly listeners = new Listeners();
   private listenerCount = 0;
   private subscriptions: (() => void)[] = [];
   private snapshot: Snapshot | undefined;
+  /** When the snapshot was taken: `at` in wall-clock milliseconds, and `time` in simulated seconds. */
   private latest = { at: -Infinity, time: 0 };
+  /** The figures last shown, which stand in for those that are being recomputed. */
   private shown = new Map<string, Figure>();
-  /** Behind each run's picture, when the snapshot was taken. */
+  /** By run: the session behind its picture when the snapshot was taken, if it had one. */
   private sessions: (LiveSession | undefined)[] = [];
 
   constructor(controller: PlaygroundController) {
@@ -114,10 +119,10 @@ export class SnapshotFeed {
       const error = live?.error ?? results.at(run)?.error;
       if (seedCount > 1 && computed[run].length > 0)
         return { seeds: computed[run].slice(0, seedCount), error };
-      const own = live ? [readSession(live, time)].filter(hasReached) : [];
-      return own.length > 0
-        ? { seeds: own, scenes: live?.data.scenesAt(time), error }
-        : { seeds: computed[run].slice(0, 1), error };
+      const liveSeed = live && readSession(live, time);
+      if (liveSeed && hasReached(liveSeed))
+        return { seeds: [liveSeed], scenes: live.data.scenesAt(time), error };
+      return { seeds: computed[run].slice(0, 1), error };
     });
   }
 

@@ -113,54 +113,80 @@ export const failingSeries = ({ label, points }: FailingPoints, isPerAgent: bool
 export const formulaPoints = ({ x, y }: FormulaLine, from: number, to: number): [number, number][] =>
   x.map((at, i): [number, number] => [at, y[i]]).filter(([at]) => at >= from && at <= to);
 
-/** The formula or law: solid over the simulated values, and dashed up to a prediction, with its interval. */
-export function lawSeries(curve: ColouredCurve, { show, kind }: CurveStyle): ChartSeries[] {
-  const { label, colour, points, formula, prediction, forecast } = curve;
+/** A point of a line: an axis value and the measure there. */
+type Pair = [n: number, value: number];
+
+/** Converts a measure at an axis value to what the chart shows, such as a speed-up. */
+type Convert = ReturnType<typeof present>;
+
+/** A line that belongs to a curve and has no label of its own. */
+const modelLine = (
+  { label, colour }: ColouredCurve,
+  name: string,
+  pairs: readonly Pair[],
+  convert: Convert,
+): ChartSeries => ({
+  label: `${label}, ${name}`,
+  colour,
+  x: pairs.map(([n]) => n),
+  y: pairs.map(([n, value]) => convert(n, value)),
+  dashed: false,
+  decoration: true,
+});
+
+/** The curve's formula or law between two axis values. Undefined if it has neither. */
+function modelPoints(curve: ColouredCurve, from: number, to: number): Pair[] | undefined {
+  if (curve.formula) return formulaPoints(curve.formula, from, to);
   const law = clearLaw(curve);
-  const convert = present(show, kind, points[0]);
-  const modelled = (from: number, to: number): [number, number][] | undefined =>
-    formula
-      ? formulaPoints(formula, from, to)
-      : law && geometricSteps(from, to).map((n) => [n, law.predict(n)]);
-  const line = (name: string, pairs: readonly [number, number][]): ChartSeries => ({
-    label: `${label}, ${name}`,
-    colour,
-    x: pairs.map(([n]) => n),
-    y: pairs.map(([n, value]) => convert(n, value)),
-    dashed: false,
-    decoration: true,
-  });
-  const last = points[points.length - 1];
-  if (forecast?.length) {
-    const all = [{ n: last.n, value: last.mean, low: last.mean, high: last.mean }, ...forecast];
-    const [low, high] = (['low', 'high'] as const).map((end) => all.map((one) => convert(one.n, one[end])));
-    return [
-      {
-        ...line(
-          'forecast',
-          all.map(({ n, value }) => [n, value]),
-        ),
-        dashed: true,
-        low,
-        high,
-      },
-    ];
-  }
-  const fitted = modelled(points[0].n, last.n);
-  const lines = fitted ? [line(formula ? 'formula' : 'fitted', fitted)] : [];
-  if (!prediction) return lines;
-  const ahead = modelled(last.n, prediction.n) ?? [
+  return law && geometricSteps(from, to).map((n) => [n, law.predict(n)]);
+}
+
+/** A dashed line with a band, from the last point through the data's own forecast. */
+function forecastSeries(
+  curve: ColouredCurve,
+  forecast: readonly Prediction[],
+  convert: Convert,
+): ChartSeries {
+  const { n, mean } = curve.points[curve.points.length - 1];
+  const steps = [{ n, value: mean, low: mean, high: mean }, ...forecast];
+  const pairs = steps.map((step): Pair => [step.n, step.value]);
+  return {
+    ...modelLine(curve, 'forecast', pairs, convert),
+    dashed: true,
+    low: steps.map((step) => convert(step.n, step.low)),
+    high: steps.map((step) => convert(step.n, step.high)),
+  };
+}
+
+/** A dashed line from the last point to a prediction, in a band that widens to the prediction's interval. */
+function predictionSeries(curve: ColouredCurve, prediction: Prediction, convert: Convert): ChartSeries {
+  const last = curve.points[curve.points.length - 1];
+  const pairs = modelPoints(curve, last.n, prediction.n) ?? [
     [last.n, last.mean],
     [prediction.n, prediction.value],
   ];
-  const start = convert(...ahead[0]);
+  const start = convert(...pairs[0]);
+  // The conversion may reverse the order of the two ends.
   const ends = [prediction.low, prediction.high].map((end) => convert(prediction.n, end));
-  const interval = {
+  return {
+    ...modelLine(curve, 'predicted', pairs, convert),
+    dashed: true,
     intervalX: [last.n, prediction.n],
     low: [start, Math.min(...ends)],
     high: [start, Math.max(...ends)],
   };
-  return [...lines, { ...line('predicted', ahead), dashed: true, ...interval }];
+}
+
+/** The formula or law: solid over the simulated values, and dashed up to a prediction, with its interval. */
+export function lawSeries(curve: ColouredCurve, { show, kind }: CurveStyle): ChartSeries[] {
+  const { points, formula, prediction, forecast } = curve;
+  const convert = present(show, kind, points[0]);
+  if (forecast?.length) return [forecastSeries(curve, forecast, convert)];
+  const series: ChartSeries[] = [];
+  const fitted = modelPoints(curve, points[0].n, points[points.length - 1].n);
+  if (fitted) series.push(modelLine(curve, formula ? 'formula' : 'fitted', fitted, convert));
+  if (prediction) series.push(predictionSeries(curve, prediction, convert));
+  return series;
 }
 
 /** A dashed line, for comparison. */
@@ -183,6 +209,17 @@ export const idealSpeedUp = (from: number, to: number, max: number): ChartSeries
     geometricSteps(from, Math.min(to, from * max)).map((n) => [n, n / from]),
   );
 
+/** The colours that neither curves nor parts have. If there are none, those of parts and then of curves are reused. */
+function freeColours(
+  ofCurves: readonly Colour[],
+  ofParts: readonly (Colour | undefined)[],
+): readonly Colour[] {
+  const notOfCurves = PART_COLOURS.filter((colour) => !ofCurves.includes(colour));
+  const unused = notOfCurves.filter((colour) => !ofParts.includes(colour));
+  if (unused.length > 0) return unused;
+  return notOfCurves.length > 0 ? notOfCurves : PART_COLOURS;
+}
+
 /** Stacked bars, with the first part at the bottom, in their known `looks` or else in colours that are not `taken`. */
 export function partSeries(
   { sizes, parts }: Pick<Parts, 'sizes' | 'parts'>,
@@ -190,21 +227,24 @@ export function partSeries(
   looks?: PartLooks,
 ): ChartSeries[] {
   // A part keeps its look from the run, unless a curve has that colour.
-  const kept = parts
-    .map(({ label }) => looks?.get(label))
-    .map((look) => (taken.some((colour) => colour === look?.colour) ? undefined : look));
-  const known = kept.map((look) => look?.colour);
-  const untaken = PART_COLOURS.filter((colour) => !taken.includes(colour));
-  const unused = untaken.filter((colour) => !known.includes(colour));
-  const free = [unused, untaken].find(({ length }) => length > 0) ?? PART_COLOURS;
-  let base = sizes.map(() => 0);
+  const keptLooks = parts.map(({ label }) => {
+    const look = looks?.get(label);
+    return taken.some((colour) => colour === look?.colour) ? undefined : look;
+  });
+  const free = freeColours(
+    taken,
+    keptLooks.map((look) => look?.colour),
+  );
   // A part keeps its colour from design to design, unless there are more parts than colours.
   const hasFixedColours = parts.every(({ index }) => index < free.length);
-  return parts.map(({ label, index, amounts }, position) => {
-    const i = hasFixedColours ? index : position;
-    const bottom = base;
-    base = bottom.map((start, size) => start + amounts[size]);
-    const colour = INACTIVE_PART.test(label) ? 'muted' : free[i % free.length];
-    return { label, colour, ...kept[position], mark: 'bar', x: sizes, y: base, base: bottom };
-  });
+  const series: ChartSeries[] = [];
+  let base = sizes.map(() => 0);
+  for (const [position, { label, index, amounts }] of parts.entries()) {
+    const colourIndex = hasFixedColours ? index : position;
+    const colour = INACTIVE_PART.test(label) ? 'muted' : free[colourIndex % free.length];
+    const top = base.map((start, size) => start + amounts[size]);
+    series.push({ label, colour, ...keptLooks[position], mark: 'bar', x: sizes, y: top, base });
+    base = top;
+  }
+  return series;
 }

@@ -62,7 +62,9 @@ export function presentationFor(
   const mayBePower =
     kind === 'cost' || (kind === 'time' && show === 'value' && (laws?.includes('linear') ?? true));
   const usual = combineScales(mayBePower || !isLinear, mayBePower);
-  return { show, axes: settings.axes ?? (show === 'value' ? declared : undefined) ?? usual };
+  // A measure's declared axes are for its plain values.
+  const preferred = show === 'value' && declared ? declared : usual;
+  return { show, axes: settings.axes ?? preferred };
 }
 
 /** The workload's own range of sizes, extended to the current size. */
@@ -133,15 +135,36 @@ export function furtherValues(
   slider?: readonly [number, number],
 ): number[] {
   const [first, last] = [axis.values[0], axis.values[axis.values.length - 1]];
-  const [least, most] = slider ?? [first, last];
-  const lowest = Math.max(param.min, Math.min(least, Number(value)));
-  const needed = Math.max(Number(value), Math.min(most, MAX_EXTENSION * last));
-  const end = Math.min(param.max, needed <= most ? most : Infinity);
-  const values = lowest === 0 && (range.log || param.zeroLabel) ? [] : [lowest];
-  for (let at = last; at > 0 && at < Math.min(needed, end); at *= 2) values.push(Math.min(end, 2 * at));
-  return ascending(axis.path === 'agents' ? values.map((n) => nearestSize(plan, param, n)) : values).filter(
-    (at) => at < first || at > last,
-  );
+  const [sliderMin, sliderMax] = slider ?? [first, last];
+  const current = Number(value);
+  const lowest = Math.max(param.min, Math.min(sliderMin, current));
+  const cannotShowZero = range.log || param.zeroLabel;
+  const values = lowest === 0 && cannotShowZero ? [] : [lowest];
+
+  // Doubles the last value until it reaches `needed`. The final step stops at the slider's end, unless the value
+  // is beyond it.
+  const needed = Math.max(current, Math.min(sliderMax, MAX_EXTENSION * last));
+  const limit = needed <= sliderMax ? Math.min(param.max, sliderMax) : param.max;
+  for (let at = last; at > 0 && at < Math.min(needed, limit); at *= 2) values.push(Math.min(limit, 2 * at));
+
+  const allowed = axis.path === 'agents' ? values.map((n) => nearestSize(plan, param, n)) : values;
+  return ascending(allowed).filter((at) => at < first || at > last);
+}
+
+/** The value beyond a parameter's axis for which a prediction is made, if the parameter allows it. */
+function valueToPredict(
+  axis: Axis,
+  range: SweepRange,
+  param: NumberParam,
+  isShareAxis: boolean,
+): number | undefined {
+  const factor = EXTRAPOLATION[range.log ? 'log' : 'linear'];
+  const next = Number((factor * Math.max(...axis.values)).toPrecision(3));
+  // On an axis of shares, a value of 1 or more would mean a count.
+  const keepsMeaning = !isShareAxis || next < 1;
+  const canPredict = next > range.to && next <= param.max && keepsMeaning;
+  if (!canPredict) return undefined;
+  return param.integer ? Math.round(next) : next;
 }
 
 /** Chooses the parameter to sweep, its values, and the value beyond them for which a prediction is made. */
@@ -161,21 +184,10 @@ export function sweptAxis(
   const axis = axisOf(range, param);
   const gridOf = (to: number): number[] => rangeValues({ ...range, to, steps: GRID_STEPS }, param);
   if (range.path !== 'agents') {
-    const next = Number(
-      (EXTRAPOLATION[range.log ? 'log' : 'linear'] * Math.max(...axis.values)).toPrecision(3),
-    );
-    // On an axis of shares, a value of 1 or more would mean a count.
-    const keepsMeaning = param === found.param || next < 1;
-    const canPredict = next > range.to && next <= param.max && keepsMeaning;
-    const rounded = param.integer ? Math.round(next) : next;
-    const beyond = canPredict ? rounded : undefined;
-    return {
-      parameter,
-      range,
-      axis,
-      beyond,
-      grid: ascending([...axis.values, ...gridOf(beyond ?? range.to)]),
-    };
+    const isShareAxis = param !== found.param;
+    const beyond = valueToPredict(axis, range, param, isShareAxis);
+    const grid = ascending([...axis.values, ...gridOf(beyond ?? range.to)]);
+    return { parameter, range, axis, beyond, grid };
   }
 
   const toAllowedSize = (n: number): number => nearestSize(plan, param, n);

@@ -1,4 +1,7 @@
-/** What the Scaling view says about the results of its studies. */
+/**
+ * Turns the results of the Scaling tab's studies into curves, and describes them in sentences. There is one curve for
+ * each variant, which is the current run or a pinned one, and is called a design on screen.
+ */
 import { type Bounds, clamp } from '../../../../analysis/statistics/scaling/sizes.ts';
 import {
   createCurve,
@@ -23,6 +26,7 @@ import { behaveAlike } from '../../../../analysis/studies/scaling/standings.ts';
 import { inSentence } from '../../../../analysis/studies/sweep/format.ts';
 import { type Sample, withSample } from '../../../../analysis/studies/sweep/sweep.ts';
 import { finderOf } from '../../../../engine/contract/description.ts';
+import type { NumberParam } from '../../../../engine/contract/params.ts';
 import { profileOf } from '../../../../engine/contract/profile.ts';
 import { formatNumber, formatQuantity } from '../../../common/format.ts';
 import { type Colour, runColour } from '../../../views/drawing/draw/palette.ts';
@@ -57,18 +61,25 @@ export function subjectOf(setup: ScalingSetup): Subject {
     format: (value: number) => formatQuantity(value, measure.unit),
   };
   if (path === 'agents') return { ...common, formatSize: (n) => `${formatNumber(n)} ${nameSize(setup, n)}` };
+  return { ...common, ...parameterWording(param) };
+}
+
+function parameterWording(param: NumberParam): Pick<Subject, 'formatSize' | 'parameter'> {
   const name = inSentence(param.label);
   const format = (at: number): string =>
     param.percent ? formatQuantity(Number((100 * at).toPrecision(6)), '%') : formatQuantity(at, param.unit);
-  // "30% packet loss" and "3 Byzantine agents", but "fanout 3".
+  // The name ends in one "s", like "agents" and unlike "loss".
   const isPlural = /^[\w ]+[^s]s$/.test(name);
-  const isAmount = param.percent || (param.integer && !param.unit && isPlural);
+  const isCount = param.integer && !param.unit && isPlural;
+  // The last word is one character, as in "learning rate α".
   const endsInSymbol = / \S$/.test(name);
-  const formatSize = (at: number): string =>
-    isAmount
-      ? `${format(at)} ${at === 1 && !param.percent ? name.slice(0, -1) : name}`
-      : `${name}${endsInSymbol ? ' =' : ''} ${format(at)}`;
-  return { ...common, formatSize, parameter: { name, format } };
+  /** "30% packet loss", "3 Byzantine agents", "learning rate α = 0.1" or "fanout 3". */
+  function formatSize(at: number): string {
+    if (param.percent) return `${format(at)} ${name}`;
+    if (isCount) return `${format(at)} ${at === 1 ? name.slice(0, -1) : name}`;
+    return endsInSymbol ? `${name} = ${format(at)}` : `${name} ${format(at)}`;
+  }
+  return { formatSize, parameter: { name, format } };
 }
 
 /** A study's samples in the measure's unit. `agents` is their number unless that is the axis. */
@@ -114,13 +125,14 @@ function withWiderLimit(curve: SimulatedCurve, bounds: Bounds = {}): SimulatedCu
   const [best, ...others] = fit?.fits ?? [];
   if (!fit || best.plateau === undefined || !best.plateauInterval) return curve;
   const { mean, high } = points[points.length - 1];
-  const reach = high - mean || 0;
+  // `high` is NaN with a single seed.
+  const margin = high - mean || 0;
+  const fitted = best.plateauInterval;
+  // Unless the measure has a lower bound of its own, widening does not make the interval negative.
+  const low = clamp(best.plateau - margin, { min: Math.min(0, fitted.low), ...bounds });
   const plateauInterval = {
-    low: Math.min(
-      best.plateauInterval.low,
-      clamp(best.plateau - reach, { min: Math.min(0, best.plateauInterval.low), ...bounds }),
-    ),
-    high: Math.max(best.plateauInterval.high, clamp(best.plateau + reach, bounds)),
+    low: Math.min(fitted.low, low),
+    high: Math.max(fitted.high, clamp(best.plateau + margin, bounds)),
   };
   return { ...curve, fit: { ...fit, fits: [{ ...best, plateauInterval }, ...others] } };
 }
@@ -129,7 +141,7 @@ function withWiderLimit(curve: SimulatedCurve, bounds: Bounds = {}): SimulatedCu
 export function withLaw(
   { axis, beyond }: ScalingSetup,
   curve: SimulatedCurve,
-  predicts = true,
+  { predicts } = { predicts: true },
 ): SimulatedCurve {
   const { measure, along, isSwept } = curve.variant;
   if (!curve.isFinal || !isSwept) return curve;
@@ -138,7 +150,8 @@ export function withLaw(
     ? { ...curve, formula }
     : withWiderLimit(withWeighedFit(curve, fitOptionsOf(measure, axis.path)), boundsOf(measure));
   // What stopped runs from finishing would also apply to a larger size.
-  if (!predicts || beyond === undefined || curve.points.at(-1)?.n !== axis.values.at(-1)) return modelled;
+  const reachesLargestSize = curve.points.at(-1)?.n === axis.values.at(-1);
+  if (!predicts || beyond === undefined || !reachesLargestSize) return modelled;
   const bounds = boundsOf(measure) ?? {};
   if (formula) return { ...modelled, prediction: predictByFormula(formula, curve.points, beyond, bounds) };
   const byLaw = clearLaw(modelled) && modelled.fit?.forecast(beyond);
@@ -205,27 +218,24 @@ export function describeMethod(setup: ScalingSetup, curves: readonly SimulatedCu
   const { measure, settings, seeds, seconds, target, variants, omitted } = setup;
   const fixed = variants.find(({ along }) => along.fixed)?.along.fixed;
   const isMetric = variants[0].plan.metrics.some(({ id }) => id === measure.id);
-  return [
-    (settings.measure ?? measure.id) !== measure.id &&
+  const samples = curves.flatMap((curve) => curve.samples);
+  const sentences: (string | undefined)[] = [];
+  if (settings.measure !== undefined && settings.measure !== measure.id)
+    sentences.push(
       `The measure “${settings.measure}” does not apply to this scenario, so its usual one is shown.`,
-    `Simulated: means of ${seeds} seeds with 95% confidence intervals.`,
-    !(isMetric && measure.until === undefined) && measure.help,
-    measure.until === undefined && `Read after ${formatQuantity(seconds, 's')}.`,
-    typeof measure.until === 'object' &&
-      `Target: ${measure.until.label} of ${formatNumber(target ?? Number.NaN)}.`,
-    fixed && `Kept fixed: ${fixed.label}.`,
-    describeViolations(
-      curves.flatMap(({ samples }) => samples),
-      (samples) => listValues(setup, samples),
-    ),
-    curves.some(({ samples }) => !samples.every(isFinished)) &&
-      'A point is left out if any seed has no result.',
-    curves.some(({ failing }) => failing.length > 0) &&
-      'Points with many failures are drawn in grey, and nothing is concluded from them.',
-    omitted > 0 && 'Pinned runs without this measure are left out.',
-    variants.some(({ commands }) => commands.some((command) => command.do !== 'set')) &&
-      'Parameter changes apply from the start; manual actions are left out.',
-  ]
-    .filter(Boolean)
-    .join(' ');
+    );
+  sentences.push(`Simulated: means of ${seeds} seeds with 95% confidence intervals.`);
+  if (!isMetric || measure.until !== undefined) sentences.push(measure.help);
+  if (measure.until === undefined) sentences.push(`Read after ${formatQuantity(seconds, 's')}.`);
+  if (typeof measure.until === 'object')
+    sentences.push(`Target: ${measure.until.label} of ${formatNumber(target ?? Number.NaN)}.`);
+  if (fixed) sentences.push(`Kept fixed: ${fixed.label}.`);
+  sentences.push(describeViolations(samples, (violating) => listValues(setup, violating)));
+  if (!samples.every(isFinished)) sentences.push('A point is left out if any seed has no result.');
+  if (curves.some(({ failing }) => failing.length > 0))
+    sentences.push('Points with many failures are drawn in grey, and nothing is concluded from them.');
+  if (omitted > 0) sentences.push('Pinned runs without this measure are left out.');
+  if (variants.some(({ commands }) => commands.some((command) => command.do !== 'set')))
+    sentences.push('Parameter changes apply from the start; manual actions are left out.');
+  return sentences.filter(Boolean).join(' ');
 }

@@ -1,4 +1,7 @@
-/** The studies behind the Scaling view of a document. */
+/**
+ * Decides what the Scaling tab measures for a document, and builds the studies that do so. Each compared run is a
+ * variant, and gets one study along the swept axis.
+ */
 import type { PlaygroundDocument, ScalingSettings } from '../../../../content/documents/document.ts';
 import { cacheKey } from '../../../../content/documents/longTexts.ts';
 import type { NumberParam } from '../../../../engine/contract/params.ts';
@@ -14,7 +17,7 @@ import {
 import type { ByPath, Study } from '../../../../analysis/studies/study.ts';
 import type { SweepMetric } from '../../../../analysis/studies/sweep/sweep.ts';
 import type { ScenarioService } from '../../../../worker/studies/scenarioService.ts';
-import { runLabels } from '../../store/differences.ts';
+import { runLabels } from '../../store/runLabels.ts';
 import { hasSettledMeans } from '../../store/frame.ts';
 import { chartsOf, exampleOf, hasStage } from '../../store/presentation.ts';
 import type { Catalog } from '../../store/parameters.ts';
@@ -87,7 +90,7 @@ function distinct(variants: readonly PlannedVariant[]): PlannedVariant[] {
 /** The level at which a run is done, if the measure has one: chosen, declared, or found by a trial run. */
 async function targetOf(
   service: ScalingService,
-  run: Variant & { plan: ScalingPlan },
+  run: PlannedRun,
   { until }: ScalingMeasure,
   settings: ScalingSettings,
   seconds: number,
@@ -96,11 +99,46 @@ async function targetOf(
   const smallest = { ...run.scenario, agents: run.plan.sizes[0] };
   const target =
     settings.target ?? until.value ?? (await service.findTarget(smallest, finalValues(run), until, seconds));
-  return target === null
-    ? {
-        problem: `${until.label} did not improve in a trial run of ${seconds} s, so there is no target to reach. Choose another measure, or set a target under View.`,
-      }
-    : { target };
+  if (target !== null) return { target };
+  return {
+    problem: `${until.label} did not improve in a trial run of ${seconds} s, so there is no target to reach. Choose another measure, or set a target under View.`,
+  };
+}
+
+type PlannedRun = Variant & Pick<PlannedVariant, 'index' | 'plan'>;
+
+/** The current run and the pinned runs in the same environment, with what their modules declare about scaling. */
+function planRuns(
+  service: ScalingService,
+  catalog: Catalog,
+  document: PlaygroundDocument,
+): Promise<PlannedRun[]> {
+  const labels = runLabels(catalog, document);
+  const runs = [document, ...document.pinned]
+    .map(({ scenario, commands }, index) => ({ label: labels[index], scenario, commands, index }))
+    .filter(({ scenario }) => scenario.environment.id === document.scenario.environment.id);
+  return Promise.all(
+    runs.map(async (run) => ({ ...run, plan: await service.scalingPlan(run.scenario, finalValues(run)) })),
+  );
+}
+
+/** Plans a run along the swept axis and at the `further` values. Undefined if the run does not have the measure. */
+async function planVariant(
+  service: ScalingService,
+  run: PlannedRun,
+  setup: Pick<ScalingSetup, 'catalog' | 'measure' | 'axis' | 'beyond' | 'grid' | 'further'>,
+): Promise<PlannedVariant | undefined> {
+  const { catalog, axis, beyond, grid, further } = setup;
+  const measure = findMeasure(run.plan, setup.measure.id);
+  if (!measure) return undefined;
+  const isSwept = axis.path in applicableValues(catalog, run, { [axis.path]: 0 });
+  const request = {
+    path: isSwept ? axis.path : null,
+    values: axis.values.concat(beyond ?? [], further),
+    grid,
+  };
+  const along = await service.axisPlan(run.scenario, finalValues(run), measure, request);
+  return { ...run, measure, along, isSwept };
 }
 
 /** Works out what to measure for a document whose runs last `duration` seconds unless it says otherwise. */
@@ -111,33 +149,18 @@ export async function setUpScaling(
   duration: number,
 ): Promise<ScalingSetup> {
   const { scaling: settings = {} } = document.view;
-  const labels = runLabels(catalog, document);
-  const runs = await Promise.all(
-    [document, ...document.pinned]
-      .map(({ scenario, commands }, index) => ({ label: labels[index], scenario, commands, index }))
-      .filter(({ scenario }) => scenario.environment.id === document.scenario.environment.id)
-      .map(async (run) => ({ ...run, plan: await service.scalingPlan(run.scenario, finalValues(run)) })),
-  );
+  const runs = await planRuns(service, catalog, document);
   const [current] = runs;
   const measure = findMeasure(current.plan, settings.measure ?? '') ?? current.plan.measures[0];
   const parameters = sweepableParameters(catalog, document);
   const swept = sweptAxis(settings, current.plan, measure, parameters);
-  const { path, values } = swept.axis;
+  const { path } = swept.axis;
   const further = furtherValues(swept, current.plan, exampleOf(document)?.sliderRanges?.[path]);
   const planned = await Promise.all(
-    runs.map(async (run) => {
-      const own = findMeasure(run.plan, measure.id);
-      if (!own) return [];
-      const isSwept = path in applicableValues(catalog, run, { [path]: 0 });
-      const request = {
-        path: isSwept ? path : null,
-        values: values.concat(swept.beyond ?? [], further),
-        grid: swept.grid,
-      };
-      const along = await service.axisPlan(run.scenario, finalValues(run), own, request);
-      return [{ ...run, measure: own, along, isSwept }];
-    }),
+    runs.map((run) => planVariant(service, run, { ...swept, catalog, measure, further })),
   );
+  const variants = planned.filter((variant) => variant !== undefined);
+  const usualSeeds = path === 'agents' && !settings.mapBy ? SEEDS.agents : SEEDS.other;
   const seconds = settings.seconds ?? document.view.duration ?? duration;
   // A measure with a price has it beside each row of the stage, and its one curve gets the full width.
   const costChart = measure.cost ? undefined : costChartOf(catalog, document);
@@ -147,14 +170,13 @@ export async function setUpScaling(
     plottedCost: current.plan.metrics.find(({ id }) => id === costChart && id !== measure.metric),
     catalog,
     parameters,
-    variants: distinct(planned.flat()),
+    variants: distinct(variants),
     measure,
     settings,
-    seeds:
-      settings.seeds ?? measure.seeds ?? (path === 'agents' && !settings.mapBy ? SEEDS.agents : SEEDS.other),
+    seeds: settings.seeds ?? measure.seeds ?? usualSeeds,
     seconds,
     ...(await targetOf(service, current, measure, settings, seconds)),
-    omitted: runs.length - planned.flat().length,
+    omitted: runs.length - variants.length,
     sizeless: settings.sizeless ?? current.plan.sizeless,
   };
 }
@@ -180,6 +202,7 @@ export function scalingStudies(
   return variants.map((variant) => {
     const { plan, measure, along, isSwept, index } = variant;
     const { scenario, fixed } = along;
+    const waitsForEvent = measure.until !== undefined && typeof measure.until !== 'number';
     return scalingStudy(String(index), {
       scenario: { ...scenario, seed: current.seed },
       values: applicableValues(catalog, variant, row),
@@ -193,7 +216,7 @@ export function scalingStudies(
       scaled: scaleWork(plan, current.agents, isPerAgent),
       bySize: fixed && Object.fromEntries(values.map((n) => [n, fixed.bySize[n]])),
       // A run that waits in vain for its end takes long. A Map counts such runs, but a curve leaves their point out.
-      skipsUnfinished: !settings.mapBy && !['undefined', 'number'].includes(typeof measure.until),
+      skipsUnfinished: !settings.mapBy && waitsForEvent,
       seeds,
       seconds,
       target,

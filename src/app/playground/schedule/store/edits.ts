@@ -14,7 +14,9 @@ export type ScheduleEdit = (catalog: Catalog, document: PlaygroundDocument) => P
 
 const sortByTime = (commands: Command[]): Command[] => commands.sort((a, b) => a.time - b.time);
 
-/** Each command maps to its successors. A linked run follows only for commands that it has too. */
+const roundToNanoseconds = (seconds: number): number => Math.round(seconds * 1e9) / 1e9;
+
+/** Each command maps to those that replace it. A linked run follows only for commands that it has too. */
 function replaceCommands(
   document: PlaygroundDocument,
   replacements: ReadonlyMap<Command, readonly Command[]>,
@@ -65,8 +67,9 @@ export const moveItems =
       ...commands.map(({ time }) => time),
       ...faultPaths.map((path) => read(`${path}.atSeconds`)),
     ];
-    const shift = starts.reduce((most, time) => Math.max(most, -time), seconds);
-    const move = (time: number): number => Math.max(0, roundNoise(Math.round((time + shift) * 1e9) / 1e9));
+    // A shift to the left stops when the earliest start reaches 0.
+    const shift = starts.reduce((limited, start) => Math.max(limited, -start), seconds);
+    const move = (time: number): number => Math.max(0, roundNoise(roundToNanoseconds(time + shift)));
     let { scenario } = document;
     for (const path of faultPaths) {
       scenario = withValue(scenario, `${path}.atSeconds`, move(read(`${path}.atSeconds`)));
@@ -87,9 +90,11 @@ export const setDuration =
         document,
         withValue(document.scenario, `${fault.path}.lastsSeconds`, seconds),
       );
-    const next = seconds > 0 ? closingCommand(command, roundNoise(time + seconds)) : undefined;
-    const added = next ? [next] : [];
-    return replaceCommands(document, new Map([closing ? [closing, added] : [command, [command, ...added]]]));
+    // The closing command ends what the first one began, as a restart ends a crash.
+    const newClosing = seconds > 0 ? closingCommand(command, roundNoise(time + seconds)) : undefined;
+    const added = newClosing ? [newClosing] : [];
+    if (closing) return replaceCommands(document, new Map([[closing, added]]));
+    return replaceCommands(document, new Map([[command, [command, ...added]]]));
   };
 
 /** Removing a fault removes all of its occurrences and its live changes. */
@@ -101,6 +106,7 @@ export const removeItems =
     if (removedPaths.length === 0) return replaceCommands(document, replacements);
     const faults = document.scenario.faults ?? [];
     const keptIndices = [...faults.keys()].filter((index) => !removedPaths.includes(`faults.${index}`));
+    // Live changes address a fault by its index, so those of the remaining faults are renumbered.
     for (const command of document.commands) {
       const [family, index, key] = command.path?.split('.') ?? [];
       if (family !== 'faults' || replacements.has(command)) continue;
@@ -122,6 +128,7 @@ export async function applyEdit(
   const edited = edit(catalog, draft ?? document);
   const { playing } = clock.status.getState();
   await controller.open(edited, { isRevision: true, time: clock.time, play: playing, undo: control });
+  // The timeline doubles until it includes the last command.
   const latest = edited.commands.at(-1)?.time ?? 0;
   const doublings = Math.max(0, Math.ceil(Math.log2(latest / previousHorizon)));
   store.setState(({ horizon }) => ({ horizon: Math.max(horizon, previousHorizon * 2 ** doublings) }));

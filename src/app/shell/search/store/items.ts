@@ -1,3 +1,4 @@
+/** Everything that Search can find, as items with a title, keywords and a target. */
 import { exampleLink } from '../../../../content/documents/exampleLink.ts';
 import type { FamilyDescription } from '../../../../engine/contract/description.ts';
 import { single } from '../../../../engine/contract/scenario.ts';

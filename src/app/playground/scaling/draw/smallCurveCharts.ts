@@ -1,0 +1,252 @@
+/**
+ * Builds the small charts of `SmallCurves`. Each has one line per compared run, from complete simulated runs along the
+ * swept parameter, and one dot per run for its present setting. The "stage" is the animated picture of a team: while
+ * it is shown, the dots are at the runs' live figures.
+ */
+import { range as d3Range, extent, max, scaleLinear } from 'd3';
+import { withCosts } from '../../../../analysis/studies/scaling/costCurves.ts';
+import { formatTick } from '../../../../analysis/studies/sweep/format.ts';
+import type { SweepMetric } from '../../../../analysis/studies/sweep/sweep.ts';
+import { formatQuantity, formatReading } from '../../../common/format.ts';
+import type { ChartAxis, ChartSeries, ChartSpec } from '../../../views/charts/draw/types.ts';
+import type { Snapshot } from '../../result/store/snapshot.ts';
+import { findParameter } from '../../store/parameters.ts';
+import { currentSettings, type PlaygroundState } from '../../store/state.ts';
+import { isLogX, isLogY, presentationFor } from '../store/axis.ts';
+import { type SimulatedCurve, subjectOf } from '../store/reading.ts';
+import { costAxisOf, type ScalingSetup } from '../store/setup.ts';
+
+/** The axis of a percentage starts at 0 unless it can start at this or more. */
+const MIN_RAISED_FLOOR = 30;
+const PERCENTAGE_MARGIN = 1;
+/** Percentages that span fewer points get limits in fives instead of tens. */
+const FINE_SPAN = 15;
+/** Another mark within this many percentage points leaves no room for a value beside a run's dot. */
+const CROWDED_POINTS = 5;
+/** Against cost, every line reaches at least this multiple of its lowest cost. */
+const MIN_COST_SPAN = 4;
+/** Values that span less than this ratio are easier to read on a linear axis. */
+const LOG_RATIO = 30;
+/** On a logarithmic axis, larger sizes serve as ticks only if they are powers of two. */
+const MAX_ODD_TICK = 16;
+
+interface ChartInputs {
+  state: PlaygroundState;
+  setup: ScalingSetup;
+  curves: readonly SimulatedCurve[];
+  hasStage: boolean;
+  /** The live figures of the runs on the stage. */
+  snapshot: Snapshot | undefined;
+}
+
+/** Something that an axis can show: the swept parameter, the measure or a cost. */
+interface Quantity {
+  axis: ChartAxis;
+  /** Its value at each point of a curve. */
+  ofCurve(curve: SimulatedCurve): number[];
+  /** Its present value in a run on screen (0 is the current run), or NaN. */
+  ofRun(run: number): number;
+}
+
+/** A quantity on a y-axis. */
+interface Plotted extends Quantity {
+  references: { y: number; label: string }[];
+  isLowerBetter: boolean;
+  /** Whether another mark is too close to the current run's dot for its value to be written. */
+  isCrowded: boolean;
+}
+
+/** The x-axis that the charts share. `x` is `swept` itself, unless the user plots against a cost. */
+interface Horizontal {
+  swept: Quantity;
+  x: Quantity;
+  isLog: boolean;
+}
+
+/** The chart of the measure, and then that of a cost if the setup plots one. */
+export function smallCurveCharts(inputs: ChartInputs): ChartSpec[] {
+  const { settings, measure, range, axis, variants, plottedCost } = inputs.setup;
+  const { axes } = presentationFor(settings, measure, range);
+  const isLog = isLogX(axes) && axis.values[0] > 0;
+  const swept = sweptQuantity(inputs, isLog);
+  const price = costAxisOf(variants[0]);
+  const x = price && settings.against === price.id ? costQuantity(inputs, price) : swept;
+  const plotted = [measureQuantity(inputs, isLogY(axes))];
+  if (plottedCost) plotted.push(costQuantity(inputs, plottedCost));
+  return plotted.map((y) => buildChart(inputs, { swept, x, isLog }, y));
+}
+
+function readLive({ snapshot }: ChartInputs, run: number, metric: string): number {
+  const figure = snapshot?.read(run, metric);
+  return figure && !figure.isStale ? figure.value : NaN;
+}
+
+function sweptChartAxis({ axis }: ScalingSetup, isLog: boolean): ChartAxis {
+  const { label, values } = axis;
+  if (axis.path !== 'agents') return { label, include: values, format: (at) => formatTick(axis, at) };
+  // Sizes that are evenly spaced on a logarithmic axis, such as 131 and 214, make poor ticks.
+  const sizesAreTicks = !isLog || values.every((n) => n <= MAX_ODD_TICK || Number.isInteger(Math.log2(n)));
+  return sizesAreTicks ? { label, ticks: values } : { label, include: values };
+}
+
+function sweptQuantity({ state, setup }: ChartInputs, isLog: boolean): Quantity {
+  const { axis, parameter } = setup;
+  return {
+    axis: sweptChartAxis(setup, isLog),
+    ofCurve: ({ points }) => points.map(({ n }) => n),
+    ofRun(run) {
+      const scenario = run > 0 ? state.document.pinned.at(run - 1)?.scenario : currentSettings(state);
+      if (!scenario) return NaN;
+      if (axis.path === 'agents') return scenario.agents;
+      const value = Number(findParameter(state.catalog, scenario, axis.path)?.value);
+      // A 0 with a label of its own, such as "unlimited", has no place on an axis of positive values.
+      return value === 0 && parameter.param.zeroLabel && axis.values[0] > 0 ? NaN : value;
+    },
+  };
+}
+
+function costQuantity(inputs: ChartInputs, { id, label, unit }: SweepMetric): Plotted {
+  return {
+    axis: { label, unit },
+    ofCurve: (curve) => {
+      const costs = withCosts(curve, id);
+      return curve.points.map(({ n }) => costs.find((point) => point.n === n)?.cost ?? NaN);
+    },
+    ofRun: (run) => readLive(inputs, run, id),
+    references: [],
+    isLowerBetter: false,
+    isCrowded: false,
+  };
+}
+
+function measureQuantity(inputs: ChartInputs, prefersLog: boolean): Plotted {
+  const { setup, curves, hasStage } = inputs;
+  const { label, unit, kind, metric, subtractFrom } = setup.measure;
+  const { better } = subjectOf(setup);
+  const ofCurve = ({ points }: SimulatedCurve): number[] => points.map(({ mean }) => mean);
+  function ofRun(run: number): number {
+    const value = metric ? readLive(inputs, run, metric) : NaN;
+    return subtractFrom === undefined ? value : subtractFrom - value;
+  }
+
+  const { plateau } = setup.variants[0].along;
+  const references = plateau && hasStage && curves.length > 0 ? [plateau] : [];
+  const common = { ofCurve, ofRun, references, isLowerBetter: better === 'less' && kind !== 'time' };
+  const [lowest = 0, highest = 0] = extent(curves.flatMap(ofCurve));
+  const isSuccessRate = unit === '%' && kind === 'score' && better === 'more';
+  if (!isSuccessRate) {
+    const log = prefersLog && lowest > 0 && highest > LOG_RATIO * lowest;
+    return { ...common, axis: { label, unit, log }, isCrowded: false };
+  }
+
+  const liveValues = hasStage ? curves.map(({ variant }) => ofRun(variant.index)) : [];
+  const marks = [...liveValues, ...references.map(({ y }) => y)];
+  const shown = curves.length > 0 ? [lowest, highest, ...marks] : [];
+  const [current, ...others] = marks;
+  return {
+    ...common,
+    axis: { label, unit, log: false, ...fitPercentages(shown) },
+    isCrowded: others.some((other) => Math.abs(other - current) < CROWDED_POINTS),
+  };
+}
+
+/** Round limits around some percentages, so that a difference of a few points can be seen. */
+function fitPercentages(values: readonly number[]): { domain: [number, number]; ticks: number[] } {
+  const [lowest = 0, highest = 100] = extent(values);
+  const step = highest - lowest < FINE_SPAN ? 5 : 10;
+  const raised = step * Math.floor((lowest - PERCENTAGE_MARGIN) / step);
+  const floor = raised < MIN_RAISED_FLOOR ? 0 : raised;
+  const ceiling = Math.min(100, step * Math.ceil((highest + PERCENTAGE_MARGIN) / step));
+  const middle = (floor + ceiling) / 2;
+  const ticks = ceiling - floor <= 4 * step ? d3Range(floor, ceiling + 1, step) : [floor, middle, ceiling];
+  return { domain: [floor, ceiling], ticks: ticks.filter(Number.isInteger) };
+}
+
+function buildChart(inputs: ChartInputs, horizontal: Horizontal, y: Plotted): ChartSpec {
+  const { setup, curves, hasStage } = inputs;
+  const { swept, x, isLog } = horizontal;
+  const cutOff = x !== swept && hasStage ? largestShownCost(curves, x) : Infinity;
+  const lines = curves.map((curve): ChartSeries => {
+    const xs = x.ofCurve(curve);
+    // Written with `!` so that a NaN stays and leaves a gap.
+    const isShown = (_: number, i: number): boolean => !(xs[i] > cutOff);
+    return {
+      label: curve.label,
+      colour: curve.colour,
+      x: xs.filter(isShown),
+      y: y.ofCurve(curve).filter(isShown),
+    };
+  });
+  const dots = curves
+    .map((curve): ChartSeries => {
+      const position = hasStage ? liveDot(curve.variant.index, x, y) : dotOnLine(curve, horizontal, y);
+      return { label: curve.label, colour: curve.colour, decoration: true, live: true, ...position };
+    })
+    .filter((dot) => Number.isFinite(dot.y[0]));
+  const setting = swept.ofRun(0);
+  const marksSetting = !hasStage && x === swept && dots.length > 0 && Number.isFinite(setting);
+  return {
+    x: { ...x.axis, log: isLog },
+    y: y.axis,
+    subtitle: subtitleOf(inputs, y),
+    series: [...lines, ...dots],
+    markers: marksSetting ? [{ x: setting, label: subjectOf(setup).formatSize(setting) }] : [],
+    references: y.references,
+    labels: lines.length > 1 ? 'ends' : 'none',
+  };
+}
+
+/** Lines are cut off at this cost, since an expensive run's would squeeze the first run's into a corner. */
+function largestShownCost(curves: readonly SimulatedCurve[], cost: Quantity): number {
+  const firstLine = curves.slice(0, 1).flatMap((curve) => cost.ofCurve(curve));
+  const shortestEnds = curves.map((curve) => MIN_COST_SPAN * cost.ofCurve(curve)[0]);
+  const dots = curves.map(({ variant }) => cost.ofRun(variant.index));
+  return max([...firstLine, ...shortestEnds, ...dots]) ?? Infinity;
+}
+
+type Dot = Pick<ChartSeries, 'x' | 'y' | 'valueLabel'>;
+
+function liveDot(run: number, x: Quantity, y: Plotted): Dot {
+  const { unit } = y.axis;
+  const value = y.ofRun(run);
+  const text = unit === '%' ? formatReading(value, unit) : formatQuantity(Number(value.toPrecision(3)), unit);
+  return { x: [x.ofRun(run)], y: [value], valueLabel: run === 0 && !y.isCrowded ? text : undefined };
+}
+
+/** The point of a run's line at its present setting. Its y is NaN if the line does not reach that far. */
+function dotOnLine(curve: SimulatedCurve, { swept, x, isLog }: Horizontal, y: Quantity): Dot {
+  const setting = swept.ofRun(curve.variant.index);
+  const settings = swept.ofCurve(curve);
+  const valueOf = (quantity: Quantity): number =>
+    interpolate(settings, quantity.ofCurve(curve), setting, {
+      logX: isLog,
+      logY: quantity.axis.log === true,
+    });
+  return { x: [x === swept ? setting : valueOf(x)], y: [valueOf(y)] };
+}
+
+/** A line's value between its points, as it is drawn. NaN beyond its ends. */
+function interpolate(
+  x: readonly number[],
+  y: readonly number[],
+  at: number,
+  { logX, logY }: { logX: boolean; logY: boolean },
+): number {
+  if (!(at >= x[0] && at <= x[x.length - 1])) return NaN;
+  const toX = (value: number): number => (logX ? Math.log(value) : value);
+  const toY = (value: number): number => (logY ? Math.log(value) : value);
+  const value = x.length > 1 ? scaleLinear(x.map(toX), y.map(toY))(toX(at)) : toY(y[0]);
+  return logY ? Math.exp(value) : value;
+}
+
+function subtitleOf({ setup, hasStage }: ChartInputs, { isLowerBetter }: Plotted): string | undefined {
+  if (hasStage && !isLowerBetter) {
+    const pluralNoun = subjectOf(setup).formatSize(2).slice('2 '.length);
+    return setup.axis.path === 'agents' ? `with more ${pluralNoun}` : undefined;
+  }
+  const remarks: string[] = [];
+  // This explains why a point can differ from the live figure, which is that of one moment.
+  if (!hasStage && setup.seeds > 1) remarks.push(`mean of ${setup.seeds} runs`);
+  if (isLowerBetter) remarks.push('lower is better');
+  return remarks.join('; ');
+}
