@@ -1,111 +1,52 @@
 /**
  * Guesses what each node of a flowchart stands for, from its label, shape, style and position. A label that names an
- * action is work (a model call or a tool), and one that names a thing is data. The patterns match the lower-case
- * words of `toWords` unless they are tested on `label`; `guessKinds`, at the end, applies them.
+ * action is work (a model call or a tool), and one that names a thing is data. Start at `guessKinds`, at the end.
  */
 
 import { END, START, type WorkflowNode } from '../../engine/contract/workflow.ts';
 import { type Activity, namesModel, readActivity, readPhrase, startsWithVerb } from './activity.ts';
 import type { Chart, ChartNode } from './flowchart.ts';
 import {
-  anyOf,
-  contains,
-  END_WORD,
-  ENDS,
-  FOR_EACH,
-  isExactly,
-  PERSON,
-  PERSON_NAME,
-  DISPATCHER_NAME,
-  START_WORD,
-  STARTS,
-  toWords,
-} from './vocabulary.ts';
+  CHECK,
+  CODE_STYLE,
+  CONTROL,
+  DATA,
+  DESCRIBED,
+  ENTRY,
+  EXIT,
+  FILE_NAME,
+  FIXED_TEXT,
+  HUMAN_STEP,
+  INTERRUPT,
+  JUDGE,
+  LLM_STYLE,
+  MILESTONE,
+  MODEL_STYLE,
+  NAMES_OF_NO_STEP,
+  PRODUCT_OF_STEP,
+  QUALITY,
+  QUESTION,
+  REQUEST,
+  RETURNED,
+  ROLE,
+  STATE,
+  STORE,
+  STORE_AREA,
+  STORE_BRAND,
+  TEST_IN_CODE,
+} from './nodePatterns.ts';
+import { DISPATCHER_NAME, FOR_EACH, PERSON_NAME, toWords } from './vocabulary.ts';
 
-/** A terminal is an input, an output or a result on the way. */
+/** A call is a model call, and a tool any other work. A terminal is an input, an output or a result on the way. */
 export type NodeKind = 'call' | 'tool' | 'terminal' | 'store' | 'junction';
 
 export const ASSUMED_TIME = { seconds: { base: 3, variation: 0.3 } } satisfies WorkflowNode;
 export const ASSUMED_TOKENS = { input: 1000, output: 300 } satisfies WorkflowNode;
 
+/** In a smaller chart, all nodes may have one shape by chance. */
+const MIN_NODES_FOR_USUAL_SHAPE = 5;
+
 export const isWork = (kind?: NodeKind): boolean => kind === 'call' || kind === 'tool';
-
-const startsWith = (words: string): RegExp => new RegExp(`^${anyOf(words)}(?: |$)`);
-const endsWith = (words: string): RegExp => new RegExp(`(?:^| )${anyOf(words)}$`);
-
-/** As in "Human review" or "User feedback", but not "User intent classifier". */
-const HUMAN_STEP =
-  /^(?:human|manual|hitl)\b|^user (?:feedback|review|approv|confirm|clarif|select|deci)\w*(?: |$)(?!.*(?:er|or|agent)$)/;
-
-/** LangGraph's pause for a person. */
-const INTERRUPT = /\binterrupt\(/;
-
-const DATABASE_BRANDS =
-  'redis postgres postgre_sql my_sql sqlite mongo_db neo4j chroma qdrant pinecone faiss weaviate milvus s3 kafka';
-const STORE = endsWith(`databases? db stores? storage cache memory logs? checkpointer knowledge_base
-  registry dashboard ledger telemetry ${DATABASE_BRANDS}`);
-/** A queue is no store, because the flow continues through it. */
-const QUEUE = /^(?:\S+ )?(?:queue|buffer)$/;
-const STORE_BRAND = startsWith(`${DATABASE_BRANDS} prometheus grafana langfuse lang_smith`);
-const STORE_AREA = contains(
-  'storage stores? databases? persistence legend observability monitoring tracking',
-);
-const FILE_NAME = /^\S*\.(?:md|json|jsonl|ya?ml|csv|txt|pdf|html|toml|env|ipynb|db)$/i;
-
-/** Names of data, which are hardly ever the name of a step. */
-const DATA =
-  endsWith(`inputs? outputs? results? responses? requests? quer(?:y|ies) questions? parameters? config
-  configuration files? json documents? docs data datasets? artifacts? summaries reports events? chunks pdfs?`);
-/** As in "Tool response" or "Search results", whose first word is no verb. */
-const RETURNED = isExactly(
-  `${anyOf('tool api search retrieval query test execution evaluation')} ${anyOf('results? responses? outputs?')}`,
-);
-/** These name a step about as often as its product. */
-const PRODUCT_OF_STEP = endsWith(
-  'answer report summary plan prompt message topic task goal objective problem readme text content',
-);
-/** As in "Final report" or "Validated object". */
-const DESCRIBED = new RegExp(
-  `^(?:${anyOf('final raw new initial incoming original structured relevant top')}|${PERSON}|\\w{3,}[^e]ed) `,
-);
-/** As in "Approved". */
-const STATE = /^\w{3,}[^e]ed$/;
-const ENTRY = isExactly(
-  `(?:${STARTS}|input|trigger|${PERSON})(?: .*)?|prompt|message|topic|task|goal|problem|idle`,
-);
-/** As in "Research topic", whose first word is no verb. */
-const REQUEST = isExactly(
-  `${anyOf('research search chat')} ${anyOf('topic question query request goal message')}`,
-);
-const EXIT = isExactly(
-  `(?:${ENDS}|return|display|exit|output)(?: .*)?|finish|success|failure|error|abort|(?:.* )?(?:complete|done|ready|\\w{3,}[^e]ed)`,
-);
-/** As in "Agent start" or "Supervisor end", but not "Front end". */
-const MARKER = /^(?!front |back )\S+ (?:start|end)$|^(?:fan ?(?:out|in)|fork|join|idle)$/;
-/** As in "Section complete" or "Fan out sections". */
-const MILESTONE = /^fan ?(?:out|in) | (?:complete|done|ready)$/;
-/** A function that only directs the flow, as "should_continue" or "search_join". */
-const CONTROL =
-  /^(?:should|is|has|needs) \S+(?: \S+)?$|^route (?:after|by|on|to) |(?:^| )(?:condition|join|dispatch|fan ?(?:in|out))$/;
-const QUESTION = /[?？]/;
-/** A comparison, or the diamond that LangGraph4j draws for a conditional edge. */
-const TEST_IN_CODE = /[<>≤≥]|[=!]=|^check state$/;
-/** A question with one of these words needs a judgement, unless the step before it has made that. */
-const QUALITY = contains('good (?:ir)?relevant grounded faithful hallucinat\\w+ useful helpful');
-const JUDGE = contains(
-  'grad(?:e|er|ing) evaluat\\w+ judge critic critique review(?:er)? verif\\w+ assess\\w* reflect\\w*',
-);
-const CHECK = contains('check(?:er)? validat\\w+');
-/** The outcome of a decision, drawn as a node. */
-const ANSWER = isExactly('yes|no|true|false');
-/** A fixed reply, or the name of a message. */
-const FIXED_TEXT = /^["'“].*["'”]$|^(?:I (?:don|do not|can)|Sorry)/;
-/** As in "Recruiter" or "Economist". */
-const ROLE = /^\S+(?:er|or|ist)$/;
-const MODEL_STYLE = contains('llms? ai models? agents?');
-const CODE_STYLE = contains('tools? code det deterministic functions? util\\w* io data infra external human');
-
-const LLM_STYLE = contains('llms?');
 
 /** Whether the label names a language model, or the node has a style class such as "llm". */
 const isMarkedAsModel = (node: ChartNode): boolean => namesModel(node) || LLM_STYLE.test(toWords(node.style));
@@ -122,18 +63,24 @@ interface Place {
   before: ChartNode[];
 }
 
+/** Whether a label without a verb names data. The more ambiguous its words, the more the node's place has to agree. */
 function namesData({ title, words, label }: ChartNode, place: Place): boolean {
   const { isFirst, isLast, isBeforeEnd, isDrawnAsData, before } = place;
-  if ((isFirst && ENTRY.test(title)) || (isLast && (EXIT.test(title) || FIXED_TEXT.test(label)))) return true;
-  const followsModel = before.some((one) => readActivity(one) === 'model');
-  if (STATE.test(title) || (followsModel && DESCRIBED.test(title) && PRODUCT_OF_STEP.test(title)))
-    return true;
+  if (isFirst && ENTRY.test(title)) return true;
+  if (isLast && (EXIT.test(title) || FIXED_TEXT.test(label))) return true;
+  if (STATE.test(title)) return true;
+
   const isOuter = isFirst || isLast;
   const isOneWord = !title.includes(' ');
+  const hasAdjective = DESCRIBED.test(title);
+  const mayBeProduct = PRODUCT_OF_STEP.test(title);
+  const followsModel = before.some((one) => readActivity(one) === 'model');
+  if (mayBeProduct && hasAdjective && followsModel) return true;
   // If the end has a node of its own, the one before it is a step, such as "Direct answer".
-  if (isBeforeEnd && PRODUCT_OF_STEP.test(title) && !isDrawnAsData) return DESCRIBED.test(title);
-  if (DATA.test(title)) return isOuter || isOneWord || isDrawnAsData || DESCRIBED.test(title);
-  if (PRODUCT_OF_STEP.test(title)) return isOneWord ? isLast && isDrawnAsData : isOuter || isDrawnAsData;
+  if (mayBeProduct && isBeforeEnd && !isDrawnAsData) return hasAdjective;
+  if (DATA.test(title)) return isOuter || isOneWord || isDrawnAsData || hasAdjective;
+  if (mayBeProduct && isOneWord) return isLast && isDrawnAsData;
+  if (mayBeProduct) return isOuter || isDrawnAsData;
   return isOuter && DESCRIBED.test(words) && PRODUCT_OF_STEP.test(words);
 }
 
@@ -155,22 +102,30 @@ function guessDecision(node: ChartNode, { before, isFirst }: Place, marksModels:
   return marksModels || isDecided ? 'terminal' : 'call';
 }
 
-/** The kind of a node that is no step of work, or that is a person's step or a store's. Otherwise undefined. */
+/**
+ * The kind of a node that is data, a marker, a store or a person's step. Undefined for any other step, of which
+ * `callsModel` decides. The first rule that applies wins.
+ */
 function guessNonWork(node: ChartNode, place: Place): NodeKind | undefined {
   const { title, words, label, area } = node;
   const isOuter = place.isFirst || place.isLast;
-  if ([START_WORD, END_WORD, PERSON_NAME, MARKER, QUEUE, ANSWER, FOR_EACH].some((one) => one.test(words)))
-    return 'terminal';
+  if (NAMES_OF_NO_STEP.some((pattern) => pattern.test(words))) return 'terminal';
+  // A person at the edge of the chart gives the input or gets the output. One in the middle takes time, like a tool.
   if (PERSON_NAME.test(title)) return isOuter ? 'terminal' : 'tool';
   if (FILE_NAME.test(label)) return 'store';
   if (RETURNED.test(words) || (place.isDrawnAsData && MILESTONE.test(title))) return 'terminal';
-  const hasVerb = startsWithVerb(title) && !(isOuter && /^(?:return|display|show|stop) /.test(title));
+
+  const handsOverOutput = isOuter && /^(?:return|display|show|stop) /.test(title);
+  const hasVerb = startsWithVerb(title) && !handsOverOutput;
   if (STORE.test(title) && !hasVerb) return 'store';
-  if (place.isFirst && ((!hasVerb && ENTRY.test(title)) || REQUEST.test(title))) return 'terminal';
+  const namesInput = REQUEST.test(title) || (!hasVerb && ENTRY.test(title));
+  if (place.isFirst && namesInput) return 'terminal';
+
   if (isMarkedAsModel(node)) return undefined;
   const isAgent = / agent$/.test(title);
   if (isOuter && place.isDrawnAsData && !isAgent) return 'terminal';
   if (hasVerb || isAgent) return undefined;
+
   if (node.shape === 'data' && place.isDrawnAsData) return 'terminal';
   if (namesData(node, place)) return 'terminal';
   if (STORE_BRAND.test(title) || STORE_AREA.test(area)) return place.isLast ? 'store' : 'tool';
@@ -210,47 +165,49 @@ function callsModel(node: ChartNode, { before }: Place, steps: readonly ChartNod
   return isSpecialist || steps.every((step) => readOwnActivity(step) !== 'model');
 }
 
-export function guessKinds({ nodes, links, isLangGraph }: Chart): Map<string, NodeKind> {
+function locateNode({ nodes, links }: Chart, name: string, { shape }: ChartNode): Place {
+  const sourcesOf = (target: string): string[] =>
+    links.filter((link) => link.target === target).map(({ source }) => source);
+  const isDecision = (source: string): boolean => nodes.get(source)?.shape === 'decision';
+  const earlier = sourcesOf(name).flatMap((source) =>
+    isDecision(source) ? [source, ...sourcesOf(source)] : source,
+  );
   // Some authors draw every step with round ends.
-  const isMostly = (shape: ChartNode['shape']): boolean =>
-    nodes.size > 4 &&
+  const isUsualShape =
+    nodes.size >= MIN_NODES_FOR_USUAL_SHAPE &&
     [...nodes.values()].every((node) => [shape, 'junction', 'decision'].includes(node.shape));
-  const sourcesOf = (name: string): string[] =>
-    links.flatMap(({ source, target }) => (target === name ? source : []));
-  const locate = (name: string, { shape }: ChartNode): Place => ({
+  return {
     isFirst: sourcesOf(name).every((source) => source === START),
     isLast: links.every(({ source, target }) => source !== name || !nodes.has(target)),
     isBeforeEnd: links.some(({ source, target }) => source === name && target === END),
-    isDrawnAsData: (shape === 'terminal' || shape === 'data') && !isMostly(shape),
-    before: sourcesOf(name)
-      .flatMap((source) =>
-        nodes.get(source)?.shape === 'decision' ? [source, ...sourcesOf(source)] : source,
-      )
-      .flatMap((source) => (source === name ? [] : (nodes.get(source) ?? []))),
-  });
-  const marksModels = marksModelCalls([...nodes.values()]);
+    isDrawnAsData: (shape === 'terminal' || shape === 'data') && !isUsualShape,
+    before: earlier.filter((source) => source !== name).flatMap((source) => nodes.get(source) ?? []),
+  };
+}
 
-  function guessByPlace(node: ChartNode, place: Place): NodeKind | undefined {
-    const { shape, title } = node;
-    if (shape === 'junction') return 'junction';
-    // Some authors draw their agents as cylinders.
-    const isAgent = shape === 'store' && /\bagent$/.test(node.words);
-    if (!isAgent && (shape === 'store' || shape === 'note'))
-      return PERSON_NAME.test(title) ? 'terminal' : 'store';
-    if (shape === 'decision') return guessDecision(node, place, marksModels);
-    if (CONTROL.test(title) && !namesModel(node)) return 'terminal';
-    // Every node of an exported graph is a function.
-    return isLangGraph ? undefined : guessNonWork(node, place);
-  }
-  const guesses = Array.from(nodes, ([name, node]) => {
-    const place = locate(name, node);
-    return { name, node, place, kind: guessByPlace(node, place) };
+/** The kind that a node's shape, label and place settle, or undefined for a step that may or may not call a model. */
+function guessByPlace({ nodes, isLangGraph }: Chart, node: ChartNode, place: Place): NodeKind | undefined {
+  const { shape, title } = node;
+  if (shape === 'junction') return 'junction';
+  // Some authors draw their agents as cylinders.
+  const isAgent = shape === 'store' && /\bagent$/.test(node.words);
+  if (!isAgent && (shape === 'store' || shape === 'note'))
+    return PERSON_NAME.test(title) ? 'terminal' : 'store';
+  if (shape === 'decision') return guessDecision(node, place, marksModelCalls([...nodes.values()]));
+  if (CONTROL.test(title) && !namesModel(node)) return 'terminal';
+  // Every node of an exported graph is a function.
+  return isLangGraph ? undefined : guessNonWork(node, place);
+}
+
+/** The kind of each node, by name. Steps are told apart in a second pass, because they are compared with each other. */
+export function guessKinds(chart: Chart): Map<string, NodeKind> {
+  const guesses = Array.from(chart.nodes, ([name, node]) => {
+    const place = locateNode(chart, name, node);
+    return { name, node, place, kind: guessByPlace(chart, node, place) };
   });
-  const steps = guesses.flatMap(({ node, kind }) => (kind === undefined || kind === 'call' ? node : []));
-  return new Map(
-    guesses.map(({ name, node, place, kind }) => [
-      name,
-      kind ?? (callsModel(node, place, steps) ? 'call' : 'tool'),
-    ]),
-  );
+  const steps = guesses.filter(({ kind }) => kind === undefined || kind === 'call').map(({ node }) => node);
+  const kinds = new Map<string, NodeKind>();
+  for (const { name, node, place, kind } of guesses)
+    kinds.set(name, kind ?? (callsModel(node, place, steps) ? 'call' : 'tool'));
+  return kinds;
 }
