@@ -1,7 +1,7 @@
 import { type ReactNode, useEffect, useRef } from 'react';
 import type { Comparison } from '../../analysis/studies/sweep/comparison.ts';
 import { axisPhrase, formatResult, inSentence } from '../../analysis/studies/sweep/format.ts';
-import type { Headline } from '../../analysis/studies/sweep/headline.ts';
+import type { Headline } from '../../analysis/studies/sweep/headlineParts.ts';
 import { headlineScope } from '../../content/questions/answers.ts';
 import { selectedDesign } from '../../content/questions/setting.ts';
 import { applicableGuess } from './store/model.ts';

@@ -1,6 +1,7 @@
 import type { Comparison } from '../../analysis/studies/sweep/comparison.ts';
 import { inSentence } from '../../analysis/studies/sweep/format.ts';
-import { type Headline, writeHeadline } from '../../analysis/studies/sweep/headline.ts';
+import { writeHeadline } from '../../analysis/studies/sweep/headline.ts';
+import type { Headline } from '../../analysis/studies/sweep/headlineParts.ts';
 import type { Sample } from '../../analysis/studies/sweep/sweep.ts';
 import type { Parameter, ParameterOption, Question, Setting } from './question.ts';
 import { isCustom } from './setting.ts';

@@ -1,6 +1,7 @@
+import type { Subject } from '../../analysis/studies/sweep/headlineParts.ts';
 import type { Value } from '../../engine/contract/params.ts';
 import type { Scenario } from '../../engine/contract/scenario.ts';
-import type { HeadlineKind, Subject } from '../../analysis/studies/sweep/headline.ts';
+import type { HeadlineKind } from '../../analysis/studies/sweep/headline.ts';
 import type { DesignLabel, MetricLabel, Sweep } from '../../analysis/studies/sweep/sweep.ts';
 
 export const questionTopics = [

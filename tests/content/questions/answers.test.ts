@@ -6,9 +6,9 @@ import {
   type Result,
   resultsOf,
 } from '../../../src/analysis/studies/sweep/comparison.ts';
+import type { Headline } from '../../../src/analysis/studies/sweep/headlineParts.ts';
 import { describeColumn } from '../../../src/analysis/studies/sweep/summary.ts';
 import { allDesigns, sweptValues } from '../../../src/analysis/studies/sweep/sweep.ts';
-import type { Headline } from '../../../src/analysis/studies/sweep/headline.ts';
 import {
   answerKey,
   headlineScope,

@@ -2,11 +2,8 @@ import { lab } from 'd3';
 import { describe, expect, it } from 'vitest';
 import { compareDesigns } from '../../../../src/analysis/studies/sweep/comparison.ts';
 import { gradeAgainstRange, gradeValue } from '../../../../src/analysis/studies/sweep/guess.ts';
-import {
-  type Headline,
-  type HeadlineKind,
-  writeHeadline,
-} from '../../../../src/analysis/studies/sweep/headline.ts';
+import { type HeadlineKind, writeHeadline } from '../../../../src/analysis/studies/sweep/headline.ts';
+import type { Headline } from '../../../../src/analysis/studies/sweep/headlineParts.ts';
 import { describeColumn, describeMap } from '../../../../src/analysis/studies/sweep/summary.ts';
 import type { Sample, Sweep } from '../../../../src/analysis/studies/sweep/sweep.ts';
 import { winnerCells } from '../../../../src/app/views/sweep/draw/cells.ts';
