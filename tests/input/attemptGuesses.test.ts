@@ -1,6 +1,7 @@
 /** Each guess about a table of attempts, with a table that calls for it and one that does not. */
 import { describe, expect, it } from 'vitest';
-import { holdsAttempts, readAttempts } from '../../src/input/attempts/read.ts';
+import { holdsAttempts } from '../../src/input/attempts/layout.ts';
+import { readAttempts } from '../../src/input/attempts/read.ts';
 import { readAttemptTable } from '../../src/input/attempts/table.ts';
 import { type Columns, EXPECTED, guess, summarize, writeColumns } from './attemptHelpers.ts';
 

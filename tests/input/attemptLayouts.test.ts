@@ -1,6 +1,6 @@
 /** Layouts other than a row per attempt, and the near misses that must stay as they are. */
 import { describe, expect, it } from 'vitest';
-import { findLayout, holdsAttempts } from '../../src/input/attempts/read.ts';
+import { findLayout, holdsAttempts } from '../../src/input/attempts/layout.ts';
 import { readAttemptTable } from '../../src/input/attempts/table.ts';
 import { type Columns, EXPECTED, guess, jsonLines, read, tasks, writeColumns } from './attemptHelpers.ts';
 

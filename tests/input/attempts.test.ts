@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
+import { holdsAttempts } from '../../src/input/attempts/layout.ts';
 import type { AttemptColumns } from '../../src/input/attempts/names.ts';
-import { holdsAttempts, readAttempts } from '../../src/input/attempts/read.ts';
+import { readAttempts } from '../../src/input/attempts/read.ts';
 import { readAttemptTable } from '../../src/input/attempts/table.ts';
 
 const read = (text: string, columns?: AttemptColumns) => readAttempts(readAttemptTable(text), columns);

@@ -1,6 +1,6 @@
 /** What recorded attempts say about voting and about taking the best of several, for each model. */
 import { extent, groups, mean } from 'd3';
-import type { Doubt } from '../../input/attempts/columns.ts';
+import type { Doubt } from '../../input/attempts/finder.ts';
 import type { AttemptColumns } from '../../input/attempts/names.ts';
 import type { Attempt, AttemptSet } from '../../input/attempts/read.ts';
 import { countOf, describeOption, listSome, quote } from '../../input/report.ts';

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import { findLayout } from '../../input/attempts/read.ts';
+import { findLayout } from '../../input/attempts/layout.ts';
 import { readAttemptFiles } from '../../input/attempts/table.ts';
 import { countOf } from '../../input/report.ts';
 import { previewTable, type TablePreview as Preview } from '../../input/tables/cells.ts';

@@ -6,9 +6,10 @@
 import { columnKey } from '../delimited.ts';
 import { quote } from '../report.ts';
 import { type CellTable, cellsOf, withColumn } from '../tables/cells.ts';
+import { hasBinaryMark } from './expansion.ts';
+import { parseList } from './listCells.ts';
 import { canCompare } from './marks.ts';
 import { type AttemptColumns, findCandidates } from './names.ts';
-import { hasBinaryMark, parseList } from './reshape.ts';
 
 const LETTERS = 'ABCDEFGHIJ'.split('');
 const OPTION_LIST = /^(?:choices|options)$/i;

@@ -1,33 +1,27 @@
 /**
  * Finds the columns of a table of attempts that identify the task and the system (a model with its settings), so that
- * only true repeats are pooled. `findDesign`, at the end, runs the steps.
+ * only true repeats are pooled.
  * A column's levels are its distinct values, and `divides(a, b)` says that `a` varies among rows with the same `b`.
  * Columns are given by position, and `taken` lists those that already have another role.
  */
 
-import { columnKey } from '../delimited.ts';
-import { isNumeric } from '../numbers.ts';
 import { quote } from '../report.ts';
 import { cellsOf } from '../tables/cells.ts';
-import type { ColumnFinder } from './columns.ts';
+import { ColumnFinder, findRepeatColumns } from './finder.ts';
 import { combine, countRows, divides, isBalanced, type Levels } from './levels.ts';
 import { profileMarks } from './marks.ts';
 import {
   ADDED,
   isCollectionName,
-  isErrorName,
-  isMeasurementName,
+  isOutcomeName,
   isQuestionName,
   isRepeatName,
-  isReplyName,
   isSettingName,
-  isTaskTextName,
   isVagueKeyName,
   maskRunNumbers,
   namesModels,
-  suitsRole,
-  wordsOf,
 } from './names.ts';
+import { chooseTask } from './taskColumn.ts';
 
 /** Positions of columns. */
 export interface Design {
@@ -43,32 +37,41 @@ const MAX_SETTING_LEVELS = 100;
 const MIN_CROSSED_SHARE = 0.9;
 const MIN_CROSSED_TASKS = 3;
 
-const isDebate = (names: readonly string[]): boolean =>
-  ['agent', 'round'].every((key) => names.map(columnKey).includes(key));
+/** Whether a column without a model's usual name holds the names of the models under test. */
+function holdsModels(finder: ColumnFinder, column: number): boolean {
+  const name = finder.table.names[column];
+  if (/judge|grader|file|path|id$/i.test(name) || isRepeatName(name) || isOutcomeName(name)) return false;
+  if (finder.levels(column).count > 1 && countsRuns(finder, column)) return false;
+  return hasFewLevels(finder, column) && namesModels([...new Set(cellsOf(finder.table, column))]);
+}
 
-function findRepeatColumns(finder: ColumnFinder): number[] {
-  const { names } = finder.table;
-  return [...names.keys()].filter(
-    (column) =>
-      names[column] === ADDED.file ||
-      (isDebate(names) && columnKey(names[column]) === 'agent') ||
-      (isRepeatName(names[column]) && !isReplyName(names[column])),
+/** `taken` are the columns of the mark, the answer and the key. */
+export function findDesign(finder: ColumnFinder, taken: readonly number[]): Design {
+  const [givenTask, givenGroup] = [finder.given('task'), finder.given('group')];
+  const models = givenGroup ?? findModelColumn(finder, [...taken, ...(givenTask ?? [])]);
+  const task = givenTask ?? [chooseTask(finder, models, taken)].filter((column) => column >= 0);
+  const group = givenGroup ?? checkOverlap(finder, models, task);
+  const repeat = findRepeatColumns(finder).filter(
+    (column) => !task.includes(column) && !group.includes(column),
   );
+  if (task.length === 0) return { task, group, repeat };
+  // The order matters: each step adds to the three lists, and sees the pools that the earlier ones left.
+  const draft = { finder, taken, task, group, repeat, pools: finder.levels(...task, ...group) };
+  separateCollections(draft);
+  separateNamedSettings(draft);
+  assignCrossedColumns(draft);
+  separateQuestions(draft);
+  doubtPooledSettings(draft);
+  doubtDifferingKeys(draft);
+  return { task, group, repeat };
 }
 
 /** The first column that is named like a model's, or else one that holds the names of models. */
 function findModelColumn(finder: ColumnFinder, taken: readonly number[]): number[] {
-  const { table } = finder;
-  const holdsModels = (column: number): boolean =>
-    !/judge|grader|file|path|id$/i.test(table.names[column]) &&
-    !isRepeatName(table.names[column]) &&
-    !isOutcomeName(table.names[column]) &&
-    !(finder.levels(column).count > 1 && countsRuns(finder, column)) &&
-    finder.levels(column).count <= Math.min(MAX_SETTING_LEVELS, table.rows.length / 2) &&
-    namesModels([...new Set(cellsOf(table, column))]);
   const isFree = (column: number): boolean => !taken.includes(column);
+  const named = finder.candidates('group').find(isFree);
   const column =
-    finder.candidates('group').find(isFree) ?? [...table.names.keys()].filter(isFree).find(holdsModels);
+    named ?? [...finder.table.names.keys()].filter(isFree).find((one) => holdsModels(finder, one));
   return column === undefined ? [] : [column];
 }
 
@@ -88,174 +91,12 @@ function checkOverlap(finder: ColumnFinder, models: readonly number[], task: rea
     return [];
   }
   const isPatchy = combine(tasks, systems).count < MIN_CROSSED_SHARE * tasks.count * systems.count;
-  if (!overlaps || (isPatchy && !isNamed))
-    finder.doubt('group', `Rows were split by ${name}, but its values were not tried on the same tasks.`, [
-      [],
-    ]);
+  if (!overlaps || (isPatchy && !isNamed)) {
+    const reason = `Rows were split by ${name}, but its values were not tried on the same tasks.`;
+    const noColumn: number[] = [];
+    finder.doubt('group', reason, [noColumn]);
+  }
   return [...models];
-}
-
-/** Without a usual name, the task is an id such as "financebench_id", or a text that tells the rows of a run apart. */
-function findUnnamedTask(finder: ColumnFinder, models: readonly number[], taken: readonly number[]): number {
-  const { names, rows } = finder.table;
-  const free = listUndescribed(finder, [...taken, ...models]);
-  const ids = free.filter((column) => /^(?:id|idx|index|uid)$/.test(wordsOf(names[column]).at(-1) ?? ''));
-  const runs = [
-    ...models,
-    ...findRepeatColumns(finder),
-    ...[...names.keys()].filter((column) => isSettingName(names[column])),
-  ];
-  const texts = free.filter(
-    (column) =>
-      taken.some((one) => one >= 0) &&
-      !isNumeric(rows[0].cells[column] ?? '') &&
-      finder.levels(column, ...runs).count === rows.length,
-  );
-  const [first = -1, ...others] = ids.length > 0 ? ids : texts;
-  if (first >= 0)
-    finder.doubts.push({
-      role: 'task',
-      reason: `No column has the usual name of a task, so ${quote(finder.name(first))} was read as one.`,
-      alternatives: others.map((column) => finder.name(column)),
-    });
-  return first;
-}
-
-/** The columns that vary, and whose names do not say that they hold a run, a setting or a result. */
-export function listUndescribed(finder: ColumnFinder, taken: readonly number[]): number[] {
-  const { names } = finder.table;
-  const describes = (name: string): boolean =>
-    [isRepeatName, isSettingName, isReplyName, isOutcomeName].some((suits) => suits(name)) ||
-    (isMeasurementName(name) && !/id$/i.test(name));
-  return [...names.keys()].filter(
-    (column) => !taken.includes(column) && !describes(names[column]) && finder.levels(column).count > 1,
-  );
-}
-
-/** A few tasks may share a text, as "What does the picture show?". An id that never repeats then tells them apart. */
-function findIdOfText(finder: ColumnFinder, text: number, models: readonly number[]): number | undefined {
-  const { names, rows } = finder.table;
-  const counts = countRows(finder.levels(text, ...models));
-  const isSeldomShared =
-    counts.length < rows.length && 2 * counts.filter((n) => n === 1).length > counts.length;
-  if (!isTaskTextName(names[text]) || !isSeldomShared) return undefined;
-  const id = finder
-    .candidates('task')
-    .find(
-      (column) => !isTaskTextName(names[column]) && finder.levels(column, ...models).count === rows.length,
-    );
-  if (id !== undefined)
-    finder.doubt(
-      'task',
-      `${quote(finder.name(id))} was read as the task, although a few rows share their ${quote(finder.name(text))}.`,
-      [[text]],
-    );
-  return id;
-}
-
-/** The first column by name, unless it names a whole collection of tasks or each row. */
-function chooseTask(finder: ColumnFinder, models: readonly number[], taken: readonly number[]): number {
-  const { names, rows } = finder.table;
-  const free = finder.candidates('task').filter((column) => ![...taken, ...models].includes(column));
-  if (free.length === 0) return findUnnamedTask(finder, models, taken);
-  // Keys of a JSON object such as "run1" name runs, not tasks.
-  const holdsRunKeys = (column: number): boolean =>
-    names[column].startsWith(ADDED.entry) && isRepeatName(rows[0].cells[column].replace(/\d/g, ''));
-  const named = free.every(holdsRunKeys) ? free : free.filter((column) => !holdsRunKeys(column));
-  // A column "task" with one value names the benchmark.
-  const varying = named.filter((column) => finder.levels(column).count > 1);
-  const [first = named.at(0) ?? -1, ...others] = varying;
-  if (others.length === 0) return first;
-  const neverRepeats = finder.levels(first, ...models).count === rows.length;
-  return neverRepeats
-    ? preferRepeatedText(finder, models, first, others)
-    : preferFinerTask(finder, models, first, others);
-}
-
-/** `first` differs in every row of a system, so it may number the rows. A task's text that repeats evenly is better. */
-function preferRepeatedText(
-  finder: ColumnFinder,
-  models: readonly number[],
-  first: number,
-  others: readonly number[],
-): number {
-  const name = quote(finder.name(first));
-  const repeated = others.filter((column) => isBalanced(finder.levels(column, ...models), 2));
-  const text = repeated.find((column) => isTaskTextName(finder.table.names[column]));
-  if (text === undefined) {
-    finder.doubt(
-      'task',
-      `${name} was read as the task, and never repeats.`,
-      repeated.map((column) => [column]),
-    );
-    return first;
-  }
-  finder.doubt(
-    'task',
-    `${quote(finder.name(text))} was read as the task, because ${name} differs in every row.`,
-    [[first]],
-  );
-  return text;
-}
-
-/** Whether `column` may tell apart the tasks within each value of `collection`. */
-function namesTasksWithin(
-  finder: ColumnFinder,
-  models: readonly number[],
-  collection: number,
-  column: number,
-): boolean {
-  const { names, rows } = finder.table;
-  const collections = finder.levels(collection).count;
-  if (finder.levels(column).count <= collections) return false;
-  const isRepeated = finder.levels(column, collection, ...models).count < rows.length;
-  if (isRepeated) return true;
-  const hasFewCollections = rows.length > 4 * collections * collections;
-  return hasFewCollections && !isRepeatName(names[column]) && !/\d/.test(rows[0].cells[collection]);
-}
-
-/** `first` repeats, so it may name a collection of tasks that one of the `others` tells apart. */
-function preferFinerTask(
-  finder: ColumnFinder,
-  models: readonly number[],
-  first: number,
-  others: readonly number[],
-): number {
-  const { names, rows } = finder.table;
-  const tasks = finder.levels(first, ...models);
-  const name = quote(finder.name(first));
-  const finer = others.filter(
-    (column) => divides(finder.levels(column), tasks) && !isSettingName(names[column]),
-  );
-  const repeats = findRepeatColumns(finder).filter((column) => !finer.includes(column));
-  const isNumbered = repeats.length > 0 && finder.levels(first, ...models, ...repeats).count === rows.length;
-  if (isNumbered || finer.length === 0) return first;
-  const id = findIdOfText(finder, first, models);
-  if (id !== undefined) return id;
-  const mayBeCollection =
-    isCollectionName(names[first]) || names[first] === ADDED.entry || /^(?:prompt|test)/i.test(names[first]);
-  const inner = finer.find((column) => namesTasksWithin(finder, models, first, column));
-  if (mayBeCollection && inner !== undefined) {
-    const innerId = findIdOfText(finder, inner, models);
-    if (innerId !== undefined) return innerId;
-    finder.doubt(
-      'task',
-      `${quote(finder.name(inner))} was read as the task, and ${name} as a kind of task.`,
-      [[first]],
-    );
-    return inner;
-  }
-  const plausible = finer.filter(
-    (column) => mayBeCollection || finder.levels(column, first, ...models).count < rows.length,
-  );
-  finder.doubt(
-    'task',
-    `${name} was read as the task, but other columns tell its rows apart.`,
-    plausible
-      .filter((column) => !isRepeatName(names[column]) || tasks.count < finder.levels(column).count)
-      .map((column) => [column]),
-  );
-  return first;
 }
 
 /** Whether a column only identifies runs: by a counter, a UUID or a date. */
@@ -273,25 +114,24 @@ function countsRuns(finder: ColumnFinder, column: number): boolean {
  * only on the task. A setting is that regular, and an outcome is not.
  */
 function isCrossed(values: Levels, tasks: Levels): boolean {
-  const cells = combine(tasks, values);
-  if (tasks.count < MIN_CROSSED_TASKS || cells.count < MIN_CROSSED_SHARE * tasks.count * values.count)
+  const pairs = combine(tasks, values);
+  if (tasks.count < MIN_CROSSED_TASKS || pairs.count < MIN_CROSSED_SHARE * tasks.count * values.count)
     return false;
-  const rows = countRows(cells);
-  return [values, tasks].some(({ codes }) => {
-    const usual = new Map<number, number>();
-    const alike = cells.codes.filter((cell, row) => {
-      if (!usual.has(codes[row])) usual.set(codes[row], rows[cell]);
-      return usual.get(codes[row]) === rows[cell];
-    });
-    return alike.length >= MIN_CROSSED_SHARE * cells.codes.length;
-  });
+  return determinesRowCount(values, pairs) || determinesRowCount(tasks, pairs);
 }
 
-/** Whether a column holds a result of an attempt, or a total of a whole run such as "n_resolved". */
-export const isOutcomeName = (name: string): boolean =>
-  /resolved|correct|passed|failed|accuracy|success|_ids$/i.test(name) ||
-  isErrorName(name) ||
-  (['correct', 'answer', 'key', 'tokens', 'cost'] as const).some((role) => suitsRole(name, role));
+/** Whether, within each level of `factor`, nearly all `pairs` have as many rows as the first one. */
+function determinesRowCount(factor: Levels, pairs: Levels): boolean {
+  const rowsPerPair = countRows(pairs);
+  const firstCounts = new Map<number, number>();
+  let regularRows = 0;
+  for (const [row, level] of factor.codes.entries()) {
+    const count = rowsPerPair[pairs.codes[row]];
+    if (!firstCounts.has(level)) firstCounts.set(level, count);
+    if (firstCounts.get(level) === count) regularRows += 1;
+  }
+  return regularRows >= MIN_CROSSED_SHARE * pairs.codes.length;
+}
 
 /** A design while its remaining columns are examined. */
 interface Draft extends Design {
@@ -304,6 +144,7 @@ interface Draft extends Design {
 const isUnassigned = ({ taken, task, group, repeat }: Draft, column: number): boolean =>
   ![...taken, ...task, ...group, ...repeat].includes(column);
 
+/** Whether a column without a role varies among rows that so far count as repeats. */
 function splitsPools(draft: Draft, column: number): boolean {
   const { finder, pools } = draft;
   const hasRepeats = pools.count < finder.table.rows.length;
@@ -408,25 +249,4 @@ function doubtDifferingKeys({ finder, task, pools }: Draft): void {
       `Attempts at one task differ in ${quote(finder.name(key))}, so they may be different tasks, or have their options in another order.`,
       [[...task, key]],
     );
-}
-
-/** `taken` are the columns of the mark, the answer and the key. */
-export function findDesign(finder: ColumnFinder, taken: readonly number[]): Design {
-  const [givenTask, givenGroup] = [finder.given('task'), finder.given('group')];
-  const models = givenGroup ?? findModelColumn(finder, [...taken, ...(givenTask ?? [])]);
-  const task = givenTask ?? [chooseTask(finder, models, taken)].filter((column) => column >= 0);
-  const group = givenGroup ?? checkOverlap(finder, models, task);
-  const repeat = findRepeatColumns(finder).filter(
-    (column) => !task.includes(column) && !group.includes(column),
-  );
-  if (task.length === 0) return { task, group, repeat };
-  // The order matters: each step adds to the three lists, and sees the pools that the earlier ones left.
-  const draft = { finder, taken, task, group, repeat, pools: finder.levels(...task, ...group) };
-  separateCollections(draft);
-  separateNamedSettings(draft);
-  assignCrossedColumns(draft);
-  separateQuestions(draft);
-  doubtPooledSettings(draft);
-  doubtDifferingKeys(draft);
-  return { task, group, repeat };
 }

@@ -292,3 +292,13 @@ export function maskRunNumbers(names: readonly string[]): string[] {
   const counts = numbers.length > 1 && numbers.every((n) => n < lowest + numbers.length);
   return counts ? masked.map((name) => name.replace(counter, '*')) : masked;
 }
+
+/** Whether a column holds a result of an attempt, or a total of a whole run such as "n_resolved". */
+export const isOutcomeName = (name: string): boolean =>
+  /resolved|correct|passed|failed|accuracy|success|_ids$/i.test(name) ||
+  isErrorName(name) ||
+  (['correct', 'answer', 'key', 'tokens', 'cost'] as const).some((role) => suitsRole(name, role));
+
+/** Whether a column holds what an attempt produced or used. */
+export const isResultName = (name: string): boolean =>
+  (['correct', 'answer', 'tokens', 'cost'] as const).some((role) => suitsRole(name, role));

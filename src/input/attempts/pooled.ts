@@ -6,14 +6,15 @@
 import { group as groupBy } from 'd3';
 import { quote } from '../report.ts';
 import { type CellTable, cellsOf, withColumn } from '../tables/cells.ts';
-import type { ColumnFinder } from './columns.ts';
-import { type Design, isOutcomeName, listUndescribed } from './design.ts';
+import type { Design } from './design.ts';
+import { type ColumnFinder, listUndescribed } from './finder.ts';
 import { combine, divides, isBalanced } from './levels.ts';
 import {
   ADDED,
   isCollectionName,
   isInputName,
   isMeasurementName,
+  isOutcomeName,
   isReplyName,
   isTaskTextName,
   isVagueKeyName,

@@ -1,13 +1,15 @@
-/** Turns a table of an evaluation's results into attempts, and reports every guess and every row that it leaves out. */
-import { columnKey, type TextRow } from '../delimited.ts';
+/**
+ * Reads the rows of a table as attempts, once `layout.ts` has given its columns their roles, and reports every guess
+ * and every row that it leaves out. A grade is 1 for a correct attempt, 0 for a wrong one, or partial credit between.
+ */
+
+import type { TextRow } from '../delimited.ts';
 import { detectDecimalMark, isMissing, isNumeric, parseNumber } from '../numbers.ts';
 import { countOf, createReport, type ImportReport, listSome, quote, reportSkipped } from '../report.ts';
 import { type CellTable, cellsOf } from '../tables/cells.ts';
 import { parseQuantity } from '../tables/quantity.ts';
-import { ColumnFinder, chooseAnswer, chooseMarking, type Doubt, type Marking } from './columns.ts';
-import { withOptionKeys, withTestMarks } from './derived.ts';
-import { type Design, findDesign } from './design.ts';
-import { isBalanced } from './levels.ts';
+import type { Doubt } from './finder.ts';
+import { type AttemptLayout, findLayout } from './layout.ts';
 import {
   createGrader,
   findStatedAnswer,
@@ -17,26 +19,11 @@ import {
   isUnmarked,
   listFailureKinds,
   normalizeAnswer,
-  profileMarks,
 } from './marks.ts';
-import {
-  ADDED,
-  ATTEMPT_ROLES,
-  type AttemptColumns,
-  type AttemptRole,
-  findCandidates,
-  isAverageName,
-  isCrashName,
-  isErrorName,
-  isRepeatName,
-  TASK_NAMES,
-} from './names.ts';
-import { doubtPooling, numberTasks } from './pooled.ts';
-import { dropLaterRounds, dropReruns, dropRetries } from './repeats.ts';
-import { expandAttempts } from './reshape.ts';
+import { type AttemptColumns, type AttemptRole, isAverageName, isCrashName, isErrorName } from './names.ts';
+import { dropReruns, dropRetries } from './repeats.ts';
 
-/** A table under unknown names is taken for an evaluation only within these limits. */
-const UNNAMED = { minTasks: 8, minAttempts: 3, maxColumns: 15 };
+/** A column such as "accuracy" holds averages if more than this share of its values lie between 0 and 1. */
 const MAX_FRACTION_SHARE = 0.8;
 /** The value of one unit in dollars. */
 const DOLLARS = new Map([
@@ -67,128 +54,42 @@ export interface AttemptSet {
   doubts?: Doubt[];
 }
 
-/** A table with one row per attempt, and the roles of its columns. */
-export interface AttemptLayout {
-  table: CellTable;
-  /** The positions of the columns by role. -1 or an empty list means that the table has none. */
-  at: Marking & Design & { tokens: number; cost: number };
-  columns: AttemptColumns;
-  doubts: Doubt[];
-  /** The user did not choose the column of marks. */
-  isGuessed: boolean;
-}
-
-/**
- * Reshapes a table to one row per attempt and gives its columns their roles. Throws a RangeError if a chosen column
- * does not exist.
- */
-export function findLayout(written: CellTable, chosen: AttemptColumns = {}): AttemptLayout {
-  const expanded = withOptionKeys(withTestMarks(expandAttempts(written, chosen), chosen), chosen);
-  const report = createReport();
-  const rows = dropLaterRounds(expanded, report);
-  const table = { ...expanded, rows, warnings: [...expanded.warnings, ...report.warnings] };
-  const finder = new ColumnFinder(table, chosen);
-  const marking = chooseMarking(finder);
-  const marked = [marking.correct, marking.answer, marking.key];
-  const design = findDesign(finder, marked);
-  const numbered = chosen.task === undefined ? numberTasks(finder, design, marked) : undefined;
-  if (numbered) {
-    // Each row is a task of its own: start again with the added column, and keep the doubt that explains it.
-    const task = [...design.task.map((column) => finder.name(column)), ADDED.occurrence].join();
-    const layout = findLayout(numbered, { ...chosen, task });
-    return { ...layout, doubts: [...finder.doubts.slice(-1), ...layout.doubts] };
-  }
-  const [tokens, cost] = (['tokens', 'cost'] as const).map(
-    (role) => (finder.given(role) ?? finder.candidates(role)).at(0) ?? -1,
-  );
-  const identity = [...design.task, ...design.group];
-  const answer =
-    marking.key >= 0
-      ? marking.answer
-      : chooseAnswer(finder, marking.correct, finder.levels(...identity), [
-          ...identity,
-          marking.correct,
-          tokens,
-          cost,
-        ]);
-  doubtPooling(finder, design, [marking.correct, marking.key, answer, tokens, cost]);
-  const at = { ...marking, ...design, answer, tokens, cost };
-  const columns = Object.fromEntries(
-    ATTEMPT_ROLES.flatMap((role) => {
-      const own = [at[role]].flat().filter((column) => column >= 0);
-      return own.length > 0 ? [[role, finder.name(...own)]] : [];
-    }),
-  );
-  return { table, at, columns, doubts: finder.doubts, isGuessed: chosen.correct === undefined };
-}
-
-/** Whether one column marks every row right or wrong, and another repeats each of its ids equally often. */
-function isShapedLikeAttempts(table: CellTable): boolean {
-  const { names, rows } = table;
-  if (names.length > UNNAMED.maxColumns) return false;
-  const finder = new ColumnFinder(table, {});
-  const isMarks = (_: string, column: number): boolean =>
-    finder.levels(column).count === 2 && profileMarks(cellsOf(table, column)).isBinary;
-  const isTasks = (name: string, column: number): boolean =>
-    // Repeated numbers are more often sizes or nodes.
-    (TASK_NAMES.includes(columnKey(name)) || Number.isNaN(Number(rows[0]?.cells[column]))) &&
-    finder.levels(column).count >= UNNAMED.minTasks &&
-    isBalanced(finder.levels(column), UNNAMED.minAttempts);
-  return names.some(isMarks) && names.some(isTasks);
-}
-
-/** Whether a table names tasks and marks each row right or wrong. With ids of traces or sizes, it is another kind. */
-export function holdsAttempts(written: CellTable): boolean {
-  if (
-    written.names.some((name) => /^(?:traceid|(?:n|num)?(?:agents|workers|threads))$/.test(columnKey(name)))
-  )
-    return false;
-  const { table, at } = findLayout(written);
-  const namesTask = findCandidates(table.names, 'task').length > 0;
-  if (!namesTask || (at.correct < 0 && at.key < 0)) return isShapedLikeAttempts(table);
-  const isTask =
-    table.rows.length > written.rows.length ||
-    table.names.some(
-      (name) =>
-        isRepeatName(name) ||
-        name === ADDED.entry ||
-        TASK_NAMES.includes(columnKey(name.split('.').at(-1) ?? '')),
-    );
-  if (at.key >= 0) return isTask;
-  const cells = cellsOf(table, at.correct);
-  const marked = cells.map(createGrader(cells)).filter((grade) => grade === 0 || grade === 1);
-  return isTask && 2 * marked.length > cells.length;
+/** A delimited file may use a decimal comma, which its tokens and costs reveal together. */
+function findDecimalMark({ table, at }: AttemptLayout): '.' | ',' {
+  if (table.delimiter === undefined) return '.';
+  const digits = [at.tokens, at.cost].map((column) => ({
+    cells: [...new Set(cellsOf(table, column))].map((cell) => parseQuantity(cell)?.digits ?? ''),
+  }));
+  const mark = detectDecimalMark(digits, table.delimiter);
+  return mark === 'unknown' ? '.' : mark;
 }
 
 /** Returns a function that reads a row's tokens, or its cost in dollars. */
-function createAmountReader({ table, at }: AttemptLayout, role: 'tokens' | 'cost', report: ImportReport) {
-  const quantitiesOf = (column: number) =>
-    new Map([...new Set(cellsOf(table, column))].map((cell) => [cell, parseQuantity(cell)]));
-  const digits = [at.tokens, at.cost].map((column) => ({
-    cells: [...quantitiesOf(column).values()].map((one) => one?.digits ?? ''),
-  }));
-  const decimalMark = table.delimiter === undefined ? '.' : detectDecimalMark(digits, table.delimiter);
+function createAmountReader(layout: AttemptLayout, role: 'tokens' | 'cost', report: ImportReport) {
+  const { table, at } = layout;
+  const decimalMark = findDecimalMark(layout);
+  function parseAmount(cell: string): number {
+    const { digits = '', scale = 1, unit = '' } = parseQuantity(cell) ?? {};
+    const amount = parseNumber(digits, decimalMark) * scale;
+    if (role === 'cost') return amount * (DOLLARS.get(unit.toLowerCase()) ?? Number.NaN);
+    // Tokens are whole numbers, so a point or comma before three digits separates thousands.
+    const isGrouped = scale === 1 && table.delimiter !== undefined && /^[1-9]\d{0,2}[.,]\d{3}$/.test(digits);
+    return isGrouped ? Number(digits.replace(/[.,]/, '')) : amount;
+  }
+
   const amounts = new Map<string, number>();
   const unreadable: string[] = [];
-  for (const [cell, quantity] of quantitiesOf(at[role])) {
-    const { digits: written = '', scale = 1, unit = '' } = quantity ?? {};
-    // Tokens are whole numbers, so a point or comma before three digits separates thousands.
-    const isGrouped =
-      role === 'tokens' &&
-      scale === 1 &&
-      table.delimiter !== undefined &&
-      /^[1-9]\d{0,2}[.,]\d{3}$/.test(written);
-    const number = isGrouped
-      ? Number(written.replace(/[.,]/, ''))
-      : parseNumber(written, decimalMark === 'unknown' ? '.' : decimalMark);
-    const amount = number * scale * (role === 'cost' ? (DOLLARS.get(unit.toLowerCase()) ?? Number.NaN) : 1);
+  for (const cell of new Set(cellsOf(table, at[role]))) {
+    const amount = parseAmount(cell);
     if (amount >= 0) amounts.set(cell, amount);
     else if (!isUnmarked(cell)) unreadable.push(cell);
   }
-  if (unreadable.length > 0)
+  if (unreadable.length > 0) {
+    const expected = role === 'cost' ? 'dollars' : 'a number';
     report.warnings.push(
-      `Left out cells of ${quote(table.names[at[role]])} such as ${quote(unreadable[0])}; expected ${role === 'cost' ? 'dollars' : 'a number'}.`,
+      `Left out cells of ${quote(table.names[at[role]])} such as ${quote(unreadable[0])}; expected ${expected}.`,
     );
+  }
   return ({ cells }: TextRow): number | undefined => amounts.get(cells[at[role]]);
 }
 
@@ -217,9 +118,9 @@ function nameModel({ table, at }: AttemptLayout, { cells }: TextRow): string | u
   const parts = at.group.flatMap((column, i) => {
     const cell = cells[column] ?? '';
     if (isMissing(cell)) return [];
-    const isPlain =
-      (isNumeric(cell) || /^(?:true|false)$/i.test(cell)) && (i > 0 || !/model/i.test(table.names[column]));
-    return isPlain ? `${table.names[column]} = ${cell}` : cell;
+    const isBareValue = isNumeric(cell) || /^(?:true|false)$/i.test(cell);
+    const isModelColumn = i === 0 && /model/i.test(table.names[column]);
+    return isBareValue && !isModelColumn ? `${table.names[column]} = ${cell}` : cell;
   });
   return parts.join(', ') || undefined;
 }
@@ -246,6 +147,15 @@ function describeStatedAnswers(replies: readonly string[]): string[] {
   const others =
     cutOff > 0 ? [`Replies that stop without a final answer, which count as wrong: ${cutOff}.`] : [];
   return count > 0 ? [text, ...others] : [];
+}
+
+/** Explains how answers were compared with the key, if they were. */
+function describeComparison({ at, columns }: AttemptLayout, rows: readonly TextRow[]): string[] {
+  if (at.key < 0) return [];
+  return [
+    `An attempt counts as correct if ${quote(columns.answer ?? '')} equals ${quote(columns.key ?? '')}, apart from case, spacing, quotes and the form of a number.`,
+    ...describeStatedAnswers(rows.map(({ cells }) => cells[at.answer] ?? '')),
+  ];
 }
 
 function describeFailureKinds({ table, at }: AttemptLayout): string[] {
@@ -276,9 +186,7 @@ function refuseAverages(name: string, grades: readonly number[]): void {
     );
 }
 
-/** Throws a RangeError if the table has no column of tasks or of results, or a result cannot be read. */
-export function readLayout(layout: AttemptLayout): AttemptSet {
-  const { table, at, columns, doubts } = layout;
+function checkRequiredColumns({ table, at }: AttemptLayout): void {
   const refuse = (role: AttemptRole, purpose: string): never => {
     throw new RangeError(
       `${role}: found no column that ${purpose}; choose one of ${listSome(table.names.map(quote), 20)}`,
@@ -287,6 +195,12 @@ export function readLayout(layout: AttemptLayout): AttemptSet {
   if (at.task.length === 0) refuse('task', 'names the task');
   if (at.correct < 0 && at.key < 0)
     refuse('correct', 'says whether an attempt was correct, and no answer and key to compare');
+}
+
+/** Throws a RangeError if the table has no column of tasks or of results, or a result cannot be read. */
+export function readLayout(layout: AttemptLayout): AttemptSet {
+  const { table, at, columns, doubts } = layout;
+  checkRequiredColumns(layout);
   const report = createReport();
   const gradeOf = createRowGrader(layout);
   const isComplete = (row: TextRow): boolean => Boolean(row.cells[at.task[0]]) && gradeOf(row) !== undefined;
@@ -313,22 +227,13 @@ export function readLayout(layout: AttemptLayout): AttemptSet {
   );
   dropNoAnswerMarkers(all, report);
   const attempts = dropRetries(all, report);
-  const comparison =
-    at.key >= 0
-      ? [
-          `An attempt counts as correct if ${quote(columns.answer ?? '')} equals ${quote(columns.key ?? '')}, apart from case, spacing, quotes and the form of a number.`,
-        ]
-      : [];
+  const wrongRows = rows.filter((_, i) => grades[i] === 0);
   const warnings = [
-    ...comparison,
-    ...(at.key >= 0 ? describeStatedAnswers(rows.map(({ cells }) => cells[at.answer] ?? '')) : []),
+    ...describeComparison(layout, rows),
     ...describeFailureKinds(layout),
     ...table.warnings,
     ...report.warnings,
-    ...describeErrors(
-      layout,
-      rows.filter((_, i) => grades[i] === 0),
-    ),
+    ...describeErrors(layout, wrongRows),
     ...describePartialCredit(grades.filter((grade) => grade > 0 && grade < 1).length),
   ];
   return { attempts, columns, warnings, doubts };

@@ -5,8 +5,9 @@ import {
 } from '../../analysis/attempts/report.ts';
 import { isObject } from '../../engine/contract/values.ts';
 import { tabulateJson } from '../../input/attempts/jsonRows.ts';
+import { holdsAttempts } from '../../input/attempts/layout.ts';
 import { type AttemptColumns, NO_COLUMN } from '../../input/attempts/names.ts';
-import { type Attempt, type AttemptSet, holdsAttempts, readAttempts } from '../../input/attempts/read.ts';
+import { type Attempt, type AttemptSet, readAttempts } from '../../input/attempts/read.ts';
 import { type AttemptTable, readAttemptFiles } from '../../input/attempts/table.ts';
 import { rejectValue } from '../../input/json.ts';
 import { withContext } from '../../input/report.ts';

@@ -3,7 +3,7 @@
  * from tables.
  */
 
-import type { Doubt } from '../../input/attempts/columns.ts';
+import type { Doubt } from '../../input/attempts/finder.ts';
 import { type AttemptColumns, NO_COLUMN } from '../../input/attempts/names.ts';
 import {
   type Attempt,

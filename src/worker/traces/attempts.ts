@@ -4,9 +4,10 @@ import {
   analyzeAttempts,
   type AttemptsReport,
 } from '../../analysis/attempts/report.ts';
-import type { Doubt } from '../../input/attempts/columns.ts';
+import type { Doubt } from '../../input/attempts/finder.ts';
+import { findLayout, holdsAttempts } from '../../input/attempts/layout.ts';
 import type { AttemptColumns } from '../../input/attempts/names.ts';
-import { type AttemptSet, findLayout, holdsAttempts, readLayout } from '../../input/attempts/read.ts';
+import { type AttemptSet, readLayout } from '../../input/attempts/read.ts';
 import { type AttemptTable, readAttemptFiles, type TableFile } from '../../input/attempts/table.ts';
 import { type TablePreview, previewTable } from '../../input/tables/cells.ts';
 import { checkSize } from '../../traces/limits.ts';

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import type { Doubt } from '../../../input/attempts/columns.ts';
+import type { Doubt } from '../../../input/attempts/finder.ts';
 import {
   ATTEMPT_ROLES,
   type AttemptColumns,

@@ -1,0 +1,126 @@
+/**
+ * Works out which column of an evaluation's results holds what, and whether a table is such a result at all. A mark
+ * says whether an attempt was correct, and a key is the right answer. `read.ts` then reads the rows.
+ */
+
+import { columnKey } from '../delimited.ts';
+import { createReport } from '../report.ts';
+import { cellsOf, type CellTable } from '../tables/cells.ts';
+import { chooseAnswer } from './answerColumn.ts';
+import { chooseMarking, type Marking } from './columns.ts';
+import { withOptionKeys, withTestMarks } from './derived.ts';
+import { type Design, findDesign } from './design.ts';
+import { ColumnFinder, type Doubt } from './finder.ts';
+import { isBalanced } from './levels.ts';
+import { createGrader, profileMarks } from './marks.ts';
+import {
+  ADDED,
+  ATTEMPT_ROLES,
+  type AttemptColumns,
+  findCandidates,
+  isRepeatName,
+  TASK_NAMES,
+} from './names.ts';
+import { doubtPooling, numberTasks } from './pooled.ts';
+import { dropLaterRounds } from './repeats.ts';
+import { expandAttempts } from './reshape.ts';
+
+/** A table under unknown names is taken for an evaluation only within these limits. */
+const UNNAMED = { minTasks: 8, minAttempts: 3, maxColumns: 15 };
+const TRACE_OR_SIZE_NAME = /^(?:traceid|(?:n|num)?(?:agents|workers|threads))$/;
+/** A table with one row per attempt, and the roles of its columns. */
+export interface AttemptLayout {
+  table: CellTable;
+  /** The positions of the columns by role. -1 or an empty list means that the table has none. */
+  at: Marking & Design & { tokens: number; cost: number };
+  columns: AttemptColumns;
+  doubts: Doubt[];
+  /** The user did not choose the column of marks. */
+  isGuessed: boolean;
+}
+
+/**
+ * Reshapes a table to one row per attempt and gives its columns their roles. Throws a RangeError if a chosen column
+ * does not exist.
+ */
+export function findLayout(written: CellTable, chosen: AttemptColumns = {}): AttemptLayout {
+  const expanded = withOptionKeys(withTestMarks(expandAttempts(written, chosen), chosen), chosen);
+  const report = createReport();
+  const rows = dropLaterRounds(expanded, report);
+  const table = { ...expanded, rows, warnings: [...expanded.warnings, ...report.warnings] };
+  const finder = new ColumnFinder(table, chosen);
+  const marking = chooseMarking(finder);
+  const marked = [marking.correct, marking.answer, marking.key];
+  const design = findDesign(finder, marked);
+  const numbered = chosen.task === undefined ? numberTasks(finder, design, marked) : undefined;
+  if (numbered) {
+    // Each row is a task of its own: start again with the added column, and keep the doubt that explains it.
+    const task = [...design.task.map((column) => finder.name(column)), ADDED.occurrence].join();
+    const layout = findLayout(numbered, { ...chosen, task });
+    return { ...layout, doubts: [...finder.doubts.slice(-1), ...layout.doubts] };
+  }
+  const [tokens, cost] = (['tokens', 'cost'] as const).map(
+    (role) => (finder.given(role) ?? finder.candidates(role)).at(0) ?? -1,
+  );
+  const identity = [...design.task, ...design.group];
+  const taken = [...identity, marking.correct, tokens, cost];
+  const isGradedByKey = marking.key >= 0;
+  const answer = isGradedByKey
+    ? marking.answer
+    : chooseAnswer(finder, marking.correct, finder.levels(...identity), taken);
+  doubtPooling(finder, design, [marking.correct, marking.key, answer, tokens, cost]);
+  const at = { ...marking, ...design, answer, tokens, cost };
+  return {
+    table,
+    at,
+    columns: nameColumns(finder, at),
+    doubts: finder.doubts,
+    isGuessed: chosen.correct === undefined,
+  };
+}
+
+function nameColumns(finder: ColumnFinder, at: AttemptLayout['at']): AttemptColumns {
+  const names: AttemptColumns = {};
+  for (const role of ATTEMPT_ROLES) {
+    const columns = [at[role]].flat().filter((column) => column >= 0);
+    if (columns.length > 0) names[role] = finder.name(...columns);
+  }
+  return names;
+}
+
+/** Whether a table names tasks and marks each row right or wrong. With ids of traces or sizes, it is another kind. */
+export function holdsAttempts(written: CellTable): boolean {
+  if (written.names.some((name) => TRACE_OR_SIZE_NAME.test(columnKey(name)))) return false;
+  const { table, at } = findLayout(written);
+  const hasTaskColumn = findCandidates(table.names, 'task').length > 0;
+  const canBeGraded = at.correct >= 0 || at.key >= 0;
+  if (!hasTaskColumn || !canBeGraded) return isShapedLikeAttempts(table);
+
+  const wasExpanded = table.rows.length > written.rows.length;
+  if (!wasExpanded && !table.names.some(suggestsAttempts)) return false;
+  if (at.key >= 0) return true;
+  const cells = cellsOf(table, at.correct);
+  const rightOrWrong = cells.map(createGrader(cells)).filter((grade) => grade === 0 || grade === 1);
+  return rightOrWrong.length > cells.length / 2;
+}
+
+/** Whether a column name is typical of an evaluation, as opposed to any table with ids. */
+function suggestsAttempts(name: string): boolean {
+  const lastPart = name.split('.').at(-1) ?? '';
+  return isRepeatName(name) || name === ADDED.entry || TASK_NAMES.includes(columnKey(lastPart));
+}
+
+/** Whether one column marks every row right or wrong, and another repeats each of its ids equally often. */
+function isShapedLikeAttempts(table: CellTable): boolean {
+  const { names, rows } = table;
+  if (names.length > UNNAMED.maxColumns) return false;
+  const finder = new ColumnFinder(table, {});
+  const isMarks = (_: string, column: number): boolean =>
+    finder.levels(column).count === 2 && profileMarks(cellsOf(table, column)).isBinary;
+  const isTasks = (name: string, column: number): boolean =>
+    // Repeated numbers are more often sizes or nodes.
+    (TASK_NAMES.includes(columnKey(name)) || Number.isNaN(Number(rows[0]?.cells[column]))) &&
+    finder.levels(column).count >= UNNAMED.minTasks &&
+    isBalanced(finder.levels(column), UNNAMED.minAttempts);
+  return names.some(isMarks) && names.some(isTasks);
+}

@@ -1,0 +1,178 @@
+/**
+ * Chooses the column of a table of attempts that identifies the task. Columns are given by position.
+ * `finder.levels(...columns).count` is the number of distinct combinations of values in those columns, so it equals
+ * the number of rows if the columns tell all rows apart.
+ */
+
+import { isNumeric } from '../numbers.ts';
+import { quote } from '../report.ts';
+import { ColumnFinder, findRepeatColumns, listUndescribed } from './finder.ts';
+import { countRows, divides, isBalanced } from './levels.ts';
+import { ADDED, isCollectionName, isRepeatName, isSettingName, isTaskTextName, wordsOf } from './names.ts';
+
+/**
+ * Takes the first column that is named like a task, unless it names a whole collection of tasks or each row. Returns
+ * -1 for none. `models` are the columns that identify the model, and `taken` those of the mark, answer and key.
+ */
+export function chooseTask(
+  finder: ColumnFinder,
+  models: readonly number[],
+  taken: readonly number[],
+): number {
+  const { names, rows } = finder.table;
+  const free = finder.candidates('task').filter((column) => ![...taken, ...models].includes(column));
+  if (free.length === 0) return findUnnamedTask(finder, models, taken);
+  // Keys of a JSON object such as "run1" name runs, not tasks.
+  const holdsRunKeys = (column: number): boolean =>
+    names[column].startsWith(ADDED.entry) && isRepeatName(rows[0].cells[column].replace(/\d/g, ''));
+  const named = free.every(holdsRunKeys) ? free : free.filter((column) => !holdsRunKeys(column));
+  // A column "task" with one value names the benchmark.
+  const varying = named.filter((column) => finder.levels(column).count > 1);
+  if (varying.length < 2) return varying.at(0) ?? named[0];
+  const [first, ...others] = varying;
+  const neverRepeats = finder.levels(first, ...models).count === rows.length;
+  return neverRepeats
+    ? preferRepeatedText(finder, models, first, others)
+    : preferFinerTask(finder, models, first, others);
+}
+
+/** Without a usual name, the task is an id such as "financebench_id", or a text that tells the rows of a run apart. */
+function findUnnamedTask(finder: ColumnFinder, models: readonly number[], taken: readonly number[]): number {
+  const { names, rows } = finder.table;
+  const free = listUndescribed(finder, [...taken, ...models]);
+  const ids = free.filter((column) => /^(?:id|idx|index|uid)$/.test(wordsOf(names[column]).at(-1) ?? ''));
+  const settings = [...names.keys()].filter((column) => isSettingName(names[column]));
+  const runColumns = [...models, ...findRepeatColumns(finder), ...settings];
+  const isUniqueText = (column: number): boolean =>
+    !isNumeric(rows[0].cells[column] ?? '') && finder.levels(column, ...runColumns).count === rows.length;
+  const isGraded = taken.some((column) => column >= 0);
+  const texts = isGraded ? free.filter(isUniqueText) : [];
+  const [first = -1, ...others] = ids.length > 0 ? ids : texts;
+  if (first >= 0)
+    finder.doubts.push({
+      role: 'task',
+      reason: `No column has the usual name of a task, so ${quote(finder.name(first))} was read as one.`,
+      alternatives: others.map((column) => finder.name(column)),
+    });
+  return first;
+}
+
+/** `first` differs in every row of a system, so it may number the rows. A task's text that repeats evenly is better. */
+function preferRepeatedText(
+  finder: ColumnFinder,
+  models: readonly number[],
+  first: number,
+  others: readonly number[],
+): number {
+  const name = quote(finder.name(first));
+  const repeated = others.filter((column) => isBalanced(finder.levels(column, ...models), 2));
+  const text = repeated.find((column) => isTaskTextName(finder.table.names[column]));
+  if (text === undefined) {
+    finder.doubt(
+      'task',
+      `${name} was read as the task, and never repeats.`,
+      repeated.map((column) => [column]),
+    );
+    return first;
+  }
+  finder.doubt(
+    'task',
+    `${quote(finder.name(text))} was read as the task, because ${name} differs in every row.`,
+    [[first]],
+  );
+  return text;
+}
+
+/** `first` repeats, so it may name a collection of tasks that one of the `others` tells apart. */
+function preferFinerTask(
+  finder: ColumnFinder,
+  models: readonly number[],
+  first: number,
+  others: readonly number[],
+): number {
+  const { names, rows } = finder.table;
+  const tasks = finder.levels(first, ...models);
+  const finer = others.filter(
+    (column) => divides(finder.levels(column), tasks) && !isSettingName(names[column]),
+  );
+  // If the numbers of the attempts already tell the rows apart, the repeats of `first` are real.
+  const repeats = findRepeatColumns(finder).filter((column) => !finer.includes(column));
+  const isNumbered = repeats.length > 0 && finder.levels(first, ...models, ...repeats).count === rows.length;
+  if (isNumbered || finer.length === 0) return first;
+  const id = findIdOfText(finder, first, models);
+  if (id !== undefined) return id;
+
+  const isCollection = mayNameCollection(names[first]);
+  const inner = finer.find((column) => namesTasksWithin(finder, models, first, column));
+  if (isCollection && inner !== undefined) return chooseInnerTask(finder, models, first, inner);
+
+  const repeatsWithinFirst = (column: number): boolean =>
+    finder.levels(column, first, ...models).count < rows.length;
+  const numbersAttempts = (column: number): boolean =>
+    isRepeatName(names[column]) && finder.levels(column).count <= tasks.count;
+  const rivals = finer.filter(
+    (column) => (isCollection || repeatsWithinFirst(column)) && !numbersAttempts(column),
+  );
+  const reason = `${quote(finder.name(first))} was read as the task, but other columns tell its rows apart.`;
+  finder.doubt(
+    'task',
+    reason,
+    rivals.map((column) => [column]),
+  );
+  return first;
+}
+
+const mayNameCollection = (name: string): boolean =>
+  isCollectionName(name) || name === ADDED.entry || /^(?:prompt|test)/i.test(name);
+
+/** Whether `column` may tell apart the tasks within each value of `collection`. */
+function namesTasksWithin(
+  finder: ColumnFinder,
+  models: readonly number[],
+  collection: number,
+  column: number,
+): boolean {
+  const { names, rows } = finder.table;
+  const collections = finder.levels(collection).count;
+  if (finder.levels(column).count <= collections) return false;
+  const isRepeated = finder.levels(column, collection, ...models).count < rows.length;
+  if (isRepeated) return true;
+  // A column that never repeats is only believed if the collections are few, and are named by words.
+  const hasFewCollections = collections < Math.sqrt(rows.length) / 2;
+  return hasFewCollections && !isRepeatName(names[column]) && !/\d/.test(rows[0].cells[collection]);
+}
+
+/** Chooses `inner`, which tells apart the tasks within `collection`, or the id that belongs to it. */
+function chooseInnerTask(
+  finder: ColumnFinder,
+  models: readonly number[],
+  collection: number,
+  inner: number,
+): number {
+  const id = findIdOfText(finder, inner, models);
+  if (id !== undefined) return id;
+  const reason = `${quote(finder.name(inner))} was read as the task, and ${quote(finder.name(collection))} as a kind of task.`;
+  finder.doubt('task', reason, [[collection]]);
+  return inner;
+}
+
+/** A few tasks may share a text, as "What does the picture show?". An id that never repeats then tells them apart. */
+function findIdOfText(finder: ColumnFinder, text: number, models: readonly number[]): number | undefined {
+  const { names, rows } = finder.table;
+  const counts = countRows(finder.levels(text, ...models));
+  const unsharedCount = counts.filter((count) => count === 1).length;
+  const isSeldomShared = counts.length < rows.length && unsharedCount > counts.length / 2;
+  if (!isTaskTextName(names[text]) || !isSeldomShared) return undefined;
+  const id = finder
+    .candidates('task')
+    .find(
+      (column) => !isTaskTextName(names[column]) && finder.levels(column, ...models).count === rows.length,
+    );
+  if (id !== undefined)
+    finder.doubt(
+      'task',
+      `${quote(finder.name(id))} was read as the task, although a few rows share their ${quote(finder.name(text))}.`,
+      [[text]],
+    );
+  return id;
+}

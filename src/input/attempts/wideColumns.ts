@@ -1,0 +1,125 @@
+/**
+ * Recognizes a table in wide format, with a column for each run or system, for `reshape.ts`. A mark says whether an
+ * attempt was correct, and a key is the right answer.
+ */
+
+import { listSome, quote } from '../report.ts';
+import { cellsOf, type CellTable } from '../tables/cells.ts';
+import type { Expansion } from './expansion.ts';
+import { profileMarks } from './marks.ts';
+import {
+  type AttemptColumns,
+  findCandidates,
+  isResultName,
+  namesModels,
+  REPEAT_WORDS,
+  suitsRole,
+  wordsOf,
+} from './names.ts';
+
+/** "pass@4" or "pass_at_4", whose number is not that of a run. */
+const PASS_AT_K = /[@^]|pass.?(?:at.?)?\d/i;
+const BETWEEN_LETTER_AND_DIGIT = /(?<=\p{L})(?=\d)/gu;
+/** Captures an optional prefix, what the column holds, and an optional suffix: "cot_correct", "answer_direct". */
+const SYSTEM_COLUMN =
+  /^(?:(.{1,40}?)[ _.-])?((?:is.)?correct|passed|score|answer|pred(?:iction)?|response|output|tokens|cost)(?:[ _.-](.{1,40}))?$/i;
+
+/** The two parts of a column name such as "seed2_correct". */
+interface NameParts {
+  /** What the column holds: "correct". Empty if the name does not say. */
+  stem: string;
+  /** The run, model or system that it belongs to: "2". */
+  run: string;
+}
+
+/** Splits "run_1", "Try B", "answer 3" or "seed2_correct". */
+function splitRunName(name: string): NameParts | null {
+  if (PASS_AT_K.test(name)) return null;
+  const words = wordsOf(name.replace(BETWEEN_LETTER_AND_DIGIT, ' '));
+  const runIndex = words.findIndex(
+    (word, i) => /^\d+$/.test(word) || (/^[a-z]$/.test(word) && REPEAT_WORDS.includes(words[i - 1])),
+  );
+  if (runIndex < 0) return null;
+  const stem = words.filter((word, i) => i !== runIndex && !REPEAT_WORDS.includes(word)).join(' ');
+  const holdsResult = isResultName(stem) && !/choice|option|test|judge/.test(stem);
+  return stem === '' || holdsResult ? { stem, run: words[runIndex] } : null;
+}
+
+/** "gpt-4o" or "Claude answer" as what it holds and which model it is. */
+function splitModelName(name: string): NameParts | null {
+  const [, run = name, stem = ''] =
+    /^(.+?)[ _.-]((?:is.)?correct|score|answer|prediction)$/i.exec(name) ?? [];
+  return namesModels([run]) ? { stem: stem.toLowerCase(), run } : null;
+}
+
+/** "cot_correct" or "answer_direct" as what it holds and a word that may name a system. */
+function splitSystemName(name: string): NameParts | null {
+  const [, before, stem = '', after] = SYSTEM_COLUMN.exec(name) ?? [];
+  const run = before ?? after;
+  return run && !(before && after) ? { stem: stem.toLowerCase(), run } : null;
+}
+
+/** Keeps the systems with both a mark and an answer. "format_correct" alone is a second mark, not a system "format". */
+function keepWholeSystems<T extends NameParts>(members: readonly T[]): T[] {
+  const has = (run: string, role: 'correct' | 'answer'): boolean =>
+    members.some((one) => one.run === run && suitsRole(one.stem, role));
+  return members.filter(({ run }) => has(run, 'correct') && has(run, 'answer'));
+}
+
+const SPLITTERS = { run: splitRunName, model: splitModelName, system: splitSystemName };
+
+interface WideColumn extends NameParts {
+  name: string;
+  column: number;
+}
+
+/** Joins the columns with the same stem into one, with a cell for each of the `runs`. */
+function stackByStem(
+  { rows }: CellTable,
+  members: readonly WideColumn[],
+  runs: readonly string[],
+  keys: readonly string[],
+): Expansion['columns'] {
+  return [...new Set(members.map(({ stem }) => stem))].flatMap((stem) => {
+    const sources = runs.map((run) => members.find((one) => one.stem === stem && one.run === run));
+    if (sources.filter(Boolean).length < 2) return [];
+    const values = rows.map(({ cells }) => sources.map((source) => (source && cells[source.column]) ?? ''));
+    if (stem) return { name: stem, values };
+    // If the keys also look like marks, as in a yes-or-no task, the cells are answers.
+    const isMarks = profileMarks(values.flat()).isMarks && !profileMarks(keys).isMarks;
+    return { name: isMarks ? 'correct' : 'prediction', values };
+  });
+}
+
+/** Finds columns that hold the same thing for each run, model or other system. */
+export function findWideColumns(
+  table: CellTable,
+  chosen: AttemptColumns,
+  per: keyof typeof SPLITTERS,
+): Expansion | null {
+  const named = table.names.flatMap((name, column) => {
+    const parts = SPLITTERS[per](name);
+    return parts ? { ...parts, name, column } : [];
+  });
+  const members = per === 'system' ? keepWholeSystems(named) : named;
+  const runs = [...new Set(members.map(({ run }) => run))];
+  const isOneChosen = members.some(({ name }) => name === chosen.correct || name === chosen.answer);
+  if (runs.length < 2 || isOneChosen) return null;
+
+  const keyColumn = findCandidates(table.names, 'key').at(0);
+  const keys = keyColumn === undefined ? [] : cellsOf(table, keyColumn);
+  const columns = stackByStem(table, members, runs, keys);
+  const holds = (role: 'correct' | 'answer'): boolean => columns.some(({ name }) => suitsRole(name, role));
+  const canBeGraded = holds('correct') || (holds('answer') && keys.length > 0);
+  if (!canBeGraded) return null;
+
+  // Runs are repeats, but each model or system has to stay apart.
+  if (per !== 'run') columns.push({ name: per, values: table.rows.map(() => runs) });
+  const quoted = members.map(({ name }) => quote(name));
+  const meaning = per === 'run' ? 'repeated attempts' : `the attempts of different ${per}s`;
+  return {
+    columns,
+    replaced: members.map(({ column }) => column),
+    note: `The columns ${listSome(quoted, 3)} were read as ${meaning}.`,
+  };
+}
