@@ -7,7 +7,7 @@ import { columnKey } from '../delimited.ts';
 import { quote } from '../report.ts';
 import { cellsOf } from '../tables/cells.ts';
 import { gradesOf } from './columns.ts';
-import { ColumnFinder } from './finder.ts';
+import type { ColumnFinder } from './finder.ts';
 import { combine, divides, type Levels } from './levels.ts';
 import { isShortText, isUnmarked } from './marks.ts';
 import { isRepeatName, isReplyName } from './names.ts';

@@ -6,7 +6,7 @@
 import { greatest, mean } from 'd3';
 import { quote } from '../report.ts';
 import { type CellTable, cellsOf } from '../tables/cells.ts';
-import { ColumnFinder } from './finder.ts';
+import type { ColumnFinder } from './finder.ts';
 import { divides, levelsOf } from './levels.ts';
 import { canCompare, compareWithKeys, createGrader, isVerdict, profileMarks } from './marks.ts';
 import { findCandidates, isErrorName, isRequestStatusName, NO_COLUMN, suitsRole, wordsOf } from './names.ts';

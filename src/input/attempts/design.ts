@@ -7,7 +7,7 @@
 
 import { quote } from '../report.ts';
 import { cellsOf } from '../tables/cells.ts';
-import { ColumnFinder, findRepeatColumns } from './finder.ts';
+import { type ColumnFinder, findRepeatColumns } from './finder.ts';
 import { combine, countRows, divides, isBalanced, type Levels } from './levels.ts';
 import { profileMarks } from './marks.ts';
 import {

@@ -6,7 +6,7 @@
 
 import { isNumeric } from '../numbers.ts';
 import { quote } from '../report.ts';
-import { ColumnFinder, findRepeatColumns, listUndescribed } from './finder.ts';
+import { type ColumnFinder, findRepeatColumns, listUndescribed } from './finder.ts';
 import { countRows, divides, isBalanced } from './levels.ts';
 import { ADDED, isCollectionName, isRepeatName, isSettingName, isTaskTextName, wordsOf } from './names.ts';
 
