@@ -98,26 +98,29 @@ function returnsToPerson({ nodes }: Chart, links: readonly Link[], { source, tar
  * one's paths.
  */
 function findEntries(chart: Chart, links: readonly Link[], kinds: Kinds): string[] {
-  const sources = findSources(
-    chart,
-    links.filter((link) => !returnsToPerson(chart, links, link)),
-  );
-  if (links.length === 0) return [...sources.keys()];
-  const isAside = (name: string): boolean =>
+  const forward = links.filter((link) => !returnsToPerson(chart, links, link));
+  const sources = Array.from(findSources(chart, forward), ([name, reached]) => ({ name, reached }));
+  if (links.length === 0) return sources.map(({ name }) => name);
+
+  const onlySuppliesData = (name: string): boolean =>
     kinds.get(name) === 'store' || links.every(({ source, isDotted }) => source !== name || isDotted);
-  const takesRequest = (name: string): boolean => REQUEST_WORD.test(chart.nodes.get(name)?.words ?? '');
-  const isAsker = (name: string): boolean => takesRequest(name) && kinds.get(name) === 'terminal';
-  const askers = [...sources].filter(([name, { size }]) => isAsker(name) && size > 2);
-  const [main, reached] =
-    greatest(
-      askers.length > 0 ? askers : sources,
-      ([name, { size }]) => size + START_BONUS * (Number(takesRequest(name)) - Number(isAside(name))),
-    ) ?? [];
-  return [...sources].flatMap(([name, own]) => {
-    const meets = [...own].some((node) => node !== END && reached?.has(node));
-    const works = [...own].some((node) => !reached?.has(node) && isWork(kinds.get(node)));
-    return name === main || (meets && works && !isAside(name)) ? name : [];
+  const namesRequest = (name: string): boolean => REQUEST_WORD.test(chart.nodes.get(name)?.words ?? '');
+  const requests = sources.filter(
+    ({ name, reached }) => namesRequest(name) && kinds.get(name) === 'terminal' && reached.size > 2,
+  );
+  const main = greatest(requests.length > 0 ? requests : sources, ({ name, reached }) => {
+    const hints = Number(namesRequest(name)) - Number(onlySuppliesData(name));
+    return reached.size + START_BONUS * hints;
   });
+  if (!main) return [];
+
+  const entries = sources.filter(({ name, reached }) => {
+    if (name === main.name) return true;
+    const joinsMain = [...reached].some((node) => node !== END && main.reached.has(node));
+    const doesOwnWork = [...reached].some((node) => !main.reached.has(node) && isWork(kinds.get(node)));
+    return joinsMain && doesOwnWork && !onlySuppliesData(name);
+  });
+  return entries.map(({ name }) => name);
 }
 
 /**
@@ -127,12 +130,10 @@ function findEntries(chart: Chart, links: readonly Link[], kinds: Kinds): string
 function isRemark(link: Link, links: readonly Link[]): boolean {
   if (!link.isDotted || isCondition(link.label) || !goesBack(links, link)) return false;
   if (link.source === link.target) return link.label !== '';
-  if (
-    links.some(
-      ({ source, target, isDotted }) => !isDotted && source === link.source && target === link.target,
-    )
-  )
-    return true;
+  const doublesSolidLink = links.some(
+    ({ source, target, isDotted }) => !isDotted && source === link.source && target === link.target,
+  );
+  if (doublesSolidLink) return true;
   const hasSuccessor = (name: string): boolean => links.some(({ source }) => source === name);
   return [...reachableAlong(links, [link.target])].every(hasSuccessor);
 }
@@ -143,16 +144,16 @@ function repliesToEntry(
   kinds: Kinds,
   links: readonly Link[],
   link: Link,
-  first: readonly string[],
+  origins: readonly string[],
 ): boolean {
-  const isEntry = links.some(({ source, target }) => first.includes(source) && target === link.target);
+  const isEntry = links.some(({ source, target }) => origins.includes(source) && target === link.target);
   if (isLangGraph || !isEntry || kinds.get(link.target) === 'call' || isCondition(link.label)) return false;
   if (!REPLY_WORD.test(`${nodes.get(link.source)?.words} ${toWords(link.label)}`)) return false;
   const onward = links.filter(({ source }) => source === link.source);
   const later = [...reachableAlong(links, [link.target])];
   const hasSuccessor = (name: string): boolean =>
     kinds.get(name) === 'store' ||
-    links.some(({ source, target }) => source === name && !first.includes(target));
+    links.some(({ source, target }) => source === name && !origins.includes(target));
   const isService = links.some(({ source, target }) => source === link.target && target === link.source);
   return onward.length === 1 && !isService && later.includes(link.source) && later.every(hasSuccessor);
 }
@@ -160,25 +161,30 @@ function repliesToEntry(
 /** Sorts the chart's links by their role, and links `START` to the guessed entries if the chart has no start. */
 export function findFlow(chart: Chart, kinds: Kinds): Flow {
   const reads = chart.links.filter((link) => isRead(link, chart.links, kinds));
-  let links = chart.links.filter((link) => !reads.includes(link));
-  const hasStart = links.some(({ source }) => source === START);
-  const entries = hasStart ? [] : findEntries(chart, links, kinds);
-  const people = entries.filter(
-    (name) => kinds.get(name) === 'terminal' && chart.nodes.get(name)?.shape !== 'decision',
-  );
-  // A step that retries goes back to the input, if the run can end elsewhere.
-  const retries = ({ source, label }: Link): boolean =>
-    RETRY.test(`${chart.nodes.get(source)?.words} ${toWords(label)}`) &&
-    [...reachableAlong(links, people)].some((name) => links.every((link) => link.source !== name));
-  const first = [...people, START];
-  const replies = links.filter(
-    (link) =>
-      (people.includes(link.target) || repliesToEntry(chart, kinds, links, link, first)) && !retries(link),
-  );
-  links = [
+  const control = chart.links.filter((link) => !reads.includes(link));
+  const hasStart = control.some(({ source }) => source === START);
+  const entries = hasStart ? [] : findEntries(chart, control, kinds);
+  const replies = findReplies(chart, kinds, control, entries);
+  const links = [
     ...entries.map((name) => plainLink(START, name)),
-    ...links.map((link) => (replies.includes(link) ? { ...link, target: END } : link)),
+    ...control.map((link) => (replies.includes(link) ? { ...link, target: END } : link)),
   ];
   const remarks = chart.isLangGraph ? [] : links.filter((link) => isRemark(link, links));
   return { links: links.filter((link) => !remarks.includes(link)), reads, replies, remarks, hasStart };
+}
+
+/** The links that return an answer to where the run started, and so end it. */
+function findReplies(chart: Chart, kinds: Kinds, links: readonly Link[], entries: readonly string[]): Link[] {
+  const inputs = entries.filter(
+    (name) => kinds.get(name) === 'terminal' && chart.nodes.get(name)?.shape !== 'decision',
+  );
+  // A step that retries goes back to the input, if the run can end elsewhere.
+  const isRetry = ({ source, label }: Link): boolean =>
+    RETRY.test(`${chart.nodes.get(source)?.words} ${toWords(label)}`) &&
+    [...reachableAlong(links, inputs)].some((name) => links.every((link) => link.source !== name));
+  const origins = [...inputs, START];
+  return links.filter(
+    (link) =>
+      (inputs.includes(link.target) || repliesToEntry(chart, kinds, links, link, origins)) && !isRetry(link),
+  );
 }

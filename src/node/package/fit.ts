@@ -61,6 +61,7 @@ export interface Fitted extends CurveFit {
   warnings: string[];
 }
 
+/** What is to be fitted: the names of the size and the value, and their pairs for each curve. */
 interface Selected {
   x: string;
   y: string;
@@ -69,6 +70,7 @@ interface Selected {
   warnings: string[];
 }
 
+/** The only one of the `known` names that `value` is, or is the last dotted part of. Without a value, the only name. */
 function requireOne(field: string, value: string | undefined, known: readonly string[]): string {
   const found = known.filter((name) => value === undefined || name === value || name.endsWith(`.${value}`));
   if (found.length === 1) return found[0];
@@ -116,15 +118,9 @@ function selectFromText(
   const { table, reading, ambiguities, warnings } = readMeasurements(text, { x, y, kind, group: columns });
   const all = groupsOf(table, reading);
   const isGrouped = (reading.group ?? []).length > 0;
-  const chosen =
-    isGrouped && design !== undefined
-      ? requireOne(
-          'design',
-          design,
-          all.map(({ name }) => name),
-        )
-      : undefined;
-  const groups = all.filter(({ name }) => chosen === undefined || name === chosen);
+  const names = all.map(({ name }) => name);
+  const chosen = isGrouped && design !== undefined ? requireOne('design', design, names) : undefined;
+  const groups = chosen === undefined ? all : all.filter(({ name }) => name === chosen);
   if (groups.length > MAX_GROUPS && group === undefined) {
     const pooled = selectFromText(text, { x, y, kind, group: 'none' });
     const note = `The ${groups.length} groups by ${reading.group?.join(' and ')} were pooled. Choose one with --design.`;

@@ -60,15 +60,11 @@ const approachLaws: readonly LawId[] = ['saturating', 'diminishing'];
 
 function defaultLaws(kind: ValueKind, bounds: Bounds, exponent?: Bounded): readonly LawId[] {
   const growth = growthLaws.map(({ id }) => id);
-  if (kind === 'cost')
-    return [
-      ...(bounds.max === undefined ? growth : ['constant' as const]),
-      ...approachLaws,
-      'inverse',
-      'turning',
-    ];
-  if (kind === 'score')
-    return [...(bounds.max === undefined ? slowLaws : ['constant' as const]), ...approachLaws];
+  // A value with a maximum cannot follow a law that grows without a limit.
+  const ifUnbounded = (laws: readonly LawId[]): readonly LawId[] =>
+    bounds.max === undefined ? laws : ['constant'];
+  if (kind === 'cost') return [...ifUnbounded(growth), ...approachLaws, 'inverse', 'turning'];
+  if (kind === 'score') return [...ifUnbounded(slowLaws), ...approachLaws];
   const isThroughput = kind === 'rate' && !(exponent && exponent.low > MAX_RATE_EXPONENT);
   return [...(isThroughput ? slowLaws : growth), ...throughputLaws];
 }
@@ -175,6 +171,48 @@ function findRivals([best, ...others]: readonly Candidate[], sizes: readonly Siz
   return others.filter((other) => fitsFarBetter(other) || (fitsAsWell(other) && disagrees(other.fit)));
 }
 
+/** A candidate is genuine unless it only imitates another law, or claims what the measurements do not show. */
+function markImitations(
+  candidates: readonly Candidate[],
+  sizes: readonly Size[],
+  shape: Shape,
+  { isAtMostLinear }: { isAtMostLinear: boolean },
+): Candidate[] {
+  return candidates.map((candidate) => {
+    const { law, parameters } = candidate.fit;
+    const growsTooFast = isAtMostLinear && law === 'power' && parameters.b.value > 1;
+    return {
+      ...candidate,
+      isGenuine: candidate.isGenuine && suitsShape(candidate, sizes, shape) && !growsTooFast,
+    };
+  });
+}
+
+/** The best form of each law: the genuine ones first, and then by score, where lower is better. */
+function rankCandidates(candidates: readonly Candidate[]): Candidate[] {
+  return candidates
+    .toSorted((a, b) => Number(b.isGenuine) - Number(a.isGenuine) || a.score - b.score)
+    .filter(({ fit }, i, all) => all.findIndex((other) => other.fit.law === fit.law) === i);
+}
+
+/** Whether the first of the `ranked` laws can be stated. `namedLaw` is set if the user asked for that law. */
+function judgeBest(
+  ranked: readonly Candidate[],
+  sizes: readonly Size[],
+  shape: Shape,
+  namedLaw?: LawId,
+): { verdict: ScalingFit['verdict']; rivals: Candidate[] } {
+  const [best, ...others] = ranked;
+  const missesData = best.fit.error > Math.max(MAX_ERROR, 2 * best.noise);
+  if (missesData || (!namedLaw && !best.isGenuine)) return { verdict: 'none', rivals: [] };
+  const rivals = findRivals(ranked, sizes);
+  if (rivals.length > 0) return { verdict: 'ambiguous', rivals };
+  if (namedLaw || !hasUnseenPeak(best, sizes, shape)) return { verdict: 'clear', rivals: [] };
+  // A peak that was not measured is only offered beside another law.
+  const runnerUp = others.find(({ isGenuine }) => isGenuine);
+  return runnerUp ? { verdict: 'ambiguous', rivals: [runnerUp] } : { verdict: 'none', rivals: [] };
+}
+
 function rankLaws(sizes: readonly Size[], options: FitOptions): ScalingFit | null {
   const { kind = 'rate', law } = options;
   const bounds = boundsOf(sizes, options.bounds);
@@ -182,37 +220,26 @@ function rankLaws(sizes: readonly Size[], options: FitOptions): ScalingFit | nul
   const exponent = sizes.every(({ mean }) => mean > 0) ? fitExponent(sizes) : undefined;
   const possible = options.laws ?? defaultLaws(kind, bounds, exponent);
   const isAtMostLinear = kind === 'rate' && !possible.includes('nlogn');
-  const isSuperlinear = ({ law, parameters }: LawFit): boolean => law === 'power' && parameters.b.value > 1;
   const candidates = law
     ? fitNamed(sizes, law, kind, bounds)
-    : fitPossible(sizes, possible, kind, bounds).map((one) => ({
-        ...one,
-        isGenuine:
-          one.isGenuine && suitsShape(one, sizes, shape) && !(isAtMostLinear && isSuperlinear(one.fit)),
-      }));
-  const ranked = candidates
-    .sort((a, b) => Number(b.isGenuine) - Number(a.isGenuine) || a.score - b.score)
-    .filter(({ fit }, i, all) => all.findIndex((other) => other.fit.law === fit.law) === i);
+    : markImitations(fitPossible(sizes, possible, kind, bounds), sizes, shape, { isAtMostLinear });
+  const ranked = rankCandidates(candidates);
   const [best, ...others] = ranked;
   if (!best) return null;
 
-  const rivals = findRivals(ranked, sizes);
-  const isPeakUnseen = !law && hasUnseenPeak(best, sizes, shape);
-  if (isPeakUnseen && rivals.length === 0) rivals.push(...others.filter((one) => one.isGenuine).slice(0, 1));
-  const misses =
-    best.fit.error > Math.max(MAX_ERROR, 2 * best.noise) ||
-    (!law && !best.isGenuine) ||
-    (isPeakUnseen && rivals.length === 0);
+  const { verdict, rivals } = judgeBest(ranked, sizes, shape, law);
   const close = others.filter(
     (one) => rivals.includes(one) || (one.isGenuine && one.score - best.score < PENALTY / 2),
   );
+  // Without an exponent, some values are not positive, and a named law may have left them out.
+  const canForecast = verdict !== 'none' && (!law || exponent !== undefined);
   return {
     fits: ranked.map(({ fit }) => fit),
-    verdict: misses ? 'none' : rivals.length > 0 ? 'ambiguous' : 'clear',
-    rivals: misses ? [] : rivals.map(({ fit }) => fit.law),
+    verdict,
+    rivals: rivals.map(({ fit }) => fit.law),
     ...(exponent && { exponent }),
     shape,
-    forecast: (n) => (misses || (law && !exponent) ? null : forecast(sizes, shape, [best, ...close], n)),
+    forecast: (n) => (canForecast ? forecast(sizes, shape, [best, ...close], n) : null),
   };
 }
 

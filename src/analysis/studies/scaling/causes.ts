@@ -100,7 +100,7 @@ export function collectParts(
   return { sizes, parts: [...occurring.filter((part) => !minor.includes(part)), other] };
 }
 
-/** For each part, the quantities that it is the sum of. */
+/** For each part, the quantities that it is the sum of, scaled like the measure unless the breakdown has its own scale. */
 function termsOf(breakdown: Breakdown, measure: ScalingMeasure): Omit<Quantity, 'label' | 'unit'>[][] {
   const hasOwnScale = breakdown.isCapacity || breakdown.per !== undefined || breakdown.factor !== undefined;
   const { per, factor, isPerAgent } = hasOwnScale ? { ...breakdown, isPerAgent: false } : measure;
@@ -109,13 +109,13 @@ function termsOf(breakdown: Breakdown, measure: ScalingMeasure): Omit<Quantity, 
   );
 }
 
-const applicable = (breakdowns: readonly Breakdown[], measure: ScalingMeasure): Breakdown[] =>
+const filterApplicable = (breakdowns: readonly Breakdown[], measure: ScalingMeasure): Breakdown[] =>
   breakdowns.filter(({ id, isCapacity }) => !isCapacity || id === measure.breakdown);
 
 /** What a study must record besides the measure, so that failures and a cause can be found. */
 export const causeMetrics = (breakdowns: readonly Breakdown[], measure: ScalingMeasure): string[] => [
   ...new Set([
-    ...applicable(breakdowns, measure).flatMap((one) => termsOf(one, measure).flat().map(recordedName)),
+    ...filterApplicable(breakdowns, measure).flatMap((one) => termsOf(one, measure).flat().map(recordedName)),
     ...(measure.mechanisms ?? []).flatMap((one) => [one, one.when ?? one].map(recordedName)),
     ...(measure.failures ? [recordedName(measure.failures)] : []),
     BUSIEST_SHARE,
@@ -137,7 +137,7 @@ export function countBreakdowns(
 ): Parts[] {
   const finished = soundSamples(measure, samples);
   const means = finished.map(({ outcomes }) => meanOf(outcomes.map(Number)));
-  const counted = applicable(breakdowns, measure).flatMap((breakdown): Parts[] => {
+  const counted = filterApplicable(breakdowns, measure).flatMap((breakdown): Parts[] => {
     const { id, label, total, isCapacity } = breakdown;
     const terms = termsOf(breakdown, measure);
     const rows = finished.map((sample) => {
@@ -180,13 +180,14 @@ export function findLeadingPart(
   const isCapacity = sum === 'capacity';
   if (sizes.length < 2 || shape.trend === 'unclear' || shape.rebound) return undefined;
   if (shape.trend === 'flat' && !isCapacity) return undefined;
-  const start = isCapacity ? 0 : Math.max(0, sizes.indexOf(shape.turn?.n ?? Number.NaN));
+  const turnIndex = shape.turn ? sizes.indexOf(shape.turn.n) : 0;
+  const start = isCapacity ? 0 : Math.max(0, turnIndex);
   const end = sizes.length - 1;
   const changeOf = (amounts: readonly number[]): number => amounts[end] - amounts[start];
   // The first part of a capacity is the measure itself. Spare agents gain nothing, but do no harm either.
-  const parts = breakdown.parts.filter(
-    ({ index, isSpare }) => !isCapacity || (index > 0 && !(isSpare && getsWorse(shape, better))),
-  );
+  const worsens = getsWorse(shape, better);
+  const isLoss = ({ index, isSpare }: Parts['parts'][number]): boolean => index > 0 && !(isSpare && worsens);
+  const parts = isCapacity ? breakdown.parts.filter(isLoss) : breakdown.parts;
   const change = changeOf(totalsOf({ sizes, parts }));
   if (change === 0) return undefined;
   const gain = ({ amounts }: Parts['parts'][number]): number => Math.sign(change) * changeOf(amounts);
@@ -195,10 +196,10 @@ export function findLeadingPart(
   // That more useful messages are sent only restates the measure.
   if (breakdown.id === MESSAGES_BY_OUTCOME && index === 0) return undefined;
   if (sum !== 'measure' && gain(leading) < MIN_POINTS) return undefined;
-  if (isCapacity && getsWorse(shape, better) && change < 0) return undefined;
+  if (isCapacity && worsens && change < 0) return undefined;
   if (isCapacity && !risesSteadily(amounts.map((amount) => Math.sign(change) * amount))) return undefined;
   const largest = parts.reduce((a, b) => (b.amounts[end] > a.amounts[end] ? b : a));
-  const remains =
+  const isOtherLossLargest =
     sum === 'complement' && change < 0 && largest !== leading && largest.amounts[end] >= MIN_POINTS;
   return {
     kind: 'part',
@@ -208,7 +209,7 @@ export function findLeadingPart(
     to: amounts[end],
     change,
     isAfterTurn: start > 0,
-    largestLoss: remains ? { label: largest.label, amount: largest.amounts[end] } : undefined,
+    largestLoss: isOtherLossLargest ? { label: largest.label, amount: largest.amounts[end] } : undefined,
   };
 }
 

@@ -4,7 +4,7 @@ import { addUsage, emptyUsage, readProviderUsage } from '../../usage.ts';
 import { asNumber, asObject, asString, getOrCreate, type JsonObject } from '../../values.ts';
 import { Warnings } from '../../warnings.ts';
 import { matchingObjects, type Reader } from '../reader.ts';
-import { Session } from './claudeCode.ts';
+import { Session } from './claudeSession.ts';
 
 const LINE_TYPES = new Set<unknown>(['system', 'assistant', 'user', 'result']);
 

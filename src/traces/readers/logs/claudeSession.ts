@@ -1,0 +1,242 @@
+/** Builds the spans of one Claude Code session from its log lines, which must be added in order of time. */
+
+import { RETRY_SPAN_NAME, type SpanRecord, type TraceRecord } from '../../model.ts';
+import { readProviderUsage } from '../../usage.ts';
+import {
+  asNumber,
+  asObject,
+  asObjects,
+  asString,
+  asTime,
+  contentText,
+  getOrCreate,
+  type JsonObject,
+  shorten,
+} from '../../values.ts';
+import type { Warnings } from '../../warnings.ts';
+import { MISSING_SUBAGENTS } from './threads.ts';
+
+const MAIN = 'main';
+/** A background result that waits longer than this was held up at the prompt. */
+const MAX_NOTIFICATION_DELAY = 30;
+const SIDE_CALLS = new Map<unknown, string>([
+  ['advisor_message', 'Advisor'],
+  ['compaction', 'Compaction'],
+]);
+
+/** The main conversation or one subagent. */
+interface Thread {
+  id: string;
+  /** Covers all of the thread's lines. Its end is the time of the latest one. */
+  span: SpanRecord;
+  /** What the next model call responds to. */
+  input?: string;
+  /** When the pending request was last sent again after an API error. */
+  retriedAt?: number;
+}
+
+export class Session {
+  private readonly spans: SpanRecord[] = [];
+  private readonly threads = new Map<string, Thread>();
+  private readonly threadOfLine = new Map<unknown, string>();
+  private readonly calls = new Map<string, SpanRecord>();
+  private readonly sideCalls = new Set<string>();
+  /** The model calls whose last line gives a stop reason, so that their usage is final. */
+  private readonly stopped = new Set<SpanRecord>();
+  private readonly tools = new Map<unknown, { tool: SpanRecord; call: SpanRecord }>();
+  /** The tool call that started each subagent, by the subagent's id and by its prompt. */
+  private readonly launchByAgent = new Map<string, SpanRecord>();
+  private readonly launchByPrompt = new Map<unknown, SpanRecord>();
+  private readonly firstCallLength: number;
+  private title?: string;
+
+  /** `firstCallLength` is the time given to a reply that is the first line of its thread. */
+  constructor(firstCallLength = 0) {
+    this.firstCallLength = firstCallLength;
+  }
+
+  add(line: JsonObject): void {
+    const id = this.threadId(line);
+    const isMessage = line.type === 'user' || line.type === 'assistant';
+    if (!isMessage && line.subtype !== 'api_error') return;
+    const time = asTime(line.timestamp);
+    const thread = getOrCreate(this.threads, id, () => this.startThread(id, time - this.firstCallLength));
+    if (line.type === 'user') this.addUserLine(thread, line, time);
+    else if (isMessage && !line.isApiErrorMessage) this.addAssistantLine(thread, line, time);
+    else this.addApiError(thread, line, time);
+    if (!isMessage) return;
+    thread.retriedAt = undefined;
+    if (time > thread.span.end) thread.span.end = time;
+  }
+
+  private addApiError(thread: Thread, line: JsonObject, time: number): void {
+    thread.retriedAt = time + (asNumber(line.retryInMs) ?? 0) / 1000;
+    const error =
+      asString(asObject(line.cause).code) ?? (contentText(asObject(line.message).content) || 'Error');
+    this.addSpan(thread, {
+      id: String(line.uuid),
+      name: 'API error',
+      kind: 'other',
+      start: time,
+      end: time,
+      error,
+    });
+  }
+
+  /** Older versions write subagents into the main file without an id; their chain of parents identifies them. */
+  private threadId(line: JsonObject): string {
+    if (line.agentId || !line.isSidechain) return asString(line.agentId) ?? MAIN;
+    const id = this.threadOfLine.get(line.parentUuid) ?? asString(line.uuid) ?? MAIN;
+    this.threadOfLine.set(line.uuid, id);
+    return id;
+  }
+
+  private startThread(id: string, time: number): Thread {
+    const span: SpanRecord = { id: `thread ${id}`, name: 'Session', kind: 'other', start: time, end: time };
+    this.spans.push(span);
+    return { id, span };
+  }
+
+  private addSpan(thread: Thread, span: SpanRecord): SpanRecord {
+    span.parentId = thread.span.id;
+    if (thread.id === MAIN) span.agent ??= MAIN;
+    this.spans.push(span);
+    return span;
+  }
+
+  /** Gives failed attempts and their backoff a span of their own. Returns the start of the attempt that succeeded. */
+  private separateRetries(thread: Thread, callId: string, repliedAt: number): number {
+    const start = Math.min(repliedAt, thread.span.end);
+    if (!thread.retriedAt || thread.retriedAt <= start) return start;
+    const end = Math.min(repliedAt, thread.retriedAt);
+    this.addSpan(thread, { id: `retries ${callId}`, name: RETRY_SPAN_NAME, kind: 'message', start, end });
+    return end;
+  }
+
+  /** A message is written as one line per content block. The last line has the final usage. */
+  private addAssistantLine(thread: Thread, line: JsonObject, time: number): void {
+    const message = asObject(line.message);
+    const model = asString(message.model);
+    if (model === '<synthetic>') return;
+    const id = asString(message.id ?? line.requestId ?? line.uuid) ?? '';
+    const call = getOrCreate(this.calls, id, () =>
+      this.addSpan(thread, {
+        id,
+        name: model ?? 'Model call',
+        kind: 'llm',
+        model,
+        start: this.separateRetries(thread, id, time),
+        end: time,
+        input: thread.input,
+      }),
+    );
+    call.end = time;
+    call.usage = readProviderUsage(message.usage) ?? call.usage;
+    this.addSideCalls(thread, call, asObject(message.usage).iterations);
+    if (message.stop_reason) this.stopped.add(call);
+    const text = contentText(message.content);
+    if (text) {
+      call.output = contentText([call.output, text]);
+      thread.span.output = call.output;
+    }
+    this.startTools(thread, call, message.content, time);
+  }
+
+  /** A tool's span has no end until a later line brings its result. */
+  private startTools(thread: Thread, call: SpanRecord, content: unknown, time: number): void {
+    for (const { type, id: toolId, name, input } of asObjects(content)) {
+      if (type !== 'tool_use' || this.tools.has(toolId)) continue;
+      const tool = this.addSpan(thread, {
+        id: asString(toolId) ?? '',
+        name: asString(name) ?? 'tool',
+        kind: 'tool',
+        start: time,
+        end: Number.NaN,
+        input,
+      });
+      this.tools.set(toolId, { tool, call });
+      if (name === 'Task' || name === 'Agent') this.launchByPrompt.set(asObject(input).prompt, tool);
+    }
+  }
+
+  /** The tokens of an advisor or a compaction are listed among a request's iterations, but are not in its usage. */
+  private addSideCalls(thread: Thread, call: SpanRecord, iterations: unknown): void {
+    for (const [index, iteration] of asObjects(iterations).entries()) {
+      const name = SIDE_CALLS.get(iteration.type);
+      const id = `${call.id} ${index}`;
+      if (!name || this.sideCalls.has(id)) continue;
+      this.sideCalls.add(id);
+      const model = asString(iteration.model) ?? call.model;
+      const usage = readProviderUsage(iteration);
+      this.addSpan(thread, { id, name, kind: 'llm', model, usage, start: call.end, end: call.end });
+    }
+  }
+
+  private addUserLine(thread: Thread, line: JsonObject, time: number): void {
+    const { content } = asObject(line.message);
+    const results = asObjects(content).filter(({ type }) => type === 'tool_result');
+    if (results.length === 0) return this.addPrompt(thread, line, time);
+    for (const result of results) {
+      thread.input = contentText(result.content);
+      const { tool, call } = this.tools.get(result.tool_use_id) ?? {};
+      if (!tool || !call) continue;
+      tool.start = Math.min(call.end, time);
+      tool.end = time;
+      tool.output = thread.input;
+      if (result.is_error) tool.error = thread.input || 'Error';
+      const agentId = asString(asObject(line.toolUseResult).agentId);
+      if (agentId && !this.launchByAgent.has(agentId)) this.launchByAgent.set(agentId, tool);
+    }
+  }
+
+  private addPrompt(thread: Thread, line: JsonObject, time: number): void {
+    const text = contentText(asObject(line.message).content);
+    thread.input = text;
+    thread.span.input ??= text;
+    if (thread.id !== MAIN || line.isCompactSummary) return;
+    const taskId = /^<task-notification>\s*<task-id>([^<]*)/.exec(text)?.[1];
+    let start = Math.min(time, thread.span.end);
+    if (taskId) {
+      start = Math.max(start, this.threads.get(taskId)?.span.end ?? time);
+      if (time - start < MAX_NOTIFICATION_DELAY) return;
+    }
+    const silent = Boolean(taskId || line.isMeta);
+    if (!silent && !text.startsWith('<')) this.title ??= shorten(text, 60);
+    this.addSpan(thread, {
+      id: String(line.uuid),
+      name: silent ? 'Idle at the prompt' : 'User message',
+      kind: 'human',
+      agent: 'User',
+      start,
+      end: time,
+      output: silent ? undefined : text,
+      silent,
+    });
+  }
+
+  finish(id: string, warnings: Warnings): TraceRecord {
+    for (const { id: agentId, span } of this.threads.values()) {
+      if (agentId === MAIN) continue;
+      const launch =
+        this.launchByAgent.get(agentId) ??
+        this.tools.get(agentId)?.tool ??
+        this.launchByPrompt.get(span.input);
+      span.kind = 'agent';
+      span.parentId = launch?.id;
+      const unnamed = agentId.startsWith('aside_question')
+        ? 'Side question'
+        : `Subagent ${agentId.slice(0, 8)}`;
+      span.name = asString(asObject(launch?.input).description) ?? unnamed;
+      span.agent = agentId;
+      span.agentName = span.name;
+    }
+    const missing = [...this.launchByAgent.keys()].filter((agentId) => !this.threads.has(agentId));
+    warnings.count(MISSING_SUBAGENTS, missing.length);
+    const unstopped = this.calls.size - this.stopped.size;
+    warnings.count(
+      'Model calls logged before their stream ended (output tokens are a lower bound)',
+      unstopped,
+    );
+    return { id, name: this.title, spans: this.spans, outputIsLowerBound: unstopped > 0 };
+  }
+}
