@@ -13,6 +13,13 @@ export function meanOf(values: ArrayLike<number>): Outcome & { value: number; sd
   return { value, reps, sd, se: sd / Math.sqrt(reps) };
 }
 
+/** A proportion observed in `reps` trials, with its binomial standard error. */
+export const proportionOf = (value: number, reps: number): { value: number; reps: number; se: number } => ({
+  value,
+  reps,
+  se: Math.sqrt((value * (1 - value)) / reps),
+});
+
 /** The p-quantile of replicates by linear interpolation (Hyndman & Fan 1996, type 7). */
 export const quantileOf = (values: Iterable<number>, p: number): number => quantile(values, p) ?? Number.NaN;
 
@@ -53,6 +60,12 @@ export function replicateWithin(
 export function numberIn(text: string, name = ''): number {
   const found = new RegExp(`${name}\\s*=?\\s*(-?\\d+(?:\\.\\d+)?(?:e-?\\d+)?)`, 'i').exec(text);
   return found ? Number(found[1]) : Number.NaN;
+}
+
+/** Like `numberIn`, but `fallback` if there is no such number. */
+export function numberInOr(text: string, name: string, fallback: number): number {
+  const found = numberIn(text, name);
+  return Number.isNaN(found) ? fallback : found;
 }
 
 /** A scenario's value as text, or '' unless it is a string or a number. */

@@ -1,3 +1,4 @@
+import type { Graph } from '../../engine/contract/graph.ts';
 import { atOnce } from '../../engine/contract/resumable.ts';
 import { fiedlerVector } from '../../engine/math/graphs/spectrum.ts';
 import type { PairwiseAveragingState } from '../../engine/modules/protocols/aggregation/pairwiseAveraging.ts';
@@ -21,11 +22,8 @@ export const averageCases: Translator = (testCase, effort) => {
   const protocol = String(scenario.protocol ?? '').toLowerCase();
   if (/push-?sum/.test(protocol)) return pushSumCase(testCase, effort);
   if (/pairwise/.test(protocol)) return pairwiseCase(testCase, effort);
-  if (
-    /linear consensus|degroot/.test(protocol) ||
-    /weights? 1\/3|metropolis/i.test(`${scenario.graph ?? ''} ${scenario.weights ?? ''}`)
-  )
-    return linearConsensusCase(testCase, effort);
+  const namesWeights = /weights? 1\/3|metropolis/i.test(`${scenario.graph ?? ''} ${scenario.weights ?? ''}`);
+  if (/linear consensus|degroot/.test(protocol) || namesWeights) return linearConsensusCase(testCase, effort);
   if (testCase.family !== 'average') return null;
   const graphSpec = parseGraphSpec(scenario);
   if (graphSpec === null || !/lambda_2\(L\)|algebraic connectivity/.test(metric)) return null;
@@ -36,6 +34,7 @@ export const averageCases: Translator = (testCase, effort) => {
   };
 };
 
+/** In push-sum, each agent holds a sum s and a weight w, and estimates the mean as s / w. */
 function pushSumCase({ scenario, metric }: Case, { reps, seed }: Effort): Outcome | null {
   const n = typeof scenario.n === 'number' ? scenario.n : 100;
   const rounds = Number(scenario.rounds ?? 60);
@@ -53,30 +52,28 @@ function pushSumCase({ scenario, metric }: Case, { reps, seed }: Effort): Outcom
     },
     environment,
   };
-  const stateAfter = (runSeed: number, round: number): PushSumState => {
-    const world = openWorld({ ...scenarioToRun, seed: runSeed }, [], { checks: false });
-    world.advance(round - LATENCY_SECONDS);
-    return layerState<PushSumState>(world);
-  };
   const example = { scenario: { ...scenarioToRun, seed } };
-  if (/V_1\/V_0|V_t\/V_0/.test(metric)) {
-    const ratio = (runSeed: number): number => {
-      const { s, w, truth } = stateAfter(runSeed, rounds);
-      return s.reduce((sum, value, i) => sum + (value - w[i] * truth.mean) ** 2, 0) / truth.disagreement;
-    };
-    return { ...meanOf(replicate(reps, seed, ratio)), ...example };
-  }
-  if (/log10 max/.test(metric)) {
-    const error = (runSeed: number): number => {
-      const { s, w, truth } = stateAfter(runSeed, rounds);
-      return Math.log10(s.reduce((max, value, i) => Math.max(max, Math.abs(value / w[i] - truth.mean)), 0));
-    };
-    return { ...meanOf(replicate(reps, seed, error)), ...example };
-  }
+  const meanAtEnd = (read: (state: PushSumState) => number): Outcome => {
+    const values = replicate(reps, seed, (runSeed) => {
+      const world = openWorld({ ...scenarioToRun, seed: runSeed }, [], { checks: false });
+      world.advance(rounds - LATENCY_SECONDS);
+      return read(layerState<PushSumState>(world));
+    });
+    return { ...meanOf(values), ...example };
+  };
+  if (/V_1\/V_0|V_t\/V_0/.test(metric)) return meanAtEnd(relativePotential);
+  if (/log10 max/.test(metric)) return meanAtEnd((state) => Math.log10(maxEstimateError(state)));
   if (/sum s|sum w|mass/.test(metric))
     return { value: maxMassError({ ...scenarioToRun, seed }, rounds), reps: 1, ...example };
   return null;
 }
+
+/** The potential V = Σ (s − w × mean)², as a share of its initial value. */
+const relativePotential = ({ s, w, truth }: PushSumState): number =>
+  s.reduce((sum, value, i) => sum + (value - w[i] * truth.mean) ** 2, 0) / truth.disagreement;
+
+const maxEstimateError = ({ s, w, truth }: PushSumState): number =>
+  s.reduce((max, value, i) => Math.max(max, Math.abs(value / w[i] - truth.mean)), 0);
 
 /** The largest relative error of Σ s and Σ w at the end of a round, when no message is in flight. */
 function maxMassError(scenarioToRun: Fields, rounds: number): number {
@@ -102,6 +99,7 @@ const RATIO_TICKS = 120_000;
 /** Ticks per run: few enough that the disagreement stays far above rounding error. */
 const RUN_TICKS = 60;
 
+/** In pairwise gossip, two agents average their values at each tick of a global clock. */
 function pairwiseCase({ scenario, metric }: Case, { reps, seed }: Effort): Outcome | null {
   const graphSpec = parseGraphSpec(scenario);
   if (graphSpec === null) return null;
@@ -122,14 +120,21 @@ function pairwiseCase({ scenario, metric }: Case, { reps, seed }: Effort): Outco
     environment,
   };
   const example = { scenario: { ...scenarioToRun, seed } };
-  if (/E\[\|\|x\(t\+1\)/.test(metric)) {
+  if (metric.includes('E[||x(t+1)')) {
     const runs = Math.max(reps, Math.ceil(RATIO_TICKS / RUN_TICKS));
-    return {
-      ...meanOf(replicate(runs, seed, (runSeed) => meanContraction({ ...scenarioToRun, seed: runSeed }))),
-      ...example,
-    };
+    const factors = replicate(runs, seed, (runSeed) => meanContraction({ ...scenarioToRun, seed: runSeed }));
+    return { ...meanOf(factors), ...example };
   }
-  if (!/decay factor per tick of E\[x/.test(metric)) return null;
+  if (metric.includes('decay factor per tick of E[x'))
+    return { ...measureSlowestDecay(scenarioToRun, graph, { reps, seed }), ...example };
+  return null;
+}
+
+/**
+ * The factor by which one tick shrinks the expected values along the Fiedler vector, which is the direction
+ * that decays most slowly. The runs start on that vector.
+ */
+function measureSlowestDecay(scenarioToRun: Fields, graph: Graph, { reps, seed }: Effort): Outcome {
   const ticks = graph.n;
   const fiedler = atOnce(fiedlerVector(graph));
   const projectOntoFiedler = (runSeed: number): number => {
@@ -140,7 +145,8 @@ function pairwiseCase({ scenario, metric }: Case, { reps, seed }: Effort): Outco
   };
   const { value: remaining, se } = meanOf(replicate(reps, seed, projectOntoFiedler));
   const value = remaining ** (1 / ticks);
-  return { value, reps, se: (value * se) / (ticks * remaining), ...example };
+  // The standard error of the root follows from the delta method.
+  return { value, reps, se: (value * se) / (ticks * remaining) };
 }
 
 /** The mean factor by which one tick multiplies the disagreement. */

@@ -4,7 +4,7 @@ import { ucbRegretBound } from '../../engine/modules/environments/rl/bandit/theo
 import { openWorld } from '../../engine/open.ts';
 import type { Json } from '../experiments/learning/runs.ts';
 import { layerState } from '../layerState.ts';
-import { meanOf, numberIn, replicateWithin, textOf } from '../summary.ts';
+import { meanOf, numberIn, numberInOr, replicate, replicateWithin, textOf } from '../summary.ts';
 import { laiRobbinsConstant } from '../theory/bandits.ts';
 import type { Case, Effort, Outcome, Translator } from '../types.ts';
 
@@ -37,22 +37,19 @@ const parseArms = ({ arms }: Json): number[] => (Array.isArray(arms) ? arms.map(
 function parseLearner(scenario: Json): Json | null {
   const text = textOf(scenario.algorithm ?? scenario.learner) || 'UCB1';
   if (/^(eps|ε)/i.test(text)) {
-    const epsilon = numberIn(text, '(?:eps|ε)(?:ilon)?(?:-?greedy)?[ _-]*');
-    return { id: 'epsilon-greedy', epsilon: Number.isNaN(epsilon) ? 0.1 : epsilon };
+    const epsilon = numberInOr(text, '(?:eps|ε)(?:ilon)?(?:-?greedy)?[ _-]*', 0.1);
+    return { id: 'epsilon-greedy', epsilon };
   }
   if (/^ucb/i.test(text)) {
-    const width = numberIn(text, 'sqrt\\(');
     return {
       id: 'ucb1',
-      width: Number.isNaN(width) ? 2 : width,
+      // The factor under the root in "sqrt(2 ln t / n)".
+      width: numberInOr(text, 'sqrt\\(', 2),
       untried: /random order/.test(text) ? 'at random' : 'in order',
     };
   }
   if (/^thompson/i.test(text)) return { id: 'thompson', belief: isGaussian(scenario) ? 'normal' : 'beta' };
-  if (/^exp3/i.test(text)) {
-    const gamma = numberIn(text, '(?:gamma|γ)');
-    return { id: 'exp3', gamma: Number.isNaN(gamma) ? 0.1 : gamma };
-  }
+  if (/^exp3/i.test(text)) return { id: 'exp3', gamma: numberInOr(text, '(?:gamma|γ)', 0.1) };
   return null;
 }
 
@@ -78,7 +75,16 @@ function banditScenario(scenario: Json, learner: Json, agents: number, seed: num
   };
 }
 
-const agentRegrets = (world: World): Float64Array => layerState<BanditState>(world, 'environment').regret;
+/** Advances the world, and returns each agent's regret after this many steps in all. */
+function regretsAfter(world: World, steps: number): Float64Array {
+  // Step k happens at time k − 1.
+  world.advance(steps - 0.5);
+  return layerState<BanditState>(world, 'environment').regret;
+}
+
+/** The mean regret of the agents in one run. */
+const meanRegret = (engineScenario: Json, steps: number): number =>
+  meanOf(regretsAfter(openWorld(engineScenario, [], { checks: false }), steps)).value;
 
 /** The regret of each of `reps` independent agents after each number of steps. */
 function independentRegrets(
@@ -91,15 +97,12 @@ function independentRegrets(
   for (let first = 0; first < reps; first += AGENTS_PER_WORLD) {
     const agents = Math.min(AGENTS_PER_WORLD, reps - first);
     const world = openWorld(banditScenario(scenario, learner, agents, seed + first), [], { checks: false });
-    steps.forEach((count, i) => {
-      // Step k happens at time k − 1.
-      world.advance(count - 0.5);
-      regrets[i].set(agentRegrets(world), first);
-    });
+    for (const [i, count] of steps.entries()) regrets[i].set(regretsAfter(world, count), first);
   }
   return regrets;
 }
 
+/** The mean regret per agent after T steps. */
 function regretCase({ scenario }: Case, effort: Effort): Outcome | null {
   const learner = parseLearner(scenario);
   if (learner === null) return null;
@@ -112,12 +115,7 @@ function regretCase({ scenario }: Case, effort: Effort): Outcome | null {
   const sharing = textOf(scenario.sharing);
   const shares = sharing === '' || /^(none|no\b)/i.test(sharing) ? 'nothing' : 'experience';
   const createScenario = (seed: number) => banditScenario(scenario, { ...learner, shares }, agents, seed);
-  const values = new Float64Array(effort.reps);
-  for (let r = 0; r < effort.reps; r++) {
-    const world = openWorld(createScenario(effort.seed + r), [], { checks: false });
-    world.advance(steps - 0.5);
-    values[r] = meanOf(agentRegrets(world)).value;
-  }
+  const values = replicate(effort.reps, effort.seed, (seed) => meanRegret(createScenario(seed), steps));
   return {
     ...meanOf(values),
     scenario: createScenario(effort.seed),
@@ -125,6 +123,7 @@ function regretCase({ scenario }: Case, effort: Effort): Outcome | null {
   };
 }
 
+/** The mean regret, which the case compares with UCB1's upper bound. */
 function boundCase({ scenario }: Case, effort: Effort): Outcome | null {
   const learner = parseLearner(scenario);
   if (learner === null) return null;
@@ -138,25 +137,26 @@ function boundCase({ scenario }: Case, effort: Effort): Outcome | null {
   };
 }
 
+/** The regret per step late in a run. The case's note can give the range, as in "T=5000 and 10000". */
 function slopeCase(testCase: Case, effort: Effort): Outcome | null {
   const { scenario, note = '' } = testCase;
   const learner = parseLearner(scenario);
   if (learner === null) return null;
   const range = /T=(\d+)\D+(\d+)/.exec(note);
   const [from, to] = range ? [Number(range[1]), Number(range[2])] : [SLOPE_FROM, SLOPE_TO];
-  const replicates = (seed: number, reps: number): Float64Array => {
-    const [before, after] = independentRegrets(scenario, learner, [from, to], { reps, seed });
-    return after.map((value, i) => (value - before[i]) / (to - from));
+  const slopesFrom = (seed: number): number[] => {
+    const [before, after] = independentRegrets(scenario, learner, [from, to], {
+      reps: AGENTS_PER_WORLD,
+      seed,
+    });
+    return Array.from(after, (regret, agent) => (regret - before[agent]) / (to - from));
   };
-  // Replicates are computed in batches and returned one at a time.
-  let batch: Float64Array = new Float64Array(0);
-  let first = 0;
+  // One world yields many replicates. They are asked for one at a time, with consecutive seeds.
+  const slopes: number[] = [];
   const values = replicateWithin(testCase, effort, (seed) => {
-    if (seed - first >= batch.length || batch.length === 0) {
-      batch = replicates(seed, AGENTS_PER_WORLD);
-      first = seed;
-    }
-    return batch[seed - first];
+    const index = seed - effort.seed;
+    if (index === slopes.length) slopes.push(...slopesFrom(seed));
+    return slopes[index];
   });
   return { ...meanOf(values), scenario: banditScenario(scenario, learner, 1, effort.seed) };
 }
@@ -169,15 +169,10 @@ function invarianceCase(scenario: Json, { reps, seed }: Effort): Outcome | null 
   const steps = Number(scenario.T ?? DEFAULT_STEPS);
   const chosen = learner.id === 'ucb1' ? { ...learner, untried: 'at random' } : learner;
   const means = sizes.map((agents, k) => {
-    const values = new Float64Array(reps);
-    for (let r = 0; r < reps; r++) {
-      const world = openWorld(banditScenario(scenario, chosen, agents, seed + k * reps + r), [], {
-        checks: false,
-      });
-      world.advance(steps - 0.5);
-      values[r] = meanOf(agentRegrets(world)).value;
-    }
-    return meanOf(values).value;
+    const run = (runSeed: number): number =>
+      meanRegret(banditScenario(scenario, chosen, agents, runSeed), steps);
+    // Each size has its own seeds.
+    return meanOf(replicate(reps, seed + k * reps, run)).value;
   });
   const overallMean = meanOf(means).value;
   return {

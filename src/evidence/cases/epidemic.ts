@@ -21,6 +21,8 @@ const PROBABILITY_REPS = 4000;
 /** The endemic level is averaged after a warm-up. Both durations are in mean infectious periods. */
 const WARM_UP_PERIODS = 20;
 const MEASURED_PERIODS = 60;
+/** Each run already averages over many periods, so few are needed. */
+const MAX_ENDEMIC_REPS = 40;
 
 const network = { id: 'constant', meanSeconds: 0.0001 };
 
@@ -80,32 +82,22 @@ function sirCase(testCase: Case, effort: Effort, model: string): Outcome | null 
     r0,
     isDeterministicLimit ? LIMIT_INITIAL_FRACTION : 0,
   );
-  const example = { ...scenarioToRun, seed: effort.seed };
-  const sample = (reps: number, read: (world: World) => number) =>
-    replicateWithin(testCase, { ...effort, reps }, (seed) => read(runToExtinction(scenarioToRun, seed)));
+  const estimate = (reps: number, read: (final: EpidemicState) => number): Outcome => {
+    const values = replicateWithin(testCase, { ...effort, reps }, (seed) =>
+      read(layerState<EpidemicState>(runToExtinction(scenarioToRun, seed))),
+    );
+    return { ...meanOf(values), scenario: { ...scenarioToRun, seed: effort.seed } };
+  };
   const reps = isDeterministicLimit ? LIMIT_REPS : effort.reps;
-  if (metric.startsWith('final size'))
-    return {
-      ...meanOf(sample(reps, (world) => layerState<EpidemicState>(world).removed / world.n)),
-      scenario: example,
-    };
-  if (metric.startsWith('peak infective fraction'))
-    return {
-      ...meanOf(sample(reps, (world) => layerState<EpidemicState>(world).peak / world.n)),
-      scenario: example,
-    };
-  if (metric.startsWith('E[final size'))
-    return {
-      ...meanOf(sample(reps, (world) => layerState<EpidemicState>(world).removed)),
-      scenario: example,
-    };
-  const minor = /^P\(minor outbreak: final size < (\d+(?:\.\d+)?)%\)/.exec(metric);
-  if (!minor) return null;
-  const minorOutbreakSize = (Number(minor[1]) / 100) * agents;
-  const values = sample(Math.max(effort.reps, PROBABILITY_REPS), (world) =>
-    layerState<EpidemicState>(world).removed < minorOutbreakSize ? 1 : 0,
+  if (metric.startsWith('final size')) return estimate(reps, ({ removed }) => removed / agents);
+  if (metric.startsWith('peak infective fraction')) return estimate(reps, ({ peak }) => peak / agents);
+  if (metric.startsWith('E[final size')) return estimate(reps, ({ removed }) => removed);
+  const minorPercent = /^P\(minor outbreak: final size < (\d+(?:\.\d+)?)%\)/.exec(metric)?.[1];
+  if (minorPercent === undefined) return null;
+  const minorOutbreakSize = (Number(minorPercent) / 100) * agents;
+  return estimate(Math.max(effort.reps, PROBABILITY_REPS), ({ removed }) =>
+    Number(removed < minorOutbreakSize),
   );
-  return { ...meanOf(values), scenario: example };
 }
 
 function sisCase({ scenario, metric }: Case, effort: Effort): Outcome | null {
@@ -116,7 +108,7 @@ function sisCase({ scenario, metric }: Case, effort: Effort): Outcome | null {
   // quasi-stationary distribution is conditional on survival.
   const scenarioToRun = createWellMixedScenario('sis', agents, r0, Math.max(0.1, 1 - 1 / r0));
   const values: number[] = [];
-  for (let r = 0; values.length < Math.min(effort.reps, 40) && r < effort.reps; r++) {
+  for (let r = 0; values.length < MAX_ENDEMIC_REPS && r < effort.reps; r++) {
     const world = openWorld({ ...scenarioToRun, seed: effort.seed + r }, [], { checks: false });
     let sum = 0;
     for (let period = 1; period <= MEASURED_PERIODS; period++) {
@@ -147,6 +139,7 @@ function reedFrostCase({ scenario, metric }: Case, effort: Effort): Outcome | nu
   return { ...meanOf(values), scenario: { ...scenarioToRun, seed: effort.seed } };
 }
 
+/** A cascade from the root of a b-ary tree: the mean number of leaves reached, and the chance of any. */
 function cascadeCase(testCase: Case, { reps, seed }: Effort): Outcome | null {
   const { scenario, metric } = testCase;
   if (!metric.startsWith('E[corrupted at depth d]; P(cascade reaches depth d)')) return null;
@@ -164,13 +157,15 @@ function cascadeCase(testCase: Case, { reps, seed }: Effort): Outcome | null {
     environment: { id: 'facts', limit: 1 },
   };
   // Agents are numbered level by level, so the leaves come last.
+  const countLeavesReached = (runSeed: number): number => {
+    const leafTimes = readArrivalTimes(runToExtinction(scenarioToRun, runSeed)).subarray(agentsAboveLeaves);
+    return leafTimes.filter((time) => time < Infinity).length;
+  };
+  // The first of the two expected values decides how many replicates are enough.
   const counts = replicateWithin(
     { ...testCase, expected: firstValue(testCase.expected) },
     { reps: Math.max(reps, PROBABILITY_REPS), seed },
-    (runSeed) =>
-      readArrivalTimes(runToExtinction(scenarioToRun, runSeed))
-        .subarray(agentsAboveLeaves)
-        .filter((time) => time < Infinity).length,
+    countLeavesReached,
   );
   const size = meanOf(counts);
   const reached = meanOf(counts.map((count) => (count > 0 ? 1 : 0)));

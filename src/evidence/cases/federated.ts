@@ -11,36 +11,72 @@ import { trimmedMean } from '../../engine/modules/learners/federated/aggregation
 import { fedAvg } from '../../engine/modules/learners/federated/fedAvg.ts';
 import { agentModel } from '../../engine/modules/learners/federated/shared/models.ts';
 import { fromEdges } from '../../engine/modules/topologies/build/edges.ts';
+import type { Graph } from '../../engine/contract/graph.ts';
+import type { World } from '../../engine/kernel/world.ts';
 import { openWorld } from '../../engine/open.ts';
 import { modelState } from '../experiments/federated/runs.ts';
 import type { Json } from '../experiments/learning/runs.ts';
 import { meanOf, numberIn, replicate } from '../summary.ts';
 import { secondLargestModulus } from '../theory/graphs/spectrum.ts';
 import { maximumDegreeWeights } from '../theory/graphs/weights.ts';
-import type { Case, Outcome, Translator } from '../types.ts';
+import type { Case, Effort, Outcome, Translator } from '../types.ts';
 import { buildCaseGraph } from './graphs.ts';
+
+/** Rounds after which a run without noise has converged, unless the case states a number. */
+const FEDAVG_ROUNDS = 2000;
+const DECENTRALIZED_ROUNDS = 5000;
+/** A run with noise is averaged over many rounds, after a warm-up. */
+const WARM_UP_ROUNDS = 1000;
+const MEASURED_ROUNDS = 300_000;
+const MIN_ATTACK_REPS = 2000;
+/** To test a rule, attackers send `OUTLIER`. The rule has broken down if its result exceeds `BOUND`. */
+const OUTLIER = 1e15;
+const BOUND = 1e6;
+
+/** Federated cases: FedAvg, decentralized SGD (D-PSGD) and robust aggregation. */
+export const federated: Translator = (testCase, effort) => {
+  const { family, scenario, metric } = testCase;
+  if (family !== 'fed') return null;
+  const method = String(scenario.method ?? '');
+  if (/^FedAvg/.test(method)) return fedAvgCase(testCase);
+  if (/^D-PSGD/.test(method)) return decentralizedSgdCase(testCase);
+  if (/spectral gap/.test(metric)) return spectralGap(String(scenario.W), Number(scenario.n));
+  if (scenario.attack !== undefined) return attackCase(testCase, effort);
+  if (Array.isArray(scenario.rules)) return breakdownCase(scenario.rules.map(String), Number(scenario.n));
+  return scenario.rule === undefined ? null : aggregationCase(testCase);
+};
 
 const toNumbers = (value: unknown): number[] => (Array.isArray(value) ? value.map(Number) : [Number(value)]);
 
-/**
- * Agents with scalar quadratic objectives of curvature `a` and minimum `b`. Latency is a tenth of a round.
- */
-function quadraticScenario(n: number, a: number[], b: number[], learner: Json, overrides: Json = {}): Json {
+/** Each agent's objective is a parabola in one variable. The cases call its curvature a and its minimum b. */
+interface Objectives {
+  curvatures: number[];
+  minima: number[];
+  /** The standard deviation of the noise in a gradient. */
+  noise?: number;
+}
+
+/** A round takes one second, and latency is a tenth of it. */
+function quadraticScenario(
+  agents: number,
+  { curvatures, minima, noise = 0 }: Objectives,
+  learner: Json,
+): Json {
   return {
     version: 1,
     seed: 1,
-    agents: n,
+    agents,
     topology: { id: 'complete' },
     network: { id: 'constant', meanSeconds: 0.1 },
     protocol: { id: 'broadcast' },
-    environment: { id: 'quadratics', curvature: [a], target: [b], noise: 0, start: 0 },
+    environment: { id: 'quadratics', curvature: [curvatures], target: [minima], noise, start: 0 },
     learner,
-    ...overrides,
   };
 }
 
+/** The global model after each round, or after the last. */
 function fedAvgCase({ scenario, metric }: Case): Outcome {
-  const a = toNumbers(scenario.a);
+  const curvatures = toNumbers(scenario.a);
   const learner = {
     id: fedAvg.id,
     localSteps: Number(scenario.local_steps),
@@ -48,10 +84,10 @@ function fedAvgCase({ scenario, metric }: Case): Outcome {
     weights: 'uniform',
     serverTrains: true,
   };
-  const run = quadraticScenario(a.length, a, toNumbers(scenario.b), learner);
+  const run = quadraticScenario(curvatures.length, { curvatures, minima: toNumbers(scenario.b) }, learner);
   const start = Number(scenario.x0 ?? 0);
   const world = openWorld({ ...run, environment: { ...(run.environment as Json), start } });
-  const rounds = Number(scenario.rounds ?? 2000);
+  const rounds = Number(scenario.rounds ?? FEDAVG_ROUNDS);
   const values: number[] = [];
   for (let round = 1; round <= rounds; round++) {
     // The server aggregates at the start of the next round.
@@ -67,43 +103,45 @@ function fedAvgCase({ scenario, metric }: Case): Outcome {
   };
 }
 
+/** On a ring with weights of 1/3: the models' fixed point or, with noise, their stationary variances. */
 function decentralizedSgdCase({ scenario, metric }: Case): Outcome | null {
   if (!/ring 1\/3/.test(String(scenario.W))) return null;
-  const n = Number(scenario.n);
   const noise = Number(scenario.noise_sd ?? 0);
-  const b = Array.isArray(scenario.b) ? toNumbers(scenario.b) : [Number(scenario.b)];
+  const objectives = { curvatures: [Number(scenario.a)], minima: toNumbers(scenario.b), noise };
   const learner = { id: 'decentralized-sgd', rate: Number(scenario.eta) };
-  const run = quadraticScenario(n, [Number(scenario.a)], b, learner, {
-    topology: { id: 'ring' },
-    environment: { id: 'quadratics', curvature: [[Number(scenario.a)]], target: [b], noise, start: 0 },
-  });
+  const run = { ...quadraticScenario(Number(scenario.n), objectives, learner), topology: { id: 'ring' } };
   const world = openWorld(run);
-  if (noise === 0) {
-    world.advance(5000);
-    return { value: [...modelState(world).models], reps: 1, scenario: run };
-  }
-  if (!/E\[mean_i/.test(metric)) return null;
-  const rounds = 300_000;
+  if (noise > 0) return /E\[mean_i/.test(metric) ? measureVariances(world, run) : null;
+  world.advance(DECENTRALIZED_ROUNDS);
+  return { value: [...modelState(world).models], reps: 1, scenario: run };
+}
+
+/** The time averages of the variance among the agents' models, and of the square of their mean. */
+function measureVariances(world: World, run: Json): Outcome {
+  const { n } = world;
   let consensusError = 0;
   let meanModelSquare = 0;
-  world.advance(1000);
-  for (let round = 0; round < rounds; round++) {
-    world.advance(1001 + round);
+  world.advance(WARM_UP_ROUNDS);
+  for (let round = 1; round <= MEASURED_ROUNDS; round++) {
+    world.advance(WARM_UP_ROUNDS + round);
     const { models } = modelState(world);
     const meanModel = models.reduce((sum, x) => sum + x, 0) / n;
     meanModelSquare += meanModel * meanModel;
     for (const x of models) consensusError += ((x - meanModel) * (x - meanModel)) / n;
   }
   return {
-    value: [consensusError / rounds, meanModelSquare / rounds],
-    reps: rounds,
+    value: [consensusError / MEASURED_ROUNDS, meanModelSquare / MEASURED_ROUNDS],
+    reps: MEASURED_ROUNDS,
     scenario: run,
     reading: 'time average of one run after 1,000 rounds',
   };
 }
 
-/** One round of FedAvg whose honest updates are exactly N(0, 1): the gradient at 0 is noise, and η = 1. */
-function attackCase({ scenario }: Case, reps: number, seed: number): Outcome {
+/**
+ * The mean squared error after one round of FedAvg under attack. Honest updates are exactly N(0, 1), because
+ * the gradient at 0 is pure noise and the learning rate is 1.
+ */
+function attackCase({ scenario }: Case, { reps, seed }: Effort): Outcome {
   const n = Number(scenario.n);
   const liars = Number(scenario.byzantine);
   const attack = numberIn(String(scenario.attack), 'value');
@@ -117,11 +155,11 @@ function attackCase({ scenario }: Case, reps: number, seed: number): Outcome {
     liars,
     attack,
   };
-  const run = quadraticScenario(n, [1], [0], learner, {
-    environment: { id: 'quadratics', curvature: [[1]], target: [[0]], noise: 1, start: 0 },
+  const run = {
+    ...quadraticScenario(n, { curvatures: [1], minima: [0], noise: 1 }, learner),
     faults: [{ id: 'byzantine', liars, behaviour: 'lying' }],
-  });
-  const errors = replicate(Math.max(reps, 2000), seed, (replicateSeed) => {
+  };
+  const errors = replicate(Math.max(reps, MIN_ATTACK_REPS), seed, (replicateSeed) => {
     const world = openWorld({ ...run, seed: replicateSeed });
     world.advance(1);
     return agentModel(modelState(world), 0)[0] ** 2;
@@ -129,79 +167,66 @@ function attackCase({ scenario }: Case, reps: number, seed: number): Outcome {
   return { ...meanOf(errors), scenario: run };
 }
 
-const aggregate = (rule: AggregationRule, vectors: number[][], liars: number): number[] => {
-  const into = new Float64Array(vectors[0].length);
-  rule.aggregate(
-    vectors.map((vector) => Float64Array.from(vector)),
-    liars,
-    into,
-  );
+/** Applies a rule that expects `liars` Byzantine vectors. */
+function aggregate(rule: AggregationRule, vectors: number[][], liars: number): number[] {
+  const models = vectors.map((vector) => Float64Array.from(vector));
+  const into = new Float64Array(models[0].length);
+  rule.aggregate(models, liars, into);
   return [...into];
-};
+}
 
-/** The largest number of arbitrary values for which a rule's result stays bounded. */
+/** The largest number of arbitrary values, out of n, for which a rule's result stays bounded. */
 function breakdown(rule: AggregationRule, n: number, trimmed: number): number {
   let tolerated = 0;
   for (let liars = 1; liars < n; liars++) {
-    const values = Array.from({ length: n }, (_, i) => [i < liars ? 1e15 : i / n]);
-    if (Math.abs(aggregate(rule, values, trimmed)[0]) > 1e6) break;
+    const values = Array.from({ length: n }, (_, i) => [i < liars ? OUTLIER : i / n]);
+    if (Math.abs(aggregate(rule, values, trimmed)[0]) > BOUND) break;
     tolerated = liars;
   }
   return tolerated;
 }
 
-/** Cases that call an aggregation rule directly. */
+/** The breakdown point of each rule: "mean", "median" or one such as "20% trimmed mean". */
+function breakdownCase(rules: readonly string[], n: number): Outcome {
+  const value = rules.map((rule) => {
+    if (/trimmed/.test(rule)) return breakdown(trimmedMean, n, Math.floor((numberIn(rule) / 100) * n));
+    return breakdown(/median/.test(rule) ? median : mean, n, 0);
+  });
+  return { value, reps: 1 };
+}
+
+/** Applies a rule to the case's vectors. Without vectors, the case asks whether Krum tolerates f of n. */
 function aggregationCase({ scenario }: Case): Outcome | null {
-  if (Array.isArray(scenario.rules)) {
-    const n = Number(scenario.n);
-    const value = scenario.rules.map((name) => {
-      const text = String(name);
-      if (/trimmed/.test(text)) return breakdown(trimmedMean, n, Math.floor((numberIn(text) / 100) * n));
-      return breakdown(/median/.test(text) ? median : mean, n, 0);
-    });
-    return { value, reps: 1 };
-  }
   const rule = String(scenario.rule);
-  if (!Array.isArray(scenario.vectors))
-    return /^krum$/i.test(rule)
-      ? { value: krumAdmits(Number(scenario.n), Number(scenario.f)), reps: 1 }
-      : null;
+  if (!Array.isArray(scenario.vectors)) {
+    if (!/^krum$/i.test(rule)) return null;
+    return { value: krumAdmits(Number(scenario.n), Number(scenario.f)), reps: 1 };
+  }
   const vectors = scenario.vectors as number[][];
   if (/krum/i.test(rule)) {
     const models = vectors.map((vector) => Float64Array.from(vector));
     const f = Number(scenario.f);
-    return { value: [krumOrder(models, f)[0], [...krumScores(models, f)]], reps: 1 };
+    const [selected] = krumOrder(models, f);
+    return { value: [selected, [...krumScores(models, f)]], reps: 1 };
   }
   if (/trimmed/.test(rule))
     return { value: aggregate(trimmedMean, vectors, numberIn(rule, 'drop')), reps: 1 };
   return /median/.test(rule) ? { value: aggregate(median, vectors, 0), reps: 1 } : null;
 }
 
-/** 1 − |λ₂| of the averaging weights 1 / (1 + largest degree); "disconnected" is two rings. */
-function spectralGap(name: string, n: number): Outcome {
+/** Two separate rings, each with half of the agents. */
+function buildTwoRings(n: number): Graph {
   const half = Math.floor(n / 2);
-  const next = (i: number) => (i < half ? (i + 1) % half : half + ((i + 1 - half) % (n - half)));
+  const next = (i: number): number => (i < half ? (i + 1) % half : half + ((i + 1 - half) % (n - half)));
+  const agents = Int32Array.from({ length: n }, (_, i) => i);
+  return atOnce(fromEdges(n, agents, agents.map(next)));
+}
+
+/** 1 − |λ₂| of the averaging weights 1 / (1 + largest degree), on the named topology. */
+function spectralGap(name: string, n: number): Outcome {
   const graph =
     name === 'disconnected'
-      ? atOnce(
-          fromEdges(
-            n,
-            Int32Array.from({ length: n }, (_, i) => i),
-            Int32Array.from({ length: n }, (_, i) => next(i)),
-          ),
-        )
+      ? buildTwoRings(n)
       : buildCaseGraph({ agents: n, topology: { id: name } } as Parameters<typeof buildCaseGraph>[0], 1);
   return { value: 1 - secondLargestModulus(maximumDegreeWeights(graph)).value, reps: 1 };
 }
-
-/** Federated cases: FedAvg, D-PSGD and robust aggregation. */
-export const federated: Translator = (testCase, effort) => {
-  const { family, scenario, metric } = testCase;
-  if (family !== 'fed') return null;
-  const method = String(scenario.method ?? '');
-  if (/^FedAvg/.test(method)) return fedAvgCase(testCase);
-  if (/^D-PSGD/.test(method)) return decentralizedSgdCase(testCase);
-  if (/spectral gap/.test(metric)) return spectralGap(String(scenario.W), Number(scenario.n));
-  if (scenario.attack !== undefined) return attackCase(testCase, effort.reps, effort.seed);
-  return scenario.rule !== undefined || scenario.rules !== undefined ? aggregationCase(testCase) : null;
-};

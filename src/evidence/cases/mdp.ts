@@ -3,7 +3,7 @@ import { boards, parseMap } from '../../engine/modules/environments/rl/gridMap.t
 import type { QTable } from '../../engine/modules/learners/shared/qTable.ts';
 import { openWorld } from '../../engine/open.ts';
 import { episodeReturns, type Json, learnerMemory, rlScenario } from '../experiments/learning/runs.ts';
-import { meanOf, numberIn, replicate, textOf } from '../summary.ts';
+import { meanOf, numberIn, numberInOr, replicate, textOf } from '../summary.ts';
 import { greedySteps, gridProcess, optimalValues } from '../theory/valueIteration.ts';
 import type { Case, Effort, Outcome, Translator } from '../types.ts';
 
@@ -37,8 +37,7 @@ function runEpisodes(world: World, episodes: number): void {
 
 /** V* of the start state by value iteration, and the length of the greedy path that Q-learning learns. */
 function cliffOptimum({ env }: Json, { seed }: Effort): Outcome {
-  const parsed = numberIn(textOf(env), 'gamma');
-  const gamma = Number.isNaN(parsed) ? 1 : parsed;
+  const gamma = numberInOr(textOf(env), 'gamma', 1);
   const map = parseMap(boards.cliff.map);
   const process = gridProcess(map, boards.cliff);
   const values = optimalValues(process, gamma);
@@ -52,8 +51,10 @@ function cliffOptimum({ env }: Json, { seed }: Effort): Outcome {
   runEpisodes(world, EPISODES_TO_LEARN);
   const { q } = learnerMemory<QTable>(world);
   const steps = greedySteps(process, map.start, (state, action) => q[state * process.actions + action]);
+  // Rounding removes the residual error of value iteration.
+  const startValue = Math.round(values[map.start] * 1e9) / 1e9;
   return {
-    value: [Math.round(values[map.start] * 1e9) / 1e9, steps],
+    value: [startValue, steps],
     reps: 1,
     scenario: engineScenario,
     reading: 'value iteration; the path is Q-learning’s in the engine',
@@ -76,12 +77,12 @@ function parseLearner({ algorithm, eps, alpha, gamma, n, lambda, planning }: Jso
   return null;
 }
 
+/** The mean return per episode over the last episodes of training. */
 function cliffReturn({ scenario, metric }: Case, { reps, seed }: Effort): Outcome | null {
   const learner = parseLearner(scenario);
   if (learner === null || !/return/.test(metric)) return null;
   const episodes = Number(scenario.episodes ?? 500);
-  const parsed = numberIn(metric, 'last');
-  const last = Number.isNaN(parsed) ? 100 : parsed;
+  const last = numberInOr(metric, 'last', 100);
   const engineScenario = (replicateSeed: number) =>
     rlScenario({ id: 'grid-world', board: 'cliff' }, learner, 1, replicateSeed);
   const values = replicate(reps, seed, (replicateSeed) => {
@@ -97,31 +98,37 @@ function cliffReturn({ scenario, metric }: Case, { reps, seed }: Effort): Outcom
 /** Translates a description such as "10x10 grid, 1 hunter 1 prey, visual depth 4" into an environment. */
 function parsePursuit(scenario: Json): { environment: Json; agents: number } {
   const text = textOf(scenario.env).toLowerCase();
-  const all = [text, scenario.borders, scenario.order, scenario.capture].map(textOf).join(' ').toLowerCase();
+  const rules = [text, scenario.borders, scenario.order, scenario.capture]
+    .map(textOf)
+    .join(' ')
+    .toLowerCase();
   const parseCount = (pattern: RegExp, fallback: number): number => {
     const found = pattern.exec(text);
     return found ? Number(found[1]) : fallback;
   };
   const hunters = Number(scenario.hunters ?? parseCount(/(\d+) hunter/, 1));
   const prey = Number(scenario.prey ?? parseCount(/(\d+) prey/, 1));
-  const joint = /joint|both hunters|by two|two hunters next/.test(all);
+  const isJointCapture = /joint|both hunters|by two|two hunters next/.test(rules);
   const environment = {
     id: 'pursuit',
     size: parseCount(/(\d+)\s*[x×]\s*\d+/, 10),
     prey,
     depth: Number(scenario.depth ?? parseCount(/depth\s*(\d+)/, 4)),
-    captors: joint ? 'two' : 'one',
-    borders: /torus|wrap/.test(all) ? 'torus' : 'walls',
-    order: /simultaneous|at once|together/.test(all) ? 'at once' : 'in turn',
-    senses: /scout|sensation shared|shared sensation/.test(textOf(scenario.policy).toLowerCase())
-      ? 'shared'
-      : joint
-        ? 'both'
-        : 'prey',
+    captors: isJointCapture ? 'two' : 'one',
+    borders: /torus|wrap/.test(rules) ? 'torus' : 'walls',
+    order: /simultaneous|at once|together/.test(rules) ? 'at once' : 'in turn',
+    senses: parseSenses(textOf(scenario.policy).toLowerCase(), isJointCapture),
   };
   return { environment, agents: hunters + prey };
 }
 
+/** What a hunter observes: also what its partner sees, both its partner and the prey, or the prey alone. */
+function parseSenses(policy: string, isJointCapture: boolean): string {
+  if (/scout|sensation shared|shared sensation/.test(policy)) return 'shared';
+  return isJointCapture ? 'both' : 'prey';
+}
+
+/** The mean steps to a capture: for random hunters if the case has no policy, or over a range of trials. */
 function pursuitCase({ scenario, metric }: Case, effort: Effort): Outcome | null {
   const { environment, agents } = parsePursuit(scenario);
   if (scenario.policy === undefined) {
@@ -132,14 +139,13 @@ function pursuitCase({ scenario, metric }: Case, effort: Effort): Outcome | null
   const policy = textOf(scenario.policy).toLowerCase();
   const parsed = /trials (\d+)\D+(\d+)/.exec(metric);
   const [from, to] = parsed ? [Number(parsed[1]), Number(parsed[2])] : DEFAULT_TRIALS;
-  const common = /same|common|one table|shared (policy|q|table)/.test(policy);
-  const engineScenario = (seed: number) =>
-    rlScenario(
-      environment,
-      { ...tanLearner(scenario), ...parseSharing(policy), tables: common ? 'common' : 'own' },
-      agents,
-      seed,
-    );
+  const sharesTable = /same|common|one table|shared (policy|q|table)/.test(policy);
+  const learner = {
+    ...tanLearner(scenario),
+    ...parseSharing(policy),
+    tables: sharesTable ? 'common' : 'own',
+  };
+  const engineScenario = (seed: number) => rlScenario(environment, learner, agents, seed);
   const values = replicate(effort.reps, effort.seed, (seed) => {
     const world = openWorld(engineScenario(seed), [], { checks: false });
     runEpisodes(world, from - 1);

@@ -11,7 +11,7 @@ import {
 } from '../../engine/modules/remedies/shared/roundTrip.ts';
 import { openWorld } from '../../engine/open.ts';
 import { layerState } from '../layerState.ts';
-import { meanOf, replicate } from '../summary.ts';
+import { meanOf, proportionOf, replicate } from '../summary.ts';
 import { failedProbe, messagesPerProbe } from '../theory/falseSuspicion.ts';
 import type { Case, Effort, Outcome, Translator } from '../types.ts';
 import { lifeguardRatio } from './lifeguard.ts';
@@ -20,6 +20,12 @@ type Fields = Record<string, unknown>;
 const environment = { id: 'facts', limit: 1 };
 const PERIOD_SECONDS = 1;
 const LATENCY_SECONDS = 0.05;
+/** A run ends this long before the next period, so that none of that period's messages are counted. */
+const INSTANT_SECONDS = 1e-6;
+/** A run that estimates a probability is long enough to expect this many of the events. */
+const EXPECTED_FAILED_PROBES = 6400;
+const EXPECTED_FALSE_SUSPICIONS = 800;
+const MIN_PROBES_FOR_LOAD = 60_000;
 
 /**
  * Failure detection and membership: SWIM, Lifeguard, heartbeats, φ accrual and the RFC 6298 timeout
@@ -58,51 +64,51 @@ function swimCase(testCase: Case, effort: Effort): Outcome | null {
   if (/first detection/.test(metric)) return measureFirstPing(n, isRoundRobin, effort);
   if (/max periods between/.test(metric)) return measureLongestGap(n, isRoundRobin, effort);
   const loss = Number(scenario.loss_per_message ?? scenario.loss ?? 0);
-  const indirectProbes = Number(scenario.k_indirect ?? 3);
-  if (/P\(false positive per probe\)/.test(metric)) {
-    const probability = failedProbe(loss, indirectProbes);
-    const { counts, scenarioToRun } = runProbes(
-      n,
-      loss,
-      indirectProbes,
-      Math.max(effort.reps, 6400 / probability),
-      effort.seed,
-    );
-    const value = counts.failedProbes / counts.probes;
-    return {
-      value,
-      reps: counts.probes,
-      se: Math.sqrt((value * (1 - value)) / counts.probes),
-      scenario: scenarioToRun,
-      reading: `Members that fail a probe are suspected but never declared dead, so every probe targets a live member. Closed form ${probability.toPrecision(6)}.`,
-    };
-  }
-  if (/E\[messages sent per probe\]/.test(metric)) {
-    const { counts, scenarioToRun } = runProbes(
-      n,
-      loss,
-      indirectProbes,
-      Math.max(effort.reps, 60_000),
-      effort.seed,
-    );
-    const closedForm = messagesPerProbe(loss, indirectProbes);
-    return {
-      value: counts.sent / counts.probes,
-      reps: counts.probes,
-      scenario: scenarioToRun,
-      reading: `Closed form ${closedForm.toPrecision(6)}.`,
-    };
-  }
+  const setup = { n, loss, indirect: Number(scenario.k_indirect ?? 3) };
+  if (/P\(false positive per probe\)/.test(metric)) return measureFailedProbes(setup, effort);
+  if (/E\[messages sent per probe\]/.test(metric)) return measureMessagesPerProbe(setup, effort);
   if (/messages per member per period/.test(metric))
     return measureLoad(createSwimScenario(n, {}), effort.seed, 3);
   return null;
+}
+
+/** SWIM under message loss. After a lost ping, a member asks `indirect` others to probe the target. */
+interface ProbeSetup {
+  n: number;
+  loss: number;
+  indirect: number;
+}
+
+function measureFailedProbes(setup: ProbeSetup, { reps, seed }: Effort): Outcome {
+  const closedForm = failedProbe(setup.loss, setup.indirect);
+  const { counts, scenarioToRun } = runProbes(
+    setup,
+    Math.max(reps, EXPECTED_FAILED_PROBES / closedForm),
+    seed,
+  );
+  return {
+    ...proportionOf(counts.failedProbes / counts.probes, counts.probes),
+    scenario: scenarioToRun,
+    reading: `Members that fail a probe are suspected but never declared dead, so every probe targets a live member. Closed form ${closedForm.toPrecision(6)}.`,
+  };
+}
+
+function measureMessagesPerProbe(setup: ProbeSetup, { reps, seed }: Effort): Outcome {
+  const closedForm = messagesPerProbe(setup.loss, setup.indirect);
+  const { counts, scenarioToRun } = runProbes(setup, Math.max(reps, MIN_PROBES_FOR_LOAD), seed);
+  return {
+    value: counts.sent / counts.probes,
+    reps: counts.probes,
+    scenario: scenarioToRun,
+    reading: `Closed form ${closedForm.toPrecision(6)}.`,
+  };
 }
 
 /** Messages per member and period, over a whole number of periods. */
 function measureLoad(scenarioToRun: Fields, seed: number, periods: number): Outcome {
   const seeded = { ...scenarioToRun, seed };
   const world = openWorld(seeded, [], { checks: false });
-  world.advance(periods * PERIOD_SECONDS - 1e-6);
+  world.advance(periods * PERIOD_SECONDS - INSTANT_SECONDS);
   return { value: world.wire.sent / (world.n * periods), reps: 1, scenario: seeded };
 }
 
@@ -117,14 +123,9 @@ function measureFirstPing(n: number, isRoundRobin: boolean, { reps, seed }: Effo
   const scenarioToRun = createSwimScenario(n, { selection: isRoundRobin ? 'round-robin' : 'random' });
   // The crash comes after two full periods, so that members are partway through their round-robin order.
   const crashAt = 2.5 * PERIOD_SECONDS;
+  const crash = { time: crashAt, do: 'crash', agent: n - 1 } as const;
   const run = (runSeed: number): number => {
-    const world = openWorld(
-      { ...scenarioToRun, seed: runSeed },
-      [{ time: crashAt, do: 'crash', agent: n - 1 }],
-      {
-        checks: false,
-      },
-    );
+    const world = openWorld({ ...scenarioToRun, seed: runSeed }, [crash], { checks: false });
     const state = layerState<SwimState>(world);
     world.advance(1000 * n * PERIOD_SECONDS, Infinity, () => state.pingedAt[n - 1] < Infinity);
     return Math.ceil((state.pingedAt[n - 1] - crashAt) / PERIOD_SECONDS);
@@ -145,6 +146,7 @@ function measureLongestGap(n: number, isRoundRobin: boolean, { seed }: Effort): 
   let longest = 0;
   for (let period = 0; period < periods; period++) {
     world.advance((period + 0.01) * PERIOD_SECONDS);
+    // The member that agent 0 probes in this period.
     const member = target[0];
     if (lastProbedIn[member] >= 0) longest = Math.max(longest, period - lastProbedIn[member]);
     lastProbedIn[member] = period;
@@ -157,9 +159,7 @@ function measureLongestGap(n: number, isRoundRobin: boolean, { seed }: Effort): 
  * dead.
  */
 function runProbes(
-  n: number,
-  loss: number,
-  indirect: number,
+  { n, loss, indirect }: ProbeSetup,
   probes: number,
   seed: number,
 ): { counts: SwimCounts; scenarioToRun: Fields } {
@@ -167,57 +167,54 @@ function runProbes(
   const scenarioToRun = { ...createSwimScenario(n, protocol, { loss }), seed };
   const world = openWorld(scenarioToRun, [], { checks: false });
   const { counts } = layerState<SwimState>(world);
-  world.advance(Math.ceil(probes / n) * PERIOD_SECONDS - 1e-6);
+  world.advance(Math.ceil(probes / n) * PERIOD_SECONDS - INSTANT_SECONDS);
   return { counts, scenarioToRun };
 }
 
-function phiAccrualCase({ scenario, metric }: Case, { reps, seed }: Effort): Outcome | null {
-  const createPairScenario = (
-    periodSeconds: number,
-    deviationSeconds: number,
-    threshold: number,
-  ): Fields => ({
-    version: 1,
-    seed,
-    agents: 2,
-    topology: { id: 'complete' },
-    network: { id: 'constant', meanSeconds: 0.01 },
-    protocol: { id: 'phi-accrual', estimate: 'known', periodSeconds, deviationSeconds, threshold },
-    environment,
-  });
-  if (metric === 'phi') {
-    const scenarioToRun = createPairScenario(
-      Number(scenario.mean_ms) / 1000,
-      Number(scenario.std_ms) / 1000,
-      16,
-    );
-    const world = openWorld(scenarioToRun, [], { checks: false });
-    const state = layerState<PhiAccrualState>(world);
-    const values = world.layer('protocol')?.values as Values;
-    // Agent 1 crashes after its first heartbeat, so φ at agent 0 depends only on the elapsed time.
-    world.advance(Infinity, Infinity, () => state.lastHeartbeatAt[0] > Number.NEGATIVE_INFINITY);
-    world.crash(1);
-    world.advance(state.lastHeartbeatAt[0] + Number(scenario.elapsed_ms) / 1000);
-    return {
-      value: currentPhi(state, world, values, 0, 1),
-      reps: 1,
-      scenario: scenarioToRun,
-    };
-  }
-  if (!/P\(false suspicion per interval\)/.test(metric)) return null;
-  const threshold = Number(scenario.threshold);
-  const scenarioToRun = createPairScenario(1, 0.1, threshold);
+function phiAccrualCase({ scenario, metric }: Case, effort: Effort): Outcome | null {
+  if (metric === 'phi') return measurePhi(scenario, effort);
+  if (/P\(false suspicion per interval\)/.test(metric)) return measureFalseSuspicions(scenario, effort);
+  return null;
+}
+
+/** Two agents that monitor each other, and know the true distribution of the heartbeat intervals. */
+const createPhiScenario = (
+  detector: Pick<Values, 'periodSeconds' | 'deviationSeconds' | 'threshold'>,
+  seed: number,
+): Fields => ({
+  version: 1,
+  seed,
+  agents: 2,
+  topology: { id: 'complete' },
+  network: { id: 'constant', meanSeconds: 0.01 },
+  protocol: { id: 'phi-accrual', estimate: 'known', ...detector },
+  environment,
+});
+
+/** The suspicion level φ at a given time after the latest heartbeat. */
+function measurePhi(scenario: Fields, { seed }: Effort): Outcome {
+  const periodSeconds = Number(scenario.mean_ms) / 1000;
+  const deviationSeconds = Number(scenario.std_ms) / 1000;
+  const scenarioToRun = createPhiScenario({ periodSeconds, deviationSeconds, threshold: 16 }, seed);
   const world = openWorld(scenarioToRun, [], { checks: false });
   const state = layerState<PhiAccrualState>(world);
-  const targetIntervals = Math.max(reps, 800 * 10 ** threshold);
+  const values = world.layer('protocol')?.values as Values;
+  // Agent 1 crashes after its first heartbeat, so φ at agent 0 depends only on the elapsed time.
+  world.advance(Infinity, Infinity, () => state.lastHeartbeatAt[0] > Number.NEGATIVE_INFINITY);
+  world.crash(1);
+  world.advance(state.lastHeartbeatAt[0] + Number(scenario.elapsed_ms) / 1000);
+  return { value: currentPhi(state, world, values, 0, 1), reps: 1, scenario: scenarioToRun };
+}
+
+/** The share of heartbeat intervals with a false suspicion. In theory it is 10 to the power of −threshold. */
+function measureFalseSuspicions(scenario: Fields, { reps, seed }: Effort): Outcome {
+  const threshold = Number(scenario.threshold);
+  const scenarioToRun = createPhiScenario({ periodSeconds: 1, deviationSeconds: 0.1, threshold }, seed);
+  const world = openWorld(scenarioToRun, [], { checks: false });
+  const state = layerState<PhiAccrualState>(world);
+  const targetIntervals = Math.max(reps, EXPECTED_FALSE_SUSPICIONS * 10 ** threshold);
   world.advance(targetIntervals * 2, Infinity, () => state.intervals >= targetIntervals);
-  const value = state.mistakes / state.intervals;
-  return {
-    value,
-    reps: state.intervals,
-    se: Math.sqrt((value * (1 - value)) / state.intervals),
-    scenario: scenarioToRun,
-  };
+  return { ...proportionOf(state.mistakes / state.intervals, state.intervals), scenario: scenarioToRun };
 }
 
 /**

@@ -6,27 +6,33 @@ import { anySlowProbability, shortestQueueSojourn } from '../theory/queueLimits.
 import { seriesAvailability } from '../theory/reliability.ts';
 import { retryAmplification } from '../theory/retries.ts';
 import { amdahl, gustafson, peakSize, universalScalability } from '../theory/scaling.ts';
-import { parseDiscipline, parseServiceTime } from './queueSpecs.ts';
+import { parseArrivalRate, parseDemands, parseMetric, parseOpenSystem } from './queueSpecs.ts';
 import {
   summarizeRuns,
   type ServiceSetup,
   serviceScenario,
   measureService,
   measureReplicates,
-  type ServiceMeasurement,
   WARM_UP,
 } from './serving.ts';
 import { layerState } from '../layerState.ts';
-import { meanOf, numberIn, textOf } from '../summary.ts';
+import { meanOf, numberIn, replicate, textOf } from '../summary.ts';
 import type { Case, Effort, Outcome, Translator } from '../types.ts';
 
 type CaseScenario = Record<string, unknown>;
 
-/** Completions per replicate for metrics that converge slowly, and in total for cases that pool a million. */
-const COMPLETIONS = 400_000;
-const POOLED_COMPLETIONS = 1_200_000;
-/** A pooled run is split into batches with different seeds, which gives it a confidence interval. */
-const BATCHES = 8;
+/** Most cases run this many replicates, which gives their result a confidence interval. */
+const REPLICATES = 8;
+/** The requests that one replicate completes, and those for a metric that converges slowly. */
+const COMPLETIONS = 150_000;
+const LONG_RUN_COMPLETIONS = 400_000;
+/** The simulated value only accompanies the formula in these cases, so their replicates are shorter. */
+const ERLANG_COMPLETIONS = 50_000;
+/** The length of a run of the supermarket model, unless the case states it. */
+const SUPERMARKET_SECONDS = 6000;
+
+/** When a run must end to complete this many requests after its warm-up, at `rate` requests per second. */
+const secondsToComplete = (completions: number, rate: number): number => completions / rate / (1 - WARM_UP);
 
 /**
  * Translates the cases on queues, retries and scaling laws. Systems are simulated. Formulas are evaluated,
@@ -49,89 +55,36 @@ export const queueCases: Translator = (testCase, effort) => {
 };
 
 /** An open queueing system with Poisson arrivals, described in Kendall's notation. */
-function openSystemCase({ scenario, metric, tol }: Case, { reps, seed }: Effort): Outcome | null {
-  const system = textOf(scenario.system);
-  const rate = Number(scenario.lam ?? numberIn(system, 'lam'));
-  const mean = Number(scenario.mean_service ?? 1 / Number(scenario.mu ?? (numberIn(system, 'mu') || 1)));
-  const setup = parseSystem(scenario, system, rate, mean, metric);
-  if (setup === null) return null;
-  const measure = parseMetric(metric);
-  if (measure === null) return null;
-  // Use the case's replicate length if it states one, and otherwise pool about a million completions.
-  const stated = /(\d+) customers/.exec(textOf(scenario.run));
-  const replicates =
-    tol.type === 'stat' || stated ? Math.max(BATCHES, tol.type === 'stat' ? reps : BATCHES) : BATCHES;
-  const completions = stated
-    ? Number(stated[1])
-    : needsLongRun(metric)
-      ? COMPLETIONS
-      : POOLED_COMPLETIONS / BATCHES;
-  const end = completions / rate / (1 - WARM_UP);
+function openSystemCase(testCase: Case, { reps, seed }: Effort): Outcome | null {
+  const setup = parseOpenSystem(testCase);
+  const measurements = parseMetric(testCase.metric);
+  if (setup === null || measurements === null) return null;
+  const replicates = testCase.tol.type === 'stat' ? Math.max(REPLICATES, reps) : REPLICATES;
+  const end = secondsToComplete(completionsFor(testCase), parseArrivalRate(testCase.scenario));
   const runs = measureReplicates(setup, seed, replicates, end * WARM_UP, end);
-  return { ...summarizeRuns(runs, ...measure), scenario: { ...serviceScenario(setup), seed } };
+  return { ...summarizeRuns(runs, ...measurements), scenario: { ...serviceScenario(setup), seed } };
 }
 
-/** In a busy queue, percentiles and the number in the system converge more slowly than the mean wait. */
-const needsLongRun = (metric: string): boolean => /percentile|number in system/.test(metric);
-
-function parseSystem(
-  scenario: CaseScenario,
-  system: string,
-  rate: number,
-  mean: number,
-  metric: string,
-): ServiceSetup | null {
-  // A common default deadline lets all metrics of one queue share a cached run.
-  const deadlineSeconds = numberIn(metric, 'sojourn>') || 5;
-  const work = parseServiceTime(textOf(scenario.service), mean, /\/([A-Z])\//.exec(system)?.[1]);
-  if (work === null) return null;
-  const environment = { rate, deadlineSeconds, ...work };
-  const tandem = /^tandem of (\d+)/.exec(system);
-  const fork = /^(\d+)-queue fork-join/.exec(system);
-  const services = Number(tandem?.[1] ?? fork?.[1] ?? 1);
-  if (tandem || fork) {
-    const row = new Array<number>(services).fill(mean);
-    return {
-      agents: services,
-      environment: { ...environment, services: [row], shape: tandem ? 'chain' : 'parallel' },
-      architecture: { id: 'microservices', services },
-    };
-  }
-  const servers = /^M\/[A-Z]\/(\d+|inf)/.exec(system)?.[1];
-  if (servers === undefined) return null;
-  const discipline = parseDiscipline(system.replace(/^M\/[A-Z]\/[^ ]+/, '').trim());
-  if (discipline === null) return null;
-  const capacity = scenario.K === undefined ? {} : { capacity: Number(scenario.K) };
-  const workers = servers === 'inf' ? { workers: 0 } : {};
-  return {
-    agents: servers === 'inf' ? 1 : Number(servers),
-    environment,
-    architecture: { id: 'monolith', layout: 'pooled', ...capacity, ...discipline, ...workers },
-  };
+/** The length of one replicate, which a case can state as "one replication = 20000 customers". */
+function completionsFor({ scenario, metric }: Case): number {
+  const stated = /(\d+) customers/.exec(textOf(scenario.run));
+  if (stated) return Number(stated[1]);
+  // In a busy queue, percentiles and the number in the system converge more slowly than the mean wait.
+  return /percentile|number in system/.test(metric) ? LONG_RUN_COMPLETIONS : COMPLETIONS;
 }
 
-function parseMetric(metric: string): (keyof ServiceMeasurement)[] | null {
-  if (/^mean wait/.test(metric)) return ['wait'];
-  if (/^P\(wait\)/.test(metric)) return ['waitedShare'];
-  if (/^P\(sojourn>/.test(metric)) return ['lateShare'];
-  if (/^P\(loss\)/.test(metric)) return ['lostShare'];
-  if (/^mean busy; variance/.test(metric)) return ['meanInSystem', 'variance'];
-  if (/^mean number in system/.test(metric)) return ['meanInSystem'];
-  if (/^99th percentile/.test(metric)) return ['p99'];
-  if (/^mean (sojourn|response|end-to-end)/.test(metric)) return ['sojourn'];
-  return null;
-}
-
+/** Erlang B, the probability that a call is blocked, or Erlang C, the probability that it waits. */
 function erlangCase({ scenario, metric }: Case, { seed }: Effort): Outcome {
-  const [servers, offered] = [Number(scenario.servers), Number(scenario.offered_erlangs)];
+  const servers = Number(scenario.servers);
+  const offered = Number(scenario.offered_erlangs);
   const isLoss = /^blocking/.test(metric);
   const setup: ServiceSetup = {
     agents: servers,
     environment: { rate: offered, services: [[1]] },
     architecture: { id: 'monolith', layout: 'pooled', ...(isLoss ? { capacity: servers } : {}) },
   };
-  const end = COMPLETIONS / BATCHES / offered;
-  const runs = measureReplicates(setup, seed, BATCHES, end * WARM_UP, end);
+  const end = ERLANG_COMPLETIONS / offered;
+  const runs = measureReplicates(setup, seed, REPLICATES, end * WARM_UP, end);
   const { value, reps, se } = meanOf(runs.map((run) => (isLoss ? run.lostShare : run.waitedShare)));
   return {
     value: isLoss ? erlangB(servers, offered) : erlangC(servers, offered),
@@ -144,9 +97,12 @@ function erlangCase({ scenario, metric }: Case, { seed }: Effort): Outcome {
 /** The supermarket model: each job joins the shortest of d sampled queues. */
 function shortestQueueCase({ scenario, id, metric }: Case, { reps, seed }: Effort): Outcome | null {
   if (!/^mean sojourn/.test(metric)) return null;
+  const system = textOf(scenario.system);
   const load = Number(scenario.lam_per_server) / Number(scenario.mu ?? 1);
-  const choices = Number(scenario.d ?? (numberIn(id, '-d') || numberIn(textOf(scenario.system), 'd')));
-  const n = numberIn(textOf(scenario.n ?? scenario.system), scenario.n === undefined ? 'n' : '');
+  // d is a key of the case, or part of its id ("-d2") or of its description.
+  const choices = Number(scenario.d ?? (numberIn(id, '-d') || numberIn(system, 'd')));
+  // NaN if the case gives no number of servers.
+  const n = scenario.n === undefined ? numberIn(system, 'n') : numberIn(textOf(scenario.n));
   if (!Number.isFinite(n))
     return {
       value: shortestQueueSojourn(choices, load) / Number(scenario.mu ?? 1),
@@ -158,7 +114,8 @@ function shortestQueueCase({ scenario, id, metric }: Case, { reps, seed }: Effor
     environment: { rate: n * Number(scenario.lam_per_server), services: [[1 / Number(scenario.mu)]] },
     architecture: { id: 'microservices', services: 1, routing: 'shortest', choices },
   };
-  const end = numberIn(textOf(scenario.run), 'T') || 6000;
+  // The run is described as "T=6000, first 1000 discarded".
+  const end = numberIn(textOf(scenario.run), 'T') || SUPERMARKET_SECONDS;
   const warmUp = numberIn(textOf(scenario.run), 'first') || end * WARM_UP;
   const runs = measureReplicates(setup, seed, reps, warmUp, end);
   return { ...summarizeRuns(runs, 'sojourn'), scenario: { ...serviceScenario(setup), seed } };
@@ -173,15 +130,12 @@ function littlesLawCase({ seed }: Effort): Outcome {
   };
   const world = openWorld({ ...serviceScenario(setup), seed }, [], { checks: false });
   const state = layerState<RequestState>(world, 'environment');
-  world.advance(
-    Infinity,
-    Infinity,
-    () => state.answered >= POOLED_COMPLETIONS / BATCHES && state.open.size === 0,
-  );
+  world.advance(Infinity, Infinity, () => state.answered >= COMPLETIONS && state.open.size === 0);
   const meanInSystem = state.occupancyIntegral / world.now;
-  const product = (state.answered / world.now) * (state.sojournSeconds / state.answered);
+  const throughput = state.answered / world.now;
+  const meanSojourn = state.sojournSeconds / state.answered;
   return {
-    value: Math.abs(meanInSystem - product) / meanInSystem,
+    value: Math.abs(meanInSystem - throughput * meanSojourn) / meanInSystem,
     reps: 1,
     scenario: { ...serviceScenario(setup), seed },
     reading:
@@ -189,11 +143,10 @@ function littlesLawCase({ seed }: Effort): Outcome {
   };
 }
 
+/** N users who each think, visit every station once, and start again. */
 function closedNetworkCase(scenario: CaseScenario, { seed }: Effort): Outcome {
   const description = textOf(scenario.system);
-  const demands = (
-    /demands ([\d.]+(?:(?:, | and )[\d.]+)*)/.exec(description)?.[1].match(/\d*\.?\d+/g) ?? []
-  ).map(Number);
+  const demands = parseDemands(description);
   const think = numberIn(description, 'think');
   const setup: ServiceSetup = {
     agents: demands.length,
@@ -202,8 +155,8 @@ function closedNetworkCase(scenario: CaseScenario, { seed }: Effort): Outcome {
   };
   // The throughput cannot exceed the users' unloaded rate or the bottleneck's service rate.
   const rate = Math.min(Number(scenario.N) / think, 1 / Math.max(...demands));
-  const end = POOLED_COMPLETIONS / BATCHES / rate / (1 - WARM_UP);
-  const runs = measureReplicates(setup, seed, BATCHES, end * WARM_UP, end);
+  const end = secondsToComplete(COMPLETIONS, rate);
+  const runs = measureReplicates(setup, seed, REPLICATES, end * WARM_UP, end);
   return {
     ...summarizeRuns(runs, 'throughput', 'sojourn'),
     scenario: { ...serviceScenario(setup), seed },
@@ -227,16 +180,16 @@ function poolingCase(scenario: CaseScenario, { seed }: Effort): Outcome {
     environment,
     architecture: { id: 'microservices', services: 1, routing: 'random' },
   };
-  const end = POOLED_COMPLETIONS / BATCHES / rate / (1 - WARM_UP);
-  const ratios = Array.from({ length: BATCHES }, (_, r) => {
-    const [splitSojourn, sharedSojourn] = [split, shared].map(
-      (setup) => measureService(setup, seed + r, end * WARM_UP, end).sojourn,
-    );
-    return splitSojourn / sharedSojourn;
+  const end = secondsToComplete(COMPLETIONS, rate);
+  const ratios = replicate(REPLICATES, seed, (runSeed) => {
+    const sojourn = (setup: ServiceSetup): number =>
+      measureService(setup, runSeed, end * WARM_UP, end).sojourn;
+    return sojourn(split) / sojourn(shared);
   });
   return { ...meanOf(ratios), scenario: { ...serviceScenario(split), seed } };
 }
 
+/** The mean attempts per request and the probability of success, when attempts fail independently. */
 function retryCase(scenario: CaseScenario, { seed }: Effort): Outcome {
   const setup: ServiceSetup = {
     agents: 1,
@@ -247,8 +200,9 @@ function retryCase(scenario: CaseScenario, { seed }: Effort): Outcome {
       retries: Number(scenario.max_retries),
     },
   };
-  const end = POOLED_COMPLETIONS / BATCHES;
-  const runs = measureReplicates(setup, seed, BATCHES, 0, end);
+  // One request arrives per second.
+  const end = COMPLETIONS;
+  const runs = measureReplicates(setup, seed, REPLICATES, 0, end);
   const outcome = summarizeRuns(runs, 'attempts', 'lostShare');
   const [attempts, lost] = outcome.value as number[];
   return { ...outcome, value: [attempts, 1 - lost], scenario: { ...serviceScenario(setup), seed } };
@@ -258,11 +212,12 @@ function retryCase(scenario: CaseScenario, { seed }: Effort): Outcome {
 function retryAmplificationCase(scenario: CaseScenario, { seed }: Effort): Outcome {
   const count = Number(scenario.layers);
   const retries = Number(scenario.retries_per_layer);
+  const callSeconds = 0.001;
   const setup: ServiceSetup = {
     agents: count,
     environment: {
       rate: 1,
-      services: [new Array<number>(count).fill(0.001)],
+      services: [new Array<number>(count).fill(callSeconds)],
       distribution: 'deterministic',
       limit: 20,
     },
@@ -271,15 +226,16 @@ function retryAmplificationCase(scenario: CaseScenario, { seed }: Effort): Outco
   const world = openWorld({ ...serviceScenario(setup), seed }, [], { checks: false });
   world.advance(1e6);
   const deployment = layerState<DeploymentState>(world, 'architecture');
-  const calls = Math.round(deployment.offeredSeconds[count - 1] / 0.001) / deployment.completed;
+  const bottomCalls = Math.round(deployment.offeredSeconds[count - 1] / callSeconds);
   return {
     value: retryAmplification(count, retries),
     reps: 1,
-    engine: { value: calls, reps: deployment.completed, se: 0 },
+    engine: { value: bottomCalls / deployment.completed, reps: deployment.completed, se: 0 },
     scenario: { ...serviceScenario(setup), seed },
   };
 }
 
+/** A request that waits for all of its leaf calls: the chance that one is slow, or the mean of the slowest. */
 function fanOutCase(scenario: CaseScenario, { seed }: Effort): Outcome {
   const leaves = Number(scenario.fanout);
   if (scenario.p_slow !== undefined)
@@ -292,8 +248,9 @@ function fanOutCase(scenario: CaseScenario, { seed }: Effort): Outcome {
     environment: { rate: 1, services: [new Array<number>(leaves).fill(seconds)], shape: 'parallel' },
     architecture: { id: 'microservices', services: leaves, workers: 0 },
   };
-  const end = POOLED_COMPLETIONS / BATCHES / leaves;
-  const runs = measureReplicates(setup, seed, BATCHES, 0, end);
+  const end = COMPLETIONS / leaves;
+  const runs = measureReplicates(setup, seed, REPLICATES, 0, end);
+  // Converts from seconds back to the case's unit.
   const outcome = meanOf(runs.map(({ sojourn }) => (sojourn / seconds) * mean));
   return {
     ...outcome,
@@ -310,10 +267,13 @@ function formulaCase({ scenario, metric }: Case): Outcome | null {
 
 function evaluateFormula(scenario: CaseScenario, metric: string): number | null {
   const n = Number(scenario.n);
-  if (scenario.serial_fraction !== undefined)
-    return (/^scaled/.test(metric) ? gustafson : amdahl)(Number(scenario.serial_fraction), n);
+  if (scenario.serial_fraction !== undefined) {
+    const speedup = /^scaled/.test(metric) ? gustafson : amdahl;
+    return speedup(Number(scenario.serial_fraction), n);
+  }
   if (scenario.sigma !== undefined) {
-    const [contention, coherency] = [Number(scenario.sigma), Number(scenario.kappa)];
+    const contention = Number(scenario.sigma);
+    const coherency = Number(scenario.kappa);
     return scenario.n === undefined
       ? peakSize(contention, coherency)
       : universalScalability(contention, coherency, n);

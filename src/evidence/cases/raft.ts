@@ -1,5 +1,6 @@
 import type { Command } from '../../engine/contract/command.ts';
 import type { Protocol } from '../../engine/contract/protocol.ts';
+import { kindOf, layerOf } from '../../engine/kernel/queue/events.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import { Chance } from '../../engine/math/chance.ts';
 import { createRaft } from '../../engine/modules/protocols/consensus/raft/index.ts';
@@ -12,7 +13,7 @@ import {
 import { LEADER, type State } from '../../engine/modules/protocols/consensus/raft/state.ts';
 import { openWorld } from '../../engine/open.ts';
 import { layerState } from '../layerState.ts';
-import { meanOf, numberIn, quantileOf, replicate, replicateWithin, textOf } from '../summary.ts';
+import { meanOf, quantileOf, replicate, replicateWithin, textOf } from '../summary.ts';
 import type { Case, Effort, Outcome, Translator } from '../types.ts';
 import { partitionCases } from './raftPartition.ts';
 
@@ -22,6 +23,13 @@ type Fields = Record<string, unknown>;
 const MAX_DOWNTIME_SECONDS = 10;
 /** Minimum replicates for a median, or for a probability published without a standard deviation. */
 const QUANTILE_REPS = 4000;
+/** Replicates for a lower bound on downtime. Each can last until `MAX_DOWNTIME_SECONDS`. */
+const LOWER_BOUND_REPS = 40;
+const MIN_TIMER_REPS = 10_000;
+/** The cluster size and the shortest election timeout in the Raft paper, for cases that do not state them. */
+const DEFAULT_SERVERS = 5;
+const DEFAULT_TIMEOUT_MS = 150;
+const PROTOCOL_LAYER = 0;
 
 const raftState = (world: World): State => layerState<State>(world);
 
@@ -44,8 +52,8 @@ const clusterScenario = (
 });
 
 /**
- * Raft: downtime after a leader crash (Figure 16), messages per entry and per election, crash tolerance and
- * partitions.
+ * Raft: downtime after a leader crash (Figure 16 of Ongaro & Ousterhout 2014), messages per entry and per
+ * election, crash tolerance and partitions.
  */
 export const raftCases: Translator = (testCase, effort) => {
   const { scenario, metric } = testCase;
@@ -102,19 +110,26 @@ function runFailover(scenario: Fields, minTimeout: number, seed: number): Failov
   return { downtimeSeconds: world.now - crashAt, candidacies: raftState(world).elections };
 }
 
-function measureDowntime(testCase: Case, effort: Effort): Outcome | null {
-  const { scenario, metric, tol } = testCase;
-  const setup = textOf(scenario.paper_setup);
-  const range =
-    setup === ''
-      ? (scenario.timeout_ms as [number, number])
-      : /(\d+)-(\d+)/.exec(setup)?.slice(1).map(Number);
-  if (!range || (scenario.variant !== undefined && scenario.variant !== 'equal logs')) return null;
-  const n = Number(scenario.n ?? (numberIn(/\d+ servers/.exec(setup)?.[0] ?? '') || 5));
+/** The range of election timeouts in ms, from a setup such as "150-300 ms, 5 servers" or from its own key. */
+function parseTimeoutRange({ paper_setup: setup, timeout_ms: range }: Fields): number[] | undefined {
+  if (textOf(setup) === '') return range as number[] | undefined;
+  return /(\d+)-(\d+)/.exec(textOf(setup))?.slice(1).map(Number);
+}
+
+function parseServerCount({ n, paper_setup: setup }: Fields): number {
+  const stated = /(\d+) servers/.exec(textOf(setup))?.[1];
+  return Number(n ?? (Number(stated) || DEFAULT_SERVERS));
+}
+
+/** After a leader crash: the chance of a second candidacy, or the mean, median or minimum downtime in ms. */
+function measureDowntime({ scenario, metric, tol }: Case, effort: Effort): Outcome | null {
+  const rangeMs = parseTimeoutRange(scenario);
+  const hasEqualLogs = scenario.variant === undefined || scenario.variant === 'equal logs';
+  if (!rangeMs || !hasEqualLogs) return null;
   const { network, protocol, reading } = delayModel(scenario.delay_model === 'S' ? 'S' : 'A');
-  const [minTimeout, maxTimeout] = [range[0] / 1000, range[1] / 1000];
+  const [minTimeout, maxTimeout] = rangeMs.map((ms) => ms / 1000);
   const simulated = clusterScenario(
-    n,
+    parseServerCount(scenario),
     {
       ...protocol,
       electionTimeoutMin: minTimeout,
@@ -129,28 +144,27 @@ function measureDowntime(testCase: Case, effort: Effort): Outcome | null {
   const description = { scenario: { ...simulated, seed: effort.seed }, reading };
   if (/^P\(/.test(metric))
     return { ...meanOf(sample(({ candidacies }) => Number(candidacies > 1))), ...description };
-  if (/^mean/.test(metric))
-    return { ...meanOf(sample(({ downtimeSeconds }) => downtimeSeconds * 1000)), ...description };
-  const isLowerBound = tol.type === 'ge';
-  const values = sample(
-    ({ downtimeSeconds }) => downtimeSeconds * 1000,
-    isLowerBound ? 40 : Math.max(effort.reps, QUANTILE_REPS),
-  );
-  return {
-    value: quantileOf(values, isLowerBound ? 0 : 0.5),
-    reps: values.length,
-    sd: meanOf(values).sd,
-    ...description,
-  };
+  const downtimeMs = ({ downtimeSeconds }: Failover): number => downtimeSeconds * 1000;
+  if (/^mean/.test(metric)) return { ...meanOf(sample(downtimeMs)), ...description };
+  // A published lower bound is compared with the shortest downtime, and any other figure with the median.
+  const { reps, quantile } =
+    tol.type === 'ge'
+      ? { reps: LOWER_BOUND_REPS, quantile: 0 }
+      : { reps: Math.max(effort.reps, QUANTILE_REPS), quantile: 0.5 };
+  const values = sample(downtimeMs, reps);
+  return { value: quantileOf(values, quantile), reps, sd: meanOf(values).sd, ...description };
 }
 
-/** Measures the followers' election timers. The latency is so long that no message resets a timer. */
+/**
+ * The mean time until the first follower times out or, for a case with `timeout_range_ms`, the chance that
+ * its vote requests would arrive before the second does. The latency is so long that no message resets a timer.
+ */
 function measureElectionTimers(testCase: Case, effort: Effort): Outcome {
   const { scenario } = testCase;
   const followers = Number(scenario.live_followers);
   const [minTimeout, maxTimeout] = (scenario.timeout_ms as [number, number] | undefined) ?? [
-    150,
-    150 + Number(scenario.timeout_range_ms),
+    DEFAULT_TIMEOUT_MS,
+    DEFAULT_TIMEOUT_MS + Number(scenario.timeout_range_ms),
   ];
   const timeouts = {
     electionTimeoutMin: minTimeout / 1000,
@@ -168,7 +182,7 @@ function measureElectionTimers(testCase: Case, effort: Effort): Outcome {
     return [times[0], times[1]];
   };
   const oneWayDelayMs = Number(scenario.one_way_delay_ms);
-  const reps = Math.max(effort.reps, 10_000);
+  const reps = Math.max(effort.reps, MIN_TIMER_REPS);
   const values = replicateWithin(testCase, { ...effort, reps }, (seed) => {
     const [first, second] = firstTwoTimeoutsMs(seed);
     return scenario.timeout_range_ms === undefined ? first : Number(second - first > oneWayDelayMs);
@@ -180,16 +194,14 @@ function measureElectionTimers(testCase: Case, effort: Effort): Outcome {
 function countMessages(world: World, kinds: readonly number[], until: number): number {
   let count = 0;
   world.onArrival = ({ meta }) => {
-    const layer = (meta >> 3) & 15;
-    const kind = (meta >> 7) & 0xffff;
-    if (layer === 0 && kinds.includes(kind)) count += 1;
+    if (layerOf(meta) === PROTOCOL_LAYER && kinds.includes(kindOf(meta))) count += 1;
   };
   world.advance(until);
   world.onArrival = null;
   return count;
 }
 
-/** Submits one command at the leader just after a heartbeat. */
+/** Counts the messages that commit one command, which is submitted at the leader just after a heartbeat. */
 function countEntryMessages(n: number): Outcome {
   const simulated = clusterScenario(n, { leaderAtStart: 0 });
   const commands: Command[] = [{ time: 0.16, do: 'inject', agent: 0 }];
@@ -200,7 +212,7 @@ function countEntryMessages(n: number): Outcome {
   return { value, reps: 1, scenario: simulated };
 }
 
-/** Uses the first seed whose election has a single candidate. */
+/** Counts the messages of one election. It uses the first seed whose election has a single candidate. */
 function countElectionMessages(n: number): Outcome {
   const scenario = clusterScenario(n, { electionTimeoutMin: 0.15, electionTimeoutMax: 1 });
   for (let seed = 1; ; seed++) {

@@ -9,10 +9,17 @@ import { hammingBitError, hammingBlockError } from '../theory/hamming.ts';
 import { kOutOfNReliability, relayAccuracy } from '../theory/reliability.ts';
 import { summarizeRuns, type ServiceSetup, serviceScenario, measureReplicates, WARM_UP } from './serving.ts';
 import { layerState } from '../layerState.ts';
-import { meanOf, numberIn, replicateWithin, textOf } from '../summary.ts';
+import { meanOf, numberIn, replicate, replicateWithin, textOf } from '../summary.ts';
 import type { Case, Effort, Outcome, Translator } from '../types.ts';
 
 type CaseScenario = Record<string, unknown>;
+
+const REPLICATES = 8;
+/** The failures and repairs in one replicate of the availability case. */
+const REPAIR_CYCLES = 2500;
+/** The length of one replicate of the churn case, in mean sessions. */
+const CHURN_SESSIONS = 4000;
+const STOP_AND_WAIT_MESSAGES = 100_000;
 
 /** Translates the reliability cases. Failures and repairs are simulated, and codes use their formulas. */
 export const reliabilityCases: Translator = (testCase, effort) => {
@@ -31,6 +38,7 @@ function closedForm(scenario: CaseScenario, metric: string): number | null {
   const system = textOf(scenario.system);
   const code = textOf(scenario.code);
   const error = Number(scenario.bit_error ?? scenario.symbol_error);
+  // The first numbers in a name such as "Reed-Solomon(255,223)". TMR is triple modular redundancy.
   const [n, k] = (code.match(/\d+/g) ?? []).map(Number);
   if (/^TMR/.test(system)) return kOutOfNReliability(2, 3, Number(scenario.module_reliability));
   if (/^k-out-of-n/.test(system))
@@ -58,18 +66,21 @@ const crashScenario = (agents: number, betweenSeconds: number, downSeconds: numb
   faults: [{ id: 'crash', betweenSeconds, lastsSeconds: downSeconds ?? 0 }],
 });
 
-/** The mean time until fewer than k of n agents are alive. */
-function timeToFailureCase(testCase: Case, effort: Effort): Outcome | null {
-  const { scenario, id } = testCase;
+/** The k and n of a system that works while at least k of its n agents do. */
+function parseRedundancy({ scenario, id }: Case): { needed: number; agents: number } {
   const system = textOf(scenario.system);
   const replicas = /^(\d+) replicas/.exec(system);
-  // If neither the description nor the scenario gives k and n, they are at the end of the case id.
-  const fromId = /-(\d+)-(\d+)$/.exec(id);
-  const [needed, agents] = replicas
-    ? [1, Number(replicas[1])]
-    : /^TMR/.test(system)
-      ? [2, 3]
-      : [Number(scenario.k ?? fromId?.[1]), Number(scenario.n ?? fromId?.[2])];
+  if (replicas) return { needed: 1, agents: Number(replicas[1]) };
+  if (/^TMR/.test(system)) return { needed: 2, agents: 3 };
+  // If the scenario has no keys k and n, they are at the end of the case's id.
+  const [, kInId, nInId] = /-(\d+)-(\d+)$/.exec(id) ?? [];
+  return { needed: Number(scenario.k ?? kInId), agents: Number(scenario.n ?? nInId) };
+}
+
+/** The mean time until fewer than k of n agents are alive. */
+function timeToFailureCase(testCase: Case, effort: Effort): Outcome | null {
+  const system = textOf(testCase.scenario.system);
+  const { needed, agents } = parseRedundancy(testCase);
   const failRate =
     numberIn(system, 'fail rate') || numberIn(system, 'failure rate') || numberIn(system, 'rate');
   const repairRate = numberIn(system, 'repair rate');
@@ -86,16 +97,13 @@ function timeToFailureCase(testCase: Case, effort: Effort): Outcome | null {
   return { ...meanOf(values), scenario: { ...simulated, seed: effort.seed } };
 }
 
-const CYCLES = 20_000;
-
 /** The fraction of time for which one repairable agent is up. */
 function availabilityCase(scenario: CaseScenario, { seed }: Effort): Outcome {
   const [up, down] = [Number(scenario.mtbf), Number(scenario.mttr)];
   const simulated = crashScenario(1, up, down);
-  const shares = Array.from({ length: 8 }, (_, r) => {
-    const world = openWorld({ ...simulated, seed: seed + r }, [], { checks: false });
-    const end = (CYCLES / 8) * (up + down);
-    world.advance(end);
+  const shares = replicate(REPLICATES, seed, (runSeed) => {
+    const world = openWorld({ ...simulated, seed: runSeed }, [], { checks: false });
+    world.advance(REPAIR_CYCLES * (up + down));
     return metricValues(world)['world.available'] / 100;
   });
   return {
@@ -113,23 +121,30 @@ function churnCase(scenario: CaseScenario, { seed }: Effort): Outcome {
     environment: { rate, services: [[mean]] },
     architecture: { id: 'monolith', workers: 0 },
   };
-  const end = 4000 * mean;
-  const runs = measureReplicates(setup, seed, 8, end * WARM_UP, end);
+  const end = CHURN_SESSIONS * mean;
+  const runs = measureReplicates(setup, seed, REPLICATES, end * WARM_UP, end);
   return {
     ...summarizeRuns(runs, 'meanInSystem', 'variance'),
     scenario: { ...serviceScenario(setup), seed },
   };
 }
 
-const MESSAGES = 100_000;
-
-/** Stop-and-wait ARQ, as one service that retries a call to another over a lossy link. */
+/**
+ * Stop-and-wait ARQ, as one service that retries a call to another over a lossy link. The values are the
+ * transmissions per message, and the share of messages that arrive more than once.
+ */
 function stopAndWaitCase(scenario: CaseScenario, { seed }: Effort): Outcome | null {
   const loss = Number(scenario.loss_data);
   if (loss !== Number(scenario.loss_ack)) return null;
   const setup: ServiceSetup = {
     agents: 2,
-    environment: { arrivals: 'closed', users: 1, thinkSeconds: 0.001, services: [[0, 0]], limit: MESSAGES },
+    environment: {
+      arrivals: 'closed',
+      users: 1,
+      thinkSeconds: 0.001,
+      services: [[0, 0]],
+      limit: STOP_AND_WAIT_MESSAGES,
+    },
     architecture: {
       id: 'microservices',
       services: 2,
@@ -148,12 +163,13 @@ function stopAndWaitCase(scenario: CaseScenario, { seed }: Effort): Outcome | nu
   world.onArrival = ({ to }, lost) => {
     if (!lost && to === 1) deliveries += 1;
   };
+  // The stop condition runs after every event, so it can close the count of each message when it is answered.
   world.advance(1e9, Infinity, () => {
     if (state.answered === answered) return false;
     answered = state.answered;
     if (deliveries > 1) duplicated += 1;
     deliveries = 0;
-    return answered >= MESSAGES;
+    return answered >= STOP_AND_WAIT_MESSAGES;
   });
   // The client's call to the first service does not cross the link.
   const transmissions = (deployment.attempts - answered) / answered;
@@ -183,6 +199,7 @@ function fountainOverheadCase(testCase: Case, effort: Effort): Outcome {
 /** Incremental Gaussian elimination over GF(2). Returns the number of rows beyond k needed for full rank. */
 function countExtraEquations(k: number, random: Chance): number {
   const words = Math.ceil(k / 32);
+  // A row is k random bits, packed 32 to a word. `pivots[bit]` is the kept row whose lowest set bit is `bit`.
   const pivots: (Int32Array | undefined)[] = new Array<undefined>(k);
   for (let drawn = 0, rank = 0; ; drawn++) {
     if (rank === k) return drawn - k;

@@ -15,6 +15,8 @@ type SizedScenario = Fields & { agents: number };
 
 /** The latency is far below the period, because the theory assumes that contacts are instantaneous. */
 const PERIOD_SECONDS = 1;
+/** Asynchronous times are not rounded to whole rounds, so a longer period makes the latency negligible. */
+const ASYNCHRONOUS_PERIOD_SECONDS = 60;
 const network = { id: 'constant', meanSeconds: 0.0001 };
 /** Tail percentiles need many runs. */
 const PERCENTILE_REPS = 10_000;
@@ -44,24 +46,21 @@ const parseMode = ({ mode }: Fields): string =>
 function createBaseScenario(scenario: Fields): SizedScenario {
   const text = textOf(scenario.graph ?? 'complete').toLowerCase();
   const agents = Number(scenario.n ?? numberIn(text, 'n'));
-  const isStar = /star/.test(text);
-  const id = isStar
-    ? 'star'
-    : ['ring', 'path', 'line', 'grid', 'complete'].find((name) => text.includes(name));
+  const id = ['star', 'ring', 'path', 'line', 'grid', 'complete'].find((name) => text.includes(name));
   if (id === undefined || !(agents > 0))
     throw new RangeError(`graph: ${text}, n: ${agents}; expected a known graph and a size`);
   const topology: Fields = { id: id === 'line' ? 'path' : id };
   const ringDegree = numberIn(text, 'degree');
   if (id === 'ring' && ringDegree >= 2) topology.eachSide = Math.floor(ringDegree / 2);
-  const origin = isStar && /leaf/.test(textOf(scenario.source)) ? 1 : 0;
+  // Agent 0 is the centre of a star.
+  const origin = id === 'star' && /leaf/.test(textOf(scenario.source)) ? 1 : 0;
   return { version: 1, agents, topology, network, environment: { id: 'facts', limit: 1, origin } };
 }
 
 function gossipCase(testCase: Case, effort: Effort): Outcome | null {
   const { scenario, metric } = testCase;
   const isSynchronous = !/async|poisson/i.test(textOf(scenario.timing ?? ''));
-  // Asynchronous times are not rounded to whole rounds, so a longer period makes the latency negligible.
-  const periodSeconds = isSynchronous ? PERIOD_SECONDS : 60;
+  const periodSeconds = isSynchronous ? PERIOD_SECONDS : ASYNCHRONOUS_PERIOD_SECONDS;
   const scenarioToRun: SizedScenario = {
     ...createBaseScenario(scenario),
     protocol: {
@@ -78,40 +77,35 @@ function gossipCase(testCase: Case, effort: Effort): Outcome | null {
       read(openWorld({ ...scenarioToRun, seed }, [], { checks: false })),
     );
   const example = { ...scenarioToRun, seed: effort.seed };
-  // In rounds, or in mean clock periods if asynchronous.
+  const estimateMean = (read: (world: World) => number): Outcome => ({
+    ...meanOf(sample(read)),
+    scenario: example,
+  });
+  // The time T until every agent has the update: in rounds, or in mean clock periods if asynchronous.
   const completionTime = (world: World) => {
     runUntilFullCoverage(world);
     return isSynchronous ? Math.floor(world.now / periodSeconds) + 1 : world.now / periodSeconds;
   };
-  if (metric.startsWith('E[T]') || /^T\b/.test(metric))
-    return { ...meanOf(sample(completionTime)), scenario: example };
+  if (metric.startsWith('E[T]') || /^T\b/.test(metric)) return estimateMean(completionTime);
   const percentile = /^(\d+)th percentile of T/.exec(metric);
   if (percentile) {
     const values = sample(completionTime, Math.max(effort.reps, PERCENTILE_REPS));
     return { value: quantileOf(values, Number(percentile[1]) / 100), reps: values.length, scenario: example };
   }
   const round = /^E\[informed after round (\d+)\]/.exec(metric);
-  if (round)
-    return {
-      ...meanOf(sample((world) => countReachedBefore(world, Number(round[1]) * periodSeconds))),
-      scenario: example,
-    };
-  if (metric.startsWith('E[push messages until completion]/n'))
-    return {
-      ...meanOf(
-        sample((world) => {
-          runUntilFullCoverage(world);
-          return world.wire.sent / world.n;
-        }),
-      ),
-      scenario: example,
-    };
+  if (round) return estimateMean((world) => countReachedBefore(world, Number(round[1]) * periodSeconds));
+  if (metric.startsWith('E[push messages until completion]/n')) return estimateMean(countMessagesPerAgent);
   return null;
+}
+
+function countMessagesPerAgent(world: World): number {
+  runUntilFullCoverage(world);
+  return world.wire.sent / world.n;
 }
 
 function runUntilFullCoverage(world: World): void {
   // The time limit is far above any completion time. It only stops runs in which some agent is unreachable.
-  world.advance(1e5 * PERIOD_SECONDS * 60, 1e9, () => world.items.reached[0] === world.n);
+  world.advance(1e5 * ASYNCHRONOUS_PERIOD_SECONDS, 1e9, () => world.items.reached[0] === world.n);
 }
 
 /** The number of informed agents just before the round that starts at time `seconds`. */

@@ -10,26 +10,29 @@ import { layerState } from '../layerState.ts';
 import { meanOf, numberIn, replicate, replicateWithin, textOf } from '../summary.ts';
 import type { Case, Effort, Outcome, Translator } from '../types.ts';
 
-/** Cases on makespan, coordination, search and team errors. The first matching rule computes the result. */
+/** Cases on makespan, coordination, search and team errors. Their keys and texts tell them apart. */
 export const taskCases: Translator = (testCase, effort) => {
   if (testCase.family !== 'tasks') return null;
-  for (const { matches, compute } of rules) if (matches(testCase)) return compute(testCase, effort);
+  const { scenario, metric } = testCase;
+  const has = (...keys: string[]): boolean => keys.every((key) => key in scenario);
+  const model = textOf(scenario.model);
+  if (has('tasks', 'workers')) return measureMakespan(testCase, effort);
+  if (has('durations', 'predecessors')) return scheduleTaskGraph(testCase);
+  if (has('steps', 'step_success')) return evaluateChain(testCase);
+  if (has('N') && /coordinator/.test(model)) return measureCoordinatorThroughput(testCase, effort);
+  if (/coordinator|as COORD/.test(model) && metric.includes('N*')) return evaluateCoordinatorKnee(model);
+  if (/assignment cost/.test(metric)) return measureAssignmentCost(testCase, effort);
+  if (has('sites', 'samples')) return measureDistinctSites(testCase, effort);
+  if (has('agents', 'time_to_hit')) return measureSearchTime(testCase, effort);
+  if (has('balls', 'bins', 'choices')) return measureHighestLoad(testCase, effort);
+  if (/best of n/.test(model)) return measureBestSkill(testCase, effort);
+  if (/any wrong part spoils/.test(model)) return evaluateUnionError(testCase);
+  if (/perfect verifier/.test(model)) return evaluateBestOf(testCase);
+  if (has('catch', 'checked_rounds')) return evaluateVerification(testCase);
   return null;
 };
 
-interface Rule {
-  matches: (testCase: Case) => boolean;
-  compute: (testCase: Case, effort: Effort) => Outcome;
-}
-
-const hasKeys =
-  (...keys: string[]) =>
-  ({ scenario }: Case) =>
-    keys.every((key) => key in scenario);
-const modelMatches =
-  (pattern: RegExp) =>
-  ({ scenario }: Case) =>
-    pattern.test(textOf(scenario.model));
+/** The outcome of a formula. */
 const exactly = (value: Outcome['value']): Outcome => ({ value, reps: 1 });
 const numberAt = ({ scenario }: Case, key: string): number => {
   const value = Number(scenario[key]);
@@ -45,6 +48,7 @@ const baseScenario = {
   protocol: { id: 'broadcast' },
   population: { id: 'alike', skill: 1 },
 };
+/** Tasks of one step that always succeeds. */
 const trivialTasks = { shape: 'apart', steps: 1, difficulty: 0, spread: 0, tools: 1 };
 /** Accepts every first attempt, so that only timing is measured. */
 const singleAttemptPool = { id: 'pool', firstTurn: 0, testCatches: 0, testAlarms: 0, budget: 10_000 };
@@ -55,6 +59,7 @@ function runToEnd(scenario: Record<string, unknown>, maxSeconds = 1e9): World {
   return world;
 }
 
+/** The mean of the `index`th distribution that the text writes as "Exp(2)" or "Exp(mean 2)". */
 const parseExponentialMean = (text: string, index: number): number =>
   Number([...text.matchAll(/Exp\((?:mean )?([\d.]+)\)/g)][index]?.[1] ?? Number.NaN);
 
@@ -63,76 +68,45 @@ const parseExponentialMean = (text: string, index: number): number =>
  * time Z and then queues for a service of mean s. This is the machine-repair model M/M/1//N (Kleinrock,
  * Queueing Systems I, section 3.8).
  */
-const coordinatorKnee = (workSeconds: number, signOffSeconds: number): number =>
-  (workSeconds + signOffSeconds) / signOffSeconds;
+function evaluateCoordinatorKnee(model: string): Outcome {
+  // A model "as COORD" states no times, and means those of the COORD cases.
+  const statesTimes = /Exp/.test(model);
+  const workSeconds = statesTimes ? parseExponentialMean(model, 0) : 1;
+  const approvalSeconds = statesTimes ? parseExponentialMean(model, 1) : 0.1;
+  return exactly((workSeconds + approvalSeconds) / approvalSeconds);
+}
 
-const rules: Rule[] = [
-  { matches: hasKeys('tasks', 'workers'), compute: measureMakespan },
-  {
-    matches: hasKeys('durations', 'predecessors'),
-    compute({ scenario, metric }) {
-      const pools = (/makespan for ([^w]+) workers/.exec(metric)?.[1] ?? '')
-        .split(',')
-        .map((text) => (/inf/.test(text) ? Infinity : Number(text)));
-      const { durations, predecessors } = scenario as { durations: number[]; predecessors: number[][] };
-      return exactly(pools.map((workers) => listSchedule(durations, predecessors, workers).makespan));
-    },
-  },
-  {
-    matches: hasKeys('steps', 'step_success'),
-    compute: (testCase) =>
-      exactly(
-        chainSuccess(
-          numberAt(testCase, 'steps'),
-          numberAt(testCase, 'step_success'),
-          Number(testCase.scenario.retries ?? 0),
-        ),
-      ),
-  },
-  {
-    matches: (testCase) => hasKeys('N')(testCase) && modelMatches(/coordinator/)(testCase),
-    compute: measureCoordinatorThroughput,
-  },
-  {
-    // "as COORD" refers to the parameters of the COORD cases.
-    matches: (testCase) => modelMatches(/coordinator|as COORD/)(testCase) && /N\*/.test(testCase.metric),
-    compute({ scenario }) {
-      const text = textOf(scenario.model);
-      const [workSeconds, approvalSeconds] = /Exp/.test(text)
-        ? [parseExponentialMean(text, 0), parseExponentialMean(text, 1)]
-        : [1, 0.1];
-      return exactly(coordinatorKnee(workSeconds, approvalSeconds));
-    },
-  },
-  { matches: (testCase) => /assignment cost/.test(testCase.metric), compute: measureAssignmentCost },
-  { matches: hasKeys('sites', 'samples'), compute: measureDistinctSites },
-  { matches: hasKeys('agents', 'time_to_hit'), compute: measureSearchTime },
-  { matches: hasKeys('balls', 'bins', 'choices'), compute: measureHighestLoad },
-  { matches: modelMatches(/best of n/), compute: measureBestSkill },
-  {
-    matches: modelMatches(/any wrong part spoils/),
-    compute(testCase) {
-      const { error, amplification } = unionError(numberAt(testCase, 'p'), numberAt(testCase, 'n'));
-      return exactly([error, amplification]);
-    },
-  },
-  {
-    matches: modelMatches(/perfect verifier/),
-    compute: (testCase) => exactly(bestOfSuccess(numberAt(testCase, 'p'), numberAt(testCase, 'n'))),
-  },
-  {
-    matches: hasKeys('catch', 'checked_rounds'),
-    compute: (testCase) =>
-      exactly(
-        verifiedSuccess(
-          numberAt(testCase, 'p'),
-          numberAt(testCase, 'catch'),
-          Number(testCase.scenario.false_reject ?? 0),
-          numberAt(testCase, 'checked_rounds'),
-        ),
-      ),
-  },
-];
+/** List scheduling, for each pool size in a metric such as "makespan for 1,2,infinite workers". */
+function scheduleTaskGraph({ scenario, metric }: Case): Outcome {
+  const listed = /makespan for ([^w]+) workers/.exec(metric)?.[1] ?? '';
+  const poolSizes = listed.split(',').map((text) => (/inf/.test(text) ? Infinity : Number(text)));
+  const { durations, predecessors } = scenario as { durations: number[]; predecessors: number[][] };
+  return exactly(poolSizes.map((workers) => listSchedule(durations, predecessors, workers).makespan));
+}
+
+/** The probability that every step of a chain succeeds. */
+function evaluateChain(testCase: Case): Outcome {
+  const retries = Number(testCase.scenario.retries ?? 0);
+  return exactly(chainSuccess(numberAt(testCase, 'steps'), numberAt(testCase, 'step_success'), retries));
+}
+
+/** The error rate of a result that any of its n parts can spoil, and its ratio to that of one part. */
+function evaluateUnionError(testCase: Case): Outcome {
+  const { error, amplification } = unionError(numberAt(testCase, 'p'), numberAt(testCase, 'n'));
+  return exactly([error, amplification]);
+}
+
+/** The probability that at least one of n attempts is correct. */
+const evaluateBestOf = (testCase: Case): Outcome =>
+  exactly(bestOfSuccess(numberAt(testCase, 'p'), numberAt(testCase, 'n')));
+
+/** The probability of success when an imperfect verifier sends work back for another round. */
+function evaluateVerification(testCase: Case): Outcome {
+  const success = numberAt(testCase, 'p');
+  const catchRate = numberAt(testCase, 'catch');
+  const falseRejectRate = Number(testCase.scenario.false_reject ?? 0);
+  return exactly(verifiedSuccess(success, catchRate, falseRejectRate, numberAt(testCase, 'checked_rounds')));
+}
 
 /** The makespan of n equal tasks on m workers: ⌈n/m⌉ durations. */
 const equalMakespan = (tasks: number, workers: number, seconds = 1): number =>
@@ -181,7 +155,9 @@ function measureCoordinatorThroughput(testCase: Case, { seed }: Effort): Outcome
       signOffSeconds: parseExponentialMean(text, 1),
     },
   };
-  const [warmUp, seconds, batches] = [20, 500, 20];
+  const warmUp = 20;
+  const seconds = 500;
+  const batches = 20;
   const rates = replicate(batches, seed, (runSeed) => {
     const world = openWorld({ ...setup, seed: runSeed }, [], { checks: false });
     const answered = () => metricValues(world)['environment.answered-tasks'];
@@ -204,15 +180,11 @@ function measureAssignmentCost(testCase: Case, { reps, seed }: Effort): Outcome 
   return meanOf(costs);
 }
 
-/**
- * The number of distinct sites visited when searchers share what they have seen, so that none is revisited.
- */
-const distinctSitesShared = (sites: number, samples: number): number => Math.min(sites, samples);
-
-/** The number of distinct sites visited by independent uniform samples. */
+/** The number of distinct sites that uniform samples visit. */
 function measureDistinctSites(testCase: Case, effort: Effort): Outcome {
   const [sites, samples] = [numberAt(testCase, 'sites'), numberAt(testCase, 'samples')];
-  if (/perfect/.test(textOf(testCase.scenario.sharing))) return exactly(distinctSitesShared(sites, samples));
+  // Searchers who share all that they have seen never revisit a site.
+  if (/perfect/.test(textOf(testCase.scenario.sharing))) return exactly(Math.min(sites, samples));
   const found = replicateWithin(testCase, effort, (seed) => {
     const chance = new Chance(seed, 'sites');
     return new Set(Array.from({ length: samples }, () => chance.below(sites))).size;

@@ -3,7 +3,7 @@ import type { PollState } from '../../engine/modules/protocols/opinions/polling/
 import type { QuorumState } from '../../engine/modules/protocols/replication/partialQuorum/state.ts';
 import { openWorld } from '../../engine/open.ts';
 import { layerState } from '../layerState.ts';
-import { meanOf } from '../summary.ts';
+import { meanOf, proportionOf, textOf } from '../summary.ts';
 import { juryCorrect, weightedJuryCorrect } from '../theory/jury.ts';
 import { majorityAvailability } from '../theory/quorumAvailability.ts';
 import { staleRead } from '../theory/staleRead.ts';
@@ -13,6 +13,10 @@ type Fields = Record<string, unknown>;
 
 /** The sample size of the estimates that are shown beside closed forms. */
 const MONTE_CARLO_DRAWS = 20_000;
+/** An estimate is not shown if either outcome occurred less often than this. */
+const MIN_OCCURRENCES = 100;
+/** Sums of weights that differ by no more than this are tied. */
+const TIE_TOLERANCE = 1e-12;
 
 /**
  * Voting. The voter model and majority dynamics are simulated; juries and quorums compare a closed form with
@@ -34,10 +38,16 @@ const STEP_SECONDS = 0.01;
 const ROUND_SECONDS = 1;
 const MAX_SECONDS = 1e6;
 
-// The latest runs are cached, because consecutive cases read different metrics from them.
-let cachedKey = '';
-let cachedRuns: { aWins: number; steps: number }[] = [];
+/** A run that has reached consensus. `aWins` is 1 if opinion A won, and otherwise 0. */
+interface Consensus {
+  aWins: number;
+  steps: number;
+}
 
+/** The latest runs, kept because consecutive cases read different metrics from them. */
+let cache: { key: string; runs: Consensus[] } | null = null;
+
+/** The voter model, in which one agent acts per step, or "3-majority", in which all act in each round. */
 function opinionCase(
   scenario: Fields,
   model: string,
@@ -45,41 +55,39 @@ function opinionCase(
   { reps, seed }: Effort,
 ): Outcome | null {
   const n = Number(scenario.n);
-  const samples = /(\d+)-majority/.exec(model);
   const share = Number(scenario.initial_A) / n;
+  const samples = /(\d+)-majority/.exec(model)?.[1];
+  const isSynchronous = samples !== undefined;
+  const protocol = isSynchronous
+    ? { id: 'majority-dynamics', samples: Number(samples), itself: true, share, periodSeconds: ROUND_SECONDS }
+    : { id: 'voter', timing: 'ticks', share, periodSeconds: n * STEP_SECONDS };
   const scenarioToRun = {
     version: 1,
     agents: n,
     topology: { id: 'complete' },
-    network: { id: 'constant', meanSeconds: samples ? ROUND_SECONDS / 10 : STEP_SECONDS / 10 },
-    protocol: samples
-      ? {
-          id: 'majority-dynamics',
-          samples: Number(samples[1]),
-          itself: true,
-          share,
-          periodSeconds: ROUND_SECONDS,
-        }
-      : { id: 'voter', timing: 'ticks', share, periodSeconds: n * STEP_SECONDS },
+    network: { id: 'constant', meanSeconds: (isSynchronous ? ROUND_SECONDS : STEP_SECONDS) / 10 },
+    protocol,
     environment: { id: 'facts', limit: 1 },
   };
   const key = JSON.stringify([scenarioToRun, reps, seed]);
-  if (key !== cachedKey) {
-    cachedRuns = Array.from({ length: reps }, (_, r) =>
-      runToConsensus({ ...scenarioToRun, seed: seed + r }, samples !== null),
+  if (cache?.key !== key) {
+    const runs = Array.from({ length: reps }, (_, r) =>
+      runToConsensus({ ...scenarioToRun, seed: seed + r }, isSynchronous),
     );
-    cachedKey = key;
+    cache = { key, runs };
   }
-  const example = { scenario: { ...scenarioToRun, seed } };
-  if (/P\(A wins\)/.test(metric)) return { ...meanOf(cachedRuns.map(({ aWins }) => aWins)), ...example };
-  if (/E\[steps to consensus\] ?\/ ?n/.test(metric))
-    return { ...meanOf(cachedRuns.map(({ steps }) => steps / n)), ...example };
-  if (/E\[(rounds|steps) to consensus\]/.test(metric))
-    return { ...meanOf(cachedRuns.map(({ steps }) => steps)), ...example };
+  const { runs } = cache;
+  const estimate = (read: (run: Consensus) => number): Outcome => ({
+    ...meanOf(runs.map(read)),
+    scenario: { ...scenarioToRun, seed },
+  });
+  if (/P\(A wins\)/.test(metric)) return estimate(({ aWins }) => aWins);
+  if (/E\[steps to consensus\] ?\/ ?n/.test(metric)) return estimate(({ steps }) => steps / n);
+  if (/E\[(rounds|steps) to consensus\]/.test(metric)) return estimate(({ steps }) => steps);
   return null;
 }
 
-function runToConsensus(scenarioToRun: Fields, isSynchronous: boolean): { aWins: number; steps: number } {
+function runToConsensus(scenarioToRun: Fields, isSynchronous: boolean): Consensus {
   const world = openWorld(scenarioToRun, [], { checks: false });
   const state = layerState<PollState>(world);
   world.advance(MAX_SECONDS, Infinity, () => state.agreedAt < Infinity);
@@ -100,9 +108,8 @@ function estimateProbability(
   const chance = new Chance(seed, label);
   let hits = 0;
   for (let i = 0; i < MONTE_CARLO_DRAWS; i++) if (draw(chance)) hits += 1;
-  if (Math.min(hits, MONTE_CARLO_DRAWS - hits) < 100) return 'too rare';
-  const value = hits / MONTE_CARLO_DRAWS;
-  return { value, reps: MONTE_CARLO_DRAWS, se: Math.sqrt((value * (1 - value)) / MONTE_CARLO_DRAWS) };
+  if (Math.min(hits, MONTE_CARLO_DRAWS - hits) < MIN_OCCURRENCES) return 'too rare';
+  return proportionOf(hits / MONTE_CARLO_DRAWS, MONTE_CARLO_DRAWS);
 }
 
 /** The number of successes in independent trials with the given probabilities. */
@@ -115,24 +122,28 @@ function juryCase(scenario: Fields, { seed }: Effort): Outcome {
   const jurors = new Array<number>(n).fill(p);
   const engine = estimateProbability(seed, 'jury', (chance) => {
     const correct = countSuccesses(chance, jurors);
-    return 2 * correct > n || (2 * correct === n && chance.flip(0.5));
+    const isTied = 2 * correct === n;
+    return isTied ? chance.flip(0.5) : 2 * correct > n;
   });
   return { value: juryCorrect(n, p), reps: 1, engine };
 }
 
+/** The jurors' weights: a list, or the log-odds of each competence, which are optimal, or equal. */
+function parseWeights(weights: unknown, competences: readonly number[]): number[] {
+  if (Array.isArray(weights)) return weights as number[];
+  const usesLogOdds = /log|optimal/i.test(textOf(weights));
+  return competences.map((p) => (usesLogOdds ? Math.log(p / (1 - p)) : 1));
+}
+
 function weightedJuryCase(scenario: Fields, { seed }: Effort): Outcome {
   const competences = (scenario.competences as number[]).map(Number);
-  const weighting = String(scenario.weights ?? 'equal');
-  const weights = Array.isArray(scenario.weights)
-    ? (scenario.weights as number[])
-    : competences.map((p) => (/log|optimal/i.test(weighting) ? Math.log(p / (1 - p)) : 1));
+  const weights = parseWeights(scenario.weights, competences);
   const half = weights.reduce((sum, weight) => sum + weight, 0) / 2;
   const engine = estimateProbability(seed, 'jury', (chance) => {
     let correct = 0;
-    competences.forEach((p, i) => {
-      if (chance.flip(p)) correct += weights[i];
-    });
-    return correct > half + 1e-12 || (Math.abs(correct - half) <= 1e-12 && chance.flip(0.5));
+    for (const [juror, p] of competences.entries()) if (chance.flip(p)) correct += weights[juror];
+    const isTied = Math.abs(correct - half) <= TIE_TOLERANCE;
+    return isTied ? chance.flip(0.5) : correct > half;
   });
   return { value: weightedJuryCorrect(competences, weights), reps: 1, engine };
 }
@@ -161,11 +172,8 @@ function partialQuorumCase(scenario: Fields, { seed, reps }: Effort): Outcome {
   const state = layerState<QuorumState>(world);
   const targetReads = Math.max(reps, 2 * MONTE_CARLO_DRAWS);
   world.advance(2 * targetReads * ROUND_SECONDS, Infinity, () => state.reads >= targetReads);
-  const value = state.staleReads / state.reads;
   return {
-    value,
-    reps: state.reads,
-    se: Math.sqrt((value * (1 - value)) / state.reads),
+    ...proportionOf(state.staleReads / state.reads, state.reads),
     scenario: scenarioToRun,
     reading: `The closed form gives ${staleRead(replicas, read, write).toPrecision(6)}.`,
   };

@@ -1,3 +1,4 @@
+/** Compares simulated mitigations with their closed forms. `remedyCases`, at the end, lists the experiments. */
 import { log } from '../../engine/math/index.ts';
 import { metricValues, verdictOf } from '../../engine/kernel/outcome.ts';
 import { openWorld } from '../../engine/open.ts';
@@ -8,6 +9,7 @@ import { erlangB } from '../theory/erlang.ts';
 import { hammingBlockError } from '../theory/hamming.ts';
 import { juryCorrect } from '../theory/jury.ts';
 import { serviceScenario } from '../cases/serving.ts';
+import { proportionOf } from '../summary.ts';
 import type { Case, Outcome, Experiment } from '../types.ts';
 
 const defineExperiment = (
@@ -60,8 +62,11 @@ const arqExperiment = (scheme: keyof typeof arqUtilisation, window: number, loss
     },
   );
 
-const STEPS = 20_000;
+/** The tasks, messages or seconds in one of the experiments below. */
+const TRIALS = 20_000;
 const DIFFICULTY = 0.5;
+/** In the team model, the log-odds of a correct step are this multiple of skill − difficulty. */
+const LOGIT_SLOPE = 8;
 
 /**
  * The accuracy of a vote on yes/no steps, each answered correctly with probability p. `spread` varies the
@@ -77,34 +82,30 @@ function measureVoteAccuracy(copies: object, p: number, spread: number, seed: nu
     environment: {
       id: 'tasks',
       arrivals: 'one',
-      limit: STEPS,
+      limit: TRIALS,
       steps: 1,
       difficulty: DIFFICULTY,
       spread,
       tools: 1,
     },
-    population: { id: 'alike', skill: DIFFICULTY + log(p / (1 - p)) / 8 },
+    population: { id: 'alike', skill: DIFFICULTY + log(p / (1 - p)) / LOGIT_SLOPE },
     architecture: { id: 'single', tests: false, tries: 'once', sameError: 1, budget: 10_000 },
     remedies: [{ id: 'copies', ...copies }],
   };
   const world = openWorld({ ...scenario, seed }, [], { checks: false });
   world.advance(1e9, Infinity, () => verdictOf(world).state !== 'running');
-  const value = metricValues(world)['environment.stepsRight'] / 100;
-  return {
-    value,
-    reps: STEPS,
-    se: Math.sqrt((value * (1 - value)) / STEPS),
-    scenario: { ...scenario, seed },
-  };
+  const accuracy = metricValues(world)['environment.stepsRight'] / 100;
+  return { ...proportionOf(accuracy, TRIALS), scenario: { ...scenario, seed } };
 }
 
+/** Four standard errors of a proportion p. */
 const proportionTolerance = (p: number): Case['tol'] => ({
   type: 'stat',
   sd: Math.sqrt(p * (1 - p)),
   se_ref: 0,
   z: 4,
   bias: 0,
-  min_reps: STEPS,
+  min_reps: TRIALS,
 });
 
 /**
@@ -116,7 +117,7 @@ function correlatedJury(n: number, p: number, spread: number): number {
   let sum = 0;
   for (let i = 0; i < intervals; i++) {
     const extraDifficulty = spread * ((2 * (i + 0.5)) / intervals - 1);
-    sum += juryCorrect(n, 1 / (1 + Math.exp(8 * extraDifficulty) * ((1 - p) / p)));
+    sum += juryCorrect(n, 1 / (1 + Math.exp(LOGIT_SLOPE * extraDifficulty) * ((1 - p) / p)));
   }
   return sum / intervals;
 }
@@ -137,17 +138,18 @@ const residualErrorExperiment = (
     },
     ({ seed }) => {
       const world = runCorruptedStream([{ id: 'correct', ...code }], {
-        count: STEPS,
+        count: TRIALS,
         bytes,
         bitErrors,
         seed,
       });
-      const value = 1 - layerState<StreamState>(world).received / STEPS;
-      return { value, reps: STEPS, se: Math.sqrt((value * (1 - value)) / STEPS) };
+      return proportionOf(1 - layerState<StreamState>(world).received / TRIALS, TRIALS);
     },
   );
 
-const [SERVERS, OFFERED] = [5, 4];
+const SERVERS = 5;
+/** The offered load, in erlangs. */
+const OFFERED = 4;
 
 /** The rejection rate when the concurrency limit equals the number of servers: an Erlang loss system. */
 function measureRejectionRate(seed: number): Outcome {
@@ -158,37 +160,40 @@ function measureRejectionRate(seed: number): Outcome {
   });
   const scenario = { ...base, seed, remedies: [{ id: 'shed', places: 1 }] };
   const world = openWorld(scenario, [], { checks: false });
-  world.advance(STEPS);
-  return { value: metricValues(world)['remedies.0.turned-away'] / 100, reps: STEPS * OFFERED, scenario };
+  world.advance(TRIALS);
+  return { value: metricValues(world)['remedies.0.turned-away'] / 100, reps: TRIALS * OFFERED, scenario };
 }
+
+const HEALING_AGENTS = 400;
+const CRASHED_HUBS = 160;
 
 /** The fraction of survivors that a broadcast reaches after the hubs crash and the topology heals. */
 function measureReachAfterHealing(seed: number): Outcome {
   const scenario = {
     version: 1,
     seed,
-    agents: 400,
+    agents: HEALING_AGENTS,
     topology: { id: 'barabasi-albert', links: 2 },
     protocol: { id: 'flooding' },
     network: { id: 'constant' },
-    environment: { id: 'facts', limit: 2, origin: 399 },
-    faults: [{ id: 'crash', law: 'once', lastsSeconds: 0, who: 'connected', many: 160 }],
+    environment: { id: 'facts', limit: 2, origin: HEALING_AGENTS - 1 },
+    faults: [{ id: 'crash', law: 'once', lastsSeconds: 0, who: 'connected', many: CRASHED_HUBS }],
     remedies: [{ id: 'heal', noticeSeconds: 0 }],
   };
   const world = openWorld(scenario, [], { checks: false });
   world.advance(1000);
   // The first broadcast overlaps the crashes, so the second is measured.
-  return { value: world.items.reached[1] / (400 - 160), reps: 1, scenario };
+  return { value: world.items.reached[1] / (HEALING_AGENTS - CRASHED_HUBS), reps: 1, scenario };
 }
 
 /** The bit error rate at which 5% of bytes are wrong. */
 const BIT_ERROR_RATE = 1 - 0.95 ** (1 / 8);
 
-const tmr = 0.7 * 0.7 * (3 - 2 * 0.7);
+// The closed forms for three ways of voting among copies that are each correct with probability 0.7.
+const bestOfThree = 0.7 * 0.7 * (3 - 2 * 0.7);
 const aheadByThree = 0.7 ** 3 / (0.7 ** 3 + 0.3 ** 3);
 const correlated = correlatedJury(5, 0.7, 0.3);
 
-/** Compares simulated mitigations with their closed forms. */
 export const remedyCases: readonly Experiment[] = [
   arqExperiment('wait', 1, 0.05),
   arqExperiment('wait', 1, 0.2),
@@ -202,8 +207,8 @@ export const remedyCases: readonly Experiment[] = [
     {
       scenario: { system: 'triple modular redundancy, perfect voter', module_reliability: 0.7 },
       metric: 'reliability p²(3 − 2p)',
-      expected: tmr,
-      tol: proportionTolerance(tmr),
+      expected: bestOfThree,
+      tol: proportionTolerance(bestOfThree),
       source: 'Lyons & Vanderkulk, IBM Journal of Research and Development 6(2), 1962',
     },
     ({ seed }) => measureVoteAccuracy({ copies: 3 }, 0.7, 0, seed),
@@ -245,7 +250,11 @@ export const remedyCases: readonly Experiment[] = [
   defineExperiment(
     'heal',
     {
-      scenario: { graph: 'Barabási–Albert', agents: 400, failed: 'the 160 best connected' },
+      scenario: {
+        graph: 'Barabási–Albert',
+        agents: HEALING_AGENTS,
+        failed: `the ${CRASHED_HUBS} best connected`,
+      },
       metric: 'share of surviving agents reached by a broadcast',
       expected: 1,
       tol: { type: 'exact' },

@@ -1,4 +1,10 @@
-import { type Regression, fitRegression, leastSquares, predict } from './regression.ts';
+/**
+ * Evaluates the regression of regression.ts against the results of the agent scaling paper
+ * (arXiv:2512.08296). `npm run calibrate` prints the report. A cell is the success rate of one LLM in one
+ * architecture on one benchmark.
+ */
+import { crossValidate, type LeftOutScores, rSquared } from './crossValidation.ts';
+import { type Regression, fitRegression, predict } from './regression.ts';
 import { type Cell, listCells, type Rates, singleStepSkill, TEAMS, type TeamName } from './rates.ts';
 
 /** Mean turns by architecture, used to break ties in favour of the cheaper one. */
@@ -10,155 +16,104 @@ const PUBLISHED_TURNS = {
   hybrid: 44.3,
 };
 
+/** Changes that differ by at most this many percentage points are tied. */
+const TIE_POINTS = 0.1;
+/** The sign of a published change of at most this many percentage points is not compared. */
+const NEGLIGIBLE_POINTS = 2;
+const RESIDUALS_LISTED = 8;
+
+/** How much one architecture changes success on one benchmark, in % of a single agent's success. */
 export interface Change {
   benchmark: string;
   team: TeamName;
-  /**
-   * The change against a single agent, in %: as published for nine LLMs, as observed for those in the table,
-   * and as the regression predicts.
-   */
+  /** As the paper reports it for nine LLMs. NaN if it does not. */
   published: number;
+  /** For the LLMs in the table of rates. */
   observed: number;
+  /** As the regression predicts it for the same LLMs. */
   calibrated: number;
 }
 
 export interface Report {
   model: Regression;
+  /** The number of its coefficients. */
   parameters: number;
-  /** R² over the multi-agent cells the model was fitted to. */
+  /** R² over the cells that it was fitted to. */
   fit: number;
-  /**
-   * Leave-one-LLM-out R² of the regression, of a table of cell means, and of cell means with one slope on
-   * single-agent success. That slope is fitted without the left-out LLM or, more leniently, on all of them.
-   */
-  leftOut: { ours: number; cellMeans: number; cellMeansWithSlope: number; cellMeansWithSlopeOfAll: number };
+  leftOut: LeftOutScores;
   changes: Change[];
-  /** Signs that agree among published changes larger than two points. */
+  /** How many of the published changes that are not negligible have the predicted sign. */
   signs: { agree: number; of: number };
-  /** Mean absolute error of the 16 changes against those of the models given, in points. */
+  /** The mean absolute difference between predicted and observed changes, in percentage points. */
   error: number;
+  /** The best architecture on each benchmark, as predicted and as observed. */
   picks: { benchmark: string; calibrated: string; observed: string }[];
   /** The cells with the largest residuals. */
   unexplained: { cell: Cell; expected: number }[];
 }
 
-function rSquared(values: readonly number[], expected: readonly number[]): number {
-  const mean = values.reduce((sum, value) => sum + value, 0) / values.length;
-  let residualSquares = 0;
-  let totalSquares = 0;
-  values.forEach((value, i) => {
-    residualSquares += (value - expected[i]) ** 2;
-    totalSquares += (value - mean) ** 2;
-  });
-  return 1 - residualSquares / totalSquares;
-}
+const mean = (values: readonly number[]): number =>
+  values.reduce((sum, value) => sum + value, 0) / values.length;
 
-/** R² when each LLM's cells are predicted from those of the other LLMs. */
-function leaveOneOut(cells: readonly Cell[], fit: (train: Cell[]) => (cell: Cell) => number): number {
-  const expected = new Map<Cell, number>();
-  for (const model of new Set(cells.map((cell) => cell.model))) {
-    const predictor = fit(cells.filter((cell) => cell.model !== model));
-    for (const cell of cells) if (cell.model === model) expected.set(cell, predictor(cell));
-  }
-  return rSquared(
-    cells.map(({ rate }) => rate),
-    cells.map((cell) => expected.get(cell) as number),
-  );
-}
-
-const cellKey = ({ benchmark, team }: Cell) => `${benchmark} ${team}`;
-
-const mean = (cells: Cell[], read: (cell: Cell) => number) =>
-  cells.reduce((sum, cell) => sum + read(cell), 0) / cells.length;
-
-function groupCells(cells: readonly Cell[]): Map<string, Cell[]> {
-  const groups = new Map<string, Cell[]>();
-  for (const cell of cells) groups.set(cellKey(cell), [...(groups.get(cellKey(cell)) ?? []), cell]);
-  return groups;
-}
-
-/** One slope on the single agent's success, fitted within cells. */
-function sharedSlope(cells: readonly Cell[]): number {
-  const rows: number[][] = [];
-  const values: number[] = [];
-  for (const group of groupCells(cells).values())
-    for (const cell of group) {
-      rows.push([cell.single - mean(group, ({ single }) => single)]);
-      values.push(cell.rate - mean(group, ({ rate }) => rate));
-    }
-  return leastSquares(rows, values)[0];
-}
-
-/** Predicts the cell mean, plus a shared slope if `slopeFrom` has cells to fit it on. */
-function cellMeanPredictor(train: Cell[], slopeFrom: Cell[] | null): (cell: Cell) => number {
-  const groups = groupCells(train);
-  const slope = slopeFrom === null ? 0 : sharedSlope(slopeFrom);
-  return (cell) => {
-    const cells = groups.get(cellKey(cell)) ?? [];
-    return mean(cells, ({ rate }) => rate) + slope * (cell.single - mean(cells, ({ single }) => single));
-  };
-}
+/** Published changes in %, by benchmark and then by architecture. */
+type PublishedChanges = Record<string, Record<string, number>>;
 
 /** Fits the regression to a table of success rates and evaluates it. */
-export function createRegressionReport(
-  rates: Rates,
-  published: Record<string, Record<string, number>>,
-): Report {
+export function createRegressionReport(rates: Rates, published: PublishedChanges): Report {
   const cells = listCells(rates);
   const model = fitRegression(cells);
-  const changes: Change[] = [];
-  for (const [benchmark, { success }] of Object.entries(rates))
-    for (const team of TEAMS) {
-      const teamCells = cells.filter((cell) => cell.benchmark === benchmark && cell.team === team);
-      const single =
-        Object.values(success.single).reduce((sum, rate) => sum + rate, 0) /
-        Object.keys(success.single).length;
-      const change = (read: (cell: Cell) => number) =>
-        100 * (teamCells.reduce((sum, cell) => sum + read(cell), 0) / teamCells.length / single - 1);
-      changes.push({
-        benchmark,
-        team,
-        published: published[benchmark]?.[team] ?? Number.NaN,
-        observed: change(({ rate }) => rate),
-        calibrated: change((cell) => predict(model, cell)),
-      });
-    }
-  const large = changes.filter((change) => Math.abs(change.published) > 2);
+  const changes = listChanges(rates, cells, model, published);
   return {
     model,
+    // One intercept per benchmark, the slope in skill, and the penalty for isolation.
     parameters: Object.keys(model.yields).length + 2,
-    fit: rSquared(
-      cells.map(({ rate }) => rate),
-      cells.map((cell) => predict(model, cell)),
-    ),
-    leftOut: {
-      ours: leaveOneOut(cells, (train) => {
-        const trained = fitRegression(train);
-        return (cell) => predict(trained, cell);
-      }),
-      cellMeans: leaveOneOut(cells, (train) => cellMeanPredictor(train, null)),
-      cellMeansWithSlope: leaveOneOut(cells, (train) => cellMeanPredictor(train, train)),
-      cellMeansWithSlopeOfAll: leaveOneOut(cells, (train) => cellMeanPredictor(train, cells)),
-    },
+    fit: rSquared(cells, (cell) => predict(model, cell)),
+    leftOut: crossValidate(cells),
     changes,
-    signs: {
-      agree: large.filter((row) => Math.sign(row.published) === Math.sign(row.calibrated)).length,
-      of: large.length,
-    },
-    error: changes.reduce((sum, row) => sum + Math.abs(row.calibrated - row.observed), 0) / changes.length,
+    signs: compareSigns(changes),
+    error: mean(changes.map(({ calibrated, observed }) => Math.abs(calibrated - observed))),
     picks: Object.keys(rates).map((benchmark) => ({
       benchmark,
       calibrated: bestArchitecture(changes, benchmark, 'calibrated'),
       observed: bestArchitecture(changes, benchmark, 'observed'),
     })),
-    unexplained: cells
-      .map((cell) => ({ cell, expected: predict(model, cell) }))
-      .sort((a, b) => Math.abs(b.cell.rate - b.expected) - Math.abs(a.cell.rate - a.expected))
-      .slice(0, 8),
+    unexplained: listLargestResiduals(cells, model),
   };
 }
 
-/** Among architectures within a tenth of a point, the one with the fewest turns wins. */
+function listChanges(
+  rates: Rates,
+  cells: readonly Cell[],
+  model: Regression,
+  published: PublishedChanges,
+): Change[] {
+  const changes: Change[] = [];
+  for (const [benchmark, { success }] of Object.entries(rates)) {
+    const singleRate = mean(Object.values(success.single));
+    const percentChange = (teamRates: number[]): number => 100 * (mean(teamRates) / singleRate - 1);
+    for (const team of TEAMS) {
+      const teamCells = cells.filter((cell) => cell.benchmark === benchmark && cell.team === team);
+      changes.push({
+        benchmark,
+        team,
+        published: published[benchmark]?.[team] ?? Number.NaN,
+        observed: percentChange(teamCells.map(({ rate }) => rate)),
+        calibrated: percentChange(teamCells.map((cell) => predict(model, cell))),
+      });
+    }
+  }
+  return changes;
+}
+
+function compareSigns(changes: readonly Change[]): Report['signs'] {
+  const compared = changes.filter(({ published }) => Math.abs(published) > NEGLIGIBLE_POINTS);
+  const agreeing = compared.filter(
+    ({ published, calibrated }) => Math.sign(published) === Math.sign(calibrated),
+  );
+  return { agree: agreeing.length, of: compared.length };
+}
+
+/** The architecture with the greatest change. Of tied ones, that with the fewest turns wins. */
 function bestArchitecture(
   changes: readonly Change[],
   benchmark: string,
@@ -166,33 +121,38 @@ function bestArchitecture(
 ): string {
   let best: { name: keyof typeof PUBLISHED_TURNS; change: number } = { name: 'single', change: 0 };
   for (const row of changes.filter((change) => change.benchmark === benchmark)) {
-    const better = row[by] > best.change + 0.1;
-    const cheaper =
-      Math.abs(row[by] - best.change) <= 0.1 && PUBLISHED_TURNS[row.team] < PUBLISHED_TURNS[best.name];
-    if (better || cheaper) best = { name: row.team, change: row[by] };
+    const isBetter = row[by] > best.change + TIE_POINTS;
+    const isTied = Math.abs(row[by] - best.change) <= TIE_POINTS;
+    const isCheaper = PUBLISHED_TURNS[row.team] < PUBLISHED_TURNS[best.name];
+    if (isBetter || (isTied && isCheaper)) best = { name: row.team, change: row[by] };
   }
   return best.name;
 }
 
+function listLargestResiduals(cells: readonly Cell[], model: Regression): Report['unexplained'] {
+  const residual = (cell: Cell): number => Math.abs(cell.rate - predict(model, cell));
+  return cells
+    .toSorted((a, b) => residual(b) - residual(a))
+    .slice(0, RESIDUALS_LISTED)
+    .map((cell) => ({ cell, expected: predict(model, cell) }));
+}
+
 /** Fills in the team success rates for LLMs of which only single-agent rates are given. */
 export function predictTeamRates(model: Regression, given: Rates): Rates {
-  return Object.fromEntries(
-    Object.entries(given).map(([benchmark, { success }]) => {
-      if (model.yields[benchmark] === undefined)
-        throw new RangeError(
-          `${benchmark}: not a benchmark in the fit; expected one of ${Object.keys(model.yields).join(', ')}`,
-        );
-      const models = Object.keys(success.single ?? {});
-      const rows = TEAMS.map((team) => [
-        team,
-        Object.fromEntries(
-          models.map((name) => [
-            name,
-            predict(model, { benchmark, team, skill: singleStepSkill(given, name) }),
-          ]),
-        ),
-      ]);
-      return [benchmark, { success: { single: success.single, ...Object.fromEntries(rows) } }];
-    }),
-  );
+  const predicted: Rates = {};
+  for (const [benchmark, { success }] of Object.entries(given)) {
+    if (model.yields[benchmark] === undefined)
+      throw new RangeError(
+        `${benchmark}: not a benchmark in the fit; expected one of ${Object.keys(model.yields).join(', ')}`,
+      );
+    const llms = Object.keys(success.single ?? {});
+    const byArchitecture: Rates[string]['success'] = { single: success.single };
+    for (const team of TEAMS) {
+      const predictRate = (llm: string): number =>
+        predict(model, { benchmark, team, skill: singleStepSkill(given, llm) });
+      byArchitecture[team] = Object.fromEntries(llms.map((llm) => [llm, predictRate(llm)]));
+    }
+    predicted[benchmark] = { success: byArchitecture };
+  }
+  return predicted;
 }

@@ -1,6 +1,15 @@
+/**
+ * Which changes to a bundled case its translator understands. A user's case that differs in any other way is
+ * reported as unsupported, and not answered with the wrong experiment.
+ *
+ * Each entry applies to the bundled cases whose ids match `cases`. Its texts are templates, in which `#` is a
+ * number and `{a|b}` lists alternatives, one of which may be empty: 'ring{| n=#}' accepts "ring" and
+ * "ring n=16". variation.ts documents the other fields.
+ */
 import { numberIn, textOf } from '../../summary.ts';
 import { accepts, isBoolean, isNumber, isNumberList, listOf, type Variation } from './variation.ts';
 
+/** Allows each of the keys, with any number as its value. */
 const numeric = (...keys: string[]) => Object.fromEntries(keys.map((key) => [key, isNumber]));
 
 const plainGraph = '{{ring|cycle|star|complete|hypercube|line|path}{|#| #| n=#| of #}|{grid|torus}{| }#x#}';
@@ -212,6 +221,7 @@ const systems: Variation[] = [
   {
     cases: /^POOL/,
     keys: { shared: 'M/M/# lam=#', split: '# separate M/M/1 lam=#, random routing' },
+    // Both systems must have the same servers and the same total arrival rate.
     when({ scenario }) {
       const [shared, split] = [scenario.shared, scenario.split].map(textOf);
       const servers = numberIn(shared);
@@ -240,8 +250,11 @@ const systems: Variation[] = [
     cases: /^RS-/,
     keys: { code: 'Reed-Solomon(#,#) errors-only' },
     metric: 'P(more than t=# symbol errors)',
-    when: ({ scenario: { code }, metric }) =>
-      numberIn(metric) === Math.floor((numberIn(textOf(code)) - numberIn(textOf(code), ',')) / 2),
+    // An (n, k) code corrects t = ⌊(n − k) / 2⌋ errors.
+    when({ scenario, metric }) {
+      const code = textOf(scenario.code);
+      return numberIn(metric) === Math.floor((numberIn(code) - numberIn(code, ',')) / 2);
+    },
   },
   {
     cases: /^MDS/,

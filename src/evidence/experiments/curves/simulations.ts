@@ -1,11 +1,11 @@
+/**
+ * Simulates published experiments on teams of LLM agents, whose results are in measured.json. `simulateCurve`,
+ * at the end, lists them. Each setup was written from its source before it was first run, and uses the default
+ * constants of the team model. A `budget` is in thousands of tokens per task.
+ */
 import type { FullName } from '../../../engine/contract/metric.ts';
 import { metricValues, verdictOf } from '../../../engine/kernel/outcome.ts';
 import { openWorld } from '../../../engine/open.ts';
-
-/**
- * The setup of each published experiment as a scenario. Each was written from its source before it was first
- * run, and uses the default constants of the team model.
- */
 
 type Settings = Readonly<Record<string, unknown>>;
 
@@ -54,11 +54,13 @@ const successRate = (team: Setup, tasks: Sample): number => runSetup(team, tasks
 /** Single-question tasks with nothing to read. An attempt costs 1,000 tokens. */
 const ANSWER_COSTS = { tests: false, firstTurn: 0, baseTokens: 1000, contextTokens: 0 };
 const question = { steps: 1, tools: 1 };
+
 const singleAnswerAccuracy = (tasks: Sample, environment: Settings = question): number =>
   successRate(
     { agents: 1, environment, architecture: { id: 'single', tries: 'once', ...ANSWER_COSTS } },
     tasks,
   );
+
 /** Each agent answers once, and a final turn counts the votes. */
 const voteAccuracy = (
   agents: number,
@@ -74,6 +76,7 @@ const voteAccuracy = (
     },
     tasks,
   );
+
 /** Two rounds in which all agents answer and broadcast. A message costs a quarter of an attempt. */
 const debateAccuracy = (agents: number, tasks: Sample, overrides: Settings = {}): number =>
   successRate(
@@ -86,20 +89,22 @@ const debateAccuracy = (agents: number, tasks: Sample, overrides: Settings = {})
   );
 
 /**
- * Mean speedup of 3 to 5 workers on twenty steps with tests, as in the source. `orchestrators` are additional
- * agents that do no steps.
+ * The baseline of 1, and then the mean speedup of 3 to 5 workers when 20%, 50% and 90% of the work is parallel.
+ * A task has twenty steps with tests, as in the source. `orchestrators` are additional agents that do no steps.
  */
 function speedUps(id: string, tasks: Sample, overrides: Settings = {}, orchestrators = 0): number[] {
-  const turns = (agents: number, parallelShare: number, architecture: Settings): number =>
-    runSetup({ agents, environment: { steps: 20, parallelShare }, architecture }, tasks)['environment.turns'];
-  const speedUp = (share: number): number => {
-    const singleTurns = turns(1, share, { id: 'single' });
-    return [3, 4, 5].reduce(
-      (sum, agents) => sum + singleTurns / turns(agents + orchestrators, share, { id, ...overrides }) / 3,
-      0,
-    );
+  const teamSizes = [3, 4, 5].map((workers) => workers + orchestrators);
+  const meanSpeedUp = (parallelShare: number): number => {
+    const environment = { steps: 20, parallelShare };
+    const countTurns = (agents: number, architecture: Settings): number =>
+      runSetup({ agents, environment, architecture }, tasks)['environment.turns'];
+    const singleTurns = countTurns(1, { id: 'single' });
+    let mean = 0;
+    for (const agents of teamSizes)
+      mean += singleTurns / countTurns(agents, { id, ...overrides }) / teamSizes.length;
+    return mean;
   };
-  return [1, ...[0.2, 0.5, 0.9].map(speedUp)];
+  return [1, ...[0.2, 0.5, 0.9].map(meanSpeedUp)];
 }
 
 /** The faulty agent is drawn once per run, so results are averaged over this many runs. */
@@ -148,29 +153,19 @@ const reasoningOnly = { tests: false, baseTokens: 4000, contextTokens: 0 };
 
 /** The lead of a one-pass single agent over the best of three teams with the same budget. */
 function singleAgentLead(tokens: number, tasks: Sample): number {
-  const withTokens = (id: string, agents: number, overrides: Settings = {}): number =>
-    successRate(
-      {
-        agents,
-        environment: { steps: 3, parallelShare: 0 },
-        architecture: {
-          id,
-          ...reasoningOnly,
-          ...overrides,
-          budget: (ONE_PASS.simulatedThousands * tokens) / ONE_PASS.measuredTokens,
-        },
-      },
-      tasks,
-    );
+  const budget = (ONE_PASS.simulatedThousands * tokens) / ONE_PASS.measuredTokens;
+  const environment = { steps: 3, parallelShare: 0 };
+  const successOf = (id: string, agents: number, overrides: Settings = {}): number =>
+    successRate({ agents, environment, architecture: { id, ...reasoningOnly, ...overrides, budget } }, tasks);
   const teams = [
-    withTokens('independent', 3, { voting: 'alike' }),
-    withTokens('decentralized', 3),
-    withTokens('centralized', 4),
+    successOf('independent', 3, { voting: 'alike' }),
+    successOf('decentralized', 3),
+    successOf('centralized', 4),
   ];
-  return withTokens('single', 1, { tries: 'once' }) - Math.max(...teams);
+  return successOf('single', 1, { tries: 'once' }) - Math.max(...teams);
 }
 
-/** The simulated points of each curve, by its id in measured.json. */
+/** The simulated points of each curve, by its id in measured.json. A leading 0 is the curve's baseline. */
 export const simulateCurve: Readonly<Record<string, (tasks: Sample) => number[]>> = {
   votes: (tasks) => [singleAnswerAccuracy(tasks), ...[3, 6, 9].map((agents) => voteAccuracy(agents, tasks))],
   // In the source a program assigns the work and every agent is a worker
