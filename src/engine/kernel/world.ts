@@ -51,8 +51,11 @@ export class World implements WorldContext {
   readonly queue = new MessageQueue();
   readonly links: Links;
   readonly wire: Transport;
+  /** Bit errors in messages. */
   readonly noise: Noise;
+  /** The updates that are being spread. */
   readonly items: ItemTable;
+  /** The module instances, with the protocol first. */
   readonly layers: Layer[] = [];
   readonly layersByHook: HookIndex;
   readonly digest = new Digest();
@@ -62,14 +65,18 @@ export class World implements WorldContext {
   events = 0;
   /** Units of work done so far: see `CoreState`. */
   handled = 0;
+  /** The value of `handled` beyond which the current event throws. */
   eventWorkLimit = Infinity;
+  /** When the message that is being delivered was sent. */
   sentAt = NaN;
-  /** Only live sessions keep them. */
+  /** When events took place. Only live sessions record it. */
   eventTimes: EventTimes | null = null;
   alive: Uint8Array;
   readonly outages = new Outages();
   byzantine: Uint8Array;
+  /** Null until `skew` is first read. */
   allocatedSkew: Float64Array | null = null;
+  /** The number of messages that modules have reported as redundant. */
   redundant = 0;
   /** Allocated on first use. Most large simulations never need traits. */
   allocatedTraits: Traits | null = null;
@@ -165,7 +172,7 @@ export class World implements WorldContext {
     while (at > this.acted && this.commands[at - 1].time > command.time) at -= 1;
     this.commands.splice(at, 0, command);
     this.queue.push(COMMAND, command.time, 0, 0, 0, 0, false);
-    // Later commands take no sequence number, so that messages keep their serial numbers after a rewind.
+    // Commands added after startup take no sequence number, so that messages keep their serial numbers after a rewind.
     if (this.startup.isOver) this.queue.sequence -= 1;
   }
 
@@ -243,14 +250,19 @@ export class World implements WorldContext {
     const layer = this.layers[layerOf(meta)];
     this.now = event.time;
     this.handled += 1;
+    // Only for speed: loads the agent's data into the CPU cache before its hook needs it.
     if (to >= 0 && exceedsCache(this.graph)) prefetchSender(this.wire, this.graph, to, layer.bank.touch(to));
+    // A timer that was cancelled or set again stays in the queue, and is ignored here.
     if (!layer.fires(kindOf(meta), to, event.order)) return;
     this.count(event);
     const { hooks, state, host, values } = layer;
     finishHook(this, layer, hooks.wake?.(state, host, values, to, kindOf(meta), event.value));
   }
 
-  /** Counts the current timer event again, `delaySeconds` later, unless anything else comes first. */
+  /**
+   * Lets the current timer fire again after `delaySeconds` without passing through the queue. Returns false,
+   * and does nothing, if another event or a limit of `advance` comes first.
+   */
   skipAhead(delaySeconds: number): boolean {
     const { queue, skipLimit } = this;
     const time = this.now + delaySeconds;
@@ -280,10 +292,12 @@ export class World implements WorldContext {
       return;
     }
     const command = this.commands[this.acted];
+    // A drop that names a serial number is stored with the message's ends and arrival time instead.
     if (command.do === 'drop') this.commands[this.acted] = portableDrop(queue, command) ?? command;
     applyCommand(this, this.commands[this.acted++]);
   }
 
+  /** Counts an event, and adds it to the digest. */
   count(event: Message): void {
     this.events += 1;
     this.eventTimes?.add(this.now);

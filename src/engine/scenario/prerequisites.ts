@@ -10,6 +10,7 @@ import type { Choice, Scenario, SeveralFamily, SingleFamily } from '../contract/
 
 /** A module of the scenario, with its profile evaluated for its parameter values. */
 interface Chosen extends Profile {
+  /** Undefined if the module does not say. A protocol is then assumed to do both. */
   sendsMessages?: boolean;
   hasTimers?: boolean;
   value(key: string): Value | undefined;
@@ -23,19 +24,26 @@ interface System {
   isComplete: boolean;
 }
 
+/** A profile can state a fact outright, or as conditions on parameters of which at least one must hold. */
+function evaluateFact(fact: Profile['sendsMessages'], value: Chosen['value']): boolean | undefined {
+  if (typeof fact !== 'object') return fact;
+  return fact.some((condition) => {
+    const actual = value(condition.key);
+    return 'is' in condition ? condition.is.some((option) => option === actual) : actual !== condition.not;
+  });
+}
+
 function systemOf(find: FindModule, scenario: Scenario): System {
   const evaluate = (family: SingleFamily, choice: Choice): Chosen => {
     const profile = profileOf(find, scenario, family);
     const value = (key: string): Value | undefined =>
       choice[key] ?? find(family, choice.id)?.params[key]?.default;
-    const [sendsMessages, hasTimers] = [profile.sendsMessages, profile.hasTimers].map((fact) =>
-      typeof fact === 'object'
-        ? fact.some((when) =>
-            'is' in when ? when.is.some((one) => one === value(when.key)) : value(when.key) !== when.not,
-          )
-        : fact,
-    );
-    return { ...profile, sendsMessages, hasTimers, value };
+    return {
+      ...profile,
+      sendsMessages: evaluateFact(profile.sendsMessages, value),
+      hasTimers: evaluateFact(profile.hasTimers, value),
+      value,
+    };
   };
   const { protocol, environment, architecture, learner, topology } = scenario;
   return {
@@ -47,13 +55,16 @@ function systemOf(find: FindModule, scenario: Scenario): System {
   };
 }
 
+/** An architecture is either a team or a deployment of services. */
 const hasTeam = ({ architecture }: System): boolean =>
   architecture !== undefined && !architecture.isDeployment;
 
-const learnersCommunicate = ({ learner, environment }: System): boolean =>
-  learner !== undefined &&
-  (environment.trainsModel === true ||
-    (learner.sendsMessages ?? (learner.value('shares') ?? 'nothing') !== 'nothing'));
+function learnersCommunicate({ learner, environment }: System): boolean {
+  if (learner === undefined) return false;
+  if (environment.trainsModel) return true;
+  const shares = learner.value('shares') ?? 'nothing';
+  return learner.sendsMessages ?? shares !== 'nothing';
+}
 
 /** Whether anything crosses the network. An architecture or a learner takes over the environment's traffic. */
 function sendsMessages(system: System): boolean {
@@ -77,45 +88,46 @@ function sendsToNeighbours(system: System): boolean {
 const hasTimedWork = ({ architecture, learner }: System): boolean =>
   architecture !== undefined || Number(learner?.value('stepSeconds')) > 0;
 
+/** Whether agents exchange values that a Byzantine agent could falsify. */
 const isFalsifiable = (system: System): boolean =>
   hasTeam(system) || learnersCommunicate(system) || system.protocol.isFalsifiable === true;
 
 /** For each need: whether it is met, and the reason to show if it is not. */
-const needs: Record<Need, readonly [isMet: (system: System) => boolean, reason: string]> = {
-  messages: [sendsMessages, 'needs network messages'],
-  neighbourMessages: [sendsToNeighbours, 'needs messages between neighbours'],
-  messagesOrCalls: [
-    (system) => system.architecture?.isDeployment === true || sendsMessages(system),
-    'needs network messages or service calls',
-  ],
-  communication: [
-    (system) => isFalsifiable(system) || sendsMessages(system),
-    'needs agents that communicate',
-  ],
-  timers: [
-    (system) =>
+const needs: Record<Need, { isMet: (system: System) => boolean; reason: string }> = {
+  messages: { isMet: sendsMessages, reason: 'needs network messages' },
+  neighbourMessages: { isMet: sendsToNeighbours, reason: 'needs messages between neighbours' },
+  messagesOrCalls: {
+    isMet: (system) => system.architecture?.isDeployment === true || sendsMessages(system),
+    reason: 'needs network messages or service calls',
+  },
+  communication: {
+    isMet: (system) => isFalsifiable(system) || sendsMessages(system),
+    reason: 'needs agents that communicate',
+  },
+  timers: {
+    isMet: (system) =>
       (system.protocol.hasTimers ?? true) || system.environment.hasTimers === true || hasTimedWork(system),
-    'needs agents with their own timers',
-  ],
-  timeouts: [
-    ({ architecture, protocol }) =>
+    reason: 'needs agents with their own timers',
+  },
+  timeouts: {
+    isMet: ({ architecture, protocol }) =>
       Number(architecture?.value('timeoutSeconds')) > 0 || protocol.hasTimeouts === true,
-    'needs heartbeats or service calls with a timeout',
-  ],
-  timedWork: [hasTimedWork, 'needs work that takes time'],
-  sparseTopology: [({ isComplete }) => !isComplete, 'needs a sparse topology'],
-  architecture: [({ architecture }) => architecture !== undefined, 'needs an architecture'],
-  team: [hasTeam, 'needs a team that works on tasks'],
-  teammates: [
-    (system) => !(hasTeam(system) && system.architecture?.worksAlone),
-    'needs more than one agent at work',
-  ],
+    reason: 'needs heartbeats or service calls with a timeout',
+  },
+  timedWork: { isMet: hasTimedWork, reason: 'needs work that takes time' },
+  sparseTopology: { isMet: ({ isComplete }) => !isComplete, reason: 'needs a sparse topology' },
+  architecture: { isMet: ({ architecture }) => architecture !== undefined, reason: 'needs an architecture' },
+  team: { isMet: hasTeam, reason: 'needs a team that works on tasks' },
+  teammates: {
+    isMet: (system) => !(hasTeam(system) && system.architecture?.worksAlone),
+    reason: 'needs more than one agent at work',
+  },
 };
 
 /** The needs that a scenario meets. */
 export function metNeeds(find: FindModule, scenario: Scenario): Need[] {
   const system = systemOf(find, scenario);
-  return (Object.keys(needs) as Need[]).filter((need) => needs[need][0](system));
+  return (Object.keys(needs) as Need[]).filter((need) => needs[need].isMet(system));
 }
 
 /** The Byzantine behaviours that the scenario's modules react to. */
@@ -140,7 +152,7 @@ export function unmetPrerequisite(
       throw new RangeError(
         `${id}: profile.needs: "${need}"; expected one of ${Object.keys(needs).join(', ')}`,
       );
-    const [isMet, reason] = needs[need];
+    const { isMet, reason } = needs[need];
     if (!isMet(system)) return reason;
   }
   return null;

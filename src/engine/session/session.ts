@@ -24,11 +24,14 @@ import { ReplayLog } from './replayLog.ts';
 
 const MAX_RECORDED_IN_FLIGHT = 12_000;
 const MAX_AGENTS_WITH_HISTORY = 1000;
-/** Milliseconds of simulation between checkpoints: at least this, and a multiple of what saving one takes. */
-const CHECKPOINT_INTERVAL = 40;
+/** The least computing time between two checkpoints. It is also at least `WORK_PER_SAVE` × the time to save one. */
+const MIN_CHECKPOINT_INTERVAL_MS = 40;
 const WORK_PER_SAVE = 80;
-/** Seeking forward jumps to a checkpoint only if that saves this many milliseconds, as the page may lack the rows before it. */
-const MIN_JUMP = 200;
+/**
+ * Seeking forward jumps to a checkpoint only if that saves this much computing time, because the page may then
+ * lack the recorded rows before it.
+ */
+const MIN_JUMP_MS = 200;
 
 export interface SessionOptions {
   /** Simulated seconds at which the run ends. */
@@ -65,13 +68,14 @@ export class Session {
   /** The world reads this list once its modules are initialized. */
   private readonly initialCommands: Command[] = [];
   private readonly listCommands: () => readonly Command[];
+  /** The furthest simulated time that the run has reached, and whether it ends there. */
   private end = 0;
   private finished = false;
   private error: string | null = null;
-  /** Milliseconds of simulation from time 0 to now, and the value at which the next checkpoint is due. */
+  /** Milliseconds of computing time from time 0 to now, and the value at which the next checkpoint is due. */
   private cost = 0;
   private saveAtCost = 0;
-  private saveInterval = CHECKPOINT_INTERVAL;
+  private saveInterval = MIN_CHECKPOINT_INTERVAL_MS;
   private readonly eventTimes = new EventTimes();
 
   constructor(parts: Parts, commands: readonly Command[], timer: Timer, options: SessionOptions = {}) {
@@ -111,7 +115,7 @@ export class Session {
   /** Moves towards a time, forward or back, for about `budget` milliseconds. */
   *seek(time: number, budget = Infinity): Resumable {
     const checkpoint = this.checkpoints.at(time);
-    const isWorthJumping = checkpoint.time > this.world.now && checkpoint.cost > this.cost + MIN_JUMP;
+    const isWorthJumping = checkpoint.time > this.world.now && checkpoint.cost > this.cost + MIN_JUMP_MS;
     if (time < this.world.now || isWorthJumping) yield* this.restore(checkpoint);
     yield* this.advance(time, budget);
   }
@@ -125,6 +129,7 @@ export class Session {
   /** Like a forward `seek`, but stops at the instant when a rule is next followed. Returns whether it was. */
   *seekRule(awaited: AwaitedRule, time: number, budget = Infinity): Resumable<boolean> {
     const { rules } = this.recorder;
+    // The rule log clears `awaited` when the rule is followed.
     const hasFired = (): boolean => rules.awaited === null;
     rules.awaited = awaited;
     yield* this.advance(time, budget, hasFired);
@@ -154,6 +159,7 @@ export class Session {
     try {
       yield* this.settle();
     } catch (error) {
+      // The command made a module throw, so the run returns to this instant without it.
       yield* this.restore(this.checkpoints.at(command.time), previous);
       yield* this.seek(command.time);
       throw error;
@@ -195,7 +201,10 @@ export class Session {
     };
   }
 
-  /** `afterEvent` returns true to stop at the end of the current instant. */
+  /**
+   * Simulates towards `time` in slices, for about `budget` milliseconds. `afterEvent` returns true to stop at
+   * the end of the current instant.
+   */
   private *advance(time: number, budget: number, afterEvent?: () => boolean): Resumable {
     const { world, timer } = this;
     const deadline = timer.now() + budget;
@@ -225,6 +234,7 @@ export class Session {
     return this.world.isIdle || this.world.verdict !== null;
   }
 
+  /** Handles the remaining events of the current instant. */
   private *settle(): Resumable {
     yield* finishInstant(this.world, this.timer);
     this.recordProgress();
@@ -242,7 +252,7 @@ export class Session {
     const { log, messages, rules, channelValues } = state.recorder;
     const bytes = estimateBytes([state.snapshot, log.commandNumbers, messages, rules, channelValues]);
     this.checkpoints.add({ time: this.world.now, cost: this.cost, bytes, state });
-    this.saveInterval = Math.max(CHECKPOINT_INTERVAL, WORK_PER_SAVE * (this.timer.now() - began));
+    this.saveInterval = Math.max(MIN_CHECKPOINT_INTERVAL_MS, WORK_PER_SAVE * (this.timer.now() - began));
     this.saveAtCost = this.cost + this.saveInterval;
   }
 

@@ -22,7 +22,13 @@ import type { WorkLog } from '../../contract/work.ts';
 import { atOnce, type Resumable } from '../../contract/resumable.ts';
 import type { WorldContext } from '../worldContext.ts';
 
-/** Implements `Host` for one layer. */
+/** The protocol is always the first layer. */
+const PROTOCOL_LAYER = 0;
+
+/**
+ * Implements `Host`, through which a module reaches the simulation, for one layer (one module instance). Most
+ * members forward to the world, or call a hook of the other layers. contract/host.ts documents each of them.
+ */
 export class LayerHost implements Host {
   readonly n: number;
   readonly graph: Graph;
@@ -33,8 +39,8 @@ export class LayerHost implements Host {
   /** Looked up on first use, when all layers exist. */
   private taskHandler: Layer | undefined = undefined;
   private answerHandlers: readonly Layer[] | undefined = undefined;
-  private game: Play | null | undefined;
-  private data: Training | null | undefined = undefined;
+  private boundPlay: Play | null | undefined;
+  private boundTraining: Training | null | undefined = undefined;
 
   constructor(world: WorldContext, layer: Layer) {
     this.layer = layer;
@@ -92,13 +98,13 @@ export class LayerHost implements Host {
   send(from: number, to: number, kind: number, value: number, payload?: unknown, bytes = 0): void {
     this.world.wire.send(this.layer.index, from, to, kind, value, payload, bytes, 1);
   }
-  sendAround(from: number, but: number, kind: number, value: number, payload?: unknown, bytes = 0): void {
+  sendAround(from: number, except: number, kind: number, value: number, payload?: unknown, bytes = 0): void {
     const { graph, world, layer } = this;
     if (this.isDirect && !world.wire.isConstant)
-      return sendAround(world.wire, graph, layer.index, from, but, kind, value, payload, bytes);
+      return sendAround(world.wire, graph, layer.index, from, except, kind, value, payload, bytes);
     for (let k = 0, count = degree(graph, from); k < count; k++) {
       const to = neighbour(graph, from, k);
-      if (to !== but) this.send(from, to, kind, value, payload, bytes);
+      if (to !== except) this.send(from, to, kind, value, payload, bytes);
     }
   }
   sendMany(from: Int32Array, to: Int32Array, count: number, kind: number, value: number, bytes = 0): void {
@@ -147,13 +153,13 @@ export class LayerHost implements Host {
       module.replied?.(state, host, values, agent, command, result);
   }
   share(agent: number, slot: number): boolean {
-    const { module, state, host, values } = this.world.layers[0];
+    const { module, state, host, values } = this.world.layers[PROTOCOL_LAYER];
     if (!module.share || !this.world.alive[agent]) return false;
     module.share(state, host, values, agent, slot);
     return true;
   }
   agree(agent: number, command: unknown): boolean {
-    const { module, state, host, values } = this.world.layers[0];
+    const { module, state, host, values } = this.world.layers[PROTOCOL_LAYER];
     if (!module.agree || !this.world.alive[agent]) return false;
     module.agree(state, host, values, agent, command);
     return true;
@@ -178,14 +184,15 @@ export class LayerHost implements Host {
       module.answered?.(state, host, values, answer);
   }
   execute(agent: number, once: () => number): number {
-    const { execute } = this.world.layersByHook;
-    if (execute.length === 0) return once();
-    return execute.reduceRight<() => number>(
-      (inner, { module, state, host, values }) =>
-        () =>
-          module.execute?.(state, host, values, agent, inner) ?? inner(),
-      once,
-    )();
+    // Each mitigation wraps those after it, like middleware, and may run the work several times.
+    const wrappers = this.world.layersByHook.execute;
+    let run = once;
+    for (let i = wrappers.length - 1; i >= 0; i--) {
+      const { module, state, host, values } = wrappers[i];
+      const inner = run;
+      run = () => module.execute?.(state, host, values, agent, inner) ?? inner();
+    }
+    return run();
   }
   get timesAtMost(): number {
     let times = 1;
@@ -193,6 +200,7 @@ export class LayerHost implements Host {
       times *= module.timesAtMost?.(values) ?? 1;
     return times;
   }
+  /** A step's duration, after each mitigation has adjusted it. */
   lasts(agent: number, serial: number, step: number, since: number, seconds: number): number {
     let length = seconds;
     for (const { module, state, host, values } of this.world.layersByHook.lasts)
@@ -204,6 +212,7 @@ export class LayerHost implements Host {
       ({ module, state, host, values }) => module.addedLinks?.(state, host, values) ?? [],
     );
   }
+  /** A timeout, after each mitigation has adjusted it. `waited` tells the same mitigations how it ended. */
   patience(agent: number, other: number, seconds: number): number {
     let patience = seconds;
     for (const { module, state, host, values } of this.world.layersByHook.patience)
@@ -231,12 +240,12 @@ export class LayerHost implements Host {
     this.world.wire.countDirect(from);
   }
   get training(): Training | null {
-    if (this.data === undefined) this.data = bindTraining(this.world.layers);
-    return this.data;
+    if (this.boundTraining === undefined) this.boundTraining = bindTraining(this.world.layers);
+    return this.boundTraining;
   }
   get play(): Play | null {
-    if (this.game === undefined) this.game = bindPlay(this.world.layers);
-    return this.game;
+    if (this.boundPlay === undefined) this.boundPlay = bindPlay(this.world.layers);
+    return this.boundPlay;
   }
   policy(agent: number, states: Int32Array): PolicyView | null {
     const layer = this.world.layer('learner');
@@ -254,6 +263,7 @@ export class LayerHost implements Host {
     return this.world.traits;
   }
 
+  /** The agents in a category, such as "leader", of the first channel that has one of that name. */
   inRole(role: string): number[] {
     for (const { module, state, host, values } of this.world.layers)
       for (const { categories = [], read } of module.channels ?? []) {

@@ -20,13 +20,20 @@ import type { CoreState } from '../coreState.ts';
 /** With constant latency, fewer messages are cheaper to send one by one. */
 const MIN_CONSTANT_BULK = 9;
 
-/** One counter for each of 16 layers and 64 kinds of message. Higher kinds wrap around. */
+/**
+ * `meta` packs a message's type (the low three bits), layer and kind: see queue/events.ts. There is one counter
+ * for each of 16 layers and 64 kinds of message. Higher kinds wrap around.
+ */
 const COUNTERS = 1024;
 const countIndex = (meta: number): number => (meta >> 3) & (COUNTERS - 1);
 
 /**
  * The network transport: applies latency, loss, duplication and bandwidth, and counts messages. Invariant:
  * sent + duplicated = delivered + dropped + in flight.
+ *
+ * A message takes one of three paths, which give the same results. If only latency and loss apply, it goes
+ * straight to the queue when the latency is constant (`sendConstant`), and through `buffer` when it is random.
+ * Everything else takes the slower `sendGeneral`.
  */
 export class Transport {
   private readonly core: CoreState;
@@ -41,25 +48,29 @@ export class Transport {
   readonly sentBy: Uint32Array;
   /** Messages sent, by layer and kind: see `countIndex`. */
   private readonly sentByKind = new Float64Array(COUNTERS);
+  /** Holds expensive sends until the current hook has returned. */
   readonly outbox: Outbox;
+  /** Collects the messages of one event, so that they are queued together. */
   readonly buffer: SendBuffer;
   /** Departure times of messages that waited for bandwidth, by serial number. Null unless the run is recorded. */
   departures: Map<number, number> | null = null;
   /** True while only latency and loss apply to messages, which allows the fast path. */
   private isSimple = false;
   hasByzantine = false;
+  /** NaN unless `isConstant`. */
   constantLatency = NaN;
   loss = NaN;
   readonly isConstant: boolean;
   private readonly outgoing = new Message();
   /** Scratch space for `sendMany`. */
   private losses = new Uint8Array(0);
+  /** One random stream for each sender. */
   readonly bank: RandomStreams;
   /** When each agent's uplink is free again; only with limited bandwidth. */
   private busyUntil: Float64Array | null = null;
 
   constructor(core: CoreState, network: Network, choice: Choice, isRecorded: boolean) {
-    // A floating-point field from the start, like `World.now`.
+    // Declared as NaN, because V8 discards compiled code when an integer field first holds a fraction.
     this.bytes = 0;
     this.core = core;
     this.sentBy = new Uint32Array(core.n);
@@ -198,21 +209,28 @@ export class Transport {
     this.sentBy[from] += count;
     this.countBytes(bytes, count);
     const isCut = hops === 0 || (core.links.touched && hops === 1 && core.links.blocked(from, to));
-    let departure = core.now;
-    if (values.bandwidth > 0) {
-      this.busyUntil ??= new Float64Array(core.n);
-      this.busyUntil[from] = departure = Math.max(core.now, this.busyUntil[from]);
-      for (let i = 0; i < count; i++) this.busyUntil[from] += bytes / values.bandwidth;
-    }
+    const departure = values.bandwidth > 0 ? this.reserveUplink(from, bytes, count) : core.now;
     const { sequence } = core.queue;
     const pending = { meta, from, to, value, payload, bytes, hops, count, isCut, departure, sequence };
-    if (outbox.held.length === 0 && (core.handled <= outbox.deferFrom || (count === 1 && hops <= 1))) {
+    const isCheap = count === 1 && hops <= 1;
+    const isWithinWorkLimit = core.handled <= outbox.deferFrom;
+    if (outbox.held.length === 0 && (isCheap || isWithinWorkLimit)) {
       while (pending.count > 0) dispatch(core, this, pending);
       return;
     }
     outbox.held.push(pending);
     // Later messages must not overtake it on the fast path.
     this.isSimple = false;
+  }
+
+  /** Occupies the sender's uplink for `count` messages, and returns when the first can begin to leave. */
+  private reserveUplink(from: number, bytes: number, count: number): number {
+    const { n, now } = this.core;
+    this.busyUntil ??= new Float64Array(n);
+    const departure = Math.max(now, this.busyUntil[from]);
+    this.busyUntil[from] = departure;
+    for (let i = 0; i < count; i++) this.busyUntil[from] += bytes / this.values.bandwidth;
+    return departure;
   }
 
   /** Queues the deferred messages. It must finish before parameter values or Byzantine behaviours change. */

@@ -39,6 +39,9 @@ const params = {
 
 type Values = ValuesOf<typeof params>;
 
+/** A step's result is never 0, so that stands for none. */
+const NO_RESULT = 0;
+
 /** The saved progress of a task. The arrays are indexed by step. */
 interface TaskProgress {
   task: Task;
@@ -51,9 +54,9 @@ interface TaskProgress {
   stepSeconds: number[];
   /** The checkpointed work time of each unfinished step. */
   savedSeconds: number[];
-  /** The result of each completed step, or 0. */
+  /** The result of each completed step, or `NO_RESULT`. */
   results: number[];
-  /** Results from before the last crash, which are reused without repeating the step, or 0. */
+  /** Results from before the last crash, which are reused without repeating the step, or `NO_RESULT`. */
   restoredResults: number[];
 }
 
@@ -67,7 +70,9 @@ interface ActiveStep {
 }
 
 interface State {
+  /** By the task's serial number. */
   tasks: Map<number, TaskProgress>;
+  /** By agent. */
   activeSteps: Map<number, ActiveStep>;
   isDown: Uint8Array;
   /** Tasks that wait for a spare to start. */
@@ -167,8 +172,9 @@ export const checkpoints = defineRemedy<typeof params, State>({
   },
   wake: (state, host) => resumeTask(state, host, popDueTimer(state.timers, host, FAILOVER_TIMER)),
 
+  // Tasks pass through `offered` on their way to the architecture, and answers through `answered` on the way back.
   offered(state, host, _values, task) {
-    const zeros = task.steps.map(() => 0);
+    const perStep = (value: number): number[] => task.steps.map(() => value);
     const { crashes } = state;
     state.tasks.set(task.serial, {
       task,
@@ -176,10 +182,10 @@ export const checkpoints = defineRemedy<typeof params, State>({
       tokens: 0,
       turns: 0,
       arrivedAt: host.now,
-      stepSeconds: [...zeros],
-      savedSeconds: [...zeros],
-      results: [...zeros],
-      restoredResults: zeros,
+      stepSeconds: perStep(0),
+      savedSeconds: perStep(0),
+      results: perStep(NO_RESULT),
+      restoredResults: perStep(NO_RESULT),
     });
     host.offer(task);
   },
@@ -189,19 +195,8 @@ export const checkpoints = defineRemedy<typeof params, State>({
     if (progress === undefined) return;
     progress.tokens += answer.tokens;
     progress.turns += answer.turns;
-    // The agent responsible for the task crashed, so the task is resubmitted with its saved progress.
-    if (answer.cut === 'crash' && progress.crashes < state.crashes) {
-      progress.crashes = state.crashes;
-      progress.restoredResults = progress.results.map(
-        (result, step) => result || progress.restoredResults[step],
-      );
-      state.awaitingFailover.add(answer.serial);
-      const { spareSeconds } = values;
-      if (spareSeconds === 0) resumeTask(state, host, answer.serial);
-      else if (enqueue(state.timers, host.now + spareSeconds, answer.serial))
-        host.after(-1, FAILOVER_TIMER, spareSeconds);
-      return;
-    }
+    const wasCutByNewCrash = answer.cut === 'crash' && progress.crashes < state.crashes;
+    if (wasCutByNewCrash) return failOver(state, host, values, progress);
     state.tasks.delete(answer.serial);
     state.lastTaskSeconds = progress.stepSeconds.reduce((sum, seconds) => sum + seconds, 0);
     state.done += state.lastTaskSeconds;
@@ -214,10 +209,11 @@ export const checkpoints = defineRemedy<typeof params, State>({
     detectCrashes(state, host, values);
     const progress = state.tasks.get(serial);
     if (progress === undefined) return seconds;
-    const resumedFrom =
-      progress.restoredResults[step] === 0 ? Math.min(seconds, progress.savedSeconds[step]) : seconds;
+    const isRestored = progress.restoredResults[step] !== NO_RESULT;
+    const resumedFrom = isRestored ? seconds : Math.min(seconds, progress.savedSeconds[step]);
     state.activeSteps.set(agent, { serial, step, since, seconds, resumedFrom });
     const remaining = seconds - resumedFrom;
+    // No checkpoint is saved at the very end of a step.
     const checkpointCount = Math.max(0, Math.ceil(remaining / values.everySeconds - EPSILON) - 1);
     return remaining + checkpointCount * values.saveSeconds;
   },
@@ -232,12 +228,28 @@ export const checkpoints = defineRemedy<typeof params, State>({
     const saving = checkpointsWithin(values, host.now - since) * values.saveSeconds;
     state.saving += saving;
     state.useful += host.now - since - saving;
-    const result = progress.restoredResults[step] || once();
+    const restored = progress.restoredResults[step];
+    const result = restored === NO_RESULT ? once() : restored;
+    progress.results[step] = result;
     // If the architecture repeats this step, it starts from scratch.
-    [progress.savedSeconds[step], progress.restoredResults[step], progress.results[step]] = [0, 0, result];
+    progress.savedSeconds[step] = 0;
+    progress.restoredResults[step] = NO_RESULT;
     return result;
   },
 });
+
+/** After the agent responsible for a task has crashed, a spare resumes it with its saved progress. */
+function failOver(state: State, host: Host, { spareSeconds }: Values, progress: TaskProgress): void {
+  const { serial } = progress.task;
+  progress.crashes = state.crashes;
+  for (const [step, result] of progress.results.entries())
+    if (result !== NO_RESULT) progress.restoredResults[step] = result;
+  state.awaitingFailover.add(serial);
+  if (spareSeconds === 0) return resumeTask(state, host, serial);
+  // One timer serves all waiting tasks. It belongs to the module (agent -1), and is set for the earliest.
+  const isEarliest = enqueue(state.timers, host.now + spareSeconds, serial);
+  if (isEarliest) host.after(-1, FAILOVER_TIMER, spareSeconds);
+}
 
 /** Resubmits a task that awaits failover. Does nothing if it has already resumed. */
 function resumeTask({ awaitingFailover, tasks }: State, host: Host, serial: number): void {
@@ -248,8 +260,8 @@ function resumeTask({ awaitingFailover, tasks }: State, host: Host, serial: numb
 /** Seconds of work done on open tasks, saved or not. Between tasks, the work of the latest one. */
 function workDone({ tasks, activeSteps, lastTaskSeconds }: State, { now }: Host, values: Values): number {
   let done = tasks.size === 0 ? lastTaskSeconds : 0;
-  for (const { stepSeconds, savedSeconds: saved } of tasks.values())
-    stepSeconds.forEach((length, step) => (done += length || saved[step]));
+  for (const { stepSeconds, savedSeconds } of tasks.values())
+    for (const [step, completed] of stepSeconds.entries()) done += completed || savedSeconds[step];
   for (const { since } of activeSteps.values()) {
     const seconds = Math.max(0, now - since);
     done += seconds - checkpointsWithin(values, seconds) * values.saveSeconds;

@@ -64,12 +64,13 @@ interface State {
   /** Each agent's exponentially discounted counts of right and wrong results. */
   right: Float64Array;
   wrong: Float64Array;
-  /** The task count at which each agent is released. */
+  /** The value of `tasks` at which each agent is released. It is in quarantine until then. */
   releaseAt: Float64Array;
   /** How often each agent has been quarantined. */
   ejections: Int32Array;
   /** The agents in quarantine. Frozen, because tasks carry the list. */
   quarantined: readonly number[];
+  /** The number of tasks offered so far, which serves as the clock for quarantines. */
   tasks: number;
   /** Tasks for which at most half of the active agents were honest. */
   outnumbered: number;
@@ -122,14 +123,7 @@ export const quarantine = defineRemedy<typeof params, State>({
     {
       kind: 'caption',
       label: 'Recent results',
-      read({ right, wrong, releaseAt, tasks }, host, _values, agent) {
-        // For the others, the arc says enough.
-        if (isHonest(host, agent) && releaseAt[agent] <= tasks) return undefined;
-        const total = right[agent] + wrong[agent];
-        const errors = total >= 1 ? [`${Math.round((100 * wrong[agent]) / total)}% wrong`] : [];
-        const conduct = isHonest(host, agent) ? [] : [host.traits.honesty[agent] === 0 ? 'liar' : 'faulty'];
-        return [...conduct, ...errors].join(': ');
-      },
+      read: (state, host, _values, agent) => describeRecord(state, host, agent),
     },
   ],
   channels: [
@@ -240,17 +234,11 @@ export const quarantine = defineRemedy<typeof params, State>({
     errorsAvoided: 0,
     correctForgone: 0,
   }),
+  // A task passes through on its way to the team, and is marked with the agents who may not work on it.
   offered(state, host, _values, task) {
-    const { right, wrong, releaseAt } = state;
+    const { right, wrong } = state;
     state.tasks += 1;
-    const released = state.quarantined.filter((agent) => releaseAt[agent] <= state.tasks);
-    for (const agent of released) {
-      [right[agent], wrong[agent]] = [0, 0];
-      host.log?.followed(agent, RULES.release);
-      host.note('back', `Agent ${agent} leaves quarantine.`, agent, 'good');
-    }
-    if (released.length > 0)
-      state.quarantined = Object.freeze(state.quarantined.filter((agent) => !released.includes(agent)));
+    releaseDueAgents(state, host);
     for (const agent of state.quarantined) {
       const score = reputation(right[agent], wrong[agent]);
       state.correctForgone += score;
@@ -280,6 +268,32 @@ export const quarantine = defineRemedy<typeof params, State>({
 });
 
 const reputation = (right: number, wrong: number): number => (right + 1) / (right + wrong + 2);
+
+/** A caption such as "liar: 80% wrong". Honest agents outside quarantine have none. */
+function describeRecord(
+  { right, wrong, releaseAt, tasks }: State,
+  host: Host,
+  agent: number,
+): string | undefined {
+  if (isHonest(host, agent) && releaseAt[agent] <= tasks) return undefined;
+  const parts: string[] = [];
+  if (!isHonest(host, agent)) parts.push(host.traits.honesty[agent] === 0 ? 'liar' : 'faulty');
+  const total = right[agent] + wrong[agent];
+  if (total >= 1) parts.push(`${Math.round((100 * wrong[agent]) / total)}% wrong`);
+  return parts.join(': ');
+}
+
+function releaseDueAgents(state: State, host: Host): void {
+  const released = state.quarantined.filter((agent) => state.releaseAt[agent] <= state.tasks);
+  if (released.length === 0) return;
+  for (const agent of released) {
+    state.right[agent] = 0;
+    state.wrong[agent] = 0;
+    host.log?.followed(agent, RULES.release);
+    host.note('back', `Agent ${agent} leaves quarantine.`, agent, 'good');
+  }
+  state.quarantined = Object.freeze(state.quarantined.filter((agent) => !released.includes(agent)));
+}
 
 /** Mean trust score of the honest agents, or of all the others. NaN if the group is empty. */
 function meanTrust({ right, wrong }: State, host: Host, ofHonest: boolean): number {
@@ -311,12 +325,17 @@ function quarantineWorst(
 ): boolean {
   const { right, wrong, quarantined, releaseAt, ejections } = state;
   if (quarantined.length + 1 > maxFraction * host.n) return false;
-  let [worst, minScore, sum] = [-1, Infinity, 0];
+  let worst = -1;
+  let minScore = Infinity;
+  let sum = 0;
   for (let agent = 0; agent < host.n; agent++) {
     if (quarantined.includes(agent)) continue;
     const score = reputation(right[agent], wrong[agent]);
     sum += score;
-    if (score < minScore) [worst, minScore] = [agent, score];
+    if (score < minScore) {
+      worst = agent;
+      minScore = score;
+    }
   }
   if (minScore >= (threshold * sum) / (host.n - quarantined.length)) return false;
   ejections[worst] += 1;

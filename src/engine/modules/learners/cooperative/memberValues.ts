@@ -1,7 +1,10 @@
-/** Pictures of how the members' own values make up a team's value. */
+/**
+ * The pictures and the error metric that VDN and QMIX share. They show how the members' own Q-values make up
+ * a team's value.
+ */
 import type { Host } from '../../../contract/host.ts';
 import type { Play } from '../../../contract/play.ts';
-import type { MatrixScene, PlotPosition, PlotScene, Scene } from '../../../contract/scene.ts';
+import type { MatrixScene, PlotPoint, PlotPosition, PlotScene, Scene } from '../../../contract/scene.ts';
 import { meanMetric } from '../shared/runningMean.ts';
 import { maxValue } from '../shared/actionSelection.ts';
 import { qRow, type QTable } from '../shared/qTable.ts';
@@ -13,11 +16,6 @@ import {
   stateName,
   workingsScene,
 } from '../shared/workings.ts';
-
-/**
- * The pictures and the error metric that VDN and QMIX share. They show how the members' own Q-values make up
- * a team's value.
- */
 
 /** Two partners with two actions each, in one state. */
 export interface PairValues {
@@ -77,7 +75,12 @@ export const showIfOnlyPair = (scene: Scene, { n }: Host): Scene => ({ ...scene,
 /** A column for each joint action, which adds up to the team's value. */
 export function sumScene({ agents, state, own }: PairValues, play: Play): MatrixScene {
   const names = actionNames(play);
-  const joints = [0, 1].flatMap((first) => [0, 1].map((second) => [first, second]));
+  const joints = [
+    [0, 0],
+    [0, 1],
+    [1, 0],
+    [1, 1],
+  ];
   const sums = joints.map(([first, second]) => own[0][first] + own[1][second]);
   return workingsScene({
     label: `Value decomposition${nameState(play, state)}`,
@@ -97,36 +100,48 @@ export function sumScene({ agents, state, own }: PairValues, play: Play): Matrix
   });
 }
 
-/** The mixer's output against the first member's value, with a curve for each action of the second. */
+/** `read` at evenly spaced values from `left` to `right`. */
+function sampleCurve(left: number, right: number, read: (x: number) => number): PlotPosition[] {
+  return Array.from({ length: CURVE_POINTS + 1 }, (_, i) => {
+    const x = left + ((right - left) * i) / CURVE_POINTS;
+    return [x, read(x)];
+  });
+}
+
+/**
+ * The mixer's output against the first member's value, with a curve for each action of the second. A point
+ * marks each joint action.
+ */
 export function mixerScene(
-  { agents, state, own: [first, second] }: PairValues,
+  { agents, state, own: [firstValues, secondValues] }: PairValues,
   play: Play,
   mix: (first: number, second: number) => number,
 ): PlotScene {
   const names = actionNames(play);
-  const margin = Math.max(0.1, 0.4 * Math.abs(first[1] - first[0]));
-  const [left, right] = [Math.min(...first) - margin, Math.max(...first) + margin];
-  const styles = CURVE_COLOURS.map((colour, action) => ({
-    label: `Agent ${agents[1]}’s action: ${names[action]}`,
-    colour,
+  const margin = Math.max(0.1, 0.4 * Math.abs(firstValues[1] - firstValues[0]));
+  const left = Math.min(...firstValues) - margin;
+  const right = Math.max(...firstValues) + margin;
+  const lines = secondValues.map((second, action) => ({
+    positions: sampleCurve(left, right, (first) => mix(first, second)),
+    style: { label: `Agent ${agents[1]}’s action: ${names[action]}`, colour: CURVE_COLOURS[action] },
   }));
-  const lines = second.map((other, action) => ({
-    positions: Array.from({ length: CURVE_POINTS + 1 }, (_, i): PlotPosition => {
-      const value = left + ((right - left) * i) / CURVE_POINTS;
-      return [value, mix(value, other)];
-    }),
-    style: styles[action],
-  }));
-  const points = second.flatMap((other, action) =>
-    first.map((value) => ({
-      name: `mix(${formatValue(value, 1)}, ${formatValue(other, 1)}) = ${formatValue(mix(value, other), 1)}`,
-      at: [value, mix(value, other)] as const,
-      style: { ...styles[action], label: '' },
-    })),
-  );
   const heights = lines.flatMap(({ positions }) => positions.map(([, height]) => height));
-  const [low, high] = [Math.floor(Math.min(...heights)) - 2, Math.ceil(Math.max(...heights)) + 1];
-  const upperCurve = Number(second[1] > second[0]);
+  const low = Math.floor(Math.min(...heights)) - 2;
+  const high = Math.ceil(Math.max(...heights)) + 1;
+
+  const upperAction = secondValues[1] > secondValues[0] ? 1 : 0;
+  const points: PlotPoint[] = [];
+  const labels: { at: PlotPosition; text: string }[] = [];
+  for (const [action, second] of secondValues.entries()) {
+    // Labels go above the upper curve and below the lower one.
+    const labelOffset = (action === upperAction ? LABEL_OFFSET : -LABEL_OFFSET) * (high - low);
+    for (const first of firstValues) {
+      const teamValue = mix(first, second);
+      const name = `mix(${formatValue(first, 1)}, ${formatValue(second, 1)}) = ${formatValue(teamValue, 1)}`;
+      points.push({ name, at: [first, teamValue], style: { label: '', colour: CURVE_COLOURS[action] } });
+      labels.push({ at: [first, teamValue + labelOffset], text: name });
+    }
+  }
   return {
     kind: 'plot',
     label: `Mixing network${nameState(play, state)}`,
@@ -136,11 +151,7 @@ export function mixerScene(
     y: { label: 'Team value', range: [low, high] },
     lines,
     points,
-    // Labels go above the upper curve and below the lower one. Each curve has two points.
-    landmarks: points.map(({ name, at: [x, y] }, point) => {
-      const offset = Math.floor(point / 2) === upperCurve ? LABEL_OFFSET : -LABEL_OFFSET;
-      return { at: [x, y + offset * (high - low)], text: name };
-    }),
+    landmarks: labels,
   };
 }
 
@@ -153,6 +164,7 @@ export function memberValuesScene(
 ): MatrixScene | null {
   const { q, actions } = table;
   if (actions > MAX_ACTIONS_SHOWN) return null;
+  // An agent that did not act, or a missing partner, has no row.
   const agents = [shown, play.partner?.(shown) ?? -1].filter((agent) => observations[agent] >= 0);
   const names = actionNames(play);
   return workingsScene({

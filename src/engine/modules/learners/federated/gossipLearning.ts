@@ -134,8 +134,9 @@ export const gossipLearning = defineLearner<typeof params, State>({
     if (!host.training) return;
     state.rounds += 1;
     state.roundAt = host.now;
-    const window = state.sendWindow;
-    const { firstSender } = window;
+    // The window limits how many models the protocol spreads at once. Once it is full, agents only train.
+    const { sendWindow } = state;
+    const { firstSender } = sendWindow;
     let isWindowFull = false;
     for (let i = 0; i < host.n; i++) {
       const agent = (firstSender + i) % host.n;
@@ -143,24 +144,14 @@ export const gossipLearning = defineLearner<typeof params, State>({
       yield* mergeAndTrain(state, host, values, agent);
       checkModelDivergence(host, 'Gossip learning', state, agent);
       if (isWindowFull || sampleDropout(host, values, agent)) continue;
-      // Without a free slot this model is not sent, and the agent goes first in the next round.
-      isWindowFull = !canSend(window, host);
-      if (isWindowFull) window.firstSender = agent;
-      else {
-        const bytes = updateBytes(state, values);
-        state.bytes += bytes;
-        host.log?.followed(agent, RULES.share);
-        sendItem(
-          window,
-          host,
-          agent,
-          { ...encodeModel(state, host, values, agent), round: state.rounds },
-          bytes,
-        );
-      }
+      isWindowFull = !canSend(sendWindow, host);
+      // The first agent that cannot send goes first in the next round.
+      if (isWindowFull) sendWindow.firstSender = agent;
+      else shareModel(state, host, values, agent);
     }
   },
 
+  // The protocol has delivered a shared model, which is stored in `slot` of `host.items`.
   learned(state, host, { periodSeconds }, agent, slot, from) {
     const body = host.items.bodies[slot] as Partial<ReceivedModel> | null;
     const origin = host.items.origin[slot];
@@ -212,6 +203,14 @@ function* train(state: State, host: Host, values: Values, agent: number): Resuma
   clipAndAddNoise(host, values, agent, delta);
   state.releases[agent] += 1;
   for (let d = 0; d < own.length; d++) own[d] = before[d] + delta[d];
+}
+
+function shareModel(state: State, host: Host, values: Values, agent: number): void {
+  const bytes = updateBytes(state, values);
+  state.bytes += bytes;
+  host.log?.followed(agent, RULES.share);
+  const body = { ...encodeModel(state, host, values, agent), round: state.rounds };
+  sendItem(state.sendWindow, host, agent, body, bytes);
 }
 
 /** Top-k sends the coordinates that have moved furthest from the initial model. */

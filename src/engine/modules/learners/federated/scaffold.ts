@@ -14,6 +14,7 @@ import {
   SERVER,
   type TrainingRequest,
 } from './clientServer/state.ts';
+import { BYTES_PER_NUMBER } from './compression/compressor.ts';
 import { compressWithFeedback, encodeUpdate, updateBytes } from './shared/encodeUpdate.ts';
 import { describeRoundMessage } from './shared/inspect.ts';
 import {
@@ -77,6 +78,7 @@ function createAlgorithm(state: State, host: Host, values: Values): ClientAlgori
     name: 'SCAFFOLD',
     trainingRule: rules.train,
     extraVectors: 1,
+    // A request carries the client's last accepted round, followed by c.
     requestExtra: (client) => Object.freeze([state.acceptedRound[client], ...state.serverControl]),
     train: (client, request) => train(state, host, values, client, request),
     afterAggregation(updates) {
@@ -91,17 +93,20 @@ function createAlgorithm(state: State, host: Host, values: Values): ClientAlgori
   };
 }
 
+const isPendingAccepted = ({ pendingRound }: State, client: number, acceptedRound: number): boolean =>
+  pendingRound[client] >= 0 && pendingRound[client] === acceptedRound;
+
 /**
  * Local steps y ← y − η (∇fᵢ(y) − cᵢ + c), then option II: cᵢ⁺ = cᵢ − c + (x − y) / (K η) (algorithm 1, lines
- * 10 to 16).
+ * 10 to 16). Here x is the global model, y the client's, K the number of steps and η the learning rate.
  */
 function* train(state: State, host: Host, values: Values, client: number, request: TrainingRequest) {
   const [acceptedRound = -1, ...serverControl] = request.extra ?? [];
   const clientControl = agentVector(state.clientControls, state.dimension, client);
   const pendingControl = agentVector(state.pendingControls, state.dimension, client);
-  if (state.pendingRound[client] >= 0 && state.pendingRound[client] === acceptedRound)
-    clientControl.set(pendingControl);
+  if (isPendingAccepted(state, client, acceptedRound)) clientControl.set(pendingControl);
   const globalModel = request.model;
+  // The server's own vector holds the global model, so a server that also trains uses a copy.
   const model = client === SERVER ? globalModel.slice() : agentModel(state, client);
   model.set(globalModel);
   yield* runLocalSgd(state, host, client, model, values.localSteps, values.rate, (_model, gradient) => {
@@ -111,13 +116,13 @@ function* train(state: State, host: Host, values: Values, client: number, reques
   const controlDelta = new Float64Array(model.length);
   for (let d = 0; d < model.length; d++)
     controlDelta[d] = state.frozen[client] ? 0 : (globalModel[d] - model[d]) / totalStep - serverControl[d];
-  const sentDelta =
-    values.compression === 'qsgd'
-      ? compressWithFeedback(state, host, values, client, controlDelta)
-      : controlDelta;
+  const isQuantized = values.compression === 'qsgd';
+  const sentDelta = isQuantized
+    ? compressWithFeedback(state, host, values, client, controlDelta)
+    : controlDelta;
   for (let d = 0; d < model.length; d++) pendingControl[d] = clientControl[d] + sentDelta[d];
   state.pendingRound[client] = request.round;
-  state.bytes += values.compression === 'qsgd' ? updateBytes(state, values) : state.dimension * 8;
+  state.bytes += isQuantized ? updateBytes(state, values) : state.dimension * BYTES_PER_NUMBER;
   const sentModel = encodeUpdate(state, host, values, client, globalModel, model);
   return {
     model: sentModel.map((weight, d) => globalModel[d] + values.globalRate * (weight - globalModel[d])),
@@ -130,12 +135,12 @@ const MAX_DIMENSIONS_SHOWN = 2;
 
 /** The control variates of the first clients. Long vectors are given by their length. */
 function controlScene(state: State, host: Host, values: Values): Scene {
-  const { serverControl, clientControls, pendingControls, pendingRound, acceptedRound, dimension } = state;
+  const { serverControl, clientControls, pendingControls, acceptedRound, dimension } = state;
   const first = firstClient(host, values);
   const clients = Array.from({ length: Math.min(host.n - first, MAX_CLIENTS_SHOWN) }, (_, i) => first + i);
   const controls = clients.map((client) => {
     // An accepted control variate is already part of the server's, and the client will train with it next.
-    const isAccepted = pendingRound[client] >= 0 && pendingRound[client] === acceptedRound[client];
+    const isAccepted = isPendingAccepted(state, client, acceptedRound[client]);
     return [...agentVector(isAccepted ? pendingControls : clientControls, dimension, client)];
   });
   const format = (vector: number[]): string =>

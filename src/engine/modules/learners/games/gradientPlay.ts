@@ -54,6 +54,10 @@ export interface GradientPlayMemory {
   probabilities: Float64Array;
 }
 
+/** A view of one agent's mixed strategy. */
+const strategyOf = ({ strategies, actions }: GradientPlayMemory, agent: number): Float64Array =>
+  strategies.subarray(agent * actions, (agent + 1) * actions);
+
 /**
  * Gradient ascent in matrix games (IGA and WoLF-IGA). Each agent knows the payoff matrix and its opponent's
  * mixed strategy, and moves its own strategy along the gradient of its expected payoff. WoLF compares against
@@ -118,34 +122,24 @@ export const gradientPlay = defineRlLearner<typeof params, GradientPlayMemory>({
     const { play, host, values, time, frozen } = context;
     if (time === 0) return;
     // All agents update simultaneously, against their opponents' previous strategies.
-    const previous = memory.strategies.slice();
-    const { actions } = memory;
+    const previous = { ...memory, strategies: memory.strategies.slice() };
     for (let agent = 0; agent < host.n; agent++) {
       const partner = play.partner?.(agent) ?? -1;
       if (partner < 0 || frozen[agent]) continue;
-      const own = previous.subarray(agent * actions, (agent + 1) * actions);
-      const actionPayoffs = expectedPayoffs(
-        play,
-        agent,
-        previous.subarray(partner * actions, (partner + 1) * actions),
-      );
-      const factor =
-        values.pace === 'wolf' && isLosing(play, agent, own, actionPayoffs) ? LOSING_RATE_FACTOR : 1;
-      memory.strategies.set(
-        ascendGradient(own, actionPayoffs, agentLearningRate(context, agent, values.step) * factor),
-        agent * actions,
-      );
+      const own = strategyOf(previous, agent);
+      const actionPayoffs = expectedPayoffs(play, agent, strategyOf(previous, partner));
+      const learnsFast = values.pace === 'wolf' && isLosing(play, agent, own, actionPayoffs);
+      const rate = agentLearningRate(context, agent, values.step) * (learnsFast ? LOSING_RATE_FACTOR : 1);
+      strategyOf(memory, agent).set(ascendGradient(own, actionPayoffs, rate));
     }
   },
   selectAction(memory, { host }, agent) {
-    memory.probabilities.set(
-      memory.strategies.subarray(agent * memory.actions, (agent + 1) * memory.actions),
-    );
+    memory.probabilities.set(strategyOf(memory, agent));
     return sampleIndex(memory.probabilities, memory.actions, host.chance.at(agent));
   },
+  // Learning takes place in `beforeStep`. This only reports the probability of the action taken.
   update: (memory, _context, agent, { action }) => memory.strategies[agent * memory.actions + action],
-  policy: (memory, _context, agent, _state, into) =>
-    into.set(memory.strategies.subarray(agent * memory.actions, (agent + 1) * memory.actions)),
+  policy: (memory, _context, agent, _state, into) => into.set(strategyOf(memory, agent)),
   scene: gradientScene,
   reset({ strategies, actions }, { values, host }, agent) {
     strategies.set(initialStrategy(values.start, agent, actions, host.chance.at(agent)), agent * actions);
@@ -155,10 +149,13 @@ export const gradientPlay = defineRlLearner<typeof params, GradientPlayMemory>({
 });
 
 /** Each action's expected payoff against the opponent's mixed strategy. */
-const expectedPayoffs = (play: Play, agent: number, other: Float64Array): Float64Array =>
-  other.map((_, a) =>
-    other.reduce((sum, probability, b) => sum + probability * (play.payoff?.(agent, a, b) ?? 0), 0),
-  );
+function expectedPayoffs(play: Play, agent: number, opponent: Float64Array): Float64Array {
+  const payoffs = new Float64Array(opponent.length);
+  for (let action = 0; action < payoffs.length; action++)
+    for (let reply = 0; reply < opponent.length; reply++)
+      payoffs[action] += opponent[reply] * (play.payoff?.(agent, action, reply) ?? 0);
+  return payoffs;
+}
 
 const dot = (x: Float64Array, y: Float64Array): number => x.reduce((sum, value, i) => sum + value * y[i], 0);
 
@@ -169,7 +166,8 @@ function isLosing(play: Play, agent: number, own: Float64Array, actionPayoffs: F
     { length: length * length },
     (_, index) => play.payoff?.(agent, Math.floor(index / length), index % length) ?? 0,
   );
-  return dot(own, actionPayoffs) < dot(solveZeroSum(payoffs, length, length).row, actionPayoffs);
+  const maximin = solveZeroSum(payoffs, length, length).row;
+  return dot(own, actionPayoffs) < dot(maximin, actionPayoffs);
 }
 
 /**
@@ -186,14 +184,10 @@ function ascendGradient(own: Float64Array, actionPayoffs: Float64Array, step: nu
 }
 
 /** Empty if the agent has no opponent. */
-function payoffsAgainstPartner(
-  { strategies, actions }: GradientPlayMemory,
-  play: Play,
-  agent: number,
-): Float64Array {
+function payoffsAgainstPartner(memory: GradientPlayMemory, play: Play, agent: number): Float64Array {
   const partner = play.partner?.(agent) ?? -1;
   if (partner < 0) return new Float64Array(0);
-  return expectedPayoffs(play, agent, strategies.subarray(partner * actions, (partner + 1) * actions));
+  return expectedPayoffs(play, agent, strategyOf(memory, partner));
 }
 
 /** The change that `ascendGradient` makes in the first action's probability, per unit of step size. */

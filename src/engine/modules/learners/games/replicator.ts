@@ -41,6 +41,10 @@ export interface ReplicatorMemory {
   probabilities: Float64Array;
 }
 
+/** A view of the action frequencies in one agent's population. */
+const frequenciesOf = ({ strategies, actions }: ReplicatorMemory, agent: number): Float64Array =>
+  strategies.subarray(agent * actions, (agent + 1) * actions);
+
 /**
  * Replicator dynamics. Each agent stands for a population whose action frequencies follow ẋᵢ = xᵢ (uᵢ − ū),
  * where uᵢ is the payoff of action i and ū the mean payoff. The equation is integrated from the payoff
@@ -124,14 +128,12 @@ export const replicator = defineRlLearner<typeof params, ReplicatorMemory>({
     }
   },
   selectAction(memory, { host }, agent) {
-    memory.probabilities.set(
-      memory.strategies.subarray(agent * memory.actions, (agent + 1) * memory.actions),
-    );
+    memory.probabilities.set(frequenciesOf(memory, agent));
     return sampleIndex(memory.probabilities, memory.actions, host.chance.at(agent));
   },
+  // The dynamics advance in `beforeStep`. This only reports the frequency of the action taken.
   update: (memory, _context, agent, { action }) => memory.strategies[agent * memory.actions + action],
-  policy: (memory, _context, agent, _state, into) =>
-    into.set(memory.strategies.subarray(agent * memory.actions, (agent + 1) * memory.actions)),
+  policy: (memory, _context, agent, _state, into) => into.set(frequenciesOf(memory, agent)),
   scene: populationScene,
   reset(memory, _context, agent) {
     const [from, to] = [agent * memory.actions, (agent + 1) * memory.actions];
@@ -149,6 +151,7 @@ interface Fitness {
   mean: number;
 }
 
+/** The fitness of the agent's population x when it plays against the population y. */
 function measureFitness(play: Play, agent: number, x: Float64Array, y: Float64Array): Fitness {
   const payoffs = Float64Array.from(x, (_, a) => {
     let value = 0;
@@ -175,7 +178,7 @@ const eulerStep = (x: Float64Array, rate: Float64Array, step: number): Float64Ar
 
 /** One fourth-order Runge–Kutta step for an agent and its partner, which may be the agent itself. */
 function rungeKuttaStep(
-  { strategies, actions }: ReplicatorMemory,
+  memory: ReplicatorMemory,
   play: Play,
   agent: number,
   partner: number,
@@ -183,43 +186,49 @@ function rungeKuttaStep(
   frozen: Uint8Array,
 ): void {
   const isSinglePopulation = agent === partner;
-  const x = strategies.slice(agent * actions, (agent + 1) * actions);
-  const y = isSinglePopulation ? x : strategies.slice(partner * actions, (partner + 1) * actions);
-  const derivatives = (a: Float64Array, b: Float64Array): readonly [Float64Array, Float64Array] => {
-    const agentRates = growthRates(play, agent, a, b);
-    return [agentRates, isSinglePopulation ? agentRates : growthRates(play, partner, b, a)];
+  const x = frequenciesOf(memory, agent);
+  const y = frequenciesOf(memory, partner);
+  const slopesAt = (atX: Float64Array, atY: Float64Array): Slopes => {
+    const dx = growthRates(play, agent, atX, atY);
+    return { dx, dy: isSinglePopulation ? dx : growthRates(play, partner, atY, atX) };
   };
-  const k1 = derivatives(x, y);
-  const k2 = derivatives(eulerStep(x, k1[0], step / 2), eulerStep(y, k1[1], step / 2));
-  const k3 = derivatives(eulerStep(x, k2[0], step / 2), eulerStep(y, k2[1], step / 2));
-  const k4 = derivatives(eulerStep(x, k3[0], step), eulerStep(y, k3[1], step));
-  const applyStep = (owner: number, from: Float64Array, side: 0 | 1): void => {
-    if (frozen[owner]) return;
-    let sum = 0;
-    const moved = from.map((frequency, a) => {
-      const slope = (k1[side][a] + 2 * k2[side][a] + 2 * k3[side][a] + k4[side][a]) / 6;
-      const next = Math.max(0, frequency + step * slope);
-      sum += next;
-      return next;
-    });
-    for (let a = 0; a < actions; a++) strategies[owner * actions + a] = moved[a] / sum;
-  };
-  applyStep(agent, x, 0);
-  if (!isSinglePopulation) applyStep(partner, y, 1);
+  const slopesAfter = ({ dx, dy }: Slopes, time: number): Slopes =>
+    slopesAt(eulerStep(x, dx, time), eulerStep(y, dy, time));
+  const k1 = slopesAt(x, y);
+  const k2 = slopesAfter(k1, step / 2);
+  const k3 = slopesAfter(k2, step / 2);
+  const k4 = slopesAfter(k3, step);
+  if (!frozen[agent]) advance(x, [k1.dx, k2.dx, k3.dx, k4.dx], step);
+  if (!frozen[partner] && !isSinglePopulation) advance(y, [k1.dy, k2.dy, k3.dy, k4.dy], step);
+}
+
+/** The growth rates of two populations x and y. */
+interface Slopes {
+  dx: Float64Array;
+  dy: Float64Array;
+}
+
+/** Moves frequencies along the weighted mean of four slopes, and keeps them a probability distribution. */
+function advance(frequencies: Float64Array, [k1, k2, k3, k4]: readonly Float64Array[], step: number): void {
+  let sum = 0;
+  for (let a = 0; a < frequencies.length; a++) {
+    const slope = (k1[a] + 2 * k2[a] + 2 * k3[a] + k4[a]) / 6;
+    frequencies[a] = Math.max(0, frequencies[a] + step * slope);
+    sum += frequencies[a];
+  }
+  for (let a = 0; a < frequencies.length; a++) frequencies[a] /= sum;
 }
 
 /** Null without an opponent or a payoff matrix. */
 function readPopulation(
-  { strategies, actions }: ReplicatorMemory,
+  memory: ReplicatorMemory,
   context: Context<ValuesOf<typeof params>>,
   agent: number,
 ): (Fitness & { shares: Float64Array }) | null {
   const opponent = findOpponent(context, agent);
   if (opponent < 0 || context.play.payoff === null) return null;
-  const [shares, other] = [agent, opponent].map((one) =>
-    strategies.subarray(one * actions, (one + 1) * actions),
-  );
-  return { shares, ...measureFitness(context.play, agent, shares, other) };
+  const shares = frequenciesOf(memory, agent);
+  return { shares, ...measureFitness(context.play, agent, shares, frequenciesOf(memory, opponent)) };
 }
 
 function populationScene(

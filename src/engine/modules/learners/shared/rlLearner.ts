@@ -1,149 +1,50 @@
 import type { Host } from '../../../contract/host.ts';
 import { defineLearner, type Learner } from '../../../contract/learner.ts';
 import type { Params, ValuesOf } from '../../../contract/params.ts';
-import { atOnce, isResumable, resultOf, type Resumable } from '../../../contract/resumable.ts';
+import { atOnce, resultOf } from '../../../contract/resumable.ts';
 import type { Scene } from '../../../contract/scene.ts';
 import { rlActions } from './agentActions.ts';
-import { type Context, createTransition, type RlAlgorithm } from './algorithm.ts';
+import type { Context, RlAlgorithm } from './algorithm.ts';
 import { rlChannels } from './channels.ts';
-import { checkUpdate } from './divergence.ts';
-import { createRlGlyphs, reportSelection } from './explanation.ts';
+import { createRlGlyphs } from './explanation.ts';
 import { createRlMetrics, type PolicyReader } from './metrics.ts';
-import { clearSighting, observe } from './observationSharing.ts';
 import { commonValues, type RlParams } from './params.ts';
 import { countPeerUpdates } from './peerCounts.ts';
 import { markPeerLessons } from './peerLessons.ts';
 import { createPolicyView, readJointValues } from './policyView.ts';
+import { runStep } from './rlStep.ts';
 import { SHARING_RULES } from './rules.ts';
 import { reinforcementScaling } from './scaling.ts';
 import type { SharedItem } from './sharedItems.ts';
-import { applySharedItem, clearOutbox, queueTransition, shareWithPeers, sharingSlots } from './sharing.ts';
+import { applySharedItem, clearOutbox, sharingSlots } from './sharing.ts';
 import { createRlState, type RlState } from './state.ts';
-import { prosocialRewards } from './traits.ts';
 
-/** Agents that select an action or learn between two yields. */
-const AGENTS_PER_CHUNK = 16;
+/** What every function of an algorithm is given. Null if the environment has no actions and rewards. */
+function createContext<V>(state: RlState<unknown>, host: Host, values: V): Context<V> | null {
+  const { play } = host;
+  if (play === null) return null;
+  const { time, actions, frozen, exploiting, resetAt } = state;
+  return { play, host, values, time, actions, frozen, exploiting, resetAt };
+}
 
 const missingEnvironmentWarning = (label: string): string =>
   `${label} needs an environment with actions and rewards. Choose a bandit, game or gridworld, or a supervised learner such as FedAvg for a dataset.`;
 
 /**
- * Builds a learner module from a reinforcement learning algorithm. In each round all agents select an action,
- * the environment takes one joint step, and all agents update. Then they share experience, if that is turned
- * on, through whichever protocol the scenario uses.
+ * Builds a learner module from a reinforcement learning algorithm. Each round is one environment step (see
+ * rlStep.ts). Every other hook passes the algorithm its tables (`memory`) and a context, and does nothing if
+ * the environment has no actions and rewards (`host.play` is null).
  */
 export function defineRlLearner<P extends RlParams & Params, M>(
   algorithm: RlAlgorithm<P, M>,
 ): Learner<P, RlState<M>> {
   type V = ValuesOf<P>;
 
-  /** Null if the environment has no actions and rewards. */
-  const createContext = (state: RlState<M>, host: Host, values: V): Context<V> | null =>
-    host.play === null
-      ? null
-      : {
-          play: host.play,
-          host,
-          values,
-          time: state.time,
-          actions: state.actions,
-          frozen: state.frozen,
-          exploiting: state.exploiting,
-          resetAt: state.resetAt,
-        };
-
-  function selectActions(state: RlState<M>, memory: M, context: Context<V>, from: number): void {
-    const { host, play, time } = context;
-    const { alive, log } = host;
-    const scratch = log && new Float64Array(play.actionCount());
-    const to = Math.min(host.n, from + AGENTS_PER_CHUNK);
-    for (let agent = from; agent < to; agent++) {
-      const observation = alive[agent] ? observe(state.peerSightings, play, agent, time) : -1;
-      state.observations[agent] = observation;
-      state.actions[agent] =
-        observation < 0 ? -1 : algorithm.selectAction(memory, context, agent, observation);
-      if (scratch && observation >= 0)
-        reportSelection(algorithm, memory, context, agent, observation, scratch);
-    }
-  }
-
-  /** Also writes each agent's next state into `nextStates`, unless that is null. */
-  function updateAgents(
-    state: RlState<M>,
-    memory: M,
-    context: Context<V>,
-    learningRewards: Float64Array,
-    nextStates: Int32Array | null,
-    from: number,
-  ): void {
-    const { host, values, play, time } = context;
-    const {
-      actions,
-      rewards,
-      done,
-      observations,
-      totalReward,
-      stepCounts,
-      actionCounts,
-      frozen,
-      peerSightings,
-    } = state;
-    const { shares } = commonValues(values);
-    const to = Math.min(host.n, from + AGENTS_PER_CHUNK);
-    const actionCount = play.actionCount();
-    const step = createTransition();
-    const { log } = host;
-    const { update, finalUpdate = update } = algorithm.rules;
-    for (let agent = from; agent < to; agent++) {
-      const action = actions[agent];
-      if (action < 0) continue;
-      step.state = observations[agent];
-      step.action = action;
-      step.reward = learningRewards[agent];
-      const isEpisodeOver = done[agent] === 1;
-      if (isEpisodeOver && peerSightings !== null) clearSighting(peerSightings, agent);
-      step.next = isEpisodeOver
-        ? (play.truncatedState?.(agent) ?? -1)
-        : observe(peerSightings, play, agent, time);
-      step.terminal = step.next < 0;
-      step.done = isEpisodeOver || step.terminal;
-      if (nextStates !== null) nextStates[agent] = step.next;
-      totalReward[agent] += rewards[agent];
-      stepCounts[agent] += 1;
-      actionCounts[agent * actionCount + action] += 1;
-      if (log && !frozen[agent]) log.followed(agent, step.terminal ? finalUpdate : update);
-      if (!frozen[agent] && algorithm.update)
-        checkUpdate(algorithm, context, agent, step, algorithm.update(memory, context, agent, step));
-      if (shares !== 'nothing') queueTransition(state, shares, agent, step);
-    }
-  }
-
-  function* updateJointly(
-    state: RlState<M>,
-    memory: M,
-    context: Context<V>,
-    reward: Float64Array,
-    next: Int32Array,
-  ): Resumable {
-    const { actions, done, observations } = state;
-    const joint = { state: observations, action: actions, reward, next, done };
-    yield* algorithm.updateJoint?.(memory, context, joint, (agent, newValue) =>
-      checkUpdate(
-        algorithm,
-        context,
-        agent,
-        { state: observations[agent], action: actions[agent] },
-        newValue,
-      ),
-    ) ?? [];
-  }
-
   function createPolicyReader(state: RlState<M>, host: Host, values: V): PolicyReader | null {
     const context = createContext(state, host, values);
     const { memory } = state;
-    return context === null || memory === null || !algorithm.policy
-      ? null
-      : (agent, into) => algorithm.policy?.(memory, context, agent, state.observations[agent], into);
+    if (context === null || memory === null || !algorithm.policy) return null;
+    return (agent, into) => algorithm.policy?.(memory, context, agent, state.observations[agent], into);
   }
 
   function readScenes(state: RlState<M>, host: Host, values: V, agent: number): Scene[] {
@@ -153,7 +54,7 @@ export function defineRlLearner<P extends RlParams & Params, M>(
     return [algorithm.scene?.(memory, context, agent, observations) ?? []].flat();
   }
 
-  /** Without an environment to learn in, the result is `absent`. */
+  /** Adapts one of the algorithm's metrics. Without an environment to learn in, its value is `absent`. */
   const bindReader =
     (read: (memory: M, context: Context<V>) => number, absent: number) =>
     (state: RlState<M>, host: Host, values: V): number => {
@@ -181,7 +82,7 @@ export function defineRlLearner<P extends RlParams & Params, M>(
     actions: rlActions(
       (values: ValuesOf<P>) => commonValues(values).shares !== 'nothing' || algorithm.messages !== undefined,
     ),
-    glyphs: createRlGlyphs(algorithm, createContext),
+    glyphs: createRlGlyphs(algorithm, createContext<V>),
     ...(algorithm.messages ? { messages: algorithm.messages } : {}),
     ...(algorithm.describeMessage ? { describeMessage: algorithm.describeMessage } : {}),
     metrics: [
@@ -235,27 +136,12 @@ export function defineRlLearner<P extends RlParams & Params, M>(
       const context = createContext(state, host, values);
       const { memory } = state;
       const { rounds } = commonValues(values);
-      if (context === null || memory === null || (rounds > 0 && state.time >= rounds)) return;
-      const preparation = algorithm.beforeStep?.(memory, context);
-      if (isResumable(preparation)) yield* preparation;
-      for (let from = 0; from < host.n; from += AGENTS_PER_CHUNK) {
-        if (from > 0) yield;
-        selectActions(state, memory, context, from);
-      }
-      context.play.perform(state.actions, state.rewards, state.done);
-      const learningRewards = prosocialRewards(host.traits, context.play, state.actions, state.rewards);
-      const nextStates = algorithm.updateJoint ? new Int32Array(host.n).fill(-1) : null;
-      for (let from = 0; from < host.n; from += AGENTS_PER_CHUNK) {
-        if (from > 0) yield;
-        updateAgents(state, memory, context, learningRewards, nextStates, from);
-      }
-      if (nextStates !== null) yield* updateJointly(state, memory, context, learningRewards, nextStates);
-      if (commonValues(values).shares !== 'nothing')
-        yield* shareWithPeers({ algorithm, state, memory }, context);
-      if (algorithm.sendMessages) yield* resultOf(algorithm.sendMessages(memory, context));
-      state.time += 1;
+      const isFinished = rounds > 0 && state.time >= rounds;
+      if (context === null || memory === null || isFinished) return;
+      yield* runStep({ algorithm, state, memory }, context);
     },
 
+    // The protocol has delivered experience that a peer shared. `from` is -1 at the agent that shared it.
     learned(state, host, values, agent, slot, from) {
       const context = createContext(state, host, values);
       const { memory } = state;
@@ -265,6 +151,7 @@ export function defineRlLearner<P extends RlParams & Params, M>(
         applySharedItem({ algorithm, state, memory }, context, agent, host.items.origin[slot], item);
     },
 
+    // One of the algorithm's own messages has arrived.
     receive(state, host, values, to, from, _kind, _value, payload) {
       const context = createContext(state, host, values);
       if (context === null || state.memory === null || !algorithm.receive || state.frozen[to]) return;
@@ -281,6 +168,7 @@ export function defineRlLearner<P extends RlParams & Params, M>(
       clearOutbox(state, agent);
     },
 
+    // A user's command for one agent: 'exploit', 'freeze' or 'forget'.
     hand(state, host, values, command, agent, on) {
       const context = createContext(state, host, values);
       if (context === null || state.memory === null) return;

@@ -66,6 +66,7 @@ function learningRateCurve({ learner }: Scenario): Partial<ScalingMeasure> {
   return { against: LEARNING_RATE_AXIS, ...(isSampled && { lawsAgainst: {} }) };
 }
 
+/** A mechanism is a cause that a study offers for its result, if the given metric bears it out. */
 const SHARED_SEARCH: Mechanism = {
   text: 'Agents share the search, although each still tries every option once',
   explains: 'falls',
@@ -101,7 +102,19 @@ function regretLaws(values: Values, { learner, environment }: Scenario): Scaling
   return learner?.id === 'ucb1' && environment.change === 'none' ? ['log'] : ['log', 'linear'];
 }
 
-const regret = (values: Values, scenario: Scenario, { usesNeighbours }: Coupling): ScalingMeasure => ({
+function regretMechanisms(
+  values: Values,
+  { environment }: Scenario,
+  { usesNeighbours }: Coupling,
+): Mechanism[] {
+  const mechanisms = usesNeighbours ? [SHARED_SEARCH] : [];
+  // If the arms change, outdated estimates cost far more than random pulls do.
+  if (exploresForever(values) && environment.change === 'none')
+    mechanisms.push(endlessExploration(Number(values.epsilon)));
+  return mechanisms;
+}
+
+const regretMeasure = (values: Values, scenario: Scenario, coupling: Coupling): ScalingMeasure => ({
   id: 'regret',
   label: 'Lost reward (regret) per agent',
   unit: '',
@@ -111,15 +124,9 @@ const regret = (values: Values, scenario: Scenario, { usesNeighbours }: Coupling
   breakdown: 'regret',
   seeds: 8,
   // Every agent pays for its own first pulls, and gains little from agents that are many hops away.
-  laws: usesNeighbours ? ['constant', 'inverse'] : ['constant'],
+  laws: coupling.usesNeighbours ? ['constant', 'inverse'] : ['constant'],
   lawsAgainst: { 'learner.rounds': regretLaws(values, scenario) },
-  mechanisms: [
-    ...(usesNeighbours ? [SHARED_SEARCH] : []),
-    // If the arms change, outdated estimates cost far more than random pulls do.
-    ...(exploresForever(values) && scenario.environment.change === 'none'
-      ? [endlessExploration(Number(values.epsilon))]
-      : []),
-  ],
+  mechanisms: regretMechanisms(values, scenario, coupling),
 });
 
 const PAYOFF: ScalingMeasure = {
@@ -175,22 +182,28 @@ const TARGET_MEASURES = [
  * leaves out those whose metrics the environment lacks.
  */
 export function reinforcementScaling(values: Values, scenario: Scenario, coupling: Coupling = {}): Scaling {
-  const sizeless = explainIndependence(values, scenario, coupling);
-  const curve = sizeless ? learningCurve(values) : {};
+  const independenceReason = explainIndependence(values, scenario, coupling);
+  const curve = independenceReason ? learningCurve(values) : {};
+  const regret = { ...regretMeasure(values, scenario, coupling), ...curve };
   const payoff = scenario.environment.id === 'matrix-game' ? [{ ...PAYOFF, ...curve }] : [];
-  return {
+  const scaling: Scaling = {
     sizes: [2, coupling.usesNeighbours ? 128 : 64],
-    measures: [{ ...regret(values, scenario, coupling), ...curve }, ...payoff, EPISODES, ...TARGET_MEASURES],
-    ...(sizeless && {
-      sizeless,
-      refine: {
-        'steps-to-route': 'alpha' in values ? learningRateCurve(scenario) : {},
-        'episode-length': { ...curve, against: LONG_STEPS_AXIS },
-        goals: { ...curve, against: LONG_STEPS_AXIS },
-        'value-error': curve,
-        exploitability: curve,
-        greedy: values.exploration === 'epsilon' ? { against: EXPLORATION_AXIS } : {},
-      },
-    }),
+    measures: [regret, ...payoff, EPISODES, ...TARGET_MEASURES],
+  };
+  if (!independenceReason) return scaling;
+  return { ...scaling, sizeless: independenceReason, refine: chooseOtherAxes(values, scenario) };
+}
+
+/** If the number of agents has no effect: what to plot the environments' own measures against, by their ids. */
+function chooseOtherAxes(values: Values, scenario: Scenario): Scaling['refine'] {
+  const curve = learningCurve(values);
+  const longCurve = { ...curve, against: LONG_STEPS_AXIS };
+  return {
+    'steps-to-route': 'alpha' in values ? learningRateCurve(scenario) : {},
+    'episode-length': longCurve,
+    goals: longCurve,
+    'value-error': curve,
+    exploitability: curve,
+    greedy: values.exploration === 'epsilon' ? { against: EXPLORATION_AXIS } : {},
   };
 }

@@ -31,8 +31,12 @@ export const MAX_COLUMNS = 1000;
 export const MAX_CELLS = 20_000_000;
 /** Marks a categorical feature in the header, as in "island (category)". */
 export const CATEGORY_SUFFIX = ' (category)';
+/** Lines count from 1, and the first is the header. */
+const FIRST_ROW_LINE = 2;
+/** A decimal number, with an optional sign and exponent. */
 const NUMBER = /^[+-]?(?:\d+(?:\.\d*)?|\.\d+)(?:e[+-]?\d+)?$/i;
 
+/** Parses the CSV text that a user gives as a dataset, and caches the result. */
 export const givenTables = new CachedParser(parseTable);
 
 function fail(message: string): never {
@@ -55,6 +59,26 @@ function checkHeader(header: string[]): void {
     fail('line 1 holds numbers only; expected a line of column names before the samples');
 }
 
+function checkSize(rows: number, width: number): void {
+  if (rows < 2)
+    fail(
+      `the table has ${rows === 0 ? 'no samples' : 'one sample'}; expected at least two below the line of names`,
+    );
+  if (rows * width > MAX_CELLS)
+    fail(`${rows} rows of ${width} columns are ${rows * width} numbers; expected at most ${MAX_CELLS}`);
+}
+
+/** Throws unless the line has `width` cells. */
+function splitRow(line: string, lineNumber: number, width: number): string[] {
+  if (line.trim() === '') fail(`line ${lineNumber} is empty; expected ${width} cells as in line 1`);
+  const cells = splitCells(line);
+  if (cells.length !== width)
+    fail(
+      `line ${lineNumber} has ${formatCount(cells)} ${cells.length === 1 ? 'cell' : 'cells'}; expected ${width} as in line 1`,
+    );
+  return cells;
+}
+
 /**
  * Parses CSV with a header row and the target (a number or class name) in the last column. Features are
  * numbers, unless their name ends in CATEGORY_SUFFIX. Trailing blank lines are ignored. Throws a RangeError
@@ -66,13 +90,9 @@ function* parseTable(csv: string): Resumable<Table> {
   const header = splitCells(text.split('\n', 1)[0]);
   const width = header.length;
   checkHeader(header);
-  const rows = (yield* forEachLine(text, /\n/)) - 1;
-  if (rows < 2)
-    fail(
-      `the table has ${rows === 0 ? 'no samples' : 'one sample'}; expected at least two below the line of names`,
-    );
-  if (rows * width > MAX_CELLS)
-    fail(`${rows} rows of ${width} columns are ${rows * width} numbers; expected at most ${MAX_CELLS}`);
+  const lineCount = yield* forEachLine(text, /\n/);
+  const rows = lineCount - 1;
+  checkSize(rows, width);
   const features = width - 1;
   const x = new Float64Array(rows * features);
   const categoryCodes = header
@@ -85,14 +105,9 @@ function* parseTable(csv: string): Resumable<Table> {
     labels: new Int32Array(rows),
   };
   yield* forEachLine(text, /\n/, (line, lineNumber) => {
-    const row = lineNumber - 2;
+    const row = lineNumber - FIRST_ROW_LINE;
     if (row < 0) return;
-    if (line.trim() === '') fail(`line ${row + 2} is empty; expected ${width} cells as in line 1`);
-    const cells = splitCells(line);
-    if (cells.length !== width)
-      fail(
-        `line ${row + 2} has ${formatCount(cells)} ${cells.length === 1 ? 'cell' : 'cells'}; expected ${width} as in line 1`,
-      );
+    const cells = splitRow(line, lineNumber, width);
     for (let f = 0; f < features; f++)
       x[row * features + f] = readFeature(row, header[f], cells[f], categoryCodes[f]);
     if (cells[features] === '')
@@ -124,7 +139,7 @@ function readFeature(row: number, column: string, cell: string, codes: Map<strin
 }
 
 const describeBadCell = (row: number, column: string, cell: string, expected: string): string =>
-  `line ${row + 2}, column "${truncate(column)}": ${cell === '' ? 'nothing' : `"${truncate(cell)}"`}; expected ${expected}`;
+  `line ${row + FIRST_ROW_LINE}, column "${truncate(column)}": ${cell === '' ? 'nothing' : `"${truncate(cell)}"`}; expected ${expected}`;
 
 const truncate = (text: string): string => (text.length > 40 ? `${text.slice(0, 40)}…` : text);
 

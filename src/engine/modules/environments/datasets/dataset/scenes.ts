@@ -40,6 +40,7 @@ interface TestSample {
 /** The predicted class or number. */
 type Predict = (features: readonly number[]) => number;
 
+/** An axis that covers the numbers, with a margin of 6% at each end. */
 function spanAxis(label: string, numbers: readonly number[]): PlotAxis {
   const [least, most] = [Math.min(...numbers), Math.max(...numbers)];
   const margin = 0.06 * (most - least) || 1;
@@ -70,18 +71,21 @@ function regressionScene(samples: readonly TestSample[]): Pick<PlotScene, 'x' | 
   };
 }
 
+/** The samples in the plane of the first two features. With just two features, it also shades the predicted class. */
 function classificationScene(
   { features, classes, classNames, columns }: Dataset,
   samples: readonly TestSample[],
   predict: Predict,
 ): Pick<PlotScene, 'x' | 'y' | 'lines' | 'points' | 'regions'> {
   const locate = (sample: TestSample) => [sample.features[0], sample.features[1] ?? 0] as const;
-  const [x, y] = [0, 1].map((axis) =>
-    spanAxis(
-      axis < features ? (columns[axis] ?? `Feature ${axis + 1}`) : '',
-      samples.map((sample) => locate(sample)[axis]),
-    ),
-  );
+  const featureAxis = (feature: number): PlotAxis => {
+    const name = columns[feature] ?? `Feature ${feature + 1}`;
+    const coordinates = samples.map((sample) => locate(sample)[feature]);
+    return spanAxis(feature < features ? name : '', coordinates);
+  };
+  const x = featureAxis(0);
+  const y = featureAxis(1);
+  // Empty if there are too few colours for the classes.
   const styles =
     classes > CLASS_COLOURS.length
       ? []
@@ -94,12 +98,33 @@ function classificationScene(
     return { name: `${classNames[label]}, taken for ${classNames[prediction]}`, at, style: MISTAKE };
   });
   if (features !== 2 || styles.length === 0) return { x, y, lines: [], points };
+  const regions = { columns: REGION_COLUMNS, cells: predictGrid(x, y, predict), styles };
+  return { x, y, lines: [], points, regions };
+}
+
+/** The predicted class at the centre of each cell of a grid over the plot, row by row. */
+function predictGrid(x: PlotAxis, y: PlotAxis, predict: Predict): Uint8Array {
   const centre = ({ range: [from, to] }: PlotAxis, index: number): number =>
     from + ((to - from) * (index + 0.5)) / REGION_COLUMNS;
-  const cells = Uint8Array.from({ length: REGION_COLUMNS * REGION_COLUMNS }, (_, cell) =>
-    predict([centre(x, cell % REGION_COLUMNS), centre(y, Math.floor(cell / REGION_COLUMNS))]),
-  );
-  return { x, y, lines: [], points, regions: { columns: REGION_COLUMNS, cells, styles } };
+  const cells = new Uint8Array(REGION_COLUMNS * REGION_COLUMNS);
+  for (let row = 0; row < REGION_COLUMNS; row++)
+    for (let column = 0; column < REGION_COLUMNS; column++)
+      cells[row * REGION_COLUMNS + column] = predict([centre(x, column), centre(y, row)]);
+  return cells;
+}
+
+/** A dataset for regression has no classes. */
+const isRegression = ({ classes }: Dataset): boolean => classes === 0;
+
+function createPredictor(data: Dataset, values: DatasetValues, weights: TrainedModels['global']): Predict {
+  const shape = getModelShape(data, values);
+  const { predictor } = selectModel(values.model, data.classes);
+  const scratch = createScratch(shape);
+  return (features) => {
+    scratch.x.set(features);
+    predictor.forward(weights, shape, scratch);
+    return isRegression(data) ? scratch.scores[0] : predictClass(scratch.scores, shape);
+  };
 }
 
 /** The global model's predictions for some of the test samples. */
@@ -109,35 +134,24 @@ function testSetScenes(
   values: DatasetValues,
   { global }: TrainedModels,
 ): PlotScene[] {
+  // The test samples follow the training samples of the last agent.
   const first = data.offsets[data.offsets.length - 1];
-  if (global.length > MAX_WEIGHTS || first === data.samples) return [];
-  const shape = getModelShape(data, values);
-  const { predictor } = selectModel(values.model, data.classes);
-  const scratch = createScratch(shape);
-  const predict: Predict = (features) => {
-    scratch.x.set(features);
-    predictor.forward(global, shape, scratch);
-    return data.classes === 0 ? scratch.scores[0] : predictClass(scratch.scores, shape);
-  };
-  const samples = Array.from({ length: Math.min(MAX_SAMPLES, data.samples - first) }, (_, index) => {
-    const label = readSample(data, first + index, seconds, values, scratch.x);
-    const features = [...scratch.x];
+  const total = data.samples - first;
+  if (global.length > MAX_WEIGHTS || total === 0) return [];
+  const predict = createPredictor(data, values, global);
+  const { x: buffer } = createScratch(getModelShape(data, values));
+  const samples = Array.from({ length: Math.min(MAX_SAMPLES, total) }, (_, index) => {
+    const label = readSample(data, first + index, seconds, values, buffer);
+    const features = [...buffer];
     return { features, label, prediction: predict(features) };
   });
   const heading = { kind: 'plot', label: 'Test samples' } as const;
-  if (data.classes === 0) return [{ ...heading, ...regressionScene(samples) }];
-  const plot = classificationScene(data, samples, predict);
-  const total = data.samples - first;
+  if (isRegression(data)) return [{ ...heading, ...regressionScene(samples) }];
+  const scene = { ...heading, ...classificationScene(data, samples, predict) };
   const subset = samples.length < total ? `${samples.length} of ${total}, ` : '';
-  if (plot.regions)
-    return [{ ...heading, ...plot, main: true, caption: `${subset}shaded by predicted class` }];
-  return [
-    {
-      ...heading,
-      ...plot,
-      ...(data.features > 2 && { caption: `the first 2 of ${data.features} features` }),
-    },
-  ];
+  if (scene.regions) return [{ ...scene, main: true, caption: `${subset}shaded by predicted class` }];
+  if (data.features > 2) return [{ ...scene, caption: `the first 2 of ${data.features} features` }];
+  return [scene];
 }
 
 /** How the classes are split among the agents from `firstAgent` on. Empty for regression. */
@@ -147,17 +161,18 @@ function partitionScenes(
   values: DatasetValues,
   firstAgent: number,
 ): MatrixScene[] {
-  if (data.classes === 0) return [];
+  if (isRegression(data)) return [];
   const { offsets, classNames } = data;
+  const samplesOf = (agent: number): number => offsets[agent + 1] - offsets[agent];
   const count = offsets.length - 1 - firstAgent;
   const agents = Array.from({ length: Math.min(count, MAX_AGENTS_SHOWN) }, (_, i) => firstAgent + i);
   // Beside the plane of test samples, classes keep their colours. A pale one is under-represented.
   const hasColours = data.features === 2 && data.classes <= CLASS_COLOURS.length;
   const toCell = (value: number, label: number, agent: number): MatrixCell => {
-    const pale = value * data.classes < offsets[agent + 1] - offsets[agent];
+    const pale = value * data.classes < samplesOf(agent);
     return hasColours ? { value, style: { label: '', colour: CLASS_COLOURS[label], pale } } : { value };
   };
-  const isEstimated = agents.some((agent) => offsets[agent + 1] - offsets[agent] > MAX_COUNTED_SAMPLES);
+  const isEstimated = agents.some((agent) => samplesOf(agent) > MAX_COUNTED_SAMPLES);
   return [
     {
       kind: 'matrix',

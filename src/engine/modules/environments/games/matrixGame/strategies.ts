@@ -1,4 +1,7 @@
-/** Pictures of what the players of a one-shot game have learned. */
+/**
+ * Pictures of what the players of a one-shot game have learned. Agents 2k and 2k + 1 are the row and column
+ * players of pair k. `strategyScenes`, at the end, chooses the picture by the number of actions.
+ */
 import type { Host } from '../../../../contract/host.ts';
 import type { PolicyView } from '../../../../contract/play.ts';
 import type {
@@ -32,6 +35,7 @@ const PREFERRED: SceneStyle = { label: 'Preferred action', colour: 'purple' };
 const OTHER_ACTION: SceneStyle = { label: '', colour: 'grey', pale: true };
 const EQUILIBRIUM: SceneStyle = { label: 'Nash equilibrium', colour: 'ink', glyph: '+' };
 
+/** A one-shot game has a single state, 0. */
 const readPolicy = (host: Host, agent: number): PolicyView | null => host.policy(agent, Int32Array.of(0));
 
 /** With memory or changing partners, a pair has no single pair of strategies. */
@@ -54,21 +58,27 @@ export function readPairs(host: Host, values: Values, limit = MAX_PAIRS): number
  * runs.
  */
 export function recordStrategies({ trail, actionCount }: MatrixGameState, host: Host, values: Values): void {
-  const now = actionCount <= 3 ? readPairs(host, values, 1).at(0) : undefined;
+  if (actionCount > 3) return;
+  const now = readPairs(host, values, 1).at(0);
   if (!now) return;
   const last = trail.at(-1)?.flat();
   const isNearLast = last && now.flat().every((share, i) => Math.abs(share - last[i]) < TRAIL_STEP);
   if (isNearLast) return;
-  if (trail.push(now) > TRAIL_LENGTH) trail.shift();
+  trail.push(now);
+  if (trail.length > TRAIL_LENGTH) trail.shift();
 }
 
-/** In a 2 × 2 game, the strategies that leave each other indifferent, if both are mixed. */
+/**
+ * In a 2 × 2 game, the strategies that leave each other indifferent, if both are mixed. `row` and `column` are
+ * the players' payoff matrices, and p and q their probabilities of the first action.
+ */
 function findMixedEquilibrium({ row, column }: MatrixGameState): PlotPosition | null {
   const p = (column[1][1] - column[1][0]) / (column[0][0] - column[0][1] - column[1][0] + column[1][1]);
   const q = (row[1][1] - row[0][1]) / (row[0][0] - row[0][1] - row[1][0] + row[1][1]);
   return [p, q].every((share) => share > 0 && share < 1) ? [100 * p, 100 * q] : null;
 }
 
+/** Whether every action pays the same against an opponent who plays uniformly at random. */
 function isUniformEquilibrium({ row, column }: MatrixGameState): boolean {
   const rowSums = row.map((payoffs) => payoffs.reduce((sum, payoff) => sum + payoff, 0));
   const columnSums = column[0].map((_, j) => column.reduce((sum, payoffs) => sum + payoffs[j], 0));
@@ -79,13 +89,18 @@ const markEquilibrium = (at: PlotPosition | null): PlotPoint[] =>
   at ? [{ name: EQUILIBRIUM.label, at, style: EQUILIBRIUM, size: 'large' }] : [];
 
 /** The corners of the square from which neither player gains by switching. */
-const markPureEquilibria = ({ row, column }: MatrixGameState): PlotPoint[] =>
-  [0, 1].flatMap((i) =>
-    [0, 1].flatMap((j) => {
-      const isStable = row[i][j] >= row[1 - i][j] && column[i][j] >= column[i][1 - j];
-      return markEquilibrium(isStable ? [100 * (1 - i), 100 * (1 - j)] : null);
-    }),
-  );
+function markPureEquilibria({ row, column }: MatrixGameState): PlotPoint[] {
+  // An axis of the square is the probability of action 0, in %.
+  const coordinate = (action: number): number => (action === 0 ? 100 : 0);
+  const marks: PlotPoint[] = [];
+  for (const i of [0, 1])
+    for (const j of [0, 1]) {
+      const rowStays = row[i][j] >= row[1 - i][j];
+      const columnStays = column[i][j] >= column[i][1 - j];
+      if (rowStays && columnStays) marks.push(...markEquilibrium([coordinate(i), coordinate(j)]));
+    }
+  return marks;
+}
 
 /** With two actions each, a pair is one point in a square. */
 function squareScene(
@@ -124,6 +139,7 @@ function squareScene(
     points: [
       ...markPureEquilibria(state),
       ...markEquilibrium(findMixedEquilibrium(state)),
+      // The first pair is drawn last, on top.
       ...pairs.reverse(),
     ],
   };
@@ -153,6 +169,7 @@ function triangleScene(
     main: true,
     isFallback: true,
     aspect: 1,
+    // The triangle has sides of length 1, and the margins leave room for the names of the actions.
     x: { range: [-0.06, 1.06] },
     y: { range: [-0.13, 0.99] },
     lines: [

@@ -128,6 +128,7 @@ export const pursuit = defineEnvironment<typeof params, PursuitState>({
       stepsSinceCapture: 0,
       hunt: { length: 0, steps: [] },
       hunts: [],
+      // One counter for each way of knowing where the prey is, of which `TOLD` is the last.
       episodeKnowledge: new Float64Array(TOLD + 1),
       totalKnowledge: new Float64Array(TOLD + 1),
     };
@@ -145,11 +146,9 @@ export const pursuit = defineEnvironment<typeof params, PursuitState>({
   // The observation of a hunter that has received another hunter's report.
   senseWith({ cells, hunters, reportedCells }, _host, values, agent, reportedCell) {
     if (agent >= hunters) return -1;
-    const usesReports = values.senses === 'told';
-    if (usesReports) reportedCells[agent] = reportedCell;
-    return usesReports
-      ? observeWithReport(values, cells, hunters, agent, reportedCell)
-      : observe(values, cells, hunters, agent);
+    if (values.senses !== 'told') return observe(values, cells, hunters, agent);
+    reportedCells[agent] = reportedCell;
+    return observeWithReport(values, cells, hunters, agent, reportedCell);
   },
 
   // One environment step: hunters move, then prey.

@@ -58,6 +58,11 @@ const countPairs = (n: number): number => Math.floor(n / 2);
 
 const pairOf = (agent: number): number => agent >> 1;
 
+const playerOf = (agent: number): Player => (agent % 2 === 0 ? 0 : 1);
+
+/** With an odd number of agents, the last has no opponent. */
+const isPaired = ({ n }: Host, agent: number): boolean => agent < 2 * countPairs(n);
+
 const randomPlayer = (host: Host): Player => (host.dice.below(2) === 0 ? 0 : 1);
 
 export const soccer = defineEnvironment<typeof params, SoccerState>({
@@ -92,8 +97,7 @@ export const soccer = defineEnvironment<typeof params, SoccerState>({
       label: 'Role',
       categories: ['unpaired', 'player 1 (scores left)', 'player 2 (scores right)'],
       colours: ['grey', 'purple', 'ochre'],
-      read: ({ games }, host) =>
-        perAgent(host, (agent) => (games[pairOf(agent)] === undefined ? 0 : 1 + (agent % 2))),
+      read: (_state, host) => perAgent(host, (agent) => (isPaired(host, agent) ? 1 + playerOf(agent) : 0)),
     },
     {
       id: 'ball',
@@ -101,7 +105,7 @@ export const soccer = defineEnvironment<typeof params, SoccerState>({
       categories: ['no ball', 'has the ball'],
       colours: ['grey', 'green'],
       read: ({ games }, host) =>
-        perAgent(host, (agent) => (games[pairOf(agent)]?.ball === agent % 2 ? 1 : 0)),
+        perAgent(host, (agent) => (games[pairOf(agent)]?.ball === playerOf(agent) ? 1 : 0)),
     },
     {
       id: 'x',
@@ -139,7 +143,8 @@ export const soccer = defineEnvironment<typeof params, SoccerState>({
         return (100 * lost) / played;
       },
     },
-    ...returnMetrics.slice(1),
+    // The returns of two opponents cancel out, so their mean says nothing.
+    ...returnMetrics.filter(({ id }) => id !== 'return'),
     {
       id: 'goals',
       label: 'Games with a goal',
@@ -193,9 +198,9 @@ export const soccer = defineEnvironment<typeof params, SoccerState>({
   actionNames: () => MOVE_NAMES,
   stateCount: () => STATE_COUNT,
   sense: ({ games }, host, _values, agent) =>
-    agent < 2 * countPairs(host.n) ? encodeState(games[pairOf(agent)], agent % 2 === 0 ? 0 : 1) : -1,
+    isPaired(host, agent) ? encodeState(games[pairOf(agent)], playerOf(agent)) : -1,
   partner: (_state, host, _values, agent) => {
-    if (agent >= 2 * countPairs(host.n)) return -1;
+    if (!isPaired(host, agent)) return -1;
     return agent % 2 === 0 ? agent + 1 : agent - 1;
   },
 
@@ -205,6 +210,7 @@ export const soccer = defineEnvironment<typeof params, SoccerState>({
       // A crashed agent stands still.
       const moves = agents.map((agent) => (actions[agent] >= 0 ? actions[agent] : STAND));
       const scorer = playStep(game, [moves[0], moves[1]], randomPlayer(host));
+      // `scorer` is -1 if there was no goal.
       const isOver = scorer >= 0 || (values.draw > 0 && host.dice.flip(values.draw));
       if (isOver) finishGame(state, host, pair, scorer);
       agents.forEach((agent, player) => {
@@ -220,7 +226,7 @@ export const soccer = defineEnvironment<typeof params, SoccerState>({
 
 /** An agent's position, or 0 if it is unpaired. */
 const agentCell = ({ games }: SoccerState, agent: number): number =>
-  games[pairOf(agent)]?.cells[agent % 2] ?? 0;
+  games[pairOf(agent)]?.cells[playerOf(agent)] ?? 0;
 
 function totalResults({ won, lost, drawn }: SoccerState): { won: number; lost: number; played: number } {
   const total = { won: 0, lost: 0, played: 0 };

@@ -167,22 +167,8 @@ export const trafficJunction = defineEnvironment<typeof params, JunctionState>({
 
   perform(state, host, values, actions, rewards, done) {
     const { cars } = state;
-    const paths = pathsFor(cars.size);
-    const hasExited = new Uint8Array(host.n);
     if (host.log) recordDecisions(state.history, cars, actions, BRAKE);
-    for (let agent = 0; agent < host.n; agent++) {
-      if (cars.path[agent] < 0) continue;
-      cars.age[agent] += 1;
-      // The car of a crashed agent does not move.
-      cars.braked[agent] = Number(actions[agent] < 0 || actions[agent] === BRAKE);
-      if (cars.braked[agent]) continue;
-      cars.position[agent] += 1;
-      if (cars.position[agent] < paths[cars.path[agent]].length) continue;
-      hasExited[agent] = 1;
-      cars.path[agent] = -1;
-      state.trips += 1;
-      state.travelSteps += cars.age[agent];
-    }
+    const hasExited = moveCars(state, host, actions);
     const collisions = markCollisions(cars);
     if (host.log) recordCollisions(state.history, cars);
     state.collisions += collisions;
@@ -212,6 +198,30 @@ export const trafficJunction = defineEnvironment<typeof params, JunctionState>({
 
   scenes: ({ cars, history }, _host, values) => [junctionScene(cars, history, values), brakingScene(history)],
 });
+
+/**
+ * Advances every car that does not brake by one cell. Returns 1 for each car that has left the grid. A car's
+ * `path` is its arm × `ROUTES` + its route, or -1 while it is not on the grid.
+ */
+function moveCars(state: JunctionState, { n }: Host, actions: Int32Array): Uint8Array {
+  const { cars } = state;
+  const paths = pathsFor(cars.size);
+  const hasExited = new Uint8Array(n);
+  for (let agent = 0; agent < n; agent++) {
+    if (cars.path[agent] < 0) continue;
+    cars.age[agent] += 1;
+    // The car of a crashed agent does not move.
+    cars.braked[agent] = Number(actions[agent] < 0 || actions[agent] === BRAKE);
+    if (cars.braked[agent]) continue;
+    cars.position[agent] += 1;
+    if (cars.position[agent] < paths[cars.path[agent]].length) continue;
+    hasExited[agent] = 1;
+    cars.path[agent] = -1;
+    state.trips += 1;
+    state.travelSteps += cars.age[agent];
+  }
+  return hasExited;
+}
 
 /** Spawns a car at each free entry with the arrival probability, driven by a random waiting agent. */
 function spawnCars(cars: Cars, host: Host, values: Values): void {

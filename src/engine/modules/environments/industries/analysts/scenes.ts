@@ -1,3 +1,8 @@
+/**
+ * The analysts' pictures: a table of recent decisions, and a row with each analyst's private signal and public
+ * forecast. A forecast is `GOOD` (a rise), `BAD` (a fall) or `SILENT`. In a cascade, analysts ignore their
+ * signals and copy earlier speakers; `cascadeStart` is the position of the first to do so, or -1.
+ */
 import type { Host } from '../../../../contract/host.ts';
 import type {
   MatrixCell,
@@ -63,21 +68,29 @@ export function rememberDecision(state: AnalystsState, estimate: number): void {
   if (pastDecisions.length > MAX_PAST_DECISIONS) pastDecisions.shift();
 }
 
-/** The bracket under the analysts who have copied the others, or under those who have reported independently. */
-function describeSpans(state: AnalystsState, { order }: Values): RowScene['spans'] {
-  const { sequence, cascadeStart, forecast, overruledSignal } = state;
-  if (order === 'sequence' && cascadeStart < 0) return [];
-  const from = order === 'sequence' ? cascadeStart : 0;
-  const speakers = sequence.slice(from).filter((agent) => forecast[agent] !== SILENT);
-  const overruled = speakers.filter((agent) => overruledSignal[agent]).length;
+/** Of the analysts from a position on: those who have spoken, and how many went against their own signal. */
+function findSpeakers(state: AnalystsState, from: number): { speakers: number[]; overruled: number } {
+  const speakers = state.sequence.slice(from).filter((agent) => state.forecast[agent] !== SILENT);
+  return { speakers, overruled: speakers.filter((agent) => state.overruledSignal[agent]).length };
+}
+
+/** A bracket under the analysts who have copied the others. */
+function bracketCascade(state: AnalystsState): RowScene['spans'] {
+  const { sequence, cascadeStart, forecast } = state;
+  if (cascadeStart < 0) return [];
+  const { speakers, overruled } = findSpeakers(state, cascadeStart);
   if (speakers.length === 0) return [];
-  if (order === 'sequence') {
-    const isCorrect = forecast[speakers[0]] === toForecast(state.truth);
-    const label = `${isCorrect ? 'Correct' : 'Wrong'} cascade: ${speakers.length} copied, ${overruled} of them against their signal`;
-    return [{ from, to: Math.min(state.turn, sequence.length) - 1, label }];
-  }
+  const isCorrect = forecast[speakers[0]] === toForecast(state.truth);
+  const label = `${isCorrect ? 'Correct' : 'Wrong'} cascade: ${speakers.length} copied, ${overruled} of them against their signal`;
+  return [{ from: cascadeStart, to: Math.min(state.turn, sequence.length) - 1, label }];
+}
+
+/** A bracket under all analysts, when they report independently. */
+function bracketReports(state: AnalystsState): RowScene['spans'] {
+  const { speakers, overruled } = findSpeakers(state, 0);
+  if (speakers.length === 0) return [];
   const label = overruled > 0 ? `${overruled} misreported their signal` : 'Each follows its own signal';
-  return [{ from, to: sequence.length - 1, label }];
+  return [{ from: 0, to: state.sequence.length - 1, label }];
 }
 
 function currentDecision(state: AnalystsState, values: Values): RowScene {
@@ -100,7 +113,7 @@ function currentDecision(state: AnalystsState, values: Values): RowScene {
       below: reportStyle(state.forecast[agent], truth, state.overruledSignal[agent] === 1),
       agent,
     })),
-    spans: describeSpans(state, values),
+    spans: isSequential ? bracketCascade(state) : bracketReports(state),
     results: [
       { label: 'Group', style: outcome && forecastStyle(outcome.group, truth) },
       { label: 'Truth', style: state.round < 0 ? undefined : forecastStyle(truth, truth) },

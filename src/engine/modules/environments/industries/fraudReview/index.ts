@@ -27,6 +27,9 @@ import { RULES } from './rules.ts';
 import { scenes } from './scenes.ts';
 import { type Alert, createState, type FraudReviewState } from './state.ts';
 
+/** Indices into the categories of the activity channel. */
+const ACTIVITY = { idle: 0, legitimate: 1, fraud: 2 };
+
 export const fraudReview = defineEnvironment<typeof params, FraudReviewState>({
   id: 'fraud-review',
   label: 'Fraud review',
@@ -61,7 +64,8 @@ export const fraudReview = defineEnvironment<typeof params, FraudReviewState>({
       read: ({ alerts, currentAlert }, host) =>
         perAgent(host, (agent) => {
           const alert = alerts.get(currentAlert[agent]);
-          return alert === undefined ? 0 : alert.isFraud ? 2 : 1;
+          if (alert === undefined) return ACTIVITY.idle;
+          return alert.isFraud ? ACTIVITY.fraud : ACTIVITY.legitimate;
         }),
     },
     { id: 'reviews', label: 'Reviews completed', read: ({ reviews }) => reviews },
@@ -197,7 +201,9 @@ export const fraudReview = defineEnvironment<typeof params, FraudReviewState>({
     const alert = state.alerts.get(answer.serial);
     if (!state.usesArchitecture || alert === undefined) return;
     state.waiting -= 1;
-    resolveAlert(state, alert, alert.isFraud === answer.right);
+    // A correct review declines a fraud, and a wrong one declines a legitimate payment.
+    const isDeclined = alert.isFraud === answer.right;
+    resolveAlert(state, alert, isDeclined);
   },
 
   verdict(state, _host, values) {

@@ -1,3 +1,7 @@
+/**
+ * The job shop's pictures: a Gantt chart, each job's route, and the machines' queues. The Gantt chart follows
+ * the job with the most work, and marks the operations that hold it up.
+ */
 import type { Host } from '../../../../contract/host.ts';
 import type {
   MatrixCell,
@@ -11,13 +15,9 @@ import type {
 import type { Values } from './params.ts';
 import { agentMachines, type JobShopState, machineAgent } from './state.ts';
 
-/**
- * The job shop's pictures. The Gantt chart follows the job with the most work, and marks the operations that
- * hold it up.
- */
-
 type Bar = Schedule['bars'][number];
 type Operation = JobShopState['pastOperations'][number];
+type Wait = Omit<Operation, 'job'>;
 
 /** In a larger shop, only the latest operations are drawn. */
 const MAX_BARS = 3000;
@@ -44,15 +44,14 @@ const CAPTIONS: Record<Values['rule'], string> = {
  */
 function measureWork({ shop }: JobShopState): { longestJob: number; bound: number } {
   const machineWork = new Float64Array(shop.machines);
-  let [longestJob, mostWork] = [0, 0];
-  shop.jobs.forEach((operations, job) => {
-    let work = 0;
+  const jobWork = new Float64Array(shop.jobs.length);
+  for (const [job, operations] of shop.jobs.entries())
     for (const { machine, duration } of operations) {
-      work += duration;
+      jobWork[job] += duration;
       machineWork[machine] += duration;
     }
-    if (work > mostWork) [longestJob, mostWork] = [job, work];
-  });
+  const mostWork = jobWork.reduce((most, work) => Math.max(most, work), 0);
+  const longestJob = Math.max(0, jobWork.indexOf(mostWork));
   return { longestJob, bound: Math.max(mostWork, ...machineWork) };
 }
 
@@ -75,12 +74,7 @@ function traceJob(operations: readonly Bar[], lane: number, until: number): Bar[
 const styleLongest = (job: number): SceneStyle => ({ label: `Job ${job + 1}, the longest`, colour: 'blue' });
 
 /** When a job waited for each machine, given the operations that it has started. */
-function listWaits(
-  { shop }: JobShopState,
-  job: number,
-  started: readonly Operation[],
-  now: number,
-): { machine: number; from: number; to: number }[] {
+function listWaits({ shop }: JobShopState, job: number, started: readonly Operation[], now: number): Wait[] {
   return shop.jobs[job].slice(0, started.length + 1).map(({ machine }, index) => ({
     machine,
     from: index > 0 ? started[index - 1].to : 0,
@@ -121,51 +115,60 @@ function routesScene(state: JobShopState, { now }: Host, { unitSeconds }: Values
   };
 }
 
-function scheduleScene(state: JobShopState, host: Host, { rule, unitSeconds }: Values): ScheduleScene {
-  const { shop, currentJob, startedAt, pastOperations } = state;
-  const { longestJob, bound } = measureWork(state);
-  const running = [...currentJob].flatMap((job, machine) =>
-    job < 0 ? [] : [{ machine, job, from: startedAt[machine], to: host.now }],
-  );
-  const operations = [...pastOperations, ...running];
-  const started = operations.filter(({ job }) => job === longestJob);
-  const waits = listWaits(state, longestJob, started, host.now);
-  const blocking: SceneStyle = { label: `Holds up job ${longestJob + 1}`, colour: 'paleWrong' };
+/** The finished operations, and then the running ones up to `now`. */
+function listOperations({ pastOperations, currentJob, startedAt }: JobShopState, now: number): Operation[] {
+  const operations = [...pastOperations];
+  for (const [machine, job] of currentJob.entries())
+    if (job >= 0) operations.push({ machine, job, from: startedAt[machine], to: now });
+  return operations;
+}
+
+/** Whether an operation held its machine during one of the waits for that machine. */
+function causesWait({ machine, from, to }: Operation, waits: readonly Wait[], unitSeconds: number): boolean {
+  const overlap = (wait: Wait): number => Math.min(to, wait.to) - Math.max(from, wait.from);
   // An overlap of less than half a unit comes from the latency of messages.
-  const blocksLongestJob = ({ machine, from, to }: Operation): boolean =>
-    waits.some(
-      (wait) =>
-        wait.machine === machine && Math.min(to, wait.to) - Math.max(from, wait.from) > unitSeconds / 2,
-    );
+  return waits.some((wait) => wait.machine === machine && overlap(wait) > unitSeconds / 2);
+}
+
+/** A bar on each machine of a crashed agent, up to the time `end`. */
+function listBreakdownBars(state: JobShopState, host: Host, end: number): Bar[] {
+  const bars: Bar[] = [];
+  for (const { agent, from, to } of state.breakdowns) {
+    if (from > end) continue;
+    for (const lane of agentMachines(state, host, agent))
+      bars.push({ lane, from, to: Math.min(to, end), style: BREAKDOWN });
+  }
+  return bars;
+}
+
+/** A Gantt chart with a lane for each machine, and one more for the longest job. */
+function scheduleScene(state: JobShopState, host: Host, { rule, unitSeconds }: Values): ScheduleScene {
+  const { shop } = state;
+  const { longestJob, bound } = measureWork(state);
+  const operations = listOperations(state, host.now);
+  const ofLongestJob = operations.filter(({ job }) => job === longestJob);
+  const waits = listWaits(state, longestJob, ofLongestJob, host.now);
+  const blocking: SceneStyle = { label: `Holds up job ${longestJob + 1}`, colour: 'paleWrong' };
   function toBar(operation: Operation): Bar {
     const { machine: lane, job, from, to } = operation;
     if (job === longestJob) return { lane, from, to, style: styleLongest(job), text: `Job ${job + 1}` };
-    return { lane, from, to, style: blocksLongestJob(operation) ? blocking : OTHER };
+    return { lane, from, to, style: causesWait(operation, waits, unitSeconds) ? blocking : OTHER };
   }
-  const isLongestDone = state.progress[longestJob] === shop.jobs[longestJob].length;
   const lanes = state.queues.map((_, machine) => ({
     name: `Machine ${machine + 1}`,
     agent: machineAgent(host, machine),
   }));
+  // A job that is done has no wait after its last operation.
+  const isLongestDone = state.progress[longestJob] === shop.jobs[longestJob].length;
+  const longestJobBars = traceJob(ofLongestJob.map(toBar), lanes.length, isLongestDone ? 0 : host.now);
   const finish = state.jobsDone === shop.jobs.length ? state.finishedAt : undefined;
-  const end = finish ?? host.now;
-  const breakdowns = state.breakdowns
-    .filter(({ from }) => from <= end)
-    .flatMap(({ agent, from, to }) =>
-      agentMachines(state, host, agent).map((lane) => ({
-        lane,
-        from,
-        to: Math.min(to, end),
-        style: BREAKDOWN,
-      })),
-    );
   const schedule = {
     label: 'Machines',
     lanes: [...lanes, { name: `Job ${longestJob + 1}`, isSummary: true }],
     bars: [
       ...operations.slice(-MAX_BARS).map(toBar),
-      ...breakdowns,
-      ...traceJob(started.map(toBar), lanes.length, isLongestDone ? 0 : host.now),
+      ...listBreakdownBars(state, host, finish ?? host.now),
+      ...longestJobBars,
     ],
     finish,
   };
@@ -191,6 +194,7 @@ const queuesScene = ({ queues, currentJob }: JobShopState, host: Host): QueuesSc
   })),
 });
 
+/** An architecture that does the work has its own pictures. */
 export const scenes = (state: JobShopState, host: Host, values: Values): Scene[] =>
   state.usesArchitecture
     ? []

@@ -1,4 +1,7 @@
-/** A patient's stay: waiting, treatment, second opinions and discharge. */
+/**
+ * A patient's stay: waiting, treatment, second opinions and discharge. Each agent is a clinician. Acuity level 0
+ * is the most urgent.
+ */
 import type { Host } from '../../../../contract/host.ts';
 import { LATE, LISTENING, OPEN, RIGHT, WORKING, WRONG } from '../../../../contract/work.ts';
 import { dequeue, earliestTime } from '../../../../math/timeQueue.ts';
@@ -19,6 +22,8 @@ export const OPINION = 1;
 
 const CONSULT_TIMEOUT_SECONDS = 2 * 3600;
 const MINUTE = 60;
+const REQUEST_BYTES = 2048;
+const OPINION_BYTES = 64;
 
 /**
  * Reads a one-row table by acuity level. If the row is too short, its last entry applies to the other levels.
@@ -79,6 +84,7 @@ const formatWaitMinutes = (host: Host, { arrivedAt }: Patient): string =>
 
 /** Assigns waiting patients to idle clinicians. */
 export function startTreatments(state: TriageState, host: Host, values: Values): void {
+  // A patient who deteriorates is queued again, so an entry with another rank is stale.
   const isCurrent = (id: number, rank: number): boolean => state.patients.get(id)?.rank === rank;
   for (;;) {
     const assignment = nextAssignment(state.servers, host, isCurrent);
@@ -127,7 +133,7 @@ export function finishActivity(state: TriageState, host: Host, values: Values, a
   if (patient && wasConsulting) {
     state.opinionsGiven[agent] += 1;
     const evidence = examine(host, values, patient, agent);
-    host.route(agent, request.from, OPINION, patient.id, evidence, 64);
+    host.route(agent, request.from, OPINION, patient.id, evidence, OPINION_BYTES);
   } else if (patient) requestOpinions(state, host, values, patient, agent);
   startNextActivity(state, host, values, agent);
 }
@@ -197,7 +203,7 @@ function requestOpinions(
   if (consultants.length > 0)
     addDeadline(state.deadlines, host, DEADLINE_TIMER, patient.consultDeadline, patient.id);
   for (const consultant of consultants)
-    host.route(agent, consultant, CONSULT_REQUEST, patient.id, undefined, 2048);
+    host.route(agent, consultant, CONSULT_REQUEST, patient.id, undefined, REQUEST_BYTES);
   addOpinion(state, host, values, patient, agent, examine(host, values, patient, agent));
 }
 

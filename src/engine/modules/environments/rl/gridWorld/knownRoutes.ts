@@ -27,7 +27,10 @@ const KNOWN_UNVISITED: SceneStyle = {
 const NO_REWARDS = { step: 0, goal: 0, fall: 0 };
 const ALL_MOVES = [...DIRECTIONS.keys()];
 
-/** The steps from each cell to a goal, using only the given moves. Infinity if they lead to none. */
+/**
+ * The steps from each cell to a goal, using only the given moves. Infinity if they lead to none. It is a
+ * breadth-first search backwards from the goals.
+ */
 function measureDistances(map: GridMap, movesAt: (cell: number) => readonly number[]): number[] {
   const predecessors = Array.from(map.cells, (): number[] => []);
   for (const cell of map.cells.keys())
@@ -57,7 +60,8 @@ function readGreedyMoves(map: GridMap, host: Host, agent: number): (cell: number
     const first = cell * ALL_MOVES.length;
     let best = 0;
     for (const move of ALL_MOVES) if (table[first + move] > table[first + best]) best = move;
-    return ALL_MOVES.some((move) => table[first + move] < table[first + best]) ? [best] : [];
+    const hasPreference = ALL_MOVES.some((move) => table[first + move] < table[first + best]);
+    return hasPreference ? [best] : [];
   };
 }
 
@@ -80,11 +84,8 @@ export function percentWithRoute(map: GridMap, host: Host): number {
   const agents = Math.min(host.n, map.cells.length > MAX_CELLS ? 1 : MAX_AGENTS_MEASURED);
   let routed = 0;
   for (let agent = 0; agent < agents; agent++) routed += countRouted(readGreedyMoves(map, host, agent));
-  const reachable = Math.max(
-    1,
-    countRouted(() => ALL_MOVES),
-  );
-  return (100 * routed) / (agents * reachable);
+  const reachable = countRouted(() => ALL_MOVES);
+  return (100 * routed) / (agents * Math.max(1, reachable));
 }
 
 /** The route of each of the first agents, or null if it has learned none. */
@@ -113,6 +114,7 @@ export function knownRouteScenes(map: GridMap, episodes: Float64Array, host: Hos
   const distances = measureDistances(map, () => ALL_MOVES);
   const length = distances[map.start];
   if (length === Infinity) return [];
+  // Each column is a distance from the goal, from that of the start down to 1.
   const columns = Array.from({ length }, (_, column) => length - column);
   const hasFullNames = host.n <= MAX_NAMED_AGENTS;
   const rows = Array.from({ length: Math.min(host.n, MAX_AGENTS_SHOWN) }, (_, agent) => {

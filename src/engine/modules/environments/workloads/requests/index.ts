@@ -1,6 +1,6 @@
 import type { Host } from '../../../../contract/host.ts';
 import { defineEnvironment } from '../../../../contract/environment.ts';
-import type { Step, Task } from '../../../../contract/task.ts';
+import type { Answer, Step, Task } from '../../../../contract/task.ts';
 import { isPauseDue } from '../../../../contract/resumable.ts';
 import { earliestTime, createTimeQueue, enqueue, dequeue } from '../../../../math/timeQueue.ts';
 import { requestsDemo } from '../demos.ts';
@@ -9,6 +9,8 @@ import { params, totalArrivalRate, type Values } from './params.ts';
 import { recordLatency } from './percentiles.ts';
 import { requestScaling } from './scaling.ts';
 
+/** In place of an agent, it gives a timer to the module itself. */
+const MODULE = -1;
 const ARRIVAL_TIMER = 0;
 const THINK_TIMER = 1;
 const SPIKE_TIMER = 2;
@@ -66,30 +68,18 @@ export const requests = defineEnvironment<typeof params, RequestState>({
         startThinking(state, host, values);
         if (isPauseDue(user)) yield;
       }
-    else host.after(-1, ARRIVAL_TIMER, sampleInterarrivalTime(host, values));
-    if (values.spikeFactor !== 1) host.after(-1, SPIKE_TIMER, values.spikeStartSeconds);
+    else scheduleArrival(host, values);
+    if (values.spikeFactor !== 1) host.after(MODULE, SPIKE_TIMER, values.spikeStartSeconds);
   },
 
   wake(state, host, values, _agent, timer, value) {
-    if (timer === SPIKE_TIMER) {
-      const isStart = value !== SPIKE_END;
-      if (isStart) host.after(-1, SPIKE_TIMER, values.spikeSeconds, SPIKE_END);
-      host.note(
-        'spike',
-        isStart ? `Traffic spike started: ${values.spikeFactor}× the normal rate.` : 'Traffic spike ended.',
-      );
-      if (values.arrivals !== 'closed') host.after(-1, ARRIVAL_TIMER, sampleInterarrivalTime(host, values));
-      return;
-    }
+    if (timer === SPIKE_TIMER) return handleSpikeTimer(host, values, value);
     if (values.limit > 0 && state.offered >= values.limit) return;
-    if (timer === ARRIVAL_TIMER) {
-      host.after(-1, ARRIVAL_TIMER, sampleInterarrivalTime(host, values));
-      submitRequest(state, host, values);
-      return;
+    if (timer === ARRIVAL_TIMER) scheduleArrival(host, values);
+    else {
+      dequeue(state.thinking);
+      scheduleNextUser(state, host);
     }
-    dequeue(state.thinking);
-    if (earliestTime(state.thinking) < Infinity)
-      host.after(-1, THINK_TIMER, Math.max(0, earliestTime(state.thinking) - host.now));
     submitRequest(state, host, values);
   },
 
@@ -106,9 +96,8 @@ export const requests = defineEnvironment<typeof params, RequestState>({
   /** Resamples the next arrival at the new rate, which is exact for memoryless Poisson arrivals. */
   changed(state, host, values, key) {
     if (key !== 'rate' && key !== 'limit') return;
-    if (values.arrivals !== 'closed') host.after(-1, ARRIVAL_TIMER, sampleInterarrivalTime(host, values));
-    else if (earliestTime(state.thinking) < Infinity)
-      host.after(-1, THINK_TIMER, Math.max(0, earliestTime(state.thinking) - host.now));
+    if (values.arrivals === 'closed') scheduleNextUser(state, host);
+    else scheduleArrival(host, values);
   },
 
   answered(state, host, values, answer) {
@@ -116,24 +105,7 @@ export const requests = defineEnvironment<typeof params, RequestState>({
     if (task === undefined) return;
     updateOccupancy(state, host);
     state.open.delete(answer.serial);
-    const seconds = host.now - task.arrivedAt;
-    const inTime = host.now <= task.deadline;
-    state.answered += 1;
-    if (answer.right) state.succeeded += 1;
-    if (answer.right && !inTime) state.late += 1;
-    if (answer.right && answer.isDegraded) state.degraded += 1;
-    state.sojournSeconds += seconds;
-    // A team that serves requests does not split its time, so all of it counts as service.
-    state.serviceSeconds += answer.latency?.service ?? seconds;
-    state.queueingSeconds += answer.latency?.queueing ?? 0;
-    state.networkSeconds += answer.latency?.network ?? 0;
-    recordLatency(state.latencies, seconds);
-    if (answer.right && inTime) {
-      advanceGoodputWindow(state, host, values);
-      state.goodInWindow += 1;
-      state.longestOutageSeconds = Math.max(state.longestOutageSeconds, host.now - state.lastGoodAt);
-      state.lastGoodAt = host.now;
-    }
+    recordAnswer(state, host, values, task, answer);
     if (values.arrivals === 'closed') startThinking(state, host, values);
   },
 
@@ -174,6 +146,49 @@ function paceSeconds(values: Values): number {
   );
 }
 
+function scheduleArrival(host: Host, values: Values): void {
+  host.after(MODULE, ARRIVAL_TIMER, sampleInterarrivalTime(host, values));
+}
+
+/** One timer serves all thinking users. It is set for the one who finishes first. */
+function scheduleNextUser({ thinking }: RequestState, host: Host): void {
+  const time = earliestTime(thinking);
+  if (time < Infinity) host.after(MODULE, THINK_TIMER, Math.max(0, time - host.now));
+}
+
+function handleSpikeTimer(host: Host, values: Values, timerValue: number): void {
+  if (timerValue === SPIKE_END) host.note('spike', 'Traffic spike ended.');
+  else {
+    host.after(MODULE, SPIKE_TIMER, values.spikeSeconds, SPIKE_END);
+    host.note('spike', `Traffic spike started: ${values.spikeFactor}× the normal rate.`);
+  }
+  // The rate has changed, so the pending arrival is drawn again.
+  if (values.arrivals !== 'closed') scheduleArrival(host, values);
+}
+
+/** Updates the counters behind the metrics. A request is good if it succeeds before its deadline. */
+function recordAnswer(state: RequestState, host: Host, values: Values, task: Task, answer: Answer): void {
+  const seconds = host.now - task.arrivedAt;
+  state.answered += 1;
+  state.sojournSeconds += seconds;
+  // A team that serves requests does not split its time, so all of it counts as service.
+  state.serviceSeconds += answer.latency?.service ?? seconds;
+  state.queueingSeconds += answer.latency?.queueing ?? 0;
+  state.networkSeconds += answer.latency?.network ?? 0;
+  recordLatency(state.latencies, seconds);
+  if (!answer.right) return;
+  state.succeeded += 1;
+  if (answer.isDegraded) state.degraded += 1;
+  if (host.now > task.deadline) {
+    state.late += 1;
+    return;
+  }
+  advanceGoodputWindow(state, host, values);
+  state.goodInWindow += 1;
+  state.longestOutageSeconds = Math.max(state.longestOutageSeconds, host.now - state.lastGoodAt);
+  state.lastGoodAt = host.now;
+}
+
 function advanceGoodputWindow(state: RequestState, host: Host, values: Values): void {
   const length = windowSeconds(values, host.n);
   const elapsedWindows = Math.floor((host.now - state.windowStart) / length);
@@ -201,7 +216,9 @@ function sampleInterarrivalTime(host: Host, values: Values): number {
 
 function startThinking(state: RequestState, host: Host, values: Values): void {
   const seconds = host.dice.exponential(values.thinkSeconds);
-  if (enqueue(state.thinking, host.now + seconds, 0)) host.after(-1, THINK_TIMER, seconds);
+  // Users are alike, so they all have the key 0.
+  const isEarliest = enqueue(state.thinking, host.now + seconds, 0);
+  if (isEarliest) host.after(MODULE, THINK_TIMER, seconds);
 }
 
 function submitRequest(state: RequestState, host: Host, values: Values): void {
@@ -243,6 +260,7 @@ function sampleSteps(host: Host, values: Values): readonly Step[] {
 function sampleServiceTime(host: Host, { distribution, phases }: Values, mean: number): number {
   if (mean === 0 || distribution === 'deterministic') return mean;
   if (distribution === 'exponential') return host.dice.exponential(mean);
+  // A row of `phases` is a class's weight and its multiple of the mean.
   let totalWeight = 0;
   for (const row of phases) totalWeight += row[0] ?? 0;
   if (totalWeight <= 0) return mean;

@@ -9,10 +9,10 @@ import { noTime, splitTime, type TimeParts } from './criticalPath.ts';
 import { expectedSeconds } from './expected.ts';
 import { metrics } from './metrics.ts';
 import { params, planOf, type Values } from './params.ts';
-import { maxWidth, type Plan } from './plan.ts';
+import { maxWidth, type Plan, nameCopy } from './plan.ts';
 import { warnOfExtrapolation } from './crowding.ts';
 import { workflowScaling } from './scaling.ts';
-import { nameCopy, scenes } from './scenes.ts';
+import { scenes } from './scenes.ts';
 import { type Run, simulateRun } from './simulate.ts';
 import type { WorkflowState } from './state.ts';
 

@@ -1,4 +1,8 @@
-/** Resolves a workflow's names, and refuses one that could not finish. */
+/**
+ * Turns a workflow as written in JSON into a plan, in which nodes refer to each other by index. Refuses a
+ * workflow that could loop forever or grow too large. `planWorkflow` is the entry point. The width is the
+ * scenario's number of agents, which a node can use as its number of parallel copies.
+ */
 import {
   type Amount,
   END,
@@ -10,18 +14,15 @@ import {
 import { type PlannedLaw, planLaw } from './laws.ts';
 import { assertWorkflow, refuse } from './read.ts';
 
-/**
- * Turns a workflow as written in JSON into a plan, in which nodes refer to each other by index. Refuses a
- * workflow that could loop forever or grow too large.
- */
-
 /** Probabilities that were rounded may miss 1 by this much. */
 const PROBABILITY_TOLERANCE = 0.02;
 
 export interface PlannedBranch {
   /** Indices of the next nodes. Empty if the branch leads only to the end. */
   to: number[];
+  /** The probability of taking this branch. */
   p: number;
+  /** How often one run may take it. A branch is unbounded if this is Infinity. */
   atMost: number;
 }
 
@@ -29,11 +30,13 @@ export interface PlannedNode {
   name: string;
   /** The node as the JSON describes it. */
   written: WorkflowNode;
+  /** A law is a formula with noise, from which each call draws its tokens or its duration. */
   input: PlannedLaw;
   output: PlannedLaw;
   seconds: PlannedLaw;
   failedSeconds?: PlannedLaw;
   retryWait: PlannedLaw;
+  /** Indices of the nodes that it waits for. */
   join: number[];
   branches: PlannedBranch[];
 }
@@ -49,18 +52,25 @@ export interface Plan {
 export const copiesOf = ({ written: { copies = 1 } }: PlannedNode, width: number): number =>
   copies === 'width' ? width : copies;
 
+/** "Worker 3" for one of several copies. */
+export const nameCopy = (node: PlannedNode, copy: number, width: number): string =>
+  copiesOf(node, width) > 1 ? `${node.name} ${copy + 1}` : node.name;
+
+/** The index of a node other than the start. `path` names the field for the error. */
 function findNode(names: readonly string[], name: string, path: string): number {
   const index = names.indexOf(name);
   return index > 0 ? index : refuse(path, name, `one of the nodes ${names.slice(1).join(', ')}`);
 }
 
+/** Branches without a probability share equally what the others leave. */
 function planBranches(names: readonly string[], name: string, { next = [] }: WorkflowNode): PlannedBranch[] {
-  const stated = next.reduce((sum, { p = 0 }) => sum + p, 0);
-  const unstated = next.filter(({ p }) => p === undefined).length;
-  const excess = unstated > 0 ? stated - 1 : Math.abs(stated - 1);
-  if (next.length > 0 && excess > PROBABILITY_TOLERANCE + 1e-9)
-    refuse(`${name}.next`, Number(stated.toPrecision(3)), 'probabilities that sum to 1');
-  return next.map(({ to, p = Math.max(0, 1 - stated) / unstated, atMost = Infinity }, index) => ({
+  const statedSum = next.reduce((sum, { p = 0 }) => sum + p, 0);
+  const unstatedCount = next.filter(({ p }) => p === undefined).length;
+  const error = unstatedCount > 0 ? statedSum - 1 : Math.abs(statedSum - 1);
+  if (next.length > 0 && error > PROBABILITY_TOLERANCE + 1e-9)
+    refuse(`${name}.next`, Number(statedSum.toPrecision(3)), 'probabilities that sum to 1');
+  const equalShare = Math.max(0, 1 - statedSum) / unstatedCount;
+  return next.map(({ to, p = equalShare, atMost = Infinity }, index) => ({
     to: [...new Set(to)]
       .filter((target) => target !== END)
       .map((target) => findNode(names, target, `${name}.next[${index}].to`)),
@@ -76,9 +86,11 @@ function withoutWork({ join, next, assumed }: WorkflowNode): WorkflowNode {
 
 function planNode(names: readonly string[], name: string, node: WorkflowNode): PlannedNode {
   const written = node.instant ? withoutWork(node) : node;
+  // `own` lists the call's own token counts on which the field may depend.
   const plan = (field: string, amount: Amount | undefined, ...own: ('input' | 'output')[]): PlannedLaw =>
     planLaw(amount ?? 0, `${name}.${field}`, names, own, field === 'output');
   const { failure, join = [] } = written;
+  // These names are only checked.
   for (const target of node.optional ?? []) findNode(names, target, `${name}.optional`);
   return {
     name,
@@ -108,6 +120,7 @@ function checkJoins(nodes: readonly PlannedNode[]): void {
 export const unboundedTargets = ({ branches }: PlannedNode): number[] =>
   branches.flatMap(({ to, atMost }) => (atMost === Infinity ? to : []));
 
+/** Refuses a cycle of unbounded branches, by depth-first search. */
 function checkCycles(nodes: readonly PlannedNode[]): void {
   const cleared = new Set<number>();
   function visit(node: number, path: readonly number[]): void {
@@ -130,15 +143,18 @@ function checkCycles(nodes: readonly PlannedNode[]): void {
  */
 function boundVisits(nodes: readonly PlannedNode[]): number[] {
   const targets = nodes.map((node) => [...new Set(unboundedTargets(node))]);
-  const entries = nodes.map((_, node): number => (node === 0 ? 1 : 0));
+  const walksFrom = nodes.map((_, node): number => (node === 0 ? 1 : 0));
   for (const { to, atMost } of nodes.flatMap(({ branches }) => branches))
-    if (atMost < Infinity) for (const node of to) entries[node] += atMost;
+    if (atMost < Infinity) for (const node of to) walksFrom[node] += atMost;
   const visits = nodes.map(() => 0);
-  for (const [entry, times] of entries.entries())
-    for (let step = [entry]; times > 0 && step.length > 0; ) {
-      for (const node of step) visits[node] += times;
-      step = [...new Set(step.flatMap((node) => targets[node]))];
+  for (const [origin, walks] of walksFrom.entries()) {
+    if (walks === 0) continue;
+    let frontier = [origin];
+    while (frontier.length > 0) {
+      for (const node of frontier) visits[node] += walks;
+      frontier = [...new Set(frontier.flatMap((node) => targets[node]))];
     }
+  }
   return visits;
 }
 

@@ -1,4 +1,7 @@
-/** Runs the calls of one run through a provider that limits concurrent calls, tokens and requests. */
+/**
+ * Times the calls of one run at an LLM provider that limits concurrent calls, tokens and requests. unroll.ts
+ * has already drawn the run's visits (executions of a node) and their calls (one for each copy of the node).
+ */
 import type { Chance } from '../../../../contract/chance.ts';
 import { createTimeQueue, dequeue, earliestTime, enqueue } from '../../../../math/timeQueue.ts';
 import type { Settings } from './params.ts';
@@ -43,6 +46,7 @@ export interface Execution {
   failure: { call: number; cause: 'attempts' | 'rejections' } | null;
 }
 
+/** A token bucket. With `perMinute` 0 there is no limit. */
 export interface Bucket {
   size: number;
   perMinute: number;
@@ -72,11 +76,14 @@ class Provider {
   private readonly chance: Chance;
   private readonly result: Execution;
   private readonly events = createTimeQueue();
+  /** The calls that wait for the provider, from `queueHead` on. */
   private readonly queue: Span[] = [];
   private queueHead = 0;
   private running = 0;
+  /** The levels of the two buckets. */
   private tokens: number;
   private requests: number;
+  /** Present if concurrent calls share one server and slow each other. */
   private readonly server?: Server;
   /** The attempts on the server, by call. */
   private readonly served: Span[] = [];
@@ -128,6 +135,7 @@ class Provider {
       else if (events.times.length > 0) this.handleEvent();
       else break;
     }
+    // After a failure, the attempts that are still on the server need their end times.
     if (server) while (server.nextEnd() < Infinity) this.release(server);
     return result;
   }
@@ -139,8 +147,9 @@ class Provider {
     this.now = time;
     const key = dequeue(this.events);
     const call = Math.floor(key / EVENT_KINDS);
-    if (key % EVENT_KINDS === REQUEST) this.request(call);
-    else if (key % EVENT_KINDS === FINISH) this.finish(call);
+    const kind = key % EVENT_KINDS;
+    if (kind === REQUEST) this.request(call);
+    else if (kind === FINISH) this.finish(call);
     else {
       this.isRefillPending = false;
       // The event was timed for this, and rounding must not defer it again.
@@ -154,6 +163,7 @@ class Provider {
     enqueue(this.events, this.now + seconds, call * EVENT_KINDS + kind);
   }
 
+  /** Records a wait, after which the call is requested again. */
   private wait(call: number, kind: Span['kind'], seconds: number): void {
     this.result.spans.push({ call, kind, from: this.now, to: this.now + seconds });
     this.after(seconds, call, REQUEST);

@@ -1,265 +1,185 @@
-/** The current run as a graph, and the latest complete one as a Gantt chart with a lane for each copy. */
+/** The pictures of a workflow: the current run as a graph, which this file describes, and a Gantt chart. */
 import type { Host } from '../../../../contract/host.ts';
-import type { Scene, Schedule, ScheduleScene, WorkflowScene } from '../../../../contract/scene.ts';
-import { type BucketLevel, type CopyState, copyStyles } from '../../../../contract/workflowPicture.ts';
-import { criticalPath } from './criticalPath.ts';
+import type { Scene, WorkflowScene } from '../../../../contract/scene.ts';
+import type {
+  BucketLevel,
+  PicturedCopy,
+  PicturedEdge,
+  PicturedNode,
+  ProviderLoad,
+} from '../../../../contract/workflowPicture.ts';
+import { ganttScene } from './ganttScene.ts';
+import { describeMoment, isWaitAtLimit, type Moment, momentOf, nodeOfCall, stateOf } from './moment.ts';
 import type { Settings, Values } from './params.ts';
-import { copiesOf, type PlannedBranch, type PlannedNode, usesWidth } from './plan.ts';
+import { copiesOf, type Plan, type PlannedBranch, type PlannedNode, usesWidth } from './plan.ts';
 import { type Bucket, refill, requestBucket, type Span, tokenBucket } from './provider.ts';
 import { serverOf, stepSeconds } from './server.ts';
-import type { Run } from './simulate.ts';
 import type { WorkflowState } from './state.ts';
 
-const MAX_NAMED_COPIES = 8;
-const IDLE = { label: 'Waiting for the slowest', colour: 'grey', pale: true } as const;
-
-/** What has happened in a run by some time since its start. */
-interface Moment {
-  run: Run;
-  time: number;
-  isOver: boolean;
-  spans: Span[];
-  /** The critical path up to the latest visit, and for each visit on it the call that finished last. */
-  criticalVisits: number[];
-  criticalCalls: Set<number>;
+export function scenes(state: WorkflowState, host: Host, values: Values): Scene[] {
+  const { plan } = state;
+  const { n: width, now } = host;
+  const moment = momentOf(state, now);
+  const widthNote = usesWidth(plan) ? '' : '; no node depends on the width';
+  const graph: WorkflowScene = {
+    kind: 'workflow',
+    label: 'Workflow',
+    caption: describeMoment(moment, state.serial) + widthNote,
+    main: true,
+    nodes: describeNodes(plan, moment, width),
+    edges: describeEdges(plan, moment, now - state.startedAt),
+    provider: describeProvider(plan, moment, { ...values, width }),
+    source: values.pattern === 'custom' ? values.graph : JSON.stringify(plan.workflow),
+  };
+  return [graph, ganttScene(state, host)];
 }
 
-function momentOf({ run, startedAt, isRunning }: WorkflowState, now: number): Moment {
-  const time = isRunning ? Math.min(now - startedAt, run.seconds) : run.seconds;
-  const spans = run.spans.filter(({ from }) => from <= time);
-  const latest = run.readyAt.reduce(
-    (best, at, visit) => (at <= time && at >= run.readyAt[best] ? visit : best),
-    0,
-  );
-  const criticalVisits = criticalPath(run, isRunning ? latest : run.lastVisit);
-  const onPath = new Set(criticalVisits);
-  const lastCalls = new Map<number, number>();
-  for (const { call, kind, to } of spans) {
-    const { visit } = run.calls[call];
-    if (kind === 'attempt' && onPath.has(visit) && to === run.endedAt[visit] && to <= time)
-      lastCalls.set(visit, call);
-  }
-  return { run, time, isOver: !isRunning, spans, criticalVisits, criticalCalls: new Set(lastCalls.values()) };
-}
-
-/** The state of a copy at `time`, given its latest span. A failure shows only once the attempt has ended. */
-function stateOf({ kind, to, fails }: Span, time: number): CopyState {
-  if (kind !== 'attempt') return kind;
-  if (to > time) return 'running';
-  return fails ? 'failed' : 'done';
-}
-
-/**
- * Each node with the state of its copies in its latest visit. The start is left out, so plan indices are one
- * higher.
- */
-function describeNodes({ plan }: WorkflowState, moment: Moment, width: number): WorkflowScene['nodes'] {
-  const { run, time, spans, criticalVisits, criticalCalls } = moment;
-  const latestSpans = new Map(spans.map((span) => [span.call, span]));
-  const waits = run.calls.map(() => 0);
-  for (const { call, kind, from, to } of spans)
-    if (kind === 'queued' || kind === 'rejected') waits[call] += to - from;
-  const reached = run.visits.filter((_, visit) => run.readyAt[visit] <= time);
-  return plan.nodes.slice(1).map((node, index) => {
-    const visits = reached.filter((visit) => visit.node === index + 1);
-    const firstCall = visits.at(-1)?.firstCall ?? Number.NaN;
-    const copies = Array.from({ length: copiesOf(node, width) }, (_, copy) => {
-      const call = firstCall + copy;
-      const span = latestSpans.get(call);
-      if (moment.isOver && run.failure?.call === call) return { state: 'failed' as const };
-      if (!span) return { state: 'idle' as const };
-      const state = stateOf(span, time);
-      if (state === 'running') return { state, progress: (time - span.from) / (span.to - span.from) };
-      if (state !== 'done') return { state };
-      const waitShare = waits[call] > 0 ? waits[call] / (span.to - run.readyAt[run.calls[call].visit]) : 0;
-      return { state, isCritical: criticalCalls.has(call), waitShare };
-    });
+/** Each node but the start, with the state of its copies the last time that the run visited it. */
+function describeNodes({ nodes }: Plan, moment: Moment, width: number): PicturedNode[] {
+  const { run, time, isOver, criticalVisits } = moment;
+  const histories = readCallHistories(moment);
+  const visitsSoFar = run.visits.filter((_, visit) => run.readyAt[visit] <= time);
+  const endedCriticalVisits = criticalVisits.filter((visit) => isOver || run.endedAt[visit] <= time);
+  const criticalNodes = new Set(endedCriticalVisits.map((visit) => run.visits[visit].node));
+  return [...nodes.entries()].slice(1).map(([index, node]) => {
+    const visits = visitsSoFar.filter((visit) => visit.node === index);
+    const latest = visits.at(-1);
+    const copies = Array.from(
+      { length: copiesOf(node, width) },
+      (_, copy): PicturedCopy =>
+        latest ? describeCall(moment, latest.firstCall + copy, histories) : { state: 'idle' },
+    );
     return {
       name: node.name,
       copies,
       visits: visits.length,
-      isCritical: criticalVisits.some(
-        (visit) => run.visits[visit].node === index + 1 && (moment.isOver || run.endedAt[visit] <= time),
-      ),
+      isCritical: criticalNodes.has(index),
       ...(node.written.instant && { isInstant: true }),
       isAssumed: Boolean(node.written.assumed?.length),
     };
   });
 }
 
-/** An edge's label, such as "50%, at most 3×". `taking` are the node's branches that use the edge. */
-function labelBranches({ branches, written }: PlannedNode, taking: readonly PlannedBranch[]): string {
-  const p = taking.reduce((sum, branch) => sum + branch.p, 0);
-  const atMost = taking.reduce((sum, branch) => sum + branch.atMost, 0);
-  const clauses = [
-    taking.length < branches.length && `${Math.round(100 * p)}%`,
-    taking.length > 0 && atMost < Infinity && `at most ${atMost}×`,
-  ].filter(Boolean);
-  return [...clauses, ...(clauses.length > 0 && written.assumed?.includes('next') ? ['assumed'] : [])].join(
-    ', ',
-  );
+/** For each call that has begun: its latest span, and its total wait at the provider's limits. */
+type CallHistories = Map<number, { span: Span; waitSeconds: number }>;
+
+function readCallHistories({ spans }: Moment): CallHistories {
+  const histories: CallHistories = new Map();
+  for (const span of spans) {
+    let waitSeconds = histories.get(span.call)?.waitSeconds ?? 0;
+    if (isWaitAtLimit(span)) waitSeconds += span.to - span.from;
+    histories.set(span.call, { span, waitSeconds });
+  }
+  return histories;
 }
 
-/** In an edge, 0 is the start, the nodes count from 1, and the highest number is the end. */
-function describeEdges(
-  { plan: { nodes }, startedAt }: WorkflowState,
-  moment: Moment,
-  now: number,
-): WorkflowScene['edges'] {
-  const { run, time, criticalVisits, isOver } = moment;
-  const { visits, readyAt, endedAt } = run;
+function describeCall(
+  { run, time, isOver, criticalCalls }: Moment,
+  call: number,
+  histories: CallHistories,
+): PicturedCopy {
+  if (isOver && run.failure?.call === call) return { state: 'failed' };
+  const history = histories.get(call);
+  if (!history) return { state: 'idle' };
+  const { span, waitSeconds } = history;
+  const state = stateOf(span, time);
+  if (state === 'running') return { state, progress: (time - span.from) / (span.to - span.from) };
+  if (state !== 'done') return { state };
+  const totalSeconds = span.to - run.readyAt[run.calls[call].visit];
+  const waitShare = waitSeconds > 0 ? waitSeconds / totalSeconds : 0;
+  return { state, isCritical: criticalCalls.has(call), waitShare };
+}
+
+const edgeKey = (from: number, to: number): string => `${from} ${to}`;
+
+/**
+ * Edges join indices of the plan's nodes, and the index after the last node stands for the end. `elapsed` is
+ * the time since the run started, which keeps growing after it has ended.
+ */
+function describeEdges({ nodes }: Plan, moment: Moment, elapsed: number): PicturedEdge[] {
   const end = nodes.length;
-  const keyOf = (from: number, to: number): number => from * (end + 1) + to;
-  const takenAt = new Map<number, number>();
+  const takenAt = findTakenEdges(moment, end);
+  const criticalEdges = findCriticalEdges(moment, end);
+  const targetsOf = ({ to }: PlannedBranch): number[] => (to.length > 0 ? to : [end]);
+  const edges: PicturedEdge[] = [];
+  for (const [from, node] of nodes.entries()) {
+    const targets = new Set(node.branches.flatMap(targetsOf));
+    // A node that has used up all of its branches leads to the end.
+    if (node.branches.every(({ atMost }) => atMost < Infinity)) targets.add(end);
+    for (const to of targets) {
+      const branchesOnEdge = node.branches.filter((branch) => targetsOf(branch).includes(to));
+      const at = takenAt.get(edgeKey(from, to));
+      edges.push({
+        from,
+        to,
+        label: labelEdge(node, branchesOnEdge),
+        secondsAgo: at === undefined ? undefined : elapsed - at,
+        isCritical: at !== undefined && criticalEdges.has(edgeKey(from, to)),
+      });
+    }
+  }
+  return edges;
+}
+
+/** When the run last took each edge, by `edgeKey`. */
+function findTakenEdges(
+  { run: { visits, readyAt, endedAt }, time }: Moment,
+  end: number,
+): Map<string, number> {
+  const takenAt = new Map<string, number>();
   for (const [visit, { node, sources, isLast }] of visits.entries()) {
     if (readyAt[visit] > time) continue;
-    for (const source of sources) takenAt.set(keyOf(visits[source].node, node), readyAt[visit]);
-    if (isLast && endedAt[visit] <= time) takenAt.set(keyOf(node, end), endedAt[visit]);
+    for (const source of sources) takenAt.set(edgeKey(visits[source].node, node), readyAt[visit]);
+    if (isLast && endedAt[visit] <= time) takenAt.set(edgeKey(node, end), endedAt[visit]);
   }
-  const path = criticalVisits.map((visit) => visits[visit].node).concat(isOver && !run.hasFailed ? end : []);
-  const critical = new Set(path.slice(1).map((node, index) => keyOf(path[index], node)));
-
-  return nodes.flatMap((node, from) => {
-    const targetsOf = ({ to }: PlannedBranch): number[] => (to.length > 0 ? to : [end]);
-    const canExhaustBranches = node.branches.every(({ atMost }) => atMost < Infinity);
-    return [...new Set([...node.branches.flatMap(targetsOf), ...(canExhaustBranches ? [end] : [])])].map(
-      (to) => {
-        const taking = node.branches.filter((branch) => targetsOf(branch).includes(to));
-        const at = takenAt.get(keyOf(from, to));
-        return {
-          from,
-          to,
-          label: taking.length > 0 ? labelBranches(node, taking) : '',
-          secondsAgo: at === undefined ? undefined : now - startedAt - at,
-          isCritical: at !== undefined && critical.has(keyOf(from, to)),
-        };
-      },
-    );
-  });
+  return takenAt;
 }
 
-function describeProvider(
-  { plan }: WorkflowState,
-  moment: Moment,
-  settings: Settings,
-): WorkflowScene['provider'] {
+function findCriticalEdges({ run, criticalVisits, isOver }: Moment, end: number): Set<string> {
+  const path = criticalVisits.map((visit) => run.visits[visit].node);
+  if (isOver && !run.hasFailed) path.push(end);
+  return new Set(path.slice(1).map((to, index) => edgeKey(path[index], to)));
+}
+
+/** A label such as "50%, at most 3×". It is empty for an edge that is always taken. */
+function labelEdge({ branches, written }: PlannedNode, branchesOnEdge: readonly PlannedBranch[]): string {
+  if (branchesOnEdge.length === 0) return '';
+  const probability = branchesOnEdge.reduce((sum, { p }) => sum + p, 0);
+  const maxUses = branchesOnEdge.reduce((sum, { atMost }) => sum + atMost, 0);
+  const clauses: string[] = [];
+  if (branchesOnEdge.length < branches.length) clauses.push(`${Math.round(100 * probability)}%`);
+  if (maxUses < Infinity) clauses.push(`at most ${maxUses}×`);
+  if (clauses.length > 0 && written.assumed?.includes('next')) clauses.push('assumed');
+  return clauses.join(', ');
+}
+
+/** The load on the LLM provider. Undefined if it has no limit (each is 0) and is not a shared server. */
+function describeProvider({ nodes }: Plan, moment: Moment, settings: Settings): ProviderLoad | undefined {
   const { concurrency, tokensPerMinute, requestsPerMinute, whenFull } = settings;
   const server = serverOf(settings);
   if (!server && concurrency + tokensPerMinute + requestsPerMinute === 0) return undefined;
   const { run, time, spans, isOver } = moment;
-  const isTool = ({ call }: Span): boolean =>
-    plan.nodes[run.visits[run.calls[call].visit].node].written.tool === true;
+  const isTool = ({ call }: Span): boolean => nodes[nodeOfCall(run, call)].written.tool === true;
   const current = isOver ? [] : spans.filter((span) => span.to > time && !isTool(span));
   const count = (kind: Span['kind']): number => current.filter((span) => span.kind === kind).length;
-  const { tokensLeft, requestsLeft, from = 0 } = spans.findLast(({ kind }) => kind === 'attempt') ?? {};
-  const describeBucket = (bucket: Bucket, level = bucket.size): BucketLevel | undefined =>
-    bucket.perMinute > 0
-      ? { tokens: Math.max(0, refill(bucket, level, time - from)), size: bucket.size }
-      : undefined;
   const running = count('attempt');
   const waitsAs = whenFull === 'queue' ? 'queued' : 'rejected';
+  // Each attempt records the levels of the buckets at its start, and they have refilled since.
+  const lastAttempt = spans.findLast(({ kind }) => kind === 'attempt');
+  const refillSeconds = time - (lastAttempt?.from ?? 0);
   return {
     slots: concurrency,
     running,
     waitsAs,
     waiting: count(waitsAs),
-    bucket: describeBucket(tokenBucket(settings), tokensLeft),
-    requestBucket: describeBucket(requestBucket(settings), requestsLeft),
-    // Steps that take no time are not slowed.
+    bucket: describeBucket(tokenBucket(settings), refillSeconds, lastAttempt?.tokensLeft),
+    requestBucket: describeBucket(requestBucket(settings), refillSeconds, lastAttempt?.requestsLeft),
+    // If steps take no time, the ratio is 0 / 0 and nothing is slowed.
     speed: server && (stepSeconds(server, 1) / stepSeconds(server, Math.max(1, running)) || 1),
   };
 }
 
-/** "Worker 3" for one of several copies. */
-export const nameCopy = (node: PlannedNode, copy: number, width: number): string =>
-  copiesOf(node, width) > 1 ? `${node.name} ${copy + 1}` : node.name;
-
-/** Many copies share one name, beside the middle one. */
-function describeLane(node: PlannedNode, copy: number, width: number): Schedule['lanes'][number] {
-  const [name, copies] = [nameCopy(node, copy, width), copiesOf(node, width)];
-  if (copies <= MAX_NAMED_COPIES) return { name, isNamed: copies === 1 };
-  const isNamed = copy === Math.floor(copies / 2);
-  return { name, isNamed, label: isNamed ? `${node.name} ×${copies}` : '' };
-}
-
-/** From the end of each copy to that of the slowest one of its visit. */
-function listWaits({ run, spans, time }: Moment): { call: number; from: number; to: number }[] {
-  return spans.flatMap(({ call, kind, fails, to: from }) => {
-    const to = Math.min(time, run.endedAt[run.calls[call].visit]);
-    return kind === 'attempt' && !fails && to > from ? { call, from, to } : [];
-  });
-}
-
-function describeMoment({ run, time, isOver }: Moment, serial: number): string {
-  const ending = run.hasFailed ? 'failed after' : 'finished in';
-  return `run ${serial + 1} ${isOver ? ending : 'at'} ${time.toFixed(1)} s`;
-}
-
-/** The latest complete run, with what held it up. Until a run has ended, the first one so far. */
-function ganttScene(state: WorkflowState, { now, n: width }: Host): ScheduleScene {
-  const shown = state.ended ? { ...state, ...state.ended, isRunning: false } : state;
-  const moment = momentOf(shown, now);
-  const { run, time, spans, criticalCalls } = moment;
-  const lanes: Schedule['lanes'][number][] = [];
-  const firstLanes = state.plan.nodes.map((node, index) => {
-    const first = lanes.length;
-    if (index > 0)
-      for (let copy = 0; copy < copiesOf(node, width); copy++) lanes.push(describeLane(node, copy, width));
-    return first;
-  });
-  const laneOf = (call: number): number =>
-    firstLanes[run.visits[run.calls[call].visit].node] + run.calls[call].copy;
-  // Under a limit, the last copy is late because it had to wait, and not because it is slow.
-  const isLimited = spans.some(
-    ({ kind, from, to }) => (kind === 'queued' || kind === 'rejected') && to > from,
-  );
-  const waits = isLimited ? [] : listWaits(moment);
-  const heldUp = new Set(waits.map(({ call }) => run.calls[call].visit));
-  const bars = spans
-    .filter(({ from, to }) => to > from)
-    .map((span) => {
-      const { call, from, to } = span;
-      const state = stateOf(span, time);
-      const isCritical = state === 'done' && criticalCalls.has(call);
-      return {
-        lane: laneOf(call),
-        from,
-        to: Math.min(to, time),
-        style: copyStyles[isCritical ? 'critical' : state],
-        text: isCritical && heldUp.has(run.calls[call].visit) ? 'slowest' : undefined,
-      };
-    });
-  const idle = waits.map(({ call, from, to }) => ({
-    lane: laneOf(call),
-    from,
-    to,
-    style: IDLE,
-    text: 'waits',
-  }));
-  return {
-    kind: 'schedule',
-    label: 'Gantt chart',
-    caption: describeMoment(moment, shown.serial),
-    main: true,
-    yields: true,
-    isLabelled: true,
-    schedules: [{ label: '', lanes, bars: [...bars, ...idle] }],
-    horizon: run.seconds || 1,
-  };
-}
-
-export function scenes(state: WorkflowState, host: Host, values: Values): Scene[] {
-  const { n: width } = host;
-  const moment = momentOf(state, host.now);
-  const graph: WorkflowScene = {
-    kind: 'workflow',
-    label: 'Workflow',
-    caption: `${describeMoment(moment, state.serial)}${usesWidth(state.plan) ? '' : '; no node depends on the width'}`,
-    main: true,
-    nodes: describeNodes(state, moment, width),
-    edges: describeEdges(state, moment, host.now),
-    provider: describeProvider(state, moment, { ...values, width }),
-    source: values.pattern === 'custom' ? values.graph : JSON.stringify(state.plan.workflow),
-  };
-  return [graph, ganttScene(state, host)];
+function describeBucket(bucket: Bucket, refillSeconds: number, level = bucket.size): BucketLevel | undefined {
+  if (bucket.perMinute === 0) return undefined;
+  return { tokens: Math.max(0, refill(bucket, level, refillSeconds)), size: bucket.size };
 }

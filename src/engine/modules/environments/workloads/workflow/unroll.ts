@@ -53,6 +53,7 @@ function timeLawOf(node: PlannedNode, { input, output }: Inputs, settings: Setti
   return { base, terms: [], noise: [], noiseByRun: [], isRelative: false };
 }
 
+/** Draws one call's tokens, duration and failures. It stores the tokens in `inputs`, for the laws that follow. */
 function drawCall(
   node: PlannedNode,
   inputs: Inputs,
@@ -65,11 +66,14 @@ function drawCall(
   const seconds = drawLaw(timeLaw, inputs, chance, settings.variation);
   const { p = settings.failureRate, attempts = DEFAULT_ATTEMPTS, backoff = 2 } = node.written.failure ?? {};
   const failures: Call['failures'] = [];
-  for (let factor = 1; p > 0 && failures.length < attempts && chance.flip(p); factor *= backoff)
+  let waitFactor = 1;
+  while (p > 0 && failures.length < attempts && chance.flip(p)) {
     failures.push({
       seconds: drawLaw(node.failedSeconds ?? timeLaw, inputs, chance, settings.variation),
-      wait: factor * drawLaw(node.retryWait, inputs, chance),
+      wait: waitFactor * drawLaw(node.retryWait, inputs, chance),
     });
+    waitFactor *= backoff;
+  }
   const { input, output } = inputs;
   return { input, output, seconds, failures, isExhausted: failures.length === attempts };
 }
@@ -90,6 +94,7 @@ export function weighBranches(
   return total > 0 ? weights.map((weight) => weight / total) : weights;
 }
 
+/** Draws one of the node's branches, counts it in `taken`, and returns the nodes that it leads to. */
 function drawTargets(
   node: PlannedNode,
   taken: Map<PlannedBranch, number>,
@@ -109,6 +114,45 @@ function findAhead(nodes: readonly PlannedNode[], pending: readonly number[]): S
   return ahead;
 }
 
+/** The nodes that run in the next step, each with the visits that triggered it. */
+type Triggered = Map<number, number[]>;
+
+function trigger(triggered: Triggered, node: number, sources: Iterable<number>): void {
+  triggered.set(node, [...(triggered.get(node) ?? []), ...sources]);
+}
+
+/** The joins that are waiting, each with the latest visit of every source node that has reached it. */
+type WaitingJoins = Map<number, Map<number, number>>;
+
+/** Records that a visit of `source` has reached the join `node`, and triggers the join once all sources have. */
+function arriveAtJoin(
+  waiting: WaitingJoins,
+  triggered: Triggered,
+  { node, sourceCount }: { node: number; sourceCount: number },
+  source: number,
+  visit: number,
+): void {
+  const arrived = waiting.get(node) ?? new Map<number, number>();
+  arrived.set(source, visit);
+  waiting.set(node, arrived);
+  if (arrived.size < sourceCount) return;
+  waiting.delete(node);
+  trigger(triggered, node, arrived.values());
+}
+
+/**
+ * An inclusive join does not wait for sources that can no longer arrive. This triggers the joins that no path
+ * can reach any more.
+ */
+function releaseJoins(nodes: readonly PlannedNode[], waiting: WaitingJoins, triggered: Triggered): void {
+  const ahead = findAhead(nodes, [...triggered.keys(), ...waiting.keys()]);
+  for (const [node, arrived] of waiting) {
+    if (ahead.has(node)) continue;
+    trigger(triggered, node, arrived.values());
+    waiting.delete(node);
+  }
+}
+
 /** Proceeds in steps, as LangGraph does: a node runs once per step, however many nodes led to it. */
 export function unroll({ nodes, workflow }: Plan, settings: Settings, chance: Chance): Unrolled {
   const { width } = settings;
@@ -116,74 +160,47 @@ export function unroll({ nodes, workflow }: Plan, settings: Settings, chance: Ch
     { node: 0, sources: [], needs: [], repeat: 0, firstCall: 0, copies: 0, isLast: false },
   ];
   const calls: Call[] = [];
+  // By node: the output tokens of its latest visit, and its number of visits.
   const outputs = nodes.map(() => 0);
-  const repeats = nodes.map(() => 0);
+  const visitCounts = nodes.map(() => 0);
   const taken = new Map<PlannedBranch, number>();
-  /** For each join, the latest visit of each source that has reached it. */
-  const joined = new Map<number, Map<number, number>>();
+  const waitingJoins: WaitingJoins = new Map();
   const inputs = { width, input: 0, output: 0, outputs, recordedRun: chance.at(BRANCH_STREAM).uniform() };
 
-  /**
-   * The visits that trigger `target` now that `visit` has led to it. Empty while a join still waits for
-   * others.
-   */
-  function arrive(target: number, visit: number): number[] {
-    const { join } = nodes[target];
-    if (!join.includes(visits[visit].node)) return [visit];
-    const arrived = (joined.get(target) ?? new Map<number, number>()).set(visits[visit].node, visit);
-    joined.set(target, arrived);
-    if (arrived.size < join.length) return [];
-    joined.delete(target);
-    return [...arrived.values()];
-  }
-
-  /**
-   * An inclusive join does not wait for sources that can no longer arrive. This triggers the joins that no
-   * path can reach any more.
-   */
-  function release(triggered: Map<number, number[]>): void {
-    const ahead = findAhead(nodes, [...triggered.keys(), ...joined.keys()]);
-    for (const [node, arrived] of joined) {
-      if (ahead.has(node)) continue;
-      triggered.set(node, [...(triggered.get(node) ?? []), ...arrived.values()]);
-      joined.delete(node);
-    }
-  }
-
-  function addVisit(node: number, sources: number[], step: number[]): number {
+  /** Adds a visit with its calls, and returns its index. */
+  function addVisit(node: number, sources: number[], previousStep: number[]): number {
     const visit = visits.length;
     const copies = copiesOf(nodes[node], width);
-    const needs = workflow.schedule === 'eager' ? sources : step;
-    visits.push({
-      node,
-      sources,
-      needs,
-      repeat: repeats[node]++,
-      firstCall: calls.length,
-      copies,
-      isLast: false,
-    });
+    const needs = workflow.schedule === 'eager' ? sources : previousStep;
+    const repeat = visitCounts[node]++;
+    visits.push({ node, sources, needs, repeat, firstCall: calls.length, copies, isLast: false });
     for (let copy = 0; copy < copies; copy++)
       calls.push({ visit, copy, ...drawCall(nodes[node], inputs, settings, chance.at(CALL_STREAM)) });
     return visit;
   }
 
-  for (let step = [0]; step.length > 0; ) {
-    const triggered = new Map<number, number[]>();
-    for (const index of step) {
-      const visit = visits[index];
-      const own = calls.slice(visit.firstCall, visit.firstCall + visit.copies);
-      outputs[visit.node] = own.reduce((sum, { output }) => sum + output, 0);
-      const targets = drawTargets(nodes[visit.node], taken, chance.at(BRANCH_STREAM));
-      visit.isLast = targets.length === 0;
-      for (const target of targets) {
-        const sources = arrive(target, index);
-        if (sources.length > 0) triggered.set(target, [...(triggered.get(target) ?? []), ...sources]);
-      }
+  /** Records a visit's output, and draws the branch that it takes. */
+  function finishVisit(visit: number, triggered: Triggered): void {
+    const { node, firstCall, copies } = visits[visit];
+    outputs[node] = calls.slice(firstCall, firstCall + copies).reduce((sum, { output }) => sum + output, 0);
+    const targets = drawTargets(nodes[node], taken, chance.at(BRANCH_STREAM));
+    visits[visit].isLast = targets.length === 0;
+    for (const target of targets) {
+      const { join } = nodes[target];
+      if (join.includes(node))
+        arriveAtJoin(waitingJoins, triggered, { node: target, sourceCount: join.length }, node, visit);
+      else trigger(triggered, target, [visit]);
     }
-    if (workflow.joins === 'inclusive' && joined.size > 0) release(triggered);
-    const previous = step;
-    step = Array.from(triggered, ([node, sources]) => addVisit(node, sources, previous));
+  }
+
+  // A step is a list of visits. The first holds only the start.
+  let step = [0];
+  while (step.length > 0) {
+    const triggered: Triggered = new Map();
+    for (const visit of step) finishVisit(visit, triggered);
+    if (workflow.joins === 'inclusive' && waitingJoins.size > 0) releaseJoins(nodes, waitingJoins, triggered);
+    const previousStep = step;
+    step = Array.from(triggered, ([node, sources]) => addVisit(node, sources, previousStep));
   }
   return { visits, calls };
 }

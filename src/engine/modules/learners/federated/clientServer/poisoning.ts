@@ -1,4 +1,8 @@
-/** A picture of how far poisoned updates pull the global model in each round. No learner reads its history. */
+/**
+ * A picture of how far poisoned updates pull the global model. The horizontal axis is a model's mean weight.
+ * The global model is a node on that axis, with an arrow from where it started. The latest round's updates
+ * are discs in two piles, poisoned above the axis and honest below it. No learner reads the recorded rounds.
+ */
 import type { Host } from '../../../../contract/host.ts';
 import type { PlotLine, PlotPoint, PlotPosition, PlotScene, SceneStyle } from '../../../../contract/scene.ts';
 import { formatValue } from '../../shared/workings.ts';
@@ -6,22 +10,20 @@ import { agentModel } from '../shared/models.ts';
 import { isPoisoned } from './explanation.ts';
 import { type ClientServerState, type PoisonedRound, type ReceivedUpdate, SERVER } from './state.ts';
 
-/**
- * A picture of how far poisoned updates pull the global model. The horizontal axis is a model's mean weight.
- * The global model is a node on that axis, with an arrow from where it started. The latest round's updates
- * are discs in two piles, poisoned above the axis and honest below it. No learner reads the recorded rounds.
- */
-
 const MAX_ROUNDS_SHOWN = 40;
 /** The size of the picture, in the same units on both axes, and the margin at each end of the weight axis. */
-const [WIDTH, HEIGHT, INSET] = [21, 12, 3.4];
+const WIDTH = 21;
+const HEIGHT = 12;
+const INSET = 3.4;
 /** The heights of the global model's row and of a label. */
-const [MODEL_ROOM, LABEL_ROOM] = [2.4, 1.1];
+const MODEL_ROOM = 2.4;
+const LABEL_ROOM = 1.1;
 const MODEL_LABEL_OFFSET = 2.6;
 /** The starting point gets a label once the model is this far from it, so that the label clears the piles. */
 const START_ROOM = 8;
 /** An arrow ends this far from the model's centre, and its head is this long. */
-const [ARROW_GAP, ARROW_HEAD] = [1.3, 0.7];
+const ARROW_GAP = 1.3;
+const ARROW_HEAD = 0.7;
 /** The axis has a label at its middle while the model is at least this far from there. */
 const AXIS_LABEL_ROOM = 5.5;
 /** The disc sizes to try, largest first. `pitch` is the distance between the centres of two discs. */
@@ -40,6 +42,24 @@ const GLOBAL: SceneStyle = { label: '', colour: 'ink' };
 
 type Discs = (typeof DISCS)[number];
 type Group = PoisonedRound['honest'];
+type Landmark = NonNullable<PlotScene['landmarks']>[number];
+
+/** The honest or the poisoned updates. `side` is 1 above the axis and −1 below it. */
+interface Pile {
+  group: Group;
+  name: 'Honest' | 'Poisoned';
+  style: SceneStyle;
+  side: number;
+}
+
+interface Layout {
+  /** The weights at the ends of the axis. */
+  least: number;
+  most: number;
+  discs: Discs;
+  /** The position of a weight, `rise` above the axis. */
+  locate: (weight: number, rise?: number) => PlotPosition;
+}
 
 const average = (numbers: Float64Array | number[]): number => {
   let sum = 0;
@@ -72,21 +92,32 @@ export function recordPoisoning(
 const pileHeight = ({ count }: Group, { pitch, perRow }: Discs): number =>
   Math.ceil(Math.min(count, MAX_PILE) / perRow) * pitch;
 
-/** A disc for each update. The pile grows from `base`, upwards if `side` is 1 and downwards if it is −1. */
-function pileUp(
-  group: Group,
-  style: SceneStyle,
-  discs: Discs,
-  [x, y]: PlotPosition,
-  side: number,
-): PlotPoint[] {
+/** Fits the axis to `weights`, chooses the largest discs that fit, and centres the piles vertically. */
+function layOut({ honest, poisoned }: PoisonedRound, weights: readonly number[]): Layout {
+  const least = Math.min(...weights);
+  const most = Math.max(...weights);
+  const spareHeight = (discs: Discs): number =>
+    HEIGHT - MODEL_ROOM - LABEL_ROOM - pileHeight(honest, discs) - pileHeight(poisoned, discs);
+  const discs = DISCS.find((candidate) => spareHeight(candidate) >= 0) ?? DISCS[DISCS.length - 1];
+  const axisY = (spareHeight(discs) + MODEL_ROOM + LABEL_ROOM) / 2 + pileHeight(honest, discs);
+  const locate = (weight: number, rise = 0): PlotPosition => [
+    INSET + ((WIDTH - 2 * INSET) * (weight - least)) / (most - least || 1),
+    axisY + rise,
+  ];
+  return { least, most, discs, locate };
+}
+
+/** A disc for each update, in centred rows that grow away from the axis. */
+function pileUp({ group, name, style, side }: Pile, { discs, locate }: Layout): PlotPoint[] {
   const { size, pitch, perRow } = discs;
+  const [x, y] = locate(group.weight, (side * MODEL_ROOM) / 2);
   const count = Math.min(group.count, MAX_PILE);
   return Array.from({ length: count }, (_, index) => {
     const row = Math.floor(index / perRow);
-    const across = (index % perRow) - (Math.min(perRow, count - row * perRow) - 1) / 2;
+    const discsInRow = Math.min(perRow, count - row * perRow);
+    const across = (index % perRow) - (discsInRow - 1) / 2;
     return {
-      name: `${style === HONEST ? 'Honest' : 'Poisoned'} update, mean weight ${formatValue(group.weight, 1)}`,
+      name: `${name} update, mean weight ${formatValue(group.weight, 1)}`,
       at: [x + across * pitch, y + side * (row + 0.5) * pitch],
       style,
       size,
@@ -103,6 +134,38 @@ function arrowLines([from, y]: PlotPosition, to: number): PlotLine[] {
   return [
     { positions: [[from, y], tip], style: GLOBAL, look: 'thick' },
     { positions: [barb(1), tip, barb(-1)], style: GLOBAL, look: 'thick' },
+  ];
+}
+
+/** The label at the far end of a pile. */
+const labelPile = ({ group, name, style, side }: Pile, { discs, locate }: Layout): Landmark => ({
+  at: locate(group.weight, side * ((MODEL_ROOM + LABEL_ROOM) / 2 + pileHeight(group, discs))),
+  text: `${group.count} ${name.toLowerCase()}, at ${formatValue(group.weight, 1)}`,
+  colour: style.colour,
+});
+
+/** The model's label, and that of the axis if the model leaves room for it. */
+function labelModelAndAxis({ least, most, locate }: Layout, start: number, global: number): Landmark[] {
+  const [x, y] = locate(global);
+  const moved = x - locate(start)[0];
+  const offCentre = x - WIDTH / 2;
+  // The label goes ahead of the arrow. If the model has hardly moved, it goes away from the centre.
+  const side = Math.sign(Math.abs(moved) > 1 ? moved : offCentre) || 1;
+  const labels: Landmark[] = [
+    { at: [x + side * MODEL_LABEL_OFFSET, y], text: 'Model', colour: GLOBAL.colour },
+  ];
+  if (Math.abs(offCentre) > AXIS_LABEL_ROOM) {
+    const text = `Weights, ${Math.round(least)} to ${Math.round(most)}`;
+    labels.push({ at: locate((least + most) / 2, ARROW_HEAD), text });
+  }
+  return labels;
+}
+
+/** The label of the starting point, once the model has moved far enough from it. */
+function labelHonestStart({ locate }: Layout, start: number, global: number): Landmark[] {
+  if (Math.abs(locate(global)[0] - locate(start)[0]) <= START_ROOM) return [];
+  return [
+    { at: locate(start, -LABEL_ROOM), text: `Honest start: ${formatValue(start, 1)}`, colour: HONEST.colour },
   ];
 }
 
@@ -123,67 +186,37 @@ export function poisoningScene({ poisonedRounds }: ClientServerState, attack: nu
   const latest = rounds.at(-1);
   if (!latest) return scene;
   const { honest, poisoned, global } = latest;
-  // The mean weights that the model has had. While round 1 is still recorded, its honest updates give the
-  // start.
-  const history = [
-    ...(rounds[0].round === 1 ? [rounds[0].honest.weight].filter(Number.isFinite) : []),
-    ...rounds.map((round) => round.global),
+  // While round 1 is still recorded, the arrow starts at its honest updates, and later at the oldest model.
+  const [oldest] = rounds;
+  const hasHonestStart = oldest.round === 1 && Number.isFinite(oldest.honest.weight);
+  const start = hasHonestStart ? oldest.honest.weight : oldest.global;
+  const weights = [0, attack, honest.weight, poisoned.weight, start, ...rounds.map((round) => round.global)];
+  const layout = layOut(latest, weights.filter(Number.isFinite));
+  const { least, most, locate } = layout;
+  const bothPiles: Pile[] = [
+    { group: poisoned, name: 'Poisoned', style: POISONED, side: 1 },
+    { group: honest, name: 'Honest', style: HONEST, side: -1 },
   ];
-  const weights = [0, attack, honest.weight, poisoned.weight, ...history].filter(Number.isFinite);
-  const [least, most] = [Math.min(...weights), Math.max(...weights)];
-  const spareHeight = (discs: Discs): number =>
-    HEIGHT - MODEL_ROOM - LABEL_ROOM - pileHeight(honest, discs) - pileHeight(poisoned, discs);
-  const discs = DISCS.find((candidate) => spareHeight(candidate) >= 0) ?? DISCS[DISCS.length - 1];
-  const axisY = (spareHeight(discs) + MODEL_ROOM + LABEL_ROOM) / 2 + pileHeight(honest, discs);
-  const locate = (weight: number, rise = 0): PlotPosition => [
-    INSET + ((WIDTH - 2 * INSET) * (weight - least)) / (most - least || 1),
-    axisY + rise,
-  ];
-  const [modelX] = locate(global);
-  const moved = modelX - locate(history[0])[0];
-  // The label goes ahead of the arrow. If the model has hardly moved, it goes away from the centre.
-  const labelSide = Math.sign(Math.abs(moved) > 1 ? moved : modelX - WIDTH / 2) || 1;
-  const showsStartLabel = history.length > rounds.length && Math.abs(moved) > START_ROOM;
-  const start = {
-    at: locate(history[0], -LABEL_ROOM),
-    text: `Honest start: ${formatValue(history[0], 1)}`,
-    colour: HONEST.colour,
+  // The mean weight of an empty group is NaN.
+  const piles = bothPiles.filter(({ group }) => Number.isFinite(group.weight));
+  const model: PlotPoint = {
+    name: `Global model, mean weight ${formatValue(global, 1)}`,
+    at: locate(global),
+    style: GLOBAL,
+    text: formatValue(global, 1),
+    size: 'node',
   };
-  const axisLabel = {
-    at: locate((least + most) / 2, ARROW_HEAD),
-    text: `Weights, ${Math.round(least)} to ${Math.round(most)}`,
-  };
-  const piles = [
-    { group: poisoned, style: POISONED, kind: 'poisoned', side: 1 },
-    { group: honest, style: HONEST, kind: 'honest', side: -1 },
-  ].filter(({ group }) => Number.isFinite(group.weight));
   return {
     ...scene,
     lines: [
       { positions: [locate(least), locate(most)], style: { label: '', colour: 'grey' }, look: 'thin' },
-      ...arrowLines(locate(history[0]), modelX),
+      ...arrowLines(locate(start), model.at[0]),
     ],
-    points: [
-      ...piles.flatMap(({ group, style, side }) =>
-        pileUp(group, style, discs, locate(group.weight, (side * MODEL_ROOM) / 2), side),
-      ),
-      {
-        name: `Global model, mean weight ${formatValue(global, 1)}`,
-        at: locate(global),
-        style: GLOBAL,
-        text: formatValue(global, 1),
-        size: 'node',
-      },
-    ],
+    points: [...piles.flatMap((pile) => pileUp(pile, layout)), model],
     landmarks: [
-      { at: [modelX + labelSide * MODEL_LABEL_OFFSET, axisY], text: 'Model', colour: GLOBAL.colour },
-      ...(Math.abs(modelX - WIDTH / 2) > AXIS_LABEL_ROOM ? [axisLabel] : []),
-      ...piles.map(({ group, style, kind, side }) => ({
-        at: locate(group.weight, side * ((MODEL_ROOM + LABEL_ROOM) / 2 + pileHeight(group, discs))),
-        text: `${group.count} ${kind}, at ${formatValue(group.weight, 1)}`,
-        colour: style.colour,
-      })),
-      ...(showsStartLabel ? [start] : []),
+      ...labelModelAndAxis(layout, start, global),
+      ...piles.map((pile) => labelPile(pile, layout)),
+      ...(hasHonestStart ? labelHonestStart(layout, start, global) : []),
     ],
   };
 }

@@ -27,6 +27,9 @@ import { sendPull, trainAndPush } from './worker.ts';
 import { abortComputeTime, parameterServerScaling, timeMetrics } from './timeUse.ts';
 import { modelScenes } from '../shared/scenes.ts';
 
+/** Indices into the categories of the role channel. */
+const ROLE = { computing: 0, waiting: 1, server: 2, byzantine: 3 };
+
 /**
  * A parameter server. Agent 0 holds the global model. Workers train from it at their own speed and push
  * deltas, and the server replies with the new model: after all have pushed (BSP), while the worker is at most
@@ -96,7 +99,11 @@ export const parameterServer = defineLearner<typeof params, ParameterServerState
       categories: ['computing', 'waiting', 'server', 'Byzantine'],
       colours: ['blue', 'grey', 'ink', 'wrong'],
       read: ({ waiting }, host) =>
-        perAgent(host, (agent) => (host.byzantine[agent] ? 3 : agent === SERVER ? 2 : waiting[agent])),
+        perAgent(host, (agent) => {
+          if (host.byzantine[agent]) return ROLE.byzantine;
+          if (agent === SERVER) return ROLE.server;
+          return waiting[agent] ? ROLE.waiting : ROLE.computing;
+        }),
     },
     ...trainingChannels,
     {
@@ -141,14 +148,14 @@ export const parameterServer = defineLearner<typeof params, ParameterServerState
     },
     ...timeMetrics,
   ],
-  scenes: (state, host, values) =>
-    host.training
-      ? [
-          timelineScene(state, host, values),
-          { ...modelsScene(state, host, values), main: state.dimension === 1 },
-          ...modelScenes(state, host, SERVER).map((scene) => ({ ...scene, main: false })),
-        ]
-      : [],
+  scenes(state, host, values) {
+    if (!host.training) return [];
+    return [
+      timelineScene(state, host, values),
+      { ...modelsScene(state, host, values), main: state.dimension === 1 },
+      ...modelScenes(state, host, SERVER).map((scene) => ({ ...scene, main: false })),
+    ];
+  },
   scaling: parameterServerScaling,
 
   init: (host) => createParameterServerState(host, createModelState(host)),

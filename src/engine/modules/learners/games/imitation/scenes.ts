@@ -20,6 +20,7 @@ const MOVE_STYLES: readonly SceneStyle[] = [
   { label: 'Defects', colour: 'wrong', pale: true, glyph: 'D' },
 ];
 
+/** Records the first moves of every agent's current match. */
 export const observeMatch = defineObserver(
   ({ matches }: ImitationMemory, _context: Context<unknown>, agent) => ({
     moved(round: number, move: number): void {
@@ -28,6 +29,9 @@ export const observeMatch = defineObserver(
   }),
   Infinity,
 );
+
+/** The strategies of the two players in a match. */
+type Pairing = readonly [own: number, other: number];
 
 /** The key of two strategies in `latestMatches`. */
 const pairingKey = (own: number, other: number): number => own * STRATEGIES.length + other;
@@ -51,6 +55,7 @@ function keepLatestMatches(memory: ImitationMemory, play: Play): void {
   }
 }
 
+/** Totals by strategy: its points and rounds, and how many agents adopted and dropped it. */
 function recordResults(memory: ImitationMemory, next: readonly number[]): void {
   const results = STRATEGIES.map(() => ({ points: 0, rounds: 0, copied: 0, dropped: 0 }));
   memory.strategy.forEach((own, agent) => {
@@ -71,17 +76,22 @@ export function recordMatches(memory: ImitationMemory, play: Play, next: readonl
 }
 
 /** The latest match of each pairing that has met, with a row for each player. */
-function matchesScene({ latestMatches }: ImitationMemory, label: string, pairings: number[][]): MatrixScene {
-  const rows = pairings.flatMap((pairing) =>
-    (latestMatches.get(pairingKey(pairing[0], pairing[1])) ?? []).map(
-      ({ moves, points }, player): MatrixRow => ({
+function matchesScene(
+  { latestMatches }: ImitationMemory,
+  label: string,
+  pairings: readonly Pairing[],
+): MatrixScene {
+  const rows: MatrixRow[] = [];
+  for (const pairing of pairings) {
+    const records = latestMatches.get(pairingKey(...pairing)) ?? [];
+    for (const [player, { moves, points }] of records.entries())
+      rows.push({
         label: STRATEGIES[pairing[player]].label,
         cells: moves.map((move) => ({ style: MOVE_STYLES[move] })),
         note: `earns ${String(Number(points.toFixed(1))).replace('-', '−')}`,
         startsGroup: player === 0,
-      }),
-    ),
-  );
+      });
+  }
   const rounds = Math.max(0, ...rows.map(({ cells }) => cells.length));
   return {
     kind: 'matrix',
@@ -97,16 +107,14 @@ function matchesScene({ latestMatches }: ImitationMemory, label: string, pairing
  * How often the first player cooperated while the second defected. Undefined unless the whole match was
  * recorded.
  */
-function describeExploitation(
-  { latestMatches }: ImitationMemory,
-  [own, other]: number[],
-): string | undefined {
+function describeExploitation({ latestMatches }: ImitationMemory, [own, other]: Pairing): string | undefined {
   const [first, second] = latestMatches.get(pairingKey(own, other)) ?? [];
   if (!first || first.moves.length < first.rounds) return undefined;
   const exploited = first.moves.filter(
     (move, round) => move === COOPERATE && second?.moves[round] === DEFECT,
   );
-  return `${STRATEGIES[own].label.toLowerCase()} is exploited in ${exploited.length} of ${first.rounds} ${first.rounds === 1 ? 'round' : 'rounds'}`;
+  const rounds = first.rounds === 1 ? '1 round' : `${first.rounds} rounds`;
+  return `${STRATEGIES[own].label.toLowerCase()} is exploited in ${exploited.length} of ${rounds}`;
 }
 
 function populationScene({ strategy: strategies }: ImitationMemory, used: readonly number[]): PlotScene {
@@ -155,18 +163,19 @@ export function imitationScenes(memory: ImitationMemory): Scene[] {
   const used = [...STRATEGIES.keys()].filter((strategy) => memory.initialStrategy.includes(strategy));
   // The last strategy in use, tit for tat by default, is shown against a defector and against itself.
   const featured = used[used.length - 1];
-  const againstDefector = used.filter((own) => own !== DEFECTOR).map((own) => [own, DEFECTOR]);
-  const sample = [featured, DEFECTOR];
-  const pairings = featured === DEFECTOR ? [sample] : [sample, [featured, featured]];
+  const againstDefector: Pairing = [featured, DEFECTOR];
+  const againstItself: Pairing = [featured, featured];
+  const pairings = featured === DEFECTOR ? [againstDefector] : [againstDefector, againstItself];
+  const allAgainstDefector = used.filter((own) => own !== DEFECTOR).map((own): Pairing => [own, DEFECTOR]);
   return [
     populationScene(memory, used),
     {
       ...matchesScene(memory, 'Matches', pairings),
-      caption: describeExploitation(memory, sample),
+      caption: describeExploitation(memory, againstDefector),
       main: true,
       isFooter: true,
     },
-    matchesScene(memory, 'Sample matches', [...againstDefector, [featured, featured]]),
+    matchesScene(memory, 'Sample matches', [...allAgainstDefector, againstItself]),
     { ...copyingScene(memory, used), main: false },
   ];
 }

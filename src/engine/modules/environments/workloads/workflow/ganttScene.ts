@@ -1,0 +1,85 @@
+/** A workflow's run as a Gantt chart, with a lane for each copy of each node. */
+import type { Host } from '../../../../contract/host.ts';
+import type { Schedule, ScheduleScene } from '../../../../contract/scene.ts';
+import { copyStyles } from '../../../../contract/workflowPicture.ts';
+import { describeMoment, isWaitAtLimit, type Moment, momentOf, nodeOfCall, stateOf } from './moment.ts';
+import { copiesOf, nameCopy, type Plan, type PlannedNode } from './plan.ts';
+import type { Span } from './provider.ts';
+import type { WorkflowState } from './state.ts';
+
+type Lane = Schedule['lanes'][number];
+type Bar = Schedule['bars'][number];
+
+const MAX_NAMED_COPIES = 8;
+const IDLE = { label: 'Waiting for the slowest', colour: 'grey', pale: true } as const;
+
+/** The latest complete run, with what held it up. Until a run has ended, the first one so far. */
+export function ganttScene(state: WorkflowState, { now, n: width }: Host): ScheduleScene {
+  const shown = state.ended ? { ...state, ...state.ended, isRunning: false } : state;
+  const moment = momentOf(shown, now);
+  const { run } = moment;
+  const { lanes, firstLanes } = listLanes(state.plan, width);
+  const laneOf = (call: number): number => firstLanes[nodeOfCall(run, call)] + run.calls[call].copy;
+  return {
+    kind: 'schedule',
+    label: 'Gantt chart',
+    caption: describeMoment(moment, shown.serial),
+    main: true,
+    yields: true,
+    isLabelled: true,
+    schedules: [{ label: '', lanes, bars: listBars(moment, laneOf) }],
+    horizon: run.seconds || 1,
+  };
+}
+
+/** All lanes, and for each node the index of its first one. Node 0 is the start, which has none. */
+function listLanes({ nodes }: Plan, width: number): { lanes: Lane[]; firstLanes: number[] } {
+  const lanes: Lane[] = [];
+  const firstLanes = [0];
+  for (const node of nodes.slice(1)) {
+    firstLanes.push(lanes.length);
+    for (let copy = 0; copy < copiesOf(node, width); copy++) lanes.push(describeLane(node, copy, width));
+  }
+  return { lanes, firstLanes };
+}
+
+/** Many copies share one name, beside the middle one. */
+function describeLane(node: PlannedNode, copy: number, width: number): Lane {
+  const name = nameCopy(node, copy, width);
+  const copies = copiesOf(node, width);
+  if (copies <= MAX_NAMED_COPIES) return { name, isNamed: copies === 1 };
+  const isNamed = copy === Math.floor(copies / 2);
+  return { name, isNamed, label: isNamed ? `${node.name} ×${copies}` : '' };
+}
+
+function listBars(moment: Moment, laneOf: (call: number) => number): Bar[] {
+  const { run, time, criticalCalls } = moment;
+  const spans = moment.spans.filter(({ from, to }) => to > from);
+  // Under a limit, the last copy is late because it had to wait, and not because it is slow.
+  const idlePeriods = spans.some(isWaitAtLimit) ? [] : listIdlePeriods(moment);
+  const heldUpVisits = new Set(idlePeriods.map(({ call }) => run.calls[call].visit));
+  const spanBars = spans.map((span): Bar => {
+    const { call, from, to } = span;
+    const state = stateOf(span, time);
+    const isCritical = state === 'done' && criticalCalls.has(call);
+    return {
+      lane: laneOf(call),
+      from,
+      to: Math.min(to, time),
+      style: copyStyles[isCritical ? 'critical' : state],
+      text: isCritical && heldUpVisits.has(run.calls[call].visit) ? 'slowest' : undefined,
+    };
+  });
+  const idleBars = idlePeriods.map(
+    ({ call, from, to }): Bar => ({ lane: laneOf(call), from, to, style: IDLE, text: 'waits' }),
+  );
+  return [...spanBars, ...idleBars];
+}
+
+/** The time from the end of each copy to that of the slowest copy of the same visit. */
+function listIdlePeriods({ run, spans, time }: Moment): Pick<Span, 'call' | 'from' | 'to'>[] {
+  const successes = spans.filter(({ kind, fails }) => kind === 'attempt' && !fails);
+  return successes
+    .map(({ call, to: end }) => ({ call, from: end, to: Math.min(time, run.endedAt[run.calls[call].visit]) }))
+    .filter(({ from, to }) => to > from);
+}

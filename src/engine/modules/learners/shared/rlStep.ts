@@ -1,0 +1,139 @@
+/** One environment step of a reinforcement learner: all agents act, learn from the result, and share. */
+import { isResumable, resultOf, type Resumable } from '../../../contract/resumable.ts';
+import type { Params, ValuesOf } from '../../../contract/params.ts';
+import { type Context, createTransition, type RlAlgorithm } from './algorithm.ts';
+import { checkUpdate } from './divergence.ts';
+import { reportSelection } from './explanation.ts';
+import { clearSighting, observe } from './observationSharing.ts';
+import { commonValues, type RlParams } from './params.ts';
+import { queueTransition, shareWithPeers } from './sharing.ts';
+import type { RlState } from './state.ts';
+import { prosocialRewards } from './traits.ts';
+
+/** Agents that select an action or learn between two yields. */
+const AGENTS_PER_CHUNK = 16;
+/** The observation and action of an agent that does not act, and the state that follows a terminal one. */
+const NONE = -1;
+
+/** An algorithm, the module's state, and the algorithm's own tables. */
+interface RunningLearner<P extends RlParams & Params, M> {
+  algorithm: RlAlgorithm<P, M>;
+  state: RlState<M>;
+  memory: M;
+}
+
+export function* runStep<P extends RlParams & Params, M>(
+  learner: RunningLearner<P, M>,
+  context: Context<ValuesOf<P>>,
+): Resumable {
+  const { algorithm, state, memory } = learner;
+  const { host, play, values } = context;
+  const preparation = algorithm.beforeStep?.(memory, context);
+  if (isResumable(preparation)) yield* preparation;
+
+  for (let first = 0; first < host.n; first += AGENTS_PER_CHUNK) {
+    if (first > 0) yield;
+    selectActions(learner, context, first);
+  }
+  play.perform(state.actions, state.rewards, state.done);
+
+  const learningRewards = prosocialRewards(host.traits, play, state.actions, state.rewards);
+  const nextStates = algorithm.updateJoint ? new Int32Array(host.n).fill(NONE) : null;
+  for (let first = 0; first < host.n; first += AGENTS_PER_CHUNK) {
+    if (first > 0) yield;
+    updateAgents(learner, context, learningRewards, nextStates, first);
+  }
+  if (nextStates !== null) yield* updateJointly(learner, context, learningRewards, nextStates);
+
+  if (commonValues(values).shares !== 'nothing') yield* shareWithPeers(learner, context);
+  if (algorithm.sendMessages) yield* resultOf(algorithm.sendMessages(memory, context));
+  state.time += 1;
+}
+
+/** The chunk of agents that begins at `first` observe and choose their actions. */
+function selectActions<P extends RlParams & Params, M>(
+  { algorithm, state, memory }: RunningLearner<P, M>,
+  context: Context<ValuesOf<P>>,
+  first: number,
+): void {
+  const { host, play, time } = context;
+  const { alive, log } = host;
+  // Only a recorded run reports why each action was chosen.
+  const scratch = log && new Float64Array(play.actionCount());
+  const end = Math.min(host.n, first + AGENTS_PER_CHUNK);
+  for (let agent = first; agent < end; agent++) {
+    const observation = alive[agent] ? observe(state.peerSightings, play, agent, time) : NONE;
+    state.observations[agent] = observation;
+    if (observation < 0) {
+      state.actions[agent] = NONE;
+      continue;
+    }
+    state.actions[agent] = algorithm.selectAction(memory, context, agent, observation);
+    if (scratch) reportSelection(algorithm, memory, context, agent, observation, scratch);
+  }
+}
+
+/**
+ * The chunk of agents that begins at `first` learn from their transitions. Also writes their next states into
+ * `nextStates`, unless that is null.
+ */
+function updateAgents<P extends RlParams & Params, M>(
+  { algorithm, state, memory }: RunningLearner<P, M>,
+  context: Context<ValuesOf<P>>,
+  learningRewards: Float64Array,
+  nextStates: Int32Array | null,
+  first: number,
+): void {
+  const { host, values, play, time } = context;
+  const { actions, rewards, done, observations, frozen, peerSightings } = state;
+  const { totalReward, stepCounts, actionCounts } = state;
+  const { shares } = commonValues(values);
+  const { log } = host;
+  const { update: updateRule, finalUpdate: terminalRule = updateRule } = algorithm.rules;
+  const actionCount = play.actionCount();
+  const step = createTransition();
+  const end = Math.min(host.n, first + AGENTS_PER_CHUNK);
+  for (let agent = first; agent < end; agent++) {
+    const action = actions[agent];
+    if (action < 0) continue;
+    step.state = observations[agent];
+    step.action = action;
+    step.reward = learningRewards[agent];
+    const isEpisodeOver = done[agent] === 1;
+    if (isEpisodeOver) {
+      if (peerSightings !== null) clearSighting(peerSightings, agent);
+      // An episode that was cut short by a time limit still has a next state.
+      step.next = play.truncatedState?.(agent) ?? NONE;
+    } else step.next = observe(peerSightings, play, agent, time);
+    step.terminal = step.next < 0;
+    step.done = isEpisodeOver || step.terminal;
+    if (nextStates !== null) nextStates[agent] = step.next;
+
+    totalReward[agent] += rewards[agent];
+    stepCounts[agent] += 1;
+    actionCounts[agent * actionCount + action] += 1;
+    if (!frozen[agent]) {
+      log?.followed(agent, step.terminal ? terminalRule : updateRule);
+      if (algorithm.update) {
+        const newValue = algorithm.update(memory, context, agent, step);
+        checkUpdate(algorithm, context, agent, step, newValue);
+      }
+    }
+    if (shares !== 'nothing') queueTransition(state, shares, agent, step);
+  }
+}
+
+/** For an algorithm that learns from the transitions of all agents together. */
+function* updateJointly<P extends RlParams & Params, M>(
+  { algorithm, state, memory }: RunningLearner<P, M>,
+  context: Context<ValuesOf<P>>,
+  reward: Float64Array,
+  next: Int32Array,
+): Resumable {
+  const { actions, done, observations } = state;
+  const jointStep = { state: observations, action: actions, reward, next, done };
+  const check = (agent: number, newValue: number): void =>
+    checkUpdate(algorithm, context, agent, { state: observations[agent], action: actions[agent] }, newValue);
+  const rest = algorithm.updateJoint?.(memory, context, jointStep, check);
+  if (isResumable(rest)) yield* rest;
+}
