@@ -1,5 +1,5 @@
 /** A failed task's chain of causes in plain words. */
-import { groups, sort } from 'd3';
+import { groups } from 'd3';
 import type { Cause, CauseKind } from '../../../engine/contract/causes.ts';
 import type { Failure } from '../../session/failures.ts';
 import type { RunData } from '../../session/runData.ts';
@@ -54,7 +54,7 @@ function listReviewedSteps(reviews: readonly Cause[], chain: readonly Cause[]): 
   return `the redone ${listSteps(redone)}${others.length > 0 ? `, as well as ${listSteps(others)},` : ''}`;
 }
 
-/** One sentence for all the causes of one kind in a chain. */
+/** One sentence for all the causes of one kind in a chain. A cause's `agent` is negative if no single agent is behind it. */
 function describeCauses(names: Names, causes: readonly Cause[], chain: readonly Cause[]): string {
   const [{ kind, agent, source, from, to }] = causes;
   const [agents, steps] = [listAgents(names, causes), listSteps(causes)];
@@ -102,14 +102,21 @@ function describeCauses(names: Names, causes: readonly Cause[], chain: readonly 
   }
 }
 
+/** Moves the reviews that missed an error behind the first rejection, if any of them was of a redone step. */
+function orderForTelling(causes: readonly Cause[]): readonly Cause[] {
+  const isMiss = ({ kind }: Cause): boolean => kind === 'reviewMissed';
+  if (!causes.some((cause) => isMiss(cause) && followsRejection(cause, causes))) return causes;
+  const rejection = causes.findIndex(({ kind }) => kind === 'reviewRejected');
+  const before = causes.slice(0, rejection + 1);
+  return [
+    ...before.filter((cause) => !isMiss(cause)),
+    ...before.filter(isMiss),
+    ...causes.slice(rejection + 1),
+  ];
+}
+
 export function describeFailure(names: Names, { causes, otherSteps }: Failure): string {
-  // A review of redone steps is described after their rejection, even if other steps were accepted before it.
-  const hasRedo = causes.some((cause) => cause.kind === 'reviewMissed' && followsRejection(cause, causes));
-  const rejection = hasRedo ? causes.findIndex(({ kind }) => kind === 'reviewRejected') : -1;
-  const ordered = sort(causes.keys(), (i) =>
-    causes[i].kind === 'reviewMissed' ? Math.max(i, rejection + 0.5) : i,
-  ).map((i) => causes[i]);
-  const sentences = groups(ordered, ({ kind }) => kind).map(([, alike]) =>
+  const sentences = groups(orderForTelling(causes), ({ kind }) => kind).map(([, alike]) =>
     describeCauses(names, alike, causes),
   );
   const isUnchecked = ERRORS.includes(causes[0].kind) && !causes.some(({ kind }) => CHECKS.includes(kind));

@@ -1,4 +1,4 @@
-import { Fragment, type ReactNode, useEffect, useState } from 'react';
+import { type ReactNode, useEffect, useState } from 'react';
 import { createStore, useStore } from 'zustand';
 import type { ActionOffer } from '../../../engine/contract/action.ts';
 import { degree, neighbour } from '../../../engine/contract/graph.ts';
@@ -80,14 +80,19 @@ function useInspection({ source, clock, selection }: RunInspectorProps): Inspect
   return inspection;
 }
 
-function inspectLink(data: RunData, time: number, from: number, to: number): Inspection {
+function describeLinkStatus(data: RunData, time: number, from: number, to: number): string {
+  // The factor multiplies the link's latency, and 0 means that it is cut.
   const factor = linkFactor(data, time, from, to);
+  if (factor === 0) return 'Cut';
   const { groups, agents } = data.linksAt(time);
-  let value = factor === 1 ? 'Up' : `${factor}× latency`;
-  if (groups && groups[from] !== groups[to]) value = 'Partitioned';
   if (agents.some((entry) => entry.factor === 0 && [from, to].includes(entry.agent)))
-    value = 'Endpoint isolated';
-  if (factor === 0) value = 'Cut';
+    return 'Endpoint isolated';
+  if (groups && groups[from] !== groups[to]) return 'Partitioned';
+  return factor === 1 ? 'Up' : `${factor}× latency`;
+}
+
+function inspectLink(data: RunData, time: number, from: number, to: number): Inspection {
+  const value = describeLinkStatus(data, time, from, to);
   return {
     title: `Link ${data.agentName(from)} – ${data.agentName(to)}`,
     sections: [{ label: 'Link', details: [{ label: 'Status', value }] }],
@@ -158,17 +163,46 @@ function LinkPicker({
   );
 }
 
+function DetailSection({ section }: { section: Section }): ReactNode {
+  return (
+    <>
+      <h3>{section.label}</h3>
+      <InspectorRows rows={rowsOf(section).filter((row) => !isCrash(row))} />
+      {tablesOf(section)}
+    </>
+  );
+}
+
+/** The actions that every run has, such as crashing an agent or cutting a link. */
+function listGeneralActions({ source: { data }, selection, onCommand }: RunInspectorProps, time: number) {
+  if (!onCommand) return [];
+  return commandsFor(data, time, selection)
+    .filter(({ command }) => canTakeEffect(data.recording, command))
+    .map(({ label, help, command }) => ({ label, help, run: () => onCommand(command) }));
+}
+
+/** The actions that the run's modules offer for an agent. One that `sets` a parameter restarts the run. */
+function listOffers(
+  { onCommand, onRestartWith }: RunInspectorProps,
+  inspection: Inspection | null,
+): ActionOffer[] {
+  if (!onCommand) return [];
+  return inspection?.actions?.filter(({ sets }) => !sets || onRestartWith) ?? [];
+}
+
+function applyOffer(props: RunInspectorProps, { id, sets, injects }: ActionOffer, value?: Value): void {
+  const { selection, onCommand, onRestartWith } = props;
+  if (selection.kind !== 'agent') return;
+  const { agent } = selection;
+  if (sets) onRestartWith?.(sets, agent);
+  else if (injects) onCommand?.({ do: 'inject', agent });
+  else onCommand?.({ do: 'act', agent, action: id, ...(value !== undefined && { value }) });
+}
+
 /** The inspector for an agent, link or message of a run, kept up to date while it plays. */
 export function RunInspector(props: RunInspectorProps): ReactNode {
-  const {
-    source: { data },
-    clock,
-    selection,
-    onSelect,
-    onCommand,
-    onRestartWith,
-    subject,
-  } = props;
+  const { source, clock, selection, onSelect, onCommand, subject } = props;
+  const { data } = source;
   const { time } = useStore(clock.status);
   const showsDetails = useStore(detailsStore);
   const fetched = useInspection(props);
@@ -178,35 +212,22 @@ export function RunInspector(props: RunInspectorProps): ReactNode {
   const [first, ...others] = (inspection?.sections ?? []).toSorted(
     (a, b) => Number(b.label === subject) - Number(a.label === subject),
   );
-  const actions = commandsFor(data, time, selection)
-    .filter(({ command }) => onCommand && canTakeEffect(data.recording, command))
-    .map(({ label, help, command }) => ({ label, help, run: () => onCommand?.(command) }));
-  // The modules' own actions. One that `sets` a parameter restarts the run.
-  const offers = (onCommand && inspection?.actions?.filter(({ sets }) => !sets || onRestartWith)) || [];
-  function applyOffer({ id, sets, injects }: ActionOffer, value?: Value): void {
-    if (selection.kind !== 'agent') return;
-    const { agent } = selection;
-    if (sets) onRestartWith?.(sets, agent);
-    else if (injects) onCommand?.({ do: 'inject', agent });
-    else onCommand?.({ do: 'act', agent, action: id, ...(value !== undefined && { value }) });
-  }
-  const buttons = offers
+  const generalActions = listGeneralActions(props, time);
+  const offers = listOffers(props, inspection);
+  // An offer that takes a value gets a control under Details instead of a button.
+  const offerButtons = offers
     .filter(({ value }) => !value)
-    .map((offer) => ({ label: offer.label, help: offer.help, run: () => applyOffer(offer) }));
+    .map((offer) => ({ label: offer.label, help: offer.help, run: () => applyOffer(props, offer) }));
   const rows = [...others.flatMap(rowsOf).filter(isCrash), ...rowsOf(first)];
   const details = (
     <>
       {offers.map((offer) => (
-        <ValueAction key={offer.id} offer={offer} onApply={(value) => applyOffer(offer, value)} />
+        <ValueAction key={offer.id} offer={offer} onApply={(value) => applyOffer(props, offer, value)} />
       ))}
       <InspectorRows rows={rows.slice(LEADING_ROWS)} />
       {tablesOf(first)}
       {others.map((section, index) => (
-        <Fragment key={index}>
-          <h3>{section.label}</h3>
-          <InspectorRows rows={rowsOf(section).filter((row) => !isCrash(row))} />
-          {tablesOf(section)}
-        </Fragment>
+        <DetailSection key={index} section={section} />
       ))}
       {onCommand && selection.kind === 'agent' && canTakeEffect(data.recording, { do: 'cut' }) && (
         <LinkPicker data={data} agent={selection.agent} onSelect={onSelect} />
@@ -224,9 +245,9 @@ export function RunInspector(props: RunInspectorProps): ReactNode {
         </>
       }
       actions={[
-        ...actions.slice(0, LEADING_ACTIONS),
-        ...buttons,
-        ...(showsDetails ? actions.slice(LEADING_ACTIONS) : []),
+        ...generalActions.slice(0, LEADING_ACTIONS),
+        ...offerButtons,
+        ...(showsDetails ? generalActions.slice(LEADING_ACTIONS) : []),
       ]}
       onClose={() => onSelect(null)}
     >

@@ -3,13 +3,10 @@ import type { Point } from '../drawing/draw/surface.ts';
 import { type ExportableFigure, exportSize } from '../export/draw/figure.ts';
 import { describeFailure } from '../failure/sentences.ts';
 import { formatQuantity } from '../../common/format.ts';
-import { availableLayouts, chooseLayout, layoutLabels } from './layout/layouts.ts';
-import { colourChannel, NO_CHANNEL, nodeChannels, sizeChannel } from './draw/channels.ts';
 import { describeSelection, summarizeNetwork } from './draw/describe.ts';
-import { ChannelScale } from './draw/encoding.ts';
 import type { Callout, NetworkFrame } from './draw/frame.ts';
 import { attachGestures, type Gestures } from './draw/gestures.ts';
-import { findLayoutSource, type NetworkInputs, NetworkModel } from './draw/model.ts';
+import { type NetworkInputs, NetworkModel } from './draw/model.ts';
 import { drawNetwork, NetworkPainter } from './draw/painter.ts';
 import { pick, selectByKey } from './draw/pick.ts';
 import { NetworkRunState } from './draw/runState.ts';
@@ -17,22 +14,16 @@ import type { Selection } from './draw/selection.ts';
 import { agentTable, linkTable } from './draw/tables.ts';
 import type { WeightedEdge } from './draw/traffic.ts';
 import { AgentAnchor } from './AgentAnchor.tsx';
+import { type NetworkSettingsProps, useNetworkSettings } from './useNetworkSettings.tsx';
 import { FigureFrame } from '../drawing/FigureFrame.tsx';
 import { PlotCanvas } from '../drawing/PlotCanvas.tsx';
 import { PlotTooltip, TooltipLines } from '../drawing/PlotTooltip.tsx';
-import { Picker, type Zoomable, ZoomButtons, zoomByKey } from '../drawing/ToolbarControls.tsx';
+import { type Zoomable, ZoomButtons, zoomByKey } from '../drawing/ToolbarControls.tsx';
 import { useFailure } from '../drawing/useFailure.ts';
 import { useLatest } from '../drawing/useLatest.ts';
 import { usePalette } from '../drawing/usePalette.ts';
 import { usePlotSize } from '../drawing/usePlotSize.ts';
 import { PaintScheduler, type RunViewProps, useRunCanvas, useSelection } from '../drawing/useRunCanvas.ts';
-
-/** Channel and layout ids. A missing or unknown id gets a default that suits the run. */
-export interface NetworkSettings {
-  colour?: string;
-  size?: string;
-  layout?: string;
-}
 
 /** What the view passes to its editor. */
 export interface EditorProps {
@@ -47,59 +38,14 @@ const VIEWING_KEYS = 'Left and right: agents. Up and down: links. M: messages. +
 const EDITING_KEYS =
   'Arrows: select. A: add. L at each end: link. F2: rename. Delete: remove. Shift+arrows: move. Enter: mark for a partition.';
 
-export interface NetworkViewProps extends RunViewProps {
-  settings?: NetworkSettings;
-  /** Omit it to let the view keep the user's choices itself. */
-  onSettingsChange?(change: NetworkSettings): void;
+export interface NetworkViewProps extends RunViewProps, NetworkSettingsProps {
   /** Weighted directed edges to draw instead of recent traffic, such as the totals of a trace. Memoize the array. */
   edges?: readonly WeightedEdge[];
   callout?: Callout;
   /** Offers the colour, size and layout even in a compact view. */
   hasPickers?: boolean;
-  /** Views that are given the same object share the range of their colour and size scales. */
-  scaleGroup?: object;
   /** Puts the view in Edit mode, in which the editor handles the pointer and the selection opens no inspector. */
   renderEditor?(props: EditorProps): ReactNode;
-}
-
-/** The colour, size and layout in effect, and the pickers that change them. */
-function useNetworkSettings(props: NetworkViewProps) {
-  const { data, settings: given, onSettingsChange, scaleGroup } = props;
-  const [own, setOwn] = useState<NetworkSettings>({});
-  const settings = { ...given, ...own };
-  const change = onSettingsChange ?? ((patch: NetworkSettings) => setOwn({ ...own, ...patch }));
-  const channels = useMemo(() => nodeChannels(data), [data]);
-  const colourScale = useMemo(() => {
-    const channel = colourChannel(channels, data.recording, settings.colour);
-    return channel && new ChannelScale(channel, scaleGroup);
-  }, [channels, data, settings.colour, scaleGroup]);
-  const sizeScale = useMemo(() => {
-    const channel = sizeChannel(channels, data.graph, settings.size);
-    return channel && new ChannelScale(channel, scaleGroup);
-  }, [channels, data, settings.size, scaleGroup]);
-  const { graph, recording } = findLayoutSource(data, props.peers);
-  const { scenario } = recording;
-  const layout = chooseLayout(graph, scenario?.topology?.id, settings.layout, scenario?.architecture?.id);
-  const options = [{ id: NO_CHANNEL, label: 'Uniform' }, ...channels];
-  const layouts = availableLayouts(graph).map((id) => ({ id, label: layoutLabels[id] }));
-  const pickers = (
-    <>
-      <Picker
-        label="Colour"
-        value={colourScale?.channel.id ?? NO_CHANNEL}
-        options={options}
-        onChange={(colour) => change({ colour })}
-      />
-      <Picker
-        label="Size"
-        value={sizeScale?.channel.id ?? NO_CHANNEL}
-        options={options}
-        onChange={(size) => change({ size })}
-      />
-      <Picker label="Layout" value={layout} options={layouts} onChange={(id) => change({ layout: id })} />
-    </>
-  );
-  return { colourScale, sizeScale, layout, pickers };
 }
 
 /** The agent graph with its messages, at the clock's time. */
@@ -113,8 +59,11 @@ export function NetworkView(props: NetworkViewProps): ReactNode {
   const [scheduler] = useState(() => new PaintScheduler());
   const [model] = useState(() => new NetworkModel(scheduler.request));
   const [painter] = useState(() => new NetworkPainter());
+  // A painter caches layers of one size, so video export has its own.
   const [videoPainter] = useState(() => new NetworkPainter());
+  // In Edit mode the selection stays in this view, so that it opens no inspector.
   const [selection, select] = useSelection(isEditing ? { data, clock } : props);
+  // The editor is rendered only once the canvas exists, which needs state as well as the ref.
   const [canvasElement, setCanvasElement] = useState<HTMLCanvasElement | null>(null);
   const [hover, setHover] = useState<{ target: Selection; at: Point } | null>(null);
   const [announcement, announce] = useState('');
@@ -172,6 +121,10 @@ export function NetworkView(props: NetworkViewProps): ReactNode {
   const onHover = (at: Point | null): void => {
     const target = at && pick(getFrame.current(), at);
     setHover(target && { target, at });
+  };
+
+  const onPick = (at: Point): void => {
+    if (!isEditing) select(pick(getFrame.current(), at));
   };
 
   const onKey = (key: string): boolean => {
@@ -239,7 +192,7 @@ export function NetworkView(props: NetworkViewProps): ReactNode {
         keyboardHelp={isEditing ? EDITING_KEYS : VIEWING_KEYS}
         clickable={hover !== null}
         onHover={onHover}
-        onPick={(at) => isEditing || select(pick(getFrame.current(), at))}
+        onPick={onPick}
         onKey={onKey}
       />
       {selection?.kind === 'agent' && (

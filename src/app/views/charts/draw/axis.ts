@@ -1,3 +1,4 @@
+/** Chooses an axis's limits and display unit from its data (`fitAxis`), and then its ticks (`layOutTicks`). */
 import { nice, scaleLinear, scaleLog, ticks } from 'd3';
 import { clamp, type Scale } from '../../drawing/draw/surface.ts';
 import { textWidth } from '../../drawing/draw/text.ts';
@@ -21,12 +22,13 @@ export interface Ticks {
   labels: string[];
 }
 
-/** Diverging runs maxMagnitude magnitudes at which scale arithmetic overflows. */
+/** Diverging runs reach magnitudes at which scale arithmetic overflows. */
 const MAX_MAGNITUDE = 1e300;
 
 const Y_TICKS = 4;
 /** A y-axis has about one tick per this many pixels, and at least two. */
 const Y_TICK_SPACING = 40;
+const X_TICK_SPACING = 65;
 
 export const isPlottable = (value: number, log?: boolean): boolean =>
   Math.abs(value) < MAX_MAGNITUDE && (!log || value > 1 / MAX_MAGNITUDE);
@@ -72,30 +74,41 @@ function roundLog(value: number, direction: 'up' | 'down'): number {
   );
 }
 
+type Limits = readonly [min: number, max: number];
+
+/** Replaces limits that are missing or equal, from which no scale can be made. */
+function ensureNonEmpty([min, max]: Limits, { log, unit }: ChartAxis): Limits {
+  if (!Number.isFinite(min)) return log ? [1, 10] : [0, 1];
+  if (min !== max) return [min, max];
+  if (log) return [min / 2, max * 2];
+  return [min, min + (unit === '%' ? 100 : 1)];
+}
+
+/** Widens the limits to round numbers of the display unit. A logarithmic x-axis keeps its limits. */
+function roundLimits(limits: Limits, { log, unit }: ChartAxis, factor: number, side: 'x' | 'y'): Limits {
+  let [min, max] = limits;
+  const [low, high] = [min / factor, max / factor];
+  if (!log) [min, max] = nice(low, high, side === 'y' ? Y_TICKS : 10).map((limit) => limit * factor);
+  else if (side === 'y') [min, max] = [roundLog(low, 'down') * factor, roundLog(high, 'up') * factor];
+  // Parts that sum to 100% can exceed it by a rounding error.
+  if (unit === '%' && min < 100 && high < 100 + 1e-6) max = Math.min(max, 100);
+  return [min, max];
+}
+
 /** Chooses the limits and the display unit. Unless the axis states its limits or ticks, the limits are rounded. */
 export function fitAxis(axis: ChartAxis, columns: readonly ArrayLike<number>[], side: 'x' | 'y'): FittedAxis {
-  const { log, unit = '' } = axis;
-  const data = measureValues(
-    [...columns, axis.include ?? [], axis.ticks ?? [], side === 'y' ? [0] : []],
-    log,
-  );
-  const fixedDomain = axis.domain?.every((limit) => isPlottable(limit, log)) ? axis.domain : undefined;
-  const { limit: maxMagnitude = Infinity } = axis;
-  let [min, max] = fixedDomain ?? [Math.max(data.min, -maxMagnitude), Math.min(data.max, maxMagnitude)];
-  if (!Number.isFinite(min)) [min, max] = log ? [1, 10] : [0, 1];
-  if (min === max) [min, max] = log ? [min / 2, max * 2] : [min, min + (unit === '%' ? 100 : 1)];
-  const { magnitude = Math.max(Math.abs(min), Math.abs(max)) } = axis;
-  const shown = axis.format ? { unit, factor: 1 } : displayUnit(magnitude, unit);
-  const { factor } = shown;
-  if (!fixedDomain && !axis.ticks) {
-    const [low, high] = [min / factor, max / factor];
-    if (!log) [min, max] = nice(low, high, side === 'y' ? Y_TICKS : 10).map((limit) => limit * factor);
-    else if (side === 'y') [min, max] = [roundLog(low, 'down') * factor, roundLog(high, 'up') * factor];
-    // Parts that sum to 100% can exceed it by a rounding error.
-    if (unit === '%' && min < 100 && high < 100 + 1e-6) max = Math.min(max, 100);
-  }
+  const { log, unit = '', limit: maxMagnitude = Infinity } = axis;
+  const baseline = side === 'y' ? [0] : [];
+  const data = measureValues([...columns, axis.include ?? [], axis.ticks ?? [], baseline], log);
+  const dataLimits: Limits = [Math.max(data.min, -maxMagnitude), Math.min(data.max, maxMagnitude)];
+  const fixedLimits = axis.domain?.every((limit) => isPlottable(limit, log)) ? axis.domain : undefined;
+  const limits = ensureNonEmpty(fixedLimits ?? dataLimits, axis);
+
+  const magnitude = axis.magnitude ?? Math.max(...limits.map(Math.abs));
+  const { unit: shownUnit, factor } = axis.format ? { unit, factor: 1 } : displayUnit(magnitude, unit);
+  const [min, max] = fixedLimits || axis.ticks ? limits : roundLimits(limits, axis, factor, side);
   const integer = data.integer && unit === '' && Math.abs(max - min) >= 1;
-  return { ...axis, domain: [min, max], title: labelWithUnit(axis.label, shown.unit), factor, integer };
+  return { ...axis, domain: [min, max], title: labelWithUnit(axis.label, shownUnit), factor, integer };
 }
 
 /** About `count` ticks: linear ones within a decade, 1, 2 and 5 over a few decades, and powers of ten over many. */
@@ -110,27 +123,40 @@ function logTicks(min: number, max: number, count: number): number[] {
   return values.filter((value) => value >= min * 0.999 && value <= max * 1.001);
 }
 
+/** The ticks that the axis states, or else about `count` round values of the display unit. */
+function listTickValues(axis: FittedAxis, count: number): number[] {
+  const { domain, factor, log } = axis;
+  const [min, max] = [Math.min(...domain), Math.max(...domain)];
+  if (axis.ticks) return axis.ticks.filter((value) => value >= min && value <= max);
+  const makeTicks = log ? logTicks : ticks;
+  return makeTicks(min / factor, max / factor, count)
+    .map((value) => value * factor)
+    .filter((value) => !axis.integer || Number.isInteger(value));
+}
+
+/** One format for all the ticks: if any is written like "20k", then 5,000 is written "5k" to match. */
+function chooseTickFormat(values: readonly number[]): (value: number) => string {
+  const countsThousands = values.some((value) => formatCompact(value).endsWith('k'));
+  return (value) => {
+    const hasFourDigits = Math.abs(value) >= 1e3 && Math.abs(value) < 1e4;
+    return countsThousands && hasFourDigits ? `${formatCompact(value / 1e3)}k` : formatCompact(value);
+  };
+}
+
 /** The scale and as many ticks as fit without their labels touching. */
 export function layOutTicks(axis: FittedAxis, range: [number, number], side: 'x' | 'y'): Ticks {
   const { domain, factor, log } = axis;
   const scale: Scale = log ? scaleLog(domain, range) : scaleLinear(domain, range);
   const length = Math.abs(range[1] - range[0]);
   const count =
-    side === 'y' ? clamp(Math.round(length / Y_TICK_SPACING), 2, Y_TICKS) : clamp(length / 65, 3, 10);
-  const [min, max] = [Math.min(...domain), Math.max(...domain)];
-  const candidates =
-    axis.ticks?.filter((value) => value >= min && value <= max) ??
-    (log ? logTicks : ticks)(min / factor, max / factor, count)
-      .map((value) => value * factor)
-      .filter((value) => !axis.integer || Number.isInteger(value));
+    side === 'y'
+      ? clamp(Math.round(length / Y_TICK_SPACING), 2, Y_TICKS)
+      : clamp(length / X_TICK_SPACING, 3, 10);
+  const candidates = listTickValues(axis, count);
+  const formatTick = chooseTickFormat(candidates.map((value) => value / factor));
   const result: Ticks = { scale, values: [], labels: [] };
+  // A tick's extent is the room that its label needs along the axis.
   let previous = { position: -Infinity, extent: 0 };
-  // If any tick is written like "20k", 5,000 is written "5k" to match.
-  const countsThousands = candidates.some((value) => formatCompact(value / factor).endsWith('k'));
-  const formatTick = (value: number): string =>
-    countsThousands && Math.abs(value) >= 1e3 && Math.abs(value) < 1e4
-      ? `${formatCompact(value / 1e3)}k`
-      : formatCompact(value);
   for (const value of candidates) {
     const label = axis.format?.(value) ?? formatTick(value / factor);
     const tick = { position: scale(value), extent: side === 'y' ? 13 : textWidth(label) + 7 };

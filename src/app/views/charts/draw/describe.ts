@@ -1,3 +1,4 @@
+/** A chart's content outside its plot: the legend, the text for tooltips and screen readers, and the exported table. */
 import type { LegendItem } from '../../drawing/draw/legend.ts';
 import { mix, type Palette } from '../../drawing/draw/palette.ts';
 import type { Cell, DataTable } from '../../export/draw/figure.ts';
@@ -13,7 +14,9 @@ const intervalLabel = (spec: ChartSpec): string => spec.intervalLabel ?? '95% co
 const valueOf = ({ y, base }: ChartSeries, index: number): number => y[index] - (base?.[index] ?? 0);
 
 export function seriesLegendItem(series: ChartSeries, position: number, palette: Palette): LegendItem {
-  const mark = series.mark === 'points' ? 'symbol' : series.mark === 'bar' ? 'box' : 'line';
+  let mark: LegendItem['mark'] = 'line';
+  if (series.mark === 'points') mark = 'symbol';
+  if (series.mark === 'bar') mark = 'box';
   return { label: series.label, mark, ...seriesStyle(series, position, palette) };
 }
 
@@ -38,20 +41,23 @@ export function describeValue(layout: ChartLayout, { series, index }: ChartPoint
   return `${value} (${formatOnAxis(layout.y, low[index])} to ${formatOnAxis(layout.y, high[index])})`;
 }
 
+function summarizeSeries(layout: ChartLayout, series: ChartSeries): string {
+  const describePoint = (i: number): string =>
+    `${formatOnAxis(layout.y, valueOf(series, i))} at ${formatOnAxis(layout.x, series.x[i])}`;
+  const first = findDefined(layout, series, 0, 1);
+  if (first < 0) return 'no data';
+  if (series.y.length === 1) return describePoint(0);
+  if (series.mark === 'points' && !series.notes) return `${series.y.length} points`;
+  const course = `from ${describePoint(first)} to ${describePoint(lastDefined(layout, series))}`;
+  return [course, ...(series.notes ?? [])].join('; ');
+}
+
 /** The chart in words, for screen readers. */
 export function describeChart(layout: ChartLayout): string {
   const { x, y, spec } = layout;
   const sentences = layout.series
     .filter(({ decoration }) => !decoration)
-    .map((series) => {
-      const first = findDefined(layout, series, 0, 1);
-      const at = (i: number): string =>
-        `${formatOnAxis(y, valueOf(series, i))} at ${formatOnAxis(x, series.x[i])}`;
-      if (first < 0) return `${series.label}: no data.`;
-      if (series.y.length === 1) return `${series.label}: ${at(0)}.`;
-      if (series.mark === 'points' && !series.notes) return `${series.label}: ${series.y.length} points.`;
-      return `${series.label}: from ${at(first)} to ${at(lastDefined(layout, series))}${['', ...(series.notes ?? [])].join('; ')}.`;
-    });
+    .map((series) => `${series.label}: ${summarizeSeries(layout, series)}.`);
   const markers = (spec.markers ?? [])
     .slice(-5)
     .map((marker) => `${marker.label} at ${formatOnAxis(x, marker.x)}.`);
@@ -74,15 +80,18 @@ export function chartTable(spec: ChartSpec): DataTable {
   const rows: Cell[][] = [];
   for (const series of spec.series) {
     const { label, x, y, low, high, intervalX, pointLabels } = series;
-    const addRow = (at: number, value: Cell, interval: number, name = ''): void => {
+    const addRow = (at: number, value: Cell, interval: Cell[], name = ''): void => {
       const row = [label, at, value];
-      if (hasIntervals) row.push(low?.[interval] ?? '', high?.[interval] ?? '');
+      if (hasIntervals) row.push(...interval);
       if (hasNames) row.push(name);
       if (spec.x.format) row.push(spec.x.format(at));
       rows.push(row);
     };
-    for (let i = 0; i < y.length; i++) addRow(x[i], valueOf(series, i), intervalX ? -1 : i, pointLabels?.[i]);
-    if (intervalX) for (let i = 0; i < intervalX.length; i++) addRow(intervalX[i], '', i);
+    const intervalAt = (i: number): Cell[] => [low?.[i] ?? '', high?.[i] ?? ''];
+    // Intervals that have x values of their own get separate rows, after the points.
+    for (let i = 0; i < y.length; i++)
+      addRow(x[i], valueOf(series, i), intervalX ? ['', ''] : intervalAt(i), pointLabels?.[i]);
+    if (intervalX) for (let i = 0; i < intervalX.length; i++) addRow(intervalX[i], '', intervalAt(i));
   }
   return { headers, rows };
 }

@@ -1,9 +1,11 @@
-import { area, cross, curveLinear, curveStepAfter, least, line, pairs, range } from 'd3';
+/** Draws a chart's axes and series, on screen and in exports. `drawChart`, at the end, is the entry point. */
+import { area, curveLinear, curveStepAfter, line, pairs, range } from 'd3';
 import type { Palette } from '../../drawing/draw/palette.ts';
 import { circle, segment, symbol } from '../../drawing/draw/shapes.ts';
 import { clamp, type Rect, type Surface, TICK_PADDING } from '../../drawing/draw/surface.ts';
 import { LabelPlacer, writeWithin } from '../../drawing/draw/labels.ts';
 import { textWidth } from '../../drawing/draw/text.ts';
+import { drawAnnotations, drawValueLabels } from './annotations.ts';
 import { isPlottable, type Ticks } from './axis.ts';
 import { drawDirectLabels } from './directLabels.ts';
 import { drawEndLabels } from './endLabels.ts';
@@ -16,17 +18,12 @@ import {
   positionOf,
   titleOf,
 } from './layout.ts';
-import { createLineTest } from './lineTest.ts';
-import { drawMarkerLabels } from './markerLabels.ts';
 import { decimate, type SeriesStyle, seriesStyle } from './series.ts';
 import type { ChartPoint, ChartSeries } from './types.ts';
 
 const BAND_OPACITY = 0.15;
-const MAX_POINT_LABELS = 30;
 /** From the x-axis to the middle of its ticks' labels. */
 const TICK_ROW = TICK_PADDING + 5.5;
-/** Vertical offsets from a reference line at which its label may stand, in order of preference. */
-const REFERENCE_LABEL_OFFSETS = [-9, 10, -20, 21];
 
 function drawXTicks(surface: Surface, palette: Palette, plot: Rect, ticks: Ticks): void {
   const { scale, values, labels } = ticks;
@@ -68,6 +65,9 @@ function drawAxes(surface: Surface, palette: Palette, layout: ChartLayout): void
   if (spec.title) surface.text(titleOf(y), 0, 9, { fill: palette.soft });
 }
 
+const hasNeighbour = (i: number, defined: (i: number) => boolean): boolean =>
+  defined(i - 1) || defined(i + 1);
+
 /** A series' interval: a band around a line, and whiskers on unconnected points. */
 function drawInterval(
   surface: Surface,
@@ -80,11 +80,13 @@ function drawInterval(
   const defined = (i: number): boolean =>
     isPlottable(intervalX[i], x.log) && isPlottable(low[i]) && isPlottable(high[i], y.log);
   const column = (i: number): number => x.scale(intervalX[i]);
+  // A limit that a log scale cannot show, such as 0, is drawn at the bottom of the plot.
   const row = (value: number): number =>
     clamp(isPlottable(value, y.log) ? y.scale(value) : Infinity, plot.y, plot.y + plot.height);
   const isScatter = series.mark === 'points';
   const indices = isScatter ? range(high.length) : decimate(high, (i) => Math.floor(column(i)), defined);
-  const whiskers = indices.filter((i) => defined(i) && (isScatter || !(defined(i - 1) || defined(i + 1))));
+  // A point between two gaps has no band, so it gets a whisker.
+  const whiskers = indices.filter((i) => defined(i) && (isScatter || !hasNeighbour(i, defined)));
   surface.path({ stroke: colour, width: 2, opacity: 0.35 }, (path) => {
     for (const i of whiskers) segment(path, column(i), row(low[i]), column(i), row(high[i]));
   });
@@ -129,118 +131,10 @@ function drawSeries(surface: Surface, layout: ChartLayout, series: ChartSeries, 
     );
   }
   // A point between two gaps has no line, so it gets a dot.
-  const dots = indices.filter((i) => defined(i) && (style.symbol || !(defined(i - 1) || defined(i + 1))));
+  const dots = indices.filter((i) => defined(i) && (style.symbol || !hasNeighbour(i, defined)));
   surface.path({ fill: style.colour, opacity: dots.length > 60 ? 0.7 : undefined }, (path) => {
     for (const i of dots) symbol(path, style.symbol ?? 'circle', column(i), row(i), style.symbol ? 3.6 : 1.6);
   });
-}
-
-/** Names points on the side away from their nearest neighbour, with a short line to the point. */
-function drawPointLabels(surface: Surface, palette: Palette, layout: ChartLayout, labels: LabelPlacer): void {
-  const named = layout.series.flatMap(({ pointLabels = [] }, series) =>
-    pointLabels.flatMap((text, index) => {
-      const at = positionOf(layout, { series, index });
-      return at ? [{ text, ...at }] : [];
-    }),
-  );
-  if (named.length > MAX_POINT_LABELS) return;
-  for (const { x, y } of named) labels.reserve({ x: x - 4, y: y - 4, width: 8, height: 8 });
-  for (const point of named) {
-    const { text, x, y } = point;
-    const nearest =
-      least(named, (other) => (other === point ? Infinity : Math.hypot(other.x - x, other.y - y))) ?? point;
-    const side = nearest.x > x ? -1 : 1;
-    const rise = nearest.y > y ? -12 : 12;
-    for (const [direction, offset] of cross([side, -side], [0, rise, -rise])) {
-      const style = {
-        fill: palette.soft,
-        halo: palette.paper,
-        anchor: direction > 0 ? 'start' : 'end',
-      } as const;
-      if (!text || !labels.place(text, x + 13 * direction, y + offset, style)) continue;
-      surface.path({ stroke: palette.muted }, (path) =>
-        segment(path, x + 4 * direction, y + offset / 3, x + 11 * direction, y + offset),
-      );
-      break;
-    }
-  }
-}
-
-/** Labels a horizontal line at either end, clear of the series if possible, or else wherever the label fits. */
-function drawReferenceLabel(
-  palette: Palette,
-  { plot, y }: ChartLayout,
-  reference: { y: number; label: string },
-  labels: LabelPlacer,
-  crossesLine: (area: Rect) => boolean,
-): void {
-  const look = { fill: palette.soft, halo: palette.paper };
-  const sides = [
-    { column: plot.x + plot.width - 2, style: { ...look, anchor: 'end' } as const },
-    { column: plot.x + 4, style: { ...look, anchor: 'start' } as const },
-  ];
-  const places = cross(REFERENCE_LABEL_OFFSETS, sides, (rise, side) => ({
-    ...side,
-    row: y.scale(reference.y) + rise,
-  }));
-  const findPlace = (isBlocked?: (area: Rect) => boolean) =>
-    places.find(({ column, row, style }) => labels.fits(reference.label, column, row, style, isBlocked));
-  const place = findPlace(crossesLine) ?? findPlace();
-  if (place) labels.write(reference.label, place.column, place.row, place.style);
-}
-
-/** Writes a series' `valueLabel` above its last point, or below it if there is no room. */
-function drawValueLabels(
-  palette: Palette,
-  layout: ChartLayout,
-  styles: SeriesStyle[],
-  labels: LabelPlacer,
-): void {
-  for (const [i, series] of layout.series.entries()) {
-    const { valueLabel } = series;
-    if (!valueLabel) continue;
-    const at = positionOf(layout, { series: i, index: lastDefined(layout, series) });
-    if (!at) continue;
-    const style = {
-      fill: styles[i].colour,
-      size: 14,
-      bold: true,
-      anchor: 'middle',
-      halo: palette.paper,
-    } as const;
-    const fitsAbove = labels.place(valueLabel, at.x, at.y - 14, style);
-    if (!fitsAbove) labels.place(valueLabel, at.x, at.y + 15, style);
-  }
-}
-
-/** The markers, reference lines, names of points and playhead. */
-function drawAnnotations(surface: Surface, palette: Palette, layout: ChartLayout, labels: LabelPlacer): void {
-  const { spec, plot, x, y } = layout;
-  const [right, bottom] = [plot.x + plot.width, plot.y + plot.height];
-  const isInside = (value: number): boolean => x.scale(value) >= plot.x && x.scale(value) <= right;
-  const markers = spec.markers?.filter((marker) => isInside(marker.x)) ?? [];
-  const references = spec.references?.filter((reference) => isPlottable(reference.y, y.log)) ?? [];
-  const endColumn = (marker: { x: number; end?: number }): number =>
-    Math.min(right, x.scale(marker.end ?? marker.x));
-  for (const period of markers.filter((marker) => marker.end !== undefined))
-    surface.path({ fill: palette.soft, opacity: 0.22 }, (path) =>
-      path.rect(x.scale(period.x), plot.y, endColumn(period) - x.scale(period.x), plot.height),
-    );
-  surface.path({ stroke: palette.soft, dash: [2, 3] }, (path) => {
-    for (const marker of markers) segment(path, x.scale(marker.x), plot.y, x.scale(marker.x), bottom);
-    for (const reference of references)
-      segment(path, plot.x, y.scale(reference.y), right, y.scale(reference.y));
-  });
-  const crossesLine = createLineTest(layout);
-  for (const reference of references) drawReferenceLabel(palette, layout, reference, labels, crossesLine);
-  drawMarkerLabels(surface, palette, layout, markers, labels);
-  drawPointLabels(surface, palette, layout, labels);
-  if (spec.playhead !== undefined && isInside(spec.playhead)) {
-    const column = x.scale(spec.playhead);
-    surface.path({ stroke: palette.ink, opacity: 0.6 }, (path) =>
-      segment(path, column, plot.y, column, bottom),
-    );
-  }
 }
 
 /** Draws a laid-out chart. Labels that are placed earlier take precedence over later ones. */

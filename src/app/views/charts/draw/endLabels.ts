@@ -1,6 +1,6 @@
 import { sum } from 'd3';
 import type { Palette } from '../../drawing/draw/palette.ts';
-import { clamp, type Point, type Rect } from '../../drawing/draw/surface.ts';
+import { clamp, type Point, type Rect, type TextStyle } from '../../drawing/draw/surface.ts';
 import type { LabelPlacer } from '../../drawing/draw/labels.ts';
 import { findEnds } from './directLabels.ts';
 import {
@@ -42,19 +42,16 @@ function listPlacesAlong(layout: ChartLayout, series: number): Point[] {
   return places;
 }
 
-/** Names each line after its end, or else along it where no line is in the way. */
-export function drawEndLabels(
-  palette: Palette,
-  layout: ChartLayout,
-  styles: SeriesStyle[],
-  placer: LabelPlacer,
-): void {
+/** A line's name, with the position of its first row after the line's end. */
+interface EndLabel extends Point {
+  series: number;
+  rows: string[];
+  style: TextStyle;
+}
+
+/** Positions the names after the ends of their lines, moved up or down so that they do not overlap. */
+function layOutEndLabels(palette: Palette, layout: ChartLayout, styles: SeriesStyle[]): EndLabel[] {
   const { plot } = layout;
-  const crossesLine = createLineTest(layout);
-  const crossesMarker = ({ x, width }: Rect): boolean =>
-    (layout.spec.markers ?? []).some(
-      (marker) => Math.abs(layout.x.scale(marker.x) - x - width / 2) < width / 2,
-    );
   const ends = findEnds(layout);
   const heights = ends.map(({ series }) => layout.names[series].length * END_LABEL_HEIGHT);
   const isWrapped = heights.some((height) => height > END_LABEL_HEIGHT);
@@ -66,38 +63,64 @@ export function drawEndLabels(
     plot.y,
     plot.y + plot.height + END_LABEL_HEIGHT / 2 - (heights.at(-1) ?? 0),
   );
-  const labels = ends.map(({ series, x }, i) => {
+  return ends.map(({ series, x }, i) => {
     const { colour } = styles[series];
     const fill = colour === palette.muted ? palette.soft : colour;
     const style = { ...DIRECT_LABEL_FONT, fill, halo: palette.paper };
     return { series, rows: layout.names[series], x: x + END_LABEL_GAP, y: firstRows[i], style };
   });
-  // First, write every name that has room after its line's end.
-  const unplaced = labels.filter(({ rows, x, y, style }) => {
+}
+
+type LineTest = ReturnType<typeof createLineTest>;
+
+/** Writes a name in one row, in the best place along its line. */
+function writeAlongLine(
+  palette: Palette,
+  layout: ChartLayout,
+  label: EndLabel,
+  placer: LabelPlacer,
+  crossesLine: LineTest,
+): void {
+  const { series, rows, x, y, style } = label;
+  const text = rows.join(' ');
+  const rightAligned = { ...style, anchor: 'end' } as const;
+  const fitsAt = (at: Point, isBlocked?: (area: Rect) => boolean): boolean =>
+    placer.fits(text, at.x, at.y, rightAligned, isBlocked);
+  // A name just above or below another line would be mistaken for that line's name.
+  const isNearLine = (area: Rect): boolean =>
+    crossesLine(area) ||
+    crossesLine({ ...area, y: area.y - CLEARANCE, height: area.height + 2 * CLEARANCE }, series);
+  const crossesMarker = (area: Rect): boolean =>
+    (layout.spec.markers ?? []).some(
+      (marker) => Math.abs(layout.x.scale(marker.x) - area.x - area.width / 2) < area.width / 2,
+    );
+
+  const places = listPlacesAlong(layout, series);
+  const clearOfLines = places.filter((at) => fitsAt(at, isNearLine));
+  const best = clearOfLines.find((at) => fitsAt(at, crossesMarker)) ?? clearOfLines.at(0);
+  if (best) return placer.write(text, best.x, best.y, rightAligned);
+  // A line must have its name, so as a last resort the name hides a stretch of another line.
+  if (placer.fits(text, x, y, style)) return placer.write(text, x, y, style, palette.paper);
+  const covering = places.find((at) => fitsAt(at));
+  if (covering) placer.write(text, covering.x, covering.y, rightAligned, palette.paper);
+}
+
+/** Names each line after its end, or else along it where no line is in the way. */
+export function drawEndLabels(
+  palette: Palette,
+  layout: ChartLayout,
+  styles: SeriesStyle[],
+  placer: LabelPlacer,
+): void {
+  const crossesLine = createLineTest(layout);
+  const unplaced: EndLabel[] = [];
+  for (const label of layOutEndLabels(palette, layout, styles)) {
+    const { rows, x, y, style } = label;
     const isFree = rows.every((row, i) => placer.fits(row, x, y + i * END_LABEL_HEIGHT, style, crossesLine));
     if (isFree) for (const [i, row] of rows.entries()) placer.write(row, x, y + i * END_LABEL_HEIGHT, style);
-    return !isFree;
-  });
-  // The others go in one row along their line.
-  for (const { series, rows, x, y, style } of unplaced) {
-    const text = rows.join(' ');
-    const rightAligned = { ...style, anchor: 'end' } as const;
-    const places = listPlacesAlong(layout, series);
-    // A name just above or below another line would be mistaken for that line's name.
-    const isBlocked = (area: Rect): boolean =>
-      crossesLine(area) ||
-      crossesLine({ ...area, y: area.y - CLEARANCE, height: area.height + 2 * CLEARANCE }, series);
-    const unblocked = places.filter((at) => placer.fits(text, at.x, at.y, rightAligned, isBlocked));
-    const free =
-      unblocked.find((at) => placer.fits(text, at.x, at.y, rightAligned, crossesMarker)) ?? unblocked.at(0);
-    if (free) placer.write(text, free.x, free.y, rightAligned);
-    else if (placer.fits(text, x, y, style)) placer.write(text, x, y, style, palette.paper);
-    else {
-      // A line must have its name, so as a last resort the name hides a stretch of another line.
-      const covering = places.find((at) => placer.fits(text, at.x, at.y, rightAligned));
-      if (covering) placer.write(text, covering.x, covering.y, rightAligned, palette.paper);
-    }
+    else unplaced.push(label);
   }
+  for (const label of unplaced) writeAlongLine(palette, layout, label, placer, crossesLine);
   // A marker's label that touched a name would read as part of it.
   placer.taken.push(...placer.taken.map((area) => grow(area, CLEARANCE)));
 }

@@ -1,3 +1,4 @@
+/** Decides where the parts of a chart go, and maps its data points to positions. */
 import { least, max, range, sum } from 'd3';
 import { type Point, type Rect, type Size, TICK_PADDING } from '../../drawing/draw/surface.ts';
 import { textWidth } from '../../drawing/draw/text.ts';
@@ -25,6 +26,8 @@ const MAX_INSIDE_LABELS = 3;
 
 /** The share of a chart's width that the names of its lines may take. */
 const MARGIN_SHARE = 0.32;
+/** The same for a bar chart, and for a chart that states its `labelWidth`. */
+const WIDE_MARGIN_SHARE = 0.42;
 
 export const MAX_BAR_WIDTH = 30;
 
@@ -77,64 +80,79 @@ function layOutNames(labels: string[], width: number, height: number): string[][
 
 export const titleOf = ({ title, log }: FittedAxis): string => (log ? `${title}, log scale` : title);
 
+/** Decorations, such as a guide line, do not affect the limits. */
+function fitYAxis(spec: ChartSpec, series: readonly ChartSeries[]): FittedAxis {
+  const dataSeries = series.filter(({ decoration }) => !decoration);
+  const columns = spec.y.ignoresIntervals ? dataSeries.map((one) => one.y) : columnsOf(dataSeries, 'y');
+  const references = spec.references?.map((line) => line.y) ?? [];
+  return fitAxis(spec.y, [...columns, references], 'y');
+}
+
+const hasBars = (spec: ChartSpec): boolean => spec.series.some(({ mark }) => mark === 'bar');
+
+const countDataSeries = (spec: ChartSpec): number =>
+  spec.series.filter(({ decoration }) => !decoration).length;
+
+const hasEndLabels = (spec: ChartSpec): boolean => spec.labels === 'ends' && countDataSeries(spec) > 1;
+
+/** What stands to the right of the plot: the names of the series and the x-axis title, each if it fits. */
+function planRightMargin(spec: ChartSpec, xTitle: string, width: number, plotHeight: number) {
+  const isAtEnds = hasEndLabels(spec);
+  const labels = spec.series.map(({ label, decoration }) => (decoration ? '' : label));
+  const names = isAtEnds ? layOutNames(labels, width, plotHeight) : labels.map((label) => [label]);
+  const labelWidth = spec.labelWidth ?? widthOfRows(names.flat());
+  const namesWidth = labelWidth + (isAtEnds ? END_LABEL_GAP : DIRECT_LABEL_GAP);
+  const maxShare = spec.labelWidth || hasBars(spec) ? WIDE_MARGIN_SHARE : MARGIN_SHARE;
+  const hasNames = (spec.labels === 'direct' || isAtEnds) && namesWidth < maxShare * width;
+
+  const titleWidth = textWidth(xTitle) + X_TITLE_GAP;
+  // Names that stand inside the plot need all of its width.
+  const hasNamesInPlot = isAtEnds && !hasNames;
+  const hasTitle = spec.labels === 'ends' && !hasNamesInPlot && titleWidth < MARGIN_SHARE * width;
+  // Text in a scaled SVG can be a few pixels wider than the canvas measures it.
+  const marginWidth = Math.max(hasNames ? namesWidth + 5 : 0, hasTitle ? titleWidth + 2 : 0);
+  return { names, hasNames, hasTitle, width: marginWidth };
+}
+
+/** Whether names for which the margin has no room can stand on the plot instead, each in one row. */
+function namesFitInPlot(spec: ChartSpec, names: string[][], plotWidth: number): boolean {
+  if (!hasEndLabels(spec) || countDataSeries(spec) > MAX_INSIDE_LABELS) return false;
+  return widthOfRows(names.map((rows) => rows.join(' '))) < 0.75 * plotWidth;
+}
+
+/** The pixel range of the x scale. It is inset so that the outermost bars and points stay off the plot's edges. */
+function insetXRange(spec: ChartSpec, left: number, right: number): [number, number] {
+  const barInset = MAX_BAR_WIDTH / 2 + 2;
+  if (hasBars(spec)) return [left + barInset, right - barInset];
+  const hasPoints = spec.series.some(({ mark }) => mark?.endsWith('points'));
+  return [hasPoints ? left + 10 : left, right];
+}
+
 /** Fits the axes to the data, and divides the size among the plot, the ticks, the titles and the names of the series. */
 export function layOutChart(spec: ChartSpec, { width, height }: Size): ChartLayout {
   const series = spec.series.map((one) => smoothSeries(one, spec.smoothing));
   const x = fitAxis(spec.x, columnsOf(series, 'x'), 'x');
-  const fitted = series.filter(({ decoration }) => !decoration);
-  const y = fitAxis(
-    spec.y,
-    [
-      ...(spec.y.ignoresIntervals ? fitted.map((one) => one.y) : columnsOf(fitted, 'y')),
-      spec.references?.map((line) => line.y) ?? [],
-    ],
-    'y',
-  );
+  const y = fitYAxis(spec, series);
 
-  // The names and the x-axis title decide whether there is a right margin.
+  // Each of the plot's edges depends on the one before: top, bottom, left, right.
   const top = spec.title ? 28 : 8;
-  const hasBars = series.some(({ mark }) => mark === 'bar');
-  const hasEndLabels = spec.labels === 'ends' && fitted.length > 1;
-  const labels = series.map(({ label, decoration }) => (decoration ? '' : label));
-  const names = hasEndLabels
-    ? layOutNames(labels, width, height - X_AXIS_HEIGHT - top)
-    : labels.map((label) => [label]);
-  const labelWidth = spec.labelWidth ?? widthOfRows(names.flat());
-  const marginWidth = labelWidth + (hasEndLabels ? END_LABEL_GAP : DIRECT_LABEL_GAP);
-  const hasMargin =
-    (spec.labels === 'direct' || hasEndLabels) &&
-    marginWidth < (spec.labelWidth || hasBars ? 0.42 : MARGIN_SHARE) * width;
-  const titleWidth = textWidth(titleOf(x)) + X_TITLE_GAP;
-  // Names that stand inside the plot need all of its width.
-  const hasTitleInMargin =
-    spec.labels === 'ends' && (hasMargin || !hasEndLabels) && titleWidth < MARGIN_SHARE * width;
-
-  // The plot's edges, each of which depends on the one before: bottom, left, right.
-  const bottom = Math.max(top + 1, height - (hasTitleInMargin ? TICK_ROW_HEIGHT : X_AXIS_HEIGHT));
+  const margin = planRightMargin(spec, titleOf(x), width, height - X_AXIS_HEIGHT - top);
+  const bottom = Math.max(top + 1, height - (margin.hasTitle ? TICK_ROW_HEIGHT : X_AXIS_HEIGHT));
   const yTicks = layOutTicks(y, [bottom, top], 'y');
   const left = Math.ceil(Math.max(24, ...yTicks.labels.map((label) => textWidth(label)))) + TICK_PADDING + 1;
-  const unwrappedWidth = widthOfRows(names.map((rows) => rows.join(' ')));
-  const hasDirectLabels =
-    hasMargin ||
-    (hasEndLabels && fitted.length <= MAX_INSIDE_LABELS && unwrappedWidth < 0.75 * (width - left));
   // The last tick's label is centred on the plot's right edge.
   const overhang = Math.max(16, textWidth(x.format?.(x.domain[1]) ?? '') / 2);
-  // Text in a scaled SVG can be a few pixels wider than the canvas measures it.
-  const margin = Math.max(overhang, hasMargin ? marginWidth + 5 : 0, hasTitleInMargin ? titleWidth + 2 : 0);
-  const right = Math.max(left + 1, width - margin);
-  const hasPoints = series.some(({ mark }) => mark?.endsWith('points'));
-  const pointInset = hasPoints ? 10 : 0;
-  const inset = hasBars ? MAX_BAR_WIDTH / 2 + 2 : pointInset;
+  const right = Math.max(left + 1, width - Math.max(overhang, margin.width));
   return {
     spec,
     series,
-    x: { ...x, ...layOutTicks(x, [left + inset, hasBars ? right - inset : right], 'x') },
+    x: { ...x, ...layOutTicks(x, insetXRange(spec, left, right), 'x') },
     y: { ...y, ...yTicks },
     plot: { x: left, y: top, width: right - left, height: bottom - top },
     width,
-    hasTitleInMargin,
-    names,
-    hasDirectLabels,
+    hasTitleInMargin: margin.hasTitle,
+    names: margin.names,
+    hasDirectLabels: margin.hasNames || namesFitInPlot(spec, margin.names, width - left),
   };
 }
 

@@ -1,3 +1,4 @@
+/** Draws the messages in flight, their names, and the highlights around selected things. A mark is one message on screen. */
 import { sort } from 'd3';
 import { BLUE, PURPLE, ORANGE } from '../../drawing/draw/palette.ts';
 import { arrow, circle, cross, drawComet, roundedRect } from '../../drawing/draw/shapes.ts';
@@ -18,6 +19,7 @@ const MAX_NAMED_MARKS = 40;
 const MIN_NAMING_RADIUS = 11;
 const MAX_NAMING_AGENTS = 32;
 const LABEL_OFFSET = 14;
+/** Where a message's name may stand, in order of preference: the x and y direction, and the text's anchor. */
 const LABEL_PLACES = [
   [1, 0, 'start'],
   [-1, 0, 'end'],
@@ -33,6 +35,7 @@ const LABEL_PLACES = [
 export const namesMessages = ({ data, projection }: NetworkFrame): boolean =>
   projection.radius >= MIN_NAMING_RADIUS && data.n <= MAX_NAMING_AGENTS;
 
+/** Whether a message is drawn as a dot with a fading tail. Otherwise it is an arrow, whose head shows its type. */
 export const isComet = (frame: NetworkFrame, { networkHead, hollow }: MessageStyle): boolean =>
   namesMessages(frame) || (networkHead === 'solid' && !hollow);
 
@@ -92,40 +95,33 @@ function drawMessage(surface: Surface, frame: NetworkFrame, mark: MessageMark): 
   const headSize = clamp(2.2 + 0.42 * projection.radius, 3, 14);
   const width = clamp(0.8 + 0.06 * projection.radius, 1, 2);
   const [tail, tip] = markSegment(frame, mark);
-  if (mark.state === 'dropped')
-    return surface.path({ stroke: palette.series[ORANGE], width }, (path) =>
-      cross(path, tip.x, tip.y, Math.min(4.5, 0.6 * headSize)),
-    );
+  if (mark.state === 'dropped') {
+    const size = Math.min(4.5, 0.6 * headSize);
+    surface.path({ stroke: palette.series[ORANGE], width }, (path) => cross(path, tip.x, tip.y, size));
+    return;
+  }
+
   const style = messageStyles(data).of(mark.row);
   const version = versionOf(frame, mark.row);
   const colour = networkColour(version ? UNTYPED : style, palette);
+  const hollowFill = style.hollow ? palette.paper : undefined;
   const opacity = mark.state === 'arrived' ? 0.35 : undefined;
-  if (!version && !isComet(frame, style))
-    return surface.path(
-      { fill: style.hollow ? palette.paper : colour, stroke: colour, width, opacity },
-      (path) => arrow(path, tail.x, tail.y, tip.x, tip.y, headSize, style.networkHead),
+  if (!version && !isComet(frame, style)) {
+    surface.path({ fill: hollowFill ?? colour, stroke: colour, width, opacity }, (path) =>
+      arrow(path, tail.x, tail.y, tip.x, tip.y, headSize, style.networkHead),
     );
+    return;
+  }
+
   const radius = clamp(1.2 + 0.15 * projection.radius, 1.8, 6);
-  const head = drawComet(
-    surface,
-    colour,
-    tail,
-    tip,
-    radius,
-    opacity,
-    style.hollow ? palette.paper : undefined,
-  );
+  const head = drawComet(surface, colour, tail, tip, radius, opacity, hollowFill);
   // A wrong message also gets a cross, so that colour is not the only cue.
   if (!version && style.networkHead === 'burst')
     surface.path({ stroke: palette.paper, width: 1.2 }, (path) => cross(path, head.x, head.y, 0.45 * radius));
-  if (version && mark.state === 'moving')
-    drawVersion(
-      surface,
-      frame,
-      tip,
-      version,
-      palette.series[data.recording.messages.wrong[mark.row] ? PURPLE : BLUE],
-    );
+  if (version && mark.state === 'moving') {
+    const isWrong = data.recording.messages.wrong[mark.row];
+    drawVersion(surface, frame, tip, version, palette.series[isWrong ? PURPLE : BLUE]);
+  }
 }
 
 export function drawMessages(surface: Surface, frame: NetworkFrame): void {
@@ -164,7 +160,7 @@ export function drawHighlights(surface: Surface, frame: NetworkFrame): void {
   }
 }
 
-/** These links change with the agents' state, and lie under the messages that they carry. */
+/** The links that a module reports, such as who informed whom. They change often, so they are drawn with the messages. */
 function drawLinkGlyph(surface: Surface, frame: NetworkFrame): void {
   const { palette, alive, projection } = frame;
   const glyph = findGlyph(frame.glyphs, 'links');

@@ -65,20 +65,23 @@ export function judgeSide(
   members: readonly number[],
   time: number,
 ): 'commits' | 'blocked' | undefined {
-  const { agent, place, at, count } = data.recording.committed;
+  const { agent, place: logIndex, at, count } = data.recording.committed;
   const history = data.recording.links?.filter((state) => state.at <= time) ?? [];
-  const splitAt = history[history.findLastIndex(({ groups }) => !groups) + 1]?.at ?? time;
+  const lastUnpartitioned = history.findLastIndex(({ groups }) => !groups);
+  const splitAt = history[lastUnpartitioned + 1]?.at ?? time;
   const indicesBeforeSplit = new Set<number>();
   let lastCommitAt = splitAt;
   for (let row = 0; row < count && at[row] <= time; row++) {
-    if (at[row] <= splitAt) indicesBeforeSplit.add(place[row]);
+    if (at[row] <= splitAt) indicesBeforeSplit.add(logIndex[row]);
     else if (members.includes(agent[row])) lastCommitAt = at[row];
   }
   if (indicesBeforeSplit.size === 0) return undefined;
   const maxSilence = (SILENT_GAPS * splitAt) / indicesBeforeSplit.size;
   if (time - splitAt <= maxSilence) return undefined;
   // A side that has committed long after the split is not blocked by a lull in the commands.
-  return lastCommitAt - splitAt > maxSilence || time - lastCommitAt <= maxSilence ? 'commits' : 'blocked';
+  const hasCommittedLongAfter = lastCommitAt - splitAt > maxSilence;
+  const hasCommittedRecently = time - lastCommitAt <= maxSilence;
+  return hasCommittedLongAfter || hasCommittedRecently ? 'commits' : 'blocked';
 }
 
 /** Whether the sides of the present partition are labelled "commits" or "blocked". */

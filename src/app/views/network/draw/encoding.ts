@@ -1,3 +1,4 @@
+/** Maps a channel, which is one value for each agent, to the colours, shapes and sizes of the nodes. */
 import { lab, range } from 'd3';
 import type { ChannelInfo } from '../../../../engine/contract/frame.ts';
 import type { LegendItem } from '../../drawing/draw/legend.ts';
@@ -20,6 +21,8 @@ const MAX_CATEGORIES = 250;
 const MAIN_CATEGORY =
   /^(leader|primary|server|root|commander|coordinator|orchestrator|working|busy|correct)$/i;
 const HARMFUL_CATEGORY = /\b(byzantine|fraud|harmful|bad|wrong|falsely|untrustworthy)\b/i;
+/** A failure detector's states for an agent that has crashed. */
+const DOWN_CATEGORY = /^down\b/i;
 /** The triangle is left out, because it marks Byzantine agents. */
 const SHAPES = symbols.filter((name) => name !== 'triangle');
 
@@ -62,6 +65,13 @@ export function categoryColour({ categories = [], colours }: ChannelInfo, index:
   return rank + Math.floor((rank + 1) / 6);
 }
 
+/** Each series colour, and its tint, has a shape of its own, so that colour is not the only cue. */
+function categoryShape(name: string, colour: Colour): SymbolName {
+  if (isByzantine(name)) return 'triangle';
+  const hue = typeof colour === 'object' ? colour.tintOf : colour;
+  return SHAPES[typeof hue === 'number' ? hue % SHAPES.length : 0];
+}
+
 /** Whichever of ink and paper is more legible on a fill. */
 export function textColourOn(fill: string, { ink, paper }: Palette): string {
   const lightness = lab(fill).l;
@@ -90,6 +100,7 @@ const rangesByGroup = new WeakMap<object, Map<string, ValueRange>>();
 /** Maps a channel to colours or sizes. The scale covers every value seen so far, so that convergence is visible. */
 export class ChannelScale {
   readonly range: ValueRange;
+  /** 1 for each class that any agent has had. The legend lists only those. */
   private readonly seen = new Uint8Array(MAX_CATEGORIES + 1);
   readonly channel: NodeChannel;
 
@@ -108,7 +119,7 @@ export class ChannelScale {
     return `${label}: ${[...new Set(ends)].join(' to ')}`;
   }
 
-  /** Each value's position in the range, from 0 to 1, or NaN if it is missing. */
+  /** Widens the range to cover the values. Returns each value's position in it, from 0 to 1, or NaN if it is missing. */
   private normalize(values: ArrayLike<number>): Float32Array {
     for (let i = 0; i < values.length; i++) {
       if (!Number.isFinite(values[i])) continue;
@@ -116,12 +127,9 @@ export class ChannelScale {
       this.range.max = Math.max(this.range.max, values[i]);
     }
     const shares = new Float32Array(values.length).fill(Number.NaN);
+    const { min, max } = this.range;
     for (let i = 0; i < values.length; i++)
-      if (Number.isFinite(values[i]))
-        shares[i] =
-          this.range.max > this.range.min
-            ? (values[i] - this.range.min) / (this.range.max - this.range.min)
-            : 0.5;
+      if (Number.isFinite(values[i])) shares[i] = max > min ? (values[i] - min) / (max - min) : 0.5;
     return shares;
   }
 
@@ -157,18 +165,11 @@ export class ChannelScale {
     palette: Palette,
     round: boolean,
   ): Omit<NodeColours, 'classes'> {
-    const styles = categories.map((name, index) => {
+    const styles = categories.map((name, index): NodeStyle => {
       const colour = categoryColour(this.channel, index);
-      if (/^down\b/i.test(name))
-        return { ...nodeStyle(resolveColour(palette, colour), palette), appliesWhenCrashed: true };
-      if (round) return nodeStyle(resolveColour(palette, colour), palette);
-      if (isByzantine(name)) return nodeStyle(resolveColour(palette, colour), palette, 'triangle');
-      const hue = typeof colour === 'object' ? colour.tintOf : colour;
-      return nodeStyle(
-        resolveColour(palette, colour),
-        palette,
-        SHAPES[typeof hue === 'number' ? hue % SHAPES.length : 0],
-      );
+      const fill = resolveColour(palette, colour);
+      if (DOWN_CATEGORY.test(name)) return { ...nodeStyle(fill, palette), appliesWhenCrashed: true };
+      return nodeStyle(fill, palette, round ? 'circle' : categoryShape(name, colour));
     });
     const legend = styles
       .map(

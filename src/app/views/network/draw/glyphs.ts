@@ -1,3 +1,7 @@
+/**
+ * A glyph is a per-agent value that a module asks to have drawn on the nodes, such as a pie, a number or pips
+ * (a row of dots that counts towards a target). This file reads glyphs and puts them in words; `drawGlyphs` draws them.
+ */
 import type { GlyphKind, GlyphValues } from '../../../../engine/contract/explanation.ts';
 import type { Hue } from '../../../../engine/contract/frame.ts';
 import type { RunData } from '../../../session/runData.ts';
@@ -36,6 +40,7 @@ export const findGlyph = (glyphs: readonly GlyphValues[], kind: GlyphKind): Glyp
 /** One agent's numbers, or undefined if it has none. */
 export function glyphReading(glyph: GlyphValues | undefined, agent: number): Float64Array | undefined {
   if (!glyph) return undefined;
+  // Pips have a count and a target, a pie has one weight for each part, and other glyphs have one number.
   const width = glyph.kind === 'pips' ? 2 : (glyph.parts?.length ?? 1);
   const reading = glyph.values.subarray(agent * width, (agent + 1) * width);
   return reading.length > 0 && reading.every(Number.isFinite) ? reading : undefined;
@@ -58,7 +63,8 @@ export function formatGlyphNumber(value: number): string {
   const size = Math.abs(value);
   if (size >= 1e15) return value.toExponential(0);
   if (size >= 10_000) return compact.format(value);
-  const decimals = Number.isInteger(value) || size >= 100 ? 0 : size >= 10 ? 1 : 2;
+  let decimals = size >= 10 ? 1 : 2;
+  if (Number.isInteger(value) || size >= 100) decimals = 0;
   return value.toFixed(decimals).replace('-', '−');
 }
 

@@ -1,3 +1,4 @@
+/** Gives each kind of message a colour and an arrowhead, for the sequence diagram and the network view. */
 import { sort } from 'd3';
 import type { Hue, MessageKind } from '../../../../engine/contract/frame.ts';
 import type { Recording } from '../../../../engine/contract/recording.ts';
@@ -77,29 +78,46 @@ function findRequests(kinds: readonly MessageKind[]): (MessageKind | undefined)[
   });
 }
 
+/** The hue for the kind's role, or a spare one if that is taken. Heartbeats are grey, so that other messages stand out. */
+function chooseHue({ label, glyph }: MessageKind, taken: ReadonlySet<Hue | undefined>): Hue {
+  const preferred = /heartbeat/i.test(label) ? 'grey' : ROLE_HUES[glyph];
+  return [preferred, ...SPARE_HUES].find((hue) => !taken.has(hue)) ?? preferred;
+}
+
+/** The hue's own head, or a spare one if an earlier style has both that hue and that head. */
+function chooseHead(hue: Hue, earlier: readonly MessageStyle[]): ArrowHead {
+  const taken = earlier.filter(({ colour }) => colour === hueColours[hue]).map(({ head }) => head);
+  return [HEADS[hue], ...SPARE_HEADS].find((head) => !taken.includes(head)) ?? HEADS[hue];
+}
+
+/** Gives different heads to the styles that share one colour in the network. Payloads come first, and so get the plain head. */
+function assignNetworkHeads(styles: ReadonlyMap<MessageKind, MessageStyle>): void {
+  const sameColour = sort(styles, ([{ glyph }]) => glyph !== 'payload')
+    .map(([, style]) => style)
+    .filter(({ keepsColour, colour }) => !keepsColour && colour !== 'muted');
+  for (const [index, style] of sameColour.entries())
+    style.networkHead = NETWORK_HEADS[index % NETWORK_HEADS.length];
+}
+
 /** The styles of one module's messages. They depend only on its declarations, never on what a run has sent. */
 export function styleModuleMessages(kinds: readonly MessageKind[]): MessageStyle[] {
   const requests = findRequests(kinds);
-  const reserved = new Set(kinds.map(({ colour }) => colour));
+  const takenHues = new Set(kinds.map(({ colour }) => colour));
   const styles = new Map<MessageKind, MessageStyle>();
   for (const kind of kinds.filter((_, index) => !requests[index])) {
-    const { label, glyph } = kind;
-    // Heartbeats are grey, so that other messages stand out.
-    const preferred = /heartbeat/i.test(label) ? 'grey' : ROLE_HUES[glyph];
-    const hue = kind.colour ?? [preferred, ...SPARE_HUES].find((one) => !reserved.has(one)) ?? preferred;
-    reserved.add(hue);
-    const colour = hueColours[hue];
-    const taken = [...styles.values()].filter((other) => other.colour === colour).map(({ head }) => head);
-    const head = [HEADS[hue], ...SPARE_HEADS].find((one) => !taken.includes(one)) ?? HEADS[hue];
-    const keepsColour = kind.showsValue;
-    styles.set(kind, { label, colour, head, hollow: false, networkHead: 'solid', keepsColour });
+    const hue = kind.colour ?? chooseHue(kind, takenHues);
+    takenHues.add(hue);
+    styles.set(kind, {
+      label: kind.label,
+      colour: hueColours[hue],
+      head: chooseHead(hue, [...styles.values()]),
+      hollow: false,
+      networkHead: 'solid',
+      keepsColour: kind.showsValue,
+    });
   }
-  // Payloads come first, and so get the plain head.
-  const alike = sort(styles, ([{ glyph }]) => glyph !== 'payload')
-    .map(([, style]) => style)
-    .filter(({ keepsColour, colour }) => !keepsColour && colour !== 'muted');
-  for (const [index, style] of alike.entries())
-    style.networkHead = NETWORK_HEADS[index % NETWORK_HEADS.length];
+  assignNetworkHeads(styles);
+  // A reply takes its request's style.
   return kinds.map((kind, index) => ({
     ...(styles.get(requests[index] ?? kind) ?? UNTYPED),
     label: kind.label,

@@ -20,7 +20,9 @@ import type { WeightedEdge } from './traffic.ts';
 const MIN_FLIGHT_SECONDS = 0.4;
 /** In a smaller picture of a large graph, arrows would cover its agents. */
 const FULL_DETAIL_AREA = 250_000;
+/** On larger rings, links are drawn straight. */
 const MAX_CURVED_AGENTS = 1200;
+/** More links than this are hidden while the layout is being computed. */
 const MAX_PROVISIONAL_LINKS = 1000;
 
 export interface NetworkInputs {
@@ -47,6 +49,13 @@ function messageBudget(projection: Projection): number {
   return clamp(Math.min(area / 2000, 60 + 3 * projection.onScreenCount), 40, 400);
 }
 
+function haveEqualContents(a: ArrayLike<number>, b: ArrayLike<number>): boolean {
+  if (a === b) return true;
+  if (a.length !== b.length) return false;
+  for (let i = 0; i < a.length; i++) if (!Object.is(a[i], b[i])) return false;
+  return true;
+}
+
 /** Returns the previous array while the contents are equal, because cached layers compare by identity. */
 function stabilizer<T extends ArrayLike<number>>(): (values: T) => T {
   let stable: T | undefined;
@@ -54,9 +63,7 @@ function stabilizer<T extends ArrayLike<number>>(): (values: T) => T {
   return (values) => {
     if (stable && values === latest) return stable;
     latest = values;
-    if (stable?.length !== values.length) stable = values;
-    for (let i = 0; stable !== values && i < values.length; i++)
-      if (!Object.is(stable[i], values[i])) stable = values;
+    if (!stable || !haveEqualContents(stable, values)) stable = values;
     return stable;
   };
 }
@@ -143,8 +150,31 @@ export class NetworkModel {
     });
   }
 
+  private nodeColours(
+    inputs: NetworkInputs,
+    glyphs: readonly GlyphValues[],
+    projection: Projection,
+  ): NodeColours {
+    const { data, clock, palette, colourScale: scale } = inputs;
+    // States need no shapes if captions name them, and pies and fills are always discs.
+    const round =
+      hasCaptions({ data, glyphs, projection }) ||
+      glyphs.some(({ kind }) => kind === 'pie' || kind === 'fill');
+    const values = this.stableColours(scale?.channel.read(clock.time) ?? []);
+    return this.colours.get(
+      [scale, scale?.range.min, scale?.range.max, values, palette, data, round],
+      () => scale?.colours(values, palette, round) ?? uniformColours(data.n, palette),
+    );
+  }
+
+  private nodeSizes({ clock, sizeScale: scale }: NetworkInputs): Float32Array | undefined {
+    const values = this.stableSizes(scale?.channel.read(clock.time) ?? []);
+    return this.sizes.get([scale, scale?.range.min, scale?.range.max, values], () => scale?.sizes(values));
+  }
+
+  /** Everything needed to draw the network at the clock's time. Parts that have not changed keep their identity. */
   frame(inputs: NetworkInputs, size: Size): NetworkFrame {
-    const { data, clock, run, palette, colourScale, sizeScale, selection } = inputs;
+    const { data, clock, run, palette, selection } = inputs;
     const { time } = clock;
     const { playing, pace, speed } = clock.status.getState();
     if (playing) this.lastPlayedTime = time;
@@ -153,12 +183,6 @@ export class NetworkModel {
     const glyphs = this.glyphs.get([data.glyphs, projection], () =>
       glyphsThatFit(data.glyphs, projection.radius),
     );
-    // Captions name each state, and pies and fills are always discs.
-    const round =
-      hasCaptions({ data, glyphs, projection }) ||
-      glyphs.some(({ kind }) => kind === 'pie' || kind === 'fill');
-    const colourValues = this.stableColours(colourScale?.channel.read(time) ?? []);
-    const sizeValues = this.stableSizes(sizeScale?.channel.read(time) ?? []);
     const markOptions = {
       time,
       minDuration: MIN_FLIGHT_SECONDS * pace * speed,
@@ -173,13 +197,8 @@ export class NetworkModel {
       palette,
       projection,
       glyphs,
-      colours: this.colours.get(
-        [colourScale, colourScale?.range.min, colourScale?.range.max, colourValues, palette, data, round],
-        () => colourScale?.colours(colourValues, palette, round) ?? uniformColours(data.n, palette),
-      ),
-      sizes: this.sizes.get([sizeScale, sizeScale?.range.min, sizeScale?.range.max, sizeValues], () =>
-        sizeScale?.sizes(sizeValues),
-      ),
+      colours: this.nodeColours(inputs, glyphs, projection),
+      sizes: this.nodeSizes(inputs),
       alive: this.stableAlive(data.aliveAt(time)),
       byzantine: this.stableByzantine(data.byzantineAt(time)),
       links: data.linksAt(time),
@@ -192,7 +211,7 @@ export class NetworkModel {
       callout: inputs.callout,
       failure: inputs.failure,
     };
-    // After a step, every message can be picked.
+    // Messages that overlap are thinned out, except after a step or a seek, when each can be picked.
     if (!markOptions.exact && !usesRaster(projection))
       frame.marks = run.spacing.apply(frame, markOptions.selectedSerial);
     return frame;

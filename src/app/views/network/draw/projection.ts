@@ -1,3 +1,4 @@
+/** Converts a layout's normalized positions to positions in the view, and gives the geometry of the links between them. */
 import { clamp, type PathBuilder, type Point, type Size } from '../../drawing/draw/surface.ts';
 import type { Placement } from '../layout/layouts.ts';
 
@@ -42,39 +43,41 @@ export interface ProjectionOptions {
   mayWrap?: boolean;
 }
 
-/** Fits a normalized layout into the view under the camera, and chooses the radius of the nodes. */
-export function project(
-  placement: Placement,
-  { width, height }: Size,
-  camera: Camera,
-  options: ProjectionOptions,
-): Projection {
-  const { positions, stretch, spacing } = placement;
-  const n = positions.length / 2;
+/** The largest radius that a node may have. It is larger in a small run, and for nodes with glyphs. */
+function maxNodeRadius(n: number, { width, height }: Size, { roomy }: ProjectionOptions): number {
   const shorter = Math.min(width, height);
+  if (roomy) return clamp(shorter / (n <= 6 ? 10 : 11), 12, n <= 12 ? 42 : 24);
+  return clamp(shorter / 15, 10, n <= 12 ? 22 : 15);
+}
 
-  // The room that is left inside the margins.
-  const maxRadius = options.roomy
-    ? clamp(shorter / (n <= 6 ? 10 : 11), 12, n <= 12 ? 42 : 24)
-    : clamp(shorter / 15, 10, n <= 12 ? 22 : 15);
-  const margin = Math.min(maxRadius, shorter / Math.sqrt(n) / 3) + clamp(shorter / 25, 8, 22);
+/** The room for the nodes' centres: the view without a margin for the nodes themselves and for their labels. */
+function roomInsideMargins(n: number, size: Size, options: ProjectionOptions): Size {
+  const { width, height } = size;
+  const shorter = Math.min(width, height);
+  const margin =
+    Math.min(maxNodeRadius(n, size, options), shorter / Math.sqrt(n) / 3) + clamp(shorter / 25, 8, 22);
   const sideRoom = options.roomy && width >= MIN_CAPTIONED_WIDTH ? width / 4 : Math.min(50, width / 12);
-  const roomX = Math.max(1, width - 2 * margin - (options.labelled ? sideRoom : 0));
   // The top and bottom agents of a ring have their captions above and below them.
   const captionRoom = options.roomy && height >= MIN_CAPTIONED_HEIGHT ? 56 : 20;
-  const roomY = Math.max(1, height - 2 * margin - (options.labelled ? captionRoom : 0));
+  return {
+    width: Math.max(1, width - 2 * margin - (options.labelled ? sideRoom : 0)),
+    height: Math.max(1, height - 2 * margin - (options.labelled ? captionRoom : 0)),
+  };
+}
 
-  // The layout's size in that room.
-  const aspect = clamp(roomX / roomY, placement.aspect / stretch, placement.aspect * stretch);
-  const fittedWidth = Math.min(roomX, roomY * aspect);
-  const isStrip = width > 2 * height && !options.mayWrap;
-  // Captions need the room at the sides.
-  const widening = isStrip
-    ? clamp((roomX - (options.labelled ? 230 : 0)) / fittedWidth, 1, STRIP_STRETCH)
-    : 1;
-  const extent = { width: fittedWidth * widening * camera.k, height: (fittedWidth / aspect) * camera.k };
-  const centre = { x: width * (camera.x + camera.k / 2), y: height * (camera.y + camera.k / 2) };
+/** The node radius before zooming. It follows `gap`, the median distance between neighbours. */
+function fitNodeRadius(n: number, gap: number, room: Size, { roomy }: ProjectionOptions): number {
+  // The gap that the nodes would have if they were spread evenly over the room.
+  const evenGap = Math.sqrt((room.width * room.height) / n);
+  const evenShare = roomy ? 0.26 : 0.15;
+  const ideal = n <= 16 ? 0.36 * gap : Math.min(0.38 * gap, evenShare * evenGap);
+  const smallest = Math.min(2.4, 0.25 * evenGap);
+  return Math.max(ideal, smallest);
+}
 
+/** The view's coordinates of each node, and which nodes are in the view or just outside it. */
+function placeNodes(positions: Float32Array, centre: Point, extent: Size, { width, height }: Size) {
+  const n = positions.length / 2;
   const x = new Float32Array(n);
   const y = new Float32Array(n);
   const onScreen = new Uint8Array(n);
@@ -85,21 +88,45 @@ export function project(
     onScreen[i] = x[i] > -20 && x[i] < width + 20 && y[i] > -20 && y[i] < height + 20 ? 1 : 0;
     onScreenCount += onScreen[i];
   }
+  return { x, y, onScreen, onScreenCount };
+}
 
-  // The radius follows the median gap between neighbours, and the gap that an even spread would have.
+/** Fits a normalized layout into the view under the camera, and chooses the radius of the nodes. */
+export function project(
+  placement: Placement,
+  size: Size,
+  camera: Camera,
+  options: ProjectionOptions,
+): Projection {
+  const { positions, stretch, spacing } = placement;
+  const { width, height } = size;
+  const n = positions.length / 2;
+  const room = roomInsideMargins(n, size, options);
+
+  const aspect = clamp(room.width / room.height, placement.aspect / stretch, placement.aspect * stretch);
+  const fittedWidth = Math.min(room.width, room.height * aspect);
+  const isStrip = width > 2 * height && !options.mayWrap;
+  // Captions need the room at the sides.
+  const widening = isStrip
+    ? clamp((room.width - (options.labelled ? 230 : 0)) / fittedWidth, 1, STRIP_STRETCH)
+    : 1;
+  const extent = { width: fittedWidth * widening * camera.k, height: (fittedWidth / aspect) * camera.k };
+  const centre = { x: width * (camera.x + camera.k / 2), y: height * (camera.y + camera.k / 2) };
+
   const gap =
     spacing * Math.max(fittedWidth, fittedWidth / aspect) * (options.roomy ? 1 : Math.sqrt(widening));
-  const evenGap = Math.sqrt((roomX * roomY) / n);
-  const ideal = n <= 16 ? 0.36 * gap : Math.min(0.38 * gap, (options.roomy ? 0.26 : 0.15) * evenGap);
-  const radius = Math.min(maxRadius, Math.max(ideal, Math.min(2.4, 0.25 * evenGap)) * camera.k ** 0.7);
+  // Zooming enlarges the nodes less than the distances, so that crowded nodes come apart.
+  const zoomedRadius = fitNodeRadius(n, gap, room, options) * camera.k ** 0.7;
+  const radius = Math.min(maxNodeRadius(n, size, options), zoomedRadius);
   const wrapBulge = options.mayWrap && spacing < 0.6 && n >= MIN_TORUS_AGENTS ? 0.9 * gap * camera.k : 0;
-  const { curved } = options;
-  return { width, height, x, y, radius, onScreen, onScreenCount, extent, centre, curved, wrapBulge };
+  const nodes = placeNodes(positions, centre, extent, size);
+  return { width, height, ...nodes, radius, extent, centre, curved: options.curved, wrapBulge };
 }
 
 /** The control point of a link's quadratic curve. It is the midpoint if the link is straight. */
 function controlPoint({ x, y, centre, curved, extent, wrapBulge }: Projection, a: number, b: number): Point {
   const middle = { x: (x[a] + x[b]) / 2, y: (y[a] + y[b]) / 2 };
+  // A link that spans a whole row or column of a lattice bulges towards the centre.
   if (wrapBulge > 0) {
     const [across, down] = [Math.abs(x[a] - x[b]), Math.abs(y[a] - y[b])];
     if (down < 0.5 && across > extent.width - 0.5)
@@ -107,6 +134,7 @@ function controlPoint({ x, y, centre, curved, extent, wrapBulge }: Projection, a
     if (across < 0.5 && down > extent.height - 0.5)
       return { x: middle.x + (middle.x > centre.x ? -wrapBulge : wrapBulge), y: middle.y };
   }
+  // On a ring, links between adjacent agents stay straight.
   if (!curved || Math.abs(a - b) === 1 || Math.abs(a - b) === x.length - 1) return middle;
   const toCentre = Math.hypot(centre.x - middle.x, centre.y - middle.y);
   const pull = Math.min(0.45, Math.hypot(x[a] - x[b], y[a] - y[b]) / (toCentre || 1));

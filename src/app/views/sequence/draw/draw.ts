@@ -1,3 +1,4 @@
+/** Draws the sequence diagram: one horizontal lane for each agent, with time running right and messages as arrows. */
 import { rollups } from 'd3';
 import type { LegendItem, PictureSummary } from '../../drawing/draw/legend.ts';
 import { ORANGE, resolveColour } from '../../drawing/draw/palette.ts';
@@ -14,11 +15,17 @@ import { barOf, drawLanes, type Interval, outages } from '../../timeline/lanes.t
 import { findStateChannel, type StateBand, stateBands } from '../../timeline/states.ts';
 import type { MessageArrow, SequenceFrame } from './frame.ts';
 
+/** The ids of the per-agent states that may colour the lifelines. */
 const ROLE_CHANNELS = ['doing', 'choice', 'call', 'part', 'role', 'state', 'news'];
 const CRASH_DASH = [2, 4];
 /** With more arrows, or lower lanes, message names are left to the legend. */
 const MAX_NAMED_ARROWS = 260;
 const MIN_LABELLED_LANE = 34;
+/** Only the last of the state bands get a label. */
+const MAX_LABELLED_BANDS = 60;
+
+/** Background messages, such as heartbeats, are grey and lie under the others. */
+const isBackground = ({ style }: MessageArrow): boolean => style.colour === 'muted';
 
 function drawLifelines(
   surface: Surface,
@@ -36,11 +43,9 @@ function drawLifelines(
 }
 
 function drawOutage(surface: Surface, { lanes, palette, until }: SequenceFrame, outage: Interval): void {
-  const { x, y, width, height } = barOf(
-    lanes,
-    outage.to === until ? { ...outage, to: Infinity } : outage,
-    10,
-  );
+  // An outage that has not ended extends to the edge of the plot.
+  const interval = outage.to === until ? { ...outage, to: Infinity } : outage;
+  const { x, y, width, height } = barOf(lanes, interval, 10);
   const middle = y + height / 2;
   surface.path({ fill: palette.paper }, (path) => path.rect(x, y, width, height));
   surface.path({ stroke: palette.soft, dash: CRASH_DASH }, (path) =>
@@ -52,12 +57,13 @@ function drawArrow(
   surface: Surface,
   { palette, arrows }: SequenceFrame,
   message: MessageArrow,
-  emphasized: boolean,
+  { emphasized = false } = {},
 ): void {
   const { tail, tip, style, dropped } = message;
   const isSparse = arrows.length <= MAX_NAMED_ARROWS;
-  const colour = resolveColour(palette, emphasized && style.colour === 'muted' ? 'ink' : style.colour);
-  const width = emphasized ? 3 : isSparse && style.colour !== 'muted' ? 1.3 : 1;
+  const colour = resolveColour(palette, emphasized && isBackground(message) ? 'ink' : style.colour);
+  const normalWidth = isSparse && !isBackground(message) ? 1.3 : 1;
+  const width = emphasized ? 3 : normalWidth;
   if (dropped) {
     surface.path({ stroke: colour, width, dash: [4, 3] }, (path) =>
       segment(path, tail.x, tail.y, tip.x, tip.y),
@@ -82,7 +88,7 @@ function drawLabels(
   bands: readonly StateBand[],
   crashes: readonly Interval[],
 ): void {
-  const { lanes, palette, arrows } = frame;
+  const { lanes, palette } = frame;
   const placer = new LabelPlacer(surface, lanes.plot, palette.paper);
   const labelInterval = (interval: Interval, text: string, fill: string): boolean => {
     const { x, y } = barOf(lanes, interval, 0);
@@ -94,21 +100,46 @@ function drawLabels(
   };
   for (const crash of crashes) labelInterval(crash, '× Crashed', palette.ink);
   if (lanes.laneHeight < MIN_LABELLED_LANE) return;
-  for (const band of bands.slice(-60).reverse()) {
+  for (const band of bands.slice(-MAX_LABELLED_BANDS).reverse()) {
     const start = Math.max(band.from, lanes.from);
-    if (!crashes.some(({ agent, from, to }) => agent === band.agent && from <= start && start < to))
-      labelInterval(band, band.label, resolveColour(palette, band.colour));
+    const isCrashed = crashes.some(
+      ({ agent, from, to }) => agent === band.agent && from <= start && start < to,
+    );
+    if (!isCrashed) labelInterval(band, band.label, resolveColour(palette, band.colour));
   }
-  if (arrows.filter(({ style }) => style.colour !== 'muted').length > MAX_NAMED_ARROWS) return;
-  // Each type is named once, on one of its arrows. Replies are clear from their requests.
+  drawMessageNames(placer, frame);
+}
+
+/** Names each type of message once, on one of its arrows. Replies, which are hollow, are clear from their requests. */
+function drawMessageNames(placer: LabelPlacer, { lanes, palette, arrows }: SequenceFrame): void {
+  const foreground = arrows.filter((message) => !isBackground(message));
+  if (foreground.length > MAX_NAMED_ARROWS) return;
   const named = new Set<string>();
-  for (const { style, tail, tip } of arrows) {
-    const t = (0.55 * lanes.laneHeight) / Math.abs(tip.y - tail.y);
-    if (t > 1 || named.has(style.label) || style.colour === 'muted' || style.hollow) continue;
-    const text = { fill: resolveColour(palette, style.colour), size: 11, anchor: 'middle' } as const;
-    const [x, y] = [tail.x + t * (tip.x - tail.x), tail.y + t * (tip.y - tail.y)];
-    if (placer.place(truncate(style.label, 140, text), x, y, text)) named.add(style.label);
+  for (const { style, tail, tip } of foreground) {
+    // The name stands about halfway between the sender's lane and the next, at this share of the arrow.
+    const share = (0.55 * lanes.laneHeight) / Math.abs(tip.y - tail.y);
+    if (share > 1 || named.has(style.label) || style.hollow) continue;
+    const font = { fill: resolveColour(palette, style.colour), size: 11, anchor: 'middle' } as const;
+    const [x, y] = [tail.x + share * (tip.x - tail.x), tail.y + share * (tip.y - tail.y)];
+    if (placer.place(truncate(style.label, 140, font), x, y, font)) named.add(style.label);
   }
+}
+
+function drawArrows(surface: Surface, frame: SequenceFrame, hoveredSerial?: number): void {
+  const { arrows, selection } = frame;
+  const selectedSerial = selection?.kind === 'message' ? selection.serial : undefined;
+  for (const message of arrows) if (isBackground(message)) drawArrow(surface, frame, message);
+  for (const message of arrows) if (!isBackground(message)) drawArrow(surface, frame, message);
+  for (const message of arrows)
+    if (message.serial === hoveredSerial || message.serial === selectedSerial)
+      drawArrow(surface, frame, message, { emphasized: true });
+}
+
+/** The periods in which each agent had a role. There are none in a run with activities, which would cover them. */
+function listRoleBands({ data, lanes, until, agents }: SequenceFrame): StateBand[] {
+  if (data.recording.activities.count > 0) return [];
+  const channel = findStateChannel(data.recording.channels, ROLE_CHANNELS);
+  return stateBands(data, channel, agents, { from: lanes.from, to: Math.min(until, lanes.to) });
 }
 
 function summarize(frame: SequenceFrame, laneLegend: LegendItem[], note: string): PictureSummary {
@@ -148,15 +179,11 @@ export function drawSequence(
   frame: SequenceFrame,
   hoveredSerial?: number,
 ): () => PictureSummary {
-  const { data, lanes, palette, until, arrows, selection } = frame;
+  const { data, lanes, palette, until, selection } = frame;
   const { activities, note } = visibleActivities(data, lanes, until);
-  // Activities and roles would cover each other.
-  const channel =
-    data.recording.activities.count > 0 ? -1 : findStateChannel(data.recording.channels, ROLE_CHANNELS);
-  const bands = stateBands(data, channel, frame.agents, { from: lanes.from, to: Math.min(until, lanes.to) });
+  const bands = listRoleBands(frame);
   const crashes = outages(data, lanes, until);
   const tiles = new TilePainter(surface, palette);
-  const emphasized = [hoveredSerial, selection?.kind === 'message' ? selection.serial : undefined];
   drawLanes(surface, lanes, { ...frame, agent: selectedAgent(selection, data.n) });
   surface.clip(lanes.plot, () => {
     drawLifelines(surface, frame, bands);
@@ -166,12 +193,7 @@ export function drawSequence(
       const label = bar.width > 40 ? data.recording.activityLabels?.[activity.row] : undefined;
       tiles.draw(bar, activity.style, label && truncate(label, bar.width - 6, { size: 10 }));
     }
-    for (const message of arrows)
-      if (message.style.colour === 'muted') drawArrow(surface, frame, message, false);
-    for (const message of arrows)
-      if (message.style.colour !== 'muted') drawArrow(surface, frame, message, false);
-    for (const message of arrows)
-      if (emphasized.includes(message.serial)) drawArrow(surface, frame, message, true);
+    drawArrows(surface, frame, hoveredSerial);
   });
   drawLabels(surface, frame, bands, crashes);
   const byzantine = [...lanes.rows].filter(([agent]) => data.byzantineAt(frame.time)[agent]);

@@ -1,3 +1,4 @@
+/** The sequence diagram's geometry at one moment, and the picking, keyboard selection and export that read it. */
 import type { RunData } from '../../../session/runData.ts';
 import type { Palette } from '../../drawing/draw/palette.ts';
 import { distanceToSegment, type Point, type Size } from '../../drawing/draw/surface.ts';
@@ -9,6 +10,8 @@ import { type Lanes, layOutLanes } from '../../timeline/lanes.ts';
 import type { TimeRange } from '../../timeline/window.ts';
 
 const MAX_ARROWS = 600;
+/** Between an arrow's tip and the receiver's lifeline. */
+const TIP_GAP = 3;
 const PICK_TOLERANCE = 7;
 
 export interface SequenceInputs {
@@ -40,9 +43,34 @@ export interface SequenceFrame extends SequenceInputs {
   sampling: number;
 }
 
+/** The arrow for a row of the recorded messages. It grows while the message is in flight. */
+function layOutArrow(
+  { data, until }: SequenceInputs,
+  lanes: Lanes,
+  row: number,
+  style: MessageStyle,
+): MessageArrow {
+  const { from, to, sentAt, endedAt, lost, serial } = data.recording.messages;
+  const latency = endedAt[row] - sentAt[row];
+  // A message that has just been sent already has a short arrow.
+  const timeShare = until >= endedAt[row] ? 1 : Math.max(0.08, (until - sentAt[row]) / latency);
+  // A lost message stops short of its receiver, at the time when it was dropped.
+  const distanceShare = lost[row] ? timeShare * DROP_PROGRESS : timeShare;
+  const senderY = lanes.rows.get(from[row]) ?? 0;
+  const toReceiver = (lanes.rows.get(to[row]) ?? 0) - senderY;
+  const fullDistance = toReceiver - TIP_GAP * Math.sign(toReceiver);
+  return {
+    serial: serial[row],
+    style,
+    tail: { x: lanes.scale(sentAt[row]), y: senderY },
+    tip: { x: lanes.scale(sentAt[row] + timeShare * latency), y: senderY + distanceShare * fullDistance },
+    dropped: lost[row] > 0,
+  };
+}
+
 export function sequenceFrame(inputs: SequenceInputs, size: Size): SequenceFrame {
   const { data, until, range, hidden, selection } = inputs;
-  const { from, to, sentAt, endedAt, lost, serial } = data.recording.messages;
+  const { from, to, sentAt, serial } = data.recording.messages;
   const lanes = layOutLanes(data, inputs.agents, range, {
     x: 0,
     y: 0,
@@ -55,29 +83,13 @@ export function sequenceFrame(inputs: SequenceInputs, size: Size): SequenceFrame
     if (lanes.rows.has(from[row]) && lanes.rows.has(to[row]) && !hidden.has(styles.of(row).label))
       rows.push(row);
   });
+  // The smallest power of two that leaves about MAX_ARROWS at most.
   const sampling = 2 ** Math.max(0, Math.ceil(Math.log2(rows.length / MAX_ARROWS)));
   const selected = selection?.kind === 'message' ? selection.serial : undefined;
   const arrows = rows
     .filter((row) => isSampled(serial[row], sampling) || serial[row] === selected)
     .sort((a, b) => sentAt[a] - sentAt[b] || serial[a] - serial[b])
-    .map((row): MessageArrow => {
-      const latency = endedAt[row] - sentAt[row];
-      const travelled = until >= endedAt[row] ? 1 : Math.max(0.08, (until - sentAt[row]) / latency);
-      // A lost message stops short of its receiver, at the time when it was dropped.
-      const progress = lost[row] ? travelled * DROP_PROGRESS : travelled;
-      const y = lanes.rows.get(from[row]) ?? 0;
-      const rise = (lanes.rows.get(to[row]) ?? 0) - y;
-      return {
-        serial: serial[row],
-        style: styles.of(row),
-        tail: { x: lanes.scale(sentAt[row]), y },
-        tip: {
-          x: lanes.scale(sentAt[row] + travelled * latency),
-          y: y + progress * (rise - 3 * Math.sign(rise)),
-        },
-        dropped: lost[row] > 0,
-      };
-    });
+    .map((row) => layOutArrow(inputs, lanes, row, styles.of(row)));
   return { ...inputs, lanes, arrows, sampling };
 }
 

@@ -1,0 +1,129 @@
+/** What `drawChart` puts over the series: markers, reference lines, labels of points and the playhead. */
+import { cross, least } from 'd3';
+import type { LabelPlacer } from '../../drawing/draw/labels.ts';
+import type { Palette } from '../../drawing/draw/palette.ts';
+import { segment } from '../../drawing/draw/shapes.ts';
+import type { Rect, Surface } from '../../drawing/draw/surface.ts';
+import { isPlottable } from './axis.ts';
+import { type ChartLayout, lastDefined, positionOf } from './layout.ts';
+import { createLineTest } from './lineTest.ts';
+import { drawMarkerLabels } from './markerLabels.ts';
+import type { SeriesStyle } from './series.ts';
+
+const MAX_POINT_LABELS = 30;
+/** Vertical offsets from a reference line at which its label may stand, in order of preference. */
+const REFERENCE_LABEL_OFFSETS = [-9, 10, -20, 21];
+
+/** Names points on the side away from their nearest neighbour, with a short line to the point. */
+function drawPointLabels(surface: Surface, palette: Palette, layout: ChartLayout, labels: LabelPlacer): void {
+  const named = layout.series.flatMap(({ pointLabels = [] }, series) =>
+    pointLabels.flatMap((text, index) => {
+      const at = positionOf(layout, { series, index });
+      return at ? [{ text, ...at }] : [];
+    }),
+  );
+  if (named.length > MAX_POINT_LABELS) return;
+  for (const { x, y } of named) labels.reserve({ x: x - 4, y: y - 4, width: 8, height: 8 });
+  for (const point of named) {
+    const { text, x, y } = point;
+    const nearest =
+      least(named, (other) => (other === point ? Infinity : Math.hypot(other.x - x, other.y - y))) ?? point;
+    const awayX = nearest.x > x ? -1 : 1;
+    const awayY = nearest.y > y ? -12 : 12;
+    // The label takes the first of these six positions that is free.
+    for (const [direction, offset] of cross([awayX, -awayX], [0, awayY, -awayY])) {
+      const style = {
+        fill: palette.soft,
+        halo: palette.paper,
+        anchor: direction > 0 ? 'start' : 'end',
+      } as const;
+      if (!text || !labels.place(text, x + 13 * direction, y + offset, style)) continue;
+      surface.path({ stroke: palette.muted }, (path) =>
+        segment(path, x + 4 * direction, y + offset / 3, x + 11 * direction, y + offset),
+      );
+      break;
+    }
+  }
+}
+
+/** Labels a horizontal line at either end, clear of the series if possible, or else wherever the label fits. */
+function drawReferenceLabel(
+  palette: Palette,
+  { plot, y }: ChartLayout,
+  reference: { y: number; label: string },
+  labels: LabelPlacer,
+  crossesLine: (area: Rect) => boolean,
+): void {
+  const look = { fill: palette.soft, halo: palette.paper };
+  const sides = [
+    { column: plot.x + plot.width - 2, style: { ...look, anchor: 'end' } as const },
+    { column: plot.x + 4, style: { ...look, anchor: 'start' } as const },
+  ];
+  const places = cross(REFERENCE_LABEL_OFFSETS, sides, (rise, side) => ({
+    ...side,
+    row: y.scale(reference.y) + rise,
+  }));
+  const findPlace = (isBlocked?: (area: Rect) => boolean) =>
+    places.find(({ column, row, style }) => labels.fits(reference.label, column, row, style, isBlocked));
+  const place = findPlace(crossesLine) ?? findPlace();
+  if (place) labels.write(reference.label, place.column, place.row, place.style);
+}
+
+/** Writes a series' `valueLabel` above its last point, or below it if there is no room. */
+export function drawValueLabels(
+  palette: Palette,
+  layout: ChartLayout,
+  styles: SeriesStyle[],
+  labels: LabelPlacer,
+): void {
+  for (const [i, series] of layout.series.entries()) {
+    const { valueLabel } = series;
+    if (!valueLabel) continue;
+    const at = positionOf(layout, { series: i, index: lastDefined(layout, series) });
+    if (!at) continue;
+    const style = {
+      fill: styles[i].colour,
+      size: 14,
+      bold: true,
+      anchor: 'middle',
+      halo: palette.paper,
+    } as const;
+    const fitsAbove = labels.place(valueLabel, at.x, at.y - 14, style);
+    if (!fitsAbove) labels.place(valueLabel, at.x, at.y + 15, style);
+  }
+}
+
+/** A marker is a vertical line at an x value, or a shaded period if it has an `end`. A reference is a horizontal line. */
+export function drawAnnotations(
+  surface: Surface,
+  palette: Palette,
+  layout: ChartLayout,
+  labels: LabelPlacer,
+): void {
+  const { spec, plot, x, y } = layout;
+  const [right, bottom] = [plot.x + plot.width, plot.y + plot.height];
+  const isInside = (value: number): boolean => x.scale(value) >= plot.x && x.scale(value) <= right;
+  const markers = spec.markers?.filter((marker) => isInside(marker.x)) ?? [];
+  const references = spec.references?.filter((reference) => isPlottable(reference.y, y.log)) ?? [];
+  const endColumn = (marker: { x: number; end?: number }): number =>
+    Math.min(right, x.scale(marker.end ?? marker.x));
+  for (const period of markers.filter((marker) => marker.end !== undefined))
+    surface.path({ fill: palette.soft, opacity: 0.22 }, (path) =>
+      path.rect(x.scale(period.x), plot.y, endColumn(period) - x.scale(period.x), plot.height),
+    );
+  surface.path({ stroke: palette.soft, dash: [2, 3] }, (path) => {
+    for (const marker of markers) segment(path, x.scale(marker.x), plot.y, x.scale(marker.x), bottom);
+    for (const reference of references)
+      segment(path, plot.x, y.scale(reference.y), right, y.scale(reference.y));
+  });
+  const crossesLine = createLineTest(layout);
+  for (const reference of references) drawReferenceLabel(palette, layout, reference, labels, crossesLine);
+  drawMarkerLabels(surface, palette, layout, markers, labels);
+  drawPointLabels(surface, palette, layout, labels);
+  if (spec.playhead !== undefined && isInside(spec.playhead)) {
+    const column = x.scale(spec.playhead);
+    surface.path({ stroke: palette.ink, opacity: 0.6 }, (path) =>
+      segment(path, column, plot.y, column, bottom),
+    );
+  }
+}

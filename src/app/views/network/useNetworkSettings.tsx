@@ -1,0 +1,65 @@
+import { useMemo, useState } from 'react';
+import { Picker } from '../drawing/ToolbarControls.tsx';
+import type { RunViewProps } from '../drawing/useRunCanvas.ts';
+import { availableLayouts, chooseLayout, layoutLabels } from './layout/layouts.ts';
+import { colourChannel, NO_CHANNEL, nodeChannels, sizeChannel } from './draw/channels.ts';
+import { ChannelScale } from './draw/encoding.ts';
+import { findLayoutSource } from './draw/model.ts';
+
+/**
+ * The ids of the layout, and of the channels (per-agent values) that colour and size the nodes.
+ * A missing or unknown id gets a default that suits the run.
+ */
+export interface NetworkSettings {
+  colour?: string;
+  size?: string;
+  layout?: string;
+}
+
+export interface NetworkSettingsProps {
+  settings?: NetworkSettings;
+  /** Omit it to let the view keep the user's choices itself. */
+  onSettingsChange?(change: NetworkSettings): void;
+  /** Views that are given the same object share the range of their colour and size scales. */
+  scaleGroup?: object;
+}
+
+/** The colour, size and layout in effect, and the pickers that change them. */
+export function useNetworkSettings(props: RunViewProps & NetworkSettingsProps) {
+  const { data, settings: given, onSettingsChange, scaleGroup } = props;
+  const [own, setOwn] = useState<NetworkSettings>({});
+  const settings = { ...given, ...own };
+  const change = onSettingsChange ?? ((patch: NetworkSettings) => setOwn({ ...own, ...patch }));
+  const channels = useMemo(() => nodeChannels(data), [data]);
+  const colourScale = useMemo(() => {
+    const channel = colourChannel(channels, data.recording, settings.colour);
+    return channel && new ChannelScale(channel, scaleGroup);
+  }, [channels, data, settings.colour, scaleGroup]);
+  const sizeScale = useMemo(() => {
+    const channel = sizeChannel(channels, data.graph, settings.size);
+    return channel && new ChannelScale(channel, scaleGroup);
+  }, [channels, data, settings.size, scaleGroup]);
+  const { graph, recording } = findLayoutSource(data, props.peers);
+  const { scenario } = recording;
+  const layout = chooseLayout(graph, scenario?.topology?.id, settings.layout, scenario?.architecture?.id);
+  const options = [{ id: NO_CHANNEL, label: 'Uniform' }, ...channels];
+  const layouts = availableLayouts(graph).map((id) => ({ id, label: layoutLabels[id] }));
+  const pickers = (
+    <>
+      <Picker
+        label="Colour"
+        value={colourScale?.channel.id ?? NO_CHANNEL}
+        options={options}
+        onChange={(colour) => change({ colour })}
+      />
+      <Picker
+        label="Size"
+        value={sizeScale?.channel.id ?? NO_CHANNEL}
+        options={options}
+        onChange={(size) => change({ size })}
+      />
+      <Picker label="Layout" value={layout} options={layouts} onChange={(id) => change({ layout: id })} />
+    </>
+  );
+  return { colourScale, sizeScale, layout, pickers };
+}
