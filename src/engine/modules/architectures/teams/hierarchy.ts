@@ -8,11 +8,8 @@ import { integer } from '../../../contract/params.ts';
 import { eligibleAgents } from './shared/availableAgents.ts';
 import { defineTeam } from './shared/defineTeam.ts';
 import { hierarchyDemo } from './shared/demos.ts';
-import {
-  createOrchestratedDesign,
-  orchestratorParams,
-  type OrchestratorValues,
-} from './shared/orchestrator.ts';
+import { createOrchestratedDesign, orchestratorParams } from './shared/orchestrator.ts';
+import type { OrchestratorValues } from './shared/organization.ts';
 import type { Team } from './shared/state.ts';
 
 const params = {

@@ -1,12 +1,14 @@
-/** The token budget and the deadline. */
-import { inTime } from '../../../../contract/task.ts';
+/** Decides whether a team can afford a turn, given the task's token budget and its deadline. */
+import { inTime, type Task } from '../../../../contract/task.ts';
 import { BUDGET, DEADLINE, type Group, type Team } from './state.ts';
 
-/** The team's tokens for one task. With a budget per agent, excluded agents contribute nothing. */
-export const taskBudget = ({ values, run }: Team): number =>
-  values.budget *
-  1000 *
-  (values.budgetFor === 'each' ? Math.max(1, run.agentCount - (run.task.without?.length ?? 0)) : 1);
+/** The team's tokens for one task. The parameter is in thousands, for the whole team or for each agent. */
+export function taskBudget({ values, run }: Team): number {
+  const tokens = values.budget * 1000;
+  if (values.budgetFor !== 'each') return tokens;
+  const excludedAgents = run.task.without?.length ?? 0;
+  return tokens * Math.max(1, run.agentCount - excludedAgents);
+}
 
 /**
  * The limits of the current pass. Several passes get equal shares, after reserving a final turn with the
@@ -18,6 +20,7 @@ export function passLimits(team: Team): { budget: number; deadline: number } {
   const { deadline, steps } = run.task;
   const passes = values.passes ?? 1;
   if (passes === 1) return { budget, deadline };
+  // `evidence` measures how much of a context the result of a step fills.
   const resultsSize = steps.reduce((sum, step) => sum + step.evidence, 0);
   const contextSize = resultsSize * (values.compactsContext ? values.summarySize : 1);
   const voteTokens = values.outputTokens + values.contextTokens * (1 + contextSize);
@@ -30,10 +33,15 @@ export function passLimits(team: Team): { budget: number; deadline: number } {
 
 /** Whether a turn fits the budget and the deadline. If not, the limit is recorded in `blockedBy`. */
 export function canAfford({ host, run }: Team, group: Group, tokens: number, seconds: number): boolean {
-  if (!inTime(host.now + seconds, group.deadline)) run.blockedBy = DEADLINE;
-  else if (group.spent + tokens > group.budget) run.blockedBy = BUDGET;
-  else return true;
-  return false;
+  if (!inTime(host.now + seconds, group.deadline)) {
+    run.blockedBy = DEADLINE;
+    return false;
+  }
+  if (group.spent + tokens > group.budget) {
+    run.blockedBy = BUDGET;
+    return false;
+  }
+  return true;
 }
 
 /**
@@ -48,69 +56,80 @@ export function canAffordExtra(
   seconds: number,
   firstAttemptTokens: number,
 ): boolean {
-  const reserved = countUnstartedSteps(team, group) * reservedAttemptsPerStep(team, group, step);
-  const sharedSeconds = seconds * (1 + reserved / group.members.length);
-  return canAfford(
-    team,
-    group,
-    tokens + reserved * firstAttemptTokens,
-    Math.max(sharedSeconds, seconds + dependentSeconds(team, group, step)),
-  );
-}
-
-/**
- * The time for the longest chain of steps that wait for this one, which more agents cannot shorten. With
- * tests none is reserved: the step is known to be wrong, so they cannot succeed unless it is repaired.
- */
-function dependentSeconds({ values, run }: Team, group: Group, step: number): number {
-  if (values.hasTests || group.deadline === Infinity || group.members.length === 1 || group.accepted[step])
-    return 0;
-  if (run.turnsAfter === null) {
-    const { steps } = run.task;
-    const turnsAfter = steps.map(() => 0);
-    for (let later = steps.length - 1; later > 0; later--)
-      for (const need of steps[later].needs)
-        turnsAfter[need] = Math.max(
-          turnsAfter[need],
-          steps[later].work + values.messageTurns + turnsAfter[later],
-        );
-    run.turnsAfter = turnsAfter;
-  }
-  return run.turnsAfter[step] * values.turnSeconds;
+  const unstartedSteps = team.values.hasTests ? countViableSteps(team, group) : countUnstartedSteps(group);
+  const reservedAttempts = unstartedSteps * reservedAttemptsPerStep(team, group, step);
+  const totalTokens = tokens + reservedAttempts * firstAttemptTokens;
+  // The remaining steps take at least their work divided among the members, and at least their longest chain.
+  const secondsIfDivided = seconds * (1 + reservedAttempts / group.members.length);
+  const secondsOfChain = seconds + dependentSeconds(team, group, step);
+  return canAfford(team, group, totalTokens, Math.max(secondsIfDivided, secondsOfChain));
 }
 
 /** Untested attempts give no signal to stop, so every remaining step is reserved as many as this one gets. */
 const reservedAttemptsPerStep = ({ values }: Team, group: Group, step: number): number =>
   1 + (values.hasTests ? group.attemptsRunning[step] : group.attemptsStarted[step]);
 
-/** Scratch space of `countUnstartedSteps`, shared because that runs before every retry. */
-let isFailing = new Uint8Array(64);
+/**
+ * The time to reserve for the longest chain of steps that wait for this one, which more agents cannot
+ * shorten.
+ */
+function dependentSeconds({ values, run }: Team, group: Group, step: number): number {
+  // With tests the step is known to be wrong, so its dependents cannot succeed unless it is repaired.
+  if (values.hasTests) return 0;
+  if (group.deadline === Infinity || group.members.length === 1 || group.accepted[step]) return 0;
+  run.turnsAfter ??= measureLongestChains(run.task, values.messageTurns);
+  return run.turnsAfter[step] * values.turnSeconds;
+}
 
-/** Steps that depend on a failing result are not counted: they cannot succeed unless it is repaired. */
-function countUnstartedSteps({ run, values }: Team, group: Group): number {
-  const { attemptsStarted: started, attemptsRunning: running, accepted, overlooked } = group;
-  const { steps } = run.task;
+/** By step, the turns of the longest chain of steps that depend on it. A step needs only earlier ones. */
+function measureLongestChains({ steps }: Task, messageTurns: number): number[] {
+  const turnsAfter = steps.map(() => 0);
+  for (let step = steps.length - 1; step > 0; step--) {
+    const turnsFromStep = steps[step].work + messageTurns + turnsAfter[step];
+    for (const input of steps[step].needs) turnsAfter[input] = Math.max(turnsAfter[input], turnsFromStep);
+  }
+  return turnsAfter;
+}
+
+/** The steps without an attempt, except those that the group has overlooked and so will never attempt. */
+function countUnstartedSteps({ attemptsStarted, overlooked }: Group): number {
   let count = 0;
-  // Without tests no result is known to have failed.
-  if (!values.hasTests) {
-    for (let step = 0; step < started.length; step++) if (started[step] === 0) count += 1;
-    for (let i = 0; i < overlooked.length; i++) if (started[overlooked[i]] === 0) count -= 1;
-    return count;
-  }
-  if (isFailing.length < steps.length) isFailing = new Uint8Array(steps.length);
-  for (let step = 0; step < steps.length; step++) {
-    if (started[step] > 0) isFailing[step] = started[step] > running[step] && accepted[step] === 0 ? 1 : 0;
-    else {
-      isFailing[step] = hasFailingInput(steps[step].needs);
-      count += 1 - isFailing[step];
-    }
-  }
-  for (let i = 0; i < overlooked.length; i++)
-    if (started[overlooked[i]] === 0) count -= 1 - isFailing[overlooked[i]];
+  for (let step = 0; step < attemptsStarted.length; step++) if (attemptsStarted[step] === 0) count += 1;
+  for (let i = 0; i < overlooked.length; i++) if (attemptsStarted[overlooked[i]] === 0) count -= 1;
   return count;
 }
 
-function hasFailingInput(needs: readonly number[]): 0 | 1 {
-  for (let i = 0; i < needs.length; i++) if (isFailing[needs[i]] === 1) return 1;
-  return 0;
+/**
+ * By step, 1 if it has failed its tests or waits for a step that has. Only `countViableSteps` uses it. The
+ * array is reused, because that function runs before every retry.
+ */
+let isFailing = new Uint8Array(64);
+
+/**
+ * Like `countUnstartedSteps`, but without the steps that cannot succeed until a failed result is repaired.
+ */
+function countViableSteps({ run }: Team, group: Group): number {
+  const { attemptsStarted, attemptsRunning, accepted, overlooked } = group;
+  const { steps } = run.task;
+  if (isFailing.length < steps.length) isFailing = new Uint8Array(steps.length);
+  let count = 0;
+  for (let step = 0; step < steps.length; step++) {
+    if (attemptsStarted[step] > 0) {
+      const hasResult = attemptsStarted[step] > attemptsRunning[step];
+      isFailing[step] = hasResult && !accepted[step] ? 1 : 0;
+    } else {
+      isFailing[step] = hasFailingInput(steps[step].needs) ? 1 : 0;
+      if (!isFailing[step]) count += 1;
+    }
+  }
+  for (let i = 0; i < overlooked.length; i++) {
+    const step = overlooked[i];
+    if (attemptsStarted[step] === 0 && !isFailing[step]) count -= 1;
+  }
+  return count;
+}
+
+function hasFailingInput(needs: readonly number[]): boolean {
+  for (let i = 0; i < needs.length; i++) if (isFailing[needs[i]]) return true;
+  return false;
 }

@@ -1,3 +1,7 @@
+/**
+ * The grid of a team's latest votes, with a row per agent and a column per vote. A vote is on one step of a
+ * task or, if the ballot has `models`, on a whole task of a benchmark that cheap and strong models attempt.
+ */
 import type { Host } from '../../../../contract/host.ts';
 import type { MatrixCell, MatrixRow, MatrixScene, SceneStyle } from '../../../../contract/scene.ts';
 import { OPEN, RIGHT } from '../../../../contract/work.ts';
@@ -20,80 +24,70 @@ const HARD: SceneStyle = {
 
 type NameAgent = (agent: number) => string;
 
-const toLetter = (index: number): string => String.fromCharCode(65 + index);
-
-const describeOmitted = ({ n }: Host): string =>
-  n > MAX_SCENE_AGENTS ? `; first ${MAX_SCENE_AGENTS} of ${n} agents` : '';
-
-const padStart = (cells: (MatrixCell | null)[], length: number): (MatrixCell | null)[] => [
-  ...new Array<null>(length - cells.length).fill(null),
-  ...cells,
-];
-
-/** A wrong answer gets a letter, which it shares with the equal answers in its column. */
-function voteCell({ byAgent, winner, models }: Ballot, result: number): MatrixCell {
-  if (result === RIGHT) return { style: CORRECT };
-  if (result === OPEN && models) return { style: NOT_ASKED };
-  if (result === OPEN || result === NO_ANSWER) return { style: MISSING };
-  const errors = [...new Set([...byAgent, winner])].filter((one) => ![OPEN, RIGHT, NO_ANSWER].includes(one));
-  return { style: WRONG, text: toLetter(errors.indexOf(result)).toLowerCase() };
-}
-
-function voteRow(label: string, ballots: readonly Ballot[], read: (ballot: Ballot) => number): MatrixRow {
-  const cells = ballots.map((ballot) => voteCell(ballot, read(ballot)));
-  return { label, cells: padStart(cells, SHOWN_BALLOTS) };
-}
-
-/** The answers that the team submitted, with the tied votes on a benchmark marked. */
-function resultRow(ballots: readonly Ballot[], isVote: boolean): MatrixRow {
-  const row = voteRow(isVote ? 'Group vote' : 'Submitted', ballots, ({ winner }) => winner);
-  const cells = row.cells.map((cell, column) => {
-    const ballot = ballots.at(column - SHOWN_BALLOTS);
-    return cell && isVote && ballot?.models && ballot.isTie
-      ? { ...cell, mark: 'Tie: the earliest answer wins' }
-      : cell;
-  });
-  return { ...row, cells, isSummary: true };
-}
-
-function hardTasksRow(ballots: readonly Ballot[]): MatrixRow {
-  const cells = ballots.map(({ models }) => (models?.[0].isHard ? { style: HARD } : null));
-  return { label: 'Hard tasks', cells: padStart(cells, SHOWN_BALLOTS), isSummary: true };
-}
-
-/** Each agent's latest answers above the results of the votes. If all have one model, its hard tasks are marked. */
-function votesScene({ ballots }: History, host: Host, nameAgent: NameAgent): MatrixScene {
+/** Empty until there has been a vote. */
+export function teamScenes({ ballots }: History, host: Host, nameAgent: NameAgent): MatrixScene[] {
+  const latest = ballots.at(-1);
+  if (!latest) return [];
+  const isVote = latest.isPlurality && host.n > 1;
+  const rows: MatrixRow[] = [];
+  // Which tasks are hard depends on the model, so they are marked only if all agents have the same one.
+  if (latest.models && !hasMixedModels(latest)) rows.push(createHardTasksRow(ballots));
+  for (const agent of ballots[0].byAgent.keys()) {
+    const cells = ballots.map((ballot) => createAnswerCell(ballot, ballot.byAgent[agent]));
+    rows.push({ label: nameVoter(latest, agent, nameAgent), cells: alignRight(cells, null), agent });
+  }
+  if (host.n > 1) rows.push(createSubmittedRow(ballots, isVote));
+  const omitted = host.n > MAX_SCENE_AGENTS ? `; first ${MAX_SCENE_AGENTS} of ${host.n} agents` : '';
   const names = ballots.map(({ name }) => name);
-  const { isPlurality, isCascade, models } = ballots[ballots.length - 1];
-  const isMixed = models?.some(({ isStrong }) => isStrong !== models[0].isStrong);
-  const nameVoter = (agent: number): string => {
-    if (models?.[agent].isStrong) return `Strong ${agent}`;
-    return isMixed ? `Cheap ${agent}` : nameAgent(agent);
-  };
-  const rows = ballots[0].byAgent.map((_, agent) => ({
-    ...voteRow(nameVoter(agent), ballots, ({ byAgent }) => byAgent[agent]),
-    agent,
-  }));
-  const isVote = isPlurality && host.n > 1;
-  const unit = models ? 'task' : 'step';
-  const rule = isVote && !models ? 'the most common answer wins' : `one column per ${unit}`;
-  const caption = models && isCascade ? 'Strong gets only the disputed, harder tasks' : rule;
-  return {
-    kind: 'matrix',
-    label: 'Votes',
-    caption: caption + describeOmitted(host),
-    columns: [...new Array<string>(SHOWN_BALLOTS - names.length).fill(''), ...names],
-    rows: [
-      ...(models && !isMixed ? [hardTasksRow(ballots)] : []),
-      ...rows,
-      ...(host.n > 1 ? [resultRow(ballots, isVote)] : []),
-    ],
-  };
+  const caption = describeRule(latest, isVote) + omitted;
+  return [{ kind: 'matrix', label: 'Votes', caption, columns: alignRight(names, ''), rows }];
 }
 
 /**
- * The grid of the team's latest votes, with a row per agent and a column per vote. Empty until there has been
- * one.
+ * Pads a row on the left to the full width of the grid, so that the latest vote is always in the last column.
  */
-export const teamScenes = (history: History, host: Host, nameAgent: NameAgent): MatrixScene[] =>
-  history.ballots.length > 0 ? [votesScene(history, host, nameAgent)] : [];
+const alignRight = <T>(row: readonly T[], blank: T): T[] => [
+  ...new Array<T>(SHOWN_BALLOTS - row.length).fill(blank),
+  ...row,
+];
+
+const hasMixedModels = ({ models = [] }: Ballot): boolean =>
+  models.some(({ isStrong }) => isStrong !== models[0].isStrong);
+
+function nameVoter(ballot: Ballot, agent: number, nameAgent: NameAgent): string {
+  if (ballot.models?.[agent].isStrong) return `Strong ${agent}`;
+  return hasMixedModels(ballot) ? `Cheap ${agent}` : nameAgent(agent);
+}
+
+function describeRule({ models, isCascade }: Ballot, isVote: boolean): string {
+  if (models) return isCascade ? 'Strong gets only the disputed, harder tasks' : 'one column per task';
+  return isVote ? 'the most common answer wins' : 'one column per step';
+}
+
+/** Any result other than these is the number of a particular error. */
+const isError = (result: number): boolean => result !== OPEN && result !== RIGHT && result !== NO_ANSWER;
+
+/** A wrong answer gets a letter, which it shares with the equal answers in its column. */
+function createAnswerCell({ byAgent, winner, models }: Ballot, result: number): MatrixCell {
+  if (result === RIGHT) return { style: CORRECT };
+  if (result === OPEN && models) return { style: NOT_ASKED };
+  if (!isError(result)) return { style: MISSING };
+  const distinctErrors = [...new Set([...byAgent, winner])].filter(isError);
+  const letter = String.fromCharCode('a'.charCodeAt(0) + distinctErrors.indexOf(result));
+  return { style: WRONG, text: letter };
+}
+
+/** The answers that the team submitted, with the tied votes on a benchmark marked. */
+function createSubmittedRow(ballots: readonly Ballot[], isVote: boolean): MatrixRow {
+  const cells = ballots.map((ballot): MatrixCell => {
+    const cell = createAnswerCell(ballot, ballot.winner);
+    const showsTie = isVote && ballot.models !== undefined && ballot.isTie;
+    return showsTie ? { ...cell, mark: 'Tie: the earliest answer wins' } : cell;
+  });
+  return { label: isVote ? 'Group vote' : 'Submitted', cells: alignRight(cells, null), isSummary: true };
+}
+
+function createHardTasksRow(ballots: readonly Ballot[]): MatrixRow {
+  const cells = ballots.map(({ models }) => (models?.[0].isHard ? { style: HARD } : null));
+  return { label: 'Hard tasks', cells: alignRight(cells, null), isSummary: true };
+}

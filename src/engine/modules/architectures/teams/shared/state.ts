@@ -1,3 +1,4 @@
+/** The state of a team while it works on one task, and the queue of steps that are ready to be attempted. */
 import type { Host } from '../../../../contract/host.ts';
 import type { AttemptSummary, Task } from '../../../../contract/task.ts';
 import { WRONG } from '../../../../contract/work.ts';
@@ -113,8 +114,8 @@ export interface TaskRun extends AgentState {
   causes: number[];
   /** The orchestrating agent, or -1. */
   orchestrator: number;
-  /** Results that await review, each as author × steps + step. */
-  reviewQueue: number[];
+  /** Results that await review, in order of arrival. */
+  reviewQueue: { author: number; step: number }[];
   /** Each agent's index into `groups`, starting at `firstAgent`. */
   groupOf: Int32Array;
   /** Turns and rounds in progress. The task is submitted when this reaches 0. */
@@ -300,10 +301,13 @@ export function acceptStep(team: Team, group: Group, step: number): void {
   if (accepted[step]) return;
   accepted[step] = 1;
   const { steps } = team.run.task;
+  // Nobody attempts an overlooked step, so it is accepted as soon as it is ready.
   const skipped: number[] = [];
-  for (let later = step + 1; later < steps.length; later++)
-    if (isUnblockedBy(step, steps[later].needs, accepted))
-      (group.overlooked.includes(later) ? skipped : readyQueue).push(later);
+  for (let later = step + 1; later < steps.length; later++) {
+    if (!isUnblockedBy(step, steps[later].needs, accepted)) continue;
+    if (group.overlooked.includes(later)) skipped.push(later);
+    else readyQueue.push(later);
+  }
   for (const later of skipped) acceptStep(team, group, later);
 }
 
