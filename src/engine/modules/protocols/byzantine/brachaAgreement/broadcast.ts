@@ -1,13 +1,17 @@
-// Reliable broadcast (Bracha 1987, Figure 1), with one instance per agent and step.
+// Reliable broadcast (Bracha 1987, Figure 1), by which every agent sends its vote in every step. The sender
+// of a vote is its origin. The others relay it in echo and ready messages, so that all deliver the same vote
+// or none. A `message` is a number that holds the step, the origin and the vote (see `packMessage`).
 
 import { EQUIVOCATING, HONEST, LYING } from '../../../../contract/host.ts';
-import { fixedSplit } from '../shared/adversary.ts';
+import { fixedSplit, isMalicious } from '../shared/adversary.ts';
 import { addAgent, createAgentSet, hasAgent } from '../shared/agentSet.ts';
 import {
+  bitOf,
   type Bracha,
   broadcastId,
   type BroadcastInstance,
   DECIDE_FLAG,
+  DECIDE_STEP,
   ECHO,
   INITIAL,
   packMessage,
@@ -15,48 +19,77 @@ import {
   RESEND_REQUEST,
   STEPS_PER_ROUND,
   unpackMessage,
+  type VoteCounts,
 } from './state.ts';
 
 const MESSAGE_BYTES = 16;
-
-/** 2⁴⁰: packs a kind and a message value into one number. */
-const KIND_MULTIPLIER = 1_099_511_627_776;
+/** The probability that a Byzantine agent equivocates about the vote of an honest origin. */
+const EQUIVOCATION_PROBABILITY = 0.2;
+/** A resend request is answered with the messages of this many rounds. */
+const RESENT_ROUNDS = 2;
 
 /**
- * Starts a broadcast. An equivocating agent sends 0 to one half and 1 to the other, and a lying agent inverts
+ * Starts a broadcast. An equivocating agent sends 0 to one half and 1 to the other, and a lying one inverts
  * its vote.
  */
-export function broadcast(bracha: Bracha, agent: number, stepIndex: number, value: number): void {
+export function broadcast(bracha: Bracha, agent: number, stepIndex: number, vote: number): void {
   const { host, n } = bracha;
   const id = broadcastId(n, stepIndex, agent);
   if (host.byzantine[agent] === EQUIVOCATING) {
     const side = fixedSplit(host);
-    const flag = stepIndex % STEPS_PER_ROUND === 2 ? DECIDE_FLAG : 0;
-    sendToAll(bracha, agent, INITIAL, (to) => packMessage(id, flag + side[to]), packMessage(id, value));
+    const flag = stepIndex % STEPS_PER_ROUND === DECIDE_STEP ? DECIDE_FLAG : 0;
+    sendToAll(bracha, agent, INITIAL, packMessage(id, vote), (to) => packMessage(id, flag + side[to]));
     return;
   }
-  const sentMessage = packMessage(id, host.byzantine[agent] === LYING ? value ^ 1 : value);
-  sendToAll(bracha, agent, INITIAL, () => sentMessage, sentMessage);
+  const sentVote = host.byzantine[agent] === LYING ? withBit(vote, 1 - bitOf(vote)) : vote;
+  sendToAll(bracha, agent, INITIAL, packMessage(id, sentVote));
 }
 
-/** `recorded` is the version that is kept for retransmission. */
-function sendToAll(
-  { state, host, n }: Bracha,
+/** Replaces the 0 or 1 of a vote, and keeps its flag. */
+const withBit = (vote: number, bit: number): number => vote - bitOf(vote) + bit;
+
+/** Handles an initial, echo or ready message. Returns the vote if this delivers it, and otherwise -1. */
+export function handleBroadcastMessage(
+  bracha: Bracha,
   agent: number,
+  from: number,
   kind: number,
-  messageFor: (to: number) => number,
-  recorded: number,
-): void {
-  const round = Math.floor(unpackMessage(n, recorded).stepIndex / STEPS_PER_ROUND);
-  let sent = state.agents[agent].sentByRound[round];
-  if (sent === undefined) {
-    sent = [];
-    state.agents[agent].sentByRound[round] = sent;
+  message: number,
+): number {
+  const { n, t } = bracha;
+  const { id, origin, vote } = unpackMessage(n, message);
+  const instance = getInstance(bracha, agent, id);
+  if (kind === ECHO) countOnce(instance.echoes, instance.echoCounts, from, vote);
+  else if (kind === READY) countOnce(instance.readies, instance.readyCounts, from, vote);
+
+  const isFromOrigin = kind === INITIAL && from === origin;
+  if (!instance.echoed && (isFromOrigin || isConfirmed(bracha, instance, vote))) {
+    instance.echoed = true;
+    relayVote(bracha, agent, ECHO, message);
+    countOnce(instance.echoes, instance.echoCounts, agent, vote);
   }
-  sent.push(kind * KIND_MULTIPLIER + recorded);
-  state.sent += n - 1;
-  for (let to = 0; to < n; to++)
-    if (to !== agent) host.route(agent, to, kind, messageFor(to), undefined, MESSAGE_BYTES);
+  if (!instance.readied && isConfirmed(bracha, instance, vote)) {
+    instance.readied = true;
+    relayVote(bracha, agent, READY, message);
+    countOnce(instance.readies, instance.readyCounts, agent, vote);
+  }
+  if (instance.delivered || instance.readyCounts[vote] <= 2 * t) return -1;
+  instance.delivered = true;
+  return vote;
+}
+
+/** Whether the vote has more than (n + t)/2 echoes, or more than t readies, of which one must be honest. */
+const isConfirmed = (
+  { n, t }: Bracha,
+  { echoCounts, readyCounts }: BroadcastInstance,
+  vote: number,
+): boolean => 2 * echoCounts[vote] > n + t || readyCounts[vote] > t;
+
+/** Only the first echo and the first ready of each sender count. */
+function countOnce(senders: Uint32Array, counts: VoteCounts, sender: number, vote: number): void {
+  if (hasAgent(senders, sender)) return;
+  addAgent(senders, sender);
+  counts[vote] += 1;
 }
 
 function getInstance({ state, n }: Bracha, agent: number, id: number): BroadcastInstance {
@@ -78,91 +111,62 @@ function getInstance({ state, n }: Bracha, agent: number, id: number): Broadcast
 }
 
 /**
- * Handles an initial, echo or ready message. An agent echoes after the initial message, more than (n + t)/2
- * echoes or t + 1 readies. It sends ready after either of the last two, and delivers after 2t + 1 readies.
- * Returns the delivered vote, or -1.
- */
-export function handleBroadcastMessage(
-  bracha: Bracha,
-  agent: number,
-  from: number,
-  kind: number,
-  message: number,
-): number {
-  const { n, t } = bracha;
-  const { id, origin, vote: value } = unpackMessage(n, message);
-  const instance = getInstance(bracha, agent, id);
-  if (kind === ECHO && !hasAgent(instance.echoes, from)) {
-    addAgent(instance.echoes, from);
-    instance.echoCounts[value] += 1;
-  } else if (kind === READY && !hasAgent(instance.readies, from)) {
-    addAgent(instance.readies, from);
-    instance.readyCounts[value] += 1;
-  }
-  const hasEchoQuorum = 2 * instance.echoCounts[value] > n + t;
-  const isInitial = kind === INITIAL && from === origin;
-  if (!instance.echoed && (isInitial || hasEchoQuorum || instance.readyCounts[value] > t)) {
-    instance.echoed = true;
-    sendVote(bracha, agent, ECHO, message);
-    countOwnVote(instance.echoes, instance.echoCounts, agent, value);
-  }
-  const mayBeReady = 2 * instance.echoCounts[value] > n + t || instance.readyCounts[value] > t;
-  if (!instance.readied && mayBeReady) {
-    instance.readied = true;
-    sendVote(bracha, agent, READY, message);
-    countOwnVote(instance.readies, instance.readyCounts, agent, value);
-  }
-  if (instance.delivered || instance.readyCounts[value] <= 2 * t) return -1;
-  instance.delivered = true;
-  return value;
-}
-
-function countOwnVote(set: Uint32Array, counts: number[], agent: number, value: number): void {
-  if (hasAgent(set, agent)) return;
-  addAgent(set, agent);
-  counts[value] += 1;
-}
-
-/**
  * Sends an echo or a ready. A Byzantine agent sends opposite votes to the two halves: always if the origin is
- * Byzantine too, and sometimes otherwise.
+ * Byzantine too, and sometimes otherwise. It then follows an echo with a ready at once.
  */
-function sendVote(bracha: Bracha, agent: number, kind: number, message: number): void {
+function relayVote(bracha: Bracha, agent: number, kind: number, message: number): void {
   const { host, n } = bracha;
-  const behaviour = host.byzantine[agent];
-  const isOriginByzantine = host.byzantine[unpackMessage(n, message).origin] !== HONEST;
-  if (
-    (behaviour === EQUIVOCATING || behaviour === LYING) &&
-    (isOriginByzantine || host.chance.at(agent).flip(0.2))
-  ) {
-    const side = fixedSplit(host);
-    const withoutBit = message - (message & 1);
-    for (const sentKind of kind === ECHO ? [ECHO, READY] : [kind])
-      sendToAll(bracha, agent, sentKind, (to) => withoutBit + side[to], message);
+  const { id, origin, vote } = unpackMessage(n, message);
+  const equivocates =
+    isMalicious(host, agent) &&
+    (host.byzantine[origin] !== HONEST || host.chance.at(agent).flip(EQUIVOCATION_PROBABILITY));
+  if (!equivocates) {
+    sendToAll(bracha, agent, kind, message);
     return;
   }
-  sendToAll(bracha, agent, kind, () => message, message);
+  const side = fixedSplit(host);
+  const falsify = (to: number): number => packMessage(id, withBit(vote, side[to]));
+  sendToAll(bracha, agent, kind, message, falsify);
+  if (kind === ECHO) sendToAll(bracha, agent, READY, message, falsify);
+}
+
+/** Sends a message and keeps it for retransmission. `falsify` gives what each receiver gets in its place. */
+function sendToAll(
+  { state, host, n }: Bracha,
+  agent: number,
+  kind: number,
+  message: number,
+  falsify?: (to: number) => number,
+): void {
+  const { sentByRound } = state.agents[agent];
+  const round = Math.floor(unpackMessage(n, message).stepIndex / STEPS_PER_ROUND);
+  sentByRound[round] ??= [];
+  // Snapshots share frozen objects instead of copying them.
+  sentByRound[round].push(Object.freeze({ kind, message }));
+  state.sent += n - 1;
+  for (let to = 0; to < n; to++)
+    if (to !== agent) host.route(agent, to, kind, falsify ? falsify(to) : message, undefined, MESSAGE_BYTES);
 }
 
 /**
- * Resends this agent's messages of two rounds. Initial messages go to everyone, because agents that have
- * moved on without them may still need to echo them for the requester.
+ * Resends this agent's messages from a zero-based round on. Initial messages go to everyone, because agents
+ * that have moved on without them may still need to echo them for the requester.
  */
 export function handleResendRequest(
   { state, host, n }: Bracha,
   agent: number,
-  to: number,
+  requester: number,
   round: number,
 ): void {
-  const { sentByRound } = state.agents[agent];
-  for (let r = round; r < Math.min(sentByRound.length, round + 2); r++)
-    for (const packed of sentByRound[r] ?? []) {
-      const kind = Math.floor(packed / KIND_MULTIPLIER);
-      for (let other = 0; other < n; other++) {
-        if (other === agent || (other !== to && kind !== INITIAL)) continue;
-        state.sent += 1;
-        host.route(agent, other, kind, packed - kind * KIND_MULTIPLIER, undefined, MESSAGE_BYTES);
-      }
+  const sent = state.agents[agent].sentByRound
+    .slice(round, round + RESENT_ROUNDS)
+    .flatMap((messages) => messages ?? []);
+  for (const { kind, message } of sent)
+    for (let to = 0; to < n; to++) {
+      const isRecipient = to === requester || kind === INITIAL;
+      if (to === agent || !isRecipient) continue;
+      state.sent += 1;
+      host.route(agent, to, kind, message, undefined, MESSAGE_BYTES);
     }
 }
 

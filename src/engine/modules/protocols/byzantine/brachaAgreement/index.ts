@@ -3,8 +3,8 @@
 //
 // Like Ben-Or's protocol, it votes in rounds and flips a coin when a round is inconclusive. Two mechanisms
 // raise the tolerance to t < n/3. Every vote is sent by reliable broadcast (broadcast.ts), so an agent cannot
-// equivocate. A vote counts only after validation (rounds.ts), so it must be one that an honest agent could
-// have sent.
+// equivocate. A vote counts only after validation (validation.ts), so it must be one that an honest agent
+// could have sent. rounds.ts has the steps of a round.
 //
 // Additions to the paper: an optional common coin, retransmission on request, and stopping soon after
 // deciding.

@@ -1,18 +1,22 @@
-// The three steps of a round, and the validation of votes.
+// The three steps of a round. In each, an agent broadcasts a vote and waits for n - t validated votes, where
+// t is the number of faults tolerated. RULES says what it then does, and calls that number f.
 
-import { COIN_RULE, commonCoin, decide, flipCoin, recordRoundEnd } from '../shared/binaryAgreement.ts';
+import { COIN_RULE, decide, flipCoin, recordRoundEnd } from '../shared/binaryAgreement.ts';
 import { broadcast, handleBroadcastMessage } from './broadcast.ts';
 import {
   type Bracha,
   broadcastId,
   DECIDE_FLAG,
+  DECIDE_STEP,
+  FLAG_STEP,
   INITIAL,
+  MAJORITY_STEP,
   packMessage,
   stepIndexOf,
-  STEPS_PER_ROUND,
-  type StepTally,
   unpackMessage,
+  type VoteCounts,
 } from './state.ts';
+import { getTally, validateFrom } from './validation.ts';
 
 export const RULES = {
   vote: { when: 'A step begins', action: 'Reliably broadcast your vote, with Echo and Ready.' },
@@ -23,12 +27,6 @@ export const RULES = {
     action: 'Adopt that value. With more than 2f, decide it.',
   },
   flip: COIN_RULE,
-};
-
-const getTally = ({ state }: Bracha, agent: number, stepIndex: number): StepTally => {
-  const { steps } = state.agents[agent];
-  while (steps.length <= stepIndex) steps.push({ count: 0, counts: [0, 0, 0, 0], pending: [] });
-  return steps[stepIndex];
 };
 
 /** Reliably broadcasts this agent's vote for its current step. */
@@ -53,58 +51,8 @@ export function handleMessage(
   if (value < 0) return;
   const { stepIndex, origin } = unpackMessage(bracha.n, message);
   getTally(bracha, agent, stepIndex).pending.push({ from: origin, value });
-  // Newly validated votes may justify pending votes of the next step, and so on.
-  for (let i = stepIndex; i < bracha.state.agents[agent].steps.length; i++)
-    if (!validate(bracha, agent, i) && i > stepIndex) break;
+  validateFrom(bracha, agent, stepIndex);
   advance(bracha, agent);
-}
-
-/** Counts the pending votes that have become valid. Returns true if there were any. */
-function validate(bracha: Bracha, agent: number, stepIndex: number): boolean {
-  const step = getTally(bracha, agent, stepIndex);
-  const stillPending = step.pending.filter(({ value }) => !isValid(bracha, agent, stepIndex, value));
-  if (stillPending.length === step.pending.length) return false;
-  for (const vote of step.pending)
-    if (!stillPending.includes(vote)) {
-      step.count += 1;
-      step.counts[vote.value] += 1;
-    }
-  step.pending = stillPending;
-  return true;
-}
-
-/**
- * Whether an honest agent could have computed this vote from some n - t validated votes of the previous step
- * (Bracha 1987, section 3).
- */
-function isValid(bracha: Bracha, agent: number, stepIndex: number, value: number): boolean {
-  if (stepIndex === 0) return value < DECIDE_FLAG;
-  const { n, t, state, values } = bracha;
-  const { count, counts } = getTally(bracha, agent, stepIndex - 1);
-  const bit = value & 1;
-  const needed = n - t;
-  const stepInRound = stepIndex % STEPS_PER_ROUND;
-  if (value >= DECIDE_FLAG && stepInRound !== 2) return false;
-  if (count < needed) return false;
-  // Step 2: the majority of n - t votes, with ties going to 0.
-  if (stepInRound === 1)
-    return 2 * Math.min(needed, counts[bit]) > needed || (bit === 0 && 2 * counts[0] >= needed);
-  // Step 3: flagged if more than n/2 voted for it, and unflagged if some n - t votes have no such majority.
-  const half = Math.floor(n / 2);
-  if (stepInRound === 2)
-    return value >= DECIDE_FLAG
-      ? counts[bit] > half
-      : Math.min(half, counts[0]) + Math.min(half, counts[1]) >= needed;
-  // Step 1 of the next round: adopted from t + 1 flagged votes, or a coin flip if some n - t votes include at
-  // most t flagged ones.
-  if (counts[DECIDE_FLAG + bit] > t) return true;
-  const unmarked = counts[0] + counts[1];
-  const coinPossible =
-    unmarked + Math.min(t, counts[DECIDE_FLAG]) + Math.min(t, counts[DECIDE_FLAG + 1]) >= needed;
-  return (
-    coinPossible &&
-    (values.coin === 'local' || commonCoin(state.decisions, stepIndex / STEPS_PER_ROUND) === bit)
-  );
 }
 
 /** Completes the current step once it has n - t validated votes. */
@@ -115,39 +63,52 @@ function advance(bracha: Bracha, agent: number): void {
   const { count, counts } = getTally(bracha, agent, stepIndexOf(self.round, self.step));
   if (count < n - t) return;
   state.decisions.lastProgressAt = host.now;
-  if (self.step === 0) {
-    host.log?.followed(agent, RULES.majority);
-    self.value = counts[1] > counts[0] ? 1 : 0;
-    self.step = 1;
-    broadcastStep(bracha, agent, self.value);
-    return;
-  }
-  if (self.step === 1) {
-    host.log?.followed(agent, RULES.flag);
-    self.step = 2;
-    const best = counts[1] > counts[0] ? 1 : 0;
-    if (2 * counts[best] > n) self.value = best;
-    broadcastStep(bracha, agent, 2 * counts[best] > n ? DECIDE_FLAG + best : self.value);
-    return;
-  }
-  finishRound(bracha, agent, counts);
+  if (self.step === MAJORITY_STEP) takeMajority(bracha, agent, counts);
+  else if (self.step === FLAG_STEP) flagMajority(bracha, agent, counts);
+  else finishRound(bracha, agent, counts);
 }
 
-/** Step 3: adopts or decides a flagged value, or else flips a coin, and starts the next round. */
-function finishRound(bracha: Bracha, agent: number, counts: StepTally['counts']): void {
+/** The more common of the unflagged votes. A tie goes to 0. */
+const moreCommonBit = (counts: VoteCounts): number => (counts[1] > counts[0] ? 1 : 0);
+
+function takeMajority(bracha: Bracha, agent: number, counts: VoteCounts): void {
+  const self = bracha.state.agents[agent];
+  bracha.host.log?.followed(agent, RULES.majority);
+  self.value = moreCommonBit(counts);
+  self.step = FLAG_STEP;
+  broadcastStep(bracha, agent, self.value);
+}
+
+/** Adopts and flags a value for which more than half of all agents voted. Otherwise repeats the own value. */
+function flagMajority(bracha: Bracha, agent: number, counts: VoteCounts): void {
+  const self = bracha.state.agents[agent];
+  bracha.host.log?.followed(agent, RULES.flag);
+  self.step = DECIDE_STEP;
+  const bit = moreCommonBit(counts);
+  const hasMajority = 2 * counts[bit] > bracha.n;
+  if (hasMajority) self.value = bit;
+  broadcastStep(bracha, agent, hasMajority ? DECIDE_FLAG + bit : self.value);
+}
+
+/** Adopts or decides a flagged value, or else flips a coin, and starts the next round. */
+function finishRound(bracha: Bracha, agent: number, counts: VoteCounts): void {
   const { state, host, values, t } = bracha;
+  const { decisions } = state;
   const self = state.agents[agent];
-  const best = counts[DECIDE_FLAG + 1] > counts[DECIDE_FLAG] ? 1 : 0;
-  const flagged = counts[DECIDE_FLAG + best];
-  if (state.decisions.decided[agent] >= 0 && self.round > state.decisions.decidedInRound[agent]) {
+  // An agent takes part in one more round after its decision, so that the others can decide too.
+  const decidedEarlier = decisions.decided[agent] >= 0 && self.round > decisions.decidedInRound[agent];
+  if (decidedEarlier) {
     self.finished = true;
     return;
   }
-  if (flagged > t) host.log?.followed(agent, RULES.adopt);
-  if (flagged > 2 * t) decide(state.decisions, host, agent, best, self.round);
-  self.value = flagged > t ? best : flipCoin(state.decisions, host, values.coin, agent, self.round);
-  recordRoundEnd(state.decisions, agent, self, flagged > t);
+  const bit = counts[DECIDE_FLAG + 1] > counts[DECIDE_FLAG] ? 1 : 0;
+  const flaggedVotes = counts[DECIDE_FLAG + bit];
+  const adopts = flaggedVotes > t;
+  if (adopts) host.log?.followed(agent, RULES.adopt);
+  if (flaggedVotes > 2 * t) decide(decisions, host, agent, bit, self.round);
+  self.value = adopts ? bit : flipCoin(decisions, host, values.coin, agent, self.round);
+  recordRoundEnd(decisions, agent, self, adopts);
   self.round += 1;
-  self.step = 0;
+  self.step = MAJORITY_STEP;
   broadcastStep(bracha, agent, self.value);
 }

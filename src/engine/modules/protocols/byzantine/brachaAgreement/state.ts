@@ -15,37 +15,49 @@ export const RESEND_REQUEST = 3;
 /** A vote is 0 or 1. In the third step this is added to mark the paper's (d, v): ready to decide v. */
 export const DECIDE_FLAG = 2;
 
+/** A vote's 0 or 1, without the flag. */
+export const bitOf = (vote: number): number => vote & 1;
+
+/** The steps of a round, named for what an agent does at their end. The paper numbers them 1 to 3. */
+export const MAJORITY_STEP = 0;
+export const FLAG_STEP = 1;
+export const DECIDE_STEP = 2;
+export const STEPS_PER_ROUND = 3;
+
+/** How many agents cast each vote: 0, 1, flagged 0 and flagged 1. */
+export type VoteCounts = [number, number, number, number];
+
 /** One agent's state in one reliable broadcast. */
 export interface BroadcastInstance {
   echoed: boolean;
   readied: boolean;
   delivered: boolean;
+  /** The agents whose echo and ready have been counted. */
   echoes: Uint32Array;
   readies: Uint32Array;
-  /** Indexed by vote. */
-  echoCounts: [number, number, number, number];
-  readyCounts: [number, number, number, number];
+  echoCounts: VoteCounts;
+  readyCounts: VoteCounts;
 }
 
 /** The validated votes of one step. */
 export interface StepTally {
   count: number;
-  counts: [number, number, number, number];
+  counts: VoteCounts;
   /** Votes that are delivered but not yet justified by the validated votes of the previous step. */
   pending: { from: number; value: number }[];
 }
 
 export interface Agent {
   round: number;
-  /** 0, 1 or 2. */
+  /** MAJORITY_STEP, FLAG_STEP or DECIDE_STEP. */
   step: number;
   value: number;
   /** Keyed by `broadcastId`. */
   instances: Map<number, BroadcastInstance>;
   /** Indexed by `stepIndexOf`. */
   steps: StepTally[];
-  /** The messages sent in each zero-based round, kept for retransmission as kind × 2⁴⁰ + value. */
-  sentByRound: number[][];
+  /** The messages sent in each zero-based round, kept for retransmission. */
+  sentByRound: Readonly<{ kind: number; message: number }>[][];
   finished: boolean;
 }
 
@@ -67,7 +79,7 @@ export interface Bracha {
 
 export const createAgent = (value: number): Agent => ({
   round: 1,
-  step: 0,
+  step: MAJORITY_STEP,
   value,
   instances: new Map(),
   steps: [],
@@ -82,8 +94,6 @@ export const createState = (host: Host, values: Values): State => {
 
 export const faultThreshold = (n: number, values: Values): number =>
   values.tolerated > 0 ? Math.min(values.tolerated, Math.max(0, n - 2)) : maxFaulty(n);
-
-export const STEPS_PER_ROUND = 3;
 
 /** Numbers the steps of all rounds from 0. Rounds start at 1. */
 export const stepIndexOf = (round: number, step: number): number => STEPS_PER_ROUND * (round - 1) + step;

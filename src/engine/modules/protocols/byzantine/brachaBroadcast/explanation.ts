@@ -1,7 +1,7 @@
 import type { AlgorithmRule, Glyph } from '../../../../contract/explanation.ts';
 import type { Host } from '../../../../contract/host.ts';
 import { hasPlainUpdate, newestSlot } from '../../shared/seenSet.ts';
-import { type State, thresholds, VERSIONS } from './state.ts';
+import { instanceIndex, type State, thresholds, VERSIONS, voteIndex } from './state.ts';
 
 export const RULES = {
   send: { when: 'You have a new update', action: 'Send it to all.' },
@@ -14,8 +14,7 @@ export const RULES = {
 /** An agent's votes for whichever version of the latest update has more. */
 function countMatching(votes: Int32Array, host: Host, agent: number): number {
   const slot = newestSlot(host);
-  const index = 2 * (agent * host.items.capacity + slot);
-  return Math.max(votes[index], votes[index + 1]);
+  return Math.max(votes[voteIndex(host, agent, slot, 0)], votes[voteIndex(host, agent, slot, 1)]);
 }
 
 /** The votes that the agents have for the latest update, as a percentage of those that they need. */
@@ -49,7 +48,7 @@ export const glyphs: Glyph<State>[] = [
     label: 'Quorum',
     applies: (_state, host) => hasPlainUpdate(host),
     read({ echoes, readies, readied, delivered }, host, _values, agent) {
-      const index = agent * host.items.capacity + newestSlot(host);
+      const index = instanceIndex(host, agent, newestSlot(host));
       if (delivered[index]) return `value ${VERSIONS[delivered[index] - 1]}`;
       const { echo, deliver } = thresholds(host.n);
       return readied[index]

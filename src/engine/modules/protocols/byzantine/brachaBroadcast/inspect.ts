@@ -2,19 +2,18 @@ import type { Host } from '../../../../contract/host.ts';
 import type { Detail } from '../../../../contract/inspection.ts';
 import { fields, tableOf } from '../../shared/details.ts';
 import { newestSlot } from '../../shared/seenSet.ts';
-import { type State, thresholds, VERSIONS } from './state.ts';
+import { type State, thresholds, VERSIONS, voteIndex } from './state.ts';
 
 export function inspect({ echoes, readies }: State, host: Host, _values: unknown, agent: number): Detail[] {
   const slot = newestSlot(host);
   if (slot < 0) return [];
-  const index = 2 * (agent * host.items.capacity + slot);
   const { echo, deliver } = thresholds(host.n);
   return [
     ...fields({ 'Echo quorum': echo, 'Ready quorum': deliver }),
     ...tableOf('Votes on the latest update', ['Value', 'Echo', 'Ready'], VERSIONS, (version, i) => [
       version,
-      echoes[index + i],
-      readies[index + i],
+      echoes[voteIndex(host, agent, slot, i)],
+      readies[voteIndex(host, agent, slot, i)],
     ]),
   ];
 }

@@ -1,11 +1,16 @@
 import type { Host } from '../../../../contract/host.ts';
-import { createSeenSet, type SeenSet } from '../../shared/seenSet.ts';
+import { clearAgent, clearSlot, createSeenSet, type SeenSet } from '../../shared/seenSet.ts';
 import { maxFaulty } from '../shared/quorums.ts';
 
 /** The possible contents of an item: what its origin sent, or a forgery. */
 export const VERSIONS = ['A', 'B'] as const;
+/** An index into VERSIONS. */
+export const ORIGINAL = 0;
 
-/** Per-agent arrays are indexed by agent × capacity + item slot. */
+/**
+ * Each item is one broadcast, and its slot is its index in `host.items`. Per-agent arrays use
+ * `instanceIndex`.
+ */
 export interface State {
   /** The deliveries that have been reported to the host. */
   reported: SeenSet;
@@ -13,7 +18,7 @@ export interface State {
   echoed: Uint8Array;
   readied: Uint8Array;
   delivered: Uint8Array;
-  /** Vote counts, at 2 × index + version. */
+  /** Vote counts, at `voteIndex`. */
   echoes: Int32Array;
   readies: Int32Array;
   /** For each slot, a bit matrix of senders (columns) per receiver (rows). Only a first vote counts. */
@@ -22,6 +27,13 @@ export interface State {
   /** For each slot, what the first honest agent delivered: 1 + version, or 0 for none. */
   firstDelivered: Uint8Array;
 }
+
+/** Identifies one agent's part in one broadcast. */
+export const instanceIndex = ({ items }: Host, agent: number, slot: number): number =>
+  agent * items.capacity + slot;
+
+export const voteIndex = (host: Host, agent: number, slot: number, version: number): number =>
+  2 * instanceIndex(host, agent, slot) + version;
 
 export function createState(host: Host): State {
   const { capacity } = host.items;
@@ -72,26 +84,28 @@ export function recordSender(
   return true;
 }
 
-/** Forgets whose votes `agent` has received, in every slot. */
-export function clearSenders(state: State, n: number, agent: number): void {
-  const words = wordsPerRow(n);
+/** Forgets an agent's part in every broadcast, after a restart without its disk. */
+export function resetAgent(state: State, host: Host, agent: number): void {
+  clearAgent(state.reported, host, agent);
+  for (let slot = 0; slot < host.items.capacity; slot++) resetInstance(state, host, agent, slot);
+  const words = wordsPerRow(host.n);
   for (const rows of [...state.echoSenders, ...state.readySenders])
     rows?.fill(0, agent * words, (agent + 1) * words);
 }
 
-/** Resets the given slots at the given agents. */
-export function clearInstances(
-  state: State,
-  host: Host,
-  slots: readonly number[],
-  agents: readonly number[],
-): void {
-  const { capacity } = host.items;
-  for (const agent of agents)
-    for (const slot of slots) {
-      const index = agent * capacity + slot;
-      state.echoed[index] = state.readied[index] = state.delivered[index] = 0;
-      state.echoes.fill(0, 2 * index, 2 * index + 2);
-      state.readies.fill(0, 2 * index, 2 * index + 2);
-    }
+/** Forgets one broadcast at every agent, so that its slot can be reused. */
+export function resetSlot(state: State, host: Host, slot: number): void {
+  clearSlot(state.reported, slot);
+  for (let agent = 0; agent < host.n; agent++) resetInstance(state, host, agent, slot);
+  state.echoSenders[slot] = null;
+  state.readySenders[slot] = null;
+  state.firstDelivered[slot] = 0;
+}
+
+function resetInstance(state: State, host: Host, agent: number, slot: number): void {
+  const index = instanceIndex(host, agent, slot);
+  state.echoed[index] = state.readied[index] = state.delivered[index] = 0;
+  const firstVote = voteIndex(host, agent, slot, 0);
+  state.echoes.fill(0, firstVote, firstVote + VERSIONS.length);
+  state.readies.fill(0, firstVote, firstVote + VERSIONS.length);
 }

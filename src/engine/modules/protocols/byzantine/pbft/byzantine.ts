@@ -1,46 +1,52 @@
-// The messages that a Byzantine replica can tamper with. Each function also covers the honest case.
+// Sends the PBFT messages that a Byzantine replica can tamper with. The exported functions cover the honest
+// case too, so the handlers need not ask who is Byzantine. An equivocating replica tells different replicas
+// different things, and a lying one tells all the same falsehood.
 
-import { EQUIVOCATING, HONEST, LYING } from '../../../../contract/host.ts';
-import { createFakeBatch, isMalicious, randomSplit } from '../shared/adversary.ts';
-import { addAgent, createAgentSet } from '../shared/agentSet.ts';
+import { EQUIVOCATING, LYING } from '../../../../contract/host.ts';
+import { createFakeBatch, isMalicious, randomSplit, sendTwoVersions } from '../shared/adversary.ts';
+import { createFullAgentSet } from '../shared/agentSet.ts';
 import { type Batch, NULL_BATCH } from '../shared/requests.ts';
 import { multicast, unicast } from '../shared/send.ts';
 import type { Pbft } from './rules.ts';
 import { primaryOfView, type State, type VoteTally } from './state.ts';
 import * as messages from './messages.ts';
 
+/** How many of the latest made-up digests are remembered. */
 const MAX_FAKE_DIGESTS = 256;
 
+/** The probabilities with which a Byzantine replica takes each opportunity to misbehave. */
+const FORGED_PROPOSAL_PROBABILITY = 0.5;
+const EXTRA_VOTE_PROBABILITY = 0.2;
+const OUTDATED_CERTIFICATES_PROBABILITY = 0.5;
+const NULL_BATCH_PROBABILITY = 0.5;
+
+/** The number of certificates that a lying replica forges for a view-change. */
+const FORGED_CERTIFICATES = 3;
+
 function recordFakeDigest({ fakeDigests }: State, digest: number): void {
-  if (fakeDigests.push(digest) > MAX_FAKE_DIGESTS) fakeDigests.shift();
+  fakeDigests.push(digest);
+  if (fakeDigests.length > MAX_FAKE_DIGESTS) fakeDigests.shift();
 }
 
-function nextFakeBatch({ state, host }: Pbft, agent: number, authentic: boolean): Batch {
-  const batch = createFakeBatch(host, state.fakeCount++, agent, authentic);
+/** A batch that no real client submitted. The adversary's own client signs it, unless it `isForged`. */
+function inventBatch({ state, host }: Pbft, agent: number, { isForged = false } = {}): Batch {
+  const batch = createFakeBatch(host, state.fakeCount++, agent, !isForged);
   recordFakeDigest(state, batch.digest);
   return batch;
 }
 
-/**
- * Sends a different message to each of two random halves of the honest replicas, and both to Byzantine ones.
- * Sometimes everyone gets both.
- */
+/** Sends a different version of a message to each of two random halves of the honest replicas. */
 function equivocate(
   pbft: Pbft,
   agent: number,
   kind: number,
-  first: unknown,
-  second: unknown,
+  versions: readonly [unknown, unknown],
   bytes: number,
 ): void {
   const side = randomSplit(pbft.host, agent);
-  const bothToAll = pbft.host.chance.at(agent).flip(0.3);
-  for (let to = 0; to < pbft.n; to++) {
-    if (to === agent) continue;
-    const getsOnlyOne = pbft.host.byzantine[to] === HONEST && !bothToAll;
-    if (!getsOnlyOne || side[to] === 0) unicast(pbft, agent, to, kind, first, bytes);
-    if (!getsOnlyOne || side[to] === 1) unicast(pbft, agent, to, kind, second, bytes);
-  }
+  sendTwoVersions(pbft.host, agent, side, (to, version) =>
+    unicast(pbft, agent, to, kind, versions[version], bytes),
+  );
 }
 
 /**
@@ -58,17 +64,18 @@ export function multicastPrePrepare(
     return batch;
   }
   if (pbft.host.byzantine[agent] === EQUIVOCATING) {
-    const fakeBatch = nextFakeBatch(pbft, agent, true);
+    const fakeBatch = inventBatch(pbft, agent);
     const first = Object.freeze({ view, sequence, batch });
     const second = Object.freeze({ view, sequence, batch: fakeBatch });
-    equivocate(pbft, agent, messages.PRE_PREPARE, first, second, bytes);
-    voteBlindly(pbft, agent, view, sequence, fakeBatch.digest, null);
-    voteBlindly(pbft, agent, view, sequence, batch.digest, null);
+    equivocate(pbft, agent, messages.PRE_PREPARE, [first, second], bytes);
+    voteBlindly(pbft, agent, view, sequence, fakeBatch.digest);
+    voteBlindly(pbft, agent, view, sequence, batch.digest);
     return batch;
   }
-  const proposed = pbft.host.chance.at(agent).flip(0.5) ? nextFakeBatch(pbft, agent, false) : batch;
+  const forges = pbft.host.chance.at(agent).flip(FORGED_PROPOSAL_PROBABILITY);
+  const proposed = forges ? inventBatch(pbft, agent, { isForged: true }) : batch;
   multicast(pbft, agent, messages.PRE_PREPARE, Object.freeze({ view, sequence, batch: proposed }), bytes);
-  voteBlindly(pbft, agent, view, sequence, proposed.digest, null);
+  voteBlindly(pbft, agent, view, sequence, proposed.digest);
   return proposed;
 }
 
@@ -82,17 +89,19 @@ export function voteBlindly(
   view: number,
   sequence: number,
   digest: number,
-  tally: VoteTally | null,
+  tally?: VoteTally,
 ): void {
-  // It already voted when it first saw this digest.
-  if (tally !== null && tally.prepareCount + tally.commitCount > 0) return;
-  const vote = Object.freeze({ view, sequence, digest });
-  multicast(pbft, agent, messages.PREPARE, vote, messages.VOTE_BYTES);
-  multicast(pbft, agent, messages.COMMIT, vote, messages.VOTE_BYTES);
-  if (pbft.host.byzantine[agent] !== LYING || !pbft.host.chance.at(agent).flip(0.2)) return;
-  const fakeVote = Object.freeze({ view, sequence, digest: nextFakeBatch(pbft, agent, true).digest });
-  multicast(pbft, agent, messages.PREPARE, fakeVote, messages.VOTE_BYTES);
-  multicast(pbft, agent, messages.COMMIT, fakeVote, messages.VOTE_BYTES);
+  // If the replica's tally for the digest has votes, it has seen the digest and voted before.
+  if (tally && tally.prepareCount + tally.commitCount > 0) return;
+  const { host } = pbft;
+  const voteFor = (chosenDigest: number): void => {
+    const vote = Object.freeze({ view, sequence, digest: chosenDigest });
+    multicast(pbft, agent, messages.PREPARE, vote, messages.VOTE_BYTES);
+    multicast(pbft, agent, messages.COMMIT, vote, messages.VOTE_BYTES);
+  };
+  voteFor(digest);
+  if (host.byzantine[agent] === LYING && host.chance.at(agent).flip(EXTRA_VOTE_PROBABILITY))
+    voteFor(inventBatch(pbft, agent).digest);
 }
 
 /**
@@ -109,10 +118,13 @@ export function multicastCheckpoint(
     multicast(pbft, agent, messages.CHECKPOINT, truth, messages.VOTE_BYTES);
     return;
   }
-  const fakeSequence = sequence + pbft.values.checkpointPeriod * pbft.host.chance.at(agent).below(2);
-  const lie = Object.freeze({ sequence: fakeSequence, digest: pbft.state.fakeCount++ + 1 });
+  const periodsAhead = pbft.host.chance.at(agent).below(2);
+  const fakeSequence = sequence + pbft.values.checkpointPeriod * periodsAhead;
+  // The counter serves as a digest that differs from every earlier false one.
+  pbft.state.fakeCount += 1;
+  const lie = Object.freeze({ sequence: fakeSequence, digest: pbft.state.fakeCount });
   recordFakeDigest(pbft.state, lie.digest);
-  equivocate(pbft, agent, messages.CHECKPOINT, truth, lie, messages.VOTE_BYTES);
+  equivocate(pbft, agent, messages.CHECKPOINT, [truth, lie], messages.VOTE_BYTES);
 }
 
 /**
@@ -125,37 +137,34 @@ export function corruptViewChange(
   change: messages.ViewChange,
 ): messages.ViewChange {
   if (!isMalicious(pbft.host, agent)) return change;
-  if (pbft.host.byzantine[agent] === EQUIVOCATING) {
-    const outdated: messages.Certificate[] = [];
-    if (pbft.host.chance.at(agent).flip(0.5))
-      for (const { firstCertificate } of pbft.state.replicas[agent].log.values())
-        if (firstCertificate !== null) outdated.push(firstCertificate);
-    return Object.freeze({ ...change, prepared: Object.freeze(outdated) });
-  }
-  const { lastExecuted, stableCheckpoint } = pbft.state.replicas[agent];
-  const everyone = createAgentSet(pbft.n);
-  for (let other = 0; other < pbft.n; other++) addAgent(everyone, other);
-  const forgeCertificate = (sequence: number): messages.Certificate =>
-    Object.freeze({
-      view: change.view - 1,
-      sequence,
-      batch: nextFakeBatch(pbft, agent, true),
-      signers: everyone,
-    });
-  const first = Math.max(stableCheckpoint.sequence + 1, lastExecuted - 1);
-  return Object.freeze({
-    ...change,
-    prepared: Object.freeze([
-      forgeCertificate(first),
-      forgeCertificate(first + 1),
-      forgeCertificate(first + 2),
-    ]),
-  });
+  const prepared =
+    pbft.host.byzantine[agent] === EQUIVOCATING
+      ? withholdCertificates(pbft, agent)
+      : forgeCertificates(pbft, agent, change.view - 1);
+  return Object.freeze({ ...change, prepared: Object.freeze(prepared) });
+}
+
+/** Either no certificates, or the oldest one that the replica has for each sequence number. */
+function withholdCertificates({ state, host }: Pbft, agent: number): messages.Certificate[] {
+  if (!host.chance.at(agent).flip(OUTDATED_CERTIFICATES_PROBABILITY)) return [];
+  return [...state.replicas[agent].log.values()].flatMap(({ firstCertificate }) => firstCertificate ?? []);
 }
 
 /**
- * An equivocating primary sends two new-views built from different view-changes. A lying primary sends an O
- * that does not follow from them.
+ * Certificates that claim every replica's signature, for the sequence numbers around the last one executed.
+ */
+function forgeCertificates(pbft: Pbft, agent: number, view: number): messages.Certificate[] {
+  const { lastExecuted, stableCheckpoint } = pbft.state.replicas[agent];
+  const signers = createFullAgentSet(pbft.n);
+  const first = Math.max(stableCheckpoint.sequence + 1, lastExecuted - 1);
+  return Array.from({ length: FORGED_CERTIFICATES }, (_, i) =>
+    Object.freeze({ view, sequence: first + i, batch: inventBatch(pbft, agent), signers }),
+  );
+}
+
+/**
+ * An equivocating primary sends two new-views built from different view-changes. A lying primary sends
+ * pre-prepares (the paper's set O) that do not follow from them.
  */
 export function multicastNewView(
   pbft: Pbft,
@@ -164,39 +173,46 @@ export function multicastNewView(
   changes: readonly messages.ViewChange[],
   bytes: number,
 ): void {
-  const { host, rules, quorum, n } = pbft;
-  if (!isMalicious(pbft.host, agent)) {
+  const { host, n } = pbft;
+  if (!isMalicious(host, agent)) {
     multicast(pbft, agent, messages.NEW_VIEW, newView, bytes);
     return;
   }
   if (host.byzantine[agent] === EQUIVOCATING) {
-    const otherQuorum = host.chance.at(agent).shuffle(changes.slice()).slice(0, quorum);
-    const other = Object.freeze({
-      view: newView.view,
-      viewChanges: Object.freeze(otherQuorum),
-      ...rules.computeNewView(otherQuorum),
-    });
-    equivocate(pbft, agent, messages.NEW_VIEW, newView, other, bytes);
+    const other = createRandomNewView(pbft, agent, newView.view, changes);
+    equivocate(pbft, agent, messages.NEW_VIEW, [newView, other], bytes);
     return;
   }
-  const { lastExecuted } = pbft.state.replicas[agent];
-  const prePrepares = newView.prePrepares.map(({ sequence }) => ({
-    sequence,
-    batch: host.chance.at(agent).flip(0.5) ? NULL_BATCH : nextFakeBatch(pbft, agent, true),
-  }));
-  if (prePrepares.length === 0)
-    prePrepares.push({
-      sequence: Math.max(newView.stableCheckpoint.sequence, lastExecuted) + 1,
-      batch: nextFakeBatch(pbft, agent, true),
-    });
-  multicast(
-    pbft,
-    agent,
-    messages.NEW_VIEW,
-    Object.freeze({ ...newView, prePrepares: Object.freeze(prePrepares) }),
-    bytes,
-  );
+  const prePrepares = Object.freeze(inventPrePrepares(pbft, agent, newView));
+  multicast(pbft, agent, messages.NEW_VIEW, Object.freeze({ ...newView, prePrepares }), bytes);
+  if (primaryOfView(n, newView.view) !== agent) return;
   for (const { sequence, batch } of prePrepares)
-    if (primaryOfView(n, newView.view) === agent)
-      voteBlindly(pbft, agent, newView.view, sequence, batch.digest, null);
+    voteBlindly(pbft, agent, newView.view, sequence, batch.digest);
+}
+
+/** A new-view that follows correctly from a random quorum of the view-changes. */
+function createRandomNewView(
+  { host, rules, quorum }: Pbft,
+  agent: number,
+  view: number,
+  changes: readonly messages.ViewChange[],
+): messages.NewView {
+  const chosen = host.chance.at(agent).shuffle(changes.slice()).slice(0, quorum);
+  return Object.freeze({ view, viewChanges: Object.freeze(chosen), ...rules.computeNewView(chosen) });
+}
+
+/** Replaces each batch of a new-view with a null or invented one. If it has no batch, one is added. */
+function inventPrePrepares(
+  pbft: Pbft,
+  agent: number,
+  { prePrepares, stableCheckpoint }: messages.NewView,
+): messages.NewView['prePrepares'] {
+  if (prePrepares.length === 0) {
+    const sequence = Math.max(stableCheckpoint.sequence, pbft.state.replicas[agent].lastExecuted) + 1;
+    return [{ sequence, batch: inventBatch(pbft, agent) }];
+  }
+  return prePrepares.map(({ sequence }) => {
+    const isNull = pbft.host.chance.at(agent).flip(NULL_BATCH_PROBABILITY);
+    return { sequence, batch: isNull ? NULL_BATCH : inventBatch(pbft, agent) };
+  });
 }

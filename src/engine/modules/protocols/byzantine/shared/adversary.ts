@@ -4,6 +4,9 @@
 import { EQUIVOCATING, HONEST, type Host, LYING } from '../../../../contract/host.ts';
 import { type Batch, createBatch } from './requests.ts';
 
+/** The probability that an equivocating agent sends both versions of a message to every honest agent. */
+const BOTH_TO_ALL_PROBABILITY = 0.3;
+
 /**
  * Whether the protocol must simulate the agent's misbehaviour. The kernel handles silent and delaying agents.
  */
@@ -36,6 +39,27 @@ export function randomSplit({ n, chance, byzantine }: Host, agent: number): Uint
   for (const other of chance.at(agent).permutation(n))
     if (byzantine[other] === HONEST) side[other] = count++ & 1;
   return side;
+}
+
+/**
+ * Equivocates by calling `send` for each other agent and each version, 0 or 1, that it gets. An honest agent
+ * gets the version of its `side`, and a Byzantine agent gets both. Sometimes everyone gets both.
+ */
+export function sendTwoVersions(
+  host: Host,
+  agent: number,
+  side: Uint8Array,
+  send: (to: number, version: number) => void,
+): void {
+  const sendsBothToAll = host.chance.at(agent).flip(BOTH_TO_ALL_PROBABILITY);
+  for (let to = 0; to < host.n; to++) {
+    if (to === agent) continue;
+    if (host.byzantine[to] === HONEST && !sendsBothToAll) send(to, side[to]);
+    else {
+      send(to, 0);
+      send(to, 1);
+    }
+  }
 }
 
 /** Like `randomSplit` but always the same, so that all Byzantine agents push each half the same way. */

@@ -9,6 +9,13 @@ export function addAgent(set: Uint32Array, agent: number): void {
   set[agent >>> 5] |= 1 << (agent & 31);
 }
 
+/** The set of all agents from 0 to n - 1. */
+export function createFullAgentSet(n: number): Uint32Array {
+  const set = createAgentSet(n);
+  for (let agent = 0; agent < n; agent++) addAgent(set, agent);
+  return set;
+}
+
 export function countAgents(set: Uint32Array): number {
   let count = 0;
   for (let i = 0; i < set.length; i++) {

@@ -1,0 +1,81 @@
+// Reads from the replicas' logs who voted for which version of one batch. versionsScene.ts draws the result.
+
+import { HONEST, type Host } from '../../../../contract/host.ts';
+import { historyAt } from '../../shared/replicatedLog/history.ts';
+import { hasAgent } from '../shared/agentSet.ts';
+import { byzantineQuorum } from '../shared/quorums.ts';
+import { NULL_BATCH } from '../shared/requests.ts';
+import { primaryOfView, type Replica, type State, type VoteTally } from './state.ts';
+
+/** A is the genuine batch, and B any that a Byzantine replica made up. */
+export type Version = 'A' | 'B';
+
+/** The votes on one sequence number, in the first view in which it was proposed. */
+export interface BatchVotes {
+  sequence: number;
+  primary: number;
+  /** By agent, the versions for which it has voted. An honest one votes for the first that it is told. */
+  votes: Version[][];
+  /** What the honest replicas executed. */
+  executed: Version[];
+}
+
+export function readBatchVotes(state: State, host: Host): BatchVotes {
+  const sequence = chooseSequence(state, host);
+  const honest = state.replicas.filter((_, agent) => host.byzantine[agent] === HONEST);
+  const view = findFirstView(honest, sequence);
+  const tallies = honest
+    .flatMap(({ log }) => log.get(sequence)?.tallies ?? [])
+    .filter((tally) => tally.view === view);
+  const votes = state.replicas.map((replica, agent) => {
+    // A Byzantine replica's own log does not show what it sent, but the tallies of the honest ones do.
+    if (host.byzantine[agent] !== HONEST) return toVersions(state, listCountedDigests(tallies, agent));
+    const proposal = replica.log.get(sequence)?.firstProposal;
+    return proposal?.view === view ? toVersions(state, [proposal.digest]) : [];
+  });
+  const executed = toVersions(state, listExecutedDigests(state, honest, sequence));
+  return { sequence, primary: primaryOfView(host.n, view), votes, executed };
+}
+
+/** The latest executed batch, or the next one if that has left the logs or no quorum is running. */
+function chooseSequence({ replicas, history }: State, host: Host): number {
+  const isDiscarded = replicas.some(({ stableCheckpoint }) => stableCheckpoint.sequence >= history.length);
+  const running = replicas.filter((_, agent) => host.alive[agent]).length;
+  return isDiscarded || running < byzantineQuorum(host.n) ? history.length + 1 : history.length;
+}
+
+/**
+ * The first view in which one of the replicas got a proposal for the sequence number, or else the current
+ * view.
+ */
+function findFirstView(replicas: readonly Replica[], sequence: number): number {
+  const proposalViews = replicas.flatMap(({ log }) => log.get(sequence)?.firstProposal?.view ?? []);
+  if (proposalViews.length > 0) return Math.min(...proposalViews);
+  return Math.max(0, ...replicas.map(({ view }) => view));
+}
+
+function listCountedDigests(tallies: readonly VoteTally[], voter: number): number[] {
+  const counted = tallies.filter(
+    ({ prepares, commits }) => hasAgent(prepares, voter) || hasAgent(commits, voter),
+  );
+  return counted.map(({ digest }) => digest);
+}
+
+function listExecutedDigests({ history }: State, replicas: readonly Replica[], sequence: number): number[] {
+  // The history of executed batches stands in for a log that has no certificate for this one.
+  const agreedBatch = historyAt(history, sequence - 1)?.batch;
+  const digests: number[] = [];
+  for (const { log, lastExecuted } of replicas) {
+    const batch = log.get(sequence)?.commitCertificate?.batch ?? agreedBatch;
+    if (batch && sequence <= lastExecuted) digests.push(batch.digest);
+  }
+  return digests;
+}
+
+/** The distinct versions among the digests. The null batch, with which a new view fills gaps, is neither. */
+function toVersions({ fakeDigests }: State, digests: readonly number[]): Version[] {
+  const versions = new Set<Version>();
+  for (const digest of digests)
+    if (digest !== NULL_BATCH.digest) versions.add(fakeDigests.includes(digest) ? 'B' : 'A');
+  return [...versions];
+}
