@@ -1,6 +1,6 @@
 import type { Host } from '../../../../contract/host.ts';
 import { clearSlot, hasSeen, HEADER_BYTES, markSeen } from '../../shared/seenSet.ts';
-import { ACK, type MemberUpdate, PING, type ProbePayload } from './messages.ts';
+import { ACK, type MemberUpdate, PING, type Probe, type ProbePayload } from './messages.ts';
 import { retransmitLimit, type Values } from './params.ts';
 import { ALIVE, DEAD, SUSPECT, type SwimState } from './state.ts';
 
@@ -32,7 +32,7 @@ export function announceAlive(state: SwimState, { n }: Host, agent: number): voi
   enqueueUpdate(state, agent, Object.freeze({ member: agent, status: ALIVE, incarnation, from: agent }));
 }
 
-/** Sends a message of the probe of `target` by `origin`, with as many piggybacked updates as fit. */
+/** Sends one of a probe's messages, with as many piggybacked updates as fit. */
 export function send(
   state: SwimState,
   host: Host,
@@ -40,9 +40,7 @@ export function send(
   from: number,
   to: number,
   kind: number,
-  sequence: number,
-  origin: number,
-  target: number,
+  { origin, sequence, target }: Probe,
 ): void {
   state.mayHaveLostMessages ||= host.network('loss') > 0 || host.links.touched;
   const memberUpdates = selectUpdates(state, host, values, from, to);

@@ -10,7 +10,8 @@ import { applyUpdate, expireSuspicions } from './memberList.ts';
 import { messages, PING, type ProbePayload } from './messages.ts';
 import { metrics, verdict } from './metrics.ts';
 import { params } from './params.ts';
-import { beginPeriod, probeIndirectly, receiveProbe, sendNacks } from './probe.ts';
+import { beginPeriod, probeIndirectly, receiveProbe } from './probe.ts';
+import { sendNacks } from './relay.ts';
 import {
   ALIVE,
   countStatuses,
@@ -96,9 +97,10 @@ export const swim = defineProtocol<typeof params, SwimState>({
       for (const slot of payload.itemSlots)
         if (isCurrent(host, slot)) acceptItem(state, host, to, slot, from);
     }
+    // Without a payload, this is a direct Ping from the origin or a direct Ack from the target.
     const origin = payload?.origin ?? (kind === PING ? from : to);
     const target = payload?.target ?? (kind === PING ? to : from);
-    receiveProbe(state, host, values, to, from, kind, sequence, origin, target);
+    receiveProbe(state, host, values, to, from, kind, { origin, sequence, target });
   },
 
   wake(state, host, values, agent, timer) {

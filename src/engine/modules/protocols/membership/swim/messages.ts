@@ -22,6 +22,13 @@ export interface MemberUpdate {
   readonly from: number;
 }
 
+/** Identifies a probe: `origin` checks whether `target` is alive, and numbers its probes with `sequence`. */
+export interface Probe {
+  readonly origin: number;
+  readonly sequence: number;
+  readonly target: number;
+}
+
 /**
  * A message's value is the probe's sequence number, and this is its payload. A direct Ping or Ack with
  * nothing to piggyback has no payload.

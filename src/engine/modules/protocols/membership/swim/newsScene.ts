@@ -1,4 +1,6 @@
-// How the news of the latest crash has spread, as a tree from the crashed member.
+// Draws how the news of the latest crash has spread: a tree from the crashed member on the left, and a grid
+// of the members that have not heard of it on the right. x is the depth in the tree, and y runs upwards from
+// 0 to 1.
 
 import type { Host } from '../../../../contract/host.ts';
 import type { PlotLine, PlotPoint, PlotPosition, PlotScene, SceneStyle } from '../../../../contract/scene.ts';
@@ -6,11 +8,16 @@ import { findLatestCrash } from './channels.ts';
 import { ALIVE, type SwimState } from './state.ts';
 
 const MAX_MEMBERS = 128;
-/** The most members whose points are large enough for a number, and the most with points of medium size. */
+/** Up to these numbers of members, they are drawn as numbered nodes and as large points. */
 const MAX_NODES = 16;
-const MAX_MEDIUM_POINTS = 40;
-/** The tree has room for this many steps from the start, so that it seldom has to shrink. */
-const MIN_STEPS = 4;
+const MAX_LARGE_POINTS = 40;
+/** The x axis reaches at least this depth, so that it seldom changes while the tree grows. */
+const MIN_DEPTH = 4;
+const X_MARGIN = 0.4;
+/** The distance between the columns of the grid. */
+const COLUMN_SPACING = { nodes: 0.8, points: 0.4 };
+/** A grid of all members would have this many times as many rows as columns. */
+const GRID_ASPECT = 3;
 /** Above the members, whose heights are between 0 and 1. */
 const HEADING_HEIGHT = 1.06;
 
@@ -21,101 +28,141 @@ const ACCUSED: SceneStyle = { label: 'Falsely suspected', colour: 'wrong' };
 const SILENCE: SceneStyle = { label: 'Ping without an answer', colour: 'wrong' };
 const TOLD: SceneStyle = { label: 'Who told whom', colour: 'blue' };
 
-/** By member: the steps from the crashed one, and a height from 0 to 1. */
-type Places = Map<number, PlotPosition>;
+/** A text at a position in the picture. */
+type Landmark = NonNullable<PlotScene['landmarks']>[number];
 
-/** Leaves are evenly spaced, and a parent is centred on its children. */
-function layOutTree(root: number, parents: ReadonlyMap<number, number>): Places {
-  const rows = new Map<number, PlotPosition>();
-  let leaves = 0;
-  const place = (member: number, depth: number): number => {
-    const children = [...parents.keys()].filter((child) => parents.get(child) === member);
-    const childRows = children.map((child) => place(child, depth + 1));
-    const row = children.length === 0 ? leaves++ : (childRows[0] + childRows[childRows.length - 1]) / 2;
-    rows.set(member, [depth, row]);
-    return row;
-  };
-  place(root, 0);
-  const places = Array.from(rows, ([member, [depth, row]]): [number, PlotPosition] => [
-    member,
-    [depth, 1 - (row + 0.5) / leaves],
-  ]);
-  return new Map(places);
-}
-
-/** For each running member that takes `crashed` to be down, who told it, or else `crashed` itself. */
-function listParents({ status, told }: SwimState, { n, alive }: Host, crashed: number): Map<number, number> {
-  const isAware = (agent: number): boolean => alive[agent] === 1 && status[agent * n + crashed] !== ALIVE;
-  const parents = new Map<number, number>();
-  for (let agent = 0; agent < n; agent++) {
-    const news = told[agent];
-    if (isAware(agent)) parents.set(agent, news?.about === crashed && isAware(news.by) ? news.by : crashed);
-  }
-  return parents;
+interface NewsTree {
+  /** The crashed member at the root, or -1 if there is none. */
+  crashed: number;
+  /**
+   * For each member that has heard of the crash: who told it, or the crashed member if it noticed by itself.
+   */
+  parents: Map<number, number>;
+  positions: Map<number, PlotPosition>;
+  depth: number;
 }
 
 export function newsScenes(state: SwimState, host: Host): PlotScene[] {
-  const { n, alive } = host;
-  if (n > MAX_MEMBERS) return [];
-  const crashed = findLatestCrash(state, host);
-  const parents = crashed < 0 ? new Map<number, number>() : listParents(state, host, crashed);
-  const places: Places = crashed < 0 ? new Map() : layOutTree(crashed, parents);
-  const depth = Math.max(0, ...Array.from(places.values(), ([steps]) => steps));
-
-  // Members that have not heard of the crash are placed in a grid to the right of the tree.
-  const unaware = [...alive.keys()].filter((agent) => alive[agent] && !places.has(agent));
-  const blockRows = Math.ceil(Math.sqrt(3 * n));
-  const blockColumns = Math.ceil(unaware.length / blockRows);
-  const spacing = n <= MAX_NODES ? 0.8 : 0.4;
-  const end = Math.max(MIN_STEPS, unaware.length > 0 ? depth + 1 + spacing * (blockColumns - 1) : depth);
-  for (const [index, agent] of unaware.entries())
-    places.set(agent, [
-      end - spacing * Math.floor(index / blockRows),
-      1 - ((index % blockRows) + 0.5) / blockRows,
-    ]);
-
-  const styleOf = (agent: number): SceneStyle => {
-    if (agent === crashed) return CRASHED;
-    if (state.suspectedBy[agent] + state.deadBy[agent] > 0) return ACCUSED;
-    return parents.has(agent) ? AWARE : UNAWARE;
-  };
-  const smallSize = n <= MAX_MEDIUM_POINTS ? 'large' : undefined;
-  const points = Array.from(
-    places,
+  if (host.n > MAX_MEMBERS) return [];
+  const tree = buildTree(state, host);
+  const grid = layOutUnaware(tree, host);
+  const points = [...tree.positions, ...grid.positions].map(
     ([agent, at]): PlotPoint => ({
       name: `Agent ${agent}`,
       agent,
       at,
-      style: styleOf(agent),
-      text: agent === crashed ? undefined : String(agent),
-      size: n <= MAX_NODES ? 'node' : smallSize,
+      style: styleMember(state, tree, agent),
+      text: agent === tree.crashed ? undefined : String(agent),
+      size: choosePointSize(host),
     }),
   );
-  const lines = [...parents].flatMap(([child, parent]): PlotLine[] => {
-    const [from, to] = [places.get(parent), places.get(child)];
-    if (!from || !to) return [];
-    const positions = [from, to];
-    return [
-      parent === crashed
-        ? { positions, style: SILENCE, look: 'dashed' }
-        : { positions, style: TOLD, look: 'thick' },
-    ];
-  });
-  const heading = (x: number, text: string, { colour }: SceneStyle) =>
-    ({ at: [x, HEADING_HEIGHT], text, colour }) as const;
   return [
     {
       kind: 'plot',
       label: 'How the news spread',
-      x: { range: [-0.4, end + 0.4] },
+      x: { range: [-X_MARGIN, grid.right + X_MARGIN] },
       y: { range: [0, HEADING_HEIGHT + 0.02] },
-      lines,
+      lines: drawEdges(tree, new Map([...tree.positions, ...grid.positions])),
       points,
-      landmarks: [
-        ...(crashed >= 0 ? [heading(0, 'Crashed', CRASHED)] : []),
-        ...(depth >= 1 ? [heading(1, 'Noticed', SILENCE)] : []),
-        ...(depth >= 2 ? [heading(1 + depth / 2, 'Were told', TOLD)] : []),
-      ],
+      landmarks: createHeadings(tree),
     },
   ];
+}
+
+function buildTree(state: SwimState, host: Host): NewsTree {
+  const crashed = findLatestCrash(state, host);
+  if (crashed < 0) return { crashed, parents: new Map(), positions: new Map(), depth: 0 };
+  const parents = findParents(state, host, crashed);
+  const positions = layOutTree(crashed, parents);
+  const depth = Math.max(...Array.from(positions.values(), ([x]) => x));
+  return { crashed, parents, positions, depth };
+}
+
+function findParents({ status, told }: SwimState, { n, alive }: Host, crashed: number): Map<number, number> {
+  const isAware = (agent: number): boolean => alive[agent] === 1 && status[agent * n + crashed] !== ALIVE;
+  const parents = new Map<number, number>();
+  for (let agent = 0; agent < n; agent++) {
+    if (!isAware(agent)) continue;
+    const news = told[agent];
+    const wasTold = news?.about === crashed && isAware(news.by);
+    parents.set(agent, wasTold ? news.by : crashed);
+  }
+  return parents;
+}
+
+/** The y of the centre of a row, counted from the top. */
+const rowToY = (row: number, rowCount: number): number => 1 - (row + 0.5) / rowCount;
+
+/** Each leaf gets a row of its own, and a parent is centred on its children. */
+function layOutTree(root: number, parents: ReadonlyMap<number, number>): Map<number, PlotPosition> {
+  const nodes: { member: number; depth: number; row: number }[] = [];
+  let leafCount = 0;
+  /** Adds a member's subtree to `nodes`, and returns the member's row. */
+  function placeSubtree(member: number, depth: number): number {
+    const children = [...parents.keys()].filter((child) => parents.get(child) === member);
+    const childRows = children.map((child) => placeSubtree(child, depth + 1));
+    const row = children.length === 0 ? leafCount++ : (childRows[0] + childRows[childRows.length - 1]) / 2;
+    nodes.push({ member, depth, row });
+    return row;
+  }
+  placeSubtree(root, 0);
+  return new Map(nodes.map(({ member, depth, row }) => [member, [depth, rowToY(row, leafCount)]]));
+}
+
+/**
+ * Places the running members outside the tree in columns, from the picture's `right` edge towards the tree.
+ */
+function layOutUnaware(
+  tree: NewsTree,
+  { n, alive }: Host,
+): { positions: Map<number, PlotPosition>; right: number } {
+  const unaware = [...alive.keys()].filter((agent) => alive[agent] && !tree.positions.has(agent));
+  const rowCount = Math.ceil(Math.sqrt(GRID_ASPECT * n));
+  const columnCount = Math.ceil(unaware.length / rowCount);
+  const spacing = n <= MAX_NODES ? COLUMN_SPACING.nodes : COLUMN_SPACING.points;
+  const neededWidth = columnCount > 0 ? tree.depth + 1 + spacing * (columnCount - 1) : tree.depth;
+  const right = Math.max(MIN_DEPTH, neededWidth);
+  const positions = new Map<number, PlotPosition>();
+  for (const [index, agent] of unaware.entries()) {
+    const column = Math.floor(index / rowCount);
+    positions.set(agent, [right - spacing * column, rowToY(index % rowCount, rowCount)]);
+  }
+  return { positions, right };
+}
+
+function styleMember(
+  { suspectedBy, deadBy }: SwimState,
+  { crashed, parents }: NewsTree,
+  agent: number,
+): SceneStyle {
+  if (agent === crashed) return CRASHED;
+  if (suspectedBy[agent] + deadBy[agent] > 0) return ACCUSED;
+  return parents.has(agent) ? AWARE : UNAWARE;
+}
+
+function choosePointSize({ n }: Host): PlotPoint['size'] {
+  if (n <= MAX_NODES) return 'node';
+  return n <= MAX_LARGE_POINTS ? 'large' : undefined;
+}
+
+function drawEdges({ crashed, parents }: NewsTree, positions: ReadonlyMap<number, PlotPosition>): PlotLine[] {
+  const lines: PlotLine[] = [];
+  for (const [child, parent] of parents) {
+    const from = positions.get(parent);
+    const to = positions.get(child);
+    if (!from || !to) continue;
+    if (parent === crashed) lines.push({ positions: [from, to], style: SILENCE, look: 'dashed' });
+    else lines.push({ positions: [from, to], style: TOLD, look: 'thick' });
+  }
+  return lines;
+}
+
+/** Names the levels of the tree that exist so far. The last heading is centred on all levels from 2 on. */
+function createHeadings({ crashed, depth }: NewsTree): Landmark[] {
+  const headings: Landmark[] = [];
+  if (crashed >= 0) headings.push({ at: [0, HEADING_HEIGHT], text: 'Crashed', colour: CRASHED.colour });
+  if (depth >= 1) headings.push({ at: [1, HEADING_HEIGHT], text: 'Noticed', colour: SILENCE.colour });
+  if (depth >= 2)
+    headings.push({ at: [1 + depth / 2, HEADING_HEIGHT], text: 'Were told', colour: TOLD.colour });
+  return headings;
 }

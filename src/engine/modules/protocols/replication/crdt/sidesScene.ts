@@ -1,23 +1,32 @@
-// The updates that each side of a partition made, and what the merge kept of them, for the picture.
+// Draws the updates that each side of a network partition made, and what the merge kept of them. Each side
+// has a block of tiles, one per update, with a line down to the value of its replica. Side i is centred on x
+// = i, and y runs upwards from 0 to 1.
 
 import type { Host } from '../../../../contract/host.ts';
-import type { PlotLine, PlotPoint, PlotScene, SceneStyle } from '../../../../contract/scene.ts';
+import type { PlotLine, PlotPoint, PlotPosition, PlotScene, SceneStyle } from '../../../../contract/scene.ts';
 import { type CounterVector, countsByAgent, getCount, sumCounts } from './counterVector.ts';
 import { dataTypes } from './dataTypes.ts';
 import type { Values } from './params.ts';
 import type { CrdtState, Replica } from './replicas.ts';
 
-/** The last side holds all remaining agents. */
+/** If a partition has more sides, the last one drawn holds all remaining agents. */
 const MAX_SIDES = 3;
 /** With more updates on a side, a tile stands for several. */
 const MAX_TILES = 60;
-const MIN_COLUMNS = 5;
+/** A block has the wide layout if some side has more than MAX_NARROW_TILES tiles. */
+const COLUMNS = { narrow: 5, wide: 10 };
+const MAX_NARROW_TILES = 20;
 const MIN_ROWS = 3;
 
-/** The bottom and the height of the tiles, and the centre of the totals, as shares of the picture. */
-const Y = { tiles: 0.37, height: 0.46, total: 0.1 };
-/** The share of a side's width that its tiles take. */
-const TILES_WIDTH = 0.8;
+const BLOCK = { bottom: 0.37, height: 0.46, width: 0.8 };
+/** The share of its cell that a tile fills. */
+const TILE_FILL = 0.88;
+const HEADING_Y = 0.98;
+/** The centre and the height of a replica's value. */
+const VALUE_Y = 0.1;
+const VALUE_HEIGHT = 0.26;
+/** The distance from the merged value to the text of the merge rule, as a share of the picture's width. */
+const RULE_OFFSET = 0.29;
 
 const KEPT: SceneStyle = { label: 'Update kept', colour: 'blue' };
 const LOST: SceneStyle = { label: 'Lost in a merge', colour: 'wrong', glyph: '×' };
@@ -31,7 +40,49 @@ interface Tally {
   kept: number;
 }
 
-/** The groups of agents that can reach each other now. */
+/** What the picture shows. */
+interface Sides {
+  /**
+   * Whether the network is partitioned now. If not, the sides are those of the last partition, if there was
+   * one.
+   */
+  isSplit: boolean;
+  tallies: Tally[];
+  /** The agents whose values are drawn: the first of each side during a partition, and otherwise agent 0. */
+  observers: number[];
+  updatesPerTile: number;
+}
+
+/** A text at a position in the picture. */
+type Landmark = NonNullable<PlotScene['landmarks']>[number];
+
+export function sidesScene(state: CrdtState, host: Host, values: Values): PlotScene {
+  const sides = readSides(state, host);
+  const headings = createHeadings(sides);
+  return {
+    kind: 'plot',
+    label: 'Updates',
+    isLabelled: true,
+    x: { range: [-0.5, sides.tallies.length - 0.5] },
+    y: { range: [0, 1] },
+    lines: [...drawBorders(sides), ...drawMergeLines(sides)],
+    points: [...drawTiles(sides), ...drawValues(sides, state, values)],
+    landmarks: sides.isSplit ? headings : [...headings, labelMergeRule(sides, state, values)],
+  };
+}
+
+function readSides(state: CrdtState, host: Host): Sides {
+  const current = findSides(host);
+  const isSplit = current.length > 1;
+  const observers = current.map(([first]) => first);
+  const tallies = isSplit
+    ? current.map((agents) => countUpdates(state, agents, state.replicas[agents[0]]))
+    : (state.sides ?? current).map((agents) => countUpdates(state, agents, state.replicas[0]));
+  const updatesPerTile = Math.max(1, ...tallies.map(({ made }) => Math.ceil(made / MAX_TILES)));
+  return { isSplit, tallies, observers, updatesPerTile };
+}
+
+/** The groups of agents that can reach each other now. `links.touched` is false in a healthy network. */
 function findSides({ n, links }: Host): number[][] {
   const sides = [[0]];
   for (let agent = 1; agent < n; agent++) {
@@ -57,6 +108,7 @@ function countUpdates({ replicas, actors }: CrdtState, side: readonly number[], 
     return side.reduce((sum, agent) => sum + counts[agent], 0);
   };
   const received = sumOverSide(replica.versionVector);
+  // Each agent's own replica has all of its updates, so the difference is what `replica` has yet to receive.
   const pending = side.map(
     (agent) =>
       getCount(replicas[agent].versionVector, actors[agent]) - getCount(replica.versionVector, actors[agent]),
@@ -68,91 +120,102 @@ function countUpdates({ replicas, actors }: CrdtState, side: readonly number[], 
   };
 }
 
-/** A block of tiles for each side, on one grid. */
-function drawTiles(tallies: readonly Tally[], perTile: number): PlotPoint[] {
-  const toTiles = (updates: number): number => Math.ceil(updates / perTile);
-  const most = toTiles(Math.max(...tallies.map(({ made }) => made)));
-  const columns = most > 20 ? 2 * MIN_COLUMNS : MIN_COLUMNS;
-  const width = TILES_WIDTH / columns;
-  const height = Y.height / Math.max(MIN_ROWS, Math.ceil(most / columns));
-  return tallies.flatMap(({ made, received, kept }, side) =>
-    Array.from({ length: toTiles(made) }, (_, tile): PlotPoint => {
-      const unkept = tile < toTiles(received) ? LOST : NOT_RECEIVED;
-      const style = tile < toTiles(kept) ? KEPT : unkept;
-      const [column, row] = [tile % columns, Math.floor(tile / columns)];
+/** A block of tiles for each side: first the kept updates, then the lost ones, then those not received. */
+function drawTiles({ tallies, updatesPerTile }: Sides): PlotPoint[] {
+  const toTiles = (updates: number): number => Math.ceil(updates / updatesPerTile);
+  const mostTiles = toTiles(Math.max(...tallies.map(({ made }) => made)));
+  const columns = mostTiles > MAX_NARROW_TILES ? COLUMNS.wide : COLUMNS.narrow;
+  const width = BLOCK.width / columns;
+  const height = BLOCK.height / Math.max(MIN_ROWS, Math.ceil(mostTiles / columns));
+  const styleTile = ({ kept, received }: Tally, tile: number): SceneStyle => {
+    if (tile < toTiles(kept)) return KEPT;
+    return tile < toTiles(received) ? LOST : NOT_RECEIVED;
+  };
+  return tallies.flatMap((tally, side) =>
+    Array.from({ length: toTiles(tally.made) }, (_, tile): PlotPoint => {
+      const style = styleTile(tally, tile);
+      const column = tile % columns;
+      const row = Math.floor(tile / columns);
       return {
         name: `Side ${side + 1}: ${style.label}`,
-        at: [side + (column + 0.5) * width - TILES_WIDTH / 2, Y.tiles + (row + 0.5) * height],
+        at: [side + (column + 0.5) * width - BLOCK.width / 2, BLOCK.bottom + (row + 0.5) * height],
         style,
         size: 'tile',
-        room: [0.88 * width, 0.88 * height],
+        room: [TILE_FILL * width, TILE_FILL * height],
       };
     }),
   );
 }
 
-/** During a partition, each side is drawn as its first agent sees it. Otherwise all are drawn as agent 0 does. */
-export function sidesScene(state: CrdtState, host: Host, { kind }: Values): PlotScene {
+const centreX = ({ tallies }: Sides): number => (tallies.length - 1) / 2;
+
+/** During a partition, each side has its own value. Otherwise they share one in the middle. */
+const valuePosition = (sides: Sides, side: number): PlotPosition => [
+  sides.isSplit ? side : centreX(sides),
+  VALUE_Y,
+];
+
+function drawValues(sides: Sides, { replicas }: CrdtState, { kind }: Values): PlotPoint[] {
   const type = dataTypes[kind];
-  const current = findSides(host);
-  const isSplit = current.length > 1;
-  const sides = isSplit ? current : (state.sides ?? current);
-  const centre = (sides.length - 1) / 2;
-  const tallies = sides.map((side) => countUpdates(state, side, state.replicas[isSplit ? side[0] : 0]));
-  const perTile = Math.max(1, ...tallies.map(({ made }) => Math.ceil(made / MAX_TILES)));
-  const totals = current.map(([agent], side): PlotPoint => {
-    const { data, retained, versionVector } = state.replicas[agent];
+  return sides.observers.map((agent, side) => {
+    const { data, retained, versionVector } = replicas[agent];
     return {
       name: `Agent ${agent} has kept ${sumCounts(retained ?? versionVector)} updates`,
-      at: [isSplit ? side : centre, Y.total],
+      at: valuePosition(sides, side),
       style: INK,
       text: type.toNumber && String(type.toNumber(data)),
       size: 'node',
-      room: [1, 0.26],
+      room: [1, VALUE_HEIGHT],
       agent,
     };
   });
-  const merges = tallies.map(({ received, kept }, side): PlotLine => {
+}
+
+/**
+ * A line from just below each block to the value. It is dashed if the merge discarded all of the side's
+ * updates.
+ */
+function drawMergeLines(sides: Sides): PlotLine[] {
+  return sides.tallies.map(({ received, kept }, side) => {
     const isLost = received > 0 && kept === 0;
     return {
-      positions: [
-        [side, Y.tiles - 0.02],
-        [isSplit ? side : centre, Y.total],
-      ],
+      positions: [[side, BLOCK.bottom - 0.02], valuePosition(sides, side)],
       style: { ...(isLost ? LOST : KEPT), label: '' },
       look: isLost ? 'dashed' : 'thick',
     };
   });
-  const borders = sides.slice(1).map(
-    (_, side): PlotLine => ({
-      positions: [
-        [side + 0.5, isSplit ? 0 : Y.tiles],
-        [side + 0.5, 1],
-      ],
-      style: isSplit ? INK : { label: '', colour: 'grey' },
-      look: 'dashed',
-    }),
-  );
-  const headings = tallies.map(({ made }, side) => ({
-    at: [side, 0.98] as const,
-    text: sides.length > 1 ? `Side ${side + 1}` : 'All agents',
-    note: `made ${made} update${made === 1 ? '' : 's'}${perTile > 1 ? `, ${perTile} a tile` : ''}`,
+}
+
+/** The borders between the sides. After healing, they are grey and leave room for the merged value. */
+function drawBorders({ isSplit, tallies }: Sides): PlotLine[] {
+  const bottom = isSplit ? 0 : BLOCK.bottom;
+  const style: SceneStyle = isSplit ? INK : { label: '', colour: 'grey' };
+  return Array.from({ length: tallies.length - 1 }, (_, side) => ({
+    positions: [
+      [side + 0.5, bottom],
+      [side + 0.5, 1],
+    ],
+    style,
+    look: 'dashed',
+  }));
+}
+
+function createHeadings({ tallies, updatesPerTile }: Sides): Landmark[] {
+  const scale = updatesPerTile > 1 ? `, ${updatesPerTile} a tile` : '';
+  return tallies.map(({ made }, side) => ({
+    at: [side, HEADING_Y],
+    text: tallies.length > 1 ? `Side ${side + 1}` : 'All agents',
+    note: `made ${made} ${made === 1 ? 'update' : 'updates'}${scale}`,
     colour: INK.colour,
   }));
-  const rule = {
-    at: [centre + 0.29 * sides.length, Y.total + 0.01] as const,
-    text: state.sides ? 'After healing' : 'Merged',
-    note: type.countRetained ? 'only the newest stays' : 'every update stays',
-    colour: INK.colour,
-  };
+}
+
+function labelMergeRule(sides: Sides, state: CrdtState, { kind }: Values): Landmark {
+  const canLoseUpdates = dataTypes[kind].countRetained !== undefined;
   return {
-    kind: 'plot',
-    label: 'Updates',
-    isLabelled: true,
-    x: { range: [-0.5, sides.length - 0.5] },
-    y: { range: [0, 1] },
-    lines: [...borders, ...merges],
-    points: [...drawTiles(tallies, perTile), ...totals],
-    landmarks: isSplit ? headings : [...headings, rule],
+    at: [centreX(sides) + RULE_OFFSET * sides.tallies.length, VALUE_Y + 0.01],
+    text: state.sides ? 'After healing' : 'Merged',
+    note: canLoseUpdates ? 'only the newest stays' : 'every update stays',
+    colour: INK.colour,
   };
 }
